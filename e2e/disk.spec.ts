@@ -20,8 +20,12 @@ function fileSelect(page: Page): Locator {
   return diskPanel(page).getByRole('combobox', { name: 'File' })
 }
 
+function recordSelect(page: Page): Locator {
+  return diskPanel(page).getByRole('combobox', { name: 'Record' })
+}
+
 function records(page: Page): Locator {
-  return diskPanel(page).getByRole('listbox').getByRole('option')
+  return recordSelect(page).getByRole('option', { name: / · / })
 }
 
 async function showDiskOf(page: Page, name: string): Promise<void> {
@@ -63,7 +67,7 @@ test('a smaller segment size applies from now on, can be undone, and each file c
   await advanceTime(page, 3)
   await expect(fileSelect(page)).toHaveValue(second)
   await fileSelect(page).selectOption('member/wal/0000000000000000-0000000000000000.wal')
-  await expect(records(page).first()).toBeVisible()
+  await expect(records(page).first()).toBeAttached()
   await fileSelect(page).selectOption('member/snap/db')
   await expect(diskPanel(page).getByRole('region', { name: 'The key space, a bbolt file' })).toBeVisible()
   await expect(records(page)).toHaveCount(0)
@@ -93,10 +97,12 @@ test('Show the bytes opens the newest record or the selection, and the panels fo
   await page.evaluate('etcdscope.act("etcdctl put 颜色 red")')
   await advanceTime(page, 1)
   await page.getByRole('button', { name: 'Key 颜色' }).press('Enter')
-  const keysPanel = page.getByRole('region', { name: 'Keys' })
   await link.click()
+  await expect(diskPanel(page).getByRole('region', { name: 'The key space, a bbolt file' })).toBeVisible()
+  await page.getByRole('tab', { name: 'Keys' }).click()
+  const keysPanel = page.getByRole('region', { name: 'Keys' })
   await expect(keysPanel.getByRole('combobox', { name: 'on n2' })).toBeVisible()
-  await expect(keysPanel.locator('[data-pointed]')).toContainText('颜色=red')
+  await expect(keysPanel.getByRole('row', { name: '颜色 red' })).toBeVisible()
 })
 
 test('after one flipped byte, the restart fails with etcd’s CRC error, and the why-card explains it', async ({
@@ -107,9 +113,7 @@ test('after one flipped byte, the restart fails with etcd’s CRC error, and the
   const leader = await readLeaderName(page)
   const name = leader === 'n1' ? 'n2' : 'n1'
   await showDiskOf(page, name)
-  await records(page)
-    .filter({ has: page.locator('title', { hasText: /^Entry 5, / }) })
-    .click()
+  await recordSelect(page).selectOption({ label: 'Entry 5, term 2 · committed and applied' })
   const card = diskPanel(page).getByRole('region', { name: /^Entry 5, term 2/ })
   await expect(card).toContainText('the chain is valid')
   await diskPanel(page).getByRole('button', { name: 'Flip a byte of entry 5' }).click()
@@ -145,15 +149,17 @@ test('the data dirs download as one zip file, along with the commands that boot 
 test('the keyboard can select a WAL record and inject a fault', async ({ page, site }) => {
   await page.goto(`${site}#${SMALL_WAL_HASH}&t=4s&play=0`)
   await readLeaderName(page)
-  await expect(records(page).first()).toBeVisible()
-  const strip = diskPanel(page).getByRole('listbox').first()
-  await strip.focus()
-  await page.keyboard.press('End')
-  const selectedLabel = (): Promise<string | null> =>
-    diskPanel(page).getByRole('listbox').getByRole('option', { selected: true }).getAttribute('aria-label')
-  const newest = await selectedLabel()
-  await page.keyboard.press('ArrowLeft')
-  await expect.poll(selectedLabel).not.toBe(newest)
+  await expect(records(page).first()).toBeAttached()
+  const offsetOf = (position: number) => records(page).nth(position).getAttribute('value')
+  await tabTo(page, /^Previous record$/)
+  for (const position of [-1, -2]) {
+    await page.keyboard.press('Enter')
+    await expect(recordSelect(page)).toHaveValue((await offsetOf(position)) ?? 'a record')
+  }
+  await tabTo(page, /^Next record$/)
+  await page.keyboard.press('Enter')
+  await expect(page.getByRole('button', { name: 'Next record' })).toBeDisabled()
+  await expect(diskPanel(page).getByRole('group', { name: 'Bytes' })).toBeVisible()
   await tabTo(page, /^Crash$/)
   await page.keyboard.press('Enter')
   await expect(diskPanel(page).getByRole('button', { name: 'Restart', exact: true })).toBeVisible()

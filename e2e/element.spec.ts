@@ -77,6 +77,22 @@ test('the snippet from the Embed dialog shows the same moment in another page', 
   await docs.close()
 })
 
+test('the Embed dialog keeps a close-up in the snippet, its alt text and the live frame', async ({
+  page,
+  site,
+}) => {
+  await page.goto(`${site}#seed=7&members=3&t=4s&play=0`)
+  await page.waitForSelector('html[data-etcdscope=ready]')
+  await page.evaluate("etcdscope.show({ view: 'inside', focus: 'db', select: 'member:n1' })")
+  await chooseFromMenu(page, 'More', 'Embed')
+  const dialog = page.getByRole('dialog', { name: 'Embed in your page' })
+  await expect(dialog.locator('pre')).toContainText(/view=inside&(amp;)?focus=db.*select=member:n1/)
+  await expect(dialog.locator('pre')).toContainText(/alt="Inside the etcd member n1\..* B\+tree has/)
+  const frame = await (await dialog.locator('iframe').elementHandle())!.contentFrame()
+  await frame!.waitForSelector('html[data-etcdscope=ready]')
+  expect(await frame!.evaluate('etcdscope.link()')).toMatch(/view=inside&focus=db/)
+})
+
 test('hostile attributes inject no URL key and request no missing file', async ({ page, site }) => {
   const docs = await serveEmbedHostPage(
     `<!doctype html><html lang="en"><title>Docs</title><script src="${site}etcd-scope.js"></script>

@@ -4,16 +4,12 @@ import { axeViolations } from './axe.ts'
 import { advanceTime, waitForLeader, tabTo } from './user-actions.ts'
 import { expect, test } from './site.ts'
 
-/** Tests the Keys panel: revisions, historical reads, compaction, watches and the pages of the db file. */
+/** Tests the Keys panel: values, historical reads, compaction, watches, leases and its links to the close-ups. */
 
 const RUN = 'v=1&seed=7&members=3&set.workload=0&t=3s&play=0&panel=keys'
 
 function keysPanel(page: Page): Locator {
   return page.getByRole('region', { name: 'Keys' })
-}
-
-function lane(page: Page, key: string): Locator {
-  return keysPanel(page).getByRole('listbox', { name: `Revisions of ${key}` })
 }
 
 function row(page: Page, key: string): Locator {
@@ -22,16 +18,13 @@ function row(page: Page, key: string): Locator {
     .filter({ has: page.getByRole('rowheader', { name: key, exact: true }) })
 }
 
-function readLine(page: Page): Locator {
-  return keysPanel(page).getByRole('slider', { name: 'Read line' })
+function readAt(page: Page): Locator {
+  return keysPanel(page).getByRole('spinbutton', { name: 'Read at revision' })
 }
 
 function reply(page: Page): Locator {
   return keysPanel(page).getByRole('group', { name: 'Last response' })
 }
-
-/** Matches a cell of the read column: the value, followed by its create and mod revisions if there is room for them. */
-const readCellPattern = (value: string): RegExp => new RegExp(`^${value}(create \\d+ · mod \\d+)?$`)
 
 async function openKeysPanel(page: Page, site: string): Promise<void> {
   await page.goto(`${site}#${RUN}`)
@@ -56,10 +49,10 @@ async function sendRequest(
 
 async function put(page: Page, key: string, value: string): Promise<void> {
   await sendRequest(page, 'put', { key, value }, /^OK$/)
-  await expect(row(page, key).getByRole('cell').last()).toHaveText(readCellPattern(value))
+  await expect(row(page, key).getByRole('cell')).toHaveText(value)
 }
 
-test('deleting and recreating a key gives two generations, dragging the read line reads old revisions, and compaction removes them', async ({
+test('a recreated key starts at version 1, old revisions can be read, and compaction removes them', async ({
   page,
   site,
 }) => {
@@ -67,36 +60,23 @@ test('deleting and recreating a key gives two generations, dragging the read lin
   await put(page, 'a', 'one')
   await put(page, 'a', 'two')
   await sendRequest(page, 'del', { key: 'a' }, /^1$/)
-  await expect(row(page, 'a').getByRole('cell').last()).toHaveText(readCellPattern('–'))
+  await expect(row(page, 'a').getByRole('cell')).toHaveText('–')
   await put(page, 'a', 'three')
-  await expect(lane(page, 'a').getByRole('option')).toHaveCount(4)
-  await expect(lane(page, 'a').getByRole('option').nth(1)).toHaveAccessibleName(
-    'revision 3: a = two, version 2',
-  )
-  await expect(lane(page, 'a').getByRole('option').nth(2)).toHaveAccessibleName('revision 4: a deleted')
-  await expect(lane(page, 'a').getByRole('option').nth(3)).toHaveAccessibleName(
-    'revision 5: a = three, version 1',
-  )
-
-  // Drag the read line from the newest revision, past the tombstone, to the second put.
-  const [flag, marker] = [
-    await readLine(page).boundingBox(),
-    await lane(page, 'a').getByRole('option').nth(1).boundingBox(),
-  ]
-  await page.mouse.move(flag!.x + flag!.width / 2, flag!.y + flag!.height / 2)
-  await page.mouse.down()
-  await page.mouse.move(marker!.x + marker!.width + 2, flag!.y + 5, { steps: 5 })
-  await page.mouse.up()
-  await expect(readLine(page)).toHaveAttribute('aria-valuenow', '3')
-  await expect(row(page, 'a').getByRole('cell').last()).toHaveText(readCellPattern('two'))
+  await row(page, 'a').getByRole('radio').check()
+  await expect(keysPanel(page)).toContainText('create_revision 5 · mod_revision 5 · version 1')
+  await readAt(page).fill('4')
+  await expect(keysPanel(page)).toContainText('deleted at revision 4 · version 0')
+  await readAt(page).fill('3')
+  await expect(row(page, 'a').getByRole('cell')).toHaveText('two')
+  await expect(keysPanel(page)).toContainText('create_revision 2 · mod_revision 3 · version 2')
 
   await sendRequest(page, 'compaction', { Revision: '4' }, /^compacted revision 4$/)
-  await expect(keysPanel(page).getByText('compacted 4', { exact: true })).toBeVisible()
   await expect(keysPanel(page).getByText(/required revision has been compacted$/)).toHaveText(
     'get --rev=3 → Error: etcdserver: mvcc: required revision has been compacted',
   )
   // Since 3.5.16 a tombstone at the compacted revision survives, so that a watch from there still sees the delete.
-  await expect(lane(page, 'a').getByRole('option')).toHaveCount(2)
+  await readAt(page).fill('4')
+  await expect(keysPanel(page)).toContainText('deleted at revision 4')
   await sendRequest(page, 'compaction', { Revision: '2' }, /^Error: .*required revision has been compacted$/)
 
   await sendRequest(
@@ -110,7 +90,7 @@ test('deleting and recreating a key gives two generations, dragging the read lin
   )
 })
 
-test('the keyboard can put a key, read an older revision, select a revision and jump to its log entry', async ({
+test('the keyboard can put a key, read an older revision, select the key and jump to its log entry', async ({
   page,
   site,
 }) => {
@@ -123,26 +103,23 @@ test('the keyboard can put a key, read an older revision, select a revision and 
     await page.keyboard.type(value)
     await page.keyboard.press('Enter')
     await advanceTime(page, 1)
-    await expect(row(page, 'colour').getByRole('cell').last()).toHaveText(readCellPattern(value))
+    await expect(row(page, 'colour').getByRole('cell')).toHaveText(value)
   }
 
-  await tabTo(page, /^Read line$/)
-  await page.keyboard.press('ArrowLeft')
-  await expect(readLine(page)).toHaveAttribute('aria-valuetext', 'every key as of revision 2')
-  await expect(row(page, 'colour').getByRole('cell').last()).toHaveText(readCellPattern('red'))
-  await page.keyboard.press('End')
-  await page.keyboard.press('ArrowRight')
+  await tabTo(page, /^Read at revision$/)
+  await page.keyboard.type('4')
   await expect(keysPanel(page).getByText(/future revision$/)).toBeVisible()
+  await page.keyboard.press('ArrowDown')
+  await page.keyboard.press('ArrowDown')
+  await expect(keysPanel(page).getByRole('columnheader', { name: 'value at revision 2' })).toBeVisible()
+  await expect(row(page, 'colour').getByRole('cell')).toHaveText('red')
 
-  await tabTo(page, /^Revisions of colour$/)
-  await page.keyboard.press('ArrowLeft')
-  await page.keyboard.press('Enter')
-  await expect(readLine(page)).toHaveAttribute('aria-valuenow', '2')
+  await tabTo(page, /^colour$/)
+  await page.keyboard.press('Space')
   // Each revision links to the entry that wrote it.
   const link = keysPanel(page).getByRole('button', { name: /^Show entry/ })
   const index = Number(/\d+/.exec((await link.getAttribute('aria-label')) ?? ''))
-  await page.keyboard.press('ArrowRight')
-  await page.keyboard.press('Enter')
+  await readAt(page).press('ArrowUp')
   await expect(link).toHaveAccessibleName(new RegExp(`^Show entry ${index + 1} `))
   await tabTo(page, /^Show entry \d+ of term \d+ in the log$/)
   await page.keyboard.press('Enter')
@@ -151,10 +128,7 @@ test('the keyboard can put a key, read an older revision, select a revision and 
   expect(await axeViolations(page)).toEqual([])
 })
 
-test('a transaction writes several keys in one revision, a lease counts down, and the db pages have its rows', async ({
-  page,
-  site,
-}) => {
+test('a transaction writes several keys in one revision, and a lease counts down', async ({ page, site }) => {
   await openKeysPanel(page, site)
   const form = keysPanel(page).getByRole('form')
   await form.getByRole('combobox', { name: 'Request type' }).selectOption('txn')
@@ -165,8 +139,11 @@ test('a transaction writes several keys in one revision, a lease counts down, an
   await form.getByRole('button', { name: 'Send' }).click()
   await advanceTime(page, 1)
   await expect(reply(page).getByRole('status')).toContainText('SUCCESS')
-  for (const key of ['a', 'b', 'c'])
-    await expect(lane(page, key).getByRole('option', { name: /^revision 2:/ })).toHaveCount(1)
+  await row(page, 'a').getByRole('radio').check()
+  for (const detail of ['a = 1', 'b = 2', 'c = 3']) {
+    await expect(keysPanel(page)).toContainText(`${detail}create_revision 2`)
+    await page.keyboard.press('ArrowDown')
+  }
   await sendRequest(
     page,
     'lease-grant',
@@ -175,4 +152,24 @@ test('a transaction writes several keys in one revision, a lease counts down, an
   )
   await expect(keysPanel(page).getByRole('list', { name: 'Leases' })).toContainText(/\d+ s of 30 left/)
   expect(await axeViolations(page)).toEqual([])
+})
+
+test('in an exercise without view tabs, a panel opens a close-up, and the button or a tab leads back', async ({
+  page,
+  site,
+}) => {
+  await page.goto(`${site}#exercise=dead-member`)
+  await page.waitForSelector('html[data-etcdscope=ready]')
+  const tabs = page.getByRole('tablist').filter({ has: page.getByRole('tab', { name: 'Cluster' }) })
+  await page.getByRole('tab', { name: 'Keys' }).click()
+  const button = keysPanel(page).getByRole('button', { name: 'Show the revisions on the stage' })
+  await expect(button).toHaveAttribute('aria-pressed', 'false')
+  await expect(tabs).toHaveCount(0)
+  for (const back of [button, tabs.getByRole('tab', { name: 'Cluster' })]) {
+    await button.click()
+    await expect(tabs.getByRole('tab', { name: /^Inside/, selected: true })).toBeVisible()
+    await back.click()
+    await expect(button).toHaveAttribute('aria-pressed', 'false')
+    await expect(tabs).toHaveCount(0)
+  }
 })

@@ -11,7 +11,7 @@ import { entryIndexTermKey, LogEntryStore } from '../src/web/session/store/entry
 import { getPlaylistLinks } from '../src/model/story/guide.ts'
 import { allStoryCaptions } from '../src/model/story/story.ts'
 import { buildHighlights } from '../src/web/ui/kit/build-highlights.ts'
-import { storyCommandsUpTo } from '../src/web/ui/panels/subject/figure-data.ts'
+import { storyCommandsUpTo } from '../src/web/renderer/figures/requests.ts'
 import { buildStoryStillFrames } from '../src/worker/guide/stills.ts'
 import { SeekableRun } from '../src/worker/seekable-run.ts'
 import { playBuiltInStory, playStoryOrThrow } from './play-story.ts'

@@ -69,10 +69,6 @@ class TestHost {
     const query = {
       about: 'disk',
       member: 'n1',
-      segments: 4,
-      windowBytes: 4096,
-      foldBytes: 1,
-      scrolled: [],
       selected: null,
     } as const
     this.host.handleMessage({ kind: 'request', id: ++this.request, request: { kind: 'panel', at, query } })

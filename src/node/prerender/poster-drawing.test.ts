@@ -14,8 +14,8 @@ import { drawStepPoster } from './poster-drawing.ts'
 import { IS_FULL_SCALE, sampleEvery } from '../../../tests/support/scale.ts'
 import { loadTranslations } from '../../web/i18n/texts.ts'
 
-/** The marks that the posters draw themselves, which stand for the page's HTML figures. */
-const FIGURE_IDS = ['figure', 'member', 'about', 'is']
+/** The IDs of the text in a figure and under two runs. */
+const FIGURE_ID = /^(figure:\d+|about|is)$/
 const SUBJECT_BY_VIEW: Readonly<Record<string, { readonly kind: string; readonly alt: RegExp }>> = {
   wal: { kind: 'wal-segment', alt: /[\da-f]{16}-[\da-f]{16}\.wal/ },
   log: { kind: 'entry', alt: /commit index|提交索引/ },
@@ -25,9 +25,7 @@ const SUBJECT_BY_VIEW: Readonly<Record<string, { readonly kind: string; readonly
 beforeAll(() => loadTranslations('zh'))
 
 function listSubjects(marks: readonly Mark[]) {
-  const texts = marks.flatMap((mark) =>
-    mark.kind === 'text' && FIGURE_IDS.includes(mark.id) ? mark.text : [],
-  )
+  const texts = marks.flatMap((mark) => (mark.kind === 'text' && FIGURE_ID.test(mark.id) ? mark.text : []))
   // A table says once that its numbers are revisions or entries, so it counts as a whole.
   // A snapshot's file name ends with its entry's index in hex.
   const items = listDrawnItems(marks).map((item) => {

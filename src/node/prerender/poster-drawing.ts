@@ -5,7 +5,7 @@ import { getCaptionDetailLevel } from '../../model/story/story-layers.ts'
 import type { PlayedStory, StoryStep } from '../../model/story/story.ts'
 import { proseToTextParts } from '../../web/i18n/prose-parts.ts'
 import { partsToPlainText } from '../../web/i18n/text-part.ts'
-import { shapeMark, transformMarks } from '../../web/renderer/mark.ts'
+import { shapeMark, transformMarks, type Mark } from '../../web/renderer/mark.ts'
 import { addCaptionSubjects } from '../../web/ui/embed-dialog/alt-text.ts'
 import {
   drawStagePoster,
@@ -15,16 +15,18 @@ import {
   type PosterDrawing,
 } from '../../web/ui/embed-dialog/poster.ts'
 import { buildHighlights } from '../../web/ui/kit/build-highlights.ts'
-import {
-  buildPosterFigure,
-  describePosterFigure,
-  drawMemberRow,
-  drawPosterFigure,
-  FIGURE_WIDTH,
-  MEMBER_ROW_HEIGHT,
-  type PosterFigure,
-} from './figure-poster.ts'
+import { storyFigureTexts } from '../../web/i18n/story-figure-texts.ts'
+import { createCatalogTranslator } from '../../web/i18n/translator.ts'
+import { STORY_FIGURES } from '../../web/renderer/figures/build-figure.ts'
+import { drawFigure, type FigureDrawing } from '../../web/renderer/figures/draw-figure.ts'
+import { describeFigure, type Figure } from '../../web/renderer/figures/figure.ts'
+import { drawMemberRow } from '../../web/renderer/figures/member-row.ts'
 import { drawTwoRunsPoster } from './two-runs-poster.ts'
+
+/** The width of a figure's column, and the padding inside it, in px. */
+const [FIGURE_WIDTH, PAD] = [320, 14]
+/** A figure is laid out wider than its column and scaled down by this factor, which leaves its smallest text 12.3 px. */
+const FIGURE_SCALE = 0.88
 
 /** Draws what an embed shows at a story's step, whose frame is `still`. */
 export function drawStepPoster(
@@ -42,11 +44,11 @@ export function drawStepPoster(
     detail: getCaptionDetailLevel(step),
     caption,
   }
-  const figure = buildPosterFigure(story, step, still)
+  const figure = buildStepFigure(story, step, still)
   const isCovered = step.sideView.view === 'only clients' && step.answers.length > 0
   const drawing =
     drawTwoRunsPoster(story, step, content) ??
-    (figure === null
+    (figure === undefined
       ? drawStagePoster(content, lang, selected)
       : drawFigurePoster(figure, isCovered ? null : content, lang, selected))
   return {
@@ -54,6 +56,29 @@ export function drawStepPoster(
     caption,
     alt: addCaptionSubjects(drawing.alt, caption, still, drawing.wide, lang),
   }
+}
+
+/** Returns the figure of a story's step, or undefined if it shows none, or a panel that has no static form. */
+export function buildStepFigure(story: PlayedStory, step: StoryStep, still: StillFrame): Figure | undefined {
+  const previous = story.steps[story.steps.indexOf(step) - 1]
+  const moment = {
+    world: still.world,
+    pos: step.pos,
+    leasesAndWatchers: still.leasesAndWatchers,
+    script: { lines: story.runs[step.run]?.lines ?? [], line: step.line },
+    responsesSince: previous?.run === step.run ? previous.pos.at : 0,
+  }
+  return STORY_FIGURES[step.sideView.view]?.(moment, createCatalogTranslator(storyFigureTexts, story.lang))
+}
+
+/** Puts a drawing in the column that starts at `x`, between `top` and `bottom`, scaled to at most `maxScale`. */
+function placeInColumn(
+  { marks, width, height }: FigureDrawing,
+  { x, top, bottom }: { readonly x: number; readonly top: number; readonly bottom: number },
+  maxScale = FIGURE_SCALE,
+): readonly Mark[] {
+  const scale = Math.min(maxScale, (FIGURE_WIDTH - 2 * PAD) / width, (bottom - top - PAD) / height)
+  return transformMarks(marks, { x: x + PAD, y: top, scale })
 }
 
 /** Draws a moment outside any story. */
@@ -70,41 +95,39 @@ export function drawRunPoster(still: StillFrame, lang: Lang, selected: string | 
  * hides the cluster.
  */
 function drawFigurePoster(
-  figure: PosterFigure,
+  figure: Figure,
   stage: PosterContent | null,
   lang: Lang,
   selected: string | null,
 ): PosterDrawing {
-  const { marks, height } = drawPosterFigure(figure)
-  const place = (x: number, y: number, bottom: number) =>
-    transformMarks(marks, { x, y, scale: Math.min(1, (bottom - y) / height) })
+  const drawing = drawFigure(figure, Math.floor((FIGURE_WIDTH - 2 * PAD) / FIGURE_SCALE))
   const stageWidth = POSTER_SIZE.width - FIGURE_WIDTH
+  const wideColumn = { x: stageWidth, top: PAD, bottom: POSTER_SIZE.height }
+  const narrowColumn = { x: 0, top: PAD, bottom: NARROW_POSTER_SIZE.height }
+  const centeredTop = Math.max(PAD, Math.round((POSTER_SIZE.height - FIGURE_SCALE * drawing.height) / 2))
   if (stage === null)
     return {
-      wide: place(
-        stageWidth / 2,
-        Math.max(0, Math.round((POSTER_SIZE.height - height) / 2)),
-        POSTER_SIZE.height,
-      ),
-      narrow: place(0, 0, NARROW_POSTER_SIZE.height),
-      alt: describePosterFigure(figure),
+      wide: placeInColumn(drawing, { ...wideColumn, x: stageWidth / 2, top: centeredTop }),
+      narrow: placeInColumn(drawing, narrowColumn),
+      alt: describeFigure(figure),
       caption: '',
     }
   const { wide, alt, caption } = drawStagePoster(stage, lang, selected, {
     ...POSTER_SIZE,
     width: stageWidth,
   })
+  const row = drawMemberRow(stage.still.world)
   return {
     wide: [
       ...wide,
       shapeMark('divider', `M0 0V${POSTER_SIZE.height}`, { x: stageWidth, stroke: 'l1' }),
-      ...place(stageWidth, 0, POSTER_SIZE.height),
+      ...placeInColumn(drawing, wideColumn),
     ],
     narrow: [
-      ...drawMemberRow(stage.still.world.members),
-      ...place(0, MEMBER_ROW_HEIGHT, NARROW_POSTER_SIZE.height),
+      ...placeInColumn(row, { ...narrowColumn, top: 0 }, 1),
+      ...placeInColumn(drawing, { ...narrowColumn, top: row.height + PAD }),
     ],
-    alt: `${alt} ${describePosterFigure(figure)}`,
+    alt: `${alt} ${describeFigure(figure)}`,
     caption,
   }
 }

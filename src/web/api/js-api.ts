@@ -212,7 +212,7 @@ async function openStory(
 function prepareShow(session: Session, view: ShowView): () => void {
   if (typeof view !== 'object' || view === null) throw new Error('The view must be an object.')
   if (Object.keys(view).length === 0)
-    throw new Error('Specify what to show: view, notation, panel, select, theme, lang or present.')
+    throw new Error('Specify what to show: view, focus, notation, panel, select, theme, lang or present.')
   const params = new URLSearchParams()
   for (const [key, value] of Object.entries(view))
     params.set(key, String(typeof value === 'boolean' ? Number(value) : value))
@@ -227,6 +227,9 @@ function prepareShow(session: Session, view: ShowView): () => void {
       const named = state.selection !== null && 'member' in state.selection ? state.selection.member : null
       session.switchView(state.view, named)
     }
+    // A view without a focus is the overview.
+    if (state.view !== null || state.focus !== null)
+      session.lookInside(session.store.getState().view.inside, state.focus)
     session.setView({
       ...(view.notation !== undefined && { showsNotation: state.notation }),
       ...(panel !== undefined && { panel }),

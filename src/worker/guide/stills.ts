@@ -55,7 +55,8 @@ export function buildStoryStillFrames({ runs, steps }: Moments): readonly StillF
             inside: { focus: opened.focus, key: opened.key, storage: buildStorageView(sim, member, history) },
           }),
         ...(logs !== null && { logs }),
-        ...(sideView !== undefined && hasStoryFigure(sideView) && { keySpaces: buildLeasesAndWatchers(sim) }),
+        ...(sideView !== undefined &&
+          hasStoryFigure(sideView) && { leasesAndWatchers: buildLeasesAndWatchers(sim) }),
         electionMs: recording.config.electionMs,
       })
     }

@@ -14,9 +14,10 @@ import {
   runUntilLeader,
 } from '../../../tests/support/runs.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import type { WalStripRecord, WalStripItem } from '../../model/protocol/view/bytes.ts'
+import type { WalRecordSummary } from '../../model/protocol/view/bytes.ts'
 import type { DiskFilesView, DiskPanelQuery } from '../../model/protocol/view/disk.ts'
 import type { PanelQuery, PanelResponseOf } from '../../model/protocol/view/panel.ts'
+import { buildDiskView } from './disk.ts'
 import { handlePanelQuery } from './handle-panel-query.ts'
 import { deepSnapshotObject } from '../../../tests/state-snapshot.ts'
 
@@ -34,17 +35,28 @@ function query<Q extends PanelQuery>(sim: Simulation, request: Q): PanelResponse
 }
 
 function disk(sim: Simulation, member: string, more: Partial<DiskPanelQuery> = {}): DiskFilesView {
-  const request = {
-    about: 'disk',
-    member,
-    segments: 4,
-    windowBytes: 1e9,
-    foldBytes: 1,
-    scrolled: [],
-    selected: null,
-    ...more,
-  } as const
-  return query(sim, request).disk
+  return query(sim, { about: 'disk', member, selected: null, ...more }).disk
+}
+
+/** Lists a segment's records by stepping back from the newest, as the panel's buttons do. */
+function recordsOf(sim: Simulation, member: string, path: string): readonly WalRecordSummary[] {
+  const around = (offset: number | null) =>
+    buildDiskView(sim, sim.member(member), { about: 'disk', member, selected: { path, offset } }).segment!
+      .records
+  let all = around(null)
+  for (let [first] = all; first !== undefined && first.offset > 0; [first] = all) {
+    const { offset } = first
+    all = [...around(offset).filter((record) => record.offset < offset), ...all]
+  }
+  return all
+}
+
+function segmentFiles(sim: Simulation, member: string): DiskFilesView['files'] {
+  return disk(sim, member).files.filter(({ path }) => path.endsWith('.wal'))
+}
+
+function records(sim: Simulation, member: string): readonly WalRecordSummary[] {
+  return segmentFiles(sim, member).flatMap(({ path }) => recordsOf(sim, member, path))
 }
 
 function clusterWithWrites(members: number, puts: number, changes = {}): Simulation {
@@ -55,9 +67,6 @@ function clusterWithWrites(members: number, puts: number, changes = {}): Simulat
   return sim
 }
 
-const isRecord = (item: WalStripItem): item is WalStripRecord => 'kind' in item
-const records = ({ strips }: DiskFilesView): WalStripRecord[] =>
-  strips.flatMap(({ items }) => items).filter(isRecord)
 const put1 = (sim: Simulation): void =>
   sim.apply({
     kind: 'client',
@@ -74,7 +83,7 @@ describe('a data dir', () => {
     expect(whys()).toEqual(['snap/db db', 'wal/0.tm ready', 'wal/0000 tail'])
     for (let i = 0; i < 60; i++) putAndWait(sim, 'n1', 'more', String(i))
     runSimFor(sim, 1)
-    const before = disk(sim, 'n1', { segments: 99 })
+    const before = disk(sim, 'n1')
     expect(before.files.filter(({ why }) => why.kind === 'tail').length).toBe(1)
     const released = before.files.filter(({ why }) => why.kind === 'released')
     expect(released.length).toBeGreaterThan(1)
@@ -88,40 +97,33 @@ describe('a data dir', () => {
     expect(gone).toEqual(goes.map(({ path }) => path))
   })
 
-  test('lists all records of a WAL strip, with contiguous frames up to its end', () => {
+  test('lists all records of a WAL segment, with contiguous frames up to its end', () => {
     const sim = clusterWithWrites(3, 8, SMALL)
-    const query = disk(sim, 'n1')
-    for (const { items, bytes, records: count } of query.strips) {
-      expect(items.length).toBe(count)
+    for (const { path, bytes } of segmentFiles(sim, 'n1')) {
       let end = 0
-      for (const item of items) {
+      for (const item of recordsOf(sim, 'n1', path)) {
         expect(item.offset).toBe(end)
         end += item.bytes
       }
       expect(end).toBe(bytes)
     }
-    const kinds = records(query).map(({ kind }) => kind)
-    expect(new Set(kinds)).toEqual(new Set(['crc', 'metadata', 'snapshot', 'state', 'entry']))
-    expect(records(query).find(({ entry }) => entry?.key === 'k7')?.status).toBe('applied')
+    const all = records(sim, 'n1')
+    expect(new Set(all.map(({ kind }) => kind))).toEqual(
+      new Set(['crc', 'metadata', 'snapshot', 'state', 'entry']),
+    )
+    expect(all.find(({ entry }) => entry?.key === 'k7')?.status).toBe('applied')
   })
 
-  test('summarizes thousands of records in at most 401 items without omitting any', () => {
+  test('lists at most 101 of thousands of records, and stepping back reaches them all', () => {
     const sim = createTestCluster(1, 1, { workload: 1000, walSegmentBytes: 64_000_000, fsyncMs: 0 })
     runUntilLeader(sim)
     runSimFor(sim, 2)
-    const [strip] = disk(sim, 'n1').strips
-    expect(strip!.records).toBeGreaterThan(2000)
-    expect(strip!.items.length).toBeLessThanOrEqual(401)
-    const reported = strip!.items.reduce((sum, item) => sum + ('records' in item ? item.records : 1), 0)
-    expect(reported).toBe(strip!.records)
-    const [window] = disk(sim, 'n1', {
-      windowBytes: 3000,
-      scrolled: [{ path: strip!.path, from: 50_000 }],
-    }).strips
-    expect(window!.items.every((item) => item.offset + item.bytes > 50_000 && item.offset < 53_000)).toBe(
-      true,
-    )
-    expect(window!.items.length).toBeGreaterThan(10)
+    const { path, count } = disk(sim, 'n1').segment!
+    expect(count).toBeGreaterThan(2000)
+    expect(recordsOf(sim, 'n1', path).length).toBe(count)
+    const { segment, card } = disk(sim, 'n1', { selected: { path, offset: 50_000 } })
+    expect(segment!.records.length).toBe(101)
+    expect(card).toMatchObject({ record: { item: segment!.records[50], crcValid: true } })
   })
 
   test('marks records that are not yet fsynced or were overwritten', () => {
@@ -129,13 +131,13 @@ describe('a data dir', () => {
     const old = leaderOf(sim).name
     sim.apply({ kind: 'partition', groups: [[old], followerNames(sim)] })
     put1(sim)
-    runSimUntil(sim, () => records(disk(sim, old)).some(({ status }) => status === 'buffered'))
+    runSimUntil(sim, () => records(sim, old).some(({ status }) => status === 'buffered'))
     runSimUntil(sim, () => sim.leader()?.name !== old && sim.leader() !== null)
-    expect(records(disk(sim, old)).find(({ entry }) => entry?.key === 'last')?.status).toBe('durable')
+    expect(records(sim, old).find(({ entry }) => entry?.key === 'last')?.status).toBe('durable')
     runSimFor(sim, 2)
     sim.apply({ kind: 'heal' })
     runSimFor(sim, 3)
-    expect(records(disk(sim, old)).find(({ entry }) => entry?.key === 'last')?.status).toBe('overwritten')
+    expect(records(sim, old).find(({ entry }) => entry?.key === 'last')?.status).toBe('overwritten')
   })
 
   test('maps an entry to its record and bytes, including long and Chinese keys', () => {
@@ -144,7 +146,7 @@ describe('a data dir', () => {
     putAndWait(sim, 'n1', key, 'v')
     runSimFor(sim, 1)
     const item = defined(
-      records(disk(sim, 'n1')).find(({ entry }) => entry?.key.startsWith('颜色')),
+      records(sim, 'n1').find(({ entry }) => entry?.key.startsWith('颜色')),
       'the put',
     )
     expect(Array.from(item.entry!.key).length).toBe(61)
@@ -173,12 +175,12 @@ describe('faults and limits', () => {
   test('a corrupt WAL record is marked, and the next start fails on it', () => {
     const sim = clusterWithWrites(3, 6)
     const [name = ''] = followerNames(sim)
-    const item = records(disk(sim, name)).find(({ entry }) => entry?.key === 'k2')!
-    const { path } = disk(sim, name).strips[0]!
+    const item = records(sim, name).find(({ entry }) => entry?.key === 'k2')!
+    const { path } = disk(sim, name).segment!
     sim.apply({ kind: 'flip-byte', member: name, file: path, offset: item.offset + 20 })
     const text = 'discovery failed: walpb: crc mismatch'
     const damaged = disk(sim, name, { selected: { path, offset: item.offset } })
-    expect(damaged.strips[0]!.broken).toMatchObject({ offset: item.offset, kind: 'corrupt' })
+    expect(damaged.segment!.broken).toMatchObject({ offset: item.offset, kind: 'corrupt' })
     expect(damaged.card).toMatchObject({ kind: 'record', record: { crcValid: false } })
     sim.apply({ kind: 'crash', member: name })
     sim.apply({ kind: 'restart', member: name })
@@ -187,13 +189,13 @@ describe('faults and limits', () => {
 
   test('a limit applies from now on, also after a restart, and leaves the existing files alone', () => {
     const sim = clusterWithWrites(1, 20)
-    const segments = (): number => disk(sim, 'n1').olderSegments + disk(sim, 'n1').strips.length
-    const [before, wal] = [sim.clone(), records(disk(sim, 'n1'))]
+    const segments = (): number => segmentFiles(sim, 'n1').length
+    const [before, wal] = [sim.clone(), records(sim, 'n1')]
     const limits = { walSegmentBytes: 500, snapshotCount: 30, maxWals: 1 }
     for (const setting of ['walSegmentBytes', 'snapshotCount', 'maxWals'] as const)
       sim.apply({ kind: 'limit', setting, value: limits[setting] })
     expect(disk(sim, 'n1').limits).toEqual(limits)
-    expect(records(disk(sim, 'n1'))).toEqual(wal)
+    expect(records(sim, 'n1')).toEqual(wal)
     expect(before.member('n1').server?.options.config).toMatchObject(before.config)
     for (let i = 0; i < 20; i++) putAndWait(sim, 'n1', 'more', String(i))
     const rotated = segments()

@@ -16,15 +16,9 @@ import type {
   SnapFileDetails,
 } from '../../model/protocol/view/disk.ts'
 import { listDataDirFileInfos } from './file-reasons.ts'
-import { buildWalRecordDetails } from './record-card.ts'
-import { type MemberIdToName, buildWalStripRecord, formatCrc } from './record-item.ts'
-import { findWalSegmentDamage, findCorruptWalFrame, buildWalStrip } from './strips.ts'
-import {
-  type ScannedWalSegment,
-  getCommitAndAppliedIndex,
-  createWalRecordClassifier,
-  scanWal,
-} from './wal-chain.ts'
+import { type MemberIdToName, formatCrc } from './record-item.ts'
+import { buildSegmentRecords } from './segment-records.ts'
+import { type ScannedWalSegment, getCommitAndAppliedIndex, scanWal } from './wal-chain.ts'
 
 /** Builds the disk panel's view of a member's data dir, whether or not the member is running. */
 export function buildDiskView(sim: Simulation, member: SimMember, query: DiskPanelQuery): DiskFilesView {
@@ -33,20 +27,15 @@ export function buildDiskView(sim: Simulation, member: SimMember, query: DiskPan
   const chain = scanWal(disk)
   const chosen = query.selected
   const location = chosen === null ? null : locateRecord(chain, chosen)
-  const shown = chain.filter(
-    ({ path }, i) => i >= chain.length - query.segments || path === location?.segment.path,
-  )
-  const reached = getCommitAndAppliedIndex(member)
+  const segment = location?.segment ?? chain.at(-1)
+  const wal =
+    segment &&
+    buildSegmentRecords(segment, location?.offset ?? null, getCommitAndAppliedIndex(member), nameOf)
   const { walSegmentBytes, snapshotCount, maxWals } = sim.config
   return {
     files: listDataDirFileInfos(sim, member),
-    olderSegments: chain.length - shown.length,
-    strips: shown.map((segment) => {
-      const from = query.scrolled.find(({ path }) => path === segment.path)?.from ?? null
-      const { windowBytes: bytes, foldBytes } = query
-      return buildWalStrip(segment, { from, bytes, foldBytes }, reached, nameOf)
-    }),
-    card: chosen === null ? null : cardOf(member, chosen, location, nameOf),
+    segment: wal?.list ?? null,
+    card: wal?.selected ? { kind: 'record', record: wal.selected } : fileCard(member, chosen, nameOf),
     limits: { walSegmentBytes, snapshotCount, maxWals },
     fsyncMicros: member.fsyncMicros,
     full: disk.full,
@@ -83,44 +72,18 @@ function locateRecord(
   return null
 }
 
-function cardOf(
+/** Describes the selected file, if it is a snapshot or a db. */
+function fileCard(
   member: SimMember,
-  chosen: DiskPanelSelection,
-  found: RecordLocation | null,
+  chosen: DiskPanelSelection | null,
   nameOf: MemberIdToName,
 ): DiskFileDetails | null {
-  if (found !== null) {
-    const record = found.offset === null ? null : recordCardOf(member, found.segment, found.offset, nameOf)
-    return record === null ? null : { kind: 'record', record }
-  }
   const { disk } = member
-  if (!('path' in chosen) || !disk.has(chosen.path)) return null
+  if (chosen === null || !('path' in chosen) || !disk.has(chosen.path)) return null
   const { path } = chosen
   if (isSnapFile(path)) return { kind: 'snap', path, snap: snapCard(disk.read(path), nameOf) }
   const isDb = path.endsWith('/db') || path.endsWith('.snap.db')
   return isDb ? { kind: 'db', path, db: dbCard(disk.read(path), member) } : null
-}
-
-/** Describes the record that contains the byte at `offset`, including a corrupt record at which reading stopped. */
-function recordCardOf(member: SimMember, segment: ScannedWalSegment, offset: number, nameOf: MemberIdToName) {
-  const { records, file, initialCrc, crc } = segment.scan
-  const bytes = file.read()
-  const at = records.findIndex((record) => record.offset <= offset && offset < record.offset + record.bytes)
-  const record = records[at]
-  if (record !== undefined) {
-    const status = createWalRecordClassifier(segment, getCommitAndAppliedIndex(member))(record, at)
-    const item = buildWalStripRecord(bytes, record, status, nameOf)
-    return buildWalRecordDetails(segment.path, bytes, item, records[at - 1]?.crc ?? initialCrc)
-  }
-  const broken = findWalSegmentDamage(segment)
-  const damaged = broken === null ? null : findCorruptWalFrame(bytes, broken.offset)
-  if (damaged === null || offset < damaged.offset || offset >= damaged.offset + damaged.bytes) return null
-  return buildWalRecordDetails(
-    segment.path,
-    bytes,
-    buildWalStripRecord(bytes, damaged, 'durable', nameOf),
-    crc,
-  )
 }
 
 /** Returns the fatal error that ended a member's last process, or null if it ended otherwise. */

@@ -10,7 +10,7 @@ import { buildConsoleView } from './console.ts'
 import { buildDataDirDownload } from './data-dir.ts'
 import { buildDiskView } from './disk.ts'
 import { buildSequenceData } from './sequence.ts'
-import { buildKeysPanelResponse } from './keys.ts'
+import { buildKeysPanelResponse, buildLeasesAndWatchers } from './keys.ts'
 import { buildRequestLifecycle } from './request-lifecycle.ts'
 import type { RunWithPosition } from './run-at-moment.ts'
 import { buildMemberStatusList } from './members.ts'
@@ -46,6 +46,8 @@ export function handlePanelQuery(
         about: 'keys',
         keys: buildKeysPanelResponse(sim, member, query, new RevisionToEntryLookup(origins)),
       }))
+    case 'leases-and-watchers':
+      return ok({ about: 'leases-and-watchers', leasesAndWatchers: buildLeasesAndWatchers(sim) })
     case 'completion':
       return ok({ about: 'completion', completion: buildTabCompletions(sim, query.text, query.caret) })
     case 'console':

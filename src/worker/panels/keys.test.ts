@@ -8,7 +8,7 @@ import { KvStore } from '../../etcd/mvcc/kv-store.ts'
 import { MachineClock } from '../../sim/cluster/machine-clock.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import type { KeysPanelQuery, KeySpaceView, KeyChangeMarker } from '../../model/protocol/view/keys.ts'
+import type { KeysPanelQuery, KeySpaceView } from '../../model/protocol/view/keys.ts'
 import { buildKeysPanelResponse } from './keys.ts'
 import { RevisionToEntryLookup } from './revision-origins.ts'
 import { caseCount } from '../../../tests/support/scale.ts'
@@ -17,11 +17,6 @@ const DEFAULT_QUERY: KeysPanelQuery = {
   about: 'keys',
   member: 'n1',
   prefix: '',
-  first: 0,
-  rows: 100,
-  columns: 100,
-  per: 1,
-  from: null,
   read: 0,
   key: null,
 }
@@ -100,7 +95,7 @@ function nameOf(text: string): string {
   return decodeUtf8(Uint8Array.from(text, (unit) => unit.charCodeAt(0)))
 }
 
-test('the read column matches the reference model at that revision, or shows why the read fails', () => {
+test('the listed values match the reference model at that revision, or the response says why the read fails', () => {
   fc.assert(
     fc.property(history, fc.integer({ min: 1, max: 45 }), (ops, read) => {
       const { kv, maps } = played(ops)
@@ -125,93 +120,32 @@ test('the read column matches the reference model at that revision, or shows why
   )
 })
 
-test('single-revision markers match the changes between consecutive revisions of the model', () => {
+test('a value names the entry that wrote it, and a deleted key the revision of its tombstone', () => {
   fc.assert(
-    fc.property(history, (ops) => {
+    fc.property(history, fc.nat(5), (ops, back) => {
       const { kv, maps } = played(ops)
-      const { rows, columns } = queryKeys(kv)
-      for (const { key: name, markers } of rows)
-        for (const marker of markers) {
-          if (marker.kind === 'fold') throw new Error('a column of one revision holds one change of a key')
-          expect(marker.revision).toBe(columns.from + marker.column)
-          expect(marker).toMatchObject({ index: marker.revision + 8, term: 3 })
-          const held = maps[marker.revision]?.get(nameOf(name))
-          if (marker.kind === 'delete') expect(held).toBeUndefined()
-          else
-            expect(held).toMatchObject({
-              create: marker.create,
-              mod: marker.revision,
-              version: marker.version,
-            })
-        }
-      // No change after the compaction revision is missing.
-      for (let revision = Math.max(2, kv.compactRev + 1); revision < maps.length; revision++) {
-        const [before, after] = [maps[revision - 1], maps[revision]]
-        const changed = [...new Set([...before!.keys(), ...after!.keys()])]
-          .filter((name) => before!.get(name)?.mod !== after!.get(name)?.mod)
-          .sort(byBytes)
-        const marked = rows
-          .filter(({ markers }) =>
-            markers.some((marker) => marker.kind !== 'fold' && marker.revision === revision),
-          )
-          .map((row) => nameOf(row.key))
-        expect(marked).toEqual(changed)
+      const at = Math.max(1, kv.compactRev, kv.rev - back)
+      for (const { key: name, read, deletedAt } of queryKeys(kv, { read: at }).rows) {
+        const lastAlive = maps.slice(0, at + 1).findLastIndex((map) => map.has(nameOf(name)))
+        if (read !== null) expect(read.entry).toEqual({ index: read.mod + 8, term: 3 })
+        else if (lastAlive >= Math.max(0, kv.compactRev)) expect(deletedAt).toBe(lastAlive + 1)
+        else if (lastAlive < 0) expect(deletedAt).toBeNull()
       }
     }),
     { numRuns: caseCount(200) },
   )
 })
 
-test('folded columns have one marker each and count the same changes', () => {
+test('a prefix filters the list, and the selected key is found even outside it', () => {
   fc.assert(
-    fc.property(history, fc.integer({ min: 2, max: 9 }), (ops, per) => {
+    fc.property(history, fc.constantFrom('', 'd/', 'zz'), (ops, prefix) => {
       const { kv } = played(ops)
-      const single = queryKeys(kv)
-      const folded = queryKeys(kv, { per })
-      for (const [i, { markers }] of folded.rows.entries()) {
-        const columns = markers.map(({ column }) => column)
-        expect(new Set(columns).size).toBe(columns.length)
-        const all = single.rows[i]!.markers
-        expect(sum(markers, 'put')).toBe(sum(all, 'put'))
-        expect(sum(markers, 'delete')).toBe(sum(all, 'delete'))
-      }
+      const all = queryKeys(kv).rows
+      const matching = all.filter((row) => row.key.startsWith(prefix))
+      const part = queryKeys(kv, { prefix, key: all.at(-1)?.key ?? null })
+      expect(part).toMatchObject({ keys: matching.length, rows: matching, selected: all.at(-1) ?? null })
+      expect(queryKeys(kv, { key: 'd' }).selected).toBeNull()
     }),
-    { numRuns: caseCount(200) },
-  )
-})
-
-test('a generation spans the consecutive revisions at which the key exists', () => {
-  fc.assert(
-    fc.property(history, (ops) => {
-      const { kv, maps } = played(ops)
-      for (const { key: name, generations } of queryKeys(kv).rows)
-        for (let revision = Math.max(2, kv.compactRev); revision < maps.length; revision++) {
-          const lives = generations.some(
-            ({ created, ended }) => created <= revision && (ended === null || revision < ended),
-          )
-          expect(lives).toBe(maps[revision]!.has(nameOf(name)))
-        }
-    }),
-    { numRuns: caseCount(200) },
-  )
-})
-
-test('any page of keys is a slice of the full list, and the selected key is found even outside it', () => {
-  fc.assert(
-    fc.property(
-      history,
-      fc.nat(6),
-      fc.nat(4),
-      fc.constantFrom('', 'd/', 'zz'),
-      (ops, first, rows, prefix) => {
-        const { kv } = played(ops)
-        const all = queryKeys(kv).rows.filter((row) => row.key.startsWith(prefix))
-        const part = queryKeys(kv, { first, rows, prefix, key: all.at(-1)?.key ?? null })
-        expect(part.keys).toBe(all.length)
-        expect(part.rows).toEqual(all.slice(first, first + rows))
-        expect(part.selected?.rank ?? -1).toBe(all.length - 1)
-      },
-    ),
     { numRuns: caseCount(200) },
   )
 })
@@ -221,8 +155,8 @@ test('leases are listed with their keys, and those that do not fit are counted',
   api.lessor.promote(0, 0)
   for (let i = 1; i <= 30; i++) api.lessor.grant(parseId64(String(i))!, 60, 0)
   for (let i = 0; i < 12; i++) api.lessor.attach(`k${String.fromCharCode(97 + i)}`, parseId64('1')!)
-  const { leases, moreLeases, countsLeases } = queryKeys(new KvStore(), {}, api)
-  expect([leases.length, moreLeases, countsLeases]).toEqual([24, 6, true])
+  const { leases, moreLeases } = queryKeys(new KvStore(), {}, api)
+  expect([leases.length, moreLeases]).toEqual([24, 6])
   expect(leases[0]).toEqual({
     id: '1',
     ttl: 60,
@@ -233,27 +167,15 @@ test('leases are listed with their keys, and those that do not fit are counted',
   expect(leases[1]?.id).not.toBe(ID_NONE)
 })
 
-test('the response for 2,000 keys with 50,000 revisions contains only one screenful', () => {
+test('the response for 2,000 keys with 50,000 revisions lists only the first 100', () => {
   const kv = new KvStore()
   for (let i = 0; i < 50_000; i++)
     kv.put(encodeUtf8(`key/${String((i * 7919) % 2000).padStart(5, '0')}`), encodeUtf8(`v${i}`))
-  const all = queryKeys(kv, { first: 1500, rows: 24, columns: 20, per: 0 })
-  expect([all.keys, all.rows.length, all.columns.per]).toEqual([2000, 24, 2500])
-  for (const { markers } of all.rows) {
-    expect(markers.length).toBeLessThanOrEqual(20)
-    expect(sum(markers, 'put')).toBe(25)
-  }
-  const newest = queryKeys(kv, { rows: 24, columns: 20 })
-  expect(newest.columns.from).toBe(50_001 - 19)
-  expect(JSON.stringify(newest).length).toBeLessThan(10_000)
+  const all = queryKeys(kv, { key: 'key/01500' })
+  expect([all.keys, all.rows.length, all.selected?.read?.version]).toEqual([2000, 100, 25])
+  const some = queryKeys(kv, { prefix: 'key/01' })
+  expect([some.keys, some.rows.length, some.rows[0]?.key]).toEqual([1000, 100, 'key/01000'])
 })
-
-function sum(markers: readonly KeyChangeMarker[], kind: 'put' | 'delete'): number {
-  return markers.reduce((total, marker) => {
-    if (marker.kind === 'fold') return total + (kind === 'put' ? marker.puts : marker.deletes)
-    return total + (marker.kind === kind ? 1 : 0)
-  }, 0)
-}
 
 function byBytes(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0

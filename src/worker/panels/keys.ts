@@ -2,9 +2,10 @@ import { decodeUtf8 } from '../../base/bytes.ts'
 import { idToHex } from '../../base/id64.ts'
 import { mvccErrorMessage } from '../../etcd/server/rpc/errors.ts'
 import type { Lease } from '../../etcd/lease/lessor.ts'
-import type { KeyIndex } from '../../etcd/mvcc/key-index.ts'
+import type { KeyGeneration, KeyIndex } from '../../etcd/mvcc/key-index.ts'
 import type { MvccError } from '../../etcd/mvcc/key-space.ts'
 import type { KvStore } from '../../etcd/mvcc/kv-store.ts'
+import type { KeyValue } from '../../model/pb/mvccpb.ts'
 import type { SimRequest } from '../../sim/cluster/client.ts'
 import type { MachineClock } from '../../sim/cluster/machine-clock.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
@@ -12,25 +13,24 @@ import type { Simulation } from '../../sim/cluster/simulation.ts'
 import type {
   KeysPanelResponse,
   KeysPanelQuery,
+  KeyRow,
   KeySpaceView,
+  KeyValueView,
+  LeasesAndWatchers,
   LeaseView,
   WatcherView,
 } from '../../model/protocol/view/keys.ts'
 import type { WatchRequest } from '../../model/input/client-request.ts'
 import type { Name } from '../../model/input/input.ts'
-import { buildKeyHistoryLane, type RevisionColumnRange } from './key-lane.ts'
 import type { RevisionToEntryLookup } from './revision-origins.ts'
 
-/** An empty store is at revision 1, so the first change creates revision 2. */
-const FIRST_REVISION = 2
 const CHANGES_SHOWN = 6
 const LEASES_SHOWN = 24
 const LEASE_KEYS_SHOWN = 8
-/** Maximum columns and rows per response. */
-const MAX_COLUMNS = 400
-const MAX_ROWS = 400
+const KEYS_SHOWN = 100
+const VALUE_BYTES_SHOWN = 256
 
-/** Builds one page of a member's key space. Visits only the keys up to that page and the changes within it. */
+/** Reads the first keys of a member's key space at a revision. */
 export function buildKeysPanelResponse(
   sim: Simulation,
   member: SimMember,
@@ -40,41 +40,35 @@ export function buildKeysPanelResponse(
   const { server, clock } = member
   if (server === null) return { space: null }
   const { kv, api } = server
-  const columns = columnsOf(query, kv.rev)
   const at = query.read <= 0 ? kv.rev : query.read
   const readError = checkReadRevision(kv, at)
-  const lane = (key: string, index: KeyIndex) =>
-    buildKeyHistoryLane(kv, key, index, columns, readError === null ? at : 0, origins)
-  const { keys, first, rows, rank, index } = windowOf(kv, query)
+  const toRow = ([key, index]: IndexedKey): KeyRow => {
+    const version = readError === null ? index.get(at) : null
+    const row = version === null ? null : kv.rowAt(version.modified)
+    const read = row?.kind === 'put' ? toKeyValueView(row.kv, origins) : null
+    return { key, read, deletedAt: readError === null ? findLastTombstone(index, at) : null }
+  }
+  const { count, first } = listKeys(kv, query.prefix)
+  const [selected] = query.key === null ? [] : kv.keyIndexes(query.key)
   const { all } = api.lessor
   const space: KeySpaceView = {
     revision: kv.rev,
-    compactRevision: kv.compactRev,
-    keys,
-    first,
-    rows: rows.map(([key, lives]) => lane(key, lives)),
-    columns: { ...columns, terms: termsOf(columns, kv.rev, origins) },
+    keys: count,
+    rows: first.map(toRow),
     read: { revision: at, error: readError === null ? null : mvccErrorMessage(readError) },
-    selected: query.key === null || index === null ? null : { rank, lane: lane(query.key, index) },
-    leases: all.slice(0, LEASES_SHOWN).map((lease) => leaseView(lease, clock)),
+    selected: selected?.[0] === query.key ? toRow(selected) : null,
+    leases: listLeases(all, clock),
     moreLeases: Math.max(0, all.length - LEASES_SHOWN),
-    countsLeases: api.lessor.isPrimary,
     watchers: watchersOf(sim),
   }
   return { space }
 }
 
-/** Returns the leases and watchers that each running member reports, by name. */
-export function buildLeasesAndWatchers(
-  sim: Simulation,
-): Record<Name, Pick<KeySpaceView, 'leases' | 'watchers'>> {
-  const watchers = watchersOf(sim)
-  return Object.fromEntries(
-    sim.members.flatMap(({ name, server, clock }) => {
-      const leases = server?.api.lessor.all.slice(0, LEASES_SHOWN).map((lease) => leaseView(lease, clock))
-      return leases === undefined ? [] : [[name, { leases, watchers }]]
-    }),
+export function buildLeasesAndWatchers(sim: Simulation): LeasesAndWatchers {
+  const leases = sim.members.flatMap(({ name, server, clock }) =>
+    server === null ? [] : [[name, listLeases(server.api.lessor.all, clock)] as const],
   )
+  return { leases: Object.fromEntries(leases), watchers: watchersOf(sim) }
 }
 
 function checkReadRevision(kv: KvStore, at: number): MvccError | null {
@@ -82,73 +76,51 @@ function checkReadRevision(kv: KvStore, at: number): MvccError | null {
   return at < kv.compactRev ? 'ErrCompacted' : null
 }
 
-function columnsOf({ columns, per, from }: KeysPanelQuery, newest: number): RevisionColumnRange {
-  const count = Math.min(MAX_COLUMNS, Math.max(1, columns))
-  const all = Math.max(1, newest - FIRST_REVISION + 1)
-  const each = per > 0 ? per : Math.ceil(all / count)
-  const last = Math.max(FIRST_REVISION, newest - each * count + 1)
-  const wanted = from === null ? aligned(last, each) : Math.min(from, Math.max(FIRST_REVISION, newest))
-  return { from: Math.max(FIRST_REVISION, wanted), per: each, count }
-}
+type IndexedKey = readonly [key: string, index: KeyIndex]
 
-/** Aligns folded columns to fixed revisions, so that markers do not shift while the view follows the newest revision. */
-function aligned(from: number, per: number): number {
-  if (per === 1 || from === FIRST_REVISION) return from
-  return Math.ceil((from - FIRST_REVISION) / per) * per + FIRST_REVISION
-}
-
-function termsOf(
-  { from, per, count }: RevisionColumnRange,
-  newest: number,
-  origins: RevisionToEntryLookup,
-): readonly number[] {
-  return Array.from({ length: count }, (_, i) => {
-    const begin = from + i * per
-    return begin > newest ? 0 : origins.entryFor(Math.min(newest, begin + per - 1)).term
-  })
-}
-
-interface KeyWindow {
-  readonly keys: number
-  readonly first: number
-  readonly rows: readonly (readonly [string, KeyIndex])[]
-  /** Position of the selected key in the list, or -1 if it is not there. */
-  readonly rank: number
-  readonly index: KeyIndex | null
-}
-
-function windowOf(kv: KvStore, { prefix, first, rows, key }: KeysPanelQuery): KeyWindow {
-  const limit = Math.min(MAX_ROWS, Math.max(0, rows))
-  const out: (readonly [string, KeyIndex])[] = []
-  let keys = 0
-  let rank = -1
-  let index: KeyIndex | null = null
+/** Counts the keys with a prefix, and returns the first of them. */
+function listKeys(
+  kv: KvStore,
+  prefix: string,
+): { readonly count: number; readonly first: readonly IndexedKey[] } {
+  const first: IndexedKey[] = []
+  let count = 0
   for (const item of kv.keyIndexes(prefix)) {
     if (!item[0].startsWith(prefix)) break
-    if (item[0] === key) {
-      rank = keys
-      index = item[1]
-    }
-    if (keys >= first && out.length < limit) out.push(item)
-    keys++
-    // Without a prefix the total is known, so stop once the page is full and the selected key is found.
-    if (prefix === '' && out.length === limit && (key === null || rank >= 0)) {
-      keys = kv.keys
-      break
-    }
+    if (count++ < KEYS_SHOWN) first.push(item)
+    // Without a prefix the total is known.
+    else if (prefix === '') return { count: kv.keys, first }
   }
-  return { keys, first, rows: out, rank, index }
+  return { count, first }
 }
 
-function leaseView({ id, ttl, expiry, keys }: Lease, clock: MachineClock): LeaseView {
-  const sorted = [...keys].sort()
+function findLastTombstone({ closed }: KeyIndex, at: number): number | null {
+  const endOf = ({ revisions }: KeyGeneration): number => revisions.at(revisions.length - 1).main
+  const ended = closed.partitionPoint((generation) => endOf(generation) <= at)
+  return ended === 0 ? null : endOf(closed.at(ended - 1))
+}
+
+function toKeyValueView(kv: KeyValue, origins: RevisionToEntryLookup): KeyValueView {
+  const { index, term } = origins.entryFor(kv.modRevision)
   return {
+    value: kv.value.slice(0, VALUE_BYTES_SHOWN),
+    valueBytes: kv.value.length,
+    create: kv.createRevision,
+    mod: kv.modRevision,
+    version: kv.version,
+    lease: idToHex(kv.lease),
+    entry: { index, term },
+  }
+}
+
+function listLeases(leases: readonly Lease[], clock: MachineClock): readonly LeaseView[] {
+  return leases.slice(0, LEASES_SHOWN).map(({ id, ttl, expiry, keys }) => ({
     id: idToHex(id),
     ttl,
     expiry: expiry === null ? null : clock.toSimTime(expiry),
-    keys: sorted.slice(0, LEASE_KEYS_SHOWN),
-    keyCount: sorted.length,
-  }
+    keys: [...keys].sort().slice(0, LEASE_KEYS_SHOWN),
+    keyCount: keys.size,
+  }))
 }
 
 type Watch = SimRequest & { readonly what: WatchRequest }

@@ -24,7 +24,7 @@ import {
   MAX_RECORD_DETAIL_BYTES,
   type ProtoFieldView,
   type WalRecordDetails,
-  type WalStripRecord,
+  type WalRecordSummary,
 } from '../../model/protocol/view/bytes.ts'
 import { formatCrc, decodeWalRecordAt } from './record-item.ts'
 
@@ -35,7 +35,7 @@ import { formatCrc, decodeWalRecordAt } from './record-item.ts'
 export function buildWalRecordDetails(
   path: string,
   bytes: Uint8Array,
-  item: WalStripRecord,
+  item: WalRecordSummary,
   crcBefore: number,
 ): WalRecordDetails {
   const { offset } = item

@@ -3,7 +3,7 @@ import { idToHex, ID_NONE, type Id64 } from '../../base/id64.ts'
 import { summarizeEntryPayload } from '../../etcd/server/payload.ts'
 import { decodeEntry, decodeHardState } from '../../model/pb/raftpb-codec.ts'
 import { decodeWalRecord, decodeWalSnapshot, type WalRecord } from '../../model/pb/walpb.ts'
-import type { LogEntryView, WalStripRecord, WalRecordStatus } from '../../model/protocol/view/bytes.ts'
+import type { LogEntryView, WalRecordSummary, WalRecordStatus } from '../../model/protocol/view/bytes.ts'
 
 const MAX_TEXT_LENGTH = 60
 /** Size of the length field that precedes each WAL record. */
@@ -14,12 +14,12 @@ export type MemberIdToName = (id: Id64) => string
 /**
  * Builds the display item for a WAL record. `bytes` is the whole segment file and `location` the record's frame in it.
  */
-export function buildWalStripRecord(
+export function buildWalRecordSummary(
   bytes: Uint8Array,
   location: { readonly offset: number; readonly bytes: number; readonly crc: number },
   status: WalRecordStatus,
   nameOf: MemberIdToName,
-): WalStripRecord {
+): WalRecordSummary {
   const record = decodeWalRecordAt(bytes, location.offset)
   const data = record?.data ?? EMPTY_BYTES
   const state = record?.type === 'state' ? decodeHardState(data) : null

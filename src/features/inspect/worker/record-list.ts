@@ -8,7 +8,7 @@ import { decodeWalMetadata } from '../../../model/pb/walpb.ts'
 import type { WalRecordDetails, WalRecordStatus } from '../../../model/protocol/view/bytes.ts'
 import type { WalRecordFilter, WalRecordRow, WalRecordPage } from '../model/protocol.ts'
 import { buildWalRecordDetails } from '../../../worker/panels/record-card.ts'
-import { HEX_MEMBER_NAME_RESOLVER, buildWalStripRecord } from '../../../worker/panels/record-item.ts'
+import { HEX_MEMBER_NAME_RESOLVER, buildWalRecordSummary } from '../../../worker/panels/record-item.ts'
 import { formatEntryRequest } from './entry-text.ts'
 
 const MAX_TEXT_LENGTH = 120
@@ -42,7 +42,7 @@ export class WalRecordList {
     if (file === undefined || row >= wal.length) return null
     const frame = wal.frame(row)
     const location = { offset: 0, bytes: frame.length, crc: wal.record(row)?.crc ?? 0 }
-    const item = buildWalStripRecord(frame, location, this.status(row), HEX_MEMBER_NAME_RESOLVER)
+    const item = buildWalRecordSummary(frame, location, this.status(row), HEX_MEMBER_NAME_RESOLVER)
     const before = row === 0 ? 0 : (wal.record(row - 1)?.crc ?? 0)
     const card = buildWalRecordDetails(file.name, frame, item, before)
     return { ...card, item: { ...item, offset: wal.offset(row) } }

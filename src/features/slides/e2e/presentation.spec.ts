@@ -202,7 +202,7 @@ test.describe('on a phone', () => {
     await expect.poll(() => spaceBelow(page.getByRole('rowheader', { name: 'n3' }))).toBeGreaterThanOrEqual(0)
     await page.getByRole('tab', { name: 'Keys' }).tap()
     await expect
-      .poll(() => spaceBelow(page.getByRole('button', { name: /^size/ }).first()))
+      .poll(() => spaceBelow(page.getByRole('rowheader', { name: /^size/ }).first()))
       .toBeGreaterThanOrEqual(0)
   })
 })

@@ -15,7 +15,7 @@ type WalRecordKind = 'metadata' | 'crc' | 'snapshot' | 'entry' | 'state' | 'unkn
  */
 export type WalRecordStatus = 'buffered' | 'durable' | 'committed' | 'applied' | 'overwritten'
 
-export interface WalStripRecord {
+export interface WalRecordSummary {
   /** The file offset of the record's length field. */
   readonly offset: number
   /** The record's size in bytes, including its length field and padding. */
@@ -37,41 +37,15 @@ export interface LogEntryView extends TermAndIndex {
   readonly subject: string
 }
 
-/** A group of adjacent WAL records that are too narrow to draw individually at the current scale. */
-export interface WalRecordGroup {
-  readonly offset: number
-  readonly bytes: number
-  readonly records: number
-  /** The first and last entry index in the group, or null if it has no entries. */
-  readonly first: number | null
-  readonly last: number | null
-  /** The distinct terms of the group's entries, ascending. */
-  readonly terms: readonly number[]
-  readonly status: WalRecordStatus
-}
-
-export type WalStripItem = WalStripRecord | WalRecordGroup
-
-/** A byte range of one WAL segment, prepared for drawing as a strip. */
-export interface WalStripView {
+/** Consecutive records of one WAL segment. */
+export interface WalSegmentRecords {
   readonly path: string
   /** The segment's sequence number, starting at 0. */
   readonly seq: number
-  /** The index of the first entry that the segment may hold. */
-  readonly index: number
-  readonly bytes: number
-  /** The file size in bytes, including preallocated space. */
-  readonly size: number
-  /** The number of fsynced bytes. A crash loses everything after them. */
-  readonly durableBytes: number
-  readonly records: number
-  /** The start of the byte range [from, to). `items` holds the records that overlap it. */
-  readonly from: number
-  readonly to: number
-  readonly items: readonly WalStripItem[]
-  /** The rolling CRC at the start of the segment; `crcAfter` is the one at its end. */
-  readonly crcBefore: string
-  readonly crcAfter: string
+  /** The number of records in the whole segment. */
+  readonly count: number
+  /** The records around the selected one, or else the newest. */
+  readonly records: readonly WalRecordSummary[]
   /** Where decoding fails before the end of the file, with etcd's error. Null if the segment is intact. */
   readonly broken: WalDamage | null
 }
@@ -86,7 +60,7 @@ export interface WalDamage {
 /** The byte-level details of one WAL record. */
 export interface WalRecordDetails {
   readonly path: string
-  readonly item: WalStripRecord
+  readonly item: WalRecordSummary
   /** The record size according to its length field. */
   readonly recordBytes: number
   readonly padBytes: number

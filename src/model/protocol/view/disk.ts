@@ -1,20 +1,12 @@
 import type { TermAndIndex } from '../../pb/raft-state.ts'
 import type { Name, StorageSetting } from '../../input/input.ts'
 import type { SimMicros } from '../../position.ts'
-import type { WalRecordDetails, WalStripView } from './bytes.ts'
+import type { WalRecordDetails, WalSegmentRecords } from './bytes.ts'
 
-/** The Disk panel's query: a member's data dir, its newest WAL segments, and one selected record. */
+/** The Disk panel's query: a member's data dir, and one selected file or record. */
 export interface DiskPanelQuery {
   readonly about: 'disk'
   readonly member: Name
-  /** How many of the newest segments to return. */
-  readonly segments: number
-  /** How many bytes of each segment to return, by default from its end. */
-  readonly windowBytes: number
-  /** Records smaller than this many bytes are merged into groups. */
-  readonly foldBytes: number
-  /** The start offset for each segment that the user has scrolled. */
-  readonly scrolled: readonly { readonly path: string; readonly from: number }[]
   /** The selected record or file, or null. */
   readonly selected: DiskPanelSelection | null
 }
@@ -27,10 +19,8 @@ export type DiskPanelSelection =
 export interface DiskFilesView {
   /** The files, sorted by path. */
   readonly files: readonly DiskFileInfo[]
-  /** The number of segments without a strip. */
-  readonly olderSegments: number
-  /** The strips of the newest segments and of the selected one, oldest first. */
-  readonly strips: readonly WalStripView[]
+  /** The selected WAL segment, or else the newest. Null if there is none. */
+  readonly segment: WalSegmentRecords | null
   readonly card: DiskFileDetails | null
   /** The cluster's storage limits at this moment. */
   readonly limits: Readonly<Record<StorageSetting, number>>

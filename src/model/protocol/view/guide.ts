@@ -1,6 +1,6 @@
 import type { StoryInsideView, StoryLogsView } from '../../story/side-view.ts'
 import type { TraceEvent } from '../../events/trace.ts'
-import type { KeySpaceView } from './keys.ts'
+import type { LeasesAndWatchers } from './keys.ts'
 import type { StorageView } from './storage.ts'
 import type { CaptionValues } from '../../story/caption-value.ts'
 import type { DueScriptLine } from '../../story/story.ts'
@@ -64,6 +64,6 @@ export interface StillFrame {
   readonly logs?: StoryLogsView
   /** The trace events of this instant, up to the frame's position. */
   readonly events?: readonly TraceEvent[]
-  /** The leases and watchers of each running member, by name. Set if the frame has a figure. */
-  readonly keySpaces?: Readonly<Partial<Record<string, Pick<KeySpaceView, 'leases' | 'watchers'>>>>
+  /** Set if the frame has a figure. */
+  readonly leasesAndWatchers?: LeasesAndWatchers
 }

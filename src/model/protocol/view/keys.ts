@@ -1,29 +1,21 @@
 import type { WatchRequest } from '../../input/client-request.ts'
 import type { Name } from '../../input/input.ts'
+import type { TermAndIndex } from '../../pb/raft-state.ts'
 import type { SimMicros } from '../../position.ts'
 import type { ReplyStatus } from '../../events/trace.ts'
 
 /**
- * A query for a window of one member's key space: a range of keys as rows, and a range of revisions as columns. Keys
- * are binary strings (one UTF-16 code unit per byte), so they can hold any bytes and sort correctly.
+ * A query for the first keys with a prefix on one member. Keys are binary strings (one UTF-16 code unit per byte), so
+ * they can hold any bytes and sort correctly.
  */
 export interface KeysPanelQuery {
   readonly about: 'keys'
   readonly member: Name
   /** Only keys with this prefix are included. */
   readonly prefix: string
-  /** The 0-based index of the first key to return; `rows` is the number of keys. */
-  readonly first: number
-  readonly rows: number
-  /** The number of columns that fit on screen. */
-  readonly columns: number
-  /** Revisions per column, or 0 to fit all revisions. */
-  readonly per: number
-  /** The revision of the first column, or null to put the newest revision in the last column. */
-  readonly from: number | null
   /** The revision at which to read every key, or 0 for the current one. */
   readonly read: number
-  /** The selected key, which is returned even if it is outside the requested rows. */
+  /** The selected key, which is returned even if it is not among the rows. */
   readonly key: string | null
 }
 
@@ -34,76 +26,31 @@ export interface KeysPanelResponse {
 
 export interface KeySpaceView {
   readonly revision: number
-  /** The compact revision, below which reads fail. -1 before the first compaction. */
-  readonly compactRevision: number
   /** The number of keys with the prefix, including deleted keys whose history is not yet compacted. */
   readonly keys: number
-  /** The index of the first of `rows` among all matching keys. */
-  readonly first: number
-  readonly rows: readonly KeyHistoryLane[]
-  readonly columns: RevisionColumnScale
+  readonly rows: readonly KeyRow[]
   /** The revision at which keys were read, and etcd's error if that read fails. */
   readonly read: { readonly revision: number; readonly error: string | null }
-  readonly selected: { readonly rank: number; readonly lane: KeyHistoryLane } | null
+  readonly selected: KeyRow | null
   readonly leases: readonly LeaseView[]
   /** The number of leases that are not listed. */
   readonly moreLeases: number
-  /** Whether this member tracks lease expiry, which only the leader does. */
-  readonly countsLeases: boolean
   /** The watchers on all members, since revisions are the same on each. */
   readonly watchers: readonly WatcherView[]
 }
 
-/** Equal-width columns of revisions: column c covers `per` revisions starting at `from + c * per`. */
-export interface RevisionColumnScale {
-  readonly from: number
-  readonly per: number
-  readonly count: number
-  /** For each column, the term of the entry that created its last revision, or 0 if unknown. */
-  readonly terms: readonly number[]
+/** The leases of each running member, by name, and the watchers on all members. */
+export interface LeasesAndWatchers {
+  readonly leases: Readonly<Partial<Record<Name, readonly LeaseView[]>>>
+  readonly watchers: readonly WatcherView[]
 }
 
-export interface KeyHistoryLane {
+export interface KeyRow {
   readonly key: string
-  /** The key's generations that overlap the window, oldest first. */
-  readonly generations: readonly KeyGenerationView[]
-  /** The key's changes in column order, with at most one marker per column. */
-  readonly markers: readonly KeyChangeMarker[]
   /** The key's value at the read revision. Null if it did not exist then or the read failed. */
   readonly read: KeyValueView | null
-}
-
-/**
- * One lifetime of a key, from its creation to its tombstone (`ended` is null while it exists). Not clipped to the
- * window.
- */
-export interface KeyGenerationView {
-  readonly created: number
-  readonly ended: number | null
-  /** The number of early versions removed by compaction. */
-  readonly compacted: number
-}
-
-export type KeyChangeMarker =
-  | ({ readonly kind: 'put'; readonly column: number } & KeyChangeView & KeyValueView)
-  | ({ readonly kind: 'delete'; readonly column: number } & KeyChangeView)
-  /** Several changes that share a column, merged into one marker. */
-  | {
-      readonly kind: 'fold'
-      readonly column: number
-      readonly first: number
-      readonly last: number
-      readonly puts: number
-      readonly deletes: number
-      readonly term: number
-    }
-
-interface KeyChangeView {
-  readonly revision: number
-  readonly sub: number
-  /** The index of the log entry that made the change, or 0 if unknown. */
-  readonly index: number
-  readonly term: number
+  /** The revision of the key's last tombstone up to the read revision, or null. */
+  readonly deletedAt: number | null
 }
 
 export interface KeyValueView {
@@ -115,6 +62,8 @@ export interface KeyValueView {
   readonly version: number
   /** The attached lease's ID in hex, or '0' for none. */
   readonly lease: string
+  /** The log entry that wrote the value. Its index is 0 if it is unknown. */
+  readonly entry: TermAndIndex
 }
 
 export interface LeaseView {

@@ -2,7 +2,7 @@ import type { SequenceData, SequenceQuery } from './sequence.ts'
 import type { SimMicros } from '../../position.ts'
 import type { TabCompletions, ConsoleView, RequestLifecycleStep } from './console.ts'
 import type { DataDirExportView, DataDirExportQuery, DiskFilesView, DiskPanelQuery } from './disk.ts'
-import type { KeysPanelResponse, KeysPanelQuery } from './keys.ts'
+import type { KeysPanelResponse, KeysPanelQuery, LeasesAndWatchers } from './keys.ts'
 import type { WhyCardData } from '../../claims/why-card.ts'
 import type { SourceLineDecision } from '../../claims/code-decision.ts'
 import type { MemberStatusList, MemberStatusQuery } from './members.ts'
@@ -18,6 +18,7 @@ export type PanelQuery =
   | DiskPanelQuery
   | DataDirExportQuery
   | KeysPanelQuery
+  | { readonly about: 'leases-and-watchers' }
   | { readonly about: 'console' }
   /**
    * The request lifecycle of the console command with this number, up to `until`, the latest time the user has seen.
@@ -34,6 +35,7 @@ export type PanelResponse =
   | { readonly about: 'disk'; readonly disk: DiskFilesView }
   | { readonly about: 'data-dir'; readonly dataDir: DataDirExportView }
   | { readonly about: 'keys'; readonly keys: KeysPanelResponse }
+  | { readonly about: 'leases-and-watchers'; readonly leasesAndWatchers: LeasesAndWatchers }
   | { readonly about: 'console'; readonly console: ConsoleView }
   | { readonly about: 'lifecycle'; readonly steps: readonly RequestLifecycleStep[] }
   | { readonly about: 'write'; readonly stages: readonly WriteStage[] }

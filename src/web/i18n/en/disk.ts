@@ -36,11 +36,12 @@ export const texts = {
   received: (p: { index: number }) => `the leader’s key space at entry ${p.index}, until it is applied`,
   broken: 'backup from before the repair',
   other: 'nothing reads it',
-  // WAL strips
+  // WAL records
   wal: 'Write-ahead log',
   segment: (p: { seq: number }) => `segment ${p.seq}`,
   brokenAt: (p: { offset: number; message: string }) => `reading ends at byte ${p.offset}: ${p.message}`,
-  pick: 'Select a record to see its bytes.',
+  record: 'Record',
+  pick: (p: { count: number }) => `Select one of ${p.count} records to see its bytes`,
   // File detail cards
   snapTitle: (p: Point) => `Snapshot at entry ${p.index}, term ${p.term}`,
   snapCrc: (p: { crc: string }) => `${p.crc}, valid`,

@@ -39,6 +39,8 @@ interface InsideAltTextFacts {
     readonly rows: number
     readonly compacted: number
     /** The newest rows. A tombstone's value is null. */
+    /** The file's size and the shape of its `key` bucket, in the db close-up. */
+    readonly tree: { readonly bytes: number; readonly depth: number; readonly leaves: number } | null
     readonly newest: readonly { readonly main: number; readonly key: string; readonly value: string | null }[]
   } | null
 }
@@ -104,6 +106,8 @@ export const texts = {
       store?.revision != null && `Its key index is at revision ${store.revision}.`,
       store !== null && store.compacted > 0 && `It is compacted to revision ${store.compacted}.`,
       store !== null && `Its db has ${store.rows} ${pluralize(store.rows, 'row', 'rows')}.`,
+      store?.tree != null &&
+        `The file has ${store.tree.bytes} bytes, and its B+tree has ${store.tree.depth} ${pluralize(store.tree.depth, 'level', 'levels')} and ${store.tree.leaves} ${pluralize(store.tree.leaves, 'leaf', 'leaves')}.`,
       ...(store?.newest ?? []).map(({ main, key, value }) =>
         value === null ? `Revision ${main} deletes ${key}.` : `Revision ${main} sets ${key} to ${value}.`,
       ),

@@ -7,6 +7,12 @@ export const panelTexts = {
   console: 'Console',
   metrics: 'Metrics',
   covered: 'Hidden, because it would reveal the answer.',
+  'closeUp wal': 'WAL',
+  'closeUp revisions': 'Revisions',
+  'closeUp db': 'db',
+  'showCloseUp wal': 'Show the WAL on the stage',
+  'showCloseUp revisions': 'Show the revisions on the stage',
+  'showCloseUp db': 'Show the db on the stage',
 
   leader: 'leader',
   follower: 'follower',

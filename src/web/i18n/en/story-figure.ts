@@ -1,6 +1,5 @@
 /** English strings of the figures that stories display with `show`. */
 export const texts = {
-  members: 'Members',
   showPicture: 'Show the stage',
   hidePicture: 'Hide the stage',
   figure: 'Story figure',
@@ -16,7 +15,6 @@ export const texts = {
   noKeys: 'No keys are stored.',
   moreKeys: (p: { n: number }) => `+ ${p.n} more keys`,
   revision: 'revision',
-  version: 'version',
   deleted: 'deleted',
 
   leases: 'Leases',

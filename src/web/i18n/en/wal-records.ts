@@ -1,11 +1,4 @@
 export const texts = {
-  strip: (p: { file: string; records: number; bytes: number }) =>
-    `Records of ${p.file}: ${p.records} in ${p.bytes} bytes`,
-  diesInCrash: 'lost in a crash',
-  setAside: 'preallocated',
-  unread: 'no longer read',
-  chain: (p: { crc: string }) => `CRC ${p.crc}`,
-  cursor: (p: { bytes: number }) => `fsync covers the first ${p.bytes} bytes`,
   entry: (p: { index: number; term: number }) => `Entry ${p.index}, term ${p.term}`,
   state: (p: { term: number; vote: string; commit: number }) =>
     `Hard state: term ${p.term}, vote ${p.vote}, commit ${p.commit}`,
@@ -13,9 +6,6 @@ export const texts = {
   metadata: 'Metadata: member and cluster',
   crc: (p: { crc: string }) => `CRC of the previous segment: ${p.crc}`,
   unknown: 'Unreadable record',
-  fold: (p: { records: number; first: number; last: number }) =>
-    `${p.records} records, entries ${p.first} to ${p.last}`,
-  foldNoEntries: (p: { records: number }) => `${p.records} records without an entry`,
   damaged: 'corrupt',
   buffered: 'not yet fsynced',
   durable: 'durable',
@@ -37,8 +27,4 @@ export const texts = {
   chainHolds: (p: { before: string; crc: string }) => `${p.before} → ${p.crc}, the chain is valid`,
   chainBreaks: (p: { before: string; crc: string }) => `the stored ${p.crc} does not follow from ${p.before}`,
   moreBytes: (p: { n: number }) => `… and ${p.n} more bytes`,
-  zoomIn: 'Zoom in',
-  zoomOut: 'Zoom out',
-  fit: 'Fit',
-  scale: (p: { bytes: string }) => `${p.bytes} bytes per centimeter`,
 } as const

@@ -62,6 +62,8 @@ export const texts: TranslatedCatalog<typeof en> = {
       store?.revision != null && `键索引到修订号 ${store.revision}。`,
       store !== null && store.compacted > 0 && `历史压缩到了修订号 ${store.compacted}。`,
       store !== null && `db 有 ${store.rows} 行。`,
+      store?.tree != null &&
+        `文件有 ${store.tree.bytes} 字节，B+ 树有 ${store.tree.depth} 层、${store.tree.leaves} 个叶子页。`,
       ...(store?.newest ?? []).map(({ main, key, value }) =>
         value === null ? `修订号 ${main} 删除了 ${key}。` : `修订号 ${main} 把 ${key} 设为 ${value}。`,
       ),

@@ -10,6 +10,12 @@ export const panelTexts: TranslatedCatalog<typeof en> = {
   console: '控制台',
   metrics: '指标',
   covered: '这里会泄露答案。',
+  'closeUp wal': 'WAL',
+  'closeUp revisions': '修订号',
+  'closeUp db': 'db',
+  'showCloseUp wal': '在画面中显示 WAL',
+  'showCloseUp revisions': '在画面中显示修订号',
+  'showCloseUp db': '在画面中显示 db',
 
   leader: '领导者',
   follower: '跟随者',

@@ -2,7 +2,6 @@ import type { TranslatedCatalog } from '../catalog.ts'
 import type { texts as english } from '../en/story-figure.ts'
 
 export const texts: TranslatedCatalog<typeof english> = {
-  members: '成员',
   showPicture: '展开集群图',
   hidePicture: '收起集群图',
   figure: '故事正在讲的内容',
@@ -17,7 +16,6 @@ export const texts: TranslatedCatalog<typeof english> = {
   noKeys: '一个键也没有。',
   moreKeys: (p) => `还有 ${p.n} 个键`,
   revision: '修订号',
-  version: '版本',
   deleted: '已删除',
 
   leases: '租约',

@@ -2,20 +2,12 @@ import type { TranslatedCatalog } from '../catalog.ts'
 import type { texts as en } from '../en/wal-records.ts'
 
 export const texts: TranslatedCatalog<typeof en> = {
-  strip: (p) => `${p.file} 的记录：${p.records} 条，共 ${p.bytes} 字节`,
-  diesInCrash: '一断电就没了',
-  setAside: '预留的空位',
-  unread: '不会再读',
-  chain: (p) => `CRC ${p.crc}`,
-  cursor: (p) => `前 ${p.bytes} 字节已经 fsync`,
   entry: (p) => `条目 ${p.index}，任期 ${p.term}`,
   state: (p) => `硬状态：任期 ${p.term}，投票 ${p.vote}，提交到 ${p.commit}`,
   snapshot: (p) => `快照，到条目 ${p.index}，任期 ${p.term}`,
   metadata: '元数据：成员与集群',
   crc: (p) => `上一段末尾的 CRC：${p.crc}`,
   unknown: '读不出来的记录',
-  fold: (p) => `${p.records} 条记录，条目 ${p.first} 到 ${p.last}`,
-  foldNoEntries: (p) => `${p.records} 条记录，里面没有条目`,
   damaged: '已损坏',
   buffered: '还没 fsync',
   durable: '已落盘',
@@ -37,8 +29,4 @@ export const texts: TranslatedCatalog<typeof en> = {
   chainHolds: (p) => `${p.before} → ${p.crc}，校验链接得上`,
   chainBreaks: (p) => `记录里写的是 ${p.crc}，和前面的 ${p.before} 接不上`,
   moreBytes: (p) => `……还有 ${p.n} 字节`,
-  zoomIn: '放大',
-  zoomOut: '缩小',
-  fit: '看整段',
-  scale: (p) => `一厘米 ${p.bytes} 字节`,
 }

@@ -34,6 +34,10 @@ export function buildAltText(
       rows: db?.rowCount ?? 0,
       compacted: db?.compacted ?? 0,
       newest: rows.slice(-MAX_REVISIONS),
+      tree:
+        inside.focus === 'db' && db !== null
+          ? { bytes: db.bytes, depth: db.depth, leaves: db.leafCount }
+          : null,
     }
     return t('insidePicture', {
       member,

@@ -5,7 +5,7 @@ import { partsToPlainText } from '../../i18n/text-part.ts'
 import { proseToTextParts } from '../../i18n/prose-parts.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { FULL_DETAIL_LEVEL } from '../../../model/protocol/view/layers.ts'
-import { getStoryLogsView } from '../../../model/story/side-view.ts'
+import { getStoryInsideView, getStoryLogsView } from '../../../model/story/side-view.ts'
 import { getCaptionDetailLevel } from '../../../model/story/story-layers.ts'
 import { useApp, useSession, useStorySelector } from '../../session/session-context.tsx'
 import type { StoryMachineState } from '../../session/machines/story-machine.ts'
@@ -14,6 +14,7 @@ import { computeLinkFingerprint, ETCDSCOPE_VERSION } from '../../../model/record
 import { entryIndexTermKey } from '../../session/store/entry-store.ts'
 import { EMPTY_URL_HASH_PARAMS, formatStoryUrlHash, formatUrlHash } from '../../session/store/share-state.ts'
 import { buildHighlights } from '../kit/build-highlights.ts'
+import { selectStorage, useInsideOptions } from '../stage/inside-selection.ts'
 import { createHexColorResolver } from '../stage/print-stage.ts'
 import { useLogsOptions } from '../stage/use-logs-options.ts'
 import { resolveEmbedSubject, type EmbedOptions, type EmbedStartUrlHashes } from './embed-options.ts'
@@ -44,8 +45,11 @@ export function useEmbedDialogSpec(options: EmbedOptions): EmbedContent {
   const { lang } = t
   const session = useSession()
   const moment = useApp((state) => state.moment)
+  const inside = useInsideOptions()
+  const storage = useApp(selectStorage)
+  // Inside, `select` names the opened member, so the moment's URL has it.
   const selected = useApp(({ view: { selection } }) =>
-    selection?.kind === 'member' ? selection.member : null,
+    selection?.kind === 'member' && inside === undefined ? selection.member : null,
   )
   const logs = useLogsOptions()
   const now = useStorySelector((state) => state)
@@ -64,6 +68,11 @@ export function useEmbedDialogSpec(options: EmbedOptions): EmbedContent {
       at: moment?.pos ?? null,
       view: logs === undefined ? null : 'logs',
       notation: logs?.notation ?? false,
+      ...(inside && {
+        view: 'inside',
+        focus: inside.focus,
+        selection: { kind: 'member', member: inside.member },
+      }),
       engine: ETCDSCOPE_VERSION,
       expect,
     }),
@@ -78,6 +87,7 @@ export function useEmbedDialogSpec(options: EmbedOptions): EmbedContent {
     const at = session.playhead()
     const storyStep = opens === 'story' ? currentStep : null
     const shownLogs = storyStep === null ? logs : getStoryLogsView(storyStep.sideView)
+    const opened = storyStep === null ? inside : getStoryInsideView(storyStep.sideView)
     const still = {
       world: moment.world,
       flights: [...run.flights.values()],
@@ -85,6 +95,7 @@ export function useEmbedDialogSpec(options: EmbedOptions): EmbedContent {
       at,
       electionMs: recording.config.electionMs,
       ...(shownLogs && { logs: shownLogs }),
+      ...(opened && storage && { inside: { focus: opened.focus, key: opened.key, storage } }),
     }
     const caption =
       storyStep === null ? [] : proseToTextParts(storyStep.headline, storyStep.values, story?.lang ?? lang)

@@ -45,17 +45,14 @@ export function captureStageBox(): DrawnMark['box'] | null {
   return box === undefined ? null : [box.x, box.y, box.width, box.height]
 }
 
-/** Figures are HTML. Their parts are marked with `data-drawn`, which holds the kind. */
+/** Things beside the stage are marked with `data-drawn`, which holds the kind. */
 function captureFigureItems(): readonly DrawnMark[] {
   return Array.from(document.querySelectorAll<HTMLElement>('[data-drawn]'), (element, i) => {
     const { x, y, width, height } = element.getBoundingClientRect()
-    const kind = element.dataset.drawn ?? ''
-    const text = element.innerText
     return {
-      kind,
+      kind: element.dataset.drawn ?? '',
       id: `figure:${i}`,
-      text,
-      ...(kind === 'member' && { member: text }),
+      text: element.innerText,
       box: [x, y, width, height],
     }
   })

@@ -42,15 +42,20 @@ export function useIsSequenceShown(): boolean {
   return useApp(({ view }) => view.stage === 'sequence' && view.inside === null) && !isArmed
 }
 
-/** Returns whether the user is in control of a story or an exercise that opens a member or shows the logs. */
+/**
+ * Returns whether the user is in control of a story or an exercise that opens a member or shows the logs, or has opened a
+ * close-up from a panel on a page that otherwise has no tabs.
+ */
 function useHasStoryTabs(): boolean {
-  return useStorySelector(
-    (now) =>
-      !isStoryNarrating(now) &&
-      now.context.story?.steps.some(
+  const isInside = useApp(({ view, route }) => view.inside !== null && route.page !== 'playground')
+  const isNarrating = useStorySelector(isStoryNarrating)
+  const usesViews = useStorySelector(
+    ({ context }) =>
+      context.story?.steps.some(
         ({ sideView }) => getStoryInsideView(sideView) !== null || getStoryLogsView(sideView) !== null,
       ) === true,
   )
+  return !isNarrating && (usesViews || isInside)
 }
 
 /** Returns which controls float over the stage. Without a seat, Add member is in the action bar. */

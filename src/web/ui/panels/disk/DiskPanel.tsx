@@ -1,20 +1,13 @@
-import { useState } from 'react'
-
 import { pathBaseName } from '../../../i18n/captions/caption-data.ts'
 import { useT } from '../../../i18n/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
-import type {
-  DiskFileInfo,
-  DiskPanelQuery,
-  DiskPanelSelection,
-} from '../../../../model/protocol/view/disk.ts'
+import type { DiskFileInfo, DiskPanelSelection } from '../../../../model/protocol/view/disk.ts'
 import type { MemberView, World } from '../../../../model/protocol/view/world.ts'
 import type { AppSelection } from '../../../session/store/app-state.ts'
-import { clampWalStripScale, walStripScaleToFit } from '../../bytes/strip-geometry.ts'
 import controls from '../../kit/controls.module.css'
 import { GlossaryTerm } from '../../kit/GlossaryTerm.tsx'
 import { useCaptionHighlights } from '../../kit/use-highlights.ts'
-import { useElementSize } from '../../kit/use-size.ts'
+import { CloseUpButton } from '../CloseUpButton.tsx'
 import { usePanelQuery } from '../use-panel-query.ts'
 import { DataDirDownload } from './DataDirDownload.tsx'
 import { DiskSettingSliders } from './DiskSettingSliders.tsx'
@@ -24,7 +17,7 @@ import { DiskFaultButtons } from './DiskFaultButtons.tsx'
 import { DiskSelectionDetails } from './DiskSelectionDetails.tsx'
 import { describeFileRole, formatFileSize } from './disk-texts.ts'
 import { pickDisplayedMember } from './displayed-member.ts'
-import { SegmentRecords } from './SegmentRecords.tsx'
+import { RecordPicker } from './RecordPicker.tsx'
 import { diskTexts } from '../../../i18n/disk-texts.ts'
 
 /** The "Disk" panel: one file of a member's data dir down to the bytes, and disk faults and limits. */
@@ -38,7 +31,7 @@ export function DiskPanel() {
   return (
     <section className={styles.panel} aria-label={t('wal')}>
       {world !== null && member !== undefined && (
-        // Keyed by member, so that switching members scrolls back to the end of the WAL.
+        // Keyed by member, so that another member's files are not shown while the query runs.
         <MemberDisk key={member.name} member={member} world={world} selection={selection} />
       )}
     </section>
@@ -54,38 +47,23 @@ interface MemberDiskProps {
 function MemberDisk({ member, world, selection }: MemberDiskProps) {
   const t = useT(diskTexts)
   const session = useSession()
-  const [userScale, setUserScale] = useState<number | null>(null)
-  const [length, setLength] = useState(1)
-  const [scrolled, setScrolled] = useState<DiskPanelQuery['scrolled']>([])
-  const { ref, size } = useElementSize<HTMLDivElement>()
-  const scale = clampWalStripScale(userScale ?? walStripScaleToFit(length, size.width), length)
   const selected = toDiskSelection(selection, member.name)
-  const response = usePanelQuery({
-    about: 'disk',
-    member: member.name,
-    segments: 1,
-    // Request three viewports of data, rounded up to 1 KiB, so that a growing strip does not change the query at every
-    // byte.
-    windowBytes: Math.ceil((3 * Math.max(320, size.width)) / scale / 1024) * 1024,
-    foldBytes: Math.max(1, Math.floor(5 / scale)),
-    scrolled,
-    selected,
-  })
+  const response = usePanelQuery({ about: 'disk', member: member.name, selected })
   const disk = response === null || typeof response === 'string' ? null : response.view.disk
-  // The first strip is that of the selected segment, or else of the newest.
-  const [first] = disk?.strips ?? []
   const find = (path: string | undefined) => disk?.files.find((one) => one.path === path)
   const file =
-    find(selected !== null && 'path' in selected ? selected.path : '') ?? find(first?.path) ?? disk?.files[0]
-  const strip = first?.path === file?.path ? first : undefined
-  if (strip !== undefined && Math.max(1, strip.bytes) !== length) setLength(Math.max(1, strip.bytes))
+    find(selected !== null && 'path' in selected ? selected.path : '') ??
+    find(disk?.segment?.path) ??
+    disk?.files[0]
+  const segment = disk?.segment?.path === file?.path ? disk?.segment : null
   const choose = (path: string, offset: number | null): void =>
     session.select({ kind: 'file', member: member.name, path, offset })
   return (
     <>
       {typeof response === 'string' && <p role="alert">{response}</p>}
-      <div className={styles.bar} ref={ref}>
+      <div className={styles.bar}>
         <MemberPicker world={world} shown={member.name} />
+        <CloseUpButton member={member.name} focus="wal" />
         {disk !== null && file !== undefined && (
           <FileSelect files={disk.files} shown={file.path} onSelect={(path) => choose(path, null)} />
         )}
@@ -94,24 +72,19 @@ function MemberDisk({ member, world, selection }: MemberDiskProps) {
         <>
           <FatalErrorBanner disk={disk} member={member.name} />
           <p className={styles.role}>
-            {strip !== undefined && (
+            {segment && (
               <>
-                <GlossaryTerm about="segment">{t('segment', strip)}</GlossaryTerm>
+                <GlossaryTerm about="segment">{t('segment', segment)}</GlossaryTerm>
                 {' · '}
               </>
             )}
             {file === undefined ? t('none') : `${formatFileSize(file, t)} · ${describeFileRole(file.why, t)}`}
           </p>
-          {strip !== undefined && (
-            <SegmentRecords
-              key={strip.path}
-              disk={disk}
-              strip={strip}
-              member={member.name}
-              scale={scale}
-              onScale={setUserScale}
-              onSelect={(offset) => choose(strip.path, offset)}
-              onLoadFrom={(from) => setScrolled(from === null ? [] : [{ path: strip.path, from }])}
+          {segment && (
+            <RecordPicker
+              segment={segment}
+              selected={disk.card?.kind === 'record' ? disk.card.record.item.offset : null}
+              onSelect={(offset) => choose(segment.path, offset)}
             />
           )}
           <DiskSelectionDetails disk={disk} />

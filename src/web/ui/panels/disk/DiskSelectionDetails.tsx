@@ -4,21 +4,18 @@ import { useT } from '../../../i18n/use-t.ts'
 import type { DbFileDetails, DiskFilesView, SnapFileDetails } from '../../../../model/protocol/view/disk.ts'
 import { WalRecordHexDump } from '../../bytes/WalRecordHexDump.tsx'
 import { GlossaryTerm } from '../../kit/GlossaryTerm.tsx'
-import { PHONE_MEDIA_QUERY, useMediaQuery } from '../../kit/use-media.ts'
 import { formatThousands, type DiskPanelTranslator } from './disk-texts.ts'
 import styles from './DiskSelectionDetails.module.css'
 import { diskTexts } from '../../../i18n/disk-texts.ts'
 
 /** Shows the details of the selected WAL record, snapshot file or database file. */
 export function DiskSelectionDetails({ disk }: { readonly disk: DiskFilesView }) {
-  const isPhone = useMediaQuery(PHONE_MEDIA_QUERY)
   const { card } = disk
   if (card === null) return null
   switch (card.kind) {
     case 'record':
       return (
-        // On a phone, the bytes would appear below the visible part of the panel.
-        <div className={styles.slot} ref={isPhone ? scrollIntoView : undefined}>
+        <div className={styles.slot}>
           <WalRecordHexDump card={card.record} />
         </div>
       )
@@ -27,10 +24,6 @@ export function DiskSelectionDetails({ disk }: { readonly disk: DiskFilesView })
     case 'db':
       return <DbFileCard path={card.path} db={card.db} />
   }
-}
-
-function scrollIntoView(element: HTMLElement | null): void {
-  element?.scrollIntoView({ block: 'nearest' })
 }
 
 function SnapFileCard({ path, snap }: { readonly path: string; readonly snap: SnapFileDetails }) {

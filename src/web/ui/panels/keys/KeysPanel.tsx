@@ -9,16 +9,17 @@ import controls from '../../kit/controls.module.css'
 import { GlossaryTerm } from '../../kit/GlossaryTerm.tsx'
 import { KeyRequestForm } from './KeyRequestForm.tsx'
 import styles from './KeysPanel.module.css'
-import { KeyHistoryTab } from './KeyHistoryTab.tsx'
+import { KeySpace } from './KeySpace.tsx'
+import { CloseUpButton } from '../CloseUpButton.tsx'
 import { keyPanelTexts } from '../../../i18n/keys-texts.ts'
 
 /** The user's prefix filter and read revision in the Keys panel. A `read` of 0 means the latest revision. */
-export interface KeysPanelState {
+interface KeysPanelState {
   readonly prefix: string
   readonly read: number
 }
 
-/** The "Keys" panel: one member's key space, as a timeline of revisions. */
+/** The "Keys" panel: one member's key space, and a form that sends requests to it. */
 export function KeysPanel() {
   const t = useT(keyPanelTexts)
   const world = useApp((state) => state.moment?.world ?? null)
@@ -31,11 +32,6 @@ export function KeysPanel() {
   if (chosen !== null && chosen !== lastMember) setLastMember(chosen)
   const member = world === null ? null : pickMember(world, inside ?? chosen ?? lastMember)
   if (member === null) return <p className={styles.empty}>{t(world === null ? 'loading' : 'noMember')}</p>
-  const viewProps = {
-    member,
-    read: view.read,
-    onRead: (read: number) => setView({ ...view, read }),
-  }
   return (
     <section className={styles.panel} aria-label={t('title')}>
       <div className={styles.bar}>
@@ -43,8 +39,7 @@ export function KeysPanel() {
           member={member}
           onChoose={inside === null ? setLastMember : (name) => session.lookInside(name)}
         />
-        <label className={`${styles.field} ${styles.filter}`}>
-          <span>{t('filterShort')}</span>
+        <label className={styles.field}>
           <input
             aria-label={t('filter')}
             value={view.prefix}
@@ -78,12 +73,14 @@ export function KeysPanel() {
             {t('now')}
           </button>
         )}
+        <span className={styles.closeUps}>
+          <CloseUpButton member={member} focus="revisions" />
+          <CloseUpButton member={member} focus="db" />
+        </span>
       </div>
-      <KeyHistoryTab
-        {...viewProps}
-        prefix={toBinaryString(encodeUtf8(view.prefix))}
-        onPages={() => session.lookInside(member, 'db')}
-      />
+      <div className={styles.view}>
+        <KeySpace member={member} prefix={toBinaryString(encodeUtf8(view.prefix))} read={view.read} />
+      </div>
       <KeyRequestForm member={member} read={view.read} />
     </section>
   )

@@ -1,41 +1,25 @@
 import { useT } from '../../../i18n/use-t.ts'
-import { useApp, useSession } from '../../../session/session-context.tsx'
-import type { KeyHistoryLane, KeySpaceView } from '../../../../model/protocol/view/keys.ts'
+import { useSession } from '../../../session/session-context.tsx'
+import type { KeyRow } from '../../../../model/protocol/view/keys.ts'
 import controls from '../../kit/controls.module.css'
 import { GlossaryTerm } from '../../kit/GlossaryTerm.tsx'
 import styles from './KeysPanel.module.css'
-import { formatKeyForDisplay, bytesToDisplayText, truncateMiddle } from '../key-text.ts'
+import { formatKeyForDisplay, bytesToDisplayText, truncateMiddle } from '../../../../model/key-text.ts'
 import { keyPanelTexts } from '../../../i18n/keys-texts.ts'
 
 /**
- * Shows the selected key at the read line: its value, create_revision, mod_revision and version, and a link to the log
+ * Shows the selected key at the read revision: its value, create_revision, mod_revision and version, and a link to the log
  * entry that wrote it.
  */
-export function SelectedKeyDetails({
-  member,
-  lane,
-  space,
-}: {
-  readonly member: string
-  readonly lane: KeyHistoryLane
-  readonly space: KeySpaceView
-}) {
+export function SelectedKeyDetails({ member, row }: { readonly member: string; readonly row: KeyRow }) {
   const t = useT(keyPanelTexts)
   const session = useSession()
-  const hover = useApp(({ view }) => (view.hover?.kind === 'entry' ? view.hover : null))
-  const hoveredMarker = lane.markers.find(
-    (marker) => marker.kind === 'put' && hover !== null && marker.index === hover.index,
-  )
-  const shown = hoveredMarker?.kind === 'put' ? hoveredMarker : lane.read
-  const last = lane.markers.findLast(
-    (marker) => marker.kind === 'delete' && marker.revision <= space.read.revision,
-  )
-  const marker = lane.markers.find((one) => one.kind === 'put' && one.revision === shown?.mod)
-  const entry = marker !== undefined && marker.kind === 'put' && marker.index > 0 ? marker : null
+  const { key, read: shown, deletedAt } = row
+  const entry = shown !== null && shown.entry.index > 0 ? shown.entry : null
   return (
     <p className={styles.detail}>
       <b className={styles.mono}>
-        {truncateMiddle(formatKeyForDisplay(lane.key), 40)}
+        {truncateMiddle(formatKeyForDisplay(key), 40)}
         {shown !== null && ` = ${truncateMiddle(bytesToDisplayText(shown.value), 40)}`}
       </b>
       {shown !== null && (
@@ -44,9 +28,9 @@ export function SelectedKeyDetails({
           <GlossaryTerm about="version">{t('version', { n: shown.version })}</GlossaryTerm>
         </span>
       )}
-      {shown === null && last?.kind === 'delete' && (
+      {shown === null && deletedAt !== null && (
         <span>
-          {t('deletedAt', { n: last.revision })} ·{' '}
+          {t('deletedAt', { n: deletedAt })} ·{' '}
           <GlossaryTerm about="version-zero">{t('version', { n: 0 })}</GlossaryTerm>
         </span>
       )}
@@ -60,7 +44,7 @@ export function SelectedKeyDetails({
           aria-label={t('showEntry', entry)}
           onClick={() => {
             session.switchView('logs')
-            session.select({ kind: 'entry', member, index: entry.index, term: entry.term })
+            session.select({ kind: 'entry', member, ...entry })
           }}
         >
           {t('entry', entry)}

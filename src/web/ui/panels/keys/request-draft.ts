@@ -65,8 +65,8 @@ export const EMPTY_REQUEST_DRAFT: RequestDraft = {
 }
 
 /**
- * Builds the client request from a draft, or returns null if a field is missing or invalid. `read` is the revision at
- * the read line (0 for the latest).
+ * Builds the client request from a draft, or returns null if a field is missing or invalid. `read` is the revision
+ * in the panel's `--rev` field (0 for the latest).
  */
 export function draftToRequest(draft: RequestDraft, read: number): ClientRequest | null {
   const { verb, key, value, lease } = draft

@@ -6,32 +6,11 @@ import { isClusterHiddenByQuiz } from '../../../session/machines/story-machine.t
 import { getStoryCaptionAt } from '../../../session/machines/story-state.ts'
 import { useApp, useWorldWithoutTimers, useStorySelector } from '../../../session/session-context.tsx'
 import type { StorySideViewSpec } from '../../../../model/story/side-view.ts'
-import { ClientsFigure, RecentResponses } from './ClientsFigure.tsx'
-import { KeysFigure, LeasesFigure } from './KeyFigures.tsx'
-import { ClusterSummaryRow } from './ClusterSummaryRow.tsx'
-import { MembershipFigure, ReleasesFigure } from './MemberFigures.tsx'
-import { HighlightedMessages } from './HighlightedMessages.tsx'
-import type { FigureProps } from './figure-parts.tsx'
-import styles from './StoryFigure.module.css'
-import { TerminalFigure } from './TerminalFigure.tsx'
 import { storyFigureTexts } from '../../../i18n/story-figure-texts.ts'
-
-interface FigureSpec {
-  readonly Component: ComponentType<FigureProps>
-  /** Whether the figure already shows client responses, so that they need not be listed under it. */
-  readonly showsResponses?: true
-}
-
-/** The story figures, keyed by the argument of a story's `show` line. Other arguments display a panel instead. */
-export const STORY_FIGURES: Readonly<Record<string, FigureSpec>> = {
-  keys: { Component: KeysFigure },
-  leases: { Component: LeasesFigure },
-  members: { Component: MembershipFigure },
-  releases: { Component: ReleasesFigure },
-  clients: { Component: ClientsFigure, showsResponses: true },
-  'only clients': { Component: ClientsFigure, showsResponses: true },
-  console: { Component: TerminalFigure, showsResponses: true },
-}
+import { STORY_FIGURES } from '../../../renderer/figures/build-figure.ts'
+import { describeMemberRow, drawMemberRow } from '../../../renderer/figures/member-row.ts'
+import { FigureImage, FigureView } from './FigureView.tsx'
+import styles from './StoryFigure.module.css'
 
 export interface StoryFigureProps {
   readonly shown: StorySideViewSpec
@@ -51,7 +30,7 @@ export function StoryFigure({ shown, Panel, children }: StoryFigureProps) {
   const caption = useStorySelector(({ context }) => getStoryCaptionAt(context.story, context))
   const isReady = useStorySelector(({ context }) => context.captionAt !== null || context.story?.task != null)
   const isCovered = useStorySelector(isClusterHiddenByQuiz)
-  const [isSessionReady, isPresenting] = useApp(({ status, view }) => [status.kind === 'ready', view.present])
+  const isSessionReady = useApp(({ status }) => status.kind === 'ready')
   // The user's choices apply only until the next caption.
   const [override, setOverride] = useState<{ at: typeof caption; showsStage?: boolean }>({
     at: null,
@@ -60,14 +39,17 @@ export function StoryFigure({ shown, Panel, children }: StoryFigureProps) {
   if (world === null || !isReady || (children !== undefined && (isCovered || !isSessionReady)))
     return children
   const { members } = world
-  const figure = STORY_FIGURES[shown.view]
+  const build = STORY_FIGURES[shown.view]
   // A side-by-side comparison of two runs is drawn on the stage, so show the stage by default.
   const isStageShown = children !== undefined && (chosen.showsStage ?? caption?.beside != null)
   const Chevron = isStageShown ? ChevronUp : ChevronDown
   return (
     <div className={styles.storyFigure} data-subject={shown.view}>
       {children !== undefined && (
-        <ClusterSummaryRow world={world}>
+        <div className={styles.row}>
+          <div role="img" aria-label={describeMemberRow(world, t)} data-drawn="figure">
+            <FigureImage drawing={drawMemberRow(world)} />
+          </div>
           <button
             type="button"
             className={styles.fold}
@@ -77,20 +59,16 @@ export function StoryFigure({ shown, Panel, children }: StoryFigureProps) {
           >
             {members.length < 6 && t('picture')} <Chevron size={18} aria-hidden />
           </button>
-        </ClusterSummaryRow>
+        </div>
       )}
       {isStageShown ? (
         children
-      ) : figure === undefined ? (
+      ) : build === undefined ? (
         <div className={styles.panel} data-drawn="figure">
           <Panel />
         </div>
       ) : (
-        <div className={styles.figure} data-drawn="figure" tabIndex={0} role="group" aria-label={t('figure')}>
-          <figure.Component world={world} />
-          {children !== undefined && <HighlightedMessages />}
-          {figure.showsResponses !== true && !isPresenting && <RecentResponses world={world} />}
-        </div>
+        <FigureView build={build} world={world} replacesStage={children !== undefined} />
       )}
     </div>
   )

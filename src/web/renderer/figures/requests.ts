@@ -1,24 +1,21 @@
-import { comparePos, type Pos } from '../../../../model/position.ts'
-import { WORKLOAD_CLIENT_NAME } from '../../../../model/input/client-name.ts'
-import type { WatcherView } from '../../../../model/protocol/view/keys.ts'
-import type { ClientRequestView, MemberView, World } from '../../../../model/protocol/view/world.ts'
-import type { PlayedScriptLine } from '../../../../model/story/story.ts'
-import { formatClientCommand } from '../../../i18n/captions/caption-data.ts'
-import type { CatalogTranslator } from '../../../i18n/catalog.ts'
-import type { storyFigureTexts } from '../../../i18n/story-figure-texts.ts'
+import { comparePos, type Pos } from '../../../model/position.ts'
+import { WORKLOAD_CLIENT_NAME } from '../../../model/input/client-name.ts'
+import type { WatcherView } from '../../../model/protocol/view/keys.ts'
+import type { ClientRequestView, World } from '../../../model/protocol/view/world.ts'
+import type { PlayedScriptLine } from '../../../model/story/story.ts'
+import { formatClientCommand } from '../../i18n/captions/caption-data.ts'
+import type { CatalogTranslator } from '../../i18n/catalog.ts'
+import type { storyFigureTexts } from '../../i18n/story-figure-texts.ts'
+import type { FigureRequest } from './figure.ts'
 
-/** The content of the story figures. The page renders it as HTML, and posters as SVG. */
+export type FigureTranslator = CatalogTranslator<typeof storyFigureTexts>
 
 /** Limits for the list under a figure: completed requests, pending requests, and lines per response. */
 const MAX_COMPLETED = 2
 const MAX_PENDING = 3
 const MAX_OUTPUT_LINES = 3
 
-export type NamedRequest = ClientRequestView & { readonly client: string }
-
-export function isVoterOrLearner({ isVoter, isLearner }: MemberView): boolean {
-  return isVoter || isLearner
-}
+type NamedRequest = ClientRequestView & { readonly client: string }
 
 /** Returns each client's latest requests and its open watches. */
 export function listLatestRequests(world: World): readonly NamedRequest[] {
@@ -60,10 +57,10 @@ function clientRequests({ clients }: World): readonly NamedRequest[] {
 
 /** Formats a request and its response. `status` is empty if the output says it all. */
 export function formatRequest(
-  one: ClientRequestView,
+  one: NamedRequest,
   watchers: readonly WatcherView[],
-  t: CatalogTranslator<typeof storyFigureTexts>,
-): { readonly command: string; readonly output: string; readonly status: string } {
+  t: FigureTranslator,
+): FigureRequest {
   const { state, what } = one
   const hasNoResponse = state === 'timeout' || state === 'lost' || state === 'unavailable'
   const changes = watchers.find(({ request }) => request === one.request)?.changes ?? []
@@ -76,8 +73,9 @@ export function formatRequest(
       ? t(one.responseCount > 0 ? 'listens' : 'waits')
       : t(hasNoResponse ? 'noAnswer' : what.verb === 'get' ? 'nothing' : 'done')
   return {
+    sender: one.client,
     command: formatClientCommand(what).replace(/if -; then |; else -$/g, ''),
-    output: output.join(' · '),
+    output: output.join(' · ').replaceAll(/\s+/g, ' '),
     status: output.length === 0 || state === 'waiting' ? status : '',
   }
 }
@@ -89,12 +87,6 @@ export function formatRequest(
 function outputLines({ text, what }: ClientRequestView): readonly string[] {
   const lines = text.split('\n').filter((line) => line.trim() !== '' && !line.startsWith('ETCD_'))
   return what.verb === 'txn' ? lines.slice(0, 1) : lines.slice(-MAX_OUTPUT_LINES)
-}
-
-/** Returns a member's value for a key: empty while it is down, `…` if it may be among the unlisted keys, else `–`. */
-export function formatMemberValue({ status, list }: MemberView, key: string): string {
-  const item = status === 'down' ? undefined : list.items.find((one) => one.key === key && !one.unconfirmed)
-  return item?.value ?? (status === 'down' ? '' : list.more > 0 ? '…' : '–')
 }
 
 /**

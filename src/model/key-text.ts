@@ -1,5 +1,4 @@
-import type { KeyChangeMarker } from '../../../model/protocol/view/keys.ts'
-import { fromBinaryString } from '../../../base/binary-string.ts'
+import { fromBinaryString } from '../base/binary-string.ts'
 
 /**
  * Returns whether a character is non-printable: a control character (C0, DEL, C1), a line or paragraph separator, or a
@@ -52,10 +51,6 @@ export function truncateMiddle(text: string, maxColumns: number): string {
   return `${units.slice(0, countFitting(widths, Math.ceil(room * 0.4))).join('')}…${units.slice(units.length - countFitting(widths.toReversed(), Math.floor(room * 0.6))).join('')}`
 }
 
-export function textWidthInColumns(text: string): number {
-  return Array.from(text).reduce((sum, unit) => sum + (unit > '\u2e7f' ? 2 : 1), 0)
-}
-
 function countFitting(widths: readonly number[], room: number): number {
   let taken = 0
   let n = 0
@@ -86,18 +81,4 @@ function tryDecode(bytes: Uint8Array): string | null {
 
 function escapeByte(byte: number): string {
   return `\\x${byte.toString(16).padStart(2, '0')}`
-}
-
-/** Returns the short label of a marker on the key timeline: a put's version, or the number of grouped changes. */
-export function keyVersionLabel(marker: KeyChangeMarker): string {
-  if (marker.kind === 'delete') return ''
-  if (marker.kind === 'put')
-    return marker.version < 10_000 ? String(marker.version) : shortCount(marker.version)
-  const changes = marker.puts + marker.deletes
-  return changes < 100 ? `×${changes}` : shortCount(changes)
-}
-
-/** Abbreviates a count: `1234` → `1k`. */
-function shortCount(n: number): string {
-  return n < 1000 ? String(n) : n < 1_000_000 ? `${Math.floor(n / 1000)}k` : `${Math.floor(n / 1_000_000)}M`
 }

@@ -1,0 +1,56 @@
+import { useId } from 'react'
+
+import { bytesToDisplayText, formatKeyForDisplay, truncateMiddle } from '../../../../model/key-text.ts'
+import type { KeyRow, KeySpaceView } from '../../../../model/protocol/view/keys.ts'
+import { keyPanelTexts } from '../../../i18n/keys-texts.ts'
+import { useT } from '../../../i18n/use-t.ts'
+import { useApp, useSession } from '../../../session/session-context.tsx'
+import styles from './KeysPanel.module.css'
+
+/** Long keys often differ only at their end, so they are shortened in the middle to this many columns. */
+const KEY_COLUMNS = 22
+
+/** Lists the keys with their values at the read revision. It is one tab stop, in which the arrow keys select a key. */
+export function KeyList({ space }: { readonly space: KeySpaceView }) {
+  const t = useT(keyPanelTexts)
+  const session = useSession()
+  const group = useId()
+  const selected = useApp(({ view: { selection } }) => (selection?.kind === 'key' ? selection.key : null))
+  const { rows, keys, read } = space
+  return (
+    <div className={styles.list}>
+      <table aria-label={t('table', { n: keys })}>
+        <thead>
+          <tr>
+            <th scope="col">{t('key')}</th>
+            <th scope="col">{t('valueAt', read)}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((row) => (
+            <tr key={row.key}>
+              <th scope="row">
+                <label>
+                  <input
+                    type="radio"
+                    name={group}
+                    checked={row.key === selected}
+                    onChange={() => session.select({ kind: 'key', key: row.key })}
+                  />
+                  {truncateMiddle(formatKeyForDisplay(row.key), KEY_COLUMNS)}
+                </label>
+              </th>
+              <td>{formatValue(row)}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {keys > rows.length && <p>{t('moreKeys', { n: keys - rows.length })}</p>}
+    </div>
+  )
+}
+
+function formatValue({ read }: KeyRow): string {
+  if (read === null) return '–'
+  return bytesToDisplayText(read.value) + (read.valueBytes > read.value.length ? '…' : '')
+}
