@@ -40,7 +40,10 @@ export function expectPictureToMatchFiles(run: SeekableRun, step: StorageStep): 
 }
 
 /** Exports a copy of the member after `change`, by file name. */
-function exportFiles(member: SimMember, change?: (copy: SimMember) => void): ReadonlyMap<string, Uint8Array> {
+export function exportFiles(
+  member: SimMember,
+  change?: (copy: SimMember) => void,
+): ReadonlyMap<string, Uint8Array> {
   const copy = member.clone()
   change?.(copy)
   return new Map(dataDirFiles(copy).map(({ path, bytes }) => [path.split('/').at(-1)!, bytes]))

@@ -80,7 +80,8 @@ export function noteMarks(picture: Picture): readonly Mark[] {
     (line, _, { length }) => wrapText(line, width, size, length > 1 ? 1 : room),
   )
   const all = title === undefined ? lines : [truncateText(title, width / 1.05, size), ...lines]
-  const top = box.y + box.height / 2 - ((all.length - 1) * leading) / 2 + BASELINE_EMS * size
+  const top =
+    box.y + (box.height - (room + Number(title !== undefined) - 1) * leading) / 2 + BASELINE_EMS * size
   const item = { kind: 'label', text: [title ?? [], paragraphs].flat().join(' · '), box } as const
   return [
     shapeMark('note', boxPath(box, CORNER), { fill: 'bg1', stroke: isError ? 'bad' : null, width: 2, item }),

@@ -55,7 +55,12 @@ function headingMarks(picture: Picture): readonly Mark[] {
   const after = estimateTextWidth(name, font.title, 680) + 6
   const subtitle = frame.t(density === 'narrow' ? 'rowsSubtitleBrief' : 'rowsSubtitle').split('\n')
   const newerRows = history === null ? 0 : measureGrid(history, picture).newerRows
-  const newer = { x: rows.x + rows.width, y: regions.readY + 4, anchor: 'end', size: font.small } as const
+  const newer = {
+    x: rows.x + rows.width,
+    y: regions.compactionY + 4,
+    anchor: 'end',
+    size: font.small,
+  } as const
   return [
     textMark('index:title', name, { ...style, y }),
     ...fittingLabel('index:subtitle', [frame.t('lanesSubtitle')], title.width - after - COUNTER_WIDTH, {

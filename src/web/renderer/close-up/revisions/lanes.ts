@@ -107,7 +107,7 @@ export function barMarks(bar: LivePiece<'bar'>, layer: 'body' | 'text', picture:
   const marks = (layer === 'body' ? bodyMarks : textMarks)(bar, width, lane, picture)
   const entered =
     enter?.phase === 'tick'
-      ? 4 * grown
+      ? 3 * grown - 0.8
       : enter?.phase === 'rebuild'
         ? 5 * enter.progress
         : (enter?.progress ?? 1)

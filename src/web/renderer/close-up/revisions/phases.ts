@@ -5,6 +5,9 @@ import type { Piece, PieceKind } from './pieces.ts'
 
 export type Phase = keyof ReturnType<typeof listPhases>
 
+/** The playback milliseconds in which a watch's cursor catches up, and in which one event reaches its client. */
+export const [CATCH_UP_MS, EVENT_FLIGHT_MS] = [2200, 1000]
+
 /** Returns the phases in their order, with their playback milliseconds. The holds are in model/pacing/close-up-holds.ts. */
 function listPhases({ before, after, causes, runs, crashes, starts, restores }: StorageChange) {
   const [was, is] = [before.revisions, after.revisions]
@@ -18,6 +21,7 @@ function listPhases({ before, after, causes, runs, crashes, starts, restores }: 
   const reads = asks && is.request?.verb === 'get'
   const isAnswered = reads && is.request?.error === null
   const cancels = continues && causes.includes('watch-notified') && is.watches.length < was.watches.length
+  const notifies = continues && causes.includes('watch-notified') && listEvents(is) !== listEvents(was)
   return {
     crash: crashes && 1300,
     discard: restores && 900,
@@ -29,7 +33,8 @@ function listPhases({ before, after, causes, runs, crashes, starts, restores }: 
     arrive: writes && runs && 750,
     tick: writes && 550,
     store: writes && 650,
-    notify: continues && listEvents(is) !== listEvents(was) && causes.includes('watch-notified') && 1900,
+    notify: notifies && !writes && CATCH_UP_MS,
+    deliver: notifies && EVENT_FLIGHT_MS,
     sweep: continues && is.compacted > was.compacted && 1400,
     fall: deletes && 1500,
     close: (deletes || (continues && is.compacted > was.compacted)) && 800,

@@ -16,11 +16,14 @@ import { findPhase } from '../../inside/choreography.ts'
 import { arrowMarks, fadeInOut, fallMarks, tokenMarks } from '../../inside/parts.ts'
 import { shapeMark, transformMarks, type Mark } from '../../mark.ts'
 import { measureGrid } from './grid.ts'
+import { CATCH_UP_MS, EVENT_FLIGHT_MS } from './phases.ts'
 import { findLane, formatWrite, presenceOf, type LivePiece, type Picture } from './picture.ts'
 import { isCurrentAt, laneId } from './pieces.ts'
 
 /** The least distance in pixels between a token's center and the edge of the close-up. */
 const TOKEN_MARGIN = 50
+/** How far a revision's dot is from the end of its column, in columns. */
+const DOT_BEFORE_COLUMN_END = 0.8
 
 /** Draws a write's token, which comes along its lane to the end of the history, and becomes the new bar there. */
 export function writeTokenMarks(bar: LivePiece<'bar'>, picture: Picture): readonly Mark[] {
@@ -74,18 +77,29 @@ function flyMarks(id: string, text: string, from: Point, to: Point, progress: nu
     : transformMarks(tokenMarks(id, text), { ...lerpPoint(from, to, easeCubicInOut(progress)), opacity })
 }
 
-/** Returns a watch's events, each with how far it has traveled to its client, from 0 to 1. New ones go one after the other. */
+/** Returns a watch's events, each with how far it has traveled to its client, from 0 to 1. It leaves as the cursor passes it. */
 export function listEventProgress(
-  { request, events }: RevisionWatch,
+  { request, events, position }: RevisionWatch,
   picture: Picture,
 ): readonly (readonly [RevisionWatch['events'][number], number])[] {
-  const notify = findPhase(picture, 'notify')
-  const before = notify?.transition.before.revisions?.watches.find((one) => one.request === request)
-  const fresh = events.filter(({ main }) => notify !== null && main > (before?.events.at(-1)?.main ?? 0))
+  const transition = findPhase(picture, 'deliver')?.transition
+  const before = transition?.before.revisions?.watches.find((one) => one.request === request)
+  if (transition === undefined || before === undefined) return events.map((event) => [event, 1])
+  const { phases } = transition
+  const catchUpMs = phases.has('notify') ? CATCH_UP_MS : 0
+  const elapsedMs = catchUpMs * (phases.get('notify') ?? 0) + EVENT_FLIGHT_MS * (phases.get('deliver') ?? 1)
   return events.map((event) => {
-    const turn = fresh.indexOf(event)
-    return [event, turn < 0 ? 1 : clamp(((notify?.progress ?? 1) * (fresh.length + 1) - turn) / 2)]
+    const passed = clamp(
+      (event.main - DOT_BEFORE_COLUMN_END - before.position) / (position - before.position),
+    )
+    const startMs = catchUpMs * invertEasing(passed)
+    return [event, event.main <= before.position ? 1 : clamp((elapsedMs - startMs) / EVENT_FLIGHT_MS)]
   })
+}
+
+/** Returns the progress at which `easeCubicInOut` reaches a value. */
+function invertEasing(eased: number): number {
+  return eased < 0.5 ? Math.cbrt(eased / 4) : 1 - Math.cbrt((1 - eased) / 4)
 }
 
 /** Draws a watch as an eye on its lane, after the last revision that it has seen, and sends its events to the note. */
