@@ -257,7 +257,8 @@ export const pictureTexts = {
   valuesNow: 'Values now',
   valuesAt: (p: { revision: number }) => `At revision ${p.revision}`,
   notFound: 'not found',
-  noKeys: 'No keys yet',
+  noKeys: 'No keys',
+  compactedSlot: 'compacted',
   indexNote: 'The index holds only revisions. Values come from the db.',
   downNote: 'The index was lost with the memory. A restart rebuilds it from the db’s rows.',
   rebuildNote: 'The index is rebuilt from the db’s rows.',
@@ -276,7 +277,7 @@ export const pictureTexts = {
   rowKeyFields: (p: { main: number; sub: number; isTombstone: boolean }) =>
     `main ${p.main}\nsub ${p.sub}${p.isTombstone ? '\nt (tombstone)' : ''}`,
   watchTitle: (p: { client: string; key: string }) => `${p.client} watches ${p.key}`,
-  noEvents: 'no events yet',
+  noEvents: (p: { revision: number }) => `waits at revision ${p.revision}`,
   getFails: (p: { revision: number }) => `Read at ${p.revision} fails`,
   watchFails: (p: { revision: number }) => `Watch from ${p.revision} canceled`,
   compactionFails: (p: { revision: number }) => `Compact at ${p.revision} fails`,

@@ -36,10 +36,11 @@ const MAX_LANES = 7
 /** Sizes in pixels. A label is the room for the keys, which has two widths so that it rarely changes. */
 const SIZES = {
   roomy: { column: 108, minLane: 36, maxLane: 92, maxBar: 46, label: 104, longLabelShare: 0.27 },
-  compact: { column: 76, minLane: 26, maxLane: 64, maxBar: 34, label: 84, longLabelShare: 0.3 },
+  compact: { column: 76, minLane: 26, maxLane: 68, maxBar: 38, label: 84, longLabelShare: 0.3 },
   narrow: { column: 60, minLane: 26, maxLane: 58, maxBar: 30, label: 52, longLabelShare: 0.32 },
 } as const
-const SLOTS = { min: 3, max: 10 }
+/** The least and the most slots that a stage has room for, and the number of them that a short history is spread over. */
+const SLOTS = { min: 3, max: 10, short: 4 }
 
 export function measureGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
   const { lanes: box, density, font } = viewpoint.regions
@@ -55,7 +56,8 @@ export function measureGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
   const hues = assignHues(shown)
   const isLong = shown.some(({ key }) => estimateTextWidth(key, font.value, 680, true) > sizes.label - 4)
   const labelWidth = isLong ? sizes.longLabelShare * box.width : sizes.label
-  const slots = clamp(Math.floor((box.width - labelWidth) / sizes.column), SLOTS.min, SLOTS.max)
+  const most = clamp(Math.floor((box.width - labelWidth) / sizes.column), SLOTS.min, SLOTS.max)
+  const slots = Math.min(most, Math.max(SLOTS.short, view.columns.length + Number(view.compacted > 0)))
   const [left, pitch] = [box.x + labelWidth, (box.width - labelWidth) / slots]
   return {
     lanes: shown

@@ -176,6 +176,6 @@ function describeWatch(picture: Picture): Note | null {
   )
   return {
     title: frame.t('watchTitle', { client: watch.client, key: watch.key === '' ? '*' : shorten(watch.key) }),
-    text: events.length === 0 ? frame.t('noEvents') : events.join('\n'),
+    text: events.length === 0 ? frame.t('noEvents', { revision: watch.position + 1 }) : events.join('\n'),
   }
 }

@@ -9,7 +9,7 @@ import type { CloseUpScene } from '../scene.ts'
 import { measureGrid } from './grid.ts'
 import { noteMarks, resultsMarks } from './gutter.ts'
 import { barMarks, laneMarks, speckMarks } from './lanes.ts'
-import { compactedShadeMarks, compactionLineMarks, readLineMarks } from './lines.ts'
+import { compactedLabelMarks, compactedShadeMarks, compactionLineMarks, readLineMarks } from './lines.ts'
 import { buildPicture, presenceOf, type Picture } from './picture.ts'
 import { foldMarks, overflowMarks, rowMarks } from './rows.ts'
 import { canceledWatchMarks, cursorMarks, lookupMarks, writeTokenMarks } from './tokens.ts'
@@ -34,7 +34,7 @@ export function revisionsCloseUpMarks(scene: CloseUpScene): readonly Mark[] {
     ...all('bar').flatMap((bar) => barMarks(bar, 'text', picture)),
     ...all('row').flatMap((row) => rowMarks(row, picture)),
     ...all('overflow').flatMap((overflow) => overflowMarks(overflow, picture)),
-    ...all('fold').flatMap((fold) => foldMarks(fold, picture)),
+    ...all('fold').flatMap((fold) => [...compactedLabelMarks(fold, picture), ...foldMarks(fold, picture)]),
     ...all('request').flatMap((request) => [
       ...lookupMarks(request, picture),
       ...canceledWatchMarks(request, picture),

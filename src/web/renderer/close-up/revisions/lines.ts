@@ -1,8 +1,9 @@
 /** The two lines that cross the history at a revision: the read line and the compaction line. */
 import { easeCubicInOut } from 'd3'
 
-import { boxAround, boxPath, clamp, lerp, ORIGIN } from '../../geometry.ts'
+import { boxAround, boxCenter, boxPath, clamp, lerp, ORIGIN } from '../../geometry.ts'
 import { findPhase } from '../../inside/choreography.ts'
+import { fittingLabel } from '../../inside/parts.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../../mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../../text-width.ts'
 import { compactionLineX, measureGrid } from './grid.ts'
@@ -84,6 +85,22 @@ export function compactedShadeMarks(line: LivePiece<'compactionLine'>, picture: 
   return box.width < 1
     ? []
     : [shapeMark(`${line.id}:shade`, boxPath(box), { fill: 'bg3', opacity: 0.7 * presenceOf(line) })]
+}
+
+/** Names the shaded slot once a compaction has emptied it. */
+export function compactedLabelMarks(fold: LivePiece<'fold'>, picture: Picture): readonly Mark[] {
+  const { frame, regions, history } = picture
+  const emptied = findPhase(picture, 'close')?.progress ?? 1
+  if (history === null || history.compacted === 0 || emptied < 1) return []
+  const { x, y } = boxCenter(fold.pose)
+  const style = {
+    x,
+    y: y + 4,
+    anchor: 'middle',
+    size: regions.font.small,
+    opacity: 1 - clamp(fold.pose.opacity),
+  } as const
+  return fittingLabel('db:compacted', [frame.t('compactedSlot')], fold.pose.width + 4, style)
 }
 
 export function compactionLineMarks(piece: LivePiece<'compactionLine'>, picture: Picture): readonly Mark[] {
