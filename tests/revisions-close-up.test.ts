@@ -24,6 +24,7 @@ import { fuzzSeeds } from './support/seeds.ts'
 
 const SECOND = 1_000_000
 const MEMBER = 'n1'
+const ON_MEMBER = '--endpoints=127.0.0.1:2379'
 const COMPACTED = 'etcdserver: mvcc: required revision has been compacted'
 
 /** Records lab script lines on the default cluster. They begin after 2 s. */
@@ -123,7 +124,7 @@ describe('what the revisions close-up shows', () => {
   })
 
   test('a watch lists the events that it was sent', () => {
-    const { texts } = show([...HISTORY, 'etcdctl watch city --rev=3 &', 'wait 200ms', TXN])
+    const { texts } = show([...HISTORY, `etcdctl watch city --rev=3 ${ON_MEMBER} &`, 'wait 200ms', TXN])
     expect(texts('note')).toEqual(['c1 watches city · 4: city=lima · 7: city=rome'])
   })
 
@@ -153,7 +154,7 @@ describe('what the revisions close-up shows', () => {
 /** A run with every motion of the close-up, some of them with a full window. */
 const TOUR = [
   ...HISTORY,
-  'etcdctl watch pet --rev=3 &',
+  `etcdctl watch pet --rev=3 ${ON_MEMBER} &`,
   'wait 200ms',
   TXN,
   ...put(
