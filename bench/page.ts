@@ -181,7 +181,7 @@ export async function measureMainThread(
 }
 
 /** Returns the average frames per second over `durationSeconds`. */
-async function measureFps(page: Page, durationSeconds: number): Promise<number> {
+export async function measureFps(page: Page, durationSeconds: number): Promise<number> {
   let frames = 0
   const counted = await seconds(async () => {
     frames = await page.evaluate<number>(countFrames(durationSeconds * 1000))

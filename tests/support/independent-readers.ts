@@ -9,6 +9,11 @@ export interface ReadEntry {
   readonly offset: number
 }
 
+export interface ReadRecord extends ReadEntry {
+  readonly type: string
+  readonly bytes: number
+}
+
 export interface ReadRow {
   readonly main: number
   readonly sub: number
@@ -50,11 +55,19 @@ function updateCrc32c(previous: number, bytes: Buffer): number {
 }
 
 const [ENTRY_RECORD, CRC_RECORD] = [2, 4]
+const RECORD_TYPES = ['', 'metadata', 'entry', 'state', 'crc', 'snapshot']
 
-/** Returns a segment's entry records, up to the first record that is incomplete or fails its CRC. */
+/** Returns a segment's entry records, as far as `readWalRecords` can read it. */
 export function readWalEntries(file: Uint8Array): readonly ReadEntry[] {
+  return readWalRecords(file).flatMap(({ type, index, term, offset }) =>
+    type === 'entry' ? { index, term, offset } : [],
+  )
+}
+
+/** Returns a segment's records, up to the first that is incomplete or fails its CRC. Only entries have an index and a term. */
+export function readWalRecords(file: Uint8Array): readonly ReadRecord[] {
   const bytes = Buffer.from(file)
-  const entries: ReadEntry[] = []
+  const records: ReadRecord[] = []
   try {
     for (let offset = 0, crc = 0; offset < bytes.length;) {
       const [length, last] = [bytes.readUIntLE(offset, 6), bytes.readUInt8(offset + 7)]
@@ -65,16 +78,14 @@ export function readWalEntries(file: Uint8Array): readonly ReadEntry[] {
       const data = buffers[3] ?? Buffer.alloc(0)
       crc = type === CRC_RECORD ? stored : updateCrc32c(crc, data)
       if (crc !== stored) break
-      if (type === ENTRY_RECORD) {
-        const [, , term = 0, index = 0] = readFields(data).numbers
-        entries.push({ index, term, offset })
-      }
+      const [, , term = 0, index = 0] = type === ENTRY_RECORD ? readFields(data).numbers : []
+      records.push({ type: RECORD_TYPES[type ?? 0] ?? '', index, term, offset, bytes: end - offset })
       offset = end
     }
   } catch {
     // A damaged record ends the segment.
   }
-  return entries
+  return records
 }
 
 function hasValidChecksum(meta: Buffer): boolean {

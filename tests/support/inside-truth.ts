@@ -55,9 +55,9 @@ const lastOf = <T>(all: readonly T[], count: number): readonly T[] =>
 function expectWalToMatch({ items, count }: Picture, { view }: StorageStep, member: SimMember): void {
   const [files, crashed] = [exportFiles(member), exportFiles(member, ({ disk }) => disk.crash())]
   const names = [...files.keys()].filter((name) => name.endsWith('.wal'))
-  const trays = items('wal-segment').toSorted((a, b) => b.box.y - a.box.y)
+  const trays = items('wal-segment').toSorted((a, b) => a.box.y - b.box.y)
   expect(trays.map(({ text }) => text)).toEqual(lastOf(names, Math.max(1, trays.length)))
-  expect(trays.length + (count('wal:limits', /^(\d+) older/) ?? 0)).toBe(names.length)
+  expect(trays.length + (count('wal:older') ?? 0)).toBe(names.length)
   for (const { name, records, olderRecords } of view.wal.segments) {
     const entries = readWalEntries(files.get(name)!)
     const surviving = readWalEntries(crashed.get(name) ?? new Uint8Array(0)).length

@@ -1,4 +1,8 @@
-import type { ClusterConfig } from '../../src/model/recording/config.ts'
+import { defaultClusterConfig, type ClusterConfig } from '../../src/model/recording/config.ts'
+import { RECORDING_VERSION, type Recording } from '../../src/model/recording/recording.ts'
+import { parseLabScript } from '../../src/model/script/lab-script.ts'
+import { Simulation } from '../../src/sim/cluster/simulation.ts'
+import { LabScriptRunner } from '../../src/sim/script/lab-runner.ts'
 
 export const STORAGE_CONFIG: Partial<ClusterConfig> = {
   snapshotCount: 8,
@@ -41,3 +45,19 @@ export const STORAGE_SCRIPT = [
     'wait 1s',
   ].flatMap((lines) => ['wait 400ms', lines]),
 ].join('\n')
+
+/** Runs `STORAGE_SCRIPT`, and returns its recording and the simulated time at which it ends. */
+export function recordStorageScript(release?: ClusterConfig['release']): {
+  recording: Recording
+  end: number
+} {
+  const config = { ...defaultClusterConfig(3, release), ...STORAGE_CONFIG }
+  const lines = parseLabScript(STORAGE_SCRIPT)
+  if (!lines.ok) throw new Error(lines.error)
+  const runner = new LabScriptRunner(Simulation.create(1, config))
+  runner.runScript(lines.value)
+  return {
+    recording: { version: RECORDING_VERSION, seed: 1, config, inputs: runner.inputs },
+    end: runner.pos.at,
+  }
+}

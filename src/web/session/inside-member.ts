@@ -18,6 +18,14 @@ export function selectInsideMember({ view: { inside, selection }, moment }: AppS
   return wanted.find((name) => moment.world.members.some((member) => member.name === name)) ?? null
 }
 
+/**
+ * Returns the member that the stage draws from the inside, or null. Until the opened member's storage has arrived from the
+ * worker, the stage keeps its previous picture, so that the member never appears as an empty box.
+ */
+export function selectDrawnMember({ view, run }: Pick<AppState, 'view' | 'run'>): Name | null {
+  return view.inside === null ? null : run.reportedMember
+}
+
 /** Returns the opened member and its close-up, or null if the stage shows the whole cluster. */
 export function getOpenedMember(state: AppState): OpenedMember | null {
   const { inside, focus } = state.view

@@ -66,6 +66,8 @@ export interface RunState {
   readonly segments: readonly PacingSegment[]
   /** The storage steps of the member that was opened last, oldest first. May include steps after the displayed moment. */
   readonly storage: readonly StorageStep[]
+  /** The member whose storage the worker is reporting, or null. After a member is opened, this follows with the next reset. */
+  readonly reportedMember: Name | null
   readonly simulatedTo: SimMicros
   /** Furthest simulated time that has been played, updated on every step. The timeline is blank beyond it. */
   readonly seenTo: SimMicros

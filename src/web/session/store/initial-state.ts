@@ -38,6 +38,7 @@ const EMPTY_RUN_STATE: RunState = {
   eventLog: [],
   segments: [],
   storage: [],
+  reportedMember: null,
   simulatedTo: 0,
   seenTo: 0,
   branches: [],

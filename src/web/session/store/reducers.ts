@@ -57,6 +57,7 @@ export function applyRunReset(state: AppState, reset: RunResetMessage): AppState
     segments: reset.segments,
     // The cutaway keeps its contents while it closes.
     storage: reset.storage.length === 0 && state.view.inside === null ? before.storage : reset.storage,
+    reportedMember: reset.storage.at(-1)?.view.member ?? null,
     simulatedTo: reset.pos.at,
     seenTo,
     branches: updateAbandonedBranches(before, reset),

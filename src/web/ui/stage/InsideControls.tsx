@@ -40,7 +40,15 @@ export function InsideControls({
 
 /** The least width and height of a part's button, in pixels (WCAG 2.5.8). */
 const MIN_PART_SIZE = 24
-const PART_KINDS = ['entry', 'wal-segment', 'key', 'db-row', 'db-page'] as const
+const PART_KINDS = [
+  'entry',
+  'wal-segment',
+  'wal-record',
+  'wal-other-record',
+  'key',
+  'db-row',
+  'db-page',
+] as const
 
 /** One tab stop that lets the keyboard and a screen reader go through the entries, segments, keys and rows. */
 function PartButtons({ member, items }: { readonly member: string; readonly items: readonly DrawnItem[] }) {
@@ -52,6 +60,8 @@ function PartButtons({ member, items }: { readonly member: string; readonly item
       {PART_KINDS.flatMap((kind) =>
         items
           .filter((item) => item.kind === kind && item.member === member)
+          // In the overview, a record selects its entry, which has a button already.
+          .filter((item) => item.kind !== 'wal-record' || item.record !== undefined)
           .map((item) => (
             <ToolbarButton
               key={item.id}

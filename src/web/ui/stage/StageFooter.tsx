@@ -6,7 +6,12 @@ import { HANDHELD_MEDIA_QUERY, PHONE_MEDIA_QUERY, useMediaQuery } from '../kit/u
 import { CardDock } from './CardDock.tsx'
 import { FaultToolPrompt } from './FaultToolPrompt.tsx'
 import { useIsSequenceShown } from './use-stage-controls.ts'
-import { LazyClientForm, LazyDockedSelectionToolbar, LazyEntryCard } from './lazy-controls.ts'
+import {
+  LazyClientForm,
+  LazyDockedSelectionToolbar,
+  LazyEntryCard,
+  LazyWalRecordCard,
+} from './lazy-controls.ts'
 
 /**
  * Holds the controls that must not cover a member: the client form, a card, the selection toolbar or the tool prompt. It sits
@@ -17,6 +22,10 @@ export function StageFooter({ docked }: { readonly docked: boolean }) {
   const world = useCoarseWorld()
   const [selection, embed, stage] = useApp(
     ({ view }) => [view.selection, view.embed, view.inside === null ? view.stage : null] as const,
+  )
+  // The Disk panel shows the selected record itself.
+  const hasRecordCard = useApp(
+    ({ view }) => view.focus === 'wal' && !(view.isDetailsOpen && view.panel === 'disk'),
   )
   const armed = useUiModeSelector(selectArmedTool)
   const isPlayground = useApp(
@@ -44,6 +53,12 @@ export function StageFooter({ docked }: { readonly docked: boolean }) {
     return (
       <CardDock staysBelow={stage === 'logs'}>
         <LazyEntryCard selected={selection} />
+      </CardDock>
+    )
+  if (hasRecordCard && selection?.kind === 'file' && selection.offset !== null && armed === null)
+    return (
+      <CardDock>
+        <LazyWalRecordCard selected={selection} />
       </CardDock>
     )
   if (locked || !docked) return null

@@ -8,7 +8,7 @@ import { distance, nearestPointInBox, type Point } from '../../renderer/geometry
 import type { InsideOptions } from '../../renderer/input.ts'
 import type { DrawnItem, WalRecordPlace } from '../../renderer/mark.ts'
 import { getStoryInsideView } from '../../../model/story/side-view.ts'
-import { selectInsideMember } from '../../session/inside-member.ts'
+import { selectDrawnMember } from '../../session/inside-member.ts'
 import { getStoryCaptionAt } from '../../session/machines/story-state.ts'
 import { useApp, useStorySelector } from '../../session/session-context.tsx'
 import type { AppSelection, AppState } from '../../session/store/app-state.ts'
@@ -17,8 +17,7 @@ const WAL_DIR = 'member/wal/'
 
 /** Returns the renderer's options for the inside view, or undefined in the cluster view. */
 export function useInsideOptions(): InsideOptions | undefined {
-  // While a story moves to a step, the member that it opens may not exist yet.
-  const member = useApp((state) => (state.view.inside === null ? null : selectInsideMember(state)))
+  const member = useApp(selectDrawnMember)
   const [focus, half, line, selection] = useApp(
     ({ view }) => [view.focus, view.half, view.line, view.selection] as const,
   )

@@ -7,6 +7,9 @@ export const LazyClientForm = lazyComponent(async () => (await import('./ClientF
 export const LazyEntryCard = lazyComponent(
   async () => (await import('../selection-card/EntryCard.tsx')).EntryCard,
 )
+export const LazyWalRecordCard = lazyComponent(
+  async () => (await import('../selection-card/WalRecordCard.tsx')).WalRecordCard,
+)
 export const LazySelectionToolbar = lazyComponent(
   async () => (await import('./SelectionToolbar.tsx')).SelectionToolbar,
 )

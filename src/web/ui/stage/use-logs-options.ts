@@ -1,6 +1,7 @@
 import { useMemo } from 'react'
 
 import type { LogsOptions } from '../../renderer/input.ts'
+import { selectDrawnMember } from '../../session/inside-member.ts'
 import { useApp } from '../../session/session-context.tsx'
 import type { AppState } from '../../session/store/app-state.ts'
 
@@ -11,9 +12,9 @@ export function selectIsLogsShown({ view }: Pick<AppState, 'view'>): boolean {
 /** Returns the renderer's options for the Logs view, or undefined in any other view. */
 export function useLogsOptions(): LogsOptions | undefined {
   const [isShown, notation, end, entry] = useApp(
-    ({ view }) =>
+    ({ view, run }) =>
       [
-        selectIsLogsShown({ view }),
+        view.stage === 'logs' && selectDrawnMember({ view, run }) === null,
         view.showsNotation,
         view.logsEnd,
         view.selection?.kind === 'entry' ? view.selection : null,

@@ -1,5 +1,113 @@
-import type { CloseUpControlsProps } from './controls-props.ts'
+import { useState, type KeyboardEvent, type PointerEvent } from 'react'
 
-export function WalControls(_: CloseUpControlsProps) {
-  return null
+import type { WalView } from '../../../../model/protocol/view/storage.ts'
+import { useT } from '../../../i18n/use-t.ts'
+import { limitShare, measureWal, pickByteScale } from '../../../renderer/close-up/wal/geometry.ts'
+import { boxAround, boxCenter, clamp, type Box } from '../../../renderer/geometry.ts'
+import { useApp, useSession } from '../../../session/session-context.tsx'
+import { toLocalPoint } from '../../kit/local-point.ts'
+import { usePlaybackHold } from '../../kit/use-playback-hold.ts'
+import { selectStorage } from '../inside-selection.ts'
+import { boxStyle } from '../StageHitTargets.tsx'
+import { useStageControls } from '../use-stage-controls.ts'
+import type { CloseUpControlsProps } from './controls-props.ts'
+import styles from './WalControls.module.css'
+
+/** The limit moves in steps of this share of the scale, rounded to a power of two. */
+const STEP_SHARE = 1 / 20
+/** The smallest limit in bytes, which holds a segment's header and a few entries. */
+const MIN_LIMIT_BYTES = 256
+/** The pixels that a pointer must move before it counts as a drag. */
+const DRAG_THRESHOLD = 4
+const KEY_STEPS: Readonly<Record<string, number>> = {
+  ArrowLeft: -1,
+  ArrowDown: -1,
+  ArrowRight: 1,
+  ArrowUp: 1,
+  PageDown: -4,
+  PageUp: 4,
+  Home: -Infinity,
+  End: Infinity,
+}
+
+/** Lets the user drag the WAL's limit line. */
+export function WalControls({ closeUp, items }: CloseUpControlsProps) {
+  const wal = useApp((state) => selectStorage(state)?.wal)
+  const handle = items.find(({ id }) => id === 'wal:limit')?.box
+  if (!useStageControls().hasTabs || wal === undefined || handle === undefined) return null
+  return <LimitSlider wal={wal} handle={handle} rows={measureWal(closeUp.space).rows} />
+}
+
+/** Previews the limit while it is dragged, and changes it on all members on release or on a key press. */
+function LimitSlider({
+  wal,
+  handle,
+  rows,
+}: {
+  readonly wal: WalView
+  readonly handle: Box
+  readonly rows: Box
+}) {
+  const t = useT('picture')
+  const label = useT('stage')('segmentLimit')
+  const session = useSession()
+  const [drag, setDrag] = useState<{ readonly startX: number; readonly bytes: number | null } | null>(null)
+  usePlaybackHold(drag !== null)
+  const scale = pickByteScale(wal)
+  const step = 2 ** Math.round(Math.log2(STEP_SHARE * scale.span))
+  const lineX = rows.x + rows.width * limitShare(wal, scale)
+  const snap = (bytes: number): number =>
+    clamp(step * Math.round(bytes / step), Math.min(MIN_LIMIT_BYTES, wal.segmentBytes), scale.span)
+  const change = (value: number): void => {
+    if (value !== wal.segmentBytes) void session.act({ kind: 'limit', setting: 'walSegmentBytes', value })
+  }
+  const handlePointerMove = (event: PointerEvent<HTMLElement>): void => {
+    if (drag === null) return
+    const moved = toLocalPoint(event, event.currentTarget).x - drag.startX
+    if (drag.bytes === null && Math.abs(moved) < DRAG_THRESHOLD) return
+    setDrag({ ...drag, bytes: snap(((lineX + moved - rows.x) / rows.width) * scale.span) })
+  }
+  const handleKeyDown = (event: KeyboardEvent): void => {
+    const steps = KEY_STEPS[event.key]
+    // A limit beyond the scale can only come down.
+    if (steps === undefined || (scale.isWindowed && steps > 0)) return
+    event.preventDefault()
+    change(snap(Math.min(wal.segmentBytes, scale.span) + steps * step))
+  }
+  const box = boxAround(boxCenter(handle), Math.max(44, handle.width), 44)
+  const bytes = drag?.bytes ?? null
+  return (
+    <>
+      <div
+        className={styles.handle}
+        style={boxStyle(box)}
+        role="slider"
+        tabIndex={0}
+        aria-label={label}
+        aria-valuemin={Math.min(MIN_LIMIT_BYTES, wal.segmentBytes)}
+        aria-valuemax={Math.max(scale.span, wal.segmentBytes)}
+        aria-valuenow={wal.segmentBytes}
+        aria-valuetext={t('segmentLimit', { bytes: wal.segmentBytes })}
+        onKeyDown={handleKeyDown}
+        onPointerDown={(event) => {
+          event.currentTarget.setPointerCapture(event.pointerId)
+          setDrag({ startX: toLocalPoint(event, event.currentTarget).x, bytes: null })
+        }}
+        onPointerMove={handlePointerMove}
+        onPointerUp={() => (bytes === null ? undefined : change(bytes))}
+        onLostPointerCapture={() => setDrag(null)}
+      >
+        {/* The line itself can be grabbed too. */}
+        <span style={{ left: lineX - box.x, height: rows.y + rows.height - box.y - box.height }} />
+      </div>
+      {bytes !== null && (
+        <div
+          className={styles.preview}
+          style={{ left: rows.x + (rows.width * bytes) / scale.span, top: rows.y, height: rows.height }}
+        >
+          <b>{t('segmentLimit', { bytes })}</b>
+        </div>
+      )}
+    </>
+  )
 }
