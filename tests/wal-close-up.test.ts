@@ -123,7 +123,7 @@ test('a record keeps its place and width while its segment fills, and a closed s
   const ends = listDrawnItems(last).flatMap(({ kind, box }) =>
     kind === 'wal-segment' ? Math.round(box.x + box.width - limitX) : [],
   )
-  expect(ends.map(Math.sign)).toEqual([1, 1, 0])
+  expect(ends.map((end) => (end > 0 ? 'beyond' : Math.abs(end)))).toEqual(['beyond', 'beyond', 0])
 })
 
 /** The marks that stand for a segment or a record. */

@@ -81,9 +81,6 @@ const puts = (count, value = '') =>
 const INSIDE_STRIPS = {
   append: ['leader', ['etcdctl put city oslo &'], 'appends', 2100],
   apply: ['leader', ['etcdctl put city oslo &'], 'applies', 2400],
-  rotation: ['leader', ['press WAL rotation'], 'segment is full,', 5600],
-  snapshot: ['leader', ['press A snapshot'], 'takes a snapshot', 6600],
-  purge: ['leader', [...puts(30), 'seek 29.9s'], 'deletes|purge', 3000],
   'snapshot-transfer': ['follower', ['press More actions', 'choose Catch up'], 'sends .* snapshot', 7000],
   crash: [
     'leader',
@@ -117,12 +114,6 @@ const INSIDE_STRIPS = {
     ['partition <leader> | <followers>', 'press Write a key', 'wait 4s', 'heal'],
     'replaces',
     3000,
-  ],
-  'torn-write': [
-    'leader',
-    ['torn-write <leader>', 'etcdctl put city oslo &', 'wait 500ms', 'press Restart <leader>'],
-    'restarts|repairs',
-    4200,
   ],
   watch: [
     'leader',
@@ -170,6 +161,41 @@ for (const [name, [steps, from, ms]] of Object.entries(DB_STRIPS))
     inside: 'leader',
     focus: 'db',
     steps: ['traffic off', 'wait 300ms', ...steps],
+    from,
+    ms,
+  }
+
+/**
+ * The WAL close-up's strips: the steps, the caption to start at, and the intervals.
+ *
+ * @type {Record<string, [string[], string, number[]]>}
+ */
+const WAL_STRIPS = {
+  append: [['etcdctl put city oslo &'], 'appends', [200, 250, 250, 500, 1100, 500, 1200]],
+  rotation: [['press WAL rotation'], 'segment is full,', [1500, 1200, 900, 900, 800, 1100, 2500]],
+  snapshot: [[...puts(19), 'press A snapshot'], 'takes a snapshot', [500, 1100, 600, 600, 700, 900, 1300]],
+  purge: [[...puts(30), 'seek 29.99s'], 'deletes', [700, 900, 300, 400, 300, 500, 700]],
+  crash: [
+    ['slow-disk <leader> 50ms', 'press Write a key', 'wait 30ms', 'press Crash <leader>'],
+    'crashed',
+    Array(7).fill(280),
+  ],
+  'torn-write': [
+    ['torn-write <leader>', 'etcdctl put city oslo &', 'wait 500ms', 'press Restart <leader>'],
+    'restarts',
+    [700, 400, 1100, 700, 700, 700, 700],
+  ],
+  replay: [
+    [...puts(3), 'wait 300ms', 'crash <leader>', 'wait 100ms', 'press Restart <leader>'],
+    'restarts',
+    Array(7).fill(450),
+  ],
+}
+for (const [name, [steps, from, ms]] of Object.entries(WAL_STRIPS))
+  STRIPS[`wal-${name}`] = {
+    inside: 'leader',
+    focus: 'wal',
+    steps: ['traffic off', ...puts(8), 'wait 300ms', ...steps],
     from,
     ms,
   }

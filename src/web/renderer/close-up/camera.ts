@@ -1,7 +1,7 @@
 import type { CloseUp, StoragePart } from '../../../model/protocol/view/storage.ts'
 import { progressIn, type Interval } from '../animation.ts'
 import type { Frame } from '../frame.ts'
-import { boxCenter, clamp, lerp, lerpPoint, ORIGIN, type Box } from '../geometry.ts'
+import { boxCenter, lerp, lerpPoint, ORIGIN, type Box } from '../geometry.ts'
 import { memberTitleMarks } from '../inside/member-title.ts'
 import { measureQuadrants, quadrantBox } from '../inside/quadrants.ts'
 import { shapeMark, transformMarks, type Mark } from '../mark.ts'
@@ -22,8 +22,9 @@ const CLOSE_UPS: Readonly<
 
 const OVERVIEW_FADE_OUT: Interval = { from: 0.3, to: 0.65 }
 const CLOSE_UP_FADE_IN: Interval = { from: 0.45, to: 0.9 }
+const PAN_FADE_IN: Interval = { from: 0.3, to: 0.9 }
 /** How far the camera pans from one close-up to another, as a share of the area's size. */
-const PAN_SHARE = 0.5
+const PAN_SHARE = 0.9
 
 /**
  * Draws the stage through the camera. It zooms from the picture that `drawOverview` returns into a close-up, and pans from
@@ -35,7 +36,7 @@ export function cameraMarks(frame: Frame, drawOverview: () => readonly Mark[]): 
   if (first === undefined) return drawOverview()
   const title = titleMarks(second ?? first, frame)
   if (second !== undefined)
-    return [...panMarks(first, second, frame), ...panMarks(second, first, frame), ...title]
+    return [...asScenery(panMarks(first, second, frame)), ...panMarks(second, first, frame), ...title]
   if (first.presence >= 1) return [...closeUpMarks(first, frame), ...title]
   const { presence, space } = first
   const source = findSource(first, frame)
@@ -71,20 +72,19 @@ function findSource({ focus, space: { area } }: CloseUpLayout, { layout }: Frame
 function panMarks(own: CloseUpLayout, other: CloseUpLayout, frame: Frame): readonly Mark[] {
   const { presence, space } = own
   const distance = PAN_SHARE * (1 - presence)
-  const marks = transformMarks(closeUpMarks(own, frame), {
+  return transformMarks(closeUpMarks(own, frame), {
     x: distance * space.area.width * (Number(other.focus === 'wal') - Number(own.focus === 'wal')),
     y:
       distance *
       space.area.height *
       (Number(other.focus === 'revisions') - Number(own.focus === 'revisions')),
-    opacity: clamp(2 * presence - 1),
+    opacity: progressIn(PAN_FADE_IN, presence),
   })
-  return marks
 }
 
 /** Keeps marks that are only passing through from clashing with the close-up's IDs and from being listed as items. */
 function asScenery(marks: readonly Mark[]): readonly Mark[] {
-  return marks.map((mark) => ({ ...mark, id: `overview:${mark.id}`, item: undefined }))
+  return marks.map((mark) => ({ ...mark, id: `passing:${mark.id}`, item: undefined }))
 }
 
 function titleMarks({ member, title, space }: CloseUpLayout, frame: Frame): readonly Mark[] {

@@ -37,7 +37,7 @@ export type WalPiece =
 /** The heights in pixels of the line with a segment's name, of the labels under a flag, and of the count of older segments. */
 export const [NAME_HEIGHT, FLAG_LABEL_HEIGHT, OLDER_HEIGHT] = [22, 18, 22]
 /** The least and the greatest height of a tray, and of the gap below it, in pixels. */
-const TRAY = { min: 20, max: 112, maxNarrow: 84 }
+const TRAY = { min: 20, max: 140 }
 const GAP = { min: 2, max: 44 }
 /** The share of a row's spare height that goes to its gap. */
 const GAP_SHARE = 0.25
@@ -108,7 +108,7 @@ export function findFlaggedRecord({ segments, snapshot }: WalView) {
 /** Stacks the segments, oldest first. A lone segment leaves room for the next, and those that do not fit fold upward. */
 function stackSegments(
   wal: WalView,
-  { rows, isNarrow }: WalGeometry,
+  { rows }: WalGeometry,
 ): readonly Extract<WalPiece, { kind: 'segment' }>[] {
   const { segments, olderSegments } = wal
   const flagged = findFlaggedRecord(wal)?.name
@@ -119,9 +119,7 @@ function stackSegments(
   const count = clamp(Math.floor(room / minPitch), 1, Math.max(2, segments.length))
   const spare = room / count - minPitch
   const gap = clamp(GAP.min + GAP_SHARE * spare, GAP.min, GAP.max)
-  const height = Math.round(
-    clamp(room / count - NAME_HEIGHT - gap, TRAY.min, isNarrow ? TRAY.maxNarrow : TRAY.max),
-  )
+  const height = Math.round(clamp(room / count - NAME_HEIGHT - gap, TRAY.min, TRAY.max))
   let y = rows.y + (folds ? OLDER_HEIGHT : 0) + NAME_HEIGHT + gap / 2
   return segments.map((segment, i) => {
     const isShown = i >= segments.length - count

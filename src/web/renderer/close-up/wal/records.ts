@@ -132,7 +132,7 @@ function cellBox({ record: { type }, box }: PlacedRecord): Box {
   const width = Math.max(1, box.width - 2 * inset)
   const isDamaged = type === 'torn' || type === 'corrupt'
   return {
-    x: box.x + inset,
+    x: isDamaged ? box.x + inset : box.x + (box.width - width) / 2,
     y: box.y + (box.height - height) / 2,
     width: isDamaged ? clamp(width, DAMAGE_WIDTH.min, DAMAGE_WIDTH.max) : width,
     height,
