@@ -181,6 +181,8 @@ export const pictureTexts = {
   sequenceNumberBrief: (p: { seq: number }) => `segment ${p.seq}`,
   firstEntry: (p: { index: number; hex: string }) => `first entry: 0x${p.hex} = ${p.index}`,
   earlierEntries: (p: { n: number }) => `${formatInteger(p.n)} earlier ${pluralize(p.n, 'entry', 'entries')}`,
+  purgedSegments: (p: { n: number }) =>
+    p.n === 1 ? 'segment 0 was purged' : `segments 0–${p.n - 1} were purged`,
   keepNewest: (p: { keep: number }) => `keep ${p.keep}`,
   nextPurge: (p: { seconds: number }) => `purge in ${p.seconds} s`,
   purgeNow: 'purging now',

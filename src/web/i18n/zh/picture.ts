@@ -166,6 +166,7 @@ export const pictureTexts: TranslatedCatalog<typeof en> = {
   sequenceNumberBrief: (p) => `序号 ${p.seq}`,
   firstEntry: (p) => `首个条目：0x${p.hex} = ${p.index}`,
   earlierEntries: (p) => `更早的 ${p.n} 个条目`,
+  purgedSegments: (p) => (p.n === 1 ? '段 0 已被清理' : `段 0–${p.n - 1} 已被清理`),
   keepNewest: (p) => `保留 ${p.keep} 个`,
   nextPurge: (p) => `${p.seconds} 秒后清理`,
   purgeNow: '正在清理',

@@ -42,7 +42,7 @@ const TIMING: Readonly<Record<WalPiece['kind'], Partial<Record<Way, readonly Wal
   segment: { enter: ['rotate'], move: ['rotate', 'flag', 'closeUp'], exit: ['purge', 'crash', 'rotate'] },
   extent: { move: ['write', 'crash', 'repair', 'file'] },
   record: { enter: ['crash', 'write', 'name', 'file'], move: ['write'], exit: ['crash', 'repair'] },
-  older: { move: ['rotate', 'purge'] },
+  older: { enter: ['rotate', 'closeUp'], exit: ['rotate', 'purge'] },
   bracket: { move: ['rotate', 'flag', 'closeUp'] },
   snapshot: { enter: ['file'], exit: ['file'] },
 }

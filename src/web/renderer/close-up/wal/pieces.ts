@@ -28,8 +28,8 @@ export type WalPiece =
       'hatch' | 'strike',
       { readonly name: string; readonly record: WalRecordView | WalOtherRecordView }
     >
-  /** The line that counts the segments for which there is no room. */
-  | Of<'older', never, { readonly count: number }>
+  /** The line that counts the segments for which there is no room, or else those that have been purged. */
+  | Of<'older', never, { readonly count: number; readonly isPurged: boolean }>
   /** The bracket around the segments that a purge always keeps. */
   | Of<'bracket', 'top' | 'bottom'>
   | Of<'snapshot', never, NonNullable<WalView['snapshot']>>
@@ -50,11 +50,14 @@ export const layoutWal = memoizeLayout(({ wal }: StorageView, geometry: WalGeome
   const places = stackSegments(wal, geometry)
   const shown = places.filter(({ pose }) => pose.opacity > 0)
   const count = wal.olderSegments + places.length - shown.length
+  const purged = wal.segments[0]?.seq ?? 0
   const kept = shown.slice(-Math.max(1, wal.maxSegments))
   const [first, last] = [kept[0]?.pose, kept.at(-1)?.pose]
   const isPurgeRelevant =
     wal.maxSegments > 0 &&
-    (wal.olderSegments + places.length > wal.maxSegments || places.some(({ pose }) => pose.released > 0))
+    (purged > 0 ||
+      wal.olderSegments + places.length > wal.maxSegments ||
+      places.some(({ pose }) => pose.released > 0))
   return [
     {
       kind: 'scale',
@@ -66,7 +69,17 @@ export const layoutWal = memoizeLayout(({ wal }: StorageView, geometry: WalGeome
         windowed: Number(scale.isWindowed),
       },
     },
-    { kind: 'older', id: 'wal:older', pose: { opacity: Number(count > 0) }, count },
+    ...(count > 0 || purged > 0
+      ? [
+          {
+            kind: 'older' as const,
+            id: count > 0 ? 'wal:older' : `wal:purged:${purged}`,
+            pose: { opacity: 1 },
+            count: count || purged,
+            isPurged: count === 0,
+          },
+        ]
+      : []),
     {
       kind: 'bracket',
       id: 'wal:bracket',
@@ -114,7 +127,7 @@ function stackSegments(
   const flagged = findFlaggedRecord(wal)?.name
   const minPitch = NAME_HEIGHT + TRAY.min + GAP.min
   const unfolded = rows.height - (flagged === undefined ? 0 : FLAG_LABEL_HEIGHT)
-  const folds = olderSegments > 0 || segments.length * minPitch > unfolded
+  const folds = olderSegments > 0 || (segments[0]?.seq ?? 0) > 0 || segments.length * minPitch > unfolded
   const room = unfolded - (folds ? OLDER_HEIGHT : 0)
   const count = clamp(Math.floor(room / minPitch), 1, Math.max(2, segments.length))
   const spare = room / count - minPitch

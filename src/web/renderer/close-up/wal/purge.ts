@@ -72,25 +72,19 @@ export function purgeTimerMarks({ frame, geometry, blend }: WalPicture): readonl
   return transformMarks(marks, { ...center, opacity: clamp(blend.all('bracket')[0]?.pose.opacity ?? 0) })
 }
 
-/** Counts the segments for which there is no room, beside the edges of a stack. */
+/** Counts the segments for which there is no room, or else the purged ones, beside the edges of a stack. */
 export function olderSegmentsMarks({ frame, geometry: { rows, font }, blend }: WalPicture): readonly Mark[] {
-  const purge = findPhase(blend, 'purge')
-  return blend.all('older').flatMap(({ id, count, pose }) => {
-    // While the line fades, it keeps a count that makes sense.
-    const n = Math.max(
-      count,
-      pose.opacity > 0 && count === 0 ? (purge?.transition.before.wal.olderSegments ?? 0) : 0,
-    )
+  return blend.all('older').flatMap(({ id, count: n, isPurged, enter, exit }) => {
     const edges = [0, 1, 2].map((i) => boxPath({ x: 0, y: 4 + 5 * i, width: 44, height: 3 }, 1.5)).join('')
+    const text = frame.t(isPurged ? 'purgedSegments' : 'olderSegments', { n })
     const marks = [
-      shapeMark(id, edges, { fill: 'l2' }),
-      ...factLabel(`${id}:label`, n > 0 ? [frame.t('olderSegments', { n })] : [], rows.width, {
-        x: 54,
-        y: 16,
-        size: font.label,
-        fill: 'i2',
-      }),
+      isPurged
+        ? shapeMark(id, boxPath({ x: 0, y: 4, width: 44, height: 13 }, 3), { stroke: 'l3', dash: [3, 3] })
+        : shapeMark(id, edges, { fill: 'l2' }),
+      ...factLabel(`${id}:label`, [text], rows.width, { x: 54, y: 16, size: font.label, fill: 'i2' }),
     ]
-    return transformMarks(marks, { x: rows.x, y: rows.y, opacity: clamp(pose.opacity) })
+    // One count is gone before the next appears.
+    const opacity = clamp(exit === undefined ? 2 * (enter?.progress ?? 1) - 1 : 1 - 2 * exit.progress)
+    return transformMarks(marks, { x: rows.x, y: rows.y, opacity })
   })
 }

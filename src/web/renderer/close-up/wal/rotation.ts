@@ -13,7 +13,7 @@ import {
 import { shapeMark, transformMarks, type Mark } from '../../mark.ts'
 import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS } from '../../text-width.ts'
 import { listEntries, type Tray, type WalPicture } from './picture.ts'
-import { NAME_HEIGHT } from './pieces.ts'
+import { FLAG_LABEL_HEIGHT } from './pieces.ts'
 
 /** The parts of the naming phase: the zeros appear, and then the sequence number and the index fly in. */
 const ZEROS_FADE_IN: Interval = { from: 0, to: 0.1 }
@@ -25,6 +25,9 @@ const TRAVEL: Interval = { from: 0.25, to: 0.8 }
 const LANDING: Interval = { from: 0.85, to: 1 }
 /** The progress of its flight at which the index turns hexadecimal. */
 const TURNS_HEX_AT = 0.55
+
+/** The pixels below the preallocated file. */
+const BOTTOM_GAP = 12
 
 /** Returns how far a new segment has been named, from 0 to 1. */
 export function namingProgress({ enter }: Tray): number {
@@ -76,10 +79,10 @@ export function preallocatedFileMarks({
   const [first, second] = trays
   if (first === undefined || trays.length > 2 || blend.view.memory === null) return []
   const { rows, font } = geometry
-  const y = second?.box.y ?? Math.min(first.box.y + rows.height / 2, rows.y + rows.height - first.box.height)
+  const y = second?.box.y ?? rows.y + rows.height - first.box.height - BOTTOM_GAP
   const box = { x: rows.x - 2, y, width: limitX - rows.x + 4, height: first.box.height }
   const opacity = second === undefined ? 1 : 1 - (second.enter?.progress ?? 1)
-  const isCrowded = y - NAME_HEIGHT < first.box.y + first.box.height
+  const isCrowded = y - FLAG_LABEL_HEIGHT < first.box.y + first.box.height
   const marks = [
     shapeMark('wal:next', boxPath(box, 7), { stroke: 'l2', dash: [4, 5] }),
     ...fittingLabel('wal:next:label', [frame.t('nextSegment')], box.width - 20, {

@@ -177,8 +177,10 @@ function describeStatus(tray: Tray, picture: WalPicture): { texts: readonly stri
       : { texts: [t('released'), t('releasedBrief')], isStrong: true }
   if (isLatestWritten(tray, picture))
     return { texts: [t('closedFull', segment), t('closed')], isStrong: true }
-  const couldBePurged =
-    snapshot !== null || (maxSegments > 0 && segments.length + olderSegments > maxSegments)
+  // A story may be asking whether the segment can go.
+  const isOverflowing =
+    maxSegments > 0 && segments.length + olderSegments > maxSegments && frame.highlights === null
+  const couldBePurged = snapshot !== null || isOverflowing
   return { texts: couldBePurged ? [t('neededForRestart'), t('neededBrief')] : [t('closed')] }
 }
 

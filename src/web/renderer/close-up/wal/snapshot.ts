@@ -159,7 +159,8 @@ export function snapshotFilesMarks(picture: WalPicture): readonly Mark[] {
   return [
     ...fittingLabel(
       'wal:no-snapshot',
-      [frame.t('noSnapshotYet'), frame.t('noSnapshotBrief')],
+      // A story's step has its own caption, which may be asking about this.
+      frame.highlights === null ? [frame.t('noSnapshotYet'), frame.t('noSnapshotBrief')] : [],
       footer.x + footer.width - hint.x,
       hint,
     ),
