@@ -8,8 +8,8 @@ import { Card } from './Card.tsx'
 export function WalRecordCard({ selected }: { readonly selected: Extract<AppSelection, { kind: 'file' }> }) {
   const t = useT('stage')
   const { member, path, offset } = selected
-  const disk = usePanelQuery({ about: 'disk', member, selected: { path, offset } })
-  const card = disk === null || typeof disk === 'string' ? undefined : disk.card
+  const response = usePanelQuery({ about: 'disk', member, selected: { path, offset } })
+  const card = response === null || typeof response === 'string' ? undefined : response.view.disk.card
   return (
     <Card label={t('walRecord')} title={t('walRecord')} subtitle="">
       {card?.kind === 'record' ? (

@@ -47,7 +47,7 @@ const FOLD_SHARE = 0.1
 export const layoutWal = memoizeLayout(({ wal }: StorageView, geometry: WalGeometry): readonly WalPiece[] => {
   const { rows } = geometry
   const scale = pickByteScale(wal)
-  const places = stackSegments(wal, geometry)
+  const places = stackSegments(wal, geometry, scale)
   const shown = places.filter(({ pose }) => pose.opacity > 0)
   const count = wal.olderSegments + places.length - shown.length
   const purged = wal.segments[0]?.seq ?? 0
@@ -118,10 +118,11 @@ export function findFlaggedRecord({ segments, snapshot }: WalView) {
   )
 }
 
-/** Stacks the segments, oldest first. A lone segment leaves room for the next, and those that do not fit fold upward. */
+/** Stacks the segments, oldest first. A small lone segment leaves room for the next, and those that do not fit fold upward. */
 function stackSegments(
   wal: WalView,
   { rows }: WalGeometry,
+  { isWindowed }: ByteScale,
 ): readonly Extract<WalPiece, { kind: 'segment' }>[] {
   const { segments, olderSegments } = wal
   const flagged = findFlaggedRecord(wal)?.name
@@ -129,11 +130,12 @@ function stackSegments(
   const unfolded = rows.height - (flagged === undefined ? 0 : FLAG_LABEL_HEIGHT)
   const folds = olderSegments > 0 || (segments[0]?.seq ?? 0) > 0 || segments.length * minPitch > unfolded
   const room = unfolded - (folds ? OLDER_HEIGHT : 0)
-  const count = clamp(Math.floor(room / minPitch), 1, Math.max(2, segments.length))
+  const count = clamp(Math.floor(room / minPitch), 1, Math.max(isWindowed ? 1 : 2, segments.length))
   const spare = room / count - minPitch
   const gap = clamp(GAP.min + GAP_SHARE * spare, GAP.min, GAP.max)
   const height = Math.round(clamp(room / count - NAME_HEIGHT - gap, TRAY.min, TRAY.max))
-  let y = rows.y + (folds ? OLDER_HEIGHT : 0) + NAME_HEIGHT + gap / 2
+  const margin = Math.max(0, room - count * (NAME_HEIGHT + height + gap)) / 2
+  let y = rows.y + (folds ? OLDER_HEIGHT : 0) + margin + NAME_HEIGHT + gap / 2
   return segments.map((segment, i) => {
     const isShown = i >= segments.length - count
     const pose = {

@@ -74,10 +74,11 @@ export function preallocatedFileMarks({
   geometry,
   trays,
   limitX,
+  windowed,
   blend,
 }: WalPicture): readonly Mark[] {
   const [first, second] = trays
-  if (first === undefined || trays.length > 2 || blend.view.memory === null) return []
+  if (first === undefined || trays.length > 2 || windowed > 0 || blend.view.memory === null) return []
   const { rows, font } = geometry
   const y = second?.box.y ?? rows.y + rows.height - first.box.height - BOTTOM_GAP
   const box = { x: rows.x - 2, y, width: limitX - rows.x + 4, height: first.box.height }

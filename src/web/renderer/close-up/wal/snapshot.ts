@@ -143,7 +143,8 @@ export function snapshotFilesMarks(picture: WalPicture): readonly Mark[] {
   const appearing = findPhase(blend, 'db')
   const isFirst = appearing?.transition.before.wal.snapshot === null
   const snapshotted = wal.snapshot === null ? 0 : isFirst ? appearing.progress : 1
-  const shown = Math.max(snapshotted, raftLogPresence(picture))
+  // A story's step has its own caption, which may be asking what the hint would give away.
+  const shown = Math.max(snapshotted, raftLogPresence(picture), Number(frame.highlights !== null))
   const hint = {
     x: dbBox.x,
     y: footer.y + footer.height / 2 + 8,
@@ -159,8 +160,7 @@ export function snapshotFilesMarks(picture: WalPicture): readonly Mark[] {
   return [
     ...fittingLabel(
       'wal:no-snapshot',
-      // A story's step has its own caption, which may be asking about this.
-      frame.highlights === null ? [frame.t('noSnapshotYet'), frame.t('noSnapshotBrief')] : [],
+      [frame.t('noSnapshotYet'), frame.t('noSnapshotBrief')],
       footer.x + footer.width - hint.x,
       hint,
     ),

@@ -1,0 +1,126 @@
+import type { Page } from '@playwright/test'
+
+import type { Etcdscope } from '../src/embed/element/api.d.ts'
+import { axeViolations } from './axe.ts'
+import { expect, test } from './site.ts'
+import { forEachInputDevice } from './user-actions.ts'
+import { findGeometryProblems } from './visual-checks.ts'
+
+declare const etcdscope: Etcdscope
+
+/** The default run after its first snapshot, paused, inside its leader. */
+const INSIDE = '#v=1&motion=reduced&t=22s&view=inside'
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).first()
+const drawnMarks = (page: Page) => page.evaluate(() => etcdscope.drawn().marks)
+const drawnKinds = (page: Page) => expect.poll(async () => (await drawnMarks(page)).map(({ kind }) => kind))
+const lastInput = (page: Page) =>
+  page.evaluate(() => (etcdscope.recording().inputs.at(-1) as { input: unknown }).input)
+
+async function openWal(page: Page, url: string): Promise<void> {
+  await page.goto(`${url}&focus=wal`)
+  await drawnKinds(page).toContain('wal-other-record')
+}
+
+forEachInputDevice(0, ({ name, press }) => {
+  test('a part of the overview zooms in, and the map leads to the others and back', async ({
+    page,
+    site,
+  }) => {
+    await page.goto(site + INSIDE)
+    if (name === 'by touch') await press(button(page, 'Log'))
+    await press(button(page, 'Zoom into the WAL'))
+    await expect(page).toHaveURL(/view=inside&focus=wal/)
+    await expect(button(page, 'WAL')).toHaveAttribute('aria-pressed', 'true')
+    if (name === 'by keyboard') await expect(button(page, 'WAL')).toBeFocused()
+    await drawnKinds(page).not.toContain('db-row')
+    expect(await axeViolations(page)).toEqual([])
+    await press(button(page, 'Key index'))
+    await drawnKinds(page).toContain('revision')
+    await press(button(page, 'db'))
+    await drawnKinds(page).toContain('db-page')
+    await press(button(page, 'Overview'))
+    await expect(page).not.toHaveURL(/focus=/)
+    await expect(button(page, 'Zoom into the db')).toBeVisible()
+  })
+})
+
+test('Escape zooms out before it closes the member, and a digit keeps the close-up', async ({
+  page,
+  site,
+}) => {
+  await openWal(page, site + INSIDE)
+  await page.keyboard.press('2')
+  await expect(page).toHaveURL(/focus=wal&select=member:n2/)
+  await page.keyboard.press('Escape')
+  await expect(page).toHaveURL(/view=inside&select=member:n2/)
+  await page.keyboard.press('Escape')
+  await expect(page).not.toHaveURL(/view=/)
+})
+
+test('an opened member is never drawn without its contents', async ({ page, site }) => {
+  await page.goto(`${site}#v=1&motion=reduced&t=8s`)
+  await drawnKinds(page).toContain('member')
+  const emptyFrames = page.evaluate(async () => {
+    let empty = 0
+    for (;;) {
+      await new Promise(requestAnimationFrame)
+      const { marks } = etcdscope.drawn()
+      if (marks.some(({ kind }) => kind === 'wal-segment')) return empty
+      empty += Number(marks.some(({ kind, box }) => kind === 'member' && box[2] > 500))
+    }
+  })
+  await page.getByRole('tab', { name: 'Inside n3' }).click()
+  expect(await emptyFrames).toBe(0)
+})
+
+test('the limit is dragged or stepped, and the next segment is cut there', async ({ page, site }) => {
+  await openWal(page, site + INSIDE)
+  const limit = page.getByRole('slider', { name: 'Size limit of a WAL segment' })
+  const { x, y, width, height } = (await limit.boundingBox())!
+  const tray = (await drawnMarks(page)).findLast(({ kind }) => kind === 'wal-segment')!
+  await page.mouse.move(x + width / 2, y + height / 2)
+  await page.mouse.down()
+  await page.mouse.move(x + width / 2 - tray.box[2] / 2, y + height / 2, { steps: 4 })
+  await expect(page.getByText('limit 512 B')).toBeVisible()
+  await page.mouse.up()
+  await expect.poll(() => lastInput(page)).toEqual({ kind: 'limit', setting: 'walSegmentBytes', value: 512 })
+  await expect(limit).toHaveAttribute('aria-valuenow', '512')
+  await limit.press('ArrowLeft')
+  await expect(limit).toHaveAttribute('aria-valuenow', '448')
+  await page.evaluate(() => etcdscope.seek('24s'))
+  await expect
+    .poll(async () => (await drawnMarks(page)).findLast(({ kind }) => kind === 'wal-segment')?.text)
+    .toMatch(/^0+3-/)
+})
+
+test('selecting a record shows its type and its bytes', async ({ page, site }) => {
+  await openWal(page, site + INSIDE)
+  const card = page.getByRole('region', { name: 'WAL record' })
+  const { box } = (await drawnMarks(page)).findLast(
+    ({ kind, text }) => kind === 'wal-other-record' && text === 'state',
+  )!
+  await page.mouse.click(box[0] + box[2] / 2, box[1] + box[3] / 2)
+  await expect(card).toContainText(/HardState/i)
+  await button(page, 'Record of entry 23').press('Enter')
+  await expect(card).toContainText(/Entry 23/i)
+  await expect(card).toContainText(/([\da-f]{2} ){7}/)
+})
+
+for (const focus of ['wal', 'revisions', 'db'])
+  for (const [width, height] of [
+    [1366, 768],
+    [390, 844],
+  ] as const)
+    test(`the ${focus} close-up is laid out well at ${width}x${height}, in both languages`, async ({
+      page,
+      site,
+    }) => {
+      await page.setViewportSize({ width, height })
+      for (const lang of ['en', 'zh']) {
+        await page.goto('about:blank')
+        await page.goto(`${site}${INSIDE}&focus=${focus}&lang=${lang}`)
+        await expect.poll(async () => (await drawnMarks(page)).length).toBeGreaterThan(5)
+        expect(await findGeometryProblems(page, false)).toEqual([])
+      }
+    })
