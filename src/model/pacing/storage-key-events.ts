@@ -11,8 +11,8 @@ export interface StorageTiming {
   readonly parts: readonly StoragePart[]
   /** The user's request that the event serves, if any. */
   readonly request?: number
-  /** Set if only this close-up can show the event. */
-  readonly onlyIn?: CloseUp
+  /** Set if only these close-ups can show the event. */
+  readonly onlyIn?: readonly CloseUp[]
 }
 
 /**
@@ -33,7 +33,7 @@ const TIMINGS = {
   stopped: [2300, 'log', 'index', 'db', 'wal'],
   replayed: [6000, 'index', 'db', 'log', 'wal'],
   'read-served': [4500, 'index', 'db'],
-  'rows-compacted': [5000, 'index', 'db'],
+  'rows-compacted': [3000, 'index', 'db'],
   defragmented: [3000, 'db'],
   'leaf-split': [3000, 'db'],
   'watch-notified': [4500, 'db', 'index'],
@@ -78,11 +78,17 @@ export class StorageKeyEventTracker {
         if (event.removed > 0) this.unsynced.set(`${member} pages-freed`, 0)
         return this.repeat(kind, timing)
       case 'leaf-split':
-        return this.repeat(kind, { ...timing, onlyIn: 'db' })
+        return this.repeat(kind, { ...timing, onlyIn: ['db'] })
       case 'read-served':
-        return userRequests.has(event.request) ? { ...timing, request: event.request } : null
+        return userRequests.has(event.request)
+          ? { ...timing, request: event.request, onlyIn: ['revisions', 'db'] }
+          : null
       case 'watch-notified':
-        return this.repeat(event.events > 0 ? kind : 'watch-canceled', timing, MAX_NOTIFICATIONS)
+        return this.repeat(
+          event.events > 0 ? kind : 'watch-canceled',
+          { ...timing, onlyIn: ['revisions'] },
+          MAX_NOTIFICATIONS,
+        )
       case 'defragmented':
         return event.stage === 'done' ? timing : null
       case 'purged':
@@ -130,7 +136,7 @@ export class StorageKeyEventTracker {
   private timeCommit(timing: StorageTiming, index: number): StorageTiming | null {
     const freesPages = this.endWaiting('pages-freed', timing.member, index)
     if (this.endWaiting('db-committed', timing.member, index)) return timing
-    return freesPages ? this.repeat('pages-freed', { ...timing, onlyIn: 'db' }) : null
+    return freesPages ? this.repeat('pages-freed', { ...timing, onlyIn: ['db'] }) : null
   }
 
   /** Returns whether a sync up to `index` is the one that a user's write was waiting for. */

@@ -97,9 +97,9 @@ export function buildStageDrawing(
     ...options,
     ...moment,
     t,
-    // While the user places a line, the member stands still and no message covers it.
+    // While the user places a line, the member stands still.
     ...(options.inside?.line != null && { storage: moment.storage?.slice(-1) ?? [] }),
-    flights: [...(options.inside?.line == null ? moment.flights : [])].filter(
+    flights: [...moment.flights].filter(
       (flight) =>
         flight.sent.at <= at &&
         (!isQuiet || flight.type === 'MsgSnap' || flightEnd(flight) < Math.floor(at)) &&

@@ -1,5 +1,4 @@
 import { EMPTY_BYTES } from '../../base/bytes.ts'
-import { ID_NONE, idToHex } from '../../base/id64.ts'
 import { decodeUint64BE } from '../../base/uint64-be.ts'
 import { BoltDb } from '../../etcd/backend/bolt-db.ts'
 import { encodeLeafValue } from '../../etcd/backend/bolt-encode.ts'
@@ -70,7 +69,6 @@ export function buildDbView(
           key: formatKey(key),
           value: put && formatValue(put.value),
           version: put?.version ?? 0,
-          lease: put === null || put.lease === ID_NONE ? '' : idToHex(put.lease),
           index,
           term,
           position,

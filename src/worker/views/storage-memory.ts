@@ -1,33 +1,25 @@
 import { encodeUtf8 } from '../../base/bytes.ts'
-import { idToHex } from '../../base/id64.ts'
-import { bytesOfKey, keyText } from '../../etcd/mvcc/key-range.ts'
+import { keyText } from '../../etcd/mvcc/key-range.ts'
 import type { KvStore } from '../../etcd/mvcc/kv-store.ts'
 import type { Revision } from '../../etcd/mvcc/revision.ts'
 import { summarizeEntryPayload } from '../../etcd/server/payload.ts'
 import type { EntrySummary } from '../../model/events/trace.ts'
 import type { Entry } from '../../model/pb/raftpb.ts'
 import type { SimMicros } from '../../model/position.ts'
-import {
-  STORAGE_LIMITS,
-  type DbRowView,
-  type MemoryView,
-  type StorageRead,
-} from '../../model/protocol/view/storage.ts'
+import { STORAGE_LIMITS, type MemoryView, type StorageRead } from '../../model/protocol/view/storage.ts'
 import type { SimRequest } from '../../sim/cluster/client.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
-import { findClientRequest } from '../../sim/cluster/requests.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { formatKey, formatValue } from './storage-text.ts'
 
 /** How long a read stays in the view after its reply has arrived. */
 const READ_SHOWN_MICROS: SimMicros = 3_000_000
 
-/** Builds the view of a member's process, or returns null if it is down. `rows` are the listed rows of its db. */
+/** Builds the view of a member's process, or returns null if it is down. */
 export function buildMemoryView(
   sim: Simulation,
-  { name, server, clock }: SimMember,
+  { name, server }: SimMember,
   read: StorageRead | null,
-  rows: readonly DbRowView[],
 ): MemoryView | null {
   if (server === null) return null
   const { node, kv, api } = server
@@ -38,7 +30,6 @@ export function buildMemoryView(
     const entry = node.entry(i)
     if (entry !== undefined) entries.push(summarize(sim, entry))
   }
-  const leased = new Set(rows.map(({ lease }) => lease))
   return {
     entries,
     firstIndex,
@@ -52,18 +43,6 @@ export function buildMemoryView(
     quotaBytes: server.options.quotaBytes,
     hasNoSpaceAlarm: api.alarms.some(({ alarm }) => alarm === 'NOSPACE'),
     keys: kv.keys,
-    watches: api.watches.watchers.slice(-STORAGE_LIMITS.rows).map(({ request, range }) => ({
-      request,
-      client: findClientRequest(sim.cluster, request)?.client ?? '',
-      key: formatKey(bytesOfKey(range.start)),
-    })),
-    leases: [...api.lessor.leases.values()]
-      .filter(({ id }) => leased.has(idToHex(id)))
-      .map(({ id, ttl, expiry }) => ({
-        id: idToHex(id),
-        ttlMicros: ttl * 1_000_000,
-        expiresAt: expiry === null ? null : clock.toSimTime(expiry),
-      })),
     read,
   }
 }

@@ -83,7 +83,7 @@ export function buildStorageView(
   return {
     member: member.name,
     ignoresFsync: member.disk.ignoresFsync,
-    memory: buildMemoryView(sim, member, served, db?.rows ?? []),
+    memory: buildMemoryView(sim, member, served),
     wal: wal.build(sim, member),
     db,
     revisions: buildRevisionsView(sim, member, origins, cursor),

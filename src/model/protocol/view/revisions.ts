@@ -2,7 +2,7 @@ import type { Name } from '../../name.ts'
 import type { SimMicros } from '../../position.ts'
 
 /** The most items of each kind that a `RevisionsView` lists. */
-export const REVISION_LIMITS = { columns: 16, rowsPerColumn: 3, lanes: 8, watches: 3, events: 4 } as const
+export const REVISION_LIMITS = { columns: 16, rowsPerColumn: 3, lanes: 8, watches: 6, events: 4 } as const
 
 /** The part of the history that the user wants to see. Without one, a `RevisionsView` follows the newest writes. */
 export interface RevisionsCursor {

@@ -74,14 +74,6 @@ export interface MemoryView {
   readonly hasNoSpaceAlarm: boolean
   /** The number of keys in the key index, including deleted ones that are not compacted yet. */
   readonly keys: number
-  /** The watches that this member serves. A range watch has its first key. */
-  readonly watches: readonly { readonly request: number; readonly client: Name; readonly key: string }[]
-  /** The leases of the listed rows. `expiresAt` is null except on the leader, which alone tracks expiry. */
-  readonly leases: readonly {
-    readonly id: string
-    readonly ttlMicros: SimMicros
-    readonly expiresAt: SimMicros | null
-  }[]
   /** The user's latest request, if it is a recent read of one key that this member has served. */
   readonly read: StorageRead | null
 }
@@ -172,8 +164,6 @@ export interface DbRowView {
   readonly value: string | null
   /** The key's version, which is 1 at the start of a generation, and 0 for a tombstone. */
   readonly version: number
-  /** The lease ID in hex, or ''. */
-  readonly lease: string
   /** The log entry that made the revision. Both are 0 if it is unknown. */
   readonly index: number
   readonly term: number

@@ -1,11 +1,10 @@
 import { easeCubicInOut } from 'd3'
 
-import { findRead, focusOf, sweptShare } from './revision-lines.ts'
 import { MIN_OPACITY, progressIn, type Interval } from '../animation.ts'
 import { boxCenter, boxPath, clamp, lerp, lerpPoint, type Point } from '../geometry.ts'
 import { shapeMark, termFillColor, transformMarks, type Mark } from '../mark.ts'
 import { estimateTextWidth } from '../text-width.ts'
-import { doomedMarks, rowLabel } from './key-index.ts'
+import { rowLabel, sweptShare } from './key-index.ts'
 import {
   carry,
   cellMarks,
@@ -31,24 +30,18 @@ const COPY_NOTE_FADE_OUT: Interval = { from: 2 / 3, to: 1 }
 const RESTORED_ROW_FADE_IN: Interval = { from: 0, to: 0.25 }
 const SLOT_FADE_IN: Interval = { from: 2 / 3, to: 1 }
 
-/** The progress of a read at which its row is highlighted. */
-const ROW_FOUND_AT = 0.95
 const COPY_NOTE_SINK_PX = 30
 const RESTORED_ROW_START_SCALE = 0.3
 
 /** Draws the db: its newest rows, and a count of the older ones. The db close-up has its pages. */
 export function dbMarks(interior: Interior): readonly Mark[] {
   const { machine } = interior
-  const read = findRead(interior)
-  const isFound = ({ row }: LivePiece<'row'>): boolean =>
-    read !== null && read.progress > ROW_FOUND_AT && row.main === read.row?.main && row.sub === read.row.sub
   return [
     ...dbCopyNoteMarks(interior),
     ...snapshotNoteMarks(interior),
-    ...rowKeyNoteMarks(interior),
     ...frameMarks(interior),
     ...machine.all('older').flatMap((older) => olderMarks(older, interior)),
-    ...machine.all('row').flatMap((row) => rowMarks(row, isFound(row), interior)),
+    ...machine.all('row').flatMap((row) => rowMarks(row, interior)),
   ]
 }
 
@@ -63,15 +56,6 @@ function frameMarks({ machine, quadrants, frame }: Interior): readonly Mark[] {
     shapeMark('db:frame', boxPath({ ...leaves, x, width }, 5), { fill: 'bg2', stroke: 'l3' }),
     ...factLabel('db:alarm', alarm, width, { x: x + width, y, anchor: 'end', weight: 700, fill: 'i1' }),
   ]
-}
-
-/** Spells out the B+tree key of the newest row, for `explain row`. */
-function rowKeyNoteMarks(interior: Interior): readonly Mark[] {
-  const { machine, frame } = interior
-  const newest = machine.all('row').find(({ row }) => row === machine.view.db?.rows.at(-1))
-  if (frame.detail.explains !== 'row' || newest === undefined) return []
-  const text = frame.t('rowKey', { ...newest.row, isTombstone: newest.row.value === null })
-  return noteMarks(interior, 'db:row-key', text, { x: boxCenter(newest.pose).x, y: newest.pose.y }, 1)
 }
 
 /** Says why a snapshot lets the member drop log entries. */
@@ -127,10 +111,10 @@ function olderMarks(older: LivePiece<'older'>, { frame, machine }: Interior): re
   return transformMarks(marks, { x: pose.x, y: pose.y, opacity: fadeOf(older) })
 }
 
-function rowMarks(piece: LivePiece<'row'>, isFound: boolean, interior: Interior): readonly Mark[] {
+function rowMarks(piece: LivePiece<'row'>, interior: Interior): readonly Mark[] {
   const { id, row, label, pose, enter, exit } = piece
   const { machine, selected, quadrants, frame } = interior
-  const opacity = clamp(pose.opacity) * focusOf(row.key, interior)
+  const opacity = clamp(pose.opacity)
   if (opacity === 0) return []
   const center = boxCenter(pose)
   const entry = row.index > 0 ? { index: row.index, term: row.term } : undefined
@@ -148,22 +132,8 @@ function rowMarks(piece: LivePiece<'row'>, isFound: boolean, interior: Interior)
     elide(row.key, pose.width, FONT.small),
     row.value ?? '×',
   ]
-  const isSelected = isFound || (entry !== undefined && row.index === selected)
-  const cell = [
-    ...cellMarks(id, pose, row.term, lines, exit === undefined ? item : null, isSelected),
-    ...doomedMarks(id, row, pose.width, interior),
-    // Rows that are folded away lie between this one and the one before it.
-    ...(piece.followsGap
-      ? [
-          shapeMark(`${id}:gap`, `M0 ${-pose.height / 2}v${pose.height}`, {
-            x: -pose.width / 2 - 2,
-            stroke: 'i1',
-            width: 2,
-            dash: [2, 4],
-          }),
-        ]
-      : []),
-  ]
+  const isSelected = entry !== undefined && row.index === selected
+  const cell = cellMarks(id, pose, row.term, lines, exit === undefined ? item : null, isSelected)
   if (piece.isDeleted) {
     const sweep = findPhase(machine, 'sweep')?.transition
     const isFalling = sweep?.before.db?.rows.some(

@@ -5,7 +5,6 @@ import type {
   DbRowView,
   DbView,
   MemoryView,
-  StorageRead,
   WalRecordView,
   WalSegmentView,
   WalView,
@@ -33,17 +32,14 @@ interface PieceData {
   readonly record: { readonly record: WalRecordView; readonly tray: string }
   readonly lane: { readonly key: string }
   readonly bar: { readonly row: DbRowView }
-  readonly dot: { readonly row: DbRowView; readonly label: string; readonly isRecreated: boolean }
+  readonly dot: { readonly row: DbRowView; readonly label: string }
   /** A row `isDeleted` if a compaction has removed it, but the backend has not committed that yet. */
   readonly row: {
     readonly row: DbRowView
     readonly label: string
-    readonly followsGap: boolean
     readonly isDeleted: boolean
   }
   readonly older: { readonly rows: number }
-  readonly watch: MemoryView['watches'][number]
-  readonly read: { readonly read: StorageRead }
 }
 
 export type PieceKind = keyof PieceData
@@ -174,12 +170,10 @@ function recordPieces(
 /** The least distance in pixels between two lanes. */
 const MIN_LANE_PITCH = 20
 
-/** Returns the newest rows that fit the columns, with the row that a read has found, and the newest keys that fit the lanes. */
-function pickRows(rows: readonly DbRowView[], read: StorageRead | null, { lanes, leaves }: Quadrants) {
+/** Returns the newest rows that fit the columns, and the newest keys that fit the lanes. */
+function pickRows(rows: readonly DbRowView[], { lanes, leaves }: Quadrants) {
   const maxLanes = Math.max(2, Math.floor(lanes.height / MIN_LANE_PITCH))
-  const found = rows.filter(({ main, sub }) => main === read?.found?.main && sub === read.found.sub)
-  const shown = new Set(found)
-  const keys = new Set(read === null ? [] : [read.key])
+  const [shown, keys] = [new Set<DbRowView>(), new Set<string>()]
   for (const row of rows.toReversed()) {
     if (shown.size < leaves.columns) shown.add(row)
     if (keys.size < (shown.has(row) ? maxLanes : Math.min(3, maxLanes))) keys.add(row.key)
@@ -191,7 +185,7 @@ function pickRows(rows: readonly DbRowView[], read: StorageRead | null, { lanes,
 function storePieces(db: DbView, memory: MemoryView | null, quadrants: Quadrants): readonly Piece[] {
   const { lanes, leaves, storeX } = quadrants
   const { rows } = db
-  const { shown, keys } = pickRows(rows, memory?.read ?? null, quadrants)
+  const { shown, keys } = pickRows(rows, quadrants)
   const pitch = (leaves.width - 8) / leaves.columns
   const lanePitch = Math.min(44, lanes.height / Math.max(1, keys.length))
   const laneY = (key: string): number => lanes.y + (Math.max(0, keys.indexOf(key)) + 0.5) * lanePitch
@@ -211,28 +205,24 @@ function storePieces(db: DbView, memory: MemoryView | null, quadrants: Quadrants
     const { main, sub, key, value } = row
     const [id, opacity] = [`${main}:${sub}`, Number(shown.includes(row))]
     const label = sub > 0 || rows[i + 1]?.main === main ? `${main}.${sub}` : String(main)
-    const followsGap = row.position - (shown[shown.indexOf(row) - 1]?.position ?? Infinity) > 1
     pieces.push({
       kind: 'row',
       id: `db:${id}`,
       pose: pose(cellOf(row), { opacity, hatch: Number(!row.isCommitted) }),
       row,
       label,
-      followsGap,
       isDeleted: memory !== null && !row.isIndexed,
     })
     if (!row.isIndexed) continue
     const history = rows.filter((other) => other.key === key && other.isIndexed)
     const [previous, next] = [-1, 1].map((by) => history[history.indexOf(row) + by])
     const [x, y, height] = [axisX(row), laneY(key), Math.min(28, lanePitch - 1)]
-    const isRecreated = previous?.value === null
     pieces.push({
       kind: 'dot',
       id: `index:${id}`,
       pose: pose({ x, y, width: 0, height }, { opacity: opacity * Number(keys.includes(key)) }),
       row,
       label,
-      isRecreated,
     })
     // A generation that began before the listed rows comes in from the left edge, unless compaction has cut it.
     const from =
@@ -259,26 +249,8 @@ function storePieces(db: DbView, memory: MemoryView | null, quadrants: Quadrants
   })
   if (memory === null) return pieces
   const laneBox = (key: string): Box => ({ ...lanes, y: laneY(key), height: 0 })
-  const { read, watches } = memory
   return [
     ...pieces,
     ...keys.map((key): Piece => ({ kind: 'lane', id: `lane:${key}`, pose: pose(laneBox(key)), key })),
-    ...watches.slice(-3).map((watch, i): Piece => {
-      const y = keys.includes(watch.key)
-        ? laneY(watch.key)
-        : quadrants.isCompact
-          ? quadrants.dividerY - 14
-          : quadrants.memoryTitleY - 5
-      const box = {
-        x: lanes.x + lanes.width + (keys.includes(watch.key) ? 2 : -20 * i),
-        y,
-        width: 0,
-        height: 0,
-      }
-      return { kind: 'watch', id: `watch:${watch.request}`, pose: pose(box), ...watch }
-    }),
-    ...(read === null
-      ? []
-      : [{ kind: 'read' as const, id: `read:${read.request}`, pose: pose(laneBox(read.key)), read }]),
   ]
 }

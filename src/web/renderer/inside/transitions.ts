@@ -16,9 +16,8 @@ export type Machine = Blend<Piece, Phase>
 
 /** Returns the overview's phases in their order, with their playback milliseconds. */
 function listPhases(change: StorageChange) {
-  const { before, after, causes, runs, starts, restores, rotates, applies, compacts, reads } = change
+  const { before, after, causes, runs, starts, restores, rotates, applies, compacts } = change
   const saves = causes.includes('snapshot-saved')
-  const notifies = causes.includes('watch-notified')
   return {
     crash: change.crashes && 1500,
     discard: restores && 1200,
@@ -33,16 +32,11 @@ function listPhases(change: StorageChange) {
     commit: (after.memory?.commit ?? 0) > (before.memory?.commit ?? Infinity) && 350,
     apply: applies && 850,
     store: applies && 650,
-    notify: notifies && applies && 1500,
     sweep: compacts && 1700,
-    cancel:
-      runs && notifies && (after.memory?.watches.length ?? 0) < (before.memory?.watches.length ?? 0) && 2200,
     save: saves && 1900,
     snapshot: (saves || after.snapshot?.name !== before.snapshot?.name) && 1200,
     release: saves && 2400,
     purge: causes.includes('purged') && 2800,
-    read: reads && 1500,
-    answer: reads && 1800,
   }
 }
 
@@ -59,22 +53,20 @@ const TIMING: Readonly<Record<PieceKind, Partial<Record<Way, readonly Phase[]>>>
   lane: { enter: ['rebuild', 'apply'], move: ['apply'], exit: ['crash', 'apply'] },
   bar: {
     enter: ['store', 'rebuild'],
-    move: ['apply', 'read'],
+    move: ['apply'],
     exit: ['crash', 'discard', 'sweep'],
   },
   dot: {
     enter: ['apply', 'rebuild'],
-    move: ['apply', 'read'],
+    move: ['apply'],
     exit: ['crash', 'discard', 'sweep'],
   },
   row: {
     enter: ['store', 'restore'],
-    move: ['apply', 'read'],
+    move: ['apply'],
     exit: ['crash', 'discard', 'sweep'],
   },
-  older: { move: ['apply', 'read'] },
-  watch: { move: ['apply'], exit: ['crash', 'cancel'] },
-  read: { enter: ['read'], move: ['apply'], exit: ['crash'] },
+  older: { move: ['apply'] },
 }
 
 export const OVERVIEW_CHOREOGRAPHY: Choreography<Piece, Phase> = {

@@ -112,7 +112,7 @@ export function selectOpenedVoter({ view, moment }: AppState): Name | null {
  */
 export function prefillWrite(session: Session): void {
   const state = session.store.getState()
-  const watch = selectStorage(state)?.memory?.watches.find(({ client }) => client === USER_CLIENT_NAME)
+  const watch = selectStorage(state)?.revisions?.watches.find(({ client }) => client === USER_CLIENT_NAME)
   session.updateForm({
     verb: 'put',
     ...samplePair(SAMPLE_OFFSET + session.recording().inputs.length),

@@ -18,7 +18,7 @@ export function useInsideActions(name: Name) {
   const { status, isNew, isLearner, key, watch, hasRevisions, compacted, isCompacted, line } = useApp(
     (state) => {
       const member = state.moment?.world.members.find((one) => one.name === name)
-      const { memory, db } = selectStorage(state) ?? {}
+      const { memory, db, revisions } = selectStorage(state) ?? {}
       return {
         status: member?.status,
         isNew: member?.unstarted,
@@ -26,7 +26,7 @@ export function useInsideActions(name: Name) {
         compacted: db?.compacted ?? 0,
         isCompacted: (db?.compacted ?? 0) >= (memory?.revision ?? 0),
         key: selectTargetKey(state),
-        watch: memory?.watches.find((one) => one.client === USER_CLIENT_NAME)?.request,
+        watch: revisions?.watches.find((one) => one.client === USER_CLIENT_NAME)?.request,
         hasRevisions: (db?.rowCount ?? 0) > 0,
         line: state.view.line?.kind,
       }
@@ -48,7 +48,11 @@ export function useInsideActions(name: Name) {
     id: request.verb,
     label,
     isDisabled: isStopped || isLearner,
-    run: () => send(request, name),
+    run: () => {
+      // Only the revisions close-up draws a watch.
+      if (request.verb === 'watch') session.setView({ focus: 'revisions' })
+      send(request, name)
+    },
   })
   const watchFrom = (revision: number): ClientRequest => ({
     verb: 'watch',

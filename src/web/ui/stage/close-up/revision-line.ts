@@ -45,8 +45,7 @@ export function startRevisionLine(session: Session, kind: LineKind): void {
   const { rows = [], compacted = 0 } = selectStorage(state)?.revisions ?? {}
   const last = rows.findLast(({ key }) => key === selectKeyToRead(state)) ?? rows.at(-1)
   if (last === undefined) return
-  if (state.view.focus !== 'revisions') session.lookInside(state.view.inside, 'revisions')
-  session.setView({ selection: state.view.selection?.kind === 'key' ? state.view.selection : null })
+  session.setView({ focus: 'revisions' })
   moveRevisionLine(session, kind, Math.max(compacted, last.main - Number(kind === 'read')))
 }
 
