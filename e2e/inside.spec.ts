@@ -190,23 +190,6 @@ test('Write 10 rotates the WAL, and one Undo takes all ten back', async ({ page,
   await expect.poll(() => lastInput(page)).toEqual({ kind: 'traffic', on: true })
 })
 
-test('Read the past reads from the opened member, and Compact discards old revisions', async ({
-  page,
-  site,
-}) => {
-  await open(page, site + INSIDE)
-  await button(page, 'Read the past').click()
-  await perform(page, () => page.getByRole('slider', { name: 'Revision to read' }).press('Enter'))
-  expect(await lastInput(page)).toMatchObject({
-    request: { verb: 'get', key: 'city', revision: 3, serializable: true },
-    to: ['n2'],
-  })
-  await button(page, 'Compact').click()
-  await perform(page, () => page.getByRole('slider', { name: 'Revision to compact at' }).press('Enter'), 0.4)
-  await expectDrawn(page, 'db-row').not.toContain('oslo')
-  await expectDrawn(page, 'db-row').toContain('lima')
-})
-
 test('the menu watches and deletes the selected key, and writes a transaction', async ({ page, site }) => {
   await open(page, site + INSIDE)
   await page.getByRole('button', { name: 'Key pet' }).press('Enter')

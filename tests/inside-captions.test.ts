@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 
 import { buildPlaybackPacing } from '../src/web/session/pacing/pacing.ts'
 import { posAtEndOfInstant } from '../src/model/position.ts'
+import { CLOSE_UPS, type CloseUp } from '../src/model/protocol/view/storage.ts'
 import type { MemberView } from '../src/model/protocol/view/world.ts'
 import { defaultClusterConfig, type ClusterConfig } from '../src/model/recording/config.ts'
 import { DEFAULT_RECORDING } from '../src/model/recording/default-recordings.ts'
@@ -61,9 +62,10 @@ function check(
   recording: Recording,
   to: number,
   maxLength = Infinity,
+  focus: CloseUp | null = null,
 ): { readonly wrong: readonly string[]; readonly seen: ReadonlySet<RegExp> } {
   const [wrong, seen] = [new Set<string>(), new Set<RegExp>()]
-  for (const { caption, world, at } of samplePlayback(recording, { to, stepMs: 500, inside: 'n1' })) {
+  for (const { caption, world, at } of samplePlayback(recording, { to, stepMs: 500, inside: 'n1', focus })) {
     const [pattern, holds] = CLAIMS.find(([one]) => one.test(caption.text)) ?? []
     if (pattern === undefined || holds === undefined) continue
     seen.add(pattern)
@@ -86,14 +88,11 @@ test.each(['3.4', '3.5', '3.6', '3.7'] as const)(
     if (!lines.ok) throw new Error(lines.error)
     const runner = new LabScriptRunner(Simulation.create(1, config))
     runner.runScript(lines.value)
-    const { wrong, seen } = check(
-      { version: RECORDING_VERSION, seed: 1, config, inputs: runner.inputs },
-      runner.pos.at,
-      // The caption bar shrinks the font of anything longer.
-      150,
-    )
-    expect(wrong).toEqual([])
-    expect(CLAIMS.map(([pattern]) => pattern).filter((pattern) => !seen.has(pattern))).toEqual([])
+    const recording: Recording = { version: RECORDING_VERSION, seed: 1, config, inputs: runner.inputs }
+    // The caption bar shrinks the font of anything longer than 150 characters.
+    const views = [null, ...CLOSE_UPS].map((focus) => check(recording, runner.pos.at, 150, focus))
+    expect(views.flatMap(({ wrong }) => wrong)).toEqual([])
+    expect(CLAIMS.filter(([pattern]) => !views.some(({ seen }) => seen.has(pattern)))).toEqual([])
   },
   120_000,
 )

@@ -100,39 +100,54 @@ const INSIDE_STRIPS = {
     'restarts',
     5400,
   ],
-  read: ['leader', ['press Revision history'], 'To read', 3000],
-  delete: ['leader', ['etcdctl del city', 'etcdctl put city rome &'], 'version 1', 2400],
-  transaction: [
-    'leader',
-    ["printf '\\nput city rome\\nput pet dog\\n\\n\\n' | etcdctl txn &"],
-    'applies',
-    2400,
-  ],
-  compaction: ['leader', ['etcdctl compaction 14 &'], 'compacts at', 4500],
   overwrite: [
     'leader',
     ['partition <leader> | <followers>', 'press Write a key', 'wait 4s', 'heal'],
     'replaces',
     3000,
   ],
-  watch: [
-    'leader',
-    ['press More actions', 'choose Watch “', 'wait 200ms', 'press Write a key'],
-    'watcher',
-    3800,
-  ],
-  'watch-canceled': [
-    'leader',
-    ['etcdctl compaction 14', 'wait 300ms', 'press More actions', 'choose compacted'],
-    'cancels',
-    2400,
-  ],
-  lease: ['leader', ['press More actions', 'choose lease', 'wait 1s'], 'expire', 5000],
 }
 for (const [name, [inside, steps, from, ms]] of Object.entries(INSIDE_STRIPS))
   STRIPS[name] = {
     inside,
     steps: ['traffic off', ...puts(8), 'wait 300ms', ...steps],
+    from,
+    ms: Array(7).fill(ms / 7),
+  }
+
+const HISTORY = ['bread 1', 'city oslo', 'pet cat', 'size S', 'city lima', 'size M'].map(
+  (pair) => `etcdctl put ${pair}`,
+)
+
+/**
+ * The revisions close-up's strips: the steps, the caption to start at, and the milliseconds to cover.
+ *
+ * @type {Record<string, [string[], string, number]>}
+ */
+const REVISIONS_STRIPS = {
+  put: [['etcdctl put city rome &'], 'applies', 2500],
+  delete: [['etcdctl del pet &'], 'tombstone', 2500],
+  're-create': [['etcdctl del city', 'wait 200ms', 'etcdctl put city rome &'], 'version 1', 2500],
+  txn: [["printf '\\nput city rome\\nput pet dog\\n\\n\\n' | etcdctl txn &"], 'one revision', 2500],
+  read: [['etcdctl --endpoints=<endpoint> get city --rev=11 &'], 'To read', 3300],
+  watch: [['etcdctl --endpoints=<endpoint> watch city --rev=10 &'], 'watcher', 3300],
+  'watch-canceled': [
+    ['etcdctl compaction 12', 'wait 300ms', 'press More actions', 'choose compacted'],
+    'cancels',
+    1400,
+  ],
+  compaction: [
+    ['etcdctl del pet', 'etcdctl put city rome', 'wait 200ms', 'etcdctl compaction 16 &'],
+    'compacts at',
+    4000,
+  ],
+  lease: [['press More actions', 'choose lease', 'wait 1s'], 'expire', 5000],
+}
+for (const [name, [steps, from, ms]] of Object.entries(REVISIONS_STRIPS))
+  STRIPS[`revisions-${name}`] = {
+    inside: 'follower',
+    focus: 'revisions',
+    steps: ['traffic off', ...HISTORY, 'wait 300ms', ...steps],
     from,
     ms: Array(7).fill(ms / 7),
   }

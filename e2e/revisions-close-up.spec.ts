@@ -1,0 +1,133 @@
+import type { Locator, Page } from '@playwright/test'
+
+import type { Etcdscope } from '../src/embed/element/api.d.ts'
+import { axeViolations } from './axe.ts'
+import { expect, test } from './site.ts'
+import { advanceTime } from './user-actions.ts'
+
+declare const etcdscope: Etcdscope
+
+/** The default run, paused inside n2: city was oslo at revision 2 and lima at 4, pet cat at 3, and size M at 5. */
+const OVERVIEW = '#v=1&motion=reduced&t=5.8s&view=inside&select=member:n2'
+const CLOSE_UP = `${OVERVIEW}&focus=revisions`
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).first()
+const readLine = (page: Page) => page.getByRole('slider', { name: 'Revision to read' })
+const compactionLine = (page: Page) => page.getByRole('slider', { name: 'Revision to compact at' })
+const inputs = (page: Page) =>
+  page.evaluate(() => etcdscope.recording().inputs.map((one) => (one as { input: unknown }).input))
+
+function expectDrawn(page: Page, kind: string) {
+  return expect.poll(() =>
+    page.evaluate(
+      (wanted) =>
+        etcdscope
+          .drawn()
+          .marks.flatMap((mark) => (mark.kind === wanted ? (mark.text ?? '') : []))
+          .join('\n'),
+      kind,
+    ),
+  )
+}
+
+/** Drags a handle by a number of columns, with the mouse or a finger. */
+async function drag(page: Page, handle: Locator, columns: number, isTouch: boolean): Promise<void> {
+  const box = (await handle.boundingBox())!
+  const row = (await page.getByRole('button', { name: /^Revision 5/ }).boundingBox())!
+  const [x, y] = [box.x + box.width / 2, box.y + box.height / 2]
+  const to = x + columns * row.width
+  expect(box.height).toBeGreaterThanOrEqual(44)
+  if (isTouch) {
+    const client = await page.context().newCDPSession(page)
+    await client.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x, y }] })
+    for (const at of [(x + to) / 2, to])
+      await client.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [{ x: at, y }] })
+    await client.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })
+    return
+  }
+  await page.mouse.move(x, y)
+  await page.mouse.down()
+  await page.mouse.move(to, y, { steps: 4 })
+  await page.mouse.up()
+}
+
+for (const isTouch of [false, true])
+  test.describe(isTouch ? 'by touch' : 'by mouse', () => {
+    if (isTouch) test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
+
+    test('the read line previews the past, and the compaction line needs a confirmation', async ({
+      page,
+      site,
+    }) => {
+      await page.goto(site + CLOSE_UP)
+      await expect(readLine(page)).toHaveAttribute('aria-valuenow', '5')
+      const before = await inputs(page)
+      await drag(page, readLine(page), -2, isTouch)
+      await expect(readLine(page)).toHaveAttribute('aria-valuenow', '3')
+      await expectDrawn(page, 'label').toMatch(/city(: |=)oslo/)
+      await button(page, 'Cancel').click()
+      await drag(page, compactionLine(page), 2, isTouch)
+      await expectDrawn(page, 'line').toContain('compact at 4')
+      expect(await inputs(page)).toEqual(before)
+      expect(await axeViolations(page)).toEqual([])
+      await button(page, 'Compact at 4').click()
+      await expect.poll(async () => (await inputs(page)).at(-1)).toMatchObject({ request: { revision: 4 } })
+      await advanceTime(page, 0.1)
+      await expectDrawn(page, 'db-row').not.toContain('oslo')
+      await expectDrawn(page, 'db-row').toContain('lima')
+      await drag(page, readLine(page), -2, isTouch)
+      await expectDrawn(page, 'label').toContain('etcdserver: mvcc: required revision has been compacted')
+    })
+  })
+
+test('from the overview, Read the past reads from the opened member, and Compact discards old revisions', async ({
+  page,
+  site,
+}) => {
+  await page.goto(site + OVERVIEW)
+  await expectDrawn(page, 'db-row').toContain('oslo')
+  await button(page, 'Read the past').click()
+  await expect(readLine(page)).toBeFocused()
+  await page.keyboard.press('Enter')
+  await expect
+    .poll(async () => (await inputs(page)).at(-1))
+    .toMatchObject({ request: { verb: 'get', key: 'city', revision: 3, serializable: true }, to: ['n2'] })
+  await advanceTime(page, 0.1)
+  await expectDrawn(page, 'label').toContain('city: oslo')
+  await button(page, 'Compact').click()
+  await compactionLine(page).press('Enter')
+  await expect
+    .poll(async () => (await inputs(page)).at(-1))
+    .toMatchObject({ request: { verb: 'compaction' } })
+  await advanceTime(page, 0.4)
+  await expectDrawn(page, 'db-row').not.toContain('oslo')
+  await expectDrawn(page, 'db-row').toContain('lima')
+})
+
+test('the keyboard brings folded history into view, and Escape returns to the newest', async ({
+  page,
+  site,
+}) => {
+  await page.goto(site + CLOSE_UP.replace('t=5.8s', 't=60s'))
+  await expectDrawn(page, 'fold').toMatch(/^\d\d$/)
+  await readLine(page).press('Home')
+  await readLine(page).press('ArrowRight')
+  await expectDrawn(page, 'db-row').toContain('2 city=oslo')
+  await expectDrawn(page, 'label').toContain('city: oslo')
+  await readLine(page).press('Escape')
+  await expectDrawn(page, 'fold').toMatch(/^\d\d$/)
+  await expect(page).toHaveURL(/focus=revisions/)
+})
+
+test('selecting a key that has no lane gives it one', async ({ page, site }) => {
+  await page.goto(site + CLOSE_UP)
+  await expectDrawn(page, 'db-row').toContain('oslo')
+  await page.evaluate(async () => {
+    for (const key of 'abcdefghij') await etcdscope.act(`etcdctl put ${key} 1`)
+  })
+  await advanceTime(page, 0.1)
+  await expectDrawn(page, 'revision').not.toMatch(/ d$/m)
+  await page.getByRole('button', { name: 'Key d', exact: true }).press('Enter')
+  await expectDrawn(page, 'revision').toMatch(/ d$/m)
+  await expectDrawn(page, 'label').toContain('version 1')
+})
