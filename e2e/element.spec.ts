@@ -88,7 +88,7 @@ test('the Embed dialog keeps a close-up in the snippet, its alt text and the liv
   const dialog = page.getByRole('dialog', { name: 'Embed in your page' })
   await expect(dialog.locator('pre')).toContainText(/view=inside&(amp;)?focus=db.*select=member:n1/)
   await expect(dialog.locator('pre')).toContainText(/alt="Inside the etcd member n1\..* B\+tree has/)
-  const frame = await (await dialog.locator('iframe').elementHandle())!.contentFrame()
+  const frame = await (await dialog.locator('iframe').elementHandle()).contentFrame()
   await frame!.waitForSelector('html[data-etcdscope=ready]')
   expect(await frame!.evaluate('etcdscope.link()')).toMatch(/view=inside&focus=db/)
 })

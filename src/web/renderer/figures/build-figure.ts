@@ -1,6 +1,6 @@
 import { group } from 'd3'
 
-import { formatKeyForDisplay } from '../../../model/key-text.ts'
+import { formatKeyForDisplay } from '../key-text.ts'
 import type { Pos, SimMicros } from '../../../model/position.ts'
 import type { LeasesAndWatchers, LeaseView } from '../../../model/protocol/view/keys.ts'
 import { clusterVoterSets, type VoterSet } from '../../../model/protocol/view/voter-sets.ts'

@@ -1,6 +1,6 @@
 import { useId } from 'react'
 
-import { bytesToDisplayText, formatKeyForDisplay, truncateMiddle } from '../../../../model/key-text.ts'
+import { bytesToDisplayText, formatKeyForDisplay, truncateMiddle } from '../../../renderer/key-text.ts'
 import type { KeyRow, KeySpaceView } from '../../../../model/protocol/view/keys.ts'
 import { keyPanelTexts } from '../../../i18n/keys-texts.ts'
 import { useT } from '../../../i18n/use-t.ts'

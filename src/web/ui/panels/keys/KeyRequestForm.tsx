@@ -5,7 +5,7 @@ import { useActionsLocked, useApp, useSession } from '../../../session/session-c
 import { USER_CLIENT_NAME } from '../../../../model/input/client-name.ts'
 import type { ClientRequest } from '../../../../model/input/client-request.ts'
 import controls from '../../kit/controls.module.css'
-import { formatKeyForDisplay } from '../../../../model/key-text.ts'
+import { formatKeyForDisplay } from '../../../renderer/key-text.ts'
 import styles from './KeyRequestForm.module.css'
 import { LastClientResponse } from './LastClientResponse.tsx'
 import {

@@ -1,4 +1,4 @@
-import { formatKeyForDisplay } from '../../../../model/key-text.ts'
+import { formatKeyForDisplay } from '../../../renderer/key-text.ts'
 import { keyPanelTexts } from '../../../i18n/keys-texts.ts'
 import { useT } from '../../../i18n/use-t.ts'
 import { useApp } from '../../../session/session-context.tsx'

@@ -2,7 +2,7 @@ import { useT } from '../../../i18n/use-t.ts'
 import type { KeySpaceView, LeaseView } from '../../../../model/protocol/view/keys.ts'
 import { abbreviateLeaseId } from '../../../i18n/text-part.ts'
 import styles from './KeysPanel.module.css'
-import { formatKeyForDisplay, truncateMiddle } from '../../../../model/key-text.ts'
+import { formatKeyForDisplay, truncateMiddle } from '../../../renderer/key-text.ts'
 import { keyPanelTexts } from '../../../i18n/keys-texts.ts'
 
 const RADIUS = 11.5

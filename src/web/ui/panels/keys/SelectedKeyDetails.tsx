@@ -4,7 +4,7 @@ import type { KeyRow } from '../../../../model/protocol/view/keys.ts'
 import controls from '../../kit/controls.module.css'
 import { GlossaryTerm } from '../../kit/GlossaryTerm.tsx'
 import styles from './KeysPanel.module.css'
-import { formatKeyForDisplay, bytesToDisplayText, truncateMiddle } from '../../../../model/key-text.ts'
+import { formatKeyForDisplay, bytesToDisplayText, truncateMiddle } from '../../../renderer/key-text.ts'
 import { keyPanelTexts } from '../../../i18n/keys-texts.ts'
 
 /**

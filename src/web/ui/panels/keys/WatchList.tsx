@@ -1,7 +1,7 @@
 import { useT } from '../../../i18n/use-t.ts'
 import type { KeySpaceView, WatcherView } from '../../../../model/protocol/view/keys.ts'
 import styles from './KeysPanel.module.css'
-import { truncateMiddle } from '../../../../model/key-text.ts'
+import { truncateMiddle } from '../../../renderer/key-text.ts'
 import type { KeysPanelTranslator } from './keys-texts.ts'
 import { keyPanelTexts } from '../../../i18n/keys-texts.ts'
 
