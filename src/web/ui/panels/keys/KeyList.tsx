@@ -8,7 +8,7 @@ import { useApp, useSession } from '../../../session/session-context.tsx'
 import styles from './KeysPanel.module.css'
 
 /** Long keys often differ only at their end, so they are shortened in the middle to this many columns. */
-const KEY_COLUMNS = 22
+const KEY_COLUMNS = 24
 
 /** Lists the keys with their values at the read revision. It is one tab stop, in which the arrow keys select a key. */
 export function KeyList({ space }: { readonly space: KeySpaceView }) {
