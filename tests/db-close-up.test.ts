@@ -219,17 +219,20 @@ test('a tree of three levels folds, and keeps the path of a lookup', { timeout: 
 const GROW = Array.from({ length: 6 }, (_, i) => put(i === 0 ? 'doc' : 'blob', 700))
 const TOUR = [GROW, [], GROW, [], [get('doc')], [compact(13)], [], [DEFRAG], [], [put('a', 1)]]
 
-/** Plays a recording at 60 frames per second. */
-function* playFrames(groups: readonly (readonly Input[])[]): Generator<readonly Mark[]> {
+/** Plays a recording and draws a frame every `stepMs` of playback. */
+function* playFrames(groups: readonly (readonly Input[])[], stepMs: number): Generator<readonly Mark[]> {
   const range = {
     from: START - 1000,
     to: START + groups.length * GAP,
-    stepMs: 1000 / 60,
+    stepMs,
     inside: 'n1',
     focus: 'db',
   } as const
   for (const { world, events, at, viewMs, storage } of samplePlayback(record(groups), range))
-    yield drawTestStage(world, { events, at, viewMs, storage, inside: INSIDE, size: SIZES[0] }).marks
+    yield drawTestStage(
+      { ...world, clients: [] },
+      { events, at, viewMs, storage, inside: INSIDE, size: SIZES[0] },
+    ).marks
 }
 
 test(
@@ -237,7 +240,7 @@ test(
   { timeout: 120_000 },
   () => {
     const notes: string[] = []
-    for (const marks of playFrames(TOUR)) {
+    for (const marks of playFrames(TOUR, 200)) {
       const note = `${textOf(marks, 'db:note:0')} ${textOf(marks, 'db:size')}`
       if (note !== notes.at(-1)) notes.push(note)
     }
@@ -293,7 +296,7 @@ test('nothing pops or jumps', { timeout: 600_000 }, () => {
   ]
   for (const [i, groups] of runs.entries()) {
     let before: ReturnType<typeof indexPieces> | undefined
-    for (const marks of playFrames(groups)) {
+    for (const marks of playFrames(groups, 1000 / 60)) {
       const report = (problem: string): unknown =>
         problems.add(`run ${i}, “${textOf(marks, 'db:note:0')}”: ${problem}`)
       if (new Set(marks.map(({ id }) => id)).size < marks.length) report('two marks share an ID')

@@ -13,7 +13,7 @@ import { findLeaf } from './tree-layout.ts'
 /** The share of a phase in which its note fades in. */
 const FADE_IN_SHARE = 0.15
 /** The most pixels that a key or a value takes in a note. */
-const MAX_QUOTE_WIDTH = 100
+const MAX_QUOTE_WIDTH = { wide: 160, narrow: 58 }
 
 /** Explains the phase under way, or else the state, in the gutter between the tree and the file. */
 export function noteMarks(picture: DbPicture): readonly Mark[] {
@@ -115,9 +115,10 @@ function describeRead(
 ): string {
   const { pages, rows, depth } = view.db ?? db
   const found = findFetchedRevision(view)
-  const key = elide(view.memory?.read?.key ?? '', MAX_QUOTE_WIDTH, bands.font.note)
+  const width = MAX_QUOTE_WIDTH[bands.isNarrow ? 'narrow' : 'wide']
+  const key = elide(view.memory?.read?.key ?? '', width, bands.font.note)
   if (found === null) return t('notFoundNote', { key })
-  const value = truncateText(rows.find((row) => row === found)?.value ?? '', MAX_QUOTE_WIDTH, bands.font.note)
+  const value = truncateText(rows.find((row) => row === found)?.value ?? '', width, bands.font.note)
   const facts = { key, value, revision: formatRevision(found) }
   if (note !== 'dbIndexNote' && findLeaf(pages, found) === undefined) return t('bufferedNote', facts)
   return t(note === 'descendNote' && depth === 1 ? 'searchLeafNote' : note, facts)
