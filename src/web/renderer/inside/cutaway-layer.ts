@@ -29,7 +29,7 @@ const QUADRANT_MARKS: Readonly<Record<StoragePart, (interior: Interior) => reado
   index: keyIndexMarks,
   db: dbMarks,
 }
-const DIRECTORIES: Partial<Record<StoragePart, string>> = { wal: 'wal/', db: 'snap/db' }
+const DIRECTORIES: Partial<Record<StoragePart, string>> = { wal: 'wal/', db: 'snap/' }
 /** The corner radius of an open cutaway in pixels, and the opacity of the veil over a dimmed quadrant. */
 const [CORNER, VEIL] = [18, 0.58]
 
