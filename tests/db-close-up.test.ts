@@ -121,7 +121,7 @@ function expectTreeToMatch(marks: readonly Mark[], { file, rows }: Db): void {
   for (const { id } of marks) {
     const [, owner, child] = /^(db:branch:\d+:\d+)>(db:(?:leaf|branch:\d+):\d+)$/.exec(id) ?? []
     if (owner === undefined || child === undefined) continue
-    const main = Number.parseInt(textOf(marks, `${id}:label`)?.slice(1) ?? '')
+    const main = Number.parseInt(textOf(marks, `${id}:label`) ?? '')
     expect(file.pages.get(pageOf(child))?.parent).toEqual({ id: pageOf(owner), main })
   }
   const leafIds = [...new Set(file.rows.map(({ page }) => page))]

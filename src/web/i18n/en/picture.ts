@@ -303,13 +303,11 @@ export const pictureTexts = {
   freePages: (p: { n: number; of: number }) => `${p.n} of ${p.of} pages free`,
   pagesPerCell: (p: { n: number }) => `${p.n} pages per cell`,
   sizeInUse: (p: { size: string }) => `${p.size} in use, including pages just freed`,
-  sizeInUseBrief: (p: { size: string }) => `${p.size} in use`,
   quota: (p: { size: string }) => `quota ${p.size}`,
   inlineNote: 'A small bucket has no page of its own.\nIt gets one when its rows take more than 1 KiB.',
   leafNote: 'All rows fit in one leaf page.\nNew revisions go at the end, until the page is full.',
   treeNote:
     'Leaves hold the rows, in revision order.\nA branch lists the first revision of each page below it.',
-  rowKeyNote: 'The tree is sorted by this key.',
   dbDownNote: 'The open transaction was in memory, and is gone.\nThe file keeps the tree of the last commit.',
   restoreNote:
     'The leader’s snapshot replaces the whole file.\nIt is a copy of the leader’s db, page for page.',

@@ -1,5 +1,6 @@
 import { easeCubicInOut } from 'd3'
 
+import type { StorageStep } from '../../../../model/protocol/view/storage.ts'
 import { progressIn, type Interval } from '../../animation.ts'
 import { clamp, ORIGIN, type Box } from '../../geometry.ts'
 import type { Transition } from '../../inside/choreography.ts'
@@ -16,6 +17,7 @@ const NEW_FILE_RISE: Interval = { from: 0.5, to: 1 }
 const COPY_SHARE = 0.35
 /** The gap in pixels between the two files. */
 const FILE_GAP = 6
+const RECENT_MICROS = 1_000_000
 
 /**
  * Draws a defragmentation in place of the strip. The live pages are copied into a new file below the old one, on the same
@@ -79,6 +81,14 @@ export function defragMarks(
         transformMarks(currentMetaMarks(current), { ...ORIGIN, opacity: phases.get('settle') ?? 1 }),
       ),
   ]
+}
+
+export function findRecentDefrag(steps: readonly StorageStep[], now: number): DbPicture['defragmented'] {
+  const i = steps.findLastIndex(
+    ({ pos, causes }) => now - pos.at < RECENT_MICROS && causes.includes('defragmented'),
+  )
+  const [before, after] = [steps[i - 1]?.view.db?.bytes, steps[i]?.view.db?.bytes]
+  return before === undefined || after === undefined || before === after ? null : { before, after }
 }
 
 function isKind<K extends Piece['kind']>(kind: K) {

@@ -155,12 +155,12 @@ export function fileTitleMarks(picture: DbPicture): readonly Mark[] {
   return [
     ...factLabel('db:size', [title], box.width, { x: box.x, y, size: font.title, weight: 680, fill: 'i1' }),
     ...factLabel('db:free', [facts, free], right - x, { x, y, size: font.note }),
-    ...factLabel(
-      'db:in-use',
-      [frame.t('sizeInUse', inUse), frame.t('sizeInUseBrief', inUse)],
-      right - factsEnd - 12,
-      { x: right, y, size: font.small, anchor: 'end' },
-    ),
+    ...factLabel('db:in-use', [frame.t('sizeInUse', inUse)], right - factsEnd - 12, {
+      x: right,
+      y,
+      size: font.small,
+      anchor: 'end',
+    }),
   ]
 }
 

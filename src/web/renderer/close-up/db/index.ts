@@ -5,7 +5,7 @@ import { transformMarks, type Mark } from '../../mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../../text-width.ts'
 import type { CloseUpScene } from '../scene.ts'
 import { measureBands, type Bands } from './bands.ts'
-import { defragMarks } from './defrag.ts'
+import { defragMarks, findRecentDefrag } from './defrag.ts'
 import { layoutFile } from './file-layout.ts'
 import { fileFooterMarks, fileTitleMarks, stripMarks } from './file.ts'
 import { findFetchedRevision, lookupMarks } from './lookup.ts'
@@ -56,7 +56,8 @@ function buildPicture({ frame, space, steps }: CloseUpScene): DbPicture | null {
   const layout = layoutPieces(bands)
   const held = listHeldViews(steps, frame)
   const blend = blendStates(steps, layout, choreographyOf(held), frame)
-  return blend?.view.db ? { frame, bands, layout, blend, held, db: blend.view.db } : null
+  const defragmented = findRecentDefrag(steps, frame.at)
+  return blend?.view.db ? { frame, bands, layout, blend, held, defragmented, db: blend.view.db } : null
 }
 
 function fileMarks(picture: DbPicture, scene: CloseUpScene): readonly Mark[] {

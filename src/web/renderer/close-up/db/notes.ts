@@ -89,12 +89,9 @@ function describePhase(phase: Phase, { before, after }: Transition<Phase>, pictu
 }
 
 function describeState(view: StorageView, picture: DbPicture): string {
-  const { t, detail } = picture.frame
-  const { bytes, pages, depth, rows, compacted } = view.db ?? picture.db
-  const newest = rows.at(-1)
+  const { t } = picture.frame
+  const { bytes, pages, depth, compacted } = view.db ?? picture.db
   if (view.memory === null) return t('dbDownNote')
-  if (detail.explains === 'row' && newest)
-    return `${t('rowKey', { ...newest, isTombstone: newest.value === null })}\n${t('rowKeyNote')}`
   if (view.memory.read !== null) return describeRead(view, 'foundNote', picture)
   // Background writes get no note, or it would flicker.
   const isFollowed = picture.held.some(
@@ -105,6 +102,8 @@ function describeState(view: StorageView, picture: DbPicture): string {
   // A commit alone frees one page per level, and the root bucket's.
   if (compacted > 0 && pages.freeCount > depth + 1) return t('freePagesNote', { n: pages.freeCount })
   if (view.memory.hasNoSpaceAlarm) return t(bytes > view.memory.quotaBytes ? 'overQuotaNote' : 'alarmNote')
+  if (picture.defragmented?.after === bytes)
+    return t('replaceNote', { before: formatSize(picture.defragmented.before), size: formatSize(bytes) })
   return t(pages.tree[0]?.span === 0 ? 'inlineNote' : depth === 1 ? 'leafNote' : 'treeNote')
 }
 

@@ -21,6 +21,8 @@ export interface DbPicture {
   readonly blend: Blend<Piece, Phase>
   /** The recent states on which playback holds. */
   readonly held: readonly StorageView[]
+  /** The file's sizes in bytes around a defragmentation in the last simulated second, if it changed them. */
+  readonly defragmented: { readonly before: number; readonly after: number } | null
   /** The db in the newest state. */
   readonly db: DbView
 }

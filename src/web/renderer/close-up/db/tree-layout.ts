@@ -195,7 +195,7 @@ function placeBranches({ tree }: DbPagesView, columns: readonly Column[], bands:
 }
 
 export function formatSeparator(separator: RowRevision | null): string {
-  return separator === null ? '…' : `≥${formatRevision(separator)}`
+  return separator === null ? '…' : `${formatRevision(separator)}+`
 }
 
 /** Lists a branch's pointers to its drawn children, and one to the fold for each run of other children. */

@@ -2,18 +2,16 @@ import type { ComponentType } from 'react'
 
 import type { CloseUp } from '../../../../model/protocol/view/storage.ts'
 import type { CloseUpControlsProps } from './controls-props.ts'
-import { DbControls } from './DbControls.tsx'
 import { RevisionsControls } from './RevisionsControls.tsx'
 import { WalControls } from './WalControls.tsx'
 
-const CONTROLS: Readonly<Record<CloseUp, ComponentType<CloseUpControlsProps>>> = {
+const CONTROLS: Readonly<Partial<Record<CloseUp, ComponentType<CloseUpControlsProps>>>> = {
   wal: WalControls,
   revisions: RevisionsControls,
-  db: DbControls,
 }
 
 /** The handles that lie over a close-up. */
 export function CloseUpControls(props: CloseUpControlsProps) {
   const Controls = CONTROLS[props.closeUp.focus]
-  return <Controls {...props} />
+  return Controls && <Controls {...props} />
 }
