@@ -294,7 +294,7 @@ export const pictureTexts: TranslatedCatalog<typeof en> = {
   splitNote: '叶子页分裂。\n上层的分支页记下每个新叶子页的起点。',
   mergeNote: '下一次提交移除被删除的行。\n空的叶子页被丢弃，稀疏的叶子页合并。',
   copyNote: '提交第 1 步：为改动的页写入副本。\n副本写到空闲页里，不够时文件就变长。',
-  switchNote: (p) => `提交第 2 步：切换到元数据页 ${p.page}。\n它指向这些副本，改动从此持久化。`,
+  switchNote: (p) => `提交第 2 步：切换到元数据页 ${p.page}。\n它指向这些副本，改动已经落盘。`,
   freeNote: '提交第 3 步：释放旧的页。\n下一次提交可以重用它们。',
   sweepNote: (p) => `压缩到修订号 ${p.revision}，删除旧的行。\n每个键保留它当时的值。`,
   freePagesNote: (p) =>
