@@ -101,7 +101,7 @@ test('selecting a record shows its type and its bytes', async ({ page, site }) =
     ({ kind, text }) => kind === 'wal-other-record' && text === 'state',
   )!
   await page.mouse.click(box[0] + box[2] / 2, box[1] + box[3] / 2)
-  await expect(card).toContainText(/HardState/i)
+  await expect(card).toContainText(/Hard state: term 2/)
   await button(page, 'Record of entry 23').press('Enter')
   await expect(card).toContainText(/Entry 23/i)
   await expect(card).toContainText(/([\da-f]{2} ){7}/)

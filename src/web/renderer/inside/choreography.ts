@@ -45,6 +45,8 @@ export interface Transition<Phase extends string> {
   readonly phases: ReadonlyMap<Phase | Settle, number>
   /** Whether it is drawn finished, with arrows and outlines in place of motion. */
   readonly isStill: boolean
+  /** Whether playback holds for it. Otherwise it may overlap with others. */
+  readonly isHeld: boolean
 }
 
 /** A piece's way in or out. */
@@ -75,6 +77,8 @@ export interface Blend<Piece extends PieceBase, Phase extends string> {
 export type PieceLayout<Piece> = (view: StorageView) => ReadonlyMap<string, Piece>
 
 const SETTLE_MS = 500
+/** An instant that lasts longer than this many playback milliseconds is a hold. */
+const MIN_HOLD_MS = 100
 const WITHOUT_HOLD = { ms: MAX_EFFECT_MS - 50, delayMs: 0 }
 
 /** Caches a layout function by state. `geometry` is plain data, and must hold everything else that the result depends on. */
@@ -172,7 +176,8 @@ function timeTransition<Piece extends PieceBase, Phase extends string>(
     return [phase, clamp(1 + elapsedMs / ms)] as const
   })
   const { before, after } = change
-  return { before, after, phases: new Map(progress), isStill: ageMs === Infinity && Math.floor(now) === at }
+  const isStill = ageMs === Infinity && Math.floor(now) === at
+  return { before, after, phases: new Map(progress), isStill, isHeld: heldMs > MIN_HOLD_MS }
 }
 
 function applyTransition<Piece extends PieceBase, Phase extends string>(

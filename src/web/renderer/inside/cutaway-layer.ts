@@ -30,6 +30,8 @@ const QUADRANT_MARKS: Readonly<Record<StoragePart, (interior: Interior) => reado
   db: dbMarks,
 }
 const DIRECTORIES: Partial<Record<StoragePart, string>> = { wal: 'wal/', db: 'snap/' }
+/** The pixels at the end of a heading that the zoom icon takes (ui/stage/close-up/CameraControls.tsx). */
+const ZOOM_ICON_WIDTH = 22
 /** The corner radius of an open cutaway in pixels, and the opacity of the veil over a dimmed quadrant. */
 const [CORNER, VEIL] = [18, 0.58]
 
@@ -156,7 +158,7 @@ function headingMarks(part: StoragePart, { frame, quadrants }: Interior): readon
   const x = left + (directory === undefined ? 0 : estimateTextWidth(`${directory} `, 14, 680, true))
   const after = x + estimateTextWidth(title, style.size, 680) + 6
   // In a compact cutaway, the labels for memory and disk share a line with the store's headings.
-  const room = left + width - after - (isCompact && (isNarrow || left === storeX) ? 170 : 0)
+  const room = left + width - after - (isCompact && (isNarrow || left === storeX) ? 170 + ZOOM_ICON_WIDTH : 0)
   return [
     ...(directory === undefined
       ? []
@@ -169,6 +171,7 @@ function headingMarks(part: StoragePart, { frame, quadrants }: Interior): readon
 /** Says which side of the line survives a crash. */
 function mediumMarks({ frame, quadrants, machine }: Interior): readonly Mark[] {
   const { box, logX, dividerY, memoryTitleY, diskTitleY, isCompact } = quadrants
+  const end = 2 * box.x + box.width - logX - (frame.reserved.length > 0 ? ZOOM_ICON_WIDTH : 0)
   return (['memory', 'disk'] as const).flatMap((medium) => {
     const [name, note] = [
       frame.t(`${medium}Name`),
@@ -178,7 +181,7 @@ function mediumMarks({ frame, quadrants, machine }: Interior): readonly Mark[] {
       estimateTextWidth(name, FONT.small, 700) + 5,
       estimateTextWidth(note, FONT.small, 440),
     ] as const
-    const x = isCompact ? 2 * box.x + box.width - logX - widths[0] - widths[1] : logX
+    const x = isCompact ? end - widths[0] - widths[1] : logX
     const y =
       medium === 'memory' ? (isCompact ? memoryTitleY : dividerY - 9) : isCompact ? diskTitleY : dividerY + 19
     const style = { y, anchor: 'start', size: FONT.small } as const

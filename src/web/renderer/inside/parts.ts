@@ -237,6 +237,8 @@ export function carry(
   to: Box,
   { progress, transition }: Passage,
 ): { readonly marks: readonly Mark[]; readonly shown: number } {
+  // A narrow overview has no room for the tokens of a burst, so its pieces only fade in.
+  if (quadrants.isNarrow && !transition.isHeld && !transition.isStill) return { marks: [], shown: progress }
   const [start, end] = [boxCenter(from), boxCenter(to)]
   const isAcross = Math.abs(end.x - start.x) > 2.5 * Math.abs(end.y - start.y)
   const control = isAcross

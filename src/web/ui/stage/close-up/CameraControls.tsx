@@ -97,6 +97,7 @@ export function CameraControls({
     <div ref={group} role="group" aria-label={t('map', { name: cutaway.member })}>
       {PARTS.filter((one) => !cutaway.isNarrow || one.half === half).map(({ part, focus }) => {
         const box = quadrantBox(part, quadrants)
+        const titleY = part === 'log' || part === 'index' ? quadrants.memoryTitleY : quadrants.diskTitleY
         const label = t(`zoom ${part}`)
         return (
           <button
@@ -113,7 +114,7 @@ export function CameraControls({
             title={label}
             onClick={() => open(focus)}
           >
-            <ZoomIn size={17} aria-hidden />
+            <ZoomIn size={17} style={{ top: titleY - box.y - 13 }} aria-hidden />
           </button>
         )
       })}
