@@ -6,7 +6,7 @@ import type { Frame } from '../../frame.ts'
 import type { Box } from '../../geometry.ts'
 import { blendStates, type Blend, type Live } from '../../inside/choreography.ts'
 import type { CloseUpScene } from '../scene.ts'
-import { WAL_CHOREOGRAPHY, type WalPhase } from './choreography.ts'
+import { WAL_CHOREOGRAPHY, type WalPhase } from './phases.ts'
 import { measureWal, type WalGeometry } from './geometry.ts'
 import { layoutWal, type WalPiece } from './pieces.ts'
 
