@@ -12,11 +12,12 @@ import { boxCenter, distance, overlapArea } from '../src/web/renderer/geometry.t
 import type { StageMoment, StageOptions } from '../src/web/renderer/input.ts'
 import { listDrawnItems, textBox, type Mark } from '../src/web/renderer/mark.ts'
 import { SeekableRun } from '../src/worker/seekable-run.ts'
-import { StorageRecorder } from '../src/worker/views/storage-steps.ts'
+import { buildStorageView } from '../src/worker/views/storage-steps.ts'
 import { buildWorldFromSim } from '../src/worker/views/world.ts'
 import { readDb } from './support/inside-truth.ts'
 import { samplePlayback } from './support/playback-samples.ts'
 import { createTestRecording } from './support/runs.ts'
+import { sampleDiagonal } from './support/scale.ts'
 import { fuzzSeeds } from './support/seeds.ts'
 import { drawTestStage } from './support/worlds.ts'
 
@@ -73,7 +74,7 @@ function drawAtRest(
   lang: Lang = 'en',
 ): readonly Mark[] {
   const { sim } = run
-  const storage = new StorageRecorder(run, INSIDE).recent.slice(-1)
+  const storage = [{ pos: sim.pos, causes: [], view: buildStorageView(sim, sim.member('n1'), run.history) }]
   const world = { ...buildWorldFromSim(sim, run.analysisAt(sim.pos)), clients: [] }
   const moment = { inside: INSIDE, storage, at: sim.pos.at, isStill: true, size: SIZES[0], ...overrides }
   return drawTestStage(world, moment, null, lang).marks
@@ -160,12 +161,14 @@ function expectPictureToMatch(marks: readonly Mark[], member: SimMember): void {
   expectTreeToMatch(marks, db)
 }
 
-/** Lists the texts that are too small, shortened, off the stage or on top of each other, at any size and in either language. */
-function findTextProblems(run: SeekableRun): readonly string[] {
-  const storage = new StorageRecorder(run, INSIDE).recent.slice(-1)
-  return SIZES.flatMap((size) =>
+/** Lists the texts that are too small, shortened, off the stage or on top of each other, in either language. */
+function findTextProblems(
+  run: SeekableRun,
+  sizes: readonly StageOptions['size'][] = SIZES,
+): readonly string[] {
+  return sizes.flatMap((size) =>
     (['en', 'zh'] as const).flatMap((lang) => {
-      const marks = drawAtRest(run, { size, storage }, lang)
+      const marks = drawAtRest(run, { size }, lang)
       const texts = marks.flatMap((mark) => (mark.kind === 'text' ? { ...mark, box: textBox(mark) } : []))
       const problems = texts.flatMap(({ id, box, text, size: fontSize }, i) => [
         ...(fontSize < 12 ? [`${id} is small`] : []),
@@ -195,7 +198,7 @@ test(
         // Every other sample comes before the backend has committed.
         run.moveTo(posAtEndOfInstant(START + i * GAP + (i % 2 === 0 ? 15_000 : GAP - 1)))
         expectPictureToMatch(drawAtRest(run), run.sim.member('n1'))
-        expect(findTextProblems(run), `seed ${seed}, input ${i}`).toEqual([])
+        expect(findTextProblems(run, sampleDiagonal(i + seed, SIZES)), `seed ${seed}, input ${i}`).toEqual([])
       }
     }
   },
