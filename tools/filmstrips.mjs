@@ -152,8 +152,14 @@ for (const [name, [steps, from, ms]] of Object.entries(REVISIONS_STRIPS))
     ms: Array(7).fill(ms / 7),
   }
 
-const GROW = ['press Grow the tree', 'wait 400ms']
-const GROWN = [...GROW, ...GROW]
+/** Steps that write 18 large values, of which 15 overwrite one key. */
+const GROWN = [
+  ...Array.from(
+    { length: 18 },
+    (_, i) => `etcdctl put ${i % 6 === 0 ? `doc${i / 6}` : 'blob'} ${'v'.repeat(700)}`,
+  ),
+  'wait 400ms',
+]
 
 /**
  * The db close-up's strips: the steps, the caption to start at, and the intervals.
@@ -162,11 +168,15 @@ const GROWN = [...GROW, ...GROW]
  */
 const DB_STRIPS = {
   commit: [[...GROWN, 'etcdctl put city oslo &'], 'applies', [500, 1100, 1900, 700, 900, 1100, 1300]],
-  split: [[...GROW, 'press Grow the tree'], 'splits', [1000, 900, 700, 900, 1000, 1000, 1500]],
-  lookup: [[...GROWN, 'press Look up'], 'To read', [600, 900, 500, 500, 500, 500, 900]],
-  compaction: [[...GROWN, 'press Compact all'], 'compacts at', [1300, 1700, 2400, 1300, 1300, 900, 1500]],
+  split: [[...GROWN.slice(9), 'press Grow the tree'], 'is full, so', [1000, 900, 700, 900, 1000, 1000, 1500]],
+  lookup: [[...GROWN, 'press Look up doc1'], 'To read', [600, 900, 500, 500, 500, 500, 900]],
+  compaction: [
+    [...GROWN, 'press Compact all history'],
+    'compacts at',
+    [1300, 1700, 2400, 1300, 1300, 900, 1500],
+  ],
   defrag: [
-    [...GROWN, 'press Compact all', 'wait 400ms', 'press Defragment'],
+    [...GROWN, 'etcdctl compaction 25', 'wait 400ms', 'press Defragment'],
     'has defragmented',
     [700, 900, 500, 800, 800, 700, 600],
   ],
