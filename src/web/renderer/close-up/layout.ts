@@ -41,7 +41,11 @@ function closeUpHeaderTop(width: number, hasControls: boolean): number {
 }
 
 function areaTop(width: number, hasControls: boolean): number {
-  return closeUpHeaderTop(width, hasControls) + (hasControls ? HEADER_HEIGHT : BARE_HEADER_HEIGHT) + 4
+  return (
+    closeUpHeaderTop(width, hasControls) +
+    (hasControls ? HEADER_HEIGHT : BARE_HEADER_HEIGHT) +
+    (width < MIN_WIDE_WIDTH ? -2 : 4)
+  )
 }
 
 /** Returns the least height in pixels that a close-up needs, on a stage of this width. */
@@ -56,7 +60,7 @@ export function layoutCloseUp(
   hasControls: boolean,
 ): CloseUpLayout {
   const isNarrow = width < MIN_WIDE_WIDTH
-  const [margin, top] = [isNarrow ? 12 : 20, areaTop(width, hasControls)]
+  const [margin, top] = [isNarrow ? 8 : 20, areaTop(width, hasControls)]
   const isBesideTabs = hasControls && width >= MIN_ONE_LINE_WIDTH
   return {
     member,
@@ -67,7 +71,7 @@ export function layoutCloseUp(
       minFontSize: isPresenting ? 14 : 12,
     },
     title: {
-      x: isBesideTabs ? TABS_END : margin - 10,
+      x: isBesideTabs ? TABS_END : Math.max(0, margin - 10),
       y: closeUpHeaderTop(width, hasControls),
       width: hasControls
         ? isNarrow

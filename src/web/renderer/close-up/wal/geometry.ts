@@ -28,7 +28,7 @@ const MIN_ROOMY_HEIGHT = 380
 
 export function measureWal({ area, isNarrow, minFontSize }: CloseUpSpace): WalGeometry {
   const isSmall = isNarrow || area.height < MIN_ROOMY_HEIGHT
-  const [headingHeight, footerHeight] = isSmall ? [32, 38] : [42, 50]
+  const [headingHeight, footerHeight] = isSmall ? [30, 36] : [42, 50]
   const label = Math.max(minFontSize, isSmall ? 12 : 15)
   return {
     isNarrow,

@@ -131,11 +131,11 @@ function stackSegments(
   const folds = olderSegments > 0 || (segments[0]?.seq ?? 0) > 0 || segments.length * minPitch > unfolded
   const room = unfolded - (folds ? OLDER_HEIGHT : 0)
   const count = clamp(Math.floor(room / minPitch), 1, Math.max(isWindowed ? 1 : 2, segments.length))
-  const spare = room / count - minPitch
-  const gap = clamp(GAP.min + GAP_SHARE * spare, GAP.min, GAP.max)
-  const height = Math.round(clamp(room / count - NAME_HEIGHT - gap, TRAY.min, TRAY.max))
-  const margin = Math.max(0, room - count * (NAME_HEIGHT + height + gap)) / 2
-  let y = rows.y + (folds ? OLDER_HEIGHT : 0) + margin + NAME_HEIGHT + gap / 2
+  const gap = clamp(GAP.min + GAP_SHARE * (room / count - minPitch), GAP.min, GAP.max)
+  const gaps = gap * (count - 1) + GAP.min
+  const height = Math.floor(clamp((room - gaps) / count - NAME_HEIGHT, TRAY.min, TRAY.max))
+  const margin = Math.max(0, room - gaps - count * (NAME_HEIGHT + height)) / 2
+  let y = rows.y + (folds ? OLDER_HEIGHT : 0) + margin + NAME_HEIGHT
   return segments.map((segment, i) => {
     const isShown = i >= segments.length - count
     const pose = {
