@@ -137,7 +137,7 @@ describe('what the revisions close-up shows', () => {
       return new Map(texts('lane:').map((lane) => [lane, colorOf(lane)]))
     }
     const lanes = lanesAfter(12)
-    expect([...lanes.keys()]).toEqual(['k0', 'k1', 'k2', 'k3', 'k4', 'zoo'])
+    expect([...lanes.keys()]).toEqual(['k0', 'k1', 'k2', 'zoo'])
     expect(new Set(lanes.values()).size).toBe(lanes.size)
     for (const seconds of [13, 17, 31]) expect(lanesAfter(seconds)).toEqual(lanes)
     expect([...lanesAfter(12, 'k9').keys()]).toContain('k9')

@@ -137,7 +137,7 @@ const REVISIONS_STRIPS = {
     1400,
   ],
   compaction: [
-    ['etcdctl del pet', 'etcdctl put city rome', 'wait 200ms', 'etcdctl compaction 16 &'],
+    ['etcdctl del pet', 'etcdctl put city rome', 'wait 200ms', 'etcdctl compaction 14 &'],
     'compacts at',
     4000,
   ],

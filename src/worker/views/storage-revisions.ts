@@ -25,6 +25,8 @@ type Change = readonly [Revision, MvccRevisionRow]
 const COLUMNS_AFTER_CURSOR = 12
 /** The number of keys at the start of the key index that can get a lane without a recent write. */
 const SCANNED_KEYS = 32
+/** The keys of the background traffic only fill up the lanes to this number. */
+const FILLED_LANES = 4
 
 /** Builds the window on a member's key history. Returns null if it is down and has no readable db. */
 export function buildRevisionsView(
@@ -42,7 +44,7 @@ export function buildRevisionsView(
   const columns = listColumns(kv, end)
   const changes = columns.flatMap(([, rows]) => rows)
   const ranges = [request, ...watches.toReversed()].flatMap((one) => one?.range ?? [])
-  const keys = pickKeys(kv, changes, ranges, cursor.key)
+  const keys = pickKeys(kv, changes, ranges, cursor.key, sim.config.workload > 0)
   const listed = [
     ...listValuesAt(kv, keys, (columns[0]?.[0] ?? 0) - 1),
     ...columns.flatMap(([, rows]) =>
@@ -91,6 +93,7 @@ function pickKeys(
   changes: readonly Change[],
   ranges: readonly KeyRange[],
   selected: MvccKeyString | undefined,
+  hasWorkload: boolean,
 ): readonly MvccKeyString[] {
   const listFrom = (start: MvccKeyString, count: number): readonly MvccKeyString[] => {
     const keys: MvccKeyString[] = []
@@ -101,9 +104,9 @@ function pickKeys(
   const ranked = new Set([
     ...listFrom(selected ?? '', 1).filter((key) => key === selected),
     ...ranges.flatMap((range) => listFrom(range.start, 1).filter((key) => isInRange(key, range))),
-    ...[...changes.map(keyOf).toReversed(), ...first].filter((key) => !isWorkloadKey(key)),
-    ...first,
+    ...[...changes.map(keyOf).toReversed(), ...first].filter((key) => !hasWorkload || !isWorkloadKey(key)),
   ])
+  for (const key of first) if (ranked.size < FILLED_LANES) ranked.add(key)
   return [...ranked].filter((key) => listFrom(key, 1)[0] === key).slice(0, REVISION_LIMITS.lanes)
 }
 

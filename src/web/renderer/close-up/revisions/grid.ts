@@ -118,7 +118,8 @@ export function columnEnd({ columns, pitch, head }: Grid, revision: number): num
 
 /** Returns where a read crosses the values of a revision: within its column, after the text. */
 export function readLineX(grid: Grid, revision: number): number {
-  return Math.max(grid.left, columnEnd(grid, revision) - grid.barHeight / 4)
+  const inset = clamp((grid.pitch - SIZES.narrow.column) / 4, 6, 24)
+  return Math.max(grid.left, columnEnd(grid, revision) - inset)
 }
 
 /** Returns where a compaction cuts: just before its revision's column, where the values that it replaced end. */

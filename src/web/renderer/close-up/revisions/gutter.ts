@@ -5,7 +5,7 @@ import { findPhase } from '../../inside/choreography.ts'
 import { elide } from '../../inside/parts.ts'
 import { shapeMark, textBox, textMark, type Mark } from '../../mark.ts'
 import { BASELINE_EMS, truncateText, wrapText } from '../../text-width.ts'
-import { findLane, formatWrite, presenceOf, type LivePiece, type Picture } from './picture.ts'
+import { findLane, formatWrite, memoryPresence, presenceOf, type LivePiece, type Picture } from './picture.ts'
 import { listEventProgress } from './tokens.ts'
 
 const [CORNER, PADDING] = [10, 12]
@@ -34,10 +34,10 @@ export function resultsMarks(picture: Picture): readonly Mark[] {
     const { id, key, value, enter, exit } = result
     const lane = findLane(picture, result.lane)
     // A value appears when its token has arrived.
-    const opacity =
+    const shown =
       presenceOf(result) *
       clamp(enter?.phase === 'answer' ? 5 * (enter.transition.phases.get('answer') ?? 1) - 4 : 1)
-    if (lane === undefined || opacity <= 0) return []
+    if (lane === undefined || shown <= 0) return []
     const isAsked = value !== null && read?.lanes.includes(key) === true
     const mark = textMark(
       id,
@@ -50,7 +50,7 @@ export function resultsMarks(picture: Picture): readonly Mark[] {
         mono: value !== null,
         weight: isAsked ? 700 : 440,
         fill: isAsked ? 'i1' : 'i3',
-        opacity: opacity * presenceOf(lane),
+        opacity: shown * presenceOf(lane),
       },
     )
     const item = {
@@ -60,10 +60,11 @@ export function resultsMarks(picture: Picture): readonly Mark[] {
     } as const
     return exit === undefined ? { ...mark, item } : mark
   })
+  const opacity = memoryPresence(picture)
   const style = { x, y: readY + 9, anchor: 'start', size: font.small + 2, weight: 680 } as const
   return [
-    shapeMark('results', boxPath(box, CORNER), { fill: 'bg1' }),
-    textMark('results:title', title, { ...style, fill: read === undefined ? 'i3' : 'i1' }),
+    shapeMark('results', boxPath(box, CORNER), { fill: 'bg1', opacity }),
+    textMark('results:title', title, { ...style, opacity, fill: read === undefined ? 'i3' : 'i1' }),
     ...values,
   ]
 }
@@ -74,14 +75,16 @@ export function noteMarks(picture: Picture): readonly Mark[] {
   const { title, text, isError = false } = pickNote(picture)
   const [padding, size] = [isNarrow ? 8 : PADDING, font.small + Number(box.height > 120)]
   const [width, leading] = [box.width - 2 * padding, size + (box.height > 120 ? 6 : 3)]
-  const room = Math.floor((box.height - 6) / leading) - Number(title !== undefined)
+  const room = Math.floor((box.height - (box.height > 120 ? 16 : 6)) / leading) - Number(title !== undefined)
   const paragraphs = text.split('\n')
   const lines = (isNarrow || paragraphs.length > room ? [paragraphs.join(' · ')] : paragraphs).flatMap(
     (line, _, { length }) => wrapText(line, width, size, length > 1 ? 1 : room),
   )
   const all = title === undefined ? lines : [truncateText(title, width / 1.05, size), ...lines]
   const top =
-    box.y + (box.height - (room + Number(title !== undefined) - 1) * leading) / 2 + BASELINE_EMS * size
+    box.y +
+    (box.height - ((title === undefined ? lines.length : room + 1) - 1) * leading) / 2 +
+    BASELINE_EMS * size
   const item = { kind: 'label', text: [title ?? [], paragraphs].flat().join(' · '), box } as const
   return [
     shapeMark('note', boxPath(box, CORNER), { fill: 'bg1', stroke: isError ? 'bad' : null, width: 2, item }),

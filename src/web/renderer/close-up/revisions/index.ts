@@ -1,8 +1,7 @@
 import { easeCubicInOut } from 'd3'
 
 import { boxCenter, clamp } from '../../geometry.ts'
-import { findPhase } from '../../inside/choreography.ts'
-import { fittingLabel } from '../../inside/parts.ts'
+import { fittingLabel, slotMarks } from '../../inside/parts.ts'
 import { textMark, type Mark } from '../../mark.ts'
 import { estimateTextWidth } from '../../text-width.ts'
 import type { CloseUpScene } from '../scene.ts'
@@ -10,7 +9,7 @@ import { measureGrid } from './grid.ts'
 import { noteMarks, resultsMarks } from './gutter.ts'
 import { barMarks, laneMarks, speckMarks } from './lanes.ts'
 import { compactedLabelMarks, compactedShadeMarks, compactionLineMarks, readLineMarks } from './lines.ts'
-import { buildPicture, presenceOf, type Picture } from './picture.ts'
+import { buildPicture, memoryPresence, presenceOf, type Picture } from './picture.ts'
 import { foldMarks, overflowMarks, rowMarks } from './rows.ts'
 import { canceledWatchMarks, cursorMarks, lookupMarks, writeTokenMarks } from './tokens.ts'
 
@@ -115,18 +114,22 @@ function counterMarks({ frame, regions: { title, font }, all }: Picture): readon
   ]
 }
 
-/** Says why there are no lanes: memory is gone, or no key has been written. */
+/** Says why there are no lanes: memory is gone, or there are no keys. */
 function emptyMarks(picture: Picture): readonly Mark[] {
   const { frame, view, regions, all } = picture
-  const isDown = view.memory === null
-  const gone = isDown
-    ? (findPhase(picture, 'crash')?.progress ?? 1)
-    : 1 - Math.max(0, ...all('lane').map(presenceOf))
+  const { lanes, font } = regions
+  const dark = 1 - memoryPresence(picture)
+  const isDown = dark > 0 || view.memory === null
   if (!isDown && view.revisions?.keyCount !== 0) return []
-  return fittingLabel('index:empty', [frame.t(isDown ? 'memoryEmpty' : 'noKeys')], regions.lanes.width, {
-    ...boxCenter(regions.lanes),
-    anchor: 'middle',
-    size: regions.font.title,
-    opacity: clamp(3 * gone - 2),
-  })
+  const opacity = clamp(3 * (isDown ? dark : 1 - Math.max(0, ...all('lane').map(presenceOf))) - 2)
+  const text = frame.t(isDown ? 'memoryEmpty' : 'noKeys')
+  return [
+    ...slotMarks('index:outline', lanes, isDown ? opacity : 0, undefined, 10),
+    ...fittingLabel('index:empty', [text], lanes.width, {
+      ...boxCenter(lanes),
+      anchor: 'middle',
+      size: font.title,
+      opacity,
+    }),
+  ]
 }

@@ -7,7 +7,7 @@ import { fittingLabel } from '../../inside/parts.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../../mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../../text-width.ts'
 import { compactionLineX, measureGrid } from './grid.ts'
-import { presenceOf, type LivePiece, type Picture } from './picture.ts'
+import { memoryPresence, presenceOf, type LivePiece, type Picture } from './picture.ts'
 import { HANDLE_HEIGHT } from './regions.ts'
 
 /** Draws a handle, which is solid while its line is in use. It stays within the lanes' width. */
@@ -124,5 +124,8 @@ export function compactionLineMarks(piece: LivePiece<'compactionLine'>, picture:
       picture,
     ),
   ]
-  return transformMarks(marks, { ...ORIGIN, opacity: presenceOf(piece) })
+  return transformMarks(marks, {
+    ...ORIGIN,
+    opacity: presenceOf(piece) * (revision > 0 ? 1 : memoryPresence(picture)),
+  })
 }

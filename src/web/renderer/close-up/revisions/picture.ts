@@ -39,7 +39,9 @@ function throughSnapshot<P extends LivePiece>(piece: P, picture: Picture): P {
   const phase = progress < 1 ? 'discard' : isInDb ? 'restore' : 'rebuild'
   const { x, width } = picture.regions.lanes
   const delay = clamp((piece.pose.x - x) / width)
-  const passage = { phase, transition, progress: clamp(2 * (transition.phases.get(phase) ?? 1) - delay) }
+  const share = transition.phases.get(phase) ?? 1
+  // The new db arrives in one piece.
+  const passage = { phase, transition, progress: phase === 'restore' ? share : clamp(2 * share - delay) }
   if (phase === 'discard') return { ...piece, exit: passage }
   return piece.enter?.transition === transition || piece.enter === undefined
     ? { ...piece, enter: passage }
@@ -49,6 +51,13 @@ function throughSnapshot<P extends LivePiece>(piece: P, picture: Picture): P {
 /** Returns the opacity of a piece that fades in and out. */
 export function presenceOf({ pose, enter, exit }: LivePiece): number {
   return clamp(pose.opacity) * (enter?.progress ?? 1) * (1 - (exit?.progress ?? 0))
+}
+
+/** Returns how far the member's memory is there, from 0 while it is down to 1 while it runs. */
+export function memoryPresence(picture: Picture): number {
+  if (picture.view.memory === null) return 1 - (findPhase(picture, 'crash')?.progress ?? 1)
+  const starting = picture.transitions.findLast(({ before }) => before.memory === null)
+  return starting?.phases.get('open') ?? 1
 }
 
 export function findLane({ all }: Picture, id: string): LivePiece<'lane'> | undefined {

@@ -94,7 +94,7 @@ function listLines(
   const { small } = picture.regions.font
   const named = picture.frame.t('rowRevision', { label })
   const revision = estimateTextWidth(named, small, 440, true) <= width - 2 ? named : label
-  if (height >= 3 * (small + 3)) return [revision, elide(row.key, width - 2, small), row.value ?? '×']
+  if (height >= 3 * (small + 4)) return [revision, elide(row.key, width - 2, small), row.value ?? '×']
   return height >= 2 * (small + 2) ? [revision, formatWrite(row, picture)] : [`${label} ${row.value ?? '×'}`]
 }
 
