@@ -78,9 +78,8 @@ export function emphasisOf(value: Value, { all, line, frame }: Picture): Emphasi
   const { row, until } = value
   let [dim, lit] = [0, Number(row.index > 0 && row.index === frame.inside?.entry)]
   for (const request of all('request')) {
-    if (request.verb !== 'get') continue
-    if (request.error !== null || !isCurrentAt(value, request.revision) || value.hue === 0)
-      dim += presenceOf(request)
+    if (request.error !== null) continue
+    if (!isCurrentAt(value, request.revision) || value.hue === 0) dim += presenceOf(request)
     else if (request.lanes.includes(row.key) && row.value !== null) lit += presenceOf(request)
   }
   const isDoomed =
