@@ -280,7 +280,8 @@ function fillPage(rehearsal: Rehearsal, member: Name): PlanResult {
   const last = (): SimRequest | undefined => sent.at(-1)?.()
   rehearsal.waitUntil(() => last()?.state !== 'waiting', rehearsal.electionMicros)
   if (last()?.state !== 'ok') return err(obstacleOf(last()))
-  rehearsal.endPhase({ kind: 'burst' })
+  // The close-up has nothing to show while the writes replicate.
+  rehearsal.endPhase({ kind: 'idle' })
   const committed = watchEvents(rehearsal, member, ({ kind }) => kind === 'db-committed')
   return rehearsal.waitUntil(() => committed() !== null, rehearsal.electionMicros)
     ? ok(rehearsal.toPlan())

@@ -12,7 +12,8 @@ export interface Pose extends Box {
 
 /** The data of each kind of piece. */
 interface PieceData {
-  readonly leaf: { readonly page: DbPageView; readonly capacityBytes: number }
+  /** `usedBytes` includes the open transaction's rows. */
+  readonly leaf: { readonly page: DbPageView; readonly usedBytes: number; readonly capacityBytes: number }
   /** Its pose is the tab with its page ID. Its pointers follow on the right. */
   readonly branch: { readonly page: DbPageView }
   /** Stands for leaves that are not drawn. */

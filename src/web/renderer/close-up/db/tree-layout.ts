@@ -15,7 +15,7 @@ import { compareRowRevisions, formatRevision, poseOf, type Piece } from './piece
 /** bbolt keeps a bucket inline while it fits this share of a page. */
 const INLINE_SHARE = 1 / 4
 /** The least width in pixels per leaf, by which the number of drawn leaves is chosen. */
-const MIN_LEAF_WIDTH = { wide: 180, narrow: 110 }
+const MIN_LEAF_WIDTH = { wide: 200, narrow: 110 }
 /** How far the open transaction may stick out of the last leaf, in pages. More rows are squeezed. */
 const MAX_OVERFLOW_PAGES = 1.25
 /** The height in pixels of a leaf's header, and the padding around its rows. */
@@ -113,7 +113,8 @@ function placeColumns(
     const room = rowsBoxOf(pose)
     const perByte = room.width / capacityOf(page)
     const own = placeSlices(page.slices ?? [], page.id, room, perByte)
-    const leaf: Piece = { kind: 'leaf', id, pose, page, capacityBytes: capacityOf(page) }
+    const usedBytes = page.bytes + (page === last ? pendingBytes : 0)
+    const leaf: Piece = { kind: 'leaf', id, pose, page, usedBytes, capacityBytes: capacityOf(page) }
     if (page !== last || pending.length === 0) return [leaf, ...own]
     const start = room.x + sum(own, (piece) => piece.pose.width)
     const width = Math.min(pendingBytes * perByte, leaves.x + leaves.width - start)

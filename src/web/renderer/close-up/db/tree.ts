@@ -199,7 +199,7 @@ function leafMarks(leaf: LivePiece<'leaf'>, picture: DbPicture): readonly Mark[]
   const { frame, bands, db, layout } = picture
   const { id, pose, exit } = leaf
   const before = layout(stateAt(picture, ['reshape', 'replace', 'copy'])).get(id)
-  const { page, capacityBytes } = before?.kind === 'leaf' ? before : leaf
+  const { page, usedBytes, capacityBytes } = before?.kind === 'leaf' ? before : leaf
   const pageId = formatTreePageId(id, page, picture)
   const names =
     page.id === 0
@@ -210,7 +210,7 @@ function leafMarks(leaf: LivePiece<'leaf'>, picture: DbPicture): readonly Mark[]
   const range = slices[0]
     ? `${formatRevision({ ...slices[0], sub: 0 })}–${Math.max(...slices.map(({ lastMain }) => lastMain))}`
     : ''
-  const fill = frame.t('pageFill', { used: formatKib(page.bytes), of: formatKib(capacityBytes) })
+  const fill = frame.t('pageFill', { used: formatKib(usedBytes), of: formatKib(capacityBytes) })
   const size = bands.font.small
   const [left, right, top] = [pose.x + 7, pose.x + pose.width - 7, pose.y + LEAF_HEADER - 6]
   const text = `${frame.t(leaf.page.id === 0 ? 'inlineBrief' : 'leafPage')}, ${frame.t('rowCount', { n: rows })}`
