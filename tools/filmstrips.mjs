@@ -168,7 +168,11 @@ const GROWN = [
  */
 const DB_STRIPS = {
   commit: [[...GROWN, 'etcdctl put city oslo &'], 'applies', [500, 1100, 1900, 700, 900, 1100, 1300]],
-  split: [[...GROWN.slice(9), 'press Grow the tree'], 'is full, so', [1000, 900, 700, 900, 1000, 1000, 1500]],
+  split: [
+    [...GROWN.slice(9), 'press Grow the tree'],
+    'is full, so',
+    [2600, 1200, 500, 1000, 1000, 1200, 1000],
+  ],
   lookup: [[...GROWN, 'press Look up doc1'], 'To read', [600, 900, 500, 500, 500, 500, 900]],
   compaction: [
     [...GROWN, 'press Compact all history'],

@@ -270,6 +270,7 @@ function showLease(from: Rehearsal, member: Name): PlanResult {
 function fillPage(rehearsal: Rehearsal, member: Name): PlanResult {
   const contact = contactFor(rehearsal, member) ?? member
   const ownKey = `doc${(rehearsal.sim.member(member).server?.kv.rev ?? 0) % 10}`
+  const findSplit = watchEvents(rehearsal, member, ({ kind }) => kind === 'leaf-split')
   // The writes go together, so that one backend commit splits the leaf.
   const sent = ['a', 'b', 'c', 'd', 'e', 'f'].map((letter, i) =>
     rehearsal.send(
@@ -280,12 +281,13 @@ function fillPage(rehearsal: Rehearsal, member: Name): PlanResult {
   const last = (): SimRequest | undefined => sent.at(-1)?.()
   rehearsal.waitUntil(() => last()?.state !== 'waiting', rehearsal.electionMicros)
   if (last()?.state !== 'ok') return err(obstacleOf(last()))
-  // The close-up has nothing to show while the writes replicate.
-  rehearsal.endPhase({ kind: 'idle' })
-  const committed = watchEvents(rehearsal, member, ({ kind }) => kind === 'db-committed')
-  return rehearsal.waitUntil(() => committed() !== null, rehearsal.electionMicros)
-    ? ok(rehearsal.toPlan())
-    : NOT_FOUND
+  const replied = rehearsal.now
+  rehearsal.waitUntil(() => findSplit() !== null, rehearsal.electionMicros)
+  const split = findSplit()
+  if (split === null) return NOT_FOUND
+  // The close-up has nothing to show while the writes replicate. A snapshot may commit them before the last reply.
+  rehearsal.endPhase({ kind: 'idle' }, Math.min(replied, split.at - 1))
+  return ok(rehearsal.toPlan(split))
 }
 
 /** Cuts `member`'s power halfway through the fsync of a write. */
