@@ -52,7 +52,7 @@ const USUAL_OVERSHOOT = 240
 /** A window shows at least this many of its largest recent record. */
 const MIN_RECORDS_IN_WINDOW = 4
 /** The share of a window that records may fill before it scrolls, and the share by which it then scrolls. */
-const [WINDOW_FILL, WINDOW_STEP] = [0.88, 0.5]
+const [WINDOW_FILL, WINDOW_STEP] = [0.7, 0.35]
 
 /** How bytes map to the width of the rows. */
 export interface ByteScale {

@@ -3,14 +3,16 @@ import { group } from 'd3'
 import { defined } from '../../../../base/assert.ts'
 import type { WalRecordView } from '../../../../model/protocol/view/storage.ts'
 import type { Frame } from '../../frame.ts'
-import type { Box } from '../../geometry.ts'
-import { blendStates, type Blend, type Live } from '../../inside/choreography.ts'
+import { clamp, lerp, type Box } from '../../geometry.ts'
+import { blendStates, findPhase, type Blend, type Live } from '../../inside/choreography.ts'
 import type { CloseUpScene } from '../scene.ts'
 import { WAL_CHOREOGRAPHY, type WalPhase } from './phases.ts'
 import { measureWal, type WalGeometry } from './geometry.ts'
 import { layoutWal, type WalPiece } from './pieces.ts'
 
-export type LiveWalPiece<K extends WalPiece['kind']> = Live<Extract<WalPiece, { kind: K }>, WalPhase>
+const DIMMED_OPACITY = 0.4
+
+type LiveWalPiece<K extends WalPiece['kind']> = Live<Extract<WalPiece, { kind: K }>, WalPhase>
 
 /** A record at the playhead. `box` is its slot in the tray, in stage pixels. */
 export type PlacedRecord = LiveWalPiece<'record'> & { readonly box: Box }
@@ -22,6 +24,8 @@ export type Tray = LiveWalPiece<'segment'> & {
   readonly headX: number
   /** How far it looks provisional, because a crash would take the file away, from 0 to 1. */
   readonly provisional: number
+  /** The opacity with which it recedes while the picture is about other segments, or else 1. */
+  readonly emphasis: number
   /** Its records in file order. */
   readonly records: readonly PlacedRecord[]
 }
@@ -65,10 +69,30 @@ export function composeWalPicture({ frame, space, steps }: CloseUpScene): WalPic
       .filter(({ box }) => box.x >= rows.x)
       .sort((a, b) => a.record.offset - b.record.offset)
     const { provisional } = extent
-    return [{ ...piece, box: slot(rows.x, toX(extent.end)), headX: toX(extent.head), provisional, records }]
+    return [
+      {
+        ...piece,
+        box: slot(rows.x, toX(extent.end)),
+        headX: toX(extent.head),
+        provisional,
+        emphasis: emphasisOf(segment.seq, blend),
+        records,
+      },
+    ]
   })
   trays.sort((a, b) => a.segment.seq - b.segment.seq)
   return { frame, geometry, blend, trays, limitX: rows.x + limit, windowed }
+}
+
+/** Returns a segment's opacity: during a rotation, all but the last two recede. */
+function emphasisOf(seq: number, blend: WalPicture['blend']): number {
+  const { phases, after } = findPhase(blend, 'rotate')?.transition ?? {}
+  if (phases === undefined || seq >= (after?.wal.segments.at(-2)?.seq ?? 0)) return 1
+  return lerp(
+    1,
+    DIMMED_OPACITY,
+    Math.min(clamp(2 * (phases.get('full') ?? 0)), 1 - (phases.get('settle') ?? 1)),
+  )
 }
 
 /** Returns the visible entry records of some trays, in file order. */

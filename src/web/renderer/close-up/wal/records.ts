@@ -7,6 +7,7 @@ import { boxAround, boxCenter, boxPath, clamp, hatchPath, lerp, ORIGIN, type Box
 import {
   damagedRecordMarks,
   entryLines,
+  factLabel,
   fadeInOut,
   fallMarks,
   fittingLabel,
@@ -53,7 +54,25 @@ export function recordsMarks(tray: Tray, picture: WalPicture): readonly Mark[] {
     if (hasLabel && piece.exit === undefined) labeledUpTo = center + half + 2
     return recordMarks(piece, tray, hasLabel, picture)
   })
-  return [...foldMarks(tray, picture), ...marks]
+  return [...foldMarks(tray, picture), ...marks, ...lastWriteMarks(tray, picture)]
+}
+
+/** In a still picture, no token says what the last entry is. If its cell cannot either, says so after the write head. */
+function lastWriteMarks(tray: Tray, picture: WalPicture): readonly Mark[] {
+  const { frame, geometry, windowed } = picture
+  const last = tray.records.findLast(({ record, exit }) => record.type !== 'state' && exit === undefined)
+  if (!frame.isStill || tray.segment.state !== 'open' || last?.record.type !== 'entry') return []
+  const entry = findEntry(last.record, picture)
+  if (entry === undefined || hasRoomForDetails(cellBox(last), picture)) return []
+  const [x, size] = [tray.headX + 9, geometry.font.label]
+  const room = tray.box.x + tray.box.width * (windowed > 0 ? 0.92 : 1) - 4 - x
+  const text = `${last.record.index}: ${frame.t('entry', entry)}`
+  const style = { x, y: boxCenter(tray.box).y + BASELINE_EMS * size, size, fill: 'i2' } as const
+  return factLabel(`${tray.id}:last`, [text, frame.t('entry', entry)], room, style)
+}
+
+function hasRoomForDetails({ width, height }: Box, { geometry }: WalPicture): boolean {
+  return !geometry.isNarrow && width >= DETAILED_CELL.width && height >= DETAILED_CELL.height
 }
 
 function labelSize({ geometry: { font } }: WalPicture): number {
@@ -207,12 +226,13 @@ function entryMarks(
 function entryLabelMarks(
   id: string,
   record: WalRecordView,
-  { width, height }: Box,
+  box: Box,
   isGray: boolean,
   picture: WalPicture,
 ): readonly Mark[] {
+  const { width, height } = box
   const isTall = !picture.geometry.isNarrow && height >= DETAILED_CELL.height
-  const entry = isTall && width >= DETAILED_CELL.width ? findEntry(record, picture) : undefined
+  const entry = hasRoomForDetails(box, picture) ? findEntry(record, picture) : undefined
   const details = entry === undefined ? [] : entryLines(entry, picture.frame.t)
   const [size, small] = [labelSize(picture), picture.geometry.font.small]
   const style = { mono: true, fill: isGray ? 'i2' : 'i1' } as const
@@ -224,6 +244,7 @@ function entryLabelMarks(
         ...style,
         y: y + 20 + 15 * i,
         size: small,
+        item: { kind: 'label', text, box },
       }),
     ),
   ]

@@ -1,7 +1,7 @@
 import { easeCubicInOut, easeQuadIn } from 'd3'
 
 import { MIN_OPACITY, progressIn, type Interval } from '../../animation.ts'
-import { boxCenter, boxPath, clamp, inflateBox, lerp } from '../../geometry.ts'
+import { boxCenter, boxPath, clamp, inflateBox } from '../../geometry.ts'
 import { findPhase } from '../../inside/choreography.ts'
 import { fittingLabel } from '../../inside/parts.ts'
 import { shapeMark, transformMarks, type Mark } from '../../mark.ts'
@@ -17,7 +17,6 @@ const FALL_FADE_OUT: Interval = { from: 0.45, to: 1 }
 const FALL = { drift: 0.45, drop: 46, tilt: 7 }
 /** How far from the right the preallocated file slides in, as a share of its width. */
 const SLIDE_SHARE = 0.4
-const DIMMED_OPACITY = 0.4
 /** The pixels between a tray's outline and its records. */
 const PADDING = 3
 
@@ -47,22 +46,8 @@ export function segmentMarks(tray: Tray, picture: WalPicture): readonly Mark[] {
     x: slides ? SLIDE_SHARE * box.width * (1 - arrived) : 0,
     y: 0,
     opacity:
-      clamp(pose.opacity) *
-      Math.max(MIN_OPACITY, arrived) *
-      (1 - (exit?.progress ?? 0)) *
-      emphasisOf(tray, picture),
+      clamp(pose.opacity) * Math.max(MIN_OPACITY, arrived) * (1 - (exit?.progress ?? 0)) * tray.emphasis,
   })
-}
-
-/** Returns a segment's opacity: during a rotation, all but the last two recede. */
-function emphasisOf({ segment }: Tray, { blend }: WalPicture): number {
-  const { phases, after } = findPhase(blend, 'rotate')?.transition ?? {}
-  if (phases === undefined || segment.seq >= (after?.wal.segments.at(-2)?.seq ?? 0)) return 1
-  return lerp(
-    1,
-    DIMMED_OPACITY,
-    Math.min(clamp(2 * (phases.get('full') ?? 0)), 1 - (phases.get('settle') ?? 1)),
-  )
 }
 
 function trayMarks(tray: Tray, { blend, windowed }: WalPicture): readonly Mark[] {
@@ -169,7 +154,7 @@ function describeStatus(tray: Tray, picture: WalPicture): { texts: readonly stri
   if (damage !== undefined) return { texts: [t(damage === 'torn' ? 'torn' : 'corrupt')], isStrong: true }
   if (provisional > 0.5) return { texts: [t('provisional'), t('provisionalBrief')] }
   if (pose.open > 0.5) return { texts: [t('openBytes', segment), t('open')], isStrong: true }
-  const isAmongNewest = maxSegments === 0 || (segments.at(-1)?.seq ?? 0) - segment.seq < maxSegments
+  const isAmongNewest = maxSegments === 0 || tray.box.y > (blend.all('bracket')[0]?.pose.top ?? 0)
   const hasReleased = findPhase(blend, 'release')?.progress !== 0 || isReleasedBefore(tray, picture)
   if (pose.released > 0.5 && hasReleased)
     return isAmongNewest

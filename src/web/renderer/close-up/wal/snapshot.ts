@@ -99,7 +99,7 @@ function plantedFlagMarks(
     ...before,
     ...factLabel(`${id}:after`, replayed, rows.x + rows.width - x - 9, { ...style, x: x + 9 }),
   ]
-  return transformMarks(marks, { ...ORIGIN, opacity: clamp(tray.pose.opacity) })
+  return transformMarks(marks, { ...ORIGIN, opacity: clamp(tray.pose.opacity) * tray.emphasis })
 }
 
 /** Draws the line that runs over the entries that the db already has. */
