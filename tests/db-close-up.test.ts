@@ -143,11 +143,11 @@ function expectTreeToMatch(marks: readonly Mark[], { file, rows }: Db): void {
       const candidates = (isHatched ? rows.slice(file.rows.length) : own).filter(
         ({ main }) => main === row.revision,
       )
-      const key = row.text?.split(' ')[1] ?? candidates[0]?.key
+      const keyEnd = row.text?.split(' ')[1]?.replace('…', '') ?? ''
       expect(
-        candidates.map((one) => one.key),
+        candidates.some(({ key }) => key.endsWith(keyEnd)),
         row.id,
-      ).toContain(key ?? 'a row')
+      ).toBe(true)
     }
   }
   expect(Number(/\d+/.exec(textOf(marks, 'db:pending:label') ?? '0')?.[0])).toBe(

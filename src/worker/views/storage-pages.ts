@@ -19,6 +19,8 @@ import { formatKey } from './storage-text.ts'
 
 /** A crowded leaf is divided into this many equal parts, and the rows that start in one part share a slice. */
 const PARTS_PER_LEAF = 16
+/** The most characters of a slice's key. Long keys tend to share a prefix, so their end is kept. */
+const KEY_LENGTH = 16
 
 /** What is known about a file's pages without the member's process. */
 export interface PageSummary {
@@ -120,7 +122,9 @@ export function buildPagesView(
 }
 
 function describeRow({ main, sub }: Revision, key: Uint8Array, bytes: number): DbSliceView {
-  return { main, sub, key: formatKey(key), lastMain: main, rows: 1, bytes, isDeleted: false }
+  const text = formatKey(key)
+  const end = text.length > KEY_LENGTH ? `…${text.slice(1 - KEY_LENGTH).replace(/^\p{Cs}/u, '')}` : text
+  return { main, sub, key: end, lastMain: main, rows: 1, bytes, isDeleted: false }
 }
 
 function describePendingRow(revision: Revision, row: MvccRevisionRow): DbSliceView {

@@ -53,6 +53,7 @@ export interface RowRevision {
 
 /** One row, or in a crowded leaf several small neighbors. The revision and key are those of the first. */
 export interface DbSliceView extends RowRevision {
+  /** A long key is shortened from the left. */
   readonly key: string
   readonly lastMain: number
   readonly rows: number

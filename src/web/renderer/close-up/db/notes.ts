@@ -62,6 +62,7 @@ function describePhase(phase: Phase, { before, after }: Transition<Phase>, pictu
   switch (phase) {
     case 'crash':
     case 'sweep':
+    case 'shift':
       return describeState(after, picture)
     case 'restore':
       return t('restoreNote')

@@ -6,12 +6,12 @@ import type { Piece, PieceKind } from './pieces.ts'
 
 export type Phase = keyof ReturnType<typeof listPhases>
 
-/** The playback milliseconds of a change for which playback does not hold, and the shortest hold that gets all phases. */
-const [QUIET_MS, MIN_HOLD_MS] = [450, 800]
+/** The shortest hold in playback milliseconds during which a change is explained. */
+const MIN_HOLD_MS = 800
 /** The number of recent steps that are checked for a hold, which bounds the work per frame. */
 const MAX_CHECKED_STEPS = 64
 
-/** Returns the phases in their order, with their playback milliseconds. Without a hold, only rows that fall get a phase. */
+/** Returns the phases in their order, with their playback milliseconds. Without a hold, rows only fall or shift. */
 function listPhases(change: StorageChange, isHeld: boolean) {
   const { before, after, causes, runs, restores, splits } = change
   const defragments = isHeld && runs && causes.includes('defragmented')
@@ -24,6 +24,7 @@ function listPhases(change: StorageChange, isHeld: boolean) {
     restore: restores && 3000,
     write: isHeld && change.applies && 1000,
     sweep: runs && countDeletedRows(after) > countDeletedRows(before) && 2600,
+    shift: !isHeld && (change.applies || isRewritten) && 900,
     full: commits && (splits || outgrows) && 1300,
     reshape: commits && (splits || outgrows || countDeletedRows(before) > 0) && 1300,
     copy: commits && 1600,
@@ -41,12 +42,22 @@ export function countDeletedRows({ db }: StorageView): number {
 }
 
 /** The phases in which the tree changes shape. The first that occurs counts. */
-const RESHAPING = ['reshape', 'replace', 'restore', 'index', 'write', 'crash', 'sweep', 'copy'] as const
+const RESHAPING = [
+  'reshape',
+  'replace',
+  'restore',
+  'index',
+  'write',
+  'crash',
+  'sweep',
+  'copy',
+  'shift',
+] as const
 
 const TIMING: Partial<Record<PieceKind, Partial<Record<Way, readonly Phase[]>>>> = {
   row: { exit: ['crash', 'sweep', ...RESHAPING] },
   hole: { enter: ['sweep', ...RESHAPING] },
-  pending: { exit: ['reshape', 'switch', 'crash'] },
+  pending: { exit: ['reshape', 'switch', 'crash', 'shift'] },
   cell: { enter: ['copy', 'restore'], move: ['copy', 'restore'], exit: ['restore'] },
   content: { enter: ['copy', 'restore'], move: ['copy', 'restore'], exit: ['free', 'restore'] },
   current: { move: ['switch'] },
@@ -69,6 +80,5 @@ export function choreographyOf(held: readonly StorageView[]): Choreography<Piece
   return {
     listPhases: (change) => listPhases(change, held.includes(change.after)),
     phasesOf: ({ kind }, way) => TIMING[kind]?.[way] ?? RESHAPING,
-    timeWithoutHold: (phases) => ({ ms: Math.min(3, phases.length) * QUIET_MS, delayMs: 0 }),
   }
 }

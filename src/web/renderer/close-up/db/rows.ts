@@ -52,7 +52,9 @@ function hatchOf({ id, page }: LivePiece<'row'>, { blend, layout }: DbPicture): 
     const was = layout(before).get(id)
     return was?.kind === 'row' && was.page === null
   })
-  return 1 - (commit?.phases.get('switch') ?? commit?.phases.get('settle') ?? 1)
+  return (
+    1 - (commit?.phases.get('switch') ?? commit?.phases.get('shift') ?? commit?.phases.get('settle') ?? 1)
+  )
 }
 
 function rowMarks(row: LivePiece<'row'>, picture: DbPicture): readonly Mark[] {
@@ -88,8 +90,7 @@ function rowLabels({ id, slice }: LivePiece<'row'>, box: Box, { bands }: DbPictu
   const style = { size: bands.font.small, mono: true }
   const revision = formatRevision(slice)
   const fits = (text: string): boolean => estimateTextWidth(text, style.size, 640, true) <= box.width
-  // Keys tend to differ in their last part.
-  const key = [slice.key, `…${slice.key.slice(-12)}`, `…${slice.key.slice(-5)}`].find(fits)
+  const key = [slice.key, `…${slice.key.slice(-5)}`].find(fits)
   if (!fits(revision)) return []
   const lift = key === undefined || box.height < MIN_TWO_LINE_HEIGHT ? 0 : Math.min(10, box.height / 4)
   return [

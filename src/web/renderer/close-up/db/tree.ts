@@ -198,7 +198,7 @@ function foldMarks(fold: LivePiece<'fold'>, { frame, bands, blend }: DbPicture):
 function leafMarks(leaf: LivePiece<'leaf'>, picture: DbPicture): readonly Mark[] {
   const { frame, bands, db, layout } = picture
   const { id, pose, exit } = leaf
-  const before = layout(stateAt(picture, ['reshape', 'replace', 'copy'])).get(id)
+  const before = layout(stateAt(picture, ['reshape', 'replace', 'copy', 'shift'])).get(id)
   const { page, usedBytes, capacityBytes } = before?.kind === 'leaf' ? before : leaf
   const pageId = formatTreePageId(id, page, picture)
   const names =
