@@ -231,8 +231,6 @@ export const pictureTexts = {
   compactAt: (p: { revision: number }) => `compact at ${p.revision}`,
   compactedAt: (p: { revision: number }) => `compacted at ${p.revision}`,
   olderRows: (p: { n: number }) => `${p.n} older`,
-  rowKey: (p: { main: number; sub: number; isTombstone: boolean }) =>
-    `row key: main ${p.main}, sub ${p.sub}${p.isTombstone ? ', t (tombstone)' : ''}`,
   noSpaceAlarm: 'alarm: NOSPACE',
   noDb: 'no readable db file',
   revisionLabel: (p: { label: string }) => `rev${p.label}`,

@@ -214,7 +214,6 @@ export const pictureTexts: TranslatedCatalog<typeof en> = {
   compactAt: (p) => `将压缩到 ${p.revision}`,
   compactedAt: (p) => `压缩到 ${p.revision}`,
   olderRows: (p) => `更早 ${p.n} 行`,
-  rowKey: (p) => `这一行的键：main ${p.main}，sub ${p.sub}${p.isTombstone ? '，t（墓碑）' : ''}`,
   noSpaceAlarm: '告警：NOSPACE',
   noDb: '没有可读的 db 文件',
   revisionLabel: (p) => `rev${p.label}`,

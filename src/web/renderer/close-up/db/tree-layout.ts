@@ -19,9 +19,11 @@ const MIN_LEAF_WIDTH = { wide: 200, narrow: 110 }
 /** How far the open transaction may stick out of the last leaf, in pages. More rows are squeezed. */
 const MAX_OVERFLOW_PAGES = 1.25
 /** The height in pixels of a leaf's header, and the padding around its rows. */
-export const [LEAF_HEADER, LEAF_PADDING] = [22, 4]
+export const LEAF_HEADER = 22
+const LEAF_PADDING = 4
 /** The least height in pixels of a leaf that has a footer, and the footer's height. */
-export const [MIN_TALL_LEAF, LEAF_FOOTER] = [96, 20]
+export const MIN_TALL_LEAF = 96
+const LEAF_FOOTER = 20
 const MAX_BRANCH_HEIGHT = 36
 
 /** A leaf, or with a null `page` a run of folded leaves. */
@@ -133,7 +135,7 @@ function placeColumns(
 }
 
 /** Returns the part of a leaf that its rows can fill. */
-export function rowsBoxOf({ x, y, width, height }: Box): Box {
+function rowsBoxOf({ x, y, width, height }: Box): Box {
   return {
     x: x + LEAF_PADDING,
     y: y + LEAF_HEADER,
