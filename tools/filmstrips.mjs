@@ -363,7 +363,7 @@ async function shoot({ steps, from, ms, inside, focus, view = 'cluster', maxMemb
   }
   const fillIn = (text) => text.replace(/<(\w+)>/g, (_, role) => roles[role])
   // The inside view opens on the leader. A digit opens another member.
-  if (inside === 'follower') await page.keyboard.press(roles.follower.slice(1))
+  if (inside === 'follower') await page.keyboard.press(fillIn('<follower>').slice(1))
   for (const step of steps.map(fillIn))
     if (step.startsWith('press '))
       await page.getByRole('button', { name: step.slice(6), exact: true }).click()

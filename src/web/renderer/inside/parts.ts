@@ -56,9 +56,8 @@ export interface Interior {
 
 /** Font sizes in pixels. */
 export const FONT = { small: 12, label: 13, title: 15 } as const
-/** Font sizes of file names. Their characters are a whole number of pixels wide, so hinting cannot shift their parts. */
+/** The font size of a file name. Its characters are a whole number of pixels wide, so hinting cannot shift its parts. */
 export const SHORT_NAME_FONT = 8 / MONO_CHAR_EMS
-export const NAME_FONT = { small: 7 / MONO_CHAR_EMS, large: 8 / MONO_CHAR_EMS } as const
 
 /** Draws a label from `x`, in the first of `texts` that fits `room` pixels. Draws nothing if none does. */
 export function fittingLabel(
@@ -278,9 +277,6 @@ export function carry(
 export function fadeOf({ pose, enter, exit }: LivePiece): number {
   return clamp(pose.opacity) * (enter?.progress ?? 1) * (1 - (exit?.progress ?? 0))
 }
-
-/** A flag whose pole stands on the origin, 20 units high. */
-export const FLAG = 'M-1 0V-20L12-15L1-10.5V0Z'
 
 /** Replaces the leading zeros of both numbers in a segment's or a snapshot's name: `…3-…22.wal`. */
 export function shortenFileName(name: string): string {

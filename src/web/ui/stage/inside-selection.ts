@@ -35,7 +35,7 @@ export function useInsideOptions(): InsideOptions | undefined {
 }
 
 /** Returns the place of the selected WAL record, or undefined if none is selected. */
-export function selectedWalRecord(selection: AppSelection | null): WalRecordPlace | undefined {
+function selectedWalRecord(selection: AppSelection | null): WalRecordPlace | undefined {
   if (selection?.kind !== 'file' || selection.offset === null || !selection.path.startsWith(WAL_DIR))
     return undefined
   return { segment: selection.path.slice(WAL_DIR.length), offset: selection.offset }

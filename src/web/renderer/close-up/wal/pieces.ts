@@ -34,8 +34,10 @@ export type WalPiece =
   | Of<'bracket', 'top' | 'bottom'>
   | Of<'snapshot', never, NonNullable<WalView['snapshot']>>
 
-/** The heights in pixels of the line with a segment's name, of the labels under a flag, and of the count of older segments. */
-export const [NAME_HEIGHT, FLAG_LABEL_HEIGHT, OLDER_HEIGHT] = [22, 18, 22]
+/** The heights in pixels of the line with a segment's name, and of the labels under a flag. */
+export const [NAME_HEIGHT, FLAG_LABEL_HEIGHT] = [22, 18]
+/** The height in pixels of the line that counts older segments. */
+const OLDER_HEIGHT = 22
 /** The least and the greatest height of a tray, and of the gap below it, in pixels. */
 const TRAY = { min: 20, max: 140 }
 const GAP = { min: 2, max: 44 }
