@@ -45,7 +45,8 @@ function stepAt(run: SeekableRun, cursor: RevisionsCursor = {}, member = MEMBER)
 function show(lines: readonly string[], options: Partial<InsideOptions> = {}, workload = 0) {
   const { recording, end } = record([...lines, 'wait 150ms'], workload)
   const run = new SeekableRun(recording, [], false)
-  run.moveTo(posAtEndOfInstant(end))
+  // The end of a script interrupts its watches.
+  run.moveTo(posAtEndOfInstant(end - 1))
   const step = stepAt(run, { key: options.key ?? undefined, revision: options.line?.revision })
   const marks = drawRevisions(run, step, options)
   const texts = (prefix: string) =>
@@ -86,11 +87,12 @@ describe('what the revisions close-up shows', () => {
   )
 
   test('a read lists its results, and lights the rows of the keys that it asked for', () => {
-    const lit = (marks: readonly Mark[]) => marks.flatMap(({ id }) => /^db:(\d+):0:lit/.exec(id)?.[1] ?? [])
+    const highlighted = (marks: readonly Mark[]) =>
+      marks.flatMap(({ id }) => /^db:(\d+):0:highlight/.exec(id)?.[1] ?? [])
     const one = show([...HISTORY, 'etcdctl get city --rev=3'])
-    expect([one.texts('result:'), lit(one.marks)]).toEqual([['city: oslo', 'pet: cat'], ['2']])
+    expect([one.texts('result:'), highlighted(one.marks)]).toEqual([['city: oslo', 'pet: cat'], ['2']])
     const all = show([...HISTORY, 'etcdctl get "" --prefix --rev=5'])
-    expect([all.texts('result:'), lit(all.marks)]).toEqual([['city: lima', 'pet: not found'], ['4']])
+    expect([all.texts('result:'), highlighted(all.marks)]).toEqual([['city: lima', 'pet: not found'], ['4']])
   })
 
   test.each([

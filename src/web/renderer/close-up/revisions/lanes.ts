@@ -35,7 +35,7 @@ export function laneMarks(lane: LivePiece<'lane'>, picture: Picture): readonly M
   const isSplit = split > 0 && pose.level >= 32 && estimateTextWidth(key, font.value, 680, true) > room
   const name = elide(isSplit ? key.slice(split) : key, room, font.value)
   const y = BASELINE_EMS * font.value + (isSplit ? font.small / 2 + 1 : 0)
-  const box = { x: -4, y: -pose.height / 2, width: width + 4, height: pose.height }
+  const box = { x: -4, y: -pose.level / 2, width: width + 4, height: pose.level }
   const style = { anchor: 'start', mono: true } as const
   const underline = `M0 ${y + 4}h${estimateTextWidth(name, font.value, 680, true)}`
   const marks = [
@@ -73,7 +73,7 @@ function leaseMarks({ id, key, lease }: LivePiece<'lane'>, { frame }: Picture): 
 }
 
 /** Returns the width in pixels of a revision's dot. It is a circle unless its number needs more room. */
-export function dotWidth(main: number, barHeight: number, { regions }: Picture): number {
+function dotWidth(main: number, barHeight: number, { regions }: Picture): number {
   return Math.max(dotHeight(barHeight), estimateTextWidth(String(main), regions.font.small, 680, true) + 6)
 }
 
@@ -132,7 +132,7 @@ function bodyMarks(
 ): readonly Mark[] {
   const { id, row, hue, label, exit } = bar
   const { height } = lane.pose
-  const { dim, lit, isDoomed } = emphasisOf(bar, picture)
+  const { dim, highlight, isDoomed } = emphasisOf(bar, picture)
   const box = { x: 0, y: -height / 2, width, height }
   const item = { ...describeItem(row, picture), kind: 'revision', text: `${label} ${row.key}`, box } as const
   const d = row.value === null ? '' : barPath(width, height)
@@ -141,7 +141,9 @@ function bodyMarks(
     isDoomed
       ? shapeMark(`${id}:doomed`, d, { stroke: termLineColor(hue), width: 1.5, dash: [4, 4] })
       : shapeMark(`${id}:fill`, d, { fill: termFillColor(hue), opacity: lerp(1, DIMMED_OPACITY, dim) }),
-    ...(lit > 0 ? [shapeMark(`${id}:lit`, d, { stroke: 'i1', width: 2, opacity: lit })] : []),
+    ...(highlight > 0
+      ? [shapeMark(`${id}:highlight`, d, { stroke: 'i1', width: 2, opacity: highlight })]
+      : []),
   ]
 }
 
@@ -154,7 +156,7 @@ function textMarks(
   const { id, row, hue } = bar
   const { height } = lane.pose
   const { font } = picture.regions
-  const { dim, lit, isDoomed } = emphasisOf(bar, picture)
+  const { dim, highlight, isDoomed } = emphasisOf(bar, picture)
   const inset = (height - dotHeight(height)) / 2
   const dot = {
     x: inset,
@@ -180,7 +182,7 @@ function textMarks(
       ? [
           shapeMark(`${id}:dot`, boxPath(dot, dot.height), {
             fill: 'bg0',
-            stroke: lit > 0.5 ? 'i1' : termLineColor(hue),
+            stroke: highlight > 0.5 ? 'i1' : termLineColor(hue),
             width: 2,
             dash: isDoomed ? [3, 3] : [],
           }),
@@ -192,14 +194,16 @@ function textMarks(
           }),
         ]
       : [
-          shapeMark(`${id}:dot`, boxPath(dot, dot.height), { fill: lit > 0.5 ? 'i1' : termLineColor(hue) }),
+          shapeMark(`${id}:dot`, boxPath(dot, dot.height), {
+            fill: highlight > 0.5 ? 'i1' : termLineColor(hue),
+          }),
           textMark(`${id}:revision`, String(row.main), {
             x: center,
             y: BASELINE_EMS * font.small,
             size: font.small + Number(dot.height > 30 && row.main < 100) * 2,
             mono: true,
             weight: 680,
-            fill: lit > 0.5 ? 'bg0' : 'on-term',
+            fill: highlight > 0.5 ? 'bg0' : 'on-term',
           }),
         ]),
     textMark(`${id}:value`, text, {

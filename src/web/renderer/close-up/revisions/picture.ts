@@ -69,22 +69,22 @@ export interface Emphasis {
   /** How far it recedes, because a read passes it by. */
   readonly dim: number
   /** How far it is marked as the answer to a read, or as selected. */
-  readonly lit: number
+  readonly highlight: number
   /** Whether the compaction that the user is placing would delete it. */
   readonly isDoomed: boolean
 }
 
 export function emphasisOf(value: Value, { all, line, frame }: Picture): Emphasis {
   const { row, until } = value
-  let [dim, lit] = [0, Number(row.index > 0 && row.index === frame.inside?.entry)]
+  let [dim, highlight] = [0, Number(row.index > 0 && row.index === frame.inside?.entry)]
   for (const request of all('request')) {
     if (request.error !== null) continue
     if (!isCurrentAt(value, request.revision) || value.hue === 0) dim += presenceOf(request)
-    else if (request.lanes.includes(row.key) && row.value !== null) lit += presenceOf(request)
+    else if (request.lanes.includes(row.key) && row.value !== null) highlight += presenceOf(request)
   }
   const isDoomed =
     line?.kind === 'compact' && (until <= line.revision || (row.value === null && row.main < line.revision))
-  return { dim: clamp(dim), lit: clamp(lit), isDoomed }
+  return { dim: clamp(dim), highlight: clamp(highlight), isDoomed }
 }
 
 /** Returns the text of a write, such as `city=oslo`. */

@@ -28,7 +28,7 @@ export interface Value {
 }
 
 /** A read or a refused request. While the user moves the read line, it is the read of all keys at that revision. */
-export type ShownRequest = Pick<RevisionRequest, 'verb' | 'revision' | 'lanes' | 'error'>
+type ShownRequest = Pick<RevisionRequest, 'verb' | 'revision' | 'lanes' | 'error'>
 
 /** The data of each kind of piece. Those with a `lane` take their `y` and `height` from it. */
 interface PieceData {
@@ -55,7 +55,7 @@ export type Piece<K extends PieceKind = PieceKind> = {
 }[K]
 
 /** The gap in pixels between two columns, and between two rows of one column. */
-export const COLUMN_GAP = 4
+const COLUMN_GAP = 4
 const MIN_ROW_HEIGHT = 22
 const COMPACTED_ERROR = 'etcdserver: mvcc: required revision has been compacted'
 
@@ -88,7 +88,7 @@ export function isCurrentAt({ row, until }: Value, revision: number): boolean {
   return row.main <= revision && revision < until
 }
 
-export function findShownRequest(view: RevisionsView, { line }: Viewpoint): ShownRequest | null {
+function findShownRequest(view: RevisionsView, { line }: Viewpoint): ShownRequest | null {
   if (line === null) return view.request
   if (line.kind === 'compact') return null
   const error = line.revision < view.compacted ? COMPACTED_ERROR : null

@@ -52,10 +52,10 @@ function placeMarks(marks: readonly Mark[], piece: LivePiece): readonly Mark[] {
 function cellMarks(piece: LivePiece<'row'>, picture: Picture): readonly Mark[] {
   const { id, row, label, hue, pose, exit } = piece
   const { frame, history } = picture
-  const { dim, lit, isDoomed } = emphasisOf(piece, picture)
+  const { dim, highlight, isDoomed } = emphasisOf(piece, picture)
   const isExplained = frame.detail.explains === 'row' && row === history?.rows.at(-1)
   const box = boxAround(ORIGIN, Math.round(pose.width), Math.round(pose.height))
-  const [d, hatch, outline] = [boxPath(box, CORNER), clamp(pose.level), isExplained ? 1 : lit]
+  const [d, hatch, outline] = [boxPath(box, CORNER), clamp(pose.level), isExplained ? 1 : highlight]
   const item = {
     ...describeItem(row, picture),
     kind: 'db-row',
@@ -80,7 +80,7 @@ function cellMarks(piece: LivePiece<'row'>, picture: Picture): readonly Mark[] {
           }),
         ]
       : []),
-    ...(outline > 0 ? [shapeMark(`${id}:lit`, d, { stroke: 'i1', width: 2.5, opacity: outline })] : []),
+    ...(outline > 0 ? [shapeMark(`${id}:highlight`, d, { stroke: 'i1', width: 2.5, opacity: outline })] : []),
     ...stackMarks(id, listLines(piece, box, picture), box, dim > 0.5 || isDoomed, picture),
   ]
 }
@@ -140,9 +140,9 @@ export function foldMarks(fold: LivePiece<'fold'>, picture: Picture): readonly M
   const n = Math.round(pose.level - removed * progress * (1 - closed))
   const box = { ...boxAround(ORIGIN, pose.width, pose.height), x: 6 - pose.width / 2, width: pose.width - 6 }
   const d = boxPath(box, CORNER)
-  const lit = Math.max(
+  const highlight = Math.max(
     0,
-    ...all('row').map((row) => (row.pose.opacity < 0.5 ? emphasisOf(row, picture).lit : 0)),
+    ...all('row').map((row) => (row.pose.opacity < 0.5 ? emphasisOf(row, picture).highlight : 0)),
   )
   const text = [String(n), ...frame.t('olderRowsLabel', { n }).split('\n')]
   const card = (name: string, x: number): Mark => shapeMark(name, d, { x, fill: 'bg2', stroke: 'l3' })
@@ -150,7 +150,9 @@ export function foldMarks(fold: LivePiece<'fold'>, picture: Picture): readonly M
     card(`${id}:back`, -6),
     card(`${id}:middle`, -3),
     { ...card(id, 0), item: { kind: 'fold', text: String(n), box } } as const,
-    ...(lit > 0 ? [shapeMark(`${id}:lit`, d, { stroke: 'i1', width: 2.5, opacity: lit })] : []),
+    ...(highlight > 0
+      ? [shapeMark(`${id}:highlight`, d, { stroke: 'i1', width: 2.5, opacity: highlight })]
+      : []),
     ...text.map((line, i) =>
       textMark(`${id}:${i}`, line, {
         x: 3,
