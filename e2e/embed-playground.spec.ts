@@ -78,7 +78,6 @@ test('the revisions playground narrates a write as a revision, and compacts', as
   test.slow()
   const { frame, drawn, close } = await start(page, 720, 'playground view="revisions"')
   await expect(frame.locator('[data-narration]')).toContainText('stores every change as a new revision')
-  const before = (await drawn('db-row')).length
   await press(frame, 'Write')
   const captions = new Set<string>()
   await expect
@@ -89,11 +88,11 @@ test('the revisions playground narrates a write as a revision, and compacts', as
       },
       { ...SLOW, intervals: [100] },
     )
-    .toHaveLength(before + 1)
+    .toContain('7 city=rome')
   expect([...captions].join('\n')).not.toContain('fsync')
   await press(frame, 'Compact')
   await press(frame, /^Compact at \d+$/)
-  await expect.poll(async () => (await drawn('db-row')).length, SLOW).toBeLessThan(before + 1)
+  await expect.poll(() => drawn('db-row'), SLOW).not.toContain('4 city=lima')
   await close()
 })
 

@@ -194,7 +194,7 @@ test('the menu watches and deletes the selected key, and writes a transaction', 
   await open(page, site + INSIDE)
   await page.getByRole('button', { name: 'Key pet' }).press('Enter')
   await perform(page, () => choose(page, 'Watch “pet”'), 0.1)
-  await perform(page, () => choose(page, 'Delete “pet”'), 0.1)
+  await perform(page, () => button(page, 'Delete “pet”').click(), 0.1)
   await expectDrawn(page, 'db-row').toMatch(/^6 .*pet/m)
   await perform(page, () => choose(page, 'Stop watching'), 0.1)
   expect(await lastInput(page)).toMatchObject({ kind: 'interrupt' })

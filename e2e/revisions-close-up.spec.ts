@@ -120,6 +120,8 @@ test('the keyboard brings folded history into view, and Escape returns to the ne
 })
 
 test('selecting a key that has no lane gives it one', async ({ page, site }) => {
+  // A low stage has more columns than lanes.
+  await page.setViewportSize({ width: 1280, height: 600 })
   await page.goto(site + CLOSE_UP)
   await expectDrawn(page, 'db-row').toContain('oslo')
   await page.evaluate(async () => {

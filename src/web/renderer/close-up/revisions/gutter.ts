@@ -74,7 +74,7 @@ export function noteMarks(picture: Picture): readonly Mark[] {
   const isNarrow = density === 'narrow'
   const { title, text, isError = false } = pickNote(picture)
   const [padding, size] = [isNarrow ? 8 : PADDING, font.small + Number(box.height > 120)]
-  const [width, leading] = [box.width - 2 * padding, size + (box.height > 120 ? 6 : 3)]
+  const [width, leading] = [box.width - 2 * padding, size + (box.height > 120 ? 6 : 2)]
   const room = Math.floor((box.height - (box.height > 120 ? 16 : 6)) / leading) - Number(title !== undefined)
   const paragraphs = text.split('\n')
   const lines = (isNarrow || paragraphs.length > room ? [paragraphs.join(' · ')] : paragraphs).flatMap(

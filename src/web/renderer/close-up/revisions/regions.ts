@@ -18,7 +18,7 @@ export interface Regions {
   readonly note: Box
 }
 
-export const HANDLE_HEIGHT = 26
+export const HANDLE_HEIGHT = 24
 /** A wide area that is lower or narrower than this gets smaller text and rows. */
 const MIN_ROOMY = { width: 860, height: 380 }
 
@@ -27,11 +27,11 @@ export function measureRegions({ area, isNarrow, minFontSize: small }: CloseUpSp
   const font = { small, value: small + (isRoomy ? 4 : 1), title: small + (isRoomy ? 6 : 2) }
   const [gutter, gap] = [isNarrow ? 0 : clamp(0.18 * area.width, 160, 240), isRoomy ? 22 : 8]
   const width = area.width - (isNarrow ? 0 : gutter + 20)
-  const title = { ...area, height: font.title + (isRoomy ? 12 : 6) }
-  const noteHeight = isNarrow ? 3 * (small + 3) + 8 : 0
+  const title = { ...area, height: font.title + (isRoomy ? 12 : 3) }
+  const noteHeight = isNarrow ? 3 * (small + 2) + 6 : 0
   const bottom = area.y + area.height - noteHeight
   const rowsHeight = isRoomy ? clamp(0.19 * area.height, 72, 120) : 3 * (small + 3) + 6
-  const rows = { x: area.x, y: bottom - HANDLE_HEIGHT - gap / 2 - 4 - rowsHeight, width, height: rowsHeight }
+  const rows = { x: area.x, y: bottom - HANDLE_HEIGHT - gap / 2 - 1 - rowsHeight, width, height: rowsHeight }
   const lanesY = title.y + title.height + HANDLE_HEIGHT + 2
   const lanes = { x: area.x, y: lanesY, width, height: rows.y - gap - lanesY }
   const side = { x: area.x + area.width - gutter, width: gutter }
