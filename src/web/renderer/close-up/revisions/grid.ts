@@ -33,6 +33,8 @@ export interface Grid {
 
 const HUES = 8
 const MAX_LANES = 7
+/** The distance in pixels between the read line and the end of its column. */
+const [MIN_READ_INSET, MAX_READ_INSET] = [6, 24]
 /** Sizes in pixels. A label is the room for the keys, which has two widths so that it rarely changes. */
 const SIZES = {
   roomy: { column: 108, minLane: 36, maxLane: 92, maxBar: 46, label: 104, longLabelShare: 0.27 },
@@ -118,8 +120,8 @@ export function columnEnd({ columns, pitch, head }: Grid, revision: number): num
 
 /** Returns where a read crosses the values of a revision: within its column, after the text. */
 export function readLineX(grid: Grid, revision: number): number {
-  const inset = clamp((grid.pitch - SIZES.narrow.column) / 4, 6, 24)
-  return Math.max(grid.left, columnEnd(grid, revision) - inset)
+  const inset = clamp((grid.pitch - SIZES.narrow.column) / 4, MIN_READ_INSET, MAX_READ_INSET)
+  return Math.max(grid.left - MIN_READ_INSET, columnEnd(grid, revision) - inset)
 }
 
 /** Returns where a compaction cuts: just before its revision's column, where the values that it replaced end. */
