@@ -43,7 +43,7 @@ test('the tree grows, a lookup finds a row, a compaction frees pages, and only D
   await expect.poll(leaves).toBeGreaterThan(2)
 
   await press(page, 'Look up')
-  await expect.poll(() => drawn(page, 'callout')).toMatch(/Row (\d+) has the value.*→ revision \1/s)
+  await expect.poll(() => drawn(page, 'callout')).toMatch(/Row (\d+) says.*→ revision \1/s)
   expect(await axeViolations(page)).toEqual([])
 
   const grown = await size()

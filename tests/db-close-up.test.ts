@@ -27,7 +27,7 @@ const SIZES = [
   { width: 1182, height: 548 },
   { width: 720, height: 400 },
   { width: 390, height: 460 },
-  { width: 360, height: 322 },
+  { width: 318, height: 322 },
 ] as const
 
 beforeAll(() => loadTranslations('zh'))
@@ -251,12 +251,12 @@ test(
       [
         'leaf is full',
         'leaf splits',
-        'write copies',
+        'copy the changed pages',
         'switch to meta page',
         'free the old pages',
         'doc is at revision 8',
         'descends',
-        'Row 8 has the value',
+        'Row 8 says',
         'deletes old rows',
         String.raw`does not shrink\. db file: (\d+) kB`,
         String.raw`into a new file\. db file: \1 kB`,

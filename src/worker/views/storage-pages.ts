@@ -45,7 +45,8 @@ export function summarizePages(db: BoltDb): PageSummary {
   const tree = listTreeNodes(keyBucket?.root ?? { id: 0, span: 0, leaf: true, items: keyBucket?.rows ?? [] })
   for (const { page } of listTreeNodes(db.root)) uses.fill('root', page.id, page.id + page.span)
   for (const { page } of tree) uses.fill(page.leaf ? 'leaf' : 'branch', page.id, page.id + page.span)
-  const pagesPerCell = 2 ** Math.max(0, Math.ceil(Math.log2(uses.length / DB_PAGE_LIMITS.cells)))
+  let pagesPerCell = 1
+  while (uses.length > pagesPerCell * DB_PAGE_LIMITS.cells) pagesPerCell *= 2
   const cells = Array.from({ length: Math.ceil(uses.length / pagesPerCell) }, (_, i) =>
     findMostCommon(uses.slice(i * pagesPerCell, (i + 1) * pagesPerCell)),
   )

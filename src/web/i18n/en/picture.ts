@@ -306,7 +306,7 @@ export const pictureTexts = {
   leafNote: 'All rows fit in one leaf page.\nNew revisions go at the end, until the page is full.',
   treeNote:
     'Leaves hold the rows, in revision order.\nA branch lists the first revision of each page below it.',
-  dbDownNote: 'The open transaction was in memory, and is gone.\nThe file keeps the tree of the last commit.',
+  dbDownNote: 'The open transaction was lost with the memory.\nThe file keeps the tree of the last commit.',
   restoreNote:
     'The leader’s snapshot replaces the whole file.\nIt is a copy of the leader’s db, page for page.',
   writeNote: 'A write adds a row to the open transaction.\nThe file does not change until the next commit.',
@@ -314,8 +314,7 @@ export const pictureTexts = {
   outgrowNote: 'The bucket is too large to stay inline.\nIt gets a leaf page of its own.',
   splitNote: 'The leaf splits.\nThe branch above lists where each new leaf starts.',
   mergeNote: 'The next commit removes the deleted rows.\nEmpty leaves are dropped, and sparse ones merge.',
-  copyNote:
-    'Commit, 1 of 3: write copies of the changed pages.\nThey go to free pages, or else the file grows.',
+  copyNote: 'Commit, 1 of 3: copy the changed pages.\nThe copies go to free pages, or else the file grows.',
   switchNote: (p: { page: number }) =>
     `Commit, 2 of 3: switch to meta page ${p.page}.\nIt points to the copies, so the change is durable.`,
   freeNote: 'Commit, 3 of 3: free the old pages.\nThe next commit can reuse them.',
@@ -327,7 +326,7 @@ export const pictureTexts = {
   replaceNote: (p: { before: string; size: string }) =>
     `The new file replaces the old one.\nThe db goes from ${p.before} to ${p.size}.`,
   overQuotaNote: 'The file has outgrown its quota.\nThe NOSPACE alarm rejects every put.',
-  alarmNote: 'The file is within its quota, but the alarm is raised.\nPuts fail until you disarm it.',
+  alarmNote: 'The file fits its quota, but the alarm is still on.\nPuts fail until you disarm it.',
   dbIndexNote: (p: LookupFacts) =>
     `The key index says: ${p.key} is at revision ${p.revision}.\nThe tree is sorted by revision, so it cannot find a key.`,
   descendNote: (p: LookupFacts) =>
@@ -335,9 +334,9 @@ export const pictureTexts = {
   searchLeafNote: (p: LookupFacts) =>
     `There is only one leaf to search.\nIts rows are sorted, so revision ${p.revision} is quick to find.`,
   foundNote: (p: LookupFacts) =>
-    `Row ${p.revision} has the value of ${p.key}: “${p.value}”.\nThe index gave the revision, and the tree led to its row.`,
+    `Row ${p.revision} says: ${p.key} is “${p.value}”.\nThe index gave the revision, and the tree led to its row.`,
   bufferedNote: (p: LookupFacts) =>
-    `Row ${p.revision} has the value of ${p.key}: “${p.value}”.\nIt is still in the open transaction, so no page is read.`,
+    `Row ${p.revision} says: ${p.key} is “${p.value}”.\nIt is still in the open transaction, so no page is read.`,
   notFoundNote: (p: { key: string }) => `The key index has no value for ${p.key}.\nNo page is read.`,
   // Annotations: a term, and a line that explains it
   explainList: 'its keys\nwhat it has stored',

@@ -22,6 +22,8 @@ import { formatSeparator, LEAF_HEADER, MIN_TALL_LEAF } from './tree-layout.ts'
 
 /** The widths in pixels of the boxes of the meta page and the root bucket, and of the arrow between them. */
 const TOP_WIDTHS = { wide: [116, 204, 36], narrow: [76, 136, 22] } as const
+/** In a narrower area, in pixels, those boxes shrink. */
+const MIN_TOP_WIDTH = 336
 const EDGE = { stroke: 'l3', width: 1.5 } as const
 
 /** Draws the pages from the current meta page down to the leaves, without the rows. */
@@ -40,7 +42,9 @@ export function treeMarks(picture: DbPicture): readonly Mark[] {
 }
 
 export function topBoxesOf({ top, isNarrow }: Bands): { readonly meta: Box; readonly root: Box } {
-  const [metaWidth, rootWidth, gap] = TOP_WIDTHS[isNarrow ? 'narrow' : 'wide']
+  const [metaWidth = 0, rootWidth = 0, gap = 0] = TOP_WIDTHS[isNarrow ? 'narrow' : 'wide'].map(
+    (width) => width * Math.min(1, top.width / MIN_TOP_WIDTH),
+  )
   const root = boxAround(boxCenter(top), rootWidth, top.height)
   return { meta: { ...top, x: root.x - gap - metaWidth, width: metaWidth }, root }
 }
