@@ -179,6 +179,7 @@ function describeWatch(picture: Picture): Note | null {
   )
   return {
     title: frame.t('watchTitle', { client: watch.client, key: watch.key === '' ? '*' : shorten(watch.key) }),
-    text: events.length === 0 ? frame.t('noEvents', { revision: watch.position + 1 }) : events.join('\n'),
+    text:
+      watch.events.length === 0 ? frame.t('noEvents', { revision: watch.position + 1 }) : events.join('\n'),
   }
 }

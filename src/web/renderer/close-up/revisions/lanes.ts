@@ -25,7 +25,7 @@ export function laneMarks(lane: LivePiece<'lane'>, picture: Picture): readonly M
     const texts = [frame.t('moreKeys', { n: count }), `+${count}`]
     const label = fittingLabel(`${id}:label`, texts, width + 4, {
       y: BASELINE_EMS * font.small,
-      size: font.small + 1,
+      size: font.small,
     })
     return transformMarks([line, ...label], place)
   }
