@@ -171,7 +171,7 @@ const DB_STRIPS = {
   split: [
     [...GROWN.slice(9), 'press Grow the tree'],
     'is full, so',
-    [2600, 1200, 500, 1000, 1000, 1200, 1000],
+    [1900, 1000, 500, 1100, 1200, 1200, 1000],
   ],
   lookup: [[...GROWN, 'press Look up doc1'], 'To read', [600, 900, 500, 500, 500, 500, 900]],
   compaction: [
