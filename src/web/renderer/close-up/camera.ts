@@ -5,15 +5,15 @@ import { boxCenter, lerp, lerpPoint, ORIGIN, type Box } from '../geometry.ts'
 import { memberTitleMarks } from '../inside/member-title.ts'
 import { measureQuadrants, quadrantBox } from '../inside/quadrants.ts'
 import { shapeMark, transformMarks, type Mark } from '../mark.ts'
-import { dbCloseUpMarks } from './db/index.ts'
+import { dbCloseUpMarks } from './db/db-close-up.ts'
 import type { CloseUpLayout } from './layout.ts'
-import { revisionsCloseUpMarks } from './revisions/index.ts'
-import type { CloseUpScene } from './scene.ts'
-import { walCloseUpMarks } from './wal/index.ts'
+import { revisionsCloseUpMarks } from './revisions/revisions-close-up.ts'
+import type { CloseUpInput } from './input.ts'
+import { walCloseUpMarks } from './wal/wal-close-up.ts'
 
 /** Each close-up's picture, and the quadrant of the overview that it enlarges. */
 const CLOSE_UPS: Readonly<
-  Record<CloseUp, { readonly draw: (scene: CloseUpScene) => readonly Mark[]; readonly part: StoragePart }>
+  Record<CloseUp, { readonly draw: (input: CloseUpInput) => readonly Mark[]; readonly part: StoragePart }>
 > = {
   wal: { draw: walCloseUpMarks, part: 'wal' },
   revisions: { draw: revisionsCloseUpMarks, part: 'index' },
@@ -36,7 +36,7 @@ export function cameraMarks(frame: Frame, drawOverview: () => readonly Mark[]): 
   if (first === undefined) return drawOverview()
   const title = titleMarks(second ?? first, frame)
   if (second !== undefined)
-    return [...asScenery(panMarks(first, second, frame)), ...panMarks(second, first, frame), ...title]
+    return [...asPassing(panMarks(first, second, frame)), ...panMarks(second, first, frame), ...title]
   if (first.presence >= 1) return [...closeUpMarks(first, frame), ...title]
   const { presence, space } = first
   const source = findSource(first, frame)
@@ -49,7 +49,7 @@ export function cameraMarks(frame: Frame, drawOverview: () => readonly Mark[]): 
   const scale = lerp(1, Math.max(zoom, 1.6), presence)
   const shown = progressIn(CLOSE_UP_FADE_IN, presence)
   return [
-    ...asScenery(scaleAround(drawOverview(), source, scale, 1 - progressIn(OVERVIEW_FADE_OUT, presence))),
+    ...asPassing(scaleAround(drawOverview(), source, scale, 1 - progressIn(OVERVIEW_FADE_OUT, presence))),
     ...scaleAround(closeUpMarks(first, frame), space.area, scale / Math.max(zoom, 1.6), shown),
     ...transformMarks(title, { ...ORIGIN, opacity: shown }),
   ]
@@ -83,7 +83,7 @@ function panMarks(own: CloseUpLayout, other: CloseUpLayout, frame: Frame): reado
 }
 
 /** Keeps marks that are only passing through from clashing with the close-up's IDs and from being listed as items. */
-function asScenery(marks: readonly Mark[]): readonly Mark[] {
+function asPassing(marks: readonly Mark[]): readonly Mark[] {
   return marks.map((mark) => ({ ...mark, id: `passing:${mark.id}`, item: undefined }))
 }
 

@@ -3,7 +3,7 @@ import type { Frame } from '../../frame.ts'
 import { clamp } from '../../geometry.ts'
 import { blendStates, findPhase, type Blend, type Live } from '../../inside/choreography.ts'
 import type { MarkItem } from '../../mark.ts'
-import type { CloseUpScene } from '../scene.ts'
+import type { CloseUpInput } from '../input.ts'
 import type { Viewpoint } from './grid.ts'
 import { REVISIONS_CHOREOGRAPHY, type Phase } from './phases.ts'
 import { isCurrentAt, layoutPieces, type Piece, type PieceKind, type Value } from './pieces.ts'
@@ -18,7 +18,7 @@ export interface Picture extends Viewpoint, Blend<Piece, Phase> {
   readonly history: RevisionsView | null
 }
 
-export function buildPicture({ frame, space, steps }: CloseUpScene): Picture | null {
+export function buildPicture({ frame, space, steps }: CloseUpInput): Picture | null {
   const viewpoint = {
     regions: measureRegions(space),
     key: frame.inside?.key ?? null,

@@ -5,7 +5,7 @@ import type { WalRecordView } from '../../../../model/protocol/view/storage.ts'
 import type { Frame } from '../../frame.ts'
 import { clamp, lerp, type Box } from '../../geometry.ts'
 import { blendStates, findPhase, type Blend, type Live } from '../../inside/choreography.ts'
-import type { CloseUpScene } from '../scene.ts'
+import type { CloseUpInput } from '../input.ts'
 import { WAL_CHOREOGRAPHY, type WalPhase } from './phases.ts'
 import { measureWal, type WalGeometry } from './geometry.ts'
 import { layoutWal, type WalPiece } from './pieces.ts'
@@ -43,10 +43,13 @@ export interface WalPicture {
 }
 
 /** Blends the member's recent states, and converts bytes to pixels. */
-export function composeWalPicture({ frame, space, steps }: CloseUpScene): WalPicture {
+export function composeWalPicture({ frame, space, steps }: CloseUpInput): WalPicture {
   const geometry = measureWal(space)
   const { rows } = geometry
-  const blend = defined(blendStates(steps, layoutWal(geometry), WAL_CHOREOGRAPHY, frame), 'a scene has steps')
+  const blend = defined(
+    blendStates(steps, layoutWal(geometry), WAL_CHOREOGRAPHY, frame),
+    'a close-up has steps',
+  )
   const { pixelsPerByte, limit, windowed } = defined(blend.all('scale')[0], 'every state has a scale').pose
   const recordsByName = group(blend.all('record'), ({ name }) => name)
   const trays = blend.all('segment').flatMap((piece): Tray[] => {

@@ -4,7 +4,7 @@ import { boxCenter, clamp } from '../../geometry.ts'
 import { fittingLabel, slotMarks } from '../../inside/parts.ts'
 import { textMark, type Mark } from '../../mark.ts'
 import { estimateTextWidth } from '../../text-width.ts'
-import type { CloseUpScene } from '../scene.ts'
+import type { CloseUpInput } from '../input.ts'
 import { measureGrid } from './grid.ts'
 import { noteMarks, resultsMarks } from './gutter.ts'
 import { barMarks, laneMarks, speckMarks } from './lanes.ts'
@@ -14,8 +14,8 @@ import { foldMarks, overflowMarks, rowMarks } from './rows.ts'
 import { canceledWatchMarks, cursorMarks, lookupMarks, writeTokenMarks } from './tokens.ts'
 
 /** Draws a member's key history: a lane per key, a column per revision, and the db's rows below (README.md). */
-export function revisionsCloseUpMarks(scene: CloseUpScene): readonly Mark[] {
-  const picture = buildPicture(scene)
+export function revisionsCloseUpMarks(input: CloseUpInput): readonly Mark[] {
+  const picture = buildPicture(input)
   if (picture === null) return []
   const { all } = picture
   return [

@@ -3,7 +3,7 @@ import type { Frame } from '../frame.ts'
 import type { CloseUpSpace } from './layout.ts'
 
 /** Everything that a close-up is drawn from. */
-export interface CloseUpScene {
+export interface CloseUpInput {
   readonly frame: Frame
   readonly space: CloseUpSpace
   /** The member's recent states up to the playhead, oldest first. Never empty. */

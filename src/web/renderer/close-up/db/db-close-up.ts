@@ -3,7 +3,7 @@ import { blendStates, findPhase, memoizeLayout } from '../../inside/choreography
 import { factLabel, fittingLabel } from '../../inside/parts.ts'
 import { transformMarks, type Mark } from '../../mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../../text-width.ts'
-import type { CloseUpScene } from '../scene.ts'
+import type { CloseUpInput } from '../input.ts'
 import { measureBands, type Bands } from './bands.ts'
 import { defragMarks, findRecentDefrag } from './defrag.ts'
 import { layoutFile } from './file-layout.ts'
@@ -29,11 +29,11 @@ const layoutPieces = memoizeLayout((view, bands: Bands) =>
 )
 
 /** Draws the db close-up: the `key` bucket as a tree of pages, above a strip of the whole file. */
-export function dbCloseUpMarks(scene: CloseUpScene): readonly Mark[] {
-  const picture = buildPicture(scene)
+export function dbCloseUpMarks(input: CloseUpInput): readonly Mark[] {
+  const picture = buildPicture(input)
   if (picture === null) {
-    const { area, minFontSize } = scene.space
-    return factLabel('db:none', [scene.frame.t('noDb')], area.width, {
+    const { area, minFontSize } = input.space
+    return factLabel('db:none', [input.frame.t('noDb')], area.width, {
       ...boxCenter(area),
       anchor: 'middle',
       size: minFontSize + 3,
@@ -45,13 +45,13 @@ export function dbCloseUpMarks(scene: CloseUpScene): readonly Mark[] {
     ...noteMarks(picture),
     ...rowsMarks(picture),
     ...fileTitleMarks(picture),
-    ...fileMarks(picture, scene),
+    ...fileMarks(picture, input),
     ...lookupMarks(picture),
   ]
 }
 
 /** Returns null if the member has no readable db file. */
-function buildPicture({ frame, space, steps }: CloseUpScene): DbPicture | null {
+function buildPicture({ frame, space, steps }: CloseUpInput): DbPicture | null {
   const bands = measureBands(space)
   const layout = layoutPieces(bands)
   const held = listHeldViews(steps, frame)
@@ -60,12 +60,12 @@ function buildPicture({ frame, space, steps }: CloseUpScene): DbPicture | null {
   return blend?.view.db ? { frame, bands, layout, blend, held, defragmented, db: blend.view.db } : null
 }
 
-function fileMarks(picture: DbPicture, scene: CloseUpScene): readonly Mark[] {
+function fileMarks(picture: DbPicture, input: CloseUpInput): readonly Mark[] {
   const { transition, progress = 0 } = findPhase(picture.blend, 'rebuild') ?? {}
   const settled = transition?.phases.get('settle') ?? 1
   if (transition === undefined || settled === 1) return [...stripMarks(picture), ...fileFooterMarks(picture)]
-  const steps = scene.steps.slice(0, scene.steps.findLastIndex(({ view }) => view === transition.before) + 1)
-  const old = buildPicture({ ...scene, steps }) ?? picture
+  const steps = input.steps.slice(0, input.steps.findLastIndex(({ view }) => view === transition.before) + 1)
+  const old = buildPicture({ ...input, steps }) ?? picture
   const opacity = Math.max(settled, 1 - clamp(FOOTER_FADE_SPEED * progress))
   return [
     ...defragMarks(picture, old, transition),

@@ -1,7 +1,7 @@
 import { ORIGIN } from '../../geometry.ts'
 import { fittingLabel } from '../../inside/parts.ts'
 import { transformMarks, type Mark } from '../../mark.ts'
-import type { CloseUpScene } from '../scene.ts'
+import type { CloseUpInput } from '../input.ts'
 import { limitLabelMarks, limitLineMarks, titleMarks } from './limit.ts'
 import { composeWalPicture } from './picture.ts'
 import { bracketMarks, olderSegmentsMarks, purgeTimerMarks } from './purge.ts'
@@ -12,8 +12,8 @@ import { segmentMarks } from './segment.ts'
 import { flagMarks, snapshotFilesMarks } from './snapshot.ts'
 
 /** Draws the WAL close-up: the segments on one byte scale, with a line at the size limit (docs/decisions/close-ups.md). */
-export function walCloseUpMarks(scene: CloseUpScene): readonly Mark[] {
-  const picture = composeWalPicture(scene)
+export function walCloseUpMarks(input: CloseUpInput): readonly Mark[] {
+  const picture = composeWalPicture(input)
   const { frame, geometry, trays } = picture
   const { rows, font } = geometry
   if (trays.length === 0) {
