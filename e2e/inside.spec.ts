@@ -96,7 +96,7 @@ forEachInputDevice(1, ({ name, press, pick }) => {
   })
 })
 
-forEachInputDevice(2, ({ name, press }) => {
+forEachInputDevice(2, ({ press }) => {
   test('Show me opens the leader for each storage event, and returns to the cluster for the others', async ({
     page,
     site,
@@ -110,7 +110,6 @@ forEachInputDevice(2, ({ name, press }) => {
       await press(button(page, topic))
       await expect(button(page, topic)).toHaveAttribute('aria-current', 'true')
       await expect(shownView(page)).toHaveAccessibleName('Inside n3')
-      if (name === 'by touch') await press(button(page, kind === 'wal-segment' ? 'Log' : 'Keys'))
       await expectDrawn(page, kind).toContain(text)
     }
     await press(button(page, 'A commit'))
@@ -237,7 +236,7 @@ test('a lease expires, a purge deletes the first segment, and a torn write crash
   await expect.poll(() => page.evaluate(() => Number.parseFloat(etcdscope.state().at))).toBe(30)
   await advanceTime(page, 0.1)
   await expectDrawn(page, 'wal-segment').not.toContain('0000000000000000-0000000000000000.wal')
-  await choose(page, 'Crash during a write')
+  await button(page, 'Crash during a write').click()
   await expect(button(page, 'Restart n2')).toBeVisible()
   await expect(button(page, 'Read the past')).toHaveAttribute('aria-disabled', 'true')
 })

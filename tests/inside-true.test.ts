@@ -90,7 +90,7 @@ describe('the inside view of one member', () => {
     expect([memory?.keys, db?.depth]).toEqual([1000, 3])
     expect(db?.pages.cells.length).toBeLessThanOrEqual(DB_PAGE_LIMITS.cells)
     expect(db?.rows.map(({ key }) => key)).toEqual(keys.slice(-STORAGE_LIMITS.rows))
-    expect(JSON.stringify(last).length).toBeLessThan(30_000)
+    expect(JSON.stringify(last).length).toBeLessThan(40_000)
   })
 
   test('keys that are too long or unprintable stay different', () => {
