@@ -68,6 +68,8 @@ function problemsOf(still: StillFrame, shown: StageDetailLevel, row: number): re
     const ids = marks.map(({ id }) => id)
     return [
       ...still.world.members
+        // A close-up leaves out the peers.
+        .filter(({ name }) => still.inside?.focus == null || name === still.inside.storage.member)
         .filter(({ name }) => !ids.includes(`member:${name}`))
         .filter(({ name }) => still.world.members.every(({ replaces }) => replaces !== name))
         .map(({ name }) => `${name} is not drawn`),

@@ -223,13 +223,13 @@ function prepareShow(session: Session, view: ShowView): () => void {
   if (warnings[0] !== undefined) throw new Error(warnings[0])
   const { panel, theme, lang } = viewStateFromUrlHash(state)
   return () => {
-    if (state.view !== null) {
+    // As in a URL, a focus implies the inside view, and a view without a focus is the overview.
+    const shown = state.view ?? (state.focus === null ? null : 'inside')
+    if (shown !== null) {
       const named = state.selection !== null && 'member' in state.selection ? state.selection.member : null
-      session.switchView(state.view, named)
-    }
-    // A view without a focus is the overview.
-    if (state.view !== null || state.focus !== null)
+      session.switchView(shown, named)
       session.lookInside(session.store.getState().view.inside, state.focus)
+    }
     session.setView({
       ...(view.notation !== undefined && { showsNotation: state.notation }),
       ...(panel !== undefined && { panel }),

@@ -144,12 +144,13 @@ export function createPageNavigator(
       const { visit } = store.getState()
       void restore(from).then(() => {
         if (to !== undefined || store.getState().visit !== visit) return
-        const { inside, stage, showsNotation, half, panel, isDetailsOpen, selection, tour, detail } =
+        const { inside, focus, stage, showsNotation, half, panel, isDetailsOpen, selection, tour, detail } =
           from.state.view
         store.setState(({ view }) => ({
           view: {
             ...view,
             inside,
+            focus,
             stage,
             showsNotation,
             half,

@@ -67,7 +67,7 @@ export const stageTexts: TranslatedCatalog<typeof en> = {
   'zoom index': '放大查看修订号',
   'zoom wal': '放大查看 WAL',
   'zoom db': '放大查看 db',
-  segmentLimit: 'WAL 段的大小上限',
+  segmentLimit: '段的大小上限',
   walRecord: 'WAL 记录',
   noRecord: '此刻这里没有记录。',
   halves: '成员的哪一部分',

@@ -122,7 +122,7 @@ function useTourView(step: TourStep | null): void {
   const inside = step?.inside
   const half = step?.id === 'revision' ? 'store' : null
   useEffect(() => {
-    if (inside !== undefined) session.setView({ inside, half })
+    if (inside !== undefined) session.setView({ inside, focus: null, half })
   }, [session, inside, half])
 }
 
