@@ -88,6 +88,8 @@ test('the limit is dragged or stepped, and the next segment is cut there', async
   await expect(limit).toHaveAttribute('aria-valuenow', '512')
   await limit.press('ArrowLeft')
   await expect(limit).toHaveAttribute('aria-valuenow', '448')
+  await limit.click({ position: { x: 8, y: 22 } })
+  await expect(limit).toHaveAttribute('aria-valuenow', '384')
   await page.evaluate(() => etcdscope.seek('24s'))
   await expect
     .poll(async () => (await drawnMarks(page)).findLast(({ kind }) => kind === 'wal-segment')?.text)

@@ -12,7 +12,7 @@ import { findRevisionRequest, listWatches } from './revision-requests.ts'
 import { buildDbView } from './storage-db.ts'
 import { buildMemoryView, findServedRead } from './storage-memory.ts'
 import { buildRevisionsView } from './storage-revisions.ts'
-import { findNewestSnapFile, WalViewBuilder } from './storage-wal.ts'
+import { listSnapFiles, WalViewBuilder } from './storage-wal.ts'
 
 const RECENT_MICROS: SimMicros = 1_000_000
 
@@ -87,7 +87,7 @@ export function buildStorageView(
     wal: wal.build(sim, member),
     db,
     revisions: buildRevisionsView(sim, member, origins, cursor),
-    snapshot: findNewestSnapFile(member.disk),
+    snapshot: listSnapFiles(member.disk).at(-1) ?? null,
   }
 }
 

@@ -4,7 +4,6 @@ import { indexWalSegment, type WalSegmentRecordIndex } from '../../etcd/wal/segm
 import { listWalSegments } from '../../etcd/wal/segments.ts'
 import {
   STORAGE_LIMITS,
-  type StorageView,
   type WalOtherRecordView,
   type WalRecordView,
   type WalSegmentView,
@@ -111,20 +110,17 @@ function findRecordedSnapshot(
   scans: readonly WalSegmentRecordIndex[],
   firstIndex: number,
 ): WalView['snapshot'] {
-  const files = disk
-    .paths()
-    .filter(isSnapFile)
-    .map((path) => {
-      const name = path.slice(path.lastIndexOf('/') + 1)
-      const [term = 0, index = 0] = name.split('-').map((hex) => Number.parseInt(hex, 16))
-      return { name, term, index }
-    })
   const isRecorded = (index: number): boolean =>
     scans.some(({ records }) => records.findLast((one) => one.type === 'snapshot' && one.index === index))
-  return files.findLast(({ index }) => isRecorded(index) || index < firstIndex) ?? null
+  return listSnapFiles(disk).findLast(({ index }) => isRecorded(index) || index < firstIndex) ?? null
 }
 
-export function findNewestSnapFile(disk: Disk): StorageView['snapshot'] {
-  const name = disk.paths().findLast(isSnapFile)?.split('/').at(-1)
-  return name === undefined ? null : { name, index: Number.parseInt(name.slice(name.indexOf('-') + 1), 16) }
+/** Lists the `.snap` files, oldest first, with the term and the index that their names give. */
+export function listSnapFiles(disk: Disk): readonly NonNullable<WalView['snapshot']>[] {
+  return disk.paths().flatMap((path) => {
+    if (!isSnapFile(path)) return []
+    const name = path.slice(path.lastIndexOf('/') + 1)
+    const [term = 0, index = 0] = name.split('-').map((hex) => Number.parseInt(hex, 16))
+    return { name, term, index }
+  })
 }

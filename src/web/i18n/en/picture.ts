@@ -156,7 +156,7 @@ export const pictureTexts = {
   legendBuffered: 'only in memory',
   // The WAL close-up
   walScaleNote: 'to scale; the small gray records hold the term, vote and commit index',
-  walScaleBrief: 'to scale',
+  walScaleBrief: 'small gray: term, vote and commit index',
   noWal: 'no WAL files',
   segmentLimit: (p: { bytes: number }) =>
     `limit ${p.bytes % 1e6 === 0 ? `${p.bytes / 1e6} MB` : `${formatInteger(p.bytes)} B`}`,

@@ -142,7 +142,7 @@ export const pictureTexts: TranslatedCatalog<typeof en> = {
   legendBuffered: '只在内存里',
   // The WAL close-up
   walScaleNote: '按字节比例绘制；灰色小记录保存任期、投票和提交索引',
-  walScaleBrief: '按字节比例绘制',
+  walScaleBrief: '灰色小记录：任期、投票和提交索引',
   noWal: '没有 WAL 文件',
   segmentLimit: (p) => `上限 ${p.bytes % 1e6 === 0 ? `${p.bytes / 1e6} MB` : `${p.bytes} B`}`,
   realSegmentSize: '真实 etcd：64 MB',

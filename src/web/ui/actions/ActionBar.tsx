@@ -79,7 +79,9 @@ function InsideActions({ isBlock, member }: { readonly isBlock: boolean; readonl
         [...traffic, undo, redo, ...reset],
       ]}
     >
-      <ActionButtons actions={[power, first]} />
+      <ActionButtons
+        actions={[power, isBlock ? first : { ...first, label: first.shortLabel ?? first.label }]}
+      />
     </Rows>
   )
 }

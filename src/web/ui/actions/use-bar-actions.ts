@@ -17,6 +17,8 @@ export interface BarAction {
   readonly id: string
   readonly label: string
   readonly hint?: string
+  /** Replaces a label that may be too long for a phone's row. */
+  readonly shortLabel?: string | undefined
   readonly isDisabled?: boolean
   /** Set for a tool, which a second press puts away. */
   readonly isPressed?: boolean
@@ -108,15 +110,18 @@ export function selectOpenedVoter({ view, moment }: AppState): Name | null {
 
 /**
  * Fills the client form with a sample write to the opened member or the leader. The sample changes with each input in the
- * recording, but goes to the key that the user watches in the opened member, if any.
+ * recording, but in an opened member it goes to the key that the user watches or has just deleted, if any.
  */
 export function prefillWrite(session: Session): void {
   const state = session.store.getState()
   const watch = selectStorage(state)?.revisions?.watches.find(({ client }) => client === USER_CLIENT_NAME)
+  const last = session.recording().inputs.at(-1)?.input
+  const deleted = last?.kind === 'client' && last.request.verb === 'del' ? last.request.key : undefined
+  const key = watch?.key ?? (state.view.inside === null ? undefined : deleted)
   session.updateForm({
     verb: 'put',
     ...samplePair(SAMPLE_OFFSET + session.recording().inputs.length),
-    ...(watch !== undefined && { key: watch.key }),
+    ...(key !== undefined && { key }),
     to: selectOpenedVoter(state),
   })
 }

@@ -11,6 +11,9 @@ import { selectedKeyText, selectStorage } from '../stage/inside-selection.ts'
 import { playAction } from '../stage/use-tool.ts'
 import { selectOpenedVoter, type BarAction } from './use-bar-actions.ts'
 
+/** A longer key is left out of a button on a phone. */
+const MAX_SHORT_KEY_LENGTH = 6
+
 /** Returns the action bar's actions on the opened member. Those that need its process are disabled while it has none. */
 export function useInsideActions(name: Name) {
   const t = useT('actions')
@@ -78,7 +81,10 @@ export function useInsideActions(name: Name) {
   })
   const writeTen = { ...plan('write-ten'), hint: t('writeTenHint') }
   const [read, compact] = [drag('read'), drag('compact')]
-  const deleteKey = write('delete', t('delete', { key }), () => ({ verb: 'del', key }))
+  const deleteKey = {
+    ...write('delete', t('delete', { key }), () => ({ verb: 'del', key })),
+    shortLabel: key.length > MAX_SHORT_KEY_LENGTH ? t('deleteShort') : undefined,
+  }
   const [purge, tornWrite, fillPage] = [plan('purge'), plan('torn-write'), plan('fill-page')]
   const { lookUp, compactAll, defragment } = useDbActions(name, ask)
   return {
@@ -152,13 +158,18 @@ function selectLookupKey(state: AppState): string {
   return selectedKeyText(state.view.selection) ?? oldest?.key ?? samplePair(0).key
 }
 
-/** Returns the selected key, or else the last written one that still exists. */
+/** Returns the selected key, or else the first that exists, so that background writes do not change the choice. */
 function selectTargetKey(state: AppState): string {
   const selected = selectedKeyText(state.view.selection)
   if (selected !== null) return selected
   const rows = selectStorage(state)?.db?.rows ?? []
   const exists = (key: string): boolean => rows.findLast((row) => row.key === key)?.value !== null
-  return rows.findLast(({ key }) => exists(key))?.key ?? samplePair(0).key
+  return (
+    rows
+      .map(({ key }) => key)
+      .sort()
+      .find(exists) ?? samplePair(0).key
+  )
 }
 
 /** Returns a transaction that puts the n-th sample and the next one with another key. */

@@ -76,14 +76,16 @@ export function useStageShortcuts(
   }
 
   const cancel = (): boolean => {
-    // In a presentation, Escape exits. An open why-card closes first, and a close-up zooms out to the overview.
-    const closesMember = inside !== null && !isPresenting && why.target === null
+    // In a presentation, Escape exits. Otherwise it closes an open why-card, and then goes back toward the cluster view.
+    const { focus, stage } = session.store.getState().view
+    const leavesView =
+      (inside !== null || (stage === 'logs' && canLookInside)) && !isPresenting && why.target === null
     if (armed !== null) session.armTool(null)
     else if (selection !== null) session.select(null)
-    else if (closesMember)
-      session.lookInside(session.store.getState().view.focus === null ? null : inside, null)
+    else if (leavesView && inside === null) session.switchView('cluster')
+    else if (leavesView) session.lookInside(focus === null ? null : inside, null)
     dismissed.current = document.activeElement
-    return armed !== null || selection !== null || closesMember
+    return armed !== null || selection !== null || leavesView
   }
 
   const currentMember = (target: EventTarget | null): Name | null =>

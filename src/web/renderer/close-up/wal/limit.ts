@@ -9,6 +9,9 @@ const REAL_SEGMENT_BYTES = 64_000_000
 /** The width in pixels at the left of a phone's heading that is left for the purge's timer. */
 export const NARROW_TIMER_WIDTH = 176
 
+/** The pixels that the limit's handle and the note after it take at most. */
+const HANDLE_WITH_NOTE_WIDTH = 330
+
 const LINE = { stroke: 'i1', width: 1.6, dash: [5, 4] } as const
 
 /** Returns the text of the limit's handle, and its box, which stays within the heading. */
@@ -26,7 +29,7 @@ function isDraggable({ has, highlights, reserved }: WalPicture['frame']): boolea
   return has('menu') && highlights === null && reserved.length > 0
 }
 
-/** Draws the title and the key to the gray records, as far as they fit to the left of the limit's handle. */
+/** Draws the title and the key to the gray records, which goes to the right of the limit's handle if the left has no room. */
 export function titleMarks(picture: WalPicture): readonly Mark[] {
   const { frame, geometry } = picture
   const { heading, font, isNarrow } = geometry
@@ -35,6 +38,10 @@ export function titleMarks(picture: WalPicture): readonly Mark[] {
   const [title, y] = [frame.t('walTitle'), heading.y + heading.height / 2 + 3]
   const after = heading.x + estimateTextWidth(title, font.title, 680) + 12
   const notes = [frame.t('walScaleNote'), frame.t('walScaleBrief')]
+  const style = { y, size: font.label }
+  const subtitle = fittingLabel('wal:subtitle', notes, end - after, { ...style, x: after })
+  const right = heading.x + heading.width
+  const roomAtRight = right - end - HANDLE_WITH_NOTE_WIDTH
   return [
     ...fittingLabel('wal:title', [title], end - heading.x, {
       x: heading.x,
@@ -43,7 +50,9 @@ export function titleMarks(picture: WalPicture): readonly Mark[] {
       weight: 680,
       fill: 'i1',
     }),
-    ...fittingLabel('wal:subtitle', notes, end - after, { x: after, y, size: font.label }),
+    ...(subtitle.length > 0
+      ? subtitle
+      : fittingLabel('wal:subtitle', notes, roomAtRight, { ...style, x: right, anchor: 'end' })),
   ]
 }
 

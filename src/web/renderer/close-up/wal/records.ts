@@ -121,7 +121,7 @@ function recordMarks(
     record.type === 'entry'
       ? entryMarks(piece, record, box, hasLabel, isListed ? place : null, picture)
       : record.type === 'torn' || record.type === 'corrupt'
-        ? damagedRecordMarks(id, box, record.type)
+        ? [...damagedRecordMarks(id, box, record.type), ...damageLabelMarks(id, record.type, slot, picture)]
         : otherRecordMarks(piece, box, isListed ? place : null, picture)
   const selected = picture.frame.inside?.record
   if (selected?.segment === name && selected.offset === record.offset)
@@ -156,6 +156,25 @@ function cellBox({ record: { type }, box }: PlacedRecord): Box {
     width: isDamaged ? clamp(width, DAMAGE_WIDTH.min, DAMAGE_WIDTH.max) : width,
     height,
   }
+}
+
+/** Names the damage beside a record that is drawn around the origin. */
+function damageLabelMarks(
+  id: string,
+  type: 'torn' | 'corrupt',
+  slot: Box,
+  picture: WalPicture,
+): readonly Mark[] {
+  const { rows, font } = picture.geometry
+  const room = rows.x + rows.width - slot.x - slot.width - 8
+  const style = {
+    x: slot.width / 2 + 8,
+    y: BASELINE_EMS * font.label,
+    size: font.label,
+    weight: 640,
+    fill: 'i1',
+  } as const
+  return factLabel(`${id}:label`, [picture.frame.t(type)], room, style)
 }
 
 type Place = Pick<MarkItem, 'member' | 'record' | 'box'>

@@ -114,7 +114,10 @@ export function nameNotesMarks(tray: Tray, picture: WalPicture): readonly Mark[]
   return measureName(tray, picture).numbers.flatMap((number, i) => {
     const text = texts[i] ?? ''
     const width = estimateTextWidth(text, size, 640)
-    const x = Math.max(free, number.x - width / 2)
+    const wanted = Math.max(free, number.x - width / 2)
+    // A note that does not fit into a short tray goes after it.
+    const end = box.x + box.width
+    const x = wanted + width > end - 6 ? Math.max(wanted, end + 10) : wanted
     free = x + width + 18
     const opacity = isEmpty * progressIn(LANDING, progressIn(FLIGHTS[i] ?? LANDING, namingProgress(tray)))
     const pointer = `M${number.x} ${box.y - 4}L${Math.max(number.x, x + 8)} ${y - size - 1}`

@@ -17,6 +17,8 @@ const FALL_FADE_OUT: Interval = { from: 0.45, to: 1 }
 const FALL = { drift: 0.45, drop: 46, tilt: 7 }
 /** How far from the right the preallocated file slides in, as a share of its width. */
 const SLIDE_SHARE = 0.4
+/** The pixels that a segment's status needs in its briefest and its longest form. */
+const STATUS_WIDTH = { brief: 70, full: 330 }
 /** The pixels between a tray's outline and its records. */
 const PADDING = 3
 
@@ -102,11 +104,13 @@ function statusMarks(tray: Tray, picture: WalPicture): readonly Mark[] {
   const { texts, isStrong } = describeStatus(tray, picture)
   const overshoot = overshootMarks(tray, picture, style)
   // The status ends at the limit line, unless that is too far to the left.
-  const x = overshoot.length > 0 || (limitX - start > 330 && !geometry.isNarrow) ? limitX - 10 : end
+  const minRoom = overshoot.length > 0 ? STATUS_WIDTH.brief : geometry.isNarrow ? Infinity : STATUS_WIDTH.full
+  const endsAtLimit = limitX - start > minRoom
+  const x = endsAtLimit ? limitX - 10 : end
   const paint = isStrong ? ({ weight: 640, fill: 'i1' } as const) : ({ fill: 'i2' } as const)
   return [
     ...fittingLabel(`${id}:status`, texts, x - start, { ...style, ...paint, x, anchor: 'end' }),
-    ...(limitX > start ? overshoot : []),
+    ...(endsAtLimit ? overshoot : overshoot.slice(0, 1)),
   ]
 }
 

@@ -19,6 +19,8 @@ const STEP_SHARE = 1 / 20
 const MIN_LIMIT_BYTES = 256
 /** The pixels that a pointer must move before it counts as a drag. */
 const DRAG_THRESHOLD = 4
+/** The handle's arrows begin at this share of the way from its center to its ends. */
+const ARROWS_FROM = 0.6
 const KEY_STEPS: Readonly<Record<string, number>> = {
   ArrowLeft: -1,
   ArrowDown: -1,
@@ -67,12 +69,22 @@ function LimitSlider({
     if (drag.bytes === null && Math.abs(moved) < DRAG_THRESHOLD) return
     setDrag({ ...drag, bytes: snap(((lineX + moved - rows.x) / rows.width) * scale.span) })
   }
+  const stepBy = (steps: number): void => {
+    // A limit beyond the scale can only come down.
+    if (!scale.isWindowed || steps < 0) change(snap(Math.min(wal.segmentBytes, scale.span) + steps * step))
+  }
+  const handlePointerUp = (): void => {
+    if (drag === null) return
+    if (drag.bytes !== null) return change(drag.bytes)
+    // A click on one of the handle's arrows is a step.
+    const side = Math.trunc((2 * drag.startX - handle.width) / (ARROWS_FROM * handle.width))
+    if (side !== 0) stepBy(Math.sign(side))
+  }
   const handleKeyDown = (event: KeyboardEvent): void => {
     const steps = KEY_STEPS[event.key]
-    // A limit beyond the scale can only come down.
-    if (steps === undefined || (scale.isWindowed && steps > 0)) return
+    if (steps === undefined) return
     event.preventDefault()
-    change(snap(Math.min(wal.segmentBytes, scale.span) + steps * step))
+    stepBy(steps)
   }
   const box = boxAround(boxCenter(handle), Math.max(44, handle.width), 44)
   const bytes = drag?.bytes ?? null
@@ -94,7 +106,7 @@ function LimitSlider({
           setDrag({ startX: toLocalPoint(event, event.currentTarget).x, bytes: null })
         }}
         onPointerMove={handlePointerMove}
-        onPointerUp={() => (bytes === null ? undefined : change(bytes))}
+        onPointerUp={handlePointerUp}
         onLostPointerCapture={() => setDrag(null)}
       >
         {/* The line itself can be grabbed too. */}
