@@ -56,7 +56,7 @@ test.each(pagesMatching(/^(layers|explain) /m))(
       const added = step.layers?.filter((layer) => story.steps[i - 1]?.layers?.includes(layer) !== true) ?? []
       const ids = [
         ...added.flatMap((layer) => LABELS[layer] ?? []),
-        ...(step.explains === null ? [] : [/^(annotation:title|db:row-key:text)$/]),
+        ...(step.explains === null ? [] : [/^(annotation:title|note:row-key:0)$/]),
       ]
       return ids.flatMap((id) =>
         STAGES.flatMap((size) =>

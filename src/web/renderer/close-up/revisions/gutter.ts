@@ -11,6 +11,8 @@ import { listEventProgress } from './tokens.ts'
 const [CORNER, PADDING] = [10, 12]
 
 interface Note {
+  /** The prefix of its lines' IDs, if it labels a part that a story explains. */
+  readonly id?: string
   readonly title?: string
   /** Lines that are separated by `\n`. A narrow stage joins them. */
   readonly text: string
@@ -72,7 +74,7 @@ export function resultsMarks(picture: Picture): readonly Mark[] {
 export function noteMarks(picture: Picture): readonly Mark[] {
   const { note: box, font, density } = picture.regions
   const isNarrow = density === 'narrow'
-  const { title, text, isError = false } = pickNote(picture)
+  const { id = 'note', title, text, isError = false } = pickNote(picture)
   const [padding, size] = [isNarrow ? 8 : PADDING, font.small + Number(box.height > 120)]
   const [width, leading] = [box.width - 2 * padding, size + (box.height > 120 ? 6 : 2)]
   const room = Math.floor((box.height - (box.height > 120 ? 16 : 6)) / leading) - Number(title !== undefined)
@@ -89,7 +91,7 @@ export function noteMarks(picture: Picture): readonly Mark[] {
   return [
     shapeMark('note', boxPath(box, CORNER), { fill: 'bg1', stroke: isError ? 'bad' : null, width: 2, item }),
     ...all.map((line, i) =>
-      textMark(`note:${i}`, line, {
+      textMark(`${id}:${i}`, line, {
         x: box.x + padding,
         y: top + i * leading,
         anchor: 'start',
@@ -122,6 +124,7 @@ function pickNote(picture: Picture): Note {
   const newest = history.rows.at(-1)
   if (frame.detail.explains === 'row' && newest !== undefined)
     return {
+      id: 'note:row-key',
       title: t('rowKeyTitle'),
       text: t('rowKeyFields', { ...newest, isTombstone: newest.value === null }),
     }

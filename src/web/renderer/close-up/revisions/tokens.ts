@@ -110,7 +110,7 @@ export function cursorMarks(cursor: LivePiece<'cursor'>, picture: Picture): read
   const item = {
     kind: 'watch',
     member: picture.view.member,
-    text: watch.key,
+    text: picture.frame.t('watchTitle', { client: watch.client, key: watch.key }),
     box: boxAround(ORIGIN, 24, 16),
   } as const
   const eye = eyeMarks(id).map((mark, i) => (i === 0 && exit === undefined ? { ...mark, item } : mark))
