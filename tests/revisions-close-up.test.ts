@@ -1,6 +1,7 @@
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 
 import { Rng } from '../src/base/rng.ts'
+import { KvStore } from '../src/etcd/mvcc/kv-store.ts'
 import { posAtEndOfInstant } from '../src/model/position.ts'
 import type { RevisionsCursor } from '../src/model/protocol/view/revisions.ts'
 import type { StorageStep } from '../src/model/protocol/view/storage.ts'
@@ -17,7 +18,7 @@ import { listDrawnItems, textBox, type Mark } from '../src/web/renderer/mark.ts'
 import { buildStageDrawing } from '../src/web/renderer/stage-drawing.ts'
 import { STILL_OPTIONS } from '../src/web/renderer/still-drawing.ts'
 import { SeekableRun } from '../src/worker/seekable-run.ts'
-import { StorageRecorder } from '../src/worker/views/storage-steps.ts'
+import { buildStorageView, StorageRecorder } from '../src/worker/views/storage-steps.ts'
 import { samplePlayback, type PlaybackSample } from './support/playback-samples.ts'
 import { drawRevisions, expectRevisionsToMatch, readExportedRows } from './support/revisions-truth.ts'
 import { fuzzSeeds } from './support/seeds.ts'
@@ -150,6 +151,12 @@ describe('what the revisions close-up shows', () => {
     const { run, step, marks } = show([...put(...keys), 'etcdctl del /registry --prefix'])
     expectRevisionsToMatch(marks, readExportedRows(run, MEMBER), 202)
     expect(JSON.stringify(step.view.revisions).length).toBeLessThan(10_000)
+    const lookups = vi.spyOn(KvStore.prototype, 'keyIndexes')
+    const key = '/registry/pods/default/web-99'
+    const { revisions } = buildStorageView(run.sim, run.sim.member(MEMBER), run.history, { key })
+    expect(lookups.mock.calls.length).toBeLessThan(keys.length / 2)
+    lookups.mockRestore()
+    expect(revisions!.rows.at(-1)).toMatchObject({ key, main: 202, sub: 199, value: null })
   })
 })
 

@@ -224,6 +224,11 @@ export class KvStore extends KeySpace {
     return this.rows.size
   }
 
+  /** Returns the number of rows before a revision, and the revision of the last of them. */
+  rowsBefore(main: number): { readonly count: number; readonly last: Revision | undefined } {
+    return this.rows.before({ main, sub: 0 })
+  }
+
   /** Number of keys in the index, including deleted ones. */
   get keys(): number {
     return this.index.size

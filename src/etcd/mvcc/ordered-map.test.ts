@@ -55,3 +55,14 @@ it('stays balanced in any insertion order', () => {
     expect(map.size).toBe(96)
   }
 })
+
+test('counts the keys before any key, after insertions and removals', () => {
+  const map = new OrderedMap<number, null>((a, b) => a - b)
+  for (let i = 0; i < 101; i++) map.set((37 * i) % 101, null)
+  for (let i = 0; i < 101; i += 3) map.delete(i)
+  const keys = Array.from(map.entries(), ([key]) => key)
+  for (let key = 0; key <= 101; key++) {
+    const smaller = keys.filter((one) => one < key)
+    expect(map.before(key)).toEqual({ count: smaller.length, last: smaller.at(-1) })
+  }
+})

@@ -1,19 +1,17 @@
 /** A sorted map backed by a persistent AVL tree. Nodes are immutable, so cloning is O(1). */
 export class OrderedMap<K, V> {
   private root: Node<K, V> | null = null
-  private count = 0
 
   /** `compare` returns a negative number if `a` sorts before `b`, and 0 if they are equal. */
   constructor(private readonly compare: (a: K, b: K) => number) {}
 
   get size(): number {
-    return this.count
+    return sizeOf(this.root)
   }
 
   clone(): OrderedMap<K, V> {
     const copy = new OrderedMap<K, V>(this.compare)
     copy.root = this.root
-    copy.count = this.count
     return copy
   }
 
@@ -25,6 +23,22 @@ export class OrderedMap<K, V> {
       node = side < 0 ? node.left : node.right
     }
     return undefined
+  }
+
+  /** Returns the number of keys before `key`, and the last of them, in O(log n). */
+  before(key: K): { readonly count: number; readonly last: K | undefined } {
+    let count = 0
+    let last: K | undefined
+    let node = this.root
+    while (node !== null) {
+      const isBefore: boolean = this.compare(node.key, key) < 0
+      if (isBefore) {
+        count += sizeOf(node.left) + 1
+        last = node.key
+      }
+      node = isBefore ? node.right : node.left
+    }
+    return { count, last }
   }
 
   set(key: K, value: V): void {
@@ -58,10 +72,7 @@ export class OrderedMap<K, V> {
   }
 
   private insert(node: Node<K, V> | null, key: K, value: V): Node<K, V> {
-    if (node === null) {
-      this.count++
-      return { key, value, left: null, right: null, height: 1 }
-    }
+    if (node === null) return { key, value, left: null, right: null, height: 1, size: 1 }
     const side = this.compare(key, node.key)
     if (side === 0) return { ...node, key, value }
     return side < 0
@@ -74,7 +85,6 @@ export class OrderedMap<K, V> {
     const side = this.compare(key, node.key)
     if (side < 0) return rebalance(node, this.remove(node.left, key), node.right)
     if (side > 0) return rebalance(node, node.left, this.remove(node.right, key))
-    this.count--
     if (node.left === null || node.right === null) return node.left ?? node.right
     const next = minNode(node.right)
     return rebalance(next, node.left, removeMin(node.right))
@@ -88,6 +98,12 @@ interface Node<K, V> {
   readonly left: Node<K, V> | null
   readonly right: Node<K, V> | null
   readonly height: number
+  /** The number of nodes in its subtree, including itself. */
+  readonly size: number
+}
+
+function sizeOf(node: Node<unknown, unknown> | null): number {
+  return node?.size ?? 0
 }
 
 function heightOf(node: Node<unknown, unknown> | null): number {
@@ -96,7 +112,7 @@ function heightOf(node: Node<unknown, unknown> | null): number {
 
 function makeNode<K, V>(pivot: Node<K, V>, left: Node<K, V> | null, right: Node<K, V> | null): Node<K, V> {
   const height = Math.max(heightOf(left), heightOf(right)) + 1
-  return { key: pivot.key, value: pivot.value, left, right, height }
+  return { key: pivot.key, value: pivot.value, left, right, height, size: sizeOf(left) + sizeOf(right) + 1 }
 }
 
 /** Builds a balanced tree from `pivot` and two subtrees whose heights differ by at most two. */

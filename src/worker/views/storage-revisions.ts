@@ -21,10 +21,19 @@ import { formatKey, formatValue } from './storage-text.ts'
 
 type Change = readonly [Revision, MvccRevisionRow]
 
+interface Column {
+  readonly main: number
+  readonly rowCount: number
+  /** Its first `SCANNED_ROWS` rows. */
+  readonly rows: readonly Change[]
+}
+
 /** The number of columns that are listed after a revision that the user wants to see. */
 const COLUMNS_AFTER_CURSOR = 12
 /** The number of keys at the start of the key index that can get a lane without a recent write. */
 const SCANNED_KEYS = 32
+/** The number of rows at the start of a revision whose keys can get a lane for being written. */
+const SCANNED_ROWS = 16
 /** The keys of the background traffic only fill up the lanes to this number. */
 const FILLED_LANES = 4
 
@@ -42,26 +51,24 @@ export function buildRevisionsView(
   const wanted = cursor.revision ?? (request?.error === null ? request.revision : kv.rev)
   const end = Math.min(kv.rev, Math.max(wanted, kv.compactRev) + COLUMNS_AFTER_CURSOR)
   const columns = listColumns(kv, end)
-  const changes = columns.flatMap(([, rows]) => rows)
+  const changes = columns.flatMap(({ rows }) => rows)
   const ranges = [request, ...watches.toReversed()].flatMap((one) => one?.range ?? [])
   const keys = pickKeys(kv, changes, ranges, cursor.key, sim.config.workload > 0)
+  const first = columns[0]?.main ?? 0
   const listed = [
-    ...listValuesAt(kv, keys, (columns[0]?.[0] ?? 0) - 1),
-    ...columns.flatMap(([, rows]) =>
-      rows.filter((change, i) => i < REVISION_LIMITS.rowsPerColumn || keys.includes(keyOf(change))),
-    ),
+    ...listValuesAt(kv, keys, first - 1),
+    ...columns.flatMap((column) => listColumnRows(kv, column, keys)),
   ]
   const withLanes = <T>({ range, ...rest }: WithRange<T>) => ({
     ...rest,
     lanes: keys.filter((key) => range !== null && isInRange(key, range)).map(formatKeyText),
   })
-  const newerRows = [...kv.changes(end + 1)].length
   return {
     revision: kv.rev,
     compacted: Math.max(0, kv.compactRev),
-    columns: columns.map(([main, rows]) => ({ main, rowCount: rows.length })),
-    olderRows: kv.rowCount - changes.length - newerRows,
-    newerRows,
+    columns: columns.map(({ main, rowCount }) => ({ main, rowCount })),
+    olderRows: kv.rowsBefore(first).count,
+    newerRows: kv.rowCount - kv.rowsBefore(end + 1).count,
     rows: listed.map((change) => describeRow(change, kv, committedRevision, origins)),
     lanes: keys.map((key) => describeLane(key, kv, member)),
     keyCount: kv.keys,
@@ -70,18 +77,27 @@ export function buildRevisionsView(
   }
 }
 
-/** Returns the last revisions up to `end` that have rows, with their rows. Compaction leaves gaps between them. */
-function listColumns(kv: KvStore, end: number): readonly (readonly [number, readonly Change[]])[] {
-  for (let span: number = REVISION_LIMITS.columns; ; span *= 2) {
-    const columns = new Map<number, Change[]>()
-    for (const change of kv.changes(end - span + 1, end)) {
-      const { main } = change[0]
-      if (!columns.has(main)) columns.set(main, [])
-      columns.get(main)?.push(change)
-    }
-    if (columns.size >= REVISION_LIMITS.columns || span >= end)
-      return [...columns].slice(-REVISION_LIMITS.columns)
+/** Returns the last revisions up to `end` that have rows. Compaction leaves gaps between them. */
+function listColumns(kv: KvStore, end: number): readonly Column[] {
+  const columns: Column[] = []
+  let remaining = kv.rowsBefore(end + 1)
+  while (remaining.last !== undefined && columns.length < REVISION_LIMITS.columns) {
+    const { main } = remaining.last
+    const older = kv.rowsBefore(main)
+    columns.unshift({
+      main,
+      rowCount: remaining.count - older.count,
+      rows: take(kv.changes(main, main), SCANNED_ROWS),
+    })
+    remaining = older
   }
+  return columns
+}
+
+function take<T>(items: Iterable<T>, count: number): readonly T[] {
+  const taken: T[] = []
+  for (const item of items) if (taken.push(item) >= count) break
+  return taken
 }
 
 /**
@@ -95,11 +111,8 @@ function pickKeys(
   selected: MvccKeyString | undefined,
   hasWorkload: boolean,
 ): readonly MvccKeyString[] {
-  const listFrom = (start: MvccKeyString, count: number): readonly MvccKeyString[] => {
-    const keys: MvccKeyString[] = []
-    for (const [key] of kv.keyIndexes(start)) if (keys.push(key) >= count) break
-    return keys
-  }
+  const listFrom = (start: MvccKeyString, count: number): readonly MvccKeyString[] =>
+    take(kv.keyIndexes(start), count).map(([key]) => key)
   const first = listFrom('', SCANNED_KEYS)
   const ranked = new Set([
     ...listFrom(selected ?? '', 1).filter((key) => key === selected),
@@ -107,18 +120,41 @@ function pickKeys(
     ...[...changes.map(keyOf).toReversed(), ...first].filter((key) => !hasWorkload || !isWorkloadKey(key)),
   ])
   for (const key of first) if (ranked.size < FILLED_LANES) ranked.add(key)
-  return [...ranked].filter((key) => listFrom(key, 1)[0] === key).slice(0, REVISION_LIMITS.lanes)
+  const keys: MvccKeyString[] = []
+  for (const key of ranked) if (listFrom(key, 1)[0] === key && keys.push(key) === REVISION_LIMITS.lanes) break
+  return keys
+}
+
+/** Returns the first rows of a column, and those of the lanes' keys. The key index finds any that were not scanned. */
+function listColumnRows(
+  kv: KvStore,
+  { main, rowCount, rows }: Column,
+  keys: readonly MvccKeyString[],
+): readonly Change[] {
+  const scanned = rows.filter(
+    (change, i) => i < REVISION_LIMITS.rowsPerColumn || keys.includes(keyOf(change)),
+  )
+  if (rowCount === rows.length) return scanned
+  const lastScanned = rows.at(-1)?.[0].sub ?? 0
+  const later = keys
+    .flatMap((key) => listIndexedRevisions(kv, bytesOfKey(key), main))
+    .filter((revision) => revision.main === main && revision.sub > lastScanned)
+  return [...scanned, ...readRows(kv, later)]
 }
 
 /** Returns the rows that hold the values of some keys at a revision, in revision order. */
 function listValuesAt(kv: KvStore, keys: readonly MvccKeyString[], main: number): readonly Change[] {
-  return keys
-    .flatMap((key): Change[] => {
-      const revision = kv.keyIndex(bytesOfKey(key)).get(main)?.modified
-      const row = revision && kv.rowAt(revision)
-      return revision === undefined || row === undefined ? [] : [[revision, row]]
-    })
-    .sort(([a], [b]) => compareRevisions(a, b))
+  return readRows(
+    kv,
+    keys.flatMap((key) => kv.keyIndex(bytesOfKey(key)).get(main)?.modified ?? []),
+  )
+}
+
+function readRows(kv: KvStore, revisions: readonly Revision[]): readonly Change[] {
+  return revisions.toSorted(compareRevisions).flatMap((revision): Change[] => {
+    const row = kv.rowAt(revision)
+    return row === undefined ? [] : [[revision, row]]
+  })
 }
 
 function describeRow(
