@@ -17,6 +17,7 @@ import type { InsideOptions, StageOptions } from '../src/web/renderer/input.ts'
 import { listDrawnItems, textBox, type Mark } from '../src/web/renderer/mark.ts'
 import { buildStageDrawing } from '../src/web/renderer/stage-drawing.ts'
 import { STILL_OPTIONS } from '../src/web/renderer/still-drawing.ts'
+import { buildStoryStillFrames } from '../src/worker/guide/stills.ts'
 import { SeekableRun } from '../src/worker/seekable-run.ts'
 import { buildStorageView, StorageRecorder } from '../src/worker/views/storage-steps.ts'
 import { samplePlayback, type PlaybackSample } from './support/playback-samples.ts'
@@ -126,6 +127,27 @@ describe('what the revisions close-up shows', () => {
     ])
   })
 
+  test('a line has a handle only where it can be dragged', () => {
+    const labels = (lines: readonly string[], canAct: boolean) =>
+      show([...HISTORY, ...lines], { canAct }).marks.flatMap((mark) =>
+        mark.kind === 'text' && mark.id.startsWith('line:') ? mark.text.startsWith('‹') : [],
+      )
+    expect(labels([], true)).toEqual([true, true])
+    expect(labels(['etcdctl compact 6'], true)).toEqual([false, true])
+    expect(labels([], false)).toEqual([])
+    expect(labels(['etcdctl compact 3', 'etcdctl get city --rev=3'], false)).toEqual([false, false])
+  })
+
+  test('a story’s key has a lane in its still frame, however many keys are newer', () => {
+    const { recording, end } = record(put('颜色=red', ...Array.from({ length: 20 }, (_, i) => `a${i}=v`)))
+    const sideView = { view: 'revisions', args: [MEMBER, '颜色'] }
+    const [still] = buildStoryStillFrames({
+      runs: [{ recording }],
+      steps: [{ run: 0, pos: posAtEndOfInstant(end), sideView }],
+    })
+    expect(still!.inside!.storage.revisions!.lanes[0]!.key).toBe('颜色')
+  })
+
   test('a watch lists the events that it was sent', () => {
     const { texts } = show([...HISTORY, `etcdctl watch city --rev=3 ${ON_MEMBER} &`, 'wait 200ms', TXN])
     expect(texts('note')).toEqual(['c1 watches city · 4: city=lima · 7: city=rome'])
@@ -204,6 +226,7 @@ function draw(
     entry: null,
     key: null,
     line: null,
+    canAct: true,
   } as const
   return buildStageDrawing(
     { ...STILL_OPTIONS, size: { width: 1182, height: 548 }, electionMicros: SECOND, inside, ...options },
@@ -277,7 +300,7 @@ describe('how the revisions close-up looks', () => {
           { kind: 'read', key: '', revision: revision - (n % 7) },
           { kind: 'compact', revision },
         ] as const
-        const inside = { member: MEMBER, focus: 'revisions', half: null, entry: null } as const
+        const inside = { member: MEMBER, focus: 'revisions', half: null, entry: null, canAct: true } as const
         const viewed = { ...inside, key: lanes[n % 5]?.key ?? null, line: lines[n % 3] ?? null }
         for (const size of sizes) {
           const still = { ...sample, storage: sample.storage.slice(-1) }

@@ -24,6 +24,7 @@ export function drawRevisions(
     entry: null,
     key: null,
     line: null,
+    canAct: true,
     ...options,
   } as const
   const world = { ...buildWorldFromSim(sim, run.analysisAt(sim.pos)), clients: [] }

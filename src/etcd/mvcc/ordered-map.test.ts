@@ -56,7 +56,7 @@ it('stays balanced in any insertion order', () => {
   }
 })
 
-test('counts the keys before any key, after insertions and removals', () => {
+it('counts the keys before any key, after insertions and removals', () => {
   const map = new OrderedMap<number, null>((a, b) => a - b)
   for (let i = 0; i < 101; i++) map.set((37 * i) % 101, null)
   for (let i = 0; i < 101; i += 3) map.delete(i)

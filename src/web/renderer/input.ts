@@ -56,14 +56,18 @@ export interface InsideOptions extends OpenedMember {
   readonly entry: number | null
   readonly key: string | null
   readonly line: RevisionLine | null
+  /** Whether the user may act on the run, and so drag a close-up's lines. */
+  readonly canAct?: boolean
   /** The selected record of the WAL close-up. */
   readonly record?: WalRecordPlace | undefined
 }
 
 /** A line across the key index that the user is moving, just after `revision`. */
-export type RevisionLine =
-  | { readonly kind: 'read'; readonly revision: number; readonly key: string }
-  | { readonly kind: 'compact'; readonly revision: number }
+export type RevisionLine = {
+  readonly revision: number
+  /** The revision at which the line last left the listed columns. The worker lists those around it. */
+  readonly cursor?: number | undefined
+} & ({ readonly kind: 'read'; readonly key: string } | { readonly kind: 'compact' })
 
 /** The state of the run at the playhead. */
 export interface StageMoment {

@@ -68,8 +68,13 @@ export function createSession(options: SessionOptions): Session {
   })
   const stopActivityTracking = mainSession === undefined ? startModes() : () => undefined
   const isMomentPending = (): boolean => isStoryMoving(story.getSnapshot())
+  let isOpeningQueued = false
   const stopFollowingView = followInsideMember(store, isMomentPending, () => {
+    // A queued request reads the view when its turn comes, so it covers this change too.
+    if (isOpeningQueued) return
+    isOpeningQueued = true
     const opening = run.change(() => {
+      isOpeningQueued = false
       const state = store.getState()
       // A story's step may rest just before an input of the same instant, which must not happen yet.
       const at = isStoryNarrating(story.getSnapshot()) ? frames.pos() : frames.currentPos()

@@ -1,8 +1,9 @@
 import type { StoreApi } from 'zustand/vanilla'
 
 import type { Name } from '../../model/name.ts'
-import { REVISION_LIMITS, type RevisionsCursor } from '../../model/protocol/view/revisions.ts'
-import type { OpenedMember } from '../../model/protocol/view/storage.ts'
+import { comparePos } from '../../model/position.ts'
+import { getKeyCursor, isRevisionListed, type RevisionsCursor } from '../../model/protocol/view/revisions.ts'
+import type { OpenedMember, StorageView } from '../../model/protocol/view/storage.ts'
 import { seatMembers } from '../renderer/seating.ts'
 import type { AppState } from './store/app-state.ts'
 
@@ -26,6 +27,12 @@ export function selectDrawnMember({ view, run }: Pick<AppState, 'view' | 'run'>)
   return view.inside === null ? null : run.reportedMember
 }
 
+/** Returns the opened member's storage at the displayed moment, or null if it has not arrived yet. */
+export function selectStorage({ run, moment, view }: AppState): StorageView | null {
+  const storage = moment && run.storage.findLast(({ pos }) => comparePos(pos, moment.pos) <= 0)?.view
+  return storage?.member === view.inside ? storage : null
+}
+
 /** Returns the opened member and its close-up, or null if the stage shows the whole cluster. */
 export function getOpenedMember(state: AppState): OpenedMember | null {
   const { inside, focus } = state.view
@@ -33,14 +40,21 @@ export function getOpenedMember(state: AppState): OpenedMember | null {
   return { member: inside, focus, ...(focus === 'revisions' && { cursor: getRevisionsCursor(state) }) }
 }
 
-/** Returns the selected key, and the revision of the line that the user is moving if the worker would not list it anyway. */
-function getRevisionsCursor({ view: { inside, selection, line }, moment }: AppState): RevisionsCursor {
-  const current = moment?.world.members.find(({ name }) => name === inside)?.revision ?? 0
-  const isListed = line === null || line.revision > current - REVISION_LIMITS.columns / 2
+/** Returns the selected key or else the story's, and the revision that the user has moved a line to. */
+function getRevisionsCursor({ view: { selection, storyKey, line } }: AppState): RevisionsCursor {
   return {
-    key: selection?.kind === 'key' ? selection.key : undefined,
-    revision: isListed ? undefined : line.revision,
+    ...getKeyCursor(storyKey),
+    ...(selection?.kind === 'key' && { key: selection.key }),
+    revision: line?.cursor,
   }
+}
+
+/** Returns whether the line is outside the listed columns, and the worker has not been asked for its revision. */
+function hasLineLeftColumns(state: AppState): boolean {
+  const { line } = state.view
+  if (line === null || line.cursor === line.revision) return false
+  const history = selectStorage(state)?.revisions
+  return history != null && !isRevisionListed(history, line.revision)
 }
 
 /**
@@ -58,10 +72,14 @@ export function followInsideMember(
     const member =
       view.inside === null || moment === null || isMomentPending() ? view.inside : selectInsideMember(state)
     if (member !== view.inside) store.setState({ view: { ...view, inside: member, half: null, line: null } })
-    else if (
-      view !== before.view &&
-      JSON.stringify(getOpenedMember(state)) !== JSON.stringify(getOpenedMember(before))
-    )
-      onChange()
+    else {
+      if (
+        view !== before.view &&
+        JSON.stringify(getOpenedMember(state)) !== JSON.stringify(getOpenedMember(before))
+      )
+        onChange()
+      if (view.line !== null && hasLineLeftColumns(state))
+        store.setState({ view: { ...view, line: { ...view.line, cursor: view.line.revision } } })
+    }
   })
 }

@@ -195,7 +195,7 @@ export function isSameHistoryEntry(a: Route, b: Route): boolean {
 
 /** Returns the view settings that a page needs when it opens. */
 function entryView({ page }: Route): Partial<UiViewState> {
-  if (page === 'playground') return { line: null }
+  if (page === 'playground') return { line: null, storyKey: null }
   const cluster = {
     inside: null,
     focus: null,
@@ -203,6 +203,7 @@ function entryView({ page }: Route): Partial<UiViewState> {
     stretch: null,
     half: null,
     line: null,
+    storyKey: null,
   }
   if (getPage(page).opensTaskPanel)
     return { ...cluster, panel: 'task', tour: null, detail: FULL_DETAIL_LEVEL }

@@ -1,6 +1,7 @@
 import { RecordingPlayer } from '../../sim/cluster/player.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
 import type { StillFrame } from '../../model/protocol/view/guide.ts'
+import { getKeyCursor } from '../../model/protocol/view/revisions.ts'
 import { comparePos, type Pos } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import { getStoryInsideView, getStoryLogsView, hasStoryFigure } from '../../model/story/side-view.ts'
@@ -52,7 +53,11 @@ export function buildStoryStillFrames({ runs, steps }: Moments): readonly StillF
         events,
         ...(opened !== null &&
           member !== undefined && {
-            inside: { focus: opened.focus, key: opened.key, storage: buildStorageView(sim, member, history) },
+            inside: {
+              focus: opened.focus,
+              key: opened.key,
+              storage: buildStorageView(sim, member, history, getKeyCursor(opened.key)),
+            },
           }),
         ...(logs !== null && { logs }),
         ...(sideView !== undefined &&

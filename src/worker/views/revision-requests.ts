@@ -2,10 +2,10 @@
 import { encodeUtf8 } from '../../base/bytes.ts'
 import { bytesOfKey, toKeyRange } from '../../etcd/mvcc/key-range.ts'
 import type { KeyRange } from '../../etcd/mvcc/tree-index.ts'
-import { MVCC_ERRORS } from '../../etcd/mvcc/key-space.ts'
 import { rangeEndForKeyOption } from '../../model/input/key-span.ts'
 import type { ApiResponse } from '../../model/pb/rpcpb.ts'
 import {
+  COMPACTED_ERROR,
   REVISION_LIMITS,
   type RevisionRequest,
   type RevisionWatch,
@@ -19,8 +19,6 @@ import { formatKey, formatValue } from './storage-text.ts'
 
 /** A request whose lanes are not picked yet. A compaction has no range. */
 export type WithRange<T> = Omit<T, 'lanes'> & { readonly range: KeyRange | null }
-
-const COMPACTED_ERROR = `etcdserver: ${MVCC_ERRORS.ErrCompacted}`
 
 export function findRevisionRequest(sim: Simulation, member: SimMember): WithRange<RevisionRequest> | null {
   const latest = findRecentUserRequest(sim, member)

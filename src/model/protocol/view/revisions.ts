@@ -1,8 +1,13 @@
+import { toBinaryString } from '../../../base/binary-string.ts'
+import { encodeUtf8 } from '../../../base/bytes.ts'
 import type { Name } from '../../name.ts'
 import type { SimMicros } from '../../position.ts'
 
 /** The most items of each kind that a `RevisionsView` lists. */
 export const REVISION_LIMITS = { columns: 16, rowsPerColumn: 3, lanes: 8, watches: 6, events: 4 } as const
+
+/** The error with which etcd refuses a read or a watch before the compaction revision. */
+export const COMPACTED_ERROR = 'etcdserver: mvcc: required revision has been compacted'
 
 /** The part of the history that the user wants to see. Without one, a `RevisionsView` follows the newest writes. */
 export interface RevisionsCursor {
@@ -10,6 +15,11 @@ export interface RevisionsCursor {
   readonly key?: string | undefined
   /** A revision that must be among the columns. */
   readonly revision?: number | undefined
+}
+
+/** Returns the cursor that gives a lane to a key, which a story names as text. */
+export function getKeyCursor(key: string | null): RevisionsCursor {
+  return key === null ? {} : { key: toBinaryString(encodeUtf8(key)) }
 }
 
 /** A window on a member's key history, for the revisions close-up. Keys and values are formatted as in `StorageView`. */
@@ -78,4 +88,13 @@ export interface RevisionRequest extends RequestedKeys {
   readonly revision: number
   /** etcd's error message, or null. */
   readonly error: string | null
+}
+
+/** Returns whether a view has the values at a revision. */
+export function isRevisionListed(
+  { columns, olderRows, newerRows }: RevisionsView,
+  revision: number,
+): boolean {
+  const [first, last] = [columns[0]?.main ?? 0, columns.at(-1)?.main ?? 0]
+  return (olderRows === 0 || first <= revision) && (newerRows === 0 || revision <= last)
 }

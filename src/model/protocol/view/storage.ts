@@ -28,6 +28,11 @@ export const STORAGE_LIMITS = {
   key: 256,
 } as const
 
+/** Returns whether a request can name a key by its text in a `StorageView`. That of a long or unprintable key is only a label. */
+export function isKeyComplete(text: string): boolean {
+  return !/\uFFFD|…#[\da-f]{8}$/.test(text)
+}
+
 /** The opened member's storage right after a simulation step that changed it. */
 export interface StorageStep {
   readonly pos: Pos

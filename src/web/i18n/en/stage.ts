@@ -82,7 +82,7 @@ export const stageTexts = {
   'part key': (p: { text: string }) => `Key ${p.text}`,
   'part db-page': (p: { text: string }) => `Page ${p.text}`,
   'part db-row': (p: { text: string }) => `Revision ${p.text}`,
-  'drag read': 'Drag the line to see the values at another revision, or use the arrow keys.',
+  'drag read': 'Drag the line to see the values at another revision.',
   'drag compact': 'Drag the line to choose where history begins. The struck-out values will be deleted.',
   'line read': 'Revision to read',
   'line compact': 'Revision to compact at',

@@ -81,7 +81,7 @@ export const stageTexts: TranslatedCatalog<typeof en> = {
   'part key': (p) => `键 ${p.text}`,
   'part db-page': (p) => `页 ${p.text}`,
   'part db-row': (p) => `修订号 ${p.text}`,
-  'drag read': '拖动竖线，查看其他修订号时的值，也可以用方向键。',
+  'drag read': '拖动竖线，查看其他修订号时的值。',
   'drag compact': '拖动竖线，选择历史从哪里开始。划掉的值会被删除。',
   'line read': '要读取的修订号',
   'line compact': '要压缩到的修订号',

@@ -183,6 +183,8 @@ export interface UiViewState {
   readonly half: InsideOptions['half']
   /** The read or compaction line that the user is moving, or null. */
   readonly line: InsideOptions['line']
+  /** The key that the story's step is about, which the worker must list, or null. */
+  readonly storyKey: string | null
   readonly panel: PanelId
   /**
    * Server log shown in the Members panel, for one member or (with a null `member`) for all. Null shows the member

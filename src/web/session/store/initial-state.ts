@@ -54,6 +54,7 @@ const DEFAULT_VIEW_STATE: UiViewState = {
   logsEnd: null,
   stretch: null,
   half: null,
+  storyKey: null,
   line: null,
   panel: DEFAULT_PANEL,
   serverLog: null,

@@ -15,6 +15,8 @@ type SideViewState = Pick<
   | 'showsNotation'
   | 'logsEnd'
   | 'half'
+  | 'line'
+  | 'storyKey'
   | 'serverLog'
   | 'selection'
   | 'showsSideView'
@@ -48,6 +50,8 @@ export function sideViewToViewState(shown: StorySideViewSpec): SideViewState {
     showsNotation: logs?.notation ?? false,
     logsEnd: null,
     half: null,
+    line: null,
+    storyKey: opened?.key ?? null,
     serverLog: view === 'logs' ? { member: args[0] ?? null } : null,
     selection: null,
     showsSideView: true,

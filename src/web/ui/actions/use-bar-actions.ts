@@ -1,5 +1,6 @@
 import { samplePair } from '../../../model/input/sample-pairs.ts'
 import { useT } from '../../i18n/use-t.ts'
+import { selectStorage } from '../../session/inside-member.ts'
 import type { ArmedStageTool } from '../../session/machines/mode-events.ts'
 import { useApp, useSession, useUiModeSelector } from '../../session/session-context.tsx'
 import type { Session } from '../../session/session.ts'
@@ -8,7 +9,6 @@ import { playAction } from '../stage/use-tool.ts'
 import { selectArmedTool } from '../../session/machines/modes.ts'
 import type { Name } from '../../../model/name.ts'
 import type { AppState } from '../../session/store/app-state.ts'
-import { selectStorage } from '../stage/inside-selection.ts'
 import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 
 /** An action that the bar shows as a button or as a menu item. */

@@ -3,11 +3,13 @@ import type { ClientRequest } from '../../../model/input/client-request.ts'
 import type { Input, Name } from '../../../model/input/input.ts'
 import { samplePair } from '../../../model/input/sample-pairs.ts'
 import type { INSIDE_ACTIONS } from '../../../model/protocol/view/plan.ts'
+import { isKeyComplete } from '../../../model/protocol/view/storage.ts'
 import { useT } from '../../i18n/use-t.ts'
+import { selectStorage } from '../../session/inside-member.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import type { AppState } from '../../session/store/app-state.ts'
 import { startRevisionLine } from '../stage/close-up/revision-line.ts'
-import { selectedKeyText, selectStorage } from '../stage/inside-selection.ts'
+import { selectedKeyText } from '../stage/inside-selection.ts'
 import { playAction } from '../stage/use-tool.ts'
 import { selectOpenedVoter, type BarAction } from './use-bar-actions.ts'
 
@@ -151,9 +153,14 @@ function useDbActions(name: Name, ask: (label: string, request: ClientRequest) =
   }
 }
 
+/** Returns the listed rows whose keys a request can name. */
+function selectNameableRows(state: AppState) {
+  return selectStorage(state)?.db?.rows.filter(({ key }) => isKeyComplete(key)) ?? []
+}
+
 /** Returns the selected key, or else the listed one that has not changed for longest, whose row is deepest in the past. */
 function selectLookupKey(state: AppState): string {
-  const rows = selectStorage(state)?.db?.rows ?? []
+  const rows = selectNameableRows(state)
   const oldest = rows.find((row) => row.value !== null && rows.findLast(({ key }) => key === row.key) === row)
   return selectedKeyText(state.view.selection) ?? oldest?.key ?? samplePair(0).key
 }
@@ -162,7 +169,7 @@ function selectLookupKey(state: AppState): string {
 function selectTargetKey(state: AppState): string {
   const selected = selectedKeyText(state.view.selection)
   if (selected !== null) return selected
-  const rows = selectStorage(state)?.db?.rows ?? []
+  const rows = selectNameableRows(state)
   const exists = (key: string): boolean => rows.findLast((row) => row.key === key)?.value !== null
   return (
     rows

@@ -1,11 +1,11 @@
 import type { TraceEvent } from '../../../model/events/trace.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { listRecentSubjects } from '../../renderer/inside/subject.ts'
+import { selectStorage } from '../../session/inside-member.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import type { Session } from '../../session/session.ts'
 import type { AppState } from '../../session/store/app-state.ts'
 import controls from '../kit/controls.module.css'
-import { selectStorage } from '../stage/inside-selection.ts'
 import { useStageControls } from '../stage/use-stage-controls.ts'
 import styles from './CaptionBar.module.css'
 

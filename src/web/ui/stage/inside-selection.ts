@@ -2,8 +2,7 @@ import { useMemo } from 'react'
 
 import { fromBinaryString, toBinaryString } from '../../../base/binary-string.ts'
 import { decodeUtf8, encodeUtf8 } from '../../../base/bytes.ts'
-import type { StorageView } from '../../../model/protocol/view/storage.ts'
-import { comparePos } from '../../../model/position.ts'
+import { isKeyComplete } from '../../../model/protocol/view/storage.ts'
 import { distance, nearestPointInBox, type Point } from '../../renderer/geometry.ts'
 import type { InsideOptions } from '../../renderer/input.ts'
 import type { DrawnItem, WalRecordPlace } from '../../renderer/mark.ts'
@@ -11,7 +10,8 @@ import { getStoryInsideView } from '../../../model/story/side-view.ts'
 import { selectDrawnMember } from '../../session/inside-member.ts'
 import { getStoryCaptionAt } from '../../session/machines/story-state.ts'
 import { useApp, useStorySelector } from '../../session/session-context.tsx'
-import type { AppSelection, AppState } from '../../session/store/app-state.ts'
+import type { AppSelection } from '../../session/store/app-state.ts'
+import { useHasActionBar } from './use-stage-controls.ts'
 
 const WAL_DIR = 'member/wal/'
 
@@ -21,6 +21,7 @@ export function useInsideOptions(): InsideOptions | undefined {
   const [focus, half, line, selection] = useApp(
     ({ view }) => [view.focus, view.half, view.line, view.selection] as const,
   )
+  const canAct = useHasActionBar()
   const entry = selection?.kind === 'entry' ? selection.index : null
   const step = useStorySelector((now) =>
     now.matches('diverged') ? undefined : getStoryCaptionAt(now.context.story, now.context)?.sideView,
@@ -29,8 +30,8 @@ export function useInsideOptions(): InsideOptions | undefined {
   const key = selectedKeyText(selection) ?? storyKey
   const record = useMemo(() => selectedWalRecord(selection), [selection])
   return useMemo(
-    () => (member === null ? undefined : { member, half, focus, line, entry, key, record }),
-    [member, half, focus, line, entry, key, record],
+    () => (member === null ? undefined : { member, half, focus, line, canAct, entry, key, record }),
+    [member, half, focus, line, canAct, entry, key, record],
   )
 }
 
@@ -41,15 +42,11 @@ function selectedWalRecord(selection: AppSelection | null): WalRecordPlace | und
   return { segment: selection.path.slice(WAL_DIR.length), offset: selection.offset }
 }
 
-/** Returns the selected key as the inside view writes it. The selection holds its bytes. */
+/** Returns the selected key as text, or null if its bytes are not text. */
 export function selectedKeyText(selection: AppSelection | null): string | null {
-  return selection?.kind === 'key' ? decodeUtf8(fromBinaryString(selection.key)) : null
-}
-
-/** Returns the opened member's storage at the displayed moment, or null if it has not arrived yet. */
-export function selectStorage({ run, moment, view }: AppState): StorageView | null {
-  const storage = moment && run.storage.findLast(({ pos }) => comparePos(pos, moment.pos) <= 0)?.view
-  return storage?.member === view.inside ? storage : null
+  if (selection?.kind !== 'key') return null
+  const text = decodeUtf8(fromBinaryString(selection.key))
+  return toBinaryString(encodeUtf8(text)) === selection.key ? text : null
 }
 
 /** Returns what a click on a drawn item selects, or null if it selects nothing. */
@@ -66,7 +63,7 @@ export function selectionOf({
   if (entry !== undefined)
     return { kind: 'entry', member, ...entry, ...(revision !== undefined && { revision }) }
   if (kind === 'wal-segment') return { kind: 'file', member, path: WAL_DIR + text, offset: null }
-  return kind === 'key' ? { kind: 'key', key: toBinaryString(encodeUtf8(text)) } : null
+  return kind === 'key' && isKeyComplete(text) ? { kind: 'key', key: toBinaryString(encodeUtf8(text)) } : null
 }
 
 /** Finds the topmost entry, record, revision, key or segment at a point of the inside view. */

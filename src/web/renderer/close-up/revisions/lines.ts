@@ -1,7 +1,9 @@
 /** The two lines that cross the history at a revision: the read line and the compaction line. */
 import { easeCubicInOut } from 'd3'
 
+import type { StorageView } from '../../../../model/protocol/view/storage.ts'
 import { boxAround, boxCenter, boxPath, clamp, lerp, ORIGIN } from '../../geometry.ts'
+import type { RevisionLine } from '../../input.ts'
 import { findPhase } from '../../inside/choreography.ts'
 import { fittingLabel } from '../../inside/parts.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../../mark.ts'
@@ -10,17 +12,24 @@ import { compactionLineX, measureGrid } from './grid.ts'
 import { memoryPresence, presenceOf, type LivePiece, type Picture } from './picture.ts'
 import { HANDLE_HEIGHT } from './regions.ts'
 
-/** Draws a handle, which is solid while its line is in use. It stays within the lanes' width. */
+/** Returns whether a member runs, and has more than one revision that a line can take. */
+export function isLineMovable(kind: RevisionLine['kind'], { memory, revisions }: StorageView): boolean {
+  if (memory === null || revisions === null || revisions.revision < 2) return false
+  return kind === 'read' || revisions.compacted < revisions.revision
+}
+
+/** Draws a line's label, which is solid while the line is in use, and has arrows if it can be dragged. It stays within the lanes' width. */
 function handleMarks(
-  id: string,
+  kind: RevisionLine['kind'],
   text: string,
   x: number,
   y: number,
   isActive: boolean,
-  { regions, view }: Picture,
+  { frame, regions, view }: Picture,
 ): readonly Mark[] {
   const { lanes, font } = regions
-  const [label, size] = [`‹ ${text} ›`, font.small + 1]
+  const isHandle = frame.inside?.canAct === true && isLineMovable(kind, view)
+  const [id, label, size] = [`line:${kind}`, isHandle ? `‹ ${text} ›` : text, font.small + 1]
   const width = estimateTextWidth(label, size, 640) + 20
   const center = { x: clamp(x, lanes.x + width / 2, lanes.x + lanes.width + 4 - width / 2), y }
   const box = boxAround(center, width, HANDLE_HEIGHT - 2)
@@ -40,7 +49,7 @@ function handleMarks(
   ]
 }
 
-/** Draws the read line. Without a read, it rests on the current revision. */
+/** Draws the read line. Without a read, it rests on the current revision, for a user who may drag it. */
 export function readLineMarks(line: LivePiece<'readLine'>, picture: Picture): readonly Mark[] {
   const { id, pose } = line
   const { frame, regions, all } = picture
@@ -53,7 +62,7 @@ export function readLineMarks(line: LivePiece<'readLine'>, picture: Picture): re
       width: lerp(1, 2.5, clamp(pose.level)),
     }),
     ...handleMarks(
-      id,
+      'read',
       isActive ? frame.t('readAt', read) : frame.t('readHandle'),
       pose.x,
       regions.readY,
@@ -61,7 +70,8 @@ export function readLineMarks(line: LivePiece<'readLine'>, picture: Picture): re
       picture,
     ),
   ]
-  return transformMarks(marks, { ...ORIGIN, opacity: presenceOf(line) })
+  const visibility = frame.inside?.canAct === true ? 1 : clamp(pose.level)
+  return visibility > 0 ? transformMarks(marks, { ...ORIGIN, opacity: visibility * presenceOf(line) }) : []
 }
 
 /** Returns the compaction line's position. It sweeps over the old columns, and moves with them when they close up. */
@@ -103,6 +113,15 @@ export function compactedLabelMarks(fold: LivePiece<'fold'>, picture: Picture): 
   return fittingLabel('db:compacted', [frame.t('compactedSlot')], fold.pose.width + 4, style)
 }
 
+/** Until the first compaction, its line is only there to be dragged. */
+function compactionLineVisibility(picture: Picture): number {
+  const { frame, history } = picture
+  const canAct = frame.inside?.canAct === true
+  if (history === null || history.compacted === 0) return canAct ? memoryPresence(picture) : 0
+  const sweep = findPhase(picture, 'sweep')
+  return !canAct && sweep?.transition.before.revisions?.compacted === 0 ? sweep.progress : 1
+}
+
 export function compactionLineMarks(piece: LivePiece<'compactionLine'>, picture: Picture): readonly Mark[] {
   const { frame, regions, line, history } = picture
   const revision = history?.compacted ?? 0
@@ -116,7 +135,7 @@ export function compactionLineMarks(piece: LivePiece<'compactionLine'>, picture:
       width: isActive ? 2.5 : 1,
     }),
     ...handleMarks(
-      piece.id,
+      'compact',
       line?.kind === 'compact' ? frame.t('compactAt', line) : idle,
       x,
       regions.compactionY,
@@ -124,8 +143,6 @@ export function compactionLineMarks(piece: LivePiece<'compactionLine'>, picture:
       picture,
     ),
   ]
-  return transformMarks(marks, {
-    ...ORIGIN,
-    opacity: presenceOf(piece) * (revision > 0 ? 1 : memoryPresence(picture)),
-  })
+  const opacity = presenceOf(piece) * compactionLineVisibility(picture)
+  return opacity > 0 ? transformMarks(marks, { ...ORIGIN, opacity }) : []
 }

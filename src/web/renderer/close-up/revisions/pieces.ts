@@ -1,9 +1,11 @@
-import type {
-  KeyLane,
-  RevisionRequest,
-  RevisionRow,
-  RevisionsView,
-  RevisionWatch,
+import {
+  COMPACTED_ERROR,
+  isRevisionListed,
+  type KeyLane,
+  type RevisionRequest,
+  type RevisionRow,
+  type RevisionsView,
+  type RevisionWatch,
 } from '../../../../model/protocol/view/revisions.ts'
 import type { Box } from '../../geometry.ts'
 import { memoizeLayout } from '../../inside/choreography.ts'
@@ -57,7 +59,6 @@ export type Piece<K extends PieceKind = PieceKind> = {
 /** The gap in pixels between two columns, and between two rows of one column. */
 const COLUMN_GAP = 4
 const MIN_ROW_HEIGHT = 22
-const COMPACTED_ERROR = 'etcdserver: mvcc: required revision has been compacted'
 
 export const layoutPieces = memoizeLayout(({ revisions, memory }, viewpoint: Viewpoint): readonly Piece[] => {
   if (revisions === null) return []
@@ -196,9 +197,7 @@ function requestPieces(
   const read = request?.verb === 'get' && request.revision <= view.revision ? request : null
   const revision = read?.revision ?? view.revision
   // After a jump of the line, its revision may not have arrived from the worker yet.
-  const isListed = view.columns[0] === undefined || view.olderRows === 0 || view.columns[0].main <= revision
-  const hasResults =
-    read?.error == null && isListed && (view.newerRows === 0 || revision <= (view.columns.at(-1)?.main ?? 0))
+  const hasResults = read?.error == null && isRevisionListed(view, revision)
   const results = (hasResults ? grid.lanes : []).map(({ key }): Piece => {
     const row = values.find((value) => value.row.key === key && isCurrentAt(value, revision))?.row
     const id = `result:${key}:${row?.main ?? 0}:${read?.lanes.includes(key) === true ? revision : 0}`

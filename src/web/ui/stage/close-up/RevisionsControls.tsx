@@ -4,44 +4,49 @@ import type { RevisionsView } from '../../../../model/protocol/view/revisions.ts
 import { useT } from '../../../i18n/use-t.ts'
 import type { CloseUpSpace } from '../../../renderer/close-up/layout.ts'
 import { compactionLineX, measureGrid, readLineX } from '../../../renderer/close-up/revisions/grid.ts'
+import { isLineMovable } from '../../../renderer/close-up/revisions/lines.ts'
 import { measureRegions } from '../../../renderer/close-up/revisions/regions.ts'
 import { boxAround, boxCenter, type Box } from '../../../renderer/geometry.ts'
 import type { RevisionLine } from '../../../renderer/input.ts'
-import { useActionsLocked, useApp, useSession } from '../../../session/session-context.tsx'
+import { selectStorage } from '../../../session/inside-member.ts'
+import { useApp, useSession } from '../../../session/session-context.tsx'
 import { getCssZoom } from '../../kit/local-point.ts'
 import { usePlaybackHold } from '../../kit/use-playback-hold.ts'
-import { selectedKeyText, selectStorage } from '../inside-selection.ts'
+import { selectedKeyText } from '../inside-selection.ts'
 import { boxStyle } from '../StageHitTargets.tsx'
+import { useHasActionBar } from '../use-stage-controls.ts'
 import type { CloseUpControlsProps } from './controls-props.ts'
-import { getLineRange, moveRevisionLine, sendRevisionLine } from './revision-line.ts'
+import { getLineRange, moveRevisionLine, selectKeyToRead, sendRevisionLine } from './revision-line.ts'
 import styles from './RevisionsControls.module.css'
+import { getSliderSteps } from './slider-keys.ts'
 
 /** The height in pixels of a handle's touch target. */
 const TARGET_HEIGHT = 44
 /** The pixels of dragging per revision, beyond the columns that are in view. */
 const FOLDED_STEP = 12
-const KEY_STEPS: Readonly<Record<string, number>> = {
-  ArrowLeft: -1,
-  ArrowDown: -1,
-  ArrowRight: 1,
-  ArrowUp: 1,
-  PageDown: -10,
-  PageUp: 10,
-  Home: -Infinity,
-  End: Infinity,
-}
+/** The revisions that Page Up and Page Down move a line by. */
+const PAGE_STEPS = 10
 
 /** The handles of the read line and the compaction line. Playback waits while one of them is out of its place. */
 export function RevisionsControls({ closeUp, items }: CloseUpControlsProps) {
-  const isLocked = useActionsLocked()
+  const session = useSession()
+  const canAct = useHasActionBar()
   const [storage, isMoved] = useApp((state) => [selectStorage(state), state.view.line !== null] as const)
-  const history = isLocked || storage?.memory == null ? null : storage.revisions
+  const history = !canAct || storage?.memory == null ? null : storage.revisions
   usePlaybackHold(isMoved && history !== null)
-  if (history === null || history.revision < 2) return null
+  useEffect(
+    () => (isMoved && !canAct ? session.setView({ line: null }) : undefined),
+    [isMoved, canAct, session],
+  )
+  if (storage === null || history === null) return null
   return (['read', 'compact'] as const).map((kind) => {
     const box = items.find(({ id }) => id === `line:${kind}`)?.box
-    const isSpent = kind === 'compact' && history.compacted >= history.revision
-    return box && !isSpent && <LineHandle key={kind} {...{ kind, box, history }} space={closeUp.space} />
+    return (
+      box &&
+      isLineMovable(kind, storage) && (
+        <LineHandle key={kind} {...{ kind, box, history }} space={closeUp.space} />
+      )
+    )
   })
 }
 
@@ -59,6 +64,7 @@ function LineHandle(props: LineHandleProps) {
   const session = useSession()
   const line = useApp(({ view }) => (view.line?.kind === kind ? view.line : null))
   const key = useApp(({ view }) => selectedKeyText(view.selection))
+  const keyToRead = useApp(selectKeyToRead)
   const handle = useRef<HTMLDivElement>(null)
   const drag = useRef<((clientX: number) => number) | null>(null)
   const isMoved = line !== null
@@ -67,7 +73,7 @@ function LineHandle(props: LineHandleProps) {
   const served = history.request?.verb === 'get' ? history.request.revision : max
   const revision = line?.revision ?? Math.min(max, kind === 'read' ? served : history.compacted)
   const handleKeyDown = (event: KeyboardEvent): void => {
-    const step = KEY_STEPS[event.key]
+    const step = getSliderSteps(event.key, PAGE_STEPS)
     if (step !== undefined) moveRevisionLine(session, kind, revision + step)
     else if (event.key === 'Enter' && line !== null) sendRevisionLine(session, line)
     else if (event.key === 'Escape' && line !== null) session.setView({ line: null })
@@ -92,7 +98,7 @@ function LineHandle(props: LineHandleProps) {
       aria-valuemin={min}
       aria-valuemax={max}
       aria-valuenow={Math.max(min, revision)}
-      aria-valuetext={line === null ? undefined : t(`confirm ${kind}`, { key: '', ...line })}
+      aria-valuetext={line === null ? undefined : t(`confirm ${kind}`, { ...line, key: keyToRead })}
       onKeyDown={handleKeyDown}
       onPointerDown={handlePointerDown}
       onPointerMove={(event) => drag.current && moveRevisionLine(session, kind, drag.current(event.clientX))}

@@ -4,13 +4,14 @@ import type { WalView } from '../../../../model/protocol/view/storage.ts'
 import { useT } from '../../../i18n/use-t.ts'
 import { limitShare, measureWal, pickByteScale } from '../../../renderer/close-up/wal/geometry.ts'
 import { boxAround, boxCenter, clamp, type Box } from '../../../renderer/geometry.ts'
+import { selectStorage } from '../../../session/inside-member.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
 import { toLocalPoint } from '../../kit/local-point.ts'
 import { usePlaybackHold } from '../../kit/use-playback-hold.ts'
-import { selectStorage } from '../inside-selection.ts'
 import { boxStyle } from '../StageHitTargets.tsx'
 import { useStageControls } from '../use-stage-controls.ts'
 import type { CloseUpControlsProps } from './controls-props.ts'
+import { getSliderSteps } from './slider-keys.ts'
 import styles from './WalControls.module.css'
 
 /** The limit moves in steps of this share of the scale, rounded to a power of two. */
@@ -21,16 +22,8 @@ const MIN_LIMIT_BYTES = 256
 const DRAG_THRESHOLD = 4
 /** The handle's arrows begin at this share of the way from its center to its ends. */
 const ARROWS_FROM = 0.6
-const KEY_STEPS: Readonly<Record<string, number>> = {
-  ArrowLeft: -1,
-  ArrowDown: -1,
-  ArrowRight: 1,
-  ArrowUp: 1,
-  PageDown: -4,
-  PageUp: 4,
-  Home: -Infinity,
-  End: Infinity,
-}
+/** The steps that Page Up and Page Down move the limit by. */
+const PAGE_STEPS = 4
 
 /** Lets the user drag the WAL's limit line. */
 export function WalControls({ closeUp, items }: CloseUpControlsProps) {
@@ -81,7 +74,7 @@ function LimitSlider({
     if (side !== 0) stepBy(Math.sign(side))
   }
   const handleKeyDown = (event: KeyboardEvent): void => {
-    const steps = KEY_STEPS[event.key]
+    const steps = getSliderSteps(event.key, PAGE_STEPS)
     if (steps === undefined) return
     event.preventDefault()
     stepBy(steps)

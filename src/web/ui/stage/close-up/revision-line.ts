@@ -1,10 +1,13 @@
 import { USER_CLIENT_NAME } from '../../../../model/input/client-name.ts'
+import { samplePair } from '../../../../model/input/sample-pairs.ts'
 import type { RevisionsView } from '../../../../model/protocol/view/revisions.ts'
+import { isKeyComplete } from '../../../../model/protocol/view/storage.ts'
 import { clamp } from '../../../renderer/geometry.ts'
 import type { RevisionLine } from '../../../renderer/input.ts'
+import { selectStorage } from '../../../session/inside-member.ts'
 import type { Session } from '../../../session/session.ts'
 import type { AppState } from '../../../session/store/app-state.ts'
-import { selectedKeyText, selectStorage } from '../inside-selection.ts'
+import { selectedKeyText } from '../inside-selection.ts'
 import { playAction } from '../use-tool.ts'
 
 type LineKind = RevisionLine['kind']
@@ -18,12 +21,14 @@ export function getLineRange(kind: LineKind, { compacted, revision }: RevisionsV
   return { min, max: Math.max(min, revision) }
 }
 
-/** Returns the key to read: the selected one, or else the one with the most recent history. */
-function selectKeyToRead(state: AppState): string {
-  const recent = selectStorage(state)?.revisions?.rows.slice(-RECENT_ROWS) ?? []
+/** Returns the key to read: the selected one, or the one that the line began with, or else the one with the most recent history. */
+export function selectKeyToRead(state: AppState): string {
+  const { selection, line } = state.view
+  const rows = selectStorage(state)?.revisions?.rows ?? []
+  const recent = rows.filter(({ key }) => isKeyComplete(key)).slice(-RECENT_ROWS)
   const count = (key: string): number => recent.filter((row) => row.key === key).length
   const busiest = recent.toSorted((a, b) => count(b.key) - count(a.key))[0]?.key
-  return selectedKeyText(state.view.selection) ?? busiest ?? ''
+  return selectedKeyText(selection) ?? (line?.kind === 'read' ? line.key : busiest) ?? samplePair(0).key
 }
 
 /** Puts a line at a revision, or as near to it as it can go. This only previews the read or the compaction. */
@@ -35,8 +40,10 @@ export function moveRevisionLine(session: Session, kind: LineKind, wanted: numbe
   const { min, max } = getLineRange(kind, history)
   const revision = clamp(wanted, min, max)
   if (line?.kind === kind && line.revision === revision) return
-  const key = line?.kind === 'read' ? line.key : selectKeyToRead(state)
-  session.setView({ line: kind === 'read' ? { kind, key, revision } : { kind, revision } })
+  const place = { revision, cursor: line?.cursor }
+  session.setView({
+    line: kind === 'read' ? { kind, key: selectKeyToRead(state), ...place } : { kind, ...place },
+  })
 }
 
 /** Opens the revisions close-up with a line where it shows something: at or just before a key's last change. */
@@ -51,12 +58,13 @@ export function startRevisionLine(session: Session, kind: LineKind): void {
 
 /** Sends the read or the compaction that a line stands for, and plays it. */
 export function sendRevisionLine(session: Session, line: RevisionLine): void {
-  const { view, moment } = session.store.getState()
+  const state = session.store.getState()
+  const { view, moment } = state
   const member = moment?.world.members.find(({ name }) => name === view.inside)
   if (member === undefined) return
   const request =
     line.kind === 'read'
-      ? ({ verb: 'get', key: line.key, revision: line.revision, serializable: true } as const)
+      ? ({ verb: 'get', key: selectKeyToRead(state), revision: line.revision, serializable: true } as const)
       : ({ verb: 'compaction', revision: line.revision, physical: false } as const)
   // A learner serves reads, but rejects a compaction.
   const to =
