@@ -203,7 +203,7 @@ const WAL_STRIPS = {
   append: [['etcdctl put city oslo &'], 'appends', [200, 250, 250, 500, 1100, 500, 1200]],
   rotation: [['press WAL rotation'], 'segment is full,', [2500, 1600, 1200, 900, 1000, 700, 1500]],
   snapshot: [[...puts(19), 'press A snapshot'], 'takes a snapshot', [500, 1100, 600, 600, 700, 900, 1300]],
-  purge: [[...puts(30), 'seek 29.99s'], 'deletes', [700, 900, 300, 400, 300, 500, 700]],
+  purge: [[...puts(21), 'seek 29.99s'], 'deletes', [700, 900, 300, 400, 300, 500, 700]],
   crash: [
     ['slow-disk <leader> 50ms', 'press Write a key', 'wait 30ms', 'press Crash <leader>'],
     'crashed',

@@ -175,6 +175,7 @@ export const pictureTexts = {
   releasedBrief: 'to be purged',
   deletedByPurge: (p: { keep: number }) => `deleted: before the snapshot, and not among the newest ${p.keep}`,
   tornRecord: 'torn write: the incomplete record is cut off',
+  deletedBrief: 'deleted: older than the snapshot',
   nextSegment: 'the next file, preallocated',
   preallocated: 'preallocated file',
   sequenceNumber: (p: { seq: number }) => `sequence number ${p.seq}`,

@@ -160,6 +160,7 @@ export const pictureTexts: TranslatedCatalog<typeof en> = {
   releasedBrief: '等待清理',
   deletedByPurge: (p) => `已删除：在快照之前，也不在最新的 ${p.keep} 个之内`,
   tornRecord: '没写完：截掉不完整的记录',
+  deletedBrief: '已删除：在快照之前',
   nextSegment: '下一个文件，已预分配',
   preallocated: '预分配的文件',
   sequenceNumber: (p) => `序号 ${p.seq}`,

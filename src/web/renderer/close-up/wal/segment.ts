@@ -148,7 +148,7 @@ function describeStatus(tray: Tray, picture: WalPicture): { texts: readonly stri
     const hasFired = (exit.transition.phases.get('timer') ?? 1) > 0.3
     return {
       texts: hasFired
-        ? [t('deletedByPurge', { keep: maxSegments }), t('deleted')]
+        ? [t('deletedByPurge', { keep: maxSegments }), t('deletedBrief'), t('deleted')]
         : [t('released'), t('releasedBrief')],
       isStrong: true,
     }
