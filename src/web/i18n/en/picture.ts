@@ -187,7 +187,7 @@ export const pictureTexts = {
   keepNewest: (p: { keep: number }) => `keep ${p.keep}`,
   nextPurge: (p: { seconds: number }) => `purge in ${p.seconds} s`,
   purgeNow: 'purging now',
-  dbHasEntry: (p: { index: number }) => `the db has ${p.index}`,
+  dbHasEntry: (p: { index: number }) => `${p.index} is in the db`,
   holdsUpTo: (p: { index: number }) => `has entries up to ${p.index}`,
   upTo: (p: { index: number }) => `up to entry ${p.index}`,
   snapshotCovers: (p: { index: number }) => `Snapshot at ${p.index}: the db has all this`,

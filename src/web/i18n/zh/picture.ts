@@ -171,7 +171,7 @@ export const pictureTexts: TranslatedCatalog<typeof en> = {
   keepNewest: (p) => `保留 ${p.keep} 个`,
   nextPurge: (p) => `${p.seconds} 秒后清理`,
   purgeNow: '正在清理',
-  dbHasEntry: (p) => `db 已有 ${p.index}`,
+  dbHasEntry: (p) => `${p.index} 已在 db 中`,
   holdsUpTo: (p) => `已写到条目 ${p.index}`,
   upTo: (p) => `到条目 ${p.index}`,
   snapshotCovers: (p) => `条目 ${p.index} 处的快照：这些都已在 db 中`,
