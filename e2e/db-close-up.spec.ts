@@ -35,14 +35,15 @@ test('the tree grows, a lookup finds a row, a compaction frees pages, and only D
   const size = async () => Number(/db file: (\d+) kB/.exec(await drawn(page, 'label'))?.[1])
   const leaves = async () => (await drawn(page, 'db-page')).match(/leaf, /g)?.length ?? 0
   await page.goto(`${site}#v=1&motion=reduced&t=5.8s&view=inside&focus=db&select=member:n2`)
-  await expect(page.getByRole('button', { name: /^Page \d+ inline, \d+ rows/ })).toBeAttached()
+  await expect(page.getByRole('listitem').filter({ hasText: /^Page \d+ inline, \d+ rows/ })).toBeAttached()
+  await expect(page.getByRole('button', { name: /^(Page|Revision) \d/ })).toHaveCount(0)
 
   await press(page, 'Grow the tree')
   await expect.poll(leaves).toBe(2)
   await press(page, 'Grow the tree')
   await expect.poll(leaves).toBeGreaterThan(2)
 
-  await press(page, 'Look up')
+  await press(page, 'Look up “blob”')
   await expect.poll(() => drawn(page, 'callout')).toMatch(/Row (\d+) says.*→ revision \1/s)
   expect(await axeViolations(page)).toEqual([])
 

@@ -223,15 +223,15 @@ const GROW = Array.from({ length: 6 }, (_, i) => put(i === 0 ? 'doc' : 'blob', 7
 const TOUR = [GROW, [], GROW, [], [get('doc')], [compact(13)], [], [DEFRAG], [], [put('a', 1)]]
 
 /** Plays a recording and draws a frame every `stepMs` of playback. */
-function* playFrames(groups: readonly (readonly Input[])[], stepMs: number): Generator<readonly Mark[]> {
+function* playFrames(recording: Recording, stepMs: number): Generator<readonly Mark[]> {
   const range = {
     from: START - 1000,
-    to: START + groups.length * GAP,
+    to: (recording.inputs.at(-1)?.pos.at ?? START) + GAP,
     stepMs,
     inside: 'n1',
     focus: 'db',
   } as const
-  for (const { world, events, at, viewMs, storage } of samplePlayback(record(groups), range))
+  for (const { world, events, at, viewMs, storage } of samplePlayback(recording, range))
     yield drawTestStage(
       { ...world, clients: [] },
       { events, at, viewMs, storage, inside: INSIDE, size: SIZES[0] },
@@ -243,7 +243,7 @@ test(
   { timeout: 120_000 },
   () => {
     const notes: string[] = []
-    for (const marks of playFrames(TOUR, 200)) {
+    for (const marks of playFrames(record(TOUR), 200)) {
       const note = `${textOf(marks, 'db:note:0')} ${textOf(marks, 'db:size')}`
       if (note !== notes.at(-1)) notes.push(note)
     }
@@ -268,6 +268,42 @@ test(
     expect(Number(defragmented), notes.join('\n')).toBeLessThan(Number(compacted))
   },
 )
+
+test.each([
+  ['crash', true],
+  ['stop', false],
+] as const)('after a %s, a note says that the open transaction was lost: %s', (kind, isLost) => {
+  const written = record([[put('a', 1)]])
+  const run = runTo(written, START)
+  while (textOf(drawAtRest(run), 'db:pending:label') === undefined && run.sim.pos.at < START + 10 * GAP)
+    run.moveTo(posAtEndOfInstant(run.sim.pos.at + 2000))
+  expect(textOf(drawAtRest(run), 'db:pending:label')).toContain('1 row')
+  const pos = posAtEndOfInstant(run.sim.pos.at + 1)
+  const recording = createTestRecording([...written.inputs, { pos, input: { kind, member: 'n1' } }], 1, 1)
+  const notes = Array.from(playFrames(recording, 20), (marks) => textOf(marks, 'db:note:0') ?? '')
+  expect(
+    notes.some((note) => note.includes('was lost')),
+    [...new Set(notes)].join('\n'),
+  ).toBe(isLost)
+  expect(textOf(drawAtRest(runTo(recording, START + 5_000_000)), 'db:note:0')).toContain(
+    'only the file is left',
+  )
+})
+
+test('the newest row is named even if it is a sliver', () => {
+  const marks = drawAtRest(runTo(record([GROW, [], [put('mykey', 1)]]), START + 3 * GAP))
+  expect(textOf(marks, 'db:newest:label')).toBe('newest row: “mykey”, rev 8')
+})
+
+test('at every width, rows of similar size are all labeled, or none is', () => {
+  const puts = Array.from({ length: 13 }, (_, i) => put('k', 1 + (i % 3) * 3))
+  const run = runTo(record([puts]), START + GAP)
+  const counts = Array.from({ length: 40 }, (_, i) => {
+    const marks = drawAtRest(run, { size: { width: 318 + 5 * i, height: 460 } })
+    return marks.filter(({ id }) => /^db:row:\d+:revision$/.test(id)).length
+  })
+  expect(new Set(counts)).toEqual(new Set([0, puts.length]))
+})
 
 /** The main marks of pages and rows. */
 const PIECE = /^db:(leaf:\d+|branch:\d+:\d+|row:[\d.]+|cell:\d+:[a-z]+(?<!:id|:use))$/
@@ -299,7 +335,7 @@ test('nothing pops or jumps', { timeout: 600_000 }, () => {
   ]
   for (const [i, groups] of runs.entries()) {
     let before: ReturnType<typeof indexPieces> | undefined
-    for (const marks of playFrames(groups, 1000 / 60)) {
+    for (const marks of playFrames(record(groups), 1000 / 60)) {
       const report = (problem: string): unknown =>
         problems.add(`run ${i}, “${textOf(marks, 'db:note:0')}”: ${problem}`)
       if (new Set(marks.map(({ id }) => id)).size < marks.length) report('two marks share an ID')

@@ -173,7 +173,7 @@ const DB_STRIPS = {
     'is full, so',
     [1900, 1000, 500, 1100, 1200, 1200, 1000],
   ],
-  lookup: [[...GROWN, 'press Look up doc1'], 'To read', [600, 900, 500, 500, 500, 500, 900]],
+  lookup: [[...GROWN, 'press Look up “blob”'], 'To read', [600, 900, 500, 500, 500, 500, 900]],
   compaction: [
     [...GROWN, 'press Compact all history'],
     'compacts at',

@@ -56,7 +56,6 @@ export function summarizePages(db: BoltDb): PageSummary {
     pageBytes: db.pageBytes,
     count: uses.length,
     freeCount: db.free.length + db.pending.length,
-    bytesInUse: db.sizeInUse,
     cells,
     pagesPerCell,
   }

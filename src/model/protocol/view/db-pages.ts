@@ -11,8 +11,6 @@ export interface DbPagesView {
   /** The number of pages, and of those that are free or were freed by the last commit. */
   readonly count: number
   readonly freeCount: number
-  /** etcd's `dbSizeInUse`, which still includes the pages that the last commit freed. */
-  readonly bytesInUse: number
   /** The file in order. Each cell stands for `pagesPerCell` pages, and has their most common use. */
   readonly cells: readonly DbPageUse[]
   readonly pagesPerCell: number

@@ -36,7 +36,7 @@ export const actionTexts = {
   stopWatch: 'Stop watching',
   lease: 'Write with a short lease',
   'fill-page': 'Grow the tree',
-  lookUp: (p: { key: string }) => `Look up ${p.key}`,
+  lookUp: (p: { key: string }) => `Look up “${p.key}”`,
   compactAll: 'Compact all history',
   defragment: 'Defragment',
   purge: 'Wait for the purge',

@@ -293,7 +293,8 @@ export const pictureTexts = {
   leaves: (p: { n: number }) => pluralize(p.n, 'leaf', 'leaves'),
   rowCount: (p: { n: number }) => `${p.n} ${pluralize(p.n, 'row', 'rows')}`,
   revisionRange: (p: { range: string }) => `rev ${p.range}`,
-  pageFill: (p: { used: string; of: string }) => `${p.used} of ${p.of} KiB`,
+  pageFill: (p: { percent: number; kib: number }) => `${p.percent}% of ${p.kib} KiB`,
+  newestRow: (p: { key: string; revision: string }) => `newest row: “${p.key}”, rev ${p.revision}`,
   openTransaction: (p: { n: number }) =>
     `open transaction: ${p.n} ${pluralize(p.n, 'row', 'rows')} in memory`,
   indexAnswer: (p: { key: string; revision: string }) => `key index: ${p.key} → revision ${p.revision}`,
@@ -301,13 +302,13 @@ export const pictureTexts = {
   newFile: (p: { size: string }) => `new file: ${p.size}`,
   freePages: (p: { n: number; of: number }) => `${p.n} of ${p.of} pages free`,
   pagesPerCell: (p: { n: number }) => `${p.n} pages per cell`,
-  sizeInUse: (p: { size: string }) => `${p.size} in use, including pages just freed`,
   quota: (p: { size: string }) => `quota ${p.size}`,
   inlineNote: 'A small bucket has no page of its own.\nIt gets one when its rows take more than 1 KiB.',
   leafNote: 'All rows fit in one leaf page.\nNew revisions go at the end, until the page is full.',
   treeNote:
     'Leaves hold the rows, in revision order.\nA branch lists the first revision of each page below it.',
-  dbDownNote: 'The open transaction was lost with the memory.\nThe file keeps the tree of the last commit.',
+  dbDownNote: 'The member is down, so only the file is left.\nIt keeps the tree of the last commit.',
+  dbLostNote: 'The open transaction was lost with the memory.\nThe file keeps the tree of the last commit.',
   restoreNote:
     'The leader’s snapshot replaces the whole file.\nIt is a copy of the leader’s db, page for page.',
   writeNote: 'A write adds a row to the open transaction.\nThe file does not change until the next commit.',
@@ -322,10 +323,11 @@ export const pictureTexts = {
   sweepNote: (p: { revision: number }) =>
     `Compaction at revision ${p.revision} deletes old rows.\nEach key keeps the value that it had then.`,
   freePagesNote: (p: { n: number }) =>
-    `${p.n} pages are free, but the file does not shrink.\nFree pages stay in the file for later writes. Only defragmentation removes them.`,
-  dbRebuildNote: 'Defragmentation copies the rows into a new file.\nThe free pages are left behind.',
+    `${p.n} pages are free, but the file does not shrink.\nLater writes reuse them. Only defragmentation makes the file smaller.`,
+  dbRebuildNote:
+    'Defragmentation copies the rows into a new file.\nThe old file’s free pages are not copied.',
   replaceNote: (p: { before: string; size: string }) =>
-    `The new file replaces the old one.\nThe db goes from ${p.before} to ${p.size}.`,
+    `The new file replaces the old one.\nThe db goes from ${p.before} to ${p.size}. Even a new file has free pages.`,
   overQuotaNote: 'The file has outgrown its quota.\nThe NOSPACE alarm rejects every put.',
   alarmNote: 'The file fits its quota, but the alarm is still on.\nPuts fail until you disarm it.',
   dbIndexNote: (p: LookupFacts) =>

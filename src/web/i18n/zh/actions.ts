@@ -38,7 +38,7 @@ export const actionTexts: TranslatedCatalog<typeof en> = {
   stopWatch: '停止监听',
   lease: '写入带短租约的键',
   'fill-page': '让 B+ 树长大',
-  lookUp: (p) => `查找 ${p.key}`,
+  lookUp: (p) => `查找“${p.key}”`,
   compactAll: '压缩全部历史',
   defragment: '整理碎片',
   purge: '等待清理旧文件',

@@ -8,15 +8,20 @@ import type { SimMicros } from '../../../model/position.ts'
 import type { StorageStep, StorageView } from '../../../model/protocol/view/storage.ts'
 import { MAX_EFFECT_MS } from '../effects.ts'
 import type { FrameContext } from '../frame.ts'
-import { clamp } from '../geometry.ts'
+import { clamp, type Box } from '../geometry.ts'
 import { describeChange, type StorageChange } from './storage-change.ts'
+
+/** Where a piece is. A picture may add numbers of its own. */
+export interface Pose extends Box {
+  /** 0 for a piece that is folded away. */
+  readonly opacity: number
+}
 
 /** One thing in a picture. `id` is the same in every state that has it, and the numbers in `pose` are interpolated. */
 export interface PieceBase {
   readonly kind: string
   readonly id: string
-  /** A piece whose `opacity` is 0 is folded away. */
-  readonly pose: { readonly opacity: number }
+  readonly pose: Pick<Pose, 'opacity'>
 }
 
 /** The last phase of every transition. Pieces for which no other phase is named enter, move and leave in it. */
@@ -216,14 +221,14 @@ function applyTransition<Piece extends PieceBase, Phase extends string>(
 }
 
 /** Adds a share of the movement between two poses to a third. */
-function addMovement<Pose extends Readonly<Record<string, number>>>(
-  pose: Pose,
-  from: Pose,
-  to: Pose,
+function addMovement<Numbers extends Readonly<Record<string, number>>>(
+  pose: Numbers,
+  from: Numbers,
+  to: Numbers,
   share: number,
-): Pose {
+): Numbers {
   const moved: Record<string, number> = {}
   for (const field in pose)
     moved[field] = (pose[field] ?? 0) + ((to[field] ?? 0) - (from[field] ?? 0)) * share
-  return moved as Pose
+  return moved as Numbers
 }

@@ -30,7 +30,7 @@ import {
 } from '../mark.ts'
 import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS, truncateText } from '../text-width.ts'
 import type { Passage as AnyPassage } from './choreography.ts'
-import type { Pose } from './pieces.ts'
+import type { OverviewPose } from './pieces.ts'
 import type { Quadrants } from './quadrants.ts'
 import type { LivePiece, Machine, Passage } from './transitions.ts'
 
@@ -85,7 +85,7 @@ export function factLabel(...args: Parameters<typeof fittingLabel>): readonly Ma
 /** Draws a cell around the origin in its term's color. `lines` are stacked, and the last one is bold. */
 export function cellMarks(
   id: string,
-  { width, height, hatch, fill }: Pose,
+  { width, height, hatch, fill }: OverviewPose,
   term: number,
   lines: readonly string[],
   item: Omit<MarkItem, 'box'> | null,

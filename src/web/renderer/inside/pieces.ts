@@ -12,11 +12,10 @@ import type {
 import { clamp, type Box } from '../geometry.ts'
 import { memoizeLayout } from './choreography.ts'
 import { KEY_LABEL_WIDTH, type Quadrants } from './quadrants.ts'
+import type { Pose } from './choreography.ts'
 
 /** The properties of a piece that are interpolated between two states. The last three run from 0 to 1. */
-export interface Pose extends Box {
-  /** 0 for a piece that is folded away. */
-  readonly opacity: number
+export interface OverviewPose extends Pose {
   /** How far the piece is hatched, because it would not survive a crash. For a tray, how far it is open. */
   readonly hatch: number
   /** How far it has its full color: an entry is committed, a segment still needed. */
@@ -46,7 +45,7 @@ export type PieceKind = keyof PieceData
 
 /** One thing in the cutaway. Its `id` is the same in every state that has it. */
 export type Piece<K extends PieceKind = PieceKind> = {
-  [Kind in K]: { readonly kind: Kind; readonly id: string; readonly pose: Pose } & PieceData[Kind]
+  [Kind in K]: { readonly kind: Kind; readonly id: string; readonly pose: OverviewPose } & PieceData[Kind]
 }[K]
 
 /** Places the pieces of one state. Those that do not fit are folded away at the edge through which they left. */
@@ -59,7 +58,7 @@ export const layoutPieces = memoizeLayout((view, quadrants: Quadrants): readonly
   ]
 })
 
-function pose(box: Box, { opacity = 1, hatch = 0, fill = 1 }: Partial<Pose> = {}): Pose {
+function pose(box: Box, { opacity = 1, hatch = 0, fill = 1 }: Partial<OverviewPose> = {}): OverviewPose {
   return { x: box.x, y: box.y, width: box.width, height: box.height, opacity, hatch, fill }
 }
 

@@ -158,11 +158,24 @@ function selectNameableRows(state: AppState) {
   return selectStorage(state)?.db?.rows.filter(({ key }) => isKeyComplete(key)) ?? []
 }
 
-/** Returns the selected key, or else the listed one that has not changed for longest, whose row is deepest in the past. */
+/** Returns the selected key, or the one that the user wrote last, or else the listed one that has not changed for longest. */
 function selectLookupKey(state: AppState): string {
   const rows = selectNameableRows(state)
   const oldest = rows.find((row) => row.value !== null && rows.findLast(({ key }) => key === row.key) === row)
-  return selectedKeyText(state.view.selection) ?? oldest?.key ?? samplePair(0).key
+  return selectedKeyText(state.view.selection) ?? selectWrittenKey(state) ?? oldest?.key ?? samplePair(0).key
+}
+
+/** Returns the key of the user's last put up to the displayed moment. */
+function selectWrittenKey({ run, moment }: AppState): string | undefined {
+  const keys = run.recording?.inputs.flatMap(({ pos, input }) =>
+    input.kind === 'client' &&
+    input.client === USER_CLIENT_NAME &&
+    input.request.verb === 'put' &&
+    pos.at <= (moment?.pos.at ?? 0)
+      ? input.request.key
+      : [],
+  )
+  return keys?.at(-1)
 }
 
 /** Returns the selected key, or else the first that exists, so that background writes do not change the choice. */

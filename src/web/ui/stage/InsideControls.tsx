@@ -5,6 +5,7 @@ import type { Cutaway, CutawayHalf } from '../../renderer/inside/cutaway.ts'
 import { listRecentSubjects, panOf } from '../../renderer/inside/subject.ts'
 import type { DrawnItem } from '../../renderer/mark.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
+import controls from '../kit/controls.module.css'
 import { Toolbar, ToolbarButton } from '../kit/Toolbar.tsx'
 import { selectionOf } from './inside-selection.ts'
 import { CameraControls } from './close-up/CameraControls.tsx'
@@ -30,7 +31,7 @@ export function InsideControls({
       {hasTabs && <CameraControls cutaway={cutaway} closeUp={closeUp} half={half} />}
       {items !== null && line === null && (
         <div role="group">
-          <PartButtons member={cutaway.member} items={items} />
+          <Parts member={cutaway.member} items={items} />
         </div>
       )}
       {cutaway.isNarrow && closeUp === undefined && <HalfSwitch top={cutaway.box.y} shown={half} />}
@@ -50,38 +51,58 @@ const PART_KINDS = [
   'db-page',
 ] as const
 
-/** One tab stop that lets the keyboard and a screen reader go through the entries, segments, keys and rows. */
-function PartButtons({ member, items }: { readonly member: string; readonly items: readonly DrawnItem[] }) {
+/**
+ * One tab stop that lets the keyboard and a screen reader go through the parts that can be selected. A screen reader gets the
+ * others as a list.
+ */
+function Parts({ member, items }: { readonly member: string; readonly items: readonly DrawnItem[] }) {
   const t = useT()
   const session = useSession()
   const selected = useApp(({ view }) => JSON.stringify(view.selection))
+  const parts = PART_KINDS.flatMap((kind) =>
+    items
+      .filter((item) => item.kind === kind && item.member === member)
+      // In the overview, a record selects its entry, which has a button already.
+      .filter((item) => item.kind !== 'wal-record' || item.record !== undefined)
+      .map((item) => ({
+        ...item,
+        label: t(`stage.part ${kind}`, { text: item.text ?? '' }),
+        selection: selectionOf(item),
+      })),
+  )
+  const buttons = parts.filter(({ selection }) => selection !== null)
+  const texts = parts.filter(({ selection }) => selection === null)
+  const name = t('stage.insideOf', { name: member })
   return (
-    <Toolbar aria-label={t('stage.insideOf', { name: member })}>
-      {PART_KINDS.flatMap((kind) =>
-        items
-          .filter((item) => item.kind === kind && item.member === member)
-          // In the overview, a record selects its entry, which has a button already.
-          .filter((item) => item.kind !== 'wal-record' || item.record !== undefined)
-          .map((item) => (
+    <>
+      {buttons.length > 0 && (
+        <Toolbar aria-label={name}>
+          {buttons.map(({ id, box, label, selection }) => (
             <ToolbarButton
-              key={item.id}
+              key={id}
               className={styles.part}
               style={boxStyle(
                 boxAround(
-                  boxCenter(item.box),
-                  Math.max(MIN_PART_SIZE, item.box.width),
-                  Math.max(MIN_PART_SIZE, item.box.height),
+                  boxCenter(box),
+                  Math.max(MIN_PART_SIZE, box.width),
+                  Math.max(MIN_PART_SIZE, box.height),
                 ),
               )}
-              aria-label={t(`stage.part ${kind}`, { text: item.text ?? '' })}
-              aria-pressed={
-                selectionOf(item) === null ? undefined : JSON.stringify(selectionOf(item)) === selected
-              }
-              onClick={() => session.select(selectionOf(item))}
+              aria-label={label}
+              aria-pressed={JSON.stringify(selection) === selected}
+              onClick={() => session.select(selection)}
             />
-          )),
+          ))}
+        </Toolbar>
       )}
-    </Toolbar>
+      {texts.length > 0 && (
+        <ul className={controls.srOnly} aria-label={name}>
+          {texts.map(({ id, label }) => (
+            <li key={id}>{label}</li>
+          ))}
+        </ul>
+      )}
+    </>
   )
 }
 

@@ -139,9 +139,7 @@ export function fileTitleMarks(picture: DbPicture): readonly Mark[] {
   const { frame, bands } = picture
   const { fileTitle: box, font } = bands
   const { bytes } = stateAt(picture, ['copy', 'replace']).db ?? picture.db
-  const { count, freeCount, bytesInUse, pagesPerCell } = (
-    stateAt(picture, ['free', 'replace']).db ?? picture.db
-  ).pages
+  const { count, freeCount, pagesPerCell } = (stateAt(picture, ['free', 'replace']).db ?? picture.db).pages
   const title = frame.t('dbFile', { size: formatSize(bytes) })
   const y = box.y + box.height - 0.5 * font.title
   const x = box.x + estimateTextWidth(title, font.title, 680) + 10
@@ -149,18 +147,10 @@ export function fileTitleMarks(picture: DbPicture): readonly Mark[] {
   const facts = [free, ...(pagesPerCell > 1 ? [frame.t('pagesPerCell', { n: pagesPerCell })] : [])].join(
     ' · ',
   )
-  const inUse = { size: formatSize(bytesInUse) }
-  const factsEnd = x + estimateTextWidth(facts, font.note)
   const right = box.x + box.width
   return [
     ...factLabel('db:size', [title], box.width, { x: box.x, y, size: font.title, weight: 680, fill: 'i1' }),
     ...factLabel('db:free', [facts, free], right - x, { x, y, size: font.note }),
-    ...factLabel('db:in-use', [frame.t('sizeInUse', inUse)], right - factsEnd - 12, {
-      x: right,
-      y,
-      size: font.small,
-      anchor: 'end',
-    }),
   ]
 }
 

@@ -61,6 +61,10 @@ function describePhase(phase: Phase, { before, after }: Transition<Phase>, pictu
   const sizes = { before: formatSize(was.bytes), size: formatSize(is.bytes) }
   switch (phase) {
     case 'crash':
+      // A graceful stop commits the open transaction first.
+      return was.pages.pending.length > 0 && is.pages.txid === was.pages.txid
+        ? t('dbLostNote')
+        : describeState(after, picture)
     case 'sweep':
     case 'shift':
       return describeState(after, picture)

@@ -85,8 +85,3 @@ export function centeredLabel(
     ...style,
   })
 }
-
-/** Formats a size within a page in KiB, since a page has 4 of them. */
-export function formatKib(bytes: number): string {
-  return String(Math.round(bytes / 102.4) / 10)
-}

@@ -5,10 +5,7 @@ import type {
   RowRevision,
 } from '../../../../model/protocol/view/db-pages.ts'
 import type { Box } from '../../geometry.ts'
-
-export interface Pose extends Box {
-  readonly opacity: number
-}
+import type { Pose } from '../../inside/choreography.ts'
 
 /** The data of each kind of piece. */
 interface PieceData {

@@ -1,4 +1,4 @@
-import { easeCubicOut } from 'd3'
+import { easeCubicOut, max } from 'd3'
 
 import { progressIn, type Interval } from '../../animation.ts'
 import {
@@ -8,16 +8,15 @@ import {
   clamp,
   formatCoord,
   hatchPath,
-  inflateBox,
   lerp,
   ORIGIN,
   type Box,
 } from '../../geometry.ts'
 import { findPhase } from '../../inside/choreography.ts'
-import { fadeInOut, fallMarks, fittingLabel, slotMarks, tokenMarks } from '../../inside/parts.ts'
-import { shapeMark, transformMarks, type Mark } from '../../mark.ts'
-import { estimateTextWidth } from '../../text-width.ts'
-import { centeredLabel, opacityOf, PAGE_COLORS, type DbPicture, type LivePiece } from './picture.ts'
+import { elide, fadeInOut, fallMarks, fittingLabel, slotMarks, tokenMarks } from '../../inside/parts.ts'
+import { shapeMark, textMark, transformMarks, type Mark } from '../../mark.ts'
+import { BASELINE_EMS, estimateTextWidth } from '../../text-width.ts'
+import { opacityOf, PAGE_COLORS, type DbPicture, type LivePiece } from './picture.ts'
 import { formatRevision } from './pieces.ts'
 
 const TOKEN_TRAVEL: Interval = { from: 0, to: 0.8 }
@@ -26,18 +25,38 @@ const ROW_FADE_IN: Interval = { from: 0.65, to: 1 }
 const MIN_ROW_WIDTH = 3
 /** The least height in pixels of a row that shows its key below its revision. */
 const MIN_TWO_LINE_HEIGHT = 34
+/** How many times as wide as a row without room for a label another one must be to get its own. */
+const LABELED_WIDTH_RATIO = 2
+/** The most pixels that the key takes in the label of the newest row. */
+const MAX_NEWEST_KEY_WIDTH = 110
 
 /** Draws the rows in the leaves, and those of the open transaction. */
 export function rowsMarks(picture: DbPicture): readonly Mark[] {
   const { blend } = picture
+  const minLabeledWidth = findMinLabeledWidth(picture)
+  const rows = blend.all('row').flatMap((row) => rowMarks(row, minLabeledWidth, picture))
   return [
     ...blend
       .all('hole')
       .flatMap((hole) => slotMarks(hole.id, shrink(hole.pose), opacityOf(hole), undefined, 3)),
     ...blend.all('pending').flatMap((pending) => pendingMarks(pending, picture)),
-    ...blend.all('row').flatMap((row) => rowMarks(row, picture)),
+    ...rows,
+    ...newestRowMarks(rows, picture),
     ...tokenOfWrite(picture),
   ]
+}
+
+/** Returns the width in pixels from which rows are labeled, so that rows of similar width are treated alike. */
+function findMinLabeledWidth({ blend, bands }: DbPicture): number {
+  const cramped = blend.all('row').flatMap(({ pose, slice }) => {
+    const width = shrink(pose).width / slice.rows
+    return slice.rows === 1 && fitsRow(formatRevision(slice), width, bands.font.small) ? [] : width
+  })
+  return LABELED_WIDTH_RATIO * (max(cramped) ?? 0)
+}
+
+function fitsRow(text: string, width: number, fontSize: number): boolean {
+  return estimateTextWidth(text, fontSize, 640, true) <= width
 }
 
 /** Leaves a gap between neighbors. */
@@ -57,7 +76,7 @@ function hatchOf({ id, page }: LivePiece<'row'>, { blend, layout }: DbPicture): 
   )
 }
 
-function rowMarks(row: LivePiece<'row'>, picture: DbPicture): readonly Mark[] {
+function rowMarks(row: LivePiece<'row'>, minLabeledWidth: number, picture: DbPicture): readonly Mark[] {
   const { id, pose, slice, enter, exit } = row
   const box = shrink(boxAround(ORIGIN, pose.width, pose.height))
   const hatch = hatchOf(row, picture)
@@ -76,7 +95,9 @@ function rowMarks(row: LivePiece<'row'>, picture: DbPicture): readonly Mark[] {
           shapeMark(`${id}:hatch`, hatchPath(box), { stroke: line, width: 1.4, opacity: 0.3 * hatch }),
         ]
       : []),
-    ...(slice.rows === 1 ? rowLabels(row, box, picture) : dividerMarks(row, box)),
+    ...(slice.rows === 1 && box.width >= minLabeledWidth
+      ? rowLabels(row, box, picture)
+      : dividerMarks(row, box)),
   ]
   const center = boxCenter(pose)
   if (exit?.phase === 'crash' || exit?.phase === 'sweep')
@@ -86,26 +107,16 @@ function rowMarks(row: LivePiece<'row'>, picture: DbPicture): readonly Mark[] {
   return transformMarks(marks, { ...center, opacity: Math.min(written, opacityOf(row)) })
 }
 
+/** Labels a row around the origin. */
 function rowLabels({ id, slice }: LivePiece<'row'>, box: Box, { bands }: DbPicture): readonly Mark[] {
-  const style = { size: bands.font.small, mono: true }
-  const revision = formatRevision(slice)
-  const fits = (text: string): boolean => estimateTextWidth(text, style.size, 640, true) <= box.width
-  const key = [slice.key, `…${slice.key.slice(-5)}`].find(fits)
-  if (!fits(revision)) return []
-  const lift = key === undefined || box.height < MIN_TWO_LINE_HEIGHT ? 0 : Math.min(10, box.height / 4)
+  const size = bands.font.small
+  const style = { size, mono: true, anchor: 'middle', fill: 'i1' } as const
+  const keys = box.height < MIN_TWO_LINE_HEIGHT ? [] : [slice.key, `…${slice.key.slice(-5)}`]
+  const key = keys.find((text) => fitsRow(text, box.width, size))
+  const [y, lift] = [BASELINE_EMS * size, key === undefined ? 0 : Math.min(10, box.height / 4)]
   return [
-    ...centeredLabel(
-      `${id}:revision`,
-      [revision],
-      { ...inflateBox(box, 1), y: box.y - 1 - lift },
-      { ...style, weight: 680 },
-    ),
-    ...centeredLabel(
-      `${id}:key`,
-      lift > 0 && key ? [key] : [],
-      { ...inflateBox(box, 1), y: box.y - 1 + lift },
-      style,
-    ),
+    textMark(`${id}:revision`, formatRevision(slice), { ...style, y: y - lift, weight: 680 }),
+    ...(key === undefined ? [] : [textMark(`${id}:key`, key, { ...style, y: y + lift, weight: 440 })]),
   ]
 }
 
@@ -118,26 +129,52 @@ function dividerMarks({ id, slice }: LivePiece<'row'>, box: Box): readonly Mark[
   return d === '' ? [] : [shapeMark(`${id}:dividers`, d, { stroke: 'bg2' })]
 }
 
-function pendingMarks(pending: LivePiece<'pending'>, { frame, bands }: DbPicture): readonly Mark[] {
+function pendingMarks(pending: LivePiece<'pending'>, picture: DbPicture): readonly Mark[] {
   const { id, pose, rows } = pending
-  const { x, width } = bands.pending
-  const [text, size] = [frame.t('openTransaction', { n: rows }), bands.font.small]
+  const marks = bracketMarks(id, pose, picture.frame.t('openTransaction', { n: rows }), picture)
+  // The newest row's label fades in the other half of the time.
+  return transformMarks(marks, { ...ORIGIN, opacity: clamp(2 * opacityOf(pending) - 1) })
+}
+
+/** Names the last row in the file, unless the `drawn` rows show its key. The open transaction takes the label's place. */
+function newestRowMarks(drawn: readonly Mark[], picture: DbPicture): readonly Mark[] {
+  const { blend, bands, frame, db } = picture
+  const piece = blend.all('row').findLast(({ page, exit }) => page !== null && !exit)
+  const row = db.rows.findLast(({ main }) => main === piece?.slice.lastMain)
+  const opacity = clamp(1 - 2 * (max(blend.all('pending'), opacityOf) ?? 0))
+  if (!piece || !row || opacity === 0 || drawn.some(({ id }) => id === `${piece.id}:key`)) return []
+  const { pose, slice } = piece
+  const width = pose.width / slice.rows
+  const key = elide(row.key, MAX_NEWEST_KEY_WIDTH, bands.font.small)
+  const text = frame.t('newestRow', { key, revision: formatRevision(row) })
+  const marks = bracketMarks('db:newest', { x: pose.x + pose.width - width, width }, text, picture)
+  return transformMarks(marks, { ...ORIGIN, opacity })
+}
+
+/** Draws a labeled bracket below the leaves. */
+function bracketMarks(
+  id: string,
+  span: Pick<Box, 'x' | 'width'>,
+  text: string,
+  { bands }: DbPicture,
+): readonly Mark[] {
+  const { x, y, width } = bands.pending
+  const size = bands.font.small
   const half = estimateTextWidth(text, size) / 2
-  const middle = clamp(boxCenter(pose).x, x + half, x + width - half)
-  const marks = [
-    shapeMark(id, `M${formatCoord(pose.x + 1)} ${pose.y + 3}v4h${formatCoord(pose.width - 2)}v-4`, {
+  const middle = clamp(span.x + span.width / 2, x + half, x + width - half)
+  return [
+    shapeMark(id, `M${formatCoord(span.x + 1)} ${y + 3}v4h${formatCoord(span.width - 2)}v-4`, {
       stroke: 'i2',
       width: 1.5,
     }),
     ...fittingLabel(`${id}:label`, [text], width, {
       x: middle,
-      y: pose.y + 8 + size,
+      y: y + 8 + size,
       anchor: 'middle',
       size,
       fill: 'i2',
     }),
   ]
-  return transformMarks(marks, { ...ORIGIN, opacity: opacityOf(pending) })
 }
 
 /** Carries the newest write from the edge of the stage into the open transaction. */

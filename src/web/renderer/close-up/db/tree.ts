@@ -9,7 +9,6 @@ import { shapeMark, textBox, transformMarks, type Mark } from '../../mark.ts'
 import type { Bands } from './bands.ts'
 import {
   centeredLabel,
-  formatKib,
   opacityOf,
   PAGE_COLORS,
   pageItem,
@@ -199,6 +198,12 @@ function foldMarks(fold: LivePiece<'fold'>, { frame, bands, blend }: DbPicture):
   return transformMarks(marks, { ...ORIGIN, opacity: opacityOf(fold) })
 }
 
+/** Rounds away from 100, so that a leaf is never called full while it has room, or while it overflows. */
+function percentOf(usedBytes: number, capacityBytes: number): number {
+  const percent = (100 * usedBytes) / capacityBytes
+  return percent < 100 ? Math.floor(percent) : Math.ceil(percent)
+}
+
 function leafMarks(leaf: LivePiece<'leaf'>, picture: DbPicture): readonly Mark[] {
   const { frame, bands, db, layout } = picture
   const { id, pose, exit } = leaf
@@ -214,7 +219,10 @@ function leafMarks(leaf: LivePiece<'leaf'>, picture: DbPicture): readonly Mark[]
   const range = slices[0]
     ? `${formatRevision({ ...slices[0], sub: 0 })}–${Math.max(...slices.map(({ lastMain }) => lastMain))}`
     : ''
-  const fill = frame.t('pageFill', { used: formatKib(usedBytes), of: formatKib(capacityBytes) })
+  const fill = frame.t('pageFill', {
+    percent: percentOf(usedBytes, capacityBytes),
+    kib: capacityBytes / 1024,
+  })
   const size = bands.font.small
   const [left, right, top] = [pose.x + 7, pose.x + pose.width - 7, pose.y + LEAF_HEADER - 6]
   const text = `${frame.t(leaf.page.id === 0 ? 'inlineBrief' : 'leafPage')}, ${frame.t('rowCount', { n: rows })}`

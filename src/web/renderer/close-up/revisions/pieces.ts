@@ -10,11 +10,10 @@ import {
 import type { Box } from '../../geometry.ts'
 import { memoizeLayout } from '../../inside/choreography.ts'
 import { columnEnd, compactionLineX, measureGrid, readLineX, type Grid, type Viewpoint } from './grid.ts'
+import type { Pose } from '../../inside/choreography.ts'
 
 /** The properties of a piece that are interpolated between two states. */
-interface Pose extends Box {
-  /** 0 for a piece that is folded away. */
-  readonly opacity: number
+interface LanePose extends Pose {
   /** For a row, 1 until it is committed. For a lane, its pitch. For the fold, its number of rows. */
   readonly level: number
 }
@@ -53,7 +52,7 @@ interface PieceData {
 
 export type PieceKind = keyof PieceData
 export type Piece<K extends PieceKind = PieceKind> = {
-  [Kind in K]: { readonly kind: Kind; readonly id: string; readonly pose: Pose } & PieceData[Kind]
+  [Kind in K]: { readonly kind: Kind; readonly id: string; readonly pose: LanePose } & PieceData[Kind]
 }[K]
 
 /** The gap in pixels between two columns, and between two rows of one column. */
@@ -77,7 +76,7 @@ export const layoutPieces = memoizeLayout(({ revisions, memory }, viewpoint: Vie
   ]
 })
 
-function pose(some: Partial<Pose>): Pose {
+function pose(some: Partial<LanePose>): LanePose {
   return { x: 0, y: 0, width: 0, height: 0, opacity: 1, level: 0, ...some }
 }
 
@@ -119,7 +118,7 @@ function rowPieces(values: readonly Value[], grid: Grid, { regions }: Viewpoint)
   const { left, pitch, columns, olderRows } = grid
   const cell = { ...regions.rows, x: left, width: pitch - COLUMN_GAP }
   const most = Math.min(3, Math.floor(cell.height / MIN_ROW_HEIGHT))
-  const rowPiece = (value: Value, box: Partial<Pose>): Piece => ({
+  const rowPiece = (value: Value, box: Partial<LanePose>): Piece => ({
     kind: 'row',
     id: `db:${value.row.main}:${value.row.sub}`,
     pose: pose({ ...box, level: Number(!value.row.isCommitted) }),

@@ -5,9 +5,10 @@ import type { CloseUpControlsProps } from './controls-props.ts'
 import { RevisionsControls } from './RevisionsControls.tsx'
 import { WalControls } from './WalControls.tsx'
 
-const CONTROLS: Readonly<Partial<Record<CloseUp, ComponentType<CloseUpControlsProps>>>> = {
+const CONTROLS: Readonly<Record<CloseUp, ComponentType<CloseUpControlsProps> | null>> = {
   wal: WalControls,
   revisions: RevisionsControls,
+  db: null,
 }
 
 /** The handles that lie over a close-up. */
