@@ -83,8 +83,9 @@ test('Show the bytes opens the newest record or the selection, and the panels fo
   await expect(link).toHaveCount(0)
   const releaseStorage = await holdHttpRequests(page, /storage-steps/)
   await page.getByRole('tab', { name: /^Inside/ }).click()
-  // The log is drawn before the worker has reported the WAL, and the link waits for that.
-  await expect(page.getByRole('button', { name: /^Raft log entry 8 / })).toBeAttached()
+  // The picture and the link both wait until the worker has reported the member's storage.
+  await expect(page.getByRole('tab', { name: /^Inside/ })).toHaveAttribute('aria-selected', 'true')
+  await expect(page.getByRole('button', { name: /^Raft log entry 8 / })).toHaveCount(0)
   await expect(link).toHaveCount(0)
   releaseStorage()
   await link.click()

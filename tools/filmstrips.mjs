@@ -365,8 +365,7 @@ async function shoot({ steps, from, ms, inside, focus, view = 'cluster', maxMemb
   // The inside view opens on the leader. A digit opens another member.
   if (inside === 'follower') await page.keyboard.press(fillIn('<follower>').slice(1))
   for (const step of steps.map(fillIn))
-    if (step.startsWith('press '))
-      await page.getByRole('button', { name: step.slice(6), exact: true }).click()
+    if (step.startsWith('press ')) await press(page, step.slice(6))
     else if (step.startsWith('choose ')) await page.getByRole('menuitem', { name: step.slice(7) }).click()
     else if (step.startsWith('rewind '))
       await page.evaluate(
@@ -405,6 +404,14 @@ async function shoot({ steps, from, ms, inside, focus, view = 'cluster', maxMemb
   }
   await page.close()
   return frames
+}
+
+/** Presses a button, or its item in the action bar's menu if a phone has no room for it. */
+async function press(page, name) {
+  const button = page.getByRole('button', { name, exact: true })
+  if ((await button.count()) > 0) return button.click()
+  await page.getByRole('button', { name: 'More actions' }).click()
+  await page.getByRole('menuitem', { name, exact: true }).click()
 }
 
 async function saveSheet(frames, path) {

@@ -1,5 +1,5 @@
 import { useT } from '../../i18n/use-t.ts'
-import { boxAround, boxCenter } from '../../renderer/geometry.ts'
+import { boxAround, boxCenter, type Box } from '../../renderer/geometry.ts'
 import type { CloseUpLayout } from '../../renderer/close-up/layout.ts'
 import type { Cutaway, CutawayHalf } from '../../renderer/inside/cutaway.ts'
 import { listRecentSubjects, panOf } from '../../renderer/inside/subject.ts'
@@ -41,6 +41,17 @@ export function InsideControls({
 
 /** The least width and height of a part's button, in pixels (WCAG 2.5.8). */
 const MIN_PART_SIZE = 24
+
+/** Grows a part's box to the least size, without crossing the stage's left edge. */
+function toPartTarget(box: Box): Box {
+  const target = boxAround(
+    boxCenter(box),
+    Math.max(MIN_PART_SIZE, box.width),
+    Math.max(MIN_PART_SIZE, box.height),
+  )
+  return { ...target, x: Math.max(0, target.x) }
+}
+
 const PART_KINDS = [
   'entry',
   'wal-segment',
@@ -81,13 +92,7 @@ function Parts({ member, items }: { readonly member: string; readonly items: rea
             <ToolbarButton
               key={id}
               className={styles.part}
-              style={boxStyle(
-                boxAround(
-                  boxCenter(box),
-                  Math.max(MIN_PART_SIZE, box.width),
-                  Math.max(MIN_PART_SIZE, box.height),
-                ),
-              )}
+              style={boxStyle(toPartTarget(box))}
               aria-label={label}
               aria-pressed={JSON.stringify(selection) === selected}
               onClick={() => session.select(selection)}

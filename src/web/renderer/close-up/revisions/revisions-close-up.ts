@@ -107,8 +107,14 @@ function counterMarks({ frame, regions: { title, font }, all }: Picture): readon
       const { id, revision, enter, exit } = counter
       const roll = easeCubicInOut(enter?.progress ?? 1) + easeCubicInOut(exit?.progress ?? 0) - 1
       const style = { x, y: y - 0.6 * size * roll, anchor: 'end', size, mono: true, weight: 700 } as const
+      const text = String(revision)
+      const item = { kind: 'label', text, box: { x: -width, y: -size, width, height: size } } as const
       return presenceOf(counter) > 0
-        ? textMark(id, String(revision), { ...style, opacity: presenceOf(counter) })
+        ? textMark(id, text, {
+            ...style,
+            opacity: presenceOf(counter),
+            item: exit === undefined ? item : undefined,
+          })
         : []
     }),
   ]
