@@ -173,7 +173,11 @@ const DB_STRIPS = {
     'is full, so',
     [1900, 1000, 500, 1100, 1200, 1200, 1000],
   ],
-  lookup: [[...GROWN, 'press Look up “blob”'], 'To read', [600, 900, 500, 500, 500, 500, 900]],
+  lookup: [
+    [...GROWN, 'etcdctl --endpoints=127.0.0.1:32379 get doc1 &'],
+    'To read',
+    [600, 900, 500, 500, 500, 500, 900],
+  ],
   compaction: [
     [...GROWN, 'press Compact all history'],
     'compacts at',
@@ -202,10 +206,17 @@ for (const [name, [steps, from, ms]] of Object.entries(DB_STRIPS))
 const WAL_STRIPS = {
   append: [['etcdctl put city oslo &'], 'appends', [200, 250, 250, 500, 1100, 500, 1200]],
   rotation: [['press WAL rotation'], 'segment is full,', [2500, 1600, 1200, 900, 1000, 700, 1500]],
-  snapshot: [[...puts(19), 'press A snapshot'], 'takes a snapshot', [500, 1100, 600, 600, 700, 900, 1300]],
+  snapshot: [['press A snapshot'], 'takes a snapshot', [500, 1100, 600, 600, 700, 900, 1300]],
   purge: [[...puts(21), 'seek 29.99s'], 'deletes', [700, 900, 300, 400, 300, 500, 700]],
   crash: [
-    ['slow-disk <leader> 50ms', 'press Write a key', 'wait 30ms', 'press Crash <leader>'],
+    [
+      'slow-disk <leader> 400ms',
+      'etcdctl put city oslo &',
+      'wait 200ms',
+      'crash <leader>',
+      'wait 10ms',
+      'rewind 0.02',
+    ],
     'crashed',
     Array(7).fill(280),
   ],
@@ -215,7 +226,15 @@ const WAL_STRIPS = {
     [700, 400, 1100, 700, 700, 700, 700],
   ],
   replay: [
-    [...puts(3), 'wait 300ms', 'crash <leader>', 'wait 100ms', 'press Restart <leader>'],
+    [
+      ...puts(3),
+      'wait 300ms',
+      'crash <leader>',
+      'wait 100ms',
+      'restart <leader>',
+      'wait 10ms',
+      'rewind 0.02',
+    ],
     'restarts',
     Array(7).fill(450),
   ],
