@@ -139,8 +139,10 @@ function pendingMarks(pending: LivePiece<'pending'>, picture: DbPicture): readon
 /** Names the last row in the file, unless the `drawn` rows show its key. The open transaction takes the label's place. */
 function newestRowMarks(drawn: readonly Mark[], picture: DbPicture): readonly Mark[] {
   const { blend, bands, frame, db } = picture
-  const piece = blend.all('row').findLast(({ page, exit }) => page !== null && !exit)
-  const row = db.rows.findLast(({ main }) => main === piece?.slice.lastMain)
+  const row = db.rows.findLast(({ isCommitted }) => isCommitted)
+  const piece = blend
+    .all('row')
+    .findLast(({ page, slice, exit }) => page !== null && !exit && slice.lastMain === row?.main)
   const opacity = clamp(1 - 2 * (max(blend.all('pending'), opacityOf) ?? 0))
   if (!piece || !row || opacity === 0 || drawn.some(({ id }) => id === `${piece.id}:key`)) return []
   const { pose, slice } = piece
