@@ -11,7 +11,7 @@ import { selectDrawnMember } from '../../session/inside-member.ts'
 import { getStoryCaptionAt } from '../../session/machines/story-state.ts'
 import { useApp, useStorySelector } from '../../session/session-context.tsx'
 import type { AppSelection } from '../../session/store/app-state.ts'
-import { useHasActionBar } from './use-stage-controls.ts'
+import { useCanDragLines } from './use-stage-controls.ts'
 
 const WAL_DIR = 'member/wal/'
 
@@ -21,7 +21,7 @@ export function useInsideOptions(): InsideOptions | undefined {
   const [focus, half, line, selection] = useApp(
     ({ view }) => [view.focus, view.half, view.line, view.selection] as const,
   )
-  const canAct = useHasActionBar()
+  const canAct = useCanDragLines()
   const entry = selection?.kind === 'entry' ? selection.index : null
   const step = useStorySelector((now) =>
     now.matches('diverged') ? undefined : getStoryCaptionAt(now.context.story, now.context)?.sideView,

@@ -28,6 +28,13 @@ export function useHasActionBar(): boolean {
   return isOffered && !isNarrating && !isLocked
 }
 
+/** Returns whether the user may drag a close-up's lines: wherever there is an action bar, or an embedded playground's buttons. */
+export function useCanDragLines(): boolean {
+  const isEmbeddedPlayground = useApp(({ view }) => view.embed?.playground !== undefined)
+  const isLocked = useActionsLocked()
+  return useHasActionBar() || (isEmbeddedPlayground && !isLocked)
+}
+
 /** Returns whether the user can switch between the cluster view and the inside view. */
 export function useCanLookInside(): boolean {
   const isInStory = useHasStoryTabs()

@@ -18,15 +18,11 @@ const LINE = { stroke: 'i1', width: 1.6, dash: [5, 4] } as const
 function measureHandle({ frame, geometry, blend, limitX }: WalPicture): { text: string; box: Box } {
   const { heading, font, isNarrow } = geometry
   const label = frame.t('segmentLimit', { bytes: blend.view.wal.segmentBytes })
-  const text = isDraggable(frame) ? `‹ ${label} ›` : label
+  const text = frame.inside?.canAct === true ? `‹ ${label} ›` : label
   const width = estimateTextWidth(text, font.label, 640) + 20
   const left = heading.x + (isNarrow ? NARROW_TIMER_WIDTH : 0) + width / 2
   const x = Math.min(Math.max(limitX, left), heading.x + heading.width - width / 2)
   return { text, box: boxAround({ x, y: heading.y + heading.height / 2 - 3 }, width, font.label + 12) }
-}
-
-function isDraggable({ has, highlights, reserved }: WalPicture['frame']): boolean {
-  return has('menu') && highlights === null && reserved.length > 0
 }
 
 /** Draws the title and the key to the gray records, which goes to the right of the limit's handle if the left has no room. */

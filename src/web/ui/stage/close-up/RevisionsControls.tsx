@@ -14,7 +14,7 @@ import { getCssZoom } from '../../kit/local-point.ts'
 import { usePlaybackHold } from '../../kit/use-playback-hold.ts'
 import { selectedKeyText } from '../inside-selection.ts'
 import { boxStyle } from '../StageHitTargets.tsx'
-import { useHasActionBar } from '../use-stage-controls.ts'
+import { useCanDragLines } from '../use-stage-controls.ts'
 import type { CloseUpControlsProps } from './controls-props.ts'
 import { getLineRange, moveRevisionLine, selectKeyToRead, sendRevisionLine } from './revision-line.ts'
 import styles from './RevisionsControls.module.css'
@@ -30,7 +30,7 @@ const PAGE_STEPS = 10
 /** The handles of the read line and the compaction line. Playback waits while one of them is out of its place. */
 export function RevisionsControls({ closeUp, items }: CloseUpControlsProps) {
   const session = useSession()
-  const canAct = useHasActionBar()
+  const canAct = useCanDragLines()
   const [storage, isMoved] = useApp((state) => [selectStorage(state), state.view.line !== null] as const)
   const history = !canAct || storage?.memory == null ? null : storage.revisions
   usePlaybackHold(isMoved && history !== null)

@@ -9,7 +9,7 @@ import { useApp, useSession } from '../../../session/session-context.tsx'
 import { toLocalPoint } from '../../kit/local-point.ts'
 import { usePlaybackHold } from '../../kit/use-playback-hold.ts'
 import { boxStyle } from '../StageHitTargets.tsx'
-import { useStageControls } from '../use-stage-controls.ts'
+import { useCanDragLines } from '../use-stage-controls.ts'
 import type { CloseUpControlsProps } from './controls-props.ts'
 import { getSliderSteps } from './slider-keys.ts'
 import styles from './WalControls.module.css'
@@ -29,7 +29,7 @@ const PAGE_STEPS = 4
 export function WalControls({ closeUp, items }: CloseUpControlsProps) {
   const wal = useApp((state) => selectStorage(state)?.wal)
   const handle = items.find(({ id }) => id === 'wal:limit')?.box
-  if (!useStageControls().hasTabs || wal === undefined || handle === undefined) return null
+  if (!useCanDragLines() || wal === undefined || handle === undefined) return null
   return <LimitSlider wal={wal} handle={handle} rows={measureWal(closeUp.space).rows} />
 }
 
