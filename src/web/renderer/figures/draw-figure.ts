@@ -221,7 +221,8 @@ function drawRequests(pen: Pen, rows: readonly FigureRequest[]): void {
 function append(pen: Pen, text: string, style: TextStyle, end: number, indent: number): number {
   if (text === '') return end
   const x = end + 2 * GAP
-  if (x + measureText(text, style) > pen.width) return writeLines(pen, text, style, indent)
+  // Widths are estimates, and an ellipsis is wider than its estimate, so leave some slack.
+  if (x + measureText(text, style) + 2 * GAP > pen.width) return writeLines(pen, text, style, indent)
   pen.y -= LINE_HEIGHT
   return writeLines(pen, text, style, x)
 }
