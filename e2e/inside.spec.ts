@@ -238,7 +238,7 @@ test('a lease expires, a purge deletes the first segment, and a torn write crash
   await expectDrawn(page, 'wal-segment').not.toContain('0000000000000000-0000000000000000.wal')
   await button(page, 'Crash during a write').click()
   await expect(button(page, 'Restart n2')).toBeVisible()
-  await expect(button(page, 'Read the past')).toHaveAttribute('aria-disabled', 'true')
+  await expect(button(page, 'Wait for the purge')).toHaveAttribute('aria-disabled', 'true')
 })
 
 test('limits that take too many writes are explained, with a way back to the defaults', async ({

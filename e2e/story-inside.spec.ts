@@ -12,16 +12,16 @@ function drawn(page: Page, kind: string): Promise<readonly string[]> {
   }, kind)
 }
 
-test('a rotation plays between two steps, and the step rests without its note', async ({ page, site }) => {
+test('a rotation plays between two steps, and the step rests without its tokens', async ({ page, site }) => {
   await page.goto(`${site}#scene=wal-rotation&motion=full`)
   await expect(page.locator('[data-story=here]')).toContainText('almost full')
   await page.keyboard.press('ArrowRight')
   await expect
-    .poll(() => drawn(page, 'callout'), { intervals: [100], timeout: 20_000 })
-    .toEqual([expect.stringMatching(/^full: /)])
+    .poll(() => drawn(page, 'token'), { intervals: [100], timeout: 20_000 })
+    .toContainEqual(expect.stringMatching(/ = (11|0xb)$/))
   await expect(page.locator('[data-story=here]')).toContainText('rotates', { timeout: 20_000 })
   expect(await drawn(page, 'wal-segment')).toContain('0000000000000001-000000000000000b.wal')
-  expect(await drawn(page, 'callout')).toEqual([])
+  expect(await drawn(page, 'token')).toEqual([])
 })
 
 for (const motion of sampleDiagonal(1, ['full', 'reduced']))

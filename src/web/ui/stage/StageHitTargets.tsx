@@ -133,8 +133,9 @@ const MemberButton = memo(function MemberButton({
   if (spot === undefined || (closeUp !== undefined && closeUp.member !== name)) return null
   const wide = Math.max(44, 148 * layout.k)
   const choose = (): void => {
-    const { moment } = session.store.getState()
-    if (opened !== undefined && armed === null && opened.member !== name) session.lookInside(name)
+    // The picture may still show the previous member, so ask the view which one is open.
+    const { moment, view } = session.store.getState()
+    if (view.inside !== null && armed === null && view.inside !== name) session.lookInside(name)
     else if (moment !== null) handleMemberClick(session, moment.world, armed, name)
   }
   return (
