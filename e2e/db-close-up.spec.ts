@@ -2,22 +2,11 @@ import type { Page } from '@playwright/test'
 
 import type { Etcdscope } from '../src/embed/element/api.d.ts'
 import { axeViolations } from './axe.ts'
+import { readDrawnTexts } from './drawn-texts.ts'
 import { expect, test } from './site.ts'
 import { advanceTime } from './user-actions.ts'
 
 declare const etcdscope: Etcdscope
-
-/** Returns the texts of the drawn marks of one kind, one per line. */
-function drawn(page: Page, kind: string): Promise<string> {
-  return page.evaluate(
-    (wanted) =>
-      etcdscope
-        .drawn()
-        .marks.flatMap((mark) => (mark.kind === wanted ? (mark.text ?? '') : []))
-        .join('\n'),
-    kind,
-  )
-}
 
 /** Presses a button, waits until its input is recorded, and lets the cluster finish it. */
 async function press(page: Page, name: string): Promise<void> {
@@ -32,8 +21,8 @@ test('the tree grows, a lookup finds a row, a compaction frees pages, and only D
   page,
   site,
 }) => {
-  const size = async () => Number(/db file: (\d+) kB/.exec(await drawn(page, 'label'))?.[1])
-  const leaves = async () => (await drawn(page, 'db-page')).match(/leaf, /g)?.length ?? 0
+  const size = async () => Number(/db file: (\d+) kB/.exec(await readDrawnTexts(page, 'label'))?.[1])
+  const leaves = async () => (await readDrawnTexts(page, 'db-page')).match(/leaf, /g)?.length ?? 0
   await page.goto(`${site}#v=1&motion=reduced&t=5.8s&view=inside&focus=db&select=member:n2`)
   await expect(page.getByRole('listitem').filter({ hasText: /^Page \d+ inline, \d+ rows/ })).toBeAttached()
   await expect(page.getByRole('button', { name: /^(Page|Revision) \d/ })).toHaveCount(0)
@@ -44,12 +33,12 @@ test('the tree grows, a lookup finds a row, a compaction frees pages, and only D
   await expect.poll(leaves).toBeGreaterThan(2)
 
   await press(page, 'Look up “blob”')
-  await expect.poll(() => drawn(page, 'callout')).toMatch(/Row (\d+) says.*→ revision \1/s)
+  await expect.poll(() => readDrawnTexts(page, 'callout')).toMatch(/Row (\d+) says.*→ revision \1/s)
   expect(await axeViolations(page)).toEqual([])
 
   const grown = await size()
   await press(page, 'Compact all history')
-  await expect.poll(() => drawn(page, 'callout')).toContain('the file does not shrink')
+  await expect.poll(() => readDrawnTexts(page, 'callout')).toContain('the file does not shrink')
   expect(await size()).toBeGreaterThanOrEqual(grown)
 
   await press(page, 'Defragment')

@@ -2,6 +2,7 @@ import type { Locator, Page } from '@playwright/test'
 
 import type { Etcdscope } from '../src/embed/element/api.d.ts'
 import { axeViolations } from './axe.ts'
+import { readDrawnTexts } from './drawn-texts.ts'
 import { expect, test } from './site.ts'
 import { advanceTime } from './user-actions.ts'
 
@@ -18,16 +19,7 @@ const inputs = (page: Page) =>
   page.evaluate(() => etcdscope.recording().inputs.map((one) => (one as { input: unknown }).input))
 
 function expectDrawn(page: Page, kind: string) {
-  return expect.poll(() =>
-    page.evaluate(
-      (wanted) =>
-        etcdscope
-          .drawn()
-          .marks.flatMap((mark) => (mark.kind === wanted ? (mark.text ?? '') : []))
-          .join('\n'),
-      kind,
-    ),
-  )
+  return expect.poll(() => readDrawnTexts(page, kind))
 }
 
 /** Drags a handle by a number of columns, with the mouse or a finger. */

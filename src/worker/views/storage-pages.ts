@@ -22,7 +22,7 @@ const PARTS_PER_LEAF = 16
 /** The most characters of a slice's key. Long keys tend to share a prefix, so their end is kept. */
 const KEY_LENGTH = 16
 
-/** What is known about a file's pages without the member's process. */
+/** The facts about a file's pages that do not depend on the member's process. */
 export interface PageSummary {
   readonly view: Omit<DbPagesView, 'tree' | 'pending' | 'deletedRows'>
   readonly rowCount: number

@@ -1,7 +1,7 @@
 import type { TraceEventKind } from '../../../model/events/trace.ts'
 import type { StorageView } from '../../../model/protocol/view/storage.ts'
 
-/** What happened between two states of a member. Each picture derives the phases of its transition from this. */
+/** The differences between two states of a member. Each picture derives the phases of its transition from this. */
 export type StorageChange = ReturnType<typeof describeChange>
 
 /** Compares two states. `causes` are the kinds of the member's trace events between them. */
