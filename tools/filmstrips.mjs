@@ -221,7 +221,14 @@ const WAL_STRIPS = {
     Array(7).fill(280),
   ],
   'torn-write': [
-    ['torn-write <leader>', 'etcdctl put city oslo &', 'wait 500ms', 'press Restart <leader>'],
+    [
+      'torn-write <leader>',
+      'etcdctl put city oslo &',
+      'wait 500ms',
+      'restart <leader>',
+      'wait 10ms',
+      'rewind 0.02',
+    ],
     'restarts',
     [700, 400, 1100, 700, 700, 700, 700],
   ],
