@@ -68,9 +68,10 @@ const CLAIMS: readonly (readonly [RegExp, (reading: Reading) => boolean])[] = [
   ],
   [/commits entr(?:y|ies \d+ to) (\d+)/, ({ named: [a], numbers: [index] }) => a.commit >= index],
   [
-    /AppendEntries\. It has no entry (\d+)/,
+    /AppendEntries\. Its log ends before entry (\d+)/,
     ({ named: [a], numbers: [index], isHeld }) => isHeld || a.last.index < index,
   ],
+  [/has to catch up .* Its log is empty/, ({ named: [a], isHeld }) => isHeld || a.last.index === 0],
   [/sends \S+ a snapshot/, ({ named: [a] }) => is(a, 'leader')],
   [/crashed\.|shuts down|exits with/, ({ named: [a] }) => !isUp(a)],
   [/^\S+ (?:restarts|starts|resumes)\.|truncates|installs the snapshot/, ({ named: [a] }) => isUp(a)],

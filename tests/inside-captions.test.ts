@@ -32,7 +32,7 @@ const CLAIMS: readonly (readonly [RegExp, (member: MemberView, n: number) => boo
   [/lease has ended.* revision (\d+)/, ({ revision }, n) => revision >= n],
   [/db file catches up to entry (\d+)/, ({ applied }, n) => applied >= n],
   [/segment is full.* first entry, (\d+)/, ({ last }, n) => last.index >= n - 1],
-  [/Entries up to (\d+) leave memory/, ({ firstIndex }, n) => firstIndex > n],
+  [/entries up to (\d+) leave memory/, ({ firstIndex }, n) => firstIndex > n],
   [/deletes old WAL segments/, isUp],
   [/a copy of its db as of entry (\d+)/, ({ applied }, n) => applied >= n],
   [/crashed: .* WAL has everything up to (\d+)/, (member, n) => !isUp(member) && member.last.index === n],

@@ -5,7 +5,7 @@ import type { TraceEventSpecTable } from './event-spec.ts'
 export type StorageDetailEvent =
   /**
    * Follows `crashed`. The WAL's entries end at `last`, and the db has the effects of those up to `consistentIndex`. `isTorn`
-   * is set if the WAL ends in a partial record.
+   * is set if the WAL ends in a partial record, and `lostSegment` if its newest file was not durable yet.
    */
   | {
       readonly kind: 'memory-lost'
@@ -14,6 +14,7 @@ export type StorageDetailEvent =
       readonly last: number
       readonly consistentIndex: number
       readonly isTorn: boolean
+      readonly lostSegment: boolean
     }
   /**
    * Follows `started` at a restart. The log was read from the WAL, after the snapshot at index `snapshot` (0 if there is

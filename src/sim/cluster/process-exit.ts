@@ -9,6 +9,7 @@ import { DB_PATH } from '../../etcd/server/storage/backend.ts'
 import { stopServer } from '../../etcd/server/server.ts'
 import { fatalLogLine, type ServerLogLine } from '../../etcd/server/server-log-line.ts'
 import type { ServerState } from '../../etcd/server/server-state.ts'
+import { listWalSegments } from '../../etcd/wal/segments.ts'
 import type { SimClusterState } from './cluster.ts'
 import type { PersistedRaftState, SimMember } from './member.ts'
 import { dropFlight, notifyForwardedRequestLost } from './network.ts'
@@ -26,6 +27,7 @@ export function crashProcess(
   const { name, server } = member
   assert(server !== null, 'only a process can crash')
   const { role } = server.node.status()
+  const segments = listWalSegments(member.disk).length
   const { lostBytes, shrankBy } = member.disk.crash(surviving)
   const kept = readPersistedRaftState(member.disk)
   const lostEntries = countLostEntries(server, kept)
@@ -40,6 +42,7 @@ export function crashProcess(
       last,
       consistentIndex,
       isTorn: kept.isTorn === true,
+      lostSegment: listWalSegments(member.disk).length < segments,
     })
   }
   endProcess(cluster, member, kept)

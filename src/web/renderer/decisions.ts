@@ -132,13 +132,13 @@ export function commitCallout(
   const [voterSet] = world.members.find(({ name }) => name === member)?.voterSets ?? []
   const quorum = voterSet?.names.length === voters ? voterSet.quorum : quorumSize(voters)
   const bar = { voters, quorum, filled: stored.length }
-  const value = t('haveAndNeed', { n: stored.length, quorum })
+  const value = t('acksAndNeed', { n: stored.length, quorum })
   return {
     member,
     others: stored,
     isRoutine: true,
     title: t('isOnQuorum', { index }),
-    blocks: [{ kind: 'quorum', label: t('storedOn', { names: stored }), bar, value, decides: true }],
+    blocks: [{ kind: 'quorum', label: t('ackedBy', { names: stored }), bar, value, decides: true }],
     verdict: t('committed', { index }),
   }
 }

@@ -412,7 +412,7 @@ describe('a callout', () => {
       ownTerm: 3,
       hint: { index: 18, term: 3 },
     })
-    expect(calloutOf(refused)?.text).toMatch(/entry 19\? n2 n1 Term 4 ≠ 3 No: append rejected$/)
+    expect(calloutOf(refused)?.text).toMatch(/entry, 19\? n2 n1 Term 4 ≠ 3 No: append rejected$/)
     const truncated = happened({
       kind: 'truncated',
       member: 'n1',
@@ -436,7 +436,9 @@ describe('a callout', () => {
       stored: ['n1', 'n2', 'n5'],
       voters: 5,
     })
-    expect(calloutOf(committed)?.text).toMatch(/n1, n2, n5 3 have it, 3 needed Yes: entry 19 is committed$/)
+    expect(calloutOf(committed)?.text).toMatch(
+      /Acks from n1, n2, n5 3 acks, 3 needed Yes: entry 19 is committed$/,
+    )
   })
 
   test('shows a refused member as a ghost, with the quorum arithmetic', () => {

@@ -106,16 +106,17 @@ export const pictureTexts = {
   grantedUnchecked: 'No, but the check is off: granted',
   preVoteGranted: 'Yes: pre-vote granted',
   requestIgnored: 'No: request ignored',
-  hasPrevious: (p: { leader: string; index: number }) => `Do I have ${p.leader}’s entry ${p.index}?`,
+  hasPrevious: (p: { leader: string; index: number }) =>
+    `Do I have ${p.leader}’s previous entry, ${p.index}?`,
   myLogEndsAt: 'My last index',
   appendRejected: 'No: append rejected',
   matchesLeader: (p: { index: number }) => `Is my entry ${p.index} the leader’s?`,
   truncate: (p: { from: number; to: number }) =>
     p.from === p.to ? `No: truncate entry ${p.from}` : `No: truncate entries ${p.from}–${p.to}`,
   isOnQuorum: (p: { index: number }) => `Does a majority have entry ${p.index}?`,
-  storedOn: (p: { names: readonly string[] }) => `On disk at ${p.names.join(', ')}`,
-  haveAndNeed: (p: { n: number; quorum: number }) =>
-    `${p.n} ${pluralize(p.n, 'has', 'have')} it, ${p.quorum} needed`,
+  ackedBy: (p: { names: readonly string[] }) => `Acks from ${p.names.join(', ')}`,
+  acksAndNeed: (p: { n: number; quorum: number }) =>
+    `${p.n} ${pluralize(p.n, 'ack', 'acks')}, ${p.quorum} needed`,
   committed: (p: { index: number }) => `Yes: entry ${p.index} is committed`,
   canChange: (p: { verb: string; name: string }) => `Can ${p.name} be ${CHANGES[p.verb] ?? 'updated'} now?`,
   connectedNow: 'Now (connected for 5 s or more)',

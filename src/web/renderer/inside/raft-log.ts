@@ -42,9 +42,9 @@ export function raftLogMarks(interior: Interior): readonly Mark[] {
     const { x } = marker.pose
     const [text, opacity] = [frame.t('commitMarker'), fadeOf(marker)]
     const width = estimateTextWidth(text, FONT.label, 640)
-    const release = findPhase(machine, 'release')
-    const { memory } = release !== null && release.progress < 1 ? release.transition.before : machine.view
-    const dropped = (memory?.firstIndex ?? 1) - 1
+    // The old number would contradict a snapshot's caption, so there is none until the entries start to leave.
+    const dropped =
+      findPhase(machine, 'release')?.progress === 0 ? 0 : (machine.view.memory?.firstIndex ?? 1) - 1
     return [
       shapeMark(marker.id, `M0 -4V${log.height + 23}`, { x, y: log.y, stroke: 'i1', width: 2.5, opacity }),
       // The label changes sides only as far as the left edge forces it to.

@@ -44,6 +44,7 @@ export function isStillTrue(event: TraceEvent, world: World): boolean {
     case 'append-rejected': {
       const { index, term } = event.prev
       if (!isUp || member.lead !== event.leader || member.commit >= index) return false
+      if (event.hint.index === 0 && event.ownTerm === 0) return member.last.index === 0
       return member.last.index < index || member.runs.findLast((run) => run.index <= index)?.term !== term
     }
     case 'append-ignored':

@@ -58,7 +58,7 @@ function formatReason(
         ? p`Only ${e.connected.length} of ${e.voters} voters are connected, and one fewer would miss the quorum of ${e.quorum}`
         : p`${memberListParts(e.missing)} ${pluralize(e.missing.length, 'has', 'have')} not been connected to it for 5 s, and ${e.needs === e.voters ? 'every voter' : p`${e.needs} of ${e.voters} voters`} must be`
     case 'learner-not-ready':
-      return p`The learner has ${e.match} of ${e.last} entries (${e.percent}%), and needs 90%`
+      return p`The learner has acknowledged ${e.match} of ${e.last} entries (${e.percent}%), and needs 90%`
     case 'not-a-learner':
       return p`That member is already a voter`
     case 'not-found':

@@ -85,7 +85,7 @@ export const storageTexts: StorageTexts = {
   },
   'snapshot-saved': {
     caption: (e) =>
-      p`${b`${memberTextPart(e.member)} takes a snapshot: a restart can skip the log up to entry ${e.index}.`} ${e.compacted === 0 ? 'The db has the effect of those entries' : p`Entries up to ${e.compacted} leave memory`}${e.released === 0 ? '' : p`, and ${count(e.released, 'WAL segment is', 'WAL segments are')} no longer needed`}.`,
+      p`${b`${memberTextPart(e.member)} takes a snapshot: a restart can skip the log up to entry ${e.index}.`} ${e.compacted === 0 ? 'The db has the effect of those entries' : p`Then entries up to ${e.compacted} leave memory`}${e.released === 0 ? '' : p`, and ${count(e.released, 'WAL segment is', 'WAL segments are')} no longer needed`}.`,
     question: (e) => p`Why does ${memberTextPart(e.member)} take snapshots?`,
     answer: (e) =>
       p`Otherwise its log would grow forever. The db file already has the effect of every entry up to ${e.index}, so the small .snap file only records that position and the membership. The last few entries stay in memory for slow followers.`,
@@ -110,9 +110,12 @@ export const storageTexts: StorageTexts = {
   },
   'memory-lost': {
     caption: (e) => {
-      const head = b`${memberTextPart(e.member)} crashed: its memory is gone, but its disk remains.`
+      const losesWrites = e.isTorn || e.lostEntries > 0 || e.lostSegment
+      const head = b`${memberTextPart(e.member)} crashed: its memory is gone, ${losesWrites ? 'and so is its last write' : 'but its disk remains'}.`
       if (e.isTorn)
         return p`${head} The power failed during a write, so the WAL ends in a torn record after entry ${e.last}.`
+      if (e.lostSegment)
+        return p`${head} No fsync had covered the new segment, so the WAL ends at entry ${e.last}.`
       if (e.lostEntries > 0)
         return p`${head} It lost ${count(e.lostEntries, 'entry', 'entries')} that no fsync had covered, so the WAL ends at entry ${e.last}.`
       return e.consistentIndex < e.last

@@ -58,7 +58,7 @@ function formatReason(
         ? p`${e.voters} 个投票成员里连着 ${e.connected.length} 个，再少一个就不到法定人数 ${e.quorum}`
         : p`${memberListParts(e.missing)} 连上它还不到 5 秒，而${e.needs === e.voters ? '每个投票成员都要连满 5 秒' : p`${e.voters} 个投票成员里要有 ${e.needs} 个连满 5 秒`}`
     case 'learner-not-ready':
-      return p`它的日志到 ${e.match}，领导者的到 ${e.last}，才 ${e.percent}%，要有 90%`
+      return p`它确认到条目 ${e.match}，领导者的到 ${e.last}，才 ${e.percent}%，要有 90%`
     case 'not-a-learner':
       return p`它本来就能投票`
     case 'not-found':

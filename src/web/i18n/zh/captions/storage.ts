@@ -81,7 +81,7 @@ export const storageTexts: StorageTexts = {
   },
   'snapshot-saved': {
     caption: (e) =>
-      p`${b`${memberTextPart(e.member)} 生成快照：重启时可以跳过条目 ${e.index} 及之前的日志。`}${e.compacted === 0 ? 'db 已包含这些条目的结果' : p`条目 ${e.compacted} 及之前的移出内存`}${e.released === 0 ? '' : p`，WAL 里有 ${e.released} 段不再需要`}。`,
+      p`${b`${memberTextPart(e.member)} 生成快照：重启时可以跳过条目 ${e.index} 及之前的日志。`}${e.compacted === 0 ? 'db 已包含这些条目的结果' : p`随后条目 ${e.compacted} 及之前的移出内存`}${e.released === 0 ? '' : p`，WAL 里有 ${e.released} 段不再需要`}。`,
     question: (e) => p`${memberTextPart(e.member)} 为什么要生成快照？`,
     answer: (e) =>
       p`否则日志会无限增长。db 文件已包含条目 ${e.index} 及之前的全部结果，所以 .snap 文件很小，只记录这个位置和成员列表。最后几个条目留在内存里，供落后的跟随者追赶。`,
@@ -106,8 +106,10 @@ export const storageTexts: StorageTexts = {
   },
   'memory-lost': {
     caption: (e) => {
-      const head = b`${memberTextPart(e.member)} 宕机：内存清空，磁盘还在。`
+      const losesWrites = e.isTorn || e.lostEntries > 0 || e.lostSegment
+      const head = b`${memberTextPart(e.member)} 宕机：内存清空，${losesWrites ? '最后的写入也丢了' : '磁盘还在'}。`
       if (e.isTorn) return p`${head}写一半就断电，WAL 在条目 ${e.last} 之后留下一条残缺的记录。`
+      if (e.lostSegment) return p`${head}新的一段还没 fsync，WAL 只到条目 ${e.last}。`
       if (e.lostEntries > 0)
         return p`${head}还没 fsync 的 ${e.lostEntries} 个条目丢了，WAL 只到条目 ${e.last}。`
       return e.consistentIndex < e.last

@@ -164,6 +164,8 @@ function describeStatus(tray: Tray, picture: WalPicture): { texts: readonly stri
     return isAmongNewest
       ? { texts: maxSegments === 0 ? [t('keptBrief')] : [t('kept', { keep: maxSegments }), t('keptBrief')] }
       : { texts: [t('released'), t('releasedBrief')], isStrong: true }
+  // A snapshot is about to release it, as the caption already says.
+  if (segment.state === 'released') return { texts: [t('closed')] }
   if (isLatestWritten(tray, picture))
     return { texts: [t('closedFull', segment), t('closed')], isStrong: true }
   // A story may be asking whether the segment can go.
