@@ -1,5 +1,6 @@
+import { isMemberChange } from '../model/input/client-request.ts'
 import type { Input } from '../model/input/input.ts'
-import { comparePos, type Pos } from '../model/position.ts'
+import { comparePos, START_POS, type Pos } from '../model/position.ts'
 import type { UndoPoint } from '../model/protocol/messages.ts'
 import type { RecordedInput, Recording } from '../model/recording/recording.ts'
 import { defined } from '../base/assert.ts'
@@ -37,27 +38,44 @@ export function appendInputs(
 }
 
 /**
- * Returns the inputs at or after `at` with which a plan finishes what it began: it starts a member that it has added,
- * restores a link or resumes the traffic. They must survive when another action discards the inputs after `at`.
+ * Returns the inputs at or after `at` that finish a membership change which the user's last action before it has begun.
+ * They must survive when another action discards the inputs after `at`. A demo owes them only once it has sent a request.
  */
 export function findFollowUps({ inputs }: Recording, acts: readonly UndoPoint[], at: Pos): readonly Input[] {
-  const firstByUser = acts[0]?.inputs ?? Infinity
-  return inputs.flatMap(({ pos, input }, i) => {
-    if (i < firstByUser || comparePos(pos, at) < 0) return []
-    const begun = inputs.findLast((one, j) => j < i && reverts(input, one.input))
-    if (input.kind !== 'start' && (begun === undefined || comparePos(begun.pos, at) >= 0)) return []
-    const isOwnAction = acts.some((act) => act.inputs === i && comparePos(act.pos, pos) === 0)
-    return isOwnAction ? [] : [input]
-  })
+  const index = findActionAt(inputs, acts, at)
+  const act = acts[index]
+  if (act === undefined) return []
+  const changes = inputs
+    .slice(act.inputs, acts[index + 1]?.inputs)
+    .filter(
+      ({ input }) => input.kind === 'start' || (input.kind === 'client' && isMemberChange(input.request)),
+    )
+  const owed = changes.filter(({ pos }) => comparePos(pos, at) >= 0)
+  const hasBegun =
+    act.demoEnd === undefined || changes.some((one) => one.input.kind === 'client' && !owed.includes(one))
+  return hasBegun ? owed.map(({ input }) => input) : []
 }
 
-/** Returns whether `input` restores the link or the traffic that `earlier` has stopped. */
-function reverts(input: Input, earlier: Input): boolean {
-  if (input.kind === 'traffic') return input.on && earlier.kind === 'traffic' && !earlier.on
-  return (
-    input.kind === 'restore-link' &&
-    earlier.kind === 'cut' &&
-    earlier.from === input.from &&
-    earlier.to === input.to
-  )
+/** Returns whether an action at `at` would interrupt a demo or a membership change, and so needs the planner. */
+export function interruptsPlan(recording: Recording, acts: readonly UndoPoint[], at: Pos): boolean {
+  return findDemoAt(recording, acts, at) !== undefined || findFollowUps(recording, acts, at).length > 0
+}
+
+/** Returns the demo that is playing or held at `at` and has inputs left, or undefined. */
+export function findDemoAt(
+  { inputs }: Recording,
+  acts: readonly UndoPoint[],
+  at: Pos,
+): UndoPoint | undefined {
+  const act = acts[findActionAt(inputs, acts, at)]
+  const hasLaterInputs = comparePos(inputs.at(-1)?.pos ?? START_POS, at) >= 0
+  return act?.demoEnd !== undefined && comparePos(at, act.demoEnd) < 0 && hasLaterInputs ? act : undefined
+}
+
+/** Returns the index of the last action that has begun by `at`, or -1. One that starts with a wait begins at its own position. */
+function findActionAt(inputs: readonly RecordedInput[], acts: readonly UndoPoint[], at: Pos): number {
+  return acts.findLastIndex(({ pos, inputs: first }) => {
+    const order = comparePos(pos, at)
+    return order < 0 || (order === 0 && (inputs[first]?.pos.at ?? 0) > at.at)
+  })
 }

@@ -1,7 +1,9 @@
 import type { validateDataDirs } from '../model/data-dirs/parse-data-dirs.ts'
 import type { RunCommands, WorkerRequest } from '../model/protocol/messages.ts'
-import type { Recording } from '../model/recording/recording.ts'
 import type { InvariantDefinition } from '../sim/cluster/checkers/checker.ts'
+import { interruptsPlan } from './branching.ts'
+import type { RunBeforeAction } from './undo-history.ts'
+import type { Pos } from '../model/position.ts'
 import type * as planner from './plan/planner.ts'
 import type { QueryHandlers, WorkerFeature } from './query-handler.ts'
 import type * as lines from './run-line.ts'
@@ -52,7 +54,7 @@ export function collectChunkLoaders(features: readonly WorkerFeature[]): ChunkLo
 const COMMAND_CHUNKS: {
   readonly [K in keyof RunCommands]: (
     command: WorkerRequest<K>,
-    current: Recording | null,
+    current: CurrentRun | null,
   ) => readonly (ChunkName | false)[]
 } = {
   load: ({ at, opened, recording: { config } }) => [
@@ -63,18 +65,24 @@ const COMMAND_CHUNKS: {
   ],
   open: ({ opened }) => [opened !== null && 'storage'],
   seek: () => [],
-  act: (_, current) => [hasConsoleInput(current) && 'line'],
+  act: ({ at }, current) => [hasConsoleInput(current) && 'line', needsPlanner(current, at) && 'plan'],
   plan: (_, current) => ['plan', hasConsoleInput(current) && 'line'],
-  line: () => ['line'],
+  line: ({ at }, current) => ['line', needsPlanner(current, at) && 'plan'],
   undo: (_, current) => [hasConsoleInput(current) && 'line'],
   redo: () => [],
   return: () => [],
 }
 
 /** Returns true if console commands may still be running. They create inputs, so changing the run must continue them. */
-function hasConsoleInput(recording: Recording | null): boolean {
-  return recording?.typed !== undefined
+function hasConsoleInput(current: CurrentRun | null): boolean {
+  return current?.recording.typed !== undefined
 }
+
+function needsPlanner(current: CurrentRun | null, at: Pos): boolean {
+  return current !== null && interruptsPlan(current.recording, current.acts, at)
+}
+
+type CurrentRun = Pick<RunBeforeAction, 'recording' | 'acts'>
 
 /** Distinguishes commands from queries. */
 export function isRunCommand(request: WorkerRequest): request is WorkerRequest<keyof RunCommands> {
@@ -82,13 +90,13 @@ export function isRunCommand(request: WorkerRequest): request is WorkerRequest<k
 }
 
 /** Returns the chunks that must be loaded before a request is handled. A query needs only its handler. */
-export function requiredChunks(request: WorkerRequest, current: Recording | null): readonly ChunkName[] {
+export function requiredChunks(request: WorkerRequest, current: CurrentRun | null): readonly ChunkName[] {
   return isRunCommand(request) ? commandChunks(request, current) : [request.kind]
 }
 
 function commandChunks<K extends keyof RunCommands>(
   command: WorkerRequest<K>,
-  current: Recording | null,
+  current: CurrentRun | null,
 ): readonly ChunkName[] {
   const kind: K = command.kind
   return COMMAND_CHUNKS[kind](command, current).filter((name) => name !== false)

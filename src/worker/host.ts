@@ -11,12 +11,11 @@ import {
   type WorkerRequest,
   type RunResetMessage,
 } from '../model/protocol/messages.ts'
-import type { Input } from '../model/input/input.ts'
 import { comparePos, posAtEndOfInstant, MAX_RUN_MICROS, type Pos, type SimMicros } from '../model/position.ts'
 import { findRecordingDivergence } from '../model/recording/recording-divergence.ts'
 import type { Recording } from '../model/recording/recording.ts'
 import type { UserError } from '../model/recording/user-error.ts'
-import { appendInputs, findFollowUps, truncateRunAt } from './branching.ts'
+import { UserAction, type ActionKind } from './user-action.ts'
 import { UndoHistory } from './undo-history.ts'
 import { SeekableRun, type RunLimits } from './seekable-run.ts'
 import { SimFrameBuilder } from './frame-writer.ts'
@@ -42,8 +41,6 @@ const COARSE_SLICE_FACTOR = 3
 const FIRST_SLICE_STEPS = 40
 /** The number of frame batches that the page may have left unacknowledged before the worker waits for it. */
 const MAX_UNACKNOWLEDGED_BATCHES = 4
-/** How far the run must be simulated beyond a time for the pacing at that time to be final. */
-const PACING_HORIZON: SimMicros = 1_000_000
 
 export interface WorkerHostOptions {
   readonly post: (report: MessageFromWorker) => void
@@ -105,9 +102,8 @@ export class WorkerHost {
 
   private handleRequest(message: RequestMessage<WorkerRequest>): void {
     const { id, request } = message
-    const missing = requiredChunks(request, this.run?.recording ?? null).find(
-      (name) => this.chunks[name] === undefined,
-    )
+    const current = this.run && { recording: this.run.recording, acts: this.undoHistory?.acts ?? [] }
+    const missing = requiredChunks(request, current).find((name) => this.chunks[name] === undefined)
     if (missing !== undefined) {
       void this.loadChunkThenHandle(missing, message)
       return
@@ -145,8 +141,6 @@ export class WorkerHost {
     if (message.kind === 'load') return this.load(message)
     const { run, undoHistory } = this
     if (run === null || undoHistory === null) return err({ why: 'no-run' })
-    const isAction = message.kind === 'act' || message.kind === 'plan' || message.kind === 'line'
-    if (isAction && message.at.at >= (run.memoryFullAt ?? Infinity)) return err({ why: 'memory-full' })
     switch (message.kind) {
       case 'seek':
         return this.seek(run, message.to)
@@ -157,11 +151,9 @@ export class WorkerHost {
           pos: message.epoch === this.epoch ? message.at : this.resetPos,
         })
       case 'act':
-        return this.act(run, undoHistory, message.at, message.input)
       case 'plan':
-        return this.plan(run, undoHistory, message)
       case 'line':
-        return this.line(run, undoHistory, message)
+        return this.perform(run, undoHistory, message)
       case 'undo':
         return this.undo(run, undoHistory, message.at, message.input)
       case 'redo':
@@ -214,80 +206,14 @@ export class WorkerHost {
     return this.postReset('seek')
   }
 
-  private act(run: SeekableRun, undoHistory: UndoHistory, at: Pos, input: Input): WorkerResult<'act'> {
-    if (at.at > MAX_RUN_MICROS) return err({ why: 'too-late' })
-    const error = run.peek(at).validate(input)
-    if (error !== null) return err(error)
-    const { prefix, pos } = truncateRunAt(run, at)
-    const followUps = findFollowUps(run.recording, undoHistory.acts, pos)
-    undoHistory.recordAction(prefix, pos)
-    appendInputs(run, [{ pos, input }], this.chunks.line)
-    this.resumePlan(run, followUps)
-    return this.postReset('act')
-  }
-
-  /** Plans a goal and records its inputs as one action. The playhead stays, and playback shows them. */
-  private plan(
+  private perform(
     run: SeekableRun,
     undoHistory: UndoHistory,
-    { at, goal }: WorkerRequest<'plan'>,
-  ): WorkerResult<'plan'> {
-    const sim = run.peek(at)
-    if (goal.kind === 'remove-member' && !sim.members.some(({ name }) => name === goal.member))
-      return err({ why: 'no-member', member: goal.member })
-    const followUps = findFollowUps(run.recording, undoHistory.acts, sim.pos)
-    const plan = defined(this.chunks.plan, 'the planner is loaded').planGoal(sim, goal, followUps)
-    if (!plan.ok) return ok({ kind: 'impossible', obstacle: plan.error })
-    const { inputs, ...outcome } = plan.value
-    const end = Math.max(outcome.target.at, outcome.phases.at(-1)?.until ?? 0)
-    if (end > MAX_RUN_MICROS) return err({ why: 'too-late' })
-    const { prefix, pos } = truncateRunAt(run, at)
-    const changesRun = inputs.length > 0 || prefix.inputs.length < run.recording.inputs.length
-    if (changesRun) {
-      undoHistory.recordAction(prefix, pos)
-      run.fork(
-        pos,
-        prefix.typed === undefined ? prefix : this.lines.continueRunningCommands(run, prefix, pos, null),
-      )
-      appendInputs(run, inputs, this.chunks.line)
-    }
-    // The page needs the pacing of the whole plan to decide how fast to play it.
-    run.moveTo(posAtEndOfInstant(end + PACING_HORIZON))
-    run.moveTo({ at: pos.at, seq: pos.seq + inputs.filter((one) => one.pos.at === pos.at).length })
-    this.postReset(changesRun ? 'act' : 'seek')
-    return ok({ kind: 'planned', ...outcome })
-  }
-
-  /** Records a plan's follow-ups again after they were discarded. Does not move the run. */
-  private resumePlan(run: SeekableRun, followUps: readonly Input[]): void {
-    if (followUps.length === 0 || this.chunks.plan === undefined) return
-    const { pos } = run.sim
-    appendInputs(run, this.chunks.plan.planFollowUps(run.sim.clone(), followUps), this.chunks.line)
-    run.moveTo(pos)
-  }
-
-  private get lines(): WorkerChunks['line'] {
-    return defined(this.chunks.line, 'lines are loaded')
-  }
-
-  private line(
-    run: SeekableRun,
-    undoHistory: UndoHistory,
-    message: WorkerRequest<'line'>,
-  ): WorkerResult<'line'> {
-    const { prefix, pos } = truncateRunAt(run, message.at)
-    const outcome = this.lines.runConsoleLine(run, prefix, pos, message.line, message)
-    if (!outcome.ok) return err({ why: 'message', text: outcome.error })
-    const { recording, endedAt, ...output } = outcome.value
-    const followUps = recording === null ? [] : findFollowUps(run.recording, undoHistory.acts, pos)
-    if (recording !== null) {
-      undoHistory.recordAction(prefix, pos)
-      run.fork(pos, recording)
-    }
-    run.moveWithinMemory(endedAt)
-    this.resumePlan(run, followUps)
-    this.postReset(recording === null ? 'seek' : 'act')
-    return ok({ ...output, endedAt })
+    request: WorkerRequest<ActionKind>,
+  ): WorkerResult<ActionKind> {
+    const { result, reason } = new UserAction(run, undoHistory, this.chunks).perform(request)
+    if (reason !== null) this.postReset(reason)
+    return result
   }
 
   private undo(
@@ -296,14 +222,15 @@ export class WorkerHost {
     at: Pos,
     input: number | null,
   ): WorkerResult<'undo'> {
-    const [before, acts] = [run.recording, undoHistory.acts]
     const undone = undoHistory.undo(run.recording, input, run.reach.at)
     if (undone === null) return err({ why: 'nothing-to-undo' })
-    const { recording, pos } = undone
+    const { recording, pos, reach } = undone
     run.fork(pos, recording)
-    if (recording.typed !== undefined)
-      run.fork(pos, this.lines.continueRunningCommands(run, recording, pos, null))
-    if (input === null) this.resumePlan(run, findFollowUps(before, acts, pos))
+    if (reach !== undefined) this.restoreReach(run, reach, pos)
+    else if (recording.typed !== undefined) {
+      const lines = defined(this.chunks.line, 'lines are loaded')
+      run.fork(pos, lines.continueRunningCommands(run, recording, pos, null))
+    }
     if (comparePos(at, pos) < 0) run.moveTo(at)
     return this.postReset('undo')
   }
@@ -311,7 +238,8 @@ export class WorkerHost {
   private redo(run: SeekableRun, undoHistory: UndoHistory): WorkerResult<'redo'> {
     const again = undoHistory.redo()
     if (again === null) return err({ why: 'nothing-undone' })
-    run.fork(again.pos, again.recording)
+    run.fork(again.fork, again.recording)
+    run.moveTo(again.pos)
     const pos = { at: again.pos.at, seq: run.sim.pos.seq + 1 }
     this.restoreReach(run, again.reach, pos)
     return this.postReset('redo')

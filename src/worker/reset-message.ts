@@ -30,6 +30,7 @@ export function buildRunResetMessage(
     undoable: undoHistory.isUndoable,
     acts: undoHistory.acts,
     redoable: undoHistory.isRedoable,
+    hasLeftBranch: undoHistory.hasLeftBranch,
     undone: undoHistory.undoneInput,
     pos: sim.pos,
     hash: sim.hash(),

@@ -187,3 +187,8 @@ export function isMembershipRequest(request: ClientRequest): request is Membersh
 export function isStreamingRequest(request: ClientRequest): boolean {
   return request.verb === 'watch' || (request.verb === 'lease-keep-alive' && !request.once)
 }
+
+/** Returns whether a request adds or removes a member. */
+export function isMemberChange(request: ClientRequest): request is MembershipRequest {
+  return request.verb === 'member-add' || request.verb === 'member-remove'
+}

@@ -45,7 +45,7 @@ export interface SimInputSpec {
 const MAX_INTEGER = Number.MAX_SAFE_INTEGER
 
 /** The settings that a `limit` input can change. */
-const STORAGE_SETTINGS = ['walSegmentBytes', 'snapshotCount', 'maxWals'] as const
+export const STORAGE_SETTINGS = ['walSegmentBytes', 'snapshotCount', 'maxWals'] as const
 export type StorageSetting = (typeof STORAGE_SETTINGS)[number]
 
 /**

@@ -104,8 +104,8 @@ export interface RunCommands {
     }
   }
   /**
-   * Undoes the last action, or the input with index `input`, and everything after it. A playhead (`at`) that is already
-   * earlier stays put.
+   * Undoes the last action and restores any inputs that it displaced, or undoes the input with index `input` and
+   * everything after it. A playhead (`at`) that is already earlier stays put.
    */
   undo: { request: { at: Pos; input: number | null }; response: Pos }
   redo: { request: object; response: Pos }
@@ -124,6 +124,8 @@ export interface UndoPoint {
   readonly inputs: number
   readonly typed: number
   readonly pos: Pos
+  /** Set if the action is a demo. Its faults are removed by this position. */
+  readonly demoEnd?: Pos
 }
 
 export type SeekTarget =
@@ -171,6 +173,8 @@ export interface RunResetMessage {
   readonly undoable: boolean
   readonly acts: readonly UndoPoint[]
   readonly redoable: boolean
+  /** Whether the last action was taken in the past and displaced later actions, to which an undo returns. */
+  readonly hasLeftBranch: boolean
   /**
    * The input removed by the last undo, while it can be redone. Also null if the undone line did not affect the
    * cluster.

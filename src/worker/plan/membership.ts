@@ -1,5 +1,6 @@
 import { err, ok } from '../../base/result.ts'
-import type { MembershipRequest } from '../../model/input/client-request.ts'
+import { isMemberChange, type MembershipRequest } from '../../model/input/client-request.ts'
+import type { Input } from '../../model/input/input.ts'
 import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { PlanGoal } from '../../model/protocol/view/plan.ts'
@@ -9,12 +10,14 @@ import {
   nextMemberName,
 } from '../../model/recording/default-members.ts'
 import type { SimRequest } from '../../sim/cluster/client.ts'
-import type { PlanResult, Rehearsal } from './rehearsal.ts'
+import { IDLE_MS, type PlanResult, type Rehearsal } from './rehearsal.ts'
 
 /** The time after which the user's client has given up on a request. */
 const REQUEST_LIMIT: SimMicros = 5_100_000
 /** Election timeouts to wait for a leader. */
 const ELECTION_ROUNDS = 5
+/** The real time in which a wait for a leader or for healthy connections plays. */
+const WAIT_MS = 3000
 
 /** Plans `member add`, followed by the new member's start if etcd accepts it and `start` is set. */
 export function planAddMember(
@@ -28,9 +31,9 @@ export function planAddMember(
     ({ server }) => server?.membership.members.flatMap(({ peerURLs }) => peerURLs) ?? [],
   )
   const peerURLs = [newMemberPeerUrl(name, taken)]
-  const { rehearsal, sentAt } = requestChange(from, { verb: 'member-add', name, peerURLs, learner })
+  const { rehearsal } = requestChange(from, { verb: 'member-add', name, peerURLs, learner })
   if (start) startIfAdded(rehearsal, name)
-  return ok(rehearsal.toPlan(sentAt))
+  return ok(rehearsal)
 }
 
 /**
@@ -43,26 +46,34 @@ export function planRemoveMember(
 ): PlanResult {
   awaitMemberChanges(from)
   const learner = from.sim.member(member).membershipStatus === 'learner'
-  const { rehearsal, sentAt, state } = requestChange(from, {
+  const { rehearsal, state } = requestChange(from, {
     verb: 'member-remove',
     id: from.sim.member(member).id,
   })
-  if (!replace || state !== 'ok') return ok(rehearsal.toPlan(sentAt))
+  if (!replace || state !== 'ok') return ok(rehearsal)
   rehearsal.wait(rehearsal.heartbeatMicros)
-  rehearsal.endPhase({ kind: 'event' })
+  rehearsal.play()
+  rehearsal.endStep(null)
   return planAddMember(rehearsal, { kind: 'add-member', learner, start: true })
 }
 
-/** Waits for the user's pending `member add` requests for these names, then starts the members that etcd has added. */
-export function finishJoins(rehearsal: Rehearsal, names: readonly Name[]): void {
-  const pending = names.filter((name) =>
-    rehearsal.requests.some(
-      ({ state, what }) => state === 'waiting' && what.verb === 'member-add' && what.name === name,
-    ),
-  )
-  if (pending.length === 0) return
-  awaitMemberChanges(rehearsal)
-  for (const name of pending) startIfAdded(rehearsal, name)
+/** Sends the requests that an interrupted membership change still owes, and starts the members that etcd has added. */
+export function finishMemberChanges(from: Rehearsal, followUps: readonly Input[]): Rehearsal {
+  let rehearsal = from
+  for (const input of followUps) {
+    if (input.kind === 'start') {
+      awaitMemberChanges(rehearsal)
+      startIfAdded(rehearsal, input.member)
+    } else if (input.kind === 'client' && isMemberChange(input.request)) {
+      awaitMemberChanges(rehearsal)
+      const last = rehearsal.requests.findLast(({ what }) => isMemberChange(what))
+      // A replacement is added only if the removal has succeeded.
+      if (last?.what.verb === 'member-remove' && last.state !== 'ok' && input.request.verb === 'member-add')
+        break
+      rehearsal = requestChange(rehearsal, input.request).rehearsal
+    }
+  }
+  return rehearsal
 }
 
 function startIfAdded(rehearsal: Rehearsal, member: Name): void {
@@ -71,7 +82,7 @@ function startIfAdded(rehearsal: Rehearsal, member: Name): void {
 }
 
 /**
- * Waits for the user's pending membership changes, because Raft accepts only one at a time. The wait is an idle phase,
+ * Waits for the user's pending membership changes, because Raft accepts only one at a time. The wait is fast-forwarded,
  * so that a hold on the previous change's callout does not delay the next one.
  */
 function awaitMemberChanges(rehearsal: Rehearsal): void {
@@ -79,7 +90,8 @@ function awaitMemberChanges(rehearsal: Rehearsal): void {
     state === 'waiting' && what.verb.startsWith('member-')
   if (!rehearsal.requests.some(isPending)) return
   rehearsal.waitUntil(() => !rehearsal.requests.some(isPending), REQUEST_LIMIT)
-  rehearsal.endPhase({ kind: 'idle' })
+  rehearsal.play([0, IDLE_MS])
+  rehearsal.endStep(null)
 }
 
 /**
@@ -97,7 +109,8 @@ function requestChange(from: Rehearsal, request: MembershipRequest) {
       return now
     // A new leader ignores membership changes until it has applied an entry of its own term.
     later.wait(later.electionMicros / 5)
-    later.endPhase({ kind: 'wait', reason: 'leader' })
+    later.play(WAIT_MS)
+    later.endStep({ kind: 'wait-leader' })
     const led = tryRequest(later, request)
     if (led.state === 'ok') return led
     if (now.state !== 'error') best = led
@@ -109,7 +122,8 @@ function requestChange(from: Rehearsal, request: MembershipRequest) {
   for (const at of [...new Set(healthyTimes)].toSorted((a, b) => a - b)) {
     later.wait(at + 1 - later.now)
     const waited = later.clone()
-    waited.endPhase({ kind: 'wait', reason: 'connections' })
+    waited.play(WAIT_MS)
+    waited.endStep({ kind: 'wait-connections' })
     const attempt = tryRequest(waited, request)
     if (attempt.state === 'ok') return attempt
     if (best.isUnhealthy && attempt.isUnhealthy) best = attempt
@@ -120,13 +134,12 @@ function requestChange(from: Rehearsal, request: MembershipRequest) {
 /** Sends a request on a copy of `from` and waits for the result. */
 function tryRequest(from: Rehearsal, request: MembershipRequest) {
   const rehearsal = from.clone()
-  const { at, seq } = rehearsal.sim.pos
   const { length } = rehearsal.sim.trace
   const state = rehearsal.call(request, contactMember(rehearsal), REQUEST_LIMIT)?.state
   const isUnhealthy = rehearsal.sim.trace
     .since(length)
     .some((event) => event.kind === 'member-change-rejected' && event.reason === 'unhealthy')
-  return { rehearsal, state, isUnhealthy, sentAt: { at, seq: seq + 1 } }
+  return { rehearsal, state, isUnhealthy }
 }
 
 /** Returns the member that receives membership requests: the leader, or else preferably a running voter. */

@@ -2,40 +2,48 @@ import type { TraceEvent } from '../../model/events/trace.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { ClientRequest } from '../../model/input/client-request.ts'
 import type { Input, Name } from '../../model/input/input.ts'
-import type { Pos, SimMicros } from '../../model/position.ts'
-import type { PlanObstacle, PlanPhase } from '../../model/protocol/view/plan.ts'
+import { posAtEndOfInstant, type SimMicros } from '../../model/position.ts'
+import type { PlanObstacle } from '../../model/protocol/view/plan.ts'
 import type { RecordedInput } from '../../model/recording/recording.ts'
-import type { Result } from '../../base/result.ts'
+import type { StepCaption } from '../../model/steps/captions.ts'
+import type { Beat, Step, StepView } from '../../model/steps/step.ts'
+import { err, type Result } from '../../base/result.ts'
 import type { SimRequest } from '../../sim/cluster/client.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 
-/** Timed inputs that were verified to reach a goal at `target`. */
-export interface Plan {
-  readonly inputs: readonly RecordedInput[]
-  readonly phases: readonly PlanPhase[]
-  readonly target: Pos
-  readonly inside?: Name
-}
+/** A rehearsal that has reached its goal, or the reason why it could not. */
+export type PlanResult = Result<Rehearsal, PlanObstacle>
 
-export type PlanResult = Result<Plan, PlanObstacle>
+/** The most real time to spend on a wait in which nothing happens. */
+export const IDLE_MS = 900
 
-type PhaseWithoutEnd<P = PlanPhase> = P extends unknown ? Omit<P, 'until'> : never
+export const NOT_FOUND: PlanResult = err({ why: 'not-found' })
 
 /**
- * Tries inputs on a private copy of a simulation and records them. The simulation is deterministic, so the same inputs
- * have the same effects in the user's run. All durations are simulated microseconds.
+ * Tries inputs on a private copy of a simulation, and records them with the steps that show them. The simulation is
+ * deterministic, so the same inputs have the same effects in the user's run. Durations are simulated microseconds, unless
+ * their name says ms.
  */
 export class Rehearsal {
+  inputs: readonly RecordedInput[] = []
+  steps: readonly Step[] = []
+  /** The view of the steps that end from now on. */
+  view: StepView | null = null
+  /** The label of the button that runs the contrasting case. */
+  whatIf: StepCaption | null = null
+  /** The beats of the step that has not ended yet, and the time at which it began. */
+  private beats: readonly Beat[] = []
+  private stepStart: number
+
   /** Takes ownership of `sim`. */
-  constructor(
-    readonly sim: Simulation,
-    readonly inputs: RecordedInput[] = [],
-    private readonly phases: PlanPhase[] = [],
-  ) {}
+  constructor(readonly sim: Simulation) {
+    this.stepStart = sim.pos.at
+  }
 
   clone(): Rehearsal {
-    return new Rehearsal(this.sim.clone(), [...this.inputs], [...this.phases])
+    const { sim, inputs, steps, view, whatIf, beats, stepStart } = this
+    return Object.assign(new Rehearsal(sim.clone()), { inputs, steps, view, whatIf, beats, stepStart })
   }
 
   get now(): SimMicros {
@@ -68,7 +76,7 @@ export class Rehearsal {
   /** Applies an input now. Returns false and does nothing if it is invalid. */
   act(input: Input): boolean {
     if (this.sim.validate(input) !== null) return false
-    this.inputs.push({ pos: this.sim.pos, input })
+    this.inputs = [...this.inputs, { pos: this.sim.pos, input }]
     this.sim.apply(input)
     return true
   }
@@ -116,12 +124,26 @@ export class Rehearsal {
     return found
   }
 
-  /** Ends a phase of the playback, by default now. */
-  endPhase(phase: PhaseWithoutEnd, until: SimMicros = this.now): void {
-    this.phases.push({ ...phase, until })
+  /**
+   * Adds a beat to the current step. Does nothing unless `until` is later than the previous beat's end.
+   * @param ms The real time that it takes, or a range of it. The default keeps the automatic pace.
+   * @param until For an event at `t`: `t - 1` stops before it, `t + 0.5` halfway through its hold, and `t + 1` after that.
+   */
+  play(ms: number | readonly [number, number] = [0, Infinity], until: number = this.now): void {
+    const [minMs, maxMs] = typeof ms === 'number' ? [ms, ms] : ms
+    if (until > (this.beats.at(-1)?.until ?? this.stepStart))
+      this.beats = [...this.beats, { until, minMs, maxMs }]
   }
 
-  toPlan({ at, seq }: Pos = this.sim.pos): Plan {
-    return { inputs: this.inputs, phases: this.phases, target: { at, seq } }
+  /** Ends a step with the beats since the previous one. Without any, it is a still frame, which only the last step may be. */
+  endStep(caption: StepCaption | null, explains?: TraceEvent): void {
+    const { beats, view, stepStart } = this
+    this.stepStart = beats.at(-1)?.until ?? stepStart
+    this.beats = []
+    const [from, to] = [posAtEndOfInstant(stepStart), posAtEndOfInstant(this.stepStart)]
+    this.steps = [
+      ...this.steps,
+      { recording: null, from, to, beats, caption, view, ...(explains && { explains }) },
+    ]
   }
 }

@@ -2,10 +2,10 @@ import { idToHex } from '../../base/id64.ts'
 import { hasWal } from '../../etcd/server/start/recover.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { Input, Name } from '../../model/input/input.ts'
-import type { RepairKind } from '../../model/protocol/view/plan.ts'
+import type { RepairKind } from '../../model/steps/action-captions.ts'
 import { DEFAULT_QUOTA_BYTES } from '../../model/recording/config.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
-import type { Rehearsal } from './rehearsal.ts'
+import { IDLE_MS, type Rehearsal } from './rehearsal.ts'
 
 /**
  * How much to repair. Each level includes the previous ones: `outages` are stopped members and cut links, `faults` are
@@ -17,12 +17,7 @@ export type RepairLevel = 'outages' | 'faults' | 'alarms'
 const ROUNDS = 3
 /** Election timeouts to wait for the cluster to settle in each round. */
 const SETTLE_TIMEOUTS = 8
-
-/** Returns true if a link is cut, or a member is stopped that could run. */
-export function hasOutage(rehearsal: Rehearsal): boolean {
-  const isCut = rehearsal.sim.validate({ kind: 'heal' }) === null
-  return isCut || rehearsal.members.some((member) => revivalOf(rehearsal, member) !== null)
-}
+const REPAIR_MS = 3000
 
 /**
  * Repairs the cluster and waits for it to settle. Never touches a data dir, and never starts a member whose data dir was
@@ -30,7 +25,6 @@ export function hasOutage(rehearsal: Rehearsal): boolean {
  */
 export function repair(rehearsal: Rehearsal, level: RepairLevel): void {
   const [members, others] = [new Set<Name>(), new Set<RepairKind>()]
-  const start = rehearsal.now
   if (rehearsal.act({ kind: 'heal' })) others.add('network')
   if (level !== 'outages')
     for (const [kind, input] of faultRepairs(rehearsal)) if (rehearsal.act(input)) others.add(kind)
@@ -47,9 +41,9 @@ export function repair(rehearsal: Rehearsal, level: RepairLevel): void {
     settle(rehearsal)
   }
   if (level === 'alarms' && clearAlarms(rehearsal)) others.add('alarms')
-  if (members.size + others.size > 0)
-    rehearsal.endPhase({ kind: 'repair', members: [...members], others: [...others] })
-  else if (rehearsal.now > start) rehearsal.endPhase({ kind: 'idle' })
+  const hasRepaired = members.size + others.size > 0
+  rehearsal.play(hasRepaired ? REPAIR_MS : [0, IDLE_MS])
+  if (hasRepaired) rehearsal.endStep({ kind: 'repair', members: [...members], others: [...others] })
 }
 
 /** Waits until every running member follows one leader and knows that its whole log is committed. */

@@ -1,0 +1,42 @@
+import type { TraceEvent } from '../events/trace.ts'
+import type { Name } from '../name.ts'
+import type { MessageType } from '../pb/raftpb.ts'
+import type { Pos } from '../position.ts'
+import type { CloseUp } from '../protocol/view/storage.ts'
+import type { Recording } from '../recording/recording.ts'
+import type { StepCaption } from './captions.ts'
+
+/**
+ * A stretch of a run with one caption and one view. Stories, demos, the tour and planned actions all consist of steps, and
+ * the step player (web/session/player) plays them. A fraction in a time is the phase of that instant's hold.
+ */
+export interface Step {
+  /** The run to load, or null for the one on screen. */
+  readonly recording: Recording | null
+  readonly from: Pos
+  /** The position at which the step rests. Equal to `from` if it is a still frame. */
+  readonly to: Pos
+  /** The motion from `from` to `to`, in order. The player stretches it until the caption can be read. */
+  readonly beats: readonly Beat[]
+  /** The caption that is shown during the motion. Null in a story, which has its own, and for live narration. */
+  readonly caption: StepCaption | null
+  /** Null keeps the current view. */
+  readonly view: StepView | null
+  /** The event whose why-card explains the step. */
+  readonly explains?: TraceEvent
+}
+
+/** A part of a step that plays at a constant multiple of the automatic pace (docs/pacing.md). */
+export interface Beat {
+  /** The end in simulated microseconds. A beat starts where the previous one ends. */
+  readonly until: number
+  /** The range of real milliseconds that the beat may take. Within it, the pace is left as it is. */
+  readonly minMs: number
+  readonly maxMs: number
+}
+
+export type StepView =
+  /** The ring or the Logs view. Only the listed types of Raft message are drawn. */
+  | { readonly stage: 'cluster' | 'logs'; readonly messages: readonly MessageType[] }
+  /** A member's overview or close-up. The revisions close-up always lists `key`. */
+  | { readonly inside: Name; readonly focus: CloseUp | null; readonly key?: string }

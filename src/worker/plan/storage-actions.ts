@@ -1,0 +1,159 @@
+import { err, ok } from '../../base/result.ts'
+import type { TraceEvent } from '../../model/events/trace.ts'
+import type { ClientRequest } from '../../model/input/client-request.ts'
+import { samplePair } from '../../model/input/sample-pairs.ts'
+import type { Name } from '../../model/name.ts'
+import type { SimMicros } from '../../model/position.ts'
+import type { PlanObstacle, StorageAction } from '../../model/protocol/view/plan.ts'
+import type { CloseUp } from '../../model/protocol/view/storage.ts'
+import type { SimRequest } from '../../sim/cluster/client.ts'
+import { IDLE_MS, NOT_FOUND, type PlanResult, type Rehearsal } from './rehearsal.ts'
+import type { Script } from './script.ts'
+
+/** The time between two writes of a burst. Pacing treats writes up to 100 ms apart as one burst. */
+const BURST_MICROS: SimMicros = 80_000
+/** The time that an event's consequences get at the automatic pace, or its lead-in after fast-forwarding. */
+const MARGIN_MICROS: SimMicros = 60_000
+/** Six values of this size in bytes overflow any leaf, since a page has 4096. */
+const LARGE_VALUE_BYTES = 700
+/** etcd's shortest lease at the default election timeout, in seconds. */
+const LEASE_TTL = 2
+
+export const STORAGE_ACTIONS: Readonly<Record<StorageAction, Script>> = {
+  'write-ten': { attempt: writeTen },
+  lease: inOpenedMember('revisions', showLease),
+  'fill-page': inOpenedMember('db', fillPage),
+  'torn-write': inOpenedMember('wal', showTornWrite),
+}
+
+/** Makes a script that needs the opened member to be running, and plays in one of its close-ups. */
+function inOpenedMember(focus: CloseUp, attempt: (rehearsal: Rehearsal, member: Name) => PlanResult): Script {
+  return {
+    attempt: (rehearsal, inside) => {
+      if (inside === null || rehearsal.sim.member(inside).status !== 'running') return NOT_FOUND
+      rehearsal.view = { inside, focus }
+      return attempt(rehearsal, inside)
+    },
+  }
+}
+
+/** Returns the member that takes writes: `member` if it is a running voter, or else the leader or any running voter. */
+function contactFor({ sim, voters }: Rehearsal, member: Name | null): Name | undefined {
+  const running = voters.filter(({ status }) => status === 'running').map(({ name }) => name)
+  return running.find((name) => name === member) ?? sim.leader()?.name ?? running[0]
+}
+
+/** Returns the pause after write `i` of a burst. The first two go together, so that playback follows neither in detail. */
+function gapAfter(i: number): SimMicros {
+  return i === 0 ? 0 : BURST_MICROS
+}
+
+function sampleWrite({ sim }: Rehearsal): ClientRequest {
+  return { verb: 'put', ...samplePair(sim.cluster.requests) }
+}
+
+/** Returns why a request has not succeeded. */
+function obstacleOf(request: SimRequest | undefined): PlanObstacle {
+  return request?.state === 'error'
+    ? { why: 'write-rejected', text: request.error ?? request.text }
+    : { why: 'not-found' }
+}
+
+/** Sends a request for `member`'s storage, and waits for the reply. */
+function call(rehearsal: Rehearsal, member: Name, request: ClientRequest): SimRequest | undefined {
+  return rehearsal.call(request, contactFor(rehearsal, member) ?? member, rehearsal.electionMicros)
+}
+
+/** Returns a function that finds the first matching event of `member` after this call. */
+function watchEvents({ sim: { trace } }: Rehearsal, member: Name, matches: (event: TraceEvent) => boolean) {
+  let [next, found] = [trace.length, null as TraceEvent | null]
+  return (): TraceEvent | null => {
+    for (; found === null && next < trace.length; next++) {
+      const event = trace.at(next)
+      if ('member' in event && event.member === member && matches(event)) found = event
+    }
+    return found
+  }
+}
+
+/** Sends ten writes, whatever becomes of them, so that a member that is down falls behind. */
+function writeTen(rehearsal: Rehearsal, inside: Name | null): PlanResult {
+  for (let i = 0; i < 10; i++) {
+    const contact = contactFor(rehearsal, inside)
+    if (contact === undefined) return NOT_FOUND
+    rehearsal.send(sampleWrite(rehearsal), contact)
+    rehearsal.wait(gapAfter(i))
+  }
+  return end(rehearsal)
+}
+
+/** Writes a key with a short lease, and fast-forwards to its expiry. */
+function showLease(rehearsal: Rehearsal, member: Name): PlanResult {
+  const lease = (0x1000 + rehearsal.sim.cluster.requests).toString(16)
+  for (const request of [
+    { verb: 'lease-grant', ttl: LEASE_TTL, id: lease },
+    { verb: 'put', key: 'lock', value: 'you', lease },
+  ] as const) {
+    const done = call(rehearsal, member, request)
+    if (done?.state !== 'ok') return err(obstacleOf(done))
+  }
+  rehearsal.wait(2 * BURST_MICROS)
+  rehearsal.play([2500, 5000])
+  rehearsal.endStep(null)
+  const expired = rehearsal.waitForEvent(
+    (event) => event.kind === 'lease-expired' && event.lease.endsWith(lease),
+    LEASE_TTL * 1_000_000 + 4 * rehearsal.electionMicros,
+  )
+  if (expired === null) return NOT_FOUND
+  rehearsal.play(3000, expired.at - MARGIN_MICROS)
+  rehearsal.endStep({ kind: 'wait-expiry' })
+  const revision = (): number | undefined => rehearsal.sim.member(member).server?.kv.rev
+  const before = revision()
+  rehearsal.waitUntil(() => revision() !== before, rehearsal.electionMicros)
+  return end(rehearsal)
+}
+
+/**
+ * Writes more than a page of values, so that a leaf splits. The first goes to a key of its own, for a lookup to find. The
+ * others overwrite one key, so that a compaction can free their pages.
+ */
+function fillPage(rehearsal: Rehearsal, member: Name): PlanResult {
+  const contact = contactFor(rehearsal, member) ?? member
+  const ownKey = `doc${(rehearsal.sim.member(member).server?.kv.rev ?? 0) % 10}`
+  const findSplit = watchEvents(rehearsal, member, ({ kind }) => kind === 'leaf-split')
+  // The writes go together, so that one backend commit splits the leaf.
+  const sent = ['a', 'b', 'c', 'd', 'e', 'f'].map((letter, i) =>
+    rehearsal.send(
+      { verb: 'put', key: i === 0 ? ownKey : 'blob', value: letter.repeat(LARGE_VALUE_BYTES) },
+      contact,
+    ),
+  )
+  const last = (): SimRequest | undefined => sent.at(-1)?.()
+  rehearsal.waitUntil(() => last()?.state !== 'waiting', rehearsal.electionMicros)
+  if (last()?.state !== 'ok') return err(obstacleOf(last()))
+  const replied = rehearsal.now
+  rehearsal.waitUntil(() => findSplit() !== null, rehearsal.electionMicros)
+  const split = findSplit()
+  if (split === null) return NOT_FOUND
+  // The close-up has nothing to show while the writes replicate. A snapshot may commit them before the last reply.
+  rehearsal.play([0, IDLE_MS], Math.min(replied, split.at - 1))
+  return end(rehearsal)
+}
+
+/** Cuts `member`'s power halfway through the fsync of a write. */
+function showTornWrite(rehearsal: Rehearsal, member: Name): PlanResult {
+  const leader = rehearsal.sim.leader()?.name
+  if (leader === undefined) return NOT_FOUND
+  rehearsal.act({ kind: 'torn-write', member })
+  rehearsal.wait(MARGIN_MICROS / 10)
+  rehearsal.send(sampleWrite(rehearsal), leader)
+  const hasCrashed = (): boolean => rehearsal.sim.member(member).status === 'down'
+  return rehearsal.waitUntil(hasCrashed, rehearsal.electionMicros) ? end(rehearsal) : NOT_FOUND
+}
+
+/** Ends an action with a step that plays up to now, with live narration. */
+function end(rehearsal: Rehearsal): PlanResult {
+  rehearsal.play()
+  rehearsal.endStep(null)
+  return ok(rehearsal)
+}
