@@ -123,7 +123,7 @@ test('a hold can be sought by its phase, and resuming from its rested instant sk
   expect(session.viewMs(at + 1) - session.viewMs(at)).toBeCloseTo(2000)
 
   await createPublicApi(session).seek(`${(at / 1e6).toFixed(6)}25s`)
-  expect(session.clock()).toMatchObject({ at: at + 0.25, restedAt: null, hasHolds: true })
+  expect(session.clock()).toMatchObject({ at: at + 0.25, restedAt: null, holds: 'all' })
   const paused = computeCaption(session, 'en')
   session.play()
   await expect.poll(() => session.clock().limit).toBeGreaterThan(at + 1)
@@ -141,8 +141,8 @@ test('a hold can be sought by its phase, and resuming from its rested instant sk
   expect(session.playhead()).toBeGreaterThan(at)
   expect(session.clock().restedAt).toBe(at)
 
-  session.setSpeed(0.1)
-  expect(session.clock().hasHolds).toBe(false)
+  session.chooseSpeed(0.1)
+  expect(session.clock().holds).toBe('none')
   expect(session.viewMs(at + 1) - session.viewMs(at)).toBeLessThan(2)
 })
 

@@ -1,6 +1,7 @@
 /**
  * Shoots filmstrips of eight frames from the built site, for judging motion:
- * `npm run filmstrips -- [--size 1440x900] [--theme light] [--members 5] [--captions off] [--out DIR] [NAME…]`.
+ * `npm run filmstrips -- [--size 1440x900] [--theme light] [--members 5] [--captions off] [--frames 8]
+ * [--lang en] [--out DIR] [NAME…]`. The names `demo-ID` and `what-if-ID` cover a whole demo, and print its captions.
  */
 import { chromium } from '@playwright/test'
 import { mkdirSync } from 'node:fs'
@@ -17,22 +18,6 @@ import { serveStaticFiles } from './serve.mjs'
  * follower, and `<endpoint>` is `<follower>`'s client URL.
  */
 const STRIPS = {
-  heartbeat: {
-    steps: ['traffic off', 'wait 1050ms', 'press Heartbeats'],
-    from: 'annotation election timer',
-    ms: [1300, 900, 4000, 2500, 1500, 700, 700],
-  },
-  election: { steps: ['press An election'], from: 'pre-candidate|vote', ms: Array(7).fill(1000) },
-  'rejected-vote': {
-    steps: ['press A rejected vote'],
-    from: 'message (PreVote|pre-vote)',
-    ms: [300, 400, 400, 1500, 2000, 600, 1500],
-  },
-  commit: {
-    steps: ['traffic off', 'wait 200ms', 'press A commit'],
-    from: 'token',
-    ms: [500, 700, 700, 700, 900, 1900, 700],
-  },
   truncation: {
     steps: ['traffic off', 'partition <leader> | <followers>', 'press Write a key', 'wait 4s', 'heal'],
     from: 'callout .*truncate',
@@ -49,17 +34,6 @@ const STRIPS = {
     steps: ['crash leader', 'wait until leader', 'crash follower', 'wait 6s', 'press Add member'],
     from: 'callout .*etcdserver',
     ms: [80, 80, 200, 2000, 3400, 100, 200],
-  },
-  'replace-member': {
-    steps: [
-      'crash <follower>',
-      'wait 2s',
-      'etcdctl member remove $<follower>',
-      'wait 1s',
-      'press Add member',
-    ],
-    from: 'member .*(not started|new)',
-    ms: [350, ...Array(6).fill(2000)],
   },
 }
 
@@ -81,7 +55,6 @@ const puts = (count, value = '') =>
 const INSIDE_STRIPS = {
   append: ['leader', ['etcdctl put city oslo &'], 'appends', 2100],
   apply: ['leader', ['etcdctl put city oslo &'], 'applies', 2400],
-  'snapshot-transfer': ['follower', ['press More actions', 'choose Catch up'], 'sends .* snapshot', 7000],
   crash: [
     'leader',
     [
@@ -205,8 +178,6 @@ for (const [name, [steps, from, ms]] of Object.entries(DB_STRIPS))
  */
 const WAL_STRIPS = {
   append: [['etcdctl put city oslo &'], 'appends', [200, 250, 250, 500, 1100, 500, 1200]],
-  rotation: [['press WAL rotation'], 'segment is full,', [2500, 1600, 1200, 900, 1000, 700, 1500]],
-  snapshot: [['press A snapshot'], 'takes a snapshot', [500, 1100, 600, 600, 700, 900, 1300]],
   purge: [[...puts(21), 'seek 29.99s'], 'deletes', [700, 900, 300, 400, 300, 500, 700]],
   crash: [
     [
@@ -280,7 +251,6 @@ const strand = (count) => [
  */
 const LOGS_STRIPS = {
   commit: [['press Write a key'], 'token', [900, 700, 700, 900, 900, 1900, 700]],
-  vote: [['press A rejected vote'], 'message pre-vote', [350, 400, 900, 2300, 500, 900, 1800]],
   'older-term': [
     [
       ...strand(3),
@@ -344,6 +314,8 @@ const defaults = {
   theme: 'light',
   members: '5',
   captions: 'on',
+  frames: '8',
+  lang: 'en',
   out: 'test-results/filmstrips',
 }
 const { values, positionals } = parseArgs({
@@ -358,7 +330,8 @@ const browser = await chromium.launch({ executablePath: await findBrowser(consol
 mkdirSync(values.out, { recursive: true })
 for (const name of positionals.length > 0 ? positionals : Object.keys(STRIPS)) {
   const path = join(values.out, `${name}-${values.size}-${values.theme}-${values.members}.png`)
-  await saveSheet(await shoot(STRIPS[name]), path)
+  const [, kind, id] = /^(demo|what-if)-(.+)/.exec(name) ?? []
+  await saveSheet(await (id === undefined ? shoot(STRIPS[name]) : shootDemo(id, kind === 'what-if')), path)
   console.log(path)
 }
 await browser.close()
@@ -430,6 +403,37 @@ async function shoot({ steps, from, ms, inside, focus, view = 'cluster', maxMemb
   }
   await page.close()
   return frames
+}
+
+/** Plays a demo from a fresh playground, and returns frames at even intervals up to its held frame. */
+async function shootDemo(id, isWhatIf) {
+  const intervalMs = 500
+  const page = await browser.newPage({ viewport: { width, height }, hasTouch: width < 600 })
+  await page.goto(`${site.url}#demo=${id}&theme=${values.theme}&lang=${values.lang}`)
+  await page.waitForFunction(() => window.etcdscope?.drawn().demo != null)
+  if (isWhatIf) {
+    const whatIf = page.getByRole('button', { name: /^(What if|如果)/ })
+    await page.locator('[data-position]').last().dispatchEvent('click')
+    await whatIf.click()
+    await whatIf.waitFor({ state: 'detached' })
+  }
+  const area = values.captions === 'off' ? { clip: await page.getByTestId('stage').boundingBox() } : {}
+  const frames = []
+  for (let [isHeld, lastCaption] = [false, '']; !isHeld;) {
+    const drawn = await page.evaluate(async (wait) => {
+      if (window.etcdscope?.drawn().demo?.held === false) window.etcdscope.play()
+      await new Promise((resolve) => setTimeout(resolve, wait))
+      window.etcdscope?.pause()
+      return window.etcdscope?.drawn()
+    }, intervalMs)
+    if (drawn?.caption !== lastCaption)
+      console.log(`${(frames.length * intervalMs) / 1000} s  ${drawn?.caption}`)
+    ;[isHeld, lastCaption] = [drawn?.demo?.held !== false, drawn?.caption ?? '']
+    frames.push(await page.screenshot(area))
+  }
+  await page.close()
+  const count = Math.min(frames.length, Number(values.frames))
+  return Array.from({ length: count }, (_, i) => frames[Math.round((i * (frames.length - 1)) / (count - 1))])
 }
 
 /** Presses a button, or its item in the action bar's menu if a phone has no room for it. */

@@ -62,7 +62,7 @@ export function* samplePlayback(
   const head = new Playhead()
   head.jump(reset.pos)
   const segments = run.segmentsFor(opened)
-  head.updatePacing(segments, recording, true)
+  head.updatePacing(segments, recording, 'all')
   const viewMs = (at: number): number => head.viewMs(at)
   for (; head.exact() < to; head.advance(stepMs, 'auto', 1, to)) {
     state = applyPlayheadPos(state, head.pos())

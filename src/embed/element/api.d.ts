@@ -224,6 +224,8 @@ export interface DrawnFrame {
   readonly stage: DrawnMark['box'] | null
   /** The things on the stage in paint order, followed by those in a story's figure. */
   readonly marks: readonly DrawnMark[]
+  /** The demo that is playing, or null. `held` is true on its last frame. */
+  readonly demo: { readonly id: string; readonly held: boolean } | null
 }
 
 export interface DrawnMark {

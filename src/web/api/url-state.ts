@@ -20,6 +20,7 @@ import { EMPTY_URL_HASH_PARAMS, type UrlHashParams, formatUrlHash } from '../ses
 import { MAX_STORY_STEP } from '../../embed/element/frame-url.ts'
 import { PLAYGROUND_VIEWS, type PlaygroundView } from '../../embed/element/playground.ts'
 import { EMBEDDED_PLAYGROUNDS } from '../../model/recording/embedded-playgrounds.ts'
+import { DEMO_IDS } from '../../model/steps/demos.ts'
 import { LANGS } from '../../base/lang.ts'
 import { storyRefFromUrlHash, getPage, parseRoute, listPages } from '../session/pages.ts'
 
@@ -139,7 +140,7 @@ export function resolveRunFromUrlHash(state: UrlHashState): {
     state.embed === null &&
     !getPage(parseRoute(state).page).isSideBySide &&
     storyRefFromUrlHash(state) === null
-  const startsSettled = state.panel === 'members' || (isPlayground && !isCustom)
+  const startsSettled = state.panel === 'members' || state.demo !== null || (isPlayground && !isCustom)
   const playground = state.embed?.playground
   const at = state.at ?? (startsSettled || playground !== undefined ? PLAYGROUND_START_POS : null)
   if (!isCustom) {
@@ -224,6 +225,7 @@ const KEY_PARSERS: Readonly<Record<string, KeyParser>> = {
   by: keyParser(ok, (draft, value) => (draft.author = value)),
   revealed: keyParser(parsePosInRun, (draft, value) => (draft.revealedAt = value)),
   tour: keyParser(ok, (draft, value) => (draft.tour = value.match(/[a-z-]{1,30}/g)?.slice(0, 50) ?? [])),
+  demo: keyParser(oneOf(DEMO_IDS), (draft, value) => (draft.demo = value)),
   scene: keyParser(parseName, (draft, value) => (draft.scene = value)),
   playlist: keyParser(parseNames, (draft, value) => (draft.playlist = value)),
   lesson: keyParser(parseName, (draft, value) => (draft.lesson = value)),

@@ -1,11 +1,13 @@
 import { type ReactNode, use } from 'react'
 
-import { useApp, useStorySelector } from '../session/session-context.tsx'
+import { useApp, useStepSelector, useStorySelector } from '../session/session-context.tsx'
 import type { StoryMachineState } from '../session/machines/story-machine.ts'
 import { getStoryMode } from '../session/machines/story-state.ts'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { CaptionBar } from '../ui/captions/CaptionBar.tsx'
 import { CaptionAreaToolPrompt } from '../ui/stage/CaptionToolPrompt.tsx'
+import { DemoStrip } from '../ui/show-me/DemoStrip.tsx'
+import { useWhyCard } from '../ui/kit/why-context.tsx'
 import { Notices } from './Notices.tsx'
 import { useIsSimpleLayout } from './story-layers.ts'
 import { LinePrompt } from '../ui/stage/close-up/LinePrompt.tsx'
@@ -42,9 +44,12 @@ function DefaultCaption({ armed }: { readonly armed: boolean }) {
   const isInTour = useApp(({ view }) => view.tour !== null)
   // Live narration uses terms that the introductory lessons have not taught yet.
   const isSimple = useIsSimpleLayout()
+  const isInDemo = useStepSelector(({ context }) => context.sequence?.kind === 'demo')
+  // The caption bar has room for a why-card.
+  const hasWhyCard = useWhyCard().target !== null
   const liveNarration = (
     <>
-      <CaptionBar />
+      {isInDemo && !hasWhyCard ? <DemoStrip /> : <CaptionBar />}
       {armed && <CaptionAreaToolPrompt />}
       <LinePrompt />
     </>

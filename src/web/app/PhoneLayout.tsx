@@ -10,7 +10,7 @@ import { ActionBar } from '../ui/actions/ActionBar.tsx'
 import { StageFooter } from '../ui/stage/StageFooter.tsx'
 import { useHasActionBar } from '../ui/stage/use-stage-controls.ts'
 import { useBackgroundPlayback } from '../ui/stage/use-background-playback.ts'
-import { ShowMe } from '../ui/show-me/ShowMe.tsx'
+import { ShowMeSheet } from '../ui/show-me/ShowMe.tsx'
 import { Header } from './Header.tsx'
 import { SidePanelBody } from './SidePanelBody.tsx'
 import { TimelineFooter } from './TimelineFooter.tsx'
@@ -104,7 +104,7 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
       </main>
       {hasActions && page === 'playground' && !hasSheet && (
         <aside className={styles.showMe} aria-label={t('showMe.title')}>
-          <ShowMe />
+          <ShowMeSheet />
         </aside>
       )}
       <section

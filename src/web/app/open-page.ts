@@ -1,6 +1,7 @@
 import { PUBLIC_API_EVENT_NAMES, installPublicApi } from '../api/js-api.ts'
 import { servePostMessageApi } from '../api/post-message.ts'
 import { createSession } from '../session/create-session.ts'
+import { selectDemo } from '../session/player/step-machine.ts'
 import { PRIVATE_DATA_OPEN_MESSAGE, type Session } from '../session/session.ts'
 import { saveGuideProgress } from '../session/store/progress.ts'
 import { readBrowserStorage } from '../session/store/browser-storage.ts'
@@ -28,7 +29,7 @@ export function createSessionFromUrl(): Session {
     play: first.play,
     speed: first.url.speed ?? 'auto',
   })
-  const api = installPublicApi(session, window, drawn)
+  const api = installPublicApi(session, window, () => drawn(session))
   trackProgress(session)
   syncStageLayersToStory(session)
   startRouter(session, first)
@@ -44,9 +45,14 @@ export function createSessionFromUrl(): Session {
 }
 
 /** Reads the caption and the picture from the page. */
-function drawn(): DrawnFrame {
+function drawn({ player }: Session): DrawnFrame {
   const caption = document.querySelector('[data-narration]')?.textContent?.trim() ?? ''
-  return { caption, stage: captureStageBox(), marks: captureDrawnItems() }
+  return {
+    caption,
+    stage: captureStageBox(),
+    marks: captureDrawnItems(),
+    demo: selectDemo(player.getSnapshot()),
+  }
 }
 
 /** Saves how far the user has come in each story of the guide. */

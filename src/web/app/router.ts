@@ -181,7 +181,7 @@ async function apply(
     // The previous story must not react to the new run.
     story.send({ type: 'LEAVE' })
     session.setView(view)
-    session.setSpeed(url.speed ?? 'auto')
+    session.chooseSpeed(url.speed ?? 'auto')
   }
   // The worker answers in order, but a story reads the attempt from the store, so the attempt must arrive first.
   const isAttempt = route.page === 'story' && route.resumes
@@ -213,6 +213,7 @@ async function apply(
     else session.pause()
   }
   verifyLinkFingerprint(session, url)
+  if (url.demo !== null && route.page === 'playground') await session.playDemo(url.demo)
 }
 
 /** Returns a function that stops watching, and returns true if the user has not pressed anything since this call. */

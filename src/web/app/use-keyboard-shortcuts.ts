@@ -33,7 +33,7 @@ export function useKeyboardShortcuts(onHelp: () => void): void {
     }
     // The tour has a single button and no playback controls.
     if (session.store.getState().view.tour?.endedAtAction === null) return
-    const storyAction = storyKey(event)
+    const storyAction = storyKey(event) ?? demoKey(event)
     if (storyAction !== null) {
       event.preventDefault()
       return storyAction()
@@ -86,8 +86,6 @@ export function useKeyboardShortcuts(onHelp: () => void): void {
       now.matches('revealed')
     )
       return null
-    const press = (key: string) => (): void =>
-      document.querySelector<HTMLElement>(`[aria-keyshortcuts=${key}]`)?.click()
     const next = press('ArrowRight')
     if (event.key === 'PageDown') return next
     // The user's changes would be lost with the story, so Escape does not close it either.
@@ -98,6 +96,13 @@ export function useKeyboardShortcuts(onHelp: () => void): void {
     if (/^[1-9]$/.test(event.key) && isAwaitingQuizAnswer(now) && embed?.clip === undefined)
       return () => story.send({ type: 'ANSWER', answer: Number(event.key) - 1 })
     return null
+  }
+
+  const demoKey = ({ key }: KeyboardEvent): (() => void) | null => {
+    if (session.player.getSnapshot().context.sequence?.kind !== 'demo') return null
+    if (key === 'ArrowRight' || key === 'PageDown') return press('ArrowRight')
+    if (key === 'ArrowLeft' || key === 'PageUp') return press('ArrowLeft')
+    return key === 'Escape' ? press(key) : null
   }
 
   const historyKey = (event: KeyboardEvent): void => {
@@ -152,6 +157,11 @@ export function useKeyboardShortcuts(onHelp: () => void): void {
       removeEventListener('keydown', onKeyDown)
     }
   }, [])
+}
+
+/** Returns a function that presses the button with a shortcut. */
+function press(key: string): () => void {
+  return () => document.querySelector<HTMLElement>(`[aria-keyshortcuts=${key}]`)?.click()
 }
 
 function isLetter(event: KeyboardEvent): boolean {

@@ -1,6 +1,7 @@
 import type { ClusterStateClaim } from '../../model/claims/claim.ts'
 import type { WhyCardRuleId } from '../../model/claims/why-card.ts'
 import type { CaptionedEventKind } from '../../model/events/event-specs.ts'
+import type { StepCaptionFacts } from '../../model/steps/captions.ts'
 import type { GlossaryTermId } from '../../model/story/terms.ts'
 import type { TranslatedCatalog, Catalogs } from './catalog.ts'
 import type { GlossaryEntry } from './en/glossary.ts'
@@ -18,6 +19,7 @@ import type {
   EventCaptionTemplate,
   StateClaimTemplate,
   NotableEventLabels,
+  StepCaptionTable,
   TourCaptionTemplate,
 } from './text-part.ts'
 import type { StoryWording } from './story-wording.ts'
@@ -29,6 +31,8 @@ export interface LanguagePack {
   readonly catalogs: { readonly [A in keyof Catalogs]: TranslatedCatalog<Catalogs[A]> }
   /** Captions for trace events. Those for `input` events are in `inputs`. */
   readonly captions: { readonly [K in Exclude<CaptionedEventKind, 'input'>]: EventCaptionTemplate<K> }
+  /** Captions for the steps of demos, the tour and planned actions. */
+  readonly steps: StepCaptionTable<StepCaptionFacts>
   readonly tourCaptions: Readonly<Record<keyof typeof tourCaptions, TourCaptionTemplate>>
   readonly notableEventLabels: NotableEventLabels
   readonly invariants: Readonly<Record<string, string>>

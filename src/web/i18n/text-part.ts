@@ -60,6 +60,9 @@ export type EventCaptionTable = { readonly [K in TraceEventKind]?: EventCaptionT
 /** Text template for a fact. Unlike an event caption, it never returns null. */
 export type StateClaimTemplate<F> = (fact: BrandedCaptionData<F>) => readonly RichTextPart[]
 
+/** Caption templates for steps, given the facts `F` of each by key. */
+export type StepCaptionTable<F> = { readonly [K in keyof F]: StateClaimTemplate<F[K]> }
+
 /** Caption template for a step of the tour. `value` formats one of the step's values from the run. */
 export type TourCaptionTemplate = (
   value: (name: string, options?: { readonly capitalize: boolean }) => readonly RichTextPart[],

@@ -11,7 +11,8 @@ import type { WalRecordPlace } from './mark.ts'
 import type { SelectableStageItem } from './selection.ts'
 import type { OpenedMember, StoragePart, StorageStep } from '../../model/protocol/view/storage.ts'
 import type { CutawayHalf } from './inside/cutaway.ts'
-import type { PlanTopic } from '../../model/protocol/view/plan.ts'
+import type { MessageType } from '../../model/pb/raftpb.ts'
+import type { DemoId } from '../../model/steps/demos.ts'
 
 /** How to draw the stage. Plain data that does not change with the playhead, so it can be sent to the paint worker. */
 export interface StageOptions {
@@ -32,12 +33,18 @@ export interface StageOptions {
   readonly isStill: boolean
   /** Whether to draw a card for a client that has sent nothing. */
   readonly showsIdleClients: boolean
-  /** The Show me topic that is playing. Its messages stand out, and background requests recede. */
-  readonly demo?: PlanTopic | null
+  /** Set during a demo. */
+  readonly demo?: DemoOptions | null
   /** Set to show one member from the inside. */
   readonly inside?: InsideOptions | undefined
   /** Set to show the Logs view. Never set together with `inside`. */
   readonly logs?: LogsOptions | undefined
+}
+
+export interface DemoOptions {
+  readonly id: DemoId
+  /** The types of Raft message to draw, or null for all. */
+  readonly messages: readonly MessageType[] | null
 }
 
 export interface LogsOptions {

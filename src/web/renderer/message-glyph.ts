@@ -122,7 +122,7 @@ export function describeMessage(flight: Flight, frame: Frame): MessageStyle | nu
     }
     case 'MsgHeartbeat':
       if (flight.reads) return ifAll({ shape: 'tag', text: t('stillLeader') })
-      if (frame.demo === 'heartbeats') return { shape: 'tag', text: t('heartbeat'), isColored: true }
+      if (frame.demo?.id === 'heartbeats') return { shape: 'tag', text: t('heartbeat'), isColored: true }
       return has('heartbeat') ? { shape: 'dot', isResponse: false } : null
     case 'MsgHeartbeatResp':
       return ifAll(

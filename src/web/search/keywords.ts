@@ -1,22 +1,29 @@
 import type { WhyCardRuleId } from '../../model/claims/why-card.ts'
-import type { ShowMeTopic } from '../../model/protocol/view/plan.ts'
+import type { DemoId } from '../../model/steps/demos.ts'
 
 /*
  * Search phrases for results that are not guide pages, separated by commas. The synonym table maps Chinese queries to
  * the same tokens.
  */
 
-const SHOW_ME_KEYWORDS: Readonly<Record<ShowMeTopic, string>> = {
+const SHOW_ME_KEYWORDS: Readonly<Record<DemoId, string>> = {
   heartbeats: 'heartbeats, heartbeat animation, election timer',
   election: 'election, leader election animation, raft animation',
   'rejected-vote': 'rejected vote, rejected vote animation',
   commit: 'commit, log replication animation',
-  revisions: 'revision history, revisions, MVCC animation',
-  rotation: 'WAL rotation, rotation, WAL animation',
+  'add-member': 'add a member animation',
+  'replace-member': 'replace a member animation',
+  'catch-up': 'catch up by snapshot',
+  'read-the-past': 'read the past',
+  compaction: 'compaction animation',
+  purge: 'purge animation',
+  'crash-recovery': 'crash recovery animation',
+  'revision-history': 'revision history, revisions, MVCC animation',
+  'wal-rotation': 'WAL rotation, rotation, WAL animation',
   snapshot: 'snapshot, snapshot animation',
 }
 
-/** The views that a result can open: Show me topics, pages, the stage's views and the Details panels. */
+/** The views that a result can open: demos, pages, the stage's views and the Details panels. */
 export const VIEW_KEYWORDS = {
   ...SHOW_ME_KEYWORDS,
   inside: 'inside view, look inside a member, internals, architecture, storage layout',

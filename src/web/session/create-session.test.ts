@@ -420,7 +420,7 @@ test('a watched line is abandoned if the run changes, and times out if it never 
   await session.undo()
   await settled()
   expect(left.value).toEqual({ stdout: '', stderr: '', exit: 130 })
-  session.setSpeed(100)
+  session.chooseSpeed(100)
   const from = session.playhead()
   const late = trackPromise(session.runLine('etcdctl watch a', true))
   await settled()

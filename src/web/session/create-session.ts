@@ -13,13 +13,14 @@ import { formatMomentUrlHash, formatStoryUrlHash } from './store/share-state.ts'
 import { FramePlayer, type MainRunPlayhead } from './playback/frame-player.ts'
 import { uiModesMachine, selectPlaybackMode } from './machines/modes.ts'
 import { NoticePublisher } from './notice-board.ts'
-import { PlanPlayer } from './plan-player.ts'
+import { createPlannedActionMethods } from './planned-actions.ts'
+import { createStepPlayer } from './player/step-player.ts'
 import { watchUserActivity } from './user-activity.ts'
 import { createRunMutationMethods } from './run-controls.ts'
 import { WorkerRunManager } from './run-client.ts'
 import type { SessionOptions } from './session-options.ts'
 import { PRIVATE_DATA_OPEN_MESSAGE, type Session } from './session.ts'
-import { createStoryActor } from './story-player.ts'
+import { createStoryActor } from './story-actor.ts'
 import { createPlayheadMethods } from './time-controls.ts'
 import { createViewStateMethods } from './view-controls.ts'
 import { createPageNavigator } from './navigation.ts'
@@ -88,13 +89,14 @@ export function createSession(options: SessionOptions): Session {
   })
   const controls = createRunMutationMethods(store, frames, run, modes, notices, recording)
   const viewMethods = createViewStateMethods(store, modes)
-  const plans = new PlanPlayer(store, frames, run, modes, notices, viewMethods.lookInside)
-  const story = createStoryActor(store, frames, run, modes, client)
-  const navigation = createPageNavigator(store, story, saveRun, (next, at) => {
+  const player = createStepPlayer(store, frames, run, modes, notices)
+  const story = createStoryActor(store, frames, run, modes, client, player)
+  const navigation = createPageNavigator(store, story, player, saveRun, (next, at) => {
     const loaded = run.load(next, at ?? null)
     if (store.getState().view.motion === 'full') modes.send({ type: 'PLAY' })
     return loaded
   })
+  player.start()
   story.start()
   void run.open(options.recording, options.at, options.undo)
 
@@ -102,13 +104,11 @@ export function createSession(options: SessionOptions): Session {
     store,
     modes,
     story,
-    ...createPlayheadMethods(frames, run, modes),
-    frame: (nowMs) => {
-      plans.beforeFrame(nowMs)
-      frames.frame(nowMs)
-    },
+    player,
+    ...createPlayheadMethods(frames, run, modes, player),
+    frame: (nowMs) => frames.frame(nowMs),
     ...controls,
-    ...plans.methods,
+    ...createPlannedActionMethods(store, frames, run, modes, notices, player),
     ...navigation,
     ...viewMethods,
     queryPanel: async <Q extends PanelQuery>(query: Q, moment?: Pos) => {
@@ -165,6 +165,7 @@ export function createSession(options: SessionOptions): Session {
       stopFollowingView()
       modesSubscription.unsubscribe()
       story.stop()
+      player.stop()
       if (mainSession === undefined) modes.stop()
       client.disconnect()
     },

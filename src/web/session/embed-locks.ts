@@ -33,7 +33,8 @@ export function withEmbedLocks(session: Session): Session {
     act: (input) => act(() => session.act(input)),
     addMember: (options) => act(() => session.addMember(options)),
     removeMember: (member, options) => act(() => session.removeMember(member, options)),
-    showMe: (topic) => act(() => session.showMe(topic)),
+    actOnStorage: (action, member) => act(() => session.actOnStorage(action, member)),
+    playDemo: (id) => act(() => session.playDemo(id)),
     setTraffic: (on) => act(() => session.setTraffic(on)),
     sendForm: () => act(() => session.sendForm()),
     runLine: (text, watch, typed) =>

@@ -11,6 +11,7 @@ import type { Recording } from '../../model/recording/recording.ts'
 import { FULL_DETAIL_LEVEL } from '../../model/protocol/view/layers.ts'
 import type { StoryUrlRef } from '../../model/story/source.ts'
 import type { StoryActor } from './machines/story-machine.ts'
+import type { StepActor } from './player/step-machine.ts'
 import { LEARN_ROUTE, PLAYGROUND_ROUTE, type Route } from './route.ts'
 import type { AppState, UiViewState } from './store/app-state.ts'
 import { routeToStoryPage, type PageSpec, getPage } from './pages.ts'
@@ -57,6 +58,7 @@ interface StoryOrigin {
 export function createPageNavigator(
   store: StoreApi<AppState>,
   story: StoryActor,
+  player: StepActor,
   saveRun: () => () => Promise<void>,
   play: (recording: Recording, at?: Pos) => Promise<void>,
 ): PageNavigator {
@@ -76,6 +78,7 @@ export function createPageNavigator(
   }
 
   const showPage = (route: Route, isNewRun = false): void => {
+    player.send({ type: 'CLOSE' })
     store.setState(({ route: from, visit, view }) => ({
       route,
       visit: isNewRun || !isSameHistoryEntry(from, route) ? visit + 1 : visit,

@@ -2,7 +2,7 @@ import { afterEach, expect, test } from 'vitest'
 
 import { spawnInProcessWorker } from '../../../tests/support/in-process-worker.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
-import type { ShowMeTopic } from '../../model/protocol/view/plan.ts'
+import type { DemoId } from '../../model/steps/demos.ts'
 import { parseRecording } from '../../model/recording/recording-parse.ts'
 import {
   DEFAULT_RECORDING,
@@ -53,14 +53,14 @@ function watchFor(matches: (event: TraceEvent) => boolean): () => boolean {
 const isStaleLogRejection = (event: TraceEvent): boolean =>
   event.kind === 'vote' && event.reason === 'stale-log'
 
-test.each<[ShowMeTopic, (event: TraceEvent) => boolean]>([
+test.each<[DemoId, (event: TraceEvent) => boolean]>([
   ['election', ({ kind }) => kind === 'campaign'],
   ['rejected-vote', isStaleLogRejection],
   ['commit', (event) => event.kind === 'committed' && event.leads],
 ])('Show me %s is on screen within 10 seconds, and is one undo step', async (topic, matches) => {
   await open({ play: false, speed: 10 })
   const hasHappened = watchFor(matches)
-  await session.showMe(topic)
+  await session.playDemo(topic)
   const ms = await playUntil(hasHappened)
   expect(ms).toBeGreaterThan(1000)
   expect(ms).toBeLessThan(10_000)
@@ -71,20 +71,20 @@ test.each<[ShowMeTopic, (event: TraceEvent) => boolean]>([
   expect(session.recording()).toEqual(DEFAULT_RECORDING)
 })
 
-test.each<[ShowMeTopic, (event: TraceEvent) => boolean]>([
-  ['revisions', (event) => event.kind === 'client-done' && event.what.verb === 'get'],
-  ['rotation', (event) => event.kind === 'wal-cut' && event.member === 'n3'],
+test.each<[DemoId, (event: TraceEvent) => boolean]>([
+  ['revision-history', (event) => event.kind === 'client-done' && event.what.verb === 'get'],
+  ['wal-rotation', (event) => event.kind === 'wal-cut' && event.member === 'n3'],
   ['snapshot', (event) => event.kind === 'snapshot-saved' && event.member === 'n3'],
 ])(
   'Show me %s opens the leader, and plays its event at normal speed within 15 seconds',
   async (topic, matches) => {
     await open()
     const hasHappened = watchFor(matches)
-    await session.showMe(topic)
+    await session.playDemo(topic)
     expect(state().view.inside).toBe('n3')
     expect(await playUntil(hasHappened)).toBeLessThan(15_000)
     expect(session.clock().tempo).toBe(1)
-    await session.showMe('commit')
+    await session.playDemo('commit')
     expect(state().view.inside).toBeNull()
   },
 )
@@ -92,7 +92,7 @@ test.each<[ShowMeTopic, (event: TraceEvent) => boolean]>([
 test('the wait for a purge is fast-forwarded with a notice, and the purge itself is not', async () => {
   await open({ view: { inside: 'n1' } })
   const isPurged = watchFor((event) => event.kind === 'purged' && event.member === 'n1')
-  await session.showMe('snapshot')
+  await session.playDemo('snapshot')
   await playUntil(() => state().notice?.text.includes('30 seconds') === true)
   expect(await playUntil(isPurged)).toBeLessThan(6000)
   // The purge is on screen during its hold, and not in a later batch of steps.
@@ -123,7 +123,7 @@ test('leaving the inside view does not move a run that is being loaded', async (
 
 test('Show me heartbeats slows playback down, and one Undo takes back its cut link', async () => {
   await open()
-  await session.showMe('heartbeats')
+  await session.playDemo('heartbeats')
   expect(await playUntil(() => session.clock().tempo < 0.5)).toBeLessThan(3000)
   expect(state().view.demo).toBe('heartbeats')
   expect(await playUntil(() => state().view.demo === null)).toBeGreaterThan(10_000)
@@ -139,7 +139,7 @@ test('Show me heartbeats slows playback down, and one Undo takes back its cut li
 
 test('a pause during a fast-forward does not end it', async () => {
   await open()
-  await session.showMe('purge')
+  await session.playDemo('purge')
   await playUntil(
     () => state().notice?.text.includes('Fast-forwarding') === true && session.playhead() > 12_000_000,
   )
@@ -151,7 +151,7 @@ test('a pause during a fast-forward does not end it', async () => {
 
 test('a console line during Show me heartbeats does not leave the link cut', async () => {
   await open()
-  await session.showMe('heartbeats')
+  await session.playDemo('heartbeats')
   await playUntil(() => state().moment?.world.links.cuts.length === 1)
   await session.runLine('etcdctl put a 1', false)
   expect(
@@ -164,14 +164,14 @@ test('a console line during Show me heartbeats does not leave the link cut', asy
 
 test('with reduced motion, Show me goes to the event and stays paused', async () => {
   await open({ view: { motion: 'reduced' } })
-  await session.showMe('rejected-vote')
+  await session.playDemo('rejected-vote')
   expect(state().moment?.events.slice(-5).some(isStaleLogRejection)).toBe(true)
   expect(selectPlaybackMode(session.modes.getSnapshot())).toBe('paused')
 })
 
 test('acting during a plan drops its remaining inputs, its notice and its speed', async () => {
   await open()
-  await session.showMe('rejected-vote')
+  await session.playDemo('rejected-vote')
   await playUntil(() => state().notice !== null)
   await session.act({ kind: 'heal' })
   await playUntil(() => state().notice === null)

@@ -7,6 +7,7 @@ import type { World } from '../../model/protocol/view/world.ts'
 import type { AppState } from './store/app-state.ts'
 import { createCoarseWorldSelector, memoizeWorldIgnoringTimers } from './store/stable-world.ts'
 import type { UiModesSnapshot } from './machines/modes.ts'
+import type { StepMachineState } from './player/step-machine.ts'
 import type { Session } from './session.ts'
 import type { StoryMachineState } from './machines/story-machine.ts'
 
@@ -56,6 +57,11 @@ export function useUiModeSelector<T>(selector: (snapshot: UiModesSnapshot) => T)
 /** Subscribes to a value of the story machine, which tracks the open scene or lesson. */
 export function useStorySelector<T>(selector: (snapshot: StoryMachineState) => T): T {
   return useSelector(useSession().story, selector)
+}
+
+/** Subscribes to a value of the step machine, which plays demos, the tour and the steps of stories. */
+export function useStepSelector<T>(selector: (snapshot: StepMachineState) => T): T {
+  return useSelector(useSession().player, selector)
 }
 
 /** Returns true if the embed's `lock` forbids changing the run. */

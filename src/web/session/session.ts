@@ -7,7 +7,8 @@ import type { Recording } from '../../model/recording/recording.ts'
 import type { UserError } from '../../model/recording/user-error.ts'
 import type { AppState } from './store/app-state.ts'
 import type { UiModesActor } from './machines/modes.ts'
-import type { PlannedActionMethods } from './plan-player.ts'
+import type { PlannedActionMethods } from './planned-actions.ts'
+import type { StepActor } from './player/step-machine.ts'
 import type { RunMutationMethods } from './run-controls.ts'
 import type { StoryActor } from './machines/story-machine.ts'
 import type { PlayheadMethods } from './time-controls.ts'
@@ -33,6 +34,8 @@ export interface Session
    * `useStorySelector`.
    */
   readonly story: StoryActor
+  /** The state machine that plays steps. Components read it with `useStepSelector`. */
+  readonly player: StepActor
 
   /** Advances playback. Called once per animation frame with a monotonic time in milliseconds. */
   frame(nowMs: number): void

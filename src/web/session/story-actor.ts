@@ -1,7 +1,7 @@
-import { createActor, fromCallback, fromPromise } from 'xstate'
+import { createActor, fromCallback, fromPromise, waitFor } from 'xstate'
 import type { StoreApi } from 'zustand/vanilla'
 
-import { comparePos, type Pos } from '../../model/position.ts'
+import { comparePos } from '../../model/position.ts'
 import type { PlayedStoryCaption } from '../../model/story/story.ts'
 import type { WorkerClient } from './worker-client.ts'
 import type { UiModesActor } from './machines/modes.ts'
@@ -20,7 +20,7 @@ import {
   type StoryMoment,
 } from './machines/story-state.ts'
 import type { FramePlayer } from './playback/frame-player.ts'
-import { playUntil } from './playback/play-to.ts'
+import type { StepActor, StepMachineState } from './player/step-machine.ts'
 import type { WorkerRunManager } from './run-client.ts'
 import type { AppState } from './store/app-state.ts'
 import { sideViewToViewState } from './store/side-view-state.ts'
@@ -28,14 +28,12 @@ import type { StoryLoaderDeps } from './story-loader.ts'
 
 /** Maximum time in milliseconds to play to the next story step. Longer stretches are sped up. */
 const MAX_STEP_PLAYBACK_MS = { cluster: 7000, inside: 11_000 }
-/** Minimum time in milliseconds allotted to the remainder when playback overruns its budget. */
-const MIN_REMAINING_MS = 900
 /** The states in which a story is at one of its steps or on the way to one. */
 const NARRATED_STATES = ['seeking', 'here', 'rewinding', 'playing'] as const
 
 /**
- * Creates the story actor with its side effects: simulating pages in the worker, seeking to steps and playing between
- * them.
+ * Creates the story actor with its side effects: simulating pages in the worker, and handing each step to the step
+ * player.
  */
 export function createStoryActor(
   store: StoreApi<AppState>,
@@ -43,65 +41,36 @@ export function createStoryActor(
   run: WorkerRunManager,
   modes: UiModesActor,
   client: WorkerClient,
+  player: StepActor,
 ): StoryActor {
-  /** The story run loaded last, and the recording that the store held right after loading it. */
-  let loaded: { readonly run: string; readonly as: string } | null = null
-  const recording = (): string => JSON.stringify(store.getState().run.recording)
-  /** Returns whether the session still shows this story run, unmodified by the user. */
-  const isLoaded = (staged: StoryMoment['run']): boolean =>
-    loaded?.run === JSON.stringify(staged.recording) && loaded.as === recording()
-
-  /** Resolves once the member that the next caption shows is open. Opening it later would move the playhead back. */
-  const memberOpened = async (): Promise<void> => {
+  /** Has the player show or play the way to a moment. Resolves to whether it rests there. */
+  const goTo = async (
+    type: 'OPEN' | 'SHOW',
+    { run: { recording }, pos, from }: StoryMoment,
+    signal: AbortSignal,
+  ): Promise<boolean> => {
     // The view follows the story only after the story has started this move.
     await Promise.resolve()
-    await run.settled()
-  }
-
-  /** Shows a story's run at `pos`. Once `signal` aborts, the run on screen may be the user's again, so it is left alone. */
-  const show = async ({ run: staged }: StoryMoment, pos: Pos, signal: AbortSignal): Promise<void> => {
-    modes.send({ type: 'PAUSE' })
-    await memberOpened()
-    if (signal.aborted) return
-    if (isLoaded(staged) && comparePos(frames.currentPos(), pos) <= 0) {
-      if (!frames.jump(pos)) await run.seek({ kind: 'pos', pos })
-      return
-    }
-    // Reload the run, so that stepping back also discards what was played after that point.
-    await run.load(staged.recording, pos)
-    loaded = { run: JSON.stringify(staged.recording), as: recording() }
+    if (signal.aborted) return false
+    const maxMs = MAX_STEP_PLAYBACK_MS[store.getState().view.inside === null ? 'cluster' : 'inside']
+    const beats = [{ until: pos.at, minMs: 0, maxMs }]
+    const sequence = {
+      kind: 'story',
+      steps: [{ recording, from: from ?? pos, to: pos, beats, caption: null, view: null }],
+    } as const
+    player.send({ type, sequence })
+    const isOver = (now: StepMachineState): boolean =>
+      now.context.sequence !== sequence || now.matches('resting')
+    return (await waitFor(player, isOver, { signal })).context.sequence === sequence
   }
 
   const walk = async (moment: StoryMoment, signal: AbortSignal): Promise<StoryAdvanceResult> => {
     const { pos, from } = moment
-    if (from === null || comparePos(from, pos) >= 0 || store.getState().view.motion === 'reduced') {
-      await show(moment, pos, signal)
-      return 'shown'
-    }
-    await memberOpened()
-    if (signal.aborted) return 'left'
-    // A quiz answer may have switched runs or moved ahead since the previous step.
-    if (!isLoaded(moment.run) || comparePos(frames.currentPos(), pos) > 0) await show(moment, from, signal)
-    if (signal.aborted) return 'left'
-    const end =
-      performance.now() + MAX_STEP_PLAYBACK_MS[store.getState().view.inside === null ? 'cluster' : 'inside']
-    const hurry = (): void => {
-      const leftMs = frames.viewMs(pos.at) - frames.viewMs(frames.micros())
-      frames.setSpeedBoost(Math.max(1, leftMs / Math.max(MIN_REMAINING_MS, end - performance.now())))
-    }
-    hurry()
-    // Do not pause at invariant violations, since the story describes them itself.
-    frames.setIgnoreViolations(true)
-    const timer = setInterval(hurry, 100)
-    const arrived = await playUntil(store, modes, () => frames.pos(), pos, signal).finally(() => {
-      clearInterval(timer)
-      frames.setSpeedBoost(1)
-      frames.setIgnoreViolations(false)
-    })
-    if (!arrived || signal.aborted) return 'left'
-    await show(moment, pos, signal)
+    const { motion, embed } = store.getState().view
+    const isStill = from === null || comparePos(from, pos) >= 0 || motion === 'reduced'
+    if (!(await goTo(isStill ? 'SHOW' : 'OPEN', moment, signal))) return 'left'
     // An embed's steps are short, so a quick press of Next there is meant as Next.
-    return store.getState().view.embed === null ? 'played' : 'shown'
+    return isStill || embed !== null ? 'shown' : 'played'
   }
 
   /** The Markdown parser and the guide's pages are loaded with the first story. */
@@ -129,13 +98,13 @@ export function createStoryActor(
       },
       actors: {
         load: fromPromise<LoadedStory, StoryLoadRequest>(({ input }) => stage(input)),
-        seek: fromPromise<unknown, StoryMoment>(({ input, signal }) => show(input, input.pos, signal)),
+        seek: fromPromise<unknown, StoryMoment>(({ input, signal }) => goTo('SHOW', input, signal)),
         playTo: fromPromise<StoryAdvanceResult, StoryMoment>(({ input, signal }) => walk(input, signal)),
         watchPlayhead: fromCallback<StoryMachineEvent, StoryMoment>(({ sendBack }) => {
-          const here = frames.pos()
-          return store.subscribe(() => {
-            if (comparePos(frames.pos(), here) !== 0) sendBack({ type: 'DIVERGE' })
+          const subscription = player.subscribe((now) => {
+            if (!now.matches('resting')) sendBack({ type: 'DIVERGE' })
           })
+          return () => subscription.unsubscribe()
         }),
         checkGoal: fromCallback<StoryMachineEvent, LoadedStory>(({ input, sendBack }) => {
           let isOver = false
@@ -154,7 +123,10 @@ export function createStoryActor(
       },
     }),
   )
-  actor.subscribe((now) => frames.setNarrated(NARRATED_STATES.some((state) => now.matches(state))))
+  actor.subscribe((now) => {
+    const isNarrated = NARRATED_STATES.some((state) => now.matches(state))
+    if (!isNarrated && player.getSnapshot().context.sequence?.kind === 'story') player.send({ type: 'CLOSE' })
+  })
   syncViewWithStory(actor, store)
   syncStoryLanguage(actor, store, stage)
   return actor

@@ -6,6 +6,7 @@ import type { PlayheadClock } from './playback/clock.ts'
 import type { FramePlayer } from './playback/frame-player.ts'
 import type { UiModesActor } from './machines/modes.ts'
 import type { WorkerRunManager } from './run-client.ts'
+import type { StepActor } from './player/step-machine.ts'
 import { ScrubSeekQueue } from './playback/scrubber.ts'
 
 /** Session methods that move or read the playhead. */
@@ -27,11 +28,12 @@ export interface PlayheadMethods {
   play(speed?: PlaybackSpeed): void
   pause(): void
   toggle(): void
-  setSpeed(speed: PlaybackSpeed): void
+  /** Applies the speed that the user has chosen. */
+  chooseSpeed(speed: PlaybackSpeed): void
   /** Sets the user's factor on the automatic pace, clamped to between 0.25 and 4. */
   setTempo(factor: number): void
   /** Applies a temporary extra factor to the automatic pace, to shorten a wait. Pass 1 to reset. */
-  setSpeedBoost(factor: number): void
+  hurry(factor: number): void
   /** Suspends playback while the user reads something. Returns a function that releases the hold. */
   hold(): () => void
   /** Pauses playback and moves `n` steps of the given unit, backward if negative. */
@@ -55,6 +57,7 @@ export function createPlayheadMethods(
   frames: FramePlayer,
   run: WorkerRunManager,
   modes: UiModesActor,
+  player: StepActor,
 ): PlayheadMethods {
   const seekPos = (pos: Pos): Promise<unknown> => run.seek({ kind: 'pos', pos })
   /** Settles after all seeks so far. A relative move waits for it, so that it starts where they end. */
@@ -71,14 +74,14 @@ export function createPlayheadMethods(
     atViewMs: (ms) => frames.atViewMs(ms),
 
     play: (speed) => {
-      if (speed !== undefined) frames.setSpeed(speed)
+      if (speed !== undefined) player.send({ type: 'SPEED', speed })
       modes.send({ type: 'PLAY' })
     },
     pause: () => modes.send({ type: 'PAUSE' }),
     toggle: () => modes.send({ type: 'TOGGLE' }),
-    setSpeed: (speed) => frames.setSpeed(speed),
+    chooseSpeed: (speed) => player.send({ type: 'SPEED', speed }),
     setTempo: (factor) => frames.setTempo(factor),
-    setSpeedBoost: (factor) => frames.setSpeedBoost(factor),
+    hurry: (factor) => player.send({ type: 'HURRY', factor }),
     hold: () => {
       let isHeld = true
       modes.send({ type: 'HOLD' })

@@ -244,7 +244,7 @@ export function ReceivedAssignmentStrip({ children, withNotices }: AuthoringStri
   useEffect(() => () => useStashedAttempt.setState({ text: '', recording: null }), [])
   const back = async (): Promise<void> => {
     session.pause()
-    session.setSpeed('auto')
+    session.chooseSpeed('auto')
     await session.load(recording, until ?? useStashedAttempt.getState().at)
     useStashedAttempt.setState({ recording: null })
   }

@@ -26,7 +26,7 @@ export function DrillScreen({ children }: { readonly children: ReactNode }) {
     session.play(1)
     return () => {
       session.pause()
-      session.setSpeed('auto')
+      session.chooseSpeed('auto')
     }
   }, [session, isActive])
   if (drill !== null && revealedAt !== null)

@@ -31,7 +31,7 @@ export function useIncidentReplay({ drill, revealedAt }: FinishedDrill): () => v
     )
       return
     session.pause()
-    session.setSpeed('auto')
+    session.chooseSpeed('auto')
   }, [session, now, revealedAt.at])
   return () => replay()
 }

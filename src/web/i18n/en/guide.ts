@@ -51,7 +51,7 @@ export const guideTexts = {
   isRight: 'Correct:',
   isWrong: 'Incorrect:',
   answerIs: 'The answer:',
-  replay: 'Play it again',
+  replay: 'Replay',
   countDisks: (p: { write: string | null; n: number }) =>
     `${p.n === 0 ? 'Not on disk yet' : 'On disk'}${p.write === null ? '' : `: ${p.write}`}`,
   countKnown: (p: { name: string }) => `. Filled: ${p.name} knows it.`,
@@ -74,7 +74,6 @@ export const guideTexts = {
   again: 'Start over',
   answers: 'Answers',
   chooseAnswer: 'Choose an answer',
-  replayClip: 'Replay',
   readOn: 'More',
   reasoning: 'Explanation',
   whatIf: 'What if…?',

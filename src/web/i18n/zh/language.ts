@@ -24,6 +24,9 @@ import { processInputTexts } from './inputs/process.ts'
 import { raftInputTexts } from './inputs/raft.ts'
 import { locale } from './locale.ts'
 import { phrases } from './phrases.ts'
+import { actionStepCaptions } from './steps/action.ts'
+import { clusterStepCaptions } from './steps/cluster.ts'
+import { storageStepCaptions } from './steps/storage.ts'
 import { storyWording } from './story.ts'
 import { tourCaptions } from './tour.ts'
 
@@ -43,6 +46,7 @@ export const texts: LanguagePack = {
     violation: violationCaption,
     vote: voteCaption,
   },
+  steps: { ...actionStepCaptions, ...clusterStepCaptions, ...storageStepCaptions },
   tourCaptions,
   notableEventLabels,
   invariants: INVARIANT_DESCRIPTIONS,

@@ -121,14 +121,14 @@ const ASSIGNMENT_TRANSITIONS = {
  * State machine for the user's progress through a story. The `narrating` tag means the caption matches the displayed moment,
  * and `attempting` that the user is working on an assignment.
  *
- * `story-player.ts` provides the side effects: `load` simulates the page, `seek` seeks to a moment, `playTo` plays to
- * one, `watchPlayhead` reports when the user moves away, `checkGoal` checks the goal, and `play` starts playback.
+ * `story-actor.ts` provides the side effects: `load` simulates the page, `seek` and `playTo` have the step player go to a
+ * moment, `watchPlayhead` reports when the user moves away, `checkGoal` checks the goal, and `play` starts playback.
  */
 export const storyMachine = setup({
   types: TYPES,
   actors: {
     load: fromPromise<LoadedStory, StoryLoadRequest>(() =>
-      Promise.reject(new Error('the story player must provide this actor')),
+      Promise.reject(new Error('the story actor must provide this actor')),
     ),
     seek: fromPromise<unknown, StoryMoment>(() => Promise.resolve()),
     playTo: fromPromise<StoryAdvanceResult, StoryMoment>(() => Promise.resolve('shown')),

@@ -1,5 +1,6 @@
 import type { SimMicros } from '../../../model/position.ts'
 import type { PlaybackSpeed } from '../store/app-state.ts'
+import type { HoldKinds } from './playhead.ts'
 
 /**
  * Snapshot of the playhead's position and motion at one frame, from which another thread can extrapolate it for a
@@ -14,10 +15,9 @@ export interface PlayheadClock {
   readonly isAdvancing: boolean
   readonly speed: PlaybackSpeed
   readonly tempo: number
-  /** End of the simulated time, which the playhead does not pass. */
+  /** End of the simulated time or of the step that is playing, which the playhead does not pass. */
   readonly limit: SimMicros
-  /** Whether the pacing includes holds at key events (docs/pacing.md). */
-  readonly hasHolds: boolean
+  readonly holds: HoldKinds
   /**
    * The instant at which the playhead last stood paused with zero phase, or null. It stays set until the next jump.
    * That instant is drawn in its settled state, and resuming from it skips its hold.

@@ -17,7 +17,7 @@ import { findNewViolationFrame, findStepInFrames } from './frame-search.ts'
 import { SimulationLookAhead } from './look-ahead.ts'
 import { isPlayheadAdvancing, selectPlaybackMode, type UiModesActor } from '../machines/modes.ts'
 import { PlaybackSpeedReporter } from './pace-reporter.ts'
-import { Playhead } from './playhead.ts'
+import { Playhead, type HoldKinds } from './playhead.ts'
 
 /**
  * Cap in milliseconds on the time between two animation frames, so that playback does not jump after the tab has slept.
@@ -36,6 +36,14 @@ export interface MainRunPlayhead {
   speed(): number
 }
 
+/** The limits within which the step player lets the playhead move. */
+export interface PlaybackDirection {
+  /** The time at which the playhead stops, whose fraction is the phase of a hold. */
+  readonly until: number
+  /** `inside` holds only while a member is open, for a story, which has its own stops. */
+  readonly holds: 'motion' | 'inside'
+}
+
 /** If the main playhead is further than this beyond the simulated time, seek instead of playing to catch up. */
 const MAX_CATCH_UP_MICROS = 2_000_000
 
@@ -49,8 +57,8 @@ export class FramePlayer {
   private readonly pacing: PlaybackSpeedReporter
   private lastFrameMs: number | null = null
   private lastPaceMs = -Infinity
-  private ignoresViolations = false
-  private isNarrated = false
+  private direction: PlaybackDirection | null = null
+  private readonly moveListeners = new Set<() => void>()
   private restedAt: SimMicros | null = null
   private memoryFullAt: SimMicros | null = null
 
@@ -95,7 +103,7 @@ export class FramePlayer {
         speed,
         tempo: 1,
         limit: run.simulatedTo,
-        hasHolds: false,
+        holds: 'none',
         restedAt,
       }
     }
@@ -105,8 +113,8 @@ export class FramePlayer {
       isAdvancing: this.moves(),
       speed: playback.speed,
       tempo: this.pacing.tempo,
-      limit: run.simulatedTo,
-      hasHolds: this.hasHolds(),
+      limit: this.limit(),
+      holds: this.holds(),
       restedAt: this.restedAt,
     }
   }
@@ -128,13 +136,14 @@ export class FramePlayer {
     this.updatePacing()
     if (this.mainPlayhead !== null) this.follow(this.mainPlayhead.clock().at, run.simulatedTo)
     else if (this.moves()) {
-      if (this.head.exact() === this.restedAt && this.restedAt < run.simulatedTo && this.hasHolds())
-        this.head.setTime(this.restedAt + LAST_PHASE)
-      this.head.advance(ms, playback.speed, this.pacing.tempo, run.simulatedTo)
+      if (this.head.exact() === this.restedAt && this.restedAt < this.limit() && this.holds() !== 'none')
+        this.head.setTime(Math.min(this.restedAt + LAST_PHASE, this.limit()))
+      this.head.advance(ms, playback.speed, this.pacing.tempo, this.limit())
       this.publishMoment()
       if (this.head.micros() >= MAX_RUN_MICROS) this.onRunEnd('run-ends')
       else if (this.head.micros() >= (this.memoryFullAt ?? Infinity)) this.onRunEnd('memory-full')
     }
+    for (const listener of this.moveListeners) listener()
     this.keepAhead()
     const isHolding = this.pacing.runningPace().reason === 'holding'
     if (nowMs - this.lastPaceMs >= PACE_EVERY_MS || isHolding !== (playback.pace.reason === 'holding')) {
@@ -159,15 +168,21 @@ export class FramePlayer {
     this.pacing.setBoost(factor)
   }
 
-  /** Sets whether playback continues past an invariant violation instead of pausing. */
-  setIgnoreViolations(ignore: boolean): void {
-    this.ignoresViolations = ignore
+  /** Puts the playhead under the step player's control, or with null releases it. It then ignores invariant violations. */
+  direct(direction: PlaybackDirection | null): void {
+    this.direction = direction
+    this.updatePacing()
   }
 
-  /** Sets whether a story is narrating. A story has its own stops, so playback holds only for the motions inside a member. */
-  setNarrated(isNarrated: boolean): void {
-    this.isNarrated = isNarrated
-    this.updatePacing()
+  /** Lets a directed playhead advance up to `until`. */
+  extendTo(until: number): void {
+    if (this.direction !== null) this.direction = { ...this.direction, until }
+  }
+
+  /** Calls `listener` after every animation frame and every reset. Returns a function that stops that. */
+  onMove(listener: () => void): () => void {
+    this.moveListeners.add(listener)
+    return () => this.moveListeners.delete(listener)
   }
 
   /** Moves to the fractional time `at` if the playhead is already at the start of that instant. */
@@ -233,10 +248,11 @@ export class FramePlayer {
     if (reset.epoch < this.store.getState().run.epoch && reset.reason !== 'load') return
     this.publishPosition()
     this.jumpHead(reset.pos)
-    this.head.updatePacing(reset.segments, reset.recording, this.hasHolds())
+    this.head.updatePacing(reset.segments, reset.recording, this.holds())
     this.ahead.restart(reset.pos, false)
     this.memoryFullAt = null
     this.store.setState((state) => applyRunReset(state, reset))
+    for (const listener of this.moveListeners) listener()
     this.keepAhead()
     this.pacing.publish()
   }
@@ -249,16 +265,19 @@ export class FramePlayer {
 
   private updatePacing(): void {
     const { run } = this.store.getState()
-    this.head.updatePacing(run.segments, run.recording, this.hasHolds())
+    this.head.updatePacing(run.segments, run.recording, this.holds())
   }
 
-  private hasHolds(): boolean {
+  private holds(): HoldKinds {
     const { playback, view } = this.store.getState()
-    return (
-      playback.speed === 'auto' &&
-      (!this.isNarrated || view.inside !== null) &&
-      view.tour?.endedAtAction !== null
-    )
+    if (playback.speed !== 'auto' || view.tour?.endedAtAction === null) return 'none'
+    if (this.direction?.holds === 'inside') return view.inside === null ? 'none' : 'all'
+    return this.direction?.holds ?? 'all'
+  }
+
+  /** Returns the time that the playhead must not pass. */
+  private limit(): number {
+    return Math.min(this.store.getState().run.simulatedTo, this.direction?.until ?? Infinity)
   }
 
   private jumpHead(to: Pos): void {
@@ -301,7 +320,7 @@ export class FramePlayer {
     const after = applyPlayheadPos(before, this.head.pos())
     // Between two steps, only `publishPosition` updates the store.
     if (after.moment === before.moment) return
-    const violation = this.ignoresViolations ? null : findNewViolationFrame(before, after)
+    const violation = this.direction !== null ? null : findNewViolationFrame(before, after)
     if (violation === null) {
       this.store.setState(after)
       return

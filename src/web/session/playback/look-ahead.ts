@@ -3,7 +3,7 @@ import type { Pos, SimMicros } from '../../../model/position.ts'
 
 const SECOND = 1_000_000
 /** Maximum speed, in simulated seconds per real second, at which the worker sends every step. */
-export const MAX_UNBATCHED_SPEED = 2
+const MAX_UNBATCHED_SPEED = 2
 
 /**
  * Keeps the worker simulating ahead of the playhead by at least max(1 simulated second, 0.3 s × speed). Each request
@@ -33,12 +33,6 @@ export class SimulationLookAhead {
     this.requestedTo = playhead.at + Math.round(1.5 * ahead)
     this.client.watch({ playhead, until: this.requestedTo, grain })
   }
-}
-
-/** Returns the highest speed for the next `ms` of real time at which no batched frame ends up more than `micros` ahead of now. */
-export function maxSpeedWithin(micros: SimMicros, ms: number): number {
-  const fastest = Math.min(micros / (0.45 * SECOND + 1000 * ms), (micros - 1.5 * SECOND) / (1000 * ms))
-  return Math.max(MAX_UNBATCHED_SPEED, fastest)
 }
 
 /**

@@ -7,6 +7,9 @@ import type { PlaybackPace, PlaybackSpeed } from '../store/app-state.ts'
 /** The minimum progress in simulated microseconds per ms of playback, which is far slower than the longest hold. */
 const MIN_PROGRESS = 1e-5
 
+/** The holds that the pacing includes (docs/pacing.md). `motion` leaves out the time to read live captions. */
+export type HoldKinds = 'none' | 'motion' | 'all'
+
 /**
  * The playback position in simulated time. It keeps fractions of a microsecond, so that slow motion accumulates. During
  * a hold, the fraction is the presentation phase: the part of the hold that has passed.
@@ -17,7 +20,7 @@ export class Playhead {
   private pacing: PlaybackPacing | null = null
   private pacedBy: readonly PacingSegment[] | null = null
   private pacedFor: Recording | null = null
-  private hasHolds = false
+  private holds: HoldKinds = 'none'
 
   micros(): SimMicros {
     return Math.floor(this.at)
@@ -69,13 +72,14 @@ export class Playhead {
   }
 
   /** Updates the automatic pacing from new segments. Cheap if nothing has changed. */
-  updatePacing(segments: readonly PacingSegment[], recording: Recording | null, hasHolds: boolean): void {
-    const isSame = segments === this.pacedBy && recording === this.pacedFor && hasHolds === this.hasHolds
+  updatePacing(segments: readonly PacingSegment[], recording: Recording | null, holds: HoldKinds): void {
+    const isSame = segments === this.pacedBy && recording === this.pacedFor && holds === this.holds
     if (recording === null || isSame) return
-    this.hasHolds = hasHolds
+    this.holds = holds
     this.pacedBy = segments
     this.pacedFor = recording
-    this.pacing = segments.length === 0 ? null : buildPlaybackPacing(segments, recording, 1, hasHolds)
+    const paced = holds === 'motion' ? segments.map(withoutReadingTime) : segments
+    this.pacing = segments.length === 0 ? null : buildPlaybackPacing(paced, recording, 1, holds !== 'none')
   }
 
   viewMs(at: SimMicros): number {
@@ -90,4 +94,8 @@ export class Playhead {
   private pacedTimeAfter(ms: number): number {
     return Math.max(this.atViewMs(this.viewMs(this.at) + ms), this.at + ms * MIN_PROGRESS)
   }
+}
+
+function withoutReadingTime(segment: PacingSegment): PacingSegment {
+  return { ...segment, keyEvents: segment.keyEvents.map((keyEvent) => ({ ...keyEvent, readMs: 0 })) }
 }

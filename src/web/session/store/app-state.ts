@@ -17,8 +17,7 @@ import type { PlaygroundView } from '../../../embed/element/playground.ts'
 import type { Route } from '../route.ts'
 import type { TimeStretch } from '../../../model/protocol/view/sequence.ts'
 import type { StorageStep } from '../../../model/protocol/view/storage.ts'
-import type { InsideOptions, LogsOptions } from '../../renderer/input.ts'
-import type { PlanTopic } from '../../../model/protocol/view/plan.ts'
+import type { DemoOptions, InsideOptions, LogsOptions } from '../../renderer/input.ts'
 
 /**
  * State of the app store: data from the worker and the user's view settings. It holds nothing derived and nothing that
@@ -51,6 +50,8 @@ export interface RunState {
   /** The user's own actions in this run. */
   readonly userActions: readonly UndoPoint[]
   readonly redoable: boolean
+  /** Whether the last action displaced later ones, to which an undo returns. */
+  readonly hasLeftBranch: boolean
   /** The input removed by the last undo, as long as it can be redone. */
   readonly undone: Input | null
   /** The user's latest action in this run, for the "n2 crashed · Undo" line. */
@@ -183,7 +184,7 @@ export interface UiViewState {
   readonly half: InsideOptions['half']
   /** The read or compaction line that the user is moving, or null. */
   readonly line: InsideOptions['line']
-  /** The key that the story's step is about, which the worker must list, or null. */
+  /** The key that the current step is about, which the worker must list, or null. */
   readonly storyKey: string | null
   readonly panel: PanelId
   /**
@@ -210,8 +211,8 @@ export interface UiViewState {
   readonly showsSideView: boolean
   readonly embed: EmbedSettings | null
   readonly invited: boolean
-  /** The Show me topic whose plan is playing, or null. */
-  readonly demo: PlanTopic | null
+  /** How to draw the current step of a demo, or null outside one. */
+  readonly demo: DemoOptions | null
   /** State of the first-visit tour, or null when there is no tour. */
   readonly tour: TourState | null
   /** State of the on-call drill, or null. While `covered`, the stage is hidden and the user cannot seek. */

@@ -29,6 +29,7 @@ const EMPTY_RUN_STATE: RunState = {
   undoable: false,
   userActions: [],
   redoable: false,
+  hasLeftBranch: false,
   undone: null,
   lastAction: null,
   frames: [],

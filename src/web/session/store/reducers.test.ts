@@ -92,6 +92,7 @@ function resetAt(pos: Pos, change: Partial<RunResetMessage> = {}): RunResetMessa
     undoable: false,
     acts: [],
     redoable: false,
+    hasLeftBranch: false,
     undone: null,
     pos,
     hash: 'h0',

@@ -43,6 +43,7 @@ export function applyRunReset(state: AppState, reset: RunResetMessage): AppState
     undoable: reset.undoable,
     userActions: reset.acts,
     redoable: reset.redoable,
+    hasLeftBranch: reset.hasLeftBranch,
     undone: reset.undone,
     lastAction: lastAction(before, reset),
     frames: [frame],
@@ -252,7 +253,7 @@ function lastAction(before: RunState, reset: RunResetMessage): RunState['lastAct
 function playedExtentOf({ recording, seenTo, branches }: RunState, reset: RunResetMessage): number {
   if (reset.reason === 'seek') return seenTo
   if (reset.reason === 'load') return 0
-  const known = reset.reason === 'redo' ? findAbandonedBranch(branches, reset.recording) : undefined
+  const known = reset.reason === 'act' ? undefined : findAbandonedBranch(branches, reset.recording)
   const fork = recording === null ? null : findRecordingDivergence(recording, reset.recording)
   return known?.seenTo ?? Math.min(seenTo, fork?.at ?? reset.pos.at)
 }

@@ -3,6 +3,7 @@ import type { Lang } from '../../../base/lang.ts'
 import { toBase64url } from '../../../base/base64url.ts'
 import { fromBinaryString } from '../../../base/binary-string.ts'
 import { encodeRecording } from '../../../model/recording/encode-recording.ts'
+import type { DemoId } from '../../../model/steps/demos.ts'
 import type { StoryUrlRef } from '../../../model/story/source.ts'
 import type { Pos } from '../../../model/position.ts'
 import {
@@ -45,6 +46,8 @@ export interface UrlHashParams {
   readonly revealedAt: Pos | null
   /** The steps of the tour that were shown, or null if the tour is not running. */
   readonly tour: readonly string[] | null
+  /** The demo to play on the run. */
+  readonly demo: DemoId | null
   readonly release: EtcdRelease | null
   readonly seed: number | null
   readonly members: number | null
@@ -80,6 +83,7 @@ export const EMPTY_URL_HASH_PARAMS: UrlHashParams = {
   author: null,
   revealedAt: null,
   tour: null,
+  demo: null,
   recording: null,
   scene: null,
   playlist: null,
@@ -128,6 +132,7 @@ export function formatUrlHash(state: UrlHashParams): string {
   add('by', state.author)
   add('revealed', state.revealedAt === null ? null : formatPos(state.revealedAt))
   add('tour', state.tour?.join(',') ?? null)
+  add('demo', state.demo)
   add('release', state.release)
   add('seed', state.seed)
   add('members', state.members)

@@ -2,7 +2,7 @@ import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import type { ClientRequest } from '../../../model/input/client-request.ts'
 import type { Input, Name } from '../../../model/input/input.ts'
 import { samplePair } from '../../../model/input/sample-pairs.ts'
-import type { INSIDE_ACTIONS } from '../../../model/protocol/view/plan.ts'
+import type { StorageAction } from '../../../model/protocol/view/plan.ts'
 import { isKeyComplete } from '../../../model/protocol/view/storage.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { selectStorage } from '../../session/inside-member.ts'
@@ -67,11 +67,11 @@ export function useInsideActions(name: Name) {
     filters: [],
     progressNotify: false,
   })
-  const plan = (id: (typeof INSIDE_ACTIONS)[number]): BarAction => ({
+  const plan = (id: StorageAction): BarAction => ({
     id,
     label: t(id),
     isDisabled: isStopped && id !== 'write-ten',
-    run: () => void session.showMe(id),
+    run: () => void session.actOnStorage(id, name),
   })
   const drag = (id: 'read' | 'compact'): BarAction => ({
     id,
@@ -87,7 +87,7 @@ export function useInsideActions(name: Name) {
     ...write('delete', t('delete', { key }), () => ({ verb: 'del', key })),
     shortLabel: key.length > MAX_SHORT_KEY_LENGTH ? t('deleteShort') : undefined,
   }
-  const [purge, tornWrite, fillPage] = [plan('purge'), plan('torn-write'), plan('fill-page')]
+  const [tornWrite, fillPage] = [plan('torn-write'), plan('fill-page')]
   const { lookUp, compactAll, defragment } = useDbActions(name, ask)
   return {
     power: {
@@ -102,7 +102,7 @@ export function useInsideActions(name: Name) {
     /** The actions that get buttons in each view. A phone has room for the first. The rest are in the menu's groups. */
     featured: {
       overview: [writeTen, read, compact],
-      wal: [writeTen, purge, tornWrite],
+      wal: [writeTen, tornWrite],
       revisions: [deleteKey, read, compact],
       db: [fillPage, lookUp, compactAll, defragment],
     } as const,
@@ -122,7 +122,7 @@ export function useInsideActions(name: Name) {
       ...(compacted > 1 ? [ask(t('watchCompacted'), watchFrom(compacted - 1))] : []),
       plan('lease'),
     ],
-    files: [fillPage, lookUp, compactAll, defragment, purge, plan('snapshot-transfer'), tornWrite],
+    files: [fillPage, lookUp, compactAll, defragment, tornWrite],
   }
 }
 

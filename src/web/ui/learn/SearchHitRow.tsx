@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 
-import { SHOW_ME_TOPICS } from '../../../model/protocol/view/plan.ts'
+import { DEMO_IDS } from '../../../model/steps/demos.ts'
 import type { SearchHit } from '../../search/documents.ts'
 import { RULE_KEYWORDS, type SearchViewId } from '../../search/keywords.ts'
 import { ETCD_MESSAGES } from '../../search/etcd-messages.ts'
@@ -167,8 +167,7 @@ function DescribedRow({
 function isViewInstalled(id: SearchViewId): boolean {
   const panels = PANEL_IDS.filter((panel) => getPanelComponent(panel) !== undefined)
   return (
-    ['teach', 'logs', 'inside', ...panels, ...SHOW_ME_TOPICS].includes(id) ||
-    findFeatureCommand(id) !== undefined
+    ['teach', 'logs', 'inside', ...panels, ...DEMO_IDS].includes(id) || findFeatureCommand(id) !== undefined
   )
 }
 
@@ -181,9 +180,9 @@ async function openView(session: Session, id: SearchViewId): Promise<void> {
   if (session.store.getState().view.tour !== null) await skipTour(session)
   await session.loaded()
   const panel = PANEL_IDS.find((one) => one === id)
-  const topic = SHOW_ME_TOPICS.find((one) => one === id)
+  const demo = DEMO_IDS.find((one) => one === id)
   if (panel !== undefined) session.setView({ panel })
-  else if (topic !== undefined) await session.showMe(topic)
+  else if (demo !== undefined) await session.playDemo(demo)
   else if (command !== undefined) command.run(session)
   else session.switchView(id === 'logs' ? id : 'inside')
 }

@@ -32,7 +32,7 @@ export function SequenceView() {
   const diagram = useRef<SequenceDiagramHandle>(null)
   const [selection, isDemo, isEmbedded, hasStretch, hasTools] = useApp(({ view }) => [
     view.selection,
-    view.demo === 'heartbeats',
+    view.demo?.id === 'heartbeats',
     view.embed !== null,
     view.stretch !== null,
     (view.embed?.controls ?? 'full') === 'full' && !view.present,

@@ -1,63 +1,92 @@
-import { useEffect, useId, useRef } from 'react'
+import { ChevronUp, X } from 'lucide-react'
+import { useId, useState } from 'react'
 
-import { INSIDE_TOPICS, SHOW_ME_TOPICS } from '../../../model/protocol/view/plan.ts'
+import { DEMO_GROUPS, type DemoGroup } from '../../../model/steps/demos.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { useActionsLocked, useApp, useSession } from '../../session/session-context.tsx'
-import type { AppState } from '../../session/store/app-state.ts'
-import { termColorStyle } from '../kit/term-colors.ts'
-import { useThrottledSelector } from '../kit/use-throttled-selector.ts'
-import { selectCurrentTopic } from './current-topic.ts'
+import controls from '../kit/controls.module.css'
+import { Dialog } from '../kit/Dialog.tsx'
 import styles from './ShowMe.module.css'
 
-/** The least time between two changes of the highlight, in milliseconds. */
-const HIGHLIGHT_EVERY_MS = 250
-/** Above this fixed speed, in simulated seconds per second, events are so brief that the highlight would blink. */
-const MAX_HIGHLIGHT_SPEED = 0.25
-
-/** Buttons that each bring about one event on the user's cluster. A button is highlighted while it plays or its event happens. */
+/** The rail beside the stage, which lists the demos. */
 export function ShowMe() {
   const t = useT('showMe')
-  const session = useSession()
   const titleId = useId()
-  const isDisabled = useActionsLocked()
-  const term = useApp(({ moment }) => moment?.world.cluster.term ?? 0)
-  const current = useThrottledSelector(selectHighlight, HIGHLIGHT_EVERY_MS)
-  const isInside = useApp(({ view }) => view.inside !== null)
-  const pills = useRef<HTMLDivElement>(null)
-  // On a phone, the row scrolls to the buttons of the current view.
-  useEffect(() => {
-    pills.current?.scrollTo({ left: isInside ? pills.current.scrollWidth : 0 })
-  }, [isInside])
   return (
-    <div className={styles.showMe} role="region" aria-labelledby={titleId} style={termColorStyle(term)}>
+    <div className={styles.rail} role="region" aria-labelledby={titleId}>
       <span id={titleId} className={styles.title}>
         {t('title')}
       </span>
-      <div ref={pills} className={styles.pills}>
-        {SHOW_ME_TOPICS.map((topic) => (
-          <button
-            key={topic}
-            type="button"
-            className={styles.pill}
-            data-first-inside={topic === INSIDE_TOPICS[0] || undefined}
-            aria-current={topic === current || undefined}
-            disabled={isDisabled}
-            onClick={() => {
-              session.select(null)
-              void session.showMe(topic)
-            }}
-          >
-            {t(topic)}
-          </button>
-        ))}
-      </div>
+      <DemoList />
     </div>
   )
 }
 
-function selectHighlight(state: AppState) {
-  // Other events occur on the way to the one that the user asked for.
-  if (state.view.demo !== null) return state.view.demo
-  const { reason, speed } = state.playback.pace
-  return reason === 'fixed' && speed > MAX_HIGHLIGHT_SPEED ? null : selectCurrentTopic(state)
+/** For a phone: a button that names the current demo, and opens the list in a sheet. */
+export function ShowMeSheet() {
+  const t = useT()
+  const [isOpen, setOpen] = useState(false)
+  const current = useApp(({ view }) => view.demo?.id)
+  const close = (): void => setOpen(false)
+  return (
+    <>
+      <button
+        type="button"
+        className={styles.opener}
+        aria-haspopup="dialog"
+        aria-label={t('showMe.title')}
+        onClick={() => setOpen(true)}
+      >
+        <b>{t('showMe.title')}</b>
+        <span>{current === undefined ? t('showMe.hint') : t(`showMe.${current}`)}</span>
+        <ChevronUp size={18} aria-hidden />
+      </button>
+      {isOpen && (
+        <Dialog
+          label={t('showMe.title')}
+          className={styles.sheet}
+          onClose={close}
+          onClick={({ target, currentTarget }) => target === currentTarget && close()}
+        >
+          <div role="region" aria-label={t('showMe.title')}>
+            <h2>
+              {t('showMe.title')}
+              <button type="button" className={controls.quiet} aria-label={t('showMe.close')} onClick={close}>
+                <X size={20} aria-hidden />
+              </button>
+            </h2>
+            <DemoList onChoose={close} />
+          </div>
+        </Dialog>
+      )}
+    </>
+  )
+}
+
+/** A button for each demo, by group. It is highlighted while its demo plays. */
+function DemoList({ onChoose }: { readonly onChoose?: () => void }) {
+  const t = useT('showMe')
+  const session = useSession()
+  const isDisabled = useActionsLocked()
+  const current = useApp(({ view }) => view.demo?.id)
+  return (Object.keys(DEMO_GROUPS) as DemoGroup[]).map((group) => (
+    <div key={group} className={styles.group} role="group" aria-label={t(group)}>
+      <span aria-hidden>{t(group)}</span>
+      {DEMO_GROUPS[group].map((id) => (
+        <button
+          key={id}
+          type="button"
+          className={styles.demo}
+          aria-current={id === current || undefined}
+          disabled={isDisabled}
+          onClick={() => {
+            onChoose?.()
+            void session.playDemo(id)
+          }}
+        >
+          {t(id)}
+        </button>
+      ))}
+    </div>
+  ))
 }

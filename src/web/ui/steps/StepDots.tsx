@@ -1,29 +1,36 @@
 import { useT } from '../../i18n/use-t.ts'
-import { useSession } from '../../session/session-context.tsx'
-import type { StoryNavItem } from './nav-items.ts'
-import styles from './StoryProgressBar.module.css'
+import styles from './StepDots.module.css'
 
-/**
- * Progress bar with a segment for each story step, or for each story of a playlist. Segments already seen are
- * clickable.
- */
-export function StoryProgressBar({ items }: { readonly items: readonly StoryNavItem[] }) {
+/** A step that the user can go to. */
+export interface StepDot {
+  /** Its name, or null to call it by its number. */
+  readonly name: string | null
+  /** Null while the step is out of reach. */
+  readonly go: (() => void) | null
+}
+
+/** Shows a dot for each step of a story, a demo or the tour, filled up to the `current` index. */
+export function StepDots({
+  steps,
+  current,
+}: {
+  readonly steps: readonly StepDot[]
+  readonly current: number
+}) {
   const t = useT('guide')
-  const session = useSession()
-  const here = items.findIndex(({ isCurrent }) => isCurrent)
-  if (items.length === 0) return null
+  if (steps.length === 0) return null
   return (
-    <ol className={styles.steps} aria-label={t('steps')}>
-      {items.map(({ id, name, isCurrent, event }, index) => (
-        <li key={id}>
+    <ol className={styles.dots} aria-label={t('steps')}>
+      {steps.map(({ name, go }, index) => (
+        <li key={index}>
           <button
             type="button"
-            data-position={isCurrent ? 'here' : index < here ? 'before' : 'after'}
-            aria-current={isCurrent ? 'step' : undefined}
-            aria-label={name ?? t('step', { n: index + 1, of: items.length })}
+            data-position={index === current ? 'here' : index < current ? 'before' : 'after'}
+            aria-current={index === current ? 'step' : undefined}
+            aria-label={name ?? t('step', { n: index + 1, of: steps.length })}
             title={name ?? undefined}
-            disabled={name === null}
-            onClick={() => event(session)}
+            disabled={go === null}
+            onClick={go ?? undefined}
           />
         </li>
       ))}

@@ -1,5 +1,3 @@
-import { RotateCcw } from 'lucide-react'
-
 import { getStoryTitle } from '../../i18n/story-texts.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { hasLayer } from '../../../model/protocol/view/layers.ts'
@@ -14,6 +12,7 @@ import type { Guide } from '../../../model/story/guide.ts'
 import { VERIFIED_RELEASES_BY_STORY } from '../../../model/story/verified-releases.ts'
 import { storyRefToPageName, pageNameToStoryRef } from '../../../model/story/source.ts'
 import controls from '../kit/controls.module.css'
+import { ReplayButton } from '../steps/StepButtons.tsx'
 import { CaptionFigure } from './CaptionFigure.tsx'
 import { askRandomQuestion } from './story-navigation.ts'
 import { FollowUpQuestionsButton } from './FollowUpsButton.tsx'
@@ -51,13 +50,7 @@ export function CaptionExtras({
       {!isEmbedded && !isAwaitingQuizAnswer(now) && (
         <div className={styles.more}>
           {wasPlayed && !isMotionReduced && !isEnd && (
-            <button
-              type="button"
-              className={controls.button}
-              onClick={() => session.story.send({ type: 'REPLAY' })}
-            >
-              <RotateCcw size={15} aria-hidden="true" /> {t('replay')}
-            </button>
+            <ReplayButton onClick={() => session.story.send({ type: 'REPLAY' })} />
           )}
           <FollowUpQuestionsButton context={context} />
           {isEnd && getOfferedQuizQuestionId(context) !== null && (

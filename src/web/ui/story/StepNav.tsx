@@ -1,4 +1,4 @@
-import { ArrowLeft, ArrowRight } from 'lucide-react'
+import { ArrowRight } from 'lucide-react'
 import { useEffect, useRef, type ReactNode } from 'react'
 
 import { getStoryTitle } from '../../i18n/story-texts.ts'
@@ -12,6 +12,7 @@ import { REQUIRED_QUIZ_STREAK } from '../../questions/question-ids.ts'
 import { isBugCatalog, type StoryUrlRef } from '../../../model/story/source.ts'
 import controls from '../kit/controls.module.css'
 import { isOverlayOpen } from '../kit/overlay.ts'
+import { BackButton, NextButton } from '../steps/StepButtons.tsx'
 import { findNextStory, goToPreviousStep, goToNextStep, findPreviousStory } from './story-navigation.ts'
 import styles from './StoryStrip.module.css'
 
@@ -68,7 +69,7 @@ export function StoryStepNav({
     onChoose !== null
       ? t('chooseAnswer')
       : replays
-        ? t('replayClip')
+        ? t('replay')
         : now.matches('failed') || (startsOver && clip === undefined)
           ? t('again')
           : now.matches('playing')
@@ -84,31 +85,23 @@ export function StoryStepNav({
                     : (parent?.back ?? t(nextLabelKey(after)))
   return (
     <div className={styles.stepNav}>
-      <button
-        type="button"
-        className={`${controls.button} ${styles.back}`}
-        aria-label={t('back')}
-        title={t('back')}
-        aria-keyshortcuts="ArrowLeft"
+      <BackButton
+        className={styles.back}
         disabled={
           story === null ||
           (step <= first && answer === null && !isRandomQuestion && before === null && onReread === null)
         }
         onClick={onReread ?? (() => goToPreviousStep(session, now, guide))}
-      >
-        <ArrowLeft size={24} aria-hidden="true" />
-      </button>
-      <button
+      />
+      <NextButton
         ref={next}
-        type="button"
-        className={`${controls.button} ${ready ? controls.solid : ''} ${styles.next}`}
-        aria-keyshortcuts="ArrowRight"
+        className={`${ready ? controls.solid : ''} ${styles.next}`}
         disabled={!ready}
         onClick={goOn}
       >
         {label}
         {label === t('next') && <ArrowRight size={22} strokeWidth={2.2} aria-hidden="true" />}
-      </button>
+      </NextButton>
       {isEmbedded && count > 1 && (
         <span
           className={styles.counter}

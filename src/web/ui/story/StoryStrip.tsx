@@ -3,17 +3,17 @@ import { useState, type ReactNode } from 'react'
 import { useT } from '../../i18n/use-t.ts'
 import { isAwaitingQuizAnswer } from '../../session/machines/story-machine.ts'
 import { getStoryMode, getCurrentStoryStep } from '../../session/machines/story-state.ts'
-import { useApp, useStorySelector } from '../../session/session-context.tsx'
+import { useApp, useSession, useStorySelector } from '../../session/session-context.tsx'
 import type { EmbedSettings } from '../../session/store/app-state.ts'
 import { useMediaQuery } from '../kit/use-media.ts'
+import { StepDots } from '../steps/StepDots.tsx'
 import { CaptionExtras } from './CaptionExtras.tsx'
 import { ExerciseStrip } from './ExerciseStrip.tsx'
 import { canShowCaptionFigure } from './can-show-figure.ts'
 import { FollowUpQuestionsButton } from './FollowUpsButton.tsx'
 import { LessonSummary } from './LessonSummary.tsx'
-import { buildStoryNavItems } from './nav-items.ts'
+import { buildStoryNavItems, type StoryNavItem } from './nav-items.ts'
 import { StoryCaption } from './StoryCaption.tsx'
-import { StoryProgressBar } from './StoryProgressBar.tsx'
 import styles from './StoryStrip.module.css'
 import { useGuideForNavigation } from './use-guide-for-navigation.ts'
 import { StoryStepNav } from './StepNav.tsx'
@@ -77,9 +77,20 @@ export function StoryStrip({ children }: { readonly children: ReactNode }) {
       </div>
       {canShowCaptionFigure(now) && <CaptionExtras now={now} guide={guide} />}
       {embed === null && nav}
-      {embed === null && <StoryProgressBar items={buildStoryNavItems(context, guide)} />}
+      {embed === null && <StoryDots items={buildStoryNavItems(context, guide)} />}
       <LessonSummary guide={guide} />
     </section>
+  )
+}
+
+/** Shows a dot for each step, or for each story of a playlist. Those already seen can be pressed. */
+function StoryDots({ items }: { readonly items: readonly StoryNavItem[] }) {
+  const session = useSession()
+  return (
+    <StepDots
+      steps={items.map(({ name, event }) => ({ name, go: name === null ? null : () => event(session) }))}
+      current={items.findIndex(({ isCurrent }) => isCurrent)}
+    />
   )
 }
 

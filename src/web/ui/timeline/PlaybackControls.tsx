@@ -212,7 +212,7 @@ export function SpeedRow() {
         className={controls.select}
         aria-label={t('timeline.speed')}
         value={String(choice)}
-        onChange={(event) => session.setSpeed(parseSpeed(event.target.value))}
+        onChange={(event) => session.chooseSpeed(parseSpeed(event.target.value))}
       >
         <option value="auto">{t('timeline.auto')}</option>
         {odd && <option value={String(choice)}>{formatPlaybackSpeed(choice)}</option>}

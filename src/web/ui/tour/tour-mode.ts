@@ -30,7 +30,7 @@ export function endTour(session: Session, keepCaption = false): void {
     half: null,
     tour: keepCaption ? last : null,
   })
-  session.setSpeed('auto')
+  session.chooseSpeed('auto')
 }
 
 /** Leaves the tour for the playground. Unless the user has written to the tour's cluster, opens the default one. */

@@ -102,7 +102,7 @@ export class TourPlayer {
   private write(client: Name, to: Name, word: string): Promise<void> {
     const { session } = this
     // Slow down first, so that the request is visible from the start.
-    session.setSpeed(0.02)
+    session.chooseSpeed(0.02)
     const request = { verb: 'put', key: word, value: '1' } as const
     return session.act({ kind: 'client', client, request, to: [to] })
   }
@@ -178,7 +178,7 @@ export class TourPlayer {
     const speed = Math.min(MAX_SPEED, Math.max(MIN_SPEED, wanted))
     const { speed: currentSpeed } = session.store.getState().playback
     if (typeof currentSpeed !== 'number' || Math.abs(speed - currentSpeed) > SPEED_TOLERANCE * currentSpeed)
-      session.setSpeed(speed)
+      session.chooseSpeed(speed)
   }
 
   /** Performs a step's action unless one is already running, since the action changes the step. */

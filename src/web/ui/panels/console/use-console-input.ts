@@ -55,8 +55,8 @@ export function useSubmitConsoleInput(
   )
   useEffect(() => {
     if (!isSlowPending) return
-    session.setSpeedBoost(PENDING_SPEED_FACTOR)
-    return () => session.setSpeedBoost(1)
+    session.hurry(PENDING_SPEED_FACTOR)
+    return () => session.hurry(1)
   }, [isSlowPending, session])
 
   return useCallback(

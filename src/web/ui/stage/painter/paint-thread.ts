@@ -78,9 +78,9 @@ export class PaintThread {
     const changed = Object.entries(now).filter(
       ([key, value]) => value !== this.sent[key as keyof PaintSettings],
     )
-    const { at, speed, tempo, hasHolds, restedAt, frameMs, limit } = session.clock()
+    const { at, speed, tempo, holds, restedAt, frameMs, limit } = session.clock()
     const { epoch } = session.store.getState().run
-    const key = [epoch, speed, tempo, hasHolds, restedAt, limit].join()
+    const key = [epoch, speed, tempo, holds, restedAt, limit].join()
     const { clip } = this
     const isValid =
       key === clip?.key && at >= clip.from && at <= clip.to && frameMs - clip.frameMs < 0.4 * CLIP_MS

@@ -35,7 +35,7 @@ export class StageAnimator {
     const settings = this.settings()
     if (clip === null || settings === null) return null
     const { clock, frames, events, flights, storage } = clip
-    head.updatePacing(settings.segments, settings.recording, clock.hasHolds)
+    head.updatePacing(settings.segments, settings.recording, clock.holds)
     head.setTime(clock.at)
     head.advance(Math.min(CLIP_MS, Math.max(0, nowMs - clock.frameMs)), clock.speed, clock.tempo, clock.limit)
     const at = head.exact()

@@ -1,0 +1,194 @@
+import { createActor, fromCallback, fromPromise } from 'xstate'
+import type { StoreApi } from 'zustand/vanilla'
+
+import { comparePos, posAtEndOfInstant, type Pos } from '../../../model/position.ts'
+import type { Recording } from '../../../model/recording/recording.ts'
+import type { Step } from '../../../model/steps/step.ts'
+import { formatStepCaption } from '../../i18n/step-caption.ts'
+import { partsToPlainText } from '../../i18n/text-part.ts'
+import { selectPlaybackMode, type UiModesActor } from '../machines/modes.ts'
+import type { NoticePublisher } from '../notice-board.ts'
+import type { FramePlayer } from '../playback/frame-player.ts'
+import type { WorkerRunManager } from '../run-client.ts'
+import { keepAwake } from '../sleep.ts'
+import type { AppState } from '../store/app-state.ts'
+import { stepMachine, type ActiveStep, type StepActor, type StepMachineEvent } from './step-machine.ts'
+import { timeBeats } from './step-timing.ts'
+import { stepViewToViewState } from './step-view.ts'
+
+/** The least real time in ms for the rest of a beat that has overrun, because its pacing was not known in advance. */
+const MIN_REMAINING_MS = 900
+/** A smaller relative change of speed is ignored, because each change sends the paint worker a new clip. */
+const SPEED_TOLERANCE = 0.05
+
+/** Creates the step machine with its side effects. This is the only module that sets the playback speed. */
+export function createStepPlayer(
+  store: StoreApi<AppState>,
+  frames: FramePlayer,
+  run: WorkerRunManager,
+  modes: UiModesActor,
+  notices: NoticePublisher,
+): StepActor {
+  /** The recording of a step that was loaded last, and the one that the store held right after loading it. */
+  let loaded: { readonly wanted: string; readonly stored: string } | null = null
+  const storedRecording = (): string => JSON.stringify(store.getState().run.recording)
+  /** Returns whether the session shows a step's run, unmodified by the user. */
+  const isLoaded = (recording: Recording | null): boolean =>
+    recording === null ||
+    (loaded?.wanted === JSON.stringify(recording) && loaded.stored === storedRecording())
+
+  /** Stops the playhead and switches to a step's view. Resolves once its member is open, which would move the playhead. */
+  const prepare = async ({ sequence, step }: ActiveStep): Promise<void> => {
+    frames.direct({ until: frames.clock().at, holds: sequence.kind === 'story' ? 'inside' : 'motion' })
+    // A story sets its view after it has started this move, and no state may change during a transition.
+    await Promise.resolve()
+    const messages = step.view !== null && 'messages' in step.view ? step.view.messages : null
+    const demo = sequence.kind === 'demo' ? { id: sequence.id, messages } : null
+    if (sequence.kind !== 'story')
+      store.setState(({ view }) => ({
+        view: { ...view, ...(step.view && stepViewToViewState(step.view)), demo },
+      }))
+    await run.settled()
+  }
+
+  const moveTo = async ({ recording }: Step, to: Pos): Promise<void> => {
+    const pos = { at: Math.floor(to.at), seq: to.seq }
+    if (recording !== null && !(isLoaded(recording) && comparePos(frames.currentPos(), pos) <= 0)) {
+      // Reload the run, so that stepping back also discards what was played after that point.
+      await run.load(recording, pos)
+      loaded = { wanted: JSON.stringify(recording), stored: storedRecording() }
+    } else if (!frames.jump(pos)) await run.seek({ kind: 'pos', pos })
+    frames.seekPhase(to.at)
+  }
+
+  /** Once `signal` aborts, the run on screen may be the user's again, so it is left alone. */
+  const show = async (active: ActiveStep, end: 'from' | 'to', signal: AbortSignal): Promise<void> => {
+    // Playback resumes first, because an instant at which it stands paused is drawn already finished.
+    modes.send({ type: end === 'to' ? 'PAUSE' : 'PLAY' })
+    await prepare(active)
+    if (!signal.aborted) await moveTo(active.step, active.step[end])
+  }
+
+  const play = async (active: ActiveStep, signal: AbortSignal): Promise<boolean> => {
+    const { sequence, step } = active
+    await prepare(active)
+    if (signal.aborted) return false
+    // A quiz answer may have switched runs or moved ahead since the previous step.
+    if (
+      !isLoaded(step.recording) ||
+      (step.recording !== null && comparePos(frames.currentPos(), step.to) > 0)
+    )
+      await moveTo(step, step.from)
+    // Opening a member starts the current hold over.
+    if (frames.clock().at < step.from.at) await moveTo(step, step.from)
+    if (signal.aborted) return false
+    if (sequence.kind === 'story') modes.send({ type: 'PLAY' })
+    const dismissNotice = sequence.kind === 'action' ? announce(step) : () => undefined
+    const allowSleep = keepAwake()
+    try {
+      for (const index of step.beats.keys()) if (!(await playBeat(step, index, signal))) return false
+      return true
+    } finally {
+      allowSleep()
+      dismissNotice()
+    }
+  }
+
+  /** Plays one beat in its allotted time. Resolves to false if the user acts or seeks out of it first. */
+  const playBeat = async (step: Step, index: number, signal: AbortSignal): Promise<boolean> => {
+    const until = step.beats[index]?.until ?? step.to.at
+    const inputs = identifyInputs(store.getState())
+    let [last, elapsedMs, boost] = [frames.clock().at, 0, 0]
+    const hasArrived = await new Promise<boolean>((resolve) => {
+      const update = (): void => {
+        const state = store.getState()
+        const { at } = frames.clock()
+        const hasLeft = Math.floor(at) < Math.floor(last) || Math.floor(at) > until
+        if (signal.aborted || hasLeft || identifyInputs(state) !== inputs) return finish(false)
+        if (at >= until) return finish(true)
+        const viewMs = (time: number): number => frames.viewMs(time)
+        if (boost > 0) elapsedMs += Math.max(0, viewMs(at) - viewMs(last)) / boost
+        last = at
+        const beatMs = timeBeats(step, viewMs, state.view.lang)[index] ?? 0
+        const isOverrun = elapsedMs > beatMs - MIN_REMAINING_MS
+        const leftMs = Math.max(beatMs - elapsedMs, Math.min(beatMs, MIN_REMAINING_MS))
+        const wanted = (viewMs(until) - viewMs(at)) / Math.max(1, leftMs)
+        if (isOverrun ? wanted < boost : Math.abs(wanted - boost) <= SPEED_TOLERANCE * boost) return
+        boost = wanted
+        frames.setSpeedBoost(boost)
+      }
+      const finish = (result: boolean): void => {
+        unsubscribe()
+        resolve(result)
+      }
+      const unsubscribe = frames.onMove(update)
+      signal.addEventListener('abort', () => finish(false), { once: true })
+      frames.extendTo(until)
+      update()
+    })
+    // Fast playback batches steps, so reload them at full resolution.
+    if (hasArrived && frames.isCoarse()) await moveTo({ ...step, recording: null }, posAtEndOfInstant(until))
+    return hasArrived && !signal.aborted
+  }
+
+  /** Shows the caption of an action's step as a notice, since the narration continues. Returns a function that dismisses it. */
+  const announce = ({ caption }: Step): (() => void) => {
+    if (caption === null) return () => undefined
+    notices.show('info', partsToPlainText(formatStepCaption(caption, store.getState().view.lang)))
+    const { notice } = store.getState()
+    return () => store.getState().notice === notice && notices.dismiss()
+  }
+
+  const watch = ({ sequence }: ActiveStep, send: (event: StepMachineEvent) => void): (() => void) => {
+    const [here, inputs] = [frames.pos(), identifyInputs(store.getState())]
+    const isStory = sequence.kind === 'story'
+    const unsubscribe = store.subscribe((state) => {
+      // Opening a member may move the playhead within its instant.
+      const hasMoved = isStory ? comparePos(frames.pos(), here) !== 0 : frames.pos().at !== here.at
+      if (hasMoved || identifyInputs(state) !== inputs) send({ type: 'CLOSE' })
+    })
+    const subscription = modes.subscribe((now) => {
+      if (selectPlaybackMode(now) !== 'playing') return
+      // An action resumes playback too.
+      send({ type: now.hasTag('changing') ? 'CLOSE' : 'RESUME' })
+    })
+    return () => {
+      unsubscribe()
+      subscription.unsubscribe()
+    }
+  }
+
+  return createActor(
+    stepMachine.provide({
+      guards: { isMotionReduced: () => store.getState().view.motion === 'reduced' },
+      actions: {
+        release: () => {
+          frames.direct(null)
+          frames.setSpeedBoost(1)
+          if (store.getState().view.demo !== null)
+            store.setState(({ view }) => ({ view: { ...view, demo: null } }))
+        },
+        applySpeed: ({ event }) => {
+          if (event.type === 'SPEED') frames.setSpeed(event.speed)
+          if (event.type === 'HURRY') frames.setSpeedBoost(event.factor)
+        },
+      },
+      actors: {
+        seek: fromPromise<unknown, ActiveStep>(({ input, signal }) => show(input, 'to', signal)),
+        rewind: fromPromise<unknown, ActiveStep>(({ input, signal }) => show(input, 'from', signal)),
+        play: fromPromise<boolean, ActiveStep>(({ input, signal }) => play(input, signal)),
+        watch: fromCallback<StepMachineEvent, ActiveStep>(({ input, sendBack }) => watch(input, sendBack)),
+      },
+    }),
+  )
+}
+
+/** Returns a key that changes with every action, undo and load, but not with a seek. */
+function identifyInputs({ run: { recording, userActions } }: AppState): string {
+  return JSON.stringify([
+    recording?.seed,
+    recording?.inputs.length,
+    recording?.inputs.at(-1)?.pos,
+    userActions.at(-1),
+  ])
+}
