@@ -1,17 +1,13 @@
 import { err, ok } from '../../base/result.ts'
-import type { TraceEvent } from '../../model/events/trace.ts'
-import type { ClientRequest } from '../../model/input/client-request.ts'
-import { samplePair } from '../../model/input/sample-pairs.ts'
 import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
-import type { PlanObstacle, StorageAction } from '../../model/protocol/view/plan.ts'
+import type { StorageAction } from '../../model/protocol/view/plan.ts'
 import type { CloseUp } from '../../model/protocol/view/storage.ts'
 import type { SimRequest } from '../../sim/cluster/client.ts'
 import { IDLE_MS, NOT_FOUND, type PlanResult, type Rehearsal } from './rehearsal.ts'
 import type { Script } from './script.ts'
+import { BURST_MICROS, call, contactFor, gapAfter, obstacleOf, sampleWrite, watchEvents } from './writes.ts'
 
-/** The time between two writes of a burst. Pacing treats writes up to 100 ms apart as one burst. */
-const BURST_MICROS: SimMicros = 80_000
 /** The time that an event's consequences get at the automatic pace, or its lead-in after fast-forwarding. */
 const MARGIN_MICROS: SimMicros = 60_000
 /** Six values of this size in bytes overflow any leaf, since a page has 4096. */
@@ -34,45 +30,6 @@ function inOpenedMember(focus: CloseUp, attempt: (rehearsal: Rehearsal, member: 
       rehearsal.view = { inside, focus }
       return attempt(rehearsal, inside)
     },
-  }
-}
-
-/** Returns the member that takes writes: `member` if it is a running voter, or else the leader or any running voter. */
-function contactFor({ sim, voters }: Rehearsal, member: Name | null): Name | undefined {
-  const running = voters.filter(({ status }) => status === 'running').map(({ name }) => name)
-  return running.find((name) => name === member) ?? sim.leader()?.name ?? running[0]
-}
-
-/** Returns the pause after write `i` of a burst. The first two go together, so that playback follows neither in detail. */
-function gapAfter(i: number): SimMicros {
-  return i === 0 ? 0 : BURST_MICROS
-}
-
-function sampleWrite({ sim }: Rehearsal): ClientRequest {
-  return { verb: 'put', ...samplePair(sim.cluster.requests) }
-}
-
-/** Returns why a request has not succeeded. */
-function obstacleOf(request: SimRequest | undefined): PlanObstacle {
-  return request?.state === 'error'
-    ? { why: 'write-rejected', text: request.error ?? request.text }
-    : { why: 'not-found' }
-}
-
-/** Sends a request for `member`'s storage, and waits for the reply. */
-function call(rehearsal: Rehearsal, member: Name, request: ClientRequest): SimRequest | undefined {
-  return rehearsal.call(request, contactFor(rehearsal, member) ?? member, rehearsal.electionMicros)
-}
-
-/** Returns a function that finds the first matching event of `member` after this call. */
-function watchEvents({ sim: { trace } }: Rehearsal, member: Name, matches: (event: TraceEvent) => boolean) {
-  let [next, found] = [trace.length, null as TraceEvent | null]
-  return (): TraceEvent | null => {
-    for (; found === null && next < trace.length; next++) {
-      const event = trace.at(next)
-      if ('member' in event && event.member === member && matches(event)) found = event
-    }
-    return found
   }
 }
 
