@@ -164,9 +164,13 @@ test('over random runs, the caption is true of every sampled frame', { timeout: 
   )
   for (const recording of [...recordings, ISOLATED, LATE_APPEND]) {
     for (const sample of samplePlayback(recording, { to: 4_000_000, stepMs: 300 })) {
-      const { pattern, isTrue } = check(sample)
-      seen.add(pattern)
-      if (!isTrue) falseCaptions.add(`seed ${recording.seed}: ${sample.caption.text}`)
+      for (const caption of [sample.caption, sample.captionIfPaused()]) {
+        // Playback may leave a caption out, but a pause always shows one.
+        if (caption === sample.caption && caption.text === '') continue
+        const { pattern, isTrue } = check({ ...sample, caption })
+        seen.add(pattern)
+        if (!isTrue) falseCaptions.add(`seed ${recording.seed}: ${caption.text}`)
+      }
     }
   }
   expect([...falseCaptions]).toEqual([])

@@ -65,7 +65,10 @@ function check(
   focus: CloseUp | null = null,
 ): { readonly wrong: readonly string[]; readonly seen: ReadonlySet<RegExp> } {
   const [wrong, seen] = [new Set<string>(), new Set<RegExp>()]
-  for (const { caption, world, at } of samplePlayback(recording, { to, stepMs: 500, inside: 'n1', focus })) {
+  const samples = [...samplePlayback(recording, { to, stepMs: 500, inside: 'n1', focus })].flatMap(
+    (sample) => [sample, { ...sample, caption: sample.captionIfPaused() }],
+  )
+  for (const { caption, world, at } of samples) {
     const [pattern, holds] = CLAIMS.find(([one]) => one.test(caption.text)) ?? []
     if (pattern === undefined || holds === undefined) continue
     seen.add(pattern)
@@ -139,7 +142,7 @@ function playWrites(
   }
 }
 
-test.each(['n3', 'n1'])('inside %s, a write has four holds and takes about ten seconds', (member) => {
+test.each(['n3', 'n1'])('inside %s, a write has four holds and takes about twelve seconds', (member) => {
   const { kinds, seconds } = playWrites(1, member)
   expect(kinds).toEqual(['input', 'client-sent', 'written', 'synced', 'applied', 'db-committed'])
   expect(seconds).toBeGreaterThan(9)

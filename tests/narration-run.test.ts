@@ -108,11 +108,11 @@ test('the user’s write is captioned step by step and commits within 5 s, and b
   for (const [i, { ms }] of captions.slice(1).entries()) expect(ms - captions[i]!.ms).toBeGreaterThan(1000)
 })
 
-test('after the leader crashes, a candidate appears within 6 s and the new leader within 13 s', async () => {
+test('after the leader crashes, a candidate appears within 6 s and the new leader within 14 s', async () => {
   const captions = await captionsAfter(['crash leader'], 3_000_000)
   expect(captions[0]?.kind).toBe('crashed')
   expect(captions.find(({ kind }) => kind === 'campaign')?.ms).toBeLessThan(6000)
-  expect(captions.find(({ text }) => text.includes('is elected'))?.ms).toBeLessThan(13_000)
+  expect(captions.find(({ text }) => text.includes('is elected'))?.ms).toBeLessThan(14_000)
   expect(captions.filter(({ text }) => text.includes('without a majority'))).toEqual([])
 })
 

@@ -1,9 +1,11 @@
+import type { Lang } from '../../src/base/lang.ts'
 import type { TraceEvent } from '../../src/model/events/trace.ts'
 import { comparePos, posAtEndOfInstant, type SimMicros } from '../../src/model/position.ts'
 import type { CloseUp } from '../../src/model/protocol/view/storage.ts'
 import type { Flight, World } from '../../src/model/protocol/view/world.ts'
 import type { Recording } from '../../src/model/recording/recording.ts'
 import { Playhead } from '../../src/web/session/playback/playhead.ts'
+import type { PlaybackSpeed } from '../../src/web/session/store/app-state.ts'
 import type { LogEntryStore } from '../../src/web/session/store/entry-store.ts'
 import { createInitialAppState } from '../../src/web/session/store/initial-state.ts'
 import { appendSimFrames, applyPlayheadPos, applyRunReset } from '../../src/web/session/store/reducers.ts'
@@ -29,10 +31,12 @@ export interface PlaybackSample extends Required<Pick<StageMoment, 'storage' | '
   /** Converts simulated time to playback ms, including holds. */
   readonly viewMs: (at: number) => number
   readonly caption: FrameCaption
+  /** Returns the caption that a pause in this frame would show, from which nothing is left out. */
+  readonly captionIfPaused: () => FrameCaption
 }
 
 /**
- * Plays a recording from `from` to `to` at the Auto speed with holds, and yields a sample every `stepMs` of playback.
+ * Plays a recording from `from` to `to` by default at the Auto speed with holds, and yields a sample every `stepMs` of playback.
  * It uses the worker's frames and the page's reducers and playhead, without a session or any timers. `inside` is the opened member, and `focus` its close-up.
  */
 export function* samplePlayback(
@@ -43,12 +47,16 @@ export function* samplePlayback(
     stepMs,
     inside = null,
     focus = null,
+    lang = 'en',
+    speed = 'auto',
   }: {
     readonly from?: SimMicros
     readonly to: SimMicros
     readonly stepMs: number
     readonly inside?: string | null
     readonly focus?: CloseUp | null
+    readonly lang?: Lang
+    readonly speed?: PlaybackSpeed
   },
 ): Generator<PlaybackSample> {
   const run = new SeekableRun(recording, [])
@@ -62,13 +70,23 @@ export function* samplePlayback(
   const head = new Playhead()
   head.jump(reset.pos)
   const segments = run.segmentsFor(opened)
-  head.updatePacing(segments, recording, 'all')
+  head.updatePacing(segments, recording, speed === 'auto' ? 'all' : 'none')
   const viewMs = (at: number): number => head.viewMs(at)
-  for (; head.exact() < to; head.advance(stepMs, 'auto', 1, to)) {
+  for (; head.exact() < to; head.advance(stepMs, speed, 1, to)) {
     state = applyPlayheadPos(state, head.pos())
     const { flights, entries } = state.run
     const [moment, at] = [state.moment!, head.exact()]
-    const caption = describeFrame({ moment, segments, at, isPaused: false, inside, viewMs }, 'en')
+    const frame = {
+      moment,
+      run: { ...state.run, segments },
+      at,
+      inside,
+      focus,
+      pacing: head,
+      speed,
+      tempo: 1,
+    }
+    const caption = describeFrame({ ...frame, isPaused: false }, lang)
     const end = state.run.storage.findLastIndex(({ pos }) => comparePos(pos, moment.pos) <= 0) + 1
     const [storage, subjects] = [
       state.run.storage.slice(Math.max(0, end - 40), end),
@@ -84,6 +102,7 @@ export function* samplePlayback(
       at,
       viewMs,
       caption,
+      captionIfPaused: () => describeFrame({ ...frame, isPaused: true }, lang),
     }
   }
 }

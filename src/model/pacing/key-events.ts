@@ -1,6 +1,6 @@
 import { getCaptionPriority } from '../events/event-display.ts'
 import type { CaptionPriority } from '../events/event-spec.ts'
-import type { TraceEvent, TraceEventOf } from '../events/trace.ts'
+import type { TraceEvent, TraceEventKind, TraceEventOf } from '../events/trace.ts'
 import type { Name } from '../input/input.ts'
 import type { OpenedMember } from '../protocol/view/storage.ts'
 import { RepeatLimit } from './repeat-limit.ts'
@@ -66,9 +66,17 @@ interface Timing extends Omit<KeyEvent, 'event'> {
   readonly group: string
 }
 
-const READ_MS = 1700
-/** The user already knows what they just did, so its caption needs less time. */
-const READ_ACTION_MS = 1200
+/** Enough to read a typical headline. Pacing is the same in every language, so the text itself has no say. */
+const READ_MS = 2100
+/** The user already knows what they just did, and its headline is short. */
+const READ_ACTION_MS = 1800
+/** An election has several of these in a row. */
+const READ_CAMPAIGN_MS = 1850
+/** Inside a member, the stages of a write have long headlines and follow each other closely. */
+const READ_WRITE_STAGE_MS: { readonly [K in TraceEventKind]?: number } = {
+  synced: 2550,
+  applied: 3600,
+}
 const BRIEF_HOLD_MS = 700
 /** After this many events of a group, further ones are not key events, so that a stuck cluster does not stutter. */
 const MAX_OCCURRENCES = 3
@@ -99,7 +107,7 @@ export class KeyEventTracker {
     if (event.kind === 'input') this.storageRepeats.reset()
     if (stored !== null && (stored.request !== undefined || this.storageRepeats.admit(event.kind))) {
       const { holdMs, ...inside } = stored
-      this.found.push({ event, holdMs, readMs: 0, inside })
+      this.found.push({ event, holdMs, readMs: READ_WRITE_STAGE_MS[event.kind] ?? 0, inside })
     }
     if (event.kind === 'input') this.counts.clear()
     const timing = this.timingOf(event)
@@ -171,7 +179,7 @@ export class KeyEventTracker {
       case 'proposal-dropped':
         return this.userRequests.has(event.request) ? caption(event.kind) : null
       case 'campaign':
-        return caption(`campaign ${event.type}`)
+        return caption(`campaign ${event.type}`, READ_CAMPAIGN_MS)
       case 'election':
         if (event.result === 'lost') return caption('election lost')
         // A won pre-vote is captioned by the campaign that it starts. A new leader is never a repeat.

@@ -54,7 +54,7 @@ test('a hold tops up the time until the next key event to the reading time', () 
     [SECOND, heal],
     [SECOND + 50_000, rejection(5)],
   ])
-  expect(pacing.viewMs(SECOND + 50_000) - pacing.viewMs(SECOND)).toBeCloseTo(1200, 0)
+  expect(pacing.viewMs(SECOND + 50_000) - pacing.viewMs(SECOND)).toBeCloseTo(1800, 0)
 })
 
 test('the phase is linear in playback time and invertible', () => {

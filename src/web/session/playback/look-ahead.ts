@@ -4,10 +4,13 @@ import type { Pos, SimMicros } from '../../../model/position.ts'
 const SECOND = 1_000_000
 /** Maximum speed, in simulated seconds per real second, at which the worker sends every step. */
 const MAX_UNBATCHED_SPEED = 2
+const MAX_AUTO_SPEED = 0.5
+/** A long caption is shown only if it is known to stay true for about this many real seconds. */
+const READING_SECONDS = 7
 
 /**
  * Keeps the worker simulating ahead of the playhead by at least max(1 simulated second, 0.3 s × speed). Each request
- * asks for 1.5 times that.
+ * asks for 1.5 times that. At the speeds of automatic pacing, it also covers the time to read a caption.
  */
 export class SimulationLookAhead {
   private requestedTo: SimMicros = 0
@@ -26,7 +29,7 @@ export class SimulationLookAhead {
   }
 
   ensureAhead(playhead: Pos, speed: number): void {
-    const ahead = Math.max(SECOND, 0.3 * SECOND * speed)
+    const ahead = Math.max(SECOND, (speed <= MAX_AUTO_SPEED ? READING_SECONDS : 0.3) * SECOND * speed)
     if (this.requestedTo >= playhead.at + ahead) return
     const grain = frameBatchMicros(speed)
     if (grain > 0) this.coarse = true

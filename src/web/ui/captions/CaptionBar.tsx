@@ -1,16 +1,12 @@
-import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
+import { useEffect, useEffectEvent, useRef, useState } from 'react'
 
-import type { Lang } from '../../../base/lang.ts'
-import { partsToPlainText, type RichTextPart } from '../../i18n/text-part.ts'
 import { formatCompletedUserAction } from '../../i18n/captions/input.ts'
-import { formatIdleCaption } from '../../i18n/captions/idle.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { hasLayer } from '../../../model/protocol/view/layers.ts'
 import { selectPlaybackMode } from '../../session/machines/modes.ts'
 import { useApp, useUiModeSelector, useSession } from '../../session/session-context.tsx'
 import { comparePos } from '../../../model/position.ts'
 import type { AppState } from '../../session/store/app-state.ts'
-import type { CloseUp } from '../../../model/protocol/view/storage.ts'
 import { ViolationIcon } from '../kit/ViolationIcon.tsx'
 import controls from '../kit/controls.module.css'
 import { RichText } from '../kit/RichText.tsx'
@@ -24,7 +20,6 @@ import styles from './CaptionBar.module.css'
 import { splitCaption } from './split-caption.ts'
 import { useCaption } from './use-caption.ts'
 import { useFollowedWrite } from './use-followed-write.ts'
-import type { World } from '../../../model/protocol/view/world.ts'
 import { LookInsideLink } from '../stage/ViewTabs.tsx'
 
 const ViolationActions = lazyComponent(async () => (await import('./ViolationActions.tsx')).ViolationActions)
@@ -41,16 +36,14 @@ export function CaptionBar() {
   const t = useT()
   const why = useWhyCard()
   const caption = useCaption(t.lang)
-  const idleCaption = useIdleCaption(caption === null)
   const [low, phone] = [useMediaQuery(SHORT_SCREEN_MEDIA_QUERY), useMediaQuery(PHONE_MEDIA_QUERY)]
   const embed = useApp(({ view }) => view.embed !== null)
   // A notice is drawn over the caption.
   const covered = useApp(({ notice }) => notice !== null)
   const showsCardInline = why.target !== null && !embed && !low && !phone
-  const parts = caption?.parts ?? idleCaption
-  const { headline, detail } = splitCaption(parts ?? [])
-  const isViolation = caption?.event.kind === 'violation'
-  const explainable = caption?.hasWhyCard === true ? caption.event : null
+  const { headline, detail } = splitCaption(caption.parts)
+  const isViolation = caption.event?.kind === 'violation'
+  const explainable = caption.hasWhyCard ? caption.event : null
   // Remember the last explainable event, so that the shortcut still works just after its caption has gone.
   const [last, setLast] = useState(explainable)
   if (explainable !== null && explainable !== last) setLast(explainable)
@@ -59,7 +52,7 @@ export function CaptionBar() {
   const toggle = (event: typeof explainable): void =>
     isOpen ? why.close() : event !== null ? why.open({ kind: 'event', event }) : undefined
   useWhyKey(() => toggle(explainable ?? last))
-  const { followed, follow } = useFollowedWrite(caption?.event ?? null)
+  const { followed, follow } = useFollowedWrite(caption.event)
   return (
     <section
       className={styles.captionBar}
@@ -68,12 +61,12 @@ export function CaptionBar() {
       data-unfolds={showsCardInline || undefined}
     >
       {/* Keyed by language, so that no text in the previous language remains. */}
-      <CaptionAnnouncer key={t.lang} text={parts === null ? '' : partsToPlainText(parts)} />
+      <CaptionAnnouncer key={t.lang} text={caption.text} />
       {showsCardInline ? (
         <LazyWhyCard />
       ) : (
         <div className={styles.row} inert={covered}>
-          <p className={styles.caption} data-narration="" data-long={isLong(parts) || undefined}>
+          <p className={styles.caption} data-narration="" data-long={isLong(caption.text) || undefined}>
             <span className={styles.headline}>
               {isViolation && (
                 <span className={styles.violation}>
@@ -105,7 +98,7 @@ export function CaptionBar() {
                 {t('why.follow')}
               </button>
             )}
-            <ShowBytesLink event={caption?.event} />
+            <ShowBytesLink event={caption.event ?? undefined} />
             <RemoveMemberButton />
             {isViolation ? <ViolationActions /> : followed === null && <NoteLine />}
           </div>
@@ -116,32 +109,8 @@ export function CaptionBar() {
 }
 
 /** Returns whether a caption needs a smaller font to fit. A Han character counts as two letters. */
-function isLong(parts: readonly RichTextPart[] | null): boolean {
-  return partsToPlainText(parts ?? []).replace(/\p{Script=Han}/gu, 'mm').length > 150
-}
-
-/** Returns the caption that describes the idle cluster, or null while an event caption is shown. */
-function useIdleCaption(isIdle: boolean): readonly RichTextPart[] | null {
-  const t = useT()
-  const [inside, focus] = useApp(({ view }) => [view.inside, view.focus] as const)
-  const select = useMemo(() => createIdleCaptionSelector(t.lang, inside, focus), [t.lang, inside, focus])
-  return useApp(({ moment }) => (isIdle && moment !== null ? select(moment.world) : null))
-}
-
-/** Creates a function that returns the same object for as long as the idle caption's text stays the same. */
-function createIdleCaptionSelector(
-  lang: Lang,
-  inside: string | null,
-  focus: CloseUp | null,
-): (world: World) => readonly RichTextPart[] {
-  let checked: World | null = null
-  let kept: readonly RichTextPart[] = []
-  return (world) => {
-    const parts = world === checked ? kept : formatIdleCaption(world, lang, inside, focus)
-    if (partsToPlainText(parts) !== partsToPlainText(kept)) kept = parts
-    checked = world
-    return kept
-  }
+function isLong(text: string): boolean {
+  return text.replace(/\p{Script=Han}/gu, 'mm').length > 150
 }
 
 /**

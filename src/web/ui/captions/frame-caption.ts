@@ -3,76 +3,207 @@ import { getCaptionPriority, getStepPredicate } from '../../../model/events/even
 import { CAPTION_PRIORITIES } from '../../../model/events/event-spec.ts'
 import { isStorageEvent, STORAGE_TOPICS } from '../../../model/events/storage-topics.ts'
 import type { TraceEvent } from '../../../model/events/trace.ts'
-import type { PacingSegment } from '../../../model/pacing/episode.ts'
 import { groupByInstant, type KeyEvent } from '../../../model/pacing/key-events.ts'
-import { comparePos } from '../../../model/position.ts'
+import { comparePos, posAtEndOfInstant } from '../../../model/position.ts'
+import type { CloseUp } from '../../../model/protocol/view/storage.ts'
+import type { World } from '../../../model/protocol/view/world.ts'
 import { formatIdleCaption } from '../../i18n/captions/idle.ts'
-import { partsToPlainText } from '../../i18n/text-part.ts'
-import type { DisplayedMoment } from '../../session/store/app-state.ts'
+import { readingMs } from '../../i18n/reading-time.ts'
+import { partsToPlainText, type RichTextPart } from '../../i18n/text-part.ts'
+import type { PlaybackPacing } from '../../session/pacing/pacing.ts'
+import type { DisplayedMoment, PlaybackSpeed, RunState } from '../../session/store/app-state.ts'
+import { frameIndexAt } from '../../session/store/reducers.ts'
 import { captionForEvent, type EventCaption } from './event-caption.ts'
+import { splitCaption } from './split-caption.ts'
 import { isStillTrue } from './still-true.ts'
 
 /** Everything that the caption depends on. */
 export interface CaptionFrame {
   readonly moment: Pick<DisplayedMoment, 'pos' | 'world' | 'events'>
-  readonly segments: readonly PacingSegment[]
+  readonly run: Pick<RunState, 'segments' | 'frames' | 'simulatedTo'>
   /** The playhead in simulated microseconds, including the phase. */
   readonly at: number
   readonly isPaused: boolean
   /** The opened member, or null in the cluster view. */
   readonly inside: string | null
-  readonly viewMs: (at: number) => number
+  readonly focus: CloseUp | null
+  readonly pacing: Pick<PlaybackPacing, 'viewMs' | 'atViewMs'>
+  readonly speed: PlaybackSpeed
+  readonly tempo: number
 }
 
 export interface FrameCaption {
-  /** The headline and the second line, as plain text. */
+  /** The headline and, if there is time to read it, the second line. Empty if there is no time for either. */
+  readonly parts: readonly RichTextPart[]
+  /** The same as plain text. */
   readonly text: string
   /** The event that the caption describes, or null if it describes the cluster's present state. */
   readonly event: TraceEvent | null
+  readonly hasWhyCard: boolean
 }
 
+/** A frame with its language, and the simulated time of the next recorded action, or Infinity. */
+type Context = CaptionFrame & { readonly lang: Lang; readonly actionAt: number }
+
+/** The caption of one instant. `isHeld` is set if playback holds to draw its event. */
+type Candidate = EventCaption & { readonly isHeld: boolean }
+
+export const NO_CAPTION: FrameCaption = { parts: [], text: '', event: null, hasWhyCard: false }
 /** Playback ms after its hold at which an event is no longer news, even if it is still true. */
 const MAX_AGE_MS = 7000
+/** An expired caption stays if the next event's is due within this many real ms. */
+const MIN_IDLE_MS = 3000
+/** Of the events that are more real ms behind the playhead than this, only the last can affect its caption. */
+const WINDOW_MS = 30_000
 const STORAGE_KINDS = Object.keys(STORAGE_TOPICS)
+const idleCache = new WeakMap<World, { readonly view: string; readonly caption: FrameCaption }>()
 
-/** Returns the caption of a frame (docs/pacing.md). It never describes an event after the playhead. */
+/**
+ * Returns the caption of a frame (docs/pacing.md). It never describes an event after the playhead, but it looks ahead to
+ * leave out whatever would not stay long enough to be read.
+ */
 export function describeFrame(frame: CaptionFrame, lang: Lang): FrameCaption {
-  const caption = selectEventCaption(frame, lang)
-  const parts = caption?.parts ?? formatIdleCaption(frame.moment.world, lang, frame.inside)
-  return { text: partsToPlainText(parts), event: caption?.event ?? null }
+  const { moment, run, at } = frame
+  const segment = run.segments.findLast(({ from }) => comparePos(from, moment.pos) < 0)
+  const instants = listInstants(segment?.keyEvents ?? [], frame)
+  const stepped = findSteppedCaption(instants.flat(), frame, lang)
+  if (stepped !== null) return { ...stepped, text: partsToPlainText(stepped.parts) }
+
+  // The run after the next action has no say, because a user who acts live could not have been foreseen.
+  const context = { ...frame, lang, actionAt: segment?.to?.at ?? Infinity }
+  const candidates = instants.flatMap((keys) => toCandidate(keys, lang, frame.inside) ?? [])
+  const isPast = ({ event }: Candidate): boolean => comparePos(event, moment.pos) <= 0
+  const isShown = (one: Candidate, i: number): boolean =>
+    fitEvent(one, candidates[i + 1], context).caption !== NO_CAPTION
+  const latest = candidates.findLast((one, i) => isPast(one) && isShown(one, i))
+  const next = candidates.find((one, i) => !isPast(one) && isShown(one, i))
+  const nextMs = realMs(frame, next?.event.at ?? Infinity)
+  if (latest === undefined) return fitIdle(realMs(frame, segment?.from.at ?? 0), nextMs, context)
+  const { caption, endMs } = fitEvent(latest, next, context)
+  return realMs(frame, at) < endMs ? caption : fitIdle(endMs, nextMs, context)
 }
 
-/** Returns the caption of the event that a frame is about, or null if the present state is described instead. */
-export function selectEventCaption(frame: CaptionFrame, lang: Lang): EventCaption | null {
-  const { moment, at, viewMs, inside } = frame
-  const keys = latestKeyEvents(frame)
-  const keyEvents = keys.map(({ event }) => event)
-  const violation =
-    moment.world.violations.length > 0
-      ? moment.events.findLast(({ kind }) => kind === 'violation')
-      : undefined
-  if (violation !== undefined && violation.at >= (keyEvents[0]?.at ?? 0)) keyEvents.push(violation)
-  if (frame.isPaused && at === moment.pos.at) {
-    const isHere = (event: TraceEvent): boolean => comparePos(event, moment.pos) === 0
-    const stepped =
-      topCaption(keyEvents.filter(isHere), lang, inside) ??
-      topCaption(moment.events.filter(isHere).filter(getStepPredicate('caption', inside)), lang, inside)
-    if (stepped !== null) return stepped
+/** Converts a simulated time to real ms since the start of the run, at the present speed setting. */
+function realMs({ pacing, speed, tempo }: CaptionFrame, at: number): number {
+  if (at === Infinity) return at
+  return speed === 'auto' ? pacing.viewMs(at) / tempo : at / 1000 / speed
+}
+
+/** Returns as much of an event's caption as can be read before `next` replaces it, and the real ms at which it ends. */
+function fitEvent(
+  candidate: Candidate,
+  next: Candidate | undefined,
+  context: Context,
+): { readonly caption: FrameCaption; readonly endMs: number } {
+  const { event, parts, isHeld } = candidate
+  const { pacing, run, actionAt } = context
+  const [heldMs, nextMs] = [realMs(context, event.at + 1), realMs(context, next?.event.at ?? Infinity)]
+  const expiryMs = Math.max(
+    realMs(context, pacing.atViewMs(pacing.viewMs(event.at + 1) + MAX_AGE_MS)),
+    heldMs + Math.max(MAX_AGE_MS, readingMs(partsToPlainText(parts))),
+  )
+  // Old news is better than an idle caption that cannot be read.
+  let endMs = nextMs < expiryMs + MIN_IDLE_MS ? nextMs : expiryMs
+  for (let i = Math.max(0, frameIndexAt(run.frames, posAtEndOfInstant(event.at))); ; i++) {
+    const step = run.frames[i]
+    if (step === undefined || step.pos.at >= actionAt || realMs(context, step.pos.at) >= endMs) break
+    // A batched frame may be from before the event.
+    if (comparePos(step.pos, event) < 0 || isStillTrue(event, step.world)) continue
+    // A decision is drawn for as long as its instant is held.
+    endMs = Math.max(realMs(context, step.pos.at), isHeld ? heldMs : 0)
+    break
   }
-  const caption = topCaption(keyEvents, lang, inside)
-  if (caption === null) return null
-  const { event } = caption
-  // A decision is drawn for as long as its instant is held.
-  if (at < event.at + 1 && keys.some((key) => key.event === event && key.holdMs > 0)) return caption
-  return viewMs(at) - viewMs(event.at + 1) < MAX_AGE_MS && isStillTrue(event, moment.world) ? caption : null
+  return { caption: fit(candidate, realMs(context, event.at), endMs, context), endMs }
 }
 
-/** Returns the key events of the last instant that has any, up to the displayed step. */
-function latestKeyEvents({ segments, moment: { pos } }: CaptionFrame): readonly KeyEvent[] {
-  const all = segments.findLast(({ from }) => comparePos(from, pos) < 0)?.keyEvents ?? []
-  const end = all.findLastIndex(({ event }) => comparePos(event, pos) <= 0) + 1
-  const start = all.findLastIndex(({ event }) => event.at < (all[end - 1]?.event.at ?? 0)) + 1
-  return groupByInstant(all.slice(start, end))[0] ?? []
+/** Returns as much of the idle caption as can be read while its text stays the same, within a span of real ms. */
+function fitIdle(fromMs: number, toMs: number, context: Context): FrameCaption {
+  const { run, moment, at, actionAt } = context
+  const idle = describeWorld(moment.world, context)
+  const [here, nowMs, neededMs] = [
+    frameIndexAt(run.frames, moment.pos),
+    realMs(context, at),
+    readingMs(idle.text),
+  ]
+  const differs = (i: number): boolean => {
+    const step = run.frames[i]
+    return step !== undefined && describeWorld(step.world, context).text !== idle.text
+  }
+  const msOf = (i: number): number => realMs(context, run.frames[i]?.pos.at ?? Infinity)
+  let [startMs, endMs] = [fromMs, toMs]
+  for (let i = here; i > 0 && msOf(i) > Math.max(startMs, nowMs - neededMs); i--)
+    if (differs(i - 1)) startMs = msOf(i)
+  const lastMs = Math.min(startMs + neededMs, realMs(context, actionAt))
+  for (let i = here + 1; msOf(i) < Math.min(endMs, lastMs); i++) if (differs(i)) endMs = msOf(i)
+  return fit(idle, startMs, endMs, context)
+}
+
+/** Returns the whole caption, its headline or nothing, whichever is the most that can be read in a span of real ms. */
+function fit(
+  { parts, event, hasWhyCard }: Omit<FrameCaption, 'text'>,
+  startMs: number,
+  endMs: number,
+  context: Context,
+): FrameCaption {
+  const { isPaused, run, actionAt } = context
+  const text = partsToPlainText(parts)
+  // A second line waits until the worker has simulated far enough to be sure of it.
+  const knownMs = run.simulatedTo < actionAt ? realMs(context, run.simulatedTo) : Infinity
+  if (isPaused || event?.kind === 'violation' || Math.min(endMs, knownMs) - startMs >= readingMs(text))
+    return { parts, text, event, hasWhyCard }
+  const { headline } = splitCaption(parts)
+  const brief = { parts: headline, text: partsToPlainText(headline), event, hasWhyCard }
+  return endMs - startMs >= readingMs(brief.text) ? brief : NO_CAPTION
+}
+
+/** Returns the idle caption of a world. It is cached, because every animation frame compares hundreds of them. */
+function describeWorld(world: World, { lang, inside, focus }: Context): FrameCaption {
+  const [view, known] = [`${lang} ${inside} ${focus}`, idleCache.get(world)]
+  if (known?.view === view) return known.caption
+  const parts = formatIdleCaption(world, lang, inside, focus)
+  const caption = { ...NO_CAPTION, parts, text: partsToPlainText(parts) }
+  idleCache.set(world, { view, caption })
+  return caption
+}
+
+/** Groups the key events near the playhead and the latest violation by instant. The displayed one ends at its displayed step. */
+function listInstants(keyEvents: readonly KeyEvent[], frame: CaptionFrame): readonly (readonly KeyEvent[])[] {
+  const { pos, world, events } = frame.moment
+  const nowMs = realMs(frame, frame.at)
+  const oldAt =
+    keyEvents.findLast(({ event }) => realMs(frame, event.at + 1) < nowMs - WINDOW_MS)?.event.at ?? 0
+  const keys = keyEvents.filter(
+    ({ event }) => event.at >= oldAt && (event.at !== pos.at || comparePos(event, pos) <= 0),
+  )
+  const violation =
+    world.violations.length > 0 ? events.findLast(({ kind }) => kind === 'violation') : undefined
+  if (violation !== undefined) {
+    const after = keys.findLastIndex(({ event }) => event.at <= violation.at) + 1
+    keys.splice(after, 0, { event: violation, holdMs: 0, readMs: 0 })
+  }
+  return groupByInstant(keys)
+}
+
+/** Returns the caption of the step that the user has paused on, or null if there is none. */
+function findSteppedCaption(keys: readonly KeyEvent[], frame: CaptionFrame, lang: Lang): EventCaption | null {
+  const { moment, at, inside, isPaused } = frame
+  if (!isPaused || at !== moment.pos.at) return null
+  const isHere = (event: TraceEvent): boolean => comparePos(event, moment.pos) === 0
+  return (
+    topCaption(keys.map(({ event }) => event).filter(isHere), lang, inside) ??
+    topCaption(moment.events.filter(isHere).filter(getStepPredicate('caption', inside)), lang, inside)
+  )
+}
+
+function toCandidate(keys: readonly KeyEvent[], lang: Lang, inside: string | null): Candidate | null {
+  const caption = topCaption(
+    keys.map(({ event }) => event),
+    lang,
+    inside,
+  )
+  return (
+    caption && { ...caption, isHeld: keys.some(({ event, holdMs }) => event === caption.event && holdMs > 0) }
+  )
 }
 
 /** Returns the caption of the first event with the highest priority, among those that have one. */

@@ -50,7 +50,7 @@ export function isStillTrue(event: TraceEvent, world: World): boolean {
     case 'append-ignored':
       return isUp && member.last.index === event.lastIndex
     case 'snapshot-sent':
-      return leads && (event.ahead === true || (find(event.to)?.commit ?? 0) < event.index)
+      return leads && (event.ahead === true || (find(event.to)?.applied ?? 0) < event.index)
     case 'configured': {
       const now = world.cluster.memberships.find(({ name }) => name === event.subject)?.membership
       return (

@@ -1,18 +1,14 @@
-import { useCallback, useSyncExternalStore } from 'react'
+import { useCallback, useMemo, useSyncExternalStore } from 'react'
 
 import type { Lang } from '../../../base/lang.ts'
 import { selectPlaybackMode } from '../../session/machines/modes.ts'
 import { useSession } from '../../session/session-context.tsx'
 import type { Session } from '../../session/session.ts'
 import { subscribeToAnimationFrame } from '../kit/frame-loop.ts'
-import type { EventCaption } from './event-caption.ts'
-import { describeFrame, selectEventCaption, type CaptionFrame, type FrameCaption } from './frame-caption.ts'
+import { describeFrame, NO_CAPTION, type FrameCaption } from './frame-caption.ts'
 
-/** The current event caption, or null when there is none and the cluster's state is described instead. */
-export type CurrentEventCaption = EventCaption | null
-
-/** Returns the caption of the event that the displayed frame is about. */
-export function useCaption(lang: Lang): CurrentEventCaption {
+/** Returns the caption of the displayed frame. */
+export function useCaption(lang: Lang): FrameCaption {
   const session = useSession()
   const subscribe = useCallback(
     (update: () => void) => {
@@ -22,28 +18,35 @@ export function useCaption(lang: Lang): CurrentEventCaption {
     },
     [session],
   )
-  return useSyncExternalStore(subscribe, () => {
-    const frame = captionFrameOf(session)
-    return frame === null ? null : selectEventCaption(frame, lang)
-  })
+  const getCaption = useMemo(() => createCaptionGetter(session, lang), [session, lang])
+  return useSyncExternalStore(subscribe, getCaption)
 }
 
-/** Returns the session's current caption as plain text, with its event. The text is empty until a run has loaded. */
-export function computeCaption(session: Session, lang: Lang): FrameCaption {
-  const frame = captionFrameOf(session)
-  return frame === null ? { text: '', event: null } : describeFrame(frame, lang)
-}
-
-/** Returns everything that a session's caption depends on, or null until a run has loaded. */
-export function captionFrameOf(session: Session): CaptionFrame | null {
-  const { moment, run, view } = session.store.getState()
-  if (moment === null) return null
-  return {
-    moment,
-    segments: run.segments,
-    inside: view.inside,
-    at: session.clock().at,
-    isPaused: selectPlaybackMode(session.modes.getSnapshot()) !== 'playing',
-    viewMs: (at) => session.viewMs(at),
+/** Creates a function that returns the same object for as long as the caption stays the same. */
+function createCaptionGetter(session: Session, lang: Lang): () => FrameCaption {
+  let kept = NO_CAPTION
+  return () => {
+    const caption = computeCaption(session, lang)
+    if (caption.text !== kept.text || caption.event !== kept.event) kept = caption
+    return kept
   }
+}
+
+/**
+ * Returns the session's current caption, which is empty until a run has loaded. A video plays by seeking a paused session,
+ * so it passes `isPaused` itself.
+ */
+export function computeCaption(
+  session: Session,
+  lang: Lang,
+  isPaused = selectPlaybackMode(session.modes.getSnapshot()) !== 'playing',
+): FrameCaption {
+  const { moment, run, view, playback } = session.store.getState()
+  if (moment === null) return NO_CAPTION
+  const { at, tempo } = session.clock()
+  const { inside, focus } = view
+  return describeFrame(
+    { moment, run, at, isPaused, inside, focus, pacing: session, speed: playback.speed, tempo },
+    lang,
+  )
 }

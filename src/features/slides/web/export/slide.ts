@@ -1,14 +1,12 @@
 import type { Lang } from '../../../../base/lang.ts'
-import { formatIdleCaption } from '../../../../web/i18n/captions/idle.ts'
 import { partsToPlainText, type RichTextPart } from '../../../../web/i18n/text-part.ts'
 import type { StageSize } from '../../../../web/renderer/layout-constraints.ts'
 import { shapeMark, textMark, type Mark } from '../../../../web/renderer/mark.ts'
 import { wrapText } from '../../../../web/renderer/text-width.ts'
 import { isStoryNarrating } from '../../../../web/session/machines/story-machine.ts'
 import type { Session } from '../../../../web/session/session.ts'
-import { selectEventCaption } from '../../../../web/ui/captions/frame-caption.ts'
 import { splitCaption } from '../../../../web/ui/captions/split-caption.ts'
-import { captionFrameOf } from '../../../../web/ui/captions/use-caption.ts'
+import { computeCaption } from '../../../../web/ui/captions/use-caption.ts'
 import { getCurrentStoryCaption } from '../../../../web/ui/kit/current-caption.ts'
 
 /** A picture with its caption below it. */
@@ -26,12 +24,10 @@ const DETAIL = { size: 18, lineHeight: 25, weight: 420, fill: 'i2' } as const
 export const FIXED_CAPTION_HEIGHT = 2 * MARGIN.y + HEADLINE.lineHeight + 2 * DETAIL.lineHeight
 
 /** Returns the caption at a session's playhead: that of the story's step, the latest event or the cluster's state. */
-export function readCaption(session: Session, lang: Lang): readonly RichTextPart[] {
+export function readCaption(session: Session, lang: Lang, isStill = true): readonly RichTextPart[] {
   const story = session.story.getSnapshot()
   const step = isStoryNarrating(story) ? getCurrentStoryCaption(story.context) : null
-  const frame = captionFrameOf(session)
-  if (step !== null || frame === null) return step?.text ?? []
-  return selectEventCaption(frame, lang)?.parts ?? formatIdleCaption(frame.moment.world, lang, frame.inside)
+  return step?.text ?? computeCaption(session, lang, isStill).parts
 }
 
 /**

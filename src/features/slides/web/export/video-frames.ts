@@ -66,7 +66,7 @@ export async function* drawVideoFrames(
         Number.isInteger(at) ? at + MIN_PHASE : at,
         lang,
         await drawSequence?.(at),
-        FIXED_CAPTION_HEIGHT,
+        true,
       )
       const progress = playbackMs(page, { from, to: at }) / playbackMs(page, stretch)
       yield { slide, seconds: (at < to ? frameMs : END_HOLD_MS) / 1000, progress }
@@ -98,6 +98,7 @@ export function createExportSession(page: Session, at: number, lang: Lang): Sess
 /**
  * Moves a loaded export session to a time, and draws the stage with its caption. Calls must not overlap.
  * @param picture Marks of `PICTURE_SIZE` to use in place of the stage.
+ * @param isVideo Whether the slide is a frame of a video, whose captions have a fixed height and must not flash.
  * @throws If the worker crashes.
  */
 export async function drawSlide(
@@ -106,7 +107,7 @@ export async function drawSlide(
   at: number,
   lang: Lang,
   picture?: readonly Mark[],
-  captionHeight?: number,
+  isVideo = false,
 ): Promise<Slide> {
   await waitForLookAhead(session)
   await session.seek(posAtEndOfInstant(at))
@@ -115,7 +116,11 @@ export async function drawSlide(
   const texts = createCatalogTranslator('picture', lang)
   const marks =
     picture ?? (moment === null ? [] : buildStageDrawing(frameOptions(page, lang), moment, texts).marks)
-  return composeSlide({ marks, size: PICTURE_SIZE }, readCaption(session, lang), captionHeight)
+  return composeSlide(
+    { marks, size: PICTURE_SIZE },
+    readCaption(session, lang, !isVideo),
+    isVideo ? FIXED_CAPTION_HEIGHT : undefined,
+  )
 }
 
 function frameOptions(page: Session, lang: Lang): StageOptions {

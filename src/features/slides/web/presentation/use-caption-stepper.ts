@@ -4,11 +4,12 @@ import { useEffect, useRef, useState } from 'react'
 import { useSession } from '../../../../web/session/session-context.tsx'
 import { comparePos, type Pos } from '../../../../model/position.ts'
 import { hasCaption } from '../../../../model/events/event-display.ts'
-import { useCaption, type CurrentEventCaption } from '../../../../web/ui/captions/use-caption.ts'
+import type { FrameCaption } from '../../../../web/ui/captions/frame-caption.ts'
+import { useCaption } from '../../../../web/ui/captions/use-caption.ts'
 
 /** Steps through a run one caption at a time. Each caption stays until the presenter advances. */
 export interface CaptionStepper {
-  readonly narration: CurrentEventCaption
+  readonly narration: FrameCaption
   /** Plays to the next captioned event and pauses there. If called again before then, pauses at once. */
   readonly next: () => void
   readonly back: () => void
@@ -18,7 +19,7 @@ export function useCaptionStepper(lang: Lang): CaptionStepper {
   const session = useSession()
   const narration = useCaption(lang)
   /** Caption to keep showing while playing to the next one. Undefined while paused or playing freely. */
-  const [frozen, setFrozen] = useState<CurrentEventCaption | undefined>(undefined)
+  const [frozen, setFrozen] = useState<FrameCaption | undefined>(undefined)
   /** Positions that the presenter advanced from, for going back. */
   const trail = useRef<readonly Pos[]>([])
   const isAdvancing = frozen !== undefined
@@ -38,7 +39,7 @@ export function useCaptionStepper(lang: Lang): CaptionStepper {
     return unsubscribe
   }, [isAdvancing, session])
   return {
-    narration: frozen ?? narration,
+    narration: frozen === undefined || frozen.event === null ? narration : frozen,
     next: () => {
       const { moment } = session.store.getState()
       if (isAdvancing || moment === null) {

@@ -31,7 +31,7 @@ export const storageTexts: StorageTexts = {
     caption: (e) =>
       e.overwritten > 0
         ? p`${b`${memberTextPart(e.member)} replaces ${count(e.overwritten, 'conflicting entry', 'conflicting entries')} in its log.`} The WAL erases nothing. It appends ${range(e.first, e.last)}, and a replay keeps the later record.`
-        : p`${b`${memberTextPart(e.member)} appends ${range(e.first, e.last)} to its log and to the WAL.`} The write-ahead log is the copy on disk, but it is not durable until an fsync.`,
+        : p`${b`${memberTextPart(e.member)} appends ${range(e.first, e.last)} to its log and WAL.`} The write-ahead log is the copy on disk, but it is not durable until an fsync.`,
     question: (e) =>
       e.overwritten > 0 ? p`Why do the old entries stay in the WAL?` : p`Why is the entry written twice?`,
     answer: (e) =>
@@ -41,7 +41,7 @@ export const storageTexts: StorageTexts = {
   },
   synced: {
     caption: (e) =>
-      p`${b`After the fsync, entry ${e.durable} will survive a crash of ${memberTextPart(e.member)}.`} An entry is committed once a majority has stored it like this.`,
+      p`${b`After the fsync, entry ${e.durable} will survive a crash.`} It is committed once a majority has stored it, as ${memberTextPart(e.member)} has.`,
     question: () => p`What does fsync do?`,
     answer: (e) =>
       p`Writing to a file only fills the operating system’s cache, which a power failure erases. An fsync waits until the disk has the bytes. ${memberTextPart(e.member)}’s WAL is now durable up to entry ${e.durable}.`,
