@@ -1,10 +1,373 @@
+import { err, ok } from '../../../base/result.ts'
+import { parseWalSegmentPath } from '../../../etcd/wal/segment-name.ts'
+import { listWalSegments } from '../../../etcd/wal/segments.ts'
+import type { TraceEventOf } from '../../../model/events/trace.ts'
+import type { ClientPutRequest, ClientRequest } from '../../../model/input/client-request.ts'
+import type { Name } from '../../../model/name.ts'
+import type { SimMicros } from '../../../model/position.ts'
+import type { PlanObstacle } from '../../../model/protocol/view/plan.ts'
 import type { DemoId } from '../../../model/steps/demos.ts'
-import { NOT_FOUND } from '../rehearsal.ts'
+import { NOT_FOUND, type PlanResult, type Rehearsal } from '../rehearsal.ts'
 import type { DemoScript } from '../script.ts'
+import { contactFor, MAX_WRITES, requireSmallLimits, sampleWrite, writeUntil } from '../writes.ts'
+import {
+  endSetup,
+  followWrite,
+  insideMember,
+  playHold,
+  QUIET_MICROS,
+  recordEvents,
+  type EventFinder,
+  type FollowedWrite,
+} from './inside.ts'
+
+/** The shares of a hold by which its motions are over (`listPhases` in web/renderer, and the holds in model/pacing). */
+const SHARES = {
+  written: 0.6,
+  synced: 0.4,
+  applied: 0.85,
+  /** These three follow a HardState record. A cut that follows an entry comes `entryFirst` later. */
+  full: 0.236,
+  rotated: 0.421,
+  named: 0.86,
+  entryFirst: 0.105,
+  swept: 0.492,
+  saved: 0.97,
+  fired: 0.288,
+  purged: 0.95,
+  crashed: 0.75,
+  replayed: 0.566,
+  recovered: 0.9,
+}
+/** A `snapshotCount` that no demo reaches. */
+const NO_SNAPSHOTS = 100_000
+/** The value of a write that does not fit, as a share of the segment's size. */
+const OVERSIZE_SHARE = 0.75
+/** The writes after a snapshot, which a restart has to replay. */
+const WRITES_AFTER_SNAPSHOT = 3
+/** Real milliseconds in which the purge's timer runs out. */
+const COUNTDOWN_MS = 2200
+/** Times to try a crash, and the delay that moves each try against the backend's commit interval. */
+const [CRASH_TRIES, CRASH_DELAY_MICROS]: readonly [number, SimMicros] = [8, 30_000]
+const CRASH_WRITE: ClientPutRequest = { verb: 'put', key: 'city', value: 'paris' }
+
+const WAL = { focus: 'wal' } as const
 
 export const WAL_DEMOS: Readonly<Record<DemoId<'wal'>, DemoScript>> = {
-  'wal-rotation': { attempt: () => NOT_FOUND, whatIf: () => NOT_FOUND },
-  snapshot: { attempt: () => NOT_FOUND, whatIf: () => NOT_FOUND },
-  purge: { attempt: () => NOT_FOUND, whatIf: () => NOT_FOUND },
-  'crash-recovery': { attempt: () => NOT_FOUND, whatIf: () => NOT_FOUND },
+  'wal-rotation': {
+    obstacle: (from) => requireSmallLimits(from, 'walSegmentBytes'),
+    attempt: insideMember(WAL, showRotation),
+    whatIf: insideMember(WAL, showOversizedWrite),
+  },
+  snapshot: {
+    obstacle: (from) => requireSmallLimits(from, 'snapshotCount'),
+    attempt: insideMember(WAL, showSnapshot),
+    whatIf: insideMember(WAL, showRestartFromSnapshot),
+  },
+  purge: {
+    obstacle: (from) =>
+      requireSmallLimits(from, 'walSegmentBytes', 'snapshotCount') ??
+      (from.sim.config.maxWals === 0 ? { why: 'maxWals', limit: 0 } : null),
+    attempt: insideMember(WAL, showPurge),
+    whatIf: insideMember(WAL, showPurgeWithoutSnapshot),
+  },
+  'crash-recovery': {
+    attempt: insideMember({ focus: null, prefersFollower: true }, retrying(showRecovery)),
+    whatIf: insideMember({ ...WAL, prefersFollower: true }, retrying(showCrashBeforeFsync)),
+  },
+}
+
+function setSnapshotCount(rehearsal: Rehearsal, value: number): void {
+  rehearsal.act({ kind: 'limit', setting: 'snapshotCount', value })
+}
+
+/** Follows a write, and waits until the member is quiet again. */
+function write(rehearsal: Rehearsal, member: Name, request: ClientRequest = sampleWrite(rehearsal)) {
+  const result = followWrite(rehearsal, member, request)
+  rehearsal.wait(QUIET_MICROS)
+  return result
+}
+
+/** Plays a write's record and its fsync, as far as they come before the instant `until`. */
+function playAppend(rehearsal: Rehearsal, { written, synced }: FollowedWrite, until = Infinity): void {
+  if (written.at < until) playHold(rehearsal, written, SHARES.written)
+  if (synced.at < until) playHold(rehearsal, synced, SHARES.synced)
+}
+
+/**
+ * Writes until one of the next `lead` writes would cause an event. Returns the rehearsal before those writes, or the obstacle.
+ */
+function writeUntilBefore(
+  from: Rehearsal,
+  member: Name,
+  kind: 'wal-cut' | 'snapshot-saved',
+  lead: number,
+): PlanResult {
+  const ahead = from.clone()
+  let count = 0
+  for (let isDone = false; !isDone; count++) {
+    const find = recordEvents(ahead, member)
+    const result = count < MAX_WRITES ? write(ahead, member) : NOT_FOUND
+    if (!result.ok) return result
+    isDone = find(kind) !== undefined
+  }
+  // The simulation is deterministic, so the same writes succeed again.
+  for (let i = lead; i < count; i++) write(from, member)
+  return ok(from)
+}
+
+function showRotation(rehearsal: Rehearsal, member: Name): PlanResult {
+  setSnapshotCount(rehearsal, NO_SNAPSHOTS)
+  const [before, lead] = [rehearsal.now, 2]
+  const filled = writeUntilBefore(rehearsal, member, 'wal-cut', lead)
+  if (!filled.ok) return filled
+  if (rehearsal.now > before) endSetup(rehearsal, { kind: 'rotation-setup' })
+  const cut = playUntilFull(rehearsal, member, lead, sampleWrite)
+  if (cut === undefined) return NOT_FOUND
+  rehearsal.endStep({ kind: 'rotation-cause', bytes: rehearsal.sim.config.walSegmentBytes })
+  playHold(rehearsal, cut.event, cut.delay + SHARES.rotated)
+  rehearsal.endStep({ kind: 'rotation-effect', member })
+  playHold(rehearsal, cut.event, cut.delay + SHARES.named)
+  const { seq = 0, index = 0 } = parseWalSegmentPath(cut.event.path) ?? {}
+  rehearsal.endStep({ kind: 'rotation-name', seq, index })
+  const next = write(rehearsal, member)
+  if (!next.ok) return next
+  playAppend(rehearsal, next.value)
+  rehearsal.endStep({ kind: 'rotation-rule' }, cut.event)
+  rehearsal.whatIf = { kind: 'rotation-what-if' }
+  return ok(rehearsal)
+}
+
+/** Plays up to `most` writes, until the segment is full. Returns the cut, and the share of its hold that an entry takes first. */
+function playUntilFull(
+  rehearsal: Rehearsal,
+  member: Name,
+  most: number,
+  nextWrite: (rehearsal: Rehearsal) => ClientRequest,
+): { readonly event: TraceEventOf<'wal-cut'>; readonly delay: number } | undefined {
+  const find = recordEvents(rehearsal, member)
+  for (let i = 0; i < most; i++) {
+    const result = write(rehearsal, member, nextWrite(rehearsal))
+    if (!result.ok) return undefined
+    const event = find('wal-cut')
+    playAppend(rehearsal, result.value, event?.at)
+    if (event === undefined) continue
+    const delay = event.at === result.value.written.at ? SHARES.entryFirst : 0
+    playHold(rehearsal, event, delay + SHARES.full)
+    return { event, delay }
+  }
+  return undefined
+}
+
+function showOversizedWrite(rehearsal: Rehearsal, member: Name): PlanResult {
+  setSnapshotCount(rehearsal, NO_SNAPSHOTS)
+  const before = rehearsal.now
+  const filled = writeUntilBefore(rehearsal, member, 'wal-cut', 3)
+  if (!filled.ok) return filled
+  if (rehearsal.now > before) endSetup(rehearsal, { kind: 'rotation-setup' })
+  const value = 'x'.repeat(OVERSIZE_SHARE * rehearsal.sim.config.walSegmentBytes)
+  const cut = playUntilFull(rehearsal, member, 1, () => ({ ...CRASH_WRITE, value }))
+  if (cut === undefined) return NOT_FOUND
+  rehearsal.endStep({ kind: 'oversize-cause', member })
+  playHold(rehearsal, cut.event, cut.delay + SHARES.named)
+  rehearsal.endStep({ kind: 'rotation-effect', member })
+  // The key gets a short value again.
+  const next = write(rehearsal, member, CRASH_WRITE)
+  if (!next.ok) return next
+  playAppend(rehearsal, next.value)
+  rehearsal.endStep({ kind: 'oversize-rule' })
+  return ok(rehearsal)
+}
+
+function showSnapshot(from: Rehearsal, member: Name): PlanResult {
+  // If the WAL would rotate at the same time, the snapshot is put off by a few entries.
+  for (const delay of [0, 2, 4]) {
+    const rehearsal = from.clone()
+    if (delay > 0) setSnapshotCount(rehearsal, from.sim.config.snapshotCount + delay)
+    const filled = writeUntilBefore(rehearsal, member, 'snapshot-saved', 1)
+    if (!filled.ok) return filled
+    const find = recordEvents(rehearsal, member)
+    const last = write(rehearsal, member)
+    const saved = find('snapshot-saved')
+    if (!last.ok || saved === undefined) return NOT_FOUND
+    if (delay < 4 && find('wal-cut', ({ at }) => at <= saved.at) !== undefined) continue
+    endSetup(rehearsal, { kind: 'snapshot-setup' }, saved.at - 1)
+    const { index } = saved
+    playHold(rehearsal, saved, SHARES.swept)
+    rehearsal.endStep({ kind: 'snapshot-cause', index })
+    playHold(rehearsal, saved, SHARES.saved)
+    rehearsal.endStep({ kind: 'snapshot-effect', member, index })
+    rehearsal.endStep({ kind: 'snapshot-rule', index }, saved)
+    rehearsal.whatIf = { kind: 'snapshot-what-if', member }
+    return ok(rehearsal)
+  }
+  return NOT_FOUND
+}
+
+function showRestartFromSnapshot(rehearsal: Rehearsal, member: Name): PlanResult {
+  const filled = writeUntilBefore(rehearsal, member, 'snapshot-saved', 0)
+  if (!filled.ok) return filled
+  setSnapshotCount(rehearsal, NO_SNAPSHOTS)
+  for (let i = 0; i < WRITES_AFTER_SNAPSHOT; i++) write(rehearsal, member)
+  endSetup(rehearsal, { kind: 'restart-setup' })
+  const { lost, replayed } = crashAndRestart(rehearsal, member)
+  if (lost === undefined || replayed === undefined || replayed.last <= replayed.snapshot) return NOT_FOUND
+  const { snapshot: index, last } = replayed
+  playHold(rehearsal, lost, SHARES.crashed)
+  rehearsal.endStep({ kind: 'restart-crash', member })
+  playHold(rehearsal, replayed, SHARES.replayed)
+  rehearsal.endStep({ kind: 'restart-replay', member, index })
+  rehearsal.endStep({ kind: 'restart-rule', replayed: last - index, last }, replayed)
+  return ok(rehearsal)
+}
+
+/** Crashes a member just after now, and restarts it. Returns both events, and a search of those from the restart on. */
+function crashAndRestart(rehearsal: Rehearsal, member: Name) {
+  const findBefore = recordEvents(rehearsal, member)
+  // An input at the instant of another event would end that event's hold.
+  rehearsal.wait(2)
+  rehearsal.act({ kind: 'crash', member })
+  rehearsal.wait(QUIET_MICROS)
+  const find = recordEvents(rehearsal, member)
+  rehearsal.act({ kind: 'restart', member })
+  rehearsal.waitUntil(() => find('replayed') !== undefined, rehearsal.electionMicros)
+  rehearsal.wait(1)
+  return { lost: findBefore('memory-lost'), replayed: find('replayed'), find }
+}
+
+/** Returns whether each of a member's segments is still needed, oldest first. */
+function listLocks({ sim }: Rehearsal, member: Name): readonly boolean[] {
+  const { disk, server } = sim.member(member)
+  return listWalSegments(disk).map(({ path }) => server?.wal.isLocked(path) !== false)
+}
+
+/** Writes until the locks of the segments are as wanted. */
+function writeUntilLocks(
+  rehearsal: Rehearsal,
+  member: Name,
+  isWanted: (locks: readonly boolean[]) => boolean,
+): PlanObstacle | null {
+  const before = rehearsal.inputs.length
+  const obstacle = writeUntil(rehearsal, member, () => isWanted(listLocks(rehearsal, member)))
+  if (obstacle !== null && rehearsal.inputs.length - before === MAX_WRITES)
+    return { why: 'maxWals', limit: rehearsal.sim.config.maxWals }
+  rehearsal.wait(2 * QUIET_MICROS)
+  return obstacle
+}
+
+/** Runs until just after a member's next purge, and returns its time. */
+function waitForPurge(rehearsal: Rehearsal, member: Name): SimMicros {
+  const dueAt = rehearsal.sim.timerDueAt(member, 'purge') ?? rehearsal.now
+  rehearsal.wait(dueAt - rehearsal.now + QUIET_MICROS)
+  return dueAt
+}
+
+function findPurge(find: EventFinder): TraceEventOf<'purged'> | undefined {
+  return find('purged', ({ path }) => path.endsWith('.wal'))
+}
+
+function showPurge(rehearsal: Rehearsal, member: Name): PlanResult {
+  const { maxWals: keep } = rehearsal.sim.config
+  const hasSurplus = (locks: readonly boolean[]): boolean => locks.length > keep && locks[0] === false
+  const inputs = rehearsal.inputs.length
+  // A purge may come just after the last write, so a second round can be needed.
+  for (let i = 0; i < 2 && !hasSurplus(listLocks(rehearsal, member)); i++) {
+    const obstacle = writeUntilLocks(rehearsal, member, hasSurplus)
+    if (obstacle !== null) return err(obstacle)
+  }
+  if (rehearsal.inputs.length > inputs) endSetup(rehearsal, { kind: 'purge-setup' })
+  const [find, count] = [recordEvents(rehearsal, member), listLocks(rehearsal, member).length]
+  waitForPurge(rehearsal, member)
+  const purged = findPurge(find)
+  if (purged === undefined) return NOT_FOUND
+  rehearsal.play(COUNTDOWN_MS, purged.at)
+  playHold(rehearsal, purged, SHARES.fired)
+  rehearsal.endStep({ kind: 'purge-cause', keep })
+  playHold(rehearsal, purged, SHARES.purged)
+  rehearsal.endStep({ kind: 'purge-effect', member, count: count - listLocks(rehearsal, member).length })
+  rehearsal.endStep({ kind: 'purge-rule' }, purged)
+  rehearsal.whatIf = { kind: 'purge-what-if' }
+  return ok(rehearsal)
+}
+
+function showPurgeWithoutSnapshot(rehearsal: Rehearsal, member: Name): PlanResult {
+  const { maxWals: keep } = rehearsal.sim.config
+  setSnapshotCount(rehearsal, NO_SNAPSHOTS)
+  const obstacle = writeUntilLocks(rehearsal, member, (locks) => locks.filter(Boolean).length > keep + 1)
+  if (obstacle !== null) return err(obstacle)
+  // Segments that an earlier snapshot has released go first.
+  if (listLocks(rehearsal, member)[0] === false) waitForPurge(rehearsal, member)
+  endSetup(rehearsal, { kind: 'no-snapshot-setup' })
+  const find = recordEvents(rehearsal, member)
+  const dueAt = waitForPurge(rehearsal, member)
+  if (findPurge(find) !== undefined) return NOT_FOUND
+  rehearsal.play(COUNTDOWN_MS, dueAt - 1)
+  rehearsal.endStep({ kind: 'purge-cause', keep })
+  rehearsal.play(COUNTDOWN_MS)
+  rehearsal.endStep({ kind: 'no-snapshot-effect', count: listLocks(rehearsal, member).length })
+  rehearsal.endStep({ kind: 'no-snapshot-rule' })
+  return ok(rehearsal)
+}
+
+/** Repeats a crash, each time after one more write, until it comes at the right moment and with no rotation or snapshot. */
+function retrying(script: (rehearsal: Rehearsal, member: Name) => PlanResult): typeof script {
+  return (from, member) => {
+    for (let i = 0; i < CRASH_TRIES; i++) {
+      const rehearsal = from.clone()
+      const find = recordEvents(rehearsal, member)
+      const result = script(rehearsal, member)
+      const isCrowded = (find('wal-cut') ?? find('snapshot-saved')) !== undefined
+      if (result.ok && (!isCrowded || i >= CRASH_TRIES / 2)) return result
+      if (isCrowded || i % 2 === 1) {
+        const extra = write(from, member)
+        if (!extra.ok) return extra
+      }
+      from.wait(CRASH_DELAY_MICROS)
+    }
+    return NOT_FOUND
+  }
+}
+
+/** Crashes a member after a write has succeeded, but before the backend commit that would put it in the db file. */
+function showRecovery(rehearsal: Rehearsal, member: Name): PlanResult {
+  const first = followWrite(rehearsal, member, CRASH_WRITE)
+  if (!first.ok) return first
+  const { index } = first.value.applied
+  const { lost, replayed, find } = crashAndRestart(rehearsal, member)
+  const findApplied = () => find('applied', (event) => event.index === index)
+  if (lost === undefined || replayed === undefined || lost.consistentIndex >= index) return NOT_FOUND
+  rehearsal.waitUntil(() => findApplied() !== undefined, 5 * rehearsal.electionMicros)
+  rehearsal.wait(QUIET_MICROS)
+  const applied = findApplied()
+  if (applied === undefined || lost.last < index) return NOT_FOUND
+  endSetup(rehearsal, { kind: 'recovery-setup', member }, lost.at - 1)
+  playHold(rehearsal, lost, SHARES.crashed)
+  rehearsal.endStep({ kind: 'recovery-crash', member, index })
+  playHold(rehearsal, replayed, SHARES.recovered)
+  rehearsal.endStep({ kind: 'recovery-restart', member })
+  playHold(rehearsal, applied, SHARES.applied)
+  rehearsal.endStep({ kind: 'recovery-apply', member, index, key: CRASH_WRITE.key, value: CRASH_WRITE.value })
+  rehearsal.endStep({ kind: 'recovery-rule' }, replayed)
+  rehearsal.whatIf = { kind: 'recovery-what-if' }
+  return ok(rehearsal)
+}
+
+function showCrashBeforeFsync(rehearsal: Rehearsal, member: Name): PlanResult {
+  const isEntry = ({ last }: TraceEventOf<'written'>): boolean => last > 0
+  const findBefore = recordEvents(rehearsal, member)
+  rehearsal.send(CRASH_WRITE, rehearsal.sim.leader()?.name ?? contactFor(rehearsal, member) ?? member)
+  rehearsal.waitUntil(() => findBefore('written', isEntry) !== undefined, rehearsal.electionMicros)
+  const written = findBefore('written', isEntry)
+  const { lost, replayed } = crashAndRestart(rehearsal, member)
+  if (written === undefined || lost === undefined || replayed === undefined) return NOT_FOUND
+  const index = written.last
+  if (replayed.last >= index) return NOT_FOUND
+  playHold(rehearsal, written, SHARES.written)
+  rehearsal.endStep({ kind: 'unsynced-append', member, index })
+  playHold(rehearsal, lost, SHARES.crashed)
+  rehearsal.endStep({ kind: 'unsynced-crash', index })
+  playHold(rehearsal, replayed, SHARES.replayed)
+  rehearsal.endStep({ kind: 'unsynced-restart', member, last: replayed.last })
+  rehearsal.endStep({ kind: 'unsynced-rule', member, index }, lost)
+  return ok(rehearsal)
 }

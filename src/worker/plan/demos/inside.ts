@@ -1,0 +1,111 @@
+/** Helpers for the demos that play inside one member. */
+import { err, ok, type Result } from '../../../base/result.ts'
+import type { TraceEvent, TraceEventKind, TraceEventOf } from '../../../model/events/trace.ts'
+import type { ClientRequest } from '../../../model/input/client-request.ts'
+import type { Name } from '../../../model/name.ts'
+import type { SimMicros } from '../../../model/position.ts'
+import type { PlanObstacle } from '../../../model/protocol/view/plan.ts'
+import type { CloseUp } from '../../../model/protocol/view/storage.ts'
+import type { StepCaption } from '../../../model/steps/captions.ts'
+import { NOT_FOUND, type PlanResult, type Rehearsal } from '../rehearsal.ts'
+import type { Attempt } from '../script.ts'
+import { call, obstacleOf } from '../writes.ts'
+
+/** Long enough for a write to reach the db file, and for the next one not to count as part of a burst. */
+export const QUIET_MICROS: SimMicros = 160_000
+/** Real milliseconds for a set-up, for the camera to arrive before anything moves, and for a wait between two motions. */
+const [SETUP_MS, OPENING_MS, GAP_MS] = [2600, 700, 200]
+
+interface Place {
+  readonly focus: CloseUp | null
+  readonly key?: string
+  /** Set if a follower makes a better picture than the leader. */
+  readonly prefersFollower?: true
+}
+
+/** Makes an attempt that plays in the opened member if it can, and otherwise in the leader or a follower. */
+export function insideMember(
+  { prefersFollower, ...view }: Place,
+  script: (rehearsal: Rehearsal, member: Name) => PlanResult,
+): Attempt {
+  return (from, inside) => {
+    const leader = from.sim.leader()?.name
+    const running = from.members.filter(({ status }) => status === 'running').map(({ name }) => name)
+    const follower = prefersFollower && running.find((name) => name !== leader)
+    let result = NOT_FOUND
+    for (const wanted of new Set([inside, follower, leader])) {
+      const member = running.find((name) => name === wanted)
+      if (member === undefined) continue
+      const rehearsal = from.clone()
+      rehearsal.view = { inside: member, ...view }
+      // The last background write finishes.
+      rehearsal.wait(QUIET_MICROS)
+      rehearsal.play(OPENING_MS)
+      result = script(rehearsal, member)
+      if (result.ok) break
+    }
+    return result
+  }
+}
+
+/** Fast-forwards to `until`, in one step with the camera's arrival. */
+export function endSetup(rehearsal: Rehearsal, caption: StepCaption, until = rehearsal.now): void {
+  rehearsal.play(SETUP_MS - OPENING_MS, until)
+  rehearsal.endStep(caption)
+}
+
+/** Skips the wait before an event, and plays its hold up to `share`, in `ms` or else at the automatic pace. */
+export function playHold(rehearsal: Rehearsal, { at }: TraceEvent, share: number, ms?: number): void {
+  rehearsal.play([0, GAP_MS], at)
+  rehearsal.play(ms, at + share)
+}
+
+/** Finds the first event of a kind. */
+export type EventFinder = <K extends TraceEventKind>(
+  kind: K,
+  matches?: (event: TraceEventOf<K>) => boolean,
+) => TraceEventOf<K> | undefined
+
+/** Returns a function that searches the events of `member` that happen after this call. */
+export function recordEvents({ sim: { trace } }: Rehearsal, member: Name): EventFinder {
+  const start = trace.length
+  return <K extends TraceEventKind>(kind: K, matches?: (event: TraceEventOf<K>) => boolean) =>
+    trace
+      .since(start)
+      .filter((event): event is TraceEventOf<K> => event.kind === kind)
+      .find(
+        (event: TraceEventOf<K>) =>
+          'member' in event && event.member === member && (matches?.(event) ?? true),
+      )
+}
+
+/** A write's events in one member. */
+export interface FollowedWrite {
+  readonly written: TraceEventOf<'written'>
+  readonly synced: TraceEventOf<'synced'>
+  readonly applied: TraceEventOf<'applied'>
+}
+
+/** Sends a write, and waits until it has succeeded and `member` has synced and applied it. */
+export function followWrite(
+  rehearsal: Rehearsal,
+  member: Name,
+  request: ClientRequest,
+): Result<FollowedWrite, PlanObstacle> {
+  const find = recordEvents(rehearsal, member)
+  const done = call(rehearsal, member, request)
+  if (done?.state !== 'ok') return err(obstacleOf(done))
+  const collect = (): FollowedWrite | undefined => {
+    const applied = find(
+      'applied',
+      ({ revision, change }) => revision === done.revision && change !== undefined,
+    )
+    if (applied === undefined) return undefined
+    const written = find('written', ({ first, last }) => first <= applied.index && applied.index <= last)
+    const synced = find('synced', ({ durable }) => durable >= applied.index)
+    return written && synced && { written, synced, applied }
+  }
+  rehearsal.waitUntil(() => collect() !== undefined, rehearsal.electionMicros)
+  const write = collect()
+  return write === undefined ? err({ why: 'not-found' }) : ok(write)
+}
