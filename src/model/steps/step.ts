@@ -1,6 +1,6 @@
+import type { FlightMessageType } from '../events/sent-event.ts'
 import type { TraceEvent } from '../events/trace.ts'
 import type { Name } from '../name.ts'
-import type { MessageType } from '../pb/raftpb.ts'
 import type { Pos } from '../position.ts'
 import type { CloseUp } from '../protocol/view/storage.ts'
 import type { Recording } from '../recording/recording.ts'
@@ -35,8 +35,10 @@ export interface Beat {
   readonly maxMs: number
 }
 
+export const VOTE_MESSAGES = ['MsgPreVote', 'MsgPreVoteResp', 'MsgVote', 'MsgVoteResp'] as const
+
 export type StepView =
-  /** The ring or the Logs view. Only the listed types of Raft message are drawn. */
-  | { readonly stage: 'cluster' | 'logs'; readonly messages: readonly MessageType[] }
+  /** The ring or the Logs view. Only the listed types of message are drawn, with the cards and callouts that belong to them. */
+  | { readonly stage: 'cluster' | 'logs'; readonly messages: readonly FlightMessageType[] }
   /** A member's overview or close-up. The revisions close-up always lists `key`. */
   | { readonly inside: Name; readonly focus: CloseUp | null; readonly key?: string }

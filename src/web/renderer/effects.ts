@@ -1,3 +1,4 @@
+import type { FlightMessageType } from '../../model/events/sent-event.ts'
 import type { TraceEvent, TraceEventKind, TraceEventOf } from '../../model/events/trace.ts'
 import type { Name } from '../../model/name.ts'
 import { isRemovedMember } from '../../model/protocol/view/world.ts'
@@ -25,6 +26,8 @@ interface Effect<E> {
   readonly animate?: (event: E, progress: number, motion: Motion, frame: FrameContext) => void
   /** Explains a decision. The callout is shown while playback holds or rests on the event's instant. */
   readonly callout?: (event: E, frame: FrameContext) => Callout | undefined
+  /** Set with `callout`: the message that the decision is about. A demo that does not draw it has no callout either. */
+  readonly message?: FlightMessageType
 }
 
 /** Playback milliseconds after which no event or finished message affects the picture. */
@@ -36,6 +39,8 @@ export const DROP_MS = 900
 const GLIDE_MS = 700
 /** Playback milliseconds in which a callout opens and closes. */
 const CALLOUT_FADE_MS = 220
+/** The same as a share of an instant, where that takes no playback time. */
+const CALLOUT_FADE_SHARE = 0.1
 
 /** The smallest stage, in pixels, whose ring has room for every callout. On a smaller one, the caption explains alone. */
 const MIN_CALLOUT_STAGE = { width: 290, height: 260 }
@@ -76,6 +81,7 @@ const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
     animate: ({ member, from, to }, progress, { of }) =>
       of(member).commits.push({ first: from, last: to, progress }),
     callout: commitCallout,
+    message: 'ClientReply',
   },
   applied: {
     ms: LANDING_MS,
@@ -88,18 +94,19 @@ const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
     fillsHold: true,
     animate: (event, progress, { of }) => (of(event.member).truncation = { event, progress }),
     callout: truncationCallout,
+    message: 'MsgAppResp',
   },
-  'append-rejected': { callout: appendCallout },
-  vote: { callout: voteCallout },
-  'member-change-rejected': { callout: membershipCallout },
+  'append-rejected': { callout: appendCallout, message: 'MsgAppResp' },
+  vote: { callout: voteCallout, message: 'MsgVoteResp' },
+  'member-change-rejected': { callout: membershipCallout, message: 'ClientRequest' },
   campaign: {
     ms: MAX_EFFECT_MS,
-    animate: ({ member, type, at }, progress, { of }, { events }) => {
+    animate: ({ member, type, at }, progress, { of }, { events, demo }) => {
       if (progress < 0.5) of(member).ripple = 2 * progress
       if (type === 'pre') of(member).campaigning = clamp(2 * progress)
-      // Otherwise the user, a leader or a won pre-vote has started it.
+      // Otherwise the user, a leader or a won pre-vote has started it. A demo's input stands for a timeout.
       const isPrompted = events.some(
-        (one) => one.at === at && (one.kind === 'election' || one.kind === 'input'),
+        (one) => one.at === at && (one.kind === 'election' || (one.kind === 'input' && demo == null)),
       )
       if (type !== 'transfer' && !isPrompted) of(member).timingOut = progress
     },
@@ -216,12 +223,18 @@ export function computeMotion(frame: FrameContext): Motion {
   const first = events.findLastIndex((event) => event.at < Math.floor(at) && viewMs(event.at) < sinceMs) + 1
   let bestRank = Infinity
   for (const event of events.slice(first)) {
-    const { ms: usualMs = 0, fillsHold, animate, callout } = (EFFECTS[event.kind] ?? {}) as Effect<TraceEvent>
+    const {
+      ms: usualMs = 0,
+      fillsHold,
+      animate,
+      callout,
+      message,
+    } = (EFFECTS[event.kind] ?? {}) as Effect<TraceEvent>
     const holdMs = fillsHold && frame.logs !== undefined ? viewMs(event.at + 1) - viewMs(event.at) : 0
     const ms = Math.max(usualMs, holdMs)
     const age = frame.age(event.at)
     if (age < ms) animate?.(event, age / ms, motion, frame)
-    const presence = callout === undefined ? 0 : calloutPresence(event, frame)
+    const presence = message === undefined || !frame.draws(message) ? 0 : calloutPresence(event, frame)
     // Like the caption, show the last step that the user stepped to, or else the first decision of the highest priority.
     const rank = event.at === frame.restedAt ? -event.seq : rankOf(event)
     const content = presence > 0 && rank < bestRank ? callout?.(event, frame) : undefined
@@ -239,12 +252,15 @@ function rankOf(event: TraceEvent): number {
 /** Returns how far an event's callout is open, from 0 to 1. */
 function calloutPresence(
   event: TraceEvent,
-  { at, restedAt, viewMs, age, has, size, logs }: FrameContext,
+  { at, restedAt, viewMs, age, has, size, logs, demo }: FrameContext,
 ): number {
   if (event.at !== Math.floor(at) || !has('decision')) return 0
   const isSmall = size.width < MIN_CALLOUT_STAGE.width || size.height < MIN_CALLOUT_STAGE.height
   if (isSmall && logs === undefined) return 0
   if (event.at === restedAt) return 1
+  // A demo may dwell on a decision for which playback does not hold.
+  if (demo != null && viewMs(event.at + 1) - viewMs(event.at) < CALLOUT_FADE_MS)
+    return clamp(Math.min(at - event.at, event.at + 1 - at) / CALLOUT_FADE_SHARE)
   const leftMs = viewMs(event.at + 1) - viewMs(at)
   // The members have to make room for a refused one.
   return clamp(

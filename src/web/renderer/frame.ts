@@ -15,6 +15,10 @@ import type { GlidingLayout, Seating } from './seating.ts'
 export interface FrameContext extends StageOptions, Omit<StageMoment, 'flights'> {
   /** Messages that have been sent and may still be visible. */
   readonly flights: readonly Flight[]
+  /** The recent messages that reset election timers, including those that a demo does not draw. */
+  readonly timerResets: readonly Flight[]
+  /** Returns whether a type of message is part of the picture. Outside a demo, all are. */
+  readonly draws: (type: Flight['type']) => boolean
   readonly t: PictureTexts
   readonly has: (layer: StageLayer) => boolean
   /** Returns the playback milliseconds since an instant, or Infinity if its transitions are skipped. */

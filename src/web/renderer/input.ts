@@ -11,7 +11,7 @@ import type { WalRecordPlace } from './mark.ts'
 import type { SelectableStageItem } from './selection.ts'
 import type { OpenedMember, StoragePart, StorageStep } from '../../model/protocol/view/storage.ts'
 import type { CutawayHalf } from './inside/cutaway.ts'
-import type { MessageType } from '../../model/pb/raftpb.ts'
+import type { FlightMessageType } from '../../model/events/sent-event.ts'
 import type { DemoId } from '../../model/steps/demos.ts'
 
 /** How to draw the stage. Plain data that does not change with the playhead, so it can be sent to the paint worker. */
@@ -43,8 +43,8 @@ export interface StageOptions {
 
 export interface DemoOptions {
   readonly id: DemoId
-  /** The types of Raft message to draw, or null for all. */
-  readonly messages: readonly MessageType[] | null
+  /** The types of message to draw, or null for all. */
+  readonly messages: readonly FlightMessageType[] | null
 }
 
 export interface LogsOptions {

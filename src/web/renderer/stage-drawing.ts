@@ -1,5 +1,6 @@
 import { easeCubicInOut } from 'd3'
 
+import { WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
 import { flightEnd, resetsTimer } from '../../model/protocol/view/world.ts'
 import { cameraMarks } from './close-up/camera.ts'
 import { measureDisc } from './disc.ts'
@@ -93,20 +94,30 @@ export function buildStageDrawing(
   const nowMs = viewMs(at)
   // At a story's step inside a member, only a snapshot in transit is worth covering anything.
   const isQuiet = options.inside !== undefined && options.highlights !== null
+  const flights = [...moment.flights].filter(
+    (flight) =>
+      flight.sent.at <= at &&
+      (!isQuiet || flight.type === 'MsgSnap' || flightEnd(flight) < Math.floor(at)) &&
+      (flightEnd(flight) >= Math.floor(at) ||
+        (resetsTimer(flight) && at - flight.arrivesAt < options.electionMicros) ||
+        nowMs - viewMs(flightEnd(flight)) < MAX_EFFECT_MS),
+  )
+  const draws: FrameContext['draws'] = (type) => options.demo?.messages?.includes(type) ?? true
+  // A demo leaves out the background client's last writes.
+  const background = world.clients.flatMap(({ name, requests }) =>
+    options.demo != null && name === WORKLOAD_CLIENT_NAME ? requests : [],
+  )
   const context: FrameContext = {
     ...options,
     ...moment,
     t,
     // While the user places a line, the member stands still.
     ...(options.inside?.line != null && { storage: moment.storage?.slice(-1) ?? [] }),
-    flights: [...moment.flights].filter(
-      (flight) =>
-        flight.sent.at <= at &&
-        (!isQuiet || flight.type === 'MsgSnap' || flightEnd(flight) < Math.floor(at)) &&
-        (flightEnd(flight) >= Math.floor(at) ||
-          (resetsTimer(flight) && at - flight.arrivesAt < options.electionMicros) ||
-          nowMs - viewMs(flightEnd(flight)) < MAX_EFFECT_MS),
+    flights: flights.filter(
+      ({ type, request }) => draws(type) && !background.some((one) => one.request === request),
     ),
+    timerResets: flights.filter(resetsTimer),
+    draws,
     // The Logs view has no simplified form.
     has: (layer) =>
       (options.detail.layers.includes(layer) || (options.logs !== undefined && layer !== 'menu')) &&

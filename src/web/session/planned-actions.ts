@@ -124,6 +124,7 @@ function describeObstacle(t: CatalogTranslator<'showMe'>, obstacle: PlanObstacle
       return t('majority-lost', obstacle)
     case 'walSegmentBytes':
     case 'snapshotCount':
+    case 'snapshotCatchUpEntries':
     case 'maxWals':
       return t(obstacle.why, obstacle)
     case 'write-rejected':

@@ -11,7 +11,7 @@ import type { Rehearsal } from './rehearsal.ts'
 export const BURST_MICROS: SimMicros = 80_000
 /** A burst gives up after this many writes. An entry takes at least 50 bytes of a segment, so they reach any `MAX_LIMITS`. */
 export const MAX_WRITES = 200
-const MAX_LIMITS = { walSegmentBytes: 8192, snapshotCount: 100 } as const
+const MAX_LIMITS = { walSegmentBytes: 8192, snapshotCount: 100, snapshotCatchUpEntries: 50 } as const
 
 /** Returns an obstacle if one of `limits` is too large for a burst of writes to reach. */
 export function requireSmallLimits(

@@ -19,9 +19,12 @@ export type PlanGoal =
 
 /** Why a goal cannot be reached from the current state. */
 export type PlanObstacle =
-  | { readonly why: 'member-limit' | 'one-voter' | 'vote-check-off' | 'not-found' }
+  | { readonly why: 'member-limit' | 'one-voter' | 'no-spare-voter' | 'vote-check-off' | 'not-found' }
   /** It would take too many writes, because the setting has the value `limit`. */
-  | { readonly why: 'walSegmentBytes' | 'snapshotCount' | 'maxWals'; readonly limit: number }
+  | {
+      readonly why: 'walSegmentBytes' | 'snapshotCount' | 'snapshotCatchUpEntries' | 'maxWals'
+      readonly limit: number
+    }
   /** Too few voters can run to form a majority. `members` cannot start, because their data is lost or damaged. */
   | { readonly why: 'majority-lost'; readonly members: readonly Name[] }
   /** etcd rejects the user's writes with the error `text`, for example because authentication is enabled. */

@@ -29,6 +29,8 @@ export const showMeTexts = {
     `A WAL segment holds ${formatInteger(p.limit)} bytes in this cluster, so filling one takes too many writes to watch.`,
   snapshotCount: (p: { limit: number }) =>
     `This cluster takes a snapshot every ${formatInteger(p.limit)} entries, which is too many writes to watch.`,
+  snapshotCatchUpEntries: (p: { limit: number }) =>
+    `This cluster keeps ${formatInteger(p.limit)} entries for slow followers, so falling further behind takes too many writes to watch.`,
   maxWals: (p: { limit: number }) =>
     p.limit === 0
       ? 'This cluster never deletes WAL segments, because max-wals is 0.'
@@ -36,6 +38,7 @@ export const showMeTexts = {
   'member-limit': (p: { max: number }) =>
     `The playground has room for ${p.max} members, so remove one before you add another.`,
   'one-voter': 'This takes at least two voting members, and this cluster has only one.',
+  'no-spare-voter': 'This takes at least three voting members, so that a majority remains while one is down.',
   'vote-check-off': 'No vote can be rejected for a stale log, because that rule is turned off in this run.',
   'majority-lost': (p: { members: readonly string[] }) =>
     `${formatList(p.members)} cannot start from ${pluralize(p.members.length, 'its', 'their')} data, and too few members are left to form a majority.`,

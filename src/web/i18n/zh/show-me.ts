@@ -28,12 +28,15 @@ export const showMeTexts: TranslatedCatalog<typeof en> = {
   reset: '恢复默认集群',
   walSegmentBytes: (p) => `这个集群的 WAL 每段有 ${p.limit} 字节，写满一段需要的写入太多，没法演示。`,
   snapshotCount: (p) => `这个集群每 ${p.limit} 个条目才做一次快照，需要的写入太多，没法演示。`,
+  snapshotCatchUpEntries: (p) =>
+    `这个集群为落后的跟随者保留 ${p.limit} 个条目，要落后更多需要的写入太多，没法演示。`,
   maxWals: (p) =>
     p.limit === 0
       ? '这个集群的 max-wals 是 0，不会删除任何段。'
       : `max-wals 是 ${p.limit}，要写入很多次才会有段可以删除，没法演示。`,
   'member-limit': (p) => `这里最多容纳 ${p.max} 个成员，请先移除一个再添加。`,
   'one-voter': '这至少需要两个投票成员，而这个集群只有一个。',
+  'no-spare-voter': '这至少需要三个投票成员，这样一个宕机后剩下的仍然过半。',
   'vote-check-off': '这次运行关闭了投票时的日志检查，日志落后也不会被拒绝。',
   'majority-lost': (p) => `${p.members.join('、')} 的数据已无法用来启动，剩下的成员不过半。`,
   'write-rejected': (p) => `etcd 拒绝了你的写入：“${p.text}”。`,

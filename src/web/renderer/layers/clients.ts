@@ -85,18 +85,19 @@ export const clientsLayer: Layer = (frame) => [
  * it is hovered or selected. In a story, whose captions may be about a response, cards stay open.
  */
 function cardOpenness(name: Name, frame: Frame): number {
-  const { world, showsIdleClients, inside, selection, hover, age } = frame
+  const { world, showsIdleClients, inside, selection, hover, age, demo } = frame
   const client = world.clients.find((one) => one.name === name)
   const isPointedAt = [selection, hover].some((target) => target?.kind === 'client' && target.client === name)
   if (client === undefined || client.requests.length === 0) return 1
   if (!showsIdleClients || inside !== undefined || isPointedAt) return 1
   const isWorkload = name === WORKLOAD_CLIENT_NAME
   return Math.max(
-    ...client.requests.map((request, i, all) => {
+    ...client.requests.slice(demo == null ? 0 : -1).map((request, i, all) => {
       const { state, sentAt, doneAt } = request
       const opened = clamp(age(sentAt) / OPEN_MS)
       // A failure stays until a later request is done.
-      const endedAt = state === 'waiting' || isSuccess(request) ? doneAt : (all[i + 1]?.doneAt ?? null)
+      const endedAt =
+        state === 'waiting' || isSuccess(request) || demo != null ? doneAt : (all[i + 1]?.doneAt ?? null)
       if (endedAt === null) return opened
       return Math.min(opened, lingerOpacity(endedAt, isWorkload ? WORKLOAD_LINGER : LINGER, frame))
     }),
@@ -107,15 +108,15 @@ function isSuccess({ state, what, text }: ClientRequestView): boolean {
   return state === 'ok' && !(what.verb === 'txn' && text.startsWith('FAILURE'))
 }
 
-/** Draws a card. A closed one is just the client's name, which still leads to its form. The background client's disappears, as do all in the Logs view. */
+/** Draws a card. A closed one is just the client's name, which still leads to its form. The background client's disappears, as do all in the Logs view and in a demo. */
 function cardMarks(
   { client, box: full, lines: all, fontSize: size }: PlacedCard,
   openness: number,
-  { layout }: Frame,
+  { layout, demo }: Frame,
 ): readonly Mark[] {
   const id = `client:${client}`
   const isQuiet = client === WORKLOAD_CLIENT_NAME
-  const disappears = isQuiet || layout.logs !== undefined
+  const disappears = isQuiet || layout.logs !== undefined || demo != null
   const unfolded = disappears ? 1 : easeCubicInOut(progressIn(CARD_UNFOLD, openness))
   const requestsOpacity = disappears ? 1 : progressIn(REQUESTS_FADE_IN, openness)
   const lines = requestsOpacity > 0 ? all : all.slice(0, 1)
@@ -261,7 +262,7 @@ export function cardAnchor({ name, requests }: ClientView, layout: StageLayout):
 
 /**
  * Returns the clients that get a card, most important first. In a lesson, a finished card goes once another client sends
- * a request or its member fails.
+ * a request or its member fails. A demo shows only the user's latest request.
  */
 function clientsWithCards({
   world,
@@ -272,8 +273,16 @@ function clientsWithCards({
   showsIdleClients,
   inside,
   logs,
+  demo,
+  draws,
 }: FrameContext): readonly ClientView[] {
-  if (!has('client')) return []
+  if (!has('client') || !draws('ClientRequest')) return []
+  if (demo?.messages != null)
+    return world.clients.flatMap((client) =>
+      client.name === USER_CLIENT_NAME && client.requests.length > 0
+        ? { ...client, requests: client.requests.slice(-1) }
+        : [],
+    )
   const active = world.clients.filter(({ name, requests }) =>
     name === WORKLOAD_CLIENT_NAME
       ? has('message') &&

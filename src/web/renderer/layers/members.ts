@@ -3,7 +3,7 @@ import { easeBackOut, easeBounceOut, easeCubicOut, easeQuadIn } from 'd3'
 import { progressIn, type Interval } from '../animation.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import { isLeaderCutOff } from '../../../model/protocol/view/reachability.ts'
-import { isRemovedMember, resetsTimer, type MemberView } from '../../../model/protocol/view/world.ts'
+import { isRemovedMember, type MemberView } from '../../../model/protocol/view/world.ts'
 import { crownBox, TAIL_FADE_OUT, type DiscMetrics } from '../disc.ts'
 import type { Frame, Layer, MemberMotion } from '../frame.ts'
 import { arcPath, boxAround, boxCenter, boxPath, circlePath, clamp, lerp, ORIGIN } from '../geometry.ts'
@@ -237,17 +237,13 @@ export function isLosingQuorum({ quorumCheck: check }: MemberView, at: SimMicros
  */
 function timerMarks(
   member: MemberView,
-  { at, disc, has, electionMicros, flights, age }: Frame,
+  { at, disc, has, electionMicros, timerResets, age }: Frame,
 ): readonly Mark[] {
   const deadline =
     has('role') && isLosingQuorum(member, at) ? member.quorumCheck?.checksAt : member.timer?.firesAt
   if (deadline === undefined || !has('timer') || member.isLearner) return []
-  const contacts = flights.filter(
-    (flight) =>
-      resetsTimer(flight) &&
-      flight.to === member.name &&
-      flight.from === member.lead &&
-      flight.arrivesAt <= at,
+  const contacts = timerResets.filter(
+    (flight) => flight.to === member.name && flight.from === member.lead && flight.arrivesAt <= at,
   )
   const heartbeat = contacts.findLast(({ type }) => type === 'MsgHeartbeat')
   const refilled = clamp(heartbeat === undefined ? 1 : age(heartbeat.arrivesAt) / REFILL_MS)

@@ -81,13 +81,11 @@ export const messagesLayer: Layer = (frame, below) => {
   if (frame.isStill && frame.at === frame.restedAt) return stillMessageMarks(frame, below)
   const { callout } = frame.motion
   const involved = callout?.others == null ? null : [callout.member, ...callout.others]
-  // While a member joins or a Show me topic plays, the messages that have nothing to do with it recede.
+  // While a member joins, the background writes recede.
   const isJoining = frame.world.members.some(
     ({ status, last, lead }) => status === 'running' && last.index === 0 && lead !== null,
   )
-  const background = frame.world.clients.find(
-    ({ name }) => name === WORKLOAD_CLIENT_NAME && (isJoining || frame.demo != null),
-  )
+  const background = frame.world.clients.find(({ name }) => name === WORKLOAD_CLIENT_NAME && isJoining)
   const messages = visibleMessages(frame).map(({ flight, style }) => {
     const isBystander = involved !== null && !(involved.includes(flight.from) && involved.includes(flight.to))
     const isBackground = background?.requests.some(({ request }) => request === flight.request) === true

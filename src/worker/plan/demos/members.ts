@@ -1,9 +1,194 @@
+import { quorumSize } from '../../../base/quorum.ts'
+import { err, ok } from '../../../base/result.ts'
+import type { TraceEventOf } from '../../../model/events/trace.ts'
+import type { Name } from '../../../model/name.ts'
+import type { PlanObstacle } from '../../../model/protocol/view/plan.ts'
+import { MAX_PLAYGROUND_MEMBERS } from '../../../model/recording/default-members.ts'
 import type { DemoId } from '../../../model/steps/demos.ts'
-import { NOT_FOUND } from '../rehearsal.ts'
+import type { StepView } from '../../../model/steps/step.ts'
+import { planAddMember, planRemoveMember } from '../membership.ts'
+import { findTeam, STEP_GAP_MICROS, type Team } from '../raft-moves.ts'
+import { NOT_FOUND, type PlanResult, type Rehearsal } from '../rehearsal.ts'
 import type { DemoScript } from '../script.ts'
+import { listEvents } from '../trace-search.ts'
+import { obstacleOf, requireSmallLimits } from '../writes.ts'
+import { awaitCatchUp, CATCH_UP_VIEW, showAppendCatchUp, showSnapshotCatchUp } from './catch-up.ts'
+
+const CHANGE_VIEW: StepView = { stage: 'cluster', messages: ['ClientRequest', 'MsgApp', 'MsgAppResp'] }
 
 export const MEMBER_DEMOS: Readonly<Record<DemoId<'members'>, DemoScript>> = {
-  'add-member': { attempt: () => NOT_FOUND, whatIf: () => NOT_FOUND },
-  'replace-member': { attempt: () => NOT_FOUND, whatIf: () => NOT_FOUND },
-  'catch-up': { attempt: () => NOT_FOUND, whatIf: () => NOT_FOUND },
+  'add-member': {
+    obstacle: ({ members }) => (members.length >= MAX_PLAYGROUND_MEMBERS ? { why: 'member-limit' } : null),
+    attempt: showAddMember,
+    whatIf: showRefusedMember,
+  },
+  'replace-member': { obstacle: requireThreeVoters, attempt: showReplacement, whatIf: showAddFirst },
+  'catch-up': {
+    obstacle: (from) =>
+      requireThreeVoters(from) ?? requireSmallLimits(from, 'snapshotCount', 'snapshotCatchUpEntries'),
+    attempt: showSnapshotCatchUp,
+    whatIf: showAppendCatchUp,
+  },
+}
+
+function requireThreeVoters({ voters }: Rehearsal): PlanObstacle | null {
+  return voters.length < 3 ? { why: 'no-spare-voter' } : null
+}
+
+function showAddMember(from: Rehearsal): PlanResult {
+  const team = begin(from)
+  if (team === null) return NOT_FOUND
+  const { rehearsal, configured } = requestChange(from, null)
+  if (configured?.before === undefined) return failureOf(rehearsal)
+  const { subject: member, voters, quorum } = configured
+  rehearsal.play(3400, configured.at - 1)
+  rehearsal.endStep({ kind: 'add-request', member })
+  playQuorumChange(rehearsal, configured)
+  rehearsal.endStep({ kind: 'add-configured', member, voters, quorum })
+  if (!playJoin(rehearsal, member)) return NOT_FOUND
+  rehearsal.endStep({ kind: 'add-rule', member, voters, quorum }, configured)
+  if (team.followers.length > 0) rehearsal.whatIf = { kind: 'add-what-if' }
+  return ok(rehearsal)
+}
+
+/** Crashes as few followers as it takes for etcd to refuse a new member. */
+function showRefusedMember(from: Rehearsal): PlanResult {
+  const team = begin(from)
+  if (team === null) return NOT_FOUND
+  for (let count = 1; count <= team.followers.length; count++) {
+    const crashed = from.clone()
+    const members = team.followers.slice(-count)
+    playCrash(crashed, members)
+    crashed.endStep({ kind: 'refused-setup', members })
+    const { rehearsal, rejected } = requestChange(crashed, null)
+    if (rejected === undefined) continue
+    playRefusal(rehearsal, rejected)
+    rehearsal.endStep({ kind: 'refused-rule' }, rejected)
+    return ok(rehearsal)
+  }
+  return NOT_FOUND
+}
+
+function showReplacement(from: Rehearsal): PlanResult {
+  const dead = beginWithDeadMember(from)
+  if (dead === null) return NOT_FOUND
+  const removal = requestChange(from, dead)
+  if (removal.configured === undefined) return failureOf(removal.rehearsal)
+  removal.rehearsal.play(1900, removal.configured.at - 1)
+  playQuorumChange(removal.rehearsal, removal.configured)
+  const { voters, quorum } = removal.configured
+  removal.rehearsal.wait(removal.rehearsal.heartbeatMicros)
+  removal.rehearsal.play(500)
+  removal.rehearsal.endStep({ kind: 'replace-remove', dead, voters, quorum })
+  const { rehearsal, configured } = requestChange(removal.rehearsal, null)
+  if (configured === undefined) return failureOf(rehearsal)
+  const { subject: member } = configured
+  rehearsal.play(1900, configured.at - 1)
+  playQuorumChange(rehearsal, configured)
+  rehearsal.endStep({ kind: 'replace-add', member, voters: configured.voters, quorum: configured.quorum })
+  if (!playJoin(rehearsal, member)) return NOT_FOUND
+  rehearsal.endStep({ kind: 'replace-rule', dead }, configured)
+  if (from.members.length < MAX_PLAYGROUND_MEMBERS) rehearsal.whatIf = { kind: 'replace-what-if' }
+  return ok(rehearsal)
+}
+
+/** Adds a member while the dead one still counts. Depending on the release and the size, etcd refuses that. */
+function showAddFirst(from: Rehearsal): PlanResult {
+  const dead = beginWithDeadMember(from)
+  if (dead === null) return NOT_FOUND
+  const { rehearsal, configured, rejected } = requestChange(from, null)
+  if (rejected !== undefined) {
+    playRefusal(rehearsal, rejected)
+    rehearsal.endStep({ kind: 'replace-rule', dead }, rejected)
+    return ok(rehearsal)
+  }
+  if (configured === undefined) return failureOf(rehearsal)
+  const { subject: member, voters, quorum } = configured
+  rehearsal.play(2600, configured.at - 1)
+  rehearsal.endStep({ kind: 'add-first-request', member, dead })
+  playQuorumChange(rehearsal, configured)
+  rehearsal.endStep({ kind: 'add-configured', member, voters, quorum })
+  const up = rehearsal.voters.filter(({ status }) => status === 'running').length
+  rehearsal.endStep({ kind: 'add-first-rule', member, up, quorum }, configured)
+  return ok(rehearsal)
+}
+
+function begin(rehearsal: Rehearsal): Team | null {
+  rehearsal.view = CHANGE_VIEW
+  return findTeam(rehearsal)
+}
+
+/** Plays the set-up of a replacement, and returns the voter that is down. Crashes one unless there is one already. */
+function beginWithDeadMember(rehearsal: Rehearsal): Name | null {
+  const team = begin(rehearsal)
+  if (team === null) return null
+  const down = rehearsal.voters.find(({ status }) => status === 'down')?.name
+  const dead = down ?? team.followers.at(-1)
+  if (dead === undefined) return null
+  if (down === undefined && team.followers.length < quorumSize(rehearsal.voters.length)) return null
+  playCrash(rehearsal, down === undefined ? [dead] : [])
+  rehearsal.endStep({ kind: 'replace-setup', dead })
+  return dead
+}
+
+function playCrash(rehearsal: Rehearsal, members: readonly Name[]): void {
+  for (const member of members) rehearsal.act({ kind: 'crash', member })
+  rehearsal.wait(rehearsal.heartbeatMicros)
+  rehearsal.play(1500)
+}
+
+/** Removes a member or, with null, adds one without starting it. Returns the first event of either outcome. */
+function requestChange(from: Rehearsal, removed: Name | null) {
+  from.wait(STEP_GAP_MICROS)
+  const { length: since } = from.sim.trace
+  const result =
+    removed === null
+      ? planAddMember(from, { kind: 'add-member', learner: false, start: false })
+      : planRemoveMember(from, { kind: 'remove-member', member: removed })
+  const rehearsal = result.ok ? result.value : from
+  const { request, state } = rehearsal.requests.at(-1) ?? {}
+  const sent = listEvents(rehearsal, 'client-sent', since).find((event) => event.request === request)
+  if (sent === undefined) return { rehearsal }
+  const changes = state === 'ok' ? listEvents(rehearsal, 'configured', sent.id) : []
+  const rejections = listEvents(rehearsal, 'member-change-rejected', sent.id)
+  return {
+    rehearsal,
+    configured: changes.findLast(({ before }) => before !== undefined),
+    rejected: rejections.find(({ reason }) => reason === 'unhealthy' || reason === 'not-enough-started'),
+  }
+}
+
+/** Explains a failed change. A repair may cure an unhealthy cluster, so only other errors are obstacles. */
+function failureOf({ requests }: Rehearsal): PlanResult {
+  return err(obstacleOf(requests.at(-1)))
+}
+
+/** Plays the commit of a change, up to the moment at which the quorum has moved. */
+function playQuorumChange(rehearsal: Rehearsal, { at }: TraceEventOf<'configured'>): void {
+  rehearsal.play(2600, at + rehearsal.heartbeatMicros / 20)
+}
+
+function playRefusal(
+  rehearsal: Rehearsal,
+  { at, member, subject }: TraceEventOf<'member-change-rejected'>,
+): void {
+  rehearsal.play(1300, at - 1)
+  rehearsal.play(2600, at + 0.5)
+  rehearsal.endStep({ kind: 'refused-request', leader: member, member: subject })
+}
+
+/** Starts a new member, and plays its catch-up in the Logs view. Returns false if it does not catch up. */
+function playJoin(rehearsal: Rehearsal, member: Name): boolean {
+  rehearsal.view = CATCH_UP_VIEW
+  rehearsal.wait(rehearsal.heartbeatMicros / 2)
+  rehearsal.play(900)
+  rehearsal.act({ kind: 'start', member })
+  const transfer = awaitCatchUp(rehearsal, member)
+  if (transfer === null) return false
+  const { sent, leader } = transfer
+  rehearsal.play(1100, sent.at - 1)
+  rehearsal.play(2200, sent.arrivesAt)
+  rehearsal.play(1000)
+  rehearsal.endStep({ kind: 'add-join', member, leader, isSnapshot: sent.type === 'MsgSnap' })
+  return true
 }

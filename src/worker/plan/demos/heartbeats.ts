@@ -1,0 +1,88 @@
+import { ok } from '../../../base/result.ts'
+import type { Name } from '../../../model/name.ts'
+import { VOTE_MESSAGES } from '../../../model/steps/step.ts'
+import { findTeam, playHeartbeat, STEP_GAP_MICROS, type Team } from '../raft-moves.ts'
+import { NOT_FOUND, type PlanResult, type Rehearsal } from '../rehearsal.ts'
+import { awaitEvent, listEvents } from '../trace-search.ts'
+
+/** The share of the election timeout for which a follower misses heartbeats. */
+const MISSED_SHARE = 0.7
+/** The real time in which the heartbeats that a follower misses play. */
+const MISSED_MS = 4600
+
+/** Shows heartbeats resetting the timers, and one follower's running down while it misses some. */
+export function showHeartbeats(rehearsal: Rehearsal): PlanResult {
+  const { length: since } = rehearsal.sim.trace
+  const cut = beginWithCut(rehearsal, 2)
+  if (cut === null) return NOT_FOUND
+  const { team, member } = cut
+  const { leader } = team
+  playMissedHeartbeats(rehearsal, team, member, rehearsal.now + MISSED_SHARE * rehearsal.electionMicros)
+  rehearsal.endStep({ kind: 'heartbeats-missed', member })
+  rehearsal.wait(STEP_GAP_MICROS)
+  rehearsal.act({ kind: 'restore-link', from: leader, to: member })
+  const received = playHeartbeat(rehearsal, team, 600, 1400)
+  rehearsal.wait(rehearsal.heartbeatMicros / 6)
+  rehearsal.play(900)
+  const hasTimedOut = listEvents(rehearsal, 'campaign', since).some((event) => event.member === member)
+  if (received === null || hasTimedOut) return NOT_FOUND
+  rehearsal.endStep({ kind: 'heartbeats-resumed', member })
+  rehearsal.endStep({ kind: 'heartbeats-rule', leader }, received)
+  rehearsal.whatIf = { kind: 'heartbeats-what-if', member }
+  return ok(rehearsal)
+}
+
+/** Leaves the link cut until the follower times out. */
+export function showLostHeartbeats(rehearsal: Rehearsal): PlanResult {
+  const cut = beginWithCut(rehearsal, 0)
+  if (cut === null) return NOT_FOUND
+  const { team, member } = cut
+  const awaitTimeout = (one: Rehearsal) =>
+    awaitEvent(one, 'campaign', 3 * one.electionMicros, (event) => event.member === member)
+  const expected = awaitTimeout(rehearsal.clone())
+  if (expected === null) return NOT_FOUND
+  playMissedHeartbeats(rehearsal, team, member, expected.at - 2 * rehearsal.heartbeatMicros)
+  const campaign = awaitTimeout(rehearsal)
+  if (campaign?.at !== expected.at) return NOT_FOUND
+  rehearsal.play(700, campaign.at - 1)
+  rehearsal.endStep({ kind: 'heartbeats-missed', member })
+  rehearsal.view = { stage: 'cluster', messages: VOTE_MESSAGES }
+  const vote = awaitEvent(rehearsal, 'vote', rehearsal.electionMicros / 2, (e) => e.member !== e.candidate)
+  if (vote?.candidate !== member) return NOT_FOUND
+  rehearsal.play(2400, vote.at - 1)
+  rehearsal.play(900, vote.at + 0.6)
+  rehearsal.endStep({ kind: 'heartbeats-timeout', member })
+  const isIgnored = vote.reason === 'in-lease'
+  rehearsal.endStep({ kind: 'heartbeats-timeout-rule', leader: team.leader, isIgnored }, vote)
+  return ok(rehearsal)
+}
+
+/** Plays `rounds` heartbeats as a step of their own, and then cuts the leader's link to one follower. */
+function beginWithCut(rehearsal: Rehearsal, rounds: number) {
+  rehearsal.view = { stage: 'cluster', messages: ['MsgHeartbeat'] }
+  const team = findTeam(rehearsal)
+  const member = team?.followers[0]
+  if (team === null || member === undefined) return null
+  for (let i = 0; i < rounds; i++) {
+    if (playHeartbeat(rehearsal, team, 500, 1100) === null) return null
+    rehearsal.wait(rehearsal.heartbeatMicros / 3)
+    rehearsal.play(600)
+  }
+  if (rounds > 0)
+    rehearsal.endStep({ kind: 'heartbeats-sent', leader: team.leader, ms: rehearsal.sim.config.heartbeatMs })
+  rehearsal.wait(STEP_GAP_MICROS)
+  return rehearsal.act({ kind: 'cut', from: team.leader, to: member }) ? { team, member } : null
+}
+
+/** Plays the heartbeats that `member` misses, up to the round that is under way at `until`. */
+function playMissedHeartbeats(rehearsal: Rehearsal, team: Team, member: Name, until: number): void {
+  const { heartbeatMicros: beat } = rehearsal
+  const roundMs = MISSED_MS / Math.max(1, (until - rehearsal.now) / beat)
+  const isLost = ({ type, from, to }: { type: string; from: Name; to: Name }): boolean =>
+    type === 'MsgHeartbeat' && from === team.leader && to === member
+  while (rehearsal.now + beat / 2 < until && awaitEvent(rehearsal, 'sent', beat, isLost) !== null) {
+    rehearsal.play([0, 0.35 * roundMs])
+    rehearsal.wait(beat / 4)
+    rehearsal.play(0.65 * roundMs)
+  }
+}
