@@ -11,7 +11,7 @@ const SECONDS = 5
  * of the run.
  */
 const THROTTLED_SECONDS = 15
-/** Sampling time for the tour, which covers its write and its election. */
+/** Sampling time for the tour, which covers its write. */
 const TOUR_SECONDS = 20
 const BUSY_CLUSTER_HASH = 'seed=3&members=9&set.latencyMs=520&set.electionMs=5000&set.workload=13'
 
@@ -38,11 +38,11 @@ export async function run(): Promise<BenchResult[]> {
     const cdp = await page.context().newCDPSession(page)
     await cdp.send('Performance.enable', { timeDomain: 'threadTicks' })
     await page.goto(site.url)
-    await page.waitForTimeout(4000)
+    await page.getByRole('button', { name: 'Write' }).click()
     const tour = await measureMainThread(page, cdp, TOUR_SECONDS)
     await page.goto('about:blank')
     await page.goto(site.url)
-    await page.getByRole('button', { name: 'Playground' }).click()
+    await page.getByRole('button', { name: 'Skip the tour' }).click()
     await page
       .getByRole('button', { name: /^n1, .*commit/ })
       .first()
@@ -139,7 +139,7 @@ async function measureStartup(browser: Browser, site: string, cpuSlowdown = 1): 
 const STARTUP_PROBE = `window.shifted = 0
 new PerformanceObserver((list) => list.getEntries().forEach(({ value }) => (shifted += value))).observe({ type: 'layout-shift', buffered: true })
 requestAnimationFrame(function look(now) {
-  const ready = document.querySelector('#root [data-tour=write] button') !== null && document.getElementById('poster') === null
+  const ready = document.querySelector('#root [data-tour-step] [type=submit]') !== null && document.getElementById('poster') === null
   if (ready) window.readyAt = now
   else requestAnimationFrame(look)
 })`

@@ -2,20 +2,11 @@ import type { Page } from '@playwright/test'
 
 import { applyDisplaySettings, type DisplaySettings } from './visual-page.ts'
 
-/** A user action in the tour: press the step's button (`on`), click a server, or enter a custom value. */
-type TourAction = 'on' | { readonly server: string } | { readonly word: string }
-
-/** Action sequences that walk through the tour. Each screenshot is named after the message key of its tour step. */
-export const TOUR_WALKTHROUGHS: Readonly<Record<string, readonly TourAction[]>> = {
-  opening: Array.from({ length: 13 }, () => 'on'),
-  'opening-astray': [
-    { word: 'mmmmmmmmmmmmmm' },
-    { server: 'n1' },
-    { server: 'n2' },
-    { word: '面包和黄油' },
-    { server: 'n4' },
-    'on',
-  ],
+/** The words with which to walk through the tour: the suggested one, and the widest that fit. */
+export const TOUR_WALKTHROUGHS: Readonly<Record<string, string>> = {
+  tour: 'bread',
+  'tour-long-word': 'mmmmmmmmmmmmmm',
+  'tour-chinese-word': '面包和黄油',
 }
 
 /** Viewports for the tour: a laptop, a phone, a small window, a small phone, and a phone in landscape. */
@@ -27,31 +18,26 @@ export const TOUR_VIEWPORTS: readonly Pick<DisplaySettings, 'width' | 'height' |
   { width: 844, height: 390, touch: true },
 ]
 
-/**
- * Performs `actions` in the tour and yields the id of each tour step once it is shown. Uses reduced motion, so that
- * steps never auto-advance.
- */
+/** Writes `word` in the tour, and yields the key of each step's caption once it is shown. Reduced motion makes each step wait. */
 export async function* walkTour(
   page: Page,
   site: string,
-  actions: readonly TourAction[],
+  word: string,
   display: DisplaySettings,
 ): AsyncGenerator<string> {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await page.goto(site)
   await page.waitForSelector('html[data-etcdscope=ready] body:not(:has(#poster))')
   await applyDisplaySettings(page, display)
-  const strip = page.locator('section[data-tour]')
-  const currentStepId = async (): Promise<string> => (await strip.getAttribute('data-tour')) ?? ''
-  yield await currentStepId()
-  for (const action of actions) {
-    const before = await currentStepId()
-    if (before === 'whole') return
-    if (action !== 'on' && 'word' in action) await strip.getByRole('textbox').fill(action.word)
-    if (action !== 'on' && 'server' in action) await page.locator(`[data-member=${action.server}]`).click()
-    else await strip.getByRole('button').click()
-    await page.waitForSelector(`section[data-tour]:not([data-tour=${before}], [aria-busy=true])`)
+  for (let step = ''; step !== 'tour-end';) {
+    const strip = page.locator(`[data-tour-step]:not([data-tour-step="${step}"]):has([data-player=resting])`)
+    step = (await strip.getAttribute('data-tour-step')) ?? ''
     await page.mouse.move(0, 0)
-    yield await currentStepId()
+    yield step
+    const submit = page.locator('[data-tour-step] [type=submit]')
+    if (step === 'tour-intro') await page.getByRole('textbox').fill(word)
+    await ((await submit.count()) > 0 ? submit : page.locator('[aria-keyshortcuts=ArrowRight]')).click({
+      force: true,
+    })
   }
 }

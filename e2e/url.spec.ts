@@ -181,16 +181,21 @@ test('the language and the undo stack survive a reload', async ({ page, site }) 
 test.describe('on a first visit', () => {
   test.use({ visits: 'first' })
 
-  test('the URL stays empty until the user acts, and then restores the tour', async ({ page, site }) => {
+  test('the URL stays empty during the tour, and restores the run once it has ended', async ({
+    page,
+    site,
+  }) => {
     await page.goto(site)
-    const tour = page.locator('section[data-tour]')
-    await expect(tour).toBeVisible()
-    await advanceTime(page, 0.5)
-    expect((await settled(page)).url).toBe(site)
+    const tour = page.locator('[data-tour-step]')
+    await tour.getByRole('button', { name: 'Write' }).click()
+    await expect(tour).toHaveAttribute('data-tour-step', 'tour-append')
+    expect(page.url()).toBe(site)
+    await page.reload()
+    await expect(tour).toHaveAttribute('data-tour-step', 'tour-intro')
     await page.evaluate(() => etcdscope.act('crash n2'))
+    await expect(tour).toHaveCount(0)
     const before = await settled(page)
     await page.reload()
-    await expect(tour).toBeVisible()
     expect((await settled(page)).screen).toEqual(before.screen)
   })
 })

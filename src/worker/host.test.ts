@@ -342,7 +342,10 @@ test('pacing has a segment boundary at every input, with no gaps', () => {
   const worker = loaded(TOUR_RECORDING)
   worker.watch(4_000_000)
   const { segments } = worker.at(seconds(4))
-  expect(segments.map(({ to }) => to?.at ?? null)).toEqual([1_300_000, 1_400_000, 1_600_000, null])
+  expect(segments.map(({ to }) => to?.at ?? null)).toEqual([
+    ...TOUR_RECORDING.inputs.map(({ pos }) => pos.at),
+    null,
+  ])
   for (const [i, segment] of segments.slice(1).entries()) expect(segment.from).toEqual(segments[i]?.to)
 })
 

@@ -47,8 +47,7 @@ describe.for(BROWSERS)('$name', (program) => {
 
   test('a first visit starts the tour, where a write reaches the servers', async () => {
     await page.open('')
-    // The tour also advances by itself, so it may be past its first step by now.
-    await page.click('section[data-tour] [type=submit]')
+    await page.click('[data-tour-step] [type=submit]')
     const drawnText = () =>
       page.evaluate(() =>
         etcdscope
@@ -56,7 +55,7 @@ describe.for(BROWSERS)('$name', (program) => {
           .marks.map(({ text }) => text)
           .join(),
       )
-    await expect.poll(drawnText).toContain('n1,milk,eggs,bread')
+    await expect.poll(drawnText).toMatch(/(bread=1.*){5}/)
   })
 
   test("Play hands the stage to the worker's canvas, and Pause brings back the still picture", async () => {

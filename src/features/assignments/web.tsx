@@ -76,11 +76,5 @@ export const assignments: WebFeature = {
       hint: (lang) => assignmentLabels(lang)[`${editor}About`],
       run: (session) => session.navigate({ page: 'editor', editor }),
     })),
-    {
-      places: ['tour'],
-      label: (lang) => assignmentLabels(lang).tourLink,
-      hint: (lang) => assignmentLabels(lang).tourHint,
-      run: (session) => session.navigate({ page: 'editor', editor: 'assignment' }),
-    },
   ],
 }

@@ -48,8 +48,8 @@ export const inspect: WebFeature = {
   commands: [
     {
       id: 'inspect',
-      places: ['tour'],
-      label: (lang) => inspectLabels(lang).tourLink,
+      places: [],
+      label: (lang) => inspectLabels(lang).command,
       run: (session) => session.navigate({ page: 'inspect' }),
     },
   ],

@@ -30,29 +30,26 @@ export const DEFAULT_RECORDING: Recording = {
 export const PLAYGROUND_START_POS: Pos = { at: 5_500_000, seq: 0 }
 
 /**
- * The run shown to first-time visitors: five members with two keys, led by n3. One link is slow, so that one member
- * visibly receives writes later than the others.
+ * The run shown to first-time visitors: five members led by n3, with enough writes to push the bootstrap entries out of
+ * the Logs view.
  */
 export const TOUR_RECORDING: Recording = {
   version: RECORDING_VERSION,
   seed: 12,
   config: { ...PLAYGROUND_CONFIG, workload: 0 },
-  inputs: [
-    ...['milk', 'eggs'].map((key, i): RecordedInput => ({
-      pos: { at: 1_300_000 + i * 100_000, seq: 0 },
-      input: {
-        kind: 'client',
-        client: WORKLOAD_CLIENT_NAME,
-        request: { verb: 'put', key, value: '1' },
-        to: ['n3'],
-      },
-    })),
-    { pos: { at: 1_600_000, seq: 0 }, input: { kind: 'latency', from: 'n3', to: 'n5', micros: 150_000 } },
-  ],
+  inputs: ['milk=1', 'eggs=6', 'tea=1', 'milk=2', 'eggs=4'].map((pair, i): RecordedInput => ({
+    pos: { at: 1_300_000 + i * 100_000, seq: 0 },
+    input: {
+      kind: 'client',
+      client: WORKLOAD_CLIENT_NAME,
+      request: { verb: 'put', key: pair.slice(0, -2), value: pair.slice(-1) },
+      to: ['n3'],
+    },
+  })),
 }
 
 /**
- * The position in the tour's run by which the election is over and every member has both keys. A test verifies this.
+ * The position in the tour's run by which the election is over and every member has all its keys.
  */
 export const TOUR_START_POS: Pos = { at: 1_900_000, seq: 0 }
 

@@ -2,6 +2,7 @@ import type { FlightMessageType } from '../events/sent-event.ts'
 import type { TraceEvent } from '../events/trace.ts'
 import type { Name } from '../name.ts'
 import type { Pos } from '../position.ts'
+import type { StageDetailLevel } from '../protocol/view/layers.ts'
 import type { CloseUp } from '../protocol/view/storage.ts'
 import type { Recording } from '../recording/recording.ts'
 import type { StepCaption } from './captions.ts'
@@ -22,8 +23,10 @@ export interface Step {
   readonly caption: StepCaption | null
   /** Null keeps the current view. */
   readonly view: StepView | null
+  /** The layers to draw, if they change with the step. */
+  readonly detail?: StageDetailLevel | undefined
   /** The event whose why-card explains the step. */
-  readonly explains?: TraceEvent
+  readonly explains?: TraceEvent | undefined
 }
 
 /** A part of a step that plays at a constant multiple of the automatic pace (docs/pacing.md). */

@@ -224,7 +224,7 @@ const KEY_PARSERS: Readonly<Record<string, KeyParser>> = {
   page: keyParser(parseName, (draft, value) => (draft.page = value)),
   by: keyParser(ok, (draft, value) => (draft.author = value)),
   revealed: keyParser(parsePosInRun, (draft, value) => (draft.revealedAt = value)),
-  tour: keyParser(ok, (draft, value) => (draft.tour = value.match(/[a-z-]{1,30}/g)?.slice(0, 50) ?? [])),
+  tour: keyParser(ok, (draft, value) => (draft.tour = value !== '0')),
   demo: keyParser(oneOf(DEMO_IDS), (draft, value) => (draft.demo = value)),
   scene: keyParser(parseName, (draft, value) => (draft.scene = value)),
   playlist: keyParser(parseNames, (draft, value) => (draft.playlist = value)),

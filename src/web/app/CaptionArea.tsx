@@ -41,7 +41,7 @@ export function CaptionArea({ armed = true }: { readonly armed?: boolean }) {
 
 function DefaultCaption({ armed }: { readonly armed: boolean }) {
   const storyKind = useStorySelector(selectOpenStoryKind)
-  const isInTour = useApp(({ view }) => view.tour !== null)
+  const isInTour = useApp(({ view }) => view.isInTour)
   // Live narration uses terms that the introductory lessons have not taught yet.
   const isSimple = useIsSimpleLayout()
   const isInDemo = useStepSelector(({ context }) => context.sequence?.kind === 'demo')
@@ -66,7 +66,7 @@ function DefaultCaption({ armed }: { readonly armed: boolean }) {
       {storyKind !== undefined ? (
         <StoryStrip>{liveNarration}</StoryStrip>
       ) : isInTour ? (
-        <TourStrip>{liveNarration}</TourStrip>
+        <TourStrip />
       ) : (
         liveNarration
       )}

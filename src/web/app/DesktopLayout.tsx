@@ -14,7 +14,6 @@ import { ShowMe } from '../ui/show-me/ShowMe.tsx'
 import { Header } from './Header.tsx'
 import { SidePanelBody } from './SidePanelBody.tsx'
 import { TimelineFooter } from './TimelineFooter.tsx'
-import { TourHeader } from './TourHeader.tsx'
 import { ResizeHandle } from './ResizeHandle.tsx'
 import styles from './MainLayout.module.css'
 import { selectOpenStoryKind, CaptionArea } from './CaptionArea.tsx'
@@ -65,11 +64,7 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
       data-entering={hasLeftTour || undefined}
       style={{ '--panel': `${hasSide ? panelSize.value : 0}px` } as CSSProperties}
     >
-      {isInTour ? (
-        <TourHeader />
-      ) : (
-        <Header onHelp={onHelp} skipTo={[hasActions ? 'actions' : 'caption', 'main']} />
-      )}
+      <Header onHelp={onHelp} skipTo={[hasActions ? 'actions' : 'caption', 'main']} />
       {/* The actions and the story navigation precede the stage's many controls in tab order. */}
       {hasActions && !isPlayground && (
         <div className={styles.actions}>

@@ -45,7 +45,8 @@ export function Header({
       if (event.metaKey || event.ctrlKey || event.shiftKey) return
       // Following the URL would start a new cluster instead of keeping the user's.
       event.preventDefault()
-      session.navigate(parseRoute({ page }))
+      if (page === 'playground' && session.store.getState().view.isInTour) void session.skipTour()
+      else session.navigate(parseRoute({ page }))
     },
   })
   return (

@@ -9,7 +9,7 @@ import kit from '../ui/kit/controls.module.css'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { Menu, MenuItem, MenuSeparator } from '../ui/kit/Menu.tsx'
 import { PHONE_MEDIA_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
-import { canRestartTour, restartTour } from '../ui/tour/tour-mode.ts'
+import { canStartTour } from '../session/tour.ts'
 import { useSetPreference } from './use-set-preference.ts'
 import { CommandMenuItems } from '../ui/kit/CommandMenuItems.tsx'
 import { selectHasCluster } from '../session/pages.ts'
@@ -63,14 +63,14 @@ function RunItems({ onEmbed }: { readonly onEmbed: () => void }) {
   const t = useT()
   const session = useSession()
   const phone = useMediaQuery(PHONE_MEDIA_QUERY)
-  const [isPrivate, hasTour] = useApp((state) => [state.view.hasPrivateFiles, canRestartTour(state)])
+  const [isPrivate, hasTour] = useApp((state) => [state.view.hasPrivateFiles, canStartTour(state)])
   // Embed code contains a share URL, so it is refused while private files are open.
   const embed = (): void => (isPrivate ? session.showNotice('error', t('shell.privateOpen')) : onEmbed())
   return (
     <>
       <CommandMenuItems place="run-menu" />
       {hasTour && (
-        <MenuItem title="E" onSelect={() => restartTour(session)}>
+        <MenuItem title="E" onSelect={() => void session.startTour()}>
           {t('shell.takeTour')}
         </MenuItem>
       )}

@@ -11,10 +11,10 @@ import { StageFooter } from '../ui/stage/StageFooter.tsx'
 import { useHasActionBar } from '../ui/stage/use-stage-controls.ts'
 import { useBackgroundPlayback } from '../ui/stage/use-background-playback.ts'
 import { ShowMeSheet } from '../ui/show-me/ShowMe.tsx'
+import { WordLabel } from '../ui/tour/WordLabel.tsx'
 import { Header } from './Header.tsx'
 import { SidePanelBody } from './SidePanelBody.tsx'
 import { TimelineFooter } from './TimelineFooter.tsx'
-import { TourHeader } from './TourHeader.tsx'
 import { ResizeHandle } from './ResizeHandle.tsx'
 import styles from './MainLayout.module.css'
 import { StageBody } from './StageBody.tsx'
@@ -82,11 +82,7 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
         } as CSSProperties
       }
     >
-      {isInTour ? (
-        <TourHeader />
-      ) : (
-        <Header onHelp={onHelp} skipTo={[hasActions ? 'actions' : 'caption', 'main']} />
-      )}
+      <Header onHelp={onHelp} skipTo={[hasActions ? 'actions' : 'caption', 'main']} />
       {/* The actions precede the stage's many controls in tab order. */}
       {hasActions && (
         <div className={styles.actions}>
@@ -105,6 +101,7 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
       {hasActions && page === 'playground' && !hasSheet && (
         <aside className={styles.showMe} aria-label={t('showMe.title')}>
           <ShowMeSheet />
+          <WordLabel />
         </aside>
       )}
       <section

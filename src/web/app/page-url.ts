@@ -2,7 +2,7 @@ import { formatHashParams, parseHashParams } from '../../base/hash-params.ts'
 import { CLOSE_UPS } from '../../model/protocol/view/storage.ts'
 import { TOUR_START_POS, TOUR_RECORDING } from '../../model/recording/default-recordings.ts'
 import { comparePos } from '../../model/position.ts'
-import { FULL_DETAIL_LEVEL, BEGINNER_DETAIL_LEVEL } from '../../model/protocol/view/layers.ts'
+import { FULL_DETAIL_LEVEL, TOUR_DETAIL_LEVEL } from '../../model/protocol/view/layers.ts'
 import {
   invalidUrlValue,
   resolveRunFromUrlHash,
@@ -20,7 +20,7 @@ import {
 } from '../session/store/share-state.ts'
 import { DEFAULT_PANEL } from '../session/store/panels.ts'
 import { runToUrlFields } from '../session/store/run-url-fields.ts'
-import { hasCompletedTour } from '../ui/tour/tour-mode.ts'
+import { startsTour } from '../session/first-visit.ts'
 import { DEFAULT_MEMBER } from '../session/inside-member.ts'
 import { getPage, parseRoute } from '../session/pages.ts'
 
@@ -34,12 +34,11 @@ export type UrlDestination = ReturnType<typeof urlHashToDestination>
 export function urlHashToDestination(hash: string) {
   const { state: url, warnings, errors } = parseUrlHash(hash)
   const isEmpty = hash.length < 2
-  const startsTour = isEmpty && !hasCompletedTour()
-  const run = startsTour
+  const route = parseRoute(url)
+  const isInTour = (startsTour(hash) || url.tour) && route.page === 'playground' && url.embed === null
+  const run = isInTour
     ? { recording: TOUR_RECORDING, at: TOUR_START_POS, warnings: [], errors: [] }
     : resolveRunFromUrlHash(url)
-  const seenSteps = startsTour ? [] : url.tour
-  const route = parseRoute(url)
   const pageErrors =
     url.page === null || url.page === 'playground' || route.page !== 'playground'
       ? []
@@ -54,8 +53,8 @@ export function urlHashToDestination(hash: string) {
     stage: shown === 'inside' ? 'cluster' : shown,
     showsNotation: url.notation,
     logsEnd: null,
-    tour: seenSteps === null ? null : { seenSteps, endedAtAction: null },
-    detail: seenSteps === null ? FULL_DETAIL_LEVEL : BEGINNER_DETAIL_LEVEL,
+    isInTour,
+    detail: isInTour ? TOUR_DETAIL_LEVEL : FULL_DETAIL_LEVEL,
     ...viewStateFromUrlHash(url),
     ...insideFromUrl(shown === 'inside', url),
   } satisfies Partial<UiViewState>
@@ -126,20 +125,19 @@ export function screenStateToUrlHash(screen: UrlScreenState, opened: UrlHashPara
     if (!params.has('r')) params.delete('v')
     return formatHashParams(params)
   }
-  const tour = view.tour?.endedAtAction === null ? view.tour.seenSteps : null
-  if (tour !== null && run.userActions.length === 0 && opened.tour === null && formatUrlHash(url) === 'v=1')
-    return ''
+  // A reload starts the tour over. On a first visit, an empty URL does that too.
+  if (view.isInTour)
+    return formatUrlHash(url) === 'v=1' && !opened.tour ? '' : formatUrlHash({ ...url, tour: true })
   const hasPanelKey = spec.opensTaskPanel ? view.panel !== 'task' : view.isDetailsOpen
   const panel = hasPanelKey ? view.panel : null
   if (run.recording === null || isRunPrivate(screen.state)) return formatUrlHash({ ...url, panel })
-  const speed = tour !== null || playback.speed === 'auto' ? null : playback.speed
+  const speed = playback.speed === 'auto' ? null : playback.speed
   return formatUrlHash({
     ...url,
     ...runToUrlFields(run.recording),
     ...playheadKeys(screen),
     panel,
     speed,
-    tour,
   })
 }
 

@@ -2,7 +2,7 @@ import { removeLoadingPoster } from '../boot/story-poster.ts'
 import { waitForStoryLoaded } from '../session/machines/story-machine.ts'
 import type { Session } from '../session/session.ts'
 
-const CAPTION_SELECTOR = 'section[data-tour], [data-story]:not([data-story=loading], [data-story=seeking])'
+const CAPTION_SELECTOR = '[data-tour-step], [data-story]:not([data-story=loading], [data-story=seeking])'
 /** Some URLs open a screen without a caption, so the poster waits at most this long for one once the cluster runs. */
 const CAPTION_WAIT_MS = 1500
 

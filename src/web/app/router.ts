@@ -77,7 +77,7 @@ export function startRouter(session: Session, first: UrlDestination): void {
     recentUpdates.push(performance.now())
     try {
       history[method](
-        { undo: isRunPrivate(now.state) ? [] : now.state.run.userActions },
+        { undo: isRunPrivate(now.state) || now.state.view.isInTour ? [] : now.state.run.userActions },
         '',
         `${location.href.split('#', 1)[0]}${hash && `#${hash}`}`,
       )
@@ -144,7 +144,15 @@ function urlInputs({ state, story, isPlaying }: UrlScreenState): readonly unknow
     view.inside,
     view.stage,
     view.showsNotation,
-    ...[route, view.panel, view.showsSideView, view.selection, view.present, view.tour, isRunPrivate(state)],
+    ...[
+      route,
+      view.panel,
+      view.showsSideView,
+      view.selection,
+      view.present,
+      view.isInTour,
+      isRunPrivate(state),
+    ],
     ...[run.recording, playback.speed, isPlaying, story.value, story.context.settings],
     ...(isResting ? [moment?.pos.at, moment?.pos.seq] : []),
   ]
@@ -180,6 +188,7 @@ async function apply(
   } else if (!isFirst) {
     // The previous story must not react to the new run.
     story.send({ type: 'LEAVE' })
+    session.player.send({ type: 'CLOSE' })
     session.setView(view)
     session.chooseSpeed(url.speed ?? 'auto')
   }
@@ -213,7 +222,8 @@ async function apply(
     else session.pause()
   }
   verifyLinkFingerprint(session, url)
-  if (url.demo !== null && route.page === 'playground') await session.playDemo(url.demo)
+  if (view.isInTour) await session.startTour()
+  else if (url.demo !== null && route.page === 'playground') await session.playDemo(url.demo)
 }
 
 /** Returns a function that stops watching, and returns true if the user has not pressed anything since this call. */

@@ -7,7 +7,7 @@ import { requestConsoleFocus } from '../ui/kit/console-focus.ts'
 import { isOverlayOpen } from '../ui/kit/overlay.ts'
 import { isAwaitingQuizAnswer } from '../session/machines/story-machine.ts'
 import { setTimelineOpen } from '../ui/timeline/timeline-preference.ts'
-import { canRestartTour, restartTour } from '../ui/tour/tour-mode.ts'
+import { canStartTour } from '../session/tour.ts'
 import { letterShortcutsSetting } from './letter-keys.ts'
 import { setPresentationMode } from '../ui/kit/presentation-mode.ts'
 
@@ -27,17 +27,17 @@ export function useKeyboardShortcuts(onHelp: () => void): void {
     if (isTextField(event.target) || handlesNavigationKey(event)) return
     if (event.key === 'e' || event.key === 'E') {
       const toggle = document.querySelector<HTMLElement>('[aria-keyshortcuts=e]')
-      return toggle === null && canRestartTour(session.store.getState())
-        ? restartTour(session)
+      return toggle === null && canStartTour(session.store.getState())
+        ? void session.startTour()
         : toggle?.click()
     }
-    // The tour has a single button and no playback controls.
-    if (session.store.getState().view.tour?.endedAtAction === null) return
-    const storyAction = storyKey(event) ?? demoKey(event)
+    const storyAction = storyKey(event) ?? stepKey(event)
     if (storyAction !== null) {
       event.preventDefault()
       return storyAction()
     }
+    // The tour has no panels or timeline, but it can be paused.
+    if (session.store.getState().view.isInTour && event.key !== ' ') return
     if (event.key === 't' && embed === null)
       return setTimelineOpen(session, document.querySelector('[data-timeline=open]') === null)
     if (event.key === 'l' && embed === null) return setPresentationMode(session, true)
@@ -98,8 +98,10 @@ export function useKeyboardShortcuts(onHelp: () => void): void {
     return null
   }
 
-  const demoKey = ({ key }: KeyboardEvent): (() => void) | null => {
-    if (session.player.getSnapshot().context.sequence?.kind !== 'demo') return null
+  /** Returns the action for a key during a demo or the tour, or null. */
+  const stepKey = ({ key }: KeyboardEvent): (() => void) | null => {
+    const kind = session.player.getSnapshot().context.sequence?.kind
+    if (kind !== 'demo' && kind !== 'tour') return null
     if (key === 'ArrowRight' || key === 'PageDown') return press('ArrowRight')
     if (key === 'ArrowLeft' || key === 'PageUp') return press('ArrowLeft')
     return key === 'Escape' ? press(key) : null

@@ -4,7 +4,7 @@ import { useApp } from '../session/session-context.tsx'
 
 /** Returns whether the tour is running, and whether it has ended while the calling layout was mounted. */
 export function useTourPhase(): { readonly isInTour: boolean; readonly hasLeftTour: boolean } {
-  const isInTour = useApp(({ view }) => view.tour?.endedAtAction === null)
+  const isInTour = useApp(({ view }) => view.isInTour)
   const [wasInTour, setWasInTour] = useState(isInTour)
   if (isInTour && !wasInTour) setWasInTour(true)
   return { isInTour, hasLeftTour: wasInTour && !isInTour }

@@ -1,18 +1,19 @@
 import type { Lang } from '../../base/lang.ts'
 import { getLoadingTexts } from './loading-texts.ts'
-import { BEGINNER_DETAIL_LEVEL, hasLayer } from '../../model/protocol/view/layers.ts'
+import { TOUR_DETAIL_LEVEL, hasLayer } from '../../model/protocol/view/layers.ts'
 import { measureDisc, slotBox } from '../renderer/disc.ts'
 import { boxPath, circlePath } from '../renderer/geometry.ts'
 import { layoutStage } from '../renderer/layout.ts'
-import { shapeMark, textMark, transformMarks } from '../renderer/mark.ts'
+import { shapeMark, termFillColor, termLineColor, textMark, transformMarks } from '../renderer/mark.ts'
 import { marksToSvg } from '../renderer/to-svg-string.ts'
 
 /**
- * The members and keys of `TOUR_RECORDING` at `TOUR_START_POS`. A browser test compares the poster with the running
+ * The members, last writes and leader of `TOUR_RECORDING` at `TOUR_START_POS`. A browser test compares the poster with the running
  * cluster.
  */
 const MEMBERS = ['n1', 'n2', 'n3', 'n4', 'n5']
-const KEYS = ['milk', 'eggs']
+const KEYS = ['tea', 'milk', 'eggs']
+const [LEADER, TERM] = ['n3', 2]
 
 /**
  * Covers the page with a static image of the cluster that a first visit starts with, until `removeLoadingPoster` is called.
@@ -31,18 +32,22 @@ export function showFirstVisitPoster(lang: Lang): void {
 function drawMembers({ width, height }: DOMRect): string {
   const size = { width: Math.floor(width), height: Math.floor(height) }
   const layout = layoutStage({ members: MEMBERS, groups: null, size, reserved: [] })
-  const disc = measureDisc(layout, (layer) => hasLayer(BEGINNER_DETAIL_LEVEL, layer), 1)
-  const member = [
-    shapeMark('', circlePath(disc.radius), { fill: 'bg1', stroke: 'l3' }),
+  const disc = measureDisc(layout, (layer) => hasLayer(TOUR_DETAIL_LEVEL, layer), 1)
+  const drawMember = (name: string) => [
+    shapeMark('', circlePath(disc.radius), {
+      fill: 'bg1',
+      ...(name === LEADER ? { stroke: termLineColor(TERM), width: 3 } : { stroke: 'l3' }),
+    }),
+    textMark('', name, { ...disc.name, weight: 700 }),
     ...KEYS.slice(-disc.slots).flatMap((key, i) => {
       const box = slotBox(disc, i)
       const y = box.y + box.height / 2 + 0.35 * disc.fontSize
       return [
-        shapeMark('', boxPath(box, 3), { fill: 'bg3' }),
-        textMark('', key, { y, size: disc.fontSize, weight: 620, mono: true }),
+        shapeMark('', boxPath(box, 3), { fill: termFillColor(TERM) }),
+        textMark('', key, { y, size: disc.fontSize, weight: 620, mono: true, fill: 'on-fill' }),
       ]
     }),
   ]
-  const marks = [...layout.positions.values()].flatMap((center) => transformMarks(member, center))
+  const marks = [...layout.positions].flatMap(([name, center]) => transformMarks(drawMember(name), center))
   return marksToSvg(marks, size, (token) => `var(--${token})`, { minify: true })
 }

@@ -2,7 +2,7 @@
 import { parseHashParams } from '../../base/hash-params.ts'
 import { loadViewPreferences } from '../session/preferences.ts'
 import { PHONE_MEDIA_QUERY } from '../ui/kit/use-media.ts'
-import { shouldStartTour } from '../ui/tour/first-visit.ts'
+import { startsTour } from '../session/first-visit.ts'
 import { holdEarlyMessages } from './early-messages.ts'
 import { showFirstVisitPoster } from './first-visit-poster.ts'
 import { showNoticeOnSlowLoad } from './loading-notice.ts'
@@ -31,7 +31,7 @@ showNoticeOnSlowLoad(lang, [SCRIPT_URLS.page, SCRIPT_URLS.renderer])
 if (story !== null) {
   applyThemeAndLanguage()
   showStoryPoster(lang, story, Number(params.get('step') ?? 1), matchMedia(PHONE_MEDIA_QUERY).matches)
-} else if (shouldStartTour()) {
+} else if (startsTour(location.hash)) {
   applyThemeAndLanguage()
   preload(SCRIPT_URLS.tour)
   showFirstVisitPoster(lang)

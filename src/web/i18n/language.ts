@@ -5,7 +5,6 @@ import type { StepCaptionFacts } from '../../model/steps/captions.ts'
 import type { GlossaryTermId } from '../../model/story/terms.ts'
 import type { TranslatedCatalog, Catalogs } from './catalog.ts'
 import type { GlossaryEntry } from './en/glossary.ts'
-import type { tourCaptions } from './en/tour.ts'
 import type {
   ExplainedClaimKind,
   StorageTexts,
@@ -20,7 +19,6 @@ import type {
   StateClaimTemplate,
   NotableEventLabels,
   StepCaptionTable,
-  TourCaptionTemplate,
 } from './text-part.ts'
 import type { StoryWording } from './story-wording.ts'
 
@@ -33,7 +31,6 @@ export interface LanguagePack {
   readonly captions: { readonly [K in Exclude<CaptionedEventKind, 'input'>]: EventCaptionTemplate<K> }
   /** Captions for the steps of demos, the tour and planned actions. */
   readonly steps: StepCaptionTable<StepCaptionFacts>
-  readonly tourCaptions: Readonly<Record<keyof typeof tourCaptions, TourCaptionTemplate>>
   readonly notableEventLabels: NotableEventLabels
   readonly invariants: Readonly<Record<string, string>>
   readonly inputs: UserActionTextsByKind

@@ -63,11 +63,6 @@ export type StateClaimTemplate<F> = (fact: BrandedCaptionData<F>) => readonly Ri
 /** Caption templates for steps, given the facts `F` of each by key. */
 export type StepCaptionTable<F> = { readonly [K in keyof F]: StateClaimTemplate<F[K]> }
 
-/** Caption template for a step of the tour. `value` formats one of the step's values from the run. */
-export type TourCaptionTemplate = (
-  value: (name: string, options?: { readonly capitalize: boolean }) => readonly RichTextPart[],
-) => readonly RichTextPart[]
-
 /** Short timeline labels for notable events. */
 export type NotableEventLabels = {
   readonly [K in TimelineMarkerEventKind]: (event: TraceEventOf<K>) => string

@@ -12,6 +12,7 @@ import type { SelectableStageItem } from './selection.ts'
 import type { OpenedMember, StoragePart, StorageStep } from '../../model/protocol/view/storage.ts'
 import type { CutawayHalf } from './inside/cutaway.ts'
 import type { FlightMessageType } from '../../model/events/sent-event.ts'
+import type { TermAndIndex } from '../../model/pb/raft-state.ts'
 import type { DemoId } from '../../model/steps/demos.ts'
 
 /** How to draw the stage. Plain data that does not change with the playhead, so it can be sent to the paint worker. */
@@ -33,8 +34,10 @@ export interface StageOptions {
   readonly isStill: boolean
   /** Whether to draw a card for a client that has sent nothing. */
   readonly showsIdleClients: boolean
-  /** Set during a demo. */
+  /** Set during a demo and the tour. */
   readonly demo?: DemoOptions | null
+  /** The entry of the reader's word, which gets a star wherever it is drawn. */
+  readonly word?: TermAndIndex | null
   /** Set to show one member from the inside. */
   readonly inside?: InsideOptions | undefined
   /** Set to show the Logs view. Never set together with `inside`. */
@@ -42,7 +45,7 @@ export interface StageOptions {
 }
 
 export interface DemoOptions {
-  readonly id: DemoId
+  readonly id: DemoId | 'tour'
   /** The types of message to draw, or null for all. */
   readonly messages: readonly FlightMessageType[] | null
 }

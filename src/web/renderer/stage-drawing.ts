@@ -25,6 +25,7 @@ import { rowsLayer } from './logs/rows.ts'
 import { hideTextUnderMessages } from './logs/transfers.ts'
 import type { Mark } from './mark.ts'
 import { blendLayouts, layoutSeating, seatMembers, type GlidingLayout } from './seating.ts'
+import { wordStarMarks } from './word-stars.ts'
 import { cutawayLayer } from './inside/cutaway-layer.ts'
 import type { StageLayer } from '../../model/protocol/view/layers.ts'
 
@@ -129,7 +130,8 @@ export function buildStageDrawing(
   const digits = String(Math.max(...world.members.map(({ last }) => last.index))).length
   const disc = measureDisc(layout, context.has, digits)
   const frame: Frame = { ...context, motion, layout, glide, disc, cards: layoutClientCards(context, glide) }
-  const marks = cameraMarks(frame, () => drawLayers(frame))
+  const picture = cameraMarks(frame, () => drawLayers(frame))
+  const marks = options.word == null ? picture : [...picture, ...wordStarMarks(picture, options.word)]
   const isRecent = (since: number): boolean => context.age(since) < MAX_EFFECT_MS
   return {
     marks,

@@ -13,7 +13,7 @@ import { formatMomentUrlHash, formatStoryUrlHash } from './store/share-state.ts'
 import { FramePlayer, type MainRunPlayhead } from './playback/frame-player.ts'
 import { uiModesMachine, selectPlaybackMode } from './machines/modes.ts'
 import { NoticePublisher } from './notice-board.ts'
-import { createPlannedActionMethods } from './planned-actions.ts'
+import { createPlannedActionMethods, createPlanRequester } from './planned-actions.ts'
 import { createStepPlayer } from './player/step-player.ts'
 import { watchUserActivity } from './user-activity.ts'
 import { createRunMutationMethods } from './run-controls.ts'
@@ -21,6 +21,7 @@ import { WorkerRunManager } from './run-client.ts'
 import type { SessionOptions } from './session-options.ts'
 import { PRIVATE_DATA_OPEN_MESSAGE, type Session } from './session.ts'
 import { createStoryActor } from './story-actor.ts'
+import { createTourMethods } from './tour.ts'
 import { createPlayheadMethods } from './time-controls.ts'
 import { createViewStateMethods } from './view-controls.ts'
 import { createPageNavigator } from './navigation.ts'
@@ -96,6 +97,7 @@ export function createSession(options: SessionOptions): Session {
     if (store.getState().view.motion === 'full') modes.send({ type: 'PLAY' })
     return loaded
   })
+  const requestPlan = createPlanRequester(store, frames, run, notices, player)
   player.start()
   story.start()
   void run.open(options.recording, options.at, options.undo)
@@ -108,7 +110,8 @@ export function createSession(options: SessionOptions): Session {
     ...createPlayheadMethods(frames, run, modes, player),
     frame: (nowMs) => frames.frame(nowMs),
     ...controls,
-    ...createPlannedActionMethods(store, frames, run, modes, notices, player),
+    ...createPlannedActionMethods(store, run, modes, notices, player, requestPlan),
+    ...createTourMethods(store, run, modes, player, requestPlan, () => navigation.resetRun()),
     ...navigation,
     ...viewMethods,
     queryPanel: async <Q extends PanelQuery>(query: Q, moment?: Pos) => {

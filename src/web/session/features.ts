@@ -47,8 +47,6 @@ export type CommandPlace =
   | 'story-menu'
   /** The Teach page, as a tile. */
   | 'teach'
-  /** The links that leave the tour. */
-  | 'tour'
   | 'why-card'
   /** Below the caption of an invariant violation. */
   | 'violation'

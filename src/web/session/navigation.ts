@@ -87,7 +87,7 @@ export function createPageNavigator(
         isSummaryOpen: false,
         logsEnd: null,
         ...entryView(route),
-        ...(isNewRun && { tour: null, detail: FULL_DETAIL_LEVEL }),
+        ...(isNewRun && { detail: FULL_DETAIL_LEVEL }),
       },
     }))
     if (route.page !== 'story') return story.send({ type: 'LEAVE' })
@@ -134,6 +134,8 @@ export function createPageNavigator(
       const from = store.getState().route
       const route = routeToStoryPage(source, step)
       if (from.page === 'story' || route.page !== 'story') return navigate(route)
+      // Ending the tour restores the playground's view, which is the one to return to.
+      player.send({ type: 'CLOSE' })
       origin = { ...saveOrigin(from, onReturn), storyId: source.id }
       showPage(route)
     },
@@ -147,7 +149,7 @@ export function createPageNavigator(
       const { visit } = store.getState()
       void restore(from).then(() => {
         if (to !== undefined || store.getState().visit !== visit) return
-        const { inside, focus, stage, showsNotation, half, panel, isDetailsOpen, selection, tour, detail } =
+        const { inside, focus, stage, showsNotation, half, panel, isDetailsOpen, selection, detail } =
           from.state.view
         store.setState(({ view }) => ({
           view: {
@@ -160,7 +162,6 @@ export function createPageNavigator(
             panel,
             isDetailsOpen,
             selection,
-            tour,
             detail,
           },
         }))
@@ -208,7 +209,6 @@ function entryView({ page }: Route): Partial<UiViewState> {
     line: null,
     storyKey: null,
   }
-  if (getPage(page).opensTaskPanel)
-    return { ...cluster, panel: 'task', tour: null, detail: FULL_DETAIL_LEVEL }
-  return page === 'story' ? { ...cluster, tour: null } : cluster
+  if (getPage(page).opensTaskPanel) return { ...cluster, panel: 'task', detail: FULL_DETAIL_LEVEL }
+  return cluster
 }

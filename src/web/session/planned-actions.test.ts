@@ -1,44 +1,24 @@
 import { afterEach, expect, test } from 'vitest'
 
-import { spawnInProcessWorker } from '../../../tests/support/in-process-worker.ts'
+import { driveSession, type SessionDriver } from '../../../tests/support/session-driver.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
-import type { DemoId } from '../../model/steps/demos.ts'
-import { parseRecording } from '../../model/recording/recording-parse.ts'
 import {
   DEFAULT_RECORDING,
   PLAYGROUND_START_POS,
   TOUR_RECORDING,
   TOUR_START_POS,
 } from '../../model/recording/default-recordings.ts'
-import { createSession } from './create-session.ts'
-import { selectPlaybackMode } from './machines/modes.ts'
 import type { SessionOptions } from './session-options.ts'
 import type { Session } from './session.ts'
 import { selectIsTrafficOn } from './store/traffic.ts'
 import { LEARN_ROUTE } from './route.ts'
 
-const FRAME_MS = 40
 let session: Session
-let nowMs = 0
+let playUntil: SessionDriver['playUntil']
 afterEach(() => session.dispose())
 
 async function open(options: Partial<SessionOptions> = {}): Promise<void> {
-  const defaults = { recording: DEFAULT_RECORDING, at: PLAYGROUND_START_POS, view: {}, play: true }
-  session = createSession({ spawn: spawnInProcessWorker, ...defaults, ...options })
-  await session.loaded()
-  session.frame(nowMs)
-}
-
-/** Plays animation frames on a fake clock until `isDone` holds. Returns the milliseconds that took. */
-async function playUntil(isDone: () => boolean): Promise<number> {
-  const start = nowMs
-  while (!isDone()) {
-    if (nowMs - start > 60_000) throw new Error('it does not happen within a minute')
-    // The in-process worker runs on microtasks.
-    await new Promise((resolve) => setImmediate(resolve))
-    session.frame((nowMs += FRAME_MS))
-  }
-  return nowMs - start
+  ;({ session, playUntil } = await driveSession(options))
 }
 
 const state = () => session.store.getState()
@@ -49,57 +29,6 @@ function watchFor(matches: (event: TraceEvent) => boolean): () => boolean {
   const from = state().moment?.eventCount ?? 0
   return () => state().moment?.events.some((event) => event.id >= from && matches(event)) === true
 }
-
-const isStaleLogRejection = (event: TraceEvent): boolean =>
-  event.kind === 'vote' && event.reason === 'stale-log'
-
-test.each<[DemoId, (event: TraceEvent) => boolean]>([
-  ['election', ({ kind }) => kind === 'campaign'],
-  ['rejected-vote', isStaleLogRejection],
-  ['commit', (event) => event.kind === 'committed' && event.leads],
-])('Show me %s is on screen within 10 seconds, and is one undo step', async (topic, matches) => {
-  await open({ play: false, speed: 10 })
-  const hasHappened = watchFor(matches)
-  await session.playDemo(topic)
-  const ms = await playUntil(hasHappened)
-  expect(ms).toBeGreaterThan(1000)
-  expect(ms).toBeLessThan(10_000)
-  expect(state().notice).toBeNull()
-  expect(parseRecording(session.recording()).ok).toBe(true)
-  await playUntil(() => session.clock().tempo === 1)
-  await session.undo()
-  expect(session.recording()).toEqual(DEFAULT_RECORDING)
-})
-
-test.each<[DemoId, (event: TraceEvent) => boolean]>([
-  ['revision-history', (event) => event.kind === 'client-done' && event.what.verb === 'get'],
-  ['wal-rotation', (event) => event.kind === 'wal-cut' && event.member === 'n3'],
-  ['snapshot', (event) => event.kind === 'snapshot-saved' && event.member === 'n3'],
-])(
-  'Show me %s opens the leader, and plays its event at normal speed within 15 seconds',
-  async (topic, matches) => {
-    await open()
-    const hasHappened = watchFor(matches)
-    await session.playDemo(topic)
-    expect(state().view.inside).toBe('n3')
-    expect(await playUntil(hasHappened)).toBeLessThan(15_000)
-    expect(session.clock().tempo).toBe(1)
-    await session.playDemo('commit')
-    expect(state().view.inside).toBeNull()
-  },
-)
-
-test('the wait for a purge is fast-forwarded with a notice, and the purge itself is not', async () => {
-  await open({ view: { inside: 'n1' } })
-  const isPurged = watchFor((event) => event.kind === 'purged' && event.member === 'n1')
-  await session.playDemo('snapshot')
-  await playUntil(() => state().notice?.text.includes('30 seconds') === true)
-  expect(await playUntil(isPurged)).toBeLessThan(6000)
-  // The purge is on screen during its hold, and not in a later batch of steps.
-  expect(session.playhead()).toBe(30_000_000)
-  expect(session.clock().tempo).toBe(1)
-  expect(state()).toMatchObject({ notice: null, view: { inside: 'n1' } })
-})
 
 test('the opened member gives way to the leader when its addition is undone, and another page closes it', async () => {
   await open()
@@ -121,63 +50,62 @@ test('leaving the inside view does not move a run that is being loaded', async (
   expect(session.playhead()).toBe(TOUR_START_POS.at)
 })
 
-test('Show me heartbeats slows playback down, and one Undo takes back its cut link', async () => {
+test('a pause during a fast-forward does not end it', async () => {
+  await open({ view: { inside: 'n1' } })
+  const hasExpired = watchFor(({ kind }) => kind === 'lease-expired')
+  await session.actOnStorage('lease', 'n1')
+  await playUntil(() => state().notice?.text.includes('Fast-forwarding') === true)
+  session.pause()
+  await session.step(1, 'event')
+  session.play()
+  expect(await playUntil(hasExpired)).toBeLessThan(8000)
+  expect(state().notice).toBeNull()
+})
+
+test.each([0, 8, 40])('a member is still replaced if the user acts %i ms after asking, twice', async (ms) => {
   await open()
-  await session.playDemo('heartbeats')
-  expect(await playUntil(() => session.clock().tempo < 0.5)).toBeLessThan(3000)
-  expect(state().view.demo).toBe('heartbeats')
-  expect(await playUntil(() => state().view.demo === null)).toBeGreaterThan(10_000)
-  expect(
-    session
-      .recording()
-      .inputs.slice(-2)
-      .map(({ input }) => input.kind),
-  ).toEqual(['cut', 'restore-link'])
+  await session.act({ kind: 'crash', member: 'n1' })
+  await session.removeMember('n1', { replace: true })
+  const start = session.playhead()
+  await playUntil(() => session.playhead() >= start + 1000 * ms)
+  await session.setTraffic(false)
+  await session.runLine('slow-disk n2 3ms', false)
+  await playUntil(() => statusOf('n6') === 'running')
+  expect(state().moment?.world.cluster).toMatchObject({ voters: 5, running: 5 })
+})
+
+test('acting in the past leaves a branch, and one Undo returns to it with its actions', async () => {
+  await open({ play: false })
+  const seek = (seconds: number) => session.seek({ at: seconds * 1_000_000, seq: 0 })
+  await seek(7)
+  await session.act({ kind: 'crash', member: 'n1' })
+  await seek(8)
+  await session.act({ kind: 'crash', member: 'n2' })
+  const branch = session.recording()
+  expect(state().run.hasLeftBranch).toBe(false)
+  await seek(6)
+  await session.act({ kind: 'pause', member: 'n4' })
+  const other = session.recording()
+  expect(state().run.hasLeftBranch).toBe(true)
+  await session.undo()
+  expect(state().run).toMatchObject({ recording: branch, hasLeftBranch: false, seenTo: 8_000_000 })
+  await session.redo()
+  expect(state().run).toMatchObject({ recording: other, hasLeftBranch: true })
+  await session.undo()
+  await session.undo()
   await session.undo()
   expect(state().run).toMatchObject({ recording: DEFAULT_RECORDING, undoable: false })
 })
 
-test('a pause during a fast-forward does not end it', async () => {
-  await open()
-  await session.playDemo('purge')
-  await playUntil(
-    () => state().notice?.text.includes('Fast-forwarding') === true && session.playhead() > 12_000_000,
-  )
-  session.modes.send({ type: 'PAUSE' })
-  await session.step(1, 'event')
-  session.modes.send({ type: 'PLAY' })
-  expect(await playUntil(() => session.playhead() >= 30_000_000)).toBeLessThan(8000)
-})
-
-test('a console line during Show me heartbeats does not leave the link cut', async () => {
-  await open()
-  await session.playDemo('heartbeats')
-  await playUntil(() => state().moment?.world.links.cuts.length === 1)
-  await session.runLine('etcdctl put a 1', false)
-  expect(
-    session
-      .recording()
-      .inputs.slice(-3)
-      .map(({ input }) => input.kind),
-  ).toEqual(['cut', 'client', 'restore-link'])
-})
-
-test('with reduced motion, Show me goes to the event and stays paused', async () => {
-  await open({ view: { motion: 'reduced' } })
+test('a mistyped line leaves a demo’s inputs as they are', async () => {
+  await open({ play: false })
   await session.playDemo('rejected-vote')
-  expect(state().moment?.events.slice(-5).some(isStaleLogRejection)).toBe(true)
-  expect(selectPlaybackMode(session.modes.getSnapshot())).toBe('paused')
-})
-
-test('acting during a plan drops its remaining inputs, its notice and its speed', async () => {
-  await open()
-  await session.playDemo('rejected-vote')
-  await playUntil(() => state().notice !== null)
-  await session.act({ kind: 'heal' })
-  await playUntil(() => state().notice === null)
-  expect(session.clock().tempo).toBe(1)
-  expect(session.recording().inputs.at(-1)?.input.kind).toBe('heal')
-  expect(session.recording().inputs.some(({ input }) => input.kind === 'crash')).toBe(false)
+  await playUntil(() => state().moment?.world.links.cuts.length !== 0)
+  const recording = session.recording()
+  await session.runLine('no-such-line', false)
+  await session.step(0, 'event')
+  await session.seek({ at: 30_000_000, seq: 0 })
+  expect(session.recording()).toEqual(recording)
 })
 
 test('a new member still starts if the user acts, or undoes that, before etcd has accepted it', async () => {
@@ -208,9 +136,9 @@ test('the traffic switch starts and stops background writes', async () => {
     return state().moment?.world.cluster.revision
   }
   await session.setTraffic(true)
-  expect(await revisionAt(4.5)).toBe(5)
+  expect(await revisionAt(4.5)).toBe(8)
   await session.setTraffic(false)
-  expect(await revisionAt(9)).toBe(5)
+  expect(await revisionAt(9)).toBe(8)
 })
 
 test('an action during a hold ends it, and can still come between a write and its fsync', async () => {

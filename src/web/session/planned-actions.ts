@@ -2,7 +2,7 @@ import type { StoreApi } from 'zustand/vanilla'
 
 import type { Name } from '../../model/name.ts'
 import type { Pos } from '../../model/position.ts'
-import type { PlanGoal, PlanObstacle, StorageAction } from '../../model/protocol/view/plan.ts'
+import type { PlanGoal, PlanObstacle, PlanOutcome, StorageAction } from '../../model/protocol/view/plan.ts'
 import { MAX_PLAYGROUND_MEMBERS } from '../../model/recording/default-members.ts'
 import type { DemoId } from '../../model/steps/demos.ts'
 import type { CatalogTranslator } from '../i18n/catalog.ts'
@@ -39,35 +39,58 @@ export interface PlannedActionMethods {
   endDemo(): Promise<void>
 }
 
-export function createPlannedActionMethods(
+/** Has the worker plan a goal, by default at the playhead. Resolves to null if it fails, after showing why. */
+export type RequestPlan = (
+  goal: PlanGoal,
+  at?: Pos,
+) => Promise<Extract<PlanOutcome, { kind: 'planned' }> | null>
+
+export function createPlanRequester(
   store: StoreApi<AppState>,
   frames: FramePlayer,
   run: WorkerRunManager,
-  modes: UiModesActor,
   notices: NoticePublisher,
   player: StepActor,
-): PlannedActionMethods {
-  const isMotionReduced = (): boolean => store.getState().view.motion === 'reduced'
-
-  /** Has the worker plan a goal, by default at the playhead. Resolves to null if it fails. */
-  const plan = async (goal: PlanGoal, at?: Pos) => {
+): RequestPlan {
+  let latest: PlanGoal | null = null
+  return async (goal, at) => {
+    const hasCaptions = goal.kind === 'demo' || goal.kind === 'tour'
+    if (hasCaptions) {
+      latest = goal
+      player.send({ type: 'PLAN' })
+    }
     const response = run.reportIfError(
       await run.change(() => ({ kind: 'plan', at: at ?? frames.actionPos(), goal })),
     )
-    if (!response.ok) return null
-    const outcome = response.value
-    if (outcome.kind === 'impossible') {
+    if (hasCaptions && latest !== goal) return null
+    const outcome = response.ok ? response.value : null
+    if (outcome?.kind === 'planned') {
+      store.setState(({ view }) => ({ view: { ...view, invited: false } }))
+      // The user may have gone elsewhere in the meantime.
+      return hasCaptions && !player.getSnapshot().matches('planning') ? null : outcome
+    }
+    if (hasCaptions) player.send({ type: 'CLOSE' })
+    if (outcome !== null) {
       const t = createCatalogTranslator('showMe', store.getState().view.lang)
       notices.show(
         'info',
         describeObstacle(t, outcome.obstacle),
         goal.kind === 'demo' || goal.kind === 'storage',
       )
-      return null
     }
-    store.setState(({ view }) => ({ view: { ...view, invited: false } }))
-    return outcome
+    return null
   }
+}
+
+export function createPlannedActionMethods(
+  store: StoreApi<AppState>,
+  run: WorkerRunManager,
+  modes: UiModesActor,
+  notices: NoticePublisher,
+  player: StepActor,
+  plan: RequestPlan,
+): PlannedActionMethods {
+  const isMotionReduced = (): boolean => store.getState().view.motion === 'reduced'
 
   const act = async (goal: PlanGoal): Promise<void> => {
     const { steps = [] } = (await plan(goal)) ?? {}

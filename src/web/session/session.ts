@@ -12,6 +12,7 @@ import type { StepActor } from './player/step-machine.ts'
 import type { RunMutationMethods } from './run-controls.ts'
 import type { StoryActor } from './machines/story-machine.ts'
 import type { PlayheadMethods } from './time-controls.ts'
+import type { TourMethods } from './tour.ts'
 import type { ViewStateMethods } from './view-controls.ts'
 import type { PageNavigator } from './navigation.ts'
 import type { WorkerQuery } from '../../model/protocol/queries.ts'
@@ -25,7 +26,13 @@ export const PRIVATE_DATA_OPEN_MESSAGE = 'private data open'
  * call its methods and read `store` and `modes`, but never write to them directly.
  */
 export interface Session
-  extends PageNavigator, PlannedActionMethods, PlayheadMethods, RunMutationMethods, ViewStateMethods {
+  extends
+    PageNavigator,
+    PlannedActionMethods,
+    PlayheadMethods,
+    RunMutationMethods,
+    TourMethods,
+    ViewStateMethods {
   readonly store: StoreApi<AppState>
   /** The modes state machine. Components read it with `useUiModeSelector`. */
   readonly modes: UiModesActor

@@ -43,7 +43,6 @@ export interface ViewStateMethods {
     present?: boolean
     isDetailsOpen?: boolean
     isTimelineOpen?: boolean | null
-    tour?: UiViewState['tour']
     detail?: UiViewState['detail']
     simplifiesLessons?: boolean
     showsSideView?: boolean

@@ -17,6 +17,7 @@ import { IDLE_MS, Rehearsal, type PlanResult } from './rehearsal.ts'
 import { repair } from './repair.ts'
 import type { DemoScript, Script } from './script.ts'
 import { STORAGE_ACTIONS } from './storage-actions.ts'
+import { planTour } from './tour.ts'
 
 const DEMOS: Readonly<Record<DemoId, DemoScript>> = {
   ...RAFT_DEMOS,
@@ -45,6 +46,8 @@ export function planGoal(sim: Simulation, goal: PlanGoal, followUps: readonly In
       return planScript(rehearsal, STORAGE_ACTIONS[goal.action], goal.member)
     case 'demo':
       return planDemo(rehearsal, goal)
+    case 'tour':
+      return planTour(rehearsal, goal)
     case 'end-demo':
       return ok(rehearsal)
   }

@@ -28,8 +28,9 @@ export const NOT_FOUND: PlanResult = err({ why: 'not-found' })
 export class Rehearsal {
   inputs: readonly RecordedInput[] = []
   steps: readonly Step[] = []
-  /** The view of the steps that end from now on. */
+  /** The view and the layers of the steps that end from now on. */
   view: StepView | null = null
+  detail: Step['detail']
   /** The label of the button that runs the contrasting case. */
   whatIf: StepCaption | null = null
   /** The beats of the step that has not ended yet, and the time at which it began. */
@@ -42,8 +43,16 @@ export class Rehearsal {
   }
 
   clone(): Rehearsal {
-    const { sim, inputs, steps, view, whatIf, beats, stepStart } = this
-    return Object.assign(new Rehearsal(sim.clone()), { inputs, steps, view, whatIf, beats, stepStart })
+    const { sim, inputs, steps, view, detail, whatIf, beats, stepStart } = this
+    return Object.assign(new Rehearsal(sim.clone()), {
+      inputs,
+      steps,
+      view,
+      detail,
+      whatIf,
+      beats,
+      stepStart,
+    })
   }
 
   get now(): SimMicros {
@@ -137,13 +146,10 @@ export class Rehearsal {
 
   /** Ends a step with the beats since the previous one. Without any, it is a still frame, which only the last step may be. */
   endStep(caption: StepCaption | null, explains?: TraceEvent): void {
-    const { beats, view, stepStart } = this
+    const { beats, view, detail, stepStart } = this
     this.stepStart = beats.at(-1)?.until ?? stepStart
     this.beats = []
     const [from, to] = [posAtEndOfInstant(stepStart), posAtEndOfInstant(this.stepStart)]
-    this.steps = [
-      ...this.steps,
-      { recording: null, from, to, beats, caption, view, ...(explains && { explains }) },
-    ]
+    this.steps = [...this.steps, { recording: null, from, to, beats, caption, view, detail, explains }]
   }
 }

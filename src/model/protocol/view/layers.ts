@@ -89,8 +89,11 @@ export type MemberArrangement = 'row' | 'apart'
 /** The playground's layers. */
 export const FULL_DETAIL_LEVEL: StageDetailLevel = { layers: STAGE_LAYERS, named: null }
 
-/** The detail level for first-time users: only each member's key list and the clients. */
-export const BEGINNER_DETAIL_LEVEL: StageDetailLevel = { layers: ['list', 'client'], named: null }
+/** The layers with which the tour begins. */
+export const TOUR_DETAIL_LEVEL: StageDetailLevel = {
+  layers: ['name', 'crown', 'heartbeat', 'log', 'disk', 'commit', 'term', 'link'],
+  named: null,
+}
 
 export function hasLayer({ layers }: Pick<StageDetailLevel, 'layers'>, layer: StageLayer): boolean {
   return layers.includes(layer)

@@ -3,6 +3,7 @@ import type { Pos } from '../../position.ts'
 import type { StepCaption } from '../../steps/captions.ts'
 import type { DemoId } from '../../steps/demos.ts'
 import type { Step } from '../../steps/step.ts'
+import type { TourPart } from '../../steps/tour.ts'
 
 /** The actions of the inside view that take several timed inputs. */
 export type StorageAction = 'write-ten' | 'lease' | 'fill-page' | 'torn-write'
@@ -14,6 +15,7 @@ export type PlanGoal =
   | { readonly kind: 'storage'; readonly action: StorageAction; readonly member: Name }
   /** `inside` is the opened member, if any. A demo inside a member happens there if possible, or else in the leader. */
   | { readonly kind: 'demo'; readonly id: DemoId; readonly isWhatIf: boolean; readonly inside: Name | null }
+  | ({ readonly kind: 'tour' } & TourPart)
   /** Does only what every action does first: it removes the faults of a demo that it interrupts. */
   | { readonly kind: 'end-demo' }
 

@@ -28,7 +28,7 @@ import { actionStepCaptions } from './steps/action.ts'
 import { clusterStepCaptions } from './steps/cluster.ts'
 import { storageStepCaptions } from './steps/storage.ts'
 import { storyWording } from './story.ts'
-import { tourCaptions } from './tour.ts'
+import { tourStepCaptions } from './steps/tour.ts'
 
 export const texts: LanguagePack = {
   locale,
@@ -46,8 +46,7 @@ export const texts: LanguagePack = {
     violation: violationCaption,
     vote: voteCaption,
   },
-  steps: { ...actionStepCaptions, ...clusterStepCaptions, ...storageStepCaptions },
-  tourCaptions,
+  steps: { ...actionStepCaptions, ...clusterStepCaptions, ...storageStepCaptions, ...tourStepCaptions },
   notableEventLabels,
   invariants: INVARIANT_DESCRIPTIONS,
   inputs: {

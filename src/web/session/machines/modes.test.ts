@@ -5,6 +5,7 @@ import { createActor, SimulatedClock, type AnyStateNode } from 'xstate'
 import type { UiModeEvent } from './mode-events.ts'
 import { selectArmedTool, uiModesMachine, isPlayheadAdvancing, selectPlaybackMode } from './modes.ts'
 import { PAUSE_WHEN_IDLE_MS } from './playback.ts'
+import { stepMachine } from '../player/step-machine.ts'
 import { storyMachine } from './story-machine.ts'
 
 function started(...events: readonly UiModeEvent['type'][]) {
@@ -102,6 +103,7 @@ test('an armed tool keeps the targets picked so far and is cleared when disarmed
 test.each([
   ['modes', Object.values(uiModesMachine.root.states)],
   ['story', [storyMachine.root]],
+  ['step', [stepMachine.root]],
 ] as const)('the diagram in the docs matches the %s machine', (_, regions) => {
   const doc = readFileSync(new URL('../../../../docs/modes.md', import.meta.url), 'utf8')
   expect(doc).toContain(['```mermaid', 'stateDiagram-v2', ...toMermaid(regions), '```'].join('\n'))

@@ -270,7 +270,7 @@ export class FramePlayer {
 
   private holds(): HoldKinds {
     const { playback, view } = this.store.getState()
-    if (playback.speed !== 'auto' || view.tour?.endedAtAction === null) return 'none'
+    if (playback.speed !== 'auto') return 'none'
     if (this.direction?.holds === 'inside') return view.inside === null ? 'none' : 'all'
     return this.direction?.holds ?? 'all'
   }

@@ -28,12 +28,16 @@ export type StepSequence = { readonly steps: readonly Step[] } &
         readonly start: Pos
         readonly whatIf: StepCaption | null
       }
+    /** The steps of the tour so far, out of `count`. The last of them waits for the reader to answer `prompt`. */
+    | { readonly kind: 'tour'; readonly prompt: 'write' | 'crash' | null; readonly count: number }
   )
 
 /** Events of the step machine. See the diagram in `docs/modes.md`. */
 export type StepMachineEvent =
-  /** Plays a sequence from its first step, or with `SHOW` goes straight to the end of that step. */
-  | { readonly type: 'OPEN' | 'SHOW'; readonly sequence: StepSequence }
+  /** Plays a sequence from step `index`, by default the first, or with `SHOW` goes straight to the end of that step. */
+  | { readonly type: 'OPEN' | 'SHOW'; readonly sequence: StepSequence; readonly index?: number }
+  /** Keeps the current step on screen while the worker plans the next sequence. `OPEN` or `CLOSE` follows. */
+  | { readonly type: 'PLAN' }
   /** Plays the next step. During playback, skips the rest of the current one. */
   | { readonly type: 'NEXT' }
   /** Shows the end of the previous or the given step, and stays there. */
@@ -96,14 +100,18 @@ export const stepMachine = setup({
     continues: ({ context }) => context.isAutoplay && !isAtLastStep(context),
     startsAtPlayhead: ({ event }) =>
       event.type === 'OPEN' && ['story', 'action'].includes(event.sequence.kind),
-    isAction: ({ context }) => context.sequence?.kind === 'action',
+    /** An action and the tour lead into free play. */
+    endsInFreePlay: ({ context: { sequence }, context }) =>
+      isAtLastStep(context) &&
+      (sequence?.kind === 'action' || (sequence?.kind === 'tour' && sequence.prompt === null)),
+    hasPrompt: ({ context: { sequence } }) => sequence?.kind === 'tour' && sequence.prompt !== null,
     /** With reduced motion, every step is a still frame. */
     isMotionReduced: () => false,
   },
   actions: {
     open: assign(({ event }) => {
       assertEvent(event, ['OPEN', 'SHOW'])
-      return { sequence: event.sequence, index: 0, isAutoplay: true }
+      return { sequence: event.sequence, index: event.index ?? 0, isAutoplay: true }
     }),
     close: assign(CLOSED),
     advance: assign({ index: ({ context }) => context.index + 1 }),
@@ -125,11 +133,13 @@ export const stepMachine = setup({
       { target: '.rewinding', actions: 'open' },
     ],
     SHOW: { target: '.seeking', actions: 'open' },
+    PLAN: '.planning',
     CLOSE: '.closed',
     SPEED: { actions: 'applySpeed' },
   },
   states: {
     closed: { entry: ['close', 'release'], on: { HURRY: { actions: 'applySpeed' } } },
+    planning: {},
     /** Going to the start of the step. */
     rewinding: {
       always: { guard: 'isMotionReduced', target: 'seeking' },
@@ -143,7 +153,7 @@ export const stepMachine = setup({
         onDone: [
           { guard: ({ event }) => !event.output, target: 'closed' },
           { guard: 'continues', target: 'playing', reenter: true, actions: 'advance' },
-          { guard: 'isAction', target: 'closed' },
+          { guard: 'endsInFreePlay', target: 'closed' },
           { target: 'seeking' },
         ],
       },
@@ -168,7 +178,11 @@ export const stepMachine = setup({
       on: {
         ...NAVIGATION,
         NEXT: { guard: 'hasNext', target: 'rewinding', actions: 'advance' },
-        RESUME: [{ guard: 'hasNext', target: 'rewinding', actions: 'resume' }, { target: 'closed' }],
+        RESUME: [
+          { guard: 'hasNext', target: 'rewinding', actions: 'resume' },
+          { guard: 'hasPrompt', target: 'rewinding' },
+          { target: 'closed' },
+        ],
       },
     },
   },
@@ -186,6 +200,11 @@ export function selectDemo(state: StepMachineState): { readonly id: DemoId; read
   const { sequence } = state.context
   if (sequence?.kind !== 'demo') return null
   return { id: sequence.id, held: state.matches('resting') && isAtLastStep(state.context) }
+}
+
+/** Returns what the tour is waiting for the reader to do, or null. */
+export function selectTourPrompt({ context }: StepMachineState): 'write' | 'crash' | null {
+  return context.sequence?.kind === 'tour' && isAtLastStep(context) ? context.sequence.prompt : null
 }
 
 function getActiveStep({ sequence, index }: StepMachineContext): ActiveStep {

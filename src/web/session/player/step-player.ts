@@ -14,7 +14,7 @@ import { keepAwake } from '../sleep.ts'
 import type { AppState } from '../store/app-state.ts'
 import { stepMachine, type ActiveStep, type StepActor, type StepMachineEvent } from './step-machine.ts'
 import { timeBeats } from './step-timing.ts'
-import { stepViewToViewState } from './step-view.ts'
+import { stepToViewState } from './step-view.ts'
 
 /** The least real time in ms for the rest of a beat that has overrun, because its pacing was not known in advance. */
 const MIN_REMAINING_MS = 900
@@ -38,16 +38,13 @@ export function createStepPlayer(
     (loaded?.wanted === JSON.stringify(recording) && loaded.stored === storedRecording())
 
   /** Stops the playhead and switches to a step's view. Resolves once its member is open, which would move the playhead. */
-  const prepare = async ({ sequence, step }: ActiveStep): Promise<void> => {
+  const prepare = async (active: ActiveStep, signal: AbortSignal): Promise<void> => {
+    const { sequence } = active
     frames.direct({ until: frames.clock().at, holds: sequence.kind === 'story' ? 'inside' : 'motion' })
     // A story sets its view after it has started this move, and no state may change during a transition.
     await Promise.resolve()
-    const messages = step.view !== null && 'messages' in step.view ? step.view.messages : null
-    const demo = sequence.kind === 'demo' ? { id: sequence.id, messages } : null
-    if (sequence.kind !== 'story')
-      store.setState(({ view }) => ({
-        view: { ...view, ...(step.view && stepViewToViewState(step.view)), demo },
-      }))
+    if (sequence.kind !== 'story' && !signal.aborted)
+      store.setState(({ view }) => ({ view: { ...view, ...stepToViewState(active) } }))
     await run.settled()
   }
 
@@ -65,13 +62,13 @@ export function createStepPlayer(
   const show = async (active: ActiveStep, end: 'from' | 'to', signal: AbortSignal): Promise<void> => {
     // Playback resumes first, because an instant at which it stands paused is drawn already finished.
     modes.send({ type: end === 'to' ? 'PAUSE' : 'PLAY' })
-    await prepare(active)
+    await prepare(active, signal)
     if (!signal.aborted) await moveTo(active.step, active.step[end])
   }
 
   const play = async (active: ActiveStep, signal: AbortSignal): Promise<boolean> => {
     const { sequence, step } = active
-    await prepare(active)
+    await prepare(active, signal)
     if (signal.aborted) return false
     // A quiz answer may have switched runs or moved ahead since the previous step.
     if (
@@ -119,10 +116,11 @@ export function createStepPlayer(
       }
       const finish = (result: boolean): void => {
         unsubscribe()
+        signal.removeEventListener('abort', update)
         resolve(result)
       }
       const unsubscribe = frames.onMove(update)
-      signal.addEventListener('abort', () => finish(false), { once: true })
+      signal.addEventListener('abort', update)
       frames.extendTo(until)
       update()
     })

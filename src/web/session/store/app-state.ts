@@ -4,6 +4,7 @@ import type { EmbeddablePanelId, PanelId } from './panels.ts'
 import type { KeyRequest } from '../../../model/input/client-request.ts'
 import type { Input, Name } from '../../../model/input/input.ts'
 import type { PacingSegment } from '../../../model/pacing/episode.ts'
+import type { TermAndIndex } from '../../../model/pb/raft-state.ts'
 import type { Pos, SimMicros } from '../../../model/position.ts'
 import type { RecordedInput, Recording } from '../../../model/recording/recording.ts'
 import type { UserError } from '../../../model/recording/user-error.ts'
@@ -211,10 +212,11 @@ export interface UiViewState {
   readonly showsSideView: boolean
   readonly embed: EmbedSettings | null
   readonly invited: boolean
-  /** How to draw the current step of a demo, or null outside one. */
+  /** How to draw the current step of a demo or the tour, or null outside them. */
   readonly demo: DemoOptions | null
-  /** State of the first-visit tour, or null when there is no tour. */
-  readonly tour: TourState | null
+  readonly isInTour: boolean
+  /** The key that the reader wrote in the tour, or null. Read it with `selectWord`. */
+  readonly word: ReaderWord | null
   /** State of the on-call drill, or null. While `covered`, the stage is hidden and the user cannot seek. */
   readonly drill: { readonly covered: boolean } | null
   /** Whether the open story's summary is shown over its last step. */
@@ -226,14 +228,10 @@ export interface UiViewState {
   readonly isRunPrivate: boolean
 }
 
-interface TourState {
-  /** Ids of the tour steps shown so far, in order. */
-  readonly seenSteps: readonly string[]
-  /**
-   * Number of user actions when the tour ended, or null while it is running. The final caption stays until the next
-   * action.
-   */
-  readonly endedAtAction: number | null
+/** A key that the reader has written, with its log entry and the time of the request. */
+export interface ReaderWord extends TermAndIndex {
+  readonly key: string
+  readonly writtenAt: SimMicros
 }
 
 /** Field values of the client form. A null `to` targets the current leader. */

@@ -44,8 +44,8 @@ export interface UrlHashParams {
   readonly author: string | null
   /** When the user lifted the cover of a drill. */
   readonly revealedAt: Pos | null
-  /** The steps of the tour that were shown, or null if the tour is not running. */
-  readonly tour: readonly string[] | null
+  /** Whether to start the tour. */
+  readonly tour: boolean
   /** The demo to play on the run. */
   readonly demo: DemoId | null
   readonly release: EtcdRelease | null
@@ -82,7 +82,7 @@ export const EMPTY_URL_HASH_PARAMS: UrlHashParams = {
   pageKeys: {},
   author: null,
   revealedAt: null,
-  tour: null,
+  tour: false,
   demo: null,
   recording: null,
   scene: null,
@@ -131,7 +131,7 @@ export function formatUrlHash(state: UrlHashParams): string {
   add('step', state.step)
   add('by', state.author)
   add('revealed', state.revealedAt === null ? null : formatPos(state.revealedAt))
-  add('tour', state.tour?.join(',') ?? null)
+  if (state.tour) add('tour', 1)
   add('demo', state.demo)
   add('release', state.release)
   add('seed', state.seed)

@@ -5,6 +5,7 @@ import { useT } from '../../i18n/use-t.ts'
 import { hasLayer } from '../../../model/protocol/view/layers.ts'
 import { selectPlaybackMode } from '../../session/machines/modes.ts'
 import { useApp, useUiModeSelector, useSession } from '../../session/session-context.tsx'
+import { selectWord } from '../../session/tour.ts'
 import { comparePos } from '../../../model/position.ts'
 import type { AppState } from '../../session/store/app-state.ts'
 import { ViolationIcon } from '../kit/ViolationIcon.tsx'
@@ -133,6 +134,8 @@ function NoteLine() {
       state.view.embed?.lock !== 'act' &&
       state.view.embed?.lock !== 'all',
   }))
+  const word = useApp(selectWord)
+  const hasLeftBranch = useApp(({ run }) => run.hasLeftBranch)
   const hasFullDetail = useApp(({ view }) => hasLayer(view.detail, 'menu'))
   const touch = useMediaQuery('(pointer: coarse)')
   const phone = useMediaQuery(PHONE_MEDIA_QUERY)
@@ -158,6 +161,22 @@ function NoteLine() {
       </p>
     )
   }
+  if (invited && word !== null)
+    return (
+      <p className={styles.note}>
+        <i className={styles.hint}>{t('tour.challenge', { word: word.key })}</i>
+      </p>
+    )
+  if (undoable && hasLeftBranch)
+    return (
+      <p className={styles.note}>
+        {t('branches.left')}
+        {' · '}
+        <button type="button" className={controls.link} onClick={() => void session.undo()}>
+          {t('shell.undo')}
+        </button>
+      </p>
+    )
   if (undoable && action !== null) {
     return (
       <p className={styles.note}>

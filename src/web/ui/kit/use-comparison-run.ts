@@ -43,7 +43,7 @@ export function useComparisonRun(changed: (base: Recording) => Result<Recording>
       spawn: () => session.spawnWorker(),
       recording: next,
       at,
-      view: { ...view, selection: null, tour: null, embed: READ_ONLY_STAGE },
+      view: { ...view, selection: null, isInTour: false, embed: READ_ONLY_STAGE },
       play: false,
       mainSession: session,
     })

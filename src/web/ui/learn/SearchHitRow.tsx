@@ -17,7 +17,6 @@ import { PLAYGROUND_ROUTE } from '../../session/route.ts'
 import { useSession } from '../../session/session-context.tsx'
 import type { Session } from '../../session/session.ts'
 import { PANEL_IDS } from '../../session/store/panels.ts'
-import { skipTour } from '../tour/tour-mode.ts'
 import type { useAccordion } from './Disclosure.tsx'
 import { PlaylistTile } from './Playlists.tsx'
 import styles from './StoryRow.module.css'
@@ -176,8 +175,6 @@ async function openView(session: Session, id: SearchViewId): Promise<void> {
   const command = findFeatureCommand(id)
   if (command !== undefined && !command.places.includes('run-menu')) return command.run(session)
   session.navigate(PLAYGROUND_ROUTE)
-  // The tour hides the controls that these views need.
-  if (session.store.getState().view.tour !== null) await skipTour(session)
   await session.loaded()
   const panel = PANEL_IDS.find((one) => one === id)
   const demo = DEMO_IDS.find((one) => one === id)

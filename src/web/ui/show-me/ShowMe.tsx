@@ -3,7 +3,8 @@ import { useId, useState } from 'react'
 
 import { DEMO_GROUPS, type DemoGroup } from '../../../model/steps/demos.ts'
 import { useT } from '../../i18n/use-t.ts'
-import { useActionsLocked, useApp, useSession } from '../../session/session-context.tsx'
+import { selectDemo } from '../../session/player/step-machine.ts'
+import { useActionsLocked, useSession, useStepSelector } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { Dialog } from '../kit/Dialog.tsx'
 import styles from './ShowMe.module.css'
@@ -26,7 +27,7 @@ export function ShowMe() {
 export function ShowMeSheet() {
   const t = useT()
   const [isOpen, setOpen] = useState(false)
-  const current = useApp(({ view }) => view.demo?.id)
+  const current = useStepSelector((now) => selectDemo(now)?.id)
   const close = (): void => setOpen(false)
   return (
     <>
@@ -68,7 +69,7 @@ function DemoList({ onChoose }: { readonly onChoose?: () => void }) {
   const t = useT('showMe')
   const session = useSession()
   const isDisabled = useActionsLocked()
-  const current = useApp(({ view }) => view.demo?.id)
+  const current = useStepSelector((now) => selectDemo(now)?.id)
   return (Object.keys(DEMO_GROUPS) as DemoGroup[]).map((group) => (
     <div key={group} className={styles.group} role="group" aria-label={t(group)}>
       <span aria-hidden>{t(group)}</span>

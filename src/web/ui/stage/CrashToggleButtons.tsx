@@ -2,10 +2,14 @@ import { useT } from '../../i18n/use-t.ts'
 import type { MemberView, World } from '../../../model/protocol/view/world.ts'
 import { boxAround, clampBoxToStage } from '../../renderer/geometry.ts'
 import type { StageLayout } from '../../renderer/layout.ts'
-import { useApp, useSession } from '../../session/session-context.tsx'
+import { selectTourPrompt } from '../../session/player/step-machine.ts'
+import { useApp, useSession, useStepSelector } from '../../session/session-context.tsx'
 import styles from './Stage.module.css'
 
-/** Makes each member on the simplified stage a button: one click crashes it, and the next restarts it. */
+/**
+ * Makes each member on the simplified stage a button: one click crashes it, and the next restarts it. In the tour, only the
+ * leader is one, while the tour asks to crash it.
+ */
 export function CrashToggleButtons({
   world,
   layout,
@@ -14,9 +18,14 @@ export function CrashToggleButtons({
   readonly layout: StageLayout
 }) {
   const t = useT()
+  const isInTour = useApp(({ view }) => view.isInTour)
+  const asksForCrash = useStepSelector(selectTourPrompt) === 'crash'
+  const members = world.members.filter(
+    ({ name }) => !isInTour || (asksForCrash && name === world.cluster.leader),
+  )
   return (
     <div role="group" aria-label={t('stage.servers')}>
-      {world.members.map((member) => (
+      {members.map((member) => (
         <CrashToggleButton key={member.name} member={member} layout={layout} />
       ))}
     </div>
@@ -48,6 +57,7 @@ function CrashToggleButton({
       aria-label={t(down ? 'stage.startServer' : 'stage.crashServer', { name, words })}
       data-member={name}
       onClick={() => {
+        if (session.store.getState().view.isInTour) return void session.answerTour()
         if (!isReducedMotion) session.play()
         void session.act({ kind: down ? 'restart' : 'crash', member: name })
       }}

@@ -42,6 +42,7 @@ import { StagePicture } from './StagePicture.tsx'
 import { useLayoutTween } from './use-layout-tween.ts'
 import { isStoryNarrating } from '../../session/machines/story-machine.ts'
 import { findItemAt, openLogItem } from './log-navigation.ts'
+import { selectWord } from '../../session/tour.ts'
 import { useLogsOptions } from './use-logs-options.ts'
 import { CloseUpControls } from './close-up/CloseUpControls.tsx'
 import { InsideControls } from './InsideControls.tsx'
@@ -67,7 +68,7 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
     [measured, isPresenting],
   )
   const embed = useApp(({ view }) => view.embed !== null)
-  const [isInside, isInTour] = useApp(({ view }) => [view.inside !== null, view.tour?.endedAtAction === null])
+  const [isInside, isInTour] = useApp(({ view }) => [view.inside !== null, view.isInTour])
   const focus = useApp(({ view }) => view.focus)
   const hasControls = useReservedBoxes(size).length > 0
   const { ref: scroller, size: room } = useElementSize<HTMLDivElement>()
@@ -250,6 +251,7 @@ function useStageOptions(size: StageSize, isHalf: boolean): StageOptions {
   const highlights = useCaptionHighlights()
   const inside = useInsideOptions()
   const logs = useLogsOptions()
+  const word = useApp(selectWord)
   return useMemo(
     () => ({
       size,
@@ -264,6 +266,7 @@ function useStageOptions(size: StageSize, isHalf: boolean): StageOptions {
       isStill: motion === 'reduced' || highlights !== null,
       showsIdleClients: !isInStory && hasLayer(detail, 'menu'),
       demo,
+      word,
       inside,
       logs,
     }),
@@ -281,6 +284,7 @@ function useStageOptions(size: StageSize, isHalf: boolean): StageOptions {
       motion,
       isInStory,
       demo,
+      word,
       inside,
       logs,
     ],

@@ -7,6 +7,7 @@ import { quorumBarMarks, quorumBarWidth } from '../../renderer/quorum-bar.ts'
 import { useApp, useSession, useCoarseWorld } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { ViolationIcon } from '../kit/ViolationIcon.tsx'
+import { WordLabel } from '../tour/WordLabel.tsx'
 import { summarizeQuorum } from './quorum-summary.ts'
 import styles from './StageControls.module.css'
 import { SvgMarks } from './SvgMarks.tsx'
@@ -18,9 +19,9 @@ import { ViewTabs } from './ViewTabs.tsx'
 export const StageControls = memo(function StageControls() {
   const t = useT()
   const session = useSession()
-  const { hasQuorum, hasDetails, hasTabs, hasNotation } = useStageControls()
+  const { hasQuorum, hasDetails, hasTabs, hasNotation, hasWordLabel } = useStageControls()
   const [isDetailsOpen, showsNotation] = useApp(({ view }) => [view.isDetailsOpen, view.showsNotation])
-  if (!hasQuorum && !hasDetails && !hasTabs) return null
+  if (!hasQuorum && !hasDetails && !hasTabs && !hasWordLabel) return null
   return (
     <div className={styles.controls}>
       {hasTabs && <ViewTabs className={styles.tabs} />}
@@ -38,6 +39,7 @@ export const StageControls = memo(function StageControls() {
         </button>
       )}
       {hasQuorum && <QuorumDisplay />}
+      {hasWordLabel && <WordLabel className={styles.word} />}
       {hasDetails && (
         <button
           type="button"

@@ -15,7 +15,11 @@ import {
 import { PHONE_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
 import { countQuorumNotes } from './quorum-summary.ts'
 import { selectIsLogsShown } from './use-logs-options.ts'
+import { selectWord } from '../../session/tour.ts'
 import { getPage } from '../../session/pages.ts'
+
+/** From this width, the label of the reader's word fits between the notation button and Details. */
+const WORD_LABEL_MEDIA_QUERY = '(min-width: 1060px)'
 
 /** Returns whether the user is offered the action bar: not in the tour, a narrated story, a presentation or a restricted embed. */
 export function useHasActionBar(): boolean {
@@ -68,6 +72,7 @@ function useHasStoryTabs(): boolean {
 /** Returns which controls float over the stage. Without a seat, Add member is in the action bar. */
 export function useStageControls() {
   const phone = useMediaQuery(PHONE_MEDIA_QUERY)
+  const isWide = useMediaQuery(WORD_LABEL_MEDIA_QUERY)
   const [page, isEmbedded, isInside, isLogs, isDetailsOpen] = useApp(
     ({ route, view }) =>
       [
@@ -79,6 +84,7 @@ export function useStageControls() {
       ] as const,
   )
   const isNarrow = useApp(({ isStageNarrow }) => isStageNarrow)
+  const [hasWord, isInTour] = useApp((state) => [selectWord(state) !== null, state.view.isInTour])
   const hasActions = useHasActionBar()
   const isPlayground = hasActions && page === 'playground'
   const hasStoryTabs = useHasStoryTabs() && hasActions
@@ -94,6 +100,8 @@ export function useStageControls() {
     hasInsideLink: hasDetails && !phone && (isCluster || isLogs),
     hasTabs,
     hasNotation: hasTabs && isLogs,
+    // A phone's playground has the label below the stage.
+    hasWordLabel: hasWord && (isInTour || (hasDetails && isWide && !isDetailsOpen)),
   }
 }
 
@@ -108,7 +116,7 @@ export function useReservedBoxes({
   readonly width: number
   readonly height: number
 }): readonly Box[] {
-  const { hasQuorum, hasDetails, hasSeat, hasTabs, hasNotation } = useStageControls()
+  const { hasQuorum, hasDetails, hasSeat, hasTabs, hasNotation, hasWordLabel } = useStageControls()
   const world = useCoarseWorld()
   // One line is always reserved, so that the members do not move during a membership change.
   const notes = Math.max(1, hasQuorum && world !== null ? countQuorumNotes(world) : 0)
@@ -130,7 +138,8 @@ export function useReservedBoxes({
       ...(hasNotation ? [notation] : []),
       ...(hasQuorum && height >= 200 ? [quorum] : []),
       ...(hasDetails ? [{ x: width - 104, y: 8, width: 96, height: 44 }] : []),
+      ...(hasWordLabel ? [{ x: width - (hasDetails ? 338 : 242), y: 8, width: 230, height: 34 }] : []),
       ...(hasSeat ? [{ x: width - 120, y: height - 112, width: 104, height: 96 }] : []),
     ]
-  }, [width, height, hasQuorum, hasDetails, hasSeat, hasTabs, hasNotation, notes])
+  }, [width, height, hasQuorum, hasDetails, hasSeat, hasTabs, hasNotation, hasWordLabel, notes])
 }

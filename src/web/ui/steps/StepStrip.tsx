@@ -12,17 +12,34 @@ import { StepDots } from './StepDots.tsx'
 import styles from './StepStrip.module.css'
 
 /** Shows the caption of the step that the player is at, above Back, the dots, Next, Replay and `children`. */
-export function StepStrip({ label, children }: { readonly label: string; readonly children: ReactNode }) {
+export function StepStrip({
+  label,
+  className = '',
+  prompt,
+  children,
+}: {
+  readonly label: string
+  readonly className?: string | undefined
+  /** Something for the reader to do, beside or below the caption. */
+  readonly prompt?: ReactNode
+  readonly children: ReactNode
+}) {
   const t = useT('guide')
   const { player } = useSession()
-  const context = useStepSelector((now) => now.context)
+  const { context, value } = useStepSelector((now) => now)
   const { sequence, index } = context
   const caption = sequence?.steps[index]?.caption
   if (sequence === null || caption == null) return null
   const { headline, detail } = splitCaption(formatStepCaption(caption, t.lang))
   const isLast = isAtLastStep(context)
+  const count = sequence.kind === 'tour' ? sequence.count : sequence.steps.length
   return (
-    <section className={styles.strip} aria-label={label} data-last={isLast || undefined}>
+    <section
+      className={`${styles.strip} ${className}`}
+      aria-label={label}
+      data-player={value}
+      data-last={index + 1 === count || undefined}
+    >
       <p className={styles.caption} data-narration="" aria-live="polite">
         <span key={`${index} headline`} className={styles.headline}>
           <RichText parts={headline} />
@@ -31,6 +48,7 @@ export function StepStrip({ label, children }: { readonly label: string; readonl
           <RichText parts={detail} />
         </span>
       </p>
+      {prompt && <div className={styles.prompt}>{prompt}</div>}
       <div className={styles.controls}>
         {/* A disabled button would lose the focus. */}
         <BackButton
@@ -39,9 +57,9 @@ export function StepStrip({ label, children }: { readonly label: string; readonl
           onClick={() => player.send({ type: 'BACK' })}
         />
         <StepDots
-          steps={sequence.steps.map((_, i) => ({
+          steps={Array.from({ length: count }, (_, i) => ({
             name: null,
-            go: () => player.send({ type: 'GO', index: i }),
+            go: i < sequence.steps.length ? () => player.send({ type: 'GO', index: i }) : null,
           }))}
           current={index}
         />
@@ -50,7 +68,7 @@ export function StepStrip({ label, children }: { readonly label: string; readonl
           aria-label={t('next')}
           title={t('next')}
           aria-disabled={isLast}
-          onClick={() => player.send({ type: 'NEXT' })}
+          onClick={() => !isLast && player.send({ type: 'NEXT' })}
         >
           <ArrowRight size="1.2em" aria-hidden />
         </NextButton>

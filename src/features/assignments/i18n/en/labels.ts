@@ -1,7 +1,5 @@
 /** Labels of the links to this feature, which every visit loads. */
 export const texts = {
-  tourLink: 'Create an assignment',
-  tourHint: 'Turn this run into an assignment or a story, or grade submissions',
   assignment: 'Create an assignment',
   assignmentAbout: 'Choose a starting point and a goal. Students send their solutions back as links.',
   captions: 'Write captions',

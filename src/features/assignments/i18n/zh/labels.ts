@@ -1,8 +1,6 @@
 import type { texts as english } from '../en/labels.ts'
 
 export const texts: typeof english = {
-  tourLink: '出一道题',
-  tourHint: '用这次运行出题、写故事，或者批改作业',
   assignment: '出一道题',
   assignmentAbout: '选好起点和目标，学生用链接提交答案。',
   captions: '写解说',

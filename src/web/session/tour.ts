@@ -1,0 +1,150 @@
+import type { StoreApi } from 'zustand/vanilla'
+
+import { posAtEndOfInstant, type Pos } from '../../model/position.ts'
+import { FULL_DETAIL_LEVEL, TOUR_DETAIL_LEVEL } from '../../model/protocol/view/layers.ts'
+import {
+  DEFAULT_RECORDING,
+  hasSameSetup,
+  TOUR_RECORDING,
+  TOUR_START_POS,
+} from '../../model/recording/default-recordings.ts'
+import type { Step } from '../../model/steps/step.ts'
+import { TOUR_STEP_COUNT, type TourPart } from '../../model/steps/tour.ts'
+import { setTourCompleted } from './first-visit.ts'
+import type { UiModesActor } from './machines/modes.ts'
+import type { RequestPlan } from './planned-actions.ts'
+import type { StepActor } from './player/step-machine.ts'
+import { stepViewToViewState } from './player/step-view.ts'
+import type { WorkerRunManager } from './run-client.ts'
+import type { AppState } from './store/app-state.ts'
+
+/** Session methods for the first-visit tour. The tour ends whenever the step player closes. */
+export interface TourMethods {
+  /** Loads the tour's run unless it is on screen untouched, and plays up to the first prompt. */
+  startTour(): Promise<void>
+  /** Does what the tour is waiting for: writes `word`, or crashes the leader. Does nothing unless it is waiting. */
+  answerTour(word?: string): Promise<void>
+  /** Leaves the tour for the playground. Unless the reader has written to the tour's cluster, opens the default one. */
+  skipTour(): Promise<void>
+}
+
+/** A prompt plays until the reader answers. Afterward, only this many of its last beats are kept for a replay. */
+const REPLAYED_PROMPT_BEATS = 4
+
+export function createTourMethods(
+  store: StoreApi<AppState>,
+  run: WorkerRunManager,
+  modes: UiModesActor,
+  player: StepActor,
+  requestPlan: RequestPlan,
+  resetRun: () => Promise<void>,
+): TourMethods {
+  const play = async (part: TourPart, earlier: readonly Step[]): Promise<void> => {
+    const outcome = await requestPlan({ kind: 'tour', ...part })
+    if (outcome === null || !store.getState().view.isInTour) return end()
+    const steps = [
+      ...earlier.slice(0, -1),
+      ...earlier.slice(-1).map((step) => cutAt(step, outcome.start)),
+      ...outcome.steps,
+    ]
+    const written = outcome.steps.map(({ caption }) => caption).find((one) => one?.kind === 'tour-append')
+    if (written !== undefined) {
+      const word = {
+        key: written.word,
+        index: written.index,
+        term: written.term,
+        writtenAt: outcome.start.at,
+      }
+      store.setState(({ view }) => ({ view: { ...view, word } }))
+    }
+    const prompt = ({ intro: 'write', write: 'crash', crash: null } as const)[part.part]
+    player.send({
+      type: 'OPEN',
+      sequence: { kind: 'tour', steps, prompt, count: TOUR_STEP_COUNT },
+      index: earlier.length,
+    })
+  }
+
+  const end = (): void => {
+    if (!store.getState().view.isInTour) return
+    setTourCompleted(true)
+    const ring = stepViewToViewState({ stage: 'cluster', messages: [] })
+    store.setState(({ view }) => ({
+      view: { ...view, ...ring, isInTour: false, detail: FULL_DETAIL_LEVEL, invited: true },
+    }))
+  }
+
+  let wasPlaying = false
+  player.subscribe(({ context }) => {
+    const isPlaying = context.sequence?.kind === 'tour'
+    const hasClosed = wasPlaying && !isPlaying
+    wasPlaying = isPlaying
+    if (hasClosed) end()
+  })
+
+  return {
+    startTour: async () => {
+      player.send({ type: 'CLOSE' })
+      player.send({ type: 'SPEED', speed: 'auto' })
+      setTourCompleted(false)
+      store.setState(({ view }) => ({
+        view: { ...view, isInTour: true, detail: TOUR_DETAIL_LEVEL, word: null },
+      }))
+      await run.opened()
+      if (JSON.stringify(store.getState().run.recording) !== JSON.stringify(TOUR_RECORDING))
+        await run.load(TOUR_RECORDING, TOUR_START_POS)
+      await play({ part: 'intro' }, [])
+    },
+    answerTour: async (typed) => {
+      const now = player.getSnapshot()
+      const { sequence } = now.context
+      const word = typed ?? store.getState().view.word?.key
+      if (sequence?.kind !== 'tour' || sequence.prompt === null || now.matches('planning') || !word) return
+      await play({ part: sequence.prompt, word }, sequence.steps)
+    },
+    skipTour: async () => {
+      player.send({ type: 'CLOSE' })
+      end()
+      if (store.getState().run.userActions.length === 0) await resetRun()
+      else if (store.getState().view.motion === 'full') modes.send({ type: 'PLAY' })
+    },
+  }
+}
+
+/** Returns a prompt's step as the reader saw it, up to their answer. */
+function cutAt(step: Step, { at }: Pos): Step {
+  const index = step.beats.findIndex(({ until }) => until >= at)
+  const seen = step.beats.slice(0, index < 0 ? undefined : index + 1)
+  const from = seen.at(-REPLAYED_PROMPT_BEATS - 1)?.until ?? step.from.at
+  // The answer's own instant belongs to the next step.
+  const to = Math.max(from, at - 1)
+  const beats = seen
+    .slice(-REPLAYED_PROMPT_BEATS)
+    .map((beat) => ({ ...beat, until: Math.min(beat.until, to) }))
+  return { ...step, from: posAtEndOfInstant(from), to: posAtEndOfInstant(to), beats }
+}
+
+/** Returns the key that the reader wrote in the tour, as long as that write is part of the run on screen. */
+export function selectWord({ view: { word }, run: { recording } }: AppState): AppState['view']['word'] {
+  const isWritten = recording?.inputs.some(
+    ({ pos, input }) =>
+      pos.at === word?.writtenAt &&
+      input.kind === 'client' &&
+      input.request.verb === 'put' &&
+      input.request.key === word.key,
+  )
+  return isWritten === true ? word : null
+}
+
+/** Returns whether the playground shows the tour's run, or an untouched default run that the tour may replace. */
+export function canStartTour({ route, view, run: { recording, userActions } }: AppState): boolean {
+  return (
+    route.page === 'playground' &&
+    view.embed === null &&
+    !view.present &&
+    !view.isInTour &&
+    recording !== null &&
+    (hasSameSetup(recording, TOUR_RECORDING) ||
+      (hasSameSetup(recording, DEFAULT_RECORDING) && userActions.length === 0))
+  )
+}

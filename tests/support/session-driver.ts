@@ -1,0 +1,50 @@
+import { waitFor } from 'xstate'
+
+import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../../src/model/recording/default-recordings.ts'
+import { createSession } from '../../src/web/session/create-session.ts'
+import { selectDemo } from '../../src/web/session/player/step-machine.ts'
+import type { SessionOptions } from '../../src/web/session/session-options.ts'
+import type { Session } from '../../src/web/session/session.ts'
+import { spawnInProcessWorker } from './in-process-worker.ts'
+
+export const FRAME_MS = 40
+const TIMEOUT_MS = 150_000
+
+/** A session whose animation frames come from a fake clock. The caller must dispose of `session`. */
+export interface SessionDriver {
+  readonly session: Session
+  /** Plays frames until `isDone` holds, which it checks before each. Resolves to the milliseconds that took. */
+  playUntil(isDone: () => boolean): Promise<number>
+  playFor(ms: number): Promise<void>
+  isDemoHeld(): boolean
+}
+
+/** Opens a session, by default a fresh playground that is playing. */
+export async function driveSession(options: Partial<SessionOptions> = {}): Promise<SessionDriver> {
+  const defaults = { recording: DEFAULT_RECORDING, at: PLAYGROUND_START_POS, view: {}, play: true }
+  const session = createSession({ spawn: spawnInProcessWorker, ...defaults, ...options })
+  let nowMs = 0
+  await session.loaded()
+  session.frame(nowMs)
+  const playUntil = async (isDone: () => boolean): Promise<number> => {
+    const start = nowMs
+    for (;;) {
+      // The in-process worker runs on microtasks.
+      await new Promise((resolve) => setImmediate(resolve))
+      // Importing one of its chunks takes real time, which is no part of the playback.
+      await waitFor(session.modes, (now) => !now.hasTag('changing'))
+      if (isDone()) return nowMs - start
+      if (nowMs - start > TIMEOUT_MS) throw new Error('it does not happen in time')
+      session.frame((nowMs += FRAME_MS))
+    }
+  }
+  return {
+    session,
+    playUntil,
+    playFor: async (ms) => {
+      const end = nowMs + ms
+      await playUntil(() => nowMs >= end)
+    },
+    isDemoHeld: () => selectDemo(session.player.getSnapshot())?.held === true,
+  }
+}
