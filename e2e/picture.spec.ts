@@ -45,7 +45,8 @@ test('during playback, a write is a token that becomes a row of every log', asyn
 test('a rejected vote has a callout at the voter, which is gone one step earlier', async ({ page, site }) => {
   await open(page, `${site}#v=1&motion=reduced`)
   await page.getByRole('button', { name: 'A rejected vote', exact: true }).click()
-  await expect.poll(async () => (await drawn(page)).caption).toMatch(/rejects .* stale/)
+  await page.getByRole('button', { name: '3 of 5' }).click()
+  await expect.poll(async () => (await drawn(page)).marks.map(({ kind }) => kind)).toContain('callout')
   const { caption, marks } = await drawn(page)
   const callout = marks.find(({ kind }) => kind === 'callout')
   expect(callout?.member).toBe(caption.split(' ')[0])

@@ -69,12 +69,15 @@ function isTrue(obstacle: PlanObstacle, sim: Simulation): boolean {
   switch (obstacle.why) {
     case 'one-voter':
       return voters.length === 1
+    case 'no-spare-voter':
+      return voters.length < 3
     case 'member-limit':
       return members.length >= 9
     case 'vote-check-off':
       return sim.config.rulesOff.includes('stale-log-vote-check')
     case 'walSegmentBytes':
     case 'snapshotCount':
+    case 'snapshotCatchUpEntries':
     case 'maxWals':
       return obstacle.limit === sim.config[obstacle.why]
     case 'majority-lost':

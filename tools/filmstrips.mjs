@@ -390,8 +390,7 @@ async function shoot({ steps, from, ms, inside, focus, view = 'cluster', maxMemb
     { timeout: 60_000 },
   )
   await page.waitForTimeout(200)
-  const stage = values.captions === 'off' ? await page.getByTestId('stage').boundingBox() : null
-  const area = stage === null ? {} : { clip: stage }
+  const area = await findArea(page)
   const frames = [await page.screenshot(area)]
   for (const interval of ms) {
     await page.evaluate(async (wait) => {
@@ -412,12 +411,12 @@ async function shootDemo(id, isWhatIf) {
   await page.goto(`${site.url}#demo=${id}&theme=${values.theme}&lang=${values.lang}`)
   await page.waitForFunction(() => window.etcdscope?.drawn().demo != null)
   if (isWhatIf) {
-    const whatIf = page.getByRole('button', { name: /^(What if|如果)/ })
+    const whatIf = page.locator('[data-what-if]')
     await page.locator('[data-position]').last().dispatchEvent('click')
     await whatIf.click()
     await whatIf.waitFor({ state: 'detached' })
   }
-  const area = values.captions === 'off' ? { clip: await page.getByTestId('stage').boundingBox() } : {}
+  const area = await findArea(page)
   const frames = []
   for (let [isHeld, lastCaption] = [false, '']; !isHeld;) {
     const drawn = await page.evaluate(async (wait) => {
@@ -434,6 +433,12 @@ async function shootDemo(id, isWhatIf) {
   await page.close()
   const count = Math.min(frames.length, Number(values.frames))
   return Array.from({ length: count }, (_, i) => frames[Math.round((i * (frames.length - 1)) / (count - 1))])
+}
+
+/** Returns the screenshot options that leave the captions out, if that was asked for. */
+async function findArea(page) {
+  const stage = values.captions === 'off' ? await page.getByTestId('stage').boundingBox() : null
+  return stage === null ? {} : { clip: stage }
 }
 
 /** Presses a button, or its item in the action bar's menu if a phone has no room for it. */

@@ -13,15 +13,11 @@ import { serveStaticFiles } from './serve.mjs'
 
 const VIEWPORT = { width: 1100, height: 720 }
 const FRAME_MS = 100
-/** How long the first and the last frame stay. */
-const HOLD_MS = 1200
-/** The *Show me* buttons to press. A demo is recorded until its caption matches `until`, and then for `thenMs`. */
-const DEMOS = [
-  { button: 'An election', until: /is elected leader/, thenMs: 1200 },
-  { button: 'A commit', until: /commits entry/, thenMs: 2600 },
-  { button: 'WAL rotation', until: /segment is full,/, thenMs: 5400 },
-]
-const MAX_FRAMES = 400
+/** How long a demo's held frame stays. */
+const HOLD_MS = 3000
+/** The demos to record, each from a fresh playground up to its held frame. */
+const DEMOS = ['rejected-vote', 'wal-rotation']
+const MAX_FRAMES = 500
 
 const { values } = parseArgs({ options: { 'no-build': { type: 'boolean' } } })
 const root = fileURLToPath(new URL('..', import.meta.url))
@@ -31,31 +27,26 @@ const browser = await chromium.launch({
   executablePath: await findBrowser(console.log),
   args: [...BROWSER_ARGS, '--force-color-profile=srgb'],
 })
-const page = await browser.newPage({ viewport: VIEWPORT })
-await page.clock.install({ time: 0 })
-await page.goto(`${site.url}#page=playground&play=0&theme=light&lang=en`)
-await page.waitForSelector('html[data-etcdscope=ready]')
-await page.evaluate(() => window.etcdscope?.act('traffic off'))
-await page.clock.pauseAt(600_000)
-
-const frames = [await page.screenshot()]
-async function recordFrame() {
-  if (frames.length === MAX_FRAMES) throw new Error('A demo never reached its caption. Update DEMOS.')
-  await page.clock.runFor(FRAME_MS)
-  frames.push(await page.screenshot())
-}
-
-for (const { button, until, thenMs } of DEMOS) {
-  await page.getByRole('button', { name: button, exact: true }).dispatchEvent('click')
-  // The worker plans the demo in real time.
-  await page.waitForTimeout(2000)
-  while (!until.test(await page.evaluate(() => window.etcdscope?.drawn().caption ?? ''))) await recordFrame()
-  for (let elapsed = 0; elapsed < thenMs; elapsed += FRAME_MS) await recordFrame()
+const [frames, delay] = [[], []]
+for (const id of DEMOS) {
+  const page = await browser.newPage({ viewport: VIEWPORT })
+  await page.clock.install({ time: 0 })
+  await page.goto(`${site.url}#demo=${id}&play=0&theme=light&lang=en`)
+  await page.waitForSelector('[data-player=playing]')
+  await page.clock.pauseAt(600_000)
+  await page.evaluate(() => window.etcdscope?.play())
+  for (let isHeld = false; !isHeld;) {
+    if (frames.length === MAX_FRAMES) throw new Error(`The demo ${id} never reached its held frame.`)
+    await page.clock.runFor(FRAME_MS)
+    isHeld = await page.evaluate(() => window.etcdscope?.drawn().demo?.held === true)
+    frames.push(await page.screenshot())
+    delay.push(isHeld ? HOLD_MS : FRAME_MS)
+  }
+  await page.close()
 }
 await browser.close()
 await site.close()
 
-const delay = frames.map((_, i) => (i === 0 || i === frames.length - 1 ? HOLD_MS : FRAME_MS))
 const { size } = await sharp(frames, { join: { animated: true } })
   .webp({ delay, loop: 0, quality: 72, minSize: true })
   .toFile(`${root}docs/picture.webp`)

@@ -183,6 +183,8 @@ export interface EtcdScopeAttributes {
   step?: string | number
   /** Makes a clip: the story ends at this step, and asks no questions. */
   until?: string | number
+  /** The ID of a demo to play on a fresh playground, such as `rejected-vote`. */
+  demo?: string
   /** Shows a running cluster that the reader can write to and break, instead of a story. */
   playground?: boolean | ''
   /** The playground's view. The default is `cluster`. */

@@ -1,5 +1,5 @@
 import { BUG_COVER_FILE_SUFFIX, isValidStoryStep, storyPosterPath, captionsScriptPath } from './frame-url.ts'
-import { playgroundPosterName } from './playground.ts'
+import { demoPosterName, playgroundPosterName } from './playground.ts'
 
 /** The caption of each step of a story, and the alt text of its poster. */
 interface StoryTexts {
@@ -63,7 +63,7 @@ export function createEmbedCover(element: HTMLElement, options: EmbedCoverOption
     const bug = element.getAttribute('bug')
     const name = findPosterName(element)
     const step =
-      name?.startsWith('playground-') === true || bug !== null ? 1 : Number(element.getAttribute('step') ?? 1)
+      /^(playground|demo)-/.test(name ?? '') || bug !== null ? 1 : Number(element.getAttribute('step') ?? 1)
     // The name becomes part of a script URL, and the attribute's author may not be trusted to run scripts.
     const story = name !== null && isValidStoryStep(name, step) ? name : null
     const builtPoster =
@@ -99,6 +99,8 @@ export function createEmbedCover(element: HTMLElement, options: EmbedCoverOption
 function findPosterName(element: Element): string | null {
   const bug = element.getAttribute('bug')
   if (bug !== null) return `bug-${bug}`
+  const demo = element.getAttribute('demo')
+  if (demo !== null) return demoPosterName(demo)
   if (element.hasAttribute('playground'))
     return playgroundPosterName(element.getAttribute('view') ?? 'cluster')
   return element.getAttribute('scene') ?? element.getAttribute('lesson')

@@ -73,6 +73,7 @@ class EtcdScope extends HTMLElement {
     'exercise',
     'step',
     'until',
+    'demo',
     'playground',
     'view',
     'href',
@@ -208,8 +209,8 @@ class EtcdScope extends HTMLElement {
     this.isPressed = true
     this.open()
     this.frame?.toggleAttribute('data-new', true)
-    // A story waits for Next, but a clip and a playground start to move at once.
-    const plays = this.hasAttribute('until') || this.hasAttribute('playground')
+    // A story waits for Next, but a clip, a demo and a playground start to move at once.
+    const plays = ['until', 'demo', 'playground'].some((name) => this.hasAttribute(name))
     if (plays && !matchMedia('(prefers-reduced-motion: reduce)').matches)
       void this.call('play', []).catch(() => undefined)
   }

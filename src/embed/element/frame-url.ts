@@ -18,6 +18,7 @@ const PASSTHROUGH_ATTRIBUTES = [
   'scene',
   'lesson',
   'exercise',
+  'demo',
   'step',
   'until',
   'controls',

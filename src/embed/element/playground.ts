@@ -9,3 +9,8 @@ export const PLAYGROUND_VIEWS: readonly PlaygroundView[] = ['cluster', 'logs', '
 export function playgroundPosterName(view: string): string {
   return `playground-${view}`
 }
+
+/** Like `playgroundPosterName`, for a demo. */
+export function demoPosterName(id: string): string {
+  return `demo-${id}`
+}

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 
 import { LANGS } from '../../base/lang.ts'
+import { DEMO_IDS } from '../../model/steps/demos.ts'
 import { playStory } from '../../sim/story/play-story.ts'
 import { decodePrebuiltStory, formatPrebuiltStoryScript } from '../../web/session/prebuilt-story.ts'
 import { readGuide } from '../cli/read-guide.ts'
@@ -8,7 +9,7 @@ import { buildGalleryPage } from './gallery-page.ts'
 import { loadTranslations } from '../../web/i18n/texts.ts'
 
 test.each(LANGS)(
-  'the gallery lists the playgrounds, then every story but the drills, once each (%s)',
+  'the gallery lists the playgrounds, the demos, then every story but the drills, once each (%s)',
   async (lang) => {
     await loadTranslations(lang)
     const guide = readGuide(lang)
@@ -19,7 +20,8 @@ test.each(LANGS)(
       ({ name, links }) => links === null && !name.startsWith('drill-'),
     )
     expect(listed.slice(0, 5)).toEqual(Array(5).fill('playground'))
-    expect(listed.slice(5).sort()).toEqual(stories.map(({ name }) => name).sort())
+    expect(listed.slice(5, 19)).toEqual(DEMO_IDS.map((id) => `demo-${id}`))
+    expect(listed.slice(19).sort()).toEqual(stories.map(({ name }) => name).sort())
   },
 )
 

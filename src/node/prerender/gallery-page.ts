@@ -1,6 +1,6 @@
 import type { Lang } from '../../base/lang.ts'
 import { BUG_COVER_FILE_SUFFIX, storyPosterPath } from '../../embed/element/frame-url.ts'
-import { PLAYGROUND_VIEWS, playgroundPosterName } from '../../embed/element/playground.ts'
+import { demoPosterName, PLAYGROUND_VIEWS, playgroundPosterName } from '../../embed/element/playground.ts'
 import {
   formatSnippet,
   playgroundAttributes,
@@ -8,6 +8,7 @@ import {
   SNIPPET_FORMAT_IDS,
   type EmbedAttribute,
 } from '../../embed/element/snippet.ts'
+import { DEMO_IDS } from '../../model/steps/demos.ts'
 import type { Guide } from '../../model/story/guide.ts'
 import { pageNameToStoryRef } from '../../model/story/source.ts'
 import { createCatalogTranslator } from '../../web/i18n/translator.ts'
@@ -35,7 +36,16 @@ export function buildGalleryPage(guide: Guide): StaticGuidePage {
     attributes: playgroundAttributes(view),
     poster: storyPosterPath(lang, playgroundPosterName(view), 1),
   }))
-  const sections = [{ title: t('playgrounds'), figures: playgrounds }, ...listStorySections(guide)]
+  const demos = DEMO_IDS.map((id) => ({
+    title: createCatalogTranslator('showMe', lang)(id),
+    attributes: [['demo', id] as const],
+    poster: storyPosterPath(lang, demoPosterName(id), 1),
+  }))
+  const sections = [
+    { title: t('playgrounds'), figures: playgrounds },
+    { title: t('demos'), figures: demos },
+    ...listStorySections(guide),
+  ]
   const body = html`<div class="gallery" data-copied="${t('copied')}" data-not-copied="${t('notCopied')}">
     <p class="answer">${t('intro')}</p>
     <nav aria-label="${t('contents')}">

@@ -13,7 +13,7 @@ function preview(button) {
   dialog.append(element)
   dialog.showModal()
   // Closing the dialog before the figure has loaded rejects the call.
-  if (element.hasAttribute('playground') && !matchMedia('(prefers-reduced-motion: reduce)').matches)
+  if (element.matches('[playground], [demo]') && !matchMedia('(prefers-reduced-motion: reduce)').matches)
     element.play().catch(() => undefined)
 }
 

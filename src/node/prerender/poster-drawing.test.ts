@@ -9,7 +9,7 @@ import { NARROW_POSTER_SIZE, POSTER_SIZE } from '../../web/ui/embed-dialog/poste
 import { buildStoryStillFrames } from '../../worker/guide/stills.ts'
 import { readGuide } from '../cli/read-guide.ts'
 import { listPrerenderedStories } from './guide-files.ts'
-import { drawPlaygroundPoster } from './playground-files.ts'
+import { drawPlaygroundPoster } from './figure-files.ts'
 import { drawStepPoster } from './poster-drawing.ts'
 import { IS_FULL_SCALE, sampleEvery } from '../../../tests/support/scale.ts'
 import { loadTranslations } from '../../web/i18n/texts.ts'

@@ -14,7 +14,9 @@ import {
 import { buildGalleryPage } from './gallery-page.ts'
 import { renderGuidePage } from './page-template.ts'
 import { buildHexPalettes } from './palette.ts'
-import { prerenderPlaygroundFiles } from './playground-files.ts'
+import { demoPosterName } from '../../embed/element/playground.ts'
+import { DEMO_IDS } from '../../model/steps/demos.ts'
+import { prerenderDemoFiles, prerenderPlaygroundFiles } from './figure-files.ts'
 import { staticStoryBaseName } from './story-pages.ts'
 import { guidePageTexts } from '../../web/i18n/guide-pages-texts.ts'
 
@@ -31,6 +33,10 @@ function listRenderers(options: PrerenderOptions, fontUrl: string): readonly Ren
     { paths: /^guide\/guide\.css$/, render: () => [stylesheetFile(options, fontUrl)] },
     { paths: /^(guide\/\w+\/index\.html|sitemap\.xml)$/, render: () => prerenderGuideIndexFiles(options) },
     { paths: /^guide\/\w+\/playground-/, render: () => prerenderPlaygroundFiles(options) },
+    ...DEMO_IDS.map((id) => ({
+      paths: new RegExp(`^guide/\\w+/${demoPosterName(id)}(-1\\.svg|\\.js)$`),
+      render: () => prerenderDemoFiles(id, options),
+    })),
     { paths: /^guide\/(\w+\/)?gallery\.(html|js)$/, render: () => galleryFiles(options) },
     ...options.languages.flatMap((language) =>
       listPrerenderedStories(language.guide).map((name) => ({

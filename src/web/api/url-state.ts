@@ -99,7 +99,8 @@ export function parseUrlHash(hash: string): ParsedUrlHash {
       controls: controls ?? 'full',
       lock,
       ...(hasStory && until !== null && { clip: { first, last: Math.max(first, until - 1) } }),
-      ...(!hasStory && playground !== null && { playground }),
+      ...(!hasStory && state.demo !== null && { demo: state.demo }),
+      ...(!hasStory && state.demo === null && playground !== null && { playground }),
     }
   }
   return { state, warnings, errors }

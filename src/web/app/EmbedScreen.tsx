@@ -1,13 +1,15 @@
-import { ExternalLink, Pause, Play } from 'lucide-react'
+import { ExternalLink, Pause, Play, SkipBack } from 'lucide-react'
 import { useEffect } from 'react'
 
 import { useT } from '../i18n/use-t.ts'
 import { selectPlaybackMode } from '../session/machines/modes.ts'
+import { selectDemo } from '../session/player/step-machine.ts'
 import { selectSideBySideRun } from '../session/machines/story-machine.ts'
 import {
   useActionsLocked,
   useApp,
   useSession,
+  useStepSelector,
   useStorySelector,
   useUiModeSelector,
 } from '../session/session-context.tsx'
@@ -51,7 +53,7 @@ const WIDE_MEDIA_QUERY = '(min-width: 700px)'
 export function EmbedScreen({ embed }: { readonly embed: EmbedSettings }) {
   const t = useT()
   const session = useSession()
-  const { parts, controls, playground } = embed
+  const { parts, controls, playground, demo } = embed
   const shown = useApp((state) => state.moment !== null)
   const hasTimeline = parts.includes('timeline')
   const hasNarration = parts.includes('narration')
@@ -65,18 +67,18 @@ export function EmbedScreen({ embed }: { readonly embed: EmbedSettings }) {
   const hasTwoRuns = useStorySelector((now) => selectSideBySideRun(now) !== null)
   const isFigureBeside = useMediaQuery(WIDE_MEDIA_QUERY) && figure !== null && !hasTwoRuns
   useBackgroundPlayback(figure !== null && !isFigureBeside)
-  // A story's caption strip has its own navigation buttons, and a playground only needs Pause.
+  // A story's caption strip has its own navigation buttons, and a playground or a demo only needs Pause.
   const hasStoryNav = useStorySelector(selectOpenStoryKind) === 'story' && hasNarration
   const hasFooter =
     hasTimeline ||
     controls === 'full' ||
-    (controls === 'play' && !hasStoryNav && !(playground !== undefined && hasNarration))
+    (controls === 'play' && !hasStoryNav && !((playground ?? demo) !== undefined && hasNarration))
   useKeyboardShortcuts(() => undefined)
   useEffect(forwardFocus, [])
-  const reset = (): void => {
+  const reload = (): Promise<void> => {
     const { recording, at } = resolveRunFromUrlHash(parseUrlHash(location.hash).state)
     session.setView({ selection: null, line: null })
-    playAction(session, session.load(recording, at))
+    return session.load(recording, at)
   }
   return (
     <div className={styles.frame}>
@@ -84,7 +86,7 @@ export function EmbedScreen({ embed }: { readonly embed: EmbedSettings }) {
         {/* The buttons and the story navigation precede the stage's controls in tab order. */}
         {playground !== undefined && !isLocked ? (
           <div className={styles.buttons}>
-            <PlaygroundBar view={playground} onReset={reset} />
+            <PlaygroundBar view={playground} onReset={() => playAction(session, reload())} />
           </div>
         ) : (
           hasActions && (
@@ -94,13 +96,19 @@ export function EmbedScreen({ embed }: { readonly embed: EmbedSettings }) {
           )
         )}
         {hasNarration ? (
-          <div className={styles.narration} data-kind={hasStoryNav ? 'story' : playground && 'playground'}>
+          <div
+            className={styles.narration}
+            data-kind={hasStoryNav ? 'story' : demo ? 'demo' : playground && 'playground'}
+          >
             <div className={styles.textArea}>
               <CaptionArea armed={false} />
             </div>
             {!hasFooter && controls !== 'none' && (
               <div className={styles.tools}>
                 {playground !== undefined && <PauseButton />}
+                {demo !== undefined && (
+                  <DemoButton onRestart={() => void reload().then(() => session.playDemo(demo))} />
+                )}
                 <FullPageLink />
               </div>
             )}
@@ -186,6 +194,24 @@ function PauseButton() {
       onClick={() => session.toggle()}
     >
       <Icon size={17} fill="currentColor" aria-hidden />
+    </button>
+  )
+}
+
+/** Pauses a demo while it has steps to play, and otherwise starts it over on a fresh cluster. */
+function DemoButton({ onRestart }: { readonly onRestart: () => void }) {
+  const t = useT('showMe')
+  const isPlaying = useStepSelector((now) => selectDemo(now)?.held === false)
+  if (isPlaying) return <PauseButton />
+  return (
+    <button
+      type="button"
+      className={styles.tool}
+      aria-label={t('startOver')}
+      title={t('startOver')}
+      onClick={onRestart}
+    >
+      <SkipBack size={17} fill="currentColor" aria-hidden />
     </button>
   )
 }

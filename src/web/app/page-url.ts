@@ -128,6 +128,11 @@ export function screenStateToUrlHash(screen: UrlScreenState, opened: UrlHashPara
   // A reload starts the tour over. On a first visit, an empty URL does that too.
   if (view.isInTour)
     return formatUrlHash(url) === 'v=1' && !opened.tour ? '' : formatUrlHash({ ...url, tour: true })
+  // A reload plays a linked demo again, instead of resuming its run without the captions.
+  if (view.demo?.id === opened.demo && run.userActions.length <= 1) {
+    const { lang, theme, motion } = url
+    return formatUrlHash({ ...opened, lang, theme, motion })
+  }
   const hasPanelKey = spec.opensTaskPanel ? view.panel !== 'task' : view.isDetailsOpen
   const panel = hasPanelKey ? view.panel : null
   if (run.recording === null || isRunPrivate(screen.state)) return formatUrlHash({ ...url, panel })

@@ -1,5 +1,6 @@
 import { shallow } from 'zustand/shallow'
 
+import { parseHashParams } from '../../base/hash-params.ts'
 import type { UndoPoint } from '../../model/protocol/messages.ts'
 import { verifyLinkFingerprint } from '../api/verify-link.ts'
 import { waitForStoryLoaded } from '../session/machines/story-machine.ts'
@@ -75,9 +76,10 @@ export function startRouter(session: Session, first: UrlDestination): void {
     synced = urlInputs(now)
     const hash = screenStateToUrlHash(now, current.url)
     recentUpdates.push(performance.now())
+    // Undo points belong to a recording, which a URL has only together with a time.
     try {
       history[method](
-        { undo: isRunPrivate(now.state) || now.state.view.isInTour ? [] : now.state.run.userActions },
+        { undo: parseHashParams(hash).has('t') ? now.state.run.userActions : [] },
         '',
         `${location.href.split('#', 1)[0]}${hash && `#${hash}`}`,
       )
@@ -151,6 +153,7 @@ function urlInputs({ state, story, isPlaying }: UrlScreenState): readonly unknow
       view.selection,
       view.present,
       view.isInTour,
+      view.demo?.id,
       isRunPrivate(state),
     ],
     ...[run.recording, playback.speed, isPlaying, story.value, story.context.settings],
@@ -223,7 +226,10 @@ async function apply(
   }
   verifyLinkFingerprint(session, url)
   if (view.isInTour) await session.startTour()
-  else if (url.demo !== null && route.page === 'playground') await session.playDemo(url.demo)
+  else if (url.demo !== null && route.page === 'playground') {
+    await session.playDemo(url.demo)
+    if (!play) session.pause()
+  }
 }
 
 /** Returns a function that stops watching, and returns true if the user has not pressed anything since this call. */

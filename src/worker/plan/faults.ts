@@ -9,13 +9,7 @@ import type { Rehearsal } from './rehearsal.ts'
  * demo's own faults, and brings back those of the user that it had to repair. Data and membership stay as they are.
  */
 export function restoreFaults(rehearsal: Rehearsal, original: Simulation): void {
-  const { links } = original
-  const cutsOf = ({ links: { groups, cuts } }: Simulation): string => JSON.stringify([groups, cuts])
-  if (cutsOf(rehearsal.sim) !== cutsOf(original)) {
-    rehearsal.act({ kind: 'heal' })
-    if (links.groups !== null) rehearsal.act({ kind: 'partition', groups: links.groups })
-    for (const cut of links.cuts) rehearsal.act({ kind: 'cut', ...cut })
-  }
+  restoreLinks(rehearsal, original)
   const current = new Set(listSettings(rehearsal.sim).map((input) => JSON.stringify(input)))
   for (const input of listSettings(original)) if (!current.has(JSON.stringify(input))) rehearsal.act(input)
   for (const member of rehearsal.members) {
@@ -24,6 +18,25 @@ export function restoreFaults(rehearsal: Rehearsal, original: Simulation): void 
     for (const kind of STATUS_CHANGES[member.status][before.status])
       rehearsal.act({ kind, member: member.name })
   }
+}
+
+function restoreLinks(rehearsal: Rehearsal, { links: { groups, cuts } }: Simulation): void {
+  const { sim } = rehearsal
+  if (JSON.stringify(sim.links.groups) !== JSON.stringify(groups)) {
+    rehearsal.act({ kind: 'heal' })
+    // A partition must name every member, so those added since then join its largest group.
+    const largest = groups?.toSorted((a, b) => b.length - a.length)[0]
+    const added = rehearsal.members.map(({ name }) => name).filter((name) => !groups?.flat().includes(name))
+    if (groups !== null)
+      rehearsal.act({
+        kind: 'partition',
+        groups: groups.map((group) => (group === largest ? [...group, ...added] : group)),
+      })
+  }
+  const isIn = (list: typeof cuts, { from, to }: (typeof cuts)[number]): boolean =>
+    list.some((cut) => cut.from === from && cut.to === to)
+  for (const cut of sim.links.cuts) if (!isIn(cuts, cut)) rehearsal.act({ kind: 'restore-link', ...cut })
+  for (const cut of cuts) if (!isIn(sim.links.cuts, cut)) rehearsal.act({ kind: 'cut', ...cut })
 }
 
 type Status = SimMember['status']

@@ -96,6 +96,22 @@ test('a stretch exports as a video of the announced length, and the page stays w
   expect(await readTraceHash(page)).toBe(hash)
 })
 
+test('a demo exports as a video, and stays open on the page', async ({ page, site }) => {
+  test.slow()
+  await page.goto(`${site}#demo=read-the-past&play=0`)
+  await expect(page.getByRole('region', { name: 'Demo' })).toBeVisible()
+  await openExport(page)
+  await expect(page.getByRole('button', { name: 'This demo' })).toHaveAttribute('aria-pressed', 'true')
+  const announced = parseInt(
+    (await page.getByText('the whole demo').textContent())?.slice('About '.length) ?? '',
+  )
+  const { name, bytes } = await save(page, 'video')
+  expect(name).toMatch(/^etcdscope-read-the-past\.(mp4|webm)$/)
+  const seconds = await new Input({ source: new BufferSource(bytes), formats: ALL_FORMATS }).computeDuration()
+  expect(Math.abs(seconds - announced)).toBeLessThan(2)
+  expect(await page.evaluate('etcdscope.drawn().demo')).toEqual({ id: 'read-the-past', held: false })
+})
+
 test('a browser without an encoder says so', async ({ page, site }) => {
   await page.addInitScript(() => Reflect.deleteProperty(window, 'VideoEncoder'))
   await page.goto(`${site}#v=1&t=3s&play=0`)

@@ -12,6 +12,7 @@ export const texts = {
   hugoSetup: 'Add the etcdscope package to your site as a theme or module. The shortcode loads the script.',
   mdxSetup:
     'Serve the etcdscope site at /etcdscope/, and load /etcdscope/etcd-scope.js in your site’s config.',
+  demos: 'Demos',
   playgrounds: 'Playgrounds',
   cluster: 'A cluster to write to, crash and grow',
   logs: 'Raft logs that fall behind and catch up',

@@ -23,6 +23,7 @@ export const showMeTexts = {
   demo: 'Demo',
   hint: 'elections, commits, the WAL…',
   close: 'Close',
+  startOver: 'Start over',
   end: 'End the demo',
   reset: 'Reset to defaults',
   walSegmentBytes: (p: { limit: number }) =>

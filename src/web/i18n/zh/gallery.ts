@@ -11,6 +11,7 @@ export const texts: TranslatedCatalog<typeof en> = {
   htmlSetup: '把 etcdscope 站点部署在 /etcdscope/ 下，或修改脚本的路径。每个页面只需要一个 script 标签。',
   hugoSetup: '把 etcdscope 包作为主题或模块加入站点。短代码会自动加载脚本。',
   mdxSetup: '把 etcdscope 站点部署在 /etcdscope/ 下，并在站点配置中加载 /etcdscope/etcd-scope.js。',
+  demos: '演示',
   playgrounds: '演练场',
   cluster: '集群：写入、让成员宕机、添加成员',
   logs: 'Raft 日志：落后与追赶',

@@ -24,6 +24,7 @@ export const showMeTexts: TranslatedCatalog<typeof en> = {
   demo: '当前演示',
   hint: '选举、提交、WAL……',
   close: '关闭',
+  startOver: '从头开始',
   end: '结束演示',
   reset: '恢复默认集群',
   walSegmentBytes: (p) => `这个集群的 WAL 每段有 ${p.limit} 字节，写满一段需要的写入太多，没法演示。`,

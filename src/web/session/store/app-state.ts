@@ -14,6 +14,7 @@ import type { EventLogEntry } from '../../../model/protocol/view/event-log.ts'
 import type { TimelineMarker } from '../../../model/protocol/view/timeline-marker.ts'
 import type { StageDetailLevel } from '../../../model/protocol/view/layers.ts'
 import type { Flight, World } from '../../../model/protocol/view/world.ts'
+import type { DemoId } from '../../../model/steps/demos.ts'
 import type { PlaygroundView } from '../../../embed/element/playground.ts'
 import type { Route } from '../route.ts'
 import type { TimeStretch } from '../../../model/protocol/view/sequence.ts'
@@ -248,6 +249,7 @@ export interface EmbedSettings {
   readonly lock: 'act' | 'seek' | 'all' | null
   readonly clip?: StoryClip
   readonly playground?: PlaygroundView
+  readonly demo?: DemoId
 }
 
 /** The zero-based steps of a story that an embed plays, without their questions. Both ends are included. */

@@ -27,6 +27,7 @@ export function DemoStrip() {
         <button
           type="button"
           className={`${controls.button} ${controls.solid} ${styles.whatIf}`}
+          data-what-if=""
           onClick={() => void session.playWhatIf()}
         >
           {partsToPlainText(formatStepCaption(whatIf, t.lang))}

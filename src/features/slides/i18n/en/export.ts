@@ -12,7 +12,9 @@ export const texts = {
   imageTooLarge: 'The image is too large for this browser. Save it as SVG instead.',
   video: 'Video',
   stretch: 'Part of the run',
+  demoSummary: (p: { seconds: number }) => `About ${p.seconds} seconds: the whole demo, with its captions.`,
   presets: {
+    demo: 'This demo',
     selected: 'Selected stretch',
     election: 'Last election',
     action: 'Since your last action',

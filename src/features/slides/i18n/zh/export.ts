@@ -11,7 +11,14 @@ export const texts: typeof english = {
   imageTooLarge: '图片太大，这个浏览器无法生成。请改存 SVG。',
   video: '视频',
   stretch: '时间范围',
-  presets: { selected: '选中的片段', election: '最近一次选举', action: '上次操作至今', all: '从头开始' },
+  demoSummary: (p) => `约 ${p.seconds} 秒，是带字幕的完整演示。`,
+  presets: {
+    demo: '当前演示',
+    selected: '选中的片段',
+    election: '最近一次选举',
+    action: '上次操作至今',
+    all: '从头开始',
+  },
   from: '起点（秒）',
   to: '终点（秒）',
   summary: (p) =>

@@ -22,17 +22,27 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
   const t = useT()
   const texts = useTexts(exportTexts)
   const session = useSession()
-  const [{ presets, end }] = useState(() => {
+  const [{ presets, end, demo }] = useState(() => {
     const [state, now] = [session.store.getState(), session.playhead()]
-    return { presets: suggestStretches(state, now), end: Math.max(now, state.run.seenTo) }
+    const { sequence } = session.player.getSnapshot().context
+    const demo = sequence?.kind === 'demo' ? sequence : null
+    const demoEnd = Math.floor(demo?.steps.at(-1)?.to.at ?? 0)
+    const ofDemo = demo === null ? [] : [{ preset: 'demo', from: demo.start.at, to: demoEnd } as const]
+    return {
+      presets: [...ofDemo, ...suggestStretches(state, now)],
+      end: Math.max(now, state.run.seenTo, demoEnd),
+      demo,
+    }
   })
   const toFields = ({ from, to }: TimeStretch) => ({ from: formatSeconds(from, 3), to: formatSeconds(to, 3) })
   const [fields, setFields] = useState(() => toFields(presets[0] ?? { from: 0, to: end }))
-  // Only the picture on screen has a selection, or a story's highlights and caption.
+  // Only the picture on screen has a selection, or a step's highlights and caption.
   const [isOnScreen, setOnScreen] = useState(() => {
     const { selection, inside, stretch } = session.store.getState().view
     const isAnnotated =
-      (selection !== null && inside === null) || isStoryNarrating(session.story.getSnapshot())
+      demo !== null ||
+      (selection !== null && inside === null) ||
+      isStoryNarrating(session.story.getSnapshot())
     return presets.length === 0 || (stretch === null && isAnnotated)
   })
   const choose = (chosen: typeof fields): void => {
@@ -42,6 +52,9 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
   const stretch = { from: Math.round(Number(fields.from) * 1e6), to: Math.round(Number(fields.to) * 1e6) }
   const isValid =
     stretch.from >= 0 && stretch.from < stretch.to && Number(fields.to) <= Number(formatSeconds(end, 3))
+  const isChosen = (times: TimeStretch): boolean =>
+    ENDS.every((side) => fields[side] === formatSeconds(times[side], 3))
+  const isDemoChosen = presets.some(({ preset, ...times }) => preset === 'demo' && isChosen(times))
   return (
     <Dialog label={texts.title} className={styles.dialog} onClose={onClose}>
       <div className={dialogStyles.head}>
@@ -60,7 +73,7 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
                   key={preset}
                   type="button"
                   className={controls.button}
-                  aria-pressed={ENDS.every((side) => fields[side] === formatSeconds(times[side], 3))}
+                  aria-pressed={isChosen(times)}
                   onClick={() => choose(toFields(times))}
                 >
                   {texts.presets[preset]}
@@ -90,7 +103,7 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
           isOnScreen={isOnScreen}
           onOnScreenChange={setOnScreen}
         />
-        <VideoExport stretch={isValid ? stretch : null} />
+        <VideoExport stretch={isValid ? stretch : null} demo={isDemoChosen ? demo : null} />
       </div>
     </Dialog>
   )

@@ -2,25 +2,39 @@ import { useEffect, useRef, useState } from 'react'
 
 import type { TimeStretch } from '../../../../model/protocol/view/sequence.ts'
 import { useT, useTexts } from '../../../../web/i18n/use-t.ts'
+import type { StepSequence } from '../../../../web/session/player/step-machine.ts'
 import { useApp, useSession } from '../../../../web/session/session-context.tsx'
 import controls from '../../../../web/ui/kit/controls.module.css'
 import { downloadBlob } from '../../../../web/ui/kit/download-blob.ts'
 import { readCanvasPalette } from '../../../../web/ui/stage/paint-canvas.ts'
 import { formatFileStem } from './export-texts.ts'
 import styles from './ExportDialog.module.css'
-import { drawVideoFrames, estimateVideoMs } from './video-frames.ts'
+import { drawDemoVideoFrames, drawVideoFrames, estimateDemoVideoMs, estimateVideoMs } from './video-frames.ts'
 import { exportTexts } from '../../i18n/export-texts.ts'
 
 /** The file is built in memory, which limits its length. */
 const MAX_VIDEO_MINUTES = 5
 
-/** Renders a stretch of the run as a video. `stretch` is null while the user's choice is invalid. */
-export function VideoExport({ stretch }: { readonly stretch: TimeStretch | null }) {
+/** Renders `demo` as a video, or else a stretch of the run. `stretch` is null while the user's choice is invalid. */
+export function VideoExport({
+  stretch,
+  demo,
+}: {
+  readonly stretch: TimeStretch | null
+  readonly demo: StepSequence | null
+}) {
+  const { lang } = useT()
   const texts = useTexts(exportTexts)
   const session = useSession()
   const [inside, stage] = useApp(({ view }) => [view.inside, view.stage] as const)
-  const { progress, status, start, cancel } = useVideoJob()
-  const seconds = stretch === null ? 0 : Math.round(estimateVideoMs(session, stretch) / 1000)
+  const { progress, status, start, cancel } = useVideoJob(demo)
+  const ms =
+    demo !== null
+      ? estimateDemoVideoMs(session, demo, lang)
+      : stretch === null
+        ? 0
+        : estimateVideoMs(session, stretch)
+  const seconds = Math.round(ms / 1000)
   const isTooLong = seconds > MAX_VIDEO_MINUTES * 60
   const canSave = stretch !== null && !isTooLong
   return (
@@ -29,7 +43,8 @@ export function VideoExport({ stretch }: { readonly stretch: TimeStretch | null 
       <p>
         {isTooLong
           ? texts.tooLong({ minutes: MAX_VIDEO_MINUTES })
-          : canSave && texts.summary({ seconds, inside, stage })}
+          : canSave &&
+            (demo === null ? texts.summary({ seconds, inside, stage }) : texts.demoSummary({ seconds }))}
       </p>
       <div className={styles.buttons}>
         <button
@@ -50,7 +65,7 @@ export function VideoExport({ stretch }: { readonly stretch: TimeStretch | null 
 }
 
 /** Runs one export at a time. `progress` is from 0 to 1, or null while idle. Unmounting cancels the export. */
-function useVideoJob() {
+function useVideoJob(demo: StepSequence | null) {
   const { lang } = useT()
   const texts = useTexts(exportTexts)
   const session = useSession()
@@ -65,12 +80,17 @@ function useVideoJob() {
     setStatus(texts.rendering)
     try {
       const { encodeVideo } = await import('./encode-video.ts')
-      const frames = drawVideoFrames(session, stretch, lang)
+      const frames =
+        demo === null ? drawVideoFrames(session, stretch, lang) : drawDemoVideoFrames(session, demo, lang)
       const video = await encodeVideo(frames, readCanvasPalette(document.body), signal, (share) =>
         setProgress(Math.floor(share * 100) / 100),
       )
       if (video === null) return setStatus(texts.noEncoder)
-      const name = formatFileStem(session.store.getState().view, stretch.from, stretch.to) + video.extension
+      const stem =
+        demo?.kind === 'demo'
+          ? `etcdscope-${demo.id}`
+          : formatFileStem(session.store.getState().view, stretch.from, stretch.to)
+      const name = stem + video.extension
       downloadBlob(video.blob, name)
       setStatus(texts.saved({ name }))
     } catch {

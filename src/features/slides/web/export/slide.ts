@@ -1,4 +1,5 @@
 import type { Lang } from '../../../../base/lang.ts'
+import { formatStepCaption } from '../../../../web/i18n/step-caption.ts'
 import { partsToPlainText, type RichTextPart } from '../../../../web/i18n/text-part.ts'
 import type { StageSize } from '../../../../web/renderer/layout-constraints.ts'
 import { shapeMark, textMark, type Mark } from '../../../../web/renderer/mark.ts'
@@ -23,8 +24,11 @@ const DETAIL = { size: 18, lineHeight: 25, weight: 420, fill: 'i2' } as const
 /** The height in pixels of a caption with a headline and two more lines. */
 export const FIXED_CAPTION_HEIGHT = 2 * MARGIN.y + HEADLINE.lineHeight + 2 * DETAIL.lineHeight
 
-/** Returns the caption at a session's playhead: that of the story's step, the latest event or the cluster's state. */
+/** Returns the caption at a session's playhead: that of the current step, the latest event or the cluster's state. */
 export function readCaption(session: Session, lang: Lang, isStill = true): readonly RichTextPart[] {
+  const { sequence, index } = session.player.getSnapshot().context
+  const caption = sequence?.kind === 'action' ? null : sequence?.steps[index]?.caption
+  if (caption != null) return formatStepCaption(caption, lang)
   const story = session.story.getSnapshot()
   const step = isStoryNarrating(story) ? getCurrentStoryCaption(story.context) : null
   return step?.text ?? computeCaption(session, lang, isStill).parts

@@ -1,13 +1,17 @@
+import { defined } from '../../../../base/assert.ts'
 import type { Lang } from '../../../../base/lang.ts'
 import { MAX_RUN_MICROS, posAtEndOfInstant } from '../../../../model/position.ts'
 import type { TimeStretch } from '../../../../model/protocol/view/sequence.ts'
 import { getDisabledSafetyRules } from '../../../../model/recording/disabled-rules.ts'
+import type { Step } from '../../../../model/steps/step.ts'
 import { formatDisabledRules } from '../../../../web/i18n/captions/disabled-rules.ts'
 import { createCatalogTranslator, getTranslator } from '../../../../web/i18n/translator.ts'
 import type { StageOptions } from '../../../../web/renderer/input.ts'
 import type { Mark } from '../../../../web/renderer/mark.ts'
 import { buildStageDrawing } from '../../../../web/renderer/stage-drawing.ts'
 import { createSession } from '../../../../web/session/create-session.ts'
+import { selectDemo, type StepSequence } from '../../../../web/session/player/step-machine.ts'
+import { captionMs, timeBeats } from '../../../../web/session/player/step-timing.ts'
 import type { Session } from '../../../../web/session/session.ts'
 import { captureStageDrawing } from '../../../../web/ui/stage/drawing-capture.ts'
 import { currentStageMoment } from '../../../../web/ui/stage/stage-moment.ts'
@@ -82,8 +86,66 @@ export async function* drawVideoFrames(
   }
 }
 
+/** Returns the length in ms of a demo's video. It is approximate, because the pace depends on each step's view. */
+export function estimateDemoVideoMs(session: Session, { steps }: StepSequence, lang: Lang): number {
+  const stepMs = (step: Step): number =>
+    Math.max(
+      captionMs(step, lang),
+      timeBeats(step, (at) => session.viewMs(at), lang).reduce((sum, ms) => sum + ms, 0),
+    )
+  return steps.reduce((sum, step) => sum + stepMs(step), 0)
+}
+
+/**
+ * Like `drawVideoFrames`, for a demo with its own views and captions. The second session's step player plays it on a clock
+ * that advances frame by frame.
+ */
+export async function* drawDemoVideoFrames(
+  page: Session,
+  sequence: StepSequence,
+  lang: Lang,
+): AsyncGenerator<VideoFrame> {
+  const frameMs = 1000 / FRAMES_PER_SECOND
+  const held = defined(sequence.steps.at(-1), 'a demo has steps')
+  const totalMs = estimateDemoVideoMs(page, sequence, lang)
+  // Starting at the end gives the player the pacing of the whole demo.
+  const session = createExportSession(page, held.to.at + PACING_HORIZON_MICROS, lang, 'auto')
+  try {
+    await session.loaded()
+    session.player.send({ type: 'OPEN', sequence })
+    for (let ms = 0; ; ms += frameMs) {
+      do await new Promise((resolve) => setTimeout(resolve))
+      while (isPlayerBusy(session))
+      await waitForLookAhead(session)
+      const demo = selectDemo(session.player.getSnapshot())
+      if (demo === null) throw new Error('the demo has stopped')
+      const slide = drawStage(session, session, lang, true)
+      yield {
+        slide,
+        seconds: (demo.held ? captionMs(held, lang) : frameMs) / 1000,
+        progress: Math.min(1, ms / totalMs),
+      }
+      if (demo.held) return
+      session.frame(ms)
+    }
+  } finally {
+    session.dispose()
+  }
+}
+
+/** Returns whether a session's step player is waiting for the worker. */
+function isPlayerBusy({ player, modes }: Session): boolean {
+  const now = player.getSnapshot()
+  return now.matches('rewinding') || now.matches('seeking') || modes.getSnapshot().hasTag('changing')
+}
+
 /** Starts a second session on the page's run, with its own worker. The caller must dispose of it. */
-export function createExportSession(page: Session, at: number, lang: Lang): Session {
+export function createExportSession(
+  page: Session,
+  at: number,
+  lang: Lang,
+  speed = page.clock().speed,
+): Session {
   const { inside, focus, detail } = page.store.getState().view
   return createSession({
     spawn: () => page.spawnWorker(),
@@ -91,7 +153,7 @@ export function createExportSession(page: Session, at: number, lang: Lang): Sess
     at: posAtEndOfInstant(Math.floor(at)),
     view: { inside, focus, detail, lang },
     play: false,
-    speed: page.clock().speed,
+    speed,
   })
 }
 
@@ -112,6 +174,17 @@ export async function drawSlide(
   await waitForLookAhead(session)
   await session.seek(posAtEndOfInstant(at))
   await waitForLookAhead(session)
+  return drawStage(page, session, lang, isVideo, picture)
+}
+
+/** Draws `session` at its playhead, in the view of `page`. */
+function drawStage(
+  page: Session,
+  session: Session,
+  lang: Lang,
+  isVideo: boolean,
+  picture?: readonly Mark[],
+): Slide {
   const moment = currentStageMoment(session)
   const texts = createCatalogTranslator('picture', lang)
   const marks =
@@ -124,7 +197,7 @@ export async function drawSlide(
 }
 
 function frameOptions(page: Session, lang: Lang): StageOptions {
-  const { inside, focus, detail, stage, showsNotation } = page.store.getState().view
+  const { inside, focus, detail, stage, showsNotation, demo, storyKey } = page.store.getState().view
   const { config } = page.recording()
   return {
     size: PICTURE_SIZE,
@@ -138,8 +211,11 @@ function frameOptions(page: Session, lang: Lang): StageOptions {
     electionMicros: config.electionMs * 1000,
     isStill: false,
     showsIdleClients: false,
+    demo,
     inside:
-      inside === null ? undefined : { member: inside, focus, half: null, entry: null, key: null, line: null },
+      inside === null
+        ? undefined
+        : { member: inside, focus, half: null, entry: null, key: storyKey, line: null },
     logs:
       inside === null && stage === 'logs' ? { notation: showsNotation, end: null, entry: null } : undefined,
   }

@@ -1,0 +1,78 @@
+import { defined } from '../../base/assert.ts'
+import type { Lang } from '../../base/lang.ts'
+import { storyPosterPath } from '../../embed/element/frame-url.ts'
+import {
+  demoPosterName,
+  PLAYGROUND_VIEWS,
+  playgroundPosterName,
+  type PlaygroundView,
+} from '../../embed/element/playground.ts'
+import { EMBEDDED_PLAYGROUNDS } from '../../model/recording/embedded-playgrounds.ts'
+import { posAtEndOfInstant } from '../../model/position.ts'
+import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../../model/recording/default-recordings.ts'
+import type { DemoId } from '../../model/steps/demos.ts'
+import type { StepView } from '../../model/steps/step.ts'
+import { DEFAULT_STORY_SIDE_VIEW, type StorySideViewSpec } from '../../model/story/side-view.ts'
+import { RecordingPlayer } from '../../sim/cluster/player.ts'
+import { createCatalogTranslator } from '../../web/i18n/translator.ts'
+import { serializePoster, type PosterDrawing } from '../../web/ui/embed-dialog/poster.ts'
+import { buildStoryStillFrames } from '../../worker/guide/stills.ts'
+import { planGoal } from '../../worker/plan/planner.ts'
+import { captionsFile, type PrerenderedFile, type PrerenderOptions } from './guide-files.ts'
+import { drawRunPoster } from './poster-drawing.ts'
+import { guidePageTexts } from '../../web/i18n/guide-pages-texts.ts'
+
+/** Draws the moment at which a view of `<etcd-scope playground>` starts. */
+export function drawPlaygroundPoster(view: PlaygroundView, lang: Lang): PosterDrawing {
+  const { recording, at, sideView } = EMBEDDED_PLAYGROUNDS[view]
+  const [still] = buildStoryStillFrames({ runs: [{ recording }], steps: [{ run: 0, pos: at, sideView }] })
+  return {
+    ...drawRunPoster(defined(still, 'every step has a still frame'), lang),
+    caption: createCatalogTranslator(guidePageTexts, lang)('playground', { view }),
+  }
+}
+
+/** Returns the poster and caption of every playground view, named as for a story with one step. */
+export function prerenderPlaygroundFiles(options: PrerenderOptions): readonly PrerenderedFile[] {
+  return PLAYGROUND_VIEWS.flatMap((view) =>
+    posterFiles(playgroundPosterName(view), (lang) => drawPlaygroundPoster(view, lang), options),
+  )
+}
+
+/** Returns the poster of a demo's held frame on a fresh playground, and a caption that says what it shows. */
+export function prerenderDemoFiles(id: DemoId, options: PrerenderOptions): readonly PrerenderedFile[] {
+  const player = RecordingPlayer.start(DEFAULT_RECORDING)
+  player.runTo(PLAYGROUND_START_POS)
+  const plan = planGoal(player.sim, { kind: 'demo', id, isWhatIf: false, inside: null })
+  if (!plan.ok) throw new Error(`the demo ${id} does not play on a fresh playground`)
+  const { to, view } = defined(plan.value.steps.at(-1), 'a demo has steps')
+  const recording = { ...DEFAULT_RECORDING, inputs: [...DEFAULT_RECORDING.inputs, ...plan.value.inputs] }
+  const step = { run: 0, pos: posAtEndOfInstant(Math.floor(to.at)), sideView: toSideView(view) }
+  const [still] = buildStoryStillFrames({ runs: [{ recording }], steps: [step] })
+  const draw = (lang: Lang): PosterDrawing => ({
+    ...drawRunPoster(defined(still, 'every step has a still frame'), lang),
+    caption: createCatalogTranslator('search', lang)(`about-${id}`),
+  })
+  return posterFiles(demoPosterName(id), draw, options)
+}
+
+/** Returns the `show` line of a story that has the same view. */
+function toSideView(view: StepView | null): StorySideViewSpec {
+  if (view !== null && 'inside' in view)
+    return {
+      view: view.focus ?? 'inside',
+      args: [view.inside, ...(view.key === undefined ? [] : [view.key])],
+    }
+  return view?.stage === 'logs' ? { view: 'log', args: [] } : DEFAULT_STORY_SIDE_VIEW
+}
+
+function posterFiles(
+  name: string,
+  draw: (lang: Lang) => PosterDrawing,
+  { languages, palettes }: PrerenderOptions,
+): readonly PrerenderedFile[] {
+  return languages.flatMap(({ guide: { lang } }) => {
+    const { svg, caption, alt } = serializePoster(draw(lang), palettes)
+    return [{ path: storyPosterPath(lang, name, 1), text: svg }, captionsFile(lang, name, [caption], [alt])]
+  })
+}
