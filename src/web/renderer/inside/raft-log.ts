@@ -190,7 +190,6 @@ function countdownMarks({ frame, machine, quadrants }: Interior): readonly Mark[
     x: quadrants.logX,
     y: y + 4.5,
     opacity: findPhase(machine, 'rebuild')?.progress ?? 1,
-    ...(frame.demo?.id === 'snapshot' && { fill: 'i1', weight: 640 }),
   })
 }
 

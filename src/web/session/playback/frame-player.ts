@@ -209,7 +209,8 @@ export class FramePlayer {
     const { moment } = this.store.getState()
     const pos = this.head.pos()
     if (moment === null) return pos
-    return this.ahead.coarse || moment.pos.at === pos.at
+    // The step player would take a move back to the last batch for a seek by the user.
+    return (this.ahead.coarse && this.direction === null) || moment.pos.at === pos.at
       ? moment.pos
       : { at: pos.at, seq: END_OF_INSTANT_SEQ }
   }

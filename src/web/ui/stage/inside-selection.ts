@@ -27,7 +27,8 @@ export function useInsideOptions(): InsideOptions | undefined {
     now.matches('diverged') ? undefined : getStoryCaptionAt(now.context.story, now.context)?.sideView,
   )
   const storyKey = (step && getStoryInsideView(step))?.key ?? null
-  const key = selectedKeyText(selection) ?? storyKey
+  const demoKey = useApp(({ view }) => (view.demo === null ? null : view.storyKey))
+  const key = selectedKeyText(selection) ?? storyKey ?? demoKey
   const record = useMemo(() => selectedWalRecord(selection), [selection])
   return useMemo(
     () => (member === null ? undefined : { member, half, focus, line, canAct, entry, key, record }),

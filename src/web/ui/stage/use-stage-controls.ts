@@ -36,7 +36,8 @@ export function useHasActionBar(): boolean {
 export function useCanDragLines(): boolean {
   const isEmbeddedPlayground = useApp(({ view }) => view.embed?.playground !== undefined)
   const isLocked = useActionsLocked()
-  return useHasActionBar() || (isEmbeddedPlayground && !isLocked)
+  const isInDemo = useApp(({ view }) => view.demo !== null)
+  return (useHasActionBar() || (isEmbeddedPlayground && !isLocked)) && !isInDemo
 }
 
 /** Returns whether the user can switch between the cluster view and the inside view. */

@@ -56,7 +56,8 @@ export function endSetup(rehearsal: Rehearsal, caption: StepCaption, until = reh
 
 /** Skips the wait before an event, and plays its hold up to `share`, in `ms` or else at the automatic pace. */
 export function playHold(rehearsal: Rehearsal, { at }: TraceEvent, share: number, ms?: number): void {
-  rehearsal.play([0, GAP_MS], at)
+  // Playback that is paused at the very start of a hold would skip it.
+  rehearsal.play([0, GAP_MS], at - 1)
   rehearsal.play(ms, at + share)
 }
 

@@ -30,19 +30,19 @@ const SHARES = {
 /** Real milliseconds in which the last row reaches the db file. */
 const COMMIT_MS = 500
 
-const REVISIONS = { focus: 'revisions', key: KEY } as const
+const REVISIONS = { focus: 'revisions' } as const
 
 export const REVISION_DEMOS: Readonly<Record<DemoId<'revisions'>, DemoScript>> = {
   'revision-history': {
-    attempt: insideMember(REVISIONS, showHistory),
-    whatIf: insideMember(REVISIONS, showRecreation),
+    attempt: insideMember({ ...REVISIONS, key: KEY }, showHistory),
+    whatIf: insideMember({ ...REVISIONS, key: KEY }, showRecreation),
   },
   'read-the-past': {
     attempt: insideMember(REVISIONS, showPastRead),
     whatIf: insideMember(REVISIONS, showCompactedRead),
   },
   compaction: {
-    attempt: insideMember({ focus: 'revisions' }, showCompaction),
+    attempt: insideMember(REVISIONS, showCompaction),
     whatIf: insideMember({ focus: 'db' }, showDefragmentation),
   },
 }

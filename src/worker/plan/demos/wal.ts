@@ -34,7 +34,7 @@ const SHARES = {
   swept: 0.492,
   saved: 0.97,
   fired: 0.288,
-  purged: 0.95,
+  purged: 0.666,
   crashed: 0.75,
   replayed: 0.566,
   recovered: 0.9,
@@ -45,8 +45,8 @@ const NO_SNAPSHOTS = 100_000
 const OVERSIZE_SHARE = 0.75
 /** The writes after a snapshot, which a restart has to replay. */
 const WRITES_AFTER_SNAPSHOT = 3
-/** Real milliseconds in which the purge's timer runs out. */
-const COUNTDOWN_MS = 2200
+/** Real milliseconds for an fsync, for a look at a full segment, and in which the purge's timer runs out. */
+const [FSYNC_MS, FULL_MS, COUNTDOWN_MS] = [300, 1000, 2200]
 /** Times to try a crash, and the delay that moves each try against the backend's commit interval. */
 const [CRASH_TRIES, CRASH_DELAY_MICROS]: readonly [number, SimMicros] = [8, 30_000]
 const CRASH_WRITE: ClientPutRequest = { verb: 'put', key: 'city', value: 'paris' }
@@ -91,7 +91,7 @@ function write(rehearsal: Rehearsal, member: Name, request: ClientRequest = samp
 /** Plays a write's record and its fsync, as far as they come before the instant `until`. */
 function playAppend(rehearsal: Rehearsal, { written, synced }: FollowedWrite, until = Infinity): void {
   if (written.at < until) playHold(rehearsal, written, SHARES.written)
-  if (synced.at < until) playHold(rehearsal, synced, SHARES.synced)
+  if (synced.at < until) playHold(rehearsal, synced, SHARES.synced, FSYNC_MS)
 }
 
 /**
@@ -153,7 +153,7 @@ function playUntilFull(
     playAppend(rehearsal, result.value, event?.at)
     if (event === undefined) continue
     const delay = event.at === result.value.written.at ? SHARES.entryFirst : 0
-    playHold(rehearsal, event, delay + SHARES.full)
+    playHold(rehearsal, event, delay + SHARES.full, FULL_MS)
     return { event, delay }
   }
   return undefined
@@ -251,7 +251,8 @@ function writeUntilLocks(
   const obstacle = writeUntil(rehearsal, member, () => isWanted(listLocks(rehearsal, member)))
   if (obstacle !== null && rehearsal.inputs.length - before === MAX_WRITES)
     return { why: 'maxWals', limit: rehearsal.sim.config.maxWals }
-  rehearsal.wait(2 * QUIET_MICROS)
+  // A segment that has just been opened gets an entry, which ends the explanation of its name.
+  if (obstacle === null) write(rehearsal, member)
   return obstacle
 }
 
@@ -280,7 +281,7 @@ function showPurge(rehearsal: Rehearsal, member: Name): PlanResult {
   waitForPurge(rehearsal, member)
   const purged = findPurge(find)
   if (purged === undefined) return NOT_FOUND
-  rehearsal.play(COUNTDOWN_MS, purged.at)
+  rehearsal.play(COUNTDOWN_MS, purged.at - 1)
   playHold(rehearsal, purged, SHARES.fired)
   rehearsal.endStep({ kind: 'purge-cause', keep })
   playHold(rehearsal, purged, SHARES.purged)
@@ -303,7 +304,7 @@ function showPurgeWithoutSnapshot(rehearsal: Rehearsal, member: Name): PlanResul
   if (findPurge(find) !== undefined) return NOT_FOUND
   rehearsal.play(COUNTDOWN_MS, dueAt - 1)
   rehearsal.endStep({ kind: 'purge-cause', keep })
-  rehearsal.play(COUNTDOWN_MS)
+  rehearsal.play()
   rehearsal.endStep({ kind: 'no-snapshot-effect', count: listLocks(rehearsal, member).length })
   rehearsal.endStep({ kind: 'no-snapshot-rule' })
   return ok(rehearsal)

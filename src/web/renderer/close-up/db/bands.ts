@@ -26,7 +26,8 @@ const [LOW_HEIGHT, FULL_HEIGHT] = [280, 480]
 /** The tallest picture in pixels. It is centered in a taller area. */
 const MAX_HEIGHT = 600
 
-export function measureBands({ area, isNarrow, minFontSize }: CloseUpSpace): Bands {
+/** With `featuresFile`, the strip takes room from the tree. */
+export function measureBands({ area, isNarrow, minFontSize }: CloseUpSpace, featuresFile = false): Bands {
   const height = Math.min(area.height, MAX_HEIGHT)
   const size = (low: number, full: number): number =>
     Math.round(lerp(low, full, clamp((height - LOW_HEIGHT) / (FULL_HEIGHT - LOW_HEIGHT))))
@@ -35,8 +36,8 @@ export function measureBands({ area, isNarrow, minFontSize }: CloseUpSpace): Ban
     pending: size(20, 28),
     note: isNarrow ? size(46, 64) : size(40, 52),
     fileTitle: size(20, 30),
-    strip: size(22, 44),
-    below: size(30, 50),
+    strip: featuresFile ? size(34, 80) : size(22, 44),
+    below: featuresFile ? size(42, 86) : size(30, 50),
   }
   const treeHeight = height - Object.values(fixed).reduce((sum, one) => sum + one)
   let y = area.y + (area.height - height) / 2

@@ -52,7 +52,7 @@ export function dbCloseUpMarks(input: CloseUpInput): readonly Mark[] {
 
 /** Returns null if the member has no readable db file. */
 function buildPicture({ frame, space, steps }: CloseUpInput): DbPicture | null {
-  const bands = measureBands(space)
+  const bands = measureBands(space, frame.demo?.id === 'compaction')
   const layout = layoutPieces(bands)
   const held = listHeldViews(steps, frame)
   const blend = blendStates(steps, layout, choreographyOf(held), frame)

@@ -5,7 +5,15 @@ import { elide, fallMarks, fittingLabel } from '../../inside/parts.ts'
 import { shapeMark, termFillColor, termLineColor, textMark, transformMarks, type Mark } from '../../mark.ts'
 import { BASELINE_EMS, estimateTextWidth, truncateText } from '../../text-width.ts'
 import { measureGrid } from './grid.ts'
-import { describeItem, emphasisOf, findLane, presenceOf, type LivePiece, type Picture } from './picture.ts'
+import {
+  describeItem,
+  emphasisOf,
+  findFeaturedKey,
+  findLane,
+  presenceOf,
+  type LivePiece,
+  type Picture,
+} from './picture.ts'
 
 /** The opacity of a bar that a read passes by, and the width in pixels of a lease's countdown. */
 export const DIMMED_OPACITY = 0.35
@@ -117,6 +125,26 @@ export function barMarks(bar: LivePiece<'bar'>, layer: 'body' | 'text', picture:
   return transformMarks(marks, { ...at, opacity: opacity * (1 - (exit?.progress ?? 0)) })
 }
 
+/** Links each revision of a featured key to its row. The link grows as the row drops. */
+export function rowLinkMarks(bar: LivePiece<'bar'>, picture: Picture): readonly Mark[] {
+  const { id, row, hue, pose, enter } = bar
+  const lane = findLane(picture, bar.lane)?.pose
+  if (lane === undefined || row.key !== findFeaturedKey(picture)) return []
+  const dropped = easeCubicInOut(enter?.transition.phases.get('store') ?? 1)
+  const isInColumn = picture.all('row').find((one) => one.row === row)?.pose.opacity ?? 0
+  const link = shapeMark(
+    `${id}:link`,
+    `M0 ${lane.y}V${formatCoord(lerp(lane.y, picture.regions.rows.y, dropped))}`,
+    {
+      x: pose.x + lane.height / 2,
+      stroke: termLineColor(hue),
+      width: 2,
+      opacity: presenceOf(bar) * clamp(isInColumn),
+    },
+  )
+  return dropped > 0 ? [link] : []
+}
+
 /** Returns the outline of a bar: round where its dot is, and nearly square where it ends. */
 function barPath(width: number, height: number): string {
   const [r, end] = [height / 2, height / 6]
@@ -225,8 +253,10 @@ function versionMarks(
   { id, row, isRecreated }: LivePiece<'bar'>,
   { end, width }: { readonly end: number; readonly width: number },
   { pose }: LivePiece<'lane'>,
-  { frame, key, regions: { font } }: Picture,
+  picture: Picture,
 ): readonly Mark[] {
+  const { frame, key } = picture
+  const { font } = picture.regions
   if (row.value !== null && row.key !== key && !isRecreated) return []
   const versions = [
     ...(isRecreated ? [frame.t('newGeneration')] : []),
@@ -235,8 +265,14 @@ function versionMarks(
   ]
   const texts = row.value === null ? [frame.t('tombstone')] : versions
   const style = { size: font.small, fill: 'i2' } as const
+  // The link to the row runs down from the dot.
+  const indent = row.key === findFeaturedKey(picture) ? pose.height / 2 + 2 : 0
   return pose.level - pose.height >= MIN_LABEL_GAP
-    ? fittingLabel(`${id}:version`, texts, width - 2, { ...style, x: 4, y: pose.height / 2 + font.small + 1 })
+    ? fittingLabel(`${id}:version`, texts, width - indent - 2, {
+        ...style,
+        x: indent + 4,
+        y: pose.height / 2 + font.small + 1,
+      })
     : fittingLabel(`${id}:version`, texts, width - end - 12, {
         ...style,
         x: end + 6,

@@ -1,5 +1,5 @@
 /** The two lines that cross the history at a revision: the read line and the compaction line. */
-import { easeCubicInOut } from 'd3'
+import { easeCubicInOut, greatest } from 'd3'
 
 import type { StorageView } from '../../../../model/protocol/view/storage.ts'
 import { boxAround, boxCenter, boxPath, clamp, lerp, ORIGIN } from '../../geometry.ts'
@@ -49,12 +49,20 @@ function handleMarks(
   ]
 }
 
+/** Returns whether the read line shows the current revision while it rests, so that a demo's subject is seen to advance. */
+export function isCounterOnLine({ frame: { demo } }: Picture): boolean {
+  return demo?.id === 'revision-history' || demo?.id === 'read-the-past'
+}
+
 /** Draws the read line. Without a read, it rests on the current revision, for a user who may drag it. */
 export function readLineMarks(line: LivePiece<'readLine'>, picture: Picture): readonly Mark[] {
   const { id, pose } = line
   const { frame, regions, all } = picture
   const read = all('request').findLast(({ verb }) => verb === 'get')
   const isActive = read !== undefined && pose.level > 0.02
+  const counter = isCounterOnLine(picture) ? greatest(all('counter'), presenceOf) : undefined
+  const resting =
+    counter === undefined ? frame.t('readHandle') : `${frame.t('revisionCounter')} ${counter.revision}`
   const marks = [
     shapeMark(`${id}:line`, `M0 ${regions.readY}V${regions.lanes.y + regions.lanes.height}`, {
       x: pose.x,
@@ -63,14 +71,14 @@ export function readLineMarks(line: LivePiece<'readLine'>, picture: Picture): re
     }),
     ...handleMarks(
       'read',
-      isActive ? frame.t('readAt', read) : frame.t('readHandle'),
+      isActive ? frame.t('readAt', read) : resting,
       pose.x,
       regions.readY,
-      isActive,
+      isActive || counter !== undefined,
       picture,
     ),
   ]
-  const visibility = frame.inside?.canAct === true ? 1 : clamp(pose.level)
+  const visibility = frame.inside?.canAct === true || counter !== undefined ? 1 : clamp(pose.level)
   return visibility > 0 ? transformMarks(marks, { ...ORIGIN, opacity: visibility * presenceOf(line) }) : []
 }
 

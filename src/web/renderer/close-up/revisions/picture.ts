@@ -74,9 +74,19 @@ export interface Emphasis {
   readonly isDoomed: boolean
 }
 
-export function emphasisOf(value: Value, { all, line, frame }: Picture): Emphasis {
+/** Returns the key whose history a demo is about, or null. */
+export function findFeaturedKey({ frame, key }: Picture): string | null {
+  return frame.demo?.id === 'revision-history' ? key : null
+}
+
+export function emphasisOf(value: Value, picture: Picture): Emphasis {
+  const { all, line, frame } = picture
   const { row, until } = value
-  let [dim, highlight] = [0, Number(row.index > 0 && row.index === frame.inside?.entry)]
+  // Beside a featured key, only the newest write stands out.
+  const counter = all('counter').find(({ revision }) => revision === row.main)
+  const isAside = (findFeaturedKey(picture) ?? row.key) !== row.key
+  const receded = isAside ? (counter === undefined ? 1 : (counter.exit?.progress ?? 0)) : 0
+  let [dim, highlight] = [receded, Number(row.index > 0 && row.index === frame.inside?.entry)]
   for (const request of all('request')) {
     if (request.error !== null) continue
     if (!isCurrentAt(value, request.revision) || value.hue === 0) dim += presenceOf(request)

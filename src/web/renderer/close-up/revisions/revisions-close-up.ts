@@ -7,8 +7,14 @@ import { estimateTextWidth } from '../../text-width.ts'
 import type { CloseUpInput } from '../input.ts'
 import { measureGrid } from './grid.ts'
 import { noteMarks, resultsMarks } from './gutter.ts'
-import { barMarks, laneMarks, speckMarks } from './lanes.ts'
-import { compactedLabelMarks, compactedShadeMarks, compactionLineMarks, readLineMarks } from './lines.ts'
+import { barMarks, laneMarks, rowLinkMarks, speckMarks } from './lanes.ts'
+import {
+  compactedLabelMarks,
+  compactedShadeMarks,
+  compactionLineMarks,
+  isCounterOnLine,
+  readLineMarks,
+} from './lines.ts'
 import { buildPicture, memoryPresence, presenceOf, type Picture } from './picture.ts'
 import { foldMarks, overflowMarks, rowMarks } from './rows.ts'
 import { canceledWatchMarks, cursorMarks, lookupMarks, writeTokenMarks } from './tokens.ts'
@@ -20,12 +26,13 @@ export function revisionsCloseUpMarks(input: CloseUpInput): readonly Mark[] {
   const { all } = picture
   return [
     ...headingMarks(picture),
-    ...counterMarks(picture),
+    ...(isCounterOnLine(picture) ? [] : counterMarks(picture)),
     ...resultsMarks(picture),
     ...noteMarks(picture),
     ...all('compactionLine').flatMap((line) => compactedShadeMarks(line, picture)),
     ...emptyMarks(picture),
     ...all('lane').flatMap((lane) => laneMarks(lane, picture)),
+    ...all('bar').flatMap((bar) => rowLinkMarks(bar, picture)),
     ...all('speck').flatMap((speck) => speckMarks(speck, picture)),
     ...all('bar').flatMap((bar) => barMarks(bar, 'body', picture)),
     ...all('compactionLine').flatMap((line) => compactionLineMarks(line, picture)),

@@ -22,8 +22,14 @@ import { isCurrentAt, laneId } from './pieces.ts'
 
 /** The least distance in pixels between a token's center and the edge of the close-up. */
 const TOKEN_MARGIN = 50
+const DEMO_TOKEN_SCALE = 1.45
 /** How far a revision's dot is from the end of its column, in columns. */
 const DOT_BEFORE_COLUMN_END = 0.8
+
+/** A demo has one token at a time, which can then be as large as a bar. */
+function tokenScale({ frame, regions }: Picture): number {
+  return frame.demo != null && regions.density === 'roomy' ? DEMO_TOKEN_SCALE : 1
+}
 
 /** Draws a write's token, which comes along its lane to the end of the history, and becomes the new bar there. */
 export function writeTokenMarks(bar: LivePiece<'bar'>, picture: Picture): readonly Mark[] {
@@ -34,12 +40,14 @@ export function writeTokenMarks(bar: LivePiece<'bar'>, picture: Picture): readon
   if (arrived === 0 || ticked === 1 || lane === undefined || before?.revisions == null) return []
   const { lanes } = picture.regions
   const marks = tokenMarks(`${bar.id}:token`, formatWrite(bar.row, picture))
-  const half = (marks[0]?.item?.box.width ?? 0) / 2
+  const scale = tokenScale(picture)
+  const half = ((marks[0]?.item?.box.width ?? 0) * scale) / 2
   const end = Math.min(measureGrid(before.revisions, picture).head + half, lanes.x + lanes.width - half)
   const x = lerp(lanes.x - half, end, easeCubicInOut(arrived))
   return transformMarks(marks, {
     x,
     y: lane.pose.y,
+    scale,
     opacity: Math.min(clamp(6 * arrived), clamp(2 - 2.5 * ticked)),
   })
 }
@@ -65,16 +73,34 @@ export function lookupMarks(request: LivePiece<'request'>, picture: Picture): re
       regions.results === null ? boxCenter(regions.note) : { x: regions.results.x + TOKEN_MARGIN, y: lane.y }
     return [
       ...arrowMarks(`${request.id}:${bar.id}:pointer`, dot, dot, tip, hasPointer ? presenceOf(request) : 0),
-      ...flyMarks(`${request.id}:${bar.id}:value`, bar.row.value ?? '', from, to, answered),
+      ...flyMarks(
+        `${request.id}:${bar.id}:value`,
+        bar.row.value ?? '',
+        from,
+        to,
+        answered,
+        tokenScale(picture),
+      ),
     ]
   })
 }
 
-function flyMarks(id: string, text: string, from: Point, to: Point, progress: number): readonly Mark[] {
+function flyMarks(
+  id: string,
+  text: string,
+  from: Point,
+  to: Point,
+  progress: number,
+  scale = 1,
+): readonly Mark[] {
   const opacity = fadeInOut(progress)
   return opacity <= 0
     ? []
-    : transformMarks(tokenMarks(id, text), { ...lerpPoint(from, to, easeCubicInOut(progress)), opacity })
+    : transformMarks(tokenMarks(id, text), {
+        ...lerpPoint(from, to, easeCubicInOut(progress)),
+        scale,
+        opacity,
+      })
 }
 
 /** Returns a watch's events, each with how far it has traveled to its client, from 0 to 1. It leaves as the cursor passes it. */

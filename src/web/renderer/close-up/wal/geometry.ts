@@ -1,12 +1,18 @@
 import { max } from 'd3'
 
 import type { WalSegmentView, WalView } from '../../../../model/protocol/view/storage.ts'
+import type { DemoId } from '../../../../model/steps/demos.ts'
 import type { Box } from '../../geometry.ts'
 import type { CloseUpSpace } from '../layout.ts'
 
 /** The three bands of the WAL close-up, in stage pixels, and its font sizes. */
 export interface WalGeometry {
   readonly isNarrow: boolean
+  /** Whether to draw the purge's timer and bracket, and the db and the snapshot file. A demo has only those that it is about. */
+  readonly hasPurge: boolean
+  readonly hasFiles: boolean
+  /** Whether only the last two segments get a row. */
+  readonly isTailOnly: boolean
   /** The title and the limit's label, or the Raft log while the member is down or restarting. */
   readonly heading: Box
   /** The segments. Byte 0 is at its left edge. The purge's bracket is to its right. */
@@ -25,18 +31,27 @@ export interface WalGeometry {
 const GUTTER = { wide: 116, narrow: 14 }
 /** A lower area, in pixels, gets thinner bands and smaller text. */
 const MIN_ROOMY_HEIGHT = 380
+/** The height in pixels of an empty footer, and the factor by which it grows when its files are the subject. */
+const [EMPTY_FOOTER_HEIGHT, FEATURED_FOOTER_SCALE] = [8, 1.4]
 
-export function measureWal({ area, isNarrow, minFontSize }: CloseUpSpace): WalGeometry {
+export function measureWal({ area, isNarrow, minFontSize }: CloseUpSpace, demo?: DemoId): WalGeometry {
   const isSmall = isNarrow || area.height < MIN_ROOMY_HEIGHT
-  const [headingHeight, footerHeight] = isSmall ? [30, 36] : [42, 50]
+  const [headingHeight, filesHeight] = isSmall ? [30, 36] : [42, 50]
+  const demoFooterHeight =
+    demo === 'snapshot' ? Math.round(FEATURED_FOOTER_SCALE * filesHeight) : EMPTY_FOOTER_HEIGHT
+  const footerHeight = demo === undefined ? filesHeight : demoFooterHeight
+  const hasPurge = demo === undefined || demo === 'purge'
   const label = Math.max(minFontSize, isSmall ? 12 : 15)
   return {
     isNarrow,
+    hasPurge,
+    hasFiles: demo === undefined || demo === 'snapshot',
+    isTailOnly: demo === 'wal-rotation',
     heading: { ...area, height: headingHeight },
     rows: {
       x: area.x,
       y: area.y + headingHeight,
-      width: area.width - (isNarrow ? GUTTER.narrow : GUTTER.wide),
+      width: area.width - (isNarrow || !hasPurge ? GUTTER.narrow : GUTTER.wide),
       height: area.height - headingHeight - footerHeight,
     },
     footer: { ...area, y: area.y + area.height - footerHeight, height: footerHeight },

@@ -44,7 +44,7 @@ export interface WalPicture {
 
 /** Blends the member's recent states, and converts bytes to pixels. */
 export function composeWalPicture({ frame, space, steps }: CloseUpInput): WalPicture {
-  const geometry = measureWal(space)
+  const geometry = measureWal(space, frame.demo?.id)
   const { rows } = geometry
   const blend = defined(
     blendStates(steps, layoutWal(geometry), WAL_CHOREOGRAPHY, frame),
@@ -78,7 +78,7 @@ export function composeWalPicture({ frame, space, steps }: CloseUpInput): WalPic
         box: slot(rows.x, toX(extent.end)),
         headX: toX(extent.head),
         provisional,
-        emphasis: emphasisOf(segment.seq, blend),
+        emphasis: emphasisOf(segment.seq, blend, geometry),
         records,
       },
     ]
@@ -88,7 +88,13 @@ export function composeWalPicture({ frame, space, steps }: CloseUpInput): WalPic
 }
 
 /** Returns a segment's opacity: during a rotation, all but the last two recede. */
-function emphasisOf(seq: number, blend: WalPicture['blend']): number {
+function emphasisOf(seq: number, blend: WalPicture['blend'], { isTailOnly }: WalGeometry): number {
+  const open = blend.view.wal.segments.at(-1)
+  if (isTailOnly && open !== undefined) {
+    // The previous segment matters only until the open one has more than its first entry.
+    const isPreviousRecent = open.records.length <= 1
+    return seq >= open.seq - Number(isPreviousRecent) ? 1 : DIMMED_OPACITY
+  }
   const { phases, after } = findPhase(blend, 'rotate')?.transition ?? {}
   if (phases === undefined || seq >= (after?.wal.segments.at(-2)?.seq ?? 0)) return 1
   return lerp(

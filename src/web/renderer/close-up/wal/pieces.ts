@@ -56,6 +56,7 @@ export const layoutWal = memoizeLayout(({ wal }: StorageView, geometry: WalGeome
   const kept = shown.slice(-Math.max(1, wal.maxSegments))
   const [first, last] = [kept[0]?.pose, kept.at(-1)?.pose]
   const isPurgeRelevant =
+    geometry.hasPurge &&
     wal.maxSegments > 0 &&
     (purged > 0 ||
       wal.olderSegments + places.length > wal.maxSegments ||
@@ -123,16 +124,21 @@ export function findFlaggedRecord({ segments, snapshot }: WalView) {
 /** Stacks the segments, oldest first. A small lone segment leaves room for the next, and those that do not fit fold upward. */
 function stackSegments(
   wal: WalView,
-  { rows }: WalGeometry,
+  { rows, isTailOnly }: WalGeometry,
   { isWindowed }: ByteScale,
 ): readonly Extract<WalPiece, { kind: 'segment' }>[] {
   const { segments, olderSegments } = wal
   const flagged = findFlaggedRecord(wal)?.name
   const minPitch = NAME_HEIGHT + TRAY.min + GAP.min
   const unfolded = rows.height - (flagged === undefined ? 0 : FLAG_LABEL_HEIGHT)
-  const folds = olderSegments > 0 || (segments[0]?.seq ?? 0) > 0 || segments.length * minPitch > unfolded
+  const folds =
+    isTailOnly || olderSegments > 0 || (segments[0]?.seq ?? 0) > 0 || segments.length * minPitch > unfolded
   const room = unfolded - (folds ? OLDER_HEIGHT : 0)
-  const count = clamp(Math.floor(room / minPitch), 1, Math.max(isWindowed ? 1 : 2, segments.length))
+  const count = clamp(
+    Math.floor(room / minPitch),
+    1,
+    Math.max(isWindowed ? 1 : 2, isTailOnly ? 2 : segments.length),
+  )
   const gap = clamp(GAP.min + GAP_SHARE * (room / count - minPitch), GAP.min, GAP.max)
   const gaps = gap * (count - 1) + GAP.min
   const height = Math.floor(clamp((room - gaps) / count - NAME_HEIGHT, TRAY.min, TRAY.max))

@@ -8,6 +8,9 @@ import type { WalPicture } from './picture.ts'
 
 /** The interval of etcd's file purge (`purgeFileInterval` in etcdserver), in simulated microseconds. */
 const PURGE_INTERVAL_MICROS = 30_000_000
+/** The timer's radius in its demo and the distance that its ripple travels, in pixels. */
+const [FEATURED_RADIUS, RIPPLE_REACH] = [26, 30]
+const RIPPLE_MS = 1300
 
 /** Draws the bracket around the newest `--max-wals` segments, which a purge keeps even if they are not needed. */
 export function bracketMarks({ frame, geometry, blend }: WalPicture): readonly Mark[] {
@@ -33,38 +36,49 @@ export function bracketMarks({ frame, geometry, blend }: WalPicture): readonly M
 
 /** Draws the purge's timer as a ring that fills up, and sends out a ripple when it fires. */
 export function purgeTimerMarks({ frame, geometry, blend }: WalPicture): readonly Mark[] {
-  const { heading, footer, font, isNarrow } = geometry
+  const { heading, rows, footer, font, isNarrow } = geometry
   const purgeAt = blend.view.memory?.purgeAt
   if (purgeAt == null) return []
-  const radius = isNarrow ? 8 : 12
+  // In its demo, the timer is large, and beside the segments that it will delete.
+  const isFeatured = frame.demo != null && !isNarrow
+  const radius = isNarrow ? 8 : isFeatured ? FEATURED_RADIUS : 12
   const center = isNarrow
     ? { x: heading.x + radius + 1, y: heading.y + heading.height / 2 - 3 }
-    : { x: footer.x + radius + 2, y: footer.y + footer.height / 2 + 3 }
+    : isFeatured
+      ? { x: (rows.x + rows.width + heading.x + heading.width) / 2 + 12, y: rows.y + radius + 8 }
+      : { x: footer.x + radius + 2, y: footer.y + footer.height / 2 + 3 }
   const firing = findPhase(blend, 'timer')
+  // A purge that deletes nothing has no transition, so only its demo points it out.
+  const idleRipple = frame.demo == null ? 1 : clamp(frame.age(purgeAt - PURGE_INTERVAL_MICROS) / RIPPLE_MS)
   const isFiring =
-    firing !== null && (firing.transition.isStill || firing.transition.phases.get('closeUp') !== 1)
+    firing === null
+      ? idleRipple < 1
+      : firing.transition.isStill || firing.transition.phases.get('closeUp') !== 1
   const filled = isFiring ? 1 : 1 - (purgeAt - frame.at) / PURGE_INTERVAL_MICROS
-  const ripple = firing?.progress ?? 1
+  const ripple = firing?.progress ?? idleRipple
   const seconds = Math.max(0, Math.ceil((purgeAt - frame.at) / 1e6))
   const when = isFiring ? frame.t('purgeNow') : frame.t('nextPurge', { seconds })
   const texts = isNarrow
     ? [`${when} · ${frame.t('keepNewest', { keep: blend.view.wal.maxSegments })}`, when]
     : [when]
   const room = (isNarrow ? NARROW_TIMER_WIDTH : 0.3 * footer.width) - 2 * radius - 12
+  const width = isFeatured ? 7 : 3.5
+  const place = isFeatured
+    ? ({ x: 0, y: radius + font.label + 8, anchor: 'middle' } as const)
+    : { x: radius + 9, y: BASELINE_EMS * font.label }
   const marks = [
-    shapeMark('wal:timer', circlePath(radius), { stroke: 'l1', width: 3.5, fill: isFiring ? 'i1' : null }),
+    shapeMark('wal:timer', circlePath(radius), { stroke: 'l1', width, fill: isFiring ? 'i1' : null }),
     shapeMark('wal:timer:arc', arcPath(radius, 0, clamp(360 * filled, 0.1, 359.9)), {
       stroke: 'i1',
-      width: 3.5,
+      width,
     }),
     shapeMark('wal:timer:ripple', circlePath(radius), {
       stroke: 'i1',
-      scale: 1 + 2.5 * ripple,
+      scale: 1 + (RIPPLE_REACH / radius) * ripple,
       opacity: 1 - ripple,
     }),
     ...factLabel('wal:timer:label', texts, room, {
-      x: radius + 9,
-      y: BASELINE_EMS * font.label,
+      ...place,
       size: font.label,
       ...(isFiring ? { weight: 680, fill: 'i1' } : { fill: 'i2' }),
     }),

@@ -3,14 +3,16 @@ import { easeCubicInOut, easeQuadIn } from 'd3'
 import { MIN_OPACITY, progressIn, type Interval } from '../../animation.ts'
 import { boxCenter, boxPath, clamp, inflateBox } from '../../geometry.ts'
 import { findPhase } from '../../inside/choreography.ts'
-import { fittingLabel } from '../../inside/parts.ts'
+import { fittingLabel, slotMarks } from '../../inside/parts.ts'
 import { shapeMark, transformMarks, type Mark } from '../../mark.ts'
+import { BASELINE_EMS } from '../../text-width.ts'
 import type { Tray, WalPicture } from './picture.ts'
 import { NAME_HEIGHT } from './pieces.ts'
 import { recordsMarks } from './records.ts'
 import { measureName, nameMarks, nameNotesMarks, namingProgress } from './rotation.ts'
 
 const SLIDE_IN: Interval = { from: 0.3, to: 1 }
+const VACANCY_LABEL_FADE_IN: Interval = { from: 0.9, to: 1 }
 const FALL_FADE_OUT: Interval = { from: 0.45, to: 1 }
 
 /** How far a deleted segment drifts to the right as a share of its width, drops in pixels, and tilts in degrees. */
@@ -34,12 +36,13 @@ export function segmentMarks(tray: Tray, picture: WalPicture): readonly Mark[] {
   ]
   if (exit?.phase === 'purge' || exit?.phase === 'crash') {
     const [center, fallen] = [boxCenter(box), easeQuadIn(exit.progress)]
-    return transformMarks(transformMarks(marks, { x: -center.x, y: -center.y }), {
+    const falling = transformMarks(transformMarks(marks, { x: -center.x, y: -center.y }), {
       x: center.x + FALL.drift * box.width * fallen,
       y: center.y + FALL.drop * fallen,
       rotate: FALL.tilt * fallen,
       opacity: 1 - progressIn(FALL_FADE_OUT, fallen),
     })
+    return [...vacancyMarks(tray, picture), ...falling]
   }
   // The second segment's preallocated file is in its place already.
   const slides = enter?.phase === 'rotate' && picture.trays.length > 2 && segment.seq > 0
@@ -50,6 +53,26 @@ export function segmentMarks(tray: Tray, picture: WalPicture): readonly Mark[] {
     opacity:
       clamp(pose.opacity) * Math.max(MIN_OPACITY, arrived) * (1 - (exit?.progress ?? 0)) * tray.emphasis,
   })
+}
+
+/** Outlines the place of a purged segment, until the others close up. */
+function vacancyMarks({ id, box, exit }: Tray, { frame, geometry }: WalPicture): readonly Mark[] {
+  const left = 1 - clamp(3 * (exit?.transition.phases.get('closeUp') ?? 1))
+  if (exit?.phase !== 'purge' || exit.progress * left <= 0) return []
+  const { x, y } = boxCenter(box)
+  const size = geometry.font.label
+  return [
+    ...slotMarks(`${id}:vacancy`, box, clamp(3 * exit.progress) * left, undefined, 7),
+    ...fittingLabel(`${id}:vacancy:label`, [frame.t('deleted')], box.width, {
+      x,
+      y: y + BASELINE_EMS * size,
+      anchor: 'middle',
+      size,
+      weight: 640,
+      fill: 'i1',
+      opacity: progressIn(VACANCY_LABEL_FADE_IN, exit.progress) * left,
+    }),
+  ]
 }
 
 function trayMarks(tray: Tray, { blend, windowed }: WalPicture): readonly Mark[] {
@@ -162,7 +185,12 @@ function describeStatus(tray: Tray, picture: WalPicture): { texts: readonly stri
   const hasReleased = findPhase(blend, 'release')?.progress !== 0 || isReleasedBefore(tray, picture)
   if (pose.released > 0.5 && hasReleased)
     return isAmongNewest
-      ? { texts: maxSegments === 0 ? [t('keptBrief')] : [t('kept', { keep: maxSegments }), t('keptBrief')] }
+      ? {
+          texts:
+            maxSegments === 0 || !picture.geometry.hasPurge
+              ? [t('keptBrief')]
+              : [t('kept', { keep: maxSegments }), t('keptBrief')],
+        }
       : { texts: [t('released'), t('releasedBrief')], isStrong: true }
   // A snapshot is about to release it, as the caption already says.
   if (segment.state === 'released') return { texts: [t('closed')] }

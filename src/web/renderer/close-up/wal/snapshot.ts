@@ -20,6 +20,8 @@ import { raftLogPresence } from './replay.ts'
 /** Icons around the origin, 24 units high: a cylinder for the db, and a sheet for a file. */
 const DB_ICON = 'M-10-8a10 4 0 0 1 20 0v16a10 4 0 0 1-20 0zM-10-8a10 4 0 0 0 20 0M-10 0a10 4 0 0 0 20 0'
 const FILE_ICON = 'M-9-12H3L9-6V12H-9ZM3-12V-6H9'
+/** The factor by which a demo enlarges the icons. */
+const FEATURED_ICON_SCALE = 1.5
 /** How far above its place a new flag appears, in pixels. */
 const FLAG_DROP = 36
 
@@ -132,8 +134,9 @@ export function snapshotFilesMarks(picture: WalPicture): readonly Mark[] {
   const { frame, geometry, blend } = picture
   const { footer, font, isNarrow } = geometry
   const { db, wal } = blend.view
+  if (!geometry.hasFiles) return []
   // On a wide stage, the first third is the purge's timer.
-  const [dbShare, fileShare] = isNarrow ? [0, 0.46] : [0.3, 0.58]
+  const [dbShare, fileShare] = isNarrow ? [0, 0.46] : geometry.hasPurge ? [0.3, 0.58] : [0.08, 0.42]
   const column = (from: number, to: number): Box => ({
     ...footer,
     x: footer.x + from * footer.width,
@@ -144,7 +147,11 @@ export function snapshotFilesMarks(picture: WalPicture): readonly Mark[] {
   const isFirst = appearing?.transition.before.wal.snapshot === null
   const snapshotted = wal.snapshot === null ? 0 : isFirst ? appearing.progress : 1
   // A story's step has its own caption, which may be asking what the hint would give away.
-  const shown = Math.max(snapshotted, raftLogPresence(picture), Number(frame.highlights !== null))
+  const shown = Math.max(
+    snapshotted,
+    raftLogPresence(picture),
+    Number(frame.highlights !== null || frame.demo != null),
+  )
   const hint = {
     x: dbBox.x,
     y: footer.y + footer.height / 2 + 8,
@@ -203,9 +210,9 @@ function fileMarks(
   name: readonly Mark[],
   texts: readonly string[],
   pulse: number,
-  { geometry: { font } }: WalPicture,
+  { frame, geometry: { font } }: WalPicture,
 ): readonly Mark[] {
-  const scale = font.label / 12
+  const scale = (font.label / 12) * (frame.demo == null ? 1 : FEATURED_ICON_SCALE)
   const {
     x: left,
     y: top,
