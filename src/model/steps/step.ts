@@ -43,5 +43,11 @@ export const VOTE_MESSAGES = ['MsgPreVote', 'MsgPreVoteResp', 'MsgVote', 'MsgVot
 export type StepView =
   /** The ring or the Logs view. Only the listed types of message are drawn, with the cards and callouts that belong to them. */
   | { readonly stage: 'cluster' | 'logs'; readonly messages: readonly FlightMessageType[] }
-  /** A member's overview or close-up. The revisions close-up always lists `key`. */
-  | { readonly inside: Name; readonly focus: CloseUp | null; readonly key?: string }
+  /** A member's overview or close-up. The revisions close-up always lists `key`, and the log entry `entry` is outlined. */
+  | {
+      readonly inside: Name
+      readonly focus: CloseUp | null
+      readonly key?: string
+      readonly entry?: number
+      readonly messages?: readonly FlightMessageType[]
+    }

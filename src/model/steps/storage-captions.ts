@@ -27,7 +27,7 @@ export interface StorageCaptionFacts {
   'defrag-copy': { readonly member: Name }
   'defrag-rule': { readonly before: number; readonly after: number }
   'rotation-setup': object
-  'rotation-cause': { readonly bytes: number }
+  'rotation-cause': object
   'rotation-effect': { readonly member: Name }
   'rotation-name': { readonly seq: number; readonly index: number }
   'rotation-rule': object

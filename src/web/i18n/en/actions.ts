@@ -39,8 +39,6 @@ export const actionTexts = {
   lookUp: (p: { key: string }) => `Look up “${p.key}”`,
   compactAll: 'Compact all history',
   defragment: 'Defragment',
-  purge: 'Wait for the purge',
-  'snapshot-transfer': 'Catch up by snapshot',
   'torn-write': 'Crash during a write',
 
   quorum: 'Quorum',

@@ -41,8 +41,6 @@ export const actionTexts: TranslatedCatalog<typeof en> = {
   lookUp: (p) => `查找“${p.key}”`,
   compactAll: '压缩全部历史',
   defragment: '整理碎片',
-  purge: '等待清理旧文件',
-  'snapshot-transfer': '靠快照追赶',
   'torn-write': '写一半就断电',
 
   quorum: '法定人数',

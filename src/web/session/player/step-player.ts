@@ -125,7 +125,11 @@ export function createStepPlayer(
       update()
     })
     // Fast playback batches steps, so reload them at full resolution.
-    if (hasArrived && frames.isCoarse()) await moveTo({ ...step, recording: null }, posAtEndOfInstant(until))
+    if (hasArrived && frames.isCoarse()) {
+      // At the beat's speed, the frames that follow would be batched again.
+      frames.setSpeedBoost(1)
+      await moveTo({ ...step, recording: null }, posAtEndOfInstant(until))
+    }
     return hasArrived && !signal.aborted
   }
 

@@ -13,6 +13,11 @@ export function stepViewToViewState(view: StepView): Partial<UiViewState> {
 /** Returns the view state for a step of a demo, the tour or an action. */
 export function stepToViewState({ sequence, step: { view, detail } }: ActiveStep): Partial<UiViewState> {
   const id = sequence.kind === 'demo' ? sequence.id : sequence.kind === 'tour' ? 'tour' : null
-  const messages = view !== null && 'messages' in view ? view.messages : null
-  return { ...(view && stepViewToViewState(view)), ...(detail && { detail }), demo: id && { id, messages } }
+  const messages = view?.messages ?? null
+  const entry = view !== null && 'inside' in view ? view.entry : undefined
+  return {
+    ...(view && stepViewToViewState(view)),
+    ...(detail && { detail }),
+    demo: id && { id, messages, ...(entry && { entry }) },
+  }
 }

@@ -19,16 +19,18 @@ const LARGE_VALUES = { count: 12, bytes: 1200 }
 
 /** The shares of a hold by which its motions are over (`listPhases` in web/renderer/close-up, and `CLOSE_UP_HOLDS`). */
 const SHARES = {
-  stored: 0.85,
+  stored: 0.65,
   lineMoved: 0.222,
   answered: 0.85,
   swept: 0.28,
+  fallen: 0.58,
   closed: 0.9,
   deleted: 0.8,
   freed: 0.97,
+  replaced: 0.857,
 }
-/** Real milliseconds in which the last row reaches the db file. */
-const COMMIT_MS = 500
+/** Real milliseconds in which a write gets its revision, its row reaches the db file, and a compaction's pages are freed. */
+const [WRITE_MS, COMMIT_MS, FREE_MS] = [2900, 500, 3400]
 
 const REVISIONS = { focus: 'revisions' } as const
 
@@ -56,7 +58,7 @@ function playWrites(
   for (const [request, caption] of writes) {
     const write = followWrite(rehearsal, member, request)
     if (!write.ok) return write.error
-    playHold(rehearsal, write.value.applied, SHARES.stored)
+    playHold(rehearsal, write.value.applied, SHARES.stored, WRITE_MS)
     rehearsal.wait(QUIET_MICROS)
     rehearsal.play(COMMIT_MS)
     rehearsal.endStep(caption(write.value.applied.revision))
@@ -170,7 +172,7 @@ function showCompaction(rehearsal: Rehearsal, member: Name): PlanResult {
   if (deletion === undefined) return NOT_FOUND
   playHold(rehearsal, deletion, SHARES.swept)
   rehearsal.endStep({ kind: 'compaction-cause', revision })
-  playHold(rehearsal, deletion, SHARES.closed)
+  playHold(rehearsal, deletion, SHARES.fallen)
   rehearsal.endStep({ kind: 'compaction-effect', revision })
   rehearsal.endStep({ kind: 'compaction-rule' }, deletion)
   rehearsal.whatIf = { kind: 'compaction-what-if' }
@@ -197,9 +199,9 @@ function showDefragmentation(rehearsal: Rehearsal, member: Name): PlanResult {
   const done = find('defragmented', ({ stage }) => stage === 'done')
   if (done === undefined || done.after >= done.before) return NOT_FOUND
   playHold(rehearsal, deletion, SHARES.deleted)
-  playHold(rehearsal, commit, SHARES.freed)
+  playHold(rehearsal, commit, SHARES.freed, FREE_MS)
   rehearsal.endStep({ kind: 'defrag-compact' })
-  playHold(rehearsal, done, SHARES.freed)
+  playHold(rehearsal, done, SHARES.replaced)
   rehearsal.endStep({ kind: 'defrag-copy', member })
   rehearsal.endStep({ kind: 'defrag-rule', before: done.before, after: done.after }, done)
   return ok(rehearsal)

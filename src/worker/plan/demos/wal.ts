@@ -41,12 +41,14 @@ const SHARES = {
 }
 /** A `snapshotCount` that no demo reaches. */
 const NO_SNAPSHOTS = 100_000
+/** The changes to `snapshotCount` to try, in order. */
+const SNAPSHOT_SHIFTS = [0, -2, -3, -4, 2, 4, 6]
 /** The value of a write that does not fit, as a share of the segment's size. */
 const OVERSIZE_SHARE = 0.75
 /** The writes after a snapshot, which a restart has to replay. */
 const WRITES_AFTER_SNAPSHOT = 3
-/** Real milliseconds for an fsync, for a look at a full segment, and in which the purge's timer runs out. */
-const [FSYNC_MS, FULL_MS, COUNTDOWN_MS] = [300, 1000, 2200]
+/** Real milliseconds for an fsync, a look at a full segment, the purge's countdown, and the db to catch up. */
+const [FSYNC_MS, FULL_MS, COUNTDOWN_MS, CATCH_UP_MS] = [300, 1000, 2200, 1500]
 /** Times to try a crash, and the delay that moves each try against the backend's commit interval. */
 const [CRASH_TRIES, CRASH_DELAY_MICROS]: readonly [number, SimMicros] = [8, 30_000]
 const CRASH_WRITE: ClientPutRequest = { verb: 'put', key: 'city', value: 'paris' }
@@ -124,7 +126,7 @@ function showRotation(rehearsal: Rehearsal, member: Name): PlanResult {
   if (rehearsal.now > before) endSetup(rehearsal, { kind: 'rotation-setup' })
   const cut = playUntilFull(rehearsal, member, lead, sampleWrite)
   if (cut === undefined) return NOT_FOUND
-  rehearsal.endStep({ kind: 'rotation-cause', bytes: rehearsal.sim.config.walSegmentBytes })
+  rehearsal.endStep({ kind: 'rotation-cause' })
   playHold(rehearsal, cut.event, cut.delay + SHARES.rotated)
   rehearsal.endStep({ kind: 'rotation-effect', member })
   playHold(rehearsal, cut.event, cut.delay + SHARES.named)
@@ -180,23 +182,28 @@ function showOversizedWrite(rehearsal: Rehearsal, member: Name): PlanResult {
 }
 
 function showSnapshot(from: Rehearsal, member: Name): PlanResult {
-  // If the WAL would rotate at the same time, the snapshot is put off by a few entries.
-  for (const delay of [0, 2, 4]) {
+  // The snapshot is moved by a few entries if the WAL would rotate around the same time.
+  for (const shift of SNAPSHOT_SHIFTS) {
     const rehearsal = from.clone()
-    if (delay > 0) setSnapshotCount(rehearsal, from.sim.config.snapshotCount + delay)
+    if (shift !== 0) setSnapshotCount(rehearsal, Math.max(1, from.sim.config.snapshotCount + shift))
     const filled = writeUntilBefore(rehearsal, member, 'snapshot-saved', 1)
     if (!filled.ok) return filled
     const find = recordEvents(rehearsal, member)
-    const last = write(rehearsal, member)
+    write(rehearsal, member)
+    setSnapshotCount(rehearsal, NO_SNAPSHOTS)
+    const later = [write(rehearsal, member), write(rehearsal, member)].flatMap((one) =>
+      one.ok ? one.value : [],
+    )
     const saved = find('snapshot-saved')
-    if (!last.ok || saved === undefined) return NOT_FOUND
-    if (delay < 4 && find('wal-cut', ({ at }) => at <= saved.at) !== undefined) continue
-    endSetup(rehearsal, { kind: 'snapshot-setup' }, saved.at - 1)
+    if (saved === undefined) return NOT_FOUND
+    if (find('wal-cut') !== undefined && shift !== SNAPSHOT_SHIFTS.at(-1)) continue
     const { index } = saved
+    endSetup(rehearsal, { kind: 'snapshot-setup' }, saved.at - 1)
     playHold(rehearsal, saved, SHARES.swept)
     rehearsal.endStep({ kind: 'snapshot-cause', index })
     playHold(rehearsal, saved, SHARES.saved)
     rehearsal.endStep({ kind: 'snapshot-effect', member, index })
+    for (const appended of later) playAppend(rehearsal, appended)
     rehearsal.endStep({ kind: 'snapshot-rule', index }, saved)
     rehearsal.whatIf = { kind: 'snapshot-what-if', member }
     return ok(rehearsal)
@@ -338,9 +345,10 @@ function showRecovery(rehearsal: Rehearsal, member: Name): PlanResult {
   const findApplied = () => find('applied', (event) => event.index === index)
   if (lost === undefined || replayed === undefined || lost.consistentIndex >= index) return NOT_FOUND
   rehearsal.waitUntil(() => findApplied() !== undefined, 5 * rehearsal.electionMicros)
-  rehearsal.wait(QUIET_MICROS)
+  rehearsal.wait(2 * QUIET_MICROS)
   const applied = findApplied()
   if (applied === undefined || lost.last < index) return NOT_FOUND
+  rehearsal.view = { inside: member, focus: null, entry: index, messages: ['MsgProp', 'MsgApp'] }
   endSetup(rehearsal, { kind: 'recovery-setup', member }, lost.at - 1)
   playHold(rehearsal, lost, SHARES.crashed)
   rehearsal.endStep({ kind: 'recovery-crash', member, index })
@@ -348,6 +356,8 @@ function showRecovery(rehearsal: Rehearsal, member: Name): PlanResult {
   rehearsal.endStep({ kind: 'recovery-restart', member })
   playHold(rehearsal, applied, SHARES.applied)
   rehearsal.endStep({ kind: 'recovery-apply', member, index, key: CRASH_WRITE.key, value: CRASH_WRITE.value })
+  // The row reaches the db file, and the other quadrants are no longer dimmed.
+  rehearsal.play(CATCH_UP_MS)
   rehearsal.endStep({ kind: 'recovery-rule' }, replayed)
   rehearsal.whatIf = { kind: 'recovery-what-if' }
   return ok(rehearsal)

@@ -43,10 +43,10 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
   'defrag-rule': ({ before, after }) =>
     p`${b`Only defragmentation returns disk space.`} The file shrank from ${humanBytes(before)} to ${humanBytes(after)}.`,
   'rotation-setup': () => b`First, writes fill the WAL until it must rotate.`,
-  'rotation-cause': ({ bytes }) => b`The segment grows past its limit of ${humanBytes(bytes)}.`,
-  'rotation-effect': ({ member }) => b`${memberTextPart(member)} closes it and opens a new segment.`,
+  'rotation-cause': () => b`Entries fill the segment past its size limit.`,
+  'rotation-effect': ({ member }) => b`${memberTextPart(member)} closes the segment and opens a new one.`,
   'rotation-name': ({ seq, index }) =>
-    p`${b`The name says where it starts:`} segment ${seq}, from entry ${index}, in hexadecimal.`,
+    p`${b`The file’s name says where it starts.`} It is segment ${seq}, from entry ${index}, in hexadecimal.`,
   'rotation-rule': () =>
     p`${b`New entries go to the new segment.`} Rotation lets etcd delete old entries a file at a time.`,
   'rotation-what-if': () => p`What if a write does not fit?`,
@@ -59,7 +59,7 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
   'snapshot-effect': ({ member, index }) =>
     p`${b`${memberTextPart(member)} marks entry ${index} with a snapshot.`} The small .snap file holds no keys.`,
   'snapshot-rule': ({ index }) =>
-    p`${b`A snapshot makes old entries unnecessary.`} A restart skips everything up to entry ${index}.`,
+    p`${b`A restart replays only what follows the snapshot.`} It skips the entries up to ${index}.`,
   'snapshot-what-if': ({ member }) => p`What if ${memberTextPart(member)} restarts?`,
   'restart-setup': () => b`First, a few writes follow a snapshot.`,
   'restart-crash': ({ member }) => b`${memberTextPart(member)} crashes and loses the log in its memory.`,
@@ -69,9 +69,9 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
     p`${b`A snapshot keeps a restart short.`} Only ${replayed} of ${last} entries were replayed.`,
   'purge-setup': () => b`First, segments pile up for a purge.`,
   'purge-cause': ({ keep }) =>
-    p`${b`Every 30 seconds, etcd purges the WAL.`} It always keeps the newest ${keep}.`,
+    p`${b`Every 30 seconds, etcd purges the WAL.`} It always keeps the newest ${keep} ${keep === 1 ? 'segment' : 'segments'}.`,
   'purge-effect': ({ member, count }) =>
-    p`${b`${memberTextPart(member)} deletes ${count === 1 ? 'the oldest segment' : p`the oldest ${count} segments`}.`} The snapshot covers all of that.`,
+    p`${b`${memberTextPart(member)} deletes ${count === 1 ? 'the oldest segment' : p`the oldest ${count} segments`}.`} Those entries are covered by the snapshot.`,
   'purge-rule': () =>
     p`${b`A purge keeps the WAL from growing forever.`} It deletes only what a restart no longer needs.`,
   'purge-what-if': () => p`What if there is no snapshot?`,

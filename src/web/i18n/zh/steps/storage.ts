@@ -41,10 +41,10 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
   'defrag-rule': ({ before, after }) =>
     p`${b`只有碎片整理才会归还磁盘空间。`}文件从 ${humanBytes(before)} 缩小到 ${humanBytes(after)}。`,
   'rotation-setup': () => b`先不断写入，直到 WAL 需要切分。`,
-  'rotation-cause': ({ bytes }) => b`当前段超过了 ${humanBytes(bytes)} 的上限。`,
+  'rotation-cause': () => b`条目不断追加，当前段超过了大小上限。`,
   'rotation-effect': ({ member }) => b`${memberTextPart(member)} 关闭这一段，新开一段。`,
   'rotation-name': ({ seq, index }) =>
-    p`${b`文件名标明它的起点：`}序号 ${seq}，从条目 ${index} 开始，用十六进制表示。`,
+    p`${b`文件名标明它的起点。`}序号 ${seq}，从条目 ${index} 开始，用十六进制表示。`,
   'rotation-rule': () => p`${b`新条目写入新的段。`}切分之后，旧条目就能按文件整个删除。`,
   'rotation-what-if': () => p`如果一次写入装不下呢？`,
   'oversize-cause': ({ member }) =>
@@ -54,7 +54,7 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
   'snapshot-cause': ({ index }) => b`db 已包含条目 ${index} 及之前的全部结果。`,
   'snapshot-effect': ({ member, index }) =>
     p`${b`${memberTextPart(member)} 用快照标记条目 ${index}。`}.snap 文件很小，里面没有键。`,
-  'snapshot-rule': ({ index }) => p`${b`有了快照，旧条目就不再需要。`}重启时跳过条目 ${index} 及之前的日志。`,
+  'snapshot-rule': ({ index }) => p`${b`重启时只需重放快照之后的条目。`}条目 ${index} 及之前的都可以跳过。`,
   'snapshot-what-if': ({ member }) => p`如果 ${memberTextPart(member)} 重启呢？`,
   'restart-setup': () => b`先生成快照，再写入几次。`,
   'restart-crash': ({ member }) => b`${memberTextPart(member)} 宕机，内存里的日志丢失。`,

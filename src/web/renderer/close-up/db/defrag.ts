@@ -4,7 +4,7 @@ import type { StorageStep } from '../../../../model/protocol/view/storage.ts'
 import { progressIn, type Interval } from '../../animation.ts'
 import { clamp, ORIGIN, type Box } from '../../geometry.ts'
 import type { Transition } from '../../inside/choreography.ts'
-import { fittingLabel, formatSize } from '../../inside/parts.ts'
+import { fittingLabel, formatSize, slotMarks } from '../../inside/parts.ts'
 import { transformMarks, type Mark } from '../../mark.ts'
 import { cellMarks, currentMetaMarks, lerpBox, stripMarks } from './file.ts'
 import type { Phase } from './phases.ts'
@@ -70,9 +70,17 @@ export function defragMarks(
       opacity: clamp(4 * rebuilt - 3) * (1 - clamp(4 * risen)),
     },
   )
+  // The space that the file has given back stays outlined for a moment.
+  const [oldEnd, newEnd] = [
+    boxBelow(oldCells.length / scale).x,
+    (cells.at(-1)?.pose.x ?? 0) + (cells.at(-1)?.pose.width ?? 0) + FILE_GAP,
+  ]
+  const returned = { ...first, x: newEnd, width: oldEnd - newEnd - FILE_GAP }
+  const outlined = returned.width > 0 ? risen * (1 - (phases.get('settle') ?? 1)) : 0
   const oldFile = stripMarks(old).map((mark) => ({ ...mark, id: `old:${mark.id}`, item: undefined }))
   return [
     ...transformMarks(oldFile, { ...ORIGIN, opacity: 1 - progressIn(OLD_FILE_FADE_OUT, replaced) }),
+    ...slotMarks('db:returned', returned, outlined),
     ...newFile,
     ...label,
     ...pieces

@@ -1,7 +1,7 @@
 import { easeCubicInOut } from 'd3'
 
 import { arcPath, boxAround, boxPath, circlePath, clamp, formatCoord, lerp, ORIGIN } from '../../geometry.ts'
-import { elide, fallMarks, fittingLabel } from '../../inside/parts.ts'
+import { elide, fallMarks, fittingLabel, slotMarks } from '../../inside/parts.ts'
 import { shapeMark, termFillColor, termLineColor, textMark, transformMarks, type Mark } from '../../mark.ts'
 import { BASELINE_EMS, estimateTextWidth, truncateText } from '../../text-width.ts'
 import { measureGrid } from './grid.ts'
@@ -11,6 +11,7 @@ import {
   findFeaturedKey,
   findLane,
   presenceOf,
+  vacancyOpacity,
   type LivePiece,
   type Picture,
 } from './picture.ts'
@@ -121,7 +122,19 @@ export function barMarks(bar: LivePiece<'bar'>, layer: 'body' | 'text', picture:
         : (enter?.progress ?? 1)
   const opacity = clamp(pose.opacity) * clamp(entered) * (enter?.phase === 'rebuild' ? 1 : presenceOf(lane))
   const at = { x: pose.x + scrollOf(bar, picture), y: lerp(picture.regions.rows.y + height / 2, y, risen) }
-  if (exit?.phase === 'fall') return fallMarks(marks, at, exit.progress, opacity, (12 * height) / width)
+  if (exit?.phase === 'fall') {
+    const box = { x: at.x, y: y - height / 2, width, height }
+    return [
+      ...slotMarks(
+        `${bar.id}:vacancy`,
+        box,
+        layer === 'body' ? vacancyOpacity(bar) : 0,
+        undefined,
+        height / 4,
+      ),
+      ...fallMarks(marks, at, exit.progress, opacity, (12 * height) / width),
+    ]
+  }
   return transformMarks(marks, { ...at, opacity: opacity * (1 - (exit?.progress ?? 0)) })
 }
 

@@ -64,6 +64,16 @@ export function findLane({ all }: Picture, id: string): LivePiece<'lane'> | unde
   return all('lane').find((lane) => lane.id === id)
 }
 
+/** Returns the opacity of the outline that a compacted piece leaves behind, until the columns close up. */
+export function vacancyOpacity({ pose, exit }: LivePiece): number {
+  if (exit?.phase !== 'fall') return 0
+  return (
+    clamp(pose.opacity) *
+    clamp(3 * exit.progress) *
+    (1 - clamp(3 * (exit.transition.phases.get('close') ?? 1)))
+  )
+}
+
 /** How a value stands out, each from 0 to 1. */
 export interface Emphasis {
   /** How far it recedes, because a read passes it by. */

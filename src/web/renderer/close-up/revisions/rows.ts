@@ -2,7 +2,7 @@ import { easeCubicInOut, range } from 'd3'
 
 import { boxAround, boxCenter, boxPath, clamp, hatchPath, lerp, ORIGIN, type Box } from '../../geometry.ts'
 import { findPhase } from '../../inside/choreography.ts'
-import { elide, fallMarks } from '../../inside/parts.ts'
+import { elide, fallMarks, slotMarks } from '../../inside/parts.ts'
 import { shapeMark, termFillColor, termLineColor, textMark, transformMarks, type Mark } from '../../mark.ts'
 import { BASELINE_EMS, estimateTextWidth, truncateText } from '../../text-width.ts'
 import { measureGrid } from './grid.ts'
@@ -13,6 +13,7 @@ import {
   findLane,
   formatWrite,
   presenceOf,
+  vacancyOpacity,
   type LivePiece,
   type Picture,
 } from './picture.ts'
@@ -44,7 +45,10 @@ function placeMarks(marks: readonly Mark[], piece: LivePiece): readonly Mark[] {
   const { pose, enter, exit } = piece
   const center = boxCenter(pose)
   if (exit?.phase === 'fall' || exit?.phase === 'crash' || exit?.phase === 'discard')
-    return fallMarks(marks, center, exit.progress, clamp(pose.opacity) * (enter?.progress ?? 1))
+    return [
+      ...slotMarks(`${piece.id}:vacancy`, pose, vacancyOpacity(piece), undefined, CORNER),
+      ...fallMarks(marks, center, exit.progress, clamp(pose.opacity) * (enter?.progress ?? 1)),
+    ]
   const slide = enter?.phase === 'restore' ? RESTORE_SLIDE * (1 - easeCubicInOut(enter.progress)) : 0
   return transformMarks(marks, { x: center.x - slide, y: center.y, opacity: presenceOf(piece) })
 }

@@ -1,8 +1,8 @@
 import { max } from 'd3'
 
 import type { WalSegmentView, WalView } from '../../../../model/protocol/view/storage.ts'
-import type { DemoId } from '../../../../model/steps/demos.ts'
 import type { Box } from '../../geometry.ts'
+import type { DemoOptions } from '../../input.ts'
 import type { CloseUpSpace } from '../layout.ts'
 
 /** The three bands of the WAL close-up, in stage pixels, and its font sizes. */
@@ -11,6 +11,8 @@ export interface WalGeometry {
   /** Whether to draw the purge's timer and bracket, and the db and the snapshot file. A demo has only those that it is about. */
   readonly hasPurge: boolean
   readonly hasFiles: boolean
+  /** Whether to point out the bytes beyond the limit. */
+  readonly hasOvershoot: boolean
   /** Whether only the last two segments get a row. */
   readonly isTailOnly: boolean
   /** The title and the limit's label, or the Raft log while the member is down or restarting. */
@@ -34,7 +36,10 @@ const MIN_ROOMY_HEIGHT = 380
 /** The height in pixels of an empty footer, and the factor by which it grows when its files are the subject. */
 const [EMPTY_FOOTER_HEIGHT, FEATURED_FOOTER_SCALE] = [8, 1.4]
 
-export function measureWal({ area, isNarrow, minFontSize }: CloseUpSpace, demo?: DemoId): WalGeometry {
+export function measureWal(
+  { area, isNarrow, minFontSize }: CloseUpSpace,
+  demo?: DemoOptions['id'],
+): WalGeometry {
   const isSmall = isNarrow || area.height < MIN_ROOMY_HEIGHT
   const [headingHeight, filesHeight] = isSmall ? [30, 36] : [42, 50]
   const demoFooterHeight =
@@ -46,6 +51,7 @@ export function measureWal({ area, isNarrow, minFontSize }: CloseUpSpace, demo?:
     isNarrow,
     hasPurge,
     hasFiles: demo === undefined || demo === 'snapshot',
+    hasOvershoot: demo === undefined || demo === 'wal-rotation',
     isTailOnly: demo === 'wal-rotation',
     heading: { ...area, height: headingHeight },
     rows: {

@@ -145,7 +145,7 @@ function overshootMarks(
 ): readonly Mark[] {
   const { frame, geometry, limitX } = picture
   const width = tray.headX - limitX
-  if (width < 1 || !isLatestWritten(tray, picture)) return []
+  if (width < 1 || !geometry.hasOvershoot || !isLatestWritten(tray, picture)) return []
   const { id, box } = tray
   const room = geometry.heading.x + geometry.heading.width - limitX - (geometry.isNarrow ? 14 : 116)
   const texts = [frame.t('overLimit'), frame.t('overLimitBrief')]
