@@ -42,7 +42,12 @@ export const VOTE_MESSAGES = ['MsgPreVote', 'MsgPreVoteResp', 'MsgVote', 'MsgVot
 
 export type StepView =
   /** The ring or the Logs view. Only the listed types of message are drawn, with the cards and callouts that belong to them. */
-  | { readonly stage: 'cluster' | 'logs'; readonly messages: readonly FlightMessageType[] }
+  | {
+      readonly stage: 'cluster' | 'logs'
+      readonly messages: readonly FlightMessageType[]
+      /** If set, only this member's messages are drawn, and the Logs view marks its row and the entries that it lacks. */
+      readonly subject?: Name
+    }
   /** A member's overview or close-up. The revisions close-up always lists `key`, and the log entry `entry` is outlined. */
   | {
       readonly inside: Name

@@ -20,6 +20,8 @@ export interface DiscMetrics {
   /** The maximum number of rows or tiles. */
   readonly slots: number
   readonly gaugeY: number | null
+  /** The baseline and font size of the seconds left on the election timer, if they are shown. */
+  readonly countdown?: { readonly y: number; readonly size: number }
 }
 
 /** Pixels between two rows or tiles. */
@@ -68,6 +70,22 @@ export function measureDisc(
     hasTiles,
     slots: isBare ? 0 : clamp(Math.floor(slots), 1, has('name') ? 3 : 4),
     gaugeY: hasGauge ? 0.63 * r : null,
+  }
+}
+
+/** Lays out a disc whose subject is its election timer, which takes the place of its entries. */
+export function measureTimerDisc({ k, minFontSize }: Pick<StageLayout, 'k' | 'minFontSize'>): DiscMetrics {
+  const r = DISC_RADIUS * k
+  const row = measureRowDisc(r, minFontSize)
+  const timer = { radius: 0.86 * r, width: 0.17 * r }
+  if (r < 3.6 * minFontSize) return { ...row, timer }
+  const size = clamp(0.15 * r, minFontSize, 18)
+  return {
+    ...row,
+    timer,
+    name: { y: -0.2 * r, size: 0.32 * r },
+    status: { y: -0.17 * r + 1.2 * size, size, width: 1.45 * r },
+    countdown: { y: 0.5 * r, size: Math.max(minFontSize, 0.25 * r) },
   }
 }
 

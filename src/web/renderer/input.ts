@@ -48,6 +48,8 @@ export interface DemoOptions {
   readonly id: DemoId | 'tour'
   /** The types of message to draw, or null for all. */
   readonly messages: readonly FlightMessageType[] | null
+  /** The member that the step is about (`StepView`). */
+  readonly subject?: Name
   /** The index of a log entry to outline inside a member. */
   readonly entry?: number
 }

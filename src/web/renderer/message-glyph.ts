@@ -1,4 +1,5 @@
 import type { Flight, MemberView } from '../../model/protocol/view/world.ts'
+import { isAboutTimers, messageScale } from './demo-focus.ts'
 import type { Frame } from './frame.ts'
 import { boxAround, boxPath, circlePath, clamp, ORIGIN, type Box } from './geometry.ts'
 import { entryLabels, isHousekeepingEntry, isWriteEntry, putLabels } from './log-tail.ts'
@@ -20,6 +21,8 @@ export type MessageStyle =
     }
   /** A heartbeat, or another message that changes nothing. */
   | { readonly shape: 'dot'; readonly isResponse: boolean }
+  /** A heartbeat that is the subject. */
+  | { readonly shape: 'heart' }
   /** A response that says yes or no. If it `counts`, it lands in the receiver's quorum bar. */
   | { readonly shape: 'answer'; readonly text: string; readonly counts: boolean }
   | { readonly shape: 'tag'; readonly text: string; readonly note?: string; readonly isColored?: boolean }
@@ -108,7 +111,7 @@ export function describeMessage(flight: Flight, frame: Frame): MessageStyle | nu
       return {
         shape: 'tag',
         text: type === 'MsgVote' ? 'RequestVote' : 'PreVote',
-        note: t('logEndsAt', { index }),
+        ...(!isAboutTimers(frame) && { note: t('logEndsAt', { index }) }),
         isColored: true,
       }
     case 'MsgPreVoteResp':
@@ -122,7 +125,7 @@ export function describeMessage(flight: Flight, frame: Frame): MessageStyle | nu
     }
     case 'MsgHeartbeat':
       if (flight.reads) return ifAll({ shape: 'tag', text: t('stillLeader') })
-      if (frame.demo?.id === 'heartbeats') return { shape: 'tag', text: t('heartbeat'), isColored: true }
+      if (isAboutTimers(frame)) return { shape: 'heart' }
       return has('heartbeat') ? { shape: 'dot', isResponse: false } : null
     case 'MsgHeartbeatResp':
       return ifAll(
@@ -168,7 +171,6 @@ function shortLabel({ type, from, to }: Flight, style: MessageStyle, { disc, lay
   // The copy that crosses the ring has the most room.
   if (seats[(seats.indexOf(from) + (seats.length >> 1)) % seats.length] === to) return null
   if (type === 'MsgVote' || type === 'MsgPreVote') return '?'
-  if (type === 'MsgHeartbeat') return ''
   return type === 'MsgApp' && style.shape === 'token' ? String(style.index) : null
 }
 
@@ -182,6 +184,8 @@ const BALLOT_KINDS: Partial<Record<Flight['type'], BallotKind>> = {
 
 const CHECK = 'M-4.6 0.4l3.4 4 6-8'
 const CROSS = 'M-4-4L4 4M4-4L-4 4'
+const HEART = 'M0 9C-14-1-8-13 0-5C8-13 14-1 0 9Z'
+const HEART_SIZE = 18
 /** A database cylinder, 14 units wide. */
 const CYLINDER = 'M-7-6a7 3 0 0 0 14 0a7 3 0 0 0-14 0V6a7 3 0 0 0 14 0V-6M-7 0a7 3 0 0 0 14 0'
 /** The maximum length of a token's text, in characters. */
@@ -195,7 +199,9 @@ export function messageGlyph(
 ): { readonly marks: readonly Mark[]; readonly box: Box } {
   const { has, layout, t } = frame
   const id = `message:${flight.id}`
-  const size = clamp(10 * Math.max(layout.k, frame.inside === undefined ? 0 : 1.25), layout.minFontSize, 18)
+  const size =
+    messageScale(frame) *
+    clamp(10 * Math.max(layout.k, frame.inside === undefined ? 0 : 1.25), layout.minFontSize, 18)
   const hue = has('term') && flight.term > 0 ? termLineColor(flight.term) : 'i1'
   if (style.shape === 'dot') {
     const radius = size * (style.isResponse ? 0.26 : 0.4)
@@ -207,6 +213,15 @@ export function messageGlyph(
       marks: [
         shapeMark(id, circlePath(radius), { ...paint, opacity: 0.8, item: { kind: 'message', text, box } }),
       ],
+    }
+  }
+  if (style.shape === 'heart') {
+    const box = boxAround(ORIGIN, HEART_SIZE, HEART_SIZE)
+    const item = { kind: 'message', text: t('heartbeat'), box } as const
+    const scale = (2 * size) / HEART_SIZE
+    return {
+      box: boxAround(ORIGIN, scale * HEART_SIZE, scale * HEART_SIZE),
+      marks: [shapeMark(id, HEART, { fill: hue, scale, item })],
     }
   }
   if (style.shape === 'token' && style.isHousekeeping === true) {

@@ -1,9 +1,9 @@
 import { easeCubicInOut } from 'd3'
 
-import { WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
 import { flightEnd, resetsTimer } from '../../model/protocol/view/world.ts'
 import { cameraMarks } from './close-up/camera.ts'
-import { measureDisc } from './disc.ts'
+import { isAboutTimers, isFlightInDemo } from './demo-focus.ts'
+import { measureDisc, measureTimerDisc } from './disc.ts'
 import { computeMotion, MAX_EFFECT_MS } from './effects.ts'
 import type { Frame, FrameContext, Layer, Motion } from './frame.ts'
 import type { PictureTexts, StageMoment, StageOptions } from './input.ts'
@@ -18,7 +18,7 @@ import { talliesLayer } from './layers/tallies.ts'
 import type { StageLayout } from './layout.ts'
 import { arcsLayer, partitionLinesLayer } from './logs/arcs.ts'
 import { bracketLayer, countedColumnLayer } from './logs/bracket.ts'
-import { comparisonLayer } from './logs/comparison.ts'
+import { comparisonLayer, subjectRowLayer } from './logs/comparison.ts'
 import { decisionCardLayer, legendLayer } from './logs/gutter.ts'
 import { progressLayer } from './logs/notation.ts'
 import { rowsLayer } from './logs/rows.ts'
@@ -46,6 +46,7 @@ const LAYERS: readonly Layer[] = [
 
 /** The layers of the Logs view, in paint order. Its decision card is painted over all of them. */
 const LOGS_LAYERS: readonly Layer[] = [
+  subjectRowLayer,
   countedColumnLayer,
   arcsLayer,
   rowsLayer,
@@ -100,13 +101,8 @@ export function buildStageDrawing(
       flight.sent.at <= at &&
       (!isQuiet || flight.type === 'MsgSnap' || flightEnd(flight) < Math.floor(at)) &&
       (flightEnd(flight) >= Math.floor(at) ||
-        (resetsTimer(flight) && at - flight.arrivesAt < options.electionMicros) ||
+        (resetsTimer(flight) && at - flight.arrivesAt < 2 * options.electionMicros) ||
         nowMs - viewMs(flightEnd(flight)) < MAX_EFFECT_MS),
-  )
-  const draws: FrameContext['draws'] = (type) => options.demo?.messages?.includes(type) ?? true
-  // A demo leaves out the background client's last writes.
-  const background = world.clients.flatMap(({ name, requests }) =>
-    options.demo != null && name === WORKLOAD_CLIENT_NAME ? requests : [],
   )
   const context: FrameContext = {
     ...options,
@@ -114,11 +110,9 @@ export function buildStageDrawing(
     t,
     // While the user places a line, the member stands still.
     ...(options.inside?.line != null && { storage: moment.storage?.slice(-1) ?? [] }),
-    flights: flights.filter(
-      ({ type, request }) => draws(type) && !background.some((one) => one.request === request),
-    ),
+    flights: flights.filter((flight) => isFlightInDemo(flight, options, world)),
     timerResets: flights.filter(resetsTimer),
-    draws,
+    draws: (type) => options.demo?.messages?.includes(type) ?? true,
     // The Logs view has no simplified form.
     has: (layer) =>
       (options.detail.layers.includes(layer) || (options.logs !== undefined && layer !== 'menu')) &&
@@ -128,7 +122,7 @@ export function buildStageDrawing(
   const motion = computeMotion(context)
   const { layout, glide } = arrange(context, motion, tween)
   const digits = String(Math.max(...world.members.map(({ last }) => last.index))).length
-  const disc = measureDisc(layout, context.has, digits)
+  const disc = isAboutTimers(options) ? measureTimerDisc(layout) : measureDisc(layout, context.has, digits)
   const frame: Frame = { ...context, motion, layout, glide, disc, cards: layoutClientCards(context, glide) }
   const picture = cameraMarks(frame, () => drawLayers(frame))
   const marks = options.word == null ? picture : [...picture, ...wordStarMarks(picture, options.word)]

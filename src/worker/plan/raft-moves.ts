@@ -133,12 +133,19 @@ export function commitWrite(
   leader: Name,
   write: ClientRequest,
 ): Result<Commit, PlanObstacle> {
-  const appended = appendWrite(rehearsal, leader, write)
+  return awaitCommit(rehearsal, appendWrite(rehearsal, leader, write))
+}
+
+/** Runs until the client has the reply to the write that `appendWrite` has sent. */
+export function awaitCommit(
+  rehearsal: Rehearsal,
+  appended: TraceEventOf<'appended'> | null,
+): Result<Commit, PlanObstacle> {
   rehearsal.waitUntil(() => rehearsal.requests.at(-1)?.state !== 'waiting', rehearsal.electionMicros)
   const request = rehearsal.requests.at(-1)
   if (appended === null || request?.state !== 'ok') return err(obstacleOf(request))
   const committed = listEvents(rehearsal, 'committed', appended.id).find(
-    ({ member, leads, to }) => leads && member === leader && to >= appended.last,
+    ({ member, leads, to }) => leads && member === appended.member && to >= appended.last,
   )
   return committed === undefined ? err({ why: 'not-found' }) : ok({ appended, committed })
 }

@@ -77,6 +77,8 @@ export const pictureTexts = {
   conditionFailed: 'condition not met',
   ended: 'ended',
   noReply: 'no reply',
+  secondsLeft: (p: { seconds: string }) => `${p.seconds} s`,
+  votedFor: (p: { name: string }) => `voted for ${p.name}`,
   timedOut: 'timed out',
   slowDisk: 'slow disk',
   slowDiskBy: (p: { ms: number }) => `slow disk: ${p.ms} ms`,

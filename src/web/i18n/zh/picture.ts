@@ -68,6 +68,8 @@ export const pictureTexts: TranslatedCatalog<typeof en> = {
   conditionFailed: '条件不成立',
   ended: '已结束',
   noReply: '没有回复',
+  secondsLeft: (p) => `${p.seconds} 秒`,
+  votedFor: (p) => `投给了 ${p.name}`,
   timedOut: '超时',
   slowDisk: '磁盘慢',
   slowDiskBy: (p) => `磁盘慢：${p.ms} ms`,

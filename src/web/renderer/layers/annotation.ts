@@ -21,7 +21,7 @@ import { listDrawnItems, shapeMark, textBox, textMark, type DrawnItem, type Mark
 import { outerRimPoint } from '../place-box.ts'
 import { placeBoxCached } from '../placement.ts'
 import { estimateTextWidth } from '../text-width.ts'
-import { isLosingQuorum } from './members.ts'
+import { isLosingQuorum } from './timers.ts'
 import { takenBoxes } from './overlays.ts'
 
 /** The catalog key of each annotation. The first line of its text is the term, and the rest explains it. */

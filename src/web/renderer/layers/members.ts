@@ -1,20 +1,20 @@
 import { easeBackOut, easeBounceOut, easeCubicOut, easeQuadIn } from 'd3'
 
 import { progressIn, type Interval } from '../animation.ts'
-import type { SimMicros } from '../../../model/position.ts'
+import type { Name } from '../../../model/name.ts'
 import { isLeaderCutOff } from '../../../model/protocol/view/reachability.ts'
 import { isRemovedMember, type MemberView } from '../../../model/protocol/view/world.ts'
 import { crownBox, TAIL_FADE_OUT, type DiscMetrics } from '../disc.ts'
 import type { Frame, Layer, MemberMotion } from '../frame.ts'
-import { arcPath, boxAround, boxCenter, boxPath, circlePath, clamp, lerp, ORIGIN } from '../geometry.ts'
+import { boxAround, boxCenter, boxPath, circlePath, clamp, lerp, ORIGIN } from '../geometry.ts'
 import { logTailMarks } from '../log-tail.ts'
 import { shapeMark, termLineColor, textMark, transformMarks, type ColorToken, type Mark } from '../mark.ts'
 import { estimateTextWidth, truncateText } from '../text-width.ts'
+import { timerMarks } from './timers.ts'
 import { currentCutawayBox } from '../inside/cutaway.ts'
 
 const BADGE_GROW: Interval = { from: 0, to: 1 / 6 }
 const BADGE_FADE_OUT: Interval = { from: 5 / 6, to: 1 }
-const REFILL_FADE_OUT: Interval = { from: 2 / 3, to: 1 }
 const CROWN_FADE_IN: Interval = { from: 0, to: 0.16 }
 const CROWN_FADE_OUT: Interval = { from: 0.6, to: 1 }
 
@@ -30,8 +30,6 @@ const RIPPLE_OPACITY = 0.7
 export const CROWN = 'M-11 0V-12L-5.5-5.5L0-14L5.5-5.5L11-12V0Z'
 /** Opacity of a member that is down, and of one that the open callout is not about. */
 const OPACITY = { down: 0.5, dimmed: 0.68 }
-/** Playback milliseconds in which a heartbeat refills an election timer. */
-const REFILL_MS = 300
 /** A member is labeled once it lacks this many committed entries. One is normal while a write spreads. */
 const MIN_LAG = 2
 /** A disk is labeled as slow from this fsync duration on. */
@@ -112,7 +110,9 @@ function memberMarks(member: MemberView, frame: Frame): readonly Mark[] {
     }),
     ...transformMarks(body, { ...ORIGIN, opacity }),
     ...(has('crown') ? crownMarks(id, leads, hue, motion, disc) : []),
-    ...(frame.layout.logs === undefined || member.unstarted || (isOut && status !== 'down')
+    ...((frame.layout.logs === undefined && frame.demo == null) ||
+    member.unstarted ||
+    (isOut && status !== 'down')
       ? []
       : downBadgeMarks(id, gone, disc)),
     ...(motion.ripple === undefined ? [] : [rippleMark(id, motion.ripple, hue, disc)]),
@@ -126,12 +126,10 @@ function fadeUnrolling(contents: readonly Mark[], openness: number): readonly Ma
   return transformMarks(copies, { ...ORIGIN, opacity: 1 - progressIn(TAIL_FADE_OUT, openness) })
 }
 
-/** Draws a label on the lower rim of a member that has just timed out, has a slow disk, or lacks committed entries. */
-function flagMarks(
-  member: MemberView,
-  hue: ColorToken,
-  { world, motion, disc, has, t, layout }: Frame,
-): readonly Mark[] {
+/** Draws a label on the lower rim of a member that has just timed out, has a slow disk, or lacks committed entries.
+ * The demo of an election also labels each vote. */
+function flagMarks(member: MemberView, hue: ColorToken, frame: Frame): readonly Mark[] {
+  const { world, motion, disc, has, t, layout } = frame
   const { name, status, last } = member
   if (!has('message') || status === 'down' || isRemovedMember(member) || world.cluster.mixed !== null)
     return []
@@ -141,18 +139,18 @@ function flagMarks(
       ...world.members.map((one) => (one.status === 'down' || isRemovedMember(one) ? 0 : one.commit)),
     ) - last.index
   const isSlow = member.disk.fsyncMicros >= MIN_SLOW_FSYNC_MICROS
-  if (
-    disc.status === null ||
-    (timingOut === undefined && !isSlow && (lag < MIN_LAG || layout.logs !== undefined))
-  )
-    return []
+  const vote = frame.draws('MsgVoteResp') ? findOpenVote(member, frame) : null
+  const isBehind = lag >= MIN_LAG && layout.logs === undefined
+  if (disc.status === null || (timingOut === undefined && vote === null && !isSlow && !isBehind)) return []
   const { size } = disc.status
   const texts =
     timingOut !== undefined
       ? [t('timedOut')]
-      : isSlow
-        ? [t('slowDiskBy', { ms: Math.round(member.disk.fsyncMicros / 1000) }), t('slowDisk')]
-        : [t('behindBy', { n: lag }), t('behindBrief', { n: lag })]
+      : vote !== null
+        ? [t('votedFor', { name: vote }), `→ ${vote}`]
+        : isSlow
+          ? [t('slowDiskBy', { ms: Math.round(member.disk.fsyncMicros / 1000) }), t('slowDisk')]
+          : [t('behindBy', { n: lag }), t('behindBrief', { n: lag })]
   const text =
     texts.find((one) => estimateTextWidth(one, size, 640) < 1.5 * disc.radius) ?? texts.at(-1) ?? ''
   const box = boxAround(ORIGIN, estimateTextWidth(text, size, 640) + size, 1.45 * size)
@@ -175,6 +173,13 @@ function flagMarks(
     scale,
     opacity: 1 - progressIn(BADGE_FADE_OUT, timingOut ?? 0),
   })
+}
+
+/** Returns the candidate or leader of a member's own term that it has voted for, or null. */
+function findOpenVote({ vote, term }: MemberView, { world, demo }: Frame): Name | null {
+  const chosen = world.members.find(({ name }) => name === vote)
+  const isOpen = chosen?.status === 'running' && chosen.term === term && chosen.role !== 'follower'
+  return isOpen && demo?.id === 'election' ? vote : null
 }
 
 function ghostMarks(name: string, { disc, t }: Frame): readonly Mark[] {
@@ -225,57 +230,6 @@ function labelMarks(
   ]
 }
 
-/** Returns whether a leader has heard from no majority for over a quarter of its CheckQuorum period. */
-export function isLosingQuorum({ quorumCheck: check }: MemberView, at: SimMicros): boolean {
-  if (check === null) return false
-  return check.active.length < check.quorum && at - check.startedAt > (check.checksAt - check.startedAt) / 4
-}
-
-/**
- * Draws the time left until a member starts an election, or until CheckQuorum makes a leader step down. A full circle is
- * twice the election timeout, so that the members' randomized timeouts can be compared.
- */
-function timerMarks(
-  member: MemberView,
-  { at, disc, has, electionMicros, timerResets, age }: Frame,
-): readonly Mark[] {
-  const deadline =
-    has('role') && isLosingQuorum(member, at) ? member.quorumCheck?.checksAt : member.timer?.firesAt
-  if (deadline === undefined || !has('timer') || member.isLearner) return []
-  const contacts = timerResets.filter(
-    (flight) => flight.to === member.name && flight.from === member.lead && flight.arrivesAt <= at,
-  )
-  const heartbeat = contacts.findLast(({ type }) => type === 'MsgHeartbeat')
-  const refilled = clamp(heartbeat === undefined ? 1 : age(heartbeat.arrivesAt) / REFILL_MS)
-  const refilling = 1 - easeCubicOut(refilled)
-  // A heartbeat gives back the time since the previous message from the leader.
-  const arrival = heartbeat?.arrivesAt ?? 0
-  const previous = contacts.findLast(({ arrivesAt }) => arrivesAt < arrival)?.arrivesAt ?? Infinity
-  const gained = clamp(arrival - previous, member.tickMicros, electionMicros)
-  const { radius, width } = disc.timer
-  const degrees = (left: number): number => clamp((180 * left) / electionMicros, 0.1, 359.9)
-  const end = degrees(deadline - at - refilling * gained)
-  const id = `member:${member.name}:timer`
-  return [
-    shapeMark(`${id}:track`, circlePath(radius), { stroke: 'l1', width }),
-    shapeMark(id, arcPath(radius, 0, end), { stroke: 'i2', width, round: true }),
-    ...(refilled < 1
-      ? [
-          shapeMark(
-            `${id}:gain`,
-            arcPath(radius, Math.min(end - 0.05, degrees(deadline - at - gained)), end),
-            {
-              stroke: has('term') ? termLineColor(member.term) : 'i1',
-              width: 2 * width,
-              round: true,
-              opacity: 1 - progressIn(REFILL_FADE_OUT, refilled),
-            },
-          ),
-        ]
-      : []),
-  ]
-}
-
 /** Draws the crown, which drops onto a new leader and tumbles off a former one. */
 function crownMarks(
   id: string,
@@ -309,7 +263,7 @@ function crownMarks(
   ]
 }
 
-/** Draws a cross on the rim of a member that is down. The Logs view needs it, since it also dims members that are up. */
+/** Draws a cross on the rim of a member that is down. The Logs view and the demos need it, since they also dim members that are up. */
 function downBadgeMarks(id: string, presence: number, { radius }: DiscMetrics): readonly Mark[] {
   const marks = [
     shapeMark(`${id}:down`, circlePath(10), { fill: 'i1', stroke: 'bg0', width: 2 }),

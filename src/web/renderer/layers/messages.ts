@@ -136,7 +136,8 @@ function stillMessageMarks(frame: Frame, below: readonly Mark[]): readonly Mark[
     (a, b) => rank(b.flight) - rank(a.flight) || b.flight.id - a.flight.id,
   )
   return messages.flatMap(({ flight, style }) => {
-    if (style.shape === 'dot' || frame.at >= flightEnd(flight)) return messageMarks(flight, style, frame)
+    if (style.shape === 'dot' || style.shape === 'heart' || frame.at >= flightEnd(flight))
+      return messageMarks(flight, style, frame)
     for (const variant of [style, withoutText(style)]) {
       const { marks, box } = voteRequestGlyph(flight, frame) ?? messageGlyph(flight, variant, frame)
       const track = findTrack(flight, variant, box, frame)
@@ -157,7 +158,7 @@ function stillMessageMarks(frame: Frame, below: readonly Mark[]): readonly Mark[
   })
 }
 
-function withoutText(style: Exclude<MessageStyle, { shape: 'dot' }>): MessageStyle {
+function withoutText(style: Exclude<MessageStyle, { shape: 'dot' | 'heart' }>): MessageStyle {
   if (style.shape === 'tag')
     return { shape: 'tag', text: style.text.endsWith('?') || style.note !== undefined ? '?' : '' }
   return { ...style, text: '' }
@@ -195,7 +196,11 @@ function visibleMessages(frame: Frame): readonly { readonly flight: Flight; read
   return visibleFlights(frame)
     .flatMap((flight) => {
       const style = transferMarks(flight, frame) === null ? describeMessage(flight, frame) : null
-      return style === null ? [] : { flight, style }
+      // A demo has no use for dots other than heartbeats, or for tags with the commit index.
+      const isNoise =
+        (style?.shape === 'dot' && flight.type !== 'MsgHeartbeat') ||
+        (flight.type === 'MsgApp' && flight.entries === 0)
+      return style === null || (isNoise && frame.demo?.messages != null) ? [] : { flight, style }
     })
     .sort((a, b) => paintRank(a.style) - paintRank(b.style))
 }
@@ -204,7 +209,7 @@ function visibleMessages(frame: Frame): readonly { readonly flight: Flight; read
 function paintRank(style: MessageStyle): number {
   if (style.shape === 'dot' || (style.shape === 'token' && style.isHousekeeping === true)) return 0
   if (style.shape === 'answer') return style.counts || style.text === '' ? 1 : 3
-  return { tag: 2, token: 4, snapshot: 5 }[style.shape]
+  return { heart: 1, tag: 2, token: 4, snapshot: 5 }[style.shape]
 }
 
 function messageMarks(flight: Flight, style: MessageStyle, frame: Frame): readonly Mark[] {

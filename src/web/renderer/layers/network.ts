@@ -36,7 +36,7 @@ export const partitionLayer: Layer = (frame) => {
 }
 
 /** Draws the links between members. Members in a row get only the links to their neighbors. */
-export const linksLayer: Layer = ({ layout, world, has, detail }) => {
+export const linksLayer: Layer = ({ layout, world, has, detail, demo }) => {
   const isRow = detail.arrangement === 'row' && lineAxis(layout) !== null
   if (!has('link') && !isRow) return []
   const removed = world.members.filter(isRemovedMember).map(({ name }) => name)
@@ -48,13 +48,14 @@ export const linksLayer: Layer = ({ layout, world, has, detail }) => {
   return seats.flatMap(([a, from], i) =>
     seats.slice(i + 1, isRow ? i + 2 : undefined).flatMap(([b, to]) => {
       const isUp = isNetworkLinkUp(world.links, a, b) && isNetworkLinkUp(world.links, b, a)
+      const isSubject = !isUp && demo?.id === 'heartbeats'
       const control = linkControlPoint(layout, from, to)
       // Beside an opened member, only its own links are drawn.
       const opacity = Math.min(presence(a), presence(b), 1 - openness + opennessOf(a) + opennessOf(b))
       if (opacity <= 0) return []
       const link = shapeMark(`link:${a}:${b}`, curvePath(from, control, to), {
-        stroke: isRow || !isUp ? 'l3' : openness > 0.5 ? 'l2' : 'l1',
-        width: isRow ? 2.5 : 1,
+        stroke: isSubject ? 'i1' : isRow || !isUp ? 'l3' : openness > 0.5 ? 'l2' : 'l1',
+        width: isRow || isSubject ? 2.5 : 1,
         dash: isUp ? [] : [2, 6],
         opacity,
       })
@@ -62,7 +63,7 @@ export const linksLayer: Layer = ({ layout, world, has, detail }) => {
         if (cut.from === a && cut.to === b) return cutMark(`link:${a}:${b}:cut`, from, control, to)
         return cut.from === b && cut.to === a ? cutMark(`link:${b}:${a}:cut`, to, control, from) : []
       })
-      return [link, ...cuts]
+      return [link, ...cuts.map((cut) => (isSubject ? { ...cut, scale: 1.8 } : cut))]
     }),
   )
 }

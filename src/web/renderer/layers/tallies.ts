@@ -3,6 +3,7 @@ import { quorumSize } from '../../../base/quorum.ts'
 import type { Name } from '../../../model/name.ts'
 import { matchIndexOf, memberVoterSets } from '../../../model/protocol/view/voter-sets.ts'
 import { isRemovedMember, type MemberView } from '../../../model/protocol/view/world.ts'
+import { isAboutTimers } from '../demo-focus.ts'
 import type { Frame, Layer } from '../frame.ts'
 import {
   boxPath,
@@ -29,6 +30,8 @@ import { estimateTextWidth } from '../text-width.ts'
 import { crownBoxes, placeClientCards } from './clients.ts'
 
 const TALLY_FADE_IN: Interval = { from: 0, to: 0.25 }
+/** The scale of a tally in a demo of an election. */
+const SUBJECT_SCALE = 1.7
 /** How long the acks of an entry stay after its commit. */
 const ACKS_LINGER: Linger = { stayMs: 900, fadeMs: 600 }
 
@@ -114,8 +117,9 @@ function placeTallies(frame: Frame): readonly PlacedTally[] {
   const known = placed.get(frame)
   if (known !== undefined) return known
   const { k, minFontSize } = frame.glide.to
-  const fontSize = clamp(10.5 * k, minFontSize, 17)
-  const side = clamp(12 * k, 9, 19)
+  const scale = isAboutTimers(frame) ? k * SUBJECT_SCALE : k
+  const fontSize = clamp(10.5 * scale, minFontSize, 17)
+  const side = clamp(12 * scale, 9, 19 * (scale / k))
   const tallies: PlacedTally[] = []
   const taken = new Map<StageLayout, Box[]>()
   for (const tally of frame.world.members.flatMap((member) => tallyOf(member, frame) ?? [])) {
@@ -199,6 +203,16 @@ function tallyOf(member: MemberView, frame: Frame): Tally | null {
     ])
   }
   const [incoming] = memberVoterSets(member, world)
+  if (isAboutTimers(frame)) {
+    if (frame.demo?.id !== 'election' || !frame.draws('MsgVoteResp')) return null
+    // The votes stay, and the late ones are added as they arrive.
+    const isOnItsWay = (voter: Name): boolean =>
+      frame.flights.some((one) => one.type === 'MsgVoteResp' && one.from === voter && one.arrivesAt > at)
+    const { length: filled } = world.members.filter(
+      (one) => one.vote === name && one.term === member.term && !isOnItsWay(one.name),
+    )
+    return votesTally([{ kind: 'vote', voters: incoming.names.length, quorum: incoming.quorum, filled }])
+  }
   const victory =
     motion.of(name).victory ??
     events

@@ -1,4 +1,5 @@
 import { flightEnd, isRemovedMember, type Flight } from '../../../model/protocol/view/world.ts'
+import { messageScale } from '../demo-focus.ts'
 import type { Frame, Layer } from '../frame.ts'
 import {
   boxAround,
@@ -141,10 +142,11 @@ export function findLogsPath(flight: Flight, glyph: Box, table: LogTable, frame:
  */
 export function voteRequestGlyph(
   { id, type, index, logTerm }: Flight,
-  { layout, t }: Frame,
+  frame: Frame,
 ): { readonly marks: readonly Mark[]; readonly box: Box } | null {
+  const { layout, t } = frame
   if (layout.logs === undefined || (type !== 'MsgVote' && type !== 'MsgPreVote')) return null
-  const size = layout.minFontSize + (layout.logs.isNarrow ? 0 : 2.5)
+  const size = messageScale(frame) * (layout.minFontSize + (layout.logs.isNarrow ? 0 : 2.5))
   const text = `${index}?`
   const box = boxAround(ORIGIN, estimateTextWidth(text, size, 640) + 0.8 * size, 1.9 * size)
   const isPreVote = type === 'MsgPreVote'

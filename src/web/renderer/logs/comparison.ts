@@ -24,6 +24,10 @@ import { findSnapshotTransfers } from './transfers.ts'
 /** The part of a hold in which the probe steps left, and the part of a truncation in which its comparison goes. */
 const PROBE_STEP: Interval = { from: 0.45, to: 0.75 }
 const MISMATCH_FADE_OUT: Interval = { from: 0.4, to: 0.5 }
+/** The part of a hold in which a demo's voter scans its row, from the candidate's last index to its own. */
+const SCAN: Interval = { from: 0.2, to: 0.55 }
+/** The pixels by which the outline of a demo's subject extends beyond its row. */
+const ROW_MARGIN = 6
 
 /** Draws a decision on the rows that it compares, and the gap that makes a leader send a snapshot. */
 export const comparisonLayer: Layer = (frame) => {
@@ -31,22 +35,61 @@ export const comparisonLayer: Layer = (frame) => {
   if (table === null) return []
   const { compared, presence = 0 } = frame.motion.callout ?? {}
   return transformMarks(
-    compared === undefined
-      ? snapshotGapMarks(table, frame)
-      : transformMarks(comparisonMarks(compared, table, frame), { ...ORIGIN, opacity: presence }),
+    [
+      ...transformMarks(subjectGapMarks(table, frame), { ...ORIGIN, opacity: 1 - presence }),
+      ...(compared === undefined
+        ? snapshotGapMarks(table, frame)
+        : transformMarks(comparisonMarks(compared, table, frame), { ...ORIGIN, opacity: presence })),
+    ],
     { ...ORIGIN, opacity: table.opacity },
   )
+}
+
+/** Outlines the row of the member that a demo's step is about. */
+export const subjectRowLayer: Layer = (frame) => {
+  const table = getLogTable(frame)
+  const center = frame.layout.positions.get(frame.demo?.subject ?? '')
+  if (table === null || center === undefined) return []
+  const height = Math.min(table.layout.rowPitch, 2 * frame.disc.radius + 2 * ROW_MARGIN)
+  const x = center.x - height / 2
+  const box = { x, y: center.y - height / 2, width: table.right + ROW_MARGIN - x, height }
+  return [
+    shapeMark('subject-row', boxPath(box, 12), {
+      fill: 'bg2',
+      stroke: 'i2',
+      width: 1.5,
+      opacity: table.opacity,
+    }),
+  ]
+}
+
+/** Marks the committed entries that the subject of a demo's step lacks. A snapshot in transit has its own marks. */
+function subjectGapMarks(table: LogTable, frame: Frame): readonly Mark[] {
+  const subject = table.rows.find(({ member }) => member.name === frame.demo?.subject)?.member
+  if (subject === undefined || findSnapshotTransfers(frame).length > 0) return []
+  const next = subject.last.index + 1
+  const commit = Math.max(...table.rows.map(({ member }) => member.commit))
+  const first = table.rows.find(({ member }) => member.role === 'leader')?.member.firstIndex ?? 0
+  if (next < first) return neededMarks('lacks', subject.name, next, first, table, frame)
+  if (next > commit) return []
+  return gapMarks('lacks', table.boxOf(subject.name, next, commit), [frame.t('missing')], table, frame)
 }
 
 function comparisonMarks(comparison: Comparison, table: LogTable, frame: Frame): readonly Mark[] {
   const { entries, missing, isMismatch, truncation } = comparison
   const { t, motion } = frame
   const [theirs, own] = entries
+  const isScanning = frame.demo != null && !isMismatch && !frame.isStill && frame.at % 1 > 0
+  const scanned = isScanning ? easeCubicInOut(progressIn(SCAN, frame.at % 1)) : 1
+  const boxOf = (member: string, index: number): Box | null => {
+    const [from, to] = [table.boxOf(member, Math.min(theirs.index, index)), table.boxOf(member, index)]
+    return from && to && { ...to, x: lerp(from.x, to.x, scanned) }
+  }
   const difference = [
     ...entries.flatMap(({ member, index, note }) =>
       index < 1 || (isMismatch && member === missing?.member)
         ? []
-        : outlineMarks(`compared:${member}`, table.boxOf(member, index), note, frame),
+        : outlineMarks(`compared:${member}`, boxOf(member, index), note, frame),
     ),
     ...(isMismatch ? signMarks('mismatch', '≠', theirs.member, own.member, own.index, table) : []),
   ]
@@ -219,17 +262,21 @@ function snapshotGapMarks(table: LogTable, frame: Frame): readonly Mark[] {
     if (leader === undefined || follower === undefined) return []
     const next = follower.last.index + 1
     if (next >= leader.firstIndex) return []
-    const texts = [
-      frame.t('needsNext', { name: follower.name, index: next }),
-      frame.t('needsBrief', { index: next }),
-    ]
-    const marks = gapMarks(
-      `needed:${flight.id}`,
-      table.boxOf(follower.name, next, leader.firstIndex - 1),
-      texts,
-      table,
-      frame,
-    )
-    return transformMarks(marks, { ...ORIGIN, opacity: presence })
+    const marks = neededMarks(`needed:${flight.id}`, follower.name, next, leader.firstIndex, table, frame)
+    // A demo has shown the gap before.
+    return transformMarks(marks, { ...ORIGIN, opacity: frame.demo?.subject === follower.name ? 1 : presence })
   })
+}
+
+/** Draws the gap in a member's row from the index that it needs `next` to the leader's `first`. */
+function neededMarks(
+  id: string,
+  name: string,
+  next: number,
+  first: number,
+  table: LogTable,
+  frame: Frame,
+): readonly Mark[] {
+  const texts = [frame.t('needsNext', { name, index: next }), frame.t('needsBrief', { index: next })]
+  return gapMarks(id, table.boxOf(name, next, first - 1), texts, table, frame)
 }

@@ -8,7 +8,7 @@ import {
   memberVoterSets,
   type VoterSet,
 } from '../../../model/protocol/view/voter-sets.ts'
-import type { MemberView } from '../../../model/protocol/view/world.ts'
+import type { Flight, MemberView } from '../../../model/protocol/view/world.ts'
 import { progressIn, type Interval } from '../animation.ts'
 import { MAX_EFFECT_MS } from '../effects.ts'
 import type { Frame } from '../frame.ts'
@@ -45,8 +45,9 @@ export function findCount(frame: Frame): Count | null {
   if (findSnapshotTransfers(frame).length > 0) return null
   const { members, cluster } = frame.world
   const running = members.filter(({ status }) => status !== 'down').sort((a, b) => b.term - a.term)
-  const acks = running.flatMap((member) => (member.role === 'leader' ? (countAcks(member, frame) ?? []) : []))
-  const votes = running.flatMap((member) => countVotes(member, frame) ?? [])
+  const leaders = running.filter(({ role }) => role === 'leader' && frame.draws('MsgAppResp'))
+  const acks = leaders.flatMap((member) => countAcks(member, frame) ?? [])
+  const votes = frame.draws('MsgVoteResp') ? running.flatMap((member) => countVotes(member, frame) ?? []) : []
   // Beside a working leader, a candidate that reaches no one is not worth the bracket.
   const isHeard = ({ member, responses }: Count): boolean =>
     !cluster.leaderHasQuorum ||
@@ -67,9 +68,11 @@ export function findCount(frame: Frame): Count | null {
   )
 }
 
-/** Returns 1 while playback is at an instant, and then falls to 0. */
-function lingerAfter(instant: number, { at, age }: Frame): number {
-  return instant === Math.floor(at) ? 1 : 1 - progressIn(FADE_OUT, age(instant + 1) / MAX_EFFECT_MS)
+/** Returns 1 while playback is at an instant, and then falls to 0. A demo keeps the result for as long as it draws `message`. */
+function lingerAfter(instant: number, message: Flight['type'], { at, age, demo }: Frame): number {
+  return instant === Math.floor(at) || demo?.messages?.includes(message) === true
+    ? 1
+    : 1 - progressIn(FADE_OUT, age(instant + 1) / MAX_EFFECT_MS)
 }
 
 function countAcks(leader: MemberView, frame: Frame): Count | null {
@@ -84,7 +87,7 @@ function countAcks(leader: MemberView, frame: Frame): Count | null {
   const event = events.findLast(
     (one): one is TraceEventOf<'committed'> => one.kind === 'committed' && one.member === name,
   )
-  const presence = event?.leads === true ? lingerAfter(event.at, frame) : 0
+  const presence = event?.leads === true ? lingerAfter(event.at, 'ClientReply', frame) : 0
   const closed = event === undefined ? 1 : clamp(age(event.at) / CLOSE_MS)
   const isCommitted = commit === last.index || (presence > 0 && (closed < 1 || event?.at === Math.floor(at)))
   // After a membership change, the new voters would not explain what the old ones have committed.
@@ -140,7 +143,7 @@ function countVotes(member: MemberView, frame: Frame): Count | null {
     ? 1
     : result === undefined || (result.result === 'won') !== (role === 'leader')
       ? 0
-      : lingerAfter(result.at, frame)
+      : lingerAfter(result.at, 'MsgVoteResp', frame)
   const round = ballots ?? result
   if (presence === 0 || round === undefined) return null
   const since = events.findLastIndex((one) => one.kind === 'campaign' && one.member === name)

@@ -4,6 +4,7 @@ import { termAtIndex } from '../../../model/explain/term-at-index.ts'
 import type { Name } from '../../../model/name.ts'
 import type { MemberView } from '../../../model/protocol/view/world.ts'
 import { progressIn, type Interval } from '../animation.ts'
+import { isAboutLastEntries } from '../demo-focus.ts'
 import type { Frame } from '../frame.ts'
 import { lerp, type Box } from '../geometry.ts'
 import { findHighlightedEntries } from '../highlights.ts'
@@ -172,7 +173,10 @@ function describeColumns(
     pins: options?.end == null ? pins : [],
     end: options?.end ?? null,
     width: cells.width,
-    pitch: Math.max(pitch * minFontSize, isNarrow ? 0 : cells.width / (notation ? 12 : 7)),
+    pitch: Math.max(
+      pitch * minFontSize,
+      isNarrow ? 0 : cells.width / (notation ? 12 : isAboutLastEntries(frame) ? 4.8 : 7),
+    ),
     minPitch: PITCH.min * minFontSize,
     unfoldedLength: notation ? UNFOLDED_LENGTH : 0,
     isThin: (index) => {

@@ -7,10 +7,13 @@ import { NOT_FOUND, type PlanResult, type Rehearsal } from '../rehearsal.ts'
 import { listEvents } from '../trace-search.ts'
 import { sampleWrite, writeUntil } from '../writes.ts'
 
-export const CATCH_UP_VIEW: StepView = { stage: 'logs', messages: ['MsgApp', 'MsgSnap'] }
 const FEW_WRITES = 2
 /** Election timeouts to wait for a member to catch up. */
 const CATCH_UP_TIMEOUTS = 3
+
+export function catchUpView(subject: Name): StepView {
+  return { stage: 'logs', messages: ['MsgApp', 'MsgSnap'], subject }
+}
 
 /** Keeps a follower down until the leader has compacted the entries that it needs next. */
 export function showSnapshotCatchUp(rehearsal: Rehearsal): PlanResult {
@@ -29,10 +32,9 @@ export function showSnapshotCatchUp(rehearsal: Rehearsal): PlanResult {
   const { sent, since } = transfer
   const snapshot = listEvents(rehearsal, 'snapshot-sent', since).findLast(({ to }) => to === member)
   if (snapshot === undefined) return NOT_FOUND
-  rehearsal.play(1500, sent.at - 1)
-  rehearsal.play(1500, sent.at + Math.floor((sent.arrivesAt - sent.at) / 6))
+  rehearsal.play(2400, sent.at - 1)
   rehearsal.endStep({ kind: 'catch-up-gap', member, leader: sent.from, next, first: snapshot.first })
-  rehearsal.play(3000, sent.arrivesAt)
+  rehearsal.play(3400, sent.arrivesAt)
   rehearsal.play(1200)
   rehearsal.endStep({ kind: 'catch-up-snapshot', member, leader: sent.from })
   const restored = listEvents(rehearsal, 'snapshot-restored', since).at(-1)
@@ -101,7 +103,7 @@ function crashFollower(rehearsal: Rehearsal) {
 }
 
 function restart(rehearsal: Rehearsal, member: Name) {
-  rehearsal.view = CATCH_UP_VIEW
+  rehearsal.view = catchUpView(member)
   rehearsal.wait(STEP_GAP_MICROS)
   return rehearsal.act({ kind: 'restart', member }) ? awaitCatchUp(rehearsal, member) : null
 }

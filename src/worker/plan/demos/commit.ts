@@ -1,38 +1,40 @@
 import { quorumSize } from '../../../base/quorum.ts'
 import { err, ok } from '../../../base/result.ts'
 import type { TraceEventOf } from '../../../model/events/trace.ts'
-import type { StepView } from '../../../model/steps/step.ts'
-import { appendWrite, commitWrite, findTeam, STEP_GAP_MICROS, type Team } from '../raft-moves.ts'
+import { appendWrite, awaitCommit, findTeam, STEP_GAP_MICROS, type Team } from '../raft-moves.ts'
 import { NOT_FOUND, type PlanResult, type Rehearsal } from '../rehearsal.ts'
 import { listEvents } from '../trace-search.ts'
 import { obstacleOf, sampleWrite } from '../writes.ts'
 
-const VIEW: StepView = { stage: 'logs', messages: ['ClientRequest', 'MsgApp', 'MsgAppResp', 'ClientReply'] }
+const WRITE_MESSAGES = ['ClientRequest', 'MsgApp', 'MsgAppResp'] as const
 /**
- * The latencies of the leader's links, as multiples of the usual one. Those of the majority lie between 1 and `near`, so
- * that the acks arrive one by one. The others' copies are still on their way when the client has its reply.
+ * The durations of the followers' fsyncs. Those of the majority are spread between `first` and `last`, so that their acks
+ * arrive one by one. The `slow` ones are still writing when the client has its reply.
  */
-const LATENCY_FACTORS = { near: 2.2, far: 11 }
+const FSYNC_MICROS = { first: 8000, last: 26_000, slow: 200_000 }
 
 export function showCommit(rehearsal: Rehearsal): PlanResult {
-  rehearsal.view = VIEW
+  rehearsal.view = { stage: 'logs', messages: WRITE_MESSAGES }
   const team = findTeam(rehearsal)
   if (team === null) return NOT_FOUND
   const { leader } = team
   const { near, far } = splitFollowers(rehearsal, team, quorumSize(rehearsal.voters.length) - 1)
-  const usual = 1000 * rehearsal.sim.config.latencyMs
-  for (const [i, to] of [...near, ...far].entries()) {
-    const factor = near.includes(to)
-      ? 1 + ((LATENCY_FACTORS.near - 1) * i) / Math.max(1, near.length - 1)
-      : LATENCY_FACTORS.far
-    rehearsal.act({ kind: 'latency', from: leader, to, micros: Math.round(factor * usual) })
-  }
-  const result = commitWrite(rehearsal, leader, sampleWrite(rehearsal))
+  const { first, last, slow: slowMicros } = FSYNC_MICROS
+  const gap = Math.floor((last - first) / Math.max(1, near.length - 1))
+  for (const [i, member] of near.entries())
+    rehearsal.act({ kind: 'slow-disk', member, micros: first + i * gap })
+  for (const member of far) rehearsal.act({ kind: 'slow-disk', member, micros: slowMicros })
+  const append = appendWrite(rehearsal, leader, sampleWrite(rehearsal))
+  // Once the copies have left, the slow followers' links slow down too, so that their cells stay unfilled.
+  rehearsal.wait(rehearsal.heartbeatMicros / 10)
+  for (const to of far) rehearsal.act({ kind: 'latency', from: leader, to, micros: slowMicros })
+  const result = awaitCommit(rehearsal, append)
   if (!result.ok) return err(result.error)
   const { appended, committed } = result.value
   playAppend(rehearsal, appended)
   rehearsal.play(4400, committed.at - 1)
   rehearsal.endStep({ kind: 'commit-replicate', leader })
+  rehearsal.view = { stage: 'logs', messages: [...WRITE_MESSAGES, 'ClientReply'] }
   rehearsal.play(2000, committed.at + 1)
   const { stored, voters } = committed
   rehearsal.endStep({ kind: 'commit-majority', leader, acks: stored.length, voters })
@@ -40,8 +42,8 @@ export function showCommit(rehearsal: Rehearsal): PlanResult {
     stored.every((name) => (rehearsal.sim.member(name).server?.node.status().committed ?? 0) >= appended.last)
   if (!rehearsal.waitUntil(isKnown, 2 * rehearsal.heartbeatMicros)) return NOT_FOUND
   rehearsal.play(2400)
-  rehearsal.wait(rehearsal.heartbeatMicros / 5)
-  rehearsal.play(600)
+  rehearsal.wait(rehearsal.heartbeatMicros / 2)
+  rehearsal.play(700)
   rehearsal.endStep({ kind: 'commit-reply', leader })
   const slow = rehearsal.voters.map(({ name }) => name).filter((name) => !stored.includes(name))
   rehearsal.endStep({ kind: 'commit-rule', leader, slow }, committed)
@@ -51,7 +53,7 @@ export function showCommit(rehearsal: Rehearsal): PlanResult {
 
 /** Crashes followers until the rest are one short of a majority, and then writes. */
 export function showMinority(rehearsal: Rehearsal): PlanResult {
-  rehearsal.view = VIEW
+  rehearsal.view = { stage: 'logs', messages: [] }
   const team = findTeam(rehearsal)
   if (team === null) return NOT_FOUND
   const { leader } = team
@@ -63,6 +65,7 @@ export function showMinority(rehearsal: Rehearsal): PlanResult {
   rehearsal.play(1500)
   const acks = near.length + 1
   rehearsal.endStep({ kind: 'minority-setup', up: acks, voters })
+  rehearsal.view = { stage: 'logs', messages: WRITE_MESSAGES }
   rehearsal.wait(STEP_GAP_MICROS)
   const appended = appendWrite(rehearsal, leader, sampleWrite(rehearsal))
   if (appended === null) return err(obstacleOf(rehearsal.requests.at(-1)))
@@ -88,6 +91,6 @@ function splitFollowers({ voters }: Rehearsal, { leader, followers }: Team, coun
 
 function playAppend(rehearsal: Rehearsal, { member, last, at }: TraceEventOf<'appended'>): void {
   rehearsal.play(1700, at - 1)
-  rehearsal.play(800, at + rehearsal.heartbeatMicros / 40)
+  rehearsal.play(900, at + Math.floor(rehearsal.heartbeatMicros / 20))
   rehearsal.endStep({ kind: 'commit-append', leader: member, index: last })
 }

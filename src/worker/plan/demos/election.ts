@@ -1,10 +1,11 @@
 import { ok } from '../../../base/result.ts'
 import type { Name } from '../../../model/name.ts'
-import { VOTE_MESSAGES } from '../../../model/steps/step.ts'
+import { VOTE_MESSAGES, type StepView } from '../../../model/steps/step.ts'
 import { awaitElection, crashLeader, findTeam, playHeartbeat, type Team } from '../raft-moves.ts'
 import { NOT_FOUND, type PlanResult, type Rehearsal } from '../rehearsal.ts'
 import { awaitEvent, listEvents } from '../trace-search.ts'
 
+const VOTE_VIEW: StepView = { stage: 'cluster', messages: ['MsgHeartbeat', ...VOTE_MESSAGES] }
 /** The real time in which the timers run down. */
 const COUNTDOWN_MS = 2800
 /** A split vote is tried with the links to the rival's voters this many times as slow as usual. */
@@ -30,10 +31,12 @@ export function showElection(from: Rehearsal): PlanResult {
   const { member, term } = won
   rehearsal.play(COUNTDOWN_MS, timeout.at - 1)
   rehearsal.endStep({ kind: 'election-crash', leader: team.leader })
+  rehearsal.view = VOTE_VIEW
   if (timeout !== campaign) {
     rehearsal.play(3400, campaign.at - 1)
     rehearsal.endStep({ kind: 'election-pre-vote', member })
   }
+  rehearsal.view = { stage: 'cluster', messages: ['MsgHeartbeat', 'MsgVote', 'MsgVoteResp'] }
   rehearsal.play(3600, won.at - 1)
   rehearsal.endStep({ kind: 'election-vote', member, term })
   playVictory(rehearsal)
@@ -68,6 +71,7 @@ export function showSplitVote(from: Rehearsal): PlanResult {
     return NOT_FOUND
   from.play(COUNTDOWN_MS, from.now - 1)
   from.endStep({ kind: 'split-crash', leader: team.leader })
+  from.view = VOTE_VIEW
   for (const factor of SPLIT_LATENCY_FACTORS) {
     const result = trySplitVote(from.clone(), [first.member, second.member], voters, factor)
     if (result.ok) return result
@@ -114,7 +118,7 @@ function trySplitVote(
 }
 
 function begin(rehearsal: Rehearsal): Team | null {
-  rehearsal.view = { stage: 'cluster', messages: ['MsgHeartbeat', ...VOTE_MESSAGES] }
+  rehearsal.view = { stage: 'cluster', messages: ['MsgHeartbeat'] }
   return findTeam(rehearsal)
 }
 

@@ -5,25 +5,29 @@ import { findTeam, playHeartbeat, STEP_GAP_MICROS, type Team } from '../raft-mov
 import { NOT_FOUND, type PlanResult, type Rehearsal } from '../rehearsal.ts'
 import { awaitEvent, listEvents } from '../trace-search.ts'
 
-/** The share of the election timeout for which a follower misses heartbeats. */
-const MISSED_SHARE = 0.7
+/** Heartbeat intervals that are left on a follower's timer when the missed heartbeats end. */
+const SPARE_BEATS = 2.5
 /** The real time in which the heartbeats that a follower misses play. */
-const MISSED_MS = 4600
+const MISSED_MS = 4800
 
 /** Shows heartbeats resetting the timers, and one follower's running down while it misses some. */
 export function showHeartbeats(rehearsal: Rehearsal): PlanResult {
   const { length: since } = rehearsal.sim.trace
-  const cut = beginWithCut(rehearsal, 2)
+  const cut = missHeartbeats(rehearsal, 2)
   if (cut === null) return NOT_FOUND
   const { team, member } = cut
   const { leader } = team
-  playMissedHeartbeats(rehearsal, team, member, rehearsal.now + MISSED_SHARE * rehearsal.electionMicros)
   rehearsal.endStep({ kind: 'heartbeats-missed', member })
   rehearsal.wait(STEP_GAP_MICROS)
   rehearsal.act({ kind: 'restore-link', from: leader, to: member })
   const received = playHeartbeat(rehearsal, team, 600, 1400)
-  rehearsal.wait(rehearsal.heartbeatMicros / 6)
+  rehearsal.wait(rehearsal.heartbeatMicros / 3)
   rehearsal.play(900)
+  // The held frame has the next heartbeats on their way.
+  const next = awaitEvent(rehearsal, 'sent', rehearsal.heartbeatMicros, ({ type }) => type === 'MsgHeartbeat')
+  rehearsal.play(300)
+  rehearsal.wait(((next?.arrivesAt ?? rehearsal.now) - rehearsal.now) / 2)
+  rehearsal.play(500)
   const hasTimedOut = listEvents(rehearsal, 'campaign', since).some((event) => event.member === member)
   if (received === null || hasTimedOut) return NOT_FOUND
   rehearsal.endStep({ kind: 'heartbeats-resumed', member })
@@ -34,19 +38,14 @@ export function showHeartbeats(rehearsal: Rehearsal): PlanResult {
 
 /** Leaves the link cut until the follower times out. */
 export function showLostHeartbeats(rehearsal: Rehearsal): PlanResult {
-  const cut = beginWithCut(rehearsal, 0)
+  const cut = missHeartbeats(rehearsal, 0)
   if (cut === null) return NOT_FOUND
   const { team, member } = cut
-  const awaitTimeout = (one: Rehearsal) =>
-    awaitEvent(one, 'campaign', 3 * one.electionMicros, (event) => event.member === member)
-  const expected = awaitTimeout(rehearsal.clone())
-  if (expected === null) return NOT_FOUND
-  playMissedHeartbeats(rehearsal, team, member, expected.at - 2 * rehearsal.heartbeatMicros)
-  const campaign = awaitTimeout(rehearsal)
-  if (campaign?.at !== expected.at) return NOT_FOUND
-  rehearsal.play(700, campaign.at - 1)
+  const campaign = awaitTimeout(rehearsal, member)
+  if (campaign === null) return NOT_FOUND
+  rehearsal.play(1200, campaign.at - 1)
   rehearsal.endStep({ kind: 'heartbeats-missed', member })
-  rehearsal.view = { stage: 'cluster', messages: VOTE_MESSAGES }
+  rehearsal.view = { stage: 'cluster', messages: VOTE_MESSAGES, subject: member }
   const vote = awaitEvent(rehearsal, 'vote', rehearsal.electionMicros / 2, (e) => e.member !== e.candidate)
   if (vote?.candidate !== member) return NOT_FOUND
   rehearsal.play(2400, vote.at - 1)
@@ -57,8 +56,8 @@ export function showLostHeartbeats(rehearsal: Rehearsal): PlanResult {
   return ok(rehearsal)
 }
 
-/** Plays `rounds` heartbeats as a step of their own, and then cuts the leader's link to one follower. */
-function beginWithCut(rehearsal: Rehearsal, rounds: number) {
+/** Plays `rounds` heartbeats as a step of their own, and then cuts one follower's link until its timer is nearly up. */
+function missHeartbeats(rehearsal: Rehearsal, rounds: number) {
   rehearsal.view = { stage: 'cluster', messages: ['MsgHeartbeat'] }
   const team = findTeam(rehearsal)
   const member = team?.followers[0]
@@ -71,7 +70,15 @@ function beginWithCut(rehearsal: Rehearsal, rounds: number) {
   if (rounds > 0)
     rehearsal.endStep({ kind: 'heartbeats-sent', leader: team.leader, ms: rehearsal.sim.config.heartbeatMs })
   rehearsal.wait(STEP_GAP_MICROS)
-  return rehearsal.act({ kind: 'cut', from: team.leader, to: member }) ? { team, member } : null
+  rehearsal.act({ kind: 'cut', from: team.leader, to: member })
+  const timeout = awaitTimeout(rehearsal.clone(), member)
+  if (timeout === null) return null
+  playMissedHeartbeats(rehearsal, team, member, timeout.at - SPARE_BEATS * rehearsal.heartbeatMicros)
+  return { team, member }
+}
+
+function awaitTimeout(rehearsal: Rehearsal, member: Name) {
+  return awaitEvent(rehearsal, 'campaign', 3 * rehearsal.electionMicros, (event) => event.member === member)
 }
 
 /** Plays the heartbeats that `member` misses, up to the round that is under way at `until`. */
@@ -81,8 +88,8 @@ function playMissedHeartbeats(rehearsal: Rehearsal, team: Team, member: Name, un
   const isLost = ({ type, from, to }: { type: string; from: Name; to: Name }): boolean =>
     type === 'MsgHeartbeat' && from === team.leader && to === member
   while (rehearsal.now + beat / 2 < until && awaitEvent(rehearsal, 'sent', beat, isLost) !== null) {
-    rehearsal.play([0, 0.35 * roundMs])
-    rehearsal.wait(beat / 4)
-    rehearsal.play(0.65 * roundMs)
+    rehearsal.play([0, 0.25 * roundMs])
+    rehearsal.wait(beat / 5)
+    rehearsal.play(0.75 * roundMs)
   }
 }

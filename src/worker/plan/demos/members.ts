@@ -12,7 +12,7 @@ import { NOT_FOUND, type PlanResult, type Rehearsal } from '../rehearsal.ts'
 import type { DemoScript } from '../script.ts'
 import { listEvents } from '../trace-search.ts'
 import { obstacleOf, requireSmallLimits } from '../writes.ts'
-import { awaitCatchUp, CATCH_UP_VIEW, showAppendCatchUp, showSnapshotCatchUp } from './catch-up.ts'
+import { awaitCatchUp, catchUpView, showAppendCatchUp, showSnapshotCatchUp } from './catch-up.ts'
 
 const CHANGE_VIEW: StepView = { stage: 'cluster', messages: ['ClientRequest', 'MsgApp', 'MsgAppResp'] }
 
@@ -179,14 +179,14 @@ function playRefusal(
 
 /** Starts a new member, and plays its catch-up in the Logs view. Returns false if it does not catch up. */
 function playJoin(rehearsal: Rehearsal, member: Name): boolean {
-  rehearsal.view = CATCH_UP_VIEW
+  rehearsal.view = catchUpView(member)
   rehearsal.wait(rehearsal.heartbeatMicros / 2)
   rehearsal.play(900)
   rehearsal.act({ kind: 'start', member })
   const transfer = awaitCatchUp(rehearsal, member)
   if (transfer === null) return false
   const { sent, leader } = transfer
-  rehearsal.play(1100, sent.at - 1)
+  rehearsal.play(800, sent.at - 1)
   rehearsal.play(2200, sent.arrivesAt)
   rehearsal.play(1000)
   rehearsal.endStep({ kind: 'add-join', member, leader, isSnapshot: sent.type === 'MsgSnap' })

@@ -48,7 +48,7 @@ function tryRejection(rehearsal: Rehearsal, team: Team, stale: Name, isForced: b
   rehearsal.endStep({ kind: 'vote-setup', stale })
   const vote = playCampaign(rehearsal, team, stale, isForced)
   if (vote?.reason !== 'stale-log') return NOT_FOUND
-  rehearsal.play(3000, vote.at + 0.85)
+  rehearsal.play(2600, vote.at + 0.85)
   rehearsal.endStep({
     kind: 'vote-effect',
     voter: vote.member,
@@ -112,7 +112,7 @@ function playWrites(rehearsal: Rehearsal, leader: Name, canCommit: boolean): Pla
  */
 function playCampaign(rehearsal: Rehearsal, team: Team, candidate: Name, isForced: boolean) {
   const { heartbeatMicros: beat, electionMicros: timeout } = rehearsal
-  rehearsal.view = { stage: 'logs', messages: VOTE_MESSAGES }
+  rehearsal.view = { stage: 'logs', messages: VOTE_MESSAGES, subject: candidate }
   crashLeader(rehearsal, team)
   rehearsal.act({ kind: 'restore-link', from: team.leader, to: candidate })
   const { length: since } = rehearsal.sim.trace

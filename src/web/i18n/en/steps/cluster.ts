@@ -23,7 +23,7 @@ export const clusterStepCaptions: StepCaptionTable<ClusterCaptionFacts> = {
   'election-vote': ({ member, term }) =>
     p`${b`${name(member)} starts term ${term} and asks for votes.`} Each member has one vote per term.`,
   'election-won': ({ member, votes, voters }) =>
-    p`${b`${name(member)} wins with ${votes} of ${voters} votes.`} Its heartbeats refill the timers.`,
+    p`${b`${votes} of ${voters} votes are enough: ${name(member)} leads.`} Its heartbeats refill the timers.`,
   'election-rule': ({ member, term }) =>
     p`${b`A majority of votes makes a leader.`} Any two majorities overlap, so only ${name(member)} can lead term ${term}.`,
   'election-what-if': () => p`What if two time out together?`,
@@ -57,9 +57,9 @@ export const clusterStepCaptions: StepCaptionTable<ClusterCaptionFacts> = {
   'commit-replicate': ({ leader }) =>
     p`${b`${name(leader)} sends each follower a copy.`} A follower saves it to disk, then acknowledges it.`,
   'commit-majority': ({ leader, acks, voters }) =>
-    p`${b`${acks} of ${voters} have acknowledged it.`} That is a majority, so ${name(leader)} commits.`,
+    p`${b`${acks} of ${voters} are a majority.`} ${name(leader)} commits the entry.`,
   'commit-reply': ({ leader }) =>
-    p`${b`${name(leader)} replies to you,`} and tells the followers that it is committed.`,
+    p`${b`${name(leader)} replies to you.`} Its next message tells the followers.`,
   'commit-rule': ({ leader, slow }) =>
     p`${b`An entry is committed once a majority has it on disk.`} ${slow.length > 0 ? p`${name(leader)} did not wait for ${formatList(slow)}.` : p`Here, that takes every voter.`}`,
   'commit-what-if': () => p`What if only a minority answers?`,

@@ -17,7 +17,7 @@ export const clusterStepCaptions: StepCaptionTable<ClusterCaptionFacts> = {
   'election-vote': ({ member, term }) =>
     p`${b`${name(member)}开启任期${term}，请求投票。`}每个成员在一个任期里只有一票。`,
   'election-won': ({ member, votes, voters }) =>
-    p`${b`${name(member)}以${voters}票中的${votes}票当选。`}它的心跳重置了大家的计时器。`,
+    p`${b`${voters}票中有${votes}票就够了，${name(member)}当选。`}它的心跳重置了大家的计时器。`,
   'election-rule': ({ member, term }) =>
     p`${b`得到多数票才能成为领导者。`}两个多数必有交集，所以任期${term}只有${name(member)}一个领导者。`,
   'election-what-if': () => p`如果两个成员同时超时呢？`,
@@ -46,7 +46,7 @@ export const clusterStepCaptions: StepCaptionTable<ClusterCaptionFacts> = {
     p`${b`${name(leader)}给每个跟随者发一份副本。`}跟随者先写入磁盘，再回复确认。`,
   'commit-majority': ({ leader, acks, voters }) =>
     p`${b`${voters}个成员中有${acks}个已确认。`}达到多数，${name(leader)}提交。`,
-  'commit-reply': ({ leader }) => p`${b`${name(leader)}回复你，`}并告诉跟随者条目已提交。`,
+  'commit-reply': ({ leader }) => p`${b`${name(leader)}回复你。`}它的下一条消息把提交通知给跟随者。`,
   'commit-rule': ({ leader, slow }) =>
     p`${b`多数成员写入磁盘，条目就提交了。`}${slow.length > 0 ? p`${name(leader)}没有等${slow.join('、')}。` : p`在这里，多数就是全部投票成员。`}`,
   'commit-what-if': () => p`如果只有少数成员回应呢？`,
