@@ -107,25 +107,17 @@ test('the first screen links to Learn, which leads to the first lesson', async (
   await expect(page.getByRole('tab')).toHaveCount(0)
 })
 
-test('with reduced motion, each step is a still frame that shows the word', async ({ page, site }) => {
+test('with reduced motion, each step is a still frame in which the word has its star', async ({
+  page,
+  site,
+}) => {
   const display = { ...TOUR_VIEWPORTS[0]!, theme: 'light', lang: 'en' } as const
-  const kinds: Readonly<Record<string, string>> = {
-    'tour-commit': 'entry',
-    'tour-elected': 'entry',
-    'tour-wal': 'wal-record',
-    'tour-read': 'db-row',
-  }
   const steps: string[] = []
   for await (const step of walkTour(page, site, 'jam', display)) {
     steps.push(step)
-    if (step in kinds)
-      await expect
-        .poll(() =>
-          page.evaluate(
-            `etcdscope.drawn().marks.filter(({ kind }) => kind === '${kinds[step]}').map(({ text }) => text).join()`,
-          ),
-        )
-        .toContain('jam')
+    // The first two steps end before the word is in any log.
+    if (steps.length > 2)
+      await expect(page.locator('main svg path[d^="M0.000 -1.000"]').first(), step).toBeVisible()
   }
   expect(steps).toHaveLength(13)
   await page.keyboard.press('ArrowLeft')

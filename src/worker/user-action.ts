@@ -3,7 +3,6 @@ import { err, ok } from '../base/result.ts'
 import type { Input } from '../model/input/input.ts'
 import { MAX_RUN_MICROS, posAtEndOfInstant, type Pos, type SimMicros } from '../model/position.ts'
 import type { WorkerRequest, WorkerResult } from '../model/protocol/messages.ts'
-import type { PlanGoal } from '../model/protocol/view/plan.ts'
 import type { Recording } from '../model/recording/recording.ts'
 import { appendInputs, findDemoAt, findFollowUps, truncateRunAt } from './branching.ts'
 import type { WorkerChunks } from './chunks.ts'
@@ -55,7 +54,7 @@ export class UserAction {
       request.kind === 'act'
         ? this.act(at, request.input)
         : request.kind === 'plan'
-          ? this.plan(at, request.goal)
+          ? this.plan(at, request)
           : this.line(at, request)
     if (this.isRecorded) return { result, reason: 'act' }
     if (run.recording !== before.recording) {
@@ -87,8 +86,8 @@ export class UserAction {
     return ok(run.sim.pos)
   }
 
-  /** Plans a goal and records its inputs. The playhead stays, and playback shows them. */
-  private plan(at: Pos, goal: PlanGoal): WorkerResult<'plan'> {
+  /** Plans a goal and records its inputs. Playback then shows them. */
+  private plan(at: Pos, { goal, skipsSteps = false }: WorkerRequest<'plan'>): WorkerResult<'plan'> {
     const { run } = this
     const { prefix, pos } = truncateRunAt(run, at)
     if ('member' in goal && !run.sim.members.some(({ name }) => name === goal.member))
@@ -111,7 +110,8 @@ export class UserAction {
     }
     // The page needs the pacing of the whole plan to decide how fast to play it.
     run.moveTo(posAtEndOfInstant(sim.pos.at + PACING_HORIZON))
-    run.moveTo({ at: pos.at, seq: pos.seq + inputs.filter((one) => one.pos.at === pos.at).length })
+    const start = { at: pos.at, seq: pos.seq + inputs.filter((one) => one.pos.at === pos.at).length }
+    run.moveTo((skipsSteps ? steps.at(-1)?.to : undefined) ?? start)
     return ok({ kind: 'planned', start: pos, steps, whatIf })
   }
 

@@ -80,8 +80,11 @@ export interface RunCommands {
   seek: { request: { to: SeekTarget; grain: SimMicros }; response: Pos }
   /** Applies a user action at `at`. Later inputs stay in the old branch. */
   act: { request: { at: Pos; input: Input }; response: Pos }
-  /** Like `act`, for an action made of several timed inputs. They count as one undo step. */
-  plan: { request: { at: Pos; goal: PlanGoal }; response: PlanOutcome }
+  /**
+   * Like `act`, for an action made of several timed inputs. They count as one undo step. With `skipsSteps`, the
+   * playhead goes to the end of the plan's steps.
+   */
+  plan: { request: { at: Pos; goal: PlanGoal; skipsSteps?: boolean }; response: PlanOutcome }
   /**
    * Runs one lab script line at `at` to completion in simulated time. With `watch`, it only applies the input and lets
    * the page play it.

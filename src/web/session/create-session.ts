@@ -110,7 +110,7 @@ export function createSession(options: SessionOptions): Session {
     ...createPlayheadMethods(frames, run, modes, player),
     frame: (nowMs) => frames.frame(nowMs),
     ...controls,
-    ...createPlannedActionMethods(store, run, modes, notices, player, requestPlan),
+    ...createPlannedActionMethods(store, modes, notices, player, requestPlan),
     ...createTourMethods(store, run, modes, player, requestPlan, () => navigation.resetRun()),
     ...navigation,
     ...viewMethods,

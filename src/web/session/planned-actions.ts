@@ -3,6 +3,7 @@ import type { StoreApi } from 'zustand/vanilla'
 import type { Name } from '../../model/name.ts'
 import type { Pos } from '../../model/position.ts'
 import type { PlanGoal, PlanObstacle, PlanOutcome, StorageAction } from '../../model/protocol/view/plan.ts'
+import type { RunCommands } from '../../model/protocol/messages.ts'
 import { MAX_PLAYGROUND_MEMBERS } from '../../model/recording/default-members.ts'
 import type { DemoId } from '../../model/steps/demos.ts'
 import type { CatalogTranslator } from '../i18n/catalog.ts'
@@ -42,7 +43,7 @@ export interface PlannedActionMethods {
 /** Has the worker plan a goal, by default at the playhead. Resolves to null if it fails, after showing why. */
 export type RequestPlan = (
   goal: PlanGoal,
-  at?: Pos,
+  getOptions?: () => Partial<Omit<RunCommands['plan']['request'], 'goal'>>,
 ) => Promise<Extract<PlanOutcome, { kind: 'planned' }> | null>
 
 export function createPlanRequester(
@@ -53,14 +54,14 @@ export function createPlanRequester(
   player: StepActor,
 ): RequestPlan {
   let latest: PlanGoal | null = null
-  return async (goal, at) => {
+  return async (goal, getOptions) => {
     const hasCaptions = goal.kind === 'demo' || goal.kind === 'tour'
     if (hasCaptions) {
       latest = goal
       player.send({ type: 'PLAN' })
     }
     const response = run.reportIfError(
-      await run.change(() => ({ kind: 'plan', at: at ?? frames.actionPos(), goal })),
+      await run.change(() => ({ kind: 'plan', at: frames.actionPos(), goal, ...getOptions?.() })),
     )
     if (hasCaptions && latest !== goal) return null
     const outcome = response.ok ? response.value : null
@@ -84,7 +85,6 @@ export function createPlanRequester(
 
 export function createPlannedActionMethods(
   store: StoreApi<AppState>,
-  run: WorkerRunManager,
   modes: UiModesActor,
   notices: NoticePublisher,
   player: StepActor,
@@ -93,18 +93,21 @@ export function createPlannedActionMethods(
   const isMotionReduced = (): boolean => store.getState().view.motion === 'reduced'
 
   const act = async (goal: PlanGoal): Promise<void> => {
-    const { steps = [] } = (await plan(goal)) ?? {}
-    const last = steps.at(-1)
-    if (last === undefined) return
     const { embed, lang } = store.getState().view
     // Going straight to the end would be a seek.
     if (embed?.lock === 'seek' || (goal.kind === 'storage' && !isMotionReduced()))
       modes.send({ type: 'PLAY' })
-    if (selectPlaybackMode(modes.getSnapshot()) === 'playing')
-      return player.send({ type: 'OPEN', sequence: { kind: 'action', steps } })
-    store.setState(({ view }) => ({ view: { ...view, ...(last.view && stepViewToViewState(last.view)) } }))
-    await run.settled()
-    await run.seek({ kind: 'pos', pos: last.to })
+    let skipsSteps = false
+    const outcome = await plan(goal, () => {
+      // This is decided last, because the caller may resume playback right after asking.
+      skipsSteps = selectPlaybackMode(modes.getSnapshot()) !== 'playing'
+      return { skipsSteps }
+    })
+    const steps = outcome?.steps ?? []
+    if (steps.length === 0) return
+    if (!skipsSteps) return player.send({ type: 'OPEN', sequence: { kind: 'action', steps } })
+    const shown = steps.at(-1)?.view
+    if (shown != null) store.setState(({ view }) => ({ view: { ...view, ...stepViewToViewState(shown) } }))
     const caption = steps.find((step) => step.caption !== null)?.caption
     if (caption != null) notices.show('info', partsToPlainText(formatStepCaption(caption, lang)))
   }
@@ -114,7 +117,7 @@ export function createPlannedActionMethods(
     player.send({ type: 'SPEED', speed: 'auto' })
     const outcome = await plan(
       { kind: 'demo', id, isWhatIf: at !== undefined, inside: store.getState().view.inside },
-      at,
+      at && (() => ({ at })),
     )
     if (outcome === null) return
     const { start, steps, whatIf } = outcome

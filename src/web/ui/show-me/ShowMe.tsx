@@ -34,7 +34,7 @@ export function ShowMeSheet() {
       <button
         type="button"
         className={styles.opener}
-        aria-haspopup="dialog"
+        aria-expanded={isOpen}
         aria-label={t('showMe.title')}
         onClick={() => setOpen(true)}
       >

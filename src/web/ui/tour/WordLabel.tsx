@@ -5,6 +5,7 @@ import { encodeUtf8 } from '../../../base/bytes.ts'
 import { termAtIndex } from '../../../model/explain/term-at-index.ts'
 import type { World } from '../../../model/protocol/view/world.ts'
 import { useT } from '../../i18n/use-t.ts'
+import { truncateText } from '../../renderer/text-width.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import type { ReaderWord } from '../../session/store/app-state.ts'
 import { selectWord } from '../../session/tour.ts'
@@ -12,6 +13,8 @@ import { useWorkerQuery } from '../kit/use-worker-query.ts'
 import styles from './WordLabel.module.css'
 
 const REFRESH_MS = 500
+/** The room for the word in pixels, with which the label stays in its box on the stage (`useReservedBoxes`). */
+const MAX_WORD_WIDTH = 70
 
 /** Counts the disks that hold the word that the reader wrote in the tour. Renders nothing without one. */
 export function WordLabel({ className = '' }: { readonly className?: string | undefined }) {
@@ -22,11 +25,12 @@ export function WordLabel({ className = '' }: { readonly className?: string | un
   )
   const isDeleted = useIsDeleted(word)
   if (word === null) return null
+  const shown = truncateText(word.key, MAX_WORD_WIDTH, 14)
   return (
     <p className={`${styles.label} ${className}`} data-word="">
       <Star size={14} fill="currentColor" aria-hidden />
       <span key={disks}>
-        {isDeleted ? t('deleted', { word: word.key }) : t('onDisks', { word: word.key, n: disks })}
+        {isDeleted ? t('deleted', { word: shown }) : t('onDisks', { word: shown, n: disks })}
       </span>
     </p>
   )
