@@ -29,11 +29,12 @@ export async function* walkTour(
   await page.goto(site)
   await page.waitForSelector('html[data-etcdscope=ready] body:not(:has(#poster))')
   await applyDisplaySettings(page, display)
-  for (let step = ''; step !== 'tour-end';) {
+  for (let step = ''; ;) {
     const strip = page.locator(`[data-tour-step]:not([data-tour-step="${step}"]):has([data-player=resting])`)
     step = (await strip.getAttribute('data-tour-step')) ?? ''
     await page.mouse.move(0, 0)
     yield step
+    if (step === 'tour-end') return
     const submit = page.locator('[data-tour-step] [type=submit]')
     if (step === 'tour-intro') await page.getByRole('textbox').fill(word)
     await ((await submit.count()) > 0 ? submit : page.locator('[aria-keyshortcuts=ArrowRight]')).click({

@@ -139,6 +139,63 @@ describe('navigation', () => {
     ])
   })
 
+  test.each([
+    ['an undo', () => driver.session.undo()],
+    ['an action', () => driver.session.act({ kind: 'crash', member: 'n5' })],
+  ])('%s while a demo is being planned ends it', async (_, interrupt) => {
+    driver = await driveSession()
+    await Promise.all([driver.session.playDemo('election'), interrupt()])
+    await driver.playFor(5 * FRAME_MS)
+    expect(selectDemo(player())).toBeNull()
+  })
+
+  test.each([
+    ['a fixed speed', () => driver.session.chooseSpeed(1)],
+    [
+      'another setting',
+      () => {
+        const { config, ...rest } = driver.session.recording()
+        return driver.session.load(
+          { ...rest, config: { ...config, electionMs: 3000 } },
+          driver.session.currentPos(),
+        )
+      },
+    ],
+  ])('%s ends a demo, whose captions would be wrong', async (_, change) => {
+    driver = await driveSession()
+    await driver.session.playDemo('election')
+    await driver.playFor(500)
+    await change()
+    await driver.playFor(FRAME_MS)
+    expect(selectDemo(player())).toBeNull()
+  })
+
+  test.each(['endDemo', 'playWhatIf'] as const)(
+    'a member is still replaced after a demo and %s',
+    async (method) => {
+      driver = await driveSession()
+      const { session } = driver
+      await session.removeMember('n5', { replace: true })
+      await driver.playFor(200)
+      await session.playDemo('heartbeats')
+      await session[method]()
+      await driver.playUntil(() => state().moment?.world.members.at(5)?.status === 'running')
+    },
+  )
+
+  test.each([
+    ['another page', () => driver.session.navigate({ page: 'learn' })],
+    ['skipping it', () => driver.session.skipTour()],
+  ])('%s cancels a tour that is starting', async (_, leave) => {
+    driver = await driveSession()
+    await Promise.all([driver.session.startTour(), leave()])
+    expect([state().view.isInTour, player().value, driver.session.recording()]).toEqual([
+      false,
+      'closed',
+      DEFAULT_RECORDING,
+    ])
+  })
+
   test('of two demos in quick succession, the later one plays', async () => {
     driver = await driveSession()
     await Promise.all([driver.session.playDemo('rejected-vote'), driver.session.playDemo('commit')])

@@ -47,6 +47,7 @@ export class UserAction {
             ? run.peek(request.at).validate(request.input)
             : null
     if (obstacle !== null) return { result: err(obstacle), reason: null }
+    const sentTo = run.sim.pos
     const { pos } = truncateRunAt(run, request.at)
     this.followUps = findFollowUps(before.recording, before.acts, pos)
     const at = this.endDemo(pos)
@@ -57,13 +58,18 @@ export class UserAction {
           ? this.plan(at, request)
           : this.line(at, request)
     if (this.isRecorded) return { result, reason: 'act' }
+    const hasMoved = result.ok && !('obstacle' in result.value)
+    // Without a reset, the frames continue from where they were.
+    const end = !hasMoved
+      ? sentTo
+      : run.sim.pos.at > pos.at || run.recording === before.recording
+        ? run.sim.pos
+        : pos
     if (run.recording !== before.recording) {
-      const end = run.sim.pos
       run.fork(pos, before.recording)
       run.moveTo(posAtEndOfInstant(before.reach))
-      run.moveTo(end.at > pos.at ? end : pos)
     }
-    const hasMoved = result.ok && !('obstacle' in result.value)
+    run.moveTo(end)
     return { result, reason: hasMoved ? 'seek' : null }
   }
 
@@ -89,7 +95,7 @@ export class UserAction {
   /** Plans a goal and records its inputs. Playback then shows them. */
   private plan(at: Pos, { goal, skipsSteps = false }: WorkerRequest<'plan'>): WorkerResult<'plan'> {
     const { run } = this
-    const { prefix, pos } = truncateRunAt(run, at)
+    const { prefix, pos } = truncateRunAt(run, goal.kind === 'demo' ? this.finishMemberChanges(at) : at)
     if ('member' in goal && !run.sim.members.some(({ name }) => name === goal.member))
       return err({ why: 'no-member', member: goal.member })
     const plan = this.planner.planGoal(run.sim.clone(), goal, this.followUps)
@@ -133,6 +139,19 @@ export class UserAction {
   private record(prefix: Recording, pos: Pos, demoEnd?: Pos): void {
     this.history.recordAction(prefix, pos, this.before, demoEnd)
     this.isRecorded = true
+  }
+
+  /**
+   * Records the follow-ups as part of the action that owes them, so that a demo's cleanup or what-if cannot drop them.
+   * Returns the position after them.
+   */
+  private finishMemberChanges(at: Pos): Pos {
+    const { run, followUps } = this
+    if (followUps.length === 0) return at
+    this.followUps = []
+    run.fork(at, truncateRunAt(run, at).prefix)
+    appendInputs(run, this.planner.planFollowUps(run.sim.clone(), followUps), this.chunks.line)
+    return run.sim.pos
   }
 
   /** Records the follow-ups again after they were discarded. Does not move the run. */

@@ -202,7 +202,9 @@ function PauseButton() {
 function DemoButton({ onRestart }: { readonly onRestart: () => void }) {
   const t = useT('showMe')
   const isPlaying = useStepSelector((now) => selectDemo(now)?.held === false)
+  const isLocked = useActionsLocked()
   if (isPlaying) return <PauseButton />
+  if (isLocked) return null
   return (
     <button
       type="button"

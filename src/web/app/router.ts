@@ -225,7 +225,7 @@ async function apply(
     else session.pause()
   }
   verifyLinkFingerprint(session, url)
-  if (view.isInTour) await session.startTour()
+  if (store.getState().view.isInTour) await session.startTour()
   else if (url.demo !== null && route.page === 'playground') {
     await session.playDemo(url.demo)
     if (!play) session.pause()

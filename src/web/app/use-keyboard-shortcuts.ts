@@ -23,7 +23,8 @@ export function useKeyboardShortcuts(onHelp: () => void): void {
   const clickedControl = useRef<Element | null>(null)
   const onKeyDown = useEffectEvent((event: KeyboardEvent): void => {
     if (event.defaultPrevented || event.altKey || inDialog(event.target) || isOverlayOpen()) return
-    if (event.ctrlKey || event.metaKey) return historyKey(event)
+    const { isInTour } = session.store.getState().view
+    if (event.ctrlKey || event.metaKey) return isInTour ? undefined : historyKey(event)
     if (isTextField(event.target) || handlesNavigationKey(event)) return
     if (event.key === 'e' || event.key === 'E') {
       const toggle = document.querySelector<HTMLElement>('[aria-keyshortcuts=e]')
@@ -37,7 +38,7 @@ export function useKeyboardShortcuts(onHelp: () => void): void {
       return storyAction()
     }
     // The tour has no panels or timeline, but it can be paused.
-    if (session.store.getState().view.isInTour && event.key !== ' ') return
+    if (isInTour && event.key !== ' ') return
     if (event.key === 't' && embed === null)
       return setTimelineOpen(session, document.querySelector('[data-timeline=open]') === null)
     if (event.key === 'l' && embed === null) return setPresentationMode(session, true)

@@ -49,5 +49,5 @@ function drawMembers({ width, height }: DOMRect): string {
     }),
   ]
   const marks = [...layout.positions].flatMap(([name, center]) => transformMarks(drawMember(name), center))
-  return marksToSvg(marks, size, (token) => `var(--${token})`, { minify: true })
+  return marksToSvg(marks, size, (token) => `var(--${token})`)
 }

@@ -1,5 +1,6 @@
 import type { CommandLineResult } from './run-controls.ts'
 import type { Session } from './session.ts'
+import type { EmbedSettings } from './store/app-state.ts'
 
 const LOCKED = { act: { why: 'act-locked' }, seek: { why: 'seek-locked' } } as const
 /** Result of a line that a lock prevented from running. */
@@ -35,6 +36,8 @@ export function withEmbedLocks(session: Session): Session {
     removeMember: (member, options) => act(() => session.removeMember(member, options)),
     actOnStorage: (action, member) => act(() => session.actOnStorage(action, member)),
     playDemo: (id) => act(() => session.playDemo(id)),
+    playWhatIf: () => act(() => session.playWhatIf()),
+    endDemo: () => act(() => session.endDemo()),
     setTraffic: (on) => act(() => session.setTraffic(on)),
     sendForm: () => act(() => session.sendForm()),
     runLine: (text, watch, typed) =>
@@ -48,4 +51,9 @@ export function withEmbedLocks(session: Session): Session {
     armTool: (tool) => (tool !== null && isLocked('act') ? undefined : session.armTool(tool)),
     setFormOpen: (writing) => (writing && isLocked('act') ? undefined : session.setFormOpen(writing)),
   }
+}
+
+/** Returns whether an embed's settings allow going from step to step. */
+export function allowsNavigation({ controls, lock }: EmbedSettings): boolean {
+  return controls !== 'none' && lock !== 'seek' && lock !== 'all'
 }

@@ -41,7 +41,12 @@ export function createTourMethods(
 ): TourMethods {
   const play = async (part: TourPart, earlier: readonly Step[]): Promise<void> => {
     const outcome = await requestPlan({ kind: 'tour', ...part })
-    if (outcome === null || !store.getState().view.isInTour) return end()
+    if (!store.getState().view.isInTour) return
+    if (outcome === null) {
+      end()
+      // The next visit tries again.
+      return setTourCompleted(false)
+    }
     const steps = [
       ...earlier.slice(0, -1),
       ...earlier.slice(-1).map((step) => cutAt(step, outcome.start)),
@@ -72,6 +77,7 @@ export function createTourMethods(
     store.setState(({ view }) => ({
       view: { ...view, ...ring, isInTour: false, detail: FULL_DETAIL_LEVEL, invited: true },
     }))
+    player.send({ type: 'CLOSE' })
   }
 
   let wasPlaying = false
@@ -81,6 +87,10 @@ export function createTourMethods(
     wasPlaying = isPlaying
     if (hasClosed) end()
   })
+  // The player may not be open yet.
+  store.subscribe(
+    ({ route }, before) => route.page !== before.route.page && route.page !== 'playground' && end(),
+  )
 
   return {
     startTour: async () => {
@@ -91,9 +101,10 @@ export function createTourMethods(
         view: { ...view, isInTour: true, detail: TOUR_DETAIL_LEVEL, word: null },
       }))
       await run.opened()
-      if (JSON.stringify(store.getState().run.recording) !== JSON.stringify(TOUR_RECORDING))
+      const isInTour = (): boolean => store.getState().view.isInTour
+      if (isInTour() && JSON.stringify(store.getState().run.recording) !== JSON.stringify(TOUR_RECORDING))
         await run.load(TOUR_RECORDING, TOUR_START_POS)
-      await play({ part: 'intro' }, [])
+      if (isInTour()) await play({ part: 'intro' }, [])
     },
     answerTour: async (typed) => {
       const now = player.getSnapshot()
@@ -103,7 +114,6 @@ export function createTourMethods(
       await play({ part: sequence.prompt, word }, sequence.steps)
     },
     skipTour: async () => {
-      player.send({ type: 'CLOSE' })
       end()
       if (store.getState().run.userActions.length === 0) await resetRun()
       else if (store.getState().view.motion === 'full') modes.send({ type: 'PLAY' })

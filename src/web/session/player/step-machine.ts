@@ -104,6 +104,9 @@ export const stepMachine = setup({
     endsInFreePlay: ({ context: { sequence }, context }) =>
       isAtLastStep(context) &&
       (sequence?.kind === 'action' || (sequence?.kind === 'tour' && sequence.prompt === null)),
+    /** At a fixed speed, a demo's captions could not be read. */
+    overridesDemo: ({ context, event }) =>
+      context.sequence?.kind === 'demo' && event.type === 'SPEED' && event.speed !== 'auto',
     hasPrompt: ({ context: { sequence } }) => sequence?.kind === 'tour' && sequence.prompt !== null,
     /** With reduced motion, every step is a still frame. */
     isMotionReduced: () => false,
@@ -135,7 +138,7 @@ export const stepMachine = setup({
     SHOW: { target: '.seeking', actions: 'open' },
     PLAN: '.planning',
     CLOSE: '.closed',
-    SPEED: { actions: 'applySpeed' },
+    SPEED: [{ guard: 'overridesDemo', target: '.closed', actions: 'applySpeed' }, { actions: 'applySpeed' }],
   },
   states: {
     closed: { entry: ['close', 'release'], on: { HURRY: { actions: 'applySpeed' } } },

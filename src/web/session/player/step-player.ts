@@ -12,7 +12,13 @@ import type { FramePlayer } from '../playback/frame-player.ts'
 import type { WorkerRunManager } from '../run-client.ts'
 import { keepAwake } from '../sleep.ts'
 import type { AppState } from '../store/app-state.ts'
-import { stepMachine, type ActiveStep, type StepActor, type StepMachineEvent } from './step-machine.ts'
+import {
+  stepMachine,
+  type ActiveStep,
+  type StepActor,
+  type StepMachineEvent,
+  type StepSequence,
+} from './step-machine.ts'
 import { timeBeats } from './step-timing.ts'
 import { stepToViewState } from './step-view.ts'
 
@@ -37,15 +43,22 @@ export function createStepPlayer(
     recording === null ||
     (loaded?.wanted === JSON.stringify(recording) && loaded.stored === storedRecording())
 
+  /** The sequence that was opened last, and the run that its steps belong to. */
+  let opened: { readonly sequence: StepSequence; readonly run: string } | null = null
+  const hasRunChanged = (): boolean => opened?.run !== identifyRun(store.getState())
+
   /** Stops the playhead and switches to a step's view. Resolves once its member is open, which would move the playhead. */
   const prepare = async (active: ActiveStep, signal: AbortSignal): Promise<void> => {
     const { sequence } = active
+    if (opened?.sequence !== sequence) opened = { sequence, run: identifyRun(store.getState()) }
     frames.direct({ until: frames.clock().at, holds: sequence.kind === 'story' ? 'inside' : 'motion' })
     // A story sets its view after it has started this move, and no state may change during a transition.
     await Promise.resolve()
     if (sequence.kind !== 'story' && !signal.aborted)
       store.setState(({ view }) => ({ view: { ...view, ...stepToViewState(active) } }))
     await run.settled()
+    // A story loads its own run if necessary.
+    if (sequence.kind === 'story') opened = { sequence, run: identifyRun(store.getState()) }
   }
 
   const moveTo = async ({ recording }: Step, to: Pos): Promise<void> => {
@@ -54,6 +67,7 @@ export function createStepPlayer(
       // Reload the run, so that stepping back also discards what was played after that point.
       await run.load(recording, pos)
       loaded = { wanted: JSON.stringify(recording), stored: storedRecording() }
+      opened &&= { ...opened, run: identifyRun(store.getState()) }
     } else if (!frames.jump(pos)) await run.seek({ kind: 'pos', pos })
     frames.seekPhase(to.at)
   }
@@ -63,13 +77,13 @@ export function createStepPlayer(
     // Playback resumes first, because an instant at which it stands paused is drawn already finished.
     modes.send({ type: end === 'to' ? 'PAUSE' : 'PLAY' })
     await prepare(active, signal)
-    if (!signal.aborted) await moveTo(active.step, active.step[end])
+    if (!signal.aborted && !hasRunChanged()) await moveTo(active.step, active.step[end])
   }
 
   const play = async (active: ActiveStep, signal: AbortSignal): Promise<boolean> => {
     const { sequence, step } = active
     await prepare(active, signal)
-    if (signal.aborted) return false
+    if (signal.aborted || hasRunChanged()) return false
     // A quiz answer may have switched runs or moved ahead since the previous step.
     if (
       !isLoaded(step.recording) ||
@@ -81,7 +95,8 @@ export function createStepPlayer(
     if (signal.aborted) return false
     if (sequence.kind === 'story') modes.send({ type: 'PLAY' })
     const dismissNotice = sequence.kind === 'action' ? announce(step) : () => undefined
-    const allowSleep = keepAwake()
+    // A script may be waiting for a story's step, but a demo that is out of view waits for its reader.
+    const allowSleep = sequence.kind === 'story' ? keepAwake() : () => undefined
     try {
       for (const index of step.beats.keys()) if (!(await playBeat(step, index, signal))) return false
       return true
@@ -94,14 +109,13 @@ export function createStepPlayer(
   /** Plays one beat in its allotted time. Resolves to false if the user acts or seeks out of it first. */
   const playBeat = async (step: Step, index: number, signal: AbortSignal): Promise<boolean> => {
     const until = step.beats[index]?.until ?? step.to.at
-    const inputs = identifyInputs(store.getState())
     let [last, elapsedMs, boost] = [frames.clock().at, 0, 0]
     const hasArrived = await new Promise<boolean>((resolve) => {
       const update = (): void => {
         const state = store.getState()
         const { at } = frames.clock()
         const hasLeft = Math.floor(at) < Math.floor(last) || Math.floor(at) > until
-        if (signal.aborted || hasLeft || identifyInputs(state) !== inputs) return finish(false)
+        if (signal.aborted || hasLeft || hasRunChanged()) return finish(false)
         if (at >= until) return finish(true)
         const viewMs = (time: number): number => frames.viewMs(time)
         if (boost > 0) elapsedMs += Math.max(0, viewMs(at) - viewMs(last)) / boost
@@ -142,12 +156,13 @@ export function createStepPlayer(
   }
 
   const watch = ({ sequence }: ActiveStep, send: (event: StepMachineEvent) => void): (() => void) => {
-    const [here, inputs] = [frames.pos(), identifyInputs(store.getState())]
+    const here = frames.pos()
     const isStory = sequence.kind === 'story'
-    const unsubscribe = store.subscribe((state) => {
+    if (hasRunChanged()) send({ type: 'CLOSE' })
+    const unsubscribe = store.subscribe(() => {
       // Opening a member may move the playhead within its instant.
       const hasMoved = isStory ? comparePos(frames.pos(), here) !== 0 : frames.pos().at !== here.at
-      if (hasMoved || identifyInputs(state) !== inputs) send({ type: 'CLOSE' })
+      if (hasMoved || hasRunChanged()) send({ type: 'CLOSE' })
     })
     const subscription = modes.subscribe((now) => {
       if (selectPlaybackMode(now) !== 'playing') return
@@ -185,12 +200,14 @@ export function createStepPlayer(
   )
 }
 
-/** Returns a key that changes with every action, undo and load, but not with a seek. */
-function identifyInputs({ run: { recording, userActions } }: AppState): string {
-  return JSON.stringify([
-    recording?.seed,
-    recording?.inputs.length,
-    recording?.inputs.at(-1)?.pos,
-    userActions.at(-1),
-  ])
+const runKeys = new WeakMap<Recording, string>()
+
+/** Returns a key that changes with every action, undo and setting, but not with a seek. */
+function identifyRun({ run: { recording, userActions } }: AppState): string {
+  if (recording === null) return ''
+  const { seed, config, inputs } = recording
+  const key =
+    runKeys.get(recording) ?? JSON.stringify([seed, config, inputs.length, inputs.at(-1), userActions.at(-1)])
+  runKeys.set(recording, key)
+  return key
 }

@@ -4,7 +4,7 @@ import { formatStepCaption } from '../../i18n/step-caption.ts'
 import { partsToPlainText } from '../../i18n/text-part.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { isAtLastStep } from '../../session/player/step-machine.ts'
-import { useApp, useSession, useStepSelector } from '../../session/session-context.tsx'
+import { useActionsLocked, useApp, useSession, useStepSelector } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { useWhyCard } from '../kit/why-context.tsx'
 import { StepStrip } from '../steps/StepStrip.tsx'
@@ -17,9 +17,10 @@ export function DemoStrip() {
   const why = useWhyCard()
   const context = useStepSelector((now) => now.context)
   const isEmbedded = useApp(({ view }) => view.embed !== null)
+  const isLocked = useActionsLocked()
   const { sequence, index } = context
   if (sequence?.kind !== 'demo') return null
-  const whatIf = isAtLastStep(context) ? sequence.whatIf : null
+  const whatIf = isAtLastStep(context) && !isLocked ? sequence.whatIf : null
   const event = sequence.steps[index]?.explains
   return (
     <StepStrip label={t('showMe.demo')}>

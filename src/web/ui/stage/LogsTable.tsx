@@ -60,7 +60,7 @@ export const LogsTable = memo(function LogsTable({
           })
     if (!isInteractive || kind === 'snapshot')
       return (
-        <span key={id} className={controls.srOnly}>
+        <span key={id} className={controls.srOnly} data-row={member.name} data-index={entry?.index}>
           {text}
         </span>
       )

@@ -4,7 +4,8 @@ import type { ReactNode } from 'react'
 import { formatStepCaption } from '../../i18n/step-caption.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { isAtLastStep } from '../../session/player/step-machine.ts'
-import { useSession, useStepSelector } from '../../session/session-context.tsx'
+import { allowsNavigation } from '../../session/embed-locks.ts'
+import { useApp, useSession, useStepSelector } from '../../session/session-context.tsx'
 import { splitCaption } from '../captions/split-caption.ts'
 import { RichText } from '../kit/RichText.tsx'
 import { BackButton, NextButton, ReplayButton } from './StepButtons.tsx'
@@ -27,6 +28,7 @@ export function StepStrip({
   const t = useT('guide')
   const { player } = useSession()
   const { context, value } = useStepSelector((now) => now)
+  const hasControls = useApp(({ view }) => view.embed === null || allowsNavigation(view.embed))
   const { sequence, index } = context
   const caption = sequence?.steps[index]?.caption
   if (sequence === null || caption == null) return null
@@ -49,32 +51,34 @@ export function StepStrip({
         </span>
       </p>
       {prompt && <div className={styles.prompt}>{prompt}</div>}
-      <div className={styles.controls}>
-        {/* A disabled button would lose the focus. */}
-        <BackButton
-          className={styles.arrow}
-          aria-disabled={index === 0}
-          onClick={() => player.send({ type: 'BACK' })}
-        />
-        <StepDots
-          steps={Array.from({ length: count }, (_, i) => ({
-            name: null,
-            go: i < sequence.steps.length ? () => player.send({ type: 'GO', index: i }) : null,
-          }))}
-          current={index}
-        />
-        <NextButton
-          className={`${styles.arrow} ${styles.next}`}
-          aria-label={t('next')}
-          title={t('next')}
-          aria-disabled={isLast}
-          onClick={() => !isLast && player.send({ type: 'NEXT' })}
-        >
-          <ArrowRight size="1.2em" aria-hidden />
-        </NextButton>
-        <ReplayButton className={styles.replay} onClick={() => player.send({ type: 'REPLAY' })} />
-        {children}
-      </div>
+      {hasControls && (
+        <div className={styles.controls}>
+          {/* A disabled button would lose the focus. */}
+          <BackButton
+            className={styles.arrow}
+            aria-disabled={index === 0}
+            onClick={() => player.send({ type: 'BACK' })}
+          />
+          <StepDots
+            steps={Array.from({ length: count }, (_, i) => ({
+              name: null,
+              go: i < sequence.steps.length ? () => player.send({ type: 'GO', index: i }) : null,
+            }))}
+            current={index}
+          />
+          <NextButton
+            className={`${styles.arrow} ${styles.next}`}
+            aria-label={t('next')}
+            title={t('next')}
+            aria-disabled={isLast}
+            onClick={() => !isLast && player.send({ type: 'NEXT' })}
+          >
+            <ArrowRight size="1.2em" aria-hidden />
+          </NextButton>
+          <ReplayButton className={styles.replay} onClick={() => player.send({ type: 'REPLAY' })} />
+          {children}
+        </div>
+      )}
     </section>
   )
 }

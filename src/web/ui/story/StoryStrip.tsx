@@ -4,7 +4,7 @@ import { useT } from '../../i18n/use-t.ts'
 import { isAwaitingQuizAnswer } from '../../session/machines/story-machine.ts'
 import { getStoryMode, getCurrentStoryStep } from '../../session/machines/story-state.ts'
 import { useApp, useSession, useStorySelector } from '../../session/session-context.tsx'
-import type { EmbedSettings } from '../../session/store/app-state.ts'
+import { allowsNavigation } from '../../session/embed-locks.ts'
 import { useMediaQuery } from '../kit/use-media.ts'
 import { StepDots } from '../steps/StepDots.tsx'
 import { CaptionExtras } from './CaptionExtras.tsx'
@@ -92,9 +92,4 @@ function StoryDots({ items }: { readonly items: readonly StoryNavItem[] }) {
       current={items.findIndex(({ isCurrent }) => isCurrent)}
     />
   )
-}
-
-/** Returns whether an embed's settings allow story navigation. */
-function allowsNavigation(embed: EmbedSettings): boolean {
-  return embed.controls !== 'none' && embed.lock !== 'seek' && embed.lock !== 'all'
 }

@@ -114,7 +114,7 @@ export async function* drawDemoVideoFrames(
     await session.loaded()
     session.player.send({ type: 'OPEN', sequence })
     for (let ms = 0; ; ms += frameMs) {
-      do await new Promise((resolve) => setTimeout(resolve))
+      do await nextTask()
       while (isPlayerBusy(session))
       await waitForLookAhead(session)
       const demo = selectDemo(session.player.getSnapshot())
@@ -126,11 +126,20 @@ export async function* drawDemoVideoFrames(
         progress: Math.min(1, ms / totalMs),
       }
       if (demo.held) return
+      // Hiding the tab pauses every session.
+      session.play()
       session.frame(ms)
     }
   } finally {
     session.dispose()
   }
+}
+
+/** Resolves after the pending microtasks. Unlike a timer, it is not slowed down in a hidden tab. */
+function nextTask(): Promise<unknown> {
+  const { port1, port2 } = new MessageChannel()
+  port2.postMessage(null)
+  return new Promise((resolve) => (port1.onmessage = resolve)).finally(() => port1.close())
 }
 
 /** Returns whether a session's step player is waiting for the worker. */
