@@ -71,6 +71,8 @@ function isTrue(obstacle: PlanObstacle, sim: Simulation): boolean {
       return voters.length === 1
     case 'no-spare-voter':
       return voters.length < 3
+    case 'joint':
+      return sim.cluster.joint
     case 'member-limit':
       return members.length >= 9
     case 'vote-check-off':

@@ -21,7 +21,9 @@ export type PlanGoal =
 
 /** Why a goal cannot be reached from the current state. */
 export type PlanObstacle =
-  | { readonly why: 'member-limit' | 'one-voter' | 'no-spare-voter' | 'vote-check-off' | 'not-found' }
+  | {
+      readonly why: 'member-limit' | 'one-voter' | 'no-spare-voter' | 'joint' | 'vote-check-off' | 'not-found'
+    }
   /** It would take too many writes, because the setting has the value `limit`. */
   | {
       readonly why: 'walSegmentBytes' | 'snapshotCount' | 'snapshotCatchUpEntries' | 'maxWals'

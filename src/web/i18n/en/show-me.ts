@@ -40,6 +40,7 @@ export const showMeTexts = {
     `The playground has room for ${p.max} members, so remove one before you add another.`,
   'one-voter': 'This takes at least two voting members, and this cluster has only one.',
   'no-spare-voter': 'This takes at least three voting members, so that a majority remains while one is down.',
+  joint: 'The cluster is in a joint configuration, and takes no other membership change until it leaves it.',
   'vote-check-off': 'No vote can be rejected for a stale log, because that rule is turned off in this run.',
   'majority-lost': (p: { members: readonly string[] }) =>
     `${formatList(p.members)} cannot start from ${pluralize(p.members.length, 'its', 'their')} data, and too few members are left to form a majority.`,

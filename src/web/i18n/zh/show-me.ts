@@ -38,6 +38,7 @@ export const showMeTexts: TranslatedCatalog<typeof en> = {
   'member-limit': (p) => `这里最多容纳 ${p.max} 个成员，请先移除一个再添加。`,
   'one-voter': '这至少需要两个投票成员，而这个集群只有一个。',
   'no-spare-voter': '这至少需要三个投票成员，这样一个宕机后剩下的仍然过半。',
+  joint: '集群正处于联合配置，退出之前不接受其他成员变更。',
   'vote-check-off': '这次运行关闭了投票时的日志检查，日志落后也不会被拒绝。',
   'majority-lost': (p) => `${p.members.join('、')} 的数据已无法用来启动，剩下的成员不过半。`,
   'write-rejected': (p) => `etcd 拒绝了你的写入：“${p.text}”。`,

@@ -43,7 +43,7 @@ const ANNOTATIONS = {
 /** Points at the part of the picture that a story or the tour introduces, and names it. Left out if there is no room. */
 export const annotationLayer: Layer = (frame, below) => {
   const { detail, glide, world, t } = frame
-  const isDemo = frame.demo?.id === 'heartbeats'
+  const isDemo = frame.demo?.id === 'heartbeats' && frame.draws('MsgHeartbeat')
   const target = isDemo ? 'timer' : (detail.explains ?? detail.named)
   if (target === null || !(target in ANNOTATIONS) || glide.share < 1) return []
   const [title = '', explanation = ''] = t(ANNOTATIONS[target as keyof typeof ANNOTATIONS]).split('\n')

@@ -10,9 +10,12 @@ export function formatClock(at: SimMicros): string {
   return hours === 0 ? clock : `${hours}:${clock}`
 }
 
-/** Formats a playback speed as `0.01×`, `0.5×` or `10×`, with two significant digits below 10. */
+/** Below this speed, a demo is dwelling on one instant. */
+const MIN_SHOWN_SPEED = 0.00001
+
+/** Formats a playback speed as `0.01×`, `0.5×` or `10×`, with two significant digits below 10. A standstill is `0×`. */
 export function formatPlaybackSpeed(speed: number): string {
-  return `${speed >= 10 ? Math.round(speed) : Number(speed.toPrecision(2))}×`
+  return `${speed >= 10 || speed < MIN_SHOWN_SPEED ? Math.round(speed) : Number(speed.toPrecision(2))}×`
 }
 
 /** Formats a simulated time for screen readers: `12.462 s`. */

@@ -20,12 +20,16 @@ export function showSnapshotCatchUp(rehearsal: Rehearsal): PlanResult {
   const crashed = crashFollower(rehearsal)
   if (crashed === null) return NOT_FOUND
   const { leader, member, next } = crashed
+  // For 30 s after it has sent a snapshot, a leader does not compact its log.
+  const sending = rehearsal.sim.member(leader).server?.snapshots.sending ?? []
+  rehearsal.wait(Math.max(0, ...sending.map(({ until }) => (until ?? 0) - rehearsal.now)))
+  rehearsal.play(300)
   const firstIndex = (): number => rehearsal.sim.member(leader).server?.node.storage.firstIndex() ?? 0
   // A gap of several entries is wide enough to be labeled.
   const obstacle = writeUntil(rehearsal, leader, () => firstIndex() > next + FEW_WRITES)
   if (obstacle !== null) return err(obstacle)
   rehearsal.wait(2 * rehearsal.heartbeatMicros)
-  rehearsal.play(2200)
+  rehearsal.play(2000)
   rehearsal.endStep({ kind: 'catch-up-setup', member })
   const transfer = restart(rehearsal, member)
   if (transfer?.sent.type !== 'MsgSnap') return NOT_FOUND

@@ -92,4 +92,7 @@ function playMissedHeartbeats(rehearsal: Rehearsal, team: Team, member: Name, un
     rehearsal.wait(beat / 5)
     rehearsal.play(0.75 * roundMs)
   }
+  // A leader with a slow clock has longer pauses.
+  rehearsal.wait(Math.max(0, until - beat / 2 - rehearsal.now))
+  rehearsal.play([0, MISSED_MS])
 }

@@ -47,7 +47,8 @@ function showAddMember(from: Rehearsal): PlanResult {
   rehearsal.endStep({ kind: 'add-configured', member, voters, quorum })
   if (!playJoin(rehearsal, member)) return NOT_FOUND
   rehearsal.endStep({ kind: 'add-rule', member, voters, quorum }, configured)
-  if (team.followers.length > 0) rehearsal.whatIf = { kind: 'add-what-if' }
+  if (team.followers.length > 0 && rehearsal.sim.config.strictReconfigCheck)
+    rehearsal.whatIf = { kind: 'add-what-if' }
   return ok(rehearsal)
 }
 
@@ -132,6 +133,7 @@ function beginWithDeadMember(rehearsal: Rehearsal): Name | null {
 }
 
 function playCrash(rehearsal: Rehearsal, members: readonly Name[]): void {
+  rehearsal.view = { stage: 'cluster', messages: [] }
   for (const member of members) rehearsal.act({ kind: 'crash', member })
   rehearsal.wait(rehearsal.heartbeatMicros)
   rehearsal.play(1500)
@@ -139,6 +141,7 @@ function playCrash(rehearsal: Rehearsal, members: readonly Name[]): void {
 
 /** Removes a member or, with null, adds one without starting it. Returns the first event of either outcome. */
 function requestChange(from: Rehearsal, removed: Name | null) {
+  from.view = CHANGE_VIEW
   from.wait(STEP_GAP_MICROS)
   const { length: since } = from.sim.trace
   const result =
@@ -158,9 +161,8 @@ function requestChange(from: Rehearsal, removed: Name | null) {
   }
 }
 
-/** Explains a failed change. A repair may cure an unhealthy cluster, so only other errors are obstacles. */
-function failureOf({ requests }: Rehearsal): PlanResult {
-  return err(obstacleOf(requests.at(-1)))
+function failureOf({ sim, requests }: Rehearsal): PlanResult {
+  return err(sim.cluster.joint ? { why: 'joint' } : obstacleOf(requests.at(-1)))
 }
 
 /** Plays the commit of a change, up to the moment at which the quorum has moved. */

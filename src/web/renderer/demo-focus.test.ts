@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest'
+
+import {
+  createHealthyTestWorld,
+  createTestFlight,
+  drawTestStage,
+  FIXTURE_TIME,
+} from '../../../tests/support/worlds.ts'
+import type { Flight } from '../../model/protocol/view/world.ts'
+import type { DemoOptions } from './input.ts'
+
+const LOGS = { notation: false, end: null, entry: null }
+const FLIGHTS = [
+  createTestFlight(1),
+  createTestFlight(2, { type: 'MsgVote', from: 'n1', to: 'n3' }),
+  createTestFlight(3, { type: 'MsgVote', from: 'n4', to: 'n5' }),
+]
+
+function drawIds(
+  demo: DemoOptions | null,
+  flights: readonly Flight[],
+  logs?: typeof LOGS,
+): readonly string[] {
+  return drawTestStage(createHealthyTestWorld(5), { demo, flights, logs }).marks.map(({ id }) => id)
+}
+
+test.each([undefined, LOGS])('a demo draws only the messages of its types and its subject', (logs) => {
+  const messagesOf = (demo: DemoOptions | null) =>
+    drawIds(demo, FLIGHTS, logs)
+      .filter((id) => /^message:\d$/.test(id))
+      .sort()
+  expect(messagesOf(null)).toEqual(['message:1', 'message:2', 'message:3'])
+  expect(messagesOf({ id: 'rejected-vote', messages: ['MsgVote'] })).toEqual(['message:2', 'message:3'])
+  expect(messagesOf({ id: 'rejected-vote', messages: ['MsgVote'], subject: 'n1' })).toEqual(['message:2'])
+})
+
+test('a heartbeat that is not drawn still refills the timer', () => {
+  const ids = drawIds({ id: 'commit', messages: [] }, [
+    createTestFlight(1, { arrivesAt: FIXTURE_TIME - 500 }),
+  ])
+  expect(ids).toContain('member:n1:timer:gain')
+  expect(ids).not.toContain('message:1')
+})
+
+test('in the demo of an election, the timers take the place of the logs', () => {
+  const ids = drawIds({ id: 'election', messages: [] }, [])
+  expect(ids).toContain('member:n1:timer:left')
+  expect(ids.filter((id) => id.startsWith('entry:'))).toEqual([])
+})
