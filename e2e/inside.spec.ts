@@ -110,6 +110,7 @@ forEachInputDevice(2, ({ press }) => {
       await press(button(page, topic))
       await expect(button(page, topic)).toHaveAttribute('aria-current', 'true')
       await expect(shownView(page)).toHaveAccessibleName('Inside n3')
+      await press(page.locator('[data-position]').last())
       await expectDrawn(page, kind).toContain(text)
     }
     await press(button(page, 'A commit'))
@@ -225,20 +226,21 @@ test('on a narrow stage, the keyboard reaches every client that is drawn', async
   await expect(clients.last()).toHaveAttribute('aria-expanded', 'true')
 })
 
-test('a lease expires, a purge deletes the first segment, and a torn write crashes the member', async ({
+test('a lease expires, the purge demo deletes the first segment, and a torn write crashes the member', async ({
   page,
   site,
 }) => {
   await open(page, site + INSIDE)
   await choose(page, 'Write with a short lease')
   await expectDrawn(page, 'db-row').toMatch(/lock.*lock/s)
-  await choose(page, 'Wait for the purge')
+  await button(page, 'A purge').click()
+  await page.locator('[data-position]').last().click()
   await expect.poll(() => page.evaluate(() => Number.parseFloat(etcdscope.state().at))).toBe(30)
   await advanceTime(page, 0.1)
   await expectDrawn(page, 'wal-segment').not.toContain('0000000000000000-0000000000000000.wal')
   await button(page, 'Crash during a write').click()
   await expect(button(page, 'Restart n2')).toBeVisible()
-  await expect(button(page, 'Wait for the purge')).toHaveAttribute('aria-disabled', 'true')
+  await expect(button(page, 'Crash during a write')).toHaveAttribute('aria-disabled', 'true')
 })
 
 test('limits that take too many writes are explained, with a way back to the defaults', async ({

@@ -1,4 +1,4 @@
-import { err, ok } from '../../../base/result.ts'
+import { err, ok, type Result } from '../../../base/result.ts'
 import { parseWalSegmentPath } from '../../../etcd/wal/segment-name.ts'
 import { listWalSegments } from '../../../etcd/wal/segments.ts'
 import type { TraceEventOf } from '../../../model/events/trace.ts'
@@ -9,7 +9,7 @@ import type { PlanObstacle } from '../../../model/protocol/view/plan.ts'
 import type { DemoId } from '../../../model/steps/demos.ts'
 import { NOT_FOUND, type PlanResult, type Rehearsal } from '../rehearsal.ts'
 import type { DemoScript } from '../script.ts'
-import { contactFor, MAX_WRITES, requireSmallLimits, sampleWrite, writeUntil } from '../writes.ts'
+import { MAX_WRITES, requireSmallLimits, sampleWrite, writeUntil } from '../writes.ts'
 import {
   endSetup,
   followWrite,
@@ -45,13 +45,13 @@ const NO_SNAPSHOTS = 100_000
 const SNAPSHOT_SHIFTS = [0, -2, -3, -4, 2, 4, 6]
 /** The value of a write that does not fit, as a share of the segment's size. */
 const OVERSIZE_SHARE = 0.75
-/** The writes after a snapshot, which a restart has to replay. */
-const WRITES_AFTER_SNAPSHOT = 3
 /** Real milliseconds for an fsync, a look at a full segment, the purge's countdown, and the db to catch up. */
 const [FSYNC_MS, FULL_MS, COUNTDOWN_MS, CATCH_UP_MS] = [300, 1000, 2200, 1500]
 /** Times to try a crash, and the delay that moves each try against the backend's commit interval. */
 const [CRASH_TRIES, CRASH_DELAY_MICROS]: readonly [number, SimMicros] = [8, 30_000]
-const CRASH_WRITE: ClientPutRequest = { verb: 'put', key: 'city', value: 'paris' }
+/** A faster disk leaves no moment between a write and its fsync. */
+const MIN_FSYNC_MICROS: SimMicros = 1000
+const CITY_WRITE: ClientPutRequest = { verb: 'put', key: 'city', value: 'paris' }
 
 const WAL = { focus: 'wal' } as const
 
@@ -168,21 +168,28 @@ function showOversizedWrite(rehearsal: Rehearsal, member: Name): PlanResult {
   if (!filled.ok) return filled
   if (rehearsal.now > before) endSetup(rehearsal, { kind: 'rotation-setup' })
   const value = 'x'.repeat(OVERSIZE_SHARE * rehearsal.sim.config.walSegmentBytes)
-  const cut = playUntilFull(rehearsal, member, 1, () => ({ ...CRASH_WRITE, value }))
+  const cut = playUntilFull(rehearsal, member, 1, () => ({ ...CITY_WRITE, value }))
   if (cut === undefined) return NOT_FOUND
   rehearsal.endStep({ kind: 'oversize-cause', member })
   playHold(rehearsal, cut.event, cut.delay + SHARES.named)
   rehearsal.endStep({ kind: 'rotation-effect', member })
   // The key gets a short value again.
-  const next = write(rehearsal, member, CRASH_WRITE)
+  const next = write(rehearsal, member, CITY_WRITE)
   if (!next.ok) return next
   playAppend(rehearsal, next.value)
   rehearsal.endStep({ kind: 'oversize-rule' })
   return ok(rehearsal)
 }
 
-function showSnapshot(from: Rehearsal, member: Name): PlanResult {
-  // The snapshot is moved by a few entries if the WAL would rotate around the same time.
+/** A rehearsal that has run through a snapshot and two more writes. */
+interface SnapshotRun {
+  readonly rehearsal: Rehearsal
+  readonly saved: TraceEventOf<'snapshot-saved'>
+  readonly later: readonly FollowedWrite[]
+}
+
+/** Writes through a snapshot, which is moved by a few entries if the WAL would rotate around the same time. */
+function writeThroughSnapshot(from: Rehearsal, member: Name): Result<SnapshotRun, PlanObstacle> {
   for (const shift of SNAPSHOT_SHIFTS) {
     const rehearsal = from.clone()
     if (shift !== 0) setSnapshotCount(rehearsal, Math.max(1, from.sim.config.snapshotCount + shift))
@@ -195,27 +202,32 @@ function showSnapshot(from: Rehearsal, member: Name): PlanResult {
       one.ok ? one.value : [],
     )
     const saved = find('snapshot-saved')
-    if (saved === undefined) return NOT_FOUND
-    if (find('wal-cut') !== undefined && shift !== SNAPSHOT_SHIFTS.at(-1)) continue
-    const { index } = saved
-    endSetup(rehearsal, { kind: 'snapshot-setup' }, saved.at - 1)
-    playHold(rehearsal, saved, SHARES.swept)
-    rehearsal.endStep({ kind: 'snapshot-cause', index })
-    playHold(rehearsal, saved, SHARES.saved)
-    rehearsal.endStep({ kind: 'snapshot-effect', member, index })
-    for (const appended of later) playAppend(rehearsal, appended)
-    rehearsal.endStep({ kind: 'snapshot-rule', index }, saved)
-    rehearsal.whatIf = { kind: 'snapshot-what-if', member }
-    return ok(rehearsal)
+    if (saved !== undefined && (find('wal-cut') === undefined || shift === SNAPSHOT_SHIFTS.at(-1)))
+      return ok({ rehearsal, saved, later })
   }
-  return NOT_FOUND
+  return err({ why: 'not-found' })
 }
 
-function showRestartFromSnapshot(rehearsal: Rehearsal, member: Name): PlanResult {
-  const filled = writeUntilBefore(rehearsal, member, 'snapshot-saved', 0)
-  if (!filled.ok) return filled
-  setSnapshotCount(rehearsal, NO_SNAPSHOTS)
-  for (let i = 0; i < WRITES_AFTER_SNAPSHOT; i++) write(rehearsal, member)
+function showSnapshot(from: Rehearsal, member: Name): PlanResult {
+  const run = writeThroughSnapshot(from, member)
+  if (!run.ok) return run
+  const { rehearsal, saved, later } = run.value
+  const { index } = saved
+  endSetup(rehearsal, { kind: 'snapshot-setup' }, saved.at - 1)
+  playHold(rehearsal, saved, SHARES.swept)
+  rehearsal.endStep({ kind: 'snapshot-cause', index })
+  playHold(rehearsal, saved, SHARES.saved)
+  rehearsal.endStep({ kind: 'snapshot-effect', member, index })
+  for (const appended of later) playAppend(rehearsal, appended)
+  rehearsal.endStep({ kind: 'snapshot-rule', index }, saved)
+  rehearsal.whatIf = { kind: 'snapshot-what-if', member }
+  return ok(rehearsal)
+}
+
+function showRestartFromSnapshot(from: Rehearsal, member: Name): PlanResult {
+  const run = writeThroughSnapshot(from, member)
+  if (!run.ok) return run
+  const { rehearsal } = run.value
   endSetup(rehearsal, { kind: 'restart-setup' })
   const { lost, replayed } = crashAndRestart(rehearsal, member)
   if (lost === undefined || replayed === undefined || replayed.last <= replayed.snapshot) return NOT_FOUND
@@ -338,7 +350,7 @@ function retrying(script: (rehearsal: Rehearsal, member: Name) => PlanResult): t
 
 /** Crashes a member after a write has succeeded, but before the backend commit that would put it in the db file. */
 function showRecovery(rehearsal: Rehearsal, member: Name): PlanResult {
-  const first = followWrite(rehearsal, member, CRASH_WRITE)
+  const first = followWrite(rehearsal, member, CITY_WRITE)
   if (!first.ok) return first
   const { index } = first.value.applied
   const { lost, replayed, find } = crashAndRestart(rehearsal, member)
@@ -348,14 +360,19 @@ function showRecovery(rehearsal: Rehearsal, member: Name): PlanResult {
   rehearsal.wait(2 * QUIET_MICROS)
   const applied = findApplied()
   if (applied === undefined || lost.last < index) return NOT_FOUND
-  rehearsal.view = { inside: member, focus: null, entry: index, messages: ['MsgProp', 'MsgApp'] }
+  rehearsal.view = {
+    inside: member,
+    focus: null,
+    entry: index,
+    messages: ['ClientRequest', 'ClientReply', 'MsgProp', 'MsgApp'],
+  }
   endSetup(rehearsal, { kind: 'recovery-setup', member }, lost.at - 1)
   playHold(rehearsal, lost, SHARES.crashed)
   rehearsal.endStep({ kind: 'recovery-crash', member, index })
   playHold(rehearsal, replayed, SHARES.recovered)
   rehearsal.endStep({ kind: 'recovery-restart', member })
   playHold(rehearsal, applied, SHARES.applied)
-  rehearsal.endStep({ kind: 'recovery-apply', member, index, key: CRASH_WRITE.key, value: CRASH_WRITE.value })
+  rehearsal.endStep({ kind: 'recovery-apply', member, index, key: CITY_WRITE.key, value: CITY_WRITE.value })
   // The row reaches the db file, and the other quadrants are no longer dimmed.
   rehearsal.play(CATCH_UP_MS)
   rehearsal.endStep({ kind: 'recovery-rule' }, replayed)
@@ -365,8 +382,10 @@ function showRecovery(rehearsal: Rehearsal, member: Name): PlanResult {
 
 function showCrashBeforeFsync(rehearsal: Rehearsal, member: Name): PlanResult {
   const isEntry = ({ last }: TraceEventOf<'written'>): boolean => last > 0
+  if (rehearsal.sim.member(member).fsyncMicros < MIN_FSYNC_MICROS)
+    rehearsal.act({ kind: 'slow-disk', member, micros: MIN_FSYNC_MICROS })
   const findBefore = recordEvents(rehearsal, member)
-  rehearsal.send(CRASH_WRITE, rehearsal.sim.leader()?.name ?? contactFor(rehearsal, member) ?? member)
+  rehearsal.send(CITY_WRITE, rehearsal.sim.leader()?.name ?? member)
   rehearsal.waitUntil(() => findBefore('written', isEntry) !== undefined, rehearsal.electionMicros)
   const written = findBefore('written', isEntry)
   const { lost, replayed } = crashAndRestart(rehearsal, member)

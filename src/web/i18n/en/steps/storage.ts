@@ -61,7 +61,7 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
   'snapshot-rule': ({ index }) =>
     p`${b`A restart replays only what follows the snapshot.`} It skips the entries up to ${index}.`,
   'snapshot-what-if': ({ member }) => p`What if ${memberTextPart(member)} restarts?`,
-  'restart-setup': () => b`First, a few writes follow a snapshot.`,
+  'restart-setup': () => b`First, two writes follow a snapshot.`,
   'restart-crash': ({ member }) => b`${memberTextPart(member)} crashes and loses the log in its memory.`,
   'restart-replay': ({ member, index }) =>
     p`${b`${memberTextPart(member)} restarts and replays the WAL.`} It begins after the snapshot at entry ${index}.`,
@@ -98,5 +98,5 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
   'unsynced-restart': ({ member, last }) =>
     p`${b`${memberTextPart(member)} restarts and replays the WAL.`} Its log now ends at entry ${last}.`,
   'unsynced-rule': ({ member, index }) =>
-    p`${b`A write counts only after its fsync.`} ${memberTextPart(member)} had not acknowledged entry ${index}, so no one relied on its copy.`,
+    p`${b`A write counts only after its fsync.`} ${memberTextPart(member)} had not acknowledged entry ${index} yet.`,
 }

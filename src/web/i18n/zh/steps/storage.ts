@@ -56,7 +56,7 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
     p`${b`${memberTextPart(member)} 用快照标记条目 ${index}。`}.snap 文件很小，里面没有键。`,
   'snapshot-rule': ({ index }) => p`${b`重启时只需重放快照之后的条目。`}条目 ${index} 及之前的都可以跳过。`,
   'snapshot-what-if': ({ member }) => p`如果 ${memberTextPart(member)} 重启呢？`,
-  'restart-setup': () => b`先生成快照，再写入几次。`,
+  'restart-setup': () => b`先生成快照，再写入两次。`,
   'restart-crash': ({ member }) => b`${memberTextPart(member)} 宕机，内存里的日志丢失。`,
   'restart-replay': ({ member, index }) =>
     p`${b`${memberTextPart(member)} 重启并重放 WAL。`}它从条目 ${index} 的快照之后开始。`,
@@ -85,5 +85,5 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
   'unsynced-restart': ({ member, last }) =>
     p`${b`${memberTextPart(member)} 重启并重放 WAL。`}日志只到条目 ${last}。`,
   'unsynced-rule': ({ member, index }) =>
-    p`${b`写入要等 fsync 之后才算数。`}${memberTextPart(member)} 还没确认条目 ${index}，所以没有谁依赖这份副本。`,
+    p`${b`写入要等 fsync 之后才算数。`}${memberTextPart(member)} 还没确认条目 ${index}。`,
 }
