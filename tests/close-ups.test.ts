@@ -3,10 +3,12 @@ import { describe, expect, test } from 'vitest'
 import { LANGS } from '../src/base/lang.ts'
 import { CLOSE_UPS, type CloseUp } from '../src/model/protocol/view/storage.ts'
 import { DEFAULT_RECORDING } from '../src/model/recording/default-recordings.ts'
+import type { DemoId } from '../src/model/steps/demos.ts'
 import { overlapArea, type Box } from '../src/web/renderer/geometry.ts'
 import { minInsideHeight } from '../src/web/renderer/inside/cutaway.ts'
 import { listDrawnItems, textBox, type Mark, type MarkItem } from '../src/web/renderer/mark.ts'
 import { drawCloseUp, STAGES } from './support/close-up-drawing.ts'
+import { demoGoal, openPlayground, performPlan } from './support/plans.ts'
 import { samplePlayback } from './support/playback-samples.ts'
 import { recordStorageScript } from './support/storage-script.ts'
 import { drawTestStage } from './support/worlds.ts'
@@ -114,3 +116,46 @@ describe.each(CLOSE_UPS)('the %s close-up', (focus) => {
         }
   })
 })
+
+/** For each step of a demo or its what-if, a text that is fully drawn at its end, and not yet at the previous step's. */
+const DEMO_RESULTS: readonly (readonly [DemoId, boolean, readonly (string | null)[]])[] = [
+  ['revision-history', false, ['rev 6', 'rev 7', 'rev 8', null]],
+  ['revision-history', true, ['rev 6', '×', 'rev 8', null]],
+  ['read-the-past', false, ['revision 9', 'read at 7', 'At revision 7', null]],
+  ['read-the-past', true, ['revision 9', 'compacted at 8', 'read at 7', null]],
+  ['compaction', false, ['rev 9', 'compacted at 9', null, null]],
+  ['compaction', true, ['db file: 57 kB', '11 of 14 pages free', 'db file: 20 kB', null]],
+  ['wal-rotation', false, ['20', '22', 'preallocated file', 'first entry: 0x17 = 23', '23']],
+  ['snapshot', false, ['18', null, 'snapshot', '20']],
+  ['purge', false, ['34', 'purging now · keep 3', 'deleted', null]],
+]
+
+// A script ends its steps at shares of a hold, which must match the close-ups' phases.
+test.each(DEMO_RESULTS)(
+  'each step of %s (what-if: %s) ends on its legible result',
+  (id, isWhatIf, results) => {
+    const { player, steps } = performPlan(openPlayground(), demoGoal(id, { isWhatIf }))
+    const drawn = steps.map(({ to, view }) => {
+      if (view === null || !('inside' in view) || view.focus === null) throw new Error('not a close-up')
+      const { inside, focus, key = null } = view
+      const [sample] = samplePlayback(player.recording, {
+        from: to.at,
+        to: to.at + 1,
+        stepMs: 1e6,
+        inside,
+        focus,
+      })
+      return [STAGES.desktop, STAGES.phone].flatMap((size) => {
+        const marks = drawCloseUp(sample!, focus, { size, key, demo: { id, messages: null } })
+        expect(findTextProblems(marks, { x: 0, y: 0, ...size })).toEqual([])
+        return marks.flatMap((mark) => (mark.kind === 'text' && mark.opacity > 0.95 ? mark.text : []))
+      })
+    })
+    expect(drawn).toHaveLength(results.length)
+    for (const [i, text] of results.entries()) {
+      if (text === null) continue
+      expect(drawn[i]).toContain(text)
+      expect(drawn[i - 1] ?? []).not.toContain(text)
+    }
+  },
+)

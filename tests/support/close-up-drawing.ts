@@ -1,6 +1,7 @@
 import type { Lang } from '../../src/base/lang.ts'
 import type { CloseUp } from '../../src/model/protocol/view/storage.ts'
 import { createCatalogTranslator } from '../../src/web/i18n/translator.ts'
+import type { DemoOptions } from '../../src/web/renderer/input.ts'
 import type { StageSize } from '../../src/web/renderer/layout-constraints.ts'
 import type { Mark } from '../../src/web/renderer/mark.ts'
 import { buildStageDrawing } from '../../src/web/renderer/stage-drawing.ts'
@@ -19,7 +20,13 @@ export const STAGES = {
 export function drawCloseUp(
   { storage, entries, ...sample }: PlaybackSample,
   focus: CloseUp,
-  { size, lang = 'en', isResting = false }: { size: StageSize; lang?: Lang; isResting?: boolean },
+  {
+    size,
+    lang = 'en',
+    isResting = false,
+    demo = null,
+    key = null,
+  }: { size: StageSize; lang?: Lang; isResting?: boolean; demo?: DemoOptions | null; key?: string | null },
 ): readonly Mark[] {
   const member = storage.at(-1)?.view.member ?? ''
   return buildStageDrawing(
@@ -29,7 +36,8 @@ export function drawCloseUp(
       reserved: [{ x: 8, y: 8, width: 256, height: 44 }],
       electionMicros: 1_000_000,
       isStill: isResting,
-      inside: { member, focus, half: null, entry: null, key: null, line: null },
+      demo,
+      inside: { member, focus, half: null, entry: null, key, line: null },
     },
     {
       ...sample,

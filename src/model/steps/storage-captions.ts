@@ -14,7 +14,7 @@ export interface StorageCaptionFacts {
   'read-cause': { readonly key: string; readonly revision: number }
   'read-effect': { readonly found: number }
   'read-rule': { readonly key: string; readonly value: string; readonly revision: number }
-  'read-what-if': { readonly revision: number }
+  'read-what-if': object
   'read-compact': { readonly revision: number; readonly old: string }
   'read-compacted-rule': { readonly revision: number }
   'compaction-setup': object
@@ -29,7 +29,7 @@ export interface StorageCaptionFacts {
   'rotation-setup': object
   'rotation-cause': object
   'rotation-effect': { readonly member: Name }
-  'rotation-name': { readonly seq: number; readonly index: number }
+  'rotation-name': { readonly seq: number; readonly index: number; readonly hex: string }
   'rotation-rule': object
   'rotation-what-if': object
   'oversize-cause': { readonly member: Name }

@@ -145,7 +145,7 @@ function showPastRead(rehearsal: Rehearsal, member: Name): PlanResult {
   playHold(rehearsal, read, SHARES.answered)
   rehearsal.endStep({ kind: 'read-effect', found: read.found })
   rehearsal.endStep({ kind: 'read-rule', key: KEY, value: HISTORY[0].value, revision }, read)
-  rehearsal.whatIf = { kind: 'read-what-if', revision }
+  rehearsal.whatIf = { kind: 'read-what-if' }
   return ok(rehearsal)
 }
 

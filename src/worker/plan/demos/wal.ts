@@ -131,7 +131,7 @@ function showRotation(rehearsal: Rehearsal, member: Name): PlanResult {
   rehearsal.endStep({ kind: 'rotation-effect', member })
   playHold(rehearsal, cut.event, cut.delay + SHARES.named)
   const { seq = 0, index = 0 } = parseWalSegmentPath(cut.event.path) ?? {}
-  rehearsal.endStep({ kind: 'rotation-name', seq, index })
+  rehearsal.endStep({ kind: 'rotation-name', seq, index, hex: index.toString(16) })
   const next = write(rehearsal, member)
   if (!next.ok) return next
   playAppend(rehearsal, next.value)
@@ -371,8 +371,11 @@ function showRecovery(rehearsal: Rehearsal, member: Name): PlanResult {
   rehearsal.endStep({ kind: 'recovery-crash', member, index })
   playHold(rehearsal, replayed, SHARES.recovered)
   rehearsal.endStep({ kind: 'recovery-restart', member })
-  playHold(rehearsal, applied, SHARES.applied)
-  rehearsal.endStep({ kind: 'recovery-apply', member, index, key: CITY_WRITE.key, value: CITY_WRITE.value })
+  // If the WAL also has the commit index, the restart itself applies the entry.
+  if (applied.at > replayed.at) {
+    playHold(rehearsal, applied, SHARES.applied)
+    rehearsal.endStep({ kind: 'recovery-apply', member, index, key: CITY_WRITE.key, value: CITY_WRITE.value })
+  }
   // The row reaches the db file, and the other quadrants are no longer dimmed.
   rehearsal.play(CATCH_UP_MS)
   rehearsal.endStep({ kind: 'recovery-rule' }, replayed)

@@ -24,7 +24,7 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
     p`${b`The last change before that is revision ${found}.`} Its row in the db has the value.`,
   'read-rule': ({ key, value, revision }) =>
     p`${b`At revision ${revision}, ${code(key)} was ${code(value)}.`} A read takes the last change at or before its revision.`,
-  'read-what-if': ({ revision }) => p`What if revision ${revision} is compacted?`,
+  'read-what-if': () => p`What if you compact first?`,
   'read-compact': ({ revision, old }) =>
     p`${b`etcd compacts at revision ${revision}.`} ${code(old)} was replaced by then, so it is deleted.`,
   'read-compacted-rule': ({ revision }) =>
@@ -45,8 +45,8 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
   'rotation-setup': () => b`First, writes fill the WAL until it must rotate.`,
   'rotation-cause': () => b`Entries fill the segment past its size limit.`,
   'rotation-effect': ({ member }) => b`${memberTextPart(member)} closes the segment and opens a new one.`,
-  'rotation-name': ({ seq, index }) =>
-    p`${b`The file’s name says where it starts.`} It is segment ${seq}, from entry ${index}, in hexadecimal.`,
+  'rotation-name': ({ seq, index, hex }) =>
+    p`${b`The file’s name says where it starts.`} Segment ${seq} begins at entry ${index}, or ${code(hex)} in hex.`,
   'rotation-rule': () =>
     p`${b`New entries go to the new segment.`} Rotation lets etcd delete old entries a file at a time.`,
   'rotation-what-if': () => p`What if a write does not fit?`,
@@ -89,8 +89,8 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
   'recovery-apply': ({ member, index, key, value }) =>
     p`${b`${memberTextPart(member)} applies entry ${index} again.`} ${code(key)} is ${code(value)} once more.`,
   'recovery-rule': () =>
-    p`${b`A write that is synced to the WAL survives a crash.`} The db can catch up later.`,
-  'recovery-what-if': () => p`What if it crashes before the fsync?`,
+    p`${b`A synced write survives a crash.`} The WAL has it, so the db can catch up later.`,
+  'recovery-what-if': () => p`What if the fsync is not done?`,
   'unsynced-append': ({ member, index }) =>
     p`${b`${memberTextPart(member)} appends entry ${index} to its WAL.`} The fsync is not done yet.`,
   'unsynced-crash': ({ index }) =>

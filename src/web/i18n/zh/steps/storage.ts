@@ -23,7 +23,7 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
   'read-effect': ({ found }) => p`${b`在那之前的最后一次改动是修订号 ${found}。`}值就在 db 的这一行里。`,
   'read-rule': ({ key, value, revision }) =>
     p`${b`在修订号 ${revision}，${code(key)} 是 ${code(value)}。`}读取总是取该修订号及之前的最后一次改动。`,
-  'read-what-if': ({ revision }) => p`如果修订号 ${revision} 被压缩了呢？`,
+  'read-what-if': () => p`如果先压缩历史呢？`,
   'read-compact': ({ revision, old }) =>
     p`${b`etcd 把历史压缩到修订号 ${revision}。`}${code(old)} 那时已被取代，于是被删除。`,
   'read-compacted-rule': ({ revision }) =>
@@ -43,8 +43,8 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
   'rotation-setup': () => b`先不断写入，直到 WAL 需要切分。`,
   'rotation-cause': () => b`条目不断追加，当前段超过了大小上限。`,
   'rotation-effect': ({ member }) => b`${memberTextPart(member)} 关闭这一段，新开一段。`,
-  'rotation-name': ({ seq, index }) =>
-    p`${b`文件名标明它的起点。`}序号 ${seq}，从条目 ${index} 开始，用十六进制表示。`,
+  'rotation-name': ({ seq, index, hex }) =>
+    p`${b`文件名标明它的起点。`}序号 ${seq}，从条目 ${index} 开始，十六进制写作 ${code(hex)}。`,
   'rotation-rule': () => p`${b`新条目写入新的段。`}切分之后，旧条目就能按文件整个删除。`,
   'rotation-what-if': () => p`如果一次写入装不下呢？`,
   'oversize-cause': ({ member }) =>
@@ -78,7 +78,7 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
   'recovery-apply': ({ member, index, key, value }) =>
     p`${b`${memberTextPart(member)} 重新应用条目 ${index}。`}${code(key)} 又是 ${code(value)} 了。`,
   'recovery-rule': () => p`${b`写入只要在 WAL 落盘，宕机也不会丢。`}db 可以之后再追上。`,
-  'recovery-what-if': () => p`如果在 fsync 之前宕机呢？`,
+  'recovery-what-if': () => p`如果 fsync 还没完成呢？`,
   'unsynced-append': ({ member, index }) =>
     p`${b`${memberTextPart(member)} 把条目 ${index} 追加到 WAL。`}fsync 还没完成。`,
   'unsynced-crash': ({ index }) => p`${b`断电了，条目 ${index} 随之消失。`}它还没写上磁盘。`,

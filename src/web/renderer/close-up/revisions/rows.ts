@@ -141,7 +141,8 @@ export function foldMarks(fold: LivePiece<'fold'>, picture: Picture): readonly M
   const { frame, regions, all } = picture
   const { removed, progress } = findFoldedDeletions(picture)
   const closed = easeCubicInOut(findPhase(picture, 'close')?.progress ?? 1)
-  const n = Math.round(pose.level - removed * progress * (1 - closed))
+  const left = pose.level - removed * progress * (1 - closed)
+  const n = Math.round(left)
   const box = { ...boxAround(ORIGIN, pose.width, pose.height), x: 6 - pose.width / 2, width: pose.width - 6 }
   const d = boxPath(box, CORNER)
   const highlight = Math.max(
@@ -173,7 +174,10 @@ export function foldMarks(fold: LivePiece<'fold'>, picture: Picture): readonly M
     const fallen = clamp(2 * progress - i / count)
     return fallMarks([card(`${id}:falling:${i}`, 0)], at, fallen, clamp(8 * fallen))
   })
-  return [...falling, ...placeMarks(stack, fold)]
+  return [
+    ...falling,
+    ...placeMarks(removed > 0 ? transformMarks(stack, { ...ORIGIN, opacity: clamp(left) }) : stack, fold),
+  ]
 }
 
 /** Returns how many of the folded rows a compaction under way deletes, and how far they have fallen. */
