@@ -72,7 +72,7 @@ for (const [lesson, after] of sampleDiagonal(0, LESSONS)) {
   })
 }
 
-test('the step bar has different colors for the earlier, current and later steps', async ({ page, site }) => {
+test('the dots have different colors for the earlier, current and later steps', async ({ page, site }) => {
   await page.goto(`${site}#lesson=votes&step=2&motion=reduced`)
   await waitForStep(page)
   const colors = await page
