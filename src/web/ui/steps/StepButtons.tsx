@@ -41,7 +41,7 @@ export function NextButton({ className = '', ...props }: Props) {
 export function ReplayButton({ className = '', ...props }: Props) {
   const t = useT('guide')
   return (
-    <button type="button" className={`${controls.button} ${className}`} {...props}>
+    <button type="button" className={`${controls.button} ${className}`} aria-label={t('replay')} {...props}>
       <RotateCcw size={15} aria-hidden />
       <span>{t('replay')}</span>
     </button>

@@ -2,23 +2,18 @@ import { getStoryTitle } from '../../i18n/story-texts.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { hasLayer } from '../../../model/protocol/view/layers.ts'
 import { isAwaitingQuizAnswer, type StoryMachineState } from '../../session/machines/story-machine.ts'
-import {
-  getOfferedQuizQuestionId,
-  computeNextStoryPosition,
-  getStoryMoment,
-} from '../../session/machines/story-state.ts'
+import { getOfferedQuizQuestionId, computeNextStoryPosition } from '../../session/machines/story-state.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import type { Guide } from '../../../model/story/guide.ts'
 import { VERIFIED_RELEASES_BY_STORY } from '../../../model/story/verified-releases.ts'
 import { storyRefToPageName, pageNameToStoryRef } from '../../../model/story/source.ts'
 import controls from '../kit/controls.module.css'
-import { ReplayButton } from '../steps/StepButtons.tsx'
 import { CaptionFigure } from './CaptionFigure.tsx'
 import { askRandomQuestion } from './story-navigation.ts'
 import { FollowUpQuestionsButton } from './FollowUpsButton.tsx'
 import styles from './StoryStrip.module.css'
 
-/** Content next to a story caption: its figure and the step's extra actions, such as replay and follow-up questions. */
+/** Content next to a story caption: its figure and the step's extra actions, such as follow-up questions. */
 export function CaptionExtras({
   now,
   guide,
@@ -28,19 +23,17 @@ export function CaptionExtras({
 }) {
   const t = useT('guide')
   const session = useSession()
-  const isMotionReduced = useApp(({ view }) => view.motion === 'reduced')
   const isEmbedded = useApp(({ view }) => view.embed !== null)
   // The figure uses colors and terms that the simplified lessons have not introduced.
   const hasFigure = useApp(({ view }) => hasLayer(view.detail, 'menu'))
   const { context } = now
-  const { source, story, answer, replied, randomQuestion } = context
+  const { source, story, randomQuestion } = context
   if (source === null || story === null || !now.matches('here')) return null
   const isEnd = randomQuestion === null && computeNextStoryPosition(context) === null
   const versions = isEnd ? VERIFIED_RELEASES_BY_STORY[storyRefToPageName(source)] : undefined
   const exercise = isEnd
     ? story.next.map(pageNameToStoryRef).find(({ kind }) => kind === 'exercise')
     : undefined
-  const wasPlayed = (answer !== null || replied !== null) && getStoryMoment(context).from !== null
   return (
     <div className={styles.extras}>
       {exercise === undefined && hasFigure && <CaptionFigure context={context} />}
@@ -49,9 +42,6 @@ export function CaptionExtras({
       )}
       {!isEmbedded && !isAwaitingQuizAnswer(now) && (
         <div className={styles.more}>
-          {wasPlayed && !isMotionReduced && !isEnd && (
-            <ReplayButton onClick={() => session.story.send({ type: 'REPLAY' })} />
-          )}
           <FollowUpQuestionsButton context={context} />
           {isEnd && getOfferedQuizQuestionId(context) !== null && (
             <button

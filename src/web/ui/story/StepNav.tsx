@@ -12,11 +12,11 @@ import { REQUIRED_QUIZ_STREAK } from '../../questions/question-ids.ts'
 import { isBugCatalog, type StoryUrlRef } from '../../../model/story/source.ts'
 import controls from '../kit/controls.module.css'
 import { isOverlayOpen } from '../kit/overlay.ts'
-import { BackButton, NextButton } from '../steps/StepButtons.tsx'
+import { BackButton, NextButton, ReplayButton } from '../steps/StepButtons.tsx'
 import { findNextStory, goToPreviousStep, goToNextStep, findPreviousStory } from './story-navigation.ts'
 import styles from './StoryStrip.module.css'
 
-/** Back and Next buttons of a story. Next keeps its position through all steps and into the following story. */
+/** Back, Next and Replay buttons of a story. Next keeps its position through all steps and into the following story. */
 export function StoryStepNav({
   now,
   source,
@@ -53,6 +53,8 @@ export function StoryStepNav({
   const parent = session.storyParent()?.(t.lang)
   const startsOver = isEmbedded && isLast && !hasSummary && parent === undefined
   const replays = clip !== undefined && now.matches('here') && isAtClipEnd(now.context, clip)
+  const isMotionReduced = useApp(({ view }) => view.motion === 'reduced')
+  const canReplay = now.can({ type: 'REPLAY' }) && !isMotionReduced
   const first = clip?.first ?? 0
   const count = Math.min(story?.steps.length ?? 0, (clip?.last ?? Infinity) + 1) - first
   const goOn = (): void => {
@@ -102,6 +104,13 @@ export function StoryStepNav({
         {label}
         {label === t('next') && <ArrowRight size={22} strokeWidth={2.2} aria-hidden="true" />}
       </NextButton>
+      {!isEmbedded && (
+        <ReplayButton
+          className={styles.replay}
+          aria-disabled={!canReplay}
+          onClick={() => canReplay && session.story.send({ type: 'REPLAY' })}
+        />
+      )}
       {isEmbedded && count > 1 && (
         <span
           className={styles.counter}
