@@ -96,24 +96,31 @@ forEachInputDevice(1, ({ name, press, pick }) => {
   })
 })
 
-forEachInputDevice(2, ({ press }) => {
+forEachInputDevice(2, ({ name, press }) => {
   test('Show me opens the leader for each storage event, and returns to the cluster for the others', async ({
     page,
     site,
   }) => {
     await page.goto(site + STILL)
+    // A phone lists the demos in a sheet, whose button then names the current one.
+    const sheet = page.getByRole('button', { name: /^Show me/ })
+    const start = async (topic: string): Promise<void> => {
+      if (name === 'by touch') await press(sheet)
+      await press(button(page, topic))
+      if (name === 'by touch') await expect(sheet).toContainText(topic)
+      else await expect(button(page, topic)).toHaveAttribute('aria-current', 'true')
+    }
     for (const [topic, kind, text] of [
       ['Revision history', 'db-row', 'delhi'],
       ['WAL rotation', 'wal-segment', '0000000000000002-'],
       ['A snapshot', 'snapshot', '.snap'],
     ] as const) {
-      await press(button(page, topic))
-      await expect(button(page, topic)).toHaveAttribute('aria-current', 'true')
+      await start(topic)
       await expect(shownView(page)).toHaveAccessibleName('Inside n3')
-      await press(page.locator('[data-position]').last())
+      await page.locator('[data-position]').last().dispatchEvent('click')
       await expectDrawn(page, kind).toContain(text)
     }
-    await press(button(page, 'A commit'))
+    await start('Heartbeats')
     await expect(shownView(page)).toHaveText('Cluster')
   })
 })
