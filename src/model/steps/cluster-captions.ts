@@ -6,7 +6,7 @@ export interface ClusterCaptionFacts {
   'heartbeats-missed': { readonly member: Name }
   'heartbeats-resumed': { readonly member: Name }
   'heartbeats-rule': { readonly leader: Name }
-  'heartbeats-what-if': { readonly member: Name }
+  'heartbeats-what-if': object
   'heartbeats-timeout': { readonly member: Name }
   'heartbeats-timeout-rule': { readonly leader: Name; readonly isIgnored: boolean }
   'election-crash': { readonly leader: Name }

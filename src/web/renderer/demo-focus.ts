@@ -4,7 +4,7 @@ import type { Flight, World } from '../../model/protocol/view/world.ts'
 import type { StageOptions } from './input.ts'
 
 const MESSAGE_SCALE = 1.3
-const MIN_ENLARGED_WIDTH = 640
+const NARROW_STAGE_WIDTH = 640
 
 /** Returns whether the election timers are the subject, and so fill the discs. */
 export function isAboutTimers({ demo, logs, inside }: StageOptions): boolean {
@@ -16,9 +16,13 @@ export function isAboutLastEntries({ demo }: StageOptions): boolean {
   return demo?.id === 'commit' || demo?.id === 'rejected-vote'
 }
 
+export function isNarrowStage({ size }: StageOptions): boolean {
+  return size.width < NARROW_STAGE_WIDTH
+}
+
 /** Returns the scale of a message's glyph. A demo draws few, so they can be larger unless the stage is narrow. */
-export function messageScale({ demo, size }: StageOptions): number {
-  return demo?.messages == null || size.width < MIN_ENLARGED_WIDTH ? 1 : MESSAGE_SCALE
+export function messageScale(options: StageOptions): number {
+  return options.demo?.messages == null || isNarrowStage(options) ? 1 : MESSAGE_SCALE
 }
 
 /** Returns whether a message belongs in the picture. Outside a demo, all do. */

@@ -1,5 +1,6 @@
 import type { AnnotatedPart, CalloutTarget } from '../../../model/protocol/view/layers.ts'
 import { isRemovedMember, type MemberView } from '../../../model/protocol/view/world.ts'
+import { isNarrowStage } from '../demo-focus.ts'
 import { crownBox } from '../disc.ts'
 import type { Frame, Layer } from '../frame.ts'
 import {
@@ -43,7 +44,8 @@ const ANNOTATIONS = {
 /** Points at the part of the picture that a story or the tour introduces, and names it. Left out if there is no room. */
 export const annotationLayer: Layer = (frame, below) => {
   const { detail, glide, world, t } = frame
-  const isDemo = frame.demo?.id === 'heartbeats' && frame.draws('MsgHeartbeat')
+  // On a narrow stage, the label would lie in the heartbeats' way.
+  const isDemo = frame.demo?.id === 'heartbeats' && frame.draws('MsgHeartbeat') && !isNarrowStage(frame)
   const target = isDemo ? 'timer' : (detail.explains ?? detail.named)
   if (target === null || !(target in ANNOTATIONS) || glide.share < 1) return []
   const [title = '', explanation = ''] = t(ANNOTATIONS[target as keyof typeof ANNOTATIONS]).split('\n')

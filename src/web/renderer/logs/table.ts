@@ -48,6 +48,12 @@ export interface VisibleSpan extends Pick<Span, 'first' | 'last' | 'isFold'> {
 
 /** The preferred and minimum widths of a column, in multiples of the minimum font size. */
 const PITCH = { labeled: 8, notation: 5.4, narrow: 4, narrowNotation: 3, min: 1.7 }
+/** The most columns of full width that the rows are divided into. */
+const MAX_COLUMNS = {
+  labeled: { wide: 7, narrow: Infinity },
+  notation: { wide: 12, narrow: Infinity },
+  demo: { wide: 4.8, narrow: 3.2 },
+}
 /** In the paper's notation, logs of up to this length are shown whole, as in its Figure 7. */
 const UNFOLDED_LENGTH = 16
 /** The window glides through this many of the latest changes. Only fast playback has more under way. */
@@ -160,6 +166,10 @@ function describeColumns(
   const pitch = isNarrow
     ? PITCH[notation ? 'narrowNotation' : 'narrow']
     : PITCH[notation ? 'notation' : 'labeled']
+  const maxColumns =
+    MAX_COLUMNS[notation ? 'notation' : isAboutLastEntries(frame) ? 'demo' : 'labeled'][
+      isNarrow ? 'narrow' : 'wide'
+    ]
   const selected = options?.entry?.index ?? 0
   const longest = Math.max(0, ...logs.map(({ last }) => last.index))
   const pins = [
@@ -173,10 +183,7 @@ function describeColumns(
     pins: options?.end == null ? pins : [],
     end: options?.end ?? null,
     width: cells.width,
-    pitch: Math.max(
-      pitch * minFontSize,
-      isNarrow ? 0 : cells.width / (notation ? 12 : isAboutLastEntries(frame) ? 4.8 : 7),
-    ),
+    pitch: Math.max(pitch * minFontSize, cells.width / maxColumns),
     minPitch: PITCH.min * minFontSize,
     unfoldedLength: notation ? UNFOLDED_LENGTH : 0,
     isThin: (index) => {

@@ -32,7 +32,7 @@ export function showHeartbeats(rehearsal: Rehearsal): PlanResult {
   if (received === null || hasTimedOut) return NOT_FOUND
   rehearsal.endStep({ kind: 'heartbeats-resumed', member })
   rehearsal.endStep({ kind: 'heartbeats-rule', leader }, received)
-  rehearsal.whatIf = { kind: 'heartbeats-what-if', member }
+  rehearsal.whatIf = { kind: 'heartbeats-what-if' }
   return ok(rehearsal)
 }
 

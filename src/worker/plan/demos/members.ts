@@ -14,6 +14,7 @@ import { listEvents } from '../trace-search.ts'
 import { obstacleOf, requireSmallLimits } from '../writes.ts'
 import { awaitCatchUp, catchUpView, showAppendCatchUp, showSnapshotCatchUp } from './catch-up.ts'
 
+const QUIET_VIEW: StepView = { stage: 'cluster', messages: [] }
 const CHANGE_VIEW: StepView = { stage: 'cluster', messages: ['ClientRequest', 'MsgApp', 'MsgAppResp'] }
 
 export const MEMBER_DEMOS: Readonly<Record<DemoId<'members'>, DemoScript>> = {
@@ -43,6 +44,7 @@ function showAddMember(from: Rehearsal): PlanResult {
   const { subject: member, voters, quorum } = configured
   rehearsal.play(3400, configured.at - 1)
   rehearsal.endStep({ kind: 'add-request', member })
+  rehearsal.view = QUIET_VIEW
   playQuorumChange(rehearsal, configured)
   rehearsal.endStep({ kind: 'add-configured', member, voters, quorum })
   if (!playJoin(rehearsal, member)) return NOT_FOUND
@@ -107,6 +109,7 @@ function showAddFirst(from: Rehearsal): PlanResult {
   const { subject: member, voters, quorum } = configured
   rehearsal.play(2600, configured.at - 1)
   rehearsal.endStep({ kind: 'add-first-request', member, dead })
+  rehearsal.view = QUIET_VIEW
   playQuorumChange(rehearsal, configured)
   rehearsal.endStep({ kind: 'add-configured', member, voters, quorum })
   const up = rehearsal.voters.filter(({ status }) => status === 'running').length
@@ -133,7 +136,7 @@ function beginWithDeadMember(rehearsal: Rehearsal): Name | null {
 }
 
 function playCrash(rehearsal: Rehearsal, members: readonly Name[]): void {
-  rehearsal.view = { stage: 'cluster', messages: [] }
+  rehearsal.view = QUIET_VIEW
   for (const member of members) rehearsal.act({ kind: 'crash', member })
   rehearsal.wait(rehearsal.heartbeatMicros)
   rehearsal.play(1500)

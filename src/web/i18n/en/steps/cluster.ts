@@ -11,7 +11,7 @@ export const clusterStepCaptions: StepCaptionTable<ClusterCaptionFacts> = {
     p`${b`One gets through in time.`} ${name(member)}’s timer is full again.`,
   'heartbeats-rule': ({ leader }) =>
     p`${b`Heartbeats prevent elections.`} As long as they arrive, no timer runs out, and ${name(leader)} stays the leader.`,
-  'heartbeats-what-if': ({ member }) => p`What if none reached ${name(member)} again?`,
+  'heartbeats-what-if': () => p`What if none gets through?`,
   'heartbeats-timeout': ({ member }) =>
     p`${b`${name(member)} times out.`} It assumes that the leader is gone, and asks for votes.`,
   'heartbeats-timeout-rule': ({ leader, isIgnored }) =>
@@ -62,7 +62,7 @@ export const clusterStepCaptions: StepCaptionTable<ClusterCaptionFacts> = {
     p`${b`${name(leader)} replies to you.`} Its next message tells the followers.`,
   'commit-rule': ({ leader, slow }) =>
     p`${b`An entry is committed once a majority has it on disk.`} ${slow.length > 0 ? p`${name(leader)} did not wait for ${formatList(slow)}.` : p`Here, that takes every voter.`}`,
-  'commit-what-if': () => p`What if only a minority answers?`,
+  'commit-what-if': () => p`What if too few answer?`,
   'minority-setup': ({ up, voters }) => p`${b`First, only ${up} of ${voters} stay up.`} Can a write commit?`,
   'minority-acks': ({ leader, acks, quorum }) =>
     p`${b`The count stops at ${acks}, and ${name(leader)} needs ${quorum}.`} The commit index does not move.`,
@@ -76,7 +76,7 @@ export const clusterStepCaptions: StepCaptionTable<ClusterCaptionFacts> = {
     p`${b`${name(member)} starts with an empty log.`} ${isSnapshot ? p`${name(leader)} sends it a snapshot of its db.` : p`${name(leader)} sends it every entry so far.`}`,
   'add-rule': ({ member, voters, quorum }) =>
     p`${b`A member is added first, and catches up afterward.`} With ${name(member)}, a commit now needs ${quorum} of ${voters}.`,
-  'add-what-if': () => p`What if too few members are up?`,
+  'add-what-if': () => p`What if too few are up?`,
   'refused-setup': ({ members }) =>
     p`${b`First, ${formatList(members)} ${members.length > 1 ? 'crash' : 'crashes'}.`} Can you add a member?`,
   'refused-request': ({ leader, member }) =>
@@ -90,7 +90,7 @@ export const clusterStepCaptions: StepCaptionTable<ClusterCaptionFacts> = {
     p`${b`Then add ${name(member)}.`} There are ${voters} voters again, with a quorum of ${quorum}.`,
   'replace-rule': ({ dead }) =>
     p`${b`Remove first, then add.`} Until it is removed, ${name(dead)} counts as a voter but cannot vote.`,
-  'replace-what-if': () => p`What if you add before you remove?`,
+  'replace-what-if': () => p`What if you add first?`,
   'add-first-request': ({ member, dead }) =>
     p`${b`You add ${name(member)} first.`} ${name(dead)} still counts as a voter.`,
   'add-first-rule': ({ member, up, quorum }) =>
@@ -102,7 +102,7 @@ export const clusterStepCaptions: StepCaptionTable<ClusterCaptionFacts> = {
     p`${b`${name(leader)} sends a snapshot of its db instead.`} It replaces ${name(member)}’s db and log.`,
   'catch-up-rule': ({ member, index }) =>
     p`${b`A snapshot replaces entries that are gone.`} ${name(member)} has jumped to index ${index} without replaying them.`,
-  'catch-up-what-if': () => p`What if it missed only two writes?`,
+  'catch-up-what-if': () => p`What if it missed only two?`,
   'few-setup': ({ member }) => p`${b`First, ${name(member)} misses two writes.`} How will it catch up?`,
   'few-restart': ({ member, leader, next }) =>
     p`${b`${name(member)} is back and needs entry ${next}.`} ${name(leader)} still has it.`,

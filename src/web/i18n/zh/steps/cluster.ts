@@ -8,7 +8,7 @@ export const clusterStepCaptions: StepCaptionTable<ClusterCaptionFacts> = {
   'heartbeats-resumed': ({ member }) => p`${b`一次心跳及时赶到。`}${name(member)}的计时器又满了。`,
   'heartbeats-rule': ({ leader }) =>
     p`${b`心跳阻止选举。`}只要心跳不断，计时器就不会走完，${name(leader)}就一直是领导者。`,
-  'heartbeats-what-if': ({ member }) => p`如果${name(member)}再也收不到心跳呢？`,
+  'heartbeats-what-if': () => p`如果心跳一直到不了呢？`,
   'heartbeats-timeout': ({ member }) => p`${b`${name(member)}超时了。`}它认为领导者已经不在，于是请求投票。`,
   'heartbeats-timeout-rule': ({ leader, isIgnored }) =>
     p`${b`收不到心跳，跟随者就会发起选举。`}${isIgnored ? p`这里${name(leader)}仍然在位，所以请求被忽略了。` : p`它分不清是链路断了还是领导者宕机了。`}`,
