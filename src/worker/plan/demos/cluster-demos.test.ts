@@ -138,6 +138,11 @@ describe('the demos about Raft and membership', () => {
     expect(kindsIn('catch-up')).not.toContain('snapshot-sent')
   })
 
+  it('a member that is added first starts after the held frame', () => {
+    const { player } = performPlan(openPlayground(), demoGoal('replace-member', { isWhatIf: true }))
+    expect(player.sim.member('n6').status).toBe('running')
+  })
+
   it('a member that is already dead is the one to be replaced', () => {
     const from = openPlayground(undefined, [{ kind: 'crash', member: 'n1' }])
     const { player, events } = performPlan(from, demoGoal('replace-member'))

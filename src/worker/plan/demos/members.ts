@@ -114,6 +114,9 @@ function showAddFirst(from: Rehearsal): PlanResult {
   rehearsal.endStep({ kind: 'add-configured', member, voters, quorum })
   const up = rehearsal.voters.filter(({ status }) => status === 'running').length
   rehearsal.endStep({ kind: 'add-first-rule', member, up, quorum }, configured)
+  // The member starts after the held frame, so that the cluster is not left without its margin.
+  rehearsal.wait(rehearsal.heartbeatMicros / 10)
+  rehearsal.act({ kind: 'start', member })
   return ok(rehearsal)
 }
 
