@@ -65,7 +65,7 @@ function showRefusedMember(from: Rehearsal): PlanResult {
     crashed.endStep({ kind: 'refused-setup', members })
     const { rehearsal, rejected } = requestChange(crashed, null)
     if (rejected === undefined) continue
-    playRefusal(rehearsal, rejected)
+    playRejection(rehearsal, rejected)
     rehearsal.endStep({ kind: 'refused-rule' }, rejected)
     return ok(rehearsal)
   }
@@ -101,7 +101,7 @@ function showAddFirst(from: Rehearsal): PlanResult {
   if (dead === null) return NOT_FOUND
   const { rehearsal, configured, rejected } = requestChange(from, null)
   if (rejected !== undefined) {
-    playRefusal(rehearsal, rejected)
+    playRejection(rehearsal, rejected)
     rehearsal.endStep({ kind: 'replace-rule', dead }, rejected)
     return ok(rehearsal)
   }
@@ -176,7 +176,7 @@ function playQuorumChange(rehearsal: Rehearsal, { at }: TraceEventOf<'configured
   rehearsal.play(2600, at + rehearsal.heartbeatMicros / 20)
 }
 
-function playRefusal(
+function playRejection(
   rehearsal: Rehearsal,
   { at, member, subject }: TraceEventOf<'member-change-rejected'>,
 ): void {

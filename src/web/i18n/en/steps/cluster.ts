@@ -85,9 +85,9 @@ export const clusterStepCaptions: StepCaptionTable<ClusterCaptionFacts> = {
     p`${b`etcd refuses a change that puts the quorum at risk.`} A new member counts before it can vote.`,
   'replace-setup': ({ dead }) => p`${b`${name(dead)} is down for good.`} How do you replace it?`,
   'replace-remove': ({ dead, voters, quorum }) =>
-    p`${b`First, remove ${name(dead)}.`} That leaves ${voters} voters, with a quorum of ${quorum}.`,
+    p`${b`First, remove ${name(dead)}.`} That leaves ${voters} voters, and the quorum is ${quorum}.`,
   'replace-add': ({ member, voters, quorum }) =>
-    p`${b`Then add ${name(member)}.`} There are ${voters} voters again, with a quorum of ${quorum}.`,
+    p`${b`Then add ${name(member)}.`} There are ${voters} voters again, and the quorum is ${quorum}.`,
   'replace-rule': ({ dead }) =>
     p`${b`Remove first, then add.`} Until it is removed, ${name(dead)} counts as a voter but cannot vote.`,
   'replace-what-if': () => p`What if you add first?`,

@@ -19,7 +19,7 @@ export const clusterStepCaptions: StepCaptionTable<ClusterCaptionFacts> = {
   'election-won': ({ member, votes, voters }) =>
     p`${b`${voters}票中有${votes}票就够了，${name(member)}当选。`}它的心跳重置了大家的计时器。`,
   'election-rule': ({ member, term }) =>
-    p`${b`得到多数票才能成为领导者。`}两个多数必有交集，所以任期${term}只有${name(member)}一个领导者。`,
+    p`${b`得到过半选票才能成为领导者。`}两组过半的成员必有交集，所以任期${term}只有${name(member)}一个领导者。`,
   'election-what-if': () => p`如果两个成员同时超时呢？`,
   'split-crash': ({ leader }) => p`${b`${name(leader)}宕机。`}这一次，两个选举计时器同时走完。`,
   'split-votes': ({ first, second }) =>
@@ -38,22 +38,22 @@ export const clusterStepCaptions: StepCaptionTable<ClusterCaptionFacts> = {
   'vote-what-if': ({ stale }) => p`如果${name(stale)}没有落后呢？`,
   'granted-setup': ({ member }) => p`${b`这次${name(member)}收到了两次写入。`}它能得到选票吗？`,
   'granted-effect': ({ voter, member }) => p`${b`${name(voter)}同意了。`}${name(member)}的日志不比它的旧。`,
-  'granted-won': ({ member, term }) => p`${b`多数成员投给了${name(member)}。`}它成为任期${term}的领导者。`,
+  'granted-won': ({ member, term }) => p`${b`过半成员投给了${name(member)}。`}它成为任期${term}的领导者。`,
   'granted-rule': () => p`${b`日志足够新才能当选。`}所以新领导者一定拥有所有已提交的条目。`,
   'commit-append': ({ leader, index }) =>
     p`${b`${name(leader)}把你的写入追加为条目${index}。`}它还没有提交。`,
   'commit-replicate': ({ leader }) =>
     p`${b`${name(leader)}给每个跟随者发一份副本。`}跟随者先写入磁盘，再回复确认。`,
   'commit-majority': ({ leader, acks, voters }) =>
-    p`${b`${voters}个成员中有${acks}个已确认。`}达到多数，${name(leader)}提交。`,
+    p`${b`${voters}个成员中有${acks}个已确认。`}已经过半，${name(leader)}提交。`,
   'commit-reply': ({ leader }) => p`${b`${name(leader)}回复你。`}它的下一条消息把提交通知给跟随者。`,
   'commit-rule': ({ leader, slow }) =>
-    p`${b`多数成员写入磁盘，条目就提交了。`}${slow.length > 0 ? p`${name(leader)}没有等${slow.join('、')}。` : p`在这里，多数就是全部投票成员。`}`,
-  'commit-what-if': () => p`如果只有少数成员回应呢？`,
+    p`${b`过半成员写入磁盘，条目就提交了。`}${slow.length > 0 ? p`${name(leader)}没有等${slow.join('、')}。` : p`在这里，过半就是全部投票成员。`}`,
+  'commit-what-if': () => p`如果只有少数成员响应呢？`,
   'minority-setup': ({ up, voters }) => p`${b`先让${voters}个成员只剩${up}个。`}写入还能提交吗？`,
   'minority-acks': ({ leader, acks, quorum }) =>
     p`${b`确认数停在${acks}，而${name(leader)}需要${quorum}个。`}提交索引没有前进。`,
-  'minority-rule': ({ index }) => p`${b`没有多数，就无法提交。`}条目${index}留在日志里，你收不到回复。`,
+  'minority-rule': ({ index }) => p`${b`不过半，就无法提交。`}条目${index}留在日志里，你收不到回复。`,
   'add-request': ({ member }) => p`${b`你请求领导者添加${name(member)}。`}这次变更像普通写入一样被复制。`,
   'add-configured': ({ member, voters, quorum }) =>
     p`${b`有${voters}个投票成员，法定人数是${quorum}。`}${name(member)}还没启动，就已经算在内了。`,
