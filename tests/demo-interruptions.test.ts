@@ -94,7 +94,7 @@ function isTrue(obstacle: PlanObstacle, sim: Simulation): boolean {
 
 /** Returns a fault of the reader's own, which must outlast the demo. */
 function randomFault(rng: Rng, names: readonly string[]): Input {
-  const [one = '', other = ''] = [rng.pick(names), rng.pick(names)]
+  const [one, other] = [rng.pick(names), rng.pick(names)]
   return rng.pick<Input>([
     { kind: 'crash', member: one },
     { kind: 'pause', member: one },

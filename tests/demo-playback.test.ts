@@ -108,6 +108,18 @@ describe('navigation', () => {
     expect([selectDemo(player()), state().view.demo, session.clock().tempo]).toEqual([null, null, 1])
   })
 
+  test('a pause during a fast-forward keeps the demo', async () => {
+    driver = await driveSession()
+    const { session } = driver
+    await session.playDemo('purge')
+    await driver.playUntil(() => session.playhead() > 20_000_000)
+    session.pause()
+    await driver.playFor(500)
+    session.play()
+    await driver.playUntil(() => driver.isDemoHeld())
+    expect(Math.floor(session.clock().at)).toBe(30_000_000)
+  })
+
   test('with reduced motion, each step is a still frame that waits for Next', async () => {
     driver = await driveSession({ view: { motion: 'reduced' }, play: false })
     await driver.session.playDemo('rejected-vote')
@@ -150,7 +162,7 @@ describe('navigation', () => {
   })
 
   test.each([
-    ['a fixed speed', () => driver.session.chooseSpeed(1)],
+    ['a fixed speed', () => Promise.resolve(driver.session.chooseSpeed(1))],
     [
       'another setting',
       () => {
@@ -184,7 +196,7 @@ describe('navigation', () => {
   )
 
   test.each([
-    ['another page', () => driver.session.navigate({ page: 'learn' })],
+    ['another page', () => Promise.resolve(driver.session.navigate({ page: 'learn' }))],
     ['skipping it', () => driver.session.skipTour()],
   ])('%s cancels a tour that is starting', async (_, leave) => {
     driver = await driveSession()

@@ -27,7 +27,8 @@ const browser = await chromium.launch({
   executablePath: await findBrowser(console.log),
   args: [...BROWSER_ARGS, '--force-color-profile=srgb'],
 })
-const [frames, delay] = [[], []]
+const frames = []
+const delay = []
 for (const id of DEMOS) {
   const page = await browser.newPage({ viewport: VIEWPORT })
   await page.clock.install({ time: 0 })

@@ -57,7 +57,7 @@ function plainText(text: string): RichTextPart {
  * Formats the value `name` from the run. `first` is true at the start of a sentence. A missing value is shown as
  * `{name}`, so that tests can detect it.
  */
-export function captionValueParts(
+function captionValueParts(
   name: string,
   values: CaptionValues,
   lang: Lang,

@@ -14,12 +14,15 @@ import { selectIsTrafficOn } from './store/traffic.ts'
 import { LEARN_ROUTE } from './route.ts'
 
 let session: Session
-let playUntil: SessionDriver['playUntil']
+let driver: SessionDriver
 afterEach(() => session.dispose())
 
 async function open(options: Partial<SessionOptions> = {}): Promise<void> {
-  ;({ session, playUntil } = await driveSession(options))
+  driver = await driveSession(options)
+  session = driver.session
 }
+
+const playUntil = (isDone: () => boolean): Promise<number> => driver.playUntil(isDone)
 
 const state = () => session.store.getState()
 const statusOf = (name: string) => state().moment?.world.members.find((one) => one.name === name)?.status

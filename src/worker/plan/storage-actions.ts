@@ -6,7 +6,8 @@ import type { CloseUp } from '../../model/protocol/view/storage.ts'
 import type { SimRequest } from '../../sim/cluster/client.ts'
 import { IDLE_MS, NOT_FOUND, type PlanResult, type Rehearsal } from './rehearsal.ts'
 import type { Script } from './script.ts'
-import { BURST_MICROS, call, contactFor, gapAfter, obstacleOf, sampleWrite, watchEvents } from './writes.ts'
+import { recordEvents } from './trace-search.ts'
+import { BURST_MICROS, call, contactFor, gapAfter, obstacleOf, sampleWrite } from './writes.ts'
 
 /** The time that an event's consequences get at the automatic pace, or its lead-in after fast-forwarding. */
 const MARGIN_MICROS: SimMicros = 60_000
@@ -77,7 +78,7 @@ function showLease(rehearsal: Rehearsal, member: Name): PlanResult {
 function fillPage(rehearsal: Rehearsal, member: Name): PlanResult {
   const contact = contactFor(rehearsal, member) ?? member
   const ownKey = `doc${(rehearsal.sim.member(member).server?.kv.rev ?? 0) % 10}`
-  const findSplit = watchEvents(rehearsal, member, ({ kind }) => kind === 'leaf-split')
+  const find = recordEvents(rehearsal, member)
   // The writes go together, so that one backend commit splits the leaf.
   const sent = ['a', 'b', 'c', 'd', 'e', 'f'].map((letter, i) =>
     rehearsal.send(
@@ -89,9 +90,9 @@ function fillPage(rehearsal: Rehearsal, member: Name): PlanResult {
   rehearsal.waitUntil(() => last()?.state !== 'waiting', rehearsal.electionMicros)
   if (last()?.state !== 'ok') return err(obstacleOf(last()))
   const replied = rehearsal.now
-  rehearsal.waitUntil(() => findSplit() !== null, rehearsal.electionMicros)
-  const split = findSplit()
-  if (split === null) return NOT_FOUND
+  rehearsal.waitUntil(() => find('leaf-split') !== undefined, rehearsal.electionMicros)
+  const split = find('leaf-split')
+  if (split === undefined) return NOT_FOUND
   // The close-up has nothing to show while the writes replicate. A snapshot may commit them before the last reply.
   rehearsal.play([0, IDLE_MS], Math.min(replied, split.at - 1))
   return end(rehearsal)

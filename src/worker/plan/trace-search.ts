@@ -1,4 +1,5 @@
 import type { TraceEvent, TraceEventKind, TraceEventOf } from '../../model/events/trace.ts'
+import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { Rehearsal } from './rehearsal.ts'
 
@@ -20,6 +21,20 @@ export function awaitEvent<K extends TraceEventKind>(
 ): TraceEventOf<K> | null {
   const found = rehearsal.waitForEvent((event) => isOfKind(event, kind) && matches(event), limit)
   return found !== null && isOfKind(found, kind) ? found : null
+}
+
+/** Finds the first event of a kind. */
+export type EventFinder = <K extends TraceEventKind>(
+  kind: K,
+  matches?: (event: TraceEventOf<K>) => boolean,
+) => TraceEventOf<K> | undefined
+
+/** Returns a function that searches the events of `member` that happen after this call. */
+export function recordEvents(rehearsal: Rehearsal, member: Name): EventFinder {
+  const since = rehearsal.sim.trace.length
+  const isOwn = (event: TraceEvent): boolean => 'member' in event && event.member === member
+  return (kind, matches) =>
+    listEvents(rehearsal, kind, since).find((event) => isOwn(event) && (matches?.(event) ?? true))
 }
 
 function isOfKind<K extends TraceEventKind>(event: TraceEvent, kind: K): event is TraceEventOf<K> {

@@ -1,4 +1,3 @@
-import type { TraceEvent } from '../../model/events/trace.ts'
 import type { ClientRequest } from '../../model/input/client-request.ts'
 import { samplePair } from '../../model/input/sample-pairs.ts'
 import type { Name } from '../../model/name.ts'
@@ -47,22 +46,6 @@ export function obstacleOf(request: SimRequest | undefined): PlanObstacle {
 /** Sends a request for `member`'s storage, and waits for the reply. */
 export function call(rehearsal: Rehearsal, member: Name, request: ClientRequest): SimRequest | undefined {
   return rehearsal.call(request, contactFor(rehearsal, member) ?? member, rehearsal.electionMicros)
-}
-
-/** Returns a function that finds the first matching event of `member` after this call. */
-export function watchEvents(
-  { sim: { trace } }: Rehearsal,
-  member: Name,
-  matches: (event: TraceEvent) => boolean,
-) {
-  let [next, found] = [trace.length, null as TraceEvent | null]
-  return (): TraceEvent | null => {
-    for (; found === null && next < trace.length; next++) {
-      const event = trace.at(next)
-      if ('member' in event && event.member === member && matches(event)) found = event
-    }
-    return found
-  }
 }
 
 /** Sends sample writes until `isDone` holds. Returns null then, or the obstacle if writes fail or do not reach `member`. */

@@ -20,7 +20,7 @@ export const searchTexts: TranslatedCatalog<typeof en> = {
   'about-election': '看跟随者超时、请求投票、当选领导者。',
   'about-rejected-vote': '看日志落后的候选人怎样被拒绝。',
   'about-commit': '看一次写入怎样复制、提交和应用。',
-  'about-add-member': '看新成员加入，多数派随之变大。',
+  'about-add-member': '看新成员加入，法定人数随之变化。',
   'about-replace-member': '看宕机的成员被移除，再加入一个新成员。',
   'about-catch-up': '看领导者把 db 发给落后太多的成员。',
   'about-read-the-past': '看一次读取怎样找到键在旧修订号上的值。',

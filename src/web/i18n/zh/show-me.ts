@@ -16,7 +16,7 @@ export const showMeTexts: TranslatedCatalog<typeof en> = {
   'wal-rotation': 'WAL 切分',
   snapshot: '快照',
   purge: '清理旧段',
-  'crash-recovery': '崩溃恢复',
+  'crash-recovery': '宕机恢复',
   raft: 'Raft',
   members: '成员',
   revisions: '修订号',

@@ -68,7 +68,9 @@ export function createStepPlayer(
       await run.load(recording, pos)
       loaded = { wanted: JSON.stringify(recording), stored: storedRecording() }
       opened &&= { ...opened, run: identifyRun(store.getState()) }
-    } else if (!frames.jump(pos)) await run.seek({ kind: 'pos', pos })
+    } else if (!frames.jump(pos))
+      // As a change, it cannot arrive after the jump to a step that the user chooses meanwhile.
+      run.reportIfError(await run.change(() => ({ kind: 'seek', to: { kind: 'pos', pos }, grain: 0 })))
     frames.seekPhase(to.at)
   }
 

@@ -1,6 +1,6 @@
 /** Helpers for the demos that play inside one member. */
 import { err, ok, type Result } from '../../../base/result.ts'
-import type { TraceEvent, TraceEventKind, TraceEventOf } from '../../../model/events/trace.ts'
+import type { TraceEvent, TraceEventOf } from '../../../model/events/trace.ts'
 import type { ClientRequest } from '../../../model/input/client-request.ts'
 import type { Name } from '../../../model/name.ts'
 import type { SimMicros } from '../../../model/position.ts'
@@ -9,6 +9,7 @@ import type { CloseUp } from '../../../model/protocol/view/storage.ts'
 import type { StepCaption } from '../../../model/steps/captions.ts'
 import { NOT_FOUND, type PlanResult, type Rehearsal } from '../rehearsal.ts'
 import type { Attempt } from '../script.ts'
+import { recordEvents } from '../trace-search.ts'
 import { call, obstacleOf } from '../writes.ts'
 
 /** Long enough for a write to reach the db file, and for the next one not to count as part of a burst. */
@@ -59,25 +60,6 @@ export function playHold(rehearsal: Rehearsal, { at }: TraceEvent, share: number
   // Playback that is paused at the very start of a hold would skip it.
   rehearsal.play([0, GAP_MS], at - 1)
   rehearsal.play(ms, at + share)
-}
-
-/** Finds the first event of a kind. */
-export type EventFinder = <K extends TraceEventKind>(
-  kind: K,
-  matches?: (event: TraceEventOf<K>) => boolean,
-) => TraceEventOf<K> | undefined
-
-/** Returns a function that searches the events of `member` that happen after this call. */
-export function recordEvents({ sim: { trace } }: Rehearsal, member: Name): EventFinder {
-  const start = trace.length
-  return <K extends TraceEventKind>(kind: K, matches?: (event: TraceEventOf<K>) => boolean) =>
-    trace
-      .since(start)
-      .filter((event): event is TraceEventOf<K> => event.kind === kind)
-      .find(
-        (event: TraceEventOf<K>) =>
-          'member' in event && event.member === member && (matches?.(event) ?? true),
-      )
 }
 
 /** A write's events in one member. */

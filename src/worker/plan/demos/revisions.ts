@@ -7,8 +7,9 @@ import type { StepCaption } from '../../../model/steps/captions.ts'
 import type { DemoId } from '../../../model/steps/demos.ts'
 import { NOT_FOUND, type PlanResult, type Rehearsal } from '../rehearsal.ts'
 import type { DemoScript } from '../script.ts'
+import { recordEvents } from '../trace-search.ts'
 import { call, contactFor, obstacleOf } from '../writes.ts'
-import { endSetup, followWrite, insideMember, playHold, QUIET_MICROS, recordEvents } from './inside.ts'
+import { endSetup, followWrite, insideMember, playHold, QUIET_MICROS } from './inside.ts'
 
 const [KEY, OTHER_KEY] = ['city', 'pet']
 const put = (key: string, value: string): ClientPutRequest => ({ verb: 'put', key, value })

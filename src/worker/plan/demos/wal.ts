@@ -9,17 +9,9 @@ import type { PlanObstacle } from '../../../model/protocol/view/plan.ts'
 import type { DemoId } from '../../../model/steps/demos.ts'
 import { NOT_FOUND, type PlanResult, type Rehearsal } from '../rehearsal.ts'
 import type { DemoScript } from '../script.ts'
+import { recordEvents, type EventFinder } from '../trace-search.ts'
 import { MAX_WRITES, requireSmallLimits, sampleWrite, writeUntil } from '../writes.ts'
-import {
-  endSetup,
-  followWrite,
-  insideMember,
-  playHold,
-  QUIET_MICROS,
-  recordEvents,
-  type EventFinder,
-  type FollowedWrite,
-} from './inside.ts'
+import { endSetup, followWrite, insideMember, playHold, QUIET_MICROS, type FollowedWrite } from './inside.ts'
 
 /** The shares of a hold by which its motions are over (`listPhases` in web/renderer, and the holds in model/pacing). */
 const SHARES = {

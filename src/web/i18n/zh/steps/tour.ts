@@ -21,7 +21,7 @@ export const tourStepCaptions: StepCaptionTable<TourCaptionFacts> = {
     p`${b`${member(old)}宕机，心跳停了。`}每台服务器外面的圆环是它的选举计时器，时间越来越少。`,
   'tour-campaign': ({ candidate }) => p`${b`${member(candidate)}最先超时，发起选举。`}它请求其他服务器投票。`,
   'tour-elected': ({ word, leader }) =>
-    p`${b`多数派选出了${member(leader)}。`}新的领导者开始新的任期，换一种颜色，${key(word)}还在。`,
+    p`${b`${member(leader)}得到过半选票，当选。`}新的领导者开始新的任期，换一种颜色，${key(word)}还在。`,
   'tour-wal': ({ word, member: name }) =>
     p`${b`在${member(name)}内部，${key(word)}没有因宕机丢失。`}它是预写式日志（WAL）里的一条记录，而 WAL 是磁盘上的文件。`,
   'tour-replay': ({ word, member: name }) =>
