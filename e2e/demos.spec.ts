@@ -108,6 +108,23 @@ test('the arrow keys and Replay go through a demo’s steps, and one Undo takes 
   await expect.poll(() => readMemberStatuses(page)).toEqual(before)
 })
 
+test('the keyboard moves through the rail, and keeps its place when a demo’s buttons go', async ({
+  page,
+  site,
+}) => {
+  await page.goto(`${site}${STILL}`)
+  await showMe(page, 'Heartbeats').focus()
+  await page.keyboard.press('ArrowDown')
+  const chosen = page.getByRole('region', { name: 'Show me' }).getByRole('button').nth(1)
+  await expect(chosen).toBeFocused()
+  await page.keyboard.press('Enter')
+  await skipToEnd(page)
+  await page.locator('[data-what-if]').press('Enter')
+  await expect(button(page, 'Next')).toBeFocused()
+  await page.keyboard.press('Escape')
+  await expect(chosen).toBeFocused()
+})
+
 test('a broken cluster is repaired for a demo, which says so, and the reader’s faults are back afterward', async ({
   page,
   site,

@@ -55,9 +55,17 @@ function describeFaults(sim: Simulation, names: readonly string[]) {
       ),
     ),
     members: members.map(
-      ({ name, status, fsyncMicros, disk }) => `${name} ${status} ${fsyncMicros} ${disk.full}`,
+      // A full disk stops its member at the next write, whoever makes it.
+      ({ name, status, fsyncMicros, disk }) => `${name} ${disk.full ? 'full' : status} ${fsyncMicros}`,
     ),
   }
+}
+
+/** Counts the reader's requests to remove a member that have no reply yet. They go through once the cluster is repaired. */
+function countOpenRemovals({ trace }: Simulation): number {
+  const count = (kind: 'client-sent' | 'client-done'): number =>
+    trace.since(0).filter((event) => event.kind === kind && event.what.verb === 'member-remove').length
+  return count('client-sent') - count('client-done')
 }
 
 /** Checks an explanation against the state. */
@@ -70,7 +78,7 @@ function isTrue(obstacle: PlanObstacle, sim: Simulation): boolean {
     case 'one-voter':
       return voters.length === 1
     case 'no-spare-voter':
-      return voters.length < 3
+      return voters.length - countOpenRemovals(sim) < 3
     case 'joint':
       return sim.cluster.joint
     case 'member-limit':

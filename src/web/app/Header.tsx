@@ -6,6 +6,7 @@ import { useApp, useSession, useStorySelector } from '../session/session-context
 import kit from '../ui/kit/controls.module.css'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { PHONE_MEDIA_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
+import { WordLabel } from '../ui/tour/WordLabel.tsx'
 import { selectOpenStoryKind } from './CaptionArea.tsx'
 import styles from './Header.module.css'
 import { HeaderMenu } from './HeaderMenu.tsx'
@@ -34,6 +35,7 @@ export function Header({
   const phone = useMediaQuery(PHONE_MEDIA_QUERY)
   const share = useShareLink()
   const [drill, section] = useApp(({ view, route }) => [view.drill, getPage(route.page).section] as const)
+  const isPlayground = useApp(({ view, route }) => route.page === 'playground' && !view.isInTour)
   const isStory = useStorySelector(selectOpenStoryKind) !== undefined
   const isSimple = useIsSimpleLayout()
   // On phones, a story or drill title needs the logo's room.
@@ -80,6 +82,7 @@ export function Header({
           </nav>
         )}
         <div className={styles.tools}>
+          {isPlayground && !phone && <WordLabel />}
           {canShare && !phone && (
             <button className={kit.quiet} type="button" title={t('shell.shareHint')} onClick={share}>
               {t('shell.share')}

@@ -51,12 +51,14 @@ function write(rehearsal: Rehearsal, team: Team, word: string): PlanResult {
   const { appended, committed } = result.value
   const servers = rehearsal.voters.length
   const term = rehearsal.sim.member(leader).server?.node.status().term ?? 0
-  rehearsal.view = { stage: 'logs', messages: ['ClientRequest', 'MsgApp', 'MsgAppResp', 'ClientReply'] }
+  const messages = ['ClientRequest', 'MsgApp', 'MsgAppResp'] as const
+  rehearsal.view = { stage: 'logs', messages }
   rehearsal.play(3200, appended.at - 1)
   rehearsal.play(1300, appended.at + rehearsal.heartbeatMicros / 100)
   rehearsal.endStep({ kind: 'tour-append', word, leader, index: appended.last, term })
   rehearsal.play(7000, committed.at - 1)
   rehearsal.endStep({ kind: 'tour-replicate', word })
+  rehearsal.view = { stage: 'logs', messages: [...messages, 'ClientReply'] }
   rehearsal.play(2500, committed.at + 1)
   rehearsal.wait(rehearsal.heartbeatMicros / 4)
   rehearsal.play(3500)

@@ -1,7 +1,7 @@
 import { pluralize } from './phrases.ts'
 
 export const branchTexts = {
-  left: 'You left a branch with your later actions',
+  left: 'You left a branch. Undo brings back your later actions',
   /** Used as both the list heading and the accessible name of the button that opens it. */
   title: 'Old branches',
   open: (p: { n: number }) => pluralize(p.n, '1 old branch', `${p.n} old branches`),

@@ -10,6 +10,7 @@ export const tourTexts: TranslatedCatalog<typeof en> = {
   skipHint: '直接进入演练场，以后也不再显示导览',
   finish: '进入演练场',
   onDisks: (p) => `${p.word}：在 ${p.n} 块磁盘上`,
-  deleted: (p) => `${p.word}：已删除`,
+  deleted: (p) => `${p.word}：已删除${p.n === 0 ? '' : `，仍在 ${p.n} 份日志里`}`,
+  showRevisions: '查看它的修订号历史',
   challenge: (p) => `你能让集群忘掉 ${p.word} 吗？`,
 }

@@ -151,7 +151,10 @@ function fit(
   const knownMs = run.simulatedTo < actionAt ? realMs(context, run.simulatedTo) : Infinity
   if (isPaused || event?.kind === 'violation' || Math.min(endMs, knownMs) - startMs >= readingMs(text))
     return { parts, text, event, hasWhyCard }
-  const { headline } = splitCaption(parts)
+  // Alone, a headline that introduces the second line ends with a period instead of a colon.
+  const headline = splitCaption(parts).headline.map((part, i, { length }) =>
+    i < length - 1 ? part : { ...part, text: part.text.replace(/:$/, '.').replace(/：$/, '。') },
+  )
   const brief = { parts: headline, text: partsToPlainText(headline), event, hasWhyCard }
   return endMs - startMs >= readingMs(brief.text) ? brief : NO_CAPTION
 }

@@ -29,7 +29,11 @@ export function DemoStrip() {
           type="button"
           className={`${controls.button} ${controls.solid} ${styles.whatIf}`}
           data-what-if=""
-          onClick={() => void session.playWhatIf()}
+          onClick={({ currentTarget }) => {
+            // This button is about to go, and would take the focus with it.
+            currentTarget.parentElement?.querySelector<HTMLElement>('[aria-keyshortcuts=ArrowRight]')?.focus()
+            void session.playWhatIf()
+          }}
         >
           {partsToPlainText(formatStepCaption(whatIf, t.lang))}
         </button>
@@ -50,7 +54,10 @@ export function DemoStrip() {
           aria-label={t('showMe.end')}
           aria-keyshortcuts="Escape"
           title={t('showMe.end')}
-          onClick={() => void session.endDemo()}
+          onClick={() => {
+            document.querySelector<HTMLElement>('[data-current-demo]')?.focus()
+            void session.endDemo()
+          }}
         >
           <X size={18} aria-hidden />
         </button>

@@ -1,5 +1,5 @@
 import { ChevronUp, X } from 'lucide-react'
-import { useId, useState } from 'react'
+import { useId, useState, type KeyboardEvent } from 'react'
 
 import { DEMO_GROUPS, type DemoGroup } from '../../../model/steps/demos.ts'
 import { useT } from '../../i18n/use-t.ts'
@@ -34,6 +34,7 @@ export function ShowMeSheet() {
       <button
         type="button"
         className={styles.opener}
+        data-current-demo=""
         aria-expanded={isOpen}
         aria-label={t('showMe.title')}
         onClick={() => setOpen(true)}
@@ -79,7 +80,9 @@ function DemoList({ onChoose }: { readonly onChoose?: () => void }) {
           type="button"
           className={styles.demo}
           aria-current={id === current || undefined}
+          data-current-demo={id === current ? '' : undefined}
           disabled={isDisabled}
+          onKeyDown={focusNeighbor}
           onClick={() => {
             onChoose?.()
             void session.playDemo(id)
@@ -90,4 +93,14 @@ function DemoList({ onChoose }: { readonly onChoose?: () => void }) {
       ))}
     </div>
   ))
+}
+
+/** Moves the focus to the previous or next demo with the up and down arrows. */
+function focusNeighbor(event: KeyboardEvent<HTMLButtonElement>): void {
+  const offset = { ArrowUp: -1, ArrowDown: 1 }[event.key]
+  if (offset === undefined) return
+  event.preventDefault()
+  const list = event.currentTarget.closest('[role=region]')
+  const buttons = [...(list?.querySelectorAll<HTMLElement>('[role=group] button') ?? [])]
+  buttons[buttons.indexOf(event.currentTarget) + offset]?.focus()
 }

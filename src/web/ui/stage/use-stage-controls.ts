@@ -18,9 +18,6 @@ import { selectIsLogsShown } from './use-logs-options.ts'
 import { selectWord } from '../../session/tour.ts'
 import { getPage } from '../../session/pages.ts'
 
-/** From this width, the label of the reader's word fits between the notation button and Details. */
-const WORD_LABEL_MEDIA_QUERY = '(min-width: 1060px)'
-
 /** Returns whether the user is offered the action bar: not in the tour, a narrated story, a presentation or a restricted embed. */
 export function useHasActionBar(): boolean {
   const isNarrating = useStorySelector(isStoryNarrating)
@@ -73,7 +70,6 @@ function useHasStoryTabs(): boolean {
 /** Returns which controls float over the stage. Without a seat, Add member is in the action bar. */
 export function useStageControls() {
   const phone = useMediaQuery(PHONE_MEDIA_QUERY)
-  const isWide = useMediaQuery(WORD_LABEL_MEDIA_QUERY)
   const [page, isEmbedded, isInside, isLogs, isDetailsOpen] = useApp(
     ({ route, view }) =>
       [
@@ -85,7 +81,8 @@ export function useStageControls() {
       ] as const,
   )
   const isNarrow = useApp(({ isStageNarrow }) => isStageNarrow)
-  const [hasWord, isInTour] = useApp((state) => [selectWord(state) !== null, state.view.isInTour])
+  // After the tour, the label is in the header, or below a phone's stage.
+  const hasWordLabel = useApp((state) => state.view.isInTour && selectWord(state) !== null)
   const hasActions = useHasActionBar()
   const isPlayground = hasActions && page === 'playground'
   const hasStoryTabs = useHasStoryTabs() && hasActions
@@ -101,8 +98,7 @@ export function useStageControls() {
     hasInsideLink: hasDetails && !phone && (isCluster || isLogs),
     hasTabs,
     hasNotation: hasTabs && isLogs,
-    // A phone's playground has the label below the stage.
-    hasWordLabel: hasWord && (isInTour || (hasDetails && isWide && !isDetailsOpen)),
+    hasWordLabel,
   }
 }
 
@@ -139,7 +135,7 @@ export function useReservedBoxes({
       ...(hasNotation ? [notation] : []),
       ...(hasQuorum && height >= 200 ? [quorum] : []),
       ...(hasDetails ? [{ x: width - 104, y: 8, width: 96, height: 44 }] : []),
-      ...(hasWordLabel ? [{ x: width - (hasDetails ? 338 : 242), y: 8, width: 230, height: 34 }] : []),
+      ...(hasWordLabel ? [{ x: width - 242, y: 8, width: 230, height: 34 }] : []),
       ...(hasSeat ? [{ x: width - 120, y: height - 112, width: 104, height: 96 }] : []),
     ]
   }, [width, height, hasQuorum, hasDetails, hasSeat, hasTabs, hasNotation, hasWordLabel, notes])

@@ -94,6 +94,7 @@ function TourPrompt({ prompt }: { readonly prompt: 'write' | 'crash' }) {
             autoComplete="off"
             autoCapitalize="none"
             enterKeyHint="send"
+            onFocus={(event) => event.target.select()}
             onChange={(event) => setWord(event.target.value)}
           />
         </label>

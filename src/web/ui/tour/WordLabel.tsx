@@ -6,6 +6,7 @@ import { termAtIndex } from '../../../model/explain/term-at-index.ts'
 import type { World } from '../../../model/protocol/view/world.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { truncateText } from '../../renderer/text-width.ts'
+import { selectInsideMember } from '../../session/inside-member.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import type { ReaderWord } from '../../session/store/app-state.ts'
 import { selectWord } from '../../session/tour.ts'
@@ -16,31 +17,53 @@ const REFRESH_MS = 500
 /** The room for the word in pixels, with which the label stays in its box on the stage (`useReservedBoxes`). */
 const MAX_WORD_WIDTH = 70
 
-/** Counts the disks that hold the word that the reader wrote in the tour. Renders nothing without one. */
+/**
+ * Counts the disks that hold the word that the reader wrote in the tour. After the tour, it opens the revisions close-up.
+ * Renders nothing without a word.
+ */
 export function WordLabel({ className = '' }: { readonly className?: string | undefined }) {
   const t = useT('tour')
   const word = useApp(selectWord)
-  const disks = useApp(({ moment }) =>
-    word === null || moment === null ? 0 : countDisks(moment.world, word),
-  )
+  const session = useSession()
+  const isInTour = useApp(({ view }) => view.isInTour)
+  const [disks, logs] = useApp(({ moment }) => {
+    if (word === null || moment === null) return [0, 0]
+    const holders = listHolders(moment.world, word)
+    return [holders.length, holders.filter(({ firstIndex }) => firstIndex <= word.index).length]
+  })
   const isDeleted = useIsDeleted(word)
   if (word === null) return null
   const shown = truncateText(word.key, MAX_WORD_WIDTH, 14)
-  return (
-    <p className={`${styles.label} ${className}`} data-word="">
+  const content = (
+    <>
       <Star size={14} fill="currentColor" aria-hidden />
       <span key={disks}>
-        {isDeleted ? t('deleted', { word: shown }) : t('onDisks', { word: shown, n: disks })}
+        {isDeleted ? t('deleted', { word: shown, n: logs }) : t('onDisks', { word: shown, n: disks })}
       </span>
-    </p>
+    </>
+  )
+  const props = { className: `${styles.label} ${className}`, 'data-word': '' }
+  if (isInTour) return <p {...props}>{content}</p>
+  return (
+    <button
+      {...props}
+      type="button"
+      title={t('showRevisions')}
+      onClick={() => {
+        session.lookInside(selectInsideMember(session.store.getState()), 'revisions')
+        session.select({ kind: 'key', key: toBinaryString(encodeUtf8(word.key)) })
+      }}
+    >
+      {content}
+    </button>
   )
 }
 
-/** Counts the members, running or not, that have the word's entry in their WAL, or a snapshot that includes it. */
-function countDisks({ members }: World, { index, term }: ReaderWord): number {
+/** Lists the members, running or not, that have the word's entry in their WAL, or a snapshot that includes it. */
+function listHolders({ members }: World, { index, term }: ReaderWord): World['members'] {
   return members.filter(
     (member) => member.durable >= index && (index < member.firstIndex || termAtIndex(member, index) === term),
-  ).length
+  )
 }
 
 /** Returns whether the leader has applied the word and no longer has it. */

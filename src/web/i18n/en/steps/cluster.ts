@@ -49,7 +49,8 @@ export const clusterStepCaptions: StepCaptionTable<ClusterCaptionFacts> = {
   'granted-setup': ({ member }) => p`${b`This time, ${name(member)} gets both writes.`} Can it win a vote?`,
   'granted-effect': ({ voter, member }) =>
     p`${b`${name(voter)} says yes.`} ${name(member)}’s log is as up to date as its own.`,
-  'granted-won': ({ member, term }) => p`${b`A majority votes for ${name(member)}.`} It leads term ${term}.`,
+  'granted-won': ({ member, term }) =>
+    p`${b`The votes go back to ${name(member)}.`} With a majority, it leads term ${term}.`,
   'granted-rule': () =>
     p`${b`Only an up-to-date log can win.`} So a new leader always has every committed entry.`,
   'commit-append': ({ leader, index }) =>

@@ -38,7 +38,8 @@ export const clusterStepCaptions: StepCaptionTable<ClusterCaptionFacts> = {
   'vote-what-if': ({ stale }) => p`如果${name(stale)}没有落后呢？`,
   'granted-setup': ({ member }) => p`${b`这次${name(member)}收到了两次写入。`}它能得到选票吗？`,
   'granted-effect': ({ voter, member }) => p`${b`${name(voter)}同意了。`}${name(member)}的日志不比它的旧。`,
-  'granted-won': ({ member, term }) => p`${b`过半成员投给了${name(member)}。`}它成为任期${term}的领导者。`,
+  'granted-won': ({ member, term }) =>
+    p`${b`选票飞向${name(member)}。`}票数一过半，它就成为任期${term}的领导者。`,
   'granted-rule': () => p`${b`日志足够新才能当选。`}所以新领导者一定拥有所有已提交的条目。`,
   'commit-append': ({ leader, index }) =>
     p`${b`${name(leader)}把你的写入追加为条目${index}。`}它还没有提交。`,

@@ -89,7 +89,7 @@ export function noteMarks(picture: Picture): readonly Mark[] {
     BASELINE_EMS * size
   const item = { kind: 'label', text: [title ?? [], paragraphs].flat().join(' · '), box } as const
   return [
-    shapeMark('note', boxPath(box, CORNER), { fill: 'bg1', stroke: isError ? 'bad' : null, width: 2, item }),
+    shapeMark('note', boxPath(box, CORNER), { fill: 'bg1', stroke: isError ? 'i1' : null, width: 2, item }),
     ...all.map((line, i) =>
       textMark(`${id}:${i}`, line, {
         x: box.x + padding,

@@ -167,7 +167,7 @@ export function canceledWatchMarks(request: LivePiece<'request'>, picture: Pictu
   if (verb !== 'watch' || lane === undefined) return []
   const marks = [
     ...eyeMarks(id),
-    shapeMark(`${id}:cross`, 'M-10 10L10-10', { stroke: 'bad', width: 3, round: true }),
+    shapeMark(`${id}:cross`, 'M-10 10L10-10', { stroke: 'i1', width: 3, round: true }),
   ]
   return transformMarks(marks, { x: pose.x - 8, y: lane.pose.y, scale: 1.3, opacity: presenceOf(request) })
 }
