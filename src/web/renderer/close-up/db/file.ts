@@ -177,8 +177,8 @@ function quotaMarks(quota: LivePiece<'quota'>, { frame, bands, blend }: DbPictur
     shapeMark(id, `M0 -4v${pose.height + 7}`, {
       x: pose.x,
       y: pose.y,
-      stroke: hasAlarm ? 'bad' : 'i1',
-      width: 2.5,
+      stroke: 'i1',
+      width: hasAlarm ? 4 : 2.5,
     }),
     ...factLabel(`${id}:label`, [text], below.width, {
       x,
