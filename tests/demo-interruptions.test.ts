@@ -55,7 +55,7 @@ function describeFaults(sim: Simulation, names: readonly string[]) {
       ),
     ),
     members: members.map(
-      // A full disk stops its member at the next write, whoever makes it.
+      // A full disk stops its member at the next write, which may be a demo’s.
       ({ name, status, fsyncMicros, disk }) => `${name} ${disk.full ? 'full' : status} ${fsyncMicros}`,
     ),
   }

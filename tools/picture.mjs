@@ -11,7 +11,7 @@ import { build } from 'vite'
 import { BROWSER_ARGS, findBrowser } from './find-browser.mjs'
 import { serveStaticFiles } from './serve.mjs'
 
-const VIEWPORT = { width: 1100, height: 720 }
+const VIEWPORT = { width: 1280, height: 720 }
 const FRAME_MS = 100
 /** How long a demo's held frame stays. */
 const HOLD_MS = 3000
@@ -48,7 +48,8 @@ for (const id of DEMOS) {
 await browser.close()
 await site.close()
 
+// At a lower quality, the encoder ignores faint changes between frames, which leaves ghosts.
 const { size } = await sharp(frames, { join: { animated: true } })
-  .webp({ delay, loop: 0, quality: 72, minSize: true })
+  .webp({ delay, loop: 0, quality: 92, minSize: true })
   .toFile(`${root}docs/picture.webp`)
 console.log(`docs/picture.webp: ${frames.length} frames, ${Math.round(size / 1000)} kB`)
