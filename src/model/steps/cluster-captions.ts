@@ -12,7 +12,7 @@ export interface ClusterCaptionFacts {
   'election-crash': { readonly leader: Name }
   'election-pre-vote': { readonly member: Name }
   'election-vote': { readonly member: Name; readonly term: number }
-  'election-won': { readonly member: Name; readonly votes: number; readonly voters: number }
+  'election-won': { readonly member: Name }
   'election-rule': { readonly member: Name; readonly term: number }
   'election-what-if': object
   'split-crash': { readonly leader: Name }
@@ -38,7 +38,7 @@ export interface ClusterCaptionFacts {
   'commit-append': { readonly leader: Name; readonly index: number }
   'commit-replicate': { readonly leader: Name }
   'commit-majority': { readonly leader: Name; readonly acks: number; readonly voters: number }
-  'commit-reply': { readonly leader: Name }
+  'commit-notify': { readonly leader: Name }
   'commit-rule': { readonly leader: Name; readonly slow: readonly Name[] }
   'commit-what-if': object
   'minority-setup': { readonly up: number; readonly voters: number }

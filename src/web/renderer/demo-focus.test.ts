@@ -6,7 +6,7 @@ import {
   drawTestStage,
   FIXTURE_TIME,
 } from '../../../tests/support/worlds.ts'
-import type { Flight } from '../../model/protocol/view/world.ts'
+import type { Flight, MemberView, World } from '../../model/protocol/view/world.ts'
 import type { DemoOptions } from './input.ts'
 
 const LOGS = { notation: false, end: null, entry: null }
@@ -32,6 +32,40 @@ test.each([undefined, LOGS])('a demo draws only the messages of its types and it
   expect(messagesOf(null)).toEqual(['message:1', 'message:2', 'message:3'])
   expect(messagesOf({ id: 'rejected-vote', messages: ['MsgVote'] })).toEqual(['message:2', 'message:3'])
   expect(messagesOf({ id: 'rejected-vote', messages: ['MsgVote'], subject: 'n1' })).toEqual(['message:2'])
+})
+
+function withMembers(world: World, changes: Readonly<Record<string, Partial<MemberView>>>): World {
+  return { ...world, members: world.members.map((member) => ({ ...member, ...changes[member.name] })) }
+}
+
+test('in the demo of a vote, a cut link is a wall with a cross for each lost entry', () => {
+  const healthy = createHealthyTestWorld(5)
+  const { last } = healthy.members[0]!
+  const world = {
+    ...withMembers(healthy, { n5: { last: { ...last, index: last.index - 1 } } }),
+    links: { ...healthy.links, cuts: [{ from: 'n2', to: 'n5' }] },
+  }
+  const wallsOf = (demo: DemoOptions | null) =>
+    drawTestStage(world, { demo, logs: LOGS })
+      .marks.map(({ id }) => id)
+      .filter((id) => /^cut-wall:n\d(:\d+)?$/.test(id))
+  expect(wallsOf({ id: 'rejected-vote', messages: [] })).toEqual(['cut-wall:n5', `cut-wall:n5:${last.index}`])
+  expect(wallsOf(null)).toEqual([])
+})
+
+test.each([
+  [4, false],
+  [5, true],
+])('a subject that needs entry 4 of a log that starts at %i finds it gone: %s', (firstIndex, isGone) => {
+  const world = withMembers(createHealthyTestWorld(5), {
+    n2: { firstIndex },
+    n5: { last: { index: 3, term: 1 }, commit: 3, durable: 3 },
+  })
+  const { marks } = drawTestStage(world, {
+    demo: { id: 'catch-up', messages: [], subject: 'n5' },
+    logs: LOGS,
+  })
+  expect(marks.some(({ id }) => id === 'need:gone')).toBe(isGone)
 })
 
 test('a heartbeat that is not drawn still refills the timer', () => {

@@ -16,6 +16,11 @@ export function isAboutLastEntries({ demo }: StageOptions): boolean {
   return demo?.id === 'commit' || demo?.id === 'rejected-vote'
 }
 
+/** Returns whether the entry with which a restarted member publishes its URLs is labeled. It would otherwise be a blank. */
+export function labelsHousekeeping({ demo }: StageOptions): boolean {
+  return demo?.id === 'catch-up'
+}
+
 export function isNarrowStage({ size }: StageOptions): boolean {
   return size.width < NARROW_STAGE_WIDTH
 }

@@ -23,6 +23,8 @@ import { decisionCardLayer, legendLayer } from './logs/gutter.ts'
 import { progressLayer } from './logs/notation.ts'
 import { rowsLayer } from './logs/rows.ts'
 import { hideTextUnderMessages } from './logs/transfers.ts'
+import { cutWallsLayer } from './logs/cut-walls.ts'
+import { unmetNeedLayer } from './logs/unmet-need.ts'
 import type { Mark } from './mark.ts'
 import { blendLayouts, layoutSeating, seatMembers, type GlidingLayout } from './seating.ts'
 import { wordStarMarks } from './word-stars.ts'
@@ -51,6 +53,7 @@ const LOGS_LAYERS: readonly Layer[] = [
   arcsLayer,
   rowsLayer,
   partitionLinesLayer,
+  cutWallsLayer,
   progressLayer,
   bracketLayer,
   legendLayer,
@@ -58,6 +61,7 @@ const LOGS_LAYERS: readonly Layer[] = [
   cutawayLayer,
   membersLayer,
   comparisonLayer,
+  unmetNeedLayer,
   notesLayer,
   transfersLayer,
   messagesLayer,

@@ -142,6 +142,8 @@ export const pictureTexts = {
   inSnapshot: 'in its snapshot',
   dbUpTo: (p: { name: string; index: number }) => `snapshot: ${p.name}’s db at ${p.index}`,
   needsNext: (p: { name: string; index: number }) => `${p.name} needs ${p.index} next`,
+  entryGone: (p: { index: number }) => `${p.index} is gone`,
+  linkCut: (p: { from: string; to: string }) => `link cut: ${p.from} → ${p.to}`,
   needsBrief: (p: { index: number }) => `needs ${p.index}`,
   voterCount: (p: { n: number }) => `${p.n} ${pluralize(p.n, 'voter', 'voters')}`,
   needed: (p: { n: number }) => `${p.n} needed`,

@@ -127,6 +127,8 @@ export const pictureTexts: TranslatedCatalog<typeof en> = {
   inSnapshot: '在它的快照里',
   dbUpTo: (p) => `快照：${p.name} 的 db，截至 ${p.index}`,
   needsNext: (p) => `${p.name} 接下来需要 ${p.index}`,
+  entryGone: (p) => `${p.index} 已丢弃`,
+  linkCut: (p) => `链路断开：${p.from} → ${p.to}`,
   needsBrief: (p) => `需要 ${p.index}`,
   voterCount: (p) => `${p.n} 个投票成员`,
   needed: (p) => `需要 ${p.n} 个`,

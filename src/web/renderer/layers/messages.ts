@@ -97,7 +97,9 @@ export const messagesLayer: Layer = (frame, below) => {
     const drawnAs = isBackground ? ({ shape: 'dot', isResponse: false } as const) : style
     return transformMarks(messageMarks(flight, drawnAs, frame), { x: 0, y: 0, opacity })
   })
-  return frame.inside === undefined ? declutterMessages(messages, below) : messages.flat()
+  // In the demo of a commit, the write and its reply have to cross cells, and would be blank for most of their way.
+  const obstacles = frame.demo?.id === 'commit' ? [] : below
+  return frame.inside === undefined ? declutterMessages(messages, obstacles) : messages.flat()
 }
 
 /** Draws the messages that travel along the Logs view's columns. A still picture leaves out those that would overlap. */

@@ -17,6 +17,7 @@ import { cutMark } from '../layers/network.ts'
 import { shapeMark, termFillColor, textMark, transformMarks, type Mark } from '../mark.ts'
 import { ballotPath } from '../quorum-bar.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../text-width.ts'
+import { measureTicks } from './bracket.ts'
 import { arcBetween, type Arc } from './layout.ts'
 import { getLogTable, type LogTable } from './table.ts'
 
@@ -108,6 +109,14 @@ export function findLogsPath(flight: Flight, glyph: Box, table: LogTable, frame:
     x: clamp(x, glyph.width / 2 + 2, size.width - glyph.width / 2 - 2),
     y,
   })
+  const cell = table.boxOf(flight.from, flight.index)
+  // In the demo of a commit, an ack swings from its entry toward the leader's row, and into its place in the leader's tally.
+  if (frame.demo?.id === 'commit' && flight.type === 'MsgAppResp' && cell !== null && to !== undefined) {
+    const { x, y } = boxCenter(cell)
+    const end = { x: measureTicks(table).x, y }
+    const start = { x, y: y + (Math.sign(to.y - y) * cell.height) / 2 }
+    return { start, end, control: { x: end.x, y: y + Math.sign(to.y - y) * 0.8 * table.layout.rowPitch } }
+  }
   if (from !== undefined && to !== undefined && flight.type !== 'MsgProp') {
     const arc = arcBetween(table.layout, disc.radius, from, to)
     const shift = (point: Point): Point => keepOnStage({ x: point.x - glyph.width / 2, y: point.y })

@@ -37,11 +37,10 @@ export const countedColumnLayer: Layer = (frame) => {
 export const bracketLayer: Layer = (frame) => {
   const table = getLogTable(frame)
   if (table === null) return []
-  const { isNarrow, rowPitch } = table.layout
+  const { isNarrow } = table.layout
   const count = frame.motion.quorumChange === null ? findCount(frame) : null
   const voters = (count?.sets ?? clusterVoterSets(frame.world)).flatMap(({ names }) => names)
-  const tickSize = Math.min(isNarrow ? 18 : 24, 0.7 * rowPitch)
-  const tickX = table.right + tickSize / 2 + (isNarrow ? 5 : 12)
+  const { size: tickSize, x: tickX } = measureTicks(table)
   const x = tickX + tickSize / 2 + TOOTH + (isNarrow ? 2 : 6)
   const teeth = listTeeth(voters, table, frame)
   const ticked = table.rows.filter(
@@ -87,6 +86,12 @@ export const bracketLayer: Layer = (frame) => {
     ...transformMarks(marks, { ...ORIGIN, opacity: table.opacity * (isNarrow ? 1 : uncovered) }),
     ...transformMarks(labels, { ...ORIGIN, opacity: table.opacity * uncovered }),
   ]
+}
+
+/** Returns the size of the bracket's ticks and the x of their centers, in pixels. */
+export function measureTicks({ layout: { isNarrow, rowPitch }, right }: LogTable) {
+  const size = Math.min(isNarrow ? 18 : 24, 0.7 * rowPitch)
+  return { size, x: right + size / 2 + (isNarrow ? 5 : 12) }
 }
 
 /** Returns the y of each voter's tooth. That of a voter who joins or leaves slides from or to its nearest neighbor's. */

@@ -25,7 +25,7 @@ import { findSnapshotTransfers } from './transfers.ts'
 const PROBE_STEP: Interval = { from: 0.45, to: 0.75 }
 const MISMATCH_FADE_OUT: Interval = { from: 0.4, to: 0.5 }
 /** The part of a hold in which a demo's voter scans its row, from the candidate's last index to its own. */
-const SCAN: Interval = { from: 0.2, to: 0.55 }
+const SCAN: Interval = { from: 0.15, to: 0.45 }
 /** The pixels by which the outline of a demo's subject extends beyond its row. */
 const ROW_MARGIN = 6
 
@@ -69,18 +69,29 @@ function subjectGapMarks(table: LogTable, frame: Frame): readonly Mark[] {
   if (subject === undefined || findSnapshotTransfers(frame).length > 0) return []
   const next = subject.last.index + 1
   const commit = Math.max(...table.rows.map(({ member }) => member.commit))
-  const first = table.rows.find(({ member }) => member.role === 'leader')?.member.firstIndex ?? 0
+  const leader = table.rows.find(({ member }) => member.role === 'leader')?.member
+  const first = leader?.firstIndex ?? 0
   if (next < first) return neededMarks('lacks', subject.name, next, first, table, frame)
   if (next > commit) return []
-  return gapMarks('lacks', table.boxOf(subject.name, next, commit), [frame.t('missing')], table, frame)
+  // While the subject is down, the entry that it will need is followed until the leader compacts it.
+  const needed = subject.status === 'down' && next > 1 ? table.boxOf(leader?.name ?? '', next) : null
+  return [
+    ...gapMarks('lacks', table.boxOf(subject.name, next, commit), [frame.t('missing')], table, frame),
+    ...outlineMarks('lacks:next', needed, undefined, frame),
+  ]
+}
+
+/** Returns how far the hold has come in which a demo's voter compares two logs, from 0 to 1. At any other time it is 1. */
+export function votePhase({ demo, isStill, at, events, motion: { callout } }: Frame): number {
+  const isHeld = events.some((event) => event.kind === 'vote' && event.at === Math.floor(at))
+  return demo != null && !isStill && isHeld && callout?.compared !== undefined && at % 1 > 0 ? at % 1 : 1
 }
 
 function comparisonMarks(comparison: Comparison, table: LogTable, frame: Frame): readonly Mark[] {
   const { entries, missing, isMismatch, truncation } = comparison
   const { t, motion } = frame
   const [theirs, own] = entries
-  const isScanning = frame.demo != null && !isMismatch && !frame.isStill && frame.at % 1 > 0
-  const scanned = isScanning ? easeCubicInOut(progressIn(SCAN, frame.at % 1)) : 1
+  const scanned = easeCubicInOut(progressIn(SCAN, votePhase(frame)))
   const boxOf = (member: string, index: number): Box | null => {
     const [from, to] = [table.boxOf(member, Math.min(theirs.index, index)), table.boxOf(member, index)]
     return from && to && { ...to, x: lerp(from.x, to.x, scanned) }

@@ -1,10 +1,11 @@
 /** Draws the text of the Logs view, which has its own place beside or below the rows. */
-import { progressIn } from '../animation.ts'
+import { progressIn, type Interval } from '../animation.ts'
 import { calloutCardMarks, calloutMarks, CONTENTS_FADE_IN, summarizeCallout } from '../callout.ts'
 import type { Frame, Layer, Motion } from '../frame.ts'
 import { boxAround, boxPath, clamp, hatchPath, ORIGIN, type Box } from '../geometry.ts'
 import { shapeMark, termFillColor, termLineColor, textMark, transformMarks, type Mark } from '../mark.ts'
 import { BASELINE_EMS, estimateTextWidth, truncateText } from '../text-width.ts'
+import { votePhase } from './comparison.ts'
 import { LINE_HEIGHT } from './layout.ts'
 import { PROGRESS_MARKERS } from './notation.ts'
 import { getLogTable, type LogTable } from './table.ts'
@@ -17,6 +18,8 @@ const MIN_CARD_WIDTH = { facts: 210, quorums: 296 }
 const [USUAL_CARD_WIDTH, MAX_CARD_SCALE] = [230, 1.3]
 /** The size in pixels of a card's smallest text at scale 1. */
 const CARD_MIN_FONT_SIZE = 13
+/** The part of a hold in which a demo's voter gives its verdict, after it has scanned its row. */
+const VERDICT_FADE_IN: Interval = { from: 0.47, to: 0.55 }
 
 /** Draws the open decision's figures in the gutter, level with the row of the member that decides. */
 export const decisionCardLayer: Layer = (frame) => {
@@ -48,7 +51,11 @@ function cardMarks(callout: OpenCallout, { layout }: LogTable, frame: Frame): re
     ? gutter.y
     : Math.max(gutter.y, (frame.layout.positions.get(callout.member)?.y ?? 0) - height / 2)
   const box = { x: gutter.x + gutter.width - width, y: Math.min(level, bottom - height), width, height }
-  return calloutCardMarks(callout, marks, box, scale, { fill: 'bg1', stroke: 'l2' })
+  const opacity = progressIn(VERDICT_FADE_IN, votePhase(frame))
+  const contents = marks.flatMap((mark) =>
+    mark.id.startsWith('callout:verdict') ? transformMarks([mark], { ...ORIGIN, opacity }) : mark,
+  )
+  return calloutCardMarks(callout, contents, box, scale, { fill: 'bg1', stroke: 'l2' })
 }
 
 function summaryMarks(callout: OpenCallout, { layout: { footer } }: LogTable, frame: Frame): readonly Mark[] {

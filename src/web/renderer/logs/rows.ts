@@ -4,6 +4,7 @@ import type { TraceEventOf } from '../../../model/events/trace.ts'
 import { termAtIndex } from '../../../model/explain/term-at-index.ts'
 import { isRemovedMember, type EntryView, type MemberView } from '../../../model/protocol/view/world.ts'
 import { MIN_OPACITY, progressIn, type Interval } from '../animation.ts'
+import { labelsHousekeeping } from '../demo-focus.ts'
 import type { EntryTransition, Frame, Layer } from '../frame.ts'
 import {
   boxCenter,
@@ -21,6 +22,7 @@ import { BASELINE_EMS, estimateTextWidth } from '../text-width.ts'
 import { CELL_RADIUS, cellMarks, type Cell, type CellStyle } from './cell.ts'
 import { getLogTable, type LogRow, type LogTable, type VisibleSpan } from './table.ts'
 import { findSnapshotTransfers } from './transfers.ts'
+import { coveredByNeed } from './unmet-need.ts'
 
 /** The phases of a truncation, after the comparison has had time to be read. */
 const TRUNCATION = {
@@ -169,7 +171,7 @@ function describeCell(
     term,
     termText: frame.t('termNumber', { term }),
     labels: [...entryLabels(entry, frame).slice(0, 1), ...(entry?.kind === 'no-op' ? [frame.t('noOp')] : [])],
-    isHousekeeping: isHousekeepingEntry(entry),
+    isHousekeeping: isHousekeepingEntry(entry) && !labelsHousekeeping(frame),
     isData: entry?.kind === 'put',
   }
 }
@@ -317,7 +319,8 @@ function snapshotMarks(
       ? []
       : [textMark(`${id}:text`, text, { x, y: y + BASELINE_EMS * size, size, fill: 'i2' })]),
   ]
-  const faded = fadeText(marks, progressIn(SNAPSHOT_TEXT_FADE_IN, frame.motion.of(name).restoring ?? 1))
+  const restored = progressIn(SNAPSHOT_TEXT_FADE_IN, frame.motion.of(name).restoring ?? 1)
+  const faded = fadeText(marks, restored * (1 - coveredByNeed(name, table, frame)))
   return transformMarks(faded, { ...ORIGIN, opacity: Math.max(MIN_OPACITY, table.opacity) })
 }
 

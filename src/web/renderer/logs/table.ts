@@ -4,7 +4,7 @@ import { termAtIndex } from '../../../model/explain/term-at-index.ts'
 import type { Name } from '../../../model/name.ts'
 import type { MemberView } from '../../../model/protocol/view/world.ts'
 import { progressIn, type Interval } from '../animation.ts'
-import { isAboutLastEntries } from '../demo-focus.ts'
+import { isAboutLastEntries, labelsHousekeeping } from '../demo-focus.ts'
 import type { Frame } from '../frame.ts'
 import { lerp, type Box } from '../geometry.ts'
 import { findHighlightedEntries } from '../highlights.ts'
@@ -79,7 +79,12 @@ function buildLogTable(frame: Frame, layout: LogsLayout): LogTable {
     const center = positions.get(member.name)
     if (center === undefined) return []
     const shift = openness < 1 ? center.x + frame.disc.radius + layout.discGap - cells.x : 0
-    return { member, y: center.y, shift, presence: presence?.get(member.name) ?? 1 }
+    return {
+      member: withCommitAtCrash(member, frame),
+      y: center.y,
+      shift,
+      presence: presence?.get(member.name) ?? 1,
+    }
   })
   const windows = blendWindows(frame, layout, rows)
   const spans = new Map<string, VisibleSpan>()
@@ -110,6 +115,19 @@ function buildLogTable(frame: Frame, layout: LogsLayout): LogTable {
     opacity: openness ** 8,
     fontSize: Math.max(minFontSize + 0.5, Math.min(0.31 * cellHeight, cells.width / 44)),
   }
+}
+
+/**
+ * A member that is down has only the commit index on its disk, which lags until the next fsync. Next to its followers, a
+ * crashed leader would then seem not to have committed, so the demo of a vote fills the entries that they know are committed.
+ */
+function withCommitAtCrash(member: MemberView, { demo, world }: Frame): MemberView {
+  if (demo?.id !== 'rejected-vote' || member.status !== 'down') return member
+  const shared = world.members.filter((other) => {
+    const term = termAtIndex(other, other.commit)
+    return term > 0 && term === termAtIndex(member, other.commit)
+  })
+  return { ...member, commit: Math.max(member.commit, ...shared.map(({ commit }) => commit)) }
 }
 
 /** Returns the windows that the view is gliding between, oldest first. Their weights add up to 1. */
@@ -155,8 +173,10 @@ function describeColumns(
   const { logs: options, highlights, world, entryAt } = frame
   const { minFontSize } = frame.layout
   const logs = rows.map(({ member }) => member)
+  const longest = Math.max(0, ...logs.map(({ last }) => last.index))
   const thin = new Map<number, boolean>()
   const isThin = (index: number): boolean => {
+    if (index === longest && labelsHousekeeping(frame)) return false
     const holders = logs.filter((log) => termAtIndex(log, index) > 0)
     return (
       holders.length > 0 &&
@@ -171,7 +191,6 @@ function describeColumns(
       isNarrow ? 'narrow' : 'wide'
     ]
   const selected = options?.entry?.index ?? 0
-  const longest = Math.max(0, ...logs.map(({ last }) => last.index))
   const pins = [
     // nextIndex may point just past the longest log.
     ...(notation ? [longest + 1] : []),

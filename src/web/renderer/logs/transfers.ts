@@ -3,6 +3,7 @@ import { easeCubicInOut, easeQuadIn } from 'd3'
 
 import type { TraceEventOf } from '../../../model/events/trace.ts'
 import { termAtIndex } from '../../../model/explain/term-at-index.ts'
+import { matchIndexOf } from '../../../model/protocol/view/voter-sets.ts'
 import { flightEnd, type Flight, type MemberView } from '../../../model/protocol/view/world.ts'
 import { progressIn, type Interval } from '../animation.ts'
 import { DROP_MS, LANDING_MS } from '../effects.ts'
@@ -31,6 +32,7 @@ import {
 } from '../mark.ts'
 import { BASELINE_EMS, estimateTextWidth, wrapText } from '../text-width.ts'
 import { CELL_RADIUS, shortenWrite } from './cell.ts'
+import { findCutWall } from './cut-walls.ts'
 import { getLogTable, type LogTable } from './table.ts'
 
 const LANDING_FADE_OUT: Interval = { from: 0.4, to: 1 }
@@ -127,7 +129,7 @@ export function transferMarks(flight: Flight, frame: Frame): readonly Mark[] | n
     opacity: 1 - fallen,
   })
   return [
-    ...(cargo.trailX === null ? [] : [cross]),
+    ...(cargo.trailX === null || findCutWall(flight.from, flight.to, frame) !== null ? [] : [cross]),
     ...transformMarks(cargo.marks, {
       x: 0,
       y: endY - direction * 14 * easeQuadIn(fallen),
@@ -153,16 +155,17 @@ export function hideTextUnderMessages(marks: readonly Mark[]): readonly Mark[] {
 
 /** Returns the y at which a message ends: its receiver's row, or short of it if it is dropped. */
 function findStop(
-  { dropped, sent, arrivesAt }: Flight,
+  { from, to, dropped, sent, arrivesAt }: Flight,
   startY: number,
   toY: number,
   height: number,
-  { layout }: Frame,
+  frame: Frame,
 ): number {
   if (dropped === null) return toY
+  const { layout } = frame
   const direction = Math.sign(toY - startY)
-  const walls = layout.partitionLines
-    .map(({ y1 }) => (y1 - startY) * direction)
+  const walls = [...layout.partitionLines.map(({ y1 }) => y1), findCutWall(from, to, frame)]
+    .flatMap((y) => (y === null ? [] : (y - startY) * direction))
     .filter((ahead) => ahead > -height && ahead < Math.abs(toY - startY))
   if (dropped.why === 'cut' && walls.length > 0)
     return startY + direction * (Math.min(...walls) - height / 2 - CROSS_GAP)
@@ -232,6 +235,19 @@ function appendCargo(
     if (isProbe) return { marks, height, trailX: boxCenter(pill(flight.index, flight.index)).x }
     if (flight.commit <= follower.commit && frame.at < flightEnd(flight)) return null
     if (frame.at >= flightEnd(flight) && frame.motion.of(follower.name).commits.length === 0) return null
+    if (frame.demo?.messages != null) {
+      // Only the demo of a commit is about this message. It names it, on the way to the followers that have the entry.
+      if (frame.demo.id !== 'commit' || matchIndexOf(leader, follower.name) < flight.commit) return null
+      const [box, text] = [pill(flight.commit, flight.commit), t('commitIndex', { index: flight.commit })]
+      return {
+        marks: [
+          shapeMark(id, boxPath(box, height), { fill: 'i1', item: { kind: 'message', text, box } }),
+          ...caption(`${id}:text`, [text], box, false, 'bg0'),
+        ],
+        height,
+        trailX: null,
+      }
+    }
     const box = boxAround({ x: table.edge(Math.min(flight.commit, flight.index) + 1), y: 0 }, 7, height)
     const item = { kind: 'message', text: t('commitIndex', { index: flight.commit }), box } as const
     return {

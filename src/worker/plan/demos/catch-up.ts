@@ -1,7 +1,6 @@
 import { quorumSize } from '../../../base/quorum.ts'
 import { err, ok } from '../../../base/result.ts'
 import type { Name } from '../../../model/name.ts'
-import type { StepView } from '../../../model/steps/step.ts'
 import { commitWrite, findTeam, STEP_GAP_MICROS } from '../raft-moves.ts'
 import { NOT_FOUND, type PlanResult, type Rehearsal } from '../rehearsal.ts'
 import { listEvents } from '../trace-search.ts'
@@ -11,9 +10,7 @@ const FEW_WRITES = 2
 /** Election timeouts to wait for a member to catch up. */
 const CATCH_UP_TIMEOUTS = 3
 
-export function catchUpView(subject: Name): StepView {
-  return { stage: 'logs', messages: ['MsgApp', 'MsgSnap'], subject }
-}
+export const CATCH_UP_MESSAGES = ['MsgApp', 'MsgSnap'] as const
 
 /** Keeps a follower down until the leader has compacted the entries that it needs next. */
 export function showSnapshotCatchUp(rehearsal: Rehearsal): PlanResult {
@@ -23,22 +20,23 @@ export function showSnapshotCatchUp(rehearsal: Rehearsal): PlanResult {
   // For 30 s after it has sent a snapshot, a leader does not compact its log.
   const sending = rehearsal.sim.member(leader).server?.snapshots.sending ?? []
   rehearsal.wait(Math.max(0, ...sending.map(({ until }) => (until ?? 0) - rehearsal.now)))
-  rehearsal.play(300)
+  rehearsal.play(100)
   const firstIndex = (): number => rehearsal.sim.member(leader).server?.node.storage.firstIndex() ?? 0
   // A gap of several entries is wide enough to be labeled.
   const obstacle = writeUntil(rehearsal, leader, () => firstIndex() > next + FEW_WRITES)
   if (obstacle !== null) return err(obstacle)
+  rehearsal.play(1500, rehearsal.now - 1)
   rehearsal.wait(2 * rehearsal.heartbeatMicros)
-  rehearsal.play(2000)
+  rehearsal.play(800)
   rehearsal.endStep({ kind: 'catch-up-setup', member })
   const transfer = restart(rehearsal, member)
   if (transfer?.sent.type !== 'MsgSnap') return NOT_FOUND
   const { sent, since } = transfer
   const snapshot = listEvents(rehearsal, 'snapshot-sent', since).findLast(({ to }) => to === member)
   if (snapshot === undefined) return NOT_FOUND
-  rehearsal.play(2400, sent.at - 1)
+  rehearsal.play(3200, sent.at - 1)
   rehearsal.endStep({ kind: 'catch-up-gap', member, leader: sent.from, next, first: snapshot.first })
-  rehearsal.play(3400, sent.arrivesAt)
+  rehearsal.play(2800, sent.arrivesAt)
   rehearsal.play(1200)
   rehearsal.endStep({ kind: 'catch-up-snapshot', member, leader: sent.from })
   const restored = listEvents(rehearsal, 'snapshot-restored', since).at(-1)
@@ -100,14 +98,15 @@ function crashFollower(rehearsal: Rehearsal) {
   if (team === null || member === undefined) return null
   if (team.followers.length < quorumSize(rehearsal.voters.length)) return null
   const next = (rehearsal.sim.member(member).server?.node.status().lastIndex ?? 0) + 1
+  rehearsal.view = { stage: 'logs', messages: [], subject: member }
   rehearsal.act({ kind: 'crash', member })
   rehearsal.wait(rehearsal.heartbeatMicros / 2)
-  rehearsal.play(500)
+  rehearsal.play(400)
   return { leader: team.leader, member, next }
 }
 
 function restart(rehearsal: Rehearsal, member: Name) {
-  rehearsal.view = catchUpView(member)
+  rehearsal.view = { stage: 'logs', messages: CATCH_UP_MESSAGES, subject: member }
   rehearsal.wait(STEP_GAP_MICROS)
   return rehearsal.act({ kind: 'restart', member }) ? awaitCatchUp(rehearsal, member) : null
 }

@@ -33,7 +33,7 @@ function claimsOf(c: StepCaption): readonly Partial<Record<string, unknown>>[] {
     case 'election-vote':
       return [{ kind: 'campaign', type: 'election', member: c.member, term: c.term }]
     case 'election-won':
-      return [{ kind: 'election', result: 'won', pre: false, member: c.member, grants: c.votes }]
+      return [{ kind: 'election', result: 'won', pre: false, member: c.member }]
     case 'split-votes':
       return [c.first, c.second].map((member) => ({ kind: 'campaign', type: 'election', member }))
     case 'split-retry':
@@ -62,9 +62,10 @@ function claimsOf(c: StepCaption): readonly Partial<Record<string, unknown>>[] {
           voters: c.voters,
           stored: expect.objectContaining({ length: c.acks }),
         },
+        { kind: 'client-done', status: 'ok' },
       ]
-    case 'commit-reply':
-      return [{ kind: 'client-done', status: 'ok' }]
+    case 'commit-notify':
+      return [{ kind: 'committed', leads: false }]
     case 'add-configured':
     case 'replace-add':
       return [{ kind: 'configured', subject: c.member, voters: c.voters, quorum: c.quorum }]

@@ -12,6 +12,8 @@ const WRITE_MESSAGES = ['ClientRequest', 'MsgApp', 'MsgAppResp'] as const
  * arrive one by one. The `slow` ones are still writing when the client has its reply.
  */
 const FSYNC_MICROS = { first: 8000, last: 26_000, slow: 200_000 }
+/** The latency of the messages with the new commit index, which are shown after the client has its reply. */
+const NOTICE_MICROS = 40_000
 
 export function showCommit(rehearsal: Rehearsal): PlanResult {
   rehearsal.view = { stage: 'logs', messages: WRITE_MESSAGES }
@@ -28,23 +30,26 @@ export function showCommit(rehearsal: Rehearsal): PlanResult {
   // Once the copies have left, the slow followers' links slow down too, so that their cells stay unfilled.
   rehearsal.wait(rehearsal.heartbeatMicros / 10)
   for (const to of far) rehearsal.act({ kind: 'latency', from: leader, to, micros: slowMicros })
+  for (const to of near) rehearsal.act({ kind: 'latency', from: leader, to, micros: NOTICE_MICROS })
   const result = awaitCommit(rehearsal, append)
   if (!result.ok) return err(result.error)
   const { appended, committed } = result.value
   playAppend(rehearsal, appended)
   rehearsal.play(4400, committed.at - 1)
   rehearsal.endStep({ kind: 'commit-replicate', leader })
-  rehearsal.view = { stage: 'logs', messages: [...WRITE_MESSAGES, 'ClientReply'] }
-  rehearsal.play(2000, committed.at + 1)
+  rehearsal.view = { stage: 'logs', messages: ['ClientRequest', 'MsgAppResp', 'ClientReply'] }
+  rehearsal.play(1800, committed.at + 1)
+  rehearsal.play(1500)
   const { stored, voters } = committed
   rehearsal.endStep({ kind: 'commit-majority', leader, acks: stored.length, voters })
+  rehearsal.view = { stage: 'logs', messages: [...WRITE_MESSAGES, 'ClientReply'] }
   const isKnown = (): boolean =>
     stored.every((name) => (rehearsal.sim.member(name).server?.node.status().committed ?? 0) >= appended.last)
   if (!rehearsal.waitUntil(isKnown, 2 * rehearsal.heartbeatMicros)) return NOT_FOUND
-  rehearsal.play(2400)
-  rehearsal.wait(rehearsal.heartbeatMicros / 2)
-  rehearsal.play(700)
-  rehearsal.endStep({ kind: 'commit-reply', leader })
+  rehearsal.play(1800)
+  rehearsal.wait(rehearsal.heartbeatMicros * 0.8)
+  rehearsal.play(1200)
+  rehearsal.endStep({ kind: 'commit-notify', leader })
   const slow = rehearsal.voters.map(({ name }) => name).filter((name) => !stored.includes(name))
   rehearsal.endStep({ kind: 'commit-rule', leader, slow }, committed)
   rehearsal.whatIf = { kind: 'commit-what-if' }

@@ -40,7 +40,7 @@ export function showElection(from: Rehearsal): PlanResult {
   rehearsal.play(3600, won.at - 1)
   rehearsal.endStep({ kind: 'election-vote', member, term })
   playVictory(rehearsal)
-  rehearsal.endStep({ kind: 'election-won', member, votes: won.grants, voters: campaign.voters })
+  rehearsal.endStep({ kind: 'election-won', member })
   rehearsal.endStep({ kind: 'election-rule', member, term }, won)
   rehearsal.whatIf = { kind: 'election-what-if' }
   return ok(rehearsal)

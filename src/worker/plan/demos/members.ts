@@ -7,12 +7,12 @@ import { MAX_PLAYGROUND_MEMBERS } from '../../../model/recording/default-members
 import type { DemoId } from '../../../model/steps/demos.ts'
 import type { StepView } from '../../../model/steps/step.ts'
 import { planAddMember, planRemoveMember } from '../membership.ts'
-import { findTeam, STEP_GAP_MICROS, type Team } from '../raft-moves.ts'
+import { findTeam, playHeartbeat, STEP_GAP_MICROS, type Team } from '../raft-moves.ts'
 import { NOT_FOUND, type PlanResult, type Rehearsal } from '../rehearsal.ts'
 import type { DemoScript } from '../script.ts'
 import { listEvents } from '../trace-search.ts'
 import { obstacleOf, requireSmallLimits } from '../writes.ts'
-import { awaitCatchUp, catchUpView, showAppendCatchUp, showSnapshotCatchUp } from './catch-up.ts'
+import { awaitCatchUp, CATCH_UP_MESSAGES, showAppendCatchUp, showSnapshotCatchUp } from './catch-up.ts'
 
 const QUIET_VIEW: StepView = { stage: 'cluster', messages: [] }
 const CHANGE_VIEW: StepView = { stage: 'cluster', messages: ['ClientRequest', 'MsgApp', 'MsgAppResp'] }
@@ -47,7 +47,7 @@ function showAddMember(from: Rehearsal): PlanResult {
   rehearsal.view = QUIET_VIEW
   playQuorumChange(rehearsal, configured)
   rehearsal.endStep({ kind: 'add-configured', member, voters, quorum })
-  if (!playJoin(rehearsal, member)) return NOT_FOUND
+  if (!playJoin(rehearsal, member, 2200)) return NOT_FOUND
   rehearsal.endStep({ kind: 'add-rule', member, voters, quorum }, configured)
   if (team.followers.length > 0 && rehearsal.sim.config.strictReconfigCheck)
     rehearsal.whatIf = { kind: 'add-what-if' }
@@ -89,7 +89,7 @@ function showReplacement(from: Rehearsal): PlanResult {
   rehearsal.play(1900, configured.at - 1)
   playQuorumChange(rehearsal, configured)
   rehearsal.endStep({ kind: 'replace-add', member, voters: configured.voters, quorum: configured.quorum })
-  if (!playJoin(rehearsal, member)) return NOT_FOUND
+  if (!playJoin(rehearsal, member, 1200)) return NOT_FOUND
   rehearsal.endStep({ kind: 'replace-rule', dead }, configured)
   if (from.members.length < MAX_PLAYGROUND_MEMBERS) rehearsal.whatIf = { kind: 'replace-what-if' }
   return ok(rehearsal)
@@ -133,7 +133,15 @@ function beginWithDeadMember(rehearsal: Rehearsal): Name | null {
   const dead = down ?? team.followers.at(-1)
   if (dead === undefined) return null
   if (down === undefined && team.followers.length < quorumSize(rehearsal.voters.length)) return null
-  playCrash(rehearsal, down === undefined ? [dead] : [])
+  rehearsal.view = { stage: 'cluster', messages: ['MsgHeartbeat'] }
+  playHeartbeat(rehearsal, team, 200, 700)
+  rehearsal.wait(STEP_GAP_MICROS)
+  if (down === undefined) rehearsal.act({ kind: 'crash', member: dead })
+  rehearsal.wait(rehearsal.heartbeatMicros / 2)
+  rehearsal.play(600)
+  playHeartbeat(rehearsal, { ...team, followers: team.followers.filter((name) => name !== dead) }, 100, 600)
+  rehearsal.wait(rehearsal.heartbeatMicros / 4)
+  rehearsal.play(200)
   rehearsal.endStep({ kind: 'replace-setup', dead })
   return dead
 }
@@ -185,18 +193,18 @@ function playRejection(
   rehearsal.endStep({ kind: 'refused-request', leader: member, member: subject })
 }
 
-/** Starts a new member, and plays its catch-up in the Logs view. Returns false if it does not catch up. */
-function playJoin(rehearsal: Rehearsal, member: Name): boolean {
-  rehearsal.view = catchUpView(member)
+/** Starts a new member, and plays its catch-up with `flightMs` for the transfer. Returns false if it does not catch up. */
+function playJoin(rehearsal: Rehearsal, member: Name, flightMs: number): boolean {
+  rehearsal.view = { stage: 'cluster', messages: CATCH_UP_MESSAGES, subject: member }
   rehearsal.wait(rehearsal.heartbeatMicros / 2)
-  rehearsal.play(900)
+  rehearsal.play(400)
   rehearsal.act({ kind: 'start', member })
   const transfer = awaitCatchUp(rehearsal, member)
   if (transfer === null) return false
   const { sent, leader } = transfer
-  rehearsal.play(800, sent.at - 1)
-  rehearsal.play(2200, sent.arrivesAt)
-  rehearsal.play(1000)
+  rehearsal.play(700, sent.at - 1)
+  rehearsal.play(flightMs, sent.arrivesAt)
+  rehearsal.play(900)
   rehearsal.endStep({ kind: 'add-join', member, leader, isSnapshot: sent.type === 'MsgSnap' })
   return true
 }

@@ -48,7 +48,7 @@ function tryRejection(rehearsal: Rehearsal, team: Team, stale: Name, isForced: b
   rehearsal.endStep({ kind: 'vote-setup', stale })
   const vote = playCampaign(rehearsal, team, stale, isForced)
   if (vote?.reason !== 'stale-log') return NOT_FOUND
-  rehearsal.play(2600, vote.at + 0.85)
+  rehearsal.play(3200, vote.at + 0.85)
   rehearsal.endStep({
     kind: 'vote-effect',
     voter: vote.member,
@@ -96,13 +96,15 @@ function playWrites(rehearsal: Rehearsal, leader: Name, canCommit: boolean): Pla
       const result = commitWrite(rehearsal, leader, sampleWrite(rehearsal))
       if (!result.ok) return err(result.error)
       const { appended, committed } = result.value
+      const lost = listEvents(rehearsal, 'dropped', appended.id).find(({ type }) => type === 'MsgApp')
       rehearsal.play(0.1 * WRITE_MS, appended.at)
-      rehearsal.play(0.7 * WRITE_MS, committed.at)
+      rehearsal.play(0.3 * WRITE_MS, Math.min(lost?.at ?? Infinity, committed.at - 1))
+      rehearsal.play(0.45 * WRITE_MS, committed.at - 1)
     } else rehearsal.call(sampleWrite(rehearsal), leader, rehearsal.heartbeatMicros / 2)
-    rehearsal.play((canCommit ? 0.2 : 1) * WRITE_MS)
+    rehearsal.play((canCommit ? 0.15 : 1) * WRITE_MS)
   }
-  rehearsal.wait(rehearsal.heartbeatMicros / 5)
-  rehearsal.play(200)
+  rehearsal.wait(rehearsal.heartbeatMicros / 2)
+  rehearsal.play(300)
   return ok(rehearsal)
 }
 

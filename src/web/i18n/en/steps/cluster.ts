@@ -22,8 +22,8 @@ export const clusterStepCaptions: StepCaptionTable<ClusterCaptionFacts> = {
     p`${b`${name(member)} times out.`} In a pre-vote, it first checks that it could win.`,
   'election-vote': ({ member, term }) =>
     p`${b`${name(member)} starts term ${term} and asks for votes.`} Each member has one vote per term.`,
-  'election-won': ({ member, votes, voters }) =>
-    p`${b`${votes} of ${voters} votes are enough: ${name(member)} leads.`} Its heartbeats refill the timers.`,
+  'election-won': ({ member }) =>
+    p`${b`${name(member)} has a majority, and leads.`} Its heartbeats keep the timers from running out.`,
   'election-rule': ({ member, term }) =>
     p`${b`A majority of votes makes a leader.`} Any two majorities overlap, so only ${name(member)} can lead term ${term}.`,
   'election-what-if': () => p`What if two time out together?`,
@@ -58,9 +58,9 @@ export const clusterStepCaptions: StepCaptionTable<ClusterCaptionFacts> = {
   'commit-replicate': ({ leader }) =>
     p`${b`${name(leader)} sends each follower a copy.`} A follower saves it to disk, then acknowledges it.`,
   'commit-majority': ({ leader, acks, voters }) =>
-    p`${b`${acks} of ${voters} are a majority.`} ${name(leader)} commits the entry.`,
-  'commit-reply': ({ leader }) =>
-    p`${b`${name(leader)} replies to you.`} Its next message tells the followers.`,
+    p`${b`${acks} of ${voters} are a majority.`} ${name(leader)} commits the entry and replies to you.`,
+  'commit-notify': ({ leader }) =>
+    p`${b`The followers learn of the commit last.`} ${name(leader)}’s next message carries the commit index.`,
   'commit-rule': ({ leader, slow }) =>
     p`${b`An entry is committed once a majority has it on disk.`} ${slow.length > 0 ? p`${name(leader)} did not wait for ${formatList(slow)}.` : p`Here, that takes every voter.`}`,
   'commit-what-if': () => p`What if too few answer?`,

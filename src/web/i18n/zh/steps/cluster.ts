@@ -16,8 +16,8 @@ export const clusterStepCaptions: StepCaptionTable<ClusterCaptionFacts> = {
   'election-pre-vote': ({ member }) => p`${b`${name(member)}超时了。`}它先用预投票确认自己能够当选。`,
   'election-vote': ({ member, term }) =>
     p`${b`${name(member)}开启任期${term}，请求投票。`}每个成员在一个任期里只有一票。`,
-  'election-won': ({ member, votes, voters }) =>
-    p`${b`${voters}票中有${votes}票就够了，${name(member)}当选。`}它的心跳重置了大家的计时器。`,
+  'election-won': ({ member }) =>
+    p`${b`${name(member)}得票过半，当选领导者。`}有了它的心跳，计时器就不会超时。`,
   'election-rule': ({ member, term }) =>
     p`${b`得到过半选票才能成为领导者。`}两组过半的成员必有交集，所以任期${term}只有${name(member)}一个领导者。`,
   'election-what-if': () => p`如果两个成员同时超时呢？`,
@@ -46,8 +46,8 @@ export const clusterStepCaptions: StepCaptionTable<ClusterCaptionFacts> = {
   'commit-replicate': ({ leader }) =>
     p`${b`${name(leader)}给每个跟随者发一份副本。`}跟随者先写入磁盘，再回复确认。`,
   'commit-majority': ({ leader, acks, voters }) =>
-    p`${b`${voters}个成员中有${acks}个已确认。`}已经过半，${name(leader)}提交。`,
-  'commit-reply': ({ leader }) => p`${b`${name(leader)}回复你。`}它的下一条消息把提交通知给跟随者。`,
+    p`${b`${voters}个成员中有${acks}个已确认。`}已经过半，${name(leader)}提交并回复你。`,
+  'commit-notify': ({ leader }) => p`${b`跟随者最后才得知提交。`}${name(leader)}的下一条消息带着提交索引。`,
   'commit-rule': ({ leader, slow }) =>
     p`${b`过半成员写入磁盘，条目就提交了。`}${slow.length > 0 ? p`${name(leader)}没有等${slow.join('、')}。` : p`在这里，过半就是全部投票成员。`}`,
   'commit-what-if': () => p`如果只有少数成员响应呢？`,
