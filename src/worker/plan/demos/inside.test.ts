@@ -74,6 +74,10 @@ describe.each(Object.entries(CLUSTERS))('with %s', (_, { open, inside }) => {
         const own = eventsOf(step).filter((event) => 'member' in event && event.member === view.inside)
         if (caption.kind === 'no-snapshot-effect') expect(own.map(({ kind }) => kind)).not.toContain('purged')
         if (caption.kind === 'rotation-setup') expect(own.map(({ kind }) => kind)).not.toContain('wal-cut')
+        if (caption.kind === 'recovery-rule')
+          expect(
+            own.filter((event) => event.kind === 'written' && event.at > step.from.at && event.last > 0),
+          ).toEqual([])
         const kind = EVENTS[caption.kind]
         if (kind === undefined) continue
         const events = own.filter((event) => event.kind === kind)

@@ -368,8 +368,10 @@ function showRecovery(rehearsal: Rehearsal, member: Name): PlanResult {
     playHold(rehearsal, applied, SHARES.applied)
     rehearsal.endStep({ kind: 'recovery-apply', member, index, key: CITY_WRITE.key, value: CITY_WRITE.value })
   }
-  // The row reaches the db file, and the other quadrants are no longer dimmed.
-  rehearsal.play(CATCH_UP_MS)
+  // The row reaches the db file. The demo ends before the unrelated entry in which the member publishes its URLs.
+  const unrelated = find('written', ({ last }) => last > index)
+  rehearsal.view = { ...rehearsal.view, messages: [] }
+  rehearsal.play(CATCH_UP_MS, unrelated === undefined ? rehearsal.now : unrelated.at - 1)
   rehearsal.endStep({ kind: 'recovery-rule' }, replayed)
   rehearsal.whatIf = { kind: 'recovery-what-if' }
   return ok(rehearsal)

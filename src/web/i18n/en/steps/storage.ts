@@ -69,7 +69,7 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
     p`${b`A snapshot keeps a restart short.`} Only ${replayed} of ${last} entries were replayed.`,
   'purge-setup': () => b`First, segments pile up for a purge.`,
   'purge-cause': ({ keep }) =>
-    p`${b`Every 30 seconds, etcd purges the WAL.`} It always keeps the newest ${keep} ${keep === 1 ? 'segment' : 'segments'}.`,
+    p`${b`Every 30 seconds, etcd purges the WAL.`} Here it keeps the newest ${keep} ${keep === 1 ? 'segment' : 'segments'} (default: 5).`,
   'purge-effect': ({ member, count }) =>
     p`${b`${memberTextPart(member)} deletes ${count === 1 ? 'the oldest segment' : p`the oldest ${count} segments`}.`} Those entries are covered by the snapshot.`,
   'purge-rule': () =>

@@ -62,7 +62,7 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
     p`${b`${memberTextPart(member)} 重启并重放 WAL。`}它从条目 ${index} 的快照之后开始。`,
   'restart-rule': ({ replayed, last }) => p`${b`快照让重启更快。`}${last} 个条目中只重放了 ${replayed} 个。`,
   'purge-setup': () => b`先积累几个段，等待清理。`,
-  'purge-cause': ({ keep }) => p`${b`etcd 每 30 秒清理一次 WAL。`}最新的 ${keep} 个段总会保留。`,
+  'purge-cause': ({ keep }) => p`${b`etcd 每 30 秒清理一次 WAL。`}这里保留最新的 ${keep} 个段（默认 5 个）。`,
   'purge-effect': ({ member, count }) =>
     p`${b`${memberTextPart(member)} 删除最旧的 ${count} 个段。`}其中的条目都已被快照覆盖。`,
   'purge-rule': () => p`${b`清理让 WAL 不会无限增长。`}它只删除重启不再需要的段。`,

@@ -11,6 +11,8 @@ const PURGE_INTERVAL_MICROS = 30_000_000
 /** The timer's radius in its demo and the distance that its ripple travels, in pixels. */
 const [FEATURED_RADIUS, RIPPLE_REACH] = [26, 30]
 const RIPPLE_MS = 1300
+/** The progress of the segments' fall at which they have faded out, and the timer starts over. */
+const RESTARTS_AT = 0.95
 
 /** Draws the bracket around the newest `--max-wals` segments, which a purge keeps even if they are not needed. */
 export function bracketMarks({ frame, geometry, blend }: WalPicture): readonly Mark[] {
@@ -51,9 +53,7 @@ export function purgeTimerMarks({ frame, geometry, blend }: WalPicture): readonl
   // A purge that deletes nothing has no transition, so only its demo points it out.
   const idleRipple = frame.demo == null ? 1 : clamp(frame.age(purgeAt - PURGE_INTERVAL_MICROS) / RIPPLE_MS)
   const isFiring =
-    firing === null
-      ? idleRipple < 1
-      : firing.transition.isStill || firing.transition.phases.get('closeUp') !== 1
+    firing === null ? idleRipple < 1 : (firing.transition.phases.get('purge') ?? 1) < RESTARTS_AT
   const filled = isFiring ? 1 : 1 - (purgeAt - frame.at) / PURGE_INTERVAL_MICROS
   const ripple = firing?.progress ?? idleRipple
   const seconds = Math.max(0, Math.ceil((purgeAt - frame.at) / 1e6))

@@ -175,10 +175,11 @@ export function snapshotFilesMarks(picture: WalPicture): readonly Mark[] {
       ...ORIGIN,
       opacity: clamp(2 * shown - 1),
     }),
-    ...blend.all('snapshot').flatMap(({ id, name, enter, exit }) => {
+    ...blend.all('snapshot').flatMap(({ id, name, index, enter, exit }) => {
       const fits = MONO_CHAR_EMS * font.name * name.length < fileBox.width - 40
       const nameMarks = fileNameMarks(`${id}:name`, fits ? name : shortenFileName(name), font.name)
-      const texts = [frame.t('snapFileNote'), frame.t('snapFileBrief')]
+      const position = { index, hex: index.toString(16) }
+      const texts = [frame.t('snapFileNote', position), frame.t('snapFileBrief', position)]
       const item = { kind: 'snapshot', member: blend.view.member, text: name, box: fileBox } as const
       // The previous file is gone before the new one appears.
       const presence = clamp(exit === undefined ? 2 * (enter?.progress ?? 1) - 1 : 1 - 2 * exit.progress)
