@@ -17,7 +17,7 @@ import {
 } from './lines.ts'
 import { buildPicture, memoryPresence, presenceOf, type Picture } from './picture.ts'
 import { foldMarks, overflowMarks, rowMarks } from './rows.ts'
-import { canceledWatchMarks, cursorMarks, lookupMarks, writeTokenMarks } from './tokens.ts'
+import { canceledWatchMarks, cursorMarks, lookupMarks, readTokenMarks, writeTokenMarks } from './tokens.ts'
 
 /** Draws a member's key history: a lane per key, a column per revision, and the db's rows below (README.md). */
 export function revisionsCloseUpMarks(input: CloseUpInput): readonly Mark[] {
@@ -47,6 +47,7 @@ export function revisionsCloseUpMarks(input: CloseUpInput): readonly Mark[] {
     ]),
     ...all('cursor').flatMap((cursor) => cursorMarks(cursor, picture)),
     ...all('bar').flatMap((bar) => writeTokenMarks(bar, picture)),
+    ...all('readLine').flatMap((line) => readTokenMarks(line, picture)),
   ]
 }
 

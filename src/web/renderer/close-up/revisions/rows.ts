@@ -30,7 +30,14 @@ export function rowMarks(piece: LivePiece<'row'>, picture: Picture): readonly Ma
   if (pose.opacity <= 0) return []
   const marks = cellMarks(piece, picture)
   const lane = findLane(picture, laneId(hue === 0 ? null : row.key))
-  if (enter?.phase !== 'store' || enter.progress === 1 || lane === undefined) return placeMarks(marks, piece)
+  if (enter?.phase !== 'store' || enter.progress === 1 || lane === undefined) {
+    // A compacted row falls together with its bar.
+    const exit = picture.all('bar').find((bar) => bar.row === row && bar.pose.opacity > 0)?.exit
+    return placeMarks(
+      marks,
+      piece.exit?.phase === 'fall' && exit?.phase === 'fall' ? { ...piece, exit } : piece,
+    )
+  }
   const [center, dropped] = [boxCenter(pose), easeCubicInOut(enter.progress)]
   return transformMarks(marks, {
     x: center.x,

@@ -52,6 +52,19 @@ export function writeTokenMarks(bar: LivePiece<'bar'>, picture: Picture): readon
   })
 }
 
+/** Draws a demo's read as a token, which pushes the read line along its key's lane. */
+export function readTokenMarks({ id, pose }: LivePiece<'readLine'>, picture: Picture): readonly Mark[] {
+  const key = picture.all('request').findLast(({ verb }) => verb === 'get')?.lanes[0]
+  const lane = key === undefined ? undefined : findLane(picture, laneId(key))
+  const opacity = fadeInOut(findPhase(picture, 'read')?.progress ?? 1)
+  if (picture.frame.demo == null || lane === undefined || opacity <= 0) return []
+  const { lanes } = picture.regions
+  const [marks, scale] = [tokenMarks(`${id}:token`, `get ${key}`), tokenScale(picture)]
+  const half = ((marks[0]?.item?.box.width ?? 0) * scale) / 2
+  const x = Math.min(pose.x + half, lanes.x + lanes.width - half)
+  return transformMarks(marks, { x, y: lane.pose.y, scale, opacity })
+}
+
 /** Draws a read's way from the index to the db: a pointer from the picked dot to its row, and the value that comes back. */
 export function lookupMarks(request: LivePiece<'request'>, picture: Picture): readonly Mark[] {
   const { all, regions, line } = picture
