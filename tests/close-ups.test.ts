@@ -126,7 +126,7 @@ const DEMO_RESULTS: readonly (readonly [DemoId, boolean, readonly (string | null
   ['compaction', false, ['rev 9', 'compacted at 9', null, null]],
   ['compaction', true, ['db file: 57 kB', '11 of 14 pages free', 'db file: 20 kB', null]],
   ['wal-rotation', false, ['20', '22', 'preallocated file', 'first entry: 0x17 = 23', '23']],
-  ['snapshot', false, ['18', null, 'snapshot', '20']],
+  ['snapshot', false, ['over 17: take a snapshot', null, 'snapshot', '2 entries since the last snapshot']],
   ['purge', false, ['34', 'purging now · keep 3', 'deleted', null]],
 ]
 

@@ -35,6 +35,7 @@ export interface StorageCaptionFacts {
   'oversize-cause': { readonly member: Name }
   'oversize-rule': object
   'snapshot-setup': object
+  'snapshot-due': { readonly limit: number }
   'snapshot-cause': { readonly index: number }
   'snapshot-effect': { readonly member: Name; readonly index: number }
   'snapshot-rule': { readonly index: number }

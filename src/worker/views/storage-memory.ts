@@ -40,6 +40,7 @@ export function buildMemoryView(
     revision: kv.rev,
     snapshotDueAt: server.snapshots.last + server.options.config.snapshotCount + 1,
     purgeAt: sim.timerDueAt(name, 'purge') ?? null,
+    snapshotCount: server.options.config.snapshotCount,
     quotaBytes: server.options.quotaBytes,
     hasNoSpaceAlarm: api.alarms.some(({ alarm }) => alarm === 'NOSPACE'),
     keys: kv.keys,

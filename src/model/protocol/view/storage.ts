@@ -74,6 +74,8 @@ export interface MemoryView {
   /** The index whose application triggers the next snapshot, and the time of the next purge, if one is scheduled. */
   readonly snapshotDueAt: number
   readonly purgeAt: SimMicros | null
+  /** `--snapshot-count`: a snapshot is due once more entries than this have been applied since the last. */
+  readonly snapshotCount: number
   /** `--quota-backend-bytes`, or 0 for none, and whether the NOSPACE alarm is raised. */
   readonly quotaBytes: number
   readonly hasNoSpaceAlarm: boolean

@@ -31,6 +31,7 @@ const EVENTS: { readonly [K in StepCaption['kind']]?: TraceEventKind } = {
   'rotation-effect': 'wal-cut',
   'rotation-rule': 'written',
   'oversize-cause': 'wal-cut',
+  'snapshot-due': 'snapshot-saved',
   'snapshot-cause': 'snapshot-saved',
   'snapshot-effect': 'snapshot-saved',
   'restart-setup': 'snapshot-saved',

@@ -23,6 +23,7 @@ const SHARES = {
   rotated: 0.421,
   named: 0.86,
   entryFirst: 0.105,
+  due: 0.13,
   swept: 0.492,
   saved: 0.97,
   fired: 0.288,
@@ -33,12 +34,14 @@ const SHARES = {
 }
 /** A `snapshotCount` that no demo reaches. */
 const NO_SNAPSHOTS = 100_000
+/** The writes that are shown before a snapshot, and also after it. */
+const SNAPSHOT_WRITES = 2
 /** The changes to `snapshotCount` to try, in order. */
 const SNAPSHOT_SHIFTS = [0, -2, -3, -4, 2, 4, 6]
 /** The value of a write that does not fit, as a share of the segment's size. */
 const OVERSIZE_SHARE = 0.75
-/** Real milliseconds for an fsync, a look at a full segment, the purge's countdown, and the db to catch up. */
-const [FSYNC_MS, FULL_MS, COUNTDOWN_MS, CATCH_UP_MS] = [300, 1000, 2200, 1500]
+/** Real milliseconds for an fsync, a look at a result, the naming of a new one, the purge's countdown, and the db to catch up. */
+const [FSYNC_MS, LOOK_MS, NAMING_MS, COUNTDOWN_MS, CATCH_UP_MS] = [300, 1000, 5500, 2200, 1500]
 /** Times to try a crash, and the delay that moves each try against the backend's commit interval. */
 const [CRASH_TRIES, CRASH_DELAY_MICROS]: readonly [number, SimMicros] = [8, 30_000]
 /** A faster disk leaves no moment between a write and its fsync. */
@@ -121,7 +124,7 @@ function showRotation(rehearsal: Rehearsal, member: Name): PlanResult {
   rehearsal.endStep({ kind: 'rotation-cause' })
   playHold(rehearsal, cut.event, cut.delay + SHARES.rotated)
   rehearsal.endStep({ kind: 'rotation-effect', member })
-  playHold(rehearsal, cut.event, cut.delay + SHARES.named)
+  playHold(rehearsal, cut.event, cut.delay + SHARES.named, NAMING_MS)
   const { seq = 0, index = 0 } = parseWalSegmentPath(cut.event.path) ?? {}
   rehearsal.endStep({ kind: 'rotation-name', seq, index, hex: index.toString(16) })
   const next = write(rehearsal, member)
@@ -147,7 +150,7 @@ function playUntilFull(
     playAppend(rehearsal, result.value, event?.at)
     if (event === undefined) continue
     const delay = event.at === result.value.written.at ? SHARES.entryFirst : 0
-    playHold(rehearsal, event, delay + SHARES.full, FULL_MS)
+    playHold(rehearsal, event, delay + SHARES.full, LOOK_MS)
     return { event, delay }
   }
   return undefined
@@ -177,6 +180,11 @@ function showOversizedWrite(rehearsal: Rehearsal, member: Name): PlanResult {
 interface SnapshotRun {
   readonly rehearsal: Rehearsal
   readonly saved: TraceEventOf<'snapshot-saved'>
+  /** `snapshotCount` at the time of the snapshot. */
+  readonly limit: number
+  /** The time at which the writes of the set-up end, or null if there are none. */
+  readonly filledAt: SimMicros | null
+  readonly earlier: readonly FollowedWrite[]
   readonly later: readonly FollowedWrite[]
 }
 
@@ -185,17 +193,24 @@ function writeThroughSnapshot(from: Rehearsal, member: Name): Result<SnapshotRun
   for (const shift of SNAPSHOT_SHIFTS) {
     const rehearsal = from.clone()
     if (shift !== 0) setSnapshotCount(rehearsal, Math.max(1, from.sim.config.snapshotCount + shift))
-    const filled = writeUntilBefore(rehearsal, member, 'snapshot-saved', 1)
+    const filled = writeUntilBefore(rehearsal, member, 'snapshot-saved', SNAPSHOT_WRITES)
     if (!filled.ok) return filled
+    const [limit, filledAt] = [
+      rehearsal.sim.config.snapshotCount,
+      rehearsal.now > from.now ? rehearsal.now : null,
+    ]
     const find = recordEvents(rehearsal, member)
-    write(rehearsal, member)
-    setSnapshotCount(rehearsal, NO_SNAPSHOTS)
-    const later = [write(rehearsal, member), write(rehearsal, member)].flatMap((one) =>
-      one.ok ? one.value : [],
-    )
+    const writeWhile = (isWanted: () => boolean): readonly FollowedWrite[] =>
+      Array.from({ length: SNAPSHOT_WRITES }, () => (isWanted() ? write(rehearsal, member) : null)).flatMap(
+        (one) => (one?.ok === true ? one.value : []),
+      )
+    const earlier = writeWhile(() => find('snapshot-saved') === undefined)
+    // The later writes and a restart's entries must not trigger another snapshot.
+    if (limit <= 2 * SNAPSHOT_WRITES) setSnapshotCount(rehearsal, NO_SNAPSHOTS)
+    const later = writeWhile(() => true)
     const saved = find('snapshot-saved')
     if (saved !== undefined && (find('wal-cut') === undefined || shift === SNAPSHOT_SHIFTS.at(-1)))
-      return ok({ rehearsal, saved, later })
+      return ok({ rehearsal, saved, limit, filledAt, earlier, later })
   }
   return err({ why: 'not-found' })
 }
@@ -203,14 +218,19 @@ function writeThroughSnapshot(from: Rehearsal, member: Name): Result<SnapshotRun
 function showSnapshot(from: Rehearsal, member: Name): PlanResult {
   const run = writeThroughSnapshot(from, member)
   if (!run.ok) return run
-  const { rehearsal, saved, later } = run.value
+  const { rehearsal, saved, limit, filledAt, earlier, later } = run.value
   const { index } = saved
-  endSetup(rehearsal, { kind: 'snapshot-setup' }, saved.at - 1)
+  if (filledAt !== null) endSetup(rehearsal, { kind: 'snapshot-setup' }, filledAt)
+  for (const appended of earlier) playAppend(rehearsal, appended, saved.at)
+  playHold(rehearsal, saved, SHARES.due)
+  rehearsal.endStep({ kind: 'snapshot-due', limit })
   playHold(rehearsal, saved, SHARES.swept)
   rehearsal.endStep({ kind: 'snapshot-cause', index })
   playHold(rehearsal, saved, SHARES.saved)
   rehearsal.endStep({ kind: 'snapshot-effect', member, index })
   for (const appended of later) playAppend(rehearsal, appended)
+  // The last entry is applied, and so counted.
+  rehearsal.play(LOOK_MS)
   rehearsal.endStep({ kind: 'snapshot-rule', index }, saved)
   rehearsal.whatIf = { kind: 'snapshot-what-if', member }
   return ok(rehearsal)

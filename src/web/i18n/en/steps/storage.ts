@@ -55,11 +55,13 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
   'oversize-rule': () =>
     p`${b`A record is never split between segments.`} etcd checks the size only after writing.`,
   'snapshot-setup': () => b`First, entries pile up until a snapshot is due.`,
+  'snapshot-due': ({ limit }) =>
+    p`${b`etcd counts the entries that it applies.`} More than ${limit} trigger a snapshot.`,
   'snapshot-cause': ({ index }) => b`The db already has the result of every entry up to ${index}.`,
   'snapshot-effect': ({ member, index }) =>
     p`${b`${memberTextPart(member)} marks entry ${index} with a snapshot.`} The small .snap file holds no keys.`,
   'snapshot-rule': ({ index }) =>
-    p`${b`A restart replays only what follows the snapshot.`} It skips the entries up to ${index}.`,
+    p`${b`A snapshot makes old entries unnecessary.`} The db covers those up to ${index}, and the count starts over.`,
   'snapshot-what-if': ({ member }) => p`What if ${memberTextPart(member)} restarts?`,
   'restart-setup': () => b`First, two writes follow a snapshot.`,
   'restart-crash': ({ member }) => b`${memberTextPart(member)} crashes and loses the log in its memory.`,

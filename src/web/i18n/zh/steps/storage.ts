@@ -51,10 +51,12 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
     p`${b`一次大的写入装不下。`}${memberTextPart(member)} 照样追加，远远超出上限。`,
   'oversize-rule': () => p`${b`一条记录从不跨段存放。`}etcd 写完之后才检查大小。`,
   'snapshot-setup': () => b`先积累条目，直到该生成快照。`,
+  'snapshot-due': ({ limit }) => p`${b`etcd 统计已应用的条目数。`}超过 ${limit} 个就生成快照。`,
   'snapshot-cause': ({ index }) => b`db 已包含条目 ${index} 及之前的全部结果。`,
   'snapshot-effect': ({ member, index }) =>
     p`${b`${memberTextPart(member)} 用快照标记条目 ${index}。`}.snap 文件很小，里面没有键。`,
-  'snapshot-rule': ({ index }) => p`${b`重启时只需重放快照之后的条目。`}条目 ${index} 及之前的都可以跳过。`,
+  'snapshot-rule': ({ index }) =>
+    p`${b`有了快照，旧条目就不再需要。`}条目 ${index} 及之前的都在 db 里，计数重新开始。`,
   'snapshot-what-if': ({ member }) => p`如果 ${memberTextPart(member)} 重启呢？`,
   'restart-setup': () => b`先生成快照，再写入两次。`,
   'restart-crash': ({ member }) => b`${memberTextPart(member)} 宕机，内存里的日志丢失。`,

@@ -11,9 +11,11 @@ export interface WalGeometry {
   /** Whether to draw the purge's timer and bracket, and the db and the snapshot file. A demo has only those that it is about. */
   readonly hasPurge: boolean
   readonly hasFiles: boolean
+  /** Whether the heading counts the entries toward the next snapshot, in place of the size limit. */
+  readonly hasCounter: boolean
   /** Whether to point out the bytes beyond the limit. */
   readonly hasOvershoot: boolean
-  /** Whether only the last two segments get a row. */
+  /** Whether only the open segment and one that has just been closed get a row. */
   readonly isTailOnly: boolean
   /** The title and the limit's label, or the Raft log while the member is down or restarting. */
   readonly heading: Box
@@ -51,6 +53,7 @@ export function measureWal(
     isNarrow,
     hasPurge,
     hasFiles: demo === undefined || demo === 'snapshot',
+    hasCounter: demo === 'snapshot',
     hasOvershoot: demo === undefined || demo === 'wal-rotation',
     isTailOnly: demo === 'wal-rotation',
     heading: { ...area, height: headingHeight },

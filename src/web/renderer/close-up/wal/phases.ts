@@ -44,6 +44,7 @@ const TIMING: Readonly<Record<WalPiece['kind'], Partial<Record<Way, readonly Wal
   record: { enter: ['crash', 'write', 'name', 'file'], move: ['write'], exit: ['crash', 'repair'] },
   older: { enter: ['rotate', 'closeUp'], exit: ['rotate', 'purge'] },
   bracket: { move: ['rotate', 'flag', 'closeUp'] },
+  counter: { move: ['flag', 'write'] },
   snapshot: { enter: ['file'], exit: ['file'] },
 }
 

@@ -78,7 +78,7 @@ export function composeWalPicture({ frame, space, steps }: CloseUpInput): WalPic
         box: slot(rows.x, toX(extent.end)),
         headX: toX(extent.head),
         provisional,
-        emphasis: emphasisOf(segment.seq, blend, geometry),
+        emphasis: emphasisOf(segment.seq, blend),
         records,
       },
     ]
@@ -88,13 +88,7 @@ export function composeWalPicture({ frame, space, steps }: CloseUpInput): WalPic
 }
 
 /** Returns a segment's opacity: during a rotation, all but the last two recede. */
-function emphasisOf(seq: number, blend: WalPicture['blend'], { isTailOnly }: WalGeometry): number {
-  const open = blend.view.wal.segments.at(-1)
-  if (isTailOnly && open !== undefined) {
-    // The previous segment matters only until the open one has more than its first entry.
-    const isPreviousRecent = open.records.length <= 1
-    return seq >= open.seq - Number(isPreviousRecent) ? 1 : DIMMED_OPACITY
-  }
+function emphasisOf(seq: number, blend: WalPicture['blend']): number {
   const { phases, after } = findPhase(blend, 'rotate')?.transition ?? {}
   if (phases === undefined || seq >= (after?.wal.segments.at(-2)?.seq ?? 0)) return 1
   return lerp(

@@ -32,6 +32,8 @@ export type WalPiece =
   | Of<'older', never, { readonly count: number; readonly isPurged: boolean }>
   /** The bracket around the segments that a purge always keeps. */
   | Of<'bracket', 'top' | 'bottom'>
+  /** The number of entries that have been applied since the newest snapshot. */
+  | Of<'counter', 'entries'>
   | Of<'snapshot', never, NonNullable<WalView['snapshot']>>
 
 /** The heights in pixels of the line with a segment's name, and of the labels under a flag. */
@@ -46,67 +48,74 @@ const GAP_SHARE = 0.25
 /** The share of a scrolled window that is left for the count of earlier entries. */
 const FOLD_SHARE = 0.1
 
-export const layoutWal = memoizeLayout(({ wal }: StorageView, geometry: WalGeometry): readonly WalPiece[] => {
-  const { rows } = geometry
-  const scale = pickByteScale(wal)
-  const places = stackSegments(wal, geometry, scale)
-  const shown = places.filter(({ pose }) => pose.opacity > 0)
-  const count = wal.olderSegments + places.length - shown.length
-  const purged = wal.segments[0]?.seq ?? 0
-  const kept = shown.slice(-Math.max(1, wal.maxSegments))
-  const [first, last] = [kept[0]?.pose, kept.at(-1)?.pose]
-  const isPurgeRelevant =
-    geometry.hasPurge &&
-    wal.maxSegments > 0 &&
-    (purged > 0 ||
-      wal.olderSegments + places.length > wal.maxSegments ||
-      places.some(({ pose }) => pose.released > 0))
-  return [
-    {
-      kind: 'scale',
-      id: 'wal:scale',
-      pose: {
-        opacity: 1,
-        pixelsPerByte: rows.width / scale.span,
-        limit: rows.width * limitShare(wal, scale),
-        windowed: Number(scale.isWindowed),
+export const layoutWal = memoizeLayout(
+  ({ wal, memory }: StorageView, geometry: WalGeometry): readonly WalPiece[] => {
+    const { rows } = geometry
+    const scale = pickByteScale(wal)
+    const places = stackSegments(wal, geometry, scale)
+    const shown = places.filter(({ pose }) => pose.opacity > 0)
+    const count = wal.olderSegments + places.length - shown.length
+    const purged = wal.segments[0]?.seq ?? 0
+    const kept = shown.slice(-Math.max(1, wal.maxSegments))
+    const [first, last] = [kept[0]?.pose, kept.at(-1)?.pose]
+    const isPurgeRelevant =
+      geometry.hasPurge &&
+      wal.maxSegments > 0 &&
+      (purged > 0 ||
+        wal.olderSegments + places.length > wal.maxSegments ||
+        places.some(({ pose }) => pose.released > 0))
+    return [
+      {
+        kind: 'scale',
+        id: 'wal:scale',
+        pose: {
+          opacity: 1,
+          pixelsPerByte: rows.width / scale.span,
+          limit: rows.width * limitShare(wal, scale),
+          windowed: Number(scale.isWindowed),
+        },
       },
-    },
-    ...(count > 0 || purged > 0
-      ? [
-          {
-            kind: 'older' as const,
-            id: count > 0 ? 'wal:older' : `wal:purged:${purged}`,
-            pose: { opacity: 1 },
-            count: count || purged,
-            isPurged: count === 0,
-          },
-        ]
-      : []),
-    {
-      kind: 'bracket',
-      id: 'wal:bracket',
-      pose: {
-        opacity: Number(isPurgeRelevant),
-        // The bracket includes the older segments if some of them are kept.
-        top: kept.length < wal.maxSegments && count > 0 ? rows.y : (first?.y ?? rows.y) - NAME_HEIGHT + 6,
-        bottom: (last?.y ?? 0) + (last?.height ?? 0),
+      ...(count > 0 || purged > 0
+        ? [
+            {
+              kind: 'older' as const,
+              id: count > 0 ? 'wal:older' : `wal:purged:${purged}`,
+              pose: { opacity: 1 },
+              count: count || purged,
+              isPurged: count === 0,
+            },
+          ]
+        : []),
+      {
+        kind: 'bracket',
+        id: 'wal:bracket',
+        pose: {
+          opacity: Number(isPurgeRelevant),
+          // The bracket includes the older segments if some of them are kept.
+          top: kept.length < wal.maxSegments && count > 0 ? rows.y : (first?.y ?? rows.y) - NAME_HEIGHT + 6,
+          bottom: (last?.y ?? 0) + (last?.height ?? 0),
+        },
       },
-    },
-    ...places,
-    ...places.flatMap(({ segment }) => contentPieces(segment, wal, scale)),
-    ...(wal.snapshot === null
-      ? []
-      : [
-          {
-            kind: 'snapshot' as const,
-            id: `snapshot:${wal.snapshot.name}`,
-            pose: { opacity: 1 },
-            ...wal.snapshot,
-          },
-        ]),
-  ]
-})
+      {
+        kind: 'counter',
+        id: 'wal:counter',
+        pose: { opacity: 1, entries: Math.max(0, (memory?.applied ?? 0) - (wal.snapshot?.index ?? 0)) },
+      },
+      ...places,
+      ...places.flatMap(({ segment }) => contentPieces(segment, wal, scale)),
+      ...(wal.snapshot === null
+        ? []
+        : [
+            {
+              kind: 'snapshot' as const,
+              id: `snapshot:${wal.snapshot.name}`,
+              pose: { opacity: 1 },
+              ...wal.snapshot,
+            },
+          ]),
+    ]
+  },
+)
 
 /** Returns the record at which the newest snapshot's flag stands: its last entry, or else its own record. */
 export function findFlaggedRecord({ segments, snapshot }: WalView) {
@@ -143,9 +152,11 @@ function stackSegments(
   const gaps = gap * (count - 1) + GAP.min
   const height = Math.floor(clamp((room - gaps) / count - NAME_HEIGHT, TRAY.min, TRAY.max))
   const margin = Math.max(0, room - gaps - count * (NAME_HEIGHT + height)) / 2
+  // In the rotation's demo, the previous segment matters only until the open one has more than its first entry.
+  const shownCount = isTailOnly && (segments.at(-1)?.records.length ?? 0) > 1 ? 1 : count
   let y = rows.y + (folds ? OLDER_HEIGHT : 0) + margin + NAME_HEIGHT
   return segments.map((segment, i) => {
-    const isShown = i >= segments.length - count
+    const isShown = i >= segments.length - shownCount
     const pose = {
       y: Math.round(isShown ? y : rows.y),
       height,

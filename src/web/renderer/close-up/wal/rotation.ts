@@ -1,7 +1,7 @@
 import { easeCubicInOut } from 'd3'
 
 import { progressIn, type Interval } from '../../animation.ts'
-import { boxCenter, boxPath, lerpPoint, ORIGIN, type Point } from '../../geometry.ts'
+import { boxCenter, boxPath, lerp, lerpPoint, ORIGIN, type Point } from '../../geometry.ts'
 import {
   factLabel,
   fadeInOut,
@@ -12,7 +12,7 @@ import {
 } from '../../inside/parts.ts'
 import { shapeMark, transformMarks, type Mark } from '../../mark.ts'
 import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS } from '../../text-width.ts'
-import { listEntries, type Tray, type WalPicture } from './picture.ts'
+import type { Tray, WalPicture } from './picture.ts'
 import { FLAG_LABEL_HEIGHT } from './pieces.ts'
 
 /** The parts of the naming phase: the zeros appear, and then the sequence number and the index fly in. */
@@ -21,10 +21,10 @@ const FLIGHTS: readonly [Interval, Interval] = [
   { from: 0.05, to: 0.38 },
   { from: 0.4, to: 0.95 },
 ]
-const TRAVEL: Interval = { from: 0.25, to: 0.8 }
+const TRAVEL: Interval = { from: 0.55, to: 0.88 }
 const LANDING: Interval = { from: 0.85, to: 1 }
-/** The progress of its flight at which the index turns hexadecimal. */
-const TURNS_HEX_AT = 0.55
+/** A number's label before it travels: its scale, its place as a share of the tray's height, and its distance from the write head. */
+const [LABEL_SCALE, LABEL_DEPTH, LABEL_CLEARANCE_EMS] = [1.5, 0.62, 7]
 
 /** The pixels below the preallocated file. */
 const BOTTOM_GAP = 12
@@ -133,25 +133,33 @@ export function nameNotesMarks(tray: Tray, picture: WalPicture): readonly Mark[]
   })
 }
 
-/** Assembles a new name: the previous sequence number plus one, and the last entry's index plus one, in hexadecimal. */
+/** Assembles a new name: each number appears in the empty tray with its meaning, and its digits then slide into the name. */
 export function nameFlightMarks(picture: WalPicture): readonly Mark[] {
-  const { trays, geometry } = picture
-  const [previous, tray] = [trays.at(-2), trays.at(-1)]
-  if (previous === undefined || tray === undefined) return []
-  const { seq, index } = tray.segment
-  const last = listEntries([previous]).at(-1)?.box ?? previous.box
-  const sources = [measureName(previous, picture).numbers[0], boxCenter(last)] as const
+  const { frame, trays, geometry } = picture
+  const tray = trays.at(-1)
+  if (tray === undefined) return []
+  const { box, segment, headX } = tray
+  const { seq, index } = segment
+  const hex = index.toString(16)
+  const labels = [
+    [frame.t('sequenceNumberBrief', segment)],
+    [frame.t('entryNumber', segment), ...(hex === String(index) ? [] : [`${index} = 0x${hex}`])],
+  ]
   return FLIGHTS.flatMap((flight, i) => {
     const progress = progressIn(flight, namingProgress(tray))
-    const value = i === 0 ? seq : index
-    const isHex = progress > TURNS_HEX_AT && value > 9
-    const text = isHex ? `${value} = 0x${value.toString(16)}` : `${value - 1} + 1 = ${value}`
-    const [from, to] = [sources[i] ?? ORIGIN, measureName(tray, picture).numbers[i] ?? ORIGIN]
-    const at = lerpPoint(from, to, easeCubicInOut(progressIn(TRAVEL, progress)))
-    const scale = geometry.font.label / 12
-    const token = tokenMarks(`${tray.id}:number:${i}`, text)
-    const half = ((token[0]?.item?.box.width ?? 0) * scale) / 2
-    const x = Math.min(Math.max(at.x, half + 2), geometry.heading.x + geometry.heading.width - half)
-    return transformMarks(token, { ...at, x, scale, opacity: fadeInOut(progress, 9) })
+    const texts = labels[i] ?? []
+    const text =
+      texts[Math.floor((texts.length * progress) / TRAVEL.from)] ?? (i === 0 ? seq.toString(16) : hex)
+    const traveled = easeCubicInOut(progressIn(TRAVEL, progress))
+    const to = measureName(tray, picture).numbers[i] ?? ORIGIN
+    const from = {
+      x: Math.max(to.x, headX + LABEL_CLEARANCE_EMS * geometry.font.label),
+      y: box.y + LABEL_DEPTH * box.height,
+    }
+    return transformMarks(tokenMarks(`${tray.id}:number:${i}`, text), {
+      ...lerpPoint(from, to, traveled),
+      scale: (geometry.font.label / 12) * lerp(LABEL_SCALE, 1, traveled),
+      opacity: fadeInOut(progress, 9),
+    })
   })
 }

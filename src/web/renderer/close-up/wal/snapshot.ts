@@ -91,10 +91,17 @@ function plantedFlagMarks(
   } as const
   const covered = [frame.t('snapshotCovers', { index }), frame.t('snapshotBrief', { index })]
   const before = factLabel(`${id}:before`, covered, x - 9 - rows.x, { ...style, x: x - 9, anchor: 'end' })
+  // The snapshot's demo mentions a restart only while it shows one.
+  const mentionsRestart = !geometry.hasCounter || raftLogPresence(picture) > 0
   const replayed =
     before.length > 0
-      ? [frame.t('restartReplays'), frame.t('restartReplaysBrief')]
-      : [frame.t('replayStartsHere', { index }), frame.t('snapshotBrief', { index })]
+      ? mentionsRestart
+        ? [frame.t('restartReplays'), frame.t('restartReplaysBrief')]
+        : []
+      : [
+          ...(mentionsRestart ? [frame.t('replayStartsHere', { index })] : []),
+          frame.t('snapshotBrief', { index }),
+        ]
   const flag = `M-1.2 0V${height}H1.2V${pennant}L${1.3 * pennant} ${pennant / 2}L1.2 0Z`
   const marks = [
     shapeMark(id, flag, { x, y: slot.y - 3, fill: 'i1', item: isNewest ? item : undefined }),

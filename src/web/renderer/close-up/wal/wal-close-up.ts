@@ -2,6 +2,7 @@ import { ORIGIN } from '../../geometry.ts'
 import { fittingLabel } from '../../inside/parts.ts'
 import { transformMarks, type Mark } from '../../mark.ts'
 import type { CloseUpInput } from '../input.ts'
+import { counterMarks } from './counter.ts'
 import { limitLabelMarks, limitLineMarks, titleMarks } from './limit.ts'
 import { composeWalPicture } from './picture.ts'
 import { bracketMarks, olderSegmentsMarks, purgeTimerMarks } from './purge.ts'
@@ -27,8 +28,7 @@ export function walCloseUpMarks(input: CloseUpInput): readonly Mark[] {
   // The Raft log takes the heading's place. One fades out before the other fades in.
   const headingOpacity = 1 - Math.min(1, 2 * raftLogPresence(picture))
   const heading = [
-    ...titleMarks(picture),
-    ...limitLabelMarks(picture),
+    ...(geometry.hasCounter ? counterMarks(picture) : [...titleMarks(picture), ...limitLabelMarks(picture)]),
     ...(geometry.isNarrow ? purgeTimerMarks(picture) : []),
   ]
   return [
@@ -37,7 +37,7 @@ export function walCloseUpMarks(input: CloseUpInput): readonly Mark[] {
     ...preallocatedFileMarks(picture),
     ...bracketMarks(picture),
     ...trays.flatMap((tray) => segmentMarks(tray, picture)),
-    ...limitLineMarks(picture),
+    ...(geometry.hasCounter ? [] : limitLineMarks(picture)),
     ...(geometry.isNarrow ? [] : purgeTimerMarks(picture)),
     ...snapshotFilesMarks(picture),
     ...flagMarks(picture),
