@@ -79,12 +79,7 @@ function buildLogTable(frame: Frame, layout: LogsLayout): LogTable {
     const center = positions.get(member.name)
     if (center === undefined) return []
     const shift = openness < 1 ? center.x + frame.disc.radius + layout.discGap - cells.x : 0
-    return {
-      member: withCommitAtCrash(member, frame),
-      y: center.y,
-      shift,
-      presence: presence?.get(member.name) ?? 1,
-    }
+    return { member, y: center.y, shift, presence: presence?.get(member.name) ?? 1 }
   })
   const windows = blendWindows(frame, layout, rows)
   const spans = new Map<string, VisibleSpan>()
@@ -115,19 +110,6 @@ function buildLogTable(frame: Frame, layout: LogsLayout): LogTable {
     opacity: openness ** 8,
     fontSize: Math.max(minFontSize + 0.5, Math.min(0.31 * cellHeight, cells.width / 44)),
   }
-}
-
-/**
- * A member that is down has only the commit index on its disk, which lags until the next fsync. Next to its followers, a
- * crashed leader would then seem not to have committed, so the demo of a vote fills the entries that they know are committed.
- */
-function withCommitAtCrash(member: MemberView, { demo, world }: Frame): MemberView {
-  if (demo?.id !== 'rejected-vote' || member.status !== 'down') return member
-  const shared = world.members.filter((other) => {
-    const term = termAtIndex(other, other.commit)
-    return term > 0 && term === termAtIndex(member, other.commit)
-  })
-  return { ...member, commit: Math.max(member.commit, ...shared.map(({ commit }) => commit)) }
 }
 
 /** Returns the windows that the view is gliding between, oldest first. Their weights add up to 1. */
