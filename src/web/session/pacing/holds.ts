@@ -22,7 +22,10 @@ export function planHolds(
     const next = instants[i + 1]?.[0].event.at
     const gapMs = next === undefined ? Infinity : viewMs(next) - viewMs(at)
     const ms = Math.round(Math.max(...keys.map(({ holdMs, readMs }) => Math.max(holdMs, readMs - gapMs))))
-    return ms < MIN_HOLD_MS ? [] : [{ at, ms }]
+    // A request sets off at once, and rests on arrival for the remainder of its reading time.
+    const isRequest =
+      keys.some(({ event }) => event.kind === 'client-sent') && keys.every(({ holdMs }) => holdMs === 0)
+    return ms < MIN_HOLD_MS ? [] : [{ at: isRequest && next !== undefined ? next - 1 : at, ms }]
   })
 }
 
