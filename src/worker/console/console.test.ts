@@ -10,6 +10,7 @@ import { recordingToJson } from '../../model/recording/recording-json.ts'
 import { parseRecording } from '../../model/recording/recording-parse.ts'
 import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
 import { WorkerHost } from '../host.ts'
+import * as plan from '../plan/planner.ts'
 import * as line from '../run-line.ts'
 import { StorageRecorder } from '../views/storage-steps.ts'
 import { handlePanel } from '../panels/handle-panel-query.ts'
@@ -23,7 +24,7 @@ class Page {
     defer: (go) => go(),
     chunks: {
       line: () => Promise.resolve(line),
-      plan: () => import('../plan/planner.ts'),
+      plan: () => Promise.resolve(plan),
       panel: () => Promise.resolve(handlePanel),
       storage: () => Promise.resolve(StorageRecorder),
       checkers: () => Promise.resolve([]),
@@ -193,7 +194,7 @@ test('a background watch prints events as they arrive and can be interrupted by 
   expect(ends).toHaveLength(1)
 })
 
-test('seeking back shows the earlier terminal, undo removes a line, and a new branch drops the old lines', async () => {
+test('seeking back shows the earlier terminal, a new branch drops the old lines, and undo returns to them', async () => {
   const page = await atLeader()
   await page.type('put a 1')
   await page.type('put a 2', seconds(6))
@@ -207,9 +208,17 @@ test('seeking back shows the earlier terminal, undo removes a line, and a new br
     'get a -w json',
   ])
   await page.send({ kind: 'undo', at: page.reset.pos, input: null })
+  expect((await page.shown(seconds(10))).map((line) => line.split(' → ')[0])).toEqual([
+    'put a 1',
+    'put a 2',
+    'get a',
+  ])
+  await page.send({ kind: 'undo', at: page.reset.pos, input: null })
   expect((await page.shown(seconds(10))).map((line) => line.split(' → ')[0])).toEqual(['put a 1', 'put a 2'])
   await page.send({ kind: 'redo' })
   expect(await page.shown(seconds(10))).toHaveLength(3)
+  await page.send({ kind: 'redo' })
+  expect((await page.shown(seconds(10))).at(-1)).toMatch(/^get a -w json/)
 })
 
 test('a line with several requests is one action, and another action in the middle does not cut it off', async () => {

@@ -6,6 +6,7 @@ import type { MvccRevisionRow } from '../../../src/etcd/mvcc/row.ts'
 import { findStartSnapshot, readPersistedRaftState } from '../../../src/etcd/server/start/recover.ts'
 import { readBackend } from '../../../src/etcd/server/storage/backend-image.ts'
 import { DB_PATH } from '../../../src/etcd/server/storage/backend.ts'
+import { listWalSegments } from '../../../src/etcd/wal/segments.ts'
 import { WalRecordIndex } from '../../../src/etcd/wal/wal-log.ts'
 import type { TraceEvent } from '../../../src/model/events/trace.ts'
 import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
@@ -55,11 +56,15 @@ export const insideClaimCheckers = {
     const isOwnStep = eventsOfStep(pos, sim).some((one) => 'member' in one && one.member === member)
     return isOwnStep && (diskTampered || consistentIndexOf(disk) === index)
   },
-  'memory-lost': (claim, { sim }) => {
+  'memory-lost': (claim, { sim, before }) => {
     const { disk, status, diskTampered } = sim.member(claim.member)
     const { entries, snapshot } = readPersistedRaftState(disk)
+    // A segment can be opened and lost in the same step.
+    const opened = Number(findSibling(claim, 'wal-cut', sim) !== undefined)
+    const segments = listWalSegments(before(claim.member).disk).length + opened
     return (
       status === 'down' &&
+      claim.lostSegment === listWalSegments(disk).length < segments &&
       claim.last === (entries.at(-1) ?? snapshot).index &&
       claim.lostEntries === findSibling(claim, 'crashed', sim)?.lostEntries &&
       (diskTampered ||
@@ -131,7 +136,7 @@ function consistentIndexOf(disk: Disk): number | null {
 }
 
 /** Returns an event of the same member in the same step. */
-function findSibling<K extends 'crashed' | 'started' | 'defragmented'>(
+function findSibling<K extends 'crashed' | 'started' | 'defragmented' | 'wal-cut'>(
   event: TraceEvent & { readonly member: string },
   kind: K,
   sim: Simulation,
