@@ -53,6 +53,7 @@ export interface ClusterCaptionFacts {
   'refused-request': { readonly leader: Name; readonly member: Name }
   'refused-rule': object
   'replace-setup': { readonly dead: Name }
+  'replace-preview': { readonly dead: Name; readonly up: number; readonly quorum: number }
   'replace-remove': { readonly dead: Name; readonly voters: number; readonly quorum: number }
   'replace-add': { readonly member: Name; readonly voters: number; readonly quorum: number }
   'replace-rule': { readonly dead: Name }

@@ -40,6 +40,12 @@ export interface Beat {
 
 export const VOTE_MESSAGES = ['MsgPreVote', 'MsgPreVoteResp', 'MsgVote', 'MsgVoteResp'] as const
 
+/** A span of simulated microseconds in which the ring shows what one more voter would do to the quorum. */
+export interface AdditionPreview {
+  readonly from: number
+  readonly to: number
+}
+
 export type StepView =
   /** The ring or the Logs view. Only the listed types of message are drawn, with the cards and callouts that belong to them. */
   | {
@@ -47,6 +53,7 @@ export type StepView =
       readonly messages: readonly FlightMessageType[]
       /** If set, only this member's messages are drawn, and the Logs view marks its row and the entries that it lacks. */
       readonly subject?: Name
+      readonly preview?: AdditionPreview
     }
   /** A member's overview or close-up. The revisions close-up always lists `key`, and the log entry `entry` is outlined. */
   | {

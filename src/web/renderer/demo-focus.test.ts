@@ -81,3 +81,10 @@ test('in the demo of an election, the timers take the place of the logs', () => 
   expect(ids).toContain('member:n1:timer:left')
   expect(ids.filter((id) => id.startsWith('entry:'))).toEqual([])
 })
+
+test('a preview shows that one more voter would raise the quorum, while a dead one still counts', () => {
+  const world = withMembers(createHealthyTestWorld(5), { n5: { status: 'down' } })
+  const preview = { from: FIXTURE_TIME - 100, to: FIXTURE_TIME }
+  const { marks } = drawTestStage(world, { demo: { id: 'replace-member', messages: [], preview } })
+  expect(marks.find(({ id }) => id === 'quorum-change')?.item?.text).toBe('if you add first, 4 up, 4 needed')
+})

@@ -14,6 +14,7 @@ import type { CutawayHalf } from './inside/cutaway.ts'
 import type { FlightMessageType } from '../../model/events/sent-event.ts'
 import type { TermAndIndex } from '../../model/pb/raft-state.ts'
 import type { DemoId } from '../../model/steps/demos.ts'
+import type { AdditionPreview } from '../../model/steps/step.ts'
 
 /** How to draw the stage. Plain data that does not change with the playhead, so it can be sent to the paint worker. */
 export interface StageOptions {
@@ -50,6 +51,7 @@ export interface DemoOptions {
   readonly messages: readonly FlightMessageType[] | null
   /** The member that the step is about (`StepView`). */
   readonly subject?: Name
+  readonly preview?: AdditionPreview
   /** The index of a log entry to outline inside a member. */
   readonly entry?: number
 }

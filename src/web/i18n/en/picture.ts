@@ -147,6 +147,8 @@ export const pictureTexts = {
   needsBrief: (p: { index: number }) => `needs ${p.index}`,
   voterCount: (p: { n: number }) => `${p.n} ${pluralize(p.n, 'voter', 'voters')}`,
   needed: (p: { n: number }) => `${p.n} needed`,
+  ifAddedFirst: 'if you add first',
+  upAndNeeded: (p: { n: number; quorum: number }) => `${p.n} up, ${p.quorum} needed`,
   votersChange: (p: { from: number; to: number }) => `${p.from} → ${p.to} voters`,
   acksNeeded: (p: { member: string; needed: string }) => `acks at ${p.member}, ${p.needed} needed`,
   votesNeeded: (p: { member: string; needed: string }) => `votes for ${p.member}, ${p.needed} needed`,

@@ -132,6 +132,8 @@ export const pictureTexts: TranslatedCatalog<typeof en> = {
   needsBrief: (p) => `需要 ${p.index}`,
   voterCount: (p) => `${p.n} 个投票成员`,
   needed: (p) => `需要 ${p.n} 个`,
+  ifAddedFirst: '如果先添加',
+  upAndNeeded: (p) => `${p.n} 台在线，需 ${p.quorum} 台`,
   votersChange: (p) => `${p.from} → ${p.to} 个投票成员`,
   acksNeeded: (p) => `已向 ${p.member} 确认，需要 ${p.needed} 台`,
   votesNeeded: (p) => `投给 ${p.member}，需要 ${p.needed} 票`,

@@ -1,5 +1,6 @@
 import { easeBackOut, easeCubicIn, easeCubicInOut } from 'd3'
 
+import { quorumSize } from '../../../base/quorum.ts'
 import { progressIn, type Interval } from '../animation.ts'
 import type { Frame, Layer, QuorumChange } from '../frame.ts'
 import { boxAround, boxCenter, boxPath, clamp, lerp, ORIGIN, type Box } from '../geometry.ts'
@@ -26,14 +27,17 @@ const [SIDE_EMS, HEIGHT_EMS] = [1.2, 5.1]
  */
 export const quorumChangeLayer: Layer = (frame, below) => {
   const { motion, glide, has, t } = frame
-  const change = motion.quorumChange
+  const change = motion.quorumChange ?? previewAddition(frame)
+  const isPreview = motion.quorumChange === null
   if (change === null || !has('quorum')) return []
   const { from, to, progress } = change
   const scale = easeBackOut(progressIn(OPEN, progress)) * (1 - easeCubicIn(progressIn(CLOSE, progress)))
   if (progress <= OPEN.from) return []
   const texts = [
-    t('votersChange', { from: from.voters, to: to.voters }),
-    t('quorumChange', { from: from.quorum, to: to.quorum }),
+    isPreview ? t('ifAddedFirst') : t('votersChange', { from: from.voters, to: to.voters }),
+    isPreview
+      ? t('upAndNeeded', { n: countUp(change, frame), quorum: to.quorum })
+      : t('quorumChange', { from: from.quorum, to: to.quorum }),
   ] as const
   const widthEms = Math.max(
     quorumBarWidth({ voters: Math.max(from.voters, to.voters) }, SIDE_EMS),
@@ -60,6 +64,26 @@ export const quorumChangeLayer: Layer = (frame, below) => {
   return []
 }
 
+/** Returns the change that adding a voter would make, while a demo previews it. */
+function previewAddition({ demo, world, at }: Frame): QuorumChange | null {
+  if (demo?.preview === undefined) return null
+  const { from, to } = demo.preview
+  const voters = world.members.filter(({ isVoter }) => isVoter).length
+  return {
+    from: { voters, quorum: quorumSize(voters) },
+    to: { voters: voters + 1, quorum: quorumSize(voters + 1) },
+    subject: '',
+    progress: lerp(OPEN.from, CLOSE.from, progressIn({ from, to }, at)),
+  }
+}
+
+/** Counts the running voters other than the subject. */
+function countUp({ subject }: QuorumChange, { world }: Frame): number {
+  return world.members.filter(
+    ({ name, status, isVoter }) => status === 'running' && isVoter && name !== subject,
+  ).length
+}
+
 function cardMarks(
   change: QuorumChange,
   [voters, quorum]: readonly [string, string],
@@ -68,9 +92,10 @@ function cardMarks(
   frame: Frame,
 ): readonly Mark[] {
   const id = 'quorum-change'
+  const dash = frame.motion.quorumChange === null ? [7, 5] : []
   const item = { kind: 'annotation', text: `${voters}, ${quorum}`, box } as const
   return [
-    shapeMark(id, boxPath(box, 10), { fill: 'bg2', stroke: 'i1', width: 1.5, item }),
+    shapeMark(id, boxPath(box, 10), { fill: 'bg2', stroke: 'i1', width: 1.5, dash, item }),
     ...transformMarks(barMarks(id, change, SIDE_EMS * size, frame), { x: 0, y: box.y + 1.35 * size }),
     textMark(`${id}:voters`, voters, { y: box.y + 3.25 * size, size, weight: 480, fill: 'i2' }),
     textMark(`${id}:quorum`, quorum, { y: box.y + 4.5 * size, size, weight: 700 }),
@@ -78,17 +103,13 @@ function cardMarks(
 }
 
 /** Draws the voters around the origin. The subject, which is last, grows or shrinks, and then the quorum line moves. */
-function barMarks(
-  id: string,
-  { from, to, subject, progress }: QuorumChange,
-  side: number,
-  { world }: Frame,
-): readonly Mark[] {
+function barMarks(id: string, change: QuorumChange, side: number, frame: Frame): readonly Mark[] {
+  const { from, to, subject, progress } = change
   const changed = easeCubicInOut(progressIn(VOTERS_CHANGE, progress))
   const moved = easeCubicInOut(progressIn(QUORUM_CHANGE, progress))
   const left = { x: -quorumBarWidth({ voters: lerp(from.voters, to.voters, changed) }, side) / 2, y: 0 }
-  const running = world.members.filter(({ status }) => status === 'running')
-  const up = running.filter(({ name, isVoter }) => isVoter && name !== subject).length
+  const running = frame.world.members.filter(({ status }) => status === 'running')
+  const up = countUp(change, frame)
   const isAdded = to.voters > from.voters
   const subjectState = running.some(({ name }) => name === subject) ? 'up' : isAdded ? 'ghost' : 'down'
   const last = Math.max(from.voters, to.voters) - 1

@@ -15,10 +15,16 @@ export function stepToViewState({ sequence, step: { view, detail } }: ActiveStep
   const id = sequence.kind === 'demo' ? sequence.id : sequence.kind === 'tour' ? 'tour' : null
   const messages = view?.messages ?? null
   const entry = view !== null && 'inside' in view ? view.entry : undefined
-  const subject = view !== null && 'stage' in view ? view.subject : undefined
+  const { subject, preview } = view !== null && 'stage' in view ? view : {}
   return {
     ...(view && stepViewToViewState(view)),
     ...(detail && { detail }),
-    demo: id && { id, messages, ...(entry && { entry }), ...(subject && { subject }) },
+    demo: id && {
+      id,
+      messages,
+      ...(entry && { entry }),
+      ...(subject && { subject }),
+      ...(preview && { preview }),
+    },
   }
 }

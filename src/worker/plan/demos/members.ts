@@ -47,7 +47,9 @@ function showAddMember(from: Rehearsal): PlanResult {
   rehearsal.view = QUIET_VIEW
   playQuorumChange(rehearsal, configured)
   rehearsal.endStep({ kind: 'add-configured', member, voters, quorum })
-  if (!playJoin(rehearsal, member, 2200)) return NOT_FOUND
+  const joined = playJoin(rehearsal, member, 2200)
+  if (joined === null) return NOT_FOUND
+  rehearsal.endStep({ kind: 'add-join', member, ...joined })
   rehearsal.endStep({ kind: 'add-rule', member, voters, quorum }, configured)
   if (team.followers.length > 0 && rehearsal.sim.config.strictReconfigCheck)
     rehearsal.whatIf = { kind: 'add-what-if' }
@@ -75,6 +77,7 @@ function showRefusedMember(from: Rehearsal): PlanResult {
 function showReplacement(from: Rehearsal): PlanResult {
   const dead = beginWithDeadMember(from)
   if (dead === null) return NOT_FOUND
+  playPreview(from, dead)
   const removal = requestChange(from, dead)
   if (removal.configured === undefined) return failureOf(removal.rehearsal)
   removal.rehearsal.play(1900, removal.configured.at - 1)
@@ -89,10 +92,21 @@ function showReplacement(from: Rehearsal): PlanResult {
   rehearsal.play(1900, configured.at - 1)
   playQuorumChange(rehearsal, configured)
   rehearsal.endStep({ kind: 'replace-add', member, voters: configured.voters, quorum: configured.quorum })
-  if (!playJoin(rehearsal, member, 1200)) return NOT_FOUND
+  if (playJoin(rehearsal, member, 1200) === null) return NOT_FOUND
   rehearsal.endStep({ kind: 'replace-rule', dead }, configured)
   if (from.members.length < MAX_PLAYGROUND_MEMBERS) rehearsal.whatIf = { kind: 'replace-what-if' }
   return ok(rehearsal)
+}
+
+/** Shows what adding first would do to the quorum, without doing it. The what-if does it. */
+function playPreview(rehearsal: Rehearsal, dead: Name): void {
+  const { now, heartbeatMicros, voters } = rehearsal
+  const span = heartbeatMicros / 10
+  rehearsal.view = { stage: 'cluster', messages: [], preview: { from: now, to: now + span } }
+  rehearsal.wait(span)
+  rehearsal.play(4000)
+  const up = voters.filter(({ status }) => status === 'running').length
+  rehearsal.endStep({ kind: 'replace-preview', dead, up, quorum: quorumSize(voters.length + 1) })
 }
 
 /** Adds a member while the dead one still counts. Depending on the release and the size, etcd refuses that. */
@@ -193,18 +207,17 @@ function playRejection(
   rehearsal.endStep({ kind: 'refused-request', leader: member, member: subject })
 }
 
-/** Starts a new member, and plays its catch-up with `flightMs` for the transfer. Returns false if it does not catch up. */
-function playJoin(rehearsal: Rehearsal, member: Name, flightMs: number): boolean {
+/** Starts a new member, and plays its catch-up with `flightMs` for the transfer. Returns null if it does not catch up. */
+function playJoin(rehearsal: Rehearsal, member: Name, flightMs: number) {
   rehearsal.view = { stage: 'cluster', messages: CATCH_UP_MESSAGES, subject: member }
   rehearsal.wait(rehearsal.heartbeatMicros / 2)
   rehearsal.play(400)
   rehearsal.act({ kind: 'start', member })
   const transfer = awaitCatchUp(rehearsal, member)
-  if (transfer === null) return false
+  if (transfer === null) return null
   const { sent, leader } = transfer
   rehearsal.play(700, sent.at - 1)
   rehearsal.play(flightMs, sent.arrivesAt)
   rehearsal.play(900)
-  rehearsal.endStep({ kind: 'add-join', member, leader, isSnapshot: sent.type === 'MsgSnap' })
-  return true
+  return { leader, isSnapshot: sent.type === 'MsgSnap' }
 }

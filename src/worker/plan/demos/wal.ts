@@ -8,7 +8,7 @@ import type { SimMicros } from '../../../model/position.ts'
 import type { PlanObstacle } from '../../../model/protocol/view/plan.ts'
 import type { DemoId } from '../../../model/steps/demos.ts'
 import { NOT_FOUND, type PlanResult, type Rehearsal } from '../rehearsal.ts'
-import type { DemoScript } from '../script.ts'
+import type { Attempt, DemoScript } from '../script.ts'
 import { recordEvents, type EventFinder } from '../trace-search.ts'
 import { MAX_WRITES, requireSmallLimits, sampleWrite, writeUntil } from '../writes.ts'
 import { endSetup, followWrite, insideMember, playHold, QUIET_MICROS, type FollowedWrite } from './inside.ts'
@@ -34,6 +34,8 @@ const SHARES = {
 }
 /** A `snapshotCount` that no demo reaches. */
 const NO_SNAPSHOTS = 100_000
+/** Real milliseconds for the db's sweep over the entries that a snapshot covers. */
+const SWEEP_MS = 5000
 /** The writes that are shown before a snapshot, and also after it. */
 const SNAPSHOT_WRITES = 2
 /** The changes to `snapshotCount` to try, in order. */
@@ -58,8 +60,8 @@ export const WAL_DEMOS: Readonly<Record<DemoId<'wal'>, DemoScript>> = {
   },
   snapshot: {
     obstacle: (from) => requireSmallLimits(from, 'snapshotCount'),
-    attempt: insideMember(WAL, showSnapshot),
-    whatIf: insideMember(WAL, showRestartFromSnapshot),
+    attempt: aroundSnapshot(showSnapshot),
+    whatIf: aroundSnapshot(showRestartFromSnapshot),
   },
   purge: {
     obstacle: (from) =>
@@ -186,45 +188,61 @@ interface SnapshotRun {
   readonly filledAt: SimMicros | null
   readonly earlier: readonly FollowedWrite[]
   readonly later: readonly FollowedWrite[]
+  readonly hasRotated: boolean
 }
 
-/** Writes through a snapshot, which is moved by a few entries if the WAL would rotate around the same time. */
-function writeThroughSnapshot(from: Rehearsal, member: Name): Result<SnapshotRun, PlanObstacle> {
-  for (const shift of SNAPSHOT_SHIFTS) {
-    const rehearsal = from.clone()
-    if (shift !== 0) setSnapshotCount(rehearsal, Math.max(1, from.sim.config.snapshotCount + shift))
-    const filled = writeUntilBefore(rehearsal, member, 'snapshot-saved', SNAPSHOT_WRITES)
-    if (!filled.ok) return filled
-    const [limit, filledAt] = [
-      rehearsal.sim.config.snapshotCount,
-      rehearsal.now > from.now ? rehearsal.now : null,
-    ]
-    const find = recordEvents(rehearsal, member)
-    const writeWhile = (isWanted: () => boolean): readonly FollowedWrite[] =>
-      Array.from({ length: SNAPSHOT_WRITES }, () => (isWanted() ? write(rehearsal, member) : null)).flatMap(
-        (one) => (one?.ok === true ? one.value : []),
-      )
-    const earlier = writeWhile(() => find('snapshot-saved') === undefined)
-    // The later writes and a restart's entries must not trigger another snapshot.
-    if (limit <= 2 * SNAPSHOT_WRITES) setSnapshotCount(rehearsal, NO_SNAPSHOTS)
-    const later = writeWhile(() => true)
-    const saved = find('snapshot-saved')
-    if (saved !== undefined && (find('wal-cut') === undefined || shift === SNAPSHOT_SHIFTS.at(-1)))
-      return ok({ rehearsal, saved, limit, filledAt, earlier, later })
+/**
+ * Plays a script around a snapshot, which is moved by a few entries if the WAL would rotate at about the same time. The
+ * limit changes before the close-up opens, so that the reader sees only one.
+ */
+function aroundSnapshot(script: (run: SnapshotRun, member: Name) => PlanResult): Attempt {
+  return (from, inside) => {
+    for (const shift of SNAPSHOT_SHIFTS) {
+      const shifted = from.clone()
+      if (shift !== 0) setSnapshotCount(shifted, Math.max(1, from.sim.config.snapshotCount + shift))
+      let hasRotated = false
+      const result = insideMember(WAL, (rehearsal, member) => {
+        const run = writeThroughSnapshot(rehearsal, member)
+        if (!run.ok) return run
+        hasRotated = run.value.hasRotated
+        return script(run.value, member)
+      })(shifted, inside)
+      const isFinal = result.ok ? !hasRotated : result.error.why !== 'not-found'
+      if (isFinal || shift === SNAPSHOT_SHIFTS.at(-1)) return result
+    }
+    return NOT_FOUND
   }
-  return err({ why: 'not-found' })
 }
 
-function showSnapshot(from: Rehearsal, member: Name): PlanResult {
-  const run = writeThroughSnapshot(from, member)
-  if (!run.ok) return run
-  const { rehearsal, saved, limit, filledAt, earlier, later } = run.value
+function writeThroughSnapshot(rehearsal: Rehearsal, member: Name): Result<SnapshotRun, PlanObstacle> {
+  const start = rehearsal.now
+  const filled = writeUntilBefore(rehearsal, member, 'snapshot-saved', SNAPSHOT_WRITES)
+  if (!filled.ok) return filled
+  const [limit, filledAt] = [rehearsal.sim.config.snapshotCount, rehearsal.now > start ? rehearsal.now : null]
+  const find = recordEvents(rehearsal, member)
+  const writeWhile = (isWanted: () => boolean): readonly FollowedWrite[] =>
+    Array.from({ length: SNAPSHOT_WRITES }, () => (isWanted() ? write(rehearsal, member) : null)).flatMap(
+      (one) => (one?.ok === true ? one.value : []),
+    )
+  const earlier = writeWhile(() => find('snapshot-saved') === undefined)
+  // The later writes and a restart's entries must not trigger another snapshot.
+  if (limit <= 2 * SNAPSHOT_WRITES) setSnapshotCount(rehearsal, NO_SNAPSHOTS)
+  const later = writeWhile(() => true)
+  const saved = find('snapshot-saved')
+  const hasRotated = find('wal-cut') !== undefined
+  return saved === undefined
+    ? err({ why: 'not-found' })
+    : ok({ rehearsal, saved, limit, filledAt, earlier, later, hasRotated })
+}
+
+function showSnapshot(run: SnapshotRun, member: Name): PlanResult {
+  const { rehearsal, saved, limit, filledAt, earlier, later } = run
   const { index } = saved
   if (filledAt !== null) endSetup(rehearsal, { kind: 'snapshot-setup' }, filledAt)
   for (const appended of earlier) playAppend(rehearsal, appended, saved.at)
   playHold(rehearsal, saved, SHARES.due)
   rehearsal.endStep({ kind: 'snapshot-due', limit })
-  playHold(rehearsal, saved, SHARES.swept)
+  playHold(rehearsal, saved, SHARES.swept, SWEEP_MS)
   rehearsal.endStep({ kind: 'snapshot-cause', index })
   playHold(rehearsal, saved, SHARES.saved)
   rehearsal.endStep({ kind: 'snapshot-effect', member, index })
@@ -236,10 +254,7 @@ function showSnapshot(from: Rehearsal, member: Name): PlanResult {
   return ok(rehearsal)
 }
 
-function showRestartFromSnapshot(from: Rehearsal, member: Name): PlanResult {
-  const run = writeThroughSnapshot(from, member)
-  if (!run.ok) return run
-  const { rehearsal } = run.value
+function showRestartFromSnapshot({ rehearsal }: SnapshotRun, member: Name): PlanResult {
   endSetup(rehearsal, { kind: 'restart-setup' })
   const { lost, replayed } = crashAndRestart(rehearsal, member)
   if (lost === undefined || replayed === undefined || replayed.last <= replayed.snapshot) return NOT_FOUND

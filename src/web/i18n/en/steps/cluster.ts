@@ -85,8 +85,10 @@ export const clusterStepCaptions: StepCaptionTable<ClusterCaptionFacts> = {
   'refused-rule': () =>
     p`${b`etcd refuses a change that puts the quorum at risk.`} A new member counts before it can vote.`,
   'replace-setup': ({ dead }) => p`${b`${name(dead)} is down for good.`} How do you replace it?`,
+  'replace-preview': ({ dead, up, quorum }) =>
+    p`${b`If you added first, ${name(dead)} would still count.`} With ${up} up, the quorum would be ${quorum}.`,
   'replace-remove': ({ dead, voters, quorum }) =>
-    p`${b`First, remove ${name(dead)}.`} That leaves ${voters} voters, and the quorum is ${quorum}.`,
+    p`${b`So remove ${name(dead)} first.`} That leaves ${voters} voters, and the quorum is ${quorum}.`,
   'replace-add': ({ member, voters, quorum }) =>
     p`${b`Then add ${name(member)}.`} There are ${voters} voters again, and the quorum is ${quorum}.`,
   'replace-rule': ({ dead }) =>

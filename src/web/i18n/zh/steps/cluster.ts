@@ -68,8 +68,10 @@ export const clusterStepCaptions: StepCaptionTable<ClusterCaptionFacts> = {
     p`${b`${name(leader)}拒绝添加${name(member)}。`}保持连接的投票成员太少了。`,
   'refused-rule': () => p`${b`etcd 拒绝危及法定人数的变更。`}新成员还不能投票，就已经算在内了。`,
   'replace-setup': ({ dead }) => p`${b`${name(dead)}彻底坏了。`}该怎么替换它？`,
+  'replace-preview': ({ dead, up, quorum }) =>
+    p`${b`如果先添加，${name(dead)}仍然算数。`}在线${up}个，法定人数会是${quorum}。`,
   'replace-remove': ({ dead, voters, quorum }) =>
-    p`${b`先移除${name(dead)}。`}剩下${voters}个投票成员，法定人数是${quorum}。`,
+    p`${b`所以先移除${name(dead)}。`}剩下${voters}个投票成员，法定人数是${quorum}。`,
   'replace-add': ({ member, voters, quorum }) =>
     p`${b`再添加${name(member)}。`}投票成员回到${voters}个，法定人数是${quorum}。`,
   'replace-rule': ({ dead }) =>

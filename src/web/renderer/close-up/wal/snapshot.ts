@@ -1,7 +1,7 @@
 import { easeBounceOut, easeSinInOut } from 'd3'
 
 import { MIN_OPACITY } from '../../animation.ts'
-import { boxAround, clamp, lerp, ORIGIN, type Box } from '../../geometry.ts'
+import { clamp, lerp, linePath, ORIGIN, type Box, type Point } from '../../geometry.ts'
 import { findPhase } from '../../inside/choreography.ts'
 import {
   factLabel,
@@ -125,7 +125,20 @@ function sweepMarks(picture: WalPicture): readonly Mark[] {
   const scale = font.label / 13
   const token = tokenMarks('wal:sweep:label', frame.t('dbHasEntry', { index }))
   const half = ((token[0]?.item?.box.width ?? 0) * scale) / 2
+  const db = iconCenter(footerColumns(picture).dbBox, picture)
+  const tether = { x1: db.x, y1: db.y, x2: x, y2: box.y + box.height + 5 }
   const marks = [
+    // The snapshot's demo ties the line to the db that it speaks for.
+    ...(geometry.hasCounter
+      ? [
+          shapeMark('wal:sweep:tether', linePath(tether), {
+            stroke: 'i1',
+            width: 2,
+            dash: [2, 6],
+            round: true,
+          }),
+        ]
+      : []),
     shapeMark('wal:sweep', `M0-6V${box.height + 5}`, { x, y: box.y, stroke: 'i1', width: 3, round: true }),
     ...transformMarks(token, {
       x: clamp(x, rows.x + half, rows.x + rows.width - half),
@@ -136,20 +149,32 @@ function sweepMarks(picture: WalPicture): readonly Mark[] {
   return transformMarks(marks, { ...ORIGIN, opacity: fadeInOut(progress, 14) })
 }
 
-/** Draws the db and the newest snapshot file in the footer. Before the first snapshot, says what a restart has to do. */
-export function snapshotFilesMarks(picture: WalPicture): readonly Mark[] {
-  const { frame, geometry, blend } = picture
-  const { footer, font, isNarrow } = geometry
-  const { db, wal } = blend.view
-  if (!geometry.hasFiles) return []
+function footerColumns({ geometry: { footer, isNarrow, hasPurge } }: WalPicture) {
   // On a wide stage, the first third is the purge's timer.
-  const [dbShare, fileShare] = isNarrow ? [0, 0.46] : geometry.hasPurge ? [0.3, 0.58] : [0.08, 0.42]
+  const [dbShare, fileShare] = isNarrow ? [0, 0.46] : hasPurge ? [0.3, 0.58] : [0.08, 0.42]
   const column = (from: number, to: number): Box => ({
     ...footer,
     x: footer.x + from * footer.width,
     width: (to - from) * footer.width,
   })
-  const [dbBox, fileBox] = [column(dbShare, fileShare), column(fileShare, 1)]
+  return { dbBox: column(dbShare, fileShare), fileBox: column(fileShare, 1) }
+}
+
+function iconScale({ frame, geometry }: WalPicture): number {
+  return (geometry.font.label / 12) * (frame.demo == null ? 1 : FEATURED_ICON_SCALE)
+}
+
+function iconCenter(column: Box, picture: WalPicture): Point {
+  return { x: column.x + 11 * iconScale(picture), y: column.y + column.height / 2 + 3 }
+}
+
+/** Draws the db and the newest snapshot file in the footer. Before the first snapshot, says what a restart has to do. */
+export function snapshotFilesMarks(picture: WalPicture): readonly Mark[] {
+  const { frame, geometry, blend } = picture
+  const { footer, font } = geometry
+  const { db, wal } = blend.view
+  if (!geometry.hasFiles) return []
+  const { dbBox, fileBox } = footerColumns(picture)
   const appearing = findPhase(blend, 'db')
   const isFirst = appearing?.transition.before.wal.snapshot === null
   const snapshotted = wal.snapshot === null ? 0 : isFirst ? appearing.progress : 1
@@ -170,7 +195,9 @@ export function snapshotFilesMarks(picture: WalPicture): readonly Mark[] {
     db === null
       ? [frame.t('noDb')]
       : [frame.t('holdsUpTo', { index: db.consistentIndex }), frame.t('upTo', { index: db.consistentIndex })]
-  const pulse = appearing === null ? 0 : Math.sin(Math.PI * appearing.progress)
+  // In the snapshot's demo, the db stays swollen throughout its sweep.
+  const sweeping = geometry.hasCounter ? fadeInOut(findPhase(blend, 'sweep')?.progress ?? 1, 14) : 0
+  const pulse = Math.max(sweeping / 2, appearing === null ? 0 : Math.sin(Math.PI * appearing.progress))
   return [
     ...fittingLabel(
       'wal:no-snapshot',
@@ -218,18 +245,15 @@ function fileMarks(
   name: readonly Mark[],
   texts: readonly string[],
   pulse: number,
-  { frame, geometry: { font } }: WalPicture,
+  picture: WalPicture,
 ): readonly Mark[] {
-  const scale = (font.label / 12) * (frame.demo == null ? 1 : FEATURED_ICON_SCALE)
-  const {
-    x: left,
-    y: top,
-    width,
-  } = boxAround({ x: box.x + 11 * scale, y: box.y + box.height / 2 + 3 }, 22 * scale, 0)
-  const x = left + width + 8
+  const { font } = picture.geometry
+  const scale = iconScale(picture)
+  const { x: middle, y: top } = iconCenter(box, picture)
+  const x = middle + 11 * scale + 8
   return [
     shapeMark(`${id}:icon`, icon, {
-      x: left + width / 2,
+      x: middle,
       y: top,
       scale: scale * (1 + 0.45 * pulse),
       fill: 'bg2',
