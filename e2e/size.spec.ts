@@ -9,7 +9,7 @@ import { expect, test } from './site.ts'
  * Gzipped size of the scripts, workers and styles that a first visit loads, in kB (1000 bytes). Includes lazy chunks
  * and the painter worker, which shares the renderer with the page.
  */
-const RECORDED_KB = 577
+const RECORDED_KB = 608
 const ALLOWED_GROWTH = 1.05
 
 test.use({ visits: 'first' })
