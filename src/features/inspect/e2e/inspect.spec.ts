@@ -378,7 +378,7 @@ test.describe('on a first visit', () => {
 
   test('the first screen links to Inspect', async ({ page, site }) => {
     await page.goto(site)
-    await page.getByRole('button', { name: 'Inspect your data' }).click()
+    await page.getByRole('banner').getByRole('link', { name: 'Inspect' }).click()
     await expect(page.getByRole('button', { name: 'Choose files' })).toBeVisible()
   })
 })

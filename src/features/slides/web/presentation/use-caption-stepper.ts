@@ -39,7 +39,7 @@ export function useCaptionStepper(lang: Lang): CaptionStepper {
     return unsubscribe
   }, [isAdvancing, session])
   return {
-    narration: frozen === undefined || frozen.event === null ? narration : frozen,
+    narration: frozen ?? narration,
     next: () => {
       const { moment } = session.store.getState()
       if (isAdvancing || moment === null) {
