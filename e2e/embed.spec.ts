@@ -118,8 +118,9 @@ test('a host page can read and seek the frame, but can act only if the URL allow
 
   await page.goto(untrustedHost.url)
   await frameIsReady()
-  expect((await call('seek', ['2.000s'])).error).toBeUndefined()
-  expect((await call('state', [])).result).toMatchObject({ at: expect.stringMatching(/^2\.000s/) })
+  // Within the frames that are already loaded, `at` would name the last step before the target.
+  expect((await call('seek', ['20.000s'])).error).toBeUndefined()
+  expect((await call('state', [])).result).toMatchObject({ at: expect.stringMatching(/^20\.000s/) })
   expect((await call('act', ['crash n1'])).error).toContain('not accepted from')
   await page.goto(trustedHost.url)
   await frameIsReady()

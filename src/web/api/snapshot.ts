@@ -17,7 +17,7 @@ export function buildApiStateSnapshot(session: Session, lines: readonly ClientLi
   const rule = session.recording().config.rulesOff.join(',') || null
   return {
     seed: session.recording().seed,
-    at: state.moment === null ? '0.000s' : formatPos(session.currentPos()),
+    at: state.moment === null ? '0.000s' : formatPos(state.moment.pos),
     events: state.moment?.eventCount ?? 0,
     traceHash: session.traceHash(),
     leader: world?.cluster.leader ?? null,
