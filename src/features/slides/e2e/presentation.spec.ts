@@ -156,6 +156,7 @@ test.describe('in presentation mode', () => {
 
   test('a playground run advances one caption at a time and pauses at each', async ({ page, site }) => {
     await page.goto(`${site}#seed=12&t=1.2s&play=0&present=1`)
+    await expect(caption(page)).toContainText('n3 is elected leader')
     const captions: string[] = []
     for (let i = 0; i < 3; i++) {
       captions.push((await caption(page).textContent()) ?? '')
