@@ -42,7 +42,7 @@ const SNAPSHOT_WRITES = 2
 const SNAPSHOT_SHIFTS = [0, -2, -3, -4, 2, 4, 6]
 /** The value of a write that does not fit, as a share of the segment's size. */
 const OVERSIZE_SHARE = 0.75
-/** Real milliseconds for an fsync, a look at a result, the naming of a new one, the purge's countdown, and the db to catch up. */
+/** Real milliseconds for an fsync, a look at a result, naming a new segment, the purge's countdown, and the db to catch up. */
 const [FSYNC_MS, LOOK_MS, NAMING_MS, COUNTDOWN_MS, CATCH_UP_MS] = [300, 1000, 5500, 2200, 1500]
 /** Times to try a crash, and the delay that moves each try against the backend's commit interval. */
 const [CRASH_TRIES, CRASH_DELAY_MICROS]: readonly [number, SimMicros] = [8, 30_000]
