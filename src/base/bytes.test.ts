@@ -1,6 +1,13 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { compareBytes, concatBytes, equalBytes, decodeUtf8, encodeUtf8 } from './bytes.ts'
+import {
+  compareBytes,
+  concatBytes,
+  equalBytes,
+  decodeUtf8,
+  decodeUtf8Losslessly,
+  encodeUtf8,
+} from './bytes.ts'
 
 const bytes = fc.uint8Array({ maxLength: 12 })
 const codes = fc.oneof(
@@ -32,6 +39,17 @@ test('decodeUtf8 accepts exactly the input that a strict TextDecoder accepts', (
       const text = decodeUtf8(input)
       if (expected === null) expect(text).toContain('\ufffd')
       else expect(text).toBe(expected)
+    }),
+  )
+})
+
+test('any bytes survive decodeUtf8Losslessly, JSON and encodeUtf8', () => {
+  fc.assert(
+    fc.property(bytes, (input) => {
+      const json = new TextDecoder().decode(
+        new TextEncoder().encode(JSON.stringify(decodeUtf8Losslessly(input))),
+      )
+      expect(encodeUtf8(JSON.parse(json) as string)).toEqual(input)
     }),
   )
 })

@@ -30,6 +30,10 @@ export function compareBytes(a: Uint8Array, b: Uint8Array): number {
   return a.length - b.length
 }
 
+/** A byte that is not part of valid UTF-8 is held in a string as this code unit plus the byte, as in Python's PEP 383. */
+const ESCAPED_BYTE_BASE = 0xdc00
+
+/** Encodes text as UTF-8, and restores the bytes that `decodeUtf8Losslessly` escaped. */
 export function encodeUtf8(text: string): Uint8Array {
   const ascii = new Uint8Array(text.length)
   let i = 0
@@ -46,6 +50,8 @@ function encodeNonAscii(text: string): Uint8Array {
   for (const character of text) {
     const code = character.codePointAt(0) as number
     if (code < 0x80) out.push(code)
+    else if (code >= ESCAPED_BYTE_BASE + 0x80 && code <= ESCAPED_BYTE_BASE + 0xff)
+      out.push(code - ESCAPED_BYTE_BASE)
     else if (code < 0x800) out.push(0xc0 | (code >> 6), 0x80 | (code & 63))
     else if (code < 0x10000) out.push(0xe0 | (code >> 12), 0x80 | ((code >> 6) & 63), 0x80 | (code & 63))
     else
@@ -56,6 +62,15 @@ function encodeNonAscii(text: string): Uint8Array {
 
 /** Decodes UTF-8. Each invalid byte becomes U+FFFD. */
 export function decodeUtf8(bytes: Uint8Array): string {
+  return decode(bytes, () => '\uFFFD')
+}
+
+/** Decodes any bytes so that `encodeUtf8` restores them. Each invalid byte becomes a lone surrogate, which JSON preserves. */
+export function decodeUtf8Losslessly(bytes: Uint8Array): string {
+  return decode(bytes, (byte) => String.fromCharCode(ESCAPED_BYTE_BASE + byte))
+}
+
+function decode(bytes: Uint8Array, replaceInvalid: (byte: number) => string): string {
   let out = ''
   let i = 0
   while (i < bytes.length) {
@@ -79,7 +94,7 @@ export function decodeUtf8(bytes: Uint8Array): string {
     }
     const minCode = size === 3 ? 0x800 : size === 4 ? 0x10000 : 0
     if (valid && (code < minCode || code > 0x10ffff || (code >= 0xd800 && code < 0xe000))) valid = false
-    out += valid ? String.fromCodePoint(code) : '\uFFFD'
+    out += valid ? String.fromCodePoint(code) : replaceInvalid(lead)
     i += valid ? size : 1
   }
   return out

@@ -95,6 +95,7 @@ export class WorkerHost {
 
   private dispatch(message: MessageToWorker): void {
     if (message.kind === 'request') return this.handleRequest(message)
+    if (message.kind === 'extend') return
     if (message.kind === 'ack') this.unacknowledged--
     else this.readAhead = { until: Math.min(message.until, MAX_RUN_MICROS), grain: message.grain }
     this.keepRunning()

@@ -52,6 +52,7 @@ export function updateLeaderAndCommit(
   if (softState.lead === server.lead) return
   const wasLeader = server.isLeader
   server.lead = softState.lead
+  if (server.lead !== ID_NONE) server.leaderElectedAt = host.now
   host.event({ kind: 'server-lead', lead: server.lead })
   if (wasLeader !== server.isLeader) updateLeaderDuties(server, host)
   updateWatchNoLeaderTimer(server, host)

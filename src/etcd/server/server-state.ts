@@ -60,6 +60,8 @@ export class ServerState {
   lead: Id64 = ID_NONE
   term = 0
   committed = 0
+  /** When `lead` last changed to a member, on this member's clock. */
+  leaderElectedAt: SimMicros = 0
   /**
    * The leader according to the raft node layer, which is updated immediately. Proposals are queued while it is
    * ID_NONE.
@@ -118,6 +120,7 @@ export class ServerState {
     const files = [wal.clone(disk), backend.clone(disk)] as const
     const copy = new ServerState(options, disk, node.clone(), ...files, kv.clone(), ids.clone(), snapshots)
     copy.lead = this.lead
+    copy.leaderElectedAt = this.leaderElectedAt
     copy.term = this.term
     copy.committed = this.committed
     copy.nodeLead = this.nodeLead

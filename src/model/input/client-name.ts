@@ -7,8 +7,21 @@ export const SCRIPT_CLIENT_NAME: Name = 'c1'
 /** The client that sends the background writes of the `workload` setting. */
 export const WORKLOAD_CLIENT_NAME: Name = 'app'
 
+/**
+ * Returns whether a name is that of a **remote client**: a real program that is connected through `etcdscope serve`, such
+ * as `@grpc-go`. It has its own client library, so the simulator never retries, renews or times out a request for it.
+ */
+export function isRemoteClientName(name: Name): boolean {
+  return /^@[\w.-]{1,31}$/.test(name)
+}
+
 export function isClientName(name: Name): boolean {
-  return name === USER_CLIENT_NAME || name === WORKLOAD_CLIENT_NAME || /^c\d$/.test(name)
+  return (
+    name === USER_CLIENT_NAME ||
+    name === WORKLOAD_CLIENT_NAME ||
+    /^c\d$/.test(name) ||
+    isRemoteClientName(name)
+  )
 }
 
 /** The file that the UI's buttons save a backup to and restore it from. */

@@ -1,6 +1,6 @@
 import type { PermissionType } from '../pb/authpb.ts'
 
-/** A client request, as stored in a recording. Keys and values are strings, and 64-bit IDs are hex (`%x`). */
+/** A client request, as stored in a recording. Keys and values are strings (see `decodeUtf8Losslessly` for other bytes), and 64-bit IDs are hex (`%x`). */
 export type ClientRequest =
   | KeyRequest
   | ClientTxnRequest
@@ -168,11 +168,14 @@ export interface WatchRequest {
   readonly requireLeader?: true
   /** Allow oversized responses to be split into fragments. etcdctl never sets this. */
   readonly fragment?: true
+  /** Identifies the gRPC stream that this watch shares with others. Absent for a simulated client. */
+  readonly stream?: number
 }
 
-/** Requests a progress notification for the client's watches. */
+/** Requests a progress notification for the watches of one stream. A response with revision 0 stands for no notification. */
 interface WatchProgressRequest {
   readonly verb: 'watch-progress'
+  readonly stream?: number
 }
 
 export function isKeyRequest(request: ClientRequest): request is KeyRequest {

@@ -16,8 +16,11 @@ import {
 const MAX_OPS = 256
 const MAX_TXN_DEPTH = 8
 
+/** The largest gRPC message that etcd receives by default. The server rejects a write of more than 1.5 MiB itself. */
+export const MAX_REQUEST_MESSAGE_BYTES = 2 * 1024 * 1024
+
 const key = stringSchema()
-const value = stringSchema(100_000)
+const value = stringSchema(MAX_REQUEST_MESSAGE_BYTES)
 const name = stringSchema(32)
 const isId = (text: string): boolean => /^[0-9a-f]{1,16}$/.test(text)
 const id = refineSchema(stringSchema(16), isId, (text) => `is "${text}", which is not a hexadecimal ID`)
@@ -131,6 +134,7 @@ export const CLIENT_REQUEST_SCHEMA = taggedUnionSchema<ClientRequest>('verb', {
     progressNotify: booleanSchema,
     requireLeader: optional(trueOrOmittedSchema),
     fragment: optional(trueOrOmittedSchema),
+    stream: optional(uint),
   },
-  'watch-progress': {},
+  'watch-progress': { stream: optional(uint) },
 } satisfies Record<ClientRequest['verb'], ObjectEntries>)

@@ -1,7 +1,7 @@
 import type { PacingSegment } from '../pacing/episode.ts'
 import type { Input } from '../input/input.ts'
 import type { Pos, SimMicros } from '../position.ts'
-import type { Recording } from '../recording/recording.ts'
+import type { RecordedInput, Recording } from '../recording/recording.ts'
 import type { UserError } from '../recording/user-error.ts'
 import type { PlaybackStepUnit } from '../events/event-display.ts'
 import type { TraceEvent } from '../events/trace.ts'
@@ -37,8 +37,20 @@ export type MessageToWorker =
    * `grain` is 0.
    */
   | { readonly kind: 'watch'; readonly playhead: Pos; readonly until: SimMicros; readonly grain: SimMicros }
+  | LiveRunExtension
   /** Confirms that the page has handled a frame batch. The worker waits if too many are unconfirmed. */
   | { readonly kind: 'ack' }
+
+/**
+ * Appends validated inputs to a live run, with no fork, undo step or reset. The run is then known up to the end of instant
+ * `until`, where its trace hash is `hash`. The hash is null while more inputs of the past are on their way.
+ */
+export interface LiveRunExtension {
+  readonly kind: 'extend'
+  readonly inputs: readonly RecordedInput[]
+  readonly until: SimMicros
+  readonly hash: string | null
+}
 
 /** All requests that the worker handles, by kind. */
 export interface WorkerRequests extends RunCommands, WorkerQueries {}
@@ -69,6 +81,8 @@ export interface RunCommands {
       undo?: readonly UndoPoint[]
       /** The member that the inside view shows, as for `open`. */
       opened?: OpenedMember | null
+      /** Whether the run happens elsewhere. It then grows only through `extend`, and never goes beyond what that has sent. */
+      isLive?: boolean
     }
     response: Pos
   }

@@ -6,7 +6,7 @@ import type { Pos } from '../position.ts'
  * The recording version that this build writes. Raise it when existing recordings would play differently, and refresh
  * the hashes in `tests/recordings`. Earlier versions have the same format, and play with this version's behavior.
  */
-export const RECORDING_VERSION = 2
+export const RECORDING_VERSION = 3
 
 /**
  * The seed, config and inputs that determine a run, bit for bit. Invariant: inputs are sorted by position. Each runs

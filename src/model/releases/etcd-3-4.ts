@@ -22,6 +22,7 @@ export const ETCD_3_4_BEHAVIOR: MinorVersionBehavior = {
   logs: 'plain',
   identifiesCorruptMember: false,
   countsDeadlines: false,
+  connectionLostText: 'transport is closing',
   keysOnlyHasLeases: true,
   auth: {
     hashesBeforeProposal: false,

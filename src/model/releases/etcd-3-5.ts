@@ -13,6 +13,7 @@ export const ETCD_3_5_BEHAVIOR: MinorVersionBehavior = {
   hasLinearizableMemberList: true,
   hashesCompactions: true,
   retriesUnproposed: true,
+  connectionLostText: 'error reading from server: EOF',
   logs: 'json',
   auth: { ...ETCD_3_4_BEHAVIOR.auth, hashesBeforeProposal: true },
 }

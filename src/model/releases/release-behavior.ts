@@ -94,6 +94,8 @@ export interface MinorVersionBehavior {
    * `Unknown`.
    */
   readonly countsDeadlines: boolean
+  /** How etcdctl's gRPC library describes a connection that the server's exit has closed. */
+  readonly connectionLostText: string
   readonly auth: ReleaseAuthBehavior
   /** The release whose format Raft's own log lines follow. */
   readonly raftLines: '3.4' | '3.7'

@@ -1,10 +1,12 @@
 import { defined } from '../../base/assert.ts'
-import { ID_NONE } from '../../base/id64.ts'
+import { isRemoteClientName } from '../../model/input/client-name.ts'
 import { isStreamingRequest, type ClientRequest } from '../../model/input/client-request.ts'
 import type { Name } from '../../model/input/input.ts'
 import { serverRequestTimeout } from '../../model/recording/request-timeout.ts'
-import { getReleaseBehavior, type EtcdRelease } from '../../model/releases/releases.ts'
+import { getReleaseBehavior } from '../../model/releases/releases.ts'
 import type { SimMicros } from '../../model/position.ts'
+import { RPC_ERRORS } from '../../etcd/server/rpc/errors.ts'
+import { unproposedTimeoutError } from '../../etcd/server/rpc/request-timeout.ts'
 import { cancelRequest } from '../../etcd/server/server.ts'
 import { createSimClient, NO_STREAM_RESPONSES, type SimRequest } from './client.ts'
 import type { SimClusterState } from './cluster.ts'
@@ -23,10 +25,6 @@ import {
 /** etcdctl's --command-timeout. */
 const COMMAND_TIMEOUT_MICROS = 5_000_000
 const DEADLINE_TEXT = 'context deadline exceeded'
-const SERVER_TIMEOUT_TEXT = 'etcdserver: request timed out'
-/** Returns the error text for a request that timed out on the server before there was a leader to propose it to. */
-const noLeaderTimeoutText = (release: EtcdRelease): string =>
-  `rpc error: code = ${getReleaseBehavior(release).countsDeadlines ? 'DeadlineExceeded' : 'Unknown'} desc = context deadline exceeded`
 /** Maximum number of attempts by the client library before it returns the last error. */
 const MAX_ATTEMPTS = 100
 /** Deadline for requests that never time out. */
@@ -43,15 +41,16 @@ export function beginClientRequest(
   timeoutMicros = COMMAND_TIMEOUT_MICROS,
   token: string | null = null,
 ): void {
-  const running = pickEndpoint(cluster, to)
+  const isRemote = isRemoteClientName(client)
+  // A remote client may already be connected to a member that is shutting down.
+  const running = isRemote
+    ? to.find((name) => cluster.member(name).status !== 'down')
+    : pickEndpoint(cluster, to)
   const target = running ?? defined(to[0], 'a request goes to at least one member')
   const request = ++cluster.requests
   const sentAt = cluster.at
-  const timeout = hasServerTimeout(what)
-    ? Math.min(timeoutMicros, serverTimeout(cluster, target))
-    : timeoutMicros
-  const deadline = isStreamingRequest(what) ? NEVER : sentAt + timeout
-  const clientDeadline = sentAt + Math.min(timeoutMicros, MAX_ATTEMPTS * serverRequestTimeout(cluster.config))
+  const deadline =
+    isRemote || isStreamingRequest(what) ? NEVER : sentAt + Math.min(timeoutMicros, retryLimit(cluster))
   const id = cluster.emit({ kind: 'client-sent', client, request, to: target, what, byUser, deadline })
   const opened: SimRequest = {
     request,
@@ -62,7 +61,6 @@ export function beginClientRequest(
     byUser,
     sentAt,
     deadline,
-    clientDeadline,
     state: 'waiting',
     doneAt: null,
     text: '',
@@ -77,32 +75,13 @@ export function beginClientRequest(
   }
   upsertClientRequest(cluster, client, opened)
   if (deadline < NEVER) cluster.schedule(deadline, id, { kind: 'client-timeout', request })
-  if (running === undefined) scheduleReconnect(cluster, request)
+  if (running === undefined) scheduleReconnect(cluster, request, isRemote ? 0 : undefined)
   sendClientMessage(cluster, client, target, request, null)
 }
 
-/**
- * Returns the server-side request timeout on the given member's clock. DIFF(etcd): it starts when the client sends, and
- * expires at the client.
- */
-function serverTimeout(cluster: SimClusterState, target: Name): SimMicros {
-  return cluster.member(target).clock.toSimDuration(serverRequestTimeout(cluster.config))
-}
-
-/**
- * Returns true if the server's timeout applies, as it does to requests that go through the Raft log. The client library
- * retries reads.
- */
-function hasServerTimeout({ verb }: ClientRequest): boolean {
-  return ![
-    'get',
-    'lease-keep-alive',
-    'lease-list',
-    'lease-timetolive',
-    'snapshot',
-    'status',
-    'hash-kv',
-  ].includes(verb)
+/** Returns the time after which the client library has used up its attempts, if each one times out on the server. */
+function retryLimit({ config }: SimClusterState): SimMicros {
+  return MAX_ATTEMPTS * serverRequestTimeout(config)
 }
 
 /** Handles a reply that has reached its client. */
@@ -111,21 +90,33 @@ export function receiveClientReply(cluster: SimClusterState, flight: SimFlight):
   if (open?.opened.state !== 'waiting') return
   const { client, opened } = open
   const answer = defined(flight.reply, 'a reply carries a response')
+  const isRemote = isRemoteClientName(client)
   if (answer.status === 'ok' && !answer.last) {
     const resumesAt = nextWatchResumeRevision(opened, answer.response)
     receiveStreamResponse(cluster, client, { ...opened, resumesAt }, answer.response, answer.revision)
-    if (answer.response.kind === 'lease-keep-alive') scheduleRenewal(cluster, opened, answer.response.ttl)
+    if (answer.response.kind === 'lease-keep-alive' && !isRemote)
+      scheduleRenewal(cluster, opened, answer.response.ttl)
     return
   }
+  const etcd = getReleaseBehavior(cluster.config.release)
+  const isUnproposed = answer.status === 'error' && answer.error === unproposedTimeoutError(etcd)
+  // A client that was stalled may have no time left to retry.
+  if (isUnproposed && !isRemote && etcd.retriesUnproposed && cluster.at < opened.deadline)
+    return retryUnproposedRequest(cluster, client, opened)
   cancelRequestTasks(cluster, flight.request)
   if (answer.status === 'error') {
-    endClientRequest(cluster, client, opened, { ...answer, response: null, revision: 0 })
-    return
+    const status = isUnproposed || answer.error.startsWith(RPC_ERRORS.timeout) ? 'timeout' : 'error'
+    return endClientRequest(cluster, client, opened, {
+      status,
+      error: answer.error,
+      response: null,
+      revision: 0,
+    })
   }
   const { response, revision } = answer
   endClientRequest(cluster, client, opened, { status: 'ok', response, error: null, revision })
   if (response.kind === 'lease-grant') cluster.lastLease = response.id
-  if (response.kind === 'snapshot' && opened.what.verb === 'snapshot') {
+  if (response.kind === 'snapshot' && opened.what.verb === 'snapshot' && !isRemote) {
     saveClientFile(cluster, client, opened.what.path, response.blob)
   }
 }
@@ -137,57 +128,30 @@ export function saveClientFile(cluster: SimClusterState, name: Name, path: strin
   cluster.clients = new Map(cluster.clients).set(name, { ...client, files })
 }
 
-/** Handles a request's timeout and cancels it on the server. If it was already proposed, it may still be committed. */
+/** Ends a request at its client's deadline and cancels it on the server. If it was already proposed, it may still be committed. */
 export function timeOutRequest(cluster: SimClusterState, request: number): void {
   const open = findClientRequest(cluster, request)
   if (open?.opened.state !== 'waiting') return
-  const { accepted, to, what, sentAt, deadline, clientDeadline } = open.opened
-  const hasLeader = cluster.member(to).server?.nodeLead !== ID_NONE
-  const byServer = accepted && hasServerTimeout(what) && deadline < clientDeadline
-  const { release } = cluster.config
-  if (byServer && cluster.at < clientDeadline && !canServerTimeOut(cluster, to, request)) {
-    upsertClientRequest(cluster, open.client, { ...open.opened, deadline: clientDeadline })
-    return cluster.schedule(clientDeadline, cluster.cause, { kind: 'client-timeout', request })
-  }
-  // A client that was stalled may have no time left to retry.
-  if (byServer && !hasLeader && cluster.at < clientDeadline && getReleaseBehavior(release).retriesUnproposed)
-    return retryRequest(cluster, open.client, open.opened)
-  const attemptsExhausted = deadline - sentAt === MAX_ATTEMPTS * serverRequestTimeout(cluster.config)
+  const { accepted, to, sentAt, deadline } = open.opened
+  const attemptsExhausted = deadline - sentAt === retryLimit(cluster)
   endClientRequest(cluster, open.client, open.opened, {
     status: accepted ? 'timeout' : 'unavailable',
     response: null,
-    error:
-      attemptsExhausted || (byServer && !hasLeader)
-        ? noLeaderTimeoutText(release)
-        : byServer
-          ? SERVER_TIMEOUT_TEXT
-          : DEADLINE_TEXT,
+    error: attemptsExhausted
+      ? unproposedTimeoutError(getReleaseBehavior(cluster.config.release))
+      : DEADLINE_TEXT,
     revision: 0,
   })
   withMemberServer(cluster, cluster.member(to), (server) => cancelRequest(server, request))
 }
 
-/**
- * Returns true if the server can time the request out: it has received it and is not paused. DIFF(etcd): a server that
- * only gets to it later never times it out, so the client waits for its own deadline.
- */
-function canServerTimeOut(cluster: SimClusterState, member: Name, request: number): boolean {
-  const isInFlight = [...cluster.flights.values()].some(
-    (one) => one.type === 'ClientRequest' && one.request === request,
-  )
-  return !isInFlight && cluster.member(member).status !== 'paused'
-}
-
-/**
- * Retries a request that was never proposed and so cannot be applied twice, as etcd's client does until its deadline.
- */
-function retryRequest(cluster: SimClusterState, client: Name, opened: SimRequest): void {
-  const { request, what, to, clientDeadline } = opened
-  withMemberServer(cluster, cluster.member(to), (server) => cancelRequest(server, request))
-  const deadline = Math.min(cluster.at + serverTimeout(cluster, to), clientDeadline)
+/** Retries a write that was never proposed and so cannot be applied twice, as etcd's client does until its deadline. */
+function retryUnproposedRequest(
+  cluster: SimClusterState,
+  client: Name,
+  { request, what, to }: SimRequest,
+): void {
   cluster.emit({ kind: 'client-retry', client, request, what, from: to, to, noLeader: true })
-  upsertClientRequest(cluster, client, { ...opened, deadline })
-  cluster.schedule(deadline, cluster.cause, { kind: 'client-timeout', request })
   sendClientMessage(cluster, client, to, request, null)
 }
 

@@ -21,10 +21,8 @@ export interface SimRequest {
   readonly endpoints: readonly Name[]
   readonly byUser: boolean
   readonly sentAt: SimMicros
-  /** Time at which the server's or the client's timeout expires, whichever is earlier. Streams never expire. */
+  /** Time at which the client gives up, regardless of retries by its library. Streams and remote clients never do. */
   readonly deadline: SimMicros
-  /** Time at which the client gives up, regardless of retries by its library. */
-  readonly clientDeadline: SimMicros
   readonly state: 'waiting' | ReplyStatus
   readonly doneAt: SimMicros | null
   /** etcdctl's output, without the trailing newline. */

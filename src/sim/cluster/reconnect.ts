@@ -1,5 +1,7 @@
 import type { ApiResponse } from '../../model/pb/rpcpb.ts'
 import { isStreamingRequest, type ClientRequest } from '../../model/input/client-request.ts'
+import { isRemoteClientName } from '../../model/input/client-name.ts'
+import { getReleaseBehavior } from '../../model/releases/releases.ts'
 import type { Name } from '../../model/input/input.ts'
 import type { SimRequest } from './client.ts'
 import type { SimClusterState } from './cluster.ts'
@@ -9,8 +11,6 @@ import { endClientRequest, findClientRequest, upsertClientRequest, cancelRequest
 
 /** Interval between a client's reconnection attempts (gRPC's initial backoff). */
 const RECONNECT_MICROS = 1_000_000
-// DIFF(etcd): when its server is killed, etcdctl 3.5 and later print "error reading from server: EOF" instead.
-const CLOSING_TEXT = 'rpc error: code = Unavailable desc = transport is closing'
 /** Requests that etcd's client never retries automatically, because they could be applied twice. */
 const NON_RETRYABLE_VERBS: readonly ClientRequest['verb'][] = [
   'put',
@@ -47,15 +47,17 @@ export function breakClientConnections(cluster: SimClusterState, member: SimMemb
 
 /**
  * Handles a request whose member went away. A write fails with an unknown outcome. Other requests are retried on
- * another member, or on the same one once it is back, and streams resume where they left off.
+ * another member, or on the same one once it is back, and streams resume where they left off. A remote client
+ * decides for itself, so each of its requests fails.
  */
 export function retryRequestAfterDisconnect(cluster: SimClusterState, request: number): void {
   const open = findClientRequest(cluster, request)
   if (open?.opened.state !== 'waiting') return
   const { client, opened } = open
-  if (opened.accepted && NON_RETRYABLE_VERBS.includes(opened.what.verb)) {
+  if (isRemoteClientName(client) || (opened.accepted && NON_RETRYABLE_VERBS.includes(opened.what.verb))) {
     cancelRequestTasks(cluster, request)
-    const ending = { status: 'lost', response: null, error: CLOSING_TEXT, revision: 0 } as const
+    const error = `rpc error: code = Unavailable desc = ${getReleaseBehavior(cluster.config.release).connectionLostText}`
+    const ending = { status: 'lost', response: null, error, revision: 0 } as const
     return endClientRequest(cluster, client, opened, ending)
   }
   // Cancel the old stream's pending keep-alive, which would duplicate the new stream's.
@@ -70,8 +72,8 @@ export function retryRequestAfterDisconnect(cluster: SimClusterState, request: n
   scheduleReconnect(cluster, request)
 }
 
-export function scheduleReconnect(cluster: SimClusterState, request: number): void {
-  cluster.schedule(cluster.at + RECONNECT_MICROS, cluster.cause, { kind: 'client-reconnect', request })
+export function scheduleReconnect(cluster: SimClusterState, request: number, delay = RECONNECT_MICROS): void {
+  cluster.schedule(cluster.at + delay, cluster.cause, { kind: 'client-reconnect', request })
 }
 
 /** Returns the request to send to the server. A reopened watch starts at its resume revision. */

@@ -41,7 +41,12 @@ export function endClientRequest(
   upsertClientRequest(cluster, client, { ...opened, ...ended })
   const { workload, members } = cluster
   // On failure the workload moves to the next member, once, no matter how many of its requests are pending on this one.
-  if (!opened.byUser && status !== 'ok' && members[workload.to]?.name === opened.to)
+  if (
+    client === cluster.config.workloadClient &&
+    !opened.byUser &&
+    status !== 'ok' &&
+    members[workload.to]?.name === opened.to
+  )
     cluster.workload = { ...workload, to: (workload.to + 1) % members.length }
 }
 
@@ -90,9 +95,9 @@ export function isLeaseRequest(cluster: SimClusterState, request: number): boole
   return findClientRequest(cluster, request)?.opened.what.verb.startsWith('lease-') === true
 }
 
-/** Cancels a request's pending timeout, keep-alive and reconnect tasks. */
+/** Cancels a request's pending timeouts, and its keep-alive and reconnect tasks. */
 export function cancelRequestTasks(cluster: SimClusterState, request: number): void {
   cluster.queue.retain(
-    (task) => !task.kind.startsWith('client-') || !('request' in task) || task.request !== request,
+    (task) => !('request' in task) || task.request !== request || task.kind === 'relay-lost',
   )
 }

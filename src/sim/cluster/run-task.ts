@@ -23,6 +23,7 @@ import { stopProcess } from './process-exit.ts'
 import { startProcess } from './process-lifecycle.ts'
 import { requestWithResumeRevision, retryRequestAfterDisconnect } from './reconnect.ts'
 import { findClientRequest, isLeaseRequest } from './requests.ts'
+import { expireServerTimeout, startServerTimeout } from './server-timeout.ts'
 import { deferIfClientStalled } from './stalled-clients.ts'
 import { pollGracefulStop } from './graceful-stop.ts'
 import type { SimTask } from './task.ts'
@@ -49,6 +50,12 @@ export function runSimTask(cluster: SimClusterState, task: SimTask): void {
     }
     case 'client-timeout':
       return timeOutRequest(cluster, task.request)
+    case 'server-timeout': {
+      const member = cluster.member(task.member)
+      return member.status === 'paused'
+        ? defer(member, task)
+        : expireServerTimeout(cluster, member, task.request)
+    }
     case 'client-renewal':
       return sendKeepAlive(cluster, task.request)
     case 'client-reconnect':
@@ -120,6 +127,7 @@ function arrive(cluster: SimClusterState, task: SimTask, id: number): void {
     // The client may have given up while its request was in flight.
     if (open?.opened.state !== 'waiting') return
     const via = cluster.find(from)?.id ?? null
+    if (via === null) startServerTimeout(cluster, member, request)
     handleClientRequest(
       server,
       { request, what: requestWithResumeRevision(open.opened), via, token: open.opened.token },

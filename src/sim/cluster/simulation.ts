@@ -55,6 +55,12 @@ export class Simulation {
     return this.cluster.queue.peek()?.at ?? null
   }
 
+  /** Returns the message that is due to arrive in the next step, or null if that step does something else. */
+  nextArrival(): SimFlight | null {
+    const task = this.cluster.queue.peek()
+    return task?.kind === 'arrive' ? (this.cluster.flights.get(task.flight) ?? null) : null
+  }
+
   /** Executes exactly one scheduled step. */
   step(): void {
     const task = defined(this.cluster.queue.pop(), 'a step is scheduled')
@@ -134,6 +140,11 @@ export class Simulation {
 
   get clients(): readonly SimClient[] {
     return [...this.cluster.clients.values()]
+  }
+
+  /** Number of client requests so far, which is also the number of the latest one. */
+  get requestCount(): number {
+    return this.cluster.requests
   }
 
   /** Reads a file as a client's tools see it. Returns null if it does not exist. */

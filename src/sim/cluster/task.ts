@@ -23,6 +23,7 @@ export type SimTaskPayload =
   | { readonly kind: 'arrive'; readonly flight: number; readonly to: Name }
   | { readonly kind: 'die'; readonly flight: number; readonly to: Name }
   | { readonly kind: 'client-timeout'; readonly request: number }
+  | { readonly kind: 'server-timeout'; readonly request: number; readonly member: Name }
   | { readonly kind: 'client-renewal'; readonly request: number }
   /** A client notices that its connection broke, or retries connecting. */
   | { readonly kind: 'client-reconnect'; readonly request: number }
@@ -51,6 +52,7 @@ export const SIM_TASK_PRIORITIES: Readonly<Record<SimTask['kind'], number>> = {
   arrive: 2,
   die: 2,
   'client-timeout': 3,
+  'server-timeout': 3,
   'client-renewal': 3,
   'client-reconnect': 3,
   'relay-lost': 3,

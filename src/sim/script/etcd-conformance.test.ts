@@ -99,7 +99,7 @@ crash n1
 wait 3s`)
     expect(out.slice(1, 3)).toEqual([
       '',
-      'Error: rpc error: code = Unavailable desc = transport is closing\n',
+      'Error: rpc error: code = Unavailable desc = error reading from server: EOF\n',
     ])
     expect(eventsOfKind(sim, 'client-done').map(({ what, status }) => [what.verb, status])).toEqual([
       ['put', 'lost'],

@@ -23,6 +23,8 @@ export const RPC_ERRORS = {
   corrupt: 'etcdserver: corrupt cluster',
   noLeader: 'etcdserver: no leader',
   timeout: 'etcdserver: request timed out',
+  timeoutLeaderFailed: 'etcdserver: request timed out, possibly due to previous leader failure',
+  timeoutConnectionLost: 'etcdserver: request timed out, possibly due to connection lost',
   learner: 'etcdserver: rpc not supported for learner',
   badDowngradeFormat: 'etcdserver: wrong downgrade target version format',
   badDowngradeTarget: 'etcdserver: invalid downgrade target version',

@@ -30,7 +30,11 @@ import { proposeRequest } from './propose-request.ts'
 import { toServerResponse, executeRead } from './read.ts'
 import { toDeleteRangeRequest, toPutRequest, toRangeRequest, toTxnRequest } from './to-pb.ts'
 import { emptyWatchResponse } from './watch.ts'
-import { scheduleWatcherSync, scheduleProgressNotify } from './watch-notifications.ts'
+import {
+  scheduleWatcherSync,
+  scheduleProgressNotify,
+  updateWatchNoLeaderTimer,
+} from './watch-notifications.ts'
 
 /**
  * Dispatches a client request on a member: it is answered immediately, proposed to raft, or queued for a read index.
@@ -114,7 +118,8 @@ export function serveRequest(server: ServerState, incoming: ServerRequest, host:
     case 'move-leader':
       return serveMoveLeader(server, request, parseIdOrNone(what.id), host)
     case 'watch': {
-      if (what.requireLeader === true && server.lead === ID_NONE)
+      // On a shared stream, `checkRpcAdmission` has checked this when the stream was opened.
+      if (what.requireLeader === true && what.stream === undefined && server.lead === ID_NONE)
         return host.respond(request, errorResponse(RPC_ERRORS.noLeader))
       const cancelReason = checkWatchAccess(server, incoming, what)
       if (cancelReason !== null) return rejectWatch(server, request, cancelReason, host)
@@ -127,16 +132,43 @@ export function serveRequest(server: ServerState, incoming: ServerRequest, host:
       )
       host.respond(request, okResponse(server, notification.response, notification.last))
       scheduleProgressNotify(server, host)
+      if (
+        what.requireLeader === true &&
+        server.api.watches.watchers.filter((one) => one.requireLeader).length === 1
+      )
+        updateWatchNoLeaderTimer(server, host)
       return scheduleWatcherSync(server, host)
     }
     case 'watch-progress': {
-      // Revision 0 means no progress notification. DIFF(etcd): etcd considers only the requesting client's watches.
-      const isEarly = server.api.watches.hasUnsynced && !server.options.etcd.has('progress-overtakes')
-      return respond(emptyWatchResponse(responseHeaderFactory(server)(isEarly ? 0 : server.kv.rev)))
+      // etcd's `progressIfSync`: a notification must neither overtake events nor precede a watch's start revision.
+      const watchers = server.api.watches.onStream(what.stream)
+      const isDue =
+        server.options.etcd.has('progress-overtakes') ||
+        (watchers.length > 0 && watchers.every((one) => one.synced && one.startRevision <= server.kv.rev))
+      return respond(emptyWatchResponse(responseHeaderFactory(server)(isDue ? server.kv.rev : 0)))
     }
     default:
       return serveAuth(server, incoming, what, host)
   }
+}
+
+/** The parts of a gRPC call that a member checks before it reads any message. */
+export interface RpcCallProperties {
+  /** Whether the call has the `hasleader` metadata of `clientv3.WithRequireLeader`. */
+  readonly requiresLeader: boolean
+  /** The kind of stream, or null for a unary call. */
+  readonly stream: 'snapshot' | 'other' | null
+}
+
+/** Returns the error with which a member refuses a new gRPC call (etcd's interceptors), or null if it admits it. */
+export function checkRpcAdmission(
+  server: ServerState,
+  { requiresLeader, stream }: RpcCallProperties,
+): string | null {
+  const isLearner = server.membership.member(server.options.id)?.isLearner === true
+  const isServed = stream === null || (stream === 'snapshot' && !server.options.etcd.has('learner-keeps-db'))
+  if (isLearner && !isServed) return RPC_ERRORS.learner
+  return requiresLeader && server.lead === ID_NONE ? RPC_ERRORS.noLeader : null
 }
 
 function serveRead(

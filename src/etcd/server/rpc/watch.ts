@@ -14,6 +14,9 @@ import type { KeyRange } from '../../mvcc/tree-index.ts'
 export interface Watcher {
   readonly request: number
   readonly range: KeyRange
+  readonly stream: WatchRequest['stream']
+  /** The revision that the watch asked to start from, or 0. */
+  readonly startRevision: number
   readonly minRevision: number
   /** False while the watcher still has history to catch up on. */
   readonly synced: boolean
@@ -67,6 +70,11 @@ export class WatchHub {
     return this.watchers.some(({ synced }) => !synced)
   }
 
+  /** Returns the watchers of a stream. DIFF(etcd): those of all simulated clients count as one stream. */
+  onStream(stream: WatchRequest['stream']): readonly Watcher[] {
+    return this.watchers.filter((watcher) => watcher.stream === stream)
+  }
+
   add(
     request: number,
     watchReq: WatchRequest,
@@ -84,6 +92,8 @@ export class WatchHub {
     const watcher: Watcher = {
       request,
       range: toKeyRange(watchReq.key === '' ? Uint8Array.of(0) : encodeUtf8(watchReq.key), end),
+      stream: watchReq.stream,
+      startRevision: revision,
       minRevision: synced ? Math.max(revision, kv.rev + 1) : revision,
       synced,
       prevKv: watchReq.prevKv,

@@ -1,3 +1,4 @@
+import { isRemoteClientName } from '../../../model/input/client-name.ts'
 import type { MembershipRequest } from '../../../model/input/client-request.ts'
 import type { Name } from '../../../model/name.ts'
 import type { InputRejection } from '../../../model/recording/user-error.ts'
@@ -42,7 +43,7 @@ export const clientInputHandlers = {
       )
     },
     apply(cluster, { client: name, request, to, timeoutMicros, token }) {
-      beginClientRequest(cluster, name, request, to, true, timeoutMicros, token)
+      beginClientRequest(cluster, name, request, to, !isRemoteClientName(name), timeoutMicros, token)
     },
   },
 

@@ -1,0 +1,250 @@
+import { checkRpcAdmission, type RpcCallProperties } from '../../../etcd/server/rpc/serve.ts'
+import { RPC_ERRORS } from '../../../etcd/server/rpc/errors.ts'
+import { errorResponse, type ServerResponse } from '../../../etcd/server/server-host.ts'
+import type { ClientRequest } from '../../../model/input/client-request.ts'
+import type { Input, Name } from '../../../model/input/input.ts'
+import type { SimMicros } from '../../../model/position.ts'
+import type { ClusterConfig } from '../../../model/recording/config.ts'
+import type { RecordedInput } from '../../../model/recording/recording.ts'
+import type { LabScriptLine } from '../../../model/script/lab-script.ts'
+import { Simulation } from '../../../sim/cluster/simulation.ts'
+import { inputErrorMessage } from '../../../sim/script/input-error-message.ts'
+import { LabLineExecutor, type StartedLabLine } from '../../../sim/script/lab-line-executor.ts'
+
+/** The trace events that are kept, for lookups such as the entries of a truncated log. */
+const RETAINED_EVENTS = 16_384
+/** The most calls and watches that may be open at once. Beyond it, a call fails with etcd's "too many requests". */
+export const MAX_OPEN_CALLS = 2000
+/** The longest gap that the simulation catches up with. After a longer one, as when a laptop sleeps, its clock slips. */
+const MAX_CATCH_UP_MICROS = 1_000_000
+const MAX_TIMER_MILLIS = 100
+
+/** One request of a remote client. */
+export interface RemoteCall {
+  /** A name for which `isRemoteClientName` is true. */
+  readonly client: Name
+  readonly member: Name
+  readonly request: ClientRequest
+  /** The auth token, or null. */
+  readonly token: string | null
+}
+
+/**
+ * The state of a member's client port. `frozen`: the kernel accepts connections, but the process reads nothing. It
+ * still sends the responses that were on their way. `draining`: the process is shutting down, and serves only the
+ * streams that are open. Between two processes, a port is always `closed`.
+ */
+export type PortState = 'open' | 'frozen' | 'draining' | 'closed'
+
+/** The run up to the end of instant `at`. Every later input has a later time. */
+export interface LiveCheckpoint {
+  readonly at: SimMicros
+  /** The trace hash. */
+  readonly hash: string
+}
+
+export interface LiveClusterListener {
+  readonly onInput?: (input: RecordedInput) => void
+  readonly onPortState?: (member: Name, state: PortState) => void
+}
+
+interface OpenCall {
+  readonly call: RemoteCall
+  readonly respond: (response: ServerResponse) => void
+}
+
+/**
+ * A simulation that follows a clock. Its inputs, which it reports to listeners, replay to the same trace. Callbacks
+ * run in a microtask, never within a simulation step, so they may call any method.
+ */
+export class LiveCluster {
+  /** Read-only: change it only through this class. */
+  readonly sim: Simulation
+  /** The number of calls that `admit` refused. They are not inputs, because a client may retry thousands of times. */
+  refusedCalls = 0
+  private readonly lines: LabLineExecutor
+  private readonly runningLines = new Map<number, (line: StartedLabLine) => void>()
+  private readonly calls = new Map<number, OpenCall>()
+  private readonly ports = new Map<Name, { readonly state: PortState; readonly incarnation: number }>()
+  private readonly listeners = new Set<LiveClusterListener>()
+  private origin: number
+  private sealedAt: SimMicros = 0
+  private timer: NodeJS.Timeout | undefined
+  private isStopped = false
+
+  /** @param now A monotonic clock in milliseconds. */
+  constructor(
+    seed: number,
+    config: ClusterConfig,
+    private readonly now: () => number = () => performance.now(),
+  ) {
+    this.sim = Simulation.create(seed, config)
+    this.lines = new LabLineExecutor(this.sim, (input) => this.attempt(input))
+    this.origin = now()
+    this.catchUp()
+    this.armTimer()
+  }
+
+  stop(): void {
+    this.isStopped = true
+    clearTimeout(this.timer)
+  }
+
+  /** Returns a function that removes the listener. */
+  subscribe(listener: LiveClusterListener): () => void {
+    this.listeners.add(listener)
+    return () => this.listeners.delete(listener)
+  }
+
+  portState(member: Name): PortState {
+    return this.ports.get(member)?.state ?? 'closed'
+  }
+
+  /** Returns etcd's error if the member refuses a new gRPC call, or null if it admits it. */
+  admit(member: Name, properties: RpcCallProperties): string | null {
+    const { server } = this.sim.member(member)
+    const error = server === null ? null : checkRpcAdmission(server, properties)
+    if (error !== null) this.refusedCalls++
+    return error
+  }
+
+  /**
+   * Sends a request, and calls `respond` with each response until one is `last`. If the member's process exits first,
+   * no more come, and its port closes. Returns a function that cancels the request, and does nothing once it has ended.
+   */
+  call(call: RemoteCall, respond: (response: ServerResponse) => void): () => void {
+    const { client, member, request, token } = call
+    this.catchUp()
+    const input: Input = { kind: 'client', client, request, to: [member], ...(token !== null && { token }) }
+    const problem = this.calls.size < MAX_OPEN_CALLS ? this.attempt(input) : null
+    if (problem !== null || this.calls.size >= MAX_OPEN_CALLS) {
+      this.refusedCalls++
+      const error =
+        problem === null ? RPC_ERRORS.tooManyRequests : `rpc error: code = InvalidArgument desc = ${problem}`
+      queueMicrotask(() => respond(errorResponse(error)))
+      return () => undefined
+    }
+    const number = this.sim.requestCount
+    this.calls.set(number, { call, respond })
+    this.armTimer()
+    return () => {
+      if (this.calls.has(number)) this.apply({ kind: 'interrupt', client, request: number })
+    }
+  }
+
+  /** Applies an input now. Returns a sentence if it is invalid, or null. */
+  apply(input: Input): string | null {
+    this.catchUp()
+    const problem = this.attempt(input)
+    this.settle()
+    this.armTimer()
+    return problem
+  }
+
+  /** Runs a lab-script line in real time, and resolves when it ends. Lines may overlap. */
+  runLine(line: LabScriptLine): Promise<StartedLabLine> {
+    return new Promise((resolve) => {
+      this.catchUp()
+      this.runningLines.set(this.lines.start(line), resolve)
+      this.settle()
+      this.armTimer()
+    })
+  }
+
+  /** Simulates up to the present, and ends the current instant. */
+  checkpoint(): LiveCheckpoint {
+    this.catchUp()
+    this.sealedAt = this.sim.pos.at
+    return { at: this.sealedAt, hash: this.sim.hash() }
+  }
+
+  private attempt(input: Input): string | null {
+    const problem = inputErrorMessage(this.sim, input)
+    if (problem !== null) return problem
+    const recorded = { pos: this.sim.pos, input }
+    const traced = this.sim.trace.length
+    this.sim.apply(input)
+    this.forgetEndedCalls(traced)
+    for (const { onInput } of this.listeners) onInput?.(recorded)
+    return null
+  }
+
+  /** Runs every step that is due by the clock. */
+  private catchUp(): void {
+    const { sim } = this
+    const elapsed = Math.floor((this.now() - this.origin) * 1000)
+    const until = Math.max(Math.min(elapsed, sim.pos.at + MAX_CATCH_UP_MICROS), sim.pos.at, this.sealedAt + 1)
+    if (elapsed > until) this.origin += (elapsed - until) / 1000
+    for (;;) {
+      const [stepAt, lineAt] = [sim.nextAt() ?? Infinity, this.lines.nextDue() ?? Infinity]
+      if (Math.min(stepAt, lineAt) > until) break
+      if (stepAt <= lineAt) this.step()
+      else sim.advanceTo(lineAt)
+      this.settle()
+    }
+    sim.advanceTo(until)
+    if (sim.trace.length - sim.trace.firstRetainedId > 2 * RETAINED_EVENTS)
+      sim.trace.dropBefore(sim.trace.length - RETAINED_EVENTS)
+  }
+
+  private step(): void {
+    const { sim } = this
+    const arriving = sim.nextArrival()
+    const open = arriving?.reply ? this.calls.get(arriving.request) : undefined
+    const traced = sim.trace.length
+    sim.step()
+    const reply = arriving?.reply
+    if (open !== undefined && reply && !sim.flights.has(arriving.id))
+      queueMicrotask(() => open.respond(reply))
+    this.forgetEndedCalls(traced)
+  }
+
+  private forgetEndedCalls(firstEvent: number): void {
+    const { trace } = this.sim
+    for (let id = firstEvent; id < trace.length; id++) {
+      const event = trace.at(id)
+      if (event.kind === 'client-done') this.calls.delete(event.request)
+    }
+  }
+
+  /** Resumes lab-script lines and updates the ports after a change. */
+  private settle(): void {
+    this.lines.settle()
+    for (const [id, resolve] of this.runningLines) {
+      if (this.lines.isOpen(id)) continue
+      this.runningLines.delete(id)
+      resolve(this.lines.line(id))
+    }
+    for (const { name, status, incarnation, isDraining, server } of this.sim.members) {
+      const port = this.ports.get(name) ?? { state: 'closed', incarnation }
+      if (port.state !== 'closed' && (status === 'down' || incarnation !== port.incarnation)) {
+        // Its clients first get the responses that the process had already sent.
+        const hasCalls = [...this.calls.values()].some(({ call }) => call.member === name)
+        this.setPort(name, hasCalls ? 'frozen' : 'closed', port.incarnation)
+      } else if (status !== 'down') {
+        const isServing = status === 'running' && server?.api.earlyRequests === null
+        this.setPort(name, isServing ? (isDraining ? 'draining' : 'open') : 'frozen', incarnation)
+      }
+    }
+  }
+
+  private setPort(member: Name, state: PortState, incarnation: number): void {
+    if (this.portState(member) === state) return
+    this.ports.set(member, { state, incarnation })
+    for (const { onPortState } of this.listeners) queueMicrotask(() => onPortState?.(member, state))
+  }
+
+  private armTimer(): void {
+    clearTimeout(this.timer)
+    if (this.isStopped) return
+    const due = Math.min(this.sim.nextAt() ?? Infinity, this.lines.nextDue() ?? Infinity)
+    const delay = Math.min(MAX_TIMER_MILLIS, Math.ceil(this.origin + due / 1000 - this.now()))
+    this.timer = setTimeout(
+      () => {
+        this.catchUp()
+        this.armTimer()
+      },
+      Math.max(1, delay),
+    )
+  }
+}

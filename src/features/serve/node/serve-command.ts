@@ -1,0 +1,93 @@
+import { createInterface } from 'node:readline'
+import { setTimeout as sleep } from 'node:timers/promises'
+
+import { ok, type Result } from '../../../base/result.ts'
+import { parseLabLine } from '../../../model/script/lab-script.ts'
+import { parseIntegerFlag, type ParsedArgs } from '../../../node/cli/args.ts'
+import { usageError, withoutControlCharacters, type CommandIo } from '../../../node/cli/io.ts'
+import { parseCliRunPlan } from '../../../node/cli/run.ts'
+import type { LiveCluster } from './live-cluster.ts'
+import { MAX_PORT } from './loopback.ts'
+import { startServeSession, type ServeOptions, type ServeSession } from './serve-session.ts'
+
+const DEFAULT_PORT = 23_791
+const DEFAULT_SERVE_RELEASE = '3.6'
+const READY_POLL_MILLIS = 20
+
+/**
+ * Runs `etcdscope serve` until the process gets SIGINT or SIGTERM, and returns the exit code. With `--json`, standard
+ * output has only one line.
+ */
+export async function serveCommand(args: ParsedArgs, rawIo: CommandIo): Promise<number> {
+  const io = withoutControlCharacters(rawIo)
+  const options = parseServeOptions(args)
+  if (!options.ok) return usageError(io, options.error)
+  const isJson = args.flags.has('json')
+  const out = isJson ? io.err : io.out
+  const started = await startServeSession({ ...options.value, notify: (sentence) => out(`${sentence}\n`) })
+  if (!started.ok) return usageError(io, `${started.error}: choose other ports with --port`)
+  const session = started.value
+  const { cluster, endpoints, url } = session
+  const signal = new Promise((resolve) => process.once('SIGINT', resolve).once('SIGTERM', resolve))
+  void waitUntilServing(cluster).then(() => {
+    io.out(isJson ? `${JSON.stringify({ endpoints, url })}\n` : formatGreeting(session))
+    return runStandardInput(cluster, { out, err: io.err })
+  })
+  await signal
+  await session.close()
+  process.stdin.destroy()
+  return 0
+}
+
+function parseServeOptions(args: ParsedArgs): Result<Omit<ServeOptions, 'notify'>> {
+  const port = parseIntegerFlag(args, 'port', 0, MAX_PORT)
+  if (!port.ok) return port
+  const plan = parseCliRunPlan({
+    ...args,
+    flags: new Map([['release', [DEFAULT_SERVE_RELEASE]], ...args.flags]),
+  })
+  if (!plan.ok) return plan
+  const { seed, config } = plan.value.recording
+  return ok({ seed, config, port: port.value ?? DEFAULT_PORT })
+}
+
+/** Waits until every running member serves clients and the cluster has a version, which takes a leader. */
+async function waitUntilServing(cluster: LiveCluster): Promise<void> {
+  const isServing = (): boolean =>
+    cluster.sim.members.every(
+      ({ name, server }) =>
+        server === null || (cluster.portState(name) === 'open' && server.clusterVersion !== null),
+    )
+  while (!isServing()) await sleep(READY_POLL_MILLIS, null, { ref: false })
+}
+
+function formatGreeting({ cluster, endpoints, url }: ServeSession): string {
+  const { members, config } = cluster.sim
+  return `A simulated etcd ${config.release} cluster is running. It keeps its data in memory, until you press Ctrl-C.
+
+${members.map(({ name }, i) => `  ${name}  ${endpoints[i]}`).join('\n')}
+
+Watch it:  ${url}
+Try:       etcdctl --endpoints=${endpoints.join(',')} put color red
+
+To break it, click a member on the page, or type a lab-script line here, such as "crash leader".
+`
+}
+
+/** Runs the lines of standard input one after another, and prints what each did. */
+async function runStandardInput(cluster: LiveCluster, io: CommandIo): Promise<void> {
+  let lineNumber = 0
+  for await (const text of createInterface({ input: process.stdin })) {
+    const line = parseLabLine(text, ++lineNumber)
+    if (!line.ok) {
+      usageError(io, line.error)
+      continue
+    }
+    const { action } = line.value
+    const printed = cluster.runLine(line.value).then(({ stdout, stderr }) => {
+      io.out(stdout)
+      io.err(stderr)
+    })
+    if (action.kind !== 'etcdctl' || !action.background) await printed
+  }
+}
