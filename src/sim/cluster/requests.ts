@@ -1,4 +1,5 @@
 import type { ApiResponse } from '../../model/pb/rpcpb.ts'
+import { isRemoteClientName } from '../../model/input/client-name.ts'
 import type { Name } from '../../model/input/input.ts'
 import type { ReplyStatus } from '../../model/events/trace.ts'
 import {
@@ -9,7 +10,7 @@ import {
   type SimRequest,
 } from './client.ts'
 import type { SimClusterState } from './cluster.ts'
-import { formatReplyAsEtcdctl, extractReplyValue } from './reply-text.ts'
+import { abridgeResponse, formatReplyAsEtcdctl, extractReplyValue } from './reply-text.ts'
 
 /** Returns the client that is waiting for this request, or null if the request has ended. */
 export function findWaitingClient(cluster: SimClusterState, request: number): Name | null {
@@ -34,8 +35,9 @@ export function endClientRequest(
 ): void {
   const { request, what } = opened
   const { status, response, error, revision } = outcome
-  const text = response === null ? `Error: ${error ?? ''}` : formatReplyAsEtcdctl(what, response)
-  const value = response === null ? null : extractReplyValue(response)
+  const traced = response && tracedResponse(client, response)
+  const text = traced === null ? `Error: ${error ?? ''}` : formatReplyAsEtcdctl(what, traced)
+  const value = traced === null ? null : extractReplyValue(traced)
   cluster.emit({ kind: 'client-done', client, request, status, what, text, revision, value })
   const ended = { state: status, doneAt: cluster.at, text, revision, value, response, error }
   upsertClientRequest(cluster, client, { ...opened, ...ended })
@@ -48,6 +50,10 @@ export function endClientRequest(
     members[workload.to]?.name === opened.to
   )
     cluster.workload = { ...workload, to: (workload.to + 1) % members.length }
+}
+
+function tracedResponse(client: Name, response: ApiResponse): ApiResponse {
+  return isRemoteClientName(client) ? abridgeResponse(response) : response
 }
 
 /** Records a response on a stream that stays open, and emits `stream-response`. */
@@ -64,7 +70,7 @@ export function receiveStreamResponse(
     client,
     request,
     what,
-    text: formatReplyAsEtcdctl(what, response),
+    text: formatReplyAsEtcdctl(what, tracedResponse(client, response)),
     revision,
   })
   upsertClientRequest(cluster, client, {

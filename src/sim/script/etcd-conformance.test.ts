@@ -192,9 +192,9 @@ partition n1 | n2 n3
 wait 3s
 printf 'ver("a") = "0"\n\nput a yes\n\nget a\n\n' | etcdctl txn --endpoints=127.0.0.1:2379`)
   expect(out[4]).toBe('Error: rpc error: code = Unknown desc = context deadline exceeded\n')
-  const [sent] = eventsOfKind(sim, 'client-sent')
-  const [done] = eventsOfKind(sim, 'client-done')
-  expect((done?.at ?? 0) - (sent?.at ?? 0)).toBe(7_000_000)
+  const received = eventsOfKind(sim, 'received').find(({ type }) => type === 'ClientRequest')
+  const replied = eventsOfKind(sim, 'sent').find(({ type }) => type === 'ClientReply')
+  expect((replied?.at ?? 0) - (received?.at ?? 0)).toBe(7_000_000)
 })
 
 test('since 3.5 a transaction sent without a leader is retried until there is one', () => {

@@ -193,12 +193,14 @@ test('the server’s request timeout is five seconds plus two election timeouts'
   const { sim } = playLabScript(`set release=3.4
 set electionMs=5000
 wait until leader
+wait 1s
 transfer n1
 wait 1s
 partition n1 | n2 n3
 etcdctl put a 1 --endpoints=127.0.0.1:2379 --command-timeout=60s`)
-  const [sent, done] = [eventsOfKind(sim, 'client-sent').at(-1), eventsOfKind(sim, 'client-done').at(-1)]
-  expect((done?.at ?? 0) - (sent?.at ?? 0)).toBe(15_000_000)
+  const received = eventsOfKind(sim, 'received').findLast(({ type }) => type === 'ClientRequest')
+  const replied = eventsOfKind(sim, 'sent').findLast(({ type }) => type === 'ClientReply')
+  expect((replied?.at ?? 0) - (received?.at ?? 0)).toBe(15_000_000)
 })
 
 test('a connection’s five-second age is measured on the checking member’s clock, even if its speed changed', () => {

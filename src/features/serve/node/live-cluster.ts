@@ -1,23 +1,36 @@
 import { checkRpcAdmission, type RpcCallProperties } from '../../../etcd/server/rpc/serve.ts'
 import { RPC_ERRORS } from '../../../etcd/server/rpc/errors.ts'
 import { errorResponse, type ServerResponse } from '../../../etcd/server/server-host.ts'
-import type { ClientRequest } from '../../../model/input/client-request.ts'
+import type { ClientRequest, TxnCompare } from '../../../model/input/client-request.ts'
 import type { Input, Name } from '../../../model/input/input.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import type { ClusterConfig } from '../../../model/recording/config.ts'
 import type { RecordedInput } from '../../../model/recording/recording.ts'
 import type { LabScriptLine } from '../../../model/script/lab-script.ts'
+import { estimateMemoryBytes } from '../../../sim/cluster/memory-estimate.ts'
 import { Simulation } from '../../../sim/cluster/simulation.ts'
 import { inputErrorMessage } from '../../../sim/script/input-error-message.ts'
 import { LabLineExecutor, type StartedLabLine } from '../../../sim/script/lab-line-executor.ts'
 
 /** The trace events that are kept, for lookups such as the entries of a truncated log. */
 const RETAINED_EVENTS = 16_384
-/** The most calls and watches that may be open at once. Beyond it, a call fails with etcd's "too many requests". */
-export const MAX_OPEN_CALLS = 2000
+/** The request bytes after which the trace is evicted early, because its events hold the requests. */
+const RETAINED_REQUEST_BYTES = 16_000_000
+const MEMORY_CHECK_MICROS = 100_000
 /** The longest gap that the simulation catches up with. After a longer one, as when a laptop sleeps, its clock slips. */
 const MAX_CATCH_UP_MICROS = 1_000_000
 const MAX_TIMER_MILLIS = 100
+
+/** The limits beyond which a live cluster refuses calls. */
+export interface LiveLimits {
+  /** The calls and watches that are open at once, and the total size of their keys and values in bytes. */
+  readonly openCalls: number
+  readonly openBytes: number
+  /** The estimated size of all members' data in bytes, from which puts are refused. */
+  readonly clusterBytes: number
+}
+
+const LIVE_LIMITS: LiveLimits = { openCalls: 2000, openBytes: 32_000_000, clusterBytes: 300_000_000 }
 
 /** One request of a remote client. */
 export interface RemoteCall {
@@ -49,7 +62,8 @@ export interface LiveClusterListener {
 }
 
 interface OpenCall {
-  readonly call: RemoteCall
+  readonly member: Name
+  readonly bytes: number
   readonly respond: (response: ServerResponse) => void
 }
 
@@ -60,7 +74,7 @@ interface OpenCall {
 export class LiveCluster {
   /** Read-only: change it only through this class. */
   readonly sim: Simulation
-  /** The number of calls that `admit` refused. They are not inputs, because a client may retry thousands of times. */
+  /** The number of calls that were refused on admission or by a limit. They are not inputs, because a client may retry thousands of times. */
   refusedCalls = 0
   private readonly lines: LabLineExecutor
   private readonly runningLines = new Map<number, (line: StartedLabLine) => void>()
@@ -68,6 +82,9 @@ export class LiveCluster {
   private readonly ports = new Map<Name, { readonly state: PortState; readonly incarnation: number }>()
   private readonly listeners = new Set<LiveClusterListener>()
   private origin: number
+  private openBytes = 0
+  private tracedBytes = 0
+  private memory = { at: 0, bytes: 0 }
   private sealedAt: SimMicros = 0
   private timer: NodeJS.Timeout | undefined
   private isStopped = false
@@ -77,6 +94,7 @@ export class LiveCluster {
     seed: number,
     config: ClusterConfig,
     private readonly now: () => number = () => performance.now(),
+    private readonly limits = LIVE_LIMITS,
   ) {
     this.sim = Simulation.create(seed, config)
     this.lines = new LabLineExecutor(this.sim, (input) => this.attempt(input))
@@ -116,16 +134,19 @@ export class LiveCluster {
     const { client, member, request, token } = call
     this.catchUp()
     const input: Input = { kind: 'client', client, request, to: [member], ...(token !== null && { token }) }
-    const problem = this.calls.size < MAX_OPEN_CALLS ? this.attempt(input) : null
-    if (problem !== null || this.calls.size >= MAX_OPEN_CALLS) {
+    const bytes = requestBytes(request)
+    const problem = this.checkLimits(request, bytes) ?? this.attempt(input)
+    if (problem !== null) {
       this.refusedCalls++
-      const error =
-        problem === null ? RPC_ERRORS.tooManyRequests : `rpc error: code = InvalidArgument desc = ${problem}`
+      const isEtcdError = /^(etcdserver|rpc error): /.test(problem)
+      const error = isEtcdError ? problem : `rpc error: code = InvalidArgument desc = ${problem}`
       queueMicrotask(() => respond(errorResponse(error)))
       return () => undefined
     }
     const number = this.sim.requestCount
-    this.calls.set(number, { call, respond })
+    this.calls.set(number, { member, bytes, respond })
+    this.openBytes += bytes
+    this.tracedBytes += bytes
     this.armTimer()
     return () => {
       if (this.calls.has(number)) this.apply({ kind: 'interrupt', client, request: number })
@@ -158,6 +179,19 @@ export class LiveCluster {
     return { at: this.sealedAt, hash: this.sim.hash() }
   }
 
+  /** Returns the error for a request that would exceed a limit, or null. */
+  private checkLimits(request: ClientRequest, bytes: number): string | null {
+    const { sim, limits } = this
+    if (this.calls.size >= limits.openCalls || this.openBytes + bytes > limits.openBytes)
+      return RPC_ERRORS.tooManyRequests
+    if (!containsPut(request)) return null
+    if (sim.pos.at >= this.memory.at + MEMORY_CHECK_MICROS)
+      this.memory = { at: sim.pos.at, bytes: estimateMemoryBytes(sim) }
+    if (this.memory.bytes < limits.clusterBytes) return null
+    const limit = `${limits.clusterBytes / 1_000_000} MB`
+    return `rpc error: code = ResourceExhausted desc = etcdscope: the members' revisions, logs and files have reached the limit of ${limit}; compact and defragment, or start a new session`
+  }
+
   private attempt(input: Input): string | null {
     const problem = inputErrorMessage(this.sim, input)
     if (problem !== null) return problem
@@ -183,8 +217,15 @@ export class LiveCluster {
       this.settle()
     }
     sim.advanceTo(until)
-    if (sim.trace.length - sim.trace.firstRetainedId > 2 * RETAINED_EVENTS)
-      sim.trace.dropBefore(sim.trace.length - RETAINED_EVENTS)
+    this.evictTrace()
+  }
+
+  private evictTrace(): void {
+    const { trace } = this.sim
+    const isHeavy = this.tracedBytes > RETAINED_REQUEST_BYTES
+    if (!isHeavy && trace.length - trace.firstRetainedId < 2 * RETAINED_EVENTS) return
+    trace.dropBefore(trace.length - (isHeavy ? 0 : RETAINED_EVENTS))
+    this.tracedBytes = 0
   }
 
   private step(): void {
@@ -203,7 +244,9 @@ export class LiveCluster {
     const { trace } = this.sim
     for (let id = firstEvent; id < trace.length; id++) {
       const event = trace.at(id)
-      if (event.kind === 'client-done') this.calls.delete(event.request)
+      if (event.kind !== 'client-done') continue
+      this.openBytes -= this.calls.get(event.request)?.bytes ?? 0
+      this.calls.delete(event.request)
     }
   }
 
@@ -219,7 +262,7 @@ export class LiveCluster {
       const port = this.ports.get(name) ?? { state: 'closed', incarnation }
       if (port.state !== 'closed' && (status === 'down' || incarnation !== port.incarnation)) {
         // Its clients first get the responses that the process had already sent.
-        const hasCalls = [...this.calls.values()].some(({ call }) => call.member === name)
+        const hasCalls = [...this.calls.values()].some(({ member }) => member === name)
         this.setPort(name, hasCalls ? 'frozen' : 'closed', port.incarnation)
       } else if (status !== 'down') {
         const isServing = status === 'running' && server?.api.earlyRequests === null
@@ -247,4 +290,20 @@ export class LiveCluster {
       Math.max(1, delay),
     )
   }
+}
+
+/** Returns the approximate size of a request's keys and values in bytes. */
+function requestBytes(request: ClientRequest | TxnCompare): number {
+  if ('compare' in request)
+    return [...request.compare, ...request.success, ...request.failure].reduce(
+      (sum, one) => sum + requestBytes(one),
+      0,
+    )
+  return ('key' in request ? request.key.length : 0) + ('value' in request ? request.value.length : 0)
+}
+
+function containsPut(request: ClientRequest): boolean {
+  return request.verb === 'txn'
+    ? [...request.success, ...request.failure].some(containsPut)
+    : request.verb === 'put'
 }

@@ -12,6 +12,8 @@ import { startServeSession, type ServeOptions, type ServeSession } from './serve
 
 const DEFAULT_PORT = 23_791
 const DEFAULT_SERVE_RELEASE = '3.6'
+/** WAL segments are in memory, so at etcd's 64 MB the five that each member keeps would take a gigabyte. */
+const DEFAULT_SERVE_SETTINGS = ['walSegmentBytes=1000000']
 const READY_POLL_MILLIS = 20
 
 /**
@@ -42,10 +44,9 @@ export async function serveCommand(args: ParsedArgs, rawIo: CommandIo): Promise<
 function parseServeOptions(args: ParsedArgs): Result<Omit<ServeOptions, 'notify'>> {
   const port = parseIntegerFlag(args, 'port', 0, MAX_PORT)
   if (!port.ok) return port
-  const plan = parseCliRunPlan({
-    ...args,
-    flags: new Map([['release', [DEFAULT_SERVE_RELEASE]], ...args.flags]),
-  })
+  const flags = new Map<string, readonly string[]>([['release', [DEFAULT_SERVE_RELEASE]], ...args.flags])
+  flags.set('set', [...DEFAULT_SERVE_SETTINGS, ...(flags.get('set') ?? [])])
+  const plan = parseCliRunPlan({ ...args, flags })
   if (!plan.ok) return plan
   const { seed, config } = plan.value.recording
   return ok({ seed, config, port: port.value ?? DEFAULT_PORT })
