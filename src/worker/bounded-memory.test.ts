@@ -1,54 +1,21 @@
 import { expect, test } from 'vitest'
 
 import { posAtEndOfInstant, START_POS, type Pos } from '../model/position.ts'
-import type {
-  MessageFromWorker,
-  MessageToWorker,
-  RunResetMessage,
-  WorkerRequest,
-} from '../model/protocol/messages.ts'
+import type { RunResetMessage } from '../model/protocol/messages.ts'
 import type { PanelQuery } from '../model/protocol/view/panel.ts'
 import { INVARIANT_CHECKERS } from '../sim/cluster/checkers/index.ts'
-import { WorkerHost } from './host.ts'
-import { handlePanel } from './panels/handle-panel-query.ts'
 import { RUN_LIMITS, SeekableRun, type RunLimits } from './seekable-run.ts'
 import { sampleEvery } from '../../tests/support/scale.ts'
+import { startSyncWorker } from '../../tests/support/sync-worker.ts'
 import { BUSY, SMALL } from '../../tests/support/evicting-run.ts'
 
 const SECOND = 1_000_000
 const at = (seconds: number): Pos => posAtEndOfInstant(seconds * SECOND)
 
-/** Loads `BUSY` in a worker host that runs its slices synchronously. */
 function startWorker(limits: RunLimits) {
-  const reports: MessageFromWorker[] = []
-  const deferred: (() => void)[] = []
-  const host = new WorkerHost({
-    post: (report) => reports.push(report),
-    defer: (callback) => deferred.push(callback),
-    chunks: {},
-    preloaded: { checkers: INVARIANT_CHECKERS, panel: handlePanel },
-    limits,
-  })
-  /** Returns the reports that a message causes. */
-  const send = (
-    message: WorkerRequest | Exclude<MessageToWorker, { kind: 'request' }>,
-  ): MessageFromWorker[] => {
-    host.handleMessage(
-      message.kind === 'watch' || message.kind === 'ack'
-        ? message
-        : { kind: 'request', id: 0, request: message },
-    )
-    while (deferred.length > 0) deferred.shift()?.()
-    expect(reports.filter(({ kind }) => kind === 'crashed')).toEqual([])
-    return reports.splice(0)
-  }
-  const move = (message: WorkerRequest): RunResetMessage => send(message)[0] as RunResetMessage
-  send({ kind: 'load', recording: BUSY, at: null })
-  return {
-    send,
-    move,
-    seek: (pos: Pos) => move({ kind: 'seek', to: { kind: 'pos', pos }, grain: 0 }),
-  }
+  const worker = startSyncWorker(limits)
+  worker.send({ kind: 'load', recording: BUSY, at: null })
+  return worker
 }
 
 test('the trace that a run holds stops growing', () => {

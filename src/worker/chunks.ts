@@ -57,14 +57,15 @@ const COMMAND_CHUNKS: {
     current: CurrentRun | null,
   ) => readonly (ChunkName | false)[]
 } = {
-  load: ({ at, opened, recording: { config } }) => [
+  load: ({ at, opened, isLive = false, recording: { config } }) => [
     opened != null && 'storage',
     config.dataDirs !== undefined && 'dirs',
     // Unless the first frame can show a violation, the checkers load after it. Imported data dirs are never checked.
-    config.dataDirs === undefined && (at !== null || config.rulesOff.length > 0) && 'checkers',
+    config.dataDirs === undefined && (at !== null || isLive || config.rulesOff.length > 0) && 'checkers',
   ],
   open: ({ opened }) => [opened !== null && 'storage'],
   seek: () => [],
+  'catch-up': () => [],
   act: ({ at }, current) => [hasConsoleInput(current) && 'line', needsPlanner(current, at) && 'plan'],
   plan: (_, current) => ['plan', hasConsoleInput(current) && 'line'],
   line: ({ at }, current) => ['line', needsPlanner(current, at) && 'plan'],

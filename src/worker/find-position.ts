@@ -1,18 +1,12 @@
 import { assertNever } from '../base/assert.ts'
 import { err, ok, type Result } from '../base/result.ts'
 import { getStepPredicate } from '../model/events/event-display.ts'
+import { isUserAction } from '../model/events/user-action.ts'
 import type { Name } from '../model/name.ts'
 import type { UserError } from '../model/recording/user-error.ts'
 import type { Simulation } from '../sim/cluster/simulation.ts'
 import type { JumpToEventKind, SeekTarget } from '../model/protocol/messages.ts'
-import {
-  comparePos,
-  MAX_RUN_MICROS,
-  posAtEndOfInstant,
-  START_POS,
-  type Pos,
-  type SimMicros,
-} from '../model/position.ts'
+import { comparePos, posAtEndOfInstant, START_POS, type Pos, type SimMicros } from '../model/position.ts'
 import type { TraceEvent } from '../model/events/trace.ts'
 import type { SeekableRun } from './seekable-run.ts'
 
@@ -34,7 +28,7 @@ function jumpToEventPredicate(what: Exclude<JumpToEventKind, 'violation'>): Even
     case 'commit':
       return (event) => event.kind === 'committed' && event.leads
     case 'fault':
-      return (event) => event.kind === 'input' && event.input.kind !== 'client'
+      return (event) => isUserAction(event) && event.input.kind !== 'client'
   }
 }
 
@@ -56,7 +50,11 @@ function findBefore(sim: Simulation, from: Pos, n: number, matches: EventPredica
 }
 
 function searchEnd(run: SeekableRun, from: Pos): SimMicros {
-  return Math.min(from.at + EVENT_SEARCH_HORIZON_MICROS, run.memoryFullAt ?? Infinity)
+  return Math.min(
+    from.at + EVENT_SEARCH_HORIZON_MICROS,
+    run.memoryFullAt ?? Infinity,
+    run.knownUntil + 10 * CHUNK,
+  )
 }
 
 function findAfter(run: SeekableRun, from: Pos, n: number, matches: EventPredicate): Pos | null {
@@ -97,7 +95,7 @@ export function resolveSeekTarget(
 ): Result<Pos, UserError> {
   switch (target.kind) {
     case 'pos':
-      return target.pos.at > MAX_RUN_MICROS ? err({ why: 'too-late' }) : ok(target.pos)
+      return run.isTooLate(target.pos) ? err({ why: 'too-late' }) : ok(target.pos)
     case 'step': {
       const resolved = findEventPosition(run, target.from, target.n, getStepPredicate(target.unit, inside))
       if (resolved !== null) return ok(resolved)

@@ -7,6 +7,7 @@ import { comparePos, type Pos, type SimMicros } from '../model/position.ts'
 import type { Name } from '../model/input/input.ts'
 import { isInEventLog } from '../model/events/event-display.ts'
 import type { TraceEvent } from '../model/events/trace.ts'
+import { isUserAction } from '../model/events/user-action.ts'
 import type { SeekableRun } from './seekable-run.ts'
 import { violationsToTraceEvents } from './views/violation-events.ts'
 import { buildEndedFlightView, buildActiveFlightView } from './views/flight.ts'
@@ -118,6 +119,7 @@ export class SimFrameBuilder {
       segments: segments.length === 1 && open === this.openSegment ? [] : segments,
       storage: this.storageSteps,
       simulatedTo,
+      earliestAt: this.run.earliestAt,
       memoryFullAt: this.run.memoryFullAt,
     }
     this.storageSteps = []
@@ -136,7 +138,7 @@ export class SimFrameBuilder {
   private touchedBy(sim: Simulation, happened: readonly TraceEvent[]): ReadonlySet<Name> {
     const touched = new Set<Name>()
     for (const event of happened) {
-      if (event.kind === 'input') return new Set(sim.members.map(({ name }) => name))
+      if (isUserAction(event)) return new Set(sim.members.map(({ name }) => name))
       if ('member' in event) touched.add(event.member)
       if (event.kind === 'configured') touched.add(event.subject)
       if (event.kind === 'sent' || event.kind === 'received' || event.kind === 'dropped') {
@@ -152,7 +154,7 @@ export class SimFrameBuilder {
   }
 
   /**
-   * Records messages that were sent, ended or rescheduled by an input. Fast playback omits heartbeats, and new messages
+   * Records messages that were sent, ended or rescheduled by an action. Fast playback omits heartbeats, and new messages
    * before the trace ID `coarseFrom`.
    */
   private trackFlights(sim: Simulation, happened: readonly TraceEvent[], coarseFrom: number | null): void {
@@ -165,7 +167,7 @@ export class SimFrameBuilder {
         if (event.id < (coarseFrom ?? 0) && !this.live.has(event.msg)) continue
         this.recordFlight(buildEndedFlightView(sim, event, this.live.get(event.msg)?.delayed ?? false))
         this.live.delete(event.msg)
-      } else if (event.kind === 'input') {
+      } else if (isUserAction(event)) {
         for (const flight of sim.flights.values()) this.recordFlight(buildActiveFlightView(flight))
       }
     }

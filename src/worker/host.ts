@@ -11,7 +11,7 @@ import {
   type WorkerRequest,
   type RunResetMessage,
 } from '../model/protocol/messages.ts'
-import { comparePos, posAtEndOfInstant, MAX_RUN_MICROS, type Pos, type SimMicros } from '../model/position.ts'
+import { comparePos, posAtEndOfInstant, type Pos, type SimMicros } from '../model/position.ts'
 import { findRecordingDivergence } from '../model/recording/recording-divergence.ts'
 import type { Recording } from '../model/recording/recording.ts'
 import type { UserError } from '../model/recording/user-error.ts'
@@ -20,6 +20,8 @@ import { UndoHistory } from './undo-history.ts'
 import { SeekableRun, type RunLimits } from './seekable-run.ts'
 import { SimFrameBuilder } from './frame-writer.ts'
 import { advanceWithinBudget } from './load-budget.ts'
+import { LiveFeed } from './live-feed.ts'
+import { maxRunMicros } from '../model/recording/recording-limits.ts'
 import { resolveSeekTarget } from './find-position.ts'
 import { buildRunResetMessage } from './reset-message.ts'
 import {
@@ -39,8 +41,15 @@ const STEPS_PER_SLICE = 400
 const COARSE_SLICE_FACTOR = 3
 /** Size of the first slice, kept small so that playback starts quickly. */
 const FIRST_SLICE_STEPS = 40
+/** Simulation steps per `catch-up` request. */
+const CATCH_UP_STEPS = 10_000
+/** Simulated time between two checks of that limit. */
+const CATCH_UP_STRIDE: SimMicros = 100_000
 /** The number of frame batches that the page may have left unacknowledged before the worker waits for it. */
 const MAX_UNACKNOWLEDGED_BATCHES = 4
+
+/** The commands that do not change a run's inputs. */
+const LIVE_COMMANDS: ReadonlySet<keyof RunCommands> = new Set(['seek', 'open', 'catch-up'] as const)
 
 export interface WorkerHostOptions {
   readonly post: (report: MessageFromWorker) => void
@@ -67,6 +76,8 @@ export class WorkerHost {
   private undoHistory: UndoHistory | null = null
   private frames: SimFrameBuilder | null = null
   private readAhead: ReadAhead | null = null
+  /** Whether the read-ahead has reached the end of a live run, and waits for it to grow. */
+  private isStarved = false
   /** The member that the inside view shows, or null. */
   private opened: OpenedMember | null = null
   private epoch = 0
@@ -95,9 +106,12 @@ export class WorkerHost {
 
   private dispatch(message: MessageToWorker): void {
     if (message.kind === 'request') return this.handleRequest(message)
-    if (message.kind === 'extend') return
     if (message.kind === 'ack') this.unacknowledged--
-    else this.readAhead = { until: Math.min(message.until, MAX_RUN_MICROS), grain: message.grain }
+    else {
+      if (message.kind === 'extend') this.run?.live?.extend(message)
+      else this.readAhead = { until: message.until, grain: message.grain }
+      this.isStarved = false
+    }
     this.keepRunning()
   }
 
@@ -142,7 +156,10 @@ export class WorkerHost {
     if (message.kind === 'load') return this.load(message)
     const { run, undoHistory } = this
     if (run === null || undoHistory === null) return err({ why: 'no-run' })
+    if (run.live !== null && !LIVE_COMMANDS.has(message.kind)) return err({ why: 'live-run' })
     switch (message.kind) {
+      case 'catch-up':
+        return this.catchUp(run, message.to)
       case 'seek':
         return this.seek(run, message.to)
       case 'open':
@@ -170,11 +187,24 @@ export class WorkerHost {
    * Loads a recording at position `at`, or if that is null at the end of time 0, once the members have started. On
    * error the current run is kept.
    */
-  private load({ recording, at, undo, opened = null }: WorkerRequest<'load'>): WorkerResult<'load'> {
-    if (at !== null && at.at > MAX_RUN_MICROS) return err({ why: 'too-late' })
+  private load({
+    recording,
+    at,
+    undo,
+    opened = null,
+    isLive = false,
+  }: WorkerRequest<'load'>): WorkerResult<'load'> {
+    if (at !== null && !isLive && at.at > maxRunMicros(recording)) return err({ why: 'too-late' })
     const text = this.chunks.dirs?.(recording.config) ?? null
     if (text !== null) return err({ why: 'message', text })
-    const run = new SeekableRun(recording, this.chunks.checkers ?? [], true, this.options.limits)
+    const live = isLive ? new LiveFeed(recording) : null
+    const run = new SeekableRun(
+      live?.recording ?? recording,
+      this.chunks.checkers ?? [],
+      true,
+      this.options.limits,
+      live,
+    )
     if (!advanceWithinBudget(run, at ?? posAtEndOfInstant(0))) return err({ why: 'too-costly' })
     // Runs that start from data dirs are not checked.
     if (this.chunks.checkers === undefined && recording.config.dataDirs === undefined)
@@ -205,6 +235,17 @@ export class WorkerHost {
     }
     run.moveWithinMemory(resolved.value)
     return this.postReset('seek')
+  }
+
+  private catchUp(run: SeekableRun, to: SimMicros): WorkerResult<'catch-up'> {
+    this.frames = null
+    const end = Math.min(to, run.endsAt)
+    if (run.reach.at >= end) return ok(run.reach.at)
+    run.moveTo(run.reach)
+    const lastStep = run.sim.steps + CATCH_UP_STEPS
+    while (run.sim.pos.at < end && run.sim.steps < lastStep && run.memoryFullAt === null)
+      run.advance(posAtEndOfInstant(Math.min(end, run.sim.pos.at + CATCH_UP_STRIDE)))
+    return run.memoryFullAt === null ? ok(run.sim.pos.at) : err({ why: 'memory-full' })
   }
 
   private perform(
@@ -262,7 +303,7 @@ export class WorkerHost {
    * Re-simulates up to `reach` and then moves to `pos`, so that a run the user returns to has its known timeline again.
    */
   private restoreReach(run: SeekableRun, reach: SimMicros, pos: Pos): void {
-    run.moveWithinMemory(posAtEndOfInstant(Math.min(reach, MAX_RUN_MICROS)))
+    run.moveWithinMemory(posAtEndOfInstant(Math.min(reach, run.endsAt)))
     run.moveTo(pos)
   }
 
@@ -282,7 +323,13 @@ export class WorkerHost {
   }
 
   private keepRunning(): void {
-    if (this.running || this.readAhead === null || this.unacknowledged >= MAX_UNACKNOWLEDGED_BATCHES) return
+    if (
+      this.running ||
+      this.isStarved ||
+      this.readAhead === null ||
+      this.unacknowledged >= MAX_UNACKNOWLEDGED_BATCHES
+    )
+      return
     this.running = true
     this.options.defer(() => this.guarded(() => this.slice()))
   }
@@ -296,7 +343,8 @@ export class WorkerHost {
     this.sliceSteps = STEPS_PER_SLICE
     // After a failed search, the run may be behind the frames already sent.
     let steps = 0
-    const end = (): SimMicros => Math.min(readAhead.until, run.memoryFullAt ?? Infinity)
+    const until = Math.min(readAhead.until, run.endsAt)
+    const end = (): SimMicros => Math.min(until, run.memoryFullAt ?? Infinity)
     while (steps < limit) {
       const next = run.sim.nextAt()
       const input = run.recording.inputs[run.player.inputsDone]
@@ -311,8 +359,9 @@ export class WorkerHost {
     if (done) run.advance(posAtEndOfInstant(end()))
     this.unacknowledged++
     this.options.post(frames.flush(done ? end() : run.sim.pos.at))
-    if (done) this.readAhead = null
-    else this.keepRunning()
+    if (!done) this.keepRunning()
+    else if (readAhead.until > run.knownUntil) this.isStarved = true
+    else this.readAhead = null
   }
 
   /** Top-level error handler: reports the crash and stops the worker. */
@@ -324,7 +373,8 @@ export class WorkerHost {
       this.dead = true
       const message = error instanceof Error ? error.message : 'unknown error'
       const { run } = this
-      const recording: Recording | null = run?.recording ?? null
+      const recording: Recording | null =
+        run?.live?.outlineAt(run.sim.pos).recording ?? run?.recording ?? null
       this.options.post({ kind: 'crashed', message, at: run?.sim.pos.at ?? 0, recording })
     }
   }

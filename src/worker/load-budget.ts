@@ -1,4 +1,5 @@
 import { StoryWorkBudget, WorkBudgetExceededError, STORY_WORK_LIMITS } from '../sim/story/budget.ts'
+import { isRemoteTraffic } from '../model/input/remote-traffic.ts'
 import type { Pos, SimMicros } from '../model/position.ts'
 import type { SeekableRun } from './seekable-run.ts'
 
@@ -7,7 +8,7 @@ const MAX_STEPS = 4_000_000
 const MAX_BYTES = 10 * STORY_WORK_LIMITS.bytes
 /** Steps between two checks of progress. A run that would need ten budgets at its current rate is aborted early. */
 const RATE_CHECK_INTERVAL = 200_000
-/** How far the pacing simulates ahead at every input. */
+/** How far the pacing simulates ahead at every user action. */
 const PACING_LOOKAHEAD: SimMicros = 1_000_000
 
 /**
@@ -21,7 +22,8 @@ export function advanceWithinBudget(run: SeekableRun, at: Pos, maxSteps = MAX_ST
     run.advance(at, (sim) => {
       const now = sim.pos.at
       const done = sim.steps + sim.trace.length
-      if (run.player.inputsDone === inputs) budget.spend(sim)
+      const ran = run.player.inputsDone === inputs ? undefined : run.recording.inputs[inputs]
+      if (ran === undefined || isRemoteTraffic(ran.input)) budget.spend(sim)
       else budget.spendLine(sim, (done * PACING_LOOKAHEAD) / Math.max(now, PACING_LOOKAHEAD))
       inputs = run.player.inputsDone
       if (done < paced.done + RATE_CHECK_INTERVAL) return

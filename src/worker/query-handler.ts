@@ -1,5 +1,5 @@
 import { err, type Result } from '../base/result.ts'
-import { MAX_RUN_MICROS, type Pos } from '../model/position.ts'
+import type { Pos } from '../model/position.ts'
 import type { WorkerQueries, WorkerQuery } from '../model/protocol/queries.ts'
 import type { UserError } from '../model/recording/user-error.ts'
 import type { SeekableRun } from './seekable-run.ts'
@@ -25,6 +25,8 @@ export function withRun<Query extends { readonly at: Pos }, Response>(
 ): (query: Query, run: SeekableRun | null) => Result<Response, UserError> {
   return (query, run) => {
     if (run === null) return err({ why: 'no-run' })
-    return query.at.at > MAX_RUN_MICROS ? err({ why: 'too-late' }) : handle(query, run)
+    return run.isTooLate(query.at)
+      ? err({ why: 'too-late' })
+      : handle({ ...query, at: run.clamp(query.at) }, run)
   }
 }

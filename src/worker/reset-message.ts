@@ -20,13 +20,13 @@ export function buildRunResetMessage(
   undoHistory: UndoHistory,
   storage: StorageRecorder | null = null,
 ): RunResetMessage {
-  const { sim, history, recording } = run
+  const { sim, history } = run
   return {
     kind: 'reset',
     epoch,
     reason,
-    recording,
-    done: run.player.inputsDone,
+    ...(run.live?.outlineAt(sim.pos) ?? { recording: run.recording, done: run.player.inputsDone }),
+    earliestAt: run.earliestAt,
     undoable: undoHistory.isUndoable,
     acts: undoHistory.acts,
     redoable: undoHistory.isRedoable,

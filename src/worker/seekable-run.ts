@@ -11,6 +11,9 @@ import type { TraceEvent } from '../model/events/trace.ts'
 import { MetricsScraper } from '../model/metrics/metrics-scraper.ts'
 import type { TraceRetention } from '../sim/cluster/keyframes.ts'
 import { estimateMemoryBytes } from '../sim/cluster/memory-estimate.ts'
+import { isRemoteTraffic } from '../model/input/remote-traffic.ts'
+import { maxRunMicros } from '../model/recording/recording-limits.ts'
+import type { LiveFeed } from './live-feed.ts'
 import { TraceFold } from './trace-fold.ts'
 import { RunHistory } from './views/history.ts'
 import { adaptSegmentToView, buildPacingSegment } from './views/segment.ts'
@@ -66,6 +69,8 @@ export class SeekableRun {
   readonly metrics: TraceFold<MetricsScraper>
   /** The time at which the cluster's data reached `RunLimits.clusterBytes`, or null. The run must not go on from there. */
   memoryFullAt: SimMicros | null = null
+  /** The earliest time that a seek can reach. */
+  earliestAt: SimMicros = 0
   private analyzer: RunAnalyzer
   private closed: PacingSegment[] = []
   private found: FoundViolation[] = []
@@ -77,12 +82,14 @@ export class SeekableRun {
   /** Separate player for panel queries. It trails the playhead, so the next query is usually close by. */
   private queryPlayer: RecordingPlayer | null = null
 
-  /** Set `paced` to false if the run is only queried and never played, to skip the pacing look-ahead at every input. */
+  /** Set `paced` to false if the run is only queried and never played, to skip the pacing look-ahead at every action.
+   * A live run takes the `recording` of its feed. */
   constructor(
     recording: Recording,
     invariants: readonly InvariantDefinition[],
     private readonly paced = true,
     private readonly limits = RUN_LIMITS,
+    readonly live: LiveFeed | null = null,
   ) {
     this.player = RecordingPlayer.start(recording, limits)
     this.metrics = new TraceFold(this, new MetricsScraper(recording.config))
@@ -111,6 +118,27 @@ export class SeekableRun {
   /** The furthest position ever simulated. */
   get reach(): Pos {
     return this.analyzer.pos
+  }
+
+  /** The last instant that may be simulated, even on a clone. Only a live run has one. */
+  get knownUntil(): SimMicros {
+    return this.live?.until ?? Infinity
+  }
+
+  /** The time at which playback stops. */
+  get endsAt(): SimMicros {
+    return this.live?.until ?? maxRunMicros(this.recording)
+  }
+
+  /** Returns whether a request for `pos` must fail. A live run clamps it instead. */
+  isTooLate(pos: Pos): boolean {
+    return this.live === null && pos.at > this.endsAt
+  }
+
+  /** Returns the reachable position that is nearest to `pos`. */
+  clamp(pos: Pos): Pos {
+    if (pos.at < this.earliestAt) return { at: this.earliestAt, seq: 0 }
+    return pos.at > this.knownUntil ? posAtEndOfInstant(this.knownUntil) : pos
   }
 
   /** Number of active invariant checkers, or null once a disk was tampered with or imported. */
@@ -146,11 +174,13 @@ export class SeekableRun {
   }
 
   /**
-   * Returns the eventual outcome of a client's write. Looks well past `at` and the last input, simulating ahead on a
+   * Returns the eventual outcome of a client's write. Looks well past `at` and the last action, simulating ahead on a
    * clone if needed, so the result does not depend on how much has been played.
    */
   writeOutcome(at: SimMicros, request: number): WriteOutcome | null {
-    const until = Math.max(at, this.recording.inputs.at(-1)?.pos.at ?? 0) + CLUSTER_SETTLE_MICROS
+    const lastAction = this.recording.inputs.findLast(({ input }) => !isRemoteTraffic(input))
+    const settledAt = Math.max(at, lastAction?.pos.at ?? 0) + CLUSTER_SETTLE_MICROS
+    const until = Math.min(settledAt, this.knownUntil)
     const outcomes = this.outcomesTo(until)
     return outcomes.outcomeOf(request, outcomes.settledBy(until))
   }
@@ -176,8 +206,9 @@ export class SeekableRun {
     return this.prefixes[count] ?? []
   }
 
-  /** Plays forward to `target`, calling `each` after every step. */
-  advance(target: Pos, each?: (sim: Simulation) => void): void {
+  /** Plays forward to `pos`, calling `each` after every step. */
+  advance(pos: Pos, each?: (sim: Simulation) => void): void {
+    const target = this.clamp(pos)
     const step = (sim: Simulation): void => {
       this.observeStep(sim)
       each?.(sim)
@@ -188,31 +219,34 @@ export class SeekableRun {
       next !== null && comparePos(next, target) <= 0;
       next = player.nextPos()
     ) {
+      this.live?.verify(this.sim, next.at)
       const input = this.recording.inputs[player.inputsDone]
       if (
         this.paced &&
         input !== undefined &&
         comparePos(this.analyzer.pos, next) < 0 &&
-        this.comesNext(input.pos)
+        this.comesNext(input.pos) &&
+        !isRemoteTraffic(input.input)
       ) {
         this.closeSegment(this.sim.pos.at < input.pos.at ? { at: input.pos.at, seq: 0 } : this.sim.pos)
       }
       player.runTo(next, step)
     }
     player.runTo(target)
+    this.live?.verify(this.sim, Math.min(player.nextPos()?.at ?? Infinity, target.at + 1))
   }
 
   /**
    * Moves to `pos`, backward or forward. Within the simulated range, replays only the steps after the nearest keyframe.
    */
   moveTo(pos: Pos): void {
-    this.player.seek(comparePos(pos, this.reach) < 0 ? pos : this.reach)
+    this.player.seek(comparePos(pos, this.reach) < 0 ? this.clamp(pos) : this.reach)
     this.advance(pos)
   }
 
   /** Like `moveTo`, but stops where the run's memory is full if that comes first. */
   moveWithinMemory(pos: Pos): void {
-    for (let at = this.reach.at + SECOND; at < pos.at && this.memoryFullAt === null; at += SECOND)
+    for (let at = this.reach.at + SECOND; at < this.clamp(pos).at && this.memoryFullAt === null; at += SECOND)
       this.moveTo(posAtEndOfInstant(at))
     this.moveTo(pos.at > (this.memoryFullAt ?? Infinity) ? posAtEndOfInstant(this.memoryFullAt ?? 0) : pos)
   }
@@ -233,7 +267,7 @@ export class SeekableRun {
   /** Returns a copy of the simulation at `pos`, without moving the run. */
   peek(pos: Pos): Simulation {
     const player = this.player.clone()
-    player.seek(pos)
+    player.seek(this.clamp(pos))
     return player.sim
   }
 
@@ -243,7 +277,7 @@ export class SeekableRun {
     if (this.queryPlayer !== null && pos.at - this.queryPlayer.sim.pos.at > MAX_QUERY_JUMP)
       this.queryPlayer = null
     this.queryPlayer ??= this.player.clone()
-    this.queryPlayer.seek(pos)
+    this.queryPlayer.seek(this.clamp(pos))
     return this.queryPlayer.sim
   }
 
@@ -260,7 +294,7 @@ export class SeekableRun {
     const player = this.player.clone()
     player.seek(from)
     let traced = player.sim.trace.length
-    player.runTo(to, (sim) => {
+    player.runTo(this.clamp(to), (sim) => {
       for (; traced < sim.trace.length; traced++) each(sim.trace.at(traced))
     })
   }
@@ -310,14 +344,15 @@ export class SeekableRun {
   }
 
   /**
-   * Closes the pacing segment at an input. Pacing before an input may only use the run as it would continue without it.
+   * Closes the pacing segment at an action. Pacing before an action may only use the run as it would continue without it.
+   * A live run has already been shown up to there, so it keeps the pacing that it had.
    */
   private closeSegment(to: Pos): void {
     const from = this.closed.at(-1)?.to ?? START_POS
     const episodes = this.analyzer.episodes.clone()
     const ahead = this.sim.clone()
     let traced = ahead.trace.length
-    const until = to.at + SECOND
+    const until = this.live === null ? to.at + SECOND : -Infinity
     for (let next = ahead.nextAt(); next !== null && next <= until; next = ahead.nextAt()) {
       ahead.step()
       for (const event of ahead.trace.since(traced)) episodes.observe(event)

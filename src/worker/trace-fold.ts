@@ -14,6 +14,7 @@ export interface TraceAccumulator<Self> {
 
 interface TraceSource {
   readonly recording: Recording
+  clamp(pos: Pos): Pos
   forEachEvent(from: Pos, to: Pos, each: (event: TraceEvent) => void): void
 }
 
@@ -38,10 +39,11 @@ export class TraceFold<State extends TraceAccumulator<State>> {
     this.recording = run.recording
   }
 
-  /** Returns the state after the events up to and including `to`. The caller may modify it. */
-  at(to: Pos): State {
+  /** Returns the state after the events up to and including `pos`. The caller may modify it. */
+  at(pos: Pos): State {
+    const to = this.run.clamp(pos)
     this.adopt(this.run.recording)
-    const isUsable = ({ pos }: Checkpoint<State>): boolean => comparePos(pos, to) <= 0
+    const isUsable = (one: Checkpoint<State>): boolean => comparePos(one.pos, to) <= 0
     const saved = this.checkpoints.findLast(isUsable) ?? { state: this.initial, pos: START_POS }
     const { latest } = this
     const start =

@@ -1,7 +1,7 @@
 import { defined } from '../base/assert.ts'
 import { err, ok } from '../base/result.ts'
 import type { Input } from '../model/input/input.ts'
-import { MAX_RUN_MICROS, posAtEndOfInstant, type Pos, type SimMicros } from '../model/position.ts'
+import { posAtEndOfInstant, type Pos, type SimMicros } from '../model/position.ts'
 import type { WorkerRequest, WorkerResult } from '../model/protocol/messages.ts'
 import type { Recording } from '../model/recording/recording.ts'
 import { appendInputs, findDemoAt, findFollowUps, truncateRunAt } from './branching.ts'
@@ -41,7 +41,7 @@ export class UserAction {
     const obstacle =
       request.at.at >= (run.memoryFullAt ?? Infinity)
         ? ({ why: 'memory-full' } as const)
-        : request.at.at > MAX_RUN_MICROS
+        : run.isTooLate(request.at)
           ? ({ why: 'too-late' } as const)
           : request.kind === 'act'
             ? run.peek(request.at).validate(request.input)
@@ -101,7 +101,7 @@ export class UserAction {
     const plan = this.planner.planGoal(run.sim.clone(), goal, this.followUps)
     if (!plan.ok) return ok({ kind: 'impossible', obstacle: plan.error })
     const { inputs, steps, whatIf, sim } = plan.value
-    if (sim.pos.at > MAX_RUN_MICROS) return err({ why: 'too-late' })
+    if (this.run.isTooLate(sim.pos)) return err({ why: 'too-late' })
     if (
       inputs.length > 0 ||
       prefix.inputs.length < this.before.recording.inputs.length ||

@@ -5,7 +5,7 @@ import { ok, err, type Result } from '../../base/result.ts'
 import type { ImportedDataDirs } from './data-dirs.ts'
 import { DATA_DIRS_SCHEMA, MAX_DATA_DIRS_BYTES } from './parse-data-dirs.ts'
 
-/** Maximum length of the encoded string. Recording files are read only up to 16 MB. */
+/** Maximum length of the encoded string. It must fit in a recording file. */
 const MAX_ENCODED_LENGTH = 12 * 1024 * 1024
 const TOO_LARGE =
   'these files are too large to simulate: the limit is 128 MB, or 12 MB compressed, not counting WAL padding'

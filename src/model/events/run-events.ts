@@ -1,4 +1,5 @@
 import type { Input } from '../input/input.ts'
+import { isRemoteTraffic } from '../input/remote-traffic.ts'
 import type { Name } from '../name.ts'
 import type { TraceEventSpecTable } from './event-spec.ts'
 import type { LogFields } from './log-fields.ts'
@@ -26,7 +27,9 @@ export const RUN_EVENT_SPECS = {
   input: {
     hashed: null,
     display: 'captioned',
-    priority: 'action',
+    // The `client-sent` or `client-done` event of the same step describes a remote client's input.
+    priority: ({ input }) => (isRemoteTraffic(input) ? null : 'action'),
+    isListed: ({ input }) => !isRemoteTraffic(input),
     why: { when: ({ input }) => input.kind === 'transfer', scene: 'leadership-transfer' },
   },
   'log-line': { hashed: null, display: 'drawn', isListed: () => false },

@@ -44,6 +44,7 @@ export type MessageToWorker =
 /**
  * Appends validated inputs to a live run, with no fork, undo step or reset. The run is then known up to the end of instant
  * `until`, where its trace hash is `hash`. The hash is null while more inputs of the past are on their way.
+ * The worker resumes the last `watch`, and reports `crashed` if its replay reaches `until` with another hash.
  */
 export interface LiveRunExtension {
   readonly kind: 'extend'
@@ -81,7 +82,8 @@ export interface RunCommands {
       undo?: readonly UndoPoint[]
       /** The member that the inside view shows, as for `open`. */
       opened?: OpenedMember | null
-      /** Whether the run happens elsewhere. It then grows only through `extend`, and never goes beyond what that has sent. */
+      /** Whether the run happens elsewhere. It then grows only through `extend`, and never goes beyond what that has sent.
+       * Positions are clamped to that, and the commands that would change the run fail with `live-run`. */
       isLive?: boolean
     }
     response: Pos
@@ -92,6 +94,11 @@ export interface RunCommands {
    */
   open: { request: { epoch: number; at: Pos; opened: OpenedMember | null }; response: Pos }
   seek: { request: { to: SeekTarget; grain: SimMicros }; response: Pos }
+  /**
+   * Simulates one slice of the way to `to`, without frames or a reset, and responds with the time up to which the run
+   * has been simulated. Repeat it while that is less than `to`, to show progress, and never ask for more than `extend` has sent. Frames resume only after a `seek`.
+   */
+  'catch-up': { request: { to: SimMicros }; response: SimMicros }
   /** Applies a user action at `at`. Later inputs stay in the old branch. */
   act: { request: { at: Pos; input: Input }; response: Pos }
   /**
@@ -184,7 +191,13 @@ export interface RunResetMessage {
   readonly epoch: number
   /** Why the reset was sent. The page uses this to update its branch lanes, event log and undo notice. */
   readonly reason: 'load' | 'seek' | 'act' | 'undo' | 'redo'
+  /**
+   * For a live run, this has only the user actions, so it does not replay. To save such a run, the page puts together
+   * the recording that it loaded and the inputs that it received for `extend`.
+   */
   readonly recording: Recording
+  /** The earliest time that a seek can reach. It is 0 until a long live run has dropped its start. */
+  readonly earliestAt: SimMicros
   /** The number of inputs at or before `pos`. `undoable` says whether the user has an action to undo. */
   readonly done: number
   readonly undoable: boolean
@@ -229,6 +242,8 @@ export interface SimFrameBatch {
   readonly segments: readonly PacingSegment[]
   readonly storage: readonly StorageStep[]
   readonly simulatedTo: SimMicros
+  /** As in a reset. The page may drop the markers before it. */
+  readonly earliestAt: SimMicros
   /** The time at which the run ends because the cluster's data has reached the memory limit, or null. */
   readonly memoryFullAt: SimMicros | null
 }

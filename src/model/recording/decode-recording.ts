@@ -1,7 +1,9 @@
 import { fromBase64url } from '../../base/base64url.ts'
 import { decodeUtf8 } from '../../base/bytes.ts'
 import { err, type Result } from '../../base/result.ts'
+import { MAX_RUN_MICROS } from '../position.ts'
 import { inflateBounded } from './inflate-bounded.ts'
+import { maxRunMicros, RECORDING_LIMITS } from './recording-limits.ts'
 import { parseRecording } from './recording-parse.ts'
 import type { Recording } from './recording.ts'
 import type { UrlError } from './user-error.ts'
@@ -11,7 +13,7 @@ const BROKEN: UrlError = { is: 'broken-link' }
 
 /**
  * Decodes and validates a recording from a link; the inverse of `encodeRecording`. Rejects data that inflates to more
- * than 1 MB.
+ * than 1 MB, and sessions that only a file may hold.
  */
 export function decodeRecording(text: string): Result<Recording, UrlError> {
   const deflated = fromBase64url(text)
@@ -26,5 +28,7 @@ export function decodeRecording(text: string): Result<Recording, UrlError> {
     return err(BROKEN)
   }
   const recording = parseRecording(value)
-  return recording.ok ? recording : err({ is: 'message', text: recording.error })
+  if (!recording.ok) return err({ is: 'message', text: recording.error })
+  if (recording.value.inputs.length > RECORDING_LIMITS.actions) return err({ is: 'large-link' })
+  return maxRunMicros(recording.value) > MAX_RUN_MICROS ? err({ is: 'too-late' }) : recording
 }

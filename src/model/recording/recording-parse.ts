@@ -3,6 +3,7 @@ import { lazy, optional, unknown } from 'valibot'
 import { ok, err, type Result } from '../../base/result.ts'
 import { CLIENT_NAME_SCHEMA } from '../input/input-fields.ts'
 import { memberNamesAddedByInput, parseRecordedInput } from '../input/input-parse.ts'
+import { isRemoteTraffic } from '../input/remote-traffic.ts'
 import {
   integerSchema,
   listSchema,
@@ -17,19 +18,17 @@ import { MAX_COMMAND_LENGTH } from '../input/terminal-keys.ts'
 import { parsePos } from '../position-text.ts'
 import { comparePos, END_OF_INSTANT_SEQ, type Pos } from '../position.ts'
 import type { ClusterConfig } from './config.ts'
+import { RECORDING_LIMITS } from './recording-limits.ts'
 import { RECORDING_VERSION, type RecordedInput, type Recording } from './recording.ts'
 import { CLUSTER_CONFIG_SCHEMA } from './settings.ts'
 
-const MAX_INPUTS = 20_000
-const MAX_MICROS = 24 * 3_600_000_000
-
 const POS_TEXT = refineSchema(
   transformSchema(stringSchema(60), parsePos),
-  ({ at }) => at <= MAX_MICROS,
+  ({ at }) => at <= RECORDING_LIMITS.micros,
   'is later than 24 hours',
 )
 const POS_OBJECT = objectSchema({
-  at: integerSchema(0, MAX_MICROS),
+  at: integerSchema(0, RECORDING_LIMITS.micros),
   seq: integerSchema(0, END_OF_INSTANT_SEQ),
 })
 const pos = lazy((value) => (typeof value === 'string' ? POS_TEXT : POS_OBJECT))
@@ -39,7 +38,7 @@ const RECORDING_SCHEMA = objectSchema({
   seed: integerSchema(0),
   config: CLUSTER_CONFIG_SCHEMA,
   // Each input is validated later, against the members that exist by then.
-  inputs: listSchema(objectSchema({ pos, input: unknown() }), MAX_INPUTS),
+  inputs: listSchema(objectSchema({ pos, input: unknown() }), RECORDING_LIMITS.inputs),
   typed: optional(
     listSchema(
       objectSchema({
@@ -48,7 +47,7 @@ const RECORDING_SCHEMA = objectSchema({
         apart: optional(trueOrOmittedSchema),
         client: optional(CLIENT_NAME_SCHEMA),
       }),
-      MAX_INPUTS,
+      RECORDING_LIMITS.actions,
     ),
   ),
   end: optional(pos),
@@ -79,6 +78,8 @@ export function parseRecording(value: unknown): Result<Recording> {
     members = [...new Set([...members, ...memberNamesAddedByInput(input.value, members)])]
     inputs.push({ pos: entry.pos, input: input.value })
   }
+  if (inputs.filter(({ input }) => !isRemoteTraffic(input)).length > RECORDING_LIMITS.actions)
+    return invalid(`recording.inputs has more than ${RECORDING_LIMITS.actions} actions`)
   return ok({ ...shape.value, version: RECORDING_VERSION, inputs })
 }
 

@@ -124,6 +124,7 @@ const PLAIN_MESSAGES: Readonly<Record<DatalessErrorCode, string>> = {
   'run-ends': 'The run stops here, at the limit of one virtual hour. Rewind, or reload to start over.',
   'memory-full':
     'The run stops here because the cluster holds as much data as this tab can. You can still rewind it or save it with Share.',
+  'live-run': 'This is not available for a live cluster.',
   'not-loaded': 'Part of the app could not be loaded; try again.',
   'nothing-undone': 'Nothing to redo.',
   'nothing-to-undo': 'Nothing to undo.',

@@ -101,6 +101,7 @@ type PlainWorkerErrorCode =
   | 'too-costly'
   | 'run-ends'
   | 'memory-full'
+  | 'live-run'
   | 'not-loaded'
   | 'nothing-undone'
   | 'nothing-to-undo'

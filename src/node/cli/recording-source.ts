@@ -13,12 +13,11 @@ import type { Pos } from '../../model/position.ts'
 import { parsePos } from '../../model/position-text.ts'
 import { formatUrlError } from '../../model/recording/url-error-text.ts'
 import { decodeRecording } from '../../model/recording/decode-recording.ts'
+import { RECORDING_LIMITS } from '../../model/recording/recording-limits.ts'
 import { parseRecording } from '../../model/recording/recording-parse.ts'
 import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
 import { DEFAULT_RELEASE, parseRelease } from '../../model/releases/releases.ts'
 import { applyClusterSetting, validateClusterConfig } from '../../model/recording/settings.ts'
-
-const MAX_FILE_BYTES = 16 * 1024 * 1024
 
 /** All known URL parameters. The CLI uses only some of them, and warns about any that are not listed. */
 const LINK_KEYS = [
@@ -77,7 +76,7 @@ export function loadRecordingArg(text: string): Result<LoadedRecordingArg> {
   return file
 }
 
-/** Reads a UTF-8 file without its byte order mark. Returns an error if it is unreadable or larger than 16 MB. */
+/** Reads a UTF-8 file without its byte order mark. Returns an error if it is unreadable or larger than a recording may be. */
 export function readTextFile(path: string): Result<string> {
   let bytes: Buffer
   try {
@@ -86,8 +85,8 @@ export function readTextFile(path: string): Result<string> {
     const code = error instanceof Error && 'code' in error ? String(error.code) : 'it failed'
     return err(`${path} cannot be read (${code})`)
   }
-  return bytes.length > MAX_FILE_BYTES
-    ? err(`${path} is larger than 16 MB`)
+  return bytes.length > RECORDING_LIMITS.bytes
+    ? err(`${path} is larger than ${RECORDING_LIMITS.bytes / 2 ** 20} MB`)
     : ok(bytes.toString('utf8').replace(/^\uFEFF/, ''))
 }
 

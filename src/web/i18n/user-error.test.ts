@@ -64,6 +64,7 @@ const ONE_OF_EACH: { readonly [W in UserError['why']]: Extract<UserError, { read
   'too-late': { why: 'too-late' },
   'too-costly': { why: 'too-costly' },
   'memory-full': { why: 'memory-full' },
+  'live-run': { why: 'live-run' },
   'run-ends': { why: 'run-ends' },
   'not-loaded': { why: 'not-loaded' },
   'nothing-undone': { why: 'nothing-undone' },

@@ -2,6 +2,7 @@ import type { Simulation } from '../../sim/cluster/simulation.ts'
 import type { InvariantViolationView } from '../../model/protocol/view/world.ts'
 import type { TimelineMarker } from '../../model/protocol/view/timeline-marker.ts'
 import type { Name } from '../../model/input/input.ts'
+import { isRemoteTraffic } from '../../model/input/remote-traffic.ts'
 import type { SimMicros } from '../../model/position.ts'
 import { hasTimelineMarker } from '../../model/events/event-display.ts'
 import type { EntryKind, TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
@@ -64,7 +65,8 @@ export class RunHistory {
       case 'term':
         return this.lane(event, event.member, { term: event.to })
       case 'input':
-        return this.addMarker(event, { kind: 'action', input: event.input })
+        if (!isRemoteTraffic(event.input)) this.addMarker(event, { kind: 'action', input: event.input })
+        return
       case 'election':
         if (event.result === 'won' && !event.pre)
           this.addMarker(event, { kind: 'elected', member: event.member, term: event.term })

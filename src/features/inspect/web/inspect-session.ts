@@ -1,3 +1,4 @@
+import { RECORDING_LIMITS } from '../../../model/recording/recording-limits.ts'
 import { createStore } from 'zustand/vanilla'
 
 import { err, ok, type Result } from '../../../base/result.ts'
@@ -244,7 +245,7 @@ async function readSavedRun(files: readonly UserOpenedFile[]): Promise<unknown> 
   const [file] = files
   if (files.length !== 1 || file?.path.endsWith('.json') !== true) return null
   const blob = file.blob as Blob
-  if (blob.size > MAX_SAVED_RUN_BYTES) return null
+  if (blob.size > RECORDING_LIMITS.bytes) return null
   try {
     return JSON.parse(await blob.text()) as unknown
   } catch {
@@ -256,8 +257,6 @@ function toInspectError(reason: string): InspectError {
   if (reason === ONLY_TEXT_FILES) return { kind: 'text', reason: '' }
   return reason === NO_ETCD_FILES ? { kind: 'nothing', reason: '' } : { kind: 'unreadable', reason }
 }
-
-const MAX_SAVED_RUN_BYTES = 16 * 1024 * 1024
 
 function currentDataDirs(session: Session): string | undefined {
   return session.store.getState().run.recording?.config.dataDirs

@@ -85,6 +85,7 @@ function paused(id: number, pos: Pos): TraceEvent {
 function resetAt(pos: Pos, change: Partial<RunResetMessage> = {}): RunResetMessage {
   return {
     kind: 'reset',
+    earliestAt: 0,
     epoch: 1,
     reason: 'load',
     recording,
@@ -113,6 +114,7 @@ function framesOf(change: Partial<SimFrameBatch> = {}): SimFrameBatch {
   const pos = { at: 20, seq: 1 }
   return {
     kind: 'frames',
+    earliestAt: 0,
     memoryFullAt: null,
     epoch: 1,
     frames: [

@@ -122,6 +122,8 @@ export function formatUserErrorZh(r: UserError): string {
       return '就到这里了：页面最多跟着集群走一小时（集群里的时间）。可以往回看，也可以重新加载页面，从头开始。'
     case 'memory-full':
       return '集群的数据已达到此标签页的内存上限，运行到此停止。你仍然可以回退，或通过“分享”保存。'
+    case 'live-run':
+      return '实时集群不支持此操作。'
     case 'not-loaded':
       return '程序的一部分没能载入，请再试一次。'
     case 'nothing-undone':
