@@ -1,9 +1,16 @@
 import { decodeUtf8 } from '../../base/bytes.ts'
 import { idToHex, type Id64 } from '../../base/id64.ts'
 import type { ApiResponse, RangeResponse } from '../../model/pb/rpcpb.ts'
-import type { ClientRequest, GetRequest, ClientTxnRequest } from '../../model/input/client-request.ts'
+import type { ClientRequest, ClientTxnRequest } from '../../model/input/client-request.ts'
 import { isInVersionRange } from '../../model/releases/releases.ts'
 import type { EtcdctlCommandSpec } from './command-spec.ts'
+import {
+  byCreateOrder,
+  createRevisionIs,
+  getRequest,
+  SESSION_TTL,
+  watchRequest,
+} from './concurrency-requests.ts'
 import { simulateLockExecCommand } from './execute.ts'
 import { unwrapRpcReply, type EtcdctlInvocation } from './invocation.ts'
 import {
@@ -43,7 +50,6 @@ export const ELECT_COMMAND: EtcdctlCommandSpec = {
 
 const SECOND = 1_000_000
 const LOCK_TTL = 10
-const SESSION_TTL = 60
 
 type Step<T> = Generator<CommandIoRequest, T, CommandIoResult>
 
@@ -112,15 +118,9 @@ function* elect(cmd: EtcdctlInvocation): CommandCoroutine {
   if (proposal === undefined) return yield* observe(cmd, session, `${name}/`)
   const waiter = yield* enqueue(cmd, session, name, proposal)
   const resign = function* (): Step<void> {
-    const isOwn = {
-      target: 'CREATE',
-      key: waiter.key,
-      result: 'EQUAL',
-      value: String(waiter.revision),
-    } as const
     yield* sendRequest(cmd, {
       verb: 'txn',
-      compare: [isOwn],
+      compare: [createRevisionIs(waiter.key, waiter.revision)],
       success: [{ verb: 'del', key: waiter.key }],
       failure: [],
     })
@@ -144,17 +144,6 @@ function* openSession(cmd: EtcdctlInvocation, ttl: number): Step<LeaseSession> {
   return { lease, ttl: granted.ttl, stream, isLost: false }
 }
 
-const getRequest = (key: string): GetRequest => ({ verb: 'get', key, serializable: false })
-
-/** Builds a request for the first or last created key under a prefix. */
-const byCreateOrder = (prefix: string, sortOrder: 'ASCEND' | 'DESCEND'): GetRequest => ({
-  ...getRequest(prefix),
-  span: { kind: 'prefix' },
-  limit: 1,
-  sortOrder,
-  sortTarget: 'CREATE',
-})
-
 /** Joins the wait queue by creating the session's key, unless it already exists. */
 function* enqueue(
   cmd: EtcdctlInvocation,
@@ -166,7 +155,7 @@ function* enqueue(
   const key = `${prefix}${idToHex(lease)}`
   const request: ClientTxnRequest = {
     verb: 'txn',
-    compare: [{ target: 'CREATE', key, result: 'EQUAL', value: '0' }],
+    compare: [createRevisionIs(key, 0)],
     success: [{ verb: 'put', key, value, lease: idToHex(lease) }],
     failure: [getRequest(key)],
   }
@@ -206,18 +195,7 @@ function* waitForPredecessors(
 }
 
 function* watchFrom(cmd: EtcdctlInvocation, key: string, revision: number, isPrefix = false): Step<number> {
-  const span = isPrefix ? { span: { kind: 'prefix' } as const } : {}
-  return yield* openRpcStream(
-    cmd.buildCall({
-      verb: 'watch',
-      key,
-      ...span,
-      revision,
-      prevKv: false,
-      filters: [],
-      progressNotify: false,
-    }),
-  )
+  return yield* openRpcStream(cmd.buildCall(watchRequest(key, revision, isPrefix)))
 }
 
 function isDeleted(event: CommandWakeupEvent): boolean {

@@ -24,6 +24,7 @@ import {
   type InputFieldSpec,
   type OptionalInputFieldSpec,
 } from './input-fields.ts'
+import { MAX_TOKEN_LENGTH } from './request-parse.ts'
 
 export type { Name } from '../name.ts'
 
@@ -361,7 +362,7 @@ const SIM_INPUT_SPECS = {
       /** etcdctl's --command-timeout. Defaults to 5 s. */
       timeoutMicros: optionalFieldSpec(durationFieldSpec('5s')),
       /** The auth token returned by `authenticate`. */
-      token: optionalFieldSpec(textFieldSpec(64)),
+      token: optionalFieldSpec(textFieldSpec(MAX_TOKEN_LENGTH)),
     },
     lines: [],
     fuzzWeight: 0,

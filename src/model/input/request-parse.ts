@@ -13,14 +13,16 @@ import {
   refineSchema,
 } from './schema.ts'
 
-const MAX_OPS = 256
+/** The most compares, or operations of one branch, in a transaction. */
+export const MAX_TXN_OPS = 256
 const MAX_TXN_DEPTH = 8
 
 /** The largest gRPC message that etcd receives by default. The server rejects a write of more than 1.5 MiB itself. */
 export const MAX_REQUEST_MESSAGE_BYTES = 2 * 1024 * 1024
+export const MAX_TOKEN_LENGTH = 64
 
-const key = stringSchema()
-const value = stringSchema(MAX_REQUEST_MESSAGE_BYTES)
+const key = stringSchema(MAX_REQUEST_MESSAGE_BYTES)
+const value = key
 const name = stringSchema(32)
 const isId = (text: string): boolean => /^[0-9a-f]{1,16}$/.test(text)
 const id = refineSchema(stringSchema(16), isId, (text) => `is "${text}", which is not a hexadecimal ID`)
@@ -56,16 +58,16 @@ const KV_REQUESTS = {
     serializable: booleanSchema,
     span: optional(span),
     limit: optional(int),
-    revision: optional(uint),
+    revision: optional(int),
     sortOrder: optional(enumSchema(['ASCEND', 'DESCEND'])),
     sortTarget: optional(enumSchema(['KEY', 'VERSION', 'CREATE', 'MOD', 'VALUE'])),
     keysOnly: optional(trueOrOmittedSchema),
     countOnly: optional(trueOrOmittedSchema),
     streamed: optional(trueOrOmittedSchema),
-    minModRevision: optional(uint),
-    maxModRevision: optional(uint),
-    minCreateRevision: optional(uint),
-    maxCreateRevision: optional(uint),
+    minModRevision: optional(int),
+    maxModRevision: optional(int),
+    minCreateRevision: optional(int),
+    maxCreateRevision: optional(int),
   },
   del: { key, span: optional(span), prevKv: optional(trueOrOmittedSchema) },
 }
@@ -75,9 +77,9 @@ function txnFields(depth: number): ObjectEntries {
   const op = taggedUnionSchema('verb', { ...KV_REQUESTS, txn: depth > 0 ? txnFields(depth - 1) : {} })
   const ops =
     depth > 0
-      ? listSchema(op, MAX_OPS)
-      : refineSchema(listSchema(op, MAX_OPS), (all) => all.length === 0, 'is nested too deeply')
-  return { compare: listSchema(compare, MAX_OPS), success: ops, failure: ops }
+      ? listSchema(op, MAX_TXN_OPS)
+      : refineSchema(listSchema(op, MAX_TXN_OPS), (all) => all.length === 0, 'is nested too deeply')
+  return { compare: listSchema(compare, MAX_TXN_OPS), success: ops, failure: ops }
 }
 
 /** Validates a client request from an untrusted source. */

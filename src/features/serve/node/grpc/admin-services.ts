@@ -1,0 +1,86 @@
+import type { DowngradeAction } from '../../../../model/input/client-request.ts'
+import type { ApiResponse } from '../../../../model/pb/rpcpb.ts'
+import { nextMemberName } from '../../../../model/recording/default-members.ts'
+import type { IdMessage } from './lease-service.ts'
+import { unaryMethod, type MemberCall, type RpcMethod } from './member-call.ts'
+import { notSimulatedError } from './rpc-error.ts'
+
+/** etcd's `snapshotSendBufferSize`. */
+const SNAPSHOT_CHUNK_BYTES = 32 * 1024
+const SHA256_BYTES = 32
+/** The file name that the page shows. The client does not send its own. */
+const SNAPSHOT_PATH = 'snapshot.db'
+
+interface AlarmMessage extends IdMessage {
+  readonly action: 'GET' | 'ACTIVATE' | 'DEACTIVATE'
+  readonly alarm: 'NO_ALARM' | 'NOSPACE' | 'CORRUPT'
+}
+
+export const CLUSTER_SERVICE: Readonly<Record<string, RpcMethod>> = {
+  MemberAdd: unaryMethod(
+    ['MemberAdd', 'MemberAddResponse'],
+    (message: { peerURLs: string[]; learner: boolean }, { cluster }) => ({
+      verb: 'member-add',
+      name: nextMemberName(cluster.sim.members.map(({ name }) => name)),
+      ...message,
+    }),
+  ),
+  MemberRemove: unaryMethod(['Id', 'MembersResponse'], ({ id }: IdMessage) => ({
+    verb: 'member-remove',
+    id,
+  })),
+  MemberUpdate: unaryMethod(
+    ['MemberUpdate', 'MembersResponse'],
+    (message: IdMessage & { peerURLs: string[] }) => ({ verb: 'member-update', ...message }),
+  ),
+  MemberList: unaryMethod(
+    ['MemberList', 'MembersResponse'],
+    ({ linearizable }: { linearizable: boolean }) => ({
+      verb: 'member-list',
+      ...(linearizable && { linearizable }),
+    }),
+  ),
+  MemberPromote: unaryMethod(['Id', 'MembersResponse'], ({ id }: IdMessage) => ({
+    verb: 'member-promote',
+    id,
+  })),
+}
+
+export const MAINTENANCE_SERVICE: Readonly<Record<string, RpcMethod>> = {
+  Alarm: unaryMethod(['Alarm', 'AlarmResponse'], ({ action, id, alarm }: AlarmMessage) => {
+    if (action === 'GET') return { verb: 'alarm-list' }
+    if (action === 'DEACTIVATE' && alarm !== 'NO_ALARM') return { verb: 'alarm-disarm', id, alarm }
+    throw notSimulatedError('this alarm request: a client can list alarms and disarm one')
+  }),
+  Status: unaryMethod(['Empty', 'StatusResponse'], () => ({ verb: 'status' })),
+  Defragment: unaryMethod(['Empty', 'HeaderOnly'], () => ({ verb: 'defragment' })),
+  Hash: unaryMethod(['Empty', 'Empty'], () => {
+    throw notSimulatedError('the hash of the whole backend: use HashKV')
+  }),
+  HashKV: unaryMethod(['HashKv', 'HashKvResponse'], ({ revision }: { revision: number }) => ({
+    verb: 'hash-kv',
+    revision,
+  })),
+  Snapshot: { messages: ['Empty', 'SnapshotResponse'], stream: 'snapshot', serve: streamSnapshot },
+  MoveLeader: unaryMethod(['Id', 'HeaderOnly'], ({ id }: IdMessage) => ({ verb: 'move-leader', id })),
+  Downgrade: unaryMethod(
+    ['Downgrade', 'DowngradeResponse'],
+    (message: { action: DowngradeAction; version: string }) => ({ verb: 'downgrade', ...message }),
+  ),
+}
+
+/** Sends the db file in chunks, and then its hash in a message of its own. */
+async function streamSnapshot(call: MemberCall): Promise<void> {
+  const { stream } = call
+  const { blob, version } = await call.request<Extract<ApiResponse, { kind: 'snapshot' }>>({
+    verb: 'snapshot',
+    path: SNAPSHOT_PATH,
+  })
+  const size = blob.length - SHA256_BYTES
+  for (let start = 0; start < size; start += SNAPSHOT_CHUNK_BYTES) {
+    const end = Math.min(start + SNAPSHOT_CHUNK_BYTES, size)
+    stream.send({ remainingBytes: size - end, blob: blob.subarray(start, end), version })
+    await stream.flush()
+  }
+  stream.send({ blob: blob.subarray(size), version })
+}

@@ -1,0 +1,102 @@
+import { Server, type Metadata, type ServerDuplexStream } from '@grpc/grpc-js'
+
+import { MAX_REQUEST_MESSAGE_BYTES, MAX_TOKEN_LENGTH } from '../../../../model/input/request-parse.ts'
+import type { Name } from '../../../../model/name.ts'
+import { isInVersionRange, type VersionRange } from '../../../../model/releases/releases.ts'
+import type { LiveCluster } from '../live-cluster.ts'
+import { CLUSTER_SERVICE, MAINTENANCE_SERVICE } from './admin-services.ts'
+import { AUTH_SERVICE } from './auth-service.ts'
+import { RemoteClientNames } from './client-names.ts'
+import { ELECTION_SERVICE, LOCK_SERVICE } from './concurrency-services.ts'
+import { HEALTH_SERVICE } from './health-service.ts'
+import { KV_SERVICE } from './kv-service.ts'
+import { LEASE_SERVICE } from './lease-service.ts'
+import { MemberCall, type Caller, type RpcMethod } from './member-call.ts'
+import { RpcError } from './rpc-error.ts'
+import { ResponseBacklog, RpcStream } from './rpc-stream.ts'
+import { WATCH_SERVICE } from './watch-service.ts'
+import { wireCodec } from './wire-codec.ts'
+
+const SERVICES = {
+  'etcdserverpb.KV': KV_SERVICE,
+  'etcdserverpb.Watch': WATCH_SERVICE,
+  'etcdserverpb.Lease': LEASE_SERVICE,
+  'etcdserverpb.Cluster': CLUSTER_SERVICE,
+  'etcdserverpb.Maintenance': MAINTENANCE_SERVICE,
+  'etcdserverpb.Auth': AUTH_SERVICE,
+  'v3lockpb.Lock': LOCK_SERVICE,
+  'v3electionpb.Election': ELECTION_SERVICE,
+  'grpc.health.v1.Health': HEALTH_SERVICE,
+}
+
+/** The releases that have each method that 3.4 lacks. */
+const METHOD_RELEASES: Readonly<Record<string, VersionRange>> = {
+  AuthStatus: { since: '3.5' },
+  Downgrade: { since: '3.5' },
+  RangeStream: { since: '3.7' },
+}
+
+const SERVER_OPTIONS = {
+  'grpc.enable_channelz': 0,
+  'grpc.max_concurrent_streams': 1000,
+  // `RpcStream` enforces etcd's limit with etcd's text. Beyond this one, the library fails the call without reading it.
+  'grpc.max_receive_message_length': 2 * MAX_REQUEST_MESSAGE_BYTES,
+  // In MB. A connection with more unsent data gets no new streams.
+  'grpc-node.max_session_memory': 256,
+}
+
+const passBytes = (bytes: Buffer): Buffer => bytes
+
+/** Creates the gRPC servers of one session, which share its client names and its limits. */
+export class GrpcServerFactory {
+  private readonly names = new RemoteClientNames()
+  private readonly backlog = new ResponseBacklog()
+  private callCount = 0
+
+  constructor(private readonly cluster: LiveCluster) {}
+
+  /** Returns a server, without a port, for the process that `member` runs now. */
+  create(member: Name, hasMemberExited: () => boolean): Server {
+    const server = new Server(SERVER_OPTIONS)
+    for (const [service, methods] of Object.entries(SERVICES)) {
+      for (const [name, method] of Object.entries(methods)) {
+        const codecs = { request: wireCodec(method.messages[0]), response: wireCodec(method.messages[1]) }
+        const handle = (grpc: ServerDuplexStream<Buffer, Buffer>): void => {
+          const caller = { member, hasMemberExited, ...this.identify(grpc.metadata) }
+          const call = new MemberCall(this.cluster, caller, new RpcStream(grpc, codecs, this.backlog))
+          serveCall(call, service, name, method).catch((error: unknown) =>
+            call.stream.fail(error instanceof RpcError ? error : new RpcError('Internal', String(error))),
+          )
+        }
+        server.register(`/${service}/${name}`, handle, passBytes, passBytes, 'bidi')
+      }
+    }
+    return server
+  }
+
+  private identify(metadata: Metadata): Omit<Caller, 'member' | 'hasMemberExited'> {
+    const read = (key: string): string | undefined => metadata.get(key)[0]?.toString()
+    return {
+      client: this.names.nameFor(read('user-agent') ?? ''),
+      // The engine's tokens are shorter than the limit, so a longer one stays invalid when it is cut.
+      token: (read('token') ?? read('authorization'))?.slice(0, MAX_TOKEN_LENGTH) ?? null,
+      requiresLeader: read('hasleader') === 'true',
+      number: ++this.callCount,
+    }
+  }
+}
+
+async function serveCall(call: MemberCall, service: string, name: string, method: RpcMethod): Promise<void> {
+  const { cluster, caller } = call
+  const releases = METHOD_RELEASES[name]
+  const release = cluster.sim.member(caller.member).server?.options.etcd.release
+  if (releases !== undefined && release !== undefined && !isInVersionRange(releases, release))
+    throw new RpcError('Unimplemented', `unknown method ${name} for service ${service}`)
+  const refusal = cluster.admit(caller.member, {
+    requiresLeader: caller.requiresLeader,
+    stream: method.stream ?? null,
+  })
+  if (refusal !== null) throw RpcError.fromEngine(refusal)
+  await method.serve(call)
+  await call.stream.end()
+}
