@@ -30,13 +30,12 @@ export async function serveStaticFiles({
   root,
   port = 0,
   prefix = '/',
-  headers = {},
   onRequest = () => undefined,
-  render = () => Promise.resolve(null),
+  ...options
 }) {
   const server = createServer((request, response) => {
     onRequest(request.url ?? '/')
-    void handleRequest({ root, prefix, headers, render }, request, response)
+    void sendStaticFile({ root, prefix, ...options }, request, response)
   })
   const bound = await listen(server, port)
   return {
@@ -49,7 +48,19 @@ export async function serveStaticFiles({
   }
 }
 
-async function handleRequest({ root, prefix, headers, render }, request, response) {
+/**
+ * Responds to one request. The options are those of `serveStaticFiles`.
+ * @param
+ * {{ root: string, prefix?: string, headers?: Readonly<Record<string, string>>, render?: (path: string) => Promise<string | null> }}
+ * options
+ * @param {import('node:http').IncomingMessage} request
+ * @param {import('node:http').ServerResponse} response
+ */
+export async function sendStaticFile(
+  { root, prefix = '/', headers = {}, render = () => Promise.resolve(null) },
+  request,
+  response,
+) {
   const path = decodePath(request.url)
   if (path === null || !path.startsWith(prefix)) return fail(response, 404, headers)
   const relative = normalize(path.slice(prefix.length)).replace(/^([/\\]|\.\.)+/, '')

@@ -1,3 +1,4 @@
+import { toPrintableText } from '../../base/printable-text.ts'
 import type {
   ClientAuthRequest,
   ClientRequest,
@@ -5,6 +6,14 @@ import type {
   KeyRangeOption,
   ClientTxnRequest,
 } from './client-request.ts'
+
+/** The length at which a displayed command or value is cut. etcd accepts values of 1.5 MiB. */
+export const MAX_DISPLAYED_LENGTH = 400
+
+/** Like `formatRequestAsEtcdctl`, but short and printable whatever its keys and values are. */
+export function formatRequestForDisplay(request: ClientRequest): string {
+  return toPrintableText(formatRequestAsEtcdctl(request), MAX_DISPLAYED_LENGTH)
+}
 
 /** Formats a request as etcdctl arguments, such as `put a 1`. */
 export function formatRequestAsEtcdctl(request: ClientRequest): string {

@@ -2,7 +2,7 @@ import { type CSSProperties, use } from 'react'
 
 import { useT } from '../i18n/use-t.ts'
 import { isStoryNarrating } from '../session/machines/story-machine.ts'
-import { useApp, useSession, useStorySelector } from '../session/session-context.tsx'
+import { useApp, useIsLive, useSession, useStorySelector } from '../session/session-context.tsx'
 import { SHORT_SCREEN_MEDIA_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
 import { useStorySideView } from '../ui/kit/use-side-view.ts'
 import { LazyStoryFigure } from '../ui/panels/LazyStoryFigure.tsx'
@@ -36,6 +36,7 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
   )
   const isPlayground = page === 'playground'
   const hasActions = useHasActionBar()
+  const isLive = useIsLive()
   const showsWhyCard = useWhyCard().target !== null && isShort
   const storyKind = useStorySelector(selectOpenStoryKind)
   const { isInTour, hasLeftTour } = useTourPhase()
@@ -82,7 +83,7 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
           )}
         </section>
       </div>
-      {hasActions && isPlayground && (
+      {hasActions && !isLive && isPlayground && (
         <aside className={styles.showMe} aria-label={t('showMe.title')}>
           <ShowMe />
         </aside>

@@ -2,7 +2,7 @@ import type { MouseEvent } from 'react'
 
 import { formatHashParams } from '../../base/hash-params.ts'
 import { useT } from '../i18n/use-t.ts'
-import { useApp, useSession, useStorySelector } from '../session/session-context.tsx'
+import { useApp, useIsLive, useSession, useStorySelector } from '../session/session-context.tsx'
 import kit from '../ui/kit/controls.module.css'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { PHONE_MEDIA_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
@@ -38,9 +38,10 @@ export function Header({
   const isPlayground = useApp(({ view, route }) => route.page === 'playground' && !view.isInTour)
   const isStory = useStorySelector(selectOpenStoryKind) !== undefined
   const isSimple = useIsSimpleLayout()
-  // On phones, a story or drill title needs the logo's room.
-  const hasLogo = !phone || (!isStory && drill === null)
-  const canShare = drill?.covered !== true && !isSimple
+  const isLive = useIsLive()
+  // On phones, the title of a story, a drill or a live run needs the logo's room.
+  const hasLogo = !phone || (!isStory && drill === null && !isLive)
+  const canShare = drill?.covered !== true && !isSimple && !isLive
   const linkTo = (page: PageName) => ({
     href: `#${formatHashParams({ page })}`,
     onClick: (event: MouseEvent): void => {
@@ -69,6 +70,8 @@ export function Header({
           <StoryTitle phone={phone} />
         ) : drill !== null ? (
           <FeatureSlot name="drill-title" />
+        ) : isLive ? (
+          <FeatureSlot name="live-title" />
         ) : (
           <nav className={styles.pages} aria-label={t('shell.pages')}>
             {listPages().map(

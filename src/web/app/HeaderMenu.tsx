@@ -3,7 +3,7 @@ import { useState } from 'react'
 import { createPortal } from 'react-dom'
 
 import { useT } from '../i18n/use-t.ts'
-import { useApp, useSession } from '../session/session-context.tsx'
+import { useApp, useIsLive, useSession } from '../session/session-context.tsx'
 import type { ThemeSetting } from '../session/store/app-state.ts'
 import kit from '../ui/kit/controls.module.css'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
@@ -33,6 +33,7 @@ export function HeaderMenu({
   const [dialog, setDialog] = useState<'embed' | 'cluster' | null>(null)
   const close = (): void => setDialog(null)
   const isClusterShown = useApp((state) => selectHasCluster(state) && state.view.drill?.covered !== true)
+  const isLive = useIsLive()
   const trigger = (
     <button className={kit.quiet} type="button" aria-label={t('shell.more')} title={t('shell.more')}>
       <Ellipsis size={18} aria-hidden />
@@ -42,10 +43,14 @@ export function HeaderMenu({
     <>
       <Menu trigger={trigger}>
         {onShare !== null && <MenuItem onSelect={onShare}>{t('shell.share')}</MenuItem>}
-        <MenuItem onSelect={() => setDialog('cluster')}>{t('shell.newCluster')}</MenuItem>
-        {isClusterShown && <RunItems onEmbed={() => setDialog('embed')} />}
-        <CommandMenuItems place="menu" />
-        <MenuSeparator />
+        {!isLive && (
+          <>
+            <MenuItem onSelect={() => setDialog('cluster')}>{t('shell.newCluster')}</MenuItem>
+            {isClusterShown && <RunItems onEmbed={() => setDialog('embed')} />}
+            <CommandMenuItems place="menu" />
+            <MenuSeparator />
+          </>
+        )}
         <PreferenceItems />
         <MenuItem onSelect={onHelp}>{t('shell.help')}</MenuItem>
       </Menu>

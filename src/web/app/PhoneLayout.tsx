@@ -1,7 +1,7 @@
 import { type CSSProperties, use, useCallback, useState } from 'react'
 
 import { useT } from '../i18n/use-t.ts'
-import { useApp, useStorySelector } from '../session/session-context.tsx'
+import { useApp, useIsLive, useStorySelector } from '../session/session-context.tsx'
 import { HANDHELD_MEDIA_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
 import { useWhyCard } from '../ui/kit/why-context.tsx'
 import { useIsTermsExercise, useStorySideView } from '../ui/kit/use-side-view.ts'
@@ -41,6 +41,7 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
     ({ route, view }) => [route.page, view.isDetailsOpen, view.isTimelineOpen] as const,
   )
   const hasActions = useHasActionBar()
+  const isLive = useIsLive()
   const { isInTour, hasLeftTour } = useTourPhase()
   const isSimple = useIsSimpleLayout()
   const subject = useStorySideView()
@@ -98,7 +99,7 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
           </LazyStoryFigure>
         )}
       </main>
-      {hasActions && page === 'playground' && !hasSheet && (
+      {hasActions && !isLive && page === 'playground' && !hasSheet && (
         <aside className={styles.showMe} aria-label={t('showMe.title')}>
           <ShowMeSheet />
           <WordLabel />

@@ -11,12 +11,15 @@ import { startSimulationWorker } from './start-worker.ts'
 import { syncStageLayersToStory } from './story-layers.ts'
 import { captureDrawnItems, captureStageBox } from '../ui/stage/drawing-capture.ts'
 import type { DrawnFrame } from '../../embed/element/api.d.ts'
+import { findLiveRun, reloadForLiveRuns, withLivePage } from './live-page.ts'
+import { getTranslator } from '../i18n/translator.ts'
 
 /** Creates the session for the current URL, and connects it to the browser history and the public API. */
 export function createSessionFromUrl(): Session {
   const first = urlHashToDestination(location.hash)
+  const liveRun = findLiveRun(location.hash)
   const timeline = readBrowserStorage('timeline')
-  const session = createSession({
+  const created = createSession({
     spawn: startSimulationWorker,
     recording: first.recording,
     at: first.at,
@@ -25,10 +28,12 @@ export function createSessionFromUrl(): Session {
       ...first.view,
       isTimelineOpen: timeline === null ? null : timeline === 'open',
       simplifiesLessons: readBrowserStorage('lessons') !== 'all',
+      ...(liveRun && { isLive: true, isInTour: false, embed: null }),
     },
     play: first.play,
     speed: first.url.speed ?? 'auto',
   })
+  const session = liveRun ? withLivePage(created) : created
   const api = installPublicApi(session, window, () => drawn(session))
   trackProgress(session)
   syncStageLayersToStory(session)
@@ -37,7 +42,10 @@ export function createSessionFromUrl(): Session {
     import('./offer-to-continue.ts')
       .then(({ offerToContinue }) => offerToContinue(session))
       .catch(() => undefined)
-  startRouter(session, first)
+  reloadForLiveRuns(liveRun !== undefined)
+  if (liveRun === undefined) startRouter(session, first)
+  else
+    liveRun.follow(session).catch(() => session.live.fail(getTranslator(first.view.lang)('shell.partFailed')))
   servePostMessageApi(api, window, {
     allow: first.url.allow,
     // Only another file can put a `file:` page in a frame.

@@ -1,6 +1,7 @@
 import type { Name } from '../../model/name.ts'
 import type { Box, Point } from './geometry.ts'
 import { estimateTextWidth } from './text-width.ts'
+import { toPrintableText } from '../../base/printable-text.ts'
 
 /** Name of a color in `tokens.css`, without the leading dashes: `t3`, `bg1`. */
 export type ColorToken =
@@ -155,7 +156,7 @@ export function textMark(
     scale,
     opacity,
     item,
-    text,
+    text: toPrintableText(text),
     size,
     weight,
     mono,

@@ -1,9 +1,10 @@
 import { formatSeconds } from '../../base/format-seconds.ts'
-import { formatRequestAsEtcdctl } from '../../model/input/command-text.ts'
+import { formatRequestForDisplay, MAX_DISPLAYED_LENGTH } from '../../model/input/command-text.ts'
 import type { ClientRequestView } from '../../model/protocol/view/world.ts'
 import type { PictureTexts } from './input.ts'
+import { toPrintableText } from '../../base/printable-text.ts'
 
-/** A request whose deadline is further away than this many seconds is a stream, and has none. */
+/** A request whose deadline is further away than this many seconds is a stream or a remote client's, and has none. */
 const MAX_DEADLINE_SECONDS = 3600
 
 /** The errors that a card names, by a part of etcd's message. */
@@ -15,7 +16,7 @@ const KNOWN_ERRORS = [
 
 /** Formats a request as an etcdctl command, with a member's name in place of its ID and without its peer URLs. */
 export function formatCommand({ what, about }: Pick<ClientRequestView, 'what' | 'about'>): string {
-  const command = formatRequestAsEtcdctl(what).replace(/ --peer-urls=\S*|if -; then |; else -$/g, '')
+  const command = formatRequestForDisplay(what).replace(/ --peer-urls=\S*|if -; then |; else -$/g, '')
   return about !== undefined && 'id' in what ? command.replace(what.id, about) : command
 }
 
@@ -60,7 +61,7 @@ export function formatRequestState(
       if (what.verb === 'txn' && request.text.startsWith('FAILURE')) return t('conditionFailed')
       if (what.verb === 'watch') return t('ended')
       if (what.verb === 'get' && what.span === undefined && what.keysOnly !== true)
-        return `${isBrief ? '' : `${request.to}: `}${value ?? t('noSuchKey')}`
+        return `${isBrief ? '' : `${request.to}: `}${toPrintableText(value ?? t('noSuchKey'), MAX_DISPLAYED_LENGTH)}`
       return !isBrief && ['put', 'del', 'get', 'txn'].includes(what.verb)
         ? t('okRevision', { revision })
         : t('ok')

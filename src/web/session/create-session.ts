@@ -100,13 +100,26 @@ export function createSession(options: SessionOptions): Session {
   const requestPlan = createPlanRequester(store, frames, run, notices, player)
   player.start()
   story.start()
-  void run.open(options.recording, options.at, options.undo)
+  if (!store.getState().view.isLive) void run.open(options.recording, options.at, options.undo)
 
   return {
     store,
     modes,
     story,
     player,
+    live: {
+      open: (start, source) => {
+        run.source = source
+        return run.open(start, null)
+      },
+      fail: (text) => run.fail({ why: 'message', text }),
+      extend: (extension) => client.extend(extension),
+      catchUp: (to) => client.request({ kind: 'catch-up', to }),
+      reset: (pos) => run.seek({ kind: 'pos', pos }),
+      stopAt: (until) => frames.direct(until === null ? null : { until, holds: 'motion' }),
+      setMinGrain: (grain) => frames.setMinGrain(grain),
+      isCoarse: () => frames.isCoarse(),
+    },
     ...createPlayheadMethods(frames, run, modes, player),
     frame: (nowMs) => frames.frame(nowMs),
     ...controls,
@@ -118,7 +131,11 @@ export function createSession(options: SessionOptions): Session {
       await run.opened()
       const at = moment ?? frames.currentPos()
       const response = await client.request({ kind: 'panel', at, query })
-      return response.ok ? ok({ at, view: response.value as PanelResponseOf<Q> }) : response
+      if (!response.ok) return response
+      const { value } = response
+      const view =
+        'console' in value ? { ...value, console: { ...value.console, ...run.source?.readConsole() } } : value
+      return ok({ at, view: view as PanelResponseOf<Q> })
     },
     query: async (query) => {
       await run.opened()

@@ -18,6 +18,8 @@ export interface WebFeature {
   readonly slots?: Readonly<Partial<Record<SlotName, ComponentType>>>
   /** Wraps the normal layout, to replace it or to provide a `TaskPanelContext`. The first feature by name is outermost. */
   readonly LayoutWrapper?: ComponentType<{ readonly children: ReactNode }>
+  /** Makes a URL with the key `urlKey` show a live run (see `LiveRunSource`), which `follow` must open. The page then never changes its URL. */
+  readonly liveRun?: { readonly urlKey: string; readonly follow: (session: Session) => Promise<void> }
   /** Opens files and folders that were dropped on the page, other than a story. */
   readonly onDropFiles?: (
     session: Session,
@@ -33,6 +35,8 @@ export type SlotName =
   | 'presentation'
   /** The end of the Learn page. */
   | 'learn-footer'
+  /** The header's title during a live run. */
+  | 'live-title'
   /** The header's title, and the hidden stage, during a drill. */
   | 'drill-title'
   | 'drill-cover'

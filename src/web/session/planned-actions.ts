@@ -76,7 +76,9 @@ export function createPlanRequester(
       notices.show(
         'info',
         describeObstacle(t, outcome.obstacle),
-        goal.kind === 'demo' || goal.kind === 'storage' ? { offersReset: true } : {},
+        (goal.kind === 'demo' || goal.kind === 'storage') && !store.getState().view.isLive
+          ? { offersReset: true }
+          : {},
       )
     }
     return null

@@ -19,6 +19,7 @@ import type { UiModesActor } from './machines/modes.ts'
 import type { NoticePublisher } from './notice-board.ts'
 import { defaultClusterConfig, type ClusterConfig } from '../../model/recording/config.ts'
 import type { Recording } from '../../model/recording/recording.ts'
+import type { LiveRunSource } from './live-run.ts'
 
 export interface LoadRecordingOptions {
   /** The user actions in the recording that can be undone. */
@@ -29,6 +30,8 @@ export interface LoadRecordingOptions {
 
 /** Manages the run in the worker: opens it before any other request and applies changes one at a time. */
 export class WorkerRunManager {
+  /** The owner of the run, once a live run has been opened. */
+  source: LiveRunSource | null = null
   private opening: Promise<void> = Promise.resolve()
   private lastChange: Promise<unknown> = Promise.resolve()
 
@@ -62,6 +65,7 @@ export class WorkerRunManager {
     at: Pos | null,
     { undo, isPrivate = false }: LoadRecordingOptions = {},
   ): Promise<void> {
+    if (this.store.getState().view.isLive) return this.notices.showError({ why: 'live-run' })
     // Like a change, it takes its turn, so that it neither overtakes one nor is overtaken.
     const loaded = Promise.all([this.opening, this.lastChange]).then(() =>
       this.replaceRun(recording, at, undo, isPrivate),
@@ -101,7 +105,7 @@ export class WorkerRunManager {
     this.modes.send({ type: 'CHANGE' })
     const turn = Promise.all([this.opening, this.lastChange])
     const response = turn
-      .then(() => this.client.request(buildRequest()))
+      .then(() => this.send(buildRequest()))
       .finally(() => this.modes.send({ type: 'CHANGED' }))
     this.lastChange = response.catch(() => undefined)
     return response
@@ -113,6 +117,15 @@ export class WorkerRunManager {
   reportIfError<T>(response: Result<T, UserError>): Result<T, UserError> {
     if (!response.ok && this.client.isConnected) this.notices.showError(response.error)
     return response
+  }
+
+  /** Sends an action on a live run to its source, and any other request to the worker, which refuses to change a live run. */
+  private send<R extends WorkerRequest<keyof RunCommands>>(request: R): Promise<WorkerResult<R['kind']>> {
+    const { source } = this
+    const action: WorkerRequest<keyof RunCommands> = request
+    return source !== null && (action.kind === 'act' || action.kind === 'plan' || action.kind === 'line')
+      ? (source.perform(action) as Promise<WorkerResult<R['kind']>>)
+      : this.client.request(request)
   }
 
   private async startAndLoad(recording: unknown, at: Pos | null, undo?: readonly UndoPoint[]): Promise<void> {
@@ -138,10 +151,12 @@ export class WorkerRunManager {
     const parsed = parseRecording(recording)
     if (!parsed.ok) return err({ why: 'bad-recording', problem: parsed.error })
     const opened = getOpenedMember(this.store.getState())
-    return this.client.request({ kind: 'load', recording: parsed.value, at, opened, ...(undo && { undo }) })
+    const extras = { ...(undo && { undo }), ...(this.source && { isLive: true }) }
+    return this.client.request({ kind: 'load', recording: parsed.value, at, opened, ...extras })
   }
 
-  private fail(error: UserError): void {
+  /** Reports that no run could be started. */
+  fail(error: UserError): void {
     this.store.setState({ status: { kind: 'failed', reason: formatUserError(error), error } })
   }
 }

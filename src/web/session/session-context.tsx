@@ -68,3 +68,8 @@ export function useStepSelector<T>(selector: (snapshot: StepMachineState) => T):
 export function useActionsLocked(): boolean {
   return useApp(({ view }) => view.embed?.lock === 'act' || view.embed?.lock === 'all')
 }
+
+/** Returns true if the run is live, so that whatever would fork it, replace it or need its future must not be offered. */
+export function useIsLive(): boolean {
+  return useApp(({ view }) => view.isLive)
+}

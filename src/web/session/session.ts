@@ -17,6 +17,7 @@ import type { ViewStateMethods } from './view-controls.ts'
 import type { PageNavigator } from './navigation.ts'
 import type { WorkerQuery } from '../../model/protocol/queries.ts'
 import type { WorkerResult } from '../../model/protocol/messages.ts'
+import type { LiveRunControls } from './live-run.ts'
 
 /** Error message given instead of a link or API reply while the user's private files are open in Inspect. */
 export const PRIVATE_DATA_OPEN_MESSAGE = 'private data open'
@@ -43,6 +44,8 @@ export interface Session
   readonly story: StoryActor
   /** The state machine that plays steps. Components read it with `useStepSelector`. */
   readonly player: StepActor
+  /** For use only while `view.isLive`. */
+  readonly live: LiveRunControls
 
   /** Advances playback. Called once per animation frame with a monotonic time in milliseconds. */
   frame(nowMs: number): void

@@ -153,6 +153,7 @@ export function canStartTour({ route, view, run: { recording, userActions } }: A
     view.embed === null &&
     !view.present &&
     !view.isInTour &&
+    !view.isLive &&
     recording !== null &&
     (hasSameSetup(recording, TOUR_RECORDING) ||
       (hasSameSetup(recording, DEFAULT_RECORDING) && userActions.length === 0))

@@ -1,6 +1,7 @@
 import { RequestClient } from '../../base/request-client.ts'
 import {
   WORKER_PROTOCOL_VERSION,
+  type LiveRunExtension,
   type MessageFromWorker,
   type MessageToWorker,
   type RunResetMessage,
@@ -52,6 +53,10 @@ export class WorkerClient extends RequestClient<WorkerRequests, UserError> {
   /** Asks the worker to simulate ahead of the playhead. The frames arrive through `onFrames`. */
   watch(range: Omit<Extract<MessageToWorker, { readonly kind: 'watch' }>, 'kind'>): void {
     this.worker?.postMessage({ kind: 'watch', ...range } satisfies MessageToWorker)
+  }
+
+  extend(extension: LiveRunExtension): void {
+    this.worker?.postMessage(extension satisfies MessageToWorker)
   }
 
   private handleMessage(message: MessageFromWorker): void {

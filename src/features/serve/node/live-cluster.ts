@@ -61,6 +61,14 @@ export interface LiveClusterListener {
   readonly onPortState?: (member: Name, state: PortState) => void
 }
 
+export interface RunningLine {
+  readonly ended: Promise<StartedLabLine>
+  /** Returns the line's present state. */
+  read(): StartedLabLine
+  /** Interrupts the line, like Ctrl-C. */
+  interrupt(): void
+}
+
 interface OpenCall {
   readonly member: Name
   readonly bytes: number
@@ -164,12 +172,22 @@ export class LiveCluster {
 
   /** Runs a lab-script line in real time, and resolves when it ends. Lines may overlap. */
   runLine(line: LabScriptLine): Promise<StartedLabLine> {
-    return new Promise((resolve) => {
+    return this.startLine(line).ended
+  }
+
+  /** Like `runLine`, for a caller that shows the output as it comes. */
+  startLine(line: LabScriptLine): RunningLine {
+    this.catchUp()
+    const id = this.lines.start(line)
+    const ended = new Promise<StartedLabLine>((resolve) => this.runningLines.set(id, resolve))
+    this.settle()
+    this.armTimer()
+    const interrupt = (): void => {
       this.catchUp()
-      this.runningLines.set(this.lines.start(line), resolve)
+      if (this.runningLines.has(id)) this.lines.interrupt(id)
       this.settle()
-      this.armTimer()
-    })
+    }
+    return { ended, read: () => this.lines.line(id), interrupt }
   }
 
   /** Simulates up to the present, and ends the current instant. */

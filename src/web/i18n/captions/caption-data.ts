@@ -1,7 +1,7 @@
 /** Language-independent helpers for the caption templates in the language folders. */
 import type { TraceEventOf } from '../../../model/events/trace.ts'
 import type { ClientRequest } from '../../../model/input/client-request.ts'
-import { formatRequestAsEtcdctl } from '../../../model/input/command-text.ts'
+import { formatRequestForDisplay } from '../../../model/input/command-text.ts'
 import type { SimInputOfKind } from '../../../model/input/input.ts'
 import type { Name } from '../../../model/name.ts'
 import type { BrandedCaptionData } from '../text-part.ts'
@@ -11,7 +11,7 @@ export const INTERRUPTED_ERROR_TEXT = 'Error: interrupted'
 
 /** Formats a client request in etcdctl syntax, such as `put a 1`, but without a member's ID or peer URLs. */
 export function formatClientCommand(what: ClientRequest): string {
-  const command = formatRequestAsEtcdctl(what).replace(/ --peer-urls=\S*/, '')
+  const command = formatRequestForDisplay(what).replace(/ --peer-urls=\S*/, '')
   // The flag would push the revision out of a shortened command, and an old revision is the same on every member.
   if (what.verb === 'get' && (what.revision ?? 0) > 0) return command.replace(' --consistency=s', '')
   return what.verb.startsWith('member-') && 'id' in what ? command.replace(` ${what.id}`, '') : command

@@ -163,6 +163,11 @@ export class FramePlayer {
     this.pacing.setTempo(factor)
   }
 
+  /** Makes further frames batch at least `grain` simulated microseconds each, at any speed. */
+  setMinGrain(grain: SimMicros): void {
+    this.ahead.minGrain = grain
+  }
+
   /** Multiplies the playback speed by a temporary factor, to reach an awaited position sooner. Pass 1 to reset. */
   setSpeedBoost(factor: number): void {
     this.pacing.setBoost(factor)

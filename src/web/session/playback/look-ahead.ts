@@ -16,6 +16,7 @@ export class SimulationLookAhead {
   private requestedTo: SimMicros = 0
   /** Whether the frames since the last reset batch several steps each. */
   coarse = false
+  minGrain: SimMicros = 0
   private readonly client: WorkerClient
 
   constructor(client: WorkerClient) {
@@ -31,7 +32,7 @@ export class SimulationLookAhead {
   ensureAhead(playhead: Pos, speed: number): void {
     const ahead = Math.max(SECOND, (speed <= MAX_AUTO_SPEED ? READING_SECONDS : 0.3) * SECOND * speed)
     if (this.requestedTo >= playhead.at + ahead) return
-    const grain = frameBatchMicros(speed)
+    const grain = Math.max(this.minGrain, frameBatchMicros(speed))
     if (grain > 0) this.coarse = true
     this.requestedTo = playhead.at + Math.round(1.5 * ahead)
     this.client.watch({ playhead, until: this.requestedTo, grain })

@@ -228,6 +228,8 @@ export interface UiViewState {
   readonly hasPrivateFiles: boolean
   /** True if the run comes from files opened in Inspect. It then stays out of the address bar. */
   readonly isRunPrivate: boolean
+  /** Whether the page shows a live run (see `LiveRunSource`). It never changes after the page has loaded. */
+  readonly isLive: boolean
 }
 
 /** A key that the reader has written, with its log entry and the time of the request. */

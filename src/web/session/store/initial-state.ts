@@ -81,4 +81,5 @@ const DEFAULT_VIEW_STATE: UiViewState = {
   shortcuts: true,
   hasPrivateFiles: false,
   isRunPrivate: false,
+  isLive: false,
 }

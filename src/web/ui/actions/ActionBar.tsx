@@ -47,10 +47,10 @@ function ClusterActions({ isBlock }: { readonly isBlock: boolean }) {
   return (
     <Rows
       write={write}
-      secondRow={isBlock ? [...traffic, undo, ...reset] : null}
+      secondRow={isBlock ? [...traffic, ...undo, ...reset] : null}
       menu={[
         [...restarts, ...network.slice(isBlock ? 1 : 0), ...(isBlock ? adds : []), ...tools],
-        isBlock ? [redo] : [...traffic, undo, redo, ...reset],
+        isBlock ? redo : [...traffic, ...undo, ...redo, ...reset],
       ]}
     >
       {isBlock && <ActionButtons actions={[...restarts.slice(0, 1), ...network.slice(0, 1)]} />}
@@ -76,7 +76,7 @@ function InsideActions({ isBlock, member }: { readonly isBlock: boolean; readonl
         withoutButtons(keys),
         withoutButtons(files),
         [...restarts, ...network, addMember],
-        [...traffic, undo, redo, ...reset],
+        [...traffic, ...undo, ...redo, ...reset],
       ]}
     >
       <ActionButtons
@@ -117,12 +117,14 @@ function Rows({
       }
     >
       {holds && <PlaybackHold />}
-      {menu.map((actions, i) => (
-        <Fragment key={i}>
-          {i > 0 && <MenuSeparator />}
-          <ActionItems actions={actions} />
-        </Fragment>
-      ))}
+      {menu
+        .filter((actions) => actions.length > 0)
+        .map((actions, i) => (
+          <Fragment key={i}>
+            {i > 0 && <MenuSeparator />}
+            <ActionItems actions={actions} />
+          </Fragment>
+        ))}
     </Menu>
   )
   return (

@@ -2,7 +2,7 @@ import { samplePair } from '../../../model/input/sample-pairs.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { selectStorage } from '../../session/inside-member.ts'
 import type { ArmedStageTool } from '../../session/machines/mode-events.ts'
-import { useApp, useSession, useUiModeSelector } from '../../session/session-context.tsx'
+import { useApp, useIsLive, useSession, useUiModeSelector } from '../../session/session-context.tsx'
 import type { Session } from '../../session/session.ts'
 import { selectIsTrafficOn } from '../../session/store/traffic.ts'
 import { playAction } from '../stage/use-tool.ts'
@@ -25,7 +25,7 @@ export interface BarAction {
   readonly run: () => void
 }
 
-/** Returns the action bar's actions. `traffic` and `reset` are empty in exercises and editors, which own their run. */
+/** Returns the action bar's actions. `traffic` and `reset` are empty in exercises and editors, which own their run. `undo`, `redo` and `reset` are empty in a live run. */
 export function useBarActions() {
   const t = useT()
   const session = useSession()
@@ -39,6 +39,7 @@ export function useBarActions() {
       state.run.redoable,
     ]
   })
+  const isLive = useIsLive()
   const armed = useUiModeSelector(selectArmedTool)
   const act = (id: string, label: string, change: () => Promise<void>): BarAction => ({
     id,
@@ -75,21 +76,29 @@ export function useBarActions() {
     addMember: act('add', t('actions.addMember'), () => session.addMember()),
     network: isNetworkFaulty ? [heal, partition] : [partition],
     traffic: isPlayground ? [{ ...traffic, hint: t('actions.trafficHint') }] : [],
-    undo: {
-      id: 'undo',
-      label: t('shell.undo'),
-      hint: 'Ctrl+Z',
-      isDisabled: !canUndo,
-      run: () => void session.undo(),
-    },
-    redo: {
-      id: 'redo',
-      label: t('shell.redo'),
-      hint: 'Ctrl+Shift+Z',
-      isDisabled: !canRedo,
-      run: () => void session.redo(),
-    },
-    reset: isPlayground ? [reset] : [],
+    undo: isLive
+      ? []
+      : [
+          {
+            id: 'undo',
+            label: t('shell.undo'),
+            hint: 'Ctrl+Z',
+            isDisabled: !canUndo,
+            run: () => void session.undo(),
+          },
+        ],
+    redo: isLive
+      ? []
+      : [
+          {
+            id: 'redo',
+            label: t('shell.redo'),
+            hint: 'Ctrl+Shift+Z',
+            isDisabled: !canRedo,
+            run: () => void session.redo(),
+          },
+        ],
+    reset: isPlayground && !isLive ? [reset] : [],
     tools: [
       arm(t('actions.removeMember'), { kind: 'remove' }),
       arm(t('actions.pauseMember'), { kind: 'pause' }),

@@ -1,6 +1,6 @@
 import { type CommandPlace, listCommands } from '../../session/features.ts'
 import { useT } from '../../i18n/use-t.ts'
-import { useSession, useApp, useStorySelector } from '../../session/session-context.tsx'
+import { useSession, useApp, useIsLive, useStorySelector } from '../../session/session-context.tsx'
 import { useMediaQuery, PHONE_MEDIA_QUERY } from './use-media.ts'
 import { getStoryMode } from '../../session/machines/story-state.ts'
 
@@ -11,13 +11,14 @@ export interface OfferedCommand {
   readonly run: () => void
 }
 
-/** Returns the commands that features offer in a place right now. */
+/** Returns the commands that features offer in a place right now. They all need a run that the page owns. */
 export function useCommands(place: CommandPlace, playlist?: string): readonly OfferedCommand[] {
   const { lang } = useT()
   const session = useSession()
   const route = useApp((state) => state.route)
   const isPhone = useMediaQuery(PHONE_MEDIA_QUERY)
   const isExercise = useStorySelector(({ context }) => getStoryMode(context) === 'exercise')
+  if (useIsLive()) return []
   return listCommands()
     .filter(({ places, when }) => places.includes(place) && when?.({ route, isPhone, isExercise }) !== false)
     .map(({ label, hint, run }) => ({

@@ -2,7 +2,7 @@ import { Ellipsis, SlidersHorizontal } from 'lucide-react'
 import type { ReactNode } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
-import { useApp, useSession, useStorySelector } from '../../session/session-context.tsx'
+import { useApp, useIsLive, useSession, useStorySelector } from '../../session/session-context.tsx'
 import { isAwaitingQuizAnswer } from '../../session/machines/story-machine.ts'
 import controls from '../kit/controls.module.css'
 import { Popover } from '../kit/Popover.tsx'
@@ -74,6 +74,7 @@ function RunUntilButtons({ onClose }: { readonly onClose: () => void }) {
   const t = useT()
   const session = useSession()
   const hasLeader = useApp(({ moment }) => moment?.world.cluster.leaderHasQuorum === true)
+  if (useIsLive()) return null
   const runUntil = async (condition: (typeof WAIT_CONDITIONS)[number]): Promise<void> => {
     onClose()
     session.pause()

@@ -1,10 +1,144 @@
+import { randomBytes, timingSafeEqual } from 'node:crypto'
+import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
+import { WebSocketServer, type WebSocket } from 'ws'
+
+import { sendStaticFile } from '../../../../../tools/serve.mjs'
 import { ok, type Result } from '../../../../base/result.ts'
+import { normalizeHostPort } from '../../../../etcd/etcdctl/host-port.ts'
+import { RECORDING_VERSION } from '../../../../model/recording/recording.ts'
+import { LIVE_URL_KEY } from '../../model/constants.ts'
+import { CLOSE_CODES, SOCKET_PATH, type SessionStatus } from '../../model/socket-messages.ts'
 import type { LiveCluster } from '../live-cluster.ts'
+import { listenOnLoopback, LOOPBACK_HOST } from '../loopback.ts'
+import { InputLog, type InputLogLimits } from './input-log.ts'
+import { PageActions } from './page-actions.ts'
+import { PageConnection } from './page-connection.ts'
+import { findSiteFolder } from './site-folder.ts'
+
+export const MAX_PAGES = 8
+export const MAX_MESSAGE_BYTES = 512 * 1024
+const MAX_TCP_CONNECTIONS = 128
+const UPDATE_MILLIS = 60
+const TOKEN_BYTES = 16
+/** The time that a page has to confirm that its socket is closed. */
+const CLOSE_MILLIS = 500
+const HEADERS = {
+  'content-security-policy': "frame-ancestors 'self'",
+  'cross-origin-resource-policy': 'same-origin',
+  'x-content-type-options': 'nosniff',
+}
+
+export interface PageServerOptions {
+  readonly port: number
+  readonly notify: (sentence: string) => void
+  readonly limits?: InputLogLimits
+}
+
+export interface PageServer {
+  /** The page's URL, which includes its secret token. */
+  readonly url: string
+  close(): Promise<void>
+}
 
 /** Serves the built site and the page's socket. Call it before the cluster has had any input. */
-export function startPageServer(
-  _cluster: LiveCluster,
-  { port }: { readonly port: number; readonly notify: (sentence: string) => void },
-): Promise<Result<{ readonly url: string; close(): Promise<void> }>> {
-  return Promise.resolve(ok({ url: `http://127.0.0.1:${port}/`, close: () => Promise.resolve() }))
+export async function startPageServer(
+  cluster: LiveCluster,
+  { port, notify, limits }: PageServerOptions,
+): Promise<Result<PageServer>> {
+  const token = randomBytes(TOKEN_BYTES).toString('hex')
+  const stopped = new AbortController()
+  const log = new InputLog(limits)
+  const unsubscribe = cluster.subscribe({ onInput: (input) => log.append(input) })
+  const pages = new Set<PageConnection>()
+  const sockets = new WebSocketServer({ noServer: true, maxPayload: MAX_MESSAGE_BYTES })
+  /** Looked up at the first request, so that a session whose page nobody opens builds nothing. */
+  let site: Promise<string> | undefined
+
+  const server = createServer((request, response) => void respond(request, response))
+  server.maxConnections = MAX_TCP_CONNECTIONS
+  server.on('upgrade', (request, socket, head) => {
+    socket.on('error', () => socket.destroy())
+    const from = authorizeSocket(request, token)
+    if (from === null)
+      socket.end('HTTP/1.1 403 Forbidden\r\nconnection: close\r\n\r\n', () => socket.destroy())
+    else sockets.handleUpgrade(request, socket, head, (accepted) => attach(accepted, from))
+  })
+  const bound = await listenOnLoopback(server, port)
+  if (!bound.ok) {
+    unsubscribe()
+    return bound
+  }
+  const timer = setInterval(update, UPDATE_MILLIS)
+  return ok({ url: `http://${LOOPBACK_HOST}:${bound.value}/#${LIVE_URL_KEY}=${token}`, close })
+
+  async function respond(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const fail = (code: number, text: string): void =>
+      void response.writeHead(code, { ...HEADERS, 'content-type': 'text/plain' }).end(`${text}\n`)
+    if (!hasOwnHost(request)) return fail(403, 'Open the address that etcdscope serve printed.')
+    site ??= findSiteFolder(notify, stopped.signal).catch((error: Error) => {
+      if (!stopped.signal.aborted) notify(`The page is not available: ${error.message}`)
+      throw error
+    })
+    const root = await site.catch(() => null)
+    if (root === null) fail(500, 'The page is not available. The terminal says why.')
+    else await sendStaticFile({ root, headers: HEADERS }, request, response)
+  }
+
+  function attach(socket: WebSocket, from: number): void {
+    // The library closes the socket after an error, such as an oversized message.
+    socket.on('error', () => undefined)
+    if (pages.size >= MAX_PAGES) return socket.close(CLOSE_CODES.tooManyPages)
+    if (log.isTooLong && from === 0) return socket.close(CLOSE_CODES.tooLong)
+    const page = new PageConnection(socket, log, new PageActions(cluster, stopped.signal), status, from)
+    const { seed, config } = cluster.sim
+    page.send({ kind: 'start', recording: { version: RECORDING_VERSION, seed, config, inputs: [] } })
+    pages.add(page)
+    socket.on('close', () => pages.delete(page))
+  }
+
+  function status(): SessionStatus {
+    const endpoints = cluster.sim.members
+      .filter(({ membershipStatus }) => membershipStatus === 'voter')
+      .flatMap(({ identity }) => identity.clientURLs.map(normalizeHostPort))
+    return { now: log.latest.at, endpoints, refusedCalls: cluster.refusedCalls, isTooLong: log.isTooLong }
+  }
+
+  function update(): void {
+    const wasTooLong = log.isTooLong
+    log.seal(cluster.checkpoint())
+    if (log.isTooLong && !wasTooLong)
+      notify(
+        'The session is now too long to reload or save. Open pages keep following it, and clients are served as before.',
+      )
+    for (const page of pages) page.update()
+  }
+
+  async function close(): Promise<void> {
+    stopped.abort()
+    clearInterval(timer)
+    update()
+    unsubscribe()
+    for (const socket of sockets.clients) socket.close(CLOSE_CODES.ended)
+    const impatience = setTimeout(() => sockets.clients.forEach((socket) => socket.terminate()), CLOSE_MILLIS)
+    const closed = new Promise((resolve) => server.close(resolve))
+    server.closeAllConnections()
+    await closed
+    clearTimeout(impatience)
+  }
+}
+
+/** Returns whether a request names this server. Another name for a loopback address would be DNS rebinding. */
+function hasOwnHost({ headers, socket }: IncomingMessage): boolean {
+  return [LOOPBACK_HOST, 'localhost'].some((name) => headers.host === `${name}:${socket.localPort}`)
+}
+
+/** Returns the number of inputs that the page already has, or null unless it is this server's own page with the token. */
+function authorizeSocket(request: IncomingMessage, token: string): number | null {
+  const { origin, host, 'sec-websocket-protocol': protocol = '' } = request.headers
+  const [given, expected] = [Buffer.from(protocol), Buffer.from(token)]
+  const hasToken = given.length === expected.length && timingSafeEqual(given, expected)
+  const [, path, from] = /^([^?]*)\?from=(\d{1,12})$/.exec(request.url ?? '') ?? []
+  return hasToken && hasOwnHost(request) && origin === `http://${host}` && path === SOCKET_PATH
+    ? Number(from)
+    : null
 }

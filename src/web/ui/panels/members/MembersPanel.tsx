@@ -1,7 +1,7 @@
 import { useState, useEffect, useRef, type RefObject, type UIEvent } from 'react'
 
 import { useT } from '../../../i18n/use-t.ts'
-import { useApp, useSession, useActionsLocked } from '../../../session/session-context.tsx'
+import { useApp, useSession, useActionsLocked, useIsLive } from '../../../session/session-context.tsx'
 import { clusterVoterSets } from '../../../../model/protocol/view/voter-sets.ts'
 import {
   remainingFailureTolerance,
@@ -150,6 +150,7 @@ function StrictSwitch() {
   const strict = useApp(({ run }) => run.recording?.config.strictReconfigCheck ?? true)
   const pos = useApp(({ moment }) => moment?.pos ?? null)
   const locked = useActionsLocked()
+  const isLive = useIsLive()
   const change = (): void => {
     const recording = session.recording()
     const config = { ...recording.config, strictReconfigCheck: !strict }
@@ -157,7 +158,7 @@ function StrictSwitch() {
   }
   return (
     <label className={styles.strict} title={m('strictHint')} data-off={!strict || undefined}>
-      <input type="checkbox" checked={strict} disabled={locked} onChange={change} />
+      <input type="checkbox" checked={strict} disabled={locked || isLive} onChange={change} />
       {m(strict ? 'strict' : 'strictOff')}
     </label>
   )

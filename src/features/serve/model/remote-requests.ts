@@ -1,0 +1,28 @@
+import type { ReplyStatus } from '../../../model/events/clients.ts'
+import type { Name } from '../../../model/name.ts'
+import type { SimMicros } from '../../../model/position.ts'
+
+/** A remote client's request, as a row of the request list. Its texts are short and printable. */
+export interface RemoteRequest {
+  /** The request's number in the run. */
+  readonly request: number
+  readonly sentAt: SimMicros
+  readonly client: Name
+  readonly member: Name
+  /** The request as etcdctl arguments. */
+  readonly command: string
+  /** `listening` is a stream that has had a response, and `canceled` a request that its client gave up. */
+  readonly state: 'waiting' | 'listening' | 'canceled' | ReplyStatus
+  /** etcd's message, if the state is `error`. */
+  readonly error: string | null
+  readonly doneAt: SimMicros | null
+}
+
+export interface RemoteRequestList {
+  /** The latest requests, newest first. */
+  readonly requests: readonly RemoteRequest[]
+  /** The number of all requests so far. */
+  readonly total: number
+  /** False while the worker has more of the run to go through. Ask again. */
+  readonly isComplete: boolean
+}

@@ -1,0 +1,196 @@
+import { memo, useEffect, useState, type KeyboardEvent } from 'react'
+
+import { formatSeconds } from '../../../base/format-seconds.ts'
+import type { SimMicros } from '../../../model/position.ts'
+import { useT } from '../../../web/i18n/use-t.ts'
+import { useApp, useIsLive, useSession } from '../../../web/session/session-context.tsx'
+import kit from '../../../web/ui/kit/controls.module.css'
+import { copyText } from '../../../web/ui/kit/copy-text.ts'
+import { formatClock } from '../../../web/ui/timeline/clock-text.ts'
+import { serveTexts } from '../i18n/serve-texts.ts'
+import type { RemoteRequest, RemoteRequestList } from '../model/remote-requests.ts'
+import { useLiveStore } from './live-store.ts'
+import { playRequest } from './play-request.ts'
+import styles from './RequestsPanel.module.css'
+
+const REFRESH_MILLIS = 500
+const COLUMNS = ['time', 'client', 'member', 'request', 'result', 'duration'] as const
+
+/** The "Requests" panel: the latest requests of remote clients, or how to connect one. */
+export function RequestsPanel() {
+  const t = useT(serveTexts)
+  const list = useRequestList()
+  const refused = useLiveStore((state) => state.refusedCalls)
+  const isOpen = useLiveStore((state) => state.connection === 'open')
+  return (
+    <section className={styles.panel}>
+      {list === null ? (
+        <p className={styles.note}>{t('reading')}</p>
+      ) : list.total === 0 ? (
+        isOpen && <ConnectHelp />
+      ) : (
+        <RequestTable latest={list} />
+      )}
+      {refused > 0 && (
+        <p className={styles.note} title={t('refusedHint')}>
+          {t('refused', { n: refused })}
+        </p>
+      )}
+    </section>
+  )
+}
+
+/** Returns the list once the worker has gone through the whole run, and keeps that of a live run up to date. */
+function useRequestList(): RemoteRequestList | null {
+  const session = useSession()
+  const isLive = useIsLive()
+  // Every seek brings a new copy of the recording, and only a change of its inputs matters.
+  const runKey = useApp(({ run }) => isLive || `${run.recording?.seed} ${run.recording?.inputs.length}`)
+  const isReplaying = useLiveStore((state) => state.percent !== null)
+  const [list, setList] = useState<RemoteRequestList | null>(null)
+  useEffect(() => {
+    if (isReplaying) return
+    let isCurrent = true
+    let timer: ReturnType<typeof setTimeout> | undefined
+    const refresh = async (): Promise<void> => {
+      const response = await session.query({ kind: 'remote-requests' })
+      if (!isCurrent || !response.ok) return
+      const { isComplete } = response.value
+      if (isComplete) setList(response.value)
+      if (isLive || !isComplete) timer = setTimeout(() => void refresh(), isComplete ? REFRESH_MILLIS : 0)
+    }
+    void refresh()
+    return () => {
+      isCurrent = false
+      clearTimeout(timer)
+    }
+  }, [session, isLive, runKey, isReplaying])
+  return list
+}
+
+function ConnectHelp() {
+  const t = useT(serveTexts)
+  const endpoints = useLiveStore((state) => state.endpoints)
+  const [isCopied, setCopied] = useState(false)
+  const command = `etcdctl --endpoints=${endpoints} put color red`
+  return (
+    <div className={styles.help}>
+      <h2>{t('connectTitle')}</h2>
+      <p>{t('connectText')}</p>
+      <div className={styles.command}>
+        <code>{command}</code>
+        <button type="button" className={kit.button} onClick={() => void copyText(command).then(setCopied)}>
+          <span role="status">{t(isCopied ? 'copied' : 'copy')}</span>
+        </button>
+      </div>
+      <p>{t('endpoints')}</p>
+      <ul>
+        {endpoints.split(',').map((endpoint) => (
+          <li key={endpoint}>
+            <code>{endpoint}</code>
+          </li>
+        ))}
+      </ul>
+    </div>
+  )
+}
+
+/** The table is one tab stop, with the arrow keys inside. Its rows stay in place while it is hovered or has the keyboard's focus. */
+function RequestTable({ latest }: { readonly latest: RemoteRequestList }) {
+  const t = useT(serveTexts)
+  const [isHovered, setHovered] = useState(false)
+  const [isFocused, setFocused] = useState(false)
+  const [picked, setPicked] = useState<number | null>(null)
+  const [shown, setShown] = useState(latest)
+  if (shown !== latest && !isHovered && !isFocused) setShown(latest)
+  const current = new Map(latest.requests.map((row) => [row.request, row]))
+  const rows = shown.requests.map((row) => current.get(row.request) ?? row)
+  const tabStop = rows.find(({ request }) => request === picked) ?? rows[0]
+  return (
+    <>
+      <p className={styles.note}>
+        {t('pickHint')} {shown.total > rows.length && t('latest', { shown: rows.length, total: shown.total })}
+      </p>
+      <div
+        className={styles.rows}
+        onPointerEnter={() => setHovered(true)}
+        onPointerLeave={() => setHovered(false)}
+        onFocus={({ target }) => setFocused(target.matches(':focus-visible'))}
+        onBlur={() => setFocused(false)}
+        onKeyDown={moveFocus}
+      >
+        <table>
+          <thead>
+            <tr>
+              {COLUMNS.map((column) => (
+                <th key={column} scope="col" className={styles[column]}>
+                  {t(column)}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {rows.map((row) => (
+              <Row
+                key={row.request}
+                {...row}
+                isPicked={row.request === picked}
+                isTabStop={row === tabStop}
+                onPick={setPicked}
+              />
+            ))}
+          </tbody>
+        </table>
+      </div>
+    </>
+  )
+}
+
+const Row = memo(function Row({
+  isPicked,
+  isTabStop,
+  onPick,
+  ...row
+}: RemoteRequest & {
+  readonly isPicked: boolean
+  readonly isTabStop: boolean
+  readonly onPick: (request: number) => void
+}) {
+  const t = useT(serveTexts)
+  const session = useSession()
+  const { request, sentAt, client, member, command, state, error, doneAt } = row
+  const pick = (): void => {
+    onPick(request)
+    void playRequest(session, row)
+  }
+  const hasFailed = doneAt !== null && state !== 'ok' && state !== 'canceled'
+  return (
+    <tr aria-current={isPicked || undefined} onClick={pick}>
+      <td className={styles.time}>{formatClock(sentAt)}</td>
+      <td title={client}>{client}</td>
+      <td className={styles.member}>{member}</td>
+      <td>
+        <button type="button" tabIndex={isTabStop ? 0 : -1} title={command}>
+          {command}
+        </button>
+      </td>
+      <td data-failed={hasFailed || undefined} title={error ?? undefined}>
+        {error ?? t(state)}
+      </td>
+      <td className={styles.duration}>{doneAt !== null && formatElapsed(doneAt - sentAt)}</td>
+    </tr>
+  )
+})
+
+function formatElapsed(micros: SimMicros): string {
+  return micros < 999_500 ? `${Math.round(micros / 1000)} ms` : `${formatSeconds(micros, 1)} s`
+}
+
+function moveFocus(event: KeyboardEvent): void {
+  if (event.key !== 'ArrowDown' && event.key !== 'ArrowUp') return
+  event.preventDefault()
+  event.stopPropagation()
+  const row = (event.target as Element).closest('tr')
+  const next = event.key === 'ArrowDown' ? row?.nextElementSibling : row?.previousElementSibling
+  next?.querySelector('button')?.focus()
+}

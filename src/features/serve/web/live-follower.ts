@@ -1,0 +1,180 @@
+import { posAtEndOfInstant, type Pos, type SimMicros } from '../../../model/position.ts'
+import type { LiveRunExtension } from '../../../model/protocol/messages.ts'
+import { isPlayheadAdvancing } from '../../../web/session/machines/modes.ts'
+import type { Session } from '../../../web/session/session.ts'
+import type { PlaybackSpeed } from '../../../web/session/store/app-state.ts'
+import { useLiveStore } from './live-store.ts'
+import { RecentTraffic } from './recent-traffic.ts'
+
+const SECOND = 1_000_000
+const UPDATE_MILLIS = 50
+/** How far the playhead stays behind the inputs that have arrived, so that it never waits for the next batch. */
+const BUFFER_MICROS = 250_000
+/** A playhead that trails by less than this counts as live. */
+const LIVE_MICROS = 1.5 * SECOND
+/** A playhead that trails by more than this skips idle time. */
+const SKIP_MICROS = 0.8 * SECOND
+/** Slow motion is given up once it has fallen this far behind. */
+const MAX_LAG_MICROS = 25 * SECOND
+/** Slow motion begins this long before an episode. */
+const LEAD_IN_MICROS = 2000
+/** It also lasts this much real time longer, so that the result can be read. */
+const LINGER_MILLIS = 2000
+/** The simulated time that one frame batches under heavy traffic. */
+const HEAVY_GRAIN_MICROS = 50_000
+/** A move back by more than this is the user's. A change of view may also move the playhead back, to the last frame. */
+const REWIND_MICROS = 250_000
+/** Watching counts as activity this often, because the user is typing in another window. */
+const ACTIVITY_MILLIS = 30_000
+
+/**
+ * Keeps the playhead at the present of a live run, at 1×. While traffic is sparse, it leaves each episode to automatic
+ * pacing, and then skips idle time to catch up. It stops following when the user pauses, rewinds or chooses a speed.
+ */
+export class LiveFollower {
+  /** The run is known up to the end of this instant. */
+  until: SimMicros = 0
+  private now: SimMicros = 0
+  private readonly traffic = new RecentTraffic()
+  private isFollowing = false
+  /** The number of seeks that are running or queued. */
+  private seeks = 0
+  private lastSeek: Promise<unknown> = Promise.resolve()
+  private speed: PlaybackSpeed = 'auto'
+  private lastAt: SimMicros = 0
+  /** Earlier episodes were skipped on purpose. */
+  private since: SimMicros = 0
+  private lingersUntilMs = 0
+  private activeAtMs = 0
+  private isUpdating = false
+
+  constructor(private readonly session: Session) {
+    setInterval(() => this.update(), UPDATE_MILLIS)
+    // New frames may hold an episode, at which the playhead must stop before it moves again.
+    session.store.subscribe(({ run }, before) => run.segments !== before.run.segments && this.update())
+    session.modes.subscribe(() => this.update())
+  }
+
+  /** @param now The cluster's present, which is beyond the extension while the past is still arriving. */
+  extend({ inputs, until, hash }: LiveRunExtension, now: SimMicros): void {
+    this.session.live.extend({ kind: 'extend', inputs, until, hash })
+    this.traffic.add(inputs, until)
+    this.until = hash === null ? Math.max(this.until, (inputs.at(-1)?.pos.at ?? 0) - 1) : until
+    this.now = now
+  }
+
+  /** Goes to the present, or to the position of an action that has just been applied, and follows from there. */
+  goLive(action?: Pos): Promise<void> {
+    return this.seek(async () => {
+      const { session } = this
+      const target = (): Pos => action ?? posAtEndOfInstant(Math.max(0, this.now - BUFFER_MICROS))
+      if (!(await this.catchUp(() => target().at))) return
+      const pos = target().at <= this.until ? target() : posAtEndOfInstant(this.until)
+      session.live.setMinGrain(this.traffic.isHeavy(pos.at) ? HEAVY_GRAIN_MICROS : 0)
+      await session.live.reset(pos)
+      this.since = pos.at
+      this.lingersUntilMs = 0
+      this.isFollowing = true
+      this.setSpeed(1)
+      session.live.stopAt(pos.at)
+      session.play()
+    })
+  }
+
+  /** Stops following, and leaves playback to automatic pacing unless the user has chosen a speed. */
+  leave(): void {
+    if (!this.isFollowing) return
+    const { live, store } = this.session
+    this.isFollowing = false
+    live.stopAt(null)
+    live.setMinGrain(0)
+    if (store.getState().playback.speed === this.speed) this.setSpeed('auto')
+  }
+
+  /** Has the worker simulate up to a time that may be moving. Resolves to false if it fails. */
+  private async catchUp(target: () => SimMicros): Promise<boolean> {
+    const { session } = this
+    for (;;) {
+      const to = Math.min(target(), this.until)
+      const reach = await session.live.catchUp(to)
+      if (!reach.ok) {
+        if (reach.error.why === 'memory-full') session.showError(reach.error)
+        return false
+      }
+      const isOpen = useLiveStore.getState().connection === 'open'
+      if (reach.value >= to && ((to >= target() - BUFFER_MICROS && this.until >= target()) || !isOpen))
+        return true
+      if (target() - reach.value > MAX_LAG_MICROS || useLiveStore.getState().percent !== null)
+        useLiveStore.setState({ percent: Math.min(99, Math.floor((100 * reach.value) / target())) })
+      if (reach.value >= this.until) await new Promise((resolve) => setTimeout(resolve, UPDATE_MILLIS))
+    }
+  }
+
+  private seek(move: () => Promise<unknown>): Promise<void> {
+    this.seeks++
+    const moved = this.lastSeek.then(move).then(() => {
+      this.seeks--
+      this.lastAt = this.session.playhead()
+      useLiveStore.setState({ percent: null })
+      this.update()
+    })
+    this.lastSeek = moved
+    return moved
+  }
+
+  private update(): void {
+    const { session } = this
+    if (this.isUpdating || session.store.getState().status.kind !== 'ready') return
+    this.isUpdating = true
+    const at = session.playhead()
+    const { playback: mode } = session.modes.getSnapshot().value
+    const { speed } = session.store.getState().playback
+    const isPlaying = mode === 'playing' || mode === 'hidden'
+    if (this.seeks === 0) {
+      if (!isPlaying || speed !== this.speed || at < this.lastAt - REWIND_MICROS) this.leave()
+      this.lastAt = at
+      if (mode === 'playing' && at >= this.until && useLiveStore.getState().connection === 'ended')
+        session.pause()
+      else if (this.isFollowing) this.follow(at)
+      // Fast playback has reached the present.
+      else if (isPlaying && speed !== 'auto' && speed > 1 && this.until - at < BUFFER_MICROS)
+        void this.goLive()
+      const lag = this.now - at
+      const secondsBehind = this.isFollowing && lag < LIVE_MICROS ? 0 : Math.max(1, Math.round(lag / SECOND))
+      if (secondsBehind !== useLiveStore.getState().secondsBehind) useLiveStore.setState({ secondsBehind })
+    }
+    this.isUpdating = false
+  }
+
+  private follow(at: SimMicros): void {
+    const { session, traffic } = this
+    const { live, modes } = session
+    const nowMs = performance.now()
+    if (nowMs - this.activeAtMs > ACTIVITY_MILLIS) {
+      this.activeAtMs = nowMs
+      modes.send({ type: 'ACTIVITY' })
+    }
+    if (!isPlayheadAdvancing(modes.getSnapshot())) return
+    const { segments, simulatedTo } = session.store.getState().run
+    const lag = this.until - at
+    const isHeavy = traffic.isHeavy(at)
+    if (lag > (isHeavy ? LIVE_MICROS : MAX_LAG_MICROS)) return void this.goLive()
+    live.setMinGrain(isHeavy ? HEAVY_GRAIN_MICROS : 0)
+    if (!isHeavy && live.isCoarse()) return void this.seek(() => live.reset(posAtEndOfInstant(at)))
+
+    const span = traffic.findSlowSpan(segments, at, this.since)
+    const slowFrom = (span?.from ?? Infinity) - LEAD_IN_MICROS
+    if (at >= slowFrom) this.lingersUntilMs = nowMs + LINGER_MILLIS
+    const isSlow = nowMs < this.lingersUntilMs && !isHeavy
+    this.setSpeed(isSlow ? 'auto' : 1)
+    live.stopAt(isSlow || span === null ? null : slowFrom)
+    const skipTo = Math.min(slowFrom, simulatedTo, this.until - BUFFER_MICROS)
+    if (!isSlow && !isHeavy && lag > SKIP_MICROS && skipTo > at + BUFFER_MICROS)
+      void this.seek(() => session.seek(posAtEndOfInstant(skipTo)))
+  }
+
+  private setSpeed(speed: PlaybackSpeed): void {
+    this.speed = speed
+    if (this.session.store.getState().playback.speed !== speed) this.session.chooseSpeed(speed)
+  }
+}

@@ -1,0 +1,33 @@
+import { create } from 'zustand'
+
+import type { Recording } from '../../../model/recording/recording.ts'
+
+/** The part of a live session that components show. On the static site, it keeps its initial value. */
+export interface LiveState {
+  readonly connection: 'connecting' | 'open' | 'disconnected' | 'ended'
+  /** How far the page has replayed the past, or null if it is not doing so. */
+  readonly percent: number | null
+  /** Whole seconds by which the playhead trails the cluster, or 0 while it counts as live. */
+  readonly secondsBehind: number
+  readonly endpoints: string
+  readonly refusedCalls: number
+  readonly isTooLong: boolean
+  /** Null until the session is open. */
+  readonly controls: {
+    goLive(): void
+    /** Stops following the cluster, before the caller moves the playhead. */
+    leave(): void
+    /** Returns the session so far, or null if it is too long. */
+    record(): Recording | null
+  } | null
+}
+
+export const useLiveStore = create<LiveState>(() => ({
+  connection: 'connecting',
+  percent: null,
+  secondsBehind: 0,
+  endpoints: '',
+  refusedCalls: 0,
+  isTooLong: false,
+  controls: null,
+}))

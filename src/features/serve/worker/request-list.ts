@@ -1,0 +1,86 @@
+import { toPrintableText } from '../../../base/printable-text.ts'
+import { err, ok } from '../../../base/result.ts'
+import type { TraceEvent } from '../../../model/events/trace.ts'
+import { isRemoteClientName } from '../../../model/input/client-name.ts'
+import { formatRequestForDisplay, MAX_DISPLAYED_LENGTH } from '../../../model/input/command-text.ts'
+import type { SimMicros } from '../../../model/position.ts'
+import type { Recording } from '../../../model/recording/recording.ts'
+import { RecordingPlayer } from '../../../sim/cluster/player.ts'
+import type { QueryHandler } from '../../../worker/query-handler.ts'
+import type { RemoteRequest, RemoteRequestList } from '../model/remote-requests.ts'
+
+const MAX_REQUESTS = 200
+/** Simulation steps per query, which bounds how long it delays frames. */
+const STEPS_PER_QUERY = 3000
+const RETAINED_EVENTS = 16_384
+/** How far a recording without an `end` is followed beyond its last input, for that request's result. */
+const SETTLE_MICROS: SimMicros = 10_000_000
+
+/** Collects the requests on a replay of its own, because the displayed run may be paused far behind them. */
+class RemoteRequestCollector {
+  private readonly player: RecordingPlayer
+  private readonly requests = new Map<number, RemoteRequest>()
+  private total = 0
+  private traced = 0
+
+  constructor(recording: Recording) {
+    this.player = RecordingPlayer.start(recording)
+  }
+
+  /** Replays part of the way to the end of instant `until`, and returns the list so far. */
+  advance(until: SimMicros): RemoteRequestList {
+    const { player } = this
+    const { trace } = player.sim
+    const isComplete = (): boolean => (player.nextPos()?.at ?? Infinity) > until
+    for (let steps = 0; steps < STEPS_PER_QUERY && !isComplete(); steps++) player.step()
+    for (const event of trace.since(this.traced)) this.observe(event)
+    this.traced = trace.length
+    if (trace.length - trace.firstRetainedId > 2 * RETAINED_EVENTS)
+      trace.dropBefore(trace.length - RETAINED_EVENTS)
+    return { requests: [...this.requests.values()].reverse(), total: this.total, isComplete: isComplete() }
+  }
+
+  private observe(event: TraceEvent): void {
+    if (event.kind === 'client-sent' && isRemoteClientName(event.client)) {
+      const { request, at: sentAt, client, to: member, what } = event
+      const command = formatRequestForDisplay(what)
+      this.requests.set(request, {
+        request,
+        sentAt,
+        client,
+        member,
+        command,
+        state: 'waiting',
+        error: null,
+        doneAt: null,
+      })
+      const [oldest = 0] = this.requests.keys()
+      if (++this.total > MAX_REQUESTS) this.requests.delete(oldest)
+    } else if (event.kind === 'stream-response') this.update(event.request, { state: 'listening' })
+    else if (event.kind === 'client-done') {
+      const { request, at: doneAt, status, text } = event
+      const state = status === 'error' && text.endsWith('interrupted') ? 'canceled' : status
+      const error =
+        state === 'error'
+          ? toPrintableText(text, MAX_DISPLAYED_LENGTH).replace(/^.*(Error:|desc =|etcdserver:) /s, '')
+          : null
+      this.update(request, { state, doneAt, error })
+    }
+  }
+
+  private update(request: number, change: Partial<RemoteRequest>): void {
+    const known = this.requests.get(request)
+    if (known !== undefined) this.requests.set(request, { ...known, ...change })
+  }
+}
+
+const collectors = new WeakMap<Recording, RemoteRequestCollector>()
+
+export const handleRemoteRequests: QueryHandler<'remote-requests'> = (_query, run) => {
+  if (run === null) return err({ why: 'no-run' })
+  const { recording, live } = run
+  const collector = collectors.get(recording) ?? new RemoteRequestCollector(recording)
+  collectors.set(recording, collector)
+  const lastAt = recording.inputs.at(-1)?.pos.at ?? 0
+  return ok(collector.advance(live?.until ?? recording.end?.at ?? lastAt + SETTLE_MICROS))
+}
