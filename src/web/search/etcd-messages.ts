@@ -298,6 +298,7 @@ export const ETCD_MESSAGES = {
       'no such host',
       'no route to host',
       'transport is closing',
+      'error reading from server: EOF',
       'error reading server preface',
     ],
     story: null,

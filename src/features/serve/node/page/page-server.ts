@@ -47,6 +47,8 @@ export async function startPageServer(
 ): Promise<Result<PageServer>> {
   const token = randomBytes(TOKEN_BYTES).toString('hex')
   const stopped = new AbortController()
+  // Read now, because inputs can change the cluster's config.
+  const { seed, config } = cluster.sim
   const log = new InputLog(limits)
   const unsubscribe = cluster.subscribe({ onInput: (input) => log.append(input) })
   const pages = new Set<PageConnection>()
@@ -90,7 +92,6 @@ export async function startPageServer(
     if (pages.size >= MAX_PAGES) return socket.close(CLOSE_CODES.tooManyPages)
     if (log.isTooLong && from === 0) return socket.close(CLOSE_CODES.tooLong)
     const page = new PageConnection(socket, log, new PageActions(cluster, stopped.signal), status, from)
-    const { seed, config } = cluster.sim
     page.send({ kind: 'start', recording: { version: RECORDING_VERSION, seed, config, inputs: [] } })
     pages.add(page)
     socket.on('close', () => pages.delete(page))
