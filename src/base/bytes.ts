@@ -62,16 +62,20 @@ function encodeNonAscii(text: string): Uint8Array {
 
 /** Decodes UTF-8. Each invalid byte becomes U+FFFD. */
 export function decodeUtf8(bytes: Uint8Array): string {
-  return decode(bytes, () => '\uFFFD')
+  return decode(bytes, () => 0xfffd)
 }
 
 /** Decodes any bytes so that `encodeUtf8` restores them. Each invalid byte becomes a lone surrogate, which JSON preserves. */
 export function decodeUtf8Losslessly(bytes: Uint8Array): string {
-  return decode(bytes, (byte) => String.fromCharCode(ESCAPED_BYTE_BASE + byte))
+  return decode(bytes, (byte) => ESCAPED_BYTE_BASE + byte)
 }
 
-function decode(bytes: Uint8Array, replaceInvalid: (byte: number) => string): string {
+/** Code points are converted in chunks, because appending each one to a string takes 32 bytes of garbage. */
+const DECODE_CHUNK_LENGTH = 4096
+
+function decode(bytes: Uint8Array, replaceInvalid: (byte: number) => number): string {
   let out = ''
+  const codes: number[] = []
   let i = 0
   while (i < bytes.length) {
     const lead = bytes[i] as number
@@ -94,8 +98,9 @@ function decode(bytes: Uint8Array, replaceInvalid: (byte: number) => string): st
     }
     const minCode = size === 3 ? 0x800 : size === 4 ? 0x10000 : 0
     if (valid && (code < minCode || code > 0x10ffff || (code >= 0xd800 && code < 0xe000))) valid = false
-    out += valid ? String.fromCodePoint(code) : replaceInvalid(lead)
+    codes.push(valid ? code : replaceInvalid(lead))
+    if (codes.length === DECODE_CHUNK_LENGTH) out += String.fromCodePoint(...codes.splice(0))
     i += valid ? size : 1
   }
-  return out
+  return out + String.fromCodePoint(...codes)
 }
