@@ -87,7 +87,10 @@ export interface MinorVersionBehavior {
   readonly logs: 'plain' | 'json'
   /** Whether the CORRUPT alarm identifies the member whose data differs. */
   readonly identifiesCorruptMember: boolean
-  /** Whether the client library retries a request that timed out on the server without being proposed. */
+  /**
+   * Whether a request that timed out on the server without being proposed fails with `DeadlineExceeded`, which the client
+   * library retries, instead of `Unknown`.
+   */
   readonly retriesUnproposed: boolean
   /**
    * Whether metrics count a request that timed out before reaching a leader as `DeadlineExceeded`. Older releases use

@@ -25,8 +25,8 @@ export function hasServerTimeout({ verb }: ClientRequest): boolean {
 }
 
 /** Returns the error of a write that timed out before there was a leader to propose it to, so it cannot be applied. */
-export function unproposedTimeoutError({ countsDeadlines }: ReleaseBehavior): string {
-  return `rpc error: code = ${countsDeadlines ? 'DeadlineExceeded' : 'Unknown'} desc = context deadline exceeded`
+export function unproposedTimeoutError({ retriesUnproposed }: ReleaseBehavior): string {
+  return `rpc error: code = ${retriesUnproposed ? 'DeadlineExceeded' : 'Unknown'} desc = context deadline exceeded`
 }
 
 /** Returns the error of a request whose timeout expires now. For a proposal, it names the likely cause (`parseProposeCtxErr`). */
