@@ -114,6 +114,7 @@ export type GrpcCode =
   | 'ResourceExhausted'
   | 'OutOfRange'
   | 'Unimplemented'
+  | 'Internal'
   | 'Unavailable'
   | 'DataLoss'
   | 'PermissionDenied'
@@ -135,7 +136,7 @@ const CODES: readonly (readonly [GrpcCode, RegExp])[] = [
   ],
   [
     'InvalidArgument',
-    /not provided|is provided|key not found|too many operations|duplicate key|too large|URLs are invalid|downgrade target|name is empty|authentication failed|auth management|auth store is old/,
+    /not provided|is provided|key not found|too many operations|duplicate key|sort option|not given|too large|URLs are invalid|downgrade target|name is empty|authentication failed|auth management|auth store is old/,
   ],
 ]
 

@@ -1,6 +1,7 @@
-import type { DowngradeAction } from '../../../../model/input/client-request.ts'
-import type { ApiResponse } from '../../../../model/pb/rpcpb.ts'
+import type { ClientRequest, DowngradeAction } from '../../../../model/input/client-request.ts'
+import type { ApiResponse, MembersResponse } from '../../../../model/pb/rpcpb.ts'
 import { nextMemberName } from '../../../../model/recording/default-members.ts'
+import { LOOPBACK_HOST } from '../loopback.ts'
 import type { IdMessage } from './lease-service.ts'
 import { unaryMethod, type MemberCall, type RpcMethod } from './member-call.ts'
 import { notSimulatedError } from './rpc-error.ts'
@@ -24,26 +25,18 @@ export const CLUSTER_SERVICE: Readonly<Record<string, RpcMethod>> = {
       name: nextMemberName(cluster.sim.members.map(({ name }) => name)),
       ...message,
     }),
+    withServedUrls,
   ),
-  MemberRemove: unaryMethod(['Id', 'MembersResponse'], ({ id }: IdMessage) => ({
-    verb: 'member-remove',
-    id,
+  MemberRemove: membershipMethod('Id', ({ id }: IdMessage) => ({ verb: 'member-remove', id })),
+  MemberUpdate: membershipMethod('MemberUpdate', (message: IdMessage & { peerURLs: string[] }) => ({
+    verb: 'member-update',
+    ...message,
   })),
-  MemberUpdate: unaryMethod(
-    ['MemberUpdate', 'MembersResponse'],
-    (message: IdMessage & { peerURLs: string[] }) => ({ verb: 'member-update', ...message }),
-  ),
-  MemberList: unaryMethod(
-    ['MemberList', 'MembersResponse'],
-    ({ linearizable }: { linearizable: boolean }) => ({
-      verb: 'member-list',
-      ...(linearizable && { linearizable }),
-    }),
-  ),
-  MemberPromote: unaryMethod(['Id', 'MembersResponse'], ({ id }: IdMessage) => ({
-    verb: 'member-promote',
-    id,
+  MemberList: membershipMethod('MemberList', ({ linearizable }: { linearizable: boolean }) => ({
+    verb: 'member-list',
+    ...(linearizable && { linearizable }),
   })),
+  MemberPromote: membershipMethod('Id', ({ id }: IdMessage) => ({ verb: 'member-promote', id })),
 }
 
 export const MAINTENANCE_SERVICE: Readonly<Record<string, RpcMethod>> = {
@@ -67,6 +60,24 @@ export const MAINTENANCE_SERVICE: Readonly<Record<string, RpcMethod>> = {
     ['Downgrade', 'DowngradeResponse'],
     (message: { action: DowngradeAction; version: string }) => ({ verb: 'downgrade', ...message }),
   ),
+}
+
+function membershipMethod<Message>(
+  request: string,
+  toRequest: (message: Message) => ClientRequest,
+): RpcMethod {
+  return unaryMethod([request, 'MembersResponse'], toRequest, withServedUrls)
+}
+
+/** Lists each started member with the port that serves it, so that no client dials a simulated address such as 10.0.0.4. */
+function withServedUrls(response: MembersResponse, { cluster, caller }: MemberCall): MembersResponse {
+  const members = response.members.map((member) => {
+    const machine = cluster.sim.members.find(({ id }) => id === member.id)
+    const port = machine && caller.ports.get(machine.name)
+    if (port === undefined || member.clientURLs.length === 0) return member
+    return { ...member, clientURLs: [`http://${LOOPBACK_HOST}:${port}`] }
+  })
+  return { ...response, members }
 }
 
 /** Sends the db file in chunks, and then its hash in a message of its own. */

@@ -17,7 +17,8 @@ import { ResponseBacklog, RpcStream } from './rpc-stream.ts'
 import { WATCH_SERVICE } from './watch-service.ts'
 import { wireCodec } from './wire-codec.ts'
 
-const SERVICES = {
+/** The methods of each service, by its full name. */
+export const GRPC_SERVICES = {
   'etcdserverpb.KV': KV_SERVICE,
   'etcdserverpb.Watch': WATCH_SERVICE,
   'etcdserverpb.Lease': LEASE_SERVICE,
@@ -53,16 +54,19 @@ export class GrpcServerFactory {
   private readonly backlog = new ResponseBacklog()
   private callCount = 0
 
-  constructor(private readonly cluster: LiveCluster) {}
+  constructor(
+    private readonly cluster: LiveCluster,
+    private readonly ports: Caller['ports'],
+  ) {}
 
   /** Returns a server, without a port, for the process that `member` runs now. */
   create(member: Name, hasMemberExited: () => boolean): Server {
     const server = new Server(SERVER_OPTIONS)
-    for (const [service, methods] of Object.entries(SERVICES)) {
+    for (const [service, methods] of Object.entries(GRPC_SERVICES)) {
       for (const [name, method] of Object.entries(methods)) {
         const codecs = { request: wireCodec(method.messages[0]), response: wireCodec(method.messages[1]) }
         const handle = (grpc: ServerDuplexStream<Buffer, Buffer>): void => {
-          const caller = { member, hasMemberExited, ...this.identify(grpc.metadata) }
+          const caller = { member, hasMemberExited, ports: this.ports, ...this.identify(grpc.metadata) }
           const call = new MemberCall(this.cluster, caller, new RpcStream(grpc, codecs, this.backlog))
           serveCall(call, service, name, method).catch((error: unknown) =>
             call.stream.fail(error instanceof RpcError ? error : new RpcError('Internal', String(error))),
@@ -74,7 +78,7 @@ export class GrpcServerFactory {
     return server
   }
 
-  private identify(metadata: Metadata): Omit<Caller, 'member' | 'hasMemberExited'> {
+  private identify(metadata: Metadata): Omit<Caller, 'member' | 'hasMemberExited' | 'ports'> {
     const read = (key: string): string | undefined => metadata.get(key)[0]?.toString()
     return {
       client: this.names.nameFor(read('user-agent') ?? ''),

@@ -3,10 +3,13 @@ import { errorResponse, type ServerResponse } from '../../../../etcd/server/serv
 import type { ClientRequest } from '../../../../model/input/client-request.ts'
 import { CLIENT_REQUEST_SCHEMA } from '../../../../model/input/request-parse.ts'
 import { validateWithSchema } from '../../../../model/input/schema.ts'
+import type { Name } from '../../../../model/name.ts'
 import type { ApiResponse } from '../../../../model/pb/rpcpb.ts'
 import type { LiveCluster, RemoteCall } from '../live-cluster.ts'
 import { RpcError } from './rpc-error.ts'
 import type { RpcStream } from './rpc-stream.ts'
+
+const CANCELED = 'rpc error: code = Canceled desc = context canceled'
 
 /** One method of a gRPC service. */
 export interface RpcMethod {
@@ -25,6 +28,8 @@ export interface Caller extends Omit<RemoteCall, 'request'> {
   readonly number: number
   /** Returns whether the process that accepted the connection has exited. */
   readonly hasMemberExited: () => boolean
+  /** The port of each member that has had one. */
+  readonly ports: ReadonlyMap<Name, number>
 }
 
 /** A gRPC call and the requests that it makes of the simulated member. They are canceled when the call closes. */
@@ -90,19 +95,17 @@ export class MemberCall {
   }
 }
 
-const CANCELED = 'rpc error: code = Canceled desc = context canceled'
-
 /** Defines a unary method that is one request to the engine, whose response has the fields of the response message. */
 export function unaryMethod<Message, Response extends ApiResponse = ApiResponse>(
   messages: RpcMethod['messages'],
   toRequest: (message: Message, call: MemberCall) => ClientRequest,
-  toMessage: (response: Response) => object = (response) => response,
+  toMessage: (response: Response, call: MemberCall) => object = (response) => response,
 ): RpcMethod {
   return {
     messages,
     async serve(call) {
       const request = toRequest(await call.message<Message>(), call)
-      call.stream.send(toMessage(await call.request<Response>(request)))
+      call.stream.send(toMessage(await call.request<Response>(request), call))
     },
   }
 }

@@ -14,10 +14,11 @@ export function openMemberPorts(
   cluster: LiveCluster,
   notify: (sentence: string) => void,
 ): { close(): Promise<void> } {
-  const servers = new GrpcServerFactory(cluster)
   const processes = new Map<Name, ProcessPort>()
   /** The port that each member last listened on, or was given at the start. */
   const ports = new Map<Name, number>()
+  const servers = new GrpcServerFactory(cluster, ports)
+  let isClosed = false
 
   /** Listens for as long as the process lives. A member that does not advertise a usable port gets the next free one. */
   async function listen(member: Name, process: ProcessPort): Promise<void> {
@@ -52,7 +53,6 @@ export function openMemberPorts(
     }
   }
 
-  let isClosed = false
   for (const { name } of cluster.sim.members) {
     const port = advertisedPort(cluster, name)
     if (port !== undefined) ports.set(name, port)

@@ -1,23 +1,10 @@
 import { status } from '@grpc/grpc-js'
 
-type CodeName =
-  | 'Canceled'
-  | 'Unknown'
-  | 'InvalidArgument'
-  | 'DeadlineExceeded'
-  | 'NotFound'
-  | 'PermissionDenied'
-  | 'ResourceExhausted'
-  | 'FailedPrecondition'
-  | 'OutOfRange'
-  | 'Unimplemented'
-  | 'Internal'
-  | 'Unavailable'
-  | 'DataLoss'
-  | 'Unauthenticated'
+import { errorToGrpcCode, type GrpcCode } from '../../../../model/metrics/grpc.ts'
 
 /** gRPC's status codes by their names in Go. */
-const STATUS_CODES: Readonly<Record<CodeName, status>> = {
+const STATUS_CODES: Readonly<Record<GrpcCode, status>> = {
+  OK: status.OK,
   Canceled: status.CANCELLED,
   Unknown: status.UNKNOWN,
   InvalidArgument: status.INVALID_ARGUMENT,
@@ -34,36 +21,18 @@ const STATUS_CODES: Readonly<Record<CodeName, status>> = {
   Unauthenticated: status.UNAUTHENTICATED,
 }
 
-/** The codes of etcd's errors (`rpctypes`), by how their texts end. All others are `FailedPrecondition`. */
-const ETCD_ERROR_CODES: readonly (readonly [CodeName, RegExp])[] = [
-  ['InvalidArgument', /(provided|key not found|in txn request|sort option|URLs are invalid|is too large)$/],
-  ['InvalidArgument', /(name is empty|or password|not given|auth management|store is old)$/],
-  ['InvalidArgument', /downgrade target version( format)?$/],
-  ['OutOfRange', /(has been compacted|future revision|lease TTL)$/],
-  ['ResourceExhausted', /(space exceeded|too many requests)$/],
-  ['NotFound', /(lease|member) not found$/],
-  ['PermissionDenied', /permission denied$/],
-  ['Unauthenticated', /invalid auth token$/],
-  ['Unavailable', /(no leader|leader changed|server stopped|request timed out.*|unhealthy cluster)$/],
-  ['DataLoss', /corrupt cluster$/],
-]
-
 /** The status with which a gRPC call fails. */
 export class RpcError extends Error {
   readonly code: status
 
-  constructor(code: CodeName, message: string) {
+  constructor(code: GrpcCode, message: string) {
     super(message)
     this.code = STATUS_CODES[code]
   }
 
   /** Converts an error of the engine, which is worded as etcd's Go client reports it. */
   static fromEngine(text: string): RpcError {
-    const [, code, description] = /^rpc error: code = (\w+) desc = (.*)$/s.exec(text) ?? []
-    if (description !== undefined) return new RpcError(code as CodeName, description)
-    if (!text.startsWith('etcdserver: ')) return new RpcError('Unknown', text)
-    const known = ETCD_ERROR_CODES.find(([, ending]) => ending.test(text))
-    return new RpcError(known?.[0] ?? 'FailedPrecondition', text)
+    return new RpcError(errorToGrpcCode(text), text.replace(/^rpc error: code = \w+ desc = /, ''))
   }
 }
 
