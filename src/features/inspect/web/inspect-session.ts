@@ -1,8 +1,8 @@
-import { RECORDING_LIMITS } from '../../../model/recording/recording-limits.ts'
 import { createStore } from 'zustand/vanilla'
 
 import { err, ok, type Result } from '../../../base/result.ts'
 import { NO_ETCD_FILES } from '../../../model/data-dirs/data-dirs.ts'
+import { RECORDING_LIMITS } from '../../../model/recording/recording-limits.ts'
 import { ONLY_TEXT_FILES } from '../model/filter-etcd-files.ts'
 import type { Session } from '../../../web/session/session.ts'
 import type {
