@@ -11,7 +11,9 @@ import { isUserAction } from '../model/events/user-action.ts'
 import type { SeekableRun } from './seekable-run.ts'
 import { violationsToTraceEvents } from './views/violation-events.ts'
 import { buildEndedFlightView, buildActiveFlightView } from './views/flight.ts'
-import { isEmptyWorldPatch, diffWorlds, buildWorldFromSim } from './views/world.ts'
+import { abridgeEvent } from './views/abridge.ts'
+import { diffWorlds } from './views/world-patch.ts'
+import { buildWorldFromSim } from './views/world.ts'
 import { reuseIfEqual } from './views/reuse-if-equal.ts'
 import type { StorageStep } from '../model/protocol/view/storage.ts'
 import type { StorageRecorder } from './views/storage-steps.ts'
@@ -55,7 +57,7 @@ export class SimFrameBuilder {
     this.world = world
     this.writtenPos = run.sim.pos
     this.traced = run.sim.trace.length
-    this.markers = run.history.markers.length
+    this.markers = run.history.markerCount
     this.entries = run.history.entries.count
     this.segments = run.closedSegments
     for (const flight of run.sim.flights.values()) this.live.set(flight.id, buildActiveFlightView(flight))
@@ -80,10 +82,12 @@ export class SimFrameBuilder {
     const events =
       grain > 0
         ? happened.filter(isInEventLog).slice(-MAX_BATCHED_EVENTS)
-        : happened.filter(({ kind }) => kind !== 'log-line')
+        : happened.filter(
+            (event) => event.kind !== 'log-line' && (event.kind !== 'input' || isUserAction(event)),
+          )
     this.trackFlights(sim, happened, grain > 0 ? (events[0]?.id ?? 0) : null)
     for (const event of happened) {
-      if (belongsInEventLog(event)) this.eventLog.push(event)
+      if (belongsInEventLog(event)) this.eventLog.push(abridgeEvent(event))
       else if (event.kind === 'appended') this.replayedEntries.push(...run.history.entries.evictedFrom(event))
     }
     const touched = this.touchedBy(sim, happened)
@@ -92,14 +96,14 @@ export class SimFrameBuilder {
     const violations = this.newViolationEvents(sim, happened)
     const step = this.storage?.observe(sim, happened) ?? null
     if (step !== null) this.storageSteps.push(step)
-    if (step === null && events.length === 0 && violations.length === 0 && isEmptyWorldPatch(patch)) return
+    if (step === null && events.length === 0 && violations.length === 0 && world === this.world) return
     this.world = world
     this.frames.push({
       pos: sim.pos,
       hash: sim.hash(),
       eventCount: sim.trace.length,
       patch,
-      events: [...events, ...violations],
+      events: [...events.map(abridgeEvent), ...violations],
     })
   }
 
@@ -108,15 +112,26 @@ export class SimFrameBuilder {
     const { history } = this.run
     const segments = this.run.segmentsFor(this.storage?.opened ?? null, this.segments)
     const open = reuseIfEqual(this.openSegment, segments.at(-1))
+    const [first, ...later] = segments.length === 1 && open === this.openSegment ? [] : segments
+    const unchanged = {
+      episodes: countCommonPrefix(this.openSegment?.episodes, first?.episodes),
+      keyEvents: countCommonPrefix(this.openSegment?.keyEvents, first?.keyEvents),
+    }
+    const changed = first && {
+      ...first,
+      episodes: first.episodes.slice(unchanged.episodes),
+      keyEvents: first.keyEvents.slice(unchanged.keyEvents),
+    }
     const report: SimFrameBatch = {
       kind: 'frames',
       epoch: this.epoch,
       frames: this.frames,
       flights: [...this.flights.values()],
       entries: [...this.replayedEntries, ...history.entries.since(this.entries)],
-      markers: history.markers.slice(this.markers),
+      markers: history.markersSince(this.markers),
       eventLog: this.eventLog,
-      segments: segments.length === 1 && open === this.openSegment ? [] : segments,
+      segments: changed === undefined ? [] : [changed, ...later],
+      unchanged,
       storage: this.storageSteps,
       simulatedTo,
       earliestAt: this.run.earliestAt,
@@ -128,7 +143,7 @@ export class SimFrameBuilder {
     this.openSegment = open
     this.eventLog = []
     this.flights.clear()
-    this.markers = Math.max(this.markers, history.markers.length)
+    this.markers = Math.max(this.markers, history.markerCount)
     this.entries = Math.max(this.entries, history.entries.count)
     this.segments += segments.length - 1
     return report
@@ -188,4 +203,11 @@ export class SimFrameBuilder {
       ),
     )
   }
+}
+
+function countCommonPrefix<T>(before: readonly T[] = [], after: readonly T[] = []): number {
+  const index = after.findIndex(
+    (item, i) => i >= before.length || reuseIfEqual(before[i], item) !== before[i],
+  )
+  return index < 0 ? after.length : index
 }

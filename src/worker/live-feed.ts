@@ -1,9 +1,13 @@
 import { assert } from '../base/assert.ts'
+import type { Input } from '../model/input/input.ts'
 import { isRemoteTraffic } from '../model/input/remote-traffic.ts'
 import { comparePos, START_POS, type Pos, type SimMicros } from '../model/position.ts'
 import type { LiveRunExtension } from '../model/protocol/messages.ts'
 import type { RecordedInput, Recording } from '../model/recording/recording.ts'
 import type { Simulation } from '../sim/cluster/simulation.ts'
+
+/** Approximate heap bytes of an input besides its JSON text. */
+const INPUT_BYTES = 200
 
 /** The part of a live run that has arrived: its inputs, and the trace hashes that its replay has yet to match. */
 export class LiveFeed {
@@ -11,6 +15,8 @@ export class LiveFeed {
   until: SimMicros = 0
   /** Unlike other recordings, this one changes in place, so that players see new inputs without a fork. */
   readonly recording: Recording
+  /** The estimated size of the inputs that have been replayed and not yet forgotten. */
+  replayedBytes = 0
   private readonly inputs: RecordedInput[] = []
   private readonly actions: RecordedInput[] = []
   private hashes: { readonly at: SimMicros; readonly hash: string }[] = []
@@ -45,6 +51,15 @@ export class LiveFeed {
     this.verified = 0
   }
 
+  countReplayed(input: Input): void {
+    this.replayedBytes += estimateBytes(input)
+  }
+
+  /** Drops the first `count` inputs, which must have been replayed. */
+  forget(count: number): void {
+    for (const { input } of this.inputs.splice(0, count)) this.replayedBytes -= estimateBytes(input)
+  }
+
   private append(inputs: readonly RecordedInput[]): void {
     for (const recorded of inputs) {
       const isInOrder = comparePos(recorded.pos, this.inputs.at(-1)?.pos ?? START_POS) >= 0
@@ -53,4 +68,8 @@ export class LiveFeed {
       if (!isRemoteTraffic(recorded.input)) this.actions.push(recorded)
     }
   }
+}
+
+function estimateBytes(input: Input): number {
+  return INPUT_BYTES + JSON.stringify(input).length
 }

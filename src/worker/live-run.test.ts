@@ -1,10 +1,12 @@
 import { expect, test } from 'vitest'
 
+import { SMALL } from '../../tests/support/evicting-run.ts'
 import { inputAt, liveExtensions, remoteSession, steadyPuts } from '../../tests/support/remote-session.ts'
 import { startSyncWorker } from '../../tests/support/sync-worker.ts'
 import { posAtEndOfInstant, START_POS, type Pos } from '../model/position.ts'
 import type { WorkerRequest } from '../model/protocol/messages.ts'
-import type { RunLimits } from './seekable-run.ts'
+import { LiveFeed } from './live-feed.ts'
+import { SeekableRun, type RunLimits } from './seekable-run.ts'
 
 const SECOND = 1_000_000
 const at = (seconds: number): Pos => posAtEndOfInstant(seconds * SECOND)
@@ -88,3 +90,30 @@ test('a reloaded page catches up in slices, from inputs that arrive in batches',
   expect(progress.length).toBeGreaterThan(1)
   expect(seek(at(60)).hash).toBe(whole.hash)
 })
+
+test.each([{ liveMicros: 40 * SECOND }, { liveInputBytes: 400_000 }])(
+  'a live run forgets its start at %o',
+  (limit) => {
+    const long = remoteSession(steadyPuts(150, 20))
+    const live = new LiveFeed({ ...long, inputs: [] })
+    const run = new SeekableRun(live.recording, [], true, { ...SMALL, ...limit }, live)
+    const hashes = new Map<number, string | null>()
+    for (const extension of liveExtensions(long, 150 * SECOND, SECOND)) {
+      live.extend(extension)
+      run.moveTo(posAtEndOfInstant(extension.until))
+      hashes.set(extension.until, extension.hash)
+    }
+    expect(run.earliestAt).toBeGreaterThan(30 * SECOND)
+    for (const kept of [run.recording.inputs.length, run.history.requestTimes.size])
+      expect(kept).toBeLessThan(0.8 * long.inputs.length)
+    run.moveTo(START_POS)
+    expect(run.sim.pos.at).toBe(run.earliestAt)
+    const early = Math.ceil(run.earliestAt / SECOND)
+    for (const seconds of [early, 150]) {
+      run.moveTo(at(seconds))
+      expect(run.sim.hash()).toBe(hashes.get(seconds * SECOND))
+    }
+    const whole = new SeekableRun(long, [])
+    expect(run.metrics.at(at(early)).taken).toEqual(whole.metrics.at(at(early)).taken)
+  },
+)

@@ -8,6 +8,7 @@ import { defaultClusterConfig } from '../model/recording/config.ts'
 import type { Input } from '../model/input/input.ts'
 import { posAtEndOfInstant } from '../model/position.ts'
 import { RECORDING_VERSION, type Recording } from '../model/recording/recording.ts'
+import { patchWorld } from '../web/session/store/patch-world.ts'
 import { UndoHistory } from './undo-history.ts'
 import { SeekableRun } from './seekable-run.ts'
 import { SimFrameBuilder } from './frame-writer.ts'
@@ -24,6 +25,8 @@ const LEARNER = {
 } as const
 
 let frames: SimFrameBatch
+/** Every member's view after each frame. */
+let members: readonly MemberView[]
 let flights: readonly Flight[]
 
 beforeAll(() => {
@@ -65,6 +68,8 @@ beforeAll(() => {
   const writer = new SimFrameBuilder(1, run, reset.world)
   run.advance(posAtEndOfInstant(16_000_000), (sim) => writer.writeChanges(sim, 0))
   frames = writer.flush(16_000_000)
+  let { world } = reset
+  members = frames.frames.flatMap(({ patch }) => (world = patchWorld(world, patch)).members)
   flights = frames.flights
 })
 
@@ -85,7 +90,7 @@ function firstLeader(): { names: readonly string[]; id: (name: string) => string
 }
 
 function views(name: string): readonly MemberView[] {
-  return frames.frames.flatMap(({ patch }) => (patch.members ?? []).filter((member) => member.name === name))
+  return members.filter((member) => member.name === name)
 }
 
 it('an added learner appears before it is started, and then runs', () => {
@@ -94,8 +99,7 @@ it('an added learner appears before it is started, and then runs', () => {
 })
 
 it('the leader probes a new learner first and then replicates to it', () => {
-  const states = frames.frames
-    .flatMap(({ patch }) => patch.members ?? [])
+  const states = members
     .flatMap(({ progress }) => progress?.filter(({ peer }) => peer === 'n4') ?? [])
     .map(({ state }) => state)
   expect(states[0]).toBe('StateProbe')
@@ -117,9 +121,7 @@ it('a leadership transfer sends one MsgTimeoutNow', () => {
 })
 
 it('a removed member is no longer a voter, whether or not it is running', () => {
-  const gone = frames.frames
-    .flatMap(({ patch }) => patch.members ?? [])
-    .filter(({ isVoter, isLearner }) => !isVoter && !isLearner)
+  const gone = members.filter(({ isVoter, isLearner }) => !isVoter && !isLearner)
   expect(new Set(gone.map(({ status }) => status))).toEqual(new Set(['running', 'down']))
 })
 

@@ -6,6 +6,7 @@ import type { UndoHistory } from './undo-history.ts'
 import type { SeekableRun } from './seekable-run.ts'
 import { violationsToTraceEvents } from './views/violation-events.ts'
 import { belongsInEventLog, trimEventLog } from '../model/protocol/view/event-log.ts'
+import { abridgeEvent } from './views/abridge.ts'
 import { buildRecentFlightViews } from './views/flight.ts'
 import { buildWorldFromSim } from './views/world.ts'
 import type { StorageRecorder } from './views/storage-steps.ts'
@@ -38,9 +39,9 @@ export function buildRunResetMessage(
     world: buildWorldFromSim(sim, run.analysisAt(sim.pos)),
     flights: buildRecentFlightViews(sim),
     entries: history.entries.listFor(sim),
-    recent: recentOf(run),
+    recent: recentOf(run).map(abridgeEvent),
     markers: [...history.markers],
-    eventLog: trimEventLog(sim.trace.filter(belongsInEventLog)),
+    eventLog: trimEventLog(sim.trace.filter(belongsInEventLog)).map(abridgeEvent),
     segments: run.segmentsFor(storage?.opened ?? null),
     storage: storage?.recent ?? [],
   }

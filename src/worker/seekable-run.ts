@@ -36,11 +36,16 @@ const MAX_CHECKPOINTS = 12
 const MEMORY_CHECK_EVENTS = 4096
 /** The bytes that the whole-run indexes of `RunHistory` hold per revision. */
 const HISTORY_BYTES_PER_REVISION = 150
+/** The part of its length that a live run forgets at once. */
+const FORGOTTEN_FRACTION = 1 / 4
 
 /** The memory limits of a run (docs/decisions/bounded-memory.md). */
 export interface RunLimits extends TraceRetention {
   /** The estimated size of the cluster's own data at which the run ends. */
   readonly clusterBytes: number
+  /** A live run forgets its oldest part once it is longer than this, or its inputs are larger than `liveInputBytes`. */
+  readonly liveMicros: SimMicros
+  readonly liveInputBytes: number
 }
 
 export const RUN_LIMITS: RunLimits = {
@@ -48,6 +53,8 @@ export const RUN_LIMITS: RunLimits = {
   history: 15 * SECOND,
   keyframeBytes: 150_000_000,
   clusterBytes: 500_000_000,
+  liveMicros: 3600 * SECOND,
+  liveInputBytes: 100_000_000,
 }
 
 export interface FoundViolation {
@@ -74,8 +81,8 @@ export class SeekableRun {
   private analyzer: RunAnalyzer
   private closed: PacingSegment[] = []
   private found: FoundViolation[] = []
-  /** Views of the first n violations, indexed by n, so that worlds with the same count share one array. */
-  private prefixes: (readonly InvariantViolationView[])[] = [[]]
+  /** The last result of `violationsAt`, so that consecutive worlds with the same violations share one array. */
+  private shown: readonly InvariantViolationView[] = []
   private checkpoints: RunAnalyzer[]
   /** Write outcomes simulated beyond `reach`, to find out how pending writes end. */
   private ahead: { readonly until: SimMicros; readonly outcomes: WriteOutcomeIndex } | null = null
@@ -103,7 +110,6 @@ export class SeekableRun {
     this.analyzer = RunAnalyzer.start(this.recording, invariants)
     this.checkpoints = [this.analyzer.clone()]
     this.found = []
-    this.prefixes = [[]]
     RecordingPlayer.start(this.recording, this.limits).runTo(pos, (sim) => this.checkInvariants(sim))
   }
 
@@ -203,7 +209,9 @@ export class SeekableRun {
   private violationsAt(pos: Pos): readonly InvariantViolationView[] {
     let count = this.found.length
     while (count > 0 && comparePos((this.found[count - 1] as FoundViolation).pos, pos) > 0) count--
-    return this.prefixes[count] ?? []
+    if (count !== this.shown.length || this.shown.at(-1) !== this.found[count - 1]?.view)
+      this.shown = this.found.slice(0, count).map(({ view }) => view)
+    return this.shown
   }
 
   /** Plays forward to `pos`, calling `each` after every step. */
@@ -234,6 +242,7 @@ export class SeekableRun {
     }
     player.runTo(target)
     this.live?.verify(this.sim, Math.min(player.nextPos()?.at ?? Infinity, target.at + 1))
+    if (this.live !== null) this.forgetDistantPast(this.live)
   }
 
   /**
@@ -310,7 +319,10 @@ export class SeekableRun {
   private observeStep(sim: Simulation): void {
     if (comparePos(sim.pos, this.analyzer.pos) <= 0) return
     const { traced } = this.analyzer
-    for (const event of sim.trace.since(traced)) this.history.observe(event, sim)
+    for (const event of sim.trace.since(traced)) {
+      this.history.observe(event, sim)
+      if (event.kind === 'input') this.live?.countReplayed(event.input)
+    }
     this.checkInvariants(sim)
     const hasCrossed = (interval: number): boolean =>
       Math.floor(sim.trace.length / interval) > Math.floor(traced / interval)
@@ -320,7 +332,8 @@ export class SeekableRun {
       this.queryPlayer = null
     }
     if (hasCrossed(MEMORY_CHECK_EVENTS)) {
-      const bytes = estimateMemoryBytes(sim) + this.history.revisions.length * HISTORY_BYTES_PER_REVISION
+      const indexed = this.live === null ? this.history.revisions.length : 0
+      const bytes = estimateMemoryBytes(sim) + indexed * HISTORY_BYTES_PER_REVISION
       if (bytes >= this.limits.clusterBytes) this.memoryFullAt ??= sim.pos.at
     }
   }
@@ -330,7 +343,6 @@ export class SeekableRun {
       const { invariant, members, detail } = violation
       const view: InvariantViolationView = { invariant, at: sim.pos.at, members, detail }
       this.found.push({ pos: sim.pos, traced: sim.trace.length, violation, view })
-      this.prefixes.push(this.found.map((found) => found.view))
       this.history.addViolation(view, sim.trace.length - 1, sim.pos.seq)
     }
     if (sim.pos.at - (this.checkpoints.at(-1) as RunAnalyzer).pos.at >= CHECKPOINT_EVERY) this.checkpoint()
@@ -361,6 +373,22 @@ export class SeekableRun {
     this.closed.push(buildPacingSegment(episodes, from, to))
   }
 
+  /** Drops the oldest inputs, keyframes and history of a live run that is over its limits, but never the current position. */
+  private forgetDistantPast(live: LiveFeed): void {
+    const { liveMicros, liveInputBytes, history } = this.limits
+    const length = this.reach.at - this.earliestAt
+    if (length <= liveMicros && live.replayedBytes <= liveInputBytes) return
+    const cut = Math.min(this.earliestAt + length * FORGOTTEN_FRACTION, this.sim.pos.at)
+    // Metrics can resume only from one of their checkpoints.
+    const earliest = this.metrics.forgetBefore({ at: cut, seq: 0 })
+    if (earliest === null || earliest.at <= this.earliestAt) return
+    const start = this.player.forgetBefore({ at: earliest.at - history, seq: 0 })
+    live.forget(start.inputsDone)
+    this.history.forgetBefore(start.sim)
+    this.earliestAt = earliest.at
+    this.queryPlayer = null
+  }
+
   private forgetAfter(pos: Pos): void {
     while (
       (this.checkpoints.at(-1) as RunAnalyzer).pos.at > 0 &&
@@ -374,6 +402,5 @@ export class SeekableRun {
     if (last.pos.at < (this.memoryFullAt ?? 0)) this.memoryFullAt = null
     this.closed = this.closed.filter(({ to }) => to !== null && comparePos(to, last.pos) < 0)
     this.found = this.found.filter((found) => comparePos(found.pos, last.pos) <= 0)
-    this.prefixes.length = this.found.length + 1
   }
 }

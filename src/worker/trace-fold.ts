@@ -66,6 +66,14 @@ export class TraceFold<State extends TraceAccumulator<State>> {
     return state
   }
 
+  /** Drops the checkpoints before the last one at or before `pos`. Returns its position, or null if there is none. */
+  forgetBefore(pos: Pos): Pos | null {
+    const index = this.checkpoints.findLastIndex((one) => comparePos(one.pos, pos) <= 0)
+    if (index < 0) return null
+    this.checkpoints = this.checkpoints.slice(index)
+    return this.checkpoints[0]?.pos ?? null
+  }
+
   /** Switches to another recording, keeping the checkpoints from before the two diverge. */
   private adopt(recording: Recording): void {
     const fork = recording === this.recording ? null : findRecordingDivergence(this.recording, recording)

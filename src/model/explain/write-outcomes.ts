@@ -12,7 +12,8 @@ const NOTHING_COMMITTED: CommittedLogView = { last: 0, runs: [], lost: [] }
  * which it looks. Invariant: every list is sorted by trace ID, so forking a run only needs a truncation.
  */
 export class WriteOutcomeIndex {
-  private writes: (TermAndIndex & { readonly id: number; readonly request: number })[] = []
+  /** The entries that leaders appended for each request. */
+  private writes = new Map<number, readonly (TermAndIndex & { readonly id: number })[]>()
   private commits: (CommittedLogView & { readonly id: number })[] = []
   private revisions: Pick<TraceEventOf<'applied'>, 'id' | 'at' | 'index' | 'term' | 'revision'>[] = []
   private elected: { readonly id: number; readonly term: number }[] = []
@@ -36,7 +37,11 @@ export class WriteOutcomeIndex {
         return
       case 'appended':
         for (const { index, term, asked } of event.entries)
-          if (asked !== undefined) this.writes.push({ id: event.id, request: asked.request, index, term })
+          if (asked !== undefined)
+            this.writes.set(asked.request, [
+              ...(this.writes.get(asked.request) ?? []),
+              { id: event.id, index, term },
+            ])
         return
       case 'committed':
         return this.commit(event)
@@ -54,15 +59,24 @@ export class WriteOutcomeIndex {
   /** Discards event `id` and all later events. */
   truncateFrom(id: number): void {
     const before = (one: { readonly id: number }): boolean => one.id < id
-    this.writes = this.writes.filter(before)
+    for (const [request, entries] of this.writes)
+      if (!entries.every(before)) this.writes.set(request, entries.filter(before))
     this.commits = this.commits.filter(before)
     this.revisions = this.revisions.filter(before)
     this.elected = this.elected.filter(before)
   }
 
+  /** Discards what only queries about the events before `id` need. The writes among them lose their outcomes. */
+  forgetBefore(id: number): void {
+    for (const [request, entries] of this.writes)
+      if (entries.every((one) => one.id < id)) this.writes.delete(request)
+    for (const list of [this.commits, this.revisions])
+      list.splice(0, partitionPoint<{ readonly id: number }>(list, (one) => one.id < id) - 1)
+  }
+
   clone(): WriteOutcomeIndex {
     const copy = new WriteOutcomeIndex()
-    copy.writes = this.writes.slice()
+    copy.writes = new Map(this.writes)
     copy.commits = this.commits.slice()
     copy.revisions = this.revisions.slice()
     copy.elected = this.elected.slice()
@@ -77,8 +91,7 @@ export class WriteOutcomeIndex {
 
   /** Returns the entry that a leader appended for a request, or null if none did. */
   entryOf(request: number, until: number): TermAndIndex | null {
-    const position = this.writes.findLastIndex((write) => write.request === request && write.id < until)
-    return this.writes[position] ?? null
+    return this.writes.get(request)?.findLast(({ id }) => id < until) ?? null
   }
 
   /** Returns the trace ID of the first entry applied after time `at`, or Infinity if there is none. */

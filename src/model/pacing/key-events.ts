@@ -120,6 +120,14 @@ export class KeyEventTracker {
     this.found.push({ event, holdMs: count === 1 ? holdMs : Math.min(holdMs, BRIEF_HOLD_MS), readMs })
   }
 
+  /** Observes a remote client's request, and gives it the key events of one that the user has just sent. */
+  follow(event: TraceEventOf<'client-sent'>): void {
+    this.counts.clear()
+    this.storage.resetRepeats()
+    this.userRequests.add(event.request)
+    this.found.push({ event, holdMs: 0, readMs: READ_ACTION_MS })
+  }
+
   /** Gives the user's open requests no further key events. */
   forgetUserRequests(): void {
     this.userRequests.clear()

@@ -56,7 +56,7 @@ export class StorageKeyEventTracker {
 
   /** Returns how to show an event, or null if it is not a key event. `userRequests` are the user's open requests. */
   observe(event: TraceEvent, userRequests: ReadonlySet<number>): StorageTiming | null {
-    if (event.kind === 'input') this.counts.clear()
+    if (event.kind === 'input') this.resetRepeats()
     if (event.kind === 'appended' && event.own) this.follow(event, userRequests)
     if (!isTimed(event)) return null
     const { member, kind } = event
@@ -105,6 +105,10 @@ export class StorageKeyEventTracker {
       default:
         return this.repeat(kind, timing)
     }
+  }
+
+  resetRepeats(): void {
+    this.counts.clear()
   }
 
   clone(): StorageKeyEventTracker {

@@ -10,6 +10,7 @@ import type { WorkerQueries } from './queries.ts'
 import type { PlanGoal, PlanOutcome } from './view/plan.ts'
 import type { TimelineMarker } from './view/timeline-marker.ts'
 import type {
+  ClientRequestView,
   ClientView,
   ClusterView,
   EntryView,
@@ -240,6 +241,8 @@ export interface SimFrameBatch {
   readonly eventLog: readonly EventLogEntry[]
   /** Updated pacing segments, which replace the trailing ones with the same `from`. Earlier segments are unchanged. */
   readonly segments: readonly PacingSegment[]
+  /** The numbers of leading episodes and key events that the first of `segments` omits, because the page has them. */
+  readonly unchanged: { readonly episodes: number; readonly keyEvents: number }
   readonly storage: readonly StorageStep[]
   readonly simulatedTo: SimMicros
   /** As in a reset. The page may drop the markers before it. */
@@ -260,13 +263,19 @@ export interface SimFrame {
   readonly events: readonly TraceEvent[]
 }
 
-/**
- * The parts of the `World` that changed in a frame. `members` and `clients` list only the changed ones, each in full.
- */
+/** The fields of a `T` that changed, and the field `Id` that identifies it. A new one has all its fields. */
+type ChangedFields<T, Id extends keyof T> = Pick<T, Id> & Partial<T>
+
+/** A client, with all its requests in order. */
+export interface ClientPatch extends Omit<ClientView, 'requests'> {
+  readonly requests: readonly ChangedFields<ClientRequestView, 'request'>[]
+}
+
+/** The parts of the `World` that changed in a frame. `members` and `clients` list only the changed ones. */
 export interface WorldPatch {
-  readonly members?: readonly MemberView[]
+  readonly members?: readonly ChangedFields<MemberView, 'name'>[]
   readonly links?: NetworkLinksView
-  readonly clients?: readonly ClientView[]
-  readonly cluster?: ClusterView
+  readonly clients?: readonly ClientPatch[]
+  readonly cluster?: Partial<ClusterView>
   readonly violations?: readonly InvariantViolationView[]
 }

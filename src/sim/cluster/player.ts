@@ -21,7 +21,7 @@ export class RecordingPlayer {
     readonly recording: Recording,
     private current: Simulation,
     private done: number,
-    /** Keyframes in position order. The first is the initial state. */
+    /** Keyframes in position order. The first is the initial state, unless `forgetBefore` has dropped it. */
     private keyframes: readonly Keyframe[],
     private readonly retention: TraceRetention | null,
   ) {}
@@ -122,6 +122,20 @@ export class RecordingPlayer {
     const player = new RecordingPlayer(recording, start.sim.clone(), start.inputsDone, usable, this.retention)
     player.seek(at)
     return player
+  }
+
+  /**
+   * Makes the last keyframe at or before `pos` the start, and returns it. The caller must remove the inputs that it has
+   * run from the recording, which invalidates all clones.
+   */
+  forgetBefore(pos: Pos): Keyframe {
+    const index = this.keyframeIndexAt(pos)
+    const start = this.keyframeAt(index)
+    this.keyframes = this.keyframes
+      .slice(index)
+      .map(({ sim, inputsDone }) => ({ sim, inputsDone: inputsDone - start.inputsDone }))
+    this.done -= start.inputsDone
+    return start
   }
 
   clone(): RecordingPlayer {

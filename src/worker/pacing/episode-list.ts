@@ -6,7 +6,7 @@ import type { TraceEvent } from '../../model/events/trace.ts'
 import { RepeatLimit } from '../../model/pacing/repeat-limit.ts'
 
 /** The index of an episode that was left out. */
-const OMITTED = -1
+export const OMITTED_EPISODE = -1
 
 /** A list of episodes ordered by first event. Episodes are immutable, so clones can share them. */
 export class SlowMotionEpisodeList {
@@ -23,9 +23,10 @@ export class SlowMotionEpisodeList {
     {
       byUser = false,
       burstGap = null,
-    }: { readonly byUser?: boolean; readonly burstGap?: SimMicros | null } = {},
+      budget,
+    }: { readonly byUser?: boolean; readonly burstGap?: SimMicros | null; readonly budget?: number } = {},
   ): number {
-    if (!byUser && !this.repeats.admit(kind)) return OMITTED
+    if (!byUser && !this.repeats.admit(kind)) return OMITTED_EPISODE
     const first = kind === 'election' && !this.electionSeen
     this.electionSeen ||= kind === 'election'
     this.list.push({
@@ -38,12 +39,13 @@ export class SlowMotionEpisodeList {
       first,
       byUser,
       ...(burstGap !== null && { burstGap }),
+      ...(budget !== undefined && { budget }),
     })
     return this.list.length - 1
   }
 
   close(index: number, at: SimMicros, { failed = false }: { readonly failed?: boolean } = {}): void {
-    if (index === OMITTED) return
+    if (index === OMITTED_EPISODE) return
     const episode = this.list[index]
     assert(episode !== undefined && at >= episode.start, 'an episode ends after its start')
     this.list[index] = { ...episode, end: at, ...(failed && { failed }) }

@@ -2,16 +2,23 @@ import type { ClusterConfig } from '../../model/recording/config.ts'
 import { trackLatestPut, type LatestPut } from '../../model/pacing/bursts.ts'
 import { EventRootCauseIndex } from './cause-roots.ts'
 import { ElectionEpisodeTracker } from './election-tracker.ts'
-import { SlowMotionEpisodeList } from './episode-list.ts'
+import { OMITTED_EPISODE, SlowMotionEpisodeList } from './episode-list.ts'
 import type { SlowMotionEpisode } from '../../model/pacing/episode.ts'
 import type { SimInputKind, Name } from '../../model/input/input.ts'
 import { KeyEventTracker, type KeyEvent } from '../../model/pacing/key-events.ts'
 import { LeaderIntervalTracker, type LeaderInterval } from '../../model/pacing/leader-intervals.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
+import { isRemoteClientName } from '../../model/input/client-name.ts'
+import { isRemoteTraffic } from '../../model/input/remote-traffic.ts'
+import { abridgeEvent } from '../views/abridge.ts'
 
 /** The maximum length of a write episode, with or without a response. */
 const MAX_WRITE_MICROS: SimMicros = 300_000
+/** A remote client's request is isolated if that client has sent no other for this long. */
+const ISOLATION_MICROS: SimMicros = 2_000_000
+/** The playback time of an isolated request, which is that of the user's own. */
+const ISOLATED_REQUEST_BUDGET = 5_000_000
 /** The length given to episodes for instantaneous events. */
 const INSTANT_MICROS: SimMicros = 5000
 
@@ -44,6 +51,8 @@ export class SlowMotionEpisodeBuilder {
    */
   private flights = new Map<number, number>()
   private truncations = new Map<Name, number>()
+  /** The time of each remote client's latest request. */
+  private lastRequestAt = new Map<Name, SimMicros>()
   private replays = new Map<Name, number>()
 
   constructor(private readonly config: ClusterConfig) {
@@ -59,11 +68,14 @@ export class SlowMotionEpisodeBuilder {
       this.list.close(index, until)
       this.writes.delete(request)
     }
+    if (event.kind === 'input' && isRemoteTraffic(event.input)) return
+    if (event.kind === 'client-sent' && isRemoteClientName(event.client))
+      return this.observeRemoteRequest(event, root)
     if (event.kind === 'input') this.list.repeats.reset()
     this.leaderTracker.observe(event)
     this.latestPut = trackLatestPut(this.latestPut, event)
     const burstGap = this.burstGapAt(event)
-    if (burstGap === null) this.keyTracker.observe(event)
+    if (burstGap === null) this.keyTracker.observe(abridgeEvent(event))
     else if (burstGap === 0) this.keyTracker.forgetUserRequests()
     this.elections.observe(event, root)
     this.observeOthers(event, root)
@@ -94,7 +106,23 @@ export class SlowMotionEpisodeBuilder {
     copy.flights = new Map(this.flights)
     copy.truncations = new Map(this.truncations)
     copy.replays = new Map(this.replays)
+    copy.lastRequestAt = new Map(this.lastRequestAt)
     return copy
+  }
+
+  /**
+   * Paces an isolated request like one of the user's, and leaves steady traffic and keep-alives alone. Only earlier events
+   * decide, so that the pacing of a live run does not change as it grows.
+   */
+  private observeRemoteRequest(event: TraceEventOf<'client-sent'>, root: number): void {
+    if (event.what.verb === 'lease-keep-alive') return
+    const gap = event.at - (this.lastRequestAt.get(event.client) ?? -Infinity)
+    this.lastRequestAt.set(event.client, event.at)
+    if (gap < ISOLATION_MICROS) return
+    const index = this.list.open('write', event, root, event.to, { budget: ISOLATED_REQUEST_BUDGET })
+    if (index === OMITTED_EPISODE) return
+    this.writes.set(event.request, { index, until: event.at + MAX_WRITE_MICROS })
+    this.keyTracker.follow(abridgeEvent(event))
   }
 
   /** For the input or the request of a put that continues a burst, returns the time since the previous put. Otherwise null. */

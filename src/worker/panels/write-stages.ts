@@ -12,7 +12,7 @@ const HORIZON_MICROS = 8_000_000
 /** Returns the stages of a client's write in order, including future ones. Empty if the request is unknown. */
 export function buildWriteStages({ run, at }: RunWithPosition, request: number): readonly WriteStage[] {
   // If the request has been evicted from the trace at the playhead, the run is replayed from when it was sent.
-  for (const from of [at.at, run.history.requestTimes[request] ?? 0]) {
+  for (const from of [at.at, run.history.requestTimes.get(request) ?? 0]) {
     const { trace } = run.peek(posAtEndOfInstant(from + HORIZON_MICROS))
     const sent = findLastEvent(trace, 'client-sent', (event) => event.request === request)
     if (sent !== null && sent.id >= trace.firstRetainedId) return followRequest(trace, sent)

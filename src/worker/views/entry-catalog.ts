@@ -4,6 +4,8 @@ import type { Simulation } from '../../sim/cluster/simulation.ts'
 import type { EntryView } from '../../model/protocol/view/world.ts'
 import { isSameEntry, type EntrySummary } from '../../model/events/entry-summary.ts'
 import type { TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
+import type { Entry } from '../../model/pb/raftpb.ts'
+import { abridge } from './abridge.ts'
 
 /** The number of newest entries that are kept even if no log holds them, and the growth after which others are evicted. */
 const RECENT_ENTRIES = 2000
@@ -40,7 +42,7 @@ export class LogEntryCatalog {
       for (const entry of storedEntries(member, 1)) {
         const key = keyOf(entry)
         if (this.has(entry) || restored.has(key)) continue
-        restored.set(key, { ...summarizeEntryPayload(entry, (id) => sim.nameOf(id)), member: member.name })
+        restored.set(key, { ...summarize(entry, sim), member: member.name })
       }
     return [...restored.values(), ...this.all]
   }
@@ -49,7 +51,7 @@ export class LogEntryCatalog {
   evictedFrom(event: TraceEvent): readonly EntryView[] {
     if (this.evicted === 0 || event.kind !== 'appended') return []
     const { entries, member, id } = event
-    return entries.filter((one) => !this.has(one)).map((one) => ({ ...one, member, eventId: id }))
+    return entries.filter((one) => !this.has(one)).map((one) => ({ ...abridge(one), member, eventId: id }))
   }
 
   /** Records an event's entries. `sim` is the state after the event's step. */
@@ -59,7 +61,7 @@ export class LogEntryCatalog {
       event.kind === 'appended' && event.entries.length > 0
         ? event.entries
         : this.unreportedEntries(event, sim)
-    for (const facts of entries) {
+    for (const facts of abridge(entries)) {
       const variants = this.variants.get(keyOf(facts)) ?? []
       const same = variants.find((one) => isSameEntry(one, facts))
       const entry = { ...same, ...facts, member: event.member, eventId: event.id }
@@ -127,11 +129,15 @@ export class LogEntryCatalog {
       if (entry === undefined) continue
       const variants = this.variants.get(keyOf(entry)) ?? []
       if (variants.length < 2 && (index < ownFrom || entry.type !== 'EntryConfChange')) continue
-      const facts = summarizeEntryPayload(entry, (id) => sim.nameOf(id))
+      const facts = summarize(entry, sim)
       if (variants.length !== 1 || !variants.every((one) => isSameEntry(one, facts))) found.push(facts)
     }
     return found
   }
+}
+
+function summarize(entry: Entry, sim: Simulation): EntrySummary {
+  return abridge(summarizeEntryPayload(entry, (id) => sim.nameOf(id)))
 }
 
 function keyOf({ index, term }: Pick<EntrySummary, 'index' | 'term'>): string {

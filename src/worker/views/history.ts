@@ -33,17 +33,41 @@ export interface RevisionSourceEntry {
  * Invariant: each list is sorted by trace ID, so a fork only truncates it.
  */
 export class RunHistory {
-  readonly markers: TimelineMarker[] = []
+  markers: TimelineMarker[] = []
   readonly entries = new LogEntryCatalog()
   /** The entry that created each revision, from the first member to apply it. Also sorted by revision. */
   readonly revisions: RevisionSourceEntry[] = []
   readonly outcomes = new WriteOutcomeIndex()
   /** The time at which each client request was sent, by request number. After a fork, replaying overwrites it. */
-  readonly requestTimes: SimMicros[] = [0]
+  readonly requestTimes = new Map<number, SimMicros>()
+  private forgottenMarkers = 0
   private lanes = new Map<Name, Lane>()
   /** The user's writes that have no entry yet, as `key=value`, and the log indexes of those that do. */
   private readonly pendingUserWrites = new Set<string>()
   private readonly userWriteIndexes = new Set<number>()
+
+  /** The number of markers so far, including forgotten ones. */
+  get markerCount(): number {
+    return this.forgottenMarkers + this.markers.length
+  }
+
+  /** Returns the markers after the first `count`. */
+  markersSince(count: number): readonly TimelineMarker[] {
+    return this.markers.slice(Math.max(0, count - this.forgottenMarkers))
+  }
+
+  /** Discards what describes the run before `start`, except for the lanes and the revisions that are not compacted by then. */
+  forgetBefore(start: Simulation): void {
+    const id = start.trace.length
+    const count = this.markerCount
+    this.markers = this.markers.filter((marker) => marker.id >= id || marker.kind === 'lane')
+    this.forgottenMarkers = count - this.markers.length
+    this.outcomes.forgetBefore(id)
+    for (const request of this.requestTimes.keys())
+      if (request <= start.requestCount) this.requestTimes.delete(request)
+    const compacted = Math.max(...start.members.map(({ server }) => server?.kv.compactRev ?? 0))
+    this.revisions.splice(0, this.revisions.findLastIndex(({ revision }) => revision < compacted) + 1)
+  }
 
   /** Records an event. `sim` is the state after the event's step. */
   observe(event: TraceEvent, sim: Simulation): void {
@@ -75,7 +99,7 @@ export class RunHistory {
         if (event.leads) this.committed(event)
         return
       case 'client-sent':
-        this.requestTimes[event.request] = event.at
+        this.requestTimes.set(event.request, event.at)
         if (event.byUser && (event.what.verb === 'put' || event.what.verb === 'del'))
           this.pendingUserWrites.add(writeKey(event.what))
         return

@@ -30,7 +30,7 @@ export function adaptSegmentToView(segment: PacingSegment, opened: OpenedMember 
   const keyEvents = selectKeyEvents(segment.keyEvents, opened)
   if (opened === null) return { ...segment, keyEvents }
   const episodes = segment.episodes.map((episode) =>
-    episode.byUser || episode.kind === 'replay' || opened.focus !== null
+    episode.byUser || episode.budget !== undefined || episode.kind === 'replay' || opened.focus !== null
       ? { ...episode, budget: 1.5 * SECOND }
       : episode,
   )

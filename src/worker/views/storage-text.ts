@@ -23,6 +23,7 @@ function toPrintable(bytes: Uint8Array, limit: number): string {
   return decodeUtf8(bytes.subarray(0, MAX_BYTES_PER_CHARACTER * (limit + 1))).replace(UNPRINTABLE, '\uFFFD')
 }
 
-function shorten(text: string, limit: number): string {
+/** Cuts a text to `limit` characters, including an ellipsis. */
+export function shorten(text: string, limit: number): string {
   return text.length <= limit ? text : `${text.slice(0, limit - 1).replace(/\p{Cs}$/u, '')}…`
 }

@@ -2,7 +2,6 @@ import { idToHex } from '../../base/id64.ts'
 import { configuredQuorum } from '../../model/recording/configured-quorum.ts'
 import type { RaftStatus } from '../../etcd/raft/status.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import type { WorldPatch } from '../../model/protocol/messages.ts'
 import type {
   ClientView,
   ClusterView,
@@ -25,6 +24,7 @@ import {
   type ReleaseName,
 } from '../../model/releases/releases.ts'
 import type { WriteOutcomeIndex } from '../../model/explain/write-outcomes.ts'
+import { abridge } from './abridge.ts'
 import { buildMemberView, namesInMemberOrder } from './member.ts'
 import { reuseIfEqual } from './reuse-if-equal.ts'
 
@@ -43,6 +43,7 @@ const IDLE_USER_CLIENT: Simulation['clients'][number] = {
   files: new Map(),
   deferredTasks: null,
 }
+const WORLD_PARTS = ['members', 'links', 'clients', 'cluster', 'violations'] as const
 /** Number of a client's recent requests to show, in addition to the user's own. */
 const REQUESTS_SHOWN = 6
 
@@ -77,24 +78,8 @@ export function buildWorldFromSim(
     cluster: reuseIfEqual(before?.cluster, projectCluster(sim, members, known)),
     violations,
   }
-  return before !== undefined && isEmptyWorldPatch(diffWorlds(before, world)) ? before : world
-}
-
-/** Returns the patch that turns one world into the next. */
-export function diffWorlds(before: World, after: World): WorldPatch {
-  const members = after.members.filter((member, i) => member !== before.members[i])
-  const clients = after.clients.filter((client, i) => client !== before.clients[i])
-  return {
-    ...(members.length > 0 && { members }),
-    ...(after.links !== before.links && { links: after.links }),
-    ...(clients.length > 0 && { clients }),
-    ...(after.cluster !== before.cluster && { cluster: after.cluster }),
-    ...(after.violations !== before.violations && { violations: after.violations }),
-  }
-}
-
-export function isEmptyWorldPatch(patch: WorldPatch): boolean {
-  return Object.keys(patch).length === 0
+  const isSame = (part: keyof World): boolean => world[part] === before?.[part]
+  return before !== undefined && WORLD_PARTS.every(isSame) ? before : world
 }
 
 function sameElements<T>(before: readonly T[] | undefined, after: readonly T[]): readonly T[] {
@@ -127,7 +112,7 @@ function projectClient(client: Simulation['clients'][number], { members }: Simul
     const { count: responseCount, last } = one.received
     const eventCount = last.flatMap((response) => (response.kind === 'watch' ? response.events : [])).length
     const about = 'id' in what ? members.find(({ id }) => idToHex(id) === what.id)?.name : undefined
-    return {
+    const view = {
       request,
       what,
       to,
@@ -144,6 +129,8 @@ function projectClient(client: Simulation['clients'][number], { members }: Simul
       ...(eventCount > 0 && last.length === responseCount && { eventCount }),
       outcome: null,
     }
+    // The keys panel shows the whole reply to the user's own request.
+    return byUser ? view : abridge(view)
   })
   const view = {
     name: client.name,

@@ -1,4 +1,5 @@
-import { isKeyRequest } from '../../input/client-request.ts'
+import { isRemoteClientName } from '../../input/client-name.ts'
+import { isKeyRequest, isMembershipRequest } from '../../input/client-request.ts'
 import type { Name } from '../../name.ts'
 import type { TraceEvent } from '../../events/trace.ts'
 
@@ -17,7 +18,8 @@ export function belongsInEventLog(event: TraceEvent): event is EventLogEntry {
       return true
     case 'client-sent':
     case 'client-done':
-      return !isKeyRequest(event.what)
+      // A remote client's txns and keep-alives would evict the membership requests.
+      return isRemoteClientName(event.client) ? isMembershipRequest(event.what) : !isKeyRequest(event.what)
     default:
       return false
   }

@@ -5,6 +5,7 @@ import type { SimMicros } from '../../../model/position.ts'
 import { findClientRequest } from '../requests.ts'
 import type { Simulation } from '../simulation.ts'
 import {
+  CHECKED_HISTORY,
   createViolation,
   type InvariantChecker,
   type InvariantDefinition,
@@ -126,6 +127,8 @@ function recordExpiry(
   const lease = idToHex(response.id)
   const micros = Math.max(0, response.ttl) * 1_000_000
   if (expiries.get(lease) !== 0) expiries.set(lease, micros === 0 ? 0 : since + micros)
+  // Only the newest leases are checked, so that a long session stays small.
+  if (expiries.size > CHECKED_HISTORY) expiries.delete(expiries.keys().next().value ?? lease)
   return micros
 }
 

@@ -34,7 +34,8 @@ function checker(before: number, began: Map<number, number>): InvariantChecker<O
       const singleVoter = sim.minVoters === 1
       const found: InvariantViolation[] = []
       for (const event of events) {
-        if (event.kind === 'client-sent') began.set(event.request, highestRevision)
+        if (event.kind === 'client-sent' && isKeyRequest(event.what))
+          began.set(event.request, highestRevision)
         if (event.kind !== 'client-done' || !isKeyRequest(event.what)) continue
         const minRevision = began.get(event.request) ?? 0
         began.delete(event.request)

@@ -1,4 +1,5 @@
 import { quorumSize } from '../../../base/quorum.ts'
+import { isUserAction } from '../../../model/events/user-action.ts'
 import type { Name } from '../../../model/input/input.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import type { SimMember } from '../member.ts'
@@ -50,7 +51,7 @@ function checker(start: Election | null, disturbed: SimMicros): InvariantChecker
       // The paper's leader commits earlier entries only along with a client's.
       if (sim.config.paper === true) return found
       for (const event of events) {
-        if (event.kind === 'input' && event.input.kind !== 'client') disturbedAt = event.at
+        if (isUserAction(event) && event.input.kind !== 'client') disturbedAt = event.at
         else if (event.kind === 'role') election = electionAfter(election, event, sim)
         if (election === null || event.kind !== 'received' || event.to !== election.leader) continue
         const since = Math.max(election.at, disturbedAt)

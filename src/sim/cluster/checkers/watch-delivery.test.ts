@@ -10,13 +10,16 @@ import { watchDeliveryChecker } from './watch-delivery.ts'
 const { sim } = playLabScript('wait until leader\netcdctl get a', 1, 1)
 const { request } = eventsOfKind(sim, 'client-sent')[0]!
 
-/** Counts the violations when `watch --rev=5` receives these responses. `a5` is a change to key a at revision 5. */
+/** Counts the violations when `watch --rev=5` receives these responses. `a5` is a change to key a at revision 5, and a fragment ends in `…`. */
 function countViolations(responses: readonly string[]): number {
   const last = responses.map((response) => {
-    const events = response.split(' ').map((one) => ({
-      kv: { key: encodeUtf8(one[0]!), modRevision: Number(one.slice(1)) },
-    }))
-    return { kind: 'watch', events }
+    const events = response
+      .replace('…', '')
+      .split(' ')
+      .map((one) => ({
+        kv: { key: encodeUtf8(one[0]!), modRevision: Number(one.slice(1)) },
+      }))
+    return { kind: 'watch', events, fragment: response.endsWith('…') }
   })
   Object.assign(findClientRequest(sim.cluster, request)!.opened, { received: { count: last.length, last } })
   const what = { verb: 'watch', key: '', span: { kind: 'from-key' }, revision: 5, filters: [] }
@@ -29,6 +32,8 @@ test.each([
   ['several keys of one revision', ['a5 b5 a6 b6', 'a7'], 0],
   ['the last event again in the next response', ['a5', 'a5'], 1],
   ['the last event again in the same response', ['a5 a5'], 1],
+  ['one revision in three fragments', ['a5 a6…', 'b6…', 'c6 a7'], 0],
+  ['a key again in a later fragment', ['a5…', 'b5…', 'a5'], 1],
   ['the revision before its first', ['a4'], 1],
 ])('a watch that receives %s', (_, responses, count) => {
   expect(countViolations(responses)).toBe(count)

@@ -37,6 +37,8 @@ interface WatchState {
   readonly next: number
   readonly resumes: number
   readonly received: number
+  /** If the last response was a fragment, the keys delivered so far of revision `next - 1`, which may have more. */
+  readonly fragmentKeys: readonly string[]
   readonly range: KeyRange
   readonly filters: WatchRequest['filters']
 }
@@ -97,7 +99,7 @@ function checker(
 function initialWatchState({ key, span, revision, filters }: WatchRequest): WatchState {
   const next = Math.max(0, revision)
   const range = toKeyRange(key === '' ? Uint8Array.of(0) : encodeUtf8(key), rangeEndForKeyOption(key, span))
-  return { next, resumes: next, received: 0, range, filters }
+  return { next, resumes: next, received: 0, fragmentKeys: [], range, filters }
 }
 
 function toChangedKey(row: MvccRevisionRow): ChangedKey {
@@ -109,11 +111,8 @@ function toChangedKey(row: MvccRevisionRow): ChangedKey {
 /** Describes the violation in a watch response, as a phrase that follows the client's name, or returns null. */
 function findViolation({ events }: WatchResponse, watch: WatchState, changes: Changes): string | null {
   let { next } = watch
-  /**
-   * Keys seen so far for revision `next - 1`. A revision can change several keys, and responses are never fragmented
-   * here.
-   */
-  const keys = new Set<string>()
+  /** Keys seen so far for revision `next - 1`. A revision can change several keys. */
+  const keys = new Set(watch.fragmentKeys)
   for (const { kv } of events) {
     const at = kv.modRevision
     const key = keyText(kv.key)
@@ -138,9 +137,14 @@ function matchesWatch({ range: { start, end }, filters }: WatchState, { key, typ
   )
 }
 
-function advanceWatch({ events, created, header }: WatchResponse, watch: WatchState): WatchState {
+function advanceWatch({ events, created, header, fragment }: WatchResponse, watch: WatchState): WatchState {
   const last = events.at(-1)?.kv.modRevision
-  if (last !== undefined) return { ...watch, next: last + 1, resumes: last + 1 }
+  if (last !== undefined) {
+    const earlier = last + 1 === watch.next ? watch.fragmentKeys : []
+    const ofLast = fragment === true ? events.filter(({ kv }) => kv.modRevision === last) : null
+    const fragmentKeys = ofLast === null ? [] : [...earlier, ...ofLast.map(({ kv }) => keyText(kv.key))]
+    return { ...watch, next: last + 1, resumes: last + 1, fragmentKeys }
+  }
   const next = created && watch.next === 0 ? header.revision + 1 : watch.next
   // etcd's client resumes at the header revision of an empty response, even if it has already received that revision.
   return { ...watch, next, resumes: created && watch.resumes !== 0 ? watch.resumes : header.revision }

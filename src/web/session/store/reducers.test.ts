@@ -114,6 +114,7 @@ function framesOf(change: Partial<SimFrameBatch> = {}): SimFrameBatch {
   const pos = { at: 20, seq: 1 }
   return {
     kind: 'frames',
+    unchanged: { episodes: 0, keyEvents: 0 },
     earliestAt: 0,
     memoryFullAt: null,
     epoch: 1,

@@ -103,7 +103,7 @@ export function appendSimFrames(state: AppState, report: SimFrameBatch): AppStat
       .at(state.moment?.eventCount ?? Infinity),
     markers: report.markers.length === 0 ? state.run.markers : [...state.run.markers, ...report.markers],
     eventLog: withEventLog(state.run.eventLog, report.eventLog),
-    segments: withSegments(state.run.segments, report.segments),
+    segments: withSegments(state.run.segments, report),
     storage: withStorage(state.run, report.storage),
     simulatedTo: Math.max(state.run.simulatedTo, report.simulatedTo),
   }
@@ -231,10 +231,16 @@ function withEventLog(eventLog: RunState['eventLog'], more: SimFrameBatch['event
   return all.length > EVENT_LOG_TRIM_LENGTH ? trimEventLog(all) : all
 }
 
-function withSegments(segments: RunState['segments'], more: SimFrameBatch['segments']): RunState['segments'] {
-  const first = more[0]
+function withSegments(segments: RunState['segments'], report: SimFrameBatch): RunState['segments'] {
+  const [first, ...later] = report.segments
   if (first === undefined) return segments
-  return [...segments.filter((segment) => comparePos(segment.from, first.from) < 0), ...more]
+  const { episodes = [], keyEvents = [] } = segments.at(-1) ?? {}
+  const updated = {
+    ...first,
+    episodes: [...episodes.slice(0, report.unchanged.episodes), ...first.episodes],
+    keyEvents: [...keyEvents.slice(0, report.unchanged.keyEvents), ...first.keyEvents],
+  }
+  return [...segments.filter((segment) => comparePos(segment.from, first.from) < 0), updated, ...later]
 }
 
 /** Returns the user's latest action, as long as it is still part of the run. */

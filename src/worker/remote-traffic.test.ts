@@ -1,0 +1,131 @@
+import { expect, test } from 'vitest'
+
+import {
+  inputAt,
+  kubernetesTraffic,
+  remoteRequest,
+  remoteSession,
+  steadyPuts,
+} from '../../tests/support/remote-session.ts'
+import { startSyncWorker } from '../../tests/support/sync-worker.ts'
+import type { ClientRequest } from '../model/input/client-request.ts'
+import { MAX_RUN_MICROS, posAtEndOfInstant, START_POS, type Pos } from '../model/position.ts'
+import { decodeRecording } from '../model/recording/decode-recording.ts'
+import { encodeRecording } from '../model/recording/encode-recording.ts'
+import { maxRunMicros, RECORDING_LIMITS } from '../model/recording/recording-limits.ts'
+import { parseRecording } from '../model/recording/recording-parse.ts'
+import type { RecordedInput } from '../model/recording/recording.ts'
+import { createInitialAppState } from '../web/session/store/initial-state.ts'
+import { appendSimFrames, applyRunReset } from '../web/session/store/reducers.ts'
+import { MAX_FRAME_TEXT } from './views/abridge.ts'
+
+const SECOND = 1_000_000
+const at = (seconds: number): Pos => posAtEndOfInstant(seconds * SECOND)
+const put = (value: string): ClientRequest => ({ verb: 'put', key: 'color', value })
+
+/** Plays a saved session step by step. Returns its frame batches, the page's state after them, and a reset at the end. */
+function play(inputs: readonly RecordedInput[], seconds: number) {
+  const worker = startSyncWorker()
+  const start = worker.move({ kind: 'load', recording: remoteSession(inputs), at: null })
+  const batches = Array.from({ length: 10 * seconds }, (_, i) =>
+    worker.play({ kind: 'watch', playhead: START_POS, until: ((i + 1) * SECOND) / 10, grain: 0 }),
+  ).flat()
+  const { run } = batches.reduce(appendSimFrames, applyRunReset(createInitialAppState(), start))
+  return { batches, run, reset: worker.seek(at(seconds)) }
+}
+
+test('a Kubernetes session has small frames, from which the page rebuilds the run', () => {
+  const { batches, run, reset } = play(kubernetesTraffic(40), 40)
+  expect(JSON.stringify(batches).length).toBeLessThan(12_000_000)
+  expect(run.frames.at(-1)?.world).toEqual(reset.world)
+  expect(run.segments).toEqual(reset.segments)
+  expect(reset.world.violations).toEqual([])
+  expect(reset.eventLog.filter(({ kind }) => kind !== 'log-line')).toEqual([])
+})
+
+test('no frame or reset repeats a large key or value', () => {
+  const [key, value] = ['k'.repeat(5000), 'v'.repeat(100_000)]
+  const requests: readonly ClientRequest[] = [
+    { verb: 'watch', key, revision: 0, prevKv: true, filters: [], progressNotify: false },
+    { verb: 'put', key, value },
+    { verb: 'txn', compare: [], success: [{ verb: 'put', key, value }], failure: [] },
+    { verb: 'get', key, serializable: false },
+    { verb: 'del', key, prevKv: true },
+  ]
+  const { batches, reset } = play(
+    requests.map((request, i) => remoteRequest((3 + 3 * i) * SECOND, request)),
+    16,
+  )
+  expect(reset.world.cluster.revision).toBe(4)
+  const sent = JSON.stringify([batches, { ...reset, recording: null }])
+  expect(new RegExp(`.{80}[kv]{${MAX_FRAME_TEXT + 1}}`).exec(sent)?.[0].slice(0, 90)).toBeUndefined()
+})
+
+test('an isolated request is paced like the user’s, while steady traffic and keep-alives are not paced', () => {
+  const keepAlive = { verb: 'lease-keep-alive', id: '1', once: true } as const
+  const { batches, run, reset } = play(
+    [
+      ...steadyPuts(10, 10),
+      ...[5, 8, 8.5].map((seconds) => remoteRequest((seconds + 0.01) * SECOND, put('red'), '@etcdctl')),
+      ...[7.03, 11.03].map((seconds) => remoteRequest(seconds * SECOND, keepAlive, '@etcdctl')),
+    ],
+    12,
+  )
+  expect(run.segments).toEqual(reset.segments)
+  expect(reset.segments).toHaveLength(1)
+  const { episodes = [], keyEvents = [] } = reset.segments[0] ?? {}
+  const paced = episodes.filter(({ kind }) => kind === 'write')
+  expect(paced.map(({ start }) => Math.round(start / SECOND))).toEqual([3, 5, 8])
+  const stages = keyEvents.filter(({ event }) => event.at > 8 * SECOND).map(({ event }) => event.kind)
+  expect(stages).toEqual(['client-sent', 'appended', 'committed', 'client-done'])
+  expect(
+    batches
+      .flatMap(({ frames }) => frames.flatMap(({ events }) => events))
+      .filter(({ kind }) => kind === 'input'),
+  ).toEqual([])
+  expect(reset.markers.filter(({ kind }) => kind === 'action')).toEqual([])
+})
+
+test('remote clients violate no invariant with binary keys, keep-alives and lost watches', () => {
+  const key = (i: number): string => `\udcff\0${i}\udc80`
+  const watch = {
+    verb: 'watch',
+    key: '\udcff',
+    span: { kind: 'prefix' },
+    prevKv: false,
+    filters: [],
+    progressNotify: true,
+    stream: 1,
+  } as const
+  const lease = '1234'
+  const { reset, batches } = play(
+    [
+      remoteRequest(3 * SECOND, { ...watch, revision: 0 }, '@app', 'n2'),
+      remoteRequest(3.1 * SECOND, { verb: 'lease-grant', ttl: 3, id: lease }),
+      ...[4, 5, 6].map((s) => remoteRequest(s * SECOND, { verb: 'lease-keep-alive', id: lease, once: true })),
+      ...[0, 1, 2].map((i) =>
+        remoteRequest((3.2 + i / 10) * SECOND, { verb: 'put', key: key(i), value: 'v', lease }),
+      ),
+      remoteRequest(3.6 * SECOND, { verb: 'watch-progress', stream: 1 }, '@app', 'n2'),
+      inputAt(4.1 * SECOND, { kind: 'crash', member: 'n2' }),
+      remoteRequest(7.5 * SECOND, { verb: 'put', key: key(3), value: 'v' }),
+      remoteRequest(8 * SECOND, { ...watch, revision: 5 }, '@app', 'n3'),
+    ],
+    16,
+  )
+  const events = batches.flatMap(({ frames }) => frames.flatMap((frame) => frame.events))
+  expect(events.some(({ kind }) => kind === 'lease-expired')).toBe(true)
+  expect(events.some((event) => event.kind === 'client-done' && event.status === 'lost')).toBe(true)
+  expect(reset.world.violations).toEqual([])
+})
+
+test('a file may hold a longer session than a link, but no more user actions', () => {
+  const count = RECORDING_LIMITS.actions + 1
+  const long = { ...remoteSession([remoteRequest(SECOND, put('red'))]), end: at(7200) }
+  expect(parseRecording(long).ok && maxRunMicros(long)).toBe(7200 * SECOND)
+  expect(decodeRecording(encodeRecording(long))).toMatchObject({ error: { is: 'too-late' } })
+  expect(maxRunMicros({ ...long, inputs: [inputAt(SECOND, { kind: 'heal' })] })).toBe(MAX_RUN_MICROS)
+  const repeat = (input: RecordedInput) => remoteSession(Array.from({ length: count }, () => input))
+  expect(parseRecording(repeat(remoteRequest(SECOND, put('red')))).ok).toBe(true)
+  expect(parseRecording(repeat(inputAt(SECOND, { kind: 'heal' }))).ok).toBe(false)
+})
