@@ -2,6 +2,8 @@ import { createInterface } from 'node:readline'
 import { setTimeout as sleep } from 'node:timers/promises'
 
 import { ok, type Result } from '../../../base/result.ts'
+import { formatInputAsLabLine } from '../../../model/input/input-line.ts'
+import { formatSimTime } from '../../../model/position-text.ts'
 import { parseLabLine } from '../../../model/script/lab-script.ts'
 import { parseIntegerFlag, type ParsedArgs } from '../../../node/cli/args.ts'
 import { usageError, withoutControlCharacters, type CommandIo } from '../../../node/cli/io.ts'
@@ -30,6 +32,12 @@ export async function serveCommand(args: ParsedArgs, rawIo: CommandIo): Promise<
   if (!started.ok) return usageError(io, `${started.error}: choose other ports with --port`)
   const session = started.value
   const { cluster, endpoints, url } = session
+  cluster.subscribe({
+    onInput({ pos, input }) {
+      const line = formatInputAsLabLine(input)
+      if (line !== null) out(`${formatSimTime(pos.at)}  ${line}\n`)
+    },
+  })
   const signal = new Promise((resolve) => process.once('SIGINT', resolve).once('SIGTERM', resolve))
   void waitUntilServing(cluster).then(() => {
     io.out(isJson ? `${JSON.stringify({ endpoints, url })}\n` : formatGreeting(session))
