@@ -103,22 +103,26 @@ export function requestToGrpcMethod(request: ClientRequest): GrpcMethod {
   return request.verb === 'get' && request.streamed === true ? 'RangeStream' : METHOD_BY_VERB[request.verb]
 }
 
-export type GrpcCode =
-  | 'OK'
-  | 'Canceled'
-  | 'Unknown'
-  | 'InvalidArgument'
-  | 'DeadlineExceeded'
-  | 'NotFound'
-  | 'FailedPrecondition'
-  | 'ResourceExhausted'
-  | 'OutOfRange'
-  | 'Unimplemented'
-  | 'Internal'
-  | 'Unavailable'
-  | 'DataLoss'
-  | 'PermissionDenied'
-  | 'Unauthenticated'
+/** The numbers of gRPC's status codes, by their names in Go. */
+export const GRPC_CODE_NUMBERS = {
+  OK: 0,
+  Canceled: 1,
+  Unknown: 2,
+  InvalidArgument: 3,
+  DeadlineExceeded: 4,
+  NotFound: 5,
+  PermissionDenied: 7,
+  ResourceExhausted: 8,
+  FailedPrecondition: 9,
+  OutOfRange: 11,
+  Unimplemented: 12,
+  Internal: 13,
+  Unavailable: 14,
+  DataLoss: 15,
+  Unauthenticated: 16,
+} as const
+
+export type GrpcCode = keyof typeof GRPC_CODE_NUMBERS
 
 /** Patterns that map etcd error messages to their gRPC codes (rpctypes). The first match wins. */
 const CODES: readonly (readonly [GrpcCode, RegExp])[] = [

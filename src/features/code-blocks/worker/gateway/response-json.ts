@@ -1,5 +1,5 @@
 import { formatResponseJson } from '../../../../etcd/etcdctl/print-json.ts'
-import { errorToGrpcCode, type GrpcCode } from '../../../../model/metrics/grpc.ts'
+import { errorToGrpcCode, GRPC_CODE_NUMBERS } from '../../../../model/metrics/grpc.ts'
 import { PERMISSION_TYPES } from '../../../../model/pb/authpb.ts'
 import type { ApiResponse } from '../../../../model/pb/rpcpb.ts'
 import { valueForRelease, type ReleaseName } from '../../../../model/releases/releases.ts'
@@ -68,25 +68,11 @@ function toGatewayFields(value: unknown): unknown {
   )
 }
 
-const GRPC_CODES: Readonly<Record<GrpcCode, number>> = {
-  OK: 0,
-  Canceled: 1,
-  Unknown: 2,
-  InvalidArgument: 3,
-  DeadlineExceeded: 4,
-  NotFound: 5,
-  PermissionDenied: 7,
-  ResourceExhausted: 8,
-  FailedPrecondition: 9,
-  OutOfRange: 11,
-  Unimplemented: 12,
-  Unavailable: 14,
-  DataLoss: 15,
-  Unauthenticated: 16,
-}
-
 export function gatewayErrorJson(error: string, release: ReleaseName): string {
-  const [code, message] = [GRPC_CODES[errorToGrpcCode(error)], error.replace(/^rpc error: .*? desc = /, '')]
+  const [code, message] = [
+    GRPC_CODE_NUMBERS[errorToGrpcCode(error)],
+    error.replace(/^rpc error: .*? desc = /, ''),
+  ]
   const forms = {
     '3.4': { error: message, message, code },
     '3.5': { error: message, code, message },

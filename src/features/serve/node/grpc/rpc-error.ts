@@ -1,33 +1,12 @@
-import { status } from '@grpc/grpc-js'
-
-import { errorToGrpcCode, type GrpcCode } from '../../../../model/metrics/grpc.ts'
-
-/** gRPC's status codes by their names in Go. */
-const STATUS_CODES: Readonly<Record<GrpcCode, status>> = {
-  OK: status.OK,
-  Canceled: status.CANCELLED,
-  Unknown: status.UNKNOWN,
-  InvalidArgument: status.INVALID_ARGUMENT,
-  DeadlineExceeded: status.DEADLINE_EXCEEDED,
-  NotFound: status.NOT_FOUND,
-  PermissionDenied: status.PERMISSION_DENIED,
-  ResourceExhausted: status.RESOURCE_EXHAUSTED,
-  FailedPrecondition: status.FAILED_PRECONDITION,
-  OutOfRange: status.OUT_OF_RANGE,
-  Unimplemented: status.UNIMPLEMENTED,
-  Internal: status.INTERNAL,
-  Unavailable: status.UNAVAILABLE,
-  DataLoss: status.DATA_LOSS,
-  Unauthenticated: status.UNAUTHENTICATED,
-}
+import { errorToGrpcCode, GRPC_CODE_NUMBERS, type GrpcCode } from '../../../../model/metrics/grpc.ts'
 
 /** The status with which a gRPC call fails. */
 export class RpcError extends Error {
-  readonly code: status
+  readonly code: number
 
   constructor(code: GrpcCode, message: string) {
     super(message)
-    this.code = STATUS_CODES[code]
+    this.code = GRPC_CODE_NUMBERS[code]
   }
 
   /** Converts an error of the engine, which is worded as etcd's Go client reports it. */
