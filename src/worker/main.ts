@@ -1,5 +1,6 @@
 import * as features from '../features/worker.ts'
-import type { MessageToWorker } from '../model/protocol/messages.ts'
+import type { MessageFromWorker, MessageToWorker, PostedMessage } from '../model/protocol/messages.ts'
+import type { Recording } from '../model/recording/recording.ts'
 import { WorkerHost } from './host.ts'
 import { collectChunkLoaders } from './chunks.ts'
 import type { WorkerFeature } from './query-handler.ts'
@@ -9,8 +10,17 @@ const channel = new MessageChannel()
 const waiting: (() => void)[] = []
 channel.port1.onmessage = () => waiting.shift()?.()
 
+let postedRecording: Recording | null = null
+
+function omitRepeatedRecording(report: MessageFromWorker): PostedMessage {
+  if (report.kind !== 'reset') return report
+  if (report.reason === 'seek' && report.recording === postedRecording) return { ...report, recording: null }
+  postedRecording = report.recording
+  return report
+}
+
 const host = new WorkerHost({
-  post: (report) => self.postMessage(report),
+  post: (report) => self.postMessage(omitRepeatedRecording(report)),
   defer: (callback) => {
     waiting.push(callback)
     channel.port2.postMessage(null)

@@ -178,6 +178,11 @@ export type MessageFromWorker =
   | ResponseMessage<UserError>
   | ({ readonly kind: 'crashed' } & WorkerCrash)
 
+/** A message as it is posted. A reset omits a recording that the previous one had, which can be tens of megabytes. */
+export type PostedMessage =
+  | MessageFromWorker
+  | (Omit<RunResetMessage, 'recording'> & { readonly recording: null })
+
 /** An exception in the worker, which sends nothing more after it. */
 export interface WorkerCrash {
   readonly message: string

@@ -1,14 +1,16 @@
+import { defined } from '../../base/assert.ts'
 import { RequestClient } from '../../base/request-client.ts'
 import {
   WORKER_PROTOCOL_VERSION,
   type LiveRunExtension,
-  type MessageFromWorker,
   type MessageToWorker,
+  type PostedMessage,
   type RunResetMessage,
   type SimFrameBatch,
   type WorkerCrash,
   type WorkerRequests,
 } from '../../model/protocol/messages.ts'
+import type { Recording } from '../../model/recording/recording.ts'
 import type { UserError } from '../../model/recording/user-error.ts'
 
 export interface WorkerListener {
@@ -21,6 +23,8 @@ export interface WorkerListener {
 /** A request client that owns an instance of `src/worker/main.ts`, and also reports its frames and crashes. */
 export class WorkerClient extends RequestClient<WorkerRequests, UserError> {
   private worker: Worker | null = null
+  /** The recording of the last reset. */
+  private recording: Recording | null = null
 
   constructor(private readonly listener: WorkerListener = {}) {
     super({ why: 'no-worker' })
@@ -31,7 +35,7 @@ export class WorkerClient extends RequestClient<WorkerRequests, UserError> {
     this.disconnect()
     super.connect(worker)
     this.worker = worker
-    worker.addEventListener('message', (event: MessageEvent<MessageFromWorker>) => {
+    worker.addEventListener('message', (event: MessageEvent<PostedMessage>) => {
       if (this.worker === worker) this.handleMessage(event.data)
     })
     worker.addEventListener('error', (event) => {
@@ -59,14 +63,15 @@ export class WorkerClient extends RequestClient<WorkerRequests, UserError> {
     this.worker?.postMessage(extension satisfies MessageToWorker)
   }
 
-  private handleMessage(message: MessageFromWorker): void {
+  private handleMessage(message: PostedMessage): void {
     switch (message.kind) {
       case 'ready':
         if (message.version !== WORKER_PROTOCOL_VERSION)
           this.handleError('the page and the worker must come from the same build')
         return
       case 'reset':
-        return this.listener.onReset?.(message)
+        this.recording = message.recording ?? defined(this.recording, 'the first reset has a recording')
+        return this.listener.onReset?.({ ...message, recording: this.recording })
       case 'frames':
         this.worker?.postMessage({ kind: 'ack' } satisfies MessageToWorker)
         return this.listener.onFrames?.(message)

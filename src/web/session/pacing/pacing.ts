@@ -1,4 +1,5 @@
 import { assert } from '../../../base/assert.ts'
+import { isRemoteTraffic } from '../../../model/input/remote-traffic.ts'
 import { speedUpBursts } from '../../../model/pacing/bursts.ts'
 import type { PacingSegment } from '../../../model/pacing/episode.ts'
 import { insertHolds, planHolds } from './holds.ts'
@@ -104,9 +105,9 @@ function allPieces(
 
 function lastAction(recording: Recording, at: SimMicros): SimMicros | null {
   let last: SimMicros | null = null
-  for (const { pos } of recording.inputs) {
+  for (const { pos, input } of recording.inputs) {
     if (pos.at > at) break
-    last = pos.at
+    if (!isRemoteTraffic(input)) last = pos.at
   }
   return last
 }
