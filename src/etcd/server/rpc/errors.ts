@@ -17,6 +17,7 @@ export const RPC_ERRORS = {
   leaseNotFound: 'etcdserver: requested lease not found',
   leaseExists: 'etcdserver: lease already exists',
   leaseTtlTooLarge: 'etcdserver: too large lease TTL',
+  invalidMemberUrls: 'etcdserver: given member URLs are invalid',
   requestTooLarge: 'etcdserver: request is too large',
   tooManyRequests: 'etcdserver: too many requests',
   notLeader: 'etcdserver: not leader',

@@ -9,10 +9,10 @@ import type { WatchNotification } from './watch.ts'
 
 const SYNC_INTERVAL_MICROS = 100_000
 /**
- * Number of election timeouts without a leader after which watches that require one are closed (etcd's
+ * Number of election timeouts without a leader after which streams that require one are closed (etcd's
  * `maxNoLeaderCnt`).
  */
-const MAX_NO_LEADER_COUNT = 3
+export const MAX_NO_LEADER_COUNT = 3
 
 /** Sends the events of the newest revision to the synced watchers. */
 export function notifyWatchers(server: ServerState, host: ServerHost): void {

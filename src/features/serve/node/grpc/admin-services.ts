@@ -1,10 +1,12 @@
+import { validatePeerUrls } from '../../../../etcd/etcdctl/peer-urls.ts'
+import { RPC_ERRORS } from '../../../../etcd/server/rpc/errors.ts'
 import type { ClientRequest, DowngradeAction } from '../../../../model/input/client-request.ts'
 import type { ApiResponse, MembersResponse } from '../../../../model/pb/rpcpb.ts'
 import { nextMemberName } from '../../../../model/recording/default-members.ts'
 import { LOOPBACK_HOST } from '../loopback.ts'
 import type { IdMessage } from './lease-service.ts'
 import { unaryMethod, type MemberCall, type RpcMethod } from './member-call.ts'
-import { notSimulatedError } from './rpc-error.ts'
+import { notSimulatedError, RpcError } from './rpc-error.ts'
 
 /** etcd's `snapshotSendBufferSize`. */
 const SNAPSHOT_CHUNK_BYTES = 32 * 1024
@@ -23,14 +25,14 @@ export const CLUSTER_SERVICE: Readonly<Record<string, RpcMethod>> = {
     (message: { peerURLs: string[]; learner: boolean }, { cluster }) => ({
       verb: 'member-add',
       name: nextMemberName(cluster.sim.members.map(({ name }) => name)),
-      ...message,
+      ...checkPeerUrls(message),
     }),
     withServedUrls,
   ),
   MemberRemove: membershipMethod('Id', ({ id }: IdMessage) => ({ verb: 'member-remove', id })),
   MemberUpdate: membershipMethod('MemberUpdate', (message: IdMessage & { peerURLs: string[] }) => ({
     verb: 'member-update',
-    ...message,
+    ...checkPeerUrls(message),
   })),
   MemberList: membershipMethod('MemberList', ({ linearizable }: { linearizable: boolean }) => ({
     verb: 'member-list',
@@ -41,12 +43,14 @@ export const CLUSTER_SERVICE: Readonly<Record<string, RpcMethod>> = {
 
 export const MAINTENANCE_SERVICE: Readonly<Record<string, RpcMethod>> = {
   Alarm: unaryMethod(['Alarm', 'AlarmResponse'], ({ action, id, alarm }: AlarmMessage) => {
+    // DIFF(etcd): a client can also raise an alarm.
     if (action === 'GET') return { verb: 'alarm-list' }
     if (action === 'DEACTIVATE' && alarm !== 'NO_ALARM') return { verb: 'alarm-disarm', id, alarm }
     throw notSimulatedError('this alarm request: a client can list alarms and disarm one')
   }),
   Status: unaryMethod(['Empty', 'StatusResponse'], () => ({ verb: 'status' })),
   Defragment: unaryMethod(['Empty', 'HeaderOnly'], () => ({ verb: 'defragment' })),
+  // DIFF(etcd): etcd hashes all buckets of its backend, for its own tests.
   Hash: unaryMethod(['Empty', 'Empty'], () => {
     throw notSimulatedError('the hash of the whole backend: use HashKV')
   }),
@@ -60,6 +64,11 @@ export const MAINTENANCE_SERVICE: Readonly<Record<string, RpcMethod>> = {
     ['Downgrade', 'DowngradeResponse'],
     (message: { action: DowngradeAction; version: string }) => ({ verb: 'downgrade', ...message }),
   ),
+}
+
+function checkPeerUrls<Message extends { peerURLs: string[] }>(message: Message): Message {
+  if (message.peerURLs.length > 0 && validatePeerUrls(message.peerURLs) === null) return message
+  throw RpcError.fromEngine(RPC_ERRORS.invalidMemberUrls)
 }
 
 function membershipMethod<Message>(

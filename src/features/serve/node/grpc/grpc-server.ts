@@ -1,5 +1,8 @@
 import { Server, type Metadata, type ServerDuplexStream } from '@grpc/grpc-js'
 
+import { ID_NONE } from '../../../../base/id64.ts'
+import { RPC_ERRORS } from '../../../../etcd/server/rpc/errors.ts'
+import { MAX_NO_LEADER_COUNT } from '../../../../etcd/server/rpc/watch-notifications.ts'
 import { MAX_REQUEST_MESSAGE_BYTES, MAX_TOKEN_LENGTH } from '../../../../model/input/request-parse.ts'
 import type { Name } from '../../../../model/name.ts'
 import { isInVersionRange, type VersionRange } from '../../../../model/releases/releases.ts'
@@ -101,6 +104,21 @@ async function serveCall(call: MemberCall, service: string, name: string, method
     stream: method.stream ?? null,
   })
   if (refusal !== null) throw RpcError.fromEngine(refusal)
+  if (method.stream !== undefined && caller.requiresLeader) monitorLeader(call)
   await method.serve(call)
   await call.stream.end()
+}
+
+/**
+ * Fails a stream once its member has had no leader for a while, as etcd's stream interceptor does. The engine does this
+ * for watches, but cannot for a stream with no open request, such as a keep-alive stream between two renewals.
+ */
+function monitorLeader({ cluster, caller, stream }: MemberCall): void {
+  let leaderlessCount = 0
+  const timer = setInterval(() => {
+    if (cluster.portState(caller.member) !== 'open') return
+    leaderlessCount = cluster.sim.member(caller.member).server?.lead === ID_NONE ? leaderlessCount + 1 : 0
+    if (leaderlessCount >= MAX_NO_LEADER_COUNT) stream.fail(RpcError.fromEngine(RPC_ERRORS.noLeader))
+  }, cluster.sim.config.electionMs).unref()
+  void stream.closed.then(() => clearInterval(timer))
 }

@@ -14,8 +14,6 @@ export class ResponseBacklog {
   private readonly bytesByStream = new Map<RpcStream, number>()
   private total = 0
 
-  constructor(private readonly maxBytes = MAX_BACKLOG_BYTES) {}
-
   /**
    * Counts bytes that a stream has queued or, if negative, sent. Over the limit, fails the stream with the most.
    * DIFF(etcd): etcd stops sending to a slow watcher and catches it up later. Here its client has to resume the watch.
@@ -23,7 +21,7 @@ export class ResponseBacklog {
   add(stream: RpcStream, bytes: number): void {
     this.bytesByStream.set(stream, (this.bytesByStream.get(stream) ?? 0) + bytes)
     this.total += bytes
-    if (this.total <= this.maxBytes) return
+    if (this.total <= MAX_BACKLOG_BYTES) return
     const [slowest] = [...this.bytesByStream].reduce((a, b) => (b[1] > a[1] ? b : a))
     slowest.fail(new RpcError('Unavailable', 'etcdscope: the client reads this stream too slowly'))
   }

@@ -1,0 +1,56 @@
+import { onTestFinished, vi } from 'vitest'
+
+import { defined } from '../../../base/assert.ts'
+import { defaultClusterConfig } from '../../../model/recording/config.ts'
+import type { RecordedInput } from '../../../model/recording/recording.ts'
+import { parseLabLine } from '../../../model/script/lab-script.ts'
+import { openMemberPorts } from '../node/grpc/member-ports.ts'
+import { LiveCluster } from '../node/live-cluster.ts'
+import { findFreePorts, LOOPBACK_HOST } from '../node/loopback.ts'
+import { GrpcTestClient } from './grpc-client.ts'
+
+/** Simulated seconds per real second. */
+const SPEED = 10
+
+/** Waits until a condition holds, for as long as a busy machine may need. */
+export function until(condition: () => boolean | Promise<boolean>): Promise<unknown> {
+  return vi.waitUntil(condition, { timeout: 100_000, interval: 5 })
+}
+
+/** Starts three members with gRPC ports on a fast clock, for the length of a test. `client` is connected to n1. */
+export async function startServedCluster() {
+  const found = await findFreePorts(0, 3)
+  if (!found.ok) throw new Error(found.error)
+  const ports = found.value
+  const config = defaultClusterConfig(3, '3.7')
+  const initialCluster = config.initialCluster.map((member, i) => ({
+    ...member,
+    clientURLs: [`http://${LOOPBACK_HOST}:${ports[i]}`],
+  }))
+  const cluster = new LiveCluster(1, { ...config, initialCluster }, () => performance.now() * SPEED)
+  const notices: string[] = []
+  const inputs: RecordedInput[] = []
+  cluster.subscribe({ onInput: (input) => inputs.push(input) })
+  const memberPorts = openMemberPorts(cluster, (sentence) => notices.push(sentence))
+  onTestFinished(() => {
+    cluster.stop()
+    return memberPorts.close()
+  })
+  const port = defined(ports[0], 'n1 has a port')
+  const connect = (to = port, options = {}): GrpcTestClient => {
+    const client = new GrpcTestClient(`${LOOPBACK_HOST}:${to}`, options)
+    onTestFinished(() => client.close())
+    return client
+  }
+  const run = async (...lines: string[]): Promise<void> => {
+    for (const text of lines) {
+      const line = parseLabLine(text, 1)
+      if (!line.ok) throw new Error(line.error)
+      const { stderr } = await cluster.runLine(line.value)
+      if (stderr !== '') throw new Error(stderr)
+    }
+  }
+  await run('wait until leader')
+  await until(() => cluster.portState('n1') === 'open')
+  return { cluster, port, notices, inputs, connect, run, client: connect() }
+}
