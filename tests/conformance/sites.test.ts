@@ -1,4 +1,4 @@
-import { type Browser, chromium, expect as expectSoon, type FrameLocator, type Page } from '@playwright/test'
+import { expect as expectSoon, type FrameLocator, type Page } from '@playwright/test'
 import {
   appendFileSync,
   cpSync,
@@ -16,8 +16,8 @@ import { fileURLToPath } from 'node:url'
 import { inflateSync } from 'node:zlib'
 import { afterAll, describe, test, type TestContext } from 'vitest'
 
-import { BROWSER_ARGS, findBrowser } from '../../tools/find-browser.mjs'
 import { serveStaticFiles } from '../../tools/serve.mjs'
+import { chromiumBinary } from './chromium.ts'
 import {
   BINARY_CACHE_DIR,
   lowerProcessPriority,
@@ -118,15 +118,7 @@ afterAll(async () => {
   for (const cleanup of cleanups.reverse()) await cleanup()
 })
 
-const browser: ExternalBinary<Browser> = {
-  name: 'Chromium',
-  remedy: 'install it and set CHROMIUM_PATH',
-  async get() {
-    const launched = await chromium.launch({ executablePath: await findBrowser(), args: [...BROWSER_ARGS] })
-    cleanups.push(() => launched.close())
-    return launched
-  },
-}
+const browser = chromiumBinary((launched) => cleanups.push(() => launched.close()))
 
 let released: Promise<unknown> | undefined
 

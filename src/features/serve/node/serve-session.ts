@@ -4,6 +4,7 @@ import { openMemberPorts } from './grpc/member-ports.ts'
 import { LiveCluster } from './live-cluster.ts'
 import { findFreePorts, LOOPBACK_HOST } from './loopback.ts'
 import { startPageServer } from './page/page-server.ts'
+import { INPUT_LOG_LIMITS, type InputLogLimits } from './page/input-log.ts'
 
 export interface ServeOptions {
   readonly seed: number
@@ -13,6 +14,8 @@ export interface ServeOptions {
   readonly port: number
   /** Receives a sentence for the user, such as the port of an added member. */
   readonly notify: (sentence: string) => void
+  /** Replaces the limits of a session that can be reloaded and saved, for tests. */
+  readonly logLimits?: InputLogLimits
 }
 
 /** A live cluster with its client ports and its page. */
@@ -31,6 +34,7 @@ export async function startServeSession({
   config,
   port,
   notify,
+  logLimits = INPUT_LOG_LIMITS,
 }: ServeOptions): Promise<Result<ServeSession>> {
   const { initialCluster: members } = config
   const ports = await findFreePorts(port, members.length + 1)
@@ -38,7 +42,7 @@ export async function startServeSession({
   const endpoints = ports.value.slice(0, -1).map((one) => `${LOOPBACK_HOST}:${one}`)
   const initialCluster = members.map((member, i) => ({ ...member, clientURLs: [`http://${endpoints[i]}`] }))
   const cluster = new LiveCluster(seed, { ...config, initialCluster })
-  const page = await startPageServer(cluster, { port: ports.value.at(-1) ?? 0, notify })
+  const page = await startPageServer(cluster, { port: ports.value.at(-1) ?? 0, notify, logLimits })
   if (!page.ok) {
     cluster.stop()
     return page

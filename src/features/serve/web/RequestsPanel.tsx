@@ -21,6 +21,7 @@ export function RequestsPanel() {
   const t = useT(serveTexts)
   const list = useRequestList()
   const refused = useLiveStore((state) => state.refusedCalls)
+  const isTooLong = useLiveStore((state) => state.isTooLong)
   const isOpen = useLiveStore((state) => state.connection === 'open')
   return (
     <section className={styles.panel}>
@@ -31,6 +32,7 @@ export function RequestsPanel() {
       ) : (
         <RequestTable latest={list} />
       )}
+      {isTooLong && <p className={styles.note}>{t('outgrown')}</p>}
       {refused > 0 && (
         <p className={styles.note} title={t('refusedHint')}>
           {t('refused', { n: refused })}
@@ -78,7 +80,7 @@ function ConnectHelp() {
       <h2>{t('connectTitle')}</h2>
       <p>{t('connectText')}</p>
       <div className={styles.command}>
-        <code>{command}</code>
+        <code>{command.split(/(?<=[,=])/).flatMap((part, i) => [part, <wbr key={i} />])}</code>
         <button type="button" className={kit.button} onClick={() => void copyText(command).then(setCopied)}>
           <span role="status">{t(isCopied ? 'copied' : 'copy')}</span>
         </button>

@@ -8,6 +8,7 @@ import type { Recording } from '../../../model/recording/recording.ts'
 import { RecordingPlayer } from '../../../sim/cluster/player.ts'
 import type { QueryHandler } from '../../../worker/query-handler.ts'
 import type { RemoteRequest, RemoteRequestList } from '../model/remote-requests.ts'
+import type { SeekableRun } from '../../../worker/seekable-run.ts'
 
 const MAX_REQUESTS = 200
 /** Simulation steps per query, which bounds how long it delays frames. */
@@ -18,7 +19,8 @@ const SETTLE_MICROS: SimMicros = 10_000_000
 
 /** Collects the requests on a replay of its own, because the displayed run may be paused far behind them. */
 class RemoteRequestCollector {
-  private readonly player: RecordingPlayer
+  private player: RecordingPlayer
+  private earliestAt: SimMicros = 0
   private readonly requests = new Map<number, RemoteRequest>()
   private total = 0
   private traced = 0
@@ -27,14 +29,19 @@ class RemoteRequestCollector {
     this.player = RecordingPlayer.start(recording)
   }
 
-  /** Replays part of the way to the end of instant `until`, and returns the list so far. */
-  advance(until: SimMicros): RemoteRequestList {
+  /** Replays part of the way to the end of the run, and returns the list so far. */
+  advance({ recording, live, earliestAt, player: shown }: SeekableRun): RemoteRequestList {
+    // A long live run drops its oldest inputs, which invalidates every other player.
+    if (earliestAt !== this.earliestAt) this.player = shown.withoutKeyframes()
+    this.earliestAt = earliestAt
+    const until = live?.until ?? recording.end?.at ?? (recording.inputs.at(-1)?.pos.at ?? 0) + SETTLE_MICROS
     const { player } = this
     const { trace } = player.sim
     const isComplete = (): boolean => (player.nextPos()?.at ?? Infinity) > until
     for (let steps = 0; steps < STEPS_PER_QUERY && !isComplete(); steps++) player.step()
-    for (const event of trace.since(this.traced)) this.observe(event)
-    this.traced = trace.length
+    const firstNew = Math.min(Math.max(this.traced, trace.firstRetainedId), trace.length)
+    for (const event of trace.since(firstNew)) this.observe(event)
+    this.traced = Math.max(this.traced, trace.length)
     if (trace.length - trace.firstRetainedId > 2 * RETAINED_EVENTS)
       trace.dropBefore(trace.length - RETAINED_EVENTS)
     return { requests: [...this.requests.values()].reverse(), total: this.total, isComplete: isComplete() }
@@ -78,9 +85,8 @@ const collectors = new WeakMap<Recording, RemoteRequestCollector>()
 
 export const handleRemoteRequests: QueryHandler<'remote-requests'> = (_query, run) => {
   if (run === null) return err({ why: 'no-run' })
-  const { recording, live } = run
+  const { recording } = run
   const collector = collectors.get(recording) ?? new RemoteRequestCollector(recording)
   collectors.set(recording, collector)
-  const lastAt = recording.inputs.at(-1)?.pos.at ?? 0
-  return ok(collector.advance(live?.until ?? recording.end?.at ?? lastAt + SETTLE_MICROS))
+  return ok(collector.advance(run))
 }

@@ -87,6 +87,9 @@ const INSET = 7
 /** Vertical center of the track, in pixels. */
 const MIDDLE = 14
 
+/** A live run is not simulated ahead, so its spans are drawn this much further, to last until their next update. */
+const LIVE_MARGIN_MICROS = 2_000_000
+
 function Track({ width }: { readonly width: number }) {
   const t = useT()
   const isHidden = useStorySelector(isAwaitingQuizAnswer)
@@ -98,7 +101,10 @@ function Track({ width }: { readonly width: number }) {
   const head = useRef<HTMLDivElement>(null)
   const cover = useRef<HTMLDivElement>(null)
   const markers = useThrottledSelector(({ run }) => run.markers, 200)
-  const knownTo = useThrottledSelector(({ run }) => Math.max(run.simulatedTo, run.seenTo), 1000)
+  const knownTo = useThrottledSelector(
+    ({ run, view }) => Math.max(run.simulatedTo, run.seenTo) + (view.isLive ? LIVE_MARGIN_MICROS : 0),
+    1000,
+  )
   // During a story question, the rest of the run is hidden and a label after the playhead says so.
   const trackWidth = isHidden ? Math.max(width / 2, width - HIDDEN_LABEL_WIDTH) : width
   const x = (at: number): number => (session.viewMs(at) / total) * (trackWidth - 2 * INSET) + INSET

@@ -52,7 +52,7 @@ export class InputLog {
   private actions = 0
   private bytes = 0
 
-  constructor(private readonly limits = INPUT_LOG_LIMITS) {}
+  constructor(private readonly limits: InputLogLimits) {}
 
   append(recorded: RecordedInput): void {
     this.pending.push(JSON.stringify(recorded))

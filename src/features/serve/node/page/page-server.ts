@@ -31,7 +31,7 @@ const HEADERS = {
 export interface PageServerOptions {
   readonly port: number
   readonly notify: (sentence: string) => void
-  readonly limits?: InputLogLimits
+  readonly logLimits: InputLogLimits
 }
 
 export interface PageServer {
@@ -43,13 +43,13 @@ export interface PageServer {
 /** Serves the built site and the page's socket. Call it before the cluster has had any input. */
 export async function startPageServer(
   cluster: LiveCluster,
-  { port, notify, limits }: PageServerOptions,
+  { port, notify, logLimits }: PageServerOptions,
 ): Promise<Result<PageServer>> {
   const token = randomBytes(TOKEN_BYTES).toString('hex')
   const stopped = new AbortController()
   // Read now, because inputs can change the cluster's config.
   const { seed, config } = cluster.sim
-  const log = new InputLog(limits)
+  const log = new InputLog(logLimits)
   const unsubscribe = cluster.subscribe({ onInput: (input) => log.append(input) })
   const pages = new Set<PageConnection>()
   const sockets = new WebSocketServer({ noServer: true, maxPayload: MAX_MESSAGE_BYTES })

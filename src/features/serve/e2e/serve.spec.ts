@@ -1,0 +1,211 @@
+import type { Page } from '@playwright/test'
+import { execFile } from 'node:child_process'
+import { readFile } from 'node:fs/promises'
+import { connect } from 'node:net'
+import { fileURLToPath } from 'node:url'
+import { promisify } from 'node:util'
+
+import { axeViolations } from '../../../../e2e/axe.ts'
+import { expect, readTraceHash, test as base } from '../../../../e2e/site.ts'
+import {
+  chooseFromMenu,
+  locateMemberButton,
+  locatePlaybackControls,
+  openPanel,
+  pausePlayback,
+  waitForLeader,
+} from '../../../../e2e/user-actions.ts'
+import type { Etcdscope } from '../../../embed/element/api.d.ts'
+import type { InputLogLimits } from '../node/page/input-log.ts'
+import { startPageTestSession, type PageTestSession } from '../tests/page-session.ts'
+
+const CLI_PATH = fileURLToPath(new URL('../../../../bin/etcdscope.js', import.meta.url))
+/** Slow motion takes real time. */
+const SLOW = { timeout: 45_000 }
+
+const test = base.extend<{ limits: Partial<InputLogLimits>; serve: PageTestSession }>({
+  limits: [{}, { option: true }],
+  serve: async ({ limits }, use) => {
+    const session = await startPageTestSession(limits)
+    await use(session)
+    await session.close()
+  },
+})
+
+const header = (page: Page) => page.getByRole('banner')
+const caption = (page: Page) => page.locator('[data-narration]')
+const requestRow = (page: Page, command: string) => page.getByRole('row').filter({ hasText: command })
+const expectLive = (page: Page) => expect(header(page).getByText('Live', { exact: true })).toBeVisible(SLOW)
+
+async function openLive(page: Page, { url }: PageTestSession): Promise<void> {
+  await page.goto(url)
+  await expectLive(page)
+}
+
+function isListening(endpoint = ''): Promise<boolean> {
+  const [host = '', port] = endpoint.split(':')
+  return new Promise((resolve) => {
+    const socket = connect(Number(port), host, () => resolve(socket.destroy().destroyed))
+    socket.on('error', () => resolve(false))
+  })
+}
+
+test('a remote put plays in slow motion, the page catches up, and a reload loses nothing', async ({
+  page,
+  serve,
+}) => {
+  await openLive(page, serve)
+  await expect(page.getByText(`etcdctl --endpoints=${serve.endpoints.join(',')} put color red`)).toBeVisible()
+  await expect(page.getByRole('button', { name: /^(Share|Undo|Reset|Heartbeats)$/ })).toHaveCount(0)
+  expect(await axeViolations(page)).toEqual([])
+  await serve.put('color', 'red')
+  await expect(caption(page)).toContainText('put color red', SLOW)
+  await expect(header(page)).toContainText(/\d s behind/, SLOW)
+  await expectLive(page)
+
+  await page.reload()
+  await expectLive(page)
+  await expect(requestRow(page, 'put color red')).toContainText(/@test.*ok.*\d+ ms/)
+  expect(page.url()).toBe(serve.url)
+  const exposed = await page.evaluate(() => {
+    const { etcdscope } = window as unknown as { etcdscope: Etcdscope }
+    return JSON.stringify([etcdscope.link(), localStorage, sessionStorage, history.state])
+  })
+  expect(exposed).not.toContain(new URL(serve.url).hash.slice(-32))
+})
+
+test('Crash closes the member’s port, even from the past, and the console acts on the live cluster', async ({
+  page,
+  serve,
+}) => {
+  await openLive(page, serve)
+  await pausePlayback(page)
+  await expect(header(page)).toContainText('behind')
+  const name = await waitForLeader(page)
+  const endpoint = serve.endpoints[Number(name.slice(1)) - 1]
+  expect(await isListening(endpoint)).toBe(true)
+  await locateMemberButton(page, name).click()
+  await page.getByRole('button', { name: 'Crash', exact: true }).first().click()
+  await expect(locateMemberButton(page, name)).toHaveAccessibleName(/down/)
+  await expect.poll(() => isListening(endpoint)).toBe(false)
+  await expect(locatePlaybackControls(page).getByRole('button', { name: 'Pause' })).toBeVisible()
+
+  await openPanel(page, 'Console')
+  const prompt = page.getByRole('region', { name: 'Console' }).locator('input, textarea')
+  await prompt.fill(`restart ${name}`)
+  await prompt.press('Enter')
+  await expect.poll(() => isListening(endpoint)).toBe(true)
+  await prompt.fill('member list')
+  await prompt.press('Enter')
+  await expect(page.getByRole('log')).toContainText(`http://${endpoint}`, SLOW)
+})
+
+test('a page from another origin cannot connect, and a live link on the static site says why', async ({
+  page,
+  serve,
+  site,
+  allowNotFound,
+}) => {
+  allowNotFound(/\/live\?/)
+  const { host, hash } = new URL(serve.url)
+  await page.goto(`${site}${hash}`)
+  await expect(page.getByRole('alert')).toContainText('only while etcdscope serve is running')
+  const outcome = await page.evaluate(
+    ([url, token]) =>
+      new Promise((resolve) => {
+        const socket = new WebSocket(url, token)
+        for (const type of ['open', 'error']) socket.addEventListener(type, () => resolve(type))
+      }),
+    [`ws://${host}/live?from=0`, hash.slice(-32)] as const,
+  )
+  expect(outcome).toBe('error')
+})
+
+test('a picked request plays while clients carry on, and binary values are harmless', async ({
+  page,
+  serve,
+}) => {
+  await serve.put('color', 'red')
+  await openLive(page, serve)
+  await requestRow(page, 'put color red').getByRole('button').click()
+  await expect(caption(page)).toContainText('put color red', SLOW)
+  await serve.put('bin\udcff', `\0\udc80${'v'.repeat(1_000_000)}`)
+  await expect(locatePlaybackControls(page).getByRole('button', { name: 'Play' })).toBeVisible(SLOW)
+  // The list holds still under the pointer.
+  await expect(page.getByRole('row')).toHaveCount(2)
+  await header(page).getByRole('button', { name: 'Go live' }).click()
+  await expectLive(page)
+  await requestRow(page, 'put bin� ��vvv').click()
+  await expect(locatePlaybackControls(page).getByRole('button', { name: 'Pause' })).toBeVisible()
+  await expect(locatePlaybackControls(page).getByRole('button', { name: 'Play' })).toBeVisible(SLOW)
+  await expect(page.getByRole('main')).toContainText('bin�')
+  expect(await axeViolations(page)).toEqual([])
+})
+
+test('the page resumes after its socket breaks', async ({ page, serve }) => {
+  const breaks: (() => Promise<void>)[] = []
+  await page.routeWebSocket(/\/live/, (socket) => {
+    const server = socket.connectToServer()
+    breaks.push(async () => void (await Promise.all([socket.close({ code: 3000 }), server.close()])))
+  })
+  await serve.put('before', '1')
+  await openLive(page, serve)
+  await breaks[0]?.()
+  await serve.put('after', '2')
+  await expect(requestRow(page, 'put after 2')).toContainText('ok', SLOW)
+  await expect(requestRow(page, 'put before 1')).toHaveCount(1)
+  await expectLive(page)
+})
+
+test('after serve exits, the session is saved, and plays on the static site and in the CLI', async ({
+  page,
+  serve,
+  site,
+}, info) => {
+  await openLive(page, serve)
+  await serve.put('password', 'hunter2')
+  await expect(requestRow(page, 'put password')).toContainText('ok')
+  const hash = serve.cluster.checkpoint.bind(serve.cluster)
+  let last = hash()
+  serve.cluster.checkpoint = () => (last = hash())
+  await serve.close()
+  await expect(header(page)).toContainText('Session ended')
+  await page.getByRole('button', { name: 'Save session' }).click()
+  await expect(page.getByRole('dialog')).toContainText('every key, value and password')
+  expect(await axeViolations(page)).toEqual([])
+  const downloading = page.waitForEvent('download')
+  await page.getByRole('button', { name: 'Download' }).click()
+  const path = info.outputPath('session.json')
+  await (await downloading).saveAs(path)
+  const text = await readFile(path, 'utf8')
+  expect(text).not.toContain(new URL(serve.url).hash.slice(-32))
+  const { stdout } = await promisify(execFile)(process.execPath, [CLI_PATH, 'run', path, '--json'])
+  expect(stdout).toContain(last.hash)
+
+  await page.goto(`${site}#play=0`)
+  const choosing = page.waitForEvent('filechooser')
+  await chooseFromMenu(page, 'More', 'Open a saved session…')
+  await (await choosing).setFiles(path)
+  await requestRow(page, 'put password hunter2').click()
+  await expect(caption(page)).toContainText('put password', SLOW)
+  expect(page.url()).not.toContain('r=')
+  await pausePlayback(page)
+  await page.evaluate(
+    (end) => (window as unknown as { etcdscope: Etcdscope }).etcdscope.seek(end),
+    (JSON.parse(text) as { end: string }).end,
+  )
+  expect(await readTraceHash(page)).toBe(last.hash)
+})
+
+test.describe('a session beyond the limits', () => {
+  test.use({ limits: { inputs: 1 } })
+  test('goes on in an open page, but cannot be saved or reloaded', async ({ page, serve }) => {
+    await openLive(page, serve)
+    for (const value of ['1', '2', '3']) await serve.put('a', value)
+    await expect(requestRow(page, 'put a 3')).toContainText('ok')
+    await page.getByRole('button', { name: 'Save session' }).click()
+    await expect(page.getByRole('dialog')).toContainText('too long to save')
+    await page.reload()
+    await expect(page.getByRole('alert')).toContainText('too long to load')
+  })
+})
