@@ -1,4 +1,4 @@
-import { expect as expectSoon, type FrameLocator, type Page } from '@playwright/test'
+import { type Browser, expect as expectSoon, type FrameLocator, type Page } from '@playwright/test'
 import {
   appendFileSync,
   cpSync,

@@ -22,6 +22,7 @@ export function RequestsPanel() {
   const list = useRequestList()
   const refused = useLiveStore((state) => state.refusedCalls)
   const isTooLong = useLiveStore((state) => state.isTooLong)
+  const earliestAt = useApp(({ run }) => run.earliestAt)
   const isOpen = useLiveStore((state) => state.connection === 'open')
   return (
     <section className={styles.panel}>
@@ -33,6 +34,7 @@ export function RequestsPanel() {
         <RequestTable latest={list} />
       )}
       {isTooLong && <p className={styles.note}>{t('outgrown')}</p>}
+      {earliestAt > 0 && <p className={styles.note}>{t('rewindLimit', { time: formatClock(earliestAt) })}</p>}
       {refused > 0 && (
         <p className={styles.note} title={t('refusedHint')}>
           {t('refused', { n: refused })}
@@ -103,10 +105,13 @@ function RequestTable({ latest }: { readonly latest: RemoteRequestList }) {
   const [isHovered, setHovered] = useState(false)
   const [isFocused, setFocused] = useState(false)
   const [picked, setPicked] = useState<number | null>(null)
-  const [shown, setShown] = useState(latest)
-  if (shown !== latest && !isHovered && !isFocused) setShown(latest)
-  const current = new Map(latest.requests.map((row) => [row.request, row]))
-  const rows = shown.requests.map((row) => current.get(row.request) ?? row)
+  const [shown, setShown] = useState({ ...latest, source: latest })
+  if (shown.source !== latest) {
+    const current = new Map(latest.requests.map((row) => [row.request, row]))
+    const held = { ...shown, requests: shown.requests.map((row) => current.get(row.request) ?? row) }
+    setShown({ ...(isHovered || isFocused ? held : latest), source: latest })
+  }
+  const rows = shown.requests
   const tabStop = rows.find(({ request }) => request === picked) ?? rows[0]
   return (
     <>

@@ -26,6 +26,10 @@ const HEAVY_GRAIN_MICROS = 50_000
 const REWIND_MICROS = 250_000
 /** Watching counts as activity this often, because the user is typing in another window. */
 const ACTIVITY_MILLIS = 30_000
+/** Catching up shows its progress once it has taken this long. */
+const PROGRESS_DELAY_MILLIS = 700
+/** Under heavy traffic, a playhead that trails jumps to the present, but at most this often. A change of speed would change the caption. */
+const JUMP_MILLIS = 3000
 
 /**
  * Keeps the playhead at the present of a live run, at 1×. While traffic is sparse, it leaves each episode to automatic
@@ -46,6 +50,7 @@ export class LiveFollower {
   private since: SimMicros = 0
   private lingersUntilMs = 0
   private activeAtMs = 0
+  private jumpedAtMs = 0
   private isUpdating = false
 
   constructor(private readonly session: Session) {
@@ -67,13 +72,14 @@ export class LiveFollower {
   goLive(action?: Pos): Promise<void> {
     return this.seek(async () => {
       const { session } = this
-      const target = (): Pos => action ?? posAtEndOfInstant(Math.max(0, this.now - BUFFER_MICROS))
-      if (!(await this.catchUp(() => target().at))) return
-      const pos = target().at <= this.until ? target() : posAtEndOfInstant(this.until)
+      const at = await this.catchUp(action?.at)
+      if (at === null) return
+      const pos = action?.at === at ? action : posAtEndOfInstant(at)
       session.live.setMinGrain(this.traffic.isHeavy(pos.at) ? HEAVY_GRAIN_MICROS : 0)
       await session.live.reset(pos)
       this.since = pos.at
       this.lingersUntilMs = 0
+      this.jumpedAtMs = performance.now()
       this.isFollowing = true
       this.setSpeed(1)
       session.live.stopAt(pos.at)
@@ -91,22 +97,28 @@ export class LiveFollower {
     if (store.getState().playback.speed === this.speed) this.setSpeed('auto')
   }
 
-  /** Has the worker simulate up to a time that may be moving. Resolves to false if it fails. */
-  private async catchUp(target: () => SimMicros): Promise<boolean> {
+  /**
+   * Has the worker simulate up to a time, by default to near the present, which moves on meanwhile. Resolves to the time
+   * that it reached, or to null if it failed.
+   */
+  private async catchUp(time?: SimMicros): Promise<SimMicros | null> {
     const { session } = this
-    for (;;) {
-      const to = Math.min(target(), this.until)
-      const reach = await session.live.catchUp(to)
-      if (!reach.ok) {
-        if (reach.error.why === 'memory-full') session.showError(reach.error)
-        return false
+    const target = (): SimMicros => time ?? Math.max(0, this.now - BUFFER_MICROS)
+    const startedMs = performance.now()
+    let to = 0
+    for (let reach = 0; ;) {
+      if (reach >= to) to = Math.min(target(), this.until)
+      const response = await session.live.catchUp(to)
+      if (!response.ok) {
+        if (response.error.why === 'memory-full') session.showError(response.error)
+        return null
       }
-      const isOpen = useLiveStore.getState().connection === 'open'
-      if (reach.value >= to && ((to >= target() - BUFFER_MICROS && this.until >= target()) || !isOpen))
-        return true
-      if (target() - reach.value > MAX_LAG_MICROS || useLiveStore.getState().percent !== null)
-        useLiveStore.setState({ percent: Math.min(99, Math.floor((100 * reach.value) / target())) })
-      if (reach.value >= this.until) await new Promise((resolve) => setTimeout(resolve, UPDATE_MILLIS))
+      reach = response.value
+      const isNear = to >= target() - (time === undefined ? LIVE_MICROS : 0)
+      if (reach >= to && (isNear || useLiveStore.getState().connection !== 'open')) return to
+      if (performance.now() - startedMs > PROGRESS_DELAY_MILLIS)
+        useLiveStore.setState({ percent: Math.min(99, Math.floor((100 * reach) / target())) })
+      if (reach >= this.until) await new Promise((resolve) => setTimeout(resolve, UPDATE_MILLIS))
     }
   }
 
@@ -158,7 +170,8 @@ export class LiveFollower {
     const { segments, simulatedTo } = session.store.getState().run
     const lag = this.until - at
     const isHeavy = traffic.isHeavy(at)
-    if (lag > (isHeavy ? LIVE_MICROS : MAX_LAG_MICROS)) return void this.goLive()
+    const mayJump = isHeavy && nowMs - this.jumpedAtMs > JUMP_MILLIS
+    if (lag > (mayJump ? LIVE_MICROS - BUFFER_MICROS : MAX_LAG_MICROS)) return void this.goLive()
     live.setMinGrain(isHeavy ? HEAVY_GRAIN_MICROS : 0)
     if (!isHeavy && live.isCoarse()) return void this.seek(() => live.reset(posAtEndOfInstant(at)))
 

@@ -22,6 +22,7 @@ type Extension = Extract<MessageToPage, { readonly kind: 'extend' }>
 export async function followLiveSession(session: Session): Promise<void> {
   const { lang, isTimelineOpen } = session.store.getState().view
   session.setView({ panel: 'task', isTimelineOpen: isTimelineOpen ?? false })
+  session.pause()
   await tryLoadTranslations(lang)
   new LiveSession(session, parseHashParams(location.hash).get(LIVE_URL_KEY) ?? '').connect()
 }
@@ -51,9 +52,13 @@ class LiveSession implements LiveRunSource, LiveSocketListener {
 
   onMessage(message: Parameters<LiveSocketListener['onMessage']>[0]): void {
     if (message.kind === 'output') return this.console.receive(message)
-    if (message.kind === 'extend') return this.extend(message)
-    useLiveStore.setState({ connection: 'open' })
-    if (this.start === null) void this.open(message.recording)
+    if (message.kind === 'start') {
+      this.start = message.recording
+      return useLiveStore.setState({ connection: 'open' })
+    }
+    this.extend(message)
+    // The first extension says where the present is.
+    if (this.start !== null && this.early?.length === 1) void this.open(this.start)
   }
 
   onDisconnect(): void {
@@ -66,7 +71,7 @@ class LiveSession implements LiveRunSource, LiveSocketListener {
     const text = texts[why === 'ended' ? 'endedNotice' : why]
     useLiveStore.setState({ connection: 'ended' })
     this.console.fail(texts.notConnected)
-    if (this.start === null) session.live.fail(text)
+    if (this.early?.length === 0) session.live.fail(text)
     else session.showNotice(why === 'ended' ? 'info' : 'error', text)
   }
 
@@ -93,7 +98,6 @@ class LiveSession implements LiveRunSource, LiveSocketListener {
 
   private async open(start: Recording): Promise<void> {
     const { session, follower } = this
-    this.start = start
     await session.live.open(start, this)
     const early = this.early ?? []
     this.early = null
@@ -105,6 +109,7 @@ class LiveSession implements LiveRunSource, LiveSocketListener {
         end: posAtEndOfInstant(Math.max(follower.until, this.inputs.at(-1)?.pos.at ?? 0)),
       }
     useLiveStore.setState({
+      percent: 0,
       controls: { goLive: () => void follower.goLive(), leave: () => follower.leave(), record },
     })
     await follower.goLive()

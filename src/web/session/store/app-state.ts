@@ -73,6 +73,8 @@ export interface RunState {
   /** The member whose storage the worker is reporting, or null. After a member is opened, this follows with the next reset. */
   readonly reportedMember: Name | null
   readonly simulatedTo: SimMicros
+  /** The earliest time that a seek can reach. It is 0 until a long live run has dropped its start. */
+  readonly earliestAt: SimMicros
   /** Furthest simulated time that has been played, updated on every step. The timeline is blank beyond it. */
   readonly seenTo: SimMicros
   /** Runs abandoned by acting in the past, undoing or restoring a branch. At most eight, oldest first. */

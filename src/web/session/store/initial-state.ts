@@ -41,6 +41,7 @@ const EMPTY_RUN_STATE: RunState = {
   storage: [],
   reportedMember: null,
   simulatedTo: 0,
+  earliestAt: 0,
   seenTo: 0,
   branches: [],
 }

@@ -60,6 +60,7 @@ export function applyRunReset(state: AppState, reset: RunResetMessage): AppState
     storage: reset.storage.length === 0 && state.view.inside === null ? before.storage : reset.storage,
     reportedMember: reset.storage.at(-1)?.view.member ?? null,
     simulatedTo: reset.pos.at,
+    earliestAt: reset.earliestAt,
     seenTo,
     branches: updateAbandonedBranches(before, reset),
   }
@@ -106,6 +107,7 @@ export function appendSimFrames(state: AppState, report: SimFrameBatch): AppStat
     segments: withSegments(state.run.segments, report),
     storage: withStorage(state.run, report.storage),
     simulatedTo: Math.max(state.run.simulatedTo, report.simulatedTo),
+    earliestAt: report.earliestAt,
   }
   return { ...state, run }
 }

@@ -12,6 +12,7 @@ export const texts = {
   unreachable: 'This link works only while etcdscope serve is running, at the address that it printed.',
   tooLong: 'This session is too long to load from its start. The cluster is still serving its clients.',
   outgrown: 'This session is now too long to reload or save. Keep this page open to go on watching.',
+  rewindLimit: (p: { time: string }) => `To limit its memory, the page can rewind only to ${p.time}.`,
   tooManyPages: 'Too many pages are following this cluster. Close one, and reload this one.',
 
   save: 'Save session',

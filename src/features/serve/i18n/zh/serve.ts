@@ -13,6 +13,7 @@ export const texts: typeof english = {
   unreachable: '这个链接只在 etcdscope serve 运行期间有效，而且必须使用它输出的地址。',
   tooLong: '这次会话太长，无法从头载入。集群仍在为客户端提供服务。',
   outgrown: '这次会话已经太长，无法重新加载或保存。要继续观看，请不要关闭本页。',
+  rewindLimit: ({ time }) => `为了限制内存，页面最早只能回退到 ${time}。`,
   tooManyPages: '连接到这个集群的页面太多了。请关闭一个，再重新加载本页。',
 
   save: '保存会话',
