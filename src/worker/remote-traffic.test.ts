@@ -119,6 +119,18 @@ test('remote clients violate no invariant with binary keys, keep-alives and lost
   expect(reset.world.violations).toEqual([])
 })
 
+test('the inside view shows a remote client’s read', () => {
+  const get = { verb: 'get', key: 'color', serializable: false } as const
+  const recording = remoteSession([remoteRequest(3 * SECOND, put('red')), remoteRequest(4 * SECOND, get)])
+  const { storage } = startSyncWorker().move({
+    kind: 'load',
+    recording,
+    at: at(5),
+    opened: { member: 'n1', focus: null },
+  })
+  expect(storage.at(-1)?.view.memory?.read).toMatchObject({ key: 'color', revision: 2 })
+})
+
 test('a file may hold a longer session than a link, but no more user actions', () => {
   const count = RECORDING_LIMITS.actions + 1
   const long = { ...remoteSession([remoteRequest(SECOND, put('red'))]), end: at(7200) }

@@ -4,6 +4,7 @@ import type { KvStore } from '../../etcd/mvcc/kv-store.ts'
 import type { Revision } from '../../etcd/mvcc/revision.ts'
 import { summarizeEntryPayload } from '../../etcd/server/payload.ts'
 import type { EntrySummary } from '../../model/events/trace.ts'
+import { isRemoteClientName } from '../../model/input/client-name.ts'
 import type { Entry } from '../../model/pb/raftpb.ts'
 import type { SimMicros } from '../../model/position.ts'
 import { STORAGE_LIMITS, type MemoryView, type StorageRead } from '../../model/protocol/view/storage.ts'
@@ -64,14 +65,20 @@ function summarize(sim: Simulation, entry: Entry): EntrySummary {
   return summary
 }
 
-/** Returns the user's latest request, if it was sent to this process and has not been over for long. */
+/**
+ * Returns the latest request of the user or a remote client, if it was sent to this process and has not been over for
+ * long. A remote client's keep-alives do not count.
+ */
 export function findRecentUserRequest(
   sim: Simulation,
   { name, server, startedAt }: SimMember,
 ): SimRequest | null {
   let latest: SimRequest | undefined
-  for (const { requests } of sim.clients) {
-    const last = requests.findLast(({ byUser }) => byUser)
+  for (const { name: client, requests } of sim.clients) {
+    const isRemote = isRemoteClientName(client)
+    const last = requests.findLast(
+      ({ byUser, what }) => byUser || (isRemote && what.verb !== 'lease-keep-alive'),
+    )
     if (last !== undefined && last.request > (latest?.request ?? 0)) latest = last
   }
   if (server === null || latest?.to !== name || latest.sentAt < startedAt) return null
