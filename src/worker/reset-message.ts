@@ -28,6 +28,7 @@ export function buildRunResetMessage(
     reason,
     ...(run.live?.outlineAt(sim.pos) ?? { recording: run.recording, done: run.player.inputsDone }),
     earliestAt: run.earliestAt,
+    maxMicros: run.live === null ? run.endsAt : Infinity,
     undoable: undoHistory.isUndoable,
     acts: undoHistory.acts,
     redoable: undoHistory.isRedoable,

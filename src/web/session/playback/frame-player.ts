@@ -2,13 +2,7 @@ import type { StoreApi } from 'zustand/vanilla'
 
 import type { WorkerClient } from '../worker-client.ts'
 import type { SimFrameBatch, RunResetMessage } from '../../../model/protocol/messages.ts'
-import {
-  comparePos,
-  END_OF_INSTANT_SEQ,
-  MAX_RUN_MICROS,
-  type Pos,
-  type SimMicros,
-} from '../../../model/position.ts'
+import { comparePos, END_OF_INSTANT_SEQ, type Pos, type SimMicros } from '../../../model/position.ts'
 import { getStepPredicate, type PlaybackStepUnit } from '../../../model/events/event-display.ts'
 import type { AppState, PlaybackSpeed } from '../store/app-state.ts'
 import { appendSimFrames, applyRunReset, applyPlayheadPos } from '../store/reducers.ts'
@@ -140,7 +134,7 @@ export class FramePlayer {
         this.head.setTime(Math.min(this.restedAt + LAST_PHASE, this.limit()))
       this.head.advance(ms, playback.speed, this.pacing.tempo, this.limit())
       this.publishMoment()
-      if (this.head.micros() >= MAX_RUN_MICROS) this.onRunEnd('run-ends')
+      if (this.head.micros() >= run.maxMicros) this.onRunEnd('run-ends')
       else if (this.head.micros() >= (this.memoryFullAt ?? Infinity)) this.onRunEnd('memory-full')
     }
     for (const listener of this.moveListeners) listener()

@@ -49,6 +49,8 @@ export interface RunState {
   readonly recording: Recording | null
   /** Number of recorded inputs at or before the position of the latest reset. */
   readonly done: number
+  /** The time at which the run stops. */
+  readonly maxMicros: SimMicros
   readonly undoable: boolean
   /** The user's own actions in this run. */
   readonly userActions: readonly UndoPoint[]

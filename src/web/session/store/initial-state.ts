@@ -1,3 +1,4 @@
+import { MAX_RUN_MICROS } from '../../../model/position.ts'
 import { FULL_DETAIL_LEVEL } from '../../../model/protocol/view/layers.ts'
 import { LogEntryStore } from './entry-store.ts'
 import type { AppState, ClientFormFields, UiViewState, RunState, PlaybackSpeed } from './app-state.ts'
@@ -26,6 +27,7 @@ const EMPTY_RUN_STATE: RunState = {
   epoch: -1,
   recording: null,
   done: 0,
+  maxMicros: MAX_RUN_MICROS,
   undoable: false,
   userActions: [],
   redoable: false,

@@ -85,6 +85,7 @@ function paused(id: number, pos: Pos): TraceEvent {
 function resetAt(pos: Pos, change: Partial<RunResetMessage> = {}): RunResetMessage {
   return {
     kind: 'reset',
+    maxMicros: Infinity,
     earliestAt: 0,
     epoch: 1,
     reason: 'load',

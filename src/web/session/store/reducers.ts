@@ -40,6 +40,7 @@ export function applyRunReset(state: AppState, reset: RunResetMessage): AppState
     epoch: reset.epoch,
     recording: reset.recording,
     done: reset.done,
+    maxMicros: reset.maxMicros,
     undoable: reset.undoable,
     userActions: reset.acts,
     redoable: reset.redoable,

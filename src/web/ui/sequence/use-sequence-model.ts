@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react'
 
-import { MAX_RUN_MICROS, posAtEndOfInstant } from '../../../model/position.ts'
+import { posAtEndOfInstant } from '../../../model/position.ts'
 import {
   MAX_SEQUENCE_FLIGHTS,
   type SequenceData,
@@ -33,14 +33,10 @@ export function useSequenceModel(hasHeartbeats: boolean, fit: TimeStretch | null
       const { run } = session.store.getState()
       const at = session.playhead()
       const old = loaded?.epoch === run.epoch ? loaded.data : null
-      if (
-        isPending ||
-        !isMounted ||
-        (old !== null && old.to >= Math.min(MAX_RUN_MICROS, at + LOOK_AHEAD / 2))
-      )
+      if (isPending || !isMounted || (old !== null && old.to >= Math.min(run.maxMicros, at + LOOK_AHEAD / 2)))
         return
       isPending = true
-      const until = posAtEndOfInstant(Math.min(Math.max(to, Math.floor(at) + LOOK_AHEAD), MAX_RUN_MICROS))
+      const until = posAtEndOfInstant(Math.min(Math.max(to, Math.floor(at) + LOOK_AHEAD), run.maxMicros))
       const since = old === null ? from : old.to + 1
       const response = await session.queryPanel({ about: 'sequence', since, hasHeartbeats }, until)
       isPending = false

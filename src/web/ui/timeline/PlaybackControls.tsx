@@ -2,7 +2,6 @@ import { useId, useRef, useState } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
 import { useApp, useUiModeSelector, useSession } from '../../session/session-context.tsx'
-import { MAX_RUN_MICROS } from '../../../model/position.ts'
 import { PLAYBACK_STEP_UNITS, type PlaybackStepUnit } from '../../../model/events/event-display.ts'
 import type { PlaybackPaceReason, PlaybackSpeed } from '../../session/store/app-state.ts'
 import controls from '../kit/controls.module.css'
@@ -124,7 +123,7 @@ export function PlaybackSpeedIndicator() {
   const t = useT()
   const { speed, reason } = useApp(({ playback }) => playback.pace)
   const mode = useUiModeSelector((now) => now.value.playback)
-  const ended = useApp(({ moment }) => moment !== null && moment.pos.at >= MAX_RUN_MICROS - 100_000)
+  const ended = useApp(({ moment, run }) => moment !== null && moment.pos.at >= run.maxMicros - 100_000)
   const why =
     mode === 'halted'
       ? 'timeline.halted'

@@ -1,6 +1,6 @@
 import { defined } from '../../../../base/assert.ts'
 import type { Lang } from '../../../../base/lang.ts'
-import { MAX_RUN_MICROS, posAtEndOfInstant } from '../../../../model/position.ts'
+import { posAtEndOfInstant } from '../../../../model/position.ts'
 import type { TimeStretch } from '../../../../model/protocol/view/sequence.ts'
 import { getDisabledSafetyRules } from '../../../../model/recording/disabled-rules.ts'
 import type { Step } from '../../../../model/steps/step.ts'
@@ -231,7 +231,7 @@ function frameOptions(page: Session, lang: Lang): StageOptions {
 }
 
 function waitForLookAhead(session: Session): Promise<void> {
-  const until = Math.min(session.playhead() + PACING_HORIZON_MICROS, MAX_RUN_MICROS)
+  const until = Math.min(session.playhead() + PACING_HORIZON_MICROS, session.store.getState().run.maxMicros)
   return new Promise((resolve, reject) => {
     const check = (): void => {
       const { run, status } = session.store.getState()
