@@ -1,5 +1,6 @@
 import type { TraceEventKind, TraceEventOf } from '../../model/events/trace.ts'
 import type { TimelineMarkerEventKind } from '../../model/events/event-specs.ts'
+import { toPrintableText } from '../../base/printable-text.ts'
 
 /**
  * A typed span of a caption, so that one caption can be rendered in color, with links, for screen readers or as plain
@@ -114,7 +115,7 @@ export function codeTextPart(text: string): RichTextPart {
     text.length <= 28 || /^[\da-f-]{33}\.(wal|snap)$/.test(text)
       ? text
       : `${text.slice(0, 16)}…${text.slice(-8)}`
-  return { kind: 'key', text: shown, strong: false }
+  return { kind: 'key', text: toPrintableText(shown), strong: false }
 }
 
 export function numberTextPart(text: BrandedCaptionString | BrandedCaptionNumber): RichTextPart {

@@ -135,11 +135,32 @@ test('a picked request plays while clients carry on, and binary values are harml
   await expect(page.getByRole('row')).toHaveCount(2)
   await header(page).getByRole('button', { name: 'Go live' }).click()
   await expectLive(page)
-  await requestRow(page, 'put bin� ��vvv').click()
+  await requestRow(page, 'put bin· ··vvv').click()
   await expect(locatePlaybackControls(page).getByRole('button', { name: 'Pause' })).toBeVisible()
   await expect(locatePlaybackControls(page).getByRole('button', { name: 'Play' })).toBeVisible(SLOW)
-  await expect(page.getByRole('main')).toContainText('bin�')
+  await expect(page.getByRole('main')).toContainText('bin·')
   expect(await axeViolations(page)).toEqual([])
+})
+
+test('on a phone, the first client closes the help, and a hidden tab catches up', async ({ page, serve }) => {
+  const setVisibility = (value: DocumentVisibilityState) =>
+    page.evaluate((state) => {
+      Object.defineProperty(document, 'visibilityState', { value: state, configurable: true })
+      document.dispatchEvent(new Event('visibilitychange'))
+    }, value)
+  await page.setViewportSize({ width: 390, height: 844 })
+  await openLive(page, serve)
+  await expect(page.getByRole('heading', { name: 'Connect a client' })).toBeVisible()
+  await setVisibility('hidden')
+  await serve.put('color', 'red')
+  await expect(header(page)).toContainText('behind')
+  await expect(page.getByRole('button', { name: 'Details' })).toHaveAttribute('aria-expanded', 'false')
+  expect(await axeViolations(page)).toEqual([])
+  await setVisibility('visible')
+  await expectLive(page)
+  await expect(locateMemberButton(page, serve.leader())).toHaveAccessibleName(
+    new RegExp(`commit ${serve.cluster.sim.leader()?.server?.appliedIndex}`),
+  )
 })
 
 test('the page resumes after its socket breaks', async ({ page, serve }) => {

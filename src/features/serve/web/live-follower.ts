@@ -167,7 +167,10 @@ export class LiveFollower {
       modes.send({ type: 'ACTIVITY' })
     }
     if (!isPlayheadAdvancing(modes.getSnapshot())) return
-    const { segments, simulatedTo } = session.store.getState().run
+    const {
+      run: { segments, simulatedTo },
+      playback,
+    } = session.store.getState()
     const lag = this.until - at
     const isHeavy = traffic.isHeavy(at)
     const mayJump = isHeavy && nowMs - this.jumpedAtMs > JUMP_MILLIS
@@ -177,7 +180,8 @@ export class LiveFollower {
 
     const span = traffic.findSlowSpan(segments, at, this.since)
     const slowFrom = (span?.from ?? Infinity) - LEAD_IN_MICROS
-    if (at >= slowFrom) this.lingersUntilMs = nowMs + LINGER_MILLIS
+    // A key event may hold playback after its episode has ended.
+    if (at >= slowFrom || playback.pace.reason === 'holding') this.lingersUntilMs = nowMs + LINGER_MILLIS
     const isSlow = nowMs < this.lingersUntilMs && !isHeavy
     this.setSpeed(isSlow ? 'auto' : 1)
     live.stopAt(isSlow || span === null ? null : slowFrom)

@@ -15,6 +15,8 @@ import { LiveConsole } from './live-console.ts'
 import { LiveFollower } from './live-follower.ts'
 import { LiveSocket, type LiveSocketListener, type SocketEnd } from './live-socket.ts'
 import { useLiveStore } from './live-store.ts'
+import { isRemoteTraffic } from '../../../model/input/remote-traffic.ts'
+import { PHONE_MEDIA_QUERY } from '../../../web/ui/kit/use-media.ts'
 
 type Extension = Extract<MessageToPage, { readonly kind: 'extend' }>
 
@@ -32,6 +34,7 @@ class LiveSession implements LiveRunSource, LiveSocketListener {
   private readonly socket: LiveSocket
   private readonly follower: LiveFollower
   private readonly console = new LiveConsole()
+  private hasClient = false
   private start: Recording | null = null
   /** Every input so far, for saving, or null once the session is too long for that. */
   private inputs: RecordedInput[] | null = []
@@ -118,10 +121,19 @@ class LiveSession implements LiveRunSource, LiveSocketListener {
   private extend(extension: Extension): void {
     if (this.early !== null) return void this.early.push(extension)
     const { now, refusedCalls, isTooLong, endpoints } = extension.status
+    if (!this.hasClient && extension.inputs.some(({ input }) => isRemoteTraffic(input)))
+      this.handleFirstClient()
     if (isTooLong) this.inputs = null
     for (const input of extension.inputs) this.inputs?.push(input)
     this.follower.extend(extension, now)
     useLiveStore.setState({ refusedCalls, isTooLong, endpoints: endpoints.join(',') })
+  }
+
+  /** On a narrow screen, closes the panel that said how to connect, because the stage needs its room. */
+  private handleFirstClient(): void {
+    this.hasClient = true
+    if (matchMedia(PHONE_MEDIA_QUERY).matches && this.session.store.getState().view.panel === 'task')
+      this.session.setView({ isDetailsOpen: false })
   }
 
   /** Has the cluster apply an action, and then shows it from its start. */

@@ -122,7 +122,7 @@ function Track({ width }: { readonly width: number }) {
     },
   )
   const leaders = buildTimelineLaneSpans(markers, Math.min(knownTo, session.atViewMs(total))).filter(
-    ({ role }) => role === 'leader',
+    ({ role, status }) => role === 'leader' && status !== 'down',
   )
   const acts = markers.filter((marker) => marker.kind === 'action')
   return (
