@@ -124,7 +124,7 @@ export class WorkerRunManager {
     const { source } = this
     const action: WorkerRequest<keyof RunCommands> = request
     return source !== null && (action.kind === 'act' || action.kind === 'plan' || action.kind === 'line')
-      ? (source.perform(action) as Promise<WorkerResult<R['kind']>>)
+      ? source.perform(action)
       : this.client.request(request)
   }
 

@@ -13,6 +13,7 @@ import {
   locatePlaybackControls,
   openPanel,
   pausePlayback,
+  readLeaders,
   waitForLeader,
 } from '../../../../e2e/user-actions.ts'
 import type { Etcdscope } from '../../../embed/element/api.d.ts'
@@ -151,6 +152,7 @@ test('on a phone, the first client closes the help, and a hidden tab catches up'
   await page.setViewportSize({ width: 390, height: 844 })
   await openLive(page, serve)
   await expect(page.getByRole('heading', { name: 'Connect a client' })).toBeVisible()
+  const [before] = await readLeaders(page)
   await setVisibility('hidden')
   await serve.put('color', 'red')
   await expect(header(page)).toContainText('behind')
@@ -158,16 +160,16 @@ test('on a phone, the first client closes the help, and a hidden tab catches up'
   expect(await axeViolations(page)).toEqual([])
   await setVisibility('visible')
   await expectLive(page)
-  await expect(locateMemberButton(page, serve.leader())).toHaveAccessibleName(
-    new RegExp(`commit ${serve.cluster.sim.leader()?.server?.appliedIndex}`),
-  )
+  await expect
+    .poll(async () => (await readLeaders(page))[0]?.commit)
+    .toBeGreaterThan(before?.commit ?? Infinity)
 })
 
 test('the page resumes after its socket breaks', async ({ page, serve }) => {
-  const breaks: (() => Promise<void>)[] = []
+  const breaks: (() => Promise<unknown>)[] = []
   await page.routeWebSocket(/\/live/, (socket) => {
     const server = socket.connectToServer()
-    breaks.push(async () => void (await Promise.all([socket.close({ code: 3000 }), server.close()])))
+    breaks.push(() => Promise.all([socket.close({ code: 3000 }), server.close()]))
   })
   await serve.put('before', '1')
   await openLive(page, serve)

@@ -32,10 +32,7 @@ function connect({ url }: PageTestSession, changes: ClientOptions & { token?: st
   const socket = new WebSocket(`ws://${host}${path}`, token === '' ? [] : token, { origin, ...options })
   const messages: MessageToPage[] = []
   socket.on('message', (data: Buffer) => messages.push(JSON.parse(data.toString()) as MessageToPage))
-  const opened = once(socket, 'open').then(
-    () => 'open',
-    (error: Error) => error.message,
-  )
+  const opened = once(socket, 'open').then(() => 'open', String)
   const all = <K extends MessageToPage['kind']>(kind: K) =>
     messages.filter((message): message is Extract<MessageToPage, { kind: K }> => message.kind === kind)
   let lastId = 0

@@ -3,6 +3,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import { WebSocketServer, type WebSocket } from 'ws'
 
 import { sendStaticFile } from '../../../../../tools/serve.mjs'
+import { formatHashParams } from '../../../../base/hash-params.ts'
 import { ok, type Result } from '../../../../base/result.ts'
 import { normalizeHostPort } from '../../../../etcd/etcdctl/host-port.ts'
 import { RECORDING_VERSION } from '../../../../model/recording/recording.ts'
@@ -71,14 +72,17 @@ export async function startPageServer(
     return bound
   }
   const timer = setInterval(update, UPDATE_MILLIS)
-  return ok({ url: `http://${LOOPBACK_HOST}:${bound.value}/#${LIVE_URL_KEY}=${token}`, close })
+  return ok({
+    url: `http://${LOOPBACK_HOST}:${bound.value}/#${formatHashParams({ [LIVE_URL_KEY]: token })}`,
+    close,
+  })
 
   async function respond(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const fail = (code: number, text: string): void =>
       void response.writeHead(code, { ...HEADERS, 'content-type': 'text/plain' }).end(`${text}\n`)
     if (!hasOwnHost(request)) return fail(403, 'Open the address that etcdscope serve printed.')
-    site ??= findSiteFolder(notify, stopped.signal).catch((error: Error) => {
-      if (!stopped.signal.aborted) notify(`The page is not available: ${error.message}`)
+    site ??= findSiteFolder(notify, stopped.signal).catch((error: unknown) => {
+      if (!stopped.signal.aborted) notify(`The page is not available: ${(error as Error).message}`)
       throw error
     })
     const root = await site.catch(() => null)

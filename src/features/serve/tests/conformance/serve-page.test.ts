@@ -20,7 +20,9 @@ test('a put from real etcdctl appears on the stage, and Crash closes the memberâ
     chromiumBinary((launched) => context.onTestFinished(() => launched.close())),
   )
   const serve = await startServeProcess()
-  context.onTestFinished(async () => void (await serve.stop()))
+  context.onTestFinished(async () => {
+    await serve.stop()
+  })
   const etcdctl = (...args: string[]) =>
     promisify(execFile)(join(dir, 'etcdctl'), [`--endpoints=${serve.endpoints[0]}`, ...args])
   const page = await browser.newPage()
