@@ -54,6 +54,11 @@ export class RealCluster {
     return [...this.#members.keys()]
   }
 
+  /** The `host:port` at which each member serves clients. */
+  get endpoints() {
+    return [...this.#members.values()].map(({ client }) => new URL(client).host)
+  }
+
   /** Returns whether this etcd build accepts `--flag=value`. Its help text does not list every flag. */
   takes(flag) {
     return spawnSync(join(this.#build.dir, 'etcd'), [flag, '--version']).status === 0

@@ -66,7 +66,8 @@ export class ProcessPort {
         isBackedUp = false
         updateFlow()
       },
-      write: (chunk: Buffer, _encoding, done) => void socket.write(chunk, () => done()),
+      writev: (chunks, done) =>
+        void socket.write(Buffer.concat(chunks.map(({ chunk }) => chunk as Buffer)), () => done()),
       final: (done) => void socket.end(done),
       destroy(_error, done) {
         socket.destroy()
