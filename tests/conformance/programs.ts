@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process'
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 import {
@@ -59,22 +59,33 @@ export function realEtcdBinary(version: EtcdRelease): ExternalBinary<InstalledEt
   }
 }
 
-/** A Go test binary that runs data-driven scripts against etcd's Raft library. */
-export const goRaftTestBinary: ExternalBinary<string> = {
-  name: "etcd's Raft library",
-  remedy: NEEDS_GO,
-  async get() {
-    const cwd = fileURLToPath(new URL('raft-library', import.meta.url))
-    const sources = readdirSync(cwd).map((file) => readFileSync(join(cwd, file), 'utf8'))
-    const dir = await ensureInstalled(`raft-${shortHash(sources.join())}`, 'go', (into) =>
-      runAtLowPriority('go', ['test', '-c', '-vet=off', ...GO_FLAGS, '-o', join(into, 'raft')], {
-        cwd,
-        env: GO_ENV,
-      }),
-    )
-    return join(dir, 'raft')
-  },
+/** Describes the binary that `go COMMAND` builds from a Go module in this repository. It is rebuilt when a source changes. */
+export function goModuleBinary(
+  name: string,
+  folder: URL,
+  command: readonly string[],
+): ExternalBinary<string> {
+  return {
+    name,
+    remedy: NEEDS_GO,
+    async get() {
+      const cwd = fileURLToPath(folder)
+      const program = basename(cwd)
+      const sources = readdirSync(cwd).map((file) => readFileSync(join(cwd, file), 'utf8'))
+      const dir = await ensureInstalled(`${program}-${shortHash(sources.join())}`, 'go', (into) =>
+        runAtLowPriority('go', [...command, ...GO_FLAGS, '-o', join(into, program)], { cwd, env: GO_ENV }),
+      )
+      return join(dir, program)
+    },
+  }
 }
+
+/** A Go test binary that runs data-driven scripts against etcd's Raft library. */
+export const goRaftTestBinary = goModuleBinary(
+  "etcd's Raft library",
+  new URL('raft-library', import.meta.url),
+  ['test', '-c', '-vet=off'],
+)
 
 export const actionlintBinary: ExternalBinary<string> = {
   name: 'actionlint',
