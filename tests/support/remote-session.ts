@@ -8,7 +8,7 @@ import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
 
 const SECOND = 1_000_000
 /** By this time, the cluster has a leader. */
-export const TRAFFIC_START: SimMicros = 3 * SECOND
+const TRAFFIC_START: SimMicros = 3 * SECOND
 
 /** Returns an input at about `at`. Its odd time keeps it apart from the whole milliseconds of an extension. */
 export function inputAt(at: SimMicros, input: Input): RecordedInput {
