@@ -89,6 +89,8 @@ export function addCliToPackage(folder) {
     outfile: join(folder, CLI_PATH),
     banner: { js: `#!/usr/bin/env node\n${REQUIRE_SHIM}` },
     alias: { 'cssomnom/parse': fileURLToPath(new URL('no-css-parser.mjs', import.meta.url)) },
+    // grpc-js loads it only for its channelz and ORCA services, which `serve` does not offer.
+    external: ['@grpc/proto-loader'],
     bundle: true,
     minify: true,
     charset: 'utf8',

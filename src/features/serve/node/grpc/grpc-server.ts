@@ -99,11 +99,11 @@ async function serveCall(call: MemberCall, service: string, name: string, method
   const release = cluster.sim.member(caller.member).server?.options.etcd.release
   if (releases !== undefined && release !== undefined && !isInVersionRange(releases, release))
     throw new RpcError('Unimplemented', `unknown method ${name} for service ${service}`)
-  const refusal = cluster.admit(caller.member, {
+  const rejection = cluster.admit(caller.member, {
     requiresLeader: caller.requiresLeader,
     stream: method.stream ?? null,
   })
-  if (refusal !== null) throw RpcError.fromEngine(refusal)
+  if (rejection !== null) throw RpcError.fromEngine(rejection)
   if (method.stream !== undefined && caller.requiresLeader) monitorLeader(call)
   await method.serve(call)
   await call.stream.end()

@@ -42,7 +42,7 @@ async function keepAlive(call: MemberCall): Promise<void> {
     pending.push(
       Promise.all([renewal, pending.at(-1)]).then(
         ([response]) => stream.send(response),
-        (error: RpcError) => stream.fail(error),
+        (error: unknown) => stream.fail(error as RpcError),
       ),
     )
     if (pending.length >= MAX_PENDING_RENEWALS) await pending.shift()
