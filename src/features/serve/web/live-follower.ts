@@ -1,6 +1,6 @@
 import { posAtEndOfInstant, type Pos, type SimMicros } from '../../../model/position.ts'
 import type { LiveRunExtension } from '../../../model/protocol/messages.ts'
-import { isPlayheadAdvancing } from '../../../web/session/machines/modes.ts'
+import { isPlayheadAdvancing, selectPlaybackMode } from '../../../web/session/machines/modes.ts'
 import type { Session } from '../../../web/session/session.ts'
 import type { PlaybackSpeed } from '../../../web/session/store/app-state.ts'
 import { useLiveStore } from './live-store.ts'
@@ -71,19 +71,12 @@ export class LiveFollower {
   /** Goes to the present, or to the position of an action that has just been applied, and follows from there. */
   goLive(action?: Pos): Promise<void> {
     return this.seek(async () => {
-      const { session } = this
       const at = await this.catchUp(action?.at)
       if (at === null) return
-      const pos = action?.at === at ? action : posAtEndOfInstant(at)
-      session.live.setMinGrain(this.traffic.isHeavy(pos.at) ? HEAVY_GRAIN_MICROS : 0)
-      await session.live.reset(pos)
-      this.since = pos.at
-      this.lingersUntilMs = 0
-      this.jumpedAtMs = performance.now()
+      await this.resetTo(action?.at === at ? action : posAtEndOfInstant(at))
       this.isFollowing = true
       this.setSpeed(1)
-      session.live.stopAt(pos.at)
-      session.play()
+      this.session.play()
     })
   }
 
@@ -95,6 +88,24 @@ export class LiveFollower {
     live.stopAt(null)
     live.setMinGrain(0)
     if (store.getState().playback.speed === this.speed) this.setSpeed('auto')
+  }
+
+  /** Jumps to the present, unless the user stops following before the worker gets there. */
+  private async jump(): Promise<void> {
+    const { session } = this
+    const at = await this.catchUp()
+    if (at === null) return
+    const isWanted = this.isFollowing && selectPlaybackMode(session.modes.getSnapshot()) === 'playing'
+    await (isWanted ? this.resetTo(posAtEndOfInstant(at)) : session.live.reset(session.currentPos()))
+  }
+
+  private async resetTo(pos: Pos): Promise<void> {
+    const { live } = this.session
+    live.setMinGrain(this.traffic.isHeavy(pos.at) ? HEAVY_GRAIN_MICROS : 0)
+    await live.reset(pos)
+    this.since = pos.at
+    this.lingersUntilMs = 0
+    this.jumpedAtMs = performance.now()
   }
 
   /**
@@ -174,7 +185,8 @@ export class LiveFollower {
     const lag = this.until - at
     const isHeavy = traffic.isHeavy(at)
     const mayJump = isHeavy && nowMs - this.jumpedAtMs > JUMP_MILLIS
-    if (lag > (mayJump ? LIVE_MICROS - BUFFER_MICROS : MAX_LAG_MICROS)) return void this.goLive()
+    if (lag > (mayJump ? LIVE_MICROS - BUFFER_MICROS : MAX_LAG_MICROS))
+      return void this.seek(() => this.jump())
     live.setMinGrain(isHeavy ? HEAVY_GRAIN_MICROS : 0)
     if (!isHeavy && live.isCoarse()) return void this.seek(() => live.reset(posAtEndOfInstant(at)))
 

@@ -20,7 +20,7 @@ export const texts: typeof english = {
   saveShort: '保存',
   saveWarning: '文件以明文形式包含客户端发送过的所有键、值和密码。',
   saveHint: '要播放它，请打开 etcdscope 网站，在菜单中选择“打开保存的会话”。',
-  saveTooLong: '这次会话太长，无法保存。要录制新的会话，请重新启动 etcdscope serve。',
+  saveTooLong: '这次会话太长，无法保存。要开始新的会话，请重新启动 etcdscope serve。',
   download: '下载',
   cancel: '取消',
   close: '关闭',
