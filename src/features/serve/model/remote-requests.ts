@@ -2,6 +2,8 @@ import type { ReplyStatus } from '../../../model/events/clients.ts'
 import type { Name } from '../../../model/name.ts'
 import type { SimMicros } from '../../../model/position.ts'
 
+export const MAX_LISTED_REQUESTS = 200
+
 /** A remote client's request, as a row of the request list. Its texts are short and printable. */
 export interface RemoteRequest {
   /** The request's number in the run. */
@@ -21,8 +23,6 @@ export interface RemoteRequest {
 export interface RemoteRequestList {
   /** The latest requests, newest first. */
   readonly requests: readonly RemoteRequest[]
-  /** The number of all requests so far. */
-  readonly total: number
-  /** False while the worker has more of the run to go through. Ask again. */
+  /** False while the worker is far from the end of the run. Ask again at once. */
   readonly isComplete: boolean
 }

@@ -8,12 +8,12 @@ import kit from '../../../web/ui/kit/controls.module.css'
 import { copyText } from '../../../web/ui/kit/copy-text.ts'
 import { formatClock } from '../../../web/ui/timeline/clock-text.ts'
 import { serveTexts } from '../i18n/serve-texts.ts'
-import type { RemoteRequest, RemoteRequestList } from '../model/remote-requests.ts'
+import { MAX_LISTED_REQUESTS, type RemoteRequest, type RemoteRequestList } from '../model/remote-requests.ts'
 import { useLiveStore } from './live-store.ts'
 import { playRequest } from './play-request.ts'
 import styles from './RequestsPanel.module.css'
 
-const REFRESH_MILLIS = 500
+const REFRESH_MILLIS = 800
 const COLUMNS = ['time', 'client', 'member', 'request', 'result', 'duration'] as const
 
 /** The "Requests" panel: the latest requests of remote clients, or how to connect one. */
@@ -28,7 +28,7 @@ export function RequestsPanel() {
     <section className={styles.panel}>
       {list === null ? (
         <p className={styles.note}>{t('reading')}</p>
-      ) : list.total === 0 ? (
+      ) : list.requests.length === 0 ? (
         isOpen && <ConnectHelp />
       ) : (
         <RequestTable latest={list} />
@@ -116,7 +116,7 @@ function RequestTable({ latest }: { readonly latest: RemoteRequestList }) {
   return (
     <>
       <p className={styles.note}>
-        {t('pickHint')} {shown.total > rows.length && t('latest', { shown: rows.length, total: shown.total })}
+        {t('pickHint')} {rows.length === MAX_LISTED_REQUESTS && t('latest', { n: rows.length })}
       </p>
       <div
         className={styles.rows}

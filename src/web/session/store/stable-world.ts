@@ -1,4 +1,4 @@
-import { WORKLOAD_CLIENT_NAME } from '../../../model/input/client-name.ts'
+import { isRemoteClientName, WORKLOAD_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import type {
   ClusterView,
   DiskView,
@@ -52,7 +52,8 @@ const COARSE_MICROS = 1_000_000
 
 /**
  * Creates a selector for the world as controls need it. While paused, it is exact except for timers. During playback,
- * `LOG_FIELDS` and the background client may be up to a simulated second old, so that traffic re-renders little.
+ * `LOG_FIELDS`, the background client and remote requests may be up to a simulated second old, so that traffic
+ * re-renders little.
  */
 export function createCoarseWorldSelector(): (
   state: Pick<AppState, 'moment' | 'playback' | 'run'>,
@@ -61,7 +62,9 @@ export function createCoarseWorldSelector(): (
   let checked: World | null = null
   const outline = (world: World): World => ({
     ...world,
-    clients: world.clients.filter(({ name }) => name !== WORKLOAD_CLIENT_NAME),
+    clients: world.clients
+      .filter(({ name }) => name !== WORKLOAD_CLIENT_NAME)
+      .map((client) => (isRemoteClientName(client.name) ? { ...client, requests: [] } : client)),
   })
   return ({ moment, playback, run }) => {
     if (moment === null) return null

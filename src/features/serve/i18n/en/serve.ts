@@ -31,7 +31,7 @@ export const texts = {
   copy: 'Copy',
   copied: 'Copied',
   pickHint: 'Pick a request to watch it in slow motion.',
-  latest: (p: { shown: number; total: number }) => `The latest ${p.shown} of ${p.total}.`,
+  latest: (p: { n: number }) => `These are the latest ${p.n}.`,
   refused: (p: { n: number }) => (p.n === 1 ? '1 call was refused.' : `${p.n} calls were refused.`),
   refusedHint: 'A member can refuse a call before it becomes a request, for example when it has no leader.',
   reading: 'Reading the requests…',

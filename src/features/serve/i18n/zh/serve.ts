@@ -32,7 +32,7 @@ export const texts: typeof english = {
   copy: '复制',
   copied: '已复制',
   pickHint: '选择一个请求，用慢动作观看。',
-  latest: ({ shown, total }) => `共 ${total} 个，显示最近 ${shown} 个。`,
+  latest: ({ n }) => `这里是最近的 ${n} 个。`,
   refused: ({ n }) => `${n} 次调用被拒绝。`,
   refusedHint: '成员可能在调用成为请求之前就拒绝它，例如没有领导者的时候。',
   reading: '正在读取请求…',

@@ -1,0 +1,38 @@
+import { expect, test } from 'vitest'
+
+import { remoteRequest, remoteSession, steadyPuts } from '../../../../tests/support/remote-session.ts'
+import { posAtEndOfInstant } from '../../../model/position.ts'
+import type { Recording } from '../../../model/recording/recording.ts'
+import { SeekableRun } from '../../../worker/seekable-run.ts'
+import { MAX_LISTED_REQUESTS, type RemoteRequest } from '../model/remote-requests.ts'
+import { handleRemoteRequests } from './request-list.ts'
+
+const SECOND = 1_000_000
+
+function listRequests(recording: Recording, playedSeconds: number): readonly RemoteRequest[] {
+  const run = new SeekableRun(recording, [])
+  run.moveTo(posAtEndOfInstant(playedSeconds * SECOND))
+  for (;;) {
+    const list = handleRemoteRequests({ kind: 'remote-requests' }, run)
+    if (!list.ok) throw new Error('the query failed')
+    if (list.value.isComplete) return list.value.requests
+  }
+}
+
+test('requests are listed newest first, with their results and printable commands', () => {
+  const session = remoteSession([
+    remoteRequest(3 * SECOND, { verb: 'put', key: 'a\udcff', value: '\0' }),
+    remoteRequest(4 * SECOND, { verb: 'get', key: 'a', revision: 9, serializable: false }),
+  ])
+  expect(listRequests(session, 0)).toMatchObject([
+    { command: 'get a --rev=9', state: 'error', error: 'mvcc: required revision is a future revision' },
+    { command: 'put a· ·', state: 'ok', client: '@app', member: 'n1' },
+  ])
+})
+
+test('the list of a long session is bounded, and does not depend on the playhead', () => {
+  const session = remoteSession(steadyPuts(20, 20))
+  const requests = listRequests(session, 0)
+  expect(requests).toHaveLength(MAX_LISTED_REQUESTS)
+  for (const seconds of [8, 22]) expect(listRequests(session, seconds)).toEqual(requests)
+})
