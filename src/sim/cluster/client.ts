@@ -98,7 +98,8 @@ export function clientWithRequest(client: SimClient, request: SimRequest): SimCl
   if (index < 0) requests.push(request)
   else requests[index] = request
   const surplus = requests.length - MAX_REQUESTS
-  if (surplus <= 0) return { ...client, requests }
+  // A response on an open stream adds nothing to evict.
+  if (surplus <= 0 || (index >= 0 && request.state === 'waiting')) return { ...client, requests }
   const userRequests = requests
     .filter(({ byUser, state }) => byUser && state !== 'waiting')
     .slice(-USER_REQUESTS_KEPT)

@@ -103,6 +103,13 @@ export class LabLineExecutor {
     return defined(this.started[lineId], 'a line that was started is known')
   }
 
+  /** Returns a line that has ended, and forgets its output to free the memory. */
+  takeOutput(lineId: number): StartedLabLine {
+    const line = this.line(lineId)
+    this.started[lineId] = { ...line, stdout: '', stderr: '', pieces: [], waits: null }
+    return line
+  }
+
   isOpen(lineId: number): boolean {
     return this.line(lineId).endedAt === null
   }

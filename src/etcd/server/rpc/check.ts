@@ -43,7 +43,7 @@ export function checkDeleteRequest({ key }: DeleteRangeRequest): string | null {
 
 /**
  * Validates a transaction, returning the error message or null. `maxOps` limits the compares and each branch
- * separately.
+ * separately. A nested transaction has the remainder.
  */
 export function checkTxnRequest(txn: TxnRequest, maxOps: number): string | null {
   return (
@@ -55,10 +55,11 @@ export function checkTxnRequest(txn: TxnRequest, maxOps: number): string | null 
 }
 
 function checkOps({ compare, success, failure }: TxnRequest, maxOps: number): string | null {
-  if (Math.max(compare.length, success.length, failure.length) > maxOps) return RPC_ERRORS.tooManyOps
+  const count = Math.max(compare.length, success.length, failure.length)
+  if (count > maxOps) return RPC_ERRORS.tooManyOps
   for (const { key } of compare) if (key.length === 0) return RPC_ERRORS.emptyKey
   for (const op of [...success, ...failure]) {
-    const error = checkOp(op, maxOps)
+    const error = checkOp(op, maxOps - count)
     if (error !== null) return error
   }
   return null

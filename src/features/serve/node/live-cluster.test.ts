@@ -4,14 +4,15 @@ import { decodeUtf8Losslessly } from '../../../base/bytes.ts'
 import { defined } from '../../../base/assert.ts'
 import { Rng } from '../../../base/rng.ts'
 import type { ServerResponse } from '../../../etcd/server/server-host.ts'
-import type { ClientRequest, WatchRequest } from '../../../model/input/client-request.ts'
+import type { ClientRequest, TxnOp, WatchRequest } from '../../../model/input/client-request.ts'
 import { posAtEndOfInstant } from '../../../model/position.ts'
 import { defaultClusterConfig } from '../../../model/recording/config.ts'
 import { parseRecording } from '../../../model/recording/recording-parse.ts'
 import { RECORDING_VERSION, type RecordedInput } from '../../../model/recording/recording.ts'
 import { parseLabLine } from '../../../model/script/lab-script.ts'
 import { RecordingPlayer } from '../../../sim/cluster/player.ts'
-import { LiveCluster, type LiveLimits, type PortState } from './live-cluster.ts'
+import type { LiveLimits } from './call-limits.ts'
+import { LiveCluster, type PortState } from './live-cluster.ts'
 
 const CONFIG = defaultClusterConfig(3, '3.6')
 const NO_LIMITS: LiveLimits = { openCalls: Infinity, openBytes: Infinity, clusterBytes: Infinity }
@@ -115,6 +116,21 @@ test('after a long sleep, the clock slips instead of simulating the gap', async 
   expect(cluster.checkpoint().at / 1e6).toBeCloseTo(4.5)
 })
 
+test('an exception in the simulation closes the ports, and is reported once', async () => {
+  const { cluster, ports, wait, send, leader } = await startCluster()
+  const failures: unknown[] = []
+  cluster.subscribe({ onFailure: (error) => failures.push(error) })
+  cluster.sim.step = () => {
+    throw new Error('a bug')
+  }
+  await wait(200)
+  const call = send(leader, put('a'))
+  await wait(200)
+  expect(failures).toEqual([new Error('a bug')])
+  expect(ports.map(([, state]) => state)).toEqual(['closed', 'closed', 'closed'])
+  expect(outcomes(call)).toEqual(['etcdserver: server stopped'])
+})
+
 describe('ports', () => {
   test('a crash closes the port after the responses that were sent, and the call is not retried', async () => {
     const { cluster, ports, wait, send, run, follower } = await startCluster()
@@ -207,7 +223,7 @@ test('a progress request considers only the watches of its stream', async () => 
 })
 
 describe('limits', () => {
-  test.each([{ openCalls: 2 }, { openBytes: 250 }])(
+  test.each([{ openCalls: 2 }, { openBytes: 350 }])(
     '%o refuses calls until others have ended',
     async (limits) => {
       const { wait, send, leader } = await startCluster(limits)
@@ -237,6 +253,52 @@ describe('limits', () => {
       'ok',
       'ok',
     ])
+  })
+
+  test('every field counts toward the size, and every request that adds data toward the cluster’s limit', async () => {
+    const { wait, send, leader } = await startCluster({ openBytes: 10_000, clusterBytes: 1 })
+    const [long, tooLong] = ['z'.repeat(5000), 'z'.repeat(10_000)]
+    const get = { verb: 'get', key: 'a', serializable: true } as const
+    const txn = (success: TxnOp[]): TxnOp => ({ verb: 'txn', compare: [], success, failure: [] })
+    const requests: ClientRequest[] = [
+      watch({ span: { kind: 'to', end: tooLong } }),
+      txn(Array.from({ length: 30 }, () => txn([]))),
+      { verb: 'del', key: long },
+      { verb: 'role-add', name: 'a' },
+      { verb: 'lease-grant', id: '0', ttl: 5 },
+      txn([txn([get, { verb: 'put', key: 'a', value: '' }])]),
+    ]
+    const calls = requests.map((request) => send(leader, request))
+    await wait(200)
+    const full = expect.stringContaining('ResourceExhausted') as string
+    expect(calls.flatMap(outcomes)).toEqual(['etcdserver: too many requests', 'ok', full, full, full, full])
+  })
+
+  test('a transaction is limited in its nested operations, and as in etcd at each level', async () => {
+    const { wait, send, leader } = await startCluster()
+    const get: TxnOp = { verb: 'get', key: 'a', serializable: true }
+    const txn = (count: number, op: TxnOp): TxnOp => ({
+      verb: 'txn',
+      compare: [],
+      success: Array.from({ length: count }, () => op),
+      failure: [],
+    })
+    const calls = [txn(1, txn(127, get)), txn(2, txn(127, get)), txn(60, txn(60, get))].map((one) =>
+      send(leader, one),
+    )
+    await wait(200)
+    const tooMany = 'etcdserver: too many operations in txn request'
+    expect(calls.flatMap(outcomes)).toEqual(['ok', tooMany, tooMany])
+  })
+
+  test('a line that keeps printing is interrupted', async () => {
+    const { wait, send, run, leader } = await startCluster()
+    const ended = run('etcdctl watch a &')
+    for (let i = 0; i < 6; i++) {
+      await wait(300)
+      send(leader, put('a', 'v'.repeat(1_000_000)))
+    }
+    expect((await ended).stdout.length).toBeLessThan(5_000_000)
   })
 
   test('the trace holds only the start of a large response', async () => {

@@ -1,7 +1,7 @@
 import { checkRpcAdmission, type RpcCallProperties } from '../../../etcd/server/rpc/serve.ts'
 import { RPC_ERRORS } from '../../../etcd/server/rpc/errors.ts'
 import { errorResponse, type ServerResponse } from '../../../etcd/server/server-host.ts'
-import type { ClientRequest, TxnCompare } from '../../../model/input/client-request.ts'
+import type { ClientRequest } from '../../../model/input/client-request.ts'
 import type { Input, Name } from '../../../model/input/input.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import type { ClusterConfig } from '../../../model/recording/config.ts'
@@ -11,6 +11,7 @@ import { estimateMemoryBytes } from '../../../sim/cluster/memory-estimate.ts'
 import { Simulation } from '../../../sim/cluster/simulation.ts'
 import { inputErrorMessage } from '../../../sim/script/input-error-message.ts'
 import { LabLineExecutor, type StartedLabLine } from '../../../sim/script/lab-line-executor.ts'
+import { approximateBytes, checkCallLimits, LIVE_LIMITS } from './call-limits.ts'
 
 /** The trace events that are kept, for lookups such as the entries of a truncated log. */
 const RETAINED_EVENTS = 16_384
@@ -19,18 +20,9 @@ const RETAINED_REQUEST_BYTES = 16_000_000
 const MEMORY_CHECK_MICROS = 100_000
 /** The longest gap that the simulation catches up with. After a longer one, as when a laptop sleeps, its clock slips. */
 const MAX_CATCH_UP_MICROS = 1_000_000
+/** The output at which a running lab-script line, such as a watch, is interrupted. */
+const MAX_LINE_OUTPUT_LENGTH = 4_000_000
 const MAX_TIMER_MILLIS = 100
-
-/** The limits beyond which a live cluster refuses calls. */
-export interface LiveLimits {
-  /** The calls and watches that are open at once, and the total size of their keys and values in bytes. */
-  readonly openCalls: number
-  readonly openBytes: number
-  /** The estimated size of all members' data in bytes, from which puts are refused. */
-  readonly clusterBytes: number
-}
-
-const LIVE_LIMITS: LiveLimits = { openCalls: 2000, openBytes: 32_000_000, clusterBytes: 300_000_000 }
 
 /** One request of a remote client. */
 export interface RemoteCall {
@@ -59,6 +51,8 @@ export interface LiveCheckpoint {
 export interface LiveClusterListener {
   readonly onInput?: (input: RecordedInput) => void
   readonly onPortState?: (member: Name, state: PortState) => void
+  /** Reports a bug in the simulation. All ports close, and the inputs so far reproduce it. */
+  readonly onFailure?: (error: unknown) => void
 }
 
 export interface RunningLine {
@@ -96,6 +90,7 @@ export class LiveCluster {
   private sealedAt: SimMicros = 0
   private timer: NodeJS.Timeout | undefined
   private isStopped = false
+  private hasFailed = false
 
   /** @param now A monotonic clock in milliseconds. */
   constructor(
@@ -142,7 +137,7 @@ export class LiveCluster {
     const { client, member, request, token } = call
     this.catchUp()
     const input: Input = { kind: 'client', client, request, to: [member], ...(token !== null && { token }) }
-    const bytes = requestBytes(request)
+    const bytes = approximateBytes(request)
     const problem = this.checkLimits(request, bytes) ?? this.attempt(input)
     if (problem !== null) {
       this.refusedCalls++
@@ -179,7 +174,10 @@ export class LiveCluster {
   startLine(line: LabScriptLine): RunningLine {
     this.catchUp()
     const id = this.lines.start(line)
-    const ended = new Promise<StartedLabLine>((resolve) => this.runningLines.set(id, resolve))
+    let last: StartedLabLine | undefined
+    const ended = new Promise<StartedLabLine>((resolve) =>
+      this.runningLines.set(id, (line) => resolve((last = line))),
+    )
     this.settle()
     this.armTimer()
     const interrupt = (): void => {
@@ -187,7 +185,7 @@ export class LiveCluster {
       if (this.runningLines.has(id)) this.lines.interrupt(id)
       this.settle()
     }
-    return { ended, read: () => this.lines.line(id), interrupt }
+    return { ended, read: () => last ?? this.lines.line(id), interrupt }
   }
 
   /** Simulates up to the present, and ends the current instant. */
@@ -197,32 +195,45 @@ export class LiveCluster {
     return { at: this.sealedAt, hash: this.sim.hash() }
   }
 
-  /** Returns the error for a request that would exceed a limit, or null. */
   private checkLimits(request: ClientRequest, bytes: number): string | null {
-    const { sim, limits } = this
-    if (this.calls.size >= limits.openCalls || this.openBytes + bytes > limits.openBytes)
-      return RPC_ERRORS.tooManyRequests
-    if (!containsPut(request)) return null
+    const { sim, calls, openBytes } = this
     if (sim.pos.at >= this.memory.at + MEMORY_CHECK_MICROS)
       this.memory = { at: sim.pos.at, bytes: estimateMemoryBytes(sim) }
-    if (this.memory.bytes < limits.clusterBytes) return null
-    const limit = `${limits.clusterBytes / 1_000_000} MB`
-    return `rpc error: code = ResourceExhausted desc = etcdscope: the members' revisions, logs and files have reached the limit of ${limit}; compact and defragment, or start a new session`
+    const used = { openCalls: calls.size, openBytes, clusterBytes: this.memory.bytes }
+    return checkCallLimits(request, bytes, used, this.limits)
+  }
+
+  /** Runs a change to the simulation. If it throws, or an earlier one did, the cluster is stopped for good. */
+  private guarded<T>(change: () => T): T | undefined {
+    if (this.hasFailed) return undefined
+    try {
+      return change()
+    } catch (error) {
+      this.hasFailed = true
+      this.stop()
+      for (const { name, incarnation } of this.sim.members) this.setPort(name, 'closed', incarnation)
+      for (const { onFailure } of this.listeners) queueMicrotask(() => onFailure?.(error))
+      return undefined
+    }
   }
 
   private attempt(input: Input): string | null {
-    const problem = inputErrorMessage(this.sim, input)
+    const problem = this.hasFailed ? RPC_ERRORS.stopped : inputErrorMessage(this.sim, input)
     if (problem !== null) return problem
     const recorded = { pos: this.sim.pos, input }
     const traced = this.sim.trace.length
-    this.sim.apply(input)
-    this.forgetEndedCalls(traced)
     for (const { onInput } of this.listeners) onInput?.(recorded)
+    this.guarded(() => this.sim.apply(input))
+    this.forgetEndedCalls(traced)
     return null
   }
 
   /** Runs every step that is due by the clock. */
   private catchUp(): void {
+    this.guarded(() => this.runDueSteps())
+  }
+
+  private runDueSteps(): void {
     const { sim } = this
     const elapsed = Math.floor((this.now() - this.origin) * 1000)
     const until = Math.max(Math.min(elapsed, sim.pos.at + MAX_CATCH_UP_MICROS), sim.pos.at, this.sealedAt + 1)
@@ -270,11 +281,13 @@ export class LiveCluster {
 
   /** Resumes lab-script lines and updates the ports after a change. */
   private settle(): void {
+    if (this.hasFailed) return
     this.lines.settle()
     for (const [id, resolve] of this.runningLines) {
+      if (this.lines.line(id).stdout.length > MAX_LINE_OUTPUT_LENGTH) this.lines.interrupt(id)
       if (this.lines.isOpen(id)) continue
       this.runningLines.delete(id)
-      resolve(this.lines.line(id))
+      resolve(this.lines.takeOutput(id))
     }
     for (const { name, status, incarnation, isDraining, server } of this.sim.members) {
       const port = this.ports.get(name) ?? { state: 'closed', incarnation }
@@ -308,20 +321,4 @@ export class LiveCluster {
       Math.max(1, delay),
     )
   }
-}
-
-/** Returns the approximate size of a request's keys and values in bytes. */
-function requestBytes(request: ClientRequest | TxnCompare): number {
-  if ('compare' in request)
-    return [...request.compare, ...request.success, ...request.failure].reduce(
-      (sum, one) => sum + requestBytes(one),
-      0,
-    )
-  return ('key' in request ? request.key.length : 0) + ('value' in request ? request.value.length : 0)
-}
-
-function containsPut(request: ClientRequest): boolean {
-  return request.verb === 'txn'
-    ? [...request.success, ...request.failure].some(containsPut)
-    : request.verb === 'put'
 }

@@ -60,7 +60,12 @@ test('lines on standard input act on the cluster, and a signal ends it', { timeo
   const [, number] = /crash n(\d)/.exec(serve.output()) ?? []
   await expect.poll(listening, POLL).toEqual(['1', '2', '3'].map((one) => one !== number))
 
+  serve.type('etcdctl watch a --rev=1 &')
   serve.type(`restart n${number}`)
   await expect.poll(listening, POLL).toEqual([true, true, true])
+  // The read waits for the new leader, without which the write could be lost.
+  serve.type('etcdctl get a --command-timeout=30s')
+  serve.type('etcdctl put a watched')
+  await expect.poll(() => serve.output(), POLL).toContain('PUT\na\nwatched')
   expect(await serve.stop()).toBe(0)
 })

@@ -8,14 +8,17 @@ import { parseLabLine } from '../../../model/script/lab-script.ts'
 import { parseIntegerFlag, type ParsedArgs } from '../../../node/cli/args.ts'
 import { usageError, withoutControlCharacters, type CommandIo } from '../../../node/cli/io.ts'
 import { parseCliRunPlan } from '../../../node/cli/run.ts'
-import type { LiveCluster } from './live-cluster.ts'
+import type { LiveCluster, RunningLine } from './live-cluster.ts'
 import { MAX_PORT } from './loopback.ts'
 import { startServeSession, type ServeOptions, type ServeSession } from './serve-session.ts'
 
 const DEFAULT_PORT = 23_791
 const DEFAULT_SERVE_RELEASE = '3.6'
-/** WAL segments are in memory, so at etcd's 64 MB the five that each member keeps would take a gigabyte. */
-const DEFAULT_SERVE_SETTINGS = ['walSegmentBytes=1000000']
+/** The WAL is in memory, and is purged only after a snapshot. With etcd's defaults, it would soon take gigabytes. */
+const DEFAULT_SERVE_SETTINGS = ['walSegmentBytes=1000000', 'snapshotCount=500', 'snapshotCatchUpEntries=500']
+/** How long the greeting and standard input wait for the first leader. */
+const STARTUP_MILLIS = 10_000
+const OUTPUT_MILLIS = 100
 const READY_POLL_MILLIS = 20
 
 /**
@@ -37,10 +40,17 @@ export async function serveCommand(args: ParsedArgs, rawIo: CommandIo): Promise<
       const line = formatInputAsLabLine(input)
       if (line !== null) out(`${formatSimTime(pos.at)}  ${line}\n`)
     },
+    onFailure: (error) =>
+      io.err(
+        `etcdscope: the cluster stopped because of a bug (${String(error)}). Please save the session on the page, and report it.\n`,
+      ),
   })
   const signal = new Promise((resolve) => process.once('SIGINT', resolve).once('SIGTERM', resolve))
-  void waitUntilServing(cluster).then(() => {
-    io.out(isJson ? `${JSON.stringify({ endpoints, url })}\n` : formatGreeting(session))
+  const serving = waitUntilServing(cluster).then(() => {
+    if (isJson) io.out(`${JSON.stringify({ endpoints, url })}\n`)
+  })
+  void Promise.race([serving, sleep(STARTUP_MILLIS, null, { ref: false })]).then(() => {
+    if (!isJson) io.out(formatGreeting(session))
     return runStandardInput(cluster, { out, err: io.err })
   })
   await signal
@@ -93,10 +103,20 @@ async function runStandardInput(cluster: LiveCluster, io: CommandIo): Promise<vo
       continue
     }
     const { action } = line.value
-    const printed = cluster.runLine(line.value).then(({ stdout, stderr }) => {
-      io.out(stdout)
-      io.err(stderr)
-    })
+    const printed = printOutput(cluster.startLine(line.value), io)
     if (action.kind !== 'etcdctl' || !action.background) await printed
+  }
+}
+
+/** Prints a line's output as it comes, until the line ends. */
+async function printOutput(running: RunningLine, io: CommandIo): Promise<void> {
+  let printed = { stdout: '', stderr: '' }
+  for (let hasEnded = false; !hasEnded;) {
+    await Promise.race([running.ended, sleep(OUTPUT_MILLIS, null, { ref: false })])
+    const { stdout, stderr, endedAt } = running.read()
+    io.out(stdout.slice(printed.stdout.length))
+    io.err(stderr.slice(printed.stderr.length))
+    printed = { stdout, stderr }
+    hasEnded = endedAt !== null
   }
 }

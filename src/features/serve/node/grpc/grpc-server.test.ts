@@ -1,4 +1,6 @@
 import { createHash } from 'node:crypto'
+import { once } from 'node:events'
+import { connect } from 'node:http2'
 import { describe, expect, test } from 'vitest'
 
 import { decodeUtf8Losslessly, encodeUtf8 } from '../../../../base/bytes.ts'
@@ -12,6 +14,7 @@ import { startServedCluster, until } from '../../tests/served-cluster.ts'
 import type { LiveCluster } from '../live-cluster.ts'
 import { RemoteClientNames } from './client-names.ts'
 import { GRPC_SERVICES } from './grpc-server.ts'
+import { wireCodec } from './wire-codec.ts'
 
 const MINUS_ONE = 'ffffffffffffffff'
 const LONG_TTL = 100_000
@@ -40,6 +43,39 @@ describe('KV', () => {
       header: { revision: 2 },
       kvs: [{ key: bytes, value: bytes, version: 1 }],
     })
+  })
+
+  test('responses are limited in their size, and in the size of all that are not read', async () => {
+    const { client, cluster } = await startServedCluster()
+    const megabyte = 'v'.repeat(1_000_000)
+    for (let i = 0; i < 10; i++) await client.call('KV/Put', { key: `k${i}`, value: megabyte })
+    const all = { key: 'k', rangeEnd: 'l' }
+    const txn = await client.call('KV/Txn', { success: Array.from({ length: 4 }, () => ({ range: all })) })
+    expect(txn.status).toBe('RESOURCE_EXHAUSTED: etcdscope: a response is limited to 32 MB')
+
+    // A bare HTTP/2 client, because gRPC's reads the first message of a call without being asked to.
+    const [url = ''] = cluster.sim.member('n1').identity.clientURLs
+    const stalled = connect(url)
+    const message = wireCodec('Range').encode(all)
+    const frame = Buffer.concat([Buffer.of(0, 0, 0, 0, message.length), message])
+    for (let i = 0; i < 6; i++) {
+      const headers = {
+        ':method': 'POST',
+        ':path': '/etcdserverpb.KV/Range',
+        'content-type': 'application/grpc',
+      }
+      await once(
+        stalled
+          .request(headers)
+          .on('error', () => undefined)
+          .end(frame),
+        'response',
+      )
+    }
+    expect((await client.call('KV/Range', all)).status).toMatch(/^UNAVAILABLE: .* too slowly/)
+    expect(await client.call('KV/Range', { ...all, countOnly: true })).toMatchObject({ count: 10 })
+    stalled.destroy()
+    await expect.poll(async () => (await client.call('KV/Range', all)).count, { timeout: 60_000 }).toBe(10)
   })
 
   test('errors have etcd’s codes and texts, and anything that is not simulated says so', async () => {

@@ -1,6 +1,7 @@
 import type { ServerDuplexStream } from '@grpc/grpc-js'
 
 import { MAX_REQUEST_MESSAGE_BYTES } from '../../../../model/input/request-parse.ts'
+import { approximateBytes } from '../call-limits.ts'
 import { RpcError } from './rpc-error.ts'
 import type { WireCodec } from './wire-codec.ts'
 
@@ -9,26 +10,42 @@ const MAX_BACKLOG_BYTES = 64 * 1024 * 1024
 /** The memory that a queued message takes besides its bytes. */
 const QUEUED_MESSAGE_OVERHEAD_BYTES = 200
 
+/** A message up to this size is not counted while it is the only one of its stream. */
+const SMALL_MESSAGE_BYTES = 4096
+const MAX_RESPONSE_BYTES = MAX_BACKLOG_BYTES / 2
+
+const tooSlowError = (): RpcError =>
+  new RpcError('Unavailable', 'etcdscope: a client reads its responses too slowly')
+
 /** The responses of a session that its clients have not read yet. */
 export class ResponseBacklog {
-  private readonly bytesByStream = new Map<RpcStream, number>()
-  private total = 0
+  /** The bytes that connections have taken but not sent. Unlike queued ones, they cannot be dropped. */
+  writingBytes = 0
+  private readonly queuedByStream = new Map<RpcStream, number>()
+  private queuedBytes = 0
 
   /**
-   * Counts bytes that a stream has queued or, if negative, sent. Over the limit, fails the stream with the most.
+   * Fails the streams with the longest queues until `bytes` more fit, and returns whether they do.
    * DIFF(etcd): etcd stops sending to a slow watcher and catches it up later. Here its client has to resume the watch.
    */
+  makeRoom(bytes: number): boolean {
+    while (this.writingBytes + this.queuedBytes + bytes > MAX_BACKLOG_BYTES) {
+      if (this.queuedBytes === 0) return false
+      const [slowest] = [...this.queuedByStream].reduce((a, b) => (b[1] > a[1] ? b : a))
+      slowest.fail(tooSlowError())
+    }
+    return true
+  }
+
+  /** Counts bytes that a stream has queued or, if negative, taken from its queue. */
   add(stream: RpcStream, bytes: number): void {
-    this.bytesByStream.set(stream, (this.bytesByStream.get(stream) ?? 0) + bytes)
-    this.total += bytes
-    if (this.total <= MAX_BACKLOG_BYTES) return
-    const [slowest] = [...this.bytesByStream].reduce((a, b) => (b[1] > a[1] ? b : a))
-    slowest.fail(new RpcError('Unavailable', 'etcdscope: the client reads this stream too slowly'))
+    this.queuedByStream.set(stream, (this.queuedByStream.get(stream) ?? 0) + bytes)
+    this.queuedBytes += bytes
   }
 
   remove(stream: RpcStream): void {
-    this.total -= this.bytesByStream.get(stream) ?? 0
-    this.bytesByStream.delete(stream)
+    this.queuedBytes -= this.queuedByStream.get(stream) ?? 0
+    this.queuedByStream.delete(stream)
   }
 }
 
@@ -42,6 +59,7 @@ export class RpcStream {
   private wakeWriter = (): void => undefined
   private queue: Buffer[] = []
   private isWriting = false
+  private writingBytes = 0
 
   constructor(
     private readonly grpc: ServerDuplexStream<Buffer, Buffer>,
@@ -51,7 +69,10 @@ export class RpcStream {
     this.closed = new Promise((resolve) => (this.resolveClosed = resolve))
     grpc.on('readable', () => this.wakeReader())
     grpc.on('end', () => this.wakeReader())
-    grpc.on('cancelled', () => this.close())
+    grpc.on('cancelled', () => {
+      this.setWritingBytes(0)
+      this.close()
+    })
   }
 
   /** Returns the next request message, or null after the last. Flow control holds back a client that is ahead. */
@@ -66,6 +87,17 @@ export class RpcStream {
   }
 
   send(message: object): void {
+    if (this.isClosed) return
+    const size = approximateBytes(message, MAX_RESPONSE_BYTES)
+    if (size > MAX_RESPONSE_BYTES)
+      return this.fail(
+        new RpcError(
+          'ResourceExhausted',
+          `etcdscope: a response is limited to ${MAX_RESPONSE_BYTES / 2 ** 20} MB`,
+        ),
+      )
+    if ((this.isWriting || size > SMALL_MESSAGE_BYTES) && !this.backlog.makeRoom(size))
+      this.fail(tooSlowError())
     if (this.isClosed) return
     const bytes = this.codecs.response.encode(message)
     if (!this.isWriting) return this.write(bytes)
@@ -105,7 +137,9 @@ export class RpcStream {
 
   private write(bytes: Buffer): void {
     this.isWriting = true
+    this.setWritingBytes(bytes.length > SMALL_MESSAGE_BYTES ? bytes.length : 0)
     this.grpc.write(bytes, () => {
+      this.setWritingBytes(0)
       const next = this.queue.shift()
       if (next === undefined) {
         this.isWriting = false
@@ -114,6 +148,11 @@ export class RpcStream {
       this.write(next)
       this.backlog.add(this, -next.length - QUEUED_MESSAGE_OVERHEAD_BYTES)
     })
+  }
+
+  private setWritingBytes(bytes: number): void {
+    this.backlog.writingBytes += bytes - this.writingBytes
+    this.writingBytes = bytes
   }
 
   private close(): void {
