@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 
 import { ok, type Result } from '../../../base/result.ts'
 import { formatInputAsLabLine } from '../../../model/input/input-line.ts'
+import { isRemoteTraffic } from '../../../model/input/remote-traffic.ts'
 import { formatSimTime } from '../../../model/position-text.ts'
 import { parseLabLine } from '../../../model/script/lab-script.ts'
 import { parseIntegerFlag, type ParsedArgs } from '../../../node/cli/args.ts'
@@ -37,7 +38,7 @@ export async function serveCommand(args: ParsedArgs, rawIo: CommandIo): Promise<
   const { cluster, endpoints, url } = session
   cluster.subscribe({
     onInput({ pos, input }) {
-      const line = formatInputAsLabLine(input)
+      const line = isRemoteTraffic(input) ? null : formatInputAsLabLine(input)
       if (line !== null) out(`${formatSimTime(pos.at)}  ${line}\n`)
     },
     onFailure: (error) =>
