@@ -1,10 +1,11 @@
+import type { SimMicros } from '../../model/position.ts'
 import type { WorkerFeature } from '../../worker/query-handler.ts'
 import type { RemoteRequestList } from './model/remote-requests.ts'
 
 declare module '../../model/protocol/queries.ts' {
   interface WorkerQueries {
-    /** Lists the requests of remote clients in the whole run, wherever the playhead is. */
-    'remote-requests': { request: object; response: RemoteRequestList }
+    /** Lists the requests of remote clients around the time `playhead`, or with null the latest ones. */
+    'remote-requests': { request: { playhead: SimMicros | null }; response: RemoteRequestList }
   }
 }
 

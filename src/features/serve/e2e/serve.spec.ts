@@ -128,11 +128,11 @@ test('a picked request plays while clients carry on, and binary values are harml
 }) => {
   await serve.put('color', 'red')
   await openLive(page, serve)
-  await requestRow(page, 'put color red').getByRole('button').click()
+  await requestRow(page, 'put color red').getByRole('button').press('Enter')
   await expect(caption(page)).toContainText('put color red', SLOW)
   await serve.put('bin\udcff', `\0\udc80${'v'.repeat(1_000_000)}`)
   await expect(locatePlaybackControls(page).getByRole('button', { name: 'Play' })).toBeVisible(SLOW)
-  // The list holds still under the pointer.
+  // The list holds still while it has the focus.
   await expect(page.getByRole('row')).toHaveCount(2)
   await header(page).getByRole('button', { name: 'Go live' }).click()
   await expectLive(page)
@@ -140,6 +140,9 @@ test('a picked request plays while clients carry on, and binary values are harml
   await expect(locatePlaybackControls(page).getByRole('button', { name: 'Pause' })).toBeVisible()
   await expect(locatePlaybackControls(page).getByRole('button', { name: 'Play' })).toBeVisible(SLOW)
   await expect(page.getByRole('main')).toContainText('bin·')
+  // A pointer that rests on the list does not hold it.
+  await serve.put('later', '1')
+  await expect(requestRow(page, 'put later')).toBeVisible()
   expect(await axeViolations(page)).toEqual([])
 })
 
@@ -209,10 +212,12 @@ test('after serve exits, the session is saved, and plays on the static site and 
   const choosing = page.waitForEvent('filechooser')
   await chooseFromMenu(page, 'More', 'Open a saved session…')
   await (await choosing).setFiles(path)
+  // It starts at the first request, without a click.
+  await expect(caption(page)).toContainText('put password', SLOW)
   await requestRow(page, 'put password hunter2').click()
   await expect(caption(page)).toContainText('put password', SLOW)
   expect(page.url()).not.toContain('r=')
-  await pausePlayback(page)
+  await expect(locatePlaybackControls(page).getByRole('button', { name: 'Play' })).toBeVisible(SLOW)
   await page.evaluate(
     (end) => (window as unknown as { etcdscope: Etcdscope }).etcdscope.seek(end),
     (JSON.parse(text) as { end: string }).end,

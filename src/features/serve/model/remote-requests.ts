@@ -21,8 +21,10 @@ export interface RemoteRequest {
 }
 
 export interface RemoteRequestList {
-  /** The latest requests, newest first. */
+  /** Consecutive requests, newest first. */
   readonly requests: readonly RemoteRequest[]
-  /** False while the worker is far from the end of the run. Ask again at once. */
+  /** False if the run has later requests. */
+  readonly isLatest: boolean
+  /** False while the worker is far from the end of the list. Ask again at once. */
   readonly isComplete: boolean
 }

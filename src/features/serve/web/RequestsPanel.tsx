@@ -1,4 +1,4 @@
-import { memo, useEffect, useState, type KeyboardEvent } from 'react'
+import { memo, useEffect, useEffectEvent, useRef, useState, type KeyboardEvent } from 'react'
 
 import { formatSeconds } from '../../../base/format-seconds.ts'
 import type { SimMicros } from '../../../model/position.ts'
@@ -14,6 +14,8 @@ import { playRequest } from './play-request.ts'
 import styles from './RequestsPanel.module.css'
 
 const REFRESH_MILLIS = 800
+/** How long the rows stay in place after the pointer has moved over them. */
+const HOLD_MILLIS = 2500
 const COLUMNS = ['time', 'client', 'member', 'request', 'result', 'duration'] as const
 
 /** The "Requests" panel: the latest requests of remote clients, or how to connect one. */
@@ -44,7 +46,7 @@ export function RequestsPanel() {
   )
 }
 
-/** Returns the list once the worker has gone through the whole run, and keeps that of a live run up to date. */
+/** Returns the list once the worker has collected it, and keeps it up to date with the run and the playhead. */
 function useRequestList(): RemoteRequestList | null {
   const session = useSession()
   const isLive = useIsLive()
@@ -57,11 +59,12 @@ function useRequestList(): RemoteRequestList | null {
     let isCurrent = true
     let timer: ReturnType<typeof setTimeout> | undefined
     const refresh = async (): Promise<void> => {
-      const response = await session.query({ kind: 'remote-requests' })
+      const playhead = isLive && useLiveStore.getState().secondsBehind === 0 ? null : session.playhead()
+      const response = await session.query({ kind: 'remote-requests', playhead })
       if (!isCurrent || !response.ok) return
       const { isComplete } = response.value
       if (isComplete) setList(response.value)
-      if (isLive || !isComplete) timer = setTimeout(() => void refresh(), isComplete ? REFRESH_MILLIS : 0)
+      timer = setTimeout(() => void refresh(), isComplete ? REFRESH_MILLIS : 0)
     }
     void refresh()
     return () => {
@@ -99,10 +102,16 @@ function ConnectHelp() {
   )
 }
 
-/** The table is one tab stop, with the arrow keys inside. Its rows stay in place while it is hovered or has the keyboard's focus. */
+/** The table is one tab stop, with the arrow keys inside. Its rows stay in place while the pointer moves over it, or it has the keyboard's focus. */
 function RequestTable({ latest }: { readonly latest: RemoteRequestList }) {
   const t = useT(serveTexts)
   const [isHovered, setHovered] = useState(false)
+  const release = useRef<ReturnType<typeof setTimeout>>(undefined)
+  const hold = (): void => {
+    setHovered(true)
+    clearTimeout(release.current)
+    release.current = setTimeout(() => setHovered(false), HOLD_MILLIS)
+  }
   const [isFocused, setFocused] = useState(false)
   const [picked, setPicked] = useState<number | null>(null)
   const [shown, setShown] = useState({ ...latest, source: latest })
@@ -111,16 +120,27 @@ function RequestTable({ latest }: { readonly latest: RemoteRequestList }) {
     const held = { ...shown, requests: shown.requests.map((row) => current.get(row.request) ?? row) }
     setShown({ ...(isHovered || isFocused ? held : latest), source: latest })
   }
+  const scroller = useRef<HTMLDivElement>(null)
+  const isAtPresent = useLiveStore((state) => state.controls !== null && state.secondsBehind === 0)
+  const hasPick = useEffectEvent(() => picked !== null)
+  useEffect(() => {
+    if (!isAtPresent || !hasPick()) return
+    scroller.current?.scrollTo(0, 0)
+    setPicked(null)
+  }, [isAtPresent])
   const rows = shown.requests
   const tabStop = rows.find(({ request }) => request === picked) ?? rows[0]
   return (
     <>
       <p className={styles.note}>
-        {t('pickHint')} {rows.length === MAX_LISTED_REQUESTS && t('latest', { n: rows.length })}
+        {t('pickHint')}{' '}
+        {rows.length === MAX_LISTED_REQUESTS &&
+          t(shown.isLatest ? 'latest' : 'nearPlayhead', { n: rows.length })}
       </p>
       <div
         className={styles.rows}
-        onPointerEnter={() => setHovered(true)}
+        ref={scroller}
+        onPointerMove={hold}
         onPointerLeave={() => setHovered(false)}
         onFocus={({ target }) => setFocused(target.matches(':focus-visible'))}
         onBlur={() => setFocused(false)}
@@ -181,7 +201,7 @@ const Row = memo(function Row({
           {command}
         </button>
       </td>
-      <td data-failed={hasFailed || undefined} title={error ?? undefined}>
+      <td data-failed={hasFailed || undefined} title={error ?? t(state)}>
         {error ?? t(state)}
       </td>
       <td className={styles.duration}>{doneAt !== null && formatElapsed(doneAt - sentAt)}</td>

@@ -14,6 +14,8 @@ const BUFFER_MICROS = 250_000
 const LIVE_MICROS = 1.5 * SECOND
 /** A playhead that trails by more than this skips idle time. */
 const SKIP_MICROS = 0.8 * SECOND
+/** A paused or hidden page goes to the present once it is this far behind, so that unplayed inputs do not pile up. */
+const MAX_PAUSED_LAG_MICROS = 2 * 3600 * SECOND
 /** Slow motion is given up once it has fallen this far behind. */
 const MAX_LAG_MICROS = 25 * SECOND
 /** Slow motion begins this long before an episode. */
@@ -158,6 +160,7 @@ export class LiveFollower {
       this.lastAt = at
       if (mode === 'playing' && at >= this.until && useLiveStore.getState().connection === 'ended')
         session.pause()
+      else if (this.until - at > MAX_PAUSED_LAG_MICROS) void this.goLive()
       else if (this.isFollowing) this.follow(at)
       // Fast playback has reached the present.
       else if (isPlaying && speed !== 'auto' && speed > 1 && this.until - at < BUFFER_MICROS)

@@ -12,8 +12,12 @@ const SECOND = 1_000_000
 function listRequests(recording: Recording, playedSeconds: number): readonly RemoteRequest[] {
   const run = new SeekableRun(recording, [])
   run.moveTo(posAtEndOfInstant(playedSeconds * SECOND))
+  return listRequestsAt(run, null)
+}
+
+function listRequestsAt(run: SeekableRun, playhead: number | null): readonly RemoteRequest[] {
   for (;;) {
-    const list = handleRemoteRequests({ kind: 'remote-requests' }, run)
+    const list = handleRemoteRequests({ kind: 'remote-requests', playhead }, run)
     if (!list.ok) throw new Error('the query failed')
     if (list.value.isComplete) return list.value.requests
   }
@@ -30,9 +34,24 @@ test('requests are listed newest first, with their results and printable command
   ])
 })
 
-test('the list of a long session is bounded, and does not depend on the playhead', () => {
+test('the latest requests of a long session are bounded, and do not depend on how much has been played', () => {
   const session = remoteSession(steadyPuts(20, 20))
   const requests = listRequests(session, 0)
   expect(requests).toHaveLength(MAX_LISTED_REQUESTS)
   for (const seconds of [8, 22]) expect(listRequests(session, seconds)).toEqual(requests)
+})
+
+test('every request can be listed by going to its time, and the list stays while one of its own plays', () => {
+  const session = remoteSession(steadyPuts(20, 40))
+  const run = new SeekableRun(session, [])
+  for (const index of [0, 400, 799, 150]) {
+    const at = session.inputs[index]?.pos.at ?? 0
+    run.moveTo(posAtEndOfInstant(at))
+    const requests = listRequestsAt(run, at)
+    expect(requests).toHaveLength(MAX_LISTED_REQUESTS)
+    expect(requests.find(({ sentAt }) => sentAt === at)?.state).toMatch(/^(ok|listening)$/)
+    for (const one of [requests[0], requests.at(-1)])
+      expect(listRequestsAt(run, (one?.sentAt ?? 0) - 1)).toEqual(requests)
+  }
+  expect(listRequestsAt(run, null)).toEqual(listRequests(session, 0))
 })

@@ -1,10 +1,11 @@
+import { defined } from '../../../base/assert.ts'
 import { toPrintableText } from '../../../base/printable-text.ts'
 import { err, ok } from '../../../base/result.ts'
 import type { TraceEvent } from '../../../model/events/trace.ts'
 import { isRemoteClientName } from '../../../model/input/client-name.ts'
 import { formatRequestForDisplay, MAX_DISPLAYED_LENGTH } from '../../../model/input/command-text.ts'
 import { posAtEndOfInstant, type SimMicros } from '../../../model/position.ts'
-import type { RecordedInput, Recording } from '../../../model/recording/recording.ts'
+import type { Recording } from '../../../model/recording/recording.ts'
 import { RecordingPlayer } from '../../../sim/cluster/player.ts'
 import type { QueryHandler } from '../../../worker/query-handler.ts'
 import { MAX_LISTED_REQUESTS, type RemoteRequest, type RemoteRequestList } from '../model/remote-requests.ts'
@@ -14,9 +15,17 @@ import type { SeekableRun } from '../../../worker/seekable-run.ts'
 const STEPS_PER_QUERY = 6000
 /** A replay that is this far before the oldest request to list skips ahead. It is also how far a live list may trail. */
 const SKIP_MICROS: SimMicros = 3_000_000
+/** How far the playhead may be before and after a listed request while that plays. */
+const MARGIN_MICROS = { before: 10_000, after: 300_000 }
 const RETAINED_EVENTS = 16_384
-/** How far a recording without an `end` is followed beyond its last input, for that request's result. */
+/** How far the run is followed beyond the last request, for its result. */
 const SETTLE_MICROS: SimMicros = 10_000_000
+
+/** The times of the oldest and the newest request to list. `from` is 0 at the run's start, and `to` is infinite at its end. */
+interface ListedSpan {
+  readonly from: SimMicros
+  readonly to: SimMicros
+}
 
 /** Collects the requests on a replay of its own, because the displayed run may be paused far behind them. */
 class RemoteRequestCollector {
@@ -25,24 +34,30 @@ class RemoteRequestCollector {
   private readonly requests = new Map<number, RemoteRequest>()
   private traced = 0
 
-  constructor(recording: Recording) {
+  /** @param fixed The span to list, or null for the latest requests. */
+  constructor(
+    recording: Recording,
+    readonly fixed: ListedSpan | null,
+  ) {
     this.player = RecordingPlayer.start(recording)
   }
 
-  /** Replays part of the way to the end of the run, and returns the list so far. */
+  /** Replays part of the way to the end of the span, and returns the list so far. */
   advance({ recording, live, earliestAt, reach, player: shown }: SeekableRun): RemoteRequestList {
     // A long live run drops its oldest inputs, which invalidates every other player.
-    if (earliestAt !== this.earliestAt) this.player = shown.withoutKeyframes()
+    const isInvalid = earliestAt !== this.earliestAt
     this.earliestAt = earliestAt
-    const skipTo = Math.min(findOldestListedTime(recording) - 1, reach.at)
-    if (skipTo > this.player.sim.pos.at + SKIP_MICROS && skipTo >= earliestAt) {
+    const { from } = this.fixed ?? findListedSpan(recording, Infinity)
+    const skipTo = Math.max(earliestAt, Math.min(from - 1, reach.at))
+    if (isInvalid || skipTo > this.player.sim.pos.at + SKIP_MICROS) {
       const skipped = shown.clone()
       skipped.seek(posAtEndOfInstant(skipTo))
       this.player = skipped.withoutKeyframes()
       this.traced = skipped.sim.trace.length
       this.requests.clear()
     }
-    const until = live?.until ?? recording.end?.at ?? (recording.inputs.at(-1)?.pos.at ?? 0) + SETTLE_MICROS
+    const end = live?.until ?? recording.end?.at ?? (recording.inputs.at(-1)?.pos.at ?? 0) + SETTLE_MICROS
+    const until = Math.min(end, (this.fixed?.to ?? Infinity) + SETTLE_MICROS)
     const { player } = this
     const { trace } = player.sim
     const isComplete = (): boolean => (player.nextPos()?.at ?? Infinity) > until
@@ -54,12 +69,14 @@ class RemoteRequestCollector {
       trace.dropBefore(trace.length - RETAINED_EVENTS)
     return {
       requests: [...this.requests.values()].reverse(),
+      isLatest: this.fixed === null,
       isComplete: isComplete() || (live !== null && until - player.sim.pos.at < SKIP_MICROS),
     }
   }
 
   private observe(event: TraceEvent): void {
     if (event.kind === 'client-sent' && isRemoteClientName(event.client)) {
+      if (event.at > (this.fixed?.to ?? Infinity)) return
       const { request, at: sentAt, client, to: member, what } = event
       const command = formatRequestForDisplay(what)
       this.requests.set(request, {
@@ -92,20 +109,34 @@ class RemoteRequestCollector {
   }
 }
 
-/** Returns the time of the oldest request that the list has room for, or 0 if it has room for all. */
-function findOldestListedTime({ inputs }: Recording): SimMicros {
-  let count = 0
-  const isOldest = ({ input }: RecordedInput): boolean =>
-    input.kind === 'client' && isRemoteClientName(input.client) && ++count === MAX_LISTED_REQUESTS
-  return inputs.findLast(isOldest)?.pos.at ?? 0
+/** Returns the span of as many requests as the list has room for, with the time `at` near their middle. */
+function findListedSpan({ inputs }: Recording, at: SimMicros): ListedSpan {
+  const times: SimMicros[] = []
+  for (let i = inputs.length - 1; i >= 0; i--) {
+    const { pos, input } = defined(inputs[i], 'the index is in range')
+    if (input.kind !== 'client' || !isRemoteClientName(input.client)) continue
+    times.push(pos.at)
+    if (times.length >= MAX_LISTED_REQUESTS && (times.at(-MAX_LISTED_REQUESTS / 2) ?? 0) <= at) break
+  }
+  const to = times.length > MAX_LISTED_REQUESTS ? times.at(-MAX_LISTED_REQUESTS) : undefined
+  const from = times.length >= MAX_LISTED_REQUESTS && (times.at(-1) ?? 0) <= at ? times.at(-1) : undefined
+  return { from: from ?? 0, to: to ?? Infinity }
 }
 
 const collectors = new WeakMap<Recording, RemoteRequestCollector>()
 
-export const handleRemoteRequests: QueryHandler<'remote-requests'> = (_query, run) => {
+export const handleRemoteRequests: QueryHandler<'remote-requests'> = ({ playhead }, run) => {
   if (run === null) return err({ why: 'no-run' })
   const { recording } = run
-  const collector = collectors.get(recording) ?? new RemoteRequestCollector(recording)
-  collectors.set(recording, collector)
+  const at = playhead ?? Infinity
+  let collector = collectors.get(recording)
+  const { from, to } = collector?.fixed ?? findListedSpan(recording, Infinity)
+  // The list stays as it is while one of its requests may be playing.
+  const isListed = from - MARGIN_MICROS.before <= at && at <= to + MARGIN_MICROS.after
+  if (collector === undefined || !isListed) {
+    const span = isListed ? null : findListedSpan(recording, at)
+    collector = new RemoteRequestCollector(recording, span?.to === Infinity ? null : span)
+    collectors.set(recording, collector)
+  }
   return ok(collector.advance(run))
 }
