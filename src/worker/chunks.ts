@@ -65,6 +65,7 @@ const COMMAND_CHUNKS: {
   ],
   open: ({ opened }) => [opened !== null && 'storage'],
   seek: () => [],
+  pick: () => [],
   'catch-up': () => [],
   act: ({ at }, current) => [hasConsoleInput(current) && 'line', needsPlanner(current, at) && 'plan'],
   plan: (_, current) => ['plan', hasConsoleInput(current) && 'line'],

@@ -49,7 +49,7 @@ const CATCH_UP_STRIDE: SimMicros = 100_000
 const MAX_UNACKNOWLEDGED_BATCHES = 4
 
 /** The commands that do not change a run's inputs. */
-const LIVE_COMMANDS: ReadonlySet<keyof RunCommands> = new Set(['seek', 'open', 'catch-up'] as const)
+const LIVE_COMMANDS: ReadonlySet<keyof RunCommands> = new Set(['seek', 'pick', 'open', 'catch-up'] as const)
 
 export interface WorkerHostOptions {
   readonly post: (report: MessageFromWorker) => void
@@ -162,6 +162,9 @@ export class WorkerHost {
         return this.catchUp(run, message.to)
       case 'seek':
         return this.seek(run, message.to)
+      case 'pick':
+        run.pick(message.span)
+        return this.postReset('seek')
       case 'open':
         this.opened = message.opened
         return this.seek(run, {

@@ -10,6 +10,7 @@ import {
 import { startSyncWorker } from '../../tests/support/sync-worker.ts'
 import type { ClientRequest } from '../model/input/client-request.ts'
 import { MAX_RUN_MICROS, posAtEndOfInstant, START_POS, type Pos } from '../model/position.ts'
+import type { OpenedMember } from '../model/protocol/view/storage.ts'
 import { decodeRecording } from '../model/recording/decode-recording.ts'
 import { encodeRecording } from '../model/recording/encode-recording.ts'
 import { maxRunMicros, RECORDING_LIMITS } from '../model/recording/recording-limits.ts'
@@ -84,6 +85,72 @@ test('an isolated request is paced like the user’s, while steady traffic and k
       .filter(({ kind }) => kind === 'input'),
   ).toEqual([])
   expect(reset.markers.filter(({ kind }) => kind === 'action')).toEqual([])
+})
+
+/** Picks the request that `@app` sends after 5 s, among `others`. Returns the reset and the page's run after its response. */
+function pick(request: ClientRequest, others: readonly RecordedInput[], opened: OpenedMember | null) {
+  const input = remoteRequest(5.01 * SECOND, request)
+  const sentAt = input.pos.at
+  const worker = startSyncWorker()
+  const recording = remoteSession([remoteRequest(2.9 * SECOND, put('blue')), ...others, input])
+  const { world } = worker.move({ kind: 'load', recording, at: posAtEndOfInstant(sentAt), opened })
+  const number =
+    world.clients.flatMap(({ requests }) => requests).find((one) => one.sentAt === sentAt)?.request ?? 0
+  const reset = worker.move({ kind: 'pick', span: { request: number, sentAt, endsAt: sentAt + 100_000 } })
+  const { run } = worker
+    .play({ kind: 'watch', playhead: reset.pos, until: 5.2 * SECOND, grain: 0 })
+    .reduce(appendSimFrames, applyRunReset(createInitialAppState(), reset))
+  const stages = run.segments
+    .flatMap(({ keyEvents }) => keyEvents)
+    .filter(({ event }) => event.at >= sentAt)
+    .map(({ event, holdMs, readMs }) => [event.kind, holdMs, readMs])
+  return { worker, number, sentAt, run, stages }
+}
+
+test.each([null, { member: 'n1', focus: null }])(
+  'a picked write plays as an isolated one in the view %o',
+  (opened) => {
+    const { worker, number, sentAt, run, stages } = pick(put('red'), steadyPuts(3, 50), opened)
+    const alone = play([remoteRequest(2.9 * SECOND, put('blue')), remoteRequest(sentAt, put('red'))], 6)
+    const isolated = alone.reset.segments[0]?.episodes.find(({ start }) => start === sentAt)
+    expect(stages).toEqual(pick(put('red'), [], opened).stages)
+    expect(stages.map(([kind]) => kind)).toEqual(
+      expect.arrayContaining(
+        opened === null
+          ? ['client-sent', 'appended', 'committed', 'client-done']
+          : ['written', 'synced', 'applied'],
+      ),
+    )
+    const episode = run.segments[0]?.episodes.find(({ start }) => start === sentAt)
+    expect(episode).toMatchObject({
+      kind: 'write',
+      budget: opened === null ? isolated?.budget : 1.5 * SECOND,
+    })
+
+    const { clients, cluster } = run.frames.at(-1)?.world ?? {}
+    expect(clients?.at(-1)?.requests).toMatchObject([{ request: number, state: 'ok' }])
+    const types = cluster?.picked?.messages
+      .map((id) => run.flights.get(id)?.type)
+      .filter((type) => type !== 'MsgProp')
+    expect(types?.sort()).toEqual([
+      'ClientReply',
+      'ClientRequest',
+      'MsgApp',
+      'MsgApp',
+      'MsgAppResp',
+      'MsgAppResp',
+    ])
+    expect(worker.seek(at(5.9)).world.cluster.picked).toBeUndefined()
+  },
+)
+
+test('the inside view shows a picked read, although later requests follow it', () => {
+  const get = { verb: 'get', key: 'color', serializable: false } as const
+  const { run, number } = pick(get, steadyPuts(3, 50), { member: 'n1', focus: 'revisions' })
+  expect(run.storage.findLast(({ view }) => view.memory?.read != null)?.view.memory?.read).toMatchObject({
+    request: number,
+    key: 'color',
+  })
 })
 
 test('remote clients violate no invariant with binary keys, keep-alives and lost watches', () => {

@@ -19,6 +19,8 @@ import { RunHistory } from './views/history.ts'
 import { adaptSegmentToView, buildPacingSegment } from './views/segment.ts'
 import type { RunAnalysis } from './views/world.ts'
 import type { WriteOutcomeIndex } from '../model/explain/write-outcomes.ts'
+import type { RequestSpan } from '../model/protocol/messages.ts'
+import { PickedRequest } from './pacing/picked-request.ts'
 import { RunAnalyzer } from './run-analyzer.ts'
 import type { OpenedMember } from '../model/protocol/view/storage.ts'
 
@@ -80,6 +82,7 @@ export class SeekableRun {
   earliestAt: SimMicros = 0
   private analyzer: RunAnalyzer
   private closed: PacingSegment[] = []
+  private picked: PickedRequest | null = null
   private found: FoundViolation[] = []
   /** The last result of `violationsAt`, so that consecutive worlds with the same violations share one array. */
   private shown: readonly InvariantViolationView[] = []
@@ -163,7 +166,21 @@ export class SeekableRun {
    */
   segmentsFor(opened: OpenedMember | null, skip = 0): readonly PacingSegment[] {
     const open = buildPacingSegment(this.analyzer.episodes, this.closed.at(-1)?.to ?? START_POS, null)
-    return [...this.closed.slice(skip), open].map((segment) => adaptSegmentToView(segment, opened))
+    return [...this.closed.slice(skip), open].map((segment) =>
+      adaptSegmentToView(this.picked?.applyTo(segment) ?? segment, opened),
+    )
+  }
+
+  /** Moves to just before a remote client's request, and follows that one until the next pick or fork. */
+  pick(span: RequestSpan): void {
+    this.moveWithinMemory(posAtEndOfInstant(span.sentAt - 1))
+    // A full memory stops the run short of the request.
+    if (this.sim.pos.at < span.sentAt - 1 && this.memoryFullAt !== null) return
+    this.picked = new PickedRequest(span, this)
+  }
+
+  pickedAt({ at }: Pos): PickedRequest | undefined {
+    return this.picked?.covers(at) === true ? this.picked : undefined
   }
 
   get closedSegments(): number {
@@ -176,7 +193,12 @@ export class SeekableRun {
 
   /** Returns the data besides the simulation that is needed to project the world at `pos`. */
   analysisAt(pos: Pos): RunAnalysis {
-    return { violations: this.violationsAt(pos), checkers: this.checkers, outcomes: this.history.outcomes }
+    return {
+      violations: this.violationsAt(pos),
+      checkers: this.checkers,
+      outcomes: this.history.outcomes,
+      picked: this.pickedAt(pos),
+    }
   }
 
   /**
@@ -270,6 +292,7 @@ export class SeekableRun {
     this.player = this.player.fork(recording, start)
     this.queryPlayer = null
     this.ahead = null
+    this.picked = null
     this.advance(pos)
   }
 

@@ -54,6 +54,13 @@ export interface LiveRunExtension {
   readonly hash: string | null
 }
 
+/** A client's request, by its number in the run, and the time during which it is worth watching. */
+export interface RequestSpan {
+  readonly request: number
+  readonly sentAt: SimMicros
+  readonly endsAt: SimMicros
+}
+
 /** All requests that the worker handles, by kind. */
 export interface WorkerRequests extends RunCommands, WorkerQueries {}
 
@@ -95,6 +102,11 @@ export interface RunCommands {
    */
   open: { request: { epoch: number; at: Pos; opened: OpenedMember | null }; response: Pos }
   seek: { request: { to: SeekTarget; grain: SimMicros }; response: Pos }
+  /**
+   * Seeks to just before a remote client's request, and paces and draws it as if it were isolated. That lasts until the
+   * next pick or a change of the run.
+   */
+  pick: { request: { span: RequestSpan }; response: Pos }
   /**
    * Simulates one slice of the way to `to`, without frames or a reset, and responds with the time up to which the run
    * has been simulated. Repeat it while that is less than `to`, to show progress, and never ask for more than `extend` has sent. Frames resume only after a `seek`.

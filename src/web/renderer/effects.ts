@@ -34,6 +34,8 @@ interface Effect<E> {
 export const MAX_EFFECT_MS = 1500
 /** Playback milliseconds in which a token moves from a member's rim into its log. */
 export const LANDING_MS = 320
+/** Appends that are fewer playback milliseconds apart would leave a disc before their rows have faded in. */
+export const CROWDED_MS = LANDING_MS / 2
 /** Playback milliseconds in which a dropped message falls and fades. */
 export const DROP_MS = 900
 const GLIDE_MS = 700
@@ -65,14 +67,23 @@ function moveRemovedRow(
   reseatings.push({ undo: (after) => ({ ...after, gone: toggle(after.gone) }), progress })
 }
 
+function isCrowded(append: TraceEventOf<'appended'>, { events, viewMs }: FrameContext): boolean {
+  const index = events.lastIndexOf(append)
+  const isOwn = (one: TraceEvent): boolean => one.kind === 'appended' && one.member === append.member
+  return [events.slice(0, index).findLast(isOwn), events.slice(index + 1).find(isOwn)].some(
+    (other) => other !== undefined && Math.abs(viewMs(other.at) - viewMs(append.at)) < CROWDED_MS,
+  )
+}
+
 /** The effect of each kind of event. To animate another kind, add it here and read its motion in a layer. */
 const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
   appended: {
     ms: LANDING_MS,
-    animate: ({ member, first, last, at }, progress, { of, logChanges }) => {
+    animate: (event, progress, { of, logChanges }, frame) => {
+      const { member, first, last, at } = event
       // The entries that a run starts with are in place from the first frame.
       if (at === 0) return
-      of(member).appends.push({ first, last, progress })
+      of(member).appends.push({ first, last, progress, isCrowded: isCrowded(event, frame) })
       logChanges.push({ member, lastBefore: first - 1, progress })
     },
   },

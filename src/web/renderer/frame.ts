@@ -77,6 +77,8 @@ export interface EntryTransition {
   readonly first: number
   readonly last: number
   readonly progress: number
+  /** Set for an append that is too close to another for its rows to fade in. */
+  readonly isCrowded?: boolean
 }
 
 /** A member's transitions. Each number is a progress from 0 to 1, and is absent when nothing is under way. */

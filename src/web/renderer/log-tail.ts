@@ -154,6 +154,9 @@ function rowsOf(
     frame.detail.arrangement === undefined ? member.commit : lessonCommitIndex(member, frame.world)
   const progressIn = (all: readonly EntryTransition[], index: number): number =>
     all.findLast((range) => range.first <= index && index <= range.last)?.progress ?? 1
+  const arriving = motion.appends.filter(({ isCrowded }) => isCrowded !== true)
+  const filling = motion.appends.at(-1)?.isCrowded === true ? [] : motion.commits
+  const { picked } = frame.world.cluster
   const rows: Row[] = []
   const oldest = Math.max(firstIndex, last.index - MAX_SCAN)
   let room = 2 * slots
@@ -171,9 +174,10 @@ function rowsOf(
       index,
       term,
       labels: entryLabels(entry, frame),
-      arrived: progressIn(motion.appends, index),
-      filled: isFilled ? easeCubicInOut(progressIn(motion.commits, index)) : 0,
+      arrived: progressIn(arriving, index),
+      filled: isFilled ? easeCubicInOut(progressIn(filling, index)) : 0,
       isHatched: (has('memory') || has('disk')) && index > member.durable,
+      isFaint: picked !== undefined && index !== picked.index,
       entry,
     })
   }

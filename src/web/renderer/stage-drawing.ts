@@ -114,6 +114,10 @@ export function buildStageDrawing(
     t,
     // While the user places a line, the member stands still.
     ...(options.inside?.line != null && { storage: moment.storage?.slice(-1) ?? [] }),
+    ...(options.inside?.entry === null &&
+      world.cluster.picked !== undefined && {
+        inside: { ...options.inside, entry: world.cluster.picked.index },
+      }),
     flights: flights.filter((flight) => isFlightInDemo(flight, options, world)),
     timerResets: flights.filter(resetsTimer),
     draws: (type) => options.demo?.messages?.includes(type) ?? true,

@@ -3,6 +3,7 @@ import type { StoreApi } from 'zustand/vanilla'
 import { err, type Result } from '../../base/result.ts'
 import type { WorkerClient } from './worker-client.ts'
 import type {
+  RequestSpan,
   RunCommands,
   UndoPoint,
   WorkerRequest,
@@ -96,6 +97,10 @@ export class WorkerRunManager {
 
   async seek(to: SeekTarget): Promise<WorkerResult<'seek'>> {
     return this.reportIfError(await this.client.request({ kind: 'seek', to, grain: 0 }))
+  }
+
+  async pick(span: RequestSpan): Promise<WorkerResult<'pick'>> {
+    return this.reportIfError(await this.client.request({ kind: 'pick', span }))
   }
 
   /** Queues a change to the run. `buildRequest` is called only after all earlier changes have been applied. */

@@ -1,4 +1,4 @@
-import type { JumpToEventKind } from '../../model/protocol/messages.ts'
+import type { JumpToEventKind, RequestSpan } from '../../model/protocol/messages.ts'
 import { comparePos, posAtEndOfInstant, START_POS, type Pos, type SimMicros } from '../../model/position.ts'
 import type { PlaybackStepUnit } from '../../model/events/event-display.ts'
 import type { PlaybackSpeed } from './store/app-state.ts'
@@ -43,6 +43,8 @@ export interface PlayheadMethods {
    * A fraction in `to.at` is the phase of that instant's hold.
    */
   seek(to: Pos): Promise<void>
+  /** Moves to just before a remote client's request, which then plays as if no other were under way. */
+  pickRequest(span: RequestSpan): Promise<void>
   /** Returns the position of the playhead, for a query about the displayed moment. */
   currentPos(): Pos
   /** Pauses playback and moves to the next or previous landmark, such as an election. */
@@ -110,6 +112,11 @@ export function createPlayheadMethods(
       })
       lastSeek = seeking.catch(() => undefined)
       return seeking
+    },
+    pickRequest: async (span) => {
+      await lastSeek
+      await run.settled()
+      await run.pick(span)
     },
     seekLandmark: async (direction, what) => {
       await lastSeek

@@ -55,7 +55,11 @@ export class SlowMotionEpisodeBuilder {
   private lastRequestAt = new Map<Name, SimMicros>()
   private replays = new Map<Name, number>()
 
-  constructor(private readonly config: ClusterConfig) {
+  /** @param picked The only remote request to pace, instead of those that are isolated. */
+  constructor(
+    private readonly config: ClusterConfig,
+    private readonly picked: number | null = null,
+  ) {
     this.list = new SlowMotionEpisodeList()
     this.elections = new ElectionEpisodeTracker(this.list, config.paper === true)
     this.leaderTracker = new LeaderIntervalTracker(config)
@@ -95,7 +99,7 @@ export class SlowMotionEpisodeBuilder {
   }
 
   clone(): SlowMotionEpisodeBuilder {
-    const copy = new SlowMotionEpisodeBuilder(this.config)
+    const copy = new SlowMotionEpisodeBuilder(this.config, this.picked)
     copy.list = this.list.clone()
     copy.roots = this.roots.clone()
     copy.elections = this.elections.clone(copy.list)
@@ -110,19 +114,24 @@ export class SlowMotionEpisodeBuilder {
     return copy
   }
 
-  /**
-   * Paces an isolated request like one of the user's, and leaves steady traffic and keep-alives alone. Only earlier events
-   * decide, so that the pacing of a live run does not change as it grows.
-   */
+  /** Paces an isolated or picked request like one of the user's, and leaves steady traffic alone. */
   private observeRemoteRequest(event: TraceEventOf<'client-sent'>, root: number): void {
-    if (event.what.verb === 'lease-keep-alive') return
-    const gap = event.at - (this.lastRequestAt.get(event.client) ?? -Infinity)
-    this.lastRequestAt.set(event.client, event.at)
-    if (gap < ISOLATION_MICROS) return
+    if (this.picked === null ? !this.trackIsolation(event) : event.request !== this.picked) return
     const index = this.list.open('write', event, root, event.to, { budget: ISOLATED_REQUEST_BUDGET })
     if (index === OMITTED_EPISODE) return
     this.writes.set(event.request, { index, until: event.at + MAX_WRITE_MICROS })
     this.keyTracker.follow(abridgeEvent(event))
+  }
+
+  /**
+   * Records a request, and returns whether it is isolated. A keep-alive never is. Only earlier events decide, so that the
+   * pacing of a live run does not change as it grows.
+   */
+  private trackIsolation({ what, client, at }: TraceEventOf<'client-sent'>): boolean {
+    if (what.verb === 'lease-keep-alive') return false
+    const gap = at - (this.lastRequestAt.get(client) ?? -Infinity)
+    this.lastRequestAt.set(client, at)
+    return gap >= ISOLATION_MICROS
   }
 
   /** For the input or the request of a put that continues a burst, returns the time since the previous put. Otherwise null. */

@@ -20,8 +20,12 @@ import { formatKey, formatValue } from './storage-text.ts'
 /** A request whose lanes are not picked yet. A compaction has no range. */
 export type WithRange<T> = Omit<T, 'lanes'> & { readonly range: KeyRange | null }
 
-export function findRevisionRequest(sim: Simulation, member: SimMember): WithRange<RevisionRequest> | null {
-  const latest = findRecentUserRequest(sim, member)
+export function findRevisionRequest(
+  sim: Simulation,
+  member: SimMember,
+  picked?: number,
+): WithRange<RevisionRequest> | null {
+  const latest = findRecentUserRequest(sim, member, picked)
   if (latest === null) return null
   const { request, what } = latest
   if (what.verb !== 'get' && what.verb !== 'watch' && what.verb !== 'compaction') return null

@@ -67,17 +67,18 @@ function summarize(sim: Simulation, entry: Entry): EntrySummary {
 
 /**
  * Returns the latest request of the user or a remote client, if it was sent to this process and has not been over for
- * long. A remote client's keep-alives do not count.
+ * long. A remote client's keep-alives do not count. With `picked`, only the request of that number does.
  */
 export function findRecentUserRequest(
   sim: Simulation,
   { name, server, startedAt }: SimMember,
+  picked?: number,
 ): SimRequest | null {
   let latest: SimRequest | undefined
   for (const { name: client, requests } of sim.clients) {
     const isRemote = isRemoteClientName(client)
-    const last = requests.findLast(
-      ({ byUser, what }) => byUser || (isRemote && what.verb !== 'lease-keep-alive'),
+    const last = requests.findLast(({ request, byUser, what }) =>
+      picked === undefined ? byUser || (isRemote && what.verb !== 'lease-keep-alive') : request === picked,
     )
     if (last !== undefined && last.request > (latest?.request ?? 0)) latest = last
   }
@@ -86,9 +87,9 @@ export function findRecentUserRequest(
 }
 
 /** Returns the user's latest request, if it is a recent read of one key that this process has answered. */
-export function findServedRead(sim: Simulation, member: SimMember): StorageRead | null {
+export function findServedRead(sim: Simulation, member: SimMember, picked?: number): StorageRead | null {
   const { name, server } = member
-  const latest = findRecentUserRequest(sim, member)
+  const latest = findRecentUserRequest(sim, member, picked)
   if (server === null || latest === null) return null
   const { request, what } = latest
   if (what.verb !== 'get' || what.span !== undefined) return null

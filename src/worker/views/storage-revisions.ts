@@ -43,11 +43,12 @@ export function buildRevisionsView(
   member: SimMember,
   origins: RevisionToEntryLookup,
   cursor: RevisionsCursor,
+  picked?: number,
 ): RevisionsView | null {
   const history = readKeyHistory(member)
   if (history === null) return null
   const { kv, committedRevision } = history
-  const [request, watches] = [findRevisionRequest(sim, member), listWatches(sim, member)]
+  const [request, watches] = [findRevisionRequest(sim, member, picked), listWatches(sim, member)]
   const wanted = cursor.revision ?? (request?.error === null ? request.revision : kv.rev)
   const end = Math.min(kv.rev, Math.max(wanted, kv.compactRev) + COLUMNS_AFTER_CURSOR)
   const columns = listColumns(kv, end)

@@ -50,11 +50,12 @@ export class StorageRecorder {
   observe(sim: Simulation, happened: readonly TraceEvent[]): StorageStep | null {
     const member = sim.members.find(({ name }) => name === this.opened.member)
     if (member === undefined) return null
-    const fingerprint = [...requestsFingerprintOf(sim, member), ...fingerprintOf(sim, member)]
+    const picked = this.run.pickedAt(sim.pos)?.view.request
+    const fingerprint = [...requestsFingerprintOf(sim, member, picked), ...fingerprintOf(sim, member)]
     if (fingerprint.every((part, i) => part === this.fingerprint[i])) return null
     this.fingerprint = fingerprint
     const before = this.view
-    const view = buildStorageView(sim, member, this.run.history, this.opened.cursor, this.wal)
+    const view = buildStorageView(sim, member, this.run.history, this.opened.cursor, this.wal, picked)
     this.view = reuseIfEqual(before, {
       ...view,
       memory: reuseIfEqual(before?.memory, view.memory),
@@ -76,8 +77,9 @@ export function buildStorageView(
   history: RunHistory,
   cursor: RevisionsCursor = {},
   wal = new WalViewBuilder(),
+  picked?: number,
 ): StorageView {
-  const served = findServedRead(sim, member)
+  const served = findServedRead(sim, member, picked)
   const origins = new RevisionToEntryLookup(history.revisions)
   const db = buildDbView(member, served, origins)
   return {
@@ -86,15 +88,15 @@ export function buildStorageView(
     memory: buildMemoryView(sim, member, served),
     wal: wal.build(sim, member),
     db,
-    revisions: buildRevisionsView(sim, member, origins, cursor),
+    revisions: buildRevisionsView(sim, member, origins, cursor, picked),
     snapshot: listSnapFiles(member.disk).at(-1) ?? null,
   }
 }
 
-function requestsFingerprintOf(sim: Simulation, member: SimMember): readonly unknown[] {
+function requestsFingerprintOf(sim: Simulation, member: SimMember, picked?: number): readonly unknown[] {
   return [
-    findServedRead(sim, member)?.request,
-    findRevisionRequest(sim, member)?.request,
+    findServedRead(sim, member, picked)?.request,
+    findRevisionRequest(sim, member, picked)?.request,
     listWatches(sim, member)
       .map(({ events }) => events.map(({ main }) => main))
       .join(' '),

@@ -24,6 +24,7 @@ import {
   type ReleaseName,
 } from '../../model/releases/releases.ts'
 import type { WriteOutcomeIndex } from '../../model/explain/write-outcomes.ts'
+import type { PickedRequest } from '../pacing/picked-request.ts'
 import { abridge } from './abridge.ts'
 import { buildMemberView, namesInMemberOrder } from './member.ts'
 import { reuseIfEqual } from './reuse-if-equal.ts'
@@ -33,6 +34,7 @@ export interface RunAnalysis {
   readonly violations: readonly InvariantViolationView[]
   readonly checkers: number | null
   readonly outcomes: WriteOutcomeIndex
+  readonly picked?: PickedRequest | undefined
 }
 
 /** Cache of client views. Client records are immutable, so each needs only one. */
@@ -63,19 +65,24 @@ export function buildWorldFromSim(
       ? known
       : reuseIfEqual(known, buildMemberView(sim, member))
   })
-  const { outcomes, violations } = known
+  const { outcomes, violations, picked } = known
   const { length } = sim.trace
   const clients = clientsOf(sim).map((client, i) =>
     reuseIfEqual(
       before?.clients[i],
-      withOutcomes(projectClient(client, sim), (request) => outcomes.outcomeOf(request, length)),
+      withOutcomes(projectClient(picked?.narrow(client) ?? client, sim), (request) =>
+        outcomes.outcomeOf(request, length),
+      ),
     ),
   )
   const world: World = {
     members: sameElements(before?.members, members),
     links: reuseIfEqual(before?.links, projectLinks(sim)),
     clients: sameElements(before?.clients, clients),
-    cluster: reuseIfEqual(before?.cluster, projectCluster(sim, members, known)),
+    cluster: reuseIfEqual(before?.cluster, {
+      ...projectCluster(sim, members, known),
+      ...(picked && { picked: picked.view }),
+    }),
     violations,
   }
   const isSame = (part: keyof World): boolean => world[part] === before?.[part]

@@ -114,11 +114,14 @@ function RequestTable({ latest }: { readonly latest: RemoteRequestList }) {
   }
   const [isFocused, setFocused] = useState(false)
   const [picked, setPicked] = useState<number | null>(null)
+  const isPickShown = useApp(({ moment }) => moment?.world.cluster.picked !== undefined)
+  // A full list would move the picked row out of view.
+  const keepsPick = isPickShown && latest.requests.length === MAX_LISTED_REQUESTS
   const [shown, setShown] = useState({ ...latest, source: latest })
   if (shown.source !== latest) {
     const current = new Map(latest.requests.map((row) => [row.request, row]))
     const held = { ...shown, requests: shown.requests.map((row) => current.get(row.request) ?? row) }
-    setShown({ ...(isHovered || isFocused ? held : latest), source: latest })
+    setShown({ ...(isHovered || isFocused || keepsPick ? held : latest), source: latest })
   }
   const scroller = useRef<HTMLDivElement>(null)
   const isAtPresent = useLiveStore((state) => state.controls !== null && state.secondsBehind === 0)

@@ -4,11 +4,9 @@ import type { Session } from '../../../web/session/session.ts'
 import type { RemoteRequest } from '../model/remote-requests.ts'
 import { useLiveStore } from './live-store.ts'
 
-/** The real time that a request takes if automatic pacing has no episode for it, as under heavy traffic. */
-const SLOW_MOTION_MICROS = 5_000_000
-/** The part of a long request, such as a watch, that sets the speed. */
-const MAX_PACED_MICROS: SimMicros = 300_000
-/** Playback pauses this long after the response, or after the start of a request that has none. */
+/** The part that is played of a stream, such as a watch, or of a request without a response. */
+const MAX_OPEN_MICROS: SimMicros = 300_000
+/** Playback pauses this long after the end of a request. */
 const TAIL_MICROS: SimMicros = 5000
 
 const POLL_MILLIS = 50
@@ -16,24 +14,18 @@ const POLL_MILLIS = 50
 let stopWatching = (): void => undefined
 
 /** Seeks to a request, plays it in slow motion, and pauses on its result. */
-export async function playRequest(session: Session, { sentAt, doneAt, state }: RemoteRequest): Promise<void> {
+export async function playRequest(
+  session: Session,
+  { request, sentAt, doneAt, state }: RemoteRequest,
+): Promise<void> {
   const { store, modes } = session
   stopWatching()
   useLiveStore.getState().controls?.leave()
   session.pause()
   const isStream = state === 'listening' || state === 'canceled'
-  const endsAt =
-    doneAt === null || isStream ? Math.min(doneAt ?? Infinity, sentAt + MAX_PACED_MICROS) : doneAt
-  // Going to the end first makes the worker find the request's episode.
-  await session.seek({ at: endsAt, seq: 0 })
-  await session.seek({ at: sentAt - 1, seq: 0 })
-  const isPaced = store
-    .getState()
-    .run.segments.some(({ keyEvents }) => keyEvents.some(({ event }) => event.at === sentAt))
-  const speed = Math.min(endsAt - sentAt, MAX_PACED_MICROS) / SLOW_MOTION_MICROS
-  session.chooseSpeed(
-    isPaced || endsAt - sentAt > MAX_PACED_MICROS ? 'auto' : Math.max(0.001, Number(speed.toPrecision(1))),
-  )
+  const endsAt = doneAt === null || isStream ? Math.min(doneAt ?? Infinity, sentAt + MAX_OPEN_MICROS) : doneAt
+  await session.pickRequest({ request, sentAt, endsAt })
+  session.chooseSpeed('auto')
   if (store.getState().view.motion === 'reduced') return
   session.play()
   const { epoch } = store.getState().run

@@ -187,7 +187,18 @@ export interface ClientRequestView {
   readonly outcome: WriteOutcome | null
 }
 
+/** The request that the user has picked among those of remote clients. */
+export interface PickedRequestView {
+  readonly request: number
+  /** The index of the log entry that it has or will get, or null if there is none. */
+  readonly index: number | null
+  /** The numbers of the messages that serve it. */
+  readonly messages: readonly number[]
+}
+
 export interface ClusterView {
+  /** Set while a picked request is under way. */
+  readonly picked?: PickedRequestView
   /** The name of the running leader with the highest term, or null if there is none. */
   readonly leader: Name | null
   /** True when a quorum of voters follows `leader`. */

@@ -1,6 +1,10 @@
 import { easeCubicInOut } from 'd3'
 
-import { USER_CLIENT_NAME, WORKLOAD_CLIENT_NAME } from '../../../model/input/client-name.ts'
+import {
+  isRemoteClientName,
+  USER_CLIENT_NAME,
+  WORKLOAD_CLIENT_NAME,
+} from '../../../model/input/client-name.ts'
 import type { Name } from '../../../model/name.ts'
 import type { ClientRequestView, ClientView } from '../../../model/protocol/view/world.ts'
 import { lingerOpacity, progressIn, type Interval, type Linger } from '../animation.ts'
@@ -85,16 +89,19 @@ export const clientsLayer: Layer = (frame) => [
  * it is hovered or selected. In a story, whose captions may be about a response, cards stay open.
  */
 function cardOpenness(name: Name, frame: Frame): number {
-  const { world, showsIdleClients, inside, selection, hover, age, demo } = frame
+  const { world, showsIdleClients, inside, selection, hover, age, viewMs, demo } = frame
   const client = world.clients.find((one) => one.name === name)
   const isPointedAt = [selection, hover].some((target) => target?.kind === 'client' && target.client === name)
   if (client === undefined || client.requests.length === 0) return 1
   if (!showsIdleClients || inside !== undefined || isPointedAt) return 1
   const isWorkload = name === WORKLOAD_CLIENT_NAME
+  // A card that opened again for each request of a busy client would never be readable.
+  const [previous, latest] = client.requests.slice(-2).map(({ sentAt }) => viewMs(sentAt))
+  const isBusy = isRemoteClientName(name) && (latest ?? Infinity) - (previous ?? 0) < LINGER.stayMs
   return Math.max(
     ...client.requests.slice(demo == null ? 0 : -1).map((request, i, all) => {
       const { state, sentAt, doneAt } = request
-      const opened = clamp(age(sentAt) / OPEN_MS)
+      const opened = isBusy ? 1 : clamp(age(sentAt) / OPEN_MS)
       // A failure stays until a later request is done.
       const endedAt =
         state === 'waiting' || isSuccess(request) || demo != null ? doneAt : (all[i + 1]?.doneAt ?? null)

@@ -4,7 +4,7 @@ import { progressIn, type Interval } from '../animation.ts'
 import type { Name } from '../../../model/name.ts'
 import { flightEnd, type Flight } from '../../../model/protocol/view/world.ts'
 import { declutterMessages } from '../declutter.ts'
-import { DROP_MS, LANDING_MS } from '../effects.ts'
+import { CROWDED_MS, DROP_MS, LANDING_MS } from '../effects.ts'
 import type { Frame, Layer } from '../frame.ts'
 import {
   boxCenter,
@@ -52,6 +52,17 @@ const CROSSING_MS = 520
 /** Beyond this many messages, the oldest are not drawn. */
 const MAX_MESSAGES = 80
 
+/** The messages that serve clients' requests. While one is picked, those of the others recede. */
+const TRAFFIC_TYPES: ReadonlySet<Flight['type']> = new Set([
+  'ClientRequest',
+  'ClientReply',
+  'MsgProp',
+  'MsgApp',
+  'MsgAppResp',
+  'MsgReadIndex',
+  'MsgReadIndexResp',
+])
+
 /** Darkens the link under each message that is more than a dot. Discs are painted over it. */
 export const routesLayer: Layer = (frame) => {
   const routes = new Map<string, Mark>()
@@ -88,7 +99,9 @@ export const messagesLayer: Layer = (frame, below) => {
   const background = frame.world.clients.find(({ name }) => name === WORKLOAD_CLIENT_NAME && isJoining)
   const messages = visibleMessages(frame).map(({ flight, style }) => {
     const isBystander = involved !== null && !(involved.includes(flight.from) && involved.includes(flight.to))
-    const isBackground = background?.requests.some(({ request }) => request === flight.request) === true
+    const isBackground =
+      isBesidePicked(flight, frame) ||
+      background?.requests.some(({ request }) => request === flight.request) === true
     const opacity = isBackground
       ? BACKGROUND_OPACITY
       : isBystander
@@ -102,13 +115,24 @@ export const messagesLayer: Layer = (frame, below) => {
   return frame.inside === undefined ? declutterMessages(messages, obstacles) : messages.flat()
 }
 
+function isBesidePicked(
+  { id, type, reads }: Flight,
+  {
+    world: {
+      cluster: { picked },
+    },
+  }: Frame,
+): boolean {
+  return picked !== undefined && (reads || TRAFFIC_TYPES.has(type)) && !picked.messages.includes(id)
+}
+
 /** Draws the messages that travel along the Logs view's columns. A still picture leaves out those that would overlap. */
 export const transfersLayer: Layer = (frame) => {
   const { callout } = frame.motion
   const snapshots = findSnapshotTransfers(frame)
   const taken: Box[] = []
   return visibleFlights(frame).flatMap((flight) => {
-    const marks = transferMarks(flight, frame) ?? []
+    const marks = isBesidePicked(flight, frame) ? [] : (transferMarks(flight, frame) ?? [])
     const box = listDrawnItems(marks).at(-1)?.box
     if (box === undefined || (frame.isStill && taken.some((other) => overlapArea(box, other) > 0))) return []
     taken.push(box)
@@ -134,9 +158,9 @@ function stillMessageMarks(frame: Frame, below: readonly Mark[]): readonly Mark[
   const taken = below.flatMap((mark) => (mark.kind === 'text' ? inflateBox(textBox(mark), 2) : []))
   const named = namedMessages(frame)
   const rank = ({ id, reject }: Flight): number => (named.includes(id) ? 2 : Number(reject))
-  const messages = visibleMessages(frame).toSorted(
-    (a, b) => rank(b.flight) - rank(a.flight) || b.flight.id - a.flight.id,
-  )
+  const messages = visibleMessages(frame)
+    .filter(({ flight }) => !isBesidePicked(flight, frame))
+    .toSorted((a, b) => rank(b.flight) - rank(a.flight) || b.flight.id - a.flight.id)
   return messages.flatMap(({ flight, style }) => {
     if (style.shape === 'dot' || style.shape === 'heart' || frame.at >= flightEnd(flight))
       return messageMarks(flight, style, frame)
@@ -190,7 +214,10 @@ function visibleFlights(frame: Frame): readonly Flight[] {
       isFlightRelevantToCaption(flight, at, world.members, entryAt)
     )
   }
-  return flights.filter(isShown).slice(-MAX_MESSAGES)
+  const picked = world.cluster.picked?.messages ?? []
+  return flights
+    .filter(isShown)
+    .filter(({ id }, i, { length }) => i >= length - MAX_MESSAGES || picked.includes(id))
 }
 
 /** Returns the visible messages that travel along links, with the dots first. */
@@ -236,10 +263,13 @@ function messageMarks(flight: Flight, style: MessageStyle, frame: Frame): readon
           ),
       ),
     )
+    const isCrowded = wasDiscCrowded(flight.from, flight.sent.at, frame)
     const row =
-      style.shape === 'token' && flight.type === 'MsgApp' ? rowCenter(flight.from, style.index, frame) : null
+      style.shape === 'token' && flight.type === 'MsgApp' && !isCrowded
+        ? rowCenter(flight.from, style.index, frame)
+        : null
     const db = style.shape === 'snapshot' ? findCutawayPoint(frame, flight.from, 'db') : null
-    const origin = row ?? db ?? (style.shape === 'dot' ? point : track.origin)
+    const origin = row ?? db ?? (style.shape === 'dot' || isCrowded ? point : track.origin)
     return transformMarks(marks, {
       ...lerpPoint(origin, point, launched),
       scale: row === null ? lerp(0.5, 1, launched) : 1,
@@ -267,6 +297,7 @@ function messageMarks(flight: Flight, style: MessageStyle, frame: Frame): readon
       ...transformMarks(marks, pose),
     ]
   }
+  if (wasDiscCrowded(flight.to, end, frame)) return []
   const progress = age(end) / landingMs(flight, frame)
   const row = style.shape === 'token' ? rowCenter(flight.to, style.index, frame) : null
   const cell =
@@ -288,6 +319,18 @@ function messageMarks(flight: Flight, style: MessageStyle, frame: Frame): readon
     scale: row === null ? lerp(1, 0.5, landed) : 1,
     opacity,
   })
+}
+
+/**
+ * Returns whether entries reached a member's disc so fast at the instant `at` that messages would cover its log if they
+ * entered it. Later events have no say, so that a message never changes its course.
+ */
+function wasDiscCrowded(name: Name, at: number, { events, viewMs, layout, inside }: Frame): boolean {
+  if (layout.logs !== undefined || inside?.member === name) return false
+  const previous = events
+    .filter((one) => one.kind === 'appended' && one.member === name && one.at <= at)
+    .at(-2)
+  return previous !== undefined && viewMs(at) - viewMs(previous.at) < CROWDED_MS
 }
 
 function landingMs({ to }: Flight, { inside }: Frame): number {

@@ -225,12 +225,17 @@ function tallyOf(member: MemberView, frame: Frame): Tally | null {
   return has('quorum') && motion.quorumChange === null ? fadingAcks(member, frame) : null
 }
 
-/** Returns the acks of a leader's last entry other than housekeeping. They appear with it, and fade after its commit. */
+/** Returns the acks of the picked entry, or else of a leader's last other than housekeeping. They appear with it, and fade after its commit. */
 function fadingAcks(member: MemberView, frame: Frame): Tally | null {
   const { name, commit, firstIndex } = member
   const { world, motion, events, highlights } = frame
   let { index } = member.last
   while (index > firstIndex && isHousekeepingAt(index, member, frame)) index--
+  const { picked } = world.cluster
+  if (picked !== undefined) {
+    if (picked.index === null || picked.index > member.last.index) return null
+    index = picked.index
+  }
   const acks = countAcks(member, frame, index)
   // At a story's step, the count of a committed entry that the caption does not mention would pass for the quorum.
   if (highlights !== null)
@@ -238,7 +243,9 @@ function fadingAcks(member: MemberView, frame: Frame): Tally | null {
   const committed = events.findLast(
     (event) => event.kind === 'committed' && event.member === name && event.leads && event.from <= index,
   )
-  const appending = motion.of(name).appends.find(({ first }) => first === commit + 1)?.progress ?? 1
+  const appending =
+    motion.of(name).appends.find(({ first, isCrowded }) => first === commit + 1 && isCrowded !== true)
+      ?.progress ?? 1
   const opacity = Math.max(
     index > commit ? appending : 0,
     committed === undefined ? 0 : lingerOpacity(committed.at, ACKS_LINGER, frame),
