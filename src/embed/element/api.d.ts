@@ -38,7 +38,7 @@ export interface Etcdscope {
    * Returns a hash of all events up to the playhead. Identical runs have the same hash within one version of etcdscope.
    */
   traceHash(): string
-  /** Returns a URL that opens this run at the playhead. */
+  /** Returns a URL that opens this run at the playhead. Throws for a live run, and while private files are open. */
   link(): string
   /** Subscribes to an event and returns a function that unsubscribes. */
   on<K extends ApiEvent['event']>(event: K, listener: (e: ApiEventOf<K>) => void): () => void

@@ -8,6 +8,7 @@ import type { ThemeSetting } from '../session/store/app-state.ts'
 import kit from '../ui/kit/controls.module.css'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { Menu, MenuItem, MenuSeparator } from '../ui/kit/Menu.tsx'
+import { useLinkCheck } from '../ui/kit/use-link-check.ts'
 import { PHONE_MEDIA_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
 import { canStartTour } from '../session/tour.ts'
 import { useSetPreference } from './use-set-preference.ts'
@@ -68,9 +69,12 @@ function RunItems({ onEmbed }: { readonly onEmbed: () => void }) {
   const t = useT()
   const session = useSession()
   const phone = useMediaQuery(PHONE_MEDIA_QUERY)
-  const [isPrivate, hasTour] = useApp((state) => [state.view.hasPrivateFiles, canStartTour(state)])
-  // Embed code contains a share URL, so it is refused while private files are open.
-  const embed = (): void => (isPrivate ? session.showNotice('error', t('shell.privateOpen')) : onEmbed())
+  const hasTour = useApp(canStartTour)
+  const checkLink = useLinkCheck()
+  // Embed code contains a share URL.
+  const embed = (): void => {
+    if (checkLink()) onEmbed()
+  }
   return (
     <>
       <CommandMenuItems place="run-menu" />

@@ -2,6 +2,7 @@ import { useT } from '../i18n/use-t.ts'
 import { useSession } from '../session/session-context.tsx'
 import { getDisabledSafetyRules } from '../../model/recording/disabled-rules.ts'
 import { copyText } from '../ui/kit/copy-text.ts'
+import { useLinkCheck } from '../ui/kit/use-link-check.ts'
 import { toShareUrl } from './share-url.ts'
 import { selectHasCluster } from '../session/pages.ts'
 
@@ -9,9 +10,10 @@ import { selectHasCluster } from '../session/pages.ts'
 export function useShareLink(): () => void {
   const t = useT()
   const session = useSession()
+  const checkLink = useLinkCheck()
   return () => {
+    if (!checkLink()) return
     const { view, route } = session.store.getState()
-    if (view.hasPrivateFiles) return session.showNotice('error', t('shell.privateOpen'))
     const hasRun = selectHasCluster({ view, route })
     const link = hasRun ? toShareUrl(session.link(), session.recording()) : location.href
     void copyText(link).then((copied) => {

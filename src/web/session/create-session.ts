@@ -19,7 +19,7 @@ import { watchUserActivity } from './user-activity.ts'
 import { createRunMutationMethods } from './run-controls.ts'
 import { WorkerRunManager } from './run-client.ts'
 import type { SessionOptions } from './session-options.ts'
-import { PRIVATE_DATA_OPEN_MESSAGE, type Session } from './session.ts'
+import { findLinkObstacle, type Session } from './session.ts'
 import { createStoryActor } from './story-actor.ts'
 import { createTourMethods } from './tour.ts'
 import { createPlayheadMethods } from './time-controls.ts'
@@ -158,7 +158,8 @@ export function createSession(options: SessionOptions): Session {
     dismissNotice: () => notices.dismiss(),
     link: (at) => {
       const { route, view, moment } = store.getState()
-      if (view.hasPrivateFiles) throw new Error(PRIVATE_DATA_OPEN_MESSAGE)
+      const obstacle = findLinkObstacle(view)
+      if (obstacle !== null) throw new Error(obstacle)
       const page = options.pageUrl ?? (typeof location === 'undefined' ? '' : location.href.split('#', 1)[0])
       const spec = getPage(route.page)
       // A link to a moment includes the second run, but not an open editor.

@@ -22,6 +22,12 @@ import type { LiveRunControls } from './live-run.ts'
 /** Error message given instead of a link or API reply while the user's private files are open in Inspect. */
 export const PRIVATE_DATA_OPEN_MESSAGE = 'private data open'
 
+/** Returns the error message of `Session.link`, or null if the run has a link. The page lacks a live run's remote traffic. */
+export function findLinkObstacle({ hasPrivateFiles, isLive }: AppState['view']): string | null {
+  if (hasPrivateFiles) return PRIVATE_DATA_OPEN_MESSAGE
+  return isLive ? 'a live run has no link' : null
+}
+
 /**
  * The single interface through which pointer, keyboard, URL and scripts control playback and the worker. Components
  * call its methods and read `store` and `modes`, but never write to them directly.
@@ -72,7 +78,7 @@ export interface Session
   dismissNotice(): void
 
   /**
-   * Returns a URL for the current moment, or for `at`, including the selection. Throws while private files are open.
+   * Returns a URL for the current moment, or for `at`, including the selection. Throws if `findLinkObstacle` finds one.
    */
   link(at?: Pos): string
   recording(): Recording

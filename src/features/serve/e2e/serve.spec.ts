@@ -68,11 +68,17 @@ test('a remote put plays in slow motion, the page catches up, and a reload loses
   await expectLive(page)
   await expect(requestRow(page, 'put color red')).toContainText(/@test.*ok.*\d+ ms/)
   expect(page.url()).toBe(serve.url)
-  const exposed = await page.evaluate(() => {
-    const { etcdscope } = window as unknown as { etcdscope: Etcdscope }
-    return JSON.stringify([etcdscope.link(), localStorage, sessionStorage, history.state])
-  })
+  await expect(
+    page.evaluate(() => (window as unknown as { etcdscope: Etcdscope }).etcdscope.link()),
+  ).rejects.toThrow('a live run has no link')
+  const exposed = await page.evaluate(() => JSON.stringify([localStorage, sessionStorage, history.state]))
   expect(exposed).not.toContain(new URL(serve.url).hash.slice(-32))
+  await page.keyboard.press('l')
+  await expect(header(page)).toHaveCount(0)
+  await expect(async () => {
+    await page.keyboard.press('q')
+    await expect(page.getByText('not available for a live cluster')).toBeVisible({ timeout: 1000 })
+  }).toPass()
 })
 
 test('Crash closes the member’s port, even from the past, and the console acts on the live cluster', async ({
@@ -126,14 +132,14 @@ test('a picked request plays while clients carry on, and binary values are harml
   page,
   serve,
 }) => {
-  await serve.put('color', 'red')
+  await Promise.all([serve.put('size', 'big'), serve.put('color', 'red')])
   await openLive(page, serve)
   await requestRow(page, 'put color red').getByRole('button').press('Enter')
   await expect(caption(page)).toContainText('put color red', SLOW)
   await serve.put('bin\udcff', `\0\udc80${'v'.repeat(1_000_000)}`)
   await expect(locatePlaybackControls(page).getByRole('button', { name: 'Play' })).toBeVisible(SLOW)
   // The list holds still while it has the focus.
-  await expect(page.getByRole('row')).toHaveCount(2)
+  await expect(page.getByRole('row')).toHaveCount(3)
   await header(page).getByRole('button', { name: 'Go live' }).click()
   await expectLive(page)
   await requestRow(page, 'put bin· ··vvv').click()

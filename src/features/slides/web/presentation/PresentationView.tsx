@@ -22,6 +22,7 @@ import { storyRefToPageName } from '../../../../model/story/source.ts'
 import controls from '../../../../web/ui/kit/controls.module.css'
 import { lazyComponent } from '../../../../web/ui/kit/lazy-component.tsx'
 import { isOverlayOpen } from '../../../../web/ui/kit/overlay.ts'
+import { useLinkCheck } from '../../../../web/ui/kit/use-link-check.ts'
 import { LessonSummary } from '../../../../web/ui/story/LessonSummary.tsx'
 import {
   goToPreviousStep,
@@ -108,6 +109,10 @@ export function PresentationView({
     if (!isNarrating) narration.back()
     else goToPreviousStep(session, now, guide)
   }
+  const checkLink = useLinkCheck()
+  const showQrCode = (): void => {
+    if (checkLink()) setBlank('qr')
+  }
   usePresentationKeys((key) => {
     if (blank !== null) return () => setBlank(null)
     switch (key) {
@@ -125,7 +130,7 @@ export function PresentationView({
       case 'ArrowLeft':
         return isNarrating ? back : null
       case 'q':
-        return () => setBlank('qr')
+        return showQrCode
       case 'v':
         return logsToggle.run
       case 'x':
@@ -171,7 +176,7 @@ export function PresentationView({
             now={now}
             onList={places.length > 1 ? () => setListOpen(true) : null}
             onBreak={() => setToolsOpen(true)}
-            onCode={() => setBlank('qr')}
+            onCode={showQrCode}
           />
           {now.context.source?.kind === 'story' && (
             <p className={styles.task}>{tGuide('unverifiedAuthor')}</p>
