@@ -15,7 +15,7 @@ export const serve: readonly CliCommandSpec[] = [
       '--json': 'print the endpoints and the URL as one line of JSON',
     },
     examples: [
-      'serve',
+      'serve --port 0 --json',
       'serve --members 5 --release 3.5 --port 12000',
       'serve --set latencyMs=1 --set jitterMs=0',
     ],
