@@ -96,10 +96,10 @@ async function measureSession({ pid, url }: ServeProcess, put: () => Promise<voi
 /** Starts puts at a constant rate, however long each takes. Rejects if one fails. */
 async function writeSteadily(put: () => Promise<void>, count: number): Promise<void> {
   const start = performance.now()
-  let failure: unknown
+  let failure: Error | undefined
   for (let i = 0; i < count && failure === undefined; i++) {
     await sleep(Math.max(0, start + (1000 * i) / WRITES_PER_SECOND - performance.now()))
-    put().catch((error: unknown) => (failure = error))
+    put().catch((error: Error) => (failure = error))
   }
   if (failure !== undefined) throw failure
 }

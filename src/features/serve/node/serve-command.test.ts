@@ -51,7 +51,9 @@ test('a busy port gives one sentence', async () => {
 
 test('lines on standard input act on the cluster, and a signal ends it', { timeout: 180_000 }, async () => {
   const serve = await startServeProcess()
-  onTestFinished(async () => void (await serve.stop()))
+  onTestFinished(async () => {
+    await serve.stop()
+  })
   const listening = (): Promise<boolean[]> => Promise.all(serve.endpoints.map(isListening))
   expect(await listening()).toEqual([true, true, true])
 

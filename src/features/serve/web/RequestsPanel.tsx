@@ -1,4 +1,4 @@
-import { memo, useEffect, useEffectEvent, useRef, useState, type KeyboardEvent } from 'react'
+import { memo, useEffect, useRef, useState, type KeyboardEvent } from 'react'
 
 import { formatSeconds } from '../../../base/format-seconds.ts'
 import type { SimMicros } from '../../../model/position.ts'
@@ -124,13 +124,15 @@ function RequestTable({ latest }: { readonly latest: RemoteRequestList }) {
     setShown({ ...(isHovered || isFocused || keepsPick ? held : latest), source: latest })
   }
   const scroller = useRef<HTMLDivElement>(null)
-  const isAtPresent = useLiveStore((state) => state.controls !== null && state.secondsBehind === 0)
-  const hasPick = useEffectEvent(() => picked !== null)
   useEffect(() => {
-    if (!isAtPresent || !hasPick()) return
-    scroller.current?.scrollTo(0, 0)
-    setPicked(null)
-  }, [isAtPresent])
+    if (picked === null) return
+    // Going live returns to the newest requests.
+    return useLiveStore.subscribe(({ secondsBehind }, before) => {
+      if (secondsBehind > 0 || before.secondsBehind === 0) return
+      scroller.current?.scrollTo(0, 0)
+      setPicked(null)
+    })
+  }, [picked])
   const rows = shown.requests
   const tabStop = rows.find(({ request }) => request === picked) ?? rows[0]
   return (
