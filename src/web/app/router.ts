@@ -15,6 +15,7 @@ import {
   type UrlDestination,
   type UrlScreenState,
 } from './page-url.ts'
+import { viewToUrlFields } from '../session/store/share-state.ts'
 import { getPage } from '../session/pages.ts'
 
 /** Safari throws after 100 history updates in 10 seconds. Updates beyond this rate wait. */
@@ -143,14 +144,11 @@ function urlInputs({ state, story, isPlaying }: UrlScreenState): readonly unknow
     view.theme,
     view.motion,
     view.isDetailsOpen,
-    view.inside,
-    view.stage,
-    view.showsNotation,
+    JSON.stringify(viewToUrlFields(view)),
     ...[
       route,
       view.panel,
       view.showsSideView,
-      view.selection,
       view.present,
       view.isInTour,
       view.demo?.id,
