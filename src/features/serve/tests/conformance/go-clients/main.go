@@ -1,4 +1,4 @@
-// Command goclients exercises a three-member cluster through clientv3, for go-clients.test.ts:
+// Command goclients exercises a three-member cluster through clientv3, for serve-go.realtime.test.ts:
 //
 //	goclients recipes ENDPOINTS
 //	goclients history ENDPOINTS SEED linearizable|serializable
