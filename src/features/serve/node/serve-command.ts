@@ -1,6 +1,5 @@
 import { createInterface } from 'node:readline'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { setFlagsFromString } from 'node:v8'
 
 import { ok, type Result } from '../../../base/result.ts'
 import { formatInputAsLabLine } from '../../../model/input/input-line.ts'
@@ -18,8 +17,6 @@ const DEFAULT_PORT = 23_791
 const DEFAULT_SERVE_RELEASE = '3.6'
 /** The WAL is in memory, and is purged only after a snapshot. With etcd's defaults, it would soon take gigabytes. */
 const DEFAULT_SERVE_SETTINGS = ['walSegmentBytes=1000000', 'snapshotCount=500', 'snapshotCatchUpEntries=500']
-/** By default, V8 lets the heap grow to four times its live size before it collects the garbage. */
-const HEAP_GROWTH_FLAG = '--heap-growing-percent=40'
 /** How long the greeting and standard input wait for the first leader. */
 const STARTUP_MILLIS = 10_000
 const OUTPUT_MILLIS = 100
@@ -33,7 +30,6 @@ export async function serveCommand(args: ParsedArgs, rawIo: CommandIo): Promise<
   const io = withoutControlCharacters(rawIo)
   const options = parseServeOptions(args)
   if (!options.ok) return usageError(io, options.error)
-  setFlagsFromString(HEAP_GROWTH_FLAG)
   const isJson = args.flags.has('json')
   const out = isJson ? io.err : io.out
   const started = await startServeSession({ ...options.value, notify: (sentence) => out(`${sentence}\n`) })
