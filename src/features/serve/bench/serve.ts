@@ -99,7 +99,7 @@ async function writeSteadily(put: () => Promise<void>, count: number): Promise<v
   let failure: Error | undefined
   for (let i = 0; i < count && failure === undefined; i++) {
     await sleep(Math.max(0, start + (1000 * i) / WRITES_PER_SECOND - performance.now()))
-    put().catch((error: Error) => (failure = error))
+    put().catch((error: unknown) => (failure = error as Error))
   }
   if (failure !== undefined) throw failure
 }

@@ -5,6 +5,7 @@ import { CONFORMANCE_ETCD_RELEASES, realEtcdBinary } from '../../../../../tests/
 import { GrpcTestClient, type TestMessage } from '../grpc-client.ts'
 import { runOnBothClusters, type ClusterUnderTest } from './cluster-pair.ts'
 
+const WATCH_TIMEOUT_MS = 60_000
 const MINUS_ONE = 'ffffffffffffffff'
 const MINUS_TWO = 'fffffffffffffffe'
 const HUGE = 2 ** 62
@@ -113,6 +114,8 @@ async function sendMessages({ endpoints: [endpoint = ''] }: ClusterUnderTest): P
       )
     await client.call('KV/Compact', { revision: 2 })
     const watch = client.open('Watch/Watch')
+    // On a busy machine, real etcd has failed to send an expected response. The attempt then fails instead of hanging.
+    setTimeout(() => watch.cancel(), WATCH_TIMEOUT_MS).unref()
     for (const [message, responses] of WATCH_MESSAGES) {
       watch.send(message)
       for (let i = 0; i < responses; i++)
