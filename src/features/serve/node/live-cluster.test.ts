@@ -45,7 +45,7 @@ async function startCluster(limits: Partial<LiveLimits> = {}) {
   const run = (text: string) => {
     const line = parseLabLine(text, 1)
     if (!line.ok) throw new Error(line.error)
-    return cluster.runLine(line.value)
+    return cluster.startLine(line.value).ended
   }
   ports.length = 0
   return { cluster, clock, inputs, ports, wait, send, run, leader, follower, other }

@@ -165,12 +165,7 @@ export class LiveCluster {
     return problem
   }
 
-  /** Runs a lab-script line in real time, and resolves when it ends. Lines may overlap. */
-  runLine(line: LabScriptLine): Promise<StartedLabLine> {
-    return this.startLine(line).ended
-  }
-
-  /** Like `runLine`, for a caller that shows the output as it comes. */
+  /** Starts a lab-script line, which runs in real time. Lines may overlap. */
   startLine(line: LabScriptLine): RunningLine {
     this.catchUp()
     const id = this.lines.start(line)

@@ -46,7 +46,7 @@ export async function startServedCluster() {
     for (const text of lines) {
       const line = parseLabLine(text, 1)
       if (!line.ok) throw new Error(line.error)
-      const { stderr } = await cluster.runLine(line.value)
+      const { stderr } = await cluster.startLine(line.value).ended
       if (stderr !== '') throw new Error(stderr)
     }
   }

@@ -21,7 +21,7 @@ export interface RpcMethod {
   readonly serve: (call: MemberCall) => Promise<void>
 }
 
-/** Who calls which member. */
+/** The client, the member and the metadata of one gRPC call. */
 export interface Caller extends Omit<RemoteCall, 'request'> {
   readonly requiresLeader: boolean
   /** Identifies the call within the session. */
