@@ -12,14 +12,13 @@ export interface LiveLimits {
 
 export const LIVE_LIMITS: LiveLimits = { openCalls: 2000, openBytes: 32_000_000, clusterBytes: 300_000_000 }
 
-/** The most operations of a transaction, including nested ones. Each may read the whole key space. */
+/** The most operations and compares of a transaction, including nested ones. Each may read the whole key space. */
 const MAX_TOTAL_TXN_OPS = 512
-/** A full cluster still takes requests up to this size, so that a client can delete and compact. */
+/** A full cluster still takes requests up to this size, so that a client can authenticate, delete and compact. */
 const SMALL_REQUEST_BYTES = 4096
 const ADDING_VERBS: readonly ClientRequest['verb'][] = [
   'put',
   'lease-grant',
-  'authenticate',
   'user-add',
   'user-grant-role',
   'role-add',
@@ -49,11 +48,19 @@ export function checkCallLimits(
   if (used.openCalls >= limits.openCalls || used.openBytes + bytes > limits.openBytes)
     return RPC_ERRORS.tooManyRequests
   const operations = listOperations(request)
-  if (operations.length > MAX_TOTAL_TXN_OPS) return RPC_ERRORS.tooManyOps
+  if (operations.length + countCompares(request) > MAX_TOTAL_TXN_OPS) return RPC_ERRORS.tooManyOps
   if (used.clusterBytes < limits.clusterBytes) return null
   if (bytes <= SMALL_REQUEST_BYTES && !operations.some(({ verb }) => ADDING_VERBS.includes(verb))) return null
   const limit = `${limits.clusterBytes / 1_000_000} MB`
   return `rpc error: code = ResourceExhausted desc = etcdscope: the members' revisions and files have reached the limit of ${limit}; compact and defragment, or restart serve if the WAL is full of large values`
+}
+
+function countCompares(request: ClientRequest): number {
+  if (request.verb !== 'txn') return 0
+  return [...request.success, ...request.failure].reduce(
+    (count, operation) => count + countCompares(operation),
+    request.compare.length,
+  )
 }
 
 function listOperations(request: ClientRequest): readonly ClientRequest[] {

@@ -283,12 +283,29 @@ describe('limits', () => {
       success: Array.from({ length: count }, () => op),
       failure: [],
     })
-    const calls = [txn(1, txn(127, get)), txn(2, txn(127, get)), txn(60, txn(60, get))].map((one) =>
-      send(leader, one),
-    )
+    const compare = { target: 'VERSION', key: 'a', result: 'EQUAL', value: '0' } as const
+    const compares: TxnOp = {
+      verb: 'txn',
+      compare: Array.from({ length: 60 }, () => compare),
+      success: [],
+      failure: [],
+    }
+    const requests = [txn(1, txn(127, get)), txn(2, txn(127, get)), txn(60, txn(60, get)), txn(60, compares)]
+    const calls = requests.map((one) => send(leader, one))
     await wait(200)
     const tooMany = 'etcdserver: too many operations in txn request'
-    expect(calls.flatMap(outcomes)).toEqual(['ok', tooMany, tooMany])
+    expect(calls.flatMap(outcomes)).toEqual(['ok', tooMany, tooMany, tooMany])
+  })
+
+  test('a bug that a running line triggers closes the ports for good, and other lines do not spin', async () => {
+    const { cluster, wait, run } = await startCluster()
+    void run('wait 500ms')
+    void run('etcdctl endpoint status --cluster')
+    cluster.sim.apply = () => {
+      throw new Error('a bug')
+    }
+    await wait(1000)
+    expect(['n1', 'n2', 'n3'].map((name) => cluster.portState(name))).toEqual(['closed', 'closed', 'closed'])
   })
 
   test('a line that keeps printing is interrupted', async () => {

@@ -233,13 +233,14 @@ export class LiveCluster {
     const elapsed = Math.floor((this.now() - this.origin) * 1000)
     const until = Math.max(Math.min(elapsed, sim.pos.at + MAX_CATCH_UP_MICROS), sim.pos.at, this.sealedAt + 1)
     if (elapsed > until) this.origin += (elapsed - until) / 1000
-    for (;;) {
+    while (!this.hasFailed) {
       const [stepAt, lineAt] = [sim.nextAt() ?? Infinity, this.lines.nextDue() ?? Infinity]
       if (Math.min(stepAt, lineAt) > until) break
       if (stepAt <= lineAt) this.step()
       else sim.advanceTo(lineAt)
       this.settle()
     }
+    if (this.hasFailed) return
     sim.advanceTo(until)
     this.evictTrace()
   }
@@ -284,6 +285,11 @@ export class LiveCluster {
       this.runningLines.delete(id)
       resolve(this.lines.takeOutput(id))
     }
+    this.updatePorts()
+  }
+
+  private updatePorts(): void {
+    if (this.hasFailed) return
     for (const { name, status, incarnation, isDraining, server } of this.sim.members) {
       const port = this.ports.get(name) ?? { state: 'closed', incarnation }
       if (port.state !== 'closed' && (status === 'down' || incarnation !== port.incarnation)) {

@@ -119,8 +119,11 @@ async function runStandardInput(cluster: LiveCluster, io: CommandIo): Promise<vo
 /** Prints a line's output as it comes, until the line ends. */
 async function printOutput(running: RunningLine, io: CommandIo): Promise<void> {
   let printed = { stdout: '', stderr: '' }
+  // `Promise.race` would leak a reaction in each round of a line that never ends.
+  const ending = new AbortController()
+  void running.ended.then(() => ending.abort())
   for (let hasEnded = false; !hasEnded;) {
-    await Promise.race([running.ended, sleep(OUTPUT_MILLIS, null, { ref: false })])
+    await sleep(OUTPUT_MILLIS, null, { ref: false, signal: ending.signal }).catch(() => null)
     const { stdout, stderr, endedAt } = running.read()
     io.out(stdout.slice(printed.stdout.length))
     io.err(stderr.slice(printed.stderr.length))

@@ -54,6 +54,8 @@ export class LiveFollower {
   private activeAtMs = 0
   private jumpedAtMs = 0
   private isUpdating = false
+  /** Set if the worker failed to catch up. Only the user tries again. */
+  private isStuck = false
 
   constructor(private readonly session: Session) {
     setInterval(() => this.update(), UPDATE_MILLIS)
@@ -122,6 +124,7 @@ export class LiveFollower {
     for (let reach = 0; ;) {
       if (reach >= to) to = Math.min(target(), this.until)
       const response = await session.live.catchUp(to)
+      this.isStuck = !response.ok
       if (!response.ok) {
         if (response.error.why === 'memory-full') session.showError(response.error)
         return null
@@ -160,7 +163,7 @@ export class LiveFollower {
       this.lastAt = at
       if (mode === 'playing' && at >= this.until && useLiveStore.getState().connection === 'ended')
         session.pause()
-      else if (this.until - at > MAX_PAUSED_LAG_MICROS) void this.goLive()
+      else if (this.until - at > MAX_PAUSED_LAG_MICROS && !this.isStuck) void this.goLive()
       else if (this.isFollowing) this.follow(at)
       // Fast playback has reached the present.
       else if (isPlaying && speed !== 'auto' && speed > 1 && this.until - at < BUFFER_MICROS)

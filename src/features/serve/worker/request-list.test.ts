@@ -16,11 +16,12 @@ function listRequests(recording: Recording, playedSeconds: number): readonly Rem
 }
 
 function listRequestsAt(run: SeekableRun, playhead: number | null): readonly RemoteRequest[] {
-  for (;;) {
+  for (let queries = 0; queries < 100; queries++) {
     const list = handleRemoteRequests({ kind: 'remote-requests', playhead }, run)
     if (!list.ok) throw new Error('the query failed')
     if (list.value.isComplete) return list.value.requests
   }
+  throw new Error('the list is never complete')
 }
 
 test('requests are listed newest first, with their results and printable commands', () => {
@@ -40,6 +41,15 @@ test('the latest requests of a long session are bounded, and do not depend on ho
   expect(requests).toHaveLength(MAX_LISTED_REQUESTS)
   for (const seconds of [8, 22]) expect(listRequests(session, seconds)).toEqual(requests)
 })
+
+test.for([-1, 0, 1])(
+  'the list is complete before the first request, with %i more than it has room for',
+  (more) => {
+    const count = MAX_LISTED_REQUESTS + more
+    const run = new SeekableRun(remoteSession(steadyPuts(20, 20).slice(0, count)), [])
+    expect(listRequestsAt(run, 0)).toHaveLength(Math.min(count, MAX_LISTED_REQUESTS))
+  },
+)
 
 test('every request can be listed by going to its time, and the list stays while one of its own plays', () => {
   const session = remoteSession(steadyPuts(20, 40))

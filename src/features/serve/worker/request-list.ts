@@ -135,7 +135,8 @@ export const handleRemoteRequests: QueryHandler<'remote-requests'> = ({ playhead
   const isListed = from - MARGIN_MICROS.before <= at && at <= to + MARGIN_MICROS.after
   if (collector === undefined || !isListed) {
     const span = isListed ? null : findListedSpan(recording, at)
-    collector = new RemoteRequestCollector(recording, span?.to === Infinity ? null : span)
+    const fixed = span?.to === Infinity ? null : span
+    if (collector?.fixed !== fixed) collector = new RemoteRequestCollector(recording, fixed)
     collectors.set(recording, collector)
   }
   return ok(collector.advance(run))
