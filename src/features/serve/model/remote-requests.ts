@@ -13,8 +13,11 @@ export interface RemoteRequest {
   readonly member: Name
   /** The request as etcdctl arguments. */
   readonly command: string
-  /** `listening` is a stream that has had a response, and `canceled` a request that its client gave up. */
-  readonly state: 'waiting' | 'listening' | 'canceled' | ReplyStatus
+  /**
+   * `listening` is a stream that has had a response, and `canceled` one that its client has closed. `abandoned` is a
+   * request whose client stopped waiting, usually at its own deadline.
+   */
+  readonly state: 'waiting' | 'listening' | 'canceled' | 'abandoned' | ReplyStatus
   /** etcd's message, if the state is `error`. */
   readonly error: string | null
   readonly doneAt: SimMicros | null

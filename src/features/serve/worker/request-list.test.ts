@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 
 import { remoteRequest, remoteSession, steadyPuts } from '../../../../tests/support/remote-session.ts'
 import { posAtEndOfInstant } from '../../../model/position.ts'
-import type { Recording } from '../../../model/recording/recording.ts'
+import type { RecordedInput, Recording } from '../../../model/recording/recording.ts'
 import { SeekableRun } from '../../../worker/seekable-run.ts'
 import { MAX_LISTED_REQUESTS, type RemoteRequest } from '../model/remote-requests.ts'
 import { handleRemoteRequests } from './request-list.ts'
@@ -33,6 +33,27 @@ test('requests are listed newest first, with their results and printable command
     { command: 'get a --rev=9', state: 'error', error: 'mvcc: required revision is a future revision' },
     { command: 'put a· ·', state: 'ok', client: '@app', member: 'n1' },
   ])
+})
+
+test('a client that stops waiting abandons a request, and cancels a stream', () => {
+  const interrupt = (request: number): RecordedInput => ({
+    pos: { at: 4 * SECOND + request, seq: 0 },
+    input: { kind: 'interrupt', client: '@app', request },
+  })
+  const session = remoteSession([
+    remoteRequest(3 * SECOND, {
+      verb: 'watch',
+      key: 'a',
+      revision: 0,
+      prevKv: false,
+      filters: [],
+      progressNotify: false,
+    }),
+    remoteRequest(4 * SECOND - 1000, { verb: 'put', key: 'a', value: '' }),
+    interrupt(1),
+    interrupt(2),
+  ])
+  expect(listRequests(session, 0).map(({ state }) => state)).toEqual(['abandoned', 'canceled'])
 })
 
 test('the latest requests of a long session are bounded, and do not depend on how much has been played', () => {

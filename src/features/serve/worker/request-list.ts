@@ -94,7 +94,8 @@ class RemoteRequestCollector {
     } else if (event.kind === 'stream-response') this.update(event.request, { state: 'listening' })
     else if (event.kind === 'client-done') {
       const { request, at: doneAt, status, text } = event
-      const state = status === 'error' && text.endsWith('interrupted') ? 'canceled' : status
+      const ending = this.requests.get(request)?.state === 'listening' ? 'canceled' : 'abandoned'
+      const state = status === 'error' && text.endsWith('interrupted') ? ending : status
       const error =
         state === 'error'
           ? toPrintableText(text, MAX_DISPLAYED_LENGTH).replace(/^.*(Error:|desc =|etcdserver:) /s, '')

@@ -4,7 +4,7 @@ import { formatCompletedUserAction } from '../../i18n/captions/input.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { hasLayer } from '../../../model/protocol/view/layers.ts'
 import { selectPlaybackMode } from '../../session/machines/modes.ts'
-import { useApp, useUiModeSelector, useSession } from '../../session/session-context.tsx'
+import { useApp, useIsLive, useUiModeSelector, useSession } from '../../session/session-context.tsx'
 import { selectWord } from '../../session/tour.ts'
 import { comparePos } from '../../../model/position.ts'
 import type { AppState } from '../../session/store/app-state.ts'
@@ -137,6 +137,7 @@ function NoteLine() {
   const word = useApp(selectWord)
   const hasLeftBranch = useApp(({ run }) => run.hasLeftBranch)
   const hasFullDetail = useApp(({ view }) => hasLayer(view.detail, 'menu'))
+  const isLive = useIsLive()
   const touch = useMediaQuery('(pointer: coarse)')
   const phone = useMediaQuery(PHONE_MEDIA_QUERY)
   const redo = (
@@ -191,7 +192,7 @@ function NoteLine() {
   }
   if (redoable && phone) return <p className={styles.note}>{redo}</p>
   // Below full detail, a click on a member crashes it directly, so the hint about a second button does not apply.
-  if (!invited || !hasFullDetail) return null
+  if (!invited || !hasFullDetail || (isLive && leader === null)) return null
   return (
     <p className={styles.note}>
       {leader === null ? (

@@ -45,6 +45,7 @@ export const texts = {
   waiting: 'waiting',
   listening: 'listening',
   canceled: 'canceled',
+  abandoned: 'client gave up',
   ok: 'ok',
   error: 'error',
   timeout: 'timed out',

@@ -46,6 +46,7 @@ export const texts: typeof english = {
   waiting: '等待中',
   listening: '监听中',
   canceled: '已取消',
+  abandoned: '客户端已放弃',
   ok: '成功',
   error: '错误',
   timeout: '超时',
