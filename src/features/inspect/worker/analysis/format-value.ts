@@ -1,5 +1,5 @@
 import { decodeUtf8 } from '../../../../base/bytes.ts'
-import { parseKubeValue } from '../kubernetes.ts'
+import { parseKubeValue } from '../../../../model/kubernetes/value.ts'
 import { formatRawProto } from '../proto-text.ts'
 import { formatTextOrHex } from './format-bytes.ts'
 

@@ -1,9 +1,8 @@
 import { expect, test } from 'vitest'
 
-import { concatBytes, encodeUtf8 } from '../../../base/bytes.ts'
-import { parseKubeValue } from './kubernetes.ts'
-import { formatRawProto } from './proto-text.ts'
-import { encodeProto, type ProtoFieldWriter } from '../../../model/pb/wire.ts'
+import { concatBytes, encodeUtf8 } from '../../base/bytes.ts'
+import { parseKubeValue } from './value.ts'
+import { encodeProto, type ProtoFieldWriter } from '../pb/wire.ts'
 
 /** Encodes an object as the Kubernetes API server stores it: `k8s\0`, then its type and its raw bytes. */
 function stored(apiVersion: string, kind: string, write: (out: ProtoFieldWriter) => void): Uint8Array {
@@ -20,7 +19,7 @@ const SECRET = stored('v1', 'Secret', (out) => {
 })
 
 test('reads the type, namespace and name of a Kubernetes object', () => {
-  expect(parseKubeValue(SECRET)).toEqual({
+  expect(parseKubeValue(SECRET)).toMatchObject({
     kind: 'object',
     apiVersion: 'v1',
     type: 'Secret',
@@ -29,7 +28,7 @@ test('reads the type, namespace and name of a Kubernetes object', () => {
   })
   expect(
     parseKubeValue(encodeUtf8('{"kind":"Widget","apiVersion":"example.org/v1","metadata":{"name":"w"}}')),
-  ).toEqual({
+  ).toMatchObject({
     kind: 'object',
     apiVersion: 'example.org/v1',
     type: 'Widget',
@@ -48,11 +47,4 @@ test.each([
 
 test.each(['red', '{"a":1}', '{half', 'k8s', ''])('%s is not a Kubernetes value', (text) => {
   expect(parseKubeValue(encodeUtf8(text))).toBeNull()
-})
-
-test('formatRawProto prints the fields of a message and returns null for other bytes', () => {
-  const text = formatRawProto(SECRET.subarray(4))
-  expect(text).toContain('1: "v1"')
-  expect(text).toContain('2: "hunter2"')
-  expect(formatRawProto(encodeUtf8('\u0003\u0004'))).toBeNull()
 })

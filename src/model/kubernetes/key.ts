@@ -1,0 +1,47 @@
+/** The keys under which kube-apiserver stores objects: `/registry/[GROUP/]RESOURCE/[NAMESPACE/]NAME`. */
+
+export const KUBE_KEY_PREFIX = '/registry/'
+/** The key in which API servers agree on the next compaction. */
+const COMPACTION_KEY = 'compact_rev_key'
+
+/** Objects that are written all the time, or that every cluster has. They are counted instead of listed. */
+export type KubeBackground = 'event' | 'lease' | 'built-in'
+
+const SYSTEM_NAMESPACE = '(kube-system|kube-public|kube-node-lease)'
+const LEASE = new RegExp(`^(masterleases/|peerserverleases/|leases/${SYSTEM_NAMESPACE}/)`)
+const BUILT_IN = new RegExp(
+  `^(${[
+    // The control plane's own state, and Nodes, which their kubelets register and keep updating.
+    '(apiregistration\\.k8s\\.io|flowschemas|prioritylevelconfigurations|ranges|ipaddresses|servicecidrs|minions|csinodes)/',
+    'health$',
+    '(clusterroles|clusterrolebindings)/(system:|(cluster-admin|admin|edit|view)$)',
+    'priorityclasses/system-',
+    `namespaces/(default|${SYSTEM_NAMESPACE})$`,
+    `(services/)?[^/]+/${SYSTEM_NAMESPACE}/`,
+    '(services/[^/]+|endpointslices)/default/kubernetes$',
+    'serviceaccounts/[^/]+/default$',
+    'configmaps/[^/]+/kube-root-ca\\.crt$',
+  ].join('|')})`,
+)
+
+export function isKubeKey(key: string): boolean {
+  return key.startsWith(KUBE_KEY_PREFIX)
+}
+
+/** Classifies a key that a reader rarely looks for. Returns null for any other, including those of other programs. */
+export function classifyKubeBackground(key: string): KubeBackground | null {
+  if (!isKubeKey(key)) return key === COMPACTION_KEY ? 'built-in' : null
+  const path = key.slice(KUBE_KEY_PREFIX.length)
+  if (path.startsWith('events/')) return 'event'
+  if (LEASE.test(path)) return 'lease'
+  return BUILT_IN.test(path) ? 'built-in' : null
+}
+
+/** Returns whether a key holds a Kubernetes object that is not in the background. */
+export function isKubeForegroundKey(key: string): boolean {
+  return isKubeKey(key) && classifyKubeBackground(key) === null
+}
+
+export function isKubeSecretKey(key: string): boolean {
+  return key.startsWith(`${KUBE_KEY_PREFIX}secrets/`)
+}

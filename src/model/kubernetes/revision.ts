@@ -1,0 +1,94 @@
+import { isKubeKey, isKubeSecretKey } from './key.ts'
+import { parseKubeValue, type KubeObject, type KubeValue } from './value.ts'
+
+/** One revision of a Kubernetes object, in a few facts. It never contains the values of a Secret. */
+export interface KubeRevision {
+  /** The object's kind, such as `Pod`. Null if neither the value nor the key says it. */
+  readonly type: string | null
+  /** The field manager that wrote the revision, or null if `managedFields` does not identify one. */
+  readonly manager: string | null
+  readonly change: KubeChange
+}
+
+export type KubeChange =
+  /** `detail` is a field in YAML, such as `replicas: 3`, or ''. `stored` is an update whose predecessor is compacted. */
+  | { readonly kind: 'created' | 'updated' | 'stored'; readonly detail: string }
+  | { readonly kind: 'bound'; readonly node: string }
+  | { readonly kind: 'encrypted'; readonly provider: string }
+  /** A value that is not a Kubernetes object. */
+  | { readonly kind: 'unknown'; readonly bytes: number }
+  | { readonly kind: 'spec' | 'status' | 'metadata' | 'terminating' | 'deleted' }
+
+/** A revision of a key. */
+export interface KubeWrite {
+  readonly key: string
+  /** Null for a delete. */
+  readonly value: Uint8Array | null
+  /** The key's version, which is 1 for a create. */
+  readonly version: number
+  /** The value that it replaced, or null if there was none or it is not known. */
+  readonly previous: Uint8Array | null
+}
+
+const MAX_DETAIL_LENGTH = 40
+
+/** Describes a revision by comparing it with the one before. Returns null for a key that is not Kubernetes'. */
+export function describeKubeRevision({ key, value, version, previous }: KubeWrite): KubeRevision | null {
+  if (!isKubeKey(key)) return null
+  const [before, after] = [previous && parseKubeValue(previous), value && parseKubeValue(value)]
+  const [old, current] = [asObject(before), asObject(after)]
+  const type = (current ?? old)?.type ?? (isKubeSecretKey(key) ? 'Secret' : null)
+  const anonymous = (change: KubeChange): KubeRevision => ({ type, manager: null, change })
+  if (value === null) return anonymous({ kind: 'deleted' })
+  if (after === null) return anonymous({ kind: 'unknown', bytes: value.length })
+  if (after.kind === 'encrypted') return anonymous({ kind: 'encrypted', provider: after.provider })
+  if (version > 1 && old === null) return anonymous({ kind: 'stored', detail: findDetail(null, after) })
+  const change = findChange(version === 1 ? null : old, after)
+  return { type, manager: findManager(version === 1 ? null : old, after, change), change }
+}
+
+/** Returns a field manager's name, without the prefix or suffix that Kubernetes' own programs add. */
+export function shortenManager(manager: string): string {
+  return manager.replace(/^kube-|(?<=^kubectl)-.*/, '')
+}
+
+function asObject(value: KubeValue | null): KubeObject | null {
+  return value?.kind === 'object' ? value : null
+}
+
+function findChange(before: KubeObject | null, after: KubeObject): KubeChange {
+  const detail = findDetail(before, after)
+  if (before === null) return { kind: 'created', detail }
+  if (after.isTerminating && !before.isTerminating) return { kind: 'terminating' }
+  if (after.node !== null && before.node === null) return { kind: 'bound', node: after.node }
+  if (detail !== '' || before.parts === null || after.parts === null) return { kind: 'updated', detail }
+  if (after.parts.spec !== before.parts.spec) return { kind: 'spec' }
+  return { kind: after.parts.status === before.parts.status ? 'metadata' : 'status' }
+}
+
+/** Returns the first of the fields worth naming that differs, or ''. */
+function findDetail(before: KubeObject | null, { replicas, data }: KubeObject): string {
+  if (replicas !== null && replicas !== before?.replicas) return `replicas: ${replicas}`
+  const field = Object.entries(data).find(([key, value]) => before?.data[key] !== value)
+  if (field === undefined) return ''
+  const detail = field.join(': ')
+  return detail.length > MAX_DETAIL_LENGTH || /\p{Cc}/u.test(detail)
+    ? `${field[0].slice(0, MAX_DETAIL_LENGTH)}: …`
+    : detail
+}
+
+/**
+ * Finds the writer among the field managers. Its entry is new or has changed, but so have those of the managers that lost
+ * fields to it, and its timestamp counts only seconds. An ambiguous write therefore has no manager.
+ */
+function findManager(before: KubeObject | null, after: KubeObject, change: KubeChange): string | null {
+  const old = before?.managers ?? []
+  const changed = after.managers.filter(({ entry }) => !old.some((one) => one.entry === entry))
+  const candidates = [
+    changed.filter(({ name }) => !old.some((one) => one.name === name)),
+    changed,
+    change.kind === 'status' ? after.managers.filter(({ subresource }) => subresource === 'status') : [],
+  ].find((some) => some.length > 0)
+  const [name = null, other] = new Set(candidates?.map((one) => one.name))
+  return other === undefined ? name : null
+}
