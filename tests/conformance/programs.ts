@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process'
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { basename, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 import {
@@ -119,6 +119,16 @@ export const recentHugoBinary: ExternalBinary<string> = {
   get: () => installCondaProgram('hugo', '0.162.1'),
 }
 
+export const KUBERNETES_VERSION = '1.34.3'
+
+/** Resolves to the folder that has kube-apiserver, kube-controller-manager, kube-scheduler and kubectl. */
+export const kubernetesBinaries: ExternalBinary<string> = {
+  name: `Kubernetes ${KUBERNETES_VERSION}`,
+  remedy: 'install micromamba',
+  get: async () =>
+    dirname(await installCondaProgram('kubernetes-server', KUBERNETES_VERSION, ['kubernetes-client'])),
+}
+
 export const straceBinary: ExternalBinary<string> = {
   name: 'strace',
   remedy: `${NEEDS_DEBIAN}, with permission to trace other processes (CAP_SYS_PTRACE)`,
@@ -182,12 +192,20 @@ export function systemBinary(name: 'bash' | 'curl' | 'python3' | 'unzip'): Exter
   }
 }
 
-/** Installs a conda-forge package with micromamba, and returns the path of its program of the same name. */
-export async function installCondaProgram(name: string, version: string): Promise<string> {
+/**
+ * Installs a conda-forge package with micromamba, together with `companions` of the same version. Returns the path of
+ * its program of the same name.
+ */
+export async function installCondaProgram(
+  name: string,
+  version: string,
+  companions: readonly string[] = [],
+): Promise<string> {
   const dir = await ensureInstalled(`${name}-${version}`, 'conda', (into) => {
     const options = ['--yes', '--override-channels', '--channel', 'conda-forge']
     const prefix = join(into, 'env')
-    return runAtLowPriority('micromamba', ['create', ...options, '--prefix', prefix, `${name}=${version}`])
+    const packages = [name, ...companions].map((one) => `${one}=${version}`)
+    return runAtLowPriority('micromamba', ['create', ...options, '--prefix', prefix, ...packages])
   })
   return join(dir, 'env/bin', name)
 }

@@ -1,0 +1,113 @@
+import { once } from 'node:events'
+import { writeFileSync } from 'node:fs'
+import { createInterface } from 'node:readline'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { fileURLToPath } from 'node:url'
+
+import { WebSocket } from 'ws'
+
+import { posAtEndOfInstant, type SimMicros } from '../../src/model/position.ts'
+import type { LiveRunExtension } from '../../src/model/protocol/messages.ts'
+import { recordingToJson } from '../../src/model/recording/recording-json.ts'
+import type { RecordedInput, Recording } from '../../src/model/recording/recording.ts'
+import { compressTextForUrl } from '../../src/model/recording/text-link.ts'
+import type { RecordedCommand, RecordedSession } from '../../src/model/story/recorded-session.ts'
+import { killChildProcesses, spawnTracked } from '../../tests/conformance/child-processes.mjs'
+import { KUBERNETES_VERSION, kubernetesBinaries } from '../../tests/conformance/programs.ts'
+import { ControlPlane } from './control-plane.ts'
+import { FIRST_LEADER_LINE, openTerminal, SCENARIOS, type Terminal } from './scenarios.ts'
+
+const CLI_PATH = fileURLToPath(new URL('../../bin/etcdscope.js', import.meta.url))
+const POLL_MILLIS = 50
+
+/** The messages of `serve` to its page that a recorder needs. */
+type PageMessage =
+  | { readonly kind: 'start'; readonly recording: Recording }
+  | (LiveRunExtension & { readonly status: { readonly now: SimMicros } })
+
+/** Records the scenarios named on the command line, or all of them, into `guide/recordings`. */
+export async function start(): Promise<void> {
+  process.once('exit', killChildProcesses).once('SIGINT', () => process.exit(1))
+  const names = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(SCENARIOS)
+  const programs = await kubernetesBinaries.get()
+  for (const name of names) {
+    const scenario = SCENARIOS[name]
+    if (scenario === undefined) throw new Error(`The scenarios are ${Object.keys(SCENARIOS).join(', ')}.`)
+    console.log(`\n${name}`)
+    const session = await record(programs, scenario)
+    const file = new URL(`../../guide/recordings/${name}.json`, import.meta.url)
+    writeFileSync(file, `${JSON.stringify(session, null, 2)}\n`)
+  }
+}
+
+async function record(
+  programs: string,
+  scenario: (terminal: Terminal) => Promise<void>,
+): Promise<RecordedSession> {
+  const serve = spawnTracked(process.execPath, [CLI_PATH, 'serve', '--port', '0', '--json'], {
+    stdio: ['pipe', 'pipe', 'ignore'],
+  })
+  const [line] = (await once(createInterface({ input: serve.stdout }), 'line')) as [string]
+  const { endpoints, url } = JSON.parse(line) as { endpoints: string[]; url: string }
+  const live = new LiveRecording(new URL(url))
+  const plane = new ControlPlane(programs, endpoints)
+  const commands: RecordedCommand[] = []
+  const inject = (text: string): Promise<unknown> => (serve.stdin.write(`${text}\n`), sleep(POLL_MILLIS))
+  try {
+    await inject(FIRST_LEADER_LINE)
+    await plane.start()
+    await scenario(
+      openTerminal(plane, inject, async (text, run) => {
+        const from = live.now()
+        const result = await run()
+        commands.push({ text, ...result, from, to: live.now() })
+        console.log(`$ ${text}\n${result.output}`.trim())
+        return result
+      }),
+    )
+    return { programs: `Kubernetes ${KUBERNETES_VERSION}`, commands, ...(await live.finish()) }
+  } finally {
+    await plane.close()
+    serve.kill('SIGINT')
+  }
+}
+
+/** Collects a session from the socket of `serve`, as its page does. */
+class LiveRecording {
+  private readonly socket: WebSocket
+  private readonly inputs: RecordedInput[] = []
+  private initial: Recording | null = null
+  private latest: Pick<LiveRunExtension, 'until' | 'hash'> = { until: 0, hash: null }
+  /** The time on this process's clock at which the simulation began, in microseconds. */
+  private origin = Infinity
+
+  constructor({ host, origin, hash }: URL) {
+    this.socket = new WebSocket(`ws://${host}/live?from=0`, hash.replace('#live=', ''), { origin })
+    this.socket.on('message', (data: Buffer) => this.receive(JSON.parse(data.toString()) as PageMessage))
+  }
+
+  now(): SimMicros {
+    return Math.floor(1000 * performance.now() - this.origin)
+  }
+
+  async finish(): Promise<Pick<RecordedSession, 'hash' | 'recording'>> {
+    const end = this.now()
+    while (this.initial === null || this.latest.hash === null || this.latest.until < end)
+      await sleep(POLL_MILLIS)
+    this.socket.close()
+    const recording = { ...this.initial, inputs: this.inputs, end: posAtEndOfInstant(this.latest.until) }
+    return {
+      hash: this.latest.hash,
+      recording: compressTextForUrl(JSON.stringify(recordingToJson(recording))),
+    }
+  }
+
+  private receive(message: PageMessage): void {
+    if (message.kind === 'start') this.initial = message.recording
+    else {
+      this.inputs.push(...message.inputs)
+      this.latest = message
+      this.origin = Math.min(this.origin, 1000 * performance.now() - message.status.now)
+    }
+  }
+}
