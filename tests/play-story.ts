@@ -1,5 +1,5 @@
 import { defined } from '../src/base/assert.ts'
-import { readGuide } from '../src/node/cli/read-guide.ts'
+import { readGuide, readSession } from '../src/node/cli/read-guide.ts'
 import { playStory, type PlayStoryOptions } from '../src/sim/story/play-story.ts'
 import { formatStoryError } from '../src/model/story/page.ts'
 import type { PlayedStoryRun, PlayedStory } from '../src/model/story/story.ts'
@@ -23,7 +23,7 @@ export function firstStoryRun(name: string, seed = 1): PlayedStoryRun {
 
 /** Plays a story from its source text. Throws if the story is invalid. */
 export function playStoryOrThrow(text: string, options: PlayStoryOptions = { seed: 1 }): PlayedStory {
-  const story = playStory(text, options)
+  const story = playStory(text, { readSession, ...options })
   if (!story.ok)
     throw new Error(`${/^# .*/m.exec(text)?.[0] ?? 'no title'}, ${formatStoryError(story.error)}`)
   return story.value

@@ -8,6 +8,7 @@ import {
   type StoryMarkdownSource,
   type Guide,
 } from './guide.ts'
+import { findRecordingName, type RecordedSession } from './recorded-session.ts'
 import { storyRefToPageName, type StoryUrlRef } from './source.ts'
 
 type Pages<T> = Readonly<Record<string, T>>
@@ -21,6 +22,8 @@ const PAGE_LOADERS = import.meta.glob<Pages<() => Promise<{ readonly default: st
   '../../../guide/*/index.md',
   { query: '?loaders', import: 'default' },
 )
+
+const SESSIONS = import.meta.glob<RecordedSession>('../../../guide/recordings/*.json', { import: 'default' })
 
 const LOADED = new Map<Lang, Guide>()
 
@@ -55,6 +58,11 @@ export async function loadStoryMarkdown(
   for (const other of fallbackLangs(lang))
     if (!found.ok) found = findStoryMarkdown(await loadGuide(other), source)
   return found
+}
+
+/** Loads the session that a page replays. Resolves to undefined if it names none, or an unknown one. */
+export async function loadRecordedSession(page: string): Promise<RecordedSession | undefined> {
+  return SESSIONS[`../../../guide/recordings/${findRecordingName(page) ?? ''}.json`]?.()
 }
 
 /**

@@ -69,6 +69,10 @@ export interface MemberAtMoment {
   stores(entry: TermAndIndex | null): boolean
   /** Reads a key from the member's local store, or returns null if it is absent. */
   key(key: string): KeyAtMoment | null
+  /** Returns the version and the mod revision of each key with a prefix. */
+  keysUnder(prefix: string): readonly Pick<KeyAtMoment, 'version' | 'modified'>[]
+  /** The compaction revision, or 0. */
+  readonly compacted: number
   /**
    * Returns a key's revisions in the in-memory index, oldest first, including deletions. `sub` numbers the changes
    * within a revision from 0.

@@ -68,6 +68,8 @@ export interface ParsedStoryPage {
   readonly next: readonly string[]
   /** The firing alert that makes this page a drill, or null. */
   readonly alert: string | null
+  /** The name of the session in `guide/recordings` that the page replays, or null. */
+  readonly recording: string | null
   /** The page's content, excluding the title. */
   readonly blocks: readonly StoryMarkdownBlock[]
 }

@@ -12,6 +12,7 @@ const SIDE_VIEW_PATTERNS = [
   'revisions',
   'revisions MEMBER',
   'revisions MEMBER KEY',
+  'bytes MEMBER KEY',
   'db',
   'db MEMBER',
   'log',
@@ -35,6 +36,20 @@ export interface StorySideViewSpec {
   readonly args: readonly string[]
   /** For a played `show sequence`, the time that the diagram spans: from that line to the caption. */
   readonly stretch?: TimeStretch
+  /** For a played `show bytes`, the match in the member's WAL at the caption. */
+  readonly excerpt?: WalExcerpt
+}
+
+/** The last occurrence of a text in a member's WAL. The bytes are binary strings. */
+export interface WalExcerpt {
+  /** The segment's file name, and the match's offset in it. */
+  readonly file: string
+  readonly offset: number
+  /** The number of occurrences in all segments. */
+  readonly matches: number
+  readonly before: string
+  readonly match: string
+  readonly after: string
 }
 
 export const DEFAULT_STORY_SIDE_VIEW: StorySideViewSpec = { view: 'nothing', args: [] }
@@ -60,6 +75,7 @@ export interface StoryInsideView extends OpenedMember {
 
 /** Returns the member that a `show` line opens, or null if the stage shows the whole cluster. */
 export function getStoryInsideView({ view, args }: StorySideViewSpec): StoryInsideView | null {
+  if (view === 'bytes') return { member: args[0] ?? 'n1', focus: 'revisions', key: null }
   const focus = view === 'inside' ? null : CLOSE_UPS.find((one) => one === view)
   return focus === undefined ? null : { member: args[0] ?? 'n1', focus, key: args[1] ?? null }
 }

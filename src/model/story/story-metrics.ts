@@ -1,4 +1,5 @@
 import { quorumSize } from '../../base/quorum.ts'
+import { toKubeRequest } from '../kubernetes/request.ts'
 import type { TermAndIndex } from '../pb/raft-state.ts'
 import {
   codeCaptionValue,
@@ -136,6 +137,38 @@ export const STORY_METRICS: readonly StoryMetric[] = [
     example: `${what} of color`,
     read: ({ moment }, [key = '']) => integerValue(moment.leader?.key(key)?.[KEY_FIELDS[what]]),
   })),
+  {
+    pattern: 'keys under KEY',
+    example: 'keys under /app/',
+    read: ({ moment }, [prefix = '']) => countCaptionValue(moment.leader?.keysUnder(prefix).length),
+  },
+  {
+    pattern: 'writes under KEY',
+    example: 'writes under /app/',
+    read: ({ moment }, [prefix = '']) =>
+      countCaptionValue(moment.leader?.keysUnder(prefix).reduce((sum, { version }) => sum + version, 0)),
+  },
+  {
+    pattern: 'revision under KEY',
+    example: 'revision under /app/',
+    read: ({ moment }, [prefix = '']) =>
+      integerValue(
+        moment.leader?.keysUnder(prefix).reduce((last, { modified }) => Math.max(last, modified), 0),
+      ),
+  },
+  {
+    pattern: 'compaction revision',
+    example: 'compaction revision',
+    read: ({ moment }) => integerValue(moment.leader?.compacted),
+  },
+  {
+    pattern: 'failed compares',
+    example: 'failed compares',
+    read: ({ moment }) =>
+      countCaptionValue(
+        moment.events('client-done').filter((event) => toKubeRequest(event)?.state === 'conflict').length,
+      ),
+  },
   {
     pattern: 'entry of WRITE',
     example: 'entry of color=red',

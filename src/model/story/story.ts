@@ -1,10 +1,11 @@
 import type { Lang } from '../../base/lang.ts'
-import type { Pos } from '../position.ts'
+import type { Pos, SimMicros } from '../position.ts'
 import type { Recording } from '../recording/recording.ts'
 import type { SideBySideRun } from './side-by-side.ts'
 import type { CaptionValues } from './caption-value.ts'
 import type { HighlightTarget } from './highlight-target.ts'
 import type { StoryProse } from './page.ts'
+import type { RecordedSession } from './recorded-session.ts'
 import type { StorySideViewSpec } from './side-view.ts'
 import type { CaptionLayers, RequestButton } from './story-layers.ts'
 import type { StoryConditionAst } from './condition-syntax.ts'
@@ -22,6 +23,8 @@ export interface PlayedStory {
   readonly summary: readonly StoryProse[]
   /** The exercise to solve, or null for a story that is only watched. */
   readonly task: StoryExercise | null
+  /** Set if the story replays a session of real programs, which cannot react to the reader. */
+  readonly session?: Pick<RecordedSession, 'programs' | 'commands'>
   /** Set if these are the introductory steps of an exercise, which follows them. */
   readonly beforeTask?: true
 }
@@ -59,6 +62,8 @@ export interface PlayedStoryCaption extends CaptionLayers {
   readonly sideView: StorySideViewSpec
   /** The earliest position on the way here at which the previous caption may be false. Null if this run had none. */
   readonly previousExpiresAt: Pos | null
+  /** In a recorded session, the time up to which the way here is fast-forwarded. */
+  readonly idleUntil?: SimMicros
   /** The comparison run, present from a `lab beside` block to the end of this run. Otherwise null. */
   readonly beside: SideBySideRun | null
   /** The conditions that were checked on the way to this caption. All of them held. */

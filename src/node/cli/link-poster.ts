@@ -12,7 +12,7 @@ import { formatStoryError } from '../../model/story/page.ts'
 import { serializePoster, type PosterDrawing, type SvgPoster } from '../../web/ui/embed-dialog/poster.ts'
 import { buildStoryStillFrames } from '../../worker/guide/stills.ts'
 import { drawPlaygroundPoster } from '../prerender/figure-files.ts'
-import { readGuide } from './read-guide.ts'
+import { readGuide, readSession } from './read-guide.ts'
 import { loadTranslations } from '../../web/i18n/texts.ts'
 import { storyRefFromUrlHash } from '../../web/session/pages.ts'
 
@@ -40,7 +40,7 @@ function drawLinkPoster(state: UrlHashState): Result<PosterDrawing> {
   }
   const page = findStoryMarkdown(readGuide(lang), source)
   if (!page.ok) return page
-  const played = playStory(page.value.text, { seed: 1 })
+  const played = playStory(page.value.text, { seed: 1, readSession })
   if (!played.ok) return err(formatStoryError(played.error))
   const { runs, steps, task } = played.value
   const step = steps[(state.step ?? 1) - 1]

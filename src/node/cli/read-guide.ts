@@ -3,6 +3,7 @@ import { brotliDecompressSync } from 'node:zlib'
 
 import type { Lang } from '../../base/lang.ts'
 import type { Guide } from '../../model/story/guide.ts'
+import type { RecordedSession } from '../../model/story/recorded-session.ts'
 import { buildGuide } from '../../model/story/build-guide.ts'
 
 const GUIDE_CACHE = new Map<Lang, Guide>()
@@ -17,6 +18,12 @@ export function readGuide(lang: Lang): Guide {
   const guide = buildGuide(lang, new Map(pages))
   GUIDE_CACHE.set(lang, guide)
   return guide
+}
+
+/** Reads a session from `guide/recordings`. Returns undefined if there is none of that name. */
+export function readSession(name: string): RecordedSession | undefined {
+  const file = new URL(`../../../guide/recordings/${encodeURIComponent(name)}.json`, import.meta.url)
+  return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as RecordedSession) : undefined
 }
 
 /** Returns the text of each file by its name, in sorted order. The npm package stores them as one compressed file. */

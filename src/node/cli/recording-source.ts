@@ -7,7 +7,7 @@ import { findStoryMarkdown } from '../../model/story/guide.ts'
 import { formatStoryError } from '../../model/story/page.ts'
 import { STORY_KINDS } from '../../model/story/source.ts'
 import type { PlayedStory } from '../../model/story/story.ts'
-import { readGuide } from './read-guide.ts'
+import { readGuide, readSession } from './read-guide.ts'
 import { type ClusterConfig, defaultAppClusterConfig } from '../../model/recording/config.ts'
 import type { Pos } from '../../model/position.ts'
 import { parsePos } from '../../model/position-text.ts'
@@ -156,7 +156,7 @@ function fromGuide(keys: ReadonlyMap<string, string>): Result<LoadedRecordingArg
     ...(list !== undefined && { list }),
   })
   if (!page.ok) return page
-  const played = playStory(page.value.text, options)
+  const played = playStory(page.value.text, { ...options, readSession })
   return played.ok
     ? atStep(played.value, parseDigits(keys.get('step') ?? '1'))
     : err(formatStoryError(played.error))

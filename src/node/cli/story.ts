@@ -12,7 +12,7 @@ import { pageNameToStoryRef } from '../../model/story/source.ts'
 import type { PlayedStoryCaption } from '../../model/story/story.ts'
 import { getFlag, type ParsedArgs, parseReleaseFlag, parseIntegerFlag } from './args.ts'
 import { usageError, type CommandIo } from './io.ts'
-import { readGuide } from './read-guide.ts'
+import { readGuide, readSession } from './read-guide.ts'
 
 /**
  * Runs `etcdscope story`: plays Markdown stories and verifies their claims against the simulation. With no arguments,
@@ -31,6 +31,7 @@ export function verifyStoriesCommand(args: ParsedArgs, io: CommandIo): number {
   const unread = texts.find((text) => !text.ok)
   if (unread?.ok === false) return usageError(io, unread.error)
   const options = {
+    readSession,
     seed: 1 + (shift.value ?? 0),
     verify: !flags.has('quick'),
     ...(release.value !== null && { release: release.value }),

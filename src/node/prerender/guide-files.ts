@@ -1,3 +1,4 @@
+import { readSession } from '../cli/read-guide.ts'
 import { defined } from '../../base/assert.ts'
 import type { Lang } from '../../base/lang.ts'
 import { BUG_COVER_FILE_SUFFIX, storyPosterPath, captionsScriptPath } from '../../embed/element/frame-url.ts'
@@ -107,7 +108,7 @@ function playGuideStory(
   const opened = parseStory(text)
   if (!opened.ok) throw new Error(`guide/${lang}/${name}.md, ${formatStoryError(opened.error)}`)
   const { page, outline } = opened.value
-  const played = playParsedStory(page, outline, { seed: 1 })
+  const played = playParsedStory(page, outline, { seed: 1, readSession })
   if (!played.ok) throw new Error(`guide/${lang}/${name}.md, ${formatStoryError(played.error.fault)}`)
   return { page, story: played.value }
 }

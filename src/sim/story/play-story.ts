@@ -10,6 +10,7 @@ import {
   type CaptionOutline,
 } from './outline.ts'
 import { StorySyntaxError, type ParsedStoryPage, type StoryErrorInfo } from '../../model/story/page.ts'
+import type { RecordedSession } from '../../model/story/recorded-session.ts'
 import { parseStoryPage } from '../../model/story/parse-page.ts'
 import type { StoryBranch, PlayedStoryCaption, PlayedStory, StoryExercise } from '../../model/story/story.ts'
 import { StoryWorkBudget, type StoryWorkLimits } from './budget.ts'
@@ -36,6 +37,8 @@ export interface PlayStoryOptions {
   /** True for a page from an unknown author. Its links are turned into plain text. */
   readonly untrusted?: boolean
   readonly limits?: StoryWorkLimits
+  /** Returns the session that a page names with `recording:`, or undefined if there is none. */
+  readonly readSession?: (name: string) => RecordedSession | undefined
   /**
    * Also verifies the story: looks for common mistakes, and plays its solutions, its near misses and a variant without
    * each `# decides` line.
@@ -86,7 +89,8 @@ export function playParsedStory(
 ): Result<PlayedStory, StoryFailure> {
   let first: StoryFailure | null = null
   let used = 0
-  const last = outline.seed ?? options.seed + (options.extraSeeds ?? DEFAULT_STORY_SEED_RETRIES)
+  const retries = page.recording === null ? (options.extraSeeds ?? DEFAULT_STORY_SEED_RETRIES) : 0
+  const last = outline.seed ?? options.seed + retries
   for (let seed = outline.seed ?? options.seed; seed <= last; seed++) {
     const captions: EvaluatedCaptionsByIndex = new Map()
     const budget = new StoryWorkBudget(options.limits)
@@ -112,19 +116,27 @@ function toPlayedCaption(
   moment: EvaluatedStoryCaption,
   run: number,
 ): PlayedStoryCaption {
-  const { line, headline, note, more, shown, layers, explains } = outlineCaptions[index] as CaptionOutline
-  const sideView = { view: shown.view, args: shown.args }
-  return { line, run, headline, note, more, sideView, layers, explains, ...moment }
+  const { line, headline, note, more, layers, explains } = outlineCaptions[index] as CaptionOutline
+  return { line, run, headline, note, more, layers, explains, ...moment }
 }
 
 function playOnce(
   page: ParsedStoryPage,
   outline: StoryOutline,
-  { seed, release, settings = {}, verify = false }: PlayStoryOptions,
+  { seed, release, settings = {}, verify = false, readSession }: PlayStoryOptions,
   { budget, captions }: Pick<PlaythroughOptions, 'budget'> & { readonly captions: EvaluatedCaptionsByIndex },
 ): PlayedStory {
+  const session = page.recording === null ? undefined : readSession?.(page.recording)
+  if (page.recording !== null && (session === undefined || outline.goals.length > 0))
+    throw new StorySyntaxError(
+      1,
+      session === undefined
+        ? `there is no recording "${page.recording}"`
+        : 'a recorded run cannot be an exercise',
+    )
   const routeOptions: PlaythroughOptions = {
     seed,
+    session,
     budget,
     settings,
     verify,
@@ -172,6 +184,7 @@ function playOnce(
     })),
     summary: outline.summary,
     task: buildAssignment(page, outline, runs[0]),
+    ...(session && { session: { programs: session.programs, commands: session.commands } }),
   }
 }
 

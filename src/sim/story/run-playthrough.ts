@@ -3,15 +3,12 @@ import { memberNamesAddedByInput } from '../../model/input/input-parse.ts'
 import { formatInputAsCommand } from '../../model/input/input-text.ts'
 import { formatSimTime } from '../../model/position-text.ts'
 import type { Pos, SimMicros } from '../../model/position.ts'
-import type { ClusterConfig } from '../../model/recording/config.ts'
 import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
 import type { EtcdRelease } from '../../model/releases/releases.ts'
 import type { LabScriptLine } from '../../model/script/lab-script.ts'
-import type { SideBySideRun } from '../../model/story/side-by-side.ts'
+import type { RecordedSession } from '../../model/story/recorded-session.ts'
 import type { StoryCondition } from './condition.ts'
-import type { CaptionValue } from '../../model/story/caption-value.ts'
 import { ExerciseGoalTracker } from './goals.ts'
-import type { HighlightTarget } from '../../model/story/highlight-target.ts'
 import type { StoryEvalContext } from '../../model/story/eval-context.ts'
 import {
   scheduledExerciseActions,
@@ -23,15 +20,16 @@ import {
 import { StorySyntaxError } from '../../model/story/page.ts'
 import { validateRecordedLineInput, type RecordedInputLine } from '../../model/story/recorded-line.ts'
 import type { ParsedStoryLine } from './script-line.ts'
-import type { PlayedScriptLine } from '../../model/story/story.ts'
+import type { PlayedScriptLine, PlayedStoryCaption } from '../../model/story/story.ts'
 import { LabScriptRunner } from '../script/lab-runner.ts'
 import { RecordingPlayer } from '../cluster/player.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 import { verifyCommandsArrived } from './author-mistakes.ts'
 import { WorkBudgetExceededError, type StoryWorkBudget } from './budget.ts'
-import { findRunDifferences } from './differences.ts'
 import { storyStepHighlights } from './step-highlights.ts'
-import { playComparisonRun } from './play-comparison.ts'
+import { ComparisonRun, type OwnRun } from './play-comparison.ts'
+import { SessionReplay } from './session-replay.ts'
+import { evaluateSideView } from './evaluate-side-view.ts'
 import { StoryRunObserver } from './run-observer.ts'
 import { CaptionExpiryTracker } from './caption-validity.ts'
 import { StoryCommandHistory } from './typed-lines.ts'
@@ -47,6 +45,7 @@ const WAIT_TIMEOUT: SimMicros = 60_000_000
 const GOAL_GRACE: SimMicros = 3_000_000
 const ALERT_GOAL_GRACE: SimMicros = 45_000_000
 const EXIT_BAD_ARGUMENTS = 128
+const RECORDED_ERROR = 'a recorded run cannot be changed: use "replay", "wait" and "check"'
 
 export interface PlaythroughOptions {
   readonly seed: number
@@ -55,6 +54,8 @@ export interface PlaythroughOptions {
   /** Settings that override the story's own. */
   readonly settings?: Readonly<Record<string, string>>
   readonly budget: StoryWorkBudget
+  /** The session to replay, in place of a new cluster. */
+  readonly session?: RecordedSession | undefined
   /** Whether to reject a command that fails without reaching a member, unless the story checks its result. */
   readonly verify?: boolean
   /** Number of a line to skip. */
@@ -71,14 +72,10 @@ export interface PlaythroughOptions {
  */
 export type EvaluatedCaptionsByIndex = Map<number, EvaluatedStoryCaption>
 
-export interface EvaluatedStoryCaption {
-  readonly pos: Pos
-  readonly values: Readonly<Record<string, CaptionValue | null>>
-  readonly highlights: readonly HighlightTarget[]
-  readonly checks: readonly string[]
-  readonly beside: SideBySideRun | null
-  readonly previousExpiresAt: Pos | null
-}
+export type EvaluatedStoryCaption = Pick<
+  PlayedStoryCaption,
+  'pos' | 'values' | 'highlights' | 'checks' | 'beside' | 'previousExpiresAt' | 'idleUntil' | 'sideView'
+>
 
 export interface PlaythroughResult {
   readonly recording: Recording
@@ -101,16 +98,12 @@ export function runStoryPlaythrough(
   return new RoutePlayer(outline, route, alert, options).play()
 }
 
-interface ComparisonConfig {
-  readonly config: ClusterConfig
-  readonly keys: readonly string[]
-}
-
 class RoutePlayer {
   private readonly steps: readonly PlaythroughItem[]
   private readonly sets: readonly ParsedStoryLine[]
   private readonly sim: Simulation
   private readonly runner: LabScriptRunner
+  private readonly replay: SessionReplay | null
   private readonly observer: StoryRunObserver
   private readonly recording: Recording
   private readonly typed = new StoryCommandHistory()
@@ -119,8 +112,8 @@ class RoutePlayer {
   private readonly goals: ExerciseGoalTracker
   private now: StoryEvalContext
   private since = -1
-  /** Config of the comparison run, once the route has reached a `lab beside` block. */
-  private comparison: ComparisonConfig | null = null
+  /** Set once the route has reached a `lab beside` block. */
+  private comparison: ComparisonRun | null = null
   /** Scheduled `after` actions that run while the user works, earliest first. */
   private scheduled: { readonly at: SimMicros; readonly line: LabScriptLine }[] = []
   /** The condition of the next `wait until`, and whether it has been false since the previous one. */
@@ -151,8 +144,10 @@ class RoutePlayer {
       this.sets.filter(({ line }) => line !== options.skipLine),
       options,
     )
-    this.recording = { version: RECORDING_VERSION, seed: options.seed, config, inputs: [] }
-    const { sim } = RecordingPlayer.start(this.recording)
+    const { session, seed } = options
+    this.replay = session === undefined ? null : new SessionReplay(session, () => this.afterStep())
+    this.recording = this.replay?.recording ?? { version: RECORDING_VERSION, seed, config, inputs: [] }
+    const { sim } = this.replay ?? RecordingPlayer.start(this.recording)
     this.sim = sim
     this.observer = new StoryRunObserver(sim)
     this.runner = new LabScriptRunner(sim, () => this.afterStep())
@@ -180,7 +175,8 @@ class RoutePlayer {
     if (this.options.verify === true && this.options.skipLine === undefined)
       verifyCommandsArrived(steps, this.runner)
     const { recording, lines, captions, runner, begun } = this
-    return { recording: { ...recording, inputs: runner.inputs }, lines, captions, begun, ends: this.sim.pos }
+    const inputs = this.replay === null ? runner.inputs : recording.inputs
+    return { recording: { ...recording, inputs }, lines, captions, begun, ends: this.sim.pos }
   }
 
   /** Marks the start of the part of the route that earlier routes have not played. */
@@ -239,7 +235,11 @@ class RoutePlayer {
       for (const due of this.scheduled.splice(0, 1)) this.runner.runLine(due.line)
     const from = this.sim.pos
     let printed = ''
+    if (this.replay !== null && action.kind !== 'wait' && action.kind !== 'check')
+      return this.replayLine(this.replay, step, i)
     switch (action.kind) {
+      case 'replay':
+        throw new StorySyntaxError(line, '"replay" needs a recording in the front matter')
       case 'set':
         break
       case 'wait':
@@ -260,6 +260,23 @@ class RoutePlayer {
         return
     }
     this.lines.push({ text, line, printed, from, to: this.sim.pos })
+  }
+
+  private replayLine(replay: SessionReplay, { action, line }: ParsedStoryLine, i: number): void {
+    const lab = action.kind === 'lab' ? action.line.action : null
+    if (lab?.kind === 'wait') replay.runUntil(() => false, this.sim.pos.at + lab.micros)
+    else if (action.kind !== 'replay') throw new StorySyntaxError(line, RECORDED_ERROR)
+    else if (
+      replay.replayCommand(action.prefix, action.isBackground || this.isWaitedFor(i) ? 'from' : 'to') === null
+    )
+      throw new StorySyntaxError(line, `no further command of the recording starts with "${action.prefix}"`)
+    this.watchFrom(i + 1)
+  }
+
+  /** Returns whether the line after item `i` is `wait until`, so that the item only starts its command. */
+  private isWaitedFor(i: number): boolean {
+    const next = this.steps[i + 1]
+    return next?.kind === 'line' && /^wait until /.test(next.text)
   }
 
   private recorded({ pos, rawInput }: RecordedInputLine, { text, line }: ParsedStoryLine): void {
@@ -287,7 +304,10 @@ class RoutePlayer {
         `${quoted(text)} has been true ${this.trueSince(condition)}: there is nothing for this line to wait for`,
       )
     if (
-      !this.runner.runUntil(() => condition.test(this.now), this.sim.pos.at + WAIT_TIMEOUT) &&
+      !(this.replay ?? this.runner).runUntil(
+        () => condition.test(this.now),
+        this.sim.pos.at + WAIT_TIMEOUT,
+      ) &&
       !condition.test(this.now)
     )
       throw new StorySyntaxError(
@@ -312,9 +332,7 @@ class RoutePlayer {
   /** Runs a lab-script line and returns its output. */
   private lab(parsed: LabScriptLine, i: number): string {
     const { runner, route, options } = this
-    const next = this.steps[i + 1]
-    const waited = next?.kind === 'line' && /^wait until /.test(next.text)
-    const line = waited ? asBackgroundLabLine(parsed) : parsed
+    const line = this.isWaitedFor(i) ? asBackgroundLabLine(parsed) : parsed
     options.budget.spendLine(this.sim)
     const started = this.typed.start(line, this.sim.pos.at)
     const { refused, exit, stderr, stdout } = runner.runLine(line)
@@ -348,7 +366,9 @@ class RoutePlayer {
       values,
       highlights,
       checks: this.checks,
-      beside: this.compareRuns(),
+      beside: this.comparison?.compare(this.ownRun()) ?? null,
+      sideView: evaluateSideView(caption.shown, this.sim),
+      ...(this.replay && { idleUntil: this.replay.findIdleEnd(this.since, this.stepPos) }),
       previousExpiresAt: expiresAt,
     }
     if (i >= this.route.from) {
@@ -371,37 +391,15 @@ class RoutePlayer {
     this.watchFrom(i + 1)
   }
 
-  /** Plays the comparison run up to the current position. */
-  private playComparison({ config }: ComparisonConfig): {
-    readonly recording: Recording
-    readonly now: StoryEvalContext
-  } {
-    const recording = { ...this.recording, config, inputs: [...this.runner.inputs] }
-    const options = { until: this.sim.pos, since: this.stepPos, like: this.now, budget: this.options.budget }
-    return { recording, now: playComparisonRun(recording, options) }
-  }
-
-  private compareRuns(): SideBySideRun | null {
-    if (this.comparison === null) return null
-    const { recording, now } = this.playComparison(this.comparison)
-    const [own, other] = [this.now.moment, now.moment]
-    return {
-      recording,
-      keys: this.comparison.keys,
-      differences: findRunDifferences([own, other]),
-      violated: [own.violations.length > 0, other.violations.length > 0],
-    }
+  private ownRun(): OwnRun {
+    const recording = { ...this.recording, inputs: [...this.runner.inputs] }
+    return { recording, now: this.now, since: this.stepPos }
   }
 
   private beside(step: PlaythroughItem & { readonly kind: 'beside' }): void {
-    const own = step.lines.filter(({ action }) => action.kind === 'set')
-    const isOwn = (set: ParsedStoryLine): boolean => own.some((one) => keyOf(one) === keyOf(set))
-    const config = configFromSetLines(
-      [...this.sets.filter((set) => !isOwn(set)), ...own.filter((set) => !/=$/.test(set.text))],
-      this.options,
-    )
-    this.comparison = { config, keys: own.map(keyOf) }
-    const { now } = this.playComparison(this.comparison)
+    if (this.replay !== null) throw new StorySyntaxError(step.line, RECORDED_ERROR)
+    this.comparison = new ComparisonRun(this.sets, step.lines, this.options)
+    const now = this.comparison.play(this.ownRun())
     for (const { action, line } of step.lines) {
       if (action.kind === 'set') continue
       if (action.kind !== 'check')
@@ -442,14 +440,14 @@ class RoutePlayer {
   }
 
   private read(): StoryEvalContext {
-    const { typed, since, observer } = this
+    const { typed, since, observer, replay } = this
     const moment = observer.read(this.sim)
     return {
       moment,
       since,
       leaderless: observer.leaderless,
-      began: (line) => typed.startedAt(line),
-      typed: (command) => typed.newest(command),
+      began: (line) => replay?.findCommand(line)?.from ?? typed.startedAt(line),
+      typed: (command) => replay?.findCommand(command) ?? typed.newest(command),
     }
   }
 
@@ -479,10 +477,6 @@ class RoutePlayer {
 
 function lineOf({ captions }: StoryOutline, step: PlaythroughItem | undefined): number {
   return (step?.kind === 'caption' ? captions[step.caption] : step)?.line ?? 1
-}
-
-function keyOf({ text }: ParsedStoryLine): string {
-  return text.replace(/^set\s+/, '').split('=')[0] ?? ''
 }
 
 /** Quotes a condition, with curly quotes if it contains straight ones. */

@@ -28,6 +28,8 @@ export type StoryLineAction =
   /** Fixes the page's seed, so that no other seeds are tried. */
   | { readonly kind: 'seed'; readonly seed: number }
   | ({ readonly kind: 'at' } & RecordedInputLine)
+  /** Advances a recorded session to the end of its next command that starts with `prefix`, or with `&` to its start. */
+  | { readonly kind: 'replay'; readonly prefix: string; readonly isBackground: boolean }
   | { readonly kind: 'wait' | 'check' | 'goal'; readonly condition: StoryCondition }
   | { readonly kind: 'show'; readonly shown: StorySideViewSpec }
   | { readonly kind: 'light'; readonly highlight: HighlightDirective }
@@ -84,6 +86,8 @@ function actionOf(text: string, line: number): StoryLineAction {
     if (recorded.ok) return { kind: 'at', ...recorded.value }
     throw new StorySyntaxError(line, recorded.error)
   }
+  if (verb === 'replay')
+    return { kind: verb, prefix: rest.replace(/ &$/, ''), isBackground: rest.endsWith(' &') }
   if (verb === 'set') return { kind: 'set', assignment: rest }
   if (verb === 'free') {
     if (CLUSTER_SETTING_KEYS.some((key) => key === rest)) return { kind: 'free', setting: rest }

@@ -5,6 +5,7 @@ import { decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
 import { ID_NONE } from '../../base/id64.ts'
 import type { RequestAtMoment, KeyAtMoment, MemberAtMoment, RunMoment } from '../../model/story/moment.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
+import { rangeEndForKeyOption } from '../../model/input/key-span.ts'
 import type { Name } from '../../model/input/input.ts'
 import { DEFAULT_RELEASE, type EtcdRelease } from '../../model/releases/releases.ts'
 import type { Pos, SimMicros } from '../../model/position.ts'
@@ -96,6 +97,8 @@ const UNKNOWN_MEMBER: MemberAtMoment = {
   has: () => false,
   stores: () => false,
   key: () => null,
+  keysUnder: () => [],
+  compacted: 0,
   revisionsOf: () => [],
   matchIndexOf: () => 0,
   db: { bytes: 0, free: 0 },
@@ -193,6 +196,16 @@ class SimMemberState implements MemberAtMoment {
     if (kv === undefined) return null
     const { value, version, createRevision, modRevision } = kv
     return { value: decodeUtf8(value), version, created: createRevision, modified: modRevision }
+  }
+
+  keysUnder(prefix: string): ReturnType<MemberAtMoment['keysUnder']> {
+    const end = rangeEndForKeyOption(prefix, { kind: 'prefix' })
+    const kvs = this.member.server?.kv.range(encodeUtf8(prefix), end).kvs ?? []
+    return kvs.map(({ version, modRevision }) => ({ version, modified: modRevision }))
+  }
+
+  get compacted(): number {
+    return Math.max(0, this.member.server?.kv.compactRev ?? 0)
   }
 
   revisionsOf(key: string): ReturnType<MemberAtMoment['revisionsOf']> {

@@ -28,6 +28,8 @@ import type { StoryLoaderDeps } from './story-loader.ts'
 
 /** Maximum time in milliseconds to play to the next story step. Longer stretches are sped up. */
 const MAX_STEP_PLAYBACK_MS = { cluster: 7000, inside: 11_000 }
+/** The same for the wait before anything happens in a step of a recorded session. */
+const MAX_IDLE_MS = 1500
 /** The states in which a story is at one of its steps or on the way to one. */
 const NARRATED_STATES = ['seeking', 'here', 'rewinding', 'playing'] as const
 
@@ -46,14 +48,15 @@ export function createStoryActor(
   /** Has the player show or play the way to a moment. Resolves to whether it rests there. */
   const goTo = async (
     type: 'OPEN' | 'SHOW',
-    { run: { recording }, pos, from }: StoryMoment,
+    { run: { recording }, pos, from, idleUntil = 0 }: StoryMoment,
     signal: AbortSignal,
   ): Promise<boolean> => {
     // The view follows the story only after the story has started this move.
     await Promise.resolve()
     if (signal.aborted) return false
     const maxMs = MAX_STEP_PLAYBACK_MS[store.getState().view.inside === null ? 'cluster' : 'inside']
-    const beats = [{ until: pos.at, minMs: 0, maxMs }]
+    const idle = idleUntil > (from ?? pos).at ? [{ until: idleUntil, minMs: 0, maxMs: MAX_IDLE_MS }] : []
+    const beats = [...idle, { until: pos.at, minMs: 0, maxMs }]
     const sequence = {
       kind: 'story',
       steps: [{ recording, from: from ?? pos, to: pos, beats, caption: null, view: null }],

@@ -7,7 +7,7 @@ import type { Recording } from '../../model/recording/recording.ts'
 import { formatUserError } from '../../model/recording/user-error-text.ts'
 import { formatClusterSetting } from '../../model/recording/settings.ts'
 import type { StoryMarkdownSource } from '../../model/story/guide.ts'
-import { loadStoryMarkdown } from '../../model/story/load-guide.ts'
+import { loadRecordedSession, loadStoryMarkdown } from '../../model/story/load-guide.ts'
 import { isFaqEntry } from '../../model/story/source.ts'
 import { generateQuizPage } from '../questions/generate-question.ts'
 import {
@@ -73,8 +73,13 @@ export async function loadAndSimulateStory(
     seed: attempt?.seed ?? SEED,
     settings,
     untrusted: source.kind === 'story',
+    session: await loadRecordedSession(found.value.text),
   }
-  const isPrebuilt = view.embed !== null && how.seed === SEED && Object.keys(settings).length === 0
+  const isPrebuilt =
+    view.embed !== null &&
+    how.session === undefined &&
+    how.seed === SEED &&
+    Object.keys(settings).length === 0
   const prebuilt = isPrebuilt ? await loadPrebuiltStory(found.value, view.lang) : null
   const story = storyPartContainingStep(
     prebuilt ?? (await play(how)),

@@ -6,7 +6,7 @@ import { getKeyCursor } from '../../model/protocol/view/revisions.ts'
 import { comparePos, type Pos } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import { getStoryInsideView, getStoryLogsView, hasStoryFigure } from '../../model/story/side-view.ts'
-import type { PlayedStoryCaption } from '../../model/story/story.ts'
+import type { PlayedStory, PlayedStoryCaption } from '../../model/story/story.ts'
 import { buildLeasesAndWatchers } from '../panels/keys.ts'
 import { buildSequenceData } from '../panels/sequence.ts'
 import { RunHistory } from '../views/history.ts'
@@ -17,7 +17,7 @@ import { buildWorldFromSim } from '../views/world.ts'
 /** The number of a server's log messages that a still frame keeps. */
 const SERVER_LOG_LINES = 4
 
-interface Moments {
+interface Moments extends Pick<PlayedStory, 'session'> {
   readonly runs: readonly { readonly recording: Recording }[]
   readonly steps: readonly ({ readonly run: number; readonly pos: Pos } & Partial<
     Pick<PlayedStoryCaption, 'sideView' | 'beside'>
@@ -25,7 +25,7 @@ interface Moments {
 }
 
 /** Returns a still frame for each story step, in order. Plays each run only once. */
-export function buildStoryStillFrames({ runs, steps }: Moments): readonly StillFrame[] {
+export function buildStoryStillFrames({ runs, steps, session }: Moments): readonly StillFrame[] {
   const stills = new Map<number, StillFrame>()
   for (const [runIndex, { recording }] of runs.entries()) {
     const own = steps
@@ -70,6 +70,8 @@ export function buildStoryStillFrames({ runs, steps }: Moments): readonly StillF
             inside: {
               focus: opened.focus,
               key: opened.key,
+              commands: session?.commands,
+              excerpt: sideView?.excerpt,
               storage: buildStorageView(sim, member, history, getKeyCursor(opened.key)),
             },
           }),

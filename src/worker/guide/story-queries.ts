@@ -11,7 +11,7 @@ import { buildStoryStillFrames } from './stills.ts'
 import type { QueryHandler } from '../query-handler.ts'
 
 export const handlePlayStory: QueryHandler<'play-story'> = (query) => {
-  const played = playStory(query.text, query)
+  const played = playStory(query.text, { ...query, readSession: () => query.session })
   if (!played.ok) return err(formatStoryError(played.error))
   return played.value.steps.length === 0
     ? err('line 1: the story has no caption: write a paragraph after a block that begins with ```lab')

@@ -1,4 +1,5 @@
-import type { StoryInsideView, StoryLogsView } from '../../story/side-view.ts'
+import type { RecordedCommand, RecordedSession } from '../../story/recorded-session.ts'
+import type { StoryInsideView, StoryLogsView, WalExcerpt } from '../../story/side-view.ts'
 import type { TraceEvent } from '../../events/trace.ts'
 import type { LeasesAndWatchers } from './keys.ts'
 import type { ClusterConfig } from '../../recording/config.ts'
@@ -20,6 +21,8 @@ export interface PlayStoryQuery {
   readonly settings?: Readonly<Record<string, string>>
   /** Whether the page comes from an unknown author. */
   readonly untrusted?: boolean
+  /** The session that the page's front matter names. */
+  readonly session?: RecordedSession | undefined
 }
 
 /**
@@ -62,7 +65,11 @@ export interface StillFrame {
   readonly at: SimMicros
   readonly electionMs: number
   /** Set if the frame shows one member from the inside. */
-  readonly inside?: Omit<StoryInsideView, 'member'> & { readonly storage: StorageView }
+  readonly inside?: Omit<StoryInsideView, 'member'> & {
+    readonly storage: StorageView
+    readonly commands?: readonly RecordedCommand[] | undefined
+    readonly excerpt?: WalExcerpt | undefined
+  }
   /** Set if the frame shows the Logs view. */
   readonly logs?: StoryLogsView
   /** Set if the frame shows a server's log: its last few messages, oldest first. */

@@ -109,6 +109,8 @@ export interface StoryMoment {
   readonly run: PlayedStoryRun
   readonly pos: Pos
   readonly from: Pos | null
+  /** The time up to which the way there is fast-forwarded. */
+  readonly idleUntil?: number | undefined
 }
 
 /**
@@ -208,6 +210,7 @@ export function getStoryMoment(context: StoryMachineContext): StoryMoment {
   return {
     run,
     pos: caption.pos,
+    idleUntil: caption.idleUntil,
     from: before == null || earlier === undefined ? null : matchingPos(earlier, before.pos, run),
   }
 }

@@ -1,0 +1,90 @@
+import { isKubeKeyEvent } from '../../model/kubernetes/request.ts'
+import { comparePos, posAtEndOfInstant, type Pos, type SimMicros } from '../../model/position.ts'
+import { parseRecording } from '../../model/recording/recording-parse.ts'
+import { RECORDING_LIMITS } from '../../model/recording/recording-limits.ts'
+import type { Recording } from '../../model/recording/recording.ts'
+import { decompressTextFromUrl } from '../../model/recording/text-link.ts'
+import type { TypedCommandResult } from '../../model/story/eval-context.ts'
+import { StorySyntaxError } from '../../model/story/page.ts'
+import type { RecordedCommand, RecordedSession } from '../../model/story/recorded-session.ts'
+import { RecordingPlayer } from '../cluster/player.ts'
+import type { Simulation } from '../cluster/simulation.ts'
+
+/** How long before its first notable event a step begins to play at the normal pace. */
+const LEAD_IN_MICROS: SimMicros = 30_000
+const NOTABLE_EVENTS: ReadonlySet<string> = new Set(['crashed', 'started', 'campaign', 'rows-compacted'])
+
+/** Returns a session's recording. Throws `StorySyntaxError` if it is damaged. */
+export function decodeSessionRecording({ recording }: RecordedSession): Recording {
+  const parsed = parseRecording(
+    JSON.parse(decompressTextFromUrl(recording, RECORDING_LIMITS.bytes) ?? 'null'),
+  )
+  if (!parsed.ok) throw new StorySyntaxError(1, 'the recording is damaged')
+  return parsed.value
+}
+
+/** Plays a recorded session for a story, whose lines can only choose where to stop. */
+export class SessionReplay {
+  readonly recording: Recording
+  readonly sim: Simulation
+  private readonly player: RecordingPlayer
+  /** The number of commands that the story has replayed or skipped. */
+  private passed = 0
+
+  /** @param each Called after every step. */
+  constructor(
+    private readonly session: RecordedSession,
+    private readonly each: () => void,
+  ) {
+    this.recording = decodeSessionRecording(session)
+    this.player = RecordingPlayer.start(this.recording)
+    this.sim = this.player.sim
+  }
+
+  /** Steps until `reached` returns true. Returns false if it has not by `deadline`, or by the end of the recording. */
+  runUntil(reached: () => boolean, deadline: SimMicros): boolean {
+    const end = posAtEndOfInstant(Math.min(deadline, this.recording.end?.at ?? Infinity))
+    while (!reached()) {
+      const next = this.player.nextPos()
+      if (next === null || comparePos(next, end) > 0) {
+        this.sim.advanceTo(Math.max(end.at, this.sim.pos.at))
+        return false
+      }
+      this.player.step()
+      this.each()
+    }
+    return true
+  }
+
+  /** Advances to the start or the end of the next command that starts with `prefix`. Returns null if there is none. */
+  replayCommand(prefix: string, edge: 'from' | 'to'): RecordedCommand | null {
+    const index = this.session.commands.findIndex(
+      ({ text }, i) => i >= this.passed && text.startsWith(prefix),
+    )
+    const command = this.session.commands[index]
+    if (command === undefined) return null
+    // Naming a running command again waits for its end.
+    this.passed = edge === 'to' ? index + 1 : index
+    this.runUntil(() => false, command[edge])
+    return command
+  }
+
+  /** Returns the state of the latest command that starts with `prefix`, or null if none has started. */
+  findCommand(prefix: string): (TypedCommandResult & { readonly from: SimMicros }) | null {
+    const { at } = this.sim.pos
+    const command = this.session.commands.findLast(({ text, from }) => from <= at && text.startsWith(prefix))
+    if (command === undefined) return null
+    const { from, to, exit, output } = command
+    return to > at
+      ? { from, status: 'waiting', text: '' }
+      : { from, status: exit === 0 ? 'ok' : 'error', text: output }
+  }
+
+  /** Returns the time up to which nothing is worth watching after the trace event `since`, which is at `start`. */
+  findIdleEnd(since: number, start: Pos): SimMicros {
+    const first = this.sim.trace
+      .range(since + 1, this.sim.trace.length)
+      .find((event) => NOTABLE_EVENTS.has(event.kind) || isKubeKeyEvent(event))
+    return Math.max(start.at, (first ?? this.sim.pos).at - LEAD_IN_MICROS)
+  }
+}
