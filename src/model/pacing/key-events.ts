@@ -25,7 +25,9 @@ export function selectKeyEvents(all: readonly KeyEvent[], opened: OpenedMember |
   const own = all.filter(
     ({ inside }) =>
       inside === undefined ||
-      (inside.member === opened?.member && (inside.onlyIn?.some((focus) => focus === opened.focus) ?? true)),
+      (opened !== null &&
+        (inside.member ?? opened.member) === opened.member &&
+        (inside.onlyIn?.some((focus) => focus === opened.focus) ?? true)),
   )
   if (opened === null) return own
   const { member, focus } = opened

@@ -1,5 +1,7 @@
 import { isStorageEvent } from '../events/storage-topics.ts'
 import type { TraceEvent, TraceEventKind, TraceEventOf } from '../events/trace.ts'
+import { isKubeKey } from '../kubernetes/key.ts'
+import { isKubeKeyEvent } from '../kubernetes/request.ts'
 import type { Name } from '../name.ts'
 import type { CloseUp, StoragePart } from '../protocol/view/storage.ts'
 import { CLOSE_UP_HOLDS } from './close-up-holds.ts'
@@ -7,7 +9,8 @@ import { CLOSE_UP_HOLDS } from './close-up-holds.ts'
 /** How an event is shown while its member is open. */
 export interface StorageTiming {
   readonly holdMs: number
-  readonly member: Name
+  /** Null if it is shown inside every member. */
+  readonly member: Name | null
   readonly parts: readonly StoragePart[]
   /** The user's request that the event serves, if any. */
   readonly request?: number
@@ -40,6 +43,8 @@ const TIMINGS = {
 } as const satisfies { readonly [K in TraceEventKind]?: readonly [number, ...StoragePart[]] }
 
 const OVERWRITE_MS = 3500
+/** The holds of the revisions close-up for a write to a Kubernetes object, and for another response to the API server. */
+const [KUBE_WRITE_MS, KUBE_RESPONSE_MS] = [3600, 2300]
 /** Watches and leases can fire with every background write, so only this many are shown after a user action. */
 const MAX_NOTIFICATIONS = 3
 /** The number of the user's latest writes that are followed into the db. */
@@ -53,9 +58,19 @@ export class StorageKeyEventTracker {
   private writes: readonly { readonly index: number; readonly request: number }[] = []
   /** For each member and kind of sync, the index of a user's write that waits for it. */
   private unsynced = new Map<string, number>()
+  /** Set once Kubernetes has written a key. Its picture has no watches, because the API server watches everything. */
+  private hasKubernetes = false
 
   /** Returns how to show an event, or null if it is not a key event. `userRequests` are the user's open requests. */
   observe(event: TraceEvent, userRequests: ReadonlySet<number>): StorageTiming | null {
+    const timing = this.timeStorageEvent(event, userRequests)
+    if (event.kind === 'applied') this.hasKubernetes ||= isKubeKey(event.change?.key ?? '')
+    if (timing !== null || !isKubeKeyEvent(event)) return timing
+    const member = event.kind === 'applied' ? event.member : null
+    return { holdMs: KUBE_WRITE_MS, member, parts: [], onlyIn: ['revisions'] }
+  }
+
+  private timeStorageEvent(event: TraceEvent, userRequests: ReadonlySet<number>): StorageTiming | null {
     if (event.kind === 'input') this.resetRepeats()
     if (event.kind === 'appended' && event.own) this.follow(event, userRequests)
     if (!isTimed(event)) return null
@@ -84,6 +99,7 @@ export class StorageKeyEventTracker {
           ? { ...timing, request: event.request, onlyIn: ['revisions', 'db'] }
           : null
       case 'watch-notified':
+        if (this.hasKubernetes) return null
         return this.repeat(
           event.events > 0 ? kind : 'watch-canceled',
           { ...timing, onlyIn: ['revisions'] },
@@ -115,6 +131,7 @@ export class StorageKeyEventTracker {
     const copy = new StorageKeyEventTracker()
     copy.counts = new Map(this.counts)
     copy.writes = this.writes
+    copy.hasKubernetes = this.hasKubernetes
     copy.unsynced = new Map(this.unsynced)
     return copy
   }
@@ -144,7 +161,7 @@ export class StorageKeyEventTracker {
   }
 
   /** Returns whether a sync up to `index` is the one that a user's write was waiting for. */
-  private endWaiting(sync: Sync, member: Name, index: number): boolean {
+  private endWaiting(sync: Sync, member: Name | null, index: number): boolean {
     if (this.unsynced.size === 0) return false
     const key = `${member} ${sync}`
     return (this.unsynced.get(key) ?? Infinity) <= index && this.unsynced.delete(key)
@@ -162,6 +179,8 @@ export class StorageKeyEventTracker {
 
 /** Converts an event's hold in the overview to its hold in a close-up, or returns null if the close-up does not show it. */
 export function adaptHoldToCloseUp(event: TraceEvent, holdMs: number, focus: CloseUp): number | null {
+  if (focus === 'revisions' && isKubeKeyEvent(event))
+    return event.kind === 'applied' ? KUBE_WRITE_MS : KUBE_RESPONSE_MS
   const fullMs = CLOSE_UP_HOLDS[focus][event.kind]
   // A repeat is shortened by the same factor.
   return fullMs === undefined || !isTimed(event) ? null : (fullMs * holdMs) / TIMINGS[event.kind][0]

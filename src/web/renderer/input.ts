@@ -3,6 +3,8 @@ import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { StageDetailLevel } from '../../model/protocol/view/layers.ts'
 import type { EntryLookup, Flight, World } from '../../model/protocol/view/world.ts'
+import type { RecordedCommand } from '../../model/story/recorded-session.ts'
+import type { WalExcerpt } from '../../model/story/side-view.ts'
 import type { CatalogTranslator } from '../i18n/catalog.ts'
 import type { Box } from './geometry.ts'
 import type { CaptionHighlights } from './highlights.ts'
@@ -76,6 +78,9 @@ export interface InsideOptions extends OpenedMember {
   readonly canAct?: boolean
   /** The selected record of the WAL close-up. */
   readonly record?: WalRecordPlace | undefined
+  /** The terminal of a recorded story, and the bytes that its step shows instead. */
+  readonly commands?: readonly RecordedCommand[] | undefined
+  readonly excerpt?: WalExcerpt | undefined
 }
 
 /** A line across the key index that the user is moving, just after `revision`. */

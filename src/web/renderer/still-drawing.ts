@@ -59,6 +59,8 @@ export function buildStillFrameDrawing(
       member: inside.storage.member,
       focus: inside.focus,
       key: inside.key,
+      commands: inside.commands,
+      excerpt: inside.excerpt,
       half: null,
       entry: null,
       line: null,

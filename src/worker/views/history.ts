@@ -8,6 +8,7 @@ import { hasTimelineMarker } from '../../model/events/event-display.ts'
 import type { EntryKind, TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
 import { WriteOutcomeIndex } from '../../model/explain/write-outcomes.ts'
 import { LogEntryCatalog } from './entry-catalog.ts'
+import { KubeExchangeLog } from './kubernetes-history.ts'
 
 type Lane = Extract<TimelineMarker, { readonly kind: 'lane' }>
 type LaneChange = Partial<Pick<Lane, 'role' | 'term' | 'status'>>
@@ -38,6 +39,7 @@ export class RunHistory {
   /** The entry that created each revision, from the first member to apply it. Also sorted by revision. */
   readonly revisions: RevisionSourceEntry[] = []
   readonly outcomes = new WriteOutcomeIndex()
+  readonly apiServer = new KubeExchangeLog()
   /** The time at which each client request was sent, by request number. After a fork, replaying overwrites it. */
   readonly requestTimes = new Map<number, SimMicros>()
   private forgottenMarkers = 0
@@ -63,6 +65,7 @@ export class RunHistory {
     this.markers = this.markers.filter((marker) => marker.id >= id || marker.kind === 'lane')
     this.forgottenMarkers = count - this.markers.length
     this.outcomes.forgetBefore(id)
+    this.apiServer.forgetBefore(id)
     for (const request of this.requestTimes.keys())
       if (request <= start.requestCount) this.requestTimes.delete(request)
     const compacted = Math.max(...start.members.map(({ server }) => server?.kv.compactRev ?? 0))
@@ -73,6 +76,7 @@ export class RunHistory {
   observe(event: TraceEvent, sim: Simulation): void {
     this.entries.observe(event, sim)
     this.outcomes.observe(event)
+    this.apiServer.observe(event)
     if (hasTimelineMarker(event)) this.addMarker(event, { kind: 'notable', event })
     switch (event.kind) {
       case 'started':
@@ -119,6 +123,7 @@ export class RunHistory {
   /** Discards everything from trace event `id` on. */
   truncateFrom(id: number): void {
     this.outcomes.truncateFrom(id)
+    this.apiServer.truncateFrom(id)
     while ((this.markers.at(-1)?.id ?? -1) >= id) this.markers.pop()
     this.entries.truncateFrom(id)
     while ((this.revisions.at(-1)?.id ?? -1) >= id) this.revisions.pop()

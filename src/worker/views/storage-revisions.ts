@@ -3,6 +3,7 @@ import type { KvStore } from '../../etcd/mvcc/kv-store.ts'
 import { compareRevisions, type Revision } from '../../etcd/mvcc/revision.ts'
 import type { MvccRevisionRow } from '../../etcd/mvcc/row.ts'
 import type { KeyRange, MvccKeyString } from '../../etcd/mvcc/tree-index.ts'
+import { classifyKubeBackground } from '../../model/kubernetes/key.ts'
 import {
   REVISION_LIMITS,
   type KeyLane,
@@ -13,7 +14,9 @@ import {
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { isWorkloadKey } from '../../sim/cluster/workload.ts'
-import type { RevisionToEntryLookup } from '../panels/revision-origins.ts'
+import { RevisionToEntryLookup } from '../panels/revision-origins.ts'
+import type { RunHistory } from './history.ts'
+import { describeObjectRow, isKubernetesStore } from './kubernetes-history.ts'
 import { findRevisionRequest, listWatches, type WithRange } from './revision-requests.ts'
 import { readKeyHistory } from './storage-db.ts'
 import { listIndexedRevisions } from './storage-memory.ts'
@@ -34,6 +37,8 @@ const COLUMNS_AFTER_CURSOR = 12
 const SCANNED_KEYS = 32
 /** The number of rows at the start of a revision whose keys can get a lane for being written. */
 const SCANNED_ROWS = 16
+/** The number of revisions, and of keys, that are searched for Kubernetes objects outside the background. */
+const SCANNED_OBJECT_ROWS = 1000
 /** The keys of the background traffic only fill up the lanes to this number. */
 const FILLED_LANES = 4
 
@@ -41,17 +46,23 @@ const FILLED_LANES = 4
 export function buildRevisionsView(
   sim: Simulation,
   member: SimMember,
-  origins: RevisionToEntryLookup,
+  run: RunHistory,
   cursor: RevisionsCursor,
   picked?: number,
 ): RevisionsView | null {
   const history = readKeyHistory(member)
   if (history === null) return null
   const { kv, committedRevision } = history
+  const origins = new RevisionToEntryLookup(run.revisions)
+  const describe = (change: Change): RevisionRow => describeRow(change, kv, committedRevision, origins)
+  if (isKubernetesStore(kv)) {
+    const view = buildObjectsView(kv, member, cursor.key, describe)
+    return { ...view, apiServer: run.apiServer.viewAt(sim.trace.length, view.rows) }
+  }
   const [request, watches] = [findRevisionRequest(sim, member, picked), listWatches(sim, member)]
   const wanted = cursor.revision ?? (request?.error === null ? request.revision : kv.rev)
   const end = Math.min(kv.rev, Math.max(wanted, kv.compactRev) + COLUMNS_AFTER_CURSOR)
-  const columns = listColumns(kv, end)
+  const columns = take(listColumns(kv, end), REVISION_LIMITS.columns).toReversed()
   const changes = columns.flatMap(({ rows }) => rows)
   const ranges = [request, ...watches.toReversed()].flatMap((one) => one?.range ?? [])
   const keys = pickKeys(kv, changes, ranges, cursor.key, sim.config.workload > 0)
@@ -70,7 +81,7 @@ export function buildRevisionsView(
     columns: columns.map(({ main, rowCount }) => ({ main, rowCount })),
     olderRows: kv.rowsBefore(first).count,
     newerRows: kv.rowCount - kv.rowsBefore(end + 1).count,
-    rows: listed.map((change) => describeRow(change, kv, committedRevision, origins)),
+    rows: listed.map(describe),
     lanes: keys.map((key) => describeLane(key, kv, member)),
     keyCount: kv.keys,
     watches: watches.map(withLanes),
@@ -78,21 +89,61 @@ export function buildRevisionsView(
   }
 }
 
-/** Returns the last revisions up to `end` that have rows. Compaction leaves gaps between them. */
-function listColumns(kv: KvStore, end: number): readonly Column[] {
+/** Builds the window on a store that Kubernetes uses, in which only the selected key and foreground objects count. */
+function buildObjectsView(
+  kv: KvStore,
+  member: SimMember,
+  selected: MvccKeyString | undefined,
+  describe: (change: Change) => RevisionRow,
+): RevisionsView {
+  const isShown = (key: MvccKeyString): boolean => key === selected || classifyKubeBackground(key) === null
   const columns: Column[] = []
+  const background: Change[] = []
+  const gap: Change[] = []
+  for (const column of take(listColumns(kv, kv.rev), SCANNED_OBJECT_ROWS)) {
+    if (column.rows.some((change) => isShown(keyOf(change)))) {
+      background.push(...gap.splice(0))
+      if (columns.unshift(column) === REVISION_LIMITS.columns) break
+    } else if (gap.length < REVISION_LIMITS.background) gap.push(...column.rows.slice(0, 1))
+  }
+  if (columns.length === 0) background.push(...gap)
+  const written = columns.flatMap(({ rows }) => rows.map(keyOf)).toReversed()
+  const indexed = take(kv.keyIndexes(''), SCANNED_OBJECT_ROWS).map(([key]) => key)
+  const keys = [...new Set([...indexed.filter((key) => key === selected), ...written, ...indexed])]
+    .filter((key) => isShown(key) && take(kv.keyIndexes(key), 1)[0]?.[0] === key)
+    .slice(0, REVISION_LIMITS.lanes)
+  const older = listValuesAt(kv, keys, (columns[0]?.main ?? kv.rev + 1) - 1)
+  const listed = [...older, ...columns.flatMap((column) => listColumnRows(kv, column, keys))]
+  const rows = [
+    ...listed.map((change) => ({
+      ...describe(change),
+      object: describeObjectRow(kv, change[0].main, change[1]),
+    })),
+    ...background.map(describe),
+  ]
+  return {
+    revision: kv.rev,
+    compacted: Math.max(0, kv.compactRev),
+    columns: columns.map(({ main, rowCount }) => ({ main, rowCount })),
+    olderRows: older.length,
+    newerRows: 0,
+    rows: rows.sort((a, b) => a.main - b.main || a.sub - b.sub),
+    lanes: keys.map((key) => describeLane(key, kv, member)),
+    keyCount: kv.keys,
+    watches: [],
+    request: null,
+  }
+}
+
+/** Yields the revisions up to `end` that have rows, newest first. Compaction leaves gaps between them. */
+function* listColumns(kv: KvStore, end: number): Generator<Column> {
   let remaining = kv.rowsBefore(end + 1)
-  while (remaining.last !== undefined && columns.length < REVISION_LIMITS.columns) {
+  while (remaining.last !== undefined) {
     const { main } = remaining.last
     const older = kv.rowsBefore(main)
-    columns.unshift({
-      main,
-      rowCount: remaining.count - older.count,
-      rows: take(kv.changes(main, main), SCANNED_ROWS),
-    })
+    yield { main, rowCount: remaining.count - older.count, rows: take(kv.changes(main, main), SCANNED_ROWS) }
     remaining = older
   }
-  return columns
 }
 
 function take<T>(items: Iterable<T>, count: number): readonly T[] {

@@ -51,7 +51,12 @@ export class StorageRecorder {
     const member = sim.members.find(({ name }) => name === this.opened.member)
     if (member === undefined) return null
     const picked = this.run.pickedAt(sim.pos)?.view.request
-    const fingerprint = [...requestsFingerprintOf(sim, member, picked), ...fingerprintOf(sim, member)]
+    const exchanges = this.run.history.apiServer.countBefore(sim.trace.length)
+    const fingerprint = [
+      exchanges,
+      ...requestsFingerprintOf(sim, member, picked),
+      ...fingerprintOf(sim, member),
+    ]
     if (fingerprint.every((part, i) => part === this.fingerprint[i])) return null
     this.fingerprint = fingerprint
     const before = this.view
@@ -88,7 +93,7 @@ export function buildStorageView(
     memory: buildMemoryView(sim, member, served),
     wal: wal.build(sim, member),
     db,
-    revisions: buildRevisionsView(sim, member, origins, cursor, picked),
+    revisions: buildRevisionsView(sim, member, history, cursor, picked),
     snapshot: listSnapFiles(member.disk).at(-1) ?? null,
   }
 }

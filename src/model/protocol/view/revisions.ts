@@ -1,10 +1,19 @@
 import { toBinaryString } from '../../../base/binary-string.ts'
 import { encodeUtf8 } from '../../../base/bytes.ts'
+import type { KubeRequest } from '../../kubernetes/request.ts'
+import type { KubeRevision } from '../../kubernetes/revision.ts'
 import type { Name } from '../../name.ts'
 import type { SimMicros } from '../../position.ts'
 
 /** The most items of each kind that a `RevisionsView` lists. */
-export const REVISION_LIMITS = { columns: 16, rowsPerColumn: 3, lanes: 8, watches: 6, events: 4 } as const
+export const REVISION_LIMITS = {
+  columns: 16,
+  rowsPerColumn: 3,
+  lanes: 8,
+  watches: 6,
+  events: 4,
+  background: 5,
+} as const
 
 /** The error with which etcd refuses a read or a watch before the compaction revision. */
 export const COMPACTED_ERROR = 'etcdserver: mvcc: required revision has been compacted'
@@ -40,6 +49,29 @@ export interface RevisionsView {
   readonly keyCount: number
   readonly watches: readonly RevisionWatch[]
   readonly request: RevisionRequest | null
+  /**
+   * Set if the store holds Kubernetes objects. Then there are no `watches` and no `request`, and writes in the background
+   * (`classifyKubeBackground`) have no column: `rows` has the last few of them after each column.
+   */
+  readonly apiServer?: ApiServerView
+}
+
+/** The API server's traffic with any member, about objects that are not in the background. */
+export interface ApiServerView {
+  /** The last write that this member has applied, or the last response that `isKubeResponseShown`. */
+  readonly latest: KubeExchange | null
+  /** The newest request that has no response yet. */
+  readonly waiting: KubeRequest | null
+}
+
+export interface KubeExchange {
+  /** The ID and the time of its trace event. */
+  readonly id: number
+  readonly at: SimMicros
+  /** The revision that it wrote, or 0. */
+  readonly revision: number
+  /** Null for a write that was not a guarded transaction. */
+  readonly request: KubeRequest | null
 }
 
 export interface RevisionRow {
@@ -57,6 +89,8 @@ export interface RevisionRow {
   readonly isCommitted: boolean
   /** False if a compaction has removed the revision from the key index, but has not reached its row yet. */
   readonly isIndexed: boolean
+  /** Set for a Kubernetes object. `previous` is its revision before this one, or 0. */
+  readonly object?: (KubeRevision & { readonly previous: number }) | undefined
 }
 
 export interface KeyLane {

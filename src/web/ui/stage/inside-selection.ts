@@ -28,12 +28,17 @@ export function useInsideOptions(): InsideOptions | undefined {
     now.matches('diverged') ? undefined : getStoryCaptionAt(now.context.story, now.context)?.sideView,
   )
   const storyKey = (step && getStoryInsideView(step))?.key ?? null
+  const commands = useStorySelector(({ context }) => context.story?.session?.commands)
+  const excerpt = step?.excerpt
   const demoKey = useApp(({ view }) => (view.demo === null ? null : view.storyKey))
   const key = selectedKeyText(selection) ?? storyKey ?? demoKey
   const record = useMemo(() => selectedWalRecord(selection), [selection])
   return useMemo(
-    () => (member === null ? undefined : { member, half, focus, line, canAct, entry, key, record }),
-    [member, half, focus, line, canAct, entry, key, record],
+    () =>
+      member === null
+        ? undefined
+        : { member, half, focus, line, canAct, entry, key, record, commands, excerpt },
+    [member, half, focus, line, canAct, entry, key, record, commands, excerpt],
   )
 }
 

@@ -1,4 +1,8 @@
-import type { KeyLane, RevisionsView } from '../../../../model/protocol/view/revisions.ts'
+import {
+  REVISION_LIMITS,
+  type KeyLane,
+  type RevisionsView,
+} from '../../../../model/protocol/view/revisions.ts'
 import { clamp } from '../../geometry.ts'
 import type { RevisionLine } from '../../input.ts'
 import { estimateTextWidth } from '../../text-width.ts'
@@ -14,8 +18,12 @@ export interface Viewpoint {
 
 /** The lanes and columns of one state. */
 export interface Grid {
-  /** The lanes in key order, each with its hue from 1 to 8, and the number of keys that share one more lane below them. */
-  readonly lanes: readonly (KeyLane & { readonly hue: number; readonly y: number })[]
+  /** The lanes from the top, each with its hue from 1 to 8 and its Kubernetes kind, and the number of keys that share one more lane below them. */
+  readonly lanes: readonly (KeyLane & {
+    readonly hue: number
+    readonly y: number
+    readonly type: string | null
+  })[]
   readonly others: { readonly count: number; readonly y: number }
   readonly lanePitch: number
   readonly barHeight: number
@@ -41,16 +49,20 @@ const SIZES = {
   compact: { column: 76, minLane: 26, maxLane: 68, maxBar: 38, label: 84, longLabelShare: 0.3 },
   narrow: { column: 60, minLane: 26, maxLane: 72, maxBar: 30, label: 52, longLabelShare: 0.32 },
 } as const
+/** The same for Kubernetes objects, whose bars span several columns and whose keys are always long. */
+const OBJECT_SIZES = {
+  roomy: { column: 72, minLane: 30, maxLane: 84, maxBar: 46, label: 270 },
+  compact: { column: 56, minLane: 27, maxLane: 72, maxBar: 38, label: 190 },
+  narrow: { column: 44, minLane: 27, maxLane: 60, maxBar: 30, label: 92 },
+} as const
 /** The least and the most slots that a stage has room for, and the number of them that a short history is spread over. */
 const SLOTS = { min: 3, max: 10, short: 4 }
 
 export function measureGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
+  if (viewpoint.regions.controlPlane !== undefined) return measureObjectGrid(view, viewpoint)
   const { lanes: box, density, font } = viewpoint.regions
   const sizes = SIZES[density]
-  const room = clamp(Math.floor(box.height / sizes.minLane), 2, MAX_LANES)
-  const isSelected = ({ key }: KeyLane): number => Number(key === viewpoint.key)
-  const ranked = view.lanes.toSorted((a, b) => isSelected(b) - isSelected(a))
-  const shown = ranked.slice(0, view.keyCount > room ? room - 1 : room)
+  const shown = pickLanes(view, viewpoint, sizes.minLane)
   const otherCount = view.keyCount - shown.length
   const count = Math.max(1, shown.length + Number(otherCount > 0))
   const lanePitch = Math.min(sizes.maxLane, box.height / count)
@@ -64,7 +76,7 @@ export function measureGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
   return {
     lanes: shown
       .toSorted((a, b) => (a.key < b.key ? -1 : 1))
-      .map((lane, i) => ({ ...lane, hue: hues.get(lane.key) ?? 0, y: laneY(i) })),
+      .map((lane, i) => ({ ...lane, hue: hues.get(lane.key) ?? 0, y: laneY(i), type: null })),
     others: { count: otherCount, y: laneY(count - 1) },
     lanePitch,
     barHeight: clamp(lanePitch - 8, 22, Math.min(sizes.maxBar, 0.4 * pitch)),
@@ -75,10 +87,58 @@ export function measureGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
   }
 }
 
+/** Lays out Kubernetes objects from the top, in the order of their creation. Those of one kind share a hue. */
+function measureObjectGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
+  const { lanes: box, density, font } = viewpoint.regions
+  const sizes = OBJECT_SIZES[density]
+  const shown = pickLanes(view, viewpoint, sizes.minLane)
+    .toSorted((a, b) => a.since - b.since)
+    .map((lane) => ({
+      ...lane,
+      type:
+        view.rows.findLast(({ key, object }) => key === lane.key && object?.type != null)?.object?.type ??
+        null,
+    }))
+  const lanePitch = Math.min(sizes.maxLane, box.height / (shown.length + 1))
+  const laneY = (i: number): number => box.y + (i + 0.5) * lanePitch
+  const hues = assignHues(shown.map(({ type, key, ...lane }) => ({ ...lane, key: type ?? key })))
+  const column = Math.max(sizes.column, estimateTextWidth(String(view.revision), font.small, 680, true) + 20)
+  const most = clamp(Math.floor((box.width - sizes.label) / column), SLOTS.min, REVISION_LIMITS.columns)
+  const hasFold = view.compacted > 0 || view.olderRows > 0
+  const slots = Math.min(
+    most,
+    Math.max(SLOTS.min - Number(density === 'narrow'), view.columns.length + Number(hasFold)),
+  )
+  const [left, pitch] = [box.x + sizes.label, (box.width - sizes.label) / slots]
+  return {
+    lanes: shown.map((lane, i) => ({ ...lane, hue: hues.get(lane.type ?? lane.key) ?? 0, y: laneY(i) })),
+    others: { count: view.keyCount - shown.length, y: laneY(shown.length) },
+    lanePitch,
+    barHeight: clamp(lanePitch - 6, 22, Math.min(sizes.maxBar, pitch - 10)),
+    left,
+    pitch,
+    slots,
+    ...placeColumns(view, null, { left, pitch, slots }),
+  }
+}
+
+/** Returns the lanes that there is room for. If keys are left over, they take the last place together. */
+function pickLanes(
+  view: RevisionsView,
+  { regions, key: selected }: Viewpoint,
+  minHeight: number,
+): readonly KeyLane[] {
+  const room = clamp(Math.floor(regions.lanes.height / minHeight), 2, MAX_LANES)
+  const isSelected = ({ key }: KeyLane): number => Number(key === selected)
+  const ranked = view.lanes.toSorted((a, b) => isSelected(b) - isSelected(a))
+  return ranked.slice(0, view.keyCount > room ? room - 1 : room)
+}
+
 /** Gives each key the hue that its name hashes to, or the next free one. Older keys choose first, and so keep theirs. */
 function assignHues(lanes: readonly KeyLane[]): ReadonlyMap<string, number> {
   const hues = new Map<string, number>()
   for (const { key } of lanes.toSorted((a, b) => a.since - b.since || (a.key < b.key ? -1 : 1))) {
+    if (hues.has(key)) continue
     let hue = Array.from(key).reduce((sum, letter) => (3 * sum + letter.charCodeAt(0)) % HUES, 0)
     while ([...hues.values()].includes(hue + 1)) hue = (hue + 1) % HUES
     hues.set(key, hue + 1)

@@ -1,5 +1,7 @@
 import { easeCubicInOut } from 'd3'
 
+import { shortenManager } from '../../../../model/kubernetes/revision.ts'
+import type { RevisionRow } from '../../../../model/protocol/view/revisions.ts'
 import { arcPath, boxAround, boxPath, circlePath, clamp, formatCoord, lerp, ORIGIN } from '../../geometry.ts'
 import { elide, fallMarks, fittingLabel, slotMarks } from '../../inside/parts.ts'
 import { shapeMark, termFillColor, termLineColor, textMark, transformMarks, type Mark } from '../../mark.ts'
@@ -93,7 +95,7 @@ function dotHeight(barHeight: number): number {
 /** Returns how far right of its place a new bar still is, while the columns move left to make room for it. */
 function scrollOf({ pose, enter }: LivePiece<'bar' | 'speck'>, picture: Picture): number {
   const before = enter?.phase === 'tick' ? enter.transition.before.revisions : null
-  if (enter === undefined || before === null) return 0
+  if (enter === undefined || before === null || before.apiServer !== undefined) return 0
   const { head, pitch } = measureGrid(before, picture)
   return clamp(head - pose.x, 0, pitch) * (1 - easeCubicInOut(enter.transition.phases.get('tick') ?? 1))
 }
@@ -175,7 +177,12 @@ function bodyMarks(
   const { height } = lane.pose
   const { dim, highlight, isDoomed } = emphasisOf(bar, picture)
   const box = { x: 0, y: -height / 2, width, height }
-  const item = { ...describeItem(row, picture), kind: 'revision', text: `${label} ${row.key}`, box } as const
+  const item = {
+    ...describeItem(row, picture),
+    kind: 'revision',
+    text: [label, row.key, ...listChangeTexts(row, picture).slice(0, 1)].join(' '),
+    box,
+  } as const
   const d = row.value === null ? '' : barPath(width, height)
   return [
     shapeMark(id, d, { fill: 'bg0', item: exit === undefined ? item : undefined }),
@@ -210,11 +217,16 @@ function textMarks(
   const value = row.value ?? String(row.main)
   const fits = (size: number): boolean => estimateTextWidth(value, size, 640, true) <= room - inset
   // Proportional letters are narrower.
-  const [size, mono] = [
-    [font.value, font.value - 2].find((one) => one >= font.small && fits(one)) ?? font.small,
-    fits(font.small),
-  ]
-  const text = room < size ? '' : truncateText(value, room, size, mono)
+  const size =
+    row.object === undefined
+      ? ([font.value, font.value - 2].find((one) => one >= font.small && fits(one)) ?? font.small)
+      : clamp(height / 2, font.small, font.value)
+  const mono = row.object === undefined && fits(font.small)
+  const change = listChangeTexts(row, picture).find(
+    (one) => estimateTextWidth(one, size, 540) <= room - inset,
+  )
+  const text =
+    row.object !== undefined ? (change ?? '') : room < size ? '' : truncateText(value, room, size, mono)
   const isPale = dim > 0.5 || isDoomed || row.value === null
   const end = x + estimateTextWidth(text, size, 640, mono)
   const arm = 0.2 * dot.height
@@ -261,6 +273,14 @@ function textMarks(
   ]
 }
 
+/** Returns the texts that say how a Kubernetes object changed, longest first. Any other row has none. */
+function listChangeTexts({ object, value }: RevisionRow, { frame }: Picture): readonly string[] {
+  if (object === undefined || value === null) return []
+  const change = frame.t('kubeChange', object.change)
+  const writer = object.manager === null ? [] : [`${change} · ${shortenManager(object.manager)}`]
+  return [...writer, change, frame.t('kubeChangeBrief', object.change)]
+}
+
 /** States the version of a selected or re-created key, and names a tombstone: below the bar, or else after its text. */
 function versionMarks(
   { id, row, isRecreated }: LivePiece<'bar'>,
@@ -270,7 +290,7 @@ function versionMarks(
 ): readonly Mark[] {
   const { frame, key } = picture
   const { font } = picture.regions
-  if (row.value !== null && row.key !== key && !isRecreated) return []
+  if (row.value !== null && (row.object !== undefined || (row.key !== key && !isRecreated))) return []
   const versions = [
     ...(isRecreated ? [frame.t('newGeneration')] : []),
     frame.t('version', { n: row.version }),

@@ -15,6 +15,7 @@ import { HANDLE_HEIGHT } from './regions.ts'
 /** Returns whether a member runs, and has more than one revision that a line can take. */
 export function isLineMovable(kind: RevisionLine['kind'], { memory, revisions }: StorageView): boolean {
   if (memory === null || revisions === null || revisions.revision < 2) return false
+  if (revisions.apiServer !== undefined) return false
   return kind === 'read' || revisions.compacted < revisions.revision
 }
 
@@ -124,7 +125,7 @@ export function compactedLabelMarks(fold: LivePiece<'fold'>, picture: Picture): 
 /** Until the first compaction, its line is only there to be dragged. */
 function compactionLineVisibility(picture: Picture): number {
   const { frame, history } = picture
-  const canAct = frame.inside?.canAct === true
+  const canAct = frame.inside?.canAct === true && history?.apiServer === undefined
   if (history === null || history.compacted === 0) return canAct ? memoryPresence(picture) : 0
   const sweep = findPhase(picture, 'sweep')
   return !canAct && sweep?.transition.before.revisions?.compacted === 0 ? sweep.progress : 1
@@ -137,11 +138,15 @@ export function compactionLineMarks(piece: LivePiece<'compactionLine'>, picture:
   const idle = revision > 0 ? frame.t('compactedAt', { revision }) : frame.t('compactHandle')
   const x = sweptX(piece, picture)
   const marks = [
-    shapeMark(`${piece.id}:line`, `M0 ${regions.lanes.y}V${regions.compactionY}`, {
-      x,
-      stroke: isActive ? 'i1' : 'l3',
-      width: isActive ? 2.5 : 1,
-    }),
+    shapeMark(
+      `${piece.id}:line`,
+      `M0 ${regions.controlPlane === undefined ? regions.lanes.y : regions.rows.y + 4}V${regions.compactionY}`,
+      {
+        x,
+        stroke: isActive ? 'i1' : 'l3',
+        width: isActive ? 2.5 : 1,
+      },
+    ),
     ...handleMarks(
       'compact',
       line?.kind === 'compact' ? frame.t('compactAt', line) : idle,

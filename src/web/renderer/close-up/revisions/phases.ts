@@ -22,6 +22,10 @@ function listPhases({ before, after, causes, runs, crashes, starts, restores }: 
   const isAnswered = reads && is.request?.error === null
   const cancels = continues && causes.includes('watch-notified') && is.watches.length < was.watches.length
   const notifies = continues && causes.includes('watch-notified') && listEvents(is) !== listEvents(was)
+  const exchange =
+    continues && is.apiServer?.latest?.id !== was.apiServer?.latest?.id ? is.apiServer?.latest : null
+  const [writesObject, responds] = [writes && (exchange?.revision ?? 0) > 0, exchange?.revision === 0]
+  const hasRows = is?.apiServer === undefined
   return {
     crash: crashes && 1300,
     discard: restores && 900,
@@ -30,9 +34,14 @@ function listPhases({ before, after, causes, runs, crashes, starts, restores }: 
     restore: restores && 1100,
     open: (starts || (writes && listLanes(was) !== listLanes(is))) && 350,
     rebuild: (starts || restores) && 1500,
-    arrive: writes && runs && 750,
+    /** A Kubernetes object goes from its writer to the API server, on to etcd, and into its lane. Other requests come back. */
+    send: writesObject && 700,
+    call: (writesObject || responds) && 700,
+    drop: writesObject && 550,
+    reply: responds && 700,
+    arrive: writes && runs && hasRows && 750,
     tick: writes && 550,
-    store: writes && 650,
+    store: writes && hasRows && 650,
     notify: notifies && !writes && CATCH_UP_MS,
     deliver: notifies && EVENT_FLIGHT_MS,
     sweep: continues && is.compacted > was.compacted && 1400,
@@ -99,6 +108,8 @@ export const REVISIONS_CHOREOGRAPHY: Choreography<Piece, Phase> = {
       return [piece.kind === 'row' ? 'store' : 'tick']
     // The index is rebuilt above the rows, so they get into place first.
     if (way === 'move' && phases.has('rebuild')) return ['open']
+    // An object's column is in place before its token drops into it.
+    if (way === 'move' && phases.has('drop') && piece.kind !== 'lane') return ['drop']
     const catchesUp = piece.kind === 'cursor' && way === 'move' && !phases.has('tick')
     return catchesUp ? ['notify', ...COLUMNS_MOVE] : (TIMING[piece.kind][way] ?? [])
   },

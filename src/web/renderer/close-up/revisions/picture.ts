@@ -5,9 +5,10 @@ import { blendStates, findPhase, type Blend, type Live } from '../../inside/chor
 import type { MarkItem } from '../../mark.ts'
 import type { CloseUpInput } from '../input.ts'
 import type { Viewpoint } from './grid.ts'
+import { measurePanelHeight } from './kubernetes/terminal.ts'
 import { REVISIONS_CHOREOGRAPHY, type Phase } from './phases.ts'
 import { isCurrentAt, layoutPieces, type Piece, type PieceKind, type Value } from './pieces.ts'
-import { measureRegions } from './regions.ts'
+import { measureObjectRegions, measureRegions } from './regions.ts'
 
 export type LivePiece<K extends PieceKind = PieceKind> = Live<Piece<K>, Phase>
 
@@ -20,7 +21,10 @@ export interface Picture extends Viewpoint, Blend<Piece, Phase> {
 
 export function buildPicture({ frame, space, steps }: CloseUpInput): Picture | null {
   const viewpoint = {
-    regions: measureRegions(space),
+    regions:
+      steps.at(-1)?.view.revisions?.apiServer === undefined
+        ? measureRegions(space)
+        : measureObjectRegions(space, measurePanelHeight(space, frame.inside)),
     key: frame.inside?.key ?? null,
     line: frame.inside?.line ?? null,
   }

@@ -1,7 +1,6 @@
 import {
   COMPACTED_ERROR,
   isRevisionListed,
-  type KeyLane,
   type RevisionRequest,
   type RevisionRow,
   type RevisionsView,
@@ -34,7 +33,10 @@ type ShownRequest = Pick<RevisionRequest, 'verb' | 'revision' | 'lanes' | 'error
 /** The data of each kind of piece. Those with a `lane` take their `y` and `height` from it. */
 interface PieceData {
   /** The lane with a null `key` is shared by `count` keys. */
-  readonly lane: { readonly key: string | null; readonly count: number; readonly lease: KeyLane['lease'] }
+  readonly lane: { readonly key: string | null; readonly count: number } & Pick<
+    Grid['lanes'][number],
+    'lease' | 'type'
+  >
   readonly bar: Value & { readonly lane: string; readonly isRecreated: boolean }
   /** A write to a key without a lane. */
   readonly speck: Value & { readonly lane: string }
@@ -58,6 +60,8 @@ export type Piece<K extends PieceKind = PieceKind> = {
 /** The gap in pixels between two columns, and between two rows of one column. */
 const COLUMN_GAP = 4
 const MIN_ROW_HEIGHT = 22
+/** The distance in pixels between the dots of writes that have no column. */
+const SPECK_PITCH = 24
 
 export const layoutPieces = memoizeLayout(({ revisions, memory }, viewpoint: Viewpoint): readonly Piece[] => {
   if (revisions === null) return []
@@ -68,11 +72,16 @@ export const layoutPieces = memoizeLayout(({ revisions, memory }, viewpoint: Vie
     viewpoint.line?.kind === 'compact' ? viewpoint.line.revision : revisions.compacted,
   )
   return [
-    ...rowPieces(values, grid, viewpoint),
+    ...rowPieces(values, grid, viewpoint).filter(
+      ({ kind }) => revisions.apiServer === undefined || kind === 'fold',
+    ),
     { kind: 'compactionLine', id: 'line:compact', pose: pose({ x }) },
     ...(memory === null
       ? []
-      : [...lanePieces(values, grid), ...requestPieces(revisions, values, grid, viewpoint)]),
+      : [
+          ...lanePieces(values, grid, revisions.apiServer !== undefined),
+          ...requestPieces(revisions, values, grid, viewpoint),
+        ]),
   ]
 })
 
@@ -151,25 +160,37 @@ function rowPieces(values: readonly Value[], grid: Grid, { regions }: Viewpoint)
 }
 
 /** Gives each value a bar from its own column to that of its key's next change. One that is older starts in the fold. */
-function lanePieces(values: readonly Value[], grid: Grid): readonly Piece[] {
+function lanePieces(values: readonly Value[], grid: Grid, hasObjects: boolean): readonly Piece[] {
   const { lanes, others, columns, left, pitch, barHeight, lanePitch } = grid
   const [first, last] = [columns[0]?.main ?? 0, columns.at(-1)?.main ?? 0]
-  const lanePiece = (key: string | null, y: number, lease: KeyLane['lease']): Piece => ({
+  const lanePiece = ({
+    key,
+    y,
+    lease,
+    type,
+  }: Omit<PieceData['lane'], 'count'> & { readonly y: number }): Piece => ({
     kind: 'lane',
     id: laneId(key),
     pose: pose({ x: left, y, height: barHeight, level: lanePitch }),
     key,
     count: others.count,
     lease,
+    type,
   })
   const indexed = values.filter(({ row }) => row.isIndexed)
+  const isBackground = ({ row, hue }: Value): boolean =>
+    hasObjects && hue === 0 && !columns.some(({ main }) => main === row.main)
+  const background = indexed.filter(isBackground).map(({ row }) => row.main)
   const marks = indexed.flatMap((value, i): readonly Piece[] => {
     const { row, until, hue } = value
     const [id, isFolded] = [`${row.main}:${row.sub}`, row.main < first]
     const x = slotX(grid, row.main)
     if (hue === 0) {
       const isFirst = !indexed.slice(0, i).some((one) => one.hue === 0 && one.row.main === row.main)
-      const box = pose({ x, width: pitch - COLUMN_GAP, opacity: Number(!isFolded && row.main <= last) })
+      const place = isBackground(value)
+        ? placeBetweenColumns(row.main, background, grid)
+        : { x, opacity: Number(!isFolded && row.main <= last) }
+      const box = pose({ ...place, width: pitch - COLUMN_GAP })
       return isFirst ? [{ kind: 'speck', id: `speck:${id}`, pose: box, lane: laneId(null), ...value }] : []
     }
     const isHidden = row.main > last || (isFolded && (until < first || row.value === null))
@@ -179,10 +200,27 @@ function lanePieces(values: readonly Value[], grid: Grid): readonly Piece[] {
     return [{ kind: 'bar', id: `index:${id}`, pose: box, lane: laneId(row.key), isRecreated, ...value }]
   })
   return [
-    ...lanes.map(({ key, y, lease }) => lanePiece(key, y, lease)),
-    ...(others.count > 0 ? [lanePiece(null, others.y, null)] : []),
+    ...lanes.map(lanePiece),
+    ...(others.count > 0 ? [lanePiece({ key: null, y: others.y, lease: null, type: null })] : []),
     ...marks,
   ]
+}
+
+/** Places a write without a column after the column before it. If those writes do not all fit there, the newest are shown. */
+function placeBetweenColumns(
+  main: number,
+  all: readonly number[],
+  { columns, left, pitch, barHeight }: Grid,
+): Pick<LanePose, 'x' | 'opacity'> {
+  const index = columns.findLastIndex((column) => column.main < main)
+  const [from, to] = [columns[index]?.main ?? 0, columns[index + 1]?.main ?? Infinity]
+  const room = Math.max(1, Math.floor((pitch - barHeight) / SPECK_PITCH))
+  const place = all
+    .filter((one) => from < one && one < to)
+    .slice(-room)
+    .indexOf(main)
+  const x = (columns[index]?.x ?? left) + SPECK_PITCH * (place + 1)
+  return { x, opacity: Number(place >= 0 && (index >= 0 || columns.length === 0)) }
 }
 
 /** Places the counter, the read line with its results, and the cursors of the watches. */

@@ -1,4 +1,4 @@
-import { clamp, type Box } from '../../geometry.ts'
+import { boxCenter, clamp, type Box } from '../../geometry.ts'
 import type { CloseUpSpace } from '../layout.ts'
 
 /** Where the parts of the close-up are, whatever the data. All numbers are stage pixels. */
@@ -16,11 +16,16 @@ export interface Regions {
   /** The list of a read's results, beside the lanes. Null on a narrow stage, where the note has them. */
   readonly results: Box | null
   readonly note: Box
+  /** Set for a store that Kubernetes uses. Its picture has no rows, and its note is as wide as the stage. */
+  readonly controlPlane?: Box
 }
 
 export const HANDLE_HEIGHT = 24
 /** A wide area that is lower or narrower than this gets smaller text and rows. */
 const MIN_ROOMY = { width: 860, height: 380 }
+
+/** A narrower control plane, in pixels, takes two rows. */
+export const MIN_CONTROL_PLANE_WIDTH = 820
 
 export function measureRegions({ area, isNarrow, minFontSize: small }: CloseUpSpace): Regions {
   const isRoomy = area.width >= MIN_ROOMY.width && area.height >= MIN_ROOMY.height
@@ -49,4 +54,19 @@ export function measureRegions({ area, isNarrow, minFontSize: small }: CloseUpSp
       ? { ...area, y: bottom, height: noteHeight }
       : { ...side, y: rows.y - gap / 2 + 4, height: bottom - rows.y + gap / 2 - 4 },
   }
+}
+
+/** Measures the picture of a store that Kubernetes uses, with a note of `noteHeight` pixels. */
+export function measureObjectRegions(space: CloseUpSpace, noteHeight: number): Regions {
+  const { area } = space
+  const { density, font } = measureRegions(space)
+  const isStacked = density === 'narrow' || area.width < MIN_CONTROL_PLANE_WIDTH
+  const controlPlane = { ...area, height: isStacked ? 100 : density === 'roomy' ? 68 : 58 }
+  const title = { ...area, y: area.y + controlPlane.height, height: HANDLE_HEIGHT }
+  const note = { ...area, y: area.y + area.height - noteHeight, height: noteHeight }
+  const lanesY = title.y + title.height
+  const lanes = { ...area, y: lanesY, height: note.y - 4 - lanesY }
+  const rows = { ...lanes, y: lanes.y + lanes.height - 4, height: 0 }
+  const { y } = boxCenter(title)
+  return { density, font, controlPlane, title, lanes, rows, readY: y, compactionY: y, results: null, note }
 }

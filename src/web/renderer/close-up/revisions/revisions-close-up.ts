@@ -7,6 +7,7 @@ import { estimateTextWidth } from '../../text-width.ts'
 import type { CloseUpInput } from '../input.ts'
 import { measureGrid } from './grid.ts'
 import { noteMarks, resultsMarks } from './gutter.ts'
+import { objectsCloseUpMarks } from './kubernetes/objects-close-up.ts'
 import { barMarks, laneMarks, rowLinkMarks, speckMarks } from './lanes.ts'
 import {
   compactedLabelMarks,
@@ -23,6 +24,8 @@ import { canceledWatchMarks, cursorMarks, lookupMarks, readTokenMarks, writeToke
 export function revisionsCloseUpMarks(input: CloseUpInput): readonly Mark[] {
   const picture = buildPicture(input)
   if (picture === null) return []
+  if (picture.regions.controlPlane !== undefined)
+    return [...counterMarks(picture), ...emptyMarks(picture), ...objectsCloseUpMarks(picture)]
   const { all } = picture
   return [
     ...headingMarks(picture),

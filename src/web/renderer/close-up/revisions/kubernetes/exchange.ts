@@ -1,0 +1,68 @@
+/** Picks the request that the control plane shows at the playhead, and words it. */
+import type { KubeRequest } from '../../../../../model/kubernetes/request.ts'
+import type { RevisionRow } from '../../../../../model/protocol/view/revisions.ts'
+import type { RecordedCommand } from '../../../../../model/story/recorded-session.ts'
+import type { Frame } from '../../../frame.ts'
+import type { Transition } from '../../../inside/choreography.ts'
+import type { Phase } from '../phases.ts'
+import type { Picture } from '../picture.ts'
+
+/** The API server's clients. Any that is not part of the control plane counts as `kubectl`. */
+export const CALLERS = ['kubectl', 'controller-manager', 'scheduler'] as const
+export type Caller = (typeof CALLERS)[number]
+
+/** How long an exchange stays after its end, and how long a request must wait to be shown, in simulated microseconds. */
+const [SHOWN_MICROS, SLOW_MICROS] = [900_000, 400_000]
+
+export interface ShownExchange {
+  /** The row that it wrote, or null. */
+  readonly row: RevisionRow | null
+  readonly request: KubeRequest | null
+  /** Null if nothing identifies who asked the API server. */
+  readonly caller: Caller | null
+  /** The transition that animates it, or null once it rests. */
+  readonly transition: Transition<Phase> | null
+}
+
+export function findExchange({ history, frame, transitions }: Picture): ShownExchange | null {
+  const { latest = null, waiting = null } = history?.apiServer ?? {}
+  if (latest === null || frame.at - latest.at > SHOWN_MICROS)
+    return waiting !== null && frame.at - waiting.at > SLOW_MICROS
+      ? { row: null, request: waiting, caller: null, transition: null }
+      : null
+  const row = history?.rows.find(({ main }) => main === latest.revision) ?? null
+  const transition = transitions.findLast(({ phases }) => phases.has('call')) ?? null
+  return { row, request: latest.request, caller: row && findWriter(row), transition }
+}
+
+function findWriter({ object }: RevisionRow): Caller | null {
+  // A binding leaves no trace in `managedFields`, but binding Pods is what makes a client a scheduler.
+  if (object?.change.kind === 'bound' || object?.manager === 'kube-scheduler') return 'scheduler'
+  if (object?.manager == null || object.manager === 'kube-apiserver') return null
+  return object.manager === 'kube-controller-manager' ? 'controller-manager' : 'kubectl'
+}
+
+/** Returns the recorded command that was started last, or null. */
+export function findCommand({ inside, at }: Frame): RecordedCommand | null {
+  return inside?.commands?.findLast(({ from }) => from <= at) ?? null
+}
+
+/** Returns the texts for the API server's request to etcd, longest first. */
+export function formatRequest({ row, request }: ShownExchange, { t }: Frame): readonly string[] {
+  if (request === null) return [row?.value === null ? 'DeleteRange' : 'Put']
+  const { verb, revision } = request
+  if (verb === 'get') return [t('kubeRange', { revision }), 'Range']
+  const facts = { revision, isDelete: row?.value === null }
+  return [t('kubeTxn', facts), t('kubeTxnBrief', facts), 'Txn']
+}
+
+/** Returns the texts for etcd's response, longest first. */
+export function formatResponse({ row, request }: ShownExchange, { t, at }: Frame): readonly string[] {
+  if (row !== null) return [t('kubeStored', { revision: row.main })]
+  if (request === null) return []
+  const { state, error } = request
+  if (state === 'waiting') return [t('kubeWaiting', { seconds: Math.floor((at - request.at) / 1_000_000) })]
+  if (error === null) return [t('kubeResponse', { state })]
+  const brief = error.replace(/^etcdserver: (mvcc: )?/, '')
+  return [error, brief, brief.replace(/,.*/, ''), t('kubeResponse', { state })]
+}
