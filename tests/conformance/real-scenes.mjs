@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 
 import { readGuide } from '../../src/node/cli/read-guide.ts'
 import { playStory } from '../../src/sim/story/play-story.ts'
+import { findRecordingName } from '../../src/model/story/recorded-session.ts'
 import { pageNameToStoryRef } from '../../src/model/story/source.ts'
 import { defaultClusterConfig } from '../../src/model/recording/config.ts'
 import { DEFAULT_RELEASE } from '../../src/model/releases/releases.ts'
@@ -10,8 +11,10 @@ import { parseLabScriptHeader } from '../../src/model/script/script-header.ts'
 import { simulateScript } from './compare-clusters.mjs'
 
 const { cards } = readGuide('en')
+/** A story that replays a recorded session has no script to run. The `serve-kubernetes` test runs its scenario instead. */
 const NAMES = [...cards.values()]
   .filter(({ name, links }) => links === null && pageNameToStoryRef(name).kind === 'scene')
+  .filter(({ text }) => findRecordingName(text) === null)
   .map(({ name }) => name)
 
 /** Inputs that `RealCluster` supports in the middle of a story. */
