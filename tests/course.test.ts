@@ -22,7 +22,7 @@ test.each(LANGS)('index.md lists every page once, in the same sections as in Eng
   const listed = [...index.matchAll(/\]\(([\w-]+)\.md\)/g)].map(([, name = '']) => name)
   expect(listed.sort()).toEqual([...cards.keys()].filter((name) => !isFaqEntry(name)).sort())
   expect(sectionsOf(lang)).toEqual(sectionsOf('en'))
-  expect(groups.filter(isChapter)).toHaveLength(5)
+  expect(groups.filter(isChapter)).toHaveLength(6)
 })
 
 test.each(LANGS)('every lesson ends with a summary of two to four paragraphs (%s)', (lang) => {

@@ -196,6 +196,7 @@ export class WorkerHost {
     undo,
     opened = null,
     isLive = false,
+    stopsAtEnd = false,
   }: WorkerRequest<'load'>): WorkerResult<'load'> {
     if (at !== null && !isLive && at.at > maxRunMicros(recording)) return err({ why: 'too-late' })
     const text = this.chunks.dirs?.(recording.config) ?? null
@@ -208,6 +209,7 @@ export class WorkerHost {
       this.options.limits,
       live,
     )
+    if (stopsAtEnd) run.stopsAt = recording.end?.at ?? null
     if (!advanceWithinBudget(run, at ?? posAtEndOfInstant(0))) return err({ why: 'too-costly' })
     // Runs that start from data dirs are not checked.
     if (this.chunks.checkers === undefined && recording.config.dataDirs === undefined)

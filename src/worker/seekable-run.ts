@@ -80,6 +80,8 @@ export class SeekableRun {
   memoryFullAt: SimMicros | null = null
   /** The earliest time that a seek can reach. */
   earliestAt: SimMicros = 0
+  /** The end of a replayed session, beyond which the run does not play, or null. */
+  stopsAt: SimMicros | null = null
   private analyzer: RunAnalyzer
   private closed: PacingSegment[] = []
   private picked: PickedRequest | null = null
@@ -136,18 +138,19 @@ export class SeekableRun {
 
   /** The time at which playback stops. */
   get endsAt(): SimMicros {
-    return this.live?.until ?? maxRunMicros(this.recording)
+    return this.live?.until ?? this.stopsAt ?? maxRunMicros(this.recording)
   }
 
-  /** Returns whether a request for `pos` must fail. A live run clamps it instead. */
+  /** Returns whether a request for `pos` must fail. A live run or a replayed session clamps it instead. */
   isTooLate(pos: Pos): boolean {
-    return this.live === null && pos.at > this.endsAt
+    return this.live === null && this.stopsAt === null && pos.at > this.endsAt
   }
 
   /** Returns the reachable position that is nearest to `pos`. */
   clamp(pos: Pos): Pos {
     if (pos.at < this.earliestAt) return { at: this.earliestAt, seq: 0 }
-    return pos.at > this.knownUntil ? posAtEndOfInstant(this.knownUntil) : pos
+    const last = this.stopsAt ?? this.knownUntil
+    return pos.at > last ? posAtEndOfInstant(last) : pos
   }
 
   /** Number of active invariant checkers, or null once a disk was tampered with or imported. */

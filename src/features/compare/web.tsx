@@ -52,10 +52,15 @@ export const compare: WebFeature = {
       places: ['run-menu'],
       label: (lang) => compareLabels(lang).title,
       hint: (lang) => compareLabels(lang).playAgain,
-      when: ({ route, isExercise }) => !isExercise && route.page !== 'compare',
+      when: ({ route, isExercise, isLocked }) => !isExercise && !isLocked && route.page !== 'compare',
       run: compareWithPreVoteToggled,
     },
-    { places: ['why-card'], label: (lang) => compareLabels(lang).playAgain, run: compareWithPreVoteToggled },
+    {
+      places: ['why-card'],
+      label: (lang) => compareLabels(lang).playAgain,
+      when: ({ isLocked }) => !isLocked,
+      run: compareWithPreVoteToggled,
+    },
     {
       places: ['violation'],
       label: (lang) => compareLabels(lang).ruleOn,

@@ -93,6 +93,8 @@ export interface RunCommands {
       /** Whether the run happens elsewhere. It then grows only through `extend`, and never goes beyond what that has sent.
        * Positions are clamped to that, and the commands that would change the run fail with `live-run`. */
       isLive?: boolean
+      /** Whether playback stops at the recording's `end`, to which later positions are clamped. */
+      stopsAtEnd?: boolean
     }
     response: Pos
   }

@@ -132,6 +132,8 @@ const PLAIN_MESSAGES: Readonly<Record<DatalessErrorCode, string>> = {
   'nothing-more': 'Nothing more happens within two virtual minutes.',
   'no-key': 'A key is required.',
   'nobody-runs': 'No member is running to receive the request.',
+  'recorded-run':
+    'Kubernetes cannot react to you in a recording. To cause failures yourself, run it on “npm run serve” (see docs/kubernetes.md).',
   'act-locked': 'Actions are locked here.',
   'seek-locked': 'Moving through time is locked here.',
   'no-worker': 'The worker is not running.',

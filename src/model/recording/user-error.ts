@@ -108,7 +108,13 @@ type PlainWorkerErrorCode =
   | 'at-start'
   | 'nothing-more'
 
-type PlainPageErrorCode = 'no-key' | 'nobody-runs' | 'act-locked' | 'seek-locked' | 'no-worker'
+type PlainPageErrorCode =
+  | 'no-key'
+  | 'nobody-runs'
+  | 'act-locked'
+  | 'recorded-run'
+  | 'seek-locked'
+  | 'no-worker'
 
 /** The error codes that carry no additional data. */
 export type DatalessErrorCode = PlainActionErrorCode | PlainWorkerErrorCode | PlainPageErrorCode

@@ -72,13 +72,18 @@ export function getPlaylistLinks(guide: Guide, list: string | undefined): readon
   )
 }
 
-export function isLesson({ name }: GuideLink): boolean {
+function isLesson({ name }: GuideLink): boolean {
   return pageNameToStoryRef(name).kind === 'lesson'
 }
 
-/** Returns whether a section is a chapter of the course, which means that it starts with a lesson. */
+/** Returns whether a link of `index.md` is one of its chapter's numbered stories. Only those have a duration. */
+export function isNumbered({ minutes }: GuideLink): boolean {
+  return minutes > 0
+}
+
+/** Returns whether a section is a chapter of the course, which means that it starts with a numbered story. */
 export function isChapter({ links: [first] }: GuideSection): boolean {
-  return first !== undefined && isLesson(first)
+  return first !== undefined && isNumbered(first)
 }
 
 /** Returns the lessons of all chapters, in course order. */

@@ -81,3 +81,6 @@ export const GLOSSARY_TERMS = {
 } as const satisfies Readonly<Record<string, StoryStepRef | null>>
 
 export type GlossaryTermId = keyof typeof GLOSSARY_TERMS
+
+/** The terms whose words mean something else in Kubernetes: `kubectl apply`, a Lease, a resource version, an API watch. */
+export const KUBERNETES_HOMONYMS: readonly GlossaryTermId[] = ['applied', 'lease', 'version', 'watch']

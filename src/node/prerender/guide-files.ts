@@ -73,7 +73,10 @@ export function prerenderStoryFiles(
         captionsScriptPath(lang, id),
         () => captionsFile(lang, id, listTexts('caption'), listTexts('alt')).text,
       ),
-      lazyFile(prebuiltStoryPath(lang, id), () => formatPrebuiltStoryScript(card.text, story)),
+      // An embed plays a recorded story itself, from the recording's chunk.
+      ...(story.session === undefined
+        ? [lazyFile(prebuiltStoryPath(lang, id), () => formatPrebuiltStoryScript(card.text, story))]
+        : []),
       ...story.steps.map((_, i) =>
         lazyFile(posterScriptPath(lang, id, i + 1), () =>
           buildLoadingPosterScript(name, story, i, stillAt(i)),

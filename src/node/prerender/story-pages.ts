@@ -20,6 +20,7 @@ import { allStoryCaptions, type PlayedStory } from '../../model/story/story.ts'
 import { html, captionToHtml, type SafeHtml } from './html.ts'
 import { appHref, createGuidePageTranslator, type StaticGuidePage } from './page-template.ts'
 import { POSTER_SIZE } from '../../web/ui/embed-dialog/poster.ts'
+import { formatRecordingNote } from '../../web/i18n/recording-note.ts'
 
 /**
  * Returns whether a guide story gets a static page. Exercises do not, because their source contains the solutions. The
@@ -71,7 +72,8 @@ export function buildStaticStoryPage(
     <p>${t('scriptHint')}</p>
     <pre>${card.text}</pre>
   </details>`
-  const body = html`${new StoryRenderer(card, story, alts).blocks(page.blocks)}
+  const note = formatRecordingNote(story, lang)
+  const body = html`${note === undefined ? '' : html`<p><small>${note}</small></p>`}${new StoryRenderer(card, story, alts).blocks(page.blocks)}
     ${searchTerms.length === 0 ? '' : searched}
     <h2>${t('next')}</h2>
     <ul>

@@ -5,13 +5,14 @@ import { getTranslator } from '../../web/i18n/translator.ts'
 import type { StillFrame } from '../../model/protocol/view/guide.ts'
 import { getDisabledSafetyRules } from '../../model/recording/disabled-rules.ts'
 import type { StageSize } from '../../web/renderer/layout-constraints.ts'
-import { buildStillFrameDrawing } from '../../web/renderer/still-drawing.ts'
+import { buildStillFrameDrawing, drawWithNote } from '../../web/renderer/still-drawing.ts'
 import { escapeXml, marksToSvg } from '../../web/renderer/to-svg-string.ts'
 import { hasStoryFigure } from '../../model/story/side-view.ts'
 import type { PlayedStory } from '../../model/story/story.ts'
 import { buildHighlights } from '../../web/ui/kit/build-highlights.ts'
 import { getCaptionDetailLevel } from '../../model/story/story-layers.ts'
 import { formatDisabledRules } from '../../web/i18n/captions/disabled-rules.ts'
+import { formatRecordingNote } from '../../web/i18n/recording-note.ts'
 
 /** Typical stage sizes in px for each layout. On other screens the poster is scaled. */
 const STAGE_SIZES = {
@@ -39,12 +40,14 @@ export function buildLoadingPosterScript(
   const renderSvg = (size: StageSize): string => {
     // No image if a question hides the members, or if the step shows two runs side by side.
     if (storyStep.sideView.view === 'only clients' || storyStep.beside !== null) return ''
-    const marks = buildStillFrameDrawing(still, lang, {
-      size,
-      detail: getCaptionDetailLevel(storyStep),
-      rulesOff,
-      highlights: buildHighlights(storyStep.highlights, headline),
-    })
+    const marks = drawWithNote(formatRecordingNote(story, lang), size, (rest) =>
+      buildStillFrameDrawing(still, lang, {
+        size: rest,
+        detail: getCaptionDetailLevel(storyStep),
+        rulesOff,
+        highlights: buildHighlights(storyStep.highlights, headline),
+      }),
+    )
     return marksToSvg(marks, size, (token) => `var(--${token})`, { minify: true })
   }
   const hasFigure = hasStoryFigure(storyStep.sideView)

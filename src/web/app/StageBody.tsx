@@ -12,6 +12,7 @@ import { Stage } from '../ui/stage/Stage.tsx'
 import { installPrintRenderer } from '../ui/stage/print-stage.ts'
 import { useBackgroundPlayback } from '../ui/stage/use-background-playback.ts'
 import { useIsSequenceShown } from '../ui/stage/use-stage-controls.ts'
+import { RecordingNote } from '../ui/story/RecordingNote.tsx'
 import { StoryStageActions } from '../ui/story/StoryStageActions.tsx'
 import { StagePoster } from './StagePoster.tsx'
 import { SimulationStatusMessage } from './StatusPanel.tsx'
@@ -47,6 +48,7 @@ export function StageBody() {
   const isSimple = useIsSimpleLayout()
   return (
     <>
+      <RecordingNote />
       {shown &&
         !isPreviousRun &&
         (covered ? (

@@ -1,6 +1,7 @@
 import { PUBLIC_API_EVENT_NAMES, installPublicApi } from '../api/js-api.ts'
 import { servePostMessageApi } from '../api/post-message.ts'
 import { createSession } from '../session/create-session.ts'
+import { withEmbedLocks } from '../session/embed-locks.ts'
 import { selectDemo } from '../session/player/step-machine.ts'
 import { PRIVATE_DATA_OPEN_MESSAGE, type Session } from '../session/session.ts'
 import { hasStartedCourse, saveGuideProgress } from '../session/store/progress.ts'
@@ -34,7 +35,7 @@ export function createSessionFromUrl(): Session {
     speed: first.url.speed ?? 'auto',
   })
   const session = liveRun ? withLivePage(created) : created
-  const api = installPublicApi(session, window, () => drawn(session))
+  const api = installPublicApi(withEmbedLocks(session, true), window, () => drawn(session))
   trackProgress(session)
   syncStageLayersToStory(session)
   // The offer is optional, so a failure to load it is ignored.

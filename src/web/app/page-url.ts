@@ -10,7 +10,7 @@ import {
   viewStateFromUrlHash,
 } from '../api/url-state.ts'
 import { loadViewPreferences } from '../session/preferences.ts'
-import type { StoryMachineState } from '../session/machines/story-machine.ts'
+import { isStoryRecorded, type StoryMachineState } from '../session/machines/story-machine.ts'
 import type { AppState, UiViewState } from '../session/store/app-state.ts'
 import {
   EMPTY_URL_HASH_PARAMS,
@@ -154,6 +154,7 @@ function storyRunKeys(screen: UrlScreenState): Partial<UrlHashParams> {
   const panel = view.showsSideView ? null : view.panel
   if (isRunPrivate(screen.state)) return { panel }
   const shown = { panel, selection: view.selection }
+  if (isStoryRecorded(screen.story)) return shown
   const changed = { recording: run.recording, ...playheadKeys(screen), panel }
   if (screen.story.matches('diverged')) return { ...changed, step: step + 1 }
   if (story.task === null || !(screen.story.hasTag('attempting') || revealedAt !== null)) return shown

@@ -3,7 +3,7 @@ import { shallow } from 'zustand/shallow'
 import { parseHashParams } from '../../base/hash-params.ts'
 import type { UndoPoint } from '../../model/protocol/messages.ts'
 import { verifyLinkFingerprint } from '../api/verify-link.ts'
-import { waitForStoryLoaded } from '../session/machines/story-machine.ts'
+import { isStoryRecorded, waitForStoryLoaded } from '../session/machines/story-machine.ts'
 import { isSameHistoryEntry } from '../session/navigation.ts'
 import type { Route } from '../session/route.ts'
 import type { Session } from '../session/session.ts'
@@ -206,7 +206,7 @@ async function apply(
   if (run === 'story') await waitForStoryLoaded(story)
   if (!isCurrent()) return
   // The story has just loaded its own run, but the URL has the user's changed copy of it.
-  const hasDiverged = hasRun && story.getSnapshot().matches('here')
+  const hasDiverged = hasRun && story.getSnapshot().matches('here') && !isStoryRecorded(story.getSnapshot())
   if (hasDiverged) story.send({ type: 'DIVERGE' })
   if (hasDiverged || (run === 'user' && !isFirst)) await load()
   else await session.loaded()

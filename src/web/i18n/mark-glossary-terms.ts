@@ -6,11 +6,12 @@ import { getLanguagePack } from './translator.ts'
 
 export type GlossaryTextPart = RichTextPart & { readonly about: GlossaryTermId | null }
 
-/** Splits text parts at glossary terms and tags the first occurrence of each term with its id. */
+/** Splits text parts at glossary terms and tags the first occurrence of each term with its id, except in links and for the `skipped` terms. */
 export function markGlossaryTerms(
   parts: readonly RichTextPart[],
   terms: Readonly<Record<GlossaryTermId, GlossaryEntry>>,
   lang: Lang,
+  skipped: readonly GlossaryTermId[] = [],
 ): readonly GlossaryTextPart[] {
   const ids = Object.keys(GLOSSARY_TERMS) as readonly GlossaryTermId[]
   const known = new Map(ids.flatMap((id) => terms[id].forms.map((form) => [form.toLowerCase(), id])))
@@ -19,9 +20,9 @@ export function markGlossaryTerms(
   const any = forms.join('|')
   const [before, after] = getLanguagePack(lang).locale.termBoundaries
   const pattern = new RegExp(`${before}(${any})${after}`, 'i')
-  const seen = new Set<GlossaryTermId>()
+  const seen = new Set(skipped)
   return parts.flatMap((part): readonly GlossaryTextPart[] =>
-    part.kind !== 'text'
+    part.kind !== 'text' || part.href?.startsWith('https://') === true
       ? [{ ...part, about: null }]
       : part.text
           .split(pattern)

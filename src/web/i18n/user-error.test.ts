@@ -75,6 +75,7 @@ const ONE_OF_EACH: { readonly [W in UserError['why']]: Extract<UserError, { read
   'none-behind': { why: 'none-behind', what: 'violation' },
   'no-key': { why: 'no-key' },
   'nobody-runs': { why: 'nobody-runs' },
+  'recorded-run': { why: 'recorded-run' },
   'act-locked': { why: 'act-locked' },
   'seek-locked': { why: 'seek-locked' },
   'no-worker': { why: 'no-worker' },

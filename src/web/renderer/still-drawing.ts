@@ -6,8 +6,9 @@ import { sequenceTexts } from '../i18n/sequence-texts.ts'
 import { createCatalogTranslator } from '../i18n/translator.ts'
 import type { StageMoment, StageOptions } from './input.ts'
 import { minInsideHeight } from './inside/cutaway.ts'
-import { transformMarks, type Mark } from './mark.ts'
+import { textMark, transformMarks, type Mark } from './mark.ts'
 import { buildStageDrawing } from './stage-drawing.ts'
+import { wrapText } from './text-width.ts'
 import { buildSequenceDrawing } from './timeline/sequence-drawing.ts'
 import { defaultSequenceScale, layoutSequence } from './timeline/sequence-frame.ts'
 import { buildSequenceModel } from './timeline/sequence-model.ts'
@@ -17,6 +18,9 @@ const PLAYBACK_MS_PER_MICRO = 0.1
 
 /** The least width in pixels at which a segment's name and state fit on one line. */
 const MIN_INSIDE_WIDTH = 360
+
+/** The font size, line height and margin of a note, in pixels, and its maximum number of lines. */
+const NOTE = { size: 12, line: 15, margin: 6, lines: 3 }
 
 /** The options of a picture that stands still and has no controls. */
 export const STILL_OPTIONS: Omit<StageOptions, 'size' | 'electionMicros'> = {
@@ -87,6 +91,22 @@ export function buildStillFrameDrawing(
     createCatalogTranslator('picture', lang),
   )
   return transformMarks(marks, { x: 0, y: 0, scale })
+}
+
+/** Draws a picture with a note in small print below it. `draw` gets the size that is left. */
+export function drawWithNote(
+  note: string | undefined,
+  size: StageOptions['size'],
+  draw: (size: StageOptions['size']) => readonly Mark[],
+): readonly Mark[] {
+  const { width, height } = size
+  const lines = note === undefined ? [] : wrapText(note, width - 2 * NOTE.margin, NOTE.size, NOTE.lines)
+  const top = lines.length === 0 ? height : height - lines.length * NOTE.line - NOTE.margin
+  const paint = { x: width / 2, size: NOTE.size, fill: 'i2' } as const
+  return [
+    ...draw({ ...size, height: top }),
+    ...lines.map((line, i) => textMark(`note ${i}`, line, { ...paint, y: top + (i + 0.75) * NOTE.line })),
+  ]
 }
 
 function buildStillSequence(

@@ -25,7 +25,7 @@ import { createTourMethods } from './tour.ts'
 import { createPlayheadMethods } from './time-controls.ts'
 import { createViewStateMethods } from './view-controls.ts'
 import { createPageNavigator } from './navigation.ts'
-import { isStoryMoving, isStoryNarrating } from './machines/story-machine.ts'
+import { isStoryMoving, isStoryNarrating, isStoryRecorded } from './machines/story-machine.ts'
 import { followInsideMember, getOpenedMember } from './inside-member.ts'
 import { getPage } from './pages.ts'
 import type { WorkerCrash } from '../../model/protocol/messages.ts'
@@ -48,8 +48,12 @@ export function createSession(options: SessionOptions): Session {
     modes,
     client,
     (why) => {
+      // The end of a recorded session needs no explanation.
+      const isExpected = why === 'run-ends' && isStoryRecorded(story.getSnapshot())
+      // A story's last step may be there, and the step player stops by itself.
+      if (isExpected && isStoryNarrating(story.getSnapshot())) return
       modes.send({ type: 'PAUSE' })
-      notices.showError({ why })
+      if (!isExpected) notices.showError({ why })
     },
     mainSession === undefined ? null : playheadSourceOf(mainSession),
     catchUp,
@@ -168,7 +172,7 @@ export function createSession(options: SessionOptions): Session {
       const { source, suspended } = storyState.context
       const { step } = suspended ?? storyState.context
       const hash =
-        source !== null && storyState.hasTag('narrating')
+        source !== null && (storyState.hasTag('narrating') || isStoryRecorded(storyState))
           ? formatStoryUrlHash(source, step)
           : formatMomentUrlHash(
               { view, route, pageKeys },

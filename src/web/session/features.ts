@@ -74,6 +74,8 @@ export interface FeatureCommand {
     readonly route: Route
     readonly isPhone: boolean
     readonly isExercise: boolean
+    /** Whether the run must not be changed or forked. */
+    readonly isLocked: boolean
   }) => boolean
   /** @param playlist In the place `playlist`, the value of the URL key `playlist`. */
   readonly run: (session: Session, playlist?: string) => void

@@ -20,7 +20,7 @@ import { routeToStoryPage, type PageSpec, getPage } from './pages.ts'
 export interface PageNavigator {
   /**
    * Shows a page. The current run stays, except that a story loads its own, and leaving a story for a page without a run
-   * restores the run that the story replaced.
+   * restores the run that the story replaced. So does leaving a recorded story for any page.
    */
   navigate(route: Route): void
   /**
@@ -66,6 +66,9 @@ export function createPageNavigator(
   /** The origin whose run is being restored. Until it arrives, the store still holds the story's run. */
   let restoring: StoryOrigin | null = null
 
+  /** Whether the run is that of a recorded story. It must not outlive the story, outside of which nothing locks it. */
+  let hasRecordedRun = false
+
   const saveOrigin = (route: Route, onReturn?: () => void): StoryOrigin => {
     const { view, run } = restoring?.state ?? store.getState()
     return { state: { route, view, run }, restoreRun: restoring?.restoreRun ?? saveRun(), onReturn }
@@ -77,7 +80,16 @@ export function createPageNavigator(
     if (restoring === from) restoring = null
   }
 
+  /** Brings back the run that a story replaced. Without one, a recorded run gives way to the default run. */
+  const leaveStoryRun = async (): Promise<void> => {
+    const isRecorded = hasRecordedRun
+    hasRecordedRun = false
+    if (origin !== null) await restore(origin)
+    else if (isRecorded) await play(DEFAULT_RECORDING, PLAYGROUND_START_POS)
+  }
+
   const showPage = (route: Route, isNewRun = false): void => {
+    if (isNewRun) hasRecordedRun = false
     player.send({ type: 'CLOSE' })
     store.setState(({ route: from, visit, view }) => ({
       route,
@@ -100,13 +112,15 @@ export function createPageNavigator(
     if (from.page !== 'story' && route.page === 'story')
       origin = route.resumes || run.recording === null ? null : saveOrigin(LEARN_ROUTE)
     showPage(route)
-    if (from.page === 'story' && getPage(route.page).run === 'none' && origin !== null) void restore(origin)
+    if (from.page !== 'story' || route.page === 'story') return
+    if (hasRecordedRun || getPage(route.page).run === 'none') void leaveStoryRun()
   }
 
   // The story machine moves between steps, and resolves a playlist to its first story.
   story.subscribe(({ context }) => {
     const { route } = store.getState()
     const { source } = context
+    if (context.story !== null) hasRecordedRun = context.story.session !== undefined
     // A review question has no URL, so the route keeps the step of its lesson.
     const { step } = context.suspended ?? context
     if (route.page === 'story' && source !== null && (source !== route.source || step !== route.step))
@@ -142,13 +156,12 @@ export function createPageNavigator(
     closeStory: (to) => {
       // Other embeds have no page to return to.
       if (store.getState().view.embed !== null && storyParent() === undefined)
-        return showPage(PLAYGROUND_ROUTE)
+        return navigate(PLAYGROUND_ROUTE)
       const from = origin
       showPage(to ?? from?.state.route ?? LEARN_ROUTE)
-      if (from === null) return
       const { visit } = store.getState()
-      void restore(from).then(() => {
-        if (to !== undefined || store.getState().visit !== visit) return
+      void leaveStoryRun().then(() => {
+        if (from === null || to !== undefined || store.getState().visit !== visit) return
         const { inside, focus, stage, showsNotation, half, panel, isDetailsOpen, selection, detail } =
           from.state.view
         store.setState(({ view }) => ({

@@ -42,6 +42,7 @@ function toneOf({ why }: UserError): Notice['tone'] {
     case 'nothing-more':
     case 'run-ends':
     case 'memory-full':
+    case 'recorded-run':
     case 'nothing-undone':
     case 'nothing-to-undo':
     case 'replay-mismatch':

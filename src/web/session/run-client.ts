@@ -27,6 +27,8 @@ export interface LoadRecordingOptions {
   readonly undo?: readonly UndoPoint[]
   /** True if the recording comes from files opened in Inspect. */
   readonly isPrivate?: boolean
+  /** True if playback must stop at the recording's `end`, if it has one. */
+  readonly stopsAtEnd?: boolean
 }
 
 /** Manages the run in the worker: opens it before any other request and applies changes one at a time. */
@@ -61,15 +63,11 @@ export class WorkerRunManager {
   }
 
   /** Loads another run in the same worker. If it is rejected, the current run stays. */
-  async load(
-    recording: unknown,
-    at: Pos | null,
-    { undo, isPrivate = false }: LoadRecordingOptions = {},
-  ): Promise<void> {
+  async load(recording: unknown, at: Pos | null, options: LoadRecordingOptions = {}): Promise<void> {
     if (this.store.getState().view.isLive) return this.notices.showError({ why: 'live-run' })
     // Like a change, it takes its turn, so that it neither overtakes one nor is overtaken.
     const loaded = Promise.all([this.opening, this.lastChange]).then(() =>
-      this.replaceRun(recording, at, undo, isPrivate),
+      this.replaceRun(recording, at, options),
     )
     this.lastChange = loaded.catch(() => undefined)
     await loaded
@@ -78,13 +76,12 @@ export class WorkerRunManager {
   private async replaceRun(
     recording: unknown,
     at: Pos | null,
-    undo: readonly UndoPoint[] | undefined,
-    isPrivate: boolean,
+    { isPrivate = false, ...options }: LoadRecordingOptions,
   ): Promise<void> {
     const before = this.store.getState()
     // Mark it first, so that the router never sees the run unmarked.
     if (isPrivate) this.store.setState(({ view }) => ({ view: { ...view, isRunPrivate: true } }))
-    const response = this.reportIfError(await this.requestLoad(recording, at, undo))
+    const response = this.reportIfError(await this.requestLoad(recording, at, options))
     // The selection can name a private key or member, so it must not outlive the run.
     if (
       before.view.isRunPrivate &&
@@ -143,7 +140,7 @@ export class WorkerRunManager {
       this.fail({ why: 'message', text })
       return
     }
-    const response = await this.requestLoad(recording, at, undo)
+    const response = await this.requestLoad(recording, at, undo && { undo })
     if (!response.ok && this.store.getState().status.kind === 'loading') this.fail(response.error)
   }
 
@@ -151,12 +148,12 @@ export class WorkerRunManager {
   private async requestLoad(
     recording: unknown,
     at: Pos | null,
-    undo?: readonly UndoPoint[],
+    options: Omit<LoadRecordingOptions, 'isPrivate'> = {},
   ): Promise<WorkerResult<'load'>> {
     const parsed = parseRecording(recording)
     if (!parsed.ok) return err({ why: 'bad-recording', problem: parsed.error })
     const opened = getOpenedMember(this.store.getState())
-    const extras = { ...(undo && { undo }), ...(this.source && { isLive: true }) }
+    const extras = { ...options, ...(this.source && { isLive: true }) }
     return this.client.request({ kind: 'load', recording: parsed.value, at, opened, ...extras })
   }
 

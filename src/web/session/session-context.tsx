@@ -9,7 +9,7 @@ import { createCoarseWorldSelector, memoizeWorldIgnoringTimers } from './store/s
 import type { UiModesSnapshot } from './machines/modes.ts'
 import type { StepMachineState } from './player/step-machine.ts'
 import type { Session } from './session.ts'
-import type { StoryMachineState } from './machines/story-machine.ts'
+import { isStoryRecorded, type StoryMachineState } from './machines/story-machine.ts'
 
 const SessionContext = createContext<Session | null>(null)
 
@@ -64,9 +64,10 @@ export function useStepSelector<T>(selector: (snapshot: StepMachineState) => T):
   return useSelector(useSession().player, selector)
 }
 
-/** Returns true if the embed's `lock` forbids changing the run. */
+/** Returns true if the embed's `lock` or a recorded story forbids changing the run. */
 export function useActionsLocked(): boolean {
-  return useApp(({ view }) => view.embed?.lock === 'act' || view.embed?.lock === 'all')
+  const isRecorded = useStorySelector(isStoryRecorded)
+  return useApp(({ view }) => view.embed?.lock === 'act' || view.embed?.lock === 'all') || isRecorded
 }
 
 /** Returns true if the run is live, so that whatever would fork it, replace it or need its future must not be offered. */

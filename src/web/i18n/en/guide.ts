@@ -29,6 +29,9 @@ export const guideTexts = {
   nextLesson: 'Next lesson',
   playedForReal: (p: { versions: readonly string[] }) =>
     `Verified against real etcd ${formatList(p.versions)}, with the same responses.`,
+  recordedFrom: (p: { programs: string; release: string }) =>
+    `Recorded from a real ${p.programs} control plane without a kubelet, on simulated etcd ${p.release}.`,
+  readOnly: 'Read-only',
   nextScene: 'Next question',
   toBugCatalog: 'Which releases?',
   toGuide: 'Back to Learn',

@@ -388,6 +388,11 @@ export function isStoryNarrating(snapshot: StoryMachineState): boolean {
   return getStoryMode(snapshot.context) === 'story' && !snapshot.matches('diverged')
 }
 
+/** Returns whether the open story replays a session of real programs, which cannot react to the user. */
+export function isStoryRecorded({ context }: StoryMachineState): boolean {
+  return context.story?.session !== undefined
+}
+
 /** Returns whether a quiz question is waiting for an answer. */
 export function isAwaitingQuizAnswer(snapshot: StoryMachineState): boolean {
   const storyStep = getCurrentStoryStep(snapshot.context)

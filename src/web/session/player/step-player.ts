@@ -65,7 +65,7 @@ export function createStepPlayer(
     const pos = { at: Math.floor(to.at), seq: to.seq }
     if (recording !== null && !(isLoaded(recording) && comparePos(frames.currentPos(), pos) <= 0)) {
       // Reload the run, so that stepping back also discards what was played after that point.
-      await run.load(recording, pos)
+      await run.load(recording, pos, { stopsAtEnd: true })
       loaded = { wanted: JSON.stringify(recording), stored: storedRecording() }
       opened &&= { ...opened, run: identifyRun(store.getState()) }
     } else if (!frames.jump(pos))

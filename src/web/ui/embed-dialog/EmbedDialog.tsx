@@ -50,7 +50,7 @@ export function EmbedDialog({ onClose }: { readonly onClose: () => void }) {
             label={t('subject')}
             options={[
               ...(storyLabel === null ? [] : [['story', storyLabel] as const]),
-              ['moment', t('moment')],
+              ...(content.hasMoment ? [['moment', t('moment')] as const] : []),
               ['playground', t('playground')],
             ]}
             value={subject}

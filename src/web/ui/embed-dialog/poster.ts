@@ -10,7 +10,7 @@ import type { EntryLookup } from '../../../model/protocol/view/world.ts'
 import type { StageSize } from '../../renderer/layout-constraints.ts'
 import type { CaptionHighlights } from '../../renderer/highlights.ts'
 import type { Mark, ColorToken } from '../../renderer/mark.ts'
-import { buildStillFrameDrawing } from '../../renderer/still-drawing.ts'
+import { buildStillFrameDrawing, drawWithNote } from '../../renderer/still-drawing.ts'
 import { marksToSvg, marksToSvgElements } from '../../renderer/to-svg-string.ts'
 import { buildAltText } from './alt-text.ts'
 import { embedDialogTexts } from '../../i18n/embed-dialog-texts.ts'
@@ -39,6 +39,8 @@ export interface PosterContent {
   readonly highlights: CaptionHighlights | null
   readonly detail: StageDetailLevel
   readonly caption: string | null
+  /** The source of a recorded story, printed below the stage. */
+  readonly note?: string | undefined
 }
 
 /** The marks of a poster at `POSTER_SIZE` and at `NARROW_POSTER_SIZE`, with its alt text and caption. */
@@ -62,7 +64,7 @@ export function renderPoster(content: PosterContent, { lang, palettes, selected 
 
 /** Draws the stage in both layouts. `wideSize` leaves room for something beside it. */
 export function drawStagePoster(
-  { still, entryAt, highlights, detail, caption }: PosterContent,
+  { still, entryAt, highlights, detail, caption, note }: PosterContent,
   lang: Lang,
   selected: string | null,
   wideSize = POSTER_SIZE,
@@ -79,8 +81,8 @@ export function drawStagePoster(
     })
   const seconds = formatSeconds(still.at)
   return {
-    wide: draw(wideSize),
-    narrow: draw(NARROW_POSTER_SIZE),
+    wide: drawWithNote(note, wideSize, draw),
+    narrow: drawWithNote(note, NARROW_POSTER_SIZE, draw),
     alt: buildAltText(still, selected, lang),
     caption: caption ?? createCatalogTranslator(embedDialogTexts, lang)('run', { seconds }),
   }

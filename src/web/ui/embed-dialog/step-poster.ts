@@ -23,6 +23,7 @@ import { drawFigure, type FigureDrawing } from '../../renderer/figures/draw-figu
 import { describeFigure, type Figure } from '../../renderer/figures/figure.ts'
 import { drawMemberRow } from '../../renderer/figures/member-row.ts'
 import { drawTwoRunsPoster } from './two-runs-poster.ts'
+import { formatRecordingNote } from '../../i18n/recording-note.ts'
 
 /** The width of a figure's column, and the padding inside it, in px. */
 const [FIGURE_WIDTH, PAD] = [320, 14]
@@ -45,6 +46,7 @@ export function drawStepPoster(
     highlights: buildCaptionHighlights(step, captionParts),
     detail: getCaptionDetailLevel(step),
     caption,
+    note: formatRecordingNote(story, lang),
   }
   const figure = buildStepFigure(story, step, still)
   const isCovered = step.sideView.view === 'only clients' && step.answers.length > 0

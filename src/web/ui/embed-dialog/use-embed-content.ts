@@ -9,7 +9,7 @@ import { getStoryInsideView, getStoryLogsView } from '../../../model/story/side-
 import { getCaptionDetailLevel } from '../../../model/story/story-layers.ts'
 import { selectStorage } from '../../session/inside-member.ts'
 import { useApp, useSession, useStorySelector } from '../../session/session-context.tsx'
-import type { StoryMachineState } from '../../session/machines/story-machine.ts'
+import { isStoryRecorded, type StoryMachineState } from '../../session/machines/story-machine.ts'
 import { getCurrentStoryStep } from '../../session/machines/story-state.ts'
 import { computeLinkFingerprint, ETCDSCOPE_VERSION } from '../../../model/recording/link-fingerprint.ts'
 import { entryIndexTermKey } from '../../session/store/entry-store.ts'
@@ -21,6 +21,7 @@ import { useLogsOptions } from '../stage/use-logs-options.ts'
 import { resolveEmbedSubject, type EmbedOptions, type EmbedStartUrlHashes } from './embed-options.ts'
 import { POSTER_SIZE, renderPoster, type ThemePalettes } from './poster.ts'
 import { embedDialogTexts } from '../../i18n/embed-dialog-texts.ts'
+import { formatRecordingNote } from '../../i18n/recording-note.ts'
 
 /** The content to embed: the displayed moment and the scene or lesson it belongs to. */
 export interface EmbedContent {
@@ -35,6 +36,8 @@ export interface EmbedContent {
   readonly startHashes: EmbedStartUrlHashes
   /** Label for the story's current position, such as "Step 2 of 5", or null if no story is open. */
   readonly storyLabel: string | null
+  /** Whether the moment can be embedded without its story. That of a recorded story cannot. */
+  readonly hasMoment: boolean
   readonly selected: string | null
 }
 
@@ -96,7 +99,16 @@ export function useEmbedDialogSpec(options: EmbedOptions): EmbedContent {
       at,
       electionMs: recording.config.electionMs,
       ...(shownLogs && { logs: shownLogs }),
-      ...(opened && storage && { inside: { focus: opened.focus, key: opened.key, storage } }),
+      ...(opened &&
+        storage && {
+          inside: {
+            focus: opened.focus,
+            key: opened.key,
+            storage,
+            commands: inside?.commands,
+            excerpt: inside?.excerpt,
+          },
+        }),
     }
     const caption =
       storyStep === null ? [] : proseToTextParts(storyStep.headline, storyStep.values, story?.lang ?? lang)
@@ -107,6 +119,7 @@ export function useEmbedDialogSpec(options: EmbedOptions): EmbedContent {
         highlights: storyStep === null ? null : buildHighlights(storyStep.highlights, caption),
         detail: storyStep === null ? FULL_DETAIL_LEVEL : getCaptionDetailLevel(storyStep),
         caption: storyStep === null ? null : partsToPlainText(caption),
+        note: formatRecordingNote(story, lang),
       },
       { lang, palettes, selected },
     )
@@ -116,6 +129,7 @@ export function useEmbedDialogSpec(options: EmbedOptions): EmbedContent {
     site,
     startHashes,
     selected,
+    hasMoment: !isStoryRecorded(now),
     storyLabel:
       named === null
         ? null
@@ -130,10 +144,10 @@ export function useEmbedDialogSpec(options: EmbedOptions): EmbedContent {
 
 /**
  * Returns whether the displayed moment has a story URL. False while the user explores freely and for random quiz
- * questions.
+ * questions. A recorded story has no other URL.
  */
 function hasStoryUrl(now: StoryMachineState): boolean {
-  return !now.matches('diverged') && now.context.randomQuestion === null
+  return (!now.matches('diverged') || isStoryRecorded(now)) && now.context.randomQuestion === null
 }
 
 /** Reads color tokens for both themes by briefly switching the document's theme, which is restored before any paint. */

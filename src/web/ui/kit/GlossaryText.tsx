@@ -8,17 +8,24 @@ import { RichText } from './RichText.tsx'
 import type { ActiveGlossaryTerm } from './GlossaryCard.tsx'
 import { LazyGlossaryCard } from './LazyGlossaryCard.tsx'
 import styles from './GlossaryCard.module.css'
+import type { GlossaryTermId } from '../../../model/story/terms.ts'
 
 /**
  * Renders a caption in which glossary terms are buttons that open their definition. Plain until the glossary has
  * loaded.
  */
-export function GlossaryText({ parts }: { readonly parts: readonly RichTextPart[] }) {
+export function GlossaryText({
+  parts,
+  skipped,
+}: {
+  readonly parts: readonly RichTextPart[]
+  readonly skipped?: readonly GlossaryTermId[]
+}) {
   const t = useT()
   const glossary = useGlossary(t.lang)
   const [openTerm, setOpenTerm] = useState<ActiveGlossaryTerm | null>(null)
   if (glossary === null || glossary.lang !== t.lang) return <RichText parts={parts} />
-  const marked = markGlossaryTerms(parts, glossary.terms, t.lang)
+  const marked = markGlossaryTerms(parts, glossary.terms, t.lang, skipped)
   const press = (event: MouseEvent<HTMLElement>): void => {
     const button = nearestTermButton(event)
     const term = marked[Number(button.dataset.part)]?.about ?? null

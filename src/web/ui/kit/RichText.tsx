@@ -2,9 +2,17 @@ import type { RichTextPart } from '../../i18n/text-part.ts'
 import styles from './RichText.module.css'
 import { termLineCssColor, termColorStyle } from './term-colors.ts'
 
-/** Renders text parts with their styles: Raft terms in their color, keys in monospace. */
+/** Renders text parts with their styles: Raft terms in their color, keys in monospace. Only built-in pages have links. */
 export function RichText({ parts }: { readonly parts: readonly RichTextPart[] }) {
-  return parts.map((part, i) => <PartSpan key={i} part={part} />)
+  return parts.map((part, i) =>
+    part.href?.startsWith('https://') === true ? (
+      <a key={i} className={styles.link} href={part.href} target="_blank" rel="noreferrer">
+        <PartSpan part={part} />
+      </a>
+    ) : (
+      <PartSpan key={i} part={part} />
+    ),
+  )
 }
 
 function PartSpan({ part }: { readonly part: RichTextPart }) {

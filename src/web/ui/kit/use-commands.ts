@@ -1,6 +1,12 @@
 import { type CommandPlace, listCommands } from '../../session/features.ts'
 import { useT } from '../../i18n/use-t.ts'
-import { useSession, useApp, useIsLive, useStorySelector } from '../../session/session-context.tsx'
+import {
+  useActionsLocked,
+  useSession,
+  useApp,
+  useIsLive,
+  useStorySelector,
+} from '../../session/session-context.tsx'
 import { useMediaQuery, PHONE_MEDIA_QUERY } from './use-media.ts'
 import { getStoryMode } from '../../session/machines/story-state.ts'
 
@@ -18,9 +24,13 @@ export function useCommands(place: CommandPlace, playlist?: string): readonly Of
   const route = useApp((state) => state.route)
   const isPhone = useMediaQuery(PHONE_MEDIA_QUERY)
   const isExercise = useStorySelector(({ context }) => getStoryMode(context) === 'exercise')
+  const isLocked = useActionsLocked()
   if (useIsLive()) return []
   return listCommands()
-    .filter(({ places, when }) => places.includes(place) && when?.({ route, isPhone, isExercise }) !== false)
+    .filter(
+      ({ places, when }) =>
+        places.includes(place) && when?.({ route, isPhone, isExercise, isLocked }) !== false,
+    )
     .map(({ label, hint, run }) => ({
       label: label(lang),
       hint: hint?.(lang),

@@ -1,7 +1,7 @@
 import { Check, ChevronDown } from 'lucide-react'
 import { useId } from 'react'
 
-import { getLessonNumber, isLesson, type Guide, type GuideSection } from '../../../model/story/guide.ts'
+import { getLessonNumber, isNumbered, type Guide, type GuideSection } from '../../../model/story/guide.ts'
 import { pageNameToStoryRef, storyKey, storyRefToPageName } from '../../../model/story/source.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
@@ -33,7 +33,7 @@ export function ChapterCard({
   const session = useSession()
   const headingId = useId()
   const { seen, last } = loadGuideProgress()
-  const featured = links.filter((link) => !isLesson(link)).slice(0, FEATURED_QUESTION_COUNT)
+  const featured = links.filter((link) => !isNumbered(link)).slice(0, FEATURED_QUESTION_COUNT)
   const buttonProps = (name: string) => ({
     'data-opens': name,
     onClick: () => {
@@ -47,7 +47,7 @@ export function ChapterCard({
         <ChapterPictogram index={index} />
         <h3 id={headingId}>{title}</h3>
         <ol className={styles.lessons}>
-          {links.filter(isLesson).map(({ name, annotation }) => (
+          {links.filter(isNumbered).map(({ name, annotation }, position) => (
             <li key={name}>
               <button
                 type="button"
@@ -60,22 +60,24 @@ export function ChapterCard({
                     <Check size={14} strokeWidth={3} role="img" aria-label={t('done')} />
                   </i>
                 ) : (
-                  <i>{getLessonNumber(guide, name)}</i>
+                  <i>{getLessonNumber(guide, name) ?? position + 1}</i>
                 )}{' '}
                 {guide.cards.get(name)?.title}
               </button>
             </li>
           ))}
         </ol>
-        <ul className={styles.questions}>
-          {featured.map(({ name }) => (
-            <li key={name}>
-              <button type="button" {...buttonProps(name)}>
-                {guide.cards.get(name)?.title}
-              </button>
-            </li>
-          ))}
-        </ul>
+        {featured.length > 0 && (
+          <ul className={styles.questions}>
+            {featured.map(({ name }) => (
+              <li key={name}>
+                <button type="button" {...buttonProps(name)}>
+                  {guide.cards.get(name)?.title}
+                </button>
+              </li>
+            ))}
+          </ul>
+        )}
         <button type="button" className={styles.all} aria-describedby={headingId} {...disclosure.buttonProps}>
           {t('allQuestions')} <ChevronDown size={16} aria-hidden="true" />
         </button>

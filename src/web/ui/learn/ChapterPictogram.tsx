@@ -52,6 +52,15 @@ const PICTOGRAMS = [
       {tiles(3, 3, count, row === 2 ? gray : tint, 19, 16)}
     </g>
   )),
+  // A Deployment, its ReplicaSet and three Pods.
+  <>
+    <path className={faint} d="M80 22V80M34 80V65H126V80" style={{ fill: 'none' }} />
+    <rect className={solid} x="50" y="4" width="60" height="20" rx="10" />
+    <rect className={tint} x="50" y="35" width="60" height="20" rx="10" />
+    {[16, 62, 108].map((x) => (
+      <rect key={x} className={outline} x={x} y="76" width="36" height="20" rx="10" />
+    ))}
+  </>,
 ]
 
 /** The decorative picture on a chapter's card. */

@@ -1,7 +1,7 @@
 import { ArrowRight, Search } from 'lucide-react'
 import { useId } from 'react'
 
-import { isChapter, listLessons, type Guide } from '../../../model/story/guide.ts'
+import { isChapter, isNumbered, type Guide } from '../../../model/story/guide.ts'
 import { pageNameToStoryRef, storyKey, storyRefToPageName } from '../../../model/story/source.ts'
 import { getStoryTitle, useGuide } from '../../i18n/story-texts.ts'
 import { useT } from '../../i18n/use-t.ts'
@@ -73,7 +73,7 @@ function CourseMap({ guide }: { readonly guide: Guide }) {
   const { seen, last } = loadGuideProgress()
   const chapterDisclosure = useAccordion('chapters')
   const collectionDisclosure = useAccordion('collections')
-  const lessons = listLessons(guide)
+  const lessons = guide.groups.flatMap(({ links }) => links.filter(isNumbered))
   const nextLesson =
     lessons.find(({ name }) => last !== null && storyRefToPageName(last.source) === name) ??
     lessons.find(({ name }) => !seen.includes(storyKey(pageNameToStoryRef(name))))

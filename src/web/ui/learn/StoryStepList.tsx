@@ -4,7 +4,7 @@ import { partsToPlainText } from '../../i18n/text-part.ts'
 import { proseToTextParts } from '../../i18n/prose-parts.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
-import { loadStoryMarkdown } from '../../../model/story/load-guide.ts'
+import { loadRecordedSession, loadStoryMarkdown } from '../../../model/story/load-guide.ts'
 import { storyRefToPageName, type StoryUrlRef } from '../../../model/story/source.ts'
 import styles from './StoryRow.module.css'
 
@@ -28,7 +28,12 @@ export function StoryStepList({ source }: { readonly source: StoryUrlRef }) {
     const play = async (): Promise<readonly string[]> => {
       const found = await loadStoryMarkdown({ kind, id }, lang)
       const played = found.ok
-        ? await session.query({ kind: 'play-story', text: found.value.text, seed: 1 })
+        ? await session.query({
+            kind: 'play-story',
+            text: found.value.text,
+            seed: 1,
+            session: await loadRecordedSession(found.value.text),
+          })
         : null
       if (played?.ok !== true) return []
       return played.value.steps.map(({ headline, values }) =>

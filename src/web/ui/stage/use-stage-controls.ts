@@ -4,7 +4,7 @@ import { hasLayer } from '../../../model/protocol/view/layers.ts'
 import { replacesCluster } from '../../../model/story/side-view.ts'
 import type { Box } from '../../renderer/geometry.ts'
 import { selectArmedTool } from '../../session/machines/modes.ts'
-import { isStoryNarrating } from '../../session/machines/story-machine.ts'
+import { isStoryNarrating, isStoryRecorded } from '../../session/machines/story-machine.ts'
 import {
   useActionsLocked,
   useApp,
@@ -82,7 +82,9 @@ export function useStageControls() {
   const hasWordLabel = useApp((state) => state.view.isInTour && selectWord(state) !== null)
   const hasActions = useHasActionBar()
   const isPlayground = hasActions && page === 'playground'
-  const hasStoryTabs = useHasStoryTabs() && hasActions
+  // A recorded story has no actions, but its views can be explored.
+  const isRecorded = useStorySelector(isStoryRecorded)
+  const hasStoryTabs = useHasStoryTabs() && (hasActions || isRecorded)
   const isCluster = !useIsSequenceShown() && !isInside && !isLogs
   const hasDetails = isPlayground && !isEmbedded
   // Above a phone's sheet, the ring needs the room, and a member's menu leads inside.

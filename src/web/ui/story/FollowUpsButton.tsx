@@ -82,14 +82,8 @@ function LinkedText({
   const session = useSession()
   return parts.map((part, i) => {
     const content = <RichText key={i} parts={[part]} />
-    if (part.href === undefined) return content
-    const name = guidePageNameFromHref(part.href)
-    if (name === null)
-      return (
-        <a key={i} href={part.href} target="_blank" rel="noreferrer">
-          {content}
-        </a>
-      )
+    const name = guidePageNameFromHref(part.href ?? '')
+    if (name === null) return content
     const source = pageNameToStoryRef(name)
     return (
       <a

@@ -1,7 +1,11 @@
 import { partsToPlainText, type RichTextPart } from '../../i18n/text-part.ts'
 import { proseToTextParts } from '../../i18n/prose-parts.ts'
 import { useT } from '../../i18n/use-t.ts'
-import { isAwaitingQuizAnswer, type StoryMachineState } from '../../session/machines/story-machine.ts'
+import {
+  isAwaitingQuizAnswer,
+  isStoryRecorded,
+  type StoryMachineState,
+} from '../../session/machines/story-machine.ts'
 import { getCurrentStoryStep, type StoryMachineContext } from '../../session/machines/story-state.ts'
 import { useSession } from '../../session/session-context.tsx'
 import type { StoryBranch } from '../../../model/story/story.ts'
@@ -12,6 +16,7 @@ import { TransitionCaption } from './TransitionCaption.tsx'
 import { CaptionLine } from './CaptionLine.tsx'
 import styles from './StoryStrip.module.css'
 import { getLanguagePack } from '../../i18n/translator.ts'
+import { KUBERNETES_HOMONYMS } from '../../../model/story/terms.ts'
 
 /** Shows the current story step: a caption, or a quiz question with its answers. A clip sets `asks` to false. */
 export function StoryCaption({
@@ -28,16 +33,17 @@ export function StoryCaption({
   if (caption === null) return <CaptionLine>{t('staging')}</CaptionLine>
   if (now.matches('playing')) return <TransitionCaption context={context} last={caption} />
   const { text, note, format } = caption
+  const skipped = isStoryRecorded(now) ? KUBERNETES_HOMONYMS : []
   const isQuiz = isAwaitingQuizAnswer(now)
   return (
     <>
       {asks && now.matches('here') && <ChosenAnswer context={context} />}
       <CaptionLine
-        note={note === null || (isQuiz && !asks) ? null : <GlossaryText parts={note} />}
+        note={note === null || (isQuiz && !asks) ? null : <GlossaryText parts={note} skipped={skipped} />}
         plainText={partsToPlainText(text)}
         short={isQuiz && asks}
       >
-        <GlossaryText parts={text} />
+        <GlossaryText parts={text} skipped={skipped} />
       </CaptionLine>
       {isQuiz && asks && (
         <QuizAnswers

@@ -28,7 +28,11 @@ export function StoryTitle({ phone }: { readonly phone: boolean }) {
   const parent = session.storyParent()?.(t.lang)
   const toGuide = (): void => session.closeStory(parent ? undefined : LEARN_ROUTE)
   const close = (): void => session.closeStory()
-  const explore = (): void => session.navigate(PLAYGROUND_ROUTE)
+  // A recorded run cannot go on in the playground.
+  const explore = (): void =>
+    story?.session === undefined
+      ? session.navigate(PLAYGROUND_ROUTE)
+      : session.story.send({ type: 'DIVERGE' })
   const navItems = buildStoryNavItems(context, guide)
   const title = (suspended?.story ?? story)?.title ?? ''
   const isNarrated = story !== null && story.task === null && suspended === null

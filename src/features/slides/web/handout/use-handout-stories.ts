@@ -8,6 +8,7 @@ import { getPlaylistLinks } from '../../../../model/story/guide.ts'
 import type { StoryProse } from '../../../../model/story/page.ts'
 import type { PlayedStory } from '../../../../model/story/story.ts'
 import { tryLoadTranslations } from '../../../../web/i18n/texts.ts'
+import { loadRecordedSession } from '../../../../model/story/load-guide.ts'
 
 /** One story of a handout, with its still frames. */
 export interface HandoutStory {
@@ -46,7 +47,12 @@ export function useHandoutStories(list: string | null): {
         ? [prepare(open ?? undefined, null)]
         : getPlaylistLinks(guide, list).map(async ({ name, below }) => {
             const text = guide.cards.get(name)?.text ?? ''
-            const played = await session.query({ kind: 'play-story', text, seed: 1 })
+            const played = await session.query({
+              kind: 'play-story',
+              text,
+              seed: 1,
+              session: await loadRecordedSession(text),
+            })
             return prepare(played.ok ? played.value : undefined, below)
           })
     void Promise.all(all).then(

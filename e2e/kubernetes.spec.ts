@@ -1,0 +1,143 @@
+import type { Browser, Page } from '@playwright/test'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { gzipSync } from 'node:zlib'
+
+import type { Etcdscope } from '../src/embed/element/api.d.ts'
+import { findRecordingName } from '../src/model/story/recorded-session.ts'
+import { readGuide, readSession } from '../src/node/cli/read-guide.ts'
+import { decodeSessionRecording } from '../src/sim/story/session-replay.ts'
+import { DIST_DIR, serveSite } from './servers.ts'
+import { expect, test } from './site.ts'
+import { storyTitle } from './story-title.ts'
+
+declare const etcdscope: Etcdscope
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
+
+const STORIES = [...readGuide('en').cards.values()]
+  .filter(({ text }) => findRecordingName(text) !== null)
+  .map(({ name }) => name)
+const APPLY = 'kubernetes-apply'
+const SOURCE = /Recorded from a real Kubernetes [\d.]+ control plane without a kubelet, on simulated etcd 3\./
+const REFUSAL = /Kubernetes cannot react to you in a recording.*npm run serve/
+const RECORDING_CHUNK = /part-kubernetes-/
+/** The most that a story may download beyond a lesson, in gzipped bytes. */
+const MAX_EXTRA_BYTES = 300_000
+
+const waitForStep = (page: Page) => expect(page.locator('[data-story=here]')).toBeVisible()
+const countInputs = (page: Page) =>
+  page.evaluate(() => (etcdscope.recording() as { inputs: readonly unknown[] }).inputs.length)
+
+test('a story loads its recording only when opened, plays to its summary and leads to the next', async ({
+  page,
+  site,
+}) => {
+  const fetched: string[] = []
+  page.on('request', (request) => void (RECORDING_CHUNK.test(request.url()) && fetched.push(request.url())))
+  await page.goto(`${site}#page=learn`)
+  const chapter = page.getByRole('region', { name: 'Kubernetes on etcd', exact: true })
+  await expect(chapter.getByRole('listitem')).toHaveCount(STORIES.length)
+  await page.getByRole('searchbox').fill('what does kubectl apply write')
+  await expect(chapter).toBeHidden()
+  const hit = page.getByRole('button', { name: storyTitle(APPLY) }).first()
+  await expect(hit).toBeVisible()
+  expect(fetched).toEqual([])
+  await hit.click()
+  await waitForStep(page)
+  expect(fetched).toEqual([expect.stringContaining(APPLY)])
+
+  const summary = page.getByRole('dialog', { name: 'Summary' })
+  const citations = new Set<string>()
+  while (!(await summary.isVisible())) {
+    await expect(page.getByText(SOURCE)).toBeInViewport({ ratio: 1 })
+    await expect(page.locator('[data-term]', { hasText: /^(apply|leases?)$/i })).toHaveCount(0)
+    for (const link of await page.locator('[data-story] a').all())
+      citations.add((await link.getAttribute('href')) ?? '')
+    await page.locator('[aria-keyshortcuts=ArrowRight]').click()
+    await waitForStep(page)
+  }
+  expect([...citations]).toContainEqual(expect.stringMatching(/^https:\/\/kubernetes\.io\//))
+  await summary.getByRole('button', { name: `Next: ${storyTitle('kubernetes-resource-version')}` }).click()
+  await expect(page).toHaveURL(/scene=kubernetes-resource-version/)
+  await page.getByRole('button', { name: 'Close the story' }).click()
+  await page.getByRole('searchbox').clear()
+  await expect(chapter.getByRole('listitem').first().getByRole('img', { name: 'done' })).toBeVisible()
+})
+
+test('the reader can seek to the end of the recording, but cannot change or share it', async ({
+  page,
+  site,
+}) => {
+  await page.goto(`${site}#scene=${APPLY}&step=3`)
+  await waitForStep(page)
+  const inputs = await countInputs(page)
+  await page.evaluate(() => etcdscope.seek('3000s'))
+  await expect(page.locator('[data-story=diverged]')).toBeVisible()
+  await page.evaluate(() => etcdscope.play())
+  await expect(page.getByRole('contentinfo').getByRole('button', { name: 'Play', exact: true })).toBeVisible()
+  const { end } = decodeSessionRecording(readSession(APPLY)!)
+  expect(parseFloat(await page.evaluate(() => etcdscope.state().at))).toBeCloseTo(end!.at / 1e6, 2)
+
+  await page
+    .getByRole('tab', { name: 'Cluster' })
+    .or(page.getByRole('button', { name: 'Cluster', exact: true }))
+    .click()
+  await page.locator('[data-member=n2]').first().click()
+  for (const key of ['k', 'p', 'n', 'Control+z']) await page.keyboard.press(key)
+  await expect(page.getByRole('button', { name: /^(Crash|Write)/ })).toHaveCount(0)
+  expect(await page.evaluate(() => etcdscope.act('crash n1'))).toMatchObject({ exit: 2, stderr: REFUSAL })
+  await expect(page.getByText(REFUSAL)).toBeVisible()
+  expect(await countInputs(page)).toBe(inputs)
+  expect(await page.evaluate(() => etcdscope.link())).toBe(`${site}#scene=${APPLY}&step=3`)
+  expect(page.url()).not.toMatch(/[#&]r=/)
+})
+
+test('the playground never gets the recorded run', async ({ page, site }) => {
+  await page.goto(`${site}#scene=${APPLY}`)
+  await waitForStep(page)
+  await page.getByRole('link', { name: 'etcdscope' }).click()
+  await expect.poll(() => countInputs(page)).toBe(0)
+  expect(await page.evaluate(() => etcdscope.act('crash n1'))).toMatchObject({ exit: 0 })
+  await expect(page.getByText(SOURCE)).toHaveCount(0)
+})
+
+for (const [layout, keys] of [
+  ['page', ''],
+  ['embed', '&embed=stage+narration&controls=play'],
+] as const)
+  test(`on a phone, the ${layout} names its source and explains why it is read-only`, async ({
+    page,
+    site,
+  }) => {
+    await page.setViewportSize({ width: 390, height: 844 })
+    await page.goto(`${site}#scene=${APPLY}${keys}`)
+    await waitForStep(page)
+    await expect(page.locator('#root').getByText(SOURCE)).toBeInViewport({ ratio: 1 })
+    await page.getByRole('button', { name: 'Read-only' }).click()
+    await expect(page.getByText(REFUSAL)).toBeInViewport({ ratio: 1 })
+  })
+
+/** Returns the gzipped size of the files that opening a story downloads, with an empty cache. */
+async function measureDownload(browser: Browser, hash: string): Promise<number> {
+  const requested = new Set<string>()
+  const site = await serveSite({ onRequest: (path) => requested.add(path) })
+  const page = await browser.newPage()
+  await page.goto(`${site.url}#${hash}&step=2`)
+  await waitForStep(page)
+  await page.waitForLoadState('networkidle')
+  await page.close()
+  await site.close()
+  return [...requested]
+    .filter((path) => /\.\w+$/.test(path))
+    .reduce((sum, path) => sum + gzipSync(readFileSync(join(DIST_DIR, path))).length, 0)
+}
+
+test('each story downloads at most 300 kB more than a lesson', async ({ browser }) => {
+  test.slow()
+  const lesson = await measureDownload(browser, 'lesson=revisions')
+  for (const name of STORIES)
+    expect((await measureDownload(browser, `scene=${name}`)) - lesson, name).toBeLessThanOrEqual(
+      MAX_EXTRA_BYTES,
+    )
+})
