@@ -4,10 +4,10 @@ import { LANGS } from '../src/base/lang.ts'
 import { CLOSE_UPS, type CloseUp } from '../src/model/protocol/view/storage.ts'
 import { DEFAULT_RECORDING } from '../src/model/recording/default-recordings.ts'
 import type { DemoId } from '../src/model/steps/demos.ts'
-import { overlapArea, type Box } from '../src/web/renderer/geometry.ts'
+import type { Box } from '../src/web/renderer/geometry.ts'
 import { minInsideHeight } from '../src/web/renderer/inside/cutaway.ts'
-import { listDrawnItems, textBox, type Mark, type MarkItem } from '../src/web/renderer/mark.ts'
-import { drawCloseUp, STAGES } from './support/close-up-drawing.ts'
+import { listDrawnItems, type MarkItem } from '../src/web/renderer/mark.ts'
+import { drawCloseUp, findTextProblems, STAGES } from './support/close-up-drawing.ts'
 import { demoGoal, openPlayground, performPlan } from './support/plans.ts'
 import { samplePlayback } from './support/playback-samples.ts'
 import { recordStorageScript } from './support/storage-script.ts'
@@ -42,21 +42,6 @@ function spanOf(boxes: readonly Box[]): number {
   const extent = (start: 'x' | 'y', size: 'width' | 'height'): number =>
     Math.max(...boxes.map((box) => box[start] + box[size])) - Math.min(...boxes.map((box) => box[start]))
   return extent('x', 'width') * extent('y', 'height')
-}
-
-function findTextProblems(marks: readonly Mark[], stage: Box): readonly string[] {
-  const texts = marks.flatMap((mark) =>
-    mark.kind === 'text' && mark.opacity > 0.3 && mark.text !== '' ? mark : [],
-  )
-  const boxes = texts.map(textBox)
-  const nameOf = (i: number): string => texts[i]!.id.replace(/[\da-f]{3,}|\d+/g, '#')
-  return boxes.flatMap((box, i) => [
-    ...(texts[i]!.size * texts[i]!.scale < 12 ? [`${nameOf(i)} is too small`] : []),
-    ...(overlapArea(box, stage) < box.width * box.height - 1 ? [`${nameOf(i)} is cut off`] : []),
-    ...boxes
-      .slice(0, i)
-      .flatMap((other, j) => (overlapArea(box, other) > 4 ? `${nameOf(i)} covers ${nameOf(j)}` : [])),
-  ])
 }
 
 describe.each(CLOSE_UPS)('the %s close-up', (focus) => {

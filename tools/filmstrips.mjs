@@ -2,6 +2,7 @@
  * Shoots filmstrips of eight frames from the built site, for judging motion:
  * `npm run filmstrips -- [--size 1440x900] [--theme light] [--members 5] [--captions off] [--frames 8]
  * [--lang en] [--out DIR] [NAME…]`. The names `demo-ID` and `what-if-ID` cover a whole demo, and print its captions.
+ * `story-ID-N` covers the way to step N of a story.
  */
 import { chromium } from '@playwright/test'
 import { mkdirSync } from 'node:fs'
@@ -330,8 +331,14 @@ const browser = await chromium.launch({ executablePath: await findBrowser(consol
 mkdirSync(values.out, { recursive: true })
 for (const name of positionals.length > 0 ? positionals : Object.keys(STRIPS)) {
   const path = join(values.out, `${name}-${values.size}-${values.theme}-${values.members}.png`)
-  const [, kind, id] = /^(demo|what-if)-(.+)/.exec(name) ?? []
-  await saveSheet(await (id === undefined ? shoot(STRIPS[name]) : shootDemo(id, kind === 'what-if')), path)
+  const [, kind, id] = /^(demo|what-if|story)-(.+)/.exec(name) ?? []
+  const shooting =
+    id === undefined
+      ? shoot(STRIPS[name])
+      : kind === 'story'
+        ? shootStory(id)
+        : shootDemo(id, kind === 'what-if')
+  await saveSheet(await shooting, path)
   console.log(path)
 }
 await browser.close()
@@ -431,6 +438,31 @@ async function shootDemo(id, isWhatIf) {
     frames.push(await page.screenshot(area))
   }
   await page.close()
+  return pickEvenly(frames)
+}
+
+/** Pausing would leave the story, so this takes screenshots as fast as it can until the step rests. */
+async function shootStory(idAndStep) {
+  const [, id, step] = /^(.+)-(\d+)$/.exec(idAndStep) ?? []
+  const page = await browser.newPage({ viewport: { width, height }, hasTouch: width < 600 })
+  await page.goto(
+    `${site.url}#scene=${id}&step=${Number(step) - 1}&theme=${values.theme}&lang=${values.lang}`,
+  )
+  await page.waitForSelector('html[data-etcdscope=ready]')
+  const area = await findArea(page)
+  await page.keyboard.press('ArrowRight')
+  const frames = []
+  for (let [at, isResting] = ['', false]; !isResting;) {
+    await page.waitForTimeout(150)
+    frames.push(await page.screenshot(area))
+    const state = await page.evaluate(() => window.etcdscope?.state())
+    ;[at, isResting] = [state?.at ?? '', frames.length > 3 && state?.at === at && !state.playing]
+  }
+  await page.close()
+  return pickEvenly(frames)
+}
+
+function pickEvenly(frames) {
   const count = Math.min(frames.length, Number(values.frames))
   return Array.from({ length: count }, (_, i) => frames[Math.round((i * (frames.length - 1)) / (count - 1))])
 }

@@ -1,9 +1,10 @@
 import type { Lang } from '../../src/base/lang.ts'
 import type { CloseUp } from '../../src/model/protocol/view/storage.ts'
 import { createCatalogTranslator } from '../../src/web/i18n/translator.ts'
-import type { DemoOptions } from '../../src/web/renderer/input.ts'
+import { overlapArea, type Box } from '../../src/web/renderer/geometry.ts'
+import type { DemoOptions, InsideOptions } from '../../src/web/renderer/input.ts'
 import type { StageSize } from '../../src/web/renderer/layout-constraints.ts'
-import type { Mark } from '../../src/web/renderer/mark.ts'
+import { textBox, type Mark } from '../../src/web/renderer/mark.ts'
 import { buildStageDrawing } from '../../src/web/renderer/stage-drawing.ts'
 import { STILL_OPTIONS } from '../../src/web/renderer/still-drawing.ts'
 import { entryIndexTermKey } from '../../src/web/session/store/entry-store.ts'
@@ -25,8 +26,13 @@ export function drawCloseUp(
     lang = 'en',
     isResting = false,
     demo = null,
-    key = null,
-  }: { size: StageSize; lang?: Lang; isResting?: boolean; demo?: DemoOptions | null; key?: string | null },
+    ...inside
+  }: {
+    size: StageSize
+    lang?: Lang
+    isResting?: boolean
+    demo?: DemoOptions | null
+  } & Partial<InsideOptions>,
 ): readonly Mark[] {
   const member = storage.at(-1)?.view.member ?? ''
   return buildStageDrawing(
@@ -37,7 +43,7 @@ export function drawCloseUp(
       electionMicros: 1_000_000,
       isStill: isResting,
       demo,
-      inside: { member, focus, half: null, entry: null, key, line: null },
+      inside: { member, focus, half: null, entry: null, key: null, line: null, ...inside },
     },
     {
       ...sample,
@@ -48,4 +54,20 @@ export function drawCloseUp(
     },
     createCatalogTranslator('picture', lang),
   ).marks
+}
+
+/** Lists the visible texts that are under 12 px, cut off by the stage, or covered by another. */
+export function findTextProblems(marks: readonly Mark[], stage: Box): readonly string[] {
+  const texts = marks.flatMap((mark) =>
+    mark.kind === 'text' && mark.opacity > 0.3 && mark.text !== '' ? mark : [],
+  )
+  const boxes = texts.map(textBox)
+  const nameOf = (i: number): string => texts[i]!.id.replace(/[\da-f]{3,}|\d+/g, '#')
+  return boxes.flatMap((box, i) => [
+    ...(texts[i]!.size * texts[i]!.scale < 12 ? [`${nameOf(i)} is too small`] : []),
+    ...(overlapArea(box, stage) < box.width * box.height - 1 ? [`${nameOf(i)} is cut off`] : []),
+    ...boxes
+      .slice(0, i)
+      .flatMap((other, j) => (overlapArea(box, other) > 4 ? `${nameOf(i)} covers ${nameOf(j)}` : [])),
+  ])
 }

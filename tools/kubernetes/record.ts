@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { createInterface } from 'node:readline'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
@@ -11,7 +11,9 @@ import type { LiveRunExtension } from '../../src/model/protocol/messages.ts'
 import { recordingToJson } from '../../src/model/recording/recording-json.ts'
 import type { RecordedInput, Recording } from '../../src/model/recording/recording.ts'
 import { compressTextForUrl } from '../../src/model/recording/text-link.ts'
+import { formatStoryError } from '../../src/model/story/page.ts'
 import type { RecordedCommand, RecordedSession } from '../../src/model/story/recorded-session.ts'
+import { checkStory } from '../../src/sim/story/check-story.ts'
 import { killChildProcesses, spawnTracked } from '../../tests/conformance/child-processes.mjs'
 import { KUBERNETES_VERSION, kubernetesBinaries } from '../../tests/conformance/programs.ts'
 import { ControlPlane } from './control-plane.ts'
@@ -19,6 +21,7 @@ import { FIRST_LEADER_LINE, openTerminal, SCENARIOS, type Terminal } from './sce
 
 const CLI_PATH = fileURLToPath(new URL('../../bin/etcdscope.js', import.meta.url))
 const POLL_MILLIS = 50
+const MAX_ATTEMPTS = 5
 
 /** The messages of `serve` to its page that a recorder needs. */
 type PageMessage =
@@ -34,9 +37,24 @@ export async function start(): Promise<void> {
     const scenario = SCENARIOS[name]
     if (scenario === undefined) throw new Error(`The scenarios are ${Object.keys(SCENARIOS).join(', ')}.`)
     console.log(`\n${name}`)
-    const session = await record(programs, scenario)
+    const session = await recordForStory(name, () => record(programs, scenario))
     const file = new URL(`../../guide/recordings/${name}.json`, import.meta.url)
     writeFileSync(file, `${JSON.stringify(session, null, 2)}\n`)
+  }
+}
+
+/** Records a scenario until its story holds. A real control plane is not deterministic, and a race may not happen. */
+async function recordForStory(
+  name: string,
+  recordOnce: () => Promise<RecordedSession>,
+): Promise<RecordedSession> {
+  const story = readFileSync(new URL(`../../guide/en/${name}.md`, import.meta.url), 'utf8')
+  for (let attempt = 1; ; attempt++) {
+    const session = await recordOnce()
+    const { fault } = checkStory(story, { seed: 1, readSession: () => session })
+    if (fault === null) return session
+    console.log(`guide/en/${name}.md, ${formatStoryError(fault)}`)
+    if (attempt === MAX_ATTEMPTS) throw new Error(`The story held in none of ${MAX_ATTEMPTS} recordings.`)
   }
 }
 

@@ -42,6 +42,11 @@ export function isKubeForegroundKey(key: string): boolean {
   return isKubeKey(key) && classifyKubeBackground(key) === null
 }
 
+/** Returns whether a key or prefix names a whole resource, as the API server's own caches do when they list it. */
+export function isKubeResourceKey(key: string): boolean {
+  return /^([^/]*\.[^/]*\/|services\/)?[^/]+\/?$/.test(key.slice(KUBE_KEY_PREFIX.length))
+}
+
 export function isKubeSecretKey(key: string): boolean {
   return key.startsWith(`${KUBE_KEY_PREFIX}secrets/`)
 }

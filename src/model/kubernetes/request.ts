@@ -1,9 +1,9 @@
 import type { TraceEvent, TraceEventOf } from '../events/trace.ts'
 import type { ClientRequest } from '../input/client-request.ts'
 import type { SimMicros } from '../position.ts'
-import { isKubeForegroundKey } from './key.ts'
+import { isKubeForegroundKey, isKubeResourceKey } from './key.ts'
 
-/** A request of the API server about an object that is not in the background. */
+/** A request of the API server about an object or a namespace that is not in the background. */
 export interface KubeRequest {
   /** The request's number in the run. */
   readonly request: number
@@ -15,6 +15,8 @@ export interface KubeRequest {
   readonly at: SimMicros
   /** `conflict` is a transaction whose compare failed, and `abandoned` a request that the API server gave up. */
   readonly state: 'waiting' | 'ok' | 'conflict' | 'error' | 'abandoned'
+  /** The store's revision in the response, or 0. */
+  readonly storeRevision: number
   /** etcd's message, if the state is `error`. */
   readonly error: string | null
 }
@@ -23,19 +25,24 @@ export interface KubeRequest {
 export function toKubeRequest(event: TraceEvent): KubeRequest | null {
   if (event.kind !== 'client-sent' && event.kind !== 'client-done') return null
   const subject = findSubject(event.what)
-  if (subject === null || !isKubeForegroundKey(subject.key)) return null
+  if (subject === null || !isKubeForegroundKey(subject.key) || isKubeResourceKey(subject.key)) return null
   const { request, at } = event
   const state = event.kind === 'client-sent' ? 'waiting' : findOutcome(event)
   const error = event.kind === 'client-done' && state === 'error' ? event.text.trim() : null
-  return { request, ...subject, at, state, error: error?.replace(/^.*(?=etcdserver:)/s, '') ?? null }
+  const storeRevision = event.kind === 'client-done' ? event.revision : 0
+  return {
+    request,
+    ...subject,
+    at,
+    state,
+    storeRevision,
+    error: error?.replace(/^.*(desc = |(?=etcdserver:))/s, '') ?? null,
+  }
 }
 
-/**
- * Returns whether a request has ended in a way that the picture shows by itself. A write is shown with its revision
- * instead. A successful read of a bare resource name is only the watch cache asking for the current revision.
- */
-export function isKubeResponseShown({ verb, key, state }: KubeRequest): boolean {
-  return state === 'ok' ? verb === 'get' && key.split('/').length > 3 : state !== 'waiting'
+/** Returns whether a request has ended in a way that the picture shows by itself. A write is shown with its revision instead. */
+export function isKubeResponseShown({ verb, state }: KubeRequest): boolean {
+  return state === 'ok' ? verb === 'get' : state !== 'waiting'
 }
 
 /** Returns whether an event is a write to an object, or a response, that the picture of a Kubernetes store animates. */

@@ -12,6 +12,8 @@ import type { Simulation } from '../cluster/simulation.ts'
 
 /** How long before its first notable event a step begins to play at the normal pace. */
 const LEAD_IN_MICROS: SimMicros = 30_000
+/** Only the end of a long step plays at that pace. */
+const MAX_PLAYED_MICROS: SimMicros = 2_500_000
 const NOTABLE_EVENTS: ReadonlySet<string> = new Set(['crashed', 'started', 'campaign', 'rows-compacted'])
 
 /** Returns a session's recording. Throws `StorySyntaxError` if it is damaged. */
@@ -84,6 +86,7 @@ export class SessionReplay {
   findIdleEnd(since: number, start: Pos): SimMicros {
     const first = this.sim.trace
       .range(since + 1, this.sim.trace.length)
+      .filter(({ at }) => at > this.sim.pos.at - MAX_PLAYED_MICROS)
       .find((event) => NOTABLE_EVENTS.has(event.kind) || isKubeKeyEvent(event))
     return Math.max(start.at, (first ?? this.sim.pos).at - LEAD_IN_MICROS)
   }

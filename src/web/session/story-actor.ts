@@ -28,8 +28,8 @@ import type { StoryLoaderDeps } from './story-loader.ts'
 
 /** Maximum time in milliseconds to play to the next story step. Longer stretches are sped up. */
 const MAX_STEP_PLAYBACK_MS = { cluster: 7000, inside: 11_000 }
-/** The same for the wait before anything happens in a step of a recorded session. */
-const MAX_IDLE_MS = 1500
+/** The same for the wait before anything happens in a step of a recorded session. A shorter one plays in real time. */
+const MAX_IDLE_MS = 3000
 /** The states in which a story is at one of its steps or on the way to one. */
 const NARRATED_STATES = ['seeking', 'here', 'rewinding', 'playing'] as const
 
@@ -55,7 +55,8 @@ export function createStoryActor(
     await Promise.resolve()
     if (signal.aborted) return false
     const maxMs = MAX_STEP_PLAYBACK_MS[store.getState().view.inside === null ? 'cluster' : 'inside']
-    const idle = idleUntil > (from ?? pos).at ? [{ until: idleUntil, minMs: 0, maxMs: MAX_IDLE_MS }] : []
+    const idleMs = (idleUntil - (from ?? pos).at) / 1000
+    const idle = idleMs > 0 ? [{ until: idleUntil, minMs: 0, maxMs: Math.min(MAX_IDLE_MS, idleMs) }] : []
     const beats = [...idle, { until: pos.at, minMs: 0, maxMs }]
     const sequence = {
       kind: 'story',

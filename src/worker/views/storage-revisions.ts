@@ -101,7 +101,8 @@ function buildObjectsView(
   const background: Change[] = []
   const gap: Change[] = []
   for (const column of take(listColumns(kv, kv.rev), SCANNED_OBJECT_ROWS)) {
-    if (column.rows.some((change) => isShown(keyOf(change)))) {
+    // The compaction revision has a column, so that its line stands between the right writes.
+    if (column.main === kv.compactRev || column.rows.some((change) => isShown(keyOf(change)))) {
       background.push(...gap.splice(0))
       if (columns.unshift(column) === REVISION_LIMITS.columns) break
     } else if (gap.length < REVISION_LIMITS.background) gap.push(...column.rows.slice(0, 1))

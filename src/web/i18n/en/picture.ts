@@ -258,7 +258,7 @@ export const pictureTexts = {
   snapshotNow: 'snapshot now',
   // The revisions close-up of a Kubernetes cluster
   backgroundKinds: 'Events, Leases and built-in objects',
-  backgroundKindsBrief: 'Events, Leases…',
+  backgroundKindsBrief: 'Events…',
   objectsNote:
     'An object’s resourceVersion is the etcd revision of its last write. Select a revision or a gray dot.',
   kubeChange: (p: KubeChange) => {
@@ -296,13 +296,13 @@ export const pictureTexts = {
     p.revision === 0 ? 'Range: read the current state' : `Range: read at revision ${p.revision}`,
   kubeStored: (p: { revision: number }) => `stored at revision ${p.revision}`,
   kubeWaiting: (p: { seconds: number }) => `no response for ${p.seconds} s`,
-  kubeResponse: (p: { state: 'ok' | 'conflict' | 'error' | 'abandoned' }) =>
+  kubeResponse: (p: { state: 'ok' | 'conflict' | 'error' | 'abandoned'; current: number | null }) =>
     ({
-      ok: 'nothing is written',
-      conflict: 'compare failed, nothing is written',
+      ok: 'OK',
+      conflict: 'compare failed',
       error: 'error',
       abandoned: 'no response: the API server gives up',
-    })[p.state],
+    })[p.state] + (p.current === null ? '' : `: mod_revision is ${p.current}`),
   walExcerpt: (p: { member: string; file: string; offset: number; matches: number }) =>
     `WAL of ${p.member}, file ${p.file}, byte ${p.offset}: ${p.matches === 1 ? 'the only match' : `the last of ${p.matches} matches`}`,
   walExcerptBrief: (p: { member: string; offset: number }) => `WAL of ${p.member}, byte ${p.offset}`,

@@ -238,7 +238,7 @@ export const pictureTexts: TranslatedCatalog<typeof en> = {
   snapshotNow: '正在做快照',
   // The revisions close-up of a Kubernetes cluster
   backgroundKinds: 'Event、Lease 和内置对象',
-  backgroundKindsBrief: 'Event、Lease…',
+  backgroundKindsBrief: 'Event 等',
   objectsNote: '对象的 resourceVersion 就是它最后一次写入的 etcd 修订号。可以选中一个修订号或灰点。',
   kubeChange: (p) => {
     switch (p.kind) {
@@ -282,12 +282,8 @@ export const pictureTexts: TranslatedCatalog<typeof en> = {
   kubeStored: (p) => `存为修订号 ${p.revision}`,
   kubeWaiting: (p) => `已等待 ${p.seconds} 秒`,
   kubeResponse: (p) =>
-    ({
-      ok: '没有写入',
-      conflict: '比较失败，没有写入',
-      error: '出错',
-      abandoned: '没有响应，API 服务器放弃',
-    })[p.state],
+    ({ ok: '成功', conflict: '比较失败', error: '出错', abandoned: '没有响应，API 服务器放弃' })[p.state] +
+    (p.current === null ? '' : `：mod_revision 是 ${p.current}`),
   walExcerpt: (p) =>
     `${p.member} 的 WAL，文件 ${p.file}，第 ${p.offset} 字节：${p.matches === 1 ? '唯一的匹配' : `${p.matches} 处匹配中的最后一处`}`,
   walExcerptBrief: (p) => `${p.member} 的 WAL，第 ${p.offset} 字节`,

@@ -40,6 +40,8 @@ export interface Grid {
 }
 
 const HUES = 8
+/** Hues from 0 that are far apart, for the kinds that usually appear together. */
+const KIND_HUES = new Map(Object.entries({ Deployment: 1, ReplicaSet: 3, Pod: 2, ConfigMap: 3, Secret: 4 }))
 const MAX_LANES = 7
 /** The distance in pixels between the read line and the end of its column. */
 const [MIN_READ_INSET, MAX_READ_INSET] = [6, 24]
@@ -51,9 +53,9 @@ const SIZES = {
 } as const
 /** The same for Kubernetes objects, whose bars span several columns and whose keys are always long. */
 const OBJECT_SIZES = {
-  roomy: { column: 72, minLane: 30, maxLane: 84, maxBar: 46, label: 270 },
-  compact: { column: 56, minLane: 27, maxLane: 72, maxBar: 38, label: 190 },
-  narrow: { column: 44, minLane: 27, maxLane: 60, maxBar: 30, label: 92 },
+  roomy: { column: 72, minLane: 30, maxLane: 104, maxBar: 58, label: 270 },
+  compact: { column: 56, minLane: 27, maxLane: 84, maxBar: 46, label: 220 },
+  narrow: { column: 44, minLane: 27, maxLane: 64, maxBar: 34, label: 92 },
 } as const
 /** The least and the most slots that a stage has room for, and the number of them that a short history is spread over. */
 const SLOTS = { min: 3, max: 10, short: 4 }
@@ -87,7 +89,7 @@ export function measureGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
   }
 }
 
-/** Lays out Kubernetes objects from the top, in the order of their creation. Those of one kind share a hue. */
+/** Lays out Kubernetes objects in the order of their creation. Those of one kind share a hue. */
 function measureObjectGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
   const { lanes: box, density, font } = viewpoint.regions
   const sizes = OBJECT_SIZES[density]
@@ -100,8 +102,11 @@ function measureObjectGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
         null,
     }))
   const lanePitch = Math.min(sizes.maxLane, box.height / (shown.length + 1))
-  const laneY = (i: number): number => box.y + (i + 0.5) * lanePitch
-  const hues = assignHues(shown.map(({ type, key, ...lane }) => ({ ...lane, key: type ?? key })))
+  const laneY = (i: number): number => box.y + box.height / 2 + (i - shown.length / 2) * lanePitch
+  const hues = assignHues(
+    shown.map(({ type, key, ...lane }) => ({ ...lane, key: type ?? key })),
+    KIND_HUES,
+  )
   const column = Math.max(sizes.column, estimateTextWidth(String(view.revision), font.small, 680, true) + 20)
   const most = clamp(Math.floor((box.width - sizes.label) / column), SLOTS.min, REVISION_LIMITS.columns)
   const hasFold = view.compacted > 0 || view.olderRows > 0
@@ -135,11 +140,16 @@ function pickLanes(
 }
 
 /** Gives each key the hue that its name hashes to, or the next free one. Older keys choose first, and so keep theirs. */
-function assignHues(lanes: readonly KeyLane[]): ReadonlyMap<string, number> {
+function assignHues(
+  lanes: readonly KeyLane[],
+  preferred: ReadonlyMap<string, number> = new Map(),
+): ReadonlyMap<string, number> {
   const hues = new Map<string, number>()
   for (const { key } of lanes.toSorted((a, b) => a.since - b.since || (a.key < b.key ? -1 : 1))) {
     if (hues.has(key)) continue
-    let hue = Array.from(key).reduce((sum, letter) => (3 * sum + letter.charCodeAt(0)) % HUES, 0)
+    let hue =
+      preferred.get(key) ??
+      Array.from(key).reduce((sum, letter) => (3 * sum + letter.charCodeAt(0)) % HUES, 0)
     while ([...hues.values()].includes(hue + 1)) hue = (hue + 1) % HUES
     hues.set(key, hue + 1)
   }

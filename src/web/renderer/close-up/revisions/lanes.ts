@@ -214,19 +214,7 @@ function textMarks(
   }
   const [center, x] = [dot.x + dot.width / 2, dot.x + dot.width + Math.max(2, inset)]
   const room = width - x - 1
-  const value = row.value ?? String(row.main)
-  const fits = (size: number): boolean => estimateTextWidth(value, size, 640, true) <= room - inset
-  // Proportional letters are narrower.
-  const size =
-    row.object === undefined
-      ? ([font.value, font.value - 2].find((one) => one >= font.small && fits(one)) ?? font.small)
-      : clamp(height / 2, font.small, font.value)
-  const mono = row.object === undefined && fits(font.small)
-  const change = listChangeTexts(row, picture).find(
-    (one) => estimateTextWidth(one, size, 540) <= room - inset,
-  )
-  const text =
-    row.object !== undefined ? (change ?? '') : room < size ? '' : truncateText(value, room, size, mono)
+  const { text, size, mono } = (row.object === undefined ? fitValue : fitChange)(row, room, height, picture)
   const isPale = dim > 0.5 || isDoomed || row.value === null
   const end = x + estimateTextWidth(text, size, 640, mono)
   const arm = 0.2 * dot.height
@@ -253,7 +241,7 @@ function textMarks(
           textMark(`${id}:revision`, String(row.main), {
             x: center,
             y: BASELINE_EMS * font.small,
-            size: font.small + Number(dot.height > 30 && row.main < 100) * 2,
+            size: font.small + Number(dot.height > (row.main < 100 ? 30 : 36) && row.main < 1000) * 2,
             mono: true,
             weight: 680,
             fill: highlight > 0.5 ? 'bg0' : 'on-term',
@@ -271,6 +259,35 @@ function textMarks(
     ...(isDoomed ? [shapeMark(`${id}:struck`, `M${x - 2} 0H${end + 2}`, { stroke: 'i1', width: 1.5 })] : []),
     ...versionMarks(bar, { end, width }, lane, picture),
   ]
+}
+
+interface BarText {
+  readonly text: string
+  readonly size: number
+  readonly mono: boolean
+}
+
+/** Fits a value into `room` pixels of a bar. It first gets smaller, then proportional, and then shorter. */
+function fitValue(row: RevisionRow, room: number, height: number, { regions: { font } }: Picture): BarText {
+  const value = row.value ?? String(row.main)
+  const inset = (height - dotHeight(height)) / 2
+  const fits = (size: number): boolean => estimateTextWidth(value, size, 640, true) <= room - inset
+  const size = [font.value, font.value - 2].find((one) => one >= font.small && fits(one)) ?? font.small
+  const mono = fits(font.small)
+  return { text: room < size ? '' : truncateText(value, room, size, mono), size, mono }
+}
+
+/** Picks the longest description of an object's change that fits into `room` pixels, or else a short one in small text. */
+function fitChange(row: RevisionRow, room: number, height: number, picture: Picture): BarText {
+  const { small, value } = picture.regions.font
+  const size = clamp(height / 2, small, value + 2)
+  const texts = listChangeTexts(row, picture)
+  const options = [
+    ...texts.map((text) => ({ text, size })),
+    ...texts.slice(-1).map((text) => ({ text, size: small })),
+  ]
+  const fitting = options.find((one) => estimateTextWidth(one.text, one.size, 540) <= room - 2)
+  return { text: '', size, ...fitting, mono: false }
 }
 
 /** Returns the texts that say how a Kubernetes object changed, longest first. Any other row has none. */

@@ -138,15 +138,11 @@ export function compactionLineMarks(piece: LivePiece<'compactionLine'>, picture:
   const idle = revision > 0 ? frame.t('compactedAt', { revision }) : frame.t('compactHandle')
   const x = sweptX(piece, picture)
   const marks = [
-    shapeMark(
-      `${piece.id}:line`,
-      `M0 ${regions.controlPlane === undefined ? regions.lanes.y : regions.rows.y + 4}V${regions.compactionY}`,
-      {
-        x,
-        stroke: isActive ? 'i1' : 'l3',
-        width: isActive ? 2.5 : 1,
-      },
-    ),
+    shapeMark(`${piece.id}:line`, `M0 ${regions.lanes.y}V${regions.compactionY}`, {
+      x,
+      stroke: isActive ? 'i1' : 'l3',
+      width: isActive ? 2.5 : 1,
+    }),
     ...handleMarks(
       'compact',
       line?.kind === 'compact' ? frame.t('compactAt', line) : idle,

@@ -1,4 +1,4 @@
-import { boxCenter, clamp, type Box } from '../../geometry.ts'
+import { clamp, type Box } from '../../geometry.ts'
 import type { CloseUpSpace } from '../layout.ts'
 
 /** Where the parts of the close-up are, whatever the data. All numbers are stage pixels. */
@@ -26,6 +26,8 @@ const MIN_ROOMY = { width: 860, height: 380 }
 
 /** A narrower control plane, in pixels, takes two rows. */
 export const MIN_CONTROL_PLANE_WIDTH = 820
+/** The height in pixels of two low lanes, which the note leaves free. */
+const MIN_OBJECT_LANES_HEIGHT = 60
 
 export function measureRegions({ area, isNarrow, minFontSize: small }: CloseUpSpace): Regions {
   const isRoomy = area.width >= MIN_ROOMY.width && area.height >= MIN_ROOMY.height
@@ -63,10 +65,11 @@ export function measureObjectRegions(space: CloseUpSpace, noteHeight: number): R
   const isStacked = density === 'narrow' || area.width < MIN_CONTROL_PLANE_WIDTH
   const controlPlane = { ...area, height: isStacked ? 100 : density === 'roomy' ? 68 : 58 }
   const title = { ...area, y: area.y + controlPlane.height, height: HANDLE_HEIGHT }
-  const note = { ...area, y: area.y + area.height - noteHeight, height: noteHeight }
-  const lanesY = title.y + title.height
+  const [lanesY, bottom] = [title.y + title.height, area.y + area.height]
+  const noteY = Math.max(bottom - noteHeight, lanesY + MIN_OBJECT_LANES_HEIGHT)
+  const note = { ...area, y: noteY, height: bottom - noteY }
   const lanes = { ...area, y: lanesY, height: note.y - 4 - lanesY }
   const rows = { ...lanes, y: lanes.y + lanes.height - 4, height: 0 }
-  const { y } = boxCenter(title)
+  const y = rows.y - HANDLE_HEIGHT / 2 + 4
   return { density, font, controlPlane, title, lanes, rows, readY: y, compactionY: y, results: null, note }
 }

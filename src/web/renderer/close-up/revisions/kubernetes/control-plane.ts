@@ -137,7 +137,7 @@ export function controlPlaneMarks(picture: Picture): readonly Mark[] {
             weight: 640,
             opacity: progress('send') < 1 ? 0 : clamp(4 * progress('call')),
           }),
-          ...factLabel('exchange:response', formatResponse(exchange, frame), labels.width, {
+          ...factLabel('exchange:response', formatResponse(exchange, picture), labels.width, {
             ...text,
             y: labels.response,
             ...(isFailure(exchange) ? { weight: 680 } : { fill: 'i2' }),

@@ -57,12 +57,22 @@ export function formatRequest({ row, request }: ShownExchange, { t }: Frame): re
 }
 
 /** Returns the texts for etcd's response, longest first. */
-export function formatResponse({ row, request }: ShownExchange, { t, at }: Frame): readonly string[] {
+export function formatResponse(
+  { row, request }: ShownExchange,
+  { frame, history }: Picture,
+): readonly string[] {
+  const { t, at } = frame
   if (row !== null) return [t('kubeStored', { revision: row.main })]
   if (request === null) return []
   const { state, error } = request
   if (state === 'waiting') return [t('kubeWaiting', { seconds: Math.floor((at - request.at) / 1_000_000) })]
-  if (error === null) return [t('kubeResponse', { state })]
+  const found = history?.rows.findLast(
+    ({ key, main }) => key === request.key && main <= request.storeRevision,
+  )
+  const current =
+    found?.value != null && (request.verb === 'txn' || request.revision === 0) ? found.main : null
+  if (error === null)
+    return [t('kubeResponse', { state, current }), t('kubeResponse', { state, current: null })]
   const brief = error.replace(/^etcdserver: (mvcc: )?/, '')
-  return [error, brief, brief.replace(/,.*/, ''), t('kubeResponse', { state })]
+  return [error, brief, brief.replace(/,.*/, ''), t('kubeResponse', { state, current })]
 }

@@ -11,6 +11,9 @@ import type { Picture } from '../picture.ts'
 import { findCommand } from './exchange.ts'
 import { layOutCommand, measureMetrics, PADDING, type PanelLine, type PanelMetrics } from './terminal.ts'
 
+/** How long a command's output stays, in simulated microseconds. */
+const COMMAND_SHOWN_MICROS = 3_000_000
+
 export function panelMarks(picture: Picture): readonly Mark[] {
   const { frame, regions, history } = picture
   const metrics = measureMetrics(regions.note.width, regions.font.small)
@@ -21,6 +24,8 @@ export function panelMarks(picture: Picture): readonly Mark[] {
     return textPanelMarks(describeRow(selected, picture, metrics), false, picture, metrics)
   if (frame.inside?.excerpt !== undefined) return excerptMarks(frame.inside.excerpt, picture, metrics)
   const command = findCommand(frame)
+  if (command !== null && frame.at - command.to > COMMAND_SHOWN_MICROS)
+    return textPanelMarks([{ text: '$', isStrong: false }], true, picture, metrics)
   if (command !== null)
     return textPanelMarks(layOutCommand(command, frame.at >= command.to, metrics), true, picture, metrics)
   const hint = wrapText(frame.t('objectsNote'), metrics.width, metrics.size, 2)
@@ -91,9 +96,12 @@ function excerptMarks(
     1,
     Math.ceil((before.length + after.length) / columns),
   )
-  // The match starts a third of the way into the middle row, unless it is too long for that.
+  // The match starts a third of the way into the middle row, or lower if few bytes follow it.
   const [row, column] = [
-    Math.min(Math.floor(rows / 2), Math.floor(before.length / columns) - 1),
+    Math.min(
+      Math.max(Math.floor(rows / 2), rows - 2 - Math.floor(after.length / columns)),
+      Math.floor(before.length / columns) - 1,
+    ),
     clamp(columns - match.length, 0, Math.floor(columns / 3)),
   ]
   const start = Math.max(0, row) * columns + column

@@ -3,7 +3,7 @@ import { max } from 'd3'
 
 import type { RecordedCommand } from '../../../../../model/story/recorded-session.ts'
 import type { InsideOptions } from '../../../input.ts'
-import { MONO_CHAR_EMS, wrapText } from '../../../text-width.ts'
+import { truncateText, wrapText } from '../../../text-width.ts'
 import type { CloseUpSpace } from '../../layout.ts'
 
 export const PADDING = { x: 12, y: 7 }
@@ -46,9 +46,9 @@ export function layOutCommand(
   metrics: PanelMetrics,
 ): readonly PanelLine[] {
   const wrap = (line: string, most: number): readonly string[] =>
-    // Wrapping collapses spaces, so a table's rows are kept as they are if they fit.
-    line.length * MONO_CHAR_EMS * metrics.size <= metrics.width
-      ? [line]
+    // The rows of a table are cut instead.
+    line.includes('  ')
+      ? [truncateText(line, metrics.width, metrics.size, true)]
       : wrapText(line, metrics.width, metrics.size, most, true)
   const printed = hasEnded && output.trim() !== '' ? output.trim().split('\n') : []
   return [
