@@ -1,5 +1,6 @@
 import type { Lang } from '../../base/lang.ts'
-import type { Pos, SimMicros } from '../position.ts'
+import type { Pos } from '../position.ts'
+import type { TimeStretch } from '../protocol/view/sequence.ts'
 import type { Recording } from '../recording/recording.ts'
 import type { SideBySideRun } from './side-by-side.ts'
 import type { CaptionValues } from './caption-value.ts'
@@ -62,8 +63,8 @@ export interface PlayedStoryCaption extends CaptionLayers {
   readonly sideView: StorySideViewSpec
   /** The earliest position on the way here at which the previous caption may be false. Null if this run had none. */
   readonly previousExpiresAt: Pos | null
-  /** In a recorded session, the time up to which the way here is fast-forwarded. */
-  readonly idleUntil?: SimMicros
+  /** In a recorded session, the stretches of the way here that are fast-forwarded, in order. */
+  readonly idle?: readonly TimeStretch[]
   /** The comparison run, present from a `lab beside` block to the end of this run. Otherwise null. */
   readonly beside: SideBySideRun | null
   /** The conditions that were checked on the way to this caption. All of them held. */

@@ -74,7 +74,7 @@ export type EvaluatedCaptionsByIndex = Map<number, EvaluatedStoryCaption>
 
 export type EvaluatedStoryCaption = Pick<
   PlayedStoryCaption,
-  'pos' | 'values' | 'highlights' | 'checks' | 'beside' | 'previousExpiresAt' | 'idleUntil' | 'sideView'
+  'pos' | 'values' | 'highlights' | 'checks' | 'beside' | 'previousExpiresAt' | 'idle' | 'sideView'
 >
 
 export interface PlaythroughResult {
@@ -316,6 +316,8 @@ class RoutePlayer {
           ? `a minute passed, and ${quoted(text)} was never true: ${condition.describeActual(this.now)}`
           : `a minute passed, and ${past}`,
       )
+    // The motions of an instant play only if the step goes beyond it.
+    this.replay?.runUntil(() => false, this.sim.pos.at + 1)
     this.checks.push(text)
   }
 
@@ -368,7 +370,7 @@ class RoutePlayer {
       checks: this.checks,
       beside: this.comparison?.compare(this.ownRun()) ?? null,
       sideView: evaluateSideView(caption.shown, this.sim),
-      ...(this.replay && { idleUntil: this.replay.findIdleEnd(this.since, this.stepPos) }),
+      ...(this.replay && { idle: this.replay.listIdleStretches(this.since, this.stepPos.at) }),
       previousExpiresAt: expiresAt,
     }
     if (i >= this.route.from) {

@@ -1,5 +1,7 @@
+import type { TraceEvent } from '../../model/events/trace.ts'
 import { isKubeKeyEvent } from '../../model/kubernetes/request.ts'
-import { comparePos, posAtEndOfInstant, type Pos, type SimMicros } from '../../model/position.ts'
+import { comparePos, posAtEndOfInstant, type SimMicros } from '../../model/position.ts'
+import type { TimeStretch } from '../../model/protocol/view/sequence.ts'
 import { parseRecording } from '../../model/recording/recording-parse.ts'
 import { RECORDING_LIMITS } from '../../model/recording/recording-limits.ts'
 import type { Recording } from '../../model/recording/recording.ts'
@@ -10,10 +12,8 @@ import type { RecordedCommand, RecordedSession } from '../../model/story/recorde
 import { RecordingPlayer } from '../cluster/player.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 
-/** How long before its first notable event a step begins to play at the normal pace. */
-const LEAD_IN_MICROS: SimMicros = 30_000
-/** Only the end of a long step plays at that pace. */
-const MAX_PLAYED_MICROS: SimMicros = 2_500_000
+/** The time before and after a notable event that plays at the normal pace. */
+const MARGIN_MICROS: SimMicros = 30_000
 const NOTABLE_EVENTS: ReadonlySet<string> = new Set(['crashed', 'started', 'campaign', 'rows-compacted'])
 
 /** Returns a session's recording. Throws `StorySyntaxError` if it is damaged. */
@@ -82,12 +82,22 @@ export class SessionReplay {
       : { from, status: exit === 0 ? 'ok' : 'error', text: output }
   }
 
-  /** Returns the time up to which nothing is worth watching after the trace event `since`, which is at `start`. */
-  findIdleEnd(since: number, start: Pos): SimMicros {
-    const first = this.sim.trace
-      .range(since + 1, this.sim.trace.length)
-      .filter(({ at }) => at > this.sim.pos.at - MAX_PLAYED_MICROS)
-      .find((event) => NOTABLE_EVENTS.has(event.kind) || isKubeKeyEvent(event))
-    return Math.max(start.at, (first ?? this.sim.pos).at - LEAD_IN_MICROS)
+  /** Returns the stretches without anything to watch since the trace event `since`, which is at time `start`. */
+  listIdleStretches(since: number, start: SimMicros): readonly TimeStretch[] {
+    const { trace, pos } = this.sim
+    const notable = trace
+      .range(since + 1, trace.length)
+      .filter((event) => NOTABLE_EVENTS.has(event.kind) || isKubeKeyEvent(event))
+    // The API server retries a request that fails, and only the last failure is worth watching.
+    const times = notable.flatMap((event, i) =>
+      hasFailed(event) && hasFailed(notable[i + 1]) ? [] : event.at,
+    )
+    return [start - MARGIN_MICROS, ...times]
+      .map((at, i) => ({ from: at + MARGIN_MICROS, to: (times[i] ?? pos.at) - MARGIN_MICROS }))
+      .filter(({ from, to }) => to - from > MARGIN_MICROS)
   }
+}
+
+function hasFailed(event: TraceEvent | undefined): boolean {
+  return event?.kind === 'client-done' && event.status !== 'ok'
 }

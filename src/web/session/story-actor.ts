@@ -28,7 +28,7 @@ import type { StoryLoaderDeps } from './story-loader.ts'
 
 /** Maximum time in milliseconds to play to the next story step. Longer stretches are sped up. */
 const MAX_STEP_PLAYBACK_MS = { cluster: 7000, inside: 11_000 }
-/** The same for the wait before anything happens in a step of a recorded session. A shorter one plays in real time. */
+/** The same for a wait within a step of a recorded session. A shorter one plays in real time. */
 const MAX_IDLE_MS = 3000
 /** The states in which a story is at one of its steps or on the way to one. */
 const NARRATED_STATES = ['seeking', 'here', 'rewinding', 'playing'] as const
@@ -48,16 +48,20 @@ export function createStoryActor(
   /** Has the player show or play the way to a moment. Resolves to whether it rests there. */
   const goTo = async (
     type: 'OPEN' | 'SHOW',
-    { run: { recording }, pos, from, idleUntil = 0 }: StoryMoment,
+    { run: { recording }, pos, from, idle = [] }: StoryMoment,
     signal: AbortSignal,
   ): Promise<boolean> => {
     // The view follows the story only after the story has started this move.
     await Promise.resolve()
     if (signal.aborted) return false
     const maxMs = MAX_STEP_PLAYBACK_MS[store.getState().view.inside === null ? 'cluster' : 'inside']
-    const idleMs = (idleUntil - (from ?? pos).at) / 1000
-    const idle = idleMs > 0 ? [{ until: idleUntil, minMs: 0, maxMs: Math.min(MAX_IDLE_MS, idleMs) }] : []
-    const beats = [...idle, { until: pos.at, minMs: 0, maxMs }]
+    const beats = [
+      ...idle.flatMap((stretch) => [
+        { until: stretch.from, minMs: 0, maxMs },
+        { until: stretch.to, minMs: 0, maxMs: Math.min(MAX_IDLE_MS, (stretch.to - stretch.from) / 1000) },
+      ]),
+      { until: pos.at, minMs: 0, maxMs },
+    ].filter(({ until }, i, all) => until > (from ?? pos).at || i === all.length - 1)
     const sequence = {
       kind: 'story',
       steps: [{ recording, from: from ?? pos, to: pos, beats, caption: null, view: null }],

@@ -109,8 +109,7 @@ export interface StoryMoment {
   readonly run: PlayedStoryRun
   readonly pos: Pos
   readonly from: Pos | null
-  /** The time up to which the way there is fast-forwarded. */
-  readonly idleUntil?: number | undefined
+  readonly idle?: PlayedStoryCaption['idle']
 }
 
 /**
@@ -210,7 +209,7 @@ export function getStoryMoment(context: StoryMachineContext): StoryMoment {
   return {
     run,
     pos: caption.pos,
-    idleUntil: caption.idleUntil,
+    idle: caption.idle,
     from: before == null || earlier === undefined ? null : matchingPos(earlier, before.pos, run),
   }
 }

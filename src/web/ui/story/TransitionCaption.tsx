@@ -3,6 +3,7 @@ import { Fragment } from 'react'
 import { partsToPlainText } from '../../i18n/text-part.ts'
 import { formatCompletedUserAction } from '../../i18n/captions/input.ts'
 import { useT } from '../../i18n/use-t.ts'
+import { isRemoteTraffic } from '../../../model/input/remote-traffic.ts'
 import { comparePos } from '../../../model/position.ts'
 import {
   captionFadePos,
@@ -30,7 +31,10 @@ export function TransitionCaption({
   const { lang } = useT()
   const { run, from } = getStoryMoment(context)
   const fades = captionFadePos(context)
-  const inputs = from === null ? [] : run.recording.inputs.filter(({ pos }) => comparePos(pos, from) >= 0)
+  const inputs =
+    from === null
+      ? []
+      : run.recording.inputs.filter(({ pos, input }) => comparePos(pos, from) >= 0 && !isRemoteTraffic(input))
   const [isDimmed, done] = useApp(({ moment }) => [
     moment === null || fades === null || comparePos(moment.pos, fades) >= 0,
     inputs.filter(({ pos }) => moment !== null && comparePos(pos, moment.pos) < 0).length,

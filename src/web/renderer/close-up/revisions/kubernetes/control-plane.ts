@@ -82,7 +82,7 @@ function measurePlaces({ regions, frame }: Picture): Places {
     .map((mark) => ({ ...mark, id: `etcd:${mark.id}`, item: undefined }))
   const labels = isNarrow
     ? { x, width, request: middle + 32, response: middle + 47 }
-    : { x: left, width: etcd.x - left - gap, request: middle - 9, response: middle + font + 6 }
+    : { x: left, width: etcd.x - left - gap, request: middle - 16, response: middle + font + 12 }
   return { callers, apiServer, etcd, members, labels }
 }
 
