@@ -184,11 +184,14 @@ export function npmInstallSpec(name: string, manifest: string): ExternalBinary<s
 }
 
 /** A program that comes with the operating system and is expected on the PATH. */
-export function systemBinary(name: 'bash' | 'curl' | 'python3' | 'unzip'): ExternalBinary<unknown> {
+export function systemBinary(
+  name: 'bash' | 'curl' | 'openssl' | 'python3' | 'unzip',
+): ExternalBinary<unknown> {
   return {
     name,
     remedy: 'install it with your package manager',
-    get: () => runAtLowPriority(name, [name === 'unzip' ? '-v' : '--version']),
+    get: () =>
+      runAtLowPriority(name, [name === 'unzip' ? '-v' : name === 'openssl' ? 'version' : '--version']),
   }
 }
 

@@ -46,7 +46,8 @@ export class ControlPlane {
     this.port = (await findFreePorts(1))[0] ?? 0
     this.writeFiles()
     await this.restartApiServer()
-    await this.waitFor('kubectl create -f node.yaml')
+    // A write that times out may still be stored.
+    await this.waitFor('kubectl create -f node.yaml || kubectl get node node-1')
     this.startControllers()
     await this.waitFor('kubectl get serviceaccount/default configmap/kube-root-ca.crt')
     await this.waitFor('kubectl get lease kube-scheduler --namespace kube-system')
@@ -71,6 +72,15 @@ export class ControlPlane {
       ...flags,
     ])
     await this.waitFor('kubectl get --raw /readyz')
+  }
+
+  /** Starts a new controller manager and scheduler with empty logs, and resolves once both hold their Lease. */
+  async restartControllers(): Promise<void> {
+    const leases = 'lease kube-controller-manager kube-scheduler --namespace kube-system'
+    await Promise.all([this.stop('kube-controller-manager'), this.stop('kube-scheduler')])
+    await this.waitFor(`kubectl delete --ignore-not-found ${leases}`)
+    this.startControllers()
+    await this.waitFor(`kubectl get ${leases}`)
   }
 
   /** Runs a shell command in the folder that has the files of `files/` and the components' logs. */
@@ -140,7 +150,7 @@ export class ControlPlane {
   }
 
   private spawn(component: Component, flags: readonly string[]): void {
-    const log = openSync(join(this.folder, `${component}.log`), 'a')
+    const log = openSync(join(this.folder, `${component}.log`), 'w')
     const program = join(this.programs, component)
     this.running.set(
       component,
