@@ -7,7 +7,7 @@ import { toPrintableText } from './printable-text.ts'
 test('ordinary text is unchanged, and long text is cut between characters', () => {
   expect(toPrintableText('a\t红\n😀')).toBe('a\t红\n😀')
   expect(toPrintableText('k8s\0\u001b\udcff')).toBe('k8s···')
-  expect(toPrintableText('a😀b', 2)).toBe('a…')
+  expect(toPrintableText('a😀b', 3)).toBe('a…')
 })
 
 test('any bytes become text that a URL can hold', () => {

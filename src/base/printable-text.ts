@@ -5,10 +5,13 @@ const REPLACEMENT = '·'
 
 /**
  * Returns text that is safe in SVG and URLs, for showing keys and values that may be binary. Each unprintable character
- * becomes a dot, and text beyond `maxLength` UTF-16 units becomes an ellipsis.
+ * becomes a dot, and the text is shortened to `maxLength`.
  */
 export function toPrintableText(text: string, maxLength = Infinity): string {
-  const shown =
-    text.length > maxLength ? `${text.slice(0, maxLength).replace(/[\ud800-\udbff]$/, '')}…` : text
-  return shown.replace(UNPRINTABLE, REPLACEMENT)
+  return shorten(text, maxLength).replace(UNPRINTABLE, REPLACEMENT)
+}
+
+/** Cuts a text between characters to `limit` UTF-16 units, including an ellipsis. */
+export function shorten(text: string, limit: number): string {
+  return text.length <= limit ? text : `${text.slice(0, limit - 1).replace(/[\ud800-\udbff]$/, '')}…`
 }

@@ -7,6 +7,7 @@ import { decodeMember } from '../../model/pb/membership.ts'
 import { decodeConfChange, decodeConfChangeV2, entrySize } from '../../model/pb/raftpb-codec.ts'
 import type { Entry } from '../../model/pb/raftpb.ts'
 import type { EntrySummary, EntryKind } from '../../model/events/trace.ts'
+import { nameKubeWrite } from '../../model/kubernetes/label.ts'
 import { classifyMemberChange } from './membership/membership.ts'
 
 export function encodeV2Put(id: Id64, path: string, value: string): Uint8Array {
@@ -78,7 +79,7 @@ function requestFields(
   const { put, deleteRange, txn, compaction, leaseGrant, leaseRevoke, alarm, auth } = request
   if (put !== undefined) return { key: decodeUtf8(put.key), value: decodeUtf8(put.value) }
   if (deleteRange !== undefined) return { key: decodeUtf8(deleteRange.key) }
-  if (txn !== undefined) return { value: [...new Set(writtenKeys(txn))].join(', ') }
+  if (txn !== undefined) return { value: [...new Set(writtenKeys(txn))].join(', '), subject: nameTxn(txn) }
   if (compaction !== undefined) return { value: String(compaction.revision) }
   if (request.clusterVersionSet !== undefined) return { subject: request.clusterVersionSet.ver }
   if (leaseGrant !== undefined) return { subject: idToHex(leaseGrant.id), value: String(leaseGrant.ttl) }
@@ -105,6 +106,17 @@ function describeAuthRequest({ call, name, role }: AuthRequest): string {
 }
 
 const ALARMS = { ACTIVATE: 'raised', DEACTIVATE: 'ended' } as const
+
+/** Returns `create`, `update` or `delete` for a transaction of the Kubernetes API server, or else ''. */
+export function nameTxn({ compare: [guard, ...guards], success: [write, ...writes] }: TxnRequest): string {
+  if (guards.length + writes.length > 0 || guard?.target.kind !== 'MOD' || guard.result !== 'EQUAL') return ''
+  if (write?.kind !== 'put' && write?.kind !== 'deleteRange') return ''
+  const name = nameKubeWrite(
+    { key: decodeUtf8(guard.key), revision: guard.target.value },
+    { key: decodeUtf8(write.request.key), isDelete: write.kind === 'deleteRange' },
+  )
+  return name ?? ''
+}
 
 /** Returns the keys that a transaction may write in either branch. */
 function writtenKeys({ success, failure }: TxnRequest): readonly string[] {

@@ -4,8 +4,11 @@ import type { RemoteRequestList } from './model/remote-requests.ts'
 
 declare module '../../model/protocol/queries.ts' {
   interface WorkerQueries {
-    /** Lists the requests of remote clients around the time `playhead`, or with null the latest ones. */
-    'remote-requests': { request: { playhead: SimMicros | null }; response: RemoteRequestList }
+    /** Lists the requests of remote clients around the time `playhead`, or with null the latest ones. Omits Kubernetes' background unless asked. */
+    'remote-requests': {
+      request: { playhead: SimMicros | null; showsBackground?: boolean }
+      response: RemoteRequestList
+    }
   }
 }
 

@@ -1,4 +1,5 @@
 import { toPrintableText } from '../../base/printable-text.ts'
+import { labelKubeKey, maskKubeValue, nameKubeWrite } from '../kubernetes/label.ts'
 import type {
   ClientAuthRequest,
   ClientRequest,
@@ -10,9 +11,40 @@ import type {
 /** The length at which a displayed command or value is cut. etcd accepts values of 1.5 MiB. */
 export const MAX_DISPLAYED_LENGTH = 400
 
-/** Like `formatRequestAsEtcdctl`, but short and printable whatever its keys and values are. */
-export function formatRequestForDisplay(request: ClientRequest): string {
-  return toPrintableText(formatRequestAsEtcdctl(request), MAX_DISPLAYED_LENGTH)
+/**
+ * Like `formatRequestAsEtcdctl`, but short and printable whatever its keys and values are. Kubernetes objects are masked,
+ * and the API server's transaction reads `update Pod web`, with the namespace in the full form.
+ */
+export function formatRequestForDisplay(request: ClientRequest, form?: 'full'): string {
+  const text = formatKubeWrite(request, form) ?? formatRequestAsEtcdctl(maskRequest(request))
+  return toPrintableText(text, MAX_DISPLAYED_LENGTH)
+}
+
+function formatKubeWrite(request: ClientRequest, form?: 'full'): string | null {
+  if (request.verb !== 'txn' || request.compare.length > 1 || request.success.length > 1) return null
+  const [guard, write] = [request.compare[0], request.success[0]]
+  if (guard?.target !== 'MOD' || guard.result !== 'EQUAL') return null
+  if (write?.verb !== 'put' && write?.verb !== 'del') return null
+  const { key, verb } = write
+  const name = nameKubeWrite(
+    { key: guard.key, revision: Number(guard.value) },
+    { key, isDelete: verb === 'del' },
+  )
+  return name && `${name} ${labelKubeKey(key, form)}`
+}
+
+function maskRequest<R extends ClientRequest>(request: R): R {
+  const known: ClientRequest = request
+  if (known.verb === 'put') return { ...request, value: maskKubeValue(known.key, known.value) }
+  if (known.verb !== 'txn') return request
+  return {
+    ...request,
+    compare: known.compare.map((one) =>
+      one.target === 'VALUE' ? { ...one, value: maskKubeValue(one.key, one.value) } : one,
+    ),
+    success: known.success.map(maskRequest),
+    failure: known.failure.map(maskRequest),
+  }
 }
 
 /** Formats a request as etcdctl arguments, such as `put a 1`. */

@@ -1,7 +1,7 @@
 import type { TraceEvent, TraceEventOf } from '../events/trace.ts'
 import type { ClientRequest } from '../input/client-request.ts'
 import type { SimMicros } from '../position.ts'
-import { isKubeForegroundKey, isKubeResourceKey } from './key.ts'
+import { classifyKubeBackground, isKubeForegroundKey, isKubeKey, isKubeResourceKey } from './key.ts'
 
 /** A request of the API server about an object or a namespace that is not in the background. */
 export interface KubeRequest {
@@ -50,6 +50,15 @@ export function isKubeKeyEvent(event: TraceEvent): boolean {
   if (event.kind === 'applied') return isKubeForegroundKey(event.change?.key ?? '')
   const request = event.kind === 'client-done' ? toKubeRequest(event) : null
   return request !== null && isKubeResponseShown(request)
+}
+
+/** Returns whether a request is about a background object, or is a list, poll or watch that feeds the watch cache. */
+export function isKubeBackgroundRequest(what: ClientRequest): boolean {
+  const key = 'key' in what ? what.key : (findSubject(what)?.key ?? '')
+  if (classifyKubeBackground(key) !== null) return true
+  if (!isKubeKey(key)) return false
+  if (what.verb === 'watch') return what.prevKv && what.revision > 0
+  return what.verb === 'get' && (what.limit !== undefined || what.countOnly === true)
 }
 
 function findSubject(what: ClientRequest): Pick<KubeRequest, 'verb' | 'key' | 'revision'> | null {

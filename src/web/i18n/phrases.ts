@@ -1,6 +1,7 @@
 import type { EntrySummary } from '../../model/events/trace.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { TermAndIndex } from '../../model/pb/raft-state.ts'
+import { labelKubeKey, labelKubePut } from '../../model/kubernetes/label.ts'
 import type { LocaleConventions } from './locale.ts'
 import {
   abbreviateLeaseId,
@@ -146,9 +147,9 @@ function formatEntryLabel(entry: EntryLabelFields, words: EntryLabels): string {
   const changes: Readonly<Record<string, string>> = words.change
   switch (entry.kind) {
     case 'put':
-      return `${entry.key}=${entry.value}`
+      return labelKubePut(entry.key, entry.value) ?? `${entry.key}=${entry.value}`
     case 'delete':
-      return `del ${entry.key}`
+      return `del ${labelKubeKey(entry.key)}`
     case 'conf-change':
       if (entry.value === 'joint-left') return words.leaveJoint
       return `${entry.value === 'joint' ? words.joint : (changes[entry.value] ?? words.change.added)} ${entry.subject}`
@@ -159,7 +160,7 @@ function formatEntryLabel(entry: EntryLabelFields, words: EntryLabels): string {
     case 'no-op':
       return words.noOp
     case 'txn':
-      return `txn ${entry.value}`
+      return `${entry.subject || 'txn'} ${entry.value}`
     case 'compaction':
       return `compact ${entry.value}`
     case 'lease-grant':

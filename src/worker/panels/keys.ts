@@ -22,6 +22,10 @@ import type {
 } from '../../model/protocol/view/keys.ts'
 import type { WatchRequest } from '../../model/input/client-request.ts'
 import type { Name } from '../../model/input/input.ts'
+import { classifyKubeBackground } from '../../model/kubernetes/key.ts'
+import { maskKubeOutput, maskStoredValue } from '../../model/kubernetes/label.ts'
+import { isKubeBackgroundRequest } from '../../model/kubernetes/request.ts'
+import { describeObjectRow, isKubernetesStore } from '../views/kubernetes-history.ts'
 import type { RevisionToEntryLookup } from './revision-origins.ts'
 
 const CHANGES_SHOWN = 6
@@ -29,6 +33,7 @@ const LEASES_SHOWN = 24
 const LEASE_KEYS_SHOWN = 8
 const KEYS_SHOWN = 100
 const VALUE_BYTES_SHOWN = 256
+const RAW_BYTES_SHOWN = 16_384
 
 /** Reads the first keys of a member's key space at a revision. */
 export function buildKeysPanelResponse(
@@ -42,24 +47,31 @@ export function buildKeysPanelResponse(
   const { kv, api } = server
   const at = query.read <= 0 ? kv.rev : query.read
   const readError = checkReadRevision(kv, at)
-  const toRow = ([key, index]: IndexedKey): KeyRow => {
+  const toRow = ([key, index]: IndexedKey, isRaw = false): KeyRow => {
     const version = readError === null ? index.get(at) : null
     const row = version === null ? null : kv.rowAt(version.modified)
-    const read = row?.kind === 'put' ? toKeyValueView(row.kv, origins) : null
+    const read = row?.kind === 'put' ? toKeyValueView(kv, row.kv, origins, isRaw) : null
     return { key, read, deletedAt: readError === null ? findLastTombstone(index, at) : null }
   }
-  const { count, first } = listKeys(kv, query.prefix)
+  const { count, first, background } = isKubernetesStore(kv)
+    ? listObjects(kv, query)
+    : { ...listKeys(kv, query.prefix), background: 0 }
   const [selected] = query.key === null ? [] : kv.keyIndexes(query.key)
-  const { all } = api.lessor
+  // The API server's watches, and the leases of its Events, belong to the background.
+  const isFolded = background > 0 && query.showsBackground !== true
+  const all = api.lessor.all.filter(
+    ({ keys: [key = ''] }) => !isFolded || classifyKubeBackground(key) === null,
+  )
   const space: KeySpaceView = {
     revision: kv.rev,
     keys: count,
-    rows: first.map(toRow),
+    background,
+    rows: first.map((one) => toRow(one)),
     read: { revision: at, error: readError === null ? null : mvccErrorMessage(readError) },
-    selected: selected?.[0] === query.key ? toRow(selected) : null,
+    selected: selected?.[0] === query.key ? toRow(selected, query.isRaw) : null,
     leases: listLeases(all, clock),
     moreLeases: Math.max(0, all.length - LEASES_SHOWN),
-    watchers: watchersOf(sim),
+    watchers: watchersOf(sim).filter(({ what }) => !isFolded || !isKubeBackgroundRequest(what)),
   }
   return { space }
 }
@@ -94,16 +106,43 @@ function listKeys(
   return { count, first }
 }
 
+/** Like `listKeys`, but counts the background of a Kubernetes store separately, and omits it unless asked. */
+function listObjects(kv: KvStore, { prefix, showsBackground = false }: KeysPanelQuery) {
+  const first: IndexedKey[] = []
+  let [count, background] = [0, 0]
+  for (const item of kv.keyIndexes(prefix)) {
+    if (!item[0].startsWith(prefix)) break
+    const isBackground = classifyKubeBackground(item[0]) !== null
+    if (isBackground) background++
+    if ((showsBackground || !isBackground) && count++ < KEYS_SHOWN) first.push(item)
+  }
+  return { count, first, background }
+}
+
 function findLastTombstone({ closed }: KeyIndex, at: number): number | null {
   const endOf = ({ revisions }: KeyGeneration): number => revisions.at(revisions.length - 1).main
   const ended = closed.partitionPoint((generation) => endOf(generation) <= at)
   return ended === 0 ? null : endOf(closed.at(ended - 1))
 }
 
-function toKeyValueView(kv: KeyValue, origins: RevisionToEntryLookup): KeyValueView {
+function toKeyValueView(
+  store: KvStore,
+  kv: KeyValue,
+  origins: RevisionToEntryLookup,
+  isRaw: boolean,
+): KeyValueView {
   const { index, term } = origins.entryFor(kv.modRevision)
+  const isObject = maskStoredValue(kv.key, kv.value) !== null
+  const object =
+    isObject &&
+    (describeObjectRow(store, kv.modRevision, { kind: 'put', kv }) ?? {
+      type: null,
+      manager: null,
+      change: { kind: 'unknown', bytes: kv.value.length } as const,
+    })
   return {
-    value: kv.value.slice(0, VALUE_BYTES_SHOWN),
+    value: kv.value.slice(0, isObject ? (isRaw ? RAW_BYTES_SHOWN : 0) : VALUE_BYTES_SHOWN),
+    ...(object !== false && { object }),
     valueBytes: kv.value.length,
     create: kv.createRevision,
     mod: kv.modRevision,
@@ -151,9 +190,11 @@ function toWatcherView(sim: Simulation, client: Name, opened: Watch): WatcherVie
     changes: received.last
       .flatMap((one) => (one.kind === 'watch' ? one.events : []))
       .slice(-CHANGES_SHOWN)
-      .map(({ type, kv }) => `${type} ${decodeUtf8(kv.key)} ${decodeUtf8(kv.value.subarray(0, 64))}`.trim()),
+      .map(({ type, kv }) =>
+        `${type} ${decodeUtf8(kv.key)} ${maskStoredValue(kv.key, kv.value) ?? decodeUtf8(kv.value.subarray(0, 64))}`.trim(),
+      ),
     state,
     compactRevision: response?.kind === 'watch' ? response.compactRevision : 0,
-    text,
+    text: maskKubeOutput(text),
   }
 }

@@ -1,7 +1,7 @@
 import { ID_NONE, type Id64 } from '../../base/id64.ts'
 import type { RaftStatus } from '../../etcd/raft/status.ts'
 import type { TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
-import { formatRequestAsEtcdctl } from '../../model/input/command-text.ts'
+import { formatRequestForDisplay } from '../../model/input/command-text.ts'
 import {
   MAX_LISTED_ENTRIES,
   type MessageDetails,
@@ -13,6 +13,7 @@ import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { summarizeEntry } from '../../sim/cluster/summarize-entry.ts'
 import { findLastEvent } from '../../model/explain/explain-context.ts'
 import type { SeekableRun } from '../seekable-run.ts'
+import { maskKubeFields } from '../views/abridge.ts'
 import { classifyReaction, findEvent } from './message-reaction.ts'
 
 type EndEvent = TraceEventOf<'received'> | TraceEventOf<'dropped'>
@@ -101,11 +102,13 @@ function describeFlight(
   return {
     sent,
     entries: hasEntries
-      ? message.entries.slice(0, MAX_LISTED_ENTRIES).map((entry) => summarizeEntry(sim.cluster, entry))
+      ? message.entries
+          .slice(0, MAX_LISTED_ENTRIES)
+          .map((entry) => maskKubeFields(summarizeEntry(sim.cluster, entry)))
       : [],
     rejectHint: message?.rejectHint ?? 0,
     snapshot: snapshot === undefined ? null : { index: snapshot.index, term: snapshot.term },
-    command: asked === null ? '' : formatRequestAsEtcdctl(asked.what),
+    command: asked === null ? '' : formatRequestForDisplay(asked.what, 'full'),
     fate,
   }
 }

@@ -4,6 +4,7 @@ import { summarizeEntryPayload } from '../../etcd/server/payload.ts'
 import { decodeEntry, decodeHardState } from '../../model/pb/raftpb-codec.ts'
 import { decodeWalRecord, decodeWalSnapshot, type WalRecord } from '../../model/pb/walpb.ts'
 import type { LogEntryView, WalRecordSummary, WalRecordStatus } from '../../model/protocol/view/bytes.ts'
+import { maskKubeFields } from '../views/abridge.ts'
 
 const MAX_TEXT_LENGTH = 60
 /** Size of the length field that precedes each WAL record. */
@@ -55,7 +56,9 @@ export function formatCrc(crc: number): string {
 function entryView(data: Uint8Array, nameOf: MemberIdToName): LogEntryView | null {
   const entry = decodeEntry(data)
   if (!entry.ok) return null
-  const { index, term, kind, key, value, subject } = summarizeEntryPayload(entry.value, nameOf)
+  const { index, term, kind, key, value, subject } = maskKubeFields(
+    summarizeEntryPayload(entry.value, nameOf),
+  )
   return { index, term, kind, key: truncate(key), value: truncate(value), subject: truncate(subject) }
 }
 

@@ -6,6 +6,7 @@ import {
   type SequenceQuery,
 } from '../../model/protocol/view/sequence.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
+import { abridgeEvent } from '../views/abridge.ts'
 import { buildActiveFlightView, buildEndedFlightView } from '../views/flight.ts'
 
 type SentEvent = TraceEventOf<'sent'>
@@ -32,7 +33,7 @@ export function buildSequenceData(
     if (event.at < from) break
     if (flights.length >= MAX_SEQUENCE_FLIGHTS) from = event.at
     if (isVisibleEffect(event)) effect = event
-    if (isSequenceEvent(event)) events.push(event)
+    if (isSequenceEvent(event)) events.push(abridgeEvent(event))
     if (event.kind !== 'received' && event.kind !== 'dropped') continue
     const hasEffect = effect?.at === event.at && effect.seq === event.seq
     if (hasEffect || isShown(trace.at(event.sent) as SentEvent))

@@ -1,6 +1,9 @@
 import { decodeUtf8 } from '../../base/bytes.ts'
 import type { KvStore } from '../../etcd/mvcc/kv-store.ts'
 import { MAX_LISTED_KEYS, type KeyListView } from '../../model/protocol/view/world.ts'
+import { classifyKubeBackground } from '../../model/kubernetes/key.ts'
+import { maskStoredValue } from '../../model/kubernetes/label.ts'
+import { MAX_FRAME_TEXT } from './abridge.ts'
 
 /** Maximum number of characters of a key or value to display. */
 const MAX_TEXT_LENGTH = 32
@@ -54,15 +57,23 @@ function recentKeys(kv: KvStore): RecentKeys {
   return now
 }
 
-/** Returns the keys that a revision wrote and that have not been overwritten or deleted since. */
+/** Returns the keys that a revision wrote and that have not been overwritten or deleted since, except Kubernetes' background. */
 function writtenAt(kv: KvStore, main: number): readonly ListedKey[] {
   const words: ListedKey[] = []
   for (let sub = 0; ; sub++) {
     const row = kv.rowAt({ main, sub })
     if (row === undefined) return words
-    const now = row.kind === 'put' ? kv.range(row.kv.key).kvs[0] : undefined
-    if (now?.modRevision === main && row.kind === 'put')
-      words.push({ key: truncate(now.key), value: truncate(now.value), revision: main })
+    if (row.kind !== 'put') continue
+    const name = decodeUtf8(row.kv.key.subarray(0, MAX_FRAME_TEXT))
+    const now = classifyKubeBackground(name) === null ? kv.range(row.kv.key).kvs[0] : undefined
+    if (now?.modRevision !== main) continue
+    // The page labels a Kubernetes object by the end of its key.
+    const masked = maskStoredValue(now.key, now.value)
+    words.push({
+      key: masked === null ? truncate(now.key) : name,
+      value: masked ?? truncate(now.value),
+      revision: main,
+    })
   }
 }
 

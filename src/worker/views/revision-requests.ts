@@ -68,7 +68,7 @@ export function listWatches(sim: Simulation, { server }: SimMember): readonly Wi
         .map(({ type, kv }) => ({
           main: kv.modRevision,
           key: formatKey(kv.key),
-          value: type === 'DELETE' ? null : formatValue(kv.value),
+          value: type === 'DELETE' ? null : formatValue(kv),
         }))
       const position = Math.max(minRevision - 1, synced ? server.kv.rev : 0)
       const key = formatKey(bytesOfKey(range.start))

@@ -67,7 +67,7 @@ export function buildDbView(
           main,
           sub,
           key: formatKey(key),
-          value: put && formatValue(put.value),
+          value: put && formatValue(put),
           version: put?.version ?? 0,
           index,
           term,

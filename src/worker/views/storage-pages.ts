@@ -15,6 +15,8 @@ import {
   type DbPageView,
   type DbSliceView,
 } from '../../model/protocol/view/db-pages.ts'
+import { shorten } from '../../base/printable-text.ts'
+import { labelKubeKey } from '../../model/kubernetes/label.ts'
 import { formatKey } from './storage-text.ts'
 
 /** A crowded leaf is divided into this many equal parts, and the rows that start in one part share a slice. */
@@ -124,7 +126,17 @@ export function buildPagesView(
 function describeRow({ main, sub }: Revision, key: Uint8Array, bytes: number): DbSliceView {
   const text = formatKey(key)
   const end = text.length > KEY_LENGTH ? `…${text.slice(1 - KEY_LENGTH).replace(/^\p{Cs}/u, '')}` : text
-  return { main, sub, key: end, lastMain: main, rows: 1, bytes, isDeleted: false }
+  const label = labelKubeKey(text)
+  const name = label === text ? { key: end } : ({ key: shorten(label, KEY_LENGTH), isObject: true } as const)
+  return {
+    main,
+    sub,
+    ...name,
+    lastMain: main,
+    rows: 1,
+    bytes,
+    isDeleted: false,
+  }
 }
 
 function describePendingRow(revision: Revision, row: MvccRevisionRow): DbSliceView {

@@ -223,7 +223,7 @@ function describeRow(
     main,
     sub,
     key: formatKey(key),
-    value: put && formatValue(put.value),
+    value: put && formatValue(put),
     version: put?.version ?? 0,
     createRevision: put?.createRevision ?? 0,
     index,

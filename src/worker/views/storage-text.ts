@@ -1,6 +1,9 @@
 import { decodeUtf8 } from '../../base/bytes.ts'
 import { crc32c } from '../../base/crc32c.ts'
 import { STORAGE_LIMITS } from '../../model/protocol/view/storage.ts'
+import { shorten } from '../../base/printable-text.ts'
+import { maskStoredValue } from '../../model/kubernetes/label.ts'
+import type { KeyValue } from '../../model/pb/mvccpb.ts'
 
 const UNPRINTABLE = /[\p{Cc}\uFFFD]/gu
 const MAX_BYTES_PER_CHARACTER = 4
@@ -13,17 +16,12 @@ export function formatKey(key: Uint8Array): string {
   return shorten(text, STORAGE_LIMITS.key - checksum.length) + checksum
 }
 
-/** Returns the start of a value as printable text. */
-export function formatValue(value: Uint8Array): string {
-  return shorten(toPrintable(value, STORAGE_LIMITS.text), STORAGE_LIMITS.text)
+/** Returns the start of a value as printable text, or the placeholder for a Kubernetes object. */
+export function formatValue({ key, value }: Pick<KeyValue, 'key' | 'value'>): string {
+  return maskStoredValue(key, value) ?? shorten(toPrintable(value, STORAGE_LIMITS.text), STORAGE_LIMITS.text)
 }
 
 /** Decodes enough bytes to tell whether the text is longer than `limit`. */
 function toPrintable(bytes: Uint8Array, limit: number): string {
   return decodeUtf8(bytes.subarray(0, MAX_BYTES_PER_CHARACTER * (limit + 1))).replace(UNPRINTABLE, '\uFFFD')
-}
-
-/** Cuts a text to `limit` characters, including an ellipsis. */
-export function shorten(text: string, limit: number): string {
-  return text.length <= limit ? text : `${text.slice(0, limit - 1).replace(/\p{Cs}$/u, '')}…`
 }

@@ -4,6 +4,7 @@ import type { DataDirWarning } from './dir-warning.ts'
 import type { RecordedInput } from '../../../model/recording/recording.ts'
 import type { RecoveryPlan } from './recovery-plan.ts'
 import type { MinorVersion, EtcdRelease, ReleaseName } from '../../../model/releases/releases.ts'
+import type { KubeRevision } from '../../../model/kubernetes/revision.ts'
 
 /**
  * A query from the Inspect page to its dedicated worker, about files that the user opened. The files are private: their
@@ -305,6 +306,8 @@ export interface KeyHistoryView {
   readonly entries: readonly KeyHistoryLogEntry[]
   /** Up to 20 keys that start with the queried text. */
   readonly similarKeys: readonly string[]
+  /** Kubernetes' Events, Leases and built-in objects, which `similarKeys` omits: their number, and up to 20 of them. */
+  readonly background: { readonly count: number; readonly keys: readonly string[] }
   readonly compactRevision: number
 }
 
@@ -313,6 +316,8 @@ export interface KeyRevision {
   readonly sub: number
   readonly deleted: boolean
   readonly value: string
+  /** Null unless the value is a Kubernetes object. */
+  readonly object: KubeRevision | null
   readonly valueBytes: number
   readonly version: number
   readonly create: number

@@ -1,6 +1,8 @@
 import { useState } from 'react'
 
 import type { InspectedMember, KeyHistoryView } from '../model/protocol.ts'
+import { BackgroundToggle } from '../../../web/ui/kit/BackgroundToggle.tsx'
+import { KubeRevisionText } from '../../../web/ui/kit/KubeRevisionText.tsx'
 import controls from '../../../web/ui/kit/controls.module.css'
 import { termLineCssColor } from '../../../web/ui/kit/term-colors.ts'
 import { useWorkerQuery } from '../../../web/ui/kit/use-worker-query.ts'
@@ -80,10 +82,20 @@ function History({
   readonly onSearch: (key: string) => void
 }) {
   const t = useT(inspectTexts)
-  const { revisions, entries, similarKeys, compactRevision } = history
+  const app = useT()
+  const { revisions, entries, background, compactRevision } = history
+  const [showsBackground, setShowsBackground] = useState(false)
+  const similarKeys = [...history.similarKeys, ...(showsBackground ? background.keys : [])]
   return (
     <>
       {hasSearched && revisions.length === 0 && <p>{t('noKey')}</p>}
+      {background.count > 0 && (
+        <BackgroundToggle
+          label={app('picture.showBackground', { n: background.count })}
+          isOn={showsBackground}
+          onChange={setShowsBackground}
+        />
+      )}
       {similarKeys.length > 0 && (
         <div className={styles.near}>
           {t('near')}{' '}
@@ -167,12 +179,19 @@ function Revisions({
         </tr>
       </thead>
       <tbody>
-        {revisions.map(({ main, sub, deleted, value, valueBytes, create, version, lease }) => (
+        {revisions.map(({ main, sub, deleted, value, object, valueBytes, create, version, lease }) => (
           <tr key={`${main}.${sub}`}>
             <th scope="row" className={styles.number}>
               {sub === 0 ? main : `${main}.${sub}`}
             </th>
-            <td>{deleted ? t('deleted') : `${t('put')} v${version}`}</td>
+            <td>
+              {deleted ? t('deleted') : `${t('put')} v${version}`}
+              {object !== null && (
+                <div>
+                  <KubeRevisionText object={object} />
+                </div>
+              )}
+            </td>
             <td>
               {deleted ? (
                 ''

@@ -6,6 +6,8 @@ import { decodeEntryPayload } from '../../../model/pb/etcdserverpb-codec.ts'
 import type { InternalRaftRequest, PutRequest, RequestOp } from '../../../model/pb/etcdserverpb.ts'
 import { decodeConfChange } from '../../../model/pb/raftpb-codec.ts'
 import type { Entry } from '../../../model/pb/raftpb.ts'
+import { labelKubeKey } from '../../../model/kubernetes/label.ts'
+import { nameTxn } from '../../../etcd/server/payload.ts'
 
 /** Formats the request in a log entry as one line, using etcd's terms. */
 export function formatEntryRequest(entry: Entry): string {
@@ -13,7 +15,8 @@ export function formatEntryRequest(entry: Entry): string {
   const payload = decodeEntryPayload(entry.data)
   if (!payload.ok) return payload.error
   if (payload.value.kind === 'empty') return ''
-  if (payload.value.kind === 'v3') return requestText(payload.value.request)
+  if (payload.value.kind === 'v3')
+    return kubeWriteText(payload.value.request) ?? requestText(payload.value.request)
   const { path, val } = payload.value.request
   return `${path} ${val}`
 }
@@ -23,6 +26,17 @@ function confChangeText(entry: Entry): string {
   if (!change.ok) return change.error
   const { type, nodeId, context } = change.value
   return `${type} ${idToHex(nodeId)} ${context === null ? '' : decodeUtf8(context)}`.trim()
+}
+
+/** Formats a transaction of the Kubernetes API server, such as `update Pod default/web (KEY) if mod_revision = 7`. */
+function kubeWriteText({ txn }: InternalRaftRequest): string | null {
+  const [name, guard] = [txn && nameTxn(txn), txn?.compare[0]]
+  if (!name || guard?.target.kind !== 'MOD') return null
+  const condition = name === 'create' ? '' : ` if mod_revision = ${guard.target.value}`
+  const key = formatTruncated(guard.key)
+  const label = labelKubeKey(key, 'full')
+  // The text is searched, so it keeps the key.
+  return `${name} ${label === key ? key : `${label} (${key})`}${condition}`
 }
 
 function requestText(request: InternalRaftRequest): string {
@@ -60,7 +74,7 @@ function opsText(ops: readonly RequestOp[]): string {
 }
 
 function putText({ key, value, lease }: PutRequest): string {
-  const text = `${formatTruncated(key)} = ${formatValuePreview(value).slice(0, 400)}`
+  const text = `${formatTruncated(key)} = ${formatValuePreview({ key, value }).slice(0, 400)}`
   return lease === ID_NONE ? text : `${text} lease ${idToHex(lease)}`
 }
 

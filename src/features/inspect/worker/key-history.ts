@@ -1,9 +1,12 @@
-import { compareBytes, equalBytes, encodeUtf8 } from '../../../base/bytes.ts'
+import { compareBytes, decodeUtf8, equalBytes, encodeUtf8 } from '../../../base/bytes.ts'
 import { idToHex } from '../../../base/id64.ts'
 import type { ParsedMemberDir } from '../../../etcd/datadir/parsed-member.ts'
 import { formatTextOrHex } from './analysis/format-bytes.ts'
 import { formatValuePreview, formatFullValue } from './analysis/format-value.ts'
 import type { KeyHistoryLogEntry, KeyHistoryView, KeyRevision } from '../model/protocol.ts'
+import { classifyKubeBackground } from '../../../model/kubernetes/key.ts'
+import { maskStoredValue } from '../../../model/kubernetes/label.ts'
+import { describeKubeRevision } from '../../../model/kubernetes/revision.ts'
 import { formatEntryRequest, entryTouchesKey } from './entry-text.ts'
 
 const MAX_ROWS = 500
@@ -17,6 +20,7 @@ export function buildKeyHistory(member: ParsedMemberDir, keyText: string): KeyHi
   const rows = db?.rows
   const id = rows?.findKeyId(key)
   const revisions: KeyRevision[] = []
+  let previous: Uint8Array | null = null
   for (let i = 0; rows !== undefined && id !== undefined && i < rows.length; i++) {
     if (rows.keyId(i) !== id) continue
     const row = rows.row(i)
@@ -26,19 +30,28 @@ export function buildKeyHistory(member: ParsedMemberDir, keyText: string): KeyHi
       main,
       sub,
       deleted: tombstone,
-      value: truncate(formatValuePreview(kv.value)),
+      value: truncate(formatValuePreview(kv)),
+      object:
+        maskStoredValue(key, kv.value) === null
+          ? null
+          : describeKubeRevision({ key: keyText, value: kv.value, version: kv.version, previous }),
       valueBytes: kv.value.length,
       version: kv.version,
       create: kv.createRevision,
       lease: idToHex(kv.lease),
     })
+    previous = tombstone ? null : kv.value
     if (revisions.length > MAX_ROWS) revisions.shift()
   }
+  const similar =
+    id === undefined ? (rows?.keys ?? []).filter((one) => equalBytes(one.subarray(0, key.length), key)) : []
+  const background = new Set(similar.filter((one) => classifyKubeBackground(decodeUtf8(one)) !== null))
   return {
     key: formatTextOrHex(key),
     revisions,
     entries: entriesOf(member, key, db?.consistentIndex ?? 0),
-    similarKeys: id === undefined ? near(rows?.keys ?? [], key) : [],
+    similarKeys: suggest(similar.filter((one) => !background.has(one))),
+    background: { count: background.size, keys: suggest([...background]) },
     compactRevision: db?.compactRevision ?? 0,
   }
 }
@@ -80,13 +93,12 @@ function entriesOf({ wal }: ParsedMemberDir, key: Uint8Array, applied: number): 
   return entries
 }
 
-function near(keys: readonly Uint8Array[], key: Uint8Array): string[] {
-  const found: Uint8Array[] = []
-  for (const one of keys) {
-    if (one.length >= key.length && equalBytes(one.subarray(0, key.length), key)) found.push(one)
-    if (found.length >= 10 * MAX_SUGGESTIONS) break
-  }
-  return found.sort(compareBytes).slice(0, MAX_SUGGESTIONS).map(formatTextOrHex)
+function suggest(keys: readonly Uint8Array[]): string[] {
+  return keys
+    .slice(0, 10 * MAX_SUGGESTIONS)
+    .sort(compareBytes)
+    .slice(0, MAX_SUGGESTIONS)
+    .map(formatTextOrHex)
 }
 
 /** Parses a key as it is displayed: text, or hex with a `0x` prefix. */

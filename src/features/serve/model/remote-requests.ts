@@ -24,8 +24,10 @@ export interface RemoteRequest {
 }
 
 export interface RemoteRequestList {
-  /** Consecutive requests, newest first. */
+  /** Consecutive requests, newest first, apart from a folded background. */
   readonly requests: readonly RemoteRequest[]
+  /** The number of Kubernetes' background requests in the list's span of time, whether or not they are listed. */
+  readonly background: number
   /** False if the run has later requests. */
   readonly isLatest: boolean
   /** False while the worker is far from the end of the list. Ask again at once. */

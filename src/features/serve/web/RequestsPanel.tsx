@@ -4,6 +4,7 @@ import { formatSeconds } from '../../../base/format-seconds.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import { useT } from '../../../web/i18n/use-t.ts'
 import { useApp, useIsLive, useSession } from '../../../web/session/session-context.tsx'
+import { BackgroundToggle } from '../../../web/ui/kit/BackgroundToggle.tsx'
 import kit from '../../../web/ui/kit/controls.module.css'
 import { copyText } from '../../../web/ui/kit/copy-text.ts'
 import { formatClock } from '../../../web/ui/timeline/clock-text.ts'
@@ -21,16 +22,26 @@ const COLUMNS = ['time', 'client', 'member', 'request', 'result', 'duration'] as
 /** The "Requests" panel: the latest requests of remote clients, or how to connect one. */
 export function RequestsPanel() {
   const t = useT(serveTexts)
-  const list = useRequestList()
+  const [showsBackground, setShowsBackground] = useState(false)
+  const list = useRequestList(showsBackground)
   const refused = useLiveStore((state) => state.refusedCalls)
   const isTooLong = useLiveStore((state) => state.isTooLong)
   const earliestAt = useApp(({ run }) => run.earliestAt)
   const isOpen = useLiveStore((state) => state.connection === 'open')
   return (
     <section className={styles.panel}>
+      {list !== null && (list.background > 0 || showsBackground) && (
+        <div className={styles.background}>
+          <BackgroundToggle
+            label={t('background', { n: list.background })}
+            isOn={showsBackground}
+            onChange={setShowsBackground}
+          />
+        </div>
+      )}
       {list === null ? (
         <p className={styles.note}>{t('reading')}</p>
-      ) : list.requests.length === 0 ? (
+      ) : list.requests.length + list.background === 0 ? (
         isOpen && <ConnectHelp />
       ) : (
         <RequestTable latest={list} />
@@ -47,7 +58,7 @@ export function RequestsPanel() {
 }
 
 /** Returns the list once the worker has collected it, and keeps it up to date with the run and the playhead. */
-function useRequestList(): RemoteRequestList | null {
+function useRequestList(showsBackground: boolean): RemoteRequestList | null {
   const session = useSession()
   const isLive = useIsLive()
   // Every seek brings a new copy of the recording, and only a change of its inputs matters.
@@ -60,7 +71,7 @@ function useRequestList(): RemoteRequestList | null {
     let timer: ReturnType<typeof setTimeout> | undefined
     const refresh = async (): Promise<void> => {
       const playhead = isLive && useLiveStore.getState().secondsBehind === 0 ? null : session.playhead()
-      const response = await session.query({ kind: 'remote-requests', playhead })
+      const response = await session.query({ kind: 'remote-requests', playhead, showsBackground })
       if (!isCurrent || !response.ok) return
       const { isComplete } = response.value
       if (isComplete) setList(response.value)
@@ -71,7 +82,7 @@ function useRequestList(): RemoteRequestList | null {
       isCurrent = false
       clearTimeout(timer)
     }
-  }, [session, isLive, runKey, isReplaying])
+  }, [session, isLive, runKey, isReplaying, showsBackground])
   return list
 }
 

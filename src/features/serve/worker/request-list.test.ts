@@ -5,6 +5,7 @@ import { posAtEndOfInstant } from '../../../model/position.ts'
 import type { RecordedInput, Recording } from '../../../model/recording/recording.ts'
 import { SeekableRun } from '../../../worker/seekable-run.ts'
 import { MAX_LISTED_REQUESTS, type RemoteRequest } from '../model/remote-requests.ts'
+import type { ClientRequest } from '../../../model/input/client-request.ts'
 import { handleRemoteRequests } from './request-list.ts'
 
 const SECOND = 1_000_000
@@ -85,4 +86,29 @@ test('every request can be listed by going to its time, and the list stays while
       expect(listRequestsAt(run, (one?.sentAt ?? 0) - 1)).toEqual(requests)
   }
   expect(listRequestsAt(run, null)).toEqual(listRequests(session, 0))
+})
+
+test('Kubernetes’ background is counted, and listed only on request', () => {
+  const update = (key: string): ClientRequest => ({
+    verb: 'txn',
+    compare: [{ target: 'MOD', key, result: 'EQUAL', value: '7' }],
+    success: [{ verb: 'put', key, value: 'k8s\0' }],
+    failure: [{ verb: 'get', key, serializable: false }],
+  })
+  const requests: readonly ClientRequest[] = [
+    update('/registry/pods/default/web'),
+    update('/registry/leases/kube-system/kube-scheduler'),
+    { verb: 'get', key: '/registry/pods', limit: 1, serializable: false },
+    { verb: 'watch-progress' },
+  ]
+  const run = new SeekableRun(
+    remoteSession(requests.map((one, i) => remoteRequest((3 + i) * SECOND, one))),
+    [],
+  )
+  expect(listRequestsAt(run, null).map(({ command }) => command)).toEqual(['update Pod default/web'])
+  expect(
+    handleRemoteRequests({ kind: 'remote-requests', playhead: null, showsBackground: true }, run),
+  ).toMatchObject({
+    value: { background: 3, requests: { length: 4 } },
+  })
 })

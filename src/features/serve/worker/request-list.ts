@@ -5,10 +5,13 @@ import type { TraceEvent } from '../../../model/events/trace.ts'
 import { isRemoteClientName } from '../../../model/input/client-name.ts'
 import { formatRequestForDisplay, MAX_DISPLAYED_LENGTH } from '../../../model/input/command-text.ts'
 import { posAtEndOfInstant, type SimMicros } from '../../../model/position.ts'
-import type { Recording } from '../../../model/recording/recording.ts'
+import type { RecordedInput, Recording } from '../../../model/recording/recording.ts'
 import { RecordingPlayer } from '../../../sim/cluster/player.ts'
 import type { QueryHandler } from '../../../worker/query-handler.ts'
 import { MAX_LISTED_REQUESTS, type RemoteRequest, type RemoteRequestList } from '../model/remote-requests.ts'
+import type { ClientRequest } from '../../../model/input/client-request.ts'
+import { isKubeBackgroundRequest } from '../../../model/kubernetes/request.ts'
+import { maskKubeOutput } from '../../../model/kubernetes/label.ts'
 import type { SeekableRun } from '../../../worker/seekable-run.ts'
 
 /** Simulation steps per query, which bounds how long it delays frames. */
@@ -34,20 +37,30 @@ class RemoteRequestCollector {
   private readonly requests = new Map<number, RemoteRequest>()
   private traced = 0
 
-  /** @param fixed The span to list, or null for the latest requests. */
+  /**
+   * @param fixed The span to list, or null for the latest requests.
+   * @param isFolded Whether to omit Kubernetes' background.
+   */
   constructor(
     recording: Recording,
     readonly fixed: ListedSpan | null,
+    readonly isFolded: boolean,
   ) {
     this.player = RecordingPlayer.start(recording)
   }
 
   /** Replays part of the way to the end of the span, and returns the list so far. */
-  advance({ recording, live, earliestAt, reach, player: shown }: SeekableRun): RemoteRequestList {
+  advance({
+    recording,
+    live,
+    earliestAt,
+    reach,
+    player: shown,
+  }: SeekableRun): Omit<RemoteRequestList, 'background'> {
     // A long live run drops its oldest inputs, which invalidates every other player.
     const isInvalid = earliestAt !== this.earliestAt
     this.earliestAt = earliestAt
-    const { from } = this.fixed ?? findListedSpan(recording, Infinity)
+    const { from } = this.fixed ?? findListedSpan(recording, Infinity, this.isFolded)
     const skipTo = Math.max(earliestAt, Math.min(from - 1, reach.at))
     if (isInvalid || skipTo > this.player.sim.pos.at + SKIP_MICROS) {
       const skipped = shown.clone()
@@ -76,9 +89,9 @@ class RemoteRequestCollector {
 
   private observe(event: TraceEvent): void {
     if (event.kind === 'client-sent' && isRemoteClientName(event.client)) {
-      if (event.at > (this.fixed?.to ?? Infinity)) return
+      if (event.at > (this.fixed?.to ?? Infinity) || (this.isFolded && isBackground(event.what))) return
       const { request, at: sentAt, client, to: member, what } = event
-      const command = formatRequestForDisplay(what)
+      const command = formatRequestForDisplay(what, 'full')
       this.requests.set(request, {
         request,
         sentAt,
@@ -98,7 +111,10 @@ class RemoteRequestCollector {
       const state = status === 'error' && text.endsWith('interrupted') ? ending : status
       const error =
         state === 'error'
-          ? toPrintableText(text, MAX_DISPLAYED_LENGTH).replace(/^.*(Error:|desc =|etcdserver:) /s, '')
+          ? toPrintableText(maskKubeOutput(text), MAX_DISPLAYED_LENGTH).replace(
+              /^.*(Error:|desc =|etcdserver:) /s,
+              '',
+            )
           : null
       this.update(request, { state, doneAt, error })
     }
@@ -111,11 +127,12 @@ class RemoteRequestCollector {
 }
 
 /** Returns the span of as many requests as the list has room for, with the time `at` near their middle. */
-function findListedSpan({ inputs }: Recording, at: SimMicros): ListedSpan {
+function findListedSpan({ inputs }: Recording, at: SimMicros, isFolded: boolean): ListedSpan {
   const times: SimMicros[] = []
   for (let i = inputs.length - 1; i >= 0; i--) {
     const { pos, input } = defined(inputs[i], 'the index is in range')
     if (input.kind !== 'client' || !isRemoteClientName(input.client)) continue
+    if (isFolded && isBackground(input.request)) continue
     times.push(pos.at)
     if (times.length >= MAX_LISTED_REQUESTS && (times.at(-MAX_LISTED_REQUESTS / 2) ?? 0) <= at) break
   }
@@ -124,21 +141,46 @@ function findListedSpan({ inputs }: Recording, at: SimMicros): ListedSpan {
   return { from: from ?? 0, to: to ?? Infinity }
 }
 
+/** In a Kubernetes session, progress requests also come from the watch cache. */
+function isBackground(request: ClientRequest): boolean {
+  return request.verb === 'watch-progress' || isKubeBackgroundRequest(request)
+}
+
+function countBackground({ inputs }: Recording, { from, to }: ListedSpan): number {
+  const isCounted = ({ pos, input }: RecordedInput): boolean =>
+    from <= pos.at &&
+    pos.at <= to &&
+    input.kind === 'client' &&
+    isRemoteClientName(input.client) &&
+    isBackground(input.request)
+  return inputs.filter(isCounted).length
+}
+
 const collectors = new WeakMap<Recording, RemoteRequestCollector>()
 
-export const handleRemoteRequests: QueryHandler<'remote-requests'> = ({ playhead }, run) => {
+export const handleRemoteRequests: QueryHandler<'remote-requests'> = (
+  { playhead, showsBackground = false },
+  run,
+) => {
   if (run === null) return err({ why: 'no-run' })
   const { recording } = run
   const at = playhead ?? Infinity
+  const isKubernetes = recording.inputs.some(
+    ({ input }) => input.kind === 'client' && isKubeBackgroundRequest(input.request),
+  )
+  const isFolded = isKubernetes && !showsBackground
   let collector = collectors.get(recording)
-  const { from, to } = collector?.fixed ?? findListedSpan(recording, Infinity)
+  if (collector?.isFolded !== isFolded) collector = undefined
+  const latest = findListedSpan(recording, Infinity, isFolded)
+  const { from, to } = collector?.fixed ?? latest
   // The list stays as it is while one of its requests may be playing.
   const isListed = from - MARGIN_MICROS.before <= at && at <= to + MARGIN_MICROS.after
   if (collector === undefined || !isListed) {
-    const span = isListed ? null : findListedSpan(recording, at)
+    const span = isListed ? null : findListedSpan(recording, at, isFolded)
     const fixed = span?.to === Infinity ? null : span
-    if (collector?.fixed !== fixed) collector = new RemoteRequestCollector(recording, fixed)
+    if (collector?.fixed !== fixed) collector = new RemoteRequestCollector(recording, fixed, isFolded)
     collectors.set(recording, collector)
   }
-  return ok(collector.advance(run))
+  const background = isKubernetes ? countBackground(recording, collector.fixed ?? latest) : 0
+  return ok({ ...collector.advance(run), background })
 }

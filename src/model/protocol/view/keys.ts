@@ -1,5 +1,6 @@
 import type { WatchRequest } from '../../input/client-request.ts'
 import type { Name } from '../../input/input.ts'
+import type { KubeRevision } from '../../kubernetes/revision.ts'
 import type { TermAndIndex } from '../../pb/raft-state.ts'
 import type { SimMicros } from '../../position.ts'
 import type { ReplyStatus } from '../../events/trace.ts'
@@ -17,6 +18,10 @@ export interface KeysPanelQuery {
   readonly read: number
   /** The selected key, which is returned even if it is not among the rows. */
   readonly key: string | null
+  /** Whether to list Kubernetes' Events, Leases and built-in objects. */
+  readonly showsBackground?: boolean
+  /** Whether to return the bytes of the selected key's Kubernetes object, even those of a Secret. */
+  readonly isRaw?: boolean
 }
 
 export interface KeysPanelResponse {
@@ -28,6 +33,8 @@ export interface KeySpaceView {
   readonly revision: number
   /** The number of keys with the prefix, including deleted keys whose history is not yet compacted. */
   readonly keys: number
+  /** The number of Kubernetes' background keys with the prefix. `keys` includes them only if they are listed. */
+  readonly background: number
   readonly rows: readonly KeyRow[]
   /** The revision at which keys were read, and etcd's error if that read fails. */
   readonly read: { readonly revision: number; readonly error: string | null }
@@ -54,8 +61,9 @@ export interface KeyRow {
 }
 
 export interface KeyValueView {
-  /** The first 256 bytes of the value, at most. */
+  /** The start of the value. Empty for a Kubernetes object, unless the query is raw. */
   readonly value: Uint8Array
+  readonly object?: KubeRevision
   readonly valueBytes: number
   readonly create: number
   readonly mod: number

@@ -18,6 +18,8 @@ export const texts = {
   valueAt: (p: { revision: number }) => `value at revision ${p.revision}`,
   moreKeys: (p: { n: number }) =>
     `${p.n} more ${pluralize(p.n, 'key', 'keys')}. Enter a prefix to narrow the list.`,
+  showRaw: 'Show raw value',
+  hideRaw: 'Hide raw value',
   key: 'key',
   createdModified: (p: { create: number; mod: number }) =>
     `create_revision ${p.create} · mod_revision ${p.mod}`,

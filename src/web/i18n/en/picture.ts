@@ -259,6 +259,7 @@ export const pictureTexts = {
   // The revisions close-up of a Kubernetes cluster
   backgroundKinds: 'Events, Leases and built-in objects',
   backgroundKindsBrief: 'Events…',
+  showBackground: (p: { n: number }) => `Show Events, Leases and built-in objects (${p.n})`,
   objectsNote:
     'An object’s resourceVersion is the etcd revision of its last write. Select a revision or a gray dot.',
   kubeChange: (p: KubeChange) => {

@@ -239,6 +239,7 @@ export const pictureTexts: TranslatedCatalog<typeof en> = {
   // The revisions close-up of a Kubernetes cluster
   backgroundKinds: 'Event、Lease 和内置对象',
   backgroundKindsBrief: 'Event 等',
+  showBackground: (p) => `显示 Event、Lease 和内置对象（${p.n}）`,
   objectsNote: '对象的 resourceVersion 就是它最后一次写入的 etcd 修订号。可以选中一个修订号或灰点。',
   kubeChange: (p) => {
     switch (p.kind) {

@@ -33,6 +33,7 @@ import type { Passage as AnyPassage } from './choreography.ts'
 import type { OverviewPose } from './pieces.ts'
 import type { Quadrants } from './quadrants.ts'
 import type { LivePiece, Machine, Passage } from './transitions.ts'
+import { labelKubeKey } from '../../../model/kubernetes/label.ts'
 
 const FALL_FADE_OUT: Interval = { from: 0.375, to: 1 }
 const TOKEN_TRAVEL: Interval = { from: 0, to: 0.9 }
@@ -125,10 +126,11 @@ export function cellMarks(
   return marks
 }
 
-/** Returns up to two short lines that say what an entry does: a put's key and value, or else its kind and subject. */
+/** Returns up to two short lines that say what an entry does: a put's key and value, or else its kind and subject, or its object's. */
 export function entryLines(entry: EntryLabelFields, t: Frame['t']): readonly string[] {
   if (entry.kind === 'put') return [entry.key, entry.value]
-  const [first = '', ...rest] = t('entry', entry).split(' ')
+  const isObject = entry.kind === 'txn' && entry.subject !== ''
+  const [first = '', ...rest] = (isObject ? entry.value : t('entry', entry)).split(' ')
   return rest.length === 0 ? [first] : [first, rest.join(' ')]
 }
 
@@ -325,8 +327,10 @@ export function formatSize(bytes: number): string {
   return `${Number(value.toFixed(value < 10 ? 1 : 0))} ${['B', 'kB', 'MB', 'GB'][power]}`
 }
 
-/** Shortens a key from the left, because long keys tend to share a prefix. */
+/** Shortens a key from the left, because long keys tend to share a prefix. A Kubernetes object keeps its kind. */
 export function elide(key: string, width: number, size: number = FONT.label): string {
+  const label = labelKubeKey(key)
+  if (label !== key) return truncateText(label, width, size, true)
   const reverse = (text: string): string => Array.from(text).reverse().join('')
   return reverse(truncateText(reverse(key), width, size, true))
 }

@@ -5,6 +5,7 @@ import type { TraceEventOf } from '../../../model/events/trace.ts'
 import { termAtIndex } from '../../../model/explain/term-at-index.ts'
 import { matchIndexOf } from '../../../model/protocol/view/voter-sets.ts'
 import { flightEnd, type Flight, type MemberView } from '../../../model/protocol/view/world.ts'
+import { labelKubePut } from '../../../model/kubernetes/label.ts'
 import { progressIn, type Interval } from '../animation.ts'
 import { DROP_MS, LANDING_MS } from '../effects.ts'
 import type { Frame } from '../frame.ts'
@@ -365,6 +366,6 @@ function listKeysAt(member: MemberView, index: number, { entryAt }: Frame): read
     later.some((entry) => entry?.key.startsWith(key.replace(/…$/, '')) === true)
   return member.list.items
     .filter(({ key }) => !isChanged(key))
-    .map(({ key, value }) => `${key}=${value}`)
+    .map(({ key, value }) => labelKubePut(key, value) ?? `${key}=${value}`)
     .toReversed()
 }

@@ -4,6 +4,8 @@ import type { Input, Name } from '../../../model/input/input.ts'
 import { samplePair } from '../../../model/input/sample-pairs.ts'
 import type { StorageAction } from '../../../model/protocol/view/plan.ts'
 import { isKeyComplete } from '../../../model/protocol/view/storage.ts'
+import { shorten } from '../../../base/printable-text.ts'
+import { isKubeKey } from '../../../model/kubernetes/key.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { selectStorage } from '../../session/inside-member.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
@@ -13,6 +15,8 @@ import { selectedKeyText } from '../stage/inside-selection.ts'
 import { playAction } from '../stage/use-tool.ts'
 import { selectOpenedVoter, type BarAction } from './use-bar-actions.ts'
 
+/** The bar has no room for more of an object's name. */
+const MAX_OBJECT_NAME_LENGTH = 5
 /** A longer key is left out of a button on a phone. */
 const MAX_SHORT_KEY_LENGTH = 6
 
@@ -84,7 +88,7 @@ export function useInsideActions(name: Name) {
   const writeTen = { ...plan('write-ten'), hint: t('writeTenHint') }
   const [read, compact] = [drag('read'), drag('compact')]
   const deleteKey = {
-    ...write('delete', t('delete', { key }), () => ({ verb: 'del', key })),
+    ...write('delete', t('delete', { key: labelKey(key) }), () => ({ verb: 'del', key })),
     shortLabel: key.length > MAX_SHORT_KEY_LENGTH ? t('deleteShort') : undefined,
   }
   const [tornWrite, fillPage] = [plan('torn-write'), plan('fill-page')]
@@ -113,7 +117,7 @@ export function useInsideActions(name: Name) {
       deleteKey,
       write('txn', t('txn'), () => sampleTxn(session.recording().inputs.length)),
       watch === undefined
-        ? ask(t('watch', { key }), watchFrom(0))
+        ? ask(t('watch', { key: labelKey(key) }), watchFrom(0))
         : {
             id: 'watch',
             label: t('stopWatch'),
@@ -144,7 +148,7 @@ function useDbActions(name: Name, ask: (label: string, request: ClientRequest) =
     },
   })
   return {
-    lookUp: inCloseUp(ask(t('lookUp', { key }), { verb: 'get', key, serializable: true })),
+    lookUp: inCloseUp(ask(t('lookUp', { key: labelKey(key) }), { verb: 'get', key, serializable: true })),
     compactAll: inCloseUp(
       ask(t('compactAll'), { verb: 'compaction', revision, physical: false }),
       isCompacted,
@@ -156,6 +160,11 @@ function useDbActions(name: Name, ask: (label: string, request: ClientRequest) =
 /** Returns the listed rows whose keys a request can name. */
 function selectNameableRows(state: AppState) {
   return selectStorage(state)?.db?.rows.filter(({ key }) => isKeyComplete(key)) ?? []
+}
+
+/** Returns a key as a button names it, which for a Kubernetes object is the start of its name. */
+function labelKey(key: string): string {
+  return isKubeKey(key) ? shorten(key.slice(key.lastIndexOf('/') + 1), MAX_OBJECT_NAME_LENGTH) : key
 }
 
 /** Returns the selected key, or the one that the user wrote last, or else the listed one that has not changed for longest. */

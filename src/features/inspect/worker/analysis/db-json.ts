@@ -52,7 +52,7 @@ function keyListToJson(rows: KeyBucketIndex, liveRows: readonly number[]): Json 
 export function keyValueToJson(kv: KeyValue): Json {
   return {
     key: formatTextOrHex(kv.key),
-    value: formatValuePreview(kv.value),
+    value: formatValuePreview(kv),
     create_revision: kv.createRevision,
     mod_revision: kv.modRevision,
     version: kv.version,
@@ -72,7 +72,7 @@ function historyToJson(rows: KeyBucketIndex): Json {
     if (row.tombstone) ops.push({ sub, op: 'delete', key })
     else {
       const { createRevision: create_revision, version } = kv
-      const value = formatValuePreview(kv.value)
+      const value = formatValuePreview(kv)
       ops.push({ sub, op: 'put', key, value, create_revision, version, lease: idToHex(kv.lease) })
     }
   }

@@ -1,5 +1,7 @@
 import { decodeUtf8 } from '../../../../base/bytes.ts'
-import { parseKubeValue } from '../../../../model/kubernetes/value.ts'
+import { formatKubeName, parseKubeValue } from '../../../../model/kubernetes/value.ts'
+import { maskStoredValue } from '../../../../model/kubernetes/label.ts'
+import type { KeyValue } from '../../../../model/pb/mvccpb.ts'
 import { formatRawProto } from '../proto-text.ts'
 import { formatTextOrHex } from './format-bytes.ts'
 
@@ -7,14 +9,14 @@ import { formatTextOrHex } from './format-bytes.ts'
  * Formats a value for a listing. A protobuf Kubernetes object is summarized by its type and name, and JSON is shown as
  * is. The contents of a Secret are hidden in any encoding; use `formatFullValue` to see them.
  */
-export function formatValuePreview(value: Uint8Array): string {
+export function formatValuePreview({ key, value }: Pick<KeyValue, 'key' | 'value'>): string {
   const found = parseKubeValue(value)
-  if (found === null) return formatTextOrHex(value)
+  if (found === null) return maskStoredValue(key, value) ?? formatTextOrHex(value)
   if (found.kind === 'encrypted') return `encrypted, ${found.provider}, ${found.key}`
-  const { apiVersion, type, namespace, name } = found
+  const { apiVersion, type } = found
   const isJson = value[0] !== 0x6b
   if (isJson && type !== 'Secret' && type !== 'SecretList') return formatTextOrHex(value)
-  return `${apiVersion} ${type} ${namespace === '' ? name : `${namespace}/${name}`}`
+  return `${apiVersion} ${type} ${formatKubeName(found)}`
 }
 
 /** Formats a whole value, up to 64 KB: JSON is pretty-printed, and a protobuf message is listed field by field. */

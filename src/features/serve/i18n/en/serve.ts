@@ -35,6 +35,7 @@ export const texts = {
   nearPlayhead: (p: { n: number }) => `These are the ${p.n} around this moment.`,
   refused: (p: { n: number }) => (p.n === 1 ? '1 call was refused.' : `${p.n} calls were refused.`),
   refusedHint: 'A member can refuse a call before it becomes a request, for example when it has no leader.',
+  background: (p: { n: number }) => `Show Kubernetes’ background requests (${p.n})`,
   reading: 'Reading the requests…',
   time: 'Time',
   client: 'Client',

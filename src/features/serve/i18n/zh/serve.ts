@@ -36,6 +36,7 @@ export const texts: typeof english = {
   nearPlayhead: ({ n }) => `这里是当前时刻前后的 ${n} 个。`,
   refused: ({ n }) => `${n} 次调用被拒绝。`,
   refusedHint: '成员可能在调用成为请求之前就拒绝它，例如没有领导者的时候。',
+  background: ({ n }) => `显示 Kubernetes 的后台请求（${n}）`,
   reading: '正在读取请求…',
   time: '时间',
   client: '客户端',

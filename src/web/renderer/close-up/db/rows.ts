@@ -18,6 +18,8 @@ import { shapeMark, textMark, transformMarks, type Mark } from '../../mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../../text-width.ts'
 import { opacityOf, PAGE_COLORS, type DbPicture, type LivePiece } from './picture.ts'
 import { formatRevision } from './pieces.ts'
+import { labelKubeKey } from '../../../../model/kubernetes/label.ts'
+import { shorten } from '../../../../base/printable-text.ts'
 
 const TOKEN_TRAVEL: Interval = { from: 0, to: 0.8 }
 const ROW_FADE_IN: Interval = { from: 0.65, to: 1 }
@@ -111,7 +113,8 @@ function rowMarks(row: LivePiece<'row'>, minLabeledWidth: number, picture: DbPic
 function rowLabels({ id, slice }: LivePiece<'row'>, box: Box, { bands }: DbPicture): readonly Mark[] {
   const size = bands.font.small
   const style = { size, mono: true, anchor: 'middle', fill: 'i1' } as const
-  const keys = box.height < MIN_TWO_LINE_HEIGHT ? [] : [slice.key, `…${slice.key.slice(-5)}`]
+  const brief = slice.isObject ? shorten(slice.key.replace(/ .*/, ''), 6) : `…${slice.key.slice(-5)}`
+  const keys = box.height < MIN_TWO_LINE_HEIGHT ? [] : [slice.key, brief]
   const key = keys.find((text) => fitsRow(text, box.width, size))
   const [y, lift] = [BASELINE_EMS * size, key === undefined ? 0 : Math.min(10, box.height / 4)]
   return [
@@ -185,7 +188,7 @@ function tokenOfWrite({ blend, bands, frame }: DbPicture): readonly Mark[] {
   const newest = write?.transition.after.db?.rows.at(-1)
   const target = blend.all('row').findLast(({ page }) => page === null)
   if (write === null || newest === undefined || target === undefined) return []
-  const token = tokenMarks('db:token', `${newest.value === null ? 'del' : 'put'} ${newest.key}`)
+  const token = tokenMarks('db:token', `${newest.value === null ? 'del' : 'put'} ${labelKubeKey(newest.key)}`)
   const right = frame.size.width - (token[0]?.item?.box.width ?? 0) / 2
   const [share, end] = [easeCubicOut(progressIn(TOKEN_TRAVEL, write.progress)), boxCenter(target.pose)]
   return transformMarks(token, {

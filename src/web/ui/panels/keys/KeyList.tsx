@@ -1,10 +1,12 @@
-import { useId } from 'react'
+import { useId, type ReactNode } from 'react'
 
 import { bytesToDisplayText, formatKeyForDisplay, truncateMiddle } from '../../../renderer/key-text.ts'
 import type { KeyRow, KeySpaceView } from '../../../../model/protocol/view/keys.ts'
+import { labelKubeKey } from '../../../../model/kubernetes/label.ts'
 import { keyPanelTexts } from '../../../i18n/keys-texts.ts'
 import { useT } from '../../../i18n/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
+import { KubeRevisionText } from '../../kit/KubeRevisionText.tsx'
 import styles from './KeysPanel.module.css'
 
 /** Long keys often differ only at their end, so they are shortened in the middle to this many columns. */
@@ -37,10 +39,16 @@ export function KeyList({ space }: { readonly space: KeySpaceView }) {
                     checked={row.key === selected}
                     onChange={() => session.select({ kind: 'key', key: row.key })}
                   />
-                  {truncateMiddle(formatKeyForDisplay(row.key), KEY_COLUMNS)}
+                  {formatKey(row, space)}
                 </label>
               </th>
-              <td>{formatValue(row)}</td>
+              <td>
+                {row.read?.object === undefined ? (
+                  formatValue(row)
+                ) : (
+                  <KubeRevisionText object={row.read.object} />
+                )}
+              </td>
             </tr>
           ))}
         </tbody>
@@ -48,6 +56,12 @@ export function KeyList({ space }: { readonly space: KeySpaceView }) {
       {keys > rows.length && <p>{t('moreKeys', { n: keys - rows.length })}</p>}
     </div>
   )
+}
+
+function formatKey({ key, read }: KeyRow, { background }: KeySpaceView): ReactNode {
+  const text = formatKeyForDisplay(key)
+  const isObject = read === null ? background > 0 : read.object !== undefined
+  return isObject ? <span title={text}>{labelKubeKey(text, 'full')}</span> : truncateMiddle(text, KEY_COLUMNS)
 }
 
 function formatValue({ read }: KeyRow): string {

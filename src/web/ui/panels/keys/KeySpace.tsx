@@ -1,7 +1,10 @@
+import { useState } from 'react'
+
 import { formatKeyForDisplay } from '../../../renderer/key-text.ts'
 import { keyPanelTexts } from '../../../i18n/keys-texts.ts'
 import { useT } from '../../../i18n/use-t.ts'
 import { useApp } from '../../../session/session-context.tsx'
+import { BackgroundToggle } from '../../kit/BackgroundToggle.tsx'
 import { usePanelQuery } from '../use-panel-query.ts'
 import { KeyList } from './KeyList.tsx'
 import styles from './KeysPanel.module.css'
@@ -19,8 +22,14 @@ interface KeySpaceProps {
 /** A member's keys at a revision, with the selected key's details, the watches and the leases. */
 export function KeySpace({ member, prefix, read }: KeySpaceProps) {
   const t = useT(keyPanelTexts)
+  const app = useT()
   const key = useApp(({ view }) => (view.selection?.kind === 'key' ? view.selection.key : null))
-  const response = usePanelQuery({ about: 'keys', member, prefix, read, key })
+  const [showsBackground, setShowsBackground] = useState(false)
+  // The request for a raw value ends when another key is selected.
+  const [rawKey, setRawKey] = useState<string | null>(null)
+  if (rawKey !== null && rawKey !== key) setRawKey(null)
+  const isRaw = rawKey !== null && rawKey === key
+  const response = usePanelQuery({ about: 'keys', member, prefix, read, key, showsBackground, isRaw })
   if (response === null || typeof response === 'string')
     return <p className={styles.empty}>{response ?? t('loading')}</p>
   const { space } = response.view.keys
@@ -28,14 +37,28 @@ export function KeySpace({ member, prefix, read }: KeySpaceProps) {
   const { revision, error } = space.read
   return (
     <>
-      {space.keys === 0 ? (
+      {space.background > 0 && (
+        <BackgroundToggle
+          label={app('picture.showBackground', { n: space.background })}
+          isOn={showsBackground}
+          onChange={setShowsBackground}
+        />
+      )}
+      {space.keys + space.background === 0 ? (
         <p className={styles.empty}>
           {prefix === '' ? t('empty') : t('noMatch', { prefix: formatKeyForDisplay(prefix) })}
         </p>
       ) : (
         <KeyList space={space} />
       )}
-      {space.selected !== null && <SelectedKeyDetails member={member} row={space.selected} />}
+      {space.selected !== null && (
+        <SelectedKeyDetails
+          member={member}
+          row={space.selected}
+          isRaw={isRaw}
+          onToggleRaw={() => setRawKey(isRaw ? null : key)}
+        />
+      )}
       <p className={styles.error} role="status">
         {error !== null && `get --rev=${revision} → Error: ${error}`}
       </p>
