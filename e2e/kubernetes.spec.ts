@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 
 import type { Etcdscope } from '../src/embed/element/api.d.ts'
+import { DEFAULT_RECORDING } from '../src/model/recording/default-recordings.ts'
 import { findRecordingName } from '../src/model/story/recorded-session.ts'
 import { readGuide, readSession } from '../src/node/cli/read-guide.ts'
 import { decodeSessionRecording } from '../src/sim/story/session-replay.ts'
@@ -97,7 +98,7 @@ test('the playground never gets the recorded run', async ({ page, site }) => {
   await page.goto(`${site}#scene=${APPLY}`)
   await waitForStep(page)
   await page.getByRole('link', { name: 'etcdscope' }).click()
-  await expect.poll(() => countInputs(page)).toBe(0)
+  await expect.poll(() => countInputs(page)).toBe(DEFAULT_RECORDING.inputs.length)
   expect(await page.evaluate(() => etcdscope.act('crash n1'))).toMatchObject({ exit: 0 })
   await expect(page.getByText(SOURCE)).toHaveCount(0)
 })
