@@ -67,6 +67,7 @@ const PHRASE_BONUS = 2
 const PAIR_BONUS = 0.7
 /** The multiplier for a document whose title or keyword matches the query literally, including stop words. */
 const LITERAL_BOOST = 2
+const [KUBERNETES_TOKEN = ''] = toSearchTokens('Kubernetes')
 
 interface IndexedDocument {
   readonly hit: SearchHit
@@ -100,6 +101,21 @@ export class SearchIndex {
 
   /** Returns the results that answer a query, best first. */
   rank(query: string): readonly SearchHit[] {
+    return [...new Set([...this.findKubernetesStories(query), ...this.rankInScope(query)])]
+  }
+
+  /**
+   * Returns the stories with a phrase that names Kubernetes and closely fits the query. The ranking misses them, because
+   * it drops that name, which most questions mention only in passing.
+   */
+  private findKubernetesStories(query: string): readonly SearchHit[] {
+    const words = [...new Set(toSearchTokens(query.replaceAll(/k8s/gi, ' Kubernetes ')))]
+    const fits = (phrase: readonly string[]): boolean =>
+      phrase.includes(KUBERNETES_TOKEN) && this.similarity(phrase, words) >= CHANCE.fit
+    return this.documents.filter(({ phrases }) => phrases.some(fits)).map(({ hit }) => hit)
+  }
+
+  private rankInScope(query: string): readonly SearchHit[] {
     const scope = findScope(query)
     const tokens = toSearchTokens(scope.text)
     // Ignore "raft" in longer queries: every page is about Raft, though few say so.
