@@ -13,6 +13,7 @@ import { bootScriptPlugin } from './tools/build/boot-script.ts'
 import { devSitePlugin } from './tools/build/dev-site.ts'
 import { guideChunksPlugin } from './tools/build/guide-chunks.ts'
 import { otherLangs, DEFAULT_LANG } from './src/base/lang.ts'
+import { compressTextForUrl } from './src/model/recording/text-link.ts'
 import { paintWorkerPlugin, RENDERER_CHUNK } from './tools/build/paint-worker.ts'
 
 /**
@@ -127,6 +128,7 @@ function scopedName(name: string, file: string): string {
 /**
  * Emits `engine-<hash>.js`, which registers the worker's source text. Where a worker cannot load by URL,
  * `start-worker.ts` injects it and starts the worker from a blob. As a separate file, it costs other users nothing.
+ * It is compressed, because it repeats a megabyte that the package already has.
  */
 function workerFallbackPlugin(): Plugin {
   return {
@@ -141,7 +143,7 @@ function workerFallbackPlugin(): Plugin {
         this.emitFile({
           type: 'asset',
           fileName: `assets/engine-${match[1]}.js`,
-          source: `self.__etcdscopeEngine=${JSON.stringify(source)}\n`,
+          source: `self.__etcdscopeEngine="${compressTextForUrl(source)}"\n`,
         })
       }
     },

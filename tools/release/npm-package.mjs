@@ -105,15 +105,16 @@ export function addCliToPackage(folder) {
 }
 
 /**
- * Writes each language's stories as one compressed file for `read-guide.ts`, because the site already has their text.
+ * Writes each folder of `guide/` (a language, or the recordings) as one compressed file for `read-guide.ts`, because the
+ * site already has their text.
  * @param {string} target
  */
 function packGuide(target) {
   mkdirSync(target)
-  for (const lang of readdirSync(join(root, 'guide'))) {
-    const source = join(root, 'guide', lang)
+  for (const folder of readdirSync(join(root, 'guide'))) {
+    const source = join(root, 'guide', folder)
     const files = readdirSync(source).sort()
     const texts = Object.fromEntries(files.map((file) => [file, readFileSync(join(source, file), 'utf8')]))
-    writeFileSync(join(target, `${lang}.json.br`), brotliCompressSync(JSON.stringify(texts)))
+    writeFileSync(join(target, `${folder}.json.br`), brotliCompressSync(JSON.stringify(texts)))
   }
 }

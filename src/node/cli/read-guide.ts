@@ -22,16 +22,16 @@ export function readGuide(lang: Lang): Guide {
 
 /** Reads a session from `guide/recordings`. Returns undefined if there is none of that name. */
 export function readSession(name: string): RecordedSession | undefined {
-  const file = new URL(`../../../guide/recordings/${encodeURIComponent(name)}.json`, import.meta.url)
-  return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as RecordedSession) : undefined
+  const json = readGuideFiles('recordings')[`${name}.json`]
+  return json === undefined ? undefined : (JSON.parse(json) as RecordedSession)
 }
 
 /** Returns the text of each file by its name, in sorted order. The npm package stores them as one compressed file. */
-function readGuideFiles(lang: Lang): Readonly<Record<string, string>> {
-  const packed = new URL(`../../../guide/${lang}.json.br`, import.meta.url)
+function readGuideFiles(name: Lang | 'recordings'): Readonly<Record<string, string>> {
+  const packed = new URL(`../../../guide/${name}.json.br`, import.meta.url)
   if (existsSync(packed))
     return JSON.parse(brotliDecompressSync(readFileSync(packed)).toString()) as Record<string, string>
-  const folder = new URL(`../../../guide/${lang}/`, import.meta.url)
+  const folder = new URL(`../../../guide/${name}/`, import.meta.url)
   const files = readdirSync(folder).sort()
   return Object.fromEntries(files.map((file) => [file, readFileSync(new URL(file, folder), 'utf8')]))
 }

@@ -1,5 +1,8 @@
+import { decompressTextFromUrl } from '../../model/recording/text-link.ts'
 import workerUrl from '../../worker/main.ts?worker&url'
 import { spawnWorkerAndWait } from '../boot/spawn-worker.ts'
+
+const MAX_ENGINE_BYTES = 10_000_000
 
 /** Global set by the injected engine script; see `vite.config.ts`. */
 declare global {
@@ -41,8 +44,10 @@ function loadEngineSource(): Promise<string> {
     const script = document.createElement('script')
     script.src = workerUrl.replace(/worker-([^/]*)$/, 'engine-$1')
     const fail = (): void => reject(new Error('The engine of this page could not be loaded.'))
-    script.onload = () =>
-      window.__etcdscopeEngine === undefined ? fail() : resolve(window.__etcdscopeEngine)
+    script.onload = () => {
+      const source = decompressTextFromUrl(window.__etcdscopeEngine ?? '', MAX_ENGINE_BYTES)
+      return source === null ? fail() : resolve(source)
+    }
     script.onerror = fail
     document.head.append(script)
   })

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest'
 import { playBuiltInStory } from '../../../tests/play-story.ts'
 import { readGuide } from '../../node/cli/read-guide.ts'
 import { storyRefToPageName } from '../../model/story/source.ts'
-import { GLOSSARY_TERMS, type GlossaryTermId } from '../../model/story/terms.ts'
+import { GLOSSARY_TERMS, KUBERNETES_HOMONYMS, type GlossaryTermId } from '../../model/story/terms.ts'
 import { glossaryEntries as en } from './en/glossary.ts'
 import { markGlossaryTerms } from './mark-glossary-terms.ts'
 import { codeTextPart, partsToPlainText, plainTextParts } from './text-part.ts'
@@ -26,6 +26,13 @@ test.each([
   const marked = markGlossaryTerms(parts, lang === 'en' ? en : zh, lang)
   expect(marked.flatMap(({ about }) => about ?? [])).toEqual(expected)
   expect(partsToPlainText(marked)).toBe(partsToPlainText(parts))
+})
+
+test('neither a skipped term nor the text of a citation is marked', () => {
+  const citation = plainTextParts(' quorum').map((part) => ({ ...part, href: 'https://kubernetes.io/' }))
+  const parts = [...plainTextParts('You apply a Lease at a revision.'), ...citation]
+  const marked = markGlossaryTerms(parts, en, 'en', KUBERNETES_HOMONYMS)
+  expect(marked.flatMap(({ about }) => about ?? [])).toEqual(['revision'])
 })
 
 test('every glossary term appears in a scene, lesson or why-card in both languages, or is linked from a panel', () => {
