@@ -1,11 +1,13 @@
-import { readdirSync } from 'node:fs'
-import { dirname } from 'node:path'
+import { readdirSync, readFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
 import type { Plugin } from 'vite'
+
+import { isStoryPage } from '../../src/model/story/guide.ts'
 
 /**
  * Generates two modules per folder of `guide/`, so that no source file has to name a language. `index.md?pages` holds
  * all pages in one chunk. `index.md?loaders` loads each page as its own chunk, which the `alone` query keeps separate.
- * It omits the FAQ, which is not played as one page.
+ * It has only stories, since playlists, articles and the FAQ need the whole guide.
  */
 export function guideChunksPlugin(): Plugin {
   return {
@@ -14,8 +16,10 @@ export function guideChunksPlugin(): Plugin {
     load(id) {
       const [, index, kind] = /^(.*\/index\.md)\?(pages|loaders)$/.exec(id) ?? []
       if (index === undefined) return null
+      const isStory = (file: string): boolean =>
+        file !== 'faq.md' && isStoryPage(readFileSync(join(dirname(index), file), 'utf8'))
       const files = readdirSync(dirname(index))
-        .filter((file) => file.endsWith('.md') && (kind === 'pages' || file !== 'faq.md'))
+        .filter((file) => file.endsWith('.md') && (kind === 'pages' || isStory(file)))
         .sort()
       const imports = kind === 'pages' ? files.map((file, i) => `import page${i} from './${file}?raw'\n`) : []
       const entries = files.map((file, i) => {

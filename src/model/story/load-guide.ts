@@ -2,7 +2,6 @@ import { type Lang, LANGS, pickByLang } from '../../base/lang.ts'
 import { ok, type Result } from '../../base/result.ts'
 import {
   findStoryMarkdown,
-  isStoryPage,
   decodeStoryFromUrl,
   canonicalStoryRef,
   type StoryMarkdownSource,
@@ -74,7 +73,7 @@ async function loadSinglePage(source: StoryUrlRef, lang: Lang): Promise<StoryMar
   try {
     const loaders = await pickByLang(PAGE_LOADERS, lang)()
     const text = Object.hasOwn(loaders, name) ? (await loaders[name]?.())?.default : undefined
-    return text !== undefined && isStoryPage(text) ? { source: canonicalStoryRef(name, source), text } : null
+    return text === undefined ? null : { source: canonicalStoryRef(name, source), text }
   } catch {
     return null
   }

@@ -1,8 +1,6 @@
-import { decompressTextFromUrl } from '../../model/recording/text-link.ts'
+import { decompressTrustedText } from '../../model/recording/text-link.ts'
 import workerUrl from '../../worker/main.ts?worker&url'
 import { spawnWorkerAndWait } from '../boot/spawn-worker.ts'
-
-const MAX_ENGINE_BYTES = 10_000_000
 
 /** Global set by the injected engine script; see `vite.config.ts`. */
 declare global {
@@ -45,7 +43,7 @@ function loadEngineSource(): Promise<string> {
     script.src = workerUrl.replace(/worker-([^/]*)$/, 'engine-$1')
     const fail = (): void => reject(new Error('The engine of this page could not be loaded.'))
     script.onload = () => {
-      const source = decompressTextFromUrl(window.__etcdscopeEngine ?? '', MAX_ENGINE_BYTES)
+      const source = decompressTrustedText(window.__etcdscopeEngine ?? '')
       return source === null ? fail() : resolve(source)
     }
     script.onerror = fail
