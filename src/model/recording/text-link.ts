@@ -1,4 +1,4 @@
-import { deflateSync, inflateSync } from 'fflate'
+import { deflateSync, inflateSync, strFromU8 } from 'fflate'
 
 import { fromBase64url, toBase64url } from '../../base/base64url.ts'
 import { decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
@@ -19,5 +19,5 @@ export function decompressTextFromUrl(encoded: string, maxBytes: number): string
 /** Decodes text that the build has encoded, twice as fast and without a limit. Returns null if it is not base64url. */
 export function decompressTrustedText(encoded: string): string | null {
   const deflated = fromBase64url(encoded)
-  return deflated === null ? null : decodeUtf8(inflateSync(deflated))
+  return deflated === null ? null : strFromU8(inflateSync(deflated))
 }
