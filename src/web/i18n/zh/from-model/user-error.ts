@@ -143,7 +143,7 @@ export function formatUserErrorZh(r: UserError): string {
     case 'nobody-runs':
       return '没有成员在运行，谁也收不到。'
     case 'recorded-run':
-      return '这是录制的回放，Kubernetes 无法响应你的操作。想亲手制造故障，请用“npm run serve”运行它（见 docs/kubernetes.md）。'
+      return '这是回放，Kubernetes 无法响应你的操作。想亲手制造故障，请用“npm run serve”运行它（见 docs/kubernetes.md）。'
     case 'act-locked':
       return '这里不能操作。'
     case 'seek-locked':
