@@ -9,6 +9,7 @@ import { getStoryInsideView, getStoryLogsView, hasStoryFigure } from '../../mode
 import type { PlayedStory, PlayedStoryCaption } from '../../model/story/story.ts'
 import { buildLeasesAndWatchers } from '../panels/keys.ts'
 import { buildSequenceData } from '../panels/sequence.ts'
+import { abridgeEvent } from '../views/abridge.ts'
 import { RunHistory } from '../views/history.ts'
 import { buildStorageView } from '../views/storage-steps.ts'
 import { buildRecentFlightViews } from '../views/flight.ts'
@@ -41,7 +42,7 @@ export function buildStoryStillFrames({ runs, steps, session }: Moments): readon
       player.runTo(pos, (sim) => {
         for (const event of sim.trace.since(traced)) {
           history.observe(event, sim)
-          if (event.at === pos.at) events.push(event)
+          if (event.at === pos.at) events.push(abridgeEvent(event))
         }
         traced = sim.trace.length
       })

@@ -11,6 +11,7 @@ import {
   explainEntryCommitStatus,
   explainPeerProgress,
 } from '../explain/explain.ts'
+import { abridgeEvent } from '../views/abridge.ts'
 import { buildWorldFromSim } from '../views/world.ts'
 import type { SeekableRun } from '../seekable-run.ts'
 import type { RunWithPosition } from './run-at-moment.ts'
@@ -30,7 +31,7 @@ export function buildWhyCardResponse(
   if (subject !== null && subject !== event)
     return buildWhyCardResponse({ run, at: sim.pos }, run.simAt(subject), { about: 'why', event: subject.id })
   const context = buildWhyCardInputs(run, sim)
-  const card = buildWhyCard(query, subject, context)
+  const card = buildWhyCard(query, subject && abridgeEvent(subject), context)
   return { card, code: card === null ? null : findDecidingSourceLine(card, context) }
 }
 
