@@ -4,18 +4,20 @@ import { RECORDED_RUN_ERROR } from '../../session/embed-locks.ts'
 import { useSession, useStorySelector } from '../../session/session-context.tsx'
 import styles from './RecordingNote.module.css'
 
-/** The row above the stage of a recorded story: its source, and a button that explains why it is read-only. */
+/** The row above the stage of a recorded story: it names the source, and a press explains why it is read-only. */
 export function RecordingNote() {
   const t = useT('guide')
   const session = useSession()
   const note = useStorySelector(({ context }) => formatRecordingNote(context.story, t.lang))
   if (note === undefined) return null
   return (
-    <div className={styles.note} data-recorded="">
-      <small>{note}</small>
-      <button type="button" onClick={() => session.showError(RECORDED_RUN_ERROR)}>
-        {t('readOnly')}
-      </button>
-    </div>
+    <button
+      type="button"
+      className={styles.note}
+      data-recorded=""
+      onClick={() => session.showError(RECORDED_RUN_ERROR)}
+    >
+      {note} <u>{t('readOnly')}</u>
+    </button>
   )
 }
