@@ -30,7 +30,8 @@ test('the page installs the pinned Kubernetes, and each output on it follows a c
   expect(BLOCKS.filter(({ expected }) => expected !== '')).toHaveLength(PAGE.split('```text').length - 1)
 })
 
-test('the steps of docs/kubernetes.md work as written', async (context) => {
+// When a read times out, the API server sometimes resets the stream instead of responding.
+test('the steps of docs/kubernetes.md work as written', { retry: 2 }, async (context) => {
   for (const name of ['bash', 'openssl'] as const) await installBinaryOrSkip(context, systemBinary(name))
   await installBinaryOrSkip(context, kubernetesBinaries)
   const browser = await installBinaryOrSkip(

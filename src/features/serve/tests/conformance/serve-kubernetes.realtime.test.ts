@@ -12,7 +12,9 @@ import { defaultPatchRelease } from '../../../../model/releases/release-name.ts'
 import { runOnBothClusters, type ClusterUnderTest } from './cluster-pair.ts'
 
 const CONFLICT = 'Error from server (Conflict)'
-const TIMEOUT = 'Error from server (Timeout)'
+const TIMEOUT = 'TIMED OUT'
+/** When a read times out, the API server's response races with its reset of the stream. */
+const READ_TIMEOUT = /(?<=get cm\n)(Error from server \(Timeout\)|.*stream error: .*INTERNAL_ERROR).*/
 
 /** The outcomes that each story explains, in the order in which its transcript must contain them. */
 const KEY_OUTCOMES: Readonly<Record<string, readonly string[]>> = {
@@ -36,7 +38,7 @@ const KEY_OUTCOMES: Readonly<Record<string, readonly string[]>> = {
     'CREATED ONCE IN TWO ATTEMPTS',
     'HTTP 200: app kube-root-ca.crt one theme two',
     'create cm three\nerror: failed to create configmap',
-    `get cm\n${TIMEOUT}`,
+    `get cm\n${TIMEOUT}\nexit 1`,
     'HTTP 429: storage is (re)initializing',
     '\netcd failed',
     '\nleaderelection lost',
@@ -121,5 +123,6 @@ function maskRaces(transcript: string): string {
   return [timedOut + created, created + exists, timedOut + exists]
     .reduce((text, attempts) => text.replace(attempts, 'CREATED ONCE IN TWO ATTEMPTS\n'), transcript)
     .replace(/(?<=done; wait\n.*)"(alice|bob)\.yaml"/, 'LOSER')
+    .replace(READ_TIMEOUT, TIMEOUT)
     .replace(/^"color":"(pink|gold)"$/m, '"color":WINNER')
 }
