@@ -35,7 +35,9 @@ test('a story loads its recording only when opened, plays to its summary and lea
   site,
 }) => {
   const fetched: string[] = []
-  page.on('request', (request) => void (RECORDING_CHUNK.test(request.url()) && fetched.push(request.url())))
+  page.on('request', (request) => {
+    if (RECORDING_CHUNK.test(request.url())) fetched.push(request.url())
+  })
   await page.goto(`${site}#page=learn`)
   const chapter = page.getByRole('region', { name: 'Kubernetes on etcd', exact: true })
   await expect(chapter.getByRole('listitem')).toHaveCount(STORIES.length)

@@ -40,7 +40,7 @@ export interface RunMutationMethods {
   load(recording: unknown, at: Pos | null, options?: LoadRecordingOptions): Promise<void>
 }
 
-export interface CommandLineResult {
+interface CommandLineResult {
   readonly stdout: string
   readonly stderr: string
   readonly exit: number
