@@ -25,7 +25,7 @@ import type { Name } from '../../model/input/input.ts'
 import { classifyKubeBackground } from '../../model/kubernetes/key.ts'
 import { maskKubeOutput, maskStoredValue } from '../../model/kubernetes/label.ts'
 import { isKubeBackgroundRequest } from '../../model/kubernetes/request.ts'
-import { describeObjectRow, isKubernetesStore } from '../views/kubernetes-history.ts'
+import { describeObjectRow, isKubernetesStore } from '../views/kube-objects.ts'
 import type { RevisionToEntryLookup } from './revision-origins.ts'
 
 const CHANGES_SHOWN = 6

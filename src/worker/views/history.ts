@@ -8,7 +8,7 @@ import { hasTimelineMarker } from '../../model/events/event-display.ts'
 import type { EntryKind, TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
 import { WriteOutcomeIndex } from '../../model/explain/write-outcomes.ts'
 import { LogEntryCatalog } from './entry-catalog.ts'
-import { KubeExchangeLog } from './kubernetes-history.ts'
+import { KubeExchangeLog } from './kube-exchange-log.ts'
 
 type Lane = Extract<TimelineMarker, { readonly kind: 'lane' }>
 type LaneChange = Partial<Pick<Lane, 'role' | 'term' | 'status'>>

@@ -1,13 +1,6 @@
-/** The parts of a `RevisionsView` that are special to a store in which Kubernetes keeps its objects. */
-import { decodeUtf8 } from '../../base/bytes.ts'
-import { bytesOfKey } from '../../etcd/mvcc/key-range.ts'
-import type { KvStore } from '../../etcd/mvcc/kv-store.ts'
-import type { MvccRevisionRow } from '../../etcd/mvcc/row.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
-import { isKubeForegroundKey, isKubeKey, KUBE_KEY_PREFIX } from '../../model/kubernetes/key.ts'
+import { isKubeForegroundKey } from '../../model/kubernetes/key.ts'
 import { isKubeResponseShown, toKubeRequest } from '../../model/kubernetes/request.ts'
-import { describeKubeRevision } from '../../model/kubernetes/revision.ts'
-import { parseKubeValue } from '../../model/kubernetes/value.ts'
 import type { ApiServerView, KubeExchange, RevisionRow } from '../../model/protocol/view/revisions.ts'
 
 /** The number of the latest exchanges among which a write's transaction and a waiting request are looked for. */
@@ -62,28 +55,4 @@ export class KubeExchangeLog {
       waiting: requests.findLast(({ request }) => !ended.has(request)) ?? null,
     }
   }
-}
-
-/** Returns whether the first key under `/registry/` holds a Kubernetes object. */
-export function isKubernetesStore(kv: KvStore): boolean {
-  for (const [key] of kv.keyIndexes(KUBE_KEY_PREFIX)) {
-    if (!isKubeKey(key)) break
-    const [current] = kv.range(bytesOfKey(key)).kvs
-    if (current !== undefined) return parseKubeValue(current.value) !== null
-  }
-  return false
-}
-
-/** Describes a row by comparing it with its key's previous revision. Returns undefined unless it is a Kubernetes key. */
-export function describeObjectRow(kv: KvStore, main: number, row: MvccRevisionRow): RevisionRow['object'] {
-  const [key, put] = row.kind === 'put' ? [row.kv.key, row.kv] : [row.key, null]
-  const revision = put?.version === 1 ? undefined : kv.keyIndex(key).get(main - 1)?.modified
-  const before = revision && kv.rowAt(revision)
-  const object = describeKubeRevision({
-    key: decodeUtf8(key),
-    value: put?.value ?? null,
-    version: put?.version ?? 0,
-    previous: before?.kind === 'put' ? before.kv.value : null,
-  })
-  return object === null ? undefined : { ...object, previous: revision?.main ?? 0 }
 }
