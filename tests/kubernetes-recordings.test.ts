@@ -2,11 +2,10 @@ import { readdirSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 
 import { defined } from '../src/base/assert.ts'
-import { findRecordingName } from '../src/model/story/recorded-session.ts'
+import { decodeSessionRecording, findRecordingName } from '../src/model/story/recorded-session.ts'
 import { readGuide, readSession } from '../src/node/cli/read-guide.ts'
 import { RecordingPlayer } from '../src/sim/cluster/player.ts'
 import { InvariantMonitor } from '../src/sim/fuzz/invariant-monitor.ts'
-import { decodeSessionRecording } from '../src/sim/story/session-replay.ts'
 import { SCENARIOS } from '../tools/kubernetes/scenarios.ts'
 
 const NAMES = readdirSync(new URL('../guide/recordings', import.meta.url))

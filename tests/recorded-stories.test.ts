@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest'
 
-import { findRecordingName } from '../src/model/story/recorded-session.ts'
+import { decodeSessionRecording, findRecordingName } from '../src/model/story/recorded-session.ts'
 import { readSession } from '../src/node/cli/read-guide.ts'
-import { decodeSessionRecording } from '../src/sim/story/session-replay.ts'
 import { playStoryOrThrow } from './play-story.ts'
 
 const NAME = 'kubernetes-apply'

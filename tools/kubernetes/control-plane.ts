@@ -48,10 +48,9 @@ export class ControlPlane {
     await this.restartApiServer()
     // A write that times out may still be stored.
     await this.waitFor('kubectl create -f node.yaml || kubectl get node node-1')
-    this.startControllers()
-    await this.waitFor('kubectl get serviceaccount/default configmap/kube-root-ca.crt')
-    await this.waitFor('kubectl get lease kube-scheduler --namespace kube-system')
-    await this.waitFor('kubectl get node node-1 -o json | grep -c NoSchedule | grep -x 0')
+    await this.waitForControllers('kubectl get serviceaccount/default configmap/kube-root-ca.crt')
+    await this.waitForControllers('kubectl get lease kube-scheduler --namespace kube-system')
+    await this.waitForControllers('kubectl get node node-1 -o json | grep -c NoSchedule | grep -x 0')
   }
 
   /** Starts a new API server with more flags, and resolves once it is ready. */
@@ -79,8 +78,7 @@ export class ControlPlane {
     const leases = 'lease kube-controller-manager kube-scheduler --namespace kube-system'
     await Promise.all([this.stop('kube-controller-manager'), this.stop('kube-scheduler')])
     await this.waitFor(`kubectl delete --ignore-not-found ${leases}`)
-    this.startControllers()
-    await this.waitFor(`kubectl get ${leases}`)
+    await this.waitForControllers(`kubectl get ${leases}`)
   }
 
   /** Runs a shell command in the folder that has the files of `files/` and the components' logs. */
@@ -97,16 +95,22 @@ export class ControlPlane {
   }
 
   /** Repeats a command until it succeeds. Rejects with its last output after three minutes or more. */
-  async waitFor(command: string): Promise<void> {
+  async waitFor(command: string, beforeEachTry?: () => void): Promise<void> {
     for (let polls = 1; ; polls++) {
+      beforeEachTry?.()
       const { output, exit } = await this.run(command)
       if (exit === 0) return
-      if (polls === MAX_POLLS || this.running.get('kube-apiserver')?.exitCode !== null) {
+      if (polls === MAX_POLLS || !this.isRunning('kube-apiserver')) {
         const log = readFileSync(join(this.folder, 'kube-apiserver.log'), 'utf8').slice(-2000)
         throw new Error(`"${command}" keeps failing: ${output}\nThe API server's log ends with:\n${log}`)
       }
       await sleep(POLL_MILLIS)
     }
+  }
+
+  /** Like `waitFor`, but keeps the controller manager and the scheduler running. On a slow machine, they lose their Lease and exit. */
+  waitForControllers(command: string): Promise<void> {
+    return this.waitFor(command, () => this.startControllers())
   }
 
   async close(): Promise<void> {
@@ -121,8 +125,14 @@ export class ControlPlane {
   private startControllers(): void {
     const flags = ['--kubeconfig=kubeconfig', '--secure-port=0']
     // Without a kubelet, the Node would soon be marked as not ready.
-    this.spawn('kube-controller-manager', [...flags, '--node-monitor-grace-period=1h'])
-    this.spawn('kube-scheduler', flags)
+    const managerFlags = [...flags, '--node-monitor-grace-period=1h']
+    if (!this.isRunning('kube-controller-manager')) this.spawn('kube-controller-manager', managerFlags)
+    if (!this.isRunning('kube-scheduler')) this.spawn('kube-scheduler', flags)
+  }
+
+  private isRunning(component: Component): boolean {
+    const child = this.running.get(component)
+    return child?.exitCode === null && child.signalCode === null
   }
 
   private writeFiles(): void {

@@ -6,10 +6,10 @@ import type { CommandResult, ControlPlane } from './control-plane.ts'
 export interface Terminal {
   readonly plane: ControlPlane
   /** Runs a shell command, and resolves to its output. */
-  type(command: string): Promise<string>
+  readonly type: (command: string) => Promise<string>
   /** Runs a lab-script line, such as `crash leader`, on the etcd cluster. */
-  inject(line: string): Promise<unknown>
-  restartApiServer(...flags: string[]): Promise<unknown>
+  readonly inject: (line: string) => Promise<unknown>
+  readonly restartApiServer: (...flags: string[]) => Promise<unknown>
 }
 
 /** Runs one entry of the transcript, and returns its result. */
@@ -54,8 +54,10 @@ const RESOURCE_VERSION = '-o jsonpath={.metadata.resourceVersion}'
 export const SCENARIOS: Readonly<Record<string, (terminal: Terminal) => Promise<void>>> = {
   async 'kubernetes-apply'({ type, plane }) {
     await type('kubectl apply -f web.yaml')
-    await plane.waitFor('kubectl get pods -o wide | grep -c node-1 | grep -x 3')
-    await plane.waitFor('kubectl get deployment web -o jsonpath={.status.updatedReplicas} | grep -x 3')
+    await plane.waitForControllers('kubectl get pods -o wide | grep -c node-1 | grep -x 3')
+    await plane.waitForControllers(
+      'kubectl get deployment web -o jsonpath={.status.updatedReplicas} | grep -x 3',
+    )
     await type('kubectl get pods')
     await type('kubectl apply -f web.yaml')
   },

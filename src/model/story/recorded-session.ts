@@ -1,4 +1,9 @@
 import type { SimMicros } from '../position.ts'
+import { RECORDING_LIMITS } from '../recording/recording-limits.ts'
+import { parseRecording } from '../recording/recording-parse.ts'
+import type { Recording } from '../recording/recording.ts'
+import { decompressTextFromUrl } from '../recording/text-link.ts'
+import { StorySyntaxError } from './page.ts'
 
 /** A session of real programs on `etcdscope serve`, which a story replays. It is a file in `guide/recordings`. */
 export interface RecordedSession {
@@ -25,4 +30,13 @@ export interface RecordedCommand {
 /** Returns the name of the session that a page's front matter asks for, or null. It needs no Markdown parser. */
 export function findRecordingName(page: string): string | null {
   return /^recording: *([\w-]+)\s*$/m.exec(/^---\r?\n.*?\n---/s.exec(page)?.[0] ?? '')?.[1] ?? null
+}
+
+/** Returns a session's recording. Throws `StorySyntaxError` if it is damaged. */
+export function decodeSessionRecording({ recording }: RecordedSession): Recording {
+  const parsed = parseRecording(
+    JSON.parse(decompressTextFromUrl(recording, RECORDING_LIMITS.bytes) ?? 'null'),
+  )
+  if (!parsed.ok) throw new StorySyntaxError(1, 'the recording is damaged')
+  return parsed.value
 }

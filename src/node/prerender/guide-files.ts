@@ -73,10 +73,7 @@ export function prerenderStoryFiles(
         captionsScriptPath(lang, id),
         () => captionsFile(lang, id, listTexts('caption'), listTexts('alt')).text,
       ),
-      // An embed plays a recorded story itself, from the recording's chunk.
-      ...(story.session === undefined
-        ? [lazyFile(prebuiltStoryPath(lang, id), () => formatPrebuiltStoryScript(card.text, story))]
-        : []),
+      lazyFile(prebuiltStoryPath(lang, id), () => formatPrebuiltStoryScript(card.text, story)),
       ...story.steps.map((_, i) =>
         lazyFile(posterScriptPath(lang, id, i + 1), () =>
           buildLoadingPosterScript(name, story, i, stillAt(i)),

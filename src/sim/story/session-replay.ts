@@ -2,28 +2,19 @@ import type { TraceEvent } from '../../model/events/trace.ts'
 import { isKubeKeyEvent } from '../../model/kubernetes/request.ts'
 import { comparePos, posAtEndOfInstant, type SimMicros } from '../../model/position.ts'
 import type { TimeStretch } from '../../model/protocol/view/sequence.ts'
-import { parseRecording } from '../../model/recording/recording-parse.ts'
-import { RECORDING_LIMITS } from '../../model/recording/recording-limits.ts'
 import type { Recording } from '../../model/recording/recording.ts'
-import { decompressTextFromUrl } from '../../model/recording/text-link.ts'
 import type { TypedCommandResult } from '../../model/story/eval-context.ts'
-import { StorySyntaxError } from '../../model/story/page.ts'
-import type { RecordedCommand, RecordedSession } from '../../model/story/recorded-session.ts'
+import {
+  decodeSessionRecording,
+  type RecordedCommand,
+  type RecordedSession,
+} from '../../model/story/recorded-session.ts'
 import { RecordingPlayer } from '../cluster/player.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 
 /** The time before and after a notable event that plays at the normal pace. */
 const MARGIN_MICROS: SimMicros = 30_000
 const NOTABLE_EVENTS: ReadonlySet<string> = new Set(['crashed', 'started', 'campaign', 'rows-compacted'])
-
-/** Returns a session's recording. Throws `StorySyntaxError` if it is damaged. */
-export function decodeSessionRecording({ recording }: RecordedSession): Recording {
-  const parsed = parseRecording(
-    JSON.parse(decompressTextFromUrl(recording, RECORDING_LIMITS.bytes) ?? 'null'),
-  )
-  if (!parsed.ok) throw new StorySyntaxError(1, 'the recording is damaged')
-  return parsed.value
-}
 
 /** Plays a recorded session for a story, whose lines can only choose where to stop. */
 export class SessionReplay {

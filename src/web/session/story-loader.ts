@@ -8,6 +8,7 @@ import { formatUserError } from '../../model/recording/user-error-text.ts'
 import { formatClusterSetting } from '../../model/recording/settings.ts'
 import type { StoryMarkdownSource } from '../../model/story/guide.ts'
 import { loadRecordedSession, loadStoryMarkdown } from '../../model/story/load-guide.ts'
+import type { RecordedSession } from '../../model/story/recorded-session.ts'
 import { isFaqEntry } from '../../model/story/source.ts'
 import { generateQuizPage } from '../questions/generate-question.ts'
 import {
@@ -76,11 +77,10 @@ export async function loadAndSimulateStory(
     session: await loadRecordedSession(found.value.text),
   }
   const isPrebuilt =
-    view.embed !== null &&
-    how.session === undefined &&
+    (view.embed !== null || how.session !== undefined) &&
     how.seed === SEED &&
     Object.keys(settings).length === 0
-  const prebuilt = isPrebuilt ? await loadPrebuiltStory(found.value, view.lang) : null
+  const prebuilt = isPrebuilt ? await loadPrebuiltStory(found.value, view.lang, how.session) : null
   const story = storyPartContainingStep(
     prebuilt ?? (await play(how)),
     resumes || isAssignment ? Infinity : step,
@@ -99,6 +99,7 @@ export async function loadAndSimulateStory(
 async function loadPrebuiltStory(
   { source, text }: StoryMarkdownSource,
   lang: Lang,
+  session: RecordedSession | undefined,
 ): Promise<PlayedStory | null> {
   if ((source.kind !== 'scene' && source.kind !== 'lesson') || isFaqEntry(source.id)) return null
   // A script, because `fetch` cannot read files from an opaque origin.
@@ -109,7 +110,7 @@ async function loadPrebuiltStory(
     document.head.append(script)
   })
   script.remove()
-  const story = decodePrebuiltStory(encoded ?? '', text)
+  const story = decodePrebuiltStory(encoded ?? '', text, session)
   if (story !== null) await tryLoadTranslations(story.lang)
   return story
 }

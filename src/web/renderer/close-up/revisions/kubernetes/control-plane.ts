@@ -79,7 +79,7 @@ function measurePlaces({ regions, frame }: Picture): Places {
   }
   const members = transformMarks(row.marks, { x: etcd.x, y: middle - 28 * scale, scale })
     .filter(({ kind }) => kind !== 'text' || scale > 0.85)
-    .map((mark) => ({ ...mark, id: `etcd:${mark.id}`, item: undefined }))
+    .map((mark) => ({ ...mark, id: `etcd:${mark.id}` }))
   const labels = isNarrow
     ? { x, width, request: middle + 32, response: middle + 47 }
     : { x: left, width: etcd.x - left - gap, request: middle - 16, response: middle + font + 12 }
