@@ -13,8 +13,11 @@ import { inputErrorMessage } from '../../../sim/script/input-error-message.ts'
 import { LabLineExecutor, type StartedLabLine } from '../../../sim/script/lab-line-executor.ts'
 import { approximateBytes, checkCallLimits, LIVE_LIMITS } from './call-limits.ts'
 
-/** The trace events that are kept, for lookups such as the entries of a truncated log. */
-const RETAINED_EVENTS = 16_384
+/**
+ * The trace events that are kept, for lookups such as the cause of an event. The trace hash does not depend on them.
+ * With so few, most are collected before V8 promotes them, which saves a fifth of the CPU time of a put.
+ */
+const RETAINED_EVENTS = 512
 /** The request bytes after which the trace is evicted early, because its events hold the requests. */
 const RETAINED_REQUEST_BYTES = 16_000_000
 const MEMORY_CHECK_MICROS = 100_000
