@@ -34,6 +34,15 @@ test.for([
   expect(() => playStoryOrThrow(text)).toThrow(sentence)
 })
 
+test('a prefix with too many keys has no value, so that a stranger’s story cannot scan them at every step', () => {
+  const story = (count: number): string => {
+    const puts = Array.from({ length: count }, (_, i) => `etcdctl put /a/${i} v`).join('\n')
+    return `# Title\n\n\`\`\`lab\nwait until everybody is up\n${puts}\n\`\`\`\n\n{keys under /a/} keys.\n`
+  }
+  expect(playStoryOrThrow(story(128)).steps[0]!.values['keys under /a/']).toMatchObject({ count: 128 })
+  expect(() => playStoryOrThrow(story(129))).toThrow('has no value')
+})
+
 test('only the front matter names a recording', () => {
   expect(findRecordingName(page('wait 1s'))).toBe(NAME)
   expect(findRecordingName(`# Title\n\nrecording: ${NAME}\n`)).toBeNull()

@@ -44,7 +44,9 @@ export function isKubeForegroundKey(key: string): boolean {
 
 /** Returns whether a key or prefix names a whole resource, as the API server's own caches do when they list it. */
 export function isKubeResourceKey(key: string): boolean {
-  return /^([^/]*\.[^/]*\/|services\/)?[^/]+\/?$/.test(key.slice(KUBE_KEY_PREFIX.length))
+  const [first = '', ...rest] = key.slice(KUBE_KEY_PREFIX.length).replace(/\/$/, '').split('/')
+  const hasGroup = first.includes('.') || first === 'services'
+  return rest.length <= Number(hasGroup)
 }
 
 export function isKubeSecretKey(key: string): boolean {

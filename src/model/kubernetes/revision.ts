@@ -83,9 +83,10 @@ function findDetail(before: KubeObject | null, { replicas, data }: KubeObject): 
  */
 function findManager(before: KubeObject | null, after: KubeObject, change: KubeChange): string | null {
   const old = before?.managers ?? []
-  const changed = after.managers.filter(({ entry }) => !old.some((one) => one.entry === entry))
+  const [entries, names] = [new Set(old.map(({ entry }) => entry)), new Set(old.map(({ name }) => name))]
+  const changed = after.managers.filter(({ entry }) => !entries.has(entry))
   const candidates = [
-    changed.filter(({ name }) => !old.some((one) => one.name === name)),
+    changed.filter(({ name }) => !names.has(name)),
     changed,
     change.kind === 'status' ? after.managers.filter(({ subresource }) => subresource === 'status') : [],
   ].find((some) => some.length > 0)

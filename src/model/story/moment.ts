@@ -69,8 +69,10 @@ export interface MemberAtMoment {
   stores(entry: TermAndIndex | null): boolean
   /** Reads a key from the member's local store, or returns null if it is absent. */
   key(key: string): KeyAtMoment | null
-  /** Returns the version and the mod revision of each key with a prefix. */
-  keysUnder(prefix: string): readonly Pick<KeyAtMoment, 'version' | 'modified'>[]
+  /** Counts the keys with a prefix, sums their versions, and finds their last revision. Null beyond 128 keys. */
+  keysUnder(
+    prefix: string,
+  ): { readonly keys: number; readonly writes: number; readonly revision: number } | null
   /** The compaction revision, or 0. */
   readonly compacted: number
   /**

@@ -137,25 +137,12 @@ export const STORY_METRICS: readonly StoryMetric[] = [
     example: `${what} of color`,
     read: ({ moment }, [key = '']) => integerValue(moment.leader?.key(key)?.[KEY_FIELDS[what]]),
   })),
-  {
-    pattern: 'keys under KEY',
-    example: 'keys under /app/',
-    read: ({ moment }, [prefix = '']) => countCaptionValue(moment.leader?.keysUnder(prefix).length),
-  },
-  {
-    pattern: 'writes under KEY',
-    example: 'writes under /app/',
+  ...(['keys', 'writes', 'revision'] as const).map((what): StoryMetric => ({
+    pattern: `${what} under KEY`,
+    example: `${what} under /app/`,
     read: ({ moment }, [prefix = '']) =>
-      countCaptionValue(moment.leader?.keysUnder(prefix).reduce((sum, { version }) => sum + version, 0)),
-  },
-  {
-    pattern: 'revision under KEY',
-    example: 'revision under /app/',
-    read: ({ moment }, [prefix = '']) =>
-      integerValue(
-        moment.leader?.keysUnder(prefix).reduce((last, { modified }) => Math.max(last, modified), 0),
-      ),
-  },
+      (what === 'revision' ? integerValue : countCaptionValue)(moment.leader?.keysUnder(prefix)?.[what]),
+  })),
   {
     pattern: 'compaction revision',
     example: 'compaction revision',

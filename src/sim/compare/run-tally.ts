@@ -1,4 +1,4 @@
-import { formatRequestAsEtcdctl } from '../../model/input/command-text.ts'
+import { formatRequestForDisplay } from '../../model/input/command-text.ts'
 import { LeaderIntervalTracker } from '../../model/pacing/leader-intervals.ts'
 import { posAtEndOfInstant, type SimMicros } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
@@ -69,7 +69,7 @@ export class RunStatsCollector {
     }
     if (event.kind !== 'client-done') return
     const { client, status, what } = event
-    this.list.push({ kind: 'answered', at, client, text: formatRequestAsEtcdctl(what), status })
+    this.list.push({ kind: 'answered', at, client, text: formatRequestForDisplay(what), status })
     if (WRITES.includes(what.verb))
       this.writes.push({ at, ok: status === 'ok', known: status === 'ok' || status === 'error' })
   }

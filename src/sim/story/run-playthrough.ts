@@ -360,6 +360,7 @@ class RoutePlayer {
     const empty = Object.keys(values).find((text) => values[text] === null)
     if (empty !== undefined && i >= this.route.from)
       throw new StorySyntaxError(caption.line, `{${empty}} has no value at this point of the run`)
+    if (caption.shown.view === 'bytes') this.options.budget.spendLine(this.sim)
     const { pos } = this.sim
     const highlights = storyStepHighlights(this.now, caption)
     const expiresAt = this.validity === null ? null : (this.validity.expiresAt ?? pos)

@@ -5,13 +5,13 @@ import { decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
 import { ID_NONE } from '../../base/id64.ts'
 import type { RequestAtMoment, KeyAtMoment, MemberAtMoment, RunMoment } from '../../model/story/moment.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
-import { rangeEndForKeyOption } from '../../model/input/key-span.ts'
 import type { Name } from '../../model/input/input.ts'
 import { DEFAULT_RELEASE, type EtcdRelease } from '../../model/releases/releases.ts'
 import type { Pos, SimMicros } from '../../model/position.ts'
 import type { TraceEventKind, TraceEventOf } from '../../model/events/trace.ts'
 import type { SimMember } from '../cluster/member.ts'
 import type { Simulation } from '../cluster/simulation.ts'
+import type { KvStore } from '../../etcd/mvcc/kv-store.ts'
 import { parseWalSegmentPath } from '../../etcd/wal/segment-name.ts'
 import type { TraceIndex } from './trace-index.ts'
 
@@ -78,6 +78,29 @@ export class SimMoment implements RunMoment {
   }
 }
 
+type KeysUnderPrefix = ReturnType<MemberAtMoment['keysUnder']>
+
+/** A caption's placeholders are read after every step, so a scan is short, and is done once per revision. */
+const MAX_KEYS_UNDER_PREFIX = 128
+const KEYS_BY_PREFIX = new WeakMap<
+  KvStore,
+  { readonly revision: number; readonly keys: Map<string, KeysUnderPrefix> }
+>()
+
+function summarizeKeys(kv: KvStore, prefix: string): KeysUnderPrefix {
+  let [scanned, keys, writes, revision] = [0, 0, 0, 0]
+  for (const [key, index] of kv.keyIndexes(prefix)) {
+    if (!key.startsWith(prefix)) break
+    if (++scanned > MAX_KEYS_UNDER_PREFIX) return null
+    const current = index.get(kv.rev)
+    if (current === null) continue
+    keys++
+    writes += current.version
+    revision = Math.max(revision, current.modified.main)
+  }
+  return { keys, writes, revision }
+}
+
 const NO_ENTRY: TermAndIndex = { index: 0, term: 0 }
 const UNKNOWN_MEMBER: MemberAtMoment = {
   name: '',
@@ -97,7 +120,7 @@ const UNKNOWN_MEMBER: MemberAtMoment = {
   has: () => false,
   stores: () => false,
   key: () => null,
-  keysUnder: () => [],
+  keysUnder: () => null,
   compacted: 0,
   revisionsOf: () => [],
   matchIndexOf: () => 0,
@@ -198,10 +221,15 @@ class SimMemberState implements MemberAtMoment {
     return { value: decodeUtf8(value), version, created: createRevision, modified: modRevision }
   }
 
-  keysUnder(prefix: string): ReturnType<MemberAtMoment['keysUnder']> {
-    const end = rangeEndForKeyOption(prefix, { kind: 'prefix' })
-    const kvs = this.member.server?.kv.range(encodeUtf8(prefix), end).kvs ?? []
-    return kvs.map(({ version, modRevision }) => ({ version, modified: modRevision }))
+  keysUnder(prefix: string): KeysUnderPrefix {
+    const kv = this.member.server?.kv
+    if (kv === undefined) return null
+    const known = KEYS_BY_PREFIX.get(kv)
+    const cache =
+      known?.revision === kv.rev ? known : { revision: kv.rev, keys: new Map<string, KeysUnderPrefix>() }
+    KEYS_BY_PREFIX.set(kv, cache)
+    if (!cache.keys.has(prefix)) cache.keys.set(prefix, summarizeKeys(kv, toBinaryString(encodeUtf8(prefix))))
+    return cache.keys.get(prefix) ?? null
   }
 
   get compacted(): number {

@@ -16,7 +16,7 @@ import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { isWorkloadKey } from '../../sim/cluster/workload.ts'
 import { RevisionToEntryLookup } from '../panels/revision-origins.ts'
 import type { RunHistory } from './history.ts'
-import { describeObjectRow, isKubernetesStore } from './kube-objects.ts'
+import { describeObjectRow, isKubernetesStore, listKeysWithoutEvents } from './kube-objects.ts'
 import { findRevisionRequest, listWatches, type WithRange } from './revision-requests.ts'
 import { readKeyHistory } from './storage-db.ts'
 import { listIndexedRevisions } from './storage-memory.ts'
@@ -109,8 +109,8 @@ function buildObjectsView(
   }
   if (columns.length === 0) background.push(...gap)
   const written = columns.flatMap(({ rows }) => rows.map(keyOf)).toReversed()
-  const indexed = take(kv.keyIndexes(''), SCANNED_OBJECT_ROWS).map(([key]) => key)
-  const keys = [...new Set([...indexed.filter((key) => key === selected), ...written, ...indexed])]
+  const indexed = take(listKeysWithoutEvents(kv), SCANNED_OBJECT_ROWS)
+  const keys = [...new Set([...(selected === undefined ? [] : [selected]), ...written, ...indexed])]
     .filter((key) => isShown(key) && take(kv.keyIndexes(key), 1)[0]?.[0] === key)
     .slice(0, REVISION_LIMITS.lanes)
   const older = listValuesAt(kv, keys, (columns[0]?.main ?? kv.rev + 1) - 1)
