@@ -3,6 +3,8 @@ import { fileURLToPath } from 'node:url'
 
 import { findRecordingName } from '../src/model/story/recorded-session.ts'
 import { readGuide } from '../src/node/cli/read-guide.ts'
+import { formatPrebuiltStoryScript, prebuiltStoryPath } from '../src/web/session/prebuilt-story.ts'
+import { playBuiltInStory } from '../tests/play-story.ts'
 import { BROWSER_ARGS, findBrowser } from '../tools/find-browser.mjs'
 import { serveStaticFiles } from '../tools/serve.mjs'
 import type { BenchResult } from './engine.ts'
@@ -21,12 +23,22 @@ const timeOpening = (name: string): string => `new Promise((done) => {
 
 /** Measures the time from a click in Learn to the live picture of each recorded story, with an empty cache. */
 export async function run(): Promise<BenchResult[]> {
-  const site = await serveStaticFiles({ root: fileURLToPath(new URL('../dist/', import.meta.url)) })
+  const stories = [...readGuide('en').cards.values()].filter(({ text }) => findRecordingName(text) !== null)
+  // The benchmarks' build has no guide pages, so this adds the one kind that a story needs.
+  const prebuilt = new Map(
+    stories.map(({ name, text }) => [
+      prebuiltStoryPath('en', name),
+      formatPrebuiltStoryScript(text, playBuiltInStory(name)),
+    ]),
+  )
+  const site = await serveStaticFiles({
+    root: fileURLToPath(new URL('../dist/', import.meta.url)),
+    render: (path) => Promise.resolve(prebuilt.get(path) ?? null),
+  })
   const browser = await chromium.launch({ executablePath: await findBrowser(), args: [...BROWSER_ARGS] })
   try {
     const results: BenchResult[] = []
-    for (const { name, text } of readGuide('en').cards.values()) {
-      if (findRecordingName(text) === null) continue
+    for (const { name } of stories) {
       const page = await browser.newPage({ viewport: { width: 1440, height: 900 } })
       await page.goto(`${site.url}#page=learn`)
       await page.locator(`[data-opens=${name}]`).waitFor()
