@@ -95,6 +95,23 @@ test('the reader can seek to the end of the recording, but cannot change or shar
   expect(page.url()).not.toMatch(/[#&]r=/)
 })
 
+test('Escape clears a selection before it closes the story, and a link leads to the other views', async ({
+  page,
+  site,
+}) => {
+  await page.goto(`${site}#scene=${APPLY}&step=4`)
+  await waitForStep(page)
+  const { marks } = await page.evaluate(() => etcdscope.drawn())
+  const [x = 0, y = 0, , height = 0] = marks.find(({ kind }) => kind === 'revision')?.box ?? []
+  await page.mouse.click(x + height / 2, y + height / 2)
+  const details = page.getByRole('main').getByText(/^resourceVersion \d+ · created/)
+  await expect(details).toBeVisible()
+  await page.keyboard.press('Escape')
+  await expect(details).toBeHidden()
+  await page.getByRole('button', { name: 'Other views' }).click()
+  await expect(page.getByRole('tab', { name: 'Cluster' })).toBeVisible()
+})
+
 test('the playground never gets the recorded run', async ({ page, site }) => {
   await page.goto(`${site}#scene=${APPLY}`)
   await waitForStep(page)

@@ -14,7 +14,7 @@ import { samplePlayback } from './support/playback-samples.ts'
 /** The revisions close-up of a Kubernetes store, on the recordings of the real control plane. */
 
 const STORIES = ['apply', 'resource-version', 'too-old', 'quorum', 'secrets']
-/** A story's stage at 1366x768, at 1024x768, at 768x1024, at 390x844 and at 320x568. */
+/** A story's stage at 1366x768, 1024x768, 768x1024 and 390x844, and on a small phone. */
 const SIZES = [
   { width: 1366, height: 490 },
   { width: 1024, height: 490 },

@@ -91,6 +91,8 @@ export function useKeyboardShortcuts(onHelp: () => void): void {
     if (event.key === 'PageDown') return next
     // The user's changes would be lost with the story, so Escape does not close it either.
     if (now.matches('diverged')) return null
+    if (event.key === 'Escape' && session.store.getState().view.selection !== null)
+      return () => session.select(null)
     if (event.key === 'Escape' && embed === null) return () => session.closeStory()
     if (event.key === 'ArrowRight' || (event.key === ' ' && !takesSpace(event.target))) return next
     if (event.key === 'ArrowLeft' || event.key === 'PageUp') return press('ArrowLeft')

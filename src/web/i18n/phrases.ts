@@ -1,7 +1,7 @@
 import type { EntrySummary } from '../../model/events/trace.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { TermAndIndex } from '../../model/pb/raft-state.ts'
-import { labelKubeKey, labelKubePut } from '../../model/kubernetes/label.ts'
+import { labelKubePut } from '../../model/kubernetes/label.ts'
 import type { LocaleConventions } from './locale.ts'
 import {
   abbreviateLeaseId,
@@ -149,7 +149,7 @@ function formatEntryLabel(entry: EntryLabelFields, words: EntryLabels): string {
     case 'put':
       return labelKubePut(entry.key, entry.value) ?? `${entry.key}=${entry.value}`
     case 'delete':
-      return `del ${labelKubeKey(entry.key)}`
+      return `del ${entry.key}`
     case 'conf-change':
       if (entry.value === 'joint-left') return words.leaveJoint
       return `${entry.value === 'joint' ? words.joint : (changes[entry.value] ?? words.change.added)} ${entry.subject}`

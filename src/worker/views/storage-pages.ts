@@ -1,3 +1,4 @@
+import { EMPTY_BYTES } from '../../base/bytes.ts'
 import type { BoltDb } from '../../etcd/backend/bolt-db.ts'
 import { encodeLeafValue } from '../../etcd/backend/bolt-encode.ts'
 import { BOLT_ELEMENT_HEADER_BYTES } from '../../etcd/backend/bolt-format.ts'
@@ -16,7 +17,7 @@ import {
   type DbSliceView,
 } from '../../model/protocol/view/db-pages.ts'
 import { shorten } from '../../base/printable-text.ts'
-import { labelKubeKey } from '../../model/kubernetes/label.ts'
+import { labelKubeKey, maskStoredValue } from '../../model/kubernetes/label.ts'
 import { formatKey } from './storage-text.ts'
 
 /** A crowded leaf is divided into this many equal parts, and the rows that start in one part share a slice. */
@@ -123,10 +124,15 @@ export function buildPagesView(
   }
 }
 
-function describeRow({ main, sub }: Revision, key: Uint8Array, bytes: number): DbSliceView {
+function describeRow(
+  { main, sub }: Revision,
+  key: Uint8Array,
+  bytes: number,
+  value = EMPTY_BYTES,
+): DbSliceView {
   const text = formatKey(key)
   const end = text.length > KEY_LENGTH ? `…${text.slice(1 - KEY_LENGTH).replace(/^\p{Cs}/u, '')}` : text
-  const label = labelKubeKey(text)
+  const label = maskStoredValue(key, value) === null ? text : labelKubeKey(text)
   const name = label === text ? { key: end } : ({ key: shorten(label, KEY_LENGTH), isObject: true } as const)
   return {
     main,
@@ -142,7 +148,7 @@ function describeRow({ main, sub }: Revision, key: Uint8Array, bytes: number): D
 function describePendingRow(revision: Revision, row: MvccRevisionRow): DbSliceView {
   const bytes = BOLT_ELEMENT_HEADER_BYTES + revisionToBytes(revision, row.kind !== 'put').length
   return row.kind === 'put'
-    ? describeRow(revision, row.kv.key, bytes + keyValueSize(row.kv))
+    ? describeRow(revision, row.kv.key, bytes + keyValueSize(row.kv), row.kv.value)
     : describeRow(revision, row.key, bytes + encodeTombstone(row.key).length)
 }
 
@@ -154,17 +160,17 @@ function listRows(page: BoltTreePage): readonly DbSliceView[] {
   const rows =
     ROWS.get(page) ??
     page.items.flatMap(({ key, value, bytes }) => {
-      const [revision, name] = [decodeRevisionBytes(bytesOfKey(key)), readKey(value as BoltLeafValue)]
-      return revision === null || name === null ? [] : describeRow(revision, name, bytes)
+      const [revision, row] = [decodeRevisionBytes(bytesOfKey(key)), readRow(value as BoltLeafValue)]
+      return revision === null || row === null ? [] : describeRow(revision, row.key, bytes, row.value)
     })
   ROWS.set(page, rows)
   return rows
 }
 
-function readKey(value: BoltLeafValue): Uint8Array | null {
-  if ('key' in value) return value.key
+function readRow(value: BoltLeafValue): { readonly key: Uint8Array; readonly value?: Uint8Array } | null {
+  if ('key' in value) return value
   const decoded = decodeKeyValue(encodeLeafValue(value))
-  return decoded.ok ? decoded.value.key : null
+  return decoded.ok ? decoded.value : null
 }
 
 /** Merges the small rows of a crowded leaf. Deleted rows merge only with each other, and the `found` row stays alone. */

@@ -31,6 +31,7 @@ export const guideTexts = {
     `Verified against real etcd ${formatList(p.versions)}, with the same responses.`,
   recordedFrom: (p: { programs: string; release: string }) =>
     `Recorded from a real ${p.programs} control plane without a kubelet, on simulated etcd ${p.release}.`,
+  otherViews: 'Other views',
   readOnly: 'Read-only',
   nextScene: 'Next question',
   toBugCatalog: 'Which releases?',

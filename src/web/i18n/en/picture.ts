@@ -290,6 +290,7 @@ export const pictureTexts = {
         : p.kind,
   kubeRevision: (p: { revision: number; change: string; manager: string | null }) =>
     `resourceVersion ${p.revision} · ${p.change}${p.manager === null ? '' : ` · field manager ${p.manager}`}`,
+  kubeSecretHidden: 'value hidden, see the Keys panel',
   kubeTxn: (p: { revision: number; isDelete: boolean }) =>
     `Txn: ${p.isDelete ? 'delete' : 'put'}, if ${p.revision === 0 ? 'the key is new' : `mod_revision = ${p.revision}`}`,
   kubeTxnBrief: (p: { revision: number }) => `Txn: if ${p.revision === 0 ? 'new' : `still ${p.revision}`}`,

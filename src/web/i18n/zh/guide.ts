@@ -30,6 +30,7 @@ export const guideTexts: TranslatedCatalog<typeof en> = {
   playedForReal: (p) => `在真实的 etcd ${p.versions.join('、')} 上也跑过，结果一样。`,
   recordedFrom: (p) =>
     `记录自真实的 ${p.programs} 控制平面（没有 kubelet），运行在模拟的 etcd ${p.release} 上。`,
+  otherViews: '其他视图',
   readOnly: '只读',
   nextScene: '下一个问题',
   toBugCatalog: '哪些版本有？',

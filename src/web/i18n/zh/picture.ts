@@ -276,6 +276,7 @@ export const pictureTexts: TranslatedCatalog<typeof en> = {
   },
   kubeRevision: (p) =>
     `resourceVersion ${p.revision} · ${p.change}${p.manager === null ? '' : ` · 字段管理器 ${p.manager}`}`,
+  kubeSecretHidden: '值已隐藏，可在“键”面板查看',
   kubeTxn: (p) =>
     `Txn：如果${p.revision === 0 ? '键不存在' : ` mod_revision = ${p.revision}`}，就${p.isDelete ? '删除' : '写入'}`,
   kubeTxnBrief: (p) => `Txn：${p.revision === 0 ? '键须不存在' : `须仍为 ${p.revision}`}`,

@@ -1,23 +1,37 @@
 import { formatRecordingNote } from '../../i18n/recording-note.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { RECORDED_RUN_ERROR } from '../../session/embed-locks.ts'
-import { useSession, useStorySelector } from '../../session/session-context.tsx'
+import { isStoryNarrating } from '../../session/machines/story-machine.ts'
+import { useApp, useSession, useStorySelector } from '../../session/session-context.tsx'
 import styles from './RecordingNote.module.css'
 
-/** The row above the stage of a recorded story: it names the source, and a press explains why it is read-only. */
+/** The row above the stage of a recorded story: it names the source, and a press explains why it is read-only. A link below it reveals the view tabs. */
 export function RecordingNote() {
   const t = useT('guide')
   const session = useSession()
   const note = useStorySelector(({ context }) => formatRecordingNote(context.story, t.lang))
+  const isNarrating = useStorySelector(isStoryNarrating)
+  const hasOwnTools = useApp(({ view }) => view.embed !== null || view.present)
   if (note === undefined) return null
   return (
-    <button
-      type="button"
-      className={styles.note}
-      data-recorded=""
-      onClick={() => session.showError(RECORDED_RUN_ERROR)}
-    >
-      {note} <u>{t('readOnly')}</u>
-    </button>
+    <div className={styles.row}>
+      <button
+        type="button"
+        className={styles.note}
+        data-recorded=""
+        onClick={() => session.showError(RECORDED_RUN_ERROR)}
+      >
+        {note} <u>{t('readOnly')}</u>
+      </button>
+      {isNarrating && !hasOwnTools && (
+        <button
+          type="button"
+          className={styles.explore}
+          onClick={() => session.story.send({ type: 'DIVERGE' })}
+        >
+          <u>{t('otherViews')}</u>
+        </button>
+      )}
+    </div>
   )
 }

@@ -20,11 +20,12 @@ export interface Picture extends Viewpoint, Blend<Piece, Phase> {
 }
 
 export function buildPicture({ frame, space, steps }: CloseUpInput): Picture | null {
+  const objects = steps.at(-1)?.view.revisions
   const viewpoint = {
     regions:
-      steps.at(-1)?.view.revisions?.apiServer === undefined
+      objects?.apiServer === undefined
         ? measureRegions(space)
-        : measureObjectRegions(space, measurePanelHeight(space, frame.inside)),
+        : measureObjectRegions(space, measurePanelHeight(space, frame), objects.lanes.length + 1),
     key: frame.inside?.key ?? null,
     line: frame.inside?.line ?? null,
   }

@@ -26,8 +26,8 @@ const MIN_ROOMY = { width: 860, height: 380 }
 
 /** A narrower control plane, in pixels, takes two rows. */
 export const MIN_CONTROL_PLANE_WIDTH = 820
-/** The height in pixels of two low lanes, which the note leaves free. */
-const MIN_OBJECT_LANES_HEIGHT = 60
+/** The height in pixels that the note tries to leave to each lane. */
+const OBJECT_LANE_HEIGHT = 34
 
 export function measureRegions({ area, isNarrow, minFontSize: small }: CloseUpSpace): Regions {
   const isRoomy = area.width >= MIN_ROOMY.width && area.height >= MIN_ROOMY.height
@@ -58,15 +58,24 @@ export function measureRegions({ area, isNarrow, minFontSize: small }: CloseUpSp
   }
 }
 
-/** Measures the picture of a store that Kubernetes uses, with a note of `noteHeight` pixels. */
-export function measureObjectRegions(space: CloseUpSpace, noteHeight: number): Regions {
+/** Measures the picture of a store that Kubernetes uses. The note gives way to the lanes, down to its least height. */
+export function measureObjectRegions(
+  space: CloseUpSpace,
+  noteHeight: { readonly least: number; readonly most: number },
+  laneCount: number,
+): Regions {
   const { area } = space
   const { density, font } = measureRegions(space)
   const isStacked = density === 'narrow' || area.width < MIN_CONTROL_PLANE_WIDTH
   const controlPlane = { ...area, height: isStacked ? 100 : density === 'roomy' ? 68 : 58 }
   const title = { ...area, y: area.y + controlPlane.height, height: HANDLE_HEIGHT }
   const [lanesY, bottom] = [title.y + title.height, area.y + area.height]
-  const noteY = Math.max(bottom - noteHeight, lanesY + MIN_OBJECT_LANES_HEIGHT)
+  const wanted = clamp(
+    lanesY + laneCount * OBJECT_LANE_HEIGHT,
+    bottom - noteHeight.most,
+    bottom - noteHeight.least,
+  )
+  const noteY = Math.max(wanted, lanesY + 2 * OBJECT_LANE_HEIGHT)
   const note = { ...area, y: noteY, height: bottom - noteY }
   const lanes = { ...area, y: lanesY, height: note.y - 4 - lanesY }
   const rows = { ...lanes, y: lanes.y + lanes.height - 4, height: 0 }

@@ -8,6 +8,7 @@ import {
   boxPath,
   clamp,
   distance,
+  inflateBox,
   lerpPoint,
   ORIGIN,
   type Box,
@@ -21,13 +22,14 @@ import { findLane, type Picture } from '../picture.ts'
 import { MIN_CONTROL_PLANE_WIDTH } from '../regions.ts'
 import {
   CALLERS,
-  findCommand,
   findExchange,
   formatRequest,
   formatResponse,
+  hasExited,
   type Caller,
   type ShownExchange,
 } from './exchange.ts'
+import { findCommand } from './terminal.ts'
 
 const API_SERVER = 'kube-apiserver'
 /** Sizes in pixels. */
@@ -36,6 +38,8 @@ const SIZES = {
   compact: { box: 34, padding: 16, gap: 8, font: 13 },
   narrow: { box: 24, padding: 12, gap: 6, font: 12 },
 } as const
+/** The distance in pixels between the members and their frame. */
+const FRAME_PADDING = 4
 /** The share of the width that the members may take. More of them are drawn smaller. */
 const MAX_MEMBERS_SHARE = 0.34
 
@@ -72,7 +76,7 @@ function measurePlaces({ regions, frame }: Picture): Places {
   const scale = Math.min(1, (MAX_MEMBERS_SHARE * width) / row.width)
   const middle = boxCenter(apiServer).y
   const etcd = {
-    x: x + width - scale * row.width + 8,
+    x: x + width - scale * row.width + 8 - FRAME_PADDING,
     y: middle - 16,
     width: scale * row.width - 8,
     height: 32,
@@ -112,17 +116,23 @@ export function controlPlaneMarks(picture: Picture): readonly Mark[] {
     ...(active === null ? [] : linkMarks(`link:${active}`, pathFromCaller(active, places), true)),
     ...linkMarks('link:etcd', toEtcd, exchange !== null && progress('send') >= 1),
     ...CALLERS.flatMap((caller) =>
-      componentMarks(nameOf(caller), callers[caller], caller === active ? 'active' : 'idle'),
+      componentMarks(
+        nameOf(caller),
+        callers[caller],
+        hasExited(caller, frame) ? 'down' : caller === active ? 'active' : 'idle',
+      ),
     ),
     ...componentMarks(
       [API_SERVER],
       apiServer,
       isRestarting ? 'down' : exchange !== null || active !== null ? 'active' : 'idle',
     ),
+    // The arrow ends at this frame, because a request may go to any member.
+    shapeMark('etcd', boxPath(inflateBox(etcd, FRAME_PADDING), etcd.height), { fill: 'bg1', stroke: 'l2' }),
     ...members,
     ...fittingLabel('etcd:label', apiServer.height > 30 ? ['etcd'] : [], etcd.width, {
       x: boxCenter(etcd).x,
-      y: etcd.y + etcd.height + regions.font.small + 4,
+      y: etcd.y + etcd.height + regions.font.small + 6,
       anchor: 'middle',
       size: regions.font.small + 1,
       weight: 640,
@@ -195,7 +205,7 @@ function pathToEtcd({ apiServer, etcd }: Places): readonly Point[] {
   const { y } = boxCenter(apiServer)
   return [
     { x: apiServer.x + apiServer.width + 3, y },
-    { x: etcd.x - 6, y },
+    { x: etcd.x - FRAME_PADDING - 3, y },
   ]
 }
 

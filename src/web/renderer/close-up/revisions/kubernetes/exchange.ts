@@ -1,11 +1,11 @@
 /** Picks the request that the control plane shows at the playhead, and words it. */
 import type { KubeRequest } from '../../../../../model/kubernetes/request.ts'
 import type { RevisionRow } from '../../../../../model/protocol/view/revisions.ts'
-import type { RecordedCommand } from '../../../../../model/story/recorded-session.ts'
 import type { Frame } from '../../../frame.ts'
 import type { Transition } from '../../../inside/choreography.ts'
 import type { Phase } from '../phases.ts'
 import type { Picture } from '../picture.ts'
+import { findCommand } from './terminal.ts'
 
 /** The API server's clients. Any that is not part of the control plane counts as `kubectl`. */
 export const CALLERS = ['kubectl', 'controller-manager', 'scheduler'] as const
@@ -26,7 +26,8 @@ export interface ShownExchange {
 
 export function findExchange({ history, frame, transitions }: Picture): ShownExchange | null {
   const { latest = null, waiting = null } = history?.apiServer ?? {}
-  if (latest === null || frame.at - latest.at > SHOWN_MICROS)
+  const since = Math.max(frame.at - SHOWN_MICROS, findCommand(frame)?.from ?? 0)
+  if (latest === null || latest.at < since)
     return waiting !== null && frame.at - waiting.at > SLOW_MICROS
       ? { row: null, request: waiting, caller: null, transition: null }
       : null
@@ -42,9 +43,12 @@ function findWriter({ object }: RevisionRow): Caller | null {
   return object.manager === 'kube-controller-manager' ? 'controller-manager' : 'kubectl'
 }
 
-/** Returns the recorded command that was started last, or null. */
-export function findCommand({ inside, at }: Frame): RecordedCommand | null {
-  return inside?.commands?.findLast(({ from }) => from <= at) ?? null
+/** Returns whether the terminal has shown, from a component's log, that it has lost its Lease and exited. */
+export function hasExited(caller: Caller, { inside, at }: Frame): boolean {
+  return (inside?.commands ?? []).some(
+    ({ text, output, to }) =>
+      to <= at && text.includes(`${caller}.log`) && output.includes('leaderelection lost'),
+  )
 }
 
 /** Returns the texts for the API server's request to etcd, longest first. */

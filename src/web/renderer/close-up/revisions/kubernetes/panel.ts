@@ -1,6 +1,7 @@
 /** The box below the lanes. It shows the selected revision, a story's excerpt of the WAL, or the recorded terminal. */
 import { pairs } from 'd3'
 
+import { isKubeSecretKey } from '../../../../../model/kubernetes/key.ts'
 import type { RevisionRow } from '../../../../../model/protocol/view/revisions.ts'
 import type { WalExcerpt } from '../../../../../model/story/side-view.ts'
 import { boxPath, clamp } from '../../../geometry.ts'
@@ -8,8 +9,14 @@ import { fittingLabel, shortenFileName } from '../../../inside/parts.ts'
 import { shapeMark, textMark, type Mark } from '../../../mark.ts'
 import { MONO_CHAR_EMS, wrapText } from '../../../text-width.ts'
 import type { Picture } from '../picture.ts'
-import { findCommand } from './exchange.ts'
-import { layOutCommand, measureMetrics, PADDING, type PanelLine, type PanelMetrics } from './terminal.ts'
+import {
+  findCommand,
+  layOutCommand,
+  measureMetrics,
+  PADDING,
+  type PanelLine,
+  type PanelMetrics,
+} from './terminal.ts'
 
 /** How long a command's output stays, in simulated microseconds. */
 const COMMAND_SHOWN_MICROS = 3_000_000
@@ -46,7 +53,12 @@ function describeRow(
   const facts = frame.t('kubeRevision', { revision: main, change, manager: object?.manager ?? null })
   return [
     ...wrapText(key, width / 1.05, size, 1).map((text) => ({ text, isStrong: true })),
-    ...wrapText(facts, width, size, 2).map((text) => ({ text, isStrong: false })),
+    ...wrapText(
+      isKubeSecretKey(key) ? `${facts} · ${frame.t('kubeSecretHidden')}` : facts,
+      width,
+      size,
+      3,
+    ).map((text) => ({ text, isStrong: false })),
   ]
 }
 

@@ -2,15 +2,15 @@
 import { max } from 'd3'
 
 import type { RecordedCommand } from '../../../../../model/story/recorded-session.ts'
-import type { InsideOptions } from '../../../input.ts'
+import type { Frame } from '../../../frame.ts'
 import { truncateText, wrapText } from '../../../text-width.ts'
 import type { CloseUpSpace } from '../../layout.ts'
 
 export const PADDING = { x: 12, y: 7 }
 const MAX_COMMAND_LINES = 2
-/** The most lines of a command's output, and the share of the stage that a WAL excerpt takes. */
 const MAX_OUTPUT_LINES = 6
-const EXCERPT_SHARE = 0.42
+/** The shares of the stage that a WAL excerpt takes, and that the terminal may take. */
+const [EXCERPT_SHARE, MAX_TERMINAL_SHARE] = [0.42, 0.36]
 
 export interface PanelMetrics {
   readonly size: number
@@ -29,15 +29,28 @@ export function measureMetrics(width: number, smallFont: number): PanelMetrics {
   return { size, leading: Math.round(1.28 * size), width: width - 2 * PADDING.x }
 }
 
-/** Returns the height in pixels to keep free for the panel. It fits the longest command, so that the lanes stay in place. */
+/**
+ * Returns the heights in pixels that the panel needs now, and that it would like. The latter fits the longest command, so
+ * that the lanes stay in place.
+ */
 export function measurePanelHeight(
   { area, minFontSize }: CloseUpSpace,
-  inside: InsideOptions | undefined,
-): number {
-  if (inside?.excerpt !== undefined) return EXCERPT_SHARE * area.height
+  frame: Frame,
+): { readonly least: number; readonly most: number } {
+  const { excerpt, commands = [] } = frame.inside ?? {}
+  if (excerpt !== undefined) return { least: EXCERPT_SHARE * area.height, most: EXCERPT_SHARE * area.height }
   const metrics = measureMetrics(area.width, minFontSize)
-  const lines = max(inside?.commands ?? [], (command) => layOutCommand(command, true, metrics).length) ?? 0
-  return Math.min(Math.max(2, lines) * metrics.leading + 2 * PADDING.y, 0.3 * area.height)
+  const heightOf = (some: readonly RecordedCommand[]): number => {
+    const lines = max(some, (command) => layOutCommand(command, true, metrics).length) ?? 0
+    return Math.min(Math.max(2, lines) * metrics.leading + 2 * PADDING.y, MAX_TERMINAL_SHARE * area.height)
+  }
+  const current = findCommand(frame)
+  return { least: heightOf(current === null ? [] : [current]), most: heightOf(commands) }
+}
+
+/** Returns the recorded command that was started last, or null. */
+export function findCommand({ inside, at }: Frame): RecordedCommand | null {
+  return inside?.commands?.findLast(({ from }) => from <= at) ?? null
 }
 
 export function layOutCommand(
