@@ -1,13 +1,11 @@
 import type { Browser, Page } from '@playwright/test'
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 
 import type { Etcdscope } from '../src/embed/element/api.d.ts'
 import { DEFAULT_RECORDING } from '../src/model/recording/default-recordings.ts'
 import { decodeSessionRecording, findRecordingName } from '../src/model/story/recorded-session.ts'
 import { readGuide, readSession } from '../src/node/cli/read-guide.ts'
-import { DIST_DIR, serveSite } from './servers.ts'
+import { serveSite } from './servers.ts'
 import { expect, test } from './site.ts'
 import { storyTitle } from './story-title.ts'
 
@@ -146,17 +144,21 @@ async function measureDownload(browser: Browser, hash: string): Promise<number> 
   await waitForStep(page)
   await page.waitForLoadState('networkidle')
   await page.close()
+  let bytes = 0
+  // Iterate over a copy, because fetching a file requests it again.
+  for (const path of Array.from(requested)) {
+    const response = await fetch(new URL(path, site.url))
+    bytes += gzipSync(await response.arrayBuffer()).length
+  }
   await site.close()
-  return [...requested]
-    .filter((path) => /\.\w+$/.test(path))
-    .reduce((sum, path) => sum + gzipSync(readFileSync(join(DIST_DIR, path))).length, 0)
+  return bytes
 }
 
 test('each story downloads at most 300 kB more than a lesson', async ({ browser }) => {
   test.slow()
   const lesson = await measureDownload(browser, 'lesson=revisions')
-  for (const name of STORIES)
-    expect((await measureDownload(browser, `scene=${name}`)) - lesson, name).toBeLessThanOrEqual(
-      MAX_EXTRA_BYTES,
-    )
+  for (const name of STORIES) {
+    const extra = (await measureDownload(browser, `scene=${name}`)) - lesson
+    expect(extra, name).toBeLessThanOrEqual(MAX_EXTRA_BYTES)
+  }
 })
