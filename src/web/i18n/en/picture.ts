@@ -297,7 +297,7 @@ export const pictureTexts = {
   kubeRange: (p: { revision: number }) =>
     p.revision === 0 ? 'Range: read the current state' : `Range: read at revision ${p.revision}`,
   kubeStored: (p: { revision: number }) => `stored at revision ${p.revision}`,
-  kubeWaiting: (p: { seconds: number }) => `no response for ${p.seconds} s`,
+  kubeWaiting: (p: { seconds: string }) => `no response for ${p.seconds} s`,
   kubeResponse: (p: { state: 'ok' | 'conflict' | 'error' | 'abandoned'; current: number | null }) =>
     ({
       ok: 'OK',

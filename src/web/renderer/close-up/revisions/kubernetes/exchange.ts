@@ -1,4 +1,5 @@
 /** Picks the request that the control plane shows at the playhead, and words it. */
+import { formatSeconds } from '../../../../../base/format-seconds.ts'
 import type { KubeRequest } from '../../../../../model/kubernetes/request.ts'
 import type { RevisionRow } from '../../../../../model/protocol/view/revisions.ts'
 import type { Frame } from '../../../frame.ts'
@@ -69,7 +70,8 @@ export function formatResponse(
   if (row !== null) return [t('kubeStored', { revision: row.main })]
   if (request === null) return []
   const { state, error } = request
-  if (state === 'waiting') return [t('kubeWaiting', { seconds: Math.floor((at - request.at) / 1_000_000) })]
+  if (state === 'waiting')
+    return [t('kubeWaiting', { seconds: formatSeconds(Math.floor(at - request.at), 1) })]
   const found = history?.rows.findLast(
     ({ key, main }) => key === request.key && main <= request.storeRevision,
   )
