@@ -53,10 +53,13 @@ const SIZES = {
 } as const
 /** The same for Kubernetes objects, whose bars span several columns and whose keys are always long. */
 const OBJECT_SIZES = {
-  roomy: { column: 72, minLane: 30, maxLane: 104, maxBar: 58, label: 270 },
-  compact: { column: 56, minLane: 27, maxLane: 84, maxBar: 46, label: 220 },
-  narrow: { column: 44, minLane: 27, maxLane: 64, maxBar: 34, label: 92 },
+  roomy: { column: 72, maxLane: 104, maxBar: 58, label: 270 },
+  compact: { column: 56, maxLane: 84, maxBar: 46, label: 220 },
+  narrow: { column: 44, maxLane: 64, maxBar: 34, label: 92 },
 } as const
+/** The heights of an object's two-line label, and of a lane whose label has one line. */
+export const OBJECT_LABEL_EMS = 2.25
+const LOW_LANE_EMS = 1.55
 /** The least and the most slots that a stage has room for, and the number of them that a short history is spread over. */
 const SLOTS = { min: 3, max: 10, short: 4 }
 
@@ -93,7 +96,9 @@ export function measureGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
 function measureObjectGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
   const { lanes: box, density, font } = viewpoint.regions
   const sizes = OBJECT_SIZES[density]
-  const shown = pickLanes(view, viewpoint, sizes.minLane)
+  // Only a wide stage has room for a label on one line.
+  const minLane = font.small * (density === 'narrow' ? OBJECT_LABEL_EMS : LOW_LANE_EMS)
+  const shown = pickLanes(view, viewpoint, minLane)
     .toSorted((a, b) => a.since - b.since)
     .map((lane) => ({
       ...lane,
@@ -119,7 +124,7 @@ function measureObjectGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
     lanes: shown.map((lane, i) => ({ ...lane, hue: hues.get(lane.type ?? lane.key) ?? 0, y: laneY(i) })),
     others: { count: view.keyCount - shown.length, y: laneY(shown.length) },
     lanePitch,
-    barHeight: clamp(lanePitch - 6, 22, Math.min(sizes.maxBar, pitch - 10)),
+    barHeight: clamp(lanePitch - 6, Math.min(22, lanePitch - 2), Math.min(sizes.maxBar, pitch - 10)),
     left,
     pitch,
     slots,
