@@ -2,7 +2,7 @@ import { expect as expectSoon, type Page } from '@playwright/test'
 import { once } from 'node:events'
 import { readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import { expect, test, vi } from 'vitest'
+import { afterAll, expect, test, vi } from 'vitest'
 
 import { spawnTracked } from '../../../../../tests/conformance/child-processes.mjs'
 import { chromiumBinary } from '../../../../../tests/conformance/chromium.ts'
@@ -22,8 +22,15 @@ const BLOCKS = Array.from(
   ([, language, code = '', expected = '']) => ({ language, code, expected }),
 )
 const TIMEOUT_MILLIS = 10 * 60_000
+/** The two ways in which a read times out. The page shows one, and mentions the other. */
+const TIMEOUT_ERROR = /^Error from server \(Timeout\).*/m.exec(PAGE)?.[0] ?? ''
+const STREAM_ERROR = /^Unable to connect to the server: stream error: .*INTERNAL_ERROR.*/m
 const BLOCK_END = 'END OF BLOCK'
 const FAILED = 'COMMAND FAILED'
+
+// A retry gets the same browser, so it must outlive the attempt.
+let openBrowser: { close(): Promise<void> } | undefined
+afterAll(() => openBrowser?.close())
 
 test('the page installs the pinned Kubernetes, and each output on it follows a command', () => {
   expect(PAGE).toContain(`kubernetes-server=${KUBERNETES_VERSION} kubernetes-client=${KUBERNETES_VERSION}`)
@@ -36,7 +43,7 @@ test('the steps of docs/kubernetes.md work as written', { retry: 2 }, async (con
   await installBinaryOrSkip(context, kubernetesBinaries)
   const browser = await installBinaryOrSkip(
     context,
-    chromiumBinary((launched) => context.onTestFinished(() => launched.close())),
+    chromiumBinary((launched) => (openBrowser = launched)),
   )
   const scratch = scratchDir(context)
   const [first, ...steps] = BLOCKS
@@ -55,7 +62,7 @@ test('the steps of docs/kubernetes.md work as written', { retry: 2 }, async (con
     const output = await shell.type(`{\n${code}} < /dev/null; echo ${BLOCK_END}\n`, BLOCK_END)
     expect(output.includes(FAILED), `${code}${output}`).toBe(expected.startsWith('Error'))
     const ending = maskPods(expected).trim()
-    const actual = maskPods(output.replaceAll(FAILED, '')).trim()
+    const actual = maskPods(output.replaceAll(FAILED, '').replace(STREAM_ERROR, TIMEOUT_ERROR)).trim()
     expect(actual.slice(actual.length - ending.length), `${code}${output}`).toBe(ending)
     if (code.startsWith('kubectl apply')) await expectObjects(await browser.newPage(), url, output)
     // The page says that only the API server survives the outage.
