@@ -93,10 +93,7 @@ test('the reader can seek to the end of the recording, but cannot change or shar
   expect(page.url()).not.toMatch(/[#&]r=/)
 })
 
-test('Escape clears a selection before it closes the story, and a link leads to the other views', async ({
-  page,
-  site,
-}) => {
+test('Escape clears a selection before it closes the story', async ({ page, site }) => {
   await page.goto(`${site}#scene=${APPLY}&step=4`)
   await waitForStep(page)
   const { marks } = await page.evaluate(() => etcdscope.drawn())
@@ -106,6 +103,11 @@ test('Escape clears a selection before it closes the story, and a link leads to 
   await expect(details).toBeVisible()
   await page.keyboard.press('Escape')
   await expect(details).toBeHidden()
+  await waitForStep(page)
+})
+
+test('the link to the other views works as soon as it appears', async ({ page, site }) => {
+  await page.goto(`${site}#scene=${APPLY}&step=7`)
   await page.getByRole('button', { name: 'Other views' }).click()
   await expect(page.getByRole('tab', { name: 'Cluster' })).toBeVisible()
 })

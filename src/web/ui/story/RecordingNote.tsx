@@ -1,7 +1,6 @@
 import { formatRecordingNote } from '../../i18n/recording-note.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { RECORDED_RUN_ERROR } from '../../session/embed-locks.ts'
-import { isStoryNarrating } from '../../session/machines/story-machine.ts'
 import { useApp, useSession, useStorySelector } from '../../session/session-context.tsx'
 import styles from './RecordingNote.module.css'
 
@@ -10,7 +9,8 @@ export function RecordingNote() {
   const t = useT('guide')
   const session = useSession()
   const note = useStorySelector(({ context }) => formatRecordingNote(context.story, t.lang))
-  const isNarrating = useStorySelector(isStoryNarrating)
+  // The story ignores the press unless it rests at a step.
+  const canExplore = useStorySelector((now) => now.matches('here'))
   const hasOwnTools = useApp(({ view }) => view.embed !== null || view.present)
   if (note === undefined) return null
   return (
@@ -23,7 +23,7 @@ export function RecordingNote() {
       >
         {note} <u>{t('readOnly')}</u>
       </button>
-      {isNarrating && !hasOwnTools && (
+      {canExplore && !hasOwnTools && (
         <button
           type="button"
           className={styles.explore}

@@ -48,6 +48,8 @@ interface Places {
   readonly apiServer: Box
   readonly etcd: Box
   readonly members: readonly Mark[]
+  /** The font size of the components' names. */
+  readonly font: number
   /** The baselines of the request's text and the response's, and the span in which they are centered. */
   readonly labels: {
     readonly x: number
@@ -87,13 +89,13 @@ function measurePlaces({ regions, frame }: Picture): Places {
   const labels = isNarrow
     ? { x, width, request: middle + 32, response: middle + 47 }
     : { x: left, width: etcd.x - left - gap, request: middle - 16, response: middle + font + 12 }
-  return { callers, apiServer, etcd, members, labels }
+  return { callers, apiServer, etcd, members, font, labels }
 }
 
 export function controlPlaneMarks(picture: Picture): readonly Mark[] {
   const { frame, regions } = picture
   const places = measurePlaces(picture)
-  const { callers, apiServer, etcd, members, labels } = places
+  const { callers, apiServer, etcd, members, font, labels } = places
   const exchange = findExchange(picture)
   const command = findCommand(frame)
   const isRunning = command !== null && frame.at <= command.to
@@ -119,12 +121,14 @@ export function controlPlaneMarks(picture: Picture): readonly Mark[] {
       componentMarks(
         nameOf(caller),
         callers[caller],
+        font,
         hasExited(caller, frame) ? 'down' : caller === active ? 'active' : 'idle',
       ),
     ),
     ...componentMarks(
       [API_SERVER],
       apiServer,
+      font,
       isRestarting ? 'down' : exchange !== null || active !== null ? 'active' : 'idle',
     ),
     // The arrow ends at this frame, because a request may go to any member.
@@ -164,10 +168,10 @@ function isFailure({ row, request }: ShownExchange): boolean {
 function componentMarks(
   names: readonly string[],
   box: Box,
+  size: number,
   state: 'idle' | 'active' | 'down',
 ): readonly Mark[] {
   const id = `component:${names.at(-1) ?? ''}`
-  const size = Object.values(SIZES).find((one) => one.box === box.height)?.font ?? SIZES.narrow.font
   const { x, y } = boxCenter(box)
   const isActive = state === 'active'
   return [
