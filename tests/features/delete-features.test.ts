@@ -11,6 +11,7 @@ import {
   unlinkSync,
   writeFileSync,
 } from 'node:fs'
+import { constants, setPriority } from 'node:os'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { fileURLToPath } from 'node:url'
@@ -49,10 +50,11 @@ function copyWithout(features: readonly string[], context: TestContext): string 
   return copy
 }
 
-/** Runs a shell command that must succeed, and returns its standard output. */
+/** Runs a shell command that must succeed, and returns its standard output. It yields to the stages that run beside this one. */
 async function run(command: string, cwd: string): Promise<string> {
   // Vitest sets NODE_ENV to "test", which would make Vite write a development build.
   const child = spawn(command, { cwd, shell: true, env: { ...process.env, NODE_ENV: undefined } })
+  setPriority(child.pid!, constants.priority.PRIORITY_LOW)
   const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')])
   expect(child.exitCode, `${command}\n${stdout}${stderr}`).toBe(0)
   return stdout
@@ -69,7 +71,12 @@ test('without any feature, the whole site builds, and the CLI, the playground an
   const copy = copyWithout(FEATURES, context)
   // The whole build lists licenses with `npm ls`, which rejects a linked node_modules.
   unlinkSync(join(copy, 'node_modules'))
-  cpSync(join(root, 'node_modules'), join(copy, 'node_modules'), { recursive: true, verbatimSymlinks: true })
+  cpSync(join(root, 'node_modules'), join(copy, 'node_modules'), {
+    recursive: true,
+    verbatimSymlinks: true,
+    // The stages that run meanwhile create and delete files in these caches.
+    filter: (path) => !/node_modules.\.(cache|vite)/.test(path),
+  })
   await run('npm run --silent types', copy)
   await run('npm run --silent build', copy)
   expect(await run('node bin/etcdscope.js run --until 3s', copy)).toContain('leader')

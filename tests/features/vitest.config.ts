@@ -3,5 +3,6 @@ import { defineConfig } from 'vitest/config'
 
 export default defineConfig({
   root: fileURLToPath(new URL('../..', import.meta.url)),
-  test: { include: ['tests/features/*.test.ts'], testTimeout: 20 * 60_000 },
+  // In a full run, a build gets only the CPU time that the other stages leave idle.
+  test: { include: ['tests/features/*.test.ts'], testTimeout: 60 * 60_000 },
 })

@@ -1,4 +1,4 @@
-import { spawnSync } from 'node:child_process'
+import { spawn } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -18,6 +18,8 @@ import {
  * Runs a suite or a single stage: `node tests/runner/run.mjs NAME [ARGUMENT…]`. A stage passes further arguments, such as a file filter, to
  * Vitest or Playwright. Every stage runs even if an earlier one failed, and the last line adds up their counts.
  * The suite `all` runs at full scale, and everything else at the scale that `TEST_SCALE` sets (`tests/support/scale.ts`).
+ *
+ * Vitest and Playwright run on the same Node as this script. Everything that is started by name uses the Node on `PATH`.
  */
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const reports = join(root, 'node_modules/.cache/test-reports')
@@ -41,8 +43,10 @@ const STATIC = ['types', 'lint', 'format', 'layers', 'unused', 'build']
 const SUITES = {
   check: [...STATIC, 'conventions'],
   test: [...STATIC, 'unit', 'e2e'],
-  all: [...STATIC, 'unit', 'e2e', 'features', 'browsers', 'conformance'],
+  all: [...STATIC, 'features', 'unit', 'e2e', 'browsers', 'conformance'],
 }
+/** The next stage does not wait for these. They work at the lowest priority, so they use the time that the others leave idle. */
+const BACKGROUND_STAGES = ['features']
 
 if (!Object.hasOwn(SUITES, name) && !Object.hasOwn(STAGES, name)) {
   console.error(`Name a suite or a stage: ${Object.keys({ ...SUITES, ...STAGES }).join(', ')}`)
@@ -57,14 +61,15 @@ process.env.PATH = join(root, 'node_modules/.bin') + delimiter + process.env.PAT
 
 if (name === 'all') process.env.TEST_SCALE = '1'
 
-const rows = []
 const failedTests = []
 const stages = SUITES[name] ?? [name]
+const results = []
 for (const stage of stages) {
-  console.log(`\n=== ${stage} (stage ${rows.length + 1} of ${stages.length}, ${formatElapsed()} elapsed)`)
-  const started = Date.now()
-  rows.push({ stage, counts: await STAGES[stage](), seconds: Math.round((Date.now() - started) / 1000) })
+  console.log(`\n=== ${stage} (stage ${results.length + 1} of ${stages.length}, ${formatElapsed()} elapsed)`)
+  results.push(runStage(stage))
+  if (!BACKGROUND_STAGES.includes(stage)) await results.at(-1)
 }
+const rows = await Promise.all(results)
 console.log()
 // CI keeps only the end of the log, so the failures are repeated there.
 for (const test of failedTests) console.log(`FAILED ${test}`)
@@ -82,19 +87,28 @@ function formatElapsed() {
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`
 }
 
-function succeeds(program, args, env = {}) {
-  const options = { cwd: root, shell: process.platform === 'win32', env: { ...process.env, ...env } }
-  return spawnSync(program, args, { ...options, stdio: 'inherit' }).status === 0
+async function runStage(stage) {
+  const started = Date.now()
+  return { stage, counts: await STAGES[stage](), seconds: Math.round((Date.now() - started) / 1000) }
 }
 
-function command(program, ...args) {
-  return { ...ZERO_TEST_COUNTS, [succeeds(program, args) ? 'passed' : 'failed']: 1 }
+/** Resolves to whether the program could be started and exited with code 0. */
+function succeeds(program, args, env = {}) {
+  const shell = process.platform === 'win32' && program !== process.execPath
+  const child = spawn(program, args, { cwd: root, shell, env: { ...process.env, ...env }, stdio: 'inherit' })
+  return new Promise((resolve) => {
+    child.on('error', () => resolve(false)).on('exit', (code) => resolve(code === 0))
+  })
+}
+
+async function command(program, ...args) {
+  return { ...ZERO_TEST_COUNTS, [(await succeeds(program, args)) ? 'passed' : 'failed']: 1 }
 }
 
 function vitest(stage, ...args) {
   const flags = ['run', '--allowOnly=false', '--reporter=default', '--reporter=json', ...args, ...extra]
   return counted(stage, countVitestResults, (file) =>
-    succeeds('vitest', [...flags, `--outputFile.json=${file}`]),
+    succeeds(process.execPath, ['node_modules/vitest/vitest.mjs', ...flags, `--outputFile.json=${file}`]),
   )
 }
 
@@ -108,15 +122,18 @@ async function playwright() {
   }
   const flags = ['test', '--forbid-only', '--reporter=line,json', ...extra]
   return counted('e2e', countPlaywrightResults, (file) =>
-    succeeds('playwright', flags, { ...env, PLAYWRIGHT_JSON_OUTPUT_NAME: file }),
+    succeeds(process.execPath, ['node_modules/@playwright/test/cli.js', ...flags], {
+      ...env,
+      PLAYWRIGHT_JSON_OUTPUT_NAME: file,
+    }),
   )
 }
 
 /** Counts the JSON report that `run` writes. A runner that fails outside any test counts as one failure. */
-function counted(stage, count, run) {
+async function counted(stage, count, run) {
   const file = join(reports, `${stage}.json`)
   rmSync(file, { force: true })
-  const succeeded = run(file)
+  const succeeded = await run(file)
   if (!existsSync(file)) return { ...ZERO_TEST_COUNTS, failed: 1 }
   const report = JSON.parse(readFileSync(file, 'utf8'))
   failedTests.push(...listFailedTests(report))
