@@ -327,7 +327,7 @@ export const storyMachine = setup({
           { target: 'diverged' },
         ],
       },
-      on: { ...NAVIGATION_TRANSITIONS, NEXT: 'seeking' },
+      on: { ...NAVIGATION_TRANSITIONS, NEXT: 'seeking', DIVERGE: 'diverged' },
     },
     /** The user is exploring freely, and the story waits at its step. */
     diverged: {

@@ -9,8 +9,7 @@ export function RecordingNote() {
   const t = useT('guide')
   const session = useSession()
   const note = useStorySelector(({ context }) => formatRecordingNote(context.story, t.lang))
-  // The story ignores the press unless it rests at a step.
-  const canExplore = useStorySelector((now) => now.matches('here'))
+  const canExplore = useStorySelector((now) => now.can({ type: 'DIVERGE' }))
   const hasOwnTools = useApp(({ view }) => view.embed !== null || view.present)
   if (note === undefined) return null
   return (
