@@ -17,5 +17,8 @@ export function toBinaryString(bytes: Uint8Array): string {
 
 /** Converts a string with one code unit per byte back to bytes; the inverse of `toBinaryString`. */
 export function fromBinaryString(text: string): Uint8Array {
-  return Uint8Array.from(text, (unit) => unit.charCodeAt(0))
+  // `Uint8Array.from` iterates over the string, which is many times slower.
+  const bytes = new Uint8Array(text.length)
+  for (let i = 0; i < text.length; i++) bytes[i] = text.charCodeAt(i)
+  return bytes
 }

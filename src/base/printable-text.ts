@@ -1,5 +1,7 @@
 /** Control characters other than tab and newline, lone surrogates, U+FFFD, and the two code points that XML forbids besides. */
 const UNPRINTABLE = /(?![\t\n])[\p{Cc}\p{Cs}\ufffd-\uffff]/gu
+/** Most texts are plain ASCII, and this is much faster than the Unicode pattern. */
+const PRINTABLE_ASCII = /^[ -~]*$/
 /** As in a hex dump. The fonts have no U+FFFD, and its fallback overlaps its neighbors. */
 const REPLACEMENT = '·'
 
@@ -8,7 +10,8 @@ const REPLACEMENT = '·'
  * becomes a dot, and the text is shortened to `maxLength`.
  */
 export function toPrintableText(text: string, maxLength = Infinity): string {
-  return shorten(text, maxLength).replace(UNPRINTABLE, REPLACEMENT)
+  const short = shorten(text, maxLength)
+  return PRINTABLE_ASCII.test(short) ? short : short.replace(UNPRINTABLE, REPLACEMENT)
 }
 
 /** Cuts a text between characters to `limit` UTF-16 units, including an ellipsis. */

@@ -56,7 +56,8 @@ export function getRaftStatus(r: Raft): RaftStatus {
     electionTimeout: r.settings.electionTimeout,
     heartbeatElapsed: r.heartbeatElapsed,
     votes: [...r.trk.votes],
-    progress: [...r.trk.progress].map(([id, pr]) => ({ id, ...pr.toInfo() })),
+    // Every frame takes several statuses, and a spread after a property is slow.
+    progress: [...r.trk.progress].map(([id, pr]) => Object.assign(pr.toInfo(), { id })),
     voters: config.voters[0],
     votersOutgoing: config.voters[1],
     learners: config.learners,
