@@ -126,7 +126,7 @@ test(
     const kinds = new Set<string>()
     for (const seed of fuzzSeeds(200, { quick: 32 })) {
       const recording = randomRecording(seed, 3_000_000, [], null, 700_000)
-      const engine = new SeekableRun(recording, [])
+      const engine = new SeekableRun(recording, [], false)
       const stage = STAGES[seed % STAGES.length]!
       let count = 0
       for (const { world, flights, events, entries, at, viewMs } of samplePlayback(recording, {

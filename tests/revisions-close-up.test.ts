@@ -215,7 +215,7 @@ const TOUR = [
 ]
 
 function draw(
-  sample: PlaybackSample,
+  { world, events, at, viewMs, subjects, storage }: PlaybackSample,
   options: Partial<StageOptions>,
   lang: 'en' | 'zh' = 'en',
 ): readonly Mark[] {
@@ -230,7 +230,7 @@ function draw(
   } as const
   return buildStageDrawing(
     { ...STILL_OPTIONS, size: { width: 1182, height: 548 }, electionMicros: SECOND, inside, ...options },
-    { ...sample, flights: [], entryAt: () => undefined, restedAt: null },
+    { world, events, at, viewMs, subjects, storage, flights: [], entryAt: () => undefined, restedAt: null },
     createCatalogTranslator('picture', lang),
   ).marks
 }

@@ -9,6 +9,7 @@ import {
   rmSync,
   symlinkSync,
   unlinkSync,
+  writeFile,
   writeFileSync,
 } from 'node:fs'
 import { constants, setPriority } from 'node:os'
@@ -50,23 +51,26 @@ function copyWithout(features: readonly string[], context: TestContext): string 
   return copy
 }
 
-/** Runs a shell command that must succeed, and returns its standard output. It yields to the stages that run beside this one. */
+/** Lets a process that leads its own session, and its children, use only the CPU time that others leave idle. */
+function runWhenIdle(pid: number): void {
+  setPriority(pid, constants.priority.PRIORITY_LOW)
+  // Linux divides the CPU between sessions first, and each test browser has its own. Other systems lack this file.
+  writeFile(`/proc/${pid}/autogroup`, String(constants.priority.PRIORITY_LOW), () => undefined)
+}
+
+/** Runs a shell command that must succeed, and returns its standard output. It yields to the stages that run meanwhile. */
 async function run(command: string, cwd: string): Promise<string> {
   // Vitest sets NODE_ENV to "test", which would make Vite write a development build.
-  const child = spawn(command, { cwd, shell: true, env: { ...process.env, NODE_ENV: undefined } })
-  setPriority(child.pid!, constants.priority.PRIORITY_LOW)
+  const env = { ...process.env, NODE_ENV: undefined }
+  const child = spawn(command, { cwd, env, shell: true, detached: process.platform === 'linux' })
+  runWhenIdle(child.pid!)
   const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')])
   expect(child.exitCode, `${command}\n${stdout}${stderr}`).toBe(0)
   return stdout
 }
 
-test.for(FEATURES)('without %s, the types check and the page builds', async (name, context) => {
-  const copy = copyWithout([name], context)
-  await run('npm run --silent types', copy)
-  await run('npx vite build --logLevel error', copy)
-})
-
-test('without any feature, the whole site builds, and the CLI, the playground and a lesson work', async (context) => {
+// This one is the longest, so it starts first.
+test.concurrent('without any feature, the whole site builds, and the CLI, the playground and a lesson work', async (context) => {
   expect(FEATURES).not.toEqual([])
   const copy = copyWithout(FEATURES, context)
   // The whole build lists licenses with `npm ls`, which rejects a linked node_modules.
@@ -108,4 +112,10 @@ test('without any feature, the whole site builds, and the CLI, the playground an
   await eventually(page).toHaveURL(/step=2/)
   await eventually(page.locator('[data-story=here]')).toBeVisible()
   expect(errors).toEqual([])
+})
+
+test.concurrent.for(FEATURES)('without %s, the types check and the page builds', async (name, context) => {
+  const copy = copyWithout([name], context)
+  await run('npm run --silent types', copy)
+  await run('npx vite build --logLevel error', copy)
 })

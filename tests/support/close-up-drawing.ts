@@ -19,7 +19,7 @@ export const STAGES = {
 
 /** Draws a sample's opened member in a close-up, below the view tabs. With `isResting`, no transition is under way. */
 export function drawCloseUp(
-  { storage, entries, ...sample }: PlaybackSample,
+  { world, events, at, viewMs, subjects, storage, entries }: PlaybackSample,
   focus: CloseUp,
   {
     size,
@@ -46,7 +46,11 @@ export function drawCloseUp(
       inside: { member, focus, half: null, entry: null, key: null, line: null, ...inside },
     },
     {
-      ...sample,
+      world,
+      events,
+      at,
+      viewMs,
+      subjects,
       flights: [],
       storage: isResting ? storage.slice(-1) : storage,
       entryAt: (index, term, name) => entries.get(entryIndexTermKey(index, term), name),

@@ -30,6 +30,7 @@ export interface PlaybackSample extends Required<Pick<StageMoment, 'storage' | '
   readonly at: number
   /** Converts simulated time to playback ms, including holds. */
   readonly viewMs: (at: number) => number
+  /** Computed on first use, because it costs more than the rest of a sample. Spreading a sample counts as a use. */
   readonly caption: FrameCaption
   /** Returns the caption that a pause in this frame would show, from which nothing is left out. */
   readonly captionIfPaused: () => FrameCaption
@@ -74,19 +75,25 @@ export function* samplePlayback(
   const viewMs = (at: number): number => head.viewMs(at)
   for (; head.exact() < to; head.advance(stepMs, speed, 1, to)) {
     state = applyPlayheadPos(state, head.pos())
-    const { flights, entries } = state.run
+    const runState = state.run
+    const { flights, entries } = runState
     const [moment, at] = [state.moment!, head.exact()]
-    const frame = {
-      moment,
-      run: { ...state.run, segments },
-      at,
-      inside,
-      focus,
-      pacing: head,
-      speed,
-      tempo: 1,
-    }
-    const caption = describeFrame({ ...frame, isPaused: false }, lang)
+    const describe = (isPaused: boolean): FrameCaption =>
+      describeFrame(
+        {
+          moment,
+          run: { ...runState, segments },
+          at,
+          inside,
+          focus,
+          pacing: head,
+          speed,
+          tempo: 1,
+          isPaused,
+        },
+        lang,
+      )
+    let caption: FrameCaption | undefined
     const end = state.run.storage.findLastIndex(({ pos }) => comparePos(pos, moment.pos) <= 0) + 1
     const [storage, subjects] = [
       state.run.storage.slice(Math.max(0, end - 40), end),
@@ -101,8 +108,10 @@ export function* samplePlayback(
       entries,
       at,
       viewMs,
-      caption,
-      captionIfPaused: () => describeFrame({ ...frame, isPaused: true }, lang),
+      get caption() {
+        return (caption ??= describe(false))
+      },
+      captionIfPaused: () => describe(true),
     }
   }
 }
