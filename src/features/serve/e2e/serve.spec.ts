@@ -221,6 +221,8 @@ test('after serve exits, the session is saved, and plays on the static site and 
   // It starts at the first request, without a click.
   await expect(caption(page)).toContainText('put password', SLOW)
   await requestRow(page, 'put password hunter2').click()
+  // Playback also pauses while it seeks to the request, and would go on after the seek below.
+  await expect(locatePlaybackControls(page).getByRole('button', { name: 'Pause' })).toBeVisible(SLOW)
   await expect(caption(page)).toContainText('put password', SLOW)
   expect(page.url()).not.toContain('r=')
   await expect(locatePlaybackControls(page).getByRole('button', { name: 'Play' })).toBeVisible(SLOW)
