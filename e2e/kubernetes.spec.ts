@@ -112,17 +112,19 @@ test('the link to the other views works as soon as it appears', async ({ page, s
   await expect(page.getByRole('tab', { name: 'Cluster' })).toBeVisible()
 })
 
-test('the reader can explore while a step plays', async ({ page, site }) => {
+test('the reader can explore while a step plays, which pauses it', async ({ page, site }) => {
   await page.goto(`${site}#scene=${APPLY}&step=3&motion=full`)
   await waitForStep(page)
   await page.getByRole('button', { name: storyTitle(APPLY) }).click()
-  // One task presses both, so that the step cannot end in between.
-  await page.getByRole('menuitem', { name: 'Explore from here' }).evaluate((explore: HTMLElement) => {
+  // The page presses both, so that the step cannot end in between.
+  await page.getByRole('menuitem', { name: 'Explore from here' }).evaluate(async (explore: HTMLElement) => {
     document.querySelector<HTMLElement>('[aria-keyshortcuts=ArrowRight]')!.click()
+    while (!etcdscope.state().playing) await new Promise(requestAnimationFrame)
     explore.click()
   })
   await expect(page.locator('[data-story=diverged]')).toBeVisible()
   await expect(page.getByRole('tab', { name: 'Cluster' })).toBeVisible()
+  expect(await page.evaluate(() => etcdscope.state().playing)).toBe(false)
 })
 
 test('the playground never gets the recorded run', async ({ page, site }) => {

@@ -103,6 +103,7 @@ export function createStoryActor(
           const { motion, embed } = store.getState().view
           if (motion === 'full' && embed === null) modes.send({ type: 'PLAY' })
         },
+        pause: () => modes.send({ type: 'PAUSE' }),
       },
       actors: {
         load: fromPromise<LoadedStory, StoryLoadRequest>(({ input }) => stage(input)),

@@ -172,6 +172,7 @@ export const storyMachine = setup({
     }),
     close: assign(CLOSED_STORY_CONTEXT),
     play: () => undefined,
+    pause: () => undefined,
     showCaption: assign({ captionAt: ({ context: { step, answer, part } }) => ({ step, answer, part }) }),
     settle: assign({ fresh: false }),
     advance: assign(({ context }) => computeNextStoryPosition(context) ?? {}),
@@ -327,7 +328,7 @@ export const storyMachine = setup({
           { target: 'diverged' },
         ],
       },
-      on: { ...NAVIGATION_TRANSITIONS, NEXT: 'seeking', DIVERGE: 'diverged' },
+      on: { ...NAVIGATION_TRANSITIONS, NEXT: 'seeking', DIVERGE: { target: 'diverged', actions: 'pause' } },
     },
     /** The user is exploring freely, and the story waits at its step. */
     diverged: {
