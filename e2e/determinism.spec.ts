@@ -54,7 +54,7 @@ test('a recording has the same trace hash in the browser and in Node, regardless
   const folder = await mkdtemp(join(tmpdir(), 'etcdscope-recording-'))
   const file = join(folder, 'recording.json')
   await writeFile(file, JSON.stringify(inPage.recording))
-  const { stdout } = await run(process.execPath, [BIN, 'run', file, '--until', inPage.at, '--json'])
+  const { stdout } = await run('node', [BIN, 'run', file, '--until', inPage.at, '--json'])
   await rm(folder, { recursive: true })
   expect((JSON.parse(stdout) as { traceHash: string }).traceHash).toBe(inPage.hash)
 })

@@ -46,9 +46,7 @@ export async function findBrowser(log = () => {}) {
 export function aptInstall(packages) {
   if (process.platform !== 'linux' || process.getuid?.() !== 0) return false
   const apt = (...args) => spawnSync('apt-get', args, { stdio: 'ignore', timeout: 600_000 }).status === 0
-  // Two test stages may install at the same time.
-  const waitForLock = ['-o', 'DPkg::Lock::Timeout=300']
-  const install = () => apt('install', '-y', '--no-install-recommends', ...waitForLock, ...packages)
+  const install = () => apt('install', '-y', '--no-install-recommends', ...packages)
   return install() || (apt('update') && install())
 }
 

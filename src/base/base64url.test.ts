@@ -14,5 +14,5 @@ test('decodes with or without padding, and rejects other characters', () => {
 test('decodes the largest imported data directories without regex optimization', () => {
   const script = `import('./src/base/base64url.ts').then((m) => console.log('%s', m.fromBase64url('A'.repeat(2 ** 24)).length))`
   const args = ['--no-regexp-optimization', '--import', 'tsx', '--eval', script]
-  expect(Number(execFileSync(process.execPath, args, { encoding: 'utf8' }))).toBe(12 * 2 ** 20)
+  expect(Number(execFileSync('node', args, { encoding: 'utf8' }))).toBe(12 * 2 ** 20)
 })

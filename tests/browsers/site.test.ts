@@ -220,7 +220,7 @@ describe.for(BROWSERS)('$name', (program) => {
     expect(Number.parseFloat(at)).toBeGreaterThan(5)
     const file = join(scratchDir(context), 'recording.json')
     writeFileSync(file, recording)
-    const output = await runAtLowPriority(process.execPath, [BIN, 'run', file, '--until', at, '--json'])
+    const output = await runAtLowPriority('node', [BIN, 'run', file, '--until', at, '--json'])
     expect(JSON.parse(output)).toMatchObject({ traceHash: hash })
   })
 })

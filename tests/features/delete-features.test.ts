@@ -72,6 +72,8 @@ async function run(command: string, cwd: string): Promise<string> {
 // This one is the longest, so it starts first.
 test.concurrent('without any feature, the whole site builds, and the CLI, the playground and a lesson work', async (context) => {
   expect(FEATURES).not.toEqual([])
+  // On a clean machine this installs Chromium, long before the e2e stage would try to as well.
+  const executablePath = await findBrowser()
   const copy = copyWithout(FEATURES, context)
   // The whole build lists licenses with `npm ls`, which rejects a linked node_modules.
   unlinkSync(join(copy, 'node_modules'))
@@ -87,7 +89,7 @@ test.concurrent('without any feature, the whole site builds, and the CLI, the pl
 
   const site = await serveStaticFiles({ root: join(copy, 'dist') })
   context.onTestFinished(site.close)
-  const browser = await chromium.launch({ executablePath: await findBrowser(), args: [...BROWSER_ARGS] })
+  const browser = await chromium.launch({ executablePath, args: [...BROWSER_ARGS] })
   context.onTestFinished(() => browser.close())
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' })
   const errors: Error[] = []

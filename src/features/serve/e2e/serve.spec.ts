@@ -211,7 +211,7 @@ test('after serve exits, the session is saved, and plays on the static site and 
   await (await downloading).saveAs(path)
   const text = await readFile(path, 'utf8')
   expect(text).not.toContain(new URL(serve.url).hash.slice(-32))
-  const { stdout } = await promisify(execFile)(process.execPath, [CLI_PATH, 'run', path, '--json'])
+  const { stdout } = await promisify(execFile)('node', [CLI_PATH, 'run', path, '--json'])
   expect(stdout).toContain(last.hash)
 
   await page.goto(`${site}#play=0`)

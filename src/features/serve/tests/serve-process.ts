@@ -22,7 +22,8 @@ export interface ServeProcess {
 
 /** Starts `etcdscope serve` with more flags on free ports, and resolves once the cluster has a leader. */
 export async function startServeProcess(flags: readonly string[] = []): Promise<ServeProcess> {
-  const child = spawn(process.execPath, [CLI_PATH, 'serve', '--port', '0', '--json', ...flags])
+  // The Node on `PATH` is the user's. In CI, the test runner has a newer one.
+  const child = spawn('node', [CLI_PATH, 'serve', '--port', '0', '--json', ...flags])
   const exited = once(child, 'close').then(([code]) => code as number | null)
   const kill = (): boolean => child.kill('SIGKILL')
   process.once('exit', kill)
