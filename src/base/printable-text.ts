@@ -1,7 +1,7 @@
 /** Control characters other than tab and newline, lone surrogates, U+FFFD, and the two code points that XML forbids besides. */
 const UNPRINTABLE = /(?![\t\n])[\p{Cc}\p{Cs}\ufffd-\uffff]/gu
-/** Most texts are plain ASCII, and this is much faster than the Unicode pattern. */
-const PRINTABLE_ASCII = /^[ -~]*$/
+/** Most texts are printable ASCII, and this is much faster than the Unicode pattern. */
+const BEYOND_PRINTABLE_ASCII = /[^ -~]/
 /** As in a hex dump. The fonts have no U+FFFD, and its fallback overlaps its neighbors. */
 const REPLACEMENT = '·'
 
@@ -11,7 +11,7 @@ const REPLACEMENT = '·'
  */
 export function toPrintableText(text: string, maxLength = Infinity): string {
   const short = shorten(text, maxLength)
-  return PRINTABLE_ASCII.test(short) ? short : short.replace(UNPRINTABLE, REPLACEMENT)
+  return BEYOND_PRINTABLE_ASCII.test(short) ? short.replace(UNPRINTABLE, REPLACEMENT) : short
 }
 
 /** Cuts a text between characters to `limit` UTF-16 units, including an ellipsis. */
