@@ -24,21 +24,19 @@ async function playOrPause(page: Page, then: 'Play' | 'Pause'): Promise<void> {
 /** Puts a key through the client form, using only the keyboard. */
 async function write(page: Page, key: string, value: string, to: string | null = null): Promise<void> {
   const form = page.getByRole('form', { name: /you/ })
-  if (!(await form.isVisible())) {
-    await tabTo(page, /^Edit the request$/)
-    await page.keyboard.press('Enter')
-  }
-  if (to !== null) {
-    await tabTo(page, /^To$/i)
-    await page.keyboard.type(to)
-  }
-  await tabTo(page, /^Key$/i)
-  await page.keyboard.press('Control+a')
-  await page.keyboard.type(key)
-  await page.keyboard.press('Tab')
-  await page.keyboard.press('Control+a')
-  await page.keyboard.type(value)
+  await tabTo(page, /^Edit the request$/)
   await page.keyboard.press('Enter')
+  await expect(form.getByLabel('Key')).toBeFocused()
+  await page.keyboard.type(key)
+  await tabTo(page, /^Value$/i, 1)
+  await page.keyboard.type(value)
+  if (to !== null) {
+    await tabTo(page, /^To$/i, 1)
+    await page.keyboard.type(to)
+    await tabTo(page, /^Send$/, 1)
+  }
+  await page.keyboard.press('Enter')
+  await expect(form).toBeHidden()
   await advanceTime(page, 0.5)
 }
 

@@ -163,8 +163,11 @@ export async function waitForCommitOnAll(page: Page, index: number): Promise<voi
     .toBe(true)
 }
 
-/** Presses Tab until the focused element's name matches `name`. Throws after `maxPresses`. */
-export async function tabTo(page: Page, name: RegExp, maxPresses = 80): Promise<void> {
+/**
+ * Presses Tab until the focused element's name matches `name`. Throws after `maxPresses`. The default allows two rounds
+ * of the playground, which has about 80 tab stops, because a control may appear just after the focus has passed it.
+ */
+export async function tabTo(page: Page, name: RegExp, maxPresses = 200): Promise<void> {
   for (let i = 0; i < maxPresses; i++) {
     await page.keyboard.press('Tab')
     const focused = await page.evaluate(() => {
