@@ -7,6 +7,9 @@
  *   interrupts it and prints its output. `result NAME` waits for it to exit instead. It reads descriptor 3.
  * - `retry COMMAND` repeats a command silently until it succeeds.
  * - A line that starts with `!` is a lab-script line for the cluster.
+ *
+ * A new member's ID is a hash of its peer URLs and the current second. Until that second has passed, adding the same
+ * URL again fails on the duplicate ID instead of the duplicate URL, so the script waits for the latter.
  */
 export const ETCDCTL_SCRIPT = String.raw`
 n1 put color red -w json
@@ -73,7 +76,7 @@ n1 endpoint health 2>&1 | cut -d: -f1-3; n1 alarm list; n1 alarm disarm; n1 defr
 n1 snapshot save backup.db | grep -v '^{'; $(command -v etcdutl || echo etcdctl) snapshot restore backup.db --data-dir=restored >/dev/null && ls restored/member
 retry 'n1 member add n4 --learner --peer-urls=http://127.0.0.1:2 > added'; head -1 added | tr -s ' '
 n1 member list | sort -t, -k3
-n1 member add n5 --learner --peer-urls=http://127.0.0.1:2
+retry 'n1 member add n5 --learner --peer-urls=http://127.0.0.1:2 |& grep URLs'; n1 member add n5 --learner --peer-urls=http://127.0.0.1:2
 n1 member promote $(id_of n2)
 n1 member remove $(awk 'NR == 1 { print $2 }' added) | tr -s ' '
 n1 member remove 1234

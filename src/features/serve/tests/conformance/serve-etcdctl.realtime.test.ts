@@ -65,8 +65,10 @@ function keepStatusOfLogs(stderr: string): string {
   return [...new Set(lines)].join('\n')
 }
 
+/** Masks addresses, IDs, terms and TTLs, and whether the server or the client was first to notice a request's deadline. */
 function maskVolatile(text: string): string {
   return text
+    .replace(/rpc error: code = Unknown desc = (?=context deadline exceeded)/g, '')
     .replace(/\b127(\.\d+){3}:\d+/g, 'ADDRESS')
     .replace(/\b[0-9a-f]{12,20}\b/g, 'ID')
     .replace(/(?<="raft_term":|remaining\()\d+/g, 'N')
