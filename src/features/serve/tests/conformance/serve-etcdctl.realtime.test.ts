@@ -15,6 +15,8 @@ import { runOnBothClusters, type ClusterUnderTest } from './cluster-pair.ts'
 import { ETCDCTL_SCRIPT, ETCDCTL_SCRIPT_PRELUDE } from './etcdctl-script.ts'
 
 const LINES = ETCDCTL_SCRIPT.split('\n').filter((line) => line !== '')
+/** These requests last until the client's own deadline, and etcd 3.4 sometimes reports it before the client notices. */
+const LINES_WITH_DEADLINE_RACE = ['result get', 'result lease-grant']
 const LOG_LINE = /^(\{"level"|\d{4}-\d\d-\d\d[T ])/
 
 // A real cluster on a busy machine can lose its leader at any time, so a difference counts only if it always occurs.
@@ -51,6 +53,8 @@ async function runScript(build: InstalledEtcdBuild, cluster: ClusterUnderTest, c
     child.stdout.setEncoding('utf8').on('data', (text: string) => (stdout += text))
     child.stderr.setEncoding('utf8').on('data', (text: string) => (stderr += text))
     const [exit] = (await once(child, 'close')) as [number]
+    if (LINES_WITH_DEADLINE_RACE.includes(line))
+      stderr = stderr.replace(/rpc error: code = Unknown desc = (?=context deadline exceeded)/g, '')
     transcript += `$ ${line}\n${maskVolatile(stdout + keepStatusOfLogs(stderr))}exit ${exit}\n`
   }
   return transcript
@@ -65,10 +69,8 @@ function keepStatusOfLogs(stderr: string): string {
   return [...new Set(lines)].join('\n')
 }
 
-/** Masks addresses, IDs, terms and TTLs, and whether the server or the client was first to notice a request's deadline. */
 function maskVolatile(text: string): string {
   return text
-    .replace(/rpc error: code = Unknown desc = (?=context deadline exceeded)/g, '')
     .replace(/\b127(\.\d+){3}:\d+/g, 'ADDRESS')
     .replace(/\b[0-9a-f]{12,20}\b/g, 'ID')
     .replace(/(?<="raft_term":|remaining\()\d+/g, 'N')
