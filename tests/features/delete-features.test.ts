@@ -94,7 +94,10 @@ test.concurrent('without any feature, the whole site builds, and the CLI, the pl
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' })
   const errors: Error[] = []
   page.on('pageerror', (error) => errors.push(error))
-  const eventually = expectPage.configure({ timeout: 60_000 })
+  // The site is served from this thread, which the other tests block while they copy the repository.
+  const timeout = 5 * 60_000
+  page.setDefaultTimeout(timeout)
+  const eventually = expectPage.configure({ timeout })
 
   await page.goto(`${site.url}#page=playground`)
   const links = page.getByRole('navigation', { name: 'Pages' }).getByRole('link')

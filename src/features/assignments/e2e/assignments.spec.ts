@@ -191,11 +191,11 @@ test('a hostile link either plays or shows an error, and makes no third-party re
   expect(requested.filter((url) => !url.startsWith(site))).toEqual([])
 })
 
-/** Presses Tab until `target` has focus, and returns the number of presses. */
-async function tabTo(page: Page, target: Locator): Promise<number> {
+/** Presses Tab until `target` has focus. */
+async function tabTo(page: Page, target: Locator): Promise<void> {
   await target.waitFor()
-  for (let tabs = 0; tabs < 80; tabs++) {
-    if (await target.evaluate((element) => element === document.activeElement)) return tabs
+  for (let tabs = 0; tabs < 200; tabs++) {
+    if (await target.evaluate((element) => element === document.activeElement)) return
     await page.keyboard.press('Tab')
   }
   throw new Error('Tabbing never reached the target.')

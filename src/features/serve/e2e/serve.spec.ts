@@ -161,6 +161,7 @@ test('on a phone, the first client closes the help, and a hidden tab catches up'
   await page.setViewportSize({ width: 390, height: 844 })
   await openLive(page, serve)
   await expect(page.getByRole('heading', { name: 'Connect a client' })).toBeVisible()
+  await waitForLeader(page)
   const [before] = await readLeaders(page)
   await setVisibility('hidden')
   await serve.put('color', 'red')
