@@ -255,7 +255,7 @@ export function forEachInputDevice(row: number, declare: (device: InputDeviceDri
 }
 
 /** Presses `key` repeatedly until `target` has focus. */
-async function pressUntilFocused(key: 'Tab' | 'ArrowDown', target: Locator): Promise<void> {
+export async function pressUntilFocused(key: 'Tab' | 'ArrowDown', target: Locator): Promise<void> {
   await expect(target).toBeVisible()
   // Resolving a locator by role scans the whole page, so do it once and not after every key.
   const handle = await target.elementHandle()

@@ -12,7 +12,7 @@ import {
 } from '../tests/random-assignments.ts'
 import { caseCount } from '../../../../tests/support/scale.ts'
 import { expect, test, readTraceHash } from '../../../../e2e/site.ts'
-import { chooseFromMenu, locatePageLink, openPanel } from '../../../../e2e/user-actions.ts'
+import { chooseFromMenu, locatePageLink, openPanel, pressUntilFocused } from '../../../../e2e/user-actions.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -191,18 +191,8 @@ test('a hostile link either plays or shows an error, and makes no third-party re
   expect(requested.filter((url) => !url.startsWith(site))).toEqual([])
 })
 
-/** Presses Tab until `target` has focus. */
-async function tabTo(page: Page, target: Locator): Promise<void> {
-  await target.waitFor()
-  for (let tabs = 0; tabs < 200; tabs++) {
-    if (await target.evaluate((element) => element === document.activeElement)) return
-    await page.keyboard.press('Tab')
-  }
-  throw new Error('Tabbing never reached the target.')
-}
-
 async function press(page: Page, target: Locator): Promise<void> {
-  await tabTo(page, target)
+  await pressUntilFocused('Tab', target)
   await page.keyboard.press('Enter')
 }
 
@@ -228,7 +218,7 @@ test('by keyboard: an assignment is created, survives a reload, is solved in a f
   )
   await expect(page.locator('html')).toHaveAttribute('data-etcdscope', 'ready')
   await createByKeyboard(page, 'Create an assignment')
-  await tabTo(page, page.getByLabel('Title'))
+  await pressUntilFocused('Tab', page.getByLabel('Title'))
   await page.keyboard.type('By keys')
   await page.reload()
   await expect(page.getByLabel('Title')).toHaveValue('By keys', SLOW)
@@ -258,7 +248,7 @@ test('by keyboard: an assignment is created, survives a reload, is solved in a f
   await again.close()
 
   await createByKeyboard(page, 'Grade submissions')
-  await tabTo(page, page.getByLabel(/^Paste the links/))
+  await pressUntilFocused('Tab', page.getByLabel(/^Paste the links/))
   await page.keyboard.insertText(submission)
   await press(page, button(page, 'Grade'))
   await expect(status(page)).toHaveText('1 of 1 solved it.', SLOW)
