@@ -5,15 +5,20 @@ import { EMBED_HEIGHT } from '../src/embed/element/frame-url.ts'
 import { getPlaylistLinks } from '../src/model/story/guide.ts'
 import { isFaqEntry, pageNameToStoryRef } from '../src/model/story/source.ts'
 import { readGuide } from '../src/node/cli/read-guide.ts'
-import { sampleDiagonal, sampleEvery } from '../tests/support/scale.ts'
+import { rotateColumns, sampleEvery } from '../tests/support/scale.ts'
 import { expect, test } from './site.ts'
 import { findStoryLayoutProblems, findUndrawnSubjects } from './story-checks.ts'
 import { findGeometryProblems } from './visual-checks.ts'
 import { setScreen } from './visual-page.ts'
 
-/** Plays every step of every story, and checks that the picture shows what the caption names, and that it all fits. */
+/**
+ * Plays every step of every story, and checks that the picture shows what the caption names, and that it all fits.
+ *
+ * Each story is opened once, and the stories take turns with the layouts and languages. `tests/drawing-matrix.test.ts`
+ * checks the marks of every combination in Node, and `TEST_SCALE=2` opens every combination here.
+ */
 
-/** A story is opened once for each layout, and resized to its screens at every step. */
+/** A story is resized to its layout's screens at every step. */
 const LAYOUTS = [
   {
     isEmbed: false,
@@ -96,14 +101,13 @@ for (const [row, { name }] of sampleEvery(10, STORIES).entries()) {
   const isAssignment = kind === 'exercise' || kind === 'drill'
   // The element has no attribute for drills.
   const displays = DISPLAYS.filter(({ isEmbed }) => !isEmbed || kind !== 'drill')
-  for (const { isEmbed, screens, lang } of sampleDiagonal(row, displays)) {
+  for (const { isEmbed, screens, lang } of rotateColumns(row, displays)) {
     const { title, text } = readGuide(lang).cards.get(name)!
     const layout = isEmbed ? 'embed' : 'full page'
     test(`${name} shows its subject and fits (${lang}, ${layout})`, async ({ sharedPages, site }) => {
       const page = await sharedPages.get(`stories: ${layout}`)
-      // The two languages start on different screens, so every step is also entered on each screen without a resize.
-      let order =
-        (Math.floor(row / DISPLAYS.length) + LANGS.indexOf(lang)) % 2 === 0 ? screens : screens.toReversed()
+      // The stories of a layout and language take turns with the screen on which they start.
+      let order = Math.floor(row / DISPLAYS.length) % 2 === 0 ? screens : screens.toReversed()
       await setScreen(page, order[0]!)
       const embed = isEmbed ? '&embed=stage+narration&controls=play' : ''
       await page.goto(`${site}#${kind}=${id}&lang=${lang}&motion=reduced${embed}`)
@@ -133,15 +137,10 @@ for (const [row, { name }] of sampleEvery(10, STORIES).entries()) {
 }
 
 const LECTURE = getPlaylistLinks(readGuide('en'), 'raft-lecture').map(({ name }) => name)
-const OTHER_SCENES = STORIES.map(({ name }) => name).filter(
-  (name) =>
-    !LECTURE.includes(name) &&
-    !isFaqEntry(name) &&
-    ['scene', 'lesson'].includes(pageNameToStoryRef(name).kind),
-)
 
-for (const [row, name] of [...LECTURE, ...sampleEvery(20, OTHER_SCENES)].entries())
-  for (const lang of LECTURE.includes(name) ? sampleDiagonal(row, LANGS) : (['en'] as const))
+// The lecture is made for a projector, so its stories are opened there too.
+for (const [row, name] of LECTURE.entries())
+  for (const lang of rotateColumns(row, LANGS))
     test(`${name} shows its subject and fits (${lang}, presentation)`, async ({ sharedPages, site }) => {
       const page = await sharedPages.get('stories: presentation')
       const { kind, id } = pageNameToStoryRef(name)

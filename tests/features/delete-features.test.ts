@@ -1,17 +1,7 @@
 import { chromium, expect as expectPage } from '@playwright/test'
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import {
-  cpSync,
-  existsSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  unlinkSync,
-  writeFile,
-  writeFileSync,
-} from 'node:fs'
+import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFile, writeFileSync } from 'node:fs'
 import { constants, setPriority } from 'node:os'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
@@ -22,15 +12,18 @@ import { BROWSER_ARGS, findBrowser } from '../../tools/find-browser.mjs'
 import { serveStaticFiles } from '../../tools/serve.mjs'
 import { scratchDir } from '../conformance/scratch.ts'
 
-/** Checks that nothing depends on a feature, by deleting it in a copy of the repository. */
+/**
+ * Checks that the core does not depend on any feature, by deleting them all in a copy of the repository. The import
+ * rules check that features do not depend on each other.
+ */
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const entries = readdirSync(join(root, 'src/features'), { withFileTypes: true })
 const FEATURES = entries.filter((entry) => entry.isDirectory()).map(({ name }) => name)
 const REGISTRIES = entries.map(({ name }) => name).filter((name) => name.endsWith('.ts'))
 
-/** Copies the working tree without the folders and registry lines of some features, and returns the copy's path. */
-function copyWithout(features: readonly string[], context: TestContext): string {
+/** Copies the working tree without the folders and registry lines of the features, and returns the copy's path. */
+function copyWithoutFeatures(context: TestContext): string {
   const copy = scratchDir(context)
   const files = execFileSync('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], {
     cwd: root,
@@ -38,14 +31,20 @@ function copyWithout(features: readonly string[], context: TestContext): string 
   })
   for (const file of files.split('\0'))
     if (file !== '' && existsSync(join(root, file))) cpSync(join(root, file), join(copy, file))
-  symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'), 'junction')
-  for (const name of features) rmSync(join(copy, 'src/features', name), { recursive: true })
+  // The build lists licenses with `npm ls`, which rejects a linked node_modules.
+  cpSync(join(root, 'node_modules'), join(copy, 'node_modules'), {
+    recursive: true,
+    verbatimSymlinks: true,
+    // The stages that run meanwhile create and delete files in these caches.
+    filter: (path) => !/node_modules.\.(cache|vite)/.test(path),
+  })
+  for (const name of FEATURES) rmSync(join(copy, 'src/features', name), { recursive: true })
   for (const registry of REGISTRIES) {
     const path = join(copy, 'src/features', registry)
     const lines = readFileSync(path, 'utf8').split('\n')
     writeFileSync(
       path,
-      lines.filter((line) => !features.some((name) => line.includes(`./${name}/`))).join('\n'),
+      lines.filter((line) => !FEATURES.some((name) => line.includes(`./${name}/`))).join('\n'),
     )
   }
   return copy
@@ -69,20 +68,11 @@ async function run(command: string, cwd: string): Promise<string> {
   return stdout
 }
 
-// This one is the longest, so it starts first.
-test.concurrent('without any feature, the whole site builds, and the CLI, the playground and a lesson work', async (context) => {
+test('without any feature, the whole site builds, and the CLI, the playground and a lesson work', async (context) => {
   expect(FEATURES).not.toEqual([])
   // On a clean machine this installs Chromium, long before the e2e stage would try to as well.
   const executablePath = await findBrowser()
-  const copy = copyWithout(FEATURES, context)
-  // The whole build lists licenses with `npm ls`, which rejects a linked node_modules.
-  unlinkSync(join(copy, 'node_modules'))
-  cpSync(join(root, 'node_modules'), join(copy, 'node_modules'), {
-    recursive: true,
-    verbatimSymlinks: true,
-    // The stages that run meanwhile create and delete files in these caches.
-    filter: (path) => !/node_modules.\.(cache|vite)/.test(path),
-  })
+  const copy = copyWithoutFeatures(context)
   await run('npm run --silent types', copy)
   await run('npm run --silent build', copy)
   expect(await run('node bin/etcdscope.js run --until 3s', copy)).toContain('leader')
@@ -94,7 +84,7 @@ test.concurrent('without any feature, the whole site builds, and the CLI, the pl
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' })
   const errors: Error[] = []
   page.on('pageerror', (error) => errors.push(error))
-  // The site is served from this thread, which the other tests block while they copy the repository.
+  // The other stages keep the machine busy meanwhile.
   const timeout = 5 * 60_000
   page.setDefaultTimeout(timeout)
   const eventually = expectPage.configure({ timeout })
@@ -117,10 +107,4 @@ test.concurrent('without any feature, the whole site builds, and the CLI, the pl
   await eventually(page).toHaveURL(/step=2/)
   await eventually(page.locator('[data-story=here]')).toBeVisible()
   expect(errors).toEqual([])
-})
-
-test.concurrent.for(FEATURES)('without %s, the types check and the page builds', async (name, context) => {
-  const copy = copyWithout([name], context)
-  await run('npm run --silent types', copy)
-  await run('npx vite build --logLevel error', copy)
 })

@@ -9,6 +9,5 @@ export default defineConfig({
     testTimeout: 90 * 60_000,
     // A cleanup hook deletes a copy of node_modules while those stages keep the machine busy.
     hookTimeout: 30 * 60_000,
-    maxConcurrency: 2,
   },
 })

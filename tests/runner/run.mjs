@@ -45,7 +45,7 @@ const SUITES = {
   test: [...STATIC, 'unit', 'e2e'],
   all: [...STATIC, 'features', 'unit', 'e2e', 'browsers', 'conformance'],
 }
-/** The next stage does not wait for these. Their builds run at the lowest priority, so they use the time that the others leave idle. */
+/** The next stage does not wait for these. Their build runs at the lowest priority, so it uses the time that the others leave idle. */
 const BACKGROUND_STAGES = ['features']
 
 if (!Object.hasOwn(SUITES, name) && !Object.hasOwn(STAGES, name)) {

@@ -29,3 +29,8 @@ export function sampleEvery<T>(n: number, cases: readonly T[]): readonly T[] {
 export function sampleDiagonal<T>(row: number, columns: readonly T[]): readonly T[] {
   return IS_FULL_SCALE ? columns : columns.filter((_, i) => i === row % columns.length)
 }
+
+/** Like `sampleDiagonal`, for a matrix that is too costly for CI: only a scale above 1 returns all columns. */
+export function rotateColumns<T>(row: number, columns: readonly T[]): readonly T[] {
+  return Number(setting) > 1 ? columns : columns.filter((_, i) => i === row % columns.length)
+}
