@@ -193,11 +193,11 @@ test('a playlist advances from one scene to the next', async ({ page, site }) =>
 
   await test.step('a playlist URL without a scene starts at the first one', async () => {
     await page.goto('about:blank')
-    await page.goto(`${site}#playlist=five-minutes&motion=reduced`)
+    await page.goto(`${site}#playlist=two-replicas,majority-overlap&motion=reduced`)
     await waitForStep(page)
     await expect(page.getByRole('banner')).toContainText('Why not two replicas?')
     await next(page).click()
-    await expect(page).toHaveURL(/#playlist=five-minutes&scene=two-replicas&/)
+    await expect(page).toHaveURL(/#playlist=two-replicas(,|%2C)majority-overlap&scene=two-replicas&/)
   })
 })
 

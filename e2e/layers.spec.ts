@@ -60,11 +60,11 @@ test.describe('on a phone', () => {
     page,
     site,
   }) => {
-    await page.goto(`${site}#scene=data-inconsistency&step=3`)
+    await page.goto(`${site}#scene=lease-keepalive&step=3`)
     // Playback continues even while the stage is hidden.
     await page.locator('[data-story=here] [aria-keyshortcuts=ArrowRight]').tap()
-    await expect(page.locator('[data-story=here]')).toContainText('n1 is back')
-    await expect(page.getByRole('group', { name: 'Story figure' })).toContainText('red')
+    await expect(page.locator('[data-story=here]')).toContainText('The service restarts')
+    await expect(page.getByRole('group', { name: 'Story figure' })).toContainText('10.0.0')
     const small = await page.locator('button:visible').evaluateAll((all) =>
       all
         // Glossary terms inside a caption are only as tall as the line, so they are exempt.
@@ -85,11 +85,11 @@ test.describe('on a phone', () => {
     const group = page.getByRole('region', { name: 'All questions' })
     await group
       .getByRole('listitem')
-      .filter({ hasText: storyTitle('time-travel') })
+      .filter({ hasText: storyTitle('watch-compacted') })
       .getByRole('button', { name: 'Steps' })
       .tap()
     await group.getByRole('button', { name: /^3/ }).tap()
-    await expect(page).toHaveURL(/scene=time-travel&step=3/)
+    await expect(page).toHaveURL(/scene=watch-compacted&step=3/)
   })
 
   test('console output stays visible above the on-screen keyboard', async ({ page, site }) => {

@@ -92,12 +92,6 @@ test('a second visit offers to continue the last lesson, and then the next one',
   }
 })
 
-test('the link to a story that was merged opens the one that replaced it', async ({ page, site }) => {
-  await page.goto(`${site}#scene=slow-disk`)
-  await waitForStep(page)
-  await expect(page.getByRole('banner')).toContainText(storyTitle('frequent-elections'))
-})
-
 test('the last lesson leads back to Learn, and its handout has the summary', async ({ page, site }) => {
   await page.goto(`${site}#scene=${LESSONS.at(-1)}&step=99`)
   await waitForStep(page)
@@ -232,12 +226,12 @@ test('a story opened by its URL closes to Learn', async ({ page, site }) => {
 
 test('Teach offers the playlists, and a copy of one can be edited and presented', async ({ page, site }) => {
   await page.goto(`${site}#page=teach`)
-  await storyButton(page, 'five-minutes').click()
+  await storyButton(page, 'raft-lecture').click()
   await page.getByRole('button', { name: 'Custom playlist' }).click()
   const editor = page.getByRole('dialog')
-  await editor.getByRole('combobox').selectOption('figure-8')
+  await editor.getByRole('combobox').selectOption('stale-reads')
   await editor.getByRole('button', { name: 'Present' }).click()
-  await expect(page).toHaveURL(/#playlist=.*figure-8&.*present=1/)
+  await expect(page).toHaveURL(/#playlist=.*stale-reads&.*present=1/)
 })
 
 for (const [width, height, lang, theme] of sampleEvery(2, [

@@ -15,6 +15,7 @@ test('both languages have the same entries, each with its own ID', () => {
   expect(namesIn('zh')).toEqual(namesIn('en'))
   expect(new Set(namesIn('en')).size).toBe(namesIn('en').length)
   expect(namesIn('en').length).toBeGreaterThanOrEqual(45)
+  expect(namesIn('en').length).toBeLessThanOrEqual(50)
 })
 
 test.each(LANGS.flatMap((lang) => namesIn(lang).map((name) => [name, lang] as const)))(

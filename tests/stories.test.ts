@@ -52,7 +52,7 @@ function scriptOutline(blocks: readonly StoryMarkdownBlock[]): readonly string[]
 }
 
 test('every story exists in both languages, with the same scripts and answers', () => {
-  expect(names.length).toBeGreaterThan(100)
+  expect(names.length).toBeGreaterThan(80)
   expect(readdirSync(`${root}guide/zh`)).toEqual(names)
   for (const name of names) {
     const [en, zh] = [pageOf('en', name), pageOf('zh', name)]

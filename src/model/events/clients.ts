@@ -90,8 +90,8 @@ export type ClientEvent =
 const SCENE_BY_REPLY_STATUS: Readonly<Record<ReplyStatus, string | null>> = {
   ok: null,
   error: null,
-  timeout: 'write-timeout',
-  lost: 'write-timeout',
+  timeout: 'lesson-client-guarantees',
+  lost: 'lesson-client-guarantees',
   unavailable: 'single-server',
 }
 
@@ -124,7 +124,7 @@ export const CLIENT_EVENT_SPECS = {
       when: ({ status, text }) => status !== 'ok' && text !== 'Error: interrupted',
       scene: ({ status, text }) => {
         if (text.includes('database space exceeded')) return 'space-quota'
-        if (text.includes('has been compacted')) return 'time-travel'
+        if (text.includes('has been compacted')) return 'lesson-compaction'
         return SCENE_BY_REPLY_STATUS[status]
       },
     },

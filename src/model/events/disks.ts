@@ -133,5 +133,10 @@ export const DISK_EVENT_SPECS = {
   'db-committed': { hashed: ['member', 'index'], display: 'drawn' },
   'wal-cut': { hashed: ['member', 'path'], display: 'captioned', priority: 'other' },
   purged: { hashed: ['member', 'path'], display: 'captioned', priority: 'other' },
-  defragmented: { hashed: null, display: 'captioned', priority: 'change', why: { scene: 'defragmentation' } },
+  defragmented: {
+    hashed: null,
+    display: 'captioned',
+    priority: 'change',
+    why: { scene: 'lesson-compaction' },
+  },
 } satisfies TraceEventSpecTable<DiskEvent>

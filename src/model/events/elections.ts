@@ -98,9 +98,9 @@ export type ElectionEvent =
 const SCENE_BY_VOTE_REJECTION: Readonly<Record<VoteRejectReason, string | null>> = {
   'stale-log': 'up-to-date-log',
   'already-voted': null,
-  'has-leader': 'partial-partition',
+  'has-leader': 'lesson-partitions',
   'lower-term': null,
-  'in-lease': 'partial-partition',
+  'in-lease': 'lesson-partitions',
 }
 
 const stepsDown = ({ from, to }: { readonly from: RaftRole; readonly to: RaftRole }): boolean =>
@@ -113,7 +113,7 @@ export const ELECTION_EVENT_SPECS = {
     hashed: ['member', 'to', 'term'],
     display: 'captioned',
     priority: (event) => (stepsDown(event) ? 'election' : null),
-    why: { when: stepsDown, scene: 'disruptive-rejoin' },
+    why: { when: stepsDown, scene: 'lesson-partitions' },
   },
   term: { hashed: ['member', 'to'], display: 'drawn' },
   lead: { hashed: ['member', 'lead', 'term'], display: 'drawn' },

@@ -37,7 +37,7 @@ export function hasWhyCard(event: TraceEvent): event is TraceEventOf<Explainable
   return spec.why.when === undefined || spec.why.when(event)
 }
 
-/** Returns the ID of the scene that demonstrates the rule behind an event, for its why-card. Null if there is none. */
+/** Returns the page name of the story that demonstrates the rule behind an event, for its why-card, or null. */
 export function findDemoSceneForEvent(event: TraceEvent): string | null {
   const spec = getTraceEventSpec(event)
   if (spec.display === 'drawn' || spec.why === undefined || !hasWhyCard(event)) return null

@@ -74,6 +74,6 @@ interface BaseEventSpec<E> {
 interface WhyCardSpec<E> {
   /** Whether this particular event has a why-card. Defaults to always. */
   readonly when?: (event: E) => boolean
-  /** The ID of the scene that demonstrates the rule behind the event, or null if there is none. */
+  /** The page name of the scene or lesson that demonstrates the rule behind the event, or null if there is none. */
   readonly scene: string | null | ((event: E) => string | null)
 }

@@ -61,7 +61,7 @@ export const KEY_SPACE_EVENT_SPECS = {
     hashed: null,
     display: 'notable',
     priority: 'change',
-    why: { scene: 'defragmentation' },
+    why: { scene: 'lesson-compaction' },
     mark: { icon: 'M-5-4V4M5-4V4M-5 0H-1M5 0H1M-3-2L-1 0L-3 2M3-2L1 0L3 2', when: ({ auto }) => auto },
   },
   alarm: {

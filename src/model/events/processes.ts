@@ -70,7 +70,7 @@ export const PROCESS_EVENT_SPECS = {
     hashed: ['member', 'shrankBy'],
     display: 'captioned',
     priority: 'action',
-    why: { when: ({ lostEntries }) => lostEntries > 0, scene: 'fsync-and-power-loss' },
+    why: { when: ({ lostEntries }) => lostEntries > 0, scene: 'lesson-crash-recovery' },
   },
   stopped: {
     hashed: ['member'],

@@ -19,9 +19,9 @@ test('a fatal exit links to the stale-disk scene only if a stale disk caused it'
   expect(sceneOf({ ...ended, text: 'discovery failed: walpb: crc mismatch' })).toBeNull()
 })
 
-test('every scene linked from a why-card contains an event that links back to it', () => {
+test('every story linked from a why-card contains an event that links back to it', () => {
   const scenes = [...readGuide('en').cards.keys()].filter(
-    (name) => pageNameToStoryRef(name).kind === 'scene' && !/^(bug|rule)/.test(name),
+    (name) => ['scene', 'lesson'].includes(pageNameToStoryRef(name).kind) && !/^(bug|rule)/.test(name),
   )
   const shown = new Map<string, ReadonlySet<string>>(scenes.map((id) => [id, linkedScenes(id)] as const))
   const wanted = new Set([...shown.values()].flatMap((targets) => [...targets]))
@@ -29,7 +29,7 @@ test('every scene linked from a why-card contains an event that links back to it
   expect([...wanted].filter((id) => shown.get(id)?.has(id) !== true)).toEqual([])
 })
 
-/** Returns the IDs of the scenes linked from the events of the given scene. */
+/** Returns the page names of the stories linked from the events of the given story. */
 function linkedScenes(name: string): ReadonlySet<string> {
   const { runs, steps } = playBuiltInStory(name)
   const events = runs.flatMap(({ recording }, run) => {

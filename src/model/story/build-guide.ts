@@ -42,7 +42,7 @@ function joinParagraphs(blocks: readonly StoryMarkdownBlock[]): string {
 }
 
 function toPageInfo(name: string, text: string): GuidePageInfo {
-  const { search = [], next = [], formerly = [] } = parseFrontMatter(text).head
+  const { search = [], next = [] } = parseFrontMatter(text).head
   const [, title = name] = /^# (.+)$/m.exec(text) ?? []
   const blocks = isStoryPage(text) ? null : blocksOf(text)
   const links = blocks === null ? null : linksIn(blocks)
@@ -56,7 +56,6 @@ function toPageInfo(name: string, text: string): GuidePageInfo {
     title: title.replaceAll('`', ''),
     search,
     next,
-    formerly,
     text,
     links,
     about: joinParagraphs(before),

@@ -22,8 +22,6 @@ export interface GuidePageInfo {
   readonly title: string
   readonly search: readonly string[]
   readonly next: readonly string[]
-  /** The names of stories that were merged into this one, whose links now open it. */
-  readonly formerly: readonly string[]
   readonly text: string
   /** For a playlist page, the stories that it links to. Null for a story. */
   readonly links: readonly GuideLink[] | null
@@ -57,15 +55,10 @@ export function isStoryPage(text: string): boolean {
   return /^```lab\b/m.test(text)
 }
 
-/** Returns the page with a name, or the one into which it was merged. */
-export function findGuidePage({ cards }: Guide, name: string): GuidePageInfo | undefined {
-  return cards.get(name) ?? [...cards.values()].find(({ formerly }) => formerly.includes(name))
-}
-
 /** Returns the stories of a playlist in order, or none if it does not exist. */
 export function getPlaylistLinks(guide: Guide, list: string | undefined): readonly GuideLink[] {
   if (list === undefined) return []
-  const pages = list.split(',').flatMap((name) => findGuidePage(guide, name) ?? [])
+  const pages = list.split(',').flatMap((name) => guide.cards.get(name) ?? [])
   const names = pages.filter(({ links }) => links === null).map(({ name }) => name)
   return (
     guide.cards.get(list)?.links ?? names.map((name) => ({ name, annotation: '', minutes: 0, below: null }))
@@ -116,7 +109,7 @@ export function findStoryMarkdown(guide: Guide, source: StoryUrlRef): Result<Sto
     if (first === undefined) return err(`there is no playlist "${list}"`)
     return findStoryMarkdown(guide, { ...pageNameToStoryRef(first.name), list })
   }
-  const card = findGuidePage(guide, storyRefToPageName(source))
+  const card = guide.cards.get(storyRefToPageName(source))
   return card === undefined
     ? err(unknownPageMessage(guide, source))
     : ok({ source: canonicalStoryRef(card.name, source), text: card.text })

@@ -5,7 +5,7 @@ import { BUG_COVER_FILE_SUFFIX, storyPosterPath, captionsScriptPath } from '../.
 import { parseStory, playParsedStory } from '../../sim/story/play-story.ts'
 import { posterScriptPath } from '../../web/boot/story-poster.ts'
 import type { Glossary } from '../../web/i18n/story-texts.ts'
-import { findGuidePage, type GuidePageInfo, type Guide } from '../../model/story/guide.ts'
+import { type GuidePageInfo, type Guide } from '../../model/story/guide.ts'
 import { formatStoryError, proseToText, type ParsedStoryPage } from '../../model/story/page.ts'
 import { FAQ_PAGE, isArticle } from '../../model/story/source.ts'
 import type { PlayedStory } from '../../model/story/story.ts'
@@ -52,7 +52,7 @@ export function prerenderStoryFiles(
   const id = staticStoryBaseName(name)
   return languages.flatMap(({ guide }) => {
     const { lang } = guide
-    const card = findGuidePage(guide, name)
+    const card = guide.cards.get(name)
     if (card === undefined) return []
     if (isArticle(name)) {
       const article = name === FAQ_PAGE ? buildFaqPage(card, guide) : buildArticlePage(card, lang)

@@ -39,11 +39,7 @@ function listRenderers(options: PrerenderOptions, fontUrl: string): readonly Ren
     })),
     { paths: /^guide\/(\w+\/)?gallery\.(html|js)$/, render: () => galleryFiles(options) },
     ...options.languages.flatMap((language) =>
-      // Other sites may still link to a story's former names.
-      [
-        ...listPrerenderedStories(language.guide),
-        ...[...language.guide.cards.values()].flatMap(({ formerly }) => formerly),
-      ].map((name) => ({
+      listPrerenderedStories(language.guide).map((name) => ({
         paths: new RegExp(
           `^guide/${language.guide.lang}/${staticStoryBaseName(name)}(-(at-|card|played|\\d).*|\\.\\w+)$`,
         ),

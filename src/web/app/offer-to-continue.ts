@@ -1,4 +1,4 @@
-import { findGuidePage, getLessonNumber, listLessons } from '../../model/story/guide.ts'
+import { getLessonNumber, listLessons } from '../../model/story/guide.ts'
 import { loadGuide } from '../../model/story/load-guide.ts'
 import { pageNameToStoryRef, storyKey, storyRefToPageName } from '../../model/story/source.ts'
 import { tryLoadTranslations } from '../i18n/texts.ts'
@@ -18,7 +18,7 @@ export async function offerToContinue(session: Session): Promise<void> {
   const lessons = listLessons(guide).map(({ name }) => pageNameToStoryRef(name))
   const next = lessons[lessons.findLastIndex((lesson) => seen.includes(storyKey(lesson))) + 1]
   const continues = last ?? (next === undefined ? null : { source: next, step: 0 })
-  const card = continues === null ? undefined : findGuidePage(guide, storyRefToPageName(continues.source))
+  const card = continues === null ? undefined : guide.cards.get(storyRefToPageName(continues.source))
   const { route, run, view, notice } = session.store.getState()
   const hasMovedOn = route !== before.route || run.lastAction !== before.run.lastAction || view.demo !== null
   if (continues === null || card === undefined || hasMovedOn || notice !== null) return

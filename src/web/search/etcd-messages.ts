@@ -13,7 +13,7 @@ interface EtcdMessage {
 export const ETCD_MESSAGES = {
   corrupt: {
     phrases: ['corrupt cluster', 'alarm:CORRUPT', 'alarm CORRUPT', 'Alarm(s): CORRUPT', '"alarm":"CORRUPT"'],
-    story: 'data-inconsistency',
+    story: null,
   },
   'hash-mismatch': {
     phrases: [
@@ -24,10 +24,10 @@ export const ETCD_MESSAGES = {
       'same compact revision then hashes must match',
       'mismatched hashes … and … for revision',
     ],
-    story: 'data-inconsistency',
+    story: null,
   },
-  'initial-check-failed': { phrases: ['checkInitialHashKV failed'], story: 'data-inconsistency' },
-  'no-quorum': { phrases: ['etcdInsufficientMembers'], story: 'majority-down' },
+  'initial-check-failed': { phrases: ['checkInitialHashKV failed'], story: null },
+  'no-quorum': { phrases: ['etcdInsufficientMembers'], story: 'lesson-why-a-majority' },
   'no-leader': {
     phrases: [
       'etcdserver: no leader',
@@ -36,7 +36,7 @@ export const ETCD_MESSAGES = {
       'etcdNoLeader',
       '/health …; no leader',
     ],
-    story: 'majority-down',
+    story: 'lesson-why-a-majority',
   },
   'no-space': {
     phrases: [
@@ -87,7 +87,7 @@ export const ETCD_MESSAGES = {
       'raft save state and entries error',
       'failed to save state and entries error',
     ],
-    story: 'fsync-and-power-loss',
+    story: 'lesson-crash-recovery',
   },
   'no-snapshot-file': {
     phrases: [
@@ -125,7 +125,7 @@ export const ETCD_MESSAGES = {
       "couldn't find local name",
       'unmatched member while checking PeerURLs',
     ],
-    story: 'bootstrap-failure',
+    story: null,
   },
   'no-member-list': {
     phrases: [
@@ -135,7 +135,7 @@ export const ETCD_MESSAGES = {
     ],
     story: null,
   },
-  'cluster-id-mismatch': { phrases: ['cluster ID mismatch'], story: 'bootstrap-failure' },
+  'cluster-id-mismatch': { phrases: ['cluster ID mismatch'], story: null },
   'incompatible-peer': {
     phrases: [
       'request sent was ignored by peer',
@@ -150,7 +150,7 @@ export const ETCD_MESSAGES = {
   },
   'not-published': {
     phrases: ['failed to publish local member to cluster', 'publish error:'],
-    story: 'bootstrap-failure',
+    story: null,
   },
   'stepped-down': {
     phrases: ['stepped down to follower since quorum is not active'],
@@ -182,15 +182,15 @@ export const ETCD_MESSAGES = {
   'bad-urls': { phrases: ['given member URLs are invalid'], story: null },
   'slow-fsync': {
     phrases: ['slow fdatasync', 'sync duration of …, expected less'],
-    story: 'frequent-elections',
+    story: null,
   },
   'disk-latency-alert': {
     phrases: ['etcdHighFsyncDurations', 'etcdHighCommitDurations'],
-    story: 'frequent-elections',
+    story: null,
   },
   'late-heartbeat': {
     phrases: ['failed to send out heartbeat on time', 'server is likely overloaded', 'likely from slow disk'],
-    story: 'frequent-elections',
+    story: null,
   },
   'slow-request': {
     phrases: ['apply request took too long', 'took too long (…) to execute', 'apply entries took too long'],
@@ -222,7 +222,7 @@ export const ETCD_MESSAGES = {
       'peer became inactive',
       'peer … became inactive',
     ],
-    story: 'partial-partition',
+    story: 'lesson-partitions',
   },
   'peer-stream-closed': {
     phrases: [
@@ -242,23 +242,23 @@ export const ETCD_MESSAGES = {
       'cannot get the version of member',
       'failed hash kv request',
     ],
-    story: 'partial-partition',
+    story: 'lesson-partitions',
   },
   'send-buffer-full': { phrases: ['sending buffer is full'], story: null },
   'receive-buffer-full': { phrases: ['receiving buffer is full'], story: null },
-  'members-down-alert': { phrases: ['etcdMembersDown'], story: 'majority-down' },
-  'peer-latency-alert': { phrases: ['etcdMemberCommunicationSlow'], story: 'frequent-elections' },
+  'members-down-alert': { phrases: ['etcdMembersDown'], story: 'lesson-why-a-majority' },
+  'peer-latency-alert': { phrases: ['etcdMemberCommunicationSlow'], story: null },
   'lost-leader': { phrases: ['lost leader … at term'], story: 'leader-failover' },
-  'higher-term': { phrases: ['message with higher term from'], story: 'disruptive-rejoin' },
+  'higher-term': { phrases: ['message with higher term from'], story: 'rule-pre-vote' },
   'lower-term': { phrases: ['message with lower term from'], story: 'two-leaders' },
   election: { phrases: ['is starting a new election'], story: 'leader-election' },
   'pre-candidate': { phrases: ['became pre-candidate at term'], story: 'rule-pre-vote' },
   candidate: { phrases: ['became candidate at term'], story: 'leader-election' },
   'leader-changed': {
     phrases: ['leader changed', 'changed leader from', 'previous leader failure'],
-    story: 'frequent-elections',
+    story: null,
   },
-  'leader-changes-alert': { phrases: ['etcdHighNumberOfLeaderChanges'], story: 'frequent-elections' },
+  'leader-changes-alert': { phrases: ['etcdHighNumberOfLeaderChanges'], story: null },
   'vote-rejected': {
     phrases: [
       'rejected MsgVote from',
@@ -268,7 +268,7 @@ export const ETCD_MESSAGES = {
     ],
     story: 'up-to-date-log',
   },
-  'vote-ignored': { phrases: ['lease is not expired'], story: 'partial-partition' },
+  'vote-ignored': { phrases: ['lease is not expired'], story: 'lesson-partitions' },
   'log-conflict': {
     phrases: ['found conflict at index', 'truncate the unstable entries', 'replace the unstable entries'],
     story: 'log-truncation',
@@ -309,14 +309,14 @@ export const ETCD_MESSAGES = {
     phrases: ['bind: address already in use', 'bind: cannot assign requested address'],
     story: null,
   },
-  stopped: { phrases: ['etcdserver: server stopped'], story: 'write-timeout' },
+  stopped: { phrases: ['etcdserver: server stopped'], story: 'lesson-client-guarantees' },
   'timed-out': {
     phrases: ['request timed out', 'context deadline exceeded', 'code = DeadlineExceeded'],
-    story: 'write-timeout',
+    story: 'lesson-client-guarantees',
   },
   canceled: {
     phrases: ['etcdserver: request canceled', 'etcdserver: request cancelled', 'context canceled'],
-    story: 'write-timeout',
+    story: 'lesson-client-guarantees',
   },
   'tls-failed': {
     phrases: [
@@ -333,7 +333,7 @@ export const ETCD_MESSAGES = {
     story: null,
   },
   'health-check-failed': { phrases: ['serving /health false', '/health error'], story: null },
-  'db-growth-alert': { phrases: ['etcdExcessiveDatabaseGrowth'], story: 'defragmentation' },
+  'db-growth-alert': { phrases: ['etcdExcessiveDatabaseGrowth'], story: 'lesson-compaction' },
   compacted: { phrases: ['required revision has been compacted'], story: 'watch-compacted' },
   'old-resource-version': {
     phrases: ['too old resource version', 'resource version is too old'],
@@ -353,7 +353,7 @@ export const ETCD_MESSAGES = {
     story: null,
   },
   'too-many-operations': { phrases: ['too many operations in txn request'], story: null },
-  'duplicate-key': { phrases: ['duplicate key given in txn request'], story: 'transaction-revision' },
+  'duplicate-key': { phrases: ['duplicate key given in txn request'], story: 'lesson-revisions' },
   'empty-key': { phrases: ['etcdserver: key is not provided'], story: null },
   'key-not-found': { phrases: ['etcdserver: key not found'], story: null },
   'conflicting-put-options': {
@@ -364,25 +364,25 @@ export const ETCD_MESSAGES = {
   'bad-client-version': { phrases: ['invalid client api version'], story: null },
   'not-capable': { phrases: ['etcdserver: not capable'], story: null },
   'too-many-requests': { phrases: ['etcdserver: too many requests'], story: 'write-path' },
-  'empty-user': { phrases: ['user name is empty'], story: 'enabling-auth' },
+  'empty-user': { phrases: ['user name is empty'], story: null },
   'wrong-password': {
     phrases: ['authentication failed, invalid user ID or password'],
-    story: 'enabling-auth',
+    story: null,
   },
   'permission-denied': {
     phrases: ['etcdserver: permission denied', 'auth: permission denied'],
-    story: 'enabling-auth',
+    story: null,
   },
   'invalid-token': {
     phrases: ['invalid auth token', 'revision of auth store is old'],
-    story: 'enabling-auth',
+    story: null,
   },
   'no-root': {
     phrases: ['root user does not exist', 'root user does not have root role'],
-    story: 'enabling-auth',
+    story: null,
   },
   'invalid-auth-change': { phrases: ['invalid auth management'], story: null },
-  'auth-off': { phrases: ['authentication is not enabled'], story: 'enabling-auth' },
+  'auth-off': { phrases: ['authentication is not enabled'], story: null },
   'name-taken': { phrases: ['user name already exists', 'role name already exists'], story: null },
   'no-such-name': {
     phrases: ['user name not found', 'role name not found', 'role name is empty'],
@@ -420,9 +420,9 @@ export const ETCD_MESSAGES = {
   },
   signal: {
     phrases: ['received signal; shutting down', 'received … signal, shutting down'],
-    story: 'rolling-restart',
+    story: null,
   },
-  closed: { phrases: ['closed etcd server'], story: 'rolling-restart' },
+  closed: { phrases: ['closed etcd server'], story: null },
   'leadership-transfer': {
     phrases: ['starts to transfer leadership', 'received MsgTimeoutNow'],
     story: 'leadership-transfer',
@@ -431,15 +431,15 @@ export const ETCD_MESSAGES = {
   elected: { phrases: ['elected leader … at term'], story: 'leader-election' },
   'defragment-started': {
     phrases: ['starting defragment', 'starting to defragment', '"msg":"defragmenting"'],
-    story: 'defragmentation',
+    story: 'lesson-compaction',
   },
-  'defragment-finished': { phrases: ['finished defragment'], story: 'defragmentation' },
-  'compaction-finished': { phrases: ['finished scheduled compaction'], story: 'defragmentation' },
+  'defragment-finished': { phrases: ['finished defragment'], story: 'lesson-compaction' },
+  'compaction-finished': { phrases: ['finished scheduled compaction'], story: 'lesson-compaction' },
   'cluster-version': {
     phrases: ['updated cluster version', 'updated the cluster version'],
     story: 'rolling-upgrade',
   },
-  starting: { phrases: ['starting an etcd server', 'etcdmain: etcd Version:'], story: 'rolling-restart' },
+  starting: { phrases: ['starting an etcd server', 'etcdmain: etcd Version:'], story: null },
   'unknown-variable': { phrases: ['unrecognized environment variable'], story: null },
   'directory-mode': { phrases: ['The recommended permission is'], story: null },
   'single-port': { phrases: ['Running http and grpc server on single port'], story: null },

@@ -197,8 +197,8 @@ test('switching language keeps the step and the run', async () => {
 })
 
 test('a playlist opens its first story, and a mistyped name gets a suggestion', async () => {
-  const session = await openStory({ kind: 'scene', id: '', list: 'five-minutes' })
-  expect(session.link()).toBe('https://example.org/#playlist=five-minutes&scene=two-replicas')
+  const session = await openStory({ kind: 'scene', id: '', list: 'raft-lecture' })
+  expect(session.link()).toBe('https://example.org/#playlist=raft-lecture&scene=single-server')
   session.story.send({ type: 'OPEN', source: { kind: 'scene', id: 'two-laeders' } })
   const { context } = await waitFor(session.story, (state) => state.matches('failed'), { timeout: 30_000 })
   expect(context.problem).toBe('there is no scene "two-laeders". Did you mean "two-leaders"?')

@@ -141,10 +141,10 @@ test('Teach exports the last election from its crash, with a slider for the imag
 
 test('a playlist prints as a 16:9 PDF with a page per step', async ({ page, site }) => {
   await page.goto(`${site}#page=learn`)
-  await page.getByRole('button', { name: /^Five minutes/ }).click()
+  await page.getByRole('button', { name: /^One lecture/ }).click()
   await page.getByRole('button', { name: 'Slides (PDF)' }).click()
   await expect(page.getByRole('button', { name: 'Save as PDF' })).toBeEnabled()
-  const steps = getPlaylistLinks(readGuide('en'), 'five-minutes').flatMap(
+  const steps = getPlaylistLinks(readGuide('en'), 'raft-lecture').flatMap(
     ({ name }) => playBuiltInStory(name).steps,
   )
   await expect(page.locator('[data-slide]').getByRole('img')).toHaveCount(steps.length)

@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useEffectEvent, useRef } from 'react'
 
 import { findDemoSceneForEvent } from '../../../model/events/event-display.ts'
+import { pageNameToStoryRef } from '../../../model/story/source.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { selectPlaybackMode } from '../../session/machines/modes.ts'
 import { useApp, useUiModeSelector, useSession } from '../../session/session-context.tsx'
@@ -94,7 +95,7 @@ export function WhyCard() {
               className={`${controls.link} ${styles.see}`}
               onClick={() => {
                 close()
-                session.openStory({ kind: 'scene', id: scene }, 0, () => target !== null && open(target))
+                session.openStory(pageNameToStoryRef(scene), 0, () => target !== null && open(target))
               }}
             >
               {t('why.seeIt')}
