@@ -8,7 +8,6 @@ import { defineConfig } from 'vitest/config'
 
 import { bundleScript } from './tools/build/bundle-script.ts'
 import { classicChunksPlugin } from './tools/build/classic-chunks.ts'
-import * as features from './src/features/build.ts'
 import { bootScriptPlugin } from './tools/build/boot-script.ts'
 import { devSitePlugin } from './tools/build/dev-site.ts'
 import { guideChunksPlugin } from './tools/build/guide-chunks.ts'
@@ -52,7 +51,6 @@ export default defineConfig({
     classicChunksPlugin(['renderer']),
     workerFallbackPlugin(),
     customElementPlugin(),
-    ...Object.values<Plugin>(features),
     bootScriptPlugin(),
     devSitePlugin('../src/web/ui/fonts/inter-latin-opsz-normal.woff2'),
   ],

@@ -1,6 +1,6 @@
 import { chromium, type Locator, type Page } from '@playwright/test'
 import { existsSync, readFileSync } from 'node:fs'
-import { mkdtemp, rm, symlink, writeFile } from 'node:fs/promises'
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -23,12 +23,10 @@ const FIGURES: Readonly<Record<string, readonly EmbedAttribute[]>> = {
   'WAL playground': playgroundAttributes('wal'),
 }
 const TEXT = `<p>${'Some words. '.repeat(30)}</p>`
-const BLOCKS = '<p>A key is written.</p><pre>$ etcdctl put foo bar\nOK</pre>'.repeat(40)
 const HEAD = '<!doctype html><html lang="en"><title>Docs</title>'
 
 /**
- * Measures what embedded figures cost a host page before and after a press, and while they are off screen, then the
- * cost of forty runnable code blocks.
+ * Measures what embedded figures cost a host page before and after a press, and while they are off screen.
  */
 export async function run(): Promise<BenchResult[]> {
   const { renderFile } = await loadSite(`../${findBuiltFont(DIST)}`)
@@ -40,10 +38,7 @@ export async function run(): Promise<BenchResult[]> {
     render: (path) => Promise.resolve(renderFile(path)),
   })
   const folder = await mkdtemp(join(tmpdir(), 'etcdscope-docs-'))
-  const docs = await serveStaticFiles({
-    root: folder,
-    onRequest: (path) => path.startsWith('/etcdscope/') && requested.add(path.slice('/etcdscope'.length)),
-  })
+  const docs = await serveStaticFiles({ root: folder })
   /** Waits for loading to settle, then returns the size in kB of the files requested since the last `requested.clear()`. */
   const downloadedKb = async (page: Page): Promise<number> => {
     await page.waitForTimeout(3000)
@@ -91,11 +86,6 @@ export async function run(): Promise<BenchResult[]> {
     const shift = await measureLayoutShift(late, docs.url, () => late.getByRole('button').first().waitFor())
     await late.close()
 
-    await writeFile(
-      join(folder, 'blocks.html'),
-      `${HEAD}<script src="etcdscope/etcd-run.js" defer></script>${BLOCKS}`,
-    )
-    await symlink(DIST, join(folder, 'etcdscope'), 'junction')
     return [
       ...results,
       { name: 'three embeds: layout shift with a late script', value: shift * 1000, unit: '/ 1000', max: 20 },
@@ -103,12 +93,6 @@ export async function run(): Promise<BenchResult[]> {
       { name: 'three embeds: all of them played', value: played, unit: 'kB gz', max: 640 },
       { name: 'three embeds: all played at the next visit', value: again, unit: 'kB gz' },
       { name: 'three embeds: main thread while idle', value: idle, unit: 'ms / s', max: 20 },
-      ...(await measureCodeBlocks(
-        await browser.newPage(),
-        `${docs.url}blocks.html`,
-        requested,
-        downloadedKb,
-      )),
       ...(await measureArticle(await browser.newPage(), `${site.url}guide/en/how-etcd-works.html`)),
     ]
   } finally {
@@ -172,36 +156,6 @@ async function playFigure(figure: Locator): Promise<void> {
 
 async function playAllFigures(page: Page): Promise<void> {
   for (const figure of await page.locator('etcd-scope').all()) await playFigure(figure)
-}
-
-async function measureCodeBlocks(
-  page: Page,
-  url: string,
-  requested: Set<string>,
-  downloadedKb: (page: Page) => Promise<number>,
-): Promise<BenchResult[]> {
-  const cdp = await page.context().newCDPSession(page)
-  await cdp.send('Performance.enable', { timeDomain: 'threadTicks' })
-  const scripts = async (): Promise<number> =>
-    1000 *
-    ((await cdp.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'ScriptDuration')
-      ?.value ?? 0)
-  const run = page.getByRole('button').first()
-  requested.clear()
-  const shift = await measureLayoutShift(page, url, () => run.waitFor())
-  const [before, thread] = [await downloadedKb(page), await scripts()]
-  requested.clear()
-  const began = performance.now()
-  await run.click()
-  await page.getByRole('log').getByText('OK').waitFor()
-  const took = performance.now() - began
-  return [
-    { name: 'forty blocks: before a click', value: before, unit: 'kB gz' },
-    { name: 'forty blocks: layout shift with a late script', value: shift * 1000, unit: '/ 1000', max: 20 },
-    { name: 'forty blocks: scripts on the main thread before a click', value: thread, unit: 'ms', max: 50 },
-    { name: 'forty blocks: first click', value: await downloadedKb(page), unit: 'kB gz' },
-    { name: 'forty blocks: until the first answer', value: took, unit: 'ms', max: 1000 },
-  ]
 }
 
 async function startAllEmbeds(page: Page): Promise<void> {

@@ -9,14 +9,10 @@ module:
       target: static/etcdscope/guide
     - source: static/etcdscope/assets
       target: static/etcdscope/assets
-    - source: static/etcdscope/run
-      target: static/etcdscope/run
     - source: static/etcdscope/index.html
       target: static/etcdscope/index.html
     - source: static/etcdscope/etcd-scope.js
       target: static/etcdscope/etcd-scope.js
-    - source: static/etcdscope/etcd-run.js
-      target: static/etcdscope/etcd-run.js
     - source: static/etcdscope/favicon.svg
       target: static/etcdscope/favicon.svg
     - source: static/etcdscope/licences.txt

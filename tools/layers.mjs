@@ -26,8 +26,7 @@ const LAYERS = {
 const FEATURE_PARTS = {
   model: ['model', 'model'],
   worker: ['worker', 'model worker'],
-  embed: ['embed', 'model embed'],
-  i18n: ['web', 'model embed i18n'],
+  i18n: ['web', 'model i18n'],
   web: ['web', 'model i18n web'],
 }
 const REGISTRY = '^src/features/[^/]+$'

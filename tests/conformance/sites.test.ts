@@ -28,7 +28,6 @@ import {
 import { findPackageProblems } from './package-checks.ts'
 import { hugoBinary, mkdocsBinary, npmInstallSpec, recentHugoBinary } from './programs.ts'
 import { readReadmeRecipe, type ReadmeRecipe } from './readme-recipe.ts'
-import type { SiteCheck } from './site-check.ts'
 
 /**
  * Builds documentation sites and opens them in a browser: with the package that `npm run release` makes, as
@@ -47,7 +46,7 @@ interface Site {
   readonly out: string
   /** Where the generator expects static files, if it cannot read them from the package. */
   readonly assets?: string
-  /** Set if the home page embeds three clusters. */
+  /** Set if the home page embeds three clusters, in two languages. Otherwise `docs/` does, in English. */
   readonly embeds?: { chinese: string; feed?: string; darken: (page: Page) => Promise<void> }
 }
 
@@ -92,24 +91,7 @@ const SITES: readonly Site[] = [
     args: ['--quiet', '--minify'],
     out: 'public',
   },
-  {
-    name: 'MkDocs',
-    assets: 'docs',
-    program: mkdocsBinary,
-    args: ['build', '--quiet'],
-    out: 'site',
-  },
 ]
-
-const FEATURE_CHECKS = import.meta.glob<readonly SiteCheck[]>(
-  '../../src/features/*/tests/conformance/site-checks.ts',
-  { eager: true, import: 'SITE_CHECKS' },
-)
-const featureChecksOf = ({ name }: Site): readonly SiteCheck[] =>
-  Object.values(FEATURE_CHECKS)
-    .flat()
-    .filter(({ site }) => site === name)
-const TESTED_SITES = SITES.filter((site) => site.embeds !== undefined || featureChecksOf(site).length > 0)
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const expect = expectSoon.configure({ timeout: 120_000 })
@@ -128,7 +110,7 @@ async function release(): Promise<string> {
   return readdirSync(`${root}release`).find((name) => name.endsWith('.tgz'))!
 }
 
-test('the package is at most 15 MB, has every file that it refers to, and can draw a poster and check a page', async () => {
+test('the package is at most 15 MB, has every file that it refers to, and can draw a poster', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'etcdscope-package-'))
   cleanups.push(() => rmSync(folder, { recursive: true }))
   await runAtLowPriority('tar', ['xzf', `${root}release/${await release()}`, '--strip-components=1'], {
@@ -138,13 +120,9 @@ test('the package is at most 15 MB, has every file that it refers to, and can dr
   const args = ['link', '--scene', 'wal-rotation', '--step', '3', '--picture', 'wal.svg']
   await runAtLowPriority(join(folder, 'command/src/node/cli/etcdscope.mjs'), args, { cwd: folder })
   expect(readFileSync(join(folder, 'wal.svg'), 'utf8')).toContain('.wal')
-  writeFileSync(join(folder, 'page.html'), '<style>pre { margin: 0 }</style><pre>etcdctl put foo bar</pre>')
-  await runAtLowPriority(join(folder, 'command/src/node/cli/etcdscope.mjs'), ['check-docs', 'page.html'], {
-    cwd: folder,
-  })
 })
 
-describe.for(TESTED_SITES.map((site) => [site.name, site] as const))('%s', ([, site]) => {
+describe.for(SITES.map((site) => [site.name, site] as const))('%s', ([, site]) => {
   let built: Promise<{ url: string; folder: string }> | undefined
   /** Builds the site on first use, and opens a blank browser page. */
   const open = async (context: TestContext): Promise<{ url: string; folder: string; page: Page }> => {
@@ -160,13 +138,14 @@ describe.for(TESTED_SITES.map((site) => [site.name, site] as const))('%s', ([, s
   }
   const { embeds } = site
 
-  for (const check of featureChecksOf(site))
-    test(check.title, async (context) => {
+  if (embeds === undefined) {
+    test('shows three embeds', async (context) => {
       const { url, page } = await open(context)
-      await check.run(page, url)
+      await page.goto(`${url}docs/`)
+      await startEmbeds(page)
     })
-
-  if (embeds === undefined) return
+    return
+  }
   const { chinese, feed, darken } = embeds
 
   test('shows three embeds that follow the site’s dark mode', async (context) => {
@@ -330,7 +309,6 @@ async function buildSite(
   )
   if (site.assets !== undefined)
     cpSync(join(cwd, 'node_modules/etcdscope/static'), join(cwd, site.assets), { recursive: true })
-  for (const check of featureChecksOf(site)) check.addPages(cwd)
   await runAtLowPriority(generator, site.args, { cwd })
   const folder = join(cwd, site.out)
   const served = await serveStaticFiles({ root: folder })

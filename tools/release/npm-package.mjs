@@ -88,7 +88,6 @@ export function addCliToPackage(folder) {
     stdin: { contents, resolveDir: root },
     outfile: join(folder, CLI_PATH),
     banner: { js: `#!/usr/bin/env node\n${REQUIRE_SHIM}` },
-    alias: { 'cssomnom/parse': fileURLToPath(new URL('no-css-parser.mjs', import.meta.url)) },
     // grpc-js loads it only for its channelz and ORCA services, which `serve` does not offer.
     external: ['@grpc/proto-loader'],
     bundle: true,

@@ -2,7 +2,6 @@ import type { Call, EtcdScopeAttributes } from './api.d.ts'
 import { EMBED_COVER_CSS } from './cover-style.ts'
 import { createEmbedCover, type EmbedCoverElements } from './cover.ts'
 import { buildEmbedIframeUrl, type EmbedUrlOptions } from './frame-url.ts'
-import { getCurrentScript } from './current-script.ts'
 import { isInDarkTheme } from './host-theme.ts'
 import { fetchEncodedStory } from './story-file.ts'
 import { langFromTag, pickByLang, type Lang } from '../../base/lang.ts'
@@ -14,7 +13,9 @@ import type { ElementMessages } from './messages.ts'
  * the user starts it, and method calls are queued until the frame is ready.
  */
 
-const SCRIPT_URL = getCurrentScript()?.src ?? location.href
+/** This script's element. User-supplied markup can clobber `document.currentScript` with `<img name="currentScript">`. */
+const SCRIPT = Reflect.get(Document.prototype, 'currentScript', document) as HTMLScriptElement | null
+const SCRIPT_URL = SCRIPT?.src ?? location.href
 const SITE_URL = new URL('./', SCRIPT_URL).href
 /**
  * URL of the app. It names `index.html` explicitly, because `file:` URLs and some development servers do not serve

@@ -47,8 +47,6 @@ export interface EtcdctlJob {
   readonly streaming: boolean
   /** True while it waits for a line of stdin. */
   readonly reads: boolean
-  /** True while input is not echoed, as at a password prompt. */
-  readonly unseen: boolean
   readonly pieces: readonly TerminalChunk[]
   /** Numbers of the client requests that it sent, in order. */
   readonly requests: readonly number[]
@@ -89,6 +87,7 @@ interface RunningJob extends EtcdctlJob {
   exit: number | null
   streaming: boolean
   reads: boolean
+  /** True while input is not echoed, as at a password prompt. */
   unseen: boolean
   readonly pieces: TerminalChunk[]
   readonly requests: number[]

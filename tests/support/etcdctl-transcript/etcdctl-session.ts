@@ -1,4 +1,4 @@
-import { withEtcdctlEnvFlags } from '../../../src/etcd/etcdctl/environment.ts'
+import { withEtcdctlEnvFlags } from './environment.ts'
 import { normalizeHostPort } from '../../../src/etcd/etcdctl/host-port.ts'
 import { EtcdctlJobRunner } from '../../../src/sim/script/etcdctl-jobs.ts'
 import { hasStableLeader } from '../../../src/sim/script/wait-goals.ts'

@@ -1,8 +1,13 @@
-import { valueForRelease, type ByRelease } from '../../model/releases/releases.ts'
-import { getEtcdctl } from './etcdctl.ts'
-import { validateFlagValue } from './pflag.ts'
-import { runEtcdCommandLine } from './run-command-line.ts'
-import { EXIT_ERROR, type CommandShell, type CommandCoroutine, type CommandIoResult } from './program.ts'
+import { valueForRelease, type ByRelease } from '../../../src/model/releases/releases.ts'
+import { getEtcdctl } from '../../../src/etcd/etcdctl/etcdctl.ts'
+import { validateFlagValue } from '../../../src/etcd/etcdctl/pflag.ts'
+import { runEtcdCommandLine } from '../../../src/etcd/etcdctl/run-command-line.ts'
+import {
+  EXIT_ERROR,
+  type CommandShell,
+  type CommandCoroutine,
+  type CommandIoResult,
+} from '../../../src/etcd/etcdctl/program.ts'
 
 /**
  * Whether a release recognizes `ETCDCTL_API`. Older releases use it to select the API; newer ones warn that it is
