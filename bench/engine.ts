@@ -1,5 +1,5 @@
-import { runFuzzSeed } from '../src/sim/fuzz/fuzz-run.ts'
-import { InvariantMonitor } from '../src/sim/fuzz/invariant-monitor.ts'
+import { runFuzzSeed } from '../tests/support/fuzz/fuzz-run.ts'
+import { InvariantMonitor } from '../src/sim/cluster/checkers/invariant-monitor.ts'
 import { RecordingPlayer } from '../src/sim/cluster/player.ts'
 import { Simulation } from '../src/sim/cluster/simulation.ts'
 import { defaultClusterConfig, type ClusterConfig } from '../src/model/recording/config.ts'
@@ -20,7 +20,7 @@ const SECOND = 1_000_000
 /** Benchmarks the simulator: idle and busy clusters, seeking, fuzzing and invariant checking. */
 export function run(): Promise<BenchResult[]> {
   warmUp()
-  return Promise.resolve([idle(5), idle(3), busy(5, 100), ...seek(), swarm(), checkers()])
+  return Promise.resolve([idle(5), idle(3), busy(5, 100), ...seek(), fuzzer(), checkers()])
 }
 
 function warmUp(): void {
@@ -81,14 +81,14 @@ function seek(): readonly BenchResult[] {
   ]
 }
 
-function swarm(): BenchResult {
+function fuzzer(): BenchResult {
   const seeds = 20
   const options = { micros: 60 * SECOND, config: null, rulesOff: [] }
   const wall = timed(() => {
     for (let seed = 1; seed <= seeds; seed++) runFuzzSeed(seed, options)
   })
   return {
-    name: 'swarm seeds of 60 virtual s, every checker at every step',
+    name: 'fuzz seeds of 60 virtual s, every checker at every step',
     value: seeds / wall,
     unit: 'seeds / s',
   }

@@ -11,7 +11,7 @@ import type { PlanObstacle, PlanOutcome } from '../src/model/protocol/view/plan.
 import { DEFAULT_RECORDING } from '../src/model/recording/default-recordings.ts'
 import { DEMO_IDS, type DemoId } from '../src/model/steps/demos.ts'
 import type { Simulation } from '../src/sim/cluster/simulation.ts'
-import { randomRecording } from '../src/sim/fuzz/random-run.ts'
+import { randomRecording } from './support/fuzz/random-run.ts'
 import * as plan from '../src/worker/plan/planner.ts'
 import * as line from '../src/worker/run-line.ts'
 import { SeekableRun } from '../src/worker/seekable-run.ts'

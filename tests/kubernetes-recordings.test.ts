@@ -5,7 +5,7 @@ import { defined } from '../src/base/assert.ts'
 import { decodeSessionRecording, findRecordingName } from '../src/model/story/recorded-session.ts'
 import { readGuide, readSession } from '../src/node/cli/read-guide.ts'
 import { RecordingPlayer } from '../src/sim/cluster/player.ts'
-import { InvariantMonitor } from '../src/sim/fuzz/invariant-monitor.ts'
+import { InvariantMonitor } from '../src/sim/cluster/checkers/invariant-monitor.ts'
 import { SCENARIOS } from '../tools/kubernetes/scenarios.ts'
 
 const NAMES = readdirSync(new URL('../guide/recordings', import.meta.url))

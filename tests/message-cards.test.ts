@@ -11,7 +11,7 @@ import { RECORDING_VERSION, type Recording } from '../src/model/recording/record
 import { parseLabScript } from '../src/model/script/lab-script.ts'
 import { RecordingPlayer } from '../src/sim/cluster/player.ts'
 import { Simulation } from '../src/sim/cluster/simulation.ts'
-import { randomRecording } from '../src/sim/fuzz/random-run.ts'
+import { randomRecording } from './support/fuzz/random-run.ts'
 import { LabScriptRunner } from '../src/sim/script/lab-runner.ts'
 import { texts } from '../src/web/i18n/en/selection-card.ts'
 import { partsToPlainText } from '../src/web/i18n/text-part.ts'

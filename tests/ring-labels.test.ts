@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { randomRecording } from '../src/sim/fuzz/random-run.ts'
+import { randomRecording } from './support/fuzz/random-run.ts'
 import { overlapArea, type Box } from '../src/web/renderer/geometry.ts'
 import { textBox, type Mark } from '../src/web/renderer/mark.ts'
 import { entryIndexTermKey } from '../src/web/session/store/entry-store.ts'

@@ -18,7 +18,7 @@ const MAY_IMPORT = {
 /** Layers within a folder, lowest first. A subfolder may import only from lower layers. */
 const LAYERS = {
   etcd: ['raft disk lease mvcc backend snap etcdctl', 'wal', 'server', 'datadir'],
-  sim: ['cluster linearizability', 'script compare', 'story fuzz'],
+  sim: ['cluster', 'script compare', 'story'],
   web: ['search questions', 'i18n', 'renderer', 'session', 'ui api', 'boot', 'app'],
 }
 

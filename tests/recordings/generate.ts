@@ -1,5 +1,5 @@
 import { Rng } from '../../src/base/rng.ts'
-import { runFuzzSeed } from '../../src/sim/fuzz/fuzz-run.ts'
+import { runFuzzSeed } from '../support/fuzz/fuzz-run.ts'
 import { LabScriptRunner } from '../../src/sim/script/lab-runner.ts'
 import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
 import { defaultClusterConfig } from '../../src/model/recording/config.ts'

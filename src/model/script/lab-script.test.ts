@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
 import { Rng } from '../../base/rng.ts'
-import { randomFuzzInput } from '../../sim/fuzz/random-input.ts'
+import { randomFuzzInput } from '../../../tests/support/fuzz/random-input.ts'
 import { formatInputAsLabLine } from '../input/input-line.ts'
 import { SIM_INPUT_KINDS, getSimInputSpec, type Input } from '../input/input.ts'
 import { isLabVerb, parseLabLine, parseLabScript, type LabScriptAction } from './lab-script.ts'

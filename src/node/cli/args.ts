@@ -1,6 +1,4 @@
 import { ok, err, type Result } from '../../base/result.ts'
-import { SAFETY_RULES, type SafetyRule } from '../../model/recording/config.ts'
-import { isSafetyRule } from '../../model/recording/settings.ts'
 import { parseRelease, type EtcdRelease } from '../../model/releases/releases.ts'
 
 export interface ParsedArgs {
@@ -34,15 +32,4 @@ export function parseReleaseFlag(args: ParsedArgs): Result<EtcdRelease | null> {
   if (text === null) return ok(null)
   const release = parseRelease(text)
   return release.ok ? release : err(`--release: ${release.error}`)
-}
-
-/** Parses the repeatable `--off RULE` flag into a sorted list of distinct safety rules. */
-export function parseDisabledRulesFlag(args: ParsedArgs): Result<readonly SafetyRule[]> {
-  const rules = new Set<SafetyRule>()
-  for (const name of args.flags.get('off') ?? []) {
-    if (!isSafetyRule(name))
-      return err(`there is no rule "${name}": the rules are ${SAFETY_RULES.join(', ')}`)
-    rules.add(name)
-  }
-  return ok([...rules].sort())
 }

@@ -2,9 +2,6 @@
 import { LANGS } from '../../base/lang.ts'
 
 export const JSON_FLAG = { '--json': 'print the result as JSON' }
-export const RELEASE_FLAG = {
-  '--release <version>': 'etcd release, such as 3.6 or 3.5.12 (default: the newest)',
-}
 export const LANG_FLAG = { '--lang <code>': `language: ${LANGS.join(', ')}` }
 
 /** Flags that describe a new run. */
@@ -12,7 +9,7 @@ export const RUN_FLAGS = {
   '--script <file>': 'lab script to play',
   '--seed <n>': 'random seed (default: 1)',
   '--members <n>': 'cluster size, 1 to 9 (default: 3)',
-  ...RELEASE_FLAG,
+  '--release <version>': 'etcd release, such as 3.6 or 3.5.12 (default: the newest)',
   '--set <key=value>': 'change a cluster setting; repeatable',
 }
 

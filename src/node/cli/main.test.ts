@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, expect, test } from 'vitest'
 
-import { defaultClusterConfig, SAFETY_RULES } from '../../model/recording/config.ts'
+import { defaultClusterConfig } from '../../model/recording/config.ts'
 import { encodeRecording } from '../../model/recording/encode-recording.ts'
 import { parseRecording } from '../../model/recording/recording-parse.ts'
 import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
@@ -126,43 +126,6 @@ test('without --json, run prints a human-readable report', async () => {
   )
 })
 
-test('swarm finds no violation with all safety rules on, and finds one with a rule off', async () => {
-  const fine = await etcdscope('swarm', '--seeds', '1..4', '--time', '10s', '--json')
-  expect(fine.exit).toBe(0)
-  expect(JSON.parse(fine.out)).toMatchObject({ runs: 4, violations: [], unconverged: [] })
-  const broken = await etcdscope(
-    'swarm',
-    '--seeds',
-    '1..50',
-    '--time',
-    '30s',
-    '--off',
-    'persist-vote',
-    '--json',
-  )
-  expect(broken.exit).toBe(0)
-  const { runs, violations } = JSON.parse(broken.out) as { runs: number; violations: { seed: number }[] }
-  expect(violations[0]?.seed).toBe(runs)
-})
-
-test('swarm --off list prints one safety rule per line, name first', async () => {
-  const { out, exit } = await etcdscope('swarm', '--off', 'list')
-  expect(exit).toBe(0)
-  expect(
-    out
-      .trim()
-      .split('\n')
-      .map((line) => line.split(' ')[0]),
-  ).toEqual([...SAFETY_RULES])
-})
-
-test('swarm reads settings from a config file', async () => {
-  const config = file('swarm.json', '{"members": 4, "fsyncMs": 20}')
-  expect((await etcdscope('swarm', '--seeds', '1', '--time', '5s', '--config', config)).exit).toBe(0)
-  const wrong = file('wrong.json', '{"fsyncMs": "slow"}')
-  expect((await etcdscope('swarm', '--config', wrong)).err).toContain('config.fsyncMs is not a whole number')
-})
-
 const bad: readonly (readonly [string, readonly string[], string])[] = [
   ['an unknown command', ['dance'], "unknown command 'dance'"],
   ['an unknown flag', ['run', '--colour'], "unknown option '--colour'"],
@@ -175,9 +138,6 @@ const bad: readonly (readonly [string, readonly string[], string])[] = [
   ['a missing file', ['run', 'nowhere.json'], 'nowhere.json cannot be read (ENOENT)'],
   ['a truncated link', ['run', 'https://example.org/#v=1&r=abcd'], 'This link is broken'],
   ['a recording with its own seed', ['run', 'x.json', '--seed', '1'], 'leave --seed out'],
-  ['an invalid seed range', ['swarm', '--seeds', '9..1'], '--seeds is written 1..1000'],
-  ['an unknown rule', ['swarm', '--off', 'gravity'], 'there is no rule "gravity"'],
-  ['a positional argument to swarm', ['swarm', 'bees'], 'swarm takes no "bees"'],
 ]
 
 test.each(bad)('%s prints one line to stderr and exits with 2', async (_what, argv, message) => {

@@ -3,13 +3,12 @@ import { LANGS } from '../../base/lang.ts'
 import { runCliProgram, type CliCommandSpec } from './program.ts'
 import { exportDataDirsCommand } from './export.ts'
 import { searchGuideCommand } from './find.ts'
-import { DATA_DIR_FLAGS, JSON_FLAG, LANG_FLAG, RELEASE_FLAG, RUN_FLAGS } from './flags.ts'
+import { DATA_DIR_FLAGS, JSON_FLAG, LANG_FLAG, RUN_FLAGS } from './flags.ts'
 import * as features from '../../features/cli.ts'
 import type { CommandIo } from './io.ts'
 import { shareLinkCommand } from './link.ts'
 import { runSimulationCommand } from './run.ts'
 import { verifyStoriesCommand } from './story.ts'
-import { swarmFuzzCommand } from './swarm.ts'
 import { loadTranslations } from '../../web/i18n/texts.ts'
 
 const CORE_COMMANDS: readonly CliCommandSpec[] = [
@@ -26,23 +25,6 @@ const CORE_COMMANDS: readonly CliCommandSpec[] = [
     },
     examples: ['run --seed 7 --members 5 --until 10s', 'run "#seed=7&t=5s" --json'],
     run: runSimulationCommand,
-  },
-  {
-    usage: 'swarm [merge-and-reports...]',
-    description: 'Fuzz the cluster with random faults, and check its invariants.',
-    options: {
-      '--seeds <range>': 'seeds to run, such as 1..1000',
-      '--time <time>': 'simulated length of each run, such as 60s',
-      ...RELEASE_FLAG,
-      '--off <rule>': 'disable a Raft rule; repeatable; "list" prints the rules',
-      '--config <file>': 'JSON file with cluster settings',
-      '--tamper': 'also damage and replace data directories',
-      '--upgrade': 'also upgrade and downgrade members',
-      '--jobs <n>': 'number of processes',
-      ...JSON_FLAG,
-    },
-    examples: ['swarm --seeds 1..5 --time 10s', 'swarm --off list', 'swarm merge a.json b.json'],
-    run: swarmFuzzCommand,
   },
   {
     usage: 'export [recording-or-link]',

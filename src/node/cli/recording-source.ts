@@ -90,16 +90,6 @@ export function readTextFile(path: string): Result<string> {
     : ok(bytes.toString('utf8').replace(/^\uFEFF/, ''))
 }
 
-export function readJsonFile(path: string): Result<unknown> {
-  const text = readTextFile(path)
-  if (!text.ok) return text
-  try {
-    return ok(JSON.parse(text.value) as unknown)
-  } catch {
-    return err(`${path} is not JSON`)
-  }
-}
-
 function fromJson(path: string, text: string): Result<LoadedRecordingArg> {
   let value: unknown
   try {

@@ -20,7 +20,7 @@ import { usageError, type CommandIo } from './io.ts'
 import { loadRecordingArg, readTextFile, type LoadedRecordingArg } from './recording-source.ts'
 import { saveMetrics } from './save-metrics.ts'
 import { formatRunReport, buildRunReport, type RunReport } from './run-report.ts'
-import { InvariantMonitor } from '../../sim/fuzz/invariant-monitor.ts'
+import { InvariantMonitor } from '../../sim/cluster/checkers/invariant-monitor.ts'
 
 const DEFAULT_UNTIL = posAtEndOfInstant(30_000_000)
 const AFTER_LAST_INPUT = 5_000_000

@@ -10,7 +10,7 @@ import { defaultClusterConfig, type ClusterConfig } from '../../../src/model/rec
 import { parseLabScript } from '../../../src/model/script/lab-script.ts'
 import { RECORDING_VERSION, type Recording } from '../../../src/model/recording/recording.ts'
 import { hasWhyCard } from '../../../src/model/events/event-display.ts'
-import { randomRecording } from '../../../src/sim/fuzz/random-run.ts'
+import { randomRecording } from '../fuzz/random-run.ts'
 import { isStorageEvent } from '../../../src/model/events/storage-topics.ts'
 import { STORAGE_CONFIG, STORAGE_SCRIPT } from '../storage-script.ts'
 import { ClaimMutator, tryOrNull, renderClaimText } from './claim-mutator.ts'

@@ -17,7 +17,7 @@ import {
   type WhyCardRuleId,
 } from '../../../src/model/claims/why-card.ts'
 import type { Claim, EventClaim } from '../../../src/model/claims/claim.ts'
-import { randomFuzzInput } from '../../../src/sim/fuzz/random-input.ts'
+import { randomFuzzInput } from '../fuzz/random-input.ts'
 import { SIM_INPUT_KINDS } from '../../../src/model/input/input.ts'
 import type { InputRejection } from '../../../src/model/recording/user-error.ts'
 import { posAtEndOfInstant, type Pos, type SimMicros } from '../../../src/model/position.ts'

@@ -1,23 +1,13 @@
-import { ok, type Result } from '../../../src/base/result.ts'
+import { ok, err, type Result } from '../../../src/base/result.ts'
 import type { Claim } from '../../../src/model/claims/claim.ts'
-import type { SafetyRule } from '../../../src/model/recording/config.ts'
+import { SAFETY_RULES, type SafetyRule } from '../../../src/model/recording/config.ts'
+import { isSafetyRule } from '../../../src/model/recording/settings.ts'
 import { formatSimTime } from '../../../src/model/position-text.ts'
 import type { EtcdRelease } from '../../../src/model/releases/releases.ts'
-import {
-  getFlag,
-  type ParsedArgs,
-  parseReleaseFlag,
-  parseDisabledRulesFlag,
-  parseIntegerFlag,
-} from '../../../src/node/cli/args.ts'
+import { getFlag, type ParsedArgs, parseReleaseFlag, parseIntegerFlag } from '../../../src/node/cli/args.ts'
 import { usageError, type CommandIo } from '../../../src/node/cli/io.ts'
-import {
-  parseSeedRange,
-  type JobReportMerger,
-  runSeedsInParallel,
-  type SeedRange,
-} from '../../../src/node/cli/jobs.ts'
-import { randomRecording } from '../../../src/sim/fuzz/random-run.ts'
+import { parseSeedRange, type JobReportMerger, runSeedsInParallel, type SeedRange } from './jobs.ts'
+import { randomRecording } from '../fuzz/random-run.ts'
 import { verifyExplanations, type FalseClaim } from './verify-explanations.ts'
 
 /**
@@ -63,7 +53,6 @@ const REPORTS: JobReportMerger<WhyCardFuzzReport> = {
     false: [...a.false, ...b.false].sort((x, y) => x.seed - y.seed),
     contradictions: [...a.contradictions, ...b.contradictions].sort((x, y) => x.seed - y.seed),
   }),
-  isConclusive: () => false,
 }
 
 /**
@@ -144,4 +133,15 @@ function formatReport({ runs, asked, claims, false: wrong, contradictions }: Why
   )
   const summary = `${runs} runs, ${asked} questions, ${claims} claims: ${wrong.length} false, ${contradictions.length} contradictions\n`
   return `${falseLines.join('')}${contradictionLines.join('')}${summary}`
+}
+
+/** Parses the repeatable `--off RULE` flag into a sorted list of distinct safety rules. */
+function parseDisabledRulesFlag(args: ParsedArgs): Result<readonly SafetyRule[]> {
+  const rules = new Set<SafetyRule>()
+  for (const name of args.flags.get('off') ?? []) {
+    if (!isSafetyRule(name))
+      return err(`there is no rule "${name}": the rules are ${SAFETY_RULES.join(', ')}`)
+    rules.add(name)
+  }
+  return ok([...rules].sort())
 }

@@ -19,7 +19,7 @@ import { parseRecordedInputLine, validateRecordedLineInput } from '../../../mode
 import { toSolutionStats } from '../model/solution-stats.ts'
 import { formatAssignmentMarkdown } from '../model/write-page.ts'
 import { storyWording } from '../../../web/i18n/en/story.ts'
-import { ChaosGenerator, CHAOS_WEIGHTS, inputsToHealAllFaults } from '../../../sim/fuzz/chaos.ts'
+import { ChaosGenerator, CHAOS_WEIGHTS, inputsToHealAllFaults } from '../../../../tests/support/fuzz/chaos.ts'
 
 /** An assignment generated from a random run and verified against that run. */
 export interface RandomAssignment {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { runFuzzSeed } from '../../fuzz/fuzz-run.ts'
+import { runFuzzSeed } from '../../../../tests/support/fuzz/fuzz-run.ts'
 import { defaultClusterConfig } from '../../../model/recording/config.ts'
 import type { TraceEvent, TraceEventData } from '../../../model/events/trace.ts'
 import { Simulation } from '../simulation.ts'

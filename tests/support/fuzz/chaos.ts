@@ -1,7 +1,7 @@
-import type { Rng } from '../../base/rng.ts'
-import type { Simulation } from '../cluster/simulation.ts'
-import { idToHex } from '../../base/id64.ts'
-import type { MembershipRequest } from '../../model/input/client-request.ts'
+import type { Rng } from '../../../src/base/rng.ts'
+import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
+import { idToHex } from '../../../src/base/id64.ts'
+import type { MembershipRequest } from '../../../src/model/input/client-request.ts'
 import { faultResetInputs, randomFuzzInput } from './random-input.ts'
 import {
   SIM_INPUT_KINDS,
@@ -9,9 +9,9 @@ import {
   type Input,
   type SimInputKind,
   type Name,
-} from '../../model/input/input.ts'
-import type { SimMicros } from '../../model/position.ts'
-import { getReleaseBehavior } from '../../model/releases/releases.ts'
+} from '../../../src/model/input/input.ts'
+import type { SimMicros } from '../../../src/model/position.ts'
+import { getReleaseBehavior } from '../../../src/model/releases/releases.ts'
 
 /** Relative frequency of each action that the fuzzer can take. */
 export type ChaosWeights = Readonly<Record<SimInputKind | KeyAction | MemberAction, number>>

@@ -3,8 +3,8 @@ import {
   SAFETY_RULES,
   type ClusterConfig,
   type SafetyRule,
-} from '../../model/recording/config.ts'
-import type { SimMicros } from '../../model/position.ts'
+} from '../../../src/model/recording/config.ts'
+import type { SimMicros } from '../../../src/model/position.ts'
 import {
   figureEightAttack,
   crashBeforeCommitAttack,
@@ -21,25 +21,6 @@ export interface FuzzBias {
   readonly maxGap: SimMicros
   /** A scripted attack to mix in with the random inputs, or null. */
   readonly attack: FuzzAttack | null
-  /** Human-readable description of the bias. */
-  readonly description: string
-}
-
-/** Description of each Raft rule and the invariant it protects. Printed by `--off list`. */
-export const SAFETY_RULE_DESCRIPTIONS: Readonly<Record<SafetyRule, string>> = {
-  'stale-log-vote-check':
-    'a member votes only for a log at least as up-to-date as its own: leader completeness',
-  'persist-vote': 'a vote is persisted before the response is sent: election safety',
-  'fsync-before-answer': 'an entry is on disk before it is acknowledged: durability of acknowledged writes',
-  'commit-own-term': 'a leader counts replicas only for entries of its own term: state-machine safety',
-  'log-matching-check': 'an append must match the entry before it: log matching',
-  'majority-quorum': 'elections and commits need a majority: election safety',
-  'read-index-confirmation':
-    'a leader confirms its leadership with a quorum before it serves a read: linearizability',
-  'no-op': 'a new leader appends a no-op: entries stored on a majority are committed promptly',
-  'pre-vote': 'a member wins a pre-vote before it increments its term: a healthy leader is not disrupted',
-  'check-quorum': 'a leader without a majority steps down: clients do not wait on an isolated leader',
-  'strict-reconfig-check': 'membership changes need enough connected members: the cluster keeps its quorum',
 }
 
 const NO_BIAS: FuzzBias = {
@@ -47,7 +28,6 @@ const NO_BIAS: FuzzBias = {
   weights: CHAOS_WEIGHTS,
   maxGap: 250_000,
   attack: null,
-  description: '',
 }
 
 /** Three members without CheckQuorum or PreVote, so a member can grant a vote right after hearing from a leader. */
@@ -84,57 +64,55 @@ const QUIET: ChaosWeights = {
 
 const BIASES: Readonly<Record<SafetyRule, Partial<FuzzBias>>> = {
   'stale-log-vote-check': {
-    description: 'more partitions and campaigns',
+    // More partitions and campaigns.
     weights: { ...CHAOS_WEIGHTS, partition: 8, heal: 8, campaign: 6 },
   },
   'persist-vote': {
-    description: 'three members without check-quorum; a voter that crashes after its vote and is asked again',
+    // Three members without check-quorum; a voter that crashes after its vote and is asked again.
     config: THREE_MEMBERS,
     attack: voteTwiceAttack,
   },
   'fsync-before-answer': {
-    description: 'more crashes and slow disks',
+    // More crashes and slow disks.
     weights: { ...CHAOS_WEIGHTS, crash: 12, restart: 18, 'slow-disk': 12 },
   },
   'commit-own-term': {
-    description:
-      'three members without check-quorum, one entry per message, no pure delays; the scenario of Figure 8',
+    // Three members without check-quorum, one entry per message, no pure delays; the scenario of Figure 8.
     config: { ...THREE_MEMBERS, maxSizePerMsg: 1 },
     weights: QUIET,
     attack: figureEightAttack,
   },
   'log-matching-check': {
-    description: 'more partitions',
+    // More partitions.
     weights: { ...CHAOS_WEIGHTS, partition: 8, heal: 8 },
   },
   'majority-quorum': {
-    description: 'more partitions and campaigns',
+    // More partitions and campaigns.
     weights: { ...CHAOS_WEIGHTS, partition: 10, heal: 8, campaign: 6 },
   },
   'read-index-confirmation': {
-    description: 'three members without check-quorum; reads from a leader that was cut off',
+    // Three members without check-quorum; reads from a leader that was cut off.
     config: THREE_MEMBERS,
     attack: staleReadAttack,
   },
   'no-op': {
-    description:
-      'few writes; a leader that crashes just after a majority has stored its entry, then no traffic',
+    // Few writes; a leader that crashes just after a majority has stored its entry, then no traffic.
     config: { workload: 0 },
     weights: { ...CHAOS_WEIGHTS, put: 6 },
     attack: crashBeforeCommitAttack,
   },
   'pre-vote': {
-    description: 'pre-vote and check-quorum expected; more cuts and partitions',
+    // Pre-vote and check-quorum expected; more cuts and partitions.
     config: { preVote: true, checkQuorum: true, lossPermille: 0 },
     weights: { ...CHAOS_WEIGHTS, partition: 8, cut: 8 },
   },
   'check-quorum': {
-    description: 'check-quorum promised, fast disks; more partitions',
+    // Check-quorum expected, fast disks; more partitions.
     config: { checkQuorum: true, fsyncMs: 4 },
     weights: { ...CHAOS_WEIGHTS, partition: 8, 'slow-disk': 0 },
   },
   'strict-reconfig-check': {
-    description: 'the strict check expected; members are added and removed while some are down',
+    // The strict check expected; members are added and removed while some are down.
     config: { strictReconfigCheck: true },
     weights: MEMBERS_CHANGE,
   },

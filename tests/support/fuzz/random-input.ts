@@ -1,6 +1,6 @@
-import type { Rng } from '../../base/rng.ts'
-import { isLinkFaultToSelf } from '../../model/input/input-parse.ts'
-import { getSimInputSpec, type Input, type SimInputKind, type Name } from '../../model/input/input.ts'
+import type { Rng } from '../../../src/base/rng.ts'
+import { isLinkFaultToSelf } from '../../../src/model/input/input-parse.ts'
+import { getSimInputSpec, type Input, type SimInputKind, type Name } from '../../../src/model/input/input.ts'
 
 /**
  * Generates a random input of the given kind, whether or not it applies right now. Returns null if none exists, such as

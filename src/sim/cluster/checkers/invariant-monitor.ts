@@ -1,8 +1,8 @@
-import { INVARIANT_CHECKERS } from '../cluster/checkers/index.ts'
-import { InvariantCheckerSet } from '../cluster/checkers/checker-set.ts'
-import type { InvariantViolation } from '../cluster/checkers/checker.ts'
-import type { Simulation } from '../cluster/simulation.ts'
-import type { ClientHistory } from './client-history.ts'
+import { INVARIANT_CHECKERS } from './index.ts'
+import { InvariantCheckerSet } from './checker-set.ts'
+import type { InvariantViolation } from './checker.ts'
+import type { TraceEvent } from '../../../model/events/trace.ts'
+import type { Simulation } from '../simulation.ts'
 
 const KEPT_EVENTS = 4096
 
@@ -16,8 +16,8 @@ export class InvariantMonitor {
   constructor(
     sim: Simulation,
     private readonly evictTrace = false,
-    /** Optional client history that also receives every event. */
-    private readonly history: ClientHistory | null = null,
+    /** Also receives every event, before it is evicted. */
+    private readonly history: { observe(events: readonly TraceEvent[], sim: Simulation): void } | null = null,
   ) {
     this.seen = sim.trace.firstRetainedId
   }

@@ -1,12 +1,12 @@
-import { equalBytes, EMPTY_BYTES, decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
-import { idToHex } from '../../base/id64.ts'
-import type { Rng } from '../../base/rng.ts'
-import { splitBackupHash } from '../../etcd/server/offline/db-file.ts'
-import { readBackend } from '../../etcd/server/storage/backend-image.ts'
-import type { Simulation } from '../cluster/simulation.ts'
-import { formatInitialCluster } from '../../model/recording/initial-cluster.ts'
-import type { Input } from '../../model/input/input.ts'
-import type { SimMicros } from '../../model/position.ts'
+import { equalBytes, EMPTY_BYTES, decodeUtf8, encodeUtf8 } from '../../../src/base/bytes.ts'
+import { idToHex } from '../../../src/base/id64.ts'
+import type { Rng } from '../../../src/base/rng.ts'
+import { splitBackupHash } from '../../../src/etcd/server/offline/db-file.ts'
+import { readBackend } from '../../../src/etcd/server/storage/backend-image.ts'
+import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
+import { formatInitialCluster } from '../../../src/model/recording/initial-cluster.ts'
+import type { Input } from '../../../src/model/input/input.ts'
+import type { SimMicros } from '../../../src/model/position.ts'
 
 /** The operations that the backup-and-restore scenario needs from a fuzz run. */
 export interface BackupRestoreFuzzDriver {

@@ -1,24 +1,30 @@
 import { expect, test } from 'vitest'
 
-import { main } from '../../node/cli/main.ts'
-import type { EtcdRelease } from '../../model/releases/releases.ts'
+import { defaultPatchRelease, type EtcdRelease } from '../../../src/model/releases/releases.ts'
 import { runFuzzSeed, type FuzzOutcome } from './fuzz-run.ts'
+import { shrinkFailureToLabScript } from './shrink-script.ts'
 import { hitTxnDivergenceBug } from './two-outcomes.ts'
-import { RecordingPlayer } from '../cluster/player.ts'
-import { SIM_INPUT_KINDS, getSimInputSpec } from '../../model/input/input.ts'
-import { posAtEndOfInstant } from '../../model/position.ts'
-import { fuzzSeeds } from '../../../tests/support/seeds.ts'
+import { RecordingPlayer } from '../../../src/sim/cluster/player.ts'
+import { SIM_INPUT_KINDS, getSimInputSpec } from '../../../src/model/input/input.ts'
+import { posAtEndOfInstant } from '../../../src/model/position.ts'
+import { fuzzSeeds } from '../seeds.ts'
 
 const options = { micros: 6_000_000, config: null, rulesOff: [] }
+
+/** Returns a run's violations, each with a minimal lab script that reproduces it with the same seed. */
+function describeViolations({ seed, violations, recording }: FuzzOutcome): readonly object[] {
+  return violations.map(({ invariant, detail, at }) => ({
+    seed,
+    invariant,
+    detail,
+    script: shrinkFailureToLabScript(recording, invariant, at)?.script,
+  }))
+}
 
 test('random faults violate no invariant, and every cluster recovers', () => {
   const outcomes: FuzzOutcome[] = []
   for (const seed of fuzzSeeds(60)) outcomes.push(runFuzzSeed(seed, options))
-  expect(
-    outcomes.flatMap(({ seed, violations }) =>
-      violations.map(({ invariant, detail }) => ({ seed, invariant, detail })),
-    ),
-  ).toEqual([])
+  expect(outcomes.flatMap(describeViolations)).toEqual([])
   expect(
     outcomes
       .filter(({ converged }) => !converged)
@@ -104,18 +110,31 @@ test('the newest 3.6 violates invariants only through etcd issue 18667', () => {
   })
 })
 
-test.each(['3.5', '3.6', '3.7'])(
+test.each(['3.5', '3.6', '3.7'] as const)(
   'a minute of random faults on the newest %s finds nothing new',
-  async (release) => {
-    const range = `${fuzzSeeds(1)[0]}..${fuzzSeeds(1).at(-1)}`
-    let output = ''
-    const print = (text: string): void => void (output += text)
-    await main(['swarm', '--seeds', range, '--release', release, '--json'], { out: print, err: () => {} })
-    // Only 3.7 is free of etcd's issue 18667. Seeds that hit it are listed and replayed without that transaction.
-    const known = release === '3.7' ? { twoOutcomes: [] } : {}
-    expect(JSON.parse(output)).toMatchObject({ violations: [], unconverged: [], ...known })
+  (minor) => {
+    const runOptions = { ...options, micros: 60_000_000, release: defaultPatchRelease(minor) }
+    for (const seed of fuzzSeeds(1)) {
+      const first = runFuzzSeed(seed, { ...runOptions, stopsAtViolation: true })
+      // Only 3.7 is free of etcd's issue 18667. A seed that hits it is replayed without that transaction.
+      const outcome =
+        minor !== '3.7' && hitTxnDivergenceBug(first)
+          ? runFuzzSeed(seed, { ...runOptions, avoidTwoOutcomes: true })
+          : first
+      expect([...describeViolations(outcome), outcome.divergence]).toEqual([''])
+    }
   },
 )
+
+test('fuzzing finds two leaders in one term if votes are not persisted', () => {
+  const seeds = Array.from({ length: 50 }, (_, i) => i + 1)
+  const runOptions = { micros: 30_000_000, config: null, rulesOff: ['persist-vote'] } as const
+  expect(
+    seeds.some((seed) =>
+      runFuzzSeed(seed, runOptions).violations.some(({ invariant }) => invariant === 'election-safety'),
+    ),
+  ).toBe(true)
+})
 
 const REGRESSION_SEEDS = [
   // A write is torn during WAL rotation.

@@ -1,11 +1,6 @@
 import { expect, test } from 'vitest'
 
-import {
-  sendRequestAndWait,
-  createTestCluster,
-  getAndWait,
-  runUntilLeader,
-} from '../../../tests/support/runs.ts'
+import { sendRequestAndWait, createTestCluster, getAndWait, runUntilLeader } from '../runs.ts'
 import { ClientHistory, LINEARIZABILITY_INVARIANT_NAME } from './client-history.ts'
 import { runFuzzSeed, type FuzzOptions } from './fuzz-run.ts'
 

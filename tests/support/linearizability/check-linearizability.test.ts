@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
-import { Rng } from '../../base/rng.ts'
+import { Rng } from '../../../src/base/rng.ts'
 import { checkLinearizability } from './check-linearizability.ts'
 import {
   applyOperationToKeyState,
@@ -10,7 +10,7 @@ import {
   type HistoryOperation,
 } from './operation.ts'
 import { findObservableWrites } from './sources.ts'
-import { caseCount } from '../../../tests/support/scale.ts'
+import { caseCount } from '../scale.ts'
 
 type Facts = Partial<HistoryOperation>
 

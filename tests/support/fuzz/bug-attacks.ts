@@ -1,7 +1,7 @@
-import type { Rng } from '../../base/rng.ts'
-import type { Simulation } from '../cluster/simulation.ts'
-import type { ClientRequest } from '../../model/input/client-request.ts'
-import type { Input, Name } from '../../model/input/input.ts'
+import type { Rng } from '../../../src/base/rng.ts'
+import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
+import type { ClientRequest } from '../../../src/model/input/client-request.ts'
+import type { Input, Name } from '../../../src/model/input/input.ts'
 import {
   attackStepAfter,
   type FuzzAttack,

@@ -1,10 +1,10 @@
-import { defined } from '../../base/assert.ts'
-import { createViolation, type InvariantViolation } from '../cluster/checkers/checker.ts'
-import type { Simulation } from '../cluster/simulation.ts'
+import { defined } from '../../../src/base/assert.ts'
+import { createViolation, type InvariantViolation } from '../../../src/sim/cluster/checkers/checker.ts'
+import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
 import { checkLinearizability } from '../linearizability/check-linearizability.ts'
 import type { HistoryOperation } from '../linearizability/operation.ts'
-import type { ClientRequest } from '../../model/input/client-request.ts'
-import type { TraceEvent } from '../../model/events/trace.ts'
+import type { ClientRequest } from '../../../src/model/input/client-request.ts'
+import type { TraceEvent } from '../../../src/model/events/trace.ts'
 
 /** Name of the invariant that the whole client history is linearizable. */
 export const LINEARIZABILITY_INVARIANT_NAME = 'linearizable-history'

@@ -1,4 +1,4 @@
-import { getReleaseBehavior } from '../../model/releases/releases.ts'
+import { getReleaseBehavior } from '../../../src/model/releases/releases.ts'
 import { isTxnReadingOldRevision } from './bug-attacks.ts'
 import type { FuzzOutcome } from './fuzz-run.ts'
 

@@ -1,9 +1,9 @@
-import type { Rng } from '../../base/rng.ts'
-import { idToHex } from '../../base/id64.ts'
-import type { SimMember } from '../cluster/member.ts'
-import type { Simulation } from '../cluster/simulation.ts'
-import type { MembershipRequest } from '../../model/input/client-request.ts'
-import type { Input, Name } from '../../model/input/input.ts'
+import type { Rng } from '../../../src/base/rng.ts'
+import { idToHex } from '../../../src/base/id64.ts'
+import type { SimMember } from '../../../src/sim/cluster/member.ts'
+import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
+import type { MembershipRequest } from '../../../src/model/input/client-request.ts'
+import type { Input, Name } from '../../../src/model/input/input.ts'
 import { findIdleClient } from './chaos.ts'
 
 /** The ways to tamper with a member's disk, while it runs or after it is down. */

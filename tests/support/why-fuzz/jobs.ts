@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process'
 
-import { ok, err, type Result } from '../../base/result.ts'
+import { ok, err, type Result } from '../../../src/base/result.ts'
 
 export interface SeedRange {
   readonly first: number
@@ -11,8 +11,6 @@ export interface SeedRange {
 export interface JobReportMerger<R> {
   readonly empty: R
   merge(a: R, b: R): R
-  /** Returns true if the report is conclusive, so that no more seeds need to run. */
-  isConclusive(report: R): boolean
 }
 
 /** Maximum number of seeds per child process. A process needs a few dozen to warm up its JIT compiler. */
@@ -50,7 +48,7 @@ export async function runSeedsInParallel<R>(
   let report: R | null = reducer.empty
   let next = seeds.first
   const work = async (): Promise<void> => {
-    while (next <= seeds.last && report !== null && !reducer.isConclusive(report)) {
+    while (next <= seeds.last && report !== null) {
       const first = next
       next = Math.min(first + size, seeds.last + 1)
       const part = await runJob<R>([...command, '--json', '--seeds', `${first}..${next - 1}`])

@@ -1,15 +1,19 @@
-import { Rng } from '../../base/rng.ts'
-import type { InvariantViolation } from '../cluster/checkers/checker.ts'
-import type { SimMember } from '../cluster/member.ts'
-import { listensOnAdvertisedUrl } from '../cluster/members.ts'
-import { Simulation } from '../cluster/simulation.ts'
-import { hasRemovedMembersWal } from '../cluster/cluster-identity.ts'
-import type { ClusterConfig, SafetyRule } from '../../model/recording/config.ts'
-import { defaultClusterConfig, configWithRelease } from '../../model/recording/config.ts'
-import { isKeyRequest } from '../../model/input/client-request.ts'
-import type { Input } from '../../model/input/input.ts'
-import type { SimMicros } from '../../model/position.ts'
-import { RECORDING_VERSION, type RecordedInput, type Recording } from '../../model/recording/recording.ts'
+import { Rng } from '../../../src/base/rng.ts'
+import type { InvariantViolation } from '../../../src/sim/cluster/checkers/checker.ts'
+import type { SimMember } from '../../../src/sim/cluster/member.ts'
+import { listensOnAdvertisedUrl } from '../../../src/sim/cluster/members.ts'
+import { Simulation } from '../../../src/sim/cluster/simulation.ts'
+import { hasRemovedMembersWal } from '../../../src/sim/cluster/cluster-identity.ts'
+import type { ClusterConfig, SafetyRule } from '../../../src/model/recording/config.ts'
+import { defaultClusterConfig, configWithRelease } from '../../../src/model/recording/config.ts'
+import { isKeyRequest } from '../../../src/model/input/client-request.ts'
+import type { Input } from '../../../src/model/input/input.ts'
+import type { SimMicros } from '../../../src/model/position.ts'
+import {
+  RECORDING_VERSION,
+  type RecordedInput,
+  type Recording,
+} from '../../../src/model/recording/recording.ts'
 import { ClientHistory } from './client-history.ts'
 import type { FuzzAttackStep } from './attacks.ts'
 import { fuzzBiasForDisabledRules } from './bias.ts'
@@ -17,13 +21,13 @@ import { ChaosGenerator, inputsToHealAllFaults, MEMBERSHIP_CHAOS_WEIGHTS } from 
 import { healClusterAttackSteps, knownBugAttack, isTxnReadingOldRevision } from './bug-attacks.ts'
 import { findRestoreMismatch, runBackupRestore } from './restore.ts'
 import { DiskTamperer } from './tampering.ts'
-import { InvariantMonitor } from './invariant-monitor.ts'
+import { InvariantMonitor } from '../../../src/sim/cluster/checkers/invariant-monitor.ts'
 import {
   minorVersionOf,
   MINOR_VERSIONS,
   type EtcdRelease,
   defaultPatchRelease,
-} from '../../model/releases/releases.ts'
+} from '../../../src/model/releases/releases.ts'
 
 export interface FuzzOptions {
   /** Simulated time during which faults are injected, before everything is healed. */

@@ -1,24 +1,24 @@
-import { minimizeFailingList } from '../../base/minimize-failing.ts'
-import { LabScriptRunner } from '../script/lab-runner.ts'
-import type { InvariantViolation } from '../cluster/checkers/checker.ts'
-import { Simulation } from '../cluster/simulation.ts'
-import { defaultClusterConfig } from '../../model/recording/config.ts'
-import { parseLabScript } from '../../model/script/lab-script.ts'
-import { posAtEndOfInstant, type Pos, type SimMicros } from '../../model/position.ts'
-import { formatDuration } from '../../model/position-text.ts'
-import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
-import { parseLabScriptHeader } from '../../model/script/script-header.ts'
-import { validateClusterConfig } from '../../model/recording/settings.ts'
+import { minimizeFailingList } from './minimize-failing.ts'
+import { LabScriptRunner } from '../../../src/sim/script/lab-runner.ts'
+import type { InvariantViolation } from '../../../src/sim/cluster/checkers/checker.ts'
+import { Simulation } from '../../../src/sim/cluster/simulation.ts'
+import { defaultClusterConfig } from '../../../src/model/recording/config.ts'
+import { parseLabScript } from '../../../src/model/script/lab-script.ts'
+import { posAtEndOfInstant, type Pos, type SimMicros } from '../../../src/model/position.ts'
+import { formatDuration } from '../../../src/model/position-text.ts'
+import { RECORDING_VERSION, type Recording } from '../../../src/model/recording/recording.ts'
+import { parseLabScriptHeader } from '../../../src/model/script/script-header.ts'
+import { validateClusterConfig } from '../../../src/model/recording/settings.ts'
 import { ClientHistory } from './client-history.ts'
-import { configToSetLines } from '../../model/recording/setting-lines.ts'
+import { configToSetLines } from '../../../src/model/recording/setting-lines.ts'
 import { recordingToTimedLabLines, type TimedLabLine } from './lab-steps.ts'
-import { InvariantMonitor } from './invariant-monitor.ts'
+import { InvariantMonitor } from '../../../src/sim/cluster/checkers/invariant-monitor.ts'
 
 /** Config for a script that sets nothing itself, as in `run --script`. */
 const DEFAULT_CONFIG = defaultClusterConfig(3)
 
 /** A lab script that violates an invariant, with its recording. */
-export interface FailingScript {
+interface FailingScript {
   readonly script: string
   readonly recording: Recording
   /** Time of the violation. */
@@ -69,7 +69,7 @@ export function shrinkFailureToLabScript(
 }
 
 /** Plays a script until it violates the invariant `invariant`. Returns null if it has not by `until`. */
-export function playUntilViolation(
+function playUntilViolation(
   seed: number,
   script: string,
   invariant: string,

@@ -1,4 +1,4 @@
-import { minimizeFailingList } from '../../base/minimize-failing.ts'
+import { minimizeFailingList } from '../fuzz/minimize-failing.ts'
 import type { HistoryOperation } from './operation.ts'
 import { findLinearization, type LinearizationStepBudget } from './search.ts'
 import type { ObservableWritesByOperation } from './sources.ts'

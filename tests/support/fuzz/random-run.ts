@@ -1,12 +1,20 @@
-import { idToHex } from '../../base/id64.ts'
-import { Rng } from '../../base/rng.ts'
-import { Simulation } from '../cluster/simulation.ts'
-import type { ClientRequest } from '../../model/input/client-request.ts'
-import { type ClusterConfig, type SafetyRule, configWithRelease } from '../../model/recording/config.ts'
-import type { Input } from '../../model/input/input.ts'
-import type { SimMicros } from '../../model/position.ts'
-import { RECORDING_VERSION, type RecordedInput, type Recording } from '../../model/recording/recording.ts'
-import type { EtcdRelease } from '../../model/releases/releases.ts'
+import { idToHex } from '../../../src/base/id64.ts'
+import { Rng } from '../../../src/base/rng.ts'
+import { Simulation } from '../../../src/sim/cluster/simulation.ts'
+import type { ClientRequest } from '../../../src/model/input/client-request.ts'
+import {
+  type ClusterConfig,
+  type SafetyRule,
+  configWithRelease,
+} from '../../../src/model/recording/config.ts'
+import type { Input } from '../../../src/model/input/input.ts'
+import type { SimMicros } from '../../../src/model/position.ts'
+import {
+  RECORDING_VERSION,
+  type RecordedInput,
+  type Recording,
+} from '../../../src/model/recording/recording.ts'
+import type { EtcdRelease } from '../../../src/model/releases/releases.ts'
 import { ChaosGenerator, CHAOS_WEIGHTS, inputsToHealAllFaults, MEMBERSHIP_CHAOS_WEIGHTS } from './chaos.ts'
 import { randomClusterConfig } from './fuzz-run.ts'
 
