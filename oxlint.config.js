@@ -46,7 +46,6 @@ const ENGINE_FILES = [
   'sim',
   'worker',
   'web/session/pacing',
-  'web/questions',
   'features/*/model',
   'features/*/worker',
 ].map((name) => `src/${name}/**`)

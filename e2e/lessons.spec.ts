@@ -94,22 +94,3 @@ test('votes can be completed by keyboard', async ({ page, site }) => {
   await waitForStep(page)
   await expect(page).toHaveURL(/#lesson=log-replication&motion=reduced$/)
 })
-
-test('a question repeats with new runs until three answers in a row are correct', async ({ page, site }) => {
-  await page.goto(`${site}#lesson=log-replication&step=11&motion=reduced`)
-  await waitForStep(page)
-  await page.getByRole('button', { name: 'Ask me another' }).click()
-  for (let right = 1; right <= 3; right += 1) {
-    await expect(choices(page)).toHaveCount(2)
-    await waitForStep(page)
-    const question = (await page.locator('[data-caption]').textContent()) ?? ''
-    // Answer correctly: the leader must know that a majority has the entry.
-    await choices(page)
-      .nth(/knows of (three|four|five)/.test(question) ? 0 : 1)
-      .click()
-    await waitForStep(page)
-    await expect(page.getByRole('banner')).toContainText(`${right} of 3 in a row`)
-    await next(page).click()
-  }
-  await expect(page.getByRole('banner')).toContainText('11 of 11')
-})

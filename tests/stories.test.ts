@@ -17,13 +17,10 @@ import { parseStoryCondition } from '../src/sim/story/condition.ts'
 import { STORY_MEMBER_PREDICATES } from '../src/model/story/predicates.ts'
 import { STORY_METRICS } from '../src/model/story/story-metrics.ts'
 import { proseToText, type StoryMarkdownBlock, type ParsedStoryPage } from '../src/model/story/page.ts'
-import { QUIZ_QUESTION_IDS } from '../src/web/questions/question-ids.ts'
-import { generateQuizPage } from '../src/web/questions/generate-question.ts'
 import { ETCD_MESSAGES } from '../src/web/search/etcd-messages.ts'
-import { playBuiltInStory, playStoryOrThrow } from './play-story.ts'
+import { playBuiltInStory } from './play-story.ts'
 import { STORY_CLUSTER_CONDITIONS } from '../src/model/story/cluster-conditions.ts'
 import { SHOW_DIRECTIVE_EXAMPLES } from '../src/model/story/side-view.ts'
-import { fuzzSeeds } from './support/seeds.ts'
 import { getLanguagePack } from '../src/web/i18n/translator.ts'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
@@ -64,9 +61,7 @@ test('every story exists in both languages, with the same scripts and answers', 
 
 test('every page that a story links to exists', () => {
   const missing = names.flatMap((name) =>
-    pageOf('en', name).next.filter(
-      (next) => !names.includes(`${next}.md`) && !QUIZ_QUESTION_IDS.some((id) => id === next),
-    ),
+    pageOf('en', name).next.filter((next) => !names.includes(`${next}.md`)),
   )
   const linked = ['en', 'zh'].flatMap((lang) =>
     names.flatMap((name) => [
@@ -201,22 +196,6 @@ test('correct answers are spread across the answer positions', () => {
   for (const index of [0, 1, 2])
     expect(places.filter((one) => one === index).length).toBeGreaterThan(places.length / 5)
 })
-
-test.each(QUIZ_QUESTION_IDS)(
-  'the run confirms the correct answer to %s, and that answer varies across seeds',
-  (id) => {
-    const right = new Set<number>()
-    for (const seed of fuzzSeeds(6)) {
-      const { questions } = getLanguagePack(seed % 2 === 0 ? 'zh' : 'en').story
-      const [asked, actual] = playStoryOrThrow(generateQuizPage(id, seed, questions), {
-        seed,
-      }).steps
-      expect(actual?.checks.length).toBeGreaterThan(0)
-      right.add(asked?.answers.findIndex((answer) => answer.right) ?? -1)
-    }
-    expect(right.size).toBeGreaterThan(1)
-  },
-)
 
 test('docs/stories.md documents every condition, placeholder and `show` argument', () => {
   const actual = readFileSync(`${root}docs/stories.md`, 'utf8')

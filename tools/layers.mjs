@@ -19,7 +19,7 @@ const MAY_IMPORT = {
 const LAYERS = {
   etcd: ['raft disk lease mvcc backend snap etcdctl', 'wal', 'server', 'datadir'],
   sim: ['cluster', 'script compare', 'story'],
-  web: ['search questions', 'i18n', 'renderer', 'session', 'ui api', 'boot', 'app'],
+  web: ['search', 'i18n', 'renderer', 'session', 'ui api', 'boot', 'app'],
 }
 
 /** The parts of a feature. Each may import what the named core folder may, that folder itself, and the listed parts. */

@@ -271,10 +271,8 @@ function listenToLessons(session: Session, emit: (e: ApiEvent) => void): () => v
 
 /** Returns the open lesson and its 1-based step, or null if no lesson step is displayed. */
 function currentLessonStep({ story }: Session): { readonly lesson: string; readonly step: number } | null {
-  const { source, story: opened, step, randomQuestion } = story.getSnapshot().context
-  return source?.kind === 'lesson' && opened !== null && randomQuestion === null
-    ? { lesson: source.id, step: step + 1 }
-    : null
+  const { source, story: opened, step } = story.getSnapshot().context
+  return source?.kind === 'lesson' && opened !== null ? { lesson: source.id, step: step + 1 } : null
 }
 
 /** Returns the public API events that a change of app state emits. */

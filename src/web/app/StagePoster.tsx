@@ -9,8 +9,8 @@ import { PHONE_MEDIA_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
 export function StagePoster() {
   const { lang } = useT()
   const isPhone = useMediaQuery(PHONE_MEDIA_QUERY)
-  const id = useStorySelector(({ context: { source, randomQuestion } }) =>
-    randomQuestion === null && (source?.kind === 'scene' || source?.kind === 'lesson') ? source.id : '',
+  const id = useStorySelector(({ context: { source } }) =>
+    source?.kind === 'scene' || source?.kind === 'lesson' ? source.id : '',
   )
   const step = useStorySelector(({ context }) => context.step)
   const [poster, setPoster] = useState<StoryPoster | null>(null)

@@ -71,8 +71,8 @@ function drawn({ player }: Session): DrawnFrame {
 
 /** Saves how far the user has come in each story of the guide. */
 function trackProgress(session: Session): void {
-  session.story.subscribe(({ context: { source, story, step, randomQuestion, solved } }) => {
-    if (source === null || source.kind === 'story' || story === null || randomQuestion !== null) return
+  session.story.subscribe(({ context: { source, story, step, solved } }) => {
+    if (source === null || source.kind === 'story' || story === null) return
     // A figure in someone's page is not a place to come back to.
     if (session.store.getState().view.embed !== null) return
     saveGuideProgress(source, step, story.task === null ? step === story.steps.length - 1 : solved !== null)

@@ -149,8 +149,8 @@ export function screenStateToUrlHash(screen: UrlScreenState, opened: UrlHashPara
 /** Returns the URL keys for what the user has changed in a story: its run, the playhead or the panel. */
 function storyRunKeys(screen: UrlScreenState): Partial<UrlHashParams> {
   const { view, run, moment } = screen.state
-  const { story, step, revealedAt, resumes, settings, randomQuestion } = screen.story.context
-  if (story === null || randomQuestion !== null || moment === null || run.recording === null) return {}
+  const { story, step, revealedAt, resumes, settings } = screen.story.context
+  if (story === null || moment === null || run.recording === null) return {}
   const panel = view.showsSideView ? null : view.panel
   if (isRunPrivate(screen.state)) return { panel }
   const shown = { panel, selection: view.selection }

@@ -1,5 +1,4 @@
 import type { GoalInstructionKey } from '../../model/story/assignment-goals.ts'
-import type { QuizQuestionTexts } from '../questions/question-page.ts'
 import type { GoalText } from '../../model/story/story.ts'
 
 /** Wording for goals and generated story pages. `src/model` builds those pages and receives the wording as arguments. */
@@ -8,5 +7,4 @@ export interface StoryWording {
   /** See `AssignmentPageOptions`. */
   readonly formatAlert: (alert: string) => string
   readonly goalInstructions: Readonly<Record<GoalInstructionKey, (member: string) => string>>
-  readonly questions: QuizQuestionTexts
 }

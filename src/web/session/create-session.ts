@@ -169,8 +169,7 @@ export function createSession(options: SessionOptions): Session {
       // A link to a moment includes the second run, but not an open editor.
       const pageKeys = (spec.isSideBySide && spec.print(route).pageKeys) ?? {}
       const storyState = story.getSnapshot()
-      const { source, suspended } = storyState.context
-      const { step } = suspended ?? storyState.context
+      const { source, step } = storyState.context
       const hash =
         source !== null && (storyState.hasTag('narrating') || isStoryRecorded(storyState))
           ? formatStoryUrlHash(source, step)

@@ -119,10 +119,8 @@ export function createPageNavigator(
   // The story machine moves between steps, and resolves a playlist to its first story.
   story.subscribe(({ context }) => {
     const { route } = store.getState()
-    const { source } = context
+    const { source, step } = context
     if (context.story !== null) hasRecordedRun = context.story.session !== undefined
-    // A review question has no URL, so the route keeps the step of its lesson.
-    const { step } = context.suspended ?? context
     if (route.page === 'story' && source !== null && (source !== route.source || step !== route.step))
       store.setState({ route: { ...route, source, step } })
   })

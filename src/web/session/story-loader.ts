@@ -10,7 +10,6 @@ import type { StoryMarkdownSource } from '../../model/story/guide.ts'
 import { loadRecordedSession, loadStoryMarkdown } from '../../model/story/load-guide.ts'
 import type { RecordedSession } from '../../model/story/recorded-session.ts'
 import { isFaqEntry } from '../../model/story/source.ts'
-import { generateQuizPage } from '../questions/generate-question.ts'
 import {
   actedBeforeExerciseStart,
   recordingStartsWith,
@@ -22,7 +21,6 @@ import type { WorkerClient } from './worker-client.ts'
 import type { StoryLoadRequest } from './machines/story-machine.ts'
 import type { ExerciseGoalStatus, LoadedStory } from './machines/story-state.ts'
 import type { AppState } from './store/app-state.ts'
-import { getLanguagePack } from '../i18n/translator.ts'
 import { decodePrebuiltStory, prebuiltStoryPath } from './prebuilt-story.ts'
 import { tryLoadTranslations } from '../i18n/texts.ts'
 import type { Result } from '../../base/result.ts'
@@ -49,7 +47,7 @@ export interface StoryLoaderDeps {
 /** Loads a story's page in the user's language and has the worker simulate it. Rejects with an English message. */
 export async function loadAndSimulateStory(
   { store, client }: StoryLoaderDeps,
-  { source, settings, resumes, randomQuestion, isAssignment, step }: StoryLoadRequest,
+  { source, settings, resumes, isAssignment, step }: StoryLoadRequest,
 ): Promise<LoadedStory> {
   const { run, view } = store.getState()
   const play = async (how: PlayStoryQuery): Promise<PlayedStory> => {
@@ -59,12 +57,6 @@ export async function loadAndSimulateStory(
     if (played.task?.covered !== true || canShowDrills()) return played
     // Without the on-call screen, a drill plays as an ordinary exercise.
     return { ...played, task: { ...played.task, covered: false } }
-  }
-  if (randomQuestion !== null) {
-    await tryLoadTranslations(view.lang)
-    const { questions } = getLanguagePack(view.lang).story
-    const text = generateQuizPage(randomQuestion.id, randomQuestion.seed, questions)
-    return { source, text, story: await play({ text, seed: randomQuestion.seed }) }
   }
   const found = await loadStoryMarkdown(source, view.lang)
   if (!found.ok) throw new Error(found.error)

@@ -14,7 +14,7 @@ import { createSession } from './create-session.ts'
 import { LEARN_ROUTE } from './route.ts'
 import type { Session } from './session.ts'
 import { isAwaitingQuizAnswer } from './machines/story-machine.ts'
-import { getOfferedQuizQuestionId, getStoryCaptionAt } from './machines/story-state.ts'
+import { getStoryCaptionAt } from './machines/story-state.ts'
 import { routeToStoryPage } from './pages.ts'
 
 const open: Session[] = []
@@ -159,29 +159,6 @@ test('hints are revealed one at a time, and only an adjustable setting restarts 
   await session.load(state.recording, state.at)
   session.story.send({ type: 'OPEN', source: { kind: 'exercise', id: 'pre-vote' }, resumes: true })
   await waitForState(session, 'solved')
-})
-
-test('random questions use other runs, and the lesson then resumes where it was', async () => {
-  const session = await openStory({ kind: 'lesson', id: 'log-replication' })
-  while (getOfferedQuizQuestionId(now(session).context) === null) {
-    session.story.send({ type: 'NEXT' })
-    await waitForStep(session)
-  }
-  const link = session.link()
-  const at = session.store.getState().moment?.pos
-  for (let seed = 1; seed <= 2; seed += 1) {
-    session.story.send({ type: 'ANOTHER', seed })
-    await waitForStep(session)
-    expect(isAwaitingQuizAnswer(now(session))).toBe(true)
-    expect(session.link()).toBe(link)
-    const answer = now(session).context.story?.steps[0]?.answers.findIndex(({ right }) => right) ?? -1
-    session.story.send({ type: 'ANSWER', answer })
-    await waitForStep(session)
-    expect(now(session).context.streak).toBe(seed)
-  }
-  session.story.send({ type: 'LESSON' })
-  await waitForStep(session)
-  expect([session.link(), session.store.getState().moment?.pos]).toEqual([link, at])
 })
 
 test('switching language keeps the step and the run', async () => {

@@ -38,8 +38,6 @@ export const guideTexts = {
   toGuide: 'Back to Learn',
   returnScene: 'Back to the story',
   returnLesson: 'Back to the lesson',
-  another: 'Ask me another',
-  inARow: (p: { n: number; of: number }) => `${p.n} of ${p.of} in a row`,
   guide: 'Learn',
   fewTools: 'Tools',
   pressServer: 'Press a server to crash it, and again to start it.',

@@ -37,8 +37,6 @@ export const guideTexts: TranslatedCatalog<typeof en> = {
   toGuide: '返回学习页',
   returnScene: '回到故事',
   returnLesson: '回到课程',
-  another: '再考我一题',
-  inARow: (p: { n: number; of: number }) => `连对 ${p.n} / ${p.of}`,
   guide: '学习',
   fewTools: '工具',
   pressServer: '点一下服务器让它宕机，再点一下重启。',

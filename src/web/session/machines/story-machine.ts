@@ -13,7 +13,6 @@ import type { Pos } from '../../../model/position.ts'
 import type { SideBySideRun } from '../../../model/story/side-by-side.ts'
 import type { StoryUrlRef } from '../../../model/story/source.ts'
 import {
-  getOfferedQuizQuestionId,
   applyQuizAnswer,
   storyPositionAtStep,
   getQuizBranch,
@@ -55,9 +54,6 @@ export type StoryMachineEvent =
   | { readonly type: 'ANSWER'; readonly answer: number }
   /** The user moved the playhead or changed the cluster, so the caption no longer matches the stage. */
   | { readonly type: 'DIVERGE' }
-  /** `ANOTHER` draws a random quiz question, and `LESSON` returns to the story that offered it. */
-  | { readonly type: 'ANOTHER'; readonly seed: number }
-  | { readonly type: 'LESSON' }
   /** Replaces the story with its translation into another language. */
   | { readonly type: 'TRANSLATE'; readonly staged: LoadedStory }
   /** Exercise events: reveal the next hint, restart, or restart with an adjustable setting changed. */
@@ -75,10 +71,7 @@ export type StoryMachineEvent =
 export type StoryAdvanceResult = 'played' | 'shown' | 'left'
 
 /** Request to load and simulate a story, with its options. */
-export interface StoryLoadRequest extends Pick<
-  StoryMachineContext,
-  'settings' | 'resumes' | 'randomQuestion' | 'step'
-> {
+export interface StoryLoadRequest extends Pick<StoryMachineContext, 'settings' | 'resumes' | 'step'> {
   readonly source: StoryUrlRef
   /** Whether the user is already working on the story's assignment. */
   readonly isAssignment: boolean
@@ -104,10 +97,8 @@ const NAVIGATION_TRANSITIONS = {
   BACK: [
     { guard: 'wasAnswered', target: 'seeking', actions: 'undoAnswer' },
     { guard: 'hasBefore', target: 'seeking', actions: 'back' },
-    { guard: 'hasSuspendedLesson', target: 'seeking', actions: 'resumeLesson' },
   ],
   GO: { guard: 'hasStep', target: 'seeking', actions: 'goToStep' },
-  LESSON: { guard: 'hasSuspendedLesson', target: 'seeking', actions: 'resumeLesson' },
 } as const
 
 /** Transitions shared by the states in which the user works on an assignment. */
@@ -145,8 +136,6 @@ export const storyMachine = setup({
       event.type === 'ANSWER' && getQuizBranch(getCurrentStoryStep(context), event.answer) !== null,
     isTask: ({ context }) => context.story?.task != null,
     isDrill: ({ context }) => getStoryMode(context) === 'drill',
-    hasAnother: ({ context }) => getOfferedQuizQuestionId(context) !== null,
-    hasSuspendedLesson: ({ context }) => context.suspended !== null,
     hasHint: ({ context }) => context.hints < (context.story?.task?.hints.length ?? 0),
     isFree: ({ context, event }) =>
       event.type === 'SET' && context.story?.task?.free.includes(event.key) === true,
@@ -211,30 +200,8 @@ export const storyMachine = setup({
     }),
     choose: assign(({ context, event }) => {
       assertEvent(event, 'ANSWER')
-      const right = getQuizBranch(getCurrentStoryStep(context), event.answer)?.right === true
-      return { ...applyQuizAnswer(context, event.answer, true), streak: right ? context.streak + 1 : 0 }
+      return applyQuizAnswer(context, event.answer, true)
     }),
-    askAnother: assign(({ context, event }) => {
-      assertEvent(event, 'ANOTHER')
-      const { story, text, step, furthest, suspended } = context
-      const id = getOfferedQuizQuestionId(context)
-      const first = { suspended: { story, text, step, furthest }, streak: 0 }
-      const randomQuestion = id === null ? null : { id, seed: event.seed }
-      return {
-        ...(suspended === null ? first : {}),
-        ...storyPositionAtStep(context, 0),
-        randomQuestion,
-        story: null,
-        captionAt: null,
-      }
-    }),
-    resumeLesson: assign(({ context }) => ({
-      ...storyPositionAtStep(context, 0),
-      ...context.suspended,
-      suspended: null,
-      randomQuestion: null,
-      captionAt: null,
-    })),
   },
 }).createMachine({
   id: 'story',
@@ -299,7 +266,6 @@ export const storyMachine = setup({
         REPLAY: { guard: 'canReplay', target: 'rewinding' },
         REPLAY_FROM: { target: 'rewinding', actions: 'advanceFrom' },
         ANSWER: { guard: 'hasAnswer', target: 'playing', actions: 'choose' },
-        ANOTHER: { guard: 'hasAnother', target: 'loading', actions: 'askAnother' },
         DIVERGE: 'diverged',
       },
     },
@@ -335,7 +301,6 @@ export const storyMachine = setup({
       on: {
         NEXT: 'seeking',
         GO: { guard: 'isStep', target: 'seeking', actions: 'goToStep' },
-        LESSON: NAVIGATION_TRANSITIONS.LESSON,
       },
     },
     /** The user is working on an assignment. */
@@ -434,12 +399,11 @@ export function toStoryLoadRequest({
   source,
   settings,
   resumes,
-  randomQuestion,
   step,
   story,
 }: StoryMachineContext): StoryLoadRequest {
   if (source === null) throw new Error('cannot load a story without a source')
-  return { source, settings, resumes, randomQuestion, step, isAssignment: story?.task != null }
+  return { source, settings, resumes, step, isAssignment: story?.task != null }
 }
 
 function toLoadedStory({ source, text, story }: StoryMachineContext): LoadedStory {

@@ -1,6 +1,5 @@
 import type { Pos } from '../../../model/position.ts'
 import type { CaptionValues } from '../../../model/story/caption-value.ts'
-import { QUIZ_QUESTION_IDS, type QuizQuestionId } from '../../questions/question-ids.ts'
 import type { StoryUrlRef } from '../../../model/story/source.ts'
 import type {
   StoryBranch,
@@ -64,10 +63,6 @@ export interface StoryMachineContext extends StoryPosition, ExerciseGoalStatus {
   readonly resumes: boolean
   /** Position at which a drill's cluster was revealed, or null while it is hidden. */
   readonly revealedAt: Pos | null
-  /** Random quiz state: the suspended story, the question drawn, and the number of correct answers in a row. */
-  readonly suspended: Pick<StoryMachineContext, 'story' | 'text' | 'step' | 'furthest'> | null
-  readonly randomQuestion: { readonly id: QuizQuestionId; readonly seed: number } | null
-  readonly streak: number
   /** English message explaining why the story cannot be shown, or null. */
   readonly problem: string | null
 }
@@ -96,9 +91,6 @@ export const CLOSED_STORY_CONTEXT: StoryMachineContext = {
   hints: 0,
   resumes: false,
   revealedAt: null,
-  suspended: null,
-  randomQuestion: null,
-  streak: 0,
   problem: null,
 }
 
@@ -180,17 +172,6 @@ export function storyPositionAtStep(
   step: number,
 ): StoryPosition & Pick<StoryMachineContext, 'furthest' | 'replied'> {
   return { step, answer: null, part: 0, furthest: Math.max(furthest, step), replied: null }
-}
-
-/**
- * Returns the kind of random quiz question on offer, or null. One is offered at the end of a story that names it, and
- * after such a question.
- */
-export function getOfferedQuizQuestionId(context: StoryMachineContext): QuizQuestionId | null {
-  if (context.story === null || computeNextStoryPosition(context) !== null) return null
-  return (
-    context.randomQuestion?.id ?? QUIZ_QUESTION_IDS.find((id) => context.story?.next.includes(id)) ?? null
-  )
 }
 
 /** Returns the moment that the story is showing or moving to. Throws if no story is loaded. */

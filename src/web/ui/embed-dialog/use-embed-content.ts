@@ -147,7 +147,7 @@ export function useEmbedDialogSpec(options: EmbedOptions): EmbedContent {
  * questions. A recorded story has no other URL.
  */
 function hasStoryUrl(now: StoryMachineState): boolean {
-  return (!now.matches('diverged') || isStoryRecorded(now)) && now.context.randomQuestion === null
+  return !now.matches('diverged') || isStoryRecorded(now)
 }
 
 /** Reads color tokens for both themes by briefly switching the document's theme, which is restored before any paint. */

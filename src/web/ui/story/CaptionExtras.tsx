@@ -2,14 +2,13 @@ import { getStoryTitle } from '../../i18n/story-texts.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { hasLayer } from '../../../model/protocol/view/layers.ts'
 import { isAwaitingQuizAnswer, type StoryMachineState } from '../../session/machines/story-machine.ts'
-import { getOfferedQuizQuestionId, computeNextStoryPosition } from '../../session/machines/story-state.ts'
+import { computeNextStoryPosition } from '../../session/machines/story-state.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import type { Guide } from '../../../model/story/guide.ts'
 import { VERIFIED_RELEASES_BY_STORY } from '../../../model/story/verified-releases.ts'
 import { storyRefToPageName, pageNameToStoryRef } from '../../../model/story/source.ts'
 import controls from '../kit/controls.module.css'
 import { CaptionFigure } from './CaptionFigure.tsx'
-import { askRandomQuestion } from './story-navigation.ts'
 import { FollowUpQuestionsButton } from './FollowUpsButton.tsx'
 import styles from './StoryStrip.module.css'
 
@@ -27,9 +26,9 @@ export function CaptionExtras({
   // The figure uses colors and terms that the simplified lessons have not introduced.
   const hasFigure = useApp(({ view }) => hasLayer(view.detail, 'menu'))
   const { context } = now
-  const { source, story, randomQuestion } = context
+  const { source, story } = context
   if (source === null || story === null || !now.matches('here')) return null
-  const isEnd = randomQuestion === null && computeNextStoryPosition(context) === null
+  const isEnd = computeNextStoryPosition(context) === null
   const versions = isEnd ? VERIFIED_RELEASES_BY_STORY[storyRefToPageName(source)] : undefined
   const exercise = isEnd
     ? story.next.map(pageNameToStoryRef).find(({ kind }) => kind === 'exercise')
@@ -43,15 +42,6 @@ export function CaptionExtras({
       {!isEmbedded && !isAwaitingQuizAnswer(now) && (
         <div className={styles.more}>
           <FollowUpQuestionsButton context={context} />
-          {isEnd && getOfferedQuizQuestionId(context) !== null && (
-            <button
-              type="button"
-              className={controls.button}
-              onClick={() => askRandomQuestion(session.story)}
-            >
-              {t('another')}
-            </button>
-          )}
           {exercise !== undefined && (
             <button
               type="button"

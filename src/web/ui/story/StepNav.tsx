@@ -8,7 +8,6 @@ import { useApp, useSession } from '../../session/session-context.tsx'
 import { isAwaitingQuizAnswer, type StoryMachineState } from '../../session/machines/story-machine.ts'
 import { computeNextStoryPosition } from '../../session/machines/story-state.ts'
 import type { Guide } from '../../../model/story/guide.ts'
-import { REQUIRED_QUIZ_STREAK } from '../../questions/question-ids.ts'
 import { isBugCatalog, type StoryUrlRef } from '../../../model/story/source.ts'
 import controls from '../kit/controls.module.css'
 import { isOverlayOpen } from '../kit/overlay.ts'
@@ -38,12 +37,11 @@ export function StoryStepNav({
   const t = useT('guide')
   const session = useSession()
   const next = useRef<HTMLButtonElement>(null)
-  const { story, step, answer, streak, randomQuestion } = now.context
-  const isRandomQuestion = randomQuestion !== null
+  const { story, step, answer } = now.context
   const ready = now.context.captionAt !== null || now.matches('failed')
   const [isEmbedded, clip] = useApp(({ view }) => [view.embed !== null, view.embed?.clip] as const)
   const hasSummary = story !== null && story.summary.length > 0
-  const after = isRandomQuestion || hasSummary ? null : findNextStory(source, guide)
+  const after = hasSummary ? null : findNextStory(source, guide)
   const before = findPreviousStory(now.context, guide)
   const isLast =
     story !== null &&
@@ -80,18 +78,15 @@ export function StoryStepNav({
               ? t(source.kind === 'lesson' ? 'returnLesson' : 'returnScene')
               : !isLast || clip !== undefined
                 ? t('next')
-                : isRandomQuestion
-                  ? t(streak < REQUIRED_QUIZ_STREAK ? 'another' : 'returnLesson')
-                  : hasSummary
-                    ? t('summary')
-                    : (parent?.back ?? t(nextLabelKey(after)))
+                : hasSummary
+                  ? t('summary')
+                  : (parent?.back ?? t(nextLabelKey(after)))
   return (
     <div className={styles.stepNav}>
       <BackButton
         className={styles.back}
         disabled={
-          story === null ||
-          (step <= first && answer === null && !isRandomQuestion && before === null && onReread === null)
+          story === null || (step <= first && answer === null && before === null && onReread === null)
         }
         onClick={onReread ?? (() => goToPreviousStep(session, now, guide))}
       />

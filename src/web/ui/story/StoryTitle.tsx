@@ -4,7 +4,6 @@ import { useState } from 'react'
 import { useT } from '../../i18n/use-t.ts'
 import { getStoryMode, type StoryMachineContext } from '../../session/machines/story-state.ts'
 import { useSession, useStorySelector } from '../../session/session-context.tsx'
-import { REQUIRED_QUIZ_STREAK } from '../../questions/question-ids.ts'
 import controls from '../kit/controls.module.css'
 import { Menu, MenuGroup, MenuItem } from '../kit/Menu.tsx'
 import { buildStoryNavItems, type StoryNavItem } from './nav-items.ts'
@@ -23,7 +22,7 @@ export function StoryTitle({ phone }: { readonly phone: boolean }) {
   const guide = useGuideForNavigation()
   const context = useStorySelector((state) => state.context)
   const [isSourceOpen, setSourceOpen] = useState(false)
-  const { source, story, text, suspended } = context
+  const { source, story, text } = context
   if (source === null) return <div className={styles.title} />
   const parent = session.storyParent()?.(t.lang)
   const toGuide = (): void => session.closeStory(parent ? undefined : LEARN_ROUTE)
@@ -34,8 +33,8 @@ export function StoryTitle({ phone }: { readonly phone: boolean }) {
       ? session.navigate(PLAYGROUND_ROUTE)
       : session.story.send({ type: 'DIVERGE' })
   const navItems = buildStoryNavItems(context, guide)
-  const title = (suspended?.story ?? story)?.title ?? ''
-  const isNarrated = story !== null && story.task === null && suspended === null
+  const title = story?.title ?? ''
+  const isNarrated = story !== null && story.task === null
   const lessonPosition = formatLessonPosition(source, guide, t)
   const closeButton = (
     <button
@@ -128,7 +127,6 @@ function formatProgress(
   t: CatalogTranslator<'guide'>,
 ): string {
   if (getStoryMode(context) === 'exercise') return t(context.solved === null ? 'yourTurn' : 'isSolved')
-  if (context.randomQuestion !== null) return t('inARow', { n: context.streak, of: REQUIRED_QUIZ_STREAK })
   return navItems.length === 0
     ? ''
     : t(context.source?.kind === 'lesson' && context.source.list === undefined ? 'stepOf' : 'step', {

@@ -19,7 +19,7 @@ const MAX_NAME_LENGTH = 60
 
 /** Returns the navigation items: the stories of the current playlist, or else the steps of the open story. */
 export function buildStoryNavItems(
-  { source, story, step, furthest, randomQuestion }: StoryMachineContext,
+  { source, story, step, furthest }: StoryMachineContext,
   guide: Guide | null,
 ): readonly StoryNavItem[] {
   if (source?.list !== undefined) {
@@ -31,7 +31,7 @@ export function buildStoryNavItems(
       event: (session) => session.openStory({ ...pageNameToStoryRef(name), list }),
     }))
   }
-  if (story === null || story.task !== null || randomQuestion !== null || story.steps.length < 2) return []
+  if (story === null || story.task !== null || story.steps.length < 2) return []
   return story.steps.map(({ chapter, headline, values }, index) => ({
     id: String(index),
     name:

@@ -1,11 +1,6 @@
-import type { StoryActor, StoryMachineState } from '../../session/machines/story-machine.ts'
-import {
-  getOfferedQuizQuestionId,
-  computeNextStoryPosition,
-  type StoryMachineContext,
-} from '../../session/machines/story-state.ts'
+import type { StoryMachineState } from '../../session/machines/story-machine.ts'
+import { computeNextStoryPosition, type StoryMachineContext } from '../../session/machines/story-state.ts'
 import { getPlaylistLinks, getLessonNumber, listLessons, type Guide } from '../../../model/story/guide.ts'
-import { REQUIRED_QUIZ_STREAK } from '../../questions/question-ids.ts'
 import {
   storyRefToPageName,
   BUG_CATALOG_PAGE,
@@ -23,14 +18,11 @@ import { setPresentationMode } from '../kit/presentation-mode.ts'
  */
 export function goToNextStep(session: Session, now: StoryMachineState, guide: Guide | null): void {
   const { story } = session
-  const { source, story: loaded, randomQuestion, streak } = now.context
+  const { source, story: loaded } = now.context
   if (source === null) return
   if (now.matches('failed')) return session.openStory(source)
   if (loaded === null) return
   if (!isAtStoryEnd(now)) return story.send({ type: 'NEXT' })
-  // Keep asking random questions until enough are answered correctly in a row.
-  if (randomQuestion !== null)
-    return streak >= REQUIRED_QUIZ_STREAK ? story.send({ type: 'LESSON' }) : askRandomQuestion(story)
   if (loaded.beforeTask === true) return session.openStory(source, Infinity)
   if (loaded.summary.length > 0) return session.setView({ isSummaryOpen: true })
   openNextStory(session, findNextStory(source, guide))
@@ -63,10 +55,10 @@ export function goToPreviousStep(session: Session, now: StoryMachineState, guide
 
 /** Returns the previous story in the sequence if the user is at the first caption of this one, or else null. */
 export function findPreviousStory(
-  { source, story, step, answer, randomQuestion }: StoryMachineContext,
+  { source, story, step, answer }: StoryMachineContext,
   guide: Guide | null,
 ): StoryUrlRef | null {
-  const isFirst = step === 0 && answer === null && story !== null && randomQuestion === null
+  const isFirst = step === 0 && answer === null && story !== null
   return isFirst && source !== null && guide !== null ? neighborInSequence(source, guide, -1) : null
 }
 
@@ -77,21 +69,14 @@ function isAtStoryEnd(now: StoryMachineState): boolean {
 
 /** Returns whether the user is at the end of a story and neither a summary nor another story follows. */
 export function isAtEndOfLastStory(now: StoryMachineState, guide: Guide | null): boolean {
-  const { source, randomQuestion, story } = now.context
+  const { source, story } = now.context
   return (
     source !== null &&
     story?.summary.length === 0 &&
     story.beforeTask !== true &&
-    randomQuestion === null &&
     isAtStoryEnd(now) &&
     findNextStory(source, guide) === null
   )
-}
-
-/** Opens another random quiz question with a fresh seed, if one is on offer. */
-export function askRandomQuestion(story: StoryActor): void {
-  if (getOfferedQuizQuestionId(story.getSnapshot().context) === null) return
-  story.send({ type: 'ANOTHER', seed: Math.floor(performance.timeOrigin + performance.now()) % 1_000_000 })
 }
 
 /**
