@@ -98,10 +98,8 @@ const DISPLAYS = LAYOUTS.flatMap((layout) => LANGS.map((lang) => ({ ...layout, l
 
 for (const [row, { name }] of sampleEvery(10, STORIES).entries()) {
   const { kind, id } = pageNameToStoryRef(name)
-  const isAssignment = kind === 'exercise' || kind === 'drill'
-  // The element has no attribute for drills.
-  const displays = DISPLAYS.filter(({ isEmbed }) => !isEmbed || kind !== 'drill')
-  for (const { isEmbed, screens, lang } of rotateColumns(row, displays)) {
+  const isAssignment = kind === 'exercise'
+  for (const { isEmbed, screens, lang } of rotateColumns(row, DISPLAYS)) {
     const { title, text } = readGuide(lang).cards.get(name)!
     const layout = isEmbed ? 'embed' : 'full page'
     test(`${name} shows its subject and fits (${lang}, ${layout})`, async ({ sharedPages, site }) => {
@@ -113,7 +111,7 @@ for (const [row, { name }] of sampleEvery(10, STORIES).entries()) {
       await page.goto(`${site}#${kind}=${id}&lang=${lang}&motion=reduced${embed}`)
       if (isEmbed) await expect(page.locator('h1')).toHaveText(title)
       else await expect(page.locator('header').first()).toContainText(title)
-      const start = kind === 'drill' ? '[role=alert] code' : `${CURRENT_STEP}, [data-exercise=attempting]`
+      const start = `${CURRENT_STEP}, [data-exercise=attempting]`
       await page.locator(start).first().waitFor()
       const source = isAssignment ? '' : text
       for (let step = 1; ; step++) {

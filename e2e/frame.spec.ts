@@ -105,7 +105,7 @@ for (const [width, height, least] of sampleEvery(2, [
       await expect(page.getByRole('tab')).toHaveText(['Cluster', 'Logs', 'Inside', 'Sequence'])
       await openPanel(page, 'Members')
       await expect(page).toHaveURL(/panel=members/)
-      await expect(panels.getByRole('tab')).toHaveText(['Members', 'Disk', 'Keys', 'Console', 'Metrics'])
+      await expect(panels.getByRole('tab')).toHaveText(['Members', 'Disk', 'Keys', 'Console'])
       const before = await stageBox(page)
       for (const tab of await panels.getByRole('tab').all()) {
         await tab.click()
@@ -113,7 +113,7 @@ for (const [width, height, least] of sampleEvery(2, [
         expect(await stageBox(page)).toEqual(before)
       }
       await page.reload()
-      await expect(panels.getByRole('tab', { selected: true })).toHaveText('Metrics')
+      await expect(panels.getByRole('tab', { selected: true })).toHaveText('Console')
       await button(page, 'Details').click()
       await expect(page).not.toHaveURL(/panel=/)
     })

@@ -264,19 +264,6 @@ export const VISUAL_SCENARIOS: readonly VisualScenario[] = [
     seeks: [],
     panel: 'console',
   },
-  {
-    name: 'metrics',
-    lines: [
-      'wait until leader',
-      'wait 6s',
-      'crash leader',
-      'wait until leader',
-      'slow-disk leader 200ms',
-      'wait 40s',
-    ],
-    seeks: [],
-    panel: 'metrics',
-  },
   { name: 'logs-diverged', lines: DIVERGED_LOGS_LINES, seeks: [], view: 'logs', hidesDetails: true },
   { name: 'logs-notation', lines: STALE_LOG_LINES, seeks: [], view: 'logs', notation: true },
   {

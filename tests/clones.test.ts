@@ -4,8 +4,6 @@ import { INVARIANT_CHECKERS } from '../src/sim/cluster/checkers/index.ts'
 import { CommittedLog } from '../src/sim/cluster/checkers/committed-log.ts'
 import { RecordingPlayer } from '../src/sim/cluster/player.ts'
 import { deepSnapshotObject } from './state-snapshot.ts'
-import { AlertEvaluator } from '../src/model/metrics/alerts.ts'
-import { MetricsScraper } from '../src/model/metrics/metrics-scraper.ts'
 import { posAtEndOfInstant, type Pos } from '../src/model/position.ts'
 import { defaultClusterConfig } from '../src/model/recording/config.ts'
 import { RECORDING_VERSION, type Recording } from '../src/model/recording/recording.ts'
@@ -42,7 +40,6 @@ test('every class with a clone method copies all of its fields', () => {
   const found = findCloneables([
     ...runs,
     new CommittedLog(),
-    new AlertEvaluator(),
     new Rehearsal(
       RecordingPlayer.start({
         version: RECORDING_VERSION,
@@ -80,14 +77,12 @@ class ObservedRun {
     recording: Recording,
     private readonly player = RecordingPlayer.start(recording),
     private readonly watch = RunAnalyzer.start(recording, INVARIANT_CHECKERS),
-    private readonly scrapes = new MetricsScraper(recording.config),
     private readonly outcomes = new WriteOutcomeIndex(),
   ) {}
 
   runTo(pos: Pos): void {
     this.player.runTo(pos, (sim) => {
       for (const event of sim.trace.since(this.watch.traced)) {
-        this.scrapes.observe(event)
         this.outcomes.observe(event)
       }
       this.watch.observe(sim)
@@ -95,11 +90,11 @@ class ObservedRun {
   }
 
   clone(): ObservedRun {
-    const { player, watch, scrapes, outcomes } = this
-    return new ObservedRun(player.recording, player.clone(), watch.clone(), scrapes.clone(), outcomes.clone())
+    const { player, watch, outcomes } = this
+    return new ObservedRun(player.recording, player.clone(), watch.clone(), outcomes.clone())
   }
 
   state(): unknown {
-    return deepSnapshotObject([this.player.sim, this.watch.episodes, this.scrapes, this.outcomes])
+    return deepSnapshotObject([this.player.sim, this.watch.episodes, this.outcomes])
   }
 }

@@ -55,7 +55,7 @@ test('every story exists in both languages, with the same scripts and answers', 
     const [en, zh] = [pageOf('en', name), pageOf('zh', name)]
     expect([en.lang, zh.lang]).toEqual(['en', 'zh'])
     expect({ name, played: scriptOutline(zh.blocks) }).toEqual({ name, played: scriptOutline(en.blocks) })
-    expect({ name, next: zh.next, alert: zh.alert }).toEqual({ name, next: en.next, alert: en.alert })
+    expect({ name, next: zh.next }).toEqual({ name, next: en.next })
   }
 })
 

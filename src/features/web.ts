@@ -2,7 +2,6 @@
 export { assignments } from './assignments/web.tsx'
 export { bugCatalog } from './bug-catalog/web.tsx'
 export { compare } from './compare/web.tsx'
-export { drills } from './drills/web.tsx'
 export { inspect } from './inspect/web.tsx'
 export { logTables } from './log-tables/web.tsx'
 export { serve } from './serve/web.tsx'

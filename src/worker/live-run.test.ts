@@ -113,7 +113,5 @@ test.each([{ liveMicros: 40 * SECOND }, { liveInputBytes: 400_000 }])(
       run.moveTo(at(seconds))
       expect(run.sim.hash()).toBe(hashes.get(seconds * SECOND))
     }
-    const whole = new SeekableRun(long, [])
-    expect(run.metrics.at(at(early)).taken).toEqual(whole.metrics.at(at(early)).taken)
   },
 )

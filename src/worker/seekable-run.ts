@@ -8,13 +8,11 @@ import { comparePos, posAtEndOfInstant, START_POS, type Pos, type SimMicros } fr
 import type { Recording } from '../model/recording/recording.ts'
 import { thinOut } from '../base/thin-out.ts'
 import type { TraceEvent } from '../model/events/trace.ts'
-import { MetricsScraper } from '../model/metrics/metrics-scraper.ts'
 import type { TraceRetention } from '../sim/cluster/keyframes.ts'
 import { estimateMemoryBytes } from '../sim/cluster/memory-estimate.ts'
 import { isRemoteTraffic } from '../model/input/remote-traffic.ts'
 import { maxRunMicros } from '../model/recording/recording-limits.ts'
 import type { LiveFeed } from './live-feed.ts'
-import { TraceFold } from './trace-fold.ts'
 import { RunHistory } from './views/history.ts'
 import { adaptSegmentToView, buildPacingSegment } from './views/segment.ts'
 import type { RunAnalysis } from './views/world.ts'
@@ -74,8 +72,6 @@ export interface FoundViolation {
 export class SeekableRun {
   player: RecordingPlayer
   readonly history = new RunHistory()
-  /** The Prometheus scrapes of the run. Brought up to date before the events that they need are evicted. */
-  readonly metrics: TraceFold<MetricsScraper>
   /** The time at which the cluster's data reached `RunLimits.clusterBytes`, or null. The run must not go on from there. */
   memoryFullAt: SimMicros | null = null
   /** The earliest time that a seek can reach. */
@@ -104,7 +100,6 @@ export class SeekableRun {
     readonly live: LiveFeed | null = null,
   ) {
     this.player = RecordingPlayer.start(recording, limits)
-    this.metrics = new TraceFold(this, new MetricsScraper(recording.config))
     this.analyzer = RunAnalyzer.start(recording, invariants)
     this.checkpoints = [this.analyzer.clone()]
   }
@@ -353,7 +348,6 @@ export class SeekableRun {
     const hasCrossed = (interval: number): boolean =>
       Math.floor(sim.trace.length / interval) > Math.floor(traced / interval)
     if (hasCrossed(this.limits.events / 2)) {
-      this.metrics.at(sim.pos)
       // It would otherwise hold on to keyframes that were pruned.
       this.queryPlayer = null
     }
@@ -405,13 +399,13 @@ export class SeekableRun {
     const length = this.reach.at - this.earliestAt
     if (length <= liveMicros && live.replayedBytes <= liveInputBytes) return
     const cut = Math.min(this.earliestAt + length * FORGOTTEN_FRACTION, this.sim.pos.at)
-    // Metrics can resume only from one of their checkpoints.
-    const earliest = this.metrics.forgetBefore({ at: cut, seq: 0 })
-    if (earliest === null || earliest.at <= this.earliestAt) return
-    const start = this.player.forgetBefore({ at: earliest.at - history, seq: 0 })
+    // Whole seconds, so that a playhead near the start does not trigger this on every frame.
+    const earliestAt = Math.floor(cut / SECOND) * SECOND
+    if (earliestAt <= this.earliestAt) return
+    const start = this.player.forgetBefore({ at: earliestAt - history, seq: 0 })
     live.forget(start.inputsDone)
     this.history.forgetBefore(start.sim)
-    this.earliestAt = earliest.at
+    this.earliestAt = earliestAt
     this.queryPlayer = null
   }
 

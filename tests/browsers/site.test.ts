@@ -113,7 +113,6 @@ describe.for(BROWSERS)('$name', (program) => {
       Disk: 'segment 0',
       Keys: 'color',
       Members: 'leader',
-      Metrics: 'Has a leader',
     })) {
       await page.click('[role=tab]', tab)
       await expect.poll(() => page.text(`[role=tabpanel][aria-label=${tab}]`)).toContain(text)

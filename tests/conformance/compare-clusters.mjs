@@ -1,6 +1,6 @@
 import { LabScriptRunner } from '../../src/sim/script/lab-runner.ts'
 import { Simulation } from '../../src/sim/cluster/simulation.ts'
-import { MetricsScraper } from '../../src/model/metrics/metrics-scraper.ts'
+import { ID_NONE } from '../../src/base/id64.ts'
 import { defaultClusterConfig } from '../../src/model/recording/config.ts'
 import { parseLabScript } from '../../src/model/script/lab-script.ts'
 import { parseLabScriptHeader } from '../../src/model/script/script-header.ts'
@@ -112,14 +112,9 @@ export function simulateScript(script, members, release, seed) {
   if (!header.ok) throw new Error(header.error)
   if (!lines.ok) throw new Error(lines.error)
   const sim = Simulation.create(seed, header.value.config)
-  const scrapes = new MetricsScraper(sim.config)
   const readings = new Map()
-  let seen = 0
   const runner = new LabScriptRunner(sim)
-  const results = runner.runScript(lines.value, (no, { at }) => {
-    for (; seen < sim.trace.length; seen++) scrapes.observe(sim.trace.at(seen))
-    readings.set(no, scrapes.read(at))
-  })
+  const results = runner.runScript(lines.value, (no) => readings.set(no, readLeadership(sim)))
   const rows = lines.value.flatMap(({ lineNumber, text, action }, i) =>
     action.kind === 'etcdctl'
       ? [{ ...results[i], metrics: leadershipMetrics(readings.get(lineNumber), text) }]
@@ -131,14 +126,20 @@ export function simulateScript(script, members, release, seed) {
   return { rows, died, inputs: runner.inputs }
 }
 
+/** Returns, for each member that responds, the values that a real server would report as its leadership gauges. */
+function readLeadership(sim) {
+  return sim.members.flatMap(({ name, status, server }) =>
+    status === 'running' ? [{ name, leads: server.isLeader, hasLeader: server.lead !== ID_NONE }] : [],
+  )
+}
+
 /**
  * Returns the leadership metrics of the first member that an `endpoint status` command names, or null for other
  * commands.
  */
 function leadershipMetrics(readings, line) {
   const port = Number(/endpoint status.* --endpoints=[\d.]+:(\d+)/.exec(line)?.[1])
-  const [name, own] = [...readings].find(([one]) => clientPortOf(one) === port) ?? []
-  return own == null ? null : { leads: own.lead === name, hasLeader: own.lead !== null }
+  return readings.find(({ name }) => clientPortOf(name) === port) ?? null
 }
 
 /**

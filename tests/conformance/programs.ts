@@ -99,12 +99,6 @@ export const actionlintBinary: ExternalBinary<string> = {
   },
 }
 
-export const promtoolBinary: ExternalBinary<string> = {
-  name: 'promtool',
-  remedy: NEEDS_DEBIAN,
-  get: async () => join(await unpackDebianPackages('prometheus', '2.42.0', ['prometheus']), 'promtool'),
-}
-
 export const hugoBinary: ExternalBinary<string> = {
   name: 'Hugo',
   remedy: NEEDS_DEBIAN,

@@ -53,7 +53,6 @@ export function updateLeaderAndCommit(
   const wasLeader = server.isLeader
   server.lead = softState.lead
   if (server.lead !== ID_NONE) server.leaderElectedAt = host.now
-  host.event({ kind: 'server-lead', lead: server.lead })
   if (wasLeader !== server.isLeader) updateLeaderDuties(server, host)
   updateWatchNoLeaderTimer(server, host)
   if (server.lead !== ID_NONE) completeLeaderMoves(server, host)

@@ -101,7 +101,6 @@ export type ServerTraceEvent =
     >
   | Unstamped<'applied' | 'read-index' | 'read-served' | 'rows-compacted' | 'leaf-split' | 'watch-notified'>
   | Unstamped<'proposed', 'lead'>
-  | (Unstamped<'server-lead', 'lead'> & { readonly lead: Id64 })
   | (Unstamped<'snapshot-sent', 'to'> & { readonly to: Id64 })
   | (Unstamped<'snapshot-received', 'from'> & { readonly from: Id64 })
   | (Unstamped<'member-change-rejected', 'subject' | 'connected' | 'missing'> & {

@@ -28,7 +28,7 @@ function Dialogs() {
   const page = useApp(({ route }) => route.page)
   // The Back button can leave the page that the handout belongs to.
   useEffect(() => setState({ handout: null }), [page])
-  const isClusterShown = useApp((state) => selectHasCluster(state) && state.view.drill?.covered !== true)
+  const isClusterShown = useApp(selectHasCluster)
   const isLoaded = useApp(({ status }) => ['ready', 'halted', 'failed'].includes(status.kind))
   return (
     <>

@@ -1,12 +1,5 @@
 import type { Name } from '../name.ts'
-import type { SimMicros } from '../position.ts'
 import type { TraceEventSpecTable } from './event-spec.ts'
-
-/** Size of the backend db file in bytes: `total` includes free pages, and `inUse` excludes them. */
-export interface DbSize {
-  readonly total: number
-  readonly inUse: number
-}
 
 export type DiskEvent =
   | {
@@ -85,15 +78,12 @@ export type DiskEvent =
       readonly term: number
       readonly consistentIndex: number
       readonly revision: number
-      readonly db: DbSize
     }
-  /** The backend durably committed everything up to entry `index`. `took` is the duration of the commit. */
+  /** The backend durably committed everything up to entry `index`. */
   | {
       readonly kind: 'db-committed'
       readonly member: Name
       readonly index: number
-      readonly db: DbSize
-      readonly took: SimMicros
     }
   /** The WAL rotated to a new segment. */
   | { readonly kind: 'wal-cut'; readonly member: Name; readonly path: string }

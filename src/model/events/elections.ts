@@ -24,11 +24,6 @@ export type ElectionEvent =
     }
   | { readonly kind: 'lead'; readonly member: Name; readonly lead: Name | null; readonly term: number }
   /**
-   * The member's etcd server caught up with Raft's view of the leader. Status, metrics and leases use the server's
-   * view.
-   */
-  | { readonly kind: 'server-lead'; readonly member: Name; readonly lead: Name | null }
-  /**
    * A member starts a campaign. If `joint`, it needs a majority of both halves, and `quorum` and `voters` describe the
    * incoming half.
    */
@@ -117,7 +112,6 @@ export const ELECTION_EVENT_SPECS = {
   },
   term: { hashed: ['member', 'to'], display: 'drawn' },
   lead: { hashed: ['member', 'lead', 'term'], display: 'drawn' },
-  'server-lead': { hashed: null, display: 'drawn', isListed: () => false },
   campaign: {
     hashed: null,
     display: 'captioned',

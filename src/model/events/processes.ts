@@ -5,7 +5,6 @@ import type { SimMicros } from '../position.ts'
 import type { EtcdRelease } from '../releases/releases.ts'
 import { classifyFatalError } from './fatal-error.ts'
 import type { TraceEventSpecTable } from './event-spec.ts'
-import type { DbSize } from './disks.ts'
 
 /**
  * Why a process exited: it was `removed` from the cluster, hit a `fatal` error, or was shut down on request (`clean`).
@@ -30,8 +29,6 @@ export type ProcessLifecycleEvent =
       readonly repairs: readonly StartupRepair[]
       /** The etcd release of this process if it differs from the cluster's initial release, otherwise null. */
       readonly release: EtcdRelease | null
-      readonly db: DbSize
-      readonly quotaBytes: number
     }
   | {
       readonly kind: 'crashed'

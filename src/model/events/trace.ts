@@ -11,7 +11,6 @@ import type { NetworkEvent } from './network.ts'
 import type { ProcessLifecycleEvent } from './processes.ts'
 
 export type { ReplyStatus } from './clients.ts'
-export type { DbSize } from './disks.ts'
 export type { EntrySummary, EntryKind } from './entry-summary.ts'
 export type { MemberChangeKind } from './membership.ts'
 export type { StartupRepair, ProcessStopReason } from './processes.ts'

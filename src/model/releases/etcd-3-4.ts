@@ -21,7 +21,6 @@ export const ETCD_3_4_BEHAVIOR: MinorVersionBehavior = {
   retriesUnproposed: false,
   logs: 'plain',
   identifiesCorruptMember: false,
-  countsDeadlines: false,
   connectionLostText: 'transport is closing',
   keysOnlyHasLeases: true,
   auth: {

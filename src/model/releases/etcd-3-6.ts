@@ -4,7 +4,6 @@ import type { MinorVersionBehavior } from './release-behavior.ts'
 export const ETCD_3_6_BEHAVIOR: MinorVersionBehavior = {
   ...ETCD_3_5_BEHAVIOR,
   minor: '3.6',
-  countsDeadlines: true,
   identifiesCorruptMember: true,
   defaults: { preVote: true, snapshotCount: 10_000 },
   panicsOn: {

@@ -92,11 +92,6 @@ export interface MinorVersionBehavior {
    * library retries, instead of `Unknown`.
    */
   readonly retriesUnproposed: boolean
-  /**
-   * Whether metrics count a request that timed out before reaching a leader as `DeadlineExceeded`. Older releases use
-   * `Unknown`.
-   */
-  readonly countsDeadlines: boolean
   /** How etcdctl's gRPC library describes a connection that the server's exit has closed. */
   readonly connectionLostText: string
   readonly auth: ReleaseAuthBehavior

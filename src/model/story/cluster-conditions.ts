@@ -1,5 +1,3 @@
-import { WORKLOAD_CLIENT_NAME } from '../input/client-name.ts'
-import type { SimMicros } from '../position.ts'
 import type { TraceEventOf } from '../events/trace.ts'
 import { voteHighlights, type HighlightTarget } from './highlight-target.ts'
 import type { RequestAtMoment, RunMoment } from './moment.ts'
@@ -146,26 +144,6 @@ const MESSAGES: readonly StoryClusterCondition[] = [
   ]
 })
 
-/** The number of recent workload writes to check. */
-const LAST_WRITES = 10
-/** The latency above which etcd's standard alert counts a request as slow. */
-const SLOW_WRITE_MICROS: SimMicros = 150_000
-
-function appIsAnswered(m: RunMoment, within: SimMicros): boolean {
-  const done = m.events('client-done')
-  const sent = m.events('client-sent')
-  let seen = 0
-  for (let i = done.length - 1; i >= 0 && seen < LAST_WRITES; i--) {
-    const { client, status, request, at } = done[i] as TraceEventOf<'client-done'>
-    if (client !== WORKLOAD_CLIENT_NAME) continue
-    seen++
-    if (status !== 'ok') return false
-    if (within < Infinity && at - (sent.findLast((one) => one.request === request)?.at ?? 0) > within)
-      return false
-  }
-  return seen === LAST_WRITES
-}
-
 function isTied(m: RunMoment): boolean {
   if (m.leader !== null) return false
   const campaigns = m.events('campaign').filter(({ type }) => type !== 'pre')
@@ -207,18 +185,6 @@ const REST: readonly StoryClusterCondition[] = [
     means: 'The latest write from any client succeeded',
     example: 'writes are answered',
     test: ({ moment }) => areWritesSucceeding(moment),
-  },
-  {
-    pattern: 'the app is answered',
-    means: 'The last ten workload writes succeeded',
-    example: 'the app is answered',
-    test: ({ moment }) => appIsAnswered(moment, Infinity),
-  },
-  {
-    pattern: 'the app is answered quickly',
-    means: 'Each of them took at most 150 ms',
-    example: 'the app is answered quickly',
-    test: ({ moment }) => appIsAnswered(moment, SLOW_WRITE_MICROS),
   },
   {
     pattern: 'an invariant is violated',

@@ -66,8 +66,6 @@ export interface ParsedStoryPage {
   readonly search: readonly string[]
   /** The names of the stories to suggest next. */
   readonly next: readonly string[]
-  /** The firing alert that makes this page a drill, or null. */
-  readonly alert: string | null
   /** The name of the session in `guide/recordings` that the page replays, or null. */
   readonly recording: string | null
   /** The page's content, excluding the title. */

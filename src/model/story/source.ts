@@ -1,13 +1,13 @@
 /** The file name prefix of built-in pages, for each URL key. */
-const PREFIXES = { lesson: 'lesson-', exercise: 'exercise-', drill: 'drill-', scene: '' } as const
+const PREFIXES = { lesson: 'lesson-', exercise: 'exercise-', scene: '' } as const
 
 export type StoryKind = keyof typeof PREFIXES | 'story'
 
 /** The URL keys that name a story. If several are present, the first in this list wins. */
-export const STORY_KINDS: readonly StoryKind[] = ['scene', 'lesson', 'story', 'exercise', 'drill']
+export const STORY_KINDS: readonly StoryKind[] = ['scene', 'lesson', 'story', 'exercise']
 
 /**
- * A reference to a story in a URL, such as `#scene=figure-8` or `#drill=3`. For the kind `story`, the page is
+ * A reference to a story in a URL, such as `#scene=figure-8` or `#lesson=votes`. For the kind `story`, the page is
  * user-written and `id` is its text, encoded by `compressTextForUrl`. Whether a built-in page exists is known only once the
  * guide has loaded.
  */

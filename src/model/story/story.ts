@@ -95,11 +95,8 @@ export interface StoryExercise {
   /** The requests offered as buttons while the exercise draws only some layers. */
   readonly buttons: readonly RequestButton[]
   readonly solved: readonly StoryProse[]
-  /** The position at which the user takes over. In a drill, this is when the alert fires. */
+  /** The position at which the user takes over. */
   readonly begins: Pos
-  readonly alert: string | null
-  /** Whether the stage is hidden and the user has only a terminal, as in a drill or with `show only clients`. */
-  readonly covered: boolean
   /** The script lines of the first model solution. */
   readonly solution: readonly string[]
 }

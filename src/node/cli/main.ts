@@ -20,7 +20,6 @@ const CORE_COMMANDS: readonly CliCommandSpec[] = [
       ...DATA_DIR_FLAGS,
       '--until <time>': 'simulated time at which to stop, such as 30s',
       '--save <file>': 'write the recording to a JSON file',
-      '--metrics <dir>': 'write /metrics of each member, and a promtool test',
       ...JSON_FLAG,
     },
     examples: ['run --seed 7 --members 5 --until 10s', 'run "#seed=7&t=5s" --json'],

@@ -27,7 +27,6 @@ const LINK_KEYS = [
   'scene',
   'lesson',
   'exercise',
-  'drill',
   'story',
   'playlist',
   'step',
@@ -53,7 +52,6 @@ const LINK_KEYS = [
   'create',
   'page',
   'tour',
-  'revealed',
   'by',
 ]
 

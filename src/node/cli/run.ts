@@ -18,7 +18,6 @@ import { getFlag, parseReleaseFlag, parseIntegerFlag, type ParsedArgs } from './
 import { loadConfigFromDataDirs } from './data-dir-run.ts'
 import { usageError, type CommandIo } from './io.ts'
 import { loadRecordingArg, readTextFile, type LoadedRecordingArg } from './recording-source.ts'
-import { saveMetrics } from './save-metrics.ts'
 import { formatRunReport, buildRunReport, type RunReport } from './run-report.ts'
 import { InvariantMonitor } from '../../sim/cluster/checkers/invariant-monitor.ts'
 
@@ -43,15 +42,10 @@ export function runSimulationCommand(args: ParsedArgs, io: CommandIo): number {
   const plan = parseCliRunPlan(args)
   if (!plan.ok) return usageError(io, plan.error)
   for (const note of plan.value.notes) io.err(`etcdscope: ${note}\n`)
-  const { report, recording, sim } = executeCliRunPlan(plan.value)
+  const { report, recording } = executeCliRunPlan(plan.value)
   const save = getFlag(args, 'save')
   if (save !== null) {
     const saved = saveRecording(save, recording)
-    if (!saved.ok) return usageError(io, saved.error)
-  }
-  const metrics = getFlag(args, 'metrics')
-  if (metrics !== null) {
-    const saved = saveMetrics(metrics, sim)
     if (!saved.ok) return usageError(io, saved.error)
   }
   for (const { refused } of report.client) if (refused !== undefined) io.err(`etcdscope: ${refused}\n`)

@@ -94,7 +94,6 @@ function checkToJson(
     seedsSkipped,
     ...(isProved && has.decidingLine && { needsItsLine: true }),
     ...(isProved && has.nearMiss && { nearMissStaysFalse: true }),
-    ...(isProved && has.remedy && { endsWithItsRemedy: true }),
     stops: captions.map((one) => ({
       line: one.line,
       at: seconds(one),

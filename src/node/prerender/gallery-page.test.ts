@@ -9,7 +9,7 @@ import { buildGalleryPage } from './gallery-page.ts'
 import { loadTranslations } from '../../web/i18n/texts.ts'
 
 test.each(LANGS)(
-  'the gallery lists the playgrounds, the demos, then every story but the drills and FAQ entries, once each (%s)',
+  'the gallery lists the playgrounds, the demos, then every story but the FAQ entries, once each (%s)',
   async (lang) => {
     await loadTranslations(lang)
     const guide = readGuide(lang)
@@ -17,7 +17,7 @@ test.each(LANGS)(
       ([, kind, id = '']) => (kind === 'playground' ? kind : kind === 'scene' ? id : `${kind}-${id}`),
     )
     const stories = [...guide.cards.values()].filter(
-      ({ name, links }) => links === null && !/^(drill|faq)-/.test(name),
+      ({ name, links }) => links === null && !name.startsWith('faq-'),
     )
     expect(listed.slice(0, 5)).toEqual(Array(5).fill('playground'))
     expect(listed.slice(5, 19)).toEqual(DEMO_IDS.map((id) => `demo-${id}`))

@@ -77,13 +77,13 @@ export function buildGalleryPage(guide: Guide): StaticGuidePage {
   }
 }
 
-/** Returns the guide's sections with their stories. The element has no attribute for a playlist or a drill. */
+/** Returns the guide's sections with their stories. The element has no attribute for a playlist. */
 function listStorySections(guide: Guide) {
   const bugs = new Set(parseBugCatalogPage(guide).rows.map(({ name }) => name))
   const toFigures = (name: string): readonly GalleryFigure[] => {
     const card = guide.cards.get(name)
     const { kind, id } = pageNameToStoryRef(name)
-    if (card?.links !== null || kind === 'drill') return []
+    if (card?.links !== null) return []
     const isBug = bugs.has(name)
     return [
       {

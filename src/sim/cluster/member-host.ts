@@ -1,5 +1,5 @@
 import { uniqueMachineName } from '../../model/input/machine-name.ts'
-import { ID_NONE, parseId64, type Id64 } from '../../base/id64.ts'
+import { parseId64, type Id64 } from '../../base/id64.ts'
 import type { ConfState, Message } from '../../model/pb/raftpb.ts'
 import type { ResponseHeader } from '../../model/pb/rpcpb.ts'
 import type { MembershipRequest } from '../../model/input/client-request.ts'
@@ -111,11 +111,6 @@ class MemberHost implements ServerHost {
 
   event(event: ServerTraceEvent): void {
     const member = this.member.name
-    if (event.kind === 'server-lead') {
-      const lead = event.lead === ID_NONE ? null : this.nameOf(event.lead)
-      this.cluster.emit({ kind: 'server-lead', member, lead })
-      return
-    }
     if (event.kind === 'snapshot-sent') {
       this.cluster.emit({ member, ...event, to: this.nameOf(event.to) })
       return

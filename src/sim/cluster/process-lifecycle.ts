@@ -80,8 +80,6 @@ export function startProcess(cluster: SimClusterState, member: SimMember, forceN
     commit: committed,
     repairs,
     release: member.release,
-    db: server.backend.size,
-    quotaBytes: options.quotaBytes,
   })
   const { membership, applied, consistentIndex } = server
   if (recovers) {

@@ -108,7 +108,7 @@ describe('a write', () => {
     const done = putAndWait(sim, 'n1', 'a', '1')
     expect(done.status).toBe('ok')
     expect(traceEventsOfKind(sim, 'proposed')[0]?.at).toBeGreaterThan(
-      traceEventsOfKind(sim, 'server-lead')[0]?.at ?? Infinity,
+      traceEventsOfKind(sim, 'role').find(({ to }) => to === 'leader')?.at ?? Infinity,
     )
   })
 

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
 
-import { MetricsScraper } from '../../model/metrics/metrics-scraper.ts'
 import { Membership } from '../../etcd/server/membership/membership.ts'
 import { raftInputHandlers } from '../cluster/faults/raft.ts'
 import { playLabScript, eventsOfKind } from '../../../tests/support/play.ts'
@@ -29,11 +28,9 @@ describe('a leader whose fsync outlasts the next election', () => {
     expect(rows[0]?.leads).toBe('true')
     expect(rows.filter(({ leads }) => leads === 'true')).toHaveLength(2)
     expect(rows.slice(1).map((row) => row.term)).toEqual([term + 1, term + 1])
-    const scrapes = new MetricsScraper(sim.config)
-    for (const event of sim.trace.since(0)) scrapes.observe(event)
-    const now = scrapes.read(sim.pos.at)
-    expect(now.get('n1')).toMatchObject({ lead: 'n1' })
-    expect(now.get('n1')?.committed).toBeLessThan(now.get('n2')?.committed ?? 0)
+    const [n1, n2] = [sim.member('n1').server, sim.member('n2').server]
+    expect(n1?.isLeader).toBe(true)
+    expect(n1?.committed).toBeLessThan(n2?.committed ?? 0)
   })
 
   test('does not revoke a lease that is kept alive elsewhere, since 3.5', () => {
@@ -246,14 +243,6 @@ etcdctl ${line} --endpoints=127.0.0.1:32379`)
     const add = 'member add n4 --peer-urls=http://127.0.0.1:42380'
     expect(errorOf('3.5.37', add)).toContain('unhealthy cluster')
     expect(errorOf('3.5.36', add)).toContain('context deadline exceeded')
-  })
-
-  test('counts a read that times out as slow', () => {
-    const { sim } = runIsolated('3.7', 'get a')
-    const scrapes = new MetricsScraper(sim.config)
-    for (const event of sim.trace.since(0)) scrapes.observe(event)
-    const now = scrapes.read(sim.pos.at)
-    expect(['n1', 'n3'].map((name) => now.get(name)?.slowApplies)).toEqual([0, 1])
   })
 })
 

@@ -15,7 +15,7 @@ export interface StoryCheckResult {
   /** Number of seeds tried before one matched the story. */
   readonly seedsSkipped: number
   /** Which extra checks the story defines. They were played, and passed unless there is an error. */
-  readonly has: { readonly decidingLine: boolean; readonly nearMiss: boolean; readonly remedy: boolean }
+  readonly has: { readonly decidingLine: boolean; readonly nearMiss: boolean }
 }
 
 /**
@@ -25,16 +25,15 @@ export interface StoryCheckResult {
 export function checkStory(text: string, options: PlayStoryOptions): StoryCheckResult {
   const opened = parseStory(text)
   if (!opened.ok) {
-    const has = { decidingLine: false, nearMiss: false, remedy: false }
+    const has = { decidingLine: false, nearMiss: false }
     return { title: '', lang: 'en', fault: opened.error, captions: [], seedsSkipped: 0, has }
   }
   const { page, outline } = opened.value
-  const { title, lang, alert } = page
+  const { title, lang } = page
   const { routes } = outline
   const has = {
     decidingLine: routes.some(({ items }) => items.some((step) => step.kind === 'line' && step.decides)),
     nearMiss: routes.some(({ role }) => role === 'near-miss'),
-    remedy: alert !== null && routes.some(({ role }) => role === 'solution'),
   }
   const played = playParsedStory(page, outline, { verify: true, ...options })
   if (!played.ok) return { title, lang, ...played.error, seedsSkipped: 0, has }

@@ -47,12 +47,6 @@ test('acting before the assignment begins does not count as solving it, with any
   expect(graded(lines, [[1, crash('n2')]]).solved).toBe(true)
 })
 
-test('when the cluster is hidden, only actions possible from a terminal count', () => {
-  const lines = 'show only clients\ngoal n2 is down'
-  expect(graded(lines, [[1, crash('n2')]])).toMatchObject({ solved: false, differs: ['cover'] })
-  expect(graded(lines, [[1, { kind: 'stop', member: 'n2' }]]).solved).toBe(true)
-})
-
 test('a scheduled action must appear in the run on time unless it is a no-op, and does not count as a user action', () => {
   const lines = 'crash n3\nafter 1s restart n3\ngoal n2 is down'
   expect(

@@ -1,5 +1,4 @@
 import { ok, err, type Result } from '../../base/result.ts'
-import { isOperatorInput } from '../../model/input/operator-inputs.ts'
 import { START_POS, type Pos } from '../../model/position.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
 import type { Recording } from '../../model/recording/recording.ts'
@@ -57,8 +56,6 @@ export function gradeExerciseRun(text: string, recording: Recording, until: Pos)
         (_, index) =>
           index >= start.inputs.length && watch?.scheduledActions.inputIndexes.has(index) !== true,
       )
-    if (watch !== null && task.covered && !own.every(({ input }) => isOperatorInput(input)))
-      differs.push('cover')
     if (own.some(({ pos }) => pos.at > (watch?.missing?.pos.at ?? Infinity))) differs.push('after')
     const at = differs.length > 0 ? null : solvedAt
     const actions = own.length

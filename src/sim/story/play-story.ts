@@ -1,5 +1,4 @@
 import { ok, err, type Result } from '../../base/result.ts'
-import { ALERT_RULES, type AlertName } from '../../model/metrics/alert-rules.ts'
 import type { EtcdRelease } from '../../model/releases/releases.ts'
 import { goalConditions, splitGoalConjuncts } from './goals.ts'
 import { storyLinksToPlainText } from './links-as-text.ts'
@@ -142,16 +141,12 @@ function playOnce(
     verify,
     ...(release === undefined ? {} : { release }),
   }
-  const alert = getStoryAlertName(page)
   const played = outline.routes.filter(({ role }) => role === 'main' || role === 'branch')
   // An exercise's run is the last main route, and is listed first.
   const own = outline.goals.length === 0 ? undefined : played.findLast(({ role }) => role === 'main')
   const routes = own === undefined ? played : [own, ...played.filter((route) => route !== own)]
-  const runs = routes.map((route) =>
-    runStoryPlaythrough(outline, route, alert, { ...routeOptions, captions }),
-  )
-  if (verify)
-    verifyStory(outline, alert, { ...routeOptions, budget: StoryWorkBudget.forVerification(budget) })
+  const runs = routes.map((route) => runStoryPlaythrough(outline, route, { ...routeOptions, captions }))
+  if (verify) verifyStory(outline, { ...routeOptions, budget: StoryWorkBudget.forVerification(budget) })
   const captionAt = (index: number): PlayedStoryCaption => {
     const run = runs.findIndex((one) => one.captions.has(index))
     const [result, shown] = [runs[run], outline.captions[index]?.shown]
@@ -183,34 +178,13 @@ function playOnce(
       asides: asides.map(branch),
     })),
     summary: outline.summary,
-    task: buildAssignment(page, outline, runs[0]),
+    task: buildAssignment(outline, runs[0]),
     ...(session && { session: { programs: session.programs, commands: session.commands } }),
   }
 }
 
-/** Returns the alert that a page names, or null. Throws if no alert has that name. */
-export function getStoryAlertName({ alert }: ParsedStoryPage): AlertName | null {
-  if (alert === null) return null
-  const rule = ALERT_RULES.find(({ name }) => name === alert)
-  if (rule === undefined)
-    throw new StorySyntaxError(
-      1,
-      `there is no alert ${alert}: the alerts are ${[...new Set(ALERT_RULES.map(({ name }) => name))].join(', ')}`,
-    )
-  return rule.name
-}
-
-function buildAssignment(
-  { alert }: ParsedStoryPage,
-  outline: StoryOutline,
-  run: PlaythroughResult | undefined,
-): StoryExercise | null {
+function buildAssignment(outline: StoryOutline, run: PlaythroughResult | undefined): StoryExercise | null {
   const { goals, hints, free, buttons, solved, routes, steps } = outline
-  if (alert !== null && goals.length === 0)
-    throw new StorySyntaxError(
-      1,
-      'a story with an alert needs a goal, like this one: goal the app is answered',
-    )
   const [idle] = outline.later
   if (goals.length === 0 && (idle !== undefined || free.length > 0))
     throw new StorySyntaxError(
@@ -235,8 +209,6 @@ function buildAssignment(
     buttons,
     solved,
     begins: run.ends,
-    alert,
-    covered: alert !== null || outline.captions[steps.at(-1)?.caption ?? 0]?.shown.view === 'only clients',
     solution: (solution?.items.slice(solution.from) ?? []).flatMap((step) =>
       step.kind === 'line' ? [step.text] : [],
     ),
@@ -244,12 +216,11 @@ function buildAssignment(
 }
 
 /** Verifies that solutions reach the goal, near misses do not, and every `# decides` line affects the outcome. */
-function verifyStory(outline: StoryOutline, alert: AlertName | null, options: PlaythroughOptions): void {
+function verifyStory(outline: StoryOutline, options: PlaythroughOptions): void {
   verifyProse(outline)
   const { routes } = outline
   for (const route of routes)
-    if (route.role === 'solution' || route.role === 'near-miss')
-      runStoryPlaythrough(outline, route, alert, options)
+    if (route.role === 'solution' || route.role === 'near-miss') runStoryPlaythrough(outline, route, options)
   const deciding = new Set(
     routes.flatMap(({ items }) =>
       items.flatMap((step) => (step.kind === 'line' && step.decides ? [step.line] : [])),
@@ -258,7 +229,7 @@ function verifyStory(outline: StoryOutline, alert: AlertName | null, options: Pl
   for (const skipLine of deciding) {
     const isNeeded = routes
       .filter(({ items }) => items.some((step) => step.kind === 'line' && step.line === skipLine))
-      .some((route) => fails(() => runStoryPlaythrough(outline, route, alert, { ...options, skipLine })))
+      .some((route) => fails(() => runStoryPlaythrough(outline, route, { ...options, skipLine })))
     if (!isNeeded)
       throw new StorySyntaxError(skipLine, 'this line has no effect: the story also holds without it')
   }

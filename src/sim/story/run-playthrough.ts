@@ -1,4 +1,3 @@
-import type { AlertName } from '../../model/metrics/alert-rules.ts'
 import { memberNamesAddedByInput } from '../../model/input/input-parse.ts'
 import { formatInputAsCommand } from '../../model/input/input-text.ts'
 import { formatSimTime } from '../../model/position-text.ts'
@@ -33,17 +32,12 @@ import { evaluateSideView } from './evaluate-side-view.ts'
 import { StoryRunObserver } from './run-observer.ts'
 import { CaptionExpiryTracker } from './caption-validity.ts'
 import { StoryCommandHistory } from './typed-lines.ts'
-import { runUntilAlert } from './run-until-alert.ts'
 import { configFromSetLines, asBackgroundLabLine } from './playthrough-config.ts'
 
 /** Time limit for a `wait until` condition, after which the story fails. */
 const WAIT_TIMEOUT: SimMicros = 60_000_000
-/**
- * Time after an attempt within which its goal may still be reached. Longer with an alert, whose cause takes time to
- * clear.
- */
+/** Time after an attempt within which its goal may still be reached. */
 const GOAL_GRACE: SimMicros = 3_000_000
-const ALERT_GOAL_GRACE: SimMicros = 45_000_000
 const EXIT_BAD_ARGUMENTS = 128
 const RECORDED_ERROR = 'a recorded run cannot be changed: use "replay", "wait" and "check"'
 
@@ -84,7 +78,7 @@ export interface PlaythroughResult {
   readonly captions: ReadonlyMap<number, EvaluatedStoryCaption>
   /** Position at which the route's own part, such as a solution, begins, and the number of inputs before it. */
   readonly begun: { readonly pos: Pos; readonly inputs: number }
-  /** Position at which the route ends. For a drill, when the alert fires. */
+  /** Position at which the route ends. */
   readonly ends: Pos
 }
 
@@ -92,10 +86,9 @@ export interface PlaythroughResult {
 export function runStoryPlaythrough(
   outline: StoryOutline,
   route: StoryPlaythrough,
-  alert: AlertName | null,
   options: PlaythroughOptions,
 ): PlaythroughResult {
-  return new RoutePlayer(outline, route, alert, options).play()
+  return new RoutePlayer(outline, route, options).play()
 }
 
 class RoutePlayer {
@@ -133,7 +126,6 @@ class RoutePlayer {
   constructor(
     private readonly outline: StoryOutline,
     private readonly route: StoryPlaythrough,
-    private readonly alert: AlertName | null,
     private readonly options: PlaythroughOptions,
   ) {
     this.steps = route.items
@@ -183,7 +175,6 @@ class RoutePlayer {
   private begin(): void {
     const { role } = this.route
     if (role === 'solution' || role === 'near-miss') {
-      if (this.alert !== null) this.waitForAlert()
       const [goal] = this.outline.goals
       if (goal?.action.kind === 'goal' && goal.action.condition.test(this.now))
         throw new StorySyntaxError(
@@ -203,7 +194,6 @@ class RoutePlayer {
   private end(): void {
     const { role } = this.route
     const { sim, runner, goals, outline } = this
-    if (role === 'main' && this.alert !== null) this.waitForAlert()
     if (role !== 'solution' && role !== 'near-miss') return runner.finish()
     runner.finish()
     for (let next = this.scheduled[0]; next !== undefined && !goals.areReached; next = this.scheduled[0]) {
@@ -211,7 +201,7 @@ class RoutePlayer {
       this.scheduled.shift()
       runner.runLine(next.line)
     }
-    const end = sim.pos.at + (this.alert === null ? GOAL_GRACE : ALERT_GOAL_GRACE)
+    const end = sim.pos.at + GOAL_GRACE
     runner.runUntil(() => goals.areReached, end)
     const goal = outline.goals[goals.reached]
     if (role === 'solution' && goal?.action.kind === 'goal')
@@ -222,11 +212,6 @@ class RoutePlayer {
     const [first] = this.steps.slice(this.route.from)
     if (role === 'near-miss' && goal === undefined)
       throw new StorySyntaxError(first?.kind === 'line' ? first.line : 1, 'this near miss reaches the goal')
-  }
-
-  private waitForAlert(): void {
-    if (this.alert === null || runUntilAlert(this.sim, this.alert, () => this.afterStep()) !== null) return
-    throw new StorySyntaxError(1, `the alert ${this.alert} does not fire`)
   }
 
   private line(step: PlaythroughItem & { readonly kind: 'line' }, i: number): void {
@@ -456,9 +441,9 @@ class RoutePlayer {
 
   /** Replays the route to find when a condition became true, and returns a phrase such as `since line 4`. */
   private trueSince(condition: StoryCondition): string {
-    const { outline, route, alert, options } = this
+    const { outline, route, options } = this
     if (options.trackCondition !== undefined) return ''
-    const again = new RoutePlayer(outline, route, alert, { ...options, trackCondition: condition })
+    const again = new RoutePlayer(outline, route, { ...options, trackCondition: condition })
     try {
       again.play()
     } catch (error) {

@@ -42,7 +42,7 @@ function expectUsable(params: readonly (readonly [string, string])[]): void {
   const label = hash.slice(0, 200)
   expect([recording.seed, state.panel], label).toEqual([7, 'disk'])
   expect(parseRecording(recording), label).toMatchObject({ ok: true })
-  expect(Math.max(at?.at ?? 0, state.revealedAt?.at ?? 0), label).toBeLessThanOrEqual(MAX_RUN_MICROS)
+  expect(at?.at ?? 0, label).toBeLessThanOrEqual(MAX_RUN_MICROS)
   expect(
     state.allow.filter((origin) => !URL.canParse(origin)),
     label,

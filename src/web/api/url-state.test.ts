@@ -50,7 +50,6 @@ test.each([
   ],
   ['select=msg:17', { selection: { kind: 'message', id: 17 } }],
   ['speed=auto', { speed: 'auto' }],
-  ['drill=3', { drill: '3' }],
   ['embed=stage%2Bkeys', { embed: { parts: ['keys'], controls: 'full', lock: null } }],
   ['lock=act&embed=stage', { embed: { parts: [], controls: 'full', lock: 'act' } }],
 ] as const)('parses %s', (hash, expected) => {

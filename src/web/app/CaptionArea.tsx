@@ -17,12 +17,10 @@ const StoryStrip = lazyComponent(async () => (await import('../ui/story/StoryStr
 const TourStrip = lazyComponent(async () => (await import('../ui/tour/TourStrip.tsx')).TourStrip)
 
 /**
- * Returns whether a story or an exercise is open, which selects the layout. Undefined for neither, and for drills,
- * which have their own screen.
+ * Returns whether a story or an exercise is open, which selects the layout. Undefined for neither.
  */
 export function selectOpenStoryKind({ context }: StoryMachineState): 'story' | 'exercise' | undefined {
-  const storyMode = getStoryMode(context)
-  return storyMode === 'story' || storyMode === 'exercise' ? storyMode : undefined
+  return getStoryMode(context) ?? undefined
 }
 
 /** Area below the stage that shows a task panel's strip, the open story's caption or the run's live narration. */

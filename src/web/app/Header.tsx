@@ -34,14 +34,14 @@ export function Header({
   const session = useSession()
   const phone = useMediaQuery(PHONE_MEDIA_QUERY)
   const share = useShareLink()
-  const [drill, section] = useApp(({ view, route }) => [view.drill, getPage(route.page).section] as const)
+  const section = useApp(({ route }) => getPage(route.page).section)
   const isPlayground = useApp(({ view, route }) => route.page === 'playground' && !view.isInTour)
   const isStory = useStorySelector(selectOpenStoryKind) !== undefined
   const isSimple = useIsSimpleLayout()
   const isLive = useIsLive()
-  // On phones, the title of a story, a drill or a live run needs the logo's room.
-  const hasLogo = !phone || (!isStory && drill === null && !isLive)
-  const canShare = drill?.covered !== true && !isSimple && !isLive
+  // On phones, the title of a story or a live run needs the logo's room.
+  const hasLogo = !phone || (!isStory && !isLive)
+  const canShare = !isSimple && !isLive
   const linkTo = (page: PageName) => ({
     href: `#${formatHashParams({ page })}`,
     onClick: (event: MouseEvent): void => {
@@ -68,8 +68,6 @@ export function Header({
         </h1>
         {isStory ? (
           <StoryTitle phone={phone} />
-        ) : drill !== null ? (
-          <FeatureSlot name="drill-title" />
         ) : isLive ? (
           <FeatureSlot name="live-title" />
         ) : (

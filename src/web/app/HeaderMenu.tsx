@@ -33,7 +33,7 @@ export function HeaderMenu({
   const t = useT()
   const [dialog, setDialog] = useState<'embed' | 'cluster' | null>(null)
   const close = (): void => setDialog(null)
-  const isClusterShown = useApp((state) => selectHasCluster(state) && state.view.drill?.covered !== true)
+  const isClusterShown = useApp(selectHasCluster)
   const isLive = useIsLive()
   const trigger = (
     <button className={kit.quiet} type="button" aria-label={t('shell.more')} title={t('shell.more')}>

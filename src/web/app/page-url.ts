@@ -149,7 +149,7 @@ export function screenStateToUrlHash(screen: UrlScreenState, opened: UrlHashPara
 /** Returns the URL keys for what the user has changed in a story: its run, the playhead or the panel. */
 function storyRunKeys(screen: UrlScreenState): Partial<UrlHashParams> {
   const { view, run, moment } = screen.state
-  const { story, step, revealedAt, resumes, settings } = screen.story.context
+  const { story, step, resumes, settings } = screen.story.context
   if (story === null || moment === null || run.recording === null) return {}
   const panel = view.showsSideView ? null : view.panel
   if (isRunPrivate(screen.state)) return { panel }
@@ -157,15 +157,10 @@ function storyRunKeys(screen: UrlScreenState): Partial<UrlHashParams> {
   if (isStoryRecorded(screen.story)) return shown
   const changed = { recording: run.recording, ...playheadKeys(screen), panel }
   if (screen.story.matches('diverged')) return { ...changed, step: step + 1 }
-  if (story.task === null || !(screen.story.hasTag('attempting') || revealedAt !== null)) return shown
+  if (story.task === null || !screen.story.hasTag('attempting')) return shown
   const hasWaited = !screen.isPlaying && comparePos(moment.pos, story.task.begins) !== 0
-  const isAttempt =
-    resumes ||
-    hasWaited ||
-    revealedAt !== null ||
-    run.userActions.length > 0 ||
-    Object.keys(settings).length > 0
-  return isAttempt ? { ...changed, step: null, revealedAt } : shown
+  const isAttempt = resumes || hasWaited || run.userActions.length > 0 || Object.keys(settings).length > 0
+  return isAttempt ? { ...changed, step: null } : shown
 }
 
 function playheadKeys({ state: { moment, view }, isPlaying }: UrlScreenState): Partial<UrlHashParams> {

@@ -217,7 +217,6 @@ async function apply(
     session.setView({ panel: url.panel })
   if (run === 'story' && url.selection !== null) session.select(url.selection)
   if (!hasRun) return
-  if (url.revealedAt !== null) story.send({ type: 'REVEAL', at: url.revealedAt })
   if (!isFirst || run === 'story') {
     if (play) session.play()
     else session.pause()

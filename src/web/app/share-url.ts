@@ -22,7 +22,7 @@ export function toShareUrl(link: string, recording: Recording): string {
     /^(member|link|msg|client|partition)\b/.test(params.get('select') ?? '')
   const shared = opensMenu ? withHashParams(link, { select: null }) : link
   const run = runToUrlFields(recording)
-  const isAttempt = ['exercise', 'drill', 'story'].some((key) => params.has(key))
+  const isAttempt = ['exercise', 'story'].some((key) => params.has(key))
   if (run.recording != null || isAttempt || !params.has('r')) return shared
   const shortForm = parseHashParams(formatUrlHash({ ...EMPTY_URL_HASH_PARAMS, ...run }))
   return withHashParams(shared, { r: null, ...Object.fromEntries(shortForm) })

@@ -38,8 +38,6 @@ export function useSupportsSimpleLayout(): boolean {
 
 /** Returns whether the simplified layout (stage, caption and step navigation only) is active. */
 export function useIsSimpleLayout(): boolean {
-  const isStoryOpen = useStorySelector(({ context }) =>
-    ['story', 'exercise'].includes(getStoryMode(context) ?? ''),
-  )
+  const isStoryOpen = useStorySelector(({ context }) => getStoryMode(context) !== null)
   return useApp(({ view }) => view.detail.arrangement !== undefined) && isStoryOpen
 }

@@ -80,13 +80,7 @@ export function useKeyboardShortcuts(onHelp: () => void): void {
     const { story } = session
     const now = story.getSnapshot()
     if (lock === 'seek' || lock === 'all') return null
-    if (
-      now.matches('closed') ||
-      now.matches('loading') ||
-      now.hasTag('attempting') ||
-      now.matches('revealed')
-    )
-      return null
+    if (now.matches('closed') || now.matches('loading') || now.hasTag('attempting')) return null
     const next = press('ArrowRight')
     if (event.key === 'PageDown') return next
     // The user's changes would be lost with the story, so Escape does not close it either.

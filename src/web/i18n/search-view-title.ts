@@ -17,7 +17,6 @@ export function formatViewTitle(id: SearchViewId, t: Translator): string {
     case 'keys':
     case 'members':
     case 'console':
-    case 'metrics':
       return t('search.panel', { name: t(`panel.${id}`) })
     default:
       return t('search.showMe', { topic: t(`showMe.${id}`) })

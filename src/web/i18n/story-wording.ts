@@ -4,7 +4,5 @@ import type { GoalText } from '../../model/story/story.ts'
 /** Wording for goals and generated story pages. `src/model` builds those pages and receives the wording as arguments. */
 export interface StoryWording {
   readonly formatGoal: (goal: GoalText) => string
-  /** See `AssignmentPageOptions`. */
-  readonly formatAlert: (alert: string) => string
   readonly goalInstructions: Readonly<Record<GoalInstructionKey, (member: string) => string>>
 }

@@ -1,6 +1,6 @@
 import type { WhyCardRuleId } from '../../model/claims/why-card.ts'
 import type { Guide, GuidePageInfo } from '../../model/story/guide.ts'
-import { isArticle, pageNameToStoryRef } from '../../model/story/source.ts'
+import { isArticle } from '../../model/story/source.ts'
 import type { GlossaryTermId } from '../../model/story/terms.ts'
 import { RULE_KEYWORDS, VIEW_KEYWORDS, type SearchViewId } from './keywords.ts'
 import { TERM_NAMES } from './term-names.ts'
@@ -31,12 +31,12 @@ export interface SearchDocument {
   readonly prose: readonly string[]
 }
 
-/** Lists everything that search can find. Drills are excluded, because finding one by its cause would give it away. */
+/** Lists everything that search can find. */
 export function listSearchDocuments(
   guide: Guide,
   { glossary, citedRules }: SearchableTexts,
 ): readonly SearchDocument[] {
-  const pages = [...guide.cards.values()].filter(({ name }) => pageNameToStoryRef(name).kind !== 'drill')
+  const pages = [...guide.cards.values()]
   return [
     ...pages.map(pageDocument),
     ...keysOf(TERM_NAMES).map((id) =>

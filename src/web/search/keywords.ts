@@ -38,7 +38,6 @@ export const VIEW_KEYWORDS = {
   keys: 'keys panel, browse keys, bbolt pages',
   members: 'members panel, member list',
   console: 'console, terminal, try etcdctl commands online, playground, simulator',
-  metrics: 'metrics, monitoring, metrics to monitor, alert rules, Prometheus metrics',
 } as const
 
 export type SearchViewId = keyof typeof VIEW_KEYWORDS

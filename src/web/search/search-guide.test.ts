@@ -123,10 +123,8 @@ test.each([
   expect(search(query).stories[0]).toBe(first)
 })
 
-test.each(LANGS)('%s: every page except the drills is found by its title', (lang) => {
-  const cards = [...readGuide(lang).cards.values()].filter(
-    ({ name }) => pageNameToStoryRef(name).kind !== 'drill',
-  )
+test.each(LANGS)('%s: every page is found by its title', (lang) => {
+  const cards = [...readGuide(lang).cards.values()]
   const lost = cards.filter(({ name, title }) => !search(title).stories.slice(0, 2).includes(name))
   expect(lost.map(({ title }) => title)).toEqual([])
 })

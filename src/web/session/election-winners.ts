@@ -16,11 +16,11 @@ export function watchElectionWinners(
   { store, story }: Session,
   listener: (winner: ElectionWinner | null) => void,
 ): () => void {
-  return store.subscribe(({ moment, view, isOpeningUrl }, { moment: before }) => {
+  return store.subscribe(({ moment, isOpeningUrl }, { moment: before }) => {
     if (moment === null || before === null || moment === before) return
     const now = story.getSnapshot()
-    // A drill or a quiz may ask who leads.
-    const isHidden = view.drill?.covered === true || isClusterHiddenByQuiz(now)
+    // A quiz may ask who leads.
+    const isHidden = isClusterHiddenByQuiz(now)
     const isLoading = isOpeningUrl || isStoryLoading(now)
     if (isHidden || isLoading || comparePos(moment.pos, before.pos) < 0) return listener(null)
     const [winner] = moment.world.members

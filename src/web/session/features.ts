@@ -1,7 +1,6 @@
 import type { ComponentType, ReactNode } from 'react'
 
 import { type PageSpec, setFeaturePages } from './pages.ts'
-import type { PanelId } from './store/panels.ts'
 import type { Session } from './session.ts'
 import type { Texts } from '../i18n/texts.ts'
 import type { Route } from './route.ts'
@@ -13,8 +12,6 @@ import type { Route } from './route.ts'
 export interface WebFeature {
   readonly pages?: readonly PageSpec[]
   readonly commands?: readonly FeatureCommand[]
-  /** Components for panels that the core lists but does not implement. */
-  readonly panels?: Readonly<Partial<Record<PanelId, ComponentType>>>
   readonly slots?: Readonly<Partial<Record<SlotName, ComponentType>>>
   /** Wraps the normal layout, to replace it or to provide a `TaskPanelContext`. The first feature by name is outermost. */
   readonly LayoutWrapper?: ComponentType<{ readonly children: ReactNode }>
@@ -37,9 +34,6 @@ export type SlotName =
   | 'learn-footer'
   /** The header's title during a live run. */
   | 'live-title'
-  /** The header's title, and the hidden stage, during a drill. */
-  | 'drill-title'
-  | 'drill-cover'
 
 /** A place where the core offers commands. */
 export type CommandPlace =
@@ -106,9 +100,4 @@ export function findFeatureCommand(id: string): FeatureCommand | undefined {
 
 export function listSlotComponents(name: SlotName): readonly ComponentType[] {
   return features.flatMap(({ slots }) => slots?.[name] ?? [])
-}
-
-/** Returns whether a feature provides the on-call screen, which a story that hides its cluster needs. */
-export function canShowDrills(): boolean {
-  return listSlotComponents('drill-cover').length > 0
 }

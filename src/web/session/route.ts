@@ -8,7 +8,7 @@ export interface RouteParams {
   playground: object
   learn: object
   teach: object
-  /** A scene, lesson, exercise, drill or user-written story. */
+  /** A scene, lesson, exercise or user-written story. */
   story: {
     readonly source: StoryUrlRef
     /** Zero-based. A step past the end means the last one. */

@@ -13,12 +13,7 @@ import {
   type StoryMachineEvent,
   type StoryAdvanceResult,
 } from './machines/story-machine.ts'
-import {
-  getStoryMode,
-  getStoryCaptionAt,
-  type LoadedStory,
-  type StoryMoment,
-} from './machines/story-state.ts'
+import { getStoryCaptionAt, type LoadedStory, type StoryMoment } from './machines/story-state.ts'
 import type { FramePlayer } from './playback/frame-player.ts'
 import type { StepActor, StepMachineState } from './player/step-machine.ts'
 import type { WorkerRunManager } from './run-client.ts'
@@ -141,28 +136,21 @@ export function createStoryActor(
   return actor
 }
 
-/** Syncs the view with the story: opens each caption's side view, and hides the cluster during a drill. */
+/** Opens the side view of each caption as the story reaches it. */
 function syncViewWithStory(actor: StoryActor, store: StoreApi<AppState>): void {
   let shown: PlayedStoryCaption | null = null
-  let covered: boolean | null = null
   actor.subscribe(({ context }) => {
     const caption = getStoryCaptionAt(context.story, context)
-    const covers = getStoryMode(context) === 'drill' ? context.revealedAt === null : null
-    const beside =
-      caption === null || caption === shown
-        ? null
-        : {
-            ...sideViewToViewState(caption.sideView),
-            ...(caption.beside !== null && { inside: null, focus: null }),
-            invited: false,
-          }
-    const drill = covers === covered ? null : { drill: covers === null ? null : { covered: covers } }
+    if (caption === shown) return
     shown = caption
-    covered = covers
-    if (beside === null && drill === null) return
-    // The incident report is shown in the task panel.
+    if (caption === null) return
     store.setState(({ view }) => ({
-      view: { ...view, ...beside, ...drill, ...(covers === false && { panel: 'task' }) },
+      view: {
+        ...view,
+        ...sideViewToViewState(caption.sideView),
+        ...(caption.beside !== null && { inside: null, focus: null }),
+        invited: false,
+      },
     }))
   })
 }

@@ -25,7 +25,6 @@ import { decodePrebuiltStory, prebuiltStoryPath } from './prebuilt-story.ts'
 import { tryLoadTranslations } from '../i18n/texts.ts'
 import type { Result } from '../../base/result.ts'
 import type { UserError } from '../../model/recording/user-error.ts'
-import { canShowDrills } from './features.ts'
 
 /**
  * Default seed for stories, which their texts were proofread with. Another seed gives the same story with different
@@ -54,9 +53,7 @@ export async function loadAndSimulateStory(
     const played = responseOrThrow(await client.request({ kind: 'play-story', ...how }))
     // A story's captions and goals are formatted in its own language, which may differ from the page's.
     await tryLoadTranslations(played.lang)
-    if (played.task?.covered !== true || canShowDrills()) return played
-    // Without the on-call screen, a drill plays as an ordinary exercise.
-    return { ...played, task: { ...played.task, covered: false } }
+    return played
   }
   const found = await loadStoryMarkdown(source, view.lang)
   if (!found.ok) throw new Error(found.error)

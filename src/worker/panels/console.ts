@@ -32,7 +32,7 @@ export function buildConsoleView({ run, at }: RunWithPosition, { members }: Simu
 }
 
 function lineAt(line: TerminalLine, number: number, isPast: (pos: Pos | null) => boolean): ConsoleLine {
-  const { text, apart: fromScript, typedAt, requests } = line
+  const { text, typedAt, requests } = line
   const startedAt = isPast(line.startedAt) ? line.startedAt : null
   const endedAt = isPast(line.endedAt) ? line.endedAt : null
   const phase = line.phases.findLast(({ pos }) => isPast(pos))
@@ -48,7 +48,6 @@ function lineAt(line: TerminalLine, number: number, isPast: (pos: Pos | null) =>
   return {
     number,
     text,
-    fromScript,
     typedAt,
     startedAt,
     endedAt,

@@ -206,7 +206,6 @@ const COUNTEREXAMPLES: Readonly<Record<Exclude<WhyCardRuleId, CheckedByInvariant
   snapshot: { kind: 'snapshot-sent', member: 'n1', to: 'n2', index: 1, term: 1, first: LAST + 9 },
   'snapshot-replaces-log': {
     kind: 'snapshot-restored',
-    db: { total: 20480, inUse: 16384 },
     member: 'n2',
     index: LAST + 1,
     term: 2,
@@ -230,8 +229,6 @@ const COUNTEREXAMPLES: Readonly<Record<Exclude<WhyCardRuleId, CheckedByInvariant
     kind: 'db-committed',
     member: 'n1',
     index: LAST + 1,
-    db: { total: 0, inUse: 0 },
-    took: 1,
   },
   recovery: { kind: 'replayed', member: 'n1', snapshot: 5, last: LAST, next: 1, isRepaired: false },
   revisions: {

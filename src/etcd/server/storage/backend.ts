@@ -1,6 +1,5 @@
 import { idToHex } from '../../../base/id64.ts'
 import type { SimMicros } from '../../../model/position.ts'
-import type { DbSize } from '../../../model/events/trace.ts'
 import type { BoltDb } from '../../backend/bolt-db.ts'
 import type { Disk } from '../../disk/disk.ts'
 import { EMPTY_AUTH_STORE } from '../auth/auth-store.ts'
@@ -29,8 +28,8 @@ export class Backend {
   consistentIndex = 0
   /** True if something has changed since the last commit began. */
   private dirty = false
-  /** When the commit that is being fsynced began, or null if there is none. */
-  private syncingSince: SimMicros | null = null
+  /** True while a commit is being fsynced. */
+  private isSyncing = false
   private committed: CommittedBackendState
   /** True if a commit has added leaves to the `key` bucket, and no event has reported that yet. */
   private hasSplit = false
@@ -52,7 +51,7 @@ export class Backend {
     copy.consistentIndex = this.consistentIndex
     copy.dirty = this.dirty
     copy.hasSplit = this.hasSplit
-    copy.syncingSince = this.syncingSince
+    copy.isSyncing = this.isSyncing
     return copy
   }
 
@@ -62,7 +61,7 @@ export class Backend {
   }
 
   /** The db sizes in bytes that `endpoint status` reports: the total, and the part in use. */
-  get size(): DbSize {
+  get size(): { readonly total: number; readonly inUse: number } {
     return { total: this.db.size, inUse: this.db.sizeInUse }
   }
 
@@ -87,7 +86,7 @@ export class Backend {
 
   /** Schedules a commit after any other change to persisted state, such as the members or the cluster version. */
   markDirty(host: ServerHost): void {
-    if (!this.dirty && this.syncingSince === null) this.scheduleCommit(host)
+    if (!this.dirty && !this.isSyncing) this.scheduleCommit(host)
     this.dirty = true
   }
 
@@ -99,16 +98,15 @@ export class Backend {
     const before = this.db.length
     this.write(state)
     if (this.disk.full && this.db.length > before) return false
-    this.syncingSince = host.now
+    this.isSyncing = true
     host.setTimer(host.now + 2 * host.fsyncMicros, 'backend-synced')
     return true
   }
 
   completeCommit(host: ServerHost): void {
-    const took = host.now - (this.syncingSince ?? host.now)
-    this.syncingSince = null
+    this.isSyncing = false
     this.disk.fsync(DB_PATH)
-    host.event({ kind: 'db-committed', index: this.consistentIndexOnDisk(), db: this.size, took })
+    host.event({ kind: 'db-committed', index: this.consistentIndexOnDisk() })
     this.reportSplit(host)
     if (this.dirty) this.scheduleCommit(host)
   }
@@ -118,10 +116,10 @@ export class Backend {
     // After a restart the backend may be ahead of raft's commit index. Its consistent index never decreases.
     this.consistentIndex = state.consistentIndex
     // Finish any commit in progress first, because the next one reuses the pages of the tree before it.
-    if (this.syncingSince !== null) this.disk.fsync(DB_PATH)
+    if (this.isSyncing) this.disk.fsync(DB_PATH)
     this.write(state)
     this.disk.fsync(DB_PATH)
-    this.syncingSince = null
+    this.isSyncing = false
     host?.clearTimer('backend-commit')
     host?.clearTimer('backend-synced')
     this.reportSplit(host)
@@ -163,7 +161,7 @@ export class Backend {
     this.disk.fsync(DB_PATH)
     this.dirty = false
     this.hasSplit = false
-    this.syncingSince = null
+    this.isSyncing = false
     host.clearTimer('backend-commit')
     host.clearTimer('backend-synced')
   }

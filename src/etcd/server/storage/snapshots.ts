@@ -199,8 +199,7 @@ export function applyReceivedSnapshot(server: ServerState, snapshot: Snapshot, h
   updateSnapshotState(server, { last: index, compactedAt: index })
   releaseOldFiles(server, index)
   const { consistentIndex, kv } = server
-  const db = server.backend.size
-  host.event({ kind: 'snapshot-restored', index, term, consistentIndex, revision: kv.rev, db })
+  host.event({ kind: 'snapshot-restored', index, term, consistentIndex, revision: kv.rev })
   logRecoveredMembers(server, host)
   host.log(SNAPSHOT_LOG_LINES.finished(index, term))
 }

@@ -50,7 +50,7 @@ async function openInNewPage(context: BrowserContext, link: string): Promise<Pag
 const recoveredRun = (site: string): string =>
   `${site}#t=12s&play=0&r=${encodeRecording(crashAndRestartRecording())}`
 
-test('an assignment is created from a run, solved from its link with the stage covered, submitted and graded', async ({
+test('an assignment is created from a run, solved from its link, submitted and graded', async ({
   page,
   context,
   site,
@@ -61,7 +61,6 @@ test('an assignment is created from a run, solved from its link with the stage c
   await expect(status(page)).toContainText('It can be solved.', SLOW)
   await page.getByLabel('Title').fill('Three are <b>gone</b> {leader}')
   await page.getByLabel('Include my solution in the link').check()
-  await page.getByLabel('Hide the stage').check()
   await expect(status(page)).toContainText('It can be solved.', SLOW)
 
   const student = await openInNewPage(context, await copyLink(page, 'Copy link'))
@@ -69,7 +68,6 @@ test('an assignment is created from a run, solved from its link with the stage c
     'Three are <b>gone</b> {leader}',
     SLOW,
   )
-  await expect(student.locator('[data-covered]')).toBeVisible()
   await button(student, 'Begin').click(SLOW)
   await type(student, 'restart n2')
   await expect(status(student)).toContainText('Solved. It took 1 action', { timeout: 60_000 })

@@ -12,10 +12,6 @@ export interface AssignmentScript {
   /** One condition, or several that are separated by `then`. */
   readonly goal: string
   readonly solution: readonly string[]
-  /** The alert that is firing when the setup ends, or null. */
-  readonly alert: string | null
-  /** Whether the stage is hidden, leaving the student only the terminal. */
-  readonly covered: boolean
 }
 
 /** The author's options for turning a run into an assignment. */
@@ -23,14 +19,10 @@ export interface AssignmentOptions {
   readonly recording: Recording
   /** The number of inputs that form the setup. The remaining ones are the solution. */
   readonly setupLength: number
-  /** Whether the assignment starts only once an alert fires. */
-  readonly waitsForAlert: boolean
-  /** The chosen alert, and likewise `goal`. If it is not among those offered, the first is used. */
-  readonly alert: string | null
+  /** The chosen goal. If it is not among those offered, the first is used. */
   readonly goal: string | null
   /** A goal that the author typed. Unless it is blank, it replaces `goal`. */
   readonly customGoal?: string
-  readonly covered: boolean
 }
 
 /** A candidate goal and its status in the author's run. Only a `reached` goal can be chosen. */
@@ -49,13 +41,9 @@ export interface CustomGoalCandidate extends Pick<AssignmentGoalCandidate, 'is' 
 
 export interface AssignmentDraft {
   readonly begins: Pos
-  /** The alerts that are firing when the assignment starts. */
-  readonly alerts: readonly string[]
   readonly goals: readonly AssignmentGoalCandidate[]
   /** The typed goal or its syntax error, or null if there is none. */
   readonly customGoal: Result<CustomGoalCandidate> | null
-  /** Whether the solution can be carried out with the stage hidden. */
-  readonly canCover: boolean
   /** The resulting assignment, verified by playing its solution to the goal. Null if there is none yet. */
   readonly result: { readonly script: AssignmentScript; readonly summary: AssignmentSolutionSummary } | null
 }

@@ -50,13 +50,13 @@ export interface GradedSubmission {
  */
 export function parseStudentSubmission(line: string): StudentSubmission {
   const words = line.split(/[\s"<>]+/)
-  const named = words.findIndex((word) => /[#&](?:story|exercise|drill)=/.test(word))
+  const named = words.findIndex((word) => /[#&](?:story|exercise)=/.test(word))
   const [word = ''] = words.splice(named < 0 ? words.findLastIndex((one) => one.includes('#')) : named, 1)
   const hash = Math.max(0, word.indexOf('#'))
   const begins = Math.max(word.lastIndexOf(',', hash), word.lastIndexOf(';', hash)) + 1
   const link = trimSeparators(word.slice(begins))
   const keys = parseHashParams(link)
-  const kind = (['exercise', 'drill', 'story'] as const).find((key) => keys.has(key))
+  const kind = (['exercise', 'story'] as const).find((key) => keys.has(key))
   const source = kind === undefined ? null : { kind, id: keys.get(kind) ?? '' }
   const run = source === null ? err('the link names no exercise') : runOf(keys.get('r'), keys.get('t'))
   const studentName = trimSeparators([...words, word.slice(0, begins)].join(' ')) || (keys.get('by') ?? '')
@@ -150,7 +150,6 @@ export function secondsToSolve({ at, begins }: ExerciseGrade): number | null {
 
 const INVALID_REASONS: Readonly<Record<string, string>> = {
   start: 'it does not start from the assignment’s setup',
-  cover: 'it needs more than a terminal',
   after: 'the scripted events are missing',
 }
 

@@ -18,8 +18,6 @@ import {
 } from '../../../model/story/format-story.ts'
 
 export interface AssignmentPageOptions {
-  /** Formats the sentence that says an alert is firing, including the space that follows it. */
-  readonly formatAlert: (alert: string) => string
   readonly title: string
   /** The instruction shown to the student. */
   readonly assignment: string
@@ -68,31 +66,14 @@ export function inputsToScriptLines(inputs: readonly RecordedInput[]): readonly 
 /** Generates the Markdown page for an assignment. User text is escaped, so it cannot inject markup. */
 export function formatAssignmentMarkdown(
   script: AssignmentScript,
-  {
-    formatAlert,
-    title,
-    assignment,
-    description,
-    author = '',
-    includesSolution,
-    stats,
-  }: AssignmentPageOptions,
+  { title, assignment, description, author = '', includesSolution, stats }: AssignmentPageOptions,
 ): string {
-  const { beginning, goal, solution, alert, covered } = script
-  const alertText = alert === null || covered ? '' : formatAlert(`\`${alert}\``)
-  const head = [
-    ...(alert !== null && covered ? [`alert: ${alert}`] : []),
-    ...formatAuthorName(author),
-    ...(stats === null ? [] : [formatAuthorSolutionStats(stats)]),
-  ]
+  const { beginning, goal, solution } = script
+  const head = [...formatAuthorName(author), ...(stats === null ? [] : [formatAuthorSolutionStats(stats)])]
   return joinStoryBlocks([
     formatStoryHeading(title, head),
-    formatFencedBlock('lab', [
-      ...beginning,
-      ...(covered && alert === null ? ['show only clients'] : []),
-      ...splitGoalSequence(goal).map((one) => `goal ${one}`),
-    ]),
-    alertText + escapeMarkdown(assignment, MAX_AUTHORED_TEXT_LENGTHS.paragraph),
+    formatFencedBlock('lab', [...beginning, ...splitGoalSequence(goal).map((one) => `goal ${one}`)]),
+    escapeMarkdown(assignment, MAX_AUTHORED_TEXT_LENGTHS.paragraph),
     escapeMarkdown(description, MAX_AUTHORED_TEXT_LENGTHS.paragraph),
     includesSolution ? formatFencedBlock('lab solution', solution) : '',
   ])

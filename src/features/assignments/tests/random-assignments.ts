@@ -2,7 +2,6 @@ import { defined } from '../../../base/assert.ts'
 import { Rng } from '../../../base/rng.ts'
 import { RecordingPlayer } from '../../../sim/cluster/player.ts'
 import { Simulation } from '../../../sim/cluster/simulation.ts'
-import { runSimToTime } from '../../../sim/story/run-until-alert.ts'
 import { gradeExerciseRun } from '../../../sim/story/grade-run.ts'
 import { makeAssignment } from '../worker/make-assignment.ts'
 import { playStory } from '../../../sim/story/play-story.ts'
@@ -18,7 +17,6 @@ import { formatStoryError } from '../../../model/story/page.ts'
 import { parseRecordedInputLine, validateRecordedLineInput } from '../../../model/story/recorded-line.ts'
 import { toSolutionStats } from '../model/solution-stats.ts'
 import { formatAssignmentMarkdown } from '../model/write-page.ts'
-import { storyWording } from '../../../web/i18n/en/story.ts'
 import { ChaosGenerator, CHAOS_WEIGHTS, inputsToHealAllFaults } from '../../../../tests/support/fuzz/chaos.ts'
 
 /** An assignment generated from a random run and verified against that run. */
@@ -32,7 +30,6 @@ export interface RandomAssignment {
 }
 
 const FAULTS_UNTIL = 1_500_000
-const { formatAlert } = storyWording
 const DESCRIPTION = 'Two members do not answer, and the others seem to run. Still nothing can be written.'
 
 /**
@@ -55,16 +52,12 @@ export function randomAssignment(seed: number): RandomAssignment | null {
   const offer = makeAssignment({
     recording,
     setupLength,
-    waitsForAlert: false,
-    alert: null,
     goal,
-    covered: rng.chance(1, 2),
   })
   if (!offer.ok) throw new Error(`seed ${seed}: ${offer.error}`)
   if (offer.value.result === null) return null
   const { script, summary } = offer.value.result
   const words = {
-    formatAlert,
     title: 'Who took the leader away?',
     assignment: 'Fix it.',
     description: DESCRIPTION,
@@ -111,7 +104,8 @@ function shortRun(seed: number): Recording {
   const chaos = new ChaosGenerator(rng, CHAOS_WEIGHTS, 400_000)
   const inputs: RecordedInput[] = []
   const act = (at: number, make: () => Input | null): void => {
-    runSimToTime(sim, at)
+    while ((sim.nextAt() ?? Infinity) <= at) sim.step()
+    sim.advanceTo(at)
     const input = make()
     if (input === null || sim.validate(input) !== null) return
     inputs.push({ pos: sim.pos, input })
@@ -201,10 +195,7 @@ export function sampleAssignmentPage(): string {
   const offer = makeAssignment({
     recording: crashAndRestartRecording(),
     setupLength: 3,
-    waitsForAlert: false,
-    alert: null,
     goal,
-    covered: false,
   })
   const { script } = defined(offer.ok ? offer.value.result : null, 'it makes a task')
   const words = {
@@ -212,5 +203,5 @@ export function sampleAssignmentPage(): string {
     assignment: 'Make writes succeed, and bring every member up to date.',
     description: DESCRIPTION,
   }
-  return formatAssignmentMarkdown(script, { ...words, formatAlert, includesSolution: true, stats: null })
+  return formatAssignmentMarkdown(script, { ...words, includesSolution: true, stats: null })
 }

@@ -1,13 +1,12 @@
 import { useRef, useState } from 'react'
 
-import { useApp, useSession, useStorySelector } from '../../../web/session/session-context.tsx'
+import { useSession, useStorySelector } from '../../../web/session/session-context.tsx'
 import { LazyAssignmentBrief, LazyAssignmentBriefStrip } from './Authoring.tsx'
 import { useIsTermsExercise } from '../../../web/ui/kit/use-side-view.ts'
 import { Header } from '../../../web/app/Header.tsx'
 import { LazyHelpDialog } from '../../../web/app/lazy-help-dialog.ts'
 import { StageBody } from '../../../web/app/StageBody.tsx'
 import styles from './Authoring.module.css'
-import { FeatureSlot } from '../../../web/ui/kit/FeatureSlot.tsx'
 
 /**
  * Moves keyboard focus to the console or the first member once either has mounted. Starting an assignment replaces the
@@ -27,7 +26,6 @@ function focusWorkspace(): void {
 export function AssignmentBriefScreen({ onBegin }: { readonly onBegin: () => void }) {
   const session = useSession()
   const [help, setHelp] = useState(false)
-  const covered = useApp(({ view }) => view.drill !== null)
   const isReady = useStorySelector((now) => now.hasTag('attempting'))
   // While the student compares logs, no election timer may run out.
   const staysPaused = useIsTermsExercise()
@@ -41,7 +39,7 @@ export function AssignmentBriefScreen({ onBegin }: { readonly onBegin: () => voi
   return (
     <div className={styles.briefScreen}>
       <Header onHelp={() => setHelp(true)} />
-      <div inert={!covered}>{covered ? <FeatureSlot name="drill-cover" /> : isReady && <StageBody />}</div>
+      <div inert>{isReady && <StageBody />}</div>
       <LazyAssignmentBrief />
       <footer onPointerDown={() => (usedPointer.current = true)}>
         <LazyAssignmentBriefStrip onBegin={begin} />

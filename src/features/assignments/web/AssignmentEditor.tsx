@@ -64,10 +64,8 @@ function useSetupLength(): {
 export function AssignmentEditorPanel() {
   const t = useT(authoringTexts)
   const { recording, setupLength, given } = useSetupLength()
-  const { waitsForAlert, alert, covered, title, description, author, includesSolution, offer } =
-    useAssignmentDraft()
+  const { title, description, author, includesSolution } = useAssignmentDraft()
   const inputs = recording?.inputs ?? []
-  const canCover = offer?.canCover ?? true
   return (
     <EditorPanelFrame title={t('taskHead')}>
       <div className={styles.setupSplit}>
@@ -88,35 +86,6 @@ export function AssignmentEditorPanel() {
         )}
       </div>
       <GoalPicker />
-      <div className={styles.row} role="group" aria-label={t('beginsWith')}>
-        <h3>{t('beginsWith')}</h3>
-        <span className={controls.segments}>
-          {[false, true].map((is) => (
-            <button
-              key={String(is)}
-              type="button"
-              className={controls.segment}
-              aria-pressed={waitsForAlert === is}
-              onClick={() => change({ waitsForAlert: is, offer: null })}
-            >
-              {t(is ? 'alert' : 'question')}
-            </button>
-          ))}
-        </span>
-        {waitsForAlert && offer?.alerts.length === 0 && <small>{t('noAlert')}</small>}
-        {waitsForAlert && offer !== null && offer.alerts.length > 0 && (
-          <select
-            className={controls.select}
-            aria-label={t('alert')}
-            value={alert ?? offer.alerts[0]}
-            onChange={({ target }) => change({ alert: target.value })}
-          >
-            {offer.alerts.map((name) => (
-              <option key={name}>{name}</option>
-            ))}
-          </select>
-        )}
-      </div>
       <div className={styles.description} role="group" aria-label={t('descriptionLabel')}>
         <input
           className={`${styles.field} ${styles.title}`}
@@ -145,15 +114,6 @@ export function AssignmentEditorPanel() {
         />
       </div>
       <div>
-        <label className={styles.choice}>
-          <input
-            type="checkbox"
-            checked={covered && canCover}
-            disabled={!canCover}
-            onChange={({ target }) => change({ covered: target.checked })}
-          />
-          {t('cover')} {!canCover && <small>{t('noCover')}</small>}
-        </label>
         <label className={styles.choice}>
           <input
             type="checkbox"
@@ -287,14 +247,13 @@ export function AssignmentEditorStrip() {
   const t = useT(authoringTexts)
   const session = useSession()
   const { recording, setupLength, given } = useSetupLength()
-  const { waitsForAlert, alert, goal, customGoal, covered, title, description, author, includesSolution } =
-    useAssignmentDraft()
+  const { goal, customGoal, title, description, author, includesSolution } = useAssignmentDraft()
   const { data: result, isFresh } = useWorkerQuery(
     recording === null
       ? null
       : {
           kind: 'make-assignment',
-          options: { recording, setupLength, waitsForAlert, alert, goal, customGoal, covered },
+          options: { recording, setupLength, goal, customGoal },
         },
     session.query,
     { debounceMs: 150 },
@@ -342,11 +301,10 @@ export function AssignmentEditorStrip() {
     )
   const { script, summary } = offer.result
   const figures = { n: summary.actions.length, s: formatSeconds(summary.took) }
-  const { formatAlert, formatGoal, goalInstructions } = getLanguagePack(t.lang).story
+  const { formatGoal, goalInstructions } = getLanguagePack(t.lang).story
   const chosen = offer.goals.find(({ condition }) => condition === script.goal)
   const typed = offer.customGoal?.ok === true ? offer.customGoal.value.conditions.map(formatGoal) : []
   const page = formatAssignmentMarkdown(script, {
-    formatAlert,
     title: title.trim() === '' ? t('someTask') : title,
     assignment:
       chosen === undefined

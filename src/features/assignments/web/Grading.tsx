@@ -174,7 +174,7 @@ function SubmissionRow({
   const { grade, attempt } = row
   const run = attempt.run.ok && grade.ok ? attempt.run.value : null
   const why = (key: string): string =>
-    key === 'start' || key === 'cover' || key === 'after' ? t(`broke-${key}`) : t('wasChanged', { key })
+    key === 'start' || key === 'after' ? t(`broke-${key}`) : t('wasChanged', { key })
   const show = (): void => {
     if (run === null || !grade.ok) return
     const { at, closest, begins, actions } = grade.value

@@ -43,15 +43,15 @@ const useStashedAttempt = create<{
 /** Returns the user's attempt and, once it has ended, its summary. */
 function useUserAttempt() {
   const session = useSession()
-  const { text, story, solved, revealedAt } = useStorySelector((now) => now.context)
+  const { text, story, solved } = useStorySelector((now) => now.context)
   const shown = useApp(({ run }) => run.recording)
   const stash = useStashedAttempt()
   const isViewingSolution = stash.text === text && stash.recording !== null
   const recording = isViewingSolution ? stash.recording : shown
   // The latest goal check may have been of the author's solution.
   const kept = stash.text === text ? stash.ends : null
-  const now = revealedAt ?? solved
-  const until = isViewingSolution || (now !== null && kept !== null && comparePos(kept, now) > 0) ? kept : now
+  const until =
+    isViewingSolution || (solved !== null && kept !== null && comparePos(kept, solved) > 0) ? kept : solved
   const begins = story?.task?.begins ?? START_POS
   const given = story?.runs[0]?.recording.inputs.length ?? 0
   const result = useWorkerQuery(
@@ -105,21 +105,13 @@ export function AssignmentBrief() {
         <AuthorProse prose={story?.steps[0]?.note} context={context} />
       </p>
       <dl>
-        {story?.task?.alert != null && (
-          <div>
-            <dt>{t('rings')}</dt>
-            <dd>
-              <code>{story.task.alert}</code>
-            </dd>
-          </div>
-        )}
         <div>
           <dt>{t('goal')}</dt>
           <dd>{story?.task?.goals.map(getLanguagePack(t.lang).story.formatGoal).join(' · ')}</dd>
         </div>
         <div>
           <dt>{t('youHave')}</dt>
-          <dd>{t(story?.task?.covered === true ? 'terminal' : 'everything')}</dd>
+          <dd>{t('everything')}</dd>
         </div>
       </dl>
     </section>
@@ -224,9 +216,9 @@ export function ReceivedAssignmentPanel() {
 export function ReceivedAssignmentStrip({ children, withNotices }: AuthoringStripProps) {
   const t = useT(authoringTexts)
   const session = useSession()
-  const { source, revealedAt } = useStorySelector((now) => now.context)
+  const { source } = useStorySelector((now) => now.context)
   const { isViewingSolution, recording, until, summary } = useUserAttempt()
-  const isOver = summary !== null && (summary.solved !== null || revealedAt !== null)
+  const isOver = summary !== null && summary.solved !== null
   const [name, setName] = useState(() => readBrowserStorage('name') ?? '')
   const [isCopied, setCopied] = useState(false)
   const field = useRef<HTMLInputElement>(null)
@@ -260,7 +252,7 @@ export function ReceivedAssignmentStrip({ children, withNotices }: AuthoringStri
     story: source?.id ?? null,
     author: name.trim() || null,
     recording,
-    at: summary.solved ?? until,
+    at: summary.solved,
     play: false,
   })
   const again = (): void => {
@@ -270,12 +262,8 @@ export function ReceivedAssignmentStrip({ children, withNotices }: AuthoringStri
   }
   return withNotices(
     <EditorStatusStrip
-      headline={t(summary.solved === null ? 'notSolved' : 'solved')}
-      detail={
-        summary.solved === null
-          ? t('lifted')
-          : t('solvedBy', { n: summary.actions.length, s: formatSeconds(summary.took) })
-      }
+      headline={t('solved')}
+      detail={t('solvedBy', { n: summary.actions.length, s: formatSeconds(summary.took) })}
       note={isCopied ? t('sendHow') : ''}
       links={
         <>

@@ -40,10 +40,7 @@ function offerOf(recording: Recording, setupLength: number, options: Partial<Ass
   const offer = makeAssignment({
     recording,
     setupLength,
-    waitsForAlert: false,
-    alert: null,
     goal: null,
-    covered: false,
     ...options,
   })
   if (!offer.ok) throw new Error(offer.error)
@@ -74,7 +71,6 @@ test('an assignment can have any sequence of story conditions as its goal', () =
   const offer = (customGoal: string) => offerOf(run, 2, { customGoal })
   const { script } = defined(offer('only n1 is down, then 3 are up').result, 'a result')
   const page = formatAssignmentMarkdown(script, {
-    formatAlert: () => '',
     title: 'Task',
     assignment: 'Solve it.',
     description: '',
@@ -87,20 +83,6 @@ test('an assignment can have any sequence of story conditions as its goal', () =
   expect(offer('n3 is down')).toMatchObject({ result: null, customGoal: { value: { is: 'not reached' } } })
   expect(offer('n3 asks for votes').customGoal).toMatchObject({ value: { is: 'comes by itself' } })
   expect(offer('n3 dances')).toMatchObject({ result: null, customGoal: { ok: false } })
-})
-
-test('an assignment hides the cluster only if a terminal is enough to solve it', () => {
-  const partition: Input = { kind: 'partition', groups: [['n1'], ['n2'], ['n3']] }
-  expect(offerOf(runOf(partition, { kind: 'heal' }), 1, { covered: true }).result?.script.covered).toBe(false)
-})
-
-test('an assignment can wait for an alert that its author never saw, and the solution is delayed to match', () => {
-  const { begins, result } = offerOf(runOf(crash('n1'), crash('n2'), restart('n1')), 2, {
-    waitsForAlert: true,
-    covered: true,
-  })
-  expect(result?.script).toMatchObject({ alert: 'etcdNoLeader', covered: true })
-  expect(begins.at).toBeGreaterThan(60_000_000)
 })
 
 test('a solution that continues from a stale disk reports the lost data', () => {

@@ -1,5 +1,4 @@
 import { ok, err, type Result } from '../../../base/result.ts'
-import { isOperatorInput } from '../../../model/input/operator-inputs.ts'
 import { memberNamesAddedByInput } from '../../../model/input/input-parse.ts'
 import {
   comparePos,
@@ -34,8 +33,7 @@ import { RecordingPlayer } from '../../../sim/cluster/player.ts'
 import { StoryWorkBudget, catchBudgetExceeded } from '../../../sim/story/budget.ts'
 import { ExerciseGoalReplayer, type GoalEvaluator } from '../../../sim/story/goal-tracker.ts'
 import { runStoryPlaythrough } from '../../../sim/story/run-playthrough.ts'
-import { getStoryAlertName, parseStory } from '../../../sim/story/play-story.ts'
-import { runUntilCriticalAlerts } from '../../../sim/story/run-until-alert.ts'
+import { parseStory } from '../../../sim/story/play-story.ts'
 import { summarizeAssignmentAttempt } from './summarize-attempt.ts'
 
 /** Time allowed for a fault to take effect before the assignment begins. An earlier solution is delayed. */
@@ -61,17 +59,12 @@ export function playAssignmentSolution(
 ): Result<{ readonly recording: Recording; readonly summary: AssignmentSolutionSummary } | null> {
   const opened = parseStory(text)
   if (!opened.ok) return err(formatStoryError(opened.error))
-  const { page, outline } = opened.value
+  const { outline } = opened.value
   const route = outline.routes.find(({ role }) => role === 'solution')
   if (route === undefined) return ok(null)
   return catchBudgetExceeded(() => {
     const playOptions = { seed: outline.seed ?? seed, budget: new StoryWorkBudget() }
-    const { recording, begun, ends } = runStoryPlaythrough(
-      outline,
-      route,
-      getStoryAlertName(page),
-      playOptions,
-    )
+    const { recording, begun, ends } = runStoryPlaythrough(outline, route, playOptions)
     // The recording already includes the scheduled `after` actions, at its own times.
     return ok({
       recording,
@@ -112,9 +105,8 @@ function buildOffer(options: AssignmentOptions): Result<AssignmentDraft> {
   const start = dropNoOpInputs({ ...recording, inputs: recording.inputs.slice(0, setupLength) })
   const own = recording.inputs.slice(setupLength)
   const shown = posAtEndOfInstant((start.inputs.at(-1)?.pos.at ?? 0) + FAULT_SETTLE_MICROS)
-  const firing = options.waitsForAlert ? findFiringAlerts(start, shown) : null
   const first = own[0]?.pos ?? shown
-  const begins = firing?.pos ?? (comparePos(first, shown) > 0 ? first : shown)
+  const begins = comparePos(first, shown) > 0 ? first : shown
   const run = dropNoOpInputs({ ...start, inputs: [...start.inputs, ...shiftInputs(begins, own)] })
   const solution = run.inputs.slice(start.inputs.length)
   const { goals, reached } = classifyGoals(
@@ -131,24 +123,18 @@ function buildOffer(options: AssignmentOptions): Result<AssignmentDraft> {
   const ends =
     customGoal === null ? reached.get(goal ?? '') : customGoal.ok ? customGoal.value.pos : undefined
   const needed = solution.filter(({ pos }) => ends === undefined || comparePos(pos, ends) < 0)
-  const alerts = firing?.alerts ?? []
   const offer = {
     begins,
-    alerts,
     goals,
     customGoal,
-    canCover: needed.every(({ input }) => isOperatorInput(input)),
   }
   if (goal === undefined || ends === undefined) return ok({ ...offer, result: null })
   const script: AssignmentScript = {
     beginning: [...cluster.value, ...inputsToScriptLines(start.inputs), formatRecordedInputLine(begins)],
     goal,
     solution: [...inputsToScriptLines(needed), formatRecordedInputLine(ends)],
-    alert: alerts.find((name) => name === options.alert) ?? alerts[0] ?? null,
-    covered: options.covered && offer.canCover,
   }
   const page = formatAssignmentMarkdown(script, {
-    formatAlert: () => '',
     title: 'Task',
     assignment: 'Solve it.',
     description: '',
@@ -177,30 +163,6 @@ function shiftInputs(begins: Pos, inputs: readonly RecordedInput[]): readonly Re
     pos: posAtEndOfInstant(pos.at - first.at + begins.at + 1),
     input,
   }))
-}
-
-/** Cache of the last result: it takes minutes of simulated time, and the editor requests it again on every click. */
-let alertCache: { readonly of: string; readonly firing: ReturnType<typeof findFiringAlerts> } | null = null
-
-function findFiringAlerts(
-  start: Recording,
-  from: Pos,
-): { readonly pos: Pos; readonly alerts: readonly string[] } | null {
-  const of = JSON.stringify(start)
-  if (alertCache?.of === of) return alertCache.firing
-  const player = RecordingPlayer.start(start)
-  const budget = new StoryWorkBudget()
-  player.runTo(from, (sim) => budget.spend(sim))
-  // An alert that does not fire within the work budget counts as not firing.
-  const waited = catchBudgetExceeded(() =>
-    ok(runUntilCriticalAlerts(player.sim, null, (sim) => budget.spend(sim))),
-  )
-  const found = waited.ok ? waited.value : null
-  alertCache = {
-    of,
-    firing: found === null ? null : { pos: posAtEndOfInstant(found.at), alerts: found.alerts },
-  }
-  return alertCache.firing
 }
 
 /**

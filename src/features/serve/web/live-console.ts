@@ -12,17 +12,12 @@ export class LiveConsole {
   private count = 0
 
   /** Adds a line, and returns its number and its final output. */
-  add(
-    text: string,
-    pos: Pos,
-    fromScript: boolean,
-  ): { readonly line: number; readonly ended: Promise<LineOutput> } {
+  add(text: string, pos: Pos): { readonly line: number; readonly ended: Promise<LineOutput> } {
     const number = this.count++
     const started = { typedAt: pos, startedAt: pos, endedAt: null, state: 'waits', exit: null } as const
     this.lines.set(number, {
       number,
       text,
-      fromScript,
       ...started,
       pieces: [],
       sendsRequest: false,

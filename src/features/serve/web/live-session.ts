@@ -156,7 +156,7 @@ class LiveSession implements LiveRunSource, LiveSocketListener {
         const line = text === CTRL_C ? this.console.newestRunning() : Number(text.slice(1))
         if (line !== undefined) await this.socket.request({ kind: 'interrupt', line })
       } else if (![CTRL_D, CTRL_Z, ''].includes(text.trim())) {
-        const { line, ended } = this.console.add(text, at, !typed)
+        const { line, ended } = this.console.add(text, at)
         const outcome = await this.apply({ kind: 'line', line, text })
         if (!outcome.ok) this.console.fail(formatUserError(outcome.error), [line])
         if (typed) continue

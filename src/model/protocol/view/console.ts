@@ -25,8 +25,6 @@ export interface ConsoleLine {
   /** The command's sequence number in the run, starting at 0. */
   readonly number: number
   readonly text: string
-  /** Whether a script on the page issued the command, rather than the user. */
-  readonly fromScript: boolean
   readonly typedAt: Pos
   /** When the command started, or null while it is queued behind the previous one. */
   readonly startedAt: Pos | null

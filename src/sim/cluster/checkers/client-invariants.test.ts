@@ -76,8 +76,6 @@ test('a revision that decreases or skips is a violation, except across a restart
     commit: 9,
     repairs: [],
     release: null,
-    db: { total: 20480, inUse: 16384 },
-    quotaBytes: 2_147_483_648,
   }
   const countViolations = (...facts: readonly TraceEventData[]): number =>
     revisionMonotonicityChecker.create().observe(events(...facts), three).length

@@ -60,7 +60,6 @@ const watch = {
 } as const
 const keepAlive = { verb: 'lease-keep-alive', id: 'beef', once: false } as const
 
-const db = { total: 20480, inUse: 16384 } as const
 const started = {
   kind: 'started',
   member: 'n1',
@@ -70,8 +69,6 @@ const started = {
   commit: 19,
   repairs: [],
   release: null,
-  db,
-  quotaBytes: 2_147_483_648,
 } as const
 
 const refused = {
@@ -129,7 +126,7 @@ const EVENTS: readonly TraceEventData[] = [
   { kind: 'snapshot-saved', member: 'n2', index: 22, term: 2, compacted: 17, released: 1 },
   { kind: 'snapshot-sent', member: 'n2', to: ID, index: 25, term: 2, first: 18 },
   { kind: 'snapshot-received', member: 'n3', from: 'n2', index: 25, term: 2, lastBefore: 3 },
-  { kind: 'snapshot-restored', member: 'n3', index: 25, term: 2, consistentIndex: 25, revision: 20, db },
+  { kind: 'snapshot-restored', member: 'n3', index: 25, term: 2, consistentIndex: 25, revision: 20 },
   { kind: 'wal-cut', member: 'n2', path: 'member/wal/0000000000000001-0000000000000021.wal' },
   { kind: 'purged', member: 'n2', path: 'member/snap/0000000000000002-000000000000000b.snap', limit: 5 },
   { kind: 'lease-expired', member: 'n1', lease: '694d7a2f5c1b0a03', ttl: 60, keys: 2 },

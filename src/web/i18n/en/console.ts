@@ -57,5 +57,4 @@ export const texts = {
   unknown: 'timeout: outcome unknown',
   newCluster: (p: { setting: string }) =>
     `Started a new cluster with ${p.setting}. Use the browser’s Back button to return to the old one.`,
-  outOfReach: (p: { verb: string }) => `${p.verb} is not available while you are on call.`,
 } as const

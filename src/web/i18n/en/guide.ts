@@ -90,7 +90,6 @@ export const guideTexts = {
   addStory: 'Add a story…',
   copyLink: 'Copy link',
   present: 'Present',
-  drill: 'drill',
   otherwise: 'This run has a different setup than the exercise. “Start again” resets it.',
   asides: 'Related questions',
   unverifiedAuthor: 'The author of this story is unverified.',

@@ -5,7 +5,6 @@ export const panelTexts = {
   keys: 'Keys',
   members: 'Members',
   console: 'Console',
-  metrics: 'Metrics',
   covered: 'Hidden, because it would reveal the answer.',
   'closeUp wal': 'WAL',
   'closeUp revisions': 'Revisions',

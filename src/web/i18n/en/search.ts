@@ -41,7 +41,6 @@ export const searchTexts = {
   'about-keys': 'The simulated cluster’s keys, with their revisions, leases and watches.',
   'about-members': 'Add, remove and promote members, and see how the quorum changes.',
   'about-console': 'Run etcdctl commands against the simulated cluster.',
-  'about-metrics': 'The simulated cluster’s metrics, and the alerts that they trigger.',
   'title-logs': 'Logs view',
   'title-log-table': 'Start from these logs',
   'title-inspect': 'Inspect',

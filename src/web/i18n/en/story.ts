@@ -3,7 +3,6 @@ import type { StoryWording } from '../story-wording.ts'
 export const storyWording: StoryWording = {
   // Conditions are written in English. To translate them, build a sentence from `syntax`.
   formatGoal: ({ text }) => text,
-  formatAlert: (alert) => `${alert} is firing. `,
   goalInstructions: {
     writes: () => 'Make writes succeed again.',
     writesAndUpToDate: () => 'Make writes succeed, and bring every member up to date.',

@@ -58,5 +58,4 @@ export const texts: TranslatedCatalog<typeof en> = {
   failed: (p) => `${p.at} 收到错误`,
   unknown: '超时：结果未知',
   newCluster: (p) => `已按 ${p.setting} 新建了一个集群。点浏览器的“后退”可以回到原来的。`,
-  outOfReach: (p) => `值班的人做不到：${p.verb} 够不着。`,
 }

@@ -88,7 +88,6 @@ export const guideTexts: TranslatedCatalog<typeof en> = {
   addStory: '添加故事……',
   copyLink: '复制链接',
   present: '开讲',
-  drill: '演练',
   otherwise: '这次运行的开头和练习不一样。点“重新开始”就回到练习的开头。',
   asides: '接着常问',
   unverifiedAuthor: '我们不知道这个故事是谁写的。',

@@ -8,7 +8,6 @@ export const panelTexts: TranslatedCatalog<typeof en> = {
   keys: '键',
   members: '成员',
   console: '控制台',
-  metrics: '指标',
   covered: '这里会泄露答案。',
   'closeUp wal': 'WAL',
   'closeUp revisions': '修订号',

@@ -41,7 +41,6 @@ export const searchTexts: TranslatedCatalog<typeof en> = {
   'about-keys': '模拟集群里的键，以及修订号、租约和监听。',
   'about-members': '添加、移除、提升成员，看法定人数怎样变化。',
   'about-console': '对模拟集群运行 etcdctl 命令。',
-  'about-metrics': '模拟集群的指标，以及它们触发的告警。',
   'title-logs': '日志视图',
   'title-log-table': '从这些日志开始',
   'title-inspect': '检查',

@@ -3,7 +3,6 @@ import { translateCondition } from './from-model/conditions.ts'
 
 export const storyWording: StoryWording = {
   formatGoal: ({ syntax }) => translateCondition(syntax),
-  formatAlert: (alert) => `${alert} 告警响了。`,
   goalInstructions: {
     writes: () => '让写入重新成功。',
     writesAndUpToDate: () => '让写入成功，并让每个成员都跟上。',

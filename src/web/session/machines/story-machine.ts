@@ -9,7 +9,6 @@ import {
   type SnapshotFrom,
 } from 'xstate'
 
-import type { Pos } from '../../../model/position.ts'
 import type { SideBySideRun } from '../../../model/story/side-by-side.ts'
 import type { StoryUrlRef } from '../../../model/story/source.ts'
 import {
@@ -61,8 +60,6 @@ export type StoryMachineEvent =
   | { readonly type: 'AGAIN' }
   | { readonly type: 'SET'; readonly key: string; readonly value: string }
   | { readonly type: 'GOAL_CHECKED'; readonly goalStatus: ExerciseGoalStatus }
-  /** Ends a drill and reveals the cluster, whether or not the user has solved it. */
-  | { readonly type: 'REVEAL'; readonly at: Pos }
   | { readonly type: 'LEAVE' }
 
 /**
@@ -89,8 +86,6 @@ const TYPES = {} as {
  * before it.
  */
 const FRESH_MS = 1000
-/** Delay in milliseconds between solving a drill and revealing the cluster, so that the user can see the recovery. */
-const REVEAL_DELAY_MS = 3000
 
 /** Navigation transitions shared by the states in which a story is being narrated. */
 const NAVIGATION_TRANSITIONS = {
@@ -105,7 +100,6 @@ const NAVIGATION_TRANSITIONS = {
 const ASSIGNMENT_TRANSITIONS = {
   AGAIN: { target: 'seeking', actions: 'restart' },
   SET: { guard: 'isFree', target: 'loading', actions: 'set' },
-  REVEAL: { guard: 'isDrill', target: 'revealed', actions: 'reveal' },
 } as const
 
 /**
@@ -135,7 +129,6 @@ export const storyMachine = setup({
     hasAnswer: ({ context, event }) =>
       event.type === 'ANSWER' && getQuizBranch(getCurrentStoryStep(context), event.answer) !== null,
     isTask: ({ context }) => context.story?.task != null,
-    isDrill: ({ context }) => getStoryMode(context) === 'drill',
     hasHint: ({ context }) => context.hints < (context.story?.task?.hints.length ?? 0),
     isFree: ({ context, event }) =>
       event.type === 'SET' && context.story?.task?.free.includes(event.key) === true,
@@ -185,10 +178,7 @@ export const storyMachine = setup({
     translate: assign(({ event }) => (event.type === 'TRANSLATE' ? event.staged : {})),
     hint: assign({ hints: ({ context }) => context.hints + 1 }),
     recordGoal: assign(({ event }) => (event.type === 'GOAL_CHECKED' ? event.goalStatus : {})),
-    restart: assign({ ...INITIAL_GOAL_STATUS, revealedAt: null }),
-    reveal: assign({
-      revealedAt: ({ context, event }) => (event.type === 'REVEAL' ? event.at : context.solved),
-    }),
+    restart: assign(INITIAL_GOAL_STATUS),
     set: assign(({ context, event }) => {
       assertEvent(event, 'SET')
       return {
@@ -320,14 +310,11 @@ export const storyMachine = setup({
     solved: {
       tags: 'attempting',
       invoke: { src: 'checkGoal', input: ({ context }) => toLoadedStory(context) },
-      after: { [REVEAL_DELAY_MS]: ASSIGNMENT_TRANSITIONS.REVEAL },
       on: {
         ...ASSIGNMENT_TRANSITIONS,
         GOAL_CHECKED: { guard: 'isUnsolved', target: 'attempting', actions: 'recordGoal' },
       },
     },
-    /** The drill has ended and the cluster is revealed, so it can be inspected and replayed. */
-    revealed: { on: { AGAIN: ASSIGNMENT_TRANSITIONS.AGAIN } },
   },
 })
 

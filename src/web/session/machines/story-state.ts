@@ -61,8 +61,6 @@ export interface StoryMachineContext extends StoryPosition, ExerciseGoalStatus {
   readonly hints: number
   /** Whether the current run is kept as the user's attempt. */
   readonly resumes: boolean
-  /** Position at which a drill's cluster was revealed, or null while it is hidden. */
-  readonly revealedAt: Pos | null
   /** English message explaining why the story cannot be shown, or null. */
   readonly problem: string | null
 }
@@ -90,7 +88,6 @@ export const CLOSED_STORY_CONTEXT: StoryMachineContext = {
   settings: {},
   hints: 0,
   resumes: false,
-  revealedAt: null,
   problem: null,
 }
 
@@ -105,13 +102,13 @@ export interface StoryMoment {
 }
 
 /**
- * Returns whether the open page is a narrated story, an exercise or a drill, or null if none is open. For a
+ * Returns whether the open page is a narrated story or an exercise, or null if none is open. For a
  * user-written page, this is only known once it has loaded.
  */
-export function getStoryMode({ source, story }: StoryMachineContext): 'story' | 'exercise' | 'drill' | null {
+export function getStoryMode({ source, story }: StoryMachineContext): 'story' | 'exercise' | null {
   if (source === null) return null
-  if (story !== null) return story.task === null ? 'story' : story.task.covered ? 'drill' : 'exercise'
-  return source.kind === 'exercise' || source.kind === 'drill' ? source.kind : 'story'
+  if (story !== null) return story.task === null ? 'story' : 'exercise'
+  return source.kind === 'exercise' ? 'exercise' : 'story'
 }
 
 /** Returns the current story step, or null if no story is loaded. */

@@ -223,8 +223,6 @@ export interface UiViewState {
   readonly isInTour: boolean
   /** The key that the reader wrote in the tour, or null. Read it with `selectWord`. */
   readonly word: ReaderWord | null
-  /** State of the on-call drill, or null. While `covered`, the stage is hidden and the user cannot seek. */
-  readonly drill: { readonly covered: boolean } | null
   /** Whether the open story's summary is shown over its last step. */
   readonly isSummaryOpen: boolean
   readonly shortcuts: boolean

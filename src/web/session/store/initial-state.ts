@@ -79,7 +79,6 @@ const DEFAULT_VIEW_STATE: UiViewState = {
   demo: null,
   isInTour: false,
   word: null,
-  drill: null,
   isSummaryOpen: false,
   shortcuts: true,
   hasPrivateFiles: false,

@@ -9,13 +9,12 @@ interface PanelInfo {
  * component and its tab label in each language (`i18n/<lang>/panels.ts`).
  */
 const PANELS = {
-  /** The page's own tool: an editor, an assignment, an incident report or Inspect. The playground has none. */
+  /** The page's own tool: an editor, an assignment or Inspect. The playground has none. */
   task: { isEmbeddable: false },
   members: { isEmbeddable: true },
   disk: { isEmbeddable: true },
   keys: { isEmbeddable: true },
   console: { isEmbeddable: true },
-  metrics: { isEmbeddable: false },
 } as const satisfies Readonly<Record<string, PanelInfo>>
 
 export type PanelId = keyof typeof PANELS

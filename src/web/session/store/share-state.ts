@@ -35,15 +35,12 @@ export interface UrlHashParams {
   readonly lesson: string | null
   /** Id of an exercise. With a recording, the link is a user's attempt at it. */
   readonly exercise: string | null
-  readonly drill: string | null
   /** A user-written story page, encoded by `compressTextForUrl`. */
   readonly story: string | null
   /** One-based story step. */
   readonly step: number | null
   /** The student who submitted an attempt. */
   readonly author: string | null
-  /** When the user lifted the cover of a drill. */
-  readonly revealedAt: Pos | null
   /** Whether to start the tour. */
   readonly tour: boolean
   /** The demo to play on the run. */
@@ -81,7 +78,6 @@ export const EMPTY_URL_HASH_PARAMS: UrlHashParams = {
   page: null,
   pageKeys: {},
   author: null,
-  revealedAt: null,
   tour: false,
   demo: null,
   recording: null,
@@ -89,7 +85,6 @@ export const EMPTY_URL_HASH_PARAMS: UrlHashParams = {
   playlist: null,
   lesson: null,
   exercise: null,
-  drill: null,
   story: null,
   step: null,
   release: null,
@@ -126,11 +121,9 @@ export function formatUrlHash(state: UrlHashParams): string {
   add('scene', state.scene)
   add('lesson', state.lesson)
   add('exercise', state.exercise)
-  add('drill', state.drill)
   add('story', state.story)
   add('step', state.step)
   add('by', state.author)
-  add('revealed', state.revealedAt === null ? null : formatPos(state.revealedAt))
   if (state.tour) add('tour', 1)
   add('demo', state.demo)
   add('release', state.release)

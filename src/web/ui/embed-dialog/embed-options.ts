@@ -49,7 +49,7 @@ export function buildEmbedAttributes(
   if (subject === 'story') {
     // Drop the playlist, since an embed shows only one scene.
     for (const [key, value] of parseHashParams(startHashes.story ?? ''))
-      if (key === 'story' || key === 'drill') attributes.set('href', `#${formatHashParams({ [key]: value })}`)
+      if (key === 'story') attributes.set('href', `#${formatHashParams({ [key]: value })}`)
       else if (key !== 'playlist') attributes.set(key, value)
     if (until !== null) attributes.set('until', String(until))
   } else attributes.set('href', `#${startHashes.moment}`)

@@ -16,7 +16,6 @@ import { Playlists } from './Playlists.tsx'
 import { StoryList } from './StoryRow.tsx'
 import { useScrollAndFocusRestoration } from './use-scroll-restoration.ts'
 import { FeatureSlot } from '../kit/FeatureSlot.tsx'
-import { canShowDrills } from '../../session/features.ts'
 
 const GuideSearchResults = lazyComponent(
   async () => (await import('./GuideSearchResults.tsx')).GuideSearchResults,
@@ -77,12 +76,7 @@ function CourseMap({ guide }: { readonly guide: Guide }) {
   const nextLesson =
     lessons.find(({ name }) => last !== null && storyRefToPageName(last.source) === name) ??
     lessons.find(({ name }) => !seen.includes(storyKey(pageNameToStoryRef(name))))
-  const collections = guide.groups
-    .slice(0, -1)
-    .filter((section) => !isChapter(section))
-    .filter(
-      ({ links }) => canShowDrills() || links.every(({ name }) => pageNameToStoryRef(name).kind !== 'drill'),
-    )
+  const collections = guide.groups.slice(0, -1).filter((section) => !isChapter(section))
   return (
     <>
       <ResumeButton guide={guide} />

@@ -5,7 +5,6 @@ import { formatHashParams } from '../../../base/hash-params.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
 import type { Guide } from '../../../model/story/guide.ts'
-import { pageNameToStoryRef } from '../../../model/story/source.ts'
 import controls from '../kit/controls.module.css'
 import { copyText } from '../kit/copy-text.ts'
 import { Dialog } from '../kit/Dialog.tsx'
@@ -33,10 +32,7 @@ export function PlaylistEditor({
   const list = names.join()
   const link = `${location.href.split('#', 1)[0] ?? ''}#${formatHashParams({ playlist: list })}`
   const titleOf = (name: string): string => guide.cards.get(name)?.title ?? name
-  const isOffered = (name: string): boolean =>
-    !names.includes(name) &&
-    guide.cards.get(name)?.links === null &&
-    pageNameToStoryRef(name).kind !== 'drill'
+  const isOffered = (name: string): boolean => !names.includes(name) && guide.cards.get(name)?.links === null
   const play = (): void => {
     onClose()
     session.openStory({ kind: 'scene', id: '', list })

@@ -21,7 +21,6 @@ import type { useAccordion } from './Disclosure.tsx'
 import { PlaylistTile } from './Playlists.tsx'
 import styles from './StoryRow.module.css'
 import { StoryRow } from './StoryRow.tsx'
-import { getPanelComponent } from '../panels/index.ts'
 import { findFeatureCommand } from '../../session/features.ts'
 import { referenceTexts } from '../../i18n/reference-texts.ts'
 
@@ -176,9 +175,9 @@ function DescribedRow({
 
 /** Returns false for a view that belongs to a feature that is not installed. */
 function isViewInstalled(id: SearchViewId): boolean {
-  const panels = PANEL_IDS.filter((panel) => getPanelComponent(panel) !== undefined)
   return (
-    ['teach', 'logs', 'inside', ...panels, ...DEMO_IDS].includes(id) || findFeatureCommand(id) !== undefined
+    ['teach', 'logs', 'inside', ...PANEL_IDS, ...DEMO_IDS].includes(id) ||
+    findFeatureCommand(id) !== undefined
   )
 }
 

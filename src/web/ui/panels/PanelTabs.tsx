@@ -10,7 +10,7 @@ import { TaskPanelContext } from '../kit/task-panel-context.ts'
 import { useSideViewTab } from '../kit/use-side-view.ts'
 import { LazyStoryFigure } from './LazyStoryFigure.tsx'
 import styles from './PanelTabs.module.css'
-import { getPanelComponent, PanelBody } from './index.ts'
+import { PanelBody } from './index.ts'
 
 /** The tab bar of all panels, above the body of the selected one. Fills its container. `isTaskOnly` leaves out the cluster's panels. */
 export function PanelTabs({ isTaskOnly = false }: { readonly isTaskOnly?: boolean }) {
@@ -19,9 +19,7 @@ export function PanelTabs({ isTaskOnly = false }: { readonly isTaskOnly?: boolea
   const wanted = useApp(({ view }) => view.panel)
   const embed = useApp(({ view }) => view.embed)
   const task = use(TaskPanelContext)
-  const pagePanels = PANEL_IDS.filter((id) =>
-    id === 'task' ? task !== null : !isTaskOnly && getPanelComponent(id) !== undefined,
-  )
+  const pagePanels = PANEL_IDS.filter((id) => (id === 'task' ? task !== null : !isTaskOnly))
   // An embed offers only the panels that its URL names.
   const offered = embed === null ? pagePanels : EMBEDDABLE_PANEL_IDS.filter((id) => embed.parts.includes(id))
   const panel = offered.includes(wanted) ? wanted : (offered[0] ?? wanted)

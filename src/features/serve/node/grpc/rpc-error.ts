@@ -1,4 +1,4 @@
-import { errorToGrpcCode, GRPC_CODE_NUMBERS, type GrpcCode } from '../../../../model/metrics/grpc.ts'
+import { errorToGrpcCode, GRPC_CODE_NUMBERS, type GrpcCode } from './status-codes.ts'
 
 /** The status with which a gRPC call fails. */
 export class RpcError extends Error {

@@ -47,8 +47,6 @@ const CLUSTER_CONDITIONS: Patterns = {
   'heartbeats go out': '心跳在路上',
   'the vote is tied': '票数相同，无人当选',
   'writes are answered': '写入能成功',
-  'the app is answered': '应用的写入都成功',
-  'the app is answered quickly': '应用的写入都很快成功',
   'an invariant is violated': '有承诺被打破',
   'TEXT says WORD': '“TEXT”的结果里有 WORD',
   'TEXT says TEXT': '“TEXT”的结果里有 TEXT',

@@ -91,9 +91,7 @@ function Command({
       {text}
     </>
   )
-  // Seeking backward is not allowed during a drill.
-  const covered = useApp(({ view }) => view.drill?.covered === true)
-  if (!sendsRequest || startedAt === null || covered) return <code className={styles.command}>{shown}</code>
+  if (!sendsRequest || startedAt === null) return <code className={styles.command}>{shown}</code>
   return (
     <button
       type="button"

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef, useState, type PointerEvent, type ReactNode } from 'react'
 
 import { selectPlaybackMode } from '../../../session/machines/modes.ts'
-import { useActionsLocked, useApp, useUiModeSelector } from '../../../session/session-context.tsx'
+import { useActionsLocked, useUiModeSelector } from '../../../session/session-context.tsx'
 import { useT } from '../../../i18n/use-t.ts'
 import type { ConsoleView } from '../../../../model/protocol/view/console.ts'
 import { requestConsoleFocus } from '../../kit/console-focus.ts'
@@ -38,11 +38,8 @@ export function ConsolePanel({ note = null }: { readonly note?: ReactNode }) {
   const [cleared, setCleared] = useState(clearedTo)
   const [chosen, setChosen] = useState<number | null>(null)
   const shown = consoleView ?? EMPTY_CONSOLE
-  // During a drill, hide the commands that were run in a colleague's terminal.
-  const covered = useApp(({ view }) => view.drill?.covered === true)
-  const userLines = covered ? shown.lines.filter(({ fromScript }) => !fromScript) : shown.lines
-  const lines = userLines.filter(({ number }) => number >= cleared)
-  const hidden = userLines.length - lines.length
+  const lines = shown.lines.filter(({ number }) => number >= cleared)
+  const hidden = shown.lines.length - lines.length
   const last = lines.at(-1)
   const body = useStickToBottom(`${last?.number ?? ''} ${last?.pieces.length ?? 0} ${last?.exit ?? ''}`)
   const clear = (to: number): void => setCleared((clearedTo = to))
@@ -116,8 +113,6 @@ function ShowClearedButton({ n, show }: { readonly n: number; readonly show: () 
 }
 
 const SUGGESTED_COMMANDS = ['endpoint status -w table', 'put color red', 'watch color &', 'get color -w json']
-/** Commands suggested during a drill. They are read-only, because nobody writes test keys during an incident. */
-const DRILL_SUGGESTED_COMMANDS = ['endpoint health', 'endpoint status -w table', 'member list', 'alarm list']
 
 function EmptyConsole({
   type,
@@ -129,22 +124,19 @@ function EmptyConsole({
   readonly note: ReactNode
 }) {
   const t = useT(consoleTexts)
-  // Hide the extra hints during a drill, because many of the commands they mention are unavailable.
-  const covered = useApp(({ view }) => view.drill?.covered === true)
   if (locked) return <p className={styles.note}>{keepFlagsUnbroken(t('empty'))}</p>
   return (
     <div className={styles.note}>
       <p>{keepFlagsUnbroken(t('empty'))}</p>
-      {!covered && (
-        <p>
-          <span className={styles.keyboard}>{t('emptyKeys')} </span>
-          {t('emptyAlso')}
-        </p>
-      )}
+
+      <p>
+        <span className={styles.keyboard}>{t('emptyKeys')} </span>
+        {t('emptyAlso')}
+      </p>
       {note}
       <p className={styles.suggestions}>
         {t('tryThis')}{' '}
-        {(covered ? DRILL_SUGGESTED_COMMANDS : SUGGESTED_COMMANDS).map((line) => (
+        {SUGGESTED_COMMANDS.map((line) => (
           <button key={line} type="button" className={styles.choice} onClick={() => type(line)}>
             {line}
           </button>

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState, type ClipboardEvent, type KeyboardEvent } from 'react'
 
 import { useT } from '../../../i18n/use-t.ts'
-import { useApp, useSession } from '../../../session/session-context.tsx'
+import { useSession } from '../../../session/session-context.tsx'
 import type { ConsoleView } from '../../../../model/protocol/view/console.ts'
 import { CTRL_D, CTRL_C, CTRL_Z } from '../../../../model/input/terminal-keys.ts'
 import { onConsoleFocusRequest } from '../../kit/console-focus.ts'
@@ -19,8 +19,7 @@ import { getCommandHistoryEntry, addToCommandHistory } from './command-history.t
 import { consoleTexts } from '../../../i18n/console-texts.ts'
 
 /**
- * The console's input line, with buttons for terminal keys. Playback is held while the user types a command, except
- * during a drill.
+ * The console's input line, with buttons for terminal keys. Playback is held while the user types a command.
  */
 export function ConsolePrompt({
   consoleView,
@@ -42,8 +41,7 @@ export function ConsolePrompt({
   const { next, endpoints } = consoleView
   const showsEndpoints = endpoints.length > 0 && (endpointsToggle ?? mentionsEndpoints(consoleView, draft))
   const open = consoleView.lines.some(({ startedAt, endedAt }) => startedAt !== null && endedAt === null)
-  const covered = useApp(({ view }) => view.drill?.covered === true)
-  usePlaybackHold(typing && draft !== '' && next === 'command' && !covered)
+  usePlaybackHold(typing && draft !== '' && next === 'command')
   useEffect(() => onConsoleFocusRequest(() => field.current?.focus()), [])
 
   const write = (text: string): void => {

@@ -32,7 +32,6 @@ test('endpoints count as mentioned once an address is printed or --endpoints is 
   const line = {
     number: 0,
     text: 'endpoint health',
-    fromScript: false,
     typedAt: { at: 0, seq: 0 },
     startedAt: { at: 0, seq: 0 },
     endedAt: null,

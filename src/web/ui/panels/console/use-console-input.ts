@@ -1,6 +1,5 @@
 import { useCallback, useEffect, useRef } from 'react'
 
-import { findForbiddenDrillVerb } from './drill-restrictions.ts'
 import { recordingFromSetLines } from './set-command.ts'
 import { useT } from '../../../i18n/use-t.ts'
 import { selectPlaybackMode } from '../../../session/machines/modes.ts'
@@ -61,8 +60,6 @@ export function useSubmitConsoleInput(
 
   return useCallback(
     (text: string) => {
-      const verb = session.store.getState().view.drill?.covered === true ? findForbiddenDrillVerb(text) : null
-      if (verb !== null) return session.showNotice('error', t('outOfReach', { verb }))
       const restarted = recordingFromSetLines(text, session.recording())
       if (restarted !== null) {
         if (session.store.getState().view.isLive) return session.showError({ why: 'live-run' })

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 
-import { RPC_ERRORS } from '../../etcd/server/rpc/errors.ts'
-import { errorToGrpcCode } from './grpc.ts'
+import { RPC_ERRORS } from '../../../../etcd/server/rpc/errors.ts'
+import { errorToGrpcCode } from './status-codes.ts'
 
 it('maps errors to the same gRPC codes as a real etcd', () => {
   // Observed on etcd 3.4.23, with one request per error.
