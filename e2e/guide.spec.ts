@@ -36,7 +36,7 @@ test('the user’s run survives a reload and a visit to a lesson', async ({ page
   await expect(written).toBeVisible()
 })
 
-test('search loads lazily on the first keystroke, and explains an error', async ({ page, site }) => {
+test('search loads lazily on the first keystroke, and finds a glossary entry', async ({ page, site }) => {
   const scripts: string[] = []
   page.on('request', (request) => scripts.push(request.url()))
   await page.goto(`${site}#page=learn`)
@@ -44,30 +44,21 @@ test('search loads lazily on the first keystroke, and explains an error', async 
   await expect(guide.getByRole('heading', { name: 'Leader election' })).toBeVisible()
   const isSearchLoaded = (): boolean => scripts.some((url) => url.includes('part-GuideSearchResults-'))
   expect(isSearchLoaded()).toBe(false)
-  await page.getByRole('searchbox').fill('Error: etcdserver: too many learner members in cluster')
-  await expect(guide.getByText('one learner at a time')).toBeVisible()
+  await page.getByRole('searchbox').fill('tombstone')
+  await expect(guide.getByRole('button', { name: /^tombstone glossary/ })).toBeVisible()
   expect(isSearchLoaded()).toBe(true)
 })
 
-test('search opens a Show me topic, a panel and the story of a rule, or says that it has no answer', async ({
+test('search says that it found nothing, and opens the step that shows a glossary term', async ({
   page,
   site,
 }) => {
-  const open = async (query: string, name: RegExp): Promise<void> => {
-    await page.getByRole('searchbox').fill(query)
-    await page.getByRole('main').getByRole('button', { name }).click()
-  }
   await page.goto(`${site}#page=learn`)
-  await page.getByRole('searchbox').fill('How do I renew an expired TLS certificate?')
-  await expect(page.getByRole('main').getByRole('status')).toContainText('Nothing here answers that')
-  await open('rotation', /^Show me: WAL rotation/)
-  await expect(page.getByRole('button', { name: 'WAL rotation' })).toHaveAttribute('aria-current', 'true')
-  await page.getByRole('link', { name: 'Learn' }).click()
-  await open('console', /^Console panel/)
-  await expect(page.getByRole('tab', { name: 'Console' })).toHaveAttribute('aria-selected', 'true')
-  await page.getByRole('link', { name: 'Learn' }).click()
-  await open('pipelining', /§5\.3.*without waiting for responses/)
-  await expect(page).toHaveURL(/#scene=write-path/)
+  await page.getByRole('searchbox').fill('zookeeper')
+  await expect(page.getByRole('main').getByRole('status')).toContainText('No results')
+  await page.getByRole('searchbox').fill('heartbeat')
+  await page.getByRole('button', { name: /^heartbeat glossary/ }).click()
+  await expect(page).toHaveURL(/#lesson=heartbeats&step=4$/)
 })
 
 test('searching for an error message finds its scene, and the scene’s URL opens it', async ({
@@ -277,7 +268,7 @@ test.describe('on a phone, in Chinese', () => {
 
   test('search results scroll into view', async ({ page, site }) => {
     await page.goto(`${site}#page=learn`)
-    await page.getByRole('searchbox').fill('只剩一台还能读吗')
+    await page.getByRole('searchbox').fill('读到旧值')
     await expect(page.getByRole('button', { name: '什么时候会读到旧值？' })).toBeInViewport({ ratio: 1 })
   })
 

@@ -193,30 +193,6 @@ test('a story without a figure shows the panels only on request', async ({ page,
   await expect(page.getByRole('tab', { name: 'Console', selected: true })).toBeVisible()
 })
 
-test('a pasted log lists its messages, survives a story, and stays out of the URL and storage', async ({
-  page,
-  site,
-}) => {
-  await page.goto(`${site}#page=learn`)
-  const log = '12:00:00 secret-host slow fdatasync\n'.repeat(500) + '12:00:01 database space exceeded'
-  await page.getByRole('searchbox').evaluate((input, text) => {
-    const clipboardData = new DataTransfer()
-    clipboardData.setData('text', text)
-    input.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }))
-  }, log)
-  const rows = page.getByRole('main').getByRole('listitem')
-  const expected = [/^database space exceeded1 line.*quota/, /^slow fdatasync500 lines.*fsync/]
-  await expect(rows).toHaveText(expected)
-  await storyButton(page, 'space-quota').click()
-  await waitForStep(page)
-  await closeStory(page)
-  await expect(rows).toHaveText(expected)
-  await expect(page).toHaveURL(/#page=learn$/)
-  expect(await page.evaluate('JSON.stringify([history.state, localStorage, sessionStorage])')).not.toContain(
-    'secret-host',
-  )
-})
-
 test('a story opened by its URL closes to Learn', async ({ page, site }) => {
   await page.goto(`${site}#scene=two-leaders`)
   await waitForStep(page)

@@ -17,7 +17,6 @@ import { parseStoryCondition } from '../src/sim/story/condition.ts'
 import { STORY_MEMBER_PREDICATES } from '../src/model/story/predicates.ts'
 import { STORY_METRICS } from '../src/model/story/story-metrics.ts'
 import { proseToText, type StoryMarkdownBlock, type ParsedStoryPage } from '../src/model/story/page.ts'
-import { ETCD_MESSAGES } from '../src/web/search/etcd-messages.ts'
 import { playBuiltInStory } from './play-story.ts'
 import { STORY_CLUSTER_CONDITIONS } from '../src/model/story/cluster-conditions.ts'
 import { SHOW_DIRECTIVE_EXAMPLES } from '../src/model/story/side-view.ts'
@@ -68,8 +67,7 @@ test('every page that a story links to exists', () => {
       ...readFileSync(`${root}guide/${lang}/${name}`, 'utf8').matchAll(/\]\(([\w-]+\.md)/g),
     ]),
   )
-  const pasted = Object.values(ETCD_MESSAGES).flatMap(({ story }) => (story === null ? [] : [`${story}.md`]))
-  const lost = [...linked.map(([, name = '']) => name), ...pasted].filter((name) => !names.includes(name))
+  const lost = linked.map(([, name = '']) => name).filter((name) => !names.includes(name))
   expect([...missing, ...lost]).toEqual([])
 })
 

@@ -69,8 +69,8 @@ const DIALECT: Readonly<Record<string, string>> = {
   'time-outs?': 'timeout',
 }
 
-/** Lines that must keep such a word: a token that fuzz seeds depend on, and search keywords. */
-const DIALECT_EXCEPTIONS = /token : 'anew'|^src\/web\/search\/(tokenize|synonyms)\.ts/
+/** Lines that must keep such a word: a token that fuzz seeds depend on. */
+const DIALECT_EXCEPTIONS = /token : 'anew'/
 
 /** Returns each use of a dialect word in a text, also inside a camelCase name, with its replacement. */
 function findDialect(text: string, dialect = DIALECT): readonly string[] {
@@ -252,13 +252,9 @@ test('the version in links matches package.json and the changelog', async () => 
   expect(read('CHANGELOG.md')).toContain(`\n## ${ETCDSCOPE_VERSION}\n`)
 })
 
-/** Files that may name a language. The search vocabulary is input that users type, and a new language needs none. */
+/** Files that may name a language. */
 const LANGUAGE_EXEMPT = [
   'src/base/lang.ts',
-  'src/web/search/search-guide.ts',
-  'src/web/search/synonyms.ts',
-  'src/web/search/term-names.ts',
-  'src/web/search/tokenize.ts',
   // Chooses a sample of languages for the screenshots.
   'tools/screens.mjs',
 ]

@@ -42,7 +42,7 @@ function joinParagraphs(blocks: readonly StoryMarkdownBlock[]): string {
 }
 
 function toPageInfo(name: string, text: string): GuidePageInfo {
-  const { search = [], next = [] } = parseFrontMatter(text).head
+  const { next = [] } = parseFrontMatter(text).head
   const [, title = name] = /^# (.+)$/m.exec(text) ?? []
   const blocks = isStoryPage(text) ? null : blocksOf(text)
   const links = blocks === null ? null : linksIn(blocks)
@@ -54,7 +54,6 @@ function toPageInfo(name: string, text: string): GuidePageInfo {
   return {
     name,
     title: title.replaceAll('`', ''),
-    search,
     next,
     text,
     links,

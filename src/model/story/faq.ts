@@ -2,7 +2,7 @@ import { FAQ_ENTRY_PREFIX } from './source.ts'
 
 /** `faq.md`, split into pages that the rest of the guide treats like any other. */
 export interface SplitFaq {
-  /** The front matter, the title and the introduction. */
+  /** The title and the introduction. */
   readonly introduction: string
   readonly sections: readonly { readonly title: string; readonly entries: readonly FaqEntry[] }[]
 }
@@ -14,8 +14,8 @@ interface FaqEntry {
   readonly text: string
 }
 
-/** Matches an entry after its `###`: the question, a comment with the ID and the search keywords, and the story. */
-const ENTRY = /^(.+)\n+<!-- ([a-z\d-]+): (.+) -->\n+([^]+)$/
+/** Matches an entry after its `###`: the question, a comment with the ID, and the story. */
+const ENTRY = /^(.+)\n+<!-- id: ([a-z\d-]+) -->\n+([^]+)$/
 
 /** Splits the FAQ at its `##` and `###` headings. Throws if an entry lacks its comment. */
 export function splitFaq(text: string): SplitFaq {
@@ -30,8 +30,8 @@ export function splitFaq(text: string): SplitFaq {
 }
 
 function toEntry(source: string): FaqEntry {
-  const [, question, id, keywords, story] = ENTRY.exec(source.trim()) ?? []
+  const [, question, id, story] = ENTRY.exec(source.trim()) ?? []
   if (id === undefined)
-    throw new Error(`FAQ entry "${source.split('\n', 1).join('')}" needs a line <!-- id: keywords -->`)
-  return { name: FAQ_ENTRY_PREFIX + id, text: `---\nsearch: [${keywords}]\n---\n# ${question}\n\n${story}\n` }
+    throw new Error(`FAQ entry "${source.split('\n', 1).join('')}" needs a line <!-- id: name -->`)
+  return { name: FAQ_ENTRY_PREFIX + id, text: `# ${question}\n\n${story}\n` }
 }

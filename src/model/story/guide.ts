@@ -20,7 +20,6 @@ export interface Guide {
 export interface GuidePageInfo {
   readonly name: string
   readonly title: string
-  readonly search: readonly string[]
   readonly next: readonly string[]
   readonly text: string
   /** For a playlist page, the stories that it links to. Null for a story. */

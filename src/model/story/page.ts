@@ -62,8 +62,6 @@ export type StoryMarkdownBlock =
 export interface ParsedStoryPage {
   readonly title: string
   readonly lang: Lang
-  /** Search phrases that should find this page. */
-  readonly search: readonly string[]
   /** The names of the stories to suggest next. */
   readonly next: readonly string[]
   /** The name of the session in `guide/recordings` that the page replays, or null. */

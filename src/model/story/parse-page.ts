@@ -18,7 +18,7 @@ import { detectLang } from '../../base/lang.ts'
 const MAX_PAGE_LENGTH = 200_000
 /** Matches a line that is nested too deeply in lists or quotes. Built-in pages nest two levels deep. */
 const TOO_DEEP = /^[ \t>*+\-\d.)]{80}/
-const FRONT_MATTER_KEYS = ['search', 'next', 'recording', 'by', 'variant', 'author'] as const
+const FRONT_MATTER_KEYS = ['next', 'recording', 'by', 'variant', 'author'] as const
 type FrontMatter = Readonly<Partial<Record<(typeof FRONT_MATTER_KEYS)[number], readonly string[]>>>
 
 /** Parses a story's Markdown into blocks. It does not validate or play the script lines. */
@@ -50,7 +50,6 @@ function pageOf(source: string): ParsedStoryPage {
   return {
     title: proseToText(title.prose),
     lang: detectLang(proseToText(title.prose)),
-    search: head.search ?? [],
     next: head.next ?? [],
     recording: head.recording?.[0] ?? null,
     blocks,
@@ -72,7 +71,7 @@ export function parseFrontMatter(text: string): { readonly head: FrontMatter; re
     if (!FRONT_MATTER_KEYS.some((known) => known === key))
       throw new StorySyntaxError(
         i + 2,
-        `the front matter accepts ${FRONT_MATTER_KEYS.join(', ')}, like this: search: [lost leader, failover]`,
+        `the front matter accepts ${FRONT_MATTER_KEYS.join(', ')}, like this: next: [two-leaders, split-vote]`,
       )
     head[key] = value
       .replaceAll(/^\[|\]\s*$/g, '')

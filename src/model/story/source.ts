@@ -1,3 +1,5 @@
+import type { Lang } from '../../base/lang.ts'
+
 /** The file name prefix of built-in pages, for each URL key. */
 const PREFIXES = { lesson: 'lesson-', exercise: 'exercise-', scene: '' } as const
 
@@ -38,6 +40,11 @@ export function isFaqEntry(name: string): boolean {
 /** Returns whether a guide page is prose that exists only as a static page. */
 export function isArticle(name: string): boolean {
   return [ARTICLE_PAGE, FAQ_PAGE, 'raft-paper', 'raftscope'].includes(name)
+}
+
+/** Returns the path of an article's page, relative to the site's root. */
+export function articlePath(name: string, lang: Lang): string {
+  return `guide/${lang}/${name}.html`
 }
 
 export function isBugCatalog({ kind, id }: StoryUrlRef): boolean {

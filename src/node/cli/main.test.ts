@@ -155,13 +155,12 @@ test('--version prints the version, and no command prints the help and exits wit
 
 test.each(CLI_COMMANDS)(
   'the help of $usage has an example, and its examples use only its own flags',
-  async ({ usage, options, examples, acceptsAnyFlag }) => {
+  async ({ usage, options, examples }) => {
     const [name = ''] = usage.split(' ')
     const { out, exit } = await etcdscope(name, '--help')
     expect([exit, out]).toEqual([0, expect.stringContaining(`Examples:\n  etcdscope ${name} `)])
     const known = Object.keys(options).map((flag) => /--[a-z-]+(?= |$)/.exec(flag)?.[0])
-    if (!acceptsAnyFlag)
-      expect(known).toEqual(expect.arrayContaining(examples.join(' ').match(/--[a-z-]+/g) ?? []))
+    expect(known).toEqual(expect.arrayContaining(examples.join(' ').match(/--[a-z-]+/g) ?? []))
   },
 )
 

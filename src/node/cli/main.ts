@@ -2,7 +2,6 @@ import { checkLinksCommand } from './check-links.ts'
 import { LANGS } from '../../base/lang.ts'
 import { runCliProgram, type CliCommandSpec } from './program.ts'
 import { exportDataDirsCommand } from './export.ts'
-import { searchGuideCommand } from './find.ts'
 import { DATA_DIR_FLAGS, JSON_FLAG, LANG_FLAG, RUN_FLAGS } from './flags.ts'
 import * as features from '../../features/cli.ts'
 import type { CommandIo } from './io.ts'
@@ -51,18 +50,6 @@ const CORE_COMMANDS: readonly CliCommandSpec[] = [
     },
     examples: ['story two-leaders', 'story my-story.md'],
     run: verifyStoriesCommand,
-  },
-  {
-    usage: 'find [text...]',
-    description: 'Search the guide for a question or an etcd flag, or explain the messages in a log.',
-    options: {
-      '--file <file>': 'list the messages in a log, plain or gzipped; repeatable',
-      ...LANG_FLAG,
-      ...JSON_FLAG,
-    },
-    examples: ['find "two clients hold the same lock"', 'find --snapshot-count', 'find --file etcd.log'],
-    acceptsAnyFlag: true,
-    run: searchGuideCommand,
   },
   {
     usage: 'link [recording-or-story]',

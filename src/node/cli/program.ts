@@ -13,8 +13,6 @@ export interface CliCommandSpec {
   readonly options: Readonly<Record<string, string>>
   /** Command lines without the program name. */
   readonly examples: readonly [string, ...string[]]
-  /** Treats unknown flags as arguments. */
-  readonly acceptsAnyFlag?: true
   /** Returns the exit code. */
   run(args: ParsedArgs, io: CommandIo): number | Promise<number>
 }
@@ -54,7 +52,6 @@ export async function runCliProgram(
     const subcommand = program
       .command(command.usage)
       .description(command.description)
-      .allowUnknownOption(command.acceptsAnyFlag ?? false)
       .addHelpText(
         'after',
         `\nExamples:\n${command.examples.map((line) => `  ${spec.name} ${line}`).join('\n')}`,

@@ -15,6 +15,7 @@ import type { StepView } from '../../model/steps/step.ts'
 import { DEFAULT_STORY_SIDE_VIEW, type StorySideViewSpec } from '../../model/story/side-view.ts'
 import { RecordingPlayer } from '../../sim/cluster/player.ts'
 import { createCatalogTranslator } from '../../web/i18n/translator.ts'
+import { galleryTexts } from '../../web/i18n/gallery-texts.ts'
 import { serializePoster, type PosterDrawing } from '../../web/ui/embed-dialog/poster.ts'
 import { buildStoryStillFrames } from '../../worker/guide/stills.ts'
 import { planGoal } from '../../worker/plan/planner.ts'
@@ -51,7 +52,7 @@ export function prerenderDemoFiles(id: DemoId, options: PrerenderOptions): reado
   const [still] = buildStoryStillFrames({ runs: [{ recording }], steps: [step] })
   const draw = (lang: Lang): PosterDrawing => ({
     ...drawRunPoster(defined(still, 'every step has a still frame'), lang),
-    caption: createCatalogTranslator('search', lang)(`about-${id}`),
+    caption: galleryTexts(lang)[`about-${id}`],
   })
   return posterFiles(demoPosterName(id), draw, options)
 }

@@ -1,4 +1,4 @@
-import { type Lang, LANGUAGES, detectLang } from '../../base/lang.ts'
+import type { Lang } from '../../base/lang.ts'
 import { storyPosterPath } from '../../embed/element/frame-url.ts'
 import { partsToPlainText, type RichTextPart } from '../../web/i18n/text-part.ts'
 import { proseToTextParts } from '../../web/i18n/prose-parts.ts'
@@ -56,17 +56,10 @@ export function buildStaticStoryPage(
   const { lang } = guide
   const t = createGuidePageTranslator(lang)
   const { kind, id } = pageNameToStoryRef(card.name)
-  const searchTerms = card.search.filter(
-    (word) => LANGUAGES[detectLang(word)].script === LANGUAGES[lang].script,
-  )
   const next = card.next.flatMap((name) => guide.cards.get(name) ?? [])
   const captions = story.steps.map(({ headline, values }) =>
     partsToPlainText(proseToTextParts(headline, values, lang)),
   )
-  const searched = html`<h2>${t('searched')}</h2>
-    <ul class="words">
-      ${searchTerms.map((word) => html`<li>${word}</li> `)}
-    </ul>`
   const script = html`<details>
     <summary>${t('script')}</summary>
     <p>${t('scriptHint')}</p>
@@ -74,7 +67,6 @@ export function buildStaticStoryPage(
   </details>`
   const note = formatRecordingNote(story, lang)
   const body = html`${note === undefined ? '' : html`<p><small>${note}</small></p>`}${new StoryRenderer(card, story, alts).blocks(page.blocks)}
-    ${searchTerms.length === 0 ? '' : searched}
     <h2>${t('next')}</h2>
     <ul>
       ${next.map(({ name, title }) => html`<li><a href="${storyHref(name, lang)}">${title}</a></li>`)}

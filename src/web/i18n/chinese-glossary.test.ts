@@ -45,13 +45,10 @@ test('no UI or guide text uses a term that the Chinese glossary forbids', () => 
     readdirSync(fileURLToPath(new URL(folder, import.meta.url)), { recursive: true, encoding: 'utf8' })
       .filter((file) => /(?<!\.test|\.spec|README)\.(tsx?|md)$/.test(file))
       .map((file) => folder + file)
-  // Skip vocabulary that users type: search terms and metric names in story scripts.
+  // Skip vocabulary that users type: metric names in story scripts.
   const texts = [...under('../../'), ...under('../../../guide/zh/')]
-    .filter(
-      (file) =>
-        !file.startsWith('../../web/search/') && file !== '../../web/i18n/zh/from-model/metric-names.ts',
-    )
-    .map((file) => [file, read(file).replace(/^search: .*/m, '')] as const)
+    .filter((file) => file !== '../../web/i18n/zh/from-model/metric-names.ts')
+    .map((file) => [file, read(file)] as const)
   expect(texts.filter(([, text]) => /[\u4e00-\u9fff]/.test(text)).length).toBeGreaterThan(150)
   expect(
     texts.flatMap(([file, text]) => findForbiddenTerms(text).map((match) => `${file}: ${match}`)),

@@ -20,7 +20,6 @@ export const texts = {
   answerScript: 'Lab script',
   right: 'Correct.',
   wrong: 'Incorrect.',
-  searched: 'Also asked as',
   next: 'Related questions',
   contents: 'Contents',
   all: 'All questions',

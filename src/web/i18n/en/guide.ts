@@ -3,7 +3,7 @@ import { formatList } from './phrases.ts'
 export const guideTexts = {
   title: 'How etcd works',
   intro: 'Short lessons, each on a running cluster. No prior knowledge needed.',
-  search: 'Search, or paste an error or a log',
+  search: 'Search the guide',
   allQuestions: 'All questions',
   allQuestionsOf: (p: { chapter: string }) => `All questions: ${p.chapter}`,
   start: 'Start',

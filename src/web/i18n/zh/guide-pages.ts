@@ -20,7 +20,6 @@ export const texts: TranslatedCatalog<typeof en> = {
   answerScript: '实验脚本',
   right: '答对了。',
   wrong: '不对。',
-  searched: '大家还这样问',
   next: '接着看',
   contents: '目录',
   all: '全部问题',

@@ -4,7 +4,7 @@ import type { TranslatedCatalog } from '../catalog.ts'
 export const guideTexts: TranslatedCatalog<typeof en> = {
   title: 'etcd 的工作原理',
   intro: '每节课只要几分钟，都在运行中的集群上演示，不需要预备知识。',
-  search: '搜索，或粘贴报错、日志',
+  search: '搜索课程和术语',
   allQuestions: '全部问题',
   allQuestionsOf: (p) => `全部问题：${p.chapter}`,
   start: '开始',

@@ -21,9 +21,6 @@ const GuideSearchResults = lazyComponent(
   async () => (await import('./GuideSearchResults.tsx')).GuideSearchResults,
 )
 
-/** Maximum number of characters of a pasted log to display in the search field. */
-const MAX_DISPLAYED_QUERY_LENGTH = 2000
-
 /** The content of the Learn page: the course map from `guide/<lang>/index.md`, or the results of a search. */
 export function LearnPage() {
   const t = useT('guide')
@@ -41,20 +38,12 @@ export function LearnPage() {
           <Search size={18} aria-hidden="true" />
           <input
             type="search"
-            // A pasted log is private: keep it from form history and spelling services.
             autoComplete="off"
             spellCheck={false}
             placeholder={t('search')}
             aria-label={t('search')}
-            value={query.slice(0, MAX_DISPLAYED_QUERY_LENGTH).replaceAll(/\r?\n/g, ' ')}
+            value={query}
             onChange={(event) => setQuery(event.target.value)}
-            onPaste={(event) => {
-              // Keep the line breaks of a pasted log, which the input would strip, and spare it the layout of a huge line.
-              const text = event.clipboardData.getData('text').trim()
-              if (!text.includes('\n') && text.length <= MAX_DISPLAYED_QUERY_LENGTH) return
-              event.preventDefault()
-              setQuery(text)
-            }}
           />
         </label>
       </header>

@@ -2,7 +2,7 @@ import { ArrowUpRight } from 'lucide-react'
 import { useId, useState } from 'react'
 
 import type { Guide, GuidePageInfo } from '../../../model/story/guide.ts'
-import { isArticle, pageNameToStoryRef } from '../../../model/story/source.ts'
+import { articlePath, isArticle, pageNameToStoryRef } from '../../../model/story/source.ts'
 import { useGuide } from '../../i18n/story-texts.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
@@ -45,7 +45,7 @@ export function Playlists() {
 }
 
 /** A playlist: a sequence of stories in which *Next* leads from one to the next. Its panel has the teacher's tools. */
-export function PlaylistTile({
+function PlaylistTile({
   card,
   guide,
   disclosure,
@@ -61,12 +61,7 @@ export function PlaylistTile({
   const minutes = links.reduce((sum, link) => sum + link.minutes, 0)
   if (isArticle(card.name))
     return (
-      <a
-        className={styles.tile}
-        href={`guide/${guide.lang}/${card.name}.html`}
-        target="_blank"
-        rel="noreferrer"
-      >
+      <a className={styles.tile} href={articlePath(card.name, guide.lang)} target="_blank" rel="noreferrer">
         <b>{card.title}</b> <ArrowUpRight size={18} aria-hidden="true" /> <span>{t('article')}</span>
       </a>
     )

@@ -3,7 +3,8 @@ import { useId } from 'react'
 
 import { type Guide, type GuideLink } from '../../../model/story/guide.ts'
 import {
-  isBugCatalog,
+  articlePath,
+  isArticle,
   isFaqEntry,
   pageNameToStoryRef,
   storyKey,
@@ -38,7 +39,7 @@ export function StoryList({
   )
 }
 
-/** A list item that opens a story, or lists its steps. `note` is a secondary label, such as its duration or its kind. */
+/** A list item that opens a story or an article, or lists a story's steps. `note` is a secondary label, such as its duration or its kind. */
 export function StoryRow({
   source,
   guide,
@@ -55,7 +56,18 @@ export function StoryRow({
   const [isExpanded, setExpanded] = useRetainedState(`steps of ${name}`, false)
   const id = useId()
   const hasSteps =
-    (source.kind === 'scene' || source.kind === 'lesson') && !isBugCatalog(source) && !isFaqEntry(name)
+    (source.kind === 'scene' || source.kind === 'lesson') &&
+    guide.cards.get(name)?.links === null &&
+    !isFaqEntry(name)
+  if (isArticle(name))
+    return (
+      <li className={styles.story}>
+        <a className={styles.row} href={articlePath(name, guide.lang)} target="_blank" rel="noreferrer">
+          <span>{getStoryTitle(source, guide)}</span>
+          <small>{t('article')}</small>
+        </a>
+      </li>
+    )
   return (
     <li className={styles.story}>
       <button
