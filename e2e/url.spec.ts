@@ -64,7 +64,7 @@ const HASHES = [
   'seed=5&t=2s&create=captions&lang=zh',
   'scene=up-to-date-log&step=2&lang=en',
   'exercise=n3-leads',
-  'scene=bugs&theme=dark',
+  'page=learn&theme=dark',
   'page=teach',
   '',
 ]

@@ -9,10 +9,6 @@ import { comparePos } from '../src/model/position.ts'
 import type { StoryEvalContext } from '../src/model/story/eval-context.ts'
 import { parseCaptionPlaceholder } from '../src/sim/story/placeholders.ts'
 import { parseStory } from '../src/sim/story/play-story.ts'
-import { summarizeSideBySideRuns } from '../src/web/i18n/side-by-side-summary.ts'
-import { isReleaseInRanges } from '../src/model/releases/bugs.ts'
-import { allReleases, compareReleases } from '../src/model/releases/release-name.ts'
-import { BUG_CATALOG } from '../src/model/releases/bug-catalog.ts'
 import { parseStoryCondition } from '../src/sim/story/condition.ts'
 import { STORY_MEMBER_PREDICATES } from '../src/model/story/predicates.ts'
 import { STORY_METRICS } from '../src/model/story/story-metrics.ts'
@@ -155,24 +151,6 @@ test("a playlist's durations allow 20 seconds for every step and every question"
   ).toEqual([])
   expect(cards.get('raft-lecture')?.links?.reduce((sum, { minutes }) => sum + minutes, 0)).toBe(45)
 })
-
-test.each(Object.entries(BUG_CATALOG))(
-  '%s: the last affected release violates an invariant, the next one does not, and the difference is visible',
-  (name, { bug }) => {
-    const { steps, runs } = playBuiltInStory(name)
-    const { beside, run } = steps.at(-1) ?? {}
-    const own = runs[run ?? 0]?.recording.config
-    if (beside == null || own === undefined) throw new Error('it ends with two runs')
-    const next = allReleases().find((one) => compareReleases(one, own.release) > 0)
-    expect(beside.recording.config).toEqual({ ...own, release: next })
-    expect(
-      [own.release, beside.recording.config.release].map((one) => isReleaseInRanges(one, bug.releases)),
-    ).toEqual([true, false])
-    expect(beside.violated).toEqual([true, false])
-    const [affected, fixed] = summarizeSideBySideRuns(own, beside, 'en')
-    expect(affected.rows).not.toEqual(fixed.rows)
-  },
-)
 
 test('every side-by-side comparison shows at least one difference', () => {
   const paired = [...readGuide('en').cards.values()].filter(({ text }) => text.includes('```lab beside'))

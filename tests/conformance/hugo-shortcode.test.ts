@@ -38,8 +38,6 @@ function buildSite(page: string): { html: string; errors: string; files: readonl
     'themes/etcdscope/static/etcdscope/guide/en/learner.js':
       '(self.etcdscopeCaptions??={})["en/learner"]={"captions":["One.","Two."],"alts":["A.","B."]}\n',
     'themes/etcdscope/static/etcdscope/guide/en/playground-wal-1.svg': SVG,
-    'themes/etcdscope/static/etcdscope/guide/en/bug-stale-read-card.svg': SVG,
-    'themes/etcdscope/static/etcdscope/guide/en/bug-stale-read-card.js': '//',
   })) {
     mkdirSync(dirname(join(siteDir, path)), { recursive: true })
     writeFileSync(join(siteDir, path), text)
@@ -101,14 +99,12 @@ test('an unknown scene fails the build', () => {
   })
 })
 
-test('a bug embed has its poster, and the whole guide is published, because the app links to its gallery', () => {
-  const { html, files, errors } = buildSite('{{< etcdscope bug="stale-read" />}}')
-  expect(html).toContain('<img src="/etcdscope/guide/en/bug-stale-read-card.svg" width="720"')
+test('an embed has its poster, and the whole guide is published, because the app links to its gallery', () => {
+  const { html, files, errors } = buildSite('{{< etcdscope scene="lease-keepalive" />}}')
+  expect(html).toContain('<img src="/etcdscope/guide/en/lease-keepalive-1.svg" width="720"')
   expect(errors).not.toContain('no still picture')
   expect(files.filter((file) => /^etcdscope\/.*\./.test(file)).sort()).toEqual([
     'etcdscope/etcd-scope.js',
-    'etcdscope/guide/en/bug-stale-read-card.js',
-    'etcdscope/guide/en/bug-stale-read-card.svg',
     'etcdscope/guide/en/gallery.html',
     'etcdscope/guide/en/learner.js',
     'etcdscope/guide/en/lease-keepalive-1.svg',

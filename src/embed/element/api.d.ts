@@ -172,11 +172,6 @@ export type EtcdScopeElement = HTMLElement & {
 /** Attributes of `<etcd-scope>`, in addition to the global HTML attributes. */
 export interface EtcdScopeAttributes {
   scene?: string
-  /**
-   * Id of a historical etcd bug, such as `stale-read`. Shows a card with the affected releases that opens the bug's
-   * story.
-   */
-  bug?: string
   lesson?: string
   exercise?: string
   /** The step to start at, counted from 1. */

@@ -18,7 +18,6 @@ img[src$=svg],::slotted(:is([src$=svg],[src^='data:image/svg'])){object-fit:fill
 ::slotted(p){margin:0!important}
 figcaption{box-sizing:border-box;min-height:112px;display:flex;align-items:center;gap:12px;padding:10px 14px;border-top:1px solid #8884;font-size:18px;line-height:24px}
 figcaption div{flex:1}
-b,small{display:block}small{font-size:14px;line-height:20px}a{color:inherit}div:has(>b){font-size:15px;line-height:22px}b{font-size:18px;line-height:26px}
 button{min-width:132px;min-height:44px;padding:0 12px;border:0;border-radius:4px;background:light-dark(#171613,#f4f3f0);color:light-dark(#fcfbf9,#0d0d0b);font:600 15px/18px system-ui;cursor:pointer}
 [aria-busy]{opacity:.5}
 @container(width<560px){figcaption{flex-direction:column;align-items:stretch;gap:8px;font-size:16px;line-height:21px}}

@@ -1,4 +1,4 @@
-import { BUG_COVER_FILE_SUFFIX, isValidStoryStep, storyPosterPath, captionsScriptPath } from './frame-url.ts'
+import { isValidStoryStep, storyPosterPath, captionsScriptPath } from './frame-url.ts'
 import { demoPosterName, playgroundPosterName } from './playground.ts'
 
 /** The caption of each step of a story, and the alt text of its poster. */
@@ -60,14 +60,11 @@ export function createEmbedCover(element: HTMLElement, options: EmbedCoverOption
     options.onNoPoster()
   }
   const fill = (): void => {
-    const bug = element.getAttribute('bug')
     const name = findPosterName(element)
-    const step =
-      /^(playground|demo)-/.test(name ?? '') || bug !== null ? 1 : Number(element.getAttribute('step') ?? 1)
+    const step = /^(playground|demo)-/.test(name ?? '') ? 1 : Number(element.getAttribute('step') ?? 1)
     // The name becomes part of a script URL, and the attribute's author may not be trusted to run scripts.
     const story = name !== null && isValidStoryStep(name, step) ? name : null
-    const builtPoster =
-      story === null ? null : site + storyPosterPath(lang, story, bug === null ? step : BUG_COVER_FILE_SUFFIX)
+    const builtPoster = story === null ? null : site + storyPosterPath(lang, story, step)
     const poster = element.getAttribute('poster') ?? builtPoster
     const authorImage = findCustomCoverImage(element)
     const image =
@@ -81,13 +78,10 @@ export function createEmbedCover(element: HTMLElement, options: EmbedCoverOption
     const hasNoText = element.textContent.trim() === ''
     const describedImage = poster === builtPoster ? image : null
     if (story === null || (!hasNoText && describedImage === null)) return
-    void loadTexts(site, lang, bug === null ? story : `${story}-${BUG_COVER_FILE_SUFFIX}`).then(
-      ({ captions, alts }) => {
-        if (describedImage !== null) describedImage.alt = alts[step - 1] ?? options.title
-        if (hasNoText)
-          captionText.append(...(bug === null ? [captions[step - 1] ?? ''] : createBugCard(captions)))
-      },
-    )
+    void loadTexts(site, lang, story).then(({ captions, alts }) => {
+      if (describedImage !== null) describedImage.alt = alts[step - 1] ?? options.title
+      if (hasNoText) captionText.append(captions[step - 1] ?? '')
+    })
   }
   // While the document is being parsed, the element's children may not exist yet.
   if (document.readyState === 'loading') document.addEventListener('DOMContentLoaded', fill)
@@ -97,8 +91,6 @@ export function createEmbedCover(element: HTMLElement, options: EmbedCoverOption
 
 /** Returns the name under which the element's posters and captions are built, or null if it has none. */
 function findPosterName(element: Element): string | null {
-  const bug = element.getAttribute('bug')
-  if (bug !== null) return `bug-${bug}`
   const demo = element.getAttribute('demo')
   if (demo !== null) return demoPosterName(demo)
   if (element.hasAttribute('playground'))
@@ -109,20 +101,6 @@ function findPosterName(element: Element): string | null {
 /** Returns the child that contains an image supplied by the page's author, if any. */
 function findCustomCoverImage(element: Element): Element | undefined {
   return [...element.children].find((child) => child.matches(':is(img,picture,svg),:has(img,svg)'))
-}
-
-/** Builds the card for an etcd bug: title, summary, affected releases and issue link. Empty for an unknown bug. */
-function createBugCard([title, summary = '', releases = '', issue = '']: readonly string[]): readonly (
-  | Node
-  | string
-)[] {
-  if (title === undefined) return []
-  const [name, small, link] = [createElement('b'), createElement('small'), createElement('a')]
-  name.append(title)
-  link.append(`etcd#${issue}`)
-  link.href = `https://github.com/etcd-io/etcd/issues/${issue}`
-  small.append(`${releases} · `, link)
-  return [name, summary, small]
 }
 
 function createPosterImage(poster: string, title: string): HTMLImageElement {

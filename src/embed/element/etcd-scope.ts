@@ -69,7 +69,6 @@ interface PendingCall {
 class EtcdScope extends HTMLElement {
   static readonly observedAttributes: readonly (keyof EtcdScopeAttributes)[] = [
     'scene',
-    'bug',
     'lesson',
     'exercise',
     'step',

@@ -43,7 +43,6 @@ test.each([
   'scene',
   'lesson',
   'exercise',
-  'bug',
   'step',
   'until',
   'controls',

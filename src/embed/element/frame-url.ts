@@ -27,9 +27,6 @@ const PASSTHROUGH_ATTRIBUTES = [
   'release',
 ] as const
 
-/** Stands in for the step number in the file names of a bug's cover image and card text. */
-export const BUG_COVER_FILE_SUFFIX = 'card'
-
 /** The height of an embed in CSS pixels, at every width. A page can override it in CSS. */
 export const EMBED_HEIGHT = 600
 
@@ -51,8 +48,6 @@ export function buildEmbedIframeUrl(
     const value = attribute(name)
     if (value !== null) params.set(name, value)
   }
-  const bug = attribute('bug')
-  if (bug !== null) params.set('scene', `bug-${bug}`)
   if (attribute('playground') !== null) params.set('playground', attribute('view') ?? 'cluster')
   if (story !== null) params.set('story', story)
   const parts = attribute('parts')
@@ -76,7 +71,7 @@ export function isValidStoryStep(story: string, step: number): boolean {
 }
 
 /** Returns the site-relative path of the prebuilt poster for a story step, counted from 1. */
-export function storyPosterPath(lang: string, story: string, step: number | string): string {
+export function storyPosterPath(lang: string, story: string, step: number): string {
   return `guide/${lang}/${story}-${step}.svg`
 }
 

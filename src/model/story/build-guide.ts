@@ -3,7 +3,7 @@ import { splitFaq } from './faq.ts'
 import { isStoryPage, type Guide, type GuideLink, type GuidePageInfo } from './guide.ts'
 import { proseToText, type StoryMarkdownBlock, type StoryListItem } from './page.ts'
 import { parseFrontMatter, parseStoryPage } from './parse-page.ts'
-import { FAQ_PAGE, guidePageNameFromHref } from './source.ts'
+import { FAQ_PAGE, guidePageNameFromHref, isArticle } from './source.ts'
 
 const INDEX_PAGE = 'index'
 
@@ -45,7 +45,7 @@ function toPageInfo(name: string, text: string): GuidePageInfo {
   const { next = [] } = parseFrontMatter(text).head
   const [, title = name] = /^# (.+)$/m.exec(text) ?? []
   const blocks = isStoryPage(text) ? null : blocksOf(text)
-  const links = blocks === null ? null : linksIn(blocks)
+  const links = blocks === null ? null : isArticle(name) ? [] : linksIn(blocks)
   const before =
     blocks?.slice(
       0,

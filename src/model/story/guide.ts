@@ -22,7 +22,7 @@ export interface GuidePageInfo {
   readonly title: string
   readonly next: readonly string[]
   readonly text: string
-  /** For a playlist page, the stories that it links to. Null for a story. */
+  /** For a playlist page, the stories that it links to. Empty for an article, and null for a story. */
   readonly links: readonly GuideLink[] | null
   /** The introductory text of a playlist page, or the answer of a FAQ entry. */
   readonly about: string

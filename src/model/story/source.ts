@@ -23,9 +23,6 @@ export interface StoryUrlRef {
   readonly list?: string
 }
 
-/** The name of the bug catalog page, which lists the bugs in each etcd release and is not played. */
-export const BUG_CATALOG_PAGE = 'bugs'
-
 /** The name of the article "How etcd works", whose figures cover the whole course. */
 export const ARTICLE_PAGE = 'how-etcd-works'
 
@@ -39,16 +36,12 @@ export function isFaqEntry(name: string): boolean {
 
 /** Returns whether a guide page is prose that exists only as a static page. */
 export function isArticle(name: string): boolean {
-  return [ARTICLE_PAGE, FAQ_PAGE, 'raft-paper', 'raftscope'].includes(name)
+  return [ARTICLE_PAGE, FAQ_PAGE, 'bugs', 'raft-paper', 'raftscope'].includes(name)
 }
 
 /** Returns the path of an article's page, relative to the site's root. */
 export function articlePath(name: string, lang: Lang): string {
   return `guide/${lang}/${name}.html`
-}
-
-export function isBugCatalog({ kind, id }: StoryUrlRef): boolean {
-  return kind === 'scene' && id === BUG_CATALOG_PAGE
 }
 
 /** Returns a story's file name in `guide/en`, without `.md`. Empty for a user-written story. */

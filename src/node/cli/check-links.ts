@@ -98,7 +98,7 @@ export function findEtcdscopeLinks(text: string): readonly (FoundLink & { readon
       lang: null,
       allow: '',
     }
-    if (['scene', 'lesson', 'exercise', 'demo', 'bug', 'href', 'src'].some((key) => attributeValues.has(key)))
+    if (['scene', 'lesson', 'exercise', 'demo', 'href', 'src'].some((key) => attributeValues.has(key)))
       found.push({
         at,
         hash: buildEmbedIframeUrl('', options).slice(1),

@@ -1,5 +1,5 @@
 import type { Lang } from '../../base/lang.ts'
-import { BUG_COVER_FILE_SUFFIX, storyPosterPath } from '../../embed/element/frame-url.ts'
+import { storyPosterPath } from '../../embed/element/frame-url.ts'
 import { demoPosterName, PLAYGROUND_VIEWS, playgroundPosterName } from '../../embed/element/playground.ts'
 import {
   formatSnippet,
@@ -12,7 +12,6 @@ import { DEMO_IDS } from '../../model/steps/demos.ts'
 import type { Guide } from '../../model/story/guide.ts'
 import { pageNameToStoryRef } from '../../model/story/source.ts'
 import { createCatalogTranslator } from '../../web/i18n/translator.ts'
-import { parseBugCatalogPage } from '../../model/story/bug-catalog-page.ts'
 import { html, type SafeHtml } from './html.ts'
 import type { StaticGuidePage } from './page-template.ts'
 import { galleryTexts } from '../../web/i18n/gallery-texts.ts'
@@ -79,18 +78,15 @@ export function buildGalleryPage(guide: Guide): StaticGuidePage {
 
 /** Returns the guide's sections with their stories. The element has no attribute for a playlist. */
 function listStorySections(guide: Guide) {
-  const bugs = new Set(parseBugCatalogPage(guide).rows.map(({ name }) => name))
   const toFigures = (name: string): readonly GalleryFigure[] => {
     const card = guide.cards.get(name)
     const { kind, id } = pageNameToStoryRef(name)
     if (card?.links !== null) return []
-    const isBug = bugs.has(name)
     return [
       {
         title: card.title,
-        attributes: [isBug ? ['bug', id.slice('bug-'.length)] : [kind, id]],
-        poster:
-          kind === 'exercise' ? null : storyPosterPath(guide.lang, id, isBug ? BUG_COVER_FILE_SUFFIX : 1),
+        attributes: [[kind, id]],
+        poster: kind === 'exercise' ? null : storyPosterPath(guide.lang, id, 1),
       },
     ]
   }

@@ -78,13 +78,3 @@ test('page names are unique, and every link between pages resolves', () => {
   expect(links.filter((to) => !names.some((name) => name === to))).toEqual([])
   expect(fileAt('sitemap.xml').match(/<loc>/g)).toHaveLength(2 * names.length + 1)
 })
-
-test('a bug gets a card with both releases in one image and its catalog text', () => {
-  const card = prerenderStoryFiles('bug-lone-write', { ...options, languages: options.languages.slice(0, 1) })
-  const [picture, words] = ['svg', 'js'].map(
-    (end) => card.find(({ path }) => path === `guide/en/bug-lone-write-card.${end}`)?.text,
-  )
-  expect(picture).toMatch(/>etcd 3\.5\.4<[^]*>etcd 3\.5\.5</)
-  expect(picture).toContain('>still waiting<')
-  expect(words).toMatch(/A single member loses an acknowledged write.*3\.5\.0 to 3\.5\.4.*14370/)
-})

@@ -1,16 +1,15 @@
 import { readSession } from '../cli/read-guide.ts'
 import { defined } from '../../base/assert.ts'
 import type { Lang } from '../../base/lang.ts'
-import { BUG_COVER_FILE_SUFFIX, storyPosterPath, captionsScriptPath } from '../../embed/element/frame-url.ts'
+import { storyPosterPath, captionsScriptPath } from '../../embed/element/frame-url.ts'
 import { parseStory, playParsedStory } from '../../sim/story/play-story.ts'
 import { posterScriptPath } from '../../web/boot/story-poster.ts'
 import type { Glossary } from '../../web/i18n/story-texts.ts'
 import { type GuidePageInfo, type Guide } from '../../model/story/guide.ts'
-import { formatStoryError, proseToText, type ParsedStoryPage } from '../../model/story/page.ts'
+import { formatStoryError, type ParsedStoryPage } from '../../model/story/page.ts'
 import { FAQ_PAGE, isArticle } from '../../model/story/source.ts'
 import type { PlayedStory } from '../../model/story/story.ts'
-import { serializePoster, type SvgPoster, type ThemePalettes } from '../../web/ui/embed-dialog/poster.ts'
-import { parseBugCatalogPage } from '../../model/story/bug-catalog-page.ts'
+import { serializePoster, type ThemePalettes } from '../../web/ui/embed-dialog/poster.ts'
 import { buildStoryStillFrames } from '../../worker/guide/stills.ts'
 import { formatPrebuiltStoryScript, prebuiltStoryPath } from '../../web/session/prebuilt-story.ts'
 import { buildArticlePage } from './article-page.ts'
@@ -20,7 +19,6 @@ import { renderGuidePage } from './page-template.ts'
 import { drawStepPoster } from '../../web/ui/embed-dialog/step-poster.ts'
 import { staticStoryBaseName, hasStaticPage, buildStaticStoryPage } from './story-pages.ts'
 import { buildLoadingPosterScript } from './story-poster.ts'
-import { guidePageTexts } from '../../web/i18n/guide-pages-texts.ts'
 
 /** A generated static file, with its path relative to the site root. */
 export interface PrerenderedFile {
@@ -80,7 +78,6 @@ export function prerenderStoryFiles(
         ),
       ),
       ...posters.map((poster, i) => lazyFile(storyPosterPath(lang, id, i + 1), () => poster().svg)),
-      ...bugCardFiles(name, story, guide, posters),
     ]
   })
 }
@@ -122,38 +119,6 @@ export function captionsFile(
 ): PrerenderedFile {
   const text = `(self.etcdscopeCaptions??={})[${JSON.stringify(`${lang}/${id}`)}]=${JSON.stringify({ captions, alts })}\n`
   return { path: captionsScriptPath(lang, id), text }
-}
-
-/**
- * Builds the files for `<etcd-scope bug="…">`: the first side-by-side poster and the bug's catalog text. Returns none
- * for other stories.
- */
-function bugCardFiles(
-  name: string,
-  { steps }: PlayedStory,
-  guide: Guide,
-  posters: readonly (() => SvgPoster)[],
-): readonly PrerenderedFile[] {
-  const { lang } = guide
-  const row = parseBugCatalogPage(guide).rows.find((one) => one.name === name)
-  if (row === undefined) return []
-  const { svg, alt } = defined(
-    posters[steps.findIndex(({ beside }) => beside !== null)],
-    'the story of a bug has two runs',
-  )()
-  const { title, description, releases, entry } = row
-  const texts = [
-    title,
-    proseToText(description),
-    guidePageTexts(lang)[entry.rest === undefined ? 'inReleases' : 'inReleasesOrPart']({
-      releases,
-    }),
-    String(entry.bug.issue),
-  ]
-  return [
-    { path: storyPosterPath(lang, name, BUG_COVER_FILE_SUFFIX), text: svg },
-    captionsFile(lang, `${name}-${BUG_COVER_FILE_SUFFIX}`, texts, [alt]),
-  ]
 }
 
 /** Builds the guide's index page for each language, and `sitemap.xml` if the site URL is known. */

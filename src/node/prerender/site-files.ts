@@ -41,7 +41,7 @@ function listRenderers(options: PrerenderOptions, fontUrl: string): readonly Ren
     ...options.languages.flatMap((language) =>
       listPrerenderedStories(language.guide).map((name) => ({
         paths: new RegExp(
-          `^guide/${language.guide.lang}/${staticStoryBaseName(name)}(-(at-|card|played|\\d).*|\\.\\w+)$`,
+          `^guide/${language.guide.lang}/${staticStoryBaseName(name)}(-(at-|played|\\d).*|\\.\\w+)$`,
         ),
         render: () => prerenderStoryFiles(name, { ...options, languages: [language] }),
       })),

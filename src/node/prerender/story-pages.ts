@@ -10,12 +10,7 @@ import type {
   ParsedStoryPage,
   StoryProse,
 } from '../../model/story/page.ts'
-import {
-  guidePageNameFromHref,
-  BUG_CATALOG_PAGE,
-  isFaqEntry,
-  pageNameToStoryRef,
-} from '../../model/story/source.ts'
+import { guidePageNameFromHref, isFaqEntry, pageNameToStoryRef } from '../../model/story/source.ts'
 import { allStoryCaptions, type PlayedStory } from '../../model/story/story.ts'
 import { html, captionToHtml, type SafeHtml } from './html.ts'
 import { appHref, createGuidePageTranslator, type StaticGuidePage } from './page-template.ts'
@@ -77,7 +72,7 @@ export function buildStaticStoryPage(
     lang,
     title: card.title,
     description: (captions.length === 0 ? card.title : captions.join(' ')).slice(0, 300),
-    liveParams: { [card.links === null || card.name === BUG_CATALOG_PAGE ? kind : 'playlist']: id },
+    liveParams: { [card.links === null ? kind : 'playlist']: id },
     hasPreviewImage: captions.length > 0,
     body,
   }

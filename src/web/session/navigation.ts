@@ -145,7 +145,7 @@ export function createPageNavigator(
     openStory: (source, step, onReturn) => {
       const from = store.getState().route
       const route = routeToStoryPage(source, step)
-      if (from.page === 'story' || route.page !== 'story') return navigate(route)
+      if (from.page === 'story') return navigate(route)
       // Ending the tour restores the playground's view, which is the one to return to.
       player.send({ type: 'CLOSE' })
       origin = { ...saveOrigin(from, onReturn), storyId: source.id }

@@ -109,10 +109,9 @@ export function parseRoute(keys: Partial<UrlHashParams>): Route {
   return pages.map((spec) => spec.parse(url)).findLast((route) => route !== null) ?? PLAYGROUND_ROUTE
 }
 
-/** Returns the route that opens a guide page at a zero-based step. A feature may show the page in its own way. */
-export function routeToStoryPage(source: StoryUrlRef, step = 0): Route {
-  const route = parseRoute({ [source.kind]: source.id })
-  return route.page === 'story' ? { ...route, source, step } : route
+/** Returns the route that opens a guide page at a zero-based step. */
+export function routeToStoryPage(source: StoryUrlRef, step = 0): Route<'story'> {
+  return { page: 'story', source, step, resumes: false, author: null }
 }
 
 /** Returns whether the page shows a cluster. The other pages keep the user's run in the background. */

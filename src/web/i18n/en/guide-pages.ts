@@ -26,6 +26,4 @@ export const texts = {
   index: 'How etcd works: questions with interactive answers',
   indexDescription:
     'Each answer is an etcd cluster that runs in your browser, on a simulated clock, network and disks. Break it, rewind it, ask it why.',
-  inReleasesOrPart: (p: { releases: string }) => `Fully or partly affected releases: ${p.releases}`,
-  inReleases: (p: { releases: string }) => `Affected releases: ${p.releases}`,
 } as const

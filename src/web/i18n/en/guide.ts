@@ -34,7 +34,6 @@ export const guideTexts = {
   otherViews: 'Other views',
   readOnly: 'Read-only',
   nextScene: 'Next question',
-  toBugCatalog: 'Which releases?',
   toGuide: 'Back to Learn',
   returnScene: 'Back to the story',
   returnLesson: 'Back to the lesson',

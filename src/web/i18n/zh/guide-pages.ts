@@ -26,6 +26,4 @@ export const texts: TranslatedCatalog<typeof en> = {
   index: 'etcd 是怎么工作的：能跑起来的问答',
   indexDescription:
     '每个答案背后都有一个 etcd 集群，就在你的浏览器里运行，时钟、网络和磁盘是模拟的。制造故障，倒回去，问它为什么。',
-  inReleasesOrPart: (p) => `受影响的版本（含只修了一部分的）：${p.releases}`,
-  inReleases: (p) => `受影响的版本：${p.releases}`,
 }

@@ -33,7 +33,6 @@ export const guideTexts: TranslatedCatalog<typeof en> = {
   otherViews: '其他视图',
   readOnly: '只读',
   nextScene: '下一个问题',
-  toBugCatalog: '哪些版本有？',
   toGuide: '返回学习页',
   returnScene: '回到故事',
   returnLesson: '回到课程',

@@ -5,7 +5,12 @@ import type { RichTextPart } from '../../i18n/text-part.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { getCurrentStoryStep, type StoryMachineContext } from '../../session/machines/story-state.ts'
 import { useSession } from '../../session/session-context.tsx'
-import { guidePageNameFromHref, pageNameToStoryRef } from '../../../model/story/source.ts'
+import {
+  articlePath,
+  guidePageNameFromHref,
+  isArticle,
+  pageNameToStoryRef,
+} from '../../../model/story/source.ts'
 import controls from '../kit/controls.module.css'
 import { Dialog } from '../kit/Dialog.tsx'
 import { RichText } from '../kit/RichText.tsx'
@@ -80,10 +85,17 @@ function LinkedText({
   readonly onLeave: () => void
 }) {
   const session = useSession()
+  const { lang } = useT()
   return parts.map((part, i) => {
     const content = <RichText key={i} parts={[part]} />
     const name = guidePageNameFromHref(part.href ?? '')
     if (name === null) return content
+    if (isArticle(name))
+      return (
+        <a key={i} href={articlePath(name, lang)} target="_blank" rel="noreferrer">
+          {content}
+        </a>
+      )
     const source = pageNameToStoryRef(name)
     return (
       <a

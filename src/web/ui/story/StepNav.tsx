@@ -8,7 +8,7 @@ import { useApp, useSession } from '../../session/session-context.tsx'
 import { isAwaitingQuizAnswer, type StoryMachineState } from '../../session/machines/story-machine.ts'
 import { computeNextStoryPosition } from '../../session/machines/story-state.ts'
 import type { Guide } from '../../../model/story/guide.ts'
-import { isBugCatalog, type StoryUrlRef } from '../../../model/story/source.ts'
+import type { StoryUrlRef } from '../../../model/story/source.ts'
 import controls from '../kit/controls.module.css'
 import { isOverlayOpen } from '../kit/overlay.ts'
 import { BackButton, NextButton, ReplayButton } from '../steps/StepButtons.tsx'
@@ -127,7 +127,7 @@ export function StoryStepNav({
   )
 }
 
-function nextLabelKey(after: StoryUrlRef | null): 'toGuide' | 'toBugCatalog' | 'nextLesson' | 'nextScene' {
+function nextLabelKey(after: StoryUrlRef | null): 'toGuide' | 'nextLesson' | 'nextScene' {
   if (after === null) return 'toGuide'
-  return isBugCatalog(after) ? 'toBugCatalog' : after.kind === 'lesson' ? 'nextLesson' : 'nextScene'
+  return after.kind === 'lesson' ? 'nextLesson' : 'nextScene'
 }

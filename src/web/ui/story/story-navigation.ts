@@ -1,12 +1,7 @@
 import type { StoryMachineState } from '../../session/machines/story-machine.ts'
 import { computeNextStoryPosition, type StoryMachineContext } from '../../session/machines/story-state.ts'
 import { getPlaylistLinks, getLessonNumber, listLessons, type Guide } from '../../../model/story/guide.ts'
-import {
-  storyRefToPageName,
-  BUG_CATALOG_PAGE,
-  pageNameToStoryRef,
-  type StoryUrlRef,
-} from '../../../model/story/source.ts'
+import { storyRefToPageName, pageNameToStoryRef, type StoryUrlRef } from '../../../model/story/source.ts'
 import type { CatalogTranslator } from '../../i18n/catalog.ts'
 import { LEARN_ROUTE } from '../../session/route.ts'
 import type { Session } from '../../session/session.ts'
@@ -80,14 +75,12 @@ export function isAtEndOfLastStory(now: StoryMachineState, guide: Guide | null):
 }
 
 /**
- * Returns the story that follows: the next in a playlist or a list of lessons or exercises, the bug catalog after a
- * bug's story, or else the first one that the page recommends.
+ * Returns the story that follows: the next in a playlist or a list of lessons or exercises, or else the first one
+ * that the page recommends.
  */
 export function findNextStory(source: StoryUrlRef, guide: Guide | null): StoryUrlRef | null {
   if (guide === null) return null
   if (source.list !== undefined || source.kind !== 'scene') return neighborInSequence(source, guide, 1)
-  if (getPlaylistLinks(guide, BUG_CATALOG_PAGE).some(({ name }) => name === source.id))
-    return pageNameToStoryRef(BUG_CATALOG_PAGE)
   const next = guide.cards
     .get(storyRefToPageName(source))
     ?.next.find((name) => guide.cards.get(name)?.links === null)
