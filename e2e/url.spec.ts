@@ -28,7 +28,6 @@ function readScreen(page: Page) {
       theme: dataset.theme,
       title: text('header h2, header nav [aria-current]'),
       tabs: [...document.querySelectorAll('[role=tab][aria-selected=true]')].map((tab) => tab.textContent),
-      compared: document.querySelector('[data-run=B]')?.getAttribute('aria-label') ?? null,
       story: document.querySelector('[data-story]')?.getAttribute('data-story') ?? null,
       run: hasNoCluster
         ? null
@@ -60,7 +59,6 @@ const click = (selector: string) => async (page: Page) => {
 
 const HASHES = [
   'seed=8&t=3s&play=0&panel=disk',
-  'seed=3&members=3&t=2s&compare=preVote:false',
   'seed=5&t=2s&create=captions&lang=zh',
   'scene=up-to-date-log&step=2&lang=en',
   'exercise=n3-leads',
@@ -83,14 +81,6 @@ const ACTIONS: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
   'toggle Details': click('main button[aria-expanded]:text-is("Details")'),
   'go to Learn': click('header a[href$=learn]'),
   'go to the playground': click('header nav a[href$=playground]'),
-  compare: async (page) => {
-    const menu = page.locator('header button:has(.lucide-ellipsis)')
-    if (!(await menu.isVisible())) return
-    await menu.click()
-    await page.getByRole('menu').waitFor()
-    const item = page.getByRole('menuitem', { name: /^(Compare|对比)$/ })
-    await ((await item.isVisible()) ? item.click() : page.keyboard.press('Escape'))
-  },
   escape: (page) => page.keyboard.press('Escape'),
   reload: (page) => page.reload(),
   back: (page) => page.evaluate(() => (navigation.canGoBack ? history.back() : undefined)),
@@ -154,15 +144,6 @@ test('a changed segment size survives a reload, and running a script changes the
   await expect(page).toHaveURL(/#page=teach/)
   await page.goBack()
   await expect(slider).toHaveValue(String(Number(initial) - 1))
-})
-
-test('Compare opens and closes with the URL', async ({ page, site }) => {
-  await page.goto(`${site}#seed=8`)
-  await expect(locateMemberButtons(page)).toHaveCount(5)
-  await setHash(page, 'seed=8&compare=preVote:false')
-  await expect(locateMemberButtons(page)).toHaveCount(10)
-  await setHash(page, 'seed=8')
-  await expect(locateMemberButtons(page)).toHaveCount(5)
 })
 
 test('the language and the undo stack survive a reload', async ({ page, site }) => {

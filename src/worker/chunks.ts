@@ -40,7 +40,7 @@ const CORE_LOADERS: ChunkLoaders = {
   'measure-failovers': async () => (await import('./guide/story-queries.ts')).handleMeasureFailovers,
   'story-stills': async () => (await import('./guide/story-queries.ts')).handleStoryStills,
   'check-goal': async () => (await import('./guide/story-queries.ts')).handleCheckGoal,
-  'compare-runs': async () => (await import('./guide/compare-query.ts')).handleCompareRuns,
+  'find-divergence': async () => (await import('./guide/divergence-query.ts')).handleFindDivergence,
 }
 
 /** Returns the loaders of the core and of the given features. */

@@ -1,16 +1,9 @@
 import type { RequestOf } from '../../base/request-client.ts'
 import type { FailoverSample, FailoverSettings } from '../claims/outage.ts'
-import type { RunComparisonResult } from '../claims/run-comparison.ts'
-import type { Pos } from '../position.ts'
+import type { Pos, SimMicros } from '../position.ts'
 import type { Recording } from '../recording/recording.ts'
 import type { ExerciseGrade, PlayedStory } from '../story/story.ts'
-import type {
-  CompareRunsQuery,
-  GoalCheckQuery,
-  GoalCheckResult,
-  PlayStoryQuery,
-  StillFrame,
-} from './view/guide.ts'
+import type { GoalCheckQuery, GoalCheckResult, PlayStoryQuery, StillFrame } from './view/guide.ts'
 import type { PanelQuery, PanelResponse } from './view/panel.ts'
 
 /**
@@ -24,7 +17,8 @@ export interface WorkerQueries {
   'check-goal': { request: GoalCheckQuery; response: GoalCheckResult }
   /** Grades a user's run of an exercise. `text` is the exercise's page. */
   'grade-run': { request: { text: string; recording: Recording; until: Pos }; response: ExerciseGrade }
-  'compare-runs': { request: CompareRunsQuery; response: RunComparisonResult }
+  /** Finds the time at which two runs diverge. The response is null if they do not by `until`. */
+  'find-divergence': { request: { a: Recording; b: Recording; until: SimMicros }; response: SimMicros | null }
   /** Measures how long the cluster has no leader after a crash, with one run per seed from `first` to `last`. */
   'measure-failovers': {
     request: { settings: FailoverSettings; first: number; last: number }

@@ -60,12 +60,9 @@ test('no combination of values prevents the run from opening', () => {
   fc.assert(fc.property(fc.array(param, { minLength: 2, maxLength: 30, size: 'max' }), expectUsable))
 })
 
-test.each(['page=inspect', 'page=learn', 'compare=preVote:false', 'create=script'])(
-  'a story takes precedence over %s',
-  (key) => {
-    expect(parseRoute(open(`lesson=votes&${key}`).state).page).toBe('story')
-  },
-)
+test.each(['page=inspect', 'page=learn', 'create=script'])('a story takes precedence over %s', (key) => {
+  expect(parseRoute(open(`lesson=votes&${key}`).state).page).toBe('story')
+})
 
 test('a time after the end of a run is one error', () => {
   expect(open('seed=1&t=36000s').errors).toEqual([

@@ -22,7 +22,7 @@ import { PLAYGROUND_VIEWS, type PlaygroundView } from '../../embed/element/playg
 import { EMBEDDED_PLAYGROUNDS } from '../../model/recording/embedded-playgrounds.ts'
 import { DEMO_IDS } from '../../model/steps/demos.ts'
 import { LANGS } from '../../base/lang.ts'
-import { storyRefFromUrlHash, getPage, parseRoute, listPages } from '../session/pages.ts'
+import { storyRefFromUrlHash, listPages } from '../session/pages.ts'
 
 export { formatUrlHash }
 export type UrlHashState = UrlHashParams
@@ -136,11 +136,8 @@ export function resolveRunFromUrlHash(state: UrlHashState): {
       )
     return { recording: state.recording, at: state.at, warnings, errors: [] }
   }
-  // Embeds, comparisons and explicit seeds show the first election, and a story loads its own run.
-  const isPlayground =
-    state.embed === null &&
-    !getPage(parseRoute(state).page).isSideBySide &&
-    storyRefFromUrlHash(state) === null
+  // Embeds and explicit seeds show the first election, and a story loads its own run.
+  const isPlayground = state.embed === null && storyRefFromUrlHash(state) === null
   const startsSettled = state.panel === 'members' || state.demo !== null || (isPlayground && !isCustom)
   const playground = state.embed?.playground
   const at = state.at ?? (startsSettled || playground !== undefined ? PLAYGROUND_START_POS : null)
@@ -334,7 +331,7 @@ function parseSpeed(text: string): UrlParseResult<'auto' | number> {
 }
 
 /** Adapts a parser that fails with a message into one that fails with a `UrlError`. */
-export function withUrlError<T>(parse: (text: string) => Result<T>): (text: string) => UrlParseResult<T> {
+function withUrlError<T>(parse: (text: string) => Result<T>): (text: string) => UrlParseResult<T> {
   return (text) => {
     const read = parse(text)
     return read.ok ? read : err({ is: 'message', text: read.error })

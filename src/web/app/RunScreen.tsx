@@ -1,5 +1,3 @@
-import type { ReactNode } from 'react'
-
 import { useApp } from '../session/session-context.tsx'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { FeatureSlot } from '../ui/kit/FeatureSlot.tsx'
@@ -9,15 +7,15 @@ import { MainLayout } from './MainLayout.tsx'
 
 const EmbedShell = lazyComponent(async () => (await import('./EmbedScreen.tsx')).EmbedScreen)
 
-/** Lays out a page that shows a run. Presentation mode and embeds replace the normal layout, which is `children`. */
-export function RunScreen({ children = <MainLayout /> }: { readonly children?: ReactNode }) {
+/** Lays out a page that shows a run. Presentation mode and embeds replace the normal layout. */
+export function RunScreen() {
   const embed = useApp(({ view }) => view.embed)
   if (useIsPresenting()) return <FeatureSlot name="presentation" />
   if (embed !== null) return <EmbedShell embed={embed} />
   return listFeatures().reduceRight(
     (inner, { LayoutWrapper }) =>
       LayoutWrapper === undefined ? inner : <LayoutWrapper>{inner}</LayoutWrapper>,
-    children,
+    <MainLayout />,
   )
 }
 

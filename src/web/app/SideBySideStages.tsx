@@ -1,6 +1,5 @@
 import { useEffect, useMemo, useState, type ReactNode } from 'react'
 
-import { ok } from '../../base/result.ts'
 import { summarizeSideBySideRuns, type RunPaneSummary } from '../i18n/side-by-side-summary.ts'
 import { useT } from '../i18n/use-t.ts'
 import { SessionProvider, useApp, useSession, useStorySelector } from '../session/session-context.tsx'
@@ -108,7 +107,7 @@ function RunPane({
  */
 function useSideBySideSession({ recording: { config } }: SideBySideRun): Session | null {
   const { story } = useSession()
-  const { session } = useComparisonRun((base) => ok({ ...base, config }))
+  const session = useComparisonRun(config)
   const [detail, present, motion, stage, showsNotation] = useApp(
     ({ view }) => [view.detail, view.present, view.motion, view.stage, view.showsNotation] as const,
   )

@@ -27,7 +27,6 @@ import { createViewStateMethods } from './view-controls.ts'
 import { createPageNavigator } from './navigation.ts'
 import { isStoryMoving, isStoryNarrating, isStoryRecorded } from './machines/story-machine.ts'
 import { followInsideMember, getOpenedMember } from './inside-member.ts'
-import { getPage } from './pages.ts'
 import type { WorkerCrash } from '../../model/protocol/messages.ts'
 
 /**
@@ -165,16 +164,13 @@ export function createSession(options: SessionOptions): Session {
       const obstacle = findLinkObstacle(view)
       if (obstacle !== null) throw new Error(obstacle)
       const page = options.pageUrl ?? (typeof location === 'undefined' ? '' : location.href.split('#', 1)[0])
-      const spec = getPage(route.page)
-      // A link to a moment includes the second run, but not an open editor.
-      const pageKeys = (spec.isSideBySide && spec.print(route).pageKeys) ?? {}
       const storyState = story.getSnapshot()
       const { source, step } = storyState.context
       const hash =
         source !== null && (storyState.hasTag('narrating') || isStoryRecorded(storyState))
           ? formatStoryUrlHash(source, step)
           : formatMomentUrlHash(
-              { view, route, pageKeys },
+              { view, route },
               recording(),
               at ?? frames.currentPos(),
               storyState.hasTag('attempting') ? source : null,

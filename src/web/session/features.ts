@@ -3,7 +3,6 @@ import type { ComponentType, ReactNode } from 'react'
 import { type PageSpec, setFeaturePages } from './pages.ts'
 import type { Session } from './session.ts'
 import type { Texts } from '../i18n/texts.ts'
-import type { Route } from './route.ts'
 
 /**
  * What a feature adds to the page. Every visit loads this object, so it reaches the feature's code only through
@@ -45,9 +44,6 @@ export type CommandPlace =
   | 'story-menu'
   /** The Teach page, as a tile. */
   | 'teach'
-  | 'why-card'
-  /** Below the caption of an invariant violation. */
-  | 'violation'
   /** Wherever the current picture can be saved. */
   | 'save-picture'
   /** A playlist on the Learn or Teach page. */
@@ -64,13 +60,7 @@ export interface FeatureCommand {
   /** Commands in one place are sorted by this number. The default is 0. */
   readonly order?: number
   /** Returns whether the command is offered now. By default it always is. */
-  readonly when?: (context: {
-    readonly route: Route
-    readonly isPhone: boolean
-    readonly isExercise: boolean
-    /** Whether the run must not be changed or forked. */
-    readonly isLocked: boolean
-  }) => boolean
+  readonly when?: (context: { readonly isPhone: boolean }) => boolean
   /** @param playlist In the place `playlist`, the value of the URL key `playlist`. */
   readonly run: (session: Session, playlist?: string) => void
 }

@@ -31,8 +31,6 @@ export interface PageSpec<P extends PageName = PageName> {
   readonly opensTaskPanel?: true
   /** Whether a page with no run of its own shows one that was started from the user's files. */
   readonly showsPrivateRun?: true
-  /** Whether the page shows two runs side by side, from their first election. */
-  readonly isSideBySide?: true
   /** For a page that generates stories: how such a story names this page, and the button that returns to it. */
   readonly storyParent?: Texts<{ readonly title: string; readonly back: string }>
 }

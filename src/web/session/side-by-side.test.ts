@@ -1,6 +1,5 @@
 import { afterEach, expect, test } from 'vitest'
 
-import { applySettingChange } from '../../model/recording/setting-change.ts'
 import { defaultClusterConfig } from '../../model/recording/config.ts'
 import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
 import { spawnInProcessWorker } from '../../../tests/support/in-process-worker.ts'
@@ -44,9 +43,7 @@ async function until(sessions: readonly Session[], condition: () => boolean): Pr
 
 test('a side-by-side run stays in sync with the main run during playback and seeks', async () => {
   const first = started(RECORDING)
-  const again = applySettingChange(RECORDING, { key: 'preVote', value: 'false' })
-  if (!again.ok) throw new Error(again.error)
-  const second = started(again.value, first)
+  const second = started({ ...RECORDING, config: { ...RECORDING.config, preVote: false } }, first)
   const both = [first, second]
   await until(both, () => both.every(({ store }) => store.getState().moment !== null))
   first.play(1)

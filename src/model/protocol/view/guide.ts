@@ -49,13 +49,6 @@ export interface GoalCheckResult {
   readonly due: DueScriptLine | null
 }
 
-/** A query that compares two runs up to `until`. Repeating it is cheap, because only the new part is simulated. */
-export interface CompareRunsQuery {
-  readonly a: Recording
-  readonly b: Recording
-  readonly until: SimMicros
-}
-
 /** Everything needed to draw one moment of a run as a static image. */
 export interface StillFrame {
   readonly world: World

@@ -219,7 +219,7 @@ export function viewToUrlFields({
  * `expect` the moment's fingerprint, if known.
  */
 export function formatMomentUrlHash(
-  { view, route, pageKeys }: Pick<AppState, 'view' | 'route'> & Pick<UrlHashParams, 'pageKeys'>,
+  { view, route }: Pick<AppState, 'view' | 'route'>,
   recording: Recording,
   at: Pos,
   task: StoryUrlRef | null = null,
@@ -237,7 +237,6 @@ export function formatMomentUrlHash(
     ...viewToUrlFields(view),
     embed,
     present,
-    pageKeys,
     play: false,
     ...(expect === null ? {} : { engine: ETCDSCOPE_VERSION, expect }),
   })

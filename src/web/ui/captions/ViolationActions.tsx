@@ -1,23 +1,17 @@
 import { useT } from '../../i18n/use-t.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import type { Session } from '../../session/session.ts'
-import { applySettingChange, ENABLE_ALL_RULES } from '../../../model/recording/setting-change.ts'
 import { posAtEndOfInstant } from '../../../model/position.ts'
 import controls from '../kit/controls.module.css'
 import styles from './CaptionBar.module.css'
-import { useCommands } from '../kit/use-commands.ts'
 
-/**
- * Actions shown under an invariant violation: seek to where the disabled safety rule first mattered, or compare with a
- * run that has it enabled.
- */
+/** The action under an invariant violation: seek to where the disabled safety rule first mattered. */
 export function ViolationActions() {
   const t = useT()
   const session = useSession()
   const hasDisabledRules = useApp(
     ({ run, view }) => view.embed === null && run.recording?.config.rulesOff.length !== 0,
   )
-  const commands = useCommands('violation')
   if (!hasDisabledRules) return null
   const rewind = async (): Promise<void> => {
     session.showNotice('info', t((await seekToViolationCause(session)) ? 'why.causeHere' : 'why.noCause'))
@@ -27,14 +21,6 @@ export function ViolationActions() {
       <button type="button" className={controls.link} onClick={() => void rewind()}>
         {t('why.toCause')}
       </button>
-      {commands.map(({ label, run }) => (
-        <span key={label}>
-          {' · '}
-          <button type="button" className={controls.link} onClick={run}>
-            {label}
-          </button>
-        </span>
-      ))}
     </p>
   )
 }
@@ -45,17 +31,10 @@ export function ViolationActions() {
  */
 export async function seekToViolationCause(session: Session): Promise<boolean> {
   const a = session.recording()
-  const withAllRules = applySettingChange(a, ENABLE_ALL_RULES)
-  if (!withAllRules.ok) return false
-  const comparison = await session.query({
-    kind: 'compare-runs',
-    a,
-    b: withAllRules.value,
-    until: session.playhead(),
-  })
-  const divergence = comparison.ok ? comparison.value.divergence : null
-  if (divergence === null) return false
+  const b = { ...a, config: { ...a.config, rulesOff: [] } }
+  const divergence = await session.query({ kind: 'find-divergence', a, b, until: session.playhead() })
+  if (!divergence.ok || divergence.value === null) return false
   session.pause()
-  await session.seek(posAtEndOfInstant(divergence.at))
+  await session.seek(posAtEndOfInstant(divergence.value))
   return true
 }

@@ -27,7 +27,6 @@ import { useWhyCard, type WhyCardSubject } from '../kit/why-context.tsx'
 import { DecisionSourceExcerpt } from './DecisionSourceExcerpt.tsx'
 import styles from './WhyCard.module.css'
 import { getLanguagePack } from '../../i18n/translator.ts'
-import { CommandButtons } from '../kit/CommandButtons.tsx'
 import { referenceTexts } from '../../i18n/reference-texts.ts'
 
 /**
@@ -100,9 +99,6 @@ export function WhyCard() {
             >
               {t('why.seeIt')}
             </button>
-          )}
-          {isFullPage && (
-            <CommandButtons place="why-card" className={`${controls.link} ${styles.see}`} beforeRun={close} />
           )}
         </div>
         {code !== null && <DecisionSourceExcerpt key={JSON.stringify(code)} code={code} />}

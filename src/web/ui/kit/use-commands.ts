@@ -1,14 +1,7 @@
 import { type CommandPlace, listCommands } from '../../session/features.ts'
 import { useT } from '../../i18n/use-t.ts'
-import {
-  useActionsLocked,
-  useSession,
-  useApp,
-  useIsLive,
-  useStorySelector,
-} from '../../session/session-context.tsx'
+import { useSession, useIsLive } from '../../session/session-context.tsx'
 import { useMediaQuery, PHONE_MEDIA_QUERY } from './use-media.ts'
-import { getStoryMode } from '../../session/machines/story-state.ts'
 
 /** A feature's command in the user's language, bound to the session. */
 export interface OfferedCommand {
@@ -21,16 +14,10 @@ export interface OfferedCommand {
 export function useCommands(place: CommandPlace, playlist?: string): readonly OfferedCommand[] {
   const { lang } = useT()
   const session = useSession()
-  const route = useApp((state) => state.route)
   const isPhone = useMediaQuery(PHONE_MEDIA_QUERY)
-  const isExercise = useStorySelector(({ context }) => getStoryMode(context) === 'exercise')
-  const isLocked = useActionsLocked()
   if (useIsLive()) return []
   return listCommands()
-    .filter(
-      ({ places, when }) =>
-        places.includes(place) && when?.({ route, isPhone, isExercise, isLocked }) !== false,
-    )
+    .filter(({ places, when }) => places.includes(place) && when?.({ isPhone }) !== false)
     .map(({ label, hint, run }) => ({
       label: label(lang),
       hint: hint?.(lang),

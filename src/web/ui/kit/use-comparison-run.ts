@@ -1,35 +1,27 @@
 import { useEffect, useRef, useState } from 'react'
 
-import type { Result } from '../../../base/result.ts'
 import { createSession } from '../../session/create-session.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import type { Session } from '../../session/session.ts'
+import type { ClusterConfig } from '../../../model/recording/config.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { EmbedSettings } from '../../session/store/app-state.ts'
 
 /** Embed settings for a read-only stage. The user acts in the first run, and the second follows. */
 const READ_ONLY_STAGE: EmbedSettings = { parts: [], controls: 'none', lock: 'all' }
 
-export interface ComparisonRunState {
-  /** Session of the second run, or null until it has started. */
-  readonly session: Session | null
-  readonly recording: Recording | null
-  /** English message explaining why the change cannot be applied, or null. */
-  readonly problem: string | null
-}
-
 /**
- * Runs a variant of the current recording, produced by `changed`, in its own worker and in sync with the main playhead.
+ * Runs the current recording with another config, in its own worker and in sync with the main playhead. Returns the
+ * session of that run, or null until it has started.
  */
-export function useComparisonRun(changed: (base: Recording) => Result<Recording>): ComparisonRunState {
+export function useComparisonRun(config: ClusterConfig): Session | null {
   const session = useSession()
   const [second, setSecond] = useState<Session | null>(null)
   const live = useRef<Session | null>(null)
   // A seek delivers an equal recording as a new object, so compare by content.
-  const played = useApp(({ run }) => (run.recording === null ? null : contentOf(run.recording)))
-  const variant = played === null ? null : changed(JSON.parse(played) as Recording)
-  const recording = variant?.ok === true ? variant.value : null
-  const content = recording === null ? null : contentOf(recording)
+  const content = useApp(({ run }) =>
+    run.recording === null ? null : contentOf({ ...run.recording, config }),
+  )
   useEffect(() => {
     if (content === null) return
     const next = JSON.parse(content) as Recording
@@ -56,7 +48,7 @@ export function useComparisonRun(changed: (base: Recording) => Result<Recording>
     },
     [],
   )
-  return { session: second, recording, problem: variant?.ok === false ? variant.error : null }
+  return second
 }
 
 /** Serializes only the fields of a recording that determine its run. */

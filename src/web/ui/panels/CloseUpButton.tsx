@@ -2,7 +2,6 @@ import { ZoomIn } from 'lucide-react'
 
 import type { CloseUp } from '../../../model/protocol/view/storage.ts'
 import { useT } from '../../i18n/use-t.ts'
-import { getPage } from '../../session/pages.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 
@@ -11,7 +10,6 @@ export function CloseUpButton({ member, focus }: { readonly member: string; read
   const t = useT('panel')
   const session = useSession()
   const isShown = useApp(({ view }) => view.inside === member && view.focus === focus)
-  if (useApp(({ route }) => getPage(route.page).isSideBySide)) return null
   const toggle = (): void => {
     const { selection } = session.store.getState().view
     session.lookInside(isShown ? null : member, focus)

@@ -16,7 +16,6 @@ import { PHONE_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
 import { countQuorumNotes } from './quorum-summary.ts'
 import { selectIsLogsShown } from './use-logs-options.ts'
 import { selectWord } from '../../session/tour.ts'
-import { getPage } from '../../session/pages.ts'
 
 /** Returns whether the user is offered the action bar: not in the tour, a narrated story, a presentation or a restricted embed. */
 export function useHasActionBar(): boolean {
@@ -91,7 +90,7 @@ export function useStageControls() {
   const isCramped = hasDetails && phone && isCluster && isDetailsOpen
   const hasTabs = hasStoryTabs || (isPlayground && !isCramped)
   return {
-    hasQuorum: hasActions && !isEmbedded && !getPage(page).isSideBySide && isCluster,
+    hasQuorum: hasActions && !isEmbedded && isCluster,
     hasDetails,
     hasSeat: hasDetails && !phone && (isCluster || (isLogs && !isNarrow)),
     hasInsideLink: hasDetails && !phone && (isCluster || isLogs),
