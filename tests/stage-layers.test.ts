@@ -212,12 +212,12 @@ test('no step of the first lessons shows two new visual conventions at once', ()
   expect([...seen].sort()).toEqual(Object.keys(CONVENTIONS).sort())
 })
 
-test('every `show` argument has a figure, is drawn on the stage, or is one of two panels', () => {
+test('every `show` argument has a figure, is drawn on the stage, or is the server log', () => {
   const without = SHOW_DIRECTIVE_EXAMPLES.filter((words) => {
     const shown = parseStorySideView(words.split(' '))!
     return hasStoryFigure(shown) && !(shown.view in STORY_FIGURES)
   })
-  expect(without).toEqual(['runs', 'logs n1'])
+  expect(without).toEqual(['logs n1'])
 })
 
 test('a leader with a majority in its own configuration is not labeled as cut off', () => {

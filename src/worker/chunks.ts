@@ -37,7 +37,6 @@ const CORE_LOADERS: ChunkLoaders = {
   panel: async () => (await import('./panels/handle-panel-query.ts')).handlePanel,
   'play-story': async () => (await import('./guide/story-queries.ts')).handlePlayStory,
   'grade-run': async () => (await import('./guide/story-queries.ts')).handleGradeRun,
-  'measure-failovers': async () => (await import('./guide/story-queries.ts')).handleMeasureFailovers,
   'story-stills': async () => (await import('./guide/story-queries.ts')).handleStoryStills,
   'check-goal': async () => (await import('./guide/story-queries.ts')).handleCheckGoal,
   'find-divergence': async () => (await import('./guide/divergence-query.ts')).handleFindDivergence,

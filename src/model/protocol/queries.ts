@@ -1,5 +1,4 @@
 import type { RequestOf } from '../../base/request-client.ts'
-import type { FailoverSample, FailoverSettings } from '../claims/outage.ts'
 import type { Pos, SimMicros } from '../position.ts'
 import type { Recording } from '../recording/recording.ts'
 import type { ExerciseGrade, PlayedStory } from '../story/story.ts'
@@ -19,11 +18,6 @@ export interface WorkerQueries {
   'grade-run': { request: { text: string; recording: Recording; until: Pos }; response: ExerciseGrade }
   /** Finds the time at which two runs diverge. The response is null if they do not by `until`. */
   'find-divergence': { request: { a: Recording; b: Recording; until: SimMicros }; response: SimMicros | null }
-  /** Measures how long the cluster has no leader after a crash, with one run per seed from `first` to `last`. */
-  'measure-failovers': {
-    request: { settings: FailoverSettings; first: number; last: number }
-    response: readonly FailoverSample[]
-  }
   /** Renders a still frame for each step of a played story, for printing. */
   'story-stills': { request: { story: PlayedStory }; response: readonly StillFrame[] }
 }

@@ -23,7 +23,6 @@ const SIDE_VIEW_PATTERNS = [
   'members',
   'clients',
   'only clients',
-  'runs',
   'console',
   'logs MEMBER',
   'releases',

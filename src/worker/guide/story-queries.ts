@@ -2,7 +2,6 @@ import { ok, err, type Result } from '../../base/result.ts'
 import { StoryWorkBudget, catchBudgetExceeded } from '../../sim/story/budget.ts'
 import { ExerciseGoalReplayer } from '../../sim/story/goal-tracker.ts'
 import { gradeExerciseRun } from '../../sim/story/grade-run.ts'
-import { measureFailovers } from '../../sim/story/outages.ts'
 import { parseStory, playStory } from '../../sim/story/play-story.ts'
 import type { GoalCheckQuery, GoalCheckResult } from '../../model/protocol/view/guide.ts'
 import { ExerciseGoalTracker } from '../../sim/story/goals.ts'
@@ -20,9 +19,6 @@ export const handlePlayStory: QueryHandler<'play-story'> = (query) => {
 
 export const handleGradeRun: QueryHandler<'grade-run'> = ({ text, recording, until }) =>
   gradeExerciseRun(text, recording, until)
-
-export const handleMeasureFailovers: QueryHandler<'measure-failovers'> = (query) =>
-  ok(measureFailovers(query.settings, query))
 
 export const handleStoryStills: QueryHandler<'story-stills'> = ({ story }) => ok(buildStoryStillFrames(story))
 

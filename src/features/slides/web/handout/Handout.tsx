@@ -41,7 +41,7 @@ export function Handout({ list, format, onClose }: HandoutRequest & { readonly o
           type="button"
           className={`${controls.button} ${controls.solid}`}
           disabled={drawn === null}
-          onClick={printOnceDrawn}
+          onClick={print}
         >
           {t(format === 'slides' ? 'savePdf' : 'print')}
         </button>
@@ -66,12 +66,6 @@ export function Handout({ list, format, onClose }: HandoutRequest & { readonly o
     </Dialog>,
     document.body,
   )
-}
-
-/** Opens the print dialog as soon as no chart is still simulating its runs. */
-function printOnceDrawn(): void {
-  if (document.querySelector('[data-handout] [aria-busy=true]') === null) print()
-  else requestAnimationFrame(printOnceDrawn)
 }
 
 /** Each step as an image with its caption and questions, and then the answers on separate pages. */

@@ -6,7 +6,6 @@ import { formatDisabledRules } from '../../../../web/i18n/captions/disabled-rule
 import { proseToTextParts } from '../../../../web/i18n/prose-parts.ts'
 import { useT } from '../../../../web/i18n/use-t.ts'
 import { RichText } from '../../../../web/ui/kit/RichText.tsx'
-import { FailoverTimePlot } from '../../../../web/ui/new-cluster/FailoverDistribution.tsx'
 import styles from './Slides.module.css'
 import { StepImage } from './StepImage.tsx'
 import type { HandoutStory } from './use-handout-stories.ts'
@@ -28,9 +27,7 @@ export function Slides({ story, stills, isUnverified }: HandoutStory & { readonl
     return (
       <section key={step.line} className={styles.slide} data-slide="">
         <div className={styles.picture}>
-          {step.sideView.view === 'runs' ? (
-            <FailoverTimePlot isStatic />
-          ) : still.serverLog !== undefined ? (
+          {still.serverLog !== undefined ? (
             <pre>
               <b>{step.sideView.args[0]}</b>
               {still.serverLog.map((line) => `\n${line}`)}
