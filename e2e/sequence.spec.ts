@@ -82,7 +82,7 @@ test('an exported image shows only the chosen stretch', async ({ page, site }) =
   await page.mouse.move(x + 320, y, { steps: 3 })
   await page.mouse.up()
   await page.getByTestId('sequence').getByRole('button', { name: 'Export' }).click()
-  await expect(page.getByRole('dialog')).toContainText('of the sequence view')
+  await expect(page.getByRole('button', { name: 'Selected stretch' })).toHaveAttribute('aria-pressed', 'true')
   const download = page.waitForEvent('download')
   await page.getByRole('button', { name: 'Save SVG' }).click()
   const svg = await readFile(await (await download).path(), 'utf8')

@@ -11,7 +11,7 @@ const MAY_IMPORT = {
   sim: 'base model etcd @noble/hashes',
   worker: 'base model etcd sim @noble/hashes fflate',
   embed: 'base model',
-  web: 'base model embed react react-dom zustand xstate @xstate/react d3 lucide-react radix-ui valibot minisearch uqr mediabunny svg-path-bbox @fontsource-variable',
+  web: 'base model embed react react-dom zustand xstate @xstate/react d3 lucide-react radix-ui valibot minisearch uqr svg-path-bbox @fontsource-variable',
   node: '.*',
 }
 

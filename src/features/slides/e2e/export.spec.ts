@@ -1,5 +1,4 @@
 import type { Page } from '@playwright/test'
-import { ALL_FORMATS, BufferSource, Input } from 'mediabunny'
 import { readFile } from 'node:fs/promises'
 
 import { playBuiltInStory } from '../../../../tests/play-story.ts'
@@ -13,7 +12,7 @@ async function openExport(page: Page): Promise<void> {
   await page.getByRole('menuitem', { name: 'Export…' }).click()
 }
 
-async function save(page: Page, kind: 'SVG' | 'PNG' | 'video'): Promise<{ name: string; bytes: Buffer }> {
+async function save(page: Page, kind: 'SVG' | 'PNG'): Promise<{ name: string; bytes: Buffer }> {
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     page.getByRole('button', { name: `Save ${kind}`, exact: true }).click(),
@@ -65,7 +64,7 @@ test('the Logs view exports with its notation', async ({ page, site }) => {
   await page.goto(`${site}#v=1&t=3s&play=0&view=logs&notation=1`)
   await expect(page.getByRole('button', { name: /^n3, leader/ })).toBeVisible()
   await openExport(page)
-  // A moment of a stretch is drawn like a video frame, from a second session.
+  // A moment of a stretch is drawn from a second session.
   await page.getByRole('button', { name: 'From the start' }).click()
   await page.getByRole('slider', { name: 'Moment', exact: true }).press('End')
   const { name, bytes } = await save(page, 'SVG')
@@ -73,54 +72,17 @@ test('the Logs view exports with its notation', async ({ page, site }) => {
   expect(bytes.toString('utf8')).toContain('nextIndex')
 })
 
-test('a stretch exports as a video of the announced length, and the page stays where it is', async ({
-  page,
-  site,
-}) => {
+test('a stretch is validated, and exporting it leaves the page where it is', async ({ page, site }) => {
   await page.goto(`${site}#v=1&t=3s&play=0`)
-  await openExport(page)
-  await expect(page.getByRole('button', { name: 'Last election' })).toHaveAttribute('aria-pressed', 'true')
+  await expect(page.getByRole('button', { name: /^n3, leader/ })).toBeVisible()
   const hash = await readTraceHash(page)
-  await page.getByRole('button', { name: 'Save video' }).click()
-  await expect(page.getByRole('progressbar')).toBeVisible()
-  await page.getByRole('button', { name: 'Cancel' }).click()
-  await expect(page.getByText('Canceled.')).toBeVisible()
-
+  await openExport(page)
   await page.getByLabel('From (seconds)').fill('3.5')
   await expect(page.getByText('Choose a start and a later end between 0 and 3.000 s.')).toBeVisible()
-  await page.getByLabel('From (seconds)').fill('2.95')
-  await page.getByLabel('To (seconds)').fill('3')
-  await expect(page.getByText('About 2 s of the cluster view')).toBeVisible()
-  const { name, bytes } = await save(page, 'video')
-  expect(name).toMatch(/^etcdscope-cluster-2\.950s-3\.000s\.(mp4|webm)$/)
-  const file = new Input({ source: new BufferSource(bytes), formats: ALL_FORMATS })
-  expect(await (await file.getPrimaryVideoTrack())?.getDisplayWidth()).toBe(1920)
-  expect(Math.round(await file.computeDuration())).toBe(2)
+  await page.getByLabel('From (seconds)').fill('2')
+  await page.getByLabel('To (seconds)').fill('2.5')
+  expect((await save(page, 'PNG')).name).toBe('etcdscope-cluster-2.500s.png')
   expect(await readTraceHash(page)).toBe(hash)
-})
-
-test('a demo exports as a video, and stays open on the page', async ({ page, site }) => {
-  test.slow()
-  await page.goto(`${site}#demo=read-the-past&play=0`)
-  await expect(page.getByRole('region', { name: 'Demo' })).toBeVisible()
-  await openExport(page)
-  await expect(page.getByRole('button', { name: 'This demo' })).toHaveAttribute('aria-pressed', 'true')
-  const announced = parseInt(
-    (await page.getByText('the whole demo').textContent())?.slice('About '.length) ?? '',
-  )
-  const { name, bytes } = await save(page, 'video')
-  expect(name).toMatch(/^etcdscope-read-the-past\.(mp4|webm)$/)
-  const seconds = await new Input({ source: new BufferSource(bytes), formats: ALL_FORMATS }).computeDuration()
-  expect(Math.abs(seconds - announced)).toBeLessThan(2)
-  expect(await page.evaluate('etcdscope.drawn().demo')).toEqual({ id: 'read-the-past', held: false })
-})
-
-test('a browser without an encoder says so', async ({ page, site }) => {
-  await page.addInitScript(() => Reflect.deleteProperty(window, 'VideoEncoder'))
-  await page.goto(`${site}#v=1&t=3s&play=0`)
-  await openExport(page)
-  await page.getByRole('button', { name: 'Save video' }).click()
-  await expect(page.getByText('This browser cannot encode video here')).toBeVisible()
 })
 
 test('Teach exports the last election from its crash, with a slider for the image', async ({

@@ -46,7 +46,7 @@ export const appShellTexts = {
   shareHint: 'Copy a link to this moment',
   privateOpen:
     'Sharing is off: your files are open in Inspect, or this run is based on them, and a link cannot include them.',
-  linkCopied: 'Link copied: it opens at this moment. For an image or a video, choose ⋯ → Export.',
+  linkCopied: 'Link copied: it opens at this moment. For an image, choose ⋯ → Export.',
   theme: (p: { theme: string }) => `Theme: ${p.theme}`,
   themeLight: 'light',
   themeDark: 'dark',

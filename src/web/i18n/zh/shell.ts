@@ -42,7 +42,7 @@ export const appShellTexts: TranslatedCatalog<typeof en> = {
   embedHint: '把这幅图放进你的网页',
   shareHint: '复制链接，打开就是这一刻',
   privateOpen: '链接停用了：“检查”里开着你的文件，或者这次运行就是从它们开始的，链接装不下。',
-  linkCopied: '链接已复制，打开就是这一刻。如需图片或视频，请选 ⋯ → 导出。',
+  linkCopied: '链接已复制，打开就是这一刻。如需图片，请选 ⋯ → 导出。',
   theme: (p) => `主题：${p.theme}`,
   themeLight: '浅色',
   themeDark: '深色',

@@ -33,8 +33,8 @@ function createCaptionGetter(session: Session, lang: Lang): () => FrameCaption {
 }
 
 /**
- * Returns the session's current caption, which is empty until a run has loaded. A video plays by seeking a paused session,
- * so it passes `isPaused` itself.
+ * Returns the session's current caption, which is empty until a run has loaded. An exported image is a still even
+ * while the run plays, so it passes `isPaused` itself.
  */
 export function computeCaption(
   session: Session,

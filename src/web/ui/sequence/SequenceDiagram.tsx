@@ -26,7 +26,7 @@ import { subscribeToAnimationFrame } from '../kit/frame-loop.ts'
 import { useElementSize } from '../kit/use-size.ts'
 import { registerStageCapture, type CapturedDrawing } from '../stage/drawing-capture.ts'
 import { SvgMarks } from '../stage/SvgMarks.tsx'
-import { animateSequence } from './animate-sequence.ts'
+import { drawSequenceStretch } from './draw-stretch.ts'
 import styles from './SequenceView.module.css'
 import { useSequenceGestures } from './use-sequence-gestures.ts'
 
@@ -105,9 +105,9 @@ export function SequenceDiagram({
   const capture = useEffectEvent((): CapturedDrawing | null => {
     const now = layoutSequence(model, size, Math.floor(session.playhead()), camera, t.lang, fit)
     const drawn = buildSequenceDrawing(model, now, { messages: [selected], stretch: null }, t)
-    const animate: CapturedDrawing['animate'] = (shown, frameSize, mustFit) =>
-      animateSequence(session, shown, frameSize, hasHeartbeats, t, mustFit)
-    return ref.current && { marks: drawn, size, element: ref.current, animate }
+    const drawStretch: CapturedDrawing['drawStretch'] = (shown, pictureSize) =>
+      drawSequenceStretch(session, shown, pictureSize, hasHeartbeats, t)
+    return ref.current && { marks: drawn, size, element: ref.current, drawStretch }
   })
   useEffect(() => registerStageCapture(() => capture()), [])
 

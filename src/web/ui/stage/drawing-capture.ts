@@ -9,12 +9,8 @@ export interface CapturedDrawing {
   readonly marks: readonly Mark[]
   readonly size: StageSize
   readonly element: HTMLElement
-  /** In the sequence view, returns a function that draws the frames of a stretch's video, for increasing times. With `mustFit`, it never scrolls. */
-  readonly animate?: (
-    stretch: TimeStretch,
-    size: StageSize,
-    mustFit?: boolean,
-  ) => (at: number) => Promise<readonly Mark[]>
+  /** In the sequence view, draws the diagram of a whole stretch. */
+  readonly drawStretch?: (stretch: TimeStretch, size: StageSize) => Promise<readonly Mark[]>
 }
 
 const sources = new Set<() => CapturedDrawing | null>()

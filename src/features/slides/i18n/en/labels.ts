@@ -3,11 +3,11 @@ export const texts = {
   presentMenu: 'Present',
   presentHint: 'Presentation mode: a large stage and large captions ( l )',
   exportMenu: 'Export…',
-  exportHint: 'Save this view as SVG or PNG, or part of the run as a video',
+  exportHint: 'Save this view as SVG or PNG',
   handout: 'Handout',
   slides: 'Slides (PDF)',
   present: 'Present',
   presentAbout: 'Show your cluster full screen, with captions large enough for a classroom.',
   export: 'Export for slides',
-  exportAbout: 'Save your run as an SVG, a PNG or a video, with captions.',
+  exportAbout: 'Save your run as an SVG or a PNG, with captions.',
 }

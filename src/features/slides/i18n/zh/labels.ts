@@ -4,11 +4,11 @@ export const texts: typeof english = {
   presentMenu: '全屏',
   presentHint: '给整个教室看：图大，字也大（ l ）',
   exportMenu: '导出…',
-  exportHint: '把当前画面存为 SVG 或 PNG，或把一段运行存为视频',
+  exportHint: '把当前画面存为 SVG 或 PNG',
   handout: '讲义',
   slides: '幻灯片（PDF）',
   present: '全屏演示',
   presentAbout: '全屏显示你的集群，字幕大到整个教室都看得清。',
   export: '导出到幻灯片',
-  exportAbout: '把你的运行存为带字幕的 SVG、PNG 或视频。',
+  exportAbout: '把你的运行存为带字幕的 SVG 或 PNG。',
 }

@@ -12,27 +12,18 @@ import { Dialog } from '../../../../web/ui/kit/Dialog.tsx'
 import styles from './ExportDialog.module.css'
 import { ImageExport } from './ImageExport.tsx'
 import { suggestStretches } from './stretches.ts'
-import { VideoExport } from './VideoExport.tsx'
 import { exportTexts } from '../../i18n/export-texts.ts'
 
 const ENDS = ['from', 'to'] as const
 
-/** Lets the user choose a stretch of the run, and saves it as an image with its caption or as a video. */
+/** Lets the user choose a stretch of the run, and saves it as an image with its caption. */
 export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
   const t = useT()
   const texts = useTexts(exportTexts)
   const session = useSession()
-  const [{ presets, end, demo }] = useState(() => {
+  const [{ presets, end }] = useState(() => {
     const [state, now] = [session.store.getState(), session.playhead()]
-    const { sequence } = session.player.getSnapshot().context
-    const demo = sequence?.kind === 'demo' ? sequence : null
-    const demoEnd = Math.floor(demo?.steps.at(-1)?.to.at ?? 0)
-    const ofDemo = demo === null ? [] : [{ preset: 'demo', from: demo.start.at, to: demoEnd } as const]
-    return {
-      presets: [...ofDemo, ...suggestStretches(state, now)],
-      end: Math.max(now, state.run.seenTo, demoEnd),
-      demo,
-    }
+    return { presets: suggestStretches(state, now), end: Math.max(now, state.run.seenTo) }
   })
   const toFields = ({ from, to }: TimeStretch) => ({ from: formatSeconds(from, 3), to: formatSeconds(to, 3) })
   const [fields, setFields] = useState(() => toFields(presets[0] ?? { from: 0, to: end }))
@@ -40,7 +31,7 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
   const [isOnScreen, setOnScreen] = useState(() => {
     const { selection, inside, stretch } = session.store.getState().view
     const isAnnotated =
-      demo !== null ||
+      session.player.getSnapshot().context.sequence?.kind === 'demo' ||
       (selection !== null && inside === null) ||
       isStoryNarrating(session.story.getSnapshot())
     return presets.length === 0 || (stretch === null && isAnnotated)
@@ -54,7 +45,6 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
     stretch.from >= 0 && stretch.from < stretch.to && Number(fields.to) <= Number(formatSeconds(end, 3))
   const isChosen = (times: TimeStretch): boolean =>
     ENDS.every((side) => fields[side] === formatSeconds(times[side], 3))
-  const isDemoChosen = presets.some(({ preset, ...times }) => preset === 'demo' && isChosen(times))
   return (
     <Dialog label={texts.title} className={styles.dialog} onClose={onClose}>
       <div className={dialogStyles.head}>
@@ -103,7 +93,6 @@ export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
           isOnScreen={isOnScreen}
           onOnScreenChange={setOnScreen}
         />
-        <VideoExport stretch={isValid ? stretch : null} demo={isDemoChosen ? demo : null} />
       </div>
     </Dialog>
   )

@@ -14,7 +14,7 @@ import styles from './ExportDialog.module.css'
 import { paintSlide, slideToSvg } from './slide-image.ts'
 import { composeSlide, readCaption, type Slide } from './slide.ts'
 import { suggestMoment } from './stretches.ts'
-import { createExportSession, drawSlide, PICTURE_SIZE } from './video-frames.ts'
+import { createExportSession, drawSlide, PICTURE_SIZE } from './draw-slide.ts'
 import { exportTexts } from '../../i18n/export-texts.ts'
 
 /** Saves an image: the whole stretch in the sequence view, and otherwise a moment of it. Without a stretch, it is the picture on screen. */
@@ -54,7 +54,7 @@ export function ImageExport({
   }
   const { width, height } = still?.slide.size ?? PICTURE_SIZE
   return (
-    <section className={styles.image} aria-label={texts.image}>
+    <section aria-label={texts.image}>
       <h3>{texts.image}</h3>
       <svg
         className={styles.preview}
@@ -152,9 +152,7 @@ function useStill(from: number | null, at: number | null): { still: Still | null
       const session = (second.current ??= createExportSession(page, at, lang))
       await session.loaded()
       const picture =
-        from === null
-          ? undefined
-          : await captureStageDrawing()?.animate?.({ from, to: at }, PICTURE_SIZE, true)(at)
+        from === null ? undefined : await captureStageDrawing()?.drawStretch?.({ from, to: at }, PICTURE_SIZE)
       const slide = await drawSlide(page, session, at, lang, picture)
       return { slide, stem: from === null ? formatFileStem(view, at) : formatFileStem(view, from, at) }
     }

@@ -21,27 +21,21 @@ export interface Slide {
 const MARGIN = { x: 24, y: 14 }
 const HEADLINE = { size: 22, lineHeight: 29, weight: 660, fill: 'i1' } as const
 const DETAIL = { size: 18, lineHeight: 25, weight: 420, fill: 'i2' } as const
-/** The height in pixels of a caption with a headline and two more lines. */
-export const FIXED_CAPTION_HEIGHT = 2 * MARGIN.y + HEADLINE.lineHeight + 2 * DETAIL.lineHeight
 
 /** Returns the caption at a session's playhead: that of the current step, the latest event or the cluster's state. */
-export function readCaption(session: Session, lang: Lang, isStill = true): readonly RichTextPart[] {
+export function readCaption(session: Session, lang: Lang): readonly RichTextPart[] {
   const { sequence, index } = session.player.getSnapshot().context
   const caption = sequence?.kind === 'action' ? null : sequence?.steps[index]?.caption
   if (caption != null) return formatStepCaption(caption, lang)
   const story = session.story.getSnapshot()
   const step = isStoryNarrating(story) ? getCurrentStoryCaption(story.context) : null
-  return step?.text ?? computeCaption(session, lang, isStill).parts
+  return step?.text ?? computeCaption(session, lang, true).parts
 }
 
-/**
- * Puts a caption below a picture.
- * @param captionHeight The room for the caption in pixels. By default, the slide is as high as its caption needs.
- */
+/** Puts a caption below a picture. The slide is as high as its caption needs. */
 export function composeSlide(
   picture: Pick<Slide, 'marks' | 'size'>,
   caption: readonly RichTextPart[],
-  captionHeight?: number,
 ): Slide {
   const { width, height: top } = picture.size
   const { headline, detail } = splitCaption(caption)
@@ -59,7 +53,7 @@ export function composeSlide(
       y += lineHeight
     }
   }
-  const height = top + (captionHeight ?? y + MARGIN.y - top)
+  const height = y + MARGIN.y
   return {
     marks: [
       ...picture.marks,
