@@ -49,23 +49,14 @@ test('the tab shows the past, opens an arrow, unfolds heartbeats and keeps playi
   await expect.poll(readLastId).not.toBe(before)
 })
 
-test('a stretch chosen by mouse or keyboard is copied as Mermaid', async ({ page, site }) => {
-  await page.addInitScript(() => {
-    if (!isSecureContext) return
-    navigator.clipboard.writeText = (text) => Promise.resolve(void (document.body.dataset.copied = text))
-  })
+test('a stretch can be chosen by mouse or keyboard', async ({ page, site }) => {
   await page.goto(`${site}${AFTER_WRITE}&view=sequence`)
   const { x, y } = await findRequest(page)
-  const copy = page.getByRole('button', { name: 'Copy as Mermaid' })
   await page.mouse.move(x, y)
   await page.mouse.down()
   await page.mouse.move(x + 80, y, { steps: 3 })
   await page.mouse.up()
-  await copy.click()
-  await expect(page.locator('body')).toHaveAttribute(
-    'data-copied',
-    /^sequenceDiagram\n(.*participant.*\n){5}.*forward to leader\n$/,
-  )
+  await expect(page.locator('[data-mark=stretch]')).toHaveCount(1)
   await page.getByRole('application', { name: 'Sequence diagram' }).press('Escape')
   await expect(page.locator('[data-mark=stretch]')).toHaveCount(0)
   for (const key of ['ArrowDown', 'Shift+ArrowDown', '+', 'ArrowLeft']) await page.keyboard.press(key)

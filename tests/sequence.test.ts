@@ -9,7 +9,6 @@ import { texts as en } from '../src/web/i18n/en/sequence.ts'
 import { texts as zh } from '../src/web/i18n/zh/sequence.ts'
 import { overlapArea } from '../src/web/renderer/geometry.ts'
 import { textBox } from '../src/web/renderer/mark.ts'
-import { formatSequenceAsMermaid } from '../src/web/renderer/timeline/mermaid.ts'
 import { defaultSequenceScale, layoutSequence } from '../src/web/renderer/timeline/sequence-frame.ts'
 import { buildSequenceModel, mergeSequenceData } from '../src/web/renderer/timeline/sequence-model.ts'
 import { buildSequenceDrawing, listSequenceArrows } from '../src/web/renderer/timeline/sequence-drawing.ts'
@@ -123,33 +122,4 @@ test('a crash and the election after it fit one picture', () => {
   )
   expect(texts.join('\n')).toMatch(/AppendEntries \[\d+\]/)
   expect(texts.join('\n')).toMatch(/^[\d.]+ s folded$/m)
-})
-
-test('Mermaid text has the stretch in order, with values escaped', () => {
-  const request = { verb: 'put', key: 'a;b', value: '<i>#%%' } as const
-  const { model } = playInputs(
-    { kind: 'crash', member: 'n1' },
-    { kind: 'client', client: 'you', request, to: ['n3'] },
-  )
-  expect(formatSequenceAsMermaid(model, { from: 3_000_000, to: 3_200_000 }, EN)).toMatchInlineSnapshot(`
-    "sequenceDiagram
-        actor p1 as you
-        participant p2 as n1
-        participant p3 as n2
-        participant p4 as n3
-        participant p5 as n4
-        participant p6 as n5
-        Note over p2: crash
-        p1->>p4: put a#59;b #60;i#62;#35;#37;#37;
-        p4->>p5: AppendEntries [13]
-        p4->>p6: AppendEntries [13]
-        p4->>p3: AppendEntries [13]
-        p4-xp2: AppendEntries [13]
-        p3-->>p4: success
-        p5-->>p4: success
-        p6-->>p4: success
-        Note over p4: commit 13
-        p4-->>p1: ok
-    "
-  `)
 })

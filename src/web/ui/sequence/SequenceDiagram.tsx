@@ -12,7 +12,6 @@ import type { TimeStretch } from '../../../model/protocol/view/sequence.ts'
 import { flightEnd, type Flight } from '../../../model/protocol/view/world.ts'
 import { useSequenceTexts } from './sequence-texts.ts'
 import { clamp } from '../../renderer/geometry.ts'
-import { formatSequenceAsMermaid } from '../../renderer/timeline/mermaid.ts'
 import {
   defaultSequenceScale,
   layoutSequence,
@@ -32,8 +31,6 @@ import { useSequenceGestures } from './use-sequence-gestures.ts'
 
 export interface SequenceDiagramHandle {
   zoom(factor: number): void
-  /** Returns the chosen stretch, or else what is in view, as Mermaid text. */
-  toMermaid(): string
 }
 
 interface DiagramProps {
@@ -100,7 +97,6 @@ export function SequenceDiagram({
   const gestures = useSequenceGestures(ref, { model, frame, isSelecting, move, open, hover })
   useImperativeHandle(handle, () => ({
     zoom: (factor) => move(0, factor),
-    toMermaid: () => formatSequenceAsMermaid(model, stretch ?? frame, t),
   }))
   const capture = useEffectEvent((): CapturedDrawing | null => {
     const now = layoutSequence(model, size, Math.floor(session.playhead()), camera, t.lang, fit)

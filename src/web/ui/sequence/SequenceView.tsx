@@ -1,4 +1,4 @@
-import { Copy, Download, HeartPulse, SquareDashed, ZoomIn, ZoomOut, type LucideIcon } from 'lucide-react'
+import { Download, HeartPulse, SquareDashed, ZoomIn, ZoomOut, type LucideIcon } from 'lucide-react'
 import { useRef, useState } from 'react'
 
 import type { World } from '../../../model/protocol/view/world.ts'
@@ -6,7 +6,6 @@ import { useSequenceTexts } from './sequence-texts.ts'
 import { useActionsLocked, useApp, useCoarseWorld, useSession } from '../../session/session-context.tsx'
 import { MessageCard } from '../selection-card/MessageCard.tsx'
 import controls from '../kit/controls.module.css'
-import { copyText } from '../kit/copy-text.ts'
 import { HANDHELD_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
 import { useStoryStretch } from '../kit/use-side-view.ts'
 import { useElementSize } from '../kit/use-size.ts'
@@ -48,10 +47,6 @@ export function SequenceView() {
   const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY) && !isEmbedded
   const isWide = size.width >= MIN_WIDE_WIDTH
   const hasLabels = size.width - (hasTabs ? 360 : 0) >= 760
-  const copy = async (): Promise<void> => {
-    const isCopied = await copyText(diagram.current?.toMermaid() ?? '')
-    session.showNotice(isCopied ? 'info' : 'error', isCopied ? t.copied : t.copyFailed)
-  }
   const select = (): void => {
     if (isSelecting || hasStretch) session.setView({ stretch: null })
     setSelecting(!isSelecting && !hasStretch)
@@ -84,7 +79,6 @@ export function SequenceView() {
             isPressed={isSelecting || hasStretch}
             onClick={select}
           />
-          <Tool label={t.copy} icon={Copy} isLabeled={hasLabels} onClick={() => void copy()} />
           {isWide &&
             !isEmbedded &&
             saveCommands.map(({ label, run }) => (
