@@ -1,3 +1,5 @@
+import type { Page } from '@playwright/test'
+
 import { chooseFromMenu } from './user-actions.ts'
 import { serveEmbedHostPage } from './servers.ts'
 import { expect, test } from './site.ts'
@@ -58,39 +60,37 @@ test('an embed with load="now" starts before it is scrolled into view', async ({
   await docs.close()
 })
 
-test('the snippet from the Embed dialog shows the same moment in another page', async ({ page, site }) => {
-  await page.goto(`${site}#scene=two-leaders`)
-  await expect(page.locator('[data-story=here]')).toBeVisible()
-  const caption = (await page.locator('[data-caption]').textContent()) ?? ''
-  await chooseFromMenu(page, 'More', 'Embed')
-  const dialog = page.getByRole('dialog', { name: 'Embed in your page' })
-  await expect(dialog.frameLocator('iframe').locator('[data-caption]')).toHaveText(caption)
-  await dialog.getByRole('checkbox', { name: 'Timeline', exact: true }).check()
-  const code = (await dialog.locator('pre').textContent()) ?? ''
-  expect(code).toContain('scene="two-leaders" parts="stage+narration+timeline"')
+/** Copies the embed code of the page, and pastes it into another site. Returns the code and that site's server. */
+async function pasteEmbedCode(page: Page) {
+  await chooseFromMenu(page, 'Share', 'Copy embed code')
+  await expect(page.getByText('Embed code copied')).toBeVisible()
+  const code = await page.evaluate(() => navigator.clipboard.readText())
   const docs = await serveEmbedHostPage(`<!doctype html><html lang="en"><title>Docs</title>${code}</html>`)
   await page.goto(docs.url)
+  return { code, docs }
+}
+
+test('a story’s embed code shows the same step in another page', async ({ page, site }) => {
+  await page.goto(`${site}#scene=two-leaders&step=2&motion=reduced`)
+  await expect(page.locator('[data-story=here]')).toBeVisible()
+  const caption = (await page.locator('[data-caption]').textContent()) ?? ''
+  const { code, docs } = await pasteEmbedCode(page)
+  expect(code).toContain('<etcd-scope scene="two-leaders" step="2" style=')
   await page.getByRole('button', { name: 'Try it live' }).click()
-  const frame = page.frameLocator('etcd-scope >> iframe')
-  await expect(frame.locator('[data-caption]')).toHaveText(caption)
-  await expect(frame.getByRole('slider').first()).toBeVisible()
+  await expect(page.frameLocator('etcd-scope >> iframe').locator('[data-caption]')).toHaveText(caption)
   await docs.close()
 })
 
-test('the Embed dialog keeps a close-up in the snippet, its alt text and the live frame', async ({
-  page,
-  site,
-}) => {
+test('a moment’s embed code keeps its time and its close-up', async ({ page, site }) => {
   await page.goto(`${site}#seed=7&members=3&t=4s&play=0`)
   await page.waitForSelector('html[data-etcdscope=ready]')
   await page.evaluate("etcdscope.show({ view: 'inside', focus: 'db', select: 'member:n1' })")
-  await chooseFromMenu(page, 'More', 'Embed')
-  const dialog = page.getByRole('dialog', { name: 'Embed in your page' })
-  await expect(dialog.locator('pre')).toContainText(/view=inside&(amp;)?focus=db.*select=member:n1/)
-  await expect(dialog.locator('pre')).toContainText(/alt="Inside the etcd member n1\..* B\+tree has/)
-  const frame = await (await dialog.locator('iframe').elementHandle()).contentFrame()
-  await frame!.waitForSelector('html[data-etcdscope=ready]')
-  expect(await frame!.evaluate('etcdscope.link()')).toMatch(/view=inside&focus=db/)
+  const { docs } = await pasteEmbedCode(page)
+  const link = await page
+    .locator('etcd-scope')
+    .evaluate((element: HTMLElementTagNameMap['etcd-scope']) => element.link())
+  for (const part of ['t=4.000s', 'view=inside&focus=db', 'select=member:n1']) expect(link).toContain(part)
+  await docs.close()
 })
 
 test('hostile attributes inject no URL key and request no missing file', async ({ page, site }) => {

@@ -3,7 +3,7 @@ import { cp, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
-import { formatSnippet, svgToDataUrl } from '../src/embed/element/snippet.ts'
+import { formatSnippet } from '../src/embed/element/snippet.ts'
 import { addOfflineSupport } from '../tools/release/offline.mjs'
 import { DIST_DIR, serveEmbedHostPage, serveSite } from './servers.ts'
 import { expect, test } from './site.ts'
@@ -14,18 +14,10 @@ import { measureLayoutShift } from './layout-shift.ts'
 test.use({ visits: 'first' })
 
 const POSTER_HTML = `<img width="720" height="378" style="max-width:100%;height:auto" alt="A cluster." src="data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg'/%3E"><p>Five members have no leader yet, and each of them waits for another while.</p>`
-/** The HTML snippet without its script tag, which the host page has. */
-const SNIPPET = formatSnippet('html', {
-  site: '',
-  attributes: [['scene', 'two-leaders']],
-  poster: {
-    width: 720,
-    height: 480,
-    alt: 'A cluster.',
-    caption: 'Five members have no leader yet.',
-    src: svgToDataUrl('<svg xmlns="http://www.w3.org/2000/svg" width="720" height="480"/>'),
-  },
-}).replace(/^<script.*/, '')
+/** The HTML snippet with the author's own poster, and without its script tag, which the host page has. */
+const SNIPPET = formatSnippet('html', { site: '', attributes: [['scene', 'two-leaders']] })
+  .replace(/^<script.*/, '')
+  .replace('</etcd-scope>', `${POSTER_HTML}$&`)
 const buildHostPage = (body: string, css = 'body{max-width:720px}'): string =>
   `<!doctype html><html lang="en"><meta name="viewport" content="width=device-width"><title>Docs</title><style>body{margin:auto;font:16px/1.5 sans-serif}${css}</style><script src="etcdscope/etcd-scope.js" async></script><p>Before.</p>${body}`
 const ready = (page: Page): Promise<void> =>

@@ -3,7 +3,13 @@ import type { Page } from '@playwright/test'
 import type { Etcdscope } from '../src/embed/element/api.d.ts'
 import { axeViolations } from './axe.ts'
 import { expect, test } from './site.ts'
-import { advanceTime, forEachInputDevice, locateMemberButton, openSharedLink } from './user-actions.ts'
+import {
+  advanceTime,
+  chooseFromMenu,
+  forEachInputDevice,
+  locateMemberButton,
+  openSharedLink,
+} from './user-actions.ts'
 
 declare const etcdscope: Etcdscope
 
@@ -173,7 +179,7 @@ test('a shared link, the Back button and an embed show the same member, and a st
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await open(page, site + INSIDE)
-  await button(page, 'Share').click()
+  await chooseFromMenu(page, 'Share', 'Copy link')
   await expect(shownView(await openSharedLink(page))).toHaveAccessibleName('Inside n2')
   await page.goto(`${site}#scene=figure-8&motion=reduced`)
   await expect(page.locator('[data-story]')).toBeVisible()

@@ -114,7 +114,7 @@ test('a user watches an election, crashes the leader, writes, partitions, heals,
   })
 
   await test.step('the shared link opens the same moment in another page', async () => {
-    await page.getByRole('button', { name: 'Share' }).click()
+    await chooseFromMenu(page, 'Share', 'Copy link')
     const other = await openSharedLink(page)
     expect(await readMemberStatuses(other)).toEqual(await readMemberStatuses(page))
   })

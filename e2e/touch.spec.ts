@@ -90,7 +90,7 @@ test('the main flow works by touch: election, crash, writes, partition, truncati
   })
 
   await test.step('the shared link opens the same moment in another page', async () => {
-    await tapMenuItem('More', 'Share')
+    await tapMenuItem('More', 'Copy link')
     await openSharedLink(page)
   })
 })

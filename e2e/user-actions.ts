@@ -77,7 +77,7 @@ export function locatePageLink(page: Page, name: 'Playground' | 'Learn' | 'Teach
 /** Chooses an item from the header's menu (`More`), the action bar's (`More actions`) or a member's (`Other actions`). */
 export async function chooseFromMenu(
   page: Page,
-  menu: 'More' | 'More actions' | 'Other actions',
+  menu: 'Share' | 'More' | 'More actions' | 'Other actions',
   item: string | RegExp,
 ): Promise<void> {
   await page.getByRole('button', { name: menu, exact: true }).click()

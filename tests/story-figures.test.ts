@@ -2,7 +2,7 @@ import { beforeAll, expect, test } from 'vitest'
 
 import { LANGS } from '../src/base/lang.ts'
 import { readGuide } from '../src/node/cli/read-guide.ts'
-import { buildStepFigure } from '../src/web/ui/embed-dialog/step-poster.ts'
+import { buildStepFigure } from '../src/web/ui/poster/step-poster.ts'
 import { loadTranslations } from '../src/web/i18n/texts.ts'
 import { drawFigure } from '../src/web/renderer/figures/draw-figure.ts'
 import { describeFigure, listFigureLines, type Figure } from '../src/web/renderer/figures/figure.ts'

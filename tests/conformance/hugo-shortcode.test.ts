@@ -64,12 +64,18 @@ test('the shortcode loads the requested version’s script once, and includes ea
   expect(files).toContain('outage.md')
 })
 
+test('the shortcode keeps the author’s own poster', () => {
+  const { html } = buildSite(
+    '{{< etcdscope href="#seed=7" >}}<img src="own.svg" alt="A cluster.">{{< /etcdscope >}}',
+  )
+  expect(html).toContain('<img src="own.svg" alt="A cluster."></etcd-scope>')
+})
+
 test('the Hugo snippets of a playground, a clip and a moment become the same elements as in HTML', () => {
-  const poster = { src: 'own.svg', width: 720, height: 378, alt: 'Key {{% a', caption: 'Who {{< leads?' }
   const snippets = [
     { attributes: playgroundAttributes('wal') },
     { attributes: Object.entries({ scene: 'lease-keepalive', until: '2' }) },
-    { attributes: Object.entries({ href: '#seed=7&t=2s' }), poster },
+    { attributes: Object.entries({ href: '#seed=7&t=2s' }) },
   ]
   const { html, files } = buildSite(
     snippets.map((one) => formatSnippet('hugo', { site: '', ...one })).join('\n\n'),
@@ -78,9 +84,7 @@ test('the Hugo snippets of a playground, a clip and a moment become the same ele
     `<etcd-scope playground view="wal" ${BOX}><img src="/etcdscope/guide/en/playground-wal-1.svg"`,
   )
   expect(html).toContain(`<etcd-scope scene="lease-keepalive" until="2" ${BOX}>`)
-  expect(html).toMatch(
-    /<etcd-scope href="#seed=7&amp;t=2s" [^>]+>\s+<p>Who .*\s+<img alt="Key &#123;&#123;% a"/,
-  )
+  expect(html).toContain(`<etcd-scope href="#seed=7&amp;t=2s" ${BOX}>`)
   expect(files).toContain('etcdscope/guide/en/lease-keepalive-played.js')
 })
 

@@ -110,16 +110,18 @@ async function release(): Promise<string> {
   return readdirSync(`${root}release`).find((name) => name.endsWith('.tgz'))!
 }
 
-test('the package is at most 15 MB, has every file that it refers to, and can draw a poster', async () => {
+test('the package is at most 15 MB, has every file that it refers to, and can play a story', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'etcdscope-package-'))
   cleanups.push(() => rmSync(folder, { recursive: true }))
   await runAtLowPriority('tar', ['xzf', `${root}release/${await release()}`, '--strip-components=1'], {
     cwd: folder,
   })
   expect(findPackageProblems(folder)).toEqual([])
-  const args = ['link', '--scene', 'wal-rotation', '--step', '3', '--picture', 'wal.svg']
-  await runAtLowPriority(join(folder, 'command/src/node/cli/etcdscope.mjs'), args, { cwd: folder })
-  expect(readFileSync(join(folder, 'wal.svg'), 'utf8')).toContain('.wal')
+  await runAtLowPriority(
+    join(folder, 'command/src/node/cli/etcdscope.mjs'),
+    ['story', 'wal-rotation', '--quick'],
+    { cwd: folder },
+  )
 })
 
 describe.for(SITES.map((site) => [site.name, site] as const))('%s', ([, site]) => {

@@ -11,11 +11,9 @@ const TYPES = ['api.d.ts', 'react.d.ts']
 /** The site's path inside the package. Static site generators copy a `static` folder to the site root. */
 export const PACKAGE_SITE_DIR = 'static/etcdscope'
 /**
- * The bundled CLI is at the same relative path as its source, so that it finds the stories and color tokens in the same
- * way.
+ * The bundled CLI is at the same relative path as its source, so that it finds the stories in the same way.
  */
 const CLI_PATH = 'command/src/node/cli/etcdscope.mjs'
-const TOKENS_PATH = 'src/web/app/tokens.css'
 
 /**
  * Turns a folder into the `etcdscope` package, for npm and as a Hugo module: its `package.json`, types, shortcode and
@@ -98,7 +96,6 @@ export function addCliToPackage(folder) {
     logLevel: 'warning',
   })
   chmodSync(join(folder, CLI_PATH), 0o755)
-  cpSync(join(root, TOKENS_PATH), join(folder, 'command', TOKENS_PATH))
   packGuide(join(folder, 'command/guide'))
   return join(folder, CLI_PATH)
 }

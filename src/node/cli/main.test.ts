@@ -150,7 +150,7 @@ test.each(bad)('%s prints one line to stderr and exits with 2', async (_what, ar
 test('--version prints the version, and no command prints the help and exits with 2', async () => {
   expect(await etcdscope('--version')).toEqual({ out: `${ETCDSCOPE_VERSION}\n`, err: '', exit: 0 })
   const { err, exit } = await etcdscope()
-  expect([exit, err]).toEqual([2, expect.stringContaining('check-links')])
+  expect([exit, err]).toEqual([2, expect.stringContaining('export')])
 })
 
 test.each(CLI_COMMANDS)(
@@ -239,96 +239,6 @@ test('a link to a scene, lesson or exercise runs up to the given step', async ()
   })
   expect(await etcdscope('run', '#lesson=why-a-majority&step=2')).toMatchObject({ err: '', exit: 0 })
   expect(await etcdscope('run', '#exercise=pre-vote')).toMatchObject({ err: '', exit: 0 })
-})
-
-test('a link records its expected state, and check-links detects a mismatch', async () => {
-  const script = file(
-    'link.lab',
-    'set members=5\nwait until leader\netcdctl put color red\ncrash leader\nwait until leader\n',
-  )
-  const { out, exit } = await etcdscope(
-    'link',
-    '--script',
-    script,
-    '--at',
-    'after line 4',
-    '--embed',
-    'stage+timeline',
-  )
-  expect(exit).toBe(0)
-  expect(out).toMatch(/^#v=1&.*&embed=stage\+timeline&.*&expect=-,2,13&r=/)
-  const link = out.trim()
-  const documentPath = file(
-    'papers.html',
-    `[as it was](https://a.b/${link})\n\n<iframe src="${link.replace('-,2,13', 'n3,2,13').replaceAll('&', '&amp;')}">\n<etcd-scope scene="two-leadres">`,
-  )
-  const checked = await etcdscope('check-links', documentPath, '--json')
-  const { links } = JSON.parse(checked.out) as {
-    links: readonly { line: number; ok: boolean; expected: string }[]
-  }
-  expect(links.map(({ line, ok }) => [line, ok])).toEqual([
-    [1, true],
-    [3, false],
-    [4, false],
-  ])
-  expect(links[1]?.expected).toContain('n3 led in term 2')
-  expect(checked.exit).toBe(1)
-})
-
-test('check-links handles minified pages, shortcodes and story files, and fails if it finds no links', async () => {
-  file('outage.md', '# One\n\n```lab\nwait until n9 leads\n```\n\nNever.\n')
-  const documentPath = file(
-    'minified.html',
-    `<etcd-scope scene=two-leaders step=2></etcd-scope><etcd-scope scene='two-leadres'>
-    {{< etcdscope scene="two-leaders" step=9 />}} {{< etcdscope src="outage.md" />}} <etcd-scope src=/gone/outage.md>`,
-  )
-  const rows = (await etcdscope('check-links', documentPath)).out.split('\n')
-  expect(rows).toEqual(
-    [
-      /^ok /,
-      /Did you mean "two-leaders"\?$/,
-      /step is a number/,
-      /^CHANGED.*line 4/,
-      /there is no story/,
-      /^5 links, 4 changed/,
-      /^$/,
-    ].map((row) => expect.stringMatching(row) as string),
-  )
-  expect(await etcdscope('check-links', file('none.txt', 'Words.'))).toMatchObject({
-    exit: 2,
-    err: expect.stringContaining('found no link') as string,
-  })
-})
-
-test('link --html includes a poster of the linked moment', async () => {
-  const own = await etcdscope('link', '--seed', '7', '--at', '3s', '--select', 'member:n2', '--html')
-  expect(own.out).toMatch(
-    /select="member:n2" style="[^"]+">\n {2}<p>.*3.0 seconds.*\n {2}<img alt=".*leads in term 2.* n2 is selected." .*src="data:image\/svg\+xml,/,
-  )
-})
-
-test.each(
-  [
-    ['--playground cluster --html', '--playground cluster --hugo', '--playground cluster --mdx'],
-    ['--scene wal-rotation --html'],
-    ['--scene wal-rotation --step 2 --until 4 --html'],
-  ].flat(),
-)('link %s prints a snippet that docs/embed.md shows', async (flags) => {
-  const { out } = await etcdscope('link', ...flags.split(' '), '--base', '/etcdscope/')
-  expect(out).toContain('etcd')
-  expect(readFileSync(new URL('../../../docs/embed.md', import.meta.url), 'utf8')).toContain(`\n${out}`)
-})
-
-test('link prints a one-line error for invalid arguments', async () => {
-  for (const [argv, why] of [
-    [['--scene', 'nothing'], 'there is no scene "nothing"'],
-    [['--seed', '1', '--at', 'after line 2'], 'the run has no line 2'],
-    [['--scene', 'figure-8', '--embed', 'stage+foo'], 'The URL has an invalid parameter embed=stage+foo'],
-    [[], 'link needs --script FILE'],
-  ] as const) {
-    const { err, exit } = await etcdscope('link', ...argv)
-    expect([err.includes(why), err.trim().split('\n').length, exit]).toEqual([true, 1, 2])
-  }
 })
 
 test('since 3.5.36, --force-new-cluster fails on a db that is ahead of its WAL', async () => {

@@ -61,13 +61,9 @@ export interface CliRunResult {
 }
 
 /**
- * Simulates a run plan to its end. The returned recording includes the script's inputs. `onLineEnd` receives the
- * position at which each script line finished.
+ * Simulates a run plan to its end. The returned recording includes the script's inputs.
  */
-export function executeCliRunPlan(
-  { recording, script, until }: RunPlan,
-  onLineEnd?: (line: number, at: Pos) => void,
-): CliRunResult {
+export function executeCliRunPlan({ recording, script, until }: RunPlan): CliRunResult {
   const player = RecordingPlayer.start(recording)
   const watch = new InvariantMonitor(player.sim)
   if (script === null) {
@@ -81,7 +77,7 @@ export function executeCliRunPlan(
   if (last !== undefined)
     player.runTo({ at: last.pos.at, seq: Math.min(last.pos.seq + 1, END_OF_INSTANT_SEQ) }, watch.observe)
   const runner = new LabScriptRunner(player.sim, watch.observe, until ?? undefined)
-  const results = runner.runScript(script, onLineEnd)
+  const results = runner.runScript(script)
   const inputs = [...recording.inputs, ...runner.inputs]
   const end = until !== null && runner.stopped ? until : runner.pos
   const report = buildRunReport(runner.sim, end, watch.violations, results)

@@ -14,7 +14,7 @@ import { guidePageNameFromHref, isFaqEntry, pageNameToStoryRef } from '../../mod
 import { allStoryCaptions, type PlayedStory } from '../../model/story/story.ts'
 import { html, captionToHtml, type SafeHtml } from './html.ts'
 import { appHref, createGuidePageTranslator, type StaticGuidePage } from './page-template.ts'
-import { POSTER_SIZE } from '../../web/ui/embed-dialog/poster.ts'
+import { POSTER_SIZE } from '../../web/ui/poster/poster.ts'
 import { formatRecordingNote } from '../../web/i18n/recording-note.ts'
 
 /**

@@ -5,6 +5,7 @@ import { useT } from '../i18n/use-t.ts'
 import { useApp, useIsLive, useSession, useStorySelector } from '../session/session-context.tsx'
 import kit from '../ui/kit/controls.module.css'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
+import { Menu } from '../ui/kit/Menu.tsx'
 import { PHONE_MEDIA_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
 import { WordLabel } from '../ui/tour/WordLabel.tsx'
 import { selectOpenStoryKind } from './CaptionArea.tsx'
@@ -12,10 +13,10 @@ import styles from './Header.module.css'
 import { HeaderMenu } from './HeaderMenu.tsx'
 import { LanguageSwitch } from './LanguageSwitch.tsx'
 import { Logo } from './Logo.tsx'
+import { ShareMenuItems } from './ShareMenuItems.tsx'
 import { SimpleLayoutToggle } from './SimpleLayoutToggle.tsx'
 import { SkipLinks, type SkipTarget } from './SkipLinks.tsx'
 import { useIsSimpleLayout } from './story-layers.ts'
-import { useShareLink } from './use-share-link.ts'
 import { getPage, parseRoute, listPages } from '../session/pages.ts'
 import type { PageName } from '../session/route.ts'
 import { FeatureSlot } from '../ui/kit/FeatureSlot.tsx'
@@ -33,7 +34,6 @@ export function Header({
   const t = useT()
   const session = useSession()
   const phone = useMediaQuery(PHONE_MEDIA_QUERY)
-  const share = useShareLink()
   const section = useApp(({ route }) => getPage(route.page).section)
   const isPlayground = useApp(({ view, route }) => route.page === 'playground' && !view.isInTour)
   const isStory = useStorySelector(selectOpenStoryKind) !== undefined
@@ -85,13 +85,19 @@ export function Header({
         <div className={styles.tools}>
           {isPlayground && !phone && <WordLabel />}
           {canShare && !phone && (
-            <button className={kit.quiet} type="button" title={t('shell.shareHint')} onClick={share}>
-              {t('shell.share')}
-            </button>
+            <Menu
+              trigger={
+                <button className={kit.quiet} type="button">
+                  {t('shell.share')}
+                </button>
+              }
+            >
+              <ShareMenuItems />
+            </Menu>
           )}
           <LanguageSwitch />
           <SimpleLayoutToggle phone={phone} />
-          {!isSimple && <HeaderMenu onHelp={onHelp} onShare={canShare && phone ? share : null} />}
+          {!isSimple && <HeaderMenu onHelp={onHelp} hasShare={canShare && phone} />}
         </div>
       </header>
     </>

@@ -8,31 +8,27 @@ import type { ThemeSetting } from '../session/store/app-state.ts'
 import kit from '../ui/kit/controls.module.css'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { Menu, MenuItem, MenuSeparator } from '../ui/kit/Menu.tsx'
-import { useLinkCheck } from '../ui/kit/use-link-check.ts'
-import { PHONE_MEDIA_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
+import { useMediaQuery } from '../ui/kit/use-media.ts'
 import { canStartTour } from '../session/tour.ts'
+import { ShareMenuItems } from './ShareMenuItems.tsx'
 import { useSetPreference } from './use-set-preference.ts'
 import { CommandMenuItems } from '../ui/kit/CommandMenuItems.tsx'
 import { selectHasCluster } from '../session/pages.ts'
 
-const EmbedDialog = lazyComponent(
-  async () => (await import('../ui/embed-dialog/EmbedDialog.tsx')).EmbedDialog,
-)
 const NewClusterDialog = lazyComponent(
   async () => (await import('../ui/new-cluster/NewClusterDialog.tsx')).NewClusterDialog,
 )
 
-/** The header's "More" menu. It includes Share if `onShare` is given, for headers with no room for that button. */
+/** The header's "More" menu. It includes Share's items if `hasShare` is set, for headers with no room for that button. */
 export function HeaderMenu({
   onHelp,
-  onShare,
+  hasShare,
 }: {
   readonly onHelp: () => void
-  readonly onShare: (() => void) | null
+  readonly hasShare: boolean
 }) {
   const t = useT()
-  const [dialog, setDialog] = useState<'embed' | 'cluster' | null>(null)
-  const close = (): void => setDialog(null)
+  const [isNewClusterOpen, setIsNewClusterOpen] = useState(false)
   const isClusterShown = useApp(selectHasCluster)
   const isLive = useIsLive()
   const trigger = (
@@ -43,11 +39,16 @@ export function HeaderMenu({
   return (
     <>
       <Menu trigger={trigger}>
-        {onShare !== null && <MenuItem onSelect={onShare}>{t('shell.share')}</MenuItem>}
+        {hasShare && (
+          <>
+            <ShareMenuItems />
+            <MenuSeparator />
+          </>
+        )}
         {!isLive && (
           <>
-            <MenuItem onSelect={() => setDialog('cluster')}>{t('shell.newCluster')}</MenuItem>
-            {isClusterShown && <RunItems onEmbed={() => setDialog('embed')} />}
+            <MenuItem onSelect={() => setIsNewClusterOpen(true)}>{t('shell.newCluster')}</MenuItem>
+            {isClusterShown && <RunItems />}
             <CommandMenuItems place="menu" />
             <MenuSeparator />
           </>
@@ -55,26 +56,17 @@ export function HeaderMenu({
         <PreferenceItems />
         <MenuItem onSelect={onHelp}>{t('shell.help')}</MenuItem>
       </Menu>
-      {dialog !== null &&
-        createPortal(
-          dialog === 'embed' ? <EmbedDialog onClose={close} /> : <NewClusterDialog onClose={close} />,
-          document.body,
-        )}
+      {isNewClusterOpen &&
+        createPortal(<NewClusterDialog onClose={() => setIsNewClusterOpen(false)} />, document.body)}
     </>
   )
 }
 
 /** Menu items that use the run on screen. */
-function RunItems({ onEmbed }: { readonly onEmbed: () => void }) {
+function RunItems() {
   const t = useT()
   const session = useSession()
-  const phone = useMediaQuery(PHONE_MEDIA_QUERY)
   const hasTour = useApp(canStartTour)
-  const checkLink = useLinkCheck()
-  // Embed code contains a share URL.
-  const embed = (): void => {
-    if (checkLink()) onEmbed()
-  }
   return (
     <>
       <CommandMenuItems place="run-menu" />
@@ -84,11 +76,6 @@ function RunItems({ onEmbed }: { readonly onEmbed: () => void }) {
         </MenuItem>
       )}
       <MenuSeparator />
-      {!phone && (
-        <MenuItem title={t('shell.embedHint')} onSelect={embed}>
-          {t('shell.embed')}
-        </MenuItem>
-      )}
       <CommandMenuItems place="save-picture" />
     </>
   )

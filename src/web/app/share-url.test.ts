@@ -5,7 +5,7 @@ import type { AppSelection } from '../session/store/app-state.ts'
 import { resolveRunFromUrlHash, parseUrlHash } from '../api/url-state.ts'
 import { defaultAppClusterConfig } from '../../model/recording/config.ts'
 import { DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
-import { toShareUrl } from './share-url.ts'
+import { toEmbedAttributes, toShareUrl } from './share-url.ts'
 
 const linkTo = (selection: AppSelection | null): string =>
   `https://example.org/#${formatUrlHash({ ...EMPTY_URL_HASH_PARAMS, seed: 3, selection, play: false })}`
@@ -36,4 +36,17 @@ test('an unmodified cluster gets a short URL that opens the same run', () => {
     expect(link.length < 50).toBe(recording !== touched)
     expect(resolveRunFromUrlHash(parseUrlHash(link).state).recording).toEqual(recording)
   }
+})
+
+test('embed code names a built-in story, and links to anything else', () => {
+  const attributesOf = (hash: string) =>
+    Object.fromEntries(toEmbedAttributes(`https://example.org/e/#${hash}`))
+  expect(attributesOf('playlist=raft-lecture&scene=two-leaders&step=2&lang=zh')).toEqual({
+    scene: 'two-leaders',
+    step: '2',
+  })
+  expect(attributesOf('v=1&seed=7&t=2.000s&panel=keys&view=logs&theme=dark')).toEqual({
+    href: '#v=1&seed=7&t=2.000s&view=logs',
+  })
+  expect(attributesOf('story=abc&step=2')).toEqual({ href: '#story=abc&step=2' })
 })

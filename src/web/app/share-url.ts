@@ -1,4 +1,5 @@
 import { parseHashParams, withHashParams } from '../../base/hash-params.ts'
+import type { EmbedAttribute } from '../../embed/element/snippet.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import type { UiViewState } from '../session/store/app-state.ts'
 import { EMPTY_URL_HASH_PARAMS, formatUrlHash } from '../session/store/share-state.ts'
@@ -26,4 +27,27 @@ export function toShareUrl(link: string, recording: Recording): string {
   if (run.recording != null || isAttempt || !params.has('r')) return shared
   const shortForm = parseHashParams(formatUrlHash({ ...EMPTY_URL_HASH_PARAMS, ...run }))
   return withHashParams(shared, { r: null, ...Object.fromEntries(shortForm) })
+}
+
+/** The URL keys of a built-in story that are also attributes of `<etcd-scope>`. */
+const STORY_KEYS = ['scene', 'lesson', 'exercise', 'step']
+
+/**
+ * Returns the attributes of an `<etcd-scope>` that shows what a shared link opens. A built-in story is named, so that
+ * the figure has its poster and lasts across versions. The figure follows its page's language and theme.
+ */
+export function toEmbedAttributes(link: string): readonly EmbedAttribute[] {
+  const params = parseHashParams(link)
+  const story = [...params].filter(([key]) => STORY_KEYS.includes(key))
+  if (story.some(([key]) => key !== 'step') && !params.has('r')) return story
+  const pageKeys = {
+    page: null,
+    playlist: null,
+    panel: null,
+    present: null,
+    play: null,
+    lang: null,
+    theme: null,
+  }
+  return [['href', withHashParams(link, pageKeys).replace(/^[^#]*/, '')]]
 }

@@ -114,9 +114,6 @@ test('a captioned run opens at the moment the caption was written', async ({ pag
   await menuItem(viewer, 'Handout').click()
   await expect(viewer.getByRole('dialog')).toContainText('All *three* are back.', SLOW)
   await viewer.keyboard.press('Escape')
-  await chooseFromMenu(viewer, 'More', 'Embed')
-  const code = viewer.getByRole('dialog').locator('textarea, pre').first()
-  await expect(code).toContainText(/story=[^]*<img [^]*All \*three\* are back/, SLOW)
 })
 
 test('the script editor completes words and marks the line with an error, and the console accepts set', async ({

@@ -3,7 +3,7 @@ import { useMemo } from 'react'
 import type { StillFrame } from '../../../../model/protocol/view/guide.ts'
 import type { PlayedStory, StoryStep } from '../../../../model/story/story.ts'
 import type { StageSize } from '../../../../web/renderer/layout-constraints.ts'
-import { buildStepFigure, drawStepPoster } from '../../../../web/ui/embed-dialog/step-poster.ts'
+import { buildStepFigure, drawStepPoster } from '../../../../web/ui/poster/step-poster.ts'
 import { SvgMarks } from '../../../../web/ui/stage/SvgMarks.tsx'
 
 /** A figure or a second run shares the image with the stage, so the image is laid out this much larger. */
@@ -24,7 +24,7 @@ export function StepImage({
   const { wide, alt, width, height } = useMemo(() => {
     const isShared = step.beside !== null || buildStepFigure(story, step, still) !== undefined
     const box = isShared ? { width: SHARED_SCALE * size.width, height: SHARED_SCALE * size.height } : size
-    return { ...drawStepPoster(story, step, still, null, box), ...box }
+    return { ...drawStepPoster(story, step, still, box), ...box }
   }, [story, step, still, size])
   return (
     <svg viewBox={`0 0 ${width} ${height}`} role="img" aria-label={alt} textRendering="geometricPrecision">

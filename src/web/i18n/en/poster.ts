@@ -10,7 +10,6 @@ export interface AltTextFacts {
   readonly down: readonly string[]
   /** Member names on each side of a partition. Empty if there is no partition. */
   readonly sides: readonly (readonly string[])[]
-  readonly selected: string | null
 }
 
 /** Facts about one member's row in the Logs view. */
@@ -38,9 +37,9 @@ interface InsideAltTextFacts {
     readonly revision: number | null
     readonly rows: number
     readonly compacted: number
-    /** The newest rows. A tombstone's value is null. */
     /** The file's size and the shape of its `key` bucket, in the db close-up. */
     readonly tree: { readonly bytes: number; readonly depth: number; readonly leaves: number } | null
+    /** The newest rows. A tombstone's value is null. */
     readonly newest: readonly { readonly main: number; readonly key: string; readonly value: string | null }[]
   } | null
 }
@@ -59,41 +58,6 @@ const ITEM_NOUNS: Readonly<Record<string, string>> = {
 }
 
 export const texts = {
-  title: 'Embed in your page',
-  close: 'Close',
-
-  subject: 'What to embed',
-  exercise: 'The exercise',
-  step: (p: { step: number; steps: number }) => `Step ${p.step} of ${p.steps}`,
-  moment: 'This moment',
-  playground: 'A playground',
-
-  view: 'View',
-  clusterView: 'Cluster',
-  logsView: 'Logs',
-  walView: 'WAL',
-  revisionsView: 'Revisions',
-  insideView: 'Inside',
-
-  options: 'Options',
-  until: 'Play',
-  wholeStory: 'the whole story',
-  clip: (p: { step: number }) => `a clip to step ${p.step}`,
-  timeline: 'Timeline',
-  beside: 'Side panel',
-  nothing: 'none',
-  gallery: 'Browse the gallery of figures',
-
-  still: 'Static image',
-  stillWhat: 'for print and slides',
-  copyAlt: 'Copy alt text',
-
-  code: 'Code',
-  copy: 'Copy',
-  copied: 'Copied',
-  notCopied: 'Select and copy it',
-
-  frame: 'A live etcd cluster',
   run: (p: { seconds: string }) => `A simulated etcd cluster, ${p.seconds} seconds after startup.`,
   insidePicture: ({ member, isDown, log, store }: InsideAltTextFacts) =>
     [
@@ -137,7 +101,6 @@ export const texts = {
         : `An etcd cluster of ${p.members}: ${p.leader} leads in term ${p.term}${p.alone ? ', without a majority' : ''}.`,
       p.down.length > 0 && `${formatList(p.down)} ${pluralize(p.down.length, 'is', 'are')} down.`,
       p.sides.length > 1 && `A partition separates ${p.sides.map(formatList).join(' from ')}.`,
-      p.selected !== null && `${p.selected} is selected.`,
     ]
       .filter((sentence) => sentence !== false)
       .join(' '),

@@ -1,5 +1,5 @@
 import type { TranslatedCatalog } from '../catalog.ts'
-import type { texts as en } from '../en/embed-dialog.ts'
+import type { texts as en } from '../en/poster.ts'
 import { formatList } from './phrases.ts'
 
 const ITEM_NOUNS: Readonly<Record<string, string>> = {
@@ -15,41 +15,6 @@ const ITEM_NOUNS: Readonly<Record<string, string>> = {
 }
 
 export const texts: TranslatedCatalog<typeof en> = {
-  title: '放进你的网页',
-  close: '关闭',
-
-  subject: '嵌入内容',
-  exercise: '这道练习',
-  step: (p) => `第 ${p.step} 步，共 ${p.steps} 步`,
-  moment: '这一刻',
-  playground: '演练场',
-
-  view: '视图',
-  clusterView: '集群',
-  logsView: '日志',
-  walView: 'WAL',
-  revisionsView: '修订号历史',
-  insideView: '成员内部',
-
-  options: '选项',
-  until: '播放',
-  wholeStory: '整个故事',
-  clip: (p) => `片段，到第 ${p.step} 步为止`,
-  timeline: '时间轴',
-  beside: '侧边面板',
-  nothing: '无',
-  gallery: '浏览图库',
-
-  still: '静态图片',
-  stillWhat: '用于打印和幻灯片',
-  copyAlt: '复制图片说明',
-
-  code: '代码',
-  copy: '复制',
-  copied: '已复制',
-  notCopied: '请选中后自己复制',
-
-  frame: '正在运行的 etcd 集群',
   run: (p) => `模拟的 etcd 集群，启动后 ${p.seconds} 秒。`,
   insidePicture: ({ member, isDown, log, store }) =>
     [
@@ -91,7 +56,6 @@ export const texts: TranslatedCatalog<typeof en> = {
         : `${p.members} 个成员的 etcd 集群，${p.leader} 是任期 ${p.term} 的领导者${p.alone ? '，但跟随者不够半数' : ''}。`,
       p.down.length > 0 && `${formatList(p.down)} 未运行。`,
       p.sides.length > 1 && `网络分区把 ${p.sides.map(formatList).join('同 ')} 隔开。`,
-      p.selected !== null && `图中标出了 ${p.selected}。`,
     ]
       .filter((sentence) => sentence !== false)
       .join(''),

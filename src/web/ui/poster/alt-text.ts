@@ -2,11 +2,11 @@ import type { Lang } from '../../../base/lang.ts'
 import type { StillFrame } from '../../../model/protocol/view/guide.ts'
 import { isLeaderCutOff } from '../../../model/protocol/view/reachability.ts'
 import type { MemberView } from '../../../model/protocol/view/world.ts'
-import type { LogAltTextFacts } from '../../i18n/en/embed-dialog.ts'
+import type { LogAltTextFacts } from '../../i18n/en/poster.ts'
 import { formatClientCommand } from '../../i18n/captions/caption-data.ts'
 import { createCatalogTranslator } from '../../i18n/translator.ts'
 import { listDrawnItems, type DrawnItem, type Mark } from '../../renderer/mark.ts'
-import { embedDialogTexts } from '../../i18n/embed-dialog-texts.ts'
+import { posterTexts } from '../../i18n/poster-texts.ts'
 
 const MAX_REVISIONS = 4
 const MAX_TERMS = 8
@@ -14,12 +14,8 @@ const MAX_TERMS = 8
 const PREFERRED_KINDS: readonly DrawnItem['kind'][] = ['revision', 'entry', 'wal-record', 'key', 'client']
 
 /** Describes a still frame for people who cannot see it. */
-export function buildAltText(
-  { world, inside, logs }: StillFrame,
-  selected: string | null,
-  lang: Lang,
-): string {
-  const t = createCatalogTranslator(embedDialogTexts, lang)
+export function buildAltText({ world, inside, logs }: StillFrame, lang: Lang): string {
+  const t = createCatalogTranslator(posterTexts, lang)
   if (inside !== undefined) {
     const { member, memory, wal, db, snapshot } = inside.storage
     const rows = db?.rows.filter(({ key }) => inside.key === null || key === inside.key) ?? []
@@ -55,7 +51,6 @@ export function buildAltText(
     alone: leader !== undefined && isLeaderCutOff(leader, world),
     down: members.filter(({ status }) => status === 'down').map(({ name }) => name),
     sides: links.groups ?? [],
-    selected,
   })
   return logs === undefined ? picture : t('withLogs', { picture, logs: members.map(summarizeLog) })
 }
@@ -80,7 +75,7 @@ export function addCaptionSubjects(
   marks: readonly Mark[],
   lang: Lang,
 ): string {
-  const t = createCatalogTranslator(embedDialogTexts, lang)
+  const t = createCatalogTranslator(posterTexts, lang)
   const wordsOf = (text: string): readonly string[] => text.match(/[\w/][\w/-]*/g) ?? []
   const rank = ({ kind }: DrawnItem): number => PREFERRED_KINDS.toReversed().indexOf(kind)
   const items = listDrawnItems(marks).toSorted((a, b) => rank(b) - rank(a))

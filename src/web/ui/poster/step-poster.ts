@@ -35,7 +35,6 @@ export function drawStepPoster(
   story: PlayedStory,
   step: StoryStep,
   still: StillFrame,
-  selected: string | null = null,
   size = POSTER_SIZE,
 ): PosterDrawing {
   const { lang } = story
@@ -53,8 +52,8 @@ export function drawStepPoster(
   const drawing =
     drawTwoRunsPoster(story, step, content, size) ??
     (figure === undefined
-      ? drawStagePoster(content, lang, selected, size)
-      : drawFigurePoster(figure, isCovered ? null : content, lang, selected, size))
+      ? drawStagePoster(content, lang, size)
+      : drawFigurePoster(figure, isCovered ? null : content, lang, size))
   return {
     ...drawing,
     caption,
@@ -86,12 +85,8 @@ function placeInColumn(
 }
 
 /** Draws a moment outside any story. */
-export function drawRunPoster(still: StillFrame, lang: Lang, selected: string | null = null): PosterDrawing {
-  return drawStagePoster(
-    { still, highlights: null, detail: FULL_DETAIL_LEVEL, caption: null },
-    lang,
-    selected,
-  )
+export function drawRunPoster(still: StillFrame, lang: Lang): PosterDrawing {
+  return drawStagePoster({ still, highlights: null, detail: FULL_DETAIL_LEVEL, caption: null }, lang)
 }
 
 /**
@@ -102,7 +97,6 @@ function drawFigurePoster(
   figure: Figure,
   stage: PosterContent | null,
   lang: Lang,
-  selected: string | null,
   size: StageSize,
 ): PosterDrawing {
   const drawing = drawFigure(figure, Math.floor((FIGURE_WIDTH - 2 * PAD) / FIGURE_SCALE))
@@ -117,7 +111,7 @@ function drawFigurePoster(
       alt: describeFigure(figure),
       caption: '',
     }
-  const { wide, alt, caption } = drawStagePoster(stage, lang, selected, {
+  const { wide, alt, caption } = drawStagePoster(stage, lang, {
     ...size,
     width: stageWidth,
   })

@@ -2,18 +2,16 @@ import { rollup } from 'd3'
 
 import { formatSeconds } from '../../../base/format-seconds.ts'
 import type { Lang } from '../../../base/lang.ts'
-import { svgToDataUrl, type EmbedPoster } from '../../../embed/element/snippet.ts'
 import { createCatalogTranslator } from '../../i18n/translator.ts'
 import type { StillFrame } from '../../../model/protocol/view/guide.ts'
 import type { StageDetailLevel } from '../../../model/protocol/view/layers.ts'
-import type { EntryLookup } from '../../../model/protocol/view/world.ts'
 import type { StageSize } from '../../renderer/layout-constraints.ts'
 import type { CaptionHighlights } from '../../renderer/highlights.ts'
 import type { Mark, ColorToken } from '../../renderer/mark.ts'
 import { buildStillFrameDrawing, drawWithNote } from '../../renderer/still-drawing.ts'
 import { marksToSvg, marksToSvgElements } from '../../renderer/to-svg-string.ts'
 import { buildAltText } from './alt-text.ts'
-import { embedDialogTexts } from '../../i18n/embed-dialog-texts.ts'
+import { posterTexts } from '../../i18n/poster-texts.ts'
 
 /** The size in px of a poster: that of the stage in an embed that is 720 px wide. */
 export const POSTER_SIZE: StageSize = { width: 720, height: 480 }
@@ -25,17 +23,9 @@ const NARROW_ASPECT_RATIOS = [1.2, 1, 0.87, 0.76]
 /** Resolvers from color tokens to `#rrggbb`, for the light and the dark theme. */
 export type ThemePalettes = Readonly<Record<'light' | 'dark', (token: ColorToken) => string>>
 
-export interface PosterOptions {
-  readonly lang: Lang
-  readonly palettes: ThemePalettes
-  /** Name of the selected member, or null. */
-  readonly selected: string | null
-}
-
 /** A still frame with its highlights and caption. `caption` is null if there is none. */
 export interface PosterContent {
   readonly still: StillFrame
-  readonly entryAt?: EntryLookup
   readonly highlights: CaptionHighlights | null
   readonly detail: StageDetailLevel
   readonly caption: string | null
@@ -44,47 +34,37 @@ export interface PosterContent {
 }
 
 /** The marks of a poster at `POSTER_SIZE` and at `NARROW_POSTER_SIZE`, with its alt text and caption. */
-export interface PosterDrawing extends Pick<EmbedPoster, 'alt' | 'caption'> {
+export interface PosterDrawing {
+  readonly alt: string
+  readonly caption: string
   readonly wide: readonly Mark[]
   readonly narrow: readonly Mark[]
 }
 
-/**
- * A rendered poster. `src` is a data URL, and `svg` is the same image as a file, with the alt text as its title and the
- * caption as its description.
- */
-export interface SvgPoster extends EmbedPoster {
+/** A rendered poster. `svg` has the alt text as its title and the caption as its description. */
+export interface SvgPoster extends Pick<PosterDrawing, 'alt' | 'caption'> {
   readonly svg: string
-}
-
-/** Renders the stage at a moment as a poster. */
-export function renderPoster(content: PosterContent, { lang, palettes, selected }: PosterOptions): SvgPoster {
-  return serializePoster(drawStagePoster(content, lang, selected), palettes)
 }
 
 /** Draws the stage in both layouts. `wideSize` leaves room for something beside it. */
 export function drawStagePoster(
-  { still, entryAt, highlights, detail, caption, note }: PosterContent,
+  { still, highlights, detail, caption, note }: PosterContent,
   lang: Lang,
-  selected: string | null,
   wideSize = POSTER_SIZE,
 ): PosterDrawing {
-  const selection = selected === null ? null : ({ kind: 'member', member: selected } as const)
   const draw = (size: StageSize): readonly Mark[] =>
     buildStillFrameDrawing(still, lang, {
       size,
       detail,
       highlights,
-      selection,
       events: still.events ?? [],
-      ...(entryAt && { entryAt }),
     })
   const seconds = formatSeconds(still.at)
   return {
     wide: drawWithNote(note, wideSize, draw),
     narrow: drawWithNote(note, NARROW_POSTER_SIZE, draw),
-    alt: buildAltText(still, selected, lang),
-    caption: caption ?? createCatalogTranslator(embedDialogTexts, lang)('run', { seconds }),
+    alt: buildAltText(still, lang),
+    caption: caption ?? createCatalogTranslator(posterTexts, lang)('run', { seconds }),
   }
 }
 
@@ -114,7 +94,7 @@ export function serializePoster(
     '</svg>',
     () => `${body}\n</svg>`,
   )
-  return { ...POSTER_SIZE, svg, src: svgToDataUrl(svg), alt, caption }
+  return { svg, alt, caption }
 }
 
 /** Shortens serialized marks, because the package has hundreds of posters. Repeated outlines are defined once. */

@@ -62,7 +62,7 @@ export function drawTwoRunsPoster(
   const describe = (side: 0 | 1): string => {
     const { name, rows } = summaries[side]
     const outcomes = rows.map(({ about, is }) => `${about} → ${is}.`)
-    return [`${name}:`, buildAltText(stills[side], null, lang), ...outcomes].join(' ')
+    return [`${name}:`, buildAltText(stills[side], lang), ...outcomes].join(' ')
   }
   return {
     wide: [...wide, shapeMark('dividers', dividers, { stroke: 'l2' })],

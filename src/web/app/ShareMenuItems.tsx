@@ -1,0 +1,39 @@
+import { formatSnippet } from '../../embed/element/snippet.ts'
+import { getDisabledSafetyRules } from '../../model/recording/disabled-rules.ts'
+import { useT } from '../i18n/use-t.ts'
+import { selectHasCluster } from '../session/pages.ts'
+import { useApp, useSession } from '../session/session-context.tsx'
+import { copyText } from '../ui/kit/copy-text.ts'
+import { MenuItem } from '../ui/kit/Menu.tsx'
+import { useLinkCheck } from '../ui/kit/use-link-check.ts'
+import { toEmbedAttributes, toShareUrl } from './share-url.ts'
+
+/** The items of the Share menu. If the clipboard is unavailable, a notice shows the text instead. */
+export function ShareMenuItems() {
+  const t = useT()
+  const session = useSession()
+  const checkLink = useLinkCheck()
+  const hasRun = useApp(selectHasCluster)
+  const copy = (text: string, confirmation: string): void =>
+    void copyText(text).then((isCopied) => session.showNotice('info', isCopied ? confirmation : text))
+
+  const copyLink = (): void => {
+    if (!checkLink()) return
+    if (!hasRun) return copy(location.href, t('shell.pageLinkCopied'))
+    const recording = session.recording()
+    const note = getDisabledSafetyRules(recording.config).length > 0 ? ` ${t('rules.linkNote')}` : ''
+    copy(toShareUrl(session.link(), recording), t('shell.linkCopied') + note)
+  }
+  const copyEmbedCode = (): void => {
+    if (!checkLink()) return
+    const link = toShareUrl(session.link(), session.recording())
+    const site = new URL('./', link).href
+    copy(formatSnippet('html', { site, attributes: toEmbedAttributes(link) }), t('shell.embedCodeCopied'))
+  }
+  return (
+    <>
+      <MenuItem onSelect={copyLink}>{t('shell.copyLink')}</MenuItem>
+      {hasRun && <MenuItem onSelect={copyEmbedCode}>{t('shell.copyEmbedCode')}</MenuItem>}
+    </>
+  )
+}
