@@ -16,9 +16,10 @@ test('the dev server runs a cluster that elects a leader, and renders the guide'
     await page.goto(`${server.resolvedUrls?.local[0]}#seed=1&members=3&t=5s&play=0`)
     await page.waitForSelector('html[data-etcdscope=ready]', { timeout: 0 })
     expect(await readLeaderName(page)).toMatch(/^n[1-3]$/)
-    await page.goto(`${server.resolvedUrls?.local[0]}guide/en/wal-rotation.html`)
-    await expect(page.locator('etcd-scope').getByRole('button')).toBeVisible()
-    await expect(page.locator('etcd-scope img')).toHaveJSProperty('naturalWidth', 720)
+    await page.goto(`${server.resolvedUrls?.local[0]}guide/en/how-etcd-works.html`)
+    await expect(page.locator('etcd-scope').first().getByRole('button')).toBeVisible()
+    await page.locator('etcd-scope').first().scrollIntoViewIfNeeded()
+    await expect(page.locator('etcd-scope img').first()).toHaveJSProperty('naturalWidth', 720)
   } finally {
     await server.close()
   }

@@ -1,11 +1,9 @@
 import type { Page } from '@playwright/test'
-import { cp, mkdtemp, rm, writeFile } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
+import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 
 import { formatSnippet } from '../src/embed/element/snippet.ts'
-import { addOfflineSupport } from '../tools/release/offline.mjs'
-import { DIST_DIR, serveEmbedHostPage, serveSite } from './servers.ts'
+import { serveEmbedHostPage } from './servers.ts'
 import { expect, test } from './site.ts'
 import { measureLayoutShift } from './layout-shift.ts'
 
@@ -76,28 +74,19 @@ test('the embed matches the width of the text when that is narrower than the col
   await docs.close()
 })
 
-test('an embed registers no service worker and stores nothing', async ({ page }) => {
-  const folder = await mkdtemp(join(tmpdir(), 'etcdscope-guest-'))
-  await cp(DIST_DIR, join(folder, 'etcdscope'), { recursive: true })
-  addOfflineSupport(join(folder, 'etcdscope'))
-  await writeFile(
-    join(folder, 'index.html'),
+test('an embed stores nothing', async ({ page }) => {
+  const served = await serveEmbedHostPage(
     buildHostPage(
       '<etcd-scope lesson="why-a-majority" load="now"></etcd-scope><etcd-scope scene="two-leaders"></etcd-scope>',
     ),
   )
-  const served = await serveSite({ root: folder })
   await page.goto(served.url)
   await page.locator('iframe').first().contentFrame().getByRole('button', { name: /^Next/ }).click()
   await page.reload()
   await ready(page)
-  const left = await page.evaluate(async () => [
-    ...Object.keys(localStorage),
-    ...Object.keys(sessionStorage),
-    ...(await navigator.serviceWorker.getRegistrations()).map(({ scope }) => scope),
-  ])
+  const left = await page.evaluate(() => [...Object.keys(localStorage), ...Object.keys(sessionStorage)])
   expect(left).toEqual([])
-  await Promise.all([served.close(), rm(folder, { recursive: true })])
+  await served.close()
 })
 
 test('at 640 px with a timeline, members stay legible and messages are not tab stops', async ({ page }) => {

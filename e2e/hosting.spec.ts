@@ -1,11 +1,8 @@
 import type { Frame, Page } from '@playwright/test'
-import { cp, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
+import { symlink, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 
-import { addOfflineSupport } from '../tools/release/offline.mjs'
-import { serveStaticFiles } from '../tools/serve.mjs'
 import { openPanel } from './user-actions.ts'
 import { DIST_DIR, serveEmbedHostPage, serveSite, STRICT_CSP } from './servers.ts'
 import { expect, test } from './site.ts'
@@ -177,20 +174,4 @@ test('a command fails if its chunk cannot be loaded, and works when sent again',
   expect(await act()).toContain('could not be loaded')
   await page.context().unroute(/part-engine-run-line/)
   expect(await act()).toContain('etcdctl version')
-})
-
-test('after one visit, a release build works offline, including its lazy chunks', async ({ page }) => {
-  const folder = await mkdtemp(join(tmpdir(), 'etcdscope-release-'))
-  await cp(DIST_DIR, folder, { recursive: true })
-  addOfflineSupport(folder)
-  const served = await serveStaticFiles({ root: folder, prefix: '/docs/etcdscope/' })
-  await page.goto(served.url)
-  await page.evaluate(() => navigator.serviceWorker.ready)
-  await served.close()
-  await page.goto('about:blank')
-  await page.goto(`${served.url}?from=lecture#v=1&t=2s`)
-  await expect(page.getByRole('button', { name: /^n\d, leader, term \d/ })).toBeVisible()
-  await openPanel(page, 'Members')
-  await expect(page.getByRole('tabpanel').getByRole('table')).toBeVisible()
-  await rm(folder, { recursive: true })
 })

@@ -1,4 +1,4 @@
-# Puts the site on GitHub Pages when a version gets its tag, with preview cards and a site map for the address that it has there.
+# Puts the site on GitHub Pages when a version gets its tag.
 name: Pages
 on:
   push:
@@ -26,12 +26,9 @@ jobs:
         with:
           node-version: 20
           cache: npm
-      - id: pages
-        uses: actions/configure-pages@v5
+      - uses: actions/configure-pages@v5
       - run: npm ci
       - run: npm run release
-        env:
-          ETCDSCOPE_URL: ${{ steps.pages.outputs.base_url }}
       # Pages forget what was there before: each version is kept with its tag.
       - if: github.ref_type == 'tag'
         run: |

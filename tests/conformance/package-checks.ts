@@ -2,7 +2,7 @@ import { existsSync, readFileSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 
 import { LANGS } from '../../src/base/lang.ts'
-import { listFilesRecursively } from '../../tools/release/offline.mjs'
+import { listFilesRecursively } from '../../tools/release/list-files.mjs'
 
 const MAX_BYTES = 15_000_000
 const GUIDE = 'static/etcdscope/guide'

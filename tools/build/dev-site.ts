@@ -19,9 +19,7 @@ export function devSitePlugin(fontUrl: string): Plugin {
         return (await (site ??= loadSite(fontUrl))).renderFile(path)
       }
       middlewares.use((request, response, next) => {
-        const path = new URL(request.url ?? '/', 'http://localhost').pathname
-          .slice(1)
-          .replace(/\/$/, '/index.html')
+        const path = new URL(request.url ?? '/', 'http://localhost').pathname.slice(1)
         render(path).then((text) => {
           if (text === null) next()
           else response.setHeader('content-type', MIME_TYPES[extname(path)] ?? 'text/plain').end(text)

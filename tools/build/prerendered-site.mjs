@@ -5,7 +5,6 @@ import { importBundled } from '../run-bundled.mjs'
 
 /**
  * Loads the renderers of the static pages and posters (`src/node/prerender/site-files.ts`) from the current sources.
- * `ETCDSCOPE_URL` is the site's public URL, which link previews and the sitemap need.
  * @param {string} fontUrl The URL of the Inter font, relative to `guide/`.
  * @returns {Promise<import('../../src/node/prerender/site-files.ts').PrerenderedSite>}
  */
@@ -13,7 +12,7 @@ export async function loadSite(fontUrl) {
   const { loadPrerenderedSite } = await importBundled(
     new URL('../../src/node/prerender/site-files.ts', import.meta.url),
   )
-  return loadPrerenderedSite(process.env.ETCDSCOPE_URL?.replace(/\/*$/, '/') ?? null, fontUrl)
+  return loadPrerenderedSite(fontUrl)
 }
 
 /** Returns the path of the Inter font inside a built site. Throws if it has none. */

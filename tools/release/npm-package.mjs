@@ -53,27 +53,23 @@ export function buildNpmPackage(folder) {
   })
   for (const file of readdirSync(join(folder, 'docs')).filter((one) => one.endsWith('.md'))) {
     const path = join(folder, 'docs', file)
-    writeFileSync(path, relinkGuide(readFileSync(path, 'utf8'), '../'))
+    writeFileSync(path, unlinkGuide(readFileSync(path, 'utf8')))
   }
   const readme = readFileSync(join(root, 'docs/embed.md'), 'utf8')
   writeFileSync(
     join(folder, 'README.md'),
-    relinkGuide(readme, '')
+    unlinkGuide(readme)
       .replaceAll('](../src/embed/element/', '](')
       .replace(/\]\((?=[\w-]+\.md)/g, '](docs/'),
   )
 }
 
 /**
- * Points links into `guide/`, which the package has only in compressed form, to the site's pages.
+ * Removes links into `guide/`, which the package has only in compressed form, and keeps their text.
  * @param {string} markdown
- * @param {string} toRoot The path from the document to the package's root.
  */
-function relinkGuide(markdown, toRoot) {
-  return markdown.replaceAll(
-    /\]\(\.\.\/(guide\/\w+)(?:\/([\w-]+)\.md)?/g,
-    (_, folder, page = 'index') => `](${toRoot}${PACKAGE_SITE_DIR}/${folder}/${page}.html`,
-  )
+function unlinkGuide(markdown) {
+  return markdown.replaceAll(/\[([^\]]*)\]\(\.\.\/guide\/[^)]*\)/g, '$1')
 }
 
 /**

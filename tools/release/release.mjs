@@ -6,12 +6,12 @@ import { fileURLToPath } from 'node:url'
 import { zipSync } from 'fflate'
 
 import { addCliToPackage, buildNpmPackage, PACKAGE_SITE_DIR } from './npm-package.mjs'
-import { listFilesRecursively, addOfflineSupport } from './offline.mjs'
+import { listFilesRecursively } from './list-files.mjs'
 import { copySiteForPackage } from './package-site.mjs'
 
 /**
  * Builds `release/`: the site in a versioned folder, the same as a zip, a package for npm and Hugo, and their
- * checksums. `ETCDSCOPE_URL` is the site's public URL.
+ * checksums.
  */
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
@@ -35,7 +35,6 @@ const site = join(out, name)
 rmSync(out, { recursive: true, force: true })
 mkdirSync(out)
 cpSync(join(root, 'dist'), site, { recursive: true })
-addOfflineSupport(site)
 for (const file of ['LICENSE', 'NOTICE', 'CHANGELOG.md']) cpSync(join(root, file), join(site, file))
 
 // Use a fixed modification time, so that the zip is reproducible.

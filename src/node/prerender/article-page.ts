@@ -3,10 +3,9 @@ import { Marked } from 'marked'
 import type { Lang } from '../../base/lang.ts'
 import type { GuidePageInfo } from '../../model/story/guide.ts'
 import { parseFrontMatter } from '../../model/story/parse-page.ts'
-import { guidePageNameFromHref, isArticle } from '../../model/story/source.ts'
+import { guidePageNameFromHref, isArticle, pageNameToStoryRef } from '../../model/story/source.ts'
 import { html, type SafeHtml } from './html.ts'
-import { createGuidePageTranslator, type StaticGuidePage } from './page-template.ts'
-import { storyHref } from './story-pages.ts'
+import { appHref, createGuidePageTranslator, type StaticGuidePage } from './page-template.ts'
 
 /** Matches a figure in the article's Markdown: an empty `<etcd-scope>` element on a line of its own. */
 const FIGURE = /^<etcd-scope .*><\/etcd-scope>$/gm
@@ -37,7 +36,7 @@ export function buildArticlePage({ name, title, text }: GuidePageInfo, lang: Lan
     walkTokens(token) {
       if (token.type !== 'link') return
       const story = guidePageNameFromHref(String(token.href))
-      if (story !== null) token.href = isArticle(story) ? `${story}.html` : storyHref(story, lang)
+      if (story !== null) token.href = guidePageHref(story, lang)
     },
     renderer: {
       heading({ depth, text: label }) {
@@ -72,13 +71,17 @@ export function buildArticlePage({ name, title, text }: GuidePageInfo, lang: Lan
     lang,
     title,
     description: subtitle,
-    liveParams: { page: 'learn' },
-    hasPreviewImage: false,
     body: html`<article class="essay">
       <p class="subtitle">${subtitle}</p>
       ${{ html: content.slice(0, start) }}${chapters.length > 2 ? contents : ''}${{ html: content.slice(start) }}
     </article>`,
   }
+}
+
+/** Returns the URL of another page of the guide: an article's own file, or else the story in the app. */
+function guidePageHref(name: string, lang: Lang): string {
+  const { kind, id } = pageNameToStoryRef(name)
+  return isArticle(name) ? `${name}.html` : appHref({ [kind]: id }, lang)
 }
 
 interface Heading {

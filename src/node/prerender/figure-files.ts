@@ -70,9 +70,9 @@ function toSideView(view: StepView | null): StorySideViewSpec {
 function posterFiles(
   name: string,
   draw: (lang: Lang) => PosterDrawing,
-  { languages, palettes }: PrerenderOptions,
+  { guides, palettes }: PrerenderOptions,
 ): readonly PrerenderedFile[] {
-  return languages.flatMap(({ guide: { lang } }) => {
+  return guides.flatMap(({ lang }) => {
     const { svg, caption, alt } = serializePoster(draw(lang), palettes)
     return [{ path: storyPosterPath(lang, name, 1), text: svg }, captionsFile(lang, name, [caption], [alt])]
   })

@@ -70,8 +70,6 @@ export function buildGalleryPage(guide: Guide): StaticGuidePage {
     lang,
     title: t('title'),
     description: t('intro'),
-    liveParams: {},
-    hasPreviewImage: false,
     body,
   }
 }

@@ -3,41 +3,31 @@ import { beforeAll, expect, test } from 'vitest'
 
 import { playBuiltInStory } from '../../../tests/play-story.ts'
 import { readGuide } from '../cli/read-guide.ts'
-import { loadGlossary } from '../../web/i18n/story-texts.ts'
 import {
   prerenderStoryFiles,
-  prerenderGuideIndexFiles,
-  listPrerenderedStories,
+  prerenderArticleFiles,
   type PrerenderedFile,
   type PrerenderOptions,
 } from './guide-files.ts'
 import { buildHexPalettes } from './palette.ts'
-import { staticStoryBaseName } from './story-pages.ts'
 import { loadTranslations } from '../../web/i18n/texts.ts'
 
 const css = readFileSync(new URL('../../web/app/tokens.css', import.meta.url), 'utf8')
 let options: PrerenderOptions
 let files: readonly PrerenderedFile[]
-let lists: readonly PrerenderedFile[]
 
 beforeAll(async () => {
   await loadTranslations('zh')
-  const languages = [
-    { guide: readGuide('en'), glossary: await loadGlossary('en') },
-    { guide: readGuide('zh'), glossary: await loadGlossary('zh') },
-  ]
-  options = { languages, palettes: buildHexPalettes(css), site: 'https://example.org/' }
+  options = { guides: [readGuide('en'), readGuide('zh')], palettes: buildHexPalettes(css) }
   files = prerenderStoryFiles('two-replicas', options)
-  lists = prerenderGuideIndexFiles(options)
 })
 
-const fileAt = (path: string): string => [...files, ...lists].find((file) => file.path === path)?.text ?? ''
+const fileAt = (path: string): string => files.find((file) => file.path === path)?.text ?? ''
 
-test('a scene gets a page and a poster per step in both languages, with no unfilled placeholders', () => {
+test('a scene gets captions and a poster per step in both languages, with no unfilled placeholders', () => {
   expect(files.map(({ path }) => path)).toEqual(
     ['en', 'zh'].flatMap((lang) =>
       [
-        '.html',
         '.js',
         '-played.js',
         ...playBuiltInStory('two-replicas').steps.map((_, i) => `-at-${i + 1}.js`),
@@ -45,11 +35,11 @@ test('a scene gets a page and a poster per step in both languages, with no unfil
       ].map((end) => `guide/${lang}/two-replicas${end}`),
     ),
   )
-  expect(fileAt('guide/en/two-replicas.html')).toContain('Two servers store the same data')
-  expect(fileAt('guide/zh/two-replicas.html')).toMatch(/<html lang="zh-CN">[^]*<h1>[一-鿿]/)
+  expect(fileAt('guide/en/two-replicas.js')).toContain('Two servers store the same data')
+  expect(fileAt('guide/zh/two-replicas.js')).toMatch(/"captions":\["[一-鿿]/)
   expect(
     files.filter(({ text }) =>
-      /\{\w+\}(?![^<]*<\/style>)|undefined/.test(text.replace(/<style>.*<\/style>|<pre>[^]*<\/pre>/, '')),
+      /\{\w+\}(?![^<]*<\/style>)|undefined/.test(text.replace(/<style>.*<\/style>/, '')),
     ),
   ).toEqual([])
 })
@@ -66,15 +56,17 @@ test('every color in a poster has a dark theme override', () => {
   expect(dark).toContain('rect{fill:#')
 })
 
-test('page names are unique, and every link between pages resolves', () => {
-  const names = [...listPrerenderedStories(readGuide('en')).map(staticStoryBaseName), 'index', 'gallery']
-  expect(new Set(names).size).toBe(names.length)
-  const pages = [...files, ...lists].filter(({ path }) => path.endsWith('.html'))
-  const links = pages.flatMap(({ text }) =>
-    [...text.matchAll(/href="(?:\.\.\/\w\w\/)?([\w-]+)\.html"/g)].map(([, to = '']) => to),
+test('every link in an article leads to another article or to a story', () => {
+  const pages = options.guides.flatMap(prerenderArticleFiles)
+  const paths = pages.map(({ path }) => path)
+  const hrefs = (pattern: RegExp) =>
+    pages.flatMap(({ text }) => [...text.matchAll(pattern)].map(([, to = '']) => to))
+  const articles = hrefs(/href="(?:\.\.\/\w\w\/)?([\w-]+\.html)"/g)
+  const stories = hrefs(/href="[./]+#((?:scene|lesson|exercise)=[\w-]+)/g).map((key) =>
+    key.replace('scene=', '').replace('=', '-'),
   )
-  expect(pages.flatMap(({ text }) => text.match(/(?<!data-proofer-ignore )href="[^"]*#/g) ?? [])).toEqual([])
-  expect(new Set(links).size).toBe(names.length)
-  expect(links.filter((to) => !names.some((name) => name === to))).toEqual([])
-  expect(fileAt('sitemap.xml').match(/<loc>/g)).toHaveLength(2 * names.length + 1)
+  expect([articles.length > 0, stories.length > 0]).toEqual([true, true])
+  expect(articles.filter((to) => !paths.includes(`guide/en/${to}`))).toEqual([])
+  expect(stories.filter((name) => !readGuide('en').cards.has(name))).toEqual([])
+  expect(hrefs(/(?<!data-proofer-ignore )href="([^"]+)#(?:scene|lesson|page|lang)=/g)).toEqual([])
 })

@@ -4,20 +4,17 @@ import type { Lang } from '../../base/lang.ts'
 import { storyPosterPath, captionsScriptPath } from '../../embed/element/frame-url.ts'
 import { parseStory, playParsedStory } from '../../sim/story/play-story.ts'
 import { posterScriptPath } from '../../web/boot/story-poster.ts'
-import type { Glossary } from '../../web/i18n/story-texts.ts'
 import { type GuidePageInfo, type Guide } from '../../model/story/guide.ts'
-import { formatStoryError, type ParsedStoryPage } from '../../model/story/page.ts'
-import { FAQ_PAGE, isArticle } from '../../model/story/source.ts'
+import { formatStoryError } from '../../model/story/page.ts'
+import { FAQ_PAGE, isArticle, isFaqEntry, pageNameToStoryRef } from '../../model/story/source.ts'
 import type { PlayedStory } from '../../model/story/story.ts'
 import { serializePoster, type ThemePalettes } from '../../web/ui/poster/poster.ts'
 import { buildStoryStillFrames } from '../../worker/guide/stills.ts'
 import { formatPrebuiltStoryScript, prebuiltStoryPath } from '../../web/session/prebuilt-story.ts'
 import { buildArticlePage } from './article-page.ts'
 import { buildFaqPage } from './faq-page.ts'
-import { buildGuideIndexPage } from './index-page.ts'
 import { renderGuidePage } from './page-template.ts'
 import { drawStepPoster } from '../../web/ui/poster/step-poster.ts'
-import { staticStoryBaseName, hasStaticPage, buildStaticStoryPage } from './story-pages.ts'
 import { buildLoadingPosterScript } from './story-poster.ts'
 
 /** A generated static file, with its path relative to the site root. */
@@ -27,36 +24,49 @@ export interface PrerenderedFile {
 }
 
 export interface PrerenderOptions {
-  /** The guide and glossary of each language to generate pages for. */
-  readonly languages: readonly { readonly guide: Guide; readonly glossary: Glossary }[]
+  /** The guide of each language to generate files for. */
+  readonly guides: readonly Guide[]
   readonly palettes: ThemePalettes
-  /** Base URL at which the site will be deployed, with a trailing slash. Null if it is unknown. */
-  readonly site: string | null
-}
-
-/** Returns the names of the stories that get a static page. */
-export function listPrerenderedStories({ cards }: Guide): readonly string[] {
-  return [...cards.keys()].filter(hasStaticPage)
 }
 
 /**
- * Plays one story and returns its static page, posters and scripts in every language that has it. Throws if the story
- * fails to parse or play. A file is rendered, and can throw, when its `text` is read.
+ * Returns the names of the stories that get posters: the scenes and lessons. The entries of the FAQ have none, because
+ * they would add 5 MB to the package.
+ */
+export function listPrerenderedStories({ cards }: Guide): readonly string[] {
+  return [...cards.values()]
+    .filter(({ name, links }) => links === null && !isArticle(name) && !isFaqEntry(name))
+    .map(({ name }) => name)
+    .filter((name) => ['scene', 'lesson'].includes(pageNameToStoryRef(name).kind))
+}
+
+/** Returns the static page of every article in a guide. */
+export function prerenderArticleFiles(guide: Guide): readonly PrerenderedFile[] {
+  return [...guide.cards.values()]
+    .filter(({ name }) => isArticle(name))
+    .map((card) =>
+      lazyFile(`guide/${guide.lang}/${card.name}.html`, () =>
+        renderGuidePage(
+          card.name === FAQ_PAGE ? buildFaqPage(card, guide) : buildArticlePage(card, guide.lang),
+        ),
+      ),
+    )
+}
+
+/**
+ * Plays one story and returns its posters and scripts in every language that has it. Throws if the story fails to parse
+ * or play. A file is rendered, and can throw, when its `text` is read.
  */
 export function prerenderStoryFiles(
   name: string,
-  { languages, palettes, site }: PrerenderOptions,
+  { guides, palettes }: PrerenderOptions,
 ): readonly PrerenderedFile[] {
-  const id = staticStoryBaseName(name)
-  return languages.flatMap(({ guide }) => {
+  const { id } = pageNameToStoryRef(name)
+  return guides.flatMap((guide) => {
     const { lang } = guide
     const card = guide.cards.get(name)
     if (card === undefined) return []
-    if (isArticle(name)) {
-      const article = name === FAQ_PAGE ? buildFaqPage(card, guide) : buildArticlePage(card, lang)
-      return [{ path: `guide/${lang}/${id}.html`, text: renderGuidePage(article, site) }]
-    }
-    const { page, story } = playGuideStory(card, lang)
+    const story = playGuideStory(card, lang)
     const stills = once(() => buildStoryStillFrames(story))
     const stillAt = (step: number) => defined(stills()[step], 'every step has a still frame')
     const posters = story.steps.map((step, i) =>
@@ -64,9 +74,6 @@ export function prerenderStoryFiles(
     )
     const listTexts = (field: 'caption' | 'alt') => posters.map((poster) => poster()[field])
     return [
-      lazyFile(`guide/${lang}/${id}.html`, () =>
-        renderGuidePage(buildStaticStoryPage(card, page, story, guide, listTexts('alt')), site),
-      ),
       lazyFile(
         captionsScriptPath(lang, id),
         () => captionsFile(lang, id, listTexts('caption'), listTexts('alt')).text,
@@ -98,16 +105,13 @@ function once<T>(compute: () => T): () => T {
   return () => (value ??= compute())
 }
 
-function playGuideStory(
-  { name, text }: GuidePageInfo,
-  lang: Lang,
-): { readonly page: ParsedStoryPage; readonly story: PlayedStory } {
+function playGuideStory({ name, text }: GuidePageInfo, lang: Lang): PlayedStory {
   const opened = parseStory(text)
   if (!opened.ok) throw new Error(`guide/${lang}/${name}.md, ${formatStoryError(opened.error)}`)
   const { page, outline } = opened.value
   const played = playParsedStory(page, outline, { seed: 1, readSession })
   if (!played.ok) throw new Error(`guide/${lang}/${name}.md, ${formatStoryError(played.error.fault)}`)
-  return { page, story: played.value }
+  return played.value
 }
 
 /** Builds the script that supplies a story's captions and alt texts to `<etcd-scope>`. */
@@ -119,23 +123,4 @@ export function captionsFile(
 ): PrerenderedFile {
   const text = `(self.etcdscopeCaptions??={})[${JSON.stringify(`${lang}/${id}`)}]=${JSON.stringify({ captions, alts })}\n`
   return { path: captionsScriptPath(lang, id), text }
-}
-
-/** Builds the guide's index page for each language, and `sitemap.xml` if the site URL is known. */
-export function prerenderGuideIndexFiles({ languages, site }: PrerenderOptions): readonly PrerenderedFile[] {
-  const lists = languages.map(({ guide }) => ({
-    path: `guide/${guide.lang}/index.html`,
-    text: renderGuidePage(buildGuideIndexPage(guide), site),
-  }))
-  if (site === null) return lists
-  const pages = languages.flatMap(({ guide }) =>
-    ['index', 'gallery', ...listPrerenderedStories(guide).map(staticStoryBaseName)].map(
-      (name) => `${guide.lang}/${name}`,
-    ),
-  )
-  const urls = [site, ...pages.map((page) => `${site}guide/${page}.html`)].map(
-    (url) => `<url><loc>${url}</loc></url>`,
-  )
-  const map = `<?xml version="1.0" encoding="UTF-8"?>\n<urlset xmlns="http://www.sitemaps.org/schemas/sitemap/0.9">\n${urls.join('\n')}\n</urlset>\n`
-  return [...lists, { path: 'sitemap.xml', text: map }]
 }

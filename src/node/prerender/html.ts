@@ -1,5 +1,3 @@
-import type { RichTextPart } from '../../web/i18n/text-part.ts'
-
 /** A string of markup that is inserted into templates without escaping. */
 export interface SafeHtml {
   readonly html: string
@@ -30,13 +28,4 @@ function escapeHtml(text: string): string {
     .replaceAll('<', '&lt;')
     .replaceAll('>', '&gt;')
     .replaceAll('"', '&quot;')
-}
-
-/** Renders a caption as HTML, with strong parts in `<b>` and keys and writes in `<code>`. */
-export function captionToHtml(parts: readonly RichTextPart[]): SafeHtml {
-  return html`${parts.map((part) => {
-    const text =
-      part.kind === 'key' || part.kind === 'write' ? html`<code>${part.text}</code>` : html`${part.text}`
-    return part.strong ? html`<b>${text}</b>` : text
-  })}`
 }

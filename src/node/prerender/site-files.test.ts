@@ -6,14 +6,13 @@ import { loadPrerenderedSite, type PrerenderedSite } from './site-files.ts'
 
 let site: PrerenderedSite
 beforeAll(async () => {
-  site = await loadPrerenderedSite(null, 'font.woff2')
+  site = await loadPrerenderedSite('font.woff2')
 })
 
 test.each([
   ['guide/guide.css', 'font.woff2'],
-  ['guide/zh/index.html', '<html lang="zh-CN">'],
+  ['guide/zh/faq.html', '<html lang="zh-CN">'],
   ['guide/en/how-etcd-works.html', '<etcd-scope'],
-  ['guide/en/wal-rotation.html', '.wal'],
   ['guide/en/wal-rotation-2.svg', '.wal'],
   ['guide/en/wal-rotation-at-2.js', 'etcdscopePoster'],
   ['guide/zh/playground-wal.js', '.wal'],
@@ -21,7 +20,7 @@ test.each([
   expect(site.renderFile(path)).toContain(text)
 })
 
-test.each(['guide/en/wal-rotation-99.svg', 'guide/fr/index.html', 'guide/en/nothing.html'])(
+test.each(['guide/en/wal-rotation-99.svg', 'guide/fr/faq.html', 'guide/en/nothing.html'])(
   '%s does not exist',
   (path) => {
     expect(site.renderFile(path)).toBeNull()

@@ -1,12 +1,13 @@
 import { readFileSync } from 'node:fs'
 
-import { DEFAULT_LANG, LANGS, LANGUAGES } from '../../base/lang.ts'
-import { galleryPath, storyPosterPath } from '../../embed/element/frame-url.ts'
-import { loadGlossary } from '../../web/i18n/story-texts.ts'
+import { LANGS, LANGUAGES } from '../../base/lang.ts'
+import { galleryPath } from '../../embed/element/frame-url.ts'
+import { ARTICLE_PAGE, pageNameToStoryRef } from '../../model/story/source.ts'
+import { loadTranslations } from '../../web/i18n/texts.ts'
 import { readGuide } from '../cli/read-guide.ts'
 import {
   listPrerenderedStories,
-  prerenderGuideIndexFiles,
+  prerenderArticleFiles,
   prerenderStoryFiles,
   type PrerenderedFile,
   type PrerenderOptions,
@@ -17,7 +18,6 @@ import { buildHexPalettes } from './palette.ts'
 import { demoPosterName } from '../../embed/element/playground.ts'
 import { DEMO_IDS } from '../../model/steps/demos.ts'
 import { prerenderDemoFiles, prerenderPlaygroundFiles } from './figure-files.ts'
-import { staticStoryBaseName } from './story-pages.ts'
 import { guidePageTexts } from '../../web/i18n/guide-pages-texts.ts'
 
 /** Generates a group of files that share their work, such as everything that needs one story to be played. */
@@ -31,19 +31,17 @@ interface Renderer {
 function listRenderers(options: PrerenderOptions, fontUrl: string): readonly Renderer[] {
   return [
     { paths: /^guide\/guide\.css$/, render: () => [stylesheetFile(options, fontUrl)] },
-    { paths: /^(guide\/\w+\/index\.html|sitemap\.xml)$/, render: () => prerenderGuideIndexFiles(options) },
     { paths: /^guide\/\w+\/playground-/, render: () => prerenderPlaygroundFiles(options) },
     ...DEMO_IDS.map((id) => ({
       paths: new RegExp(`^guide/\\w+/${demoPosterName(id)}(-1\\.svg|\\.js)$`),
       render: () => prerenderDemoFiles(id, options),
     })),
     { paths: /^guide\/(\w+\/)?gallery\.(html|js)$/, render: () => galleryFiles(options) },
-    ...options.languages.flatMap((language) =>
-      listPrerenderedStories(language.guide).map((name) => ({
-        paths: new RegExp(
-          `^guide/${language.guide.lang}/${staticStoryBaseName(name)}(-(at-|played|\\d).*|\\.\\w+)$`,
-        ),
-        render: () => prerenderStoryFiles(name, { ...options, languages: [language] }),
+    { paths: /^guide\/\w+\/[\w-]+\.html$/, render: () => options.guides.flatMap(prerenderArticleFiles) },
+    ...options.guides.flatMap((guide) =>
+      listPrerenderedStories(guide).map((name) => ({
+        paths: new RegExp(`^guide/${guide.lang}/${pageNameToStoryRef(name).id}(-(at-|played|\\d).*|\\.js)$`),
+        render: () => prerenderStoryFiles(name, { ...options, guides: [guide] }),
       })),
     ),
   ]
@@ -54,32 +52,27 @@ export interface PrerenderedSite {
   readonly renderAll: () => Iterable<PrerenderedFile>
   /** Renders one file for a server, and caches it. Returns null if the site has no such file. */
   readonly renderFile: (path: string) => string | null
-  /** Site-relative paths of the posters that become link preview images, each with the path of its PNG. */
-  readonly previewCards: readonly (readonly [poster: string, png: string])[]
-  /** HTML for the `<noscript>` section of the app, which leads crawlers to the static pages. */
+  /** HTML for the `<noscript>` section of the app, which leads to the article. */
   readonly noscriptLinks: string
-  readonly options: PrerenderOptions
 }
 
 /**
  * Loads the guide in every language, without rendering anything yet.
- * @param site The site's public URL with a trailing slash, or null if it is unknown.
  * @param fontUrl The URL of the Inter font, relative to `guide/`.
  */
-export async function loadPrerenderedSite(site: string | null, fontUrl: string): Promise<PrerenderedSite> {
-  const languages = await Promise.all(
-    LANGS.map(async (lang) => ({ guide: readGuide(lang), glossary: await loadGlossary(lang) })),
-  )
-  const options = { languages, palettes: buildHexPalettes(readSource('../../web/app/tokens.css')), site }
+export async function loadPrerenderedSite(fontUrl: string): Promise<PrerenderedSite> {
+  await Promise.all(LANGS.map(loadTranslations))
+  const options = {
+    guides: LANGS.map((lang) => readGuide(lang)),
+    palettes: buildHexPalettes(readSource('../../web/app/tokens.css')),
+  }
   const renderers = listRenderers(options, fontUrl)
   const rendered = new Map<Renderer, readonly PrerenderedFile[]>()
-  const guide = readGuide(DEFAULT_LANG)
   const anchors = LANGS.map(
     (lang) =>
-      `<a href="guide/${lang}/index.html" lang="${LANGUAGES[lang].tag}">${guidePageTexts(lang).noscriptLink}</a>`,
+      `<a href="guide/${lang}/${ARTICLE_PAGE}.html" lang="${LANGUAGES[lang].tag}">${guidePageTexts(lang).noscriptLink}</a>`,
   )
   return {
-    options,
     noscriptLinks: `<p>${anchors.join(' ')}</p>`,
     *renderAll() {
       for (const { paths, render } of renderers)
@@ -97,10 +90,6 @@ export async function loadPrerenderedSite(site: string | null, fontUrl: string):
       }
       return null
     },
-    previewCards: listPrerenderedStories(guide)
-      .filter((name) => guide.cards.get(name)?.links === null)
-      .map(staticStoryBaseName)
-      .map((id) => [storyPosterPath(DEFAULT_LANG, id, 1), `guide/cards/${id}.png`]),
   }
 }
 
@@ -121,12 +110,12 @@ function stylesheetFile({ palettes }: PrerenderOptions, fontUrl: string): Preren
   return { path: 'guide/guide.css', text }
 }
 
-function galleryFiles({ languages, site }: PrerenderOptions): readonly PrerenderedFile[] {
+function galleryFiles({ guides }: PrerenderOptions): readonly PrerenderedFile[] {
   return [
     { path: 'guide/gallery.js', text: readSource('./gallery.js') },
-    ...languages.map(({ guide }) => ({
+    ...guides.map((guide) => ({
       path: galleryPath(guide.lang),
-      text: renderGuidePage(buildGalleryPage(guide), site),
+      text: renderGuidePage(buildGalleryPage(guide)),
     })),
   ]
 }

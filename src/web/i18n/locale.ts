@@ -2,8 +2,6 @@
 export interface LocaleConventions {
   /** Locale for `Intl` formatters. */
   readonly intl: string
-  /** Language tag by which search engines match the static guide pages to their users. */
-  readonly hreflang: string
   /** Separator between the names in a plain list. */
   readonly listSeparator: string
   /** Separator between the parts of a sentence. */

@@ -12,7 +12,7 @@ import {
 } from '../tests/random-assignments.ts'
 import { caseCount } from '../../../../tests/support/scale.ts'
 import { expect, test, readTraceHash } from '../../../../e2e/site.ts'
-import { chooseFromMenu, locatePageLink, openPanel, pressUntilFocused } from '../../../../e2e/user-actions.ts'
+import { locatePageLink, openPanel, pressUntilFocused } from '../../../../e2e/user-actions.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 

@@ -3,7 +3,6 @@ import type { LocaleConventions } from '../locale.ts'
 export const locale: LocaleConventions = {
   // Unlike en-US, en-GB writes lists without a comma before "and".
   intl: 'en-GB',
-  hreflang: 'en',
   listSeparator: ', ',
   comma: ', ',
   semicolon: '; ',

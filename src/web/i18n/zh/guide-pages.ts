@@ -3,9 +3,8 @@ import type { texts as en } from '../en/guide-pages.ts'
 
 export const texts: TranslatedCatalog<typeof en> = {
   home: 'etcdscope：整个 etcd 集群，就在一个浏览器标签页里',
-  open: '在 etcdscope 中打开',
-  noscriptLink: '问答',
-  start: '就在这里播放',
+  open: '打开演练场',
+  noscriptLink: 'etcd 是怎么工作的',
   playground: (p) =>
     ({
       cluster: '一个正在运行的 etcd 集群。试试写入一个键、让成员宕机，或者添加成员。',
@@ -14,16 +13,8 @@ export const texts: TranslatedCatalog<typeof en> = {
       revisions: 'etcd 成员的修订号历史。每次写入都会产生一个新的修订号。',
       inside: 'etcd 成员的内部。跟着一次写入，从 Raft 日志走到 db。',
     })[p.view],
-  script: '这一幕是怎么来的',
-  scriptHint: '整个故事就是这一页 Markdown。改一改，粘贴到 etcdscope 里就能播放。',
   playAnswer: '看演示',
   answerScript: '实验脚本',
-  right: '答对了。',
-  wrong: '不对。',
-  next: '接着看',
   contents: '目录',
-  all: '全部问题',
-  index: 'etcd 是怎么工作的：能跑起来的问答',
-  indexDescription:
-    '每个答案背后都有一个 etcd 集群，就在你的浏览器里运行，时钟、网络和磁盘是模拟的。制造故障，倒回去，问它为什么。',
+  learn: '学习',
 }

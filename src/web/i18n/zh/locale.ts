@@ -2,7 +2,6 @@ import type { LocaleConventions } from '../locale.ts'
 
 export const locale: LocaleConventions = {
   intl: 'zh-CN',
-  hreflang: 'zh-Hans',
   listSeparator: '、',
   comma: '，',
   semicolon: '；',
