@@ -169,10 +169,10 @@ test('a glossary term in a caption opens a definition that closes without leavin
 })
 
 test('a playlist advances from one scene to the next', async ({ page, site }) => {
-  await page.goto(`${site}#page=learn&motion=reduced`)
-  await page.getByRole('button', { name: storyTitle('raft-lecture') }).click()
+  await page.goto(`${site}#page=teach&motion=reduced`)
+  await page.getByRole('button', { name: '16 stories' }).click()
   await page
-    .getByRole('region', { name: 'Playlists' })
+    .getByRole('region', { name: storyTitle('raft-lecture') })
     .getByRole('button', { name: storyTitle('majority-overlap') })
     .click()
   await waitForStep(page)

@@ -193,6 +193,16 @@ test('a story without a figure shows the panels only on request', async ({ page,
   await expect(page.getByRole('tab', { name: 'Console', selected: true })).toBeVisible()
 })
 
+test('Learn leads with the article, and lists the FAQ', async ({ page, site }) => {
+  await page.goto(`${site}#page=learn`)
+  await page.getByRole('button', { name: /^FAQ/ }).click()
+  await storyButton(page, 'faq-lease-reads').click()
+  await waitForStep(page)
+  await closeStory(page)
+  await page.getByRole('main').getByRole('link').first().click()
+  await expect(page).toHaveURL(/guide\/en\/how-etcd-works\.html$/)
+})
+
 test('a story opened by its URL closes to Learn', async ({ page, site }) => {
   await page.goto(`${site}#scene=two-leaders`)
   await waitForStep(page)
@@ -200,9 +210,11 @@ test('a story opened by its URL closes to Learn', async ({ page, site }) => {
   await expect(page).toHaveURL(/#page=learn$/)
 })
 
-test('Teach offers the playlists, and a copy of one can be edited and presented', async ({ page, site }) => {
+test('Teach leads with the lecture, and a copy of it can be edited and presented', async ({ page, site }) => {
   await page.goto(`${site}#page=teach`)
-  await storyButton(page, 'raft-lecture').click()
+  await expect(page.getByRole('main').getByRole('heading', { level: 3 })).toHaveText(
+    storyTitle('raft-lecture'),
+  )
   await page.getByRole('button', { name: 'Custom playlist' }).click()
   const editor = page.getByRole('dialog')
   await editor.getByRole('combobox').selectOption('stale-reads')

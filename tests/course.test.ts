@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { LANGS, type Lang } from '../src/base/lang.ts'
 import { isChapter, listLessons } from '../src/model/story/guide.ts'
 import { proseToText } from '../src/model/story/page.ts'
-import { isFaqEntry } from '../src/model/story/source.ts'
+import { ARTICLE_PAGE, FAQ_PAGE, isFaqEntry } from '../src/model/story/source.ts'
 import { readGuide } from '../src/node/cli/read-guide.ts'
 import { parseStory } from '../src/sim/story/play-story.ts'
 
@@ -16,14 +16,19 @@ function outlineOf(text: string) {
 
 const sectionsOf = (lang: Lang) => readGuide(lang).groups.map(({ links }) => links.map(({ name }) => name))
 
-test.each(LANGS)('index.md lists every page once, in the same sections as in English (%s)', (lang) => {
-  const { cards, groups } = readGuide(lang)
-  const index = readFileSync(new URL(`../guide/${lang}/index.md`, import.meta.url), 'utf8')
-  const listed = [...index.matchAll(/\]\(([\w-]+)\.md\)/g)].map(([, name = '']) => name)
-  expect(listed.sort()).toEqual([...cards.keys()].filter((name) => !isFaqEntry(name)).sort())
-  expect(sectionsOf(lang)).toEqual(sectionsOf('en'))
-  expect(groups.filter(isChapter)).toHaveLength(6)
-})
+test.each(LANGS)(
+  'index.md lists every page but the article and the FAQ once, in the same sections as in English (%s)',
+  (lang) => {
+    const { cards, groups } = readGuide(lang)
+    const index = readFileSync(new URL(`../guide/${lang}/index.md`, import.meta.url), 'utf8')
+    const listed = [...index.matchAll(/\]\(([\w-]+)\.md\)/g)].map(([, name = '']) => name)
+    expect([...listed, ARTICLE_PAGE, FAQ_PAGE].sort()).toEqual(
+      [...cards.keys()].filter((name) => !isFaqEntry(name)).sort(),
+    )
+    expect(sectionsOf(lang)).toEqual(sectionsOf('en'))
+    expect(groups.filter(isChapter)).toHaveLength(6)
+  },
+)
 
 test.each(LANGS)('every lesson ends with a summary of two to four paragraphs (%s)', (lang) => {
   const guide = readGuide(lang)

@@ -72,6 +72,7 @@ export const assignments: WebFeature = {
   commands: [
     ...EDITORS.map((editor): FeatureCommand => ({
       places: ['teach'],
+      order: editor === 'grades' ? 0 : 2,
       label: (lang) => assignmentLabels(lang)[editor],
       hint: (lang) => assignmentLabels(lang)[`${editor}About`],
       run: (session) => session.navigate({ page: 'editor', editor }),

@@ -1,5 +1,5 @@
 import { lazyComponent } from '../../web/ui/kit/lazy-component.tsx'
-import { type PageSpec, parseRoute } from '../../web/session/pages.ts'
+import type { PageSpec } from '../../web/session/pages.ts'
 import { logTableLabels } from './i18n/labels.ts'
 import { ok } from '../../base/result.ts'
 import { oneOf, integerIn } from '../../web/api/url-state.ts'
@@ -16,6 +16,8 @@ declare module '../../web/session/route.ts' {
       readonly classSeed: number | null
       /** The teacher who set that exercise. */
       readonly author: string | null
+      /** Whether the page opens with the dialog that makes the table an exercise. It is not part of the URL. */
+      readonly opensExerciseDialog?: boolean
     }
   }
 }
@@ -45,16 +47,31 @@ const page: PageSpec<'logs'> = {
   render: (route) => <LogTableScreen route={route} />,
 }
 
+const DEFAULT_ROUTE = {
+  page: 'logs',
+  logs: null,
+  hidesAnswers: false,
+  classSeed: null,
+  author: null,
+} as const
+
 export const logTables: WebFeature = {
   pages: [page],
   commands: [
     {
       id: 'log-table',
       places: ['teach'],
-      order: -1,
+      order: -2,
       label: (lang) => logTableLabels(lang).title,
       hint: (lang) => logTableLabels(lang).about,
-      run: (session) => session.navigate(parseRoute({ page: 'logs' })),
+      run: (session) => session.navigate(DEFAULT_ROUTE),
+    },
+    {
+      places: ['teach'],
+      order: -1,
+      label: (lang) => logTableLabels(lang).homework,
+      hint: (lang) => logTableLabels(lang).homeworkAbout,
+      run: (session) => session.navigate({ ...DEFAULT_ROUTE, opensExerciseDialog: true }),
     },
   ],
 }

@@ -69,7 +69,7 @@ export const slides: WebFeature = {
     })),
     {
       places: ['teach'],
-      order: -2,
+      order: 1,
       label: (lang) => slideLabels(lang).present,
       hint: (lang) => slideLabels(lang).presentAbout,
       when: ({ isPhone }) => !isPhone,
@@ -80,7 +80,7 @@ export const slides: WebFeature = {
     },
     {
       places: ['teach'],
-      order: -2,
+      order: 1,
       label: (lang) => slideLabels(lang).export,
       hint: (lang) => slideLabels(lang).exportAbout,
       run: (session) => {

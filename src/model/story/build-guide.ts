@@ -20,9 +20,6 @@ export function buildGuide(lang: Lang, pages: ReadonlyMap<string, string>): Guid
     else if (block.kind === 'paragraph' && group !== undefined) group.about = proseToText(block.prose)
     else group?.links.push(...linksIn([block]))
   }
-  const listed = new Set(groups.flatMap(({ links }) => links.map(({ name }) => name)))
-  const rest = [...cards.keys()].filter((name) => !listed.has(name))
-  groups.at(-1)?.links.push(...rest.map(plainLink))
   for (const { name, text } of sections.flatMap(({ entries }) => entries))
     cards.set(name, { ...toPageInfo(name, text), about: joinParagraphs(blocksOf(text)) })
   const faq = sections.map(({ title, entries }) => ({

@@ -10,7 +10,7 @@ export interface Guide {
   readonly lang: Lang
   /** The pages, keyed by file name, and the entries of the FAQ. */
   readonly cards: ReadonlyMap<string, GuidePageInfo>
-  /** The sections of the guide. Every file is in one; those that `index.md` omits form the last. */
+  /** The sections of `index.md`: those of the Learn page, and last that of the Teach page. */
   readonly groups: readonly GuideSection[]
   /** The sections of `faq.md`, which link to its entries. */
   readonly faq: readonly GuideSection[]

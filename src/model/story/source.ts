@@ -26,6 +26,9 @@ export interface StoryUrlRef {
 /** The name of the article "How etcd works", whose figures cover the whole course. */
 export const ARTICLE_PAGE = 'how-etcd-works'
 
+/** The name of the only built-in playlist. */
+export const LECTURE_PAGE = 'raft-lecture'
+
 /** The name of the FAQ. Each of its entries is a story of its own, named with `FAQ_ENTRY_PREFIX`. */
 export const FAQ_PAGE = 'faq'
 export const FAQ_ENTRY_PREFIX = `${FAQ_PAGE}-`

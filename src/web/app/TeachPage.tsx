@@ -2,22 +2,30 @@ import { ChevronRight } from 'lucide-react'
 import { useId } from 'react'
 
 import { galleryPath } from '../../embed/element/frame-url.ts'
+import { isArticle } from '../../model/story/source.ts'
+import { useGuide } from '../i18n/story-texts.ts'
 import { useT } from '../i18n/use-t.ts'
-import { Playlists } from '../ui/learn/Playlists.tsx'
+import { LectureCard } from '../ui/learn/LectureCard.tsx'
+import { StoryList } from '../ui/learn/StoryRow.tsx'
 import styles from './TeachPage.module.css'
 import { useCommands, type OfferedCommand } from '../ui/kit/use-commands.ts'
 import { galleryTexts } from '../i18n/gallery-texts.ts'
 
-/** The content of the Teach page: the features' tools, which start from the user's run, and the playlists. */
+/** The content of the Teach page: the lecture, the features' tools, and the articles for teachers. */
 export function TeachPage() {
   const t = useT('teach')
   const gallery = useT(galleryTexts)
   const tools = useCommands('teach')
+  const guide = useGuide(t.lang)
+  // Without the lecture's card, the tools would move down when it appears.
+  if (guide === null) return null
+  const articles = guide.groups.at(-1)?.links.filter(({ name }) => isArticle(name)) ?? []
   return (
     <section className={styles.teach}>
       <h2>{t('title')}</h2>
       <p>{t('intro')}</p>
-      <ul>
+      <LectureCard guide={guide} />
+      <ul className={styles.tools}>
         {tools.map((tool) => (
           <Tool key={tool.label} {...tool} />
         ))}
@@ -29,7 +37,7 @@ export function TeachPage() {
           </a>
         </li>
       </ul>
-      <Playlists />
+      <StoryList links={articles} guide={guide} />
     </section>
   )
 }

@@ -46,7 +46,7 @@ export type CommandPlace =
   | 'teach'
   /** Wherever the current picture can be saved. */
   | 'save-picture'
-  /** A playlist on the Learn or Teach page. */
+  /** The lecture on the Teach page, or a custom playlist. */
   | 'playlist'
 
 /** A button, link or menu item that leads to a feature. */

@@ -108,8 +108,8 @@ for (const embed of sampleDiagonal(0, ['', '&embed=stage+narration&controls=play
 
 test('one link gives a student their own table, and the submission is graded', async ({ page, site }) => {
   test.slow()
-  await page.goto(`${site}#page=logs`)
-  await button(page, 'Make it an exercise').click()
+  await page.goto(`${site}#page=teach`)
+  await button(page, 'Assign homework').click()
   await page.getByLabel('A different table for each student').check()
   await page.getByLabel('Your name').fill('Grace')
   const link = await copyLink(page)

@@ -74,7 +74,11 @@ export function LogTablePage({ route }: { readonly route: Route<'logs'> }) {
   }
 
   const [wantsText, setWantsText] = useRetainedState('log table as text', false)
-  const [classSeed, setClassSeed] = useState<number | null>(null)
+  const [classSeed, setClassSeed] = useState(() => (route.opensExerciseDialog === true ? randomSeed() : null))
+  const closeExerciseDialog = (): void => {
+    setClassSeed(null)
+    session.navigate({ ...route, opensExerciseDialog: false })
+  }
   const [chosen, setFocus] = useState<AnswerFocus | null>(null)
   const showsAnswers = parsed.ok && !hidesAnswers
   const search = useVerdict(showsAnswers ? table : null)
@@ -237,7 +241,7 @@ export function LogTablePage({ route }: { readonly route: Route<'logs'> }) {
         </footer>
       )}
       {classSeed !== null && (
-        <ExerciseDialog table={table} classSeed={classSeed} onClose={() => setClassSeed(null)} />
+        <ExerciseDialog table={table} classSeed={classSeed} onClose={closeExerciseDialog} />
       )}
     </div>
   )

@@ -102,8 +102,7 @@ test('Teach exports the last election from its crash, with a slider for the imag
 })
 
 test('a playlist prints as a 16:9 PDF with a page per step', async ({ page, site }) => {
-  await page.goto(`${site}#page=learn`)
-  await page.getByRole('button', { name: /^One lecture/ }).click()
+  await page.goto(`${site}#page=teach`)
   await page.getByRole('button', { name: 'Slides (PDF)' }).click()
   await expect(page.getByRole('button', { name: 'Save as PDF' })).toBeEnabled()
   const steps = getPlaylistLinks(readGuide('en'), 'raft-lecture').flatMap(

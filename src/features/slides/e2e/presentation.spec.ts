@@ -127,9 +127,11 @@ test.describe('in presentation mode', () => {
   }) => {
     const here = page.locator('[data-presentation] [data-story=here]')
     const coming = page.locator('[data-presentation] [data-story=playing]')
-    await page.goto(`${site}#page=learn`)
-    await page.getByRole('button', { name: storyTitle('raft-lecture') }).click()
-    await page.getByRole('button', { name: 'Present', exact: true }).click()
+    await page.goto(`${site}#page=teach`)
+    await page
+      .getByRole('region', { name: storyTitle('raft-lecture') })
+      .getByRole('button', { name: 'Present' })
+      .click()
     await expect(caption(page)).toContainText('A single server stores')
 
     await test.step('a transition shows only the author’s caption, and another key press skips to the next step', async () => {

@@ -2,7 +2,7 @@ import { formatList } from './phrases.ts'
 
 export const guideTexts = {
   title: 'How etcd works',
-  intro: 'Short lessons, each on a running cluster. No prior knowledge needed.',
+  intro: 'Read it as one article, or take short lessons on a running cluster. No prior knowledge needed.',
   search: 'Search the guide',
   allQuestions: 'All questions',
   allQuestionsOf: (p: { chapter: string }) => `All questions: ${p.chapter}`,
@@ -14,10 +14,13 @@ export const guideTexts = {
   done: 'done',
   faq: 'FAQ',
   faqIntro: 'Short answers, each shown on a cluster.',
-  faqLength: (p: { n: number }) => `${p.n} questions`,
-  playlistLength: (p: { stories: number; minutes: number }) =>
-    `${p.stories} stories${p.minutes === 0 ? '' : ` · ${p.minutes} min`}`,
-  article: 'Article',
+  storyCount: (p: { n: number }) => `${p.n} stories`,
+  lectureAbout:
+    'From a single server to snapshots, following the Raft paper, with a question for the class in each story.',
+  readArticle: 'Read the article',
+  articleAbout:
+    'The whole story on one page, from heartbeats to WAL rotation, with clusters that you can break.',
+  article: 'article',
 
   lessonOf: (p: { n: number; of: number }) => `Lesson ${p.n} of ${p.of}`,
   stepOf: (p: { n: number; of: number }) => `Step ${p.n} of ${p.of}`,

@@ -3,7 +3,7 @@ import type { TranslatedCatalog } from '../catalog.ts'
 
 export const guideTexts: TranslatedCatalog<typeof en> = {
   title: 'etcd 的工作原理',
-  intro: '每节课只要几分钟，都在运行中的集群上演示，不需要预备知识。',
+  intro: '读一篇文章，或在运行中的集群上学几节短课。不需要预备知识。',
   search: '搜索课程和术语',
   allQuestions: '全部问题',
   allQuestionsOf: (p) => `全部问题：${p.chapter}`,
@@ -15,8 +15,10 @@ export const guideTexts: TranslatedCatalog<typeof en> = {
   done: '已学完',
   faq: '常见问题',
   faqIntro: '简短的回答，每个都在集群上演示。',
-  faqLength: (p) => `${p.n} 个问题`,
-  playlistLength: (p) => `${p.stories} 个故事${p.minutes === 0 ? '' : ` · ${p.minutes} 分钟`}`,
+  storyCount: (p) => `${p.n} 个故事`,
+  lectureAbout: '沿着 Raft 论文，从单台服务器讲到快照，每个故事都有一个课堂提问。',
+  readArticle: '阅读文章',
+  articleAbout: '一篇讲完：从心跳到 WAL 切分，文中的集群都可以动手试。',
   article: '文章',
 
   lessonOf: (p) => `第 ${p.n} 课，共 ${p.of} 课`,

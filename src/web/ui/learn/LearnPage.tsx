@@ -1,8 +1,14 @@
-import { ArrowRight, Search } from 'lucide-react'
-import { useId } from 'react'
+import { ArrowRight, BookOpen, Search } from 'lucide-react'
+import { Fragment } from 'react'
 
 import { isChapter, isNumbered, type Guide } from '../../../model/story/guide.ts'
-import { pageNameToStoryRef, storyKey, storyRefToPageName } from '../../../model/story/source.ts'
+import {
+  ARTICLE_PAGE,
+  articlePath,
+  pageNameToStoryRef,
+  storyKey,
+  storyRefToPageName,
+} from '../../../model/story/source.ts'
 import { getStoryTitle, useGuide } from '../../i18n/story-texts.ts'
 import { useT } from '../../i18n/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
@@ -12,7 +18,6 @@ import { useRetainedState } from '../kit/use-retained-state.ts'
 import { ChapterCard } from './ChapterCard.tsx'
 import { Tile, useAccordion } from './Disclosure.tsx'
 import styles from './LearnPage.module.css'
-import { Playlists } from './Playlists.tsx'
 import { StoryList } from './StoryRow.tsx'
 import { useScrollAndFocusRestoration } from './use-scroll-restoration.ts'
 import { FeatureSlot } from '../kit/FeatureSlot.tsx'
@@ -21,7 +26,7 @@ const GuideSearchResults = lazyComponent(
   async () => (await import('./GuideSearchResults.tsx')).GuideSearchResults,
 )
 
-/** The content of the Learn page: the course map from `guide/<lang>/index.md`, or the results of a search. */
+/** The content of the Learn page: the article and the sections of `guide/<lang>/index.md`, or the results of a search. */
 export function LearnPage() {
   const t = useT('guide')
   const guide = useGuide(t.lang)
@@ -58,6 +63,7 @@ export function LearnPage() {
 }
 
 function CourseMap({ guide }: { readonly guide: Guide }) {
+  const t = useT('guide')
   const { seen, last } = loadGuideProgress()
   const chapterDisclosure = useAccordion('chapters')
   const collectionDisclosure = useAccordion('collections')
@@ -69,6 +75,7 @@ function CourseMap({ guide }: { readonly guide: Guide }) {
   return (
     <>
       <ResumeButton guide={guide} />
+      <ArticleLink />
       <div className={styles.chapters}>
         {guide.groups.filter(isChapter).map((chapter, index) => (
           <ChapterCard
@@ -87,38 +94,30 @@ function CourseMap({ guide }: { readonly guide: Guide }) {
             <StoryList links={links} guide={guide} />
           </Tile>
         ))}
+        <Tile title={t('faq')} about={t('faqIntro')} disclosure={collectionDisclosure('faq')}>
+          {guide.faq.map(({ title, links }) => (
+            <Fragment key={title}>
+              <h3>{title}</h3>
+              <StoryList links={links} guide={guide} />
+            </Fragment>
+          ))}
+        </Tile>
       </div>
-      <Faq guide={guide} />
-      <Playlists />
       <FeatureSlot name="learn-footer" />
     </>
   )
 }
 
-/** The questions of the FAQ, by section. */
-function Faq({ guide }: { readonly guide: Guide }) {
+function ArticleLink() {
   const t = useT('guide')
-  const disclosure = useAccordion('faq')
-  const headingId = useId()
   return (
-    <section className={styles.playlists} aria-labelledby={headingId}>
-      <header>
-        <h3 id={headingId}>{t('faq')}</h3>
-        <p>{t('faqIntro')}</p>
-      </header>
-      <div className={styles.tiles}>
-        {guide.faq.map(({ title, links }, index) => (
-          <Tile
-            key={index}
-            title={title}
-            about={t('faqLength', { n: links.length })}
-            disclosure={disclosure(index)}
-          >
-            <StoryList links={links} guide={guide} />
-          </Tile>
-        ))}
-      </div>
-    </section>
+    <a className={styles.article} href={articlePath(ARTICLE_PAGE, t.lang)}>
+      <BookOpen size={22} aria-hidden="true" />
+      <span>
+        <b>{t('readArticle')}</b> {t('articleAbout')}
+      </span>
+      <ArrowRight size={18} aria-hidden="true" />
+    </a>
   )
 }
 

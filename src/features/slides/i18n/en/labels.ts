@@ -6,7 +6,7 @@ export const texts = {
   exportHint: 'Save this view as SVG or PNG',
   handout: 'Handout',
   slides: 'Slides (PDF)',
-  present: 'Present',
+  present: 'Present your cluster',
   presentAbout: 'Show your cluster full screen, with captions large enough for a classroom.',
   export: 'Export for slides',
   exportAbout: 'Save your run as an SVG or a PNG, with captions.',

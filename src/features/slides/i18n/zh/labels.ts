@@ -7,7 +7,7 @@ export const texts: typeof english = {
   exportHint: '把当前画面存为 SVG 或 PNG',
   handout: '讲义',
   slides: '幻灯片（PDF）',
-  present: '全屏演示',
+  present: '演示你的集群',
   presentAbout: '全屏显示你的集群，字幕大到整个教室都看得清。',
   export: '导出到幻灯片',
   exportAbout: '把你的运行存为带字幕的 SVG 或 PNG。',
