@@ -94,7 +94,6 @@ export async function showVisualScenario(
   if (scenario.panel === 'console' && extraParams === '')
     await page.locator('[role=log] li').first().waitFor()
   if (scenario.view === 'logs') await page.locator('[data-logs] table').waitFor({ state: 'attached' })
-  if (scenario.rewinds !== undefined) await createBranches(page, scenario.rewinds)
   if (scenario.press !== undefined) await openWhyCard(page)
   if (scenario.crashesWorker === true) await killWorker(page)
   await waitForRender(page, display)
@@ -129,20 +128,6 @@ async function openRecording(
       view: scenario.view,
     },
   )
-}
-
-async function createBranches(page: Page, back: NonNullable<VisualScenario['rewinds']>): Promise<void> {
-  await page.evaluate(async (steps) => {
-    const { etcdscope } = window as unknown as PageWindow
-    for (const { seek, lines } of steps) {
-      await etcdscope.seek(seek)
-      for (const line of lines) {
-        const { exit, stderr } = await etcdscope.act(line)
-        if (exit !== 0) throw new Error(`${line}: ${stderr}`)
-      }
-    }
-    etcdscope.pause()
-  }, back)
 }
 
 /** Opens the first why-card, if the screen has room for its button. */

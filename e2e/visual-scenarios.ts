@@ -31,8 +31,6 @@ export interface VisualScenario {
   readonly inFlight?: number
   /** Minimum value of the highest term. Guards against the scenario drifting from its purpose. */
   readonly term?: number
-  /** Seeks and lines to run in the page afterward, to create old branches, which a URL cannot encode. */
-  readonly rewinds?: readonly { readonly seek: string; readonly lines: readonly string[] }[]
   /** Whether to crash the page's worker after the scenario is drawn. */
   readonly crashesWorker?: boolean
 }
@@ -106,15 +104,6 @@ export const VISUAL_SCENARIOS: readonly VisualScenario[] = [
     lines: [...DIVERGED_LOGS_LINES, 'heal', 'wait 2s'],
     seeks: ['previous fault'],
     steps: 30,
-  },
-  {
-    name: 'old-branches',
-    lines: ['wait until leader', 'wait 2s', 'crash leader', 'wait 3s'],
-    seeks: [],
-    rewinds: [
-      { seek: '2.5s', lines: ['partition n4 n5 | n1 n2 n3', 'wait 3s'] },
-      { seek: '4s', lines: ['pause n2', 'wait 2s'] },
-    ],
   },
   { name: 'why', lines: DIVERGED_LOGS_LINES, seeks: ['previous election'], press: 'Why?' },
   { name: 'refusal', lines: STALE_LOG_LINES, seeks: [] },

@@ -92,14 +92,13 @@ async function expectNoProblemsOnAll(
 
 async function expectNoProblems(
   page: Page,
-  { lines, rewinds = [] }: VisualScenario,
+  { lines }: VisualScenario,
   display: DisplaySettings,
 ): Promise<void> {
   const { width, height, touch, present = false, theme, lang } = display
-  const typed = [...lines, ...rewinds.flatMap((step) => step.lines)]
   const findProblems = async (): Promise<readonly string[]> => [
     ...(await findVisualProblems(page, touch)),
-    ...(await findUntranslatedText(page, typed)),
+    ...(await findUntranslatedText(page, lines)),
   ]
   const name = `${width}×${height} ${theme} ${lang}${present ? ' on a projector' : ''}`
   // Polled, because a busy machine may still be redrawing after the resize.

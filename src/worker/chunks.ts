@@ -71,7 +71,6 @@ const COMMAND_CHUNKS: {
   line: ({ at }, current) => ['line', needsPlanner(current, at) && 'plan'],
   undo: (_, current) => [hasConsoleInput(current) && 'line'],
   redo: () => [],
-  return: () => [],
 }
 
 /** Returns true if console commands may still be running. They create inputs, so changing the run must continue them. */

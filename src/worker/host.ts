@@ -12,7 +12,6 @@ import {
   type RunResetMessage,
 } from '../model/protocol/messages.ts'
 import { comparePos, posAtEndOfInstant, type Pos, type SimMicros } from '../model/position.ts'
-import { findRecordingDivergence } from '../model/recording/recording-divergence.ts'
 import type { Recording } from '../model/recording/recording.ts'
 import type { UserError } from '../model/recording/user-error.ts'
 import { UserAction, type ActionKind } from './user-action.ts'
@@ -179,8 +178,6 @@ export class WorkerHost {
         return this.undo(run, undoHistory, message.at, message.input)
       case 'redo':
         return this.redo(run, undoHistory)
-      case 'return':
-        return this.return(run, undoHistory, message)
       default:
         return assertNever(message)
     }
@@ -289,18 +286,6 @@ export class WorkerHost {
     run.moveTo(again.pos)
     const pos = { at: again.pos.at, seq: run.sim.pos.seq + 1 }
     this.restoreReach(run, again.reach, pos)
-    return this.postReset('redo')
-  }
-
-  private return(
-    run: SeekableRun,
-    undoHistory: UndoHistory,
-    { recording, acts, at, seenTo }: WorkerRequest<'return'>,
-  ): WorkerResult<'return'> {
-    const fork = findRecordingDivergence(run.recording, recording)
-    if (fork !== null) run.fork(fork, recording)
-    undoHistory.restoreActions(acts)
-    this.restoreReach(run, seenTo, at)
     return this.postReset('redo')
   }
 

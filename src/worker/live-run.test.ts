@@ -61,7 +61,6 @@ test('a live run cannot be changed', () => {
     { kind: 'act', at: START_POS, input: CRASH.input },
     { kind: 'undo', at: START_POS, input: null },
     { kind: 'redo' },
-    { kind: 'return', recording: SESSION, acts: [], at: START_POS, seenTo: 0 },
   ]
   for (const request of requests) expect(send(request)).toMatchObject([{ error: { why: 'live-run' } }])
 })

@@ -114,7 +114,7 @@ export interface RunCommands {
    * has been simulated. Repeat it while that is less than `to`, to show progress, and never ask for more than `extend` has sent. Frames resume only after a `seek`.
    */
   'catch-up': { request: { to: SimMicros }; response: SimMicros }
-  /** Applies a user action at `at`. Later inputs stay in the old branch. */
+  /** Applies a user action at `at`. Later inputs are displaced, and an undo restores them. */
   act: { request: { at: Pos; input: Input }; response: Pos }
   /**
    * Like `act`, for an action made of several timed inputs. They count as one undo step. With `skipsSteps`, the
@@ -148,14 +148,6 @@ export interface RunCommands {
    */
   undo: { request: { at: Pos; input: number | null }; response: Pos }
   redo: { request: object; response: Pos }
-  /**
-   * Restores a run that the user left, with their actions. The page shows position `at` and has seen the run up to
-   * `seenTo`.
-   */
-  return: {
-    request: { recording: Recording; acts: readonly UndoPoint[]; at: Pos; seenTo: SimMicros }
-    response: Pos
-  }
 }
 
 /** An undo point: the position of a user action, and how many inputs and typed lines the recording had at that time. */
@@ -209,7 +201,7 @@ export interface WorkerCrash {
 export interface RunResetMessage {
   readonly kind: 'reset'
   readonly epoch: number
-  /** Why the reset was sent. The page uses this to update its branch lanes, event log and undo notice. */
+  /** Why the reset was sent. The page uses this to update its event log and undo notice. */
   readonly reason: 'load' | 'seek' | 'act' | 'undo' | 'redo'
   /**
    * For a live run, this has only the user actions, so it does not replay. To save such a run, the page puts together

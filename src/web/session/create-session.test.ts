@@ -178,26 +178,6 @@ test('an action changes the world at the playhead and can be undone and redone',
   expect(session.traceHash()).toBe(hash)
 })
 
-test('a branch abandoned by acting in the past can be restored, and the current run becomes a branch', async () => {
-  const session = await started()
-  await session.seek(seconds(3))
-  const future = session.traceHash()
-  await session.seek(seconds(1.2))
-  await session.act({ kind: 'crash', member: 'n1' })
-  const present = session.traceHash()
-  const [left] = session.store.getState().run.branches
-  expect(left?.seenTo).toBe(3_000_000)
-  expect(session.recording().inputs).toHaveLength(1)
-  await session.restoreBranch(left!, 3_000_000)
-  expect(session.traceHash()).toBe(future)
-  const { run } = session.store.getState()
-  expect(run).toMatchObject({ seenTo: 3_000_000, undoable: false })
-  expect(run.branches.map(({ recording }) => recording.inputs.length)).toEqual([1])
-  await session.restoreBranch(run.branches[0]!, null)
-  expect(session.traceHash()).toBe(present)
-  expect(session.store.getState().run.undoable).toBe(true)
-})
-
 test('a link opens the same moment of the same run in another session', async () => {
   // A run that opens at a position waits for the invariant checkers, as the linked one will.
   const session = await started({ at: seconds(0) })

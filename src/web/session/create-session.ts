@@ -91,7 +91,7 @@ export function createSession(options: SessionOptions): Session {
       run.reportIfError(response)
     })
   })
-  const controls = createRunMutationMethods(store, frames, run, modes, notices, recording)
+  const controls = createRunMutationMethods(store, frames, run, modes, notices)
   const viewMethods = createViewStateMethods(store, modes)
   const player = createStepPlayer(store, frames, run, modes, notices)
   const story = createStoryActor(store, frames, run, modes, client, player)

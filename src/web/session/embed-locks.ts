@@ -57,7 +57,6 @@ export function withEmbedLocks(session: Session, isTrusted = false): Session {
       }),
     undo: () => act(() => session.undo()),
     redo: () => act(() => session.redo()),
-    restoreBranch: (branch, at) => act(() => session.restoreBranch(branch, at)),
     load: (recording, at, options) => act(() => session.load(recording, at, options)),
     startRun: (recording, at) => restart(() => session.startRun(recording, at)),
     resetRun: () => restart(() => session.resetRun()),

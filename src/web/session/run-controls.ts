@@ -4,13 +4,11 @@ import { ok, err, type Result } from '../../base/result.ts'
 import type { World } from '../../model/protocol/view/world.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { KeyRequest } from '../../model/input/client-request.ts'
-import { comparePos, posAtEndOfInstant, type Pos, type SimMicros } from '../../model/position.ts'
+import type { Pos } from '../../model/position.ts'
 import type { Input } from '../../model/input/input.ts'
-import { findRecordingDivergence } from '../../model/recording/recording-divergence.ts'
-import type { Recording } from '../../model/recording/recording.ts'
 import { formatUserError } from '../../model/recording/user-error-text.ts'
 import type { UserError } from '../../model/recording/user-error.ts'
-import type { AppState, AbandonedRunBranch, ClientFormFields } from './store/app-state.ts'
+import type { AppState, ClientFormFields } from './store/app-state.ts'
 import type { FramePlayer } from './playback/frame-player.ts'
 import type { UiModesActor } from './machines/modes.ts'
 import type { NoticePublisher } from './notice-board.ts'
@@ -32,11 +30,6 @@ export interface RunMutationMethods {
   runLine(text: string, watch: boolean, typed?: boolean): Promise<CommandLineResult>
   undo(): Promise<void>
   redo(): Promise<void>
-  /**
-   * Restores an old branch at time `at`. If `at` is null, goes to where it diverges from the current run, or stays at
-   * the playhead if that is earlier.
-   */
-  restoreBranch(branch: AbandonedRunBranch, at: SimMicros | null): Promise<void>
   load(recording: unknown, at: Pos | null, options?: LoadRecordingOptions): Promise<void>
 }
 
@@ -55,7 +48,6 @@ export function createRunMutationMethods(
   run: WorkerRunManager,
   modes: UiModesActor,
   notices: NoticePublisher,
-  recording: () => Recording,
 ): RunMutationMethods {
   const act = async (input: Input): Promise<void> => {
     run.reportIfError(await run.change(() => ({ kind: 'act', at: frames.actionPos(), input })))
@@ -100,21 +92,6 @@ export function createRunMutationMethods(
     },
     redo: async () => {
       run.reportIfError(await run.change(() => ({ kind: 'redo' })))
-    },
-    restoreBranch: async (branch, at) => {
-      const response = await run.change(() => {
-        const here = frames.currentPos()
-        const fork = findRecordingDivergence(branch.recording, recording()) ?? here
-        const defaultPos = comparePos(here, fork) < 0 ? here : { at: fork.at, seq: fork.seq + 1 }
-        return {
-          kind: 'return',
-          recording: branch.recording,
-          acts: branch.userActions,
-          at: at === null ? defaultPos : posAtEndOfInstant(at),
-          seenTo: branch.seenTo,
-        }
-      })
-      run.reportIfError(response)
     },
     load: (next, at, options) => run.load(next, at, options),
   }

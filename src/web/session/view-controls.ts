@@ -54,7 +54,6 @@ export interface ViewStateMethods {
   armTool(tool: ArmedStageTool | null): void
   setFormOpen(isOpen: boolean): void
   updateForm(change: Partial<ClientFormFields>): void
-  setBranchListOpen(isOpen: boolean): void
   /** Records whether private files are open. While they are, `link` throws. */
   setPrivateFilesOpen(open: boolean): void
 }
@@ -87,7 +86,6 @@ export function createViewStateMethods(store: StoreApi<AppState>, modes: UiModes
     armTool: (tool) => modes.send(tool === null ? { type: 'DISARM' } : { type: 'ARM', tool }),
     setFormOpen: (isOpen) => modes.send({ type: isOpen ? 'OPEN_FORM' : 'CLOSE_FORM' }),
     updateForm: (fields) => change({ clientForm: { ...store.getState().view.clientForm, ...fields } }),
-    setBranchListOpen: (isOpen) => modes.send({ type: isOpen ? 'OPEN_BRANCHES' : 'CLOSE_BRANCHES' }),
     setPrivateFilesOpen: (hasPrivateFiles) => change({ hasPrivateFiles }),
   }
 }

@@ -1,5 +1,4 @@
 import { actionTexts } from './actions.ts'
-import { branchTexts } from './branches.ts'
 import { jumpMenuTexts } from './jump.ts'
 import { panelTexts } from './panels.ts'
 import { safetyRuleTexts } from './rules.ts'
@@ -24,7 +23,6 @@ export const catalogs = {
   actions: actionTexts,
   timeline: timelineTexts,
   jump: jumpMenuTexts,
-  branches: branchTexts,
   panel: panelTexts,
   why: whyCardTexts,
   rules: safetyRuleTexts,

@@ -2,6 +2,7 @@ export const timelineTexts = {
   timeline: 'Timeline',
   unfoldTimeline: 'Expand the timeline',
   foldTimeline: 'Collapse the timeline',
+  leftBranch: 'You left a branch. Undo brings back your later actions',
   hidden: 'hidden until you answer',
   short: 'Timeline',
   playbackControls: 'Playback',

@@ -5,6 +5,7 @@ export const timelineTexts: TranslatedCatalog<typeof en> = {
   timeline: '时间轴',
   unfoldTimeline: '展开时间轴',
   foldTimeline: '把时间轴收成一行',
+  leftBranch: '你离开了原来的分支，撤销可以找回之后的操作',
   hidden: '答了再看',
   short: '时间轴',
   playbackControls: '播放控制',

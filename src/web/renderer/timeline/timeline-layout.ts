@@ -6,8 +6,6 @@ export interface TimelineLayout {
   readonly speed: TimelineBand | null
   readonly markers: TimelineBand
   readonly lanes: TimelineLaneLayout
-  /** Band for the lanes of old branches, or null if there are none. */
-  readonly branches: (TimelineBand & { readonly pitch: number }) | null
   readonly ticks: TimelineBand | null
   readonly detail: {
     readonly top: number
@@ -41,7 +39,6 @@ export function layoutTimeline(
   height: number,
   members: number,
   clients: number,
-  branches = 0,
 ): TimelineLayout {
   const narrow = width < 520
   const unfolded = height >= 180 && !narrow
@@ -51,8 +48,7 @@ export function layoutTimeline(
   const markers: TimelineBand = { top: (speed === null ? 4 : 27) + 0, height: collapsed ? 12 : 16 }
   const lanesTop = markers.top + markers.height + 3
   const hasTicks = height >= 90
-  const old = branches === 0 ? 0 : Math.min(hasTicks ? 26 : 10, branches * (hasTicks ? 5 : 2) + 3)
-  const room = unfolded ? Math.max(members * 5, 40) : height - lanesTop - (hasTicks ? 22 : 6) - old
+  const room = unfolded ? Math.max(members * 5, 40) : height - lanesTop - (hasTicks ? 22 : 6)
   const pitch = collapsed ? Math.max(6, room) : Math.max(4, Math.min(18, room / members))
   const lanes: TimelineLaneLayout = {
     top: lanesTop,
@@ -62,7 +58,7 @@ export function layoutTimeline(
     collapsed,
   }
   const bottom = lanesTop + pitch * lanes.count
-  const lanesEnd = bottom + old
+  const lanesEnd = bottom
   const ticks: TimelineBand | null = hasTicks ? { top: lanesEnd + 2, height: 16 } : null
   return {
     left,
@@ -70,13 +66,8 @@ export function layoutTimeline(
     speed,
     markers,
     lanes,
-    branches: oldLanes(),
     ticks,
     detail: unfolded ? detailOf() : null,
-  }
-
-  function oldLanes(): TimelineLayout['branches'] {
-    return branches === 0 ? null : { top: bottom + 2, height: old - 2, pitch: (old - 2) / branches }
   }
 
   function detailOf(): TimelineLayout['detail'] {

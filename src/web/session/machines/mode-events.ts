@@ -27,8 +27,6 @@ export type UiModeEvent =
   | { readonly type: 'DISARM' }
   /** The client form is opened, or was sent or dismissed. */
   | { readonly type: 'OPEN_FORM' | 'CLOSE_FORM' }
-  /** The list of old branches is opened or closed. */
-  | { readonly type: 'OPEN_BRANCHES' | 'CLOSE_BRANCHES' }
   /**
    * Content that holds playback, such as a why-card or the help, is opened or closed. Each `HOLD` needs a matching
    * `LEAVE`.

@@ -1,7 +1,6 @@
 import type { ActorRefFrom, SnapshotFrom } from 'xstate'
 
 import {
-  branchListStateNode,
   clientFormStateNode,
   playbackHoldStateNode,
   pendingRunChangeStateNode,
@@ -22,7 +21,6 @@ export const uiModesMachine = uiModesMachineSetup.createMachine({
     playback: playbackStateNode,
     tool: stageToolStateNode,
     form: clientFormStateNode,
-    branch: branchListStateNode,
     hold: playbackHoldStateNode,
     run: pendingRunChangeStateNode,
   },

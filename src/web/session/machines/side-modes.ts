@@ -19,15 +19,6 @@ export const clientFormStateNode = uiModesMachineSetup.createStateConfig({
   },
 })
 
-/** State of the list of old branches. Playback is held while it is open. */
-export const branchListStateNode = uiModesMachineSetup.createStateConfig({
-  initial: 'chosen',
-  states: {
-    chosen: { on: { OPEN_BRANCHES: 'choosing' } },
-    choosing: { tags: 'held', on: { CLOSE_BRANCHES: 'chosen' } },
-  },
-})
-
 /** Counts open why-cards and dialogs, and holds playback while there are any. */
 export const playbackHoldStateNode = uiModesMachineSetup.createStateConfig({
   initial: 'watching',

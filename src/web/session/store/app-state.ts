@@ -79,17 +79,14 @@ export interface RunState {
   readonly earliestAt: SimMicros
   /** Furthest simulated time that has been played, updated on every step. The timeline is blank beyond it. */
   readonly seenTo: SimMicros
-  /** Runs abandoned by acting in the past, undoing or restoring a branch. At most eight, oldest first. */
-  readonly branches: readonly AbandonedRunBranch[]
+  /** The latest runs that were left by acting in the past, undoing or redoing, oldest first. */
+  readonly leftRuns: readonly LeftRun[]
 }
 
-/** An abandoned run. Its point of divergence from the current run is derived from the two recordings. */
-export interface AbandonedRunBranch {
+/** A run to which Undo or Redo may return, and how far it had been played. */
+interface LeftRun {
   readonly recording: Recording
-  readonly userActions: readonly UndoPoint[]
   readonly seenTo: SimMicros
-  /** Timeline markers from the start of the run up to `seenTo`. */
-  readonly markers: readonly TimelineMarker[]
 }
 
 export interface PlaybackFrame {

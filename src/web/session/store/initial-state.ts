@@ -45,7 +45,7 @@ const EMPTY_RUN_STATE: RunState = {
   simulatedTo: 0,
   earliestAt: 0,
   seenTo: 0,
-  branches: [],
+  leftRuns: [],
 }
 
 const EMPTY_CLIENT_FORM: ClientFormFields = { verb: 'put', key: '', value: '', to: null }

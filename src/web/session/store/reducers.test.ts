@@ -185,14 +185,18 @@ test('played messages survive seeking back and are cleared when the run changes'
   expect(acted.run.flights.size).toBe(0)
 })
 
-test('undoing an action after the playhead keeps the played extent up to that action', () => {
+test('undoing an action after the playhead keeps the played extent up to that action, and redoing restores it', () => {
   const acted = crashAt(15)
   const there = applyRunReset(createInitialAppState(), resetAt({ at: 10, seq: 1 }, { recording: acted }))
   const seen = applyPlayheadPos(appendSimFrames(there, framesOf()), { at: 20, seq: 1 })
   const back = applyRunReset(seen, resetAt({ at: 5, seq: 1 }, { epoch: 2, reason: 'seek', recording: acted }))
   const undone = applyRunReset(back, resetAt({ at: 5, seq: 1 }, { epoch: 3, reason: 'undo' }))
   expect(undone.run.seenTo).toBe(15)
-  expect(undone.run.branches).toMatchObject([{ recording: acted, seenTo: 20 }])
+  const redone = applyRunReset(
+    undone,
+    resetAt({ at: 5, seq: 1 }, { epoch: 4, reason: 'redo', recording: acted }),
+  )
+  expect(redone.run.seenTo).toBe(20)
 })
 
 test('an entry selected by URL without a term gets the term from the member’s log', () => {

@@ -4,7 +4,6 @@ import type { TraceEvent } from '../../../model/events/trace.ts'
 import type { SimFrameBatch, RunResetMessage } from '../../../model/protocol/messages.ts'
 import { trimEventLog } from '../../../model/protocol/view/event-log.ts'
 import type { EntryView, Flight, World } from '../../../model/protocol/view/world.ts'
-import { updateAbandonedBranches, findAbandonedBranch } from './old-branches.ts'
 import { LogEntryStore } from './entry-store.ts'
 import { findRecordingDivergence } from '../../../model/recording/recording-divergence.ts'
 import { patchWorld } from './patch-world.ts'
@@ -23,6 +22,7 @@ const RECENT_ENTRIES_KEPT = 2000
 const MAX_INCREMENTAL_FRAMES = 50
 /** Length above which the event log is trimmed. */
 const EVENT_LOG_TRIM_LENGTH = 4000
+const MAX_LEFT_RUNS = 16
 
 /** Applies a reset from the worker, resetting the loaded frames and displaying `reset.pos`. */
 export function applyRunReset(state: AppState, reset: RunResetMessage): AppState {
@@ -63,7 +63,7 @@ export function applyRunReset(state: AppState, reset: RunResetMessage): AppState
     simulatedTo: reset.pos.at,
     earliestAt: reset.earliestAt,
     seenTo,
-    branches: updateAbandonedBranches(before, reset),
+    leftRuns: updateLeftRuns(before, reset, seenTo),
   }
   const moment = momentOf(frame, recent.slice(-MAX_MOMENT_EVENTS))
   return {
@@ -256,15 +256,26 @@ function lastAction(before: RunState, reset: RunResetMessage): RunState['lastAct
 }
 
 /**
- * Returns how far a reset's run has been played: up to its divergence from the previous run or, for a restored branch,
- * as far as before.
+ * Returns how far a reset's run has been played: up to its divergence from the previous run or, if Undo or Redo
+ * has returned to it, as far as before.
  */
-function playedExtentOf({ recording, seenTo, branches }: RunState, reset: RunResetMessage): number {
+function playedExtentOf({ recording, seenTo, leftRuns }: RunState, reset: RunResetMessage): number {
   if (reset.reason === 'seek') return seenTo
   if (reset.reason === 'load') return 0
-  const known = reset.reason === 'act' ? undefined : findAbandonedBranch(branches, reset.recording)
+  const known =
+    reset.reason === 'act'
+      ? undefined
+      : leftRuns.findLast((left) => findRecordingDivergence(left.recording, reset.recording) === null)
   const fork = recording === null ? null : findRecordingDivergence(recording, reset.recording)
   return known?.seenTo ?? Math.min(seenTo, fork?.at ?? reset.pos.at)
+}
+
+/** Remembers the previous run, unless an action merely continues it. `seenTo` is the played extent of the new run. */
+function updateLeftRuns(before: RunState, { reason }: RunResetMessage, seenTo: number): RunState['leftRuns'] {
+  const { recording, leftRuns } = before
+  if (reason === 'load' || recording === null) return []
+  if (reason === 'seek' || (reason === 'act' && before.seenTo <= seenTo)) return leftRuns
+  return [...leftRuns, { recording, seenTo: before.seenTo }].slice(-MAX_LEFT_RUNS)
 }
 
 /** Clears a selection that does not exist in the new run, and fills in a selected entry's missing term. */

@@ -171,7 +171,7 @@ function NoteLine() {
   if (undoable && hasLeftBranch)
     return (
       <p className={styles.note}>
-        {t('branches.left')}
+        {t('timeline.leftBranch')}
         {' · '}
         <button type="button" className={controls.link} onClick={() => void session.undo()}>
           {t('shell.undo')}

@@ -6,7 +6,6 @@ import { useApp, useIsLive, useSession, useStorySelector } from '../../session/s
 import { isAwaitingQuizAnswer } from '../../session/machines/story-machine.ts'
 import controls from '../kit/controls.module.css'
 import { Popover } from '../kit/Popover.tsx'
-import { AbandonedBranchList } from './branches/AbandonedBranchList.tsx'
 import styles from './PlaybackControls.module.css'
 import { JumpToEventRows } from './JumpToEventRows.tsx'
 
@@ -25,7 +24,6 @@ export function JumpToEventMenu({
   readonly children?: ReactNode
 }) {
   const t = useT()
-  const isForked = useApp(({ run }) => run.branches.length > 0)
   // Disabled while a story asks a question, because jumping ahead would reveal the answer.
   const isHidden = useStorySelector(isAwaitingQuizAnswer)
   const Icon = small ? SlidersHorizontal : Ellipsis
@@ -59,7 +57,6 @@ export function JumpToEventMenu({
           <div className={styles.menuUnit}>{children}</div>
           <RunUntilButtons onClose={close} />
           <JumpToEventRows onClose={close} />
-          {isForked && <AbandonedBranchList onClose={close} />}
         </>
       )}
     </Popover>

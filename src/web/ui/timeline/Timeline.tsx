@@ -14,7 +14,6 @@ import {
 import { layoutTimeline, type TimelineLayout } from '../../renderer/timeline/timeline-layout.ts'
 import { useElementSize } from '../kit/use-size.ts'
 import { useThrottledSelector } from '../kit/use-throttled-selector.ts'
-import { AbandonedBranchLanes } from './branches/AbandonedBranchLanes.tsx'
 import { TimelineDetail } from './TimelineDetail.tsx'
 import { TimelineMarkerButtons, TimelineMarkerRow } from './MarkerRow.tsx'
 import { UnplayedTimelineCover } from './UnplayedTimelineCover.tsx'
@@ -59,11 +58,10 @@ interface BodyProps {
 
 function TimelineBody({ width, height, members, clients }: BodyProps) {
   const session = useSession()
-  const branches = useApp(({ run }) => run.branches)
-  const [lanes, clientCount, old] = [members.length, clients.length, branches.length]
+  const [lanes, clientCount] = [members.length, clients.length]
   const layout = useMemo(
-    () => layoutTimeline(width, height, lanes, clientCount, old),
-    [width, height, lanes, clientCount, old],
+    () => layoutTimeline(width, height, lanes, clientCount),
+    [width, height, lanes, clientCount],
   )
   const x0 = layout.left
   const inner = width - layout.left - layout.right
@@ -196,7 +194,6 @@ function TimelineBody({ width, height, members, clients }: BodyProps) {
         {/* A narrow timeline has no marker buttons, because each touch target would cover too much of it. */}
         {layout.left >= 40 && <TimelineMarkerButtons layout={layout} markers={markers} x={x} />}
       </div>
-      {layout.branches !== null && <AbandonedBranchLanes layout={layout} x={x} />}
     </>
   )
 }
