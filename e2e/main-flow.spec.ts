@@ -108,8 +108,7 @@ test('a user watches an election, crashes the leader, writes, partitions, heals,
   await test.step('clicking the timeline seeks to before the write', async () => {
     const timeline = page.getByRole('slider', { name: 'Timeline' })
     const box = (await timeline.boundingBox())!
-    // The timeline's upper row spans the whole run. The lower part shows only the last few seconds.
-    await page.mouse.click(box.x + box.width * 0.05, box.y + 24)
+    await page.mouse.click(box.x + box.width * 0.05, box.y + box.height / 2)
     await expect.poll(() => countLogEntries(page, 'colour=blue')).toBe(0)
   })
 

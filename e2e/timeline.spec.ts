@@ -1,7 +1,6 @@
 import {
   crashLeader,
   locatePlaybackControls,
-  readLeaders,
   locateMemberButton,
   locateMemberButtons,
   waitForLeader,
@@ -10,7 +9,7 @@ import { expect, test } from './site.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-test('timeline markers seek to their exact position, and stay visible after seeking backward', async ({
+test('the played part survives seeking backward, and undoing a later action leaves the playhead in place', async ({
   page,
   site,
 }) => {
@@ -19,46 +18,22 @@ test('timeline markers seek to their exact position, and stay visible after seek
   const timeline = page.getByRole('slider', { name: 'Timeline' })
   const now = async (): Promise<number> => Number(await timeline.getAttribute('aria-valuenow'))
   const first = await test.step('a leader is elected and crashed', () => crashLeader(page))
-
   const seen = await now()
-  const crash = page.getByRole('button', { name: new RegExp(`^Go to crash ${first}, `) })
-  const election = page.getByRole('button', { name: new RegExp(`^Go to t\\d ${first} elected, `) })
   const note = page.getByText(`${first} crashed`)
   await expect(note).toBeVisible()
 
-  await test.step('after seeking to the start, the markers remain but the note about the crash is hidden', async () => {
-    await locatePlaybackControls(page).getByRole('button', { name: 'Go to start' }).click()
-    await expect.poll(now).toBe(0)
-    await expect(crash).toBeVisible()
-    const seenTo = async (): Promise<number> => Number(await timeline.getAttribute('aria-valuemax'))
-    await expect.poll(seenTo).toBeGreaterThanOrEqual(seen)
-    await expect(note).toHaveCount(0)
-    // Messages and their vote labels remain too: only the part that was never played is blank. Those of later terms are
-    // further right.
-    const term = /Go to (t\d) /.exec((await election.getAttribute('aria-label')) ?? '')?.[1]
-    await expect(page.getByText(`vote ${term}`, { exact: true }).first()).toBeVisible()
-  })
+  await timeline.press('Home')
+  await expect.poll(now).toBe(0)
+  await expect
+    .poll(async () => Number(await timeline.getAttribute('aria-valuemax')))
+    .toBeGreaterThanOrEqual(seen)
+  await expect(note).toHaveCount(0)
 
-  await test.step('a marker seeks to the first step at which the election or crash has happened', async () => {
-    await election.click()
-    await expect.poll(async () => (await readLeaders(page))[0]?.name).toBe(first)
-    await crash.click()
-    await expect(locateMemberButton(page, first)).toHaveAccessibleName(/down/)
-    await expect(note).toBeVisible()
-  })
-
-  await test.step('undoing a later action removes its marker and leaves the playhead in place', async () => {
-    await election.focus()
-    await page.keyboard.press('Enter')
-    await expect.poll(async () => (await readLeaders(page))[0]?.name).toBe(first)
-    // The timeline updates its position slightly later than the stage.
-    const elected = Number(/([\d.]+) s/.exec((await election.getAttribute('aria-label')) ?? '')?.[1])
-    await expect.poll(now).toBe(Math.round(elected * 1000))
-    const here = await now()
-    await page.getByRole('button', { name: 'Undo', exact: true }).first().click()
-    await expect(crash).toHaveCount(0)
-    await expect.poll(now).toBe(here)
-  })
+  await page.evaluate(`etcdscope.seek('0.5s')`)
+  await expect.poll(now).toBe(500)
+  await page.getByRole('button', { name: 'Undo', exact: true }).first().click()
+  await expect.poll(() => page.evaluate('etcdscope.recording().inputs.length')).toBe(0)
+  await expect.poll(now).toBe(500)
 })
 
 test('playback runs until there is a leader and then pauses, and a member campaigns on request', async ({
@@ -87,7 +62,9 @@ test('Step and Step back move by the chosen unit', async ({ page, site }) => {
   const position = (): Promise<string> => page.evaluate('etcdscope.state().at')
   const reached = new Set<string>()
   for (const unit of ['caption', 'event', 'message']) {
-    await locatePlaybackControls(page).getByRole('combobox', { name: 'Step size' }).first().selectOption(unit)
+    await page.getByRole('button', { name: 'Jump to' }).click()
+    await page.getByRole('combobox', { name: 'Step size' }).selectOption(unit)
+    await page.keyboard.press('Escape')
     for (const [name, direction] of [
       ['Step', 1],
       ['Step back', -1],

@@ -85,9 +85,11 @@ export async function chooseFromMenu(
   await page.getByRole('menuitem', options).or(page.getByRole('menuitemcheckbox', options)).click()
 }
 
-/** Selects a playback speed. Details must be open. */
+/** Selects a playback speed from the timeline’s menu. */
 export async function selectPlaybackSpeed(page: Page, label: string): Promise<void> {
+  await page.getByRole('button', { name: 'Jump to' }).click()
   await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label })
+  await page.keyboard.press('Escape')
 }
 
 /** Locates the playback controls. Use it to tell their Pause button from a member's action of the same name. */

@@ -363,7 +363,6 @@ export class SeekableRun {
       const { invariant, members, detail } = violation
       const view: InvariantViolationView = { invariant, at: sim.pos.at, members, detail }
       this.found.push({ pos: sim.pos, traced: sim.trace.length, violation, view })
-      this.history.addViolation(view, sim.trace.length - 1, sim.pos.seq)
     }
     if (sim.pos.at - (this.checkpoints.at(-1) as RunAnalyzer).pos.at >= CHECKPOINT_EVERY) this.checkpoint()
   }

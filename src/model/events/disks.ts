@@ -115,10 +115,9 @@ export const DISK_EVENT_SPECS = {
   'snapshot-received': { hashed: ['member', 'index', 'term'], display: 'captioned', priority: 'other' },
   'snapshot-restored': {
     hashed: ['member', 'index', 'term', 'revision'],
-    display: 'notable',
+    display: 'captioned',
     priority: 'change',
     why: { scene: 'snapshot-transfer' },
-    mark: { icon: 'M-4-4H4V4H-4ZM0-2V2M-2 0L0 2L2 0' },
   },
   'db-committed': { hashed: ['member', 'index'], display: 'drawn' },
   'wal-cut': { hashed: ['member', 'path'], display: 'captioned', priority: 'other' },

@@ -1,4 +1,4 @@
-import { getTraceEventSpec, type ExplainableEventKind, type TimelineMarkerEventKind } from './event-specs.ts'
+import { getTraceEventSpec, type ExplainableEventKind } from './event-specs.ts'
 import type { CaptionPriority } from './event-spec.ts'
 import type { Name } from '../name.ts'
 import { isStorageEvent } from './storage-topics.ts'
@@ -14,14 +14,6 @@ export function getCaptionPriority(event: TraceEvent): CaptionPriority | null {
 /** Returns whether an event gets a caption when the user steps onto it. */
 export function hasCaption(event: TraceEvent): boolean {
   return getCaptionPriority(event) !== null
-}
-
-/**
- * Returns whether an event gets its own timeline marker. Requests from clients and the user appear as inputs instead.
- */
-export function hasTimelineMarker(event: TraceEvent): event is TraceEventOf<TimelineMarkerEventKind> {
-  const spec = getTraceEventSpec(event)
-  return spec.display === 'notable' && (spec.mark.when === undefined || spec.mark.when(event))
 }
 
 /** Returns whether an event appears in the event log. */

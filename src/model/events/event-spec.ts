@@ -18,7 +18,7 @@ export type CaptionPriority = (typeof CAPTION_PRIORITIES)[number]
  * How one kind of trace event is hashed and presented. Its text lives in `i18n/<lang>/captions`, and its checker in
  * `tests/support/claims`.
  */
-export type TraceEventSpec<E> = DrawnEventSpec<E> | CaptionedEventSpec<E> | NotableEventSpec<E>
+export type TraceEventSpec<E> = DrawnEventSpec<E> | CaptionedEventSpec<E>
 
 export type TraceEventSpecTable<Events extends { readonly kind: string }> = {
   readonly [K in Events['kind']]: TraceEventSpec<Extract<Events, { readonly kind: K }>>
@@ -38,23 +38,6 @@ interface CaptionedEventSpec<E> extends BaseEventSpec<E> {
    */
   readonly priority: CaptionPriority | null | ((event: E) => CaptionPriority | null)
   readonly why?: WhyCardSpec<E>
-}
-
-/**
- * Spec of an event that the user did not cause but that changes what the cluster can do. It has a caption, a why-card
- * and a timeline marker.
- */
-interface NotableEventSpec<E> extends Omit<CaptionedEventSpec<E>, 'display'> {
-  readonly display: 'notable'
-  readonly why: WhyCardSpec<E>
-  readonly mark: {
-    /** The marker's icon: an SVG path centered on 0,0 that extends six units in each direction. */
-    readonly icon: string
-    /**
-     * Whether to show the marker. Events that a client or the user requested already appear on the timeline as inputs.
-     */
-    readonly when?: (event: E) => boolean
-  }
 }
 
 interface BaseEventSpec<E> {

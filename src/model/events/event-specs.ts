@@ -33,8 +33,7 @@ type KindWith<T> = {
 }[TraceEventKind]
 
 /** Kinds of events that have a caption. */
-export type CaptionedEventKind = KindWith<{ readonly display: 'captioned' | 'notable' }>
-export type TimelineMarkerEventKind = KindWith<{ readonly display: 'notable' }>
+export type CaptionedEventKind = KindWith<{ readonly display: 'captioned' }>
 /** Kinds of events that can have a why-card. */
 export type ExplainableEventKind = KindWith<{ readonly why: unknown }>
 

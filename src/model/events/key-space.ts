@@ -39,36 +39,30 @@ export type KeySpaceEvent =
       readonly left: number
     }
 
-const CLOCK_ICON = 'M-5 0A5 5 0 1 0 5 0A5 5 0 1 0-5 0M0-3V0'
-
 /** Specs of events that affect the whole key space: leases, compaction and alarms. */
 export const KEY_SPACE_EVENT_SPECS = {
   'lease-expired': {
     hashed: null,
-    display: 'notable',
+    display: 'captioned',
     priority: 'change',
     why: { scene: 'lease-keepalive' },
-    mark: { icon: `${CLOCK_ICON}H3` },
   },
   'leases-restarted': {
     hashed: null,
-    display: 'notable',
+    display: 'captioned',
     priority: 'change',
     why: { scene: 'lease-keepalive' },
-    mark: { icon: `${CLOCK_ICON}L-3 0` },
   },
   compacted: {
     hashed: null,
-    display: 'notable',
+    display: 'captioned',
     priority: 'change',
     why: { scene: 'lesson-compaction' },
-    mark: { icon: 'M-5-4V4M5-4V4M-5 0H-1M5 0H1M-3-2L-1 0L-3 2M3-2L1 0L3 2', when: ({ auto }) => auto },
   },
   alarm: {
     hashed: null,
-    display: 'notable',
+    display: 'captioned',
     priority: 'rejection',
     why: { when: ({ raised, alarm }) => raised && alarm === 'NOSPACE', scene: 'space-quota' },
-    mark: { icon: 'M0-5L5 4H-5ZM0-2V1', when: ({ raised }) => raised },
   },
 } satisfies TraceEventSpecTable<KeySpaceEvent>

@@ -71,14 +71,13 @@ export const PROCESS_EVENT_SPECS = {
   },
   stopped: {
     hashed: ['member'],
-    display: 'notable',
+    display: 'captioned',
     // A fatal exit caused by the data dir comes right after the start, so it must outrank the caption for that start.
     priority: ({ why }) => (why === 'fatal' ? 'violation' : 'action'),
     why: {
       when: ({ why, text }) => why === 'removed' || classifyFatalError(text) !== null,
       scene: ({ text }) => (classifyFatalError(text) === 'acked-entries-kept' ? 'stale-data-dir' : null),
     },
-    mark: { icon: 'M-4-4L4 4M4-4L-4 4M-5 6H5', when: ({ why }) => why !== 'clean' },
   },
   closing: { hashed: null, display: 'captioned', priority: 'action' },
   paused: { hashed: ['member'], display: 'captioned', priority: 'action' },

@@ -45,10 +45,8 @@ export function buildApiStateSnapshot(session: Session, lines: readonly ClientLi
 /** Returns the fatal exits of members up to the displayed moment, taken from the timeline markers. */
 function findFatalExits({ run, moment }: AppState): MomentSnapshot['died'] {
   return run.markers.flatMap((marker) => {
-    if (marker.kind !== 'notable' || moment === null || comparePos(marker, moment.pos) > 0) return []
-    const { event } = marker
-    if (event.kind !== 'stopped' || event.why !== 'fatal') return []
-    return [{ member: event.member, at: formatSimTime(event.at), line: event.text }]
+    if (marker.kind !== 'fatal-exit' || moment === null || comparePos(marker, moment.pos) > 0) return []
+    return [{ member: marker.member, at: formatSimTime(marker.at), line: marker.text }]
   })
 }
 

@@ -28,11 +28,10 @@ import { TaskPanelContext } from '../ui/kit/task-panel-context.ts'
 export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
   const t = useT()
   const isShort = useMediaQuery(SHORT_SCREEN_MEDIA_QUERY)
-  const { width, height } = useViewport()
+  const { width } = useViewport()
   const session = useSession()
-  const [page, isDetailsOpen, wantsTimeline, isClientSelected] = useApp(
-    ({ route, view }) =>
-      [route.page, view.isDetailsOpen, view.isTimelineOpen, view.selection?.kind === 'client'] as const,
+  const [page, isDetailsOpen, isClientSelected] = useApp(
+    ({ route, view }) => [route.page, view.isDetailsOpen, view.selection?.kind === 'client'] as const,
   )
   const isPlayground = page === 'playground'
   const hasActions = useHasActionBar()
@@ -47,9 +46,6 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
   const hasPanels =
     !isInTour &&
     (isPlayground ? isDetailsOpen : subject !== null || hasChosenPanel || !(isSimple || isNarrating))
-  const canOpenTimeline = !isPlayground || isDetailsOpen
-  // In a low window, as at 200% zoom, the detailed timeline would leave the panel one row.
-  const isTimelineOpen = canOpenTimeline && (wantsTimeline ?? (isPlayground && height >= 560))
   const task = use(TaskPanelContext)
   const isWide = task?.isWide === true
   const panelSize = usePaneSize(isWide ? 'panel-wide' : 'panel', panelWidthBounds(width, isWide))
@@ -58,7 +54,6 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
     <div
       className={`${styles.desktop} ${isShort ? styles.short : ''}`}
       data-page={page}
-      data-timeline={isTimelineOpen ? 'open' : 'folded'}
       data-story-kind={storyKind}
       data-simple={isSimple || undefined}
       data-tour={isInTour ? 'led' : undefined}
@@ -105,7 +100,7 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
           )}
         </aside>
       )}
-      {!isInTour && !isSimple && <TimelineFooter isOpen={isTimelineOpen} canOpen={canOpenTimeline} />}
+      {!isInTour && !isSimple && <TimelineFooter />}
     </div>
   )
 }

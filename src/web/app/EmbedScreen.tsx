@@ -22,7 +22,6 @@ import { LazyStoryFigure } from '../ui/panels/LazyStoryFigure.tsx'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { useBackgroundPlayback } from '../ui/stage/use-background-playback.ts'
 import { useHasActionBar } from '../ui/stage/use-stage-controls.ts'
-import { LazyTimeline } from './lazy-timeline.ts'
 import { LazyWhyCard } from '../ui/explain/LazyWhyCard.tsx'
 import styles from './EmbedScreen.module.css'
 import { Notices } from './Notices.tsx'
@@ -39,9 +38,8 @@ const ActionBar = lazyComponent(async () => (await import('../ui/actions/ActionB
 const PlaygroundBar = lazyComponent(
   async () => (await import('../ui/actions/PlaygroundBar.tsx')).PlaygroundBar,
 )
-const PlaybackControls = lazyComponent(
-  async () => (await import('../ui/timeline/PlaybackControls.tsx')).PlaybackControls,
-)
+const Timeline = lazyComponent(async () => (await import('../ui/timeline/Timeline.tsx')).Timeline)
+const TimelineTrack = lazyComponent(async () => (await import('../ui/timeline/Timeline.tsx')).TimelineTrack)
 const PlaybackButtons = lazyComponent(
   async () => (await import('../ui/timeline/PlaybackButtons.tsx')).PlaybackButtons,
 )
@@ -139,26 +137,13 @@ export function EmbedScreen({ embed }: { readonly embed: EmbedSettings }) {
           </aside>
         )}
         {hasFooter && (
-          <footer
-            className={`${styles.time} ${hasTimeline ? '' : styles.compact}`}
-            data-controls={controls}
-            aria-label={t('shell.timeline')}
-          >
+          <footer className={styles.time} aria-label={t('shell.timeline')}>
             {controls === 'play' && (
               <div className={styles.transport} role="group" aria-label={t('timeline.playbackControls')}>
                 <PlaybackButtons />
               </div>
             )}
-            {controls === 'full' && (
-              <div className={styles.playbackControls}>
-                <PlaybackControls />
-              </div>
-            )}
-            {hasTimeline && (
-              <div className={styles.timeline}>
-                <LazyTimeline />
-              </div>
-            )}
+            {controls === 'full' ? <Timeline hasTrack={hasTimeline} /> : hasTimeline && <TimelineTrack />}
             {controls !== 'none' && <FullPageLink />}
           </footer>
         )}

@@ -37,9 +37,7 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
   const showsWhyCard = useWhyCard().target !== null
   const storyKind = useStorySelector(selectOpenStoryKind)
   const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY)
-  const [page, isDetailsOpen, wantsTimeline] = useApp(
-    ({ route, view }) => [route.page, view.isDetailsOpen, view.isTimelineOpen] as const,
-  )
+  const [page, isDetailsOpen] = useApp(({ route, view }) => [route.page, view.isDetailsOpen] as const)
   const hasActions = useHasActionBar()
   const isLive = useIsLive()
   const { isInTour, hasLeftTour } = useTourPhase()
@@ -64,14 +62,12 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
   )
   const hasPanels = page !== 'playground' || isDetailsOpen
   const hasSheet = !isInTour && !isSimple && storyKind !== 'story' && (hasPanels || showsWhyCard)
-  const isTimelineOpen = hasPanels && wantsTimeline === true
   return (
     <div
       className={styles.phone}
       // An exercise in the simplified layout uses the story grid: stage and caption only.
       data-story-kind={isSimple ? 'story' : storyKind}
       data-page={page}
-      data-timeline={isTimelineOpen ? 'open' : 'folded'}
       data-subject={subject !== null || (storyKind === 'story' && needsTallStage) || undefined}
       data-tour={isInTour ? 'led' : undefined}
       data-entering={hasLeftTour || undefined}
@@ -130,7 +126,7 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
           />
         </aside>
       )}
-      {!isInTour && !isSimple && <TimelineFooter isOpen={isTimelineOpen} canOpen={hasPanels} />}
+      {!isInTour && !isSimple && <TimelineFooter />}
       {hasActions && isHandheld && (
         <section className={styles.dock} aria-label={t('actions.selection')}>
           <StageFooter docked />

@@ -19,7 +19,6 @@ import { getTranslator } from '../i18n/translator.ts'
 export function createSessionFromUrl(): Session {
   const first = urlHashToDestination(location.hash)
   const liveRun = findLiveRun(location.hash)
-  const timeline = readBrowserStorage('timeline')
   const created = createSession({
     spawn: startSimulationWorker,
     recording: first.recording,
@@ -27,7 +26,6 @@ export function createSessionFromUrl(): Session {
     undo: undoStackFromHistoryState(),
     view: {
       ...first.view,
-      isTimelineOpen: timeline === null ? null : timeline === 'open',
       simplifiesLessons: readBrowserStorage('lessons') !== 'all',
       ...(liveRun && { isLive: true, isInTour: false, embed: null }),
     },

@@ -6,7 +6,6 @@ import { START_POS } from '../../model/position.ts'
 import { requestConsoleFocus } from '../ui/kit/console-focus.ts'
 import { isOverlayOpen } from '../ui/kit/overlay.ts'
 import { isAwaitingQuizAnswer } from '../session/machines/story-machine.ts'
-import { setTimelineOpen } from '../ui/timeline/timeline-preference.ts'
 import { canStartTour } from '../session/tour.ts'
 import { letterShortcutsSetting } from './letter-keys.ts'
 import { setPresentationMode } from '../ui/kit/presentation-mode.ts'
@@ -39,8 +38,6 @@ export function useKeyboardShortcuts(onHelp: () => void): void {
     }
     // The tour has no panels or timeline, but it can be paused.
     if (isInTour && event.key !== ' ') return
-    if (event.key === 't' && embed === null)
-      return setTimelineOpen(session, document.querySelector('[data-timeline=open]') === null)
     if (event.key === 'l' && embed === null) return setPresentationMode(session, true)
     if (event.key === '?') {
       event.preventDefault()

@@ -14,12 +14,7 @@ import type {
 import type { UserActionTextsByKind } from './inputs/input-texts.ts'
 import type { LocaleConventions } from './locale.ts'
 import type { PhraseFormatters } from './phrases.ts'
-import type {
-  EventCaptionTemplate,
-  StateClaimTemplate,
-  NotableEventLabels,
-  StepCaptionTable,
-} from './text-part.ts'
+import type { EventCaptionTemplate, StateClaimTemplate, StepCaptionTable } from './text-part.ts'
 import type { StoryWording } from './story-wording.ts'
 
 /** Everything that a language folder exports from its own `language.ts`. A missing text is a type error there. */
@@ -31,7 +26,6 @@ export interface LanguagePack {
   readonly captions: { readonly [K in Exclude<CaptionedEventKind, 'input'>]: EventCaptionTemplate<K> }
   /** Captions for the steps of demos, the tour and planned actions. */
   readonly steps: StepCaptionTable<StepCaptionFacts>
-  readonly notableEventLabels: NotableEventLabels
   readonly invariants: Readonly<Record<string, string>>
   readonly inputs: UserActionTextsByKind
   readonly storage: StorageTexts

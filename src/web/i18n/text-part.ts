@@ -1,5 +1,4 @@
 import type { TraceEventKind, TraceEventOf } from '../../model/events/trace.ts'
-import type { TimelineMarkerEventKind } from '../../model/events/event-specs.ts'
 import { toPrintableText } from '../../base/printable-text.ts'
 
 /**
@@ -63,11 +62,6 @@ export type StateClaimTemplate<F> = (fact: BrandedCaptionData<F>) => readonly Ri
 
 /** Caption templates for steps, given the facts `F` of each by key. */
 export type StepCaptionTable<F> = { readonly [K in keyof F]: StateClaimTemplate<F[K]> }
-
-/** Short timeline labels for notable events. */
-export type NotableEventLabels = {
-  readonly [K in TimelineMarkerEventKind]: (event: TraceEventOf<K>) => string
-}
 
 type Piece = RichTextPart | readonly RichTextPart[] | string | BrandedCaptionNumber
 

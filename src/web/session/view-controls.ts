@@ -42,7 +42,6 @@ export interface ViewStateMethods {
     motion?: 'full' | 'reduced'
     present?: boolean
     isDetailsOpen?: boolean
-    isTimelineOpen?: boolean | null
     detail?: UiViewState['detail']
     simplifiesLessons?: boolean
     showsSideView?: boolean

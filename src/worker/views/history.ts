@@ -1,10 +1,8 @@
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import type { InvariantViolationView } from '../../model/protocol/view/world.ts'
 import type { TimelineMarker } from '../../model/protocol/view/timeline-marker.ts'
 import type { Name } from '../../model/input/input.ts'
 import { isRemoteTraffic } from '../../model/input/remote-traffic.ts'
 import type { SimMicros } from '../../model/position.ts'
-import { hasTimelineMarker } from '../../model/events/event-display.ts'
 import type { EntryKind, TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
 import { WriteOutcomeIndex } from '../../model/explain/write-outcomes.ts'
 import { LogEntryCatalog } from './entry-catalog.ts'
@@ -15,10 +13,6 @@ type LaneChange = Partial<Pick<Lane, 'role' | 'term' | 'status'>>
 
 /** Entry kinds that can change a key. Other entries leave the revision unchanged. */
 const WRITES: ReadonlySet<EntryKind> = new Set(['put', 'delete', 'txn', 'lease-revoke', 'other'])
-
-/** Beyond this log index, background commits get a marker only if it would be apart from the last one on the timeline. */
-const MAX_INDEX_WITH_EVERY_MARKER = 2000
-const TIMELINE_RESOLUTION = 500
 
 /** Identifies the log entry that created an MVCC revision. */
 export interface RevisionSourceEntry {
@@ -44,9 +38,6 @@ export class RunHistory {
   readonly requestTimes = new Map<number, SimMicros>()
   private forgottenMarkers = 0
   private lanes = new Map<Name, Lane>()
-  /** The user's writes that have no entry yet, as `key=value`, and the log indexes of those that do. */
-  private readonly pendingUserWrites = new Set<string>()
-  private readonly userWriteIndexes = new Set<number>()
 
   /** The number of markers so far, including forgotten ones. */
   get markerCount(): number {
@@ -77,7 +68,8 @@ export class RunHistory {
     this.entries.observe(event, sim)
     this.outcomes.observe(event)
     this.apiServer.observe(event)
-    if (hasTimelineMarker(event)) this.addMarker(event, { kind: 'notable', event })
+    if (event.kind === 'stopped' && event.why === 'fatal')
+      this.addMarker(event, { kind: 'fatal-exit', member: event.member, text: event.text })
     switch (event.kind) {
       case 'started':
         return this.lane(event, event.member, { role: 'follower', term: event.term, status: 'running' })
@@ -99,25 +91,14 @@ export class RunHistory {
         if (event.result === 'won' && !event.pre)
           this.addMarker(event, { kind: 'elected', member: event.member, term: event.term })
         return
-      case 'committed':
-        if (event.leads) this.committed(event)
-        return
       case 'client-sent':
         this.requestTimes.set(event.request, event.at)
-        if (event.byUser && (event.what.verb === 'put' || event.what.verb === 'del'))
-          this.pendingUserWrites.add(writeKey(event.what))
         return
-      case 'appended':
-        return this.appended(event)
       case 'applied':
         return this.applied(event)
       default:
         return
     }
-  }
-
-  addViolation(violation: InvariantViolationView, id: number, seq: number): void {
-    this.markers.push({ id, at: violation.at, seq, kind: 'violation', invariant: violation.invariant })
   }
 
   /** Discards everything from trace event `id` on. */
@@ -131,28 +112,9 @@ export class RunHistory {
     for (const marker of this.markers) if (marker.kind === 'lane') this.lanes.set(marker.member, marker)
   }
 
-  private appended(event: TraceEventOf<'appended'>): void {
-    for (const entry of event.entries) {
-      const key = writeKey(entry)
-      if ((entry.kind === 'put' || entry.kind === 'delete') && this.pendingUserWrites.delete(key))
-        this.userWriteIndexes.add(entry.index)
-    }
-  }
-
   private applied({ id, index, term, entry, revision }: TraceEventOf<'applied'>): void {
     if (revision <= (this.revisions.at(-1)?.revision ?? 1) || !WRITES.has(entry)) return
     this.revisions.push({ id, revision, index, term })
-  }
-
-  private committed(event: TraceEventOf<'committed'>): void {
-    let byUser = false
-    for (let index = event.from; index <= event.to; index++)
-      byUser = this.userWriteIndexes.has(index) || byUser
-    if (!byUser && event.to > MAX_INDEX_WITH_EVERY_MARKER) {
-      const last = this.markers.findLast(({ kind }) => kind === 'commit')
-      if (event.at - (last?.at ?? 0) < event.at / TIMELINE_RESOLUTION) return
-    }
-    this.addMarker(event, { kind: 'commit', member: event.member, index: event.to, byUser })
   }
 
   /** Adds a lane marker for a member. A later change in the same step replaces the earlier one. */
@@ -190,7 +152,3 @@ export class RunHistory {
 }
 
 type DistributiveOmit<T, K extends PropertyKey> = T extends unknown ? Omit<T, K> : never
-
-function writeKey(write: { readonly key: string; readonly value?: string }): string {
-  return `${write.key}=${write.value ?? ''}`
-}

@@ -22,8 +22,8 @@ type Extension = Extract<MessageToPage, { readonly kind: 'extend' }>
 
 /** Connects the page to the `etcdscope serve` that served it, with the token in its URL. */
 export async function followLiveSession(session: Session): Promise<void> {
-  const { lang, isTimelineOpen } = session.store.getState().view
-  session.setView({ panel: 'task', isTimelineOpen: isTimelineOpen ?? false })
+  const { lang } = session.store.getState().view
+  session.setView({ panel: 'task' })
   session.pause()
   await tryLoadTranslations(lang)
   new LiveSession(session, parseHashParams(location.hash).get(LIVE_URL_KEY) ?? '').connect()

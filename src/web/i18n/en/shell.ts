@@ -35,7 +35,7 @@ export const appShellTexts = {
   more: 'More',
   newCluster: 'New cluster…',
   details: 'Details',
-  detailsHint: 'Logs, disks, keys, members, the console and the detailed timeline',
+  detailsHint: 'Logs, disks, keys, members and the console',
   pageLinkCopied: 'Link copied.',
   showAll: 'Show everything',
   showLess: 'Show less',

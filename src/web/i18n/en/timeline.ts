@@ -1,18 +1,13 @@
 export const timelineTexts = {
   timeline: 'Timeline',
-  unfoldTimeline: 'Expand the timeline',
-  foldTimeline: 'Collapse the timeline',
   leftBranch: 'You left a branch. Undo brings back your later actions',
   hidden: 'hidden until you answer',
-  short: 'Timeline',
   playbackControls: 'Playback',
   virtual: 'virtual',
-  toStart: 'Go to start',
   stepBack: 'Step back',
   play: 'Play',
   pause: 'Pause',
   step: 'Step',
-  toEnd: 'Go to end',
   jump: 'Jump to',
 
   speed: 'Speed',
@@ -46,15 +41,4 @@ export const timelineTexts = {
   ended: 'one-hour limit reached',
 
   sliderValue: (p: { time: string; seen: string }) => `${p.time} of ${p.seen} played`,
-  speedAxis: 'speed',
-  notYet: 'not yet run',
-  elected: (p: { member: string; term: number }) => `t${p.term} ${p.member} elected`,
-  markers: 'Timeline markers',
-  goToMarker: (p: { label: string; time: string; more: number }) =>
-    p.more > 0 ? `Go to ${p.label}, ${p.time}, and ${p.more} more` : `Go to ${p.label}, ${p.time}`,
-  broken: (p: { invariant: string }) => `violated: ${p.invariant}`,
-  vote: (p: { term: number }) => `vote t${p.term}`,
-  granted: 'granted',
-  rejected: 'rejected',
-  append: (p: { index: number }) => `append ${p.index}`,
 } as const

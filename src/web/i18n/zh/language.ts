@@ -11,7 +11,6 @@ import { storageTexts } from './captions/storage.ts'
 import { violationCaption } from './captions/violation.ts'
 import { voteCaption } from './captions/vote.ts'
 import { INVARIANT_DESCRIPTIONS } from './captions/invariants.ts'
-import { notableEventLabels } from './captions/notable-event.ts'
 import { catalogs } from './catalogs.ts'
 import { idleCaption } from './captions/idle.ts'
 import { entryStatusCaption } from './captions/entry.ts'
@@ -47,7 +46,6 @@ export const texts: LanguagePack = {
     vote: voteCaption,
   },
   steps: { ...actionStepCaptions, ...clusterStepCaptions, ...storageStepCaptions, ...tourStepCaptions },
-  notableEventLabels,
   invariants: INVARIANT_DESCRIPTIONS,
   inputs: {
     ...processInputTexts,

@@ -32,7 +32,7 @@ export const appShellTexts: TranslatedCatalog<typeof en> = {
   more: '更多',
   newCluster: '新建集群…',
   details: '详情',
-  detailsHint: '日志、磁盘、键、成员、控制台和详细时间轴',
+  detailsHint: '日志、磁盘、键、成员和控制台',
   pageLinkCopied: '链接已复制。',
   showAll: '显示全部',
   showLess: '简单点',

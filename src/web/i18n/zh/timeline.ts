@@ -3,19 +3,14 @@ import type { timelineTexts as en } from '../en/timeline.ts'
 
 export const timelineTexts: TranslatedCatalog<typeof en> = {
   timeline: '时间轴',
-  unfoldTimeline: '展开时间轴',
-  foldTimeline: '把时间轴收成一行',
   leftBranch: '你离开了原来的分支，撤销可以找回之后的操作',
   hidden: '答了再看',
-  short: '时间轴',
   playbackControls: '播放控制',
   virtual: '集群时间',
-  toStart: '回到开头',
   stepBack: '后退一步',
   play: '播放',
   pause: '暂停',
   step: '前进一步',
-  toEnd: '跳到最后',
   jump: '跳到',
 
   speed: '速度',
@@ -49,15 +44,4 @@ export const timelineTexts: TranslatedCatalog<typeof en> = {
   halted: '已停止',
 
   sliderValue: (p) => `${p.time}，已看到 ${p.seen}`,
-  speedAxis: '速度',
-  notYet: '还没运行到',
-  elected: (p) => `t${p.term} ${p.member} 当选`,
-  markers: '这次运行的标记',
-  goToMarker: (p) =>
-    p.more > 0 ? `跳到 ${p.time}：${p.label}，另有 ${p.more} 处` : `跳到 ${p.time}：${p.label}`,
-  broken: (p) => `没守住：${p.invariant}`,
-  vote: (p) => `拉票 t${p.term}`,
-  granted: '给票',
-  rejected: '拒绝',
-  append: (p) => `追加 ${p.index}`,
 }

@@ -205,8 +205,6 @@ export interface UiViewState {
   readonly present: boolean
   /** Whether the playground shows its panels. Other pages with a cluster always show them. */
   readonly isDetailsOpen: boolean
-  /** Whether the detailed timeline accompanies the panels, or null for the layout's default. */
-  readonly isTimelineOpen: boolean | null
   /** The layers that the stage draws. */
   readonly detail: StageDetailLevel
   /** Whether introductory lessons use the simplified layout, with few layers and no tabs, tools or timeline. */

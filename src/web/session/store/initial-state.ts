@@ -70,7 +70,6 @@ const DEFAULT_VIEW_STATE: UiViewState = {
   motion: 'full',
   present: false,
   isDetailsOpen: false,
-  isTimelineOpen: null,
   detail: FULL_DETAIL_LEVEL,
   simplifiesLessons: true,
   showsSideView: false,

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 
 import type { EventLogEntry } from '../../../model/protocol/view/event-log.ts'
 import type { SimFrameBatch, RunResetMessage } from '../../../model/protocol/messages.ts'
-import type { Flight, MemberView, World } from '../../../model/protocol/view/world.ts'
+import type { MemberView, World } from '../../../model/protocol/view/world.ts'
 import { defaultClusterConfig } from '../../../model/recording/config.ts'
 import type { Pos } from '../../../model/position.ts'
 import { RECORDING_VERSION, type Recording } from '../../../model/recording/recording.ts'
@@ -174,15 +174,6 @@ test('the played extent survives seeking back and is reset by acting there', () 
     resetAt({ at: 5, seq: 2 }, { epoch: 3, reason: 'act', recording: crashAt(5) }),
   )
   expect(acted.run.seenTo).toBe(5)
-})
-
-test('played messages survive seeking back and are cleared when the run changes', () => {
-  const flight = { id: 7, sent: { at: 15, seq: 0 } } as Flight
-  const seen = applyPlayheadPos(appendSimFrames(loaded, framesOf({ flights: [flight] })), { at: 20, seq: 1 })
-  const back = applyRunReset(seen, resetAt({ at: 5, seq: 1 }, { epoch: 2, reason: 'seek' }))
-  expect(back.run.flights.get(7)).toBe(flight)
-  const acted = applyRunReset(back, resetAt({ at: 5, seq: 2 }, { epoch: 3, reason: 'act' }))
-  expect(acted.run.flights.size).toBe(0)
 })
 
 test('undoing an action after the playhead keeps the played extent up to that action, and redoing restores it', () => {

@@ -48,11 +48,7 @@ export function applyRunReset(state: AppState, reset: RunResetMessage): AppState
     undone: reset.undone,
     lastAction: lastAction(before, reset),
     frames: [frame],
-    flights: new Map([
-      // After a seek within the same run, keep the messages already on the timeline.
-      ...(reset.reason === 'seek' ? before.flights : []),
-      ...reset.flights.map((flight) => [flight.id, flight] as const),
-    ]),
+    flights: new Map(reset.flights.map((flight) => [flight.id, flight])),
     entries: LogEntryStore.EMPTY.with(reset.entries).at(reset.eventCount),
     markers: reset.markers,
     eventLog: reset.eventLog,

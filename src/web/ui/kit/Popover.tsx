@@ -9,30 +9,24 @@ export function Popover({
   label,
   align,
   className,
-  onOpenChange,
   children,
 }: {
   readonly trigger: ReactElement
   readonly label: string
   readonly align: 'start' | 'end'
   readonly className: string | undefined
-  readonly onOpenChange?: ((isOpen: boolean) => void) | undefined
   /** Renders the content, given a function that closes the popover. */
   readonly children: (close: () => void) => ReactNode
 }) {
   const [button, setButton] = useState<HTMLElement | null>(null)
   const [isOpen, setOpen] = useState(false)
-  const changeOpen = (next: boolean): void => {
-    setOpen(next)
-    onOpenChange?.(next)
-  }
   return (
-    <RadixPopover.Root open={isOpen} onOpenChange={changeOpen}>
+    <RadixPopover.Root open={isOpen} onOpenChange={setOpen}>
       <RadixPopover.Trigger asChild ref={setButton}>
         {trigger}
       </RadixPopover.Trigger>
       <PopoverContent opener={button} aria-label={label} side="top" align={align} className={className}>
-        {children(() => changeOpen(false))}
+        {children(() => setOpen(false))}
       </PopoverContent>
     </RadixPopover.Root>
   )

@@ -1,4 +1,4 @@
-import { Ellipsis, SlidersHorizontal } from 'lucide-react'
+import { SlidersHorizontal } from 'lucide-react'
 import type { ReactNode } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
@@ -11,47 +11,25 @@ import { JumpToEventRows } from './JumpToEventRows.tsx'
 
 /**
  * A popover for running until a condition holds, or jumping to the previous or next election, rejected vote, commit,
- * fault or violation. It is not an ARIA menu, because it can also hold the speed and step selects.
+ * fault or violation. It is not an ARIA menu, because it also holds the speed and step selects.
  */
-export function JumpToEventMenu({
-  small = false,
-  onOpenChange,
-  children = null,
-}: {
-  /** Whether the button shows only an icon. */
-  readonly small?: boolean
-  readonly onOpenChange?: (isOpen: boolean) => void
-  readonly children?: ReactNode
-}) {
+export function JumpToEventMenu({ children }: { readonly children: ReactNode }) {
   const t = useT()
   // Disabled while a story asks a question, because jumping ahead would reveal the answer.
   const isHidden = useStorySelector(isAwaitingQuizAnswer)
-  const Icon = small ? SlidersHorizontal : Ellipsis
   const trigger = (
     <button
       type="button"
-      className={small ? controls.quiet : `${controls.button} ${styles.jump}`}
-      title={small ? t('timeline.jump') : undefined}
+      className={controls.quiet}
+      title={t('timeline.jump')}
       disabled={isHidden}
       aria-keyshortcuts="j"
     >
-      {!small && <span className={styles.jumpWord}>{t('timeline.jump')}</span>}
-      <Icon
-        className={small ? undefined : styles.jumpDots}
-        size={16}
-        role="img"
-        aria-label={t('timeline.jump')}
-      />
+      <SlidersHorizontal size={16} role="img" aria-label={t('timeline.jump')} />
     </button>
   )
   return (
-    <Popover
-      trigger={trigger}
-      label={t('timeline.jump')}
-      align="end"
-      className={styles.menu}
-      onOpenChange={onOpenChange}
-    >
+    <Popover trigger={trigger} label={t('timeline.jump')} align="end" className={styles.menu}>
       {(close) => (
         <>
           <div className={styles.menuUnit}>{children}</div>

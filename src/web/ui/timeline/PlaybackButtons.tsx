@@ -1,27 +1,17 @@
-import { Pause, Play, SkipBack, SkipForward, StepBack, StepForward } from 'lucide-react'
+import { Pause, Play, StepBack, StepForward } from 'lucide-react'
 import type { ReactNode } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
 import { selectPlaybackMode } from '../../session/machines/modes.ts'
 import { useApp, useUiModeSelector, useSession, useStorySelector } from '../../session/session-context.tsx'
 import { isAwaitingQuizAnswer } from '../../session/machines/story-machine.ts'
-import { START_POS, posAtEndOfInstant } from '../../../model/position.ts'
 import type { PlaybackStepUnit } from '../../../model/events/event-display.ts'
 import styles from './PlaybackControls.module.css'
 
 export const PLAYBACK_ICON_PROPS = { size: 16, fill: 'currentColor', 'aria-hidden': true } as const
 
-/**
- * The step back, play/pause and step buttons. `hasSkipButtons` adds jumps to the start and to the end of the played
- * part.
- */
-export function PlaybackButtons({
-  unit = 'caption',
-  hasSkipButtons = false,
-}: {
-  readonly unit?: PlaybackStepUnit
-  readonly hasSkipButtons?: boolean
-}) {
+/** The step back, play/pause and step buttons. */
+export function PlaybackButtons({ unit = 'caption' }: { readonly unit?: PlaybackStepUnit }) {
   const t = useT()
   const session = useSession()
   const isPlaying = useUiModeSelector(selectPlaybackMode) === 'playing'
@@ -29,21 +19,8 @@ export function PlaybackButtons({
   const isQuestionOpen = useStorySelector(isAwaitingQuizAnswer)
   const locked =
     useApp(({ view }) => view.embed?.lock === 'seek' || view.embed?.lock === 'all') || isQuestionOpen
-  const toEnd = (): void => {
-    void session.seek(posAtEndOfInstant(Math.max(session.playhead(), session.store.getState().run.seenTo)))
-  }
   return (
     <div className={styles.transport}>
-      {hasSkipButtons && (
-        <TransportButton
-          edge
-          name={t('timeline.toStart')}
-          disabled={locked}
-          onClick={() => void session.seek(START_POS)}
-        >
-          <SkipBack {...PLAYBACK_ICON_PROPS} />
-        </TransportButton>
-      )}
       <TransportButton
         name={t('timeline.stepBack')}
         disabled={locked}
@@ -53,7 +30,7 @@ export function PlaybackButtons({
       </TransportButton>
       <TransportButton
         name={t(isPlaying ? 'timeline.pause' : 'timeline.play')}
-        solid
+        plays
         disabled={isQuestionOpen}
         onClick={() => session.toggle()}
       >
@@ -62,26 +39,19 @@ export function PlaybackButtons({
       <TransportButton name={t('timeline.step')} disabled={locked} onClick={() => void session.step(1, unit)}>
         <StepForward {...PLAYBACK_ICON_PROPS} />
       </TransportButton>
-      {hasSkipButtons && (
-        <TransportButton edge name={t('timeline.toEnd')} disabled={locked} onClick={toEnd}>
-          <SkipForward {...PLAYBACK_ICON_PROPS} />
-        </TransportButton>
-      )}
     </div>
   )
 }
 
 function TransportButton({
   name,
-  solid = false,
+  plays = false,
   disabled = false,
-  edge = false,
   onClick,
   children,
 }: {
   readonly name: string
-  readonly edge?: boolean
-  readonly solid?: boolean
+  readonly plays?: boolean
   readonly disabled?: boolean
   readonly onClick: () => void
   readonly children: ReactNode
@@ -89,10 +59,10 @@ function TransportButton({
   return (
     <button
       type="button"
-      className={[styles.key, solid ? styles.solid : '', edge ? styles.edge : ''].join(' ')}
+      className={styles.key}
       aria-label={name}
       title={name}
-      data-plays={solid || undefined}
+      data-plays={plays || undefined}
       disabled={disabled}
       onClick={onClick}
     >

@@ -8,60 +8,9 @@ import controls from '../kit/controls.module.css'
 import { usePlayheadEffect } from '../kit/use-playhead-effect.ts'
 import { formatClock, formatPlaybackSpeed } from './clock-text.ts'
 import styles from './PlaybackControls.module.css'
-import { JumpToEventMenu } from './JumpMenu.tsx'
-import { PlaybackButtons } from './PlaybackButtons.tsx'
-
-/**
- * The clock, transport buttons and speed controls. Fills its container, and uses a single row if that is wide and
- * short.
- */
-export function PlaybackControls() {
-  const t = useT()
-  const control = useApp(({ view }) => (view.embed === null ? 'full' : view.embed.controls))
-  const [unit, setUnit] = useState<PlaybackStepUnit>('caption')
-  const choices = useRef<HTMLDivElement>(null)
-  // The jump menu offers the controls that the container queries have hidden here.
-  const [hidden, setHidden] = useState({ speed: false, unit: false })
-  const findHiddenControls = (): void => {
-    const isHidden = (name = ''): boolean => choices.current?.querySelector(`.${name}`)?.clientWidth === 0
-    setHidden({ speed: isHidden(styles.speed), unit: isHidden(styles.stepBy) })
-  }
-  if (control === 'none') return null
-  return (
-    <div
-      className={styles.playbackControls}
-      role="group"
-      aria-label={t('timeline.playbackControls')}
-      data-control={control}
-    >
-      <div className={styles.inner}>
-        <SimTimeDisplay />
-        <PlaybackButtons unit={unit} hasSkipButtons={control === 'full'} />
-        <PlaybackSpeedIndicator />
-        {control === 'full' && (
-          <div className={styles.choices} ref={choices}>
-            <SpeedRow />
-            <div className={styles.stepRow}>
-              <StepUnitSelect unit={unit} choose={setUnit} />
-              <JumpToEventMenu onOpenChange={findHiddenControls}>
-                {hidden.speed && <SpeedRow />}
-                {hidden.unit && (
-                  <div className={styles.speed}>
-                    <span aria-hidden="true">{t('timeline.stepTo')}</span>
-                    <StepUnitSelect unit={unit} choose={setUnit} />
-                  </div>
-                )}
-              </JumpToEventMenu>
-            </div>
-          </div>
-        )}
-      </div>
-    </div>
-  )
-}
 
 /** Selects how far the step buttons move the playhead. */
-function StepUnitSelect({
+export function StepUnitRow({
   unit,
   choose,
 }: {
@@ -70,19 +19,22 @@ function StepUnitSelect({
 }) {
   const t = useT()
   return (
-    <select
-      className={`${controls.select} ${styles.stepBy}`}
-      aria-label={t('timeline.stepTo')}
-      title={t('timeline.stepTo')}
-      value={unit}
-      onChange={(event) => choose(PLAYBACK_STEP_UNITS.find((one) => one === event.target.value) ?? 'caption')}
-    >
-      {PLAYBACK_STEP_UNITS.map((one) => (
-        <option key={one} value={one}>
-          {t(`timeline.step ${one}`)}
-        </option>
-      ))}
-    </select>
+    <label className={styles.speed}>
+      {t('timeline.stepTo')}
+      <select
+        className={controls.select}
+        value={unit}
+        onChange={(event) =>
+          choose(PLAYBACK_STEP_UNITS.find((one) => one === event.target.value) ?? 'caption')
+        }
+      >
+        {PLAYBACK_STEP_UNITS.map((one) => (
+          <option key={one} value={one}>
+            {t(`timeline.step ${one}`)}
+          </option>
+        ))}
+      </select>
+    </label>
   )
 }
 
@@ -109,7 +61,6 @@ export function SimTimeDisplay() {
           {formatClock(0)}
         </span>
       </span>
-      <span className={styles.caption}>{t('timeline.virtual')}</span>
     </div>
   )
 }

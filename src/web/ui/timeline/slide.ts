@@ -1,8 +1,7 @@
-/** An element's horizontal position on the timeline, in pixels. `scaleX` stretches it from its left edge. */
+/** An element's horizontal position on the timeline, in pixels. */
 export interface TimelineElementPosition {
   readonly element: HTMLElement | null
   readonly x: number
-  readonly scaleX?: number
 }
 
 /**
@@ -19,8 +18,7 @@ export function animateTimelineElements(
   for (const [i, { element, ...from }] of (keyframes[0] ?? []).entries()) {
     if (element === null) continue
     const path = keyframes.map((positions) => positions[i] ?? from)
-    if (path.every(({ x, scaleX }) => Math.abs(x - from.x) < 0.01 && scaleX === from.scaleX))
-      setStatic(element, from)
+    if (path.every(({ x }) => Math.abs(x - from.x) < 0.01)) setStatic(element, from)
     else startAnimation(element, path.map(toTransform), ms)
   }
 }
@@ -33,13 +31,13 @@ function startAnimation(element: HTMLElement, transform: string[], duration: num
   before?.cancel()
 }
 
-function setStatic(element: HTMLElement, { x, scaleX = 1 }: Omit<TimelineElementPosition, 'element'>): void {
-  const value = toTransform({ x: Math.round(x * 2) / 2, scaleX })
+function setStatic(element: HTMLElement, { x }: Omit<TimelineElementPosition, 'element'>): void {
+  const value = toTransform({ x: Math.round(x * 2) / 2 })
   if (element.style.transform !== value) element.style.transform = value
   animations.get(element)?.cancel()
   animations.delete(element)
 }
 
-function toTransform({ x, scaleX = 1 }: Omit<TimelineElementPosition, 'element'>): string {
-  return `translateX(${x.toFixed(2)}px) scaleX(${scaleX.toFixed(4)})`
+function toTransform({ x }: Omit<TimelineElementPosition, 'element'>): string {
+  return `translateX(${x.toFixed(2)}px)`
 }

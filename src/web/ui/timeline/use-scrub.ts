@@ -1,4 +1,4 @@
-import { useRef, type KeyboardEvent, type PointerEvent, type RefObject } from 'react'
+import type { KeyboardEvent, PointerEvent, RefObject } from 'react'
 
 import { selectPlaybackMode } from '../../session/machines/modes.ts'
 import { useSession } from '../../session/session-context.tsx'
@@ -12,9 +12,6 @@ export interface ScrubHandlers {
   readonly onKeyDown: (event: KeyboardEvent<HTMLDivElement>) => void
 }
 
-/** Pointer movement up to this many pixels counts as a click rather than a drag. */
-const CLICK_PX = 4
-
 /** How far each key moves the playhead, in ms of viewer time. */
 const KEY_MS: Readonly<Record<string, number>> = {
   ArrowLeft: -1000,
@@ -26,17 +23,15 @@ const KEY_MS: Readonly<Record<string, number>> = {
 }
 
 /**
- * Returns pointer and keyboard handlers for scrubbing the timeline. `msAt` maps a point in the element to viewer time
+ * Returns pointer and keyboard handlers for scrubbing the timeline. `msAt` maps an x coordinate in the element to viewer time
  * in ms. Scrubbing is limited to the played part of the run.
  */
 export function useTimelineScrub(
   ref: RefObject<HTMLElement | null>,
-  msAt: (x: number, y: number) => number,
+  msAt: (x: number) => number,
 ): ScrubHandlers {
   const session = useSession()
   const isScrubbing = (): boolean => selectPlaybackMode(session.modes.getSnapshot()) === 'scrubbing'
-  /** The x coordinate of a pointer press on a marker, which becomes either a click or a drag. Null otherwise. */
-  const pressed = useRef<number | null>(null)
   const lockedNow = (): boolean => {
     const lock = session.store.getState().view.embed?.lock
     return lock === 'seek' || lock === 'all'
@@ -44,30 +39,25 @@ export function useTimelineScrub(
   const seenTo = (): number => Math.max(session.clock().at, session.store.getState().run.seenTo)
   const to = (event: PointerEvent): void => {
     if (ref.current === null) return
-    const { x, y } = toLocalPoint(event, ref.current)
-    session.scrub(Math.min(seenTo(), session.atViewMs(msAt(x, y))))
+    const { x } = toLocalPoint(event, ref.current)
+    session.scrub(Math.min(seenTo(), session.atViewMs(msAt(x))))
   }
   const start = (event: PointerEvent<HTMLDivElement>): void => {
-    pressed.current = null
     event.currentTarget.setPointerCapture(event.pointerId)
     session.scrubStart()
     to(event)
   }
   const end = (event: PointerEvent<HTMLDivElement>): void => {
-    pressed.current = null
     if (!isScrubbing()) return
     event.currentTarget.releasePointerCapture(event.pointerId)
     session.scrubEnd()
   }
   return {
     onPointerDown: (event) => {
-      if (event.button !== 0 || lockedNow()) return
-      if (event.target instanceof HTMLButtonElement) pressed.current = event.clientX
-      else start(event)
+      if (event.button === 0 && !lockedNow()) start(event)
     },
     onPointerMove: (event) => {
       if (isScrubbing()) to(event)
-      else if (pressed.current !== null && Math.abs(event.clientX - pressed.current) > CLICK_PX) start(event)
     },
     onPointerUp: end,
     onPointerCancel: end,

@@ -15,11 +15,9 @@ function conjugate(
 
 export const clientInputTexts = {
   client: {
-    label: (i) => codeTextPart(formatClientCommand(i.request)).text,
     done: (i) => p`${clientPart(i.client)}: ${codeTextPart(formatClientCommand(i.request))}`,
   },
   traffic: {
-    label: (i) => `traffic ${i.on ? 'on' : 'off'}`,
     done: (i) => p`background traffic ${i.on ? 'on' : 'off'}`,
     caption: (i) =>
       i.on
@@ -27,7 +25,6 @@ export const clientInputTexts = {
         : p`${b`Background traffic is off.`}`,
   },
   stall: {
-    label: (i) => `${i.client} ${i.stalled ? 'stalls' : 'resumes'}`,
     done: (i) =>
       p`${clientPart(i.client)} ${conjugate(i, i.stalled ? ['stall', 'stalls'] : ['resume', 'resumes'])}`,
     caption: (i) =>
@@ -36,17 +33,14 @@ export const clientInputTexts = {
         : p`${b`${clientPart(i.client, true)} ${conjugate(i, ['resume', 'resumes'])}`} as if no time had passed.`,
   },
   interrupt: {
-    label: (i) => `${i.client}: cancel`,
     done: (i) => p`${clientPart(i.client)}: cancel a request`,
     caption: (i) =>
       p`${b`${clientPart(i.client, true)} ${i.client === USER_CLIENT_NAME ? 'stop' : 'stops'} waiting:`} the request is canceled.`,
   },
   'restore-files': {
-    label: (i) => `snapshot restore ${i.path}`,
     done: (i) => p`${clientPart(i.client)}: ${codeTextPart(`snapshot restore ${i.path}`)}`,
   },
   'write-db': {
-    label: (i) => `${ETCDUTL_COMMANDS[i.does]} ${i.path}`,
     done: (i) => p`${clientPart(i.client)}: ${codeTextPart(`${ETCDUTL_COMMANDS[i.does]} ${i.path}`)}`,
   },
 } satisfies Partial<UserActionTextsByKind>

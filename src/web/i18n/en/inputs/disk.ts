@@ -10,26 +10,22 @@ const LIMIT_NAMES = {
 }
 /** Labels shared by the inputs that corrupt a file. */
 const DAMAGED = {
-  label: (i: Damaged) => `${i.member} ${i.file} damaged`,
   done: (i: Damaged) => p`${memberTextPart(i.member)} ${i.file} damaged`,
 }
 type Damaged = BrandedCaptionData<Pick<SimInputOfKind<'flip-byte'>, 'member' | 'file'>>
 
 export const diskInputTexts = {
   'slow-disk': {
-    label: (i) => `${isSlowFsync(i) ? 'slow' : 'fast'} disk ${i.member}`,
     done: (i) => p`${memberTextPart(i.member)} disk ${isSlowFsync(i) ? 'slowed' : 'is fast'}`,
     caption: (i) =>
       p`${b`${memberTextPart(i.member)}’s disk is ${isSlowFsync(i) ? 'slow' : 'fast'}:`} an fsync takes ${formatLocalizedDuration(i.micros)}.`,
   },
   'torn-write': {
-    label: (i) => `torn write ${i.member}`,
     done: (i) => p`${memberTextPart(i.member)} write torn`,
     caption: (i) =>
       p`${b`${memberTextPart(i.member)}’s next write will be torn:`} the power fails when only half of it is on disk.`,
   },
   'fsync-lies': {
-    label: (i) => `${i.member} fsync ${i.lies ? 'lies' : 'works'}`,
     done: (i) => p`${memberTextPart(i.member)}’s fsync ${i.lies ? 'lies' : 'works again'}`,
     caption: (i) =>
       i.lies
@@ -37,7 +33,6 @@ export const diskInputTexts = {
         : p`${b`${memberTextPart(i.member)}’s disk is honest again:`} fsync really writes.`,
   },
   'disk-full': {
-    label: (i) => `disk ${i.full ? 'full' : 'free'} ${i.member}`,
     done: (i) => p`${memberTextPart(i.member)} ${i.full ? 'disk full' : 'disk has space'}`,
     caption: (i) =>
       i.full
@@ -45,7 +40,6 @@ export const diskInputTexts = {
         : p`${b`${memberTextPart(i.member)}’s disk has space again`}.`,
   },
   limit: {
-    label: (i) => `${LIMIT_NAMES[i.setting]} ${i.value}`,
     done: (i) => p`${LIMIT_NAMES[i.setting]} set to ${i.value}`,
     caption: (i) =>
       i.setting === 'walSegmentBytes'
@@ -63,18 +57,15 @@ export const diskInputTexts = {
       p`${b`A bit of ${memberTextPart(i.member)}’s ${codeTextPart(i.file)} has rotted.`} This goes unnoticed until it is read.`,
   },
   wipe: {
-    label: (i) => `wipe ${i.member}`,
     done: (i) => p`${memberTextPart(i.member)} wiped`,
     caption: (i) =>
       p`${b`${memberTextPart(i.member)}’s data dir is gone`}, along with everything it had acknowledged.`,
   },
   'copy-dir': {
-    label: (i) => `copy ${i.member} as ${i.as}`,
     done: (i) => p`${memberTextPart(i.member)} copied as ${i.as}`,
     caption: (i) => p`${b`${memberTextPart(i.member)}’s data dir is copied`} as ${i.as}.`,
   },
   'restore-dir': {
-    label: (i) => `restore ${i.member} ${i.copy}`,
     done: (i) => p`${memberTextPart(i.member)} restored from ${i.copy}`,
     caption: (i) =>
       p`${b`${memberTextPart(i.member)}’s data dir is replaced by the copy ${i.copy}`}: it forgets everything it has acknowledged since.`,

@@ -5,16 +5,13 @@ import { ETCDUTL_COMMANDS, formatClientCommand } from '../../captions/caption-da
 
 export const clientInputTexts = {
   client: {
-    label: (i) => codeTextPart(formatClientCommand(i.request)).text,
     done: (i) => p`${clientPart(i.client)}：${codeTextPart(formatClientCommand(i.request))}`,
   },
   traffic: {
-    label: (i) => `${i.on ? '开启' : '关闭'}后台写入`,
     done: (i) => p`后台写入已${i.on ? '开启' : '关闭'}`,
     caption: (i) => (i.on ? p`${b`后台写入已开启：`}一个客户端会不断写入。` : p`${b`后台写入已关闭。`}`),
   },
   stall: {
-    label: (i) => `${i.client} ${i.stalled ? '卡住' : '继续'}`,
     done: (i) => p`${clientPart(i.client)}${i.stalled ? '卡住了' : '继续运行'}`,
     caption: (i) =>
       i.stalled
@@ -22,16 +19,13 @@ export const clientInputTexts = {
         : p`${b`${clientPart(i.client)}继续运行`}，好像什么也没发生过。`,
   },
   interrupt: {
-    label: (i) => `${i.client}：取消`,
     done: (i) => p`${clientPart(i.client)}：取消请求`,
     caption: (i) => p`${b`${clientPart(i.client)}不等了`}：请求已取消。`,
   },
   'restore-files': {
-    label: (i) => `snapshot restore ${i.path}`,
     done: (i) => p`${clientPart(i.client)}：${codeTextPart(`snapshot restore ${i.path}`)}`,
   },
   'write-db': {
-    label: (i) => `${ETCDUTL_COMMANDS[i.does]} ${i.path}`,
     done: (i) => p`${clientPart(i.client)}：${codeTextPart(`${ETCDUTL_COMMANDS[i.does]} ${i.path}`)}`,
   },
 } satisfies Partial<UserActionTextsByKind>

@@ -7,25 +7,21 @@ import { isSlowFsync } from '../../captions/caption-data.ts'
 const LIMIT_NAMES = { walSegmentBytes: '段大小', snapshotCount: '--snapshot-count', maxWals: '--max-wals' }
 /** Labels shared by the inputs that corrupt a file. */
 const DAMAGED = {
-  label: (i: Damaged) => `${i.member} 的 ${i.file} 坏了`,
   done: (i: Damaged) => p`${memberTextPart(i.member)} 的 ${i.file} 坏了`,
 }
 type Damaged = BrandedCaptionData<Pick<SimInputOfKind<'flip-byte'>, 'member' | 'file'>>
 
 export const diskInputTexts = {
   'slow-disk': {
-    label: (i) => `${i.member} 磁盘${isSlowFsync(i) ? '变慢' : '够快'}`,
     done: (i) => p`${memberTextPart(i.member)} 磁盘${isSlowFsync(i) ? '变慢' : '够快'}`,
     caption: (i) =>
       p`${b`${memberTextPart(i.member)} 的磁盘${isSlowFsync(i) ? '变慢了' : '够快'}：`}一次 fsync 要 ${formatLocalizedDuration(i.micros)}。`,
   },
   'torn-write': {
-    label: (i) => `${i.member} 写一半断电`,
     done: (i) => p`${memberTextPart(i.member)} 下次写一半断电`,
     caption: (i) => p`${b`${memberTextPart(i.member)} 下一次写入会断在半路：`}只有一半写到磁盘，就断电。`,
   },
   'fsync-lies': {
-    label: (i) => `${i.member} 的 fsync ${i.lies ? '是假的' : '正常了'}`,
     done: (i) => p`${memberTextPart(i.member)} 的 fsync ${i.lies ? '是假的' : '又是真的了'}`,
     caption: (i) =>
       i.lies
@@ -33,7 +29,6 @@ export const diskInputTexts = {
         : p`${b`${memberTextPart(i.member)} 的磁盘又说话算数了`}。`,
   },
   'disk-full': {
-    label: (i) => `${i.member} ${i.full ? '磁盘已满' : '磁盘有空了'}`,
     done: (i) => p`${memberTextPart(i.member)} ${i.full ? '磁盘已满' : '磁盘有空了'}`,
     caption: (i) =>
       i.full
@@ -41,7 +36,6 @@ export const diskInputTexts = {
         : p`${b`${memberTextPart(i.member)} 的磁盘又有空间了`}。`,
   },
   limit: {
-    label: (i) => `${LIMIT_NAMES[i.setting]} ${i.value}`,
     done: (i) => p`${LIMIT_NAMES[i.setting]} 已设为 ${i.value}`,
     caption: (i) =>
       i.setting === 'walSegmentBytes'
@@ -59,17 +53,14 @@ export const diskInputTexts = {
       p`${b`${memberTextPart(i.member)} 的 ${codeTextPart(i.file)} 悄悄坏了一位。`}读到它之前，谁也不知道。`,
   },
   wipe: {
-    label: (i) => `${i.member} 清空数据目录`,
     done: (i) => p`${memberTextPart(i.member)} 的数据目录清空了`,
     caption: (i) => p`${b`${memberTextPart(i.member)} 的数据目录没了`}，它答应过的也跟着没了。`,
   },
   'copy-dir': {
-    label: (i) => `${i.member} 存副本 ${i.as}`,
     done: (i) => p`${memberTextPart(i.member)} 存了副本 ${i.as}`,
     caption: (i) => p`${b`${memberTextPart(i.member)} 的数据目录复制了一份`}，叫 ${i.as}。`,
   },
   'restore-dir': {
-    label: (i) => `${i.member} 换回 ${i.copy}`,
     done: (i) => p`${memberTextPart(i.member)} 换回副本 ${i.copy}`,
     caption: (i) =>
       p`${b`${memberTextPart(i.member)} 的数据目录换回了副本 ${i.copy}`}：那以后答应过的，它都忘了。`,

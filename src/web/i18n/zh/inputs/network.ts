@@ -3,15 +3,9 @@ import { b, asCaptionData, memberTextPart, p, formatPermille } from '../../text-
 import { formatLocalizedDuration } from '../phrases.ts'
 import type { UserActionTextsByKind } from '../../inputs/input-texts.ts'
 import { abbreviatePartitionSides } from '../../captions/caption-data.ts'
-/** Timeline label shared by the inputs that degrade the network. */
-const NETWORK_LABEL = () => '网络'
 
 export const networkInputTexts = {
   partition: {
-    label: ({ groups }) => {
-      const alone = findIsolatedMember(groups)
-      return alone === null ? `断 ${abbreviatePartitionSides(groups)}` : `隔离 ${alone}`
-    },
     done: ({ groups }) => {
       const alone = findIsolatedMember(groups)
       return alone === null
@@ -20,58 +14,46 @@ export const networkInputTexts = {
     },
   },
   heal: {
-    label: () => '恢复网络',
     done: () => p`网络恢复`,
   },
   cut: {
-    label: (i) => `断 ${i.from}→${i.to}`,
     done: (i) => p`断开 ${memberTextPart(i.from)} → ${memberTextPart(i.to)}`,
   },
   'restore-link': {
-    label: () => '恢复网络',
     done: (i) => p`接通 ${memberTextPart(i.from)} → ${memberTextPart(i.to)}`,
   },
   drop: {
-    label: () => '丢弃',
     done: () => p`丢弃一条消息`,
   },
   'drop-next': {
-    label: () => '丢弃',
     done: (i) => p`会丢弃 ${memberTextPart(i.from)} 发给 ${memberTextPart(i.to)} 的下一条 ${i.type}`,
   },
   duplicate: {
-    label: () => '重复',
     done: () => p`一条消息送到两次`,
     caption: () => p`${b`一条消息会送到两次`}。第二次不能有任何作用。`,
   },
   'duplicate-next': {
-    label: () => '重复',
     done: (i) => p`${memberTextPart(i.from)} 发给 ${memberTextPart(i.to)} 的下一条 ${i.type} 会送到两次`,
   },
   delay: {
-    label: () => '延迟',
     done: (i) => p`一条消息晚到 ${formatLocalizedDuration(i.micros)}`,
     caption: (i) => p`${b`一条消息要晚到`} ${formatLocalizedDuration(i.micros)}。`,
   },
   'delay-next': {
-    label: () => '延迟',
     done: (i) =>
       p`${memberTextPart(i.from)} 发给 ${memberTextPart(i.to)} 的下一条 ${i.type} 会晚到 ${formatLocalizedDuration(i.micros)}`,
   },
   loss: {
-    label: NETWORK_LABEL,
     done: (i) => p`丢包率 ${formatPermille(i.permille)}`,
     caption: (i) => p`${b`网络现在会丢 ${formatPermille(i.permille)}`} 的消息。`,
   },
   latency: {
-    label: NETWORK_LABEL,
     done: (i) =>
       p`${memberTextPart(i.from)} – ${memberTextPart(i.to)} 变慢，单程 ${formatLocalizedDuration(i.micros)}`,
     caption: (i) =>
       p`${b`${memberTextPart(i.from)} 和 ${memberTextPart(i.to)} 之间的链路变慢了：`}单程 ${formatLocalizedDuration(i.micros)}。`,
   },
   jitter: {
-    label: NETWORK_LABEL,
     done: (i) => p`抖动 ${formatLocalizedDuration(i.micros)}`,
   },
 } satisfies Partial<UserActionTextsByKind>

@@ -3,26 +3,21 @@ import type { UserActionTextsByKind } from '../../inputs/input-texts.ts'
 
 export const raftInputTexts = {
   campaign: {
-    label: (i) => `${i.member} 参选`,
     done: (i) => p`${memberTextPart(i.member)} 参选`,
     caption: (i) => p`${b`${memberTextPart(i.member)} 应要求参选`}：就当它的选举计时器到期了。`,
   },
   'long-timers': {
-    label: () => '计时器偏长',
     done: () => p`这一次计时器都偏长`,
   },
   transfer: {
-    label: (i) => `移交给 ${i.member}`,
     done: (i) => p`移交给 ${memberTextPart(i.member)}`,
     caption: (i) =>
       p`${b`领导者要把领导权移交给 ${memberTextPart(i.member)}`}，等 ${memberTextPart(i.member)} 的日志补齐就交。`,
   },
   reconfigure: {
-    label: (i) => `投票成员 ${i.voters.join(' ')}`,
     done: (i) => p`投票成员换成 ${i.voters.join(' ')}`,
   },
   'leave-joint': {
-    label: () => '离开联合配置',
     done: () => p`离开联合配置`,
   },
 } satisfies Partial<UserActionTextsByKind>
