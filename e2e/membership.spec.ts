@@ -194,7 +194,7 @@ test('by pointer: a member’s peer URL is updated, and leadership is transferre
   expect(other).not.toBe(first)
 })
 
-test('by pointer: changing several members at once uses a joint configuration that needs two majorities', async ({
+test('changing several members at once uses a joint configuration that needs two majorities', async ({
   page,
   site,
 }) => {
@@ -202,26 +202,17 @@ test('by pointer: changing several members at once uses a joint configuration th
   await page.getByRole('tab', { name: 'Members' }).click()
   await expect(plan(page, /Add n4 first: allowed/)).toBeVisible()
   const removed = await findFollower(page)
-  await membersPanel(page).getByText('Several at once (joint consensus)').click()
-  await expect(membersPanel(page)).toContainText('etcd’s API changes only one at a time')
-  const voters = membersPanel(page).getByRole('group', { name: 'New voters' })
-  for (const name of [removed, 'n4', 'n5']) await voters.getByRole('checkbox', { name }).click()
-  await expect(membersPanel(page).getByText('incoming: 3 of 4 needed, 2 up and connected')).toBeVisible()
-  await perform(membersPanel(page).getByRole('button', { name: 'Enter the joint configuration' }))
+  const act = async (line: string): Promise<void> => {
+    await page.evaluate(`etcdscope.act('${line}')`)
+    await advanceTime(page, 1)
+  }
+  const voters = ['n1', 'n2', 'n3', 'n4', 'n5'].filter((name) => name !== removed)
+  await act(`reconfigure ${voters.join(' ')} --explicit`)
   await expect(clusterSummary(page)).toContainText('joint: majority of 4 and of 3')
-  await expect(
-    membersPanel(page).getByRole('img', { name: 'incoming: 3 of 4 needed, 2 up and connected' }),
-  ).toBeVisible()
-  await expect(
-    membersPanel(page).getByRole('img', { name: 'outgoing: 2 of 3 needed, 3 up and connected' }),
-  ).toBeVisible()
   await perform(membersPanel(page).getByRole('button', { name: 'Start n4' }))
   await perform(membersPanel(page).getByRole('button', { name: 'Start n5' }))
-  await expect(
-    membersPanel(page).getByRole('img', { name: 'incoming: 3 of 4 needed, 4 up and connected' }),
-  ).toBeVisible()
   await expectWritesSucceed(page)
-  await perform(membersPanel(page).getByRole('button', { name: 'Leave the joint configuration' }))
+  await act('reconfigure leave')
   await expect(clusterSummary(page)).toContainText('4 voters, quorum 3, can lose 1')
   await expect(membersPanel(page).getByRole('row', { name: new RegExp(`${removed}.*removed`) })).toBeVisible()
   await expectCatchUp(page, 'n5')

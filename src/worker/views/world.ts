@@ -226,7 +226,7 @@ function mixedOf(standings: readonly MembershipView[]): MixedReleasesView | null
 
 function jointOf(sim: Simulation, status: RaftStatus | undefined): JointConfigView | null {
   if (status === undefined || status.votersOutgoing.length === 0) return null
-  const { voters, votersOutgoing, autoLeave } = status
+  const { voters, votersOutgoing } = status
   // A voter added only in a forked history has no machine, but still counts.
   const all = (ids: RaftStatus['voters']) => [
     ...namesInMemberOrder(sim, ids),
@@ -236,7 +236,6 @@ function jointOf(sim: Simulation, status: RaftStatus | undefined): JointConfigVi
     incoming: all(voters),
     outgoing: all(votersOutgoing),
     outgoingQuorum: configuredQuorum(sim.config, votersOutgoing.length),
-    autoLeave,
   }
 }
 

@@ -255,8 +255,6 @@ export interface JointConfigView {
   readonly incoming: readonly Name[]
   readonly outgoing: readonly Name[]
   readonly outgoingQuorum: number
-  /** Whether Raft leaves the joint configuration automatically. */
-  readonly autoLeave: boolean
 }
 
 export interface MembershipView {

@@ -76,18 +76,6 @@ export const members = {
   namesForIds: 'names instead of IDs',
   noLines: 'Nothing has been logged yet.',
   waiting: (p: { to: string }) => `sent to ${p.to}, no response yet`,
-  joint: 'Several at once (joint consensus)',
-  jointNote:
-    'etcd’s raft library can change several voters in one step; etcd’s API changes only one at a time. During the change, a majority of the incoming voters and a majority of the outgoing voters must agree.',
-  votersToBe: 'New voters',
-  explicit: 'stay joint until told to leave',
-  goJoint: 'Enter the joint configuration',
-  leaveJoint: 'Leave the joint configuration',
-  autoLeave: 'The leader automatically proposes leaving the joint configuration once it has applied it.',
-  incoming: (p: { voters: number; quorum: number; up: number }) =>
-    `incoming: ${p.quorum} of ${p.voters} needed, ${p.up} up and connected`,
-  outgoing: (p: { voters: number; quorum: number; up: number }) =>
-    `outgoing: ${p.quorum} of ${p.voters} needed, ${p.up} up and connected`,
   table: 'Members and their status',
   clientURLs: 'client URLs',
   version: 'version',

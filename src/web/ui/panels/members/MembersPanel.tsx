@@ -10,7 +10,6 @@ import {
 import type { World } from '../../../../model/protocol/view/world.ts'
 import controls from '../../kit/controls.module.css'
 import { QuorumBar } from '../../kit/QuorumBar.tsx'
-import { JointConsensusForm } from './JointConsensusForm.tsx'
 import { LastMemberChange } from './LastMemberChange.tsx'
 import { MembersTable } from './MembersTable.tsx'
 import styles from './MembersPanel.module.css'
@@ -56,7 +55,6 @@ export function MembersPanel() {
           {moment.world.cluster.joint === null && (
             <MemberChangePreviews world={moment.world} at={moment.pos.at} />
           )}
-          <JointConsensusForm world={moment.world} />
           <RollingUpgradeSteps world={moment.world} />
           <LastMemberChange pos={moment.pos} />
         </>

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 
 import type { ClusterView, MembershipView } from '../../../../model/protocol/view/world.ts'
-import { previewMemberChanges, unusedMemberNames } from './member-change-preview.ts'
+import { previewMemberChanges } from './member-change-preview.ts'
 import { getReleaseBehavior } from '../../../../model/releases/releases.ts'
 
 const voter = (name: string, connectedSince: number | null): MembershipView => ({
@@ -112,10 +112,6 @@ it('without a quorum, no change can be committed even if it is allowed', () => {
     ['add', false, true],
     ['remove', false, true],
   ])
-})
-
-it('the next member name has never been used', () => {
-  expect(unusedMemberNames(clusterWith([voter('n1', 0), voter('n3', 0)]), 2)).toEqual(['n4', 'n5'])
 })
 
 it('disconnected members are distinguished from recently connected ones', () => {

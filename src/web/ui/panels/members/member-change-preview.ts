@@ -1,7 +1,6 @@
 import { quorumSize } from '../../../../base/quorum.ts'
 import type { ClusterView, MembershipView } from '../../../../model/protocol/view/world.ts'
 import { connectionsNeededToAddMember, type ReleaseBehavior } from '../../../../model/releases/releases.ts'
-import { nextMemberName } from '../../../../model/recording/default-members.ts'
 import type { Name } from '../../../../model/input/input.ts'
 import type { SimMicros } from '../../../../model/position.ts'
 
@@ -94,11 +93,4 @@ function nextTenthAfter(moments: readonly (SimMicros | null)[]): SimMicros | nul
   if (moments.length === 0 || moments.includes(null)) return null
   const last = Math.max(...moments.map((from) => from ?? 0))
   return Math.ceil((last + 1) / 100_000) * 100_000
-}
-
-/** Returns the next `count` member names of the form n1, n2, … that have never been used. */
-export function unusedMemberNames({ memberships }: ClusterView, count: number): readonly Name[] {
-  const names = memberships.map(({ name }) => name)
-  for (let i = 0; i < count; i++) names.push(nextMemberName(names))
-  return names.slice(memberships.length)
 }

@@ -1,6 +1,5 @@
 import { largestConnectedGroup } from '../../../../model/protocol/view/reachability.ts'
 import type { World } from '../../../../model/protocol/view/world.ts'
-import type { Name } from '../../../../model/input/input.ts'
 import type { QuorumBarVoter } from '../../kit/QuorumBar.tsx'
 
 /**
@@ -8,14 +7,7 @@ import type { QuorumBarVoter } from '../../kit/QuorumBar.tsx'
  */
 export function quorumBarVoters(world: World): readonly QuorumBarVoter[] {
   const { memberships } = world.cluster
-  return quorumBarVotersByName(
-    world,
-    memberships.filter(({ membership }) => membership === 'voter').map(({ name }) => name),
-  )
-}
-
-/** Returns a quorum bar pip for each named member. Names that are not members yet count as never started. */
-export function quorumBarVotersByName(world: World, names: readonly Name[]): readonly QuorumBarVoter[] {
+  const names = memberships.filter(({ membership }) => membership === 'voter').map(({ name }) => name)
   const counted = largestConnectedGroup(names, world)
   return names.map((name) => {
     const member = world.members.find((one) => one.name === name)
