@@ -59,7 +59,7 @@ const click = (selector: string) => async (page: Page) => {
 
 const HASHES = [
   'seed=8&t=3s&play=0&panel=disk',
-  'seed=5&t=2s&create=captions&lang=zh',
+  'seed=5&t=2s&create=grades&lang=zh',
   'scene=up-to-date-log&step=2&lang=en',
   'exercise=n3-leads',
   'page=learn&theme=dark',

@@ -1,5 +1,4 @@
 import type { AssignmentOptions, AssignmentDraft, AssignmentSolutionSummary } from './model/assignment.ts'
-import type { UserCaption } from './model/write-page.ts'
 import type { Pos } from '../../model/position.ts'
 import type { ExerciseGrade, PlayedStory } from '../../model/story/story.ts'
 import type { Result } from '../../base/result.ts'
@@ -10,11 +9,6 @@ import type { Recording } from '../../model/recording/recording.ts'
 declare module '../../model/protocol/queries.ts' {
   interface WorkerQueries {
     'make-assignment': { request: { options: AssignmentOptions }; response: AssignmentDraft }
-    /** Builds a story page from a run and its captions, after checking that it plays. */
-    'write-story': {
-      request: { recording: Recording; title: string; captions: readonly UserCaption[] }
-      response: string
-    }
     /** Plays the model solution of a page. The response is null if it has none. */
     'play-solution': {
       request: { text: string; seed: number }
@@ -37,7 +31,6 @@ declare module '../../model/protocol/queries.ts' {
 
 export const assignments: WorkerFeature = {
   'make-assignment': async () => (await import('./worker/assignment-queries.ts')).handleMakeAssignment,
-  'write-story': async () => (await import('./worker/assignment-queries.ts')).handleWriteStory,
   'play-solution': async () => (await import('./worker/assignment-queries.ts')).handlePlaySolution,
   'summarize-attempt': async () => (await import('./worker/assignment-queries.ts')).handleSummarizeAttempt,
   'grade-attempt': async () => (await import('./worker/assignment-queries.ts')).handleGradeAttempt,

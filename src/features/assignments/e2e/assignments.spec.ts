@@ -97,22 +97,27 @@ test('an assignment is created from a run, solved from its link, submitted and g
   await expect.poll(() => readTraceHash(page)).not.toBe(before)
 })
 
-test('a captioned run opens at the moment the caption was written', async ({ page, context, site }) => {
-  await page.goto(recoveredRun(site))
-  await create(page, 'Write captions')
-  await page.getByLabel(/^Caption at/).fill('All *three* are back.')
-  await page.keyboard.press('Enter')
+test('a story from the script editor opens from its link, saves as Markdown and prints', async ({
+  page,
+  context,
+  site,
+}) => {
+  await page.goto(`${site}#seed=1&members=3`)
+  await create(page, 'Run a script or a story')
+  await page
+    .getByRole('textbox', { name: /^A script/ })
+    .fill('# My story\n\n~~~lab\nwait until everybody is up\n~~~\n\nAll three are back.\n')
+  await expect(status(page)).toContainText('It runs.', SLOW)
   const viewer = await openInNewPage(context, await copyLink(page, 'Copy link'))
-  await expect(viewer.locator('[data-story=here]')).toContainText('All *three* are back.', SLOW)
-  expect(await readTraceHash(viewer)).toBe(await readTraceHash(page))
+  await expect(viewer.locator('[data-story=here]')).toContainText('All three are back.', SLOW)
 
   const [saved] = await Promise.all([page.waitForEvent('download'), button(page, 'Save as .md').click()])
   expect(await readFile(await saved.path(), 'utf8')).toBe(
     decompressTextFromUrl(viewer.url().split('story=')[1] ?? '', 1e6),
   )
-  await button(viewer, 'A run with captions').click()
+  await button(viewer, 'My story').click()
   await menuItem(viewer, 'Handout').click()
-  await expect(viewer.getByRole('dialog')).toContainText('All *three* are back.', SLOW)
+  await expect(viewer.getByRole('dialog')).toContainText('All three are back.', SLOW)
   await viewer.keyboard.press('Escape')
 })
 

@@ -1,5 +1,4 @@
 import { ok, err, type Result } from '../../../base/result.ts'
-import { comparePos, type Pos } from '../../../model/position.ts'
 import { defaultClusterConfig } from '../../../model/recording/config.ts'
 import type { RecordedInput, Recording } from '../../../model/recording/recording.ts'
 import { configToSetLines } from '../../../model/recording/setting-lines.ts'
@@ -28,11 +27,6 @@ export interface AssignmentPageOptions {
   /** Whether the page includes the solution. */
   readonly includesSolution: boolean
   readonly stats: SolutionStats | null
-}
-
-export interface UserCaption {
-  readonly pos: Pos
-  readonly text: string
 }
 
 /** Returns the `set` lines that recreate a run's seed and cluster config, or an error if no such lines exist. */
@@ -77,35 +71,4 @@ export function formatAssignmentMarkdown(
     escapeMarkdown(description, MAX_AUTHORED_TEXT_LENGTHS.paragraph),
     includesSolution ? formatFencedBlock('lab solution', solution) : '',
   ])
-}
-
-/**
- * Generates a story page from a run, with one step per caption, ending at the last. Captions at the same position share
- * a step.
- */
-export function recordingToStoryMarkdown(
-  run: Recording,
-  title: string,
-  captions: readonly UserCaption[],
-): Result<string> {
-  const cluster = clusterSetupScriptLines(run)
-  if (!cluster.ok) return cluster
-  const parts = [`# ${escapeMarkdown(title, MAX_AUTHORED_TEXT_LENGTHS.title)}`]
-  let before: Pos | null = null
-  let done = 0
-  for (const { pos, text } of captions.toSorted((a, b) => comparePos(a.pos, b.pos))) {
-    if (before === null || comparePos(before, pos) < 0) {
-      const inputs = run.inputs.slice(done).filter((input) => comparePos(input.pos, pos) < 0)
-      done += inputs.length
-      const lines = [
-        ...(before === null ? cluster.value : []),
-        ...inputsToScriptLines(inputs),
-        formatRecordedInputLine(pos),
-      ]
-      parts.push(formatFencedBlock('lab', lines))
-    }
-    parts.push(escapeMarkdown(text, MAX_AUTHORED_TEXT_LENGTHS.paragraph))
-    before = pos
-  }
-  return ok(joinStoryBlocks(parts))
 }

@@ -15,10 +15,6 @@ const VIEWS_BY_MODE: Readonly<
     lazyComponent(async () => (await import('./AssignmentEditor.tsx')).AssignmentEditorPanel),
     lazyComponent(async () => (await import('./AssignmentEditor.tsx')).AssignmentEditorStrip),
   ],
-  captions: [
-    lazyComponent(async () => (await import('./CaptionEditor.tsx')).CaptionEditorPanel),
-    lazyComponent(async () => (await import('./CaptionEditor.tsx')).CaptionEditorStrip),
-  ],
   script: [
     lazyComponent(async () => (await import('./ScriptEditor.tsx')).ScriptEditorPanel),
     lazyComponent(async () => (await import('./ScriptEditor.tsx')).ScriptEditorStrip),

@@ -1,19 +1,15 @@
 import { ok, err, type Result } from '../../../base/result.ts'
 import { gradeExerciseAttempt } from '../../../sim/story/grade-run.ts'
-import { makeAssignment, dropNoOpInputs, playAssignmentSolution } from './make-assignment.ts'
+import { makeAssignment, playAssignmentSolution } from './make-assignment.ts'
 import { parseStory, playStory } from '../../../sim/story/play-story.ts'
 import { summarizeAssignmentAttempt } from './summarize-attempt.ts'
 import type { AssignmentSolutionSummary } from '../model/assignment.ts'
 import { formatStoryError } from '../../../model/story/page.ts'
-import { recordingToStoryMarkdown } from '../model/write-page.ts'
 import type { QueryHandler } from '../../../worker/query-handler.ts'
 import type { WorkerQuery } from '../../../model/protocol/queries.ts'
 import { catchBudgetExceeded } from '../../../sim/story/budget.ts'
 
 export const handleMakeAssignment: QueryHandler<'make-assignment'> = ({ options }) => makeAssignment(options)
-
-export const handleWriteStory: QueryHandler<'write-story'> = (query) =>
-  catchBudgetExceeded(() => buildCaptionedPage(query))
 
 export const handlePlaySolution: QueryHandler<'play-solution'> = ({ text, seed }) =>
   playAssignmentSolution(text, seed)
@@ -26,13 +22,6 @@ export const handleGradeAttempt: QueryHandler<'grade-attempt'> = ({ text, run })
 
 export const handleCheckDraft: QueryHandler<'check-draft'> = ({ text }) =>
   ok(playStory(text, { seed: 1, untrusted: true, verify: true }))
-
-function buildCaptionedPage({ recording, title, captions }: WorkerQuery<'write-story'>): Result<string> {
-  const page = recordingToStoryMarkdown(dropNoOpInputs(recording), title, captions)
-  if (!page.ok) return page
-  const played = playStory(page.value, { seed: recording.seed })
-  return played.ok ? page : err(played.error.text)
-}
 
 function summarizeSubmission({
   text,

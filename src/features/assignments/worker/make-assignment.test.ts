@@ -19,9 +19,9 @@ import { labLineCompletions } from '../model/completions.ts'
 import { parseStoryCondition } from '../../../sim/story/condition.ts'
 import type { AssignmentOptions } from '../model/assignment.ts'
 import { proseToText } from '../../../model/story/page.ts'
+import { formatStoryMarkdown } from '../../../model/story/format-story.ts'
 import { parseAuthorName } from '../../../model/story/author-name.ts'
-import { formatAssignmentMarkdown, recordingToStoryMarkdown } from '../model/write-page.ts'
-import { RecordingPlayer } from '../../../sim/cluster/player.ts'
+import { formatAssignmentMarkdown } from '../model/write-page.ts'
 import { StoryWorkBudget, WorkBudgetExceededError } from '../../../sim/story/budget.ts'
 import { ExerciseGoalReplayer } from '../../../sim/story/goal-tracker.ts'
 import { gradeExerciseAttempt, gradeExerciseRun } from '../../../sim/story/grade-run.ts'
@@ -95,7 +95,7 @@ test('a solution that continues from a stale disk reports the lost data', () => 
   expect(alone('n1')).toBe(0)
 })
 
-test('any text typed as a caption round-trips unchanged', () => {
+test('any title or caption of a generated story round-trips unchanged', () => {
   const pieces = [
     '`',
     '```',
@@ -130,8 +130,8 @@ test('any text typed as a caption round-trips unchanged', () => {
     fc.property(
       words.filter((text) => text.trim() !== ''),
       (text) => {
-        const page = recordingToStoryMarkdown(runOf(), text, [{ pos: posAtEndOfInstant(0), text }])
-        const opened = parseStory(page.ok ? page.value : '', true)
+        const page = formatStoryMarkdown(text, [{ lines: ['wait 1ms'], texts: [text] }])
+        const opened = parseStory(page, true)
         const typed = text.replaceAll(/ +/g, ' ').trim()
         expect(
           opened.ok && [
@@ -143,27 +143,6 @@ test('any text typed as a caption round-trips unchanged', () => {
     ),
     { numRuns: caseCount(500) },
   )
-})
-
-test('each caption opens at the position where it was written, whatever values the run contains', () => {
-  const request = { verb: 'put', key: 'a "#b', value: '\\" # \'\n```' } as const
-  const run = runOf({ kind: 'client', client: 'you', request, to: ['n1'] }, crash('n2'))
-  const moments = [posAtEndOfInstant(3_010_000), { at: 4_000_000, seq: 0 }, posAtEndOfInstant(4_500_000)]
-  const page = recordingToStoryMarkdown(
-    run,
-    'Mine',
-    moments.map((pos) => ({ pos, text: 'Look.' })),
-  )
-  const { steps, runs } = playStoryOrThrow(page.ok ? page.value : '', { seed: 99 })
-  const [own, replayed] = [
-    RecordingPlayer.start(run),
-    RecordingPlayer.start(defined(runs[0], 'it has a run').recording),
-  ]
-  for (const [i, pos] of moments.entries()) {
-    own.runTo(pos)
-    replayed.runTo(defined(steps[i], 'a caption is a step').pos)
-    expect(replayed.sim.hash()).toBe(own.sim.hash())
-  }
 })
 
 test.each([

@@ -82,17 +82,6 @@ export const texts = {
   noLeader: 'Each tick is an action. Where the line is hollow, there was no leader.',
   noWrites: 'Each tick is an action. Where the line is hollow, no write was acknowledged.',
 
-  captionsHead: 'Write captions',
-  caption: (p: { s: string }) => `Caption at ${p.s} s`,
-  captionHint: 'What happens here?',
-  add: 'Add',
-  remove: (p: { text: string }) => `Remove “${p.text}”`,
-  someStory: 'A run with captions',
-  noCaptions: 'Go to a moment, and write what happens there.',
-  noCaptionsHow: 'Each caption is a step in your story. The story ends at the last one.',
-  captioned: (p: { n: number }) => `Your story has ${p.n} ${pluralize(p.n, 'step', 'steps')}.`,
-  captionedHow: 'Once it is open, you can embed and print it like any other story.',
-
   scriptHead: 'A script, or a story in Markdown',
   suggestions: 'Suggestions; Tab accepts the first',
   someScript: 'A script',

@@ -77,17 +77,6 @@ export const texts: TranslatedCatalog<typeof en> = {
   noLeader: '每条竖线是一步操作；空心的那一段里，集群没有领导者。',
   noWrites: '每条竖线是一步操作；空心的那一段里，写入都不成功。',
 
-  captionsHead: '用你自己的话来讲',
-  caption: (p) => `第 ${p.s} 秒的解说`,
-  captionHint: '这里该看什么？',
-  add: '添加',
-  remove: (p) => `删除“${p.text}”`,
-  someStory: '一次带解说的运行',
-  noCaptions: '找到一个时刻，写下那里发生了什么。',
-  noCaptionsHow: '故事会在每条解说处停下，到最后一条结束。',
-  captioned: (p) => `你的故事有 ${p.n} 步。`,
-  captionedHow: '播放时，它和别的故事一样可以嵌入和打印。',
-
   scriptHead: '写脚本，或者用 Markdown 写故事',
   suggestions: '这里可以写的内容；按 Tab 选第一个',
   someScript: '一段脚本',
