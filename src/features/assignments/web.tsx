@@ -12,7 +12,7 @@ import { usePlaybackHold } from '../../web/ui/kit/use-playback-hold.ts'
 import { type TaskPanel, TaskPanelContext } from '../../web/ui/kit/task-panel-context.ts'
 import type { WebFeature, FeatureCommand } from '../../web/session/features.ts'
 
-const EDITORS = ['assignment', 'script', 'grades'] as const
+const EDITORS = ['script', 'grades'] as const
 
 declare module '../../web/session/route.ts' {
   interface RouteParams {

@@ -1,4 +1,4 @@
-import type { AssignmentOptions, AssignmentDraft, AssignmentSolutionSummary } from './model/assignment.ts'
+import type { AssignmentSolutionSummary } from './model/solution-summary.ts'
 import type { Pos } from '../../model/position.ts'
 import type { ExerciseGrade, PlayedStory } from '../../model/story/story.ts'
 import type { Result } from '../../base/result.ts'
@@ -8,7 +8,6 @@ import type { Recording } from '../../model/recording/recording.ts'
 
 declare module '../../model/protocol/queries.ts' {
   interface WorkerQueries {
-    'make-assignment': { request: { options: AssignmentOptions }; response: AssignmentDraft }
     /** Plays the model solution of a page. The response is null if it has none. */
     'play-solution': {
       request: { text: string; seed: number }
@@ -30,7 +29,6 @@ declare module '../../model/protocol/queries.ts' {
 }
 
 export const assignments: WorkerFeature = {
-  'make-assignment': async () => (await import('./worker/assignment-queries.ts')).handleMakeAssignment,
   'play-solution': async () => (await import('./worker/assignment-queries.ts')).handlePlaySolution,
   'summarize-attempt': async () => (await import('./worker/assignment-queries.ts')).handleSummarizeAttempt,
   'grade-attempt': async () => (await import('./worker/assignment-queries.ts')).handleGradeAttempt,

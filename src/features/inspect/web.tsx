@@ -47,7 +47,6 @@ export const inspect: WebFeature = {
   },
   commands: [
     {
-      id: 'inspect',
       places: [],
       label: (lang) => inspectLabels(lang).command,
       run: (session) => session.navigate({ page: 'inspect' }),

@@ -59,7 +59,6 @@ export const logTables: WebFeature = {
   pages: [page],
   commands: [
     {
-      id: 'log-table',
       places: ['teach'],
       order: -2,
       label: (lang) => logTableLabels(lang).title,

@@ -1,5 +1,4 @@
-/** The maximum lengths of user-written text in a generated page. */
-export const MAX_AUTHORED_TEXT_LENGTHS = { title: 60, paragraph: 200, goal: 500 } as const
+const MAX_TITLE_LENGTH = 60
 
 /** A step of a generated story: its `lab` lines, then its caption and subcaption as plain text. */
 export interface GeneratedStep {
@@ -23,22 +22,22 @@ export function formatStoryMarkdown(
 }
 
 /** Formats the title of a page, after the lines of its front matter. */
-export function formatStoryHeading(title: string, head: readonly string[]): string {
-  return `${head.length > 0 ? `---\n${head.join('\n')}\n---\n` : ''}# ${escapeMarkdown(title, MAX_AUTHORED_TEXT_LENGTHS.title)}`
+function formatStoryHeading(title: string, head: readonly string[]): string {
+  return `${head.length > 0 ? `---\n${head.join('\n')}\n---\n` : ''}# ${escapeMarkdown(title, MAX_TITLE_LENGTH)}`
 }
 
 /** Joins Markdown blocks into a page, skipping empty ones. */
-export function joinStoryBlocks(parts: readonly string[]): string {
+function joinStoryBlocks(parts: readonly string[]): string {
   return `${parts.filter((part) => part !== '').join('\n\n')}\n`
 }
 
 /** Formats lines as a fenced code block. */
-export function formatFencedBlock(language: string, lines: readonly string[]): string {
+function formatFencedBlock(language: string, lines: readonly string[]): string {
   return ['```' + language, ...lines, '```'].join('\n')
 }
 
 /** Escapes user text as one literal paragraph, with no markup, links or placeholders. */
-export function escapeMarkdown(text: string, maxLength: number): string {
+function escapeMarkdown(text: string, maxLength: number): string {
   return text
     .slice(0, maxLength)
     .replaceAll(/[\s\p{Cc}\p{Cs}]+/gu, ' ')

@@ -1,8 +1,7 @@
 import { ok, err, type Result } from '../../base/result.ts'
-import { formatInputAsLabLine } from '../input/input-line.ts'
 import { parseRecordedInput } from '../input/input-parse.ts'
 import type { Input, Name } from '../input/input.ts'
-import { parsePos, formatPos } from '../position-text.ts'
+import { parsePos } from '../position-text.ts'
 import { MAX_RUN_MICROS, type Pos } from '../position.ts'
 import { parseLabLine } from '../script/lab-script.ts'
 
@@ -32,25 +31,6 @@ export function parseRecordedInputLine(text: string): Result<RecordedInputLine> 
 /** Validates the input of an `at` line. `members` lists the names it may refer to. */
 export function validateRecordedLineInput(rawInput: unknown, members: readonly Name[]): Result<Input> {
   return parseRecordedInput(rawInput, 'it', members)
-}
-
-/**
- * Formats an `at` line; the inverse of `parseRecordedInputLine`. Uses lab script if it round-trips exactly, and JSON
- * otherwise.
- */
-export function formatRecordedInputLine(pos: Pos, input: Input | null = null): string {
-  const at = `at ${formatPos(pos)}`
-  if (input === null) return at
-  const words = formatInputAsLabLine(input)
-  const reparsed = words === null || /[#'"]/.test(words) ? null : inputOf(words)
-  if (reparsed?.ok === true && fieldsOf(reparsed.value) === fieldsOf(input)) return `${at} ${words}`
-  // Use a Unicode escape for quotes inside strings, because the comment scanner would take them as the end of the
-  // string.
-  return `${at} ${JSON.stringify(input).replaceAll(/\\./g, (pair) => (pair === '\\"' ? '\\u0022' : pair))}`
-}
-
-function fieldsOf(input: Input): string {
-  return JSON.stringify(Object.entries(input).sort(([a], [b]) => (a < b ? -1 : 1)))
 }
 
 function inputOf(text: string): Result<Input> {

@@ -51,8 +51,6 @@ export type CommandPlace =
 
 /** A button, link or menu item that leads to a feature. */
 export interface FeatureCommand {
-  /** Lets a search result or another feature find this command without importing it. */
-  readonly id?: string
   readonly places: readonly CommandPlace[]
   readonly label: Texts<string>
   /** The tooltip, or the description on a tile. */
@@ -81,11 +79,6 @@ export function listFeatures(): readonly WebFeature[] {
 
 export function listCommands(): readonly FeatureCommand[] {
   return features.flatMap(({ commands = [] }) => commands).sort((a, b) => (a.order ?? 0) - (b.order ?? 0))
-}
-
-/** Returns the command with an ID, or undefined if its feature is not installed. */
-export function findFeatureCommand(id: string): FeatureCommand | undefined {
-  return listCommands().find((command) => command.id === id)
 }
 
 export function listSlotComponents(name: SlotName): readonly ComponentType[] {

@@ -4,13 +4,8 @@ import { readFile } from 'node:fs/promises'
 import { encodeRecording } from '../../../model/recording/encode-recording.ts'
 import { defaultAppClusterConfig } from '../../../model/recording/config.ts'
 import { decompressTextFromUrl, compressTextForUrl } from '../../../model/recording/text-link.ts'
-import {
-  crashAndRestartRecording,
-  sampleSubmissionLinks,
-  sampleAssignmentPage,
-  randomAssignment,
-} from '../tests/random-assignments.ts'
-import { caseCount } from '../../../../tests/support/scale.ts'
+import { RECORDING_VERSION, type Recording } from '../../../model/recording/recording.ts'
+import { SAMPLE_ASSIGNMENT, sampleSubmissionLinks } from '../tests/sample-assignment.ts'
 import { expect, test, readTraceHash } from '../../../../e2e/site.ts'
 import { locatePageLink, openPanel, pressUntilFocused } from '../../../../e2e/user-actions.ts'
 
@@ -47,28 +42,30 @@ async function openInNewPage(context: BrowserContext, link: string): Promise<Pag
   return page
 }
 
-const recoveredRun = (site: string): string =>
-  `${site}#t=12s&play=0&r=${encodeRecording(crashAndRestartRecording())}`
+/** An assignment that one restart solves, with markup in its title. */
+const ASSIGNMENT = SAMPLE_ASSIGNMENT.replace('Three are gone', 'Three are <b>gone</b>').replace(
+  ' and everybody is up to date',
+  '',
+)
 
-test('an assignment is created from a run, solved from its link, submitted and graded', async ({
+test('an assignment is written in the script editor, solved from its link, submitted and graded', async ({
   page,
   context,
   site,
 }) => {
   test.slow()
-  await page.goto(recoveredRun(site))
-  await create(page, 'Create an assignment')
-  await expect(status(page)).toContainText('It can be solved.', SLOW)
-  await page.getByLabel('Title').fill('Three are <b>gone</b> {leader}')
-  await page.getByLabel('Include my solution in the link').check()
-  await expect(status(page)).toContainText('It can be solved.', SLOW)
+  await page.goto(`${site}#seed=1&members=3`)
+  await create(page, 'Run a script or a story')
+  await page.getByRole('textbox', { name: /^A script/ }).fill(ASSIGNMENT)
+  await expect(status(page)).toContainText('It runs.', SLOW)
 
   const student = await openInNewPage(context, await copyLink(page, 'Copy link'))
   await expect(student.locator('section').getByRole('heading', { level: 2 })).toHaveText(
-    'Three are <b>gone</b> {leader}',
+    'Three are <b>gone</b>',
     SLOW,
   )
   await button(student, 'Begin').click(SLOW)
+  await openPanel(student, 'Console')
   await type(student, 'restart n2')
   await expect(status(student)).toContainText('Solved. It took 1 action', { timeout: 60_000 })
   await expect(student.getByRole('row', { name: /^commands typed/ })).toHaveText('commands typed10')
@@ -82,12 +79,12 @@ test('an assignment is created from a run, solved from its link, submitted and g
   await create(page, 'Grade submissions')
   await page
     .getByLabel(/^Paste the links/)
-    .fill([`Ada ${submission}`, ...sampleSubmissionLinks(sampleAssignmentPage(), 13)].join('\n'))
+    .fill([`Ada ${submission}`, ...sampleSubmissionLinks(13)].join('\n'))
   await button(page, 'Grade').click()
   await expect(status(page)).toHaveText(/^\d+ of 14 solved it/, { timeout: 60_000 })
   const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Save CSV').click()])
   expect(await readFile(await download.path(), 'utf8')).toMatch(
-    /\nAda,Three are <b>gone<\/b> \{leader\},true,\d+(\.\d)?,1,/,
+    /\nAda,Three are <b>gone<\/b>,true,\d+(\.\d)?,1,/,
   )
   const before = await readTraceHash(page)
   await button(page, 'Ada').click()
@@ -141,20 +138,6 @@ test('the script editor completes words and marks the line with an error, and th
   await expect(page.getByRole('button', { name: /^n7, / }).first()).toBeVisible()
 })
 
-/**
- * The unit tests check many more random assignments in Node. These few verify that the page opens them the same way.
- */
-test('assignments made from random runs open at the same moment as in Node', async ({ page, site }) => {
-  for (let seed = 1, seen = 0; seen < caseCount(5, { quick: 2 }); seed++) {
-    const task = randomAssignment(seed)
-    if (task === null) continue
-    await page.goto(`${site}#${task.hash}`)
-    await expect(button(page, 'Begin')).toBeEnabled(SLOW)
-    await expect.poll(() => readTraceHash(page), { message: `seed ${seed}`, ...SLOW }).toBe(task.traceHash)
-    seen++
-  }
-})
-
 test('a hostile link either plays or shows an error, and makes no third-party requests', async ({
   page,
   site,
@@ -176,8 +159,9 @@ test('a hostile link either plays or shows an error, and makes no third-party re
     await expect(page.getByText(shown).first()).toBeVisible({ timeout: 90_000 })
     await expect(page.locator('img[src*=evil], a[href*=evil], a[href^=javascript]')).toHaveCount(0)
   }
-  const heavy = {
-    ...crashAndRestartRecording(),
+  const heavy: Recording = {
+    version: RECORDING_VERSION,
+    seed: 12,
     inputs: [],
     config: { ...defaultAppClusterConfig(7, '3.6'), workload: 1000 },
   }
@@ -211,20 +195,16 @@ test('by keyboard: an assignment is created, survives a reload, is solved in a f
     await expect(button(from, 'Copied')).toBeVisible()
     return from.evaluate(() => navigator.clipboard.readText())
   }
-  // Use no workload, like the cluster of a first visit.
-  const run = crashAndRestartRecording()
-  await page.goto(
-    `${site}#t=12s&play=0&r=${encodeRecording({ ...run, config: { ...run.config, workload: 0 } })}`,
-  )
+  await page.goto(`${site}#seed=1&members=3`)
   await expect(page.locator('html')).toHaveAttribute('data-etcdscope', 'ready')
-  await createByKeyboard(page, 'Create an assignment')
-  await pressUntilFocused('Tab', page.getByLabel('Title'))
-  await page.keyboard.type('By keys')
+  await createByKeyboard(page, 'Run a script or a story')
+  const field = page.getByRole('textbox', { name: /^A script/ })
+  await pressUntilFocused('Tab', field)
+  await page.keyboard.press('ControlOrMeta+a')
+  await page.keyboard.insertText(ASSIGNMENT)
   await page.reload()
-  await expect(page.getByLabel('Title')).toHaveValue('By keys', SLOW)
-  await press(page, button(page, 'Have an app write continuously'))
-  await expect(page.getByRole('radio', { name: /^writes are answered you/ })).toBeChecked(SLOW)
-  await expect(status(page)).toContainText('It can be solved.', SLOW)
+  await expect(field).toHaveValue(ASSIGNMENT, SLOW)
+  await expect(status(page)).toContainText('It runs.', SLOW)
   await press(page, button(page, 'Copy link'))
 
   const student = await openInNewPage(context, await clipboard(page))

@@ -11,10 +11,6 @@ const VIEWS_BY_MODE: Readonly<
     readonly [panel: ComponentType, strip: ComponentType<AuthoringStripProps>]
   >
 > = {
-  assignment: [
-    lazyComponent(async () => (await import('./AssignmentEditor.tsx')).AssignmentEditorPanel),
-    lazyComponent(async () => (await import('./AssignmentEditor.tsx')).AssignmentEditorStrip),
-  ],
   script: [
     lazyComponent(async () => (await import('./ScriptEditor.tsx')).ScriptEditorPanel),
     lazyComponent(async () => (await import('./ScriptEditor.tsx')).ScriptEditorStrip),

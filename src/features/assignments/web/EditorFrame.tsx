@@ -151,21 +151,15 @@ export function CopyLinkButton({
   )
 }
 
-/** Links to open a finished story page in a new tab or save it as Markdown. `open` is the label of the first. */
-export function OpenOrSaveStoryLinks({
-  page,
-  open,
-}: {
-  readonly page: string | null
-  readonly open: string
-}) {
+/** Links to open a finished story page in a new tab or save it as Markdown. */
+export function OpenOrSaveStoryLinks({ page }: { readonly page: string | null }) {
   const t = useT(authoringTexts)
   const isPrivate = useApp(({ view }) => view.hasPrivateFiles)
   if (page === null || isPrivate) return null
   return (
     <>
       <a className={controls.link} href={storyPageUrl(page)} target="_blank" rel="noopener">
-        {open}
+        {t('playIt')}
       </a>
       <button type="button" className={controls.link} onClick={() => downloadTextFile('story.md', page)}>
         {t('saveMd')}

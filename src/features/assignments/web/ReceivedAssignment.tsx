@@ -10,10 +10,9 @@ import type { StoryMachineContext } from '../../../web/session/machines/story-st
 import { useApp, useSession, useStorySelector } from '../../../web/session/session-context.tsx'
 import { EMPTY_URL_HASH_PARAMS, formatUrlHash } from '../../../web/session/store/share-state.ts'
 import { writeBrowserStorage, readBrowserStorage } from '../../../web/session/store/browser-storage.ts'
-import type { AssignmentSolutionSummary } from '../model/assignment.ts'
+import type { AssignmentSolutionSummary } from '../model/solution-summary.ts'
 import { parseAuthorName, MAX_STUDENT_NAME_LENGTH } from '../../../model/story/author-name.ts'
 import type { StoryProse } from '../../../model/story/page.ts'
-import { parseAuthorSolutionStats, toSolutionStats } from '../model/solution-stats.ts'
 import controls from '../../../web/ui/kit/controls.module.css'
 import { RichText } from '../../../web/ui/kit/RichText.tsx'
 import { useIsTermsExercise } from '../../../web/ui/kit/use-side-view.ts'
@@ -160,21 +159,11 @@ export function ReceivedAssignmentPanel() {
     await session.load(run, story?.task?.begins ?? null)
     session.play(1)
   }
-  const authorSummary = authorSolution?.summary ?? null
-  const metrics = parseAuthorSolutionStats(text) ?? (authorSummary && toSolutionStats(authorSummary))
   const solutions = [
-    ...(summary === null
+    ...(summary === null ? [] : [{ name: resumes ? (author ?? t('thisRun')) : t('mine'), summary }]),
+    ...(authorSolution === null || (summary === null && !isViewingSolution)
       ? []
-      : [
-          {
-            name: resumes ? (author ?? t('thisRun')) : t('mine'),
-            metrics: toSolutionStats(summary),
-            summary,
-          },
-        ]),
-    ...(metrics === null || (summary === null && !isViewingSolution)
-      ? []
-      : [{ name: t('author'), metrics, summary: authorSummary }]),
+      : [{ name: t('author'), summary: authorSolution.summary }]),
   ]
   return (
     <section className={styles.panel} aria-label={story?.title}>

@@ -170,7 +170,7 @@ export function ScriptEditorStrip() {
       headline={error !== null ? t('faultAt', error) : story === null ? '' : t('plays')}
       detail={error?.text ?? (story === null ? t('playing') : '')}
       note={error === null ? t('playsHow') : ''}
-      links={<OpenOrSaveStoryLinks page={page} open={t('playIt')} />}
+      links={<OpenOrSaveStoryLinks page={page} />}
     >
       <CopyLinkButton link={page === null ? null : storyPageUrl(page)} />
     </EditorStatusStrip>

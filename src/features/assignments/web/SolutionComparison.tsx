@@ -1,8 +1,8 @@
 import { formatSeconds } from '../../../base/format-seconds.ts'
 import { useT } from '../../../web/i18n/use-t.ts'
 import type { SimMicros } from '../../../model/position.ts'
-import type { AssignmentSolutionSummary } from '../model/assignment.ts'
-import type { SolutionStats } from '../model/solution-stats.ts'
+import type { AssignmentSolutionSummary } from '../model/solution-summary.ts'
+import { toSolutionStats, type SolutionStats } from '../model/solution-stats.ts'
 import results from './Results.module.css'
 import { authoringTexts } from '../i18n/authoring-texts.ts'
 
@@ -10,9 +10,7 @@ const MAX_LISTED_ACTIONS = 12
 
 export interface ComparedSolution {
   readonly name: string
-  readonly metrics: SolutionStats
-  /** Details of the solution, or null if the author left it out of the link. */
-  readonly summary: AssignmentSolutionSummary | null
+  readonly summary: AssignmentSolutionSummary
 }
 
 /**
@@ -20,11 +18,10 @@ export interface ComparedSolution {
  * not rank them.
  */
 export function SolutionComparison({ solutions }: { readonly solutions: readonly ComparedSolution[] }) {
-  const timelines = solutions.flatMap(({ name, summary }) => (summary === null ? [] : [{ name, summary }]))
   const t = useT(authoringTexts)
   const time = (micros: SimMicros | null): string =>
     micros === null ? '–' : t('seconds', { s: formatSeconds(micros) })
-  const byWrites = timelines.some(({ summary }) => summary.service === 'writes')
+  const byWrites = solutions.some(({ summary }) => summary.service === 'writes')
   const rows: readonly (readonly [string, (figures: SolutionStats) => string | number])[] = [
     [t(byWrites ? 'silent' : 'leaderless'), ({ downtime }) => time(downtime)],
     [t('lines'), ({ lines }) => lines],
@@ -33,7 +30,7 @@ export function SolutionComparison({ solutions }: { readonly solutions: readonly
     [t('actions'), ({ actions }) => actions],
     [t('took'), ({ took }) => time(took)],
   ]
-  const longest = Math.max(1, ...timelines.map(({ summary }) => summary.took))
+  const longest = Math.max(1, ...solutions.map(({ summary }) => summary.took))
   const share = (micros: SimMicros): string => `${(100 * micros) / longest}%`
   return (
     <>
@@ -50,15 +47,15 @@ export function SolutionComparison({ solutions }: { readonly solutions: readonly
           {rows.map(([what, of]) => (
             <tr key={what}>
               <th scope="row">{what}</th>
-              {solutions.map(({ name, metrics }) => (
-                <td key={name}>{of(metrics)}</td>
+              {solutions.map(({ name, summary }) => (
+                <td key={name}>{of(toSolutionStats(summary))}</td>
               ))}
             </tr>
           ))}
         </tbody>
       </table>
       <div className={results.timelines}>
-        {timelines.map(({ name, summary: { took, outages, actions } }) => (
+        {solutions.map(({ name, summary: { took, outages, actions } }) => (
           <div key={name}>
             <h3>{name}</h3>
             <div aria-hidden>

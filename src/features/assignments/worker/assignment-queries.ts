@@ -1,15 +1,13 @@
 import { ok, err, type Result } from '../../../base/result.ts'
 import { gradeExerciseAttempt } from '../../../sim/story/grade-run.ts'
-import { makeAssignment, playAssignmentSolution } from './make-assignment.ts'
+import { playAssignmentSolution } from './play-solution.ts'
 import { parseStory, playStory } from '../../../sim/story/play-story.ts'
 import { summarizeAssignmentAttempt } from './summarize-attempt.ts'
-import type { AssignmentSolutionSummary } from '../model/assignment.ts'
+import type { AssignmentSolutionSummary } from '../model/solution-summary.ts'
 import { formatStoryError } from '../../../model/story/page.ts'
 import type { QueryHandler } from '../../../worker/query-handler.ts'
 import type { WorkerQuery } from '../../../model/protocol/queries.ts'
 import { catchBudgetExceeded } from '../../../sim/story/budget.ts'
-
-export const handleMakeAssignment: QueryHandler<'make-assignment'> = ({ options }) => makeAssignment(options)
 
 export const handlePlaySolution: QueryHandler<'play-solution'> = ({ text, seed }) =>
   playAssignmentSolution(text, seed)

@@ -5,7 +5,7 @@ import type { Recording } from '../../../model/recording/recording.ts'
 import { ExerciseGoalTracker } from '../../../sim/story/goals.ts'
 import type { StoryEvalContext } from '../../../model/story/eval-context.ts'
 import type { StoryOutline } from '../../../sim/story/outline.ts'
-import { countTypedCommands, type AssignmentSolutionSummary } from '../model/assignment.ts'
+import { countTypedCommands, type AssignmentSolutionSummary } from '../model/solution-summary.ts'
 import { areWritesSucceeding, isWriteRequest } from '../../../model/story/writes.ts'
 import { ExerciseGoalReplayer, type GoalEvaluator } from '../../../sim/story/goal-tracker.ts'
 

@@ -1,53 +1,14 @@
 import { pluralize } from '../../../../web/i18n/en/phrases.ts'
 
-/** Texts for the authoring tools (assignments, captions, scripts and grading) and for received assignments. */
+/** Texts for the script editor, grading and received assignments. */
 export const texts = {
-  title: 'Title',
   inTheLink: 'the link is all they need',
   playIt: 'Play it in a new tab',
   saveMd: 'Save as .md',
   playing: 'Running…',
-  trying: 'Replaying your run…',
   seconds: (p: { s: string }) => `${p.s} s`,
 
-  taskHead: 'Create an assignment',
-  cut: 'The assignment starts at the handle',
-  cutAt: (p: { n: number; of: number }) => `after ${p.n} of your ${p.of} actions`,
-  beginning: 'Everyone starts with',
-  solution: 'Your solution',
-  nothingYet: 'nothing yet',
   more: (p: { n: number }) => `and ${p.n} more`,
-  solvedWhen: 'It is solved when',
-  customGoal: 'Another goal',
-  customGoalHint: 'Or any goal: n2 leads then everybody has color=red',
-  reachGoals: (p: { goals: readonly string[] }) => `Reach this goal: ${p.goals.join(', then ')}.`,
-  letWrite: 'Have an app write continuously',
-  you: (p: { s: string }) => `you: ${p.s} s`,
-  'nobody writes': 'no client writes here',
-  'true already': 'true from the start',
-  'comes by itself': 'happens on its own',
-  'not reached': 'not in your run',
-  travels: 'Include my solution in the link',
-  travelsNot: 'not for a class',
-  descriptionLabel: 'Description',
-  titleHint: 'A title, or your question',
-  descriptionHint: 'What they need to know, in two sentences',
-  someTask: 'Can you fix this cluster?',
-  fromLogs: 'Or start from a table of logs',
-  breakFirst: 'Break something first.',
-  breakHow:
-    'Click a member and crash it, or cut a link. Your actions become the starting point of the assignment.',
-  fixFirst: 'Now fix it:',
-  fixWhy: 'that proves it can be done.',
-  fixHow:
-    'Use the stage or the console. You can break more first: your solution starts after the last fault.',
-  unsolved: 'Your solution does not reach a goal yet.',
-  unsolvedHow: 'Keep fixing, or move the handle to change where the assignment starts.',
-  solvable: 'It can be solved.',
-  solvableBy: (p: { n: number; s: string }) =>
-    `Your ${pluralize(p.n, 'action reaches', `${p.n} actions reach`)} the goal after ${p.s} s.`,
-  proven: 'Your solution was replayed from the point where everyone starts.',
-  noTask: 'This run cannot be turned into an assignment.',
 
   sent: 'Someone sent you this assignment. The text was written by the sender.',
   sentBy: (p: { name: string }) =>
@@ -123,9 +84,7 @@ export const texts = {
   met: 'met',
   unmet: 'not met',
   row: (p: { n: number }) => `line ${p.n}`,
-  yourName: 'Your name',
   close: 'Close',
-  tryIt: 'Try it in a new tab',
   copied: 'Copied',
   copyLink: 'Copy link',
 } as const

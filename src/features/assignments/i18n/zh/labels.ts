@@ -1,13 +1,10 @@
 import type { texts as english } from '../en/labels.ts'
 
 export const texts: typeof english = {
-  assignment: '出一道题',
-  assignmentAbout: '选好起点和目标，学生用链接提交答案。',
   script: '运行脚本或故事',
   scriptAbout: '粘贴实验脚本或 Markdown 故事，直接播放。',
   grades: '批改作业',
   gradesAbout: '粘贴学生的链接，逐个重放并检查是否达成目标。',
-  assignmentTab: '题目',
   scriptTab: '脚本',
   gradesTab: '批改',
   receivedTab: '题目',

@@ -2,97 +2,55 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 import { playStoryOrThrow } from '../../../../tests/play-story.ts'
-import {
-  crashAndRestartRecording,
-  sampleSubmissionLinks,
-  sampleAssignmentPage,
-  randomAssignment,
-} from '../tests/random-assignments.ts'
+import { SAMPLE_ASSIGNMENT, sampleSubmissionLinks } from './sample-assignment.ts'
 import { defined } from '../../../base/assert.ts'
 import { err } from '../../../base/result.ts'
-import type { Input } from '../../../model/input/input.ts'
 import { posAtEndOfInstant } from '../../../model/position.ts'
-import { defaultAppClusterConfig } from '../../../model/recording/config.ts'
-import { RECORDING_VERSION, type Recording } from '../../../model/recording/recording.ts'
 import { formatGradesCsv, parseStudentSubmission } from '../model/attempts.ts'
 import { labLineCompletions } from '../model/completions.ts'
 import { parseStoryCondition } from '../../../sim/story/condition.ts'
-import type { AssignmentOptions } from '../model/assignment.ts'
 import { proseToText } from '../../../model/story/page.ts'
 import { formatStoryMarkdown } from '../../../model/story/format-story.ts'
-import { parseAuthorName } from '../../../model/story/author-name.ts'
-import { formatAssignmentMarkdown } from '../model/write-page.ts'
+import { formatAuthorName, parseAuthorName } from '../../../model/story/author-name.ts'
 import { StoryWorkBudget, WorkBudgetExceededError } from '../../../sim/story/budget.ts'
 import { ExerciseGoalReplayer } from '../../../sim/story/goal-tracker.ts'
 import { gradeExerciseAttempt, gradeExerciseRun } from '../../../sim/story/grade-run.ts'
-import { makeAssignment } from './make-assignment.ts'
+import { playAssignmentSolution } from '../worker/play-solution.ts'
 import { parseStory, playStory } from '../../../sim/story/play-story.ts'
 import { caseCount } from '../../../../tests/support/scale.ts'
-import { fuzzSeeds } from '../../../../tests/support/seeds.ts'
 
-/** Builds a three-member recording with one input per second, starting at 3 s. */
-function runOf(...inputs: readonly Input[]): Recording {
-  const recorded = inputs.map((input, i) => ({ pos: posAtEndOfInstant((3 + i) * 1_000_000), input }))
-  return { version: RECORDING_VERSION, seed: 5, config: defaultAppClusterConfig(3, '3.6'), inputs: recorded }
-}
-
-function offerOf(recording: Recording, setupLength: number, options: Partial<AssignmentOptions> = {}) {
-  const offer = makeAssignment({
-    recording,
-    setupLength,
-    goal: null,
-    ...options,
-  })
-  if (!offer.ok) throw new Error(offer.error)
-  return offer.value
-}
-
-const crash = (member: string): Input => ({ kind: 'crash', member })
-const restart = (member: string): Input => ({ kind: 'restart', member })
-
-test('assignments made from random runs are solved by their own solutions and open at the author’s position', () => {
-  expect(fuzzSeeds(60, { quick: 10 }).flatMap((seed) => randomAssignment(seed) ?? [])).not.toEqual([])
-})
-
-test('a run that fixes nothing yields no assignment, and a condition that becomes true by itself is not a goal', () => {
-  expect(offerOf(runOf(crash('n1'), crash('n2'), crash('n3')), 2).result).toBeNull()
-  const slow = {
-    ...runOf({ kind: 'heal' }),
-    inputs: [{ pos: posAtEndOfInstant(0), input: { kind: 'jitter', micros: 1000 } as const }],
-  }
-  const late = { ...slow, config: { ...slow.config, electionMs: 5000 } }
-  const { goals, result } = offerOf(late, 0)
-  expect(goals.find(({ condition }) => condition === 'somebody leads')?.is).toBe('comes by itself')
-  expect(result?.script.goal).not.toBe('somebody leads')
-})
-
-test('an assignment can have any sequence of story conditions as its goal', () => {
-  const run = runOf(crash('n1'), crash('n2'), restart('n2'), restart('n1'))
-  const offer = (customGoal: string) => offerOf(run, 2, { customGoal })
-  const { script } = defined(offer('only n1 is down, then 3 are up').result, 'a result')
-  const page = formatAssignmentMarkdown(script, {
-    title: 'Task',
-    assignment: 'Solve it.',
-    description: '',
-    author: 'Ada,\n---\nLovelace',
-    includesSolution: false,
-    stats: null,
-  })
-  expect(playStoryOrThrow(page).task?.goals.map(({ text }) => text)).toEqual(['only n1 is down', '3 are up'])
+test('an author’s name cannot break out of the front matter', () => {
+  const page = formatStoryMarkdown('Task', [], formatAuthorName('Ada,\n---\nLovelace'))
   expect(parseAuthorName(page)).toBe('Ada, --- Lovelace')
-  expect(offer('n3 is down')).toMatchObject({ result: null, customGoal: { value: { is: 'not reached' } } })
-  expect(offer('n3 asks for votes').customGoal).toMatchObject({ value: { is: 'comes by itself' } })
-  expect(offer('n3 dances')).toMatchObject({ result: null, customGoal: { ok: false } })
 })
 
 test('a solution that continues from a stale disk reports the lost data', () => {
-  const alone = (member: string) => {
-    const repair: Input = { kind: 'restart', member, forceNewCluster: true }
-    const run = runOf(crash('n3'), { kind: 'jitter', micros: 0 }, crash('n1'), crash('n2'), repair)
-    return offerOf(run, 4).result?.summary.lost
+  const countLost = (member: string): number | undefined => {
+    const page = `# Alone
+
+~~~lab
+set release=3.6
+set members=3
+set workload=1
+at 3s crash n3
+at 5s crash n1
+at 6s crash n2
+at 9s
+goal writes are answered
+~~~
+
+Fix it.
+
+~~~lab solution
+restart ${member} --force-new-cluster
+wait 15s
+~~~`
+    const played = playAssignmentSolution(page, 5)
+    if (!played.ok) throw new Error(played.error)
+    return played.value?.summary.lost
   }
-  expect(alone('n3')).toBeGreaterThan(0)
-  expect(alone('n1')).toBe(0)
+  expect(countLost('n3')).toBeGreaterThan(0)
+  expect(countLost('n1')).toBe(0)
 })
 
 test('any title or caption of a generated story round-trips unchanged', () => {
@@ -156,10 +114,12 @@ test.each([
 })
 
 test('submissions are graded with one column per condition, and a different seed does not count', () => {
-  const text = sampleAssignmentPage()
-  const graded = sampleSubmissionLinks(text, 4).map((line) => {
+  const graded = sampleSubmissionLinks(4).map((line) => {
     const attempt = parseStudentSubmission(line)
-    return { attempt, grade: attempt.run.ok ? gradeExerciseAttempt(text, attempt.run.value) : err('') }
+    return {
+      attempt,
+      grade: attempt.run.ok ? gradeExerciseAttempt(SAMPLE_ASSIGNMENT, attempt.run.value) : err(''),
+    }
   })
   const rows = formatGradesCsv(graded)
     .split('\n')
@@ -170,18 +130,20 @@ test('submissions are graded with one column per condition, and a different seed
     ['student 3', 'false', 'true', 'false'],
     ['student 4', 'false', 'false', 'false'],
   ])
-  const start = defined(playStoryOrThrow(text).runs[0], 'it has a run').recording
-  expect(gradeExerciseRun(text, { ...start, seed: 13 }, posAtEndOfInstant(0))).toMatchObject({
+  const start = defined(playStoryOrThrow(SAMPLE_ASSIGNMENT).runs[0], 'it has a run').recording
+  expect(gradeExerciseRun(SAMPLE_ASSIGNMENT, { ...start, seed: 13 }, posAtEndOfInstant(0))).toMatchObject({
     value: { differs: ['seed'] },
   })
 })
 
 test('a duplicate submission is marked with its first submitter', () => {
-  const text = sampleAssignmentPage()
-  const [, one = '', other = ''] = sampleSubmissionLinks(text, 3)
+  const [, one = '', other = ''] = sampleSubmissionLinks(3)
   const graded = [one, other, one.replace('student 2', 'Bo')].map((line) => {
     const attempt = parseStudentSubmission(line)
-    return { attempt, grade: attempt.run.ok ? gradeExerciseAttempt(text, attempt.run.value) : err('') }
+    return {
+      attempt,
+      grade: attempt.run.ok ? gradeExerciseAttempt(SAMPLE_ASSIGNMENT, attempt.run.value) : err(''),
+    }
   })
   const rows = formatGradesCsv(graded).trim().split('\n')
   expect(rows.map((row) => row.split(',')[8])).toEqual(['same run as', '', '', 'student 2'])
@@ -208,7 +170,7 @@ B.`
 test('an untrusted run is graded within a work budget', () => {
   const never = { update: () => undefined, areReached: false, parts: [] }
   const watch = new ExerciseGoalReplayer(
-    crashAndRestartRecording(),
+    defined(playStoryOrThrow(SAMPLE_ASSIGNMENT).runs[0], 'it has a run').recording,
     posAtEndOfInstant(0),
     never,
     undefined,
