@@ -24,7 +24,7 @@ const SECOND = 1_000_000
 const at = (seconds: number): Pos => posAtEndOfInstant(seconds * SECOND)
 const put = (value: string): ClientRequest => ({ verb: 'put', key: 'color', value })
 
-/** Plays a saved session step by step. Returns its frame batches, the page's state after them, and a reset at the end. */
+/** Plays a recorded session step by step. Returns its frame batches, the page's state after them, and a reset at the end. */
 function play(inputs: readonly RecordedInput[], seconds: number) {
   const worker = startSyncWorker()
   const start = worker.move({ kind: 'load', recording: remoteSession(inputs), at: null })

@@ -1,14 +1,9 @@
 import type { Page } from '@playwright/test'
-import { execFile } from 'node:child_process'
-import { readFile } from 'node:fs/promises'
 import { connect } from 'node:net'
-import { fileURLToPath } from 'node:url'
-import { promisify } from 'node:util'
 
 import { axeViolations } from '../../../../e2e/axe.ts'
-import { expect, readTraceHash, test as base } from '../../../../e2e/site.ts'
+import { expect, test as base } from '../../../../e2e/site.ts'
 import {
-  chooseFromMenu,
   locateMemberButton,
   locatePlaybackControls,
   openPanel,
@@ -20,7 +15,6 @@ import type { Etcdscope } from '../../../embed/element/api.d.ts'
 import type { InputLogLimits } from '../node/page/input-log.ts'
 import { startPageTestSession, type PageTestSession } from '../tests/page-session.ts'
 
-const CLI_PATH = fileURLToPath(new URL('../../../../bin/etcdscope.js', import.meta.url))
 /** Slow motion takes real time. */
 const SLOW = { timeout: 45_000 }
 
@@ -190,58 +184,29 @@ test('the page resumes after its socket breaks', async ({ page, serve }) => {
   await expectLive(page)
 })
 
-test('after serve exits, the session is saved, and plays on the static site and in the CLI', async ({
+test('after serve exits, the page says so and still plays the session’s requests', async ({
   page,
   serve,
-  site,
-}, info) => {
+}) => {
   await openLive(page, serve)
-  await serve.put('password', 'hunter2')
-  await expect(requestRow(page, 'put password')).toContainText('ok')
-  const hash = serve.cluster.checkpoint.bind(serve.cluster)
-  let last = hash()
-  serve.cluster.checkpoint = () => (last = hash())
+  await serve.put('color', 'red')
+  await expect(requestRow(page, 'put color')).toContainText('ok')
   await serve.close()
   await expect(header(page)).toContainText('Session ended')
-  await page.getByRole('button', { name: 'Save session' }).click()
-  await expect(page.getByRole('dialog')).toContainText('every key, value and password')
   expect(await axeViolations(page)).toEqual([])
-  const downloading = page.waitForEvent('download')
-  await page.getByRole('button', { name: 'Download' }).click()
-  const path = info.outputPath('session.json')
-  await (await downloading).saveAs(path)
-  const text = await readFile(path, 'utf8')
-  expect(text).not.toContain(new URL(serve.url).hash.slice(-32))
-  const { stdout } = await promisify(execFile)('node', [CLI_PATH, 'run', path, '--json'])
-  expect(stdout).toContain(last.hash)
-
-  await page.goto(`${site}#play=0`)
-  const choosing = page.waitForEvent('filechooser')
-  await chooseFromMenu(page, 'More', 'Open a saved session…')
-  await (await choosing).setFiles(path)
-  // It starts at the first request, without a click.
-  await expect(caption(page)).toContainText('put password', SLOW)
-  await requestRow(page, 'put password hunter2').click()
-  // Playback also pauses while it seeks to the request, and would go on after the seek below.
-  await expect(locatePlaybackControls(page).getByRole('button', { name: 'Pause' })).toBeVisible(SLOW)
-  await expect(caption(page)).toContainText('put password', SLOW)
+  await page.getByRole('button', { name: 'Dismiss' }).click()
+  await requestRow(page, 'put color red').click()
+  await expect(caption(page)).toContainText('put color', SLOW)
   expect(page.url()).not.toContain('r=')
-  await expect(locatePlaybackControls(page).getByRole('button', { name: 'Play' })).toBeVisible(SLOW)
-  await page.evaluate(
-    (end) => (window as unknown as { etcdscope: Etcdscope }).etcdscope.seek(end),
-    (JSON.parse(text) as { end: string }).end,
-  )
-  expect(await readTraceHash(page)).toBe(last.hash)
 })
 
 test.describe('a session beyond the limits', () => {
   test.use({ limits: { inputs: 1 } })
-  test('goes on in an open page, but cannot be saved or reloaded', async ({ page, serve }) => {
+  test('goes on in an open page, but cannot be reloaded', async ({ page, serve }) => {
     await openLive(page, serve)
     for (const value of ['1', '2', '3']) await serve.put('a', value)
     await expect(requestRow(page, 'put a 3')).toContainText('ok')
-    await page.getByRole('button', { name: 'Save session' }).click()
-    await expect(page.getByRole('dialog')).toContainText('too long to save')
+    await expect(page.getByText('now too long to reload')).toBeVisible()
     await page.reload()
     await expect(page.getByRole('alert')).toContainText('too long to load')
   })

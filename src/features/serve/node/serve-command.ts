@@ -49,9 +49,7 @@ export async function serveCommand(args: ParsedArgs, rawIo: CommandIo): Promise<
       if (line !== null) out(`${formatSimTime(pos.at)}  ${line}\n`)
     },
     onFailure: (error) =>
-      io.err(
-        `etcdscope: the cluster stopped because of a bug (${String(error)}). Please save the session on the page, and report it.\n`,
-      ),
+      io.err(`etcdscope: the cluster stopped because of a bug (${String(error)}). Please report it.\n`),
   })
   const signal = new Promise((resolve) => process.once('SIGINT', resolve).once('SIGTERM', resolve))
   const serving = waitUntilServing(cluster).then(() => {

@@ -14,7 +14,7 @@ export interface ServeOptions {
   readonly port: number
   /** Receives a sentence for the user, such as the port of an added member. */
   readonly notify: (sentence: string) => void
-  /** Replaces the limits of a session that can be reloaded and saved, for tests. */
+  /** Replaces the limits of a session that can be reloaded, for tests. */
   readonly logLimits?: InputLogLimits
 }
 

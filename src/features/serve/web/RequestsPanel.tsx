@@ -3,7 +3,7 @@ import { memo, useEffect, useRef, useState, type KeyboardEvent } from 'react'
 import { formatSeconds } from '../../../base/format-seconds.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import { useT } from '../../../web/i18n/use-t.ts'
-import { useApp, useIsLive, useSession } from '../../../web/session/session-context.tsx'
+import { useApp, useSession } from '../../../web/session/session-context.tsx'
 import { BackgroundToggle } from '../../../web/ui/kit/BackgroundToggle.tsx'
 import kit from '../../../web/ui/kit/controls.module.css'
 import { copyText } from '../../../web/ui/kit/copy-text.ts'
@@ -60,9 +60,6 @@ export function RequestsPanel() {
 /** Returns the list once the worker has collected it, and keeps it up to date with the run and the playhead. */
 function useRequestList(showsBackground: boolean): RemoteRequestList | null {
   const session = useSession()
-  const isLive = useIsLive()
-  // Every seek brings a new copy of the recording, and only a change of its inputs matters.
-  const runKey = useApp(({ run }) => isLive || `${run.recording?.seed} ${run.recording?.inputs.length}`)
   const isReplaying = useLiveStore((state) => state.percent !== null)
   const [list, setList] = useState<RemoteRequestList | null>(null)
   useEffect(() => {
@@ -70,7 +67,7 @@ function useRequestList(showsBackground: boolean): RemoteRequestList | null {
     let isCurrent = true
     let timer: ReturnType<typeof setTimeout> | undefined
     const refresh = async (): Promise<void> => {
-      const playhead = isLive && useLiveStore.getState().secondsBehind === 0 ? null : session.playhead()
+      const playhead = useLiveStore.getState().secondsBehind === 0 ? null : session.playhead()
       const response = await session.query({ kind: 'remote-requests', playhead, showsBackground })
       if (!isCurrent || !response.ok) return
       const { isComplete } = response.value
@@ -82,7 +79,7 @@ function useRequestList(showsBackground: boolean): RemoteRequestList | null {
       isCurrent = false
       clearTimeout(timer)
     }
-  }, [session, isLive, runKey, isReplaying, showsBackground])
+  }, [session, isReplaying, showsBackground])
   return list
 }
 

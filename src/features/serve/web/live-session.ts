@@ -1,9 +1,8 @@
 import { parseHashParams } from '../../../base/hash-params.ts'
 import { err, ok } from '../../../base/result.ts'
 import { CTRL_C, CTRL_D, CTRL_Z } from '../../../model/input/terminal-keys.ts'
-import { posAtEndOfInstant } from '../../../model/position.ts'
 import type { WorkerRequest, WorkerResult } from '../../../model/protocol/messages.ts'
-import type { RecordedInput, Recording } from '../../../model/recording/recording.ts'
+import type { Recording } from '../../../model/recording/recording.ts'
 import { formatUserError } from '../../../model/recording/user-error-text.ts'
 import { tryLoadTranslations } from '../../../web/i18n/texts.ts'
 import type { LiveActionKind, LiveRunSource } from '../../../web/session/live-run.ts'
@@ -36,8 +35,6 @@ class LiveSession implements LiveRunSource, LiveSocketListener {
   private readonly console = new LiveConsole()
   private hasClient = false
   private start: Recording | null = null
-  /** Every input so far, for saving, or null once the session is too long for that. */
-  private inputs: RecordedInput[] | null = []
   /** The extensions that wait for the worker to start, or null once it has. */
   private early: Extension[] | null = []
 
@@ -105,15 +102,9 @@ class LiveSession implements LiveRunSource, LiveSocketListener {
     const early = this.early ?? []
     this.early = null
     for (const extension of early) this.extend(extension)
-    const record = (): Recording | null =>
-      this.inputs && {
-        ...start,
-        inputs: this.inputs,
-        end: posAtEndOfInstant(Math.max(follower.until, this.inputs.at(-1)?.pos.at ?? 0)),
-      }
     useLiveStore.setState({
       percent: 0,
-      controls: { goLive: () => void follower.goLive(), leave: () => follower.leave(), record },
+      controls: { goLive: () => void follower.goLive(), leave: () => follower.leave() },
     })
     await follower.goLive()
   }
@@ -123,8 +114,6 @@ class LiveSession implements LiveRunSource, LiveSocketListener {
     const { now, refusedCalls, isTooLong, endpoints } = extension.status
     if (!this.hasClient && extension.inputs.some(({ input }) => isRemoteTraffic(input)))
       this.handleFirstClient()
-    if (isTooLong) this.inputs = null
-    for (const input of extension.inputs) this.inputs?.push(input)
     this.follower.extend(extension, now)
     useLiveStore.setState({ refusedCalls, isTooLong, endpoints: endpoints.join(',') })
   }

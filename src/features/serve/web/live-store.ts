@@ -1,8 +1,6 @@
 import { create } from 'zustand'
 
-import type { Recording } from '../../../model/recording/recording.ts'
-
-/** The part of a live session that components show. On the static site, it keeps its initial value. */
+/** The part of a live session that components show. */
 export interface LiveState {
   readonly connection: 'connecting' | 'open' | 'disconnected' | 'ended'
   /** How far the page has replayed the past, or null if it is not doing so. */
@@ -17,8 +15,6 @@ export interface LiveState {
     goLive(): void
     /** Stops following the cluster, before the caller moves the playhead. */
     leave(): void
-    /** Returns the session so far, or null if it is too long. */
-    record(): Recording | null
   } | null
 }
 

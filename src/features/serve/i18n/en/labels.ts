@@ -1,5 +1,4 @@
 /** Labels of this feature that every visit loads. */
 export const texts = {
   requests: 'Requests',
-  open: 'Open a saved session…',
 }

@@ -2,5 +2,4 @@ import type { texts as english } from '../en/labels.ts'
 
 export const texts: typeof english = {
   requests: '请求',
-  open: '打开保存的会话…',
 }

@@ -113,7 +113,7 @@ export async function startPageServer(
     log.seal(cluster.checkpoint())
     if (log.isTooLong && !wasTooLong)
       notify(
-        'The session is now too long to reload or save. Open pages keep following it, and clients are served as before.',
+        'The session is now too long to reload. Open pages keep following it, and clients are served as before.',
       )
     for (const page of pages) page.update()
   }
