@@ -37,7 +37,7 @@ test('the header has eight controls, each page has a URL, and Back returns to th
   await locateMemberButton(page, 'n2').click()
   await button(page, 'Crash').click()
   await expect(locateMemberButton(page, 'n2')).toHaveAccessibleName(/, down/)
-  for (const name of ['Learn', 'Teach', 'Inspect'] as const) {
+  for (const name of ['Learn', 'Teach'] as const) {
     await locatePageLink(page, name).click()
     await expect(page).toHaveURL(new RegExp(`#page=${name.toLowerCase()}$`))
     await expect(page.getByRole('main').getByRole('heading', { level: 2 })).toBeVisible()

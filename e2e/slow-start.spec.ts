@@ -1,5 +1,5 @@
 import { holdHttpRequests } from './hold-requests.ts'
-import { locatePageLink } from './user-actions.ts'
+import { chooseFromMenu } from './user-actions.ts'
 import { expect, readLeaderName, test } from './site.ts'
 
 const WORKER_SCRIPT = '**/assets/worker-*.js'
@@ -36,18 +36,18 @@ test('a worker that throws while it starts is replaced by the fallback', async (
   await readLeaderName(page)
 })
 
-test('a lazy panel appears as soon as its chunk arrives, without waiting for a timer', async ({
+test('a lazy dialog appears as soon as its chunk arrives, without waiting for a timer', async ({
   page,
   site,
 }) => {
   await page.clock.install({ time: 0 })
-  const release = await holdHttpRequests(page, /part-InspectPanel/)
+  const release = await holdHttpRequests(page, /part-OpenFilesDialog/)
   await page.goto(`${site}#t=2s&play=0`)
   await readLeaderName(page)
   await page.clock.pauseAt(3_600_000)
-  await locatePageLink(page, 'Inspect').click()
+  await chooseFromMenu(page, 'More', 'Open real files…')
   release()
-  await expect(page.getByRole('tabpanel').getByRole('heading', { level: 2 })).toBeVisible()
+  await expect(page.getByRole('dialog', { name: 'Open real files' })).toBeVisible()
 })
 
 test.describe('on a first visit', () => {

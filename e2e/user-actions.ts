@@ -69,8 +69,8 @@ export async function openPanel(page: Page | Frame, name: string): Promise<void>
   await page.getByRole('tab', { name }).click()
 }
 
-/** Locates the header's link to one of the four pages. */
-export function locatePageLink(page: Page, name: 'Playground' | 'Learn' | 'Teach' | 'Inspect'): Locator {
+/** Locates the header's link to one of the three pages. */
+export function locatePageLink(page: Page, name: 'Playground' | 'Learn' | 'Teach'): Locator {
   return page.getByRole('navigation', { name: 'Pages' }).getByRole('link', { name })
 }
 

@@ -4,8 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { byteSourceFromArray } from '../src/base/byte-source.ts'
 import { idToHex } from '../src/base/id64.ts'
 import type { DataDirFile } from '../src/etcd/datadir/data-file.ts'
-import { type ParsedMemberDir, parseMemberDirs } from '../src/etcd/datadir/parsed-member.ts'
-import { extractIfArchive } from '../src/etcd/datadir/archive.ts'
+import { openDataDirs } from '../src/etcd/datadir/open-data-dirs.ts'
 import { configFromDataDirs } from '../src/etcd/datadir/import-cluster.ts'
 import { LabScriptRunner } from '../src/sim/script/lab-runner.ts'
 import { deepSnapshotObject } from './state-snapshot.ts'
@@ -23,6 +22,7 @@ import { RECORDING_VERSION, type Recording } from '../src/model/recording/record
 import { SeekableRun } from '../src/worker/seekable-run.ts'
 import { StorageRecorder } from '../src/worker/views/storage-steps.ts'
 import { expectPictureToMatchFiles } from './support/inside-truth.ts'
+import { readFixtureArchive, unwrap } from './support/real-files.ts'
 
 interface Served {
   readonly revision: number
@@ -41,22 +41,13 @@ const unpacked = new Map<string, readonly DataDirFile[]>()
 function filesOf(sample: string): readonly DataDirFile[] {
   const known = unpacked.get(sample)
   if (known !== undefined) return known
-  const files = extractIfArchive(sample, byteSourceFromArray(readFileSync(fixture(`${sample}.tar.gz`))))
-  if (!files.ok) throw new Error(files.error)
-  unpacked.set(sample, files.value)
-  return files.value
-}
-
-function opened(files: readonly DataDirFile[]): readonly ParsedMemberDir[] {
-  const dirs = parseMemberDirs(files)
-  if (!dirs.ok) throw new Error(dirs.error)
-  return dirs.value
+  const files = readFixtureArchive(`datadir/${sample}`)
+  unpacked.set(sample, files)
+  return files
 }
 
 function configOf(files: readonly DataDirFile[], alone: number | null = null): ClusterConfig {
-  const config = configFromDataDirs(opened(files), alone)
-  if (!config.ok) throw new Error(config.error)
-  return config.value
+  return unwrap(configFromDataDirs(unwrap(openDataDirs(files)).members, alone))
 }
 
 /** Builds a recording and round-trips it through JSON. */
@@ -247,26 +238,6 @@ function sectorInARecord(wal: Uint8Array): number {
 }
 
 describe('invalid input is rejected with a message', () => {
-  const errorOf = (files: readonly DataDirFile[], alone: number | null = null): string => {
-    const config = configFromDataDirs(opened(files), alone)
-    return config.ok ? '' : config.error
-  }
-
-  test('files without a WAL, data dirs of two clusters, and two copies of one member', () => {
-    expect(errorOf(filesOf('a-single').filter(({ path }) => path.endsWith('/db')))).toContain('needs a WAL')
-    expect(errorOf([...filesOf('a-single'), ...filesOf('b-three')])).toContain('different clusters')
-    const copies = filesOf('a-single').map((file) => ({ ...file, path: `copy/${file.path}` }))
-    expect(errorOf([...filesOf('a-single'), ...copies])).toContain('belong to the same member')
-  })
-
-  test('more than 128 MB of data', () => {
-    const big = new Uint8Array(130 * 1024 * 1024)
-    const db = filesOf('a-single').map((file) =>
-      file.path.endsWith('/db') ? { ...file, source: byteSourceFromArray(big) } : file,
-    )
-    expect(errorOf(db)).toContain('too large')
-  })
-
   test('a recording whose data dirs were tampered with', () => {
     const config = configOf(filesOf('a-single'))
     const { dataDirs = '' } = config

@@ -133,8 +133,6 @@ const PUBLIC_NAMES = [
   /^src\/node\/cli\/story\.ts: say$/,
   // The argument of `seek('next refusal')`.
   /\/(messages|user-error(-text)?|js-api|jump|JumpToEventRows|find-position)\.tsx?: '?refusal'?$/,
-  // A key in the output of `inspect --json`.
-  /: told_bytes$/,
 ]
 
 /** Returns a module's identifiers and, in single quotes, its string literals that look like names. */

@@ -1,5 +1,4 @@
 // The features that add commands to `etcdscope`, one per line. Each exports a list of `CliCommandSpec`.
 export { assignments } from './assignments/cli.ts'
-export { inspect } from './inspect/cli.ts'
 export { logTables } from './log-tables/cli.ts'
 export { serve } from './serve/cli.ts'

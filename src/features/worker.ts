@@ -1,5 +1,4 @@
 // The features that add queries to the worker, one per line. Each exports a `WorkerFeature`.
 export { assignments } from './assignments/worker.ts'
-export { inspect } from './inspect/worker.ts'
 export { logTables } from './log-tables/worker.ts'
 export { serve } from './serve/worker.ts'

@@ -35,6 +35,7 @@ const CORE_LOADERS: ChunkLoaders = {
   checkers: async () => (await import('../sim/cluster/checkers/index.ts')).INVARIANT_CHECKERS,
   dirs: async () => (await import('../model/data-dirs/parse-data-dirs.ts')).validateDataDirs,
   panel: async () => (await import('./panels/handle-panel-query.ts')).handlePanel,
+  'open-files': async () => (await import('./open-files.ts')).handleOpenFiles,
   'play-story': async () => (await import('./guide/story-queries.ts')).handlePlayStory,
   'grade-run': async () => (await import('./guide/story-queries.ts')).handleGradeRun,
   'story-stills': async () => (await import('./guide/story-queries.ts')).handleStoryStills,

@@ -4,8 +4,10 @@ import { fileURLToPath } from 'node:url'
 import { expect } from 'vitest'
 
 import { MINOR_VERSIONS } from '../../src/model/releases/releases.ts'
-import { runEtcdscopeCli, parseJsonWith64BitIds } from './cli.ts'
-import { readDataDirWithBothParsers } from './independent-readers.mjs'
+import { parseJsonWith64BitIds } from '../support/json-ids.ts'
+import { describeServedState, startFromFiles } from '../support/real-files.ts'
+import { runEtcdscopeCli } from './cli.ts'
+import { readDataDirWithBothParsers, withDataFiles } from './independent-readers.mjs'
 import { allocateLoopbackHost, clientPortOf } from './real-cluster.mjs'
 import { retryEtcdctlUntilSuccess, runRealEtcdTool, startRealEtcdServer } from './real-server.mjs'
 
@@ -52,10 +54,10 @@ export async function checkRealEtcdBootsExport(build, dir, test) {
     const has = (ending) => files.some(({ path }) => path.endsWith(ending))
     equal('it exports snapshots and a db', has('.snap') && has('/db'), true)
   }
-  const inspected = await inspect(build, out, boot, exported)
+  const want = restartInSimulator(build, out, boot, exported, flags.includes('--force-new-cluster'))
   for (const name of boot) {
-    const { theirs, ours } = readDataDirWithBothParsers(join(out, name), inspected.dirs[name])
-    equal(`waldump.py, boltdump.py and inspect of ${name}`, ours, theirs)
+    const { theirs, ours } = readDataDirWithBothParsers(join(out, name))
+    equal(`waldump.py, boltdump.py and our parsers on ${name}`, ours, theirs)
   }
   await withServers(
     build,
@@ -63,7 +65,7 @@ export async function checkRealEtcdBootsExport(build, dir, test) {
     boot.map((name) => memberAt(host, name)),
     flags,
     async (etcdctl, endpoint) => {
-      await compare(etcdctl, inspected.verdict.after_boot, exported, only ? boot : null)
+      await compare(etcdctl, want, exported, only ? boot : null)
       if (asks.length > 0) await compareCommandOutput(build, endpoint, recording, script, asks, dir)
     },
   )
@@ -100,7 +102,7 @@ export async function checkDataDirRoundTrip(
   const exported = parse(
     await runEtcdscopeCli('export', ...source, '--script', scriptFile, '--out', out, '--json'),
   )
-  const want = (await inspect(build, out, boot, exported)).verdict.after_boot
+  const want = restartInSimulator(build, out, boot, exported, false)
   equal('the simulation wrote three revisions', want.revision, served.verdict.after_boot.revision + 3)
   await withServers(build, out, members, [], (etcdctl) => compare(etcdctl, want, exported, boot))
 }
@@ -113,16 +115,17 @@ function memberAt(host, name) {
   }
 }
 
-/** Runs `etcdscope inspect` on the export, asserts that it agrees with the simulation, and returns its output. */
-async function inspect(build, out, boot, exported) {
-  const dirs = boot.map((name) => join(out, name))
-  const inspected = parse(await runEtcdscopeCli('inspect', ...dirs, '--release', build.version, '--json'))
-  const { boots, after_boot: want } = inspected.verdict
-  equal('inspect says that it boots', boots, true)
+/** Starts simulated members from the export, asserts that they have the data of the first run, and returns what they serve. */
+function restartInSimulator(build, out, boot, exported, isAlone) {
+  const want = withDataFiles(
+    boot.map((name) => join(out, name)),
+    (files) => describeServedState(startFromFiles(files, build.version, isAlone ? 0 : null)),
+  )
+  equal('the simulation starts from its export', want !== null, true)
   const held = exported.members.find(({ name }) => name === boot[0])
-  if (held.revision !== null) equal('inspect and the simulation: revision', want.revision, held.revision)
-  if (held.hashkv !== null) equal('inspect and the simulation: hashkv', want.hashkv, held.hashkv)
-  return inspected
+  if (held.revision !== null) equal('the two simulations: revision', want.revision, held.revision)
+  if (held.hashkv !== null) equal('the two simulations: hashkv', want.hashkv, held.hashkv)
+  return want
 }
 
 /** Boots `members` from their data directories in `dir`, and calls `check` for each with a function that runs etcdctl against it. */

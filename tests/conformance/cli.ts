@@ -7,8 +7,3 @@ export async function runEtcdscopeCli(...argv: string[]): Promise<string> {
   if (exit !== 0) throw new Error(`etcdscope ${argv[0]} exited with ${exit}: ${err || out.slice(0, 500)}`)
   return out
 }
-
-/** Parses JSON, turning 64-bit IDs into strings because a number cannot hold them. */
-export function parseJsonWith64BitIds(json: string): unknown {
-  return JSON.parse(json.replace(/(": ?)(\d{16,})(?=\s*[,}])/g, '$1"$2"'))
-}

@@ -1,17 +1,30 @@
 import { spawnSync } from 'node:child_process'
+import { closeSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
+
+import { openDataDirs } from '../../src/etcd/datadir/open-data-dirs.ts'
+import { readDataFiles } from '../../src/node/cli/data-files.ts'
+import { countByName, describeDataDir, unwrap } from '../support/real-files.ts'
 
 /**
  * Folder of `waldump.py` and `boltdump.py`, which parse WAL and bbolt files and share no code with the engine. Their
- * results must match those of `etcdscope inspect --json`.
+ * results must match those of our parsers.
  */
 const TOOLS = fileURLToPath(new URL('readers', import.meta.url))
 
-/**
- * Summarizes a data dir twice for comparison: `theirs` from the Python readers and `ours` from `facts`, which is
- * `dirs.<member>` of `inspect --json`.
- */
-export function readDataDirWithBothParsers(dir, facts) {
+/** Calls `read` with the files in some directories, and closes them afterward. */
+export function withDataFiles(dirs, read) {
+  const open = []
+  try {
+    return read(dirs.flatMap((dir) => unwrap(readDataFiles(dir, open))))
+  } finally {
+    for (const file of open) closeSync(file)
+  }
+}
+
+/** Summarizes a data dir twice for comparison: `theirs` from the Python readers and `ours` from the engine's. */
+export function readDataDirWithBothParsers(dir) {
+  const facts = withDataFiles([dir], (files) => describeDataDir(unwrap(openDataDirs(files)).members[0]))
   const theirs = { ...theirWal(dir), db: facts.db === null ? null : theirDb(dir) }
   return { theirs, ours: { ...ourWal(facts), db: facts.db === null ? null : ourDb(facts.db) } }
 }
@@ -81,8 +94,6 @@ function toConfChange({ Index, payload }) {
 }
 
 function ourWal({ cluster_id, member_id, hardstate, entries, wal }) {
-  const { torn, corrupt } = wal
-  const problem = torn ?? corrupt
   return {
     cluster_id,
     member_id,
@@ -90,7 +101,7 @@ function ourWal({ cluster_id, member_id, hardstate, entries, wal }) {
     entries,
     snapshots: wal.snapshot_records,
     files: wal.files,
-    problem: problem === null ? null : { file: problem.file, offset: problem.offset },
+    problem: wal.problem ?? null,
   }
 }
 
@@ -131,10 +142,4 @@ function ourDb(db) {
       ),
     ),
   }
-}
-
-function countByName(names) {
-  const counts = {}
-  for (const name of names) counts[name] = (counts[name] ?? 0) + 1
-  return counts
 }

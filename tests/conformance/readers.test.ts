@@ -6,7 +6,6 @@ import { afterAll, beforeEach, expect, test } from 'vitest'
 import { byteSourceFromArray } from '../../src/base/byte-source.ts'
 import { encodeUtf8 } from '../../src/base/bytes.ts'
 import { id64 } from '../../src/base/id64.ts'
-import { main } from '../../src/node/cli/main.ts'
 import { extractIfArchive } from '../../src/etcd/datadir/archive.ts'
 import { walSegmentUsedBytes } from '../../src/etcd/datadir/used-bytes.ts'
 import { Disk } from '../../src/etcd/disk/disk.ts'
@@ -18,7 +17,7 @@ import { KvStore } from '../../src/etcd/mvcc/kv-store.ts'
 import { listWalSegments } from '../../src/etcd/wal/segments.ts'
 import { Wal } from '../../src/etcd/wal/wal.ts'
 import { encodeWalMetadata } from '../../src/model/pb/walpb.ts'
-import { runEtcdscopeCli, parseJsonWith64BitIds } from './cli.ts'
+import { runEtcdscopeCli } from './cli.ts'
 import { readDataDirWithBothParsers, runPythonDataDirReader } from './independent-readers.mjs'
 import { lowerProcessPriority, installBinaryOrSkip } from './install.ts'
 import { CONFORMANCE_ETCD_RELEASES, systemBinary } from './programs.ts'
@@ -43,15 +42,10 @@ function extractSample(sample: string): string {
   return root
 }
 
-/** Asserts that the Python readers and `etcdscope inspect` agree on every member under `root`. */
-async function expectAgreement(root: string, members: readonly string[]): Promise<void> {
-  let inspected = ''
-  // The exit code is 1 for a damaged data directory.
-  await main(['inspect', root, '--json'], { out: (text) => (inspected += text), err: () => undefined })
-  const { dirs } = parseJsonWith64BitIds(inspected) as { dirs: Record<string, unknown> }
-  expect(Object.keys(dirs)).toEqual(members)
+/** Asserts that the Python readers and our parsers agree on these members under `root`. */
+function expectAgreement(root: string, members: readonly string[]): void {
   for (const member of members) {
-    const { theirs, ours } = readDataDirWithBothParsers(join(root, member), dirs[member])
+    const { theirs, ours } = readDataDirWithBothParsers(join(root, member))
     expect(ours).toEqual(theirs)
   }
 }
@@ -61,11 +55,11 @@ test.each([
   ['b-three', ['m1', 'm2', 'm3']],
   ['c-snapshots', ['snappy']],
   ['c2-two-segments', ['segments']],
-])('the readers and etcdscope inspect agree on the sample %s', async (sample, members) => {
-  await expectAgreement(extractSample(sample), members)
+])('the readers and our parsers agree on the sample %s', (sample, members) => {
+  expectAgreement(extractSample(sample), members)
 })
 
-test('the readers and etcdscope inspect agree on a torn tail and on a flipped byte', async () => {
+test('the readers and our parsers agree on a torn tail and on a flipped byte', () => {
   for (const damage of ['torn', 'flipped']) {
     const root = extractSample('a-single')
     const path = join(root, 'solo/member/wal/0000000000000000-0000000000000000.wal')
@@ -75,7 +69,7 @@ test('the readers and etcdscope inspect agree on a torn tail and on a flipped by
       wal[2900] = (wal[2900] ?? 0) ^ 0x40
       writeFileSync(path, wal)
     }
-    await expectAgreement(root, ['solo'])
+    expectAgreement(root, ['solo'])
   }
 })
 
@@ -119,7 +113,7 @@ test.each(
   CONFORMANCE_ETCD_RELEASES.flatMap((release) =>
     EXPORTS.map(([name, script]) => [release, name, script] as const),
   ),
-)('the readers and etcdscope inspect agree on an export of etcd %s: %s', async (release, _, script) => {
+)('the readers and our parsers agree on an export of etcd %s: %s', async (release, _, script) => {
   const root = mkdtempSync(join(scratch, 'export-'))
   const file = join(scratch, 'script')
   writeFileSync(file, script)
@@ -127,7 +121,7 @@ test.each(
   const out = await runEtcdscopeCli('export', '--script', file, ...sets, '--out', root, '--json')
   const { members } = JSON.parse(out) as { members: { name: string }[] }
   expect(members.length).toBeGreaterThanOrEqual(3)
-  await expectAgreement(
+  expectAgreement(
     root,
     members.map(({ name }) => name),
   )

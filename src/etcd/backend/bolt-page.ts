@@ -67,11 +67,7 @@ export class BoltPageReader {
 }
 
 /** Reads a page and its overflow pages. Throws `CorruptTreeError` if they are out of bounds. */
-export function readPageBytes(
-  source: ByteSource,
-  { pageSize, highWater }: ParsedBoltMeta,
-  id: number,
-): Uint8Array {
+function readPageBytes(source: ByteSource, { pageSize, highWater }: ParsedBoltMeta, id: number): Uint8Array {
   const at = id * pageSize
   if (id < 2 || id >= highWater || at + pageSize > source.size) {
     throw new CorruptTreeError(`page ${id}: out of bounds: ${highWater}`)

@@ -8,7 +8,6 @@ import {
   decodeBucketName,
   parseBucketRoot,
   readLeafRow,
-  readPageBytes,
   BoltPageReader,
   parseTreePage,
   type BoltRow,
@@ -16,24 +15,17 @@ import {
   type BoltPage,
 } from './bolt-page.ts'
 
-/** A row's page ID and element index. Page 0 means the row is in an inline bucket, which has no page of its own. */
-export interface BoltRowLocation {
-  readonly page: number
-  readonly element: number
-}
-
 /** Depth limit for traversal: more levels than any tree of 2^64 pages needs. */
 const MAX_TREE_DEPTH = 64
 
 /**
- * A bbolt file that is read page by page on demand. Opening it walks the whole tree once, as bbolt does to find free
+ * A bbolt file that is read page by page. Opening it walks the whole tree once, as bbolt does to find free
  * pages.
  */
 export class StreamingBoltFile {
   readonly pageSize: number
   /** Transaction ID of the newest valid meta page. */
   readonly txid: number
-  readonly freelistSynced: boolean
   pages: { readonly highWater: number; readonly used: number; readonly free: number }
   /** Row count per bucket, in bucket name order. */
   readonly buckets = new Map<string, number>()
@@ -42,8 +34,6 @@ export class StreamingBoltFile {
   private readonly source: ByteSource
   private readonly meta: ParsedBoltMeta
   private readonly reader: BoltPageReader
-  /** One-page cache. Rows are usually requested in order, so most lookups hit the same page. */
-  private last: { readonly id: number; readonly page: BoltPage } | null = null
 
   /**
    * Opens the file and calls `visit` for every row, bucket by bucket. Fails with bbolt's error if the file cannot be
@@ -51,7 +41,7 @@ export class StreamingBoltFile {
    */
   static open(
     source: ByteSource,
-    visit: (bucket: string, row: BoltRow, location: BoltRowLocation) => void = () => undefined,
+    visit: (bucket: string, row: BoltRow) => void = () => undefined,
   ): Result<StreamingBoltFile> {
     const meta = readNewestBoltMeta(source.read(0, Math.min(source.size, MAX_META_REGION_BYTES)))
     if (!meta.ok) return meta
@@ -71,30 +61,21 @@ export class StreamingBoltFile {
     this.reader = new BoltPageReader(source, meta)
     this.pageSize = meta.pageSize
     this.txid = meta.txid
-    this.freelistSynced = meta.freelist !== null
     this.pages = { highWater: meta.highWater, used: 0, free: 0 }
   }
 
-  /** Reads the row at a location that was passed to `visit`. Does not work for inline buckets. */
-  rowAt({ page, element }: BoltRowLocation): BoltRow {
-    if (this.last?.id !== page) {
-      this.last = { id: page, page: parseTreePage(readPageBytes(this.source, this.meta, page)) }
-    }
-    return readLeafRow(this.last.page, element)
-  }
-
-  private walk(visit: (bucket: string, row: BoltRow, location: BoltRowLocation) => void): void {
+  private walk(visit: (bucket: string, row: BoltRow) => void): void {
     this.visitSubtree(this.meta.root, 0, ({ key, value, isBucket }) => {
       if (!isBucket) return
       const { page, inline } = parseBucketRoot(value)
       const name = decodeBucketName(key)
       let count = 0
-      const onRow = (row: BoltLeafRow, location: BoltRowLocation): void => {
+      const onRow = (row: BoltLeafRow): void => {
         count++
-        visit(name, row, location)
+        visit(name, row)
       }
       if (page !== 0) this.visitSubtree(page, 0, onRow)
-      else this.visitPage(parseTreePage(inline), 0, 0, onRow)
+      else this.visitPage(parseTreePage(inline), 0, onRow)
       this.buckets.set(name, count)
     })
     this.reader.visitFreelist()
@@ -103,26 +84,17 @@ export class StreamingBoltFile {
     this.pages = { highWater, used, free: highWater - used }
   }
 
-  private visitSubtree(
-    id: number,
-    level: number,
-    onRow: (row: BoltLeafRow, location: BoltRowLocation) => void,
-  ): void {
-    this.visitPage(this.reader.readTreePage(id), id, level, onRow)
+  private visitSubtree(id: number, level: number, onRow: (row: BoltLeafRow) => void): void {
+    this.visitPage(this.reader.readTreePage(id), level, onRow)
   }
 
-  private visitPage(
-    page: BoltPage,
-    id: number,
-    level: number,
-    onRow: (row: BoltLeafRow, location: BoltRowLocation) => void,
-  ): void {
+  private visitPage(page: BoltPage, level: number, onRow: (row: BoltLeafRow) => void): void {
     if (page.isLeaf) {
       for (let element = 0; element < page.count; element++) {
         const row = readLeafRow(page, element)
         this.rowBytes += row.key.length + row.value.length
         if (this.rowBytes > 2 * this.source.size) throw new CorruptTreeError('elements lie on each other')
-        onRow(row, { page: id, element })
+        onRow(row)
       }
       return
     }

@@ -2,6 +2,7 @@ import { Gunzip, Unzip, UnzipInflate } from 'fflate'
 
 import type { ByteSource } from '../../base/byte-source.ts'
 import { ok, err, type Result } from '../../base/result.ts'
+import type { DataDirProblem } from '../../model/data-dirs/data-dirs.ts'
 import { hasBoltMagic, type DataDirFile, SparseFileBuilder } from './data-file.ts'
 import { TarReader } from './tar.ts'
 import { isAllZeros } from '../../base/zeros.ts'
@@ -17,12 +18,10 @@ const MAX_NONZERO_BYTES = 512 * 1024 ** 2
 const CHUNK_BYTES = 16 * 1024
 const MAX_FILES = 10_000
 
-const TOO_LARGE =
-  'the archive is too large to be unpacked here (2 GB, or 512 MB without zeros): unpack it and open the directory'
-const TRUNCATED_ARCHIVE = 'the archive ends inside a file'
+type ExtractedFiles = Result<readonly DataDirFile[], DataDirProblem>
 
 /** Returns the files inside an archive, or the file itself if it is not an archive. */
-export function extractIfArchive(path: string, source: ByteSource): Result<readonly DataDirFile[]> {
+export function extractIfArchive(path: string, source: ByteSource): ExtractedFiles {
   return extractArchive(path, source) ?? ok([{ path, source }])
 }
 
@@ -30,35 +29,35 @@ export function extractIfArchive(path: string, source: ByteSource): Result<reado
  * Extracts the files of a `.tar`, `.tar.gz` or `.zip`, or a single gzipped db, which is named after `path`. Returns
  * null if the bytes are not an archive.
  */
-function extractArchive(path: string, source: ByteSource): Result<readonly DataDirFile[]> | null {
+function extractArchive(path: string, source: ByteSource): ExtractedFiles | null {
   const head = source.read(0, 512)
-  const other = UNSUPPORTED_FORMATS.find(({ magic }) => magic.every((byte, i) => head[i] === byte))
-  if (other !== undefined)
-    return err(`what ${other.name} packed cannot be read here: unpack it and open its contents`)
+  if (UNSUPPORTED_MAGIC.some((magic) => magic.every((byte, i) => head[i] === byte)))
+    return err('unsupported-archive')
   if (head[0] === 0x1f && head[1] === 0x8b) return extractGzip(path, source)
   if (head[0] === 0x50 && head[1] === 0x4b && (head[2] === 3 || head[2] === 5)) return extractZip(source)
   if (String.fromCharCode(...head.subarray(257, 262)) === 'ustar') return extractTar(source)
   return null
 }
 
-const UNSUPPORTED_FORMATS = [
-  { name: 'xz', magic: [0xfd, 0x37, 0x7a, 0x58, 0x5a] },
-  { name: 'zstd', magic: [0x28, 0xb5, 0x2f, 0xfd] },
-  { name: 'bzip2', magic: [0x42, 0x5a, 0x68] },
-  { name: '7z', magic: [0x37, 0x7a, 0xbc, 0xaf] },
+/** The first bytes of xz, zstd, bzip2 and 7z files. */
+const UNSUPPORTED_MAGIC = [
+  [0xfd, 0x37, 0x7a, 0x58, 0x5a],
+  [0x28, 0xb5, 0x2f, 0xfd],
+  [0x42, 0x5a, 0x68],
+  [0x37, 0x7a, 0xbc, 0xaf],
 ] as const
 
-function extractTar(source: ByteSource): Result<readonly DataDirFile[]> {
+function extractTar(source: ByteSource): ExtractedFiles {
   const tar = new TarReader()
   const budget = new SizeBudget()
   for (let at = 0; at < source.size && tar.problem === null && !budget.exceeded; at += CHUNK_BYTES) {
     const chunk = source.read(at, Math.min(at + CHUNK_BYTES, source.size))
     if (budget.consume(chunk)) tar.feed(chunk)
   }
-  return budget.exceeded ? err(TOO_LARGE) : finishTar(tar)
+  return budget.exceeded ? err('too-large') : finishTar(tar)
 }
 
-function extractGzip(path: string, source: ByteSource): Result<readonly DataDirFile[]> {
+function extractGzip(path: string, source: ByteSource): ExtractedFiles {
   const tar = new TarReader()
   const singleFile = new SparseFileBuilder()
   const budget = new SizeBudget()
@@ -78,23 +77,23 @@ function extractGzip(path: string, source: ByteSource): Result<readonly DataDirF
   return isDb === true ? ok([singleFile.finish(name)]) : finishTar(tar)
 }
 
-function finishTar(tar: TarReader): Result<readonly DataDirFile[]> {
+function finishTar(tar: TarReader): ExtractedFiles {
   tar.finish()
   return tar.problem === null ? ok(tar.files) : err(tar.problem)
 }
 
-function extractZip(source: ByteSource): Result<readonly DataDirFile[]> {
+function extractZip(source: ByteSource): ExtractedFiles {
   const files: DataDirFile[] = []
   const budget = new SizeBudget()
-  let problem: string | null = null
+  let problem: DataDirProblem | null = null
   let open = 0
   const unzip = new Unzip((file) => {
     const builder = new SparseFileBuilder()
-    if (files.length + open >= MAX_FILES) problem = 'the archive holds too many files'
+    if (files.length + open >= MAX_FILES) problem = 'too-many-files'
     if (problem !== null) return
     open++
     file.ondata = (error, chunk, final) => {
-      if (error !== null) problem = `the archive cannot be unpacked: ${error.message}`
+      if (error !== null) problem = 'bad-archive'
       else if (budget.consume(chunk)) builder.add(chunk)
       if (!final) return
       open--
@@ -107,30 +106,29 @@ function extractZip(source: ByteSource): Result<readonly DataDirFile[]> {
     unzip.push(chunk, isLast)
     return problem === null
   })
-  const reason = error ?? problem ?? (open > 0 ? TRUNCATED_ARCHIVE : null)
+  const reason = error ?? problem ?? (open > 0 ? 'bad-archive' : null)
   return reason === null ? ok(files) : err(reason)
 }
 
 /**
- * Feeds the archive to `push` in chunks until it returns false. Returns an error message, or null on success. fflate
+ * Feeds the archive to `push` in chunks until it returns false. Returns the problem, or null on success. fflate
  * throws on corrupt input.
  */
 function inflateInChunks(
   source: ByteSource,
   budget: SizeBudget,
   push: (chunk: Uint8Array, isLast: boolean) => boolean,
-): string | null {
+): DataDirProblem | null {
   try {
     for (let at = 0; at < source.size; at += CHUNK_BYTES) {
       const end = Math.min(at + CHUNK_BYTES, source.size)
       const wantsMore = push(source.read(at, end), end === source.size)
-      if (budget.exceeded) return TOO_LARGE
+      if (budget.exceeded) return 'too-large'
       if (!wantsMore) return null
     }
     return null
-  } catch (error) {
-    const reason = error instanceof Error ? error.message : 'it is damaged'
-    return reason === 'unexpected EOF' ? TRUNCATED_ARCHIVE : `the archive cannot be unpacked: ${reason}`
+  } catch {
+    return 'bad-archive'
   }
 }
 

@@ -9,10 +9,11 @@ import type { ParsedMemberDir } from './parsed-member.ts'
  * the db or WAL.
  */
 export function detectRelease(members: readonly ParsedMemberDir[]): MinorVersion {
-  const versions = members.flatMap(({ db, wal }) => {
-    const file = db?.ok === true ? db.value : null
-    return [file?.storageVersion ?? null, file?.known.clusterVersion ?? null, ...findClusterVersions(wal)]
-  })
+  const versions = members.flatMap(({ db, wal }) => [
+    db?.storageVersion ?? null,
+    db?.known.clusterVersion ?? null,
+    ...findClusterVersions(wal),
+  ])
   const newest = Math.max(...versions.map((version) => (version === null ? 0 : minorNumberOf(version))))
   return MINOR_VERSIONS.findLast((release) => minorNumberOf(release) <= newest) ?? '3.4'
 }

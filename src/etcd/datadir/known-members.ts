@@ -1,5 +1,4 @@
 import { EMPTY_BYTES } from '../../base/bytes.ts'
-import { decodeConfChange } from '../../model/pb/raftpb-codec.ts'
 import { applyEntryToMembership } from '../server/membership/replay-membership.ts'
 import { Membership } from '../server/membership/membership.ts'
 import { decodeV2Store } from '../server/storage/v2-store.ts'
@@ -8,10 +7,10 @@ import type { ParsedMemberDir } from './parsed-member.ts'
 /**
  * Reconstructs the cluster membership, including removed members, as of entry `until` from the snapshots and the WAL.
  */
-export function membershipAtIndex({ wal, snaps }: ParsedMemberDir, until: number): Membership {
-  const last = snaps.findLast(({ snapshot }) => snapshot !== null && snapshot.metadata.index <= until)
-  const from = last?.snapshot?.metadata.index ?? 0
-  const store = decodeV2Store(last?.snapshot?.data ?? EMPTY_BYTES)
+export function membershipAtIndex({ wal, snapshots }: ParsedMemberDir, until: number): Membership {
+  const last = snapshots.findLast(({ metadata }) => metadata.index <= until)
+  const from = last?.metadata.index ?? 0
+  const store = decodeV2Store(last?.data ?? EMPTY_BYTES)
   let members = store.ok ? store.value.membership : Membership.EMPTY
   for (let i = 0; i < wal.entries; i++) {
     const row = wal.entryRow(i)
@@ -29,21 +28,3 @@ const MEMBERSHIP_ENTRY_KINDS: ReadonlySet<string> = new Set([
   'v2:PUT',
   'v3:cluster_member_attr_set',
 ])
-
-/**
- * Checks whether the WAL has a committed entry that removes the member itself. Such a member exits right after it
- * starts.
- */
-export function hasCommittedSelfRemoval({ wal }: ParsedMemberDir): boolean {
-  const selfId = wal.metadata?.nodeId
-  const commit = wal.hardState?.commit ?? 0
-  for (let i = 0; i < wal.entries; i++) {
-    const row = wal.entryRow(i)
-    if (wal.index(row) > commit) return false
-    const entry = wal.kind(row) === 'conf_change' ? wal.entry(row) : null
-    const change = entry === null ? null : decodeConfChange(entry.data ?? EMPTY_BYTES)
-    if (change?.ok === true && change.value.type === 'ConfChangeRemoveNode' && change.value.nodeId === selfId)
-      return true
-  }
-  return false
-}

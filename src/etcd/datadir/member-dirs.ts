@@ -1,6 +1,8 @@
 import { defined } from '../../base/assert.ts'
+import { EMPTY_BYTES } from '../../base/bytes.ts'
 import type { FileSet } from '../../base/file-set.ts'
 import { hasBoltMagic, type DataDirFile } from './data-file.ts'
+import { walSegmentUsedBytes } from './used-bytes.ts'
 
 /** One member's files, by file name within its `wal/` and `snap/` directories. */
 export interface MemberDir {
@@ -28,9 +30,8 @@ export function toFileSet({ wal, snap }: MemberDir): FileSet {
 /**
  * Groups files by member. Accepts `<any>/<name>/member/{wal,snap}/<file>`, the same without `member` or without
  * `<name>`, or a standalone `.wal`, `.snap` or `db`. A backup may have any name, and counts as a member of that name.
- * `fallback` names a member whose paths include no directory name.
  */
-export function groupFilesByMember(files: readonly DataDirFile[], fallback: string): MemberDir[] {
+export function groupFilesByMember(files: readonly DataDirFile[]): MemberDir[] {
   const found = new Map<
     string,
     { isDataDir: boolean; wal: Map<string, DataDirFile>; snap: Map<string, DataDirFile> }
@@ -38,7 +39,7 @@ export function groupFilesByMember(files: readonly DataDirFile[], fallback: stri
   for (const file of files) {
     const location = locateFile(file)
     if (location === null) continue
-    const owner = location.owner.length === 0 ? fallback : location.owner.join('/')
+    const owner = location.owner.length === 0 ? 'member' : location.owner.join('/')
     const member = found.get(owner) ?? { isDataDir: false, wal: new Map(), snap: new Map() }
     found.set(owner, member)
     member.isDataDir ||= location.isDataDir
@@ -84,3 +85,28 @@ function locateFile({ path, source }: DataDirFile): FileLocation | null {
   const isBackup = name.endsWith('.db') || hasBoltMagic(source.read(0, Math.min(source.size, 20)))
   return isBackup ? { owner: [...owner, name], isDataDir, folder: 'snap', name: 'db' } : null
 }
+
+export interface FileToCopy {
+  readonly path: string
+  readonly size: number
+  readonly read: () => Uint8Array
+}
+
+/**
+ * Yields the files to copy to a simulated disk, without a WAL segment's padding. Skips files that etcd ignores, such as
+ * `.broken` copies and temporary files.
+ */
+export function* listFilesToCopy({ wal, snap }: MemberDir): Iterable<FileToCopy> {
+  for (const [name, { source }] of wal) {
+    if (!FILE_NAME.test(name) || !name.endsWith('.wal')) continue
+    const size = walSegmentUsedBytes(source)
+    yield { path: `member/wal/${name}`, size, read: () => source.read(0, size) }
+  }
+  for (const [name, { source }] of snap) {
+    if (!FILE_NAME.test(name) || !/^db$|\.snap(\.db)?$/.test(name)) continue
+    const { size } = source
+    yield { path: `member/snap/${name}`, size, read: () => (size === 0 ? EMPTY_BYTES : source.read(0, size)) }
+  }
+}
+
+const FILE_NAME = /^[\w.-]{1,100}$/

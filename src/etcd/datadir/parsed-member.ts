@@ -1,52 +1,46 @@
 import { EMPTY_BYTES } from '../../base/bytes.ts'
-import type { FileSet } from '../../base/file-set.ts'
 import { idToHex, type Id64 } from '../../base/id64.ts'
-import { type Result, err, ok } from '../../base/result.ts'
 import { decodeEntryPayload } from '../../model/pb/etcdserverpb-codec.ts'
 import { decodeMember } from '../../model/pb/membership.ts'
 import { decodeConfChange } from '../../model/pb/raftpb-codec.ts'
-import type { Entry } from '../../model/pb/raftpb.ts'
-import { type DbFile, readDb, getBucketRows } from './db-file.ts'
+import type { Entry, Snapshot } from '../../model/pb/raftpb.ts'
+import { type DbFile, readDb } from './db-file.ts'
 import { classifyEntry } from './entry-kind.ts'
-import { toFileSet, type MemberDir, groupFilesByMember } from './member-dirs.ts'
-import { readSnapFiles, type ParsedSnapFile } from './snap-files.ts'
+import { toFileSet, type MemberDir } from './member-dirs.ts'
+import { decodeSnapFile, isSnapFileName, readSnapBytes } from '../snap/snap-file.ts'
 import { listWalSegments } from '../wal/segments.ts'
 import { WalRecordIndex } from '../wal/wal-log.ts'
-import { NO_ETCD_FILES } from '../../model/data-dirs/data-dirs.ts'
-import type { DataDirFile } from './data-file.ts'
 
 /** A member's data directory, parsed as far as possible: WAL, snapshots and backend db. */
 export interface ParsedMemberDir {
   readonly dir: MemberDir
-  readonly files: FileSet
   readonly wal: WalRecordIndex
-  readonly snaps: readonly ParsedSnapFile[]
-  /** The parsed backend, or null if the db file is missing or empty (etcd then initializes it). */
-  readonly db: Result<DbFile> | null
+  /** The valid snapshots, oldest first. */
+  readonly snapshots: readonly Snapshot[]
+  /** The parsed backend, or null if the db file is missing, empty or corrupt. */
+  readonly db: DbFile | null
 }
 
-/**
- * Parses all the member directories found in `files`, or returns an error if there is none. `fallback` names a member
- * whose paths include no directory name.
- */
-export function parseMemberDirs(
-  files: readonly DataDirFile[],
-  fallback = 'member',
-): Result<readonly ParsedMemberDir[]> {
-  const dirs = groupFilesByMember(files, fallback)
-  return dirs.length === 0 ? err(NO_ETCD_FILES) : ok(dirs.map(parseMemberDir))
-}
-
-function parseMemberDir(dir: MemberDir): ParsedMemberDir {
-  const db = dir.snap.get('db')
+export function parseMemberDir(dir: MemberDir): ParsedMemberDir {
+  const dbFile = dir.snap.get('db')
+  const db = dbFile && readDb(dbFile.source)
   const files = toFileSet(dir)
   return {
     dir,
-    files,
     wal: new WalRecordIndex(files, listWalSegments(files), classifyEntry),
-    snaps: readSnapFiles(dir.snap),
-    db: db === undefined || db.source.size === 0 ? null : readDb(db.source),
+    snapshots: readSnapshots(dir),
+    db: db?.ok === true ? db.value : null,
   }
+}
+
+function readSnapshots({ snap }: MemberDir): readonly Snapshot[] {
+  return [...snap]
+    .filter(([name]) => isSnapFileName(name))
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .flatMap(([, { source }]) => {
+      const snapshot = decodeSnapFile(readSnapBytes(source))
+      return snapshot.ok ? [snapshot.value] : []
+    })
 }
 
 /** Returns the member's own most recent name, taken from the WAL or else the backend, or null if neither has one. */
@@ -59,12 +53,7 @@ export function findMemberName({ wal, db }: ParsedMemberDir): string | null {
     const name = entry === null ? null : memberNameInEntry(entry, memberId)
     if (name !== null && name !== '') return name
   }
-  const rows = db?.ok === true ? getBucketRows(db.value, 'members') : []
-  for (const { value } of rows) {
-    const member = decodeMember(value)
-    if (member.ok && member.value.id === memberId) return member.value.name
-  }
-  return null
+  return db?.known.membership.member(memberId)?.name ?? null
 }
 
 function memberNameInEntry(entry: Entry, memberId: Id64): string | null {

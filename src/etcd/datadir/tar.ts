@@ -28,7 +28,7 @@ interface CurrentEntry {
 export class TarReader {
   readonly files: DataDirFile[] = []
   /** The error that stopped reading, or null. */
-  problem: string | null = null
+  problem: 'bad-archive' | 'too-many-files' | null = null
   private block = new Uint8Array(TAR_BLOCK_BYTES)
   private blockBytes = 0
   private current: CurrentEntry | null = null
@@ -58,7 +58,7 @@ export class TarReader {
 
   finish(): void {
     if (this.problem === null && !this.ended && (this.content > 0 || this.blockBytes > 0)) {
-      this.problem = 'the archive ends inside a file'
+      this.problem = 'bad-archive'
     }
   }
 
@@ -89,16 +89,15 @@ export class TarReader {
     }
     const header = parseTarHeader(this.block)
     if (header === null) {
-      this.problem = 'not a tar archive'
+      this.problem = 'bad-archive'
       return
     }
     const { type, holes } = header
     const isText = type === 'long-name' || type === 'pax'
     const paxSize = isText ? undefined : this.pax.get('size')
     const size = paxSize === undefined ? header.size : Number(paxSize)
-    if (!Number.isSafeInteger(size) || (isText && size > MAX_HEADER_TEXT_BYTES))
-      this.problem = 'not a tar archive'
-    if (type === 'file' && this.files.length >= MAX_FILES) this.problem = 'the archive holds too many files'
+    if (!Number.isSafeInteger(size) || (isText && size > MAX_HEADER_TEXT_BYTES)) this.problem = 'bad-archive'
+    if (type === 'file' && this.files.length >= MAX_FILES) this.problem = 'too-many-files'
     const path = this.pax.get('GNU.sparse.name') ?? this.pax.get('path') ?? this.longName ?? header.path
     this.current = { path, type, builder: new SparseFileBuilder(), size, holes }
     this.hasMoreExtents = holes?.more === true
@@ -125,8 +124,7 @@ export class TarReader {
     else if (current.type === 'pax') this.pax = parsePaxRecords(concatBytes([source.read(0, source.size)]))
     else {
       const expanded = current.type === 'file' ? this.expanded(source, current) : source
-      if (expanded === null)
-        this.problem = `${current.path} has holes that cannot be read: pack it without -S`
+      if (expanded === null) this.problem = 'bad-archive'
       else if (current.type === 'file') this.files.push({ path: current.path, source: expanded })
       this.longName = null
       this.pax = new Map()

@@ -15,7 +15,7 @@ import { applyDelete, applyPut, applyTxn, checkRangeRevision } from './rpc/kv-ap
 import { quotaCost } from './rpc/quota.ts'
 import { executeRange } from './rpc/range.ts'
 
-/** The state machine that committed requests modify, whether in a running server or in an inspected data directory. */
+/** The state machine that committed requests modify. */
 export interface StateMachine {
   readonly kv: KeySpace
   readonly lessor: Lessor

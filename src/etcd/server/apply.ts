@@ -220,6 +220,10 @@ function setAttributes(
   clientURLs: readonly string[],
   host: ServerHost,
 ): void {
+  const isUnknown = server.membership.member(id) === undefined && !server.membership.isRemoved(id)
+  // DIFF(etcd): etcd always checks this. Here only a run from real files does, whose db may be another cluster's.
+  if (isUnknown && server.options.config.dataDirs !== undefined)
+    return server.exitFatally('panic: failed to update; member unknown', host)
   server.membership = server.membership.withAttributes(id, name, clientURLs)
   server.backend.markDirty(host)
 }

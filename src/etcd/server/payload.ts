@@ -108,7 +108,7 @@ function describeAuthRequest({ call, name, role }: AuthRequest): string {
 const ALARMS = { ACTIVATE: 'raised', DEACTIVATE: 'ended' } as const
 
 /** Returns `create`, `update` or `delete` for a transaction of the Kubernetes API server, or else ''. */
-export function nameTxn({ compare: [guard, ...guards], success: [write, ...writes] }: TxnRequest): string {
+function nameTxn({ compare: [guard, ...guards], success: [write, ...writes] }: TxnRequest): string {
   if (guards.length + writes.length > 0 || guard?.target.kind !== 'MOD' || guard.result !== 'EQUAL') return ''
   if (write?.kind !== 'put' && write?.kind !== 'deleteRange') return ''
   const name = nameKubeWrite(

@@ -3,7 +3,6 @@ import { BlockCache } from '../../base/block-cache.ts'
 import { EMPTY_BYTES } from '../../base/bytes.ts'
 import { NumericColumn } from '../../base/numeric-column.ts'
 import type { FileSet } from '../../base/file-set.ts'
-import { isAllZerosFrom } from '../../base/zeros.ts'
 import { decodeEntry, decodeHardState } from '../../model/pb/raftpb-codec.ts'
 import type { Entry, HardState } from '../../model/pb/raftpb.ts'
 import {
@@ -27,7 +26,6 @@ export interface WalFile extends WalSegment {
   readonly rows: number
   /** File offset of the end of the last valid record. */
   readonly validBytes: number
-  readonly restIsZero: boolean
 }
 
 export interface WalProblem {
@@ -55,9 +53,8 @@ export class WalRecordIndex {
   readonly snapshots: WalSnapshot[] = []
   /** The errors that etcd would hit when decoding records, by record number. */
   readonly recordErrors = new Map<number, string>()
-  entryRecords = 0
   /** The distinct entry kinds. `kindIds` holds indexes into this list. */
-  readonly kinds: string[] = []
+  private readonly kinds: string[] = []
   private readonly sources: ByteSource[] = []
   private readonly offsets = new NumericColumn('f64')
   private readonly frames = new NumericColumn('u32')
@@ -85,9 +82,8 @@ export class WalRecordIndex {
       const { end, validBytes } = scan
       this.end = end
       this.crc = scan.crc
-      const restIsZero = isAllZerosFrom(source, validBytes)
       const rows = this.length - firstRow
-      this.files.push({ ...segment, size: source.size, firstRow, rows, validBytes, restIsZero })
+      this.files.push({ ...segment, size: source.size, firstRow, rows, validBytes })
       this.sources.push(new BlockCache(source, 256 * 1024, 8))
       if (end.kind === 'clean') continue
       const message = end.kind === 'torn' ? 'unexpected EOF' : end.error
@@ -127,15 +123,6 @@ export class WalRecordIndex {
     return WAL_RECORD_TYPES[this.types.at(row) - 1] ?? null
   }
 
-  offset(row: number): number {
-    return this.offsets.at(row)
-  }
-
-  /** Returns the size of a record's frame, including the length field and padding. */
-  bytes(row: number): number {
-    return this.frames.at(row)
-  }
-
   /** Returns the Raft index of an entry or snapshot record, or the commit index of a state record. */
   index(row: number): number {
     return this.indexes.at(row)
@@ -160,10 +147,6 @@ export class WalRecordIndex {
     return this.live.at(i)
   }
 
-  get firstIndex(): number {
-    return this.live.length === 0 ? 0 : this.index(this.live.at(0))
-  }
-
   get lastIndex(): number {
     return this.live.length === 0 ? 0 : this.index(this.live.at(this.live.length - 1))
   }
@@ -172,12 +155,8 @@ export class WalRecordIndex {
     return this.live.length === 0 ? 0 : this.term(this.live.at(this.live.length - 1))
   }
 
-  fileOf(row: number): WalFile | undefined {
-    return this.files.findLast(({ firstRow }) => firstRow <= row)
-  }
-
   /** Returns a record's raw frame as stored in the file. */
-  frame(row: number): Uint8Array {
+  private frame(row: number): Uint8Array {
     const file = this.files.findLastIndex(({ firstRow }) => firstRow <= row)
     const at = this.offsets.at(row)
     return this.sources[file]?.read(at, at + this.frames.at(row)) ?? EMPTY_BYTES
@@ -214,7 +193,6 @@ export class WalRecordIndex {
       if (entry.ok) {
         ;({ index, term } = entry.value)
         kind = this.kindOf(entry.value)
-        this.entryRecords++
         while (this.live.length > 0 && this.index(this.live.at(this.live.length - 1)) >= index)
           this.live.length--
         this.live.push(row)

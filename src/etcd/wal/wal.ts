@@ -20,7 +20,7 @@ import { walSegmentPath, WAL_DIR } from './segment-name.ts'
 import { findWalSegmentsFromIndex, type WalSegment } from './segments.ts'
 import { WalRecordIndex } from './wal-log.ts'
 
-export const DEFAULT_WAL_SEGMENT_BYTES = 64_000_000
+const DEFAULT_WAL_SEGMENT_BYTES = 64_000_000
 
 export interface WalSaveResult {
   /** Bytes written by this save, including the header records of a new segment. */

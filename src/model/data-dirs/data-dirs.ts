@@ -51,5 +51,17 @@ export function cacheDataDirs(config: ClusterConfig, dirs: ImportedDataDirs): vo
 /** Parsed data dirs per (immutable) config, so that starting a run does not need the lazily loaded parser. */
 const PARSED = new WeakMap<ClusterConfig, ImportedDataDirs>()
 
-/** The error for files among which no WAL, snapshot or db was found. */
-export const NO_ETCD_FILES = 'there is no WAL, no .snap file and no db in it'
+/** Why real files cannot be simulated. `src/web/i18n/en/open-files.ts` has a sentence for each. */
+export type DataDirProblem =
+  | 'not-etcd'
+  | 'no-wal'
+  | 'too-large'
+  | 'too-many-files'
+  | 'too-many-members'
+  | 'unsupported-archive'
+  | 'bad-archive'
+  | 'bad-snapshot'
+  | 'several-snapshots'
+  | 'mixed-clusters'
+  | 'duplicate-member'
+  | 'unreadable'

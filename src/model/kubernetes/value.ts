@@ -59,11 +59,6 @@ export function parseKubeValue(value: Uint8Array): KubeValue | null {
   return /^\s*\{/.test(head) && value.length <= MAX_JSON_BYTES ? parseJsonObject(decodeUtf8(value)) : null
 }
 
-/** Returns `namespace/name`, or the name of a cluster-scoped object. */
-export function formatKubeName({ namespace, name }: Pick<KubeObject, 'namespace' | 'name'>): string {
-  return namespace === '' ? name : `${namespace}/${name}`
-}
-
 const TYPE_META_SCHEMA = pb.message<{ apiVersion: string; kind: string }>({
   apiVersion: pb.required(1, 'apiVersion', pb.string),
   kind: pb.required(2, 'kind', pb.string),

@@ -2,6 +2,7 @@ import type { RequestOf } from '../../base/request-client.ts'
 import type { Pos, SimMicros } from '../position.ts'
 import type { Recording } from '../recording/recording.ts'
 import type { ExerciseGrade, PlayedStory } from '../story/story.ts'
+import type { OpenFilesResponse, UserFile } from './open-files.ts'
 import type { GoalCheckQuery, GoalCheckResult, PlayStoryQuery, StillFrame } from './view/guide.ts'
 import type { PanelQuery, PanelResponse } from './view/panel.ts'
 
@@ -12,6 +13,8 @@ import type { PanelQuery, PanelResponse } from './view/panel.ts'
 export interface WorkerQueries {
   /** Builds a panel's view of the run at position `at`. */
   panel: { request: { at: Pos; query: PanelQuery }; response: PanelResponse }
+  /** Builds a cluster from real files. They may be malicious, so the page sends this to a worker of its own. */
+  'open-files': { request: { files: readonly UserFile[] }; response: OpenFilesResponse }
   'play-story': { request: PlayStoryQuery; response: PlayedStory }
   'check-goal': { request: GoalCheckQuery; response: GoalCheckResult }
   /** Grades a user's run of an exercise. `text` is the exercise's page. */

@@ -1,10 +1,4 @@
-import {
-  allReleases,
-  type MinorVersion,
-  minorVersionOf,
-  patchNumberOf,
-  type EtcdRelease,
-} from './release-name.ts'
+import { minorVersionOf, patchNumberOf, type EtcdRelease } from './release-name.ts'
 
 /** A known bug in etcd, fixed or not. */
 export interface EtcdBug {
@@ -133,15 +127,6 @@ type BugName = keyof typeof ETCD_BUGS
 export function bugsInRelease(release: EtcdRelease): ReadonlySet<BugName> {
   const names = Object.keys(ETCD_BUGS) as BugName[]
   return new Set(names.filter((name) => isReleaseInRanges(release, ETCD_BUGS[name].releases)))
-}
-
-/** Returns the newest patch of a minor release that has the bug, or null if none does. */
-export function lastReleaseWithBug(bug: BugName, minor: MinorVersion): EtcdRelease | null {
-  return (
-    allReleases().findLast(
-      (one) => minorVersionOf(one) === minor && isReleaseInRanges(one, ETCD_BUGS[bug].releases),
-    ) ?? null
-  )
 }
 
 /** Returns whether a release has a bug that violates a checked invariant. */

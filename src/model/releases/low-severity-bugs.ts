@@ -1,7 +1,7 @@
 import type { EtcdBug } from './bugs.ts'
 
 /**
- * The rest of the bug table in `bugs.ts`: bugs that violate no checked invariant. Only the engine and Inspect's advice need
+ * The rest of the bug table in `bugs.ts`: bugs that violate no checked invariant. Only the engine needs
  * them.
  */
 export const LOW_SEVERITY_BUGS = {

@@ -2,13 +2,15 @@ import { closeSync } from 'node:fs'
 
 import { ok, err, type Result } from '../../base/result.ts'
 import type { DataDirFile } from '../../etcd/datadir/data-file.ts'
-import { type ParsedMemberDir, findMemberName, parseMemberDirs } from '../../etcd/datadir/parsed-member.ts'
+import { type ParsedMemberDir, findMemberName } from '../../etcd/datadir/parsed-member.ts'
+import { openDataDirs } from '../../etcd/datadir/open-data-dirs.ts'
 import { configFromDataDirs } from '../../etcd/datadir/import-cluster.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
-import { dataDirName, readDataFiles } from './data-files.ts'
+import { texts } from '../../web/i18n/en/open-files.ts'
+import { readDataFiles } from './data-files.ts'
 
 /**
- * Builds a cluster config from the data dirs or archives at `paths`. If `alone` names a member, only that one starts,
+ * Builds a cluster config from the data dirs, archives or snapshot at `paths`. If `alone` names a member, only that one starts,
  * with `--force-new-cluster`.
  */
 export function loadConfigFromDataDirs(
@@ -20,16 +22,16 @@ export function loadConfigFromDataDirs(
     const files: DataDirFile[] = []
     for (const path of paths) {
       const read = readDataFiles(path, open)
-      if (typeof read === 'string') return err(`${path}: ${read}`)
       if (!read.ok) return err(`${path}: ${read.error}`)
       for (const file of read.value) files.push(file)
     }
-    const parsed = parseMemberDirs(files, dataDirName(paths[0] ?? ''))
-    if (!parsed.ok) return parsed
-    const members = parsed.value
-    if (alone === null) return configFromDataDirs(members, null)
-    const lone = findMemberIndex(members, alone)
-    return lone.ok ? configFromDataDirs(members, lone.value) : lone
+    const opened = openDataDirs(files)
+    if (!opened.ok) return err(texts[opened.error])
+    const { members } = opened.value
+    const lone = alone === null ? ok(null) : findMemberIndex(members, alone)
+    if (!lone.ok) return lone
+    const config = configFromDataDirs(members, lone.value)
+    return config.ok ? config : err(texts[config.error])
   } finally {
     for (const file of open) closeSync(file)
   }

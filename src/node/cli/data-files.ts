@@ -4,28 +4,28 @@ import { basename, dirname, join, resolve } from 'node:path'
 import { ok, err, type Result } from '../../base/result.ts'
 import type { DataDirFile } from '../../etcd/datadir/data-file.ts'
 import { extractIfArchive } from '../../etcd/datadir/archive.ts'
+import { texts } from '../../web/i18n/en/open-files.ts'
 import { openFileByteSource } from './file-source.ts'
 
 const MAX_DEPTH = 6
 
 /**
- * Lists the files of a directory, archive or single file, adding the opened descriptors to `open`. Returns an error
- * result for an invalid archive, or a plain string if the path cannot be read.
+ * Lists the files of a directory, archive or single file, adding the opened descriptors to `open`. Fails if the
+ * path or the archive cannot be read.
  */
-export function readDataFiles(path: string, open: number[]): Result<readonly DataDirFile[]> | string {
+export function readDataFiles(path: string, open: number[]): Result<readonly DataDirFile[]> {
   try {
     if (statSync(path).isDirectory()) return ok(readTree(path, toAbsolutePosixPath(path), 0, open))
     const source = openFileByteSource(path, open)
     const files = extractIfArchive(`${standaloneDir(path)}/${basename(path)}`, source)
-    if (!files.ok) return files
-    if (files.value.length === 0) return err('the archive holds no file')
+    if (!files.ok) return err(texts[files.error])
     // Prefix the files of an archive with the archive's name.
     return files.value.length === 1 && files.value[0]?.source === source
       ? files
       : ok(files.value.map((file) => ({ ...file, path: `${dataDirName(path)}/${file.path}` })))
   } catch (error) {
     const code = error instanceof Error && 'code' in error ? String(error.code) : 'it failed'
-    return `it cannot be read (${code})`
+    return err(`it cannot be read (${code})`)
   }
 }
 
@@ -36,14 +36,14 @@ function toAbsolutePosixPath(path: string): string {
 
 /**
  * Returns the parent directory of a file without any `member/snap` or `member/wal` suffix, so that the file is
- * inspected on its own even inside a data dir.
+ * opened on its own even inside a data dir.
  */
 function standaloneDir(path: string): string {
   return toAbsolutePosixPath(dirname(path)).replace(/(\/member)?\/(snap|wal)$/, '')
 }
 
 /** Returns the base name of a directory or archive, without the archive extension. */
-export function dataDirName(path: string): string {
+function dataDirName(path: string): string {
   return basename(resolve(path)).replace(/\.(tar\.gz|tgz|tar|zip)$/, '')
 }
 

@@ -1,14 +1,12 @@
-import { sha256 } from '@noble/hashes/sha2.js'
-
 import { toBinaryString } from '../../base/binary-string.ts'
-import { equalBytes, decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
+import { decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
 import { cleanPath } from '../../base/clean-path.ts'
 import { crc32c } from '../../base/crc32c.ts'
 import type { ClientFileSystem, SnapshotStatus } from '../../etcd/etcdctl/program.ts'
 import type { Input, Name } from '../../model/input/input.ts'
 import { openBolt } from '../../etcd/backend/bolt-reader.ts'
 import { decodeKeyBucketRow } from '../../etcd/backend/key-rows.ts'
-import { splitBackupHash } from '../../etcd/server/offline/db-file.ts'
+import { splitBackupHash, validateBackupHash } from '../../etcd/server/offline/db-file.ts'
 import { hashDbFile } from '../../etcd/server/offline/hash.ts'
 import { planStorageMigration } from '../../etcd/server/offline/migrate.ts'
 import { newestMemberRelease } from '../cluster/newest-release.ts'
@@ -73,15 +71,7 @@ export function createClientFileSystem(
 /** Returns etcd's error for a snapshot file that cannot be restored, or null. */
 export function validateSnapshotFile(sim: Simulation, client: Name, path: string): string | null {
   const bytes = sim.readFile(client, cleanPath(path))
-  return bytes === null ? `open ${path}: no such file or directory` : validateSnapshotHash(bytes)
-}
-
-function validateSnapshotHash(bytes: Uint8Array): string | null {
-  const { db, hash } = splitBackupHash(bytes)
-  if (hash.length === 0) return 'snapshot missing hash but --skip-hash-check=false'
-  const got = sha256(db)
-  if (equalBytes(hash, got)) return null
-  return `expected sha256 [${hash.join(' ')}], got [${got.join(' ')}]`
+  return bytes === null ? `open ${path}: no such file or directory` : validateBackupHash(bytes)
 }
 
 /**

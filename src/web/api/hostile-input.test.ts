@@ -60,7 +60,7 @@ test('no combination of values prevents the run from opening', () => {
   fc.assert(fc.property(fc.array(param, { minLength: 2, maxLength: 30, size: 'max' }), expectUsable))
 })
 
-test.each(['page=inspect', 'page=learn', 'create=script'])('a story takes precedence over %s', (key) => {
+test.each(['page=teach', 'page=learn', 'create=script'])('a story takes precedence over %s', (key) => {
   expect(parseRoute(open(`lesson=votes&${key}`).state).page).toBe('story')
 })
 

@@ -57,7 +57,7 @@ export interface PostMessageOptions {
   /** The page's own origin, which is always trusted. */
   readonly ownOrigin: string
   /**
-   * Returns the error to reply with while the user's private files are open in Inspect, or null. Events are also
+   * Returns the error to reply with while the run starts from the user's files, or null. Events are also
    * suppressed then.
    */
   readonly blockedReason: () => string | null

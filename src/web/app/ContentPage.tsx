@@ -12,8 +12,8 @@ export function ContentPage({
   width,
   children,
 }: {
-  /** `text` and `wide` are scrolling columns, `tool` is one that fills the window's height, and `full` has no margins. */
-  readonly width: 'text' | 'wide' | 'tool' | 'full'
+  /** `text` and `wide` are scrolling columns, and `full` has no margins. */
+  readonly width: 'text' | 'wide' | 'full'
   readonly children: ReactNode
 }) {
   const [help, setHelp] = useState(false)

@@ -13,6 +13,7 @@ import { canStartTour } from '../session/tour.ts'
 import { ShareMenuItems } from './ShareMenuItems.tsx'
 import { useSetPreference } from './use-set-preference.ts'
 import { CommandMenuItems } from '../ui/kit/CommandMenuItems.tsx'
+import { LazyOpenFilesDialog } from '../ui/open-files/lazy-dialog.ts'
 import { selectHasCluster } from '../session/pages.ts'
 
 const NewClusterDialog = lazyComponent(
@@ -28,7 +29,8 @@ export function HeaderMenu({
   readonly hasShare: boolean
 }) {
   const t = useT()
-  const [isNewClusterOpen, setIsNewClusterOpen] = useState(false)
+  const [dialog, setDialog] = useState<'cluster' | 'files' | null>(null)
+  const close = (): void => setDialog(null)
   const isClusterShown = useApp(selectHasCluster)
   const isLive = useIsLive()
   const trigger = (
@@ -47,7 +49,8 @@ export function HeaderMenu({
         )}
         {!isLive && (
           <>
-            <MenuItem onSelect={() => setIsNewClusterOpen(true)}>{t('shell.newCluster')}</MenuItem>
+            <MenuItem onSelect={() => setDialog('cluster')}>{t('shell.newCluster')}</MenuItem>
+            <MenuItem onSelect={() => setDialog('files')}>{t('shell.openFiles')}</MenuItem>
             {isClusterShown && <RunItems />}
             <CommandMenuItems place="menu" />
             <MenuSeparator />
@@ -56,8 +59,8 @@ export function HeaderMenu({
         <PreferenceItems />
         <MenuItem onSelect={onHelp}>{t('shell.help')}</MenuItem>
       </Menu>
-      {isNewClusterOpen &&
-        createPortal(<NewClusterDialog onClose={() => setIsNewClusterOpen(false)} />, document.body)}
+      {dialog === 'cluster' && createPortal(<NewClusterDialog onClose={close} />, document.body)}
+      {dialog === 'files' && createPortal(<LazyOpenFilesDialog onClose={close} />, document.body)}
     </>
   )
 }

@@ -1,10 +1,8 @@
 import { createContext, use, type ReactNode, useState } from 'react'
 import { createPortal } from 'react-dom'
 
-import { useApp } from '../session/session-context.tsx'
 import { PanelTabs } from '../ui/panels/PanelTabs.tsx'
 import styles from './MainLayout.module.css'
-import { selectHasCluster } from '../session/pages.ts'
 
 /** Provides the ref callback with which a layout says where to mount the panels. Passing null hides them. */
 const PanelSlotContext = createContext<(slot: HTMLElement | null) => void>(() => undefined)
@@ -19,7 +17,6 @@ export function PanelPortalHost({ children }: { readonly children: ReactNode }) 
     element.className = styles.panelHost ?? ''
     return element
   })
-  const hasCluster = useApp(selectHasCluster)
   const [shown, show] = useState(false)
   const [move] = useState(() => (slot: HTMLElement | null) => {
     slot?.append(container)
@@ -28,7 +25,7 @@ export function PanelPortalHost({ children }: { readonly children: ReactNode }) 
   return (
     <PanelSlotContext value={move}>
       {children}
-      {shown && createPortal(<PanelTabs isTaskOnly={!hasCluster} />, container)}
+      {shown && createPortal(<PanelTabs />, container)}
     </PanelSlotContext>
   )
 }

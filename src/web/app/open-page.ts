@@ -3,6 +3,7 @@ import { servePostMessageApi } from '../api/post-message.ts'
 import { createSession } from '../session/create-session.ts'
 import { withEmbedLocks } from '../session/embed-locks.ts'
 import { selectDemo } from '../session/player/step-machine.ts'
+import { isRunPrivate } from '../session/private-run.ts'
 import { PRIVATE_DATA_OPEN_MESSAGE, type Session } from '../session/session.ts'
 import { hasStartedCourse, saveGuideProgress } from '../session/store/progress.ts'
 import { readBrowserStorage } from '../session/store/browser-storage.ts'
@@ -49,7 +50,7 @@ export function createSessionFromUrl(): Session {
     allow: first.url.allow,
     // Only another file can put a `file:` page in a frame.
     ownOrigin: location.protocol === 'file:' ? 'null' : location.origin,
-    blockedReason: () => (session.store.getState().view.hasPrivateFiles ? PRIVATE_DATA_OPEN_MESSAGE : null),
+    blockedReason: () => (isRunPrivate(session.store.getState()) ? PRIVATE_DATA_OPEN_MESSAGE : null),
     earlyMessages: globalThis.etcdscopeTakeMessages?.() ?? [],
     events: PUBLIC_API_EVENT_NAMES,
   })

@@ -23,6 +23,7 @@ import { runToUrlFields } from '../session/store/run-url-fields.ts'
 import { startsTour } from '../session/first-visit.ts'
 import { DEFAULT_MEMBER } from '../session/inside-member.ts'
 import { getPage, parseRoute } from '../session/pages.ts'
+import { isRunPrivate } from '../session/private-run.ts'
 
 /** The number of errors that one notice has room for. */
 const MAX_ERRORS = 3
@@ -170,9 +171,4 @@ function playheadKeys({ state: { moment, view }, isPlaying }: UrlScreenState): P
     play: isPlaying && playsByDefault ? null : isPlaying,
     ...viewToUrlFields(view),
   }
-}
-
-/** Returns true if the run on screen must stay out of the URL and the history. */
-export function isRunPrivate({ view, run }: AppState): boolean {
-  return view.hasPrivateFiles || view.isRunPrivate || run.recording?.config.dataDirs !== undefined
 }

@@ -9,13 +9,13 @@ import type { Route } from '../session/route.ts'
 import type { Session } from '../session/session.ts'
 import type { AppState } from '../session/store/app-state.ts'
 import {
-  isRunPrivate,
   screenStateToUrlHash,
   urlHashToDestination,
   type UrlDestination,
   type UrlScreenState,
 } from './page-url.ts'
 import { viewToUrlFields } from '../session/store/share-state.ts'
+import { isRunPrivate } from '../session/private-run.ts'
 import { getPage } from '../session/pages.ts'
 
 /** Safari throws after 100 history updates in 10 seconds. Updates beyond this rate wait. */

@@ -24,7 +24,7 @@ export type Catalogs = typeof catalogs
 export type CatalogName = keyof Catalogs
 
 /** Translation function for one catalog: `t('size')`, `t('segments', { n: 2 })`. */
-export interface TranslatorOf<C extends MessageCatalog> {
+interface TranslatorOf<C extends MessageCatalog> {
   <K extends keyof C & string>(
     key: K,
     ...params: C[K] extends (p: infer P) => string ? [params: P] : []

@@ -161,7 +161,7 @@ export function createSession(options: SessionOptions): Session {
     dismissNotice: () => notices.dismiss(),
     link: (at) => {
       const { route, view, moment } = store.getState()
-      const obstacle = findLinkObstacle(view)
+      const obstacle = findLinkObstacle(store.getState())
       if (obstacle !== null) throw new Error(obstacle)
       const page = options.pageUrl ?? (typeof location === 'undefined' ? '' : location.href.split('#', 1)[0])
       const storyState = story.getSnapshot()
@@ -193,13 +193,13 @@ export function createSession(options: SessionOptions): Session {
 
   /** Returns a function that restores the current run, with its playhead, undo stack and playback mode. */
   function saveRun(): () => Promise<void> {
-    const { run: saved, view } = store.getState()
+    const { run: saved } = store.getState()
     const at = frames.currentPos()
     const wasPlaying = mode === 'playing'
     return async () => {
       if (saved.recording === null) return
       modes.send({ type: wasPlaying ? 'PLAY' : 'PAUSE' })
-      await run.load(saved.recording, at, { undo: saved.userActions, isPrivate: view.isRunPrivate })
+      await run.load(saved.recording, at, { undo: saved.userActions })
     }
   }
 

@@ -16,11 +16,6 @@ export interface WebFeature {
   readonly LayoutWrapper?: ComponentType<{ readonly children: ReactNode }>
   /** Makes a URL with the key `urlKey` show a live run (see `LiveRunSource`), which `follow` must open. The page then never changes its URL. */
   readonly liveRun?: { readonly urlKey: string; readonly follow: (session: Session) => Promise<void> }
-  /** Opens files and folders that were dropped on the page, other than a story. */
-  readonly onDropFiles?: (
-    session: Session,
-    entries: readonly (FileSystemEntry | File | null)[],
-  ) => Promise<void>
 }
 
 /** A place where the core renders a feature's component. */
@@ -29,8 +24,6 @@ export type SlotName =
   | 'overlay'
   /** The whole screen while `view.present` is set. */
   | 'presentation'
-  /** The end of the Learn page. */
-  | 'learn-footer'
   /** The header's title during a live run. */
   | 'live-title'
 

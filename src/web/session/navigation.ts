@@ -15,6 +15,7 @@ import type { StepActor } from './player/step-machine.ts'
 import { LEARN_ROUTE, PLAYGROUND_ROUTE, type Route } from './route.ts'
 import type { AppState, UiViewState } from './store/app-state.ts'
 import { routeToStoryPage, type PageSpec, getPage } from './pages.ts'
+import { isRunPrivate } from './private-run.ts'
 
 /** Changes the top-level page. `app/router.ts` records each change in the URL and the browser history. */
 export interface PageNavigator {
@@ -183,15 +184,14 @@ export function createPageNavigator(
       return play(recording, at)
     },
     resetRun: async () => {
-      const { run, view } = store.getState()
+      const { run } = store.getState()
       const { recording } = run
       if (recording === null) return
       showPage(PLAYGROUND_ROUTE, true)
       const isPreset = hasSameSetup(recording, DEFAULT_RECORDING) || hasSameSetup(recording, TOUR_RECORDING)
       const { version, seed, config } = recording
-      const isPrivate = view.isRunPrivate || config.dataDirs !== undefined
       await play(
-        isPreset || isPrivate ? DEFAULT_RECORDING : { version, seed, config, inputs: [] },
+        isPreset || isRunPrivate({ run }) ? DEFAULT_RECORDING : { version, seed, config, inputs: [] },
         PLAYGROUND_START_POS,
       )
     },

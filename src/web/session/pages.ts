@@ -29,8 +29,6 @@ export interface PageSpec<P extends PageName = PageName> {
   render?(route: Route<P>): ReactNode
   /** Whether the page opens on the task panel (see `TaskPanelContext`). */
   readonly opensTaskPanel?: true
-  /** Whether a page with no run of its own shows one that was started from the user's files. */
-  readonly showsPrivateRun?: true
   /** For a page that generates stories: how such a story names this page, and the button that returns to it. */
   readonly storyParent?: Texts<{ readonly title: string; readonly back: string }>
 }
@@ -113,9 +111,8 @@ export function routeToStoryPage(source: StoryUrlRef, step = 0): Route<'story'> 
 }
 
 /** Returns whether the page shows a cluster. The other pages keep the user's run in the background. */
-export function selectHasCluster({ route, view }: Pick<AppState, 'route' | 'view'>): boolean {
-  const { run, showsPrivateRun = false } = getPage(route.page)
-  return run !== 'none' || (showsPrivateRun && view.isRunPrivate)
+export function selectHasCluster({ route }: Pick<AppState, 'route'>): boolean {
+  return getPage(route.page).run !== 'none'
 }
 
 /** Returns the story that the URL names, or null. */

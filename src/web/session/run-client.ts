@@ -18,15 +18,12 @@ import { getOpenedMember } from './inside-member.ts'
 import type { AppState } from './store/app-state.ts'
 import type { UiModesActor } from './machines/modes.ts'
 import type { NoticePublisher } from './notice-board.ts'
-import { defaultClusterConfig, type ClusterConfig } from '../../model/recording/config.ts'
-import type { Recording } from '../../model/recording/recording.ts'
 import type { LiveRunSource } from './live-run.ts'
+import { isRunPrivate } from './private-run.ts'
 
 export interface LoadRecordingOptions {
   /** The user actions in the recording that can be undone. */
   readonly undo?: readonly UndoPoint[]
-  /** True if the recording comes from files opened in Inspect. */
-  readonly isPrivate?: boolean
   /** True if playback must stop at the recording's `end`, if it has one. */
   readonly stopsAtEnd?: boolean
 }
@@ -73,22 +70,11 @@ export class WorkerRunManager {
     await loaded
   }
 
-  private async replaceRun(
-    recording: unknown,
-    at: Pos | null,
-    { isPrivate = false, ...options }: LoadRecordingOptions,
-  ): Promise<void> {
-    const before = this.store.getState()
-    // Mark it first, so that the router never sees the run unmarked.
-    if (isPrivate) this.store.setState(({ view }) => ({ view: { ...view, isRunPrivate: true } }))
-    const response = this.reportIfError(await this.requestLoad(recording, at, options))
+  private async replaceRun(recording: unknown, at: Pos | null, options: LoadRecordingOptions): Promise<void> {
     // The selection can name a private key or member, so it must not outlive the run.
-    if (
-      before.view.isRunPrivate &&
-      !isPrivate &&
-      !isVariantOf(before.run.recording, this.store.getState().run.recording)
-    )
-      this.store.setState(({ view }) => ({ view: { ...view, isRunPrivate: false, selection: null } }))
+    if (isRunPrivate(this.store.getState()))
+      this.store.setState(({ view }) => ({ view: { ...view, selection: null } }))
+    const response = this.reportIfError(await this.requestLoad(recording, at, options))
     if (!response.ok && this.store.getState().run.recording === null) this.fail(response.error)
   }
 
@@ -148,7 +134,7 @@ export class WorkerRunManager {
   private async requestLoad(
     recording: unknown,
     at: Pos | null,
-    options: Omit<LoadRecordingOptions, 'isPrivate'> = {},
+    options: LoadRecordingOptions = {},
   ): Promise<WorkerResult<'load'>> {
     const parsed = parseRecording(recording)
     if (!parsed.ok) return err({ why: 'bad-recording', problem: parsed.error })
@@ -161,19 +147,4 @@ export class WorkerRunManager {
   fail(error: UserError): void {
     this.store.setState({ status: { kind: 'failed', reason: formatUserError(error), error } })
   }
-}
-
-/** Returns true if `next` is the same run with other settings, or still has one of its custom members. */
-function isVariantOf(previous: Recording | null, next: Recording | null): boolean {
-  if (previous === null || next === null) return false
-  const members = ({ initialCluster }: ClusterConfig): readonly string[] =>
-    initialCluster.map((member) => JSON.stringify(member))
-  const [before, after, defaults] = [
-    members(previous.config),
-    members(next.config),
-    members(defaultClusterConfig(9)),
-  ]
-  const isSameRun =
-    previous.seed === next.seed && JSON.stringify(previous.inputs) === JSON.stringify(next.inputs)
-  return isSameRun || after.some((member) => before.includes(member) && !defaults.includes(member))
 }

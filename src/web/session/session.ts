@@ -18,14 +18,15 @@ import type { PageNavigator } from './navigation.ts'
 import type { WorkerQuery } from '../../model/protocol/queries.ts'
 import type { WorkerResult } from '../../model/protocol/messages.ts'
 import type { LiveRunControls } from './live-run.ts'
+import { isRunPrivate } from './private-run.ts'
 
-/** Error message given instead of a link or API reply while the user's private files are open in Inspect. */
+/** Error message given instead of a link or API reply while the run starts from the user's files. */
 export const PRIVATE_DATA_OPEN_MESSAGE = 'private data open'
 
 /** Returns the error message of `Session.link`, or null if the run has a link. The page lacks a live run's remote traffic. */
-export function findLinkObstacle({ hasPrivateFiles, isLive }: AppState['view']): string | null {
-  if (hasPrivateFiles) return PRIVATE_DATA_OPEN_MESSAGE
-  return isLive ? 'a live run has no link' : null
+export function findLinkObstacle(state: AppState): string | null {
+  if (isRunPrivate(state)) return PRIVATE_DATA_OPEN_MESSAGE
+  return state.view.isLive ? 'a live run has no link' : null
 }
 
 /**

@@ -53,8 +53,6 @@ export interface ViewStateMethods {
   armTool(tool: ArmedStageTool | null): void
   setFormOpen(isOpen: boolean): void
   updateForm(change: Partial<ClientFormFields>): void
-  /** Records whether private files are open. While they are, `link` throws. */
-  setPrivateFilesOpen(open: boolean): void
 }
 
 export function createViewStateMethods(store: StoreApi<AppState>, modes: UiModesActor): ViewStateMethods {
@@ -85,6 +83,5 @@ export function createViewStateMethods(store: StoreApi<AppState>, modes: UiModes
     armTool: (tool) => modes.send(tool === null ? { type: 'DISARM' } : { type: 'ARM', tool }),
     setFormOpen: (isOpen) => modes.send({ type: isOpen ? 'OPEN_FORM' : 'CLOSE_FORM' }),
     updateForm: (fields) => change({ clientForm: { ...store.getState().view.clientForm, ...fields } }),
-    setPrivateFilesOpen: (hasPrivateFiles) => change({ hasPrivateFiles }),
   }
 }

@@ -1,5 +1,5 @@
 import { EMPTY_BYTES } from '../../base/bytes.ts'
-import { idToHex, ID_NONE, type Id64 } from '../../base/id64.ts'
+import { ID_NONE, type Id64 } from '../../base/id64.ts'
 import { summarizeEntryPayload } from '../../etcd/server/payload.ts'
 import { decodeEntry, decodeHardState } from '../../model/pb/raftpb-codec.ts'
 import { decodeWalRecord, decodeWalSnapshot, type WalRecord } from '../../model/pb/walpb.ts'
@@ -72,6 +72,3 @@ function truncate(text: string): string {
   const short = characters.slice(0, MAX_TEXT_LENGTH).join('')
   return short.length === text.length ? text : `${short}…`
 }
-
-/** Name resolver that returns IDs in hex, for files whose members have no known names. */
-export const HEX_MEMBER_NAME_RESOLVER: MemberIdToName = idToHex

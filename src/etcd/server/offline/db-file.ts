@@ -1,4 +1,6 @@
-import { concatBytes, encodeUtf8 } from '../../../base/bytes.ts'
+import { sha256 } from '@noble/hashes/sha2.js'
+
+import { concatBytes, encodeUtf8, equalBytes } from '../../../base/bytes.ts'
 import { ok, type Result } from '../../../base/result.ts'
 import { BoltDb } from '../../backend/bolt-db.ts'
 import { openBolt } from '../../backend/bolt-reader.ts'
@@ -14,6 +16,15 @@ const SECTOR_BYTES = 512
 export function splitBackupHash(bytes: Uint8Array): { readonly db: Uint8Array; readonly hash: Uint8Array } {
   const end = bytes.length % SECTOR_BYTES === HASH_BYTES ? bytes.length - HASH_BYTES : bytes.length
   return { db: bytes.subarray(0, end), hash: bytes.subarray(end) }
+}
+
+/** Returns the error of `snapshot restore` if a backup's hash is missing or wrong, or else null. */
+export function validateBackupHash(bytes: Uint8Array): string | null {
+  const { db, hash } = splitBackupHash(bytes)
+  if (hash.length === 0) return 'snapshot missing hash but --skip-hash-check=false'
+  const got = sha256(db)
+  if (equalBytes(hash, got)) return null
+  return `expected sha256 [${hash.join(' ')}], got [${got.join(' ')}]`
 }
 
 /**

@@ -19,7 +19,7 @@ import {
 } from '../../wal/read-all.ts'
 import { validSnapshotEntries } from '../../wal/valid-snapshots.ts'
 import type { WalRecordIndex } from '../../wal/wal-log.ts'
-import type { BackendClusterMetadata } from '../storage/cluster-rows.ts'
+import type { LoadedBackend } from '../storage/backend-image.ts'
 import { DB_PATH } from '../storage/backend.ts'
 import { type BrokenSnapFile, loadNewestSnapshot, snapDbPath } from '../storage/snap-dir.ts'
 import { V2_ENTRY_PANIC } from '../membership/incompatible-entry.ts'
@@ -32,45 +32,43 @@ import {
 import { MAX_LEARNERS } from '../membership/membership.ts'
 import { decodeV2Store } from '../storage/v2-store.ts'
 
-/** The state that a starting process finds on its disk. `Db` is the caller's representation of the backend. */
-export interface DiskStateAtBoot<Db> {
+/** The state that a starting process finds on its disk. */
+export interface DiskStateAtBoot {
   readonly contents: WalContents
   /** The snapshot to start from, or null if the WAL is read from its beginning. */
   readonly snapshot: Snapshot | null
   /** The membership and cluster version before the WAL is replayed. */
   readonly known: RecoveredClusterInfo
   /** The opened backend, or null if there is no db file yet. */
-  readonly db: Db | null
+  readonly db: LoadedBackend | null
   /** Path of a `.snap.db` file received from the leader that must replace the member's db, or null. */
   readonly receivedDbPath: string | null
 }
 
-export interface BootStateResult<Db> {
+export interface BootStateResult {
   /** Corrupt snapshot files that were skipped. They are reported even if the boot then fails. */
   readonly broken: readonly BrokenSnapFile[]
   /** The recovered state, or etcd's fatal log line. */
-  readonly state: Result<DiskStateAtBoot<Db>>
+  readonly state: Result<DiskStateAtBoot>
 }
 
 /**
  * Follows etcd's startup order for an existing WAL: opens the backend, loads the newest snapshot that the WAL lists,
- * and reads the WAL from there. It never modifies the files, so both the server and Inspect use it. `openDb` must
+ * and reads the WAL from there. It never modifies the files. `openDb` must
  * fail with etcd's fatal log line.
  */
-export function readBootState<
-  Db extends BackendClusterMetadata & { readonly consistentIndex: number | null },
->(
+export function readBootState(
   etcd: ReleaseBehavior,
   files: FileSet,
   log: WalRecordIndex,
-  openDb: (path: string) => Result<Db>,
-): BootStateResult<Db> {
-  const fail = (error: string, broken: readonly BrokenSnapFile[] = []): BootStateResult<Db> => {
+  openDb: (path: string) => Result<LoadedBackend>,
+): BootStateResult {
+  const fail = (error: string, broken: readonly BrokenSnapFile[] = []): BootStateResult => {
     return { broken, state: err(error) }
   }
   const has = (path: string): boolean => files.paths().includes(path)
   const hasDb = has(DB_PATH) && files.source(DB_PATH).size > 0
-  let db: Result<Db | null> = hasDb ? openDb(DB_PATH) : ok(null)
+  let db: Result<LoadedBackend | null> = hasDb ? openDb(DB_PATH) : ok(null)
   if (!db.ok) return fail(db.error)
   const oversized = etcd.has('rejects-torn-record') ? log.describeOversizedTail() : null
   if (oversized !== null) return fail(`discovery failed: ${oversized}`)
@@ -127,6 +125,7 @@ export function isVersionMismatchError(text: string): boolean {
 }
 
 const TOO_MANY_LEARNERS = 'discovery failed: membership: too many learner members in cluster'
+const NIL_POINTER_PANIC = 'panic: runtime error: invalid memory address or nil pointer dereference'
 const NOT_SUPPORTED = 'is not supported'
 
 const NO_SNAPSHOT_DB =
@@ -149,13 +148,15 @@ function walError({ at, error }: WalError): string {
 
 /** Returns the panic that raft would raise on starting from this state, or null if it starts. */
 export function findRaftStartPanic(
-  { contents, snapshot }: DiskStateAtBoot<unknown>,
+  { contents, snapshot }: DiskStateAtBoot,
   log: WalRecordIndex,
+  etcd: ReleaseBehavior,
 ): string | null {
   const { metadata, hardState, rows } = contents
   const ids = decodeWalMetadata(metadata ?? EMPTY_BYTES)
   const id = ids.ok ? ids.value.nodeId : ID_NONE
-  if (id === ID_NONE) return 'panic: cannot use none as id'
+  // A release that starts from the WAL's snapshot records fails earlier, because an empty WAL has none.
+  if (id === ID_NONE) return etcd.readsSnapFiles ? 'panic: cannot use none as id' : NIL_POINTER_PANIC
   const first = snapshot?.metadata.index ?? 0
   const last = rows.length === 0 ? first : log.index(rows.at(rows.length - 1))
   const { commit, term } = hardState

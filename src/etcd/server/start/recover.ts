@@ -70,7 +70,7 @@ export function recoverFromDisk(
     disk.fsync(DB_PATH)
   }
   const { wal, hardState, entries, repaired } = Wal.resume(disk, log, contents, segmentBytes)
-  const panic = findRaftStartPanic(state.value, log)
+  const panic = findRaftStartPanic(state.value, log, etcd)
   if (panic !== null) return err(panic)
   if (repaired !== null)
     lines.push(warnLogLine('repaired WAL: unexpected EOF', 'repaired WAL', [['error', 'unexpected EOF']]))

@@ -45,7 +45,7 @@ export interface LoadedBackend extends LeaseAlarmAuthRows, BackendClusterMetadat
 }
 
 /** Converts a bbolt error to etcd's fatal log line: a panic for a corrupt tree, otherwise "failed to open database". */
-export function formatDbOpenError(error: string): string {
+function formatDbOpenError(error: string): string {
   return error.startsWith(CORRUPT_TREE_MESSAGE) ? `panic: ${error}` : `failed to open database: ${error}`
 }
 

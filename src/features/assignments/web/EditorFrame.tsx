@@ -8,6 +8,7 @@ import styles from './Authoring.module.css'
 import { PLAYGROUND_ROUTE } from '../../../web/session/route.ts'
 import { downloadBlob } from '../../../web/ui/kit/download-blob.ts'
 import { authoringTexts } from '../i18n/authoring-texts.ts'
+import { isRunPrivate } from '../../../web/session/private-run.ts'
 import { useCopyLink } from '../../../web/ui/kit/use-copy-link.ts'
 import { storyPageUrl } from '../../../web/ui/kit/page-links.ts'
 
@@ -154,7 +155,7 @@ export function CopyLinkButton({
 /** Links to open a finished story page in a new tab or save it as Markdown. */
 export function OpenOrSaveStoryLinks({ page }: { readonly page: string | null }) {
   const t = useT(authoringTexts)
-  const isPrivate = useApp(({ view }) => view.hasPrivateFiles)
+  const isPrivate = useApp(isRunPrivate)
   if (page === null || isPrivate) return null
   return (
     <>

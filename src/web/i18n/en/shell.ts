@@ -34,6 +34,8 @@ export const appShellTexts = {
   teach: 'Teach',
   more: 'More',
   newCluster: 'New cluster…',
+  openFiles: 'Open real files…',
+  dropFiles: 'Drop a data directory, snapshot or archive to start the cluster from it',
   details: 'Details',
   detailsHint: 'Logs, disks, keys, members and the console',
   pageLinkCopied: 'Link copied.',
@@ -44,8 +46,7 @@ export const appShellTexts = {
   copyLink: 'Copy link',
   copyEmbedCode: 'Copy embed code',
   embedCodeCopied: 'Embed code copied. Paste it into the HTML of your page.',
-  privateOpen:
-    'Sharing is off: your files are open in Inspect, or this run is based on them, and a link cannot include them.',
+  privateOpen: 'Sharing is off, because this run starts from your files.',
   linkCopied: 'Link copied: it opens at this moment.',
   theme: (p: { theme: string }) => `Theme: ${p.theme}`,
   themeLight: 'light',

@@ -221,10 +221,6 @@ export interface UiViewState {
   /** Whether the open story's summary is shown over its last step. */
   readonly isSummaryOpen: boolean
   readonly shortcuts: boolean
-  /** Whether the user's private files are open in Inspect. Nothing may leave the tab while they are. */
-  readonly hasPrivateFiles: boolean
-  /** True if the run comes from files opened in Inspect. It then stays out of the address bar. */
-  readonly isRunPrivate: boolean
   /** Whether the page shows a live run (see `LiveRunSource`). It never changes after the page has loaded. */
   readonly isLive: boolean
 }

@@ -80,7 +80,5 @@ const DEFAULT_VIEW_STATE: UiViewState = {
   word: null,
   isSummaryOpen: false,
   shortcuts: true,
-  hasPrivateFiles: false,
-  isRunPrivate: false,
   isLive: false,
 }

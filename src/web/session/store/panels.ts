@@ -9,7 +9,7 @@ interface PanelInfo {
  * component and its tab label in each language (`i18n/<lang>/panels.ts`).
  */
 const PANELS = {
-  /** The page's own tool: an editor, an assignment or Inspect. The playground has none. */
+  /** The page's own tool: an editor or an assignment. The playground has none. */
   task: { isEmbeddable: false },
   members: { isEmbeddable: true },
   disk: { isEmbeddable: true },

@@ -1,6 +1,7 @@
 import { useState } from 'react'
 
 import { useT } from '../../i18n/use-t.ts'
+import { isRunPrivate } from '../../session/private-run.ts'
 import { useSession } from '../../session/session-context.tsx'
 import { copyText } from './copy-text.ts'
 
@@ -15,7 +16,7 @@ export function useCopyLink(onCopied?: () => void): readonly [boolean, (link: st
   const session = useSession()
   const [isCopied, setCopied] = useState(false)
   const copy = async (link: string): Promise<void> => {
-    if (session.store.getState().view.hasPrivateFiles) return session.showNotice('error', t('privateLink'))
+    if (isRunPrivate(session.store.getState())) return session.showNotice('error', t('privateLink'))
     if (!(await copyText(link))) return session.showNotice('info', link)
     setCopied(true)
     onCopied?.()

@@ -20,7 +20,6 @@ import { Tile, useAccordion } from './Disclosure.tsx'
 import styles from './LearnPage.module.css'
 import { StoryList } from './StoryRow.tsx'
 import { useScrollAndFocusRestoration } from './use-scroll-restoration.ts'
-import { FeatureSlot } from '../kit/FeatureSlot.tsx'
 
 const GuideSearchResults = lazyComponent(
   async () => (await import('./GuideSearchResults.tsx')).GuideSearchResults,
@@ -103,7 +102,6 @@ function CourseMap({ guide }: { readonly guide: Guide }) {
           ))}
         </Tile>
       </div>
-      <FeatureSlot name="learn-footer" />
     </>
   )
 }

@@ -12,14 +12,14 @@ import { LazyStoryFigure } from './LazyStoryFigure.tsx'
 import styles from './PanelTabs.module.css'
 import { PanelBody } from './index.ts'
 
-/** The tab bar of all panels, above the body of the selected one. Fills its container. `isTaskOnly` leaves out the cluster's panels. */
-export function PanelTabs({ isTaskOnly = false }: { readonly isTaskOnly?: boolean }) {
+/** The tab bar of all panels, above the body of the selected one. Fills its container. */
+export function PanelTabs() {
   const t = useT()
   const session = useSession()
   const wanted = useApp(({ view }) => view.panel)
   const embed = useApp(({ view }) => view.embed)
   const task = use(TaskPanelContext)
-  const pagePanels = PANEL_IDS.filter((id) => (id === 'task' ? task !== null : !isTaskOnly))
+  const pagePanels = PANEL_IDS.filter((id) => id !== 'task' || task !== null)
   // An embed offers only the panels that its URL names.
   const offered = embed === null ? pagePanels : EMBEDDABLE_PANEL_IDS.filter((id) => embed.parts.includes(id))
   const panel = offered.includes(wanted) ? wanted : (offered[0] ?? wanted)

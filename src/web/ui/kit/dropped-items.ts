@@ -1,0 +1,15 @@
+/** A file, or a folder's entry. */
+export type DroppedItem = FileSystemEntry | File
+
+export function isFileDrag({ dataTransfer }: DragEvent): boolean {
+  return dataTransfer?.types.includes('Files') === true
+}
+
+/** Returns the files and folders of a drop. Call it during the event, after which the browser clears them. */
+export function getDroppedItems({ dataTransfer }: DragEvent): readonly DroppedItem[] {
+  return [...(dataTransfer?.items ?? [])].flatMap((item) => {
+    // Chromium cannot read entries on a `file:` page, so only folders use them.
+    const entry = item.webkitGetAsEntry()
+    return entry?.isDirectory === true ? entry : (item.getAsFile() ?? [])
+  })
+}

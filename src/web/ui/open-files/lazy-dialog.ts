@@ -1,0 +1,5 @@
+import { lazyComponent } from '../kit/lazy-component.tsx'
+
+export const LazyOpenFilesDialog = lazyComponent(
+  async () => (await import('./OpenFilesDialog.tsx')).OpenFilesDialog,
+)
