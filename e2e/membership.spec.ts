@@ -432,20 +432,3 @@ test.describe('on a phone', () => {
     await expectCatchUp(page, 'n4')
   })
 })
-
-test('by pointer: a rolling upgrade moves three members to the next release, one at a time', async ({
-  page,
-  site,
-}) => {
-  await page.goto(`${site}#v=1&seed=3&members=3&release=3.6&t=6s&panel=members&play=0`)
-  const list = page.getByRole('region', { name: 'Upgrade to etcd 3.7' })
-  for (const left of [2, 1, 0]) {
-    const next = list.getByRole('button', { name: /^Upgrade n\d$/ })
-    await expect(next).toBeEnabled()
-    await next.click()
-    await advanceTime(page, 10)
-    if (left > 0) await expect(list.getByText(/will run 3\.7/)).toHaveCount(left)
-  }
-  // All members run the newest release, so the upgrade checklist is gone.
-  await expect(list).toHaveCount(0)
-})

@@ -5,7 +5,7 @@ import { decodeUtf8, encodeUtf8 } from '../src/base/bytes.ts'
 import { createDataDirFile, type DataDirFile } from '../src/etcd/datadir/data-file.ts'
 import { openDataDirs } from '../src/etcd/datadir/open-data-dirs.ts'
 import { MEMBER_REMOVED_ERROR } from '../src/etcd/server/server-log.ts'
-import { MINOR_VERSIONS } from '../src/model/releases/releases.ts'
+import { MINOR_VERSIONS, type ReleaseName } from '../src/model/releases/releases.ts'
 import { parseLabScript } from '../src/model/script/lab-script.ts'
 import type { Simulation } from '../src/sim/cluster/simulation.ts'
 import { LabScriptRunner } from '../src/sim/script/lab-runner.ts'
@@ -17,6 +17,7 @@ import {
   startFromFiles,
   unwrap,
 } from './support/real-files.ts'
+import { runSimFor } from './support/runs.ts'
 import { sampleEvery } from './support/scale.ts'
 
 /** Compares how our members start from real data directories with what real servers did. Each fixture folder has a README. */
@@ -118,6 +119,17 @@ test.each(sampleEvery(3, Object.keys(STARTED)))(
     }
   },
 )
+
+test('members raise the cluster version of older files, and finish a downgrade that the files have begun', () => {
+  const versions = (name: string, release: ReleaseName) => {
+    const sim = startFromFiles(readFixtureArchive(`upgrade/${name}`), release)
+    runSimFor(sim, 6)
+    const server = sim.leader()?.server
+    return [server?.clusterVersion, server?.storageVersion, server?.downgrade?.enabled ?? false]
+  }
+  expect(versions('i-born-36', '3.7')).toEqual(['3.7.0', '3.7.0', false])
+  expect(versions('m-36-downgrade-enabled', '3.5')).toEqual(['3.5.0', null, false])
+})
 
 describe('files from operators’ reports', () => {
   test('a 3.6 data dir that was created on 3.5 crashes 3.7.3, but not 3.7.4', () => {

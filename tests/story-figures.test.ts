@@ -108,9 +108,3 @@ test('the text form of a table names the column of each value', () => {
     'revision: n1 2, n2 down',
   ])
 })
-
-test('the releases figure shows a storage version that lags behind the release', () => {
-  const story = playStoryOrThrow(readGuide('en').cards.get('rolling-upgrade')!.text)
-  const figure = buildStepFigure(story, story.steps[0]!, buildStoryStillFrames(story)[0]!)
-  expect(describeFigure(figure!)).toMatch(/n2\W+3\.7\.\d+\W+storage 3\.6\.0/)
-})

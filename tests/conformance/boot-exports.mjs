@@ -72,8 +72,8 @@ export async function checkRealEtcdBootsExport(build, dir, test) {
 }
 
 /**
- * Loads one of `DATA_DIR_IMPORT_TEST_CASES` into the simulation, writes to it, upgrades it one minor release at a time to the release
- * of `build`, and exports it. Real servers must boot from the export with nothing lost.
+ * Loads one of `DATA_DIR_IMPORT_TEST_CASES` into the simulation, writes to it and exports it. Each later release, up to that of
+ * `build`, then starts from the previous export. Real servers must boot from the export with nothing lost.
  */
 export async function checkDataDirRoundTrip(
   build,
@@ -89,19 +89,19 @@ export async function checkDataDirRoundTrip(
     'etcdctl put lab/a 1',
     'etcdctl del lab/a',
     'etcdctl put lab/b 2',
-    ...MINOR_VERSIONS.slice(1, MINOR_VERSIONS.indexOf(build.release) + 1).flatMap((minor) =>
-      boot.map((name) => `upgrade ${name} ${minor}\nwait 10s`),
-    ),
     // The ports in the samples may be taken on this machine.
     ...members.map(({ name, peer }) => `etcdctl member update $${name} --peer-urls=${peer}\nwait 3s`),
     'wait 3s\n',
   ]
-  const [scriptFile, out] = [join(dir, 'script'), join(dir, 'out')]
+  const scriptFile = join(dir, 'script')
   writeFileSync(scriptFile, script.join('\n'))
-  const source = ['--data-dir', archive, '--release', '3.4', ...flags]
-  const exported = parse(
-    await runEtcdscopeCli('export', ...source, '--script', scriptFile, '--out', out, '--json'),
-  )
+  let [out, exported] = [archive, null]
+  for (const minor of MINOR_VERSIONS.slice(0, MINOR_VERSIONS.indexOf(build.release) + 1)) {
+    const steps = out === archive ? [...flags, '--script', scriptFile] : ['--at', '15s']
+    const source = ['--data-dir', out, '--release', minor]
+    out = join(dir, minor)
+    exported = parse(await runEtcdscopeCli('export', ...source, ...steps, '--out', out, '--json'))
+  }
   const want = restartInSimulator(build, out, boot, exported, false)
   equal('the simulation wrote three revisions', want.revision, served.verdict.after_boot.revision + 3)
   await withServers(build, out, members, [], (etcdctl) => compare(etcdctl, want, exported, boot))

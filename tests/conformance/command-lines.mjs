@@ -251,16 +251,6 @@ const GENERATORS = {
       ],
     }),
   ],
-  downgrade: [
-    2,
-    (rng) => ({
-      args: [
-        'downgrade',
-        ...rng.pick([['validate', '3.9'], ['validate', '3.4.1'], ['validate', 'x'], ['cancel'], ['enable']]),
-        ...format(rng),
-      ],
-    }),
-  ],
   'snapshot save': [
     2,
     (rng) => ({ args: ['snapshot', 'save', ...maybeFlags(rng, 1, rng.pick(['one.db', 'two.db']))] }),
@@ -279,19 +269,6 @@ const GENERATORS = {
           ['version'],
         ]),
         ...format(rng),
-      ],
-    }),
-  ],
-  migrate: [
-    1,
-    (rng) => ({
-      tool: 'etcdutl',
-      args: [
-        'migrate',
-        '--data-dir',
-        'back',
-        '--target-version',
-        rng.pick(['3.5', '3.6', '3.7', '3.8', '3.4', 'x']),
       ],
     }),
   ],

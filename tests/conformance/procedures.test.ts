@@ -4,7 +4,7 @@ import { defaultPatchRelease } from '../../src/model/releases/releases.ts'
 import { compareRealAndSimClusters, simulateStory } from './compare-clusters.mjs'
 import { installBinaryOrSkip } from './install.ts'
 import { PROCEDURES } from './procedures.ts'
-import { CONFORMANCE_ETCD_RELEASES, realEtcdBinary } from './programs.ts'
+import { realEtcdBinary } from './programs.ts'
 
 /** One case per procedure and release. All simulations run up front; see `simulateStory`. */
 const CASES = PROCEDURES.flatMap((story) =>
@@ -16,8 +16,6 @@ const CASES = PROCEDURES.flatMap((story) =>
 test.concurrent.for(CASES)(
   'real etcd %s gives the same results as the simulation for the procedure %s',
   async ([release, , story, ours], context) => {
-    if (story.script.includes('upgrade'))
-      for (const other of CONFORMANCE_ETCD_RELEASES) await installBinaryOrSkip(context, realEtcdBinary(other))
     const build = await installBinaryOrSkip(context, realEtcdBinary(release))
     const differs = await compareRealAndSimClusters(build, story, ours, { exact: true })
     context.expect(differs, story.script).toEqual([])

@@ -14,8 +14,6 @@ const each = (lines: (name: string) => string): string => NAMES.map(lines).join(
 const update = (name: string): string => `etcdctl member update $${name} --peer-urls=${peerUrlOf(name, 1)}`
 const add = (name: string): string => `etcdctl member add ${name} --peer-urls=${peerUrlOf(name, 0)}`
 const relaunch = (flags: string): string => `stop n1\netcd --name=n1 ${flags}\nwait until leader`
-const upgradeAll = (release: string): string =>
-  each((name) => `upgrade ${name} ${release}\nwait until leader`)
 const restore = (tool: string): string =>
   `${tool} snapshot restore b.db --name=n1 --data-dir=new --initial-cluster=n1=${peerUrlOf('n1', 0)} --initial-advertise-peer-urls=${peerUrlOf('n1', 0)}`
 
@@ -121,24 +119,4 @@ etcdctl get a --rev=2`,
   ),
   procedure('restore', 1, restoreSteps('etcdctl'), '3.4', '3.4'),
   procedure('restore', 1, restoreSteps('etcdutl'), '3.5'),
-  procedure('upgrade', 3, `${upgradeAll('3.5')}\netcdctl get a`, '3.4', '3.4'),
-  procedure('upgrade', 3, `${upgradeAll('3.6')}\netcdctl get a`, '3.5', '3.5'),
-  procedure(
-    'upgrade',
-    3,
-    `${relaunch('--experimental-initial-corrupt-check=true')}
-upgrade n1 3.7
-etcdctl get a --endpoints=127.0.0.1:2379 --command-timeout=2s
-etcd --name=n1 --feature-gates=InitialCorruptCheck=true
-wait until healthy
-etcdctl get a --endpoints=127.0.0.1:2379`,
-    '3.6',
-    '3.6',
-  ),
-  procedure(
-    'downgrade',
-    3,
-    `etcdctl downgrade enable 3.5\netcdctl downgrade enable 3.6\nwait 10s\n${upgradeAll('3.6')}\netcdctl get a`,
-    '3.7',
-  ),
 ]

@@ -11,7 +11,6 @@ import { idToHex } from '../../src/base/id64.ts'
 import { computeInitialMemberId } from '../../src/model/pb/membership.ts'
 import { parseLabScript } from '../../src/model/script/lab-script.ts'
 import { spawnTracked } from './child-processes.mjs'
-import { realEtcdBinary } from './programs.ts'
 import { StraceSlowDisk } from './real-disk.mjs'
 import { TcpFaultProxyNetwork } from './real-network.mjs'
 import { createEtcdEnv } from './real-server.mjs'
@@ -187,7 +186,6 @@ export class RealCluster {
       isRemoved: false,
       peerPort: port + 1,
       flags: {},
-      build: this.#build,
     })
   }
 
@@ -217,7 +215,7 @@ export class RealCluster {
     const argv = Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`)
     argv.push(...this.#flags)
     if (forceNewCluster) argv.push('--force-new-cluster')
-    member.child = spawnTracked(join(member.build.dir, 'etcd'), argv, {
+    member.child = spawnTracked(join(this.#build.dir, 'etcd'), argv, {
       cwd: this.#dir,
       env: createEtcdEnv(this.#build),
       stdio: ['ignore', 'pipe', 'pipe'],
@@ -298,11 +296,6 @@ export class RealCluster {
       case 'start':
       case 'restart':
         await this.#start(input.member, input.forceNewCluster)
-        return this.#untilServing(member)
-      case 'upgrade':
-        member.build = await realEtcdBinary(input.release).get()
-        await this.#end(input.member, 'SIGTERM')
-        await this.#start(input.member)
         return this.#untilServing(member)
       case 'pause':
         member.paused = true

@@ -70,8 +70,6 @@ export function createTestWorld(members: readonly MemberView[], overrides: Parti
       joint: null,
       contactMember: 'n2',
       memberships: [],
-      version: null,
-      mixed: null,
     },
     violations: [],
     ...overrides,

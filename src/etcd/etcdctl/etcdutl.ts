@@ -1,4 +1,3 @@
-import { goQuote } from '../../base/go-quote.ts'
 import {
   getReleaseBehavior,
   isInVersionRange,
@@ -10,13 +9,12 @@ import {
   defaultPatchRelease,
 } from '../../model/releases/releases.ts'
 import { commandsForRelease, flagsForRelease, type EtcdctlCommandSpec } from './command-spec.ts'
-import { parseGoInt } from './go-int.ts'
 import { encodeJsonNumber, encodeJsonObject } from './go-json.ts'
 import { USAGE_ONLY_HELP_FORMAT } from './help-cobra.ts'
 import type { EtcdctlInvocation } from './invocation.ts'
 import type { FlagSpec } from './pflag.ts'
 import { formatFieldsOutputLine } from './print-fields.ts'
-import { EXIT_BAD_ARGS, EXIT_ERROR, ExitError } from './program.ts'
+import { EXIT_ERROR, ExitError } from './program.ts'
 import { SNAPSHOT_RESTORE_FLAGS, runSnapshotRestore, runSnapshotStatus } from './snapshot-files.ts'
 import type { CliTool } from './tool.ts'
 
@@ -88,22 +86,6 @@ const COMMANDS: readonly EtcdctlCommandSpec[] = [
     use: 'migrate',
     short: 'Migrates schema of etcd data dir files to make them compatible with different etcd version',
     since: '3.6',
-    flags: [
-      { ...DATA_DIR, required: true },
-      {
-        name: 'force',
-        type: 'bool',
-        help: 'Ignore migration failure and forcefully override storage version. Not recommended.',
-      },
-      {
-        name: 'target-version',
-        type: 'text',
-        defaultValue: '""',
-        help: 'Target etcd version to migrate contents of data dir. Minimal value 3.5. Format "X.Y" for example 3.6.',
-        required: true,
-      },
-    ],
-    run: migrate,
   },
   {
     use: 'snapshot <subcommand>',
@@ -188,30 +170,6 @@ function hashKv(cmd: EtcdctlInvocation): number {
       formatFieldsOutputLine('Hash revision', revision) +
       formatFieldsOutputLine('Compact revision', compactRevision),
   )
-  return 0
-}
-
-function migrate(cmd: EtcdctlInvocation): number {
-  const target = cmd.stringFlag('target-version')
-  const failBadArgs = (why: string): never => {
-    throw new ExitError(EXIT_BAD_ARGS, why)
-  }
-  if (target.split('.').length !== 2) {
-    return failBadArgs(`wrong target version format, expected "X.Y", got ${goQuote(target)}`)
-  }
-  const parts = target.split('.').map((part) => parseGoInt(part, 10))
-  const bad = parts.find((part) => typeof part !== 'bigint')
-  if (bad !== undefined) return failBadArgs(`failed to parse target version: ${bad.error}`)
-  const [major, minor] = parts.map(Number) as [number, number]
-  if (major < 3 || (major === 3 && minor < 5)) {
-    return failBadArgs(`target version ${goQuote(target)} not supported. Minimal "3.5"`)
-  }
-  const error = cmd.shell.files.migrate(
-    cmd.stringFlag('data-dir'),
-    `${major}.${minor}.0`,
-    cmd.boolFlag('force'),
-  )
-  if (error !== null) throw new ExitError(EXIT_ERROR, error)
   return 0
 }
 

@@ -1,6 +1,5 @@
 import { idToHex, id64, ID_NONE } from '../../base/id64.ts'
 import type { AlarmMember } from '../../model/pb/rpcpb.ts'
-import type { DowngradeAction } from '../../model/input/client-request.ts'
 import { getReleaseBehavior, valueForRelease, type ByRelease } from '../../model/releases/releases.ts'
 import type { EtcdctlCommandSpec } from './command-spec.ts'
 import { formatGoDuration } from '../../base/go-duration.ts'
@@ -81,31 +80,16 @@ export const DOWNGRADE_COMMAND: EtcdctlCommandSpec = {
     {
       use: 'downgrade cancel',
       short: 'Cancel the ongoing downgrade action to cluster',
-      run: (cmd) => downgrade(cmd, 'cancel'),
     },
     {
       use: 'downgrade enable <TARGET_VERSION>',
       short: 'Start a downgrade action to cluster',
-      run: (cmd) => downgrade(cmd, 'enable'),
     },
     {
       use: 'downgrade validate <TARGET_VERSION>',
       short: 'Validate downgrade capability before starting downgrade',
-      run: (cmd) => downgrade(cmd, 'validate'),
     },
   ],
-}
-
-function* downgrade(cmd: EtcdctlInvocation, action: DowngradeAction): CommandCoroutine {
-  const [target] = cmd.args
-  if (action !== 'cancel') {
-    if (target === undefined) cmd.badArgs('TARGET_VERSION not provided')
-    if (cmd.args.length > 1) cmd.badArgs('too many arguments')
-    if (target === '') cmd.badArgs('target version not provided')
-  }
-  const version = action === 'cancel' ? '' : (target ?? '')
-  cmd.print(yield* cmd.send({ verb: 'downgrade', action, version }), { subject: action })
-  return 0
 }
 
 function* compaction(cmd: EtcdctlInvocation): CommandCoroutine {

@@ -133,7 +133,6 @@ export function formatResponseFields(response: ApiResponse, context: EtcdctlPrin
     case 'authenticate':
     case 'user-list':
     case 'user-get':
-    case 'downgrade':
     case 'snapshot':
     case 'member-add':
     case 'member-remove':

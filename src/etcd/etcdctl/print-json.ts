@@ -156,11 +156,6 @@ export function formatResponseJson(response: ApiResponse, context: EtcdctlPrintS
         ['enabled', jsonBoolOmitEmpty(response.enabled)],
         ['authRevision', jsonNumberOmitEmpty(response.authRevision)],
       ])
-    case 'downgrade':
-      return encodeJsonObject([
-        ['header', headerJson(response.header)],
-        ['version', jsonStringOmitEmpty(response.version)],
-      ])
     case 'snapshot':
       return encodeJsonObject([])
     default:

@@ -102,8 +102,6 @@ export function formatResponseSimple(
     }
     case 'auth-status':
       return `Authentication Status: ${response.enabled}\nAuthRevision: ${response.authRevision}\n`
-    case 'downgrade':
-      return `Downgrade ${options.subject} success, cluster version ${response.version}\n`
     case 'defragment':
     case 'snapshot':
       return ''

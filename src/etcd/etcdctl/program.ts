@@ -126,10 +126,6 @@ export interface ClientFileSystem {
    */
   hashKv(path: string, revision: number): DbFileKvHash | { readonly error: string }
   defragment(dir: string): string | null
-  /**
-   * Sets the storage version of a data directory's db, such as `3.6.0`. With `force`, migration failures are ignored.
-   */
-  migrate(dir: string, version: string, force: boolean): string | null
   /** Checks whether a file or directory exists at `path`. */
   exists(path: string): boolean
   isDirectory(path: string): boolean

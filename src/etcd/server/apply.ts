@@ -22,8 +22,7 @@ import { classifyMemberChange } from './membership/membership.ts'
 import { isAlarmListEntry, classifyEntryPayload, memberIdFromV2Path } from './payload.ts'
 import { serverRequestTimeout } from '../../model/recording/request-timeout.ts'
 import { mayChangeClusterVersion, VERSION_MONITOR_INTERVAL_MICROS } from './publish.ts'
-import { buildDowngradeResponse } from './rpc/downgrade.ts'
-import { okResponse, type ServerHost } from './server-host.ts'
+import { type ServerHost } from './server-host.ts'
 import { initialClusterVersionLogLine, attributesPublishedLogLine } from './server-log.ts'
 import { startServingClients } from './rpc/early-requests.ts'
 import type { ServerState } from './server-state.ts'
@@ -203,6 +202,7 @@ function setClusterVersion(server: ServerState, version: string, host: ServerHos
   if (!mayChangeClusterVersion(server)) host.clearTimer('monitor-versions')
 }
 
+/** Applies a downgrade request. Only the log of a real data directory has one. */
 function setDowngrade(
   server: ServerState,
   { enabled, ver }: DowngradeInfoSetRequest,
@@ -228,13 +228,11 @@ function setAttributes(
   server.backend.markDirty(host)
 }
 
-/** Completes a pending cluster-level proposal, such as publishing the member's attributes or a downgrade request. */
+/** Completes a pending cluster-level proposal, such as publishing the member's attributes. */
 function completeClusterProposal(server: ServerState, id: Id64, host: ServerHost): void {
   const pending = server.pending.get(id)
   if (pending === undefined) return
   server.pending.delete(id)
-  if (pending.kind === 'client')
-    return host.respond(pending.request, okResponse(server, buildDowngradeResponse(server)))
   if (pending.kind !== 'publish') return
   const { name, clientURLs, clusterId } = server.options
   host.log(

@@ -105,7 +105,7 @@ describe('booting a member', () => {
     bootstrapped: false,
     forceNewCluster: false,
     etcd: getReleaseBehavior(config.release),
-    config: resolveServerConfig(config, {}, null),
+    config: resolveServerConfig(config, {}),
     quotaBytes: 0,
     rng: Rng.fromSeed(1),
   }

@@ -3,14 +3,13 @@ import { encodeInternalRaftRequest } from '../../model/pb/etcdserverpb-codec.ts'
 import { type InternalRaftRequest, createInternalRaftRequest } from '../../model/pb/etcdserverpb.ts'
 import { encodeMemberAttributes } from '../../model/pb/membership.ts'
 import { serverRequestTimeout } from '../../model/recording/request-timeout.ts'
-import { clusterVersionOf, minorNumberOf, type EtcdRelease } from '../../model/releases/releases.ts'
+import { clusterVersionOf, minorNumberOf } from '../../model/releases/releases.ts'
 import { MIN_CLUSTER_VERSION } from './membership/cluster-info.ts'
 import type { ServerState } from './server-state.ts'
 import { encodeV2Put } from './payload.ts'
 import type { PendingProposal } from './proposals.ts'
 import { proposeOrQueue } from './propose.ts'
-import { buildDowngradeProposal } from './rpc/downgrade.ts'
-import type { PeerVersionRange, ServerHost } from './server-host.ts'
+import type { ServerHost } from './server-host.ts'
 
 /** Interval at which the leader checks the members' versions and updates the cluster version. */
 
@@ -38,13 +37,13 @@ function encodeV3Request(id: Id64, body: Partial<InternalRaftRequest>): Uint8Arr
 }
 
 /**
- * On the leader, proposes the cluster version: that of the oldest member, or the downgrade target. Also ends a
- * downgrade once all members run the target version.
+ * On the leader, proposes the cluster version: that of the members' release. If a real data directory has a downgrade in
+ * progress, it proposes the target instead, and ends the downgrade if the members run the target.
  */
 export function monitorVersions(server: ServerState, host: ServerHost): void {
   if (!server.isLeader || !mayChangeClusterVersion(server)) return
-  const peers = host.queryPeerVersions()
-  const version = decideClusterVersion(server, peers)
+  const reachesAll = host.peerRoundTripMicros() !== null
+  const version = decideClusterVersion(server, reachesAll)
   if (version !== null) {
     dropPendingProposals(server, 'version')
     const id = server.nextId()
@@ -55,10 +54,9 @@ export function monitorVersions(server: ServerState, host: ServerHost): void {
       : encodeV2Put(id, '/0/version', version)
     proposeOrQueue(server, { id, data }, host)
   }
-  const target = downgradeTarget(server)
-  const isAtTarget = (release: EtcdRelease): boolean => clusterVersionOf(release) === target
-  if (peers !== null && isAtTarget(peers.oldest) && isAtTarget(peers.newest)) {
-    const [id, data] = buildDowngradeProposal(server, { enabled: false, ver: '' })
+  if (reachesAll && downgradeTarget(server) === clusterVersionOf(server.options.etcd.release)) {
+    const id = server.nextId()
+    const data = encodeV3Request(id, { downgradeInfoSet: { enabled: false, ver: '' } })
     server.pending.set(id, { kind: 'version' })
     proposeOrQueue(server, { id, data }, host)
   }
@@ -66,13 +64,13 @@ export function monitorVersions(server: ServerState, host: ServerHost): void {
 }
 
 /** Returns the cluster version to propose, or null if it should not change. */
-function decideClusterVersion(server: ServerState, peers: PeerVersionRange | null): string | null {
+function decideClusterVersion(server: ServerState, reachesAll: boolean): string | null {
   const { clusterVersion: known } = server
   const target = downgradeTarget(server)
   // Do not change the version while any member is unreachable.
-  if (peers === null) return known === null ? MIN_CLUSTER_VERSION : null
+  if (!reachesAll) return known === null ? MIN_CLUSTER_VERSION : null
   if (target !== null && known !== null) return target === known ? null : target
-  const version = clusterVersionOf(peers.oldest)
+  const version = clusterVersionOf(server.options.etcd.release)
   return known === null || minorNumberOf(version) > minorNumberOf(known) ? version : null
 }
 
@@ -86,7 +84,7 @@ export function scheduleVersionCheck(server: ServerState, host: ServerHost): voi
   if (!server.isLeader || !mayChangeClusterVersion(server)) return
   host.clearTimer('monitor-versions')
   host.setTimer(
-    host.now + (host.queryPeerVersions()?.micros ?? VERSION_MONITOR_INTERVAL_MICROS / 5),
+    host.now + (host.peerRoundTripMicros() ?? VERSION_MONITOR_INTERVAL_MICROS / 5),
     'monitor-versions',
   )
 }

@@ -2,7 +2,6 @@ import type { Id64 } from '../../base/id64.ts'
 import type { ApiResponse, ResponseHeader } from '../../model/pb/rpcpb.ts'
 import type { ConfState, Message } from '../../model/pb/raftpb.ts'
 import type { ClientRequest } from '../../model/input/client-request.ts'
-import type { EtcdRelease } from '../../model/releases/releases.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { DiskEvent } from '../../model/events/disks.ts'
 import type { KeySpaceEvent } from '../../model/events/key-space.ts'
@@ -41,16 +40,6 @@ export interface PeerKvHash extends KvHash {
   readonly id: Id64
   /** The peer's own current revision. */
   readonly newestRevision: number
-}
-
-/**
- * The result of asking all members for their versions: the oldest and newest release, including this member's, and the
- * time it took.
- */
-export interface PeerVersionRange {
-  readonly micros: SimMicros
-  readonly oldest: EtcdRelease
-  readonly newest: EtcdRelease
 }
 
 /** A client request as a member receives it. `request` is its number within the whole simulation run, starting at 1. */
@@ -141,8 +130,8 @@ export interface ServerHost {
   respond(request: number, respond: ServerResponse): void
   setTimer(at: SimMicros, timer: ServerTimerKind): void
   clearTimer(timer: ServerTimerKind): void
-  /** Asks all peers for their versions. Returns null if any of them is unreachable. */
-  queryPeerVersions(): PeerVersionRange | null
+  /** Returns how long it takes to ask all peers for their versions, or null if any of them is unreachable. */
+  peerRoundTripMicros(): SimMicros | null
   /**
    * Returns the reachable peers' KV hashes at a revision, omitting peers that have not reached it or have compacted it.
    */

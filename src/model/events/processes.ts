@@ -2,7 +2,6 @@ import type { RaftRole } from '../pb/raft-state.ts'
 import type { TermAndIndex } from '../pb/raft-state.ts'
 import type { Name } from '../name.ts'
 import type { SimMicros } from '../position.ts'
-import type { EtcdRelease } from '../releases/releases.ts'
 import { classifyFatalError } from './fatal-error.ts'
 import type { TraceEventSpecTable } from './event-spec.ts'
 
@@ -27,8 +26,6 @@ export type ProcessLifecycleEvent =
       readonly commit: number
       /** Repairs that the process made to its data dir at startup. */
       readonly repairs: readonly StartupRepair[]
-      /** The etcd release of this process if it differs from the cluster's initial release, otherwise null. */
-      readonly release: EtcdRelease | null
     }
   | {
       readonly kind: 'crashed'

@@ -112,10 +112,6 @@ type MaintenanceRequest =
   | { readonly verb: 'move-leader'; readonly id: string }
   /** Downloads a snapshot of the backend to the client's file `path`. */
   | { readonly verb: 'snapshot'; readonly path: string }
-  /** A downgrade request. `version` is the target version as the client wrote it, or '' when canceling. */
-  | { readonly verb: 'downgrade'; readonly action: DowngradeAction; readonly version: string }
-
-export type DowngradeAction = 'validate' | 'enable' | 'cancel'
 
 /** A request to the Auth API: users, roles and permissions. */
 export type ClientAuthRequest =

@@ -100,8 +100,6 @@ export function formatRequestAsEtcdctl(request: ClientRequest): string {
       return `move-leader ${request.id}`
     case 'snapshot':
       return `snapshot save ${request.path}`
-    case 'downgrade':
-      return `downgrade ${request.action} ${request.version}`.trimEnd()
     case 'watch':
       return [
         `watch ${keys(request.key, request.span)}`,

@@ -7,7 +7,7 @@ import type { ClientRequest } from './client-request.ts'
 import type { Name } from '../name.ts'
 import { formatDuration, parseDurationToMicros } from '../position-text.ts'
 import type { SimMicros } from '../position.ts'
-import { parseRelease, type EtcdRelease } from '../releases/releases.ts'
+import { parseRelease } from '../releases/releases.ts'
 import { isServerFlag, type ServerFlags, parseServerFlag } from '../recording/server-settings.ts'
 import { CLIENT_REQUEST_SCHEMA } from './request-parse.ts'
 import * as s from './schema.ts'
@@ -130,16 +130,6 @@ export function keywordFieldSpec(word: string, means = true): InputFieldSpec<boo
     format: (value) => (value === means ? word : ''),
     random: (rng) => rng.chance(1, 2),
   }
-}
-
-/** Field for the etcd release that a process runs. */
-export const etcdReleaseFieldSpec: InputFieldSpec<EtcdRelease> = {
-  example: '3.7',
-  schema: RELEASE_SCHEMA,
-  parse: (words) => {
-    const named = parseRelease(words.shift() ?? '')
-    return named.ok ? named.value : null
-  },
 }
 
 /** Creates a field for a flag that is either true or omitted. */

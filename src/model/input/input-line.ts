@@ -22,7 +22,7 @@ export const LAB_INPUT_VERBS: readonly string[] = [...new Set(TEMPLATES.map(({ w
  */
 export function parseLabLineToInput(verb: string, args: readonly string[]): Result<Input> {
   const forms = TEMPLATES.filter(({ words }) => words[0] === verb)
-  // Accept `n1->n2` as well as `n1 -> n2`, and `--release=3.7` as well as `--release 3.7`.
+  // Accept `n1->n2` as well as `n1 -> n2`, and `--flag=value` as well as `--flag value`.
   const given = args
     .flatMap((arg) => (arg.startsWith('--') ? arg.replace('=', ' ').split(' ') : arg.split(/(->)/)))
     .filter((word) => word !== '')

@@ -13,7 +13,6 @@ import {
   pathFieldSpec,
   speedPercentFieldSpec,
   permilleFieldSpec,
-  etcdReleaseFieldSpec,
   clientRequestFieldSpec,
   serverFlagsFieldSpec,
   targetMembersFieldSpec,
@@ -72,18 +71,14 @@ const SIM_INPUT_SPECS = {
       /** The member's --quota-backend-bytes from now on. */
       quotaBytes: optionalFieldSpec(integerFieldSpec(1_000_000_000_000, '2147483648')),
       forceNewCluster: flagFieldSpec('--force-new-cluster'),
-      /** The etcd release that the member runs from now on. */
-      release: optionalFieldSpec(etcdReleaseFieldSpec),
       /** Flags for this server only. They replace all of its previous per-server flags. */
       flags: optionalFieldSpec(serverFlagsFieldSpec),
     },
     lines: [
       'restart {member}',
       'start {member} {forceNewCluster}',
-      'start {member} --release {release}',
       'start {member} --quota-backend-bytes {quotaBytes}',
       'restart {member} {forceNewCluster}',
-      'restart {member} --release {release}',
       'restart {member} --quota-backend-bytes {quotaBytes}',
       'start {member} {flags}',
       'restart {member} {flags}',
@@ -129,12 +124,6 @@ const SIM_INPUT_SPECS = {
     fields: { member: memberFieldSpec() },
     lines: ['stop {member}'],
     fuzzWeight: 1,
-  },
-  /** Stops a process gracefully and restarts it on the same disk with another etcd release. */
-  upgrade: {
-    fields: { member: memberFieldSpec(), release: etcdReleaseFieldSpec },
-    lines: ['upgrade {member} {release}'],
-    fuzzWeight: 0,
   },
   /** Suspends a process (SIGSTOP). Its timers stop, and incoming messages queue up. */
   pause: {
@@ -406,14 +395,12 @@ const SIM_INPUT_SPECS = {
     lines: [],
     fuzzWeight: 0,
   },
-  /** Opens a client's local db file for writing (etcdutl hashkv, defrag and migrate). */
+  /** Opens a client's local db file for writing (etcdutl hashkv and defrag). */
   'write-db': {
     fields: {
       client: clientNameFieldSpec,
       path: pathFieldSpec,
-      does: enumFieldSpec(['open', 'defragment', 'mark']),
-      /** The storage version to write to the db, or absent for none. */
-      version: optionalFieldSpec(textFieldSpec(32)),
+      does: enumFieldSpec(['open', 'defragment']),
     },
     lines: [],
     fuzzWeight: 0,

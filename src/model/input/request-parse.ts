@@ -104,7 +104,6 @@ export const CLIENT_REQUEST_SCHEMA = taggedUnionSchema<ClientRequest>('verb', {
   'alarm-disarm': { id, alarm: enumSchema(['NOSPACE', 'CORRUPT']) },
   'move-leader': { id },
   snapshot: { path: stringSchema(256) },
-  downgrade: { action: enumSchema(['validate', 'enable', 'cancel']), version: name },
   'auth-enable': {},
   'auth-disable': {},
   'auth-status': {},

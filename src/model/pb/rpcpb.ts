@@ -154,8 +154,6 @@ export type ApiResponse =
    */
   | { readonly kind: 'snapshot'; readonly blob: Uint8Array; readonly version: string }
   | AuthResponse
-  /** A downgrade response. `version` is the cluster version. */
-  | { readonly kind: 'downgrade'; readonly header: ResponseHeader; readonly version: string }
 
 type AuthResponse =
   /** The response to any request that changes users or roles, or enables or disables authentication. */

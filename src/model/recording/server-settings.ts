@@ -2,9 +2,9 @@ import { parseGoDuration } from '../../base/go-duration.ts'
 import { goQuote } from '../../base/go-quote.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import type { SimMicros } from '../position.ts'
-import { getMinorVersionBehavior, type EtcdRelease } from '../releases/releases.ts'
+import { getMinorVersionBehavior } from '../releases/releases.ts'
 import { AUTO_COMPACTION_MODES, parseAutoCompaction } from './auto-compaction.ts'
-import { configWithRelease, type ClusterConfig } from './config.ts'
+import { type ClusterConfig } from './config.ts'
 
 /** The effective configuration of one server: the cluster's config, overridden by the server's own flags. */
 export interface ServerConfig extends ClusterConfig {
@@ -100,16 +100,12 @@ export function parseServerFlag(flag: string, value: string): Result<Partial<Ser
   return FLAG_PARSERS[stripExperimentalPrefix(flag)]?.(value) ?? err('no setting')
 }
 
-/** Returns a server's configuration. With a `release` of its own, it has that release's defaults, such as pre-vote. */
-export function resolveServerConfig(
-  config: ClusterConfig,
-  flags: ServerFlags,
-  release: EtcdRelease | null,
-): ServerConfig {
+/** Returns a server's configuration: the cluster's, with its own flags applied. */
+export function resolveServerConfig(config: ClusterConfig, flags: ServerFlags): ServerConfig {
   const overrides = Object.entries(flags).map(([flag, value]) => parseServerFlag(flag, value))
   const own = overrides.reduce<ServerConfig>((all, one) => (one.ok ? { ...all, ...one.value } : all), {
     ...SERVER_DEFAULTS,
-    ...(release === null ? config : configWithRelease(config, release)),
+    ...config,
   })
   const { defaults } = getMinorVersionBehavior(own.release)
   return { ...own, snapshotCount: own.snapshotCount || defaults.snapshotCount }

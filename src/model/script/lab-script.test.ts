@@ -192,7 +192,7 @@ test.each([
   ['restore n2', 'restore n1 from backup.db'],
   ['restore n2 from', 'restore n1 from backup.db'],
   ['etcd --name n2 | cat', '"|" has no meaning in an etcd line'],
-  ['start n2 --force', 'usage: start n2 --force-new-cluster, or start n2 --release 3.7'],
+  ['start n2 --force', 'usage: start n2 --force-new-cluster, or start n2 --quota-backend-bytes 2147483648'],
   ['heal n2', 'usage: heal'],
   ['disk-full n2 on', 'disk-full n2'],
   ['flip-byte n2 wal', 'flip-byte n2 wal 4100'],

@@ -2,7 +2,6 @@ import type { TermAndIndex } from '../pb/raft-state.ts'
 import type { ClusterConfig } from '../recording/config.ts'
 import type { Name } from '../input/input.ts'
 import type { Pos, SimMicros } from '../position.ts'
-import type { EtcdRelease } from '../releases/releases.ts'
 import type { ReplyStatus, TraceEventKind, TraceEventOf } from '../events/trace.ts'
 
 /**
@@ -50,10 +49,6 @@ export interface MemberAtMoment {
   readonly leads: boolean
   /** Whether the member has published its name to the cluster and accepts client requests. */
   readonly serves: boolean
-  /** The etcd release that the member runs, or will run when it next starts. */
-  readonly release: EtcdRelease
-  /** The cluster version as this member knows it, such as `3.6`. Null if it is down or does not know yet. */
-  readonly clusterVersion: string | null
   readonly term: number
   /** The leader that this member follows, or its own name if it is leader. */
   readonly lead: Name | null

@@ -17,7 +17,6 @@ const SLOTS: Readonly<Record<string, RegExp>> = {
   KEY: /^[^\s="<>]+$/,
   WORD: /^(?!(nothing|and|or)$)\S+$/,
   TEXT: /^"[^"]*"$/,
-  RELEASE: /^3\.\d+(\.\d+)?$/,
   MESSAGE: /^(Msg[A-Z]\w+|request|answer)$/,
   NUMBER: /^\d{1,9}$/,
 }

@@ -1,4 +1,3 @@
-import { minorVersionOf } from '../releases/release-name.ts'
 import { logEndHighlights, voteHighlights, type HighlightTarget } from './highlight-target.ts'
 import type { MemberAtMoment } from './moment.ts'
 import { happenedSinceLastStoryStep, type StoryEvalContext } from './eval-context.ts'
@@ -181,16 +180,6 @@ export const STORY_MEMBER_PREDICATES: readonly StoryMemberPredicate[] = [
           'stopped',
           ({ member, why, text }) => member === one.name && why !== 'clean' && text.includes(words),
         ),
-  },
-  {
-    singular: 'runs RELEASE',
-    plural: 'run RELEASE',
-    past: 'ran RELEASE',
-    example: 'only n3 runs 3.7',
-    test:
-      ([release]) =>
-      (_, one) =>
-        one.status !== 'down' && (one.release === release || minorVersionOf(one.release) === release),
   },
   {
     singular: 'is a voter',

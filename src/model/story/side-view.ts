@@ -25,7 +25,6 @@ const SIDE_VIEW_PATTERNS = [
   'only clients',
   'console',
   'logs MEMBER',
-  'releases',
 ] as const
 
 /** A parsed `show` line, such as `{ view: 'revisions', args: ['n1', 'color'] }`. */

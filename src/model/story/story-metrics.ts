@@ -214,14 +214,6 @@ export const STORY_METRICS: readonly StoryMetric[] = [
     example: 'last entry in the snapshot of n1',
     read: (context, [name]) => integerValue(newestSnapshot(context, name)),
   },
-  {
-    pattern: 'cluster version',
-    example: 'cluster version',
-    read: ({ moment }) =>
-      numberCaptionValue(
-        moment.leader?.clusterVersion == null ? undefined : Number(moment.leader.clusterVersion),
-      ),
-  },
 ]
 
 function logEndValue(member: MemberAtMoment | null): CaptionValue | null {

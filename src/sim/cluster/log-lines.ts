@@ -4,10 +4,10 @@ import { LOCAL_MEMBER_ID_PLACEHOLDER, type ServerLogLine } from '../../etcd/serv
 import type { SimClusterState } from './cluster.ts'
 import type { SimMember } from './member.ts'
 
-/** Emits a server log line as a trace event, in the log format of the member's release. */
+/** Emits a server log line as a trace event, in the log format of the cluster's release. */
 export function emitLogLine(cluster: SimClusterState, member: SimMember, line: ServerLogLine): void {
   const { name, id } = member
-  const release = member.release ?? cluster.config.release
+  const { release } = cluster.config
   if (getReleaseBehavior(release).logs === 'plain') {
     cluster.emit({ kind: 'log-line', member: name, level: line.level, text: line.plain })
     return

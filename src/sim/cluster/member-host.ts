@@ -4,7 +4,6 @@ import type { ConfState, Message } from '../../model/pb/raftpb.ts'
 import type { ResponseHeader } from '../../model/pb/rpcpb.ts'
 import type { MembershipRequest } from '../../model/input/client-request.ts'
 import type { Name } from '../../model/input/input.ts'
-import { compareReleases, type EtcdRelease } from '../../model/releases/releases.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { LazyDbFileContent } from '../../etcd/disk/disk.ts'
 import type { MemberChange } from '../../etcd/server/membership/membership.ts'
@@ -12,7 +11,6 @@ import { alarmMemberName } from '../../etcd/server/payload.ts'
 import { reportUnreachable } from '../../etcd/server/server.ts'
 import type {
   PeerKvHash,
-  PeerVersionRange,
   EntryAppliedEvent,
   ServerResponse,
   ServerTraceEvent,
@@ -207,11 +205,10 @@ class MemberHost implements ServerHost {
     )
   }
 
-  queryPeerVersions(): PeerVersionRange | null {
-    const { links, members, config } = this.cluster
+  peerRoundTripMicros(): SimMicros | null {
+    const { links, members } = this.cluster
     const { name, server } = this.member
     let longest = 0
-    const releases: EtcdRelease[] = [server?.options.etcd.release ?? config.release]
     for (const peer of members) {
       if (peer === this.member || server?.membership.member(peer.id) === undefined) continue
       if (!listensOnAdvertisedUrl(this.member, peer)) return null
@@ -219,11 +216,8 @@ class MemberHost implements ServerHost {
         return null
       const round = links.latencyMicros(name, peer.name) + links.latencyMicros(peer.name, name)
       longest = Math.max(longest, round + 2 * links.jitterMicros)
-      if (peer.server !== null) releases.push(peer.server.options.etcd.release)
     }
-    const inOrder = releases.toSorted(compareReleases)
-    const micros = this.member.clock.toLocalDuration(longest)
-    return { micros, oldest: inOrder[0] ?? config.release, newest: inOrder.at(-1) ?? config.release }
+    return this.member.clock.toLocalDuration(longest)
   }
 
   peerHashes(revision: number): readonly PeerKvHash[] {

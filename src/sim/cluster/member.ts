@@ -2,7 +2,6 @@ import type { Id64 } from '../../base/id64.ts'
 import type { ClusterBootstrapFlags } from '../../model/recording/initial-cluster.ts'
 import type { Name } from '../../model/input/input.ts'
 import type { ServerFlags } from '../../model/recording/server-settings.ts'
-import type { EtcdRelease } from '../../model/releases/releases.ts'
 import type { SimMicros } from '../../model/position.ts'
 import { Disk } from '../../etcd/disk/disk.ts'
 import type { PersistedRaftState } from '../../etcd/server/start/recover.ts'
@@ -73,10 +72,6 @@ export class SimMember {
   quotaBytes: number | null = null
   /** Server flags that apply to this member only. */
   flags: ServerFlags = {}
-  /** etcd release for the member's next start, or null to use the cluster's. */
-  release: EtcdRelease | null = null
-  /** True if the process is stopping in order to be restarted, as in an upgrade. */
-  restartsAfterStop = false
   /** True if the process is shutting down: it accepts no new clients and waits for open streams to end. */
   isDraining = false
 

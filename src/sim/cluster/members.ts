@@ -18,7 +18,7 @@ export function connectedSince(cluster: SimClusterState, one: SimMember, other: 
   const { links } = cluster
   // Every failed dial marks the peer inactive, even while the peer's own streams carry messages.
   if (hasLostAddress(one, other)) return null
-  if (!hasPeerReadTimeout(cluster, one)) {
+  if (!hasPeerReadTimeout(cluster)) {
     if (one.status === 'down' || other.status === 'down') return null
     const started = bothRunningSince(one, other)
     if (started === null) return null
@@ -58,8 +58,8 @@ function bothRunningSince(one: SimMember, other: SimMember): SimMicros | null {
 }
 
 /** Returns true if the member's release closes a peer connection that stays silent. */
-export function hasPeerReadTimeout({ config }: SimClusterState, { release }: SimMember): boolean {
-  return !getReleaseBehavior(release ?? config.release).has('no-peer-read-timeout')
+export function hasPeerReadTimeout({ config }: SimClusterState): boolean {
+  return !getReleaseBehavior(config.release).has('no-peer-read-timeout')
 }
 
 /** Returns true if the link between two members is up in both directions. */

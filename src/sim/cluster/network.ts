@@ -41,7 +41,7 @@ export function sendRaftMessage(
               ? 'address'
               : null
   const isSilent = cutAt !== null && at - cutAt >= UNREACHABLE_AFTER_MICROS
-  const isUnreachable = why === 'down' || why === 'address' || (isSilent && hasPeerReadTimeout(cluster, from))
+  const isUnreachable = why === 'down' || why === 'address' || (isSilent && hasPeerReadTimeout(cluster))
   if (isUnreachable) cluster.unreachable.push({ from, peer: m.to })
   const diesAt = why === null ? -1 : why === 'down' ? arrivesAt : midpoint(at, arrivesAt)
   const { entries } = m

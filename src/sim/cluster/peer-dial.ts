@@ -68,8 +68,8 @@ export function dropOtherClusterMessage(
   sender: SimMember,
   flight: number,
 ): void {
-  const describePeer = ({ id, identity, release }: SimMember): LoggedMemberIdentity => {
-    const { version } = getReleaseBehavior(release ?? cluster.config.release)
+  const describePeer = ({ id, identity }: SimMember): LoggedMemberIdentity => {
+    const { version } = getReleaseBehavior(cluster.config.release)
     return { id, cluster: identity.clusterId, version }
   }
   const [own, peer] = [describePeer(member), describePeer(sender)]

@@ -15,9 +15,6 @@ import type { PersistedRaftState, SimMember } from './member.ts'
 import { dropFlight, notifyForwardedRequestLost } from './network.ts'
 import { breakClientConnections } from './reconnect.ts'
 
-/** Time between a process stopping for an upgrade and its replacement starting. */
-const RESTART_DELAY_MICROS = 1_000_000
-
 /** Cuts a member's power: the process ends and unsynced writes are lost, except for the bytes listed in `surviving`. */
 export function crashProcess(
   cluster: SimClusterState,
@@ -58,10 +55,7 @@ export function stopProcess(
   assert(server !== null, 'only a process can stop')
   stopServer(server)
   cluster.emit({ kind: 'stopped', member: member.name, why, text: '' })
-  const { restartsAfterStop } = member
   endProcess(cluster, member, readPersistedRaftState(member.disk))
-  if (restartsAfterStop)
-    cluster.schedule(cluster.at + RESTART_DELAY_MICROS, cluster.cause, { kind: 'start', member: member.name })
 }
 
 /**
@@ -75,7 +69,7 @@ export function exitWithFatalError(
   lines?: readonly ServerLogLine[],
 ): void {
   const { name } = member
-  const text = formatFatalLogLine(line, member.release ?? cluster.config.release)
+  const text = formatFatalLogLine(line, cluster.config.release)
   cluster.emit({ kind: 'stopped', member: name, why: 'fatal', text })
   for (const one of lines ?? [fatalLogLine(text)]) emitLogLine(cluster, member, one)
   endProcess(cluster, member, readPersistedRaftState(member.disk))
@@ -89,7 +83,6 @@ function endProcess(cluster: SimClusterState, member: SimMember, kept: Persisted
   if (server !== null && server.kv.rev >= (member.lastKvStore?.rev ?? 0)) member.lastKvStore = server.kv
   member.sync = null
   member.tearNextSync = false
-  member.restartsAfterStop = false
   member.isDraining = false
   const { deferredTasks } = member
   member.deferredTasks = []

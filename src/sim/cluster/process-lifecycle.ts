@@ -23,8 +23,8 @@ import { registerCluster, adoptIdsFromFlags, adoptIdsFromWal } from './cluster-i
 /** Starts a member's process. It bootstraps if the disk has no WAL, and otherwise recovers from the WAL. */
 export function startProcess(cluster: SimClusterState, member: SimMember, forceNewCluster = false): void {
   assert(member.status === 'down', 'only a member that is down can start')
-  const release = member.release ?? cluster.config.release
-  // A member keeps its flags across an upgrade, and the new release may have dropped one.
+  const { release } = cluster.config
+  // A recording may give a member a flag that its release lacks.
   const unknown = Object.keys(member.flags).find((flag) => serverFlagType(flag, release) === null)
   if (unknown !== undefined)
     return exitWithFatalError(cluster, member, `flag provided but not defined: -${unknown}`)
@@ -53,7 +53,7 @@ export function startProcess(cluster: SimClusterState, member: SimMember, forceN
     bootstrapped: isMemberBootstrapped(cluster, member),
     forceNewCluster,
     etcd: getReleaseBehavior(release),
-    config: resolveServerConfig(cluster.config, member.flags, member.release),
+    config: resolveServerConfig(cluster.config, member.flags),
     quotaBytes: member.quotaBytes ?? cluster.config.quotaBytes,
     rng,
   }
@@ -79,7 +79,6 @@ export function startProcess(cluster: SimClusterState, member: SimMember, forceN
     last,
     commit: committed,
     repairs,
-    release: member.release,
   })
   const { membership, applied, consistentIndex } = server
   if (recovers) {

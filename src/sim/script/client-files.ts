@@ -8,8 +8,6 @@ import { openBolt } from '../../etcd/backend/bolt-reader.ts'
 import { decodeKeyBucketRow } from '../../etcd/backend/key-rows.ts'
 import { splitBackupHash, validateBackupHash } from '../../etcd/server/offline/db-file.ts'
 import { hashDbFile } from '../../etcd/server/offline/hash.ts'
-import { planStorageMigration } from '../../etcd/server/offline/migrate.ts'
-import { newestMemberRelease } from '../cluster/newest-release.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 
 /** Path of the backend db within a data dir. */
@@ -49,21 +47,6 @@ export function createClientFileSystem(
       const path = cleanPath(`${dir}/${DB}`)
       if (read(path) === null) return missing(path)
       return apply({ kind: 'write-db', client, path, does: 'defragment' })
-    },
-    migrate(dir, version, force) {
-      const path = cleanPath(`${dir}/${DB}`)
-      const bytes = read(path)
-      if (bytes === null) return missing(path)
-      const plan = planStorageMigration(bytes, version, newestMemberRelease(sim))
-      if (!plan.ok && !force) return plan.error
-      const mark = plan.ok ? plan.value : version
-      return apply({
-        kind: 'write-db',
-        client,
-        path,
-        does: 'mark',
-        ...(mark === null ? {} : { version: mark }),
-      })
     },
   }
 }

@@ -12,6 +12,9 @@ import {
   advanceSimBy,
   eventsOfKind,
 } from '../../../tests/support/play.ts'
+import { startFromFiles } from '../../../tests/support/real-files.ts'
+import { createDataDirFile } from '../../etcd/datadir/data-file.ts'
+import { dataDirFiles } from '../cluster/data-dir.ts'
 
 function played(release: EtcdRelease, script: string): LabScriptTestResult {
   const settings = script.startsWith('set ') ? script : `wait until leader\n${script}`
@@ -247,15 +250,18 @@ etcdctl defrag ${N2}\ncrash n2\nrestart n2\nwait 2s\netcdctl get a -w fields ${N
 })
 
 describe('a promotion that 3.5.19 did not persist to the db', () => {
-  const isLearnerOn = (first: EtcdRelease, then: EtcdRelease, settings = ''): boolean | undefined =>
-    played(
+  /** Promotes n2 on the release `first`, and starts the release `then` from the members' files. */
+  function isLearnerOn(first: EtcdRelease, then: EtcdRelease, settings = ''): boolean | undefined {
+    const { sim } = played(
       first,
       `${settings}wait until leader\n${LEARNER}\netcdctl member promote $n2 ${N1}\netcdctl put a 1\netcdctl put a 2
-wait 1s\nstop n2\nstop n1\nstart n1 --release ${then}\nstart n2 --release ${then}\nwait 4s\netcdctl member list ${N1}`,
+wait 1s\nstop n2\nstop n1`,
     )
-      .out.at(-1)
-      ?.match(/, n2, .*, (true|false)/)?.[1]
-      ?.startsWith('t')
+    const files = sim.members.flatMap((member) =>
+      dataDirFiles(member).map(({ path, bytes }) => createDataDirFile(`${member.name}/${path}`, bytes)),
+    )
+    return startFromFiles(files, then).member('n1').server?.membership.member(sim.member('n2').id)?.isLearner
+  }
 
   it('is lost by 3.7', () => {
     expect([isLearnerOn('3.5.19', '3.7.4'), isLearnerOn('3.5.20', '3.7.4')]).toEqual([true, false])

@@ -15,7 +15,6 @@ import { runEtcdCommandLine } from '../../etcd/etcdctl/run-command-line.ts'
 import type { Input, Name } from '../../model/input/input.ts'
 import type { Pos, SimMicros } from '../../model/position.ts'
 import type { SimRequest } from '../cluster/client.ts'
-import { newestMemberRelease } from '../cluster/newest-release.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 import { createClientFileSystem } from './client-files.ts'
 
@@ -119,7 +118,7 @@ export class EtcdctlJobRunner {
       else job.stderr += text
       job.pieces.push({ pos: this.sim.pos, to, text })
     }
-    const release = newestMemberRelease(this.sim)
+    const { release } = this.sim.config
     const shell = {
       release,
       out: (text: string) => print('out', text),

@@ -6,7 +6,6 @@ import type { ServerFlagParseExit } from '../../etcd/etcdctl/server-command.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
 import { isServerFlag, type ServerFlags, parseServerFlag } from '../../model/recording/server-settings.ts'
 import { valueForRelease, type ByRelease, type EtcdRelease } from '../../model/releases/releases.ts'
-import type { SimMember } from '../cluster/member.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 
 /** The server settings from an `etcd …` command line, or the reason it does not start. */
@@ -33,11 +32,10 @@ export function isSimulatedServerFlag(flag: string): boolean {
  */
 export function extractServerFlags(
   { config }: Simulation,
-  member: SimMember,
   flags: FlagValues,
   peerURLs: readonly string[],
 ): ServerFlagsResult {
-  const release = member.release ?? config.release
+  const { release } = config
   const own: Record<string, string> = {}
   for (const [flag, value] of flags) {
     if (mayPredateServerFlag(flag, release))

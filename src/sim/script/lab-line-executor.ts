@@ -70,8 +70,6 @@ interface LineWait {
 interface WaitCondition {
   readonly reached: () => boolean
   readonly what: string
-  /** Returns the line's result once the condition holds. */
-  readonly ends?: () => Partial<StartedLabLine>
   /** Continues the line once the condition holds, instead of ending it. */
   readonly resume?: () => void
 }
@@ -269,27 +267,11 @@ export class LabLineExecutor {
       const { member } = last
       return this.waitUntil(lineId, `stop ${member}`, () => this.sim.member(member).status === 'down')
     }
-    // If the process fails to start, report its error.
-    const ends = (): Partial<StartedLabLine> => {
-      const failed = this.sim.trace.since(length).find(isFatalExit)
-      return failed === undefined
-        ? { stdout }
-        : {
-            stdout,
-            stderr: `${failed.member}: ${failed.text}\n${startupErrorHint(failed.text)}`,
-            exit: LAB_LINE_EXIT_ERROR,
-          }
-    }
-    if (last?.kind === 'upgrade') {
-      const { member } = last
-      const isOver = (event: TraceEvent): boolean =>
-        isFatalExit(event) || (event.kind === 'started' && event.member === member)
-      const reached = (): boolean => this.sim.trace.since(length).some(isOver)
-      const until = { reached, what: `upgrade ${member}`, ends }
-      return this.wait(lineId, { due: this.sim.pos.at + MAX_LAB_WAIT_MICROS, until })
-    }
     const starts = last?.kind === 'restart' || last?.kind === 'start' || last?.kind === 'launch'
-    this.end(lineId, starts ? ends() : { stdout })
+    const failed = starts ? this.sim.trace.since(length).find(isFatalExit) : undefined
+    if (failed === undefined) return this.end(lineId, { stdout })
+    const stderr = `${failed.member}: ${failed.text}\n${startupErrorHint(failed.text)}`
+    this.end(lineId, { stdout, stderr, exit: LAB_LINE_EXIT_ERROR })
   }
 
   private reject(lineId: number, why: string): void {
@@ -309,8 +291,7 @@ export class LabLineExecutor {
   }
 
   private settleWait(lineId: number, { due, until }: LineWait): void {
-    if (until?.reached() === true)
-      return until.resume === undefined ? this.end(lineId, until.ends?.()) : until.resume()
+    if (until?.reached() === true) return until.resume === undefined ? this.end(lineId) : until.resume()
     const { pos } = this.sim
     if (pos.at < due || (this.sim.nextAt() ?? Infinity) <= due) return
     if (until === null) return this.end(lineId)

@@ -181,10 +181,3 @@ etcdutl snapshot restore backup.db --data-dir n4.etcd`)
   )
   expect(outputOf('etcdutl')).toBe('Error: data-dir "n4.etcd" not empty or could not be read\n')
 })
-
-it('a data dir cannot be migrated to another major version', () => {
-  const { outputOf } = play(`${BACKED_UP}etcdutl migrate --data-dir n1.etcd --target-version 4.0`)
-  expect(outputOf('etcdutl')).toBe(
-    'Error: cannot create migration plan: changing major storage version is not supported\n',
-  )
-})

@@ -257,11 +257,9 @@ it.each([
   )
 })
 
-it('a machine accepts the flags of the release it runs, and Go’s boolean spellings', () => {
-  const { sim } = playLabScript(`set release=3.5
+it('a machine accepts the flags of its release, and Go’s boolean spellings', () => {
+  const { sim } = playLabScript(`set release=3.6
 wait until leader
-upgrade n2 3.6
-wait 3s
 stop n2
 etcd --name n2 --corrupt-check-time=3s --feature-gates=InitialCorruptCheck=True`)
   expect(sim.member('n2').server?.options.config).toMatchObject({
@@ -344,20 +342,18 @@ it.each<[ReleaseName, string, string]>([
   ['3.4', 'restart n1 --corrupt-check-time 3s', 'flag provided but not defined: -corrupt-check-time'],
   ['3.5.3', 'etcd --name n1 --tls-min-version=TLS1.2', 'flag provided but not defined: -tls-min-version'],
   [
-    '3.6',
-    'restart n1 --experimental-corrupt-check-time 3s\nupgrade n1 3.7',
-    'n1: flag provided but not defined: -experimental-corrupt-check-time',
+    '3.7',
+    'restart n1 --experimental-corrupt-check-time 3s',
+    'flag provided but not defined: -experimental-corrupt-check-time',
   ],
   ['3.7', 'etcd --name n1 --advertise-client-urls http://127.0.0.1:22379', 'address already in use'],
 ])('etcd %s exits for %j', (release, script, error) => {
   expect(lastOutput(release, script)).toContain(error)
 })
 
-it('a member has the defaults of the release it runs, and an etcd line resets the flags that it omits', () => {
+it('an etcd line resets the flags that it omits', () => {
   const optionsAfter = (release: ReleaseName, script: string) =>
     playLabScript(`set release=${release}\nwait until healthy\n${script}`).sim.member('n1').server?.options
-  expect(optionsAfter('3.4', 'upgrade n1 3.5')?.config.preVote).toBe(true)
-  expect(optionsAfter('3.5', 'upgrade n1 3.6')?.config.snapshotCount).toBe(10_000)
   expect(
     optionsAfter(
       '3.6',

@@ -14,7 +14,6 @@ import { formatFatalLogLine } from '../../model/releases/fatal-log-line.ts'
 import type { EtcdRelease } from '../../model/releases/releases.ts'
 import { hasWal } from '../../etcd/server/start/recover.ts'
 import type { SimMember } from '../cluster/member.ts'
-import { newestMemberRelease } from '../cluster/newest-release.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 import { dataDirFlag, defaultMachineFlags, findMachineForFlags } from './machine-flags.ts'
 import { extractServerFlags } from './extract-server-flags.ts'
@@ -40,20 +39,15 @@ export function planServerStart(
 ): ServerStartOutcome {
   const unsupported = unsupportedInvocationError(argv, variables)
   if (unsupported !== null) return { kind: 'rejected', why: unsupported }
-  // The machine may run a different release than the cluster started with, and so accept different flags.
-  const releases = new Set([sim.config.release, ...sim.members.flatMap(({ release }) => release ?? [])])
-  const readings = [...releases].map((release) => parseServerFlags(argv, variables, release))
-  const parsed = readings.find(({ ok }) => ok) ?? parseServerFlags(argv, variables, sim.config.release)
-  if (!parsed.ok) return { ...parsed, kind: 'dies' }
-  const member = findMachineForFlags(sim, parsed.flags)
-  if (member === undefined) return noMachineOutcome(parsed.flags, sim.config.release)
-  const release = member.release ?? sim.config.release
+  const { release } = sim.config
   const line = parseServerFlags(argv, variables, release)
   if (!line.ok) return { ...line, kind: 'dies' }
   const { flags } = line
+  const member = findMachineForFlags(sim, flags)
+  if (member === undefined) return noMachineOutcome(flags, release)
   const name = flags.get('name') ?? DEFAULT_NAME
   const own = defaultMachineFlags(sim, member, name)
-  const settings = extractServerFlags(sim, member, flags, own.peerURLs)
+  const settings = extractServerFlags(sim, flags, own.peerURLs)
   if (settings.kind === 'rejected') return settings
   if (settings.kind === 'dies') return { ...settings, text: formatFatalLogLine(settings.text, release) }
   const given = flags.get('initial-cluster')
@@ -110,12 +104,10 @@ export function planServerStart(
 /** Checks the flags of a line such as `restart n1 --snapshot-count 5` like those of an `etcd` line. */
 export function planRestart(sim: Simulation, input: SimInputOfKind<'restart'>): ServerStartOutcome {
   if (input.flags === undefined) return { kind: 'starts', input }
-  const member = sim.member(input.member)
-  const release = member.release ?? sim.config.release
   const argv = Object.entries(input.flags).map(([flag, value]) => `--${flag}=${value}`)
-  const line = parseServerFlags(argv, new Map(), release)
+  const line = parseServerFlags(argv, new Map(), sim.config.release)
   if (!line.ok) return { ...line, kind: 'dies' }
-  const settings = extractServerFlags(sim, member, line.flags, [])
+  const settings = extractServerFlags(sim, line.flags, [])
   return settings.kind === 'parsed'
     ? { kind: 'starts', input: { ...input, flags: settings.flags } }
     : settings
@@ -190,7 +182,7 @@ export function snapshotRestoreArgv(
   }
   const initialMembers = members.filter((one) => one === member || one.membershipStatus === 'voter').map(own)
   return [
-    getEtcdutl(newestMemberRelease(sim)) === null ? 'etcdctl' : 'etcdutl',
+    getEtcdutl(sim.config.release) === null ? 'etcdctl' : 'etcdutl',
     'snapshot',
     'restore',
     path,

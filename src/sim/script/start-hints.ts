@@ -29,13 +29,7 @@ export function startupErrorHint(text: string): string {
  * Call it before applying the input.
  */
 export function updatedAddressNote(sim: Simulation, input: Input): string {
-  if (
-    input.kind !== 'restart' &&
-    input.kind !== 'start' &&
-    input.kind !== 'upgrade' &&
-    input.kind !== 'launch'
-  )
-    return ''
+  if (input.kind !== 'restart' && input.kind !== 'start' && input.kind !== 'launch') return ''
   if (input.kind === 'launch' && input.peerURLs !== undefined) return ''
   const { name, hasOwnPeerUrls, updatedPeerUrls, listenPeerUrls } = sim.member(input.member)
   if (hasOwnPeerUrls || updatedPeerUrls === null || updatedPeerUrls.join() === listenPeerUrls.join())

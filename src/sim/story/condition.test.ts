@@ -14,7 +14,7 @@ test.each([...new Set(examples)])('%s parses and has a Chinese translation', (ex
   const zh = inChinese(example)
   expect(parseStoryCondition(example).text).toBe(example)
   expect(zh).toMatch(/\p{Script=Han}/u)
-  expect(zh).not.toMatch(/MEMBER|WRITE|KEY|TEXT|WORD|NODE|RELEASE|MESSAGE/)
+  expect(zh).not.toMatch(/MEMBER|WRITE|KEY|TEXT|WORD|NODE|MESSAGE/)
 })
 
 test.each(STORY_METRICS.map(({ example }) => example))('{%s} parses as a metric', (example) => {

@@ -6,7 +6,6 @@ import { ID_NONE } from '../../base/id64.ts'
 import type { RequestAtMoment, KeyAtMoment, MemberAtMoment, RunMoment } from '../../model/story/moment.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
 import type { Name } from '../../model/input/input.ts'
-import { DEFAULT_RELEASE, type EtcdRelease } from '../../model/releases/releases.ts'
 import type { Pos, SimMicros } from '../../model/position.ts'
 import type { TraceEventKind, TraceEventOf } from '../../model/events/trace.ts'
 import type { SimMember } from '../cluster/member.ts'
@@ -108,8 +107,6 @@ const UNKNOWN_MEMBER: MemberAtMoment = {
   membership: 'removed',
   leads: false,
   serves: false,
-  release: DEFAULT_RELEASE,
-  clusterVersion: null,
   term: 0,
   lead: null,
   last: NO_ENTRY,
@@ -153,15 +150,6 @@ class SimMemberState implements MemberAtMoment {
   get serves(): boolean {
     const { server } = this.member
     return server !== null && server.api.earlyRequests === null
-  }
-
-  get release(): EtcdRelease {
-    const { server, release } = this.member
-    return server?.options.etcd.release ?? release ?? this.sim.config.release
-  }
-
-  get clusterVersion(): string | null {
-    return this.member.server?.clusterVersion?.replace(/\.0$/, '') ?? null
   }
 
   get term(): number {

@@ -8,7 +8,6 @@ import { findCommandByPrefix } from '../../etcd/etcdctl/find-command.ts'
 import { normalizeHostPort } from '../../etcd/etcdctl/host-port.ts'
 import type { FlagSpec } from '../../etcd/etcdctl/pflag.ts'
 import type { CliTool } from '../../etcd/etcdctl/tool.ts'
-import { newestMemberRelease } from '../../sim/cluster/newest-release.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import type { TabCompletions } from '../../model/protocol/view/console.ts'
@@ -35,7 +34,7 @@ export function buildTabCompletions(sim: Simulation, text: string, caret: number
     .split(/\s+/)
     .filter((one) => one !== '')
   const isNamed = words[0] === 'etcdctl' || words[0] === 'etcdutl'
-  const release = newestMemberRelease(sim)
+  const { release } = sim.config
   const tool = words[0] === 'etcdutl' ? getEtcdutl(release) : getEtcdctl(release)
   const args = isNamed ? words.slice(1) : words
   const isLab = !isNamed && words.length > 0 && isLabVerb(words[0] ?? '')
@@ -98,7 +97,7 @@ function toolWords(
     return [
       ...commands.map(commandName),
       ...(isFirst
-        ? ['etcdctl', ...(getEtcdutl(newestMemberRelease(sim)) === null ? [] : ['etcdutl']), ...LAB_VERBS]
+        ? ['etcdctl', ...(getEtcdutl(sim.config.release) === null ? [] : ['etcdutl']), ...LAB_VERBS]
         : []),
     ]
   if (spec.subcommands !== undefined && sub === null) return spec.subcommands.map(commandName)

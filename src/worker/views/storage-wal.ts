@@ -56,8 +56,7 @@ export class WalViewBuilder {
     }
     this.scans = scans
     this.segments = segments
-    const { walSegmentBytes, maxWals } =
-      server?.options.config ?? resolveServerConfig(sim.config, flags, null)
+    const { walSegmentBytes, maxWals } = server?.options.config ?? resolveServerConfig(sim.config, flags)
     return {
       segments,
       olderSegments: all.length - segments.length,

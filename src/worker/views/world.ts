@@ -8,7 +8,6 @@ import type {
   JointConfigView,
   NetworkLinksView,
   MemberView,
-  MixedReleasesView,
   MembershipView,
   ClientRequestView,
   InvariantViolationView,
@@ -17,12 +16,6 @@ import type {
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { WriteOutcome } from '../../model/claims/claim.ts'
 import type { Name } from '../../model/input/input.ts'
-import {
-  compareReleases,
-  minorVersionOf,
-  type EtcdRelease,
-  type ReleaseName,
-} from '../../model/releases/releases.ts'
 import type { WriteOutcomeIndex } from '../../model/explain/write-outcomes.ts'
 import type { PickedRequest } from '../pacing/picked-request.ts'
 import { abridge } from './abridge.ts'
@@ -183,12 +176,10 @@ function projectCluster(
   const followers = running.filter(
     ({ name, lead, term }) => voting.includes(name) && lead === view?.name && term === view?.term,
   )
-  const memberships = sim.members.map(({ name, id, membershipStatus, unstarted, server, release }) => ({
+  const memberships = sim.members.map(({ name, id, membershipStatus, unstarted }) => ({
     name,
     membership: membershipStatus,
     unstarted,
-    release: server?.options.etcd.release ?? release ?? sim.config.release,
-    storageVersion: server?.storageVersion ?? null,
     peerURLs: source?.server?.membership.member(id)?.peerURLs ?? [],
     ...connectionOf(sim, contactMember, name),
   }))
@@ -204,23 +195,7 @@ function projectCluster(
     checkers,
     committed: outcomes.committed(sim.trace.length),
     contactMember,
-    version: source?.server?.clusterVersion ?? null,
     memberships,
-    mixed: mixedOf(memberships),
-  }
-}
-
-function mixedOf(standings: readonly MembershipView[]): MixedReleasesView | null {
-  const present = standings.filter(({ membership }) => membership !== 'removed')
-  const releases = [...new Set(present.map(({ release }) => release))].toSorted(compareReleases)
-  const newest = releases.at(-1)
-  if (newest === undefined || releases.length === 1) return null
-  // Use the minor version alone unless two patches of the same minor are running.
-  const isShort = new Set(releases.map(minorVersionOf)).size === releases.length
-  const label = (release: EtcdRelease): ReleaseName => (isShort ? minorVersionOf(release) : release)
-  return {
-    byMember: Object.fromEntries(present.map(({ name, release }) => [name, label(release)])),
-    newest: label(newest),
   }
 }
 

@@ -189,9 +189,7 @@ export class ChaosGenerator {
       const peerURLs = [`http://10.0.1.${this.rng.between(1, 200)}:2380`]
       // With etcd's issue 21737 an updated learner is listed as a voter. The reconfiguration checks then miscount, and can
       // let the last real voter be removed. That known failure has its own test in `etcd-patches.test.ts`.
-      const hasLearnerBug = [sim.config.release, ...sim.members.flatMap(({ release }) => release ?? [])].some(
-        (release) => getReleaseBehavior(release).has('update-forgets-learner'),
-      )
+      const hasLearnerBug = getReleaseBehavior(sim.config.release).has('update-forgets-learner')
       if (hasLearnerBug && moved.membershipStatus !== 'voter') return null
       return toInput({ verb: act, id: idToHex(moved.id), peerURLs })
     }

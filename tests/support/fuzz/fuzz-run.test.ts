@@ -75,20 +75,6 @@ test.each([
   expect([...violations, divergence]).toEqual([''])
 })
 
-test('a rolling upgrade under random faults violates no invariant, and every cluster recovers', () => {
-  let mixed = 0
-  for (const seed of fuzzSeeds(12)) {
-    const { recording, violations, divergence } = runFuzzSeed(seed, {
-      ...options,
-      micros: 15_000_000,
-      upgrade: true,
-    })
-    expect({ seed, violations, apart: divergence }).toEqual({ seed, violations: [], apart: '' })
-    if (recording.inputs.some(({ input }) => input.kind === 'restart' && input.release !== undefined)) mixed++
-  }
-  expect(mixed).toBeGreaterThan(3)
-})
-
 test('fuzzing finds the known bugs of an old patch release, and none in the newest 3.7', () => {
   const found = (release: EtcdRelease, seeds: readonly number[]): readonly string[] =>
     seeds.flatMap((seed) =>

@@ -23,7 +23,6 @@ import { findRestoreMismatch, runBackupRestore } from './restore.ts'
 import { DiskTamperer } from './tampering.ts'
 import { InvariantMonitor } from '../../../src/sim/cluster/checkers/invariant-monitor.ts'
 import {
-  minorVersionOf,
   MINOR_VERSIONS,
   type EtcdRelease,
   defaultPatchRelease,
@@ -37,8 +36,6 @@ export interface FuzzOptions {
   readonly rulesOff: readonly SafetyRule[]
   /** Also tampers with disks, then replaces the affected members. */
   readonly tamper?: boolean
-  /** Sometimes restarts a member on the next minor release, so that the cluster runs mixed versions. */
-  readonly upgrade?: boolean
   /** Runs every seed on this release, and mixes in the scenarios that triggered known etcd bugs. */
   readonly release?: EtcdRelease | null
   /** Stops at the first violation. Defaults to true if any Raft rule is off. */
@@ -82,17 +79,10 @@ export function runFuzzSeed(seed: number, options: FuzzOptions): FuzzOutcome {
   const watch = new InvariantMonitor(sim, true, history)
   const run = new FuzzDriver(sim, watch)
   // Half of the seeds include membership changes; the rest spend that time on other faults.
-  const isPlain = options.rulesOff.length === 0 && options.tamper !== true && options.upgrade !== true
+  const isPlain = options.rulesOff.length === 0 && options.tamper !== true
   const changes = isPlain && rng.chance(1, 2)
   const tampering = options.tamper === true ? new DiskTamperer(rng.fork('tampering')) : null
   const bugAttackRng = options.release == null ? null : rng.fork('hunts')
-  const upgrades = options.upgrade === true ? rng.fork('upgrades') : null
-  const minor = MINOR_VERSIONS[MINOR_VERSIONS.indexOf(minorVersionOf(config.release)) + 1]
-  const next = minor && defaultPatchRelease(minor)
-  const upgraded = (input: Input): Input =>
-    input.kind === 'restart' && next !== undefined && upgrades?.chance(1, 3) === true
-      ? { ...input, release: next }
-      : input
   const weights = changes ? { ...bias.weights, ...MEMBERSHIP_CHAOS_WEIGHTS } : bias.weights
   const chaos = new ChaosGenerator(rng, weights, bias.maxGap)
   const stopsAtViolation = options.stopsAtViolation ?? options.rulesOff.length > 0
@@ -113,7 +103,7 @@ export function runFuzzSeed(seed: number, options: FuzzOptions): FuzzOutcome {
     if (attack !== null) run.runMoves(attack)
     else {
       const input = tampering?.next(sim) ?? chaos.next(sim)
-      if (input !== null) run.apply(upgraded(input))
+      if (input !== null) run.apply(input)
     }
   }
   // Never start a process on a tampered disk. Its member must be replaced instead.

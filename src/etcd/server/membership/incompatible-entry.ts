@@ -2,8 +2,7 @@ import type { EntryPayload } from '../../../model/pb/etcdserverpb-codec.ts'
 import type { ReleaseBehavior } from '../../../model/releases/releases.ts'
 import { INVALID_DOWNGRADE_ERROR, isClusterVersionNewer } from './cluster-info.ts'
 
-export const V2_ENTRY_PANIC =
-  'panic: unmarshal should never fail (proto: cannot parse invalid wire-format data)'
+const V2_ENTRY_PANIC = 'panic: unmarshal should never fail (proto: cannot parse invalid wire-format data)'
 
 /**
  * Returns the fatal error for an entry that this release cannot apply, or that sets a newer cluster version. Returns

@@ -1,6 +1,6 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 
-import { concatBytes, encodeUtf8, equalBytes } from '../../../base/bytes.ts'
+import { concatBytes, equalBytes } from '../../../base/bytes.ts'
 import { ok, type Result } from '../../../base/result.ts'
 import { BoltDb } from '../../backend/bolt-db.ts'
 import { openBolt } from '../../backend/bolt-reader.ts'
@@ -38,16 +38,6 @@ export function dbBytesAfterReopen(bytes: Uint8Array): Result<Uint8Array> {
 /** Returns a defragmented copy of a db file. */
 export function defragmentDbFile(bytes: Uint8Array): Result<Uint8Array> {
   return modifyDbFile(bytes, (db) => db.defragment())
-}
-
-/** Sets a db file's storage version, such as `3.6.0`. Null removes it. */
-export function setStorageVersion(bytes: Uint8Array, version: string | null): Result<Uint8Array> {
-  return modifyDbFile(bytes, (db) => {
-    const txn = db.begin()
-    if (version !== null) txn.put('meta', 'storageVersion', encodeUtf8(version))
-    else if (db.lookup('meta', 'storageVersion') !== null) txn.delete('meta', 'storageVersion')
-    return txn.commit()
-  })
 }
 
 function modifyDbFile(bytes: Uint8Array, change: (db: BoltDb) => BoltDb): Result<Uint8Array> {

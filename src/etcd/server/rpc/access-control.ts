@@ -23,7 +23,6 @@ const RPC_ACCESS_LEVELS: Readonly<Partial<Record<Verb, readonly [now: AccessLeve
   defragment: ['root', 'root'],
   snapshot: ['root', 'root'],
   'hash-kv': ['root', 'root'],
-  downgrade: ['root', 'root'],
   'member-add': ['root', 'root'],
   'member-remove': ['root', 'root'],
   'member-update': ['root', 'root'],

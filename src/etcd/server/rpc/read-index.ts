@@ -4,7 +4,6 @@ import { finishCorruptionCheck } from '../corruption.ts'
 import { encodeRequestId } from '../payload.ts'
 import { isSafetyRuleDisabled } from '../rules-off.ts'
 import { serveAuthenticate } from './auth.ts'
-import { serveDowngrade } from './downgrade.ts'
 import { CORRUPTION_CHECK_READ } from './read-queue.ts'
 import { executeRead } from './read.ts'
 import type { ServerHost, ServerRequest } from '../server-host.ts'
@@ -62,7 +61,6 @@ export function serveConfirmedReads(server: ServerState, host: ServerHost): void
   for (const incoming of server.reads.takeReady(server.applied)) {
     const { request, what } = incoming
     if (incoming === CORRUPTION_CHECK_READ) finishCorruptionCheck(server, host)
-    else if (what.verb === 'downgrade') serveDowngrade(server, request, what, host)
     else if (what.verb === 'authenticate') serveAuthenticate(server, incoming, what, host)
     else host.respond(request, executeRead(server, incoming, host))
   }

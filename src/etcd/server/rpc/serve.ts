@@ -112,7 +112,6 @@ export function serveRequest(server: ServerState, incoming: ServerRequest, host:
       return beginDefrag(server, request, host)
     case 'snapshot':
       return respond(buildSnapshotResponse(server, host))
-    case 'downgrade':
     case 'authenticate':
       return queueLinearizableRead(server, incoming, host)
     case 'move-leader':

@@ -5,12 +5,7 @@ import { ok, err, type Result } from '../../../base/result.ts'
 import type { Snapshot } from '../../../model/pb/raftpb.ts'
 import { decodeWalMetadata, type WalSnapshot } from '../../../model/pb/walpb.ts'
 import { EMPTY_CONF_STATE } from '../../raft/storage.ts'
-import {
-  getReleaseBehavior,
-  minorNumberOf,
-  MINOR_VERSIONS,
-  type ReleaseBehavior,
-} from '../../../model/releases/releases.ts'
+import { minorNumberOf, type ReleaseBehavior } from '../../../model/releases/releases.ts'
 import {
   readWalContents,
   type WalContents,
@@ -22,7 +17,6 @@ import type { WalRecordIndex } from '../../wal/wal-log.ts'
 import type { LoadedBackend } from '../storage/backend-image.ts'
 import { DB_PATH } from '../storage/backend.ts'
 import { type BrokenSnapFile, loadNewestSnapshot, snapDbPath } from '../storage/snap-dir.ts'
-import { V2_ENTRY_PANIC } from '../membership/incompatible-entry.ts'
 import {
   INVALID_DOWNGRADE_ERROR,
   isClusterVersionNewer,
@@ -93,7 +87,7 @@ export function readBootState(
     storageVersion !== null &&
     minorNumberOf(storageVersion) > minorNumberOf(etcd.version)
   )
-    return fail(`discovery failed: version "${storageVersion}" ${NOT_SUPPORTED}`, broken)
+    return fail(`discovery failed: version "${storageVersion}" is not supported`, broken)
   const contents = readWalContents(log, start)
   if (!contents.ok) return fail(walError(contents.error), broken)
   const kept = etcd.members === 'backend' ? (db.value?.known ?? EMPTY_CLUSTER_INFO) : store.value
@@ -111,22 +105,8 @@ export function readBootState(
   return { broken, state: ok({ contents: contents.value, snapshot, known, db: db.value, receivedDbPath }) }
 }
 
-/** Checks whether a fatal error comes from data written by a different etcd release, rather than from corruption. */
-export function isVersionMismatchError(text: string): boolean {
-  const fatalErrors = MINOR_VERSIONS.flatMap((release) => Object.values(getReleaseBehavior(release).panicsOn))
-  return [
-    NOT_SUPPORTED,
-    INVALID_DOWNGRADE_ERROR,
-    NOT_DOWNGRADE_TARGET,
-    TOO_MANY_LEARNERS,
-    V2_ENTRY_PANIC,
-    ...fatalErrors,
-  ].some((end) => end !== null && text.endsWith(end))
-}
-
-const TOO_MANY_LEARNERS = 'discovery failed: membership: too many learner members in cluster'
+export const TOO_MANY_LEARNERS = 'discovery failed: membership: too many learner members in cluster'
 const NIL_POINTER_PANIC = 'panic: runtime error: invalid memory address or nil pointer dereference'
-const NOT_SUPPORTED = 'is not supported'
 
 const NO_SNAPSHOT_DB =
   "failed to recover v3 backend from snapshot: failed to find database snapshot file (snap: snapshot file doesn't exist)"

@@ -17,7 +17,6 @@ import { filePurgedLogLine, SNAPSHOT_LOG_LINES } from '../snapshot-log.ts'
 import type { ServerState } from '../server-state.ts'
 import { isSnapDb, isSnapFile, releaseSnapDbs, snapDbPath, snapPath, writeSnapFile } from './snap-dir.ts'
 import type { SnapshotBookkeeping } from './snapshot-state.ts'
-import { INVALID_DOWNGRADE_ERROR, isClusterVersionNewer } from '../membership/cluster-info.ts'
 import { installRecoveredState, logRecoveredMembers } from './install-state.ts'
 import { decodeV2Store, encodeV2Store } from './v2-store.ts'
 
@@ -190,8 +189,6 @@ export function applyReceivedSnapshot(server: ServerState, snapshot: Snapshot, h
   const isInDb = server.options.etcd.members === 'backend'
   const known = isInDb ? ok(backend.value.known) : decodeV2Store(snapshot.data ?? new Uint8Array(0))
   if (!known.ok) return server.exitFatally('failed to recover from snapshot', host)
-  if (isClusterVersionNewer(known.value.clusterVersion, server.options.etcd))
-    return server.exitFatally(INVALID_DOWNGRADE_ERROR, host)
   installRecoveredState(server, backend.value, known.value, snapshot.metadata)
   scheduleWatcherSync(server, host)
   server.backend.replaceDb(backend.value.db, server.backendState, host)

@@ -3,7 +3,6 @@ import type { WriteOutcome } from '../../claims/claim.ts'
 import type { ClientRequest } from '../../input/client-request.ts'
 import type { Name } from '../../input/input.ts'
 import type { MessageDropReason, FlightMessageType } from '../../events/sent-event.ts'
-import type { EtcdRelease, ReleaseName } from '../../releases/releases.ts'
 import type { Pos, SimMicros } from '../../position.ts'
 import type { EntrySummary, ReplyStatus } from '../../events/trace.ts'
 
@@ -217,15 +216,6 @@ export interface ClusterView {
   readonly contactMember: Name | null
   /** The membership status of all current and former members, in member order. */
   readonly memberships: readonly MembershipView[]
-  /** The cluster version, such as `3.6.0`, which follows the oldest member. Null until a leader has set it. */
-  readonly version: string | null
-  /** The release of each member while they run different etcd releases, otherwise null. */
-  readonly mixed: MixedReleasesView | null
-}
-
-export interface MixedReleasesView {
-  readonly byMember: Readonly<Record<Name, ReleaseName>>
-  readonly newest: ReleaseName
 }
 
 export interface CommittedLogView {
@@ -262,10 +252,6 @@ export interface MembershipView {
   readonly membership: 'voter' | 'learner' | 'removed'
   /** Whether the member was added but has never been started. */
   readonly unstarted: boolean
-  /** The etcd release that the member runs, or will run when it next starts. */
-  readonly release: EtcdRelease
-  /** The storage version of the member's db, such as `3.6.0`. Null while it is down, or if its db records none. */
-  readonly storageVersion: string | null
   /** The member's peer URLs according to the leader, or else any running member. Empty once it is removed. */
   readonly peerURLs: readonly string[]
   /** Since when the member has been connected to the cluster's `contactMember`, or null if it is not. */

@@ -75,7 +75,6 @@ test('a revision that decreases or skips is a violation, except across a restart
     last: { term: 2, index: 9 },
     commit: 9,
     repairs: [],
-    release: null,
   }
   const countViolations = (...facts: readonly TraceEventData[]): number =>
     revisionMonotonicityChecker.create().observe(events(...facts), three).length

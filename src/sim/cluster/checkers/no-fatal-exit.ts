@@ -1,6 +1,6 @@
 import type { TraceEvent } from '../../../model/events/trace.ts'
 import { isDiskFullError } from '../../../etcd/server/storage/no-space.ts'
-import { isVersionMismatchError } from '../../../etcd/server/start/read-boot-state.ts'
+import { TOO_MANY_LEARNERS } from '../../../etcd/server/start/read-boot-state.ts'
 import { MEMBER_REMOVED_ERROR } from '../../../etcd/server/server-log.ts'
 import type { Simulation } from '../simulation.ts'
 import {
@@ -36,7 +36,7 @@ function checker(): InvariantChecker<ObservedKind> {
         const isExpected =
           isDiskFullError(text) ||
           text === MEMBER_REMOVED_ERROR ||
-          isVersionMismatchError(text) ||
+          text.endsWith(TOO_MANY_LEARNERS) ||
           isCausedByFlags(event, sim)
         if (!isExpected)
           found.push(createViolation(NAME, event, { members: [member], detail: `${member} died: ${text}` }))

@@ -6,7 +6,6 @@ import { parseInitialCluster } from '../../../model/recording/initial-cluster.ts
 import { getReleaseBehavior } from '../../../model/releases/releases.ts'
 import {
   defragmentDbFile,
-  setStorageVersion,
   splitBackupHash,
   dbBytesAfterReopen,
 } from '../../../etcd/server/offline/db-file.ts'
@@ -16,7 +15,6 @@ import { beginClientRequest, interruptRequest as end, saveClientFile } from '../
 import type { SimClusterState } from '../cluster.ts'
 import { readClientFile, findMemberUsingPath, writeDirFiles } from '../data-files.ts'
 import { isMachineReusable } from '../members.ts'
-import { newestMemberRelease } from '../newest-release.ts'
 import { findClientRequest } from '../requests.ts'
 import { setClientStalled } from '../stalled-clients.ts'
 import { startWorkload } from '../workload-schedule.ts'
@@ -93,7 +91,7 @@ export const clientInputHandlers = {
         members: parseInitialCluster(initialCluster),
         token,
         bump,
-        etcd: getReleaseBehavior(newestMemberRelease(cluster)),
+        etcd: getReleaseBehavior(cluster.config.release),
         segmentBytes: cluster.config.walSegmentBytes,
       }
       const restored = restoreDataDir(bytes, options)
@@ -106,13 +104,12 @@ export const clientInputHandlers = {
     validate(cluster, { client, path }) {
       return validateFileExists(cluster, client, path) ?? validateNotInUse(cluster, path)
     },
-    apply(cluster, { client, path, does, version }) {
+    apply(cluster, { client, path, does }) {
       const bytes = readClientFile(cluster, client, path)
       if (bytes === null) return
       const change = {
         open: () => dbBytesAfterReopen(bytes),
         defragment: () => defragmentDbFile(bytes),
-        mark: () => setStorageVersion(bytes, version ?? null),
       }
       const written = change[does]()
       const [, dir = '', below = path] = /^(.*?)\/(member\/.*)$/.exec(path) ?? []

@@ -66,7 +66,7 @@ export const diskFaultHandlers = {
     apply(cluster, { setting, value }) {
       cluster.config = { ...cluster.config, [setting]: value }
       for (const { server, flags } of cluster.members)
-        server?.setLimits(resolveServerConfig(cluster.config, flags, server.options.etcd.release))
+        server?.setLimits(resolveServerConfig(cluster.config, flags))
     },
   },
 

@@ -6,7 +6,7 @@ import { setClockSpeed } from '../set-clock.ts'
 import { validateMemberExists, validateMemberNotRunning, type SimInputHandlers } from './fault.ts'
 import { launchMemberHandler } from './launch.ts'
 
-/** Handlers for inputs that act on a member's process: start, stop, pause, crash, upgrade and clock speed. */
+/** Handlers for inputs that act on a member's process: start, stop, pause, crash and clock speed. */
 export const processFaultHandlers = {
   launch: launchMemberHandler,
 
@@ -34,10 +34,9 @@ export const processFaultHandlers = {
       if (runs !== null) return runs
       return forceNewCluster && !hasWal(member.disk) ? { why: 'no-wal', member: name } : null
     },
-    apply(cluster, { member: name, quotaBytes, forceNewCluster, release, flags }) {
+    apply(cluster, { member: name, quotaBytes, forceNewCluster, flags }) {
       const member = cluster.member(name)
       if (flags !== undefined) member.flags = flags
-      if (release !== undefined) member.release = release
       if (quotaBytes !== undefined) member.quotaBytes = quotaBytes
       // --force-new-cluster discards entries that others may have committed, so the invariants no longer apply.
       cluster.tampered ||= forceNewCluster === true
@@ -85,25 +84,6 @@ export const processFaultHandlers = {
     },
     apply(cluster, { member }) {
       beginGracefulStop(cluster, cluster.member(member))
-    },
-  },
-
-  /** Restarts a member on another release: one step of a rolling upgrade. */
-  upgrade: {
-    validate(cluster, { member: name }) {
-      const missing = validateMemberExists(cluster, name)
-      if (missing !== null) return missing
-      const { unstarted, status, membershipStatus } = cluster.member(name)
-      if (unstarted) return { why: 'never-started', member: name }
-      if (membershipStatus === 'removed') return { why: 'was-removed', member: name }
-      return status === 'paused' ? { why: 'paused', member: name } : null
-    },
-    apply(cluster, { member: name, release }) {
-      const member = cluster.member(name)
-      member.release = release
-      if (member.status === 'down') return startProcess(cluster, member)
-      member.restartsAfterStop = true
-      beginGracefulStop(cluster, member)
     },
   },
 

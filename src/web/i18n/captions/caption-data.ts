@@ -43,7 +43,7 @@ export const isSlowFsync = ({ micros }: BrandedCaptionData<SimInputOfKind<'slow-
   micros > 10_000
 
 /** Names of the etcdutl commands that write to a db file. */
-export const ETCDUTL_COMMANDS = { open: 'hashkv', defragment: 'defrag', mark: 'migrate' } as const
+export const ETCDUTL_COMMANDS = { open: 'hashkv', defragment: 'defrag' } as const
 
 /** Formats partition sides compactly: `12 | 345` for n1 to n5. Longer names are kept in full: `n12 n13 | n14`. */
 export function abbreviatePartitionSides(groups: readonly (readonly Name[])[]): string {

@@ -19,18 +19,6 @@ export const members = {
   strict: 'Strict check',
   strictOff: 'Strict check: off in this run',
   strictHint: 'etcd’s --strict-reconfig-check. Toggling it replays the same run with the new setting.',
-  upgradeTo: (p: { release: string }) => `Upgrade to etcd ${p.release}`,
-  nowRuns: (p: { name: string; release: string }) => `${p.name} runs ${p.release}`,
-  willRun: (p: { name: string; release: string }) => `${p.name} will run ${p.release}`,
-  upgradeNow: (p: { name: string }) => `Upgrade ${p.name}`,
-  clusterFollows: (p: { release: string }) =>
-    `The cluster version becomes ${p.release} automatically, a few seconds after the last member`,
-  oneByOne: (p: { version: string }) =>
-    `The cluster version is ${p.version}. Upgrade one member at a time to keep a majority, the leader last.`,
-  notRaised: (p: { version: string }) =>
-    `Wait a few seconds: ${p.version === '' ? 'the cluster has not agreed on its version yet' : `the cluster version is still ${p.version}`}.`,
-  mayGoBack: (p: { version: string }) =>
-    `The cluster version is still ${p.version}: you can roll back until the last member is upgraded.`,
   now: 'Now',
   addAllowed: (p: { member: string }) => `Add ${p.member} first: allowed`,
   addRejected: (p: { member: string }) => `Add ${p.member} first: rejected`,

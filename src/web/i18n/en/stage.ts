@@ -146,5 +146,4 @@ export const stageTexts = {
   draw: 'Apply',
   cancel: 'Cancel',
   startMember: (p: { name: string }) => `Start ${p.name}`,
-  upgradeTo: (p: { release: string }) => `Upgrade to ${p.release}`,
 } as const

@@ -24,9 +24,6 @@ export const texts = {
   leaseOf: (p: { ttl: number; keys: string }) => `${p.keys} · lease of ${p.ttl} s`,
 
   listOf: (p: { names: string }) => `Member list of ${p.names}`,
-  releases: 'Releases',
-  storageVersion: (p: { version: string }) => `storage ${p.version}`,
-  clusterVersion: (p: { version: string }) => `cluster version ${p.version}`,
   listOfAll: 'Member list',
   needs: (p: { n: number; of: number }) => `${p.n} of ${p.of} must agree`,
   newNeeds: (p: { n: number; of: number }) => `new list: ${p.n} of ${p.of}`,

@@ -137,5 +137,4 @@ export const stageTexts: TranslatedCatalog<typeof en> = {
   draw: '断开',
   cancel: '取消',
   startMember: (p) => `启动 ${p.name}`,
-  upgradeTo: (p) => `升级到 ${p.release}`,
 }

@@ -25,9 +25,6 @@ export const texts: TranslatedCatalog<typeof english> = {
   leaseOf: (p) => `${p.keys} · 租约 ${p.ttl} 秒`,
 
   listOf: (p) => `${p.names} 手里的名单`,
-  releases: 'etcd 版本',
-  storageVersion: (p) => `存储 ${p.version}`,
-  clusterVersion: (p) => `集群版本 ${p.version}`,
   listOfAll: '成员名单',
   needs: (p) => `${p.of} 台里要 ${p.n} 台同意`,
   newNeeds: (p) => `新名单：${p.of} 台里要 ${p.n} 台`,

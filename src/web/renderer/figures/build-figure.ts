@@ -40,7 +40,6 @@ export const STORY_FIGURES: Readonly<Partial<Record<string, FigureBuilder>>> = {
   keys: withResponses(buildKeys),
   leases: withResponses(buildLeases),
   members: withResponses(buildMembership),
-  releases: withResponses(buildReleases),
   clients: buildClients,
   'only clients': buildClients,
   console: buildTerminal,
@@ -191,21 +190,4 @@ function learnerState(learner: MemberView, { cluster }: World) {
 
 function toCard(member: MemberView, notes: readonly string[]): FigureCard {
   return { name: member.name, notes, isAbsent: member.status === 'down' || !isVoterOrLearner(member) }
-}
-
-/** Shows which etcd release each member runs, and the storage version of its db. */
-function buildReleases({ world }: FigureMoment, t: FigureTranslator): Figure {
-  const { memberships, version } = world.cluster
-  const cards = world.members.filter(isVoterOrLearner).map((one) => {
-    const { release = '', storageVersion = null } = memberships.find(({ name }) => name === one.name) ?? {}
-    return toCard(
-      one,
-      storageVersion === null ? [release] : [release, t('storageVersion', { version: storageVersion })],
-    )
-  })
-  return {
-    title: t('releases'),
-    aside: version === null ? '' : t('clusterVersion', { version }),
-    blocks: [{ kind: 'cards', cards }],
-  }
 }

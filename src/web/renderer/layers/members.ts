@@ -131,8 +131,7 @@ function fadeUnrolling(contents: readonly Mark[], openness: number): readonly Ma
 function flagMarks(member: MemberView, hue: ColorToken, frame: Frame): readonly Mark[] {
   const { world, motion, disc, has, t, layout } = frame
   const { name, status, last } = member
-  if (!has('message') || status === 'down' || isRemovedMember(member) || world.cluster.mixed !== null)
-    return []
+  if (!has('message') || status === 'down' || isRemovedMember(member)) return []
   const { timingOut } = motion.of(name)
   const lag =
     Math.max(
@@ -328,24 +327,5 @@ function badgeMarks({ name, status }: MemberView, { world, disc, layout, detail 
       shapeMark(`violation:${name}`, square, { ...corner, fill: 'bad', stroke: 'bg0', width: 2 }),
       shapeMark(`violation:${name}:cross`, 'M-6-6L6 6M6-6L-6 6', { ...corner, stroke: 'bg0', width: 3 }),
     )
-  const release = world.cluster.mixed?.byMember[name]
-  if (release !== undefined) {
-    const size = disc.fontSize
-    const isNewest = release === world.cluster.mixed?.newest
-    const pill = boxAround({ x: 0, y: disc.radius }, estimateTextWidth(release, size, 640) + size, 1.4 * size)
-    marks.push(
-      shapeMark(`${id}:release`, boxPath(pill, 4), {
-        fill: isNewest ? 'i1' : 'bg0',
-        stroke: 'i1',
-        width: 1.5,
-      }),
-      textMark(`${id}:release:text`, release, {
-        y: disc.radius + 0.36 * size,
-        size,
-        weight: 640,
-        fill: isNewest ? 'bg0' : 'i1',
-      }),
-    )
-  }
   return marks
 }

@@ -68,8 +68,6 @@ const world: World = {
     joint: null,
     contactMember: null,
     memberships: [],
-    version: null,
-    mixed: null,
   },
   violations: [],
 }

@@ -29,7 +29,6 @@ const PANEL_BY_VIEW: Readonly<Record<string, UiViewState['panel']>> = {
   wal: 'disk',
   db: 'keys',
   members: 'members',
-  releases: 'members',
   logs: 'members',
   console: 'console',
 }

@@ -55,29 +55,6 @@ test("a member's first action is Crash, or Restart if it is down", () => {
   ])
 })
 
-test('a member on an older release is offered an upgrade to the next one', () => {
-  const idle = createHealthyTestWorld(2)
-  const standing = (name: string, release: '3.6.17' | '3.7.4') => ({
-    name,
-    membership: 'voter' as const,
-    unstarted: false,
-    release,
-    peerURLs: [],
-    connectedSince: null,
-    countsAfter: null,
-    storageVersion: null,
-  })
-  const memberships = [standing('n1', '3.6.17'), standing('n2', '3.7.4')]
-  const world = { ...idle, cluster: { ...idle.cluster, memberships, version: '3.6.0' } }
-  const upgrade = (member: string) =>
-    getStageActions({ kind: 'member', member }, world, t, 4000).find(({ id }) => id === 'upgrade')
-  expect(upgrade('n1')).toMatchObject({
-    label: 'Upgrade to 3.7',
-    inputs: [{ kind: 'upgrade', member: 'n1', release: '3.7.4' }],
-  })
-  expect(upgrade('n2')).toBeUndefined()
-})
-
 test('a paused, slow and isolated member offers Resume, Normal disk and Heal', () => {
   const disk = { fsyncMicros: 100_000, sync: null, walBytes: 0, durableBytes: 0, segmentFill: 0 }
   const world = createTestWorld(
@@ -134,11 +111,9 @@ test('an added member can only be started or removed, and a removed member only 
     name,
     membership: 'voter' as const,
     unstarted: false,
-    release: '3.7.4' as const,
     peerURLs: [],
     connectedSince: null,
     countsAfter: null,
-    storageVersion: null,
     ...over,
   })
   const memberships = [

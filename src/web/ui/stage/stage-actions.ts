@@ -1,6 +1,4 @@
-import { defaultPatchRelease } from '../../../model/releases/releases.ts'
 import type { Translator } from '../../i18n/translator.ts'
-import { planRollingUpgrade } from '../../../model/protocol/view/next-upgrade.ts'
 import type { MemberView, World } from '../../../model/protocol/view/world.ts'
 import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import type { Input, Name } from '../../../model/input/input.ts'
@@ -130,23 +128,8 @@ function memberActions(
     slow
       ? { id: 'disk', label: t('stage.normalDisk'), inputs: [createSlowDiskFault(name, fsyncMicros)] }
       : { id: 'disk', label: t('stage.slowDisk'), inputs: [createSlowDiskFault(name, SLOW_FSYNC_MICROS)] },
-    ...upgradeAction(member, world, t),
     remove,
     log,
-  ]
-}
-
-/** Returns the upgrade action if a rolling upgrade can continue with this member, or else nothing. */
-function upgradeAction({ name }: MemberView, world: World, t: Translator): readonly StageAction[] {
-  const upgrade = planRollingUpgrade(world)
-  if (upgrade === null || !upgrade.canProceed || upgrade.done.includes(name)) return []
-  const { to } = upgrade
-  return [
-    {
-      id: 'upgrade',
-      label: t('stage.upgradeTo', { release: to }),
-      inputs: [{ kind: 'upgrade', member: name, release: defaultPatchRelease(to) }],
-    },
   ]
 }
 

@@ -1,6 +1,6 @@
 import { validatePeerUrls } from '../../../../etcd/etcdctl/peer-urls.ts'
 import { RPC_ERRORS } from '../../../../etcd/server/rpc/errors.ts'
-import type { ClientRequest, DowngradeAction } from '../../../../model/input/client-request.ts'
+import type { ClientRequest } from '../../../../model/input/client-request.ts'
 import type { ApiResponse, MembersResponse } from '../../../../model/pb/rpcpb.ts'
 import { nextMemberName } from '../../../../model/recording/default-members.ts'
 import { LOOPBACK_HOST } from '../loopback.ts'
@@ -60,10 +60,9 @@ export const MAINTENANCE_SERVICE: Readonly<Record<string, RpcMethod>> = {
   })),
   Snapshot: { messages: ['Empty', 'SnapshotResponse'], stream: 'snapshot', serve: streamSnapshot },
   MoveLeader: unaryMethod(['Id', 'HeaderOnly'], ({ id }: IdMessage) => ({ verb: 'move-leader', id })),
-  Downgrade: unaryMethod(
-    ['Downgrade', 'DowngradeResponse'],
-    (message: { action: DowngradeAction; version: string }) => ({ verb: 'downgrade', ...message }),
-  ),
+  Downgrade: unaryMethod(['Empty', 'Empty'], () => {
+    throw notSimulatedError('downgrades')
+  }),
 }
 
 function checkPeerUrls<Message extends { peerURLs: string[] }>(message: Message): Message {

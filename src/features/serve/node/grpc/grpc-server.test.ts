@@ -94,6 +94,7 @@ describe('KV', () => {
       /^INVALID_ARGUMENT: etcdscope: request.compare\[0\].result/,
     )
     expect(await statusOf('Maintenance/Hash')).toMatch(/^UNIMPLEMENTED: etcdscope does not simulate/)
+    expect(await statusOf('Maintenance/Downgrade')).toMatch(/^UNIMPLEMENTED: etcdscope does not simulate/)
     expect(await statusOf('other.Service/Method')).toMatch(/^UNIMPLEMENTED: The server does not implement/)
   })
 

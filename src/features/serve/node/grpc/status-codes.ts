@@ -21,7 +21,7 @@ export type GrpcCode = keyof typeof GRPC_CODE_NUMBERS
 
 /** Patterns that map etcd error messages to their gRPC codes (rpctypes). The first match wins. */
 const CODES: readonly (readonly [GrpcCode, RegExp])[] = [
-  ['Canceled', /^interrupted$|downgrade canceled/],
+  ['Canceled', /^interrupted$/],
   ['ResourceExhausted', /database space exceeded|too many requests/],
   ['OutOfRange', /required revision|too large lease TTL/],
   ['NotFound', /lease not found|member not found/],
@@ -31,11 +31,11 @@ const CODES: readonly (readonly [GrpcCode, RegExp])[] = [
   ['Unavailable', /no leader|leader changed|timed out|unhealthy cluster|server stopped/],
   [
     'FailedPrecondition',
-    /already exist|not leader|bad leader transferee|not enough started|learner|cluster version not found|downgrade job|root user|(user|role) name not found|not granted|not enabled/,
+    /already exist|not leader|bad leader transferee|not enough started|learner|cluster version not found|root user|(user|role) name not found|not granted|not enabled/,
   ],
   [
     'InvalidArgument',
-    /not provided|is provided|key not found|too many operations|duplicate key|sort option|not given|too large|URLs are invalid|downgrade target|name is empty|authentication failed|auth management|auth store is old/,
+    /not provided|is provided|key not found|too many operations|duplicate key|sort option|not given|too large|URLs are invalid|name is empty|authentication failed|auth management|auth store is old/,
   ],
 ]
 

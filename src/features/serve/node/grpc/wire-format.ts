@@ -88,8 +88,6 @@ message StatusResponse {
 message HashKv { int64 revision = 1; }
 message HashKvResponse { Header header = 1; uint32 hash = 2; int64 compactRevision = 3; int64 hashRevision = 4; }
 message SnapshotResponse { int64 remainingBytes = 2; bytes blob = 3; bytes version = 4; }
-message Downgrade { enum Action { validate = 0; enable = 1; cancel = 2; } Action action = 1; bytes version = 2; }
-message DowngradeResponse { Header header = 1; bytes version = 2; }
 
 message AuthStatusResponse { Header header = 1; bool enabled = 2; int64 authRevision = 3; }
 message Credentials { bytes name = 1; bytes password = 2; }

@@ -17,9 +17,6 @@ export const processInputTexts = {
   stop: {
     done: (i) => p`${memberTextPart(i.member)} stopped`,
   },
-  upgrade: {
-    done: (i) => p`${memberTextPart(i.member)} switched to etcd ${i.release}`,
-  },
   clock: {
     done: (i) => p`${memberTextPart(i.member)}’s clock at ${i.percent}%`,
     caption: (i) =>

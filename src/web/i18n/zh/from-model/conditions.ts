@@ -21,7 +21,6 @@ const PREDICATES: Patterns = {
   'is up': '在工作',
   'is down': '已宕机',
   'stops with TEXT': '自己停止，并报告“TEXT”',
-  'runs RELEASE': '运行 RELEASE',
   'is a voter': '是投票成员',
   'is a learner': '是学习者',
   'is removed': '已移除',

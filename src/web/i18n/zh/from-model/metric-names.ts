@@ -20,7 +20,6 @@ export const METRIC_NAMES: Readonly<Record<string, string>> = {
   'first entry of the newest log file of MEMBER': 'MEMBER 最新日志文件的第一条日志',
   'snapshots of MEMBER': 'MEMBER 写过的快照数',
   'last entry in the snapshot of MEMBER': 'MEMBER 的快照里最后一条日志',
-  'cluster version': '集群版本',
   'keys under KEY': '前缀 KEY 下的键数',
   'writes under KEY': '前缀 KEY 下的写入次数',
   'revision under KEY': '前缀 KEY 下最新的修订号',

@@ -17,9 +17,6 @@ export const processInputTexts = {
   stop: {
     done: (i) => p`${memberTextPart(i.member)} 正常停止`,
   },
-  upgrade: {
-    done: (i) => p`${memberTextPart(i.member)} 换成 etcd ${i.release}`,
-  },
   clock: {
     done: (i) => p`${memberTextPart(i.member)} 的时钟速度 ${i.percent}%`,
     caption: (i) =>

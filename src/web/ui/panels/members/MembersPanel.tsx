@@ -16,7 +16,6 @@ import styles from './MembersPanel.module.css'
 import { MemberChangePreviews } from './MemberChangePreviews.tsx'
 import { serverLogUpTo } from './server-lines.ts'
 import { ServerLogFilter, ServerLog } from './ServerLog.tsx'
-import { RollingUpgradeSteps } from './RollingUpgradeSteps.tsx'
 import { quorumBarVoters } from './voter-pips.ts'
 
 /**
@@ -55,7 +54,6 @@ export function MembersPanel() {
           {moment.world.cluster.joint === null && (
             <MemberChangePreviews world={moment.world} at={moment.pos.at} />
           )}
-          <RollingUpgradeSteps world={moment.world} />
           <LastMemberChange pos={moment.pos} />
         </>
       )}

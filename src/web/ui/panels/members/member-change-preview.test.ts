@@ -8,11 +8,9 @@ const voter = (name: string, connectedSince: number | null): MembershipView => (
   name,
   membership: 'voter',
   unstarted: false,
-  release: '3.7.4',
   peerURLs: [],
   connectedSince,
   countsAfter: connectedSince === null ? null : connectedSince + 5_000_000,
-  storageVersion: null,
 })
 
 function clusterWith(memberships: readonly MembershipView[]): ClusterView {
@@ -29,8 +27,6 @@ function clusterWith(memberships: readonly MembershipView[]): ClusterView {
     joint: null,
     contactMember: 'n1',
     memberships,
-    version: null,
-    mixed: null,
   }
 }
 
