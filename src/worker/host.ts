@@ -11,7 +11,7 @@ import {
   type WorkerRequest,
   type RunResetMessage,
 } from '../model/protocol/messages.ts'
-import { comparePos, posAtEndOfInstant, type Pos, type SimMicros } from '../model/position.ts'
+import { MAX_RUN_MICROS, comparePos, posAtEndOfInstant, type Pos, type SimMicros } from '../model/position.ts'
 import type { Recording } from '../model/recording/recording.ts'
 import type { UserError } from '../model/recording/user-error.ts'
 import { UserAction, type ActionKind } from './user-action.ts'
@@ -20,7 +20,6 @@ import { SeekableRun, type RunLimits } from './seekable-run.ts'
 import { SimFrameBuilder } from './frame-writer.ts'
 import { advanceWithinBudget } from './load-budget.ts'
 import { LiveFeed } from './live-feed.ts'
-import { maxRunMicros } from '../model/recording/recording-limits.ts'
 import { resolveSeekTarget } from './find-position.ts'
 import { buildRunResetMessage } from './reset-message.ts'
 import {
@@ -195,7 +194,7 @@ export class WorkerHost {
     isLive = false,
     stopsAtEnd = false,
   }: WorkerRequest<'load'>): WorkerResult<'load'> {
-    if (at !== null && !isLive && at.at > maxRunMicros(recording)) return err({ why: 'too-late' })
+    if (at !== null && !isLive && at.at > MAX_RUN_MICROS) return err({ why: 'too-late' })
     const text = this.chunks.dirs?.(recording.config) ?? null
     if (text !== null) return err({ why: 'message', text })
     const live = isLive ? new LiveFeed(recording) : null

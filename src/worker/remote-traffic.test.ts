@@ -9,11 +9,9 @@ import {
 } from '../../tests/support/remote-session.ts'
 import { startSyncWorker } from '../../tests/support/sync-worker.ts'
 import type { ClientRequest } from '../model/input/client-request.ts'
-import { MAX_RUN_MICROS, posAtEndOfInstant, START_POS, type Pos } from '../model/position.ts'
+import { posAtEndOfInstant, START_POS, type Pos } from '../model/position.ts'
 import type { OpenedMember } from '../model/protocol/view/storage.ts'
-import { decodeRecording } from '../model/recording/decode-recording.ts'
-import { encodeRecording } from '../model/recording/encode-recording.ts'
-import { maxRunMicros, RECORDING_LIMITS } from '../model/recording/recording-limits.ts'
+import { RECORDING_LIMITS } from '../model/recording/recording-limits.ts'
 import { parseRecording } from '../model/recording/recording-parse.ts'
 import type { RecordedInput } from '../model/recording/recording.ts'
 import { createInitialAppState } from '../web/session/store/initial-state.ts'
@@ -198,12 +196,8 @@ test('the inside view shows a remote client’s read', () => {
   expect(storage.at(-1)?.view.memory?.read).toMatchObject({ key: 'color', revision: 2 })
 })
 
-test('a file may hold a longer session than a link, but no more user actions', () => {
+test('a file may hold more remote requests than user actions', () => {
   const count = RECORDING_LIMITS.actions + 1
-  const long = { ...remoteSession([remoteRequest(SECOND, put('red'))]), end: at(7200) }
-  expect(parseRecording(long).ok && maxRunMicros(long)).toBe(7200 * SECOND)
-  expect(decodeRecording(encodeRecording(long))).toMatchObject({ error: { is: 'too-late' } })
-  expect(maxRunMicros({ ...long, inputs: [inputAt(SECOND, { kind: 'heal' })] })).toBe(MAX_RUN_MICROS)
   const repeat = (input: RecordedInput) => remoteSession(Array.from({ length: count }, () => input))
   expect(parseRecording(repeat(remoteRequest(SECOND, put('red')))).ok).toBe(true)
   expect(parseRecording(repeat(inputAt(SECOND, { kind: 'heal' }))).ok).toBe(false)

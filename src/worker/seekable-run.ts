@@ -4,14 +4,20 @@ import { RecordingPlayer } from '../sim/cluster/player.ts'
 import type { InvariantViolationView } from '../model/protocol/view/world.ts'
 import type { PacingSegment } from '../model/pacing/episode.ts'
 import type { WriteOutcome } from '../model/claims/claim.ts'
-import { comparePos, posAtEndOfInstant, START_POS, type Pos, type SimMicros } from '../model/position.ts'
+import {
+  MAX_RUN_MICROS,
+  comparePos,
+  posAtEndOfInstant,
+  START_POS,
+  type Pos,
+  type SimMicros,
+} from '../model/position.ts'
 import type { Recording } from '../model/recording/recording.ts'
 import { thinOut } from '../base/thin-out.ts'
 import type { TraceEvent } from '../model/events/trace.ts'
 import type { TraceRetention } from '../sim/cluster/keyframes.ts'
 import { estimateMemoryBytes } from '../sim/cluster/memory-estimate.ts'
 import { isRemoteTraffic } from '../model/input/remote-traffic.ts'
-import { maxRunMicros } from '../model/recording/recording-limits.ts'
 import type { LiveFeed } from './live-feed.ts'
 import { RunHistory } from './views/history.ts'
 import { adaptSegmentToView, buildPacingSegment } from './views/segment.ts'
@@ -133,7 +139,7 @@ export class SeekableRun {
 
   /** The time at which playback stops. */
   get endsAt(): SimMicros {
-    return this.live?.until ?? this.stopsAt ?? maxRunMicros(this.recording)
+    return this.live?.until ?? this.stopsAt ?? MAX_RUN_MICROS
   }
 
   /** Returns whether a request for `pos` must fail. A live run or a replayed session clamps it instead. */

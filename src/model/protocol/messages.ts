@@ -210,7 +210,7 @@ export interface RunResetMessage {
   readonly recording: Recording
   /** The earliest time that a seek can reach. It is 0 until a long live run has dropped its start. */
   readonly earliestAt: SimMicros
-  /** The time at which the run stops (`maxRunMicros`), or Infinity if it is live. */
+  /** The time at which the run stops (`MAX_RUN_MICROS`), or Infinity if it is live. */
   readonly maxMicros: SimMicros
   /** The number of inputs at or before `pos`. `undoable` says whether the user has an action to undo. */
   readonly done: number

@@ -1,9 +1,8 @@
 import { fromBase64url } from '../../base/base64url.ts'
 import { decodeUtf8 } from '../../base/bytes.ts'
 import { err, type Result } from '../../base/result.ts'
-import { MAX_RUN_MICROS } from '../position.ts'
 import { inflateBounded } from './inflate-bounded.ts'
-import { maxRunMicros, RECORDING_LIMITS } from './recording-limits.ts'
+import { RECORDING_LIMITS } from './recording-limits.ts'
 import { parseRecording } from './recording-parse.ts'
 import type { Recording } from './recording.ts'
 import type { UrlError } from './user-error.ts'
@@ -30,5 +29,5 @@ export function decodeRecording(text: string): Result<Recording, UrlError> {
   const recording = parseRecording(value)
   if (!recording.ok) return err({ is: 'message', text: recording.error })
   if (recording.value.inputs.length > RECORDING_LIMITS.actions) return err({ is: 'large-link' })
-  return maxRunMicros(recording.value) > MAX_RUN_MICROS ? err({ is: 'too-late' }) : recording
+  return recording
 }
