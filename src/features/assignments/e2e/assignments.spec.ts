@@ -65,7 +65,7 @@ test('an assignment is written in the script editor, solved from its link, submi
     SLOW,
   )
   await button(student, 'Begin').click(SLOW)
-  await openPanel(student, 'Console')
+  await student.getByRole('tab', { name: 'Console' }).click()
   await type(student, 'restart n2')
   await expect(status(student)).toContainText('Solved. It took 1 action', { timeout: 60_000 })
   await expect(student.getByRole('row', { name: /^commands typed/ })).toHaveText('commands typed10')
