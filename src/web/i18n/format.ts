@@ -11,10 +11,6 @@ export function formatEntryLabel(entry: EntryLabelFields, lang: Lang): string {
   return getLanguagePack(lang).phrases.formatEntryLabel(entry)
 }
 
-export function formatList(items: readonly string[], lang: Lang): string {
-  return getLanguagePack(lang).phrases.formatList(items)
-}
-
 export function formatLocalizedDuration(micros: number, lang: Lang): string {
   return getLanguagePack(lang).phrases.formatLocalizedDuration(micros)
 }

@@ -20,6 +20,6 @@ export function timeBeats(step: Step, viewMs: (at: number) => number, lang: Lang
 }
 
 /** Returns the real milliseconds needed to read a step's caption, or 0 if it has none. */
-export function captionMs({ caption }: Step, lang: Lang): number {
+function captionMs({ caption }: Step, lang: Lang): number {
   return caption === null ? 0 : readingMs(partsToPlainText(formatStepCaption(caption, lang)))
 }
