@@ -14,6 +14,7 @@ export const guideTexts = {
   done: 'done',
   faq: 'FAQ',
   faqIntro: 'Short answers, each shown on a cluster.',
+  faqPage: 'Read all answers on one page',
   storyCount: (p: { n: number }) => `${p.n} stories`,
   lectureAbout:
     'From a single server to snapshots, following the Raft paper, with a question for the class in each story.',

@@ -15,6 +15,7 @@ export const guideTexts: TranslatedCatalog<typeof en> = {
   done: '已学完',
   faq: '常见问题',
   faqIntro: '简短的回答，每个都在集群上演示。',
+  faqPage: '在一页里阅读全部回答',
   storyCount: (p) => `${p.n} 个故事`,
   lectureAbout: '沿着 Raft 论文，从单台服务器讲到快照，每个故事都有一个课堂提问。',
   readArticle: '阅读文章',

@@ -5,6 +5,7 @@ import { isChapter, isNumbered, type Guide } from '../../../model/story/guide.ts
 import {
   ARTICLE_PAGE,
   articlePath,
+  FAQ_PAGE,
   pageNameToStoryRef,
   storyKey,
   storyRefToPageName,
@@ -94,6 +95,9 @@ function CourseMap({ guide }: { readonly guide: Guide }) {
           </Tile>
         ))}
         <Tile title={t('faq')} about={t('faqIntro')} disclosure={collectionDisclosure('faq')}>
+          <p>
+            <a href={articlePath(FAQ_PAGE, guide.lang)}>{t('faqPage')}</a>
+          </p>
           {guide.faq.map(({ title, links }) => (
             <Fragment key={title}>
               <h3>{title}</h3>
