@@ -74,7 +74,9 @@ test('no Vitest command in the docs has a filter after -u, which would update ev
 
 test('every URL hash in the docs parses without errors or warnings', () => {
   const hashes = documents.flatMap((file) =>
-    [...read(file).matchAll(/#((?:v=1|scene=|lesson=)[^\s`"<]*)/g)].map(([, hash = '']) => hash),
+    [...read(file).matchAll(/#((?:v=1|(?:scene|lesson|exercise|playlist|seed|demo)=\w)[^\s`"<]*)/g)].map(
+      ([, hash = '']) => hash,
+    ),
   )
   installFeatures(features)
   onTestFinished(() => installFeatures({}))

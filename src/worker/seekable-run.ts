@@ -45,7 +45,7 @@ const HISTORY_BYTES_PER_REVISION = 150
 /** The part of its length that a live run forgets at once. */
 const FORGOTTEN_FRACTION = 1 / 4
 
-/** The memory limits of a run (docs/decisions/bounded-memory.md). */
+/** The memory limits of a run (docs/decisions/runs.md). */
 export interface RunLimits extends TraceRetention {
   /** The estimated size of the cluster's own data at which the run ends. */
   readonly clusterBytes: number

@@ -9,7 +9,7 @@ export interface Keyframe {
   readonly inputsDone: number
 }
 
-/** Limits on how much of its past a player holds (docs/decisions/bounded-memory.md). */
+/** Limits on how much of its past a player holds (docs/decisions/runs.md). */
 export interface TraceRetention {
   /** The number of trace events kept behind the current position. Keyframes are dense within this distance. */
   readonly events: number

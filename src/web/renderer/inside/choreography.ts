@@ -1,6 +1,6 @@
 /**
  * Animates the differences between a member's storage states. A picture lays each state out as pieces with stable IDs, and
- * this module works out which of them enter, move and leave, and when (docs/decisions/inside-view.md).
+ * this module works out which of them enter, move and leave, and when (docs/decisions/renderer.md).
  */
 import { easeCubicInOut, group } from 'd3'
 

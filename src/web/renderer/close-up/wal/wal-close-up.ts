@@ -12,7 +12,7 @@ import { nameFlightMarks, preallocatedFileMarks } from './rotation.ts'
 import { segmentMarks } from './segment.ts'
 import { flagMarks, snapshotFilesMarks } from './snapshot.ts'
 
-/** Draws the WAL close-up: the segments on one byte scale, with a line at the size limit (docs/decisions/close-ups.md). */
+/** Draws the WAL close-up: the segments on one byte scale, with a line at the size limit (docs/decisions/renderer.md). */
 export function walCloseUpMarks(input: CloseUpInput): readonly Mark[] {
   const picture = composeWalPicture(input)
   const { frame, geometry, trays } = picture
