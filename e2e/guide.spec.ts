@@ -269,7 +269,7 @@ test.describe('on a phone, in Chinese', () => {
   test('search results scroll into view', async ({ page, site }) => {
     await page.goto(`${site}#page=learn`)
     await page.getByRole('searchbox').fill('读到旧值')
-    await expect(page.getByRole('button', { name: '什么时候会读到旧值？' })).toBeInViewport({ ratio: 1 })
+    await expect(page.getByRole('button', { name: /^什么时候会读到旧值/ })).toBeInViewport({ ratio: 1 })
   })
 
   test('a lesson works by touch', async ({ page, site }) => {
