@@ -1,5 +1,3 @@
-import type { ByteSource } from './byte-source.ts'
-
 /** Returns whether every byte is 0, checking four bytes at a time where alignment allows. */
 export function isAllZeros(bytes: Uint8Array): boolean {
   const lead = Math.min((4 - (bytes.byteOffset % 4)) % 4, bytes.length)
@@ -10,13 +8,3 @@ export function isAllZeros(bytes: Uint8Array): boolean {
   for (let i = lead + words * 4; i < bytes.length; i++) if (bytes[i] !== 0) return false
   return true
 }
-
-/** Returns whether a source contains only zeros from `offset` to its end. */
-export function isAllZerosFrom(source: ByteSource, offset: number): boolean {
-  for (let at = offset; at < source.size; at += CHUNK_BYTES) {
-    if (!isAllZeros(source.read(at, Math.min(at + CHUNK_BYTES, source.size)))) return false
-  }
-  return true
-}
-
-const CHUNK_BYTES = 4 * 1024 * 1024

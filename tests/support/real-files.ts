@@ -4,7 +4,7 @@ import { byteSourceFromArray } from '../../src/base/byte-source.ts'
 import { decodeUtf8, EMPTY_BYTES, encodeUtf8, equalBytes } from '../../src/base/bytes.ts'
 import { ID_NONE, idToHex } from '../../src/base/id64.ts'
 import type { Result } from '../../src/base/result.ts'
-import { isAllZerosFrom } from '../../src/base/zeros.ts'
+import { isAllZeros } from '../../src/base/zeros.ts'
 import { openBolt } from '../../src/etcd/backend/bolt-reader.ts'
 import { decodeKeyBucketRow } from '../../src/etcd/backend/key-rows.ts'
 import { extractIfArchive } from '../../src/etcd/datadir/archive.ts'
@@ -101,7 +101,7 @@ export function describeDataDir(member: ParsedMemberDir) {
           name,
           size: source.size,
           bytes_used: validBytes,
-          rest_is_zero: isAllZerosFrom(source, validBytes),
+          rest_is_zero: isAllZeros(source.read(validBytes, source.size)),
           records: rows,
           records_by_type: countByName(range(firstRow, rows).map((row) => wal.type(row) ?? 'unknown')),
           first_entry: indexes[0] ?? null,

@@ -97,7 +97,7 @@ const REASONS: readonly (readonly [is: RegExp, reason: string])[] = [
   [/^(grpc|socket)-|^cors$|whitelist|streams|gateway|http-urls/, 'sockets and HTTP options are not modeled'],
   [
     /log|^debug$|metrics|pprof|tracing|^warning/,
-    'logs and metrics are fixed, and there is no profiling or tracing',
+    'logs are fixed, and there are no metrics, profiling or tracing',
   ],
 ]
 

@@ -48,7 +48,6 @@ const LINK_KEYS = [
   'expect',
   'off',
   'release',
-  'compare',
   'create',
   'page',
   'tour',

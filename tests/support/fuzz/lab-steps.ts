@@ -1,3 +1,5 @@
+import { changedSettings } from '../../../src/model/recording/changed-settings.ts'
+import type { ClusterConfig } from '../../../src/model/recording/config.ts'
 import { normalizeHostPort } from '../../../src/etcd/etcdctl/host-port.ts'
 import { RecordingPlayer } from '../../../src/sim/cluster/player.ts'
 import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
@@ -74,4 +76,9 @@ function txnInput({ compare, success, failure }: ClientTxnRequest): string {
   const compares = compare.map(({ key, value }) => `value("${key}") = "${value}"`)
   const parts = [compares, success.map(formatRequestAsEtcdctl), failure.map(formatRequestAsEtcdctl)]
   return parts.map((lines) => [...lines, ''].join('\\n')).join('\\n') + '\\n'
+}
+
+/** Returns the lab script `set` lines that turn the `byDefault` config into `config`. */
+export function configToSetLines(config: ClusterConfig, byDefault: ClusterConfig): readonly string[] {
+  return changedSettings(config, byDefault).map(([key, text]) => `set ${key}=${text}`)
 }

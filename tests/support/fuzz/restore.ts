@@ -16,7 +16,7 @@ export interface BackupRestoreFuzzDriver {
 }
 
 const CLIENT = 'c1'
-const FILE = 'drill.db'
+const FILE = 'restore.db'
 /** Key that is written after the backup, and so must be gone after the restore. */
 const POST_BACKUP_KEY = 'late'
 const BACKUP_TIMEOUT: SimMicros = 5_000_000

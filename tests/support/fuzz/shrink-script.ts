@@ -10,8 +10,7 @@ import { RECORDING_VERSION, type Recording } from '../../../src/model/recording/
 import { parseLabScriptHeader } from '../../../src/model/script/script-header.ts'
 import { validateClusterConfig } from '../../../src/model/recording/settings.ts'
 import { ClientHistory } from './client-history.ts'
-import { configToSetLines } from '../../../src/model/recording/setting-lines.ts'
-import { recordingToTimedLabLines, type TimedLabLine } from './lab-steps.ts'
+import { configToSetLines, recordingToTimedLabLines, type TimedLabLine } from './lab-steps.ts'
 import { InvariantMonitor } from '../../../src/sim/cluster/checkers/invariant-monitor.ts'
 
 /** Config for a script that sets nothing itself, as in `run --script`. */

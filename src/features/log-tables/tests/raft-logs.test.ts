@@ -18,7 +18,7 @@ import {
 } from '../../../model/raft-logs/table.ts'
 import { defaultAppClusterConfig } from '../../../model/recording/config.ts'
 import { getDisabledSafetyRules } from '../../../model/recording/disabled-rules.ts'
-import { configToSetLines } from '../../../model/recording/setting-lines.ts'
+import { configToSetLines } from '../../../../tests/support/fuzz/lab-steps.ts'
 import { applyClusterSetting, validateClusterConfig } from '../../../model/recording/settings.ts'
 import { parseLabScriptHeader } from '../../../model/script/script-header.ts'
 import { MINOR_VERSIONS } from '../../../model/releases/releases.ts'

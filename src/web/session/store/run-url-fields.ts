@@ -2,7 +2,7 @@ import { defaultAppClusterConfig } from '../../../model/recording/config.ts'
 import { DEFAULT_RECORDING } from '../../../model/recording/default-recordings.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { UrlHashParams } from './share-state.ts'
-import { changedSettings } from '../../../model/recording/setting-lines.ts'
+import { changedSettings } from '../../../model/recording/changed-settings.ts'
 import { applyClusterSetting } from '../../../model/recording/settings.ts'
 
 /** Returns the shortest URL keys for a run. Without inputs it needs no recording: its seed and settings are enough. */

@@ -2,11 +2,6 @@ import type { ClusterConfig } from './config.ts'
 import { formatInitialCluster } from './initial-cluster.ts'
 import { applyClusterSetting, CLUSTER_SETTING_KEYS, formatClusterSetting } from './settings.ts'
 
-/** Returns the lab script `set` lines that turn the `byDefault` config into `config`. */
-export function configToSetLines(config: ClusterConfig, byDefault: ClusterConfig): readonly string[] {
-  return changedSettings(config, byDefault).map(([key, text]) => `set ${key}=${text}`)
-}
-
 /** Returns the settings that turn `byDefault` into `config`, in the order to apply them. */
 export function changedSettings(
   config: ClusterConfig,
