@@ -15,6 +15,6 @@ export const RUN_FLAGS = {
 
 /** Flags that start a run from real data directories. */
 export const DATA_DIR_FLAGS = {
-  '--data-dir <path>': 'start from a real data directory or archive; repeatable',
+  '--data-dir <path>': 'start from a real data directory, archive or snapshot; repeatable',
   '--force-new-cluster <name>': 'with --data-dir: start this member as a new one-member cluster',
 }

@@ -12,7 +12,7 @@ export const texts = {
   restored: (p: { release: string }) =>
     `Your snapshot is restored into a cluster of one, on etcd ${p.release}.`,
   alone: (p: { member: string }) =>
-    `Too few members have files for a quorum, so ${p.member} starts alone, with --force-new-cluster.`,
+    `Too few members have files to form a majority, so ${p.member} starts alone, with --force-new-cluster.`,
   exited: (p: { member: string; release: string; message: string }) =>
     `${p.member} exits on these files, as etcd ${p.release} would: ${p.message}`,
 
