@@ -43,7 +43,7 @@ test.each(LANGS)('the static page has every answer, with a link that plays it (%
   await loadTranslations(lang)
   const guide = readGuide(lang)
   const { html } = buildFaqPage(guide.cards.get(FAQ_PAGE)!, guide).body
-  expect(html.match(/(?<=href="[^"]*scene=)[\w-]+/g)).toEqual(namesIn(lang))
+  expect(html.match(/(?<=href="[^"]*scene=)faq-[\w-]+/g)).toEqual(namesIn(lang))
   expect(html).not.toMatch(/```|<!--|\*\*/)
 })
 
