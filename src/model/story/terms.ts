@@ -62,7 +62,7 @@ export const GLOSSARY_TERMS = {
   'create-mod': lesson('revisions', 6),
   'version-zero': lesson('revisions', 5),
   generation: lesson('revisions', 6),
-  delta: lesson('revisions', 1),
+  delta: lesson('compaction', 1),
   'main-sub-type': scene('key-index-and-btree'),
   'tree-index': scene('key-index-and-btree'),
   'request-vote': scene('leader-election'),
