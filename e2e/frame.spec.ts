@@ -27,13 +27,13 @@ const quorum = (page: Page) => page.getByRole('group', { name: 'Quorum' })
 const stageBox = (page: Page) => page.getByTestId('stage').boundingBox()
 const lastInput = (page: Page) => page.evaluate<unknown>('etcdscope.recording().inputs.at(-1)?.input')
 
-test('the header has eight controls, each page has a URL, and Back returns to the user’s run', async ({
+test('the header has seven controls, each page has a URL, and Back returns to the user’s run', async ({
   page,
   site,
 }) => {
   await page.goto(site + RUN)
   await expect(locatePageLink(page, 'Playground')).toHaveAttribute('aria-current', 'page')
-  await expect(page.getByRole('banner').locator('a, button')).toHaveCount(8)
+  await expect(page.getByRole('banner').locator('a, button')).toHaveCount(7)
   await locateMemberButton(page, 'n2').click()
   await button(page, 'Crash').click()
   await expect(locateMemberButton(page, 'n2')).toHaveAccessibleName(/, down/)

@@ -143,6 +143,8 @@ test('the main flow works by keyboard: crash, write, partition, undo, truncation
   await test.step('the shared link opens the same moment in another page', async () => {
     await tabTo(page, /^Share$/)
     await page.keyboard.press('Enter')
+    await expect(page.getByRole('menuitem', { name: 'Copy link' })).toBeFocused()
+    await page.keyboard.press('Enter')
     await openSharedLink(page)
   })
 })
