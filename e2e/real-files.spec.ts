@@ -156,7 +156,6 @@ test('a damaged member exits with etcd’s message, which its disk still shows l
   await drop(page, await extractSample('a-single', (wal) => wal.with(2900, wal[2900]! ^ 0x40)))
   await expect(page.getByText(/^solo exits on these files, .*: walpb: crc mismatch$/)).toBeVisible(SLOW)
   await expect(locateMemberButton(page, 'solo')).toHaveAccessibleName(/, down/)
-  await page.getByRole('button', { name: 'Dismiss' }).click()
   await openPanel(page, 'Disk')
   await expect(page.getByRole('tabpanel')).toContainText('walpb: crc mismatch')
 })

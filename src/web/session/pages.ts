@@ -34,7 +34,7 @@ export interface PageSpec<P extends PageName = PageName> {
 }
 
 /** Returns the name and the URL mapping of a page without parameters, whose URL is `#page=<name>`. */
-export function namedPage<const P extends PageName>(page: P) {
+function namedPage<const P extends PageName>(page: P) {
   return {
     page,
     parse: (url: UrlHashParams) => (url.page === page ? { page } : null),

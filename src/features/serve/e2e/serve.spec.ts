@@ -194,7 +194,6 @@ test('after serve exits, the page says so and still plays the session’s reques
   await serve.close()
   await expect(header(page)).toContainText('Session ended')
   expect(await axeViolations(page)).toEqual([])
-  await page.getByRole('button', { name: 'Dismiss' }).click()
   await requestRow(page, 'put color red').click()
   await expect(caption(page)).toContainText('put color', SLOW)
   expect(page.url()).not.toContain('r=')
