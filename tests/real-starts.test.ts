@@ -112,9 +112,9 @@ test.each(sampleEvery(3, Object.keys(STARTED)))(
       const real = STARTED[name]!.by_release[release]!
       const sim = startFromFiles(files, TESTED_RELEASES[release])
       expectSameExit(sim, real, release)
-      const kv = sim.leader()?.server?.kv
+      const served = describeServedState(sim)
       if (real.revision !== undefined)
-        expect([kv?.rev, kv?.keys], release).toEqual([real.revision, real.keys])
+        expect([served?.revision, served?.keys.length], release).toEqual([real.revision, real.keys])
       expect(probe(sim), release).toBe(real.answers ?? 'nothing')
     }
   },

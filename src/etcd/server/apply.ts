@@ -1,7 +1,7 @@
 import { assert, defined } from '../../base/assert.ts'
 import { decodeUtf8, EMPTY_BYTES } from '../../base/bytes.ts'
 import { ID_NONE, type Id64 } from '../../base/id64.ts'
-import { decodeEntryPayload } from '../../model/pb/etcdserverpb-codec.ts'
+import { decodeEntryPayload, type EntryPayload } from '../../model/pb/etcdserverpb-codec.ts'
 import type { DowngradeInfoSetRequest, InternalRaftRequest, V2Request } from '../../model/pb/etcdserverpb.ts'
 import { decodeConfChange } from '../../model/pb/raftpb-codec.ts'
 import { decodeMemberAttributes } from '../../model/pb/membership.ts'
@@ -128,7 +128,8 @@ function respondToConfChange(
 function applyNormal(server: ServerState, entry: Entry, isNew: boolean, host: ServerHost): EntryKind {
   const payload = decodeEntryPayload(entry.data)
   assert(payload.ok, 'a committed entry decodes')
-  const fatal = fatalErrorForEntry(server.options.etcd, payload.value, isNew)
+  const fatal =
+    fatalErrorForEntry(server.options.etcd, payload.value, isNew) ?? unknownMemberPanic(server, payload.value)
   if (fatal !== null) server.exitFatally(fatal, host)
   if (server.exited) return classifyEntryPayload(payload.value)
   switch (payload.value.kind) {
@@ -143,6 +144,24 @@ function applyNormal(server: ServerState, entry: Entry, isNew: boolean, host: Se
       break
   }
   return classifyEntryPayload(payload.value)
+}
+
+/**
+ * Returns etcd's panic if an entry, even a replayed one, publishes the attributes of a member that it never knew.
+ * DIFF(etcd): etcd always checks this. Here only a run from real files does, whose db may be another cluster's.
+ */
+function unknownMemberPanic({ options, membership }: ServerState, payload: EntryPayload): string | null {
+  if (options.config.dataDirs === undefined) return null
+  const id = findPublishingMember(payload, options.etcd.dropsV2Puts)
+  const isUnknown = id !== null && membership.member(id) === undefined && !membership.isRemoved(id)
+  return isUnknown ? 'panic: failed to update; member unknown' : null
+}
+
+/** Returns the ID of the member that publishes its name and URLs in an entry, or null for any other entry. */
+function findPublishingMember(payload: EntryPayload, dropsV2Puts: boolean): Id64 | null {
+  if (payload.kind === 'v3') return payload.request.clusterMemberAttrSet?.memberId ?? null
+  const path = payload.kind === 'v2' && !dropsV2Puts ? payload.request.path : ''
+  return path.endsWith('/attributes') ? memberIdFromV2Path(path) : null
 }
 
 function applyV3Request(
@@ -220,10 +239,6 @@ function setAttributes(
   clientURLs: readonly string[],
   host: ServerHost,
 ): void {
-  const isUnknown = server.membership.member(id) === undefined && !server.membership.isRemoved(id)
-  // DIFF(etcd): etcd always checks this. Here only a run from real files does, whose db may be another cluster's.
-  if (isUnknown && server.options.config.dataDirs !== undefined)
-    return server.exitFatally('panic: failed to update; member unknown', host)
   server.membership = server.membership.withAttributes(id, name, clientURLs)
   server.backend.markDirty(host)
 }
