@@ -88,6 +88,19 @@ test('while private files are open, even a trusted origin gets an error reply', 
   )
 })
 
+test('a call that was waiting when private files opened gets an error reply', async () => {
+  let reason: string | null = null
+  const options = { ...OPTIONS, blockedReason: () => reason }
+  const reply = handlePostMessageRequest(
+    api,
+    { etcdscope: 1, id: 8, call: 'recording' },
+    'https://evil.example',
+    options,
+  )
+  reason = 'private data open'
+  expect(await reply).toEqual({ etcdscope: 1, id: 8, error: 'private data open' })
+})
+
 interface HostileMessage {
   readonly origin: string
   readonly data: Readonly<Record<string, unknown>>

@@ -76,13 +76,15 @@ export type PostMessageReply =
  */
 export function servePostMessageApi(api: Etcdscope, page: Window, options: PostMessageOptions): () => void {
   let waiting = 0
-  const blockedReason = (): string | null =>
-    waiting > MAX_PENDING_CALLS ? `${MAX_PENDING_CALLS} calls are already pending.` : options.blockedReason()
   const onMessage = (event: MessageEvent<unknown>): void => {
     if (event.source === page || !isApiRequest(event.data)) return
     const source = event.source as Window | null
     const target = event.origin === 'null' || event.origin === '' ? '*' : event.origin
     waiting++
+    const blockedReason =
+      waiting > MAX_PENDING_CALLS
+        ? () => `${MAX_PENDING_CALLS} calls are already pending.`
+        : options.blockedReason
     void handlePostMessageRequest(api, event.data, event.origin, { ...options, blockedReason }).then(
       (reply) => {
         waiting--
@@ -149,13 +151,17 @@ export async function handlePostMessageRequest(
   if (!trusted && !PUBLIC_CALLS.some((free) => free === call)) {
     return fail(`"${call}" is not accepted from ${origin}: the frame's URL does not allow it.`)
   }
+  let reply: PostMessageReply
   try {
     // The calls that only read return at once, so they cannot wait by themselves.
     if (SYNCHRONOUS_READS.includes(call)) await api.ready().catch(() => undefined)
-    return { etcdscope: 1, id, result: (await invoke(api, call, args)) ?? null }
+    reply = { etcdscope: 1, id, result: (await invoke(api, call, args)) ?? null }
   } catch (error) {
-    return fail(error instanceof Error ? error.message : 'The call failed.')
+    reply = fail(error instanceof Error ? error.message : 'The call failed.')
   }
+  // A private run may have been opened or restored while the call waited.
+  const blockedNow = options.blockedReason()
+  return blockedNow === null ? reply : fail(blockedNow)
 }
 
 /** Calls an API method with untrusted arguments, which the method itself validates. */
