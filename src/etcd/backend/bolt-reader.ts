@@ -20,7 +20,6 @@ export interface BoltFile {
   readonly pageSize: number
   /** Transaction ID of the newest valid meta page. */
   readonly txid: number
-  readonly freelistSynced: boolean
   /** Page ID of the freelist, or null if none is stored. */
   readonly freelist: number | null
   readonly pages: { readonly highWater: number; readonly used: number; readonly free: number }
@@ -75,7 +74,6 @@ function parseBoltFile(bytes: Uint8Array, meta: ParsedBoltMeta): BoltFile {
   return {
     pageSize,
     txid,
-    freelistSynced: freelist !== null,
     freelist,
     pages: { highWater, used, free: highWater - used },
     used: pages.used,

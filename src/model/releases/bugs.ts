@@ -11,7 +11,7 @@ export interface EtcdBug {
   readonly releases: string
   /** The invariant that the bug violates, or null if no checker covers it. */
   readonly violates: InvariantName | null
-  /** The part of the bug that its first fix missed. It is shown to users but not simulated. */
+  /** The part of the bug that its first fix missed. It is not simulated, and a test checks that `bugs.md` mentions it. */
   readonly remains?: { readonly issue: number; readonly releases: string }
 }
 

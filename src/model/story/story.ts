@@ -97,8 +97,6 @@ export interface StoryExercise {
   readonly solved: readonly StoryProse[]
   /** The position at which the user takes over. */
   readonly begins: Pos
-  /** The script lines of the first model solution. */
-  readonly solution: readonly string[]
 }
 
 /** A line scheduled with `after` that is due at this position of an exercise. */

@@ -28,8 +28,6 @@ export interface PlayStoryOptions {
    * precedence.
    */
   readonly seed: number
-  /** Number of additional seeds to try. Defaults to 5. */
-  readonly extraSeeds?: number
   readonly release?: EtcdRelease
   /** Settings that override the story's own. */
   readonly settings?: Readonly<Record<string, string>>
@@ -88,7 +86,7 @@ export function playParsedStory(
 ): Result<PlayedStory, StoryFailure> {
   let first: StoryFailure | null = null
   let used = 0
-  const retries = page.recording === null ? (options.extraSeeds ?? DEFAULT_STORY_SEED_RETRIES) : 0
+  const retries = page.recording === null ? DEFAULT_STORY_SEED_RETRIES : 0
   const last = outline.seed ?? options.seed + retries
   for (let seed = outline.seed ?? options.seed; seed <= last; seed++) {
     const captions: EvaluatedCaptionsByIndex = new Map()
@@ -199,7 +197,6 @@ function buildAssignment(outline: StoryOutline, run: PlaythroughResult | undefin
       goals[0]?.line ?? 1,
       'the task is missing: write it in a paragraph after this block',
     )
-  const solution = routes.find(({ role }) => role === 'solution')
   return {
     goals: goalConditions(outline)
       .flatMap(splitGoalConjuncts)
@@ -209,9 +206,6 @@ function buildAssignment(outline: StoryOutline, run: PlaythroughResult | undefin
     buttons,
     solved,
     begins: run.ends,
-    solution: (solution?.items.slice(solution.from) ?? []).flatMap((step) =>
-      step.kind === 'line' ? [step.text] : [],
-    ),
   }
 }
 

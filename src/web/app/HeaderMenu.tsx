@@ -52,7 +52,6 @@ export function HeaderMenu({
             <MenuItem onSelect={() => setDialog('cluster')}>{t('shell.newCluster')}</MenuItem>
             <MenuItem onSelect={() => setDialog('files')}>{t('shell.openFiles')}</MenuItem>
             {isClusterShown && <RunItems />}
-            <CommandMenuItems place="menu" />
             <MenuSeparator />
           </>
         )}

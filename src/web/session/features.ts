@@ -29,9 +29,7 @@ export type SlotName =
 
 /** A place where the core offers commands. */
 export type CommandPlace =
-  /** The header's More menu, on every page. */
-  | 'menu'
-  /** The same menu, while a cluster is shown. */
+  /** The header's More menu, while a cluster is shown. */
   | 'run-menu'
   /** The menu of a narrated story. */
   | 'story-menu'

@@ -49,7 +49,7 @@ export function LectureCard({ guide }: { readonly guide: Guide }) {
             {t('present')}
           </button>
         )}
-        <CommandButtons place="playlist" playlist={LECTURE_PAGE} className={controls.button} />
+        <CommandButtons playlist={LECTURE_PAGE} className={controls.button} />
         <button type="button" className={controls.button} onClick={() => setEditing(true)}>
           {t('customPlaylist')}
         </button>

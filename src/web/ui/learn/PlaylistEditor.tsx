@@ -87,7 +87,7 @@ export function PlaylistEditor({
         <button type="button" className={controls.button} onClick={onClose}>
           {t('close')}
         </button>
-        <CommandButtons place="playlist" playlist={list} className={controls.button} disabled={list === ''} />
+        <CommandButtons playlist={list} className={controls.button} disabled={list === ''} />
         <button
           type="button"
           className={controls.button}

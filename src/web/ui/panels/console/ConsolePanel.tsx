@@ -26,8 +26,8 @@ function firstUnfinishedLine(lines: ConsoleView['lines']): number {
   return lines.find(({ endedAt }) => endedAt === null)?.number ?? (lines.at(-1)?.number ?? -1) + 1
 }
 
-/** The "Console" panel: the user's terminal at the playhead. `note` is extra help shown before the first command. */
-export function ConsolePanel({ note = null }: { readonly note?: ReactNode }) {
+/** The "Console" panel: the user's terminal at the playhead. */
+export function ConsolePanel() {
   const t = useT()
   const response = usePanelQuery(CONSOLE_QUERY)
   const consoleView = useStableView(
@@ -47,9 +47,7 @@ export function ConsolePanel({ note = null }: { readonly note?: ReactNode }) {
     <section className={styles.panel} aria-label={t('panel.console')} onPointerUp={focusPromptOnClick}>
       <div className={styles.body} ref={body}>
         {hidden > 0 && <ShowClearedButton n={hidden} show={() => clear(0)} />}
-        {consoleView !== null && lines.length === 0 && (
-          <EmptyConsole type={type} locked={locked} note={note} />
-        )}
+        {consoleView !== null && lines.length === 0 && <EmptyConsole type={type} locked={locked} />}
         {lines.length > 0 && (
           <Transcript lines={lines} chosen={chosen} choose={setChosen} type={locked ? null : type} />
         )}
@@ -114,15 +112,7 @@ function ShowClearedButton({ n, show }: { readonly n: number; readonly show: () 
 
 const SUGGESTED_COMMANDS = ['endpoint status -w table', 'put color red', 'watch color &', 'get color -w json']
 
-function EmptyConsole({
-  type,
-  locked,
-  note,
-}: {
-  readonly type: (text: string) => void
-  readonly locked: boolean
-  readonly note: ReactNode
-}) {
+function EmptyConsole({ type, locked }: { readonly type: (text: string) => void; readonly locked: boolean }) {
   const t = useT(consoleTexts)
   if (locked) return <p className={styles.note}>{keepFlagsUnbroken(t('empty'))}</p>
   return (
@@ -133,7 +123,6 @@ function EmptyConsole({
         <span className={styles.keyboard}>{t('emptyKeys')} </span>
         {t('emptyAlso')}
       </p>
-      {note}
       <p className={styles.suggestions}>
         {t('tryThis')}{' '}
         {SUGGESTED_COMMANDS.map((line) => (
