@@ -81,6 +81,20 @@ test('a story’s embed code shows the same step in another page', async ({ page
   await docs.close()
 })
 
+test('a lesson that hides the header’s tools offers its embed code in its own menu', async ({
+  page,
+  site,
+}) => {
+  await page.goto(`${site}#lesson=log-replication&step=2&motion=reduced`)
+  await expect(page.locator('[data-story=here]')).toBeVisible()
+  await page.getByRole('banner').getByRole('heading', { level: 2 }).getByRole('button').click()
+  await page.getByRole('menuitem', { name: 'Copy embed code' }).click()
+  await expect(page.getByText('Embed code copied')).toBeVisible()
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toContain(
+    'lesson="log-replication" step="2"',
+  )
+})
+
 test('a moment’s embed code keeps its time and its close-up', async ({ page, site }) => {
   await page.goto(`${site}#seed=7&members=3&t=4s&play=0`)
   await page.waitForSelector('html[data-etcdscope=ready]')

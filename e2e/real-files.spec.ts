@@ -148,15 +148,11 @@ test('the keyboard opens one member’s folder, which starts alone', async ({ pa
   await expect(locateMemberButton(page, 'm2')).toHaveAccessibleName(/leader/)
 })
 
-test('a damaged member exits with etcd’s message, which its disk still shows later', async ({
-  page,
-  site,
-}) => {
+test('a damaged member exits with etcd’s message, and the Disk panel opens on it', async ({ page, site }) => {
   await openPlayground(page, site)
   await drop(page, await extractSample('a-single', (wal) => wal.with(2900, wal[2900]! ^ 0x40)))
   await expect(page.getByText(/^solo exits on these files, .*: walpb: crc mismatch$/)).toBeVisible(SLOW)
   await expect(locateMemberButton(page, 'solo')).toHaveAccessibleName(/, down/)
-  await openPanel(page, 'Disk')
   await expect(page.getByRole('tabpanel')).toContainText('walpb: crc mismatch')
 })
 

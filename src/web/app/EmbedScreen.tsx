@@ -29,7 +29,7 @@ import { parseUrlHash, resolveRunFromUrlHash } from '../api/url-state.ts'
 import { playAction } from '../ui/stage/use-tool.ts'
 import { StageBody } from './StageBody.tsx'
 import { useKeyboardShortcuts } from './use-keyboard-shortcuts.ts'
-import { toFullPageUrl } from './share-url.ts'
+import { toFullPageUrl } from '../ui/share/share-url.ts'
 import { selectOpenStoryKind, CaptionArea } from './CaptionArea.tsx'
 
 // A story needs none of these, nor the menu library that they bring along.

@@ -110,6 +110,7 @@ test('one link gives a student their own table, and the submission is graded', a
   test.slow()
   await page.goto(`${site}#page=teach`)
   await button(page, 'Assign homework').click()
+  await expect(page.getByLabel('A graded assignment')).toBeChecked()
   await page.getByLabel('A different table for each student').check()
   await page.getByLabel('Your name').fill('Grace')
   const link = await copyLink(page)

@@ -26,15 +26,18 @@ const KINDS = ['question', 'table', 'class'] as const
 export function ExerciseDialog({
   table,
   classSeed,
+  isHomework,
   onClose,
 }: {
   readonly table: LogTable
   readonly classSeed: number
+  /** Whether to start with a graded assignment instead of a question. */
+  readonly isHomework: boolean
   readonly onClose: () => void
 }) {
   const t = useTexts(logTableTexts)
   const [isCopied, copy] = useCopyLink()
-  const [kind, setKind] = useState<(typeof KINDS)[number]>('question')
+  const [kind, setKind] = useState<(typeof KINDS)[number]>(isHomework ? 'table' : 'question')
   const [author, setAuthor] = useRetainedState('exercise author', '')
   const exercise = buildLogExercise(table)
   const pageUrl = (keys: Partial<UrlHashParams>): string =>

@@ -241,7 +241,12 @@ export function LogTablePage({ route }: { readonly route: Route<'logs'> }) {
         </footer>
       )}
       {classSeed !== null && (
-        <ExerciseDialog table={table} classSeed={classSeed} onClose={closeExerciseDialog} />
+        <ExerciseDialog
+          table={table}
+          classSeed={classSeed}
+          isHomework={route.opensExerciseDialog === true}
+          onClose={closeExerciseDialog}
+        />
       )}
     </div>
   )

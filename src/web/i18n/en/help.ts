@@ -7,7 +7,7 @@ export const texts = {
   keyStepEvent: 'previous, next event',
   keyStepMessage: 'previous, next message',
   keyEnds: 'go to the start, or to the furthest point played',
-  keyJump: 'jump to the previous, next election, refused vote, commit, fault, violation',
+  keyJump: 'jump to the previous, next election, rejected vote, commit, fault, violation',
   keyUndo: 'undo the last action',
   keyRedo: 'redo',
   keyDigits: 'select a member',

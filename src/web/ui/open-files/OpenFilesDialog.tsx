@@ -34,8 +34,11 @@ export function OpenFilesDialog({
     onClose()
     await session.startRun({ version: RECORDING_VERSION, seed: OPENED_FILES_SEED, config, inputs: [] })
     if (session.recording().config.dataDirs !== config.dataDirs) return
-    if (start.kind === 'exited') session.showNotice('error', t('exited', { ...start, release }))
-    else session.showNotice('info', start.kind === 'alone' ? t('alone', start) : t(start.kind, { release }))
+    if (start.kind === 'exited') {
+      // The notice goes away, but the Disk panel keeps the message and shows where reading stopped.
+      session.setView({ panel: 'disk', selection: { kind: 'member', member: start.member } })
+      session.showNotice('error', t('exited', { ...start, release }))
+    } else session.showNotice('info', start.kind === 'alone' ? t('alone', start) : t(start.kind, { release }))
   })
   useEffect(() => {
     if (items === null) return

@@ -6,6 +6,7 @@ import { getStoryMode, type StoryMachineContext } from '../../session/machines/s
 import { useSession, useStorySelector } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { Menu, MenuGroup, MenuItem } from '../kit/Menu.tsx'
+import { ShareMenuItems } from '../share/ShareMenuItems.tsx'
 import { buildStoryNavItems, type StoryNavItem } from './nav-items.ts'
 import { formatLessonPosition } from './story-navigation.ts'
 import { StorySourceDialog } from './StorySourceDialog.tsx'
@@ -96,6 +97,7 @@ export function StoryTitle({ phone }: { readonly phone: boolean }) {
           )}
           {story !== null && <MenuItem onSelect={() => setSourceOpen(true)}>{t('script')}</MenuItem>}
           {isNarrated && <CommandMenuItems place="story-menu" />}
+          {isNarrated && <ShareMenuItems />}
           <MenuItem onSelect={explore}>{t('leave')}</MenuItem>
           <MenuItem onSelect={close}>
             <span>

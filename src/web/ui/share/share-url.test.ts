@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 
-import { EMPTY_URL_HASH_PARAMS, formatUrlHash } from '../session/store/share-state.ts'
-import type { AppSelection } from '../session/store/app-state.ts'
-import { resolveRunFromUrlHash, parseUrlHash } from '../api/url-state.ts'
-import { defaultAppClusterConfig } from '../../model/recording/config.ts'
-import { DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
+import { EMPTY_URL_HASH_PARAMS, formatUrlHash } from '../../session/store/share-state.ts'
+import type { AppSelection } from '../../session/store/app-state.ts'
+import { resolveRunFromUrlHash, parseUrlHash } from '../../api/url-state.ts'
+import { defaultAppClusterConfig } from '../../../model/recording/config.ts'
+import { DEFAULT_RECORDING } from '../../../model/recording/default-recordings.ts'
 import { toEmbedAttributes, toShareUrl } from './share-url.ts'
 
 const linkTo = (selection: AppSelection | null): string =>

@@ -1,14 +1,17 @@
-import { formatSnippet } from '../../embed/element/snippet.ts'
-import { getDisabledSafetyRules } from '../../model/recording/disabled-rules.ts'
-import { useT } from '../i18n/use-t.ts'
-import { selectHasCluster } from '../session/pages.ts'
-import { useApp, useSession } from '../session/session-context.tsx'
-import { copyText } from '../ui/kit/copy-text.ts'
-import { MenuItem } from '../ui/kit/Menu.tsx'
-import { useLinkCheck } from '../ui/kit/use-link-check.ts'
+import { formatSnippet } from '../../../embed/element/snippet.ts'
+import { getDisabledSafetyRules } from '../../../model/recording/disabled-rules.ts'
+import { useT } from '../../i18n/use-t.ts'
+import { selectHasCluster } from '../../session/pages.ts'
+import { useApp, useSession } from '../../session/session-context.tsx'
+import { copyText } from '../kit/copy-text.ts'
+import { MenuItem } from '../kit/Menu.tsx'
+import { useLinkCheck } from '../kit/use-link-check.ts'
 import { toEmbedAttributes, toShareUrl } from './share-url.ts'
 
-/** The items of the Share menu. If the clipboard is unavailable, a notice shows the text instead. */
+/**
+ * The items of the Share menu. A story's menu has them too, because a lesson may hide the header's tools.
+ * If the clipboard is unavailable, a notice shows the text instead.
+ */
 export function ShareMenuItems() {
   const t = useT()
   const session = useSession()
