@@ -182,7 +182,7 @@ function playOnce(
 }
 
 function buildAssignment(outline: StoryOutline, run: PlaythroughResult | undefined): StoryExercise | null {
-  const { goals, hints, free, buttons, solved, routes, steps } = outline
+  const { goals, hints, free, buttons, solved, steps } = outline
   const [idle] = outline.later
   if (goals.length === 0 && (idle !== undefined || free.length > 0))
     throw new StorySyntaxError(
