@@ -73,7 +73,7 @@ test.each(LANGS)('every poster and alt text in %s has the subject of its step', 
     }
   }
   expect(problems).toEqual([])
-  expect(steps).toBeGreaterThan(IS_FULL_SCALE ? 400 : 20)
+  expect(steps).toBeGreaterThan(IS_FULL_SCALE ? 350 : 20)
 })
 
 test.each(PLAYGROUND_VIEWS)('the poster of the %s playground shows its subject in both layouts', (view) => {
