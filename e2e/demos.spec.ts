@@ -2,7 +2,7 @@ import type { Locator, Page } from '@playwright/test'
 
 import type { DrawnFrame, Etcdscope } from '../src/embed/element/api.d.ts'
 import { DEMO_IDS } from '../src/model/steps/demos.ts'
-import { sampleDiagonal } from '../tests/support/scale.ts'
+import { rotateColumns } from '../tests/support/scale.ts'
 import { axeViolations } from './axe.ts'
 import { findVisualProblems } from './visual-checks.ts'
 import { applyDisplaySettings, openVisualTestPage } from './visual-page.ts'
@@ -183,7 +183,7 @@ for (const [row, id] of DEMO_IDS.entries())
     for (const part of ['demo', 'what-if']) {
       for (let isHeld = false; !isHeld; step++) {
         await resting.waitFor()
-        for (const display of sampleDiagonal(step, DISPLAYS)) {
+        for (const display of rotateColumns(step, DISPLAYS)) {
           await applyDisplaySettings(page, display)
           const where = `${part}: ${await narration(page).textContent()}, ${display.width} px`
           expect.soft(await findVisualProblems(page, display.touch), where).toEqual([])

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 
-import { sampleDiagonal } from '../tests/support/scale.ts'
+import { rotateColumns } from '../tests/support/scale.ts'
 import { axeViolations } from './axe.ts'
 import { TOUR_VIEWPORTS, walkTour, TOUR_WALKTHROUGHS } from './tour-walkthrough.ts'
 import { locateMemberButtons } from './user-actions.ts'
@@ -140,7 +140,7 @@ for (const [name, word] of Object.entries(TOUR_WALKTHROUGHS))
     ])
     let row = 0
     for await (const caption of walkTour(page, site, word, first))
-      for (const display of sampleDiagonal(row++, displays)) {
+      for (const display of rotateColumns(row++, displays)) {
         await applyDisplaySettings(page, display)
         const where = `${caption}, ${display.width}×${display.height} ${display.lang}`
         expect.soft(await findVisualProblems(page, display.touch), where).toEqual([])

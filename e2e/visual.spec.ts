@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 
-import { sampleDiagonal, sampleEvery } from '../tests/support/scale.ts'
+import { rotateColumns, sampleEvery } from '../tests/support/scale.ts'
 import { resolveVisualScenario } from './resolve-scenario.ts'
 import { VISUAL_SCENARIOS, type VisualScenario } from './visual-scenarios.ts'
 import { findVisualProblems } from './visual-checks.ts'
@@ -50,7 +50,7 @@ const SCENARIOS = VISUAL_SCENARIOS.filter(
 )
 
 for (const [i, moment] of SCENARIOS.entries())
-  test(`the "${moment.name}" scenario passes the visual checks on every screen size`, async ({
+  test(`the "${moment.name}" scenario passes the visual checks on desktop and touch screens`, async ({
     sharedPages,
     site,
   }) => {
@@ -62,12 +62,12 @@ for (const [i, moment] of SCENARIOS.entries())
     const first = THEMES_AND_LANGS[i % THEMES_AND_LANGS.length]!
     const page = await sharedPages.get('')
     await showVisualScenario(page, site, moment, resolved, { ...DESKTOP_SCREENS[0]!, ...first })
-    await expectNoProblemsOnAll(page, moment, sampleDiagonal(i, toDisplays(DESKTOP_SCREENS)))
+    await expectNoProblemsOnAll(page, moment, rotateColumns(i, toDisplays(DESKTOP_SCREENS)))
     // The Logs view outlines a selected entry itself, and not its member.
     const outlined = moment.view === 'logs' ? '' : moment.select
     if (FULLY_CHECKED.includes(moment))
       expect.soft(await findSvgExportProblems(page, outlined), 'the saved picture').toEqual([])
-    await expectNoProblemsOnAll(page, moment, sampleDiagonal(i, toDisplays(TOUCH_SCREENS)))
+    await expectNoProblemsOnAll(page, moment, rotateColumns(i, toDisplays(TOUCH_SCREENS)))
     // A recording that is too large for a URL cannot be embedded or presented.
     if (FULLY_CHECKED.includes(moment) && moment.recording === undefined) {
       await expectNoProblemsOnAll(page, moment, toDisplays([PROJECTOR]))

@@ -1,4 +1,4 @@
-# Explores fresh seeds.
+# Explores fresh seeds, and opens every story and scenario on every screen.
 name: Nightly
 on:
   schedule:
@@ -25,6 +25,17 @@ jobs:
           npm run fuzz -- --seed "$seed" --scale 20 --out result.json || test $? -eq 1
       - uses: actions/upload-artifact@v4
         with: { name: 'fuzz-${{ matrix.shard }}', path: result.json, if-no-files-found: error }
+
+  screens:
+    runs-on: ubuntu-latest
+    container: node:20-bookworm
+    timeout-minutes: 240
+    steps:
+      - uses: actions/checkout@v4
+      - run: npm ci
+      - run: node tests/runner/run.mjs build
+      - run: node tests/runner/run.mjs e2e every-story visual.spec demos.spec tour.spec
+        env: { TEST_SCALE: '2' }
 
   fuzz-results:
     needs: fuzz

@@ -2,7 +2,7 @@
  * The `TEST_SCALE` environment variable chooses how many cases the tests run. No scale leaves out a test file.
  *
  * - `quick` (the default, and `npm test`): costly randomized tests run fewer cases, and matrices use a fixed sample.
- * - `1` (`npm run test:all`): every case.
+ * - `1` (`npm run test:all`): every case, except in the matrices of `rotateColumns`.
  * - A larger integer (`npm run fuzz -- --scale N`): that many times the random cases.
  */
 const setting = process.env.TEST_SCALE ?? 'quick'
