@@ -45,7 +45,7 @@ test('the header has seven controls, each page has a URL, and Back returns to th
     expect(await axeViolations(page)).toEqual([])
   }
   await page.goBack()
-  await expect(locatePageLink(page, 'Teach')).toHaveAttribute('aria-current', 'page')
+  await expect(locatePageLink(page, 'Learn')).toHaveAttribute('aria-current', 'page')
   await page.getByRole('link', { name: 'etcdscope' }).click()
   await expect(locateMemberButton(page, 'n2')).toHaveAccessibleName(/, down/)
 })
