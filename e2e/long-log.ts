@@ -12,9 +12,9 @@ import { RECORDING_VERSION } from '../src/model/recording/recording.ts'
 import type { DataDirMember } from '../src/model/data-dirs/data-dirs.ts'
 import { encodeDataDirs } from '../src/model/data-dirs/encode-data-dirs.ts'
 import { recordingToJson } from '../src/model/recording/recording-json.ts'
-import { IS_FULL_SCALE } from '../tests/support/scale.ts'
+import { IS_NIGHTLY_SCALE } from '../tests/support/scale.ts'
 
-const ENTRIES = IS_FULL_SCALE ? 100_000 : 5000
+const ENTRIES = IS_NIGHTLY_SCALE ? 100_000 : 5000
 const NODES = 200
 
 /**

@@ -1,7 +1,7 @@
 import { expect, type Frame, type Locator, type Page } from '@playwright/test'
 
 import type { Etcdscope } from '../src/embed/element/api.d.ts'
-import { sampleDiagonal } from '../tests/support/scale.ts'
+import { rotateColumns } from '../tests/support/scale.ts'
 import { readTraceHash, test } from './site.ts'
 
 /** Helpers that operate and read the page as a user would, through ARIA roles and accessible names only. */
@@ -247,9 +247,9 @@ const TOUCH: InputDeviceDriver = {
   },
 }
 
-/** Calls `declare` in a test group for each input method. At the quick scale, `row` chooses one of them. */
+/** Calls `declare` in a test group for the input method that `row` chooses, or in the nightly job for each. */
 export function forEachInputDevice(row: number, declare: (device: InputDeviceDriver) => void): void {
-  for (const device of sampleDiagonal(row, [POINTER, KEYBOARD, TOUCH]))
+  for (const device of rotateColumns(row, [POINTER, KEYBOARD, TOUCH]))
     test.describe(device.name, () => {
       test.use(device.use)
       declare(device)

@@ -1,4 +1,4 @@
-# Explores fresh seeds, and opens every story and scenario on every screen.
+# Explores fresh seeds, and runs the browser tests on every screen and input device.
 name: Nightly
 on:
   schedule:
@@ -34,7 +34,7 @@ jobs:
       - uses: actions/checkout@v4
       - run: npm ci
       - run: node tests/runner/run.mjs build
-      - run: node tests/runner/run.mjs e2e every-story visual.spec demos.spec tour.spec
+      - run: node tests/runner/run.mjs e2e
         env: { TEST_SCALE: '2' }
 
   fuzz-results:

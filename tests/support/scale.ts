@@ -12,6 +12,9 @@ if (!/^(quick|[1-9]\d*)$/.test(setting))
 /** False at the quick scale. Use it for the size of an input, and to require that the random cases reach rare states. */
 export const IS_FULL_SCALE = setting !== 'quick'
 
+/** True only above CI's scale, as in the nightly job. */
+export const IS_NIGHTLY_SCALE = Number(setting) > 1
+
 /** Returns how many random cases to run. Give a smaller count as `quick` only if the full one takes several seconds. */
 export function caseCount(full: number, { quick = full }: { readonly quick?: number } = {}): number {
   return IS_FULL_SCALE ? full * Number(setting) : quick
@@ -32,5 +35,5 @@ export function sampleDiagonal<T>(row: number, columns: readonly T[]): readonly 
 
 /** Like `sampleDiagonal`, for a matrix that is too costly for CI: only a scale above 1 returns all columns. */
 export function rotateColumns<T>(row: number, columns: readonly T[]): readonly T[] {
-  return Number(setting) > 1 ? columns : columns.filter((_, i) => i === row % columns.length)
+  return IS_NIGHTLY_SCALE ? columns : columns.filter((_, i) => i === row % columns.length)
 }
