@@ -99,7 +99,7 @@ const CHECKS_ALARMS: ByRelease<boolean> = { '3.4': false, '3.5': true }
 function* endpointHealth(cmd: EtcdctlInvocation): CommandCoroutine {
   cmd.checkClientConfig()
   const checksAlarms = valueForRelease(CHECKS_ALARMS, cmd.shell.release)
-  const endpoints = yield* resolveEndpoints(cmd)
+  const endpoints = yield* resolveEndpoints(cmd, false)
   const replies = yield* callRpcsInParallel(
     endpoints.map((endpoint) => ({
       ...cmd.buildCall({ verb: 'get', key: 'health', serializable: false }, [endpoint]),
@@ -271,11 +271,17 @@ function* fetchMemberList(cmd: EtcdctlInvocation): Generator<CommandIoRequest, R
   }
 }
 
-/** Returns the endpoints to query: those in `--endpoints`, or with `--cluster` the client URLs of all members. */
+/**
+ * Returns the endpoints to query: those in `--endpoints`, or with `--cluster` the client URLs of all members.
+ * @param connectsFirst Whether the command creates its client before it lists the members, so that an authentication
+ * failure exits with the code of a bad connection. Before 3.6, all but `endpoint health` do.
+ */
 export function* resolveEndpoints(
   cmd: EtcdctlInvocation,
+  connectsFirst = valueForRelease<boolean>({ '3.4': true, '3.6': false }, cmd.shell.release),
 ): Generator<CommandIoRequest, readonly string[], CommandIoResult> {
   if (!cmd.boolFlag('cluster')) return cmd.endpoints
+  if (connectsFirst) yield* cmd.connect()
   const reply = yield* fetchMemberList(cmd)
   if (!reply.ok) {
     throw new ExitError(EXIT_ERROR, `failed to fetch endpoints from etcd cluster member list: ${reply.error}`)
