@@ -14,7 +14,7 @@ import { setScreen } from './visual-page.ts'
 /**
  * Plays every step of every story, and checks that the picture shows what the caption names, and that it all fits.
  *
- * Each story is opened once, and the stories take turns with the layouts and languages. `tests/drawing-matrix.test.ts`
+ * Each story is opened once, and the stories take turns with the layouts and languages. `tests/drawing/drawing-matrix.test.ts`
  * checks the marks of every combination in Node, and `TEST_SCALE=2` opens every combination here.
  */
 

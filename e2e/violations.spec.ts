@@ -1,6 +1,6 @@
 import { encodeRecording } from '../src/model/recording/encode-recording.ts'
 import type { Recording } from '../src/model/recording/recording.ts'
-import { playStoryOrThrow } from '../tests/play-story.ts'
+import { playStoryOrThrow } from '../tests/support/play-story.ts'
 import { forEachInputDevice } from './user-actions.ts'
 import { expect, test } from './site.ts'
 

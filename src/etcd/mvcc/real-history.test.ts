@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { readDataDirFixture, readExpectedDataDir } from '../../../tests/datadir.ts'
+import { readDataDirFixture, readExpectedDataDir } from '../../../tests/support/datadir.ts'
 import { decodeUtf8 } from '../../base/bytes.ts'
 import type { Result } from '../../base/result.ts'
 import { decodeEntryPayload } from '../../model/pb/etcdserverpb-codec.ts'

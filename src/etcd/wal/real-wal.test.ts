@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { readDataDirFixture, readExpectedDataDir } from '../../../tests/datadir.ts'
+import { readDataDirFixture, readExpectedDataDir } from '../../../tests/support/datadir.ts'
 import { equalBytes } from '../../base/bytes.ts'
 import { idToHex } from '../../base/id64.ts'
 import {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { playBuiltInStory } from '../../../tests/play-story.ts'
+import { playBuiltInStory } from '../../../tests/support/play-story.ts'
 import { readGuide } from '../../node/cli/read-guide.ts'
 import { RecordingPlayer } from '../../sim/cluster/player.ts'
 import type { TraceEvent, TraceEventData } from './trace.ts'

@@ -4,7 +4,7 @@ import { encodeUtf8 } from '../../base/bytes.ts'
 import { classifyKubeBackground, isKubeResourceKey } from './key.ts'
 import { describeKubeRevision } from './revision.ts'
 
-/** Protobuf objects are covered by the recordings of a real control plane, in tests/kubernetes-close-up.test.ts. */
+/** Protobuf objects are covered by the recordings of a real control plane, in tests/drawing/kubernetes-close-up.test.ts. */
 
 const KEY = '/registry/example.org/widgets/default/w'
 

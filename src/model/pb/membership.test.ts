@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { readExpectedDataDir } from '../../../tests/datadir.ts'
+import { readExpectedDataDir } from '../../../tests/support/datadir.ts'
 import { decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
 import { idToHex, id64, parseId64 } from '../../base/id64.ts'
 import {

@@ -1,7 +1,7 @@
 import { parseHTML } from 'linkedom'
 import { expect, test } from 'vitest'
 
-import { playBuiltInStory } from '../../../tests/play-story.ts'
+import { playBuiltInStory } from '../../../tests/support/play-story.ts'
 import { LANGS, type Lang } from '../../base/lang.ts'
 import { PLAYGROUND_VIEWS } from '../../embed/element/playground.ts'
 import { ARTICLE_PAGE } from '../../model/story/source.ts'

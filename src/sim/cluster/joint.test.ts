@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { deepSnapshotObject } from '../../../tests/state-snapshot.ts'
+import { deepSnapshotObject } from '../../../tests/support/state-snapshot.ts'
 
 import { majorityVoteResult } from '../../etcd/raft/quorum/majority.ts'
 import {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { deepSnapshotObject } from '../../../tests/state-snapshot.ts'
+import { deepSnapshotObject } from '../../../tests/support/state-snapshot.ts'
 import { id64 } from '../../base/id64.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
 import type { Simulation } from './simulation.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { deepSnapshotObject } from '../../../tests/state-snapshot.ts'
+import { deepSnapshotObject } from '../../../tests/support/state-snapshot.ts'
 
 import { idToHex, ID_NONE } from '../../base/id64.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'

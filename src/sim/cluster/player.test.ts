@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { deepSnapshotObject } from '../../../tests/state-snapshot.ts'
+import { deepSnapshotObject } from '../../../tests/support/state-snapshot.ts'
 import { Rng } from '../../base/rng.ts'
 import { comparePos, posAtEndOfInstant, START_POS, type Pos } from '../../model/position.ts'
 import { RecordingPlayer } from './player.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { deepSnapshotObject } from '../../../tests/state-snapshot.ts'
+import { deepSnapshotObject } from '../../../tests/support/state-snapshot.ts'
 
 import { idToHex } from '../../base/id64.ts'
 import { decodeSnapFile } from '../../etcd/snap/snap-file.ts'

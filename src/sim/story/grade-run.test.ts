@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { playStoryOrThrow } from '../../../tests/play-story.ts'
+import { playStoryOrThrow } from '../../../tests/support/play-story.ts'
 import { defined } from '../../base/assert.ts'
 import type { Input } from '../../model/input/input.ts'
 import { posAtEndOfInstant } from '../../model/position.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { playStoryOrThrow } from '../../../tests/play-story.ts'
+import { playStoryOrThrow } from '../../../tests/support/play-story.ts'
 import { allStoryCaptions } from '../../model/story/story.ts'
 import { playStory } from './play-story.ts'
 

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 
-import { playBuiltInStory } from '../../../tests/play-story.ts'
+import { playBuiltInStory } from '../../../tests/support/play-story.ts'
 import { readGuide } from '../../node/cli/read-guide.ts'
 import { storyRefToPageName } from '../../model/story/source.ts'
 import { GLOSSARY_TERMS, KUBERNETES_HOMONYMS, type GlossaryTermId } from '../../model/story/terms.ts'

@@ -19,7 +19,7 @@ import type { DiskFilesView, DiskPanelQuery } from '../../model/protocol/view/di
 import type { PanelQuery, PanelResponseOf } from '../../model/protocol/view/panel.ts'
 import { buildDiskView } from './disk.ts'
 import { handlePanelQuery } from './handle-panel-query.ts'
-import { deepSnapshotObject } from '../../../tests/state-snapshot.ts'
+import { deepSnapshotObject } from '../../../tests/support/state-snapshot.ts'
 
 const SMALL = { snapshotCount: 10, snapshotCatchUpEntries: 5, walSegmentBytes: 2000, maxWals: 2 }
 

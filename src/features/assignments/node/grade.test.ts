@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { playStoryOrThrow } from '../../../../tests/play-story.ts'
+import { playStoryOrThrow } from '../../../../tests/support/play-story.ts'
 import { encodeRecording } from '../../../model/recording/encode-recording.ts'
 import { main } from '../../../node/cli/main.ts'
 import { readGuide } from '../../../node/cli/read-guide.ts'

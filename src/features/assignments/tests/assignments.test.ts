@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 
-import { playStoryOrThrow } from '../../../../tests/play-story.ts'
+import { playStoryOrThrow } from '../../../../tests/support/play-story.ts'
 import { SAMPLE_ASSIGNMENT, sampleSubmissionLinks } from './sample-assignment.ts'
 import { defined } from '../../../base/assert.ts'
 import { err } from '../../../base/result.ts'

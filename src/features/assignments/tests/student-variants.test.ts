@@ -7,7 +7,7 @@ import {
   studentLogTable,
 } from '../../../model/raft-logs/exercise.ts'
 import { formatStoryMarkdown } from '../../../model/story/format-story.ts'
-import { playStoryOrThrow } from '../../../../tests/play-story.ts'
+import { playStoryOrThrow } from '../../../../tests/support/play-story.ts'
 import { compressTextForUrl } from '../../../model/recording/text-link.ts'
 import { encodeRecording } from '../../../model/recording/encode-recording.ts'
 import { gradeSubmissionLine } from '../model/attempts.ts'

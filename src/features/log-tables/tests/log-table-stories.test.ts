@@ -15,7 +15,7 @@ import { texts as en } from '../i18n/en/log-table.ts'
 import { texts as zh } from '../i18n/zh/log-table.ts'
 import { electionStory, exerciseStory, historyStory } from '../web/log-stories.ts'
 import { textToUrlValue, urlValueToText } from '../web/table-edits.ts'
-import { playStoryOrThrow } from '../../../../tests/play-story.ts'
+import { playStoryOrThrow } from '../../../../tests/support/play-story.ts'
 import { fuzzSeeds } from '../../../../tests/support/seeds.ts'
 
 function tableOf(text: string): LogTable {

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 import { readFile } from 'node:fs/promises'
 
-import { playBuiltInStory } from '../../../../tests/play-story.ts'
+import { playBuiltInStory } from '../../../../tests/support/play-story.ts'
 import { getPlaylistLinks } from '../../../model/story/guide.ts'
 import { readGuide } from '../../../node/cli/read-guide.ts'
 import { serveSite, STRICT_CSP } from '../../../../e2e/servers.ts'

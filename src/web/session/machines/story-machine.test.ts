@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { createActor, fromPromise, SimulatedClock, waitFor } from 'xstate'
 
-import { playBuiltInStory } from '../../../../tests/play-story.ts'
+import { playBuiltInStory } from '../../../../tests/support/play-story.ts'
 import { storyMachine, type StoryLoadRequest, type StoryAdvanceResult } from './story-machine.ts'
 import type { LoadedStory, StoryMoment } from './story-state.ts'
 

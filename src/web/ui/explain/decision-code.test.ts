@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url'
 import { runInNewContext } from 'node:vm'
 import { expect, test } from 'vitest'
 
-import { playStoryOrThrow } from '../../../../tests/play-story.ts'
+import { playStoryOrThrow } from '../../../../tests/support/play-story.ts'
 import { RecordingPlayer } from '../../../sim/cluster/player.ts'
 import type { PlayedStoryRun } from '../../../model/story/story.ts'
 import {

@@ -1,0 +1,73 @@
+import { once } from 'node:events'
+import { connect, createServer } from 'node:net'
+
+import { expect, onTestFinished, test } from 'vitest'
+
+import { main } from '../../../../node/cli/main.ts'
+import { startServeProcess } from '../serve-process.ts'
+import { listenOnLoopback, LOOPBACK_HOST } from '../../node/loopback.ts'
+
+const POLL = { timeout: 60_000 }
+
+async function serveWithBadFlags(flags: readonly string[]): Promise<string> {
+  let printed = ''
+  const print = (text: string): void => void (printed += text)
+  expect(await main(['serve', ...flags], { out: print, err: print })).toBe(2)
+  expect(printed).toMatch(/^etcdscope: [^\n]+\n$/)
+  return printed
+}
+
+async function isListening(endpoint: string): Promise<boolean> {
+  const socket = connect(Number(endpoint.split(':')[1]), LOOPBACK_HOST)
+  return once(socket, 'connect')
+    .then(
+      () => true,
+      () => false,
+    )
+    .finally(() => socket.destroy())
+}
+
+test.each([
+  ['--port 2379', 'port 2379 is left to real etcd'],
+  ['--port 2376', 'port 2379 is left to real etcd'],
+  ['--port 65534', 'beyond 65535'],
+  ['--port x', '--port is a whole number'],
+  ['--members 0', '--members is a whole number'],
+  ['--release 2.3', '--release'],
+  ['--set nonsense=1', 'nonsense'],
+  ['--host 0.0.0.0', 'unknown option'],
+  ['run.json', 'too many arguments'],
+])('serve %s fails with one sentence', async (flags, reason) => {
+  expect(await serveWithBadFlags(flags.split(' '))).toContain(reason)
+})
+
+test('a busy port gives one sentence', async () => {
+  const server = createServer()
+  onTestFinished(() => void server.close())
+  const port = await listenOnLoopback(server, 0)
+  if (!port.ok) throw new Error(port.error)
+  expect(await serveWithBadFlags(['--port', String(port.value)])).toContain(`port ${port.value} is in use`)
+})
+
+test('lines on standard input act on the cluster, and a signal ends it', { timeout: 180_000 }, async () => {
+  const serve = await startServeProcess()
+  onTestFinished(async () => {
+    await serve.stop()
+  })
+  const listening = (): Promise<boolean[]> => Promise.all(serve.endpoints.map(isListening))
+  expect(await listening()).toEqual([true, true, true])
+
+  for (const line of ['nonsense', 'crash n9', 'wait 10ms', 'crash leader']) serve.type(line)
+  await expect.poll(() => serve.output(), POLL).toMatch(/no verb "nonsense".*no member "n9".*crash n\d/s)
+  const [, number] = /crash n(\d)/.exec(serve.output()) ?? []
+  await expect.poll(listening, POLL).toEqual(['1', '2', '3'].map((one) => one !== number))
+
+  serve.type('etcdctl watch a --rev=1 &')
+  serve.type(`restart n${number}`)
+  await expect.poll(listening, POLL).toEqual([true, true, true])
+  // The read waits for the new leader, without which the write could be lost.
+  serve.type('etcdctl get a --command-timeout=30s')
+  serve.type('etcdctl put a watched')
+  await expect.poll(() => serve.output(), POLL).toContain('PUT\na\nwatched')
+  expect(await serve.stop()).toBe(0)
+})

@@ -1,0 +1,95 @@
+import { describe, expect, test } from 'vitest'
+
+import { LANGS } from '../../base/lang.ts'
+import { ETCD_BUGS, isReleaseInRanges } from './bugs.ts'
+import { allReleases, compareReleases, MINOR_VERSIONS, minorVersionOf } from './release-name.ts'
+import { readGuide } from '../../node/cli/read-guide.ts'
+import { summarizeSideBySideRuns } from '../../web/i18n/side-by-side-summary.ts'
+import { playBuiltInStory } from '../../../tests/support/play-story.ts'
+
+/** An etcd-io/etcd issue and the releases that it affects. */
+interface EtcdIssue {
+  readonly issue: number
+  readonly releases: string
+}
+
+/** The bug of a story. `rest` is a second variant, also covered by the story, that was fixed later. */
+interface StoryBug {
+  readonly bug: EtcdIssue
+  readonly rest?: EtcdIssue
+}
+
+/** The bugs that have a story, by page name, in the order of `bugs.md`. */
+const BUG_STORIES: Readonly<Record<string, StoryBug>> = {
+  'bug-members-differ': { bug: ETCD_BUGS['txn-drops-reads'] },
+  'bug-stale-read': { bug: ETCD_BUGS['read-index-reuses-id'] },
+  'bug-lone-write': { bug: ETCD_BUGS['applies-before-save'] },
+  'bug-revision-goes-back': { bug: ETCD_BUGS['forgets-compacted-revision'] },
+  'bug-index-before-data': { bug: ETCD_BUGS['saves-index-before-rows'] },
+  'bug-watch-back-in-time': {
+    bug: ETCD_BUGS['watches-from-the-start'],
+    rest: ETCD_BUGS['watches-too-early'],
+  },
+  'bug-old-leader-revokes': { bug: ETCD_BUGS['stale-leader-revokes-leases'] },
+  'bug-silent-delete': {
+    bug: ETCD_BUGS['compacts-last-tombstone'],
+    rest: ETCD_BUGS['compacts-last-tombstone'].remains,
+  },
+  'bug-alarm-breaks-start': { bug: ETCD_BUGS['leaves-index-behind'] },
+}
+
+test.each(Object.entries(BUG_STORIES))(
+  '%s: the last affected release violates an invariant, the next one does not, and the difference is visible',
+  (name, { bug }) => {
+    const { steps, runs } = playBuiltInStory(name)
+    const { beside, run } = steps.at(-1) ?? {}
+    const own = runs[run ?? 0]?.recording.config
+    if (beside == null || own === undefined) throw new Error('it ends with two runs')
+    const next = allReleases().find((one) => compareReleases(one, own.release) > 0)
+    expect(beside.recording.config).toEqual({ ...own, release: next })
+    expect(
+      [own.release, beside.recording.config.release].map((one) => isReleaseInRanges(one, bug.releases)),
+    ).toEqual([true, false])
+    expect(beside.violated).toEqual([true, false])
+    const [affected, fixed] = summarizeSideBySideRuns(own, beside, 'en')
+    expect(affected.rows).not.toEqual(fixed.rows)
+  },
+)
+
+/**
+ * Returns the versions that a bug's description must name: both ends of each affected range, or just the minor version
+ * if all its patches are affected.
+ */
+function expectedVersions({ bug, rest = bug }: StoryBug): readonly string[] {
+  return MINOR_VERSIONS.flatMap((minor) => {
+    const line = allReleases().filter((one) => minorVersionOf(one) === minor)
+    const affected = line.filter((one) =>
+      [bug, rest].some(({ releases }) => isReleaseInRanges(one, releases)),
+    )
+    if (affected.length === line.length) return [minor]
+    // A range that starts at the oldest known release is written as "up to X", without its start.
+    return [...affected.slice(0, 1).filter((one) => one !== '3.4.0'), ...affected.slice(-1)]
+  })
+}
+
+describe.each(LANGS)('bugs.md (%s)', (lang) => {
+  const { cards } = readGuide(lang)
+  const { text } = cards.get('bugs')!
+
+  test('lists every bug story, with the releases that have the bug', () => {
+    const stories = [...cards.keys()].filter((name) => name.startsWith('bug-'))
+    expect(Object.keys(BUG_STORIES).toSorted()).toEqual(stories.toSorted())
+    const rows = [...text.matchAll(/^- \[.+\]\(([\w-]+)\.md\) · (.+)$/gm)]
+    expect(rows.map(([, name, releases]) => [name, releases!.match(/3\.\d(\.\d+)?/g)])).toEqual(
+      Object.entries(BUG_STORIES).map(([name, bug]) => [name, expectedVersions(bug)]),
+    )
+  })
+
+  test('names the issues of the bugs', () => {
+    expect(text.match(/#\d+/g)).toEqual(
+      Object.values(BUG_STORIES).flatMap(({ bug, rest = bug }) =>
+        [...new Set([bug.issue, rest.issue])].map((issue) => `#${issue}`),
+      ),
+    )
+  })
+})

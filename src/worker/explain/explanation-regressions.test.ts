@@ -1,0 +1,157 @@
+import { expect, test } from 'vitest'
+
+import { verifyExplanations } from '../../../tests/support/why-fuzz/verify-explanations.ts'
+import { LabScriptRunner } from '../../sim/script/lab-runner.ts'
+import { Simulation } from '../../sim/cluster/simulation.ts'
+import { partsToPlainText } from '../../web/i18n/text-part.ts'
+import { formatIdleCaption } from '../../web/i18n/captions/idle.ts'
+import { formatEventCaption } from '../../web/i18n/captions/event-caption.ts'
+import { formatWhyCard } from '../../web/i18n/explain/format-why-card.ts'
+import type { World } from '../../model/protocol/view/world.ts'
+import type { WhyCardData } from '../../model/claims/why-card.ts'
+import type { EntryReplicationStatus } from '../../model/claims/claim.ts'
+import { defaultClusterConfig } from '../../model/recording/config.ts'
+import { parseLabScript } from '../../model/script/lab-script.ts'
+import { posAtEndOfInstant } from '../../model/position.ts'
+import { RECORDING_VERSION } from '../../model/recording/recording.ts'
+import type { TraceEventKind, TraceEventOf } from '../../model/events/trace.ts'
+import { getEntryReplicationStatus } from '../../model/explain/entry-status.ts'
+import { SeekableRun } from '../seekable-run.ts'
+import { buildWhyCardResponse } from '../panels/why.ts'
+import { buildWorldFromSim } from '../views/world.ts'
+import { playBuiltInStory } from '../../../tests/support/play-story.ts'
+
+/** Regression tests for captions and why-cards that once contradicted the run they described. */
+
+const FIVE = { ...defaultClusterConfig(5, '3.4'), fsyncMs: 1 }
+
+/** Runs a lab script after electing n1, and returns the run positioned at its end. */
+function runScript(script: string, config = FIVE): SeekableRun {
+  const lines = parseLabScript(`wait 50ms\ncampaign n1\nwait 300ms\n${script}`)
+  if (!lines.ok) throw new Error(lines.error)
+  const runner = new LabScriptRunner(Simulation.create(1, config))
+  runner.runScript(lines.value)
+  const seekable = new SeekableRun(
+    { version: RECORDING_VERSION, seed: 1, config, inputs: runner.inputs },
+    [],
+    false,
+  )
+  seekable.moveTo(posAtEndOfInstant(runner.pos.at))
+  return seekable
+}
+
+function lastEvent<K extends TraceEventKind>({ sim }: SeekableRun, kind: K): TraceEventOf<K> {
+  const event = sim.trace.since(0).findLast((one) => one.kind === kind)
+  if (event === undefined) throw new Error(`no ${kind}`)
+  return event as TraceEventOf<K>
+}
+
+function whyCardFor(run: SeekableRun, event: TraceEventOf<TraceEventKind>): WhyCardData {
+  const { card } = buildWhyCardResponse({ run, at: run.sim.pos }, run.simAt(event), {
+    about: 'why',
+    event: event.id,
+  })
+  if (card === null) throw new Error('nothing to explain')
+  return card
+}
+
+const worldOf = (seekable: SeekableRun): World =>
+  buildWorldFromSim(seekable.sim, seekable.analysisAt(seekable.sim.pos))
+const textOf = (card: WhyCardData): string => partsToPlainText(formatWhyCard(card, 'en').text)
+
+const CUT_OFF = `partition n1 n2 | n3 n4 n5
+as c1 etcdctl --endpoints=http://127.0.0.1:2379 --command-timeout=300ms put a x &
+wait 400ms
+`
+
+test('the why-card of a timed-out write names the logs that had it, even long after the partition healed', () => {
+  const then = runScript(CUT_OFF)
+  const later = runScript(`${CUT_OFF}wait 2s\nheal\nwait 1s`)
+  const card = whyCardFor(later, lastEvent(later, 'client-done'))
+  expect(card.relatedFacts).toContainEqual(
+    expect.objectContaining({ kind: 'write', status: 'uncommitted', members: ['n1', 'n2'] }),
+  )
+  expect(textOf(card)).toContain('overwritten by n4’s term 4')
+  // The outcome is after the playhead here, but the card simulates ahead to find it.
+  const { relatedFacts } = whyCardFor(then, lastEvent(then, 'client-done'))
+  expect(relatedFacts.find(({ kind }) => kind === 'write')).toEqual(
+    card.relatedFacts.find(({ kind }) => kind === 'write'),
+  )
+})
+
+test('an entry left uncommitted by a deposed leader may still commit, and its why-card says so', () => {
+  const others = (what: string): string => ['n3', 'n4', 'n5'].map((name) => `${what} ${name}\n`).join('')
+  const put = 'as c1 etcdctl --endpoints=http://127.0.0.1:2379 --command-timeout=300ms put a x &\n'
+  const seekable = runScript(`${others('crash')}${put}wait 2s\n${others('restart')}campaign n1\nwait 1s`)
+  const card = whyCardFor(seekable, lastEvent(seekable, 'quorum-lost'))
+  expect(textOf(card)).toContain('the next leader decides')
+  expect(textOf(whyCardFor(seekable, lastEvent(seekable, 'client-done')))).toContain(
+    'committed after all, revision 2',
+  )
+})
+
+test('an entry stored on a majority is not committed until the leader knows that', () => {
+  const slow = ['n2', 'n3', 'n4', 'n5'].map((name) => `latency ${name} -> n1 400ms`).join('\n')
+  const seekable = runScript(`${slow}\nas c1 etcdctl --endpoints=http://127.0.0.1:2379 put a x`)
+  seekable.moveTo({ at: 450_000, seq: 0 })
+  const { index } = lastEvent(seekable, 'proposed')
+  const term = 2
+  expect(getEntryReplicationStatus(worldOf(seekable), index, term)).toMatchObject({
+    fate: 'awaiting-acks',
+    holders: ['n1', 'n2', 'n3', 'n4', 'n5'],
+    counted: ['n1'],
+  })
+  const { card } = buildWhyCardResponse({ run: seekable, at: seekable.sim.pos }, seekable.sim, {
+    about: 'why',
+    index,
+    term,
+  })
+  expect(textOf(card!)).toBe(
+    '5 of 5 disks have it. Storing it is not enough: n1 must know that it is stored.',
+  )
+})
+
+test("a candidate's own vote is not counted until it is on disk", () => {
+  const seekable = runScript('slow-disk n2 50ms\ncrash n1\ncampaign n2\nwait 10ms')
+  expect(worldOf(seekable).members[1]?.ballots?.votes).toEqual([])
+  expect(partsToPlainText(formatEventCaption(lastEvent(seekable, 'campaign'), 'en')!)).toBe(
+    'n2 starts an election for term 3. It sends RequestVote to the other voters and needs 3 of 5 votes.',
+  )
+})
+
+test('while two members campaign, the caption does not say that anyone is waiting for a timeout', () => {
+  const seekable = runScript('crash n1\ncampaign n2\ncampaign n3\nwait 5ms')
+  expect(partsToPlainText(formatIdleCaption(worldOf(seekable), 'en'))).toBe(
+    'n2 and n3 are requesting votes. There is no leader until a candidate wins a majority.',
+  )
+})
+
+test('the idle caption says that a leader in a minority partition is still leader of its term', () => {
+  const seekable = runScript('partition n1 n2 | n3 | n4 | n5\nwait 3s', { ...FIVE, checkQuorum: false })
+  expect(partsToPlainText(formatIdleCaption(worldOf(seekable), 'en'))).toBe(
+    'n1 leads term 2 without a majority. It has 2 of 5 voters, including itself, and the quorum is 3.',
+  )
+})
+
+test('in Figure 8, an entry stored on three of five members is truncated, and every statement about it is true', () => {
+  const statuses: EntryReplicationStatus[] = []
+  for (const { recording, lines } of playBuiltInStory('figure-8').runs) {
+    const outcome = verifyExplanations(recording, (lines.at(-1)?.to.at ?? 0) + 200_000, [], (statement) => {
+      if ('kind' in statement && statement.kind === 'entry') statuses.push(statement)
+    })
+    expect(outcome.false).toEqual([])
+  }
+  const truncated = statuses
+    .filter(({ fate }) => fate === 'superseded')
+    .map(({ index, term }) => `${index} ${term}`)
+  expect(
+    statuses.some((one) => one.holders.length >= 3 && truncated.includes(`${one.index} ${one.term}`)),
+  ).toBe(true)
+})
+
+test('with the majority rule disabled, no caption claims that a majority confirmed a read', () => {
+  const seekable = runScript('etcdctl get a', { ...FIVE, rulesOff: ['majority-quorum'] })
+  const confirmed = lastEvent(seekable, 'read-index')
+  expect(partsToPlainText(formatEventCaption(confirmed, 'en')!)).toContain('needs no majority')
+  expect(textOf(whyCardFor(seekable, confirmed))).toContain('another leader may have committed more')
+})

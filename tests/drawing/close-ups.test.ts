@@ -1,0 +1,146 @@
+import { describe, expect, test } from 'vitest'
+
+import { LANGS } from '../../src/base/lang.ts'
+import { CLOSE_UPS, type CloseUp } from '../../src/model/protocol/view/storage.ts'
+import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
+import type { DemoId } from '../../src/model/steps/demos.ts'
+import type { Box } from '../../src/web/renderer/geometry.ts'
+import { minInsideHeight } from '../../src/web/renderer/inside/cutaway.ts'
+import { listDrawnItems, type MarkItem } from '../../src/web/renderer/mark.ts'
+import { drawCloseUp, findTextProblems, STAGES } from '../support/close-up-drawing.ts'
+import { demoGoal, openPlayground, performPlan } from '../support/plans.ts'
+import { samplePlayback } from '../support/playback-samples.ts'
+import { recordStorageScript } from '../support/storage-script.ts'
+import { drawTestStage } from '../support/worlds.ts'
+
+/** The rules that all close-ups share. Each has a test of its own for what it shows and how it moves. */
+
+/** The kinds of the items that make up each close-up's subject. */
+const SUBJECTS: Readonly<Record<CloseUp, readonly MarkItem['kind'][]>> = {
+  wal: ['wal-segment'],
+  revisions: ['key', 'revision', 'db-row'],
+  db: ['db-page'],
+}
+const LOW_PHONE = { width: 320, height: minInsideHeight(320, true, 'wal') }
+
+/** Returns the default run at a few moments: early, after a snapshot, just before a purge, and much later. */
+function sampleDefaultRun(focus: CloseUp) {
+  return [8, 22, 29.9, 130].map((seconds) => {
+    const from = seconds * 1e6
+    const [sample] = samplePlayback(DEFAULT_RECORDING, {
+      from,
+      to: from + 1000,
+      stepMs: 1000,
+      inside: 'n3',
+      focus,
+    })
+    return sample!
+  })
+}
+
+function spanOf(boxes: readonly Box[]): number {
+  const extent = (start: 'x' | 'y', size: 'width' | 'height'): number =>
+    Math.max(...boxes.map((box) => box[start] + box[size])) - Math.min(...boxes.map((box) => box[start]))
+  return extent('x', 'width') * extent('y', 'height')
+}
+
+describe.each(CLOSE_UPS)('the %s close-up', (focus) => {
+  test('gives its subject at least half of the stage, and shows no peers or clients', () => {
+    for (const sample of sampleDefaultRun(focus))
+      for (const size of [STAGES.desktop, STAGES.phone]) {
+        const items = listDrawnItems(drawCloseUp(sample, focus, { size, isResting: true }))
+        const subject = items.filter(({ kind }) => SUBJECTS[focus].includes(kind)).map(({ box }) => box)
+        expect(
+          spanOf(subject) / (size.width * size.height),
+          `${size.width} px at ${sample.at}`,
+        ).toBeGreaterThan(0.5)
+        const others = items.filter(({ kind }) => ['member', 'client', 'message'].includes(kind))
+        expect(others.map(({ id }) => id)).toEqual(['member:n3'])
+      }
+  })
+
+  test('has no resting text that is under 12 px, cut off or covered', { timeout: 600_000 }, () => {
+    const { recording, end } = recordStorageScript()
+    const scripted = samplePlayback(recording, { to: end, stepMs: 2500, inside: 'n1', focus })
+    const problems = new Set<string>()
+    let last: unknown
+    for (const sample of [...sampleDefaultRun(focus), ...scripted]) {
+      if (sample.storage.at(-1) === last) continue
+      last = sample.storage.at(-1)
+      for (const size of [...Object.values(STAGES), LOW_PHONE])
+        for (const lang of LANGS) {
+          const marks = drawCloseUp(sample, focus, { size, lang, isResting: true })
+          for (const problem of findTextProblems(marks, { x: 0, y: 0, ...size }))
+            problems.add(`${size.width} px, ${lang}: ${problem}`)
+        }
+    }
+    expect([...problems]).toEqual([])
+  })
+
+  test('is reached by a camera move in which marks keep distinct IDs and something is always visible', () => {
+    const { world, at, viewMs, storage } = sampleDefaultRun(focus)[1]!
+    const viewOf = (shown: CloseUp | null) => ({
+      at,
+      viewMs,
+      storage,
+      inside: { member: 'n3', focus: shown, half: null, entry: null, key: null, line: null },
+    })
+    const others = [
+      { at, viewMs, storage },
+      ...[null, ...CLOSE_UPS].filter((one) => one !== focus).map(viewOf),
+    ]
+    for (const other of others)
+      for (const [from, to] of [
+        [other, viewOf(focus)],
+        [viewOf(focus), other],
+      ])
+        for (const share of [0.1, 0.45, 0.5, 0.55, 0.9]) {
+          const { marks } = drawTestStage(world, to, { from: drawTestStage(world, from).layout, share })
+          expect(new Set(marks.map(({ id }) => id)).size).toBe(marks.length)
+          expect(marks.filter(({ opacity }) => opacity > 0.15).length).toBeGreaterThan(10)
+        }
+  })
+})
+
+/** For each step of a demo or its what-if, a text that is fully drawn at its end, and not yet at the previous step's. */
+const DEMO_RESULTS: readonly (readonly [DemoId, boolean, readonly (string | null)[]])[] = [
+  ['revision-history', false, ['rev 6', 'rev 7', 'rev 8', null]],
+  ['revision-history', true, ['rev 6', '×', 'rev 8', null]],
+  ['read-the-past', false, ['revision 9', 'read at 7', 'At revision 7', null]],
+  ['read-the-past', true, ['revision 9', 'compacted at 8', 'read at 7', null]],
+  ['compaction', false, ['rev 9', 'compacted at 9', null, null]],
+  ['compaction', true, ['db file: 57 kB', '11 of 14 pages free', 'db file: 20 kB', null]],
+  ['wal-rotation', false, ['20', '22', 'preallocated file', 'first entry: 0x17 = 23', '23']],
+  ['snapshot', false, ['over 17: take a snapshot', null, 'snapshot', '2 entries since the last snapshot']],
+  ['purge', false, ['34', 'purging now · keep 3', 'deleted', null]],
+]
+
+// A script ends its steps at shares of a hold, which must match the close-ups' phases.
+test.each(DEMO_RESULTS)(
+  'each step of %s (what-if: %s) ends on its legible result',
+  (id, isWhatIf, results) => {
+    const { player, steps } = performPlan(openPlayground(), demoGoal(id, { isWhatIf }))
+    const drawn = steps.map(({ to, view }) => {
+      if (view === null || !('inside' in view) || view.focus === null) throw new Error('not a close-up')
+      const { inside, focus, key = null } = view
+      const [sample] = samplePlayback(player.recording, {
+        from: to.at,
+        to: to.at + 1,
+        stepMs: 1e6,
+        inside,
+        focus,
+      })
+      return [STAGES.desktop, STAGES.phone].flatMap((size) => {
+        const marks = drawCloseUp(sample!, focus, { size, key, demo: { id, messages: null } })
+        expect(findTextProblems(marks, { x: 0, y: 0, ...size })).toEqual([])
+        return marks.flatMap((mark) => (mark.kind === 'text' && mark.opacity > 0.95 ? mark.text : []))
+      })
+    })
+    expect(drawn).toHaveLength(results.length)
+    for (const [i, text] of results.entries()) {
+      if (text === null) continue
+      expect(drawn[i]).toContain(text)
+      expect(drawn[i - 1] ?? []).not.toContain(text)
+    }
+  },
+)

@@ -1,0 +1,357 @@
+import { beforeAll, expect, test } from 'vitest'
+
+import type { Lang } from '../../src/base/lang.ts'
+import { Rng } from '../../src/base/rng.ts'
+import type { ClientRequest } from '../../src/model/input/client-request.ts'
+import type { Input } from '../../src/model/input/input.ts'
+import { posAtEndOfInstant } from '../../src/model/position.ts'
+import type { Recording } from '../../src/model/recording/recording.ts'
+import type { SimMember } from '../../src/sim/cluster/member.ts'
+import { loadTranslations } from '../../src/web/i18n/texts.ts'
+import { boxCenter, distance, overlapArea } from '../../src/web/renderer/geometry.ts'
+import type { StageMoment, StageOptions } from '../../src/web/renderer/input.ts'
+import { listDrawnItems, textBox, type Mark } from '../../src/web/renderer/mark.ts'
+import { SeekableRun } from '../../src/worker/seekable-run.ts'
+import { buildStorageView } from '../../src/worker/views/storage-steps.ts'
+import { buildWorldFromSim } from '../../src/worker/views/world.ts'
+import { readDb } from '../support/inside-truth.ts'
+import { samplePlayback } from '../support/playback-samples.ts'
+import { createTestRecording } from '../support/runs.ts'
+import { sampleDiagonal } from '../support/scale.ts'
+import { fuzzSeeds } from '../support/seeds.ts'
+import { drawTestStage } from '../support/worlds.ts'
+
+const [START, GAP] = [3_000_000, 130_000]
+const INSIDE = { member: 'n1', focus: 'db', half: null, entry: null, key: null, line: null } as const
+const SIZES = [
+  { width: 1182, height: 548 },
+  { width: 720, height: 400 },
+  { width: 390, height: 460 },
+  { width: 318, height: 322 },
+] as const
+
+beforeAll(() => loadTranslations('zh'))
+
+const send = (request: ClientRequest): Input => ({ kind: 'client', client: 'c1', request, to: ['n1'] })
+const put = (key: string, bytes: number): Input => send({ verb: 'put', key, value: 'v'.repeat(bytes) })
+const get = (key: string): Input => send({ verb: 'get', key, serializable: true })
+const compact = (revision: number): Input => send({ verb: 'compaction', revision, physical: false })
+const DEFRAG = send({ verb: 'defragment' })
+
+/** Records a single member that gets one group of inputs every `GAP` microseconds. */
+function record(groups: readonly (readonly Input[])[], quotaBytes = 0): Recording {
+  const inputs = groups.flatMap((group, i) =>
+    group.map((input) => ({ pos: posAtEndOfInstant(START + i * GAP), input })),
+  )
+  return createTestRecording(inputs, 1, 1, quotaBytes > 0 ? { quotaBytes } : {})
+}
+
+function randomGroups(seed: number, count: number): readonly (readonly Input[])[] {
+  const rng = Rng.fromSeed(seed).fork('db')
+  const key = (): string =>
+    rng.pick(['a', 'blob', '键', `/registry/pods/${'x'.repeat(80)}`, `k${rng.below(40)}`])
+  let writes = 0
+  const write = (rows: number, bytes: number): readonly Input[] => {
+    writes += rows
+    return Array.from({ length: rows }, () => put(key(), bytes))
+  }
+  return Array.from({ length: count }, (): readonly Input[] =>
+    rng.pick([
+      () => write(1, rng.pick([1, 700, 9000])),
+      () => write(rng.between(2, 14), 700),
+      () => write(rng.between(10, 60), 2),
+      () => [send({ verb: 'del', key: key() })],
+      () => [get(key())],
+      () => [compact(rng.between(Math.ceil(writes / 2), writes + 1))],
+      () => [DEFRAG],
+    ])(),
+  )
+}
+
+function drawAtRest(
+  run: SeekableRun,
+  overrides: Partial<StageOptions & StageMoment> = {},
+  lang: Lang = 'en',
+): readonly Mark[] {
+  const { sim } = run
+  const storage = [{ pos: sim.pos, causes: [], view: buildStorageView(sim, sim.member('n1'), run.history) }]
+  const world = { ...buildWorldFromSim(sim, run.analysisAt(sim.pos)), clients: [] }
+  const moment = { inside: INSIDE, storage, at: sim.pos.at, isStill: true, size: SIZES[0], ...overrides }
+  return drawTestStage(world, moment, null, lang).marks
+}
+
+function runTo(recording: Recording, at: number): SeekableRun {
+  const run = new SeekableRun(recording, [], false)
+  run.moveTo(posAtEndOfInstant(at))
+  return run
+}
+
+function textOf(marks: readonly Mark[], id: string): string | undefined {
+  const mark = marks.find((one) => one.id === id)
+  return mark?.kind === 'text' ? mark.text : mark?.item?.text
+}
+
+type Db = ReturnType<typeof readDb>
+
+function expectStripToMatch(marks: readonly Mark[], { meta, pages }: Db['file']): void {
+  const uses = Array.from({ length: meta.highWater }, (_, id): string => (id < 2 ? 'meta' : 'free'))
+  for (const [id, { bucket, isBranch, span }] of pages)
+    uses.fill(
+      bucket === 'key' ? (isBranch ? 'branch' : 'leaf') : bucket === '' ? 'root' : 'other',
+      id,
+      id + span,
+    )
+  const free = uses.filter((use) => use === 'free').length
+  expect(textOf(marks, 'db:free')).toMatch(new RegExp(`^${free} of ${uses.length} pages free`))
+  expect([textOf(marks, 'db:meta'), textOf(marks, 'db:root')]).toEqual([
+    `${meta.page} meta`,
+    `${meta.root} root bucket`,
+  ])
+  const cells = listDrawnItems(marks)
+    .filter(({ id }) => id.startsWith('db:cell:'))
+    .sort((a, b) => a.box.x - b.box.x)
+  const per = Number(/(\d+) pages per cell/.exec(textOf(marks, 'db:free') ?? '')?.[1] ?? 1)
+  expect(cells).toHaveLength(Math.ceil(uses.length / per))
+  for (const [i, { text }] of cells.entries())
+    expect(uses.slice(i * per, (i + 1) * per).map((use) => `${i * per} ${use}`)).toContain(text)
+}
+
+function expectTreeToMatch(marks: readonly Mark[], { file, rows }: Db): void {
+  const items = listDrawnItems(marks)
+  const pageOf = (id: string): number => Number.parseInt(textOf(marks, id) ?? '')
+  for (const { id } of marks) {
+    const [, owner, child] = /^(db:branch:\d+:\d+)>(db:(?:leaf|branch:\d+):\d+)$/.exec(id) ?? []
+    if (owner === undefined || child === undefined) continue
+    const main = Number.parseInt(textOf(marks, `${id}:label`) ?? '')
+    expect(file.pages.get(pageOf(child))?.parent).toEqual({ id: pageOf(owner), main })
+  }
+  const leafIds = [...new Set(file.rows.map(({ page }) => page))]
+  const leaves = items.filter(({ id }) => id.startsWith('db:leaf:'))
+  const folded = items.reduce(
+    (sum, { kind, text = '' }) => sum + (kind === 'fold' ? Number.parseInt(text) : 0),
+    0,
+  )
+  expect(leaves.length + folded).toBe(Math.max(1, leafIds.length))
+  for (const { id, text, box } of leaves) {
+    const page = leafIds[Number(id.split(':')[2])] ?? 0
+    const own = file.rows.filter((row) => row.page === page)
+    expect(text).toMatch(
+      new RegExp(`^${page || file.meta.root} ${page ? 'leaf' : 'inline'}, ${own.length} rows?$`),
+    )
+    for (const row of items.filter((item) => item.kind === 'db-row' && overlapArea(item.box, box) > 0)) {
+      const isHatched = marks.some((mark) => mark.id === `${row.id}:hatch`)
+      const candidates = (isHatched ? rows.slice(file.rows.length) : own).filter(
+        ({ main }) => main === row.revision,
+      )
+      const keyEnd = row.text?.split(' ')[1]?.replace('…', '') ?? ''
+      expect(
+        candidates.some(({ key }) => key.endsWith(keyEnd)),
+        row.id,
+      ).toBe(true)
+    }
+  }
+  expect(Number(/\d+/.exec(textOf(marks, 'db:pending:label') ?? '0')?.[0])).toBe(
+    rows.length - file.rows.length,
+  )
+}
+
+function expectPictureToMatch(marks: readonly Mark[], member: SimMember): void {
+  const db = readDb(member)
+  expectStripToMatch(marks, db.file)
+  expectTreeToMatch(marks, db)
+}
+
+/** Lists the texts that are too small, shortened, off the stage or on top of each other, in either language. */
+function findTextProblems(
+  run: SeekableRun,
+  sizes: readonly StageOptions['size'][] = SIZES,
+): readonly string[] {
+  return sizes.flatMap((size) =>
+    (['en', 'zh'] as const).flatMap((lang) => {
+      const marks = drawAtRest(run, { size }, lang)
+      const texts = marks.flatMap((mark) => (mark.kind === 'text' ? { ...mark, box: textBox(mark) } : []))
+      const problems = texts.flatMap(({ id, box, text, size: fontSize }, i) => [
+        ...(fontSize < 12 ? [`${id} is small`] : []),
+        ...(id.startsWith('db:note') && text.endsWith('…') ? [`“${text}” is shortened`] : []),
+        ...(overlapArea(box, { x: 0, y: 0, ...size }) < box.width * box.height - 1
+          ? [`“${text}” is cut off`]
+          : []),
+        ...texts
+          .slice(0, i)
+          .flatMap((other) => (overlapArea(box, other.box) > 4 ? `${id} covers ${other.id}` : [])),
+      ])
+      return [...problems, ...(marks.length > 450 ? [`${marks.length} marks`] : [])].map(
+        (one) => `${size.width}: ${one}`,
+      )
+    }),
+  )
+}
+
+test(
+  'on random runs, the pages equal the exported db file, and all text is readable',
+  { timeout: 600_000 },
+  () => {
+    for (const seed of fuzzSeeds(12, { quick: 2 })) {
+      const groups = [...randomGroups(seed, 24), [{ kind: 'crash', member: 'n1' } as const]]
+      const run = runTo(record(groups, seed % 3 === 0 ? 60_000 : 0), START)
+      for (const i of groups.keys()) {
+        // Every other sample comes before the backend has committed.
+        run.moveTo(posAtEndOfInstant(START + i * GAP + (i % 2 === 0 ? 15_000 : GAP - 1)))
+        expectPictureToMatch(drawAtRest(run), run.sim.member('n1'))
+        expect(findTextProblems(run, sampleDiagonal(i + seed, SIZES)), `seed ${seed}, input ${i}`).toEqual([])
+      }
+    }
+  },
+)
+
+test('a tree of three levels folds, and keeps the path of a lookup', { timeout: 120_000 }, () => {
+  const puts = Array.from({ length: 700 }, (_, i) => put(`k${i}`, 900))
+  const run = runTo(record([puts, [], [], [get('k100')]]), START + 4 * GAP)
+  const marks = drawAtRest(run)
+  expect(readDb(run.sim.member('n1')).file.depth).toBe(3)
+  expectPictureToMatch(marks, run.sim.member('n1'))
+  expect(findTextProblems(run)).toEqual([])
+  // The root bucket, two branches and the row.
+  expect(marks.filter(({ id }) => /^db:lookup:\d$/.test(id))).toHaveLength(4)
+  expect([textOf(marks, 'db:lookup'), textOf(marks, 'db:row:102')]).toEqual([
+    'key index: k100 → revision 102',
+    '102 k100',
+  ])
+})
+
+const GROW = Array.from({ length: 6 }, (_, i) => put(i === 0 ? 'doc' : 'blob', 700))
+const TOUR = [GROW, [], GROW, [], [get('doc')], [compact(13)], [], [DEFRAG], [], [put('a', 1)]]
+
+/** Plays a recording and draws a frame every `stepMs` of playback. */
+function* playFrames(recording: Recording, stepMs: number): Generator<readonly Mark[]> {
+  const range = {
+    from: START - 1000,
+    to: (recording.inputs.at(-1)?.pos.at ?? START) + GAP,
+    stepMs,
+    inside: 'n1',
+    focus: 'db',
+  } as const
+  for (const { world, events, at, viewMs, storage } of samplePlayback(recording, range))
+    yield drawTestStage(
+      { ...world, clients: [] },
+      { events, at, viewMs, storage, inside: INSIDE, size: SIZES[0] },
+    ).marks
+}
+
+test(
+  'the notes explain a split, a lookup, a compaction and a defragmentation in order',
+  { timeout: 120_000 },
+  () => {
+    const notes: string[] = []
+    for (const marks of playFrames(record(TOUR), 200)) {
+      const note = `${textOf(marks, 'db:note:0')} ${textOf(marks, 'db:size')}`
+      if (note !== notes.at(-1)) notes.push(note)
+    }
+    const story = new RegExp(
+      [
+        'leaf is full',
+        'leaf splits',
+        'copy the changed pages',
+        'switch to meta page',
+        'free the old pages',
+        'doc is at revision 8',
+        'descends',
+        'Row 8 says',
+        'deletes old rows',
+        String.raw`does not shrink\. db file: (\d+) kB`,
+        String.raw`into a new file\. db file: \1 kB`,
+        String.raw`replaces the old one\. db file: (\d+) kB`,
+      ].join('.*'),
+      's',
+    )
+    const [, compacted, defragmented] = story.exec(notes.join('\n')) ?? []
+    expect(Number(defragmented), notes.join('\n')).toBeLessThan(Number(compacted))
+  },
+)
+
+test.each([
+  ['crash', true],
+  ['stop', false],
+] as const)('after a %s, a note says that the open transaction was lost: %s', (kind, isLost) => {
+  const written = record([[put('a', 1)]])
+  const run = runTo(written, START)
+  while (textOf(drawAtRest(run), 'db:pending:label') === undefined && run.sim.pos.at < START + 10 * GAP)
+    run.moveTo(posAtEndOfInstant(run.sim.pos.at + 2000))
+  expect(textOf(drawAtRest(run), 'db:pending:label')).toContain('1 row')
+  const pos = posAtEndOfInstant(run.sim.pos.at + 1)
+  const recording = createTestRecording([...written.inputs, { pos, input: { kind, member: 'n1' } }], 1, 1)
+  const notes = Array.from(playFrames(recording, 20), (marks) => textOf(marks, 'db:note:0') ?? '')
+  expect(
+    notes.some((note) => note.includes('was lost')),
+    [...new Set(notes)].join('\n'),
+  ).toBe(isLost)
+  expect(textOf(drawAtRest(runTo(recording, START + 5_000_000)), 'db:note:0')).toContain(
+    'only the file is left',
+  )
+})
+
+test('the newest row is named even if it is a sliver', () => {
+  const marks = drawAtRest(runTo(record([GROW, [], [put('mykey', 1)]]), START + 3 * GAP))
+  expect(textOf(marks, 'db:newest:label')).toBe('newest row: “mykey”, rev 8')
+})
+
+test('at every width, rows of similar size are all labeled, or none is', () => {
+  const puts = Array.from({ length: 13 }, (_, i) => put('k', 1 + (i % 3) * 3))
+  const run = runTo(record([puts]), START + GAP)
+  const counts = Array.from({ length: 40 }, (_, i) => {
+    const marks = drawAtRest(run, { size: { width: 318 + 5 * i, height: 460 } })
+    return marks.filter(({ id }) => /^db:row:\d+:revision$/.test(id)).length
+  })
+  expect(new Set(counts)).toEqual(new Set([0, puts.length]))
+})
+
+/** The main marks of pages and rows. */
+const PIECE = /^db:(leaf:\d+|branch:\d+:\d+|row:[\d.]+|cell:\d+:[a-z]+(?<!:id|:use))$/
+/** The most that a piece may move, in pixels, and change its opacity in one frame. */
+const [MAX_MOVE, MAX_FADE] = [70, 0.7]
+
+/** Returns the pages and rows by ID. During a defragmentation, the old file's pages have a prefix. */
+function indexPieces(marks: readonly Mark[]) {
+  const prefix = marks.some(({ id }) => id.startsWith('old:')) ? 'old:' : ''
+  const pieces = marks.flatMap((mark) => {
+    const id = mark.id.includes(':cell:')
+      ? mark.id.startsWith(prefix)
+        ? mark.id.slice(prefix.length)
+        : ''
+      : mark.id
+    const [item] = listDrawnItems([mark])
+    return PIECE.test(id)
+      ? [[id, { opacity: mark.opacity, center: item && boxCenter(item.box) }] as const]
+      : []
+  })
+  return { prefix, pieces: new Map(pieces) }
+}
+
+test('nothing pops or jumps', { timeout: 600_000 }, () => {
+  const problems = new Set<string>()
+  const runs = [
+    [...TOUR, [put('b', 1)], [{ kind: 'crash', member: 'n1' } as const]],
+    ...fuzzSeeds(4, { quick: 1 }).map((seed) => randomGroups(seed, 8)),
+  ]
+  for (const [i, groups] of runs.entries()) {
+    let before: ReturnType<typeof indexPieces> | undefined
+    for (const marks of playFrames(record(groups), 1000 / 60)) {
+      const report = (problem: string): unknown =>
+        problems.add(`run ${i}, “${textOf(marks, 'db:note:0')}”: ${problem}`)
+      if (new Set(marks.map(({ id }) => id)).size < marks.length) report('two marks share an ID')
+      if (marks.some((mark) => mark.kind === 'shape' && /NaN|Infinity/.test(mark.d))) report('NaN')
+      const now = indexPieces(marks)
+      // Once the old file has faded out, the IDs are those of the new one.
+      const isComparable = before !== undefined && !(before.prefix !== '' && now.prefix === '')
+      for (const id of isComparable ? new Set([...before!.pieces.keys(), ...now.pieces.keys()]) : []) {
+        const [from, to] = [before!.pieces.get(id), now.pieces.get(id)]
+        if (Math.abs((from?.opacity ?? 0) - (to?.opacity ?? 0)) > MAX_FADE) report(`${id} pops`)
+        const isVisible = Math.min(from?.opacity ?? 0, to?.opacity ?? 0) > 0.2
+        if (isVisible && from?.center && to?.center && distance(from.center, to.center) > MAX_MOVE)
+          report(`${id} jumps`)
+      }
+      before = now
+    }
+  }
+  expect([...problems].slice(0, 30)).toEqual([])
+})

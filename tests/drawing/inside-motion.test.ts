@@ -1,0 +1,155 @@
+import { expect, test } from 'vitest'
+
+import { posAtEndOfInstant } from '../../src/model/position.ts'
+import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
+import type { Recording } from '../../src/model/recording/recording.ts'
+import { randomRecording } from '../support/fuzz/random-run.ts'
+import { distance, overlapArea } from '../../src/web/renderer/geometry.ts'
+import type { StageMoment, StageOptions } from '../../src/web/renderer/input.ts'
+import { textBox, type Mark } from '../../src/web/renderer/mark.ts'
+import { SeekableRun } from '../../src/worker/seekable-run.ts'
+import { StorageRecorder } from '../../src/worker/views/storage-steps.ts'
+import { samplePlayback, type PlaybackSample } from '../support/playback-samples.ts'
+import { fuzzSeeds } from '../support/seeds.ts'
+import { drawTestStage } from '../support/worlds.ts'
+import { minInsideHeight } from '../../src/web/renderer/inside/cutaway.ts'
+
+/** Checks the motion inside a member frame by frame. tests/simulation/inside-true.test.ts checks what it shows. */
+
+const MEMBER = 'n1'
+const SIZES = [
+  { width: 1256, height: 680 },
+  { width: 1182, height: 548 },
+  { width: 390, height: 500 },
+  { width: 656, height: 450 },
+  { width: 390, height: minInsideHeight(390, true, null) },
+] as const
+/** The main marks of the pieces that stand for something stored. */
+const PIECE = /^(log:\d+:\d+|index:\d+:\d+|db:\d+:\d+|wal:[^:]+\.wal(:\d+:\w+:\d+:\d+)?)$/
+/** The most that a piece may move, in pixels, and change its opacity in one frame at 60 Hz. */
+const [MAX_MOVE, MAX_FADE] = [40, 0.7]
+
+function draw(sample: PlaybackSample, overrides: Partial<StageOptions & StageMoment> = {}): readonly Mark[] {
+  const { world, events, at, viewMs, storage, subjects } = sample
+  const inside = { member: MEMBER, focus: null, half: null, entry: null, key: null, line: null }
+  return drawTestStage(world, { events, at, viewMs, storage, subjects, inside, size: SIZES[0], ...overrides })
+    .marks
+}
+
+function findPops(before: readonly Mark[], after: readonly Mark[]): readonly string[] {
+  const [was, is] = [before, after].map(
+    (marks) => new Map(marks.filter(({ id }) => PIECE.test(id)).map((mark) => [mark.id, mark])),
+  )
+  return [...new Set([...was!.keys(), ...is!.keys()])].flatMap((id) => {
+    const [from, to] = [was!.get(id), is!.get(id)]
+    if (Math.abs((from?.opacity ?? 0) - (to?.opacity ?? 0)) > MAX_FADE) return `${id} pops`
+    const isVisible = from !== undefined && to !== undefined && Math.min(from.opacity, to.opacity) > 0.2
+    return isVisible && distance(from, to) > MAX_MOVE ? `${id} jumps` : []
+  })
+}
+
+/** One run in eight, including the first, has the playground's limits, so that segments rotate and snapshots are taken. */
+function isDefaultRun(seed: number): boolean {
+  return seed % 8 === 1
+}
+
+function randomRun(seed: number): Recording {
+  return isDefaultRun(seed)
+    ? { ...DEFAULT_RECORDING, seed }
+    : randomRecording(seed, 4_000_000, [], null, 600_000)
+}
+
+test(
+  'nothing inside a member pops or jumps, and a seek gives the same frame as playback',
+  { timeout: 600_000 },
+  () => {
+    const problems = new Set<string>()
+    const kinds = new Set<string>()
+    for (const seed of fuzzSeeds(8, { quick: 1 })) {
+      const recording = randomRun(seed)
+      const run = new SeekableRun(recording, [])
+      let [last, frame]: [readonly Mark[] | null, number] = [null, 0]
+      for (const sample of samplePlayback(recording, {
+        from: isDefaultRun(seed) ? 9_000_000 : 1_000_000,
+        to: isDefaultRun(seed) ? 13_000_000 : 3_500_000,
+        stepMs: 1000 / 60,
+        inside: MEMBER,
+      })) {
+        const { at, storage, viewMs } = sample
+        const isMoving = viewMs(at) - viewMs((storage.at(-1)?.pos.at ?? 0) + 1) < 1600
+        if (!isMoving && last !== null) continue
+        const marks = draw(sample)
+        const report = (problem: string): unknown =>
+          problems.add(`seed ${seed} at ${at.toFixed(2)}: ${problem}`)
+        if (new Set(marks.map(({ id }) => id)).size < marks.length) report('two marks share an ID')
+        if (marks.some(({ x, y, scale, opacity }) => !Number.isFinite(x + y + scale + opacity))) report('NaN')
+        findPops(last ?? marks, marks).forEach(report)
+        for (const { item } of marks) if (item !== undefined) kinds.add(item.kind)
+        last = marks
+        if (frame++ % 150 !== 0) continue
+        run.moveTo(posAtEndOfInstant(Math.floor(at)))
+        const sought = draw(sample, {
+          storage: new StorageRecorder(run, { member: MEMBER, focus: null }).recent,
+        })
+        if (JSON.stringify(sought) !== JSON.stringify(marks)) report('a seek gives another frame')
+      }
+    }
+    expect([...problems].slice(0, 30)).toEqual([])
+    expect([...kinds]).toEqual(
+      expect.arrayContaining([
+        'entry',
+        'token',
+        'wal-segment',
+        'wal-record',
+        'revision',
+        'db-row',
+        'snapshot',
+      ]),
+    )
+  },
+)
+
+test('no text covers another or leaves the stage once a member stands still', { timeout: 600_000 }, () => {
+  const problems = new Set<string>()
+  for (const seed of fuzzSeeds(16, { quick: 3 }))
+    for (const sample of samplePlayback(randomRun(seed), {
+      to: isDefaultRun(seed) ? 130_000_000 : 4_500_000,
+      stepMs: isDefaultRun(seed) ? 90_000 : 6000,
+      inside: MEMBER,
+    }))
+      for (const size of SIZES) {
+        // Only the last state, so that no outline or arrow of a transition is drawn.
+        const texts = draw(sample, { size, isStill: true, storage: sample.storage.slice(-1) }).flatMap(
+          (mark) =>
+            mark.kind === 'text' && mark.opacity > 0.5 && mark.text !== ''
+              ? { id: mark.id.replace(/[\da-f]{3,}|\d+/g, '#'), box: textBox(mark) }
+              : [],
+        )
+        for (const [i, { id, box }] of texts.entries()) {
+          if (overlapArea(box, { x: 0, y: 0, ...size }) < box.width * box.height - 1)
+            problems.add(`${size.height}: ${id} is cut off`)
+          for (const other of texts.slice(0, i))
+            if (overlapArea(box, other.box) > 12) problems.add(`${size.height}: ${id} covers ${other.id}`)
+        }
+      }
+  expect([...problems]).toEqual([])
+})
+
+test('marks keep distinct IDs while a member opens or closes', () => {
+  const [sample] = samplePlayback(DEFAULT_RECORDING, {
+    from: 9_000_000,
+    to: 9_100_000,
+    stepMs: 1000,
+    inside: 'n3',
+  })
+  const { world, at, viewMs, storage } = sample!
+  const inside = { member: 'n3', focus: null, half: null, entry: null, key: null, line: null }
+  const views = [{ inside }, {}].map((view) => ({ at, viewMs, storage, ...view }))
+  for (const [from, to] of [views, views.toReversed()])
+    for (const share of [0.1, 0.5, 0.9]) {
+      const ids = drawTestStage(world, to, { from: drawTestStage(world, from).layout, share }).marks.map(
+        ({ id }) => id,
+      )
+      expect(ids).toEqual([...new Set(ids)])
+    }
+})

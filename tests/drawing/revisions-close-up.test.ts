@@ -1,0 +1,324 @@
+import { describe, expect, test, vi } from 'vitest'
+
+import { Rng } from '../../src/base/rng.ts'
+import { KvStore } from '../../src/etcd/mvcc/kv-store.ts'
+import { posAtEndOfInstant } from '../../src/model/position.ts'
+import type { RevisionsCursor } from '../../src/model/protocol/view/revisions.ts'
+import type { StorageStep } from '../../src/model/protocol/view/storage.ts'
+import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
+import type { Recording } from '../../src/model/recording/recording.ts'
+import { parseLabScript } from '../../src/model/script/lab-script.ts'
+import { Simulation } from '../../src/sim/cluster/simulation.ts'
+import { randomRecording } from '../support/fuzz/random-run.ts'
+import { LabScriptRunner } from '../../src/sim/script/lab-runner.ts'
+import { createCatalogTranslator } from '../../src/web/i18n/translator.ts'
+import { distance, overlapArea } from '../../src/web/renderer/geometry.ts'
+import type { InsideOptions, StageOptions } from '../../src/web/renderer/input.ts'
+import { listDrawnItems, textBox, type Mark } from '../../src/web/renderer/mark.ts'
+import { buildStageDrawing } from '../../src/web/renderer/stage-drawing.ts'
+import { STILL_OPTIONS } from '../../src/web/renderer/still-drawing.ts'
+import { buildStoryStillFrames } from '../../src/worker/guide/stills.ts'
+import { SeekableRun } from '../../src/worker/seekable-run.ts'
+import { buildStorageView, StorageRecorder } from '../../src/worker/views/storage-steps.ts'
+import { samplePlayback, type PlaybackSample } from '../support/playback-samples.ts'
+import { drawRevisions, expectRevisionsToMatch, readExportedRows } from '../support/revisions-truth.ts'
+import { fuzzSeeds } from '../support/seeds.ts'
+
+const SECOND = 1_000_000
+const MEMBER = 'n1'
+const ON_MEMBER = '--endpoints=127.0.0.1:2379'
+const COMPACTED = 'etcdserver: mvcc: required revision has been compacted'
+
+/** Records lab script lines on the default cluster. They begin after 2 s. */
+function record(lines: readonly string[], workload = 0): { recording: Recording; end: number } {
+  const config = { ...DEFAULT_RECORDING.config, workload }
+  const runner = new LabScriptRunner(Simulation.create(DEFAULT_RECORDING.seed, config))
+  const script = parseLabScript(['wait 2s', ...lines].join('\n'))
+  if (!script.ok) throw new Error(JSON.stringify(script.error))
+  runner.runScript(script.value)
+  return { recording: { ...DEFAULT_RECORDING, config, inputs: runner.inputs }, end: runner.sim.pos.at }
+}
+
+function stepAt(run: SeekableRun, cursor: RevisionsCursor = {}, member = MEMBER): StorageStep {
+  return new StorageRecorder(run, { member, focus: 'revisions', cursor }).recent.at(-1)!
+}
+
+/** Runs lines, and returns a function that lists the texts of the drawn items whose ID starts with a prefix. */
+function show(lines: readonly string[], options: Partial<InsideOptions> = {}, workload = 0) {
+  const { recording, end } = record([...lines, 'wait 150ms'], workload)
+  const run = new SeekableRun(recording, [], false)
+  // The end of a script interrupts its watches.
+  run.moveTo(posAtEndOfInstant(end - 1))
+  const step = stepAt(run, { key: options.key ?? undefined, revision: options.line?.revision })
+  const marks = drawRevisions(run, step, options)
+  const texts = (prefix: string) =>
+    listDrawnItems(marks).flatMap(({ id, text }) => (id.startsWith(prefix) ? text! : []))
+  return { run, step, marks, texts }
+}
+
+const put = (...pairs: readonly string[]) => pairs.map((pair) => `etcdctl put ${pair.replace('=', ' ')}`)
+const HISTORY = [...put('city=oslo', 'pet=cat', 'city=lima'), 'etcdctl del pet', ...put('pet=dog')]
+const TXN = String.raw`printf '\nput city rome\nput size M\n\n\n' | etcdctl txn`
+
+describe('what the revisions close-up shows', () => {
+  test(
+    'random runs match the exported db, now and at any revision that can be read',
+    { timeout: 300_000 },
+    () => {
+      for (const seed of fuzzSeeds(40, { quick: 5 })) {
+        const rng = Rng.fromSeed(seed).fork('moments')
+        const run = new SeekableRun(randomRecording(seed, 5 * SECOND, [], null, 60_000), [], false)
+        for (let moment = 2; moment <= 5; moment++) {
+          run.moveTo(posAtEndOfInstant(moment * SECOND + rng.below(SECOND)))
+          const { name, server } = rng.pick(run.sim.members)
+          const step = stepAt(run, {}, name)
+          const { revision = 1, compacted = 0, request = null } = step.view.revisions ?? {}
+          const rows = readExportedRows(run, name)
+          if (request === null || server === null)
+            expectRevisionsToMatch(drawRevisions(run, step), rows, revision)
+          const line = {
+            kind: 'read',
+            key: '',
+            revision: rng.between(Math.max(1, compacted), revision),
+          } as const
+          const old = stepAt(run, { revision: line.revision }, name)
+          expectRevisionsToMatch(drawRevisions(run, old, { line }), rows, line.revision)
+        }
+      }
+    },
+  )
+
+  test('a read lists its results, and lights the rows of the keys that it asked for', () => {
+    const highlighted = (marks: readonly Mark[]) =>
+      marks.flatMap(({ id }) => /^db:(\d+):0:highlight/.exec(id)?.[1] ?? [])
+    const one = show([...HISTORY, 'etcdctl get city --rev=3'])
+    expect([one.texts('result:'), highlighted(one.marks)]).toEqual([['city: oslo', 'pet: cat'], ['2']])
+    const all = show([...HISTORY, 'etcdctl get "" --prefix --rev=5'])
+    expect([all.texts('result:'), highlighted(all.marks)]).toEqual([['city: lima', 'pet: not found'], ['4']])
+  })
+
+  test.each([
+    ['etcdctl get city --rev=3', COMPACTED],
+    ['etcdctl watch city --rev=3', COMPACTED],
+    ['etcdctl get city --rev=99', 'etcdserver: mvcc: required revision is a future revision'],
+  ])('after a compaction, `%s` shows etcd’s error', (command, error) => {
+    expect(show([...HISTORY, 'etcdctl compact 4', command]).texts('note')[0]).toContain(error)
+  })
+
+  test('the read line shows that error before the compaction, and no values', () => {
+    const { texts } = show([...HISTORY, 'etcdctl compact 4'], {
+      line: { kind: 'read', key: '', revision: 3 },
+    })
+    expect([texts('note')[0], texts('result:')]).toEqual([`Read at 3 fails · ${COMPACTED}`, []])
+  })
+
+  test.each([2, 3, 4, 5, 6, 7])('a compaction at %i deletes what its line has struck out', (revision) => {
+    const { marks, texts } = show([...HISTORY, TXN], { line: { kind: 'compact', revision } })
+    const kept = texts('index:').filter((text) => {
+      const [main, sub = 0] = text.split(' ')[0]!.split('.')
+      return !marks.some(({ id }) => id === `index:${main}:${sub}:struck`)
+    })
+    expect(show([...HISTORY, TXN, `etcdctl compact ${revision}`]).texts('index:')).toEqual(kept)
+  })
+
+  test('a selected key shows its create revision, mod revision and version', () => {
+    expect(show([...HISTORY, ...put('pet=fish')], { key: 'pet' }).texts('note')).toEqual([
+      'pet=fish · create revision 6 · mod revision 7 · version 2',
+    ])
+  })
+
+  test('a line has a handle only where it can be dragged', () => {
+    const labels = (lines: readonly string[], canAct: boolean) =>
+      show([...HISTORY, ...lines], { canAct }).marks.flatMap((mark) =>
+        mark.kind === 'text' && mark.id.startsWith('line:') ? mark.text.startsWith('‹') : [],
+      )
+    expect(labels([], true)).toEqual([true, true])
+    expect(labels(['etcdctl compact 6'], true)).toEqual([false, true])
+    expect(labels([], false)).toEqual([])
+    expect(labels(['etcdctl compact 3', 'etcdctl get city --rev=3'], false)).toEqual([false, false])
+  })
+
+  test('a story’s key has a lane in its still frame, however many keys are newer', () => {
+    const { recording, end } = record(put('颜色=red', ...Array.from({ length: 20 }, (_, i) => `a${i}=v`)))
+    const sideView = { view: 'revisions', args: [MEMBER, '颜色'] }
+    const [still] = buildStoryStillFrames({
+      runs: [{ recording }],
+      steps: [{ run: 0, pos: posAtEndOfInstant(end), sideView }],
+    })
+    expect(still!.inside!.storage.revisions!.lanes[0]!.key).toBe('颜色')
+  })
+
+  test('a watch lists the events that it was sent', () => {
+    const { texts } = show([...HISTORY, `etcdctl watch city --rev=3 ${ON_MEMBER} &`, 'wait 200ms', TXN])
+    expect(texts('note')).toEqual(['c1 watches city · 4: city=lima · 7: city=rome'])
+  })
+
+  test('background traffic changes neither the lanes nor their colors, and a selected key gets a lane', () => {
+    const lanesAfter = (seconds: number, key: string | null = null) => {
+      const { texts, marks } = show([...put('zoo=1'), `wait ${seconds}s`], { key }, 1)
+      const bars = listDrawnItems(marks).filter(({ kind }) => kind === 'revision')
+      const colorOf = (lane: string) =>
+        marks.find(({ id }) => id === `${bars.find(({ text }) => text!.endsWith(` ${lane}`))!.id}:fill`)!.fill
+      return new Map(texts('lane:').map((lane) => [lane, colorOf(lane)]))
+    }
+    const lanes = lanesAfter(12)
+    expect([...lanes.keys()]).toEqual(['k0', 'k1', 'k2', 'zoo'])
+    expect(new Set(lanes.values()).size).toBe(lanes.size)
+    for (const seconds of [13, 17, 31]) expect(lanesAfter(seconds)).toEqual(lanes)
+    expect([...lanesAfter(12, 'k9').keys()]).toContain('k9')
+  })
+
+  test('a delete of 200 keys is one column, and the view stays small', { timeout: 120_000 }, () => {
+    const keys = Array.from({ length: 200 }, (_, i) => `/registry/pods/default/web-${i}=v`)
+    const { run, step, marks } = show([...put(...keys), 'etcdctl del /registry --prefix'])
+    expectRevisionsToMatch(marks, readExportedRows(run, MEMBER), 202)
+    expect(JSON.stringify(step.view.revisions).length).toBeLessThan(10_000)
+    const lookups = vi.spyOn(KvStore.prototype, 'keyIndexes')
+    const key = '/registry/pods/default/web-99'
+    const { revisions } = buildStorageView(run.sim, run.sim.member(MEMBER), run.history, { key })
+    expect(lookups.mock.calls.length).toBeLessThan(keys.length / 2)
+    lookups.mockRestore()
+    expect(revisions!.rows.at(-1)).toMatchObject({ key, main: 202, sub: 199, value: null })
+  })
+})
+
+/** A run with every motion of the close-up, some of them with a full window. */
+const TOUR = [
+  ...HISTORY,
+  `etcdctl watch pet --rev=3 ${ON_MEMBER} &`,
+  'wait 200ms',
+  TXN,
+  ...put(
+    '/registry/pods/default/web-5d8f-k2x=a-value-that-is-too-long-for-its-bar',
+    'pet=fish',
+    'a=1',
+    'b=2',
+    '键=值',
+  ),
+  'etcdctl get city --rev=3',
+  'wait 4s',
+  'etcdctl get "" --prefix',
+  'etcdctl compact 8',
+  'etcdctl get city --rev=3',
+  ...put('city=cairo'),
+  'crash n1',
+  'wait 1s',
+  'restart n1',
+  'wait 1s',
+  'crash n1',
+  'wait 1s',
+  'traffic',
+  'wait 70s',
+  'traffic off',
+  'restart n1',
+  'wait 2s',
+]
+
+function draw(
+  { world, events, at, viewMs, subjects, storage }: PlaybackSample,
+  options: Partial<StageOptions>,
+  lang: 'en' | 'zh' = 'en',
+): readonly Mark[] {
+  const inside = {
+    member: MEMBER,
+    focus: 'revisions',
+    half: null,
+    entry: null,
+    key: null,
+    line: null,
+    canAct: true,
+  } as const
+  return buildStageDrawing(
+    { ...STILL_OPTIONS, size: { width: 1182, height: 548 }, electionMicros: SECOND, inside, ...options },
+    { world, events, at, viewMs, subjects, storage, flights: [], entryAt: () => undefined, restedAt: null },
+    createCatalogTranslator('picture', lang),
+  ).marks
+}
+
+function* playRuns(stepMs: number): Generator<readonly [string, Iterable<PlaybackSample>]> {
+  const opened = { stepMs, inside: MEMBER, focus: 'revisions' } as const
+  const { recording, end } = record(TOUR)
+  yield ['the tour', samplePlayback(recording, { ...opened, from: 2 * SECOND, to: end })]
+  yield [
+    'the playground',
+    samplePlayback(DEFAULT_RECORDING, { ...opened, from: 5 * SECOND, to: 15 * SECOND }),
+  ]
+  for (const seed of fuzzSeeds(6, { quick: 1 })) {
+    const random = randomRecording(seed, 4 * SECOND, [], null, 600_000)
+    yield [`seed ${seed}`, samplePlayback(random, { ...opened, from: SECOND, to: 3.5 * SECOND })]
+  }
+}
+
+/** The main marks of the lanes, bars, rows and lines. */
+const PIECE = /^((index|db):\d+:\d+|lane:.*:key|line:\w+:line)$/
+/** The most that a piece may move, in pixels, and change its opacity in one frame at 60 Hz. */
+const [MAX_MOVE, MAX_FADE] = [60, 0.7]
+
+describe('how the revisions close-up looks', () => {
+  test('nothing pops or jumps, and lanes keep their order', { timeout: 600_000 }, () => {
+    const problems = new Set<string>()
+    for (const [name, samples] of playRuns(1000 / 60)) {
+      let last: ReadonlyMap<string, Mark> | null = null
+      for (const sample of samples) {
+        const { at, storage, viewMs } = sample
+        if (last !== null && viewMs(at) - viewMs((storage.at(-1)?.pos.at ?? 0) + 1) > 1600) continue
+        const marks = draw(sample, { isStill: false })
+        const report = (problem: string) => problems.add(`${name} at ${Math.floor(at)}: ${problem}`)
+        if (new Set(marks.map(({ id }) => id)).size < marks.length) report('two marks share an ID')
+        if (marks.some(({ x, y, scale, opacity }) => !Number.isFinite(x + y + scale + opacity))) report('NaN')
+        const pieces = new Map(marks.filter(({ id }) => PIECE.test(id)).map((mark) => [mark.id, mark]))
+        for (const id of last === null ? [] : new Set([...last.keys(), ...pieces.keys()])) {
+          const [from, to] = [last!.get(id), pieces.get(id)]
+          if (Math.abs((from?.opacity ?? 0) - (to?.opacity ?? 0)) > MAX_FADE) report(`${id} pops`)
+          else if (from && to && Math.min(from.opacity, to.opacity) > 0.2 && distance(from, to) > MAX_MOVE)
+            report(`${id} jumps`)
+        }
+        const lanes = [...pieces.values()].filter(
+          ({ id, opacity }) => id.startsWith('lane:') && opacity === 1,
+        )
+        const keys = lanes.toSorted((a, b) => a.y - b.y).map(({ id }) => id.slice(0, -':key'.length))
+        if (keys.join() !== keys.toSorted().join()) report('lanes swap')
+        last = pieces
+      }
+    }
+    expect([...problems].slice(0, 30)).toEqual([])
+  })
+
+  test('no resting text is small, cut off or covered, in either language', { timeout: 600_000 }, () => {
+    const problems = new Set<string>()
+    const sizes = [
+      { width: 1182, height: 548 },
+      { width: 720, height: 322 },
+      { width: 390, height: 392 },
+      { width: 360, height: 322 },
+    ]
+    for (const [, samples] of playRuns(2500))
+      for (const [n, sample] of [...samples].entries()) {
+        const { revision = 1, lanes = [] } = sample.storage.at(-1)?.view.revisions ?? {}
+        const lines = [
+          null,
+          { kind: 'read', key: '', revision: revision - (n % 7) },
+          { kind: 'compact', revision },
+        ] as const
+        const inside = { member: MEMBER, focus: 'revisions', half: null, entry: null, canAct: true } as const
+        const viewed = { ...inside, key: lanes[n % 5]?.key ?? null, line: lines[n % 3] ?? null }
+        for (const size of sizes) {
+          const still = { ...sample, storage: sample.storage.slice(-1) }
+          const texts = draw(still, { size, inside: viewed }, n % 2 === 0 ? 'en' : 'zh').flatMap((mark) =>
+            mark.kind === 'text' && mark.opacity > 0.5 && mark.text !== ''
+              ? { id: `${size.width}: ${mark.id.replace(/\d+/g, '#')}`, box: textBox(mark), size: mark.size }
+              : [],
+          )
+          for (const [i, text] of texts.entries()) {
+            const { id, box } = text
+            if (text.size < 12) problems.add(`${id} is small`)
+            if (overlapArea(box, { x: 0, y: 0, ...size }) < box.width * box.height - 1)
+              problems.add(`${id} is cut off`)
+            for (const other of texts.slice(0, i))
+              if (overlapArea(box, other.box) > 4) problems.add(`${id} covers ${other.id}`)
+          }
+        }
+      }
+    expect([...problems]).toEqual([])
+  })
+})

@@ -1,0 +1,237 @@
+import { expect, test } from 'vitest'
+
+import type { StillFrame } from '../../src/model/protocol/view/guide.ts'
+import type { StageLayer } from '../../src/model/protocol/view/layers.ts'
+import { inflateBox, overlapArea } from '../../src/web/renderer/geometry.ts'
+import { textBox, type Mark } from '../../src/web/renderer/mark.ts'
+import { isLeaderCutOff } from '../../src/model/protocol/view/reachability.ts'
+import { buildStillFrameDrawing } from '../../src/web/renderer/still-drawing.ts'
+import { entryIndexTermKey, LogEntryStore } from '../../src/web/session/store/entry-store.ts'
+import {
+  getStoryLogsView,
+  replacesCluster,
+  hasStoryFigure,
+  parseStorySideView,
+  SHOW_DIRECTIVE_EXAMPLES,
+} from '../../src/model/story/side-view.ts'
+import type { PlayedStory } from '../../src/model/story/story.ts'
+import { buildHighlights } from '../../src/web/ui/kit/build-highlights.ts'
+import { getCaptionDetailLevel } from '../../src/model/story/story-layers.ts'
+import { readGuide } from '../../src/node/cli/read-guide.ts'
+import { STORY_FIGURES } from '../../src/web/renderer/figures/build-figure.ts'
+import { buildStoryStillFrames } from '../../src/worker/guide/stills.ts'
+import { playBuiltInStory } from '../support/play-story.ts'
+import { loadTranslations } from '../../src/web/i18n/texts.ts'
+
+const STAGES = [
+  { width: 1366, height: 531 },
+  { width: 390, height: 399 },
+]
+
+/** Stage sizes on the smallest phone, with a short caption, a long caption and a question. */
+const TINY = [253, 215, 157].map((height) => ({ width: 320, height }))
+
+/** IDs of the marks with which a layer labels itself, so that it needs no `explain` line. */
+const LABELS: Partial<Record<StageLayer, RegExp>> = {
+  brace: /^brace:0:outcome$/,
+  ballot: /^message:\d+:text$/,
+}
+
+/** The first lessons, in the order in which they are read. */
+const LESSONS = ['why-a-majority', 'heartbeats', 'votes', 'log-replication'].map((id) => `lesson-${id}`)
+
+function pagesMatching(pattern: RegExp): readonly string[] {
+  return [...readGuide('en').cards.values()].filter(({ text }) => pattern.test(text)).map(({ name }) => name)
+}
+
+const PLAYED = new Map<string, { story: PlayedStory; stills: readonly StillFrame[] }>()
+
+function storyWithStills(page: string) {
+  const story = PLAYED.get(page)?.story ?? playBuiltInStory(page)
+  const known = PLAYED.get(page) ?? { story, stills: buildStoryStillFrames(story) }
+  PLAYED.set(page, known)
+  return known
+}
+
+test.each(pagesMatching(/^(layers|explain) /m))(
+  '%s labels each part that it introduces, on a desktop and on a phone',
+  async (page) => {
+    await loadTranslations('zh')
+    const { story, stills } = storyWithStills(page)
+    const problems = story.steps.flatMap((step, i) => {
+      const added = step.layers?.filter((layer) => story.steps[i - 1]?.layers?.includes(layer) !== true) ?? []
+      const ids = [
+        ...added.flatMap((layer) => LABELS[layer] ?? []),
+        ...(step.explains === null ? [] : [/^(annotation:title|note:row-key:0)$/]),
+      ]
+      return ids.flatMap((id) =>
+        STAGES.flatMap((size) =>
+          (['en', 'zh'] as const).flatMap((lang) => {
+            const marks = buildStillFrameDrawing(stills[i]!, lang, {
+              size,
+              detail: getCaptionDetailLevel(step),
+            })
+            const label = marks.find((mark) => id.test(mark.id))
+            return label?.kind === 'text' && /\p{L}/u.test(label.text)
+              ? []
+              : `step ${i + 1}, ${size.width}, ${lang}: no ${id.source}`
+          }),
+        ),
+      )
+    })
+    expect(problems).toEqual([])
+  },
+)
+
+test('in a reduced-detail story, no labels overlap and every highlight has a label', async () => {
+  await loadTranslations('zh')
+  const problems = pagesMatching(/^layers /m)
+    .filter((page) => !page.startsWith('exercise-'))
+    .flatMap((page) => {
+      const { story, stills } = storyWithStills(page)
+      return stills.flatMap((still, step) => {
+        const [shown, highlights] = [
+          getCaptionDetailLevel(story.steps[step]!),
+          buildHighlights(story.steps[step]!.highlights, []),
+        ]
+        return [...STAGES, ...TINY].flatMap((size) =>
+          (['en', 'zh'] as const).flatMap((lang) => {
+            const marks = buildStillFrameDrawing(still, lang, { size, detail: shown, highlights })
+            const found = [...findOverlappingLabels(marks), ...findUnlabeledMarks(marks)]
+            return found.map(
+              (problem) => `${page} ${step + 1}, ${size.width}x${size.height}, ${lang}: ${problem}`,
+            )
+          }),
+        )
+      })
+    })
+  expect(problems).toEqual([])
+})
+
+test.each(pagesMatching(/^layers .*brace/m))(
+  "in %s, a brace's label fits a stage of any size",
+  async (page) => {
+    await loadTranslations('zh')
+    const { story, stills } = storyWithStills(page)
+    const sizes = [320, 390, 560, 740, 1366].flatMap((width) =>
+      [200, 240, 280, 320, 400, 480, 560, 640].flatMap((height) =>
+        (width < 560 ? [false] : [false, true]).map((isPresenting) => ({ width, height, isPresenting })),
+      ),
+    )
+    const clipped = story.steps.flatMap((step, i) =>
+      (step.layers?.includes('brace') === true ? sizes : []).flatMap((size) =>
+        (['en', 'zh'] as const).flatMap((lang) =>
+          buildStillFrameDrawing(stills[i]!, lang, { size, detail: getCaptionDetailLevel(step) }).flatMap(
+            (mark) => {
+              if (mark.kind !== 'text' || !mark.id.startsWith('brace:')) return []
+              const { x, y, width, height } = textBox(mark)
+              const fits = x >= 0 && y >= 0 && x + width <= size.width && y + height <= size.height
+              return fits ? [] : `step ${i + 1}, ${size.width}x${size.height}: ${mark.text}`
+            },
+          ),
+        ),
+      ),
+    )
+    expect(clipped).toEqual([])
+  },
+)
+
+function findOverlappingLabels(marks: readonly Mark[]): readonly string[] {
+  const labels = marks.flatMap((mark) => {
+    if (mark.kind !== 'text' || mark.rotate !== 0 || mark.text === '') return []
+    const box = textBox(mark)
+    // A message's text has an opaque tag around it, which hides what is underneath.
+    return [{ text: mark.text, box: mark.id.startsWith('message:') ? inflateBox(box, 0.3 * mark.size) : box }]
+  })
+  return labels.flatMap((one, i) =>
+    labels
+      .slice(i + 1)
+      .flatMap(({ text, box }) => (overlapArea(one.box, box) > 0 ? `${one.text} on ${text}` : [])),
+  )
+}
+
+/** Returns the IDs of marks that lack a label: highlights never have one, and a shaded background needs one. */
+function findUnlabeledMarks(marks: readonly Mark[]): readonly string[] {
+  const ids = marks.map(({ id }) => id)
+  return ids.filter(
+    (id) => /^(highlight|violation):/.test(id) || (id === 'minority' && !ids.includes('brace:0:outcome')),
+  )
+}
+
+test('lessons draw no layer before introducing it', () => {
+  // These layers are text, label themselves or are plain lines, and need no annotation.
+  const textLayers = ['name', 'role', 'value', 'index', 'client', 'time', 'decision', 'link']
+  const known = new Set<string>([...textLayers, ...Object.keys(LABELS)])
+  for (const page of new Set([...LESSONS, ...pagesMatching(/^layers /m)]))
+    for (const { layers, explains, sideView } of storyWithStills(page).story.steps) {
+      // The Logs view ignores the layers, and has a legend for the states of an entry.
+      if (getStoryLogsView(sideView) !== null) {
+        for (const layer of ['log', 'memory', 'disk', 'commit']) known.add(layer)
+        continue
+      }
+      // Close-ups and sequence diagrams have no layers either.
+      if (replacesCluster(sideView)) continue
+      if (explains !== null) known.add(explains)
+      expect(
+        layers?.filter((layer) => !known.has(layer)),
+        page,
+      ).toEqual([])
+    }
+})
+
+/** The visual conventions that a new user has to learn, each with a test for the marks that use it. */
+const CONVENTIONS: Readonly<Record<string, (mark: Mark, i: number, all: readonly Mark[]) => boolean>> = {
+  list: ({ item }) => item?.kind === 'key',
+  crown: ({ id }) => id.endsWith(':crown'),
+  brace: ({ id }) => id.startsWith('brace:'),
+  hatched: ({ id }) => id.endsWith(':hatch') && !id.startsWith('legend:'),
+  outlined: ({ item, fill }, i, all) =>
+    item?.kind === 'entry' && fill === 'bg2' && !all[i + 1]!.id.endsWith(':hatch'),
+  filled: ({ item, fill }) => item?.kind === 'entry' && fill !== 'bg2',
+  token: ({ item }) => item?.kind === 'token',
+  'vote request': ({ item }) => item?.text === 'vote?',
+  timer: ({ id }) => id.endsWith(':timer'),
+  votes: ({ item }) => item?.kind === 'quorum',
+  color: ({ fill }) => /^[tf]\d$/.test(fill ?? ''),
+}
+
+test('no step of the first lessons shows two new visual conventions at once', () => {
+  const seen = new Set<string>()
+  const crowded = LESSONS.flatMap((page) =>
+    storyWithStills(page).stills.flatMap((still, step) => {
+      const shown = getCaptionDetailLevel(storyWithStills(page).story.steps[step]!)
+      const marks = buildStillFrameDrawing(still, 'en', { size: STAGES[0]!, detail: shown })
+      const fresh = Object.keys(CONVENTIONS).filter(
+        (convention) => !seen.has(convention) && marks.some(CONVENTIONS[convention]!),
+      )
+      for (const convention of fresh) seen.add(convention)
+      return fresh.length > 1 ? `${page} ${step + 1}: ${fresh.join(', ')}` : []
+    }),
+  )
+  expect(crowded).toEqual([])
+  expect([...seen].sort()).toEqual(Object.keys(CONVENTIONS).sort())
+})
+
+test('every `show` argument has a figure, is drawn on the stage, or is the server log', () => {
+  const without = SHOW_DIRECTIVE_EXAMPLES.filter((words) => {
+    const shown = parseStorySideView(words.split(' '))!
+    return hasStoryFigure(shown) && !(shown.view in STORY_FIGURES)
+  })
+  expect(without).toEqual(['logs n1'])
+})
+
+test('a leader with a majority in its own configuration is not labeled as cut off', () => {
+  const { world } = buildStoryStillFrames(playBuiltInStory('joint-consensus'))[1]!
+  const leaders = world.members.filter(({ role }) => role === 'leader')
+  expect(leaders.map((one) => isLeaderCutOff(one, world))).toEqual([false, false])
+})
+
+test('two different entries with the same index and term are distinguished by member', () => {
+  const put = (member: string, value: string) =>
+    ({ index: 9, term: 2, kind: 'put', key: 'color', value, subject: '', bytes: 9, member }) as const
+  const known = LogEntryStore.EMPTY.with([put('n1', 'blue')])
+    .with([put('n4', 'red'), put('n2', 'blue')])
+    .with([put('n3', 'red')])
+  const values = ['n1', 'n2', 'n3', 'n4'].map((member) => known.get(entryIndexTermKey(9, 2), member)?.value)
+  expect(values).toEqual(['blue', 'blue', 'red', 'red'])
+})

@@ -1,0 +1,135 @@
+import { expect, test } from 'vitest'
+
+import { readGuide } from '../../src/node/cli/read-guide.ts'
+import { summarizeEntryPayload } from '../../src/etcd/server/payload.ts'
+import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
+import { formatEntryLabel } from '../../src/web/i18n/format.ts'
+import { createCatalogTranslator } from '../../src/web/i18n/translator.ts'
+import { WORKLOAD_CLIENT_NAME } from '../../src/model/input/client-name.ts'
+import { buildStillFrameDrawing } from '../../src/web/renderer/still-drawing.ts'
+import { entryIndexTermKey, LogEntryStore } from '../../src/web/session/store/entry-store.ts'
+import { getPlaylistLinks } from '../../src/model/story/guide.ts'
+import { allStoryCaptions } from '../../src/model/story/story.ts'
+import { proseToTextParts } from '../../src/web/i18n/prose-parts.ts'
+import { buildCaptionHighlights, buildHighlights } from '../../src/web/ui/kit/build-highlights.ts'
+import { storyCommandsUpTo } from '../../src/web/renderer/figures/requests.ts'
+import { buildStoryStillFrames } from '../../src/worker/guide/stills.ts'
+import { SeekableRun } from '../../src/worker/seekable-run.ts'
+import { playBuiltInStory, playStoryOrThrow } from '../support/play-story.ts'
+import { formatCommand, formatRequestState } from '../../src/web/renderer/request-text.ts'
+
+const GUIDE = readGuide('en')
+const LECTURE = getPlaylistLinks(GUIDE, 'raft-lecture')
+  .map(({ name }) => name)
+  .filter((name) => !/^layers /m.test(GUIDE.cards.get(name)!.text))
+const RECREATING_STORIES = [...GUIDE.cards]
+  .filter(([, { text }]) => /force-new-cluster|snapshot restore|^wipe /m.test(text))
+  .map(([name]) => name)
+  .filter((name) => !/^(night|exercise)-/.test(name))
+
+test.each(RECREATING_STORIES)(
+  'in %s, each entry is labeled as the member has it at that time, even though later entries are known',
+  (name) => {
+    const story = playBuiltInStory(name)
+    for (const [runIndex, { recording }] of story.runs.entries()) {
+      const moments = allStoryCaptions(story)
+        .filter(({ run }) => run === runIndex)
+        .map(({ pos }) => pos)
+        .sort((a, b) => a.at - b.at || a.seq - b.seq)
+      if (moments.length === 0) continue
+      const run = new SeekableRun(recording, [], false)
+      run.moveTo(moments.at(-1)!)
+      // Add the entries twice, as happens after a seek.
+      const all = LogEntryStore.EMPTY.with(run.history.entries.listFor(run.sim)).with(
+        run.history.entries.listFor(run.sim),
+      )
+      const player = RecordingPlayer.start(recording)
+      for (const pos of moments) {
+        player.runTo(pos)
+        const { sim } = player
+        const known = all.at(sim.trace.length)
+        for (const { name: member, server } of sim.members) {
+          if (server === null || server.node.storage.lastIndex() < server.node.storage.firstIndex()) continue
+          const { storage } = server.node
+          const log = storage.entries(storage.firstIndex(), storage.lastIndex() + 1, Infinity)
+          if (typeof log !== 'object') throw new Error(log)
+          const displayed = log.map(({ index, term }) => known.get(entryIndexTermKey(index, term), member))
+          const real = log.map((entry) => summarizeEntryPayload(entry, (id) => sim.nameOf(id)))
+          // Compare only the kind of other entries, because a replacement member reuses the name.
+          const describe = (entry: (typeof displayed)[number]) =>
+            entry && (entry.kind === 'put' ? formatEntryLabel(entry, 'en') : entry.kind)
+          expect(displayed.map(describe), `${member} at ${pos.at}`).toEqual(real.map(describe))
+        }
+      }
+    }
+  },
+)
+
+/** Stage sizes next to the sidebar in presentation mode (with a caption and with a question), and on a phone. */
+const NARROW = [
+  { width: 392, height: 298, isPresenting: true },
+  { width: 392, height: 257, isPresenting: true },
+  { width: 390, height: 399 },
+]
+
+/** The Logs view has no sidebar in presentation mode. */
+const NARROW_FOR_LOGS = NARROW.map((size) => (size.isPresenting === true ? { ...size, width: 709 } : size))
+
+test.each(LECTURE)("in %s, every client's response and every rejected vote is drawn", (name) => {
+  const story = playBuiltInStory(name)
+  const missing = buildStoryStillFrames(story).flatMap((still, step) =>
+    (still.logs === undefined ? NARROW : NARROW_FOR_LOGS).flatMap((size) => {
+      const { highlights, checks } = story.steps[step]!
+      const ids = buildStillFrameDrawing(still, 'en', {
+        size,
+        highlights: buildHighlights(highlights, []),
+      }).map(({ id }) => id.replace(/:(state|alert):\d+$/, ':answer'))
+      const clients = still.world.clients.filter(
+        (one) => one.name !== WORKLOAD_CLIENT_NAME && one.requests.length > 0,
+      )
+      const rejections = checks.some((one) => / refuses (n\d|an older log)/.test(one))
+        ? [still.flights.findLast(({ reject }) => reject)?.id]
+        : []
+      return [
+        ...clients.map((one) => `client:${one.name}:answer`),
+        ...rejections.map((id) => `message:${id}:icon`),
+      ]
+        .filter((id) => !ids.includes(id))
+        .map((id) => `${step + 1}, ${size.height}: ${id}`)
+    }),
+  )
+  expect(missing).toEqual([])
+})
+
+test('a side-by-side step highlights no entry, because the second run has others at those indexes', () => {
+  const step = playBuiltInStory('rule-no-op').steps.at(-1)!
+  const caption = proseToTextParts(step.headline, step.values, 'en')
+  expect(buildHighlights(step.highlights, caption).writes).not.toEqual([])
+  expect(buildCaptionHighlights(step, caption)).toMatchObject({ entries: [], writes: [] })
+})
+
+test("a membership request is labeled with the member's name", () => {
+  const t = createCatalogTranslator('picture', 'en')
+  const requests = buildStoryStillFrames(playBuiltInStory('learner'))
+    .at(-1)!
+    .world.clients.flatMap((one) => one.requests)
+  expect(requests.map((one) => `${formatCommand(one)}: ${formatRequestState(one, 0, t)}`)).toEqual([
+    'member add n4 --learner: ok',
+    'put color red: ok · revision 2',
+    'member promote n4: ok',
+  ])
+})
+
+test('`show console` lists the commands that the story has run so far, with their output', () => {
+  const block = (lines: string): string => `\`\`\`lab\n${lines}\n\`\`\`\n\nSo it is.\n\n`
+  const { runs, steps } = playStoryOrThrow(
+    `# Typed\n\n${block('show console\nwait until everybody is up\netcdctl put color red')}${block('etcdctl get color')}`,
+  )
+  const typed = steps.map(({ line, pos }) =>
+    storyCommandsUpTo(runs[0]!.lines, line, pos).map(({ text, printed }) => `${text}: ${printed}`),
+  )
+  expect(typed).toEqual([
+    ['etcdctl put color red: OK\n'],
+    ['etcdctl put color red: OK\n', 'etcdctl get color: color\nred\n'],
+  ])
+})

@@ -1,0 +1,131 @@
+import { describe, expect, test } from 'vitest'
+
+import { LANGS } from '../../src/base/lang.ts'
+import type { Input } from '../../src/model/input/input.ts'
+import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
+import type { Recording } from '../../src/model/recording/recording.ts'
+import { randomRecording } from '../support/fuzz/random-run.ts'
+import { readingMs } from '../../src/web/i18n/reading-time.ts'
+import { samplePlayback } from '../support/playback-samples.ts'
+import { fuzzSeeds } from '../support/seeds.ts'
+import { recordStorageScript } from '../support/storage-script.ts'
+
+/** Checks that free play never flashes a caption (docs/pacing.md), from the text of each frame alone. */
+
+const SECOND = 1_000_000
+const FRAME_MS = 50
+const START = 3 * SECOND
+/** The leader of the default run at `START`. */
+const LEADER = 'n3'
+
+type Options = Omit<Parameters<typeof samplePlayback>[1], 'stepMs'>
+
+interface Showing {
+  readonly text: string
+  readonly kind: string
+  /** Real ms from the start of playback. */
+  readonly startMs: number
+  readonly ms: number
+  /** Whether a user action or the end of playback ended it. */
+  readonly isCutOff: boolean
+}
+
+/** Returns each text in the caption bar with the time for which it stays. A dropped caption leaves an empty text. */
+function listShowings(recording: Recording, options: Options): readonly Showing[] {
+  const showings: Showing[] = []
+  let [ms, before] = [0, 0]
+  for (const { caption, at } of samplePlayback(recording, { ...options, stepMs: FRAME_MS })) {
+    const last = showings.pop()
+    const hasActed = recording.inputs.some(({ pos }) => pos.at >= Math.floor(before) && pos.at <= at)
+    const isSame = last?.text === caption.text
+    if (last !== undefined) showings.push({ ...last, ms: ms - last.startMs, isCutOff: isSame || hasActed })
+    if (!isSame)
+      showings.push({ ...caption, kind: caption.event?.kind ?? 'state', startMs: ms, ms: 0, isCutOff: true })
+    ms += FRAME_MS
+    before = Math.floor(at) + 1
+  }
+  return showings
+}
+
+function listFlashes(recording: Recording, options: Options): readonly string[] {
+  // The first caption may have begun before playback did.
+  return listShowings(recording, options)
+    .slice(1)
+    .filter(({ text, ms, isCutOff }) => text !== '' && !isCutOff && ms + FRAME_MS < readingMs(text))
+    .map(({ text, ms }) => `seed ${recording.seed}, ${ms} ms: ${text}`)
+}
+
+/** Returns the default run with each input at its number of seconds after `START`. */
+function runWith(...inputs: readonly (readonly [number, Input])[]): Recording {
+  return {
+    ...DEFAULT_RECORDING,
+    inputs: inputs.map(([seconds, input]) => ({ pos: { at: START + seconds * SECOND, seq: 0 }, input })),
+  }
+}
+
+const PUT: Input = {
+  kind: 'client',
+  client: 'you',
+  request: { verb: 'put', key: 'color', value: 'red' },
+  to: [LEADER],
+}
+const WRITE = runWith([0, PUT])
+const FAILOVER = runWith([0, { kind: 'crash', member: LEADER }])
+const TYPICAL_RUNS = [
+  WRITE,
+  FAILOVER,
+  runWith(
+    [
+      0,
+      {
+        kind: 'partition',
+        groups: [
+          ['n1', LEADER],
+          ['n2', 'n4', 'n5'],
+        ],
+      },
+    ],
+    [0.2, PUT],
+    [4, { kind: 'heal' }],
+  ),
+  runWith([0, { kind: 'partition', groups: [['n1', LEADER], ['n2', 'n4'], ['n5']] }]),
+]
+
+describe.each(LANGS)('in %s', (lang) => {
+  describe.each([null, 'n1'])('with %s open', (inside) => {
+    test('typical runs flash no caption', () => {
+      const options = { from: START - 1, to: 10 * SECOND, lang, inside }
+      expect(TYPICAL_RUNS.flatMap((recording) => listFlashes(recording, options))).toEqual([])
+    })
+
+    test('snapshots, restarts and truncations flash no caption', { timeout: 120_000 }, () => {
+      const { recording, end } = recordStorageScript()
+      expect(listFlashes(recording, { to: end, lang, inside })).toEqual([])
+    })
+
+    test('random runs flash no caption', { timeout: 600_000 }, () => {
+      const flashes = fuzzSeeds(30, { quick: 4 }).flatMap((seed) =>
+        listFlashes(randomRecording(seed, 3 * SECOND, [], null, SECOND), { to: 6 * SECOND, lang, inside }),
+      )
+      expect(flashes).toEqual([])
+    })
+  })
+
+  test.each([
+    ['a write', WRITE, null, ['client-sent', 'appended', 'committed', 'client-done']],
+    ['a write inside', WRITE, LEADER, ['client-sent', 'written', 'synced', 'applied', 'db-committed']],
+    ['a failover', FAILOVER, null, ['crashed', 'campaign', 'campaign', 'election']],
+  ] as const)('%s keeps all of its captions, without a gap', (_, recording, inside, kinds) => {
+    const showings = listShowings(recording, { from: START, to: START + 3 * SECOND, lang, inside })
+    expect(showings.map(({ kind }) => kind).filter((kind) => kind !== 'state')).toEqual(kinds)
+    expect(showings.filter(({ text }) => text === '')).toEqual([])
+  })
+
+  test.each([0.1, 1, 2])(
+    'at a fixed speed of %s, a failover flashes no caption',
+    (speed) => {
+      expect(listFlashes(FAILOVER, { from: START - 1, to: 25 * SECOND, lang, speed })).toEqual([])
+    },
+    60_000,
+  )
+})

@@ -1,0 +1,162 @@
+import { expect, test } from 'vitest'
+
+import { buildPlaybackPacing } from '../../src/web/session/pacing/pacing.ts'
+import { posAtEndOfInstant } from '../../src/model/position.ts'
+import { CLOSE_UPS, type CloseUp } from '../../src/model/protocol/view/storage.ts'
+import type { MemberView } from '../../src/model/protocol/view/world.ts'
+import { defaultClusterConfig, type ClusterConfig } from '../../src/model/recording/config.ts'
+import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
+import { RECORDING_VERSION, type Recording } from '../../src/model/recording/recording.ts'
+import { parseLabScript } from '../../src/model/script/lab-script.ts'
+import { Simulation } from '../../src/sim/cluster/simulation.ts'
+import { randomRecording } from '../support/fuzz/random-run.ts'
+import { LabScriptRunner } from '../../src/sim/script/lab-runner.ts'
+import { SeekableRun } from '../../src/worker/seekable-run.ts'
+import { samplePlayback } from '../support/playback-samples.ts'
+import { fuzzSeeds } from '../support/seeds.ts'
+import { STORAGE_CONFIG, STORAGE_SCRIPT } from '../support/storage-script.ts'
+
+/**
+ * Checks that an opened member's captions are true of the frame that they appear in. `tests/support/claims` verifies their
+ * numbers at the moment of the event.
+ */
+
+/** What each caption claims about the displayed member. `n` is the number that its pattern captured. */
+const CLAIMS: readonly (readonly [RegExp, (member: MemberView, n: number) => boolean])[] = [
+  [/appends entr\w+ (?:\d+ to )?(\d+) to its log/, ({ last, durable }, n) => durable < n && last.index >= n],
+  [/entry (\d+) will survive a crash/, ({ durable }, n) => durable >= n],
+  [/gets revision (\d+)/, ({ revision }, n) => revision >= n],
+  [/tombstone at revision (\d+)\. A delete/, ({ revision }, n) => revision >= n],
+  [/created again at revision (\d+)/, ({ revision }, n) => revision >= n],
+  [/as one revision, (\d+)/, ({ revision }, n) => revision >= n],
+  [/lease has ended.* revision (\d+)/, ({ revision }, n) => revision >= n],
+  [/db file catches up to entry (\d+)/, ({ applied }, n) => applied >= n],
+  [/segment is full.* first entry, (\d+)/, ({ last }, n) => last.index >= n - 1],
+  [/entries up to (\d+) leave memory/, ({ firstIndex }, n) => firstIndex > n],
+  [/deletes old WAL segments/, isUp],
+  [/a copy of its db as of entry (\d+)/, ({ applied }, n) => applied >= n],
+  [/crashed: .* WAL has everything up to (\d+)/, (member, n) => !isUp(member) && member.last.index === n],
+  [/torn record after entry (\d+)/, (member, n) => !isUp(member) && member.last.index === n],
+  [/its memory is (?:gone|empty)/, (member) => !isUp(member)],
+  [/restarts: .* lacks entr\w+ (?:\d+ to )?(\d+)/, (member, n) => isUp(member) && member.applied < n],
+  [/cuts the torn record/, isUp],
+  [/last change up to there is revision (\d+)/, ({ revision }, n) => revision >= n],
+  [/is the tombstone at revision (\d+)/, ({ revision }, n) => revision >= n],
+  [/At revision (\d+), .* no change/, ({ revision }, n) => revision >= n],
+  [/can still read is (\d+)/, ({ revision }, n) => revision >= n],
+  [/compacts at revision (\d+)/, ({ revision }, n) => revision >= n],
+  [/has defragmented/, isUp],
+  [/is full, so it splits/, isUp],
+  [/The WAL erases nothing/, isUp],
+  [/sends a watcher .* revision (\d+)/, ({ revision }, n) => revision >= n],
+  [/cancels a watch/, isUp],
+  [/logs each write first/, ({ status, lead }) => status === 'running' && lead !== null],
+]
+
+function isUp({ status }: MemberView): boolean {
+  return status !== 'down'
+}
+
+/** Plays a recording with n1 open. Returns the captions that are false of their frame, and the patterns that occurred. */
+function check(
+  recording: Recording,
+  to: number,
+  maxLength = Infinity,
+  focus: CloseUp | null = null,
+): { readonly wrong: readonly string[]; readonly seen: ReadonlySet<RegExp> } {
+  const [wrong, seen] = [new Set<string>(), new Set<RegExp>()]
+  const samples = [...samplePlayback(recording, { to, stepMs: 500, inside: 'n1', focus })].flatMap(
+    (sample) => [sample, { ...sample, caption: sample.captionIfPaused() }],
+  )
+  for (const { caption, world, at } of samples) {
+    const [pattern, holds] = CLAIMS.find(([one]) => one.test(caption.text)) ?? []
+    if (pattern === undefined || holds === undefined) continue
+    seen.add(pattern)
+    if (caption.text.length > maxLength) wrong.add(caption.text)
+    // The next stage may follow within the instant for which playback holds.
+    const isOvertaken =
+      caption.event?.at === Math.floor(at) && ['replayed', 'written'].includes(caption.event.kind)
+    const member = world.members.find(({ name }) => name === 'n1')!
+    if (!isOvertaken && !holds(member, Number(pattern.exec(caption.text)?.[1])))
+      wrong.add(`seed ${recording.seed}: ${caption.text}`)
+  }
+  return { wrong: [...wrong], seen }
+}
+
+test.each(['3.4', '3.5', '3.6', '3.7'] as const)(
+  'on etcd %s, every motion has a true caption',
+  (release) => {
+    const config: ClusterConfig = { ...defaultClusterConfig(3, release), ...STORAGE_CONFIG }
+    const lines = parseLabScript(STORAGE_SCRIPT)
+    if (!lines.ok) throw new Error(lines.error)
+    const runner = new LabScriptRunner(Simulation.create(1, config))
+    runner.runScript(lines.value)
+    const recording: Recording = { version: RECORDING_VERSION, seed: 1, config, inputs: runner.inputs }
+    // The caption bar shrinks the font of anything longer than 150 characters.
+    const views = [null, ...CLOSE_UPS].map((focus) => check(recording, runner.pos.at, 150, focus))
+    expect(views.flatMap(({ wrong }) => wrong)).toEqual([])
+    expect(CLAIMS.filter(([pattern]) => !views.some(({ seen }) => seen.has(pattern)))).toEqual([])
+  },
+  120_000,
+)
+
+test('over random runs, the inside caption is true of every sampled frame', { timeout: 600_000 }, () => {
+  const recordings = fuzzSeeds(30, { quick: 8 }).map((seed) =>
+    randomRecording(seed, 3_000_000, [], null, 500_000),
+  )
+  expect(recordings.flatMap((recording) => check(recording, 4_000_000).wrong)).toEqual([])
+})
+
+/** Sends puts to the default cluster's leader, 100 ms apart. Returns the key events inside `member`, and the playback seconds. */
+function playWrites(
+  count: number,
+  member: string,
+  firstGap = 100_000,
+): { readonly kinds: readonly string[]; readonly seconds: number } {
+  const START = 3_000_000
+  const inputs = Array.from({ length: count }, (_, i) => ({
+    pos: { at: START + (i === 0 ? 0 : firstGap + (i - 1) * 100_000), seq: Number(i === 1 && firstGap === 0) },
+    input: {
+      kind: 'client',
+      client: 'you',
+      request: { verb: 'put', key: `k${i}`, value: '1' },
+      to: ['n3'],
+    } as const,
+  }))
+  const recording = {
+    ...DEFAULT_RECORDING,
+    config: { ...DEFAULT_RECORDING.config, snapshotCount: 1000, walSegmentBytes: 64_000 },
+    inputs,
+  }
+  const run = new SeekableRun(recording, [])
+  run.advance(posAtEndOfInstant(START + 3_000_000), () => undefined)
+  const segments = run.segmentsFor({ member, focus: null })
+  const pacing = buildPlaybackPacing(segments, recording, 1, true)
+  const events = segments
+    .slice(1)
+    .flatMap(({ keyEvents, to }) => keyEvents.filter(({ event }) => event.at < (to?.at ?? Infinity)))
+  const end = Math.max(START + count * 100_000, events.at(-1)!.event.at + 1)
+  return {
+    kinds: events.map(({ event }) => event.kind),
+    seconds: (pacing.viewMs(end) - pacing.viewMs(START)) / 1000,
+  }
+}
+
+test.each(['n3', 'n1'])('inside %s, a write has four holds and takes about twelve seconds', (member) => {
+  const { kinds, seconds } = playWrites(1, member)
+  expect(kinds).toEqual(['input', 'client-sent', 'written', 'synced', 'applied', 'db-committed'])
+  expect(seconds).toBeGreaterThan(9)
+  expect(seconds).toBeLessThan(12.5)
+})
+
+test('a burst that starts with two writes at once follows none of them', () => {
+  expect(playWrites(10, 'n3', 0).kinds.filter((kind) => kind !== 'input' && kind !== 'client-sent')).toEqual(
+    [],
+  )
+})
+
+test('the later writes of a burst have no key events, and take half a second each', () => {
+  const [one, ten, twenty] = [1, 10, 20].map((count) => playWrites(count, 'n3'))
+  expect(ten!.kinds).toEqual(one!.kinds)
+  expect((twenty!.seconds - ten!.seconds) / 10).toBeCloseTo(0.5, 1)
+})

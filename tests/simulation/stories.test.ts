@@ -1,0 +1,187 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import { fileURLToPath } from 'node:url'
+import { expect, test } from 'vitest'
+
+import { readGuide } from '../../src/node/cli/read-guide.ts'
+import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
+import { StoryRunObserver } from '../../src/sim/story/run-observer.ts'
+import { comparePos } from '../../src/model/position.ts'
+import type { StoryEvalContext } from '../../src/model/story/eval-context.ts'
+import { parseCaptionPlaceholder } from '../../src/sim/story/placeholders.ts'
+import { parseStory } from '../../src/sim/story/play-story.ts'
+import { parseStoryCondition } from '../../src/sim/story/condition.ts'
+import { STORY_MEMBER_PREDICATES } from '../../src/model/story/predicates.ts'
+import { STORY_METRICS } from '../../src/model/story/story-metrics.ts'
+import { proseToText, type StoryMarkdownBlock, type ParsedStoryPage } from '../../src/model/story/page.ts'
+import { playBuiltInStory } from '../support/play-story.ts'
+import { STORY_CLUSTER_CONDITIONS } from '../../src/model/story/cluster-conditions.ts'
+import { SHOW_DIRECTIVE_EXAMPLES } from '../../src/model/story/side-view.ts'
+import { getLanguagePack } from '../../src/web/i18n/translator.ts'
+
+const root = fileURLToPath(new URL('../..', import.meta.url))
+const names = readdirSync(`${root}guide/en`)
+const textOf = (lang: 'en' | 'zh', name: string): string =>
+  readFileSync(`${root}guide/${lang}/${name}`, 'utf8')
+
+function pageOf(lang: 'en' | 'zh', name: string): ParsedStoryPage {
+  const opened = parseStory(textOf(lang, name))
+  if (!opened.ok) throw new Error(`guide/${lang}/${name}, line ${opened.error.line}: ${opened.error.text}`)
+  return opened.value.page
+}
+
+/** Returns the language-independent parts of a page in order: its lab-script lines and which answers are correct. */
+function scriptOutline(blocks: readonly StoryMarkdownBlock[]): readonly string[] {
+  return blocks.flatMap((block) => {
+    if (block.kind === 'lab')
+      return [`lab ${block.modifier ?? ''}`, ...block.lines.map(({ text }) => text.replace(/\s+#.*$/, ''))]
+    return block.kind === 'list'
+      ? block.items.flatMap(({ right, blocks: inner }) => [
+          ...(right === null ? [] : [String(right)]),
+          ...scriptOutline(inner),
+        ])
+      : []
+  })
+}
+
+test('every story exists in both languages, with the same scripts and answers', () => {
+  expect(names.length).toBeGreaterThan(80)
+  expect(readdirSync(`${root}guide/zh`)).toEqual(names)
+  for (const name of names) {
+    const [en, zh] = [pageOf('en', name), pageOf('zh', name)]
+    expect([en.lang, zh.lang]).toEqual(['en', 'zh'])
+    expect({ name, played: scriptOutline(zh.blocks) }).toEqual({ name, played: scriptOutline(en.blocks) })
+    expect({ name, next: zh.next }).toEqual({ name, next: en.next })
+  }
+})
+
+test('every page that a story links to exists', () => {
+  const missing = names.flatMap((name) =>
+    pageOf('en', name).next.filter((next) => !names.includes(`${next}.md`)),
+  )
+  const linked = ['en', 'zh'].flatMap((lang) =>
+    names.flatMap((name) => [
+      ...readFileSync(`${root}guide/${lang}/${name}`, 'utf8').matchAll(/\]\(([\w-]+\.md)/g),
+    ]),
+  )
+  const lost = linked.map(([, name = '']) => name).filter((name) => !names.includes(name))
+  expect([...missing, ...lost]).toEqual([])
+})
+
+test('both languages have the same steps, so the user can switch language anywhere', () => {
+  const stepOutline = (lang: 'en' | 'zh', name: string): unknown => {
+    const opened = parseStory(textOf(lang, name))
+    const { steps = [], hints = [] } = opened.ok ? opened.value.outline : {}
+    return [
+      hints.length,
+      ...steps.map(({ answers, asides }) => [...answers, ...asides].map(({ captions }) => captions.length)),
+    ]
+  }
+  for (const name of names) expect([name, stepOutline('zh', name)]).toEqual([name, stepOutline('en', name)])
+})
+
+const stories = [...readGuide('en').cards.values()].filter(({ links }) => links === null)
+
+test.each(stories.map(({ name }) => name))('%s has at least one step', (name) => {
+  expect(playBuiltInStory(name).steps).not.toEqual([])
+})
+
+test('between two story steps, the caption stays true until it fades', () => {
+  let walked = 0
+  for (const { name } of stories) {
+    const { steps, runs } = playBuiltInStory(name)
+    for (const [index, { recording }] of runs.entries()) {
+      const player = RecordingPlayer.start(recording)
+      const reader = new StoryRunObserver(player.sim)
+      const read = (since: number): StoryEvalContext => ({
+        moment: reader.read(player.sim),
+        since,
+        leaderless: reader.leaderless,
+        began: () => null,
+        typed: () => null,
+      })
+      for (const [i, stop] of steps.entries()) {
+        const { previousExpiresAt = null, run } = steps[i + 1] ?? {}
+        if (stop.run !== index || run !== index || previousExpiresAt === null) continue
+        player.runTo(stop.pos, () => void read(-1))
+        const here = read(player.sim.trace.length - 1)
+        const conditions = stop.checks
+          .filter((text) => !text.startsWith('beside: '))
+          .map(parseStoryCondition)
+          .filter((one) => one.test(here))
+        const places = stop.headline.flatMap(({ kind, text }) =>
+          kind === 'placeholder' && !/^(seconds since|[a-z]+(=.*)?$)/.test(text)
+            ? [parseCaptionPlaceholder(text, [])]
+            : [],
+        )
+        const caption = places.map((one) => one(here))
+        player.runTo(previousExpiresAt, ({ pos }) => {
+          const now = read(here.since)
+          if (comparePos(pos, previousExpiresAt) >= 0) return
+          walked++
+          const wrong = conditions.filter((one) => !one.test(now)).map(({ text }) => text)
+          if (wrong.length > 0 || places.length > 0)
+            expect([name, i, wrong, places.map((one) => one(now))]).toEqual([name, i, [], caption])
+        })
+      }
+    }
+  }
+  expect(walked).toBeGreaterThan(1000)
+})
+
+test('a caption that says "only n3" comes with a check that says so', () => {
+  const unchecked = stories.flatMap(({ name }) =>
+    playBuiltInStory(name).steps.flatMap(({ headline, line, checks }) =>
+      /\bonly n\d/i.test(proseToText(headline)) && !checks.some((one) => /\bonly\b/.test(one))
+        ? `${name}:${line}`
+        : [],
+    ),
+  )
+  expect(unchecked).toEqual([])
+})
+
+test("a playlist's durations allow 20 seconds for every step and every question", () => {
+  const { cards } = readGuide('en')
+  const links = [...cards.values()].flatMap((card) => card.links?.filter(({ minutes }) => minutes > 0) ?? [])
+  const secondsOf = (name: string): number =>
+    playBuiltInStory(name).steps.reduce((sum, { answers }) => sum + (answers.length > 0 ? 40 : 20), 0)
+  expect(
+    links
+      .filter(({ name, minutes }) => secondsOf(name) > minutes * 60)
+      .map(({ name }) => [name, secondsOf(name)]),
+  ).toEqual([])
+  expect(cards.get('raft-lecture')?.links?.reduce((sum, { minutes }) => sum + minutes, 0)).toBe(45)
+})
+
+test('every side-by-side comparison shows at least one difference', () => {
+  const paired = [...readGuide('en').cards.values()].filter(({ text }) => text.includes('```lab beside'))
+  const stops = paired.flatMap(({ name }) =>
+    playBuiltInStory(name).steps.map(({ line, beside }) => ({ name, line, beside })),
+  )
+  expect(paired.length).toBeGreaterThanOrEqual(20)
+  expect(stops.filter(({ beside }) => beside?.differences.length === 0)).toEqual([])
+})
+
+test('correct answers are spread across the answer positions', () => {
+  const places = names
+    .flatMap((name) =>
+      pageOf('en', name).blocks.flatMap((block) =>
+        block.kind === 'list' ? [block.items.findIndex(({ right }) => right === true)] : [],
+      ),
+    )
+    .filter((index) => index >= 0)
+  for (const index of [0, 1, 2])
+    expect(places.filter((one) => one === index).length).toBeGreaterThan(places.length / 5)
+})
+
+test('docs/stories.md documents every condition, placeholder and `show` argument', () => {
+  const actual = readFileSync(`${root}docs/stories.md`, 'utf8')
+  const rows = [...STORY_MEMBER_PREDICATES, ...STORY_CLUSTER_CONDITIONS]
+    .filter(({ example }) => !/^MsgVote (?!from n2 to n3)/.test(example))
+    .map(
+      ({ example, means = '' }) =>
+        `| \`${example}\` | ${means} | ${getLanguagePack('zh').story.formatGoal(parseStoryCondition(example))} |`,
+    )
+  const places = STORY_METRICS.map(({ example }) => `\`{${example}}\``)
+  const shown = SHOW_DIRECTIVE_EXAMPLES.map((words) => `\`${words}\``)
+  expect([...rows, ...places, ...shown].filter((line) => !actual.includes(line))).toEqual([])
+})
