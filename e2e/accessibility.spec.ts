@@ -1,13 +1,12 @@
 import type { Etcdscope } from '../src/embed/element/api.d.ts'
-import { sampleDiagonal } from '../tests/support/scale.ts'
 import { axeViolations } from './axe.ts'
 import { locateMemberButton, locateMemberButtons } from './user-actions.ts'
 import { expect, test } from './site.ts'
 
 declare const etcdscope: Etcdscope
 
-for (const [row, theme] of ['light', 'dark'].entries())
-  for (const lang of sampleDiagonal(row, ['en', 'zh']))
+for (const theme of ['light', 'dark'])
+  for (const lang of ['en', 'zh'])
     test(`axe reports no violations (${theme}, ${lang})`, async ({ page, site }) => {
       await page.goto(`${site}#v=1&play=0&t=3s&panel=members&theme=${theme}&lang=${lang}`)
       await expect(page.getByRole('button', { name: /^n\d[,，]/ }).first()).toBeVisible()

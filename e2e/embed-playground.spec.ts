@@ -1,7 +1,6 @@
 import type { FrameLocator, Page } from '@playwright/test'
 
 import type { EtcdScopeElement } from '../src/embed/element/api.d.ts'
-import { sampleDiagonal } from '../tests/support/scale.ts'
 import { serveEmbedHostPage } from './servers.ts'
 import { expect, test } from './site.ts'
 
@@ -41,7 +40,7 @@ async function press(frame: FrameLocator, name: string | RegExp, role: 'button' 
 
 const SLOW = { timeout: 60_000 }
 
-for (const width of sampleDiagonal(1, [720, 320]))
+for (const width of [720, 320])
   test(`a ${width} px playground survives a crash, gains a member and resets, without scrolling`, async ({
     page,
   }) => {

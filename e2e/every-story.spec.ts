@@ -5,7 +5,7 @@ import { EMBED_HEIGHT } from '../src/embed/element/frame-url.ts'
 import { getPlaylistLinks } from '../src/model/story/guide.ts'
 import { isFaqEntry, pageNameToStoryRef } from '../src/model/story/source.ts'
 import { readGuide } from '../src/node/cli/read-guide.ts'
-import { rotateColumns, sampleEvery } from '../tests/support/scale.ts'
+import { rotateColumns } from '../tests/support/scale.ts'
 import { expect, test } from './site.ts'
 import { findStoryLayoutProblems, findUndrawnSubjects } from './story-checks.ts'
 import { findGeometryProblems } from './visual-checks.ts'
@@ -96,7 +96,7 @@ async function goToNextStep(page: Page): Promise<void> {
 const STORIES = [...readGuide('en').cards.values()].filter(({ links }) => links === null)
 const DISPLAYS = LAYOUTS.flatMap((layout) => LANGS.map((lang) => ({ ...layout, lang })))
 
-for (const [row, { name }] of sampleEvery(10, STORIES).entries()) {
+for (const [row, { name }] of STORIES.entries()) {
   const { kind, id } = pageNameToStoryRef(name)
   const isAssignment = kind === 'exercise'
   for (const { isEmbed, screens, lang } of rotateColumns(row, DISPLAYS)) {

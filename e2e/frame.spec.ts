@@ -1,6 +1,5 @@
 import type { Page } from '@playwright/test'
 
-import { sampleEvery } from '../tests/support/scale.ts'
 import { axeViolations } from './axe.ts'
 import { expect, test } from './site.ts'
 import {
@@ -50,11 +49,11 @@ test('the header has seven controls, each page has a URL, and Back returns to th
   await expect(locateMemberButton(page, 'n2')).toHaveAccessibleName(/, down/)
 })
 
-for (const [width, height, least] of sampleEvery(2, [
+for (const [width, height, least] of [
   [1440, 900, 640],
   [1366, 768, 520],
   [390, 844, 400],
-] as const))
+] as const)
   test.describe(`at ${width}×${height}`, () => {
     test.use({ viewport: { width, height }, hasTouch: width < 900, isMobile: width < 900 })
 

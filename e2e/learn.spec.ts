@@ -2,7 +2,6 @@ import type { Locator, Page } from '@playwright/test'
 
 import { isChapter, listLessons } from '../src/model/story/guide.ts'
 import { readGuide } from '../src/node/cli/read-guide.ts'
-import { sampleDiagonal, sampleEvery } from '../tests/support/scale.ts'
 import { axeViolations } from './axe.ts'
 import { expect, readTraceHash, test } from './site.ts'
 import { storyTitle } from './story-title.ts'
@@ -104,7 +103,7 @@ test('the last lesson leads back to Learn, and its handout has the summary', asy
   await expect(page).toHaveURL(/#page=learn$/)
 })
 
-for (const [way, leave] of sampleDiagonal(0, Object.entries(WAYS_OUT)))
+for (const [way, leave] of Object.entries(WAYS_OUT))
   test(`leaving a story by ${way} restores the list, scroll position, search text and focus`, async ({
     page,
     site,
@@ -131,7 +130,7 @@ for (const [way, leave] of sampleDiagonal(0, Object.entries(WAYS_OUT)))
     await expect(storyButton(page, 'space-quota').first()).toBeFocused()
   })
 
-for (const [way, leave] of sampleDiagonal(1, Object.entries(WAYS_OUT)))
+for (const [way, leave] of Object.entries(WAYS_OUT))
   test(`leaving a story by ${way} returns to the run and the why-card that opened it`, async ({
     page,
     site,
@@ -150,7 +149,7 @@ for (const [way, leave] of sampleDiagonal(1, Object.entries(WAYS_OUT)))
     await expect(page).toHaveURL(/seed=12/)
   })
 
-for (const [way, leave] of sampleDiagonal(2, Object.entries(WAYS_OUT)))
+for (const [way, leave] of Object.entries(WAYS_OUT))
   test(`leaving a story by ${way} keeps the user’s cluster and its undo stack`, async ({ page, site }) => {
     await page.goto(`${site}#seed=12&t=3s&play=0`)
     await locateMemberButton(page, 'n2').click()
@@ -222,12 +221,12 @@ test('Teach leads with the lecture, and a copy of it can be edited and presented
   await expect(page).toHaveURL(/#playlist=.*stale-reads&.*present=1/)
 })
 
-for (const [width, height, lang, theme] of sampleEvery(2, [
+for (const [width, height, lang, theme] of [
   [1366, 768, 'en', 'light'],
   [800, 1100, 'zh', 'light'],
   [390, 844, 'zh', 'dark'],
   [320, 640, 'en', 'dark'],
-] as const))
+] as const)
   test.describe(`at ${width}×${height} (${lang}, ${theme})`, () => {
     const isTouch = width < 900
     test.use({ viewport: { width, height }, hasTouch: isTouch, isMobile: isTouch })

@@ -1,6 +1,5 @@
 import type { Page } from '@playwright/test'
 
-import { sampleDiagonal } from '../tests/support/scale.ts'
 import { expect, test } from './site.ts'
 
 const next = (page: Page) => page.locator('[aria-keyshortcuts=ArrowRight]')
@@ -55,7 +54,7 @@ const LESSONS = [
   ['partitions', 'client-guarantees'],
 ] as const
 
-for (const [lesson, after] of sampleDiagonal(0, LESSONS)) {
+for (const [lesson, after] of LESSONS) {
   test(`${lesson} can be completed by pointer and leads to the next lesson`, async ({ page, site }) => {
     await page.goto(`${site}#lesson=${lesson}&motion=reduced`)
     const captions = await completeLesson(

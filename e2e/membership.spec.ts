@@ -1,6 +1,5 @@
 import type { Locator, Page } from '@playwright/test'
 
-import { sampleEvery } from '../tests/support/scale.ts'
 import { axeViolations } from './axe.ts'
 import {
   chooseFromMenu,
@@ -372,12 +371,12 @@ test('the Members panel passes the visual checks on every screen size, in both l
   browser,
   site,
 }) => {
-  for (const [width, height, theme, lang] of sampleEvery(3, [
+  for (const [width, height, theme, lang] of [
     [1440, 900, 'dark', 'en'],
     [1366, 768, 'light', 'zh'],
     [820, 1180, 'light', 'en'],
     [390, 844, 'dark', 'zh'],
-  ] as const)) {
+  ] as const) {
     const touch = width < 900
     const context = await browser.newContext({
       viewport: { width, height },

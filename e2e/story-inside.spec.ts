@@ -2,7 +2,6 @@ import type { Page } from '@playwright/test'
 
 import type { DrawnFrame } from '../src/embed/element/api.d.ts'
 import { compressTextForUrl } from '../src/model/recording/text-link.ts'
-import { sampleDiagonal } from '../tests/support/scale.ts'
 import { expect, test } from './site.ts'
 
 /** Returns the texts of the drawn marks of one kind. */
@@ -36,7 +35,7 @@ const OPENS_TWO_MEMBERS = [
   'n3 restarts.',
 ].join('\n\n')
 
-for (const motion of sampleDiagonal(1, ['full', 'reduced']))
+for (const motion of ['full', 'reduced'])
   test(`a step that opens a member stays in the story, with ${motion} motion`, async ({ page, site }) => {
     await page.goto(`${site}#story=${compressTextForUrl(OPENS_TWO_MEMBERS)}&motion=${motion}`)
     const step = page.locator('[data-story=here]')

@@ -91,7 +91,7 @@ const SEQUENCES = fc.sample(
   fc.array(fc.constantFrom(...Object.keys(ACTIONS)), { minLength: 16, maxLength: 16 }),
   {
     seed: FIRST_FUZZ_SEED,
-    numRuns: caseCount(6, { quick: 1 }),
+    numRuns: caseCount(6),
   },
 )
 

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 
-import { rotateColumns, sampleEvery } from '../tests/support/scale.ts'
+import { rotateColumns } from '../tests/support/scale.ts'
 import { resolveVisualScenario } from './resolve-scenario.ts'
 import { VISUAL_SCENARIOS, type VisualScenario } from './visual-scenarios.ts'
 import { findVisualProblems } from './visual-checks.ts'
@@ -42,14 +42,7 @@ const THEMES_AND_LANGS: readonly ThemeAndLang[] = [
   { theme: 'dark', lang: 'zh' },
 ]
 
-/** The scenarios that are also exported, presented and embedded. */
-const FULLY_CHECKED = sampleEvery(9, VISUAL_SCENARIOS)
-/** The quick scale has every third scenario, and each one that opens a panel or a view of its own. */
-const SCENARIOS = VISUAL_SCENARIOS.filter(
-  (one) => sampleEvery(3, VISUAL_SCENARIOS).includes(one) || (one.panel ?? one.view) !== undefined,
-)
-
-for (const [i, moment] of SCENARIOS.entries())
+for (const [i, moment] of VISUAL_SCENARIOS.entries())
   test(`the "${moment.name}" scenario passes the visual checks on desktop and touch screens`, async ({
     sharedPages,
     site,
@@ -65,11 +58,10 @@ for (const [i, moment] of SCENARIOS.entries())
     await expectNoProblemsOnAll(page, moment, rotateColumns(i, toDisplays(DESKTOP_SCREENS)))
     // The Logs view outlines a selected entry itself, and not its member.
     const outlined = moment.view === 'logs' ? '' : moment.select
-    if (FULLY_CHECKED.includes(moment))
-      expect.soft(await findSvgExportProblems(page, outlined), 'the saved picture').toEqual([])
+    expect.soft(await findSvgExportProblems(page, outlined), 'the saved picture').toEqual([])
     await expectNoProblemsOnAll(page, moment, rotateColumns(i, toDisplays(TOUCH_SCREENS)))
     // A recording that is too large for a URL cannot be embedded or presented.
-    if (FULLY_CHECKED.includes(moment) && moment.recording === undefined) {
+    if (moment.recording === undefined) {
       await expectNoProblemsOnAll(page, moment, toDisplays([PROJECTOR]))
       const frame = await sharedPages.get(EMBED)
       await showVisualScenario(frame, site, moment, resolved, { ...EMBED_SCREENS[0]!, ...first }, EMBED)

@@ -143,7 +143,7 @@ test.each(['a-single', 'c-snapshots'])(
     )
     const rng = Rng.fromSeed(FIRST_FUZZ_SEED)
     const outcomes = new Set<string>()
-    for (let i = 0; i < caseCount(200, { quick: 60 }); i++) {
+    for (let i = 0; i < caseCount(200); i++) {
       const target = rng.below(files.length)
       const mutated = files.map(([path, bytes], j) =>
         createDataDirFile(path, j === target ? mutate(bytes, rng) : bytes),

@@ -17,7 +17,6 @@ import { buildWorldFromSim } from '../../src/worker/views/world.ts'
 import { readDb } from '../support/inside-truth.ts'
 import { samplePlayback } from '../support/playback-samples.ts'
 import { createTestRecording } from '../support/runs.ts'
-import { sampleDiagonal } from '../support/scale.ts'
 import { fuzzSeeds } from '../support/seeds.ts'
 import { drawTestStage } from '../support/worlds.ts'
 
@@ -191,14 +190,14 @@ test(
   'on random runs, the pages equal the exported db file, and all text is readable',
   { timeout: 600_000 },
   () => {
-    for (const seed of fuzzSeeds(12, { quick: 2 })) {
+    for (const seed of fuzzSeeds(12)) {
       const groups = [...randomGroups(seed, 24), [{ kind: 'crash', member: 'n1' } as const]]
       const run = runTo(record(groups, seed % 3 === 0 ? 60_000 : 0), START)
       for (const i of groups.keys()) {
         // Every other sample comes before the backend has committed.
         run.moveTo(posAtEndOfInstant(START + i * GAP + (i % 2 === 0 ? 15_000 : GAP - 1)))
         expectPictureToMatch(drawAtRest(run), run.sim.member('n1'))
-        expect(findTextProblems(run, sampleDiagonal(i + seed, SIZES)), `seed ${seed}, input ${i}`).toEqual([])
+        expect(findTextProblems(run, SIZES), `seed ${seed}, input ${i}`).toEqual([])
       }
     }
   },
@@ -331,7 +330,7 @@ test('nothing pops or jumps', { timeout: 600_000 }, () => {
   const problems = new Set<string>()
   const runs = [
     [...TOUR, [put('b', 1)], [{ kind: 'crash', member: 'n1' } as const]],
-    ...fuzzSeeds(4, { quick: 1 }).map((seed) => randomGroups(seed, 8)),
+    ...fuzzSeeds(4).map((seed) => randomGroups(seed, 8)),
   ]
   for (const [i, groups] of runs.entries()) {
     let before: ReturnType<typeof indexPieces> | undefined

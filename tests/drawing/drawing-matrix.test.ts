@@ -15,7 +15,6 @@ import { pageNameToStoryRef } from '../../src/model/story/source.ts'
 import { getCaptionDetailLevel } from '../../src/model/story/story-layers.ts'
 import { buildStoryStillFrames } from '../../src/worker/guide/stills.ts'
 import { playBuiltInStory } from '../support/play-story.ts'
-import { sampleDiagonal, sampleEvery } from '../support/scale.ts'
 
 /**
  * Draws every story step and every fixed moment at every stage size in both languages. Marks refer to colors by token,
@@ -38,10 +37,10 @@ const STORIES = [...readGuide('en').cards.values()]
 
 const DISPLAYS = STAGES.flatMap((size) => LANGS.map((lang) => ({ size, lang })))
 
-test.each(sampleEvery(2, STORIES))('every step of %s fits every stage', (name) => {
+test.each(STORIES)('every step of %s fits every stage', (name) => {
   const story = playBuiltInStory(name)
   const problems = buildStoryStillFrames(story).flatMap((still, step) =>
-    problemsOf(still, getCaptionDetailLevel(story.steps[step]!), STORIES.indexOf(name) + step).map(
+    problemsOf(still, getCaptionDetailLevel(story.steps[step]!)).map(
       (problem) => `step ${step + 1}, ${problem}`,
     ),
   )
@@ -49,22 +48,19 @@ test.each(sampleEvery(2, STORIES))('every step of %s fits every stage', (name) =
 })
 
 // The moment with its own recording is about a long log in the Logs view, which `visual.spec.ts` checks on every screen.
-test.each(
-  sampleEvery(
-    5,
-    VISUAL_SCENARIOS.filter(({ recording }) => recording === undefined),
-  ),
-)('the moment $name fits every stage', async (moment) => {
-  const { recording, at } = await resolveVisualScenario(moment)
-  const pos = parsePos(at)
-  if (!pos.ok) throw new Error(`${at} is not a position`)
-  const [still] = buildStoryStillFrames({ runs: [{ recording }], steps: [{ run: 0, pos: pos.value }] })
-  expect(problemsOf(still!, FULL_DETAIL_LEVEL, VISUAL_SCENARIOS.indexOf(moment))).toEqual([])
-})
+test.each(VISUAL_SCENARIOS.filter(({ recording }) => recording === undefined))(
+  'the moment $name fits every stage',
+  async (moment) => {
+    const { recording, at } = await resolveVisualScenario(moment)
+    const pos = parsePos(at)
+    if (!pos.ok) throw new Error(`${at} is not a position`)
+    const [still] = buildStoryStillFrames({ runs: [{ recording }], steps: [{ run: 0, pos: pos.value }] })
+    expect(problemsOf(still!, FULL_DETAIL_LEVEL)).toEqual([])
+  },
+)
 
-/** `row` chooses the stage and language at the quick scale. */
-function problemsOf(still: StillFrame, shown: StageDetailLevel, row: number): readonly string[] {
-  return sampleDiagonal(row, DISPLAYS).flatMap(({ size, lang }) => {
+function problemsOf(still: StillFrame, shown: StageDetailLevel): readonly string[] {
+  return DISPLAYS.flatMap(({ size, lang }) => {
     const marks = buildStillFrameDrawing(still, lang, { size, detail: shown })
     const ids = marks.map(({ id }) => id)
     return [

@@ -65,7 +65,7 @@ test(
   () => {
     const problems = new Set<string>()
     const kinds = new Set<string>()
-    for (const seed of fuzzSeeds(8, { quick: 1 })) {
+    for (const seed of fuzzSeeds(8)) {
       const recording = randomRun(seed)
       const run = new SeekableRun(recording, [])
       let [last, frame]: [readonly Mark[] | null, number] = [null, 0]
@@ -111,7 +111,7 @@ test(
 
 test('no text covers another or leaves the stage once a member stands still', { timeout: 600_000 }, () => {
   const problems = new Set<string>()
-  for (const seed of fuzzSeeds(16, { quick: 3 }))
+  for (const seed of fuzzSeeds(16))
     for (const sample of samplePlayback(randomRun(seed), {
       to: isDefaultRun(seed) ? 130_000_000 : 4_500_000,
       stepMs: isDefaultRun(seed) ? 90_000 : 6000,

@@ -124,7 +124,7 @@ test(
   () => {
     const problems = new Map<string, string>()
     const kinds = new Set<string>()
-    for (const seed of fuzzSeeds(200, { quick: 32 })) {
+    for (const seed of fuzzSeeds(200)) {
       const recording = randomRecording(seed, 3_000_000, [], null, 700_000)
       const engine = new SeekableRun(recording, [], false)
       const stage = STAGES[seed % STAGES.length]!

@@ -89,7 +89,7 @@ test(
   () => {
     const problems = new Set<string>()
     const kinds = new Set<string>()
-    for (const seed of fuzzSeeds(200, { quick: 8 })) {
+    for (const seed of fuzzSeeds(200)) {
       const recording = randomRecording(seed, 3_000_000, [], null, 1_000_000)
       let last: PlaybackSample | null = null
       let drawnBefore: readonly DrawnItem[] = []

@@ -65,7 +65,7 @@ describe('what the revisions close-up shows', () => {
     'random runs match the exported db, now and at any revision that can be read',
     { timeout: 300_000 },
     () => {
-      for (const seed of fuzzSeeds(40, { quick: 5 })) {
+      for (const seed of fuzzSeeds(40)) {
         const rng = Rng.fromSeed(seed).fork('moments')
         const run = new SeekableRun(randomRecording(seed, 5 * SECOND, [], null, 60_000), [], false)
         for (let moment = 2; moment <= 5; moment++) {
@@ -243,7 +243,7 @@ function* playRuns(stepMs: number): Generator<readonly [string, Iterable<Playbac
     'the playground',
     samplePlayback(DEFAULT_RECORDING, { ...opened, from: 5 * SECOND, to: 15 * SECOND }),
   ]
-  for (const seed of fuzzSeeds(6, { quick: 1 })) {
+  for (const seed of fuzzSeeds(6)) {
     const random = randomRecording(seed, 4 * SECOND, [], null, 600_000)
     yield [`seed ${seed}`, samplePlayback(random, { ...opened, from: SECOND, to: 3.5 * SECOND })]
   }

@@ -11,7 +11,6 @@ import { readGuide } from '../../src/node/cli/read-guide.ts'
 import { listPrerenderedStories } from '../../src/node/prerender/guide-files.ts'
 import { drawPlaygroundPoster } from '../../src/node/prerender/figure-files.ts'
 import { drawStepPoster } from '../../src/web/ui/poster/step-poster.ts'
-import { IS_FULL_SCALE, sampleEvery } from '../support/scale.ts'
 import { loadTranslations } from '../../src/web/i18n/texts.ts'
 
 /** The IDs of the text in a figure and under two runs. */
@@ -42,7 +41,7 @@ test.each(LANGS)('every poster and alt text in %s has the subject of its step', 
     .map((name) => guide.cards.get(name)!)
     .filter(({ text }) => text.includes('```lab'))
   let steps = 0
-  for (const card of sampleEvery(lang === 'en' ? 5 : 13, cards)) {
+  for (const card of cards) {
     const story = lang === 'en' ? playBuiltInStory(card.name) : playStoryOrThrow(card.text)
     steps += story.steps.length
     const keys = listWrittenKeys(card.text)
@@ -73,7 +72,7 @@ test.each(LANGS)('every poster and alt text in %s has the subject of its step', 
     }
   }
   expect(problems).toEqual([])
-  expect(steps).toBeGreaterThan(IS_FULL_SCALE ? 350 : 20)
+  expect(steps).toBeGreaterThan(350)
 })
 
 test.each(PLAYGROUND_VIEWS)('the poster of the %s playground shows its subject in both layouts', (view) => {

@@ -10,7 +10,6 @@ import { overlapArea } from '../../src/web/renderer/geometry.ts'
 import { textBox } from '../../src/web/renderer/mark.ts'
 import { buildStoryStillFrames } from '../../src/worker/guide/stills.ts'
 import { playStoryOrThrow } from '../support/play-story.ts'
-import { sampleEvery } from '../support/scale.ts'
 
 /** The widths in px of a figure in presentation mode, on a phone and on a desktop. */
 const WIDTHS = [275, 358, 440]
@@ -45,7 +44,7 @@ test.each(LANGS)('the figures of the stories in %s are legible, and say the same
   const cards = [...readGuide(lang).cards.values()].filter(({ text }) =>
     /^show (keys|leases|members|releases|(only )?clients|console)$/m.test(text),
   )
-  const problems = sampleEvery(5, cards).flatMap(({ name, text }) => {
+  const problems = cards.flatMap(({ name, text }) => {
     const story = playStoryOrThrow(text)
     return buildStoryStillFrames(story).flatMap((still, i) => {
       const figure = buildStepFigure(story, story.steps[i]!, still)

@@ -13,7 +13,6 @@ import { SeekableRun } from '../../src/worker/seekable-run.ts'
 import { drawCloseUp, STAGES } from '../support/close-up-drawing.ts'
 import { readWalRecords } from '../support/independent-readers.ts'
 import { samplePlayback } from '../support/playback-samples.ts'
-import { IS_FULL_SCALE } from '../support/scale.ts'
 import { fuzzSeeds } from '../support/seeds.ts'
 import { recordStorageScript } from '../support/storage-script.ts'
 
@@ -87,7 +86,7 @@ test(
   { timeout: 600_000 },
   () => {
     const seen = new Set<string>()
-    for (const seed of fuzzSeeds(60, { quick: 8 })) {
+    for (const seed of fuzzSeeds(60)) {
       const rng = Rng.fromSeed(seed).fork('moments')
       const random = randomRecording(seed, 4 * SECOND, [], null, 150_000)
       const walSegmentBytes = rng.pick([300, 700, 1024, 4096, 64_000_000])
@@ -105,7 +104,7 @@ test(
         for (const feature of expectMatch(marks, member)) seen.add(feature)
       }
     }
-    if (IS_FULL_SCALE) expect([...seen].sort()).toEqual(['folded', 'older', 'snapshot', 'unsynced'])
+    expect([...seen].sort()).toEqual(['folded', 'older', 'snapshot', 'unsynced'])
   },
 )
 

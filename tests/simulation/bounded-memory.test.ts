@@ -5,7 +5,6 @@ import type { RunResetMessage } from '../../src/model/protocol/messages.ts'
 import type { PanelQuery } from '../../src/model/protocol/view/panel.ts'
 import { INVARIANT_CHECKERS } from '../../src/sim/cluster/checkers/index.ts'
 import { RUN_LIMITS, SeekableRun, type RunLimits } from '../../src/worker/seekable-run.ts'
-import { sampleEvery } from '../support/scale.ts'
 import { startSyncWorker } from '../support/sync-worker.ts'
 import { BUSY, SMALL } from '../support/evicting-run.ts'
 
@@ -40,7 +39,7 @@ test('seeking, querying, acting and undoing give the same results after eviction
       segments,
     })
     const queries: readonly PanelQuery[] = [{ about: 'write', request: 20 }, { about: 'members' }]
-    const seeks = sampleEvery(3, [120, 11, 70, 21, 119]).map((seconds) => ({
+    const seeks = [120, 11, 70, 21, 119].map((seconds) => ({
       ...shown(seek(at(seconds))),
       panels: queries.map((query) => send({ kind: 'panel', at: at(seconds), query })),
     }))

@@ -104,7 +104,7 @@ describe.each(LANGS)('in %s', (lang) => {
     })
 
     test('random runs flash no caption', { timeout: 600_000 }, () => {
-      const flashes = fuzzSeeds(30, { quick: 4 }).flatMap((seed) =>
+      const flashes = fuzzSeeds(30).flatMap((seed) =>
         listFlashes(randomRecording(seed, 3 * SECOND, [], null, SECOND), { to: 6 * SECOND, lang, inside }),
       )
       expect(flashes).toEqual([])

@@ -6,7 +6,6 @@ import { RECORDING_VERSION, type Recording } from '../../src/model/recording/rec
 import { randomRecording } from '../support/fuzz/random-run.ts'
 import { samplePlayback, type PlaybackSample } from '../support/playback-samples.ts'
 import { fuzzSeeds } from '../support/seeds.ts'
-import { IS_FULL_SCALE } from '../support/scale.ts'
 
 /**
  * Checks that the caption is true of the frame that it appears in. The oracle reads the caption's English text and
@@ -159,9 +158,7 @@ test('over random runs, the caption is true of every sampled frame', { timeout: 
   const falseCaptions = new Set<string>()
   const seen = new Set<RegExp | null>()
   // Sparse inputs leave time for elections, and each input costs a simulated second of look-ahead.
-  const recordings = fuzzSeeds(200, { quick: 25 }).map((seed) =>
-    randomRecording(seed, 3_000_000, [], null, 1_000_000),
-  )
+  const recordings = fuzzSeeds(200).map((seed) => randomRecording(seed, 3_000_000, [], null, 1_000_000))
   for (const recording of [...recordings, ISOLATED, LATE_APPEND]) {
     for (const sample of samplePlayback(recording, { to: 4_000_000, stepMs: 300 })) {
       for (const caption of [sample.caption, sample.captionIfPaused()]) {
@@ -175,6 +172,5 @@ test('over random runs, the caption is true of every sampled frame', { timeout: 
   }
   expect([...falseCaptions]).toEqual([])
   // A pattern that never matches has gone stale and checks nothing.
-  if (IS_FULL_SCALE)
-    expect(CLAIMS.map(([pattern]) => pattern).filter((pattern) => !seen.has(pattern))).toEqual([])
+  expect(CLAIMS.map(([pattern]) => pattern).filter((pattern) => !seen.has(pattern))).toEqual([])
 })

@@ -184,7 +184,7 @@ function playDemoFrom(seed: number): 'completed' | 'interrupted' | 'explained' {
 
 test('from 300 random states, a demo completes or says why it cannot, and leaves only the reader’s faults', () => {
   const problems: string[] = []
-  const endings = fuzzSeeds(300, { quick: 28 }).map((seed) => {
+  const endings = fuzzSeeds(300).map((seed) => {
     try {
       return playDemoFrom(seed)
     } catch (error) {

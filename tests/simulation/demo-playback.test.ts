@@ -16,7 +16,6 @@ import { selectDemo, selectTourPrompt } from '../../src/web/session/player/step-
 import { selectIsTrafficOn } from '../../src/web/session/store/traffic.ts'
 import { selectWord } from '../../src/web/session/tour.ts'
 import { driveSession, FRAME_MS, type SessionDriver } from '../support/session-driver.ts'
-import { sampleDiagonal } from '../support/scale.ts'
 
 let driver: SessionDriver
 afterEach(() => driver.session.dispose())
@@ -47,28 +46,25 @@ async function watchCaptions(lang: Lang, isDone: () => boolean) {
 const isTooBrief = ({ text, ms }: { text: string; ms: number }): boolean =>
   ms < 0.95 * readingMs(text) - FRAME_MS
 
-describe.each(DEMO_IDS.flatMap((id, row) => sampleDiagonal(row, LANGS).map((lang) => [id, lang] as const)))(
-  '%s (%s)',
-  (id, lang) => {
-    test('it and its what-if have at most five readable captions, and hold within 25 seconds', async () => {
-      driver = await driveSession({ view: { lang } })
-      const { session } = driver
-      for (const start of [() => session.playDemo(id), () => session.playWhatIf()]) {
-        await start()
-        expect(selectDemo(player())).toEqual({ id, held: false })
-        const shown = await watchCaptions(lang, () => driver.isDemoHeld())
-        expect(shown.length).toBeLessThanOrEqual(5)
-        expect(shown.slice(0, -1).filter(isTooBrief)).toEqual([])
-        expect(shown.reduce((sum, { ms }) => sum + ms, 0)).toBeLessThan(25_000)
-        expect([isPlaying(), selectIsTrafficOn(state()), state().notice]).toEqual([false, false, null])
-        expect(state().moment?.world.violations).toEqual([])
-      }
-      await session.undo()
-      await session.undo()
-      expect(session.recording()).toEqual(DEFAULT_RECORDING)
-    }, 60_000)
-  },
-)
+describe.each(DEMO_IDS.flatMap((id) => LANGS.map((lang) => [id, lang] as const)))('%s (%s)', (id, lang) => {
+  test('it and its what-if have at most five readable captions, and hold within 25 seconds', async () => {
+    driver = await driveSession({ view: { lang } })
+    const { session } = driver
+    for (const start of [() => session.playDemo(id), () => session.playWhatIf()]) {
+      await start()
+      expect(selectDemo(player())).toEqual({ id, held: false })
+      const shown = await watchCaptions(lang, () => driver.isDemoHeld())
+      expect(shown.length).toBeLessThanOrEqual(5)
+      expect(shown.slice(0, -1).filter(isTooBrief)).toEqual([])
+      expect(shown.reduce((sum, { ms }) => sum + ms, 0)).toBeLessThan(25_000)
+      expect([isPlaying(), selectIsTrafficOn(state()), state().notice]).toEqual([false, false, null])
+      expect(state().moment?.world.violations).toEqual([])
+    }
+    await session.undo()
+    await session.undo()
+    expect(session.recording()).toEqual(DEFAULT_RECORDING)
+  }, 60_000)
+})
 
 describe('navigation', () => {
   const index = () => player().context.index

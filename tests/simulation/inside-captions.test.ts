@@ -101,9 +101,7 @@ test.each(['3.4', '3.5', '3.6', '3.7'] as const)(
 )
 
 test('over random runs, the inside caption is true of every sampled frame', { timeout: 600_000 }, () => {
-  const recordings = fuzzSeeds(30, { quick: 8 }).map((seed) =>
-    randomRecording(seed, 3_000_000, [], null, 500_000),
-  )
+  const recordings = fuzzSeeds(30).map((seed) => randomRecording(seed, 3_000_000, [], null, 500_000))
   expect(recordings.flatMap((recording) => check(recording, 4_000_000).wrong)).toEqual([])
 })
 

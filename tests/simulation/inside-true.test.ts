@@ -14,7 +14,6 @@ import { StorageRecorder } from '../../src/worker/views/storage-steps.ts'
 import { expectPictureToMatchFiles } from '../support/inside-truth.ts'
 import { createTestRecording } from '../support/runs.ts'
 import { fuzzSeeds } from '../support/seeds.ts'
-import { IS_FULL_SCALE } from '../support/scale.ts'
 
 const SECOND = 1_000_000
 
@@ -37,7 +36,7 @@ describe('the inside view of random runs with faults', () => {
     { timeout: 300_000 },
     (minor) => {
       const seen = new Set<string>()
-      for (const seed of fuzzSeeds(25, { quick: 3 }).map((one) => one * 4 + MINOR_VERSIONS.indexOf(minor))) {
+      for (const seed of fuzzSeeds(25).map((one) => one * 4 + MINOR_VERSIONS.indexOf(minor))) {
         const rng = Rng.fromSeed(seed).fork('moments')
         const recording = randomRecording(seed, 5 * SECOND, [], defaultPatchRelease(minor), 150_000)
         // Small segments, so that a short run rotates.
@@ -63,7 +62,7 @@ describe('the inside view of random runs with faults', () => {
             seen.add('unsynced')
         }
       }
-      if (IS_FULL_SCALE) expect([...seen].sort()).toEqual(['down', 'rotated', 'uncommitted', 'unsynced'])
+      expect([...seen].sort()).toEqual(['down', 'rotated', 'uncommitted', 'unsynced'])
     },
   )
 })

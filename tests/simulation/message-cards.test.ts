@@ -29,7 +29,6 @@ import { SeekableRun } from '../../src/worker/seekable-run.ts'
 import { buildWorldFromSim } from '../../src/worker/views/world.ts'
 import { eventsOfKind } from '../support/play.ts'
 import { fuzzSeeds } from '../support/seeds.ts'
-import { IS_FULL_SCALE } from '../support/scale.ts'
 
 const LED_BY_N1 = 'wait until healthy\ntransfer n1\nwait 1s\n'
 
@@ -200,7 +199,7 @@ function repliesTo(before: Simulation, id: number): Observed['replies'] {
 
 test('on random runs, every sentence is true of what the Raft core does', () => {
   const reactions = new Set<MessageReaction>()
-  for (const seed of fuzzSeeds(12, { quick: 3 })) {
+  for (const seed of fuzzSeeds(12)) {
     const recording = randomRecording(seed, 8_000_000)
     const run = playTo(recording, posAtEndOfInstant(8_000_000))
     const player = RecordingPlayer.start(recording)
@@ -223,5 +222,5 @@ test('on random runs, every sentence is true of what the Raft core does', () => 
       expect(claim(observed), `seed ${seed}: ${JSON.stringify(observed)}`).toBe(true)
     }
   }
-  if (IS_FULL_SCALE) expect(reactions.size).toBeGreaterThanOrEqual(18)
+  expect(reactions.size).toBeGreaterThanOrEqual(18)
 })

@@ -18,7 +18,6 @@ import {
   unwrap,
 } from '../support/real-files.ts'
 import { runSimFor } from '../support/runs.ts'
-import { sampleEvery } from '../support/scale.ts'
 
 /** Compares how our members start from real data directories with what real servers did. Each fixture folder has a README. */
 const FIXTURES = new URL('../fixtures/', import.meta.url)
@@ -87,7 +86,7 @@ const UPGRADED = readdirSync(new URL('upgrade/', FIXTURES)).flatMap(
   (name) => /^(.*)\.tar\.gz$/.exec(name)?.[1] ?? [],
 )
 
-test.each(sampleEvery(2, UPGRADED))(
+test.each(UPGRADED)(
   'each release starts from %s with the same data as etcd, or exits with its error',
   (name) => {
     const files = readFixtureArchive(`upgrade/${name}`)
@@ -104,7 +103,7 @@ test.each(sampleEvery(2, UPGRADED))(
 
 const STARTED = readJson<Readonly<Record<string, RealStarts>>>('started/expected.json')
 
-test.each(sampleEvery(3, Object.keys(STARTED)))(
+test.each(Object.keys(STARTED))(
   'each release answers the same requests as etcd after starting from %s, or exits with its error',
   (name) => {
     const files = readFixtureArchive(`started/${name}`)

@@ -4,7 +4,6 @@ import { readGuide, readSession } from '../../src/node/cli/read-guide.ts'
 import { checkStory } from '../../src/sim/story/check-story.ts'
 import { parseRelease, type EtcdRelease } from '../../src/model/releases/release-name.ts'
 import { FIRST_FUZZ_SEED, fuzzSeeds } from '../support/seeds.ts'
-import { sampleEvery } from '../support/scale.ts'
 
 const OLDER = ['3.4', '3.5', '3.6'].map((minor): EtcdRelease => {
   const release = parseRelease(minor)
@@ -16,7 +15,7 @@ const [english, chinese] = [readGuide('en').cards, readGuide('zh').cards]
 const STORIES = [...english.values()].map(({ name, text }, index) => ({ name, text, index }))
 
 // At every scale, stories.test.ts plays all the stories, which fails if one of their checks does.
-describe.each(sampleEvery(8, STORIES))('$name', ({ name, text, index }) => {
+describe.each(STORIES)('$name', ({ name, text, index }) => {
   // Both languages have the same scripts (stories.test.ts), so checking one is enough.
   test('passes its checks, its solutions work, and it fails if any essential line is removed', () => {
     expect(checkStory(text, { seed: FIRST_FUZZ_SEED, verify: true, readSession }).fault).toBeNull()

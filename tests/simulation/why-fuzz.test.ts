@@ -2,7 +2,6 @@ import { expect, test } from 'vitest'
 
 import { runDevtoolCli } from '../support/devtool.ts'
 import { fuzzSeeds } from '../support/seeds.ts'
-import { sampleEvery } from '../support/scale.ts'
 
 /** Regression seeds, each of which once produced a false claim. */
 const REGRESSIONS = [
@@ -38,7 +37,7 @@ const REGRESSIONS = [
   ['30428', 'the voters change between two commits of one step'],
 ] as const
 
-test.each(sampleEvery(10, REGRESSIONS))('why-fuzz --seeds %s makes no false claim: %s', expectNoFalseClaim)
+test.each(REGRESSIONS)('why-fuzz --seeds %s makes no false claim: %s', expectNoFalseClaim)
 
 test.each(fuzzSeeds(4))('random run %i makes no false claim', (seed) => expectNoFalseClaim(String(seed)))
 

@@ -6,7 +6,7 @@ import { caseCount } from './scale.ts'
  */
 export const FIRST_FUZZ_SEED = Number(process.env.FUZZ_SEED ?? 1)
 
-/** Returns consecutive seeds starting at `FIRST_FUZZ_SEED`. The arguments are those of `caseCount`. */
-export function fuzzSeeds(...count: Parameters<typeof caseCount>): readonly number[] {
-  return Array.from({ length: caseCount(...count) }, (_, i) => FIRST_FUZZ_SEED + i)
+/** Returns consecutive seeds starting at `FIRST_FUZZ_SEED`. CI runs `count` of them. */
+export function fuzzSeeds(count: number): readonly number[] {
+  return Array.from({ length: caseCount(count) }, (_, i) => FIRST_FUZZ_SEED + i)
 }

@@ -3,7 +3,6 @@ import type { Page } from '@playwright/test'
 import { predictElections } from '../../../model/raft-logs/elections.ts'
 import { studentLogTable } from '../../../model/raft-logs/exercise.ts'
 import type { LogTable } from '../../../model/raft-logs/table.ts'
-import { sampleDiagonal } from '../../../../tests/support/scale.ts'
 import { readDrawnLogs } from '../../../../e2e/drawn-logs.ts'
 import { expect, test } from '../../../../e2e/site.ts'
 import { locatePageLink } from '../../../../e2e/user-actions.ts'
@@ -81,7 +80,7 @@ test('a search can be canceled and restarted', async ({ page, site }) => {
   await expect(page.getByRole('heading', { name: 'These logs can happen.' })).toBeVisible(SLOW)
 })
 
-for (const embed of sampleDiagonal(0, ['', '&embed=stage+narration&controls=play']))
+for (const embed of ['', '&embed=stage+narration&controls=play'])
   test(`an election and a history play with whole logs, and lead back to the table${embed && ' in an embed'}`, async ({
     page,
     site,

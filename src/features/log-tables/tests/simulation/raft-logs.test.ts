@@ -25,7 +25,6 @@ import { MINOR_VERSIONS } from '../../../../model/releases/releases.ts'
 import { eventsOfKind, playLabScript } from '../../../../../tests/support/play.ts'
 import { mutateOneCell, readLogsFromDisks, simulateLogTable, toLogTable } from '../raft-logs.ts'
 import { fuzzSeeds } from '../../../../../tests/support/seeds.ts'
-import { sampleEvery } from '../../../../../tests/support/scale.ts'
 import { tableScript } from '../../../../model/raft-logs/table-script.ts'
 
 const readFixture = (name: string): string =>
@@ -111,12 +110,12 @@ test('every table of three servers with up to three entries and four terms agree
       .sort()
       .join('|')
   expect(tables.filter((table) => possible.has(keyOf(table)))).toHaveLength(possible.size)
-  for (const table of sampleEvery(23, tables))
+  for (const table of tables)
     expect(decideAndReplay(toLogTable(table)), keyOf(table)).toBe(possible.has(keyOf(table)))
 })
 
 test('tables from simulated histories are never called impossible, and 95% of them and their mutations are decided', () => {
-  const tables = fuzzSeeds(200, { quick: 25 }).map(simulateLogTable)
+  const tables = fuzzSeeds(200).map(simulateLogTable)
   const answers = tables.map(decideAndReplay)
   expect(tables.filter((_, i) => answers[i] === false).map((table) => formatLogTable(table))).toEqual([])
   const rng = Rng.fromSeed(1)
@@ -131,7 +130,7 @@ test('tables from simulated histories are never called impossible, and 95% of th
 })
 
 test('no history of twelve terms is called impossible, although most of its entries are overwritten', () => {
-  for (const seed of fuzzSeeds(150, { quick: 30 })) {
+  for (const seed of fuzzSeeds(150)) {
     const rng = Rng.fromSeed(seed)
     let logs: readonly (readonly number[])[] = Array.from({ length: rng.between(3, 5) }, () => [])
     for (let term = 1; term <= 12; term++) {
@@ -187,7 +186,7 @@ function randomTable(rng: Rng): LogTable {
 
 test('for random tables, the engine plays each predicted election, and then the predicted repair', () => {
   let repairs = 0
-  const seeds = fuzzSeeds(1000, { quick: 50 })
+  const seeds = fuzzSeeds(1000)
   for (const seed of seeds) {
     const table = randomTable(Rng.fromSeed(seed))
     for (const { candidate, term, votes, wins } of predictElections(table)) {
