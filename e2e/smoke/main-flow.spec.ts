@@ -13,8 +13,8 @@ import {
   pausePlayback,
   putKey,
   selectPlaybackSpeed,
-} from './user-actions.ts'
-import { expect, test } from './site.ts'
+} from '../user-actions.ts'
+import { expect, test } from '../site.ts'
 
 /**
  * Tests the README's main user flow by pointer and keyboard. The API is used only to move the clock and to read the

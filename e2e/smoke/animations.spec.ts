@@ -1,0 +1,28 @@
+import type { DrawnFrame, Etcdscope } from '../../src/embed/element/api.d.ts'
+import type { DemoId } from '../../src/model/steps/demos.ts'
+import { expect, test } from '../site.ts'
+
+declare const etcdscope: Etcdscope
+
+/** The six animations that the product is for, each with a mark of its last frame as `kind: text`. */
+const OUTCOMES: Partial<Record<DemoId, RegExp>> = {
+  heartbeats: /^message: heartbeat$/,
+  election: /^member: n\d leader · term 3$/,
+  'rejected-vote': /^quorum: 1 of 5: lost/,
+  commit: /^quorum: 3 of 5: a majority: committed$/,
+  'revision-history': /^revision: 8 city$/,
+  'wal-rotation': /^wal-segment: 0{15}2-[\da-f]{16}\.wal$/,
+}
+
+for (const [id, outcome] of Object.entries(OUTCOMES))
+  test(`the demo ${id} plays on the canvas, and ends on its outcome`, async ({ page, site }) => {
+    await page.goto(`${site}#demo=${id}`)
+    await page.waitForFunction(() => 'etcdscope' in window && etcdscope.drawn().demo !== null)
+    await page.getByTestId('stage').locator('canvas').first().waitFor({ state: 'attached' })
+    await page.waitForFunction(() => etcdscope.drawn().demo?.held, null, { polling: 250, timeout: 0 })
+    const { marks, caption }: DrawnFrame = await page.evaluate(() => etcdscope.drawn())
+    expect(marks.map(({ kind, text = '' }) => `${kind}: ${text}`)).toContainEqual(
+      expect.stringMatching(outcome),
+    )
+    expect(caption).not.toBe('')
+  })
