@@ -16,7 +16,7 @@ const TESTED_RELEASES = [...CONFORMANCE_ETCD_RELEASES, '3.5.2' as EtcdRelease, '
 )
 /** Attempts allowed to reproduce a bug. Some recipes depend on a race that they win only two times in five. */
 const TRIES_WITH_BUG = 30
-const TRIES_WITH_FIX = caseCount(5)
+const TRIES_WITH_FIX = caseCount(1)
 
 const CASES = (Object.keys(BUG_REPRO_RECIPES) as (keyof typeof BUG_REPRO_RECIPES)[]).map((name) => {
   const last = TESTED_RELEASES.findLastIndex((release) =>

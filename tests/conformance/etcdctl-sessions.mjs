@@ -33,6 +33,8 @@ export async function compareWithRealEtcdctl(build, scratch, count, seed) {
   const flags = [
     `--initial-cluster=${members.map(({ name, peer }) => `${name}=${url(peer)}`).join()}`,
     `--initial-cluster-token=${shape.token}`,
+    // On a busy disk, a slow fsync would cost the cluster its leader.
+    '--unsafe-no-fsync',
   ]
   const servers = members.map(({ name, client, peer }) =>
     startRealEtcdServer(build, scratch, { name, client: url(client), peer: url(peer) }, flags),

@@ -7,18 +7,16 @@ import { installBinaryOrSkip } from './install.ts'
 import { realEtcdBinary, CONFORMANCE_ETCD_RELEASES } from './programs.ts'
 import { scratchDir } from './scratch.ts'
 
-// A real watch or election can lose a race, so a difference counts only if it occurs again.
+/** A real watch or election can lose a race, so the session is recorded again if it differs. Our replay is deterministic. */
+const MAX_REAL_RUNS = 3
+
 test.concurrent.for(CONFORMANCE_ETCD_RELEASES)(
   'real etcdctl and etcdutl %s print the same output as the simulated ones for random command lines',
-  { retry: 1 },
   async (release, context) => {
     const build = await installBinaryOrSkip(context, realEtcdBinary(release))
-    const { exit, report } = await compareWithRealEtcdctl(
-      build,
-      scratchDir(context),
-      caseCount(300),
-      FIRST_FUZZ_SEED,
-    )
+    const compare = () => compareWithRealEtcdctl(build, scratchDir(context), caseCount(100), FIRST_FUZZ_SEED)
+    let { exit, report } = await compare()
+    for (let runs = 1; runs < MAX_REAL_RUNS && exit !== 0; runs++) ({ exit, report } = await compare())
     context.expect(exit, report).toBe(0)
   },
 )

@@ -1,14 +1,15 @@
 import { test } from 'vitest'
 
 import { defaultPatchRelease } from '../../src/model/releases/releases.ts'
+import { rotateColumns } from '../support/scale.ts'
 import { compareRealAndSimClusters, simulateStory } from './compare-clusters.mjs'
 import { installBinaryOrSkip } from './install.ts'
 import { PROCEDURES } from './procedures.ts'
 import { realEtcdBinary } from './programs.ts'
 
-/** One case per procedure and release. All simulations run up front; see `simulateStory`. */
-const CASES = PROCEDURES.flatMap((story) =>
-  story.releases
+/** The procedures take turns with their releases. All simulations run up front; see `simulateStory`. */
+const CASES = PROCEDURES.flatMap((story, row) =>
+  rotateColumns(row, story.releases)
     .map(defaultPatchRelease)
     .map((release) => [release, story.name, story, simulateStory(story, release)] as const),
 )

@@ -80,23 +80,30 @@ export function goModuleBinary(
   }
 }
 
+const RAFT_LIBRARY = new URL('raft-library', import.meta.url)
+
 /** A Go test binary that runs data-driven scripts against etcd's Raft library. */
-export const goRaftTestBinary = goModuleBinary(
-  "etcd's Raft library",
-  new URL('raft-library', import.meta.url),
-  ['test', '-c', '-vet=off'],
-)
+export const goRaftTestBinary = goModuleBinary("etcd's Raft library", RAFT_LIBRARY, [
+  'test',
+  '-c',
+  '-vet=off',
+])
+
+/** The Raft library's folder in Go's module cache. Its test scripts are read there, and not copied into this repository. */
+export const goRaftSources: ExternalBinary<string> = {
+  name: "the sources of etcd's Raft library",
+  remedy: NEEDS_GO,
+  async get() {
+    const args = ['mod', 'download', '-json', 'go.etcd.io/raft/v3']
+    const module = await runAtLowPriority('go', args, { cwd: fileURLToPath(RAFT_LIBRARY) })
+    return (JSON.parse(module) as { Dir: string }).Dir
+  },
+}
 
 export const actionlintBinary: ExternalBinary<string> = {
   name: 'actionlint',
-  remedy: NEEDS_GO,
-  async get() {
-    const version = '1.7.12'
-    const dir = await ensureInstalled(`actionlint-${version}`, 'go', (into) =>
-      goBuild(into, version, { actionlint: 'github.com/rhysd/actionlint/cmd/actionlint' }),
-    )
-    return join(dir, 'actionlint')
-  },
+  remedy: 'install micromamba',
+  get: () => installCondaProgram('actionlint', '1.7.12'),
 }
 
 export const hugoBinary: ExternalBinary<string> = {
@@ -198,7 +205,7 @@ export async function installCondaProgram(
   version: string,
   companions: readonly string[] = [],
 ): Promise<string> {
-  const dir = await ensureInstalled(`${name}-${version}`, 'conda', (into) => {
+  const dir = await ensureInstalled(`conda-${name}-${version}`, 'conda', (into) => {
     const options = ['--yes', '--override-channels', '--channel', 'conda-forge']
     const prefix = join(into, 'env')
     const packages = [name, ...companions].map((one) => `${one}=${version}`)

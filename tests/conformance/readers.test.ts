@@ -17,6 +17,7 @@ import { KvStore } from '../../src/etcd/mvcc/kv-store.ts'
 import { listWalSegments } from '../../src/etcd/wal/segments.ts'
 import { Wal } from '../../src/etcd/wal/wal.ts'
 import { encodeWalMetadata } from '../../src/model/pb/walpb.ts'
+import { rotateColumns } from '../support/scale.ts'
 import { runEtcdscopeCli } from './cli.ts'
 import { readDataDirWithBothParsers, runPythonDataDirReader } from './independent-readers.mjs'
 import { lowerProcessPriority, installBinaryOrSkip } from './install.ts'
@@ -110,8 +111,8 @@ stop n1
 ] as const
 
 test.each(
-  CONFORMANCE_ETCD_RELEASES.flatMap((release) =>
-    EXPORTS.map(([name, script]) => [release, name, script] as const),
+  CONFORMANCE_ETCD_RELEASES.flatMap((release, row) =>
+    rotateColumns(row, EXPORTS).map(([name, script]) => [release, name, script] as const),
   ),
 )('the readers and our parsers agree on an export of etcd %s: %s', async (release, _, script) => {
   const root = mkdtempSync(join(scratch, 'export-'))

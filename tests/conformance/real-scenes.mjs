@@ -5,9 +5,10 @@ import { playStory } from '../../src/sim/story/play-story.ts'
 import { findRecordingName } from '../../src/model/story/recorded-session.ts'
 import { pageNameToStoryRef } from '../../src/model/story/source.ts'
 import { defaultClusterConfig } from '../../src/model/recording/config.ts'
-import { DEFAULT_RELEASE } from '../../src/model/releases/releases.ts'
+import { VERIFIED_RELEASES_BY_STORY } from '../../src/model/story/verified-releases.ts'
 import { parseLabScript } from '../../src/model/script/lab-script.ts'
 import { parseLabScriptHeader } from '../../src/model/script/script-header.ts'
+import { rotateColumns } from '../support/scale.ts'
 import { simulateScript } from './compare-clusters.mjs'
 
 const { cards } = readGuide('en')
@@ -23,20 +24,23 @@ const SUPPORTED_INPUTS =
     ' ',
   )
 
-/** Returns the guide's scenes that can run on real clusters of `releases`, as `{ release, scene }`. */
+/**
+ * Returns the guide's scenes that can run on real clusters, as `{ release, scene }`. A scene runs on the releases on
+ * which the app marks it as verified. Apart from that, the scenes take turns with `releases`.
+ */
 export function scenesRunnableOnRealEtcd(
   /** @type {readonly import('../../src/model/releases/releases.ts').EtcdRelease[]} */ releases,
 ) {
-  // Playing a story is slow, so filter with one release first. Only a story that sets a release can be playable on some
-  // releases but not others.
-  const candidates = NAMES.filter(
-    (name) => /\brelease=/.test(cards.get(name)?.text ?? '') || sceneToScript(name, DEFAULT_RELEASE) !== null,
-  )
-  return releases.flatMap((release) =>
-    candidates.flatMap((name) => {
-      const scene = sceneToScript(name, release)
-      return scene === null ? [] : [{ release, scene }]
-    }),
+  return NAMES.flatMap((name, row) =>
+    releases
+      .filter(
+        (one) =>
+          rotateColumns(row, releases).includes(one) || VERIFIED_RELEASES_BY_STORY[name]?.includes(one),
+      )
+      .flatMap((release) => {
+        const scene = sceneToScript(name, release)
+        return scene === null ? [] : [{ release, scene }]
+      }),
   )
 }
 

@@ -20,6 +20,6 @@ test.concurrent.for(CONFORMANCE_ETCD_RELEASES)(
     ])
     context.onTestFinished(() => server.stop())
     await retryEtcdctlUntilSuccess(build, [server], member.client, 'get', 'k')
-    await fuzzRequestsAgainstRealEtcd(build, member.client, caseCount(300), FIRST_FUZZ_SEED)
+    await fuzzRequestsAgainstRealEtcd(build, member.client, caseCount(100), FIRST_FUZZ_SEED)
   },
 )

@@ -6,7 +6,7 @@ import { installBinaryOrSkip } from './install.ts'
 import { realEtcdBinary, CONFORMANCE_ETCD_RELEASES } from './programs.ts'
 import { scenesRunnableOnRealEtcd } from './real-scenes.mjs'
 
-/** One case per release and scene. All simulations run up front; see `simulateStory`. */
+/** All simulations run up front; see `simulateStory`. */
 const CASES = scenesRunnableOnRealEtcd(CONFORMANCE_ETCD_RELEASES).map(
   ({ release, scene }) => [release, scene.name, scene, simulateStory(scene, release)] as const,
 )

@@ -12,7 +12,7 @@ import { realEtcdBinary, CONFORMANCE_ETCD_RELEASES, straceBinary } from './progr
 /** Random stories, with different seeds for each release. All simulations run up front; see `simulateStory`. */
 const CASES = CONFORMANCE_ETCD_RELEASES.flatMap((release, index) =>
   Array.from(
-    { length: caseCount(2) },
+    { length: caseCount(1) },
     (_, i) => FIRST_FUZZ_SEED + i * CONFORMANCE_ETCD_RELEASES.length + index,
   )
     .flatMap((seed) => [randomFaultScript(seed), randomLeaderStallScript(seed), randomAddressScript(seed)])

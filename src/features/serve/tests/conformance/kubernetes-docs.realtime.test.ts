@@ -2,7 +2,7 @@ import { expect as expectSoon, type Page } from '@playwright/test'
 import { once } from 'node:events'
 import { readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import { afterAll, expect, test, vi } from 'vitest'
+import { expect, test, vi } from 'vitest'
 
 import { spawnTracked } from '../../../../../tests/conformance/child-processes.mjs'
 import { chromiumBinary } from '../../../../../tests/conformance/chromium.ts'
@@ -28,22 +28,17 @@ const STREAM_ERROR = /^Unable to connect to the server: stream error: .*INTERNAL
 const BLOCK_END = 'END OF BLOCK'
 const FAILED = 'COMMAND FAILED'
 
-// A retry gets the same browser, so it must outlive the attempt.
-let openBrowser: { close(): Promise<void> } | undefined
-afterAll(() => openBrowser?.close())
-
 test('the page installs the pinned Kubernetes, and each output on it follows a command', () => {
   expect(PAGE).toContain(`kubernetes-server=${KUBERNETES_VERSION} kubernetes-client=${KUBERNETES_VERSION}`)
   expect(BLOCKS.filter(({ expected }) => expected !== '')).toHaveLength(PAGE.split('```text').length - 1)
 })
 
-// When a read times out, the API server sometimes resets the stream instead of responding.
-test('the steps of docs/kubernetes.md work as written', { retry: 2 }, async (context) => {
+test('the steps of docs/kubernetes.md work as written', async (context) => {
   for (const name of ['bash', 'openssl'] as const) await installBinaryOrSkip(context, systemBinary(name))
   await installBinaryOrSkip(context, kubernetesBinaries)
   const browser = await installBinaryOrSkip(
     context,
-    chromiumBinary((launched) => (openBrowser = launched)),
+    chromiumBinary((launched) => context.onTestFinished(() => launched.close())),
   )
   const scratch = scratchDir(context)
   const [first, ...steps] = BLOCKS

@@ -19,10 +19,8 @@ const LINES = ETCDCTL_SCRIPT.split('\n').filter((line) => line !== '')
 const LINES_WITH_DEADLINE_RACE = ['result get', 'result lease-grant']
 const LOG_LINE = /^(\{"level"|\d{4}-\d\d-\d\d[T ])/
 
-// A real cluster on a busy machine can lose its leader at any time, so a difference counts only if it always occurs.
 test.concurrent.for(CONFORMANCE_ETCD_RELEASES)(
   'real etcdctl %s prints the same against serve as against etcd',
-  { retry: 4 },
   async (release, context) => {
     await installBinaryOrSkip(context, systemBinary('bash'))
     const build = await installBinaryOrSkip(context, realEtcdBinary(release))

@@ -93,10 +93,8 @@ const WATCH_MESSAGES: readonly (readonly [message: object, responses: number])[]
   [{ create: { key: 'w', revision: -1 } }, 1],
 ]
 
-// A real cluster on a busy machine can lose its leader at any time, so a difference counts only if it always occurs.
 test.concurrent.for(CONFORMANCE_ETCD_RELEASES)(
   'serve responds to unusual gRPC messages as etcd %s does',
-  { retry: 4 },
   async (release, context) => {
     const build = await installBinaryOrSkip(context, realEtcdBinary(release))
     const { real, simulated } = await runOnBothClusters(build, sendMessages)
@@ -114,7 +112,7 @@ async function sendMessages({ endpoints: [endpoint = ''] }: ClusterUnderTest): P
       )
     await client.call('KV/Compact', { revision: 2 })
     const watch = client.open('Watch/Watch')
-    // On a busy machine, real etcd has failed to send an expected response. The attempt then fails instead of hanging.
+    // On a busy machine, real etcd has failed to send an expected response. Its transcript then differs, instead of hanging.
     setTimeout(() => watch.cancel(), WATCH_TIMEOUT_MS).unref()
     for (const [message, responses] of WATCH_MESSAGES) {
       watch.send(message)

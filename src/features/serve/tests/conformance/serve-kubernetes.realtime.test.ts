@@ -46,26 +46,21 @@ const KEY_OUTCOMES: Readonly<Record<string, readonly string[]>> = {
   ],
 }
 
-// A real cluster on a busy machine can lose its leader at any time, so a difference counts only if it always occurs.
-test(
-  'a real Kubernetes control plane gives kubectl the same on serve as on etcd',
-  { retry: 2 },
-  async (context) => {
-    await installBinaryOrSkip(context, systemBinary('curl'))
-    const programs = await installBinaryOrSkip(context, kubernetesBinaries)
-    const build = await installBinaryOrSkip(context, realEtcdBinary(defaultPatchRelease('3.6')))
-    const { real, simulated } = await runOnBothClusters(build, (cluster) => runScenarios(programs, cluster))
-    context.expect(simulated).toEqual(real)
-    context.expect(Object.keys(real)).toEqual(Object.keys(KEY_OUTCOMES))
-    for (const [name, outcomes] of Object.entries(KEY_OUTCOMES)) {
-      let rest = real[name] ?? ''
-      for (const outcome of outcomes) {
-        context.expect(rest, name).toContain(outcome)
-        rest = rest.slice(rest.indexOf(outcome) + outcome.length)
-      }
+test('a real Kubernetes control plane gives kubectl the same on serve as on etcd', async (context) => {
+  await installBinaryOrSkip(context, systemBinary('curl'))
+  const programs = await installBinaryOrSkip(context, kubernetesBinaries)
+  const build = await installBinaryOrSkip(context, realEtcdBinary(defaultPatchRelease('3.6')))
+  const { real, simulated } = await runOnBothClusters(build, (cluster) => runScenarios(programs, cluster))
+  context.expect(simulated).toEqual(real)
+  context.expect(Object.keys(real)).toEqual(Object.keys(KEY_OUTCOMES))
+  for (const [name, outcomes] of Object.entries(KEY_OUTCOMES)) {
+    let rest = real[name] ?? ''
+    for (const outcome of outcomes) {
+      context.expect(rest, name).toContain(outcome)
+      rest = rest.slice(rest.indexOf(outcome) + outcome.length)
     }
-  },
-)
+  }
+})
 
 /** Runs all scenarios on one control plane. Returns the transcript of each, with outputs and exit codes. */
 async function runScenarios(programs: string, cluster: ClusterUnderTest): Promise<Record<string, string>> {

@@ -2,6 +2,7 @@ import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { isDeepStrictEqual } from 'node:util'
 import { test } from 'vitest'
 
 import { defaultPatchRelease } from '../../../../model/releases/releases.ts'
@@ -16,7 +17,7 @@ import {
 import { realEtcdBinary } from '../../../../../tests/conformance/programs.ts'
 import { createEtcdEnv } from '../../../../../tests/conformance/real-server.mjs'
 import { scratchDir } from '../../../../../tests/conformance/scratch.ts'
-import { runOnBothClusters } from './cluster-pair.ts'
+import { runOnBothClusters, type ClusterUnderTest } from './cluster-pair.ts'
 
 const RUNNER = fileURLToPath(new URL('run_etcd3_tests.py', import.meta.url))
 const VERSION = '0.12.0'
@@ -69,41 +70,50 @@ const etcd3Suite: ExternalBinary<string> = {
     }),
 }
 
-// The suite waits for fixed times, so a difference counts only if it always occurs.
-test(
-  'the tests of the Python client etcd3 have the same outcomes against serve as against etcd',
-  { retry: 2 },
-  async (context) => {
-    const suite = await installBinaryOrSkip(context, etcd3Suite)
-    const build = await installBinaryOrSkip(context, realEtcdBinary(RELEASE))
-    const { real, simulated } = await runOnBothClusters(build, async ({ endpoints }) => {
-      const dir = scratchDir(context)
-      const path = join(dir, 'outcomes.json')
-      const env = {
-        ...createEtcdEnv(build),
-        PYTHONPATH: `${suite}:${join(suite, 'lib')}`,
-        PYTHON_ETCD_HTTP_URL: `http://${endpoints[0]}`,
-        TEST_ETCD_VERSION: `v${RELEASE}`,
-        HYPOTHESIS_STORAGE_DIRECTORY: dir,
-        no_grpc_proxy: endpoints[0]?.split(':')[0],
-      }
-      const child = spawnTracked('python3', [RUNNER, path], { cwd: suite, env, timeout: SUITE_TIMEOUT_MS })
-      let log = ''
-      for (const output of [child.stdout, child.stderr]) output.on('data', (bytes) => (log += String(bytes)))
-      const [exit] = (await once(child, 'close')) as [number | null]
-      context.expect(exit, log).toBe(0)
-      const outcomes = JSON.parse(readFileSync(path, 'utf8')) as Record<string, string>
-      return { log, outcomes, passed: Object.values(outcomes).filter((one) => one === 'passed').length }
-    })
-    const total = Object.keys(real.outcomes).length
-    console.log(
-      `etcd3 ${VERSION}: of ${total} tests, ${real.passed} pass against etcd and ${simulated.passed} against serve`,
-    )
-    const expected = {
-      ...real.outcomes,
-      ...Object.fromEntries(KNOWN_DIFFERENCES.map((name) => [name, 'failed'])),
+interface SuiteRun {
+  readonly log: string
+  /** `passed`, `failed` or `skipped`, by the test's name. */
+  readonly outcomes: Readonly<Record<string, string>>
+}
+
+test('the tests of the Python client etcd3 have the same outcomes against serve as against etcd', async (context) => {
+  const suite = await installBinaryOrSkip(context, etcd3Suite)
+  const build = await installBinaryOrSkip(context, realEtcdBinary(RELEASE))
+  const runSuite = async ({ endpoints }: ClusterUnderTest): Promise<SuiteRun> => {
+    const dir = scratchDir(context)
+    const path = join(dir, 'outcomes.json')
+    const env = {
+      ...createEtcdEnv(build),
+      PYTHONPATH: `${suite}:${join(suite, 'lib')}`,
+      PYTHON_ETCD_HTTP_URL: `http://${endpoints[0]}`,
+      TEST_ETCD_VERSION: `v${RELEASE}`,
+      HYPOTHESIS_STORAGE_DIRECTORY: dir,
+      no_grpc_proxy: endpoints[0]?.split(':')[0],
     }
-    context.expect(real.passed, real.log).toBeGreaterThanOrEqual(MIN_PASSED)
-    context.expect(simulated.outcomes, `etcd:\n${real.log}\nserve:\n${simulated.log}`).toEqual(expected)
-  },
-)
+    const child = spawnTracked('python3', [RUNNER, path], { cwd: suite, env, timeout: SUITE_TIMEOUT_MS })
+    let log = ''
+    for (const output of [child.stdout, child.stderr]) output.on('data', (bytes) => (log += String(bytes)))
+    const [exit] = (await once(child, 'close')) as [number | null]
+    context.expect(exit, log).toBe(0)
+    return { log, outcomes: JSON.parse(readFileSync(path, 'utf8')) as SuiteRun['outcomes'] }
+  }
+  const { real, simulated } = await runOnBothClusters(build, runSuite, (theirs, ours) =>
+    isDeepStrictEqual(ours.outcomes, withKnownDifferences(theirs)),
+  )
+  const total = Object.keys(real.outcomes).length
+  console.log(
+    `etcd3 ${VERSION}: of ${total} tests, ${countPassed(real)} pass against etcd and ${countPassed(simulated)} against serve`,
+  )
+  context.expect(countPassed(real), real.log).toBeGreaterThanOrEqual(MIN_PASSED)
+  context
+    .expect(simulated.outcomes, `etcd:\n${real.log}\nserve:\n${simulated.log}`)
+    .toEqual(withKnownDifferences(real))
+})
+
+function withKnownDifferences({ outcomes }: SuiteRun): SuiteRun['outcomes'] {
+  return { ...outcomes, ...Object.fromEntries(KNOWN_DIFFERENCES.map((name) => [name, 'failed'])) }
+}
+
+function countPassed({ outcomes }: SuiteRun): number {
+  return Object.values(outcomes).filter((outcome) => outcome === 'passed').length
+}
