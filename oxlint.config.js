@@ -95,7 +95,10 @@ export default defineConfig({
         'typescript/switch-exhaustiveness-check': ['error', { considerDefaultExhaustiveForUnions: true }],
       },
     },
-    { files: ['**/*.config.ts', 'e2e/guide-server.ts'], rules: { 'import/no-default-export': 'off' } },
+    {
+      files: ['**/*.config.ts', 'e2e/{find-chromium,guide-server}.ts'],
+      rules: { 'import/no-default-export': 'off' },
+    },
     {
       files: ['src/**/*.test.{ts,tsx}', '**/tests/**', '**/e2e/**'],
       rules: {

@@ -1,7 +1,7 @@
 import { defineConfig } from '@playwright/test'
 import { availableParallelism } from 'node:os'
 
-import './tests/runner/load-typescript.mjs'
+import './tests/support/load-typescript.mjs'
 import { BROWSER_ARGS } from './tools/find-browser.mjs'
 
 const executablePath = process.env.CHROMIUM_PATH
@@ -11,11 +11,14 @@ const V8_FLAGS =
 
 /** Tests the site in `dist/` in Chromium, so build first. */
 export default defineConfig({
-  testMatch: '**/e2e/*.spec.ts',
+  projects: [
+    { name: 'smoke', testMatch: 'e2e/smoke/*.spec.ts' },
+    { name: 'e2e', testMatch: '**/e2e/*.spec.ts' },
+  ],
   outputDir: 'test-results',
   // Babel would take a minute to transform the engine. `load-typescript.mjs` loads its sources, and this is its bundle.
   build: { external: ['**/etcdscope-*/main.mjs'] },
-  globalSetup: './e2e/guide-server.ts',
+  globalSetup: ['./e2e/find-chromium.ts', './e2e/guide-server.ts'],
   // A test spends part of its time waiting for the cluster, so it takes more workers than cores to keep them busy.
   workers: Math.min(8, Math.ceil(1.5 * availableParallelism())),
   fullyParallel: true,

@@ -1,10 +1,8 @@
 import react from '@vitejs/plugin-react'
 import { createHash } from 'node:crypto'
-import { availableParallelism } from 'node:os'
 import { relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import type { Plugin, Rolldown } from 'vite'
-import { defineConfig } from 'vitest/config'
+import { defineConfig, type Plugin, type Rolldown } from 'vite'
 
 import { bundleScript } from './tools/build/bundle-script.ts'
 import { classicChunksPlugin } from './tools/build/classic-chunks.ts'
@@ -30,13 +28,6 @@ const LANGUAGE_CHUNKS = otherLangs(DEFAULT_LANG).map((lang) => ({
   name: `lang-${lang}`,
   test: new RegExp(`i18n.${lang}.(language|labels)[.]ts$`),
 }))
-
-/**
- * Modules that need no Vite transform, directly or through their imports. In tests Node runs them directly, which is
- * faster.
- */
-const NODE_NATIVE_MODULES =
-  /\/(?!.*(\.test\.ts|load-guide|story-texts))(tests\/support|src\/(base|model|etcd|sim|worker|node\/cli|web\/(search|i18n|renderer)|features\/[^/]+\/(model|worker|node|i18n)))\/.*\.ts$/
 
 /**
  * One build works everywhere: classic scripts and a classic worker load under a sub-path, a strict CSP, an opaque
@@ -86,24 +77,6 @@ export default defineConfig({
   },
   css: { modules: { generateScopedName: scopedName } },
   server: { host: '127.0.0.1' },
-  test: {
-    include: ['src/**/*.test.{ts,tsx}', 'tests/**/*.test.ts'],
-    exclude: ['tests/browsers/**', 'tests/features/**', '**/tests/conformance/**'],
-    setupFiles: ['tests/runner/setup.ts'],
-    environment: 'node',
-    testTimeout: 120_000,
-    hookTimeout: 120_000,
-    maxWorkers: Math.min(8, availableParallelism()),
-    // Share imported modules between test files, because reloading them for each file takes as long as the tests.
-    isolate: false,
-    // A simulation allocates many short-lived objects, so a larger young generation makes the tests 10% faster.
-    execArgv: [
-      '--max-semi-space-size=64',
-      '--import',
-      new URL('tests/runner/load-typescript.mjs', import.meta.url).href,
-    ],
-    server: { deps: { external: [NODE_NATIVE_MODULES] } },
-  },
 })
 
 /** Names a lazy chunk after its entry module, or the guide's chunk after its folder. */

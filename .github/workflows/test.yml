@@ -5,6 +5,8 @@ on:
   push:
     branches: [main]
   workflow_call:
+    inputs:
+      scale: { type: number, default: 1 }
 permissions:
   contents: read
 jobs:
@@ -14,10 +16,12 @@ jobs:
     container:
       image: node:20-bookworm
       options: --cap-add SYS_PTRACE
-    timeout-minutes: 90
+    timeout-minutes: ${{ inputs.scale > 1 && 360 || 90 }}
+    env:
+      TEST_SCALE: ${{ inputs.scale || 1 }}
     steps:
       - uses: actions/checkout@v4
-      # The clone belongs to somebody else than root, and git would tell nothing of it.
+      # Git refuses to read a clone that belongs to another user.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/setup-go@v5
         with: { go-version: '1.26', cache: false }

@@ -5,11 +5,11 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, expect, test } from 'vitest'
 
-import { buildNpmPackage } from '../tools/release/npm-package.mjs'
+import { buildNpmPackage } from '../../tools/release/npm-package.mjs'
 
 /** A third-party project in a temporary directory, with the package installed as it would be released. */
 
-const modules = fileURLToPath(new URL('../node_modules', import.meta.url))
+const modules = fileURLToPath(new URL('../../node_modules', import.meta.url))
 const projectDir = mkdtempSync(join(tmpdir(), 'etcdscope-types-'))
 mkdirSync(join(projectDir, 'node_modules/etcdscope'), { recursive: true })
 buildNpmPackage(join(projectDir, 'node_modules/etcdscope'))

@@ -9,9 +9,9 @@ import sharp, { type Region } from 'sharp'
 import { vi } from 'vitest'
 
 import { aptInstall } from '../../tools/find-browser.mjs'
-import { findFreePorts } from '../conformance/free-ports.mjs'
-import type { ExternalBinary } from '../conformance/install.ts'
-import { installCondaProgram } from '../conformance/programs.ts'
+import { findFreePorts } from '../../tests/conformance/free-ports.mjs'
+import type { ExternalBinary } from '../../tests/conformance/install.ts'
+import { installCondaProgram } from '../../tests/conformance/programs.ts'
 
 /** The size of the page in CSS pixels, as in the Chromium tests. */
 const VIEWPORT = { width: 1440, height: 900 }

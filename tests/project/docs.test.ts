@@ -5,18 +5,18 @@ import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 
-import * as features from '../src/features/web.ts'
-import { main } from '../src/node/cli/main.ts'
-import { parseUrlHash } from '../src/web/api/url-state.ts'
-import { LAB_VERBS } from '../src/model/script/lab-script.ts'
-import { labWordToLiteral, tokenizeLabLine } from '../src/model/script/lab-words.ts'
-import { CLUSTER_SETTING_KEYS } from '../src/model/recording/settings.ts'
-import { runDevtoolCli } from './support/devtool.ts'
-import { installFeatures } from '../src/web/session/features.ts'
+import * as features from '../../src/features/web.ts'
+import { main } from '../../src/node/cli/main.ts'
+import { parseUrlHash } from '../../src/web/api/url-state.ts'
+import { LAB_VERBS } from '../../src/model/script/lab-script.ts'
+import { labWordToLiteral, tokenizeLabLine } from '../../src/model/script/lab-words.ts'
+import { CLUSTER_SETTING_KEYS } from '../../src/model/recording/settings.ts'
+import { runDevtoolCli } from '../support/devtool.ts'
+import { installFeatures } from '../../src/web/session/features.ts'
 
 /** Checks that the links, paths, commands and settings mentioned in the documentation exist and work. */
 
-const root = fileURLToPath(new URL('..', import.meta.url))
+const root = fileURLToPath(new URL('../..', import.meta.url))
 const read = (file: string): string => readFileSync(join(root, file), 'utf8')
 const files = execFileSync('git', ['ls-files', '--cached', '--others', '--exclude-standard'], {
   cwd: root,
@@ -48,7 +48,7 @@ test('every path mentioned in the docs exists', () => {
 })
 
 test('every document mentioned in the code exists', () => {
-  const code = files.filter((file) => /\.(ts|tsx|mjs)$/.test(file) && file !== 'tests/docs.test.ts')
+  const code = files.filter((file) => /\.(ts|tsx|mjs)$/.test(file) && file !== 'tests/project/docs.test.ts')
   const named = code.flatMap((file) =>
     [...read(file).matchAll(/\b((?:docs\/(?:[\w-]+\/)*)?[\w-]+\.md)\b/g)].map(([, path = '']) => ({
       file,

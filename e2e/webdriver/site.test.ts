@@ -6,8 +6,8 @@ import sharp, { type Sharp } from 'sharp'
 import { afterAll, beforeEach, describe, expect, test } from 'vitest'
 
 import type { Etcdscope } from '../../src/embed/element/api.d.ts'
-import { installBinaryOrSkip, runAtLowPriority } from '../conformance/install.ts'
-import { scratchDir } from '../conformance/scratch.ts'
+import { installBinaryOrSkip, runAtLowPriority } from '../../tests/conformance/install.ts'
+import { scratchDir } from '../../tests/conformance/scratch.ts'
 import { BROWSERS, startBrowser, type RunningBrowser } from './browsers.ts'
 import { Page } from './page.ts'
 

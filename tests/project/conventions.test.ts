@@ -2,14 +2,13 @@ import { execFileSync } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, dirname } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import ts from 'typescript'
 import { expect, test } from 'vitest'
 
-import { DEFAULT_LANG, LANGS, otherLangs } from '../src/base/lang.ts'
+import { DEFAULT_LANG, LANGS, otherLangs } from '../../src/base/lang.ts'
 
 /** Checks the project conventions that no linter covers (CONTRIBUTING.md). */
 
-const root = fileURLToPath(new URL('..', import.meta.url))
+const root = fileURLToPath(new URL('../..', import.meta.url))
 const files = execFileSync('git', ['ls-files', '--cached', '--others', '--exclude-standard'], {
   cwd: root,
   encoding: 'utf8',
@@ -24,11 +23,6 @@ const FEATURE_TESTS = /^src\/features\/[^/]+\/(bench|e2e|tests)\//
 const source = code.filter((file) => /^(src|tests\/support)\//.test(file) && !FEATURE_TESTS.test(file))
 const read = (file: string): string => readFileSync(root + file, 'utf8')
 
-/**
- * Line limits for files that are known to be too long. A limit may only be lowered, and each entry is technical debt.
- */
-const KNOWN_LONG: Readonly<Record<string, number>> = {}
-
 /** Text catalogs and design tokens are exempt from the length limit. */
 const LENGTH_EXEMPT = /(\/i18n\/|tokens\.css$)/
 
@@ -40,7 +34,7 @@ test('no source file is longer than 500 lines, and no test file longer than 800'
   const tooLong = source
     .filter((file) => !LENGTH_EXEMPT.test(file))
     .map((file) => ({ file, lines: read(file).split('\n').length - 1 }))
-    .filter(({ file, lines }) => lines > (KNOWN_LONG[file] ?? (file.includes('.test.') ? 800 : 500)))
+    .filter(({ file, lines }) => lines > (file.includes('.test.') ? 800 : 500))
   expect(tooLong).toEqual([])
 })
 
@@ -54,123 +48,6 @@ test('no comment defers work or suppresses a lint or type error', () => {
     'X' + 'XX',
   ]
   expect(code.filter((file) => word.some((banned) => read(file).includes(banned)))).toEqual([])
-})
-
-/** The most recognizable words of the project's former private dialect, and what to write instead. */
-const DIALECT: Readonly<Record<string, string>> = {
-  whoever: 'the caller, the user, any member that',
-  anew: 'again',
-  'mend(s|ed|ing)?': 'fix, repair, restore',
-  shall: 'should, must',
-  'lens(es)?': 'panel',
-  'tapes?': 'timeline',
-  'lecture hall': 'presentation mode',
-  rubbish: 'garbage',
-  'time-outs?': 'timeout',
-}
-
-/** Lines that must keep such a word: a token that fuzz seeds depend on. */
-const DIALECT_EXCEPTIONS = /token : 'anew'/
-
-/** Returns each use of a dialect word in a text, also inside a camelCase name, with its replacement. */
-function findDialect(text: string, dialect = DIALECT): readonly string[] {
-  const words = text.replace(/([a-z])([A-Z])/g, '$1 $2').replaceAll('_', ' ')
-  return Object.entries(dialect).flatMap(([pattern, instead]) => {
-    const found = new RegExp(`\\b${pattern}\\b`, 'i').exec(words)
-    return found === null ? [] : [`"${found[0]}" (write: ${instead})`]
-  })
-}
-
-test('the dialect check finds words in prose and in names, but not inside other words', () => {
-  expect(['Whoever acts', 'useLensAnswer', 'TAPE_HEIGHT'].map((text) => findDialect(text).length)).toEqual([
-    1, 1, 1,
-  ])
-  expect(findDialect('recommended a shallow taper')).toEqual([])
-})
-
-test('code and documentation do not use the old dialect', () => {
-  const docs = files.filter((file) => file.endsWith('.md') && !/^(guide|tests\/fixtures)\//.test(file))
-  const uses = [...code, ...docs]
-    .filter((file) => file !== 'tests/tidy.test.ts')
-    .flatMap((file) => [file, ...read(file).split('\n')].map((line, i) => ({ where: `${file}:${i}`, line })))
-    .filter(({ where, line }) => !DIALECT_EXCEPTIONS.test(where + line))
-    .flatMap(({ where, line }) => findDialect(line).map((use) => `${where}: ${use}`))
-  expect(uses).toEqual([])
-})
-
-/** Words that are ordinary English in a sentence, but dialect in a name. */
-const NAME_DIALECT: Readonly<Record<string, string>> = {
-  '(tells?|told|says?|said)': 'caption, headline, report',
-  manner: 'mode',
-  '(un)?judged?': 'check, verify',
-  believed: 'known',
-  stranger: 'untrusted, cluster mismatch',
-  calm: 'idle',
-  came: 'outcome',
-  lonely: 'isolated',
-  struck: 'truncated, superseded',
-  rivalled: 'contested',
-  director: 'auto',
-  'refusals?': 'rejection, error',
-  hall: 'presentation',
-  shelf: 'bug catalog',
-  deck: 'playback controls',
-  night: 'dark, incident',
-  abreast: 'row',
-  ink: 'color',
-  lit: 'highlighted',
-  news: 'notable',
-  '(stage|sequence|frame|poster)[ -]scene': 'drawing',
-  'timeline[ -]marks?': 'timeline marker',
-}
-
-/** String literals that are dialect, although a variable may have the same name. */
-const LITERAL_DIALECT = ["'reader'", "'words'", "'truth'"]
-
-/** Names that are part of a public interface, as `file: name`. */
-const PUBLIC_NAMES = [
-  // A key in the output of `story --json`.
-  /^src\/node\/cli\/story\.ts: say$/,
-  // The argument of `seek('next refusal')`.
-  /\/(messages|user-error(-text)?|js-api|jump|JumpToEventRows|find-position)\.tsx?: '?refusal'?$/,
-]
-
-/** Returns a module's identifiers and, in single quotes, its string literals that look like names. */
-function listNames(file: string, text: string): readonly string[] {
-  const names = new Set<string>()
-  const visit = (node: ts.Node): void => {
-    if (ts.isIdentifier(node)) names.add(node.text)
-    if (ts.isStringLiteral(node) && /^[a-z][\w.-]*$/.test(node.text)) names.add(`'${node.text}'`)
-    ts.forEachChild(node, visit)
-  }
-  visit(ts.createSourceFile(file, text, ts.ScriptTarget.Latest))
-  return [...names]
-}
-
-function findNameDialect(name: string): readonly string[] {
-  return LITERAL_DIALECT.includes(name) ? ['(write: user, message, bool)'] : findDialect(name, NAME_DIALECT)
-}
-
-test('the name check finds identifiers and literals, but not comments or sentences', () => {
-  const names = listNames('a.ts', `const isCalm = f('told', 'reader', reader, 'as it said') // struck`)
-  expect(names.filter((name) => findNameDialect(name).length > 0)).toEqual(['isCalm', "'told'", "'reader'"])
-})
-
-test('file names, identifiers and string literals do not use the old dialect', { timeout: 120_000 }, () => {
-  const uses = source
-    .filter((file) => /^src\/.*(?<!\.test)\.tsx?$/.test(file))
-    .flatMap((file) =>
-      [file, ...listNames(file, read(file))]
-        .filter((name) => !PUBLIC_NAMES.some((pattern) => pattern.test(`${file}: ${name}`)))
-        .flatMap((name) => findNameDialect(name).map((use) => `${file}: ${name} ${use}`)),
-    )
-  expect(uses).toEqual([])
-})
-
-test('the renderer does not use the word scene, which means a kind of story', () => {
-  const renderer = source.filter((file) => /^src\/web\/(renderer|ui\/stage)\//.test(file))
-  expect(renderer.length).toBeGreaterThan(20)
-  expect(renderer.filter((file) => /scene/i.test(file + read(file)))).toEqual([])
 })
 
 test('no file has a vague name such as utils or helpers', () => {
@@ -219,7 +96,7 @@ test("no file mentions a registry host or a developer's local path", () => {
   expect(
     files
       .filter((file) => /\.(ts|tsx|mjs|js|md|css|html|json|yml)$/.test(file) && file !== 'package-lock.json')
-      .filter((file) => file !== 'tests/tidy.test.ts' && banned.test(read(file))),
+      .filter((file) => file !== 'tests/project/conventions.test.ts' && banned.test(read(file))),
   ).toEqual([])
 })
 
@@ -245,7 +122,7 @@ test('no text-decoration shorthand uses a variable, because WebKit then draws no
 })
 
 test('the version in links matches package.json and the changelog', async () => {
-  const { ETCDSCOPE_VERSION } = await import('../src/model/recording/link-fingerprint.ts')
+  const { ETCDSCOPE_VERSION } = await import('../../src/model/recording/link-fingerprint.ts')
   expect(JSON.parse(read('package.json'))).toMatchObject({ version: ETCDSCOPE_VERSION })
   expect(read('CHANGELOG.md')).toContain(`\n## ${ETCDSCOPE_VERSION}\n`)
 })

@@ -1,14 +1,14 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 
-import { listServerFlags } from '../src/etcd/etcdctl/server-flags.ts'
-import { unsupportedFlagReason } from '../src/etcd/etcdctl/unsupported-flags.ts'
-import { stripExperimentalPrefix } from '../src/model/recording/server-settings.ts'
-import { MINOR_VERSIONS } from '../src/model/releases/releases.ts'
-import { isSimulatedServerFlag } from '../src/sim/script/extract-server-flags.ts'
-import { PROCEDURES } from './conformance/procedures.ts'
+import { listServerFlags } from '../../src/etcd/etcdctl/server-flags.ts'
+import { unsupportedFlagReason } from '../../src/etcd/etcdctl/unsupported-flags.ts'
+import { stripExperimentalPrefix } from '../../src/model/recording/server-settings.ts'
+import { MINOR_VERSIONS } from '../../src/model/releases/releases.ts'
+import { isSimulatedServerFlag } from '../../src/sim/script/extract-server-flags.ts'
+import { PROCEDURES } from '../conformance/procedures.ts'
 
-const PAGE = readFileSync(new URL('../docs/flags-and-procedures.md', import.meta.url), 'utf8')
+const PAGE = readFileSync(new URL('../../docs/flags-and-procedures.md', import.meta.url), 'utf8')
 const FLAGS = [...new Set(MINOR_VERSIONS.flatMap(listServerFlags).map(stripExperimentalPrefix))]
 
 /** Returns the cells of each body row of the table under a heading. */
@@ -53,7 +53,7 @@ test('every comparison that the docs cite exists, on the releases that they clai
   // What follows a semicolon was not compared.
   const cited = cells.flatMap((cell) => [...(cell.split(';')[0] ?? '').matchAll(/`([^`]+)`(?: \((.*?)\))?/g)])
   for (const [, name, releases = MINOR_VERSIONS.join(', ')] of cited) {
-    if (existsSync(new URL(`conformance/${name}.test.ts`, import.meta.url))) continue
+    if (existsSync(new URL(`../conformance/${name}.test.ts`, import.meta.url))) continue
     const tested = PROCEDURES.flatMap((one) => (one.name === name ? one.releases : []))
     expect(tested.join(', '), name).toBe(releases)
   }

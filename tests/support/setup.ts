@@ -3,8 +3,8 @@ import { beforeAll } from 'vitest'
 
 import { LANGS } from '../../src/base/lang.ts'
 import '../../src/web/i18n/translator.ts'
-import { caseCount } from '../support/scale.ts'
-import { FIRST_FUZZ_SEED } from '../support/seeds.ts'
+import { caseCount } from './scale.ts'
+import { FIRST_FUZZ_SEED } from './seeds.ts'
 import { loadTranslations } from '../../src/web/i18n/texts.ts'
 
 fc.configureGlobal({ seed: FIRST_FUZZ_SEED, numRuns: caseCount(100) })

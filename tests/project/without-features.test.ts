@@ -1,8 +1,7 @@
 import { chromium, expect as expectPage } from '@playwright/test'
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFile, writeFileSync } from 'node:fs'
-import { constants, setPriority } from 'node:os'
+import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { fileURLToPath } from 'node:url'
@@ -35,7 +34,7 @@ function copyWithoutFeatures(context: TestContext): string {
   cpSync(join(root, 'node_modules'), join(copy, 'node_modules'), {
     recursive: true,
     verbatimSymlinks: true,
-    // The stages that run meanwhile create and delete files in these caches.
+    // The tests that run meanwhile create and delete files in these caches.
     filter: (path) => !/node_modules.\.(cache|vite)/.test(path),
   })
   for (const name of FEATURES) rmSync(join(copy, 'src/features', name), { recursive: true })
@@ -50,19 +49,11 @@ function copyWithoutFeatures(context: TestContext): string {
   return copy
 }
 
-/** Lets a process that leads its own session, and its children, use only the CPU time that others leave idle. */
-function runWhenIdle(pid: number): void {
-  setPriority(pid, constants.priority.PRIORITY_LOW)
-  // Linux divides the CPU between sessions first, and each test browser has its own. Other systems lack this file.
-  writeFile(`/proc/${pid}/autogroup`, String(constants.priority.PRIORITY_LOW), () => undefined)
-}
-
-/** Runs a shell command that must succeed, and returns its standard output. It yields to the stages that run meanwhile. */
+/** Runs a shell command that must succeed, and returns its standard output. */
 async function run(command: string, cwd: string): Promise<string> {
   // Vitest sets NODE_ENV to "test", which would make Vite write a development build.
   const env = { ...process.env, NODE_ENV: undefined }
-  const child = spawn(command, { cwd, env, shell: true, detached: process.platform === 'linux' })
-  runWhenIdle(child.pid!)
+  const child = spawn(command, { cwd, env, shell: true })
   const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')])
   expect(child.exitCode, `${command}\n${stdout}${stderr}`).toBe(0)
   return stdout
@@ -70,7 +61,6 @@ async function run(command: string, cwd: string): Promise<string> {
 
 test('without any feature, the whole site builds, and the CLI, the playground and a lesson work', async (context) => {
   expect(FEATURES).not.toEqual([])
-  // On a clean machine this installs Chromium, long before the e2e stage would try to as well.
   const executablePath = await findBrowser()
   const copy = copyWithoutFeatures(context)
   await run('npm run --silent types', copy)
@@ -84,7 +74,6 @@ test('without any feature, the whole site builds, and the CLI, the playground an
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' })
   const errors: Error[] = []
   page.on('pageerror', (error) => errors.push(error))
-  // The other stages keep the machine busy meanwhile.
   const timeout = 5 * 60_000
   page.setDefaultTimeout(timeout)
   const eventually = expectPage.configure({ timeout })

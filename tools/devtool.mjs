@@ -1,0 +1,3 @@
+import { runBundled } from './run-bundled.mjs'
+
+await runBundled(new URL('../tests/support/devtool.ts', import.meta.url))

@@ -1,0 +1,94 @@
+import { DOMParser } from 'linkedom'
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+
+/**
+ * Runs the stages of `npm test`, `npm run test:all` or `npm run check`, and adds up their results. Every stage runs even
+ * if an earlier one failed. The last line is `N passed, N failed`.
+ */
+
+const vitest = (...projects) =>
+  `vitest run --allowOnly=false --reporter=default --reporter=junit ${projects.map((name) => `--project=${name}`).join(' ')}`
+const playwright = (project) => `playwright test --forbid-only --reporter=line,junit --project=${project}`
+
+const STAGES = {
+  types: 'npm run --silent types',
+  unit: vitest('unit'),
+  build: 'vite build --logLevel error',
+  smoke: playwright('smoke'),
+  lint: 'oxlint -c oxlint.config.js --deny-warnings .',
+  format: 'oxfmt --check .',
+  layers: 'node tools/layers.mjs',
+  unused: 'knip --no-progress',
+  project: vitest('project'),
+  simulation: vitest('simulation'),
+  drawing: vitest('drawing'),
+  e2e: playwright('e2e'),
+  webdriver: vitest('webdriver'),
+  conformance: vitest('conformance', 'conformance-realtime'),
+}
+const SUITES = {
+  test: ['types', 'unit', 'build', 'smoke'],
+  check: ['types', 'lint', 'format', 'layers', 'unused'],
+  all: Object.keys(STAGES),
+}
+
+const [suite, ...extra] = process.argv.slice(2)
+if (!Object.hasOwn(SUITES, suite) || extra.length > 0) {
+  console.error('To run some tests only, use `npx vitest run PATH` or `npx playwright test PATH`.')
+  process.exit(2)
+}
+
+const results = []
+for (const stage of SUITES[suite]) results.push(await runStage(stage))
+
+// A CI log may keep only its end, so the failures are repeated there.
+for (const failure of results.flatMap(({ failures }) => failures)) console.log(`\nFAILED ${failure}`)
+console.log()
+for (const result of results)
+  console.log(`${result.stage.padEnd(12)}${String(result.seconds).padStart(5)} s   ${formatCounts([result])}`)
+console.log(`${'total'.padEnd(12)}${process.uptime().toFixed(0).padStart(5)} s\n`)
+if (suite !== 'all') console.log('`npm run test:all` runs the remaining tests and checks.')
+console.log(formatCounts(results))
+process.exitCode = results.some(({ failures }) => failures.length > 0) ? 1 : 0
+
+/** A command that writes no test report counts as one test. In CI, a skipped test counts as a failure. */
+async function runStage(stage) {
+  console.log(`\n=== ${stage}`)
+  const started = Date.now()
+  const folder = mkdtempSync(join(tmpdir(), 'etcdscope-report-'))
+  const report = join(folder, 'junit.xml')
+  const env = { ...process.env, JUNIT_FILE: report, PLAYWRIGHT_JUNIT_OUTPUT_FILE: report }
+  const [exitCode] = await once(spawn(STAGES[stage], { env, shell: true, stdio: 'inherit' }), 'exit')
+  const { passed, failures, skipped } = existsSync(report)
+    ? readReport(report)
+    : { passed: exitCode === 0 ? 1 : 0, failures: [], skipped: [] }
+  rmSync(folder, { recursive: true })
+  if (process.env.CI) failures.push(...skipped.splice(0).map((name) => `${name} was skipped`))
+  if (failures.length === 0 && (exitCode !== 0 || passed === 0)) failures.push(STAGES[stage])
+  return { stage, passed, failures, skipped, seconds: Math.round((Date.now() - started) / 1000) }
+}
+
+/** Reads a JUnit report. A failure is the test's name, followed by the start of its error. */
+function readReport(file) {
+  const document = new DOMParser().parseFromString(readFileSync(file, 'utf8'), 'text/xml')
+  const report = { passed: 0, failures: /** @type {string[]} */ ([]), skipped: /** @type {string[]} */ ([]) }
+  for (const test of document.querySelectorAll('testcase')) {
+    const name = `${test.getAttribute('classname')} › ${test.getAttribute('name')}`
+    const error = test.querySelector('failure, error')
+    if (error !== null) report.failures.push([name, ...error.textContent.trim().split('\n', 15)].join('\n'))
+    else if (test.querySelector('skipped') !== null) report.skipped.push(name)
+    else report.passed++
+  }
+  return report
+}
+
+function formatCounts(results) {
+  const passed = results.reduce((sum, result) => sum + result.passed, 0)
+  const failed = results.flatMap(({ failures }) => failures).length
+  const skipped = results.flatMap((result) => result.skipped).length
+  return `${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`
+}

@@ -1,0 +1,67 @@
+import { availableParallelism } from 'node:os'
+import { defineConfig, type TestProjectInlineConfiguration, type TestUserConfig } from 'vitest/config'
+
+/** Modules that need no Vite transform, directly or through their imports. Node runs them itself, which is faster. */
+const NODE_NATIVE_MODULES =
+  /\/(?!.*(\.test\.ts|load-guide|story-texts))(tests\/support|src\/(base|model|etcd|sim|worker|node\/cli|web\/(search|i18n|renderer)|features\/[^/]+\/(model|worker|node|i18n)))\/.*\.ts$/
+
+/** These simulate a cluster in real time, which fails if the other files leave them only a few percent of a core. */
+const REAL_TIME = '**/tests/conformance/*.realtime.test.ts'
+
+/** Timeouts only end a test that hangs. With an empty cache, a test also waits for its programs to be built. */
+const TIMEOUT_MS = 30 * 60_000
+
+/** Shares imported modules between test files, because reloading them for each file takes as long as the tests. */
+const CPU_BOUND = { isolate: false, maxWorkers: Math.min(8, availableParallelism()) }
+const CONFORMANCE = { setupFiles: ['tests/conformance/setup.ts'], maxConcurrency: 4 }
+
+/** One project per kind of test (CONTRIBUTING.md). `npx vitest run --project unit` runs one of them. */
+export default defineConfig({
+  test: {
+    outputFile: { junit: process.env.JUNIT_FILE ?? 'test-results/junit.xml' },
+    projects: [
+      defineKind('unit', 0, {
+        include: ['{src,tests/support}/**/*.test.{ts,tsx}'],
+        exclude: ['src/features/*/tests/*/**'],
+        ...CPU_BOUND,
+        testTimeout: 120_000,
+      }),
+      defineKind('simulation', 0, { include: ['**/tests/simulation/**/*.test.ts'], ...CPU_BOUND }),
+      defineKind('drawing', 0, { include: ['**/tests/drawing/**/*.test.ts'], ...CPU_BOUND }),
+      defineKind('project', 0, { include: ['tests/project/*.test.ts'], ...CPU_BOUND }),
+      defineKind('webdriver', 1, { include: ['e2e/webdriver/*.test.ts'] }),
+      defineKind('conformance', 2, {
+        include: ['**/tests/conformance/*.test.ts'],
+        exclude: [REAL_TIME],
+        ...CONFORMANCE,
+        // All files start at once: most wait for real servers, and the others run at a lower priority.
+        maxWorkers: 16,
+      }),
+      defineKind('conformance-realtime', 3, { include: [REAL_TIME], ...CONFORMANCE, maxWorkers: 2 }),
+    ],
+  },
+})
+
+/** Projects with the same `groupOrder` run together, and the groups run in ascending order. */
+function defineKind(name: string, groupOrder: number, test: TestUserConfig): TestProjectInlineConfiguration {
+  return {
+    extends: './vite.config.ts',
+    test: {
+      name,
+      sequence: { groupOrder },
+      testTimeout: TIMEOUT_MS,
+      hookTimeout: TIMEOUT_MS,
+      expect: { poll: { timeout: 60_000, interval: 100 } },
+      // A simulation allocates many short-lived objects, so a larger young generation makes the tests 10% faster.
+      execArgv: [
+        '--max-semi-space-size=64',
+        '--import',
+        new URL('tests/support/load-typescript.mjs', import.meta.url).href,
+      ],
+      server: { deps: { external: [NODE_NATIVE_MODULES] } },
+      ...test,
+      exclude: ['**/node_modules/**', ...(test.exclude ?? [])],
+      setupFiles: ['tests/support/setup.ts', test.setupFiles ?? []].flat(),
+    },
+  }
+}
