@@ -1,10 +1,24 @@
-import AxeBuilder from '@axe-core/playwright'
 import type { Page } from '@playwright/test'
+import type Axe from 'axe-core'
+import { readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
 
-/** Runs axe on the page and returns one line per violated rule, with the offending elements. */
+declare const axe: typeof Axe
+
+const AXE_PATH = createRequire(import.meta.url).resolve('axe-core/axe.min.js')
+
+/** Runs axe on the page and its frames, and returns one line per violated rule, with the offending elements. */
 export async function axeViolations(page: Page): Promise<readonly string[]> {
-  // Without frames, legacy mode checks the same rules and saves loading axe into a second tab.
-  const axe = new AxeBuilder({ page }).setLegacyMode(page.frames().length === 1)
-  const { violations } = await axe.options({ resultTypes: ['violations'] }).analyze()
-  return violations.map(({ id, nodes }) => `${id}: ${nodes.map((node) => node.target.join(' ')).join(', ')}`)
+  for (const frame of page.frames()) {
+    if (await frame.evaluate(() => 'axe' in window)) continue
+    await frame.evaluate(readFileSync(AXE_PATH, 'utf8'))
+    await frame.evaluate(() => axe.configure({ allowedOrigins: ['<unsafe_all_origins>'] }))
+  }
+  return page.evaluate(async () => {
+    // By default, axe skips a frame that does not answer a ping within half a second.
+    const { violations } = await axe.run({ resultTypes: ['violations'], pingWaitTime: 0 })
+    return violations.map(
+      ({ id, nodes }) => `${id}: ${nodes.map((node) => node.target.join(' ')).join(', ')}`,
+    )
+  })
 }
