@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 
-import { verifyExplanations } from '../../../tests/support/why-fuzz/verify-explanations.ts'
-import { RecordingPlayer } from './player.ts'
-import { INVARIANT_CHECKERS } from './checkers/index.ts'
-import { SAFETY_RULES, type SafetyRule } from '../../model/recording/config.ts'
-import type { Recording } from '../../model/recording/recording.ts'
-import { posAtEndOfInstant, type Pos } from '../../model/position.ts'
-import { firstStoryRun, playStoryOrThrow } from '../../../tests/support/play-story.ts'
-import { fuzzSeeds } from '../../../tests/support/seeds.ts'
+import { verifyExplanations } from '../support/why-fuzz/verify-explanations.ts'
+import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
+import { INVARIANT_CHECKERS } from '../../src/sim/cluster/checkers/index.ts'
+import { SAFETY_RULES, type SafetyRule } from '../../src/model/recording/config.ts'
+import type { Recording } from '../../src/model/recording/recording.ts'
+import { posAtEndOfInstant, type Pos } from '../../src/model/position.ts'
+import { firstStoryRun, playStoryOrThrow } from '../support/play-story.ts'
+import { fuzzSeeds } from '../support/seeds.ts'
 
 /**
  * The invariant that each safety rule's story violates when the rule is off. With the rule on, the same inputs violate

@@ -1,17 +1,17 @@
 import { afterEach, expect, test } from 'vitest'
 
-import { driveSession, type SessionDriver } from '../../../tests/support/session-driver.ts'
-import type { TraceEvent } from '../../model/events/trace.ts'
+import { driveSession, type SessionDriver } from '../support/session-driver.ts'
+import type { TraceEvent } from '../../src/model/events/trace.ts'
 import {
   DEFAULT_RECORDING,
   PLAYGROUND_START_POS,
   TOUR_RECORDING,
   TOUR_START_POS,
-} from '../../model/recording/default-recordings.ts'
-import type { SessionOptions } from './session-options.ts'
-import type { Session } from './session.ts'
-import { selectIsTrafficOn } from './store/traffic.ts'
-import { LEARN_ROUTE } from './route.ts'
+} from '../../src/model/recording/default-recordings.ts'
+import type { SessionOptions } from '../../src/web/session/session-options.ts'
+import type { Session } from '../../src/web/session/session.ts'
+import { selectIsTrafficOn } from '../../src/web/session/store/traffic.ts'
+import { LEARN_ROUTE } from '../../src/web/session/route.ts'
 
 let session: Session
 let driver: SessionDriver

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { deepSnapshotObject } from '../../../tests/support/state-snapshot.ts'
+import { deepSnapshotObject } from '../support/state-snapshot.ts'
 
-import { idToHex } from '../../base/id64.ts'
-import { decodeSnapFile } from '../../etcd/snap/snap-file.ts'
-import { openBolt } from '../../etcd/backend/bolt-reader.ts'
-import type { SimMember } from './member.ts'
-import type { Simulation } from './simulation.ts'
+import { idToHex } from '../../src/base/id64.ts'
+import { decodeSnapFile } from '../../src/etcd/snap/snap-file.ts'
+import { openBolt } from '../../src/etcd/backend/bolt-reader.ts'
+import type { SimMember } from '../../src/sim/cluster/member.ts'
+import type { Simulation } from '../../src/sim/cluster/simulation.ts'
 import {
   sendRequestAndWait,
   createTestCluster,
@@ -19,7 +19,7 @@ import {
   runSimUntil,
   runUntilLeader,
   runWithCheckers,
-} from '../../../tests/support/runs.ts'
+} from '../support/runs.ts'
 
 const SMALL = { snapshotCount: 10, snapshotCatchUpEntries: 5, walSegmentBytes: 1024 }
 

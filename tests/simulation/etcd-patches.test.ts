@@ -1,20 +1,15 @@
 import { describe, expect, it } from 'vitest'
 
-import { encodeUtf8 } from '../../base/bytes.ts'
-import type { ClientRequest, TxnOp } from '../../model/input/client-request.ts'
-import { type BugName, getReleaseBehavior, type EtcdRelease } from '../../model/releases/releases.ts'
-import { BoltDb } from '../../etcd/backend/bolt-db.ts'
-import { openBolt } from '../../etcd/backend/bolt-reader.ts'
-import { DB_PATH } from '../../etcd/server/storage/backend.ts'
-import {
-  playLabScript,
-  type LabScriptTestResult,
-  advanceSimBy,
-  eventsOfKind,
-} from '../../../tests/support/play.ts'
-import { startFromFiles } from '../../../tests/support/real-files.ts'
-import { createDataDirFile } from '../../etcd/datadir/data-file.ts'
-import { dataDirFiles } from '../cluster/data-dir.ts'
+import { encodeUtf8 } from '../../src/base/bytes.ts'
+import type { ClientRequest, TxnOp } from '../../src/model/input/client-request.ts'
+import { type BugName, getReleaseBehavior, type EtcdRelease } from '../../src/model/releases/releases.ts'
+import { BoltDb } from '../../src/etcd/backend/bolt-db.ts'
+import { openBolt } from '../../src/etcd/backend/bolt-reader.ts'
+import { DB_PATH } from '../../src/etcd/server/storage/backend.ts'
+import { playLabScript, type LabScriptTestResult, advanceSimBy, eventsOfKind } from '../support/play.ts'
+import { startFromFiles } from '../support/real-files.ts'
+import { createDataDirFile } from '../../src/etcd/datadir/data-file.ts'
+import { dataDirFiles } from '../../src/sim/cluster/data-dir.ts'
 
 function played(release: EtcdRelease, script: string): LabScriptTestResult {
   const settings = script.startsWith('set ') ? script : `wait until leader\n${script}`

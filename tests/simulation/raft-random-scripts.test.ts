@@ -1,11 +1,11 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { idToDecimal, ID_NONE } from '../../../src/base/id64.ts'
-import type { RaftStatus } from '../../../src/etcd/raft/raw-node.ts'
-import { runInteractionDirective } from './interaction-directives.ts'
-import { InteractionEnv } from './interaction-env.ts'
-import { parseRaftTranscript } from './transcript-file.ts'
-import { caseCount } from '../scale.ts'
+import { idToDecimal, ID_NONE } from '../../src/base/id64.ts'
+import type { RaftStatus } from '../../src/etcd/raft/raw-node.ts'
+import { runInteractionDirective } from '../support/raft-transcript/interaction-directives.ts'
+import { InteractionEnv } from '../support/raft-transcript/interaction-env.ts'
+import { parseRaftTranscript } from '../support/raft-transcript/transcript-file.ts'
+import { caseCount } from '../support/scale.ts'
 
 /** Random scripts: no combination of lost messages, delays and conf changes may trigger the raft library's panics. */
 

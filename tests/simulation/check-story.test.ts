@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 
-import { proseToText } from '../../model/story/page.ts'
-import { checkStory } from './check-story.ts'
-import { playStory } from './play-story.ts'
+import { proseToText } from '../../src/model/story/page.ts'
+import { checkStory } from '../../src/sim/story/check-story.ts'
+import { playStory } from '../../src/sim/story/play-story.ts'
 
 /** Low limits, so that the over-budget cases fail quickly. */
 const COSTS = { steps: 100_000, bytes: 50_000_000 }

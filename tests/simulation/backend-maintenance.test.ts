@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 
-import { DB_PATH } from '../../etcd/server/storage/backend.ts'
-import { readBackend } from '../../etcd/server/storage/backend-image.ts'
-import { openBolt } from '../../etcd/backend/bolt-reader.ts'
-import type { Simulation } from './simulation.ts'
+import { DB_PATH } from '../../src/etcd/server/storage/backend.ts'
+import { readBackend } from '../../src/etcd/server/storage/backend-image.ts'
+import { openBolt } from '../../src/etcd/backend/bolt-reader.ts'
+import type { Simulation } from '../../src/sim/cluster/simulation.ts'
 import {
   sendRequestAndWait,
   createTestCluster,
@@ -15,7 +15,7 @@ import {
   runSimFor,
   runSimUntil,
   runUntilLeader,
-} from '../../../tests/support/runs.ts'
+} from '../support/runs.ts'
 
 const BIG = 'x'.repeat(3000)
 /** Config for tests that expect etcd 3.4's log lines. */

@@ -1,20 +1,24 @@
 import { expect, test } from 'vitest'
 
-import type { MessageFromWorker, WorkerRequest, RunResetMessage } from '../../model/protocol/messages.ts'
-import type { TabCompletions, ConsoleView, RequestLifecycleStep } from '../../model/protocol/view/console.ts'
-import type { PanelQuery } from '../../model/protocol/view/panel.ts'
-import { Rng } from '../../base/rng.ts'
-import { defaultClusterConfig } from '../../model/recording/config.ts'
-import { posAtEndOfInstant, type Pos } from '../../model/position.ts'
-import { recordingToJson } from '../../model/recording/recording-json.ts'
-import { parseRecording } from '../../model/recording/recording-parse.ts'
-import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
-import { WorkerHost } from '../host.ts'
-import * as plan from '../plan/planner.ts'
-import * as line from '../run-line.ts'
-import { StorageRecorder } from '../views/storage-steps.ts'
-import { handlePanel } from '../panels/handle-panel-query.ts'
-import { fuzzSeeds } from '../../../tests/support/seeds.ts'
+import type { MessageFromWorker, WorkerRequest, RunResetMessage } from '../../src/model/protocol/messages.ts'
+import type {
+  TabCompletions,
+  ConsoleView,
+  RequestLifecycleStep,
+} from '../../src/model/protocol/view/console.ts'
+import type { PanelQuery } from '../../src/model/protocol/view/panel.ts'
+import { Rng } from '../../src/base/rng.ts'
+import { defaultClusterConfig } from '../../src/model/recording/config.ts'
+import { posAtEndOfInstant, type Pos } from '../../src/model/position.ts'
+import { recordingToJson } from '../../src/model/recording/recording-json.ts'
+import { parseRecording } from '../../src/model/recording/recording-parse.ts'
+import { RECORDING_VERSION, type Recording } from '../../src/model/recording/recording.ts'
+import { WorkerHost } from '../../src/worker/host.ts'
+import * as plan from '../../src/worker/plan/planner.ts'
+import * as line from '../../src/worker/run-line.ts'
+import { StorageRecorder } from '../../src/worker/views/storage-steps.ts'
+import { handlePanel } from '../../src/worker/panels/handle-panel-query.ts'
+import { fuzzSeeds } from '../support/seeds.ts'
 
 /** A fake page that drives the worker host in the same thread. */
 class Page {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { deepSnapshotObject } from '../../../tests/support/state-snapshot.ts'
-import { Rng } from '../../base/rng.ts'
-import { comparePos, posAtEndOfInstant, START_POS, type Pos } from '../../model/position.ts'
-import { RecordingPlayer } from './player.ts'
-import { randomFaultsAndRequests, createTestRecording } from '../../../tests/support/runs.ts'
-import { inputErrorMessage } from '../script/input-error-message.ts'
-import { fuzzSeeds } from '../../../tests/support/seeds.ts'
+import { deepSnapshotObject } from '../support/state-snapshot.ts'
+import { Rng } from '../../src/base/rng.ts'
+import { comparePos, posAtEndOfInstant, START_POS, type Pos } from '../../src/model/position.ts'
+import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
+import { randomFaultsAndRequests, createTestRecording } from '../support/runs.ts'
+import { inputErrorMessage } from '../../src/sim/script/input-error-message.ts'
+import { fuzzSeeds } from '../support/seeds.ts'
 
 const expectSameState = (a: RecordingPlayer, b: RecordingPlayer): void => {
   expect(a.sim.hash()).toBe(b.sim.hash())

@@ -3,22 +3,17 @@ import { gzipSync } from 'node:zlib'
 import { zipSync } from 'fflate'
 import { describe, expect, test } from 'vitest'
 
-import {
-  describeServedState,
-  readFixtureArchive,
-  startFromFiles,
-  unwrap,
-} from '../../tests/support/real-files.ts'
-import { caseCount } from '../../tests/support/scale.ts'
-import { FIRST_FUZZ_SEED } from '../../tests/support/seeds.ts'
-import { encodeUtf8 } from '../base/bytes.ts'
-import { Rng } from '../base/rng.ts'
-import { createDataDirFile, type DataDirFile } from '../etcd/datadir/data-file.ts'
-import { validateBackupHash } from '../etcd/server/offline/db-file.ts'
-import { openFiles } from './open-files.ts'
+import { describeServedState, readFixtureArchive, startFromFiles, unwrap } from '../support/real-files.ts'
+import { caseCount } from '../support/scale.ts'
+import { FIRST_FUZZ_SEED } from '../support/seeds.ts'
+import { encodeUtf8 } from '../../src/base/bytes.ts'
+import { Rng } from '../../src/base/rng.ts'
+import { createDataDirFile, type DataDirFile } from '../../src/etcd/datadir/data-file.ts'
+import { validateBackupHash } from '../../src/etcd/server/offline/db-file.ts'
+import { openFiles } from '../../src/worker/open-files.ts'
 
 const readFixture = (path: string): Uint8Array =>
-  new Uint8Array(readFileSync(new URL(`../../tests/fixtures/${path}`, import.meta.url)))
+  new Uint8Array(readFileSync(new URL(`../fixtures/${path}`, import.meta.url)))
 
 /** Returns how the cluster starts, or why the files are rejected. */
 function open(...files: readonly DataDirFile[]): unknown {
