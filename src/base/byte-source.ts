@@ -5,6 +5,8 @@
  */
 export interface ByteSource {
   readonly size: number
+  /** An offset from which all bytes are zero, if one is known without reading them. */
+  readonly zerosFrom?: number
   read(from: number, to: number): Uint8Array
 }
 

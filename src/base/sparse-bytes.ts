@@ -3,6 +3,7 @@ import type { ByteSource } from './byte-source.ts'
 /** A sparse file: ordered, non-overlapping pieces of data, with zeros between and after them. */
 export class SparseBytes implements ByteSource {
   size = 0
+  zerosFrom = 0
   private readonly starts: number[] = []
   private readonly pieces: Uint8Array[] = []
 
@@ -11,6 +12,7 @@ export class SparseBytes implements ByteSource {
     this.starts.push(this.size)
     this.pieces.push(piece)
     this.size += piece.length
+    this.zerosFrom = this.size
   }
 
   addZeros(bytes: number): void {

@@ -27,7 +27,7 @@ function endOfFrames(segment: ByteSource): number {
 }
 
 function endOfData(segment: ByteSource): number {
-  for (let to = segment.size; to > 0; to -= CHUNK_BYTES) {
+  for (let to = segment.zerosFrom ?? segment.size; to > 0; to -= CHUNK_BYTES) {
     const bytes = segment.read(Math.max(0, to - CHUNK_BYTES), to)
     if (isAllZeros(bytes)) continue
     return to - bytes.length + bytes.findLastIndex((byte) => byte !== 0) + 1
