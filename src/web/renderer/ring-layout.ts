@@ -65,23 +65,32 @@ function fitted(unit: readonly Point[], size: StageSize, k: number, topOffset: n
   }
 }
 
+/** The number of straight pieces that approximate a perimeter, and the sine and cosine at the end of each. */
+const STEPS = 120
+const UNIT_CIRCLE = Array.from({ length: STEPS }, (_, i) => sinAndCos(i + 1))
+
+function sinAndCos(step: number): { readonly sin: number; readonly cos: number } {
+  const angle = (step / STEPS) * 2 * Math.PI
+  return { sin: Math.sin(angle), cos: Math.cos(angle) }
+}
+
 /** Returns the points at the given fractions of an ellipse's perimeter, clockwise from the top. */
 export function pointsOnEllipse(turns: readonly number[], { cx, cy, rx, ry }: Ellipse): readonly Point[] {
-  const steps = 120
-  const at = (i: number): Point => {
-    const a = (i / steps) * 2 * Math.PI
-    return { x: cx + rx * Math.sin(a), y: cy - ry * Math.cos(a) }
-  }
   const lengths = [0]
-  for (let i = 1; i <= steps; i++) {
-    const [p, q] = [at(i - 1), at(i)]
-    lengths.push((lengths[i - 1] ?? 0) + Math.hypot(p.x - q.x, p.y - q.y))
+  let [x, y, perimeter] = [cx, cy - ry, 0]
+  for (const { sin, cos } of UNIT_CIRCLE) {
+    const nextX = cx + rx * sin
+    const nextY = cy - ry * cos
+    perimeter += Math.hypot(x - nextX, y - nextY)
+    lengths.push(perimeter)
+    x = nextX
+    y = nextY
   }
-  const perimeter = lengths[steps] ?? 1
   return turns.map((turn) => {
     const wanted = (((turn % 1) + 1) % 1) * perimeter
     const i = Math.max(0, bisectLeft(lengths, wanted) - 1)
     const [a, b] = [lengths[i] ?? 0, lengths[i + 1] ?? perimeter]
-    return at(i + (b > a ? (wanted - a) / (b - a) : 0))
+    const { sin, cos } = sinAndCos(i + (b > a ? (wanted - a) / (b - a) : 0))
+    return { x: cx + rx * sin, y: cy - ry * cos }
   })
 }
