@@ -4,8 +4,6 @@ import { describe, expect, test } from 'vitest'
 import { byteSourceFromArray } from '../../src/base/byte-source.ts'
 import { idToHex } from '../../src/base/id64.ts'
 import type { DataDirFile } from '../../src/etcd/datadir/data-file.ts'
-import { openDataDirs } from '../../src/etcd/datadir/open-data-dirs.ts'
-import { configFromDataDirs } from '../../src/etcd/datadir/import-cluster.ts'
 import { LabScriptRunner } from '../../src/sim/script/lab-runner.ts'
 import { deepSnapshotObject } from '../support/state-snapshot.ts'
 import { dataDirFiles } from '../../src/sim/cluster/data-dir.ts'
@@ -22,7 +20,7 @@ import { RECORDING_VERSION, type Recording } from '../../src/model/recording/rec
 import { SeekableRun } from '../../src/worker/seekable-run.ts'
 import { StorageRecorder } from '../../src/worker/views/storage-steps.ts'
 import { expectPictureToMatchFiles } from '../support/inside-truth.ts'
-import { readFixtureArchive, unwrap } from '../support/real-files.ts'
+import { configFromFiles, readFixtureArchive } from '../support/real-files.ts'
 
 interface Served {
   readonly revision: number
@@ -35,19 +33,8 @@ function fixture(name: string): URL {
   return new URL(`../fixtures/datadir/${name}`, import.meta.url)
 }
 
-/** Cache of unpacked samples, because each has up to 128 MB of zeros. */
-const unpacked = new Map<string, readonly DataDirFile[]>()
-
 function filesOf(sample: string): readonly DataDirFile[] {
-  const known = unpacked.get(sample)
-  if (known !== undefined) return known
-  const files = readFixtureArchive(`datadir/${sample}`)
-  unpacked.set(sample, files)
-  return files
-}
-
-function configOf(files: readonly DataDirFile[], alone: number | null = null): ClusterConfig {
-  return unwrap(configFromDataDirs(unwrap(openDataDirs(files)).members, alone))
+  return readFixtureArchive(`datadir/${sample}`)
 }
 
 /** Builds a recording and round-trips it through JSON. */
@@ -88,7 +75,7 @@ describe('running a real data dir in the simulator', () => {
     '%s elects a leader, serves the same data as the real etcd, and accepts a new put',
     (sample) => {
       const want = afterBoot(sample)
-      const recording = recordingOf(configOf(filesOf(sample)))
+      const recording = recordingOf(configFromFiles(filesOf(sample)))
       const keys = want.keys.filter(({ key }) => !key.startsWith('0x'))
       const { sim, out } = runScript(
         recording,
@@ -115,7 +102,7 @@ describe('running a real data dir in the simulator', () => {
   )
 
   test('members keep their names and IDs, and the run is marked as tampered so that earlier history is not checked', () => {
-    const { sim } = runScript(recordingOf(configOf(filesOf('b-three'))), 'wait until leader\n')
+    const { sim } = runScript(recordingOf(configFromFiles(filesOf('b-three'))), 'wait until leader\n')
     const { dirs } = JSON.parse(readFileSync(fixture('b-three.expected.json'), 'utf8')) as {
       dirs: Record<string, { member_id: string; cluster_id: string; name: string }>
     }
@@ -126,7 +113,7 @@ describe('running a real data dir in the simulator', () => {
   })
 
   test('the inside view shows the imported files, before and after the start', () => {
-    const run = new SeekableRun(recordingOf(configOf(filesOf('b-three'))), [], false)
+    const run = new SeekableRun(recordingOf(configFromFiles(filesOf('b-three'))), [], false)
     for (const pos of [START_POS, posAtEndOfInstant(3_000_000)]) {
       run.moveTo(pos)
       const step = new StorageRecorder(run, { member: run.sim.members[0]!.name, focus: null }).recent.at(-1)!
@@ -136,7 +123,7 @@ describe('running a real data dir in the simulator', () => {
   })
 
   test('the run is deterministic: seeking back or replaying gives an identical state', () => {
-    const recording = recordingOf(configOf(filesOf('b-three')))
+    const recording = recordingOf(configFromFiles(filesOf('b-three')))
     const one = RecordingPlayer.start(recording)
     one.runTo(posAtEndOfInstant(3_000_000))
     const state = deepSnapshotObject(one.sim)
@@ -144,7 +131,7 @@ describe('running a real data dir in the simulator', () => {
     one.seek(posAtEndOfInstant(500_000))
     one.seek(posAtEndOfInstant(3_000_000))
     expect(deepSnapshotObject(one.sim)).toEqual(state)
-    const other = RecordingPlayer.start(recordingOf(configOf(filesOf('b-three'))))
+    const other = RecordingPlayer.start(recordingOf(configFromFiles(filesOf('b-three'))))
     other.runTo(posAtEndOfInstant(3_000_000))
     expect(other.sim.hash()).toBe(one.sim.hash())
   })
@@ -154,7 +141,7 @@ describe('with some data dirs missing', () => {
   const oneOfThree = filesOf('b-three').filter(({ path }) => path.includes('m2/'))
 
   test('with one of three, the others are down but count toward the quorum, so there is no leader', () => {
-    const { sim, out } = runScript(recordingOf(configOf(oneOfThree)), 'wait 10s\netcdctl put a 1\n')
+    const { sim, out } = runScript(recordingOf(configFromFiles(oneOfThree)), 'wait 10s\netcdctl put a 1\n')
     expect(
       sim.members.map(({ name, status, membershipStatus }) => `${name} ${status} ${membershipStatus}`),
     ).toEqual(['m1 down voter', 'm2 running voter', 'm3 down voter'])
@@ -164,7 +151,7 @@ describe('with some data dirs missing', () => {
 
   test('with one of three and --force-new-cluster, the member leads alone with all its committed data', () => {
     const { sim, out } = runScript(
-      recordingOf(configOf(oneOfThree, 0)),
+      recordingOf(configFromFiles(oneOfThree, 0)),
       'wait until leader\netcdctl endpoint hashkv\netcdctl put a 1\netcdctl member list\n',
     )
     expect(out[1]).toContain(`, ${afterBoot('b-three').hashkv}\n`)
@@ -179,7 +166,7 @@ describe('with some data dirs missing', () => {
 
   test('with two of three, a leader is elected and the third stays down', () => {
     const two = filesOf('b-three').filter(({ path }) => !path.includes('m1/'))
-    const { sim, out } = runScript(recordingOf(configOf(two)), 'wait until leader\netcdctl put a 1\n')
+    const { sim, out } = runScript(recordingOf(configFromFiles(two)), 'wait until leader\netcdctl put a 1\n')
     expect(out[1]).toBe('OK\n')
     expect(sim.member('m1').status).toBe('down')
   })
@@ -198,14 +185,14 @@ describe('a damaged data dir behaves as in real etcd', () => {
       if (path.endsWith('.wal')) bytes[2900] = (bytes[2900] ?? 0) ^ 0x40
       return bytes
     })
-    const { sim } = runScript(recordingOf(configOf(flipped)), 'wait 1s\n')
+    const { sim } = runScript(recordingOf(configFromFiles(flipped)), 'wait 1s\n')
     expect(fatalErrors(sim)).toEqual(['solo: walpb: crc mismatch'])
     expect(sim.member('solo').status).toBe('down')
   })
 
   test('an invalid db is fatal', () => {
     const { sim } = runScript(
-      recordingOf(configOf(changed((path, bytes) => (path.endsWith('/db') ? bytes.fill(7) : bytes)))),
+      recordingOf(configFromFiles(changed((path, bytes) => (path.endsWith('/db') ? bytes.fill(7) : bytes)))),
       'wait 1s\n',
     )
     expect(fatalErrors(sim)).toEqual(['solo: failed to open database: invalid database'])
@@ -216,7 +203,7 @@ describe('a damaged data dir behaves as in real etcd', () => {
     const torn = changed((path, bytes) =>
       path.endsWith('.wal') ? bytes.fill(0, sectorInARecord(bytes)) : new Uint8Array(0),
     )
-    const { sim, out } = runScript(recordingOf(configOf(torn)), 'wait until leader\netcdctl put a 1\n')
+    const { sim, out } = runScript(recordingOf(configFromFiles(torn)), 'wait until leader\netcdctl put a 1\n')
     expect(out[1]).toBe('OK\n')
     const broken = dataDirFiles(sim.member('solo')).filter(({ path }) => path.endsWith('.broken'))
     expect(broken).toHaveLength(1)
@@ -224,7 +211,7 @@ describe('a damaged data dir behaves as in real etcd', () => {
 
   test('a WAL without its first segment is fatal', () => {
     const without = filesOf('c2-two-segments').filter(({ path }) => !path.endsWith('-0000000000000000.wal'))
-    const { sim } = runScript(recordingOf(configOf(without)), 'wait 1s\n')
+    const { sim } = runScript(recordingOf(configFromFiles(without)), 'wait 1s\n')
     expect(fatalErrors(sim)[0]).toContain('failed to open WAL: wal: file not found')
   })
 })
@@ -239,7 +226,7 @@ function sectorInARecord(wal: Uint8Array): number {
 
 describe('invalid input is rejected with a message', () => {
   test('a recording whose data dirs were tampered with', () => {
-    const config = configOf(filesOf('a-single'))
+    const config = configFromFiles(filesOf('a-single'))
     const { dataDirs = '' } = config
     for (const text of [
       '',
@@ -255,7 +242,7 @@ describe('invalid input is rejected with a message', () => {
 
 describe('start --force-new-cluster', () => {
   test('recovers a cluster that has lost its quorum', () => {
-    const recording: Recording = recordingOf(configOf(filesOf('b-three')))
+    const recording: Recording = recordingOf(configFromFiles(filesOf('b-three')))
     const { sim, out } = runScript(
       recording,
       `wait until healthy

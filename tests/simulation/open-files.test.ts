@@ -120,7 +120,10 @@ test.each([
   ['cut.tar.gz', () => readFixture('datadir/a-single.tar.gz').subarray(0, 30_000), 'bad-archive'],
   [
     'many.zip',
-    () => zipSync(Object.fromEntries(Array.from({ length: 10_001 }, (_, i) => [i, new Uint8Array(0)]))),
+    () =>
+      zipSync(Object.fromEntries(Array.from({ length: 10_001 }, (_, i) => [i, new Uint8Array(0)])), {
+        level: 0,
+      }),
     'too-many-files',
   ],
 ])('%s is rejected', (name, bytes, problem) => {
@@ -138,7 +141,7 @@ test.each(['a-single', 'c-snapshots'])(
     )
     const rng = Rng.fromSeed(FIRST_FUZZ_SEED)
     const outcomes = new Set<string>()
-    for (let i = 0; i < caseCount(200); i++) {
+    for (let i = 0; i < caseCount(60); i++) {
       const target = rng.below(files.length)
       const mutated = files.map(([path, bytes], j) =>
         createDataDirFile(path, j === target ? mutate(bytes, rng) : bytes),

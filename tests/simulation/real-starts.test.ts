@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 
 import { decodeUtf8, encodeUtf8 } from '../../src/base/bytes.ts'
+import { isAllZeros } from '../../src/base/zeros.ts'
 import { createDataDirFile, type DataDirFile } from '../../src/etcd/datadir/data-file.ts'
 import { openDataDirs } from '../../src/etcd/datadir/open-data-dirs.ts'
 import { MEMBER_REMOVED_ERROR } from '../../src/etcd/server/server-log.ts'
@@ -18,6 +19,7 @@ import {
   unwrap,
 } from '../support/real-files.ts'
 import { runSimFor } from '../support/runs.ts'
+import { IS_NIGHTLY_SCALE } from '../support/scale.ts'
 
 /** Compares how our members start from real data directories with what real servers did. Each fixture folder has a README. */
 const FIXTURES = new URL('../fixtures/', import.meta.url)
@@ -41,6 +43,23 @@ interface RealStart {
 
 function readJson<T>(path: string): T {
   return parseJsonWith64BitIds(readFileSync(new URL(path, FIXTURES), 'utf8')) as T
+}
+
+/** More than the pages in use in any fixture's db. */
+const DB_BYTES = 256 * 1024
+
+/**
+ * Reads a fixture. bbolt grows its file by 16 MB of zeros, which take a second to compress, so CI cuts off most of them.
+ */
+function readFixture(name: string): readonly DataDirFile[] {
+  return readFixtureArchive(name).map((file) => {
+    const { path, source } = file
+    const isPadded =
+      path.endsWith('/db') &&
+      source.size > DB_BYTES &&
+      isAllZeros(source.read(DB_BYTES, source.zerosFrom ?? source.size))
+    return isPadded && !IS_NIGHTLY_SCALE ? createDataDirFile(path, source.read(0, DB_BYTES)) : file
+  })
 }
 
 /** Returns the message of the first member that exited, or null if none did. */
@@ -89,7 +108,7 @@ const UPGRADED = readdirSync(new URL('upgrade/', FIXTURES)).flatMap(
 test.each(UPGRADED)(
   'each release starts from %s with the same data as etcd, or exits with its error',
   (name) => {
-    const files = readFixtureArchive(`upgrade/${name}`)
+    const files = readFixture(`upgrade/${name}`)
     const { by_release } = readJson<RealStarts>(`upgrade/${name}.expected.json`)
     for (const release of MINOR_VERSIONS) {
       const real = by_release[release] ?? { boots: true }
@@ -106,7 +125,7 @@ const STARTED = readJson<Readonly<Record<string, RealStarts>>>('started/expected
 test.each(Object.keys(STARTED))(
   'each release answers the same requests as etcd after starting from %s, or exits with its error',
   (name) => {
-    const files = readFixtureArchive(`started/${name}`)
+    const files = readFixture(`started/${name}`)
     for (const release of MINOR_VERSIONS) {
       const real = STARTED[name]!.by_release[release]!
       const sim = startFromFiles(files, TESTED_RELEASES[release])
@@ -121,7 +140,7 @@ test.each(Object.keys(STARTED))(
 
 test('members raise the cluster version of older files, and finish a downgrade that the files have begun', () => {
   const versions = (name: string, release: ReleaseName) => {
-    const sim = startFromFiles(readFixtureArchive(`upgrade/${name}`), release)
+    const sim = startFromFiles(readFixture(`upgrade/${name}`), release)
     runSimFor(sim, 6)
     const server = sim.leader()?.server
     return [server?.clusterVersion, server?.storageVersion, server?.downgrade?.enabled ?? false]
@@ -132,19 +151,19 @@ test('members raise the cluster version of older files, and finish a downgrade t
 
 describe('files from operators’ reports', () => {
   test('a 3.6 data dir that was created on 3.5 crashes 3.7.3, but not 3.7.4', () => {
-    const files = readFixtureArchive('upgrade/g-35-to-36')
+    const files = readFixture('upgrade/g-35-to-36')
     expect(findExit(startFromFiles(files, '3.7.3'))).toContain('unmarshal should never fail')
     expect(findExit(startFromFiles(files, '3.7.4'))).toBeNull()
   })
 
   test('3.6 does not start from a db that lists two voters as learners', () => {
-    expect(
-      findExit(startFromFiles(readFixtureArchive('damaged/voters-that-the-db-calls-learners'), '3.6')),
-    ).toBe('discovery failed: membership: too many learner members in cluster')
+    expect(findExit(startFromFiles(readFixture('damaged/voters-that-the-db-calls-learners'), '3.6'))).toBe(
+      'discovery failed: membership: too many learner members in cluster',
+    )
   })
 
   test('only 3.5.5 and 3.5.6 exit on a torn WAL record that is longer than the rest of its file', () => {
-    const files = readFixtureArchive('damaged/torn-wal-record')
+    const files = readFixture('damaged/torn-wal-record')
     const error =
       'discovery failed: wal: max entry size limit exceeded, recBytes: 3045, fileSize(1719) - offset(680) - padBytes(3) = entryLimit(1036)'
     const releases = ['3.5.4', '3.5.5', '3.5.6', '3.5.7'] as const

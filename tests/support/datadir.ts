@@ -1,21 +1,19 @@
 import { readFileSync } from 'node:fs'
-import { gunzipSync } from 'node:zlib'
+
+import { walSegmentUsedBytes } from '../../src/etcd/datadir/used-bytes.ts'
+import { readFixtureArchive } from './real-files.ts'
 
 /**
  * Reads an archive from `fixtures/datadir`, written by a real etcd 3.4.23, as a map from paths such as
- * `<member>/member/wal/…` to bytes.
+ * `<member>/member/wal/…` to bytes. Most of a WAL segment's preallocated zeros are left out.
  */
 export function readDataDirFixture(name: string): Map<string, Uint8Array> {
-  const tar = gunzipSync(readFileSync(fixture(`${name}.tar.gz`)))
-  const files = new Map<string, Uint8Array>()
-  for (let at = 0; at + 512 <= tar.length && tar[at] !== 0;) {
-    const size = Number.parseInt(tar.toString('latin1', at + 124, at + 136), 8)
-    const path = tar.toString('latin1', at, at + 100).replace(/\0.*$/, '')
-    const isFile = tar[at + 156] === 0x30 || tar[at + 156] === 0
-    if (isFile) files.set(path.replace(/^\.\//, ''), tar.subarray(at + 512, at + 512 + size))
-    at += 512 + Math.ceil(size / 512) * 512
-  }
-  return files
+  return new Map(
+    readFixtureArchive(`datadir/${name}`).map(({ path, source }) => [
+      path.replace(/^\.\//, ''),
+      source.read(0, path.endsWith('.wal') ? walSegmentUsedBytes(source) + 4096 : source.size),
+    ]),
+  )
 }
 
 /**

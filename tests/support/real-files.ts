@@ -17,7 +17,7 @@ import { validateDataDirs } from '../../src/model/data-dirs/parse-data-dirs.ts'
 import type { KeyValue } from '../../src/model/pb/mvccpb.ts'
 import { decodeConfChange } from '../../src/model/pb/raftpb-codec.ts'
 import { EMPTY_HARD_STATE, type Entry } from '../../src/model/pb/raftpb.ts'
-import { configWithRelease } from '../../src/model/recording/config.ts'
+import { configWithRelease, type ClusterConfig } from '../../src/model/recording/config.ts'
 import type { ReleaseName } from '../../src/model/releases/releases.ts'
 import { Simulation } from '../../src/sim/cluster/simulation.ts'
 import { parseJsonWith64BitIds } from './json-ids.ts'
@@ -28,10 +28,28 @@ export function unwrap<T>(result: Result<T>): T {
   return result.value
 }
 
-/** Extracts `tests/fixtures/<name>.tar.gz`. */
+const ARCHIVES = new Map<string, readonly DataDirFile[]>()
+
+/** Extracts `tests/fixtures/<name>.tar.gz`, once for all tests. */
 export function readFixtureArchive(name: string): readonly DataDirFile[] {
   const bytes = readFileSync(new URL(`../fixtures/${name}.tar.gz`, import.meta.url))
-  return unwrap(extractIfArchive(name, byteSourceFromArray(bytes)))
+  const files = ARCHIVES.get(name) ?? unwrap(extractIfArchive(name, byteSourceFromArray(bytes)))
+  ARCHIVES.set(name, files)
+  return files
+}
+
+const CONFIGS = new WeakMap<readonly DataDirFile[], ClusterConfig>()
+
+/**
+ * Returns the config of a cluster that starts from real files, with `alone` as in `configFromDataDirs`. The usual case is
+ * cached, because building a config compresses the files.
+ */
+export function configFromFiles(files: readonly DataDirFile[], alone: number | null = null): ClusterConfig {
+  const build = () => unwrap(configFromDataDirs(unwrap(openDataDirs(files)).members, alone))
+  if (alone !== null) return build()
+  const config = CONFIGS.get(files) ?? build()
+  CONFIGS.set(files, config)
+  return config
 }
 
 /** Starts simulated members of `release` from real files, and runs until a leader has led for a while, or none can. */
@@ -40,9 +58,7 @@ export function startFromFiles(
   release: ReleaseName,
   alone: number | null = null,
 ): Simulation {
-  const members = OPENED.get(files) ?? unwrap(openDataDirs(files)).members
-  OPENED.set(files, members)
-  const config = configWithRelease(unwrap(configFromDataDirs(members, alone)), release)
+  const config = configWithRelease(configFromFiles(files, alone), release)
   const problem = validateDataDirs(config)
   if (problem !== null) throw new Error(problem)
   const sim = Simulation.create(1, config)
@@ -51,9 +67,6 @@ export function startFromFiles(
   runSimTo(sim, second + 2)
   return sim
 }
-
-/** Parsed members by files, because each WAL segment has up to 64 MB of zeros to scan. */
-const OPENED = new WeakMap<readonly DataDirFile[], readonly ParsedMemberDir[]>()
 
 /** Describes what a cluster serves, like `after_boot` in `tests/fixtures/datadir/README.md`. Null if it has no leader. */
 export function describeServedState(sim: Simulation) {
@@ -101,7 +114,7 @@ export function describeDataDir(member: ParsedMemberDir) {
           name,
           size: source.size,
           bytes_used: validBytes,
-          rest_is_zero: isAllZeros(source.read(validBytes, source.size)),
+          rest_is_zero: isAllZeros(source.read(validBytes, source.zerosFrom ?? source.size)),
           records: rows,
           records_by_type: countByName(range(firstRow, rows).map((row) => wal.type(row) ?? 'unknown')),
           first_entry: indexes[0] ?? null,

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { readDataDirFixture, readExpectedDataDir } from '../../../tests/support/datadir.ts'
-import { equalBytes } from '../../base/bytes.ts'
-import { idToHex } from '../../base/id64.ts'
+import { readDataDirFixture, readExpectedDataDir } from '../support/datadir.ts'
+import { equalBytes } from '../../src/base/bytes.ts'
+import { idToHex } from '../../src/base/id64.ts'
 import {
   decodeEntryPayload,
   encodeInternalRaftRequest,
   encodeV2Request,
-} from '../../model/pb/etcdserverpb-codec.ts'
-import { decodeMember, encodeMember } from '../../model/pb/membership.ts'
+} from '../../src/model/pb/etcdserverpb-codec.ts'
+import { decodeMember, encodeMember } from '../../src/model/pb/membership.ts'
 import {
   decodeConfChange,
   decodeEntry,
@@ -15,21 +15,21 @@ import {
   encodeConfChange,
   encodeEntry,
   encodeHardState,
-} from '../../model/pb/raftpb-codec.ts'
-import type { Entry } from '../../model/pb/raftpb.ts'
+} from '../../src/model/pb/raftpb-codec.ts'
+import type { Entry } from '../../src/model/pb/raftpb.ts'
 import {
   decodeWalMetadata,
   decodeWalSnapshot,
   encodeWalMetadata,
   type WalRecord,
-} from '../../model/pb/walpb.ts'
-import type { Result } from '../../base/result.ts'
-import { Disk } from '../disk/disk.ts'
-import { listWalSegments } from './segments.ts'
-import { encodeWalFrame } from './frame.ts'
-import { scanWalSegment, type WalSegmentScan } from './scan.ts'
-import { parseWalSegmentPath } from './segment-name.ts'
-import { Wal } from './wal.ts'
+} from '../../src/model/pb/walpb.ts'
+import type { Result } from '../../src/base/result.ts'
+import { Disk } from '../../src/etcd/disk/disk.ts'
+import { listWalSegments } from '../../src/etcd/wal/segments.ts'
+import { encodeWalFrame } from '../../src/etcd/wal/frame.ts'
+import { scanWalSegment, type WalSegmentScan } from '../../src/etcd/wal/scan.ts'
+import { parseWalSegmentPath } from '../../src/etcd/wal/segment-name.ts'
+import { Wal } from '../../src/etcd/wal/wal.ts'
 
 /** WALs from a real etcd 3.4.23. Decoding and re-encoding them must give identical bytes. */
 
@@ -42,16 +42,8 @@ interface RealSegment {
   readonly scan: WalSegmentScan
 }
 
-const known = new Map<string, Map<string, RealSegment[]>>()
-
-/** Returns each member's segments in order. Results are cached, because each file is 64 MB, mostly zeros. */
+/** Returns each member's segments in order. */
 function realLogs(name: string): Map<string, RealSegment[]> {
-  const logs = known.get(name) ?? unpackedLogs(name)
-  known.set(name, logs)
-  return logs
-}
-
-function unpackedLogs(name: string): Map<string, RealSegment[]> {
   const logs = new Map<string, RealSegment[]>()
   const files = [...readDataDirFixture(name)].sort(([a], [b]) => (a < b ? -1 : 1))
   for (const [fullPath, bytes] of files) {

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { readDataDirFixture, readExpectedDataDir } from '../../../tests/support/datadir.ts'
-import { decodeUtf8 } from '../../base/bytes.ts'
-import type { Result } from '../../base/result.ts'
-import { decodeEntryPayload } from '../../model/pb/etcdserverpb-codec.ts'
-import type { Compare, InternalRaftRequest, RequestOp } from '../../model/pb/etcdserverpb.ts'
-import { decodeEntry } from '../../model/pb/raftpb-codec.ts'
-import { scanWalSegment } from '../wal/scan.ts'
-import type { WriteTxn } from './key-space.ts'
-import { KvStore } from './kv-store.ts'
+import { readDataDirFixture, readExpectedDataDir } from '../support/datadir.ts'
+import { decodeUtf8 } from '../../src/base/bytes.ts'
+import type { Result } from '../../src/base/result.ts'
+import { decodeEntryPayload } from '../../src/model/pb/etcdserverpb-codec.ts'
+import type { Compare, InternalRaftRequest, RequestOp } from '../../src/model/pb/etcdserverpb.ts'
+import { decodeEntry } from '../../src/model/pb/raftpb-codec.ts'
+import { scanWalSegment } from '../../src/etcd/wal/scan.ts'
+import type { WriteTxn } from '../../src/etcd/mvcc/key-space.ts'
+import { KvStore } from '../../src/etcd/mvcc/kv-store.ts'
 
 /** Replaying real WALs must produce the same keys and hash that etcd 3.4.23 had. */
 test.each(['a-single', 'b-three', 'c-snapshots', 'c2-two-segments'])(
