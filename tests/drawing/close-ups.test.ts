@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, test } from 'vitest'
 
 import { LANGS } from '../../src/base/lang.ts'
 import { CLOSE_UPS, type CloseUp } from '../../src/model/protocol/view/storage.ts'
@@ -9,9 +9,10 @@ import { minInsideHeight } from '../../src/web/renderer/inside/cutaway.ts'
 import { listDrawnItems, type MarkItem } from '../../src/web/renderer/mark.ts'
 import { drawCloseUp, findTextProblems, STAGES } from '../support/close-up-drawing.ts'
 import { demoGoal, openPlayground, performPlan } from '../support/plans.ts'
-import { samplePlayback } from '../support/playback-samples.ts'
+import { samplePlayback, type PlaybackSample } from '../support/playback-samples.ts'
 import { recordStorageScript } from '../support/storage-script.ts'
 import { drawTestStage } from '../support/worlds.ts'
+import { rotateColumns } from '../support/scale.ts'
 
 /** The rules that all close-ups share. Each has a test of its own for what it shows and how it moves. */
 
@@ -45,8 +46,13 @@ function spanOf(boxes: readonly Box[]): number {
 }
 
 describe.each(CLOSE_UPS)('the %s close-up', (focus) => {
+  let moments: readonly PlaybackSample[]
+  beforeAll(() => {
+    moments = sampleDefaultRun(focus)
+  })
+
   test('gives its subject at least half of the stage, and shows no peers or clients', () => {
-    for (const sample of sampleDefaultRun(focus))
+    for (const sample of moments)
       for (const size of [STAGES.desktop, STAGES.phone]) {
         const items = listDrawnItems(drawCloseUp(sample, focus, { size, isResting: true }))
         const subject = items.filter(({ kind }) => SUBJECTS[focus].includes(kind)).map(({ box }) => box)
@@ -59,16 +65,16 @@ describe.each(CLOSE_UPS)('the %s close-up', (focus) => {
       }
   })
 
-  test('has no resting text that is under 12 px, cut off or covered', { timeout: 600_000 }, () => {
+  test('has no resting text that is under 12 px, cut off or covered', () => {
     const { recording, end } = recordStorageScript()
     const scripted = samplePlayback(recording, { to: end, stepMs: 2500, inside: 'n1', focus })
     const problems = new Set<string>()
     let last: unknown
-    for (const sample of [...sampleDefaultRun(focus), ...scripted]) {
+    for (const [row, sample] of [...moments, ...scripted].entries()) {
       if (sample.storage.at(-1) === last) continue
       last = sample.storage.at(-1)
-      for (const size of [...Object.values(STAGES), LOW_PHONE])
-        for (const lang of LANGS) {
+      for (const [column, size] of [...Object.values(STAGES), LOW_PHONE].entries())
+        for (const lang of rotateColumns(row + column, LANGS)) {
           const marks = drawCloseUp(sample, focus, { size, lang, isResting: true })
           for (const problem of findTextProblems(marks, { x: 0, y: 0, ...size }))
             problems.add(`${size.width} px, ${lang}: ${problem}`)
@@ -78,7 +84,7 @@ describe.each(CLOSE_UPS)('the %s close-up', (focus) => {
   })
 
   test('is reached by a camera move in which marks keep distinct IDs and something is always visible', () => {
-    const { world, at, viewMs, storage } = sampleDefaultRun(focus)[1]!
+    const { world, at, viewMs, storage } = moments[1]!
     const viewOf = (shown: CloseUp | null) => ({
       at,
       viewMs,

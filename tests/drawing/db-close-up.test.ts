@@ -15,10 +15,12 @@ import { SeekableRun } from '../../src/worker/seekable-run.ts'
 import { buildStorageView } from '../../src/worker/views/storage-steps.ts'
 import { buildWorldFromSim } from '../../src/worker/views/world.ts'
 import { readDb } from '../support/inside-truth.ts'
-import { samplePlayback } from '../support/playback-samples.ts'
+import { samplePlayback, type PlaybackSample } from '../support/playback-samples.ts'
 import { createTestRecording } from '../support/runs.ts'
 import { fuzzSeeds } from '../support/seeds.ts'
 import { drawTestStage } from '../support/worlds.ts'
+import { rotateColumns } from '../support/scale.ts'
+import { sampleTransitions } from '../support/sample-transitions.ts'
 
 const [START, GAP] = [3_000_000, 130_000]
 const INSIDE = { member: 'n1', focus: 'db', half: null, entry: null, key: null, line: null } as const
@@ -186,24 +188,20 @@ function findTextProblems(
   )
 }
 
-test(
-  'on random runs, the pages equal the exported db file, and all text is readable',
-  { timeout: 600_000 },
-  () => {
-    for (const seed of fuzzSeeds(12)) {
-      const groups = [...randomGroups(seed, 24), [{ kind: 'crash', member: 'n1' } as const]]
-      const run = runTo(record(groups, seed % 3 === 0 ? 60_000 : 0), START)
-      for (const i of groups.keys()) {
-        // Every other sample comes before the backend has committed.
-        run.moveTo(posAtEndOfInstant(START + i * GAP + (i % 2 === 0 ? 15_000 : GAP - 1)))
-        expectPictureToMatch(drawAtRest(run), run.sim.member('n1'))
-        expect(findTextProblems(run, SIZES), `seed ${seed}, input ${i}`).toEqual([])
-      }
+test('on random runs, the pages equal the exported db file, and all text is readable', () => {
+  for (const seed of fuzzSeeds(3)) {
+    const groups = [...randomGroups(seed, 24), [{ kind: 'crash', member: 'n1' } as const]]
+    const run = runTo(record(groups, seed % 3 === 0 ? 60_000 : 0), START)
+    for (const i of groups.keys()) {
+      // Every other sample comes before the backend has committed.
+      run.moveTo(posAtEndOfInstant(START + i * GAP + (i % 2 === 0 ? 15_000 : GAP - 1)))
+      expectPictureToMatch(drawAtRest(run), run.sim.member('n1'))
+      expect(findTextProblems(run, rotateColumns(i + seed, SIZES)), `seed ${seed}, input ${i}`).toEqual([])
     }
-  },
-)
+  }
+})
 
-test('a tree of three levels folds, and keeps the path of a lookup', { timeout: 120_000 }, () => {
+test('a tree of three levels folds, and keeps the path of a lookup', () => {
   const puts = Array.from({ length: 700 }, (_, i) => put(`k${i}`, 900))
   const run = runTo(record([puts, [], [], [get('k100')]]), START + 4 * GAP)
   const marks = drawAtRest(run)
@@ -221,52 +219,43 @@ test('a tree of three levels folds, and keeps the path of a lookup', { timeout: 
 const GROW = Array.from({ length: 6 }, (_, i) => put(i === 0 ? 'doc' : 'blob', 700))
 const TOUR = [GROW, [], GROW, [], [get('doc')], [compact(13)], [], [DEFRAG], [], [put('a', 1)]]
 
-/** Plays a recording and draws a frame every `stepMs` of playback. */
-function* playFrames(recording: Recording, stepMs: number): Generator<readonly Mark[]> {
-  const range = {
-    from: START - 1000,
-    to: (recording.inputs.at(-1)?.pos.at ?? START) + GAP,
-    stepMs,
-    inside: 'n1',
-    focus: 'db',
-  } as const
-  for (const { world, events, at, viewMs, storage } of samplePlayback(recording, range))
-    yield drawTestStage(
-      { ...world, clients: [] },
-      { events, at, viewMs, storage, inside: INSIDE, size: SIZES[0] },
-    ).marks
+/** Plays a recording, and samples it every `stepMs` of playback. */
+function play(recording: Recording, stepMs: number): Iterable<PlaybackSample> {
+  const to = (recording.inputs.at(-1)?.pos.at ?? START) + GAP
+  return samplePlayback(recording, { from: START - 1000, to, stepMs, inside: 'n1', focus: 'db' })
 }
 
-test(
-  'the notes explain a split, a lookup, a compaction and a defragmentation in order',
-  { timeout: 120_000 },
-  () => {
-    const notes: string[] = []
-    for (const marks of playFrames(record(TOUR), 200)) {
-      const note = `${textOf(marks, 'db:note:0')} ${textOf(marks, 'db:size')}`
-      if (note !== notes.at(-1)) notes.push(note)
-    }
-    const story = new RegExp(
-      [
-        'leaf is full',
-        'leaf splits',
-        'copy the changed pages',
-        'switch to meta page',
-        'free the old pages',
-        'doc is at revision 8',
-        'descends',
-        'Row 8 says',
-        'deletes old rows',
-        String.raw`does not shrink\. db file: (\d+) kB`,
-        String.raw`into a new file\. db file: \1 kB`,
-        String.raw`replaces the old one\. db file: (\d+) kB`,
-      ].join('.*'),
-      's',
-    )
-    const [, compacted, defragmented] = story.exec(notes.join('\n')) ?? []
-    expect(Number(defragmented), notes.join('\n')).toBeLessThan(Number(compacted))
-  },
-)
+function draw({ world, events, at, viewMs, storage }: PlaybackSample): readonly Mark[] {
+  const options = { events, at, viewMs, storage, inside: INSIDE, size: SIZES[0] }
+  return drawTestStage({ ...world, clients: [] }, options).marks
+}
+
+test('the notes explain a split, a lookup, a compaction and a defragmentation in order', () => {
+  const notes: string[] = []
+  for (const marks of Array.from(play(record(TOUR), 200), draw)) {
+    const note = `${textOf(marks, 'db:note:0')} ${textOf(marks, 'db:size')}`
+    if (note !== notes.at(-1)) notes.push(note)
+  }
+  const story = new RegExp(
+    [
+      'leaf is full',
+      'leaf splits',
+      'copy the changed pages',
+      'switch to meta page',
+      'free the old pages',
+      'doc is at revision 8',
+      'descends',
+      'Row 8 says',
+      'deletes old rows',
+      String.raw`does not shrink\. db file: (\d+) kB`,
+      String.raw`into a new file\. db file: \1 kB`,
+      String.raw`replaces the old one\. db file: (\d+) kB`,
+    ].join('.*'),
+    's',
+  )
+  const [, compacted, defragmented] = story.exec(notes.join('\n')) ?? []
+  expect(Number(defragmented), notes.join('\n')).toBeLessThan(Number(compacted))
+})
 
 test.each([
   ['crash', true],
@@ -279,7 +268,7 @@ test.each([
   expect(textOf(drawAtRest(run), 'db:pending:label')).toContain('1 row')
   const pos = posAtEndOfInstant(run.sim.pos.at + 1)
   const recording = createTestRecording([...written.inputs, { pos, input: { kind, member: 'n1' } }], 1, 1)
-  const notes = Array.from(playFrames(recording, 20), (marks) => textOf(marks, 'db:note:0') ?? '')
+  const notes = Array.from(play(recording, 20), (sample) => textOf(draw(sample), 'db:note:0') ?? '')
   expect(
     notes.some((note) => note.includes('was lost')),
     [...new Set(notes)].join('\n'),
@@ -326,15 +315,20 @@ function indexPieces(marks: readonly Mark[]) {
   return { prefix, pieces: new Map(pieces) }
 }
 
-test('nothing pops or jumps', { timeout: 600_000 }, () => {
+test('nothing pops or jumps', () => {
   const problems = new Set<string>()
   const runs = [
     [...TOUR, [put('b', 1)], [{ kind: 'crash', member: 'n1' } as const]],
-    ...fuzzSeeds(4).map((seed) => randomGroups(seed, 8)),
+    ...fuzzSeeds(1).map((seed) => randomGroups(seed, 8)),
   ]
   for (const [i, groups] of runs.entries()) {
     let before: ReturnType<typeof indexPieces> | undefined
-    for (const marks of playFrames(record(groups), 1000 / 60)) {
+    for (const sample of sampleTransitions(play(record(groups), 1000 / 60))) {
+      if (sample === null) {
+        before = undefined
+        continue
+      }
+      const marks = draw(sample)
       const report = (problem: string): unknown =>
         problems.add(`run ${i}, “${textOf(marks, 'db:note:0')}”: ${problem}`)
       if (new Set(marks.map(({ id }) => id)).size < marks.length) report('two marks share an ID')

@@ -15,6 +15,7 @@ import { pageNameToStoryRef } from '../../src/model/story/source.ts'
 import { getCaptionDetailLevel } from '../../src/model/story/story-layers.ts'
 import { buildStoryStillFrames } from '../../src/worker/guide/stills.ts'
 import { playBuiltInStory } from '../support/play-story.ts'
+import { getStoryStills } from '../support/story-stills.ts'
 
 /**
  * Draws every story step and every fixed moment at every stage size in both languages. Marks refer to colors by token,
@@ -39,7 +40,7 @@ const DISPLAYS = STAGES.flatMap((size) => LANGS.map((lang) => ({ size, lang })))
 
 test.each(STORIES)('every step of %s fits every stage', (name) => {
   const story = playBuiltInStory(name)
-  const problems = buildStoryStillFrames(story).flatMap((still, step) =>
+  const problems = getStoryStills(name).flatMap((still, step) =>
     problemsOf(still, getCaptionDetailLevel(story.steps[step]!)).map(
       (problem) => `step ${step + 1}, ${problem}`,
     ),

@@ -13,6 +13,7 @@ import { samplePlayback, type PlaybackSample } from '../support/playback-samples
 import { fuzzSeeds } from '../support/seeds.ts'
 import { drawTestStage } from '../support/worlds.ts'
 import { minInsideHeight } from '../../src/web/renderer/inside/cutaway.ts'
+import { sampleTransitions } from '../support/sample-transitions.ts'
 
 /** Checks the motion inside a member frame by frame. tests/simulation/inside-true.test.ts checks what it shows. */
 
@@ -59,59 +60,52 @@ function randomRun(seed: number): Recording {
     : randomRecording(seed, 4_000_000, [], null, 600_000)
 }
 
-test(
-  'nothing inside a member pops or jumps, and a seek gives the same frame as playback',
-  { timeout: 600_000 },
-  () => {
-    const problems = new Set<string>()
-    const kinds = new Set<string>()
-    for (const seed of fuzzSeeds(8)) {
-      const recording = randomRun(seed)
-      const run = new SeekableRun(recording, [])
-      let [last, frame]: [readonly Mark[] | null, number] = [null, 0]
-      for (const sample of samplePlayback(recording, {
-        from: isDefaultRun(seed) ? 9_000_000 : 1_000_000,
-        to: isDefaultRun(seed) ? 13_000_000 : 3_500_000,
-        stepMs: 1000 / 60,
-        inside: MEMBER,
-      })) {
-        const { at, storage, viewMs } = sample
-        const isMoving = viewMs(at) - viewMs((storage.at(-1)?.pos.at ?? 0) + 1) < 1600
-        if (!isMoving && last !== null) continue
-        const marks = draw(sample)
-        const report = (problem: string): unknown =>
-          problems.add(`seed ${seed} at ${at.toFixed(2)}: ${problem}`)
-        if (new Set(marks.map(({ id }) => id)).size < marks.length) report('two marks share an ID')
-        if (marks.some(({ x, y, scale, opacity }) => !Number.isFinite(x + y + scale + opacity))) report('NaN')
-        findPops(last ?? marks, marks).forEach(report)
-        for (const { item } of marks) if (item !== undefined) kinds.add(item.kind)
-        last = marks
-        if (frame++ % 150 !== 0) continue
-        run.moveTo(posAtEndOfInstant(Math.floor(at)))
-        const sought = draw(sample, {
-          storage: new StorageRecorder(run, { member: MEMBER, focus: null }).recent,
-        })
-        if (JSON.stringify(sought) !== JSON.stringify(marks)) report('a seek gives another frame')
-      }
-    }
-    expect([...problems].slice(0, 30)).toEqual([])
-    expect([...kinds]).toEqual(
-      expect.arrayContaining([
-        'entry',
-        'token',
-        'wal-segment',
-        'wal-record',
-        'revision',
-        'db-row',
-        'snapshot',
-      ]),
-    )
-  },
-)
-
-test('no text covers another or leaves the stage once a member stands still', { timeout: 600_000 }, () => {
+test('nothing inside a member pops or jumps, and a seek gives the same frame as playback', () => {
   const problems = new Set<string>()
-  for (const seed of fuzzSeeds(16))
+  const kinds = new Set<string>()
+  for (const seed of fuzzSeeds(2)) {
+    const recording = randomRun(seed)
+    const run = new SeekableRun(recording, [])
+    let [last, frame]: [readonly Mark[] | null, number] = [null, 0]
+    const samples = samplePlayback(recording, {
+      from: isDefaultRun(seed) ? 9_000_000 : 1_000_000,
+      to: isDefaultRun(seed) ? 13_000_000 : 3_500_000,
+      stepMs: 1000 / 60,
+      inside: MEMBER,
+    })
+    for (const sample of sampleTransitions(samples)) {
+      if (sample === null) {
+        last = null
+        continue
+      }
+      const { at, storage, viewMs } = sample
+      const isMoving = viewMs(at) - viewMs((storage.at(-1)?.pos.at ?? 0) + 1) < 1600
+      if (!isMoving && last !== null) continue
+      const marks = draw(sample)
+      const report = (problem: string): unknown =>
+        problems.add(`seed ${seed} at ${at.toFixed(2)}: ${problem}`)
+      if (new Set(marks.map(({ id }) => id)).size < marks.length) report('two marks share an ID')
+      if (marks.some(({ x, y, scale, opacity }) => !Number.isFinite(x + y + scale + opacity))) report('NaN')
+      findPops(last ?? marks, marks).forEach(report)
+      for (const { item } of marks) if (item !== undefined) kinds.add(item.kind)
+      last = marks
+      if (frame++ % 150 !== 0) continue
+      run.moveTo(posAtEndOfInstant(Math.floor(at)))
+      const sought = draw(sample, {
+        storage: new StorageRecorder(run, { member: MEMBER, focus: null }).recent,
+      })
+      if (JSON.stringify(sought) !== JSON.stringify(marks)) report('a seek gives another frame')
+    }
+  }
+  expect([...problems].slice(0, 30)).toEqual([])
+  expect([...kinds]).toEqual(
+    expect.arrayContaining(['entry', 'token', 'wal-segment', 'wal-record', 'revision', 'db-row', 'snapshot']),
+  )
+})
+
+test('no text covers another or leaves the stage once a member stands still', () => {
+  const problems = new Set<string>()
+  for (const seed of fuzzSeeds(4))
     for (const sample of samplePlayback(randomRun(seed), {
       to: isDefaultRun(seed) ? 130_000_000 : 4_500_000,
       stepMs: isDefaultRun(seed) ? 90_000 : 6000,

@@ -6,10 +6,10 @@ import { getStoryInsideView } from '../../src/model/story/side-view.ts'
 import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
 import { listDrawnItems, type Mark } from '../../src/web/renderer/mark.ts'
 import { buildStillFrameDrawing } from '../../src/web/renderer/still-drawing.ts'
-import { buildStoryStillFrames } from '../../src/worker/guide/stills.ts'
 import { firstStoryRun, playBuiltInStory } from '../support/play-story.ts'
 import { drawCloseUp, findTextProblems, STAGES } from '../support/close-up-drawing.ts'
 import { samplePlayback } from '../support/playback-samples.ts'
+import { getStoryStills } from '../support/story-stills.ts'
 
 /** The revisions close-up of a Kubernetes store, on the recordings of the real control plane. */
 
@@ -24,7 +24,7 @@ const SIZES = [
 ]
 
 function stillsOf(name: string) {
-  return buildStoryStillFrames(playBuiltInStory(`kubernetes-${name}`))
+  return getStoryStills(`kubernetes-${name}`)
 }
 
 function textsOf(marks: readonly Mark[]): readonly string[] {

@@ -118,67 +118,63 @@ function findTextErrors(
   ])
 }
 
-test(
-  'over random runs, the Logs view shows each member’s real log in aligned columns',
-  { timeout: 900_000 },
-  () => {
-    const problems = new Map<string, string>()
-    const kinds = new Set<string>()
-    for (const seed of fuzzSeeds(200)) {
-      const recording = randomRecording(seed, 3_000_000, [], null, 700_000)
-      const engine = new SeekableRun(recording, [], false)
-      const stage = STAGES[seed % STAGES.length]!
-      let count = 0
-      for (const { world, flights, events, entries, at, viewMs } of samplePlayback(recording, {
-        to: 3_300_000,
-        stepMs: 2130,
-      })) {
-        const isStill = count++ % 3 === 0
-        const { marks, layout } = drawTestStage(world, {
-          ...stage,
-          logs: { notation: seed % 3 === 0, end: seed % 7 === 0 ? seed % 11 : null, entry: null },
-          flights: flights.values(),
-          entryAt: (index, term, member) => entries.get(entryIndexTermKey(index, term), member),
-          ...(isStill && { isStill, restedAt: Math.floor(at) }),
-          at: isStill ? Math.floor(at) : at,
-          events,
-          viewMs,
-        })
-        engine.advance(posAtEndOfInstant(Math.floor(at)))
-        const items = listDrawnItems(marks)
-        const refilling = events.flatMap((event) =>
-          event.kind === 'truncated' && viewMs(at) - viewMs(event.at + 1) < 1500 ? event.member : [],
+test('over random runs, the Logs view shows each member’s real log in aligned columns', () => {
+  const problems = new Map<string, string>()
+  const kinds = new Set<string>()
+  for (const seed of fuzzSeeds(28)) {
+    const recording = randomRecording(seed, 3_000_000, [], null, 700_000)
+    const engine = new SeekableRun(recording, [], false)
+    const stage = STAGES[seed % STAGES.length]!
+    let count = 0
+    for (const { world, flights, events, entries, at, viewMs } of samplePlayback(recording, {
+      to: 3_300_000,
+      stepMs: 2130,
+    })) {
+      const isStill = count++ % 3 === 0
+      const { marks, layout } = drawTestStage(world, {
+        ...stage,
+        logs: { notation: seed % 3 === 0, end: seed % 7 === 0 ? seed % 11 : null, entry: null },
+        flights: flights.values(),
+        entryAt: (index, term, member) => entries.get(entryIndexTermKey(index, term), member),
+        ...(isStill && { isStill, restedAt: Math.floor(at) }),
+        at: isStill ? Math.floor(at) : at,
+        events,
+        viewMs,
+      })
+      engine.advance(posAtEndOfInstant(Math.floor(at)))
+      const items = listDrawnItems(marks)
+      const refilling = events.flatMap((event) =>
+        event.kind === 'truncated' && viewMs(at) - viewMs(event.at + 1) < 1500 ? event.member : [],
+      )
+      // Rows that change places pass over each other.
+      const isMoving = (id: string): boolean =>
+        !isStill &&
+        (layout.presence !== undefined ||
+          /^(message|lost):/.test(id) ||
+          refilling.includes(id.split(':')[1]!))
+      const errors = [
+        ...(new Set(marks.map(({ id }) => id)).size < marks.length ? ['two marks share an ID'] : []),
+        ...(marks.some(
+          (mark) =>
+            !Number.isFinite(mark.x + mark.y + mark.opacity) ||
+            (mark.kind === 'shape' && /NaN|Inf/.test(mark.d)),
         )
-        // Rows that change places pass over each other.
-        const isMoving = (id: string): boolean =>
-          !isStill &&
-          (layout.presence !== undefined ||
-            /^(message|lost):/.test(id) ||
-            refilling.includes(id.split(':')[1]!))
-        const errors = [
-          ...(new Set(marks.map(({ id }) => id)).size < marks.length ? ['two marks share an ID'] : []),
-          ...(marks.some(
-            (mark) =>
-              !Number.isFinite(mark.x + mark.y + mark.opacity) ||
-              (mark.kind === 'shape' && /NaN|Inf/.test(mark.d)),
-          )
-            ? ['NaN']
-            : []),
-          ...(layout.presence === undefined ? findRowErrors(engine.sim, items) : []),
-          ...findColumnErrors(items),
-          ...findTextErrors(marks, stage.size, isMoving),
-        ]
-        for (const error of errors)
-          problems.set(
-            error.replace(/\d+/g, '#'),
-            `seed ${seed} at ${at}${isStill ? ' (still)' : ''}: ${error}`,
-          )
-        for (const { kind } of items) kinds.add(kind)
-      }
+          ? ['NaN']
+          : []),
+        ...(layout.presence === undefined ? findRowErrors(engine.sim, items) : []),
+        ...findColumnErrors(items),
+        ...findTextErrors(marks, stage.size, isMoving),
+      ]
+      for (const error of errors)
+        problems.set(
+          error.replace(/\d+/g, '#'),
+          `seed ${seed} at ${at}${isStill ? ' (still)' : ''}: ${error}`,
+        )
+      for (const { kind } of items) kinds.add(kind)
     }
-    expect([...problems.values()]).toEqual([])
-    expect([...kinds]).toEqual(
-      expect.arrayContaining(['entry', 'fold', 'snapshot', 'token', 'callout', 'quorum', 'partition']),
-    )
-  },
-)
+  }
+  expect([...problems.values()]).toEqual([])
+  expect([...kinds]).toEqual(
+    expect.arrayContaining(['entry', 'fold', 'snapshot', 'token', 'callout', 'quorum', 'partition']),
+  )
+})

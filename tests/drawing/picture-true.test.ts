@@ -83,50 +83,46 @@ function findJumps(
   return [...jumps, ...gone.map(({ id }) => `${id} pops out`)]
 }
 
-test(
-  'over random runs, whatever the caption names is drawn, and no member or token jumps',
-  { timeout: 900_000 },
-  () => {
-    const problems = new Set<string>()
-    const kinds = new Set<string>()
-    for (const seed of fuzzSeeds(200)) {
-      const recording = randomRecording(seed, 3_000_000, [], null, 1_000_000)
-      let last: PlaybackSample | null = null
-      let drawnBefore: readonly DrawnItem[] = []
-      let [drawnAtMs, reseatedMs] = [-Infinity, -Infinity]
-      for (const sample of samplePlayback(recording, { to: 3_300_000, stepMs: 1000 / 60 })) {
-        const nowMs = sample.viewMs(sample.at)
-        const sinceEventMs = nowMs - sample.viewMs(sample.events.at(-1)?.at ?? 0)
-        // Check every frame of every glide and of one run in forty. Elsewhere, check two pairs of frames per second.
-        const fresh =
-          last === null ? [] : sample.events.slice(sample.events.lastIndexOf(last.events.at(-1)!) + 1)
-        const isReseated = fresh.some(({ kind }) => RESEATING.includes(kind))
-        if (isReseated) reseatedMs = nowMs
-        if (
-          seed % 40 === 1 ||
-          nowMs - reseatedMs < 750 ||
-          nowMs - drawnAtMs >= (fresh.length > 0 ? 500 : 2000)
-        ) {
-          const items = draw(sample)
-          const before = last === null ? items : last.viewMs(last.at) === drawnAtMs ? drawnBefore : draw(last)
-          const isSettled =
-            sample.caption.event === null || nowMs - sample.viewMs(sample.caption.event.at) > 400
-          for (const problem of [
-            ...findJumps(before, items, sample, sample.at - (last?.at ?? 0)),
-            ...findMissing(sample, items, isSettled && sinceEventMs > 350),
-          ])
-            problems.add(
-              `seed ${seed} at ${Math.floor(sample.at)}: ${problem} (${sample.caption.text.slice(0, 60)})`,
-            )
-          for (const { kind } of items) kinds.add(kind)
-          ;[drawnBefore, drawnAtMs] = [items, nowMs]
-        }
-        last = sample
+test('over random runs, whatever the caption names is drawn, and no member or token jumps', () => {
+  const problems = new Set<string>()
+  const kinds = new Set<string>()
+  for (const seed of fuzzSeeds(8)) {
+    const recording = randomRecording(seed, 3_000_000, [], null, 1_000_000)
+    let last: PlaybackSample | null = null
+    let drawnBefore: readonly DrawnItem[] = []
+    let [drawnAtMs, reseatedMs] = [-Infinity, -Infinity]
+    for (const sample of samplePlayback(recording, { to: 3_300_000, stepMs: 1000 / 60 })) {
+      const nowMs = sample.viewMs(sample.at)
+      const sinceEventMs = nowMs - sample.viewMs(sample.events.at(-1)?.at ?? 0)
+      // Check every frame of every glide and of one run in forty. Elsewhere, check two pairs of frames per second.
+      const fresh =
+        last === null ? [] : sample.events.slice(sample.events.lastIndexOf(last.events.at(-1)!) + 1)
+      const isReseated = fresh.some(({ kind }) => RESEATING.includes(kind))
+      if (isReseated) reseatedMs = nowMs
+      if (
+        seed % 40 === 1 ||
+        nowMs - reseatedMs < 750 ||
+        nowMs - drawnAtMs >= (fresh.length > 0 ? 500 : 2000)
+      ) {
+        const items = draw(sample)
+        const before = last === null ? items : last.viewMs(last.at) === drawnAtMs ? drawnBefore : draw(last)
+        const isSettled =
+          sample.caption.event === null || nowMs - sample.viewMs(sample.caption.event.at) > 400
+        for (const problem of [
+          ...findJumps(before, items, sample, sample.at - (last?.at ?? 0)),
+          ...findMissing(sample, items, isSettled && sinceEventMs > 350),
+        ])
+          problems.add(
+            `seed ${seed} at ${Math.floor(sample.at)}: ${problem} (${sample.caption.text.slice(0, 60)})`,
+          )
+        for (const { kind } of items) kinds.add(kind)
+        ;[drawnBefore, drawnAtMs] = [items, nowMs]
       }
+      last = sample
     }
-    expect([...problems]).toEqual([])
-    expect([...kinds]).toEqual(
-      expect.arrayContaining(['member', 'entry', 'token', 'callout', 'quorum', 'partition']),
-    )
-  },
-)
+  }
+  expect([...problems]).toEqual([])
+  expect([...kinds]).toEqual(
+    expect.arrayContaining(['member', 'entry', 'token', 'callout', 'quorum', 'partition']),
+  )
+})

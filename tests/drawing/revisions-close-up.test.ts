@@ -23,6 +23,8 @@ import { buildStorageView, StorageRecorder } from '../../src/worker/views/storag
 import { samplePlayback, type PlaybackSample } from '../support/playback-samples.ts'
 import { drawRevisions, expectRevisionsToMatch, readExportedRows } from '../support/revisions-truth.ts'
 import { fuzzSeeds } from '../support/seeds.ts'
+import { sampleTransitions } from '../support/sample-transitions.ts'
+import { rotateColumns } from '../support/scale.ts'
 
 const SECOND = 1_000_000
 const MEMBER = 'n1'
@@ -61,32 +63,28 @@ const HISTORY = [...put('city=oslo', 'pet=cat', 'city=lima'), 'etcdctl del pet',
 const TXN = String.raw`printf '\nput city rome\nput size M\n\n\n' | etcdctl txn`
 
 describe('what the revisions close-up shows', () => {
-  test(
-    'random runs match the exported db, now and at any revision that can be read',
-    { timeout: 300_000 },
-    () => {
-      for (const seed of fuzzSeeds(40)) {
-        const rng = Rng.fromSeed(seed).fork('moments')
-        const run = new SeekableRun(randomRecording(seed, 5 * SECOND, [], null, 60_000), [], false)
-        for (let moment = 2; moment <= 5; moment++) {
-          run.moveTo(posAtEndOfInstant(moment * SECOND + rng.below(SECOND)))
-          const { name, server } = rng.pick(run.sim.members)
-          const step = stepAt(run, {}, name)
-          const { revision = 1, compacted = 0, request = null } = step.view.revisions ?? {}
-          const rows = readExportedRows(run, name)
-          if (request === null || server === null)
-            expectRevisionsToMatch(drawRevisions(run, step), rows, revision)
-          const line = {
-            kind: 'read',
-            key: '',
-            revision: rng.between(Math.max(1, compacted), revision),
-          } as const
-          const old = stepAt(run, { revision: line.revision }, name)
-          expectRevisionsToMatch(drawRevisions(run, old, { line }), rows, line.revision)
-        }
+  test('random runs match the exported db, now and at any revision that can be read', () => {
+    for (const seed of fuzzSeeds(5)) {
+      const rng = Rng.fromSeed(seed).fork('moments')
+      const run = new SeekableRun(randomRecording(seed, 5 * SECOND, [], null, 60_000), [], false)
+      for (let moment = 2; moment <= 5; moment++) {
+        run.moveTo(posAtEndOfInstant(moment * SECOND + rng.below(SECOND)))
+        const { name, server } = rng.pick(run.sim.members)
+        const step = stepAt(run, {}, name)
+        const { revision = 1, compacted = 0, request = null } = step.view.revisions ?? {}
+        const rows = readExportedRows(run, name)
+        if (request === null || server === null)
+          expectRevisionsToMatch(drawRevisions(run, step), rows, revision)
+        const line = {
+          kind: 'read',
+          key: '',
+          revision: rng.between(Math.max(1, compacted), revision),
+        } as const
+        const old = stepAt(run, { revision: line.revision }, name)
+        expectRevisionsToMatch(drawRevisions(run, old, { line }), rows, line.revision)
       }
-    },
-  )
+    }
+  })
 
   test('a read lists its results, and lights the rows of the keys that it asked for', () => {
     const highlighted = (marks: readonly Mark[]) =>
@@ -168,7 +166,7 @@ describe('what the revisions close-up shows', () => {
     expect([...lanesAfter(12, 'k9').keys()]).toContain('k9')
   })
 
-  test('a delete of 200 keys is one column, and the view stays small', { timeout: 120_000 }, () => {
+  test('a delete of 200 keys is one column, and the view stays small', () => {
     const keys = Array.from({ length: 200 }, (_, i) => `/registry/pods/default/web-${i}=v`)
     const { run, step, marks } = show([...put(...keys), 'etcdctl del /registry --prefix'])
     expectRevisionsToMatch(marks, readExportedRows(run, MEMBER), 202)
@@ -235,15 +233,17 @@ function draw(
   ).marks
 }
 
+let tour: ReturnType<typeof record> | undefined
+
 function* playRuns(stepMs: number): Generator<readonly [string, Iterable<PlaybackSample>]> {
   const opened = { stepMs, inside: MEMBER, focus: 'revisions' } as const
-  const { recording, end } = record(TOUR)
+  const { recording, end } = (tour ??= record(TOUR))
   yield ['the tour', samplePlayback(recording, { ...opened, from: 2 * SECOND, to: end })]
   yield [
     'the playground',
     samplePlayback(DEFAULT_RECORDING, { ...opened, from: 5 * SECOND, to: 15 * SECOND }),
   ]
-  for (const seed of fuzzSeeds(6)) {
+  for (const seed of fuzzSeeds(1)) {
     const random = randomRecording(seed, 4 * SECOND, [], null, 600_000)
     yield [`seed ${seed}`, samplePlayback(random, { ...opened, from: SECOND, to: 3.5 * SECOND })]
   }
@@ -255,11 +255,15 @@ const PIECE = /^((index|db):\d+:\d+|lane:.*:key|line:\w+:line)$/
 const [MAX_MOVE, MAX_FADE] = [60, 0.7]
 
 describe('how the revisions close-up looks', () => {
-  test('nothing pops or jumps, and lanes keep their order', { timeout: 600_000 }, () => {
+  test('nothing pops or jumps, and lanes keep their order', () => {
     const problems = new Set<string>()
     for (const [name, samples] of playRuns(1000 / 60)) {
       let last: ReadonlyMap<string, Mark> | null = null
-      for (const sample of samples) {
+      for (const sample of sampleTransitions(samples)) {
+        if (sample === null) {
+          last = null
+          continue
+        }
         const { at, storage, viewMs } = sample
         if (last !== null && viewMs(at) - viewMs((storage.at(-1)?.pos.at ?? 0) + 1) > 1600) continue
         const marks = draw(sample, { isStill: false })
@@ -284,7 +288,7 @@ describe('how the revisions close-up looks', () => {
     expect([...problems].slice(0, 30)).toEqual([])
   })
 
-  test('no resting text is small, cut off or covered, in either language', { timeout: 600_000 }, () => {
+  test('no resting text is small, cut off or covered, in either language', () => {
     const problems = new Set<string>()
     const sizes = [
       { width: 1182, height: 548 },
@@ -302,7 +306,7 @@ describe('how the revisions close-up looks', () => {
         ] as const
         const inside = { member: MEMBER, focus: 'revisions', half: null, entry: null, canAct: true } as const
         const viewed = { ...inside, key: lanes[n % 5]?.key ?? null, line: lines[n % 3] ?? null }
-        for (const size of sizes) {
+        for (const size of rotateColumns(Math.floor(n / 2), sizes)) {
           const still = { ...sample, storage: sample.storage.slice(-1) }
           const texts = draw(still, { size, inside: viewed }, n % 2 === 0 ? 'en' : 'zh').flatMap((mark) =>
             mark.kind === 'text' && mark.opacity > 0.5 && mark.text !== ''

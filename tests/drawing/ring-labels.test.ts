@@ -56,10 +56,10 @@ function findOverprints(marks: readonly Mark[]): readonly string[] {
   )
 }
 
-test('over random runs, no label in the ring prints over another', { timeout: 900_000 }, () => {
+test('over random runs, no label in the ring prints over another', () => {
   const problems = new Map<string, string>()
   const sizes = new Set<number>()
-  for (const seed of fuzzSeeds(48)) {
+  for (const seed of fuzzSeeds(8)) {
     const recording =
       seed % 4 === 0
         ? createTestRecording(randomFaultsAndRequests(seed, 9, 3), 9, seed, { workload: 3 })

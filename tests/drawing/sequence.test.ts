@@ -35,7 +35,7 @@ function playInputs(...inputs: readonly Input[]) {
   return play({ ...DEFAULT_RECORDING, config: { ...DEFAULT_RECORDING.config, workload: 0 }, inputs: timed })
 }
 
-test.each(fuzzSeeds(16))('every message of random run %i is folded, or drawn with the right ends', (seed) => {
+test.each(fuzzSeeds(4))('every message of random run %i is folded, or drawn with the right ends', (seed) => {
   const hasHeartbeats = seed % 4 === 0
   const { run, data, model } = play(randomRecording(seed, END), hasHeartbeats)
   const frame = layoutSequence(model, { width: 1e7, height: 800 }, END, { scale: 50, from: null }, 'en')

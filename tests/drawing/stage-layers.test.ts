@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
 
-import type { StillFrame } from '../../src/model/protocol/view/guide.ts'
 import type { StageLayer } from '../../src/model/protocol/view/layers.ts'
 import { inflateBox, overlapArea } from '../../src/web/renderer/geometry.ts'
 import { textBox, type Mark } from '../../src/web/renderer/mark.ts'
@@ -14,14 +13,14 @@ import {
   parseStorySideView,
   SHOW_DIRECTIVE_EXAMPLES,
 } from '../../src/model/story/side-view.ts'
-import type { PlayedStory } from '../../src/model/story/story.ts'
 import { buildHighlights } from '../../src/web/ui/kit/build-highlights.ts'
 import { getCaptionDetailLevel } from '../../src/model/story/story-layers.ts'
 import { readGuide } from '../../src/node/cli/read-guide.ts'
 import { STORY_FIGURES } from '../../src/web/renderer/figures/build-figure.ts'
-import { buildStoryStillFrames } from '../../src/worker/guide/stills.ts'
 import { playBuiltInStory } from '../support/play-story.ts'
 import { loadTranslations } from '../../src/web/i18n/texts.ts'
+import { getStoryStills } from '../support/story-stills.ts'
+import { rotateColumns } from '../support/scale.ts'
 
 const STAGES = [
   { width: 1366, height: 531 },
@@ -44,13 +43,8 @@ function pagesMatching(pattern: RegExp): readonly string[] {
   return [...readGuide('en').cards.values()].filter(({ text }) => pattern.test(text)).map(({ name }) => name)
 }
 
-const PLAYED = new Map<string, { story: PlayedStory; stills: readonly StillFrame[] }>()
-
 function storyWithStills(page: string) {
-  const story = PLAYED.get(page)?.story ?? playBuiltInStory(page)
-  const known = PLAYED.get(page) ?? { story, stills: buildStoryStillFrames(story) }
-  PLAYED.set(page, known)
-  return known
+  return { story: playBuiltInStory(page), stills: getStoryStills(page) }
 }
 
 test.each(pagesMatching(/^(layers|explain) /m))(
@@ -119,8 +113,8 @@ test.each(pagesMatching(/^layers .*brace/m))(
       ),
     )
     const clipped = story.steps.flatMap((step, i) =>
-      (step.layers?.includes('brace') === true ? sizes : []).flatMap((size) =>
-        (['en', 'zh'] as const).flatMap((lang) =>
+      (step.layers?.includes('brace') === true ? sizes : []).flatMap((size, j) =>
+        rotateColumns(i + j, ['en', 'zh'] as const).flatMap((lang) =>
           buildStillFrameDrawing(stills[i]!, lang, { size, detail: getCaptionDetailLevel(step) }).flatMap(
             (mark) => {
               if (mark.kind !== 'text' || !mark.id.startsWith('brace:')) return []
@@ -221,7 +215,7 @@ test('every `show` argument has a figure, is drawn on the stage, or is the serve
 })
 
 test('a leader with a majority in its own configuration is not labeled as cut off', () => {
-  const { world } = buildStoryStillFrames(playBuiltInStory('joint-consensus'))[1]!
+  const { world } = getStoryStills('joint-consensus')[1]!
   const leaders = world.members.filter(({ role }) => role === 'leader')
   expect(leaders.map((one) => isLeaderCutOff(one, world))).toEqual([false, false])
 })

@@ -1,17 +1,17 @@
 import { beforeAll, expect, test } from 'vitest'
 
-import { playBuiltInStory, playStoryOrThrow } from '../support/play-story.ts'
+import { playBuiltInStory } from '../support/play-story.ts'
 import { findMissingSubjects, listWrittenKeys } from '../support/caption-subjects.ts'
 import { LANGS } from '../../src/base/lang.ts'
 import { PLAYGROUND_VIEWS } from '../../src/embed/element/playground.ts'
 import { listDrawnItems, textBox, type Mark } from '../../src/web/renderer/mark.ts'
 import { NARROW_POSTER_SIZE, POSTER_SIZE } from '../../src/web/ui/poster/poster.ts'
-import { buildStoryStillFrames } from '../../src/worker/guide/stills.ts'
 import { readGuide } from '../../src/node/cli/read-guide.ts'
 import { listPrerenderedStories } from '../../src/node/prerender/guide-files.ts'
 import { drawPlaygroundPoster } from '../../src/node/prerender/figure-files.ts'
 import { drawStepPoster } from '../../src/web/ui/poster/step-poster.ts'
 import { loadTranslations } from '../../src/web/i18n/texts.ts'
+import { getStoryStills } from '../support/story-stills.ts'
 
 /** The IDs of the text in a figure and under two runs. */
 const FIGURE_ID = /^(second:)?(figure|about|is):\d+$/
@@ -42,10 +42,10 @@ test.each(LANGS)('every poster and alt text in %s has the subject of its step', 
     .filter(({ text }) => text.includes('```lab'))
   let steps = 0
   for (const card of cards) {
-    const story = lang === 'en' ? playBuiltInStory(card.name) : playStoryOrThrow(card.text)
+    const story = playBuiltInStory(card.name, { lang })
     steps += story.steps.length
     const keys = listWrittenKeys(card.text)
-    for (const [i, still] of buildStoryStillFrames(story).entries()) {
+    for (const [i, still] of getStoryStills(card.name).entries()) {
       const step = story.steps[i]!
       const drawing = drawStepPoster(story, step, still)
       const report = (part: string, found: readonly string[]): void =>

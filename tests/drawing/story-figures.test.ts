@@ -8,8 +8,8 @@ import { drawFigure } from '../../src/web/renderer/figures/draw-figure.ts'
 import { describeFigure, listFigureLines, type Figure } from '../../src/web/renderer/figures/figure.ts'
 import { overlapArea } from '../../src/web/renderer/geometry.ts'
 import { textBox } from '../../src/web/renderer/mark.ts'
-import { buildStoryStillFrames } from '../../src/worker/guide/stills.ts'
-import { playStoryOrThrow } from '../support/play-story.ts'
+import { playBuiltInStory } from '../support/play-story.ts'
+import { getStoryStills } from '../support/story-stills.ts'
 
 /** The widths in px of a figure in presentation mode, on a phone and on a desktop. */
 const WIDTHS = [275, 358, 440]
@@ -44,9 +44,9 @@ test.each(LANGS)('the figures of the stories in %s are legible, and say the same
   const cards = [...readGuide(lang).cards.values()].filter(({ text }) =>
     /^show (keys|leases|members|releases|(only )?clients|console)$/m.test(text),
   )
-  const problems = cards.flatMap(({ name, text }) => {
-    const story = playStoryOrThrow(text)
-    return buildStoryStillFrames(story).flatMap((still, i) => {
+  const problems = cards.flatMap(({ name }) => {
+    const story = playBuiltInStory(name, { lang })
+    return getStoryStills(name).flatMap((still, i) => {
       const figure = buildStepFigure(story, story.steps[i]!, still)
       if (figure === undefined) return []
       return WIDTHS.flatMap((width) =>

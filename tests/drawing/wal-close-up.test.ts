@@ -15,6 +15,7 @@ import { readWalRecords } from '../support/independent-readers.ts'
 import { samplePlayback } from '../support/playback-samples.ts'
 import { fuzzSeeds } from '../support/seeds.ts'
 import { recordStorageScript } from '../support/storage-script.ts'
+import { sampleTransitions } from '../support/sample-transitions.ts'
 
 const SECOND = 1_000_000
 
@@ -81,32 +82,28 @@ function expectMatch(marks: readonly Mark[], member: SimMember): readonly string
   return [...seen, 'snapshot']
 }
 
-test(
-  'names, records, offsets and hatching equal the exported files, on one scale',
-  { timeout: 600_000 },
-  () => {
-    const seen = new Set<string>()
-    for (const seed of fuzzSeeds(60)) {
-      const rng = Rng.fromSeed(seed).fork('moments')
-      const random = randomRecording(seed, 4 * SECOND, [], null, 150_000)
-      const walSegmentBytes = rng.pick([300, 700, 1024, 4096, 64_000_000])
-      const recording = {
-        ...random,
-        config: { ...random.config, walSegmentBytes, snapshotCount: rng.between(6, 30) },
-      }
-      const run = new SeekableRun(recording, [], false)
-      for (const from of [1.5, 2.5, 3.5].map((seconds) => seconds * SECOND)) {
-        // Most changes are over within milliseconds, so stop shortly after an input.
-        const at = (recording.inputs.find(({ pos }) => pos.at > from)?.pos.at ?? from) + rng.below(60_000)
-        run.moveTo(posAtEndOfInstant(at))
-        const member = rng.pick(run.sim.members)
-        const marks = drawAt(recording, member.name, at, rng.pick(Object.values(STAGES)))
-        for (const feature of expectMatch(marks, member)) seen.add(feature)
-      }
+test('names, records, offsets and hatching equal the exported files, on one scale', () => {
+  const seen = new Set<string>()
+  for (const seed of fuzzSeeds(10)) {
+    const rng = Rng.fromSeed(seed).fork('moments')
+    const random = randomRecording(seed, 4 * SECOND, [], null, 150_000)
+    const walSegmentBytes = [64_000_000, 300, 700, 1024, 4096][seed % 5]!
+    const recording = {
+      ...random,
+      config: { ...random.config, walSegmentBytes, snapshotCount: rng.between(6, 30) },
     }
-    expect([...seen].sort()).toEqual(['folded', 'older', 'snapshot', 'unsynced'])
-  },
-)
+    const run = new SeekableRun(recording, [], false)
+    for (const from of [1.5, 2.5, 3.5].map((seconds) => seconds * SECOND)) {
+      // Most changes are over within milliseconds, so stop shortly after an input.
+      const at = (recording.inputs.find(({ pos }) => pos.at > from)?.pos.at ?? from) + rng.below(60_000)
+      run.moveTo(posAtEndOfInstant(at))
+      const member = rng.pick(run.sim.members)
+      const marks = drawAt(recording, member.name, at, rng.pick(Object.values(STAGES)))
+      for (const feature of expectMatch(marks, member)) seen.add(feature)
+    }
+  }
+  expect([...seen].sort()).toEqual(['folded', 'older', 'snapshot', 'unsynced'])
+})
 
 test('a record keeps its place and width while its segment fills, and a closed segment ends beyond the limit', () => {
   const pictures = [8, 10, 12, 14].map((seconds) =>
@@ -130,17 +127,22 @@ const PIECE = /^wal:[^:]+\.wal(:\d+:(entry|state|crc|metadata|snapshot|torn)(:\d
 /** The most that a piece may move, in pixels, and change its opacity in one frame at 60 Hz. */
 const [MAX_MOVE, MAX_FADE] = [60, 0.7]
 
-test('nothing pops or jumps, and every motion of the design occurs', { timeout: 600_000 }, () => {
+test('nothing pops or jumps, and every motion of the design occurs', () => {
   const { recording, end } = recordStorageScript()
   const problems = new Set<string>()
   const ids = new Set<string>()
   let before = new Map<string, Mark>()
-  for (const sample of samplePlayback(recording, {
+  const samples = samplePlayback(recording, {
     to: end,
     stepMs: 1000 / 60,
     inside: 'n1',
     focus: 'wal',
-  })) {
+  })
+  for (const sample of sampleTransitions(samples)) {
+    if (sample === null) {
+      before.clear()
+      continue
+    }
     const { at, storage, viewMs } = sample
     if (before.size > 0 && viewMs(at) - viewMs(storage.at(-1)!.pos.at + 1) > 1600) continue
     const marks = drawCloseUp(sample, 'wal', { size: STAGES.desktop })

@@ -1,4 +1,5 @@
 import { defined } from '../../src/base/assert.ts'
+import type { Lang } from '../../src/base/lang.ts'
 import { readGuide, readSession } from '../../src/node/cli/read-guide.ts'
 import { playStory, type PlayStoryOptions } from '../../src/sim/story/play-story.ts'
 import { formatStoryError } from '../../src/model/story/page.ts'
@@ -6,18 +7,21 @@ import type { PlayedStoryRun, PlayedStory } from '../../src/model/story/story.ts
 
 const STORY_CACHE = new Map<string, PlayedStory>()
 
-/** Plays a built-in English story, caching the result across tests. */
-export function playBuiltInStory(name: string, seed = 1): PlayedStory {
-  const key = `${name} ${seed}`
+/** Plays a built-in story, caching the result across tests. */
+export function playBuiltInStory(
+  name: string,
+  { lang = 'en', seed = 1 }: { readonly lang?: Lang; readonly seed?: number } = {},
+): PlayedStory {
+  const key = `${name} ${lang} ${seed}`
   const story =
-    STORY_CACHE.get(key) ?? playStoryOrThrow(readGuide('en').cards.get(name)?.text ?? '', { seed })
+    STORY_CACHE.get(key) ?? playStoryOrThrow(readGuide(lang).cards.get(name)?.text ?? '', { seed })
   STORY_CACHE.set(key, story)
   return story
 }
 
 /** Returns the run in which a built-in story starts. */
 export function firstStoryRun(name: string, seed = 1): PlayedStoryRun {
-  const { runs, steps } = playBuiltInStory(name, seed)
+  const { runs, steps } = playBuiltInStory(name, { seed })
   return defined(runs[steps[0]?.run ?? 0], 'a story has a run')
 }
 
