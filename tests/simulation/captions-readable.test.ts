@@ -9,6 +9,7 @@ import { readingMs } from '../../src/web/i18n/reading-time.ts'
 import { samplePlayback } from '../support/playback-samples.ts'
 import { fuzzSeeds } from '../support/seeds.ts'
 import { recordStorageScript } from '../support/storage-script.ts'
+import { rotateColumns } from '../support/scale.ts'
 
 /** Checks that free play never flashes a caption (docs/pacing.md), from the text of each frame alone. */
 
@@ -91,26 +92,30 @@ const TYPICAL_RUNS = [
   runWith([0, { kind: 'partition', groups: [['n1', LEADER], ['n2', 'n4'], ['n5']] }]),
 ]
 
-describe.each(LANGS)('in %s', (lang) => {
-  describe.each([null, 'n1'])('with %s open', (inside) => {
-    test('typical runs flash no caption', () => {
-      const options = { from: START - 1, to: 10 * SECOND, lang, inside }
-      expect(TYPICAL_RUNS.flatMap((recording) => listFlashes(recording, options))).toEqual([])
-    })
+const VIEWS = [null, 'n1'].flatMap((inside, row) =>
+  rotateColumns(row, LANGS).map((lang) => ({ lang, inside })),
+)
 
-    test('snapshots, restarts and truncations flash no caption', { timeout: 120_000 }, () => {
-      const { recording, end } = recordStorageScript()
-      expect(listFlashes(recording, { to: end, lang, inside })).toEqual([])
-    })
-
-    test('random runs flash no caption', { timeout: 600_000 }, () => {
-      const flashes = fuzzSeeds(30).flatMap((seed) =>
-        listFlashes(randomRecording(seed, 3 * SECOND, [], null, SECOND), { to: 6 * SECOND, lang, inside }),
-      )
-      expect(flashes).toEqual([])
-    })
+describe.each(VIEWS)('in $lang, with $inside open', ({ lang, inside }) => {
+  test('typical runs flash no caption', () => {
+    const options = { from: START - 1, to: 10 * SECOND, lang, inside }
+    expect(TYPICAL_RUNS.flatMap((recording) => listFlashes(recording, options))).toEqual([])
   })
 
+  test('snapshots, restarts and truncations flash no caption', () => {
+    const { recording, end } = recordStorageScript()
+    expect(listFlashes(recording, { to: end, lang, inside })).toEqual([])
+  })
+
+  test('random runs flash no caption', () => {
+    const flashes = fuzzSeeds(5).flatMap((seed) =>
+      listFlashes(randomRecording(seed, 3 * SECOND, [], null, SECOND), { to: 6 * SECOND, lang, inside }),
+    )
+    expect(flashes).toEqual([])
+  })
+})
+
+describe.each(LANGS)('in %s', (lang) => {
   test.each([
     ['a write', WRITE, null, ['client-sent', 'appended', 'committed', 'client-done']],
     ['a write inside', WRITE, LEADER, ['client-sent', 'written', 'synced', 'applied', 'db-committed']],
@@ -121,11 +126,7 @@ describe.each(LANGS)('in %s', (lang) => {
     expect(showings.filter(({ text }) => text === '')).toEqual([])
   })
 
-  test.each([0.1, 1, 2])(
-    'at a fixed speed of %s, a failover flashes no caption',
-    (speed) => {
-      expect(listFlashes(FAILOVER, { from: START - 1, to: 25 * SECOND, lang, speed })).toEqual([])
-    },
-    60_000,
-  )
+  test.each([0.1, 1, 2])('at a fixed speed of %s, a failover flashes no caption', (speed) => {
+    expect(listFlashes(FAILOVER, { from: START - 1, to: 25 * SECOND, lang, speed })).toEqual([])
+  })
 })

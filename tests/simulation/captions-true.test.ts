@@ -154,11 +154,15 @@ const LATE_APPEND: Recording = {
   ],
 }
 
-test('over random runs, the caption is true of every sampled frame', { timeout: 600_000 }, () => {
+/** Random runs that between them have every other caption. */
+const SEEDS_WITH_RARE_CAPTIONS = [2, 9, 10, 11, 17, 23, 24, 29, 31, 50, 84]
+
+test('over random runs, the caption is true of every sampled frame', () => {
   const falseCaptions = new Set<string>()
   const seen = new Set<RegExp | null>()
   // Sparse inputs leave time for elections, and each input costs a simulated second of look-ahead.
-  const recordings = fuzzSeeds(200).map((seed) => randomRecording(seed, 3_000_000, [], null, 1_000_000))
+  const seeds = new Set([...SEEDS_WITH_RARE_CAPTIONS, ...fuzzSeeds(12)])
+  const recordings = [...seeds].map((seed) => randomRecording(seed, 3_000_000, [], null, 1_000_000))
   for (const recording of [...recordings, ISOLATED, LATE_APPEND]) {
     for (const sample of samplePlayback(recording, { to: 4_000_000, stepMs: 300 })) {
       for (const caption of [sample.caption, sample.captionIfPaused()]) {

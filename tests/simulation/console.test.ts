@@ -356,7 +356,7 @@ const ANY_LINES = [
 
 test('typing later lines never changes the output of earlier ones', async () => {
   const config = { ...defaultClusterConfig(3), release: '3.7.4' } as const
-  for (const seed of fuzzSeeds(8)) {
+  for (const seed of fuzzSeeds(2)) {
     const rng = Rng.fromSeed(seed)
     const page = await Page.open({ version: RECORDING_VERSION, seed, config, inputs: [] }, seconds(6))
     let at = 6

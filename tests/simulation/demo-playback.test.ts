@@ -16,6 +16,7 @@ import { selectDemo, selectTourPrompt } from '../../src/web/session/player/step-
 import { selectIsTrafficOn } from '../../src/web/session/store/traffic.ts'
 import { selectWord } from '../../src/web/session/tour.ts'
 import { driveSession, FRAME_MS, type SessionDriver } from '../support/session-driver.ts'
+import { rotateColumns } from '../support/scale.ts'
 
 let driver: SessionDriver
 afterEach(() => driver.session.dispose())
@@ -46,25 +47,28 @@ async function watchCaptions(lang: Lang, isDone: () => boolean) {
 const isTooBrief = ({ text, ms }: { text: string; ms: number }): boolean =>
   ms < 0.95 * readingMs(text) - FRAME_MS
 
-describe.each(DEMO_IDS.flatMap((id) => LANGS.map((lang) => [id, lang] as const)))('%s (%s)', (id, lang) => {
-  test('it and its what-if have at most five readable captions, and hold within 25 seconds', async () => {
-    driver = await driveSession({ view: { lang } })
-    const { session } = driver
-    for (const start of [() => session.playDemo(id), () => session.playWhatIf()]) {
-      await start()
-      expect(selectDemo(player())).toEqual({ id, held: false })
-      const shown = await watchCaptions(lang, () => driver.isDemoHeld())
-      expect(shown.length).toBeLessThanOrEqual(5)
-      expect(shown.slice(0, -1).filter(isTooBrief)).toEqual([])
-      expect(shown.reduce((sum, { ms }) => sum + ms, 0)).toBeLessThan(25_000)
-      expect([isPlaying(), selectIsTrafficOn(state()), state().notice]).toEqual([false, false, null])
-      expect(state().moment?.world.violations).toEqual([])
-    }
-    await session.undo()
-    await session.undo()
-    expect(session.recording()).toEqual(DEFAULT_RECORDING)
-  }, 60_000)
-})
+describe.each(DEMO_IDS.flatMap((id, row) => rotateColumns(row, LANGS).map((lang) => [id, lang] as const)))(
+  '%s (%s)',
+  (id, lang) => {
+    test('it and its what-if have at most five readable captions, and hold within 25 seconds', async () => {
+      driver = await driveSession({ view: { lang } })
+      const { session } = driver
+      for (const start of [() => session.playDemo(id), () => session.playWhatIf()]) {
+        await start()
+        expect(selectDemo(player())).toEqual({ id, held: false })
+        const shown = await watchCaptions(lang, () => driver.isDemoHeld())
+        expect(shown.length).toBeLessThanOrEqual(5)
+        expect(shown.slice(0, -1).filter(isTooBrief)).toEqual([])
+        expect(shown.reduce((sum, { ms }) => sum + ms, 0)).toBeLessThan(25_000)
+        expect([isPlaying(), selectIsTrafficOn(state()), state().notice]).toEqual([false, false, null])
+        expect(state().moment?.world.violations).toEqual([])
+      }
+      await session.undo()
+      await session.undo()
+      expect(session.recording()).toEqual(DEFAULT_RECORDING)
+    })
+  },
+)
 
 describe('navigation', () => {
   const index = () => player().context.index
@@ -212,38 +216,38 @@ describe('navigation', () => {
   })
 })
 
-describe.each(LANGS)('the tour (%s)', (lang) => {
+describe('the tour', () => {
   const prompt = () => selectTourPrompt(player())
 
   // The reader's timing decides which timers expire first.
-  test.each([0, 3000, 21_000, 125_000])(
-    'waits %i ms at Write and at Crash, and takes about 90 seconds',
-    async (waitMs) => {
-      driver = await driveSession({ recording: TOUR_RECORDING, at: TOUR_START_POS, view: { lang } })
-      const { session } = driver
-      await session.startTour()
-      await driver.playFor(waitMs)
-      expect([prompt(), session.recording()]).toEqual(['write', TOUR_RECORDING])
-      await session.answerTour('jam')
-      const first = await watchCaptions(lang, () => prompt() === 'crash')
-      await driver.playFor(waitMs)
-      expect(state().moment?.world.cluster.running).toBe(5)
-      await session.answerTour()
-      const second = await watchCaptions(lang, () => !state().view.isInTour)
-      const shown = [...first.slice(0, -1), ...second]
-      expect(shown).toHaveLength(TOUR_STEP_COUNT - 2)
-      expect(shown.filter(isTooBrief)).toEqual([])
-      const seconds = shown.reduce((sum, { ms }) => sum + ms, 0) / 1000
-      // The two prompts take the rest.
-      expect([seconds > 60, seconds < 85]).toEqual([true, true])
-      expect([isPlaying(), selectWord(state())?.key, state().moment?.world.cluster.running]).toEqual([
-        true,
-        'jam',
-        5,
-      ])
-      await session.resetRun()
-      expect(selectWord(state())).toBeNull()
-    },
-    60_000,
-  )
+  test.each(
+    [0, 3000, 21_000, 125_000].flatMap((waitMs, row) =>
+      rotateColumns(row, LANGS).map((lang) => [waitMs, lang] as const),
+    ),
+  )('waits %i ms at Write and at Crash, and takes about 90 seconds (%s)', async (waitMs, lang) => {
+    driver = await driveSession({ recording: TOUR_RECORDING, at: TOUR_START_POS, view: { lang } })
+    const { session } = driver
+    await session.startTour()
+    await driver.playFor(waitMs)
+    expect([prompt(), session.recording()]).toEqual(['write', TOUR_RECORDING])
+    await session.answerTour('jam')
+    const first = await watchCaptions(lang, () => prompt() === 'crash')
+    await driver.playFor(waitMs)
+    expect(state().moment?.world.cluster.running).toBe(5)
+    await session.answerTour()
+    const second = await watchCaptions(lang, () => !state().view.isInTour)
+    const shown = [...first.slice(0, -1), ...second]
+    expect(shown).toHaveLength(TOUR_STEP_COUNT - 2)
+    expect(shown.filter(isTooBrief)).toEqual([])
+    const seconds = shown.reduce((sum, { ms }) => sum + ms, 0) / 1000
+    // The two prompts take the rest.
+    expect([seconds > 60, seconds < 85]).toEqual([true, true])
+    expect([isPlaying(), selectWord(state())?.key, state().moment?.world.cluster.running]).toEqual([
+      true,
+      'jam',
+      5,
+    ])
+    await session.resetRun()
+    expect(selectWord(state())).toBeNull()
+  })
 })

@@ -27,15 +27,11 @@ test.each([
   ['users-3.5', '131 passed, 0 failed, 0 skipped'],
   ['users-3.6', '131 passed, 0 failed, 0 skipped'],
   ['users-3.7', '131 passed, 0 failed, 0 skipped'],
-])(
-  'session %s: the simulated etcdctl prints what the real one printed',
-  { timeout: 60_000 },
-  async (name, counts) => {
-    expect(await run(sessionOf(name))).toEqual({ out: `${counts}\n`, err: '', exit: 0 })
-  },
-)
+])('session %s: the simulated etcdctl prints what the real one printed', async (name, counts) => {
+  expect(await run(sessionOf(name))).toEqual({ out: `${counts}\n`, err: '', exit: 0 })
+})
 
-test("--json reports each case's output and the IDs that it created", { timeout: 60_000 }, async () => {
+test("--json reports each case's output and the IDs that it created", async () => {
   const { cases } = JSON.parse((await run(SESSION, '--json')).out) as {
     cases: { case: string; stdout: string; stderr: string; exit: unknown; ids: Record<string, string> }[]
   }

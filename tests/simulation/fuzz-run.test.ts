@@ -112,14 +112,22 @@ test.each(['3.5', '3.6', '3.7'] as const)(
   },
 )
 
-test('fuzzing finds two leaders in one term if votes are not persisted', () => {
-  const seeds = Array.from({ length: 50 }, (_, i) => i + 1)
-  const runOptions = { micros: 30_000_000, config: null, rulesOff: ['persist-vote'] } as const
-  expect(
-    seeds.some((seed) =>
-      runFuzzSeed(seed, runOptions).violations.some(({ invariant }) => invariant === 'election-safety'),
-    ),
-  ).toBe(true)
+test.each([
+  ['read-index-confirmation', 'linearizability'],
+  ['no-op', 'prompt-commit'],
+  ['persist-vote', 'election-safety'],
+  ['commit-own-term', 'leader-completeness'],
+  ['pre-vote', 'pre-vote'],
+  ['check-quorum', 'check-quorum'],
+  ['strict-reconfig-check', 'strict-reconfig-check'],
+] as const)('without %s, fuzzing finds a violation of %s', (rule, invariant) => {
+  for (let seed = 1; seed <= 40; seed++) {
+    const { violations } = runFuzzSeed(seed, { micros: 60_000_000, config: null, rulesOff: [rule] })
+    if (violations.length === 0) continue
+    expect(violations.map((violation) => violation.invariant)).toContain(invariant)
+    return
+  }
+  expect.unreachable('no violation in 40 seeds')
 })
 
 const REGRESSION_SEEDS = [

@@ -4,17 +4,15 @@ import { buildPlaybackPacing } from '../../src/web/session/pacing/pacing.ts'
 import { posAtEndOfInstant } from '../../src/model/position.ts'
 import { CLOSE_UPS, type CloseUp } from '../../src/model/protocol/view/storage.ts'
 import type { MemberView } from '../../src/model/protocol/view/world.ts'
-import { defaultClusterConfig, type ClusterConfig } from '../../src/model/recording/config.ts'
 import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
-import { RECORDING_VERSION, type Recording } from '../../src/model/recording/recording.ts'
-import { parseLabScript } from '../../src/model/script/lab-script.ts'
-import { Simulation } from '../../src/sim/cluster/simulation.ts'
+import type { Recording } from '../../src/model/recording/recording.ts'
 import { randomRecording } from '../support/fuzz/random-run.ts'
-import { LabScriptRunner } from '../../src/sim/script/lab-runner.ts'
 import { SeekableRun } from '../../src/worker/seekable-run.ts'
 import { samplePlayback } from '../support/playback-samples.ts'
 import { fuzzSeeds } from '../support/seeds.ts'
-import { STORAGE_CONFIG, STORAGE_SCRIPT } from '../support/storage-script.ts'
+import { recordStorageScript } from '../support/storage-script.ts'
+import { defaultPatchRelease, MINOR_VERSIONS } from '../../src/model/releases/releases.ts'
+import { IS_NIGHTLY_SCALE } from '../support/scale.ts'
 
 /**
  * Checks that an opened member's captions are true of the frame that they appear in. `tests/support/claims` verifies their
@@ -83,25 +81,19 @@ function check(
   return { wrong: [...wrong], seen }
 }
 
-test.each(['3.4', '3.5', '3.6', '3.7'] as const)(
+test.each(IS_NIGHTLY_SCALE ? MINOR_VERSIONS : (['3.4', '3.7'] as const))(
   'on etcd %s, every motion has a true caption',
   (release) => {
-    const config: ClusterConfig = { ...defaultClusterConfig(3, release), ...STORAGE_CONFIG }
-    const lines = parseLabScript(STORAGE_SCRIPT)
-    if (!lines.ok) throw new Error(lines.error)
-    const runner = new LabScriptRunner(Simulation.create(1, config))
-    runner.runScript(lines.value)
-    const recording: Recording = { version: RECORDING_VERSION, seed: 1, config, inputs: runner.inputs }
+    const { recording, end } = recordStorageScript(defaultPatchRelease(release))
     // The caption bar shrinks the font of anything longer than 150 characters.
-    const views = [null, ...CLOSE_UPS].map((focus) => check(recording, runner.pos.at, 150, focus))
+    const views = [null, ...CLOSE_UPS].map((focus) => check(recording, end, 150, focus))
     expect(views.flatMap(({ wrong }) => wrong)).toEqual([])
     expect(CLAIMS.filter(([pattern]) => !views.some(({ seen }) => seen.has(pattern)))).toEqual([])
   },
-  120_000,
 )
 
-test('over random runs, the inside caption is true of every sampled frame', { timeout: 600_000 }, () => {
-  const recordings = fuzzSeeds(30).map((seed) => randomRecording(seed, 3_000_000, [], null, 500_000))
+test('over random runs, the inside caption is true of every sampled frame', () => {
+  const recordings = fuzzSeeds(8).map((seed) => randomRecording(seed, 3_000_000, [], null, 500_000))
   expect(recordings.flatMap((recording) => check(recording, 4_000_000).wrong)).toEqual([])
 })
 

@@ -31,40 +31,37 @@ function playOpened(run: SeekableRun, member: string, at: number): readonly Stor
 }
 
 describe('the inside view of random runs with faults', () => {
-  test.each(MINOR_VERSIONS)(
-    'on %s, sampled moments match the exported files, whether played or sought',
-    { timeout: 300_000 },
-    (minor) => {
-      const seen = new Set<string>()
-      for (const seed of fuzzSeeds(25).map((one) => one * 4 + MINOR_VERSIONS.indexOf(minor))) {
-        const rng = Rng.fromSeed(seed).fork('moments')
-        const recording = randomRecording(seed, 5 * SECOND, [], defaultPatchRelease(minor), 150_000)
-        // Small segments, so that a short run rotates.
-        const config = { ...recording.config, walSegmentBytes: rng.between(600, 3000) }
-        const run = new SeekableRun({ ...recording, config }, [], false)
-        for (let moment = 1; moment <= 5; moment++) {
-          const member = rng.pick(run.sim.members).name
-          const from = (1 + 0.7 * moment) * SECOND
-          // Most changes are over within milliseconds, so stop shortly after an input.
-          const input = recording.inputs.find(({ pos }) => pos.at > from)
-          const steps = playOpened(run, member, (input?.pos.at ?? from) + rng.below(60_000))
-          const last = steps.at(-1)!
-          const [first, ...recent] = new StorageRecorder(run, { member, focus: null }).recent
-          const split = steps.findLastIndex(({ pos }) => comparePos(pos, first!.pos) <= 0)
-          const played = [steps[split]!.view, ...steps.slice(split + 1)]
-          expect(JSON.stringify([first!.view, ...recent]), `seed ${seed}`).toBe(JSON.stringify(played))
-          expectPictureToMatchFiles(run, last)
-          const { memory, wal, db } = last.view
-          if (memory === null) seen.add('down')
-          if (wal.segments.length > 1) seen.add('rotated')
-          if (db?.rows.some(({ isCommitted }) => !isCommitted)) seen.add('uncommitted')
-          if (wal.segments.some(({ records }) => records.some(({ isSynced }) => !isSynced)))
-            seen.add('unsynced')
-        }
+  test('on every release, sampled moments match the exported files, whether played or sought', () => {
+    const seen = new Set<string>()
+    for (const seed of fuzzSeeds(16)) {
+      const minor = MINOR_VERSIONS[seed % MINOR_VERSIONS.length]!
+      const rng = Rng.fromSeed(seed).fork('moments')
+      const recording = randomRecording(seed, 5 * SECOND, [], defaultPatchRelease(minor), 150_000)
+      // Small segments, so that a short run rotates.
+      const config = { ...recording.config, walSegmentBytes: rng.between(600, 3000) }
+      const run = new SeekableRun({ ...recording, config }, [], false)
+      for (let moment = 1; moment <= 5; moment++) {
+        const member = rng.pick(run.sim.members).name
+        const from = (1 + 0.7 * moment) * SECOND
+        // Most changes are over within milliseconds, so stop shortly after an input.
+        const input = recording.inputs.find(({ pos }) => pos.at > from)
+        const steps = playOpened(run, member, (input?.pos.at ?? from) + rng.below(60_000))
+        const last = steps.at(-1)!
+        const [first, ...recent] = new StorageRecorder(run, { member, focus: null }).recent
+        const split = steps.findLastIndex(({ pos }) => comparePos(pos, first!.pos) <= 0)
+        const played = [steps[split]!.view, ...steps.slice(split + 1)]
+        expect(JSON.stringify([first!.view, ...recent]), `seed ${seed}`).toBe(JSON.stringify(played))
+        expectPictureToMatchFiles(run, last)
+        const { memory, wal, db } = last.view
+        if (memory === null) seen.add('down')
+        if (wal.segments.length > 1) seen.add('rotated')
+        if (db?.rows.some(({ isCommitted }) => !isCommitted)) seen.add('uncommitted')
+        if (wal.segments.some(({ records }) => records.some(({ isSynced }) => !isSynced)))
+          seen.add('unsynced')
       }
-      expect([...seen].sort()).toEqual(['down', 'rotated', 'uncommitted', 'unsynced'])
-    },
-  )
+    }
+    expect([...seen].sort()).toEqual(['down', 'rotated', 'uncommitted', 'unsynced'])
+  })
 })
 
 describe('the inside view of one member', () => {
@@ -80,7 +77,7 @@ describe('the inside view of one member', () => {
     return { run, steps, last: steps.at(-1)!, ...steps.at(-1)!.view }
   }
 
-  test('1,000 long keys in 50 segments and three levels fold to a fixed size', { timeout: 120_000 }, () => {
+  test('1,000 long keys in 50 segments and three levels fold to a fixed size', () => {
     const keys = Array.from({ length: 1000 }, (_, i) => `/registry/pods/kube-system/${'x'.repeat(150)}-${i}`)
     const puts = keys.map((key) => put(key, 'v'.repeat(500)))
     const { run, last, wal, db, memory } = play(puts, { walSegmentBytes: 14_000 }, 6000)
@@ -137,7 +134,7 @@ describe('the inside view of one member', () => {
     expect(new StorageRecorder(run, { member: 'n9', focus: null }).recent).toEqual([])
   })
 
-  test('damaged files are shown as far as they can be read', { timeout: 120_000 }, () => {
+  test('damaged files are shown as far as they can be read', () => {
     const puts = Array.from({ length: 20 }, (_, i) => put(`k${i}`, 'v'.repeat(300)))
     const flip = (file: string, offset: number): Input => ({ kind: 'flip-byte', member: 'n1', file, offset })
     // The second flip of a byte restores it. A page's header and first elements decide the shape of the tree.

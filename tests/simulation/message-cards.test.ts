@@ -199,18 +199,18 @@ function repliesTo(before: Simulation, id: number): Observed['replies'] {
 
 test('on random runs, every sentence is true of what the Raft core does', () => {
   const reactions = new Set<MessageReaction>()
+  // Replays are slow, so of messages that look alike only the first is opened.
+  const shapes = new Set<string>()
   for (const seed of fuzzSeeds(12)) {
     const recording = randomRecording(seed, 8_000_000)
     const run = playTo(recording, posAtEndOfInstant(8_000_000))
     const player = RecordingPlayer.start(recording)
-    // Replays are slow, so of messages that look alike only a few are opened.
-    const counts = new Map<string, number>()
     for (const { id, at, seq, msg, type, sent } of eventsOfKind(run.sim, 'received')) {
       const next = run.sim.trace.range(id + 1, id + 4).filter(({ cause }) => cause === id)
       const { reject, term } = run.sim.trace.at(sent) as TraceEventOf<'sent'>
       const shape = [type, reject, term, ...next.map(({ kind }) => kind)].join()
-      counts.set(shape, (counts.get(shape) ?? 0) + 1)
-      if ((counts.get(shape) ?? 0) > 1) continue
+      if (shapes.has(shape)) continue
+      shapes.add(shape)
       const details = defined(buildMessageDetails(run, run.sim, msg), 'the message exists')
       for (const t of [texts, chinese]) expect(describeFate(details, t)).not.toMatch(/null|undefined|NaN/)
       const { fate } = details

@@ -13,6 +13,7 @@ import { formatEventCaption } from '../../src/web/i18n/captions/event-caption.ts
 import { computeCaption } from '../../src/web/ui/captions/use-caption.ts'
 import { samplePlayback } from '../support/playback-samples.ts'
 import { spawnInProcessWorker } from '../support/in-process-worker.ts'
+import { until } from '../support/until.ts'
 
 /** Tests which captions are shown while whole runs play with automatic pacing (docs/pacing.md). */
 
@@ -126,7 +127,7 @@ test('a hold can be sought by its phase, and resuming from its rested instant sk
   expect(session.clock()).toMatchObject({ at: at + 0.25, restedAt: null, holds: 'all' })
   const paused = computeCaption(session, 'en')
   session.play()
-  await expect.poll(() => session.clock().limit).toBeGreaterThan(at + 1)
+  await until(() => session.clock().limit > at + 1)
   for (const ms of [0, 500, 1000]) session.frame(ms)
   expect(session.clock().at).toBeCloseTo(at + 0.75, 3)
   expect(session.store.getState().playback.pace.reason).toBe('holding')
@@ -134,9 +135,9 @@ test('a hold can be sought by its phase, and resuming from its rested instant sk
 
   session.pause()
   session.scrub(at)
-  await expect.poll(() => session.clock().restedAt).toBe(at)
+  await until(() => session.clock().restedAt === at)
   session.play()
-  await expect.poll(() => session.clock().limit).toBeGreaterThan(at + 1)
+  await until(() => session.clock().limit > at + 1)
   session.frame(1016)
   expect(session.playhead()).toBeGreaterThan(at)
   expect(session.clock().restedAt).toBe(at)

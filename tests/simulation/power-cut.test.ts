@@ -84,7 +84,7 @@ interface PowerCut {
 afterEach(() => vi.restoreAllMocks())
 
 describe('a power cut after every disk operation of a long run', () => {
-  test('never loses acknowledged state or recovers state that never existed', { timeout: 1_200_000 }, () => {
+  test('never loses acknowledged state or recovers state that never existed', () => {
     const run = new WatchedRun()
     run.play(SCRIPT)
     const { kinds, cases, operations } = run

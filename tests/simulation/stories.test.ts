@@ -17,6 +17,9 @@ import { playBuiltInStory } from '../support/play-story.ts'
 import { STORY_CLUSTER_CONDITIONS } from '../../src/model/story/cluster-conditions.ts'
 import { SHOW_DIRECTIVE_EXAMPLES } from '../../src/model/story/side-view.ts'
 import { getLanguagePack } from '../../src/web/i18n/translator.ts'
+import { findDemoSceneForEvent } from '../../src/model/events/event-display.ts'
+import { pageNameToStoryRef, storyRefToPageName } from '../../src/model/story/source.ts'
+import { GLOSSARY_TERMS } from '../../src/model/story/terms.ts'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const names = readdirSync(`${root}guide/en`)
@@ -184,4 +187,35 @@ test('docs/stories.md documents every condition, placeholder and `show` argument
   const places = STORY_METRICS.map(({ example }) => `\`{${example}}\``)
   const shown = SHOW_DIRECTIVE_EXAMPLES.map((words) => `\`${words}\``)
   expect([...rows, ...places, ...shown].filter((line) => !actual.includes(line))).toEqual([])
+})
+
+test('every story linked from a why-card contains an event that links back to it', () => {
+  const scenes = [...readGuide('en').cards.keys()].filter(
+    (name) => ['scene', 'lesson'].includes(pageNameToStoryRef(name).kind) && !/^(bug|rule)/.test(name),
+  )
+  const shown = new Map<string, ReadonlySet<string>>(scenes.map((id) => [id, linkedScenes(id)] as const))
+  const wanted = new Set([...shown.values()].flatMap((targets) => [...targets]))
+  expect(wanted.size).toBeGreaterThan(15)
+  expect([...wanted].filter((id) => shown.get(id)?.has(id) !== true)).toEqual([])
+})
+
+/** Returns the page names of the stories linked from the events of the given story. */
+function linkedScenes(name: string): ReadonlySet<string> {
+  const { runs, steps } = playBuiltInStory(name)
+  const events = runs.flatMap(({ recording }, run) => {
+    const last = steps.findLast((stop) => stop.run === run)
+    if (last === undefined) return []
+    const player = RecordingPlayer.start(recording)
+    player.runTo(last.pos)
+    return player.sim.trace.since(player.sim.trace.firstRetainedId)
+  })
+  return new Set(events.flatMap((event) => findDemoSceneForEvent(event) ?? []))
+}
+
+test('every story step that a glossary term links to exists', () => {
+  const lost = Object.entries(GLOSSARY_TERMS).filter(
+    ([, target]) =>
+      target !== null && playBuiltInStory(storyRefToPageName(target.source)).steps[target.step] === undefined,
+  )
+  expect(lost).toEqual([])
 })

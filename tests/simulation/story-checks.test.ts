@@ -14,7 +14,6 @@ const [english, chinese] = [readGuide('en').cards, readGuide('zh').cards]
 
 const STORIES = [...english.values()].map(({ name, text }, index) => ({ name, text, index }))
 
-// At every scale, stories.test.ts plays all the stories, which fails if one of their checks does.
 describe.each(STORIES)('$name', ({ name, text, index }) => {
   // Both languages have the same scripts (stories.test.ts), so checking one is enough.
   test('passes its checks, its solutions work, and it fails if any essential line is removed', () => {

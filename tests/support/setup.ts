@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { beforeAll } from 'vitest'
+import { beforeAll, expect } from 'vitest'
 
 import { LANGS } from '../../src/base/lang.ts'
 import '../../src/web/i18n/translator.ts'
@@ -8,6 +8,14 @@ import { FIRST_FUZZ_SEED } from './seeds.ts'
 import { loadTranslations } from '../../src/web/i18n/texts.ts'
 
 fc.configureGlobal({ seed: FIRST_FUZZ_SEED, numRuns: caseCount(100) })
+
+// Vitest's own comparison takes microseconds per byte.
+expect.addEqualityTesters([
+  (a: unknown, b: unknown) =>
+    a instanceof Uint8Array && b instanceof Uint8Array && a.constructor === b.constructor
+      ? Buffer.compare(a, b) === 0
+      : undefined,
+])
 
 /** Load all languages up front. A page loads only the one that it shows. */
 const loadAllLanguages = () => Promise.all(LANGS.map(loadTranslations))

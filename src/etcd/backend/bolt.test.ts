@@ -153,7 +153,7 @@ describe('commits', () => {
 
   it('leave the previous tree intact when a power loss interrupts their writes at any point', () => {
     let db = writeBuckets()
-    for (let i = 0; i < 12; i++) {
+    for (let i = 0; i < caseCount(3); i++) {
       const before = db
       const rest = new Map<string, number>()
       db = commitOps(

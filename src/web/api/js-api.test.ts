@@ -7,6 +7,7 @@ import { DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
 import { spawnInProcessWorker } from '../../../tests/support/in-process-worker.ts'
 import { createPublicApi } from './js-api.ts'
 import type { Etcdscope } from '../../embed/element/api.d.ts'
+import { until } from '../../../tests/support/until.ts'
 
 let session: Session | null = null
 afterEach(() => session?.dispose())
@@ -117,7 +118,7 @@ test('lessonStep fires for newly entered steps, not for the step that was open o
   session?.story.send({ type: 'BACK' })
   expect(steps).not.toHaveBeenCalled()
   session?.story.send({ type: 'NEXT' })
-  await vi.waitFor(() => expect(steps).toHaveBeenCalled())
+  await until(() => steps.mock.calls.length > 0)
   expect(steps).toHaveBeenCalledExactlyOnceWith({
     event: 'lessonStep',
     lesson: 'why-a-majority',

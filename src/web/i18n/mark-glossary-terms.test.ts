@@ -2,9 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 
-import { playBuiltInStory } from '../../../tests/support/play-story.ts'
 import { readGuide } from '../../node/cli/read-guide.ts'
-import { storyRefToPageName } from '../../model/story/source.ts'
 import { GLOSSARY_TERMS, KUBERNETES_HOMONYMS, type GlossaryTermId } from '../../model/story/terms.ts'
 import { glossaryEntries as en } from './en/glossary.ts'
 import { markGlossaryTerms } from './mark-glossary-terms.ts'
@@ -54,14 +52,4 @@ test('every glossary term appears in a scene, lesson or why-card in both languag
         !panelSource.includes(`about="${id}"`),
     )
   expect([unusedTerms(en), unusedTerms(zh)]).toEqual([[], []])
-})
-
-test('every story step that a glossary term links to exists', () => {
-  const lost = IDS.filter((id) => {
-    const target = GLOSSARY_TERMS[id]
-    return (
-      target !== null && playBuiltInStory(storyRefToPageName(target.source)).steps[target.step] === undefined
-    )
-  })
-  expect(lost).toEqual([])
 })

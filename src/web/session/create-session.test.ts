@@ -15,12 +15,16 @@ import { createSession } from './create-session.ts'
 import { selectPlaybackMode } from './machines/modes.ts'
 import type { SessionOptions } from './session-options.ts'
 import type { Session } from './session.ts'
+import { until } from '../../../tests/support/until.ts'
+
+const ALONE = { ...DEFAULT_RECORDING, config: defaultClusterConfig(1), inputs: [] }
 
 const open: Session[] = []
 afterEach(() => {
   for (const session of open.splice(0)) session.dispose()
 })
 
+/** Starts a session. At a fixed speed, the worker simulates a third as far ahead as at the Auto speed. */
 async function started(options: Partial<SessionOptions> = {}): Promise<Session> {
   const session = createSession({
     spawn: spawnInProcessWorker,
@@ -28,6 +32,7 @@ async function started(options: Partial<SessionOptions> = {}): Promise<Session> 
     at: null,
     view: {},
     play: false,
+    speed: 1,
     pageUrl: 'https://example.org/',
     ...options,
   })
@@ -58,7 +63,7 @@ const world = (session: Session) => session.store.getState().moment?.world
 const seconds = (n: number): Pos => posAtEndOfInstant(Math.round(n * 1_000_000))
 
 test('playback starts at once, and the first leader is elected after five to nine seconds of playback', async () => {
-  const session = await started({ play: true })
+  const session = await started({ play: true, speed: 'auto' })
   let frames = 0
   while (world(session)?.cluster.leader === null && frames < 700) {
     await watch(session, 4)
@@ -94,7 +99,7 @@ test.each([
   ['an open form', (session: Session) => session.setFormOpen(true)],
   ['an armed tool', (session: Session) => session.armTool({ kind: 'crash' })],
 ])('%s holds the playhead and reports the pace as held', async (_what, hold) => {
-  const session = await started({ play: true })
+  const session = await started({ play: true, speed: 'auto' })
   await watch(session, 8)
   hold(session)
   const at = session.playhead()
@@ -108,7 +113,7 @@ test.each([
 })
 
 test('playback resumes only after every hold is released', async () => {
-  const session = await started({ play: true, speed: 1 })
+  const session = await started({ play: true })
   const [one, other] = [session.hold(), session.hold()]
   const at = session.playhead()
   await watch(session, 10)
@@ -135,7 +140,7 @@ test('seeking away and back restores the same trace hash and world', async () =>
 })
 
 test('playing, seeking and stepping to a position give the same state', async () => {
-  const watched = await started({ play: true, speed: 1 })
+  const watched = await started({ play: true })
   await watch(watched, 120)
   watched.pause()
   await settled()
@@ -219,11 +224,9 @@ test('the client form sends to the leader and reports a missing key', async () =
 })
 
 test('playback pauses with a notice at the maximum run length', async () => {
-  const alone = { ...DEFAULT_RECORDING, config: defaultClusterConfig(1), inputs: [] }
   const session = await started({
-    recording: alone,
+    recording: ALONE,
     at: { at: MAX_RUN_MICROS - 50_000, seq: 0 },
-    speed: 1,
     play: true,
   })
   await watch(session, 12)
@@ -295,8 +298,8 @@ test('a worker that fails to start sets the status to failed with the reason', a
     play: true,
   })
   open.push(session)
-  const status = (): unknown => session.store.getState().status
-  await expect.poll(status).toMatchObject({ kind: 'failed', reason: 'no worker here' })
+  await until(() => session.store.getState().status.kind === 'failed')
+  expect(session.store.getState().status).toMatchObject({ kind: 'failed', reason: 'no worker here' })
 })
 
 test('scrubbing beyond the loaded frames ends at the last requested position', async () => {
@@ -317,7 +320,7 @@ const split: Recording = {
 }
 
 test('an invariant violation pauses playback where it occurred', async () => {
-  const session = await started({ recording: split, play: true, speed: 1, at: seconds(1.1) })
+  const session = await started({ recording: split, play: true, at: seconds(1.1) })
   await watch(session, 30)
   const { moment } = session.store.getState()
   expect(mode(session)).toBe('paused')
@@ -333,7 +336,7 @@ test.each([
   ['next', 0.1],
   ['previous', 3],
 ] as const)('seekLandmark pauses playback at the %s landmark', async (direction, from) => {
-  const session = await started({ play: true, speed: 1, at: seconds(from) })
+  const session = await started({ play: true, at: seconds(from) })
   expect(mode(session)).toBe('playing')
   await session.seekLandmark(direction, 'election')
   const at = session.playhead()
@@ -361,7 +364,7 @@ test('viewMs and atViewMs are inverses', async () => {
     config: defaultClusterConfig(3),
     inputs: [],
   }
-  const session = await started({ recording: quiet, at: seconds(2) })
+  const session = await started({ recording: quiet, at: seconds(2), speed: 'auto' })
   await settled()
   for (const at of [0, 400_000, 1_050_000, 1_900_000]) {
     expect(session.atViewMs(session.viewMs(at))).toBeCloseTo(at, -1)
@@ -376,7 +379,7 @@ function trackPromise<T>(promise: Promise<T>): { value: T | null } {
 }
 
 test('a watched line plays at normal pace and resolves when the playhead reaches its end', async () => {
-  const session = await started({ play: false })
+  const session = await started({ speed: 'auto' })
   await session.runLine('wait until leader', false)
   const from = session.playhead()
   const put = trackPromise(session.runLine('etcdctl put a 1', true))
@@ -393,7 +396,7 @@ test('a watched line plays at normal pace and resolves when the playhead reaches
 })
 
 test('a watched line is abandoned if the run changes, and times out if it never ends', async () => {
-  const session = await started({ play: false })
+  const session = await started({ recording: ALONE })
   await session.runLine('wait until leader', false)
   const left = trackPromise(session.runLine('etcdctl put a 1', true))
   await settled()

@@ -5,7 +5,6 @@ import { createPublicApi } from '../api/js-api.ts'
 import { parseUrlHash } from '../api/url-state.ts'
 import { gradeExerciseRun } from '../../sim/story/grade-run.ts'
 import type { StoryUrlRef } from '../../model/story/source.ts'
-import { DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import { comparePos, posAtEndOfInstant } from '../../model/position.ts'
 import { spawnInProcessWorker } from '../../../tests/support/in-process-worker.ts'
@@ -16,6 +15,8 @@ import type { Session } from './session.ts'
 import { isAwaitingQuizAnswer } from './machines/story-machine.ts'
 import { getStoryCaptionAt } from './machines/story-state.ts'
 import { routeToStoryPage } from './pages.ts'
+import { until } from '../../../tests/support/until.ts'
+import { createTestRecording } from '../../../tests/support/runs.ts'
 
 const open: Session[] = []
 afterEach(() => {
@@ -26,7 +27,8 @@ afterEach(() => {
 async function startSession(): Promise<Session> {
   const session = createSession({
     spawn: spawnInProcessWorker,
-    recording: DEFAULT_RECORDING,
+    recording: createTestRecording([], 2),
+    speed: 1,
     at: null,
     view: { motion: 'reduced' },
     play: false,
@@ -45,10 +47,9 @@ async function openStory(source: StoryUrlRef): Promise<Session> {
 }
 
 const waitForState = (session: Session, state: 'attempting' | 'solved') =>
-  waitFor(session.story, (now) => now.matches(state), { timeout: 30_000 })
+  waitFor(session.story, (now) => now.matches(state))
 
-const waitForStep = (session: Session) =>
-  waitFor(session.story, (now) => now.matches('here'), { timeout: 30_000 })
+const waitForStep = (session: Session) => waitFor(session.story, (now) => now.matches('here'))
 const now = (session: Session) => session.story.getSnapshot()
 
 /** Asserts that the session displays exactly the moment that the current caption describes. */
@@ -97,7 +98,7 @@ test('a user action leaves the story, Next restores the step, and closing the st
   const session = await openStory({ kind: 'scene', id: 'leader-failover' })
   const shown = session.traceHash()
   await session.act({ kind: 'crash', member: 'n5' })
-  await waitFor(session.story, (state) => state.matches('diverged'), { timeout: 30_000 })
+  await waitFor(session.story, (state) => state.matches('diverged'))
   session.story.send({ type: 'NEXT' })
   await waitForStep(session)
   expect(session.traceHash()).toBe(shown)
@@ -167,9 +168,7 @@ test('switching language keeps the step and the run', async () => {
   await waitForStep(session)
   const hash = session.traceHash()
   session.setView({ lang: 'zh' })
-  const { context } = await waitFor(session.story, (state) => state.context.story?.lang === 'zh', {
-    timeout: 30_000,
-  })
+  const { context } = await waitFor(session.story, (state) => state.context.story?.lang === 'zh')
   expect([context.step, session.traceHash(), now(session).value]).toEqual([1, hash, 'here'])
 })
 
@@ -177,7 +176,7 @@ test('a playlist opens its first story, and a mistyped name gets a suggestion', 
   const session = await openStory({ kind: 'scene', id: '', list: 'raft-lecture' })
   expect(session.link()).toBe('https://example.org/#playlist=raft-lecture&scene=single-server')
   session.story.send({ type: 'OPEN', source: { kind: 'scene', id: 'two-laeders' } })
-  const { context } = await waitFor(session.story, (state) => state.matches('failed'), { timeout: 30_000 })
+  const { context } = await waitFor(session.story, (state) => state.matches('failed'))
   expect(context.problem).toBe('there is no scene "two-laeders". Did you mean "two-leaders"?')
 })
 
@@ -192,7 +191,7 @@ test('a user-written page with a goal is an assignment with scripted actions, an
     await session.seek(posAtEndOfInstant(session.playhead() + 100_000))
     return now(session).matches('solved')
   }
-  await expect.poll(later, { timeout: 30_000 }).toBe(true)
+  await until(later)
   expect(session.link()).toMatch(/&story=[\w-]+&.*&r=/)
 })
 
@@ -202,7 +201,7 @@ test('steps before an assignment are narrated first, and the assignment uses the
   const source = { kind: 'story', id: compressTextForUrl(`# Two parts\n\n${first}\n\n${task}`) } as const
   const session = await openStory(source)
   await session.act({ kind: 'crash', member: 'n1' })
-  await waitFor(session.story, (state) => state.matches('diverged'), { timeout: 30_000 })
+  await waitFor(session.story, (state) => state.matches('diverged'))
   session.story.send({ type: 'GO', step: 98 })
   expect(now(session).context.story?.beforeTask).toBe(true)
   session.story.send({ type: 'OPEN', source, step: Infinity })
@@ -280,7 +279,7 @@ test('an invalid page reports the line of the error', async () => {
     type: 'OPEN',
     source: { kind: 'story', id: compressTextForUrl(PAGE.replace('{leader}', '{laeder}')) },
   })
-  const { context } = await waitFor(session.story, (state) => state.matches('failed'), { timeout: 30_000 })
+  const { context } = await waitFor(session.story, (state) => state.matches('failed'))
   expect(context.problem).toContain('line 34: there is no {laeder}. Did you mean {leader}?')
 })
 

@@ -1,4 +1,4 @@
-import { onTestFinished, vi } from 'vitest'
+import { onTestFinished } from 'vitest'
 
 import { defined } from '../../../base/assert.ts'
 import { defaultClusterConfig } from '../../../model/recording/config.ts'
@@ -8,14 +8,10 @@ import { openMemberPorts } from '../node/grpc/member-ports.ts'
 import { LiveCluster } from '../node/live-cluster.ts'
 import { findFreePorts, LOOPBACK_HOST } from '../node/loopback.ts'
 import { GrpcTestClient } from './grpc-client.ts'
+import { until } from '../../../../tests/support/until.ts'
 
 /** Simulated seconds per real second. */
 const SPEED = 10
-
-/** Waits until a condition holds, for as long as a busy machine may need. */
-export function until(condition: () => boolean | Promise<boolean>): Promise<unknown> {
-  return vi.waitUntil(condition, { timeout: 100_000, interval: 5 })
-}
 
 /** Starts three members with gRPC ports on a fast clock, for the length of a test. `client` is connected to n1. */
 export async function startServedCluster() {

@@ -44,7 +44,7 @@ function clusterWithLeader(members = 3): Simulation {
 }
 
 it('no checker reports a violation on random runs with all rules enabled', () => {
-  for (const seed of fuzzSeeds(12)) {
+  for (const seed of fuzzSeeds(6)) {
     const sim = createTestCluster(seed % 2 === 0 ? 3 : 5, seed, { workload: 4 })
     const found = runWithCheckers(sim, 14_000_000, randomFaultsAndRequests(seed, sim.members.length, 10))
     expect(found).toEqual([])

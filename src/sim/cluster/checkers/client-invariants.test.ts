@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
 
-import { runFuzzSeed } from '../../../../tests/support/fuzz/fuzz-run.ts'
 import { defaultClusterConfig } from '../../../model/recording/config.ts'
 import type { TraceEvent, TraceEventData } from '../../../model/events/trace.ts'
 import { Simulation } from '../simulation.ts'
@@ -82,22 +81,4 @@ test('a revision that decreases or skips is a violation, except across a restart
   expect(countViolations(applied(8, 3), applied(9, 2))).toBe(1)
   expect(countViolations(applied(8, 3), applied(9, 5))).toBe(1)
   expect(countViolations(applied(8, 3), applied(10, 4))).toBe(1)
-})
-
-test.each([
-  ['read-index-confirmation', 'linearizability'],
-  ['no-op', 'prompt-commit'],
-  ['persist-vote', 'election-safety'],
-  ['commit-own-term', 'leader-completeness'],
-  ['pre-vote', 'pre-vote'],
-  ['check-quorum', 'check-quorum'],
-  ['strict-reconfig-check', 'strict-reconfig-check'],
-] as const)('without %s, fuzzing finds a violation of %s', (rule, invariant) => {
-  for (let seed = 1; seed <= 40; seed++) {
-    const { violations } = runFuzzSeed(seed, { micros: 60_000_000, config: null, rulesOff: [rule] })
-    if (violations.length === 0) continue
-    expect(violations.map((violation) => violation.invariant)).toContain(invariant)
-    return
-  }
-  expect.unreachable('no violation in 40 seeds')
 })

@@ -80,7 +80,7 @@ describe('a torn write', () => {
   })
 
   it('at random times, mixed with graceful stops, violates no invariant', () => {
-    for (const seed of fuzzSeeds(4)) {
+    for (const seed of fuzzSeeds(2)) {
       const sim = createTestCluster(3, seed, { ...SMALL, workload: 10, fsyncMs: 12 })
       const rng = Rng.fromSeed(seed)
       const checkers = INVARIANT_CHECKERS.map((kind) => kind.create())

@@ -10,11 +10,12 @@ import { RECORDING_VERSION } from '../../../../model/recording/recording.ts'
 import { caseCount } from '../../../../../tests/support/scale.ts'
 import { FIRST_FUZZ_SEED } from '../../../../../tests/support/seeds.ts'
 import type { TestMessage, TestStream } from '../grpc-client.ts'
-import { startServedCluster, until } from '../served-cluster.ts'
+import { startServedCluster } from '../served-cluster.ts'
 import type { LiveCluster } from '../../node/live-cluster.ts'
 import { RemoteClientNames } from '../../node/grpc/client-names.ts'
 import { GRPC_SERVICES } from '../../node/grpc/grpc-server.ts'
 import { wireCodec } from '../../node/grpc/wire-codec.ts'
+import { until } from '../../../../../tests/support/until.ts'
 
 const MINUS_ONE = 'ffffffffffffffff'
 const LONG_TTL = 100_000
@@ -75,7 +76,7 @@ describe('KV', () => {
     expect((await client.call('KV/Range', all)).status).toMatch(/^UNAVAILABLE: .* too slowly/)
     expect(await client.call('KV/Range', { ...all, countOnly: true })).toMatchObject({ count: 10 })
     stalled.destroy()
-    await expect.poll(async () => (await client.call('KV/Range', all)).count, { timeout: 60_000 }).toBe(10)
+    await until(async () => (await client.call('KV/Range', all)).count === 10)
   })
 
   test('errors have etcd’s codes and texts, and anything that is not simulated says so', async () => {

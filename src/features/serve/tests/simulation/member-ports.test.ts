@@ -5,8 +5,9 @@ import { expect, onTestFinished, test } from 'vitest'
 
 import { Rng } from '../../../../base/rng.ts'
 import { FIRST_FUZZ_SEED } from '../../../../../tests/support/seeds.ts'
-import { startServedCluster, until } from '../served-cluster.ts'
+import { startServedCluster } from '../served-cluster.ts'
 import { listenOnLoopback, LOOPBACK_HOST } from '../../node/loopback.ts'
+import { until } from '../../../../../tests/support/until.ts'
 
 const HTTP2_PREFACE = 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n'
 

@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import { get } from 'node:http'
-import { afterEach, describe, expect, test, vi } from 'vitest'
+import { afterEach, describe, expect, test } from 'vitest'
 import { WebSocket, type ClientOptions } from 'ws'
 
 import { defined } from '../../../../base/assert.ts'
@@ -12,6 +12,7 @@ import { InputLog, INPUT_LOG_LIMITS, type InputLogLimits } from '../../node/page
 import { MAX_RUNNING_ACTIONS } from '../../node/page/page-actions.ts'
 import { MESSAGE_RATE, POLICY_VIOLATION } from '../../node/page/page-connection.ts'
 import { MAX_MESSAGE_BYTES, MAX_PAGES } from '../../node/page/page-server.ts'
+import { until } from '../../../../../tests/support/until.ts'
 
 const MESSAGE_TOO_BIG = 1009
 const sessions: PageTestSession[] = []
@@ -22,8 +23,6 @@ async function start(limits?: Partial<InputLogLimits>): Promise<PageTestSession>
   sessions.push(session)
   return session
 }
-
-const until = (check: () => unknown) => vi.waitUntil(check, { timeout: 60_000, interval: 10 })
 
 /** Connects as the page does, unless `changes` say otherwise. */
 function connect({ url }: PageTestSession, changes: ClientOptions & { token?: string; path?: string } = {}) {

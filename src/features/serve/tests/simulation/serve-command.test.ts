@@ -49,7 +49,7 @@ test('a busy port gives one sentence', async () => {
   expect(await serveWithBadFlags(['--port', String(port.value)])).toContain(`port ${port.value} is in use`)
 })
 
-test('lines on standard input act on the cluster, and a signal ends it', { timeout: 180_000 }, async () => {
+test('lines on standard input act on the cluster, and a signal ends it', async () => {
   const serve = await startServeProcess()
   onTestFinished(async () => {
     await serve.stop()

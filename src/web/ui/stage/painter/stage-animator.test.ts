@@ -13,6 +13,7 @@ import { currentStageMoment } from '../stage-moment.ts'
 import { buildPaintClip } from './clip.ts'
 import { CLIP_MS } from './messages.ts'
 import { StageAnimator } from './stage-animator.ts'
+import { until } from '../../../../../tests/support/until.ts'
 
 const options = {
   ...STILL_OPTIONS,
@@ -43,9 +44,7 @@ async function playWrite(): Promise<void> {
   const to = [session.store.getState().moment!.world.cluster.leader!]
   await session.act({ kind: 'client', client: 'you', request: { verb: 'put', key: 'size', value: 'M' }, to })
   session.frame(0)
-  await expect
-    .poll(() => session.store.getState().run.simulatedTo, { timeout: 60_000 })
-    .toBeGreaterThan(3_900_000)
+  await until(() => session.store.getState().run.simulatedTo > 3_900_000)
 }
 
 /** Returns an animator that has been sent the session's next clip, as a copy. */

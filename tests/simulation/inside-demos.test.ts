@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
 
-import { demoGoal, openPlayground, performPlan } from '../../../../tests/support/plans.ts'
-import type { TraceEventKind } from '../../../model/events/trace.ts'
-import { defaultAppClusterConfig, defaultClusterConfig } from '../../../model/recording/config.ts'
-import { DEFAULT_RECORDING } from '../../../model/recording/default-recordings.ts'
-import type { StepCaption } from '../../../model/steps/captions.ts'
-import { DEMO_GROUPS } from '../../../model/steps/demos.ts'
-import { planGoal } from '../planner.ts'
+import { demoGoal, openPlayground, performPlan } from '../support/plans.ts'
+import type { TraceEventKind } from '../../src/model/events/trace.ts'
+import { defaultAppClusterConfig, defaultClusterConfig } from '../../src/model/recording/config.ts'
+import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
+import type { StepCaption } from '../../src/model/steps/captions.ts'
+import { DEMO_GROUPS } from '../../src/model/steps/demos.ts'
+import { planGoal } from '../../src/worker/plan/planner.ts'
 
 const { walSegmentBytes, snapshotCount, maxWals } = DEFAULT_RECORDING.config
 const LIMITS = { walSegmentBytes, snapshotCount, maxWals }
@@ -104,7 +104,7 @@ it('explains limits that would take too many writes', () => {
   expect(explain('wal-rotation')).toMatchObject({ error: { why: 'walSegmentBytes', limit: 64_000_000 } })
   expect(explain('snapshot')).toMatchObject({ error: { why: 'snapshotCount' } })
   for (const limit of [0, 50])
-    expect(explain('purge', { ...DEFAULT_RECORDING.config, maxWals: limit })).toMatchObject({
+    expect(explain('purge', { ...defaultAppClusterConfig(1), ...LIMITS, maxWals: limit })).toMatchObject({
       error: { why: 'maxWals', limit },
     })
 })

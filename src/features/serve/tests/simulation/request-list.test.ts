@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 
-import { remoteRequest, remoteSession, steadyPuts } from '../../../../tests/support/remote-session.ts'
-import { posAtEndOfInstant } from '../../../model/position.ts'
-import type { RecordedInput, Recording } from '../../../model/recording/recording.ts'
-import { SeekableRun } from '../../../worker/seekable-run.ts'
-import { MAX_LISTED_REQUESTS, type RemoteRequest } from '../model/remote-requests.ts'
-import type { ClientRequest } from '../../../model/input/client-request.ts'
-import { handleRemoteRequests } from './request-list.ts'
+import { remoteRequest, remoteSession, steadyPuts } from '../../../../../tests/support/remote-session.ts'
+import { posAtEndOfInstant } from '../../../../model/position.ts'
+import type { RecordedInput, Recording } from '../../../../model/recording/recording.ts'
+import { SeekableRun } from '../../../../worker/seekable-run.ts'
+import { MAX_LISTED_REQUESTS, type RemoteRequest } from '../../model/remote-requests.ts'
+import type { ClientRequest } from '../../../../model/input/client-request.ts'
+import { handleRemoteRequests } from '../../worker/request-list.ts'
 
 const SECOND = 1_000_000
 
