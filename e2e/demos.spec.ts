@@ -1,11 +1,12 @@
 import type { Locator, Page } from '@playwright/test'
 
 import type { DrawnFrame, Etcdscope } from '../src/embed/element/api.d.ts'
-import { DEMO_IDS } from '../src/model/steps/demos.ts'
+import { DEMO_IDS, type DemoId } from '../src/model/steps/demos.ts'
 import { rotateColumns } from '../tests/support/scale.ts'
 import { axeViolations } from './axe.ts'
-import { findVisualProblems } from './visual-checks.ts'
-import { applyDisplaySettings, openVisualTestPage } from './visual-page.ts'
+import { readDrawnTexts } from './drawn-texts.ts'
+import { findPictureProblems, findVisualProblems } from './visual-checks.ts'
+import { setScreen, waitForRender } from './visual-page.ts'
 import { expect, test } from './site.ts'
 import { advanceTime, locateMemberButton, locateMemberButtons, readMemberStatuses } from './user-actions.ts'
 
@@ -47,28 +48,14 @@ async function skipToEnd(page: Page): Promise<void> {
   await expect.poll(async () => (await drawnDemo(page))?.held).toBe(true)
 }
 
-test('the rail lists fourteen demos in four groups, all in view on a laptop, and none is highlighted', async ({
-  page,
-  site,
-}) => {
-  await page.setViewportSize({ width: 1366, height: 768 })
-  await open(page, site)
-  const rail = page.getByRole('region', { name: 'Show me' })
-  await expect(rail.getByRole('group')).toHaveCount(4)
-  await expect(rail.getByRole('button')).toHaveCount(14)
-  await expect(showMe(page, 'Crash recovery')).toBeInViewport({ ratio: 1 })
-  await expect(rail.locator('[aria-current]')).toHaveCount(0)
-  expect(await drawnDemo(page)).toBeNull()
-})
-
-test('a demo plays from its link to a held frame, runs its what-if, and Escape returns to free play', async ({
+test('a demo opens from its link, holds its last frame and runs its what-if, and Escape returns to free play', async ({
   page,
   site,
 }) => {
   await page.goto(`${site}#demo=commit`)
   await expect(showMe(page, 'A commit')).toHaveAttribute('aria-current', 'true')
   await expect(page.getByRole('tab', { selected: true })).toHaveText('Logs')
-  await expect.poll(() => drawnDemo(page), { timeout: 60_000 }).toEqual({ id: 'commit', held: true })
+  await skipToEnd(page)
   expect(page.url()).toMatch(/#(v=1&)?demo=commit$/)
   expect(await axeViolations(page)).toEqual([])
   await page.getByRole('button', { name: /^What if/ }).click()
@@ -108,14 +95,22 @@ test('the arrow keys and Replay go through a demo’s steps, and one Undo takes 
   await expect.poll(() => readMemberStatuses(page)).toEqual(before)
 })
 
-test('the keyboard moves through the rail, and keeps its place when a demo’s buttons go', async ({
+test('the rail shows fourteen demos in four groups on a laptop, and keeps the keyboard’s place during a demo', async ({
   page,
   site,
 }) => {
-  await page.goto(`${site}${STILL}`)
+  await page.setViewportSize({ width: 1366, height: 768 })
+  await open(page, site + STILL)
+  const rail = page.getByRole('region', { name: 'Show me' })
+  await expect(rail.getByRole('group')).toHaveCount(4)
+  await expect(rail.getByRole('button')).toHaveCount(14)
+  await expect(showMe(page, 'Crash recovery')).toBeInViewport({ ratio: 1 })
+  await expect(rail.locator('[aria-current]')).toHaveCount(0)
+  expect(await drawnDemo(page)).toBeNull()
+
   await showMe(page, 'Heartbeats').focus()
   await page.keyboard.press('ArrowDown')
-  const chosen = page.getByRole('region', { name: 'Show me' }).getByRole('button').nth(1)
+  const chosen = rail.getByRole('button').nth(1)
   await expect(chosen).toBeFocused()
   await page.keyboard.press('Enter')
   await skipToEnd(page)
@@ -173,29 +168,46 @@ const DISPLAYS = [
   { width: 390, height: 844, touch: true, theme: 'light', lang: 'en' },
 ] as const
 
-for (const [row, id] of DEMO_IDS.entries())
-  test(`every step of ${id} and its what-if passes the visual checks`, async ({ browser, site }) => {
-    test.slow()
-    const page = await openVisualTestPage(browser)
-    await page.goto(`${site}${STILL}&demo=${id}`)
-    const resting = page.locator('[data-player=resting]')
-    let step = row
-    for (const part of ['demo', 'what-if']) {
-      for (let isHeld = false; !isHeld; step++) {
-        await resting.waitFor()
-        for (const display of rotateColumns(step, DISPLAYS)) {
-          await applyDisplaySettings(page, display)
-          const where = `${part}: ${await narration(page).textContent()}, ${display.width} px`
-          expect.soft(await findVisualProblems(page, display.touch), where).toEqual([])
-        }
-        isHeld = (await drawnDemo(page))?.held === true
-        if (!isHeld) await page.keyboard.press('ArrowRight')
-      }
-      if (part === 'demo') await page.locator('[data-what-if]').click()
-      await expect(page.locator('[data-what-if]')).toHaveCount(0)
-    }
-    await page.context().close()
-  })
+/** A kind of mark and a part of its text, which the held frame of a demo must show. */
+const HELD_MARKS: Partial<Record<DemoId, readonly [string, string]>> = {
+  'revision-history': ['db-row', 'delhi'],
+  'wal-rotation': ['wal-segment', '0000000000000002-'],
+  snapshot: ['snapshot', '.snap'],
+}
+
+/** Steps through the open demo or what-if to its held frame. The menus are the same at every step, so they are opened only there. */
+async function expectStepsPass(page: Page, touch: boolean): Promise<void> {
+  for (;;) {
+    await page.locator('[data-player=resting]').waitFor()
+    await waitForRender(page)
+    const { caption, demo } = await page.evaluate(() => ({ ...window.etcdscope!.drawn(), marks: [] }))
+    const findProblems = demo?.held === true ? findVisualProblems : findPictureProblems
+    await expect.poll(() => findProblems(page, touch), { message: caption }).toEqual([])
+    if (demo?.held === true) return
+    await page.keyboard.press('ArrowRight')
+  }
+}
+
+test.describe('every step of a demo and of its what-if passes the visual checks', () => {
+  // One worker runs these in order, on one page.
+  test.describe.configure({ mode: 'default' })
+  test.afterAll(({ sharedPages }) => sharedPages.closeAll())
+
+  for (const display of DISPLAYS)
+    for (const id of DEMO_IDS.filter((_, row) => rotateColumns(row, DISPLAYS).includes(display)))
+      test(`${id} (${display.lang}, ${display.width} px)`, async ({ sharedPages, site }) => {
+        const page = await sharedPages.get('demos')
+        await setScreen(page, display)
+        await page.goto(`${site}${STILL}&demo=${id}&theme=${display.theme}&lang=${display.lang}`)
+        await expect.poll(() => drawnDemo(page)).toMatchObject({ id })
+        await expectStepsPass(page, display.touch)
+        const held = HELD_MARKS[id]
+        if (held !== undefined) expect(await readDrawnTexts(page, held[0])).toContain(held[1])
+        await page.locator('[data-what-if]').click()
+        await expect(page.locator('[data-what-if]')).toHaveCount(0)
+        await expectStepsPass(page, display.touch)
+      })
+})
 
 test('an impossible event is explained, and Reset brings back a cluster that can show it', async ({
   page,
@@ -216,22 +228,22 @@ test('a locked embed offers neither Show me nor Add member', async ({ page, site
   await expect(page.getByRole('button', { name: 'Add member' })).toHaveCount(0)
 })
 
-test('a returning visitor adds a member at once, with one click', async ({ page, site }) => {
+test('one click adds a member, and a dead member’s menu replaces it in one action', async ({
+  page,
+  site,
+}) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await open(page, site)
   await button(page, 'Add member').click()
   await advanceTime(page, 1)
   await expect(locateMemberButton(page, 'n6')).toHaveAccessibleName(/follower/)
-})
-
-test('a dead member’s menu replaces it in one action', async ({ page, site }) => {
-  await open(page, site + STILL)
-  await runLines(page, ['crash n1'])
+  // etcd refuses to reconfigure until the new member has been connected for five seconds.
+  await runLines(page, ['wait 5s', 'crash n1'])
   await locateMemberButton(page, 'n1').click()
   await button(page, 'Replace member').click()
   await advanceTime(page, 1)
-  await expect(locateMemberButton(page, 'n6')).toHaveAccessibleName(/follower/)
-  await expect(locateMemberButtons(page)).toHaveCount(5)
+  await expect(locateMemberButton(page, 'n7')).toHaveAccessibleName(/follower/)
+  await expect(locateMemberButtons(page)).toHaveCount(6)
 })
 
 test('when etcd refuses a member because another is down, two more clicks replace it', async ({

@@ -86,5 +86,7 @@ function inspectStory(): readonly string[] {
     const hasPicture = panel.querySelector('svg [data-mark]') !== null
     if (!hasPicture && panel.textContent.trim().length <= headings.length) problems.push('empty panel')
   }
+  for (const run of listVisible('[data-pair] > section'))
+    if (run.querySelector('svg [data-mark]') === null) problems.push(`empty stage: ${describe(run)}`)
   return problems
 }

@@ -7,11 +7,15 @@ import { findTextLayoutProblems } from './text-checks.ts'
 
 /** Runs the layout, text, color, log and popover checks on the page. Returns one message per problem. */
 export async function findVisualProblems(page: Page, touch: boolean): Promise<readonly string[]> {
+  return [...(await findPictureProblems(page, touch)), ...(await findPopoverProblems(page))]
+}
+
+/** Like `findVisualProblems`, but does not open the menus, which costs more than all the other checks. */
+export async function findPictureProblems(page: Page, touch: boolean): Promise<readonly string[]> {
   return [
     ...(await findGeometryProblems(page, touch)),
     ...(await findColorProblems(page)),
     ...(await findLogsViewProblems(page)),
-    ...(await findPopoverProblems(page)),
   ]
 }
 

@@ -96,7 +96,8 @@ export async function showVisualScenario(
   if (scenario.view === 'logs') await page.locator('[data-logs] table').waitFor({ state: 'attached' })
   if (scenario.press !== undefined) await openWhyCard(page)
   if (scenario.crashesWorker === true) await killWorker(page)
-  await waitForRender(page, display)
+  await waitForLanguage(page, lang)
+  await waitForRender(page)
 }
 
 /** Applies a screen size, theme and language to an open page, and waits for the redraw. */
@@ -105,7 +106,8 @@ export async function applyDisplaySettings(page: Page, display: DisplaySettings)
   await page.evaluate(({ theme, lang, present = false }) => {
     ;(window as unknown as PageWindow).etcdscope.show({ theme, lang, present })
   }, display)
-  await waitForRender(page, display)
+  await waitForLanguage(page, display.lang)
+  await waitForRender(page)
 }
 
 async function openRecording(
@@ -147,12 +149,16 @@ async function killWorker(page: Page): Promise<void> {
   await page.waitForSelector('html[data-etcdscope=halted]')
 }
 
-/** Waits for the language, the fonts, the next narration update (every 120 ms) and the resulting layout. */
-async function waitForRender(page: Page, { lang }: DisplaySettings): Promise<void> {
-  await page.waitForSelector(`html[lang^=${lang}]`)
+async function waitForLanguage(page: Page, lang: DisplaySettings['lang']): Promise<void> {
+  await page.waitForFunction((tag) => document.documentElement.lang.startsWith(tag), lang)
+}
+
+/** Waits for the fonts, for a frame in which elements learn their sizes, and for the rendering that follows from it. */
+export async function waitForRender(page: Page): Promise<void> {
   await page.evaluate(async () => {
     await document.fonts.ready
-    await new Promise((resolve) => setTimeout(resolve, 160))
-    for (let i = 0; i < 3; i++) await new Promise((resolve) => requestAnimationFrame(resolve))
+    await new Promise(requestAnimationFrame)
+    // Background tasks run only after React's.
+    await scheduler.postTask(() => undefined, { priority: 'background' })
   })
 }

@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test'
 
-import { rotateColumns } from '../tests/support/scale.ts'
+import { IS_NIGHTLY_SCALE, rotateColumns } from '../tests/support/scale.ts'
 import { resolveVisualScenario } from './resolve-scenario.ts'
 import { VISUAL_SCENARIOS, type VisualScenario } from './visual-scenarios.ts'
-import { findVisualProblems } from './visual-checks.ts'
+import { findPictureProblems, findVisualProblems } from './visual-checks.ts'
 import { findSvgExportProblems } from './export-checks.ts'
 import { findUntranslatedText } from './translation-checks.ts'
 import {
@@ -16,7 +16,6 @@ import { expect, test } from './site.ts'
 
 type Screen = Pick<DisplaySettings, 'width' | 'height' | 'touch' | 'present'>
 
-/** Desktop screen sizes. The full page is loaded once and resized to each screen, while embeds use a separate page. */
 const DESKTOP_SCREENS: readonly Screen[] = [
   { width: 1440, height: 900, touch: false },
   { width: 1366, height: 768, touch: false },
@@ -35,6 +34,7 @@ const EMBED_SCREENS: readonly Screen[] = [
 
 type ThemeAndLang = Pick<DisplaySettings, 'theme' | 'lang'>
 
+/** Neighbors differ in language. */
 const THEMES_AND_LANGS: readonly ThemeAndLang[] = [
   { theme: 'dark', lang: 'en' },
   { theme: 'light', lang: 'zh' },
@@ -42,62 +42,94 @@ const THEMES_AND_LANGS: readonly ThemeAndLang[] = [
   { theme: 'dark', lang: 'zh' },
 ]
 
-for (const [i, moment] of VISUAL_SCENARIOS.entries())
-  test(`the "${moment.name}" scenario passes the visual checks on desktop and touch screens`, async ({
-    sharedPages,
-    site,
-  }) => {
-    // A large recording is simulated twice, in Node and in the page.
-    test.slow(moment.recording !== undefined)
-    const resolved = await resolveVisualScenario(moment)
-    const toDisplays = (screens: readonly Screen[]): readonly DisplaySettings[] =>
-      screens.map((screen, j) => ({ ...screen, ...THEMES_AND_LANGS[(i + j) % THEMES_AND_LANGS.length]! }))
-    const first = THEMES_AND_LANGS[i % THEMES_AND_LANGS.length]!
-    const page = await sharedPages.get('')
-    await showVisualScenario(page, site, moment, resolved, { ...DESKTOP_SCREENS[0]!, ...first })
-    await expectNoProblemsOnAll(page, moment, rotateColumns(i, toDisplays(DESKTOP_SCREENS)))
-    // The Logs view outlines a selected entry itself, and not its member.
-    const outlined = moment.view === 'logs' ? '' : moment.select
-    expect.soft(await findSvgExportProblems(page, outlined), 'the saved picture').toEqual([])
-    await expectNoProblemsOnAll(page, moment, rotateColumns(i, toDisplays(TOUCH_SCREENS)))
-    // A recording that is too large for a URL cannot be embedded or presented.
-    if (moment.recording === undefined) {
-      await expectNoProblemsOnAll(page, moment, toDisplays([PROJECTOR]))
-      const frame = await sharedPages.get(EMBED)
-      await showVisualScenario(frame, site, moment, resolved, { ...EMBED_SCREENS[0]!, ...first }, EMBED)
-      await expectNoProblemsOnAll(frame, moment, toDisplays(EMBED_SCREENS))
-    }
-    // A page whose worker has crashed or holds a large run is not reused.
-    if (moment.crashesWorker === true || moment.recording !== undefined) await sharedPages.closeAll()
-  })
+/** Whether the scenario in `row` gets a check that CI makes for every fourth scenario, starting with number `first`. */
+const isSampled = (row: number, first: number): boolean => IS_NIGHTLY_SCALE || row % 4 === first
+
+/** Gives the screens alternating languages. The rows take turns with the themes. */
+function toDisplays(row: number, screens: readonly Screen[]): readonly DisplaySettings[] {
+  const first = Math.floor(row / 2)
+  return screens.map((screen, i) => ({
+    ...screen,
+    ...THEMES_AND_LANGS[(first + i) % THEMES_AND_LANGS.length]!,
+  }))
+}
+
+test.describe('the full page', () => {
+  // One worker runs these in order, on one page.
+  test.describe.configure({ mode: 'default' })
+  test.afterAll(({ sharedPages }) => sharedPages.closeAll())
+
+  for (const [row, scenario] of VISUAL_SCENARIOS.entries())
+    test(`the "${scenario.name}" scenario passes the visual checks on desktop and touch screens`, async ({
+      sharedPages,
+      site,
+    }) => {
+      // A large recording is simulated twice, in Node and in the page.
+      test.slow(scenario.recording !== undefined)
+      // A recording that is too large for a URL cannot be presented.
+      const isPresented = isSampled(row, 1) && scenario.recording === undefined
+      const [first, ...others] = toDisplays(row, [
+        ...rotateColumns(row, DESKTOP_SCREENS),
+        ...rotateColumns(row, TOUCH_SCREENS),
+        ...(isPresented ? [PROJECTOR] : []),
+      ])
+      const page = await sharedPages.get('full page')
+      await showVisualScenario(page, site, scenario, await resolveVisualScenario(scenario), first!)
+      await expectNoProblems(page, scenario, first!)
+      // The Logs view outlines a selected entry itself, and not its member.
+      const outlined = scenario.view === 'logs' ? '' : scenario.select
+      if (isSampled(row, 2))
+        expect.soft(await findSvgExportProblems(page, outlined), 'the saved picture').toEqual([])
+      await expectNoProblemsOnAll(page, scenario, others)
+      // A page whose worker has crashed is not reused.
+      if (scenario.crashesWorker === true) await sharedPages.closeAll()
+    })
+})
+
+test.describe('an embed', () => {
+  test.describe.configure({ mode: 'default' })
+  test.afterAll(({ sharedPages }) => sharedPages.closeAll())
+
+  // A recording that is too large for a URL cannot be embedded.
+  const scenarios = VISUAL_SCENARIOS.filter(
+    ({ recording }, row) => isSampled(row, 3) && recording === undefined,
+  )
+  for (const [row, scenario] of scenarios.entries())
+    test(`the "${scenario.name}" scenario passes the visual checks`, async ({ sharedPages, site }) => {
+      const [first, ...others] = toDisplays(row, rotateColumns(row, EMBED_SCREENS))
+      const page = await sharedPages.get('embed')
+      await showVisualScenario(page, site, scenario, await resolveVisualScenario(scenario), first!, EMBED)
+      await expectNoProblems(page, scenario, first!)
+      await expectNoProblemsOnAll(page, scenario, others)
+      if (scenario.crashesWorker === true) await sharedPages.closeAll()
+    })
+})
 
 async function expectNoProblemsOnAll(
   page: Page,
-  moment: VisualScenario,
+  scenario: VisualScenario,
   displays: readonly DisplaySettings[],
 ): Promise<void> {
   for (const display of displays) {
     await applyDisplaySettings(page, display)
-    await expectNoProblems(page, moment, display)
+    await expectNoProblems(page, scenario, display)
   }
 }
 
+/** Waits until the page passes the checks. A panel's contents arrive after the stage's. */
 async function expectNoProblems(
   page: Page,
   { lines }: VisualScenario,
-  display: DisplaySettings,
+  { width, height, touch, present = false, theme, lang }: DisplaySettings,
 ): Promise<void> {
-  const { width, height, touch, present = false, theme, lang } = display
+  // `demos.spec.ts` opens the menus on a laptop.
+  const opensMenus = touch || present || IS_NIGHTLY_SCALE
   const findProblems = async (): Promise<readonly string[]> => [
-    ...(await findVisualProblems(page, touch)),
+    ...(await (opensMenus ? findVisualProblems : findPictureProblems)(page, touch)),
     ...(await findUntranslatedText(page, lines)),
   ]
-  const name = `${width}×${height} ${theme} ${lang}${present ? ' on a projector' : ''}`
-  // Polled, because a busy machine may still be redrawing after the resize.
-  await expect
-    .configure({ soft: true })
-    .poll(findProblems, { message: name, intervals: [500] })
-    .toEqual([])
+  const message = `${width}×${height} ${theme} ${lang}${present ? ' on a projector' : ''}`
+  await expect.poll(findProblems, { message }).toEqual([])
 }
 
 test('an embed shows the logs of all five members', async ({ site, browser }) => {
@@ -112,7 +144,7 @@ test('an embed shows the logs of all five members', async ({ site, browser }) =>
       theme: 'light',
       lang: 'en',
     })
-    expect.soft(await findVisualProblems(page, false), `${width} px`).toEqual([])
+    await expect.poll(() => findVisualProblems(page, false), { message: `${width} px` }).toEqual([])
   }
   await page.context().close()
 })
@@ -124,7 +156,7 @@ test('the visual checks detect a covered entry, an unlisted one and an off-scree
   const page = await openVisualTestPage(browser)
   await page.goto(`${site}#v=1&seed=7&t=3s&play=0&panel=members&view=logs`)
   await page.locator('[data-row=n1][data-index="13"]').waitFor()
-  expect(await findVisualProblems(page, false)).toEqual([])
+  await expect.poll(() => findVisualProblems(page, false)).toEqual([])
   await page.evaluate(() => {
     document.querySelector('[data-row=n1][data-index="13"]')!.remove()
     document.querySelector<HTMLElement>('main [role=tablist]')!.style.translate = '160px 90px'
