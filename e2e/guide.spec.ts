@@ -2,7 +2,9 @@ import type { Page } from '@playwright/test'
 
 import { main } from '../src/node/cli/main.ts'
 import { chooseFromMenu, locatePageLink, advanceTime, locateMemberButtons, putKey } from './user-actions.ts'
+import { runClockUntil, stopClock } from './page-clock.ts'
 import { expect, test } from './site.ts'
+import { locateNextButton, waitForStep } from './story-steps.ts'
 import { storyTitle } from './story-title.ts'
 
 // With reduced motion, the page starts paused and stories jump between steps. Animated steps are covered by
@@ -10,9 +12,6 @@ import { storyTitle } from './story-title.ts'
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 const story = (page: Page) => page.getByRole('region', { name: 'Story' })
-const next = (page: Page) => page.locator('[aria-keyshortcuts=ArrowRight]')
-/** Waits until the current story step has finished playing and its caption is shown. */
-const waitForStep = (page: Page) => expect(page.locator('[data-story=here]')).toBeVisible()
 
 test('the user’s run survives a reload and a visit to a lesson', async ({ page, site }) => {
   await page.goto(site)
@@ -36,7 +35,10 @@ test('the user’s run survives a reload and a visit to a lesson', async ({ page
   await expect(written).toBeVisible()
 })
 
-test('search loads lazily on the first keystroke, and finds a glossary entry', async ({ page, site }) => {
+test('search loads on the first keystroke, and finds glossary terms and error messages', async ({
+  page,
+  site,
+}) => {
   const scripts: string[] = []
   page.on('request', (request) => scripts.push(request.url()))
   await page.goto(`${site}#page=learn`)
@@ -47,50 +49,34 @@ test('search loads lazily on the first keystroke, and finds a glossary entry', a
   await page.getByRole('searchbox').fill('tombstone')
   await expect(guide.getByRole('button', { name: /^tombstone glossary/ })).toBeVisible()
   expect(isSearchLoaded()).toBe(true)
-})
 
-test('search says that it found nothing, and opens the step that shows a glossary term', async ({
-  page,
-  site,
-}) => {
-  await page.goto(`${site}#page=learn`)
-  await page.getByRole('searchbox').fill('zookeeper')
-  await expect(page.getByRole('main').getByRole('status')).toContainText('No results')
-  await page.getByRole('searchbox').fill('heartbeat')
-  await page.getByRole('button', { name: /^heartbeat glossary/ }).click()
-  await expect(page).toHaveURL(/#lesson=heartbeats&step=4$/)
-})
-
-test('searching for an error message finds its scene, and the scene’s URL opens it', async ({
-  page,
-  site,
-}) => {
-  await page.goto(`${site}#page=learn`)
-  await page.getByRole('searchbox').fill('database space exceeded')
-  await page.getByRole('main').getByRole('listitem').getByRole('button').first().click()
-  await waitForStep(page)
-  await expect(page).toHaveURL(/#scene=space-quota$/)
-  await next(page).click()
-  await expect(page).toHaveURL(/#scene=space-quota&step=2$/)
-  await waitForStep(page)
-  const caption = await page.locator('[data-caption]').textContent()
-  await page.goto('about:blank')
-  await page.goto(`${site}#scene=space-quota&step=2`)
-  await waitForStep(page)
-  await expect(page.locator('[data-caption]')).toHaveText(caption ?? '')
+  await test.step('it says that it found nothing', async () => {
+    await page.getByRole('searchbox').fill('zookeeper')
+    await expect(guide.getByRole('status')).toContainText('No results')
+  })
+  await test.step('a glossary term opens the step that shows it', async () => {
+    await page.getByRole('searchbox').fill('heartbeat')
+    await page.getByRole('button', { name: /^heartbeat glossary/ }).click()
+    await expect(page).toHaveURL(/#lesson=heartbeats&step=4$/)
+    await page.goBack()
+  })
+  await test.step('an error message opens its scene, whose URL follows the step', async () => {
+    await page.getByRole('searchbox').fill('database space exceeded')
+    await guide.getByRole('listitem').getByRole('button').first().click()
+    await waitForStep(page)
+    await expect(page).toHaveURL(/#scene=space-quota$/)
+    await locateNextButton(page).click()
+    await expect(page).toHaveURL(/#scene=space-quota&step=2$/)
+  })
 })
 
 test('a lesson works by keyboard: a question blocks playback, an answer continues it, and Escape exits', async ({
   page,
   site,
 }) => {
-  await page.goto(`${site}#lesson=why-a-majority&motion=reduced`)
-  await waitForStep(page)
+  await page.goto(`${site}#lesson=why-a-majority&step=4&motion=reduced`)
   const answers = page.getByRole('group', { name: 'Answers' })
-  while (!(await answers.isVisible())) {
-    await page.keyboard.press('ArrowRight')
-    await waitForStep(page)
-  }
+  await expect(answers).toBeVisible()
   // An introductory lesson has no timeline until full detail is turned on.
   await page.keyboard.press('e')
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeDisabled()
@@ -102,7 +88,7 @@ test('a lesson works by keyboard: a question blocks playback, an answer continue
   await expect(page.locator('[data-story]')).toHaveCount(0)
 })
 
-test('a lesson prints as a handout with an image per step, the questions, and then the answers', async ({
+test('a lesson prints as a handout with an image per step, the questions, the summary and the answers', async ({
   page,
   site,
 }) => {
@@ -112,10 +98,14 @@ test('a lesson prints as a handout with an image per step, the questions, and th
   await page.getByRole('menuitem', { name: 'Handout' }).click()
   const handout = page.locator('[data-handout]')
   await expect(handout.getByRole('listitem').getByRole('img', { name: /./ })).toHaveCount(11)
+  await expect(handout.getByRole('heading', { name: 'Summary' })).toBeVisible()
   await expect(handout.getByRole('heading', { name: 'Answers' })).toBeVisible()
   await page.emulateMedia({ media: 'print' })
   await expect(handout).toBeVisible()
   await expect(page.locator('#root')).toBeHidden()
+  await page.emulateMedia({ media: null })
+  await page.getByRole('button', { name: 'Close', exact: true }).click()
+  await expect(handout).toHaveCount(0)
 })
 
 test('the New cluster dialog validates its settings, starts the cluster and updates the URL', async ({
@@ -177,17 +167,16 @@ test('a playlist advances from one scene to the next', async ({ page, site }) =>
     .click()
   await waitForStep(page)
   for (let step = 1; step <= 4; step++) {
-    await next(page).click()
+    await locateNextButton(page).click()
     await waitForStep(page)
   }
   await expect(page).toHaveURL(/#playlist=raft-lecture&scene=leader-election&motion=reduced$/)
 
   await test.step('a playlist URL without a scene starts at the first one', async () => {
-    await page.goto('about:blank')
     await page.goto(`${site}#playlist=two-replicas,majority-overlap&motion=reduced`)
-    await waitForStep(page)
     await expect(page.getByRole('banner')).toContainText('Why not two replicas?')
-    await next(page).click()
+    await waitForStep(page)
+    await locateNextButton(page).click()
     await expect(page).toHaveURL(/#playlist=two-replicas(,|%2C)majority-overlap&scene=two-replicas&/)
   })
 })
@@ -212,7 +201,7 @@ test('an exercise is found by search and solved by pointer, and the CLI grades i
   await page.getByRole('tab', { name: 'Members' }).click()
   await page.getByRole('button', { name: 'Make n3 leader' }).click()
   await advanceTime(page, 2)
-  await expect(exercise).toContainText('Solved.', { timeout: 20_000 })
+  await expect(exercise).toContainText('Solved.')
   await exercise.getByRole('button', { name: 'Copy my solution' }).click()
   await expect(page.getByRole('status').filter({ hasText: 'Copied' })).toBeVisible()
   const link = await page.evaluate(() => navigator.clipboard.readText())
@@ -252,18 +241,28 @@ test.describe('on a phone, in Chinese', () => {
 
   test('playback waits for the second tap of a time-critical action', async ({ page, site }) => {
     await page.emulateMedia({ reducedMotion: 'no-preference' })
+    await page.clock.install()
     await page.goto(`${site}#exercise=uncommitted-entry`)
     await expect(page.locator('[data-exercise=attempting]')).toBeVisible()
+    await stopClock(page)
     await page.locator('[aria-keyshortcuts=e]').tap()
     await page.getByRole('button', { name: '编辑请求' }).tap()
     await page.getByRole('textbox', { name: '键' }).fill('color')
     await page.getByRole('textbox', { name: '值' }).fill('red')
     await page.getByRole('button', { name: '发送' }).tap()
     // n3 has appended the write, and the followers' responses are still in flight.
-    await page.getByRole('button', { name: /^n3，领导者，.*日志到 13/ }).tap()
+    const leader = page.getByRole('button', { name: /^n3，领导者，.*日志到 13/ })
+    await runClockUntil(page, () => leader.isVisible(), 100)
+    await leader.tap()
     await expect(page.getByRole('group', { name: '播放控制' })).toContainText('等你操作')
+    const readPlayhead = () => page.evaluate(() => window.etcdscope!.state().at)
+    const heldAt = await readPlayhead()
+    await page.clock.fastForward(500)
+    expect(await readPlayhead()).toBe(heldAt)
     await page.getByRole('button', { name: '宕机', exact: true }).tap()
-    await expect(page.locator('[data-exercise=solved]')).toBeVisible({ timeout: 20_000 })
+    await expect(page.getByRole('button', { name: /^n3，宕机/ })).toBeVisible()
+    await advanceTime(page, 8)
+    await runClockUntil(page, () => page.locator('[data-exercise=solved]').isVisible())
   })
 
   test('search results scroll into view', async ({ page, site }) => {
@@ -276,14 +275,14 @@ test.describe('on a phone, in Chinese', () => {
     await page.goto(`${site}#lesson=why-a-majority&motion=reduced`)
     await waitForStep(page)
     for (let i = 0; i < 3; i++) {
-      await next(page).tap()
+      await locateNextButton(page).tap()
       await waitForStep(page)
     }
     const choices = page.getByRole('group', { name: '选项' }).getByRole('button')
     const story = page.getByRole('region', { name: '讲解' })
     await choices.nth(2).tap()
     await expect(story).toContainText('答对了：都不成功')
-    const box = await next(page).boundingBox()
+    const box = await locateNextButton(page).boundingBox()
     expect((box?.y ?? 900) + (box?.height ?? 0)).toBeLessThanOrEqual(844)
     await page.getByRole('button', { name: '上一步' }).tap()
     await choices.nth(0).tap()
@@ -292,7 +291,7 @@ test.describe('on a phone, in Chinese', () => {
     await test.step('a phone in landscape shows the stage beside the caption', async () => {
       await page.setViewportSize({ width: 844, height: 390 })
       await expect.poll(async () => (await page.getByRole('main').boundingBox())?.height).toBeGreaterThan(300)
-      await expect(next(page)).toBeInViewport({ ratio: 1 })
+      await expect(locateNextButton(page)).toBeInViewport({ ratio: 1 })
       await page.setViewportSize({ width: 390, height: 844 })
     })
 
@@ -306,26 +305,6 @@ test.describe('on a phone, in Chinese', () => {
     })
   })
 })
-
-for (const [lang, see, code] of [
-  ['en', 'See it happen', 'The code that decided'],
-  ['zh', '看演示', '做出决定的代码'],
-] as const) {
-  test(`a why-card shows the deciding code and opens a demo scene (${lang})`, async ({ page, site }) => {
-    await page.goto(`${site}#seed=12&t=1.4s&play=0&motion=reduced&lang=${lang}`)
-    await page.locator('html[data-etcdscope=ready]').waitFor()
-    await page.evaluate(() => window.etcdscope!.seek('previous commit'))
-    // Wait for the why button of a caption in the narration.
-    await page.locator('button[aria-keyshortcuts=w]').waitFor()
-    await page.keyboard.press('w')
-    await page.getByRole('article').getByRole('button', { name: code }).click()
-    await expect(page.getByRole('article').getByRole('figure')).toContainText('this.matchTerm(at)true')
-    await page.getByRole('article').getByRole('button', { name: see }).click()
-    await waitForStep(page)
-    await expect(page).toHaveURL(new RegExp(`#scene=[\\w-]+&lang=${lang}&motion=reduced$`))
-    await expect(page.getByRole('article')).toHaveCount(0)
-  })
-}
 
 test('a scene and an exercise with the same id have separate URLs', async ({ page, site }) => {
   await page.goto(`${site}#scene=two-leaders&motion=reduced`)

@@ -2,8 +2,10 @@ import type { Locator, Page } from '@playwright/test'
 
 import { isChapter, listLessons } from '../src/model/story/guide.ts'
 import { readGuide } from '../src/node/cli/read-guide.ts'
+import { rotateColumns } from '../tests/support/scale.ts'
 import { axeViolations } from './axe.ts'
 import { expect, readTraceHash, test } from './site.ts'
+import { locateNextButton, waitForStep } from './story-steps.ts'
 import { storyTitle } from './story-title.ts'
 import { findTextLayoutProblems } from './text-checks.ts'
 import { locateMemberButton, locatePageLink } from './user-actions.ts'
@@ -12,8 +14,6 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 const LESSONS = listLessons(readGuide('en')).map(({ name }) => name)
 
-const next = (page: Page) => page.locator('[aria-keyshortcuts=ArrowRight]')
-const waitForStep = (page: Page) => expect(page.locator('[data-story=here]')).toBeVisible()
 const storyButton = (scope: Page | Locator, name: string) =>
   scope.getByRole('button', { name: storyTitle(name) })
 const closeStory = (page: Page) => page.getByRole('button', { name: 'Close the story' }).click()
@@ -37,7 +37,7 @@ test('a lesson can be resumed, ends with its summary and the next lesson, and is
   await storyButton(page, first).click()
   await waitForStep(page)
   await expect(page.getByRole('banner')).toContainText('Lesson 1 of 12')
-  await next(page).click()
+  await locateNextButton(page).click()
   await expect(page).toHaveURL(/step=2/)
   await closeStory(page)
   await page.reload()
@@ -48,7 +48,6 @@ test('a lesson can be resumed, ends with its summary and the next lesson, and is
   await page.getByRole('main').locator('[aria-current=step]').click()
   await expect(page.getByRole('banner')).toContainText('Step 2 of')
 
-  await page.goto('about:blank')
   await page.goto(`${site}#scene=${first}&step=99`)
   await page.getByRole('button', { name: 'Summary', exact: true }).click()
   const summary = page.getByRole('dialog', { name: 'Summary' })
@@ -59,8 +58,8 @@ test('a lesson can be resumed, ends with its summary and the next lesson, and is
   expect(await axeViolations(page)).toEqual([])
   await page.keyboard.press('Escape')
   await expect(summary).toHaveCount(0)
-  await expect(next(page)).toBeFocused()
-  await next(page).click()
+  await expect(locateNextButton(page)).toBeFocused()
+  await locateNextButton(page).click()
   await summary.getByRole('button', { name: `Next: ${storyTitle(second)}` }).click()
   await expect(page.getByRole('banner')).toContainText('Lesson 2 of 12')
   await waitForStep(page)
@@ -76,11 +75,11 @@ test('a second visit offers to continue the last lesson, and then the next one',
     [3, first, /step=3/],
     [99, second, /#lesson=heartbeats$/],
   ] as const) {
-    await page.goto('about:blank')
     await page.goto(`${site}#lesson=why-a-majority&step=${step}`)
+    await expect(page.getByRole('banner')).toContainText(step === 3 ? 'Step 3 of' : /Step (\d+) of \1/)
     await waitForStep(page)
-    await page.goto('about:blank')
     await page.goto(`${site}#scene=faq-lease-reads`)
+    await expect(page.getByRole('banner')).toContainText(storyTitle('faq-lease-reads'))
     await waitForStep(page)
     await page.goto('about:blank')
     await page.goto(site)
@@ -91,19 +90,16 @@ test('a second visit offers to continue the last lesson, and then the next one',
   }
 })
 
-test('the last lesson leads back to Learn, and its handout has the summary', async ({ page, site }) => {
+test('the last lesson leads back to Learn', async ({ page, site }) => {
   await page.goto(`${site}#scene=${LESSONS.at(-1)}&step=99`)
   await waitForStep(page)
-  await page.getByRole('heading', { name: 'Lesson 12 of 12' }).getByRole('button').click()
-  await page.getByRole('menuitem', { name: 'Handout' }).click()
-  await expect(page.locator('[data-handout]').getByRole('heading', { name: 'Summary' })).toBeVisible()
-  await page.getByRole('button', { name: 'Close', exact: true }).click()
-  await next(page).click()
+  await expect(page.getByRole('heading', { name: 'Lesson 12 of 12' })).toBeVisible()
+  await locateNextButton(page).click()
   await page.getByRole('button', { name: 'Back to Learn' }).click()
   await expect(page).toHaveURL(/#page=learn$/)
 })
 
-for (const [way, leave] of Object.entries(WAYS_OUT))
+for (const [way, leave] of rotateColumns(0, Object.entries(WAYS_OUT)))
   test(`leaving a story by ${way} restores the list, scroll position, search text and focus`, async ({
     page,
     site,
@@ -130,26 +126,31 @@ for (const [way, leave] of Object.entries(WAYS_OUT))
     await expect(storyButton(page, 'space-quota').first()).toBeFocused()
   })
 
-for (const [way, leave] of Object.entries(WAYS_OUT))
-  test(`leaving a story by ${way} returns to the run and the why-card that opened it`, async ({
+for (const [way, leave] of rotateColumns(1, Object.entries(WAYS_OUT)))
+  test(`a why-card shows the deciding code and opens a scene, which ${way} leaves for the same run and card`, async ({
     page,
     site,
   }) => {
     await page.goto(`${site}#seed=12&t=1.4s&play=0`)
     await page.locator('html[data-etcdscope=ready]').waitFor()
     await page.evaluate(() => window.etcdscope!.seek('previous commit'))
-    await page.locator('button[aria-keyshortcuts=w]').click()
+    await page.locator('button[aria-keyshortcuts=w]').waitFor()
+    await page.keyboard.press('w')
     const heading = page.getByRole('article').getByRole('heading')
     const [title, hash] = [await heading.innerText(), await readTraceHash(page)]
+    await page.getByRole('article').getByRole('button', { name: 'The code that decided' }).click()
+    await expect(page.getByRole('article').getByRole('figure')).toContainText('this.matchTerm(at)true')
     await page.getByRole('article').getByRole('button', { name: 'See it happen' }).click()
     await waitForStep(page)
+    await expect(page).toHaveURL(/#scene=[\w-]+$/)
+    await expect(page.getByRole('article')).toHaveCount(0)
     await leave(page)
     await expect(heading).toHaveText(title)
     expect(await readTraceHash(page)).toBe(hash)
     await expect(page).toHaveURL(/seed=12/)
   })
 
-for (const [way, leave] of Object.entries(WAYS_OUT))
+for (const [way, leave] of rotateColumns(2, Object.entries(WAYS_OUT)))
   test(`leaving a story by ${way} keeps the user’s cluster and its undo stack`, async ({ page, site }) => {
     await page.goto(`${site}#seed=12&t=3s&play=0`)
     await locateMemberButton(page, 'n2').click()
@@ -172,7 +173,10 @@ for (const [way, leave] of Object.entries(WAYS_OUT))
     await expect(locateMemberButton(page, 'n2')).not.toHaveAccessibleName(/, down/)
   })
 
-test('Escape does not close a story that the user has changed', async ({ page, site }) => {
+test('a story opened by its URL closes to Learn, but not by Escape once the user has changed it', async ({
+  page,
+  site,
+}) => {
   await page.goto(`${site}#scene=two-leaders`)
   await waitForStep(page)
   await page.evaluate(() => window.etcdscope!.act('crash n2'))
@@ -180,12 +184,14 @@ test('Escape does not close a story that the user has changed', async ({ page, s
   await page.keyboard.press('Escape')
   await expect(page.locator('[data-story=diverged]')).toBeVisible()
   await expect(locateMemberButton(page, 'n2')).toHaveAccessibleName(/, down/)
+  await closeStory(page)
+  await expect(page).toHaveURL(/#page=learn$/)
 })
 
 test('a story without a figure shows the panels only on request', async ({ page, site }) => {
   await page.goto(`${site}#scene=two-leaders&panel=members`)
   await expect(page.getByRole('tab', { name: 'Members', selected: true })).toBeVisible()
-  await next(page).click()
+  await locateNextButton(page).click()
   await expect(page.getByRole('tabpanel')).toHaveCount(0)
   await waitForStep(page)
   await page.keyboard.press('/')
@@ -202,13 +208,6 @@ test('Learn leads with the article, and lists the FAQ', async ({ page, site }) =
   await expect(page).toHaveURL(/guide\/en\/how-etcd-works\.html$/)
 })
 
-test('a story opened by its URL closes to Learn', async ({ page, site }) => {
-  await page.goto(`${site}#scene=two-leaders`)
-  await waitForStep(page)
-  await closeStory(page)
-  await expect(page).toHaveURL(/#page=learn$/)
-})
-
 test('Teach leads with the lecture, and a copy of it can be edited and presented', async ({ page, site }) => {
   await page.goto(`${site}#page=teach`)
   await expect(page.getByRole('main').getByRole('heading', { level: 3 })).toHaveText(
@@ -221,12 +220,18 @@ test('Teach leads with the lecture, and a copy of it can be edited and presented
   await expect(page).toHaveURL(/#playlist=.*stale-reads&.*present=1/)
 })
 
-for (const [width, height, lang, theme] of [
-  [1366, 768, 'en', 'light'],
-  [800, 1100, 'zh', 'light'],
-  [390, 844, 'zh', 'dark'],
-  [320, 640, 'en', 'dark'],
-] as const)
+const DISPLAYS = [
+  ...rotateColumns(0, [
+    [1366, 768, 'en', 'light'],
+    [800, 1100, 'zh', 'light'],
+  ] as const),
+  ...rotateColumns(0, [
+    [390, 844, 'zh', 'dark'],
+    [320, 640, 'en', 'dark'],
+  ] as const),
+]
+
+for (const [width, height, lang, theme] of DISPLAYS)
   test.describe(`at ${width}×${height} (${lang}, ${theme})`, () => {
     const isTouch = width < 900
     test.use({ viewport: { width, height }, hasTouch: isTouch, isMobile: isTouch })

@@ -2,10 +2,10 @@ import type { Page } from '@playwright/test'
 
 import { readDrawnLogs } from './drawn-logs.ts'
 import { expect, test } from './site.ts'
+import { waitForStep } from './story-steps.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-const waitForStep = (page: Page) => expect(page.locator('[data-story=here]')).toBeVisible()
 const readLastTerms = async (page: Page, run?: 'second') =>
   Object.values(await readDrawnLogs(page, run)).map((terms) => terms.at(-1))
 

@@ -1,10 +1,11 @@
 import type { Page } from '@playwright/test'
 
-import { rotateColumns } from '../tests/support/scale.ts'
+import { IS_NIGHTLY_SCALE, rotateColumns } from '../tests/support/scale.ts'
 import { axeViolations } from './axe.ts'
+import { runClockUntil, stopClock } from './page-clock.ts'
 import { TOUR_VIEWPORTS, walkTour, TOUR_WALKTHROUGHS } from './tour-walkthrough.ts'
 import { locateMemberButtons } from './user-actions.ts'
-import { findVisualProblems } from './visual-checks.ts'
+import { findPictureProblems, findVisualProblems } from './visual-checks.ts'
 import { openVisualTestPage, applyDisplaySettings } from './visual-page.ts'
 import { expect, test } from './site.ts'
 import { storyTitle } from './story-title.ts'
@@ -14,7 +15,7 @@ test.use({ visits: 'first' })
 const tour = (page: Page) => page.getByRole('region', { name: 'First steps' })
 const press = (page: Page, name: string) => tour(page).getByRole('button', { name, exact: true }).click()
 const expectStep = (page: Page, step: string) =>
-  expect(page.locator('[data-tour-step]')).toHaveAttribute('data-tour-step', step, { timeout: 30_000 })
+  expect(page.locator('[data-tour-step]')).toHaveAttribute('data-tour-step', step)
 const label = (page: Page) => page.locator('[data-word]')
 const playhead = (page: Page) => page.evaluate<string>('etcdscope.state().at')
 
@@ -22,6 +23,7 @@ test('the tour follows a new user’s word through a crash into the playground, 
   page,
   site,
 }) => {
+  await page.clock.install()
   await page.goto(site)
   await expect(tour(page)).toContainText(/This is etcd.*Raft/s)
   await expect(page.getByRole('navigation').getByRole('link', { name: 'Learn' })).toBeVisible()
@@ -29,8 +31,12 @@ test('the tour follows a new user’s word through a crash into the playground, 
   await expect(page.getByRole('tab')).toHaveCount(0)
   await tour(page).getByRole('textbox').fill('jam')
   expect(await axeViolations(page)).toEqual([])
+  // The tour would otherwise move on by itself.
+  await stopClock(page)
+  const runUntilLabel = (text: string) =>
+    runClockUntil(page, async () => (await label(page).allTextContents()).includes(text), 100)
   await page.keyboard.press('Enter')
-  await expect(label(page)).toHaveText('jam: on 0 disks')
+  await runUntilLabel('jam: on 0 disks')
   const skipTo = async (steps: readonly string[]): Promise<void> => {
     for (const step of steps) {
       await expect(tour(page)).toHaveAttribute('data-player', 'playing')
@@ -39,7 +45,7 @@ test('the tour follows a new user’s word through a crash into the playground, 
     }
   }
   await skipTo(['tour-replicate', 'tour-commit', 'tour-ask-crash'])
-  await expect(label(page)).toHaveText('jam: on 5 disks')
+  await runUntilLabel('jam: on 5 disks')
   await page
     .getByRole('group', { name: 'Servers' })
     .getByRole('button', { name: /^Crash n3/ })
@@ -54,7 +60,9 @@ test('the tour follows a new user’s word through a crash into the playground, 
     'tour-read',
     'tour-end',
   ])
-  await expect(page.getByRole('button', { name: 'Write a key' })).toBeVisible({ timeout: 30_000 })
+  await runClockUntil(page, () => tour(page).isHidden())
+  await page.clock.resume()
+  await expect(page.getByRole('button', { name: 'Write a key' })).toBeVisible()
   await expect(page.getByText('Can you make the cluster forget jam?')).toBeVisible()
   await expect(page.getByRole('tab', { selected: true })).toHaveText('Cluster')
   await expect(label(page)).toHaveText('jam: on 5 disks')
@@ -109,41 +117,40 @@ test('the first screen links to Learn, which leads to the first lesson', async (
   await expect(page.getByRole('tab')).toHaveCount(0)
 })
 
-test('with reduced motion, each step is a still frame in which the word has its star', async ({
-  page,
-  site,
-}) => {
-  const display = { ...TOUR_VIEWPORTS[0]!, theme: 'light', lang: 'en' } as const
-  const steps: string[] = []
-  for await (const step of walkTour(page, site, 'jam', display)) {
-    steps.push(step)
-    // The first two steps end before the word is in any log.
-    if (steps.length > 2)
-      await expect(page.locator('main svg path[d^="M0.000 -1.000"]').first(), step).toBeVisible()
-  }
-  expect(steps).toHaveLength(13)
-  await page.keyboard.press('ArrowLeft')
-  await expectStep(page, 'tour-read')
-  await press(page, 'Skip the tour')
-  await page.getByRole('button', { name: 'Heartbeats' }).click()
-  await expect(page.getByRole('region', { name: 'Demo' })).toBeVisible()
-})
+const FIRST_DISPLAY = { ...TOUR_VIEWPORTS[0]!, theme: 'light', lang: 'en' } as const
+const DISPLAYS = TOUR_VIEWPORTS.flatMap((screen) => [
+  { ...FIRST_DISPLAY, ...screen },
+  { ...screen, theme: 'dark', lang: 'zh' } as const,
+])
+// If the widest words fit, so does the suggested one.
+const WORDS = Object.values(TOUR_WALKTHROUGHS).filter((word) => IS_NIGHTLY_SCALE || word !== 'bread')
 
-for (const [name, word] of Object.entries(TOUR_WALKTHROUGHS))
-  test(`every step of "${name}" passes the visual checks on every screen size`, async ({ browser, site }) => {
+for (const [i, word] of WORDS.entries())
+  test(`with reduced motion, each step is a still frame that stars "${word}" and passes the visual checks`, async ({
+    browser,
+    site,
+  }) => {
     test.slow()
     const page = await openVisualTestPage(browser)
-    const first = { ...TOUR_VIEWPORTS[0]!, theme: 'light', lang: 'en' } as const
-    const displays = TOUR_VIEWPORTS.flatMap((screen) => [
-      { ...first, ...screen },
-      { ...screen, theme: 'dark', lang: 'zh' } as const,
-    ])
-    let row = 0
-    for await (const caption of walkTour(page, site, word, first))
-      for (const display of rotateColumns(row++, displays)) {
+    let count = 0
+    for await (const step of walkTour(page, site, word, FIRST_DISPLAY)) {
+      // The words meet each step on different screens.
+      for (const display of rotateColumns(count + 3 * i, DISPLAYS)) {
         await applyDisplaySettings(page, display)
-        const where = `${caption}, ${display.width}×${display.height} ${display.lang}`
-        expect.soft(await findVisualProblems(page, display.touch), where).toEqual([])
+        const message = `${step}, ${display.width}×${display.height} ${display.lang}`
+        const findProblems = IS_NIGHTLY_SCALE || count % 4 === 0 ? findVisualProblems : findPictureProblems
+        await expect.poll(() => findProblems(page, display.touch), { message }).toEqual([])
       }
+      // The first two steps end before the word is in any log.
+      if (++count > 2)
+        await expect(page.locator('main svg path[d^="M0.000 -1.000"]').first(), step).toBeVisible()
+    }
+    expect(count).toBe(13)
+    await applyDisplaySettings(page, FIRST_DISPLAY)
+    await page.keyboard.press('ArrowLeft')
+    await expectStep(page, 'tour-read')
+    await press(page, 'Skip the tour')
+    await page.getByRole('button', { name: 'Heartbeats' }).click()
+    await expect(page.getByRole('region', { name: 'Demo' })).toBeVisible()
     await page.context().close()
   })
