@@ -6,6 +6,9 @@ import { axeViolations } from './axe.ts'
 import { serveEmbedHostPage } from './servers.ts'
 import { expect, test } from './site.ts'
 
+// `embed-playground.spec.ts` plays a clip with motion.
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
+
 const drawnIn = (figure: Locator) => figure.evaluate((element: EtcdScopeElement) => element.drawn())
 
 test('a figure of the article plays its clip to the end, and no other figure loads', async ({
@@ -19,14 +22,13 @@ test('a figure of the article plays its clip to the end, and no other figure loa
   await figure.getByRole('button').click()
   const frame = figure.locator('iframe').contentFrame()
   const next = frame.getByRole('button', { name: 'Next' })
+  // With reduced motion, the clip waits at its first step.
+  await frame.locator('[data-story=here]').waitFor()
+  await next.click()
   for (const caption of ['almost reached its size limit', 'This is rotation']) {
     const step = frame.locator('[data-story=here]', { hasText: caption })
     await expect(step).toBeVisible()
-    // A story ignores a press that comes just as its caption appears.
-    await expect(async () => {
-      if (await step.isVisible()) await next.click()
-      await expect(step).toBeHidden({ timeout: 1000 })
-    }).toPass()
+    await next.click()
   }
   await expect(frame.getByRole('button', { name: 'Replay' })).toBeVisible()
   const segments = (await drawnIn(figure)).marks.filter(({ kind }) => kind === 'wal-segment')

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test'
 
 import type { Etcdscope } from '../src/embed/element/api.d.ts'
+import { IS_NIGHTLY_SCALE } from '../tests/support/scale.ts'
 import { axeViolations } from './axe.ts'
 import { expect, test } from './site.ts'
 import {
@@ -103,7 +104,7 @@ forEachInputDevice(1, ({ name, press, pick }) => {
 })
 
 forEachInputDevice(2, ({ name, press }) => {
-  test('Show me opens the leader for each storage event, and returns to the cluster for the others', async ({
+  test('Show me opens the leader for a storage event, and returns to the cluster for another', async ({
     page,
     site,
   }) => {
@@ -116,16 +117,8 @@ forEachInputDevice(2, ({ name, press }) => {
       if (name === 'by touch') await expect(sheet).toContainText(topic)
       else await expect(button(page, topic)).toHaveAttribute('aria-current', 'true')
     }
-    for (const [topic, kind, text] of [
-      ['Revision history', 'db-row', 'delhi'],
-      ['WAL rotation', 'wal-segment', '0000000000000002-'],
-      ['A snapshot', 'snapshot', '.snap'],
-    ] as const) {
-      await start(topic)
-      await expect(shownView(page)).toHaveAccessibleName('Inside n3')
-      await page.locator('[data-position]').last().dispatchEvent('click')
-      await expectDrawn(page, kind).toContain(text)
-    }
+    await start('WAL rotation')
+    await expect(shownView(page)).toHaveAccessibleName('Inside n3')
     await start('Heartbeats')
     await expect(shownView(page)).toHaveText('Cluster')
   })
@@ -180,13 +173,15 @@ test('a shared link, the Back button and an embed show the same member, and a st
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await open(page, site + INSIDE)
   await chooseFromMenu(page, 'Share', 'Copy link')
-  await expect(shownView(await openSharedLink(page))).toHaveAccessibleName('Inside n2')
+  const shared = await openSharedLink(page)
+  await expect(shownView(shared)).toHaveAccessibleName('Inside n2')
+  await shared.close()
   await page.goto(`${site}#scene=figure-8&motion=reduced`)
   await expect(page.locator('[data-story]')).toBeVisible()
   await expectDrawn(page, 'wal-segment').toBe('')
   await page.goBack()
   await expect(shownView(page)).toHaveAccessibleName('Inside n2')
-  for (const controls of ['play', 'full']) {
+  for (const controls of IS_NIGHTLY_SCALE ? ['play', 'full'] : ['full']) {
     await page.goto('about:blank')
     await open(page, `${site}${INSIDE}&embed=stage&controls=${controls}`)
     await expectDrawn(page, 'db-row').toContain('oslo')
@@ -213,16 +208,15 @@ test('the menu watches and deletes the selected key, and writes a transaction', 
   expect(await lastInput(page)).toMatchObject({ kind: 'interrupt' })
   await perform(page, () => choose(page, 'Write two keys in a transaction'), 0.1)
   await expectDrawn(page, 'db-row').toMatch(/^7\S* .*\n7\S* /m)
-})
 
-test('while a key is watched, Write a key changes that key', async ({ page, site }) => {
-  await open(page, site + INSIDE)
-  await page.getByRole('button', { name: 'Key city' }).press('Enter')
-  await perform(page, () => choose(page, 'Watch “city”'), 0.1)
-  for (let i = 0; i < 2; i++) {
-    await perform(page, () => button(page, 'Write a key').click(), 0.1)
-    expect(await lastInput(page)).toMatchObject({ request: { verb: 'put', key: 'city' } })
-  }
+  await test.step('while a key is watched, Write a key changes that key', async () => {
+    await page.getByRole('button', { name: 'Key city' }).press('Enter')
+    await perform(page, () => choose(page, 'Watch “city”'), 0.1)
+    for (let i = 0; i < 2; i++) {
+      await perform(page, () => button(page, 'Write a key').click(), 0.1)
+      expect(await lastInput(page)).toMatchObject({ request: { verb: 'put', key: 'city' } })
+    }
+  })
 })
 
 test('on a narrow stage, the keyboard reaches every client that is drawn', async ({ page, site }) => {

@@ -5,8 +5,10 @@ import type { Etcdscope } from '../src/embed/element/api.d.ts'
 import { DEFAULT_RECORDING } from '../src/model/recording/default-recordings.ts'
 import { decodeSessionRecording, findRecordingName } from '../src/model/story/recorded-session.ts'
 import { readGuide, readSession } from '../src/node/cli/read-guide.ts'
+import { IS_NIGHTLY_SCALE } from '../tests/support/scale.ts'
 import { serveSite } from './servers.ts'
 import { expect, test } from './site.ts'
+import { goToStep, locateNextButton, waitForStep } from './story-steps.ts'
 import { storyTitle } from './story-title.ts'
 
 declare const etcdscope: Etcdscope
@@ -19,11 +21,11 @@ const STORIES = [...readGuide('en').cards.values()]
 const APPLY = 'kubernetes-apply'
 const SOURCE = /Recorded from a real Kubernetes [\d.]+ control plane without a kubelet, on simulated etcd 3\./
 const REFUSAL = /Kubernetes cannot react to you in a recording.*npm run serve/
+const PHONE = { width: 390, height: 844 }
 const RECORDING_CHUNK = /part-kubernetes-/
 /** The most that a story may download beyond a lesson, in gzipped bytes. */
 const MAX_EXTRA_BYTES = 300_000
 
-const waitForStep = (page: Page) => expect(page.locator('[data-story=here]')).toBeVisible()
 const countInputs = (page: Page) =>
   page.evaluate(() => (etcdscope.recording() as { inputs: readonly unknown[] }).inputs.length)
 
@@ -54,7 +56,7 @@ test('a story loads its recording only when opened, plays to its summary and lea
     await expect(page.locator('[data-term]', { hasText: /^(apply|leases?)$/i })).toHaveCount(0)
     for (const link of await page.locator('[data-story] a').all())
       citations.add((await link.getAttribute('href')) ?? '')
-    await page.locator('[aria-keyshortcuts=ArrowRight]').click()
+    await locateNextButton(page).click()
     await waitForStep(page)
   }
   expect([...citations]).toContainEqual(expect.stringMatching(/^https:\/\/kubernetes\.io\//))
@@ -65,7 +67,7 @@ test('a story loads its recording only when opened, plays to its summary and lea
   await expect(chapter.getByRole('listitem').first().getByRole('img', { name: 'done' })).toBeVisible()
 })
 
-test('the reader can seek to the end of the recording, but cannot change or share it', async ({
+test('the reader can seek to the end of the recording, but cannot change it, share it or take it to the playground', async ({
   page,
   site,
 }) => {
@@ -91,66 +93,72 @@ test('the reader can seek to the end of the recording, but cannot change or shar
   expect(await countInputs(page)).toBe(inputs)
   expect(await page.evaluate(() => etcdscope.link())).toBe(`${site}#scene=${APPLY}&step=3`)
   expect(page.url()).not.toMatch(/[#&]r=/)
-})
 
-test('Escape clears a selection before it closes the story', async ({ page, site }) => {
-  await page.goto(`${site}#scene=${APPLY}&step=4`)
-  await waitForStep(page)
-  const { marks } = await page.evaluate(() => etcdscope.drawn())
-  const [x = 0, y = 0, , height = 0] = marks.find(({ kind }) => kind === 'revision')?.box ?? []
-  await page.mouse.click(x + height / 2, y + height / 2)
-  const details = page.getByRole('main').getByText(/^resourceVersion \d+ · created/)
-  await expect(details).toBeVisible()
-  await page.keyboard.press('Escape')
-  await expect(details).toBeHidden()
-  await waitForStep(page)
-})
-
-test('the link to the other views works as soon as it appears', async ({ page, site }) => {
-  await page.goto(`${site}#scene=${APPLY}&step=7`)
-  await page.getByRole('button', { name: 'Other views' }).click()
-  await expect(page.getByRole('tab', { name: 'Cluster' })).toBeVisible()
-})
-
-test('the reader can explore while a step plays, which pauses it', async ({ page, site }) => {
-  await page.goto(`${site}#scene=${APPLY}&step=3&motion=full`)
-  await waitForStep(page)
-  await page.getByRole('button', { name: storyTitle(APPLY) }).click()
-  // The page presses both, so that the step cannot end in between.
-  await page.getByRole('menuitem', { name: 'Explore from here' }).evaluate(async (explore: HTMLElement) => {
-    document.querySelector<HTMLElement>('[aria-keyshortcuts=ArrowRight]')!.click()
-    while (!etcdscope.state().playing) await new Promise(requestAnimationFrame)
-    explore.click()
-  })
-  await expect(page.locator('[data-story=diverged]')).toBeVisible()
-  await expect(page.getByRole('tab', { name: 'Cluster' })).toBeVisible()
-  expect(await page.evaluate(() => etcdscope.state().playing)).toBe(false)
-})
-
-test('the playground never gets the recorded run', async ({ page, site }) => {
-  await page.goto(`${site}#scene=${APPLY}`)
-  await waitForStep(page)
   await page.getByRole('link', { name: 'etcdscope' }).click()
   await expect.poll(() => countInputs(page)).toBe(DEFAULT_RECORDING.inputs.length)
   expect(await page.evaluate(() => etcdscope.act('crash n1'))).toMatchObject({ exit: 0 })
   await expect(page.getByText(SOURCE)).toHaveCount(0)
 })
 
-for (const [layout, keys] of [
-  ['page', ''],
-  ['embed', '&embed=stage+narration&controls=play'],
-] as const)
-  test(`on a phone, the ${layout} names its source and explains why it is read-only`, async ({
-    page,
-    site,
-  }) => {
-    await page.setViewportSize({ width: 390, height: 844 })
-    await page.goto(`${site}#scene=${APPLY}${keys}`)
+async function expectReadOnlyOnPhone(page: Page): Promise<void> {
+  await page.setViewportSize(PHONE)
+  await expect(page.locator('#root').getByText(SOURCE)).toBeInViewport({ ratio: 1 })
+  await page.getByRole('button', { name: 'Read-only' }).click()
+  await expect(page.getByText(REFUSAL)).toBeInViewport({ ratio: 1 })
+}
+
+// Opening a recorded story simulates its whole session, so these share one.
+test('the reader can explore a recording and return to its story', async ({ page, site }) => {
+  const clusterTab = page.getByRole('tab', { name: 'Cluster' })
+  const returnToStory = async (): Promise<void> => {
+    await locateNextButton(page).click()
     await waitForStep(page)
-    await expect(page.locator('#root').getByText(SOURCE)).toBeInViewport({ ratio: 1 })
-    await page.getByRole('button', { name: 'Read-only' }).click()
-    await expect(page.getByText(REFUSAL)).toBeInViewport({ ratio: 1 })
+    await expect(clusterTab).toBeHidden()
+  }
+  await page.goto(`${site}#scene=${APPLY}&step=7`)
+
+  await test.step('the link to the other views works as soon as it appears', async () => {
+    await page.getByRole('button', { name: 'Other views' }).click()
+    await expect(clusterTab).toBeVisible()
+    await returnToStory()
   })
+  await test.step('Escape clears a selection before it closes the story', async () => {
+    await goToStep(page, 4)
+    const { marks } = await page.evaluate(() => etcdscope.drawn())
+    const [x = 0, y = 0, , height = 0] = marks.find(({ kind }) => kind === 'revision')?.box ?? []
+    await page.mouse.click(x + height / 2, y + height / 2)
+    const details = page.getByRole('main').getByText(/^resourceVersion \d+ · created/)
+    await expect(details).toBeVisible()
+    await page.keyboard.press('Escape')
+    await expect(details).toBeHidden()
+    await waitForStep(page)
+  })
+  await test.step('exploring while a step plays pauses it', async () => {
+    await page.goto(`${site}#scene=${APPLY}&step=3&motion=full`)
+    await expect(page.getByRole('banner')).toContainText('3 of')
+    await waitForStep(page)
+    await page.getByRole('button', { name: storyTitle(APPLY) }).click()
+    // The page presses both, so that the step cannot end in between.
+    await page.getByRole('menuitem', { name: 'Explore from here' }).evaluate(async (explore: HTMLElement) => {
+      document.querySelector<HTMLElement>('[aria-keyshortcuts=ArrowRight]')!.click()
+      while (!etcdscope.state().playing) await new Promise(requestAnimationFrame)
+      explore.click()
+    })
+    await expect(page.locator('[data-story=diverged]')).toBeVisible()
+    await expect(clusterTab).toBeVisible()
+    expect(await page.evaluate(() => etcdscope.state().playing)).toBe(false)
+    await returnToStory()
+  })
+  await test.step('on a phone, the page names its source and explains why it is read-only', () =>
+    expectReadOnlyOnPhone(page))
+})
+
+test('on a phone, an embed names its source and explains why it is read-only', async ({ page, site }) => {
+  await page.setViewportSize(PHONE)
+  await page.goto(`${site}#scene=${APPLY}&embed=stage+narration&controls=play`)
+  await waitForStep(page)
+  await expectReadOnlyOnPhone(page)
+})
 
 /** Returns the gzipped size of the files that opening a story downloads, with an empty cache. */
 async function measureDownload(browser: Browser, hash: string): Promise<number> {
@@ -171,10 +179,14 @@ async function measureDownload(browser: Browser, hash: string): Promise<number> 
   return bytes
 }
 
-test('each story downloads at most 300 kB more than a lesson', async ({ browser }) => {
+const measureRecording = (name: string): number => gzipSync(JSON.stringify(readSession(name))).length
+
+test('a story downloads at most 300 kB more than a lesson', async ({ browser }) => {
   test.slow()
   const lesson = await measureDownload(browser, 'lesson=revisions')
-  for (const name of STORIES) {
+  // The stories share their code, so CI measures only the one with the largest recording.
+  const largestFirst = STORIES.toSorted((a, b) => measureRecording(b) - measureRecording(a))
+  for (const name of IS_NIGHTLY_SCALE ? largestFirst : largestFirst.slice(0, 1)) {
     const extra = (await measureDownload(browser, `scene=${name}`)) - lesson
     expect(extra, name).toBeLessThanOrEqual(MAX_EXTRA_BYTES)
   }

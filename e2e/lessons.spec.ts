@@ -1,13 +1,13 @@
 import type { Page } from '@playwright/test'
 
+import { rotateColumns } from '../tests/support/scale.ts'
 import { expect, test } from './site.ts'
+import { locateNextButton, waitForStep } from './story-steps.ts'
 
-const next = (page: Page) => page.locator('[aria-keyshortcuts=ArrowRight]')
-const waitForStep = (page: Page) => expect(page.locator('[data-story=here]')).toBeVisible()
 const summary = (page: Page) => page.getByRole('dialog', { name: 'Summary' })
 const choices = (page: Page) => page.getByRole('group', { name: 'Answers' }).getByRole('button')
 
-for (const parts of ['stage+narration', 'stage+keys+narration'])
+for (const parts of rotateColumns(1, ['stage+narration', 'stage+keys+narration']))
   test(`every answer is fully visible in an embed as wide as a text column: ${parts}`, async ({
     page,
     site,
@@ -54,12 +54,12 @@ const LESSONS = [
   ['partitions', 'client-guarantees'],
 ] as const
 
-for (const [lesson, after] of LESSONS) {
+for (const [lesson, after] of rotateColumns(0, LESSONS)) {
   test(`${lesson} can be completed by pointer and leads to the next lesson`, async ({ page, site }) => {
     await page.goto(`${site}#lesson=${lesson}&motion=reduced`)
     const captions = await completeLesson(
       page,
-      () => next(page).click(),
+      () => locateNextButton(page).click(),
       (index) => choices(page).nth(index).click(),
     )
     expect(new Set(captions).size).toBe(captions.length)
@@ -71,7 +71,10 @@ for (const [lesson, after] of LESSONS) {
   })
 }
 
-test('the dots have different colors for the earlier, current and later steps', async ({ page, site }) => {
+test('votes can be completed by keyboard, and earlier, current and later dots differ in color', async ({
+  page,
+  site,
+}) => {
   await page.goto(`${site}#lesson=votes&step=2&motion=reduced`)
   await waitForStep(page)
   const colors = await page
@@ -79,10 +82,7 @@ test('the dots have different colors for the earlier, current and later steps', 
     .getByRole('button')
     .evaluateAll((steps) => steps.map((step) => getComputedStyle(step, '::before').borderTopColor))
   expect(new Set(colors.slice(0, 3)).size).toBe(3)
-})
-
-test('votes can be completed by keyboard', async ({ page, site }) => {
-  await page.goto(`${site}#lesson=votes&motion=reduced`)
+  await page.keyboard.press('ArrowLeft')
   const captions = await completeLesson(
     page,
     () => page.keyboard.press('ArrowRight'),

@@ -2,6 +2,8 @@ import type { Page } from '@playwright/test'
 
 import { compressTextForUrl } from '../src/model/recording/text-link.ts'
 import { expect, test } from './site.ts'
+import { goToStep, locateNextButton } from './story-steps.ts'
+import { waitForRender } from './visual-page.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -36,10 +38,12 @@ function findOverflowingWords(): readonly string[] {
 }
 
 async function expectWordsFit(page: Page, screen: string): Promise<void> {
-  for (const width of [360, 1280]) {
+  // Starting with the current width saves a resize.
+  for (const width of page.viewportSize()?.width === 360 ? [360, 1280] : [1280, 360]) {
     await page.setViewportSize({ width, height: 800 })
-    await expect.soft
-      .poll(() => page.evaluate(findOverflowingWords), { message: `${screen} at ${width} px`, timeout: 1000 })
+    await waitForRender(page)
+    await expect
+      .poll(() => page.evaluate(findOverflowingWords), { message: `${screen} at ${width} px` })
       .toEqual([])
   }
 }
@@ -70,8 +74,9 @@ test('long words in a story fit the page and an embed', async ({ page, site }) =
   const caption = page.locator('[data-story=here] [data-caption]')
   for (const embed of ['&embed=stage+narration&controls=play', '']) {
     await page.goto('about:blank')
+    await open(page, `${site}#${hash}${embed}`)
     for (const [i, text] of ['W', 'keys', 'clients', 'console', 'log', 'question'].entries()) {
-      await open(page, `${site}#${hash}&step=${i + 1}${embed}`)
+      if (i > 0) await goToStep(page, i + 1)
       await expect(caption).toContainText(text)
       await expectWordsFit(page, `${text}${embed}`)
     }
@@ -83,9 +88,9 @@ test('long words in a story fit the page and an embed', async ({ page, site }) =
     .click()
   await expect(caption).toContainText('answer')
   await expectWordsFit(page, 'answer')
-  await open(page, `${site}#${hash}&step=7`)
+  await goToStep(page, 7)
   await expect(caption).toContainText('last')
-  await page.locator('[aria-keyshortcuts=ArrowRight]').click()
+  await locateNextButton(page).click()
   await expect(page.getByRole('dialog')).toContainText('summary')
   await expectWordsFit(page, 'summary')
 })
@@ -119,6 +124,7 @@ test('long keys, values and member names fit the playground’s panels', async (
     .first()
     .getByRole('tab')
     .all()) {
+    await page.setViewportSize({ width: 1280, height: 800 })
     await tab.click()
     await expect(page.getByRole('tabpanel').first()).not.toBeEmpty()
     await expectWordsFit(page, await tab.innerText())
