@@ -6,15 +6,15 @@ import { defaultAppClusterConfig } from '../../../model/recording/config.ts'
 import { decompressTextFromUrl, compressTextForUrl } from '../../../model/recording/text-link.ts'
 import { RECORDING_VERSION, type Recording } from '../../../model/recording/recording.ts'
 import { SAMPLE_ASSIGNMENT, sampleSubmissionLinks } from '../tests/sample-assignment.ts'
+import { holdHttpRequests } from '../../../../e2e/hold-requests.ts'
 import { expect, test, readTraceHash } from '../../../../e2e/site.ts'
-import { locatePageLink, openPanel, pressUntilFocused } from '../../../../e2e/user-actions.ts'
+import { advanceTime, locatePageLink, openPanel, pressUntilFocused } from '../../../../e2e/user-actions.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
 const menuItem = (page: Page, name: string) => page.getByRole('menuitem', { name, exact: true })
 const status = (page: Page) => page.getByTestId('task-status')
-const SLOW = { timeout: 30_000 }
 
 async function create(page: Page, what: string): Promise<void> {
   await expect(page.locator('html')).toHaveAttribute('data-etcdscope', 'ready')
@@ -23,7 +23,7 @@ async function create(page: Page, what: string): Promise<void> {
 }
 
 async function copyLink(page: Page, name: string): Promise<string> {
-  await button(page, name).click(SLOW)
+  await button(page, name).click()
   await expect(button(page, 'Copied')).toBeVisible()
   return page.evaluate(() => navigator.clipboard.readText())
 }
@@ -34,6 +34,12 @@ async function type(page: Page, ...lines: readonly string[]): Promise<void> {
     await prompt.fill(line)
     await prompt.press('Enter')
   }
+}
+
+/** Waits until the student's action is recorded, and skips the time in which it takes effect. */
+async function skipAfterRestart(page: Page): Promise<void> {
+  await page.waitForFunction(() => JSON.stringify(window.etcdscope!.recording().inputs).includes('"restart"'))
+  await advanceTime(page, 3)
 }
 
 async function openInNewPage(context: BrowserContext, link: string): Promise<Page> {
@@ -57,23 +63,23 @@ test('an assignment is written in the script editor, solved from its link, submi
   await page.goto(`${site}#seed=1&members=3`)
   await create(page, 'Run a script or a story')
   await page.getByRole('textbox', { name: /^A script/ }).fill(ASSIGNMENT)
-  await expect(status(page)).toContainText('It runs.', SLOW)
+  await expect(status(page)).toContainText('It runs.')
 
   const student = await openInNewPage(context, await copyLink(page, 'Copy link'))
   await expect(student.locator('section').getByRole('heading', { level: 2 })).toHaveText(
     'Three are <b>gone</b>',
-    SLOW,
   )
-  await button(student, 'Begin').click(SLOW)
+  await button(student, 'Begin').click()
   await student.getByRole('tab', { name: 'Console' }).click()
   await type(student, 'restart n2')
+  await skipAfterRestart(student)
   await expect(status(student)).toContainText('Solved. It took 1 action', { timeout: 60_000 })
   await expect(student.getByRole('row', { name: /^commands typed/ })).toHaveText('commands typed10')
   await expect(student.getByRole('columnheader')).toHaveText(['you', 'author'])
   const submission = await copyLink(student, 'Copy submission link')
   await button(student, 'Show the solution').click()
   await button(student, 'Back to my run').click()
-  await expect(status(student)).toContainText('Solved. It took 1 action', SLOW)
+  await expect(status(student)).toContainText('Solved. It took 1 action')
   await student.close()
 
   await create(page, 'Grade submissions')
@@ -104,9 +110,9 @@ test('a story from the script editor opens from its link, saves as Markdown and 
   await page
     .getByRole('textbox', { name: /^A script/ })
     .fill('# My story\n\n~~~lab\nwait until everybody is up\n~~~\n\nAll three are back.\n')
-  await expect(status(page)).toContainText('It runs.', SLOW)
+  await expect(status(page)).toContainText('It runs.')
   const viewer = await openInNewPage(context, await copyLink(page, 'Copy link'))
-  await expect(viewer.locator('[data-story=here]')).toContainText('All three are back.', SLOW)
+  await expect(viewer.locator('[data-story=here]')).toContainText('All three are back.')
 
   const [saved] = await Promise.all([page.waitForEvent('download'), button(page, 'Save as .md').click()])
   expect(await readFile(await saved.path(), 'utf8')).toBe(
@@ -114,7 +120,7 @@ test('a story from the script editor opens from its link, saves as Markdown and 
   )
   await button(viewer, 'My story').click()
   await menuItem(viewer, 'Handout').click()
-  await expect(viewer.getByRole('dialog')).toContainText('All three are back.', SLOW)
+  await expect(viewer.getByRole('dialog')).toContainText('All three are back.')
   await viewer.keyboard.press('Escape')
 })
 
@@ -124,13 +130,13 @@ test('the script editor completes words and marks the line with an error, and th
 }) => {
   await page.goto(`${site}#seed=1&members=3`)
   await create(page, 'Run a script or a story')
-  await expect(page.getByTestId('script-output')).toContainText('red', SLOW)
+  await expect(page.getByTestId('script-output')).toContainText('red')
   const field = page.getByRole('textbox', { name: /^A script/ })
   await field.fill('campaign n1\nwait until n1 le')
-  await expect(page.locator('li[data-fault]')).toHaveText('2', SLOW)
+  await expect(page.locator('li[data-fault]')).toHaveText('2')
   await field.press('Tab')
   await expect(field).toHaveValue('campaign n1\nwait until n1 leads ')
-  await expect(status(page)).toContainText('It runs.', SLOW)
+  await expect(status(page)).toContainText('It runs.')
   await button(page, 'Close').click()
   await openPanel(page, 'Console')
   await type(page, 'set members=7')
@@ -203,19 +209,22 @@ test('by keyboard: an assignment is created, survives a reload, is solved in a f
   await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.insertText(ASSIGNMENT)
   await page.reload()
-  await expect(field).toHaveValue(ASSIGNMENT, SLOW)
-  await expect(status(page)).toContainText('It runs.', SLOW)
+  await expect(field).toHaveValue(ASSIGNMENT)
+  await expect(status(page)).toContainText('It runs.')
   await press(page, button(page, 'Copy link'))
 
   const student = await openInNewPage(context, await clipboard(page))
-  await expect(button(student, 'Begin')).toBeFocused(SLOW)
+  await expect(button(student, 'Begin')).toBeFocused()
   await student.keyboard.press('Enter')
   await expect(student.getByRole('button', { name: /^n1, / }).first()).toBeFocused()
   // Simulate a slow network, on which the action row's chunk loads late.
-  await student.route(/SelectionToolbar/, (route) => void setTimeout(() => void route.continue(), 500))
+  const release = await holdHttpRequests(student, /SelectionToolbar/)
   await student.keyboard.press('Enter')
+  await expect(student.getByRole('button', { name: /^n1, / }).first()).toHaveAttribute('aria-pressed', 'true')
+  release()
   await expect(button(student, 'Restart')).toBeFocused()
   await student.keyboard.press('Enter')
+  await skipAfterRestart(student)
   await expect(student.getByLabel('Your name')).toBeFocused({ timeout: 60_000 })
   await expect(student.getByRole('columnheader')).toHaveText(['you', 'author'])
   await student.keyboard.type('Ada Müller')
@@ -224,14 +233,14 @@ test('by keyboard: an assignment is created, survives a reload, is solved in a f
   const submission = await clipboard(student)
   await student.close()
   const again = await openInNewPage(context, submission)
-  await expect(again.getByRole('columnheader')).toHaveText(['Ada Müller', 'author'], SLOW)
+  await expect(again.getByRole('columnheader')).toHaveText(['Ada Müller', 'author'])
   await again.close()
 
   await createByKeyboard(page, 'Grade submissions')
   await pressUntilFocused('Tab', page.getByLabel(/^Paste the links/))
   await page.keyboard.insertText(submission)
   await press(page, button(page, 'Grade'))
-  await expect(status(page)).toHaveText('1 of 1 solved it.', SLOW)
+  await expect(status(page)).toHaveText('1 of 1 solved it.')
   await press(page, button(page, 'Ada Müller'))
   await expect(page.getByTestId('task-note')).toHaveText(
     /^Ada Müller, on the stage: restart n1 \(\d+\.\d s\)$/,
@@ -249,8 +258,8 @@ test('an assignment’s scheduled actions happen on time, and happen again after
       'etcdscope.recording().inputs.map(({ pos, input }) => `${pos.at} ${input.kind} ${input.member}`).join()',
     )
   await page.goto(`${site}#story=${compressTextForUrl(text)}`)
-  await button(page, 'Begin').click(SLOW)
-  await expect.poll(crashes, SLOW).toMatch(/^\d+ crash n3$/)
+  await button(page, 'Begin').click()
+  await expect.poll(crashes).toMatch(/^\d+ crash n3$/)
   const first = await crashes()
   expect(
     await page.evaluate(
@@ -258,5 +267,5 @@ test('an assignment’s scheduled actions happen on time, and happen again after
     ),
   ).toBe(0)
   await page.evaluate('etcdscope.play()')
-  await expect.poll(crashes, SLOW).toBe(first)
+  await expect.poll(crashes).toBe(first)
 })

@@ -3,25 +3,34 @@ import type { Page } from '@playwright/test'
 import { predictElections } from '../../../model/raft-logs/elections.ts'
 import { studentLogTable } from '../../../model/raft-logs/exercise.ts'
 import type { LogTable } from '../../../model/raft-logs/table.ts'
+import { rotateColumns } from '../../../../tests/support/scale.ts'
 import { readDrawnLogs } from '../../../../e2e/drawn-logs.ts'
 import { expect, test } from '../../../../e2e/site.ts'
-import { locatePageLink } from '../../../../e2e/user-actions.ts'
+import { advanceTime, locatePageLink } from '../../../../e2e/user-actions.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-const SLOW = { timeout: 30_000 }
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
 const textField = (page: Page) => page.getByRole('textbox', { name: 'The table as text' })
 const caption = (page: Page) => page.locator('[data-story=here]')
 
 const termsByName = (table: LogTable) => Object.fromEntries(table.map(({ name, terms }) => [name, terms]))
 const expectLogs = (page: Page, logs: Readonly<Record<string, readonly number[]>>) =>
-  expect.poll(() => readDrawnLogs(page), SLOW).toEqual(logs)
+  expect.poll(() => readDrawnLogs(page)).toEqual(logs)
 
 async function copyLink(page: Page, name = 'Copy link'): Promise<string> {
-  await button(page, name).click(SLOW)
+  await button(page, name).click()
   await expect(button(page, 'Copied')).toBeVisible()
   return page.evaluate(() => navigator.clipboard.readText())
+}
+
+/** Presses a button that acts on the cluster, and skips the second in which that takes effect. */
+async function act(page: Page, name: string): Promise<void> {
+  const count = () => page.evaluate(() => window.etcdscope!.recording().inputs.length)
+  const before = await count()
+  await button(page, name).click()
+  await expect.poll(count).toBeGreaterThan(before)
+  await advanceTime(page, 1)
 }
 
 test('a lecturer types an exam question, fixes a typo, and gets a link with the answers hidden', async ({
@@ -36,7 +45,7 @@ test('a lecturer types an exam question, fixes a typo, and gets a link with the 
   await page.reload()
   await expect(textField(page)).toHaveValue('a: 1 1 2 2\nb: 1 x')
   await textField(page).fill('a: 1 1 2 2\nb: 1 1\nc (down): 1 1 2 4\nd: 1 1 3\ne: 1')
-  await expect(page.getByRole('heading', { name: 'These logs can happen.' })).toBeVisible(SLOW)
+  await expect(page.getByRole('heading', { name: 'These logs can happen.' })).toBeVisible()
   await button(page, 'Make it an exercise').click()
   const link = await copyLink(page)
 
@@ -58,10 +67,7 @@ test('cells are edited by keyboard and keypad, and a violation marks its cells',
   await button(page, 'Term 1').click()
   await button(page, 'Term 3').click()
   await expect(page).toHaveURL(/logs=a:1\+2\+3\/b:1\+1\+3$/)
-  await expect(page.getByRole('status').filter({ hasText: 'cannot happen' })).toContainText(
-    'Log Matching',
-    SLOW,
-  )
+  await expect(page.getByRole('status').filter({ hasText: 'cannot happen' })).toContainText('Log Matching')
   await expect(page.getByRole('button', { name: /part of the violation/ })).toHaveCount(4)
   await button(page, 'Figure 8').click()
   await button(page, 'Restore my table').click()
@@ -77,28 +83,28 @@ test('a search can be canceled and restarted', async ({ page, site }) => {
   await button(page, 'Cancel').click()
   await page.clock.resume()
   await button(page, 'Search again').click()
-  await expect(page.getByRole('heading', { name: 'These logs can happen.' })).toBeVisible(SLOW)
+  await expect(page.getByRole('heading', { name: 'These logs can happen.' })).toBeVisible()
 })
 
-for (const embed of ['', '&embed=stage+narration&controls=play'])
+for (const embed of rotateColumns(1, ['', '&embed=stage+narration&controls=play']))
   test(`an election and a history play with whole logs, and lead back to the table${embed && ' in an embed'}`, async ({
     page,
     site,
   }) => {
     const next = async (text: string): Promise<void> => {
       await button(page, 'Next').click()
-      await expect(caption(page)).toContainText(text, SLOW)
+      await expect(caption(page)).toContainText(text)
     }
     await page.goto(`${site}#page=logs&logs=a:1+2/b:1/c:1+3+3${embed}`)
     await button(page, 'Let a run').click()
-    await expect(caption(page)).toContainText('a is about to start an election', SLOW)
+    await expect(caption(page)).toContainText('a is about to start an election')
     await next('a wins the election for term 4')
     await next('c loses entries 2 and 3')
     await expectLogs(page, { a: [1, 2, 4], b: [1, 2, 4], c: [1, 2, 4] })
     await button(page, 'Back to the table').first().click()
 
-    await button(page, 'Play a history that leads to them').click(SLOW)
-    await expect(caption(page)).toContainText('Every log starts empty', SLOW)
+    await button(page, 'Play a history that leads to them').click()
+    await expect(caption(page)).toContainText('Every log starts empty')
     for (const text of ['Term 1', 'Term 2', 'Term 3', 'exactly the logs']) await next(text)
     await expectLogs(page, { a: [1, 2], b: [1], c: [1, 3, 3] })
     await button(page, 'Back to the table').last().click()
@@ -120,12 +126,12 @@ test('one link gives a student their own table, and the submission is graded', a
   await page.goto(link)
   await page.getByLabel('Your name').fill('Ada')
   await button(page, 'Get my table').click()
-  await expect(page.getByText('This assignment is signed “Grace”')).toBeVisible(SLOW)
-  await button(page, 'Begin').click(SLOW)
+  await expect(page.getByText('This assignment is signed “Grace”')).toBeVisible()
+  await button(page, 'Begin').click()
   await expectLogs(page, termsByName(table))
-  await button(page, `Campaign ${right}`).click()
-  await expect(page.getByRole('button', { name: new RegExp(`^${right}, leader`) })).toBeVisible(SLOW)
-  await button(page, 'Write a key').click()
+  await act(page, `Campaign ${right}`)
+  await expect(page.getByRole('button', { name: new RegExp(`^${right}, leader`) })).toBeVisible()
+  await act(page, 'Write a key')
   const submission = await copyLink(page, 'Copy submission link')
 
   await page.goto(`${site}#page=playground`)
@@ -133,14 +139,14 @@ test('one link gives a student their own table, and the submission is graded', a
   await button(page, 'Grade submissions').click()
   await page.getByLabel(/^Paste the links/).fill(submission)
   await button(page, 'Grade').click()
-  await expect(page.getByTestId('task-status')).toContainText('1 of 1 solved it', SLOW)
+  await expect(page.getByTestId('task-status')).toContainText('1 of 1 solved it')
   await expect(page.getByRole('rowheader')).toHaveText(['Ada'])
 })
 
-for (const viewport of [
+for (const viewport of rotateColumns(1, [
   { width: 1366, height: 768 },
   { width: 390, height: 844 },
-])
+]))
   test(`the homework draws each log once and in full, ${viewport.width} px wide`, async ({ page, site }) => {
     const table = studentLogTable({ classSeed: 126046, student: 'Ada' })
     await page.setViewportSize(viewport)
@@ -149,7 +155,7 @@ for (const viewport of [
     await page.getByLabel('Your name').fill('Ada')
     await button(page, 'Get my table').click()
     await expectLogs(page, termsByName(table))
-    await button(page, 'Begin').click(SLOW)
+    await button(page, 'Begin').click()
     for (const { name } of table) await expect(button(page, `Campaign ${name}`)).toBeInViewport({ ratio: 1 })
     await expectLogs(page, termsByName(table))
     await expect(page.locator('[data-drawn=figure]')).toHaveCount(0)
@@ -177,27 +183,27 @@ test('on a phone, the homework explains each wrong answer, and its solved strip 
   await page.goto(`${site}#v=1&page=logs&class=126046`)
   await page.getByLabel('Your name').fill('Ada')
   await button(page, 'Get my table').click()
-  await button(page, 'Begin').click(SLOW)
-  await expect(button(page, 'Start again')).toBeVisible(SLOW)
+  await button(page, 'Begin').click()
+  await expect(button(page, 'Start again')).toBeVisible()
   const height = await stageHeight()
   expect(height).toBeGreaterThan(400)
   for (const [name, reason] of [
     [loser, 'lost the election for term 6'],
     [keeper, 'won, but a leader never overwrites its own entry 5'],
   ]) {
-    await button(page, `Campaign ${name}`).click()
-    await expect(alert).toContainText(`${name} ${reason}`, SLOW)
+    await act(page, `Campaign ${name}`)
+    await expect(alert).toContainText(`${name} ${reason}`)
     expect(await stageHeight()).toBe(height)
     await button(page, 'Start again').click()
     await expect(alert).toBeHidden()
   }
 
-  await button(page, `Campaign ${right}`).click()
+  await act(page, `Campaign ${right}`)
   // Ada's leader has no entry 5 to conflict with, so only a write overwrites it.
-  await expect(page.getByRole('button', { name: new RegExp(`^${right}, leader`) })).toBeVisible(SLOW)
+  await expect(page.getByRole('button', { name: new RegExp(`^${right}, leader`) })).toBeVisible()
   await expect(alert).toBeHidden()
-  await button(page, 'Write a key').click()
-  await expect(button(page, 'Copy submission link')).toBeInViewport({ ratio: 1, ...SLOW })
+  await act(page, 'Write a key')
+  await expect(button(page, 'Copy submission link')).toBeInViewport({ ratio: 1 })
   await expect(page.getByLabel('Your name')).toBeInViewport({ ratio: 1 })
   await expect(button(page, 'Try it again')).toBeInViewport({ ratio: 1 })
   expect(await stageHeight()).toBeGreaterThanOrEqual(height)

@@ -2,10 +2,12 @@ import type { Page } from '@playwright/test'
 import { readFile } from 'node:fs/promises'
 
 import { playBuiltInStory } from '../../../../tests/support/play-story.ts'
+import { IS_NIGHTLY_SCALE } from '../../../../tests/support/scale.ts'
 import { getPlaylistLinks } from '../../../model/story/guide.ts'
 import { readGuide } from '../../../node/cli/read-guide.ts'
 import { serveSite, STRICT_CSP } from '../../../../e2e/servers.ts'
 import { expect, readTraceHash, test } from '../../../../e2e/site.ts'
+import { storyTitle } from '../../../../e2e/story-title.ts'
 
 async function openExport(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'More', exact: true }).click()
@@ -103,11 +105,16 @@ test('Teach exports the last election from its crash, with a slider for the imag
 
 test('a playlist prints as a 16:9 PDF with a page per step', async ({ page, site }) => {
   await page.goto(`${site}#page=teach`)
-  await page.getByRole('button', { name: 'Slides (PDF)' }).click()
+  await expect(page.getByRole('button', { name: 'Slides (PDF)' })).toBeVisible()
+  const lecture = getPlaylistLinks(readGuide('en'), 'raft-lecture').map(({ name }) => name)
+  const kept = IS_NIGHTLY_SCALE ? lecture : ['single-server', 'write-path', 'figure-7']
+  await page.getByRole('button', { name: 'Custom playlist' }).click()
+  const editor = page.getByRole('dialog')
+  for (const name of lecture.filter((one) => !kept.includes(one)))
+    await editor.getByLabel(`Remove: ${storyTitle(name)}`).dispatchEvent('click')
+  await editor.getByRole('button', { name: 'Slides (PDF)' }).click()
   await expect(page.getByRole('button', { name: 'Save as PDF' })).toBeEnabled()
-  const steps = getPlaylistLinks(readGuide('en'), 'raft-lecture').flatMap(
-    ({ name }) => playBuiltInStory(name).steps,
-  )
+  const steps = kept.flatMap((name) => playBuiltInStory(name).steps)
   await expect(page.locator('[data-slide]').getByRole('img')).toHaveCount(steps.length)
   const pdf = (await page.pdf({ preferCSSPageSize: true })).toString('latin1')
   expect(pdf.match(/\/MediaBox \[.*?\]/g)).toEqual(steps.map(() => '/MediaBox [0 0 960 540]'))

@@ -2,8 +2,10 @@ import type { Locator, Page } from '@playwright/test'
 
 import { compressTextForUrl } from '../../../model/recording/text-link.ts'
 import { readDrawnLogs } from '../../../../e2e/drawn-logs.ts'
+import { stopClock } from '../../../../e2e/page-clock.ts'
 import { chooseFromMenu } from '../../../../e2e/user-actions.ts'
 import { expect, test, readTraceHash } from '../../../../e2e/site.ts'
+import { goToStep, waitForStep } from '../../../../e2e/story-steps.ts'
 import { storyTitle } from '../../../../e2e/story-title.ts'
 
 /** Tests presentation mode, and the layout and focus behavior that only the assembled page can show. */
@@ -54,13 +56,13 @@ test.describe('in presentation mode', () => {
     const story = compressTextForUrl(['# A late figure', ...steps].join('\n\n'))
     const widths = new Set<number | undefined>()
     const figureCounts: number[] = []
-    for (const step of [1, 2, 3, 99]) {
-      await page.goto('about:blank')
-      await page.goto(`${site}#story=${story}&step=${step}&present=1&motion=reduced`)
-      await expect(page.locator('[data-story=here]')).toBeVisible()
-      widths.add((await page.getByTestId('stage').boundingBox())?.width)
+    await page.goto(`${site}#story=${story}&present=1&motion=reduced`)
+    await waitForStep(page)
+    for (const step of [1, 2, 3, 4]) {
+      await goToStep(page, step)
       const figure = page.locator('[data-presentation] [data-drawn=figure]')
-      if (step === 99) await figure.waitFor()
+      if (step === 4) await figure.waitFor()
+      widths.add((await page.getByTestId('stage').boundingBox())?.width)
       figureCounts.push(await figure.count())
     }
     expect([figureCounts[0], figureCounts.at(-1)]).toEqual([0, 1])
@@ -72,10 +74,10 @@ test.describe('in presentation mode', () => {
     site,
   }) => {
     const heights = new Set<number | undefined>()
+    await page.goto(`${site}#scene=figure-8&present=1&motion=reduced`)
+    await waitForStep(page)
     for (const step of [1, 4, 7, 3]) {
-      await page.goto('about:blank')
-      await page.goto(`${site}#scene=figure-8&step=${step}&present=1&motion=reduced`)
-      await expect(page.locator('[data-story=here]')).toBeVisible()
+      await goToStep(page, step)
       heights.add((await page.getByRole('main').boundingBox())?.height)
     }
     expect(heights.size).toBe(1)
@@ -127,6 +129,7 @@ test.describe('in presentation mode', () => {
   }) => {
     const here = page.locator('[data-presentation] [data-story=here]')
     const coming = page.locator('[data-presentation] [data-story=playing]')
+    await page.clock.install()
     await page.goto(`${site}#page=teach`)
     await page
       .getByRole('region', { name: storyTitle('raft-lecture') })
@@ -135,9 +138,11 @@ test.describe('in presentation mode', () => {
     await expect(caption(page)).toContainText('A single server stores')
 
     await test.step('a transition shows only the author’s caption, and another key press skips to the next step', async () => {
+      await stopClock(page)
       await page.keyboard.press('PageDown')
       await expect(coming.locator('[data-caption]')).toContainText('A single server stores')
       await page.keyboard.press('PageDown')
+      await page.clock.resume()
       await expect(caption(page)).toContainText('The server loses power')
       await expect(page).toHaveURL(/scene=single-server&step=2&present=1$/)
     })
@@ -186,6 +191,7 @@ test.describe('in presentation mode', () => {
   })
 
   test('a playground run advances one caption at a time and pauses at each', async ({ page, site }) => {
+    await page.clock.install()
     await page.goto(`${site}#seed=12&t=1.2s&play=0&present=1`)
     await expect(caption(page)).toContainText('n3 is elected leader')
     const captions: string[] = []
@@ -196,7 +202,7 @@ test.describe('in presentation mode', () => {
     }
     expect(new Set(captions).size).toBe(3)
     const here = await readTraceHash(page)
-    await page.waitForTimeout(400)
+    await page.clock.runFor(400)
     expect(await readTraceHash(page)).toBe(here)
     await page.keyboard.press('PageUp')
     await expect(caption(page)).toHaveText(captions[2] ?? '')
