@@ -45,6 +45,10 @@ const THEMES_AND_LANGS: readonly ThemeAndLang[] = [
 /** Whether the scenario in `row` gets a check that CI makes for every fourth scenario, starting with number `first`. */
 const isSampled = (row: number, first: number): boolean => IS_NIGHTLY_SCALE || row % 4 === first
 
+/** A crashed worker and an open why-card outlast a change of the URL, so their page is not reused. */
+const spoilsPage = ({ crashesWorker, press }: VisualScenario): boolean =>
+  crashesWorker === true || press !== undefined
+
 /** Gives the screens alternating languages. The rows take turns with the themes. */
 function toDisplays(row: number, screens: readonly Screen[]): readonly DisplaySettings[] {
   const first = Math.floor(row / 2)
@@ -81,8 +85,7 @@ test.describe('the full page', () => {
       if (isSampled(row, 2))
         expect.soft(await findSvgExportProblems(page, outlined), 'the saved picture').toEqual([])
       await expectNoProblemsOnAll(page, scenario, others)
-      // A page whose worker has crashed is not reused.
-      if (scenario.crashesWorker === true) await sharedPages.closeAll()
+      if (spoilsPage(scenario)) await sharedPages.closeAll()
     })
 })
 
@@ -101,7 +104,7 @@ test.describe('an embed', () => {
       await showVisualScenario(page, site, scenario, await resolveVisualScenario(scenario), first!, EMBED)
       await expectNoProblems(page, scenario, first!)
       await expectNoProblemsOnAll(page, scenario, others)
-      if (scenario.crashesWorker === true) await sharedPages.closeAll()
+      if (spoilsPage(scenario)) await sharedPages.closeAll()
     })
 })
 
