@@ -116,6 +116,11 @@ export async function advanceTime(page: Page, seconds: number): Promise<void> {
   }, seconds)
 }
 
+/** Returns the newest input of the recording, or undefined if it has none. */
+export function readLastInput(page: Page): Promise<unknown> {
+  return page.evaluate('etcdscope.recording().inputs.at(-1)?.input')
+}
+
 /** On a paused page at time 0: waits for a leader, crashes it, and waits for the next one. Resolves to the crashed member. */
 export async function crashLeader(page: Page): Promise<string> {
   await advanceTime(page, 2)
@@ -166,20 +171,26 @@ export async function waitForCommitOnAll(page: Page, index: number): Promise<voi
 }
 
 /**
- * Presses Tab until the focused element's name matches `name`. Throws after `maxPresses`. The default allows two rounds
- * of the playground, which has about 80 tab stops, because a control may appear just after the focus has passed it.
+ * Moves the focus with the keyboard until the focused element's name matches `name`. With `maxPresses` it presses Tab at
+ * most that often. Otherwise it takes Shift+Tab if the control comes before the focus, and allows two rounds of the
+ * playground's 80 tab stops, because a control may appear just after the focus has passed it.
  */
-export async function tabTo(page: Page, name: RegExp, maxPresses = 200): Promise<void> {
-  for (let i = 0; i < maxPresses; i++) {
-    await page.keyboard.press('Tab')
-    const focused = await page.evaluate(() => {
-      const element = document.activeElement
-      if (element === null) return ''
-      const labels =
-        element instanceof HTMLInputElement || element instanceof HTMLSelectElement ? element.labels : null
-      return element.getAttribute('aria-label') ?? labels?.[0]?.textContent ?? element.textContent ?? ''
-    })
-    if (name.test(focused.trim())) return
+export async function tabTo(page: Page, name: RegExp, maxPresses?: number): Promise<void> {
+  const locate = () =>
+    page.evaluate((pattern) => {
+      const matches = (element: Element): boolean => {
+        const label = (element as Partial<HTMLInputElement>).labels?.[0]
+        return pattern.test((element.getAttribute('aria-label') ?? (label ?? element).textContent).trim())
+      }
+      const focused = document.activeElement ?? document.body
+      const controls = [...document.querySelectorAll('a, button, input, select, summary, [tabindex]')]
+      const last = controls.findLastIndex(matches)
+      return { isFocused: matches(focused), isBehind: last >= 0 && last < controls.indexOf(focused) }
+    }, name)
+  const key = maxPresses === undefined && (await locate()).isBehind ? 'Shift+Tab' : 'Tab'
+  for (let i = 0; i < (maxPresses ?? 200); i++) {
+    await page.keyboard.press(key)
+    if ((await locate()).isFocused) return
   }
   throw new Error(`tabbing never reached ${String(name)}`)
 }
@@ -256,14 +267,18 @@ export function forEachInputDevice(row: number, declare: (device: InputDeviceDri
     })
 }
 
-/** Presses `key` repeatedly until `target` has focus. */
+/** Presses `key` repeatedly until `target` has focus. Tab becomes Shift+Tab if `target` comes before the focus. */
 export async function pressUntilFocused(key: 'Tab' | 'ArrowDown', target: Locator): Promise<void> {
   await expect(target).toBeVisible()
   // Resolving a locator by role scans the whole page, so do it once and not after every key.
   const handle = await target.elementHandle()
   const hasFocus = (): Promise<boolean> => handle.evaluate((element) => element === document.activeElement)
+  const isBehind = await handle.evaluate(
+    (element) =>
+      element.compareDocumentPosition(document.activeElement!) === Node.DOCUMENT_POSITION_FOLLOWING,
+  )
   for (let i = 0; i < 150 && !(await hasFocus()); i++) {
-    await target.page().keyboard.press(key)
+    await target.page().keyboard.press(key === 'Tab' && isBehind ? 'Shift+Tab' : key)
     // Radix moves the focus in a timer.
     if (key === 'ArrowDown') await target.page().evaluate(() => new Promise((resolve) => setTimeout(resolve)))
   }
