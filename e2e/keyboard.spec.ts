@@ -2,9 +2,8 @@ import type { Page } from '@playwright/test'
 
 import {
   advanceTime,
-  countLogEntries,
   readMemberStatuses,
-  readLeaders,
+  readLastInput,
   locateMemberButton,
   locateMemberButtons,
   waitForLeader,
@@ -13,7 +12,7 @@ import {
 } from './user-actions.ts'
 import { expect, test } from './site.ts'
 
-/** Tests the main user flow with the keyboard only. */
+/** Tests that the keyboard alone sends each input of the main user flow. The smoke suite checks what the cluster then does. */
 
 /** Presses Space on the timeline, and expects the button to read `then`. */
 async function playOrPause(page: Page, then: 'Play' | 'Pause'): Promise<void> {
@@ -37,10 +36,12 @@ async function write(page: Page, key: string, value: string, to: string | null =
   }
   await page.keyboard.press('Enter')
   await expect(form).toBeHidden()
-  await advanceTime(page, 0.5)
+  await expect
+    .poll(() => readLastInput(page))
+    .toMatchObject({ request: { verb: 'put', key, value }, ...(to && { to: [to] }) })
 }
 
-test('the main flow works by keyboard: crash, write, partition, undo, truncation of an uncommitted write, rewind and share', async ({
+test('the main flow works by keyboard: crash, write, partition, undo, heal, rewind and share', async ({
   page,
   site,
 }) => {
@@ -60,16 +61,14 @@ test('the main flow works by keyboard: crash, write, partition, undo, truncation
 
   await test.step('write a key from the action bar', async () => {
     await write(page, 'tea', 'green')
-    await expect.poll(() => countLogEntries(page, 'tea=green')).toBe(4)
     await page.keyboard.press('Escape')
   })
 
-  await test.step('k restarts the crashed member, and it catches up', async () => {
+  await test.step('k restarts the crashed member', async () => {
     await tabTo(page, /^n\d, /)
     await page.keyboard.press(first.slice(1))
     await page.keyboard.press('k')
-    await advanceTime(page, 2)
-    await expect.poll(() => countLogEntries(page, 'tea=green')).toBe(5)
+    await expect(locateMemberButton(page, first)).toHaveAccessibleName(/, follower/)
   })
 
   await test.step('k crashes and restarts the member that has focus', async () => {
@@ -94,37 +93,24 @@ test('the main flow works by keyboard: crash, write, partition, undo, truncation
     await page.keyboard.press(second.slice(1))
     await page.keyboard.press(first.slice(1))
     await page.keyboard.press('Enter')
+    await expect
+      .poll(() => readLastInput(page))
+      .toMatchObject({ kind: 'partition', groups: expect.arrayContaining([[second, first]]) })
   })
 
-  await test.step('a write to the partitioned leader stays uncommitted, and the majority elects a new leader', async () => {
-    await write(page, 'stuck', 'here', second)
-    await expect.poll(() => countLogEntries(page, 'stuck=here')).toBeGreaterThan(0)
-    await advanceTime(page, 3)
-    await waitForLeader(page, [first, second])
-  })
-  const third = await waitForLeader(page, [first, second])
-
-  await test.step('undo removes the write, and redo restores it', async () => {
+  await test.step('undo removes a write to a chosen member, and redo restores it', async () => {
+    await write(page, 'stuck', 'here', first)
     await page.keyboard.press('Escape')
     await page.keyboard.press('Control+z')
-    await expect.poll(() => countLogEntries(page, 'stuck=here')).toBe(0)
+    await expect.poll(() => readLastInput(page)).toMatchObject({ kind: 'partition' })
     await page.keyboard.press('Control+Shift+Z')
-    await advanceTime(page, 3)
-    await expect.poll(() => countLogEntries(page, 'stuck=here')).toBeGreaterThan(0)
-    await advanceTime(page, 3)
-    await waitForLeader(page, [first, second])
+    await expect.poll(() => readLastInput(page)).toMatchObject({ request: { key: 'stuck' } })
   })
 
-  await test.step('the majority accepts writes, and the uncommitted entry is truncated after healing', async () => {
-    await write(page, 'shape', 'round', third)
-    await expect.poll(() => countLogEntries(page, 'shape=round')).toBe(3)
-    await page.keyboard.press('Escape')
+  await test.step('the action bar heals the partition', async () => {
     await tabTo(page, /^Heal$/)
     await page.keyboard.press('Enter')
-    await advanceTime(page, 3)
-    await expect.poll(() => countLogEntries(page, 'shape=round')).toBe(5)
-    await expect.poll(() => countLogEntries(page, 'stuck=here')).toBe(0)
-    await expect.poll(async () => (await readLeaders(page)).length).toBe(1)
+    await expect.poll(() => readLastInput(page)).toMatchObject({ kind: 'heal' })
   })
 
   await test.step('the shortcuts dialog opens and closes, and Home seeks to the start', async () => {
@@ -165,7 +151,10 @@ test('a menu works by arrow keys, typeahead and Escape, and its keys trigger no 
   await page.keyboard.press('End')
   await expect(items.last()).toBeFocused()
   const handout = menu.getByRole('menuitem', { name: 'Handout' })
-  await page.keyboard.type('hand', { delay: 50 })
+  // Typeahead forgets a prefix after a second, but repeating one letter works at any speed.
+  await page.keyboard.press('h')
+  await expect(menu.getByRole('menuitem', { name: 'How was this set up?' })).toBeFocused()
+  await page.keyboard.press('h')
   await expect(handout).toBeFocused()
 
   // Outside a menu, these keys start presentation mode, go to the next step and leave the story.
@@ -187,7 +176,7 @@ test('the leader can be crashed with few key presses, and the next winner is ann
   page,
   site,
 }) => {
-  await page.goto(`${site}#play=0&view=sequence`)
+  await page.goto(`${site}#motion=reduced&view=sequence`)
   await page.waitForSelector('html[data-etcdscope=ready] header')
   for (const width of [390, 1280]) {
     await page.setViewportSize({ width, height: 800 })

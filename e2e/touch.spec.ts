@@ -1,18 +1,16 @@
 import {
   advanceTime,
-  countLogEntries,
-  readLeaders,
+  readLastInput,
   locateMemberButton,
   locateMemberButtons,
   waitForLeader,
-  openSharedLink,
 } from './user-actions.ts'
 import { expect, test } from './site.ts'
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
-/** Tests the main user flow on a phone, with taps only. */
-test('the main flow works by touch: election, crash, writes, partition, truncation of an uncommitted write, undo, rewind and share', async ({
+/** Tests that taps alone send each input of the main user flow. The smoke suite checks what the cluster then does. */
+test('the main flow works by touch: crash, write, partition, heal, undo, rewind and share', async ({
   page,
   site,
 }) => {
@@ -22,15 +20,8 @@ test('the main flow works by touch: election, crash, writes, partition, truncati
     await tapButton(menu)
     await page.getByRole('menuitem', { name, exact: true }).tap()
   }
-  const write = async (key: string, value: string, to?: string): Promise<void> => {
-    const form = page.getByRole('form', { name: /you/ })
-    if (!(await form.isVisible())) await tapButton('Edit the request')
-    await form.getByLabel('Key').fill(key)
-    await form.getByLabel('Value').fill(value)
-    if (to !== undefined) await form.getByLabel('To').selectOption(to)
-    await form.getByRole('button', { name: /send/i }).tap()
-    await advanceTime(page, 0.5)
-  }
+  const expectLastInput = (input: Record<string, unknown>) =>
+    expect.poll(() => readLastInput(page)).toMatchObject(input)
 
   await page.goto(`${site}#v=1&seed=12&set.workload=0&t=3s&panel=keys&motion=reduced`)
   await expect(locateMemberButtons(page)).toHaveCount(5)
@@ -44,54 +35,47 @@ test('the main flow works by touch: election, crash, writes, partition, truncati
   await advanceTime(page, 3)
   const second = await waitForLeader(page, [first])
 
-  await test.step('a write reaches every running member, and the crashed member after it restarts', async () => {
-    await write('tea', 'green')
-    await expect.poll(() => countLogEntries(page, 'tea=green')).toBe(4)
+  await test.step('the crashed member restarts, and the form sends it a write', async () => {
     await locateMemberButton(page, first).tap()
     await tapButton('Restart')
-    await advanceTime(page, 2)
-    await expect.poll(() => countLogEntries(page, 'tea=green')).toBe(5)
+    await expectLastInput({ kind: 'restart', member: first })
+    await tapButton('Edit the request')
+    const form = page.getByRole('form', { name: /you/ })
+    await form.getByLabel('Key').fill('tea')
+    await form.getByLabel('Value').fill('green')
+    await form.getByLabel('To').selectOption(first)
+    await form.getByRole('button', { name: /send/i }).tap()
+    await expectLastInput({ request: { verb: 'put', key: 'tea', value: 'green' }, to: [first] })
   })
 
-  await test.step('a partition leaves the leader with one other member, so its write stays uncommitted', async () => {
+  await test.step('a partition is made and healed, and undo restores it', async () => {
+    const partition = { kind: 'partition', groups: expect.arrayContaining([[second, first]]) }
     await tapMenuItem('More actions', 'Partition')
     await locateMemberButton(page, second).tap()
     await locateMemberButton(page, first).tap()
     await tapButton('Apply')
-    await write('stuck', 'here', second)
-    await expect.poll(() => countLogEntries(page, 'stuck=here')).toBeGreaterThan(0)
-    await advanceTime(page, 3)
-    await waitForLeader(page, [first, second])
-  })
-  const third = await waitForLeader(page, [first, second])
-
-  await test.step('the majority accepts writes, and the uncommitted entry is truncated after healing', async () => {
-    await write('shape', 'round', third)
-    await expect.poll(() => countLogEntries(page, 'shape=round')).toBe(3)
+    await expectLastInput(partition)
     await tapMenuItem('More actions', 'Heal')
-    await advanceTime(page, 3)
-    await expect.poll(() => countLogEntries(page, 'shape=round')).toBe(5)
-    await expect.poll(() => countLogEntries(page, 'stuck=here')).toBe(0)
-    await expect.poll(async () => (await readLeaders(page)).length).toBe(1)
-  })
-
-  await test.step('undo restores the partition', async () => {
+    await expectLastInput({ kind: 'heal' })
     await tapMenuItem('More actions', 'Undo')
-    await expect.poll(() => countLogEntries(page, 'stuck=here')).toBeGreaterThan(0)
+    await expectLastInput(partition)
   })
 
-  await test.step('tapping the timeline seeks to before the write', async () => {
+  await test.step('tapping the timeline seeks to before the crash', async () => {
     const timeline = page.getByRole('slider', { name: 'Timeline' })
     const box = (await timeline.boundingBox())!
-    await timeline.tap({ position: { x: box.width * 0.2, y: box.height / 2 } })
-    await expect.poll(() => countLogEntries(page, 'tea=green')).toBe(0)
+    await timeline.tap({ position: { x: box.width * 0.1, y: box.height / 2 } })
+    await expect.poll(() => page.evaluate('parseFloat(etcdscope.state().at)')).toBeLessThan(3)
     await tapButton('Play')
     await page.getByRole('button', { name: 'Pause', exact: true }).last().tap()
   })
 
-  await test.step('the shared link opens the same moment in another page', async () => {
+  await test.step('the menu copies a link to this moment', async () => {
     await tapMenuItem('More', 'Copy link')
-    await openSharedLink(page)
+    await expect(page.getByRole('status').filter({ hasText: 'Link copied' })).toBeVisible()
+    expect(await page.evaluate('navigator.clipboard.readText()')).toBe(
+      await page.evaluate('etcdscope.link()'),
+    )
   })
 })
 
