@@ -1,9 +1,11 @@
 import type { Locator, Page } from '@playwright/test'
 
+import { rotateColumns } from '../tests/support/scale.ts'
 import { axeViolations } from './axe.ts'
 import {
   chooseFromMenu,
   advanceTime,
+  forEachInputDevice,
   waitForCommitOnAll,
   readMemberStatuses,
   readLeaders,
@@ -17,7 +19,7 @@ import { expect, test } from './site.ts'
 /** Tests membership changes in the Members panel, including the right and the wrong way to replace a dead member. */
 
 /** After 6 s the members have been connected long enough for etcd to accept a membership change. */
-const RUN = 'v=1&seed=7&members=3&t=6s&play=0&panel=keys'
+const RUN = 'v=1&seed=7&members=3&t=6s&motion=reduced&panel=members'
 
 function membersPanel(page: Page): Locator {
   return page.getByRole('tabpanel', { name: 'Members' })
@@ -53,8 +55,8 @@ async function expectCatchUp(page: Page, name: string): Promise<void> {
 }
 
 /** Presses a button that acts on the cluster, then gives the action a second to take effect. */
-async function perform(button: Locator, how: 'click' | 'tap' = 'click'): Promise<void> {
-  await button[how]()
+async function perform(button: Locator): Promise<void> {
+  await button.click()
   await advanceTime(button.page(), 1)
 }
 
@@ -62,38 +64,6 @@ async function findFollower(page: Page): Promise<string> {
   await waitForLeader(page)
   return (await readMemberStatuses(page)).find(({ role }) => role === 'follower')!.name
 }
-
-test('by pointer: a member is added, started and catches up', async ({ page, site }) => {
-  await page.goto(`${site}#${RUN}`)
-  await page.getByRole('tab', { name: 'Members' }).click()
-  await expect(plan(page, /Add n4 first: allowed/)).toBeVisible()
-  await perform(membersPanel(page).getByRole('button', { name: 'Add n4', exact: true }))
-  await expect(membersPanel(page).getByRole('row', { name: /n4.*not started/ })).toBeVisible()
-  await expect(clusterSummary(page)).toContainText('4 voters, quorum 3, can lose 0')
-  await expect(membersPanel(page).getByRole('status')).toContainText(/^Member [0-9a-f]{16} added to cluster/)
-  await perform(membersPanel(page).getByRole('button', { name: 'Start n4' }))
-  await expectCatchUp(page, 'n4')
-  await expect(clusterSummary(page)).toContainText('4 voters, quorum 3, can lose 1')
-  // The row shows the same data as `member list` and `endpoint status`.
-  await expect(membersPanel(page).getByRole('row', { name: /^n4 .*3\.7\.\d/ })).toContainText(/ [kM]?B/)
-})
-
-test('by pointer: a learner is added, started and promoted', async ({ page, site }) => {
-  await page.goto(`${site}#${RUN}`)
-  await page.getByRole('tab', { name: 'Members' }).click()
-  await expect(plan(page, /Add n4 first: allowed/)).toBeVisible()
-  await perform(membersPanel(page).getByRole('button', { name: 'Add n4 as learner' }))
-  await perform(membersPanel(page).getByRole('button', { name: 'Start n4' }))
-  await expect(locateMemberButton(page, 'n4')).toHaveAccessibleName(/^n4, learner/)
-  await expect(membersPanel(page).getByText(/\(100%\); it can be promoted at 90%/)).toBeVisible()
-  await expect(clusterSummary(page)).toContainText('3 voters, quorum 2')
-  const quorumBar = membersPanel(page).getByRole('img').filter({ hasText: 'n1' }).first()
-  await expect(quorumBar).toHaveText('n1n2n3')
-  await perform(membersPanel(page).getByRole('button', { name: 'Promote n4' }))
-  await expect(quorumBar).toHaveText('n1n2n3n4')
-  await expect(clusterSummary(page)).toContainText('4 voters, quorum 3')
-  await expectCatchUp(page, 'n4')
-})
 
 test('by pointer: a dead member is removed and then replaced, and writes succeed at every step', async ({
   page,
@@ -105,7 +75,6 @@ test('by pointer: a dead member is removed and then replaced, and writes succeed
   await perform(
     page.getByRole('toolbar', { name: /^Actions/ }).getByRole('button', { name: 'Crash', exact: true }),
   )
-  await page.getByRole('tab', { name: 'Members' }).click()
   await expect(clusterSummary(page)).toContainText('3 voters, quorum 2, can lose 0')
   await expectWritesSucceed(page)
 
@@ -118,12 +87,16 @@ test('by pointer: a dead member is removed and then replaced, and writes succeed
 
   await expect(plan(page, /Add n4 first: allowed/)).toBeVisible()
   await perform(membersPanel(page).getByRole('button', { name: 'Add n4', exact: true }))
+  await expect(membersPanel(page).getByRole('row', { name: /n4.*not started/ })).toBeVisible()
+  await expect(membersPanel(page).getByRole('status')).toContainText(/^Member [0-9a-f]{16} added to cluster/)
   await expect(clusterSummary(page)).toContainText('3 voters, quorum 2, can lose 0')
   await expectWritesSucceed(page)
 
   await perform(membersPanel(page).getByRole('button', { name: 'Start n4' }))
   await expect(clusterSummary(page)).toContainText('3 voters, quorum 2, can lose 1')
   await expectCatchUp(page, 'n4')
+  // The row shows the same data as `member list` and `endpoint status`.
+  await expect(membersPanel(page).getByRole('row', { name: /^n4 .*3\.7\.\d/ })).toContainText(/ [kM]?B/)
   await expectWritesSucceed(page)
 })
 
@@ -132,7 +105,6 @@ test('by pointer: adding before removing is rejected with a reason, and loses th
   site,
 }) => {
   await page.goto(`${site}#${RUN}`)
-  await page.getByRole('tab', { name: 'Members' }).click()
   await expect(plan(page, /Add n4 first: allowed/)).toBeVisible()
   const dead = await findFollower(page)
   await locateMemberButton(page, dead).click()
@@ -174,31 +146,11 @@ test('by pointer: adding before removing is rejected with a reason, and loses th
   await expect(plan(page, new RegExp(`Remove ${dead} first: cannot be committed`))).toBeVisible()
 })
 
-test('by pointer: a member’s peer URL is updated, and leadership is transferred', async ({ page, site }) => {
-  await page.goto(`${site}#${RUN}`)
-  await page.getByRole('tab', { name: 'Members' }).click()
-  const first = await waitForLeader(page)
-  const other = await findFollower(page)
-  await membersPanel(page).getByRole('button', { name: other, exact: true }).click()
-  await membersPanel(page)
-    .getByRole('button', { name: `Update ${other}…` })
-    .click()
-  const field = membersPanel(page).getByRole('textbox', { name: `Peer URL of ${other}` })
-  await field.fill('http://10.0.0.42:2380')
-  await perform(membersPanel(page).getByRole('button', { name: 'Update', exact: true }))
-  await expect(membersPanel(page).getByRole('status')).toContainText('updated in cluster')
-  await expect(membersPanel(page).getByText('peer URL http://10.0.0.42:2380')).toBeVisible()
-  await perform(membersPanel(page).getByRole('button', { name: `Make ${other} leader` }))
-  await expect.poll(async () => (await readLeaders(page))[0]?.name).toBe(other)
-  expect(other).not.toBe(first)
-})
-
 test('changing several members at once uses a joint configuration that needs two majorities', async ({
   page,
   site,
 }) => {
   await page.goto(`${site}#${RUN}`)
-  await page.getByRole('tab', { name: 'Members' }).click()
   await expect(plan(page, /Add n4 first: allowed/)).toBeVisible()
   const removed = await findFollower(page)
   const act = async (line: string): Promise<void> => {
@@ -222,7 +174,6 @@ test('by pointer: a removed member rejoins under the same name with an empty dat
   site,
 }) => {
   await page.goto(`${site}#${RUN}`)
-  await page.getByRole('tab', { name: 'Members' }).click()
   await expect(plan(page, /Add n4 first: allowed/)).toBeVisible()
   const removed = await findFollower(page)
   await membersPanel(page).getByRole('button', { name: removed, exact: true }).click()
@@ -238,23 +189,12 @@ test('by pointer: a removed member rejoins under the same name with an empty dat
   await expectCatchUp(page, removed)
 })
 
-/** Tabs to the tab list and selects the Members panel with the arrow keys. */
-async function selectMembersTab(page: Page): Promise<void> {
-  await tabTo(page, /^Keys$/)
-  const tab = page.getByRole('tab', { name: 'Members' })
-  for (let i = 0; i < 6 && (await tab.getAttribute('aria-selected')) !== 'true'; i++) {
-    const selected = tab.locator('..').getByRole('tab', { selected: true })
-    const before = await selected.innerText()
-    await page.keyboard.press('ArrowRight')
-    await expect(selected).not.toHaveText(before)
-  }
-}
-
-/** Opens the page and the Members panel by keyboard, and waits until a membership change is allowed. */
+/** Opens the page on the Disk panel, selects Members by keyboard, and waits until a membership change is allowed. */
 async function openByKeyboard(page: Page, site: string): Promise<void> {
-  await page.goto(`${site}#${RUN}`)
+  await page.goto(`${site}#${RUN.replace('panel=members', 'panel=disk')}`)
   await waitForLeader(page)
-  await selectMembersTab(page)
+  await tabTo(page, /^Disk$/)
+  await page.keyboard.press('ArrowLeft')
   await expect(plan(page, /Add n4 first: allowed/)).toBeVisible()
 }
 
@@ -270,42 +210,20 @@ test('by keyboard: a learner is added, started and promoted', async ({ page, sit
   await expect(membersPanel(page).getByRole('button', { name: 'Start n4' })).toBeVisible()
   await pressButton(page, /^Start n4$/)
   await expect(membersPanel(page).getByText(/\(100%\); it can be promoted at 90%/)).toBeVisible()
+  await expect(locateMemberButton(page, 'n4')).toHaveAccessibleName(/^n4, learner/)
+  await expect(clusterSummary(page)).toContainText('3 voters, quorum 2')
+  const quorumBar = membersPanel(page).getByRole('img').filter({ hasText: 'n1' }).first()
+  await expect(quorumBar).toHaveText('n1n2n3')
   await pressButton(page, /^Promote n4$/)
+  await expect(quorumBar).toHaveText('n1n2n3n4')
   await expect(clusterSummary(page)).toContainText('4 voters, quorum 3, can lose 1')
   await expectCatchUp(page, 'n4')
 })
 
-test('by keyboard: a dead member must be removed before its replacement is added', async ({ page, site }) => {
-  await openByKeyboard(page, site)
-  const dead = await findFollower(page)
-
-  await test.step('a follower’s number key selects it, and k crashes it', async () => {
-    await page.keyboard.press(dead.slice(1))
-    await page.keyboard.press('k')
-    await expect(locateMemberButton(page, dead)).toHaveAccessibleName(/, down/)
-  })
-
-  await test.step('adding a member first is rejected', async () => {
-    await pressButton(page, /^Add n4$/)
-    await expect(membersPanel(page).getByRole('status')).toHaveText('Error: etcdserver: unhealthy cluster')
-    await expect(membersPanel(page)).toContainText(
-      `refuses to add n4. ${dead} has not been connected to it for 5 s`,
-    )
-  })
-
-  await test.step('removing the dead member first allows the replacement', async () => {
-    await pressButton(page, new RegExp(`^Remove ${dead}$`))
-    await expect(clusterSummary(page)).toContainText('2 voters, quorum 2, can lose 0')
-    await expect(plan(page, /Add n4 first: allowed/)).toBeVisible()
-    await pressButton(page, /^Add n4$/)
-    await expect(membersPanel(page).getByRole('button', { name: 'Start n4' })).toBeVisible()
-    await pressButton(page, /^Start n4$/)
-    await expectCatchUp(page, 'n4')
-    await expect(clusterSummary(page)).toContainText('3 voters, quorum 2, can lose 1')
-  })
-})
-
-test('by keyboard: a peer URL is updated, and the strict check is turned off', async ({ page, site }) => {
+test('by keyboard: a peer URL is updated, leadership is transferred, and the strict check is turned off', async ({
+  page,
+  site,
+}) => {
   await openByKeyboard(page, site)
   const other = await findFollower(page)
   await pressButton(page, new RegExp(`^${other}$`))
@@ -316,6 +234,9 @@ test('by keyboard: a peer URL is updated, and the strict check is turned off', a
   await page.keyboard.press('Enter')
   await advanceTime(page, 1)
   await expect(membersPanel(page).getByText('peer URL http://10.0.0.55:2380')).toBeVisible()
+  await expect(membersPanel(page).getByRole('status')).toContainText('updated in cluster')
+  await pressButton(page, new RegExp(`^Make ${other} leader$`))
+  await expect.poll(async () => (await readLeaders(page))[0]?.name).toBe(other)
   await tabTo(page, /^Strict check$/)
   await page.keyboard.press('Space')
   await expect(clusterSummary(page)).toContainText(
@@ -327,7 +248,7 @@ test('by pointer: a member’s action row opens its server log, and a log line s
   page,
   site,
 }) => {
-  await page.goto(`${site}#${RUN}`)
+  await page.goto(`${site}#${RUN.replace('panel=members', 'panel=keys')}`)
   const leader = await waitForLeader(page)
   await locateMemberButton(page, leader).click()
   await chooseFromMenu(page, 'Other actions', 'Server log')
@@ -352,9 +273,8 @@ test('by keyboard: the server logs can be filtered and can show names instead of
   page,
   site,
 }) => {
-  await page.goto(`${site}#${RUN}`)
+  await openByKeyboard(page, site)
   const leader = await waitForLeader(page)
-  await selectMembersTab(page)
   await tabTo(page, /^Server logs$/)
   await page.keyboard.press('Enter')
   const all = page.getByRole('list', { name: 'Server logs' })
@@ -367,67 +287,58 @@ test('by keyboard: the server logs can be filtered and can show names instead of
   await expect(page.getByRole('list', { name: `Server log of ${leader}` })).toBeVisible()
 })
 
-test('the Members panel passes the visual checks on every screen size, in both languages', async ({
-  browser,
-  site,
-}) => {
-  for (const [width, height, theme, lang] of [
-    [1440, 900, 'dark', 'en'],
-    [1366, 768, 'light', 'zh'],
-    [820, 1180, 'light', 'en'],
+for (const [width, height, theme, lang] of [
+  ...rotateColumns(0, [
+    [1366, 768, 'light', 'en'],
+    [1440, 900, 'dark', 'zh'],
+  ] as const),
+  ...rotateColumns(0, [
     [390, 844, 'dark', 'zh'],
-  ] as const) {
+    [820, 1180, 'light', 'en'],
+  ] as const),
+])
+  test.describe(`at ${width}×${height}, ${theme}, ${lang}`, () => {
     const touch = width < 900
-    const context = await browser.newContext({
-      viewport: { width, height },
-      hasTouch: touch,
-      isMobile: touch,
+    test.use({ viewport: { width, height }, hasTouch: touch, isMobile: touch })
+
+    test('the Members panel and the server logs pass the visual checks', async ({ page, site }) => {
+      await page.goto(
+        `${site}#v=1&seed=7&members=3&play=0&motion=reduced&t=7s&panel=members&select=member:n1&theme=${theme}&lang=${lang}`,
+      )
+      const tab = page.getByRole('tabpanel')
+      await expect(tab.getByRole('row')).toHaveCount(5)
+      expect.soft(await findVisualProblems(page, touch)).toEqual([])
+      await tab
+        .getByRole('button', { name: lang === 'zh' ? '服务器日志' : 'Server logs' })
+        .first()
+        .click()
+      await expect(tab.getByRole('listitem').first()).toBeAttached()
+      expect.soft(await findVisualProblems(page, touch), 'server logs').toEqual([])
+      expect.soft(await axeViolations(page)).toEqual([])
     })
-    const page = await context.newPage()
-    await page.goto(
-      `${site}#v=1&seed=7&members=3&play=0&motion=reduced&t=7s&panel=members&select=member:n1&theme=${theme}&lang=${lang}`,
-    )
-    const tab = page.getByRole('tabpanel')
-    await expect(tab.getByRole('row')).toHaveCount(5)
-    const displayName = `${width}×${height} ${theme} ${lang}`
-    expect.soft(await findVisualProblems(page, touch), displayName).toEqual([])
-    await tab
-      .getByRole('button', { name: lang === 'zh' ? '服务器日志' : 'Server logs' })
-      .first()
-      .click()
-    await expect(tab.getByRole('listitem').first()).toBeAttached()
-    expect.soft(await findVisualProblems(page, touch), `${displayName}, server logs`).toEqual([])
-    expect.soft(await axeViolations(page), displayName).toEqual([])
-    await context.close()
-  }
-})
+  })
 
-test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
-
-  test('by touch: adding first shows a visible error, and removing first allows the replacement', async ({
+forEachInputDevice(2, ({ press }) => {
+  test('adding first shows a visible error, and removing first allows the replacement', async ({
     page,
     site,
   }) => {
+    const act = async (name: string, within = membersPanel(page)): Promise<void> => {
+      await press(within.getByRole('button', { name, exact: true }))
+      await advanceTime(page, 1)
+    }
     await page.goto(`${site}#${RUN}`)
-    await page.getByRole('tab', { name: 'Members' }).tap()
     await expect(plan(page, /Add n4 first: allowed/)).toBeAttached()
     const dead = await findFollower(page)
-    await locateMemberButton(page, dead).tap()
-    await perform(
-      page.getByRole('toolbar', { name: /^Actions/ }).getByRole('button', { name: 'Crash', exact: true }),
-      'tap',
-    )
-    await perform(membersPanel(page).getByRole('button', { name: 'Add n4', exact: true }), 'tap')
+    await press(locateMemberButton(page, dead))
+    await act('Crash', page.getByRole('toolbar', { name: /^Actions/ }))
+    await act('Add n4')
     await expect(membersPanel(page).getByRole('status')).toHaveText('Error: etcdserver: unhealthy cluster')
     await expect(membersPanel(page).getByRole('status')).toBeInViewport()
-    await perform(
-      plan(page, new RegExp(`Remove ${dead} first: allowed`)).getByRole('button', { name: `Remove ${dead}` }),
-      'tap',
-    )
+    await act(`Remove ${dead}`, plan(page, new RegExp(`Remove ${dead} first: allowed`)))
     await expect(plan(page, /Add n4 first: allowed/)).toBeAttached()
-    await perform(membersPanel(page).getByRole('button', { name: 'Add n4', exact: true }), 'tap')
-    await perform(membersPanel(page).getByRole('button', { name: 'Start n4' }), 'tap')
+    await act('Add n4')
+    await act('Start n4')
     await expectCatchUp(page, 'n4')
   })
 })
