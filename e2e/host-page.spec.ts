@@ -30,20 +30,30 @@ test('hovering only preloads the embed, and the second click of a double click d
   const docs = await serveEmbedHostPage(
     buildHostPage(`<etcd-scope scene="two-leaders">${POSTER_HTML}</etcd-scope>`),
   )
+  await page.clock.install({ time: 0 })
   await page.goto(docs.url)
+  // The frame answers the call with ID 0 when it is ready, and the element's own listener runs before this one.
+  const handshake = await page.evaluateHandle(() => ({
+    done: new Promise((resolve) => {
+      addEventListener('message', ({ data }: MessageEvent<{ id?: number }>) => data.id === 0 && resolve(null))
+    }),
+  }))
   const [cover, frame] = [page.getByRole('button', { name: 'Try it live' }), page.frameLocator('iframe')]
   const { x = 0, y = 0, width = 0, height = 0 } = (await cover.boundingBox()) ?? {}
   await page.mouse.move(x + width / 2, y + height / 2)
   await expect(frame.locator('[data-story=here]')).toBeAttached()
-  await page.waitForTimeout(600)
-  await expect.soft(cover).toBeVisible({ timeout: 5000 })
+  await handshake.evaluate(({ done }) => done)
+  await expect(page.locator('iframe')).not.toHaveAttribute('data-ready')
+  await expect(cover).toBeVisible()
   await frame
     .locator('body')
     .evaluate((body) => body.addEventListener('pointerdown', () => (body.dataset.pressed = ''), true))
+  await page.clock.pauseAt(3_600_000)
   await page.mouse.down()
   await page.mouse.up()
   await page.mouse.down({ clickCount: 2 })
   await page.mouse.up({ clickCount: 2 })
+  await page.clock.resume()
   await expect(cover).toBeHidden()
   await expect(frame.locator('body')).not.toHaveAttribute('data-pressed')
   await page.locator('iframe').click({ position: { x: 20, y: 20 } })
@@ -75,6 +85,7 @@ test('the embed matches the width of the text when that is narrower than the col
 })
 
 test('an embed stores nothing', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
   const served = await serveEmbedHostPage(
     buildHostPage(
       '<etcd-scope lesson="why-a-majority" load="now"></etcd-scope><etcd-scope scene="two-leaders"></etcd-scope>',

@@ -12,9 +12,10 @@ import { expect, test } from './site.ts'
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 test('a jump pauses at its target and shows the caption for it', async ({ page, site }) => {
-  await page.goto(`${site}#v=1&seed=7&set.workload=0&t=3s&speed=1&play=1`)
+  await page.goto(`${site}#v=1&seed=7&set.workload=0&t=3s&speed=1&play=0`)
   const leader = await waitForLeader(page)
   await page.keyboard.press('j')
+  await page.evaluate('etcdscope.play()')
   await page.getByRole('button', { name: 'Previous election' }).click()
   await expect(locatePlaybackControls(page).getByRole('button', { name: 'Play', exact: true })).toBeVisible()
   await expect(page.getByRole('region', { name: 'Narration' })).toContainText(
@@ -23,10 +24,11 @@ test('a jump pauses at its target and shows the caption for it', async ({ page, 
 })
 
 test('playback waits while the user types a command, and resumes when it is sent', async ({ page, site }) => {
-  await page.goto(`${site}#v=1&seed=7&set.workload=0&t=3s&speed=1&play=1`)
+  await page.goto(`${site}#v=1&seed=7&set.workload=0&t=3s&speed=1&play=0`)
   await waitForLeader(page)
   await page.keyboard.press('/')
   await expect(page.getByRole('textbox', { name: 'Command' })).toBeFocused()
+  await page.evaluate('etcdscope.play()')
   await page.keyboard.type('put colour go')
   await expect(locatePlaybackControls(page)).toContainText('waiting for you')
   const pausedAt = await locatePlaybackControls(page).getByRole('timer').textContent()
@@ -60,7 +62,8 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
   test('the console’s buttons do not overlap while a command is pending', async ({ page, site }) => {
-    await page.goto(`${site}#v=1&seed=7&set.workload=0&t=3s&speed=1&play=0`)
+    // At this speed, the command cannot time out before the test pauses it.
+    await page.goto(`${site}#v=1&seed=7&set.workload=0&t=3s&speed=0.01&play=0`)
     const leader = await waitForLeader(page)
     await locateMemberButton(page, leader).tap()
     await page.getByRole('button', { name: 'Isolate', exact: true }).tap()

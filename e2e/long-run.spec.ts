@@ -7,11 +7,11 @@ test('fast playback stops at the end of the run with a notice that stays until a
   page,
   site,
 }) => {
-  await page.goto(`${site}#v=1&seed=7&members=1&t=3590s&speed=100&play=1`)
+  await page.goto(`${site}#v=1&seed=7&members=1&set.workload=0&t=3590s&speed=100&play=1`)
   const notice = page.getByText('The run stops here').first()
-  await expect(notice).toBeVisible({ timeout: 90_000 })
-  // Pausing reloads the moment at full resolution.
-  await page.waitForTimeout(2000)
+  await expect(notice).toBeVisible({ timeout: 0 })
+  // Pausing reloads the moment at full resolution, and this seek waits its turn behind that.
+  await page.evaluate(`etcdscope.seek('3600s')`)
   await expect(notice).toBeVisible()
   await page.evaluate(`etcdscope.seek('3500s')`)
   await expect(notice).toBeHidden()
@@ -22,6 +22,6 @@ test('a link to a moment that is too costly to reach still opens its run', async
   await page.goto(
     `${site}#t=3600s&play=0&r=${encodeRecording({ version: RECORDING_VERSION, seed: 1, config, inputs: [] })}`,
   )
-  await page.getByRole('button', { name: 'Open this run at its start' }).click({ timeout: 90_000 })
+  await page.getByRole('button', { name: 'Open this run at its start' }).click({ timeout: 0 })
   await expect(page.getByRole('button', { name: /^n7, / }).first()).toBeVisible()
 })

@@ -36,23 +36,46 @@ for (const { on, viewport } of [
   test.describe(`on ${on}`, () => {
     test.use({ viewport })
 
-    test('an error notice covers no member and closes when the user moves on', async ({ page, site }) => {
+    test('a notice covers no member, and closes after a while or when the user moves on', async ({
+      page,
+      site,
+    }) => {
+      /** Stops the page's timers, so that a notice stays for as long as the test reads it. */
+      const pauseClock = async () => page.clock.pauseAt((await page.evaluate(() => Date.now())) + 3_600_000)
       await page.clock.install()
-      await page.goto(`${site}#v=1&seed=7&set.workload=0&t=3s&play=0`)
+      await page.goto(`${site}#v=1&seed=7&set.workload=0&play=0`)
+      await expect(locateMemberButtons(page)).toHaveCount(5)
+
+      await test.step('a jump that finds nothing shows a brief notice', async () => {
+        await page.getByRole('button', { name: 'Jump to' }).click()
+        const jump = page.getByRole('button', { name: 'Previous election' })
+        await expect(jump).toBeInViewport()
+        await pauseClock()
+        await jump.click()
+        const notice = page.getByRole('status').filter({ hasText: 'no election' })
+        await expect(notice).toBeVisible()
+        await expect(jump).toBeHidden()
+        await page.mouse.move(2, 2)
+        expect(await findCoveredMembers(page, /no election/)).toEqual([])
+        await page.clock.fastForward('00:10')
+        await expect(notice).toHaveCount(0)
+        await page.clock.resume()
+      })
+
+      await advanceTime(page, 3)
       const leader = await waitForLeader(page)
       await locateMemberButton(page, leader).click()
       await page.keyboard.press('k')
       await expect(locateMemberButton(page, leader)).toHaveAccessibleName(/, down/)
-      const crashAgain = async (): Promise<void> => {
-        await page.keyboard.press('Escape')
-        await page.keyboard.press('k')
-        await page.keyboard.press(leader.slice(1))
-      }
+      await pauseClock()
       const errorNotice = page.getByRole('status').filter({ hasText: `${leader} is already down` })
-
-      await test.step('it closes when the user steps', async () => {
-        await crashAgain()
+      const crashAgain = async (): Promise<void> => {
+        for (const key of ['Escape', 'k', leader.slice(1)]) await page.keyboard.press(key)
         await expect(errorNotice).toBeVisible()
+      }
+
+      await test.step('an error closes when the user steps', async () => {
+        await crashAgain()
         expect(await findCoveredMembers(page, /is already down/)).toEqual([])
         await locatePlaybackControls(page).getByRole('button', { name: 'Step', exact: true }).click()
         await expect(errorNotice).toHaveCount(0)
@@ -61,30 +84,17 @@ for (const { on, viewport } of [
       await test.step('it stays while hovered, and can be dismissed', async () => {
         await crashAgain()
         await page.getByRole('button', { name: 'Dismiss' }).hover()
+        await page.clock.fastForward('00:20')
         await page.getByRole('button', { name: 'Dismiss' }).click()
         await expect(errorNotice).toHaveCount(0)
       })
 
       await test.step('it closes by itself after a timeout', async () => {
-        await crashAgain()
-        await expect(errorNotice).toBeVisible()
         await page.mouse.move(2, 2)
+        await crashAgain()
         await page.clock.fastForward('00:20')
         await expect(errorNotice).toHaveCount(0)
       })
-    })
-
-    test('a jump that finds nothing shows a brief notice that covers no member', async ({ page, site }) => {
-      await page.goto(`${site}#v=1&seed=7&set.workload=0&play=0`)
-      await expect(locateMemberButtons(page)).toHaveCount(5)
-      await page.getByRole('button', { name: 'Jump to' }).click()
-      await page.getByRole('button', { name: 'Previous election' }).click()
-      const notice = page.getByRole('status').filter({ hasText: 'no election' })
-      await expect(notice).toBeVisible()
-      await expect(page.getByRole('button', { name: 'Previous election' })).toBeHidden()
-      await page.mouse.move(2, 2)
-      expect(await findCoveredMembers(page, /no election/)).toEqual([])
-      await expect(notice).toHaveCount(0)
     })
 
     test('the stage keeps its height as the caption changes', async ({ page, site }) => {

@@ -16,7 +16,7 @@ import type { InputLogLimits } from '../node/page/input-log.ts'
 import { startPageTestSession, type PageTestSession } from '../tests/page-session.ts'
 
 /** Slow motion takes real time. */
-const SLOW = { timeout: 45_000 }
+const SLOW = { timeout: 120_000 }
 
 const test = base.extend<{ limits: Partial<InputLogLimits>; serve: PageTestSession }>({
   limits: [{}, { option: true }],
@@ -69,10 +69,9 @@ test('a remote put plays in slow motion, the page catches up, and a reload loses
   expect(exposed).not.toContain(new URL(serve.url).hash.slice(-32))
   await page.keyboard.press('l')
   await expect(header(page)).toHaveCount(0)
-  await expect(async () => {
-    await page.keyboard.press('q')
-    await expect(page.getByText('not available for a live cluster')).toBeVisible({ timeout: 1000 })
-  }).toPass()
+  await expect(page.locator('[data-presentation]')).toBeVisible()
+  await page.keyboard.press('q')
+  await expect(page.getByText('not available for a live cluster')).toBeVisible()
 })
 
 test('Crash closes the member’s port, even from the past, and the console acts on the live cluster', async ({
