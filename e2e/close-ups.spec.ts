@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test'
 import type { Etcdscope } from '../src/embed/element/api.d.ts'
 import { axeViolations } from './axe.ts'
 import { expect, test } from './site.ts'
-import { forEachInputDevice } from './user-actions.ts'
+import { forEachInputDevice, readLastInput } from './user-actions.ts'
 import { findGeometryProblems } from './visual-checks.ts'
 
 declare const etcdscope: Etcdscope
@@ -14,8 +14,6 @@ const INSIDE = '#v=1&motion=reduced&t=22s&view=inside'
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).first()
 const drawnMarks = (page: Page) => page.evaluate(() => etcdscope.drawn().marks)
 const drawnKinds = (page: Page) => expect.poll(async () => (await drawnMarks(page)).map(({ kind }) => kind))
-const lastInput = (page: Page) =>
-  page.evaluate(() => (etcdscope.recording().inputs.at(-1) as { input: unknown }).input)
 
 async function openWal(page: Page, url: string): Promise<void> {
   await page.goto(`${url}&focus=wal`)
@@ -74,55 +72,65 @@ test('an opened member is never drawn without its contents', async ({ page, site
   expect(await emptyFrames).toBe(0)
 })
 
-test('the limit is dragged or stepped, and the next segment is cut there', async ({ page, site }) => {
+test('the WAL close-up takes clicks, drags and keys', async ({ page, site }) => {
   await openWal(page, site + INSIDE)
-  const limit = page.getByRole('slider', { name: 'Size limit of a WAL segment' })
-  const { x, y, width, height } = (await limit.boundingBox())!
-  const tray = (await drawnMarks(page)).findLast(({ kind }) => kind === 'wal-segment')!
-  await page.mouse.move(x + width / 2, y + height / 2)
-  await page.mouse.down()
-  await page.mouse.move(x + width / 2 - tray.box[2] / 2, y + height / 2, { steps: 4 })
-  await expect(page.getByText('limit 512 B')).toBeVisible()
-  await page.mouse.up()
-  await expect.poll(() => lastInput(page)).toEqual({ kind: 'limit', setting: 'walSegmentBytes', value: 512 })
-  await expect(limit).toHaveAttribute('aria-valuenow', '512')
-  await limit.press('ArrowLeft')
-  await expect(limit).toHaveAttribute('aria-valuenow', '448')
-  await limit.click({ position: { x: 8, y: 22 } })
-  await expect(limit).toHaveAttribute('aria-valuenow', '384')
-  await page.evaluate(() => etcdscope.seek('24s'))
-  await expect
-    .poll(async () => (await drawnMarks(page)).findLast(({ kind }) => kind === 'wal-segment')?.text)
-    .toMatch(/^0+3-/)
+
+  await test.step('selecting a record shows its type and its bytes', async () => {
+    const card = page.getByRole('region', { name: 'WAL record' })
+    const { box } = (await drawnMarks(page)).findLast(
+      ({ kind, text }) => kind === 'wal-other-record' && text === 'state',
+    )!
+    await page.mouse.click(box[0] + box[2] / 2, box[1] + box[3] / 2)
+    await expect(card).toContainText(/Hard state: term 2/)
+    await button(page, 'Record of entry 23').press('Enter')
+    await expect(card).toContainText(/Entry 23/i)
+    await expect(card).toContainText(/([\da-f]{2} ){7}/)
+  })
+
+  await test.step('the limit is dragged or stepped, and the next segment is cut there', async () => {
+    const limit = page.getByRole('slider', { name: 'Size limit of a WAL segment' })
+    const { x, y, width, height } = (await limit.boundingBox())!
+    const tray = (await drawnMarks(page)).findLast(({ kind }) => kind === 'wal-segment')!
+    await page.mouse.move(x + width / 2, y + height / 2)
+    await page.mouse.down()
+    await page.mouse.move(x + width / 2 - tray.box[2] / 2, y + height / 2, { steps: 4 })
+    await expect(page.getByText('limit 512 B')).toBeVisible()
+    await page.mouse.up()
+    await expect
+      .poll(() => readLastInput(page))
+      .toEqual({ kind: 'limit', setting: 'walSegmentBytes', value: 512 })
+    await expect(limit).toHaveAttribute('aria-valuenow', '512')
+    await limit.press('ArrowLeft')
+    await expect(limit).toHaveAttribute('aria-valuenow', '448')
+    await limit.click({ position: { x: 8, y: 22 } })
+    await expect(limit).toHaveAttribute('aria-valuenow', '384')
+    await page.evaluate(() => etcdscope.seek('24s'))
+    await expect
+      .poll(async () => (await drawnMarks(page)).findLast(({ kind }) => kind === 'wal-segment')?.text)
+      .toMatch(/^0+3-/)
+  })
 })
 
-test('selecting a record shows its type and its bytes', async ({ page, site }) => {
-  await openWal(page, site + INSIDE)
-  const card = page.getByRole('region', { name: 'WAL record' })
-  const { box } = (await drawnMarks(page)).findLast(
-    ({ kind, text }) => kind === 'wal-other-record' && text === 'state',
-  )!
-  await page.mouse.click(box[0] + box[2] / 2, box[1] + box[3] / 2)
-  await expect(card).toContainText(/Hard state: term 2/)
-  await button(page, 'Record of entry 23').press('Enter')
-  await expect(card).toContainText(/Entry 23/i)
-  await expect(card).toContainText(/([\da-f]{2} ){7}/)
-})
-
-for (const focus of ['wal', 'revisions', 'db'])
-  for (const [width, height] of [
-    [1366, 768],
-    [390, 844],
-  ] as const)
-    test(`the ${focus} close-up is laid out well at ${width}x${height}, in both languages`, async ({
-      page,
-      site,
-    }) => {
-      await page.setViewportSize({ width, height })
-      for (const lang of ['en', 'zh']) {
-        await page.goto('about:blank')
-        await page.goto(`${site}${INSIDE}&focus=${focus}&lang=${lang}`)
-        await expect.poll(async () => (await drawnMarks(page)).length).toBeGreaterThan(5)
-        expect(await findGeometryProblems(page, false)).toEqual([])
+for (const [width, height] of [
+  [1366, 768],
+  [390, 844],
+] as const)
+  test(`each close-up is laid out well at ${width}x${height}, in both languages`, async ({ page, site }) => {
+    await page.setViewportSize({ width, height })
+    await openWal(page, site + INSIDE)
+    for (const [lang, logsTab] of [
+      ['en', 'Logs'],
+      ['zh', '日志'],
+    ] as const)
+      for (const [focus, kind] of [
+        ['wal', 'wal-other-record'],
+        ['revisions', 'revision'],
+        ['db', 'db-page'],
+      ] as const) {
+        await page.evaluate((view) => etcdscope.show(view), { view: 'inside', focus, lang } as const)
+        await expect(page.getByRole('tab', { name: logsTab })).toBeVisible()
+        await expect(page).toHaveURL(new RegExp(`focus=${focus}`))
+        await drawnKinds(page).toContain(kind)
+        await expect.poll(() => findGeometryProblems(page, false), `${focus}, ${lang}`).toEqual([])
       }
-    })
+  })

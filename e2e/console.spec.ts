@@ -1,13 +1,12 @@
 import type { Locator, Page } from '@playwright/test'
 
 import { axeViolations } from './axe.ts'
-import { locatePlaybackControls, locateMemberButtons, waitForLeader, pausePlayback } from './user-actions.ts'
+import { locatePlaybackControls, locateMemberButtons, waitForLeader } from './user-actions.ts'
 import { expect, test } from './site.ts'
 
 const RUN = '#v=1&seed=12&set.workload=0'
 
 const prompt = (page: Page): Locator => page.getByRole('textbox', { name: /^(Command line|Command input)$/ })
-const logItems = (page: Page): Locator => page.getByRole('log').getByRole('listitem')
 /** Locates the console item that contains `text`: the command line together with its output. */
 const commandItem = (page: Page, text: string): Locator =>
   page.locator('[role=log] > ol > li').filter({ has: page.getByText(text, { exact: false }) })
@@ -91,6 +90,17 @@ test('the console runs commands, reads input, streams watches and follows the pl
     await expect(prompt(page)).toHaveValue('')
   })
 
+  await test.step('playback pauses after the last command, and a queued command shows that it is waiting', async () => {
+    await expect(
+      locatePlaybackControls(page).getByRole('button', { name: 'Play', exact: true }),
+    ).toBeVisible()
+    await type(page, 'watch a')
+    await type(page, 'put a 2')
+    await expect(commandItem(page, 'put a 2')).toContainText('waiting for the command above')
+    await page.keyboard.press('Control+C')
+    await expect(commandItem(page, 'put a 2')).toContainText('OK')
+  })
+
   await test.step('selecting a command seeks to its start and hides later commands', async () => {
     const all = await page.locator('[role=log] > ol > li').count()
     await page.keyboard.press('Escape')
@@ -123,23 +133,6 @@ test('the console runs commands, reads input, streams watches and follows the pl
   expect(await axeViolations(page)).toEqual([])
 })
 
-test('a queued command shows that it is waiting, and playback started by a command pauses when it finishes', async ({
-  page,
-  site,
-}) => {
-  await page.goto(`${site}${RUN}&play=0&t=4s&speed=1&panel=console`)
-  await prompt(page).click()
-  await type(page, 'put a 1')
-  await expect(commandItem(page, 'put a 1')).toContainText('OK')
-  await expect(locatePlaybackControls(page).getByRole('button', { name: 'Play', exact: true })).toBeVisible()
-  await type(page, 'watch a')
-  await type(page, 'put a 2')
-  await expect(commandItem(page, 'put a 2')).toContainText('waiting for the command above')
-  await page.keyboard.press('Control+C')
-  await expect(commandItem(page, 'put a 2')).toContainText('OK')
-  await expect(logItems(page).first()).toBeVisible()
-})
-
 test.describe('by touch on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
@@ -155,7 +148,7 @@ test.describe('by touch on a phone', () => {
     await expect(commandItem(page, 'watch tea &')).toContainText('PUT')
     await page.getByRole('button', { name: 'Ctrl-C: interrupt watch tea &' }).tap()
     await expect(commandItem(page, 'watch tea &')).toContainText('exit 130')
-    await pausePlayback(page)
+    await page.evaluate('etcdscope.pause()')
     await page.getByRole('button', { name: 'put tea green: trace it through the cluster' }).tap()
     await page
       .getByRole('list', { name: 'Trace of put tea green' })

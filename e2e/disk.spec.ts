@@ -3,14 +3,14 @@ import { unzipSync } from 'fflate'
 import { readFileSync } from 'node:fs'
 
 import { defaultAppClusterConfig } from '../src/model/recording/config.ts'
-import { advanceTime, tabTo } from './user-actions.ts'
+import { advanceTime, readLastInput, tabTo } from './user-actions.ts'
 import { expect, readLeaderName, test } from './site.ts'
 import { holdHttpRequests } from './hold-requests.ts'
 
 /** Tests the Disk panel: WAL rotation, limits, corrupted bytes, the errors that etcd then reports, and *Show the bytes*. */
 
 const SMALL_WAL_HASH =
-  'v=1&seed=7&members=3&set.walSegmentBytes=2048&set.snapshotCount=20&set.maxWals=2&panel=disk'
+  'v=1&seed=7&members=3&set.walSegmentBytes=2048&set.snapshotCount=20&set.maxWals=2&panel=disk&motion=reduced'
 
 function diskPanel(page: Page): Locator {
   return page.getByRole('tabpanel', { name: 'Disk' })
@@ -60,9 +60,7 @@ test('a smaller segment size applies from now on, can be undone, and each file c
     [/segment size/, 'walSegmentBytes', 1024],
   ] as const) {
     await diskPanel(page).getByRole('slider', { name }).press('ArrowLeft')
-    await expect
-      .poll(() => page.evaluate('etcdscope.recording().inputs.at(-1)?.input'))
-      .toEqual({ kind: 'limit', setting, value })
+    await expect.poll(() => readLastInput(page)).toEqual({ kind: 'limit', setting, value })
   }
   await advanceTime(page, 3)
   await expect(fileSelect(page)).toHaveValue(second)
@@ -78,7 +76,7 @@ test('Show the bytes opens the newest record or the selection, and the panels fo
   site,
 }) => {
   const link = page.getByRole('button', { name: 'Show the bytes' })
-  await page.goto(`${site}#seed=7&members=3&set.workload=0&t=9s&play=0`)
+  await page.goto(`${site}#seed=7&members=3&set.workload=0&t=9s&motion=reduced`)
   await readLeaderName(page)
   await expect(link).toHaveCount(0)
   const releaseStorage = await holdHttpRequests(page, /storage-steps/)
@@ -130,40 +128,38 @@ test('after one flipped byte, the restart fails with etcd’s CRC error, and the
   await expect(page.getByRole('article')).toContainText('CRC')
 })
 
-test('the data dirs download as one zip file, along with the commands that boot them', async ({
-  page,
-  site,
-}) => {
+test('the files can be downloaded, and browsed by keyboard', async ({ page, site }) => {
   await page.goto(`${site}#${SMALL_WAL_HASH}&t=4s&play=0`)
   await readLeaderName(page)
-  const downloadPromise = page.waitForEvent('download')
-  await diskPanel(page).getByRole('button', { name: 'All members' }).click()
-  const download = await downloadPromise
-  expect(download.suggestedFilename()).toMatch(/^etcd-cluster-4\.000s\.zip$/)
-  const zip = unzipSync(readFileSync(await download.path()))
-  const dirs = new Set(Object.keys(zip).map((path) => path.split('/')[0]))
-  expect([...dirs].sort()).toEqual(['n1', 'n2', 'n3'])
-  expect(Object.keys(zip).some((path) => /^n1\/member\/wal\/0{16}-0{16}\.wal$/.test(path))).toBe(true)
-  await expect(diskPanel(page).getByRole('status')).toContainText('etcd --name n1 --data-dir n1')
-})
 
-test('the keyboard can select a WAL record and inject a fault', async ({ page, site }) => {
-  await page.goto(`${site}#${SMALL_WAL_HASH}&t=4s&play=0`)
-  await readLeaderName(page)
-  await expect(records(page).first()).toBeAttached()
-  const offsetOf = (position: number) => records(page).nth(position).getAttribute('value')
-  await tabTo(page, /^Previous record$/)
-  for (const position of [-1, -2]) {
+  await test.step('the data dirs download as one zip file, along with the commands that boot them', async () => {
+    const downloadPromise = page.waitForEvent('download')
+    await diskPanel(page).getByRole('button', { name: 'All members' }).click()
+    const download = await downloadPromise
+    expect(download.suggestedFilename()).toMatch(/^etcd-cluster-4\.000s\.zip$/)
+    const zip = unzipSync(readFileSync(await download.path()))
+    const dirs = new Set(Object.keys(zip).map((path) => path.split('/')[0]))
+    expect([...dirs].sort()).toEqual(['n1', 'n2', 'n3'])
+    expect(Object.keys(zip).some((path) => /^n1\/member\/wal\/0{16}-0{16}\.wal$/.test(path))).toBe(true)
+    await expect(diskPanel(page).getByRole('status')).toContainText('etcd --name n1 --data-dir n1')
+  })
+
+  await test.step('the keyboard can select a WAL record and inject a fault', async () => {
+    await expect(records(page).first()).toBeAttached()
+    const offsetOf = (position: number) => records(page).nth(position).getAttribute('value')
+    await tabTo(page, /^Previous record$/)
+    for (const position of [-1, -2]) {
+      await page.keyboard.press('Enter')
+      await expect(recordSelect(page)).toHaveValue((await offsetOf(position)) ?? 'a record')
+    }
+    await tabTo(page, /^Next record$/)
     await page.keyboard.press('Enter')
-    await expect(recordSelect(page)).toHaveValue((await offsetOf(position)) ?? 'a record')
-  }
-  await tabTo(page, /^Next record$/)
-  await page.keyboard.press('Enter')
-  await expect(page.getByRole('button', { name: 'Next record' })).toBeDisabled()
-  await expect(diskPanel(page).getByRole('group', { name: 'Bytes' })).toBeVisible()
-  await tabTo(page, /^Crash$/)
-  await page.keyboard.press('Enter')
-  await expect(diskPanel(page).getByRole('button', { name: 'Restart', exact: true })).toBeVisible()
+    await expect(page.getByRole('button', { name: 'Next record' })).toBeDisabled()
+    await expect(diskPanel(page).getByRole('group', { name: 'Bytes' })).toBeVisible()
+    await tabTo(page, /^Crash$/)
+    await page.keyboard.press('Enter')
+    await expect(diskPanel(page).getByRole('button', { name: 'Restart', exact: true })).toBeVisible()
+  })
 })
 
 test('restoring a backup on every crashed member brings back the old value', async ({ page, site }) => {
@@ -204,7 +200,6 @@ test('every fault button sends its fault, and each toggle can be switched off ag
   await page.goto(`${site}#${SMALL_WAL_HASH}&t=4s&play=0`)
   await showDiskOf(page, 'n1')
   const faults = diskPanel(page).getByRole('group', { name: 'Faults' })
-  const lastInput = (): Promise<unknown> => page.evaluate('etcdscope.recording().inputs.at(-1)?.input')
   for (const [name, input] of [
     ['Disk full', { kind: 'disk-full', full: true }],
     ['Free space', { kind: 'disk-full', full: false }],
@@ -220,7 +215,7 @@ test('every fault button sends its fault, and each toggle can be switched off ag
     ['Restart', { kind: 'restart' }],
   ] as const) {
     await faults.getByRole('button', { name, exact: true }).click()
-    await expect.poll(lastInput, name).toMatchObject({ ...input, member: 'n1' })
+    await expect.poll(() => readLastInput(page), name).toMatchObject({ ...input, member: 'n1' })
     if (input.kind === 'stop') await advanceTime(page, 2)
   }
 })

@@ -1,6 +1,7 @@
 import type { FrameLocator, Page } from '@playwright/test'
 
 import type { EtcdScopeElement } from '../src/embed/element/api.d.ts'
+import { rotateColumns } from '../tests/support/scale.ts'
 import { serveEmbedHostPage } from './servers.ts'
 import { expect, test } from './site.ts'
 
@@ -24,7 +25,20 @@ async function start(page: Page, width: number, attributes: string) {
     return marks.flatMap((mark) => (mark.kind === kind ? (mark.text ?? '') : []))
   }
   const state = () => element.evaluate((one: EtcdScopeElement) => one.state())
-  return { frame, drawn, state, close: docs.close }
+  /** Presses a control that acts on the cluster, and then skips `seconds` of its animation. */
+  const pressAndSkip = async (seconds: number, name: string | RegExp, role?: 'menuitem'): Promise<void> => {
+    const countInputs = () =>
+      element.evaluate(async (one: EtcdScopeElement) => (await one.recording()).inputs.length)
+    const before = await countInputs()
+    await press(frame, name, role)
+    await expect.poll(countInputs).toBeGreaterThan(before)
+    await expect.poll(state).toMatchObject({ playing: true })
+    await element.evaluate(async (one: EtcdScopeElement, by) => {
+      await one.pause()
+      await one.seek(`${(Number.parseFloat((await one.state()).at) + by).toFixed(3)}s`)
+    }, seconds)
+  }
+  return { frame, drawn, state, pressAndSkip, close: docs.close }
 }
 
 /** Presses a control, which must be in view, with nothing in the frame scrolled. */
@@ -38,20 +52,17 @@ async function press(frame: FrameLocator, name: string | RegExp, role: 'button' 
   expect(scrolled).toBe(0)
 }
 
-const SLOW = { timeout: 60_000 }
-
-for (const width of [720, 320])
+for (const width of rotateColumns(1, [720, 320]))
   test(`a ${width} px playground survives a crash, gains a member and resets, without scrolling`, async ({
     page,
   }) => {
-    test.slow()
-    const { frame, state, close } = await start(page, width, 'playground')
+    const { frame, state, pressAndSkip, close } = await start(page, width, 'playground')
     await expect.poll(state).toMatchObject({ leader: 'n3', playing: true })
     await press(frame, 'Crash…')
-    await press(frame, 'Crash the leader (n3)', 'menuitem')
-    await expect.poll(async () => (await state()).leader, SLOW).toMatch(/^n[1245]$/)
-    await press(frame, 'Add member')
-    await expect(frame.getByRole('button', { name: /^n6, follower/ })).toBeInViewport({ ratio: 1, ...SLOW })
+    await pressAndSkip(10, 'Crash the leader (n3)', 'menuitem')
+    await expect.poll(async () => (await state()).leader).toMatch(/^n[1245]$/)
+    await pressAndSkip(10, 'Add member')
+    await expect(frame.getByRole('button', { name: /^n6, follower/ })).toBeInViewport({ ratio: 1 })
     await press(frame, 'Reset')
     await expect.poll(state).toMatchObject({ leader: 'n3', playing: true, members: { length: 5 } })
     await press(frame, 'Pause')
@@ -60,13 +71,12 @@ for (const width of [720, 320])
   })
 
 test('the WAL playground rotates its segment, and keeps its files through a crash', async ({ page }) => {
-  test.slow()
-  const { frame, drawn, close } = await start(page, 320, 'playground view="wal"')
+  const { frame, drawn, pressAndSkip, close } = await start(page, 320, 'playground view="wal"')
   await expect.poll(() => drawn('wal-segment')).toHaveLength(2)
   const closed = await drawn('wal-segment')
-  await press(frame, 'Write 10')
+  await pressAndSkip(3, 'Write 10')
   const third = expect.stringMatching(/^0{15}2-/)
-  await expect.poll(() => drawn('wal-segment'), SLOW).toContainEqual(third)
+  await expect.poll(() => drawn('wal-segment')).toContainEqual(third)
   await press(frame, 'Crash n3')
   await expect(frame.getByRole('button', { name: 'Restart n3' })).toBeVisible()
   expect(await drawn('wal-segment')).toEqual(expect.arrayContaining([...closed]))
@@ -74,8 +84,7 @@ test('the WAL playground rotates its segment, and keeps its files through a cras
 })
 
 test('the revisions playground narrates a write as a revision, and compacts', async ({ page }) => {
-  test.slow()
-  const { frame, drawn, close } = await start(page, 720, 'playground view="revisions"')
+  const { frame, drawn, pressAndSkip, close } = await start(page, 720, 'playground view="revisions"')
   await expect(frame.locator('[data-narration]')).toContainText('stores every change as a new revision')
   await press(frame, 'Write')
   const captions = new Set<string>()
@@ -85,13 +94,13 @@ test('the revisions playground narrates a write as a revision, and compacts', as
         captions.add((await frame.locator('[data-narration]').textContent()) ?? '')
         return drawn('db-row')
       },
-      { ...SLOW, intervals: [100] },
+      { timeout: 0, intervals: [100] },
     )
     .toContain('7 city=rome')
   expect([...captions].join('\n')).not.toContain('fsync')
   await press(frame, 'Compact')
-  await press(frame, /^Compact at \d+$/)
-  await expect.poll(() => drawn('db-row'), SLOW).not.toContain('4 city=lima')
+  await pressAndSkip(1, /^Compact at \d+$/)
+  await expect.poll(() => drawn('db-row')).not.toContain('4 city=lima')
   await close()
 })
 
@@ -101,7 +110,7 @@ test('a clip plays at the first press, asks no question, stays within its steps 
   const { frame, close } = await start(page, 720, 'scene="figure-8" step="2" until="3"')
   const here = frame.locator('[data-story=here]')
   for (const _ of [1, 2]) {
-    await expect(here.getByRole('img', { name: 'Step 2 of 2' })).toBeVisible(SLOW)
+    await expect(here.getByRole('img', { name: 'Step 2 of 2' })).toBeVisible({ timeout: 0 })
     await expect(here).not.toContainText('?')
     await expect(frame.getByRole('group', { name: 'Answers' })).toHaveCount(0)
     await press(frame, 'Replay')
@@ -136,8 +145,6 @@ test('with reduced motion, a playground waits for the first action and then play
   expect(playing).toBe(false)
   await expect(frame.getByRole('button', { name: 'Write', exact: true })).toBeFocused()
   await page.keyboard.press('Enter')
-  await expect
-    .poll(async () => (await state()).members[0]?.revision, SLOW)
-    .toBe((members[0]?.revision ?? 0) + 1)
+  await expect.poll(async () => (await state()).members[0]?.revision).toBe((members[0]?.revision ?? 0) + 1)
   await close()
 })

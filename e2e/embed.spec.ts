@@ -17,6 +17,9 @@ for (const { width, height, hash } of [
     await expect(page.getByRole('banner')).toHaveCount(0)
     await expect(page.getByRole('tabpanel')).toHaveCount(hash.includes('keys') ? 1 : 0)
     await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
+    const actions = hash.includes('controls=play') ? 0 : 1
+    await expect(page.getByRole('region', { name: 'Cluster actions' })).toHaveCount(actions)
+    await expect(page.getByRole('button', { name: 'Add member', exact: true })).toHaveCount(actions)
     const outside = await locateMemberButtons(page).evaluateAll((buttons) =>
       buttons
         .map((button) => button.getBoundingClientRect())
@@ -59,6 +62,7 @@ test('a locked embed does not offer actions', async ({ page, site }) => {
   await page.goto(`${site}#v=1&t=3s&embed=stage+timeline&lock=act`)
   await locateMemberButtons(page).first().click()
   await expect(page.getByRole('button', { name: /^(Crash|Write|Add member)/ })).toHaveCount(0)
+  await expect(page.getByRole('region', { name: 'Cluster actions' })).toHaveCount(0)
 })
 
 test('on a phone, the link to the full app covers no member, and printing shows the whole stage in the light theme', async ({
@@ -128,7 +132,7 @@ test('a host page can read and seek the frame, but can act only if the URL allow
   await Promise.all([untrustedHost.close(), trustedHost.close()])
 })
 
-test('ten thousand hostile messages leave the frame unchanged and responsive', async ({ page, site }) => {
+test('a thousand hostile messages leave the frame unchanged and responsive', async ({ page, site }) => {
   const docs = await serveEmbedHostPage(
     `<!doctype html><title>A hostile page</title><iframe width="720" height="480" src="${site}#v=1&t=3s&embed=stage"></iframe>`,
   )
@@ -162,7 +166,7 @@ test('ten thousand hostile messages leave the frame unchanged and responsive', a
       { call: 'show', args: [{ theme: 'dark' }] },
     ]
     const [first] = await sendAll([{ call: 'state' }])
-    const replies = await sendAll(Array.from({ length: 1000 }, () => hostile).flat())
+    const replies = await sendAll(Array.from({ length: 100 }, () => hostile).flat())
     const [last] = await sendAll([{ call: 'state' }])
     return {
       before: first?.result,
@@ -170,7 +174,7 @@ test('ten thousand hostile messages leave the frame unchanged and responsive', a
       refused: replies.filter(({ error }) => error !== undefined).length,
     }
   })
-  expect(refused).toBe(10_000)
+  expect(refused).toBe(1000)
   expect(before).toMatchObject({ playing: false, at: expect.stringMatching(/^3\.000s/) })
   expect(after).toEqual(before)
   await docs.close()

@@ -1,4 +1,4 @@
-import { locateMemberButtons, waitForLeader } from './user-actions.ts'
+import { advanceTime, locateMemberButtons, waitForLeader } from './user-actions.ts'
 import { expect, test } from './site.ts'
 
 const BAD_URLS = [
@@ -9,19 +9,19 @@ const BAD_URLS = [
   { what: 'malformed percent-encoding', hash: 'v=1&t=%E0%A4', says: /percent/ },
 ]
 
-for (const { what, hash, says } of BAD_URLS)
-  test(`${what} in the URL shows an error message and falls back to the default run`, async ({
-    page,
-    site,
-  }) => {
-    await page.goto(`${site}#${hash}&speed=1`)
-    await expect(page.getByRole('status').filter({ hasText: says })).toBeVisible()
-    await expect(locateMemberButtons(page)).toHaveCount(5)
-    await expect(page.locator('html')).toHaveAttribute('data-etcdscope', 'ready')
-    await page.getByRole('button', { name: 'Dismiss' }).click()
-    await expect(page.getByText(says)).toHaveCount(0)
-    await waitForLeader(page)
-  })
+test('an invalid URL shows an error message and falls back to the default run', async ({ page, site }) => {
+  for (const { what, hash, says } of BAD_URLS)
+    await test.step(what, async () => {
+      await page.goto(`${site}#${hash}&play=0`)
+      await expect(page.getByRole('status').filter({ hasText: says })).toBeVisible()
+      await expect(locateMemberButtons(page)).toHaveCount(5)
+      await expect(page.locator('html')).toHaveAttribute('data-etcdscope', 'ready')
+      await page.getByRole('button', { name: 'Dismiss' }).click()
+      await expect(page.getByText(says)).toHaveCount(0)
+      await advanceTime(page, 2)
+      await waitForLeader(page)
+    })
+})
 
 test('an unknown URL key is ignored with one console message', async ({ page, site }) => {
   const notes: string[] = []

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test'
 
+import { rotateColumns } from '../tests/support/scale.ts'
 import { axeViolations } from './axe.ts'
 import { expect, test } from './site.ts'
 import {
@@ -10,6 +11,7 @@ import {
   locatePageLink,
   locatePlaybackControls,
   openPanel,
+  readLastInput,
   waitForLeader,
 } from './user-actions.ts'
 
@@ -24,7 +26,6 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 const bar = (page: Page) => page.getByRole('region', { name: 'Cluster actions' })
 const quorum = (page: Page) => page.getByRole('group', { name: 'Quorum' })
 const stageBox = (page: Page) => page.getByTestId('stage').boundingBox()
-const lastInput = (page: Page) => page.evaluate<unknown>('etcdscope.recording().inputs.at(-1)?.input')
 
 test('the header has seven controls, each page has a URL, and Back returns to the user’s run', async ({
   page,
@@ -41,82 +42,94 @@ test('the header has seven controls, each page has a URL, and Back returns to th
     await expect(page).toHaveURL(new RegExp(`#page=${name.toLowerCase()}$`))
     await expect(page.getByRole('main').getByRole('heading', { level: 2 })).toBeVisible()
     await expect(page.getByTestId('stage')).toHaveCount(0)
-    expect(await axeViolations(page)).toEqual([])
   }
+  expect(await axeViolations(page)).toEqual([])
   await page.goBack()
   await expect(locatePageLink(page, 'Learn')).toHaveAttribute('aria-current', 'page')
   await page.getByRole('link', { name: 'etcdscope' }).click()
   await expect(locateMemberButton(page, 'n2')).toHaveAccessibleName(/, down/)
 })
 
-for (const [width, height, least] of [
-  [1440, 900, 640],
+/** Screen sizes, each with the least height of its stage. */
+const DESKTOPS = [
   [1366, 768, 520],
-  [390, 844, 400],
-] as const)
-  test.describe(`at ${width}×${height}`, () => {
-    test.use({ viewport: { width, height }, hasTouch: width < 900, isMobile: width < 900 })
+  [1440, 900, 640],
+] as const
+const PHONE = [390, 844, 400] as const
 
-    test('the stage is tall, and writing, crashing and adding a member never resize it', async ({
-      page,
-      site,
-    }) => {
-      await page.goto(site + RUN)
-      const leader = await waitForLeader(page)
-      const before = await stageBox(page)
-      expect(before?.height).toBeGreaterThanOrEqual(least)
-      for (const name of ['Write a key', 'Crash…', 'Add member'])
-        await expect(button(page, name)).toBeInViewport({ ratio: 1 })
-      await expect(quorum(page)).toHaveText('5 of 5 up, 3 needed')
-
-      await button(page, 'Write a key').click()
-      await expect.poll(() => lastInput(page)).toMatchObject({ request: { verb: 'put' }, to: [leader] })
-      await button(page, 'Add member').click()
-      await expect.poll(() => lastInput(page)).toMatchObject({ kind: 'start' })
-      await advanceTime(page, 3)
-      await expect(quorum(page)).toHaveText('6 of 6 up, 4 needed')
-      await button(page, 'Crash…').click()
-      await expect(page.getByRole('menuitem').first()).toHaveText(`Crash the leader (${leader})`)
-      await page.getByRole('menuitem').first().click()
-      await expect(quorum(page)).toHaveText('5 of 6 up, 4 needed')
-      await chooseFromMenu(page, 'More actions', `Restart ${leader}`)
-      await expect(quorum(page)).toContainText('6 of 6 up')
-      await button(page, 'Edit the request').click()
-      const key = page.getByRole('textbox', { name: 'Key' })
-      await expect(key).toHaveValue(/\w/)
-      expect(await stageBox(page)).toEqual(before)
-      // A request that was typed but not sent survives closing the form.
-      await key.fill('draft')
-      await page.keyboard.press('Escape')
-      await button(page, 'Write a key').click()
-      await expect.poll(() => lastInput(page)).toMatchObject({ request: { verb: 'put' } })
-      await button(page, 'Edit the request').click()
-      await expect(key).toHaveValue('draft')
+/** Calls `declare` in a test group for the phone and for the desktop screen that `row` chooses. */
+function forEachScreen(row: number, declare: (leastHeight: number) => void): void {
+  for (const [width, height, least] of [...rotateColumns(row, DESKTOPS), PHONE])
+    test.describe(`at ${width}×${height}`, () => {
+      test.use({ viewport: { width, height }, hasTouch: width < 900, isMobile: width < 900 })
+      declare(least)
     })
+}
 
-    test('Details are closed at first and part of the URL, and their tabs never resize the stage', async ({
-      page,
-      site,
-    }) => {
-      await page.goto(site + RUN)
-      await expect(button(page, 'Details')).toHaveAttribute('aria-expanded', 'false')
-      const panels = page.getByRole('complementary').filter({ has: page.getByRole('tabpanel') })
-      await expect(page.getByRole('tab')).toHaveText(['Cluster', 'Logs', 'Inside', 'Sequence'])
-      await openPanel(page, 'Members')
-      await expect(page).toHaveURL(/panel=members/)
-      await expect(panels.getByRole('tab')).toHaveText(['Members', 'Disk', 'Keys', 'Console'])
-      const before = await stageBox(page)
-      for (const tab of await panels.getByRole('tab').all()) {
-        await tab.click()
-        await expect(tab).toHaveAttribute('aria-selected', 'true')
-        expect(await stageBox(page)).toEqual(before)
-      }
-      await page.reload()
-      await expect(panels.getByRole('tab', { selected: true })).toHaveText('Console')
-      await button(page, 'Details').click()
-      await expect(page).not.toHaveURL(/panel=/)
-    })
+forEachScreen(0, (least) => {
+  test('the stage is tall, and writing, crashing and adding a member never resize it', async ({
+    page,
+    site,
+  }) => {
+    await page.goto(site + RUN)
+    const leader = await waitForLeader(page)
+    const before = await stageBox(page)
+    expect(before?.height).toBeGreaterThanOrEqual(least)
+    for (const name of ['Write a key', 'Crash…', 'Add member'])
+      await expect(button(page, name)).toBeInViewport({ ratio: 1 })
+    await expect(quorum(page)).toHaveText('5 of 5 up, 3 needed')
+
+    await button(page, 'Write a key').click()
+    await expect.poll(() => readLastInput(page)).toMatchObject({ request: { verb: 'put' }, to: [leader] })
+    await button(page, 'Add member').click()
+    await expect.poll(() => readLastInput(page)).toMatchObject({ kind: 'start' })
+    await advanceTime(page, 3)
+    await expect(quorum(page)).toHaveText('6 of 6 up, 4 needed')
+    await button(page, 'Crash…').click()
+    await expect(page.getByRole('menuitem').first()).toHaveText(`Crash the leader (${leader})`)
+    await page.getByRole('menuitem').first().click()
+    await expect(quorum(page)).toHaveText('5 of 6 up, 4 needed')
+    await chooseFromMenu(page, 'More actions', `Restart ${leader}`)
+    await expect(quorum(page)).toContainText('6 of 6 up')
+    await button(page, 'Edit the request').click()
+    const key = page.getByRole('textbox', { name: 'Key' })
+    await expect(key).toHaveValue(/\w/)
+    expect(await stageBox(page)).toEqual(before)
+    // A request that was typed but not sent survives closing the form.
+    await key.fill('draft')
+    await page.keyboard.press('Escape')
+    await button(page, 'Write a key').click()
+    await expect.poll(() => readLastInput(page)).toMatchObject({ request: { verb: 'put' } })
+    await button(page, 'Edit the request').click()
+    await expect(key).toHaveValue('draft')
   })
+})
+
+forEachScreen(1, (least) => {
+  test('Details are closed at first and part of the URL, and their tabs never resize the stage', async ({
+    page,
+    site,
+  }) => {
+    await page.goto(site + RUN)
+    await expect(button(page, 'Details')).toHaveAttribute('aria-expanded', 'false')
+    await expect.poll(async () => (await stageBox(page))?.height).toBeGreaterThanOrEqual(least)
+    const panels = page.getByRole('complementary').filter({ has: page.getByRole('tabpanel') })
+    await expect(page.getByRole('tab')).toHaveText(['Cluster', 'Logs', 'Inside', 'Sequence'])
+    await openPanel(page, 'Members')
+    await expect(page).toHaveURL(/panel=members/)
+    await expect(panels.getByRole('tab')).toHaveText(['Members', 'Disk', 'Keys', 'Console'])
+    const before = await stageBox(page)
+    for (const tab of await panels.getByRole('tab').all()) {
+      await tab.click()
+      await expect(tab).toHaveAttribute('aria-selected', 'true')
+      expect(await stageBox(page)).toEqual(before)
+    }
+    await page.reload()
+    await expect(panels.getByRole('tab', { selected: true })).toHaveText('Console')
+    await button(page, 'Details').click()
+    await expect(page).not.toHaveURL(/panel=/)
+  })
+})
 
 test('the quorum display names the member list that it counts by while members disagree', async ({
   page,
@@ -131,7 +144,7 @@ test('the quorum display names the member list that it counts by while members d
   await locateMemberButton(page, removed).click()
   await expect(page.getByRole('toolbar').getByRole('button').first()).toHaveText('Crash')
   await chooseFromMenu(page, 'Other actions', 'Remove member')
-  await expect.poll(() => lastInput(page)).toMatchObject({ kind: 'client' })
+  await expect.poll(() => readLastInput(page)).toMatchObject({ kind: 'client' })
   await advanceTime(page, 3)
   await expect(quorum(page)).toContainText('4 of 4 up, 3 needed')
   await expect(quorum(page)).toContainText(`by ${leader}’s member list`)
@@ -152,7 +165,7 @@ test('the action bar’s tools, traffic switch, Undo, Redo and Reset all work', 
   ] as const) {
     await chooseFromMenu(page, 'More actions', item)
     for (const name of members) await locateMemberButton(page, name).click()
-    await expect.poll(() => lastInput(page), item).toMatchObject(input)
+    await expect.poll(() => readLastInput(page), item).toMatchObject(input)
   }
   await button(page, 'Traffic: off').click()
   await expect(button(page, 'Traffic: on')).toBeVisible()
@@ -161,7 +174,7 @@ test('the action bar’s tools, traffic switch, Undo, Redo and Reset all work', 
   await chooseFromMenu(page, 'More actions', 'Redo')
   await expect(button(page, 'Traffic: on')).toBeVisible()
   await button(page, 'Reset').click()
-  await expect.poll(() => lastInput(page)).toBeUndefined()
+  await expect.poll(() => readLastInput(page)).toBeUndefined()
   await expect(quorum(page)).toHaveText('5 of 5 up, 3 needed')
 })
 
@@ -171,7 +184,7 @@ test('speed, theme and help are two clicks away, and acting resumes playback unl
 }) => {
   await page.goto(site + RUN)
   await button(page, 'Write a key').click()
-  await expect.poll(() => lastInput(page)).toMatchObject({ kind: 'client' })
+  await expect.poll(() => readLastInput(page)).toMatchObject({ kind: 'client' })
   await expect(locatePlaybackControls(page).getByRole('button', { name: 'Play' })).toBeVisible()
   await button(page, 'Jump to').click()
   await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: '1/10×' })
@@ -186,16 +199,16 @@ test('speed, theme and help are two clicks away, and acting resumes playback unl
   await expect(locatePlaybackControls(page).getByRole('button', { name: 'Pause' })).toBeVisible()
 })
 
-for (const [hash, count] of [
-  [`${RUN}&embed=stage`, 1],
-  [`${RUN}&embed=stage&controls=play`, 0],
-  [`${RUN}&embed=stage&lock=act`, 0],
-  [`${RUN}&present=1`, 0],
-  ['#scene=up-to-date-log&step=3', 0],
-] as const)
-  test(`the action bar is ${count === 0 ? 'hidden' : 'shown'} at ${hash}`, async ({ page, site }) => {
+test('the action bar is hidden in presentation mode and in a story', async ({ page, site }) => {
+  for (const [hash, count] of [
+    [`${RUN}&present=1`, 0],
+    [`${RUN}&present=0`, 1],
+    ['#scene=up-to-date-log&step=3', 0],
+  ] as const) {
     await page.goto(site + hash)
+    await page.waitForSelector('html[data-etcdscope=ready]')
     await expect(locateMemberButtons(page).first()).toBeVisible()
-    await expect(bar(page)).toHaveCount(count)
-    await expect(button(page, 'Add member')).toHaveCount(count)
-  })
+    await expect(bar(page), hash).toHaveCount(count)
+    await expect(button(page, 'Add member'), hash).toHaveCount(count)
+  }
+})

@@ -38,14 +38,14 @@ test('the page works at a sub-path under a strict CSP, with no violations and no
     if (!request.url().startsWith(served.url) && !/^(data|blob):/.test(request.url()))
       elsewhere.push(request.url())
   })
-  await page.goto(`${served.url}#v=1&t=2s`)
+  await page.goto(`${served.url}#v=1&t=2s&play=0`)
   await expectAppWorks(page)
   expect([reports, elsewhere]).toEqual([[], []])
   await served.close()
 })
 
 test('the page works from a file: URL', async ({ page }) => {
-  await page.goto(`${pathToFileURL(DIST_DIR).href}index.html#v=1&t=2s`)
+  await page.goto(`${pathToFileURL(DIST_DIR).href}index.html#v=1&t=2s&play=0`)
   await expectAppWorks(page)
 })
 
@@ -55,7 +55,7 @@ test('the page works in a cross-origin frame with a strict CSP, sandboxed to all
   const policy = STRICT_CSP.replace("worker-src 'self'", "worker-src 'self' blob:")
   const inner = await serveSite({ headers: { 'content-security-policy': policy } })
   const docs = await serveEmbedHostPage(
-    `<!doctype html><title>A page of docs</title><iframe sandbox="allow-scripts" width="1200" height="800" src="${inner.url}#v=1&t=2s"></iframe>`,
+    `<!doctype html><title>A page of docs</title><iframe sandbox="allow-scripts" width="1200" height="800" src="${inner.url}#v=1&t=2s&play=0"></iframe>`,
   )
   await page.goto(docs.url)
   const frame = page.frames().find((candidate) => candidate.url().startsWith(inner.url))
@@ -126,23 +126,20 @@ test('a link that replays differently offers to open in the version that created
   const madeBy = (engine: string): string =>
     String(link).replace(/engine=[^&]+&expect=[^&]+/, `engine=${engine}&expect=n1,9,99`)
   const notice = page.getByRole('status').filter({ hasText: 'This link was created with etcdscope' })
-  const open = async (url: string): Promise<void> => {
-    await page.goto('about:blank')
-    await page.goto(url)
-  }
 
-  await open(String(link))
-  await expect(page.getByRole('button', { name: /^n\d, leader/ })).toBeVisible()
+  await page.goto(String(link))
+  await page.evaluate('etcdscope.ready()')
   expect(requested, 'a link that replays identically makes no request').toEqual([])
 
-  await open(madeBy('0.0.7'))
+  await page.goto(madeBy('0.0.7'))
   await expect(notice).toBeVisible()
   await expect.poll(() => requested).toHaveLength(2)
   await expect(notice.getByRole('link')).toHaveCount(0)
 
-  await open(`${madeBy('0.0.8')}&lang=zh`)
+  await page.goto(`${madeBy('0.0.8')}&lang=zh`)
   await expect(page.getByRole('link', { name: '用 etcdscope 0.0.8 打开' })).toBeVisible()
-  await open(madeBy('0.0.8'))
+  await page.goto('about:blank')
+  await page.goto(madeBy('0.0.8'))
   await notice.getByRole('link', { name: 'Open it in etcdscope 0.0.8' }).click()
   await expect(page).toHaveURL(
     madeBy('0.0.8').replace(/^.*etcdscope\/(index\.html)?#/, `${docs.url}etcdscope-0.0.8/index.html#`),
@@ -151,7 +148,7 @@ test('a link that replays differently offers to open in the version that created
 })
 
 test('a chunk that fails to load shows an error, and loads on retry', async ({ page, site }) => {
-  await page.goto(`${site}#v=1&t=2s`)
+  await page.goto(`${site}#v=1&t=2s&play=0`)
   await page.route(/part-MembersPanel/, (route) => route.abort())
   await openPanel(page, 'Members')
   const failed = page.getByRole('alert').filter({ hasText: 'could not be loaded' })
@@ -169,7 +166,7 @@ test('a command fails if its chunk cannot be loaded, and works when sent again',
       return api.act('etcdctl version').then(({ stdout, stderr }) => stdout + stderr)
     })
   await page.context().route(/part-engine-run-line/, (route) => route.abort())
-  await page.goto(`${site}#v=1&t=2s`)
+  await page.goto(`${site}#v=1&t=2s&play=0`)
   await expect(page.getByRole('button', { name: /^n\d, leader, term \d/ })).toBeVisible()
   expect(await act()).toContain('could not be loaded')
   await page.context().unroute(/part-engine-run-line/)

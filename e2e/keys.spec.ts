@@ -6,7 +6,7 @@ import { expect, test } from './site.ts'
 
 /** Tests the Keys panel: values, historical reads, compaction, watches, leases and its links to the close-ups. */
 
-const RUN = 'v=1&seed=7&members=3&set.workload=0&t=3s&play=0&panel=keys'
+const RUN = 'v=1&seed=7&members=3&set.workload=0&t=3s&motion=reduced&panel=keys'
 
 function keysPanel(page: Page): Locator {
   return page.getByRole('region', { name: 'Keys' })
@@ -158,7 +158,7 @@ test('in an exercise without view tabs, a panel opens a close-up, and the button
   page,
   site,
 }) => {
-  await page.goto(`${site}#exercise=dead-member`)
+  await page.goto(`${site}#exercise=dead-member&motion=reduced`)
   await page.waitForSelector('html[data-etcdscope=ready]')
   const tabs = page.getByRole('tablist').filter({ has: page.getByRole('tab', { name: 'Cluster' }) })
   await page.getByRole('tab', { name: 'Keys' }).click()

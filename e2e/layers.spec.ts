@@ -93,7 +93,7 @@ test.describe('on a phone', () => {
   })
 
   test('console output stays visible above the on-screen keyboard', async ({ page, site }) => {
-    await page.goto(`${site}#panel=console&speed=1`)
+    await page.goto(`${site}#panel=console&speed=1&play=0`)
     const prompt = page.locator('#panel-body :is(input, textarea)').first()
     await prompt.tap()
     await page.setViewportSize({ width: 390, height: 400 })

@@ -67,7 +67,7 @@ test('the view switch is one line of whole words, clear of the other controls, a
             box.isCut || box.top !== boxes[0]!.top || box.right > (boxes[i + 1]?.left ?? width) + 0.5,
         )
         expect(misplaced, `${width} px, ${lang}`).toEqual([])
-      }).toPass({ timeout: 5000 })
+      }).toPass()
     }
 })
 
@@ -91,14 +91,33 @@ test('the view and its notation are part of the URL, and the inside view returns
   await expect(page).toHaveURL(/view=logs&notation=1/)
 })
 
-test('drawn() reports the stage, and each entry’s member, index and term', async ({ page, site }) => {
+test('the picture follows the controls and the selection', async ({ page, site }) => {
   await open(page, site + LOGS)
-  const { x, y, width, height } = (await page.getByTestId('stage').boundingBox())!
-  expect(await page.evaluate(() => etcdscope.drawn().stage)).toEqual([x, y, width, height])
-  expect(await listMarks(page, 'entry', 'n2')).toContainEqual(expect.objectContaining({ index: 18, term: 2 }))
-  expect(await listMarks(page, 'fold')).toEqual([
-    expect.objectContaining({ first: 1, last: Math.min(...(await listIndexes(page))) - 1 }),
-  ])
+
+  await test.step('drawn() reports the stage, and each entry’s member, index and term', async () => {
+    const { x, y, width, height } = (await page.getByTestId('stage').boundingBox())!
+    expect(await page.evaluate(() => etcdscope.drawn().stage)).toEqual([x, y, width, height])
+    expect(await listMarks(page, 'entry', 'n2')).toContainEqual(
+      expect.objectContaining({ index: 18, term: 2 }),
+    )
+    expect(await listMarks(page, 'fold')).toEqual([
+      expect.objectContaining({ first: 1, last: Math.min(...(await listIndexes(page))) - 1 }),
+    ])
+  })
+
+  await test.step('Older scrolls back until the logs start', async () => {
+    const oldest = Math.min(...(await listIndexes(page)))
+    await button(page, 'Older').click()
+    await expect.poll(() => listIndexes(page)).toContain(oldest - 1)
+    await page.evaluate(() => etcdscope.show({ select: 'entry:n1:2' }))
+    await expect(button(page, 'Older')).toHaveCount(0)
+  })
+
+  await test.step('the leader’s state explains its progress for a follower', async () => {
+    await page.evaluate(() => etcdscope.show({ select: 'member:n3:state' }))
+    await button(page, 'Why? Progress of n1').click()
+    await expect(page.getByRole('article')).toContainText('n1')
+  })
 })
 
 test('members are crashed, written to, partitioned and added in the Logs view', async ({ page, site }) => {
@@ -168,12 +187,6 @@ test('in the ring, a click on an entry selects its member first, and then the en
   await expect(card(page, 17)).toContainText('k5=5')
 })
 
-test('the leader’s state explains its progress for a follower', async ({ page, site }) => {
-  await open(page, `${site}${LOGS}&select=member:n3:state`)
-  await button(page, 'Why? Progress of n1').click()
-  await expect(page.getByRole('article')).toContainText('n1')
-})
-
 test('a long log scrolls by wheel, fold and keyboard, and its table stays small', async ({ page, site }) => {
   await open(page, site + LONG_LOGS)
   const newest = await lastDrawnIndex(page)
@@ -202,69 +215,60 @@ test('a long log scrolls by wheel, fold and keyboard, and its table stays small'
   await expect(focused).toHaveCount(1)
 })
 
-test('Older scrolls back until the logs start', async ({ page, site }) => {
+test('the cells of the table take the keyboard focus', async ({ page, site }) => {
   await open(page, site + LOGS)
-  const oldest = Math.min(...(await listIndexes(page)))
-  await button(page, 'Older').click()
-  await expect.poll(() => listIndexes(page)).toContain(oldest - 1)
-  await page.evaluate(() => etcdscope.show({ select: 'entry:n1:2' }))
-  await expect(button(page, 'Older')).toHaveCount(0)
+
+  await test.step('Tab leads from the view switch to a cell and its card, and Escape leads back', async () => {
+    await page.getByRole('tab', { name: 'Logs' }).focus()
+    await tabTo(page, /^n1, follower/, 3)
+    await tabTo(page, /^n1, index 18/, 20)
+    await page.keyboard.press('Enter')
+    await expect(card(page, 18)).toBeVisible()
+    await tabTo(page, /^Why\?/, 2)
+    await page.keyboard.press('Enter')
+    await expect(page.getByRole('article')).toBeFocused()
+    await page.keyboard.press('Escape')
+    const cell = page.getByRole('button', { name: /^n1, index 18/ })
+    await expect(cell).toBeFocused()
+    await tabTo(page, /^Why\?/, 2)
+    await page.keyboard.press('Escape')
+    await expect(card(page, 18)).toHaveCount(0)
+    await expect(cell).toBeFocused()
+  })
+
+  await test.step('playback waits while a cell has the focus', async () => {
+    await page.evaluate(() => etcdscope.play(1))
+    await page.keyboard.press('ArrowLeft')
+    await expect(locateLogsTable(page).locator(':focus')).toHaveAttribute('data-index', '17')
+    expect(await page.evaluate(() => etcdscope.state().at)).toMatch(/^8\.000/)
+    await page.keyboard.press('Tab')
+    await expect(locateLogsTable(page).getByRole('columnheader', { name: 'Index 19' })).toBeAttached()
+  })
 })
 
-test('Tab leads from the view switch to a cell and its card, and Escape leads back', async ({
-  page,
-  site,
-}) => {
-  await open(page, site + LOGS)
-  await page.getByRole('tab', { name: 'Logs' }).focus()
-  await tabTo(page, /^n1, follower/, 3)
-  await tabTo(page, /^n1, index 18/, 20)
-  await page.keyboard.press('Enter')
-  await expect(card(page, 18)).toBeVisible()
-  await tabTo(page, /^Why\?/, 2)
-  await page.keyboard.press('Enter')
-  await expect(page.getByRole('article')).toBeFocused()
-  await page.keyboard.press('Escape')
-  const cell = page.getByRole('button', { name: /^n1, index 18/ })
-  await expect(cell).toBeFocused()
-  await tabTo(page, /^Why\?/, 2)
-  await page.keyboard.press('Escape')
-  await expect(card(page, 18)).toHaveCount(0)
-  await expect(cell).toBeFocused()
-})
-
-test('on a narrow stage, Add member moves from the seat to the action bar', async ({ page, site }) => {
-  await page.setViewportSize({ width: 1366, height: 768 })
-  await open(page, `${site}${LOGS}&select=entry:n2:17`)
-  await expect(button(page, 'Add member')).toBeVisible()
-  await card(page, 17).getByRole('button', { name: 'Why?' }).click()
-  await expect(button(page, 'Add member')).toHaveCount(0)
-  await page.locator('#actions [aria-haspopup=menu]').last().click()
-  await expect(page.getByRole('menuitem', { name: 'Add member' })).toBeVisible()
-})
-
-test('a member’s toolbar leaves its log visible, and the stage keeps its size', async ({ page, site }) => {
+test('the controls fit beside the logs on a laptop screen', async ({ page, site }) => {
   await page.setViewportSize({ width: 1366, height: 768 })
   await open(page, site + LOGS)
-  const stage = await page.getByTestId('stage').boundingBox()
-  for (const member of ['n1', 'n3', 'n5']) {
-    await locateMemberButton(page, member).click()
-    const { y, height } = (await page.getByRole('toolbar', { name: member }).boundingBox())!
-    const [, top, , cellHeight] = (await listMarks(page, 'entry', member))[0]!.box
-    expect(y + height <= top || y >= top + cellHeight, member).toBe(true)
-    expect(await page.getByTestId('stage').boundingBox()).toEqual(stage)
-  }
-})
 
-test('playback waits while a cell has the focus', async ({ page, site }) => {
-  await open(page, site + LOGS)
-  await tabTo(page, /^n\d, index \d/)
-  await page.evaluate(() => etcdscope.play(1))
-  await page.keyboard.press('ArrowLeft')
-  await expect(locateLogsTable(page).locator(':focus')).toHaveAttribute('data-index', '17')
-  expect(await page.evaluate(() => etcdscope.state().at)).toMatch(/^8\.000/)
-  await page.keyboard.press('Tab')
-  await expect(locateLogsTable(page).getByRole('columnheader', { name: 'Index 19' })).toBeAttached()
+  await test.step('a member’s toolbar leaves its log visible, and the stage keeps its size', async () => {
+    const stage = await page.getByTestId('stage').boundingBox()
+    for (const member of ['n1', 'n3', 'n5']) {
+      await locateMemberButton(page, member).click()
+      const { y, height } = (await page.getByRole('toolbar', { name: member }).boundingBox())!
+      const [, top, , cellHeight] = (await listMarks(page, 'entry', member))[0]!.box
+      expect(y + height <= top || y >= top + cellHeight, member).toBe(true)
+      expect(await page.getByTestId('stage').boundingBox()).toEqual(stage)
+    }
+  })
+
+  await test.step('on a narrow stage, Add member moves from the seat to the action bar', async () => {
+    await page.evaluate(() => etcdscope.show({ select: 'entry:n2:17' }))
+    await expect(button(page, 'Add member')).toBeVisible()
+    await card(page, 17).getByRole('button', { name: 'Why?' }).click()
+    await expect(button(page, 'Add member')).toHaveCount(0)
+    await page.locator('#actions [aria-haspopup=menu]').last().click()
+    await expect(page.getByRole('menuitem', { name: 'Add member' })).toBeVisible()
+  })
 })
 
 test.describe('on a phone', () => {

@@ -10,6 +10,7 @@ import { gzipSync } from 'node:zlib'
 
 import type { Etcdscope } from '../src/embed/element/api.d.ts'
 import { readFixtureArchive } from '../tests/support/real-files.ts'
+import { rotateColumns } from '../tests/support/scale.ts'
 import { axeViolations } from './axe.ts'
 import { DIST_DIR } from './servers.ts'
 import { expect, readLeaderName, readTraceHash, test } from './site.ts'
@@ -71,7 +72,7 @@ async function runLine(page: Page, line: string): Promise<string> {
   return stdout
 }
 
-for (const sample of ['a-single', 'b-three', 'c-snapshots', 'c2-two-segments']) {
+for (const sample of rotateColumns(2, ['a-single', 'b-three', 'c-snapshots', 'c2-two-segments'])) {
   test(`the dropped archive ${sample} serves the revision that real etcd served`, async ({ page, site }) => {
     const { verdict } = JSON.parse(readFileSync(`${FIXTURES}datadir/${sample}.expected.json`, 'utf8')) as {
       verdict: { after_boot: { revision: number } }
@@ -219,7 +220,7 @@ test.describe('on a phone', () => {
     page,
     site,
   }) => {
-    await page.goto(`${site}#page=learn`)
+    await page.goto(`${site}#page=learn&motion=reduced`)
     await chooseFromMenu(page, 'More', 'Open real files…')
     const choosing = page.waitForEvent('filechooser')
     await locateDialog(page).getByRole('button', { name: 'Choose files' }).tap()

@@ -40,7 +40,7 @@ test('playback runs until there is a leader and then pauses, and a member campai
   page,
   site,
 }) => {
-  await page.goto(`${site}#v=1&seed=7&t=0.4s&play=0&panel=members&set.preVote=false`)
+  await page.goto(`${site}#v=1&seed=7&t=0.4s&play=0&speed=1&panel=members&set.preVote=false`)
   await expect(locateMemberButtons(page)).toHaveCount(5)
   const until = async (what: string): Promise<void> => {
     await page.keyboard.press('j')
