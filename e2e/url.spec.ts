@@ -1,8 +1,9 @@
 import type { Page } from '@playwright/test'
 import fc from 'fast-check'
+import { isDeepStrictEqual } from 'node:util'
 
 import type { Etcdscope } from '../src/embed/element/api.d.ts'
-import { caseCount } from '../tests/support/scale.ts'
+import { caseCount, IS_NIGHTLY_SCALE } from '../tests/support/scale.ts'
 import { FIRST_FUZZ_SEED } from '../tests/support/seeds.ts'
 import { locatePageLink, advanceTime, locateMemberButton, locateMemberButtons } from './user-actions.ts'
 import { expect, test } from './site.ts'
@@ -22,39 +23,36 @@ function readScreen(page: Page) {
     const { lang, dataset } = document.documentElement
     const hasNoCluster = document.querySelector('main[data-width]') !== null
     const { seed, at, traceHash, step, selection, playing } = etcdscope.state()
+    const story = document.querySelector('[data-story]')?.getAttribute('data-story') ?? null
+    // After a seek within the loaded frames, `at` names the last event before a story's step. Its hash is the same.
+    const time = story === 'here' ? null : at
     return {
       status: dataset.etcdscope,
       lang,
       theme: dataset.theme,
       title: text('header h2, header nav [aria-current]'),
       tabs: [...document.querySelectorAll('[role=tab][aria-selected=true]')].map((tab) => tab.textContent),
-      story: document.querySelector('[data-story]')?.getAttribute('data-story') ?? null,
+      story,
       run: hasNoCluster
         ? null
-        : { seed, at, traceHash, step, selection, playing, recording: etcdscope.recording() },
+        : { seed, time, traceHash, step, selection, playing, recording: etcdscope.recording() },
     }
   })
 }
 
-/** Waits until neither the screen nor the URL changes any more. */
-async function settled(page: Page) {
+/** Waits until the page has applied its URL, and reads both. */
+async function readPage(page: Page) {
   await page.waitForSelector('html[data-etcdscope=ready] header')
   await page.evaluate(() => etcdscope.ready())
-  const read = async () => ({ url: page.url(), screen: await readScreen(page) })
-  let last = await read()
-  await expect(async () => {
-    const before = last
-    await page.waitForTimeout(250)
-    last = await read()
-    expect(last).toEqual(before)
-  }).toPass({ intervals: [0] })
-  return last
+  return { url: await page.evaluate(() => location.href), screen: await readScreen(page) }
 }
 
-/** Clicks an element if this page has one. */
-const click = (selector: string) => async (page: Page) => {
+/** Clicks an element. Unless it is required, the page may not have one. A tab opens when it gets the focus. */
+const click = (selector: string) => async (page: Page, isRequired: boolean) => {
   const target = page.locator(selector).first()
-  if ((await target.isVisible()) && (await target.isEnabled())) await target.dispatchEvent('click')
+  if (isRequired) await expect(target).toBeEnabled()
+  else if (!(await target.isVisible()) || !(await target.isEnabled())) return
+  await ((await target.getAttribute('role')) === 'tab' ? target.focus() : target.dispatchEvent('click'))
 }
 
 const HASHES = [
@@ -67,18 +65,18 @@ const HASHES = [
   '',
 ]
 
-const ACTIONS: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
+const ACTIONS: Readonly<Record<string, (page: Page, isRequired: boolean) => Promise<unknown>>> = {
   ...Object.fromEntries(HASHES.map((hash) => [`open #${hash}`, (page: Page) => setHash(page, hash)])),
   'crash n2': (page) => page.evaluate(() => etcdscope.act('crash n2')),
   put: (page) => page.evaluate(() => etcdscope.act('etcdctl put a 1')),
   wait: (page) => advanceTime(page, 0.7),
   undo: (page) => page.keyboard.press('Control+z'),
   'select a member': click('main button[data-member]'),
-  'switch panel': click('[role=tablist] [aria-selected=false]:nth-of-type(4)'),
+  'switch panel': click('aside [role=tab][aria-selected=false]'),
   'switch view': (page) => page.keyboard.press('i'),
   'switch language': click('header button[lang]'),
   'next step': click('[aria-keyshortcuts=ArrowRight]'),
-  'toggle Details': click('main button[aria-expanded]:text-is("Details")'),
+  'toggle Details': click('main button[aria-expanded]:has-text("Details")'),
   'go to Learn': click('header a[href$=learn]'),
   'go to the playground': click('header nav a[href$=playground]'),
   escape: (page) => page.keyboard.press('Escape'),
@@ -87,41 +85,60 @@ const ACTIONS: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
   forward: (page) => page.evaluate(() => history.forward()),
 }
 
-const SEQUENCES = fc.sample(
-  fc.array(fc.constantFrom(...Object.keys(ACTIONS)), { minLength: 16, maxLength: 16 }),
-  {
-    seed: FIRST_FUZZ_SEED,
-    numRuns: caseCount(6),
-  },
+/** Uses every action, in an order in which each one but `reload` changes the page. The screens are compared after each row. */
+const EVERY_ACTION = [
+  ['crash n2', 'put', 'undo', 'wait', 'select a member', 'switch panel', 'switch view'],
+  ['escape', 'toggle Details', 'switch language'],
+  ['reload'],
+  ['go to Learn'],
+  ['back'],
+  ['forward', 'go to the playground'],
+  [`open #${HASHES[1]}`],
+  [`open #${HASHES[2]}`],
+  ['next step'],
+  ...HASHES.slice(3).map((hash) => [`open #${hash}`]),
+]
+
+/** Each comparison costs a page load, so random sequences are left to the nightly job. */
+const RANDOM_SEQUENCES = fc.sample(
+  fc.array(fc.tuple(fc.constantFrom(...Object.keys(ACTIONS))), { minLength: 16, maxLength: 16 }),
+  { seed: FIRST_FUZZ_SEED, numRuns: IS_NIGHTLY_SCALE ? caseCount(6) : 0 },
 )
 
-for (const [i, sequence] of SEQUENCES.entries())
-  test(`the URL reproduces the screen after every step of random sequence ${i + 1}`, async ({
+for (const [i, sequence] of [EVERY_ACTION, ...RANDOM_SEQUENCES].entries())
+  test(`the URL reproduces the screen after every step of sequence ${i + 1}`, async ({
     page,
     site,
     context,
   }) => {
     test.slow()
+    const isScripted = sequence === EVERY_ACTION
     const other = await context.newPage()
     await page.goto(`${site}#${HASHES[i % HASHES.length]}`)
-    let before = await settled(page)
-    for (const [n, name] of sequence.entries()) {
-      await page.bringToFront()
-      await ACTIONS[name]!(page)
-      // A slow machine can look settled while a run or a translation is still loading, so read both pages again.
-      await expect(async () => {
-        const now = await settled(page)
-        const message = `after: ${sequence.slice(0, n + 1).join(', ')}\nat ${now.url}`
-        if (name === 'reload') expect(now, message).toEqual(before)
-        else if (JSON.stringify(now) !== JSON.stringify(before)) {
-          await other.goto('about:blank')
-          await other.goto(now.url)
-          await other.waitForSelector('html[data-etcdscope=ready] header')
-          await expect.poll(() => readScreen(other), { message, timeout: 10_000 }).toEqual(now.screen)
+    let opened: unknown = null
+    for (const names of sequence)
+      await test.step(names.join(', '), async () => {
+        await page.bringToFront()
+        for (const name of names) {
+          const before = await readPage(page)
+          await ACTIONS[name]!(page, isScripted)
+          if (isScripted)
+            await expect
+              .poll(async () => isDeepStrictEqual(await readPage(page), before), name)
+              .toBe(name === 'reload')
         }
-        before = now
-      }).toPass({ timeout: 60_000 })
-    }
+        // A run or a translation may still be loading in either page, so read both until they agree.
+        await expect(async () => {
+          const now = await readPage(page)
+          if (!isDeepStrictEqual(now, opened)) {
+            await other.goto('about:blank')
+            await other.goto(now.url)
+            opened = now
+          }
+          expect((await readPage(other)).screen, now.url).toEqual(now.screen)
+          expect(await readPage(page)).toEqual(now)
+        }).toPass({ timeout: 60_000 })
+      })
   })
 
 test('a changed segment size survives a reload, and running a script changes the URL', async ({
@@ -175,9 +192,10 @@ test.describe('on a first visit', () => {
     await expect(tour).toHaveAttribute('data-tour-step', 'tour-intro')
     await page.evaluate(() => etcdscope.act('crash n2'))
     await expect(tour).toHaveCount(0)
-    const before = await settled(page)
+    await expect(page).toHaveURL(/[#&]r=/)
+    const before = await readPage(page)
     await page.reload()
-    expect((await settled(page)).screen).toEqual(before.screen)
+    await expect.poll(async () => (await readPage(page)).screen).toEqual(before.screen)
   })
 })
 
