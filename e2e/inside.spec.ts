@@ -10,6 +10,7 @@ import {
   forEachInputDevice,
   locateMemberButton,
   openSharedLink,
+  readLastInput,
 } from './user-actions.ts'
 
 declare const etcdscope: Etcdscope
@@ -22,8 +23,6 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 const tab = (page: Page, name: string) => page.getByRole('tab', { name, exact: true })
 const shownView = (page: Page) =>
   page.getByRole('tablist', { name: 'View' }).getByRole('tab', { selected: true })
-const lastInput = (page: Page) =>
-  page.evaluate(() => (etcdscope.recording().inputs.at(-1) as { input: unknown }).input)
 
 /** Returns the texts of the drawn marks of one kind. */
 function drawn(page: Page, kind: string): Promise<string[]> {
@@ -89,7 +88,7 @@ forEachInputDevice(1, ({ name, press, pick }) => {
   test('the bar writes, crashes and restarts, and its menu deletes a key', async ({ page, site }) => {
     await open(page, site + INSIDE)
     await perform(page, () => press(button(page, 'Write a key')))
-    expect(await lastInput(page)).toMatchObject({ request: { verb: 'put' }, to: ['n2'] })
+    expect(await readLastInput(page)).toMatchObject({ request: { verb: 'put' }, to: ['n2'] })
     // A phone has followed the write to the db.
     if (name === 'by touch') await press(button(page, 'Log'))
     await expectDrawn(page, 'wal-record').toContain('17')
@@ -99,7 +98,7 @@ forEachInputDevice(1, ({ name, press, pick }) => {
     await expect(locateMemberButton(page, 'n2')).toHaveAccessibleName(/follower/)
     await press(button(page, 'More actions'))
     await perform(page, () => pick(page.getByRole('menuitem', { name: /^Delete/ })))
-    expect(await lastInput(page)).toMatchObject({ request: { verb: 'del' } })
+    expect(await readLastInput(page)).toMatchObject({ request: { verb: 'del' } })
   })
 })
 
@@ -195,7 +194,7 @@ test('Write 10 rotates the WAL, and one Undo takes all ten back', async ({ page,
   await expectDrawn(page, 'revision').toContain('15')
   expect(await drawn(page, 'wal-segment')).toHaveLength(3)
   await choose(page, 'Undo')
-  await expect.poll(() => lastInput(page)).toEqual({ kind: 'traffic', on: true })
+  await expect.poll(() => readLastInput(page)).toEqual({ kind: 'traffic', on: true })
 })
 
 test('the menu watches and deletes the selected key, and writes a transaction', async ({ page, site }) => {
@@ -205,7 +204,7 @@ test('the menu watches and deletes the selected key, and writes a transaction', 
   await perform(page, () => button(page, 'Delete “pet”').click(), 0.1)
   await expectDrawn(page, 'db-row').toMatch(/^6 .*pet/m)
   await perform(page, () => choose(page, 'Stop watching'), 0.1)
-  expect(await lastInput(page)).toMatchObject({ kind: 'interrupt' })
+  expect(await readLastInput(page)).toMatchObject({ kind: 'interrupt' })
   await perform(page, () => choose(page, 'Write two keys in a transaction'), 0.1)
   await expectDrawn(page, 'db-row').toMatch(/^7\S* .*\n7\S* /m)
 
@@ -214,7 +213,7 @@ test('the menu watches and deletes the selected key, and writes a transaction', 
     await perform(page, () => choose(page, 'Watch “city”'), 0.1)
     for (let i = 0; i < 2; i++) {
       await perform(page, () => button(page, 'Write a key').click(), 0.1)
-      expect(await lastInput(page)).toMatchObject({ request: { verb: 'put', key: 'city' } })
+      expect(await readLastInput(page)).toMatchObject({ request: { verb: 'put', key: 'city' } })
     }
   })
 })

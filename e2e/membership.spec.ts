@@ -335,6 +335,9 @@ forEachInputDevice(2, ({ press }) => {
     await act('Add n4')
     await expect(membersPanel(page).getByRole('status')).toHaveText('Error: etcdserver: unhealthy cluster')
     await expect(membersPanel(page).getByRole('status')).toBeInViewport()
+    await expect(membersPanel(page)).toContainText(
+      `refuses to add n4. ${dead} has not been connected to it for 5 s`,
+    )
     await act(`Remove ${dead}`, plan(page, new RegExp(`Remove ${dead} first: allowed`)))
     await expect(plan(page, /Add n4 first: allowed/)).toBeAttached()
     await act('Add n4')

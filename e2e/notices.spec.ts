@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test'
 
+import { stopClock } from './page-clock.ts'
 import {
   advanceTime,
   locatePlaybackControls,
@@ -40,8 +41,6 @@ for (const { on, viewport } of [
       page,
       site,
     }) => {
-      /** Stops the page's timers, so that a notice stays for as long as the test reads it. */
-      const pauseClock = async () => page.clock.pauseAt((await page.evaluate(() => Date.now())) + 3_600_000)
       await page.clock.install()
       await page.goto(`${site}#v=1&seed=7&set.workload=0&play=0`)
       await expect(locateMemberButtons(page)).toHaveCount(5)
@@ -50,7 +49,7 @@ for (const { on, viewport } of [
         await page.getByRole('button', { name: 'Jump to' }).click()
         const jump = page.getByRole('button', { name: 'Previous election' })
         await expect(jump).toBeInViewport()
-        await pauseClock()
+        await stopClock(page)
         await jump.click()
         const notice = page.getByRole('status').filter({ hasText: 'no election' })
         await expect(notice).toBeVisible()
@@ -67,7 +66,7 @@ for (const { on, viewport } of [
       await locateMemberButton(page, leader).click()
       await page.keyboard.press('k')
       await expect(locateMemberButton(page, leader)).toHaveAccessibleName(/, down/)
-      await pauseClock()
+      await stopClock(page)
       const errorNotice = page.getByRole('status').filter({ hasText: `${leader} is already down` })
       const crashAgain = async (): Promise<void> => {
         for (const key of ['Escape', 'k', leader.slice(1)]) await page.keyboard.press(key)

@@ -55,7 +55,7 @@ if (suite !== 'all') console.log('`npm run test:all` runs the remaining tests an
 console.log(formatCounts(results))
 process.exitCode = results.some(({ failures }) => failures.length > 0) ? 1 : 0
 
-/** A command that writes no test report counts as one test. In CI, a skipped test counts as a failure. */
+/** A command other than a test runner counts as one test. In CI, a skipped test counts as a failure. */
 async function runStage(stage) {
   console.log(`\n=== ${stage}`)
   const started = Date.now()
@@ -63,9 +63,10 @@ async function runStage(stage) {
   const report = join(folder, 'junit.xml')
   const env = { ...process.env, JUNIT_FILE: report, PLAYWRIGHT_JUNIT_OUTPUT_FILE: report }
   const [exitCode] = await once(spawn(STAGES[stage], { env, shell: true, stdio: 'inherit' }), 'exit')
+  const isTestRunner = STAGES[stage].includes('junit')
   const { passed, failures, skipped } = existsSync(report)
     ? readReport(report)
-    : { passed: exitCode === 0 ? 1 : 0, failures: [], skipped: [] }
+    : { passed: exitCode === 0 && !isTestRunner ? 1 : 0, failures: [], skipped: [] }
   rmSync(folder, { recursive: true })
   if (process.env.CI) failures.push(...skipped.splice(0).map((name) => `${name} was skipped`))
   if (failures.length === 0 && (exitCode !== 0 || passed === 0)) failures.push(STAGES[stage])

@@ -1,5 +1,6 @@
 import { serveEmbedHostPage } from '../servers.ts'
 import { expect, test } from '../site.ts'
+import { locateNextButton, waitForStep } from '../story-steps.ts'
 import { advanceTime, crashLeader, locateMemberButton, locateMemberButtons } from '../user-actions.ts'
 
 test('the playground opens, its leader is crashed, and a member is added', async ({ page, site }) => {
@@ -19,11 +20,11 @@ test('a lesson steps forward and back', async ({ page, site }) => {
   await page.goto(`${site}#lesson=heartbeats&motion=reduced`)
   const expectStep = async (n: number): Promise<string> => {
     await expect(page.getByRole('banner')).toContainText(`${n} of`)
-    await expect(page.locator('[data-story=here]')).toBeVisible()
+    await waitForStep(page)
     return page.locator('[data-caption]').innerText()
   }
   const first = await expectStep(1)
-  await page.locator('[aria-keyshortcuts=ArrowRight]').click()
+  await locateNextButton(page).click()
   expect(await expectStep(2)).not.toBe(first)
   await page.keyboard.press('ArrowLeft')
   expect(await expectStep(1)).toBe(first)

@@ -31,17 +31,16 @@ const SUPPORTED_INPUTS =
 export function scenesRunnableOnRealEtcd(
   /** @type {readonly import('../../src/model/releases/releases.ts').EtcdRelease[]} */ releases,
 ) {
-  return NAMES.flatMap((name, row) =>
-    releases
-      .filter(
-        (one) =>
-          rotateColumns(row, releases).includes(one) || VERIFIED_RELEASES_BY_STORY[name]?.includes(one),
-      )
+  return NAMES.flatMap((name, row) => {
+    // A story that sets a release may not play on the one whose turn it is.
+    const turns = /\brelease=/.test(cards.get(name)?.text ?? '') ? releases : rotateColumns(row, releases)
+    return releases
+      .filter((release) => turns.includes(release) || VERIFIED_RELEASES_BY_STORY[name]?.includes(release))
       .flatMap((release) => {
         const scene = sceneToScript(name, release)
         return scene === null ? [] : [{ release, scene }]
-      }),
-  )
+      })
+  })
 }
 
 /**

@@ -48,7 +48,7 @@ test.each(STORIES)('every step of %s fits every stage', (name) => {
   expect(problems).toEqual([])
 })
 
-// The moment with its own recording is about a long log in the Logs view, which `visual.spec.ts` checks on every screen.
+// The moment with its own recording is about a long log in the Logs view, which `visual.spec.ts` checks in a browser.
 test.each(VISUAL_SCENARIOS.filter(({ recording }) => recording === undefined))(
   'the moment $name fits every stage',
   async (moment) => {

@@ -12,7 +12,6 @@ import { samplePlayback } from '../support/playback-samples.ts'
 import { fuzzSeeds } from '../support/seeds.ts'
 import { recordStorageScript } from '../support/storage-script.ts'
 import { defaultPatchRelease, MINOR_VERSIONS } from '../../src/model/releases/releases.ts'
-import { IS_NIGHTLY_SCALE } from '../support/scale.ts'
 
 /**
  * Checks that an opened member's captions are true of the frame that they appear in. `tests/support/claims` verifies their
@@ -81,16 +80,13 @@ function check(
   return { wrong: [...wrong], seen }
 }
 
-test.each(IS_NIGHTLY_SCALE ? MINOR_VERSIONS : (['3.4', '3.7'] as const))(
-  'on etcd %s, every motion has a true caption',
-  (release) => {
-    const { recording, end } = recordStorageScript(defaultPatchRelease(release))
-    // The caption bar shrinks the font of anything longer than 150 characters.
-    const views = [null, ...CLOSE_UPS].map((focus) => check(recording, end, 150, focus))
-    expect(views.flatMap(({ wrong }) => wrong)).toEqual([])
-    expect(CLAIMS.filter(([pattern]) => !views.some(({ seen }) => seen.has(pattern)))).toEqual([])
-  },
-)
+test.each(MINOR_VERSIONS)('on etcd %s, every motion has a true caption', (release) => {
+  const { recording, end } = recordStorageScript(defaultPatchRelease(release))
+  // The caption bar shrinks the font of anything longer than 150 characters.
+  const views = [null, ...CLOSE_UPS].map((focus) => check(recording, end, 150, focus))
+  expect(views.flatMap(({ wrong }) => wrong)).toEqual([])
+  expect(CLAIMS.filter(([pattern]) => !views.some(({ seen }) => seen.has(pattern)))).toEqual([])
+})
 
 test('over random runs, the inside caption is true of every sampled frame', () => {
   const recordings = fuzzSeeds(8).map((seed) => randomRecording(seed, 3_000_000, [], null, 500_000))

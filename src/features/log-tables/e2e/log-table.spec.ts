@@ -5,6 +5,7 @@ import { studentLogTable } from '../../../model/raft-logs/exercise.ts'
 import type { LogTable } from '../../../model/raft-logs/table.ts'
 import { rotateColumns } from '../../../../tests/support/scale.ts'
 import { readDrawnLogs } from '../../../../e2e/drawn-logs.ts'
+import { stopClock } from '../../../../e2e/page-clock.ts'
 import { expect, test } from '../../../../e2e/site.ts'
 import { advanceTime, locatePageLink } from '../../../../e2e/user-actions.ts'
 
@@ -78,7 +79,7 @@ test('a search can be canceled and restarted', async ({ page, site }) => {
   await page.goto(`${site}#page=logs&answers=0`)
   await button(page, 'Show the answers').waitFor()
   await page.clock.install()
-  await page.clock.pauseAt(Date.now() + 60_000)
+  await stopClock(page)
   await button(page, 'Show the answers').click()
   await button(page, 'Cancel').click()
   await page.clock.resume()
