@@ -4,6 +4,7 @@ import { availableParallelism } from 'node:os'
 import './tests/support/load-typescript.mjs'
 import { BROWSER_ARGS } from './tools/find-browser.mjs'
 
+const SMOKE_FILES = 'e2e/smoke/*.spec.ts'
 const executablePath = process.env.CHROMIUM_PATH
 /** Most pages live for a few seconds, too briefly to repay optimizing their code, so only the hottest functions are optimized. */
 const V8_FLAGS =
@@ -12,8 +13,8 @@ const V8_FLAGS =
 /** Tests the site in `dist/` in Chromium, so build first. */
 export default defineConfig({
   projects: [
-    { name: 'smoke', testMatch: 'e2e/smoke/*.spec.ts' },
-    { name: 'e2e', testMatch: '**/e2e/*.spec.ts' },
+    { name: 'smoke', testMatch: SMOKE_FILES },
+    { name: 'e2e', testMatch: '**/*.spec.ts', testIgnore: SMOKE_FILES },
   ],
   outputDir: 'test-results',
   // Babel would take a minute to transform the engine. `load-typescript.mjs` loads its sources, and this is its bundle.

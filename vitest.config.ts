@@ -5,6 +5,15 @@ import { defineConfig, type TestProjectInlineConfiguration, type TestUserConfig 
 const NODE_NATIVE_MODULES =
   /\/(?!.*(\.test\.ts|load-guide|story-texts))(tests\/support|src\/(base|model|etcd|sim|worker|node\/cli|web\/(search|i18n|renderer)|features\/[^/]+\/(model|worker|node|i18n)))\/.*\.ts$/
 
+/** The files of each kind. Any other test file is a unit test, so none can be left out. */
+const FILES = {
+  simulation: '**/tests/simulation/**/*.test.ts',
+  drawing: '**/tests/drawing/**/*.test.ts',
+  project: 'tests/project/*.test.ts',
+  webdriver: 'e2e/webdriver/*.test.ts',
+  conformance: '**/tests/conformance/*.test.ts',
+}
+
 /** These simulate a cluster in real time, which fails if the other files leave them only a few percent of a core. */
 const REAL_TIME = '**/tests/conformance/*.realtime.test.ts'
 
@@ -21,17 +30,17 @@ export default defineConfig({
     outputFile: { junit: process.env.JUNIT_FILE ?? 'test-results/junit.xml' },
     projects: [
       defineKind('unit', 0, {
-        include: ['{src,tests/support}/**/*.test.{ts,tsx}'],
-        exclude: ['src/features/*/tests/*/**'],
+        include: ['**/*.test.{ts,tsx,js,mjs}'],
+        exclude: Object.values(FILES),
         ...CPU_BOUND,
         testTimeout: 120_000,
       }),
-      defineKind('simulation', 0, { include: ['**/tests/simulation/**/*.test.ts'], ...CPU_BOUND }),
-      defineKind('drawing', 0, { include: ['**/tests/drawing/**/*.test.ts'], ...CPU_BOUND }),
-      defineKind('project', 0, { include: ['tests/project/*.test.ts'], ...CPU_BOUND }),
-      defineKind('webdriver', 1, { include: ['e2e/webdriver/*.test.ts'] }),
+      defineKind('simulation', 0, { include: [FILES.simulation], ...CPU_BOUND }),
+      defineKind('drawing', 0, { include: [FILES.drawing], ...CPU_BOUND }),
+      defineKind('project', 0, { include: [FILES.project], ...CPU_BOUND }),
+      defineKind('webdriver', 1, { include: [FILES.webdriver], maxWorkers: 2 }),
       defineKind('conformance', 2, {
-        include: ['**/tests/conformance/*.test.ts'],
+        include: [FILES.conformance],
         exclude: [REAL_TIME],
         ...CONFORMANCE,
         // All files start at once: most wait for real servers, and the others run at a lower priority.

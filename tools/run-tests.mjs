@@ -23,12 +23,12 @@ const STAGES = {
   format: 'oxfmt --check .',
   layers: 'node tools/layers.mjs',
   unused: 'knip --no-progress',
-  project: vitest('project'),
-  simulation: vitest('simulation'),
-  drawing: vitest('drawing'),
+  // In one run, the long files of one kind overlap with the short files of another.
+  integration: vitest('drawing', 'project', 'simulation'),
+  // This builds the whole site, so the stages after it need not render `guide/` on request.
+  conformance: vitest('conformance', 'conformance-realtime'),
   e2e: playwright('e2e'),
   webdriver: vitest('webdriver'),
-  conformance: vitest('conformance', 'conformance-realtime'),
 }
 const SUITES = {
   test: ['types', 'unit', 'build', 'smoke'],

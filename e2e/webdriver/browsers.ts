@@ -10,7 +10,7 @@ import { vi } from 'vitest'
 
 import { aptInstall } from '../../tools/find-browser.mjs'
 import { findFreePorts } from '../../tests/conformance/free-ports.mjs'
-import type { ExternalBinary } from '../../tests/conformance/install.ts'
+import { runExclusively, type ExternalBinary } from '../../tests/conformance/install.ts'
 import { installCondaProgram } from '../../tests/conformance/programs.ts'
 
 /** The size of the page in CSS pixels, as in the Chromium tests. */
@@ -23,37 +23,40 @@ export interface InstalledBrowser {
   readonly capabilities: object
 }
 
-export const BROWSERS: readonly ExternalBinary<InstalledBrowser>[] = [
-  {
-    name: 'Firefox',
-    remedy: 'install micromamba, and run the tests as root on Debian 12',
-    async get() {
-      requireDebianPackages(['firefox-esr', 'xvfb'])
-      // Without DNS, Firefox's background services cannot reach the network.
-      const options = { binary: '/usr/bin/firefox-esr', prefs: { 'network.dns.disabled': true } }
-      return {
-        // Debian 12 has no geckodriver.
-        server: await installCondaProgram('geckodriver', '0.37.1'),
-        capabilities: { 'moz:firefoxOptions': options },
-      }
-    },
+export const FIREFOX: ExternalBinary<InstalledBrowser> = {
+  name: 'Firefox',
+  remedy: 'install micromamba, and run the tests as root on Debian 12',
+  async get() {
+    await requireDebianPackages(['firefox-esr', 'xvfb'])
+    // Without DNS, Firefox's background services cannot reach the network.
+    const options = { binary: '/usr/bin/firefox-esr', prefs: { 'network.dns.disabled': true } }
+    return {
+      // Debian 12 has no geckodriver.
+      server: await installCondaProgram('geckodriver', '0.37.1'),
+      capabilities: { 'moz:firefoxOptions': options },
+    }
   },
-  {
-    name: 'WebKit',
-    remedy: 'run the tests as root on Debian 12',
-    get() {
-      const codecs = ['gstreamer1.0-plugins-base', 'gstreamer1.0-plugins-good']
-      requireDebianPackages(['webkit2gtk-driver', 'xvfb', ...codecs])
-      // The driver starts WebKitGTK's MiniBrowser by default.
-      return Promise.resolve({ server: 'WebKitWebDriver', capabilities: {} })
-    },
+}
+
+export const WEBKIT: ExternalBinary<InstalledBrowser> = {
+  name: 'WebKit',
+  remedy: 'run the tests as root on Debian 12',
+  async get() {
+    const codecs = ['gstreamer1.0-plugins-base', 'gstreamer1.0-plugins-good']
+    await requireDebianPackages(['webkit2gtk-driver', 'xvfb', ...codecs])
+    // The driver starts WebKitGTK's MiniBrowser by default.
+    return { server: 'WebKitWebDriver', capabilities: {} }
   },
-]
+}
 
 /** Installs the packages unless all are present. Throws if that is not possible. */
-function requireDebianPackages(packages: string[]): void {
-  const isPresent = spawnSync('dpkg', ['--status', ...packages], { stdio: 'ignore' }).status === 0
-  if (!isPresent && !aptInstall(packages)) throw new Error(`cannot apt-get install ${packages.join(' ')}`)
+function requireDebianPackages(packages: string[]): Promise<void> {
+  const install = (): void => {
+    if (!aptInstall(packages)) throw new Error(`cannot apt-get install ${packages.join(' ')}`)
+  }
+  const isInstalled = (name: string): boolean =>
+    spawnSync('dpkg', ['--status', name], { encoding: 'utf8' }).stdout?.includes('ok installed')
+  return runExclusively('apt', install, () => packages.every(isInstalled))
 }
 
 export interface RunningBrowser {

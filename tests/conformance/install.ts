@@ -54,23 +54,38 @@ export async function ensureInstalled(
 ): Promise<string> {
   const dir = join(BINARY_CACHE_DIR, name)
   const marker = join(dir, '.complete')
+  const fill = async (): Promise<void> => {
+    rmSync(dir, { recursive: true, force: true })
+    mkdirSync(dir, { recursive: true })
+    await install(dir)
+    writeFileSync(marker, '')
+  }
+  await runExclusively(queue, fill, () => existsSync(marker))
+  return dir
+}
+
+/**
+ * Runs `action` once no other action of its `queue` runs in any test process. Does not run it if `isDone` holds first,
+ * because another process has done the work.
+ */
+export async function runExclusively(
+  queue: string,
+  action: () => unknown,
+  isDone: () => boolean,
+): Promise<void> {
   const lock = join(tmpdir(), `etcdscope-${shortHash(BINARY_CACHE_DIR)}-${queue}.lock`)
-  while (!existsSync(marker)) {
+  while (!isDone()) {
     if (!tryLock(lock)) {
       await sleep(500)
       continue
     }
     try {
-      if (existsSync(marker)) break
-      rmSync(dir, { recursive: true, force: true })
-      mkdirSync(dir, { recursive: true })
-      await install(dir)
-      writeFileSync(marker, '')
+      if (!isDone()) await action()
+      return
     } finally {
       rmSync(lock, { force: true })
     }
   }
-  return dir
 }
 
 /** Creates the lock file. If it exists, returns false, and removes it if its owner has died. */

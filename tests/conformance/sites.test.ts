@@ -110,7 +110,7 @@ async function release(): Promise<string> {
   return readdirSync(`${root}release`).find((name) => name.endsWith('.tgz'))!
 }
 
-test('the package is at most 15 MB, has every file that it refers to, and can play a story', async () => {
+test.concurrent('the package is at most 15 MB, has every file that it refers to, and can play a story', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'etcdscope-package-'))
   cleanups.push(() => rmSync(folder, { recursive: true }))
   await runAtLowPriority('tar', ['xzf', `${root}release/${await release()}`, '--strip-components=1'], {
@@ -124,7 +124,7 @@ test('the package is at most 15 MB, has every file that it refers to, and can pl
   )
 })
 
-describe.for(SITES.map((site) => [site.name, site] as const))('%s', ([, site]) => {
+describe.concurrent.for(SITES.map((site) => [site.name, site] as const))('%s', ([, site]) => {
   let built: Promise<{ url: string; folder: string }> | undefined
   /** Builds the site on first use, and opens a blank browser page. */
   const open = async (context: TestContext): Promise<{ url: string; folder: string; page: Page }> => {
@@ -197,7 +197,7 @@ describe.for(SITES.map((site) => [site.name, site] as const))('%s', ([, site]) =
     })
 })
 
-describe('the README’s steps work in a new site', () => {
+describe.concurrent('the README’s steps work in a new site', () => {
   test.for([hugoBinary, recentHugoBinary])('$name', async (program, context) => {
     const hugo = await installBinaryOrSkip(context, program)
     const cwd = createSiteFolder()

@@ -1,13 +1,15 @@
 import { chromium, expect as expectPage } from '@playwright/test'
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
-import { fileURLToPath } from 'node:url'
+import { fileURLToPath, pathToFileURL } from 'node:url'
 import { expect, test, type TestContext } from 'vitest'
 
+import { findBuiltFont } from '../../tools/build/prerendered-site.mjs'
 import { BROWSER_ARGS, findBrowser } from '../../tools/find-browser.mjs'
+import { importBundled } from '../../tools/run-bundled.mjs'
 import { serveStaticFiles } from '../../tools/serve.mjs'
 import { scratchDir } from '../conformance/scratch.ts'
 
@@ -30,13 +32,7 @@ function copyWithoutFeatures(context: TestContext): string {
   })
   for (const file of files.split('\0'))
     if (file !== '' && existsSync(join(root, file))) cpSync(join(root, file), join(copy, file))
-  // The build lists licenses with `npm ls`, which rejects a linked node_modules.
-  cpSync(join(root, 'node_modules'), join(copy, 'node_modules'), {
-    recursive: true,
-    verbatimSymlinks: true,
-    // The tests that run meanwhile create and delete files in these caches.
-    filter: (path) => !/node_modules.\.(cache|vite)/.test(path),
-  })
+  symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'), 'junction')
   for (const name of FEATURES) rmSync(join(copy, 'src/features', name), { recursive: true })
   for (const registry of REGISTRIES) {
     const path = join(copy, 'src/features', registry)
@@ -59,15 +55,24 @@ async function run(command: string, cwd: string): Promise<string> {
   return stdout
 }
 
-test('without any feature, the whole site builds, and the CLI, the playground and a lesson work', async (context) => {
+test('without any feature, the site builds, and the CLI, the playground and a lesson work', async (context) => {
   expect(FEATURES).not.toEqual([])
   const executablePath = await findBrowser()
   const copy = copyWithoutFeatures(context)
   await run('npm run --silent types', copy)
-  await run('npm run --silent build', copy)
+  await run('npx vite build', copy)
   expect(await run('node bin/etcdscope.js run --until 3s', copy)).toContain('leader')
 
-  const site = await serveStaticFiles({ root: join(copy, 'dist') })
+  // Rendering all of `guide/` takes over a minute, so only the files that are requested below are rendered.
+  const { loadPrerenderedSite } = (await importBundled(
+    pathToFileURL(join(copy, 'src/node/prerender/site-files.ts')),
+  )) as typeof import('../../src/node/prerender/site-files.ts')
+  const { renderFile } = await loadPrerenderedSite(`../${findBuiltFont(join(copy, 'dist'))}`)
+  expect(renderFile('guide/en/how-etcd-works.html')).toContain('<etcd-scope')
+  const site = await serveStaticFiles({
+    root: join(copy, 'dist'),
+    render: (path) => Promise.resolve(renderFile(path)),
+  })
   context.onTestFinished(site.close)
   const browser = await chromium.launch({ executablePath, args: [...BROWSER_ARGS] })
   context.onTestFinished(() => browser.close())

@@ -3,12 +3,16 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { Key } from 'selenium-webdriver'
 import sharp, { type Sharp } from 'sharp'
-import { afterAll, beforeEach, describe, expect, test } from 'vitest'
+import { afterAll, beforeEach, expect, test } from 'vitest'
 
 import type { Etcdscope } from '../../src/embed/element/api.d.ts'
-import { installBinaryOrSkip, runAtLowPriority } from '../../tests/conformance/install.ts'
+import {
+  installBinaryOrSkip,
+  runAtLowPriority,
+  type ExternalBinary,
+} from '../../tests/conformance/install.ts'
 import { scratchDir } from '../../tests/conformance/scratch.ts'
-import { BROWSERS, startBrowser, type RunningBrowser } from './browsers.ts'
+import { startBrowser, type InstalledBrowser, type RunningBrowser } from './browsers.ts'
 import { Page } from './page.ts'
 
 declare const etcdscope: Etcdscope
@@ -26,7 +30,8 @@ async function measureInk(image: Sharp): Promise<number> {
   return pixels.reduce((sum, value) => sum + Math.max(0, background - value), 0) / 255 / pixels.length
 }
 
-describe.for(BROWSERS)('$name', (program) => {
+/** Declares the tests for one browser. Each browser has a test file of its own, so that they run side by side. */
+export function declareSiteTests(program: ExternalBinary<InstalledBrowser>): void {
   let browser: RunningBrowser | undefined
   let page: Page
 
@@ -222,4 +227,4 @@ describe.for(BROWSERS)('$name', (program) => {
     const output = await runAtLowPriority('node', [BIN, 'run', file, '--until', at, '--json'])
     expect(JSON.parse(output)).toMatchObject({ traceHash: hash })
   })
-})
+}

@@ -1,0 +1,4 @@
+import { FIREFOX } from './browsers.ts'
+import { declareSiteTests } from './site-suite.ts'
+
+declareSiteTests(FIREFOX)
