@@ -10,7 +10,7 @@ import { textBox, type Mark } from '../../src/web/renderer/mark.ts'
 import { SeekableRun } from '../../src/worker/seekable-run.ts'
 import { StorageRecorder } from '../../src/worker/views/storage-steps.ts'
 import { samplePlayback, type PlaybackSample } from '../support/playback-samples.ts'
-import { fuzzSeeds } from '../support/seeds.ts'
+import { coveringSeeds, fuzzSeeds } from '../support/seeds.ts'
 import { drawTestStage } from '../support/worlds.ts'
 import { minInsideHeight } from '../../src/web/renderer/inside/cutaway.ts'
 import { sampleTransitions } from '../support/sample-transitions.ts'
@@ -63,7 +63,7 @@ function randomRun(seed: number): Recording {
 test('nothing inside a member pops or jumps, and a seek gives the same frame as playback', () => {
   const problems = new Set<string>()
   const kinds = new Set<string>()
-  for (const seed of fuzzSeeds(2)) {
+  for (const seed of coveringSeeds(2)) {
     const recording = randomRun(seed)
     const run = new SeekableRun(recording, [])
     let [last, frame]: [readonly Mark[] | null, number] = [null, 0]

@@ -11,7 +11,7 @@ import { listDrawnItems, textBox, type DrawnItem, type Mark } from '../../src/we
 import { entryIndexTermKey } from '../../src/web/session/store/entry-store.ts'
 import { SeekableRun } from '../../src/worker/seekable-run.ts'
 import { samplePlayback } from '../support/playback-samples.ts'
-import { fuzzSeeds } from '../support/seeds.ts'
+import { coveringSeeds } from '../support/seeds.ts'
 import { drawTestStage } from '../support/worlds.ts'
 
 /** Checks the Logs view of random runs against the engine, from the same list of items that `drawn()` returns. */
@@ -121,7 +121,7 @@ function findTextErrors(
 test('over random runs, the Logs view shows each member’s real log in aligned columns', () => {
   const problems = new Map<string, string>()
   const kinds = new Set<string>()
-  for (const seed of fuzzSeeds(28)) {
+  for (const seed of coveringSeeds(28)) {
     const recording = randomRecording(seed, 3_000_000, [], null, 700_000)
     const engine = new SeekableRun(recording, [], false)
     const stage = STAGES[seed % STAGES.length]!

@@ -5,7 +5,7 @@ import { boxCenter, distance } from '../../src/web/renderer/geometry.ts'
 import { listDrawnItems, type DrawnItem } from '../../src/web/renderer/mark.ts'
 import { entryIndexTermKey } from '../../src/web/session/store/entry-store.ts'
 import { samplePlayback, type PlaybackSample } from '../support/playback-samples.ts'
-import { fuzzSeeds } from '../support/seeds.ts'
+import { coveringSeeds } from '../support/seeds.ts'
 import { drawTestStage } from '../support/worlds.ts'
 import { flightEnd } from '../../src/model/protocol/view/world.ts'
 
@@ -86,7 +86,7 @@ function findJumps(
 test('over random runs, whatever the caption names is drawn, and no member or token jumps', () => {
   const problems = new Set<string>()
   const kinds = new Set<string>()
-  for (const seed of fuzzSeeds(8)) {
+  for (const seed of coveringSeeds(8)) {
     const recording = randomRecording(seed, 3_000_000, [], null, 1_000_000)
     let last: PlaybackSample | null = null
     let drawnBefore: readonly DrawnItem[] = []

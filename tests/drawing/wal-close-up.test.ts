@@ -13,7 +13,7 @@ import { SeekableRun } from '../../src/worker/seekable-run.ts'
 import { drawCloseUp, STAGES } from '../support/close-up-drawing.ts'
 import { readWalRecords } from '../support/independent-readers.ts'
 import { samplePlayback } from '../support/playback-samples.ts'
-import { fuzzSeeds } from '../support/seeds.ts'
+import { coveringSeeds } from '../support/seeds.ts'
 import { recordStorageScript } from '../support/storage-script.ts'
 import { sampleTransitions } from '../support/sample-transitions.ts'
 
@@ -84,7 +84,7 @@ function expectMatch(marks: readonly Mark[], member: SimMember): readonly string
 
 test('names, records, offsets and hatching equal the exported files, on one scale', () => {
   const seen = new Set<string>()
-  for (const seed of fuzzSeeds(10)) {
+  for (const seed of coveringSeeds(10)) {
     const rng = Rng.fromSeed(seed).fork('moments')
     const random = randomRecording(seed, 4 * SECOND, [], null, 150_000)
     const walSegmentBytes = [64_000_000, 300, 700, 1024, 4096][seed % 5]!

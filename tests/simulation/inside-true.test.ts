@@ -13,7 +13,7 @@ import { SeekableRun } from '../../src/worker/seekable-run.ts'
 import { StorageRecorder } from '../../src/worker/views/storage-steps.ts'
 import { expectPictureToMatchFiles } from '../support/inside-truth.ts'
 import { createTestRecording } from '../support/runs.ts'
-import { fuzzSeeds } from '../support/seeds.ts'
+import { coveringSeeds } from '../support/seeds.ts'
 
 const SECOND = 1_000_000
 
@@ -33,7 +33,7 @@ function playOpened(run: SeekableRun, member: string, at: number): readonly Stor
 describe('the inside view of random runs with faults', () => {
   test('on every release, sampled moments match the exported files, whether played or sought', () => {
     const seen = new Set<string>()
-    for (const seed of fuzzSeeds(16)) {
+    for (const seed of coveringSeeds(16)) {
       const minor = MINOR_VERSIONS[seed % MINOR_VERSIONS.length]!
       const rng = Rng.fromSeed(seed).fork('moments')
       const recording = randomRecording(seed, 5 * SECOND, [], defaultPatchRelease(minor), 150_000)

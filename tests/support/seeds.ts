@@ -10,3 +10,8 @@ export const FIRST_FUZZ_SEED = Number(process.env.FUZZ_SEED ?? 1)
 export function fuzzSeeds(count: number): readonly number[] {
   return Array.from({ length: caseCount(count) }, (_, i) => FIRST_FUZZ_SEED + i)
 }
+
+/** Like `fuzzSeeds`, but always includes CI's seeds, for a test that also asserts that rare states occurred. */
+export function coveringSeeds(count: number): readonly number[] {
+  return [...new Set([...Array.from({ length: count }, (_, i) => 1 + i), ...fuzzSeeds(count)])]
+}
