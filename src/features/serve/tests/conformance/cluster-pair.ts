@@ -19,7 +19,7 @@ export interface ClusterUnderTest {
 /**
  * Runs the same client against a new real cluster and a new simulated one, at the same time.
  *
- * A real cluster's results vary with its timing, so up to `MAX_REAL_RUNS` of them are tried until one `agrees`. The
+ * A real cluster's results vary with its timing, so up to `MAX_REAL_RUNS` of them are tried until one finishes and `agrees`. The
  * simulated cluster runs only once, so that a rare fault of ours cannot hide.
  */
 export async function runOnBothClusters<T>(
@@ -27,11 +27,16 @@ export async function runOnBothClusters<T>(
   run: (cluster: ClusterUnderTest) => Promise<T>,
   agrees: (real: T, simulated: T) => boolean = isDeepStrictEqual,
 ): Promise<{ real: T; simulated: T }> {
-  const [first, simulated] = await Promise.all([runOnReal(build, run), runOnServe(build, run)])
-  let real = first
-  for (let runs = 1; runs < MAX_REAL_RUNS && !agrees(real, simulated); runs++)
-    real = await runOnReal(build, run)
-  return { real, simulated }
+  const simulatedRun = runOnServe(build, run)
+  for (let runs = 1; ; runs++) {
+    const [real, simulated] = await Promise.allSettled([runOnReal(build, run), simulatedRun])
+    if (simulated.status === 'rejected') throw simulated.reason
+    const isLast = runs === MAX_REAL_RUNS
+    if (real.status === 'rejected') {
+      if (isLast) throw real.reason
+    } else if (isLast || agrees(real.value, simulated.value))
+      return { real: real.value, simulated: simulated.value }
+  }
 }
 
 async function runOnReal<T>(
