@@ -2,6 +2,7 @@ import type { FrameLocator, Page } from '@playwright/test'
 
 import type { EtcdScopeElement } from '../src/embed/element/api.d.ts'
 import { rotateColumns } from '../tests/support/scale.ts'
+import { watchForElement } from './brief-state.ts'
 import { serveEmbedHostPage } from './servers.ts'
 import { expect, test } from './site.ts'
 
@@ -113,8 +114,9 @@ test('a clip plays at the first press, asks no question, stays within its steps 
     await expect(here.getByRole('img', { name: 'Step 2 of 2' })).toBeVisible({ timeout: 0 })
     await expect(here).not.toContainText('?')
     await expect(frame.getByRole('group', { name: 'Answers' })).toHaveCount(0)
+    const waitForReplay = await watchForElement(frame.locator('body'), '[data-story=playing]')
     await press(frame, 'Replay')
-    await expect(frame.locator('[data-story=playing]')).toBeVisible()
+    await waitForReplay()
   }
   await press(frame, 'Back')
   await expect(here.getByRole('img', { name: 'Step 1 of 2' })).toBeVisible()

@@ -5,11 +5,7 @@ import { readFile } from 'node:fs/promises'
  * Exports the stage as SVG with the page's header menu, and returns the differences between the file's marks and those
  * on screen. `selection` is the page's selection as a link writes it, such as `entry:n4:20`.
  */
-export async function findSvgExportProblems(
-  page: Page,
-  selection = '',
-  retries = 2,
-): Promise<readonly string[]> {
+export async function findSvgExportProblems(page: Page, selection = ''): Promise<readonly string[]> {
   // The member that holds a selected entry or file has the same outline as a member under the pointer.
   const outlinedMembers = /^(entry|file):/.test(selection) ? 1 : 0
   const listMarks = async (): Promise<readonly string[]> => {
@@ -20,12 +16,11 @@ export async function findSvgExportProblems(
       [...document.querySelectorAll('main [data-mark]')].map((mark) => mark.getAttribute('data-mark') ?? ''),
     )
   }
-  const onScreen = await listMarks()
+  const before = await listMarks()
   const text = await downloadSvg(page)
-  // On a busy machine, the picture may not have been final when the export began.
-  if (retries > 0 && String(await listMarks()) !== String(onScreen))
-    return findSvgExportProblems(page, selection, retries - 1)
   const ids = [...text.matchAll(/<(?:path|text) id="([^"]+)"/g)].map(([, id]) => id ?? '')
+  // On a busy machine, the last marks may arrive from the worker while the dialog opens.
+  const onScreen = String(ids) === String(before) ? before : await listMarks()
   const saved = new Set(ids)
   return [
     ...onScreen.filter((id) => !saved.has(id)).map((id) => `the file lacks ${id}`),

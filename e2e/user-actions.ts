@@ -116,6 +116,15 @@ export async function advanceTime(page: Page, seconds: number): Promise<void> {
   }, seconds)
 }
 
+/** Calls `act`, waits until its input is in the recording, and skips the `seconds` in which that takes effect. */
+export async function actAndSkip(page: Page, act: () => Promise<unknown>, seconds: number): Promise<void> {
+  const countInputs = () => page.evaluate(() => window.etcdscope!.recording().inputs.length)
+  const before = await countInputs()
+  await act()
+  await expect.poll(countInputs).toBeGreaterThan(before)
+  await advanceTime(page, seconds)
+}
+
 /** Returns the newest input of the recording, or undefined if it has none. */
 export function readLastInput(page: Page): Promise<unknown> {
   return page.evaluate('etcdscope.recording().inputs.at(-1)?.input')

@@ -194,7 +194,7 @@ export const VISUAL_SCENARIOS: readonly VisualScenario[] = [
     name: 'long-log',
     run: 'seed=7&set.workload=200',
     lines: [],
-    seeks: ['6.2s'],
+    seeks: ['3.2s'],
     view: 'logs',
   },
   {

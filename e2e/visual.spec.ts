@@ -51,7 +51,8 @@ const spoilsPage = ({ crashesWorker, press }: VisualScenario): boolean =>
 
 /** Gives the screens alternating languages. The rows take turns with the themes. */
 function toDisplays(row: number, screens: readonly Screen[]): readonly DisplaySettings[] {
-  const first = Math.floor(row / 2)
+  // The second term makes the languages alternate also among every fourth row.
+  const first = Math.floor(row / 2) + Math.floor(row / 4)
   return screens.map((screen, i) => ({
     ...screen,
     ...THEMES_AND_LANGS[(first + i) % THEMES_AND_LANGS.length]!,

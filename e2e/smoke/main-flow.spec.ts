@@ -14,6 +14,7 @@ import {
   putKey,
   selectPlaybackSpeed,
 } from '../user-actions.ts'
+import { watchForElement } from '../brief-state.ts'
 import { expect, test } from '../site.ts'
 
 /**
@@ -24,11 +25,13 @@ test('a user watches an election, crashes the leader, writes, partitions, heals,
   page,
   site,
 }) => {
-  await page.goto(`${site}#seed=12&set.workload=0&panel=keys`)
+  await page.goto(`${site}#seed=12&set.workload=0&panel=keys&play=0`)
 
   await test.step('the first leader is elected on screen', async () => {
     await expect(locateMemberButtons(page)).toHaveCount(5)
-    await expect(page.getByRole('button', { name: /^n\d, candidate/ }).first()).toBeVisible()
+    const waitForCandidate = await watchForElement(page.getByRole('main'), '[aria-label*=", candidate"]')
+    await locatePlaybackControls(page).getByRole('button', { name: 'Play', exact: true }).click()
+    await waitForCandidate()
     await waitForLeader(page)
   })
   const first = await waitForLeader(page)

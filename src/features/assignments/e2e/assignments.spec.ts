@@ -8,7 +8,7 @@ import { RECORDING_VERSION, type Recording } from '../../../model/recording/reco
 import { SAMPLE_ASSIGNMENT, sampleSubmissionLinks } from '../tests/sample-assignment.ts'
 import { holdHttpRequests } from '../../../../e2e/hold-requests.ts'
 import { expect, test, readTraceHash } from '../../../../e2e/site.ts'
-import { advanceTime, locatePageLink, openPanel, pressUntilFocused } from '../../../../e2e/user-actions.ts'
+import { actAndSkip, locatePageLink, openPanel, pressUntilFocused } from '../../../../e2e/user-actions.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -34,12 +34,6 @@ async function type(page: Page, ...lines: readonly string[]): Promise<void> {
     await prompt.fill(line)
     await prompt.press('Enter')
   }
-}
-
-/** Waits until the student's action is recorded, and skips the time in which it takes effect. */
-async function skipAfterRestart(page: Page): Promise<void> {
-  await page.waitForFunction(() => JSON.stringify(window.etcdscope!.recording().inputs).includes('"restart"'))
-  await advanceTime(page, 3)
 }
 
 async function openInNewPage(context: BrowserContext, link: string): Promise<Page> {
@@ -71,8 +65,7 @@ test('an assignment is written in the script editor, solved from its link, submi
   )
   await button(student, 'Begin').click()
   await student.getByRole('tab', { name: 'Console' }).click()
-  await type(student, 'restart n2')
-  await skipAfterRestart(student)
+  await actAndSkip(student, () => type(student, 'restart n2'), 3)
   await expect(status(student)).toContainText('Solved. It took 1 action', { timeout: 60_000 })
   await expect(student.getByRole('row', { name: /^commands typed/ })).toHaveText('commands typed10')
   await expect(student.getByRole('columnheader')).toHaveText(['you', 'author'])
@@ -223,8 +216,7 @@ test('by keyboard: an assignment is created, survives a reload, is solved in a f
   await expect(student.getByRole('button', { name: /^n1, / }).first()).toHaveAttribute('aria-pressed', 'true')
   release()
   await expect(button(student, 'Restart')).toBeFocused()
-  await student.keyboard.press('Enter')
-  await skipAfterRestart(student)
+  await actAndSkip(student, () => student.keyboard.press('Enter'), 3)
   await expect(student.getByLabel('Your name')).toBeFocused({ timeout: 60_000 })
   await expect(student.getByRole('columnheader')).toHaveText(['you', 'author'])
   await student.keyboard.type('Ada Müller')

@@ -7,7 +7,7 @@ import { rotateColumns } from '../../../../tests/support/scale.ts'
 import { readDrawnLogs } from '../../../../e2e/drawn-logs.ts'
 import { stopClock } from '../../../../e2e/page-clock.ts'
 import { expect, test } from '../../../../e2e/site.ts'
-import { advanceTime, locatePageLink } from '../../../../e2e/user-actions.ts'
+import { actAndSkip, locatePageLink } from '../../../../e2e/user-actions.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -26,13 +26,7 @@ async function copyLink(page: Page, name = 'Copy link'): Promise<string> {
 }
 
 /** Presses a button that acts on the cluster, and skips the second in which that takes effect. */
-async function act(page: Page, name: string): Promise<void> {
-  const count = () => page.evaluate(() => window.etcdscope!.recording().inputs.length)
-  const before = await count()
-  await button(page, name).click()
-  await expect.poll(count).toBeGreaterThan(before)
-  await advanceTime(page, 1)
-}
+const act = (page: Page, name: string) => actAndSkip(page, () => button(page, name).click(), 1)
 
 test('a lecturer types an exam question, fixes a typo, and gets a link with the answers hidden', async ({
   page,
