@@ -1,0 +1,82 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+
+import { parseHashParams } from '../../base/hash-params.ts'
+import { START_POS } from '../../model/position.ts'
+import { createHealthyTestWorld } from '../../../tests/support/worlds.ts'
+import { storyMachine } from '../session/machines/story-machine.ts'
+import { CLOSED_STORY_CONTEXT } from '../session/machines/story-state.ts'
+import type { UiViewState } from '../session/store/app-state.ts'
+import { createInitialAppState } from '../session/store/initial-state.ts'
+import { screenStateToUrlHash, urlHashToDestination } from './page-url.ts'
+
+beforeEach(() => {
+  vi.stubGlobal('matchMedia', () => ({ matches: false }))
+  vi.stubGlobal('navigator', { language: 'en' })
+})
+afterEach(() => void vi.unstubAllGlobals())
+
+test.each([
+  ['', { isInTour: true }],
+  ['tour=1', { isInTour: true }],
+  ['tour=1&embed=stage', { isInTour: false }],
+  ['tour=1&page=learn', { isInTour: false }],
+  ['seed=7', { isInTour: false, isDetailsOpen: false, stage: 'cluster', inside: null }],
+  ['panel=disk', { panel: 'disk', isDetailsOpen: true }],
+  ['lesson=votes&panel=disk&view=logs', { isDetailsOpen: false, stage: 'cluster' }],
+  ['view=logs&notation=1', { stage: 'logs', showsNotation: true }],
+  ['view=inside&select=member:n2', { stage: 'cluster', inside: 'n2', focus: null, selection: null }],
+  ['focus=wal&select=entry:n4:20', { inside: 'n4', focus: 'wal', selection: { index: 20 } }],
+  ['embed=stage&playground=logs', { stage: 'logs', inside: null }],
+  ['embed=stage&playground=wal', { inside: '', focus: 'wal' }],
+])('#%s opens the view %j', (hash, view) => {
+  expect(urlHashToDestination(`#${hash}`).view).toMatchObject(view)
+})
+
+test.each([
+  ['seed=7', true],
+  ['play=0', false],
+  ['embed=stage', false],
+  ['motion=reduced', false],
+  ['motion=reduced&play=1', true],
+])('#%s starts playing: %s', (hash, play) => {
+  expect(urlHashToDestination(hash).play).toBe(play)
+})
+
+test.each([
+  ['page=playground', 0],
+  ['page=teach', 0],
+  ['page=nowhere', 1],
+  ['seed=x&members=x&t=x&view=x', 3],
+])('#%s reports %i errors', (hash, count) => {
+  expect(urlHashToDestination(hash).errors).toHaveLength(count)
+})
+
+/** Opens a URL, changes the view, and returns the keys that the page writes back, without the version. */
+function rewrite(hash: string, changes: Partial<UiViewState> = {}, isPlaying?: boolean) {
+  const { url, route, recording, at, view, play } = urlHashToDestination(hash)
+  const initial = createInitialAppState({ ...view, ...changes }, url.speed ?? 'auto')
+  const moment = { pos: at ?? START_POS, hash: '', world: createHealthyTestWorld(3), events: [] }
+  const state = { ...initial, route, moment, run: { ...initial.run, recording } }
+  const story = storyMachine.resolveState({ value: 'closed', context: CLOSED_STORY_CONTEXT })
+  const params = parseHashParams(screenStateToUrlHash({ state, story, isPlaying: isPlaying ?? play }, url))
+  params.delete('v')
+  return Object.fromEntries(params)
+}
+
+test.each([
+  '',
+  'tour=1',
+  'page=learn&lang=en',
+  'lesson=votes&step=3&present=1',
+  't=12.480s&panel=disk&speed=0.5&play=0&theme=dark',
+  't=12.480s&view=inside&focus=wal&select=member:n2',
+  't=12.480s&motion=reduced&play=1',
+  'release=3.6.8&seed=7&members=3&t=12.480s',
+])('an untouched page keeps the URL #%s', (hash) => {
+  expect(rewrite(hash)).toEqual(Object.fromEntries(parseHashParams(hash)))
+})
+
+test('the URL follows a changed theme, closed Details and a pause', () => {
+  const keys = rewrite('t=12.480s&panel=disk', { theme: 'dark', isDetailsOpen: false }, false)
+  expect(keys).toEqual({ t: '12.480s', theme: 'dark', play: '0' })
+})

@@ -1,0 +1,57 @@
+import { expect, test } from 'vitest'
+
+import { createStaticSession, renderHook } from '../../../../tests/support/static-session.tsx'
+import {
+  createHealthyTestWorld,
+  createTestMemberView,
+  createTestWorld,
+} from '../../../../tests/support/worlds.ts'
+import { selectArmedTool } from '../../session/machines/modes.ts'
+import { useBarActions, useRestartActions } from './use-bar-actions.ts'
+
+test.each([
+  [{}, ['Partition']],
+  [{ groups: [['n1'], ['n2', 'n3']] }, ['Heal', 'Partition']],
+  [{ cuts: [{ from: 'n1', to: 'n2' }] }, ['Heal', 'Partition']],
+])('a network with %j offers %j', (faults, labels) => {
+  const world = createHealthyTestWorld(3)
+  const session = createStaticSession({ ...world, links: { ...world.links, ...faults } })
+  expect(renderHook(useBarActions, session).network.map(({ label }) => label)).toEqual(labels)
+})
+
+test('a second press puts a tool away', () => {
+  const session = createStaticSession()
+  const press = () => {
+    renderHook(useBarActions, session).network[0]?.run()
+    return selectArmedTool(session.modes.getSnapshot())?.kind
+  }
+  expect([press(), press()]).toEqual(['partition', undefined])
+})
+
+test('Undo and Redo are enabled separately, and a live run has neither, nor Reset', () => {
+  const session = createStaticSession()
+  session.store.setState(({ run }) => ({ run: { ...run, undoable: true } }))
+  expect(renderHook(useBarActions, session)).toMatchObject({
+    undo: [{ isDisabled: false }],
+    redo: [{ isDisabled: true }],
+    reset: [{}],
+  })
+  const live = createStaticSession(undefined, { isLive: true })
+  expect(renderHook(useBarActions, live)).toMatchObject({ undo: [], redo: [], reset: [] })
+})
+
+test('only crashed voters and learners can be restarted', () => {
+  const members = [
+    { status: 'paused' } as const,
+    {},
+    { isVoter: false, isLearner: true },
+    { isVoter: false },
+    { unstarted: true },
+  ]
+  const world = createTestWorld(
+    members.map((changes, i) => createTestMemberView(`n${i + 1}`, { status: 'down', ...changes })),
+  )
+  const session = createStaticSession(world)
+  for (const { run } of renderHook(useRestartActions, session)) run()
+  expect(session.sent).toEqual(['n2', 'n3'].map((member) => ({ kind: 'restart', member })))
+})

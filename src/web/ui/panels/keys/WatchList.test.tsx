@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest'
+
+import type { KeySpaceView } from '../../../../model/protocol/view/keys.ts'
+import { renderTexts } from '../../../../../tests/support/static-session.tsx'
+import { WatchList } from './WatchList.tsx'
+
+const WATCHER = {
+  request: 1,
+  member: 'n1',
+  what: { key: 'a', revision: 0 },
+  state: 'waiting',
+  next: 7,
+  synced: true,
+  compactRevision: 0,
+  responseCount: 0,
+}
+
+test.each([
+  [{}, /^w1 a @n1 synced$/],
+  [{ what: { key: 'a', revision: 1, span: { kind: 'prefix' } } }, /a --prefix --rev=1 @n1/],
+  [{ next: 8 }, /waiting for 8$/],
+  [{ next: 5, synced: false, responseCount: 1 }, /behind: next 5, 2 revisions to go 1 response$/],
+  [{ next: null }, /in flight$/],
+  [{ state: 'ok' }, /ended$/],
+  [{ state: 'ok', compactRevision: 1 }, /canceled: .* compacted$/],
+])('at revision 6, a watch with %j reads %s', (changes, text) => {
+  const space = { revision: 6, watchers: [{ ...WATCHER, ...changes }] } as unknown as KeySpaceView
+  expect(renderTexts(<WatchList space={space} />).join(' ')).toMatch(text)
+})

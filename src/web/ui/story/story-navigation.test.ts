@@ -1,0 +1,95 @@
+import { expect, test } from 'vitest'
+
+import type { Guide } from '../../../model/story/guide.ts'
+import { pageNameToStoryRef as ref } from '../../../model/story/source.ts'
+import { playStoryOrThrow } from '../../../../tests/support/play-story.ts'
+import { createCatalogTranslator } from '../../i18n/translator.ts'
+import { storyMachine } from '../../session/machines/story-machine.ts'
+import { CLOSED_STORY_CONTEXT, type StoryMachineContext } from '../../session/machines/story-state.ts'
+import type { Session } from '../../session/session.ts'
+import { buildStoryNavItems } from './nav-items.ts'
+import {
+  findNextStory,
+  formatLessonPosition,
+  goToNextStep,
+  goToPreviousStep,
+  isAtEndOfLastStory,
+} from './story-navigation.ts'
+
+const CHAPTERS = [
+  ['lesson-a', 'x'],
+  ['lesson-b', 'y'],
+]
+const guide: Guide = {
+  lang: 'en',
+  faq: [],
+  cards: new Map(
+    CHAPTERS.flat().map((name) => [
+      name,
+      { name, title: name.toUpperCase(), next: ['gone', 'y'], text: '', links: null, about: '' },
+    ]),
+  ),
+  groups: CHAPTERS.map((names) => ({
+    title: '',
+    about: '',
+    links: names.map((name) => ({ name, annotation: '', minutes: 0, below: null })),
+  })),
+}
+const CAPTIONS = ['Time passes. Nothing else.', 'waiting '.repeat(9), 'Is it over? Yes.']
+const story = playStoryOrThrow(['# Test', ...CAPTIONS].join('\n\n```lab\nwait 1ms\n```\n\n'))
+const here = (name: string, changes: Partial<StoryMachineContext>) =>
+  storyMachine.resolveState({
+    value: 'here',
+    context: { ...CLOSED_STORY_CONTEXT, source: ref(name), story, ...changes },
+  })
+
+test.each([
+  [ref('lesson-a'), ref('lesson-b'), 'Lesson 1 of 2'],
+  [ref('lesson-b'), null, 'Lesson 2 of 2'],
+  [ref('x'), ref('y'), null],
+  [{ ...ref('lesson-b'), list: 'lesson-b,x' }, { ...ref('x'), list: 'lesson-b,x' }, null],
+  [{ ...ref('x'), list: 'lesson-b,x' }, null, null],
+  [{ ...ref('x'), list: 'y' }, null, null],
+])('%j is followed by %j, and its position is %s', (source, next, position) => {
+  expect(findNextStory(source, guide)).toEqual(next)
+  expect(formatLessonPosition(source, guide, createCatalogTranslator('guide', 'en'))).toBe(position)
+})
+
+test.each([
+  ['Next advances a step', goToNextStep, here('lesson-a', { step: 1 }), [{ type: 'NEXT' }]],
+  [
+    'Next does not leave a last step that has just appeared',
+    goToNextStep,
+    here('lesson-a', { step: 2, fresh: true }),
+    [{ type: 'NEXT' }],
+  ],
+  ['Next opens the next lesson', goToNextStep, here('lesson-a', { step: 2 }), [ref('lesson-b')]],
+  [
+    'Back opens the end of the previous lesson',
+    goToPreviousStep,
+    here('lesson-b', {}),
+    [ref('lesson-a'), Infinity],
+  ],
+  ['Back goes back a step', goToPreviousStep, here('lesson-b', { step: 1 }), [{ type: 'BACK' }]],
+  ['Back takes back an answer', goToPreviousStep, here('lesson-b', { answer: 0 }), [{ type: 'BACK' }]],
+])('%s', (_, go, now, expected) => {
+  const calls: unknown[] = []
+  const record = (...args: unknown[]) => calls.push(...args)
+  go({ story: { send: record }, openStory: record } as unknown as Session, now, guide)
+  expect(calls).toEqual(expected)
+})
+
+test('only the last step of the last lesson is the end', () => {
+  const states = [here('lesson-a', { step: 2 }), here('lesson-b', { step: 1 }), here('lesson-b', { step: 2 })]
+  expect(states.map((now) => isAtEndOfLastStory(now, guide))).toEqual([false, false, true])
+})
+
+test.each([
+  [{ step: 1, furthest: 1 }, ['Time passes', `${'waiting '.repeat(6)}waiting…`, null], 1],
+  [{ step: 0, furthest: 2 }, ['Time passes', expect.any(String), 'Is it over?'], 0],
+  [{ source: { ...ref('x'), list: 'y,x' } }, ['Y', 'X'], 1],
+])('with %j, the navigation names the steps seen or the playlist’s stories', (changes, names, current) => {
+  const items = buildStoryNavItems(here('x', changes).context, guide)
+  expect(items.map(({ name }) => name)).toEqual(names)
+  expect(items.findIndex(({ isCurrent }) => isCurrent)).toBe(current)
+})
