@@ -39,6 +39,8 @@ test('the console runs commands, reads input, streams watches and follows the pl
   await test.step('put and get print the same output as etcdctl', async () => {
     await type(page, 'put tea green')
     await expect(commandItem(page, 'put tea green')).toContainText('OK')
+    await type(page, 'get tea --consistency=l')
+    await expect.poll(() => commandItem(page, 'get tea --consistency=l').innerText()).toContain('tea\ngreen')
     await type(page, 'etcdctl get tea -w json')
     await expect(commandItem(page, 'get tea -w json')).toContainText('"key":"dGVh"')
     await expect(commandItem(page, 'get tea -w json')).toContainText('"value":"Z3JlZW4="')

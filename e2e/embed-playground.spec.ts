@@ -119,7 +119,7 @@ test('a clip plays at the first press, asks no question, stays within its steps 
     await waitForReplay()
   }
   await press(frame, 'Back')
-  await expect(here.getByRole('img', { name: 'Step 1 of 2' })).toBeVisible()
+  await expect(here.getByRole('img', { name: 'Step 1 of 2' })).toHaveText('1/2')
   await expect(frame.getByRole('button', { name: 'Back' })).toBeDisabled()
   await close()
 })

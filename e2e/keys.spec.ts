@@ -154,6 +154,17 @@ test('a transaction writes several keys in one revision, and a lease counts down
   expect(await axeViolations(page)).toEqual([])
 })
 
+test('a long list of keys scrolls with the wheel', async ({ page, site }) => {
+  await openKeysPanel(page, site)
+  await page.evaluate(async () => {
+    for (let i = 10; i < 50; i++) await window.etcdscope!.act(`etcdctl put k${i} 1`)
+  })
+  await expect(row(page, 'k49')).not.toBeInViewport()
+  await row(page, 'k10').hover()
+  await page.mouse.wheel(0, 5000)
+  await expect(row(page, 'k49')).toBeInViewport()
+})
+
 test('in an exercise without view tabs, a panel opens a close-up, and the button or a tab leads back', async ({
   page,
   site,

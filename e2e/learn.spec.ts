@@ -216,6 +216,8 @@ test('Teach leads with the lecture, and a copy of it can be edited and presented
   await page.getByRole('button', { name: 'Custom playlist' }).click()
   const editor = page.getByRole('dialog')
   await editor.getByRole('combobox').selectOption('stale-reads')
+  // Leave out the second story, which must not affect the one that was added last.
+  await editor.getByRole('listitem').nth(1).getByRole('button').last().click()
   await editor.getByRole('button', { name: 'Present' }).click()
   await expect(page).toHaveURL(/#playlist=.*stale-reads&.*present=1/)
 })

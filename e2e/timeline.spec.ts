@@ -36,6 +36,18 @@ test('the played part survives seeking backward, and undoing a later action leav
   await expect.poll(now).toBe(500)
 })
 
+test('both Redo shortcuts bring back an undone action', async ({ page, site }) => {
+  await page.goto(`${site}#v=1&seed=7&t=3s`)
+  await expect(locateMemberButtons(page)).toHaveCount(5)
+  await page.evaluate(`etcdscope.act('crash n1')`)
+  for (const redo of ['Control+Shift+z', 'Control+y']) {
+    await page.keyboard.press('Control+z')
+    await expect(locateMemberButton(page, 'n1')).not.toHaveAccessibleName(/down/)
+    await page.keyboard.press(redo)
+    await expect(locateMemberButton(page, 'n1')).toHaveAccessibleName(/down/)
+  }
+})
+
 test('playback runs until there is a leader and then pauses, and a member campaigns on request', async ({
   page,
   site,
@@ -102,4 +114,9 @@ test('the timeline’s keys move backward and forward within the played range', 
     await expect.poll(async () => Math.sign((await seconds()) - before), key).toBe(direction)
   }
   await expect.poll(seconds).toBe(30)
+  // A key ends its own drag, so the pointer does not move the playhead afterward.
+  await timeline.hover()
+  await timeline.press('PageDown')
+  await expect.poll(seconds).toBeLessThan(30)
+  expect(await seconds()).toBeGreaterThan(20)
 })

@@ -15,14 +15,12 @@ async function run(...argv: string[]) {
   return { exit: await runDevtoolCli(['etcdctl-transcript', ...argv], io), out, err }
 }
 
+// `src/etcd/etcdctl/etcdctl.test.ts` replays the short sessions.
 test.each([
   ['3.4', '222 passed, 0 failed, 46 skipped'],
   ['3.4-every-flag', '388 passed, 0 failed, 16 skipped'],
   ['3.4-odd', '153 passed, 0 failed, 13 skipped'],
-  ['3.4-typos', '44 passed, 0 failed, 0 skipped'],
   ['3.5', '60 passed, 0 failed, 0 skipped'],
-  ['3.6', '57 passed, 0 failed, 0 skipped'],
-  ['3.7', '57 passed, 0 failed, 0 skipped'],
   ['users-3.4', '131 passed, 0 failed, 0 skipped'],
   ['users-3.5', '131 passed, 0 failed, 0 skipped'],
   ['users-3.6', '131 passed, 0 failed, 0 skipped'],

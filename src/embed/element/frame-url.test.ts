@@ -38,6 +38,10 @@ test('href accepts a full link, and other attributes override its parameters', (
   expect(state).toMatchObject({ seed: 7, embed: { parts: ['keys'], controls: 'none' } })
 })
 
+test('parts overrides the parts in href', () => {
+  expect(urlFor({ href: '#embed=stage+keys', parts: 'stage' })).toContain('embed=stage&')
+})
+
 test.each([
   'parts',
   'scene',

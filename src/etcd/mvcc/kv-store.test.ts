@@ -212,6 +212,12 @@ test('compaction preserves reads at or above its revision and rejects earlier on
   )
 })
 
+test('a key’s version keeps counting through repeated compactions', () => {
+  const store = new KvStore()
+  for (const value of ['1', '2', '3', '4']) store.compact(store.put(k('a'), k(value)).revision)
+  expect(all(store)).toEqual(['a=4 c2 m5 v4'])
+})
+
 test('compacting a future or already compacted revision fails', () => {
   const store = new KvStore()
   store.put(k('a'), k('1'))

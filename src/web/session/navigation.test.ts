@@ -82,3 +82,10 @@ test('the tempo is clamped, and releasing a hold twice does not release another'
   release()
   expect(session.clock().isAdvancing).toBe(false)
 })
+
+test('a step pauses playback', async () => {
+  driver = await driveSession({ ...SMALL, play: true })
+  expect(driver.session.clock().isAdvancing).toBe(true)
+  await driver.session.step(1, 'event')
+  expect(driver.session.clock().isAdvancing).toBe(false)
+})

@@ -310,3 +310,24 @@ describe('other faults', () => {
     expect(kept >= durable).toBe(!lies)
   })
 })
+
+it('restoring a link leaves the other cuts of its sender and its receiver', () => {
+  const sim = createTestCluster(3)
+  const others = [
+    { from: 'n1', to: 'n3' },
+    { from: 'n3', to: 'n2' },
+  ]
+  for (const link of [{ from: 'n1', to: 'n2' }, ...others]) sim.apply({ kind: 'cut', ...link })
+  sim.apply({ kind: 'restore-link', from: 'n1', to: 'n2' })
+  expect(sim.links.cuts).toMatchObject(others)
+})
+
+it('a restart sets a new quota, or else keeps the previous one', () => {
+  const sim = clusterWithLeader(1)
+  const quotas = [{ quotaBytes: 1_000_000 }, { quotaBytes: 2_000_000 }, {}].map((flags) => {
+    sim.apply({ kind: 'crash', member: 'n1' })
+    sim.apply({ kind: 'restart', member: 'n1', ...flags })
+    return sim.member('n1').quotaBytes
+  })
+  expect(quotas).toEqual([1_000_000, 2_000_000, 2_000_000])
+})

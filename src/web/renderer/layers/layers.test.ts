@@ -1,7 +1,13 @@
 import { expect, test } from 'vitest'
 
-import { createHealthyTestWorld, createTestFlight, drawTestStage } from '../../../../tests/support/worlds.ts'
+import {
+  createHealthyTestWorld,
+  createTestFlight,
+  FIXTURE_TIME,
+  drawTestStage,
+} from '../../../../tests/support/worlds.ts'
 import type { Flight, MemberView, World } from '../../../model/protocol/view/world.ts'
+import { arcPath } from '../geometry.ts'
 import { listDrawnItems } from '../mark.ts'
 
 type Overrides = Parameters<typeof drawTestStage>[1]
@@ -76,4 +82,11 @@ test('only the members that a violation names get its badge', () => {
   const violations = [{ invariant: 'election-safety', at: 0, members: ['n3'], detail: '' }]
   const { marks } = drawTestStage({ ...HEALTHY, violations })
   expect(marks.flatMap(({ id }) => /^violation:(\w+)$/.exec(id)?.[1] ?? [])).toEqual(['n3'])
+})
+
+test('a timer with one election timeout left is half a circle', () => {
+  const timer = { ...HEALTHY.members[0]!.timer!, firesAt: FIXTURE_TIME + 1_000_000 }
+  const arc = drawTestStage(withN1({ timer })).marks.find(({ id }) => id === 'member:n1:timer')
+  const d = arc?.kind === 'shape' ? arc.d : ''
+  expect(d).toBe(arcPath(Number(/A([\d.]+)/.exec(d)?.[1]), 0, 180))
 })

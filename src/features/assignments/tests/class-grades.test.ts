@@ -1,0 +1,14 @@
+import { expect, test } from 'vitest'
+
+import type { GradedSubmission } from '../model/attempts.ts'
+import { getGradeOutcome } from '../web/class-grades.ts'
+
+test.each([
+  [true, { parts: [true, true] }, 'solvedIt'],
+  [false, { parts: [true, false] }, 'partly'],
+  [false, { parts: [false, false] }, 'not'],
+  [false, null, 'uncounted'],
+])('a submission with solved=%s and the closest attempt %j counts as "%s"', (solved, closest, outcome) => {
+  const submission = { grade: { ok: true, value: { solved, closest } } }
+  expect(getGradeOutcome(submission as unknown as GradedSubmission)).toBe(outcome)
+})
