@@ -7,15 +7,15 @@ const NODE_NATIVE_MODULES =
 
 /** The files of each kind. Any other test file is a unit test, so none can be left out. */
 const FILES = {
-  simulation: '**/tests/simulation/**/*.test.ts',
-  drawing: '**/tests/drawing/**/*.test.ts',
-  project: 'tests/project/*.test.ts',
-  webdriver: 'e2e/webdriver/*.test.ts',
-  conformance: '**/tests/conformance/*.test.ts',
+  simulation: '**/tests/simulation/**/*.test.{ts,tsx}',
+  drawing: '**/tests/drawing/**/*.test.{ts,tsx}',
+  project: 'tests/project/**/*.test.{ts,tsx}',
+  webdriver: 'e2e/webdriver/**/*.test.{ts,tsx}',
+  conformance: '**/tests/conformance/**/*.test.{ts,tsx}',
 }
 
 /** These simulate a cluster in real time, which fails if the other files leave them only a few percent of a core. */
-const REAL_TIME = '**/tests/conformance/*.realtime.test.ts'
+const REAL_TIME = '**/tests/conformance/**/*.realtime.test.ts'
 
 /** Timeouts only end a test that hangs. With an empty cache, a test also waits for its programs to be built. */
 const TIMEOUT_MS = 30 * 60_000

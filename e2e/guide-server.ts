@@ -3,7 +3,7 @@ import { serveStaticFiles } from '../tools/serve.mjs'
 import { DIST_DIR } from './servers.ts'
 
 /**
- * Playwright's global setup. The test build omits `guide/`, which takes a minute to render, so this server renders its
+ * Playwright's global setup. `vite build` alone omits `guide/`, which takes a minute to render, so this server renders its
  * files on request, as `npm start` does. All workers share it, so each story is played once. Returns the teardown.
  */
 export default async function startGuideServer(): Promise<() => Promise<void>> {

@@ -159,6 +159,7 @@ test('a long list of keys scrolls with the wheel', async ({ page, site }) => {
   await page.evaluate(async () => {
     for (let i = 10; i < 50; i++) await window.etcdscope!.act(`etcdctl put k${i} 1`)
   })
+  await expect(row(page, 'k49')).toBeAttached()
   await expect(row(page, 'k49')).not.toBeInViewport()
   await row(page, 'k10').hover()
   await page.mouse.wheel(0, 5000)

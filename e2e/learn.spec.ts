@@ -216,8 +216,13 @@ test('Teach leads with the lecture, and a copy of it can be edited and presented
   await page.getByRole('button', { name: 'Custom playlist' }).click()
   const editor = page.getByRole('dialog')
   await editor.getByRole('combobox').selectOption('stale-reads')
-  // Leave out the second story, which must not affect the one that was added last.
-  await editor.getByRole('listitem').nth(1).getByRole('button').last().click()
+  const stories = editor.getByRole('listitem')
+  const titles = await stories.allInnerTexts()
+  await editor
+    .getByRole('button', { name: /^(Leave|Remove)/ })
+    .nth(1)
+    .click()
+  await expect.poll(() => stories.allInnerTexts()).toEqual(titles.toSpliced(1, 1))
   await editor.getByRole('button', { name: 'Present' }).click()
   await expect(page).toHaveURL(/#playlist=.*stale-reads&.*present=1/)
 })

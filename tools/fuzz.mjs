@@ -22,7 +22,9 @@ if (![seed, scale].every((text) => /^[1-9]\d*$/.test(text))) {
 
 const pattern = "from '(fast-check|.*/seeds\\.ts)'"
 const pathspecs = ['*.test.ts', '*.test.tsx', ':!*tests/conformance/*']
-const all = execFileSync('git', ['grep', '-lE', pattern, '--', ...pathspecs], { encoding: 'utf8' })
+const all = execFileSync('git', ['grep', '--untracked', '-lE', pattern, '--', ...pathspecs], {
+  encoding: 'utf8',
+})
   .trim()
   .split('\n')
 const files = all.filter((file) => filters.length === 0 || filters.some((part) => file.includes(part)))

@@ -27,7 +27,7 @@ const ERROR_COLLECTOR = `<script>
   addEventListener('unhandledrejection', ({ reason }) => top.uncaughtErrors.push(String(reason)))
 </script>`
 
-/** Renders posters on request, as `npm start` does, because the test runner's build leaves out `guide/`. */
+/** Renders posters on request, as `npm start` does, because `vite build` alone leaves out `guide/`. */
 const guide = await loadSite(`../${findBuiltFont(DIST_DIR)}`)
 
 /** A browser tab that shows the built site. Each `open` serves it on a new origin, so its storage starts empty. */

@@ -124,7 +124,8 @@ test.concurrent('the package is at most 15 MB, has every file that it refers to,
   )
 })
 
-describe.concurrent.for(SITES.map((site) => [site.name, site] as const))('%s', ([, site]) => {
+// The sites are built side by side. A site's own tests run in order, because they all wait for its build.
+describe.concurrent.each(SITES.map((site) => [site.name, site] as const))('%s', (_, site) => {
   let built: Promise<{ url: string; folder: string }> | undefined
   /** Builds the site on first use, and opens a blank browser page. */
   const open = async (context: TestContext): Promise<{ url: string; folder: string; page: Page }> => {
@@ -141,7 +142,7 @@ describe.concurrent.for(SITES.map((site) => [site.name, site] as const))('%s', (
   const { embeds } = site
 
   if (embeds === undefined) {
-    test('shows three embeds', async (context) => {
+    test.sequential('shows three embeds', async (context) => {
       const { url, page } = await open(context)
       await page.goto(`${url}docs/`)
       await startEmbeds(page)
@@ -150,7 +151,7 @@ describe.concurrent.for(SITES.map((site) => [site.name, site] as const))('%s', (
   }
   const { chinese, feed, darken } = embeds
 
-  test('shows three embeds that follow the site’s dark mode', async (context) => {
+  test.sequential('shows three embeds that follow the site’s dark mode', async (context) => {
     const { url, page } = await open(context)
     await page.goto(url)
     const frames = await startEmbeds(page)
@@ -162,7 +163,7 @@ describe.concurrent.for(SITES.map((site) => [site.name, site] as const))('%s', (
     for (const frame of frames) await expect(frame.locator('html')).toHaveAttribute('data-theme', 'dark')
   })
 
-  test('shows the embeds in Chinese on its Chinese page, without overflowing a phone', async (context) => {
+  test.sequential('shows the embeds in Chinese on its Chinese page, without overflowing a phone', async (context) => {
     const { url, page } = await open(context)
     await page.setViewportSize({ width: 390, height: 844 })
     await page.goto(url + chinese)
@@ -171,7 +172,7 @@ describe.concurrent.for(SITES.map((site) => [site.name, site] as const))('%s', (
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBeLessThanOrEqual(390)
   })
 
-  test('includes the posters when printed', async (context) => {
+  test.sequential('includes the posters when printed', async (context) => {
     const { url, page } = await open(context)
     await page.goto(url)
     await startEmbeds(page)
@@ -190,7 +191,7 @@ describe.concurrent.for(SITES.map((site) => [site.name, site] as const))('%s', (
   })
 
   if (feed !== undefined)
-    test('includes the poster and the caption in its feed', async (context) => {
+    test.sequential('includes the poster and the caption in its feed', async (context) => {
       const text = readFileSync(join((await open(context)).folder, feed), 'utf8')
       expect(text).toContain('https://docs.example/etcdscope/guide/en/two-leaders-1.svg')
       expect(text).toMatch(/The network is cut in two|A partition separates|An etcd cluster of 5/)

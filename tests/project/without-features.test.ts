@@ -7,6 +7,7 @@ import { text } from 'node:stream/consumers'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { expect, test, type TestContext } from 'vitest'
 
+import type * as SiteFiles from '../../src/node/prerender/site-files.ts'
 import { findBuiltFont } from '../../tools/build/prerendered-site.mjs'
 import { BROWSER_ARGS, findBrowser } from '../../tools/find-browser.mjs'
 import { importBundled } from '../../tools/run-bundled.mjs'
@@ -66,9 +67,10 @@ test('without any feature, the site builds, and the CLI, the playground and a le
   // Rendering all of `guide/` takes over a minute, so only the files that are requested below are rendered.
   const { loadPrerenderedSite } = (await importBundled(
     pathToFileURL(join(copy, 'src/node/prerender/site-files.ts')),
-  )) as typeof import('../../src/node/prerender/site-files.ts')
+  )) as typeof SiteFiles
   const { renderFile } = await loadPrerenderedSite(`../${findBuiltFont(join(copy, 'dist'))}`)
-  expect(renderFile('guide/en/how-etcd-works.html')).toContain('<etcd-scope')
+  for (const file of ['how-etcd-works.html', 'gallery.html', 'playground-wal-1.svg', 'demo-election-1.svg'])
+    expect(renderFile(`guide/en/${file}`), file).not.toBeNull()
   const site = await serveStaticFiles({
     root: join(copy, 'dist'),
     render: (path) => Promise.resolve(renderFile(path)),

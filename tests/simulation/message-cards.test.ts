@@ -28,7 +28,7 @@ import { buildWhyCardResponse } from '../../src/worker/panels/why.ts'
 import { SeekableRun } from '../../src/worker/seekable-run.ts'
 import { buildWorldFromSim } from '../../src/worker/views/world.ts'
 import { eventsOfKind } from '../support/play.ts'
-import { fuzzSeeds } from '../support/seeds.ts'
+import { coveringSeeds } from '../support/seeds.ts'
 
 const LED_BY_N1 = 'wait until healthy\ntransfer n1\nwait 1s\n'
 
@@ -201,7 +201,7 @@ test('on random runs, every sentence is true of what the Raft core does', () => 
   const reactions = new Set<MessageReaction>()
   // Replays are slow, so of messages that look alike only the first is opened.
   const shapes = new Set<string>()
-  for (const seed of fuzzSeeds(12)) {
+  for (const seed of coveringSeeds(12)) {
     const recording = randomRecording(seed, 8_000_000)
     const run = playTo(recording, posAtEndOfInstant(8_000_000))
     const player = RecordingPlayer.start(recording)

@@ -43,7 +43,7 @@ describe('the console', () => {
   function show(run: SeekableRun, seconds: number): string {
     const { lines, next } = buildConsoleView({ run, at: at(seconds) }, run.sim)
     const shown = lines.map(
-      ({ pieces, exit, state }) => pieces.map(({ text }) => text).join('') + (exit ?? state),
+      ({ pieces, exit, state }) => pieces.map(({ text }) => text).join('') + String(exit ?? state),
     )
     return [...shown, next].join(' | ')
   }

@@ -29,7 +29,9 @@ test.each([
   [10, 4_500_000, 80_000],
 ])('at %f×, the worker is asked once to simulate %i µs ahead, in batches of %i', (speed, until, grain) => {
   const requests: unknown[] = []
-  const ahead = new SimulationLookAhead({ watch: (one) => void requests.push(one) } as WorkerClient)
+  const ahead = new SimulationLookAhead({
+    watch: (one: unknown) => void requests.push(one),
+  } as unknown as WorkerClient)
   for (const at of [0, 1000]) ahead.ensureAhead({ at, seq: 0 }, speed)
   expect(requests).toMatchObject([{ until, grain }])
   expect(ahead.coarse).toBe(grain > 0)

@@ -10,7 +10,11 @@ import { useInsideActions } from './use-inside-actions.ts'
 
 const LEARNER = { isLearner: true, isVoter: false }
 /** Revisions 2 to 7, of which the last deletes `a`. */
-const rows = [...'cbdbaa'].map((key, i) => ({ main: i + 2, key, value: i === 5 ? null : '1' }))
+const rows = ['c', 'b', 'd', 'b', 'a', 'a'].map((key, i) => ({
+  main: i + 2,
+  key,
+  value: i === 5 ? null : '1',
+}))
 
 /** Opens n1, a follower of n2. */
 function open(changes: Partial<MemberView> = {}, compacted = 0) {

@@ -37,5 +37,5 @@ test.each<[string, Input, string | null, string[]]>([
   expect(shown.slice(0, -1).filter(({ text, ms }) => text === '' || ms + STEP_MS < readingMs(text))).toEqual(
     [],
   )
-  expect(shown.at(-1)).toMatchObject({ kind: undefined, text: expect.stringMatching(/n\d/) })
+  expect(shown.at(-1)).toMatchObject({ kind: undefined, text: expect.stringMatching(/n\d/) as unknown })
 })

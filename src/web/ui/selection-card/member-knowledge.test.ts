@@ -35,7 +35,7 @@ test.each<[Partial<MemberView>, string[]]>([
   [{ lead: 'n3', term: 3 }, ['believes that n3 leads. It has not heard that n2 leads term 4']],
   [{ commit: 18, applied: 16 }, ['up to 19, but n1 knows only of 18. A follower', 'applied entries 17–18']],
 ])('a follower with %j is explained by %j', (changes, phrases) => {
-  expect(explain('n1', changes)).toEqual(phrases.map((phrase) => expect.stringContaining(phrase)))
+  expect(explain('n1', changes)).toEqual(phrases.map((phrase): unknown => expect.stringContaining(phrase)))
 })
 
 test.each<[number, Partial<MemberView>, string[]]>([
@@ -45,5 +45,5 @@ test.each<[number, Partial<MemberView>, string[]]>([
   [0, { firstIndex: 14, runs: [{ index: 14, term: 2 }] }, ['n1 up to 14']],
 ])('a leader with matchIndex %i for a follower with %j is explained by %j', (match, changes, phrases) => {
   const sentences = explain('n2', changes, { progress: [{ ...PEER, match }] })
-  expect(sentences).toEqual(phrases.map((phrase) => expect.stringContaining(phrase)))
+  expect(sentences).toEqual(phrases.map((phrase): unknown => expect.stringContaining(phrase)))
 })

@@ -19,8 +19,8 @@ export interface ClusterUnderTest {
 /**
  * Runs the same client against a new real cluster and a new simulated one, at the same time.
  *
- * A real cluster's results vary with its timing, so up to `MAX_REAL_RUNS` of them are tried until one finishes and `agrees`. The
- * simulated cluster runs only once, so that a rare fault of ours cannot hide.
+ * A real cluster's results vary with its timing, so up to `MAX_REAL_RUNS` of them are tried until one finishes and
+ * `agrees`. The simulated cluster runs only once, so that a rare fault of ours cannot hide.
  */
 export async function runOnBothClusters<T>(
   build: InstalledEtcdBuild,
@@ -28,15 +28,18 @@ export async function runOnBothClusters<T>(
   agrees: (real: T, simulated: T) => boolean = isDeepStrictEqual,
 ): Promise<{ real: T; simulated: T }> {
   const simulatedRun = runOnServe(build, run)
-  for (let runs = 1; ; runs++) {
+  let last: { real: T; simulated: T } | undefined
+  for (let runs = 0; runs < MAX_REAL_RUNS; runs++) {
     const [real, simulated] = await Promise.allSettled([runOnReal(build, run), simulatedRun])
     if (simulated.status === 'rejected') throw simulated.reason
-    const isLast = runs === MAX_REAL_RUNS
-    if (real.status === 'rejected') {
-      if (isLast) throw real.reason
-    } else if (isLast || agrees(real.value, simulated.value))
-      return { real: real.value, simulated: simulated.value }
+    if (real.status === 'rejected') console.warn('The run on real etcd failed:', real.reason)
+    else {
+      last = { real: real.value, simulated: simulated.value }
+      if (agrees(last.real, last.simulated)) break
+    }
   }
+  if (last === undefined) throw new Error('every run on real etcd failed')
+  return last
 }
 
 async function runOnReal<T>(

@@ -11,7 +11,7 @@ test.each([
 ])(
   'at 2 s, a lease that expires at %s with the keys "%s" and %i unlisted leases reads %j',
   (expiry, keys, moreLeases, texts) => {
-    const leases = [{ id: '1f', ttl: 5, expiry, keys: [...keys], keyCount: keys.length }]
+    const leases = [{ id: '1f', ttl: 5, expiry, keys: keys.split(''), keyCount: keys.length }]
     const space = { leases, moreLeases } as unknown as KeySpaceView
     expect(renderTexts(<LeaseList space={space} at={2_000_000} />)).toEqual(['1f', ...texts])
   },
