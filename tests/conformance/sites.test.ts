@@ -124,7 +124,9 @@ test.concurrent('the package is at most 15 MB, has every file that it refers to,
   )
 })
 
-// The sites are built side by side. A site's own tests run in order, because they all wait for its build.
+/** The sites are built side by side, but a site's own tests run in order, because they all wait for its build. */
+const IN_ORDER = { concurrent: false }
+
 describe.concurrent.each(SITES.map((site) => [site.name, site] as const))('%s', (_, site) => {
   let built: Promise<{ url: string; folder: string }> | undefined
   /** Builds the site on first use, and opens a blank browser page. */
@@ -142,7 +144,7 @@ describe.concurrent.each(SITES.map((site) => [site.name, site] as const))('%s', 
   const { embeds } = site
 
   if (embeds === undefined) {
-    test.sequential('shows three embeds', async (context) => {
+    test('shows three embeds', IN_ORDER, async (context) => {
       const { url, page } = await open(context)
       await page.goto(`${url}docs/`)
       await startEmbeds(page)
@@ -151,7 +153,7 @@ describe.concurrent.each(SITES.map((site) => [site.name, site] as const))('%s', 
   }
   const { chinese, feed, darken } = embeds
 
-  test.sequential('shows three embeds that follow the site’s dark mode', async (context) => {
+  test('shows three embeds that follow the site’s dark mode', IN_ORDER, async (context) => {
     const { url, page } = await open(context)
     await page.goto(url)
     const frames = await startEmbeds(page)
@@ -163,16 +165,20 @@ describe.concurrent.each(SITES.map((site) => [site.name, site] as const))('%s', 
     for (const frame of frames) await expect(frame.locator('html')).toHaveAttribute('data-theme', 'dark')
   })
 
-  test.sequential('shows the embeds in Chinese on its Chinese page, without overflowing a phone', async (context) => {
-    const { url, page } = await open(context)
-    await page.setViewportSize({ width: 390, height: 844 })
-    await page.goto(url + chinese)
-    for (const frame of await startEmbeds(page))
-      await expect(frame.locator('[data-caption]')).toContainText(/[一-鿿]/)
-    expect(await page.evaluate('document.documentElement.scrollWidth')).toBeLessThanOrEqual(390)
-  })
+  test(
+    'shows the embeds in Chinese on its Chinese page, without overflowing a phone',
+    IN_ORDER,
+    async (context) => {
+      const { url, page } = await open(context)
+      await page.setViewportSize({ width: 390, height: 844 })
+      await page.goto(url + chinese)
+      for (const frame of await startEmbeds(page))
+        await expect(frame.locator('[data-caption]')).toContainText(/[一-鿿]/)
+      expect(await page.evaluate('document.documentElement.scrollWidth')).toBeLessThanOrEqual(390)
+    },
+  )
 
-  test.sequential('includes the posters when printed', async (context) => {
+  test('includes the posters when printed', IN_ORDER, async (context) => {
     const { url, page } = await open(context)
     await page.goto(url)
     await startEmbeds(page)
@@ -191,7 +197,7 @@ describe.concurrent.each(SITES.map((site) => [site.name, site] as const))('%s', 
   })
 
   if (feed !== undefined)
-    test.sequential('includes the poster and the caption in its feed', async (context) => {
+    test('includes the poster and the caption in its feed', IN_ORDER, async (context) => {
       const text = readFileSync(join((await open(context)).folder, feed), 'utf8')
       expect(text).toContain('https://docs.example/etcdscope/guide/en/two-leaders-1.svg')
       expect(text).toMatch(/The network is cut in two|A partition separates|An etcd cluster of 5/)
