@@ -6,33 +6,35 @@ import { findStoryMarkdown, getLessonNumber, getPlaylistLinks, isChapter } from 
 const STORY = '# A story\n\n```lab\nheal\n```\n'
 const PAGES = {
   index:
-    '# Guide\n## One\n- [a](lesson-votes.md) · 12 min\n- [b](split.md)\n## Empty\n## Two\n- [c](lesson-logs.md)',
-  talk: '# Talk\n\nAn hour.\n\n- [b](split.md)\n- [a](lesson-votes.md)\n\nThe end.',
+    '# Guide\n## One\n- [a](lesson-votes.md) · 12 min\n- [b](figure-8.md)\n## Empty\n## Two\n- [c](lesson-heartbeats.md)',
+  talk: '# Talk\n\nAn hour.\n\n- [b](figure-8.md)\n- [a](lesson-votes.md)\n\nThe end.',
   'lesson-votes': STORY,
-  'lesson-logs': STORY,
-  split: STORY,
+  'lesson-heartbeats': STORY,
+  'figure-8': STORY,
 }
 const GUIDE = buildGuide('en', new Map(Object.entries(PAGES)))
 
 test('the index gives the chapters, their durations and the lesson numbers', () => {
   expect(GUIDE.groups.map(isChapter)).toEqual([true, false])
   expect(GUIDE.groups[0]?.links.map(({ minutes }) => minutes)).toEqual([12, 0])
-  const numbers = ['lesson-votes', 'split', 'lesson-logs'].map((name) => getLessonNumber(GUIDE, name))
+  const numbers = ['lesson-votes', 'figure-8', 'lesson-heartbeats'].map((name) =>
+    getLessonNumber(GUIDE, name),
+  )
   expect(numbers).toEqual([1, null, 2])
 })
 
 test('a playlist is a page of links, or the known stories in a list of names', () => {
   const names = (list: string) => getPlaylistLinks(GUIDE, list).map(({ name }) => name)
-  expect(names('talk')).toEqual(['split', 'lesson-votes'])
-  expect(names('lesson-logs,talk,gone,split')).toEqual(['lesson-logs', 'split'])
+  expect(names('talk')).toEqual(['figure-8', 'lesson-votes'])
+  expect(names('lesson-heartbeats,talk,gone,figure-8')).toEqual(['lesson-heartbeats', 'figure-8'])
   expect(GUIDE.cards.get('talk')?.about).toBe('An hour.')
 })
 
 test.each([
   ['scene', 'lesson-votes', { kind: 'lesson', id: 'votes' }],
-  ['scene', 'talk', { kind: 'scene', id: 'split', list: 'talk' }],
+  ['scene', 'talk', { kind: 'scene', id: 'figure-8', list: 'talk' }],
   ['lesson', 'vots', 'there is no lesson "vots". Did you mean "votes"?'],
-  ['lesson', 'split', 'there is no lesson "split"'],
+  ['lesson', 'figure-8', 'there is no lesson "figure-8"'],
 ] as const)('#%s=%s resolves to %j', (kind, id, expected) => {
   const found = findStoryMarkdown(GUIDE, { kind, id })
   expect(found.ok ? found.value.source : found.error).toEqual(expected)

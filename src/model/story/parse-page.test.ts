@@ -24,7 +24,7 @@ test.each([
   ['one\ntwo &amp; <b>', [{ text: 'one two & <b>' }]],
   ['选举\n心跳', [{ text: '选举心跳' }]],
   ['**{ leader }** wins', [{ kind: 'placeholder', text: 'leader', strong: true }, { strong: false }]],
-  ['`{x}`[a](b.md)c', [{ kind: 'code', text: '{x}' }, { href: 'b.md' }, { href: null }]],
+  ['`{x}`[a](faq.md)c', [{ kind: 'code', text: '{x}' }, { href: 'faq.md' }, { href: null }]],
 ])('the paragraph %j is split into spans', (text, prose) => {
   expect(parse('# T', '', text)).toMatchObject({ value: { blocks: [{ prose }] } })
 })
