@@ -219,7 +219,7 @@ test('Teach leads with the lecture, and a copy of it can be edited and presented
   const stories = editor.getByRole('listitem')
   const titles = await stories.allInnerTexts()
   await editor
-    .getByRole('button', { name: /^(Leave|Remove)/ })
+    .getByRole('button', { name: /^Remove: / })
     .nth(1)
     .click()
   await expect.poll(() => stories.allInnerTexts()).toEqual(titles.toSpliced(1, 1))
