@@ -64,6 +64,15 @@ async function drop(page: Page, path: string, whileOver?: () => Promise<void>): 
   await client.send('Input.dispatchDragEvent', { type: 'drop', ...drag })
 }
 
+/** Performs an action that opens the browser's file chooser, and chooses the file or folder at `path`. */
+async function chooseFile(page: Page, path: string, openChooser: () => Promise<void>): Promise<void> {
+  const choosing = page.waitForEvent('filechooser')
+  // Playwright does not wait until the page intercepts the chooser, and input can overtake that request. A script cannot.
+  await page.evaluate(() => undefined)
+  await openChooser()
+  await (await choosing).setFiles(path)
+}
+
 async function runLine(page: Page, line: string): Promise<string> {
   const { stdout } = await page.evaluate(
     (text) => (window as unknown as { etcdscope: Etcdscope }).etcdscope.act(text),
@@ -140,9 +149,7 @@ test('the keyboard opens one member’s folder, which starts alone', async ({ pa
   await page.keyboard.press('Enter')
   await expect(locateDialog(page).getByRole('button', { name: 'Choose a folder' })).toBeFocused()
   expect(await axeViolations(page)).toEqual([])
-  const choosing = page.waitForEvent('filechooser')
-  await page.keyboard.press('Enter')
-  await (await choosing).setFiles(join(root, 'm2'))
+  await chooseFile(page, join(root, 'm2'), () => page.keyboard.press('Enter'))
   await expect(page.getByText('m2 starts alone, with --force-new-cluster')).toBeVisible(SLOW)
   await advanceTime(page, 4)
   await expect(locateMemberButton(page, 'm2')).toHaveAccessibleName(/leader/)
@@ -222,9 +229,9 @@ test.describe('on a phone', () => {
   }) => {
     await page.goto(`${site}#page=learn&motion=reduced`)
     await chooseFromMenu(page, 'More', 'Open real files…')
-    const choosing = page.waitForEvent('filechooser')
-    await locateDialog(page).getByRole('button', { name: 'Choose files' }).tap()
-    await (await choosing).setFiles(`${FIXTURES}backup/saved.db`)
+    await chooseFile(page, `${FIXTURES}backup/saved.db`, () =>
+      locateDialog(page).getByRole('button', { name: 'Choose files' }).tap(),
+    )
     await expect(page.getByText('Your snapshot is restored into a cluster of one, on etcd 3.6')).toBeVisible(
       SLOW,
     )
