@@ -14,7 +14,7 @@ export interface DisplayedMemberStatus {
   readonly commit: number
 }
 
-const ROLE_PATTERN = '(leader|follower|candidate|pre-candidate|learner|down|paused|removed|not started)'
+const ROLE_PATTERN = '(leader|follower|candidate|pre-candidate|learner|down|removed|not started)'
 
 export function locateMemberButton(page: Page, name: string): Locator {
   return page.getByRole('button', { name: new RegExp(`^${name}, ${ROLE_PATTERN}`) })
@@ -31,7 +31,7 @@ export async function readMemberStatuses(page: Page): Promise<readonly Displayed
   )
   return names.map((text) => ({
     name: text.slice(0, text.indexOf(',')),
-    role: new RegExp(ROLE_PATTERN).exec(text)?.[0] ?? '',
+    role: new RegExp(`${ROLE_PATTERN}(, paused)?`).exec(text)?.[0] ?? '',
     term: Number(/term (\d+)/.exec(text)?.[1] ?? Number.NaN),
     log: Number(/log to (\d+)/.exec(text)?.[1] ?? Number.NaN),
     commit: Number(/commit (\d+)/.exec(text)?.[1] ?? Number.NaN),
