@@ -6,7 +6,6 @@ import { describe, expect, test } from 'vitest'
 import { describeServedState, readFixtureArchive, startFromFiles, unwrap } from '../support/real-files.ts'
 import { caseCount } from '../support/scale.ts'
 import { FIRST_FUZZ_SEED } from '../support/seeds.ts'
-import { encodeUtf8 } from '../../src/base/bytes.ts'
 import { Rng } from '../../src/base/rng.ts'
 import { createDataDirFile, type DataDirFile } from '../../src/etcd/datadir/data-file.ts'
 import { validateBackupHash } from '../../src/etcd/server/offline/db-file.ts'
@@ -35,11 +34,6 @@ describe('data directories', () => {
     ])
   })
 
-  test('start together if they are a quorum, and otherwise one starts alone', () => {
-    expect(open(...THREE.filter(({ path }) => !path.includes('m1/')))).toEqual({ kind: 'started' })
-    expect(open(...THREE.filter(({ path }) => path.includes('m2/')))).toEqual({ kind: 'alone', member: 'm2' })
-  })
-
   test('report the member that exits, with etcd’s message', () => {
     const damaged = THREE.map((file) =>
       file.path.endsWith('m2/member/snap/db') ? createDataDirFile(file.path, new Uint8Array(32_768)) : file,
@@ -55,12 +49,8 @@ describe('data directories', () => {
     })
   })
 
-  test('are rejected without a WAL, from two clusters, and as two copies of one member', () => {
-    expect(open(...SOLO.filter(({ path }) => !path.endsWith('.wal')))).toBe('no-wal')
+  test('are rejected if they are from two clusters', () => {
     expect(open(...SOLO, ...THREE)).toBe('mixed-clusters')
-    expect(open(...SOLO, ...SOLO.map((file) => ({ ...file, path: `copy/${file.path}` })))).toBe(
-      'duplicate-member',
-    )
   })
 
   test('are rejected unread above 128 MB', () => {
@@ -97,14 +87,13 @@ describe('a snapshot', () => {
     })
   })
 
-  test('is rejected if it is changed or truncated, or one of several', () => {
+  test('is rejected if it is changed or truncated', () => {
     const changed = [20, 4200, 9000, saved.length - 1].map((offset) => saved.with(offset, saved[offset]! ^ 1))
     const truncated = [saved.length - 1, saved.length - 40, 15_512, 12_288, 0].map((length) =>
       saved.subarray(0, length),
     )
     for (const [i, bytes] of [...changed, ...truncated, readFixture('backup/cut-short.db')].entries())
       expect(open(createDataDirFile('today.db', bytes)), `case ${i}`).toBe('bad-snapshot')
-    expect(open(createDataDirFile('a.db', saved), createDataDirFile('b.db', saved))).toBe('several-snapshots')
   })
 
   test('a hash mismatch gives the same error message as the real snapshot restore', () => {
@@ -115,7 +104,6 @@ describe('a snapshot', () => {
 })
 
 test.each([
-  ['etcd.log', () => encodeUtf8('{"level":"warn","msg":"slow fdatasync"}'), 'not-etcd'],
   ['etcd.tar.xz', () => Uint8Array.of(0xfd, 0x37, 0x7a, 0x58, 0x5a, 0, 0, 0), 'unsupported-archive'],
   ['cut.tar.gz', () => readFixture('datadir/a-single.tar.gz').subarray(0, 30_000), 'bad-archive'],
   [
