@@ -4,6 +4,7 @@ import { once } from 'node:events'
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { createInterface } from 'node:readline'
 
 /**
  * Runs the stages of `npm test`, `npm run test:all` or `npm run check`, and adds up their results. Every stage runs even
@@ -12,7 +13,7 @@ import { join } from 'node:path'
 
 const vitest = (...projects) =>
   `vitest run --allowOnly=false --reporter=default --reporter=junit ${projects.map((name) => `--project=${name}`).join(' ')}`
-const playwright = (project) => `playwright test --forbid-only --reporter=line,junit --project=${project}`
+const playwright = (project) => `playwright test --forbid-only --reporter=list,junit --project=${project}`
 
 const STAGES = {
   types: 'npm run --silent types',
@@ -30,10 +31,19 @@ const STAGES = {
   e2e: playwright('e2e'),
   webdriver: vitest('webdriver'),
 }
+const STATIC_CHECKS = ['lint', 'format', 'layers', 'unused']
+
+/** Side by side, because `types` uses only one core, and the demos of `smoke` play in real time however busy the cores are. */
+const runMainJob = () => runSideBySide(['types', 'unit'], ['build', 'smoke'])
+
 const SUITES = {
-  test: ['types', 'unit', 'build', 'smoke'],
-  check: ['types', 'lint', 'format', 'layers', 'unused'],
-  all: Object.keys(STAGES),
+  test: runMainJob,
+  check: () => runSideBySide(['types'], STATIC_CHECKS),
+  all: async () => [
+    ...(await runMainJob()),
+    ...(await runSideBySide(['integration'], STATIC_CHECKS)),
+    ...(await runInOrder(['conformance', 'e2e', 'webdriver'])),
+  ],
 }
 
 const [suite, ...extra] = process.argv.slice(2)
@@ -42,8 +52,7 @@ if (!Object.hasOwn(SUITES, suite) || extra.length > 0) {
   process.exit(2)
 }
 
-const results = []
-for (const stage of SUITES[suite]) results.push(await runStage(stage))
+const results = await SUITES[suite]()
 
 // A CI log may keep only its end, so the failures are repeated there.
 for (const failure of results.flatMap(({ failures }) => failures)) console.log(`\nFAILED ${failure}`)
@@ -55,14 +64,27 @@ if (suite !== 'all') console.log('`npm run test:all` runs the remaining tests an
 console.log(formatCounts(results))
 process.exitCode = results.some(({ failures }) => failures.length > 0) ? 1 : 0
 
+async function runSideBySide(...sequences) {
+  return (await Promise.all(sequences.map(runInOrder))).flat()
+}
+
+async function runInOrder(stages) {
+  const results = []
+  for (const stage of stages) results.push(await runStage(stage))
+  return results
+}
+
 /** A command other than a test runner counts as one test. In CI, a skipped test counts as a failure. */
 async function runStage(stage) {
-  console.log(`\n=== ${stage}`)
   const started = Date.now()
   const folder = mkdtempSync(join(tmpdir(), 'etcdscope-report-'))
   const report = join(folder, 'junit.xml')
   const env = { ...process.env, JUNIT_FILE: report, PLAYWRIGHT_JUNIT_OUTPUT_FILE: report }
-  const [exitCode] = await once(spawn(STAGES[stage], { env, shell: true, stdio: 'inherit' }), 'exit')
+  const print = (line) => console.log(`[${stage}] ${line}`)
+  print(STAGES[stage])
+  const child = spawn(STAGES[stage], { env, shell: true, stdio: ['ignore', 'pipe', 'pipe'] })
+  for (const input of [child.stdout, child.stderr]) createInterface({ input }).on('line', print)
+  const [exitCode] = await once(child, 'close')
   const isTestRunner = STAGES[stage].includes('junit')
   const { passed, failures, skipped } = existsSync(report)
     ? readReport(report)
