@@ -36,7 +36,10 @@ test('the played part survives seeking backward, and undoing a later action leav
   await expect.poll(now).toBe(500)
 })
 
-test('both Redo shortcuts bring back an undone action', async ({ page, site }) => {
+test('both Redo shortcuts bring back an undone action, and a text field keeps its own Undo', async ({
+  page,
+  site,
+}) => {
   await page.goto(`${site}#v=1&seed=7&t=3s`)
   await expect(locateMemberButtons(page)).toHaveCount(5)
   await page.evaluate(`etcdscope.act('crash n1')`)
@@ -46,6 +49,14 @@ test('both Redo shortcuts bring back an undone action', async ({ page, site }) =
     await page.keyboard.press(redo)
     await expect(locateMemberButton(page, 'n1')).toHaveAccessibleName(/down/)
   }
+  await page.getByRole('button', { name: 'Edit the request' }).click()
+  const field = page.getByRole('form', { name: /you/ }).getByLabel('Key')
+  const before = await field.inputValue()
+  await field.press('x')
+  await expect(field).toHaveValue(/x/)
+  await field.press('Control+z')
+  await expect(field).toHaveValue(before)
+  await expect(locateMemberButton(page, 'n1')).toHaveAccessibleName(/down/)
 })
 
 test('playback runs until there is a leader and then pauses, and a member campaigns on request', async ({
@@ -93,7 +104,10 @@ test('Step and Step back move by the chosen unit', async ({ page, site }) => {
   expect(reached.size).toBeGreaterThanOrEqual(4)
 })
 
-test('the timeline’s keys move backward and forward within the played range', async ({ page, site }) => {
+test('the timeline’s keys and pointer move backward and forward within the played range', async ({
+  page,
+  site,
+}) => {
   await page.goto(`${site}#v=1&seed=7&t=30s&play=0`)
   await expect(locateMemberButtons(page)).toHaveCount(5)
   const seconds = (): Promise<number> => page.evaluate('parseFloat(etcdscope.state().at)')
@@ -119,4 +133,7 @@ test('the timeline’s keys move backward and forward within the played range', 
   await timeline.press('PageDown')
   await expect.poll(seconds).toBeLessThan(30)
   expect(await seconds()).toBeGreaterThan(20)
+  const { width, height } = (await timeline.boundingBox())!
+  await timeline.click({ position: { x: width - 2, y: height / 2 } })
+  await expect.poll(seconds).toBeCloseTo(30, 1)
 })

@@ -25,3 +25,13 @@ test('each compare target of txn has a long and a short name', () => {
   const txn = `printf '${compares.join('')}\\n\\n\\n' | etcdctl txn`
   expect(playLabScript(['wait until leader', ...writes, txn].join('\n'), 1, 1).out.at(-1)).toBe('SUCCESS\n')
 })
+
+test.each(['--prefix', '--from-key'])('an empty key with %s stands for all keys', (flag) => {
+  const lines = ['put a 1', 'put b 2', `get "" ${flag} --keys-only`, `del "" ${flag}`]
+  const { out } = playLabScript(
+    ['wait until leader', ...lines.map((line) => `etcdctl ${line}`)].join('\n'),
+    1,
+    1,
+  )
+  expect(out.slice(-2)).toEqual(['a\n\nb\n\n', '2\n'])
+})

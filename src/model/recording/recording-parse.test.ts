@@ -51,6 +51,7 @@ const FULL: Recording = {
     pos: i % 2 === 0 ? { at: 1000 * i, seq: i } : posAtEndOfInstant(1000 * i),
     input,
   })),
+  typed: [{ pos: { at: 1000, seq: 1 }, text: 'get k', client: 'c2', apart: true }],
 }
 
 /** Returns the full recording as plain JSON, modified by `how`. */

@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 
 import { parseHashParams } from '../../base/hash-params.ts'
 import { START_POS } from '../../model/position.ts'
+import { playBuiltInStory } from '../../../tests/support/play-story.ts'
 import { createHealthyTestWorld } from '../../../tests/support/worlds.ts'
 import { storyMachine } from '../session/machines/story-machine.ts'
 import { CLOSED_STORY_CONTEXT } from '../session/machines/story-state.ts'
@@ -51,13 +52,19 @@ test.each([
   expect(urlHashToDestination(hash).errors).toHaveLength(count)
 })
 
+const CLOSED_STORY = storyMachine.resolveState({ value: 'closed', context: CLOSED_STORY_CONTEXT })
+
 /** Opens a URL, changes the view, and returns the keys that the page writes back, without the version. */
-function rewrite(hash: string, changes: Partial<UiViewState> = {}, isPlaying?: boolean) {
+function rewrite(
+  hash: string,
+  changes: Partial<UiViewState> = {},
+  isPlaying?: boolean,
+  story = CLOSED_STORY,
+) {
   const { url, route, recording, at, view, play } = urlHashToDestination(hash)
   const initial = createInitialAppState({ ...view, ...changes }, url.speed ?? 'auto')
   const moment = { pos: at ?? START_POS, hash: '', world: createHealthyTestWorld(3), events: [] }
   const state = { ...initial, route, moment, run: { ...initial.run, recording } }
-  const story = storyMachine.resolveState({ value: 'closed', context: CLOSED_STORY_CONTEXT })
   const params = parseHashParams(screenStateToUrlHash({ state, story, isPlaying: isPlaying ?? play }, url))
   params.delete('v')
   return Object.fromEntries(params)
@@ -79,4 +86,10 @@ test.each([
 test('the URL follows a changed theme, closed Details and a pause', () => {
   const keys = rewrite('t=12.480s&panel=disk', { theme: 'dark', isDetailsOpen: false }, false)
   expect(keys).toEqual({ t: '12.480s', theme: 'dark', play: '0' })
+})
+
+test('a story that the user has acted in keeps its step beside the changed run', () => {
+  const context = { ...CLOSED_STORY_CONTEXT, story: playBuiltInStory('lesson-votes'), step: 2 }
+  const diverged = storyMachine.resolveState({ value: 'diverged', context })
+  expect(rewrite('lesson=votes&step=3&seed=7', {}, false, diverged)).toMatchObject({ step: '3' })
 })

@@ -77,6 +77,9 @@ test('a paused, slow and isolated member offers Resume, Normal disk and Heal', (
     'Remove member',
     'Server log',
   ])
+  // The other side of the partition is not isolated.
+  for (const member of ['n2', 'n3'])
+    expect(labels({ kind: 'member', member }, world, t, 4000)).toContain('Isolate')
 })
 
 test("a link's first action cuts both directions, and a cut link can be restored", () => {
