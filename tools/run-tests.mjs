@@ -33,17 +33,18 @@ const STAGES = {
 }
 const STATIC_CHECKS = ['lint', 'format', 'layers', 'unused']
 
-/** Side by side, because `types` uses only one core, and the demos of `smoke` play in real time however busy the cores are. */
-const runMainJob = () => runSideBySide(['types', 'unit'], ['build', 'smoke'])
-
+/**
+ * A suite is a list of phases. A phase is a list of sequences of stages, and its sequences run side by side. That saves
+ * time because `types` and the static checks leave a core idle, and the demos of `smoke` play in real time on any load.
+ */
+const QUICK_PHASE = [
+  ['types', 'unit'],
+  ['build', 'smoke'],
+]
 const SUITES = {
-  test: runMainJob,
-  check: () => runSideBySide(['types'], STATIC_CHECKS),
-  all: async () => [
-    ...(await runMainJob()),
-    ...(await runSideBySide(['integration'], STATIC_CHECKS)),
-    ...(await runInOrder(['conformance', 'e2e', 'webdriver'])),
-  ],
+  test: [QUICK_PHASE],
+  check: [[['types'], STATIC_CHECKS]],
+  all: withRemainingStages([QUICK_PHASE, [['integration'], STATIC_CHECKS]]),
 }
 
 const [suite, ...extra] = process.argv.slice(2)
@@ -52,25 +53,32 @@ if (!Object.hasOwn(SUITES, suite) || extra.length > 0) {
   process.exit(2)
 }
 
-const results = await SUITES[suite]()
+// Ctrl-C also reaches the running stages. Wait for their reports, and start no others.
+let isInterrupted = false
+process.once('SIGINT', () => (isInterrupted = true))
+
+const results = []
+for (const phase of SUITES[suite]) results.push(...(await Promise.all(phase.map(runInOrder))).flat())
+if (isInterrupted) process.exit(130)
 
 // A CI log may keep only its end, so the failures are repeated there.
 for (const failure of results.flatMap(({ failures }) => failures)) console.log(`\nFAILED ${failure}`)
 console.log()
 for (const result of results)
   console.log(`${result.stage.padEnd(12)}${String(result.seconds).padStart(5)} s   ${formatCounts([result])}`)
-console.log(`${'total'.padEnd(12)}${process.uptime().toFixed(0).padStart(5)} s\n`)
+console.log(`${'total'.padEnd(12)}${process.uptime().toFixed(0).padStart(5)} s   (some stages overlap)\n`)
 if (suite !== 'all') console.log('`npm run test:all` runs the remaining tests and checks.')
 console.log(formatCounts(results))
 process.exitCode = results.some(({ failures }) => failures.length > 0) ? 1 : 0
 
-async function runSideBySide(...sequences) {
-  return (await Promise.all(sequences.map(runInOrder))).flat()
+/** Adds a last phase that runs all other stages in order, so that none can be left out. */
+function withRemainingStages(phases) {
+  return [...phases, [Object.keys(STAGES).filter((stage) => !phases.flat(2).includes(stage))]]
 }
 
 async function runInOrder(stages) {
   const results = []
-  for (const stage of stages) results.push(await runStage(stage))
+  for (const stage of stages) if (!isInterrupted) results.push(await runStage(stage))
   return results
 }
 
@@ -79,7 +87,12 @@ async function runStage(stage) {
   const started = Date.now()
   const folder = mkdtempSync(join(tmpdir(), 'etcdscope-report-'))
   const report = join(folder, 'junit.xml')
-  const env = { ...process.env, JUNIT_FILE: report, PLAYWRIGHT_JUNIT_OUTPUT_FILE: report }
+  const env = {
+    ...process.env,
+    JUNIT_FILE: report,
+    PLAYWRIGHT_JUNIT_OUTPUT_FILE: report,
+    PLAYWRIGHT_LIST_PRINT_FAILURES_INLINE: '1',
+  }
   const print = (line) => console.log(`[${stage}] ${line}`)
   print(STAGES[stage])
   const child = spawn(STAGES[stage], { env, shell: true, stdio: ['ignore', 'pipe', 'pipe'] })
