@@ -67,7 +67,8 @@ async function drop(page: Page, path: string, whileOver?: () => Promise<void>): 
 /** Performs an action that opens the browser's file chooser, and chooses the file or folder at `path`. */
 async function chooseFile(page: Page, path: string, openChooser: () => Promise<void>): Promise<void> {
   const choosing = page.waitForEvent('filechooser')
-  // Playwright does not wait until the page intercepts the chooser, and input can overtake that request. A script cannot.
+  // Playwright does not wait until the page intercepts the chooser, and input can overtake that request.
+  // A round trip to the page ensures that it has arrived.
   await page.evaluate(() => undefined)
   await openChooser()
   await (await choosing).setFiles(path)

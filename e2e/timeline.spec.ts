@@ -54,7 +54,7 @@ test('both Redo shortcuts bring back an undone action, and a text field keeps it
   const before = await field.inputValue()
   await field.press('x')
   await expect(field).toHaveValue(/x/)
-  await field.press('Control+z')
+  await field.press('ControlOrMeta+z')
   await expect(field).toHaveValue(before)
   await expect(locateMemberButton(page, 'n1')).toHaveAccessibleName(/down/)
 })

@@ -124,6 +124,8 @@ test('lessonStep fires for newly entered steps, not for the step that was open o
     lesson: 'why-a-majority',
     step: 2,
   })
+  // Let the step's run load before the session is disposed of.
+  await page.ready()
 })
 
 test('load({ exercise }) starts the exercise, and link() includes later actions', async () => {

@@ -91,5 +91,8 @@ test('the URL follows a changed theme, closed Details and a pause', () => {
 test('a story that the user has acted in keeps its step beside the changed run', () => {
   const context = { ...CLOSED_STORY_CONTEXT, story: playBuiltInStory('lesson-votes'), step: 2 }
   const diverged = storyMachine.resolveState({ value: 'diverged', context })
-  expect(rewrite('lesson=votes&step=3&seed=7', {}, false, diverged)).toMatchObject({ step: '3' })
+  expect(rewrite('lesson=votes&seed=7', {}, false, diverged)).toMatchObject({
+    step: '3',
+    r: expect.any(String) as unknown,
+  })
 })
