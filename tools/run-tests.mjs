@@ -37,10 +37,7 @@ const STATIC_CHECKS = ['lint', 'format', 'layers', 'unused']
  * A suite is a list of phases. A phase is a list of sequences of stages, and its sequences run side by side. That saves
  * time because `types` and the static checks leave a core idle, and the demos of `smoke` play in real time on any load.
  */
-const QUICK_PHASE = [
-  ['types', 'unit'],
-  ['build', 'smoke'],
-]
+const QUICK_PHASE = [['types'], ['unit'], ['build', 'smoke']]
 const SUITES = {
   test: [QUICK_PHASE],
   check: [[['types'], STATIC_CHECKS]],
