@@ -45,7 +45,8 @@ const ENGINE_FILES = [
   'etcd',
   'sim',
   'worker',
-  'web/session/pacing',
+  'story',
+  'playback',
   'features/*/model',
   'features/*/worker',
 ].map((name) => `src/${name}/**`)

@@ -3,7 +3,7 @@ import { defineConfig, type TestProjectInlineConfiguration, type TestUserConfig 
 
 /** Modules that need no Vite transform, directly or through their imports. Node runs them itself, which is faster. */
 const NODE_NATIVE_MODULES =
-  /\/(?!.*(\.test\.ts|load-guide|story-texts))(tests\/support|src\/(base|model|etcd|sim|worker|node\/cli|web\/(search|i18n|renderer)|features\/[^/]+\/(model|worker|node|i18n)))\/.*\.ts$/
+  /\/(?!.*(\.test\.ts|load-guide))(tests\/support|src\/(base|model|story|playback|etcd|sim|worker|i18n|renderer|node\/cli|features\/[^/]+\/(model|worker|node|i18n)))\/.*\.ts$/
 
 /** The files of each kind. Any other test file is a unit test, so none can be left out. */
 const FILES = {

@@ -1,7 +1,7 @@
 import { chromium, type Browser } from '@playwright/test'
 import { fileURLToPath } from 'node:url'
 
-import { CLOSE_UPS } from '../src/model/protocol/view/storage.ts'
+import { CLOSE_UPS } from '../src/model/frames/storage.ts'
 import { BROWSER_ARGS, findBrowser } from '../tools/find-browser.mjs'
 import { serveStaticFiles } from '../tools/serve.mjs'
 import type { BenchResult } from './engine.ts'

@@ -1,7 +1,7 @@
 import { chromium } from '@playwright/test'
 import { fileURLToPath } from 'node:url'
 
-import { findRecordingName } from '../src/model/story/recorded-session.ts'
+import { findRecordingName } from '../src/story/recorded-session.ts'
 import { readGuide } from '../src/node/cli/read-guide.ts'
 import { formatPrebuiltStoryScript, prebuiltStoryPath } from '../src/web/session/prebuilt-story.ts'
 import { playBuiltInStory } from '../tests/support/play-story.ts'

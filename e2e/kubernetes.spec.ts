@@ -3,7 +3,7 @@ import { gzipSync } from 'node:zlib'
 
 import type { Etcdscope } from '../src/embed/element/api.d.ts'
 import { DEFAULT_RECORDING } from '../src/model/recording/default-recordings.ts'
-import { decodeSessionRecording, findRecordingName } from '../src/model/story/recorded-session.ts'
+import { decodeSessionRecording, findRecordingName } from '../src/story/recorded-session.ts'
 import { readGuide, readSession } from '../src/node/cli/read-guide.ts'
 import { IS_NIGHTLY_SCALE } from '../tests/support/scale.ts'
 import { serveSite } from './servers.ts'

@@ -1,5 +1,5 @@
 /**
- * The list of UI languages. Each has a folder `src/web/i18n/<lang>/` and a folder `guide/<lang>/`. This list holds only
+ * The list of UI languages. Each has a folder `src/i18n/<lang>/` and a folder `guide/<lang>/`. This list holds only
  * what is needed to choose a language before its folder has loaded.
  */
 export const LANGUAGES = {

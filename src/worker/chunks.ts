@@ -1,4 +1,4 @@
-import type { validateDataDirs } from '../model/data-dirs/parse-data-dirs.ts'
+import type { validateDataDirs } from '../etcd/datadir/parse-data-dirs.ts'
 import type { RunCommands, WorkerRequest } from '../model/protocol/messages.ts'
 import type { InvariantDefinition } from '../sim/cluster/checkers/checker.ts'
 import { interruptsPlan } from './branching.ts'
@@ -7,7 +7,7 @@ import type { Pos } from '../model/position.ts'
 import type * as planner from './plan/planner.ts'
 import type { QueryHandlers, WorkerFeature } from './query-handler.ts'
 import type * as lines from './run-line.ts'
-import type { StorageRecorder } from './views/storage-steps.ts'
+import type { StorageRecorder } from './frames/storage-steps.ts'
 
 /** The worker's lazily loaded code: the handler of each query, and the code that only some commands need. */
 export interface WorkerChunks extends QueryHandlers {
@@ -31,9 +31,9 @@ export type ChunkLoaders = { readonly [Name in ChunkName]?: () => Promise<Worker
 const CORE_LOADERS: ChunkLoaders = {
   line: () => import('./run-line.ts'),
   plan: () => import('./plan/planner.ts'),
-  storage: async () => (await import('./views/storage-steps.ts')).StorageRecorder,
+  storage: async () => (await import('./frames/storage-steps.ts')).StorageRecorder,
   checkers: async () => (await import('../sim/cluster/checkers/index.ts')).INVARIANT_CHECKERS,
-  dirs: async () => (await import('../model/data-dirs/parse-data-dirs.ts')).validateDataDirs,
+  dirs: async () => (await import('../etcd/datadir/parse-data-dirs.ts')).validateDataDirs,
   panel: async () => (await import('./panels/handle-panel-query.ts')).handlePanel,
   'open-files': async () => (await import('./open-files.ts')).handleOpenFiles,
   'play-story': async () => (await import('./guide/story-queries.ts')).handlePlayStory,

@@ -16,7 +16,7 @@ import { posAtEndOfInstant, START_POS, type Pos } from '../model/position.ts'
 import { RECORDING_VERSION, type Recording } from '../model/recording/recording.ts'
 import { WorkerHost, type WorkerHostOptions } from './host.ts'
 import * as runLine from './run-line.ts'
-import { StorageRecorder } from './views/storage-steps.ts'
+import { StorageRecorder } from './frames/storage-steps.ts'
 import { handlePanel } from './panels/handle-panel-query.ts'
 
 const PARTS: WorkerHostOptions['chunks'] = {

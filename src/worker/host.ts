@@ -1,5 +1,5 @@
 import { assertNever, defined } from '../base/assert.ts'
-import type { OpenedMember } from '../model/protocol/view/storage.ts'
+import type { OpenedMember } from '../model/frames/storage.ts'
 import { ok, err, type Result } from '../base/result.ts'
 import {
   WORKER_PROTOCOL_VERSION,

@@ -9,8 +9,8 @@ import { configFromDataDirs } from '../etcd/datadir/import-cluster.ts'
 import { openDataDirs } from '../etcd/datadir/open-data-dirs.ts'
 import type { ParsedMemberDir } from '../etcd/datadir/parsed-member.ts'
 import { MEMBER_REMOVED_ERROR } from '../etcd/server/server-log.ts'
-import { getDataDirs } from '../model/data-dirs/data-dirs.ts'
-import { validateDataDirs } from '../model/data-dirs/parse-data-dirs.ts'
+import { getDataDirs } from '../model/recording/data-dirs.ts'
+import { validateDataDirs } from '../etcd/datadir/parse-data-dirs.ts'
 import type { SimMicros } from '../model/position.ts'
 import {
   OPENED_FILES_SEED,

@@ -4,12 +4,12 @@ import { isInEventLog } from '../model/events/event-display.ts'
 import type { TraceEvent } from '../model/events/trace.ts'
 import type { UndoHistory } from './undo-history.ts'
 import type { SeekableRun } from './seekable-run.ts'
-import { violationsToTraceEvents } from './views/violation-events.ts'
-import { belongsInEventLog, trimEventLog } from '../model/protocol/view/event-log.ts'
-import { abridgeEvent } from './views/abridge.ts'
-import { buildRecentFlightViews } from './views/flight.ts'
-import { buildWorldFromSim } from './views/world.ts'
-import type { StorageRecorder } from './views/storage-steps.ts'
+import { violationsToTraceEvents } from './frames/violation-events.ts'
+import { belongsInEventLog, trimEventLog } from '../model/frames/event-log.ts'
+import { abridgeEvent } from '../model/events/abridge.ts'
+import { buildRecentFlightViews } from './frames/flight.ts'
+import { buildWorldFromSim } from './frames/world.ts'
+import type { StorageRecorder } from './frames/storage-steps.ts'
 
 const RECENT = 200
 

@@ -1,7 +1,7 @@
 import { InvariantCheckerSet } from '../sim/cluster/checkers/checker-set.ts'
 import type { InvariantDefinition, InvariantViolation } from '../sim/cluster/checkers/checker.ts'
 import type { Simulation } from '../sim/cluster/simulation.ts'
-import { SlowMotionEpisodeBuilder } from './pacing/episodes.ts'
+import { SlowMotionEpisodeBuilder } from '../playback/episodes/episodes.ts'
 import { START_POS, type Pos } from '../model/position.ts'
 import type { Recording } from '../model/recording/recording.ts'
 

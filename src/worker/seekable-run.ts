@@ -1,8 +1,8 @@
 import type { InvariantDefinition, InvariantViolation } from '../sim/cluster/checkers/checker.ts'
 import type { Simulation } from '../sim/cluster/simulation.ts'
 import { RecordingPlayer } from '../sim/cluster/player.ts'
-import type { InvariantViolationView } from '../model/protocol/view/world.ts'
-import type { PacingSegment } from '../model/pacing/episode.ts'
+import type { InvariantViolationView } from '../model/frames/world.ts'
+import type { PacingSegment } from '../model/frames/episode.ts'
 import type { WriteOutcome } from '../model/claims/claim.ts'
 import {
   MAX_RUN_MICROS,
@@ -19,14 +19,14 @@ import type { TraceRetention } from '../sim/cluster/keyframes.ts'
 import { estimateMemoryBytes } from '../sim/cluster/memory-estimate.ts'
 import { isRemoteTraffic } from '../model/input/remote-traffic.ts'
 import type { LiveFeed } from './live-feed.ts'
-import { RunHistory } from './views/history.ts'
-import { adaptSegmentToView, buildPacingSegment } from './views/segment.ts'
-import type { RunAnalysis } from './views/world.ts'
-import type { WriteOutcomeIndex } from '../model/explain/write-outcomes.ts'
+import { RunHistory } from './frames/history.ts'
+import { adaptSegmentToView, buildPacingSegment } from './frames/segment.ts'
+import type { RunAnalysis } from './frames/world.ts'
+import type { WriteOutcomeIndex } from './explain/write-outcomes.ts'
 import type { RequestSpan } from '../model/protocol/messages.ts'
-import { PickedRequest } from './pacing/picked-request.ts'
+import { PickedRequest } from './picked-request.ts'
 import { RunAnalyzer } from './run-analyzer.ts'
-import type { OpenedMember } from '../model/protocol/view/storage.ts'
+import type { OpenedMember } from '../model/frames/storage.ts'
 
 const SECOND = 1_000_000
 /** Simulated time between checkpoints of the run analyzer, from which a fork resumes. */

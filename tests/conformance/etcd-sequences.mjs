@@ -17,13 +17,13 @@ import { applyDelete, applyPut, applyTxn, checkRangeRevision } from '../../src/e
 import { leaseErrorMessage, mvccErrorMessage } from '../../src/etcd/server/rpc/errors.ts'
 import { executeRange } from '../../src/etcd/server/rpc/range.ts'
 import { WatchHub } from '../../src/etcd/server/rpc/watch.ts'
-import { revisionOnlyResponseHeader } from '../../src/model/pb/rpcpb.ts'
+import { revisionOnlyResponseHeader } from '../../src/etcd/pb/rpcpb.ts'
 import { getReleaseBehavior } from '../../src/model/releases/releases.ts'
 import {
   createDeleteRangeRequest,
   createPutRequest,
   createRangeRequest,
-} from '../../src/model/pb/etcdserverpb.ts'
+} from '../../src/etcd/pb/etcdserverpb.ts'
 import { runRealEtcdTool } from './real-server.mjs'
 
 /**

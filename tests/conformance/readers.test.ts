@@ -16,7 +16,7 @@ import { EMPTY_COMMITTED_BACKEND_STATE } from '../../src/etcd/server/storage/bac
 import { KvStore } from '../../src/etcd/mvcc/kv-store.ts'
 import { listWalSegments } from '../../src/etcd/wal/segments.ts'
 import { Wal } from '../../src/etcd/wal/wal.ts'
-import { encodeWalMetadata } from '../../src/model/pb/walpb.ts'
+import { encodeWalMetadata } from '../../src/etcd/pb/walpb.ts'
 import { rotateColumns } from '../support/scale.ts'
 import { runEtcdscopeCli } from './cli.ts'
 import { readDataDirWithBothParsers, runPythonDataDirReader } from './independent-readers.mjs'

@@ -2,12 +2,12 @@ import { isDeepStrictEqual } from 'node:util'
 
 import { readGuide } from '../../src/node/cli/read-guide.ts'
 import { playStory } from '../../src/sim/story/play-story.ts'
-import { findRecordingName } from '../../src/model/story/recorded-session.ts'
-import { pageNameToStoryRef } from '../../src/model/story/source.ts'
+import { findRecordingName } from '../../src/story/recorded-session.ts'
+import { pageNameToStoryRef } from '../../src/story/source.ts'
 import { defaultClusterConfig } from '../../src/model/recording/config.ts'
-import { VERIFIED_RELEASES_BY_STORY } from '../../src/model/story/verified-releases.ts'
-import { parseLabScript } from '../../src/model/script/lab-script.ts'
-import { parseLabScriptHeader } from '../../src/model/script/script-header.ts'
+import { VERIFIED_RELEASES_BY_STORY } from '../../src/story/verified-releases.ts'
+import { parseLabScript } from '../../src/story/script/lab-script.ts'
+import { parseLabScriptHeader } from '../../src/story/script/script-header.ts'
 import { rotateColumns } from '../support/scale.ts'
 import { simulateScript } from './compare-clusters.mjs'
 
@@ -65,7 +65,7 @@ function sceneToScript(name, release) {
   const parsed = parseLabScript(script)
   if (!parsed.ok) throw new Error(parsed.error)
   const actions = parsed.value.map(({ action }) => action)
-  /** @type {(action: import('../../src/model/script/lab-script.ts').LabScriptAction, place: number) => boolean} */
+  /** @type {(action: import('../../src/story/script/lab-script.ts').LabScriptAction, place: number) => boolean} */
   const isSimulationOnly = (action, place) =>
     action.kind === 'input'
       ? !SUPPORTED_INPUTS.includes(action.input.kind) && !(action.input.kind === 'campaign' && place === 0)

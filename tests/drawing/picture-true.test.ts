@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 
 import { randomRecording } from '../support/fuzz/random-run.ts'
-import { boxCenter, distance } from '../../src/web/renderer/geometry.ts'
-import { listDrawnItems, type DrawnItem } from '../../src/web/renderer/mark.ts'
+import { boxCenter, distance } from '../../src/renderer/shared/geometry.ts'
+import { listDrawnItems, type DrawnItem } from '../../src/renderer/shared/mark.ts'
 import { entryIndexTermKey } from '../../src/web/session/store/entry-store.ts'
 import { samplePlayback, type PlaybackSample } from '../support/playback-samples.ts'
 import { coveringSeeds } from '../support/seeds.ts'
 import { drawTestStage } from '../support/worlds.ts'
-import { flightEnd } from '../../src/model/protocol/view/world.ts'
+import { flightEnd } from '../../src/model/frames/world.ts'
 
 /** Checks the picture of random runs frame by frame, from the same list of items that `drawn()` returns. */
 

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 
-import type { StageLayer } from '../../src/model/protocol/view/layers.ts'
-import { inflateBox, overlapArea } from '../../src/web/renderer/geometry.ts'
-import { textBox, type Mark } from '../../src/web/renderer/mark.ts'
-import { isLeaderCutOff } from '../../src/model/protocol/view/reachability.ts'
-import { buildStillFrameDrawing } from '../../src/web/renderer/still-drawing.ts'
+import type { StageLayer } from '../../src/model/frames/layers.ts'
+import { inflateBox, overlapArea } from '../../src/renderer/shared/geometry.ts'
+import { textBox, type Mark } from '../../src/renderer/shared/mark.ts'
+import { isLeaderCutOff } from '../../src/model/frames/reachability.ts'
+import { buildStillFrameDrawing } from '../../src/renderer/still-drawing.ts'
 import { entryIndexTermKey, LogEntryStore } from '../../src/web/session/store/entry-store.ts'
 import {
   getStoryLogsView,
@@ -12,13 +12,13 @@ import {
   hasStoryFigure,
   parseStorySideView,
   SHOW_DIRECTIVE_EXAMPLES,
-} from '../../src/model/story/side-view.ts'
+} from '../../src/story/side-view.ts'
 import { buildHighlights } from '../../src/web/ui/kit/build-highlights.ts'
-import { getCaptionDetailLevel } from '../../src/model/story/story-layers.ts'
+import { getCaptionDetailLevel } from '../../src/story/story-layers.ts'
 import { readGuide } from '../../src/node/cli/read-guide.ts'
-import { STORY_FIGURES } from '../../src/web/renderer/figures/build-figure.ts'
+import { STORY_FIGURES } from '../../src/renderer/figures/build-figure.ts'
 import { playBuiltInStory } from '../support/play-story.ts'
-import { loadTranslations } from '../../src/web/i18n/texts.ts'
+import { loadTranslations } from '../../src/i18n/texts.ts'
 import { getStoryStills } from '../support/story-stills.ts'
 import { rotateColumns } from '../support/scale.ts'
 

@@ -86,7 +86,7 @@ test.each([
 
 test('all languages have catalogs for the same areas', () => {
   const areas = (lang: string): string[] =>
-    source.filter((file) => dirname(file) === `src/web/i18n/${lang}`).map((file) => basename(file))
+    source.filter((file) => dirname(file) === `src/i18n/${lang}`).map((file) => basename(file))
   expect(areas('en').length).toBeGreaterThan(0)
   for (const lang of LANGS) expect(areas(lang)).toEqual(areas('en'))
 })

@@ -3,7 +3,7 @@ import { runFuzzSeed } from '../support/fuzz/fuzz-run.ts'
 import { LabScriptRunner } from '../../src/sim/script/lab-runner.ts'
 import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
 import { defaultClusterConfig } from '../../src/model/recording/config.ts'
-import { parseLabScript } from '../../src/model/script/lab-script.ts'
+import { parseLabScript } from '../../src/story/script/lab-script.ts'
 import { posAtEndOfInstant } from '../../src/model/position.ts'
 import { RECORDING_VERSION, type Recording } from '../../src/model/recording/recording.ts'
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 
 import { posAtEndOfInstant, START_POS, type Pos } from '../../src/model/position.ts'
 import type { RunResetMessage } from '../../src/model/protocol/messages.ts'
-import type { PanelQuery } from '../../src/model/protocol/view/panel.ts'
+import type { PanelQuery } from '../../src/model/panels/panel.ts'
 import { INVARIANT_CHECKERS } from '../../src/sim/cluster/checkers/index.ts'
 import { RUN_LIMITS, SeekableRun, type RunLimits } from '../../src/worker/seekable-run.ts'
 import { startSyncWorker } from '../support/sync-worker.ts'

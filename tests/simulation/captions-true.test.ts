@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import type { MemberView } from '../../src/model/protocol/view/world.ts'
+import type { MemberView } from '../../src/model/frames/world.ts'
 import { defaultClusterConfig } from '../../src/model/recording/config.ts'
 import { RECORDING_VERSION, type Recording } from '../../src/model/recording/recording.ts'
 import { randomRecording } from '../support/fuzz/random-run.ts'

@@ -5,8 +5,8 @@ import type {
   TabCompletions,
   ConsoleView,
   RequestLifecycleStep,
-} from '../../src/model/protocol/view/console.ts'
-import type { PanelQuery } from '../../src/model/protocol/view/panel.ts'
+} from '../../src/model/panels/console.ts'
+import type { PanelQuery } from '../../src/model/panels/panel.ts'
 import { Rng } from '../../src/base/rng.ts'
 import { defaultClusterConfig } from '../../src/model/recording/config.ts'
 import { posAtEndOfInstant, type Pos } from '../../src/model/position.ts'
@@ -16,7 +16,7 @@ import { RECORDING_VERSION, type Recording } from '../../src/model/recording/rec
 import { WorkerHost } from '../../src/worker/host.ts'
 import * as plan from '../../src/worker/plan/planner.ts'
 import * as line from '../../src/worker/run-line.ts'
-import { StorageRecorder } from '../../src/worker/views/storage-steps.ts'
+import { StorageRecorder } from '../../src/worker/frames/storage-steps.ts'
 import { handlePanel } from '../../src/worker/panels/handle-panel-query.ts'
 import { fuzzSeeds } from '../support/seeds.ts'
 

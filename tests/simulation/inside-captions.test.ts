@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 
-import { buildPlaybackPacing } from '../../src/web/session/pacing/pacing.ts'
+import { buildPlaybackPacing } from '../../src/playback/speed/pacing.ts'
 import { posAtEndOfInstant } from '../../src/model/position.ts'
-import { CLOSE_UPS, type CloseUp } from '../../src/model/protocol/view/storage.ts'
-import type { MemberView } from '../../src/model/protocol/view/world.ts'
+import { CLOSE_UPS, type CloseUp } from '../../src/model/frames/storage.ts'
+import type { MemberView } from '../../src/model/frames/world.ts'
 import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
 import type { Recording } from '../../src/model/recording/recording.ts'
 import { randomRecording } from '../support/fuzz/random-run.ts'

@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 
 import { defined } from '../../src/base/assert.ts'
-import { decodeSessionRecording, findRecordingName } from '../../src/model/story/recorded-session.ts'
+import { decodeSessionRecording, findRecordingName } from '../../src/story/recorded-session.ts'
 import { readGuide, readSession } from '../../src/node/cli/read-guide.ts'
 import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
 import { InvariantMonitor } from '../../src/sim/cluster/checkers/invariant-monitor.ts'

@@ -6,10 +6,10 @@ import { defined } from '../../src/base/assert.ts'
 import { toBinaryString } from '../../src/base/binary-string.ts'
 import type { ClientRequest } from '../../src/model/input/client-request.ts'
 import { posAtEndOfInstant, type SimMicros } from '../../src/model/position.ts'
-import type { PanelQuery } from '../../src/model/protocol/view/panel.ts'
+import type { PanelQuery } from '../../src/model/panels/panel.ts'
 import type { Recording } from '../../src/model/recording/recording.ts'
 import { readSession } from '../../src/node/cli/read-guide.ts'
-import { decodeSessionRecording } from '../../src/model/story/recorded-session.ts'
+import { decodeSessionRecording } from '../../src/story/recorded-session.ts'
 
 const SECOND = 1_000_000
 /** The password, and the part of its base64 that does not depend on what follows it. */

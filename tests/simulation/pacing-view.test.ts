@@ -4,14 +4,14 @@ import { LabScriptRunner } from '../../src/sim/script/lab-runner.ts'
 import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
 import { Simulation } from '../../src/sim/cluster/simulation.ts'
 import { defaultClusterConfig, type ClusterConfig } from '../../src/model/recording/config.ts'
-import { parseLabScript } from '../../src/model/script/lab-script.ts'
-import type { SlowMotionEpisode, SlowMotionEpisodeKind } from '../../src/model/pacing/episode.ts'
+import { parseLabScript } from '../../src/story/script/lab-script.ts'
+import type { SlowMotionEpisode, SlowMotionEpisodeKind } from '../../src/model/frames/episode.ts'
 import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
 import {
   buildPlaybackPacing,
   type PacingReason,
   type PlaybackPacing,
-} from '../../src/web/session/pacing/pacing.ts'
+} from '../../src/playback/speed/pacing.ts'
 import { posAtEndOfInstant, type SimMicros } from '../../src/model/position.ts'
 import { RECORDING_VERSION, type Recording } from '../../src/model/recording/recording.ts'
 import type { TraceEvent } from '../../src/model/events/trace.ts'

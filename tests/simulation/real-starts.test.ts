@@ -7,7 +7,7 @@ import { createDataDirFile, type DataDirFile } from '../../src/etcd/datadir/data
 import { openDataDirs } from '../../src/etcd/datadir/open-data-dirs.ts'
 import { MEMBER_REMOVED_ERROR } from '../../src/etcd/server/server-log.ts'
 import { MINOR_VERSIONS, type ReleaseName } from '../../src/model/releases/releases.ts'
-import { parseLabScript } from '../../src/model/script/lab-script.ts'
+import { parseLabScript } from '../../src/story/script/lab-script.ts'
 import type { Simulation } from '../../src/sim/cluster/simulation.ts'
 import { LabScriptRunner } from '../../src/sim/script/lab-runner.ts'
 import { parseJsonWith64BitIds } from '../support/json-ids.ts'

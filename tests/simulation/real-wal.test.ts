@@ -6,8 +6,8 @@ import {
   decodeEntryPayload,
   encodeInternalRaftRequest,
   encodeV2Request,
-} from '../../src/model/pb/etcdserverpb-codec.ts'
-import { decodeMember, encodeMember } from '../../src/model/pb/membership.ts'
+} from '../../src/etcd/pb/etcdserverpb-codec.ts'
+import { decodeMember, encodeMember } from '../../src/etcd/pb/membership.ts'
 import {
   decodeConfChange,
   decodeEntry,
@@ -15,14 +15,14 @@ import {
   encodeConfChange,
   encodeEntry,
   encodeHardState,
-} from '../../src/model/pb/raftpb-codec.ts'
-import type { Entry } from '../../src/model/pb/raftpb.ts'
+} from '../../src/etcd/pb/raftpb-codec.ts'
+import type { Entry } from '../../src/etcd/pb/raftpb.ts'
 import {
   decodeWalMetadata,
   decodeWalSnapshot,
   encodeWalMetadata,
   type WalRecord,
-} from '../../src/model/pb/walpb.ts'
+} from '../../src/etcd/pb/walpb.ts'
 import type { Result } from '../../src/base/result.ts'
 import { Disk } from '../../src/etcd/disk/disk.ts'
 import { listWalSegments } from '../../src/etcd/wal/segments.ts'

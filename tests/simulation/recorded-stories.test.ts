@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { decodeSessionRecording, findRecordingName } from '../../src/model/story/recorded-session.ts'
+import { decodeSessionRecording, findRecordingName } from '../../src/story/recorded-session.ts'
 import { readSession } from '../../src/node/cli/read-guide.ts'
 import { playStoryOrThrow } from '../support/play-story.ts'
 

@@ -10,13 +10,13 @@ import {
 import { startSyncWorker } from '../support/sync-worker.ts'
 import type { ClientRequest } from '../../src/model/input/client-request.ts'
 import { posAtEndOfInstant, START_POS, type Pos } from '../../src/model/position.ts'
-import type { OpenedMember } from '../../src/model/protocol/view/storage.ts'
+import type { OpenedMember } from '../../src/model/frames/storage.ts'
 import { RECORDING_LIMITS } from '../../src/model/recording/recording-limits.ts'
 import { parseRecording } from '../../src/model/recording/recording-parse.ts'
 import type { RecordedInput } from '../../src/model/recording/recording.ts'
 import { createInitialAppState } from '../../src/web/session/store/initial-state.ts'
 import { appendSimFrames, applyRunReset } from '../../src/web/session/store/reducers.ts'
-import { MAX_FRAME_TEXT } from '../../src/worker/views/abridge.ts'
+import { MAX_FRAME_TEXT } from '../../src/model/events/abridge.ts'
 
 const SECOND = 1_000_000
 const at = (seconds: number): Pos => posAtEndOfInstant(seconds * SECOND)

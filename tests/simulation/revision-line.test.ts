@@ -1,9 +1,9 @@
 import { afterEach, expect, test, vi } from 'vitest'
 
 import { posAtEndOfInstant } from '../../src/model/position.ts'
-import { isRevisionListed } from '../../src/model/protocol/view/revisions.ts'
+import { isRevisionListed } from '../../src/model/frames/revisions.ts'
 import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
-import { parseLabScript } from '../../src/model/script/lab-script.ts'
+import { parseLabScript } from '../../src/story/script/lab-script.ts'
 import { Simulation } from '../../src/sim/cluster/simulation.ts'
 import { LabScriptRunner } from '../../src/sim/script/lab-runner.ts'
 import { createSession } from '../../src/web/session/create-session.ts'

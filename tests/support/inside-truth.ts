@@ -1,12 +1,12 @@
 import { expect } from 'vitest'
 
 import { DB_PATH } from '../../src/etcd/server/storage/backend.ts'
-import { STORAGE_LIMITS, type StorageStep } from '../../src/model/protocol/view/storage.ts'
+import { STORAGE_LIMITS, type StorageStep } from '../../src/model/frames/storage.ts'
 import { dataDirFiles } from '../../src/sim/cluster/data-dir.ts'
 import type { SimMember } from '../../src/sim/cluster/member.ts'
-import { listDrawnItems, type DrawnItem } from '../../src/web/renderer/mark.ts'
+import { listDrawnItems, type DrawnItem } from '../../src/renderer/shared/mark.ts'
 import type { SeekableRun } from '../../src/worker/seekable-run.ts'
-import { buildWorldFromSim } from '../../src/worker/views/world.ts'
+import { buildWorldFromSim } from '../../src/worker/frames/world.ts'
 import { readKeyBucket, readWalEntries, type ReadRow } from './independent-readers.ts'
 import { drawTestStage } from './worlds.ts'
 

@@ -10,7 +10,7 @@ import {
   type Message,
   createRaftMessage,
   type MessageType,
-} from '../../src/model/pb/raftpb.ts'
+} from '../../src/etcd/pb/raftpb.ts'
 import { confChangeFromEntry } from '../../src/etcd/raft/confchange/conf-change-v2.ts'
 import { BASE_RAFT_OPTIONS } from './plain-options.ts'
 import {

@@ -2,10 +2,10 @@ import fc from 'fast-check'
 import { beforeAll, expect } from 'vitest'
 
 import { LANGS } from '../../src/base/lang.ts'
-import '../../src/web/i18n/translator.ts'
+import '../../src/i18n/translator.ts'
 import { caseCount } from './scale.ts'
 import { FIRST_FUZZ_SEED } from './seeds.ts'
-import { loadTranslations } from '../../src/web/i18n/texts.ts'
+import { loadTranslations } from '../../src/i18n/texts.ts'
 
 fc.configureGlobal({ seed: FIRST_FUZZ_SEED, numRuns: caseCount(100) })
 

@@ -1,6 +1,6 @@
 import { defaultClusterConfig, type ClusterConfig } from '../../src/model/recording/config.ts'
 import { RECORDING_VERSION, type Recording } from '../../src/model/recording/recording.ts'
-import { parseLabScript } from '../../src/model/script/lab-script.ts'
+import { parseLabScript } from '../../src/story/script/lab-script.ts'
 import { Simulation } from '../../src/sim/cluster/simulation.ts'
 import { LabScriptRunner } from '../../src/sim/script/lab-runner.ts'
 

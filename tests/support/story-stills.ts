@@ -1,4 +1,4 @@
-import type { StillFrame } from '../../src/model/protocol/view/guide.ts'
+import type { StillFrame } from '../../src/story/queries.ts'
 import { buildStoryStillFrames } from '../../src/worker/guide/stills.ts'
 import { playBuiltInStory } from './play-story.ts'
 

@@ -10,7 +10,7 @@ import { INVARIANT_CHECKERS } from '../../src/sim/cluster/checkers/index.ts'
 import { WorkerHost } from '../../src/worker/host.ts'
 import { handlePanel } from '../../src/worker/panels/handle-panel-query.ts'
 import { RUN_LIMITS, type RunLimits } from '../../src/worker/seekable-run.ts'
-import { StorageRecorder } from '../../src/worker/views/storage-steps.ts'
+import { StorageRecorder } from '../../src/worker/frames/storage-steps.ts'
 
 type Message = WorkerRequest | Exclude<MessageToWorker, { kind: 'request' }>
 

@@ -1,14 +1,14 @@
 import type { Lang } from '../../src/base/lang.ts'
 import { quorumSize } from '../../src/base/quorum.ts'
-import type { Flight, MemberView, World } from '../../src/model/protocol/view/world.ts'
-import { createCatalogTranslator } from '../../src/web/i18n/translator.ts'
-import type { StageMoment, StageOptions } from '../../src/web/renderer/input.ts'
+import type { Flight, MemberView, World } from '../../src/model/frames/world.ts'
+import { createCatalogTranslator } from '../../src/i18n/translator.ts'
+import type { StageMoment, StageOptions } from '../../src/renderer/shared/input.ts'
 import {
   buildStageDrawing,
   type LayoutTween,
   type StageDrawing,
-} from '../../src/web/renderer/stage-drawing.ts'
-import { STILL_OPTIONS } from '../../src/web/renderer/still-drawing.ts'
+} from '../../src/renderer/stage-drawing.ts'
+import { STILL_OPTIONS } from '../../src/renderer/still-drawing.ts'
 
 /** Simulated time of the hand-built fixtures that the renderer tests use. */
 export const FIXTURE_TIME = 12_462_000

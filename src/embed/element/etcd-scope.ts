@@ -48,7 +48,7 @@ const API_METHODS: Readonly<Record<Call, 1>> = {
 /** Default style for control buttons in the host page's text, since many sites reset button styles. */
 const CONTROL_BUTTON_STYLE = `[data-etcdscope]{padding:0 .4em;border:0;border-radius:4px;background:#8883;color:inherit;font:inherit;cursor:pointer}`
 
-const MESSAGES = import.meta.glob<ElementMessages>('../../web/i18n/*/embed.ts', {
+const MESSAGES = import.meta.glob<ElementMessages>('../../i18n/*/embed.ts', {
   eager: true,
   import: 'elementMessages',
 })

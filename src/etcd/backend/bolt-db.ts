@@ -1,5 +1,5 @@
 import { toBinaryString } from '../../base/binary-string.ts'
-import { type KeyValue, keyValueSize } from '../../model/pb/mvccpb.ts'
+import { type KeyValue, keyValueSize } from '../pb/mvccpb.ts'
 import {
   encodeLeafValue,
   writeBoltPageHeader,

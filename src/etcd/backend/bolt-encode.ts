@@ -1,4 +1,4 @@
-import { encodeKeyValue } from '../../model/pb/mvccpb.ts'
+import { encodeKeyValue } from '../pb/mvccpb.ts'
 import {
   BRANCH_PAGE,
   BUCKET_LEAF_FLAG,

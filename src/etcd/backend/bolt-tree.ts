@@ -1,4 +1,4 @@
-import type { KeyValue } from '../../model/pb/mvccpb.ts'
+import type { KeyValue } from '../pb/mvccpb.ts'
 import { BUCKET_HEADER_BYTES, BOLT_ELEMENT_HEADER_BYTES, PAGE_HEADER_BYTES } from './bolt-format.ts'
 
 /** A byte string with one UTF-16 code unit per byte, so that `<` orders keys as bbolt does. */

@@ -1,4 +1,4 @@
-import { decodeKeyValue, type KeyValue } from '../../model/pb/mvccpb.ts'
+import { decodeKeyValue, type KeyValue } from '../pb/mvccpb.ts'
 import type { BoltRow } from './bolt-page.ts'
 
 /** A decoded row of the `key` bucket. For a tombstone, `kv` has only the key. */

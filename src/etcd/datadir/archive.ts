@@ -2,7 +2,7 @@ import { Gunzip, Unzip, UnzipInflate } from 'fflate'
 
 import type { ByteSource } from '../../base/byte-source.ts'
 import { ok, err, type Result } from '../../base/result.ts'
-import type { DataDirProblem } from '../../model/data-dirs/data-dirs.ts'
+import type { DataDirProblem } from '../../model/recording/data-dirs.ts'
 import { hasBoltMagic, type DataDirFile, SparseFileBuilder } from './data-file.ts'
 import { TarReader } from './tar.ts'
 import { isAllZeros } from '../../base/zeros.ts'

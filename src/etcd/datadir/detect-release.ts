@@ -1,4 +1,4 @@
-import { decodeEntryPayload } from '../../model/pb/etcdserverpb-codec.ts'
+import { decodeEntryPayload } from '../pb/etcdserverpb-codec.ts'
 import { type MinorVersion, minorNumberOf, MINOR_VERSIONS } from '../../model/releases/releases.ts'
 import type { WalRecordIndex } from '../wal/wal-log.ts'
 import { isEntryKindReleaseDependent } from './entry-kind.ts'

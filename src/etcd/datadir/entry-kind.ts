@@ -1,6 +1,6 @@
-import { decodeEntryPayload } from '../../model/pb/etcdserverpb-codec.ts'
-import type { InternalRaftRequest } from '../../model/pb/etcdserverpb.ts'
-import type { Entry } from '../../model/pb/raftpb.ts'
+import { decodeEntryPayload } from '../pb/etcdserverpb-codec.ts'
+import type { InternalRaftRequest } from '../pb/etcdserverpb.ts'
+import type { Entry } from '../pb/raftpb.ts'
 
 /** Classifies a Raft log entry, for example as `empty`, `v3:put`, `v2:PUT` or `conf_change`. */
 export function classifyEntry(entry: Entry): string {

@@ -1,14 +1,14 @@
 import { ID_NONE, type Id64 } from '../../base/id64.ts'
 import { ok, err, type Result } from '../../base/result.ts'
-import { computeInitialMemberId, type Member } from '../../model/pb/membership.ts'
-import { EMPTY_HARD_STATE } from '../../model/pb/raftpb.ts'
+import { computeInitialMemberId, type Member } from '../pb/membership.ts'
+import { EMPTY_HARD_STATE } from '../pb/raftpb.ts'
 import {
   type ClusterConfig,
   defaultClusterConfig,
   type ConfiguredMember,
 } from '../../model/recording/config.ts'
-import type { DataDirFileBytes, DataDirMember, DataDirProblem } from '../../model/data-dirs/data-dirs.ts'
-import { encodeDataDirs } from '../../model/data-dirs/encode-data-dirs.ts'
+import type { DataDirFileBytes, DataDirMember, DataDirProblem } from '../../model/recording/data-dirs.ts'
+import { encodeDataDirs } from './encode-data-dirs.ts'
 import { isValidMemberName, validateClusterConfig } from '../../model/recording/settings.ts'
 import { type ParsedMemberDir, findMemberName } from './parsed-member.ts'
 import { membershipAtIndex } from './known-members.ts'

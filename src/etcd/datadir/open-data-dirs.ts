@@ -1,6 +1,6 @@
 import { ok, err, type Result } from '../../base/result.ts'
-import type { DataDirProblem } from '../../model/data-dirs/data-dirs.ts'
-import { MAX_DATA_DIRS_BYTES } from '../../model/data-dirs/parse-data-dirs.ts'
+import type { DataDirProblem } from '../../model/recording/data-dirs.ts'
+import { MAX_DATA_DIRS_BYTES } from './parse-data-dirs.ts'
 import { defaultClusterConfig } from '../../model/recording/config.ts'
 import { getReleaseBehavior } from '../../model/releases/releases.ts'
 import { splitBackupHash, validateBackupHash } from '../server/offline/db-file.ts'

@@ -1,4 +1,4 @@
-import type { ApiResponse } from '../../model/pb/rpcpb.ts'
+import type { ApiResponse } from '../pb/rpcpb.ts'
 import type { ClientAuthRequest } from '../../model/input/client-request.ts'
 import { formatAuthConfirmation } from './auth-text.ts'
 import { unwrapRpcReply, type EtcdctlInvocation } from './invocation.ts'

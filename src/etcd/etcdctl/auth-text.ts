@@ -1,5 +1,5 @@
 import { equalBytes, decodeUtf8 } from '../../base/bytes.ts'
-import type { Permission } from '../../model/pb/authpb.ts'
+import type { Permission } from '../pb/authpb.ts'
 import type { ClientRequest } from '../../model/input/client-request.ts'
 import { prefixRangeEnd, rangeEndForKeyOption } from '../../model/input/key-span.ts'
 

@@ -1,6 +1,6 @@
 import { decodeUtf8 } from '../../base/bytes.ts'
 import { idToHex, type Id64 } from '../../base/id64.ts'
-import type { ApiResponse, RangeResponse } from '../../model/pb/rpcpb.ts'
+import type { ApiResponse, RangeResponse } from '../pb/rpcpb.ts'
 import type { ClientRequest, ClientTxnRequest } from '../../model/input/client-request.ts'
 import { isInVersionRange } from '../../model/releases/releases.ts'
 import type { EtcdctlCommandSpec } from './command-spec.ts'

@@ -1,4 +1,4 @@
-import type { HashResponse, StatusResponse } from '../../model/pb/rpcpb.ts'
+import type { HashResponse, StatusResponse } from '../pb/rpcpb.ts'
 import { valueForRelease, type ByRelease, getReleaseBehavior } from '../../model/releases/releases.ts'
 import type { EtcdctlCommandSpec } from './command-spec.ts'
 import {

@@ -1,6 +1,6 @@
 import type { ClientRequest } from '../../model/input/client-request.ts'
 import type { SimMicros } from '../../model/position.ts'
-import type { ApiResponse } from '../../model/pb/rpcpb.ts'
+import type { ApiResponse } from '../pb/rpcpb.ts'
 import { valueForRelease, type ByRelease } from '../../model/releases/releases.ts'
 import { parseGoDuration } from '../../base/go-duration.ts'
 import { parseGoInt } from './go-int.ts'

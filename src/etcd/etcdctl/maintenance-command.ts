@@ -1,5 +1,5 @@
 import { idToHex, id64, ID_NONE } from '../../base/id64.ts'
-import type { AlarmMember } from '../../model/pb/rpcpb.ts'
+import type { AlarmMember } from '../pb/rpcpb.ts'
 import { getReleaseBehavior, valueForRelease, type ByRelease } from '../../model/releases/releases.ts'
 import type { EtcdctlCommandSpec } from './command-spec.ts'
 import { formatGoDuration } from '../../base/go-duration.ts'

@@ -1,9 +1,9 @@
 import { assertNever } from '../../base/assert.ts'
 import { idToHex, ID_NONE } from '../../base/id64.ts'
-import { type Permission, PERMISSION_TYPES } from '../../model/pb/authpb.ts'
-import { ALARM_TYPES } from '../../model/pb/etcdserverpb.ts'
-import type { Member } from '../../model/pb/membership.ts'
-import type { KeyValue } from '../../model/pb/mvccpb.ts'
+import { type Permission, PERMISSION_TYPES } from '../pb/authpb.ts'
+import { ALARM_TYPES } from '../pb/etcdserverpb.ts'
+import type { Member } from '../pb/membership.ts'
+import type { KeyValue } from '../pb/mvccpb.ts'
 import type {
   ApiResponse,
   DowngradeInfo,
@@ -12,7 +12,7 @@ import type {
   ResponseHeader,
   StatusResponse,
   WatchResponse,
-} from '../../model/pb/rpcpb.ts'
+} from '../pb/rpcpb.ts'
 import { valueForRelease, type ByRelease } from '../../model/releases/releases.ts'
 import {
   JSON_NULL,

@@ -1,5 +1,5 @@
 import type { ClientRequest } from '../../model/input/client-request.ts'
-import type { ApiResponse } from '../../model/pb/rpcpb.ts'
+import type { ApiResponse } from '../pb/rpcpb.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { ReleaseName } from '../../model/releases/releases.ts'
 

@@ -1,4 +1,4 @@
-import { PERMISSION_TYPES } from '../../model/pb/authpb.ts'
+import { PERMISSION_TYPES } from '../pb/authpb.ts'
 import type { KeyRangeOption } from '../../model/input/client-request.ts'
 import { sendAuthRequest, runAuthChangeCommand, requireNameArg } from './auth-request.ts'
 import type { EtcdctlCommandSpec } from './command-spec.ts'

@@ -6,7 +6,7 @@ import {
   parseGoBool,
   stripExperimentalPrefix,
 } from '../../model/recording/server-settings.ts'
-import { formatFatalLogLine } from '../../model/releases/fatal-log-line.ts'
+import { formatFatalLogLine } from './fatal-log-line.ts'
 import {
   getReleaseBehavior,
   valueForRelease,

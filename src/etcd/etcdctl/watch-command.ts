@@ -4,7 +4,7 @@ import {
   type ApiResponse,
   type WatchEvent,
   type WatchResponse,
-} from '../../model/pb/rpcpb.ts'
+} from '../pb/rpcpb.ts'
 import { valueForRelease } from '../../model/releases/releases.ts'
 import { argify } from './argify.ts'
 import { goQuoteBytes, goQuote } from '../../base/go-quote.ts'

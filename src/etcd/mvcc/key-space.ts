@@ -1,5 +1,5 @@
 import { ID_NONE, type Id64 } from '../../base/id64.ts'
-import type { KeyValue } from '../../model/pb/mvccpb.ts'
+import type { KeyValue } from '../pb/mvccpb.ts'
 import { toKeyRange } from './key-range.ts'
 import type { Revision } from './revision.ts'
 import type { KeyRange } from './tree-index.ts'

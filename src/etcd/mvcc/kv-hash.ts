@@ -1,6 +1,6 @@
 import { encodeUtf8 } from '../../base/bytes.ts'
 import { crc32c } from '../../base/crc32c.ts'
-import { encodeKeyValue, encodeTombstone } from '../../model/pb/mvccpb.ts'
+import { encodeKeyValue, encodeTombstone } from '../pb/mvccpb.ts'
 import { type Revision, revisionToBytes, revisionToString } from './revision.ts'
 import type { MvccRevisionRow } from './row.ts'
 

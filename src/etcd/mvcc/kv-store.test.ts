@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { encodeKvStore } from '../../../tests/support/encode-kv-store.ts'
 import { ByteWriter } from '../../base/byte-writer.ts'
 import { compareBytes, decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
-import type { KeyValue } from '../../model/pb/mvccpb.ts'
+import type { KeyValue } from '../pb/mvccpb.ts'
 import { KvStore } from './kv-store.ts'
 import { caseCount } from '../../../tests/support/scale.ts'
 

@@ -1,6 +1,6 @@
 import { assert, defined } from '../../base/assert.ts'
 import type { Id64 } from '../../base/id64.ts'
-import type { KeyValue } from '../../model/pb/mvccpb.ts'
+import type { KeyValue } from '../pb/mvccpb.ts'
 import type { KeyIndex } from './key-index.ts'
 import { keyText } from './key-range.ts'
 import { type KvsInRange, KeySpace, type MvccError } from './key-space.ts'

@@ -1,4 +1,4 @@
-import type { KeyValue } from '../../model/pb/mvccpb.ts'
+import type { KeyValue } from '../pb/mvccpb.ts'
 
 /** One put or delete, stored as a row of etcd's `key` bucket. */
 export type MvccRevisionRow =

@@ -1,5 +1,5 @@
 import { defined } from '../../base/assert.ts'
-import type { KeyValue } from '../../model/pb/mvccpb.ts'
+import type { KeyValue } from '../pb/mvccpb.ts'
 import { KeyIndex, type KeyVersion } from './key-index.ts'
 import { OrderedMap } from './ordered-map.ts'
 import { type Revision, revisionToString } from './revision.ts'

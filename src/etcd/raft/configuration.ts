@@ -1,6 +1,6 @@
 import { assert } from '../../base/assert.ts'
 import { ID_NONE } from '../../base/id64.ts'
-import type { ConfChangeV2, ConfState, Snapshot } from '../../model/pb/raftpb.ts'
+import type { ConfChangeV2, ConfState, Snapshot } from '../pb/raftpb.ts'
 import { Changer, type ConfigChangeResult } from './confchange/changer.ts'
 import { entersJoint, leavesJoint } from './confchange/conf-change-v2.ts'
 import { restoreConfig } from './confchange/restore.ts'

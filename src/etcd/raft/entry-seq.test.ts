@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import type { Entry } from '../../model/pb/raftpb.ts'
+import type { Entry } from '../pb/raftpb.ts'
 import { ContiguousEntries } from './entry-seq.ts'
 import { caseCount } from '../../../tests/support/scale.ts'
 

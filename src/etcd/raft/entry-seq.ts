@@ -1,5 +1,5 @@
 import { assert } from '../../base/assert.ts'
-import type { Entry } from '../../model/pb/raftpb.ts'
+import type { Entry } from '../pb/raftpb.ts'
 
 const CHUNK_LENGTH = 256
 

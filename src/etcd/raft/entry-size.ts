@@ -1,6 +1,6 @@
 import { EMPTY_BYTES } from '../../base/bytes.ts'
-import type { Entry } from '../../model/pb/raftpb.ts'
-import { entrySize } from '../../model/pb/raftpb-codec.ts'
+import type { Entry } from '../pb/raftpb.ts'
+import { entrySize } from '../pb/raftpb-codec.ts'
 import type { RaftRelease } from './release.ts'
 
 /** A function that returns an entry's encoded size in bytes. */

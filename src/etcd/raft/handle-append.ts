@@ -1,5 +1,5 @@
 import { idToHex } from '../../base/id64.ts'
-import { type Message, createRaftMessage } from '../../model/pb/raftpb.ts'
+import { type Message, createRaftMessage } from '../pb/raftpb.ts'
 import { restoreSnapshot } from './configuration.ts'
 import type { Raft } from './raft.ts'
 

@@ -1,6 +1,6 @@
 import { goQuoteBytes } from '../../base/go-quote.ts'
 import { idToDecimal, idToHex, type Id64 } from '../../base/id64.ts'
-import type { ConfState } from '../../model/pb/raftpb.ts'
+import type { ConfState } from '../pb/raftpb.ts'
 import { type AnyConfChange, asV2, isConfChangeV2 } from './confchange/conf-change-v2.ts'
 import type { RaftRelease } from './release.ts'
 

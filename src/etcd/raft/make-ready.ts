@@ -1,5 +1,5 @@
 import { type Id64, ID_NONE } from '../../base/id64.ts'
-import { type HardState, type Message, createRaftMessage } from '../../model/pb/raftpb.ts'
+import { type HardState, type Message, createRaftMessage } from '../pb/raftpb.ts'
 import type { Raft } from './raft.ts'
 import type { Ready, SoftState } from './ready.ts'
 

@@ -1,6 +1,6 @@
 import { assert } from '../../base/assert.ts'
 import type { Id64 } from '../../base/id64.ts'
-import type { Message } from '../../model/pb/raftpb.ts'
+import type { Message } from '../pb/raftpb.ts'
 import type { ProgressTracker } from './tracker/progress-tracker.ts'
 
 export interface PendingRead {

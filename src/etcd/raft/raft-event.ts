@@ -4,9 +4,9 @@ import type {
   ProgressState,
   RaftRole,
   VoteRejectReason,
-} from '../../model/pb/raft-state.ts'
+} from '../../model/raft-state.ts'
 import type { Id64 } from '../../base/id64.ts'
-import type { Entry, MessageType } from '../../model/pb/raftpb.ts'
+import type { Entry, MessageType } from '../pb/raftpb.ts'
 
 export type LogLevel = 'DEBUG' | 'INFO' | 'WARN' | 'ERROR'
 

@@ -9,7 +9,7 @@ import {
   type Message,
   createRaftMessage,
   type MessageType,
-} from '../../model/pb/raftpb.ts'
+} from '../pb/raftpb.ts'
 import type { RaftConfig } from './config.ts'
 import { asV2, confChangeToEntry } from './confchange/conf-change-v2.ts'
 import { applyConfChange, restoreConfState } from './configuration.ts'

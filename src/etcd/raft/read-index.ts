@@ -1,5 +1,5 @@
 import { ID_NONE } from '../../base/id64.ts'
-import { type Message, createRaftMessage } from '../../model/pb/raftpb.ts'
+import { type Message, createRaftMessage } from '../pb/raftpb.ts'
 import type { Raft } from './raft.ts'
 import { readRequestContext } from './pending-reads.ts'
 import { bcastHeartbeatWithContext, committedEntryInCurrentTerm } from './replicate.ts'

@@ -1,5 +1,5 @@
 import type { Id64 } from '../../base/id64.ts'
-import type { Message } from '../../model/pb/raftpb.ts'
+import type { Message } from '../pb/raftpb.ts'
 import { readRequestContext, type PendingRead, type ReadOnlyQueue } from './pending-reads.ts'
 import type { ProgressTracker } from './tracker/progress-tracker.ts'
 

@@ -1,5 +1,5 @@
 import type { Id64 } from '../../base/id64.ts'
-import type { Message } from '../../model/pb/raftpb.ts'
+import type { Message } from '../pb/raftpb.ts'
 import type { PendingRead, ReadOnlyQueue } from './pending-reads.ts'
 import { ContextKeyedReadOnly } from './read-only-3-6.ts'
 import type { RaftRelease } from './release.ts'

@@ -1,6 +1,6 @@
-import type { RaftRole } from '../../model/pb/raft-state.ts'
+import type { RaftRole } from '../../model/raft-state.ts'
 import type { Id64 } from '../../base/id64.ts'
-import type { Entry, HardState, Message, Snapshot } from '../../model/pb/raftpb.ts'
+import type { Entry, HardState, Message, Snapshot } from '../pb/raftpb.ts'
 
 export interface SoftState {
   readonly lead: Id64

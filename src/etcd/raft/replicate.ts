@@ -1,6 +1,6 @@
 import { assert } from '../../base/assert.ts'
 import { idToHex, type Id64 } from '../../base/id64.ts'
-import { type Entry, createRaftMessage } from '../../model/pb/raftpb.ts'
+import { type Entry, createRaftMessage } from '../pb/raftpb.ts'
 import { payloadsSize } from './entry-size.ts'
 import type { Raft } from './raft.ts'
 import type { Progress } from './tracker/progress.ts'

@@ -1,4 +1,4 @@
-import type { TermAndIndex } from '../../model/pb/raft-state.ts'
+import type { TermAndIndex } from '../../model/raft-state.ts'
 import { ID_NONE, type Id64 } from '../../base/id64.ts'
 import type { Raft } from './raft.ts'
 

@@ -1,4 +1,4 @@
-import type { RaftRole } from '../../model/pb/raft-state.ts'
+import type { RaftRole } from '../../model/raft-state.ts'
 import type { Id64 } from '../../base/id64.ts'
 import type { Raft } from './raft.ts'
 import type { RaftProgressInfo } from './tracker/progress.ts'

@@ -1,5 +1,5 @@
 import { idToHex, ID_NONE } from '../../base/id64.ts'
-import type { Message } from '../../model/pb/raftpb.ts'
+import type { Message } from '../pb/raftpb.ts'
 import { hup } from './campaign.ts'
 import { handleAppendEntries, handleHeartbeat, handleSnapshot } from './handle-append.ts'
 import type { Raft } from './raft.ts'

@@ -1,6 +1,6 @@
 import { assert } from '../../base/assert.ts'
 import { idToHex, ID_NONE } from '../../base/id64.ts'
-import type { Entry, Message } from '../../model/pb/raftpb.ts'
+import type { Entry, Message } from '../pb/raftpb.ts'
 import { asV2, confChangeFromEntry, type AnyConfChange } from './confchange/conf-change-v2.ts'
 import { REJECTED_CONF_CHANGE_DATA } from './entry-size.ts'
 import type { Raft } from './raft.ts'

@@ -1,5 +1,5 @@
 import { idToHex, ID_NONE } from '../../base/id64.ts'
-import { type Message, createRaftMessage, type Snapshot } from '../../model/pb/raftpb.ts'
+import { type Message, createRaftMessage, type Snapshot } from '../pb/raftpb.ts'
 import { handleVoteRequest, hup, ignoreStaleVote, ignoredInLease, rejectStalePreVote } from './campaign.ts'
 import { confChangeToEntry } from './confchange/conf-change-v2.ts'
 import { payloadsSize } from './entry-size.ts'

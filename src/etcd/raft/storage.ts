@@ -5,8 +5,8 @@ import {
   type Entry,
   type HardState,
   type Snapshot,
-} from '../../model/pb/raftpb.ts'
-import { entrySize } from '../../model/pb/raftpb-codec.ts'
+} from '../pb/raftpb.ts'
+import { entrySize } from '../pb/raftpb-codec.ts'
 import { ContiguousEntries } from './entry-seq.ts'
 import { limitSize } from './entry-size.ts'
 

@@ -1,6 +1,6 @@
-import type { TermAndIndex } from '../../model/pb/raft-state.ts'
+import type { TermAndIndex } from '../../model/raft-state.ts'
 import { assert } from '../../base/assert.ts'
-import type { Entry, Snapshot } from '../../model/pb/raftpb.ts'
+import type { Entry, Snapshot } from '../pb/raftpb.ts'
 import { ContiguousEntries } from './entry-seq.ts'
 import type { RaftEventBuffer } from './journal.ts'
 

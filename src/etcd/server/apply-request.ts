@@ -1,6 +1,6 @@
 import type { Id64 } from '../../base/id64.ts'
-import type { InternalRaftRequest, TxnRequest } from '../../model/pb/etcdserverpb.ts'
-import type { ApiResponse, ResponseHeader } from '../../model/pb/rpcpb.ts'
+import type { InternalRaftRequest, TxnRequest } from '../pb/etcdserverpb.ts'
+import type { ApiResponse, ResponseHeader } from '../pb/rpcpb.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { Lessor } from '../lease/lessor.ts'
 import { bytesOfKey } from '../mvcc/key-range.ts'

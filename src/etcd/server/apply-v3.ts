@@ -1,5 +1,5 @@
-import type { InternalRaftRequest } from '../../model/pb/etcdserverpb.ts'
-import { revisionOnlyResponseHeader, type ApiResponse } from '../../model/pb/rpcpb.ts'
+import type { InternalRaftRequest } from '../pb/etcdserverpb.ts'
+import { revisionOnlyResponseHeader, type ApiResponse } from '../pb/rpcpb.ts'
 import { applyRequest } from './apply-request.ts'
 import { finishAutoCompaction } from './storage/auto-compactor.ts'
 import { scheduleCompactionBatch } from './storage/compaction.ts'

@@ -1,5 +1,5 @@
-import { encodeInternalRaftRequest } from '../../model/pb/etcdserverpb-codec.ts'
-import { createInternalRaftRequest } from '../../model/pb/etcdserverpb.ts'
+import { encodeInternalRaftRequest } from '../pb/etcdserverpb-codec.ts'
+import { createInternalRaftRequest } from '../pb/etcdserverpb.ts'
 import { idToHex, ID_NONE, type Id64 } from '../../base/id64.ts'
 import { defined } from '../../base/assert.ts'
 import { formatGoDuration } from '../../base/go-duration.ts'

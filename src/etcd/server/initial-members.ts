@@ -4,11 +4,11 @@ import {
   encodeMember,
   computeInitialMemberId,
   type Member,
-} from '../../model/pb/membership.ts'
-import { encodeConfChange } from '../../model/pb/raftpb-codec.ts'
-import type { Entry } from '../../model/pb/raftpb.ts'
+} from '../pb/membership.ts'
+import { encodeConfChange } from '../pb/raftpb-codec.ts'
+import type { Entry } from '../pb/raftpb.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
-import { getDataDirs } from '../../model/data-dirs/data-dirs.ts'
+import { getDataDirs } from '../../model/recording/data-dirs.ts'
 import type { InitialMember } from '../../model/recording/initial-cluster.ts'
 
 /** Returns the initial members of a cluster config, sorted by ID. */

@@ -1,4 +1,4 @@
-import type { Message } from '../../model/pb/raftpb.ts'
+import type { Message } from '../pb/raftpb.ts'
 import type { ServerHost } from './server-host.ts'
 import { lateHeartbeatLogLines, writeServerLogLines } from './server-log.ts'
 import type { ServerState } from './server-state.ts'

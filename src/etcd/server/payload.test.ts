@@ -2,8 +2,8 @@ import { resolveServerConfig } from '../../model/recording/server-settings.ts'
 import { describe, expect, it } from 'vitest'
 import { idToHex, parseId64, type Id64 } from '../../base/id64.ts'
 import { encodeUtf8 } from '../../base/bytes.ts'
-import { computeInitialMemberId } from '../../model/pb/membership.ts'
-import type { Entry } from '../../model/pb/raftpb.ts'
+import { computeInitialMemberId } from '../pb/membership.ts'
+import type { Entry } from '../pb/raftpb.ts'
 import { defaultClusterConfig } from '../../model/recording/config.ts'
 import { Disk } from '../disk/disk.ts'
 import { Wal } from '../wal/wal.ts'
@@ -13,8 +13,8 @@ import {
   createDeleteRangeRequest,
   createInternalRaftRequest,
   createPutRequest,
-} from '../../model/pb/etcdserverpb.ts'
-import { encodeInternalRaftRequest } from '../../model/pb/etcdserverpb-codec.ts'
+} from '../pb/etcdserverpb.ts'
+import { encodeInternalRaftRequest } from '../pb/etcdserverpb-codec.ts'
 import {
   summarizeEntryPayload,
   encodeRequestId,

@@ -1,4 +1,4 @@
-import type { Message } from '../../model/pb/raftpb.ts'
+import type { Message } from '../pb/raftpb.ts'
 
 /**
  * Filters a Ready's messages like etcd's `processMessages`: keeps only the last MsgAppResp, and separates the

@@ -1,5 +1,5 @@
 import type { Id64 } from '../../base/id64.ts'
-import type { ConfChange } from '../../model/pb/raftpb.ts'
+import type { ConfChange } from '../pb/raftpb.ts'
 import type { MembershipRequest } from '../../model/input/client-request.ts'
 
 /** A proposal whose result this member is waiting for, tracked by request ID. */

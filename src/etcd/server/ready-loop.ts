@@ -1,5 +1,5 @@
 import { defined } from '../../base/assert.ts'
-import type { Entry } from '../../model/pb/raftpb.ts'
+import type { Entry } from '../pb/raftpb.ts'
 import type { Ready } from '../raft/raw-node.ts'
 import { applyEntry } from './apply.ts'
 import { endDefrag } from './storage/defrag.ts'

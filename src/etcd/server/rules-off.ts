@@ -1,5 +1,5 @@
 import { ID_NONE } from '../../base/id64.ts'
-import type { HardState } from '../../model/pb/raftpb.ts'
+import type { HardState } from '../pb/raftpb.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
 
 /** The safety rules that can be disabled and that the server, rather than raft, enforces. */

@@ -1,6 +1,6 @@
 import type { Id64 } from '../../base/id64.ts'
-import type { ApiResponse, ResponseHeader } from '../../model/pb/rpcpb.ts'
-import type { ConfState, Message } from '../../model/pb/raftpb.ts'
+import type { ApiResponse, ResponseHeader } from '../pb/rpcpb.ts'
+import type { ConfState, Message } from '../pb/raftpb.ts'
 import type { ClientRequest } from '../../model/input/client-request.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { DiskEvent } from '../../model/events/disks.ts'

@@ -1,6 +1,6 @@
 import { idToHex, type Id64 } from '../../base/id64.ts'
-import type { Member } from '../../model/pb/membership.ts'
-import type { AlarmMember } from '../../model/pb/rpcpb.ts'
+import type { Member } from '../pb/membership.ts'
+import type { AlarmMember } from '../pb/rpcpb.ts'
 import { formatGoDuration } from '../../base/go-duration.ts'
 import type { SimMicros } from '../../model/position.ts'
 import { MIN_CLUSTER_VERSION } from './membership/cluster-info.ts'

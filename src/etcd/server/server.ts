@@ -1,6 +1,6 @@
 import type { Id64 } from '../../base/id64.ts'
 import { ok, type Result } from '../../base/result.ts'
-import type { Message } from '../../model/pb/raftpb.ts'
+import type { Message } from '../pb/raftpb.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { Disk, LazyDbFileContent } from '../disk/disk.ts'
 import type { RawNode } from '../raft/raw-node.ts'

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 
 import { encodeUtf8 } from '../../base/bytes.ts'
 import { id64 } from '../../base/id64.ts'
-import type { Snapshot } from '../../model/pb/raftpb.ts'
+import type { Snapshot } from '../pb/raftpb.ts'
 import { decodeSnapFile, encodeSnapFile, isSnapFileName, snapFileName } from './snap-file.ts'
 
 const SNAPSHOT: Snapshot = {

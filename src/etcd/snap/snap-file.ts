@@ -2,9 +2,9 @@ import type { ByteSource } from '../../base/byte-source.ts'
 import { crc32c } from '../../base/crc32c.ts'
 import { EMPTY_BYTES } from '../../base/bytes.ts'
 import { ok, err, type Result } from '../../base/result.ts'
-import { decodeSnapshot, encodeSnapshot } from '../../model/pb/raftpb-codec.ts'
-import type { Snapshot } from '../../model/pb/raftpb.ts'
-import * as pb from '../../model/pb/schema.ts'
+import { decodeSnapshot, encodeSnapshot } from '../pb/raftpb-codec.ts'
+import type { Snapshot } from '../pb/raftpb.ts'
+import * as pb from '../pb/schema.ts'
 
 interface SnapFile {
   readonly crc: number

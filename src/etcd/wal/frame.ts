@@ -1,4 +1,4 @@
-import { encodeWalRecord, type WalRecord } from '../../model/pb/walpb.ts'
+import { encodeWalRecord, type WalRecord } from '../pb/walpb.ts'
 
 /** Size of the length field that precedes each WAL record. */
 export const WAL_LENGTH_FIELD_BYTES = 8

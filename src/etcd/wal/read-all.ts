@@ -1,7 +1,7 @@
 import { NumericColumn } from '../../base/numeric-column.ts'
 import { equalBytes, EMPTY_BYTES } from '../../base/bytes.ts'
 import { ok, err, type Result } from '../../base/result.ts'
-import { EMPTY_HARD_STATE, type Entry, type HardState } from '../../model/pb/raftpb.ts'
+import { EMPTY_HARD_STATE, type Entry, type HardState } from '../pb/raftpb.ts'
 import { selectWalSegmentsFromIndex, type WalSegment } from './segments.ts'
 import type { WalRecordIndex } from './wal-log.ts'
 

@@ -1,7 +1,7 @@
 import { assert } from '../../base/assert.ts'
 import { type ByteSource, byteSourceFromArray } from '../../base/byte-source.ts'
 import { crc32c } from '../../base/crc32c.ts'
-import { decodeWalRecord, type WalRecord } from '../../model/pb/walpb.ts'
+import { decodeWalRecord, type WalRecord } from '../pb/walpb.ts'
 import { decodeWalFrameSize, isWalFrameTooLarge, WAL_LENGTH_FIELD_BYTES } from './frame.ts'
 
 const SECTOR_BYTES = 512

@@ -1,6 +1,6 @@
 import { EMPTY_BYTES } from '../../base/bytes.ts'
-import { decodeEntry } from '../../model/pb/raftpb-codec.ts'
-import { decodeWalSnapshot, type WalRecordType } from '../../model/pb/walpb.ts'
+import { decodeEntry } from '../pb/raftpb-codec.ts'
+import { decodeWalSnapshot, type WalRecordType } from '../pb/walpb.ts'
 import type { DiskFile } from '../disk/disk-file.ts'
 import { type WalSegmentEndStatus, type ScannedWalRecord, scanWalSegment } from './scan.ts'
 

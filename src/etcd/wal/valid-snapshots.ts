@@ -1,5 +1,5 @@
 import { ok, err, type Result } from '../../base/result.ts'
-import type { WalSnapshot } from '../../model/pb/walpb.ts'
+import type { WalSnapshot } from '../pb/walpb.ts'
 import type { WalRecordIndex } from './wal-log.ts'
 
 /**

@@ -1,6 +1,6 @@
 import type { FileSet } from '../../base/file-set.ts'
 import { EMPTY_BYTES } from '../../base/bytes.ts'
-import { decodeWalMetadata, type WalMetadata } from '../../model/pb/walpb.ts'
+import { decodeWalMetadata, type WalMetadata } from '../pb/walpb.ts'
 import { scanWalSegment } from './scan.ts'
 import { listWalSegments } from './segments.ts'
 

@@ -3,8 +3,8 @@ import { BlockCache } from '../../base/block-cache.ts'
 import { EMPTY_BYTES } from '../../base/bytes.ts'
 import { NumericColumn } from '../../base/numeric-column.ts'
 import type { FileSet } from '../../base/file-set.ts'
-import { decodeEntry, decodeHardState } from '../../model/pb/raftpb-codec.ts'
-import type { Entry, HardState } from '../../model/pb/raftpb.ts'
+import { decodeEntry, decodeHardState } from '../pb/raftpb-codec.ts'
+import type { Entry, HardState } from '../pb/raftpb.ts'
 import {
   decodeWalMetadata,
   decodeWalRecord,
@@ -14,7 +14,7 @@ import {
   type WalRecord,
   type WalRecordType,
   type WalSnapshot,
-} from '../../model/pb/walpb.ts'
+} from '../pb/walpb.ts'
 import { decodeWalFrameSize, WAL_LENGTH_FIELD_BYTES } from './frame.ts'
 import { type WalSegmentEndStatus, type ScannedWalRecord, visitWalSegmentRecords } from './scan.ts'
 import { listWalSegments, type WalSegment } from './segments.ts'

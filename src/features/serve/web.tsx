@@ -1,7 +1,7 @@
 import { type ReactNode, use } from 'react'
 
-import { withTranslations } from '../../web/i18n/texts.ts'
-import { useTexts } from '../../web/i18n/use-t.ts'
+import { withTranslations } from '../../i18n/texts.ts'
+import { useTexts } from '../../web/ui/kit/use-t.ts'
 import type { WebFeature } from '../../web/session/features.ts'
 import { useIsLive } from '../../web/session/session-context.tsx'
 import { lazyComponent } from '../../web/ui/kit/lazy-component.tsx'

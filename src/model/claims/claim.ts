@@ -1,4 +1,4 @@
-import type { TermAndIndex, ProgressState } from '../pb/raft-state.ts'
+import type { TermAndIndex, ProgressState } from '../raft-state.ts'
 import type { Name } from '../name.ts'
 import type { SimMicros } from '../position.ts'
 import type { DroppedProposal } from '../events/clients.ts'
@@ -8,7 +8,7 @@ import type { TraceEventOf } from '../events/trace.ts'
 
 /**
  * A statement that the UI can make about a run, as data. Text is rendered from the claim alone (in
- * `src/web/i18n`), and each kind has a checker that verifies it against the simulation (`tests/support/claims`). The
+ * `src/i18n`), and each kind has a checker that verifies it against the simulation (`tests/support/claims`). The
  * compiler requires both.
  */
 export type Claim = EventClaim | ClusterStateClaim

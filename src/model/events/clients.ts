@@ -1,4 +1,4 @@
-import type { ProposalDropReason } from '../pb/raft-state.ts'
+import type { ProposalDropReason } from '../raft-state.ts'
 import type { ClientRequest } from '../input/client-request.ts'
 import type { Name } from '../name.ts'
 import type { SimMicros } from '../position.ts'

@@ -1,4 +1,4 @@
-import type { TermAndIndex } from '../pb/raft-state.ts'
+import type { TermAndIndex } from '../raft-state.ts'
 
 /**
  * Returns whether the first log is less up-to-date (Raft §5.4.1): its last entry has a lower term, or the same term and

@@ -1,4 +1,4 @@
-import type { AlarmType } from '../pb/etcdserverpb.ts'
+import type { AlarmType } from '../../etcd/pb/etcdserverpb.ts'
 import type { Name } from '../name.ts'
 import type { TraceEventSpecTable } from './event-spec.ts'
 

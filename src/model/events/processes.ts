@@ -1,5 +1,5 @@
-import type { RaftRole } from '../pb/raft-state.ts'
-import type { TermAndIndex } from '../pb/raft-state.ts'
+import type { RaftRole } from '../raft-state.ts'
+import type { TermAndIndex } from '../raft-state.ts'
 import type { Name } from '../name.ts'
 import type { SimMicros } from '../position.ts'
 import { classifyFatalError } from './fatal-error.ts'

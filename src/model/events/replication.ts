@@ -1,5 +1,5 @@
-import type { ProgressState } from '../pb/raft-state.ts'
-import type { TermAndIndex } from '../pb/raft-state.ts'
+import type { ProgressState } from '../raft-state.ts'
+import type { TermAndIndex } from '../raft-state.ts'
 import type { Name } from '../name.ts'
 import type { EntrySummary, EntryKind } from './entry-summary.ts'
 import type { TraceEventSpecTable } from './event-spec.ts'

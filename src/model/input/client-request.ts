@@ -1,4 +1,4 @@
-import type { PermissionType } from '../pb/authpb.ts'
+import type { PermissionType } from '../../etcd/pb/authpb.ts'
 
 /** A client request, as stored in a recording. Keys and values are strings (see `decodeUtf8Losslessly` for other bytes), and 64-bit IDs are hex (`%x`). */
 export type ClientRequest =

@@ -1,14 +1,14 @@
-import type { PacingSegment } from '../pacing/episode.ts'
+import type { PacingSegment } from '../frames/episode.ts'
 import type { Input } from '../input/input.ts'
 import type { Pos, SimMicros } from '../position.ts'
 import type { RecordedInput, Recording } from '../recording/recording.ts'
 import type { UserError } from '../recording/user-error.ts'
 import type { PlaybackStepUnit } from '../events/event-display.ts'
 import type { TraceEvent } from '../events/trace.ts'
-import type { EventLogEntry } from './view/event-log.ts'
+import type { EventLogEntry } from '../frames/event-log.ts'
 import type { WorkerQueries } from './queries.ts'
-import type { PlanGoal, PlanOutcome } from './view/plan.ts'
-import type { TimelineMarker } from './view/timeline-marker.ts'
+import type { PlanGoal, PlanOutcome } from '../steps/plan.ts'
+import type { TimelineMarker } from '../frames/timeline-marker.ts'
 import type {
   ClientRequestView,
   ClientView,
@@ -19,8 +19,8 @@ import type {
   MemberView,
   InvariantViolationView,
   World,
-} from './view/world.ts'
-import type { OpenedMember, StorageStep } from './view/storage.ts'
+} from '../frames/world.ts'
+import type { OpenedMember, StorageStep } from '../frames/storage.ts'
 import type { RequestMessage, RequestOf, ResponseMessage } from '../../base/request-client.ts'
 import type { Result } from '../../base/result.ts'
 

@@ -1,5 +1,5 @@
 import type { Result } from '../../base/result.ts'
-import type { DataDirProblem } from '../data-dirs/data-dirs.ts'
+import type { DataDirProblem } from '../recording/data-dirs.ts'
 import type { Name } from '../input/input.ts'
 import type { ClusterConfig } from '../recording/config.ts'
 

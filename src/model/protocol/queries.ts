@@ -1,10 +1,10 @@
 import type { RequestOf } from '../../base/request-client.ts'
 import type { Pos, SimMicros } from '../position.ts'
 import type { Recording } from '../recording/recording.ts'
-import type { ExerciseGrade, PlayedStory } from '../story/story.ts'
+import type { ExerciseGrade, PlayedStory } from '../../story/story.ts'
 import type { OpenFilesResponse, UserFile } from './open-files.ts'
-import type { GoalCheckQuery, GoalCheckResult, PlayStoryQuery, StillFrame } from './view/guide.ts'
-import type { PanelQuery, PanelResponse } from './view/panel.ts'
+import type { GoalCheckQuery, GoalCheckResult, PlayStoryQuery, StillFrame } from '../../story/queries.ts'
+import type { PanelQuery, PanelResponse } from '../panels/panel.ts'
 
 /**
  * The requests that leave the displayed run unchanged, by kind. The page sends them with `session.query`, and

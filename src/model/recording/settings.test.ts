@@ -4,7 +4,7 @@ import { formatGoDuration } from '../../base/go-duration.ts'
 import { parseAutoCompaction } from './auto-compaction.ts'
 import { defaultClusterConfig } from './config.ts'
 import { getDisabledSafetyRules } from './disabled-rules.ts'
-import { parseLabScriptHeader } from '../script/script-header.ts'
+import { parseLabScriptHeader } from '../../story/script/script-header.ts'
 import { applyKeyValueSetting, applyClusterSetting, validateClusterConfig } from './settings.ts'
 
 const CONFIG = defaultClusterConfig(3)

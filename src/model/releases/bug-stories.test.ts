@@ -4,7 +4,7 @@ import { LANGS } from '../../base/lang.ts'
 import { ETCD_BUGS, isReleaseInRanges } from './bugs.ts'
 import { allReleases, compareReleases, MINOR_VERSIONS, minorVersionOf } from './release-name.ts'
 import { readGuide } from '../../node/cli/read-guide.ts'
-import { summarizeSideBySideRuns } from '../../web/i18n/side-by-side-summary.ts'
+import { summarizeSideBySideRuns } from '../../i18n/side-by-side-summary.ts'
 import { playBuiltInStory } from '../../../tests/support/play-story.ts'
 
 /** An etcd-io/etcd issue and the releases that it affects. */

@@ -3,7 +3,7 @@ import type { ClusterCaptionFacts } from './cluster-captions.ts'
 import type { StorageCaptionFacts } from './storage-captions.ts'
 import type { TourCaptionFacts } from './tour.ts'
 
-/** The facts from the run that each caption of a step states, by key. The texts are in `web/i18n/<lang>/steps`. */
+/** The facts from the run that each caption of a step states, by key. The texts are in `src/i18n/<lang>/steps`. */
 export interface StepCaptionFacts
   extends ActionCaptionFacts, ClusterCaptionFacts, StorageCaptionFacts, TourCaptionFacts {}
 

@@ -6,7 +6,7 @@ import { type ParsedMemberDir, findMemberName } from '../../etcd/datadir/parsed-
 import { openDataDirs } from '../../etcd/datadir/open-data-dirs.ts'
 import { configFromDataDirs } from '../../etcd/datadir/import-cluster.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
-import { texts } from '../../web/i18n/en/open-files.ts'
+import { texts } from '../../i18n/en/open-files.ts'
 import { readDataFiles } from './data-files.ts'
 
 /**

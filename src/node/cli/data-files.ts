@@ -4,7 +4,7 @@ import { basename, dirname, join, resolve } from 'node:path'
 import { ok, err, type Result } from '../../base/result.ts'
 import type { DataDirFile } from '../../etcd/datadir/data-file.ts'
 import { extractIfArchive } from '../../etcd/datadir/archive.ts'
-import { texts } from '../../web/i18n/en/open-files.ts'
+import { texts } from '../../i18n/en/open-files.ts'
 import { openFileByteSource } from './file-source.ts'
 
 const MAX_DEPTH = 6

@@ -6,7 +6,7 @@ import * as features from '../../features/cli.ts'
 import type { CommandIo } from './io.ts'
 import { runSimulationCommand } from './run.ts'
 import { verifyStoriesCommand } from './story.ts'
-import { loadTranslations } from '../../web/i18n/texts.ts'
+import { loadTranslations } from '../../i18n/texts.ts'
 
 const CORE_COMMANDS: readonly CliCommandSpec[] = [
   {

@@ -2,9 +2,9 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { brotliDecompressSync } from 'node:zlib'
 
 import type { Lang } from '../../base/lang.ts'
-import type { Guide } from '../../model/story/guide.ts'
-import type { RecordedSession } from '../../model/story/recorded-session.ts'
-import { buildGuide } from '../../model/story/build-guide.ts'
+import type { Guide } from '../../story/guide.ts'
+import type { RecordedSession } from '../../story/recorded-session.ts'
+import { buildGuide } from '../../story/build-guide.ts'
 
 const GUIDE_CACHE = new Map<Lang, Guide>()
 

@@ -1,5 +1,5 @@
 import { readPersistedRaftState } from '../../etcd/server/start/recover.ts'
-import type { RaftRole } from '../../model/pb/raft-state.ts'
+import type { RaftRole } from '../../model/raft-state.ts'
 import { idToHex } from '../../base/id64.ts'
 import type { LabLineResult } from '../../sim/script/lab-runner.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'

@@ -4,12 +4,12 @@ import { expect, test } from 'vitest'
 import { playBuiltInStory } from '../../../tests/support/play-story.ts'
 import { LANGS, type Lang } from '../../base/lang.ts'
 import { PLAYGROUND_VIEWS } from '../../embed/element/playground.ts'
-import { ARTICLE_PAGE } from '../../model/story/source.ts'
-import { proseToTextParts } from '../../web/i18n/prose-parts.ts'
-import { partsToPlainText } from '../../web/i18n/text-part.ts'
+import { ARTICLE_PAGE } from '../../story/source.ts'
+import { proseToTextParts } from '../../i18n/prose-parts.ts'
+import { partsToPlainText } from '../../i18n/text-part.ts'
 import { readGuide } from '../cli/read-guide.ts'
 import { buildArticlePage, listArticleFigures, type FigureAttributes } from './article-page.ts'
-import { loadTranslations } from '../../web/i18n/texts.ts'
+import { loadTranslations } from '../../i18n/texts.ts'
 
 /** The 21 claims that the article must show, each with its figure and the words of a caption that makes the point. */
 const CLAIMS: readonly (readonly [claim: string, figure: string, caption: string])[] = [

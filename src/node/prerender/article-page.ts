@@ -1,9 +1,9 @@
 import { Marked } from 'marked'
 
 import type { Lang } from '../../base/lang.ts'
-import type { GuidePageInfo } from '../../model/story/guide.ts'
-import { parseFrontMatter } from '../../model/story/parse-page.ts'
-import { guidePageNameFromHref, isArticle, pageNameToStoryRef } from '../../model/story/source.ts'
+import type { GuidePageInfo } from '../../story/guide.ts'
+import { parseFrontMatter } from '../../story/parse-page.ts'
+import { guidePageNameFromHref, isArticle, pageNameToStoryRef } from '../../story/source.ts'
 import { html, type SafeHtml } from './html.ts'
 import { appHref, createGuidePageTranslator, type StaticGuidePage } from './page-template.ts'
 

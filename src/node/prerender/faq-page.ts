@@ -1,5 +1,5 @@
 import { defined } from '../../base/assert.ts'
-import type { Guide, GuidePageInfo } from '../../model/story/guide.ts'
+import type { Guide, GuidePageInfo } from '../../story/guide.ts'
 import { buildArticlePage } from './article-page.ts'
 import { html } from './html.ts'
 import { createGuidePageTranslator, type StaticGuidePage } from './page-template.ts'

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 
 import { LANGS } from '../../base/lang.ts'
-import { splitFaq } from '../../model/story/faq.ts'
-import { FAQ_PAGE } from '../../model/story/source.ts'
+import { splitFaq } from '../../story/faq.ts'
+import { FAQ_PAGE } from '../../story/source.ts'
 import { readGuide } from '../cli/read-guide.ts'
 import { buildFaqPage } from './faq-page.ts'
-import { loadTranslations } from '../../web/i18n/texts.ts'
+import { loadTranslations } from '../../i18n/texts.ts'
 import { playStoryOrThrow } from '../../../tests/support/play-story.ts'
 
 const namesIn = (lang: (typeof LANGS)[number]): readonly string[] =>

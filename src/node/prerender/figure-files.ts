@@ -7,21 +7,21 @@ import {
   playgroundPosterName,
   type PlaygroundView,
 } from '../../embed/element/playground.ts'
-import { EMBEDDED_PLAYGROUNDS } from '../../model/recording/embedded-playgrounds.ts'
+import { EMBEDDED_PLAYGROUNDS } from '../../story/embedded-playgrounds.ts'
 import { posAtEndOfInstant } from '../../model/position.ts'
 import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../../model/recording/default-recordings.ts'
 import type { DemoId } from '../../model/steps/demos.ts'
 import type { StepView } from '../../model/steps/step.ts'
-import { DEFAULT_STORY_SIDE_VIEW, type StorySideViewSpec } from '../../model/story/side-view.ts'
+import { DEFAULT_STORY_SIDE_VIEW, type StorySideViewSpec } from '../../story/side-view.ts'
 import { RecordingPlayer } from '../../sim/cluster/player.ts'
-import { createCatalogTranslator } from '../../web/i18n/translator.ts'
-import { galleryTexts } from '../../web/i18n/gallery-texts.ts'
+import { createCatalogTranslator } from '../../i18n/translator.ts'
+import { galleryTexts } from '../../i18n/gallery-texts.ts'
 import { serializePoster, type PosterDrawing } from '../../web/ui/poster/poster.ts'
 import { buildStoryStillFrames } from '../../worker/guide/stills.ts'
 import { planGoal } from '../../worker/plan/planner.ts'
 import { captionsFile, type PrerenderedFile, type PrerenderOptions } from './guide-files.ts'
 import { drawRunPoster } from '../../web/ui/poster/step-poster.ts'
-import { guidePageTexts } from '../../web/i18n/guide-pages-texts.ts'
+import { guidePageTexts } from '../../i18n/guide-pages-texts.ts'
 
 /** Draws the moment at which a view of `<etcd-scope playground>` starts. */
 export function drawPlaygroundPoster(view: PlaygroundView, lang: Lang): PosterDrawing {

@@ -6,7 +6,7 @@ import { playStory } from '../../sim/story/play-story.ts'
 import { decodePrebuiltStory, formatPrebuiltStoryScript } from '../../web/session/prebuilt-story.ts'
 import { readGuide } from '../cli/read-guide.ts'
 import { buildGalleryPage } from './gallery-page.ts'
-import { loadTranslations } from '../../web/i18n/texts.ts'
+import { loadTranslations } from '../../i18n/texts.ts'
 
 test.each(LANGS)(
   'the gallery lists the playgrounds, the demos, then every story but the FAQ entries, once each (%s)',

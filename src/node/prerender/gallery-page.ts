@@ -9,12 +9,12 @@ import {
   type EmbedAttribute,
 } from '../../embed/element/snippet.ts'
 import { DEMO_IDS } from '../../model/steps/demos.ts'
-import type { Guide } from '../../model/story/guide.ts'
-import { pageNameToStoryRef } from '../../model/story/source.ts'
-import { createCatalogTranslator } from '../../web/i18n/translator.ts'
+import type { Guide } from '../../story/guide.ts'
+import { pageNameToStoryRef } from '../../story/source.ts'
+import { createCatalogTranslator } from '../../i18n/translator.ts'
 import { html, type SafeHtml } from './html.ts'
 import type { StaticGuidePage } from './page-template.ts'
-import { galleryTexts } from '../../web/i18n/gallery-texts.ts'
+import { galleryTexts } from '../../i18n/gallery-texts.ts'
 
 /** The path at which `docs/embed.md` has authors serve the site. */
 const INSTALL_PATH = '/etcdscope/'

@@ -10,7 +10,7 @@ import {
   type PrerenderOptions,
 } from './guide-files.ts'
 import { buildHexPalettes } from './palette.ts'
-import { loadTranslations } from '../../web/i18n/texts.ts'
+import { loadTranslations } from '../../i18n/texts.ts'
 
 const css = readFileSync(new URL('../../web/app/tokens.css', import.meta.url), 'utf8')
 let options: PrerenderOptions

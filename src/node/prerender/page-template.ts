@@ -1,9 +1,9 @@
 import { formatHashParams } from '../../base/hash-params.ts'
 import { type Lang, LANGUAGES, otherLangs } from '../../base/lang.ts'
-import type { CatalogTranslator } from '../../web/i18n/catalog.ts'
-import { createCatalogTranslator } from '../../web/i18n/translator.ts'
+import type { CatalogTranslator } from '../../i18n/catalog.ts'
+import { createCatalogTranslator } from '../../i18n/translator.ts'
 import { html, type SafeHtml } from './html.ts'
-import { guidePageTexts } from '../../web/i18n/guide-pages-texts.ts'
+import { guidePageTexts } from '../../i18n/guide-pages-texts.ts'
 
 export type GuidePageTranslator = CatalogTranslator<typeof guidePageTexts>
 

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs'
 
 import { LANGS, LANGUAGES } from '../../base/lang.ts'
 import { galleryPath } from '../../embed/element/frame-url.ts'
-import { ARTICLE_PAGE, pageNameToStoryRef } from '../../model/story/source.ts'
-import { loadTranslations } from '../../web/i18n/texts.ts'
+import { ARTICLE_PAGE, pageNameToStoryRef } from '../../story/source.ts'
+import { loadTranslations } from '../../i18n/texts.ts'
 import { readGuide } from '../cli/read-guide.ts'
 import {
   listPrerenderedStories,
@@ -18,7 +18,7 @@ import { buildHexPalettes } from './palette.ts'
 import { demoPosterName } from '../../embed/element/playground.ts'
 import { DEMO_IDS } from '../../model/steps/demos.ts'
 import { prerenderDemoFiles, prerenderPlaygroundFiles } from './figure-files.ts'
-import { guidePageTexts } from '../../web/i18n/guide-pages-texts.ts'
+import { guidePageTexts } from '../../i18n/guide-pages-texts.ts'
 
 /** Generates a group of files that share their work, such as everything that needs one story to be played. */
 interface Renderer {

@@ -1,5 +1,5 @@
 import { defined } from '../../base/assert.ts'
-import { computeClusterId, type Member } from '../../model/pb/membership.ts'
+import { computeClusterId, type Member } from '../../etcd/pb/membership.ts'
 import { clusterIdOf, initialMembers, membersFromInitialCluster } from '../../etcd/server/initial-members.ts'
 import { readWalIds } from '../../etcd/wal/wal-ids.ts'
 import type { SimClusterState } from './cluster.ts'

@@ -1,5 +1,5 @@
 import type { LazyDbFileContent } from '../../etcd/disk/disk.ts'
-import type { Message } from '../../model/pb/raftpb.ts'
+import type { Message } from '../../etcd/pb/raftpb.ts'
 import type { Name } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { MessageDropReason, FlightMessageType } from '../../model/events/sent-event.ts'

@@ -1,4 +1,4 @@
-import type { DataDirFileBytes, ImportedDataDirs } from '../../model/data-dirs/data-dirs.ts'
+import type { DataDirFileBytes, ImportedDataDirs } from '../../model/recording/data-dirs.ts'
 import type { Name } from '../../model/input/input.ts'
 import { Disk } from '../../etcd/disk/disk.ts'
 

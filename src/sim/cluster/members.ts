@@ -1,5 +1,5 @@
 import type { Id64 } from '../../base/id64.ts'
-import type { ConfState } from '../../model/pb/raftpb.ts'
+import type { ConfState } from '../../etcd/pb/raftpb.ts'
 import type { Name } from '../../model/input/input.ts'
 import { configuredQuorum } from '../../model/recording/configured-quorum.ts'
 import { getReleaseBehavior } from '../../model/releases/releases.ts'

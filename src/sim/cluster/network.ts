@@ -1,5 +1,5 @@
 import { defined } from '../../base/assert.ts'
-import type { Message } from '../../model/pb/raftpb.ts'
+import type { Message } from '../../etcd/pb/raftpb.ts'
 import type { Name } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { MessageDropReason } from '../../model/events/sent-event.ts'

@@ -1,4 +1,4 @@
-import { formatFatalLogLine } from '../../model/releases/fatal-log-line.ts'
+import { formatFatalLogLine } from '../../etcd/etcdctl/fatal-log-line.ts'
 import { emitLogLine } from './log-lines.ts'
 import { assert } from '../../base/assert.ts'
 import type { ProcessStopReason } from '../../model/events/trace.ts'

@@ -1,5 +1,5 @@
 import { assert } from '../../base/assert.ts'
-import type { Member } from '../../model/pb/membership.ts'
+import type { Member } from '../../etcd/pb/membership.ts'
 import { resolveServerConfig } from '../../model/recording/server-settings.ts'
 import { getReleaseBehavior } from '../../model/releases/releases.ts'
 import { serverFlagType } from '../../etcd/etcdctl/server-flags.ts'

@@ -1,4 +1,4 @@
-import type { ApiResponse } from '../../model/pb/rpcpb.ts'
+import type { ApiResponse } from '../../etcd/pb/rpcpb.ts'
 import { isStreamingRequest, type ClientRequest } from '../../model/input/client-request.ts'
 import { isRemoteClientName } from '../../model/input/client-name.ts'
 import { getReleaseBehavior } from '../../model/releases/releases.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { revisionOnlyResponseHeader } from '../../model/pb/rpcpb.ts'
+import { revisionOnlyResponseHeader } from '../../etcd/pb/rpcpb.ts'
 import type { WatchRequest } from '../../model/input/client-request.ts'
 import { emptyWatchResponse } from '../../etcd/server/rpc/watch.ts'
 import { formatReplyAsEtcdctl } from './reply-text.ts'

@@ -1,7 +1,7 @@
 import { decodeUtf8 } from '../../base/bytes.ts'
 import { idToHex } from '../../base/id64.ts'
-import type { KeyValue } from '../../model/pb/mvccpb.ts'
-import type { ApiResponse } from '../../model/pb/rpcpb.ts'
+import type { KeyValue } from '../../etcd/pb/mvccpb.ts'
+import type { ApiResponse } from '../../etcd/pb/rpcpb.ts'
 import type { ClientRequest } from '../../model/input/client-request.ts'
 import { formatAuthConfirmation } from '../../etcd/etcdctl/auth-text.ts'
 import {

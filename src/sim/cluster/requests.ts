@@ -1,4 +1,4 @@
-import type { ApiResponse } from '../../model/pb/rpcpb.ts'
+import type { ApiResponse } from '../../etcd/pb/rpcpb.ts'
 import { isRemoteClientName } from '../../model/input/client-name.ts'
 import type { Name } from '../../model/input/input.ts'
 import type { ReplyStatus } from '../../model/events/trace.ts'

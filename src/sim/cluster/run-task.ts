@@ -11,7 +11,7 @@ import {
 } from '../../etcd/server/server.ts'
 import { RPC_ERRORS } from '../../etcd/server/rpc/errors.ts'
 import { errorResponse } from '../../etcd/server/server-host.ts'
-import { getDataDirs } from '../../model/data-dirs/data-dirs.ts'
+import { getDataDirs } from '../../model/recording/data-dirs.ts'
 import { serverRequestTimeout } from '../../model/recording/request-timeout.ts'
 import type { SimClusterState } from './cluster.ts'
 import type { SimFlight } from './flight.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
 import { defaultClusterConfig } from '../../model/recording/config.ts'
-import { parseLabScript } from '../../model/script/lab-script.ts'
+import { parseLabScript } from '../../story/script/lab-script.ts'
 import { LabScriptRunner } from '../script/lab-runner.ts'
 import { Simulation } from './simulation.ts'
 

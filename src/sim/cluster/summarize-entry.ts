@@ -1,6 +1,6 @@
-import type { TermAndIndex } from '../../model/pb/raft-state.ts'
+import type { TermAndIndex } from '../../model/raft-state.ts'
 import { ID_NONE } from '../../base/id64.ts'
-import type { Entry } from '../../model/pb/raftpb.ts'
+import type { Entry } from '../../etcd/pb/raftpb.ts'
 import type { EntrySummary, TraceEventOf } from '../../model/events/trace.ts'
 import { summarizeEntryPayload, extractRequestId } from '../../etcd/server/payload.ts'
 import type { SimClusterState } from './cluster.ts'

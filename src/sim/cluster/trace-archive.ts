@@ -1,5 +1,5 @@
 import type { TraceEvent } from '../../model/events/trace.ts'
-import { belongsInEventLog, trimEventLog, type EventLogEntry } from '../../model/protocol/view/event-log.ts'
+import { belongsInEventLog, trimEventLog, type EventLogEntry } from '../../model/frames/event-log.ts'
 
 /**
  * Selects the evicted events that a trace keeps, by ID in ascending order: the `sent` event of each message that had not

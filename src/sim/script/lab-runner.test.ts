@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { deepSnapshotObject } from '../../../tests/support/state-snapshot.ts'
 
 import { defaultClusterConfig } from '../../model/recording/config.ts'
-import { parseLabScript } from '../../model/script/lab-script.ts'
+import { parseLabScript } from '../../story/script/lab-script.ts'
 import { recordingToJson } from '../../model/recording/recording-json.ts'
 import { parseRecording } from '../../model/recording/recording-parse.ts'
 import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'

@@ -1,9 +1,9 @@
 import type { Input } from '../../model/input/input.ts'
-import type { LabScriptLine } from '../../model/script/lab-script.ts'
+import type { LabScriptLine } from '../../story/script/lab-script.ts'
 import { comparePos, posAtEndOfInstant, type Pos, type SimMicros } from '../../model/position.ts'
 import { formatSimTime } from '../../model/position-text.ts'
 import type { RecordedInput } from '../../model/recording/recording.ts'
-import { parseLabScriptHeader } from '../../model/script/script-header.ts'
+import { parseLabScriptHeader } from '../../story/script/script-header.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 import {
   LAB_LINE_EXIT_ERROR,

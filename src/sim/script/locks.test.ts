@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
 import { defaultClusterConfig } from '../../model/recording/config.ts'
-import { parseLabScript } from '../../model/script/lab-script.ts'
+import { parseLabScript } from '../../story/script/lab-script.ts'
 import { Simulation } from '../cluster/simulation.ts'
 import { LabScriptRunner } from './lab-runner.ts'
 

@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 
-import { getIdleClusterStatus } from '../../model/explain/idle-status.ts'
-import { WriteOutcomeIndex } from '../../model/explain/write-outcomes.ts'
-import { buildWorldFromSim } from '../../worker/views/world.ts'
+import { getIdleClusterStatus } from '../../model/frames/idle-status.ts'
+import { WriteOutcomeIndex } from '../../worker/explain/write-outcomes.ts'
+import { buildWorldFromSim } from '../../worker/frames/world.ts'
 import { summarizeQuorum } from '../../web/ui/stage/quorum-summary.ts'
 import { playLabScript, type LabScriptTestResult, eventsOfKind } from '../../../tests/support/play.ts'
 

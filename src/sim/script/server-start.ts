@@ -10,7 +10,7 @@ import {
   type InitialMember,
 } from '../../model/recording/initial-cluster.ts'
 import type { Input, Name, SimInputOfKind } from '../../model/input/input.ts'
-import { formatFatalLogLine } from '../../model/releases/fatal-log-line.ts'
+import { formatFatalLogLine } from '../../etcd/etcdctl/fatal-log-line.ts'
 import type { EtcdRelease } from '../../model/releases/releases.ts'
 import { hasWal } from '../../etcd/server/start/recover.ts'
 import type { SimMember } from '../cluster/member.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
 import { playLabScript } from '../../../tests/support/play.ts'
-import { parseLabLine } from '../../model/script/lab-script.ts'
+import { parseLabLine } from '../../story/script/lab-script.ts'
 import { ENDED_INPUTS, EOF_ERRORS } from '../../../tests/support/ended-input.ts'
 
 test.each(EOF_ERRORS)('watch -i on %s reports the end of its input', (release, error) => {

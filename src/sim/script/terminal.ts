@@ -1,6 +1,6 @@
 import { ok, type Result } from '../../base/result.ts'
 import type { Input, Name } from '../../model/input/input.ts'
-import { isLabVerb, parseLabLine, type LabScriptLine } from '../../model/script/lab-script.ts'
+import { isLabVerb, parseLabLine, type LabScriptLine } from '../../story/script/lab-script.ts'
 import type { Pos, SimMicros } from '../../model/position.ts'
 import { CTRL_D, CTRL_C, CTRL_Z } from '../../model/input/terminal-keys.ts'
 import type { Simulation } from '../cluster/simulation.ts'

@@ -1,5 +1,5 @@
 import type { PlaythroughItem, StoryOutline } from './outline.ts'
-import { StorySyntaxError, type StoryProse } from '../../model/story/page.ts'
+import { StorySyntaxError, type StoryProse } from '../../story/page.ts'
 import type { LabScriptRunner } from '../script/lab-runner.ts'
 
 /** Placeholders that print their own noun, such as `term 4`, and that noun in English and Chinese. */

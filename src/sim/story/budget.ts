@@ -1,6 +1,6 @@
 import type { Simulation } from '../cluster/simulation.ts'
 import { type Result, err } from '../../base/result.ts'
-import { StorySyntaxError, formatStoryError } from '../../model/story/page.ts'
+import { StorySyntaxError, formatStoryError } from '../../story/page.ts'
 
 /**
  * Limits on the total work of all of a story's runs. Independent of the machine, so a story that plays on one plays on

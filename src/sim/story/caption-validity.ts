@@ -1,7 +1,7 @@
 import { hasCaption } from '../../model/events/event-display.ts'
 import type { Pos } from '../../model/position.ts'
 import type { StoryCondition } from './condition.ts'
-import type { StoryEvalContext } from '../../model/story/eval-context.ts'
+import type { StoryEvalContext } from '../../story/eval-context.ts'
 import type { CaptionPlaceholderEvaluator } from './placeholders.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 

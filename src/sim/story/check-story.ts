@@ -1,6 +1,6 @@
 import type { Lang } from '../../base/lang.ts'
-import type { StoryErrorInfo } from '../../model/story/page.ts'
-import { allStoryCaptions, type PlayedStoryCaption } from '../../model/story/story.ts'
+import type { StoryErrorInfo } from '../../story/page.ts'
+import { allStoryCaptions, type PlayedStoryCaption } from '../../story/story.ts'
 import { parseStory, playParsedStory, type PlayStoryOptions } from './play-story.ts'
 
 /** The result of verifying a story against its simulated runs. */

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 
 import { parseStoryCondition, parseStoryMetric, ConditionSyntaxError } from './condition.ts'
-import { STORY_MEMBER_PREDICATES } from '../../model/story/predicates.ts'
-import { STORY_METRICS } from '../../model/story/story-metrics.ts'
-import { splitConditionWords } from '../../model/story/pattern.ts'
-import { STORY_CLUSTER_CONDITIONS } from '../../model/story/cluster-conditions.ts'
-import { translateCondition } from '../../web/i18n/zh/from-model/conditions.ts'
+import { STORY_MEMBER_PREDICATES } from '../../story/predicates.ts'
+import { STORY_METRICS } from '../../story/story-metrics.ts'
+import { splitConditionWords } from '../../story/pattern.ts'
+import { STORY_CLUSTER_CONDITIONS } from '../../story/cluster-conditions.ts'
+import { translateCondition } from '../../i18n/zh/from-model/conditions.ts'
 
 const inChinese = (text: string): string => translateCondition(parseStoryCondition(text).syntax)
 const examples = [...STORY_MEMBER_PREDICATES, ...STORY_CLUSTER_CONDITIONS].map(({ example }) => example)

@@ -1,9 +1,9 @@
-import { STORY_MEMBER_PREDICATES, type StoryMemberPredicate } from '../../model/story/predicates.ts'
-import { countCaptionValue, secondsCaptionValue, type CaptionValue } from '../../model/story/caption-value.ts'
-import { STORY_METRICS } from '../../model/story/story-metrics.ts'
-import type { HighlightTarget } from '../../model/story/highlight-target.ts'
-import type { MemberAtMoment } from '../../model/story/moment.ts'
-import type { StoryEvalContext } from '../../model/story/eval-context.ts'
+import { STORY_MEMBER_PREDICATES, type StoryMemberPredicate } from '../../story/predicates.ts'
+import { countCaptionValue, secondsCaptionValue, type CaptionValue } from '../../story/caption-value.ts'
+import { STORY_METRICS } from '../../story/story-metrics.ts'
+import type { HighlightTarget } from '../../story/highlight-target.ts'
+import type { MemberAtMoment } from '../../story/moment.ts'
+import type { StoryEvalContext } from '../../story/eval-context.ts'
 import {
   fillConditionPattern,
   fillPatternForSuggestion,
@@ -12,10 +12,10 @@ import {
   matchConditionPattern,
   splitConditionWords,
   type PatternSlotValues,
-} from '../../model/story/pattern.ts'
-import { STORY_CLUSTER_CONDITIONS } from '../../model/story/cluster-conditions.ts'
-import { parseConditionSubject, type ConditionSubject } from '../../model/story/subject.ts'
-import type { StoryConditionAst, ConditionOperandAst } from '../../model/story/condition-syntax.ts'
+} from '../../story/pattern.ts'
+import { STORY_CLUSTER_CONDITIONS } from '../../story/cluster-conditions.ts'
+import { parseConditionSubject, type ConditionSubject } from '../../story/subject.ts'
+import type { StoryConditionAst, ConditionOperandAst } from '../../story/condition-syntax.ts'
 
 /** A true-or-false statement about a run at one moment, as used in a story's `wait until`, `check` and `goal` lines. */
 export interface StoryCondition {

@@ -5,8 +5,8 @@ import type {
   RunDifference,
   MembersWithValue,
   ClientOutput,
-} from '../../model/story/side-by-side.ts'
-import type { RequestAtMoment, RunMoment } from '../../model/story/moment.ts'
+} from '../../story/side-by-side.ts'
+import type { RequestAtMoment, RunMoment } from '../../story/moment.ts'
 
 /**
  * Lists how two runs of the same actions differ, in this order: the latest response, stored values, earlier responses,

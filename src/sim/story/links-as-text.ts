@@ -1,4 +1,4 @@
-import type { StoryMarkdownBlock, ParsedStoryPage, StoryProse } from '../../model/story/page.ts'
+import type { StoryMarkdownBlock, ParsedStoryPage, StoryProse } from '../../story/page.ts'
 
 /** Disables the links in an untrusted page, replacing each with its text followed by its URL. */
 export function storyLinksToPlainText(page: ParsedStoryPage): ParsedStoryPage {

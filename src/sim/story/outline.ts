@@ -7,7 +7,7 @@ import {
   type StoryListItem,
   type ParsedStoryPage,
   type StoryProse,
-} from '../../model/story/page.ts'
+} from '../../story/page.ts'
 import { parseCaptionPlaceholder, type CaptionPlaceholderEvaluator } from './placeholders.ts'
 import {
   parseStoryLine,
@@ -19,8 +19,8 @@ import {
   DEFAULT_STORY_SIDE_VIEW,
   type HighlightDirective,
   type StorySideViewSpec,
-} from '../../model/story/side-view.ts'
-import type { CaptionLayers, RequestButton } from '../../model/story/story-layers.ts'
+} from '../../story/side-view.ts'
+import type { CaptionLayers, RequestButton } from '../../story/story-layers.ts'
 
 /** A caption in a story's outline, with the placeholders that must be evaluated when the run reaches it. */
 export interface CaptionOutline extends CaptionLayers {

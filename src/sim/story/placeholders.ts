@@ -1,7 +1,7 @@
 import { parseStoryMetric, ConditionSyntaxError } from './condition.ts'
-import { memberCaptionValue, type CaptionValue } from '../../model/story/caption-value.ts'
-import type { StoryEvalContext } from '../../model/story/eval-context.ts'
-import { MEMBER_NAME, unquote, splitConditionWords } from '../../model/story/pattern.ts'
+import { memberCaptionValue, type CaptionValue } from '../../story/caption-value.ts'
+import type { StoryEvalContext } from '../../story/eval-context.ts'
+import { MEMBER_NAME, unquote, splitConditionWords } from '../../story/pattern.ts'
 
 /** Evaluates a caption's `{placeholder}` at a given moment of the run. */
 export type CaptionPlaceholderEvaluator = (context: StoryEvalContext) => CaptionValue | null

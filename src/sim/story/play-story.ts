@@ -8,10 +8,10 @@ import {
   type StoryOutline,
   type CaptionOutline,
 } from './outline.ts'
-import { StorySyntaxError, type ParsedStoryPage, type StoryErrorInfo } from '../../model/story/page.ts'
-import type { RecordedSession } from '../../model/story/recorded-session.ts'
-import { parseStoryPage } from '../../model/story/parse-page.ts'
-import type { StoryBranch, PlayedStoryCaption, PlayedStory, StoryExercise } from '../../model/story/story.ts'
+import { StorySyntaxError, type ParsedStoryPage, type StoryErrorInfo } from '../../story/page.ts'
+import type { RecordedSession } from '../../story/recorded-session.ts'
+import { parseStoryPage } from '../../story/parse-page.ts'
+import type { StoryBranch, PlayedStoryCaption, PlayedStory, StoryExercise } from '../../story/story.ts'
 import { StoryWorkBudget, type StoryWorkLimits } from './budget.ts'
 import { verifyProse } from './author-mistakes.ts'
 import {

@@ -5,8 +5,8 @@ import {
   validateClusterConfig,
 } from '../../model/recording/settings.ts'
 import { DEFAULT_RELEASE, type ReleaseName } from '../../model/releases/releases.ts'
-import type { LabScriptAction, LabScriptLine } from '../../model/script/lab-script.ts'
-import { StorySyntaxError } from '../../model/story/page.ts'
+import type { LabScriptAction, LabScriptLine } from '../../story/script/lab-script.ts'
+import { StorySyntaxError } from '../../story/page.ts'
 import type { ParsedStoryLine } from './script-line.ts'
 
 /** Builds the cluster config from the `set` lines. */

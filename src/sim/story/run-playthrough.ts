@@ -4,11 +4,11 @@ import { formatSimTime } from '../../model/position-text.ts'
 import type { Pos, SimMicros } from '../../model/position.ts'
 import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
 import type { EtcdRelease } from '../../model/releases/releases.ts'
-import type { LabScriptLine } from '../../model/script/lab-script.ts'
-import type { RecordedSession } from '../../model/story/recorded-session.ts'
+import type { LabScriptLine } from '../../story/script/lab-script.ts'
+import type { RecordedSession } from '../../story/recorded-session.ts'
 import type { StoryCondition } from './condition.ts'
 import { ExerciseGoalTracker } from './goals.ts'
-import type { StoryEvalContext } from '../../model/story/eval-context.ts'
+import type { StoryEvalContext } from '../../story/eval-context.ts'
 import {
   scheduledExerciseActions,
   type StoryOutline,
@@ -16,10 +16,10 @@ import {
   type CaptionOutline,
   type PlaythroughItem,
 } from './outline.ts'
-import { StorySyntaxError } from '../../model/story/page.ts'
-import { validateRecordedLineInput, type RecordedInputLine } from '../../model/story/recorded-line.ts'
+import { StorySyntaxError } from '../../story/page.ts'
+import { validateRecordedLineInput, type RecordedInputLine } from '../../story/recorded-line.ts'
 import type { ParsedStoryLine } from './script-line.ts'
-import type { PlayedScriptLine, PlayedStoryCaption } from '../../model/story/story.ts'
+import type { PlayedScriptLine, PlayedStoryCaption } from '../../story/story.ts'
 import { LabScriptRunner } from '../script/lab-runner.ts'
 import { RecordingPlayer } from '../cluster/player.ts'
 import type { Simulation } from '../cluster/simulation.ts'

@@ -2,7 +2,7 @@ import { deepEqual } from '../../base/deep-equal.ts'
 import { posAtEndOfInstant, type Pos, type SimMicros } from '../../model/position.ts'
 import type { RecordedInput, Recording } from '../../model/recording/recording.ts'
 import { scheduledExerciseActions, type StoryOutline } from './outline.ts'
-import type { DueScriptLine } from '../../model/story/story.ts'
+import type { DueScriptLine } from '../../story/story.ts'
 import { LabScriptRunner } from '../script/lab-runner.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 

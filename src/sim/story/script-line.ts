@@ -1,25 +1,25 @@
 import { parseDurationToMicros } from '../../model/position-text.ts'
 import type { SimMicros } from '../../model/position.ts'
 import { CLUSTER_SETTING_KEYS } from '../../model/recording/settings.ts'
-import { WAIT_FOR_ENTRY, parseLabLine, type LabScriptLine } from '../../model/script/lab-script.ts'
-import { labWordToLiteral } from '../../model/script/lab-words.ts'
+import { WAIT_FOR_ENTRY, parseLabLine, type LabScriptLine } from '../../story/script/lab-script.ts'
+import { labWordToLiteral } from '../../story/script/lab-words.ts'
 import { parseStoryCondition, ConditionSyntaxError, type StoryCondition } from './condition.ts'
-import { StorySyntaxError, type LabBlockLine } from '../../model/story/page.ts'
-import { parseRecordedInputLine, type RecordedInputLine } from '../../model/story/recorded-line.ts'
+import { StorySyntaxError, type LabBlockLine } from '../../story/page.ts'
+import { parseRecordedInputLine, type RecordedInputLine } from '../../story/recorded-line.ts'
 import {
   parseHighlightDirective,
   parseStorySideView,
   SHOW_DIRECTIVE_EXAMPLES,
   type HighlightDirective,
   type StorySideViewSpec,
-} from '../../model/story/side-view.ts'
+} from '../../story/side-view.ts'
 import {
   parseAnnotatedPart,
   parseLayers,
   parseRequestButton,
   type CaptionLayers,
   type RequestButton,
-} from '../../model/story/story-layers.ts'
+} from '../../story/story-layers.ts'
 
 /** The parsed action of a line in a `lab` block: either lab script or a story-specific directive. */
 export type StoryLineAction =

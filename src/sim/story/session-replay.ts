@@ -1,14 +1,14 @@
 import type { TraceEvent } from '../../model/events/trace.ts'
 import { isKubeKeyEvent } from '../../model/kubernetes/request.ts'
 import { comparePos, posAtEndOfInstant, type SimMicros } from '../../model/position.ts'
-import type { TimeStretch } from '../../model/protocol/view/sequence.ts'
+import type { TimeStretch } from '../../model/panels/sequence.ts'
 import type { Recording } from '../../model/recording/recording.ts'
-import type { TypedCommandResult } from '../../model/story/eval-context.ts'
+import type { TypedCommandResult } from '../../story/eval-context.ts'
 import {
   decodeSessionRecording,
   type RecordedCommand,
   type RecordedSession,
-} from '../../model/story/recorded-session.ts'
+} from '../../story/recorded-session.ts'
 import { RecordingPlayer } from '../cluster/player.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 

@@ -1,8 +1,8 @@
-import type { LabScriptAction } from '../../model/script/lab-script.ts'
-import type { HighlightTarget } from '../../model/story/highlight-target.ts'
-import type { StoryEvalContext } from '../../model/story/eval-context.ts'
+import type { LabScriptAction } from '../../story/script/lab-script.ts'
+import type { HighlightTarget } from '../../story/highlight-target.ts'
+import type { StoryEvalContext } from '../../story/eval-context.ts'
 import type { CaptionOutline } from './outline.ts'
-import type { HighlightDirective } from '../../model/story/side-view.ts'
+import type { HighlightDirective } from '../../story/side-view.ts'
 
 /**
  * Returns the highlights of a story step, besides those its caption names: the subjects of its block's last line, plus

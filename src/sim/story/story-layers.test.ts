@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
 import { playStoryOrThrow } from '../../../tests/support/play-story.ts'
-import { allStoryCaptions } from '../../model/story/story.ts'
+import { allStoryCaptions } from '../../story/story.ts'
 import { playStory } from './play-story.ts'
 
 const lab = (...lines: readonly string[]): string => ['```lab', ...lines, '```'].join('\n')

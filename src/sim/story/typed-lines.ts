@@ -1,9 +1,9 @@
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { Input } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
-import type { LabScriptLine } from '../../model/script/lab-script.ts'
-import { labWordToLiteral } from '../../model/script/lab-words.ts'
-import type { TypedCommandResult } from '../../model/story/eval-context.ts'
+import type { LabScriptLine } from '../../story/script/lab-script.ts'
+import { labWordToLiteral } from '../../story/script/lab-words.ts'
+import type { TypedCommandResult } from '../../story/eval-context.ts'
 import { parseTerminalLine, SimTerminal } from '../script/terminal.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 

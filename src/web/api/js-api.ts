@@ -7,14 +7,14 @@ import type {
   LoadSource,
   ShowView,
 } from '../../embed/element/api.d.ts'
-import type { StoryUrlRef } from '../../model/story/source.ts'
+import type { StoryUrlRef } from '../../story/source.ts'
 import { comparePos, posAtEndOfInstant } from '../../model/position.ts'
 import { parsePos, formatSimTime, formatPos } from '../../model/position-text.ts'
 import { defaultClusterConfig } from '../../model/recording/config.ts'
 import { RECORDING_VERSION } from '../../model/recording/recording.ts'
 import { isReplayMismatch } from '../../model/recording/user-error.ts'
 import { ETCDSCOPE_VERSION } from '../../model/recording/link-fingerprint.ts'
-import { parseLabScriptHeader } from '../../model/script/script-header.ts'
+import { parseLabScriptHeader } from '../../story/script/script-header.ts'
 import { formatUrlError } from '../../model/recording/url-error-text.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
 import type { JumpToEventKind } from '../../model/protocol/messages.ts'

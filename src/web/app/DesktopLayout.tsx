@@ -1,6 +1,6 @@
 import { type CSSProperties, use } from 'react'
 
-import { useT } from '../i18n/use-t.ts'
+import { useT } from '../ui/kit/use-t.ts'
 import { isStoryNarrating } from '../session/machines/story-machine.ts'
 import { useApp, useIsLive, useSession, useStorySelector } from '../session/session-context.tsx'
 import { SHORT_SCREEN_MEDIA_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'

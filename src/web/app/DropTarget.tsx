@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 
 import { compressTextForUrl } from '../../model/recording/text-link.ts'
-import { useT } from '../i18n/use-t.ts'
+import { useT } from '../ui/kit/use-t.ts'
 import { useIsLive, useSession } from '../session/session-context.tsx'
 import type { Session } from '../session/session.ts'
 import { type DroppedItem, getDroppedItems, isFileDrag } from '../ui/kit/dropped-items.ts'

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 
-import { useT } from '../i18n/use-t.ts'
+import { useT } from '../ui/kit/use-t.ts'
 import { useSession } from '../session/session-context.tsx'
 import { watchElectionWinners, type ElectionWinner } from '../session/election-winners.ts'
 import kit from '../ui/kit/controls.module.css'

@@ -1,7 +1,7 @@
 import { ExternalLink, Pause, Play, SkipBack } from 'lucide-react'
 import { useEffect } from 'react'
 
-import { useT } from '../i18n/use-t.ts'
+import { useT } from '../ui/kit/use-t.ts'
 import { selectPlaybackMode } from '../session/machines/modes.ts'
 import { selectDemo } from '../session/player/step-machine.ts'
 import { selectSideBySideRun } from '../session/machines/story-machine.ts'

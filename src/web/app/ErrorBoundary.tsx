@@ -1,9 +1,9 @@
 import { Component, type ReactNode } from 'react'
 
-import { getTranslator } from '../i18n/translator.ts'
+import { getTranslator } from '../../i18n/translator.ts'
 import styles from './StatusPanel.module.css'
 import { langFromTag } from '../../base/lang.ts'
-import { loadedLangOrDefault } from '../i18n/texts.ts'
+import { loadedLangOrDefault } from '../../i18n/texts.ts'
 
 /** Top-level React error boundary: shows the error message and a reload button. */
 export class ErrorBoundary extends Component<

@@ -1,7 +1,7 @@
 import { ChevronDown, ChevronUp } from 'lucide-react'
 import { useId, useState } from 'react'
 
-import { useT } from '../i18n/use-t.ts'
+import { useT } from '../ui/kit/use-t.ts'
 import { EventFeed } from '../ui/captions/EventFeed.tsx'
 import styles from './EventsDrawer.module.css'
 import { writeBrowserStorage, readBrowserStorage } from '../session/store/browser-storage.ts'

@@ -1,7 +1,7 @@
 import type { MouseEvent } from 'react'
 
 import { formatHashParams } from '../../base/hash-params.ts'
-import { useT } from '../i18n/use-t.ts'
+import { useT } from '../ui/kit/use-t.ts'
 import { useApp, useIsLive, useSession, useStorySelector } from '../session/session-context.tsx'
 import kit from '../ui/kit/controls.module.css'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'

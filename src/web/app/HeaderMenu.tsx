@@ -2,7 +2,7 @@ import { Check, Ellipsis } from 'lucide-react'
 import { useState } from 'react'
 import { createPortal } from 'react-dom'
 
-import { useT } from '../i18n/use-t.ts'
+import { useT } from '../ui/kit/use-t.ts'
 import { useApp, useIsLive, useSession } from '../session/session-context.tsx'
 import type { ThemeSetting } from '../session/store/app-state.ts'
 import kit from '../ui/kit/controls.module.css'

@@ -1,8 +1,8 @@
 import { X } from 'lucide-react'
 import { useState, type MouseEvent } from 'react'
 
-import type { texts as en } from '../i18n/en/help.ts'
-import { useT } from '../i18n/use-t.ts'
+import type { texts as en } from '../../i18n/en/help.ts'
+import { useT } from '../ui/kit/use-t.ts'
 import { useApp } from '../session/session-context.tsx'
 import { resolveRelease } from '../../model/releases/releases.ts'
 import type { ThemeSetting } from '../session/store/app-state.ts'
@@ -13,7 +13,7 @@ import { letterShortcutsSetting } from './letter-keys.ts'
 import styles from './HelpDialog.module.css'
 import { StageLegend } from './StageLegend.tsx'
 import { useSetPreference } from './use-set-preference.ts'
-import { helpTexts } from '../i18n/help-texts.ts'
+import { helpTexts } from '../../i18n/help-texts.ts'
 
 interface Shortcut {
   readonly keys: readonly string[]

@@ -1,7 +1,7 @@
 import { X } from 'lucide-react'
 import { type ReactNode, useEffect, useState } from 'react'
 
-import { useT } from '../i18n/use-t.ts'
+import { useT } from '../ui/kit/use-t.ts'
 import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../../model/recording/default-recordings.ts'
 import { ETCDSCOPE_VERSION } from '../../model/recording/link-fingerprint.ts'
 import { useApp, useSession } from '../session/session-context.tsx'

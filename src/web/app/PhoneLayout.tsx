@@ -1,6 +1,6 @@
 import { type CSSProperties, use, useCallback, useState } from 'react'
 
-import { useT } from '../i18n/use-t.ts'
+import { useT } from '../ui/kit/use-t.ts'
 import { useApp, useIsLive, useStorySelector } from '../session/session-context.tsx'
 import { HANDHELD_MEDIA_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
 import { useWhyCard } from '../ui/kit/why-context.tsx'

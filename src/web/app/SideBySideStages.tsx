@@ -1,17 +1,17 @@
 import { useEffect, useMemo, useState, type ReactNode } from 'react'
 
-import { summarizeSideBySideRuns, type RunPaneSummary } from '../i18n/side-by-side-summary.ts'
-import { useT } from '../i18n/use-t.ts'
+import { summarizeSideBySideRuns, type RunPaneSummary } from '../../i18n/side-by-side-summary.ts'
+import { useT } from '../ui/kit/use-t.ts'
 import { SessionProvider, useApp, useSession, useStorySelector } from '../session/session-context.tsx'
 import type { Session } from '../session/session.ts'
-import type { SideBySideRun } from '../../model/story/side-by-side.ts'
+import type { SideBySideRun } from '../../story/side-by-side.ts'
 import { useComparisonRun } from '../ui/kit/use-comparison-run.ts'
 import { ViolationIcon } from '../ui/kit/ViolationIcon.tsx'
 import controls from '../ui/kit/controls.module.css'
 import { useElementSize } from '../ui/kit/use-size.ts'
 import { Stage } from '../ui/stage/Stage.tsx'
 import styles from './SideBySideStages.module.css'
-import { sideBySideTexts } from '../i18n/side-by-side-texts.ts'
+import { sideBySideTexts } from '../../i18n/side-by-side-texts.ts'
 
 /** Minimum width in pixels for showing both stages at once. */
 const MIN_WIDTH_FOR_BOTH = 640

@@ -1,6 +1,6 @@
 import { ListMinus, PanelsTopLeft } from 'lucide-react'
 
-import { useT } from '../i18n/use-t.ts'
+import { useT } from '../ui/kit/use-t.ts'
 import { useApp, useSession } from '../session/session-context.tsx'
 import { writeBrowserStorage } from '../session/store/browser-storage.ts'
 import kit from '../ui/kit/controls.module.css'

@@ -1,4 +1,4 @@
-import { useT } from '../i18n/use-t.ts'
+import { useT } from '../ui/kit/use-t.ts'
 import styles from './Header.module.css'
 
 const LABELS = { actions: 'skipToActions', caption: 'skipToCaption', main: 'skipToMain' } as const

@@ -1,9 +1,9 @@
-import { useT } from '../i18n/use-t.ts'
-import { buildLegendMember, LEGEND_SIZE } from '../renderer/legend.ts'
+import { useT } from '../ui/kit/use-t.ts'
+import { buildLegendMember, LEGEND_SIZE } from '../../renderer/legend.ts'
 import { useWorldWithoutTimers } from '../session/session-context.tsx'
 import { SvgMarks } from '../ui/stage/SvgMarks.tsx'
 import styles from './HelpDialog.module.css'
-import { legendTexts } from '../i18n/legend-texts.ts'
+import { legendTexts } from '../../i18n/legend-texts.ts'
 
 /** Explains the stage, beside a member that is drawn by the same code. */
 export function StageLegend() {

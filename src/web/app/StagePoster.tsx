@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 
 import { loadStoryPoster, type StoryPoster } from '../boot/story-poster.ts'
-import { useT } from '../i18n/use-t.ts'
+import { useT } from '../ui/kit/use-t.ts'
 import { useStorySelector } from '../session/session-context.tsx'
 import { PHONE_MEDIA_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
 

@@ -1,7 +1,7 @@
 import { useState, type ReactNode } from 'react'
 
 import { withHashParams } from '../../base/hash-params.ts'
-import { useT } from '../i18n/use-t.ts'
+import { useT } from '../ui/kit/use-t.ts'
 import { useApp, useSession } from '../session/session-context.tsx'
 import { formatSimTime } from '../../model/position-text.ts'
 import kit from '../ui/kit/controls.module.css'

@@ -2,14 +2,14 @@ import { ChevronRight } from 'lucide-react'
 import { useId } from 'react'
 
 import { galleryPath } from '../../embed/element/frame-url.ts'
-import { isArticle } from '../../model/story/source.ts'
-import { useGuide } from '../i18n/story-texts.ts'
-import { useT } from '../i18n/use-t.ts'
+import { isArticle } from '../../story/source.ts'
+import { useGuide } from '../ui/kit/story-texts.ts'
+import { useT } from '../ui/kit/use-t.ts'
 import { LectureCard } from '../ui/learn/LectureCard.tsx'
 import { StoryList } from '../ui/learn/StoryRow.tsx'
 import styles from './TeachPage.module.css'
 import { useCommands, type OfferedCommand } from '../ui/kit/use-commands.ts'
-import { galleryTexts } from '../i18n/gallery-texts.ts'
+import { galleryTexts } from '../../i18n/gallery-texts.ts'
 
 /** The content of the Teach page: the lecture, the features' tools, and the articles for teachers. */
 export function TeachPage() {

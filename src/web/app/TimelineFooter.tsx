@@ -1,4 +1,4 @@
-import { useT } from '../i18n/use-t.ts'
+import { useT } from '../ui/kit/use-t.ts'
 import { Timeline } from '../ui/timeline/Timeline.tsx'
 import styles from './MainLayout.module.css'
 

@@ -7,7 +7,7 @@ import { App } from './App.tsx'
 import { removePosterWhenReady } from './remove-poster.ts'
 import { createSessionFromUrl } from './open-page.ts'
 import { installFeatures } from '../session/features.ts'
-import { tryLoadTranslations } from '../i18n/texts.ts'
+import { tryLoadTranslations } from '../../i18n/texts.ts'
 import './tokens.css'
 import './page.css'
 

@@ -1,8 +1,8 @@
-import { getLessonNumber, listLessons } from '../../model/story/guide.ts'
-import { loadGuide } from '../../model/story/load-guide.ts'
-import { pageNameToStoryRef, storyKey, storyRefToPageName } from '../../model/story/source.ts'
-import { tryLoadTranslations } from '../i18n/texts.ts'
-import { getTranslator } from '../i18n/translator.ts'
+import { getLessonNumber, listLessons } from '../../story/guide.ts'
+import { loadGuide } from '../../story/load-guide.ts'
+import { pageNameToStoryRef, storyKey, storyRefToPageName } from '../../story/source.ts'
+import { tryLoadTranslations } from '../../i18n/texts.ts'
+import { getTranslator } from '../../i18n/translator.ts'
 import type { Session } from '../session/session.ts'
 import { loadGuideProgress } from '../session/store/progress.ts'
 

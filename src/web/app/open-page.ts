@@ -14,7 +14,7 @@ import { syncStageLayersToStory } from './story-layers.ts'
 import { captureDrawnItems, captureStageBox } from '../ui/stage/drawing-capture.ts'
 import type { DrawnFrame } from '../../embed/element/api.d.ts'
 import { findLiveRun, reloadForLiveRuns, withLivePage } from './live-page.ts'
-import { getTranslator } from '../i18n/translator.ts'
+import { getTranslator } from '../../i18n/translator.ts'
 
 /** Creates the session for the current URL, and connects it to the browser history and the public API. */
 export function createSessionFromUrl(): Session {

@@ -1,8 +1,8 @@
 import { formatHashParams, parseHashParams } from '../../base/hash-params.ts'
-import { CLOSE_UPS } from '../../model/protocol/view/storage.ts'
+import { CLOSE_UPS } from '../../model/frames/storage.ts'
 import { TOUR_START_POS, TOUR_RECORDING } from '../../model/recording/default-recordings.ts'
 import { comparePos } from '../../model/position.ts'
-import { FULL_DETAIL_LEVEL, TOUR_DETAIL_LEVEL } from '../../model/protocol/view/layers.ts'
+import { FULL_DETAIL_LEVEL, TOUR_DETAIL_LEVEL } from '../../model/frames/layers.ts'
 import {
   invalidUrlValue,
   resolveRunFromUrlHash,

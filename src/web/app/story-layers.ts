@@ -1,4 +1,4 @@
-import { getCaptionDetailLevel } from '../../model/story/story-layers.ts'
+import { getCaptionDetailLevel } from '../../story/story-layers.ts'
 import { getStoryCaptionAt, getStoryMode } from '../session/machines/story-state.ts'
 import { useApp, useStorySelector } from '../session/session-context.tsx'
 import type { Session } from '../session/session.ts'

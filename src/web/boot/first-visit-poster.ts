@@ -1,11 +1,11 @@
 import type { Lang } from '../../base/lang.ts'
 import { getLoadingTexts } from './loading-texts.ts'
-import { TOUR_DETAIL_LEVEL, hasLayer } from '../../model/protocol/view/layers.ts'
-import { measureDisc, slotBox } from '../renderer/disc.ts'
-import { boxPath, circlePath } from '../renderer/geometry.ts'
-import { layoutStage } from '../renderer/layout.ts'
-import { shapeMark, termFillColor, termLineColor, textMark, transformMarks } from '../renderer/mark.ts'
-import { marksToSvg } from '../renderer/to-svg-string.ts'
+import { TOUR_DETAIL_LEVEL, hasLayer } from '../../model/frames/layers.ts'
+import { measureDisc, slotBox } from '../../renderer/ring/disc.ts'
+import { boxPath, circlePath } from '../../renderer/shared/geometry.ts'
+import { layoutStage } from '../../renderer/ring/layout/layout.ts'
+import { shapeMark, termFillColor, termLineColor, textMark, transformMarks } from '../../renderer/shared/mark.ts'
+import { marksToSvg } from '../../renderer/to-svg-string.ts'
 
 /**
  * The members, last writes and leader of `TOUR_RECORDING` at `TOUR_START_POS`. A browser test compares the poster with the running

@@ -3,7 +3,7 @@ import { createStore } from 'zustand/vanilla'
 
 import { ok } from '../../base/result.ts'
 import { WorkerClient } from './worker-client.ts'
-import type { PanelQuery, PanelResponseOf } from '../../model/protocol/view/panel.ts'
+import type { PanelQuery, PanelResponseOf } from '../../model/panels/panel.ts'
 import { computeLinkFingerprint } from '../../model/recording/link-fingerprint.ts'
 import { posAtEndOfInstant, type Pos, type SimMicros } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'

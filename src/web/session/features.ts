@@ -2,7 +2,7 @@ import type { ComponentType, ReactNode } from 'react'
 
 import { type PageSpec, setFeaturePages } from './pages.ts'
 import type { Session } from './session.ts'
-import type { Texts } from '../i18n/texts.ts'
+import type { Texts } from '../../i18n/texts.ts'
 
 /**
  * What a feature adds to the page. Every visit loads this object, so it reaches the feature's code only through

@@ -1,6 +1,6 @@
 import type { LiveRunExtension, WorkerRequest, WorkerResult } from '../../model/protocol/messages.ts'
 import type { Pos, SimMicros } from '../../model/position.ts'
-import type { ConsoleView } from '../../model/protocol/view/console.ts'
+import type { ConsoleView } from '../../model/panels/console.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 
 /** The requests that a live run's source applies at its own present, whatever their position says. */

@@ -2,7 +2,7 @@ import { afterEach, expect, test } from 'vitest'
 
 import { createTestRecording } from '../../../tests/support/runs.ts'
 import { driveSession, type SessionDriver } from '../../../tests/support/session-driver.ts'
-import { FULL_DETAIL_LEVEL, TOUR_DETAIL_LEVEL } from '../../model/protocol/view/layers.ts'
+import { FULL_DETAIL_LEVEL, TOUR_DETAIL_LEVEL } from '../../model/frames/layers.ts'
 import { TOUR_RECORDING, TOUR_START_POS } from '../../model/recording/default-recordings.ts'
 import { isSameHistoryEntry } from './navigation.ts'
 import { parseRoute, routeToStoryPage } from './pages.ts'

@@ -8,8 +8,8 @@ import {
   TOUR_RECORDING,
 } from '../../model/recording/default-recordings.ts'
 import type { Recording } from '../../model/recording/recording.ts'
-import { FULL_DETAIL_LEVEL } from '../../model/protocol/view/layers.ts'
-import type { StoryUrlRef } from '../../model/story/source.ts'
+import { FULL_DETAIL_LEVEL } from '../../model/frames/layers.ts'
+import type { StoryUrlRef } from '../../story/source.ts'
 import type { StoryActor } from './machines/story-machine.ts'
 import type { StepActor } from './player/step-machine.ts'
 import { LEARN_ROUTE, PLAYGROUND_ROUTE, type Route } from './route.ts'

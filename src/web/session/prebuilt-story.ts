@@ -7,8 +7,8 @@ import { crc32c } from '../../base/crc32c.ts'
 import type { Lang } from '../../base/lang.ts'
 import { ETCDSCOPE_VERSION } from '../../model/recording/link-fingerprint.ts'
 import { compressTextForUrl, decompressTextFromUrl } from '../../model/recording/text-link.ts'
-import { decodeSessionRecording, type RecordedSession } from '../../model/story/recorded-session.ts'
-import type { PlayedStory } from '../../model/story/story.ts'
+import { decodeSessionRecording, type RecordedSession } from '../../story/recorded-session.ts'
+import type { PlayedStory } from '../../story/story.ts'
 
 /** A played story, with the version and a checksum of the page that produced it. Its file name has no hash, so a cached copy can be stale. */
 interface PrebuiltStory {

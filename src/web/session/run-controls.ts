@@ -1,7 +1,7 @@
 import type { StoreApi } from 'zustand/vanilla'
 
 import { ok, err, type Result } from '../../base/result.ts'
-import type { World } from '../../model/protocol/view/world.ts'
+import type { World } from '../../model/frames/world.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { KeyRequest } from '../../model/input/client-request.ts'
 import type { Pos } from '../../model/position.ts'

@@ -3,7 +3,7 @@ import { createContext, use, useState, type ReactNode } from 'react'
 import { useStore } from 'zustand'
 import { useShallow } from 'zustand/react/shallow'
 
-import type { World } from '../../model/protocol/view/world.ts'
+import type { World } from '../../model/frames/world.ts'
 import type { AppState } from './store/app-state.ts'
 import { createCoarseWorldSelector, memoizeWorldIgnoringTimers } from './store/stable-world.ts'
 import type { UiModesSnapshot } from './machines/modes.ts'

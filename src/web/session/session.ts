@@ -1,7 +1,7 @@
 import type { StoreApi } from 'zustand/vanilla'
 
 import type { Result } from '../../base/result.ts'
-import type { PanelQuery, PanelResponseOf } from '../../model/protocol/view/panel.ts'
+import type { PanelQuery, PanelResponseOf } from '../../model/panels/panel.ts'
 import type { Pos } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import type { UserError } from '../../model/recording/user-error.ts'

@@ -2,7 +2,7 @@ import { createActor, fromCallback, fromPromise, waitFor } from 'xstate'
 import type { StoreApi } from 'zustand/vanilla'
 
 import { comparePos } from '../../model/position.ts'
-import type { PlayedStoryCaption } from '../../model/story/story.ts'
+import type { PlayedStoryCaption } from '../../story/story.ts'
 import type { WorkerClient } from './worker-client.ts'
 import type { UiModesActor } from './machines/modes.ts'
 import {

@@ -1,28 +1,28 @@
 import type { StoreApi } from 'zustand/vanilla'
 
 import type { Lang } from '../../base/lang.ts'
-import type { PlayStoryQuery } from '../../model/protocol/view/guide.ts'
+import type { PlayStoryQuery } from '../../story/queries.ts'
 import { comparePos, posAtEndOfInstant, type Pos } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import { formatUserError } from '../../model/recording/user-error-text.ts'
 import { formatClusterSetting } from '../../model/recording/settings.ts'
-import type { StoryMarkdownSource } from '../../model/story/guide.ts'
-import { loadRecordedSession, loadStoryMarkdown } from '../../model/story/load-guide.ts'
-import type { RecordedSession } from '../../model/story/recorded-session.ts'
-import { isFaqEntry } from '../../model/story/source.ts'
+import type { StoryMarkdownSource } from '../../story/guide.ts'
+import { loadRecordedSession, loadStoryMarkdown } from '../../story/load-guide.ts'
+import type { RecordedSession } from '../../story/recorded-session.ts'
+import { isFaqEntry } from '../../story/source.ts'
 import {
   actedBeforeExerciseStart,
   recordingStartsWith,
   storyPartContainingStep,
   type DueScriptLine,
   type PlayedStory,
-} from '../../model/story/story.ts'
+} from '../../story/story.ts'
 import type { WorkerClient } from './worker-client.ts'
 import type { StoryLoadRequest } from './machines/story-machine.ts'
 import type { ExerciseGoalStatus, LoadedStory } from './machines/story-state.ts'
 import type { AppState } from './store/app-state.ts'
 import { decodePrebuiltStory, prebuiltStoryPath } from './prebuilt-story.ts'
-import { tryLoadTranslations } from '../i18n/texts.ts'
+import { tryLoadTranslations } from '../../i18n/texts.ts'
 import type { Result } from '../../base/result.ts'
 import type { UserError } from '../../model/recording/user-error.ts'
 

@@ -1,7 +1,7 @@
 import type { StoreApi } from 'zustand/vanilla'
 
 import { posAtEndOfInstant, type Pos } from '../../model/position.ts'
-import { FULL_DETAIL_LEVEL, TOUR_DETAIL_LEVEL } from '../../model/protocol/view/layers.ts'
+import { FULL_DETAIL_LEVEL, TOUR_DETAIL_LEVEL } from '../../model/frames/layers.ts'
 import {
   DEFAULT_RECORDING,
   hasSameSetup,

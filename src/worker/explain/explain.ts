@@ -1,4 +1,4 @@
-import type { MemberView } from '../../model/protocol/view/world.ts'
+import type { MemberView } from '../../model/frames/world.ts'
 import type { WhyCardData, WhyCardRuleId } from '../../model/claims/why-card.ts'
 import type { ClusterStateClaim, PeerProgress } from '../../model/claims/claim.ts'
 import { classifyFatalError } from '../../model/events/fatal-error.ts'
@@ -12,8 +12,8 @@ import {
   eventsInSameStep,
   type WhyCardInputs,
   type PastEvents,
-} from '../../model/explain/explain-context.ts'
-import { isBlockedOnFsync } from '../../model/explain/idle-status.ts'
+} from './explain-context.ts'
+import { isBlockedOnFsync } from '../../model/frames/idle-status.ts'
 import { explainFailedRequest } from './explain-failed-request.ts'
 import {
   tallyElectionVotes,
@@ -21,8 +21,8 @@ import {
   tallyVotersWithEntry,
   tallyAcksAtCommit,
   tallyRunningVoters,
-} from '../../model/explain/voter-tallies.ts'
-import { getEntryReplicationStatus } from '../../model/explain/entry-status.ts'
+} from '../../model/frames/voter-tallies.ts'
+import { getEntryReplicationStatus } from '../../model/frames/entry-status.ts'
 
 /**
  * Builds the why-card for an event from the state of the run and later outcomes. Returns null if there is nothing to

@@ -2,8 +2,8 @@ import type { WhyCardData } from '../../model/claims/why-card.ts'
 import type { ClaimOfKind } from '../../model/claims/claim.ts'
 import type { SourceVariableValue, SourceLineDecision } from '../../model/claims/code-decision.ts'
 import type { Name } from '../../model/name.ts'
-import type { WhyCardInputs } from '../../model/explain/explain-context.ts'
-import { eventsInSameStep } from '../../model/explain/explain-context.ts'
+import type { WhyCardInputs } from './explain-context.ts'
+import { eventsInSameStep } from './explain-context.ts'
 
 /**
  * Returns the engine source line behind a why-card, with this run's values, or null if no single line made the

@@ -10,8 +10,8 @@ import type { FlagSpec } from '../../etcd/etcdctl/pflag.ts'
 import type { CliTool } from '../../etcd/etcdctl/tool.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import type { TabCompletions } from '../../model/protocol/view/console.ts'
-import { isLabVerb, LAB_VERBS } from '../../model/script/lab-script.ts'
+import type { TabCompletions } from '../../model/panels/console.ts'
+import { isLabVerb, LAB_VERBS } from '../../story/script/lab-script.ts'
 
 const MAX_COMPLETIONS = 60
 const FORMATS = ['simple', 'json', 'fields', 'table', 'protobuf']

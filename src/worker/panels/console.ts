@@ -1,7 +1,7 @@
 import type { TerminalLine } from '../../sim/script/terminal.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { normalizeHostPort } from '../../etcd/etcdctl/host-port.ts'
-import type { ConsoleLine, ConsoleView } from '../../model/protocol/view/console.ts'
+import type { ConsoleLine, ConsoleView } from '../../model/panels/console.ts'
 import type { Name } from '../../model/name.ts'
 import { comparePos, type Pos } from '../../model/position.ts'
 import { ConsoleTranscript } from '../console/console-timeline.ts'

@@ -3,7 +3,7 @@ import { zipSync } from 'fflate'
 import { realEtcdBootCommand, dataDirFiles } from '../../sim/cluster/data-dir.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import type { DataDirExportView } from '../../model/protocol/view/disk.ts'
+import type { DataDirExportView } from '../../model/panels/disk.ts'
 import { formatSimTime } from '../../model/position-text.ts'
 
 /**

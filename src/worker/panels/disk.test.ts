@@ -14,9 +14,9 @@ import {
   runUntilLeader,
 } from '../../../tests/support/runs.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import type { WalRecordSummary } from '../../model/protocol/view/bytes.ts'
-import type { DiskFilesView, DiskPanelQuery } from '../../model/protocol/view/disk.ts'
-import type { PanelQuery, PanelResponseOf } from '../../model/protocol/view/panel.ts'
+import type { WalRecordSummary } from '../../model/panels/bytes.ts'
+import type { DiskFilesView, DiskPanelQuery } from '../../model/panels/disk.ts'
+import type { PanelQuery, PanelResponseOf } from '../../model/panels/panel.ts'
 import { buildDiskView } from './disk.ts'
 import { handlePanelQuery } from './handle-panel-query.ts'
 import { deepSnapshotObject } from '../../../tests/support/state-snapshot.ts'

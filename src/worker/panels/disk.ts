@@ -14,7 +14,7 @@ import type {
   DiskPanelSelection,
   DbFileDetails,
   SnapFileDetails,
-} from '../../model/protocol/view/disk.ts'
+} from '../../model/panels/disk.ts'
 import { listDataDirFileInfos } from './file-reasons.ts'
 import { type MemberIdToName, formatCrc } from './record-item.ts'
 import { buildSegmentRecords } from './segment-records.ts'

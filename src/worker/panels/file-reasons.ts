@@ -4,7 +4,7 @@ import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { isSnapFile } from '../../etcd/server/storage/snap-dir.ts'
 import { findWalSegmentsFromIndex } from '../../etcd/wal/segments.ts'
 import { parseWalSegmentPath } from '../../etcd/wal/segment-name.ts'
-import type { DiskFileInfo, DataDirFileRole } from '../../model/protocol/view/disk.ts'
+import type { DiskFileInfo, DataDirFileRole } from '../../model/panels/disk.ts'
 
 /** Lists the files in a member's data dir, each with the reason it exists. */
 export function listDataDirFileInfos(sim: Simulation, member: SimMember): readonly DiskFileInfo[] {

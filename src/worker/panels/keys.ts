@@ -5,7 +5,7 @@ import type { Lease } from '../../etcd/lease/lessor.ts'
 import type { KeyGeneration, KeyIndex } from '../../etcd/mvcc/key-index.ts'
 import type { MvccError } from '../../etcd/mvcc/key-space.ts'
 import type { KvStore } from '../../etcd/mvcc/kv-store.ts'
-import type { KeyValue } from '../../model/pb/mvccpb.ts'
+import type { KeyValue } from '../../etcd/pb/mvccpb.ts'
 import type { SimRequest } from '../../sim/cluster/client.ts'
 import type { MachineClock } from '../../sim/cluster/machine-clock.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
@@ -19,13 +19,13 @@ import type {
   LeasesAndWatchers,
   LeaseView,
   WatcherView,
-} from '../../model/protocol/view/keys.ts'
+} from '../../model/panels/keys.ts'
 import type { WatchRequest } from '../../model/input/client-request.ts'
 import type { Name } from '../../model/input/input.ts'
 import { classifyKubeBackground } from '../../model/kubernetes/key.ts'
 import { maskKubeOutput, maskStoredValue } from '../../model/kubernetes/label.ts'
 import { isKubeBackgroundRequest } from '../../model/kubernetes/request.ts'
-import { describeObjectRow, isKubernetesStore } from '../views/kube-objects.ts'
+import { describeObjectRow, isKubernetesStore } from '../frames/kube-objects.ts'
 import type { RevisionToEntryLookup } from './revision-origins.ts'
 
 const CHANGES_SHOWN = 6

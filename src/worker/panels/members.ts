@@ -1,6 +1,6 @@
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { buildStatusResponse } from '../../etcd/server/rpc/maintenance.ts'
-import type { MemberStatusList } from '../../model/protocol/view/members.ts'
+import type { MemberStatusList } from '../../model/panels/members.ts'
 
 /**
  * Returns the `member list` and `endpoint status` fields that frames do not carry. A member that is down or paused has

@@ -1,8 +1,8 @@
 import { ID_NONE } from '../../base/id64.ts'
 import type { RaftStatus } from '../../etcd/raft/status.ts'
 import type { TraceEvent, TraceEventKind, TraceEventOf } from '../../model/events/trace.ts'
-import type { Message } from '../../model/pb/raftpb.ts'
-import type { MessageReaction } from '../../model/protocol/view/message.ts'
+import type { Message } from '../../etcd/pb/raftpb.ts'
+import type { MessageReaction } from '../../model/panels/message.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
 import type { SimFlight } from '../../sim/cluster/flight.ts'
 

@@ -7,13 +7,13 @@ import {
   type MessageDetails,
   type MessageFate,
   type ReceiverState,
-} from '../../model/protocol/view/message.ts'
+} from '../../model/panels/message.ts'
 import type { SimFlight } from '../../sim/cluster/flight.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { summarizeEntry } from '../../sim/cluster/summarize-entry.ts'
-import { findLastEvent } from '../../model/explain/explain-context.ts'
+import { findLastEvent } from '../explain/explain-context.ts'
 import type { SeekableRun } from '../seekable-run.ts'
-import { maskKubeFields } from '../views/abridge.ts'
+import { maskKubeFields } from '../../model/events/abridge.ts'
 import { classifyReaction, findEvent } from './message-reaction.ts'
 
 type EndEvent = TraceEventOf<'received'> | TraceEventOf<'dropped'>

@@ -1,31 +1,31 @@
 import { EMPTY_BYTES } from '../../base/bytes.ts'
 import { crc32c } from '../../base/crc32c.ts'
 import { decodeWalFrameSize, WAL_LENGTH_FIELD_BYTES } from '../../etcd/wal/frame.ts'
-import { dissectProtoMessage, withPayload } from '../../model/pb/byte-fields.ts'
+import { dissectProtoMessage, withPayload } from '../../etcd/pb/byte-fields.ts'
 import {
   decodeEntryPayload,
   INTERNAL_RAFT_REQUEST_SCHEMA,
   V2_REQUEST_SCHEMA,
-} from '../../model/pb/etcdserverpb-codec.ts'
+} from '../../etcd/pb/etcdserverpb-codec.ts'
 import {
   CONF_CHANGE_SCHEMA,
   decodeEntry,
   ENTRY_SCHEMA,
   HARD_STATE_SCHEMA,
-} from '../../model/pb/raftpb-codec.ts'
-import type { Layout } from '../../model/pb/schema.ts'
+} from '../../etcd/pb/raftpb-codec.ts'
+import type { Layout } from '../../etcd/pb/schema.ts'
 import {
   WAL_METADATA_SCHEMA,
   WAL_RECORD_SCHEMA,
   WAL_SNAPSHOT_SCHEMA,
   type WalRecord,
-} from '../../model/pb/walpb.ts'
+} from '../../etcd/pb/walpb.ts'
 import {
   MAX_RECORD_DETAIL_BYTES,
   type ProtoFieldView,
   type WalRecordDetails,
   type WalRecordSummary,
-} from '../../model/protocol/view/bytes.ts'
+} from '../../model/panels/bytes.ts'
 import { formatCrc, decodeWalRecordAt } from './record-item.ts'
 
 /**

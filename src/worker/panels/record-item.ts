@@ -1,10 +1,10 @@
 import { EMPTY_BYTES } from '../../base/bytes.ts'
 import { ID_NONE, type Id64 } from '../../base/id64.ts'
 import { summarizeEntryPayload } from '../../etcd/server/payload.ts'
-import { decodeEntry, decodeHardState } from '../../model/pb/raftpb-codec.ts'
-import { decodeWalRecord, decodeWalSnapshot, type WalRecord } from '../../model/pb/walpb.ts'
-import type { LogEntryView, WalRecordSummary, WalRecordStatus } from '../../model/protocol/view/bytes.ts'
-import { maskKubeFields } from '../views/abridge.ts'
+import { decodeEntry, decodeHardState } from '../../etcd/pb/raftpb-codec.ts'
+import { decodeWalRecord, decodeWalSnapshot, type WalRecord } from '../../etcd/pb/walpb.ts'
+import type { LogEntryView, WalRecordSummary, WalRecordStatus } from '../../model/panels/bytes.ts'
+import { maskKubeFields } from '../../model/events/abridge.ts'
 
 const MAX_TEXT_LENGTH = 60
 /** Size of the length field that precedes each WAL record. */

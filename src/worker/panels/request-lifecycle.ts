@@ -1,4 +1,4 @@
-import type { RequestLifecycleStep } from '../../model/protocol/view/console.ts'
+import type { RequestLifecycleStep } from '../../model/panels/console.ts'
 import { comparePos, posAtEndOfInstant, type SimMicros } from '../../model/position.ts'
 import type { TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
 import { ConsoleTranscript } from '../console/console-timeline.ts'

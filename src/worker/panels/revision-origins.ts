@@ -1,4 +1,4 @@
-import type { RevisionSourceEntry } from '../views/history.ts'
+import type { RevisionSourceEntry } from '../frames/history.ts'
 
 /**
  * Looks up the log entry that created a revision. Revisions loaded from a pre-existing disk are unknown (index and term

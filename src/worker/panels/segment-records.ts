@@ -1,6 +1,6 @@
 import { decodeWalFrameSize, isWalFrameTooLarge, WAL_LENGTH_FIELD_BYTES } from '../../etcd/wal/frame.ts'
 import type { IndexedWalRecord } from '../../etcd/wal/segment-index.ts'
-import type { WalDamage, WalRecordDetails, WalSegmentRecords } from '../../model/protocol/view/bytes.ts'
+import type { WalDamage, WalRecordDetails, WalSegmentRecords } from '../../model/panels/bytes.ts'
 import { buildWalRecordDetails } from './record-card.ts'
 import { type MemberIdToName, buildWalRecordSummary } from './record-item.ts'
 import { type ScannedWalSegment, type CommitAndAppliedIndex, createWalRecordClassifier } from './wal-chain.ts'

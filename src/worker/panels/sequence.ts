@@ -4,10 +4,10 @@ import {
   type SequenceData,
   type SequenceEvent,
   type SequenceQuery,
-} from '../../model/protocol/view/sequence.ts'
+} from '../../model/panels/sequence.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import { abridgeEvent } from '../views/abridge.ts'
-import { buildActiveFlightView, buildEndedFlightView } from '../views/flight.ts'
+import { abridgeEvent } from '../../model/events/abridge.ts'
+import { buildActiveFlightView, buildEndedFlightView } from '../frames/flight.ts'
 
 type SentEvent = TraceEventOf<'sent'>
 

@@ -6,7 +6,7 @@ import {
   type WalSegmentRecordIndex,
 } from '../../etcd/wal/segment-index.ts'
 import { listWalSegments, type WalSegment } from '../../etcd/wal/segments.ts'
-import type { WalRecordStatus } from '../../model/protocol/view/bytes.ts'
+import type { WalRecordStatus } from '../../model/panels/bytes.ts'
 
 /** A WAL segment with its scanned records and its context within the whole WAL. */
 export interface ScannedWalSegment extends WalSegment {

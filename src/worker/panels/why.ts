@@ -1,9 +1,9 @@
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import type { PanelResponseOf } from '../../model/protocol/view/panel.ts'
-import type { WhyCardQuery } from '../../model/protocol/view/why.ts'
+import type { PanelResponseOf } from '../../model/panels/panel.ts'
+import type { WhyCardQuery } from '../../model/panels/why.ts'
 import type { WhyCardData } from '../../model/claims/why-card.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
-import type { WhyCardInputs } from '../../model/explain/explain-context.ts'
+import type { WhyCardInputs } from '../explain/explain-context.ts'
 import { findDecidingSourceLine } from '../explain/find-code-decision.ts'
 import {
   findEventToExplain,
@@ -11,8 +11,8 @@ import {
   explainEntryCommitStatus,
   explainPeerProgress,
 } from '../explain/explain.ts'
-import { abridgeEvent } from '../views/abridge.ts'
-import { buildWorldFromSim } from '../views/world.ts'
+import { abridgeEvent } from '../../model/events/abridge.ts'
+import { buildWorldFromSim } from '../frames/world.ts'
 import type { SeekableRun } from '../seekable-run.ts'
 import type { RunWithPosition } from './run-at-moment.ts'
 

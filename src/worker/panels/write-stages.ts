@@ -1,9 +1,9 @@
 import type { TraceEvent, TraceEventKind, TraceEventOf } from '../../model/events/trace.ts'
 import type { Name } from '../../model/name.ts'
-import type { TermAndIndex } from '../../model/pb/raft-state.ts'
-import { findLastEvent, type PastEvents } from '../../model/explain/explain-context.ts'
+import type { TermAndIndex } from '../../model/raft-state.ts'
+import { findLastEvent, type PastEvents } from '../explain/explain-context.ts'
 import { comparePos, posAtEndOfInstant } from '../../model/position.ts'
-import type { WriteStage } from '../../model/protocol/view/write-stages.ts'
+import type { WriteStage } from '../../model/panels/write-stages.ts'
 import type { RunWithPosition } from './run-at-moment.ts'
 
 /** How far past the playhead a write is followed, in simulated microseconds. This outlasts a client's default timeout. */

@@ -3,7 +3,7 @@ import { isMemberChange, type MembershipRequest } from '../../model/input/client
 import type { Input } from '../../model/input/input.ts'
 import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
-import type { PlanGoal } from '../../model/protocol/view/plan.ts'
+import type { PlanGoal } from '../../model/steps/plan.ts'
 import {
   MAX_PLAYGROUND_MEMBERS,
   newMemberPeerUrl,

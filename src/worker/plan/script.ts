@@ -1,5 +1,5 @@
 import type { Name } from '../../model/name.ts'
-import type { PlanObstacle } from '../../model/protocol/view/plan.ts'
+import type { PlanObstacle } from '../../model/steps/plan.ts'
 import type { PlanResult, Rehearsal } from './rehearsal.ts'
 
 /** Tries to bring about an event. It may change `rehearsal`, which is a copy. `inside` is the opened member. */

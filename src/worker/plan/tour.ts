@@ -1,7 +1,7 @@
 import { quorumSize } from '../../base/quorum.ts'
 import { ok } from '../../base/result.ts'
 import type { Name } from '../../model/name.ts'
-import { STAGE_LAYERS, TOUR_DETAIL_LEVEL, type StageDetailLevel } from '../../model/protocol/view/layers.ts'
+import { STAGE_LAYERS, TOUR_DETAIL_LEVEL, type StageDetailLevel } from '../../model/frames/layers.ts'
 import type { TourPart } from '../../model/steps/tour.ts'
 import { followWrite, playHold } from './demos/inside.ts'
 import { awaitElection, commitWrite, crashLeader, findTeam, playHeartbeat, type Team } from './raft-moves.ts'

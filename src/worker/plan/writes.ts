@@ -2,7 +2,7 @@ import type { ClientRequest } from '../../model/input/client-request.ts'
 import { samplePair } from '../../model/input/sample-pairs.ts'
 import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
-import type { PlanObstacle } from '../../model/protocol/view/plan.ts'
+import type { PlanObstacle } from '../../model/steps/plan.ts'
 import type { SimRequest } from '../../sim/cluster/client.ts'
 import type { Rehearsal } from './rehearsal.ts'
 

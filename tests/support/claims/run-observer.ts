@@ -1,5 +1,5 @@
 import type { Id64 } from '../../../src/base/id64.ts'
-import type { TermAndIndex } from '../../../src/model/pb/raft-state.ts'
+import type { TermAndIndex } from '../../../src/model/raft-state.ts'
 import type { Name } from '../../../src/model/input/input.ts'
 import type { SimMicros } from '../../../src/model/position.ts'
 import type { EntrySummary, TraceEvent, TraceEventOf } from '../../../src/model/events/trace.ts'

@@ -1,5 +1,5 @@
 import { getGivenLogs } from '../../../src/model/raft-logs/config.ts'
-import type { TermAndIndex } from '../../../src/model/pb/raft-state.ts'
+import type { TermAndIndex } from '../../../src/model/raft-state.ts'
 import { ID_NONE, type Id64 } from '../../../src/base/id64.ts'
 import type { Name } from '../../../src/model/input/input.ts'
 import type { Pos } from '../../../src/model/position.ts'

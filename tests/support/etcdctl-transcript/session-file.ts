@@ -1,6 +1,6 @@
 import { ok, err, type Result } from '../../../src/base/result.ts'
 import { shellQuote } from '../../../src/base/shell-quote.ts'
-import { labWordToLiteral, tokenizeLabLine } from '../../../src/model/script/lab-words.ts'
+import { labWordToLiteral, tokenizeLabLine } from '../../../src/story/script/lab-words.ts'
 import type { EtcdctlTestCase } from './etcdctl-case.ts'
 
 /** The text format of a captured session, as documented in `tests/fixtures/etcdctl/README.md`. */

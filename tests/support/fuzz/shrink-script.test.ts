@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 
-import { parseLabScript } from '../../../src/model/script/lab-script.ts'
+import { parseLabScript } from '../../../src/story/script/lab-script.ts'
 import { main } from '../../../src/node/cli/main.ts'
 import type { RunReport } from '../../../src/node/cli/run-report.ts'
 import { runFuzzSeed } from './fuzz-run.ts'

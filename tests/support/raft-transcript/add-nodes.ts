@@ -1,6 +1,6 @@
 import { ok, err, type Result } from '../../../src/base/result.ts'
 import { encodeUtf8 } from '../../../src/base/bytes.ts'
-import type { Snapshot } from '../../../src/model/pb/raftpb.ts'
+import type { Snapshot } from '../../../src/etcd/pb/raftpb.ts'
 import { EMPTY_CONF_STATE } from '../../../src/etcd/raft/storage.ts'
 import {
   parseAllOrFirstError,

@@ -1,7 +1,7 @@
 import { encodeUtf8 } from '../../../src/base/bytes.ts'
 import { idToDecimal } from '../../../src/base/id64.ts'
 import { ok, err, type Result } from '../../../src/base/result.ts'
-import type { ConfChangeSingle, ConfChangeType } from '../../../src/model/pb/raftpb.ts'
+import type { ConfChangeSingle, ConfChangeType } from '../../../src/etcd/pb/raftpb.ts'
 import { parseIdArgument } from './arguments.ts'
 import { goQuoteBytes } from '../../../src/base/go-quote.ts'
 

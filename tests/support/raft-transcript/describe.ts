@@ -1,6 +1,6 @@
-import type { RaftRole } from '../../../src/model/pb/raft-state.ts'
+import type { RaftRole } from '../../../src/model/raft-state.ts'
 import { idToDecimal, idToHex, ID_NONE, type Id64 } from '../../../src/base/id64.ts'
-import type { ConfState, Entry, HardState, Message, Snapshot } from '../../../src/model/pb/raftpb.ts'
+import type { ConfState, Entry, HardState, Message, Snapshot } from '../../../src/etcd/pb/raftpb.ts'
 import { asV2, confChangeFromEntry } from '../../../src/etcd/raft/confchange/conf-change-v2.ts'
 import { LOCAL_APPEND_THREAD, LOCAL_APPLY_THREAD } from '../../../src/etcd/raft/make-ready.ts'
 import type { Ready } from '../../../src/etcd/raft/ready.ts'

@@ -6,7 +6,7 @@ import {
   type ConfChangeV2,
   createRaftMessage,
   MESSAGE_TYPES,
-} from '../../../src/model/pb/raftpb.ts'
+} from '../../../src/etcd/pb/raftpb.ts'
 import { formatRaftProgress } from '../../../src/etcd/raft/tracker/progress.ts'
 import {
   parseAllOrFirstError,

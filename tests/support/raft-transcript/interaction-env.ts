@@ -9,7 +9,7 @@ import type {
   Message,
   MessageType,
   Snapshot,
-} from '../../../src/model/pb/raftpb.ts'
+} from '../../../src/etcd/pb/raftpb.ts'
 import type { RaftConfig } from '../../../src/etcd/raft/config.ts'
 import { confChangeFromEntry } from '../../../src/etcd/raft/confchange/conf-change-v2.ts'
 import { LOCAL_APPEND_THREAD, LOCAL_APPLY_THREAD } from '../../../src/etcd/raft/make-ready.ts'

@@ -1,7 +1,7 @@
 import { AssertionError } from '../../../src/base/assert.ts'
 import { idToDecimal, idToHex } from '../../../src/base/id64.ts'
 import { err, type Result, ok } from '../../../src/base/result.ts'
-import type { ConfChangeSingle } from '../../../src/model/pb/raftpb.ts'
+import type { ConfChangeSingle } from '../../../src/etcd/pb/raftpb.ts'
 import { Changer, type ConfigChangeResult } from '../../../src/etcd/raft/confchange/changer.ts'
 import { ProgressTracker } from '../../../src/etcd/raft/tracker/progress-tracker.ts'
 import { formatTrackerConfig } from '../../../src/etcd/raft/tracker/tracker-config.ts'

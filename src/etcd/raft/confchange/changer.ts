@@ -1,7 +1,7 @@
 import { assert } from '../../../base/assert.ts'
 import { idToHex, ID_NONE, type Id64 } from '../../../base/id64.ts'
 import { ok, err, type Result } from '../../../base/result.ts'
-import type { ConfChangeSingle } from '../../../model/pb/raftpb.ts'
+import type { ConfChangeSingle } from '../../pb/raftpb.ts'
 import { Progress } from '../tracker/progress.ts'
 import type { ProgressMap, ProgressTracker } from '../tracker/progress-tracker.ts'
 import type { TrackerConfig } from '../tracker/tracker-config.ts'

@@ -1,11 +1,11 @@
 import { assert } from '../../../base/assert.ts'
-import type { ConfChange, ConfChangeV2, Entry } from '../../../model/pb/raftpb.ts'
+import type { ConfChange, ConfChangeV2, Entry } from '../../pb/raftpb.ts'
 import {
   decodeConfChange,
   decodeConfChangeV2,
   encodeConfChange,
   encodeConfChangeV2,
-} from '../../../model/pb/raftpb-codec.ts'
+} from '../../pb/raftpb-codec.ts'
 
 export type AnyConfChange = ConfChange | ConfChangeV2
 

@@ -1,6 +1,6 @@
 import type { Id64 } from '../../../base/id64.ts'
 import { ok, type Result } from '../../../base/result.ts'
-import type { ConfChangeSingle, ConfChangeType, ConfState } from '../../../model/pb/raftpb.ts'
+import type { ConfChangeSingle, ConfChangeType, ConfState } from '../../pb/raftpb.ts'
 import { ProgressTracker } from '../tracker/progress-tracker.ts'
 import { Changer, type ConfigChangeResult } from './changer.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Entry } from '../../../model/pb/raftpb.ts'
+import type { Entry } from '../../pb/raftpb.ts'
 import {
   createRaftTestNetwork,
   raftIdToNodeNumber,

@@ -1,4 +1,4 @@
-import type { ProgressState } from '../../../model/pb/raft-state.ts'
+import type { ProgressState } from '../../../model/raft-state.ts'
 import { assert } from '../../../base/assert.ts'
 import type { RaftEvent } from '../raft-event.ts'
 import type { Inflights } from './inflights.ts'

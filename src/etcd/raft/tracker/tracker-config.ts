@@ -1,5 +1,5 @@
 import type { Id64 } from '../../../base/id64.ts'
-import type { ConfState } from '../../../model/pb/raftpb.ts'
+import type { ConfState } from '../../pb/raftpb.ts'
 import { type JointConfig, formatJointConfig } from '../quorum/joint.ts'
 import { formatMajorityConfig } from '../quorum/majority.ts'
 

@@ -1,5 +1,5 @@
 import { compareBytes, encodeUtf8 } from '../../../base/bytes.ts'
-import type { AuthRole, AuthUser } from '../../../model/pb/authpb.ts'
+import type { AuthRole, AuthUser } from '../../pb/authpb.ts'
 
 /**
  * The immutable set of users, roles and permissions. It is replicated through the log, so it is the same on every

@@ -1,6 +1,6 @@
 import { EMPTY_BYTES } from '../../../base/bytes.ts'
 import { ID_NONE, type Id64 } from '../../../base/id64.ts'
-import type { AuthRequest } from '../../../model/pb/auth-request.ts'
+import type { AuthRequest } from '../../pb/auth-request.ts'
 import type {
   AuthInfo,
   DeleteRangeRequest,
@@ -9,7 +9,7 @@ import type {
   RangeRequest,
   RequestOp,
   TxnRequest,
-} from '../../../model/pb/etcdserverpb.ts'
+} from '../../pb/etcdserverpb.ts'
 import type { ReleaseBehavior } from '../../../model/releases/releases.ts'
 import type { Lessor } from '../../lease/lessor.ts'
 import { bytesOfKey, toKeyRange } from '../../mvcc/key-range.ts'

@@ -1,4 +1,4 @@
-import type { EntryPayload } from '../../../model/pb/etcdserverpb-codec.ts'
+import type { EntryPayload } from '../../pb/etcdserverpb-codec.ts'
 import type { ReleaseBehavior } from '../../../model/releases/releases.ts'
 import { INVALID_DOWNGRADE_ERROR, isClusterVersionNewer } from './cluster-info.ts'
 

@@ -7,9 +7,9 @@ import {
   decodeMember,
   encodeMember,
   type Member,
-} from '../../../model/pb/membership.ts'
-import { decodeConfChangeV2 } from '../../../model/pb/raftpb-codec.ts'
-import type { ConfChangeSingle, ConfChangeV2, Entry } from '../../../model/pb/raftpb.ts'
+} from '../../pb/membership.ts'
+import { decodeConfChangeV2 } from '../../pb/raftpb-codec.ts'
+import type { ConfChangeSingle, ConfChangeV2, Entry } from '../../pb/raftpb.ts'
 import type { Name } from '../../../model/input/input.ts'
 import type { EntryKind } from '../../../model/events/trace.ts'
 import { flushRaftEvents } from '../leadership.ts'

@@ -5,8 +5,8 @@ import {
   encodeMember,
   encodeLearnerPromotion,
   type Member,
-} from '../../../model/pb/membership.ts'
-import type { ConfChange, ConfChangeType } from '../../../model/pb/raftpb.ts'
+} from '../../pb/membership.ts'
+import type { ConfChange, ConfChangeType } from '../../pb/raftpb.ts'
 import type { MembershipRequest } from '../../../model/input/client-request.ts'
 import {
   MEMBER_CHANGE_ERROR_MESSAGES,

@@ -1,6 +1,6 @@
 import { quorumSize } from '../../../base/quorum.ts'
 import type { Id64 } from '../../../base/id64.ts'
-import type { Member } from '../../../model/pb/membership.ts'
+import type { Member } from '../../pb/membership.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import { connectionsNeededToAddMember, type ReleaseBehavior } from '../../../model/releases/releases.ts'
 import type { MemberChangeError } from '../../../model/events/member-change-error.ts'

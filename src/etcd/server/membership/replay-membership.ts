@@ -1,8 +1,8 @@
 import { EMPTY_BYTES } from '../../../base/bytes.ts'
-import { decodeEntryPayload } from '../../../model/pb/etcdserverpb-codec.ts'
-import { decodeMemberAttributes, decodeMember, isLearnerPromotion } from '../../../model/pb/membership.ts'
-import { decodeConfChange } from '../../../model/pb/raftpb-codec.ts'
-import type { ConfChange, Entry } from '../../../model/pb/raftpb.ts'
+import { decodeEntryPayload } from '../../pb/etcdserverpb-codec.ts'
+import { decodeMemberAttributes, decodeMember, isLearnerPromotion } from '../../pb/membership.ts'
+import { decodeConfChange } from '../../pb/raftpb-codec.ts'
+import type { ConfChange, Entry } from '../../pb/raftpb.ts'
 import { memberIdFromV2Path } from '../payload.ts'
 import type { Membership } from './membership.ts'
 

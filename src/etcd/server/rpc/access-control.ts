@@ -1,6 +1,6 @@
 import { EMPTY_BYTES, encodeUtf8 } from '../../../base/bytes.ts'
 import { ID_NONE, parseId64, type Id64 } from '../../../base/id64.ts'
-import type { AuthInfo } from '../../../model/pb/etcdserverpb.ts'
+import type { AuthInfo } from '../../pb/etcdserverpb.ts'
 import type { ClientRequest } from '../../../model/input/client-request.ts'
 import { rangeEndForKeyOption } from '../../../model/input/key-span.ts'
 import type { ReleaseAuthBehavior, ReleaseBehavior } from '../../../model/releases/releases.ts'

@@ -1,5 +1,5 @@
-import type { AlarmMember } from '../../../model/pb/rpcpb.ts'
-import type { AlarmRequest } from '../../../model/pb/etcdserverpb.ts'
+import type { AlarmMember } from '../../pb/rpcpb.ts'
+import type { AlarmRequest } from '../../pb/etcdserverpb.ts'
 
 /** The active alarms. They are replicated through the log, so every member has the same. */
 export type ActiveAlarms = readonly AlarmMember[]

@@ -5,7 +5,7 @@ import type {
   RangeRequest,
   RequestOp,
   TxnRequest,
-} from '../../../model/pb/etcdserverpb.ts'
+} from '../../pb/etcdserverpb.ts'
 import { keyText } from '../../mvcc/key-range.ts'
 import { RPC_ERRORS } from './errors.ts'
 

@@ -1,5 +1,5 @@
 import type { Id64 } from '../../../base/id64.ts'
-import type { ResponseHeader } from '../../../model/pb/rpcpb.ts'
+import type { ResponseHeader } from '../../pb/rpcpb.ts'
 import type { ServerState } from '../server-state.ts'
 
 /**

@@ -1,4 +1,4 @@
-import { type AuthInfo, ANONYMOUS_AUTH_INFO } from '../../../model/pb/etcdserverpb.ts'
+import { type AuthInfo, ANONYMOUS_AUTH_INFO } from '../../pb/etcdserverpb.ts'
 import type { ServerRequest } from '../server-host.ts'
 import type { ClientApiState } from './api-state.ts'
 import { RPC_ERRORS } from './errors.ts'

@@ -7,8 +7,8 @@ import type {
   RangeRequest,
   RequestOp,
   TxnRequest,
-} from '../../../model/pb/etcdserverpb.ts'
-import type { KeyValue } from '../../../model/pb/mvccpb.ts'
+} from '../../pb/etcdserverpb.ts'
+import type { KeyValue } from '../../pb/mvccpb.ts'
 import {
   revisionOnlyResponseHeader,
   type DeleteRangeResponse,
@@ -16,7 +16,7 @@ import {
   type PutResponse,
   type ResponseHeader,
   type TxnResponse,
-} from '../../../model/pb/rpcpb.ts'
+} from '../../pb/rpcpb.ts'
 import type { Lessor } from '../../lease/lessor.ts'
 import { keyText } from '../../mvcc/key-range.ts'
 import type { KeySpace, MvccError, WriteTxn } from '../../mvcc/key-space.ts'

@@ -1,6 +1,6 @@
 import { idToHex } from '../../../base/id64.ts'
-import { encodeInternalRaftRequest } from '../../../model/pb/etcdserverpb-codec.ts'
-import { createInternalRaftRequest, ANONYMOUS_AUTH_INFO } from '../../../model/pb/etcdserverpb.ts'
+import { encodeInternalRaftRequest } from '../../pb/etcdserverpb-codec.ts'
+import { createInternalRaftRequest, ANONYMOUS_AUTH_INFO } from '../../pb/etcdserverpb.ts'
 import { serverRequestTimeout } from '../../../model/recording/request-timeout.ts'
 import { ROOT_USER_AND_ROLE } from '../auth/auth-store.ts'
 import { scheduleLeaseExpiryCheck } from './lease-clock.ts'

@@ -1,5 +1,5 @@
 import type { Id64 } from '../../../base/id64.ts'
-import type { ApiResponse, ResponseHeader } from '../../../model/pb/rpcpb.ts'
+import type { ApiResponse, ResponseHeader } from '../../pb/rpcpb.ts'
 import { leaseRemainingSeconds, type Lease } from '../../lease/lessor.ts'
 import { bytesOfKey } from '../../mvcc/key-range.ts'
 import type { ServerState } from '../server-state.ts'

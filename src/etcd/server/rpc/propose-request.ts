@@ -1,5 +1,5 @@
-import { encodeInternalRaftRequest } from '../../../model/pb/etcdserverpb-codec.ts'
-import { createInternalRaftRequest, type InternalRaftRequest } from '../../../model/pb/etcdserverpb.ts'
+import { encodeInternalRaftRequest } from '../../pb/etcdserverpb-codec.ts'
+import { createInternalRaftRequest, type InternalRaftRequest } from '../../pb/etcdserverpb.ts'
 import { submitProposal } from '../propose.ts'
 import { errorResponse, type ServerHost, type ServerRequest } from '../server-host.ts'
 import type { ServerState } from '../server-state.ts'

@@ -1,5 +1,5 @@
-import type { PutRequest, RequestOp, TxnRequest } from '../../../model/pb/etcdserverpb.ts'
-import type { InternalRaftRequest } from '../../../model/pb/etcdserverpb.ts'
+import type { PutRequest, RequestOp, TxnRequest } from '../../pb/etcdserverpb.ts'
+import type { InternalRaftRequest } from '../../pb/etcdserverpb.ts'
 import type { ReleaseBehavior } from '../../../model/releases/releases.ts'
 import type { ServerState } from '../server-state.ts'
 

@@ -1,5 +1,5 @@
-import { encodeInternalRaftRequest } from '../../../model/pb/etcdserverpb-codec.ts'
-import { createInternalRaftRequest } from '../../../model/pb/etcdserverpb.ts'
+import { encodeInternalRaftRequest } from '../../pb/etcdserverpb-codec.ts'
+import { createInternalRaftRequest } from '../../pb/etcdserverpb.ts'
 import { submitProposal } from '../propose.ts'
 import type { ServerHost } from '../server-host.ts'
 import type { ServerState } from '../server-state.ts'

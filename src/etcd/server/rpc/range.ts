@@ -1,8 +1,8 @@
 import { EMPTY_BYTES, compareBytes } from '../../../base/bytes.ts'
 import { ID_NONE } from '../../../base/id64.ts'
-import type { RangeRequest } from '../../../model/pb/etcdserverpb.ts'
-import type { KeyValue } from '../../../model/pb/mvccpb.ts'
-import type { RangeResponse, ResponseHeader } from '../../../model/pb/rpcpb.ts'
+import type { RangeRequest } from '../../pb/etcdserverpb.ts'
+import type { KeyValue } from '../../pb/mvccpb.ts'
+import type { RangeResponse, ResponseHeader } from '../../pb/rpcpb.ts'
 import type { ReleaseBehavior } from '../../../model/releases/releases.ts'
 import type { RangeResult } from '../../mvcc/key-space.ts'
 

@@ -1,4 +1,4 @@
-import type { ApiResponse } from '../../../model/pb/rpcpb.ts'
+import type { ApiResponse } from '../../pb/rpcpb.ts'
 import type { TraceEventOf } from '../../../model/events/trace.ts'
 import type { KvStore } from '../../mvcc/kv-store.ts'
 import { checkKeyPermission, checkTxnPermission } from '../auth/permissions.ts'

@@ -1,5 +1,5 @@
 import { idToBigint, id64, ID_NONE, parseId64, type Id64 } from '../../../base/id64.ts'
-import type { ApiResponse } from '../../../model/pb/rpcpb.ts'
+import type { ApiResponse } from '../../pb/rpcpb.ts'
 import {
   isMembershipRequest,
   isStreamingRequest,

@@ -11,7 +11,7 @@ import {
   type RangeRequest,
   type RequestOp,
   type TxnRequest,
-} from '../../../model/pb/etcdserverpb.ts'
+} from '../../pb/etcdserverpb.ts'
 import type {
   DelRequest,
   GetRequest,

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { decodeUtf8, encodeUtf8 } from '../../../base/bytes.ts'
-import { revisionOnlyResponseHeader, type WatchEvent } from '../../../model/pb/rpcpb.ts'
+import { revisionOnlyResponseHeader, type WatchEvent } from '../../pb/rpcpb.ts'
 import type { WatchRequest } from '../../../model/input/client-request.ts'
 import { KvStore } from '../../mvcc/kv-store.ts'
 import { WatchHub, type WatchNotification } from './watch.ts'

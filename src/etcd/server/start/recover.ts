@@ -1,5 +1,5 @@
 import { ok, err, type Result } from '../../../base/result.ts'
-import { EMPTY_HARD_STATE, type Entry, type HardState, type Snapshot } from '../../../model/pb/raftpb.ts'
+import { EMPTY_HARD_STATE, type Entry, type HardState, type Snapshot } from '../../pb/raftpb.ts'
 import type { ReleaseBehavior } from '../../../model/releases/releases.ts'
 import type { StartupRepair } from '../../../model/events/trace.ts'
 import type { Disk } from '../../disk/disk.ts'

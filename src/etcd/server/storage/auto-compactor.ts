@@ -1,5 +1,5 @@
-import { encodeInternalRaftRequest } from '../../../model/pb/etcdserverpb-codec.ts'
-import { createInternalRaftRequest } from '../../../model/pb/etcdserverpb.ts'
+import { encodeInternalRaftRequest } from '../../pb/etcdserverpb-codec.ts'
+import { createInternalRaftRequest } from '../../pb/etcdserverpb.ts'
 import { formatGoDuration } from '../../../base/go-duration.ts'
 import { parseAutoCompaction, type AutoCompaction } from '../../../model/recording/auto-compaction.ts'
 import type { SimMicros } from '../../../model/position.ts'

@@ -1,7 +1,7 @@
 import { decodeUtf8, encodeUtf8 } from '../../../base/bytes.ts'
 import { idToDecimal, id64, parseId64 } from '../../../base/id64.ts'
-import { decodeMember } from '../../../model/pb/membership.ts'
-import type { ConfState } from '../../../model/pb/raftpb.ts'
+import { decodeMember } from '../../pb/membership.ts'
+import type { ConfState } from '../../pb/raftpb.ts'
 import {
   clusterVersionOf,
   getReleaseBehavior,

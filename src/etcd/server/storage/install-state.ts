@@ -1,4 +1,4 @@
-import type { SnapshotMetadata } from '../../../model/pb/raftpb.ts'
+import type { SnapshotMetadata } from '../../pb/raftpb.ts'
 import type { LoadedBackend } from './backend-image.ts'
 import type { ServerHost } from '../server-host.ts'
 import { recoveredMemberLogLines, writeServerLogLines, peerChangeLogLines } from '../server-log.ts'

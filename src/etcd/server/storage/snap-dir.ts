@@ -1,6 +1,6 @@
 import type { FileSet } from '../../../base/file-set.ts'
-import type { Snapshot } from '../../../model/pb/raftpb.ts'
-import type { WalSnapshot } from '../../../model/pb/walpb.ts'
+import type { Snapshot } from '../../pb/raftpb.ts'
+import type { WalSnapshot } from '../../pb/walpb.ts'
 import type { Disk } from '../../disk/disk.ts'
 import {
   decodeSnapFile,

@@ -1,5 +1,5 @@
 import type { Id64 } from '../../../base/id64.ts'
-import type { Message, Snapshot } from '../../../model/pb/raftpb.ts'
+import type { Message, Snapshot } from '../../pb/raftpb.ts'
 import type { SimMicros } from '../../../model/position.ts'
 
 /**

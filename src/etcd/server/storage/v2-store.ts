@@ -6,7 +6,7 @@ import {
   encodeMemberAttributes,
   toGoJson,
   type Member,
-} from '../../../model/pb/membership.ts'
+} from '../../pb/membership.ts'
 import type { RecoveredClusterInfo } from '../membership/cluster-info.ts'
 import { Membership } from '../membership/membership.ts'
 

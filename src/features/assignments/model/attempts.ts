@@ -11,10 +11,10 @@ import { compressTextForUrl } from '../../../model/recording/text-link.ts'
 import { formatUrlError } from '../../../model/recording/url-error-text.ts'
 import { decodeRecording } from '../../../model/recording/decode-recording.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
-import { decodeStoryFromUrl } from '../../../model/story/guide.ts'
-import type { StoryUrlRef } from '../../../model/story/source.ts'
-import type { ExerciseGrade } from '../../../model/story/story.ts'
-import { MAX_STUDENT_NAME_LENGTH } from '../../../model/story/author-name.ts'
+import { decodeStoryFromUrl } from '../../../story/guide.ts'
+import type { StoryUrlRef } from '../../../story/source.ts'
+import type { ExerciseGrade } from '../../../story/story.ts'
+import { MAX_STUDENT_NAME_LENGTH } from '../../../story/author-name.ts'
 
 /** How long to keep simulating after the last input, since a solution may take time to reach the goal. */
 const AFTER_LAST_INPUT = 10_000_000

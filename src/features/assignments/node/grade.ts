@@ -10,9 +10,9 @@ import {
   type SubmittedRun,
   type GradedSubmission,
 } from '../model/attempts.ts'
-import { findStoryMarkdown, decodeStoryFromUrl } from '../../../model/story/guide.ts'
-import type { StoryUrlRef } from '../../../model/story/source.ts'
-import type { ExerciseGrade } from '../../../model/story/story.ts'
+import { findStoryMarkdown, decodeStoryFromUrl } from '../../../story/guide.ts'
+import type { StoryUrlRef } from '../../../story/source.ts'
+import type { ExerciseGrade } from '../../../story/story.ts'
 import { getFlag, type ParsedArgs } from '../../../node/cli/args.ts'
 import { usageError, type CommandIo } from '../../../node/cli/io.ts'
 import { readGuide } from '../../../node/cli/read-guide.ts'

@@ -6,7 +6,7 @@ import { formatPos } from '../../../model/position-text.ts'
 import { posAtEndOfInstant } from '../../../model/position.ts'
 import { encodeRecording } from '../../../model/recording/encode-recording.ts'
 import { compressTextForUrl } from '../../../model/recording/text-link.ts'
-import { formatStoryError } from '../../../model/story/page.ts'
+import { formatStoryError } from '../../../story/page.ts'
 
 /** An assignment in which three of five members have crashed. Restarting them solves it. */
 export const SAMPLE_ASSIGNMENT = `# Three are gone

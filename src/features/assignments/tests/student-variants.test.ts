@@ -6,12 +6,12 @@ import {
   formatStudentVariant,
   studentLogTable,
 } from '../../../model/raft-logs/exercise.ts'
-import { formatStoryMarkdown } from '../../../model/story/format-story.ts'
+import { formatStoryMarkdown } from '../../../story/format-story.ts'
 import { playStoryOrThrow } from '../../../../tests/support/play-story.ts'
 import { compressTextForUrl } from '../../../model/recording/text-link.ts'
 import { encodeRecording } from '../../../model/recording/encode-recording.ts'
 import { gradeSubmissionLine } from '../model/attempts.ts'
-import { decodeStoryFromUrl } from '../../../model/story/guide.ts'
+import { decodeStoryFromUrl } from '../../../story/guide.ts'
 import { gradeExerciseAttempt } from '../../../sim/story/grade-run.ts'
 import { predictElections } from '../../../model/raft-logs/elections.ts'
 

@@ -1,7 +1,7 @@
 import { Check, Copy, X } from 'lucide-react'
 import { useEffect, useRef, type ReactNode, type RefObject } from 'react'
 
-import { useT } from '../../../web/i18n/use-t.ts'
+import { useT } from '../../../web/ui/kit/use-t.ts'
 import { useApp, useSession } from '../../../web/session/session-context.tsx'
 import controls from '../../../web/ui/kit/controls.module.css'
 import styles from './Authoring.module.css'

@@ -2,7 +2,7 @@ import { Check, Download } from 'lucide-react'
 import { useMemo, useState, type KeyboardEvent } from 'react'
 
 import { formatSeconds } from '../../../base/format-seconds.ts'
-import { useT } from '../../../web/i18n/use-t.ts'
+import { useT } from '../../../web/ui/kit/use-t.ts'
 import { formatInputAsCommand } from '../../../model/input/input-text.ts'
 import { useSession } from '../../../web/session/session-context.tsx'
 import { formatGradesCsv, findDuplicateSubmissions, type GradedSubmission } from '../model/attempts.ts'
@@ -17,7 +17,7 @@ import {
 import { PrimaryButton, EditorPanelFrame, downloadTextFile, EditorStatusStrip } from './EditorFrame.tsx'
 import results from './Results.module.css'
 import styles from './Authoring.module.css'
-import { getLanguagePack } from '../../../web/i18n/translator.ts'
+import { getLanguagePack } from '../../../i18n/translator.ts'
 import { authoringTexts } from '../i18n/authoring-texts.ts'
 
 const change = useStudentGrades.setState

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState, type KeyboardEvent } from 'react'
 
-import { useT } from '../../../web/i18n/use-t.ts'
+import { useT } from '../../../web/ui/kit/use-t.ts'
 import { useSession } from '../../../web/session/session-context.tsx'
 import type { Session } from '../../../web/session/session.ts'
 import {
@@ -8,7 +8,7 @@ import {
   placeholderCompletions,
   type StoryEditorCompletions,
 } from '../model/completions.ts'
-import type { StoryErrorInfo } from '../../../model/story/page.ts'
+import type { StoryErrorInfo } from '../../../story/page.ts'
 import controls from '../../../web/ui/kit/controls.module.css'
 import { useWorkerQuery } from '../../../web/ui/kit/use-worker-query.ts'
 import { CopyLinkButton, OpenOrSaveStoryLinks, EditorPanelFrame, EditorStatusStrip } from './EditorFrame.tsx'

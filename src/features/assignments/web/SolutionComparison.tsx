@@ -1,5 +1,5 @@
 import { formatSeconds } from '../../../base/format-seconds.ts'
-import { useT } from '../../../web/i18n/use-t.ts'
+import { useT } from '../../../web/ui/kit/use-t.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import type { AssignmentSolutionSummary } from '../model/solution-summary.ts'
 import { toSolutionStats, type SolutionStats } from '../model/solution-stats.ts'

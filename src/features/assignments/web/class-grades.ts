@@ -1,8 +1,8 @@
 import { err } from '../../../base/result.ts'
 import type { Session } from '../../../web/session/session.ts'
 import { gradeSubmissionLine, type SubmittedRun, type GradedSubmission } from '../model/attempts.ts'
-import { loadStoryMarkdown } from '../../../model/story/load-guide.ts'
-import type { StoryUrlRef } from '../../../model/story/source.ts'
+import { loadStoryMarkdown } from '../../../story/load-guide.ts'
+import type { StoryUrlRef } from '../../../story/source.ts'
 import { createDraftStore } from './draft-store.ts'
 import { formatUserError } from '../../../model/recording/user-error-text.ts'
 

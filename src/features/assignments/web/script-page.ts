@@ -1,4 +1,4 @@
-import type { PlayedStory } from '../../../model/story/story.ts'
+import type { PlayedStory } from '../../../story/story.ts'
 import type { Pos } from '../../../model/position.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 

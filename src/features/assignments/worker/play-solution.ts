@@ -1,6 +1,6 @@
 import { ok, err, type Result } from '../../../base/result.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
-import { formatStoryError } from '../../../model/story/page.ts'
+import { formatStoryError } from '../../../story/page.ts'
 import { StoryWorkBudget, catchBudgetExceeded } from '../../../sim/story/budget.ts'
 import { parseStory } from '../../../sim/story/play-story.ts'
 import { runStoryPlaythrough } from '../../../sim/story/run-playthrough.ts'

@@ -2,7 +2,7 @@ import type { PredictedElection } from '../../../model/raft-logs/elections.ts'
 import { majorityOf, type LogTable } from '../../../model/raft-logs/table.ts'
 import controls from '../../../web/ui/kit/controls.module.css'
 import styles from './ElectionAnswers.module.css'
-import { useTexts } from '../../../web/i18n/use-t.ts'
+import { useTexts } from '../../../web/ui/kit/use-t.ts'
 import { logTableTexts } from '../i18n/log-table-texts.ts'
 
 /** The candidate whose answers are drawn on the table, and the voter whose comparison is shown, if any. */

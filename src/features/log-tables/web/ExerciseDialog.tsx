@@ -2,8 +2,8 @@ import { useState } from 'react'
 
 import { buildLogExercise } from '../../../model/raft-logs/exercise.ts'
 import { formatLogTable, type LogTable } from '../../../model/raft-logs/table.ts'
-import { MAX_AUTHOR_NAME_LENGTH } from '../../../model/story/author-name.ts'
-import { useTexts } from '../../../web/i18n/use-t.ts'
+import { MAX_AUTHOR_NAME_LENGTH } from '../../../story/author-name.ts'
+import { useTexts } from '../../../web/ui/kit/use-t.ts'
 import {
   EMPTY_URL_HASH_PARAMS,
   formatUrlHash,

@@ -14,7 +14,7 @@ import {
   type CellPosition,
   type TableEdit,
 } from './table-edits.ts'
-import { useTexts } from '../../../web/i18n/use-t.ts'
+import { useTexts } from '../../../web/ui/kit/use-t.ts'
 import { logTableTexts } from '../i18n/log-table-texts.ts'
 
 /** An entry's status according to the answers. */

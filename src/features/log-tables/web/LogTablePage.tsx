@@ -13,7 +13,7 @@ import {
 } from '../../../model/raft-logs/table.ts'
 import { toPlainLogTable } from '../../../model/raft-logs/table-text.ts'
 import { compressTextForUrl } from '../../../model/recording/text-link.ts'
-import { useTexts, useT } from '../../../web/i18n/use-t.ts'
+import { useTexts, useT } from '../../../web/ui/kit/use-t.ts'
 import type { Route } from '../../../web/session/route.ts'
 import { useApp, useSession } from '../../../web/session/session-context.tsx'
 import { EMPTY_URL_HASH_PARAMS, formatUrlHash } from '../../../web/session/store/share-state.ts'

@@ -8,9 +8,9 @@ import controls from '../../../web/ui/kit/controls.module.css'
 import { NameField } from '../../../web/ui/kit/NameField.tsx'
 import { exerciseStory } from './log-stories.ts'
 import styles from './LogTablePage.module.css'
-import { useTexts } from '../../../web/i18n/use-t.ts'
+import { useTexts } from '../../../web/ui/kit/use-t.ts'
 import { logTableTexts } from '../i18n/log-table-texts.ts'
-import { MAX_STUDENT_NAME_LENGTH } from '../../../model/story/author-name.ts'
+import { MAX_STUDENT_NAME_LENGTH } from '../../../story/author-name.ts'
 
 /** The page that a class's link opens. It asks for the student's name, and opens the assignment for that name. */
 export function StudentStart({ classSeed, author }: { readonly classSeed: number; readonly author: string }) {

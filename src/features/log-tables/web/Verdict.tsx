@@ -2,7 +2,7 @@ import type { LogHistory } from '../model/history.ts'
 import controls from '../../../web/ui/kit/controls.module.css'
 import styles from './LogTablePage.module.css'
 import type { VerdictSearch } from './use-verdict.ts'
-import { useTexts } from '../../../web/i18n/use-t.ts'
+import { useTexts } from '../../../web/ui/kit/use-t.ts'
 import { logTableTexts } from '../i18n/log-table-texts.ts'
 
 /** The answer to "Can these logs happen?", or the state of the search for it. */

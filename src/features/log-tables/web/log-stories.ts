@@ -7,9 +7,9 @@ import {
 import type { LogHistory } from '../model/history.ts'
 import { electionScript, historyScriptParts } from '../model/scripts.ts'
 import { majorityOf, type LogTable } from '../../../model/raft-logs/table.ts'
-import { formatAuthorName } from '../../../model/story/author-name.ts'
+import { formatAuthorName } from '../../../story/author-name.ts'
 import type { LogTableTexts } from '../i18n/en/log-table.ts'
-import { formatStoryMarkdown } from '../../../model/story/format-story.ts'
+import { formatStoryMarkdown } from '../../../story/format-story.ts'
 
 /** Returns a story in which a server runs for election and, if it wins, repairs the other logs. */
 export function electionStory(table: LogTable, election: PredictedElection, t: LogTableTexts): string {

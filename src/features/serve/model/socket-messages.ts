@@ -3,7 +3,7 @@ import type { Result } from '../../../base/result.ts'
 import type { Input } from '../../../model/input/input.ts'
 import type { Pos } from '../../../model/position.ts'
 import type { LiveRunExtension } from '../../../model/protocol/messages.ts'
-import type { PlanGoal, PlanObstacle } from '../../../model/protocol/view/plan.ts'
+import type { PlanGoal, PlanObstacle } from '../../../model/steps/plan.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { UserError } from '../../../model/recording/user-error.ts'
 

@@ -1,4 +1,4 @@
-import { useT } from '../../../web/i18n/use-t.ts'
+import { useT } from '../../../web/ui/kit/use-t.ts'
 import kit from '../../../web/ui/kit/controls.module.css'
 import { serveTexts } from '../i18n/serve-texts.ts'
 import styles from './LiveStatus.module.css'

@@ -2,7 +2,7 @@ import { memo, useEffect, useRef, useState, type KeyboardEvent } from 'react'
 
 import { formatSeconds } from '../../../base/format-seconds.ts'
 import type { SimMicros } from '../../../model/position.ts'
-import { useT } from '../../../web/i18n/use-t.ts'
+import { useT } from '../../../web/ui/kit/use-t.ts'
 import { useApp, useSession } from '../../../web/session/session-context.tsx'
 import { BackgroundToggle } from '../../../web/ui/kit/BackgroundToggle.tsx'
 import kit from '../../../web/ui/kit/controls.module.css'

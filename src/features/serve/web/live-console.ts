@@ -1,6 +1,6 @@
 import { toPrintableText } from '../../../base/printable-text.ts'
 import type { Pos } from '../../../model/position.ts'
-import type { ConsoleLine, ConsoleView } from '../../../model/protocol/view/console.ts'
+import type { ConsoleLine, ConsoleView } from '../../../model/panels/console.ts'
 import type { LineOutput } from '../model/socket-messages.ts'
 
 const MAX_LINES = 300

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
 import type { ClientRequest } from '../../../model/input/client-request.ts'
-import type { PacingSegment } from '../../../model/pacing/episode.ts'
+import type { PacingSegment } from '../../../model/frames/episode.ts'
 import { START_POS } from '../../../model/position.ts'
 import { RecentTraffic } from './recent-traffic.ts'
 

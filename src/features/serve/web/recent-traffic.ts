@@ -1,5 +1,5 @@
 import { isRemoteTraffic } from '../../../model/input/remote-traffic.ts'
-import type { PacingSegment, SlowMotionEpisode } from '../../../model/pacing/episode.ts'
+import type { PacingSegment, SlowMotionEpisode } from '../../../model/frames/episode.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import type { RecordedInput } from '../../../model/recording/recording.ts'
 

@@ -1,5 +1,5 @@
 import { idToHex, parseId64 } from '../../../base/id64.ts'
-import type { ApiResponse } from '../../../model/pb/rpcpb.ts'
+import type { ApiResponse } from '../../../etcd/pb/rpcpb.ts'
 import type { Name } from '../../../model/input/input.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import { findClientRequest } from '../requests.ts'

@@ -1,4 +1,4 @@
-import type { Entry } from '../../../model/pb/raftpb.ts'
+import type { Entry } from '../../../etcd/pb/raftpb.ts'
 import type { SimMember } from '../member.ts'
 
 /** Returns a member's stored log entries from index `from` on, whether or not it is running. */

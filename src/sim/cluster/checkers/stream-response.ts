@@ -1,4 +1,4 @@
-import type { ApiResponse } from '../../../model/pb/rpcpb.ts'
+import type { ApiResponse } from '../../../etcd/pb/rpcpb.ts'
 import { findClientRequest } from '../requests.ts'
 import type { Simulation } from '../simulation.ts'
 

@@ -1,4 +1,4 @@
-import type { WatchResponse } from '../../../model/pb/rpcpb.ts'
+import type { WatchResponse } from '../../../etcd/pb/rpcpb.ts'
 import { encodeUtf8 } from '../../../base/bytes.ts'
 import type { WatchRequest } from '../../../model/input/client-request.ts'
 import { rangeEndForKeyOption } from '../../../model/input/key-span.ts'

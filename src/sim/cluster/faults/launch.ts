@@ -1,5 +1,5 @@
 import { idToHex, type Id64 } from '../../../base/id64.ts'
-import type { Member } from '../../../model/pb/membership.ts'
+import type { Member } from '../../../etcd/pb/membership.ts'
 import {
   describeUrlMismatch,
   parseInitialCluster,

@@ -9,8 +9,8 @@ import {
   type SnapshotFrom,
 } from 'xstate'
 
-import type { SideBySideRun } from '../../../model/story/side-by-side.ts'
-import type { StoryUrlRef } from '../../../model/story/source.ts'
+import type { SideBySideRun } from '../../../story/side-by-side.ts'
+import type { StoryUrlRef } from '../../../story/source.ts'
 import {
   applyQuizAnswer,
   storyPositionAtStep,

@@ -1,13 +1,13 @@
 import type { Pos } from '../../../model/position.ts'
-import type { CaptionValues } from '../../../model/story/caption-value.ts'
-import type { StoryUrlRef } from '../../../model/story/source.ts'
+import type { CaptionValues } from '../../../story/caption-value.ts'
+import type { StoryUrlRef } from '../../../story/source.ts'
 import type {
   StoryBranch,
   PlayedStoryRun,
   PlayedStoryCaption,
   StoryStep,
   PlayedStory,
-} from '../../../model/story/story.ts'
+} from '../../../story/story.ts'
 
 /** The user's position in a story. */
 export interface StoryPosition {

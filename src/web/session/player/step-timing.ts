@@ -1,8 +1,8 @@
 import type { Lang } from '../../../base/lang.ts'
 import type { Beat, Step } from '../../../model/steps/step.ts'
-import { readingMs } from '../../i18n/reading-time.ts'
-import { formatStepCaption } from '../../i18n/step-caption.ts'
-import { partsToPlainText } from '../../i18n/text-part.ts'
+import { readingMs } from '../../../i18n/reading-time.ts'
+import { formatStepCaption } from '../../../i18n/step-caption.ts'
+import { partsToPlainText } from '../../../i18n/text-part.ts'
 
 /**
  * Returns the real milliseconds that each beat of a step takes. If the caption could not be read in that time, all beats

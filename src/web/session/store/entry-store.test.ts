@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 
-import type { EntryView } from '../../../model/protocol/view/world.ts'
+import type { EntryView } from '../../../model/frames/world.ts'
 import { LogEntryStore } from './entry-store.ts'
 
 function entry(index: number, value: string): EntryView {

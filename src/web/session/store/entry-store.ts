@@ -1,4 +1,4 @@
-import type { EntryView } from '../../../model/protocol/view/world.ts'
+import type { EntryView } from '../../../model/frames/world.ts'
 import { isSameEntry } from '../../../model/events/entry-summary.ts'
 
 type Conflicts = ReadonlyMap<string, readonly EntryView[]>

@@ -1,5 +1,5 @@
 import type { ClientPatch, WorldPatch } from '../../../model/protocol/messages.ts'
-import type { ClientView, World } from '../../../model/protocol/view/world.ts'
+import type { ClientView, World } from '../../../model/frames/world.ts'
 
 /** Applies a frame's patch to the world. Unchanged parts keep their object identity. */
 export function patchWorld(world: World, patch: WorldPatch): World {

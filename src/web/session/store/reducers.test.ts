@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 
-import type { EventLogEntry } from '../../../model/protocol/view/event-log.ts'
+import type { EventLogEntry } from '../../../model/frames/event-log.ts'
 import type { SimFrameBatch, RunResetMessage } from '../../../model/protocol/messages.ts'
-import type { MemberView, World } from '../../../model/protocol/view/world.ts'
+import type { MemberView, World } from '../../../model/frames/world.ts'
 import { defaultClusterConfig } from '../../../model/recording/config.ts'
 import type { Pos } from '../../../model/position.ts'
 import { RECORDING_VERSION, type Recording } from '../../../model/recording/recording.ts'

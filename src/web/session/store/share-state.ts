@@ -4,7 +4,7 @@ import { toBase64url } from '../../../base/base64url.ts'
 import { fromBinaryString } from '../../../base/binary-string.ts'
 import { encodeRecording } from '../../../model/recording/encode-recording.ts'
 import type { DemoId } from '../../../model/steps/demos.ts'
-import type { StoryUrlRef } from '../../../model/story/source.ts'
+import type { StoryUrlRef } from '../../../story/source.ts'
 import type { Pos } from '../../../model/position.ts'
 import {
   formatLinkFingerprint,

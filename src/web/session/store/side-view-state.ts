@@ -2,7 +2,7 @@ import {
   getStoryInsideView,
   getStoryLogsView,
   type StorySideViewSpec,
-} from '../../../model/story/side-view.ts'
+} from '../../../story/side-view.ts'
 import type { UiViewState } from './app-state.ts'
 import { DEFAULT_PANEL } from './panels.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import type { MemberView, World } from '../../../model/protocol/view/world.ts'
+import type { MemberView, World } from '../../../model/frames/world.ts'
 import { createCoarseWorldSelector, memoizeWorldIgnoringTimers } from './stable-world.ts'
 
 const member = (name: string, over: Partial<MemberView> = {}): MemberView =>

@@ -5,7 +5,7 @@ import type {
   MemberView,
   PeerProgressView,
   World,
-} from '../../../model/protocol/view/world.ts'
+} from '../../../model/frames/world.ts'
 import type { AppState } from './app-state.ts'
 
 /**

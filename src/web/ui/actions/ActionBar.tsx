@@ -2,7 +2,7 @@ import { Ellipsis, Pencil } from 'lucide-react'
 import { Fragment, type ComponentProps, type ReactNode } from 'react'
 
 import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
-import { useT } from '../../i18n/use-t.ts'
+import { useT } from '../kit/use-t.ts'
 import { useApp, useSession, useWorldWithoutTimers } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { Menu, MenuItem, MenuSeparator } from '../kit/Menu.tsx'

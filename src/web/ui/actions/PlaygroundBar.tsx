@@ -1,6 +1,6 @@
 import type { PlaygroundView } from '../../../embed/element/playground.ts'
 import type { Name } from '../../../model/name.ts'
-import { useT } from '../../i18n/use-t.ts'
+import { useT } from '../kit/use-t.ts'
 import { useApp } from '../../session/session-context.tsx'
 import { ActionButtons, CrashMenu, WriteButton } from './ActionBar.tsx'
 import styles from './ActionBar.module.css'

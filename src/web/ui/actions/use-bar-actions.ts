@@ -1,5 +1,5 @@
 import { samplePair } from '../../../model/input/sample-pairs.ts'
-import { useT } from '../../i18n/use-t.ts'
+import { useT } from '../kit/use-t.ts'
 import { selectStorage } from '../../session/inside-member.ts'
 import type { ArmedStageTool } from '../../session/machines/mode-events.ts'
 import { useApp, useIsLive, useSession, useUiModeSelector } from '../../session/session-context.tsx'

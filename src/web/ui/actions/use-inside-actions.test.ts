@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
-import type { StorageView } from '../../../model/protocol/view/storage.ts'
-import type { MemberView } from '../../../model/protocol/view/world.ts'
+import type { StorageView } from '../../../model/frames/storage.ts'
+import type { MemberView } from '../../../model/frames/world.ts'
 import { createStaticSession, renderHook } from '../../../../tests/support/static-session.tsx'
 import { createTestMemberView, createTestWorld } from '../../../../tests/support/worlds.ts'
 import { moveRevisionLine, sendRevisionLine } from '../stage/close-up/revision-line.ts'

@@ -1,17 +1,17 @@
 import { useState } from 'react'
 
-import { useT } from '../../i18n/use-t.ts'
+import { useT } from '../kit/use-t.ts'
 import {
   MAX_RECORD_DETAIL_BYTES,
   type ProtoFieldView,
   type WalRecordDetails,
-} from '../../../model/protocol/view/bytes.ts'
+} from '../../../model/panels/bytes.ts'
 import { termColorStyle } from '../kit/term-colors.ts'
 import controls from '../kit/controls.module.css'
 import { walRecordTitle, type WalByteViewTranslator } from './bytes-texts.ts'
 import styles from './WalRecordHexDump.module.css'
-import { getLanguagePack } from '../../i18n/translator.ts'
-import { walRecordTexts } from '../../i18n/wal-records-texts.ts'
+import { getLanguagePack } from '../../../i18n/translator.ts'
+import { walRecordTexts } from '../../../i18n/wal-records-texts.ts'
 
 /** Shows a WAL record as a hex dump next to its decoded fields. Hovering over either highlights the other. */
 export function WalRecordHexDump({ card }: { readonly card: WalRecordDetails }) {

@@ -1,6 +1,6 @@
-import type { CatalogTranslator } from '../../i18n/catalog.ts'
-import type { WalRecordSummary } from '../../../model/protocol/view/bytes.ts'
-import type { walRecordTexts } from '../../i18n/wal-records-texts.ts'
+import type { CatalogTranslator } from '../../../i18n/catalog.ts'
+import type { WalRecordSummary } from '../../../model/panels/bytes.ts'
+import type { walRecordTexts } from '../../../i18n/wal-records-texts.ts'
 
 export type WalByteViewTranslator = CatalogTranslator<typeof walRecordTexts>
 

@@ -1,8 +1,8 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react'
 
-import { formatCompletedUserAction } from '../../i18n/captions/input.ts'
-import { useT } from '../../i18n/use-t.ts'
-import { hasLayer } from '../../../model/protocol/view/layers.ts'
+import { formatCompletedUserAction } from '../../../i18n/captions/input.ts'
+import { useT } from '../kit/use-t.ts'
+import { hasLayer } from '../../../model/frames/layers.ts'
 import { selectPlaybackMode } from '../../session/machines/modes.ts'
 import { useApp, useIsLive, useUiModeSelector, useSession } from '../../session/session-context.tsx'
 import { selectWord } from '../../session/tour.ts'

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react'
 
-import { useT } from '../../i18n/use-t.ts'
+import { useT } from '../kit/use-t.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import { formatSimTime } from '../../../model/position-text.ts'
 import controls from '../kit/controls.module.css'

@@ -1,5 +1,5 @@
 import type { Name } from '../../../model/name.ts'
-import { useT } from '../../i18n/use-t.ts'
+import { useT } from '../kit/use-t.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import type { AppState } from '../../session/store/app-state.ts'
 import controls from '../kit/controls.module.css'

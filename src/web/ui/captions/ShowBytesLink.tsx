@@ -1,6 +1,6 @@
 import type { TraceEvent } from '../../../model/events/trace.ts'
-import { useT } from '../../i18n/use-t.ts'
-import { listRecentSubjects } from '../../renderer/inside/subject.ts'
+import { useT } from '../kit/use-t.ts'
+import { listRecentSubjects } from '../../../renderer/inside/subject.ts'
 import { selectStorage } from '../../session/inside-member.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import type { Session } from '../../session/session.ts'

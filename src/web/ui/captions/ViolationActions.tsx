@@ -1,4 +1,4 @@
-import { useT } from '../../i18n/use-t.ts'
+import { useT } from '../kit/use-t.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import type { Session } from '../../session/session.ts'
 import { posAtEndOfInstant } from '../../../model/position.ts'

@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent, useRef } from 'react'
 
-import { useT } from '../../i18n/use-t.ts'
+import { useT } from '../kit/use-t.ts'
 import controls from '../kit/controls.module.css'
 import { isOverlayOpen } from '../kit/overlay.ts'
 import styles from './CaptionBar.module.css'

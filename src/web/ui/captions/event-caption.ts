@@ -1,10 +1,10 @@
 import { type Lang, LANGS } from '../../../base/lang.ts'
-import type { RichTextPart } from '../../i18n/text-part.ts'
-import { formatEventCaption } from '../../i18n/captions/event-caption.ts'
+import type { RichTextPart } from '../../../i18n/text-part.ts'
+import { formatEventCaption } from '../../../i18n/captions/event-caption.ts'
 import type { TraceEvent } from '../../../model/events/trace.ts'
 import { hasWhyCard } from '../../../model/events/event-display.ts'
 import { isStorageEvent } from '../../../model/events/storage-topics.ts'
-import { formatStorageText } from '../../i18n/captions/storage-caption.ts'
+import { formatStorageText } from '../../../i18n/captions/storage-caption.ts'
 
 export interface EventCaption {
   readonly event: TraceEvent

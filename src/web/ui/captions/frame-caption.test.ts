@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import type { Input } from '../../../model/input/input.ts'
 import { DEFAULT_RECORDING } from '../../../model/recording/default-recordings.ts'
 import { samplePlayback } from '../../../../tests/support/playback-samples.ts'
-import { readingMs } from '../../i18n/reading-time.ts'
+import { readingMs } from '../../../i18n/reading-time.ts'
 
 const START = 2_000_000
 const STEP_MS = 200

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { b, p, partsToPlainText } from '../../i18n/text-part.ts'
+import { b, p, partsToPlainText } from '../../../i18n/text-part.ts'
 import { splitCaption } from './split-caption.ts'
 
 test.each([

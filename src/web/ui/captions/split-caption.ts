@@ -1,4 +1,4 @@
-import type { RichTextPart } from '../../i18n/text-part.ts'
+import type { RichTextPart } from '../../../i18n/text-part.ts'
 
 const ENDS_CLAUSE = /[.:。：]$/
 const CLAUSE_END = /^[.:。：]/

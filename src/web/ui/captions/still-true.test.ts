@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
 import type { TraceEvent } from '../../../model/events/trace.ts'
-import type { MemberView } from '../../../model/protocol/view/world.ts'
+import type { MemberView } from '../../../model/frames/world.ts'
 import { createTestMemberView, createTestWorld } from '../../../../tests/support/worlds.ts'
 import { isStillTrue } from './still-true.ts'
 

@@ -1,6 +1,6 @@
 import type { TraceEvent } from '../../../model/events/trace.ts'
 import type { Name } from '../../../model/input/input.ts'
-import type { MemberView, World } from '../../../model/protocol/view/world.ts'
+import type { MemberView, World } from '../../../model/frames/world.ts'
 
 const MEMBERSHIP_AFTER = {
   added: 'voter',

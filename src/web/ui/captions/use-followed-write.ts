@@ -1,9 +1,9 @@
 import { useState } from 'react'
 
 import type { TraceEvent } from '../../../model/events/trace.ts'
-import { termAtIndex } from '../../../model/explain/term-at-index.ts'
+import { termAtIndex } from '../../../model/frames/term-at-index.ts'
 import { WORKLOAD_CLIENT_NAME } from '../../../model/input/client-name.ts'
-import type { WriteStage } from '../../../model/protocol/view/write-stages.ts'
+import type { WriteStage } from '../../../model/panels/write-stages.ts'
 import { selectPlaybackMode } from '../../session/machines/modes.ts'
 import { useApp, useSession, useUiModeSelector } from '../../session/session-context.tsx'
 import type { AppState } from '../../session/store/app-state.ts'

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 
-import { useT } from '../../i18n/use-t.ts'
+import { useT } from '../kit/use-t.ts'
 import {
   DECISION_SOURCE_LINES,
   type SourceVariableValue,

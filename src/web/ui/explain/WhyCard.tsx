@@ -1,12 +1,12 @@
 import { useEffect, useMemo, useEffectEvent, useRef } from 'react'
 
 import { findDemoSceneForEvent } from '../../../model/events/event-display.ts'
-import { pageNameToStoryRef } from '../../../model/story/source.ts'
-import { useT } from '../../i18n/use-t.ts'
+import { pageNameToStoryRef } from '../../../story/source.ts'
+import { useT } from '../kit/use-t.ts'
 import { selectPlaybackMode } from '../../session/machines/modes.ts'
 import { useApp, useUiModeSelector, useSession } from '../../session/session-context.tsx'
-import { formatRuleCitation, formatWhyCard } from '../../i18n/explain/format-why-card.ts'
-import type { WhyCardQuery } from '../../../model/protocol/view/why.ts'
+import { formatRuleCitation, formatWhyCard } from '../../../i18n/explain/format-why-card.ts'
+import type { WhyCardQuery } from '../../../model/panels/why.ts'
 import {
   findBugsBreakingRule,
   findDisabledPrerequisiteRules,
@@ -26,8 +26,8 @@ import { useWorkerQuery } from '../kit/use-worker-query.ts'
 import { useWhyCard, type WhyCardSubject } from '../kit/why-context.tsx'
 import { DecisionSourceExcerpt } from './DecisionSourceExcerpt.tsx'
 import styles from './WhyCard.module.css'
-import { getLanguagePack } from '../../i18n/translator.ts'
-import { referenceTexts } from '../../i18n/reference-texts.ts'
+import { getLanguagePack } from '../../../i18n/translator.ts'
+import { referenceTexts } from '../../../i18n/reference-texts.ts'
 
 /**
  * The card that explains why something happened. Renders nothing unless the user has asked. In a tall window

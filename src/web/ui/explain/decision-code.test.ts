@@ -5,7 +5,7 @@ import { expect, test } from 'vitest'
 
 import { playStoryOrThrow } from '../../../../tests/support/play-story.ts'
 import { RecordingPlayer } from '../../../sim/cluster/player.ts'
-import type { PlayedStoryRun } from '../../../model/story/story.ts'
+import type { PlayedStoryRun } from '../../../story/story.ts'
 import {
   DECISION_SOURCE_LINES,
   type DecisionSourceLineId,
@@ -13,12 +13,12 @@ import {
   type SourceLineDecision,
 } from '../../../model/claims/code-decision.ts'
 import { START_POS } from '../../../model/position.ts'
-import type { WhyCardInputs } from '../../../model/explain/explain-context.ts'
+import type { WhyCardInputs } from '../../../worker/explain/explain-context.ts'
 import { findDecidingSourceLine } from '../../../worker/explain/find-code-decision.ts'
 import { explainEvent } from '../../../worker/explain/explain.ts'
 import { hasWhyCard } from '../../../model/events/event-display.ts'
-import { WriteOutcomeIndex } from '../../../model/explain/write-outcomes.ts'
-import { buildWorldFromSim } from '../../../worker/views/world.ts'
+import { WriteOutcomeIndex } from '../../../worker/explain/write-outcomes.ts'
+import { buildWorldFromSim } from '../../../worker/frames/world.ts'
 import { extractCodeExcerpt, splitAtVariables } from './code-excerpt.ts'
 
 const engine = fileURLToPath(new URL('../../../etcd/', import.meta.url))

@@ -1,6 +1,6 @@
 import { useState, type ReactNode } from 'react'
 
-import type { GlossaryTermId } from '../../../model/story/terms.ts'
+import type { GlossaryTermId } from '../../../story/terms.ts'
 import type { ActiveGlossaryTerm } from './GlossaryCard.tsx'
 import { LazyGlossaryCard } from './LazyGlossaryCard.tsx'
 import styles from './GlossaryCard.module.css'

@@ -1,14 +1,14 @@
 import { useState, type MouseEvent } from 'react'
 
-import { markGlossaryTerms } from '../../i18n/mark-glossary-terms.ts'
-import type { RichTextPart } from '../../i18n/text-part.ts'
-import { useGlossary } from '../../i18n/story-texts.ts'
-import { useT } from '../../i18n/use-t.ts'
+import { markGlossaryTerms } from '../../../i18n/mark-glossary-terms.ts'
+import type { RichTextPart } from '../../../i18n/text-part.ts'
+import { useGlossary } from './story-texts.ts'
+import { useT } from './use-t.ts'
 import { RichText } from './RichText.tsx'
 import type { ActiveGlossaryTerm } from './GlossaryCard.tsx'
 import { LazyGlossaryCard } from './LazyGlossaryCard.tsx'
 import styles from './GlossaryCard.module.css'
-import type { GlossaryTermId } from '../../../model/story/terms.ts'
+import type { GlossaryTermId } from '../../../story/terms.ts'
 
 /**
  * Renders a caption in which glossary terms are buttons that open their definition. Plain until the glossary has

@@ -1,6 +1,6 @@
 import type { ComponentProps } from 'react'
 
-import { useT } from '../../i18n/use-t.ts'
+import { useT } from './use-t.ts'
 
 /** A text field for the name of a student or an author. */
 export function NameField(props: ComponentProps<'input'>) {

@@ -1,4 +1,4 @@
-import type { RichTextPart } from '../../i18n/text-part.ts'
+import type { RichTextPart } from '../../../i18n/text-part.ts'
 import styles from './RichText.module.css'
 import { termLineCssColor, termColorStyle } from './term-colors.ts'
 

@@ -1,7 +1,7 @@
-import type { HighlightTarget } from '../../../model/story/highlight-target.ts'
-import type { PlayedStoryCaption } from '../../../model/story/story.ts'
-import type { RichTextPart } from '../../i18n/text-part.ts'
-import type { CaptionHighlights } from '../../renderer/highlights.ts'
+import type { HighlightTarget } from '../../../story/highlight-target.ts'
+import type { PlayedStoryCaption } from '../../../story/story.ts'
+import type { RichTextPart } from '../../../i18n/text-part.ts'
+import type { CaptionHighlights } from '../../../renderer/shared/highlights.ts'
 
 /** Combines a story step's highlight targets with the members and writes that its caption names. */
 export function buildHighlights(

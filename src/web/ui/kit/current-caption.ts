@@ -1,8 +1,8 @@
-import type { RichTextPart } from '../../i18n/text-part.ts'
-import { proseToTextParts } from '../../i18n/prose-parts.ts'
+import type { RichTextPart } from '../../../i18n/text-part.ts'
+import { proseToTextParts } from '../../../i18n/prose-parts.ts'
 import { getStoryCaptionAt, type StoryMachineContext } from '../../session/machines/story-state.ts'
-import type { StoryProse } from '../../../model/story/page.ts'
-import type { PlayedStoryCaption } from '../../../model/story/story.ts'
+import type { StoryProse } from '../../../story/page.ts'
+import type { PlayedStoryCaption } from '../../../story/story.ts'
 
 /** The story caption at the user's position, with its placeholders filled from the run. */
 export interface CurrentStoryCaption {

@@ -1,5 +1,5 @@
-import type { Translator } from '../../i18n/translator.ts'
-import type { Flight } from '../../../model/protocol/view/world.ts'
+import type { Translator } from '../../../i18n/translator.ts'
+import type { Flight } from '../../../model/frames/world.ts'
 
 /** Returns a short localized label for a message, such as "vote request". */
 export function formatFlightLabel(t: Translator, flight: Flight): string {

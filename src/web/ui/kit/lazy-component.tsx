@@ -1,8 +1,8 @@
 import { lazy, Suspense, useEffect, useReducer, useState, type ComponentType } from 'react'
 
-import { useT } from '../../i18n/use-t.ts'
+import { useT } from './use-t.ts'
 import controls from './controls.module.css'
-import { withTranslations } from '../../i18n/texts.ts'
+import { withTranslations } from '../../../i18n/texts.ts'
 
 interface BodyProps<P> {
   readonly props: P

@@ -1,5 +1,5 @@
 import { type CommandPlace, listCommands } from '../../session/features.ts'
-import { useT } from '../../i18n/use-t.ts'
+import { useT } from './use-t.ts'
 import { useSession, useIsLive } from '../../session/session-context.tsx'
 import { useMediaQuery, PHONE_MEDIA_QUERY } from './use-media.ts'
 

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 
-import { useT } from '../../i18n/use-t.ts'
+import { useT } from './use-t.ts'
 import { isRunPrivate } from '../../session/private-run.ts'
 import { useSession } from '../../session/session-context.tsx'
 import { copyText } from './copy-text.ts'

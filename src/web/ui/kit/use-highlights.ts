@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 
 import { useStorySelector } from '../../session/session-context.tsx'
 import type { StoryMachineState } from '../../session/machines/story-machine.ts'
-import type { CaptionHighlights } from '../../renderer/highlights.ts'
+import type { CaptionHighlights } from '../../../renderer/shared/highlights.ts'
 import { buildCaptionHighlights } from './build-highlights.ts'
 import { getCurrentStoryCaption } from './current-caption.ts'
 

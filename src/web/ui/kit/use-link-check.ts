@@ -1,4 +1,4 @@
-import { useT } from '../../i18n/use-t.ts'
+import { useT } from './use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
 import { findLinkObstacle, PRIVATE_DATA_OPEN_MESSAGE } from '../../session/session.ts'
 

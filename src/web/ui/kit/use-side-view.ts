@@ -1,8 +1,8 @@
 import { isStoryNarrating, type StoryMachineState } from '../../session/machines/story-machine.ts'
 import { getStoryCaptionAt } from '../../session/machines/story-state.ts'
 import { useApp, useStorySelector } from '../../session/session-context.tsx'
-import type { TimeStretch } from '../../../model/protocol/view/sequence.ts'
-import { hasStoryFigure, type StorySideViewSpec } from '../../../model/story/side-view.ts'
+import type { TimeStretch } from '../../../model/panels/sequence.ts'
+import { hasStoryFigure, type StorySideViewSpec } from '../../../story/side-view.ts'
 
 /** Returns the figure that the narrating story requested with `show`, or null if there is none. */
 export function useStorySideView(): StorySideViewSpec | null {

@@ -1,9 +1,9 @@
 import { Check, ChevronDown } from 'lucide-react'
 import { useId } from 'react'
 
-import { getLessonNumber, isNumbered, type Guide, type GuideSection } from '../../../model/story/guide.ts'
-import { pageNameToStoryRef, storyKey, storyRefToPageName } from '../../../model/story/source.ts'
-import { useT } from '../../i18n/use-t.ts'
+import { getLessonNumber, isNumbered, type Guide, type GuideSection } from '../../../story/guide.ts'
+import { pageNameToStoryRef, storyKey, storyRefToPageName } from '../../../story/source.ts'
+import { useT } from '../kit/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
 import { loadGuideProgress } from '../../session/store/progress.ts'
 import styles from './ChapterCard.module.css'

@@ -1,13 +1,13 @@
 import { useDeferredValue, useMemo } from 'react'
 
-import { createGuideSearch } from '../../search/search-guide.ts'
+import { createGuideSearch } from './search-guide.ts'
 import { detectLang } from '../../../base/lang.ts'
-import { useGlossary, useGuide } from '../../i18n/story-texts.ts'
-import { useT } from '../../i18n/use-t.ts'
-import type { Guide } from '../../../model/story/guide.ts'
+import { useGlossary, useGuide } from '../kit/story-texts.ts'
+import { useT } from '../kit/use-t.ts'
+import type { Guide } from '../../../story/guide.ts'
 import { SearchHitRow } from './SearchHitRow.tsx'
 import styles from './StoryRow.module.css'
-import { referenceTexts } from '../../i18n/reference-texts.ts'
+import { referenceTexts } from '../../../i18n/reference-texts.ts'
 
 /** Results of a guide search. This chunk includes the search engine, and loads when the user starts typing. */
 export function GuideSearchResults({ query, guide }: { readonly query: string; readonly guide: Guide }) {

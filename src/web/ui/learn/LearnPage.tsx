@@ -1,7 +1,7 @@
 import { ArrowRight, BookOpen, Search } from 'lucide-react'
 import { Fragment } from 'react'
 
-import { isChapter, isNumbered, type Guide } from '../../../model/story/guide.ts'
+import { isChapter, isNumbered, type Guide } from '../../../story/guide.ts'
 import {
   ARTICLE_PAGE,
   articlePath,
@@ -9,9 +9,9 @@ import {
   pageNameToStoryRef,
   storyKey,
   storyRefToPageName,
-} from '../../../model/story/source.ts'
-import { getStoryTitle, useGuide } from '../../i18n/story-texts.ts'
-import { useT } from '../../i18n/use-t.ts'
+} from '../../../story/source.ts'
+import { getStoryTitle, useGuide } from '../kit/story-texts.ts'
+import { useT } from '../kit/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
 import { loadGuideProgress } from '../../session/store/progress.ts'
 import { lazyComponent } from '../kit/lazy-component.tsx'

@@ -1,9 +1,9 @@
 import { ChevronDown } from 'lucide-react'
 import { useId, useState } from 'react'
 
-import { getPlaylistLinks, type Guide } from '../../../model/story/guide.ts'
-import { LECTURE_PAGE, pageNameToStoryRef } from '../../../model/story/source.ts'
-import { useT } from '../../i18n/use-t.ts'
+import { getPlaylistLinks, type Guide } from '../../../story/guide.ts'
+import { LECTURE_PAGE, pageNameToStoryRef } from '../../../story/source.ts'
+import { useT } from '../kit/use-t.ts'
 import { listSlotComponents } from '../../session/features.ts'
 import { useSession } from '../../session/session-context.tsx'
 import { CommandButtons } from '../kit/CommandButtons.tsx'

@@ -1,7 +1,7 @@
 import { Check, ListOrdered } from 'lucide-react'
 import { useId } from 'react'
 
-import { type Guide, type GuideLink } from '../../../model/story/guide.ts'
+import { type Guide, type GuideLink } from '../../../story/guide.ts'
 import {
   articlePath,
   isArticle,
@@ -10,9 +10,9 @@ import {
   storyKey,
   storyRefToPageName,
   type StoryUrlRef,
-} from '../../../model/story/source.ts'
-import { getStoryTitle } from '../../i18n/story-texts.ts'
-import { useT } from '../../i18n/use-t.ts'
+} from '../../../story/source.ts'
+import { getStoryTitle } from '../kit/story-texts.ts'
+import { useT } from '../kit/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
 import { loadGuideProgress } from '../../session/store/progress.ts'
 import { useRetainedState } from '../kit/use-retained-state.ts'

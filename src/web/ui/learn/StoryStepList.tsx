@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'react'
 
-import { partsToPlainText } from '../../i18n/text-part.ts'
-import { proseToTextParts } from '../../i18n/prose-parts.ts'
-import { useT } from '../../i18n/use-t.ts'
+import { partsToPlainText } from '../../../i18n/text-part.ts'
+import { proseToTextParts } from '../../../i18n/prose-parts.ts'
+import { useT } from '../kit/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
-import { loadRecordedSession, loadStoryMarkdown } from '../../../model/story/load-guide.ts'
-import { storyRefToPageName, type StoryUrlRef } from '../../../model/story/source.ts'
+import { loadRecordedSession, loadStoryMarkdown } from '../../../story/load-guide.ts'
+import { storyRefToPageName, type StoryUrlRef } from '../../../story/source.ts'
 import styles from './StoryRow.module.css'
 
 /** Step captions by language and page name, so that a list has its full height at once when the user returns to it. */

@@ -1,6 +1,6 @@
 import { useId, useState, type ReactNode } from 'react'
 
-import { useT } from '../../i18n/use-t.ts'
+import { useT } from '../kit/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
 import { PLAYGROUND_START_POS } from '../../../model/recording/default-recordings.ts'
 import { START_POS } from '../../../model/position.ts'
@@ -17,7 +17,7 @@ import {
   type ClusterFormError,
 } from './cluster-form.ts'
 import styles from './NewClusterDialog.module.css'
-import { newClusterTexts } from '../../i18n/new-cluster-texts.ts'
+import { newClusterTexts } from '../../../i18n/new-cluster-texts.ts'
 
 const SIZES = [1, 2, 3, 4, 5, 6, 7, 8, 9]
 

@@ -1,10 +1,10 @@
 import { useEffect, useEffectEvent, useState } from 'react'
 
-import type { DataDirProblem } from '../../../model/data-dirs/data-dirs.ts'
+import type { DataDirProblem } from '../../../model/recording/data-dirs.ts'
 import { OPENED_FILES_SEED, type OpenFilesResponse } from '../../../model/protocol/open-files.ts'
 import { RECORDING_VERSION } from '../../../model/recording/recording.ts'
-import { openFilesTexts } from '../../i18n/open-files-texts.ts'
-import { useT } from '../../i18n/use-t.ts'
+import { openFilesTexts } from '../../../i18n/open-files-texts.ts'
+import { useT } from '../kit/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { Dialog } from '../kit/Dialog.tsx'

@@ -1,5 +1,5 @@
 import { err, ok, type Result } from '../../../base/result.ts'
-import type { DataDirProblem } from '../../../model/data-dirs/data-dirs.ts'
+import type { DataDirProblem } from '../../../model/recording/data-dirs.ts'
 import type { UserFile } from '../../../model/protocol/open-files.ts'
 import type { DroppedItem } from '../kit/dropped-items.ts'
 

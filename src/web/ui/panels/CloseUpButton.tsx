@@ -1,7 +1,7 @@
 import { ZoomIn } from 'lucide-react'
 
-import type { CloseUp } from '../../../model/protocol/view/storage.ts'
-import { useT } from '../../i18n/use-t.ts'
+import type { CloseUp } from '../../../model/frames/storage.ts'
+import { useT } from '../kit/use-t.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 

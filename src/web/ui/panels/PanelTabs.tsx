@@ -1,7 +1,7 @@
 import * as Tabs from 'radix-ui/tabs'
 import { use } from 'react'
 
-import { useT } from '../../i18n/use-t.ts'
+import { useT } from '../kit/use-t.ts'
 import { useApp, useSession, useStorySelector } from '../../session/session-context.tsx'
 import { isClusterHiddenByQuiz } from '../../session/machines/story-machine.ts'
 import { EMBEDDABLE_PANEL_IDS, PANEL_IDS } from '../../session/store/panels.ts'

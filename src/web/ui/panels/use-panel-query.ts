@@ -1,6 +1,6 @@
-import { useT } from '../../i18n/use-t.ts'
+import { useT } from '../kit/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
-import type { PanelQuery, PanelResponseOf } from '../../../model/protocol/view/panel.ts'
+import type { PanelQuery, PanelResponseOf } from '../../../model/panels/panel.ts'
 import type { Pos } from '../../../model/position.ts'
 import { formatUserError } from '../../../model/recording/user-error-text.ts'
 import { useWorkerQuery } from '../kit/use-worker-query.ts'

@@ -1,12 +1,12 @@
 import type { Lang } from '../../../base/lang.ts'
-import type { StillFrame } from '../../../model/protocol/view/guide.ts'
-import { isLeaderCutOff } from '../../../model/protocol/view/reachability.ts'
-import type { MemberView } from '../../../model/protocol/view/world.ts'
-import type { LogAltTextFacts } from '../../i18n/en/poster.ts'
-import { formatClientCommand } from '../../i18n/captions/caption-data.ts'
-import { createCatalogTranslator } from '../../i18n/translator.ts'
-import { listDrawnItems, type DrawnItem, type Mark } from '../../renderer/mark.ts'
-import { posterTexts } from '../../i18n/poster-texts.ts'
+import type { StillFrame } from '../../../story/queries.ts'
+import { isLeaderCutOff } from '../../../model/frames/reachability.ts'
+import type { MemberView } from '../../../model/frames/world.ts'
+import type { LogAltTextFacts } from '../../../i18n/en/poster.ts'
+import { formatClientCommand } from '../../../i18n/captions/caption-data.ts'
+import { createCatalogTranslator } from '../../../i18n/translator.ts'
+import { listDrawnItems, type DrawnItem, type Mark } from '../../../renderer/shared/mark.ts'
+import { posterTexts } from '../../../i18n/poster-texts.ts'
 
 const MAX_REVISIONS = 4
 const MAX_TERMS = 8

@@ -1,12 +1,12 @@
 import type { Lang } from '../../../base/lang.ts'
-import type { StillFrame } from '../../../model/protocol/view/guide.ts'
-import { FULL_DETAIL_LEVEL } from '../../../model/protocol/view/layers.ts'
-import { getCaptionDetailLevel } from '../../../model/story/story-layers.ts'
-import type { PlayedStory, StoryStep } from '../../../model/story/story.ts'
-import { proseToTextParts } from '../../i18n/prose-parts.ts'
-import { partsToPlainText } from '../../i18n/text-part.ts'
-import type { StageSize } from '../../renderer/layout-constraints.ts'
-import { shapeMark, transformMarks, type Mark } from '../../renderer/mark.ts'
+import type { StillFrame } from '../../../story/queries.ts'
+import { FULL_DETAIL_LEVEL } from '../../../model/frames/layers.ts'
+import { getCaptionDetailLevel } from '../../../story/story-layers.ts'
+import type { PlayedStory, StoryStep } from '../../../story/story.ts'
+import { proseToTextParts } from '../../../i18n/prose-parts.ts'
+import { partsToPlainText } from '../../../i18n/text-part.ts'
+import type { StageSize } from '../../../renderer/ring/layout/layout-constraints.ts'
+import { shapeMark, transformMarks, type Mark } from '../../../renderer/shared/mark.ts'
 import { addCaptionSubjects } from './alt-text.ts'
 import {
   drawStagePoster,
@@ -16,14 +16,14 @@ import {
   type PosterDrawing,
 } from './poster.ts'
 import { buildCaptionHighlights } from '../kit/build-highlights.ts'
-import { storyFigureTexts } from '../../i18n/story-figure-texts.ts'
-import { createCatalogTranslator } from '../../i18n/translator.ts'
-import { STORY_FIGURES } from '../../renderer/figures/build-figure.ts'
-import { drawFigure, type FigureDrawing } from '../../renderer/figures/draw-figure.ts'
-import { describeFigure, type Figure } from '../../renderer/figures/figure.ts'
-import { drawMemberRow } from '../../renderer/figures/member-row.ts'
+import { storyFigureTexts } from '../../../i18n/story-figure-texts.ts'
+import { createCatalogTranslator } from '../../../i18n/translator.ts'
+import { STORY_FIGURES } from '../../../renderer/figures/build-figure.ts'
+import { drawFigure, type FigureDrawing } from '../../../renderer/figures/draw-figure.ts'
+import { describeFigure, type Figure } from '../../../renderer/figures/figure.ts'
+import { drawMemberRow } from '../../../renderer/figures/member-row.ts'
 import { drawTwoRunsPoster } from './two-runs-poster.ts'
-import { formatRecordingNote } from '../../i18n/recording-note.ts'
+import { formatRecordingNote } from '../../../i18n/recording-note.ts'
 
 /** The width of a figure's column, and the padding inside it, in px. */
 const [FIGURE_WIDTH, PAD] = [320, 14]

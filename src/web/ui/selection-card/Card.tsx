@@ -1,7 +1,7 @@
 import { X } from 'lucide-react'
 import type { ReactNode } from 'react'
 
-import { useT } from '../../i18n/use-t.ts'
+import { useT } from '../kit/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { HANDHELD_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'

@@ -1,5 +1,5 @@
 import type { Name } from '../../../model/name.ts'
-import { useT } from '../../i18n/use-t.ts'
+import { useT } from '../kit/use-t.ts'
 import { useApp } from '../../session/session-context.tsx'
 import styles from './Card.module.css'
 import { Card, FieldTable, WhyButton } from './Card.tsx'

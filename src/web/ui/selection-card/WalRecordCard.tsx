@@ -1,4 +1,4 @@
-import { useT } from '../../i18n/use-t.ts'
+import { useT } from '../kit/use-t.ts'
 import type { AppSelection } from '../../session/store/app-state.ts'
 import { WalRecordHexDump } from '../bytes/WalRecordHexDump.tsx'
 import { usePanelQuery } from '../panels/use-panel-query.ts'

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 
-import type { MemberView } from '../../../model/protocol/view/world.ts'
+import type { MemberView } from '../../../model/frames/world.ts'
 import { createTestMemberView, createTestWorld } from '../../../../tests/support/worlds.ts'
-import { texts } from '../../i18n/en/selection-card.ts'
+import { texts } from '../../../i18n/en/selection-card.ts'
 import { explainMemberKnowledge } from './member-knowledge.ts'
 
 const PEER = {

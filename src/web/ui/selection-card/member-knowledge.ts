@@ -1,4 +1,4 @@
-import type { MemberView, World } from '../../../model/protocol/view/world.ts'
+import type { MemberView, World } from '../../../model/frames/world.ts'
 import type { SelectionCardTexts } from './selection-card-texts.ts'
 
 /** Returns a sentence for each way in which a member's own knowledge differs from the cluster's real state. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
-import type { MessageDetails } from '../../../model/protocol/view/message.ts'
-import { texts } from '../../i18n/en/selection-card.ts'
+import type { MessageDetails } from '../../../model/panels/message.ts'
+import { texts } from '../../../i18n/en/selection-card.ts'
 import { describeFate, describeMessage } from './message-fields.ts'
 
 const SENT = {

@@ -1,6 +1,6 @@
 import { formatSeconds } from '../../../base/format-seconds.ts'
 import type { EntrySummary } from '../../../model/events/entry-summary.ts'
-import type { MessageDetails } from '../../../model/protocol/view/message.ts'
+import type { MessageDetails } from '../../../model/panels/message.ts'
 import type { SelectionCardTexts } from './selection-card-texts.ts'
 
 /** A row of a card. `paper` is the name in Figure 2 or 13 of the Raft paper. Either name is null if only the other has the field. */

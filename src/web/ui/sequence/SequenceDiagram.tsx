@@ -8,17 +8,17 @@ import {
   type Ref,
 } from 'react'
 
-import type { TimeStretch } from '../../../model/protocol/view/sequence.ts'
-import { flightEnd, type Flight } from '../../../model/protocol/view/world.ts'
+import type { TimeStretch } from '../../../model/panels/sequence.ts'
+import { flightEnd, type Flight } from '../../../model/frames/world.ts'
 import { useSequenceTexts } from './sequence-texts.ts'
-import { clamp } from '../../renderer/geometry.ts'
+import { clamp } from '../../../renderer/shared/geometry.ts'
 import {
   defaultSequenceScale,
   layoutSequence,
   MIN_TERM_PITCH,
-} from '../../renderer/timeline/sequence-frame.ts'
-import type { SequenceModel } from '../../renderer/timeline/sequence-model.ts'
-import { buildSequenceDrawing } from '../../renderer/timeline/sequence-drawing.ts'
+} from '../../../renderer/sequence/sequence-frame.ts'
+import type { SequenceModel } from '../../../renderer/sequence/sequence-model.ts'
+import { buildSequenceDrawing } from '../../../renderer/sequence/sequence-drawing.ts'
 import { useActionsLocked, useApp, useSession } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { subscribeToAnimationFrame } from '../kit/frame-loop.ts'

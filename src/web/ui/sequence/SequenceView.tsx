@@ -1,7 +1,7 @@
 import { Download, HeartPulse, SquareDashed, ZoomIn, ZoomOut, type LucideIcon } from 'lucide-react'
 import { useRef, useState } from 'react'
 
-import type { World } from '../../../model/protocol/view/world.ts'
+import type { World } from '../../../model/frames/world.ts'
 import { useSequenceTexts } from './sequence-texts.ts'
 import { useActionsLocked, useApp, useCoarseWorld, useSession } from '../../session/session-context.tsx'
 import { MessageCard } from '../selection-card/MessageCard.tsx'

@@ -1,11 +1,11 @@
 import { posAtEndOfInstant } from '../../../model/position.ts'
-import type { TimeStretch } from '../../../model/protocol/view/sequence.ts'
-import type { StageSize } from '../../renderer/layout-constraints.ts'
-import type { Mark } from '../../renderer/mark.ts'
-import { defaultSequenceScale, layoutSequence } from '../../renderer/timeline/sequence-frame.ts'
-import { buildSequenceModel } from '../../renderer/timeline/sequence-model.ts'
-import { buildSequenceDrawing } from '../../renderer/timeline/sequence-drawing.ts'
-import type { SequenceTexts } from '../../renderer/timeline/sequence-text.ts'
+import type { TimeStretch } from '../../../model/panels/sequence.ts'
+import type { StageSize } from '../../../renderer/ring/layout/layout-constraints.ts'
+import type { Mark } from '../../../renderer/shared/mark.ts'
+import { defaultSequenceScale, layoutSequence } from '../../../renderer/sequence/sequence-frame.ts'
+import { buildSequenceModel } from '../../../renderer/sequence/sequence-model.ts'
+import { buildSequenceDrawing } from '../../../renderer/sequence/sequence-drawing.ts'
+import type { SequenceTexts } from '../../../renderer/sequence/sequence-text.ts'
 import type { Session } from '../../session/session.ts'
 
 /** Draws the diagram of a whole stretch, fitted to `size`. Rejects if the worker cannot provide its messages. */

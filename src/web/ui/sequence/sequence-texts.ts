@@ -1,8 +1,8 @@
 import { useMemo } from 'react'
 
-import { useT, useTexts } from '../../i18n/use-t.ts'
-import type { SequenceTexts } from '../../renderer/timeline/sequence-text.ts'
-import { sequenceTexts } from '../../i18n/sequence-texts.ts'
+import { useT, useTexts } from '../kit/use-t.ts'
+import type { SequenceTexts } from '../../../renderer/sequence/sequence-text.ts'
+import { sequenceTexts } from '../../../i18n/sequence-texts.ts'
 
 export function useSequenceTexts(): SequenceTexts {
   const [chunk, { lang }] = [useTexts(sequenceTexts), useT()]

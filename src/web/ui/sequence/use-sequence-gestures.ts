@@ -7,12 +7,12 @@ import {
   type RefObject,
 } from 'react'
 
-import type { TimeStretch } from '../../../model/protocol/view/sequence.ts'
-import { flightEnd, type Flight } from '../../../model/protocol/view/world.ts'
-import { clamp, distance, type Point } from '../../renderer/geometry.ts'
-import type { SequenceFrame } from '../../renderer/timeline/sequence-frame.ts'
-import type { SequenceModel } from '../../renderer/timeline/sequence-model.ts'
-import { hitTestSequence, listSequenceArrows } from '../../renderer/timeline/sequence-drawing.ts'
+import type { TimeStretch } from '../../../model/panels/sequence.ts'
+import { flightEnd, type Flight } from '../../../model/frames/world.ts'
+import { clamp, distance, type Point } from '../../../renderer/shared/geometry.ts'
+import type { SequenceFrame } from '../../../renderer/sequence/sequence-frame.ts'
+import type { SequenceModel } from '../../../renderer/sequence/sequence-model.ts'
+import { hitTestSequence, listSequenceArrows } from '../../../renderer/sequence/sequence-drawing.ts'
 import { useSession } from '../../session/session-context.tsx'
 import { toLocalPoint } from '../kit/local-point.ts'
 

@@ -5,13 +5,13 @@ import {
   MAX_SEQUENCE_FLIGHTS,
   type SequenceData,
   type TimeStretch,
-} from '../../../model/protocol/view/sequence.ts'
+} from '../../../model/panels/sequence.ts'
 import { useSequenceTexts } from './sequence-texts.ts'
 import {
   buildSequenceModel,
   mergeSequenceData,
   type SequenceModel,
-} from '../../renderer/timeline/sequence-model.ts'
+} from '../../../renderer/sequence/sequence-model.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 
 /** How far beyond the playhead messages are loaded, in simulated microseconds. More are loaded when half is left. */

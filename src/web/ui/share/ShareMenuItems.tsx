@@ -1,6 +1,6 @@
 import { formatSnippet } from '../../../embed/element/snippet.ts'
 import { getDisabledSafetyRules } from '../../../model/recording/disabled-rules.ts'
-import { useT } from '../../i18n/use-t.ts'
+import { useT } from '../kit/use-t.ts'
 import { selectHasCluster } from '../../session/pages.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import { copyText } from '../kit/copy-text.ts'

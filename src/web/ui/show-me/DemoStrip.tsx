@@ -1,8 +1,8 @@
 import { X } from 'lucide-react'
 
-import { formatStepCaption } from '../../i18n/step-caption.ts'
-import { partsToPlainText } from '../../i18n/text-part.ts'
-import { useT } from '../../i18n/use-t.ts'
+import { formatStepCaption } from '../../../i18n/step-caption.ts'
+import { partsToPlainText } from '../../../i18n/text-part.ts'
+import { useT } from '../kit/use-t.ts'
 import { isAtLastStep } from '../../session/player/step-machine.ts'
 import { useActionsLocked, useApp, useSession, useStepSelector } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'

@@ -1,8 +1,8 @@
 import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react'
 
-import { useT } from '../../i18n/use-t.ts'
-import type { StageOptions } from '../../renderer/input.ts'
-import { buildStageDrawing, type LayoutTween } from '../../renderer/stage-drawing.ts'
+import { useT } from '../kit/use-t.ts'
+import type { StageOptions } from '../../../renderer/shared/input.ts'
+import { buildStageDrawing, type LayoutTween } from '../../../renderer/stage-drawing.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import { getCssZoom } from '../kit/local-point.ts'
 import { startFrameLoop } from './frame-loop.ts'

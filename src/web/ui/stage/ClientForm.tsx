@@ -1,16 +1,16 @@
 import { X } from 'lucide-react'
 import { useEffect, useId, useRef, useState, type ReactNode } from 'react'
 
-import { clientDisplayName } from '../../i18n/format.ts'
-import { useT } from '../../i18n/use-t.ts'
+import { clientDisplayName } from '../../../i18n/format.ts'
+import { useT } from '../kit/use-t.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
-import type { ClientView, World } from '../../../model/protocol/view/world.ts'
+import type { ClientView, World } from '../../../model/frames/world.ts'
 import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import type { ClientFormFields as Form } from '../../session/store/app-state.ts'
 import controls from '../kit/controls.module.css'
 import { usePlayheadEffect } from '../kit/use-playhead-effect.ts'
 import styles from './ClientForm.module.css'
-import { formatCommand, formatRequestState } from '../../renderer/request-text.ts'
+import { formatCommand, formatRequestState } from '../../../renderer/shared/request-text.ts'
 
 /** Number of requests that are visible without scrolling. */
 const VISIBLE_REQUESTS = 3

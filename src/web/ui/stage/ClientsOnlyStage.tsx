@@ -1,8 +1,8 @@
-import { clientDisplayName } from '../../i18n/format.ts'
-import { useT } from '../../i18n/use-t.ts'
+import { clientDisplayName } from '../../../i18n/format.ts'
+import { useT } from '../kit/use-t.ts'
 import { useSession, useWorldWithoutTimers } from '../../session/session-context.tsx'
 import styles from './ClientsOnlyStage.module.css'
-import { formatCommand, formatRequestState } from '../../renderer/request-text.ts'
+import { formatCommand, formatRequestState } from '../../../renderer/shared/request-text.ts'
 
 /**
  * Replaces the stage while it would give away the answer to a question, and shows only the clients' requests and

@@ -1,8 +1,8 @@
-import type { Translator } from '../../i18n/translator.ts'
-import { useT } from '../../i18n/use-t.ts'
+import type { Translator } from '../../../i18n/translator.ts'
+import { useT } from '../kit/use-t.ts'
 import type { ArmedStageTool } from '../../session/machines/mode-events.ts'
 import { useSession } from '../../session/session-context.tsx'
-import type { World } from '../../../model/protocol/view/world.ts'
+import type { World } from '../../../model/frames/world.ts'
 import styles from './Stage.module.css'
 import { applyPickedPartition } from './use-tool.ts'
 

@@ -1,9 +1,9 @@
 import { BookOpenText, PanelRight, Plus } from 'lucide-react'
 import { memo } from 'react'
 
-import { useT } from '../../i18n/use-t.ts'
-import { ORIGIN } from '../../renderer/geometry.ts'
-import { quorumBarMarks, quorumBarWidth } from '../../renderer/quorum-bar.ts'
+import { useT } from '../kit/use-t.ts'
+import { ORIGIN } from '../../../renderer/shared/geometry.ts'
+import { quorumBarMarks, quorumBarWidth } from '../../../renderer/shared/quorum-bar.ts'
 import { useApp, useSession, useCoarseWorld } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { ViolationIcon } from '../kit/ViolationIcon.tsx'

@@ -1,9 +1,9 @@
 import { useMemo, useSyncExternalStore, type ReactNode } from 'react'
 
-import { useT } from '../../i18n/use-t.ts'
-import type { StageOptions } from '../../renderer/input.ts'
-import { listDrawnItems, type DrawnItem } from '../../renderer/mark.ts'
-import { buildStageDrawing, type LayoutTween } from '../../renderer/stage-drawing.ts'
+import { useT } from '../kit/use-t.ts'
+import type { StageOptions } from '../../../renderer/shared/input.ts'
+import { listDrawnItems, type DrawnItem } from '../../../renderer/shared/mark.ts'
+import { buildStageDrawing, type LayoutTween } from '../../../renderer/stage-drawing.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import { subscribeToAnimationFrame } from '../kit/frame-loop.ts'
 import { AnimationCanvas } from './AnimationCanvas.tsx'

@@ -1,6 +1,6 @@
 import { memo } from 'react'
 
-import { isSameMark, type Mark, type ColorToken } from '../../renderer/mark.ts'
+import { isSameMark, type Mark, type ColorToken } from '../../../renderer/shared/mark.ts'
 
 const MONO = { fontFamily: 'var(--mono)' }
 const HALO = { paintOrder: 'stroke' } as const

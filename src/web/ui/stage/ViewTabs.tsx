@@ -1,6 +1,6 @@
 import * as Tabs from 'radix-ui/tabs'
 
-import { useT } from '../../i18n/use-t.ts'
+import { useT } from '../kit/use-t.ts'
 import { selectInsideMember } from '../../session/inside-member.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import { Tab } from '../kit/Tab.tsx'

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 
-import type { Flight, MemberView } from '../../../model/protocol/view/world.ts'
+import type { Flight, MemberView } from '../../../model/frames/world.ts'
 import { createTestFlight, createTestMemberView } from '../../../../tests/support/worlds.ts'
-import { getTranslator } from '../../i18n/translator.ts'
+import { getTranslator } from '../../../i18n/translator.ts'
 import { memberAriaLabel, messageAriaLabel } from './accessible-names.ts'
 
 const t = getTranslator('en')

@@ -1,5 +1,5 @@
-import type { Flight, MemberView } from '../../../model/protocol/view/world.ts'
-import type { Translator } from '../../i18n/translator.ts'
+import type { Flight, MemberView } from '../../../model/frames/world.ts'
+import type { Translator } from '../../../i18n/translator.ts'
 import { formatFlightLabel } from '../kit/flight-label.ts'
 
 function memberRoleLabel(t: Translator, member: MemberView): string {

@@ -1,7 +1,7 @@
 import type { DrawnMark } from '../../../embed/element/api.d.ts'
-import type { TimeStretch } from '../../../model/protocol/view/sequence.ts'
-import type { StageSize } from '../../renderer/layout-constraints.ts'
-import { listDrawnItems, type Mark } from '../../renderer/mark.ts'
+import type { TimeStretch } from '../../../model/panels/sequence.ts'
+import type { StageSize } from '../../../renderer/ring/layout/layout-constraints.ts'
+import { listDrawnItems, type Mark } from '../../../renderer/shared/mark.ts'
 import { getCssZoom } from '../kit/local-point.ts'
 
 /** A capture of the marks that are on the stage right now, used for exporting, printing and `drawn()`. */

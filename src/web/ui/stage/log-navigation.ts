@@ -1,6 +1,6 @@
-import type { World } from '../../../model/protocol/view/world.ts'
-import { distance, nearestPointInBox, type Point } from '../../renderer/geometry.ts'
-import type { DrawnItem } from '../../renderer/mark.ts'
+import type { World } from '../../../model/frames/world.ts'
+import { distance, nearestPointInBox, type Point } from '../../../renderer/shared/geometry.ts'
+import type { DrawnItem } from '../../../renderer/shared/mark.ts'
 import type { Session } from '../../session/session.ts'
 
 /** How far from a cell a click still hits it, in pixels. */

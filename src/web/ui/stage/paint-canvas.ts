@@ -1,5 +1,5 @@
-import type { Mark, ShapeMark, TextMark, ColorToken } from '../../renderer/mark.ts'
-import type { StageSize } from '../../renderer/layout-constraints.ts'
+import type { Mark, ShapeMark, TextMark, ColorToken } from '../../../renderer/shared/mark.ts'
+import type { StageSize } from '../../../renderer/ring/layout/layout-constraints.ts'
 import type { SerializedPalette } from './painter/messages.ts'
 
 /**

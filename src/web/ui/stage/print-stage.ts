@@ -1,5 +1,5 @@
-import type { ColorToken } from '../../renderer/mark.ts'
-import { marksToSvg } from '../../renderer/to-svg-string.ts'
+import type { ColorToken } from '../../../renderer/shared/mark.ts'
+import { marksToSvg } from '../../../renderer/to-svg-string.ts'
 import { readCanvasPalette } from './paint-canvas.ts'
 import { captureStageDrawing } from './drawing-capture.ts'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
-import { createVoterSet } from '../../../model/protocol/view/voter-sets.ts'
-import type { MemberView } from '../../../model/protocol/view/world.ts'
+import { createVoterSet } from '../../../model/frames/voter-sets.ts'
+import type { MemberView } from '../../../model/frames/world.ts'
 import {
   createHealthyTestWorld,
   createTestMemberView,

@@ -1,7 +1,7 @@
 import type { Name } from '../../../model/input/input.ts'
-import { largestConnectedGroup } from '../../../model/protocol/view/reachability.ts'
-import { clusterVoterSets, memberVoterSets, type VoterSet } from '../../../model/protocol/view/voter-sets.ts'
-import type { MemberView, World } from '../../../model/protocol/view/world.ts'
+import { largestConnectedGroup } from '../../../model/frames/reachability.ts'
+import { clusterVoterSets, memberVoterSets, type VoterSet } from '../../../model/frames/voter-sets.ts'
+import type { MemberView, World } from '../../../model/frames/world.ts'
 
 interface VoterCount {
   /** Voters that are running. A paused member does not count. */

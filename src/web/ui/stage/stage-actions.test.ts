@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { getTranslator } from '../../i18n/translator.ts'
+import { getTranslator } from '../../../i18n/translator.ts'
 import {
   createTestMemberView,
   createTestWorld,

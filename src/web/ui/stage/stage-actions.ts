@@ -1,9 +1,9 @@
-import type { Translator } from '../../i18n/translator.ts'
-import type { MemberView, World } from '../../../model/protocol/view/world.ts'
+import type { Translator } from '../../../i18n/translator.ts'
+import type { MemberView, World } from '../../../model/frames/world.ts'
 import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import type { Input, Name } from '../../../model/input/input.ts'
-import { isNetworkLinkUp } from '../../../model/protocol/view/reachability.ts'
-import type { SelectableStageItem } from '../../renderer/selection.ts'
+import { isNetworkLinkUp } from '../../../model/frames/reachability.ts'
+import type { SelectableStageItem } from '../../../renderer/shared/selection.ts'
 import {
   createLinkCutFaults,
   createSlowDiskFault,

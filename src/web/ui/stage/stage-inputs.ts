@@ -1,4 +1,4 @@
-import type { World } from '../../../model/protocol/view/world.ts'
+import type { World } from '../../../model/frames/world.ts'
 import type { Input, Name } from '../../../model/input/input.ts'
 
 /** Duration of an fsync on a disk made slow from the stage, in simulated microseconds. */

@@ -1,13 +1,13 @@
 import { comparePos, type Pos, type SimMicros } from '../../../model/position.ts'
-import { resetsTimer, type Flight } from '../../../model/protocol/view/world.ts'
-import { MAX_EFFECT_MS } from '../../renderer/effects.ts'
-import type { StageMoment } from '../../renderer/input.ts'
-import type { PlayheadClock } from '../../session/playback/clock.ts'
+import { resetsTimer, type Flight } from '../../../model/frames/world.ts'
+import { MAX_EFFECT_MS } from '../../../renderer/shared/effects.ts'
+import type { StageMoment } from '../../../renderer/shared/input.ts'
+import type { PlayheadClock } from '../../../playback/clock.ts'
 import type { Session } from '../../session/session.ts'
 import type { PlaybackSpeed } from '../../session/store/app-state.ts'
 import { entryIndexTermKey } from '../../session/store/entry-store.ts'
-import type { StorageStep } from '../../../model/protocol/view/storage.ts'
-import { listRecentSubjects } from '../../renderer/inside/subject.ts'
+import type { StorageStep } from '../../../model/frames/storage.ts'
+import { listRecentSubjects } from '../../../renderer/inside/subject.ts'
 
 /** Converts between simulated time and the milliseconds in which transitions are timed. */
 interface ViewClock {

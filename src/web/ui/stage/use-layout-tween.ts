@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 
-import type { StageLayout } from '../../renderer/layout.ts'
-import type { LayoutTween } from '../../renderer/stage-drawing.ts'
+import type { StageLayout } from '../../../renderer/ring/layout/layout.ts'
+import type { LayoutTween } from '../../../renderer/stage-drawing.ts'
 
 /** Milliseconds of a glide, and of one in which the view changes. */
 const [TWEEN_MS, OPEN_MS] = [320, 600]

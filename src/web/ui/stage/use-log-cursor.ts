@@ -10,9 +10,9 @@ import {
 } from 'react'
 
 import type { Name } from '../../../model/name.ts'
-import type { MemberView } from '../../../model/protocol/view/world.ts'
-import { clamp } from '../../renderer/geometry.ts'
-import type { DrawnItem } from '../../renderer/mark.ts'
+import type { MemberView } from '../../../model/frames/world.ts'
+import { clamp } from '../../../renderer/shared/geometry.ts'
+import type { DrawnItem } from '../../../renderer/shared/mark.ts'
 import { useSession } from '../../session/session-context.tsx'
 import { usePlaybackHold } from '../kit/use-playback-hold.ts'
 import { useWhyCard } from '../kit/why-context.tsx'

@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent, type RefObject } from 'react'
 
-import type { DrawnItem } from '../../renderer/mark.ts'
+import type { DrawnItem } from '../../../renderer/shared/mark.ts'
 import { useSession } from '../../session/session-context.tsx'
 import { getIndexBounds, listColumnIndexes } from './log-navigation.ts'
 

@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 
-import type { LogsOptions } from '../../renderer/input.ts'
+import type { LogsOptions } from '../../../renderer/shared/input.ts'
 import { selectDrawnMember } from '../../session/inside-member.ts'
 import { useApp } from '../../session/session-context.tsx'
 import type { AppState } from '../../session/store/app-state.ts'

@@ -1,8 +1,8 @@
 import { useMemo } from 'react'
 
-import { hasLayer } from '../../../model/protocol/view/layers.ts'
-import { replacesCluster } from '../../../model/story/side-view.ts'
-import type { Box } from '../../renderer/geometry.ts'
+import { hasLayer } from '../../../model/frames/layers.ts'
+import { replacesCluster } from '../../../story/side-view.ts'
+import type { Box } from '../../../renderer/shared/geometry.ts'
 import { selectArmedTool } from '../../session/machines/modes.ts'
 import { isStoryNarrating, isStoryRecorded } from '../../session/machines/story-machine.ts'
 import {

@@ -2,7 +2,7 @@ import { useEffect, useEffectEvent, useRef } from 'react'
 
 import type { ArmedStageTool } from '../../session/machines/mode-events.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
-import { isInFlight, type World } from '../../../model/protocol/view/world.ts'
+import { isInFlight, type World } from '../../../model/frames/world.ts'
 import type { Name } from '../../../model/input/input.ts'
 import type { AppSelection } from '../../session/store/app-state.ts'
 import { handleMemberClick, applyPickedPartition } from './use-tool.ts'

@@ -1,6 +1,6 @@
 import type { ArmedStageTool } from '../../session/machines/mode-events.ts'
 import type { Session } from '../../session/session.ts'
-import type { World } from '../../../model/protocol/view/world.ts'
+import type { World } from '../../../model/frames/world.ts'
 import type { Input, Name } from '../../../model/input/input.ts'
 import { createLinkCutFaults, createSlowDiskFault, createPartitionFault } from './stage-inputs.ts'
 

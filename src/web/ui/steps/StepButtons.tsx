@@ -1,7 +1,7 @@
 import { ArrowLeft, RotateCcw } from 'lucide-react'
 import type { ComponentProps } from 'react'
 
-import { useT } from '../../i18n/use-t.ts'
+import { useT } from '../kit/use-t.ts'
 import controls from '../kit/controls.module.css'
 
 /*

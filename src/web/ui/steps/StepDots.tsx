@@ -1,4 +1,4 @@
-import { useT } from '../../i18n/use-t.ts'
+import { useT } from '../kit/use-t.ts'
 import styles from './StepDots.module.css'
 
 /** A step that the user can go to. */

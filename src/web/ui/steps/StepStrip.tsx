@@ -1,8 +1,8 @@
 import { ArrowRight } from 'lucide-react'
 import type { ReactNode } from 'react'
 
-import { formatStepCaption } from '../../i18n/step-caption.ts'
-import { useT } from '../../i18n/use-t.ts'
+import { formatStepCaption } from '../../../i18n/step-caption.ts'
+import { useT } from '../kit/use-t.ts'
 import { isAtLastStep } from '../../session/player/step-machine.ts'
 import { allowsNavigation } from '../../session/embed-locks.ts'
 import { useApp, useSession, useStepSelector } from '../../session/session-context.tsx'

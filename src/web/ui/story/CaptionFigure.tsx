@@ -1,16 +1,16 @@
-import type { TermAndIndex } from '../../../model/pb/raft-state.ts'
-import { formatEntryLabel } from '../../i18n/format.ts'
-import { useT } from '../../i18n/use-t.ts'
+import type { TermAndIndex } from '../../../model/raft-state.ts'
+import { formatEntryLabel } from '../../../i18n/format.ts'
+import { useT } from '../kit/use-t.ts'
 import { useApp, useWorldWithoutTimers } from '../../session/session-context.tsx'
 import type { StoryMachineContext } from '../../session/machines/story-state.ts'
 import { entryIndexTermKey } from '../../session/store/entry-store.ts'
 import type { VoterTally } from '../../../model/claims/claim.ts'
-import { getStoryLogsView } from '../../../model/story/side-view.ts'
+import { getStoryLogsView } from '../../../story/side-view.ts'
 import { getCurrentStoryCaption } from '../kit/current-caption.ts'
 import { termColorStyle } from '../kit/term-colors.ts'
 import { buildCaptionFigureData, type MemberLogEnd, type CaptionContent } from './story-figure.ts'
 import styles from './CaptionFigure.module.css'
-import { getLanguagePack } from '../../i18n/translator.ts'
+import { getLanguagePack } from '../../../i18n/translator.ts'
 
 /** Shows the figure for the current story caption, if it has one. */
 export function CaptionFigure({ context }: { readonly context: StoryMachineContext }) {

@@ -1,14 +1,14 @@
 import { Check, Circle, RotateCcw } from 'lucide-react'
 import { useState, type ReactNode } from 'react'
 
-import { formatLocalizedDuration } from '../../i18n/format.ts'
-import { proseToTextParts } from '../../i18n/prose-parts.ts'
-import { useT } from '../../i18n/use-t.ts'
+import { formatLocalizedDuration } from '../../../i18n/format.ts'
+import { proseToTextParts } from '../../../i18n/prose-parts.ts'
+import { useT } from '../kit/use-t.ts'
 import type { StoryMachineState } from '../../session/machines/story-machine.ts'
 import { useApp, useSession, useWorldWithoutTimers } from '../../session/session-context.tsx'
 import { findExerciseDeadEnd, type ExerciseDeadEnd } from '../../../model/raft-logs/dead-end.ts'
-import type { Guide } from '../../../model/story/guide.ts'
-import type { StoryProse } from '../../../model/story/page.ts'
+import type { Guide } from '../../../story/guide.ts'
+import type { StoryProse } from '../../../story/page.ts'
 import { SAFETY_RULES } from '../../../model/recording/config.ts'
 import type { Pos } from '../../../model/position.ts'
 import { formatClusterSetting } from '../../../model/recording/settings.ts'
@@ -18,7 +18,7 @@ import { RichText } from '../kit/RichText.tsx'
 import { useIsTermsExercise } from '../kit/use-side-view.ts'
 import styles from './ExerciseStrip.module.css'
 import { findNextStory, openNextStory } from './story-navigation.ts'
-import { getLanguagePack } from '../../i18n/translator.ts'
+import { getLanguagePack } from '../../../i18n/translator.ts'
 
 interface ExerciseProps {
   readonly now: StoryMachineState

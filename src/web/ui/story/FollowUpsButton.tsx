@@ -1,8 +1,8 @@
 import { useState } from 'react'
 
 import { formatStoryUrlHash } from '../../session/store/share-state.ts'
-import type { RichTextPart } from '../../i18n/text-part.ts'
-import { useT } from '../../i18n/use-t.ts'
+import type { RichTextPart } from '../../../i18n/text-part.ts'
+import { useT } from '../kit/use-t.ts'
 import { getCurrentStoryStep, type StoryMachineContext } from '../../session/machines/story-state.ts'
 import { useSession } from '../../session/session-context.tsx'
 import {
@@ -10,7 +10,7 @@ import {
   guidePageNameFromHref,
   isArticle,
   pageNameToStoryRef,
-} from '../../../model/story/source.ts'
+} from '../../../story/source.ts'
 import controls from '../kit/controls.module.css'
 import { Dialog } from '../kit/Dialog.tsx'
 import { RichText } from '../kit/RichText.tsx'

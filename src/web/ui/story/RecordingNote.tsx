@@ -1,5 +1,5 @@
-import { formatRecordingNote } from '../../i18n/recording-note.ts'
-import { useT } from '../../i18n/use-t.ts'
+import { formatRecordingNote } from '../../../i18n/recording-note.ts'
+import { useT } from '../kit/use-t.ts'
 import { RECORDED_RUN_ERROR } from '../../session/embed-locks.ts'
 import { useApp, useSession, useStorySelector } from '../../session/session-context.tsx'
 import styles from './RecordingNote.module.css'

@@ -1,6 +1,6 @@
-import { partsToPlainText, type RichTextPart } from '../../i18n/text-part.ts'
-import { proseToTextParts } from '../../i18n/prose-parts.ts'
-import { useT } from '../../i18n/use-t.ts'
+import { partsToPlainText, type RichTextPart } from '../../../i18n/text-part.ts'
+import { proseToTextParts } from '../../../i18n/prose-parts.ts'
+import { useT } from '../kit/use-t.ts'
 import {
   isAwaitingQuizAnswer,
   isStoryRecorded,
@@ -8,15 +8,15 @@ import {
 } from '../../session/machines/story-machine.ts'
 import { getCurrentStoryStep, type StoryMachineContext } from '../../session/machines/story-state.ts'
 import { useSession } from '../../session/session-context.tsx'
-import type { StoryBranch } from '../../../model/story/story.ts'
+import type { StoryBranch } from '../../../story/story.ts'
 import { GlossaryText } from '../kit/GlossaryText.tsx'
 import { RichText } from '../kit/RichText.tsx'
 import { getCurrentStoryCaption } from '../kit/current-caption.ts'
 import { TransitionCaption } from './TransitionCaption.tsx'
 import { CaptionLine } from './CaptionLine.tsx'
 import styles from './StoryStrip.module.css'
-import { getLanguagePack } from '../../i18n/translator.ts'
-import { KUBERNETES_HOMONYMS } from '../../../model/story/terms.ts'
+import { getLanguagePack } from '../../../i18n/translator.ts'
+import { KUBERNETES_HOMONYMS } from '../../../story/terms.ts'
 
 /** Shows the current story step: a caption, or a quiz question with its answers. A clip sets `asks` to false. */
 export function StoryCaption({

@@ -1,5 +1,5 @@
-import { isRemovedMember } from '../../../model/protocol/view/world.ts'
-import { useT } from '../../i18n/use-t.ts'
+import { isRemovedMember } from '../../../model/frames/world.ts'
+import { useT } from '../kit/use-t.ts'
 import { useSession, useStorySelector, useWorldWithoutTimers } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { useIsTermsExercise } from '../kit/use-side-view.ts'

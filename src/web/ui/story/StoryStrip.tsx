@@ -1,6 +1,6 @@
 import { useState, type ReactNode } from 'react'
 
-import { useT } from '../../i18n/use-t.ts'
+import { useT } from '../kit/use-t.ts'
 import { isAwaitingQuizAnswer } from '../../session/machines/story-machine.ts'
 import { getStoryMode, getCurrentStoryStep } from '../../session/machines/story-state.ts'
 import { useApp, useSession, useStorySelector } from '../../session/session-context.tsx'

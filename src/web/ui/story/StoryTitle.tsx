@@ -1,7 +1,7 @@
 import { Check, ChevronDown, X } from 'lucide-react'
 import { useState } from 'react'
 
-import { useT } from '../../i18n/use-t.ts'
+import { useT } from '../kit/use-t.ts'
 import { getStoryMode, type StoryMachineContext } from '../../session/machines/story-state.ts'
 import { useSession, useStorySelector } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
@@ -13,7 +13,7 @@ import { StorySourceDialog } from './StorySourceDialog.tsx'
 import styles from './StoryTitle.module.css'
 import { useGuideForNavigation } from './use-guide-for-navigation.ts'
 import { LEARN_ROUTE, PLAYGROUND_ROUTE } from '../../session/route.ts'
-import type { CatalogTranslator } from '../../i18n/catalog.ts'
+import type { CatalogTranslator } from '../../../i18n/catalog.ts'
 import { CommandMenuItems } from '../kit/CommandMenuItems.tsx'
 
 /** Header title of the open story, with its progress and a menu of steps and actions. */

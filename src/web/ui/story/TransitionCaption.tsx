@@ -1,8 +1,8 @@
 import { Fragment } from 'react'
 
-import { partsToPlainText } from '../../i18n/text-part.ts'
-import { formatCompletedUserAction } from '../../i18n/captions/input.ts'
-import { useT } from '../../i18n/use-t.ts'
+import { partsToPlainText } from '../../../i18n/text-part.ts'
+import { formatCompletedUserAction } from '../../../i18n/captions/input.ts'
+import { useT } from '../kit/use-t.ts'
 import { isRemoteTraffic } from '../../../model/input/remote-traffic.ts'
 import { comparePos } from '../../../model/position.ts'
 import {

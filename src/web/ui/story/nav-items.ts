@@ -1,8 +1,8 @@
-import { partsToPlainText } from '../../i18n/text-part.ts'
-import { proseToTextParts } from '../../i18n/prose-parts.ts'
+import { partsToPlainText } from '../../../i18n/text-part.ts'
+import { proseToTextParts } from '../../../i18n/prose-parts.ts'
 import type { StoryMachineContext } from '../../session/machines/story-state.ts'
-import { getPlaylistLinks, type Guide } from '../../../model/story/guide.ts'
-import { storyRefToPageName, pageNameToStoryRef } from '../../../model/story/source.ts'
+import { getPlaylistLinks, type Guide } from '../../../story/guide.ts'
+import { storyRefToPageName, pageNameToStoryRef } from '../../../story/source.ts'
 import type { Session } from '../../session/session.ts'
 
 /** A story step or a playlist's story that the user can jump to. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
-import type { HighlightTarget } from '../../../model/story/highlight-target.ts'
-import type { RichTextPart } from '../../i18n/text-part.ts'
+import type { HighlightTarget } from '../../../story/highlight-target.ts'
+import type { RichTextPart } from '../../../i18n/text-part.ts'
 import { createTestMemberView, createTestWorld } from '../../../../tests/support/worlds.ts'
 import { buildCaptionFigureData, type CaptionFigureData } from './story-figure.ts'
 

@@ -1,14 +1,14 @@
-import type { TermAndIndex } from '../../../model/pb/raft-state.ts'
-import type { HighlightTarget } from '../../../model/story/highlight-target.ts'
-import type { RichTextPart } from '../../i18n/text-part.ts'
-import type { World } from '../../../model/protocol/view/world.ts'
+import type { TermAndIndex } from '../../../model/raft-state.ts'
+import type { HighlightTarget } from '../../../story/highlight-target.ts'
+import type { RichTextPart } from '../../../i18n/text-part.ts'
+import type { World } from '../../../model/frames/world.ts'
 import type { VoterTally } from '../../../model/claims/claim.ts'
 import {
   tallyCurrentVotes,
   tallyVotersWithEntry,
   tallyRunningVoters,
-} from '../../../model/explain/voter-tallies.ts'
-import { getEntryReplicationStatus } from '../../../model/explain/entry-status.ts'
+} from '../../../model/frames/voter-tallies.ts'
+import { getEntryReplicationStatus } from '../../../model/frames/entry-status.ts'
 
 /** Figure shown next to a caption: a quorum tally or a comparison of log ends. */
 export type CaptionFigureData =

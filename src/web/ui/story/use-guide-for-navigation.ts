@@ -1,7 +1,7 @@
-import { useGuide } from '../../i18n/story-texts.ts'
-import { useT } from '../../i18n/use-t.ts'
+import { useGuide } from '../kit/story-texts.ts'
+import { useT } from '../kit/use-t.ts'
 import { useApp, useStorySelector } from '../../session/session-context.tsx'
-import type { Guide } from '../../../model/story/guide.ts'
+import type { Guide } from '../../../story/guide.ts'
 
 /**
  * Returns the guide if the open story can lead to other stories. Null in embeds, for user-written stories and while

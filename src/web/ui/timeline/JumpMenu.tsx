@@ -1,7 +1,7 @@
 import { SlidersHorizontal } from 'lucide-react'
 import type { ReactNode } from 'react'
 
-import { useT } from '../../i18n/use-t.ts'
+import { useT } from '../kit/use-t.ts'
 import { useApp, useIsLive, useSession, useStorySelector } from '../../session/session-context.tsx'
 import { isAwaitingQuizAnswer } from '../../session/machines/story-machine.ts'
 import controls from '../kit/controls.module.css'

@@ -1,6 +1,6 @@
 import { StepBack, StepForward } from 'lucide-react'
 
-import { useT } from '../../i18n/use-t.ts'
+import { useT } from '../kit/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
 import type { JumpToEventKind } from '../../../model/protocol/messages.ts'
 import controls from '../kit/controls.module.css'

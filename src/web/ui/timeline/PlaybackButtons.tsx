@@ -1,7 +1,7 @@
 import { Pause, Play, StepBack, StepForward } from 'lucide-react'
 import type { ReactNode } from 'react'
 
-import { useT } from '../../i18n/use-t.ts'
+import { useT } from '../kit/use-t.ts'
 import { selectPlaybackMode } from '../../session/machines/modes.ts'
 import { useApp, useUiModeSelector, useSession, useStorySelector } from '../../session/session-context.tsx'
 import { isAwaitingQuizAnswer } from '../../session/machines/story-machine.ts'

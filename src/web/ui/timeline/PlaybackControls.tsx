@@ -1,6 +1,6 @@
 import { useId, useRef, useState } from 'react'
 
-import { useT } from '../../i18n/use-t.ts'
+import { useT } from '../kit/use-t.ts'
 import { useApp, useUiModeSelector, useSession } from '../../session/session-context.tsx'
 import { PLAYBACK_STEP_UNITS, type PlaybackStepUnit } from '../../../model/events/event-display.ts'
 import type { PlaybackPaceReason, PlaybackSpeed } from '../../session/store/app-state.ts'

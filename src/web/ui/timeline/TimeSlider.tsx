@@ -1,7 +1,7 @@
 import type { KeyboardEvent, RefObject } from 'react'
 
 import { formatTimeForScreenReader } from './clock-text.ts'
-import { useT } from '../../i18n/use-t.ts'
+import { useT } from '../kit/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
 import { usePlayheadEffect } from '../kit/use-playhead-effect.ts'
 import { furthestPlayedTime } from './use-follow-playhead.ts'

@@ -1,7 +1,7 @@
 import { Pause, Play } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
 
-import { useT } from '../../i18n/use-t.ts'
+import { useT } from '../kit/use-t.ts'
 import { selectPlaybackMode } from '../../session/machines/modes.ts'
 import { isAtLastStep, selectTourPrompt } from '../../session/player/step-machine.ts'
 import { useApp, useSession, useStepSelector, useUiModeSelector } from '../../session/session-context.tsx'

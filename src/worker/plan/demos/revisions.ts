@@ -2,7 +2,7 @@ import { err, ok, type Result } from '../../../base/result.ts'
 import type { TraceEventOf } from '../../../model/events/trace.ts'
 import type { ClientPutRequest, ClientRequest } from '../../../model/input/client-request.ts'
 import type { Name } from '../../../model/name.ts'
-import type { PlanObstacle } from '../../../model/protocol/view/plan.ts'
+import type { PlanObstacle } from '../../../model/steps/plan.ts'
 import type { StepCaption } from '../../../model/steps/captions.ts'
 import type { DemoId } from '../../../model/steps/demos.ts'
 import { NOT_FOUND, type PlanResult, type Rehearsal } from '../rehearsal.ts'
@@ -18,7 +18,7 @@ const HISTORY = [put(KEY, 'paris'), put(OTHER_KEY, 'owl'), put(KEY, 'delhi'), pu
 /** These values take about five pages of the db. */
 const LARGE_VALUES = { count: 12, bytes: 1200 }
 
-/** The shares of a hold by which its motions are over (`listPhases` in web/renderer/close-up, and `CLOSE_UP_HOLDS`). */
+/** The shares of a hold by which its motions are over (`listPhases` in src/renderer/close-up, and `CLOSE_UP_HOLDS`). */
 const SHARES = {
   stored: 0.65,
   lineMoved: 0.222,

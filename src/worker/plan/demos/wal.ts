@@ -5,7 +5,7 @@ import type { TraceEventOf } from '../../../model/events/trace.ts'
 import type { ClientPutRequest, ClientRequest } from '../../../model/input/client-request.ts'
 import type { Name } from '../../../model/name.ts'
 import type { SimMicros } from '../../../model/position.ts'
-import type { PlanObstacle } from '../../../model/protocol/view/plan.ts'
+import type { PlanObstacle } from '../../../model/steps/plan.ts'
 import type { DemoId } from '../../../model/steps/demos.ts'
 import { NOT_FOUND, type PlanResult, type Rehearsal } from '../rehearsal.ts'
 import type { Attempt, DemoScript } from '../script.ts'
@@ -13,7 +13,7 @@ import { recordEvents, type EventFinder } from '../trace-search.ts'
 import { MAX_WRITES, requireSmallLimits, sampleWrite, writeUntil } from '../writes.ts'
 import { endSetup, followWrite, insideMember, playHold, QUIET_MICROS, type FollowedWrite } from './inside.ts'
 
-/** The shares of a hold by which its motions are over (`listPhases` in web/renderer, and the holds in model/pacing). */
+/** The shares of a hold by which its motions are over (`listPhases` in src/renderer, and the holds in src/playback). */
 const SHARES = {
   written: 0.6,
   synced: 0.4,

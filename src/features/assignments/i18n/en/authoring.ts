@@ -1,4 +1,4 @@
-import { pluralize } from '../../../../web/i18n/en/phrases.ts'
+import { pluralize } from '../../../../i18n/en/phrases.ts'
 
 /** Texts for the script editor, grading and received assignments. */
 export const texts = {

@@ -7,7 +7,7 @@ import type {
 } from '../../../../model/raft-logs/elections.ts'
 import type { HistoryTerm } from '../../model/history.ts'
 import { formatLogTableError, type LogRow } from '../../../../model/raft-logs/table.ts'
-import { formatList, pluralize } from '../../../../web/i18n/en/phrases.ts'
+import { formatList, pluralize } from '../../../../i18n/en/phrases.ts'
 
 const entries = (from: number, to: number): string =>
   from === to ? `entry ${from}` : `entries ${from} ${to === from + 1 ? 'and' : 'to'} ${to}`

@@ -1,7 +1,7 @@
 import { validatePeerUrls } from '../../../../etcd/etcdctl/peer-urls.ts'
 import { RPC_ERRORS } from '../../../../etcd/server/rpc/errors.ts'
 import type { ClientRequest } from '../../../../model/input/client-request.ts'
-import type { ApiResponse, MembersResponse } from '../../../../model/pb/rpcpb.ts'
+import type { ApiResponse, MembersResponse } from '../../../../etcd/pb/rpcpb.ts'
 import { nextMemberName } from '../../../../model/recording/default-members.ts'
 import { LOOPBACK_HOST } from '../loopback.ts'
 import type { IdMessage } from './lease-service.ts'

@@ -10,7 +10,7 @@ import {
   watchRequest,
 } from '../../../../etcd/etcdctl/concurrency-requests.ts'
 import type { ClientRequest, TxnOp } from '../../../../model/input/client-request.ts'
-import type { KeyValue } from '../../../../model/pb/mvccpb.ts'
+import type { KeyValue } from '../../../../etcd/pb/mvccpb.ts'
 import type {
   ApiResponse,
   RangeResponse,
@@ -18,7 +18,7 @@ import type {
   TxnResponse,
   WatchEvent,
   WatchResponse,
-} from '../../../../model/pb/rpcpb.ts'
+} from '../../../../etcd/pb/rpcpb.ts'
 import type { NameMessage } from './auth-service.ts'
 import type { MemberCall, RpcMethod } from './member-call.ts'
 import { RpcError } from './rpc-error.ts'

@@ -12,8 +12,8 @@ import type {
 } from '../../../../model/input/client-request.ts'
 import { prefixRangeEnd } from '../../../../model/input/key-span.ts'
 import { MAX_TXN_OPS } from '../../../../model/input/request-parse.ts'
-import { keyValueSize, type KeyValue } from '../../../../model/pb/mvccpb.ts'
-import type { OpResponse, RangeResponse, TxnResponse } from '../../../../model/pb/rpcpb.ts'
+import { keyValueSize, type KeyValue } from '../../../../etcd/pb/mvccpb.ts'
+import type { OpResponse, RangeResponse, TxnResponse } from '../../../../etcd/pb/rpcpb.ts'
 import { unaryMethod, type MemberCall, type RpcMethod } from './member-call.ts'
 import { RpcError } from './rpc-error.ts'
 

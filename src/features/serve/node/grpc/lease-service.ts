@@ -1,4 +1,4 @@
-import type { ApiResponse } from '../../../../model/pb/rpcpb.ts'
+import type { ApiResponse } from '../../../../etcd/pb/rpcpb.ts'
 import { unaryMethod, type MemberCall, type RpcMethod } from './member-call.ts'
 import type { RpcError } from './rpc-error.ts'
 

@@ -1,7 +1,7 @@
 import { RPC_ERRORS } from '../../../../etcd/server/rpc/errors.ts'
 import { responseHeaderFactory } from '../../../../etcd/server/rpc/header.ts'
 import type { ClientRequest } from '../../../../model/input/client-request.ts'
-import type { WatchResponse } from '../../../../model/pb/rpcpb.ts'
+import type { WatchResponse } from '../../../../etcd/pb/rpcpb.ts'
 import { toKeySpan, type KeyRangeMessage } from './kv-service.ts'
 import type { MemberCall, RpcMethod } from './member-call.ts'
 import { RpcError } from './rpc-error.ts'

@@ -1,4 +1,4 @@
-import type { TranslatedCatalog } from '../../../../web/i18n/catalog.ts'
+import type { TranslatedCatalog } from '../../../../i18n/catalog.ts'
 import type { texts as en } from '../en/presentation.ts'
 
 export const texts: TranslatedCatalog<typeof en> = {

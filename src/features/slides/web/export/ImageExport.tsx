@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState } from 'react'
 
 import { formatSeconds } from '../../../../base/format-seconds.ts'
-import type { TimeStretch } from '../../../../model/protocol/view/sequence.ts'
-import { useT, useTexts } from '../../../../web/i18n/use-t.ts'
+import type { TimeStretch } from '../../../../model/panels/sequence.ts'
+import { useT, useTexts } from '../../../../web/ui/kit/use-t.ts'
 import { useApp, useSession } from '../../../../web/session/session-context.tsx'
 import type { Session } from '../../../../web/session/session.ts'
 import controls from '../../../../web/ui/kit/controls.module.css'

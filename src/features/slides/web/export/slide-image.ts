@@ -1,6 +1,6 @@
 import { defined } from '../../../../base/assert.ts'
-import type { Mark } from '../../../../web/renderer/mark.ts'
-import { marksToSvg } from '../../../../web/renderer/to-svg-string.ts'
+import type { Mark } from '../../../../renderer/shared/mark.ts'
+import { marksToSvg } from '../../../../renderer/to-svg-string.ts'
 import uiFont from '../../../../web/ui/fonts/inter-latin-opsz-normal.woff2?inline'
 import monoFont from '../../../../web/ui/fonts/jetbrains-mono-latin-wght-normal.woff2?inline'
 import { createHexColorResolver } from '../../../../web/ui/stage/print-stage.ts'

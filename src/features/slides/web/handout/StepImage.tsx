@@ -1,8 +1,8 @@
 import { useMemo } from 'react'
 
-import type { StillFrame } from '../../../../model/protocol/view/guide.ts'
-import type { PlayedStory, StoryStep } from '../../../../model/story/story.ts'
-import type { StageSize } from '../../../../web/renderer/layout-constraints.ts'
+import type { StillFrame } from '../../../../story/queries.ts'
+import type { PlayedStory, StoryStep } from '../../../../story/story.ts'
+import type { StageSize } from '../../../../renderer/ring/layout/layout-constraints.ts'
 import { buildStepFigure, drawStepPoster } from '../../../../web/ui/poster/step-poster.ts'
 import { SvgMarks } from '../../../../web/ui/stage/SvgMarks.tsx'
 

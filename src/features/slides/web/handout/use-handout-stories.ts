@@ -1,14 +1,14 @@
 import { useEffect, useState } from 'react'
 
-import { useGuide } from '../../../../web/i18n/story-texts.ts'
-import { useT } from '../../../../web/i18n/use-t.ts'
-import type { StillFrame } from '../../../../model/protocol/view/guide.ts'
+import { useGuide } from '../../../../web/ui/kit/story-texts.ts'
+import { useT } from '../../../../web/ui/kit/use-t.ts'
+import type { StillFrame } from '../../../../story/queries.ts'
 import { useSession, useStorySelector } from '../../../../web/session/session-context.tsx'
-import { getPlaylistLinks } from '../../../../model/story/guide.ts'
-import type { StoryProse } from '../../../../model/story/page.ts'
-import type { PlayedStory } from '../../../../model/story/story.ts'
-import { tryLoadTranslations } from '../../../../web/i18n/texts.ts'
-import { loadRecordedSession } from '../../../../model/story/load-guide.ts'
+import { getPlaylistLinks } from '../../../../story/guide.ts'
+import type { StoryProse } from '../../../../story/page.ts'
+import type { PlayedStory } from '../../../../story/story.ts'
+import { tryLoadTranslations } from '../../../../i18n/texts.ts'
+import { loadRecordedSession } from '../../../../story/load-guide.ts'
 
 /** One story of a handout, with its still frames. */
 export interface HandoutStory {

@@ -1,4 +1,4 @@
-import { useT } from '../../../../web/i18n/use-t.ts'
+import { useT } from '../../../../web/ui/kit/use-t.ts'
 import { selectArmedTool } from '../../../../web/session/machines/modes.ts'
 import { useSession, useUiModeSelector } from '../../../../web/session/session-context.tsx'
 import { useBarActions } from '../../../../web/ui/actions/use-bar-actions.ts'

@@ -1,4 +1,4 @@
-import { useT } from '../../../../web/i18n/use-t.ts'
+import { useT } from '../../../../web/ui/kit/use-t.ts'
 import { useApp } from '../../../../web/session/session-context.tsx'
 import { ViolationIcon } from '../../../../web/ui/kit/ViolationIcon.tsx'
 import { RichText } from '../../../../web/ui/kit/RichText.tsx'

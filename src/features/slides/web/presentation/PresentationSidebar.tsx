@@ -1,10 +1,10 @@
-import { useT } from '../../../../web/i18n/use-t.ts'
+import { useT } from '../../../../web/ui/kit/use-t.ts'
 import { useSession, useWorldWithoutTimers } from '../../../../web/session/session-context.tsx'
-import type { PlayedStoryCaption } from '../../../../model/story/story.ts'
+import type { PlayedStoryCaption } from '../../../../story/story.ts'
 import { LazyStoryFigure } from '../../../../web/ui/panels/LazyStoryFigure.tsx'
 import { hasPresentableFigure } from './sidebar-plan.ts'
 import styles from './PresentationSidebar.module.css'
-import { formatCommand, formatRequestState } from '../../../../web/renderer/request-text.ts'
+import { formatCommand, formatRequestState } from '../../../../renderer/shared/request-text.ts'
 
 /** Sidebar in presentation mode: the story's figure, if this step has one, and the latest client requests. */
 export function PresentationSidebar({ caption }: { readonly caption: PlayedStoryCaption }) {

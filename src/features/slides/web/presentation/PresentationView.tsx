@@ -1,9 +1,9 @@
 import { useEffect, useEffectEvent, useState, type ReactNode } from 'react'
 
 import { withHashParams } from '../../../../base/hash-params.ts'
-import { partsToPlainText } from '../../../../web/i18n/text-part.ts'
-import { proseToTextParts } from '../../../../web/i18n/prose-parts.ts'
-import { useT } from '../../../../web/i18n/use-t.ts'
+import { partsToPlainText } from '../../../../i18n/text-part.ts'
+import { proseToTextParts } from '../../../../i18n/prose-parts.ts'
+import { useT } from '../../../../web/ui/kit/use-t.ts'
 import { selectArmedTool } from '../../../../web/session/machines/modes.ts'
 import {
   useApp,
@@ -17,8 +17,8 @@ import {
   computeNextStoryPosition,
   getStoryCaptionAt,
 } from '../../../../web/session/machines/story-state.ts'
-import { getPlaylistLinks, type Guide } from '../../../../model/story/guide.ts'
-import { storyRefToPageName } from '../../../../model/story/source.ts'
+import { getPlaylistLinks, type Guide } from '../../../../story/guide.ts'
+import { storyRefToPageName } from '../../../../story/source.ts'
 import controls from '../../../../web/ui/kit/controls.module.css'
 import { lazyComponent } from '../../../../web/ui/kit/lazy-component.tsx'
 import { isOverlayOpen } from '../../../../web/ui/kit/overlay.ts'

@@ -1,6 +1,6 @@
 import { encode } from 'uqr'
 
-import { useT } from '../../../../web/i18n/use-t.ts'
+import { useT } from '../../../../web/ui/kit/use-t.ts'
 import styles from './PresentationView.module.css'
 import { presentationTexts } from '../../i18n/presentation-texts.ts'
 

@@ -1,6 +1,6 @@
 import { useEffect, useRef, type KeyboardEvent } from 'react'
 
-import { useT } from '../../../../web/i18n/use-t.ts'
+import { useT } from '../../../../web/ui/kit/use-t.ts'
 import { useSession } from '../../../../web/session/session-context.tsx'
 import { Dialog } from '../../../../web/ui/kit/Dialog.tsx'
 import type { StoryNavItem } from '../../../../web/ui/story/nav-items.ts'

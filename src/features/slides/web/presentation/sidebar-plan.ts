@@ -1,5 +1,5 @@
-import { hasStoryFigure, replacesCluster } from '../../../../model/story/side-view.ts'
-import type { PlayedStoryCaption, PlayedStory } from '../../../../model/story/story.ts'
+import { hasStoryFigure, replacesCluster } from '../../../../story/side-view.ts'
+import type { PlayedStoryCaption, PlayedStory } from '../../../../story/story.ts'
 
 /** Returns whether a step has a figure for the presentation sidebar. */
 export function hasPresentableFigure({ sideView, beside }: PlayedStoryCaption): boolean {

@@ -1,4 +1,4 @@
-import { useT } from '../../../../web/i18n/use-t.ts'
+import { useT } from '../../../../web/ui/kit/use-t.ts'
 import { useSession } from '../../../../web/session/session-context.tsx'
 import { useLogsOptions } from '../../../../web/ui/stage/use-logs-options.ts'
 import { presentationTexts } from '../../i18n/presentation-texts.ts'

@@ -1,8 +1,8 @@
 import { memo, useState } from 'react'
 
-import { useT } from '../../../i18n/use-t.ts'
+import { useT } from '../../kit/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
-import type { ConsoleLine } from '../../../../model/protocol/view/console.ts'
+import type { ConsoleLine } from '../../../../model/panels/console.ts'
 import type { SimMicros } from '../../../../model/position.ts'
 import { formatSimTime, formatPos } from '../../../../model/position-text.ts'
 import { CTRL_C } from '../../../../model/input/terminal-keys.ts'
@@ -10,7 +10,7 @@ import { copyText } from '../../kit/copy-text.ts'
 import controls from '../../kit/controls.module.css'
 import styles from './ConsolePanel.module.css'
 import { RequestLifecycle } from './RequestLifecycle.tsx'
-import { consoleTexts } from '../../../i18n/console-texts.ts'
+import { consoleTexts } from '../../../../i18n/console-texts.ts'
 
 /** Output wider than this many columns may need scrolling, so it is made keyboard-focusable. */
 const WIDE_OUTPUT_COLUMNS = 56

@@ -2,8 +2,8 @@ import { useEffect, useMemo, useRef, useState, type PointerEvent, type ReactNode
 
 import { selectPlaybackMode } from '../../../session/machines/modes.ts'
 import { useActionsLocked, useUiModeSelector } from '../../../session/session-context.tsx'
-import { useT } from '../../../i18n/use-t.ts'
-import type { ConsoleView } from '../../../../model/protocol/view/console.ts'
+import { useT } from '../../kit/use-t.ts'
+import type { ConsoleView } from '../../../../model/panels/console.ts'
 import { requestConsoleFocus } from '../../kit/console-focus.ts'
 import controls from '../../kit/controls.module.css'
 import { usePanelQuery } from '../use-panel-query.ts'
@@ -11,7 +11,7 @@ import styles from './ConsolePanel.module.css'
 import { ConsoleCommandBlock } from './ConsoleCommandBlock.tsx'
 import { ConsolePrompt } from './ConsolePrompt.tsx'
 import { useSubmitConsoleInput } from './use-console-input.ts'
-import { consoleTexts } from '../../../i18n/console-texts.ts'
+import { consoleTexts } from '../../../../i18n/console-texts.ts'
 
 const EMPTY_CONSOLE: ConsoleView = { lines: [], next: 'command', foreground: null, endpoints: [] }
 const CONSOLE_QUERY = { about: 'console' } as const

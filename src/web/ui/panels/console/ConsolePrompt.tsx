@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState, type ClipboardEvent, type KeyboardEvent } from 'react'
 
-import { useT } from '../../../i18n/use-t.ts'
+import { useT } from '../../kit/use-t.ts'
 import { useSession } from '../../../session/session-context.tsx'
-import type { ConsoleView } from '../../../../model/protocol/view/console.ts'
+import type { ConsoleView } from '../../../../model/panels/console.ts'
 import { CTRL_D, CTRL_C, CTRL_Z } from '../../../../model/input/terminal-keys.ts'
 import { onConsoleFocusRequest } from '../../kit/console-focus.ts'
 import controls from '../../kit/controls.module.css'
@@ -16,7 +16,7 @@ import {
   tabCompletionLabel,
 } from './EndpointList.tsx'
 import { getCommandHistoryEntry, addToCommandHistory } from './command-history.ts'
-import { consoleTexts } from '../../../i18n/console-texts.ts'
+import { consoleTexts } from '../../../../i18n/console-texts.ts'
 
 /**
  * The console's input line, with buttons for terminal keys. Playback is held while the user types a command.

@@ -1,7 +1,7 @@
-import { useT } from '../../../i18n/use-t.ts'
-import type { ConsoleView, Endpoint } from '../../../../model/protocol/view/console.ts'
+import { useT } from '../../kit/use-t.ts'
+import type { ConsoleView, Endpoint } from '../../../../model/panels/console.ts'
 import styles from './ConsolePanel.module.css'
-import { consoleTexts } from '../../../i18n/console-texts.ts'
+import { consoleTexts } from '../../../../i18n/console-texts.ts'
 
 /**
  * Lists each member's client address, because etcdctl uses addresses while the stage shows names. A click inserts the

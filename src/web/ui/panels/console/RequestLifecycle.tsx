@@ -1,12 +1,12 @@
 import { formatSeconds } from '../../../../base/format-seconds.ts'
-import { useT } from '../../../i18n/use-t.ts'
+import { useT } from '../../kit/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
-import type { ConsoleLine, RequestLifecycleStep } from '../../../../model/protocol/view/console.ts'
+import type { ConsoleLine, RequestLifecycleStep } from '../../../../model/panels/console.ts'
 import { comparePos } from '../../../../model/position.ts'
 import { usePanelQuery } from '../use-panel-query.ts'
 import styles from './ConsolePanel.module.css'
 import type { ConsoleTranslator } from './console-texts.ts'
-import { consoleTexts } from '../../../i18n/console-texts.ts'
+import { consoleTexts } from '../../../../i18n/console-texts.ts'
 
 /**
  * Lists the steps that a console command's request took through the cluster. Clicking a step seeks to it. Steps after

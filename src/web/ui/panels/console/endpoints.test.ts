@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import type { ConsoleView } from '../../../../model/protocol/view/console.ts'
+import type { ConsoleView } from '../../../../model/panels/console.ts'
 import { mentionsEndpoints, insertEndpointAtCaret, tabCompletionLabel } from './EndpointList.tsx'
 
 const endpoints = [

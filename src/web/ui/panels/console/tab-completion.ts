@@ -1,4 +1,4 @@
-import type { TabCompletions } from '../../../../model/protocol/view/console.ts'
+import type { TabCompletions } from '../../../../model/panels/console.ts'
 
 export interface TabCompletionResult {
   readonly line: string

@@ -1,12 +1,12 @@
 import { useCallback, useEffect, useRef } from 'react'
 
 import { recordingFromSetLines } from './set-command.ts'
-import { useT } from '../../../i18n/use-t.ts'
+import { useT } from '../../kit/use-t.ts'
 import { selectPlaybackMode } from '../../../session/machines/modes.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
 import type { SimMicros } from '../../../../model/position.ts'
 import type { PanelQueryResult } from '../use-panel-query.ts'
-import { consoleTexts } from '../../../i18n/console-texts.ts'
+import { consoleTexts } from '../../../../i18n/console-texts.ts'
 
 /**
  * Simulated time for which a command plays at normal auto speed, so that a put can be watched. After that, playback

@@ -1,12 +1,12 @@
 import { useState } from 'react'
 
-import { useT } from '../../../i18n/use-t.ts'
+import { useT } from '../../kit/use-t.ts'
 import { useSession } from '../../../session/session-context.tsx'
-import type { DataDirExportView } from '../../../../model/protocol/view/disk.ts'
+import type { DataDirExportView } from '../../../../model/panels/disk.ts'
 import controls from '../../kit/controls.module.css'
 import { downloadBlob } from '../../kit/download-blob.ts'
 import styles from './DiskPanel.module.css'
-import { diskTexts } from '../../../i18n/disk-texts.ts'
+import { diskTexts } from '../../../../i18n/disk-texts.ts'
 
 /** Buttons that download a data dir as a zip that a real etcd can boot from, and then show the commands to start it. */
 export function DataDirDownload({ member }: { readonly member: string }) {

@@ -1,12 +1,12 @@
-import { useT } from '../../../i18n/use-t.ts'
+import { useT } from '../../kit/use-t.ts'
 import { useApp, useSession, useActionsLocked } from '../../../session/session-context.tsx'
-import type { DiskFilesView } from '../../../../model/protocol/view/disk.ts'
-import type { MemberView } from '../../../../model/protocol/view/world.ts'
+import type { DiskFilesView } from '../../../../model/panels/disk.ts'
+import type { MemberView } from '../../../../model/frames/world.ts'
 import { BACKUP_FILE } from '../../../../model/input/client-name.ts'
 import type { Input } from '../../../../model/input/input.ts'
 import controls from '../../kit/controls.module.css'
 import styles from './DiskPanel.module.css'
-import { diskTexts } from '../../../i18n/disk-texts.ts'
+import { diskTexts } from '../../../../i18n/disk-texts.ts'
 
 const SLOW_MICROS = 200_000
 const LENGTH_BYTES = 8

@@ -1,8 +1,8 @@
-import { pathBaseName } from '../../../i18n/captions/caption-data.ts'
-import { useT } from '../../../i18n/use-t.ts'
+import { pathBaseName } from '../../../../i18n/captions/caption-data.ts'
+import { useT } from '../../kit/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
-import type { DiskFileInfo, DiskPanelSelection } from '../../../../model/protocol/view/disk.ts'
-import type { MemberView, World } from '../../../../model/protocol/view/world.ts'
+import type { DiskFileInfo, DiskPanelSelection } from '../../../../model/panels/disk.ts'
+import type { MemberView, World } from '../../../../model/frames/world.ts'
 import type { AppSelection } from '../../../session/store/app-state.ts'
 import controls from '../../kit/controls.module.css'
 import { GlossaryTerm } from '../../kit/GlossaryTerm.tsx'
@@ -18,7 +18,7 @@ import { DiskSelectionDetails } from './DiskSelectionDetails.tsx'
 import { describeFileRole, formatFileSize } from './disk-texts.ts'
 import { pickDisplayedMember } from './displayed-member.ts'
 import { RecordPicker } from './RecordPicker.tsx'
-import { diskTexts } from '../../../i18n/disk-texts.ts'
+import { diskTexts } from '../../../../i18n/disk-texts.ts'
 
 /** The "Disk" panel: one file of a member's data dir down to the bytes, and disk faults and limits. */
 export function DiskPanel() {

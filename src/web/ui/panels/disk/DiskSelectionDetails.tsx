@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react'
 
-import { useT } from '../../../i18n/use-t.ts'
-import type { DbFileDetails, DiskFilesView, SnapFileDetails } from '../../../../model/protocol/view/disk.ts'
+import { useT } from '../../kit/use-t.ts'
+import type { DbFileDetails, DiskFilesView, SnapFileDetails } from '../../../../model/panels/disk.ts'
 import { WalRecordHexDump } from '../../bytes/WalRecordHexDump.tsx'
 import { GlossaryTerm } from '../../kit/GlossaryTerm.tsx'
 import { formatThousands, type DiskPanelTranslator } from './disk-texts.ts'
 import styles from './DiskSelectionDetails.module.css'
-import { diskTexts } from '../../../i18n/disk-texts.ts'
+import { diskTexts } from '../../../../i18n/disk-texts.ts'
 
 /** Shows the details of the selected WAL record, snapshot file or database file. */
 export function DiskSelectionDetails({ disk }: { readonly disk: DiskFilesView }) {

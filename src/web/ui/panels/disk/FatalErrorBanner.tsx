@@ -1,10 +1,10 @@
-import { useT } from '../../../i18n/use-t.ts'
+import { useT } from '../../kit/use-t.ts'
 import { useApp } from '../../../session/session-context.tsx'
-import type { DiskFilesView } from '../../../../model/protocol/view/disk.ts'
+import type { DiskFilesView } from '../../../../model/panels/disk.ts'
 import controls from '../../kit/controls.module.css'
 import { useWhyCard } from '../../kit/why-context.tsx'
 import styles from './DiskPanel.module.css'
-import { diskTexts } from '../../../i18n/disk-texts.ts'
+import { diskTexts } from '../../../../i18n/disk-texts.ts'
 
 /** Shows the fatal error with which a member's process exited, as etcd prints it. */
 export function FatalErrorBanner({

@@ -1,9 +1,9 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react'
 
-import type { WalRecordSummary, WalSegmentRecords } from '../../../../model/protocol/view/bytes.ts'
-import { diskTexts } from '../../../i18n/disk-texts.ts'
-import { useT } from '../../../i18n/use-t.ts'
-import { walRecordTexts } from '../../../i18n/wal-records-texts.ts'
+import type { WalRecordSummary, WalSegmentRecords } from '../../../../model/panels/bytes.ts'
+import { diskTexts } from '../../../../i18n/disk-texts.ts'
+import { useT } from '../../kit/use-t.ts'
+import { walRecordTexts } from '../../../../i18n/wal-records-texts.ts'
 import { walRecordTitle } from '../../bytes/bytes-texts.ts'
 import controls from '../../kit/controls.module.css'
 import { PHONE_MEDIA_QUERY, useMediaQuery } from '../../kit/use-media.ts'

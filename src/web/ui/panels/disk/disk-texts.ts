@@ -1,10 +1,10 @@
 import { format } from 'd3'
 
-import type { CatalogTranslator } from '../../../i18n/catalog.ts'
-import type { DiskFileInfo, DataDirFileRole } from '../../../../model/protocol/view/disk.ts'
+import type { CatalogTranslator } from '../../../../i18n/catalog.ts'
+import type { DiskFileInfo, DataDirFileRole } from '../../../../model/panels/disk.ts'
 import type { SimMicros } from '../../../../model/position.ts'
 import { formatSimTime } from '../../../../model/position-text.ts'
-import type { diskTexts } from '../../../i18n/disk-texts.ts'
+import type { diskTexts } from '../../../../i18n/disk-texts.ts'
 
 export type DiskPanelTranslator = CatalogTranslator<typeof diskTexts>
 

@@ -1,4 +1,4 @@
-import type { World } from '../../../../model/protocol/view/world.ts'
+import type { World } from '../../../../model/frames/world.ts'
 import type { Name } from '../../../../model/input/input.ts'
 import type { AppSelection } from '../../../session/store/app-state.ts'
 

@@ -1,11 +1,11 @@
 import { useState, type ReactNode } from 'react'
 
-import { useT } from '../../../i18n/use-t.ts'
+import { useT } from '../../kit/use-t.ts'
 import { useActionsLocked, useApp, useSession } from '../../../session/session-context.tsx'
 import { USER_CLIENT_NAME } from '../../../../model/input/client-name.ts'
 import type { ClientRequest } from '../../../../model/input/client-request.ts'
 import controls from '../../kit/controls.module.css'
-import { formatKeyForDisplay } from '../../../renderer/key-text.ts'
+import { formatKeyForDisplay } from '../../../../renderer/shared/key-text.ts'
 import styles from './KeyRequestForm.module.css'
 import { LastClientResponse } from './LastClientResponse.tsx'
 import {
@@ -16,7 +16,7 @@ import {
 } from './request-draft.ts'
 import { TextField } from './TextField.tsx'
 import { TxnFormFields } from './TxnFormFields.tsx'
-import { keyPanelTexts } from '../../../i18n/keys-texts.ts'
+import { keyPanelTexts } from '../../../../i18n/keys-texts.ts'
 
 /** A form that sends requests to the displayed member, to modify or watch its keys. */
 export function KeyRequestForm({ member, read }: { readonly member: string; readonly read: number }) {

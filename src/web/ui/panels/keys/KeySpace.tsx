@@ -1,8 +1,8 @@
 import { useState } from 'react'
 
-import { formatKeyForDisplay } from '../../../renderer/key-text.ts'
-import { keyPanelTexts } from '../../../i18n/keys-texts.ts'
-import { useT } from '../../../i18n/use-t.ts'
+import { formatKeyForDisplay } from '../../../../renderer/shared/key-text.ts'
+import { keyPanelTexts } from '../../../../i18n/keys-texts.ts'
+import { useT } from '../../kit/use-t.ts'
 import { useApp } from '../../../session/session-context.tsx'
 import { BackgroundToggle } from '../../kit/BackgroundToggle.tsx'
 import { usePanelQuery } from '../use-panel-query.ts'

@@ -2,16 +2,16 @@ import { useState } from 'react'
 
 import { encodeUtf8 } from '../../../../base/bytes.ts'
 import { toBinaryString } from '../../../../base/binary-string.ts'
-import { useT } from '../../../i18n/use-t.ts'
+import { useT } from '../../kit/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
-import type { World } from '../../../../model/protocol/view/world.ts'
+import type { World } from '../../../../model/frames/world.ts'
 import controls from '../../kit/controls.module.css'
 import { GlossaryTerm } from '../../kit/GlossaryTerm.tsx'
 import { KeyRequestForm } from './KeyRequestForm.tsx'
 import styles from './KeysPanel.module.css'
 import { KeySpace } from './KeySpace.tsx'
 import { CloseUpButton } from '../CloseUpButton.tsx'
-import { keyPanelTexts } from '../../../i18n/keys-texts.ts'
+import { keyPanelTexts } from '../../../../i18n/keys-texts.ts'
 
 /** The user's prefix filter and read revision in the Keys panel. A `read` of 0 means the latest revision. */
 interface KeysPanelState {

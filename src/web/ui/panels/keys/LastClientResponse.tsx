@@ -1,10 +1,10 @@
-import { formatClientCommand } from '../../../i18n/captions/caption-data.ts'
-import { useT } from '../../../i18n/use-t.ts'
+import { formatClientCommand } from '../../../../i18n/captions/caption-data.ts'
+import { useT } from '../../kit/use-t.ts'
 import { selectPlaybackMode } from '../../../session/machines/modes.ts'
 import { useApp, useUiModeSelector } from '../../../session/session-context.tsx'
 import { USER_CLIENT_NAME } from '../../../../model/input/client-name.ts'
 import styles from './KeyRequestForm.module.css'
-import { keyPanelTexts } from '../../../i18n/keys-texts.ts'
+import { keyPanelTexts } from '../../../../i18n/keys-texts.ts'
 
 /** Shows the user's last request as an etcdctl command, with its response or error. */
 export function LastClientResponse() {

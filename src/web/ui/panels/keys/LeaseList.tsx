@@ -1,9 +1,9 @@
-import { useT } from '../../../i18n/use-t.ts'
-import type { KeySpaceView, LeaseView } from '../../../../model/protocol/view/keys.ts'
-import { abbreviateLeaseId } from '../../../i18n/text-part.ts'
+import { useT } from '../../kit/use-t.ts'
+import type { KeySpaceView, LeaseView } from '../../../../model/panels/keys.ts'
+import { abbreviateLeaseId } from '../../../../i18n/text-part.ts'
 import styles from './KeysPanel.module.css'
-import { formatKeyForDisplay, truncateMiddle } from '../../../renderer/key-text.ts'
-import { keyPanelTexts } from '../../../i18n/keys-texts.ts'
+import { formatKeyForDisplay, truncateMiddle } from '../../../../renderer/shared/key-text.ts'
+import { keyPanelTexts } from '../../../../i18n/keys-texts.ts'
 
 const RADIUS = 11.5
 const CIRCUMFERENCE = 2 * Math.PI * RADIUS

@@ -1,12 +1,12 @@
-import { useT } from '../../../i18n/use-t.ts'
+import { useT } from '../../kit/use-t.ts'
 import { useSession } from '../../../session/session-context.tsx'
-import type { KeyRow } from '../../../../model/protocol/view/keys.ts'
+import type { KeyRow } from '../../../../model/panels/keys.ts'
 import controls from '../../kit/controls.module.css'
 import { GlossaryTerm } from '../../kit/GlossaryTerm.tsx'
 import { KubeRevisionText } from '../../kit/KubeRevisionText.tsx'
 import styles from './KeysPanel.module.css'
-import { formatKeyForDisplay, bytesToDisplayText, truncateMiddle } from '../../../renderer/key-text.ts'
-import { keyPanelTexts } from '../../../i18n/keys-texts.ts'
+import { formatKeyForDisplay, bytesToDisplayText, truncateMiddle } from '../../../../renderer/shared/key-text.ts'
+import { keyPanelTexts } from '../../../../i18n/keys-texts.ts'
 
 /**
  * Shows the selected key at the read revision: its value, create_revision, mod_revision and version, and a link to the log

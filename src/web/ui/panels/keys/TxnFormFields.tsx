@@ -1,9 +1,9 @@
-import { useT } from '../../../i18n/use-t.ts'
+import { useT } from '../../kit/use-t.ts'
 import controls from '../../kit/controls.module.css'
 import styles from './KeyRequestForm.module.css'
 import type { TxnCompareDraft, RequestDraft, TxnOpDraft } from './request-draft.ts'
 import { TextField } from './TextField.tsx'
-import { keyPanelTexts } from '../../../i18n/keys-texts.ts'
+import { keyPanelTexts } from '../../../../i18n/keys-texts.ts'
 
 const TARGETS: readonly (readonly [TxnCompareDraft['target'], string])[] = [
   ['VALUE', 'value'],

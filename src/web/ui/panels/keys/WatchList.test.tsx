@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import type { KeySpaceView } from '../../../../model/protocol/view/keys.ts'
+import type { KeySpaceView } from '../../../../model/panels/keys.ts'
 import { renderTexts } from '../../../../../tests/support/static-session.tsx'
 import { WatchList } from './WatchList.tsx'
 

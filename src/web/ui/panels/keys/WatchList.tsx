@@ -1,9 +1,9 @@
-import { useT } from '../../../i18n/use-t.ts'
-import type { KeySpaceView, WatcherView } from '../../../../model/protocol/view/keys.ts'
+import { useT } from '../../kit/use-t.ts'
+import type { KeySpaceView, WatcherView } from '../../../../model/panels/keys.ts'
 import styles from './KeysPanel.module.css'
-import { truncateMiddle } from '../../../renderer/key-text.ts'
+import { truncateMiddle } from '../../../../renderer/shared/key-text.ts'
 import type { KeysPanelTranslator } from './keys-texts.ts'
-import { keyPanelTexts } from '../../../i18n/keys-texts.ts'
+import { keyPanelTexts } from '../../../../i18n/keys-texts.ts'
 
 /** Lists the watches on a member, with each one's next revision, the number of events it received, and how it ended. */
 export function WatchList({ space }: { readonly space: KeySpaceView }) {

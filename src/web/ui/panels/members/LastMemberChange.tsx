@@ -1,8 +1,8 @@
 import { useEffect, useRef } from 'react'
 
-import { formatClientCommand } from '../../../i18n/captions/caption-data.ts'
-import { formatEventCaption } from '../../../i18n/captions/event-caption.ts'
-import { useT } from '../../../i18n/use-t.ts'
+import { formatClientCommand } from '../../../../i18n/captions/caption-data.ts'
+import { formatEventCaption } from '../../../../i18n/captions/event-caption.ts'
+import { useT } from '../../kit/use-t.ts'
 import { useApp } from '../../../session/session-context.tsx'
 import type { Pos } from '../../../../model/position.ts'
 import controls from '../../kit/controls.module.css'

@@ -1,5 +1,5 @@
-import { useT } from '../../../i18n/use-t.ts'
-import type { MemberView, World } from '../../../../model/protocol/view/world.ts'
+import { useT } from '../../kit/use-t.ts'
+import type { MemberView, World } from '../../../../model/frames/world.ts'
 import { termLineCssColor } from '../../kit/term-colors.ts'
 import styles from './MembersPanel.module.css'
 

@@ -1,8 +1,8 @@
 import { useState } from 'react'
 
-import { useT } from '../../../i18n/use-t.ts'
+import { useT } from '../../kit/use-t.ts'
 import { useApp, useSession, useActionsLocked } from '../../../session/session-context.tsx'
-import type { MemberView, MembershipView, World } from '../../../../model/protocol/view/world.ts'
+import type { MemberView, MembershipView, World } from '../../../../model/frames/world.ts'
 import { newMemberPeerUrl } from '../../../../model/recording/default-members.ts'
 import controls from '../../kit/controls.module.css'
 import { PeerUrlForm } from './PeerUrlForm.tsx'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import type { MembershipView, MemberView } from '../../../../model/protocol/view/world.ts'
+import type { MembershipView, MemberView } from '../../../../model/frames/world.ts'
 import { createStaticSession, renderTexts } from '../../../../../tests/support/static-session.tsx'
 import { createTestMemberView, createTestWorld } from '../../../../../tests/support/worlds.ts'
 import { MemberRow } from './MemberRow.tsx'

@@ -1,13 +1,13 @@
 import { useState, useEffect, useRef, type RefObject, type UIEvent } from 'react'
 
-import { useT } from '../../../i18n/use-t.ts'
+import { useT } from '../../kit/use-t.ts'
 import { useApp, useSession, useActionsLocked, useIsLive } from '../../../session/session-context.tsx'
-import { clusterVoterSets } from '../../../../model/protocol/view/voter-sets.ts'
+import { clusterVoterSets } from '../../../../model/frames/voter-sets.ts'
 import {
   remainingFailureTolerance,
   largestConnectedGroup,
-} from '../../../../model/protocol/view/reachability.ts'
-import type { World } from '../../../../model/protocol/view/world.ts'
+} from '../../../../model/frames/reachability.ts'
+import type { World } from '../../../../model/frames/world.ts'
 import controls from '../../kit/controls.module.css'
 import { QuorumBar } from '../../kit/QuorumBar.tsx'
 import { LastMemberChange } from './LastMemberChange.tsx'

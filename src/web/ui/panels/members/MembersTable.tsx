@@ -1,5 +1,5 @@
-import { useT } from '../../../i18n/use-t.ts'
-import type { World } from '../../../../model/protocol/view/world.ts'
+import { useT } from '../../kit/use-t.ts'
+import type { World } from '../../../../model/frames/world.ts'
 import { usePanelQuery } from '../use-panel-query.ts'
 import { MemberRow } from './MemberRow.tsx'
 import styles from './MembersPanel.module.css'

@@ -1,6 +1,6 @@
 import { useId, useState, type KeyboardEvent } from 'react'
 
-import { useT } from '../../../i18n/use-t.ts'
+import { useT } from '../../kit/use-t.ts'
 import controls from '../../kit/controls.module.css'
 import styles from './MembersPanel.module.css'
 

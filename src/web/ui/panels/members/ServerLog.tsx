@@ -1,6 +1,6 @@
-import { useT } from '../../../i18n/use-t.ts'
+import { useT } from '../../kit/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
-import type { MemberView } from '../../../../model/protocol/view/world.ts'
+import type { MemberView } from '../../../../model/frames/world.ts'
 import type { Name } from '../../../../model/input/input.ts'
 import { formatLogFields } from '../../../../model/events/log-fields.ts'
 import { formatSimTime } from '../../../../model/position-text.ts'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 
-import type { EventLogEntry } from '../../../../model/protocol/view/event-log.ts'
+import type { EventLogEntry } from '../../../../model/frames/event-log.ts'
 import { findLastMemberChange } from './last-member-change.ts'
 
 const what = { verb: 'member-add', name: 'n4', peerURLs: ['http://10.0.0.4:2380'], learner: false } as const

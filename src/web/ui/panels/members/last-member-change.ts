@@ -1,4 +1,4 @@
-import type { EventLogEntry } from '../../../../model/protocol/view/event-log.ts'
+import type { EventLogEntry } from '../../../../model/frames/event-log.ts'
 import { comparePos, type Pos } from '../../../../model/position.ts'
 import type { TraceEventOf } from '../../../../model/events/trace.ts'
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 
-import type { ClusterView, MembershipView } from '../../../../model/protocol/view/world.ts'
+import type { ClusterView, MembershipView } from '../../../../model/frames/world.ts'
 import { previewMemberChanges } from './member-change-preview.ts'
 import { getReleaseBehavior } from '../../../../model/releases/releases.ts'
 

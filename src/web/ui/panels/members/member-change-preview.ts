@@ -1,5 +1,5 @@
 import { quorumSize } from '../../../../base/quorum.ts'
-import type { ClusterView, MembershipView } from '../../../../model/protocol/view/world.ts'
+import type { ClusterView, MembershipView } from '../../../../model/frames/world.ts'
 import { connectionsNeededToAddMember, type ReleaseBehavior } from '../../../../model/releases/releases.ts'
 import type { Name } from '../../../../model/input/input.ts'
 import type { SimMicros } from '../../../../model/position.ts'

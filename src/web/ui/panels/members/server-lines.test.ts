@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 
-import type { EventLogEntry } from '../../../../model/protocol/view/event-log.ts'
+import type { EventLogEntry } from '../../../../model/frames/event-log.ts'
 import { serverLogUpTo, createMemberIdReplacer } from './server-lines.ts'
 
 const line = (id: number, at: number, member: string): EventLogEntry => ({

@@ -1,5 +1,5 @@
-import type { EventLogEntry } from '../../../../model/protocol/view/event-log.ts'
-import type { MemberView } from '../../../../model/protocol/view/world.ts'
+import type { EventLogEntry } from '../../../../model/frames/event-log.ts'
+import type { MemberView } from '../../../../model/frames/world.ts'
 import type { Name } from '../../../../model/input/input.ts'
 import { comparePos, type Pos } from '../../../../model/position.ts'
 import type { TraceEventOf } from '../../../../model/events/trace.ts'

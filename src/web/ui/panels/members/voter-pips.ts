@@ -1,5 +1,5 @@
-import { largestConnectedGroup } from '../../../../model/protocol/view/reachability.ts'
-import type { World } from '../../../../model/protocol/view/world.ts'
+import { largestConnectedGroup } from '../../../../model/frames/reachability.ts'
+import type { World } from '../../../../model/frames/world.ts'
 import type { QuorumBarVoter } from '../../kit/QuorumBar.tsx'
 
 /**

@@ -1,14 +1,14 @@
 import { START_POS } from '../../../../model/position.ts'
-import type { World } from '../../../../model/protocol/view/world.ts'
-import { storyFigureTexts } from '../../../i18n/story-figure-texts.ts'
-import { useT } from '../../../i18n/use-t.ts'
+import type { World } from '../../../../model/frames/world.ts'
+import { storyFigureTexts } from '../../../../i18n/story-figure-texts.ts'
+import { useT } from '../../kit/use-t.ts'
 import {
   appendRequests,
   type FigureBuilder,
   type FigureMoment,
-} from '../../../renderer/figures/build-figure.ts'
-import { drawFigure, type FigureDrawing } from '../../../renderer/figures/draw-figure.ts'
-import { figureHeading, listFigureLines, type FigureRequest } from '../../../renderer/figures/figure.ts'
+} from '../../../../renderer/figures/build-figure.ts'
+import { drawFigure, type FigureDrawing } from '../../../../renderer/figures/draw-figure.ts'
+import { figureHeading, listFigureLines, type FigureRequest } from '../../../../renderer/figures/figure.ts'
 import { getStoryCaptionAt, getStoryMoment } from '../../../session/machines/story-state.ts'
 import { useApp, useStorySelector } from '../../../session/session-context.tsx'
 import controls from '../../kit/controls.module.css'

@@ -1,6 +1,6 @@
 import type { ComponentType } from 'react'
 
-import type { CloseUp } from '../../../../model/protocol/view/storage.ts'
+import type { CloseUp } from '../../../../model/frames/storage.ts'
 import type { CloseUpControlsProps } from './controls-props.ts'
 import { RevisionsControls } from './RevisionsControls.tsx'
 import { WalControls } from './WalControls.tsx'

@@ -1,4 +1,4 @@
-import { useT } from '../../../i18n/use-t.ts'
+import { useT } from '../../kit/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
 import { selectKeyToRead, sendRevisionLine } from './revision-line.ts'
 import styles from '../Stage.module.css'

@@ -1,9 +1,9 @@
 import { useState, type KeyboardEvent, type PointerEvent } from 'react'
 
-import type { WalView } from '../../../../model/protocol/view/storage.ts'
-import { useT } from '../../../i18n/use-t.ts'
-import { limitShare, measureWal, pickByteScale } from '../../../renderer/close-up/wal/geometry.ts'
-import { boxAround, boxCenter, clamp, type Box } from '../../../renderer/geometry.ts'
+import type { WalView } from '../../../../model/frames/storage.ts'
+import { useT } from '../../kit/use-t.ts'
+import { limitShare, measureWal, pickByteScale } from '../../../../renderer/close-up/wal/geometry.ts'
+import { boxAround, boxCenter, clamp, type Box } from '../../../../renderer/shared/geometry.ts'
 import { selectStorage } from '../../../session/inside-member.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
 import { toLocalPoint } from '../../kit/local-point.ts'

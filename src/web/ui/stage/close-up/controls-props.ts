@@ -1,5 +1,5 @@
-import type { CloseUpLayout } from '../../../renderer/close-up/layout.ts'
-import type { DrawnItem } from '../../../renderer/mark.ts'
+import type { CloseUpLayout } from '../../../../renderer/close-up/layout.ts'
+import type { DrawnItem } from '../../../../renderer/shared/mark.ts'
 
 export interface CloseUpControlsProps {
   readonly closeUp: CloseUpLayout

@@ -1,4 +1,4 @@
-import { affectsPicture } from '../../../renderer/effects.ts'
+import { affectsPicture } from '../../../../renderer/shared/effects.ts'
 import type { Session } from '../../../session/session.ts'
 import { frameIndexAt } from '../../../session/store/reducers.ts'
 import { flightsNear, storageNear } from '../stage-moment.ts'

@@ -1,14 +1,14 @@
 import type { Lang } from '../../../../base/lang.ts'
 import type { TraceEvent } from '../../../../model/events/trace.ts'
-import type { PacingSegment } from '../../../../model/pacing/episode.ts'
-import type { Flight } from '../../../../model/protocol/view/world.ts'
+import type { PacingSegment } from '../../../../model/frames/episode.ts'
+import type { Flight } from '../../../../model/frames/world.ts'
 import type { Recording } from '../../../../model/recording/recording.ts'
-import type { StageOptions } from '../../../renderer/input.ts'
-import type { StageLayout } from '../../../renderer/layout.ts'
-import type { PlayheadClock } from '../../../session/playback/clock.ts'
+import type { StageOptions } from '../../../../renderer/shared/input.ts'
+import type { StageLayout } from '../../../../renderer/ring/layout/layout.ts'
+import type { PlayheadClock } from '../../../../playback/clock.ts'
 import type { PlaybackFrame } from '../../../session/store/app-state.ts'
 import type { LogEntryStoreData } from '../../../session/store/entry-store.ts'
-import type { StorageStep } from '../../../../model/protocol/view/storage.ts'
+import type { StorageStep } from '../../../../model/frames/storage.ts'
 
 /** The parts of the paint worker's state that rarely change. Each is sent only when it has. */
 export interface PaintSettings extends LogEntryStoreData {

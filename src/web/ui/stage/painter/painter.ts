@@ -1,6 +1,6 @@
 import { type Lang, pickByLang } from '../../../../base/lang.ts'
-import type { MessageCatalog } from '../../../i18n/catalog.ts'
-import type { PictureTexts } from '../../../renderer/input.ts'
+import type { MessageCatalog } from '../../../../i18n/catalog.ts'
+import type { PictureTexts } from '../../../../renderer/shared/input.ts'
 import {
   IDLE_REPAINT_MS,
   paintCanvas,
@@ -9,8 +9,8 @@ import {
 } from '../paint-canvas.ts'
 import type { FontSource, PaintWorkerResponse, SerializedPalette, PaintWorkerRequest } from './messages.ts'
 import { StageAnimator } from './stage-animator.ts'
-import { inflateBox, overlapArea } from '../../../renderer/geometry.ts'
-import type { Mark } from '../../../renderer/mark.ts'
+import { inflateBox, overlapArea } from '../../../../renderer/shared/geometry.ts'
+import type { Mark } from '../../../../renderer/shared/mark.ts'
 import { findDamage, paintedBox } from './damage.ts'
 
 /**
@@ -18,7 +18,7 @@ import { findDamage, paintedBox } from './damage.ts'
  * thread periodically sends a clip of what comes next, and the worker plays it.
  */
 
-const PICTURE_TEXTS = import.meta.glob<MessageCatalog>('../../../i18n/*/picture.ts', {
+const PICTURE_TEXTS = import.meta.glob<MessageCatalog>('../../../../i18n/*/picture.ts', {
   eager: true,
   import: 'pictureTexts',
 })

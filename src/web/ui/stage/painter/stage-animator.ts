@@ -1,11 +1,11 @@
 import type { Lang } from '../../../../base/lang.ts'
-import type { PictureTexts } from '../../../renderer/input.ts'
-import { buildStageDrawing, type StageDrawing } from '../../../renderer/stage-drawing.ts'
-import { Playhead } from '../../../session/playback/playhead.ts'
+import type { PictureTexts } from '../../../../renderer/shared/input.ts'
+import { buildStageDrawing, type StageDrawing } from '../../../../renderer/stage-drawing.ts'
+import { Playhead } from '../../../../playback/playhead.ts'
 import { entryIndexTermKey, LogEntryStore } from '../../../session/store/entry-store.ts'
 import { transitionClock } from '../stage-moment.ts'
 import { CLIP_MS, type PaintClip, type PaintSettings, type PaintWorkerRequest } from './messages.ts'
-import { listRecentSubjects } from '../../../renderer/inside/subject.ts'
+import { listRecentSubjects } from '../../../../renderer/inside/subject.ts'
 
 /**
  * Plays clips in the paint worker, with a playhead that advances like the main thread's. Invariant: for the same time,

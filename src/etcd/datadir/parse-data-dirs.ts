@@ -1,0 +1,80 @@
+import { fromBase64url } from '../../base/base64url.ts'
+import { ID_NONE } from '../../base/id64.ts'
+import { err, type Result } from '../../base/result.ts'
+import * as pb from '../pb/schema.ts'
+import type { ClusterConfig } from '../../model/recording/config.ts'
+import {
+  type DataDirFileBytes,
+  type DataDirMember,
+  type ImportedDataDirs,
+  cacheDataDirs,
+  MEMBERSHIP_STATUSES,
+} from '../../model/recording/data-dirs.ts'
+import { inflateBounded } from '../../model/recording/inflate-bounded.ts'
+import type { Name } from '../../model/input/input.ts'
+
+/** Maximum total size of all imported files, excluding the zero padding at the end of WAL segments. */
+export const MAX_DATA_DIRS_BYTES = 128 * 1024 * 1024
+
+const FILE_SCHEMA = pb.message<DataDirFileBytes>({
+  path: pb.required(1, 'path', pb.string),
+  bytes: pb.required(2, 'bytes', pb.bytes),
+})
+
+const MEMBER_SCHEMA = pb.message<DataDirMember>({
+  name: pb.required(1, 'name', pb.string),
+  id: pb.required(2, 'id', pb.id),
+  membership: pb.required(3, 'membership', pb.enumOf(MEMBERSHIP_STATUSES)),
+  unstarted: pb.required(4, 'unstarted', pb.bool),
+  files: pb.repeated(5, 'files', FILE_SCHEMA),
+})
+
+/** The format of data dirs in a recording, before compression. This message is ours, not etcd's. */
+export const DATA_DIRS_SCHEMA = pb.message<ImportedDataDirs>({
+  clusterId: pb.required(1, 'cluster_id', pb.id),
+  confChangeIndex: pb.required(2, 'conf_change_index', pb.int),
+  forceNewClusterMember: pb.required(3, 'force_new_cluster_member', pb.string),
+  members: pb.repeated(4, 'members', MEMBER_SCHEMA),
+})
+
+const DAMAGED_MESSAGE = 'its data dirs are damaged, or larger than 128 MB'
+
+/** Parses and validates the output of `encodeDataDirs` for the given member names, using bounded memory. */
+function parseDataDirs(text: string, names: readonly Name[]): Result<ImportedDataDirs> {
+  const bytes = fromBase64url(text)
+  const message = bytes === null ? 'broken' : inflateBounded(bytes, MAX_DATA_DIRS_BYTES + METADATA_BYTES)
+  if (typeof message === 'string') return err(DAMAGED_MESSAGE)
+  const dirs = DATA_DIRS_SCHEMA.decode(message)
+  if (!dirs.ok) return err(DAMAGED_MESSAGE)
+  const { members, forceNewClusterMember } = dirs.value
+  const isValid =
+    members.length === names.length &&
+    members.every(({ name, id }, i) => name === names[i] && id !== ID_NONE) &&
+    new Set(members.map(({ id }) => id)).size === members.length &&
+    members.every(({ files }) => areValidFiles(files)) &&
+    (forceNewClusterMember === '' ||
+      members.some(({ name, files }) => name === forceNewClusterMember && files.length > 0))
+  return isValid ? dirs : err(DAMAGED_MESSAGE)
+}
+
+/** Allowance for names, paths and other metadata on top of the file contents. */
+const METADATA_BYTES = 1024 * 1024
+const FILE_PATH = /^member\/(wal|snap)\/[\w.-]{1,100}$/
+const MAX_FILES = 1000
+
+function areValidFiles(files: readonly DataDirFileBytes[]): boolean {
+  return (
+    files.length <= MAX_FILES &&
+    files.every(({ path }) => FILE_PATH.test(path)) &&
+    new Set(files.map(({ path }) => path)).size === files.length
+  )
+}
+
+/** Parses and caches the data dirs of a config. Returns an error message if they are invalid, otherwise null. */
+export function validateDataDirs(config: ClusterConfig): string | null {
+  if (config.dataDirs === undefined) return null
+  const names = config.initialCluster.map(({ name }) => name)
+  const dirs = parseDataDirs(config.dataDirs, names)
+  if (dirs.ok) cacheDataDirs(config, dirs.value)
+  return dirs.ok ? null : `This recording is invalid: ${dirs.error}.`
+}

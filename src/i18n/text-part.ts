@@ -1,0 +1,138 @@
+import type { TraceEventKind, TraceEventOf } from '../model/events/trace.ts'
+import { toPrintableText } from '../base/printable-text.ts'
+
+/**
+ * A typed span of a caption, so that one caption can be rendered in color, with links, for screen readers or as plain
+ * text.
+ */
+export type RichTextPart = (
+  | { readonly kind: 'text' }
+  | { readonly kind: 'term'; readonly term: number }
+  | { readonly kind: 'member'; readonly member: string }
+  | { readonly kind: 'entry'; readonly index: number; readonly term: number }
+  /** A write, styled like its entry in the log. */
+  | { readonly kind: 'write'; readonly index: number; readonly term: number }
+  | { readonly kind: 'key' }
+  | { readonly kind: 'number' }
+) & {
+  readonly text: string
+  readonly strong: boolean
+  /** Link target: another story or a URL. */
+  readonly href?: string
+}
+
+/**
+ * Brands the numbers and strings of the data passed to a caption template. Templates accept only branded values, so a
+ * number computed in the template or a name from elsewhere does not compile.
+ */
+export type BrandedCaptionData<T> = T extends number
+  ? BrandedCaptionNumber
+  : T extends string
+    ? string extends T
+      ? BrandedCaptionString
+      : T
+    : T extends readonly (infer E)[]
+      ? readonly BrandedCaptionData<E>[] & { readonly length: BrandedCaptionNumber }
+      : T extends object
+        ? { readonly [K in keyof T]: BrandedCaptionData<T[K]> }
+        : T
+
+declare const captionDataBrand: unique symbol
+export type BrandedCaptionNumber = number & { readonly [captionDataBrand]: true }
+export type BrandedCaptionString = string & { readonly [captionDataBrand]: true }
+
+/**
+ * Brands data for use in caption templates. The caller vouches for it: claims about a run are verified against this
+ * data.
+ */
+export function asCaptionData<T>(data: T): BrandedCaptionData<T> {
+  return data as BrandedCaptionData<T>
+}
+
+/** Caption template for one kind of trace event. Returns null if the event needs no caption. */
+export type EventCaptionTemplate<K extends TraceEventKind> = (
+  event: BrandedCaptionData<TraceEventOf<K>>,
+) => readonly RichTextPart[] | null
+
+/** Caption templates for one topic, keyed by trace event kind. */
+export type EventCaptionTable = { readonly [K in TraceEventKind]?: EventCaptionTemplate<K> }
+
+/** Text template for a fact. Unlike an event caption, it never returns null. */
+export type StateClaimTemplate<F> = (fact: BrandedCaptionData<F>) => readonly RichTextPart[]
+
+/** Caption templates for steps, given the facts `F` of each by key. */
+export type StepCaptionTable<F> = { readonly [K in keyof F]: StateClaimTemplate<F[K]> }
+
+type Piece = RichTextPart | readonly RichTextPart[] | string | BrandedCaptionNumber
+
+/** Template tag that builds a caption from text and parts. Interpolated numbers become number parts. */
+export function p(strings: TemplateStringsArray, ...pieces: readonly Piece[]): readonly RichTextPart[] {
+  return addCjkSpacing(strings.flatMap((text, i) => [...plainTextParts(text), ...pieceToParts(pieces[i])]))
+}
+
+/** Inserts a space wherever adjacent parts put a Chinese character next to a Latin letter or digit. */
+export function addCjkSpacing(parts: readonly RichTextPart[]): readonly RichTextPart[] {
+  return parts.map((part, i) => {
+    const before = parts[i - 1]?.text ?? ''
+    const apart =
+      (HAN_START.test(part.text) && LATIN_END.test(before)) ||
+      (LATIN_START.test(part.text) && HAN_END.test(before))
+    return apart ? { ...part, text: ` ${part.text}` } : part
+  })
+}
+
+const HAN_START = /^[\u4e00-\u9fff]/
+const HAN_END = /[\u4e00-\u9fff]$/
+const LATIN_START = /^[\dA-Za-z]/
+const LATIN_END = /[\dA-Za-z%]$/
+
+/** Template tag like `p` that makes its parts bold, for the lead of a caption. */
+export function b(strings: TemplateStringsArray, ...pieces: readonly Piece[]): readonly RichTextPart[] {
+  return p(strings, ...pieces).map((part) => ({ ...part, strong: true }))
+}
+
+export function partsToPlainText(parts: readonly RichTextPart[]): string {
+  return parts.map((part) => part.text).join('')
+}
+
+export function memberTextPart(name: BrandedCaptionString): RichTextPart {
+  return { kind: 'member', member: name, text: name, strong: false }
+}
+
+export function entryTextPart(index: BrandedCaptionNumber, ofTerm: BrandedCaptionNumber): RichTextPart {
+  return { kind: 'entry', index, term: ofTerm, text: String(index), strong: false }
+}
+
+/** Returns a code-styled part for a key or command. Text over 28 characters is elided in the middle, except for a file name. */
+export function codeTextPart(text: string): RichTextPart {
+  const shown =
+    text.length <= 28 || /^[\da-f-]{33}\.(wal|snap)$/.test(text)
+      ? text
+      : `${text.slice(0, 16)}…${text.slice(-8)}`
+  return { kind: 'key', text: toPrintableText(shown), strong: false }
+}
+
+export function numberTextPart(text: BrandedCaptionString | BrandedCaptionNumber): RichTextPart {
+  return { kind: 'number', text: String(text), strong: false }
+}
+
+/** Abbreviates a lease id to its first and last digits. The middle is the same for all leases granted by one member. */
+export function abbreviateLeaseId(hex: string): string {
+  return hex.length <= 9 ? hex : `${hex.slice(0, 4)}…${hex.slice(-4)}`
+}
+
+/** Formats a per-mille value as a percentage, such as `5.5 %`. */
+export function formatPermille(permille: BrandedCaptionNumber): string {
+  return `${permille / 10} %`
+}
+
+export function plainTextParts(text: string): readonly RichTextPart[] {
+  return text === '' ? [] : [{ kind: 'text', text, strong: false }]
+}
+
+function pieceToParts(piece: Piece | undefined): readonly RichTextPart[] {
+  if (piece === undefined) return []
+  if (typeof piece === 'string') return plainTextParts(piece)
+  if (typeof piece === 'number') return [numberTextPart(piece)]
+  return 'kind' in piece ? [piece] : piece
+}

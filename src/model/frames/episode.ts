@@ -1,0 +1,54 @@
+import type { Name } from '../input/input.ts'
+import type { KeyEvent } from '../../playback/episodes/key-events.ts'
+import type { Pos, SimMicros } from '../position.ts'
+
+export type SlowMotionEpisodeKind =
+  | 'election'
+  | 'rejection'
+  | 'write'
+  | 'truncation'
+  | 'step-down'
+  | 'fault'
+  | 'replay'
+  | 'handover'
+  | 'snapshot'
+
+/**
+ * An interval of simulated time in which something noteworthy happens, so that playback slows down for it
+ * (docs/pacing.md).
+ */
+export interface SlowMotionEpisode {
+  readonly kind: SlowMotionEpisodeKind
+  readonly start: SimMicros
+  /** The end time, or null while unknown, in which case it counts as 1 s after the start. */
+  readonly end: SimMicros | null
+  /** The trace ID of the episode's first event. */
+  readonly id: number
+  /** The trace ID of the root of its causal chain. Episodes with the same root can nest. */
+  readonly root: number
+  readonly member: Name | null
+  /** Whether this is the run's first election. For a write, `byUser` says whether the user sent it. */
+  readonly first: boolean
+  readonly byUser: boolean
+  /** For a write that continues a burst, the time since the previous one. */
+  readonly burstGap?: SimMicros
+  /** Playback microseconds that replace the budget for the episode's kind. It then does not count as a repeat. */
+  readonly budget?: number
+  /** Set once an election has ended without a winner. */
+  readonly failed?: true
+}
+
+/**
+ * The data that pacing may use while the playhead is in [from, to): the episodes of the run with only the inputs up to
+ * `from`, simulated at least 1 s ahead of the part in use.
+ */
+export interface PacingSegment {
+  readonly from: Pos
+  /** The position of the next input, or null for the last segment. */
+  readonly to: Pos | null
+  readonly episodes: readonly SlowMotionEpisode[]
+  /** The key events from the instant of `from` on, in trace order. */
+  readonly keyEvents: readonly KeyEvent[]
+  /** Intervals [from, to) in which a leader hears from a quorum. The last may be open-ended (`to` is null). */
+  readonly leaderIntervals: readonly { readonly from: SimMicros; readonly to: SimMicros | null }[]
+}

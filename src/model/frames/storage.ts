@@ -1,0 +1,183 @@
+import type { EntrySummary, TraceEventKind } from '../events/trace.ts'
+import type { Name } from '../name.ts'
+import type { Pos, SimMicros } from '../position.ts'
+import type { RevisionsCursor, RevisionsView } from './revisions.ts'
+import type { DbPagesView } from './db-pages.ts'
+
+/** The four quadrants of the inside view. `log` and `index` are in memory, and `wal` and `db` on disk. */
+export type StoragePart = 'log' | 'wal' | 'index' | 'db'
+
+/** The close-ups of the inside view, in which one structure fills the stage. */
+export const CLOSE_UPS = ['wal', 'revisions', 'db'] as const
+export type CloseUp = (typeof CLOSE_UPS)[number]
+
+/** A member that the stage shows from the inside: in a close-up, or with a null `focus` as an overview. */
+export interface OpenedMember {
+  readonly member: Name
+  readonly focus: CloseUp | null
+  readonly cursor?: RevisionsCursor
+}
+
+/** The most items of each kind that a `StorageView` lists. Each list holds the newest, and the rest are only counted. */
+export const STORAGE_LIMITS = {
+  entries: 12,
+  segments: 6,
+  records: 56,
+  rows: 16,
+  text: 24,
+  key: 256,
+} as const
+
+/** Returns whether a request can name a key by its text in a `StorageView`. That of a long or unprintable key is only a label. */
+export function isKeyComplete(text: string): boolean {
+  return !/\uFFFD|…#[\da-f]{8}$/.test(text)
+}
+
+/** The opened member's storage right after a simulation step that changed it. */
+export interface StorageStep {
+  readonly pos: Pos
+  /** The kinds of the member's trace events in that step. */
+  readonly causes: readonly TraceEventKind[]
+  readonly view: StorageView
+}
+
+/**
+ * One member's memory and disk, for the inside view. Its size does not depend on the amount of data. Values are printable
+ * text of at most `STORAGE_LIMITS.text` characters. Keys are complete, so that a request can name them, unless they are
+ * unprintable or longer than `STORAGE_LIMITS.key`. Keys that differ stay different.
+ */
+export interface StorageView {
+  readonly member: Name
+  /** Null while the member is down. */
+  readonly memory: MemoryView | null
+  /** Whether fsync reports success without writing, so that a crash can lose more than is marked as not synced. */
+  readonly ignoresFsync: boolean
+  readonly wal: WalView
+  /** Null if the member has no readable db file. */
+  readonly db: DbView | null
+  /** The key history, for the revisions close-up. Null if the member is down and has no readable db file. */
+  readonly revisions: RevisionsView | null
+  /** The newest `.snap` file, or null if there is none. */
+  readonly snapshot: { readonly name: string; readonly index: number } | null
+}
+
+export interface MemoryView {
+  /** The last entries that the Raft log holds in memory, oldest first. */
+  readonly entries: readonly EntrySummary[]
+  /** The index of the first entry in memory. Earlier ones were dropped after a snapshot. */
+  readonly firstIndex: number
+  readonly lastIndex: number
+  readonly durable: number
+  readonly commit: number
+  readonly applied: number
+  readonly revision: number
+  /** The index whose application triggers the next snapshot, and the time of the next purge, if one is scheduled. */
+  readonly snapshotDueAt: number
+  readonly purgeAt: SimMicros | null
+  /** `--snapshot-count`: a snapshot is due once more entries than this have been applied since the last. */
+  readonly snapshotCount: number
+  /** `--quota-backend-bytes`, or 0 for none, and whether the NOSPACE alarm is raised. */
+  readonly quotaBytes: number
+  readonly hasNoSpaceAlarm: boolean
+  /** The number of keys in the key index, including deleted ones that are not compacted yet. */
+  readonly keys: number
+  /** The user's latest request, if it is a recent read of one key that this member has served. */
+  readonly read: StorageRead | null
+}
+
+export interface StorageRead {
+  readonly request: number
+  readonly key: string
+  /** The revision that was read. */
+  readonly revision: number
+  /** The key's last change up to `revision`, which may be a tombstone. Null if there is none. It is among the listed rows. */
+  readonly found: { readonly main: number; readonly sub: number } | null
+}
+
+export interface WalView {
+  /** The newest segments, oldest first. */
+  readonly segments: readonly WalSegmentView[]
+  readonly olderSegments: number
+  /** The size in bytes at which the open segment is cut. */
+  readonly segmentBytes: number
+  /** `--max-wals`: the number of segments that a purge keeps, or 0 for all. */
+  readonly maxSegments: number
+  /** The snapshot at which a restart would begin, with the name of its file. A file counts once the WAL has recorded it. */
+  readonly snapshot: { readonly name: string; readonly index: number; readonly term: number } | null
+}
+
+export interface WalSegmentView {
+  /** The file name, without directories. */
+  readonly name: string
+  readonly seq: number
+  readonly index: number
+  /** A `released` segment ends before the newest snapshot, so a restart does not need it and a purge may delete it. */
+  readonly state: 'open' | 'closed' | 'released'
+  /** The bytes written so far, synced or not. The record that fills a segment may overshoot its size. */
+  readonly bytes: number
+  /** The bytes that would survive a crash now. 0 until the file's name is durable. */
+  readonly syncedBytes: number
+  /** The last entry and snapshot records, in file order. The initial snapshot record at index 0 is left out. */
+  readonly records: readonly WalRecordView[]
+  /** The number of entry records before `records`. */
+  readonly olderRecords: number
+  /** The remaining records in file order, from the first of `records` on if there are older ones. */
+  readonly otherRecords: readonly WalOtherRecordView[]
+}
+
+/** A HardState record, or a record of a segment's header. */
+export interface WalOtherRecordView {
+  readonly type: 'state' | 'crc' | 'metadata' | 'snapshot'
+  readonly offset: number
+  readonly bytes: number
+}
+
+export interface WalRecordView {
+  /** `torn` and `corrupt` stand for unreadable bytes, with index and term 0. A restart repairs only a torn write. */
+  readonly type: 'entry' | 'snapshot' | 'torn' | 'corrupt'
+  readonly index: number
+  readonly term: number
+  /** The record's position and size in its file. */
+  readonly offset: number
+  readonly bytes: number
+  /** Whether the record would survive a crash now. */
+  readonly isSynced: boolean
+  /** Whether a later record has the same or a lower index, so that a replay discards this entry. */
+  readonly isOverwritten: boolean
+}
+
+export interface DbView {
+  /** The newest rows of the `key` bucket in revision order, preceded by the row of `StorageRead.found` if it is older. */
+  readonly rows: readonly DbRowView[]
+  /** The number of all rows, including those that are not committed yet. */
+  readonly rowCount: number
+  /** The compaction revision, or 0. Earlier revisions cannot be read. */
+  readonly compacted: number
+  /** The index of the last entry whose effects are in the file: etcd's consistent index as of the last backend commit. */
+  readonly consistentIndex: number
+  /** The levels of the `key` bucket's B+tree in the file, 1 for a single leaf, and its number of leaves. */
+  readonly depth: number
+  readonly leafCount: number
+  /** The size in bytes, as `etcdctl endpoint status` reports it. */
+  readonly bytes: number
+  readonly pages: DbPagesView
+}
+
+export interface DbRowView {
+  readonly main: number
+  readonly sub: number
+  readonly key: string
+  /** Null for a tombstone. */
+  readonly value: string | null
+  /** The key's version, which is 1 at the start of a generation, and 0 for a tombstone. */
+  readonly version: number
+  /** The log entry that made the revision. Both are 0 if it is unknown. */
+  readonly index: number
+  readonly term: number
+  /** The row's position in the bucket, from 0. */
+  readonly position: number
+  /** Whether the row is in the file and synced, and not only in the backend's open transaction. */
+  readonly isCommitted: boolean
+  /** Whether the key index has this revision. False while the member is down, and between the two stages of a compaction. */
+  readonly isIndexed: boolean
+}

@@ -1,0 +1,21 @@
+import type { RaftRole } from '../raft-state.ts'
+import type { Input, Name } from '../input/input.ts'
+import type { SimMicros } from '../position.ts'
+
+/**
+ * A marker on the timeline of a run. Markers are in trace order and stay few and small, however long the run
+ * is.
+ */
+export type TimelineMarker = { readonly id: number; readonly at: SimMicros; readonly seq: number } & (
+  | {
+      readonly kind: 'lane'
+      readonly member: Name
+      readonly role: RaftRole
+      readonly term: number
+      readonly status: 'running' | 'paused' | 'down'
+    }
+  | { readonly kind: 'elected'; readonly member: Name; readonly term: number }
+  | { readonly kind: 'action'; readonly input: Input }
+  /** A member exited with a fatal error. `text` is its last log line. */
+  | { readonly kind: 'fatal-exit'; readonly member: Name; readonly text: string }
+)

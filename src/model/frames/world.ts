@@ -1,0 +1,329 @@
+import type { TermAndIndex, ProgressState, RaftRole } from '../raft-state.ts'
+import type { WriteOutcome } from '../claims/claim.ts'
+import type { ClientRequest } from '../input/client-request.ts'
+import type { Name } from '../input/input.ts'
+import type { MessageDropReason, FlightMessageType } from '../events/sent-event.ts'
+import type { Pos, SimMicros } from '../position.ts'
+import type { EntrySummary, ReplyStatus } from '../events/trace.ts'
+
+/**
+ * An immutable view of the cluster at one position, for rendering. Consecutive worlds share unchanged parts, so `===`
+ * shows whether a member needs to be redrawn.
+ */
+export interface World {
+  readonly members: readonly MemberView[]
+  readonly links: NetworkLinksView
+  readonly clients: readonly ClientView[]
+  readonly cluster: ClusterView
+  readonly violations: readonly InvariantViolationView[]
+}
+
+export interface MemberView {
+  readonly name: Name
+  /** The 64-bit member ID in hex. */
+  readonly id: string
+  /** The ID of the member's cluster in hex. Members of different clusters reject each other's messages. */
+  readonly clusterId: string
+  readonly status: 'running' | 'paused' | 'down'
+  readonly isLearner: boolean
+  /** Whether the member counts toward quorums. A member that is neither voter nor learner was removed. */
+  readonly isVoter: boolean
+  /** Whether the member was added but has never been started. */
+  readonly unstarted: boolean
+  /** The removed member whose place this one took when it was added, if any. */
+  readonly replaces?: Name
+  readonly role: RaftRole
+  readonly term: number
+  readonly vote: Name | null
+  readonly lead: Name | null
+  /**
+   * Whether the member's server reports being leader. A stalled server may still do so long after Raft has stepped
+   * down.
+   */
+  readonly believesItLeads: boolean
+  /** The voter sets in this member's configuration, which may lag behind other members'. Empty while it is down. */
+  readonly voterSets: readonly {
+    readonly names: readonly Name[]
+    readonly quorum: number
+    readonly isIncomplete?: true
+  }[]
+  /**
+   * The whole log as ascending ranges of equal term. By the Log Matching Property, index and term identify an entry.
+   */
+  readonly runs: readonly SameTermEntryRange[]
+  readonly firstIndex: number
+  readonly last: TermAndIndex
+  /** The highest log index that would survive a crash now. */
+  readonly durable: number
+  readonly commit: number
+  readonly applied: number
+  readonly revision: number
+  readonly list: KeyListView
+  /** The election timer of a follower or candidate, in simulated time. Null for a leader or a member that is down. */
+  readonly timer: ElectionTimerView | null
+  /** For a leader, the current CheckQuorum window. */
+  readonly quorumCheck: QuorumCheckView | null
+  readonly ballots: ElectionVotesView | null
+  /** For a leader, the target of a leadership transfer in progress, during which it drops proposals. Otherwise null. */
+  readonly transferee: Name | null
+  /** For a leader, its replication progress for every other member, in member order. */
+  readonly progress: readonly PeerProgressView[] | null
+  readonly disk: DiskView
+  /** The tick interval of the member's clock. A leader sends a heartbeat on every tick. */
+  readonly tickMicros: SimMicros
+}
+
+/** A member's key space shown as a short list. For a member that is down, the contents when it stopped. */
+export interface KeyListView {
+  /** The most recently written keys, newest last, at most `MAX_LISTED_KEYS`. */
+  readonly items: readonly KeyListItem[]
+  /** The number of older keys that are not listed. */
+  readonly more: number
+}
+
+export const MAX_LISTED_KEYS = 5
+
+/** A key and its value in a member's key list, both truncated to fit on the stage. */
+interface KeyListItem {
+  readonly key: string
+  readonly value: string
+  /** Whether the previous process had this key and the current one has not yet confirmed it. Drawn faded. */
+  readonly unconfirmed: boolean
+}
+
+/** A range of log entries with the same term, from `index` up to the next range or the end of the log. */
+export interface SameTermEntryRange {
+  readonly index: number
+  readonly term: number
+}
+
+export interface ElectionTimerView {
+  /** When the timer was last reset. */
+  readonly startedAt: SimMicros
+  /** When the timer fires, unless it is reset first. */
+  readonly firesAt: SimMicros
+}
+
+export interface QuorumCheckView {
+  readonly startedAt: SimMicros
+  readonly checksAt: SimMicros
+  /** The members that the leader has heard from since `startedAt`, including itself. */
+  readonly active: readonly Name[]
+  readonly quorum: number
+}
+
+export interface ElectionVotesView {
+  readonly pre: boolean
+  readonly term: number
+  readonly quorum: number
+  readonly voters: readonly Name[]
+  /** In a joint configuration, the outgoing voters, whose majority is also needed. Otherwise empty. */
+  readonly outgoing: readonly Name[]
+  /** The votes received so far, in order of arrival. */
+  readonly votes: readonly { readonly voter: Name; readonly granted: boolean }[]
+}
+
+export interface PeerProgressView {
+  readonly peer: Name
+  readonly state: ProgressState
+  readonly match: number
+  readonly next: number
+  readonly paused: boolean
+  readonly inflight: number
+  readonly recentActive: boolean
+}
+
+export interface DiskView {
+  readonly fsyncMicros: number
+  /** The fsync in progress, or null. */
+  readonly sync: { readonly startedAt: SimMicros; readonly doneAt: SimMicros } | null
+  readonly walBytes: number
+  readonly durableBytes: number
+  /** How full the open WAL segment is, from 0 to 1. */
+  readonly segmentFill: number
+}
+
+export interface NetworkLinksView {
+  /** The partition's groups in their original order, or null if the network is not partitioned. */
+  readonly groups: readonly (readonly Name[])[] | null
+  /** Individual one-way link cuts, in addition to the partition. */
+  readonly cuts: readonly { readonly from: Name; readonly to: Name }[]
+  readonly lossPermille: number
+}
+
+export interface ClientView {
+  readonly name: Name
+  /** Open and recently finished requests, oldest first. At most 6, not counting the user's own. */
+  readonly requests: readonly ClientRequestView[]
+  /** Set while the client process is suspended. */
+  readonly stalled?: true
+}
+
+export interface ClientRequestView {
+  readonly request: number
+  readonly what: ClientRequest
+  readonly to: Name
+  /** The member that the request refers to by ID, if it still exists. */
+  readonly about?: Name
+  readonly byUser: boolean
+  readonly sentAt: SimMicros
+  readonly deadline: SimMicros
+  readonly state: 'waiting' | ReplyStatus
+  readonly doneAt: SimMicros | null
+  /** The text that etcdctl would print for the response, on stdout or stderr. */
+  readonly text: string
+  /** For a single-key read, the value found, or null if there was none. */
+  readonly value: string | null
+  readonly revision: number
+  /**
+   * The number of responses so far on a stream (a watch or lease keep-alive). A waiting request with responses is
+   * listening.
+   */
+  readonly responseCount: number
+  /** For a watch, the number of events so far. Unset if there are none, or too many responses to count them. */
+  readonly eventCount?: number
+  /** For a write whose client stopped waiting, its outcome since then. */
+  readonly outcome: WriteOutcome | null
+}
+
+/** The request that the user has picked among those of remote clients. */
+export interface PickedRequestView {
+  readonly request: number
+  /** The index of the log entry that it has or will get, or null if there is none. */
+  readonly index: number | null
+  /** The numbers of the messages that serve it. */
+  readonly messages: readonly number[]
+}
+
+export interface ClusterView {
+  /** Set while a picked request is under way. */
+  readonly picked?: PickedRequestView
+  /** The name of the running leader with the highest term, or null if there is none. */
+  readonly leader: Name | null
+  /** True when a quorum of voters follows `leader`. */
+  readonly leaderHasQuorum: boolean
+  readonly term: number
+  readonly revision: number
+  readonly voters: number
+  readonly quorum: number
+  readonly running: number
+  readonly checkers: number | null
+  /** Everything that any leader has committed so far, regardless of which members know it. */
+  readonly committed: CommittedLogView
+  /** The joint configuration, if one is active. `voters`, `quorum` and `running` then describe its incoming half. */
+  readonly joint: JointConfigView | null
+  /** The member to send membership changes to: the leader, or else any running member. Null if none is running. */
+  readonly contactMember: Name | null
+  /** The membership status of all current and former members, in member order. */
+  readonly memberships: readonly MembershipView[]
+}
+
+export interface CommittedLogView {
+  readonly last: number
+  readonly runs: readonly CommittedEntryRange[]
+  /** Committed entries that a later leader overwrote, because of an invariant violation or a damaged disk. */
+  readonly lost: readonly LostEntryRange[]
+}
+
+/** A range of committed entries of one term that were lost. `by` is the leader and term that overwrote them. */
+export interface LostEntryRange {
+  readonly from: number
+  readonly to: number
+  readonly term: number
+  readonly by: { readonly leader: Name | null; readonly term: number }
+}
+
+/**
+ * A range of committed entries of one term, starting at `index`. `leader` appended them, or is null if they predate the
+ * run.
+ */
+export interface CommittedEntryRange extends SameTermEntryRange {
+  readonly leader: Name | null
+}
+
+export interface JointConfigView {
+  readonly incoming: readonly Name[]
+  readonly outgoing: readonly Name[]
+  readonly outgoingQuorum: number
+}
+
+export interface MembershipView {
+  readonly name: Name
+  readonly membership: 'voter' | 'learner' | 'removed'
+  /** Whether the member was added but has never been started. */
+  readonly unstarted: boolean
+  /** The member's peer URLs according to the leader, or else any running member. Empty once it is removed. */
+  readonly peerURLs: readonly string[]
+  /** Since when the member has been connected to the cluster's `contactMember`, or null if it is not. */
+  readonly connectedSince: SimMicros | null
+  /**
+   * When the connection becomes old enough to count for a membership change, by `contactMember`'s clock. Null if not
+   * connected.
+   */
+  readonly countsAfter: SimMicros | null
+}
+
+export interface InvariantViolationView {
+  readonly invariant: string
+  readonly at: SimMicros
+  readonly members: readonly Name[]
+  readonly detail: string
+}
+
+/** A message's journey from send to arrival or drop. Its times are final as far as the worker has simulated. */
+export interface Flight {
+  /** The message's number in the run, starting at 1. */
+  readonly id: number
+  readonly type: FlightMessageType
+  readonly from: Name
+  readonly to: Name
+  readonly term: number
+  readonly index: number
+  readonly logTerm: number
+  readonly commit: number
+  readonly entries: number
+  readonly entriesTerm: number
+  readonly reject: boolean
+  /** Whether this is a heartbeat or heartbeat response that confirms leadership for a ReadIndex request. */
+  readonly reads: boolean
+  readonly request: number
+  readonly sent: Pos
+  readonly arrivesAt: SimMicros
+  /** When and why the message is dropped, or null if it is not. */
+  readonly dropped: { readonly at: SimMicros; readonly why: MessageDropReason } | null
+  /** Whether the user delayed the message. */
+  readonly delayed: boolean
+}
+
+/** A log entry's description. The worker sends each once, and the page looks them up by index and term. */
+export interface EntryView extends EntrySummary {
+  /** The member that appended the entry, which distinguishes entries when a term had two leaders. */
+  readonly member?: Name
+  /** The trace ID of the event that appended the entry to that member's log. */
+  readonly eventId?: number
+}
+
+/**
+ * Looks up a log entry's contents, if known. `member` disambiguates when members hold different entries with the same
+ * index and term.
+ */
+export type EntryLookup = (index: number, term: number, member?: Name) => EntryView | undefined
+
+/** Returns whether a member has been removed from the cluster, whether or not its process still runs. */
+export function isRemovedMember({ isVoter, isLearner }: Pick<MemberView, 'isVoter' | 'isLearner'>): boolean {
+  return !isVoter && !isLearner
+}
+
+/** Returns the simulated time at which a message arrives or is dropped. */
+export function flightEnd({ arrivesAt, dropped }: Flight): SimMicros {
+  return Math.min(arrivesAt, dropped?.at ?? Infinity)
+}
+
+export function isInFlight(flight: Flight, at: SimMicros): boolean {
+  return flight.sent.at <= at && at < flightEnd(flight)
+}
+
+/** Returns whether a message resets its receiver's election timer, provided that its sender is the leader. */
+export function resetsTimer({ type, dropped }: Flight): boolean {
+  return dropped === null && (type === 'MsgHeartbeat' || type === 'MsgApp')
+}

@@ -1,0 +1,50 @@
+import type { SequenceData, SequenceQuery } from './sequence.ts'
+import type { SimMicros } from '../position.ts'
+import type { TabCompletions, ConsoleView, RequestLifecycleStep } from './console.ts'
+import type { DataDirExportView, DataDirExportQuery, DiskFilesView, DiskPanelQuery } from './disk.ts'
+import type { KeysPanelResponse, KeysPanelQuery, LeasesAndWatchers } from './keys.ts'
+import type { WhyCardData } from '../claims/why-card.ts'
+import type { SourceLineDecision } from '../claims/code-decision.ts'
+import type { MemberStatusList, MemberStatusQuery } from './members.ts'
+import type { MessageDetails, MessageDetailsQuery } from './message.ts'
+import type { WhyCardQuery } from './why.ts'
+import type { WriteStage } from './write-stages.ts'
+
+/**
+ * A panel's query to the worker at one position of the run, for data that is too large or too rarely needed to send
+ * with every frame. `about` pairs each query with its response.
+ */
+export type PanelQuery =
+  | DiskPanelQuery
+  | DataDirExportQuery
+  | KeysPanelQuery
+  | { readonly about: 'leases-and-watchers' }
+  | { readonly about: 'console' }
+  /**
+   * The request lifecycle of the console command with this number, up to `until`, the latest time the user has seen.
+   */
+  | { readonly about: 'lifecycle'; readonly line: number; readonly until: SimMicros }
+  | { readonly about: 'write'; readonly request: number }
+  | { readonly about: 'completion'; readonly text: string; readonly caret: number }
+  | MemberStatusQuery
+  | MessageDetailsQuery
+  | SequenceQuery
+  | WhyCardQuery
+
+export type PanelResponse =
+  | { readonly about: 'disk'; readonly disk: DiskFilesView }
+  | { readonly about: 'data-dir'; readonly dataDir: DataDirExportView }
+  | { readonly about: 'keys'; readonly keys: KeysPanelResponse }
+  | { readonly about: 'leases-and-watchers'; readonly leasesAndWatchers: LeasesAndWatchers }
+  | { readonly about: 'console'; readonly console: ConsoleView }
+  | { readonly about: 'lifecycle'; readonly steps: readonly RequestLifecycleStep[] }
+  | { readonly about: 'write'; readonly stages: readonly WriteStage[] }
+  | { readonly about: 'completion'; readonly completion: TabCompletions }
+  | { readonly about: 'members'; readonly members: MemberStatusList }
+  | { readonly about: 'message'; readonly message: MessageDetails | null }
+  | { readonly about: 'sequence'; readonly sequence: SequenceData }
+  /** The why-card and its source line. Each is null if there is nothing to explain. */
+  | { readonly about: 'why'; readonly card: WhyCardData | null; readonly code: SourceLineDecision | null }
+
+/** The response type for a given panel query. */
+export type PanelResponseOf<Q extends PanelQuery> = Extract<PanelResponse, { readonly about: Q['about'] }>

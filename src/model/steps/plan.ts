@@ -1,0 +1,47 @@
+import type { Name } from '../name.ts'
+import type { Pos } from '../position.ts'
+import type { StepCaption } from './captions.ts'
+import type { DemoId } from './demos.ts'
+import type { Step } from './step.ts'
+import type { TourPart } from './tour.ts'
+
+/** The actions of the inside view that take several timed inputs. */
+export type StorageAction = 'write-ten' | 'lease' | 'fill-page' | 'torn-write'
+
+/** A user action that takes several timed inputs, which the worker plans on a copy of the simulation. */
+export type PlanGoal =
+  | { readonly kind: 'add-member'; readonly learner: boolean; readonly start: boolean }
+  | { readonly kind: 'remove-member'; readonly member: Name; readonly replace?: boolean }
+  | { readonly kind: 'storage'; readonly action: StorageAction; readonly member: Name }
+  /** `inside` is the opened member, if any. A demo inside a member happens there if possible, or else in the leader. */
+  | { readonly kind: 'demo'; readonly id: DemoId; readonly isWhatIf: boolean; readonly inside: Name | null }
+  | ({ readonly kind: 'tour' } & TourPart)
+  /** Does only what every action does first: it removes the faults of a demo that it interrupts. */
+  | { readonly kind: 'end-demo' }
+
+/** Why a goal cannot be reached from the current state. */
+export type PlanObstacle =
+  | {
+      readonly why: 'member-limit' | 'one-voter' | 'no-spare-voter' | 'joint' | 'vote-check-off' | 'not-found'
+    }
+  /** It would take too many writes, because the setting has the value `limit`. */
+  | {
+      readonly why: 'walSegmentBytes' | 'snapshotCount' | 'snapshotCatchUpEntries' | 'maxWals'
+      readonly limit: number
+    }
+  /** Too few voters can run to form a majority. `members` cannot start, because their data is lost or damaged. */
+  | { readonly why: 'majority-lost'; readonly members: readonly Name[] }
+  /** etcd rejects the user's writes with the error `text`, for example because authentication is enabled. */
+  | { readonly why: 'write-rejected'; readonly text: string }
+
+/** The result of planning. A plan's inputs are already part of the run; an obstacle leaves the run unchanged. */
+export type PlanOutcome =
+  | {
+      readonly kind: 'planned'
+      /** The position before the plan's first input. */
+      readonly start: Pos
+      readonly steps: readonly Step[]
+      /** The label of the button that runs a demo's contrasting case, or null if there is none. */
+      readonly whatIf: StepCaption | null
+    }
+  | { readonly kind: 'impossible'; readonly obstacle: PlanObstacle }

@@ -1,0 +1,223 @@
+import type { ClusterConfig } from '../../model/recording/config.ts'
+import { trackLatestPut, type LatestPut } from './bursts.ts'
+import { EventRootCauseIndex } from './cause-roots.ts'
+import { ElectionEpisodeTracker } from './election-tracker.ts'
+import { OMITTED_EPISODE, SlowMotionEpisodeList } from './episode-list.ts'
+import type { SlowMotionEpisode } from '../../model/frames/episode.ts'
+import type { SimInputKind, Name } from '../../model/input/input.ts'
+import { KeyEventTracker, type KeyEvent } from './key-events.ts'
+import { LeaderIntervalTracker, type LeaderInterval } from './leader-intervals.ts'
+import type { SimMicros } from '../../model/position.ts'
+import type { TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
+import { isRemoteClientName } from '../../model/input/client-name.ts'
+import { isRemoteTraffic } from '../../model/input/remote-traffic.ts'
+import { abridgeEvent } from '../../model/events/abridge.ts'
+
+/** The maximum length of a write episode, with or without a response. */
+const MAX_WRITE_MICROS: SimMicros = 300_000
+/** A remote client's request is isolated if that client has sent no other for this long. */
+const ISOLATION_MICROS: SimMicros = 2_000_000
+/** The playback time of an isolated request, which is that of the user's own. */
+const ISOLATED_REQUEST_BUDGET = 5_000_000
+/** The length given to episodes for instantaneous events. */
+const INSTANT_MICROS: SimMicros = 5000
+
+/** Input kinds that do not open a `fault` episode. Every other input counts as a fault or the end of one. */
+const NON_FAULT_INPUTS: ReadonlySet<SimInputKind> = new Set<SimInputKind>([
+  'client',
+  'campaign',
+  'limit',
+  'restart',
+  'start',
+  'traffic',
+  'transfer',
+])
+
+/**
+ * Consumes a run's trace events in order to find its episodes and key events (docs/pacing.md), and the intervals in
+ * which a leader hears from a quorum. Clones are independent.
+ */
+export class SlowMotionEpisodeBuilder {
+  private list: SlowMotionEpisodeList
+  private roots = new EventRootCauseIndex()
+  private elections: ElectionEpisodeTracker
+  private leaderTracker: LeaderIntervalTracker
+  private keyTracker = new KeyEventTracker()
+  private latestPut: LatestPut = null
+  private writes = new Map<number, { index: number; until: SimMicros }>()
+  /**
+   * In-flight messages that are episodes themselves (rejection, leadership transfer, snapshot), mapped to their episode
+   * index.
+   */
+  private flights = new Map<number, number>()
+  private truncations = new Map<Name, number>()
+  /** The time of each remote client's latest request. */
+  private lastRequestAt = new Map<Name, SimMicros>()
+  private replays = new Map<Name, number>()
+
+  /** @param picked The only remote request to pace, instead of those that are isolated. */
+  constructor(
+    private readonly config: ClusterConfig,
+    private readonly picked: number | null = null,
+  ) {
+    this.list = new SlowMotionEpisodeList()
+    this.elections = new ElectionEpisodeTracker(this.list, config.paper === true)
+    this.leaderTracker = new LeaderIntervalTracker(config)
+  }
+
+  observe(event: TraceEvent): void {
+    const root = this.roots.observe(event)
+    for (const [request, { index, until }] of this.writes) {
+      if (event.at < until) break
+      this.list.close(index, until)
+      this.writes.delete(request)
+    }
+    if (event.kind === 'input' && isRemoteTraffic(event.input)) return
+    if (event.kind === 'client-sent' && isRemoteClientName(event.client))
+      return this.observeRemoteRequest(event, root)
+    if (event.kind === 'input') this.list.repeats.reset()
+    this.leaderTracker.observe(event)
+    this.latestPut = trackLatestPut(this.latestPut, event)
+    const burstGap = this.burstGapAt(event)
+    if (burstGap === null) this.keyTracker.observe(abridgeEvent(event))
+    else if (burstGap === 0) this.keyTracker.forgetUserRequests()
+    this.elections.observe(event, root)
+    this.observeOthers(event, root)
+  }
+
+  /** Returns the episodes ordered by first event. Open episodes have a null end. */
+  episodes(): readonly SlowMotionEpisode[] {
+    return this.list.episodes()
+  }
+
+  keyEvents(): readonly KeyEvent[] {
+    return this.keyTracker.keyEvents()
+  }
+
+  leaderIntervals(): readonly LeaderInterval[] {
+    return this.leaderTracker.intervals()
+  }
+
+  clone(): SlowMotionEpisodeBuilder {
+    const copy = new SlowMotionEpisodeBuilder(this.config, this.picked)
+    copy.list = this.list.clone()
+    copy.roots = this.roots.clone()
+    copy.elections = this.elections.clone(copy.list)
+    copy.leaderTracker = this.leaderTracker.clone()
+    copy.keyTracker = this.keyTracker.clone()
+    copy.latestPut = this.latestPut
+    copy.writes = new Map(this.writes)
+    copy.flights = new Map(this.flights)
+    copy.truncations = new Map(this.truncations)
+    copy.replays = new Map(this.replays)
+    copy.lastRequestAt = new Map(this.lastRequestAt)
+    return copy
+  }
+
+  /** Paces an isolated or picked request like one of the user's, and leaves steady traffic alone. */
+  private observeRemoteRequest(event: TraceEventOf<'client-sent'>, root: number): void {
+    if (this.picked === null ? !this.trackIsolation(event) : event.request !== this.picked) return
+    const index = this.list.open('write', event, root, event.to, { budget: ISOLATED_REQUEST_BUDGET })
+    if (index === OMITTED_EPISODE) return
+    this.writes.set(event.request, { index, until: event.at + MAX_WRITE_MICROS })
+    this.keyTracker.follow(abridgeEvent(event))
+  }
+
+  /**
+   * Records a request, and returns whether it is isolated. A keep-alive never is. Only earlier events decide, so that the
+   * pacing of a live run does not change as it grows.
+   */
+  private trackIsolation({ what, client, at }: TraceEventOf<'client-sent'>): boolean {
+    if (what.verb === 'lease-keep-alive') return false
+    const gap = at - (this.lastRequestAt.get(client) ?? -Infinity)
+    this.lastRequestAt.set(client, at)
+    return gap >= ISOLATION_MICROS
+  }
+
+  /** For the input or the request of a put that continues a burst, returns the time since the previous put. Otherwise null. */
+  private burstGapAt(event: TraceEvent): SimMicros | null {
+    const isAction = event.kind === 'input' || (event.kind === 'client-sent' && event.byUser)
+    return isAction && this.latestPut?.at === event.at ? this.latestPut.gap : null
+  }
+
+  private observeOthers(event: TraceEvent, root: number): void {
+    switch (event.kind) {
+      case 'input':
+        if (event.input.kind === 'restart')
+          this.replays.set(event.input.member, this.list.open('replay', event, root, event.input.member))
+        else if (!NON_FAULT_INPUTS.has(event.input.kind)) {
+          this.list.close(
+            this.list.open('fault', event, root, memberOf(event.input)),
+            event.at + INSTANT_MICROS,
+          )
+        }
+        return
+      case 'started':
+        this.end(this.replays, event.member, event.at)
+        return
+      case 'client-sent': {
+        const index = this.list.open('write', event, root, event.to, {
+          byUser: event.byUser,
+          burstGap: this.burstGapAt(event),
+        })
+        this.writes.set(event.request, { index, until: event.at + MAX_WRITE_MICROS })
+        return
+      }
+      case 'client-done': {
+        const write = this.writes.get(event.request)
+        if (write !== undefined) this.list.close(write.index, event.at)
+        this.writes.delete(event.request)
+        return
+      }
+      case 'sent': {
+        const kind = flightKind(event)
+        if (kind !== null) this.flights.set(event.msg, this.list.open(kind, event, root, event.from))
+        return
+      }
+      case 'received':
+      case 'dropped':
+        this.end(this.flights, event.msg, event.at)
+        return
+      case 'truncated':
+        this.end(this.truncations, event.member, event.at)
+        this.truncations.set(event.member, this.list.open('truncation', event, root, event.member))
+        return
+      case 'synced':
+      case 'crashed':
+      case 'stopped':
+        this.end(this.truncations, event.member, event.at)
+        return
+      case 'role':
+        if (event.from === 'leader')
+          this.list.close(this.list.open('step-down', event, root, event.member), event.at + INSTANT_MICROS)
+        return
+      default:
+    }
+  }
+
+  private end<K>(open: Map<K, number>, key: K, at: SimMicros): void {
+    const index = open.get(key)
+    if (index === undefined) return
+    this.list.close(index, at)
+    open.delete(key)
+  }
+}
+
+function memberOf(input: object): Name | null {
+  if ('member' in input && typeof input.member === 'string') return input.member
+  return 'from' in input && typeof input.from === 'string' ? input.from : null
+}
+
+function flightKind({
+  type,
+  reject,
+  index,
+  entries,
+  commit,
+}: TraceEventOf<'sent'>): 'rejection' | 'handover' | 'snapshot' | null {
+  if (reject) return 'rejection'
+  if (type === 'MsgTimeoutNow') return 'handover'
+  // A batch of entries that were committed without a member catches it up, as a snapshot would.
+  const isCatchUp = type === 'MsgApp' && entries > 1 && (index === 0 || index + 1 < commit)
+  return type === 'MsgSnap' || isCatchUp ? 'snapshot' : null
+}

@@ -1,0 +1,193 @@
+import { isStorageEvent } from '../../model/events/storage-topics.ts'
+import type { TraceEvent, TraceEventKind, TraceEventOf } from '../../model/events/trace.ts'
+import { isKubeKey } from '../../model/kubernetes/key.ts'
+import { isKubeKeyEvent } from '../../model/kubernetes/request.ts'
+import type { Name } from '../../model/name.ts'
+import type { CloseUp, StoragePart } from '../../model/frames/storage.ts'
+import { CLOSE_UP_HOLDS } from './close-up-holds.ts'
+
+/** How an event is shown while its member is open. */
+export interface StorageTiming {
+  readonly holdMs: number
+  /** Null if it is shown inside every member. */
+  readonly member: Name | null
+  readonly parts: readonly StoragePart[]
+  /** The user's request that the event serves, if any. */
+  readonly request?: number
+  /** Set if only these close-ups can show the event. */
+  readonly onlyIn?: readonly CloseUp[]
+}
+
+/**
+ * The hold in playback ms and the quadrants for each kind of event. A hold must cover the renderer's phases for the event
+ * (`listPhases` in src/renderer/inside/transitions.ts) plus 800 ms.
+ */
+const TIMINGS = {
+  written: [2200, 'log', 'wal'],
+  synced: [1400, 'wal'],
+  applied: [3100, 'log', 'index', 'db'],
+  'db-committed': [1800, 'db'],
+  'wal-cut': [4000, 'wal'],
+  'snapshot-saved': [6500, 'db', 'log', 'wal'],
+  purged: [3600, 'wal'],
+  'snapshot-sent': [3000, 'log', 'db'],
+  'snapshot-restored': [4500, 'log', 'wal', 'index', 'db'],
+  'memory-lost': [3000, 'log', 'index', 'db', 'wal'],
+  stopped: [2300, 'log', 'index', 'db', 'wal'],
+  replayed: [6000, 'index', 'db', 'log', 'wal'],
+  'read-served': [4500, 'index', 'db'],
+  'rows-compacted': [3000, 'index', 'db'],
+  defragmented: [3000, 'db'],
+  'leaf-split': [3000, 'db'],
+  'watch-notified': [4500, 'db', 'index'],
+} as const satisfies { readonly [K in TraceEventKind]?: readonly [number, ...StoragePart[]] }
+
+const OVERWRITE_MS = 3500
+/** The holds of the revisions close-up for a write to a Kubernetes object, and for another response to the API server. */
+const [KUBE_WRITE_MS, KUBE_RESPONSE_MS] = [3600, 2300]
+/** Watches and leases can fire with every background write, so only this many are shown after a user action. */
+const MAX_NOTIFICATIONS = 3
+/** The number of the user's latest writes that are followed into the db. */
+const MAX_FOLLOWED = 3
+
+/** Consumes a run's trace events in order to find the key events of each member's inside view. Clones are independent. */
+export class StorageKeyEventTracker {
+  /** The number of events per member and kind since the last user action. */
+  private counts = new Map<string, number>()
+  /** The log entries of the user's latest writes. */
+  private writes: readonly { readonly index: number; readonly request: number }[] = []
+  /** For each member and kind of sync, the index of a user's write that waits for it. */
+  private unsynced = new Map<string, number>()
+  /** Set once Kubernetes has written a key. Its picture has no watches, because the API server watches everything. */
+  private hasKubernetes = false
+
+  /** Returns how to show an event, or null if it is not a key event. `userRequests` are the user's open requests. */
+  observe(event: TraceEvent, userRequests: ReadonlySet<number>): StorageTiming | null {
+    const timing = this.timeStorageEvent(event, userRequests)
+    if (event.kind === 'applied') this.hasKubernetes ||= isKubeKey(event.change?.key ?? '')
+    if (timing !== null || !isKubeKeyEvent(event)) return timing
+    const member = event.kind === 'applied' ? event.member : null
+    return { holdMs: KUBE_WRITE_MS, member, parts: [], onlyIn: ['revisions'] }
+  }
+
+  private timeStorageEvent(event: TraceEvent, userRequests: ReadonlySet<number>): StorageTiming | null {
+    if (event.kind === 'input') this.resetRepeats()
+    if (event.kind === 'appended' && event.own) this.follow(event, userRequests)
+    if (!isTimed(event)) return null
+    const { member, kind } = event
+    const [fullMs, ...parts] = TIMINGS[kind]
+    const timing = { holdMs: fullMs, member, parts }
+    switch (event.kind) {
+      case 'written':
+        if (event.overwritten > 0) return { ...timing, holdMs: OVERWRITE_MS }
+        return this.startWaiting('synced', timing, event.first, event.last)
+      case 'applied':
+        if (!isStorageEvent(event)) return null
+        if (event.entry === 'lease-revoke') return this.repeat(kind, timing, MAX_NOTIFICATIONS)
+        return this.startWaiting('db-committed', timing, event.index, event.index)
+      case 'synced':
+        return this.endWaiting(event.kind, member, event.durable) && isStorageEvent(event) ? timing : null
+      case 'db-committed':
+        return this.timeCommit(timing, event.index)
+      case 'rows-compacted':
+        if (event.removed > 0) this.unsynced.set(`${member} pages-freed`, 0)
+        return this.repeat(kind, timing)
+      case 'leaf-split':
+        return this.repeat(kind, { ...timing, onlyIn: ['db'] })
+      case 'read-served':
+        return userRequests.has(event.request)
+          ? { ...timing, request: event.request, onlyIn: ['revisions', 'db'] }
+          : null
+      case 'watch-notified':
+        if (this.hasKubernetes) return null
+        return this.repeat(
+          event.events > 0 ? kind : 'watch-canceled',
+          { ...timing, onlyIn: ['revisions'] },
+          MAX_NOTIFICATIONS,
+        )
+      case 'defragmented':
+        return event.stage === 'done' ? timing : null
+      case 'purged':
+        return event.path.endsWith('.wal') ? timing : null
+      case 'memory-lost':
+      case 'stopped':
+        this.endWaiting('synced', member, Infinity)
+        this.endWaiting('db-committed', member, Infinity)
+        return timing
+      case 'snapshot-saved':
+        // A snapshot commits the backend without an event.
+        this.endWaiting('db-committed', member, event.index)
+        return this.repeat(kind, timing)
+      default:
+        return this.repeat(kind, timing)
+    }
+  }
+
+  resetRepeats(): void {
+    this.counts.clear()
+  }
+
+  clone(): StorageKeyEventTracker {
+    const copy = new StorageKeyEventTracker()
+    copy.counts = new Map(this.counts)
+    copy.writes = this.writes
+    copy.hasKubernetes = this.hasKubernetes
+    copy.unsynced = new Map(this.unsynced)
+    return copy
+  }
+
+  private follow({ first, entries }: TraceEventOf<'appended'>, userRequests: ReadonlySet<number>): void {
+    const added = entries.flatMap(({ index, kind, asked }) =>
+      asked !== undefined && userRequests.has(asked.request) && ['put', 'delete', 'txn'].includes(kind)
+        ? [{ index, request: asked.request }]
+        : [],
+    )
+    this.writes = [...this.writes.filter(({ index }) => index < first), ...added].slice(-MAX_FOLLOWED)
+  }
+
+  /** If entries `first` to `last` include a user's write, returns its timing and marks the next `sync` as a key event. */
+  private startWaiting(sync: Sync, timing: StorageTiming, first: number, last: number): StorageTiming | null {
+    const write = this.writes.findLast(({ index }) => index >= first && index <= last)
+    if (write === undefined) return null
+    this.unsynced.set(`${timing.member} ${sync}`, write.index)
+    return { ...timing, request: write.request }
+  }
+
+  /** A backend commit is a key event if it stores a user's write, or frees the pages of a compaction. */
+  private timeCommit(timing: StorageTiming, index: number): StorageTiming | null {
+    const freesPages = this.endWaiting('pages-freed', timing.member, index)
+    if (this.endWaiting('db-committed', timing.member, index)) return timing
+    return freesPages ? this.repeat('pages-freed', { ...timing, onlyIn: ['db'] }) : null
+  }
+
+  /** Returns whether a sync up to `index` is the one that a user's write was waiting for. */
+  private endWaiting(sync: Sync, member: Name | null, index: number): boolean {
+    if (this.unsynced.size === 0) return false
+    const key = `${member} ${sync}`
+    return (this.unsynced.get(key) ?? Infinity) <= index && this.unsynced.delete(key)
+  }
+
+  /** Halves the hold of an event that has already occurred on its member since the last user action. */
+  private repeat(group: string, timing: StorageTiming, max = Infinity): StorageTiming | null {
+    const key = `${timing.member} ${group}`
+    const count = (this.counts.get(key) ?? 0) + 1
+    this.counts.set(key, count)
+    if (count > max) return null
+    return count === 1 ? timing : { ...timing, holdMs: timing.holdMs / 2 }
+  }
+}
+
+/** Converts an event's hold in the overview to its hold in a close-up, or returns null if the close-up does not show it. */
+export function adaptHoldToCloseUp(event: TraceEvent, holdMs: number, focus: CloseUp): number | null {
+  if (focus === 'revisions' && isKubeKeyEvent(event))
+    return event.kind === 'applied' ? KUBE_WRITE_MS : KUBE_RESPONSE_MS
+  const fullMs = CLOSE_UP_HOLDS[focus][event.kind]
+  // A repeat is shortened by the same factor.
+  return fullMs === undefined || !isTimed(event) ? null : (fullMs * holdMs) / TIMINGS[event.kind][0]
+}
+
+type Sync = 'synced' | 'db-committed' | 'pages-freed'
+
+function isTimed(event: TraceEvent): event is TraceEventOf<keyof typeof TIMINGS> {
+  return event.kind in TIMINGS
+}

@@ -1,0 +1,101 @@
+import type { PacingSegment } from '../model/frames/episode.ts'
+import { buildPlaybackPacing, type PlaybackPacing } from './speed/pacing.ts'
+import { END_OF_INSTANT_SEQ, type Pos, type SimMicros } from '../model/position.ts'
+import type { Recording } from '../model/recording/recording.ts'
+import type { PlaybackPace, PlaybackSpeed } from '../web/session/store/app-state.ts'
+
+/** The minimum progress in simulated microseconds per ms of playback, which is far slower than the longest hold. */
+const MIN_PROGRESS = 1e-5
+
+/** The holds that the pacing includes (docs/pacing.md). `motion` leaves out the time to read live captions. */
+export type HoldKinds = 'none' | 'motion' | 'all'
+
+/**
+ * The playback position in simulated time. It keeps fractions of a microsecond, so that slow motion accumulates. During
+ * a hold, the fraction is the presentation phase: the part of the hold that has passed.
+ */
+export class Playhead {
+  private at = 0
+  private seq = 0
+  private pacing: PlaybackPacing | null = null
+  private pacedBy: readonly PacingSegment[] | null = null
+  private pacedFor: Recording | null = null
+  private holds: HoldKinds = 'none'
+
+  micros(): SimMicros {
+    return Math.floor(this.at)
+  }
+
+  /** Returns the position up to which the playhead has passed every step. */
+  pos(): Pos {
+    return { at: Math.floor(this.at), seq: this.seq }
+  }
+
+  /** Returns the position in simulated microseconds, including the fraction. */
+  exact(): number {
+    return this.at
+  }
+
+  /** Moves to a possibly fractional time between two steps. */
+  setTime(at: number): void {
+    this.at = at
+    this.seq = END_OF_INSTANT_SEQ
+  }
+
+  jump(pos: Pos): void {
+    this.at = pos.at
+    this.seq = pos.seq
+  }
+
+  /** Advances by `ms` of real time, but not beyond `limit`. */
+  advance(ms: number, speed: PlaybackSpeed, tempo: number, limit: SimMicros): void {
+    const to = this.peekAdvance(ms, speed, tempo, limit)
+    if (to !== this.at) this.setTime(to)
+  }
+
+  /** Returns the time that `advance` would move to, without moving. */
+  peekAdvance(ms: number, speed: PlaybackSpeed, tempo: number, limit: SimMicros): number {
+    const paced = this.pacing !== null && speed === 'auto'
+    const next = paced
+      ? this.pacedTimeAfter(ms * tempo)
+      : this.at + ms * 1000 * (speed === 'auto' ? 0.1 * tempo : speed)
+    return Math.max(this.at, Math.min(next, limit))
+  }
+
+  /** Returns the current pace. During a hold, its speed is the one at which playback will continue. */
+  pace(speed: PlaybackSpeed, tempo: number): PlaybackPace {
+    if (speed !== 'auto') return { speed, reason: 'fixed' }
+    if (this.pacing === null) return { speed: 0.1 * tempo, reason: 'idle' }
+    const now = this.pacing.speedAt(this.micros())
+    const moving = now.reason === 'holding' ? this.pacing.speedAt(this.micros() + 1) : now
+    return { speed: moving.speed * tempo, reason: now.reason }
+  }
+
+  /** Updates the automatic pacing from new segments. Cheap if nothing has changed. */
+  updatePacing(segments: readonly PacingSegment[], recording: Recording | null, holds: HoldKinds): void {
+    const isSame = segments === this.pacedBy && recording === this.pacedFor && holds === this.holds
+    if (recording === null || isSame) return
+    this.holds = holds
+    this.pacedBy = segments
+    this.pacedFor = recording
+    const paced = holds === 'motion' ? segments.map(withoutReadingTime) : segments
+    this.pacing = segments.length === 0 ? null : buildPlaybackPacing(paced, recording, 1, holds !== 'none')
+  }
+
+  viewMs(at: SimMicros): number {
+    return this.pacing === null ? at / 100 : this.pacing.viewMs(at)
+  }
+
+  atViewMs(ms: number): SimMicros {
+    return this.pacing === null ? ms * 100 : this.pacing.atViewMs(ms)
+  }
+
+  /** Returns the time after `ms` of automatic pacing, always making some progress despite rounding. */
+  private pacedTimeAfter(ms: number): number {
+    return Math.max(this.atViewMs(this.viewMs(this.at) + ms), this.at + ms * MIN_PROGRESS)
+  }
+}
+
+function withoutReadingTime(segment: PacingSegment): PacingSegment {
+  return { ...segment, keyEvents: segment.keyEvents.map((keyEvent) => ({ ...keyEvent, readMs: 0 })) }
+}

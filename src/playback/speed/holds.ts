@@ -1,0 +1,56 @@
+import type { SimMicros } from '../../model/position.ts'
+import { groupByInstant, type KeyEvent } from '../episodes/key-events.ts'
+import { speedIn, type SpeedCurveSegment } from './pace-slew.ts'
+
+/** A pause of `ms` of playback time, during which the playhead crosses the single microsecond that starts at `at`. */
+export interface PlaybackHold {
+  readonly at: SimMicros
+  readonly ms: number
+}
+
+/** A shorter hold would look like a dropped frame, so it is left out. */
+const MIN_HOLD_MS = 150
+
+/** Returns the holds for key events, in order. `viewMs` converts simulated time to playback ms without any holds. */
+export function planHolds(
+  keyEvents: readonly KeyEvent[],
+  viewMs: (at: SimMicros) => number,
+): readonly PlaybackHold[] {
+  const instants = groupByInstant(keyEvents)
+  return instants.flatMap((keys, i) => {
+    const { at } = keys[0].event
+    const next = instants[i + 1]?.[0].event.at
+    const gapMs = next === undefined ? Infinity : viewMs(next) - viewMs(at)
+    const ms = Math.round(Math.max(...keys.map(({ holdMs, readMs }) => Math.max(holdMs, readMs - gapMs))))
+    // A request sets off at once, and rests on arrival for the remainder of its reading time.
+    const isRequest =
+      keys.some(({ event }) => event.kind === 'client-sent') && keys.every(({ holdMs }) => holdMs === 0)
+    return ms < MIN_HOLD_MS ? [] : [{ at: isRequest && next !== undefined ? next - 1 : at, ms }]
+  })
+}
+
+/** Replaces the microsecond of each hold with a piece that lasts as long as the hold. The rest keeps its speed. */
+export function insertHolds(
+  pieces: readonly SpeedCurveSegment[],
+  holds: readonly PlaybackHold[],
+): readonly SpeedCurveSegment[] {
+  const out: SpeedCurveSegment[] = []
+  let next = 0
+  let from = pieces[0]?.t0 ?? 0
+  for (const piece of pieces) {
+    while (from < piece.t1) {
+      const hold = holds[next]
+      if (hold !== undefined && hold.at <= from) {
+        const speed = 1 / (hold.ms * 1000)
+        from = hold.at + 1
+        out.push({ t0: hold.at, t1: from, s0: speed, s1: speed, reason: 'holding' })
+        next++
+      } else {
+        const to = Math.min(piece.t1, hold?.at ?? Infinity)
+        out.push({ ...piece, t0: from, t1: to, s0: speedIn(piece, from), s1: speedIn(piece, to) })
+        from = to
+      }
+    }
+  }
+  return out
+}

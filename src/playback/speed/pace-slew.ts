@@ -1,0 +1,102 @@
+import { LN10 } from './ln-exp.ts'
+import type { PacingReason, ConstantSpeedInterval } from './pace-target.ts'
+import type { SimMicros } from '../../model/position.ts'
+
+/**
+ * The slew rate limit: playback speed changes by at most a factor of 10 per 0.3 s of playback time.
+ *
+ * With speed s = dt/du and |d ln s / du| ≤ c, we get ds/dt = d ln s / du, so in simulated time the speed itself changes
+ * at a rate of at most c. The paced speed is therefore the highest c-Lipschitz function below the target: constant
+ * pieces joined by linear ramps.
+ */
+export const PLAYBACK_SPEED_SLEW_LIMIT = LN10 / 0.3 / 1_000_000
+
+/**
+ * A linear piece of the playback speed curve, from speed `s0` at time `t0` to `s1` at `t1`. Only the last piece may be
+ * infinite.
+ */
+export interface SpeedCurveSegment {
+  readonly t0: SimMicros
+  readonly t1: SimMicros
+  readonly s0: number
+  readonly s1: number
+  readonly reason: PacingReason
+}
+
+/**
+ * Smooths target speeds into a slew-rate-limited curve. `anchor` is the preceding speed, from which the curve may drop
+ * at once but must ramp up. If it is null, the curve starts at the target.
+ */
+export function smoothPlaybackSpeeds(
+  plateaus: readonly ConstantSpeedInterval[],
+  anchor: number | null,
+): readonly SpeedCurveSegment[] {
+  return limitFalls(limitRises(plateaus, anchor))
+}
+
+/** Truncates a speed curve at time `until`. */
+export function truncateSpeedCurve(
+  pieces: readonly SpeedCurveSegment[],
+  until: SimMicros,
+): readonly SpeedCurveSegment[] {
+  const before = pieces.filter(({ t0 }) => t0 < until)
+  const last = before.at(-1)
+  if (last === undefined || last.t1 <= until) return before
+  return [...before.slice(0, -1), { ...last, t1: until, s1: speedIn(last, until) }]
+}
+
+/** Returns the speed at time `at` within a piece. */
+export function speedIn(piece: SpeedCurveSegment, at: SimMicros): number {
+  return piece.s0 === piece.s1 || at >= piece.t1 ? piece.s1 : piece.s0 + slope(piece) * (at - piece.t0)
+}
+
+/** Returns the change in speed per simulated microsecond. */
+export function slope(piece: SpeedCurveSegment): number {
+  return (piece.s1 - piece.s0) / (piece.t1 - piece.t0)
+}
+
+function limitRises(plateaus: readonly ConstantSpeedInterval[], anchor: number | null): SpeedCurveSegment[] {
+  const pieces: SpeedCurveSegment[] = []
+  let speed = anchor ?? plateaus[0]?.speed ?? 1
+  for (const { from, to, speed: target, reason } of plateaus) {
+    let at = from
+    if (speed < target - 1e-12) {
+      at = Math.min(to, from + (target - speed) / PLAYBACK_SPEED_SLEW_LIMIT)
+      const reached = at < to ? target : Math.min(target, speed + (to - from) * PLAYBACK_SPEED_SLEW_LIMIT)
+      pieces.push({ t0: from, t1: at, s0: speed, s1: reached, reason })
+      speed = reached
+    } else speed = target
+    if (at < to) pieces.push({ t0: at, t1: to, s0: target, s1: target, reason })
+  }
+  return pieces
+}
+
+/** Works backward, lowering each piece so that it can ramp down to the next one within the slew rate. */
+function limitFalls(rising: readonly SpeedCurveSegment[]): readonly SpeedCurveSegment[] {
+  const out: SpeedCurveSegment[] = []
+  let next: SpeedCurveSegment | null = null
+  for (let i = rising.length - 1; i >= 0; i--) {
+    const piece = rising[i] as SpeedCurveSegment
+    const parts: readonly SpeedCurveSegment[] = next === null ? [piece] : fallInto(piece, next)
+    out.push(...parts)
+    next = out.at(-1) ?? null
+  }
+  return out.reverse()
+}
+
+/** Lowers the end of a piece to ramp down to the start of `next`. Returns the resulting pieces in reverse order. */
+function fallInto(piece: SpeedCurveSegment, next: SpeedCurveSegment): readonly SpeedCurveSegment[] {
+  const { t0, t1, s0, s1 } = piece
+  const floor = next.s0
+  if (s1 <= floor) return [piece]
+  const fallFrom = floor + (t1 - t0) * PLAYBACK_SPEED_SLEW_LIMIT
+  if (fallFrom <= s0) return [{ t0, t1, s0: fallFrom, s1: floor, reason: next.reason }]
+  const rises = s1 > s0
+  const meet = rises
+    ? (t0 + t1) / 2 + (floor - s0) / (2 * PLAYBACK_SPEED_SLEW_LIMIT)
+    : t1 - (s0 - floor) / PLAYBACK_SPEED_SLEW_LIMIT
+  const at = Math.min(t1, Math.max(t0, meet))
+  const peak = rises ? s0 + (at - t0) * PLAYBACK_SPEED_SLEW_LIMIT : s0
+  const fall = { t0: at, t1, s0: peak, s1: floor, reason: next.reason }
+  return at > t0 ? [fall, { ...piece, t1: at, s1: peak }] : [fall]
+}

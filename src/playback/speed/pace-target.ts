@@ -1,0 +1,225 @@
+import type {
+  SlowMotionEpisode,
+  SlowMotionEpisodeKind,
+  PacingSegment,
+} from '../../model/frames/episode.ts'
+import type { SimMicros } from '../../model/position.ts'
+
+/** The reason for the current automatic playback speed. */
+export type PacingReason = SlowMotionEpisodeKind | 'idle' | 'leaderless' | 'after-action' | 'holding'
+
+/** An interval with a constant target playback speed, in simulated seconds per second of playback. */
+export interface ConstantSpeedInterval {
+  readonly from: SimMicros
+  readonly to: SimMicros
+  readonly speed: number
+  readonly reason: PacingReason
+}
+
+const SECOND = 1_000_000
+/** The maximum length of an episode. One that is still open after this long is treated as ending then. */
+const MAX_EPISODE_MICROS = SECOND
+const SLOWEST = 1 / 2000
+const FASTEST = 1 / 2
+const IDLE_SPEED_WITH_LEADER = 1 / 10
+const IDLE_SPEED_LEADERLESS = 1 / 2
+const IDLE_SPEED_AFTER_ACTION = 2 / 5
+const AFTER_ACTION = 2 * SECOND
+/** The playback time allotted to an episode of each kind, in microseconds. */
+const BUDGETS: Readonly<Record<SlowMotionEpisodeKind, number>> = {
+  election: 5 * SECOND,
+  write: 5 * SECOND,
+  truncation: 3 * SECOND,
+  rejection: 3 * SECOND,
+  'step-down': 2 * SECOND,
+  replay: 4 * SECOND,
+  fault: 1.2 * SECOND,
+  handover: 2 * SECOND,
+  snapshot: 4 * SECOND,
+}
+const FIRST_ELECTION = 7 * SECOND
+/** A failed election is usually a single round trip, where a successful one takes three. */
+const FAILED_ELECTION = 1.6 * SECOND
+const BACKGROUND_WRITE = 1.2 * SECOND
+/**
+ * The maximum playback time of the first election or write after a user action, including slowdowns from unrelated
+ * episodes.
+ */
+const MAX_ELECTION_PLAYBACK = 7.6 * SECOND
+const MAX_WRITE_PLAYBACK = 5.5 * SECOND
+
+/** An episode with its own playback budget, which shrinks with each repeat of its kind since the last user action. */
+interface BudgetedEpisode {
+  readonly start: SimMicros
+  readonly end: SimMicros
+  readonly kind: SlowMotionEpisodeKind
+  readonly speed: number
+  /** Playback microseconds that slower, unrelated episodes may add to this one. Infinity if there is no limit. */
+  readonly slack: number
+}
+
+/**
+ * Each counted episode's ordinal within its kind, by trace ID, so that an episode that spans an input keeps its
+ * ordinal.
+ */
+export type EpisodeOrdinalsByTraceId = Map<number, number>
+
+/**
+ * Computes the target playback speeds of a segment, without gaps, from its start to `until` (which may be Infinity).
+ * `actedAt` is the time of the last user action, or null. Adds the episodes that start before `countUntil` to
+ * `ordinals`.
+ */
+export function targetPlaybackSpeeds(
+  segment: PacingSegment,
+  until: SimMicros,
+  countUntil: SimMicros,
+  actedAt: SimMicros | null,
+  ordinals: EpisodeOrdinalsByTraceId,
+): readonly ConstantSpeedInterval[] {
+  const from = segment.from.at
+  const open = budgeted(segment, countUntil, ordinals).filter(({ start, end }) => end > from && start < until)
+  const afterActionUntil = actedAt === null ? from : actedAt + AFTER_ACTION
+  const edges = new Set<SimMicros>([from])
+  const mark = (at: SimMicros | null): void => {
+    if (at !== null && at > from && at < until) edges.add(at)
+  }
+  for (const { start, end } of open) [start, end].forEach(mark)
+  for (const led of segment.leaderIntervals) [led.from, led.to].forEach(mark)
+  mark(afterActionUntil)
+  const sorted = [...edges].sort((x, y) => x - y)
+  const plateaus: ConstantSpeedInterval[] = []
+  let active: BudgetedEpisode[] = []
+  let nextOpen = 0
+  let nextLed = 0
+  const added = new Map<BudgetedEpisode, number>()
+  for (const [i, at] of sorted.entries()) {
+    active = active.filter(({ end }) => end > at)
+    for (; nextOpen < open.length && (open[nextOpen] as BudgetedEpisode).start <= at; nextOpen++) {
+      const episode = open[nextOpen] as BudgetedEpisode
+      if (episode.end > at) active.push(episode)
+    }
+    while (
+      nextLed < segment.leaderIntervals.length &&
+      (segment.leaderIntervals[nextLed]?.to ?? Infinity) <= at
+    )
+      nextLed++
+    const led = (segment.leaderIntervals[nextLed]?.from ?? Infinity) <= at
+    const idle = idleSpeed(led, at < afterActionUntil)
+    const slowest = slowestOf(active, at, added)
+    const pace = slowest ?? idle
+    const to = sorted[i + 1] ?? until
+    for (const one of active) {
+      added.set(one, (added.get(one) ?? 0) + (to - at) * (1 / pace.speed - 1 / one.speed))
+    }
+    push(plateaus, { from: at, to, ...pace })
+  }
+  return plateaus
+}
+
+/**
+ * Returns the lowest speed among the active episodes, or null if there are none. An episode is sped up if it would
+ * stretch another beyond its slack, except that a write never speeds up an election.
+ */
+function slowestOf(
+  active: readonly BudgetedEpisode[],
+  at: SimMicros,
+  added: ReadonlyMap<BudgetedEpisode, number>,
+): { speed: number; reason: PacingReason } | null {
+  let least: { speed: number; reason: PacingReason } | null = null
+  for (const one of active) {
+    let { speed } = one
+    for (const other of active) {
+      if (other.slack === Infinity || speed >= other.speed) continue
+      if (one.kind === 'election' && other.kind === 'write') continue
+      const both = Math.min(one.end, other.end) - at
+      const left = Math.max(0, other.slack - (added.get(other) ?? 0))
+      speed = Math.max(speed, rounded(both / (both / other.speed + left)))
+    }
+    if (least === null || speed < least.speed) least = { speed, reason: one.kind }
+  }
+  return least
+}
+
+function idleSpeed(led: boolean, afterAction: boolean): { speed: number; reason: PacingReason } {
+  if (led) return { speed: IDLE_SPEED_WITH_LEADER, reason: 'idle' }
+  return afterAction
+    ? { speed: IDLE_SPEED_AFTER_ACTION, reason: 'after-action' }
+    : { speed: IDLE_SPEED_LEADERLESS, reason: 'leaderless' }
+}
+
+function push(plateaus: ConstantSpeedInterval[], next: ConstantSpeedInterval): void {
+  const last = plateaus.at(-1)
+  if (last !== undefined && last.speed === next.speed && last.reason === next.reason) {
+    plateaus[plateaus.length - 1] = { ...last, to: next.to }
+  } else plateaus.push(next)
+}
+
+function budgeted(
+  segment: PacingSegment,
+  countUntil: SimMicros,
+  ordinals: EpisodeOrdinalsByTraceId,
+): readonly BudgetedEpisode[] {
+  const episodes = [...segment.episodes].sort((x, y) => x.start - y.start || x.id - y.id)
+  const byRoot = new Map<number, SlowMotionEpisode[]>()
+  for (const episode of episodes) {
+    const chain = byRoot.get(episode.root)
+    if (chain === undefined) byRoot.set(episode.root, [episode])
+    else chain.push(episode)
+  }
+  const counts = new Map<SlowMotionEpisodeKind, number>()
+  const out: BudgetedEpisode[] = []
+  for (const episode of episodes) {
+    if ((byRoot.get(episode.root) ?? []).some((outer) => isInside(episode, outer))) continue
+    let k = ordinals.get(episode.id) ?? 1
+    if (episode.start >= segment.from.at && !hasFixedBudget(episode)) {
+      k = (counts.get(episode.kind) ?? 0) + 1
+      counts.set(episode.kind, k)
+      if (episode.start < countUntil) ordinals.set(episode.id, k)
+    }
+    const end = endOf(episode)
+    const speed = rounded(Math.min(FASTEST, Math.max(SLOWEST, (end - episode.start) / budget(episode, k))))
+    out.push({ start: episode.start, end, kind: episode.kind, speed, slack: slack(episode, k) })
+  }
+  return out
+}
+
+/** Rounds a speed so that values differing only by floating-point error compare equal. */
+function rounded(speed: number): number {
+  return Math.round(speed * 1e9) / 1e9
+}
+
+function hasFixedBudget({ kind, byUser, budget }: SlowMotionEpisode): boolean {
+  return budget !== undefined || (kind === 'write' && !byUser)
+}
+
+function slack(episode: SlowMotionEpisode, k: number): number {
+  const { kind, first, failed } = episode
+  if (k > 1 || failed === true || hasFixedBudget(episode)) return Infinity
+  if (kind === 'write') return MAX_WRITE_PLAYBACK - BUDGETS.write
+  return kind === 'election' ? MAX_ELECTION_PLAYBACK - (first ? FIRST_ELECTION : BUDGETS.election) : Infinity
+}
+
+function budget(episode: SlowMotionEpisode, k: number): number {
+  if (hasFixedBudget(episode)) return episode.budget ?? BACKGROUND_WRITE
+  const fullBudget = episode.kind === 'election' && episode.first ? FIRST_ELECTION : BUDGETS[episode.kind]
+  let part = fullBudget
+  for (let i = 1; i < k && part > fullBudget / 5; i++) part *= 0.6
+  return Math.min(Math.max(part, fullBudget / 5), episode.failed === true ? FAILED_ELECTION : Infinity)
+}
+
+function endOf(episode: SlowMotionEpisode): SimMicros {
+  const latest = episode.start + MAX_EPISODE_MICROS
+  return Math.max(episode.start + 1, Math.min(episode.end ?? latest, latest))
+}
+
+/**
+ * Returns whether one episode is nested in another. An instantaneous episode (step-down, fault) only has to start
+ * inside it.
+ */
+function isInside(inner: SlowMotionEpisode, outer: SlowMotionEpisode): boolean {
+  if (inner === outer || inner.start < outer.start || inner.start >= endOf(outer)) return false
+  const moment = inner.kind === 'step-down' || inner.kind === 'fault'
+  if (!moment && endOf(inner) > endOf(outer)) return false
+  const same = inner.start === outer.start && endOf(inner) === endOf(outer)
+  return !same || outer.id < inner.id
+}

@@ -1,0 +1,69 @@
+import { expect, test } from 'vitest'
+
+import { drawCloseUp, STAGES } from '../../../tests/support/close-up-drawing.ts'
+import { samplePlayback } from '../../../tests/support/playback-samples.ts'
+import { createTestRecording } from '../../../tests/support/runs.ts'
+import type { ClientRequest } from '../../model/input/client-request.ts'
+import type { CloseUp } from '../../model/frames/storage.ts'
+import type { InsideOptions } from '../shared/input.ts'
+import { listDrawnItems } from '../shared/mark.ts'
+
+const put = (key: string, value: string): ClientRequest => ({ verb: 'put', key, value })
+/** These become entries 5 to 12 and revisions 2 to 8. Each large value fills a segment, and entry 7 triggers a snapshot. */
+const REQUESTS: readonly ClientRequest[] = [
+  ...[put('city', 'oslo'), put('pet', 'cat'), put('city', 'lima'), { verb: 'del', key: 'pet' } as const],
+  ...[put('pet', 'dog'), put('big', 'x'.repeat(3000)), put('big', 'y'.repeat(3000))],
+  { verb: 'compaction', revision: 4, physical: false },
+]
+const INPUTS = REQUESTS.map((request, i) => ({
+  pos: { at: 2e6 + i * 2e5, seq: 0 },
+  input: { kind: 'client', client: 'c1', request, to: ['n1'] } as const,
+}))
+const CONFIG = { snapshotCount: 6, snapshotCatchUpEntries: 2, walSegmentBytes: 1024, maxWals: 2 }
+const [SAMPLE] = samplePlayback(createTestRecording(INPUTS, 1, 1, CONFIG), {
+  from: 3_550_000,
+  to: 3_550_001,
+  stepMs: 1000,
+  inside: 'n1',
+  focus: 'revisions',
+})
+
+/** Returns the texts whose IDs match: of the items, or else of the text marks. */
+function textsOf(view: CloseUp | null, id: RegExp, options: Partial<InsideOptions> = {}): string {
+  const marks = drawCloseUp(SAMPLE!, view ?? 'wal', {
+    size: STAGES.desktop,
+    isResting: true,
+    focus: view,
+    ...options,
+  })
+  const items = listDrawnItems(marks).filter((item) => id.test(item.id))
+  const texts = marks.flatMap((mark) => (mark.kind === 'text' && id.test(mark.id) ? mark : []))
+  return (items.length > 0 ? items : texts).map(({ text }) => text).join(' | ')
+}
+
+test.each<[CloseUp | null, RegExp, string]>([
+  [null, /^log:(dropped|acks)$/, 'entries up to 5 were dropped | entry 12: 1 of 1 acks'],
+  [null, /^index:\d:0$/, '3 pet | 4 city | 5 pet | 6 pet | 7 big | 8 big'],
+  [null, /^db:[2-6]:0$/, '3 pet=cat | 4 city=lima | 5 del pet | 6 pet=dog'],
+  [null, /\.wal:state$/, 'closed | closed | open'],
+  ['wal', /:entry:\d+:\d$/, '1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10 | 11 | 12'],
+  ['wal', /\.wal:status$/, 'needed: a restart reads it | needed: a restart reads it | open · 184 B'],
+  ['wal', /^wal:(bracket:label|timer:label|db:note)$/, 'keep 2 | purge in 27 s | has entries up to 12'],
+  ['wal', /\.snap:note$/, '0x7 = entry 7; the file holds no keys'],
+  ['revisions', /^(counter:\d|result:[cp]|line:)/, '8 | city: lima | pet: dog | compacted at 4'],
+  ['revisions', /^index:\d:0:version$/, 'tombstone | version 1: new generation'],
+  ['revisions', /^db:[2-6]:0$/, '3 pet=cat | 4 city=lima | 5 del pet | 6 pet=dog'],
+  ['db', /^db:leaf:\d:(range|fill)$/, 'rev 3–5 | 3% of 4 KiB | rev 6–8 | 75% of 8 KiB'],
+  ['db', /^db:(size|free)$/, 'db file: 49 kB | 5 of 12 pages free'],
+  ['db', /^db:note:0$/, '5 pages are free, but the file does not shrink.'],
+])('after a snapshot and a compaction, the view %s labels %s with "%s"', (view, id, expected) => {
+  expect(textsOf(view, id)).toBe(expected)
+})
+
+test.each([
+  [4, 'pet: cat'],
+  [5, 'pet: not found'],
+  [6, 'pet: dog'],
+])('a read line at revision %i finds "%s"', (revision, expected) => {
+  expect(textsOf('revisions', /^result:pet/, { line: { kind: 'read', key: 'pet', revision } })).toBe(expected)
+})

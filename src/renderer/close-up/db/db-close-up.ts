@@ -1,0 +1,91 @@
+import { boxCenter, clamp, ORIGIN } from '../../shared/geometry.ts'
+import { blendStates, findPhase, memoizeLayout } from '../../inside/choreography.ts'
+import { factLabel, fittingLabel } from '../../inside/parts.ts'
+import { transformMarks, type Mark } from '../../shared/mark.ts'
+import { BASELINE_EMS, estimateTextWidth } from '../../shared/text-width.ts'
+import type { CloseUpInput } from '../input.ts'
+import { measureBands, type Bands } from './bands.ts'
+import { defragMarks, findRecentDefrag } from './defrag.ts'
+import { layoutFile } from './file-layout.ts'
+import { fileFooterMarks, fileTitleMarks, stripMarks } from './file.ts'
+import { findFetchedRevision, lookupMarks } from './lookup.ts'
+import { noteMarks } from './notes.ts'
+import { choreographyOf, listHeldViews } from './phases.ts'
+import type { DbPicture } from './picture.ts'
+import { rowsMarks } from './rows.ts'
+import { layoutTree } from './tree-layout.ts'
+import { topBoxesOf, treeMarks } from './tree.ts'
+
+/** How much faster than a defragmentation's first phase the file's footer makes room for the new file. */
+const FOOTER_FADE_SPEED = 8
+
+const layoutPieces = memoizeLayout((view, bands: Bands) =>
+  view.db === null
+    ? []
+    : [
+        ...layoutTree(view.db.pages, findFetchedRevision(view), bands),
+        ...layoutFile(view.db.pages, view.memory?.quotaBytes ?? 0, bands),
+      ],
+)
+
+/** Draws the db close-up: the `key` bucket as a tree of pages, above a strip of the whole file. */
+export function dbCloseUpMarks(input: CloseUpInput): readonly Mark[] {
+  const picture = buildPicture(input)
+  if (picture === null) {
+    const { area, minFontSize } = input.space
+    return factLabel('db:none', [input.frame.t('noDb')], area.width, {
+      ...boxCenter(area),
+      anchor: 'middle',
+      size: minFontSize + 3,
+    })
+  }
+  return [
+    ...treeTitleMarks(picture),
+    ...treeMarks(picture),
+    ...noteMarks(picture),
+    ...rowsMarks(picture),
+    ...fileTitleMarks(picture),
+    ...fileMarks(picture, input),
+    ...lookupMarks(picture),
+  ]
+}
+
+/** Returns null if the member has no readable db file. */
+function buildPicture({ frame, space, steps }: CloseUpInput): DbPicture | null {
+  const bands = measureBands(space, frame.demo?.id === 'compaction')
+  const layout = layoutPieces(bands)
+  const held = listHeldViews(steps, frame)
+  const blend = blendStates(steps, layout, choreographyOf(held), frame)
+  const defragmented = findRecentDefrag(steps, frame.at)
+  return blend?.view.db ? { frame, bands, layout, blend, held, defragmented, db: blend.view.db } : null
+}
+
+function fileMarks(picture: DbPicture, input: CloseUpInput): readonly Mark[] {
+  const { transition, progress = 0 } = findPhase(picture.blend, 'rebuild') ?? {}
+  const settled = transition?.phases.get('settle') ?? 1
+  if (transition === undefined || settled === 1) return [...stripMarks(picture), ...fileFooterMarks(picture)]
+  const steps = input.steps.slice(0, input.steps.findLastIndex(({ view }) => view === transition.before) + 1)
+  const old = buildPicture({ ...input, steps }) ?? picture
+  const opacity = Math.max(settled, 1 - clamp(FOOTER_FADE_SPEED * progress))
+  return [
+    ...defragMarks(picture, old, transition),
+    ...transformMarks(fileFooterMarks(settled > 0 ? picture : old), { ...ORIGIN, opacity }),
+  ]
+}
+
+function treeTitleMarks({ frame, bands }: DbPicture): readonly Mark[] {
+  const { top, font } = bands
+  const [title, end] = [frame.t('treeTitle'), topBoxesOf(bands).meta.x - 8]
+  const x = top.x + estimateTextWidth(title, font.title, 680) + 8
+  const y = boxCenter(top).y + BASELINE_EMS * font.title
+  return [
+    ...fittingLabel('db:title', [title], end - top.x, {
+      x: top.x,
+      y,
+      size: font.title,
+      weight: 680,
+      fill: 'i1',
+    }),
+    ...fittingLabel('db:subtitle', [frame.t('treeSubtitle')], end - x, { x, y, size: font.note }),
+  ]
+}

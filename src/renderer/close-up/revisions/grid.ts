@@ -1,0 +1,206 @@
+import {
+  REVISION_LIMITS,
+  type KeyLane,
+  type RevisionsView,
+} from '../../../model/frames/revisions.ts'
+import { clamp } from '../../shared/geometry.ts'
+import type { RevisionLine } from '../../shared/input.ts'
+import { estimateTextWidth } from '../../shared/text-width.ts'
+import type { Regions } from './regions.ts'
+
+/** Everything but the member's state that the layout depends on. */
+export interface Viewpoint {
+  readonly regions: Regions
+  /** The selected key, which keeps its lane. */
+  readonly key: string | null
+  readonly line: RevisionLine | null
+}
+
+/** The lanes and columns of one state. */
+export interface Grid {
+  /** The lanes from the top, each with its hue from 1 to 8 and its Kubernetes kind, and the number of keys that share one more lane below them. */
+  readonly lanes: readonly (KeyLane & {
+    readonly hue: number
+    readonly y: number
+    readonly type: string | null
+  })[]
+  readonly others: { readonly count: number; readonly y: number }
+  readonly lanePitch: number
+  readonly barHeight: number
+  /** The left edge of the first slot, the distance between slots, and their number. */
+  readonly left: number
+  readonly pitch: number
+  readonly slots: number
+  /** The revisions that have a slot. If there is older history, even compacted, it is folded into the first slot. */
+  readonly columns: readonly { readonly main: number; readonly rowCount: number; readonly x: number }[]
+  readonly olderRows: number
+  readonly newerRows: number
+  /** The right edge of the last column, where the current values end. */
+  readonly head: number
+}
+
+const HUES = 8
+/** Hues from 0 that are far apart, for the kinds that usually appear together. */
+const KIND_HUES = new Map(Object.entries({ Deployment: 1, ReplicaSet: 3, Pod: 2, ConfigMap: 3, Secret: 4 }))
+const MAX_LANES = 7
+/** The distance in pixels between the read line and the end of its column. */
+const [MIN_READ_INSET, MAX_READ_INSET] = [6, 24]
+/** Sizes in pixels. A label is the room for the keys, which has two widths so that it rarely changes. */
+const SIZES = {
+  roomy: { column: 108, minLane: 36, maxLane: 92, maxBar: 46, label: 104, longLabelShare: 0.27 },
+  compact: { column: 76, minLane: 26, maxLane: 68, maxBar: 38, label: 84, longLabelShare: 0.3 },
+  narrow: { column: 60, minLane: 26, maxLane: 72, maxBar: 30, label: 52, longLabelShare: 0.32 },
+} as const
+/** The same for Kubernetes objects, whose bars span several columns and whose keys are always long. */
+const OBJECT_SIZES = {
+  roomy: { column: 72, maxLane: 104, maxBar: 58, label: 270 },
+  compact: { column: 56, maxLane: 84, maxBar: 46, label: 220 },
+  narrow: { column: 44, maxLane: 64, maxBar: 34, label: 92 },
+} as const
+/** The heights of an object's two-line label, and of a lane whose label has one line. */
+export const OBJECT_LABEL_EMS = 2.25
+const LOW_LANE_EMS = 1.55
+/** The least and the most slots that a stage has room for, and the number of them that a short history is spread over. */
+const SLOTS = { min: 3, max: 10, short: 4 }
+
+export function measureGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
+  if (viewpoint.regions.controlPlane !== undefined) return measureObjectGrid(view, viewpoint)
+  const { lanes: box, density, font } = viewpoint.regions
+  const sizes = SIZES[density]
+  const shown = pickLanes(view, viewpoint, sizes.minLane)
+  const otherCount = view.keyCount - shown.length
+  const count = Math.max(1, shown.length + Number(otherCount > 0))
+  const lanePitch = Math.min(sizes.maxLane, box.height / count)
+  const laneY = (i: number): number => box.y + box.height / 2 + (i + 0.5 - count / 2) * lanePitch
+  const hues = assignHues(shown)
+  const isLong = shown.some(({ key }) => estimateTextWidth(key, font.value, 680, true) > sizes.label - 4)
+  const labelWidth = isLong ? sizes.longLabelShare * box.width : sizes.label
+  const most = clamp(Math.floor((box.width - labelWidth) / sizes.column), SLOTS.min, SLOTS.max)
+  const slots = Math.min(most, Math.max(SLOTS.short, view.columns.length + Number(view.compacted > 0)))
+  const [left, pitch] = [box.x + labelWidth, (box.width - labelWidth) / slots]
+  return {
+    lanes: shown
+      .toSorted((a, b) => (a.key < b.key ? -1 : 1))
+      .map((lane, i) => ({ ...lane, hue: hues.get(lane.key) ?? 0, y: laneY(i), type: null })),
+    others: { count: otherCount, y: laneY(count - 1) },
+    lanePitch,
+    barHeight: clamp(lanePitch - 8, 22, Math.min(sizes.maxBar, 0.4 * pitch)),
+    left,
+    pitch,
+    slots,
+    ...placeColumns(view, viewpoint.line, { left, pitch, slots }),
+  }
+}
+
+/** Lays out Kubernetes objects in the order of their creation. Those of one kind share a hue. */
+function measureObjectGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
+  const { lanes: box, density, font } = viewpoint.regions
+  const sizes = OBJECT_SIZES[density]
+  // Only a wide stage has room for a label on one line.
+  const minLane = font.small * (density === 'narrow' ? OBJECT_LABEL_EMS : LOW_LANE_EMS)
+  const shown = pickLanes(view, viewpoint, minLane)
+    .toSorted((a, b) => a.since - b.since)
+    .map((lane) => ({
+      ...lane,
+      type:
+        view.rows.findLast(({ key, object }) => key === lane.key && object?.type != null)?.object?.type ??
+        null,
+    }))
+  const lanePitch = Math.min(sizes.maxLane, box.height / (shown.length + 1))
+  const laneY = (i: number): number => box.y + box.height / 2 + (i - shown.length / 2) * lanePitch
+  const hues = assignHues(
+    shown.map(({ type, key, ...lane }) => ({ ...lane, key: type ?? key })),
+    KIND_HUES,
+  )
+  const column = Math.max(sizes.column, estimateTextWidth(String(view.revision), font.small, 680, true) + 20)
+  const most = clamp(Math.floor((box.width - sizes.label) / column), SLOTS.min, REVISION_LIMITS.columns)
+  const hasFold = view.compacted > 0 || view.olderRows > 0
+  const slots = Math.min(
+    most,
+    Math.max(SLOTS.min - Number(density === 'narrow'), view.columns.length + Number(hasFold)),
+  )
+  const [left, pitch] = [box.x + sizes.label, (box.width - sizes.label) / slots]
+  return {
+    lanes: shown.map((lane, i) => ({ ...lane, hue: hues.get(lane.type ?? lane.key) ?? 0, y: laneY(i) })),
+    others: { count: view.keyCount - shown.length, y: laneY(shown.length) },
+    lanePitch,
+    barHeight: clamp(lanePitch - 6, Math.min(22, lanePitch - 2), Math.min(sizes.maxBar, pitch - 10)),
+    left,
+    pitch,
+    slots,
+    ...placeColumns(view, null, { left, pitch, slots }),
+  }
+}
+
+/** Returns the lanes that there is room for. If keys are left over, they take the last place together. */
+function pickLanes(
+  view: RevisionsView,
+  { regions, key: selected }: Viewpoint,
+  minHeight: number,
+): readonly KeyLane[] {
+  const room = clamp(Math.floor(regions.lanes.height / minHeight), 2, MAX_LANES)
+  const isSelected = ({ key }: KeyLane): number => Number(key === selected)
+  const ranked = view.lanes.toSorted((a, b) => isSelected(b) - isSelected(a))
+  return ranked.slice(0, view.keyCount > room ? room - 1 : room)
+}
+
+/** Gives each key the hue that its name hashes to, or the next free one. Older keys choose first, and so keep theirs. */
+function assignHues(
+  lanes: readonly KeyLane[],
+  preferred: ReadonlyMap<string, number> = new Map(),
+): ReadonlyMap<string, number> {
+  const hues = new Map<string, number>()
+  for (const { key } of lanes.toSorted((a, b) => a.since - b.since || (a.key < b.key ? -1 : 1))) {
+    if (hues.has(key)) continue
+    let hue =
+      preferred.get(key) ??
+      Array.from(key).reduce((sum, letter) => (3 * sum + letter.charCodeAt(0)) % HUES, 0)
+    while ([...hues.values()].includes(hue + 1)) hue = (hue + 1) % HUES
+    hues.set(key, hue + 1)
+  }
+  return hues
+}
+
+/** Shows the newest revisions, unless the one that is being read or compacted at is older. */
+function placeColumns(
+  { columns, rows, olderRows, newerRows, compacted, request }: RevisionsView,
+  line: RevisionLine | null,
+  { left, pitch, slots }: Pick<Grid, 'left' | 'pitch' | 'slots'>,
+): Pick<Grid, 'columns' | 'olderRows' | 'newerRows' | 'head'> {
+  const read = line === null && request?.error === null ? request : null
+  const indexOf = (revision = Infinity): number => columns.findLastIndex(({ main }) => main <= revision)
+  const wanted = indexOf(Math.max(compacted, (line ?? read)?.revision ?? Infinity))
+  // A read also shows the row that it finds, if both fit.
+  const found = indexOf(rows.findLast(({ key, main }) => key === read?.key && main <= read.revision)?.main)
+  const anchor = found >= 0 && wanted - found < slots - 1 ? Math.min(found, wanted) : wanted
+  const hasFold = olderRows > 0 || compacted > 0 || (columns.length > slots && anchor > 0)
+  const count = slots - Number(hasFold)
+  const start = Math.max(0, Math.min(columns.length - count, anchor))
+  const shown = columns.slice(start, start + count)
+  const countRows = (some: typeof columns): number => some.reduce((sum, { rowCount }) => sum + rowCount, 0)
+  const first = left + Number(hasFold) * pitch
+  return {
+    columns: shown.map((column, i) => ({ ...column, x: first + i * pitch })),
+    olderRows: olderRows + countRows(columns.slice(0, start)),
+    newerRows: newerRows + countRows(columns.slice(start + count)),
+    head: first + shown.length * pitch,
+  }
+}
+
+/** Returns the right edge of the last column up to a revision, or of the fold. */
+export function columnEnd({ columns, pitch, head }: Grid, revision: number): number {
+  const column = columns.findLast(({ main }) => main <= revision)
+  return column === undefined ? (columns[0]?.x ?? head) : column.x + pitch
+}
+
+/** Returns where a read crosses the values of a revision: within its column, after the text. */
+export function readLineX(grid: Grid, revision: number): number {
+  const inset = clamp((grid.pitch - SIZES.narrow.column) / 4, MIN_READ_INSET, MAX_READ_INSET)
+  return Math.max(grid.left - MIN_READ_INSET, columnEnd(grid, revision) - inset)
+}
+
+/** Returns where a compaction cuts: just before its revision's column, where the values that it replaced end. */
+export function compactionLineX(grid: Grid, revision: number): number {
+  const isFolded = revision <= 0 || (grid.olderRows > 0 && revision < (grid.columns[0]?.main ?? 0))
+  return (isFolded ? grid.left : columnEnd(grid, revision - 1)) - 2
+}

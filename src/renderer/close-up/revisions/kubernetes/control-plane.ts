@@ -1,0 +1,266 @@
+/** The row above the lanes: the API server's clients, the API server, and the etcd members, with the request between them. */
+import { easeCubicInOut, pairs, sum } from 'd3'
+
+import { shortenManager } from '../../../../model/kubernetes/revision.ts'
+import { drawMemberRow } from '../../../figures/member-row.ts'
+import {
+  boxCenter,
+  boxPath,
+  clamp,
+  distance,
+  inflateBox,
+  lerpPoint,
+  ORIGIN,
+  type Box,
+  type Point,
+} from '../../../shared/geometry.ts'
+import { factLabel, fadeInOut, fittingLabel, tokenMarks } from '../../../inside/parts.ts'
+import { shapeMark, transformMarks, type Mark } from '../../../shared/mark.ts'
+import { BASELINE_EMS, estimateTextWidth } from '../../../shared/text-width.ts'
+import type { Phase } from '../phases.ts'
+import { findLane, type Picture } from '../picture.ts'
+import { MIN_CONTROL_PLANE_WIDTH } from '../regions.ts'
+import {
+  CALLERS,
+  findExchange,
+  formatRequest,
+  formatResponse,
+  hasExited,
+  type Caller,
+  type ShownExchange,
+} from './exchange.ts'
+import { findCommand } from './terminal.ts'
+
+const API_SERVER = 'kube-apiserver'
+/** Sizes in pixels. */
+const SIZES = {
+  roomy: { box: 42, padding: 30, gap: 12, font: 15 },
+  compact: { box: 34, padding: 16, gap: 8, font: 13 },
+  narrow: { box: 24, padding: 12, gap: 6, font: 12 },
+} as const
+/** The distance in pixels between the members and their frame. */
+const FRAME_PADDING = 4
+/** The share of the width that the members may take. More of them are drawn smaller. */
+const MAX_MEMBERS_SHARE = 0.34
+
+interface Places {
+  readonly callers: Readonly<Record<Caller, Box>>
+  readonly apiServer: Box
+  readonly etcd: Box
+  readonly members: readonly Mark[]
+  /** The font size of the components' names. */
+  readonly font: number
+  /** The baselines of the request's text and the response's, and the span in which they are centered. */
+  readonly labels: {
+    readonly x: number
+    readonly width: number
+    readonly request: number
+    readonly response: number
+  }
+}
+
+/** Places everything in one row, or on a narrow stage in two, with the texts below them. */
+function measurePlaces({ regions, frame }: Picture): Places {
+  const { x, y, width } = regions.controlPlane ?? regions.title
+  const isNarrow = regions.density === 'narrow' || width < MIN_CONTROL_PLANE_WIDTH
+  const { box: height, padding, gap, font } = SIZES[isNarrow ? 'narrow' : regions.density]
+  let left = x
+  const place = (name: string, top: number): Box => {
+    const box = { x: left, y: top, width: estimateTextWidth(name, font, 640) + padding, height }
+    left += box.width + gap
+    return box
+  }
+  const top = y + (isNarrow ? 0 : 6)
+  const callers = Object.fromEntries(CALLERS.map((name) => [name, place(name, top)])) as Record<Caller, Box>
+  left = isNarrow ? x : left + 0.04 * width
+  const apiServer = place(API_SERVER, isNarrow ? top + height + 16 : top)
+  const row = drawMemberRow(frame.world)
+  const scale = Math.min(1, (MAX_MEMBERS_SHARE * width) / row.width)
+  const middle = boxCenter(apiServer).y
+  const etcd = {
+    x: x + width - scale * row.width + 8 - FRAME_PADDING,
+    y: middle - 16,
+    width: scale * row.width - 8,
+    height: 32,
+  }
+  const members = transformMarks(row.marks, { x: etcd.x, y: middle - 28 * scale, scale })
+    .filter(({ kind }) => kind !== 'text' || scale > 0.85)
+    .map((mark) => ({ ...mark, id: `etcd:${mark.id}` }))
+  const labels = isNarrow
+    ? { x, width, request: middle + 32, response: middle + 47 }
+    : { x: left, width: etcd.x - left - gap, request: middle - 16, response: middle + font + 12 }
+  return { callers, apiServer, etcd, members, font, labels }
+}
+
+export function controlPlaneMarks(picture: Picture): readonly Mark[] {
+  const { frame, regions } = picture
+  const places = measurePlaces(picture)
+  const { callers, apiServer, etcd, members, font, labels } = places
+  const exchange = findExchange(picture)
+  const command = findCommand(frame)
+  const isRunning = command !== null && frame.at <= command.to
+  const isRestarting = isRunning && command.text.startsWith(`restart ${API_SERVER}`) && frame.at < command.to
+  const isAsking = isRunning && /kubectl|^(watch|list)-/.test(command.text)
+  const active = exchange?.caller ?? (isAsking && exchange?.row == null ? 'kubectl' : null)
+  const progress = (phase: Phase): number => exchange?.transition?.phases.get(phase) ?? 1
+  const size = Math.max(regions.font.small, apiServer.height > 30 ? regions.font.value - 1 : 0)
+  const text = { x: labels.x + labels.width / 2, anchor: 'middle', size, fill: 'i1' } as const
+  const manager = exchange?.row?.object?.manager
+  const nameOf = (caller: Caller): readonly string[] =>
+    caller === 'kubectl' && caller === active && manager != null
+      ? [shortenManager(manager), caller]
+      : [caller]
+  const toEtcd = pathToEtcd(places)
+  return [
+    ...CALLERS.filter((caller) => caller !== active).flatMap((caller) =>
+      linkMarks(`link:${caller}`, pathFromCaller(caller, places), false),
+    ),
+    ...(active === null ? [] : linkMarks(`link:${active}`, pathFromCaller(active, places), true)),
+    ...linkMarks('link:etcd', toEtcd, exchange !== null && progress('send') >= 1),
+    ...CALLERS.flatMap((caller) =>
+      componentMarks(
+        nameOf(caller),
+        callers[caller],
+        font,
+        hasExited(caller, frame) ? 'down' : caller === active ? 'active' : 'idle',
+      ),
+    ),
+    ...componentMarks(
+      [API_SERVER],
+      apiServer,
+      font,
+      isRestarting ? 'down' : exchange !== null || active !== null ? 'active' : 'idle',
+    ),
+    // The arrow ends at this frame, because a request may go to any member.
+    shapeMark('etcd', boxPath(inflateBox(etcd, FRAME_PADDING), etcd.height), { fill: 'bg1', stroke: 'l2' }),
+    ...members,
+    ...fittingLabel('etcd:label', apiServer.height > 30 ? ['etcd'] : [], etcd.width, {
+      x: boxCenter(etcd).x,
+      y: etcd.y + etcd.height + regions.font.small + 6,
+      anchor: 'middle',
+      size: regions.font.small + 1,
+      weight: 640,
+      fill: 'i2',
+    }),
+    ...(exchange === null
+      ? []
+      : [
+          ...factLabel('exchange:request', formatRequest(exchange, frame), labels.width, {
+            ...text,
+            y: labels.request,
+            weight: 640,
+            opacity: progress('send') < 1 ? 0 : clamp(4 * progress('call')),
+          }),
+          ...factLabel('exchange:response', formatResponse(exchange, picture), labels.width, {
+            ...text,
+            y: labels.response,
+            ...(isFailure(exchange) ? { weight: 680 } : { fill: 'i2' }),
+            opacity: clamp(3 * progress(exchange.row === null ? 'reply' : 'drop') - 1),
+          }),
+        ]),
+  ]
+}
+
+function isFailure({ row, request }: ShownExchange): boolean {
+  return row === null && request?.state !== 'ok'
+}
+
+function componentMarks(
+  names: readonly string[],
+  box: Box,
+  size: number,
+  state: 'idle' | 'active' | 'down',
+): readonly Mark[] {
+  const id = `component:${names.at(-1) ?? ''}`
+  const { x, y } = boxCenter(box)
+  const isActive = state === 'active'
+  return [
+    shapeMark(id, boxPath(box, box.height / 5), {
+      fill: isActive ? 'i1' : 'bg2',
+      stroke: isActive ? 'i1' : 'l3',
+      dash: state === 'down' ? [4, 3] : [],
+    }),
+    ...fittingLabel(`${id}:name`, names, box.width - 4, {
+      x,
+      y: y + BASELINE_EMS * size,
+      anchor: 'middle',
+      size,
+      weight: 640,
+      fill: isActive ? 'bg0' : state === 'down' ? 'i3' : 'i1',
+    }),
+  ]
+}
+
+/** Returns the corners of a caller's link, which runs below the callers to the API server. */
+function pathFromCaller(caller: Caller, { callers, apiServer }: Places): readonly Point[] {
+  const from = callers[caller]
+  const [x, bottom, endX] = [boxCenter(from).x, from.y + from.height, boxCenter(apiServer).x]
+  const isBelow = apiServer.y > from.y
+  const y = bottom + (isBelow ? 6 : 14)
+  return [
+    { x, y: bottom },
+    { x, y },
+    { x: endX, y },
+    { x: endX, y: isBelow ? apiServer.y - 1 : apiServer.y + apiServer.height + 2 },
+  ]
+}
+
+function pathToEtcd({ apiServer, etcd }: Places): readonly Point[] {
+  const { y } = boxCenter(apiServer)
+  return [
+    { x: apiServer.x + apiServer.width + 3, y },
+    { x: etcd.x - FRAME_PADDING - 3, y },
+  ]
+}
+
+function linkMarks(id: string, points: readonly Point[], isActive: boolean): readonly Mark[] {
+  const [from, to] = points.slice(-2) as [Point, Point]
+  const paint = { stroke: isActive ? 'i1' : 'l2', width: isActive ? 2 : 1.2, round: true } as const
+  const rotate = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI
+  return [
+    shapeMark(id, `M${points.map(({ x, y }) => `${x} ${y}`).join('L')}`, paint),
+    shapeMark(`${id}:head`, 'M-6-4L0 0L-6 4', { ...paint, ...to, rotate }),
+  ]
+}
+
+/** Draws the token that carries an object from its writer through the API server and etcd to its lane, or a request there and back. */
+export function exchangeTokenMarks(picture: Picture): readonly Mark[] {
+  const exchange = findExchange(picture)
+  const phases = exchange?.transition?.isStill === false ? exchange.transition.phases : undefined
+  if (exchange === null || phases === undefined) return []
+  const { row, request, caller } = exchange
+  const places = measurePlaces(picture)
+  const toEtcd = pathToEtcd(places)
+  const label = row?.object?.type ?? (request?.verb === 'get' ? 'Range' : 'Txn')
+  const written = picture
+    .all('bar')
+    .filter(({ enter }) => enter?.transition === exchange.transition && enter.phase === 'tick')
+  const fly = (id: string, text: string, points: readonly Point[], phase: Phase): readonly Mark[] => {
+    const progress = phases.get(phase) ?? 0
+    const opacity = fadeInOut(progress, 12)
+    const at = pointAlong(points, easeCubicInOut(progress))
+    return opacity <= 0 ? [] : transformMarks(tokenMarks(id, text), { ...at, opacity })
+  }
+  return [
+    ...(caller === null ? [] : fly('exchange:send', label, pathFromCaller(caller, places), 'send')),
+    ...fly('exchange:call', label, toEtcd, 'call'),
+    ...fly('exchange:reply', isFailure(exchange) ? '×' : 'OK', toEtcd.toReversed(), 'reply'),
+    ...written.flatMap((bar) => {
+      const { y = 0, height = 0 } = findLane(picture, bar.lane)?.pose ?? {}
+      const points = [boxCenter(places.etcd), { x: bar.pose.x + height / 2, y }]
+      return fly(`${bar.id}:token`, String(bar.row.main), points, 'drop')
+    }),
+  ]
+}
+
+/** Returns the point at a share of a path's length. */
+function pointAlong(points: readonly Point[], share: number): Point {
+  const legs = pairs(points as Point[])
+  let left = share * sum(legs, ([from, to]) => distance(from, to))
+  for (const [from, to] of legs) {
+    const length = distance(from, to)
+    if (length > 0 && left <= length) return lerpPoint(from, to, left / length)
+    left -= length
+  }
+  return points.at(-1) ?? ORIGIN
+}

@@ -1,0 +1,84 @@
+/** Picks the request that the control plane shows at the playhead, and words it. */
+import { formatSeconds } from '../../../../base/format-seconds.ts'
+import type { KubeRequest } from '../../../../model/kubernetes/request.ts'
+import type { RevisionRow } from '../../../../model/frames/revisions.ts'
+import type { Frame } from '../../../shared/frame.ts'
+import type { Transition } from '../../../inside/choreography.ts'
+import type { Phase } from '../phases.ts'
+import type { Picture } from '../picture.ts'
+import { findCommand } from './terminal.ts'
+
+/** The API server's clients. Any that is not part of the control plane counts as `kubectl`. */
+export const CALLERS = ['kubectl', 'controller-manager', 'scheduler'] as const
+export type Caller = (typeof CALLERS)[number]
+
+/** How long an exchange stays after its end, and how long a request must wait to be shown, in simulated microseconds. */
+const [SHOWN_MICROS, SLOW_MICROS] = [900_000, 400_000]
+
+export interface ShownExchange {
+  /** The row that it wrote, or null. */
+  readonly row: RevisionRow | null
+  readonly request: KubeRequest | null
+  /** Null if nothing identifies who asked the API server. */
+  readonly caller: Caller | null
+  /** The transition that animates it, or null once it rests. */
+  readonly transition: Transition<Phase> | null
+}
+
+export function findExchange({ history, frame, transitions }: Picture): ShownExchange | null {
+  const { latest = null, waiting = null } = history?.apiServer ?? {}
+  const since = Math.max(frame.at - SHOWN_MICROS, findCommand(frame)?.from ?? 0)
+  if (latest === null || latest.at < since)
+    return waiting !== null && frame.at - waiting.at > SLOW_MICROS
+      ? { row: null, request: waiting, caller: null, transition: null }
+      : null
+  const row = history?.rows.find(({ main }) => main === latest.revision) ?? null
+  const transition = transitions.findLast(({ phases }) => phases.has('call')) ?? null
+  return { row, request: latest.request, caller: row && findWriter(row), transition }
+}
+
+function findWriter({ object }: RevisionRow): Caller | null {
+  // A binding leaves no trace in `managedFields`, but binding Pods is what makes a client a scheduler.
+  if (object?.change.kind === 'bound' || object?.manager === 'kube-scheduler') return 'scheduler'
+  if (object?.manager == null || object.manager === 'kube-apiserver') return null
+  return object.manager === 'kube-controller-manager' ? 'controller-manager' : 'kubectl'
+}
+
+/** Returns whether the terminal has shown, from a component's log, that it has lost its Lease and exited. */
+export function hasExited(caller: Caller, { inside, at }: Frame): boolean {
+  return (inside?.commands ?? []).some(
+    ({ text, output, to }) =>
+      to <= at && text.includes(`${caller}.log`) && output.includes('leaderelection lost'),
+  )
+}
+
+/** Returns the texts for the API server's request to etcd, longest first. */
+export function formatRequest({ row, request }: ShownExchange, { t }: Frame): readonly string[] {
+  if (request === null) return [row?.value === null ? 'DeleteRange' : 'Put']
+  const { verb, revision } = request
+  if (verb === 'get') return [t('kubeRange', { revision }), 'Range']
+  const facts = { revision, isDelete: row?.value === null }
+  return [t('kubeTxn', facts), t('kubeTxnBrief', facts), 'Txn']
+}
+
+/** Returns the texts for etcd's response, longest first. */
+export function formatResponse(
+  { row, request }: ShownExchange,
+  { frame, history }: Picture,
+): readonly string[] {
+  const { t, at } = frame
+  if (row !== null) return [t('kubeStored', { revision: row.main })]
+  if (request === null) return []
+  const { state, error } = request
+  if (state === 'waiting')
+    return [t('kubeWaiting', { seconds: formatSeconds(Math.floor(at - request.at), 1) })]
+  const found = history?.rows.findLast(
+    ({ key, main }) => key === request.key && main <= request.storeRevision,
+  )
+  const current =
+    found?.value != null && (request.verb === 'txn' || request.revision === 0) ? found.main : null
+  if (error === null)
+    return [t('kubeResponse', { state, current }), t('kubeResponse', { state, current: null })]
+  const brief = error.replace(/^etcdserver: (mvcc: )?/, '')
+  return [error, brief, brief.replace(/,.*/, ''), t('kubeResponse', { state, current })]
+}

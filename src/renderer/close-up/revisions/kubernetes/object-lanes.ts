@@ -1,0 +1,49 @@
+import { KUBE_KEY_PREFIX } from '../../../../model/kubernetes/key.ts'
+import { clamp } from '../../../shared/geometry.ts'
+import { elide, fittingLabel } from '../../../inside/parts.ts'
+import { shapeMark, textMark, transformMarks, type Mark } from '../../../shared/mark.ts'
+import { BASELINE_EMS, estimateTextWidth, truncateText } from '../../../shared/text-width.ts'
+import { OBJECT_LABEL_EMS } from '../grid.ts'
+import { laneMarks } from '../lanes.ts'
+import { presenceOf, type LivePiece, type Picture } from '../picture.ts'
+
+/** Draws a lane's line, with the object's kind above its key. A narrow stage or a low lane has room only for the name. */
+export function objectLaneMarks(lane: LivePiece<'lane'>, picture: Picture): readonly Mark[] {
+  const { id, key, type, count, pose, exit } = lane
+  if (key !== null && type === null) return laneMarks(lane, picture)
+  const { regions, frame, view } = picture
+  const { font, lanes, density } = regions
+  const width = pose.x - lanes.x - 8
+  const isStacked = density === 'narrow' || pose.level >= OBJECT_LABEL_EMS * font.small
+  const size = density === 'narrow' ? font.small + 1 : clamp(pose.level / 2 - 2, font.small, font.value + 1)
+  const upper = { y: isStacked ? -2 : BASELINE_EMS * font.small, anchor: 'start' } as const
+  const lower = { y: isStacked ? font.small + 1 : upper.y, size: font.small, anchor: 'start' } as const
+  const line = shapeMark(`${id}:line`, `M${width + 8} 0H${lanes.width}`, { stroke: 'l1' })
+  const place = { x: lanes.x, y: pose.y, opacity: presenceOf(lane) }
+  if (key === null) {
+    const more = [frame.t('moreKeys', { n: count }), `+${count}`]
+    const kinds = [frame.t('backgroundKinds'), frame.t('backgroundKindsBrief')]
+    const labels = [
+      ...fittingLabel(`${id}:label`, more, width, { ...upper, size: font.small + 1 }),
+      ...fittingLabel(`${id}:kinds`, isStacked ? kinds : [], width + 6, lower),
+    ]
+    return transformMarks([line, ...labels], place)
+  }
+  const path = key.slice(
+    density === 'narrow' || !isStacked ? key.lastIndexOf('/') + 1 : KUBE_KEY_PREFIX.length,
+  )
+  const name = truncateText(type ?? '', (isStacked ? width : width / 2) / 1.05, size)
+  const x = isStacked ? 0 : estimateTextWidth(name, size, 680) + 6
+  const box = { x: -4, y: -pose.level / 2, width: width + 4, height: pose.level }
+  const marks = [
+    line,
+    shapeMark(id, key === picture.key ? `M-6 ${-size}V${font.small + 3}` : '', {
+      stroke: 'i1',
+      width: 3,
+      item: exit === undefined ? { kind: 'key', member: view.member, text: key, box } : undefined,
+    }),
+    textMark(`${id}:type`, name, { ...upper, size, weight: 680 }),
+    textMark(`${id}:key`, elide(path, width - x, font.small), { ...lower, x, mono: true, fill: 'i2' }),
+  ]
+  return transformMarks(marks, place)
+}

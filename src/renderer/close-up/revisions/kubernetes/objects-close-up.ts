@@ -1,0 +1,34 @@
+import type { Mark } from '../../../shared/mark.ts'
+import { textMark } from '../../../shared/mark.ts'
+import { KUBE_KEY_PREFIX } from '../../../../model/kubernetes/key.ts'
+import { barMarks, speckMarks } from '../lanes.ts'
+import { compactedShadeMarks, compactionLineMarks } from '../lines.ts'
+import type { Picture } from '../picture.ts'
+import { controlPlaneMarks, exchangeTokenMarks } from './control-plane.ts'
+import { objectLaneMarks } from './object-lanes.ts'
+import { panelMarks } from './panel.ts'
+
+/** Draws the history of a store that Kubernetes uses: the control plane, a lane per object, and a terminal (README.md). */
+export function objectsCloseUpMarks(picture: Picture): readonly Mark[] {
+  const { all, regions } = picture
+  const { title, font } = regions
+  const style = {
+    x: title.x,
+    y: title.y + font.title,
+    anchor: 'start',
+    size: font.small + 1,
+    mono: true,
+  } as const
+  return [
+    textMark('index:title', KUBE_KEY_PREFIX, { ...style, fill: 'i3' }),
+    ...controlPlaneMarks(picture),
+    ...panelMarks(picture),
+    ...all('compactionLine').flatMap((line) => compactedShadeMarks(line, picture)),
+    ...all('lane').flatMap((lane) => objectLaneMarks(lane, picture)),
+    ...all('speck').flatMap((speck) => speckMarks(speck, picture)),
+    ...all('bar').flatMap((bar) => barMarks(bar, 'body', picture)),
+    ...all('compactionLine').flatMap((line) => compactionLineMarks(line, picture)),
+    ...all('bar').flatMap((bar) => barMarks(bar, 'text', picture)),
+    ...exchangeTokenMarks(picture),
+  ]
+}

@@ -1,0 +1,161 @@
+/** The box below the lanes. It shows the selected revision, a story's excerpt of the WAL, or the recorded terminal. */
+import { pairs } from 'd3'
+
+import { isKubeSecretKey } from '../../../../model/kubernetes/key.ts'
+import type { RevisionRow } from '../../../../model/frames/revisions.ts'
+import type { WalExcerpt } from '../../../../story/side-view.ts'
+import { boxPath, clamp } from '../../../shared/geometry.ts'
+import { fittingLabel, shortenFileName } from '../../../inside/parts.ts'
+import { shapeMark, textMark, type Mark } from '../../../shared/mark.ts'
+import { MONO_CHAR_EMS, wrapText } from '../../../shared/text-width.ts'
+import type { Picture } from '../picture.ts'
+import {
+  findCommand,
+  layOutCommand,
+  measureMetrics,
+  PADDING,
+  type PanelLine,
+  type PanelMetrics,
+} from './terminal.ts'
+
+/** How long a command's output stays, in simulated microseconds. */
+const COMMAND_SHOWN_MICROS = 3_000_000
+
+export function panelMarks(picture: Picture): readonly Mark[] {
+  const { frame, regions, history } = picture
+  const metrics = measureMetrics(regions.note.width, regions.font.small)
+  const selected = history?.rows.findLast(({ index, key }) =>
+    frame.inside?.entry == null ? key === picture.key : index === frame.inside.entry,
+  )
+  if (selected !== undefined)
+    return textPanelMarks(describeRow(selected, picture, metrics), false, picture, metrics)
+  if (frame.inside?.excerpt !== undefined) return excerptMarks(frame.inside.excerpt, picture, metrics)
+  const command = findCommand(frame)
+  if (command !== null && frame.at - command.to > COMMAND_SHOWN_MICROS)
+    return textPanelMarks([{ text: '$', isStrong: false }], true, picture, metrics)
+  if (command !== null)
+    return textPanelMarks(layOutCommand(command, frame.at >= command.to, metrics), true, picture, metrics)
+  const hint = wrapText(frame.t('objectsNote'), metrics.width, metrics.size, 2)
+  return textPanelMarks(
+    hint.map((text) => ({ text, isStrong: false })),
+    false,
+    picture,
+    metrics,
+  )
+}
+
+function describeRow(
+  { main, key, value, object }: RevisionRow,
+  { frame }: Picture,
+  { width, size }: PanelMetrics,
+): readonly PanelLine[] {
+  const change = object === undefined ? (value ?? frame.t('tombstone')) : frame.t('kubeChange', object.change)
+  const facts = frame.t('kubeRevision', { revision: main, change, manager: object?.manager ?? null })
+  return [
+    ...wrapText(key, width / 1.05, size, 1).map((text) => ({ text, isStrong: true })),
+    ...wrapText(
+      isKubeSecretKey(key) ? `${facts} · ${frame.t('kubeSecretHidden')}` : facts,
+      width,
+      size,
+      3,
+    ).map((text) => ({ text, isStrong: false })),
+  ]
+}
+
+function textPanelMarks(
+  all: readonly PanelLine[],
+  mono: boolean,
+  { regions: { note } }: Picture,
+  { size, leading }: PanelMetrics,
+): readonly Mark[] {
+  const room = Math.floor((note.height - 2 * PADDING.y + 1) / leading)
+  const lines = all
+    .slice(0, room)
+    .map((line, i) =>
+      i === room - 1 && all.length > room ? { ...line, text: `${line.text.slice(0, -1)}…` } : line,
+    )
+  const item = { kind: 'label', text: all.map(({ text }) => text).join(' '), box: note } as const
+  return [
+    shapeMark('note', boxPath(note, 10), { fill: 'bg1', item }),
+    ...lines.flatMap(({ text, isStrong }, i) =>
+      // SVG collapses spaces, so each column of a table is placed by itself.
+      Array.from(text.matchAll(/\S+( \S+)*/g), ({ 0: cell, index }) =>
+        textMark(`note:${i}:${index}`, cell, {
+          x: note.x + PADDING.x + index * MONO_CHAR_EMS * size,
+          y: note.y + PADDING.y + i * leading + 0.95 * size,
+          anchor: 'start',
+          size,
+          mono,
+          weight: isStrong ? 640 : 440,
+          fill: isStrong ? 'i1' : 'i2',
+        }),
+      ),
+    ),
+  ]
+}
+
+/** Draws the bytes around a match as a grid of characters. Those that are not printable ASCII are dots. */
+function excerptMarks(
+  excerpt: WalExcerpt,
+  { regions: { note }, frame, view }: Picture,
+  { size, leading, width }: PanelMetrics,
+): readonly Mark[] {
+  const { before, match, after, offset, matches } = excerpt
+  const pitch = MONO_CHAR_EMS * size
+  const columns = Math.floor(width / pitch)
+  const rows = clamp(
+    Math.floor((note.height - 2 * PADDING.y) / leading) - 1,
+    1,
+    Math.ceil((before.length + after.length) / columns),
+  )
+  // The match starts a third of the way into the middle row, or lower if few bytes follow it.
+  const [row, column] = [
+    Math.min(
+      Math.max(Math.floor(rows / 2), rows - 2 - Math.floor(after.length / columns)),
+      Math.floor(before.length / columns) - 1,
+    ),
+    clamp(columns - match.length, 0, Math.floor(columns / 3)),
+  ]
+  const start = Math.max(0, row) * columns + column
+  const bytes = `${before.slice(-start).padStart(start)}${match}${after}`.replaceAll(/[^!-~]/g, '.')
+  const [x, top] = [note.x + PADDING.x, note.y + PADDING.y + leading + 2]
+  const facts = { member: view.member, file: shortenFileName(excerpt.file), offset, matches }
+  const title = frame.t('walExcerpt', facts)
+  const item = { kind: 'label', text: `${title}: ${match}`, box: note } as const
+  const run = (id: string, from: number, to: number, isMatch: boolean): Mark =>
+    textMark(`bytes:${id}`, bytes.slice(from, to), {
+      x: x + (from % columns) * pitch,
+      y: top + Math.floor(from / columns) * leading + 0.95 * size,
+      anchor: 'start',
+      size,
+      mono: true,
+      weight: isMatch ? 700 : 440,
+      fill: isMatch ? 'bg0' : 'i3',
+    })
+  const end = start + Math.min(match.length, columns)
+  const highlight = {
+    x: x + column * pitch - 1,
+    y: top + Math.max(0, row) * leading,
+    width: (end - start) * pitch + 2,
+    height: leading,
+  }
+  const cuts = [
+    ...new Set([
+      ...Array.from({ length: rows + 1 }, (_, i) => Math.min(i * columns, bytes.length)),
+      start,
+      end,
+    ]),
+  ].sort((a, b) => a - b)
+  return [
+    shapeMark('note', boxPath(note, 10), { fill: 'bg1', item }),
+    ...fittingLabel('bytes:title', [title, frame.t('walExcerptBrief', facts)], width, {
+      x,
+      y: note.y + PADDING.y + 0.95 * size,
+      size,
+      weight: 640,
+      fill: 'i1',
+    }),
+    shapeMark('bytes:match', boxPath(highlight, 3), { fill: 'i1' }),
+    ...pairs(cuts).map(([from, to]) => run(String(from), from, to, from === start)),
+  ]
+}

@@ -1,0 +1,344 @@
+import { easeCubicInOut } from 'd3'
+
+import { shortenManager } from '../../../model/kubernetes/revision.ts'
+import type { RevisionRow } from '../../../model/frames/revisions.ts'
+import { arcPath, boxAround, boxPath, circlePath, clamp, formatCoord, lerp, ORIGIN } from '../../shared/geometry.ts'
+import { elide, fallMarks, fittingLabel, slotMarks } from '../../inside/parts.ts'
+import { shapeMark, termFillColor, termLineColor, textMark, transformMarks, type Mark } from '../../shared/mark.ts'
+import { BASELINE_EMS, estimateTextWidth, truncateText } from '../../shared/text-width.ts'
+import { measureGrid } from './grid.ts'
+import {
+  describeItem,
+  emphasisOf,
+  findFeaturedKey,
+  findLane,
+  presenceOf,
+  vacancyOpacity,
+  type LivePiece,
+  type Picture,
+} from './picture.ts'
+
+/** The opacity of a bar that a read passes by, and the width in pixels of a lease's countdown. */
+export const DIMMED_OPACITY = 0.35
+const LEASE_WIDTH = 20
+/** The least room in pixels between two bars for a label. */
+const MIN_LABEL_GAP = 16
+
+/** Draws a lane's line and its key. A long key gets two lines if there is room: its directory, and then its name. */
+export function laneMarks(lane: LivePiece<'lane'>, picture: Picture): readonly Mark[] {
+  const { id, key, count, lease, pose, exit } = lane
+  const { regions, frame, view } = picture
+  const { font, lanes } = regions
+  const width = pose.x - lanes.x - 6
+  const line = shapeMark(`${id}:line`, `M${width + 6} 0H${lanes.width}`, { stroke: 'l1' })
+  const place = { x: lanes.x, y: pose.y, opacity: presenceOf(lane) }
+  if (key === null) {
+    const texts = [frame.t('moreKeys', { n: count }), `+${count}`]
+    const label = fittingLabel(`${id}:label`, texts, width + 4, {
+      y: BASELINE_EMS * font.small,
+      size: font.small,
+    })
+    return transformMarks([line, ...label], place)
+  }
+  const isSelected = key === picture.key
+  const room = width + (lease === null ? 2 : -LEASE_WIDTH)
+  const split = key.lastIndexOf('/', key.length - 2) + 1
+  const isSplit = split > 0 && pose.level >= 32 && estimateTextWidth(key, font.value, 680, true) > room
+  const name = elide(isSplit ? key.slice(split) : key, room, font.value)
+  const y = BASELINE_EMS * font.value + (isSplit ? font.small / 2 + 1 : 0)
+  const box = { x: -4, y: -pose.level / 2, width: width + 4, height: pose.level }
+  const style = { anchor: 'start', mono: true } as const
+  const underline = `M0 ${y + 4}h${estimateTextWidth(name, font.value, 680, true)}`
+  const marks = [
+    line,
+    shapeMark(id, isSelected ? underline : '', {
+      stroke: 'i1',
+      width: 2,
+      item: exit === undefined ? { kind: 'key', member: view.member, text: key, box } : undefined,
+    }),
+    textMark(`${id}:key`, name, { ...style, y, size: font.value, weight: 680 }),
+    ...(isSplit
+      ? [
+          textMark(`${id}:directory`, elide(key.slice(0, split), room, font.small), {
+            ...style,
+            y: y - font.value - 1,
+            size: font.small,
+            fill: 'i3',
+          }),
+        ]
+      : []),
+    ...transformMarks(leaseMarks(lane, picture), { x: width - LEASE_WIDTH / 2, y: 0 }),
+  ]
+  return transformMarks(marks, place)
+}
+
+/** Draws a lease as a ring that runs down. Only the leader counts it down. */
+function leaseMarks({ id, key, lease }: LivePiece<'lane'>, { frame }: Picture): readonly Mark[] {
+  if (lease === null) return []
+  const left = lease.expiresAt === null ? 1 : (lease.expiresAt - frame.at) / lease.ttlMicros
+  const item = { kind: 'lease', text: key ?? '', box: boxAround(ORIGIN, 16, 16) } as const
+  return [
+    shapeMark(`${id}:lease`, circlePath(7), { stroke: 'l2', width: 3, item }),
+    shapeMark(`${id}:lease:left`, arcPath(7, 0, clamp(360 * left, 0.1, 359.9)), { stroke: 'i1', width: 3 }),
+  ]
+}
+
+/** Returns the width in pixels of a revision's dot. It is a circle unless its number needs more room. */
+function dotWidth(main: number, barHeight: number, { regions }: Picture): number {
+  return Math.max(dotHeight(barHeight), estimateTextWidth(String(main), regions.font.small, 680, true) + 6)
+}
+
+function dotHeight(barHeight: number): number {
+  return Math.max(18, 0.72 * barHeight)
+}
+
+/** Returns how far right of its place a new bar still is, while the columns move left to make room for it. */
+function scrollOf({ pose, enter }: LivePiece<'bar' | 'speck'>, picture: Picture): number {
+  const before = enter?.phase === 'tick' ? enter.transition.before.revisions : null
+  if (enter === undefined || before === null || before.apiServer !== undefined) return 0
+  const { head, pitch } = measureGrid(before, picture)
+  return clamp(head - pose.x, 0, pitch) * (1 - easeCubicInOut(enter.transition.phases.get('tick') ?? 1))
+}
+
+/** Draws a value as a bar with its revision's dot, or a delete as a tombstone. `layer` lets a line pass between the two. */
+export function barMarks(bar: LivePiece<'bar'>, layer: 'body' | 'text', picture: Picture): readonly Mark[] {
+  const { pose, enter, exit } = bar
+  const lane = findLane(picture, bar.lane)
+  if (lane === undefined || pose.opacity <= 0) return []
+  const { y, height } = lane.pose
+  // A new bar grows out of its dot. One that is rebuilt does so once its dot has risen from its row.
+  const risen = enter?.phase === 'rebuild' ? easeCubicInOut(clamp(enter.progress / 0.6)) : 1
+  const grown =
+    enter?.phase === 'tick'
+      ? easeCubicInOut(enter.transition.phases.get('tick') ?? 1)
+      : enter?.phase === 'rebuild'
+        ? easeCubicInOut(clamp((enter.progress - 0.6) / 0.4))
+        : 1
+  const width = Math.max(height, pose.width * grown)
+  const marks = (layer === 'body' ? bodyMarks : textMarks)(bar, width, lane, picture)
+  const entered =
+    enter?.phase === 'tick'
+      ? 3 * grown - 0.8
+      : enter?.phase === 'rebuild'
+        ? 5 * enter.progress
+        : (enter?.progress ?? 1)
+  const opacity = clamp(pose.opacity) * clamp(entered) * (enter?.phase === 'rebuild' ? 1 : presenceOf(lane))
+  const at = { x: pose.x + scrollOf(bar, picture), y: lerp(picture.regions.rows.y + height / 2, y, risen) }
+  if (exit?.phase === 'fall') {
+    const box = { x: at.x, y: y - height / 2, width, height }
+    return [
+      ...slotMarks(
+        `${bar.id}:vacancy`,
+        box,
+        layer === 'body' ? vacancyOpacity(bar) : 0,
+        undefined,
+        height / 4,
+      ),
+      ...fallMarks(marks, at, exit.progress, opacity, (12 * height) / width),
+    ]
+  }
+  return transformMarks(marks, { ...at, opacity: opacity * (1 - (exit?.progress ?? 0)) })
+}
+
+/** Links each revision of a featured key to its row. The link grows as the row drops. */
+export function rowLinkMarks(bar: LivePiece<'bar'>, picture: Picture): readonly Mark[] {
+  const { id, row, hue, pose, enter } = bar
+  const lane = findLane(picture, bar.lane)?.pose
+  if (lane === undefined || row.key !== findFeaturedKey(picture)) return []
+  const dropped = easeCubicInOut(enter?.transition.phases.get('store') ?? 1)
+  const isInColumn = picture.all('row').find((one) => one.row === row)?.pose.opacity ?? 0
+  const link = shapeMark(
+    `${id}:link`,
+    `M0 ${lane.y}V${formatCoord(lerp(lane.y, picture.regions.rows.y, dropped))}`,
+    {
+      x: pose.x + lane.height / 2,
+      stroke: termLineColor(hue),
+      width: 2,
+      opacity: presenceOf(bar) * clamp(isInColumn),
+    },
+  )
+  return dropped > 0 ? [link] : []
+}
+
+/** Returns the outline of a bar: round where its dot is, and nearly square where it ends. */
+function barPath(width: number, height: number): string {
+  const [r, end] = [height / 2, height / 6]
+  const [length, rise] = [width - r - end, height - 2 * end].map(formatCoord)
+  return `M${r} ${-r}h${length}q${end} 0 ${end} ${end}v${rise}q0 ${end} ${-end} ${end}H${r}a${r} ${r} 0 0 1 0 ${-height}Z`
+}
+
+function bodyMarks(
+  bar: LivePiece<'bar'>,
+  width: number,
+  lane: LivePiece<'lane'>,
+  picture: Picture,
+): readonly Mark[] {
+  const { id, row, hue, label, exit } = bar
+  const { height } = lane.pose
+  const { dim, highlight, isDoomed } = emphasisOf(bar, picture)
+  const box = { x: 0, y: -height / 2, width, height }
+  const item = {
+    ...describeItem(row, picture),
+    kind: 'revision',
+    text: [label, row.key, ...listChangeTexts(row, picture).slice(0, 1)].join(' '),
+    box,
+  } as const
+  const d = row.value === null ? '' : barPath(width, height)
+  return [
+    shapeMark(id, d, { fill: 'bg0', item: exit === undefined ? item : undefined }),
+    isDoomed
+      ? shapeMark(`${id}:doomed`, d, { stroke: termLineColor(hue), width: 1.5, dash: [4, 4] })
+      : shapeMark(`${id}:fill`, d, { fill: termFillColor(hue), opacity: lerp(1, DIMMED_OPACITY, dim) }),
+    ...(highlight > 0
+      ? [shapeMark(`${id}:highlight`, d, { stroke: 'i1', width: 2, opacity: highlight })]
+      : []),
+  ]
+}
+
+function textMarks(
+  bar: LivePiece<'bar'>,
+  width: number,
+  lane: LivePiece<'lane'>,
+  picture: Picture,
+): readonly Mark[] {
+  const { id, row, hue } = bar
+  const { height } = lane.pose
+  const { font } = picture.regions
+  const { dim, highlight, isDoomed } = emphasisOf(bar, picture)
+  const inset = (height - dotHeight(height)) / 2
+  const dot = {
+    x: inset,
+    y: -dotHeight(height) / 2,
+    width: row.value === null ? dotHeight(height) : dotWidth(row.main, height, picture),
+    height: dotHeight(height),
+  }
+  const [center, x] = [dot.x + dot.width / 2, dot.x + dot.width + Math.max(2, inset)]
+  const room = width - x - 1
+  const { text, size, mono } = (row.object === undefined ? fitValue : fitChange)(row, room, height, picture)
+  const isPale = dim > 0.5 || isDoomed || row.value === null
+  const end = x + estimateTextWidth(text, size, 640, mono)
+  const arm = 0.2 * dot.height
+  return [
+    ...(row.value === null
+      ? [
+          shapeMark(`${id}:dot`, boxPath(dot, dot.height), {
+            fill: 'bg0',
+            stroke: highlight > 0.5 ? 'i1' : termLineColor(hue),
+            width: 2,
+            dash: isDoomed ? [3, 3] : [],
+          }),
+          shapeMark(`${id}:cross`, `M${-arm} ${-arm}L${arm} ${arm}M${arm} ${-arm}L${-arm} ${arm}`, {
+            x: center,
+            stroke: 'i1',
+            width: 2,
+            round: true,
+          }),
+        ]
+      : [
+          shapeMark(`${id}:dot`, boxPath(dot, dot.height), {
+            fill: highlight > 0.5 ? 'i1' : termLineColor(hue),
+          }),
+          textMark(`${id}:revision`, String(row.main), {
+            x: center,
+            y: BASELINE_EMS * font.small,
+            size: font.small + Number(dot.height > (row.main < 100 ? 30 : 36) && row.main < 1000) * 2,
+            mono: true,
+            weight: 680,
+            fill: highlight > 0.5 ? 'bg0' : 'on-term',
+          }),
+        ]),
+    textMark(`${id}:value`, text, {
+      x,
+      y: BASELINE_EMS * size,
+      anchor: 'start',
+      size,
+      mono,
+      weight: isPale ? 440 : mono ? 640 : 540,
+      fill: isPale ? 'i3' : 'i1',
+    }),
+    ...(isDoomed ? [shapeMark(`${id}:struck`, `M${x - 2} 0H${end + 2}`, { stroke: 'i1', width: 1.5 })] : []),
+    ...versionMarks(bar, { end, width }, lane, picture),
+  ]
+}
+
+interface BarText {
+  readonly text: string
+  readonly size: number
+  readonly mono: boolean
+}
+
+/** Fits a value into `room` pixels of a bar. It first gets smaller, then proportional, and then shorter. */
+function fitValue(row: RevisionRow, room: number, height: number, { regions: { font } }: Picture): BarText {
+  const value = row.value ?? String(row.main)
+  const inset = (height - dotHeight(height)) / 2
+  const fits = (size: number): boolean => estimateTextWidth(value, size, 640, true) <= room - inset
+  const size = [font.value, font.value - 2].find((one) => one >= font.small && fits(one)) ?? font.small
+  const mono = fits(font.small)
+  return { text: room < size ? '' : truncateText(value, room, size, mono), size, mono }
+}
+
+/** Picks the longest description of an object's change that fits into `room` pixels, or else a short one in small text. */
+function fitChange(row: RevisionRow, room: number, height: number, picture: Picture): BarText {
+  const { small, value } = picture.regions.font
+  const size = clamp(height / 2, small, value + 2)
+  const texts = listChangeTexts(row, picture)
+  const options = [
+    ...texts.map((text) => ({ text, size })),
+    ...texts.slice(-1).map((text) => ({ text, size: small })),
+  ]
+  const fitting = options.find((one) => estimateTextWidth(one.text, one.size, 540) <= room - 2)
+  return { text: '', size, ...fitting, mono: false }
+}
+
+/** Returns the texts that say how a Kubernetes object changed, longest first. Any other row has none. */
+function listChangeTexts({ object, value }: RevisionRow, { frame }: Picture): readonly string[] {
+  if (object === undefined || value === null) return []
+  const change = frame.t('kubeChange', object.change)
+  const writer = object.manager === null ? [] : [`${change} · ${shortenManager(object.manager)}`]
+  return [...writer, change, frame.t('kubeChangeBrief', object.change)]
+}
+
+/** States the version of a selected or re-created key, and names a tombstone: below the bar, or else after its text. */
+function versionMarks(
+  { id, row, isRecreated }: LivePiece<'bar'>,
+  { end, width }: { readonly end: number; readonly width: number },
+  { pose }: LivePiece<'lane'>,
+  picture: Picture,
+): readonly Mark[] {
+  const { frame, key } = picture
+  const { font } = picture.regions
+  if (row.value !== null && (row.object !== undefined || (row.key !== key && !isRecreated))) return []
+  const versions = [
+    ...(isRecreated ? [frame.t('newGeneration')] : []),
+    frame.t('version', { n: row.version }),
+    `v${row.version}`,
+  ]
+  const texts = row.value === null ? [frame.t('tombstone')] : versions
+  const style = { size: font.small, fill: 'i2' } as const
+  // The link to the row runs down from the dot.
+  const indent = row.key === findFeaturedKey(picture) ? pose.height / 2 + 2 : 0
+  return pose.level - pose.height >= MIN_LABEL_GAP
+    ? fittingLabel(`${id}:version`, texts, width - indent - 2, {
+        ...style,
+        x: indent + 4,
+        y: pose.height / 2 + font.small + 1,
+      })
+    : fittingLabel(`${id}:version`, texts, width - end - 12, {
+        ...style,
+        x: end + 6,
+        y: BASELINE_EMS * font.small,
+      })
+}
+
+/** Draws a write to a key without a lane as a small dot. Selecting it gives the key a lane. */
+export function speckMarks(speck: LivePiece<'speck'>, picture: Picture): readonly Mark[] {
+  const { id, row, pose, exit } = speck
+  const lane = findLane(picture, speck.lane)
+  if (lane === undefined) return []
+  const box = boxAround(ORIGIN, 24, 24)
+  const item = { kind: 'key', member: picture.view.member, text: row.key, box } as const
+  const marks = [shapeMark(id, circlePath(6), { fill: 'l3', item: exit === undefined ? item : undefined })]
+  const at = { x: pose.x + scrollOf(speck, picture) + lane.pose.height / 2, y: lane.pose.y }
+  if (exit?.phase === 'fall') return fallMarks(marks, at, exit.progress, pose.opacity)
+  return transformMarks(marks, { ...at, opacity: presenceOf(speck) * presenceOf(lane) })
+}

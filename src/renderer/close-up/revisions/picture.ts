@@ -1,0 +1,123 @@
+import type { RevisionRow, RevisionsView } from '../../../model/frames/revisions.ts'
+import type { Frame } from '../../shared/frame.ts'
+import { clamp } from '../../shared/geometry.ts'
+import { blendStates, findPhase, type Blend, type Live } from '../../inside/choreography.ts'
+import type { MarkItem } from '../../shared/mark.ts'
+import type { CloseUpInput } from '../input.ts'
+import type { Viewpoint } from './grid.ts'
+import { measurePanelHeight } from './kubernetes/terminal.ts'
+import { REVISIONS_CHOREOGRAPHY, type Phase } from './phases.ts'
+import { isCurrentAt, layoutPieces, type Piece, type PieceKind, type Value } from './pieces.ts'
+import { measureObjectRegions, measureRegions } from './regions.ts'
+
+export type LivePiece<K extends PieceKind = PieceKind> = Live<Piece<K>, Phase>
+
+/** The close-up at the playhead: everything that its parts are drawn from. */
+export interface Picture extends Viewpoint, Blend<Piece, Phase> {
+  readonly frame: Frame
+  /** The newest state's history, or null if the member has no readable db. */
+  readonly history: RevisionsView | null
+}
+
+export function buildPicture({ frame, space, steps }: CloseUpInput): Picture | null {
+  const objects = steps.at(-1)?.view.revisions
+  const viewpoint = {
+    regions:
+      objects?.apiServer === undefined
+        ? measureRegions(space)
+        : measureObjectRegions(space, measurePanelHeight(space, frame), objects.lanes.length + 1),
+    key: frame.inside?.key ?? null,
+    line: frame.inside?.line ?? null,
+  }
+  const blend = blendStates(steps, layoutPieces(viewpoint), REVISIONS_CHOREOGRAPHY, frame)
+  if (blend === null) return null
+  const picture = { ...viewpoint, ...blend, frame, history: blend.view.revisions }
+  return { ...picture, all: (kind) => blend.all(kind).map((piece) => throughSnapshot(piece, picture)) }
+}
+
+/** A snapshot replaces the whole db, so even the pieces that both states have leave and then enter, from left to right. */
+function throughSnapshot<P extends LivePiece>(piece: P, picture: Picture): P {
+  const swap = findPhase(picture, 'swap')
+  if (swap === null) return piece
+  const { progress, transition } = swap
+  const isInDb = ['row', 'overflow', 'fold', 'compactionLine'].includes(piece.kind)
+  const phase = progress < 1 ? 'discard' : isInDb ? 'restore' : 'rebuild'
+  const { x, width } = picture.regions.lanes
+  const delay = clamp((piece.pose.x - x) / width)
+  const share = transition.phases.get(phase) ?? 1
+  // The new db arrives in one piece.
+  const passage = { phase, transition, progress: phase === 'restore' ? share : clamp(2 * share - delay) }
+  if (phase === 'discard') return { ...piece, exit: passage }
+  return piece.enter?.transition === transition || piece.enter === undefined
+    ? { ...piece, enter: passage }
+    : piece
+}
+
+/** Returns the opacity of a piece that fades in and out. */
+export function presenceOf({ pose, enter, exit }: LivePiece): number {
+  return clamp(pose.opacity) * (enter?.progress ?? 1) * (1 - (exit?.progress ?? 0))
+}
+
+/** Returns how far the member's memory is there, from 0 while it is down to 1 while it runs. */
+export function memoryPresence(picture: Picture): number {
+  if (picture.view.memory === null) return 1 - (findPhase(picture, 'crash')?.progress ?? 1)
+  const starting = picture.transitions.findLast(({ before }) => before.memory === null)
+  return starting?.phases.get('open') ?? 1
+}
+
+export function findLane({ all }: Picture, id: string): LivePiece<'lane'> | undefined {
+  return all('lane').find((lane) => lane.id === id)
+}
+
+/** Returns the opacity of the outline that a compacted piece leaves behind, until the columns close up. */
+export function vacancyOpacity({ pose, exit }: LivePiece): number {
+  if (exit?.phase !== 'fall') return 0
+  return (
+    clamp(pose.opacity) *
+    clamp(3 * exit.progress) *
+    (1 - clamp(3 * (exit.transition.phases.get('close') ?? 1)))
+  )
+}
+
+/** How a value stands out, each from 0 to 1. */
+export interface Emphasis {
+  /** How far it recedes, because a read passes it by. */
+  readonly dim: number
+  /** How far it is marked as the answer to a read, or as selected. */
+  readonly highlight: number
+  /** Whether the compaction that the user is placing would delete it. */
+  readonly isDoomed: boolean
+}
+
+/** Returns the key whose history a demo is about, or null. */
+export function findFeaturedKey({ frame, key }: Picture): string | null {
+  return frame.demo?.id === 'revision-history' ? key : null
+}
+
+export function emphasisOf(value: Value, picture: Picture): Emphasis {
+  const { all, line, frame } = picture
+  const { row, until } = value
+  // Beside a featured key, only the newest write stands out.
+  const counter = all('counter').find(({ revision }) => revision === row.main)
+  const isAside = (findFeaturedKey(picture) ?? row.key) !== row.key
+  const receded = isAside ? (counter === undefined ? 1 : (counter.exit?.progress ?? 0)) : 0
+  let [dim, highlight] = [receded, Number(row.index > 0 && row.index === frame.inside?.entry)]
+  for (const request of all('request')) {
+    if (request.error !== null) continue
+    if (!isCurrentAt(value, request.revision) || value.hue === 0) dim += presenceOf(request)
+    else if (request.lanes.includes(row.key) && row.value !== null) highlight += presenceOf(request)
+  }
+  const isDoomed =
+    line?.kind === 'compact' && (until <= line.revision || (row.value === null && row.main < line.revision))
+  return { dim: clamp(dim), highlight: clamp(highlight), isDoomed }
+}
+
+/** Returns the text of a write, such as `city=oslo`. */
+export function formatWrite({ key, value }: Pick<RevisionRow, 'key' | 'value'>, { frame }: Picture): string {
+  return frame.t('entry', { kind: value === null ? 'delete' : 'put', key, value: value ?? '', subject: '' })
+}
+
+/** Returns the fields that a revision's dot and its row have in common as drawn items. */
+export function describeItem({ main, index, term }: RevisionRow, { view }: Picture): Partial<MarkItem> {
+  return { revision: main, member: view.member, entry: index > 0 ? { index, term } : undefined }
+}

@@ -1,0 +1,84 @@
+import { clamp, type Box } from '../../shared/geometry.ts'
+import type { CloseUpSpace } from '../layout.ts'
+
+/** Where the parts of the close-up are, whatever the data. All numbers are stage pixels. */
+export interface Regions {
+  readonly density: 'roomy' | 'compact' | 'narrow'
+  /** The font sizes of details, of keys and values, and of headings. */
+  readonly font: { readonly small: number; readonly value: number; readonly title: number }
+  readonly title: Box
+  /** The lanes and the db's rows, each with their labels. */
+  readonly lanes: Box
+  readonly rows: Box
+  /** The centers of the read line's handle, above the lanes, and of the compaction line's, below the rows. */
+  readonly readY: number
+  readonly compactionY: number
+  /** The list of a read's results, beside the lanes. Null on a narrow stage, where the note has them. */
+  readonly results: Box | null
+  readonly note: Box
+  /** Set for a store that Kubernetes uses. Its picture has no rows, and its note is as wide as the stage. */
+  readonly controlPlane?: Box
+}
+
+export const HANDLE_HEIGHT = 24
+/** A wide area that is lower or narrower than this gets smaller text and rows. */
+const MIN_ROOMY = { width: 860, height: 380 }
+
+/** A narrower control plane, in pixels, takes two rows. */
+export const MIN_CONTROL_PLANE_WIDTH = 820
+/** The height in pixels that the note tries to leave to each lane. */
+const OBJECT_LANE_HEIGHT = 34
+
+export function measureRegions({ area, isNarrow, minFontSize: small }: CloseUpSpace): Regions {
+  const isRoomy = area.width >= MIN_ROOMY.width && area.height >= MIN_ROOMY.height
+  const font = { small, value: small + (isRoomy ? 4 : 1), title: small + (isRoomy ? 6 : 2) }
+  const [gutter, gap] = [isNarrow ? 0 : clamp(0.18 * area.width, 160, 240), isRoomy ? 22 : 8]
+  const width = area.width - (isNarrow ? 0 : gutter + 20)
+  const title = { ...area, height: font.title + (isRoomy ? 12 : 3) }
+  const noteHeight = isNarrow ? 3 * (small + 2) + 6 : 0
+  const bottom = area.y + area.height - noteHeight
+  const rowsHeight = isRoomy ? clamp(0.19 * area.height, 72, 120) : 3 * (small + 3) + 6
+  const rows = { x: area.x, y: bottom - HANDLE_HEIGHT - gap / 2 - 1 - rowsHeight, width, height: rowsHeight }
+  const lanesY = title.y + title.height + HANDLE_HEIGHT + 2
+  const lanes = { x: area.x, y: lanesY, width, height: rows.y - gap - lanesY }
+  const side = { x: area.x + area.width - gutter, width: gutter }
+  const resultsY = lanesY - HANDLE_HEIGHT - 2
+  return {
+    density: isNarrow ? 'narrow' : isRoomy ? 'roomy' : 'compact',
+    font,
+    title,
+    lanes,
+    rows,
+    readY: lanesY - HANDLE_HEIGHT / 2 - 2,
+    compactionY: rows.y + rows.height + gap / 2 + HANDLE_HEIGHT / 2,
+    results: isNarrow ? null : { ...side, y: resultsY, height: rows.y - gap / 2 - 4 - resultsY },
+    note: isNarrow
+      ? { ...area, y: bottom, height: noteHeight }
+      : { ...side, y: rows.y - gap / 2 + 4, height: bottom - rows.y + gap / 2 - 4 },
+  }
+}
+
+/** Measures the picture of a store that Kubernetes uses. The note gives way to the lanes, down to its least height. */
+export function measureObjectRegions(
+  space: CloseUpSpace,
+  noteHeight: { readonly least: number; readonly most: number },
+  laneCount: number,
+): Regions {
+  const { area } = space
+  const { density, font } = measureRegions(space)
+  const isStacked = density === 'narrow' || area.width < MIN_CONTROL_PLANE_WIDTH
+  const controlPlane = { ...area, height: isStacked ? 100 : density === 'roomy' ? 68 : 58 }
+  const title = { ...area, y: area.y + controlPlane.height, height: HANDLE_HEIGHT }
+  const [lanesY, bottom] = [title.y + title.height, area.y + area.height]
+  const wanted = clamp(
+    lanesY + laneCount * OBJECT_LANE_HEIGHT,
+    bottom - noteHeight.most,
+    bottom - noteHeight.least,
+  )
+  const noteY = Math.max(wanted, lanesY + 2 * OBJECT_LANE_HEIGHT)
+  const note = { ...area, y: noteY, height: bottom - noteY }
+  const lanes = { ...area, y: lanesY, height: note.y - 4 - lanesY }
+  const rows = { ...lanes, y: lanes.y + lanes.height - 4, height: 0 }
+  const y = rows.y - HANDLE_HEIGHT / 2 + 4
+  return { density, font, controlPlane, title, lanes, rows, readY: y, compactionY: y, results: null, note }
+}

@@ -1,0 +1,162 @@
+import { easeCubicInOut } from 'd3'
+
+import { boxCenter, clamp } from '../../shared/geometry.ts'
+import { fittingLabel, slotMarks } from '../../inside/parts.ts'
+import { textMark, type Mark } from '../../shared/mark.ts'
+import { estimateTextWidth } from '../../shared/text-width.ts'
+import type { CloseUpInput } from '../input.ts'
+import { measureGrid } from './grid.ts'
+import { noteMarks, resultsMarks } from './gutter.ts'
+import { objectsCloseUpMarks } from './kubernetes/objects-close-up.ts'
+import { barMarks, laneMarks, rowLinkMarks, speckMarks } from './lanes.ts'
+import {
+  compactedLabelMarks,
+  compactedShadeMarks,
+  compactionLineMarks,
+  isCounterOnLine,
+  readLineMarks,
+} from './lines.ts'
+import { buildPicture, memoryPresence, presenceOf, type Picture } from './picture.ts'
+import { foldMarks, overflowMarks, rowMarks } from './rows.ts'
+import { canceledWatchMarks, cursorMarks, lookupMarks, readTokenMarks, writeTokenMarks } from './tokens.ts'
+
+/** Draws a member's key history: a lane per key, a column per revision, and the db's rows below (README.md). */
+export function revisionsCloseUpMarks(input: CloseUpInput): readonly Mark[] {
+  const picture = buildPicture(input)
+  if (picture === null) return []
+  if (picture.regions.controlPlane !== undefined)
+    return [...counterMarks(picture), ...emptyMarks(picture), ...objectsCloseUpMarks(picture)]
+  const { all } = picture
+  return [
+    ...headingMarks(picture),
+    ...(isCounterOnLine(picture) ? [] : counterMarks(picture)),
+    ...resultsMarks(picture),
+    ...noteMarks(picture),
+    ...all('compactionLine').flatMap((line) => compactedShadeMarks(line, picture)),
+    ...emptyMarks(picture),
+    ...all('lane').flatMap((lane) => laneMarks(lane, picture)),
+    ...all('bar').flatMap((bar) => rowLinkMarks(bar, picture)),
+    ...all('speck').flatMap((speck) => speckMarks(speck, picture)),
+    ...all('bar').flatMap((bar) => barMarks(bar, 'body', picture)),
+    ...all('compactionLine').flatMap((line) => compactionLineMarks(line, picture)),
+    ...all('readLine').flatMap((line) => readLineMarks(line, picture)),
+    ...all('bar').flatMap((bar) => barMarks(bar, 'text', picture)),
+    ...all('row').flatMap((row) => rowMarks(row, picture)),
+    ...all('overflow').flatMap((overflow) => overflowMarks(overflow, picture)),
+    ...all('fold').flatMap((fold) => [...compactedLabelMarks(fold, picture), ...foldMarks(fold, picture)]),
+    ...all('request').flatMap((request) => [
+      ...lookupMarks(request, picture),
+      ...canceledWatchMarks(request, picture),
+    ]),
+    ...all('cursor').flatMap((cursor) => cursorMarks(cursor, picture)),
+    ...all('bar').flatMap((bar) => writeTokenMarks(bar, picture)),
+    ...all('readLine').flatMap((line) => readTokenMarks(line, picture)),
+  ]
+}
+
+/** The width in pixels of the counter's label and the gaps around it, at the end of the heading's line. */
+const COUNTER_LABEL_WIDTH = 80
+
+/** Returns the font size of the counter's digits and their width, in pixels. */
+function measureCounter({ regions: { font }, all }: Picture) {
+  const size = font.title + 4
+  const widths = all('counter').map(({ revision }) => estimateTextWidth(String(revision), size, 700, true))
+  return { size, width: Math.max(0, ...widths) }
+}
+
+function headingMarks(picture: Picture): readonly Mark[] {
+  const { frame, regions, history } = picture
+  const { title, rows, font, density } = regions
+  const style = { x: title.x, anchor: 'start', size: font.title, weight: 680 } as const
+  const [name, y] = [frame.t('lanesTitle'), title.y + font.title]
+  const after = estimateTextWidth(name, font.title, 680) + 6
+  const room = title.width - after - COUNTER_LABEL_WIDTH - measureCounter(picture).width
+  const subtitle = frame.t(density === 'narrow' ? 'rowsSubtitleBrief' : 'rowsSubtitle').split('\n')
+  const newerRows = history === null ? 0 : measureGrid(history, picture).newerRows
+  const newer = {
+    x: rows.x + rows.width,
+    y: regions.compactionY + 4,
+    anchor: 'end',
+    size: font.small,
+  } as const
+  return [
+    textMark('index:title', name, { ...style, y }),
+    ...fittingLabel('index:subtitle', [frame.t('lanesSubtitle')], room, {
+      x: title.x + after,
+      y,
+      size: font.title - 2,
+    }),
+    textMark('db:title', frame.t('rowsTitle'), { ...style, y: rows.y + font.title }),
+    ...subtitle.map((line, i) =>
+      textMark(`db:subtitle:${i}`, line, {
+        x: title.x,
+        y: rows.y + font.title + (i + 1) * (font.value + 3),
+        anchor: 'start',
+        size: font.value - 1,
+        fill: 'i3',
+      }),
+    ),
+    ...fittingLabel(
+      'db:newer',
+      newerRows > 0 ? [frame.t('newerRows', { n: newerRows }), `+${newerRows} ›`] : [],
+      rows.width / 4,
+      newer,
+    ),
+  ]
+}
+
+/** Draws the store's revision as a counter that rolls on. */
+function counterMarks(picture: Picture): readonly Mark[] {
+  const {
+    frame,
+    regions: { title, font },
+    all,
+  } = picture
+  const counters = all('counter')
+  const [x, y] = [title.x + title.width, title.y + font.title]
+  const { size, width } = measureCounter(picture)
+  const opacity = clamp(counters.reduce((sum, counter) => sum + presenceOf(counter), 0))
+  return [
+    ...fittingLabel('counter:label', [frame.t('revisionCounter')], Infinity, {
+      x: x - width - 6,
+      y,
+      anchor: 'end',
+      size: font.title - 2,
+      opacity,
+    }),
+    ...counters.flatMap((counter) => {
+      const { id, revision, enter, exit } = counter
+      const roll = easeCubicInOut(enter?.progress ?? 1) + easeCubicInOut(exit?.progress ?? 0) - 1
+      const style = { x, y: y - 0.6 * size * roll, anchor: 'end', size, mono: true, weight: 700 } as const
+      const text = String(revision)
+      const item = { kind: 'label', text, box: { x: -width, y: -size, width, height: size } } as const
+      return presenceOf(counter) > 0
+        ? textMark(id, text, {
+            ...style,
+            opacity: presenceOf(counter),
+            item: exit === undefined ? item : undefined,
+          })
+        : []
+    }),
+  ]
+}
+
+/** Says why there are no lanes: memory is gone, or there are no keys. */
+function emptyMarks(picture: Picture): readonly Mark[] {
+  const { frame, view, regions, all } = picture
+  const { lanes, font } = regions
+  const dark = 1 - memoryPresence(picture)
+  const isDown = dark > 0 || view.memory === null
+  if (!isDown && view.revisions?.keyCount !== 0) return []
+  const opacity = clamp(3 * (isDown ? dark : 1 - Math.max(0, ...all('lane').map(presenceOf))) - 2)
+  const text = frame.t(isDown ? 'memoryEmpty' : 'noKeys')
+  return [
+    ...slotMarks('index:outline', lanes, isDown ? opacity : 0, undefined, 10),
+    ...fittingLabel('index:empty', [text], lanes.width, {
+      ...boxCenter(lanes),
+      anchor: 'middle',
+      size: font.title,
+      opacity,
+    }),
+  ]
+}

@@ -1,0 +1,112 @@
+import { max } from 'd3'
+
+import type { WalSegmentView, WalView } from '../../../model/frames/storage.ts'
+import type { Box } from '../../shared/geometry.ts'
+import type { DemoOptions } from '../../shared/input.ts'
+import type { CloseUpSpace } from '../layout.ts'
+
+/** The three bands of the WAL close-up, in stage pixels, and its font sizes. */
+export interface WalGeometry {
+  readonly isNarrow: boolean
+  /** Whether to draw the purge's timer and bracket, and the db and the snapshot file. A demo has only those that it is about. */
+  readonly hasPurge: boolean
+  readonly hasFiles: boolean
+  /** Whether the heading counts the entries toward the next snapshot, in place of the size limit. */
+  readonly hasCounter: boolean
+  /** Whether to point out the bytes beyond the limit. */
+  readonly hasOvershoot: boolean
+  /** Whether only the open segment and one that has just been closed get a row. */
+  readonly isTailOnly: boolean
+  /** The title and the limit's label, or the Raft log while the member is down or restarting. */
+  readonly heading: Box
+  /** The segments. Byte 0 is at its left edge. The purge's bracket is to its right. */
+  readonly rows: Box
+  /** The purge's timer, the db and the snapshot file. */
+  readonly footer: Box
+  readonly font: {
+    readonly small: number
+    readonly label: number
+    readonly name: number
+    readonly title: number
+  }
+}
+
+/** The width in pixels to the right of the segments, for the bracket and its label. */
+const GUTTER = { wide: 116, narrow: 14 }
+/** A lower area, in pixels, gets thinner bands and smaller text. */
+const MIN_ROOMY_HEIGHT = 380
+/** The height in pixels of an empty footer, and the factor by which it grows when its files are the subject. */
+const [EMPTY_FOOTER_HEIGHT, FEATURED_FOOTER_SCALE] = [8, 1.4]
+
+export function measureWal(
+  { area, isNarrow, minFontSize }: CloseUpSpace,
+  demo?: DemoOptions['id'],
+): WalGeometry {
+  const isSmall = isNarrow || area.height < MIN_ROOMY_HEIGHT
+  const [headingHeight, filesHeight] = isSmall ? [30, 36] : [42, 50]
+  const demoFooterHeight =
+    demo === 'snapshot' ? Math.round(FEATURED_FOOTER_SCALE * filesHeight) : EMPTY_FOOTER_HEIGHT
+  const footerHeight = demo === undefined ? filesHeight : demoFooterHeight
+  const hasPurge = demo === undefined || demo === 'purge'
+  const label = Math.max(minFontSize, isSmall ? 12 : 15)
+  return {
+    isNarrow,
+    hasPurge,
+    hasFiles: demo === undefined || demo === 'snapshot',
+    hasCounter: demo === 'snapshot',
+    hasOvershoot: demo === undefined || demo === 'wal-rotation',
+    isTailOnly: demo === 'wal-rotation',
+    heading: { ...area, height: headingHeight },
+    rows: {
+      x: area.x,
+      y: area.y + headingHeight,
+      width: area.width - (isNarrow || !hasPurge ? GUTTER.narrow : GUTTER.wide),
+      height: area.height - headingHeight - footerHeight,
+    },
+    footer: { ...area, y: area.y + area.height - footerHeight, height: footerHeight },
+    // The characters of a name are a whole number of pixels wide, so that hinting cannot shift its parts.
+    font: { small: minFontSize, label, name: label > 13 ? 15 : 40 / 3, title: isSmall ? 16 : 20 },
+  }
+}
+
+/** The numbers of bytes that the width of the rows may stand for. Few and far apart, so that the scale rarely changes. */
+const SPANS = [1280, 1440, 1920, 2560, 3840, 5120]
+/** The bytes by which a segment of small records usually overshoots the limit. */
+const USUAL_OVERSHOOT = 240
+/** A window shows at least this many of its largest recent record. */
+const MIN_RECORDS_IN_WINDOW = 4
+/** The share of a window that records may fill before it scrolls, and the share by which it then scrolls. */
+const [WINDOW_FILL, WINDOW_STEP] = [0.7, 0.35]
+
+/** How bytes map to the width of the rows. */
+export interface ByteScale {
+  /** The number of bytes that the width stands for. */
+  readonly span: number
+  /** Whether the limit is too large to draw, as at etcd's real 64 MB. Each row is then a window on its segment's last bytes. */
+  readonly isWindowed: boolean
+}
+
+export function pickByteScale({ segments, segmentBytes }: WalView): ByteScale {
+  const longest = max(segments, ({ bytes }) => bytes) ?? 0
+  const needed = Math.max(segmentBytes + USUAL_OVERSHOOT, longest)
+  const span = SPANS.find((one) => one >= needed)
+  if (span !== undefined) return { span, isWindowed: false }
+  const entries = segments.flatMap(({ records }) => records.filter(({ type }) => type === 'entry'))
+  const wanted = MIN_RECORDS_IN_WINDOW * (max(entries.slice(-8), ({ bytes }) => bytes) ?? 0)
+  const roundUp = (bytes: number): number => 1280 * 2 ** Math.max(0, Math.ceil(Math.log2(bytes / 1280)))
+  // A few large records fill the limit, so they are still wide enough on a scale that includes it.
+  return segmentBytes <= 8 * wanted && needed <= 16 * wanted
+    ? { span: roundUp(needed), isWindowed: false }
+    : { span: roundUp(wanted), isWindowed: true }
+}
+
+/** Returns the offset in a segment that is at the left edge of its row. */
+export function windowOrigin({ bytes }: WalSegmentView, { span, isWindowed }: ByteScale): number {
+  const step = WINDOW_STEP * span
+  return isWindowed ? step * Math.max(0, Math.ceil((bytes - WINDOW_FILL * span) / step)) : 0
+}
+
+/** Returns the position of the limit line, as a share of the rows' width. A limit that is too large to draw is at the end. */
+export function limitShare({ segmentBytes }: WalView, { span, isWindowed }: ByteScale): number {
+  return isWindowed ? 1 : segmentBytes / span
+}

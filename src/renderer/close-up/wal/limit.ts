@@ -1,0 +1,90 @@
+import { boxAround, boxPath, clamp, ORIGIN, type Box } from '../../shared/geometry.ts'
+import { fittingLabel } from '../../inside/parts.ts'
+import { shapeMark, textMark, transformMarks, type Mark } from '../../shared/mark.ts'
+import { BASELINE_EMS, estimateTextWidth } from '../../shared/text-width.ts'
+import type { WalPicture } from './picture.ts'
+
+/** Real etcd's segment size in bytes (`wal.SegmentSizeBytes`). */
+const REAL_SEGMENT_BYTES = 64_000_000
+/** The width in pixels at the left of a phone's heading that is left for the purge's timer. */
+export const NARROW_TIMER_WIDTH = 176
+
+/** The pixels that the limit's handle and the note after it take at most. */
+const HANDLE_WITH_NOTE_WIDTH = 330
+
+const LINE = { stroke: 'i1', width: 1.6, dash: [5, 4] } as const
+
+/** Returns the text of the limit's handle, and its box, which stays within the heading. */
+function measureHandle({ frame, geometry, blend, limitX }: WalPicture): { text: string; box: Box } {
+  const { heading, font, isNarrow } = geometry
+  const label = frame.t('segmentLimit', { bytes: blend.view.wal.segmentBytes })
+  const text = frame.inside?.canAct === true ? `‹ ${label} ›` : label
+  const width = estimateTextWidth(text, font.label, 640) + 20
+  const left = heading.x + (isNarrow ? NARROW_TIMER_WIDTH : 0) + width / 2
+  const x = Math.min(Math.max(limitX, left), heading.x + heading.width - width / 2)
+  return { text, box: boxAround({ x, y: heading.y + heading.height / 2 - 3 }, width, font.label + 12) }
+}
+
+/** Draws the title and the key to the gray records, which goes to the right of the limit's handle if the left has no room. */
+export function titleMarks(picture: WalPicture): readonly Mark[] {
+  const { frame, geometry } = picture
+  const { heading, font, isNarrow } = geometry
+  if (isNarrow) return []
+  const end = measureHandle(picture).box.x - 16
+  const [title, y] = [frame.t('walTitle'), heading.y + heading.height / 2 + 3]
+  const after = heading.x + estimateTextWidth(title, font.title, 680) + 12
+  const notes = [frame.t('walScaleNote'), frame.t('walScaleBrief')]
+  const style = { y, size: font.label }
+  const subtitle = fittingLabel('wal:subtitle', notes, end - after, { ...style, x: after })
+  const right = heading.x + heading.width
+  const roomAtRight = right - end - HANDLE_WITH_NOTE_WIDTH
+  return [
+    ...fittingLabel('wal:title', [title], end - heading.x, {
+      x: heading.x,
+      y,
+      size: font.title,
+      weight: 680,
+      fill: 'i1',
+    }),
+    ...(subtitle.length > 0
+      ? subtitle
+      : fittingLabel('wal:subtitle', notes, roomAtRight, { ...style, x: right, anchor: 'end' })),
+  ]
+}
+
+/** Draws the limit's handle, and beside it the size that real etcd uses. */
+export function limitLabelMarks(picture: WalPicture): readonly Mark[] {
+  const { frame, geometry, blend } = picture
+  const { heading, font } = geometry
+  const { text, box } = measureHandle(picture)
+  const y = box.y + box.height / 2 + BASELINE_EMS * font.label
+  const after = box.x + box.width + 8
+  const real = blend.view.wal.segmentBytes < REAL_SEGMENT_BYTES ? [frame.t('realSegmentSize')] : []
+  return [
+    shapeMark('wal:limit:stem', `M0 ${box.y + box.height}v8`, { ...LINE, x: picture.limitX }),
+    shapeMark('wal:limit', boxPath(box, 99), { fill: 'i1', item: { kind: 'line', text, box } }),
+    textMark('wal:limit:text', text, {
+      x: box.x + box.width / 2,
+      y,
+      size: font.label,
+      weight: 640,
+      fill: 'bg0',
+    }),
+    ...fittingLabel('wal:limit:real', real, heading.x + heading.width - after, {
+      x: after,
+      y,
+      size: font.label,
+    }),
+  ]
+}
+
+/** Draws the limit line. It is interrupted where it would cross a segment's name or a label under a flag. */
+export function limitLineMarks({ trays, limitX }: WalPicture): readonly Mark[] {
+  const marks = trays.map(({ id, box, pose, enter, exit }) =>
+    shapeMark(`${id}:limit`, `M0 ${box.y - 4}v${box.height + 8}`, {
+      ...LINE,
+      opacity: clamp(pose.opacity) * (enter?.progress ?? 1) * (1 - (exit?.progress ?? 0)),
+    }),
+  )
+  return transformMarks(marks, { ...ORIGIN, x: limitX })
+}

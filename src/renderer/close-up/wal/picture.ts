@@ -1,0 +1,106 @@
+import { group } from 'd3'
+
+import { defined } from '../../../base/assert.ts'
+import type { WalRecordView } from '../../../model/frames/storage.ts'
+import type { Frame } from '../../shared/frame.ts'
+import { clamp, lerp, type Box } from '../../shared/geometry.ts'
+import { blendStates, findPhase, type Blend, type Live } from '../../inside/choreography.ts'
+import type { CloseUpInput } from '../input.ts'
+import { WAL_CHOREOGRAPHY, type WalPhase } from './phases.ts'
+import { measureWal, type WalGeometry } from './geometry.ts'
+import { layoutWal, type WalPiece } from './pieces.ts'
+
+const DIMMED_OPACITY = 0.4
+
+type LiveWalPiece<K extends WalPiece['kind']> = Live<Extract<WalPiece, { kind: K }>, WalPhase>
+
+/** A record at the playhead. `box` is its slot in the tray, in stage pixels. */
+export type PlacedRecord = LiveWalPiece<'record'> & { readonly box: Box }
+export type PlacedEntry = PlacedRecord & { readonly record: WalRecordView }
+
+/** A segment at the playhead. `box` is its tray and `headX` its write head, in stage pixels. */
+export type Tray = LiveWalPiece<'segment'> & {
+  readonly box: Box
+  readonly headX: number
+  /** How far it looks provisional, because a crash would take the file away, from 0 to 1. */
+  readonly provisional: number
+  /** The opacity with which it recedes while the picture is about other segments, or else 1. */
+  readonly emphasis: number
+  /** Its records in file order. */
+  readonly records: readonly PlacedRecord[]
+}
+
+/** Everything that the parts of the WAL close-up are drawn from. */
+export interface WalPicture {
+  readonly frame: Frame
+  readonly geometry: WalGeometry
+  readonly blend: Blend<WalPiece, WalPhase>
+  /** The visible segments, oldest first. */
+  readonly trays: readonly Tray[]
+  /** The position of the limit line in stage pixels, and how far the rows are only windows on their segments, from 0 to 1. */
+  readonly limitX: number
+  readonly windowed: number
+}
+
+/** Blends the member's recent states, and converts bytes to pixels. */
+export function composeWalPicture({ frame, space, steps }: CloseUpInput): WalPicture {
+  const geometry = measureWal(space, frame.demo?.id)
+  const { rows } = geometry
+  const blend = defined(
+    blendStates(steps, layoutWal(geometry), WAL_CHOREOGRAPHY, frame),
+    'a close-up has steps',
+  )
+  const { pixelsPerByte, limit, windowed } = defined(blend.all('scale')[0], 'every state has a scale').pose
+  const recordsByName = group(blend.all('record'), ({ name }) => name)
+  const trays = blend.all('segment').flatMap((piece): Tray[] => {
+    const { segment, pose } = piece
+    const extent = blend.all('extent').find(({ name }) => name === segment.name)?.pose
+    if (extent === undefined || pose.opacity <= 0) return []
+    const toX = (offset: number): number =>
+      rows.x + Math.min(rows.width, (offset - extent.origin) * pixelsPerByte)
+    const slot = (from: number, to: number): Box => ({
+      x: from,
+      y: pose.y,
+      width: to - from,
+      height: pose.height,
+    })
+    const records = (recordsByName.get(segment.name) ?? [])
+      .map((one) => ({
+        ...one,
+        box: slot(toX(one.record.offset), toX(one.record.offset + one.record.bytes)),
+      }))
+      .filter(({ box }) => box.x >= rows.x)
+      .sort((a, b) => a.record.offset - b.record.offset)
+    const { provisional } = extent
+    return [
+      {
+        ...piece,
+        box: slot(rows.x, toX(extent.end)),
+        headX: toX(extent.head),
+        provisional,
+        emphasis: emphasisOf(segment.seq, blend),
+        records,
+      },
+    ]
+  })
+  trays.sort((a, b) => a.segment.seq - b.segment.seq)
+  return { frame, geometry, blend, trays, limitX: rows.x + limit, windowed }
+}
+
+/** Returns a segment's opacity: during a rotation, all but the last two recede. */
+function emphasisOf(seq: number, blend: WalPicture['blend']): number {
+  const { phases, after } = findPhase(blend, 'rotate')?.transition ?? {}
+  if (phases === undefined || seq >= (after?.wal.segments.at(-2)?.seq ?? 0)) return 1
+  return lerp(
+    1,
+    DIMMED_OPACITY,
+    Math.min(clamp(2 * (phases.get('full') ?? 0)), 1 - (phases.get('settle') ?? 1)),
+  )
+}
+
+/** Returns the visible entry records of some trays, in file order. */
+export function listEntries(trays: readonly Tray[]): readonly PlacedEntry[] {
+  return trays.flatMap(({ records }) =>
+    records.filter((one): one is PlacedEntry => one.record.type === 'entry' && one.pose.opacity > 0.5),
+  )
+}

@@ -1,0 +1,301 @@
+import { easeCubicOut } from 'd3'
+
+import { MIN_OPACITY, progressIn, type Interval } from '../../shared/animation.ts'
+import type { EntryLabelFields } from '../../../i18n/phrases.ts'
+import type { WalRecordView } from '../../../model/frames/storage.ts'
+import { boxAround, boxCenter, boxPath, clamp, hatchPath, lerp, ORIGIN, type Box } from '../../shared/geometry.ts'
+import {
+  damagedRecordMarks,
+  entryLines,
+  factLabel,
+  fadeInOut,
+  fallMarks,
+  fittingLabel,
+  outlineOpacity,
+  slotMarks,
+  tokenMarks,
+} from '../../inside/parts.ts'
+import {
+  shapeMark,
+  termFillColor,
+  termLineColor,
+  textMark,
+  transformMarks,
+  type Mark,
+  type MarkItem,
+} from '../../shared/mark.ts'
+import { BASELINE_EMS, MONO_CHAR_EMS, truncateText } from '../../shared/text-width.ts'
+import { listEntries, type PlacedRecord, type Tray, type WalPicture } from './picture.ts'
+import { coveredShare } from './snapshot.ts'
+
+const TOKEN_TRAVEL: Interval = { from: 0, to: 0.8 }
+const RECORD_FADE_IN: Interval = { from: 0.7, to: 1 }
+const TORN_RECORD_FALL: Interval = { from: 0.5, to: 1 }
+
+/** The height of a record that is no entry, as a share of an entry's. */
+const OTHER_HEIGHT_SHARE = 0.42
+const OTHER_OPACITY = 0.65
+/** The least size in pixels of a cell that also shows its key and value. */
+const DETAILED_CELL = { width: 38, height: 64 }
+/** The least width in pixels that a torn record is drawn with, and the greatest of a corrupt one. */
+const DAMAGE_WIDTH = { min: 24, max: 60 }
+
+/** Draws a tray's records at their offsets, after a count of those that are not listed. */
+export function recordsMarks(tray: Tray, picture: WalPicture): readonly Mark[] {
+  const size = labelSize(picture)
+  // Narrow cells cannot all have a label. Choosing from the left keeps the choice as records are appended.
+  let labeledUpTo = -Infinity
+  const marks = tray.records.flatMap((piece) => {
+    const { record, box, pose } = piece
+    if (pose.opacity <= 0) return []
+    const half = record.type === 'entry' ? (MONO_CHAR_EMS * size * String(record.index).length) / 2 : Infinity
+    const center = box.x + box.width / 2
+    const hasLabel = half < Infinity && center - half >= labeledUpTo
+    if (hasLabel && piece.exit === undefined) labeledUpTo = center + half + 2
+    return recordMarks(piece, tray, hasLabel, picture)
+  })
+  return [...foldMarks(tray, picture), ...marks, ...lastWriteMarks(tray, picture)]
+}
+
+/** In a still picture, no token says what the last entry is. If its cell cannot either, says so after the write head. */
+function lastWriteMarks(tray: Tray, picture: WalPicture): readonly Mark[] {
+  const { frame, geometry, windowed } = picture
+  const last = tray.records.findLast(({ record, exit }) => record.type !== 'state' && exit === undefined)
+  if (!frame.isStill || tray.segment.state !== 'open' || last?.record.type !== 'entry') return []
+  const entry = findEntry(last.record, picture)
+  if (entry === undefined || hasRoomForDetails(cellBox(last), picture)) return []
+  const [x, size] = [tray.headX + 9, geometry.font.label]
+  const room = tray.box.x + tray.box.width * (windowed > 0 ? 0.92 : 1) - 4 - x
+  const text = `${last.record.index}: ${frame.t('entry', entry)}`
+  const style = { x, y: boxCenter(tray.box).y + BASELINE_EMS * size, size, fill: 'i2' } as const
+  return factLabel(`${tray.id}:last`, [text, frame.t('entry', entry)], room, style)
+}
+
+function hasRoomForDetails({ width, height }: Box, { geometry }: WalPicture): boolean {
+  return !geometry.isNarrow && width >= DETAILED_CELL.width && height >= DETAILED_CELL.height
+}
+
+function labelSize({ geometry: { font } }: WalPicture): number {
+  return font.label > 13 ? font.label + 1 : font.label
+}
+
+function foldMarks(tray: Tray, { frame, geometry }: WalPicture): readonly Mark[] {
+  const { id, segment, box } = tray
+  const entries = segment.olderRecords + segment.records.filter(({ type }) => type === 'entry').length
+  const n =
+    entries - listEntries([tray]).filter(({ exit }) => exit === undefined || tray.exit !== undefined).length
+  const end = tray.records.find(({ pose }) => pose.opacity > 0.5)?.box.x ?? tray.headX
+  if (n <= 0 || end - box.x < 8) return []
+  const block = { x: box.x + 1, y: box.y + 4, width: end - box.x - 3, height: box.height - 8 }
+  const size = geometry.font.label
+  const center = boxCenter(block)
+  return [
+    shapeMark(`${id}:fold`, boxPath(block, 4), {
+      fill: 'bg3',
+      item: { kind: 'fold', text: String(n), box: block },
+    }),
+    ...fittingLabel(`${id}:folded`, [frame.t('earlierEntries', { n }), `+${n}`, '…'], block.width - 2, {
+      x: center.x,
+      y: center.y + BASELINE_EMS * size,
+      anchor: 'middle',
+      size,
+      fill: 'i2',
+    }),
+  ]
+}
+
+function recordMarks(
+  piece: PlacedRecord,
+  tray: Tray,
+  hasLabel: boolean,
+  picture: WalPicture,
+): readonly Mark[] {
+  const { id, name, record, pose, enter } = piece
+  // Records leave with their tray.
+  const exit = tray.exit === undefined ? piece.exit : undefined
+  const slot = cellBox(piece)
+  const [center, box] = [boxCenter(slot), boxAround(ORIGIN, slot.width, slot.height)]
+  const place = { member: picture.blend.view.member, record: { segment: name, offset: record.offset }, box }
+  const isListed = piece.exit === undefined
+  const cell =
+    record.type === 'entry'
+      ? entryMarks(piece, record, box, hasLabel, isListed ? place : null, picture)
+      : record.type === 'torn' || record.type === 'corrupt'
+        ? [...damagedRecordMarks(id, box, record.type), ...damageLabelMarks(id, record.type, slot, picture)]
+        : otherRecordMarks(piece, box, isListed ? place : null, picture)
+  const selected = picture.frame.inside?.record
+  if (selected?.segment === name && selected.offset === record.offset)
+    return transformMarks(
+      [...cell, shapeMark(`${id}:selected`, boxPath(box, 4), { stroke: 'i1', width: 3 })],
+      center,
+    )
+  const opacity = clamp(pose.opacity)
+  if (exit !== undefined && exit.phase !== 'settle') {
+    const fallen = exit.phase === 'repair' ? progressIn(TORN_RECORD_FALL, exit.progress) : exit.progress
+    return [
+      ...slotMarks(`${id}:slot`, slot, outlineOpacity(exit)),
+      ...fallMarks(cell, center, fallen, opacity),
+    ]
+  }
+  const shown = enter?.phase === 'write' ? progressIn(RECORD_FADE_IN, enter.progress) : (enter?.progress ?? 1)
+  return transformMarks(cell, {
+    ...center,
+    opacity: opacity * Math.max(MIN_OPACITY, shown) * (1 - (exit?.progress ?? 0)),
+  })
+}
+
+/** Returns the box that a record fills within its slot. */
+function cellBox({ record: { type }, box }: PlacedRecord): Box {
+  const inset = box.width > 20 ? 1.5 : 0.4
+  const height = (box.height - 8) * (['entry', 'torn', 'corrupt'].includes(type) ? 1 : OTHER_HEIGHT_SHARE)
+  const width = Math.max(1, box.width - 2 * inset)
+  const isDamaged = type === 'torn' || type === 'corrupt'
+  return {
+    x: isDamaged ? box.x + inset : box.x + (box.width - width) / 2,
+    y: box.y + (box.height - height) / 2,
+    width: isDamaged ? clamp(width, DAMAGE_WIDTH.min, DAMAGE_WIDTH.max) : width,
+    height,
+  }
+}
+
+/** Names the damage beside a record that is drawn around the origin. */
+function damageLabelMarks(
+  id: string,
+  type: 'torn' | 'corrupt',
+  slot: Box,
+  picture: WalPicture,
+): readonly Mark[] {
+  const { rows, font } = picture.geometry
+  const room = rows.x + rows.width - slot.x - slot.width - 8
+  const style = {
+    x: slot.width / 2 + 8,
+    y: BASELINE_EMS * font.label,
+    size: font.label,
+    weight: 640,
+    fill: 'i1',
+  } as const
+  return factLabel(`${id}:label`, [picture.frame.t(type)], room, style)
+}
+
+type Place = Pick<MarkItem, 'member' | 'record' | 'box'>
+
+/** Draws a HardState, header or snapshot record around the origin. */
+function otherRecordMarks(
+  { id, record, pose }: PlacedRecord,
+  box: Box,
+  place: Place | null,
+  { frame, geometry }: WalPicture,
+): readonly Mark[] {
+  const item =
+    place === null ? undefined : ({ kind: 'wal-other-record', text: record.type, ...place } as const)
+  const d = boxPath(box, 3)
+  const isSnapshot = record.type === 'snapshot' && 'index' in record
+  const size = geometry.font.small
+  const style = { y: BASELINE_EMS * size, anchor: 'middle', size, fill: 'i1' } as const
+  if (pose.hatch < 0.5)
+    return [
+      shapeMark(id, d, { fill: isSnapshot ? 'l2' : 'l1', opacity: isSnapshot ? 1 : OTHER_OPACITY, item }),
+      ...fittingLabel(
+        `${id}:label`,
+        isSnapshot && box.height > size ? [frame.t('snapshot')] : [],
+        box.width - 2,
+        style,
+      ),
+    ]
+  return [
+    shapeMark(id, d, { fill: 'bg2', stroke: 'l2', item }),
+    shapeMark(`${id}:hatch`, hatchPath(box, 5), { stroke: 'l2' }),
+  ]
+}
+
+/** Draws an entry around the origin. It is hatched until fsync, gray once a snapshot covers it, and crossed out once overwritten. */
+function entryMarks(
+  { id, pose }: PlacedRecord,
+  record: WalRecordView,
+  box: Box,
+  hasLabel: boolean,
+  place: Place | null,
+  picture: WalPicture,
+): readonly Mark[] {
+  const { index, term } = record
+  const item =
+    place && ({ kind: 'wal-record', text: String(index), entry: { index, term }, ...place } as const)
+  const d = boxPath(box, Math.min(5, box.width / 3))
+  const [hatch, gray] = [clamp(pose.hatch), Math.max(coveredShare(index, picture), clamp(pose.strike))]
+  const marks: Mark[] = [
+    shapeMark(id, d, { fill: gray >= 1 ? 'l1' : termFillColor(term), item: item ?? undefined }),
+  ]
+  if (gray > 0 && gray < 1) marks.push(shapeMark(`${id}:gray`, d, { fill: 'l1', opacity: gray }))
+  if (hatch > 0) {
+    const stroke = termLineColor(term)
+    marks.push(
+      shapeMark(`${id}:unsynced`, d, { fill: 'bg2', stroke, width: 1.5, opacity: hatch }),
+      shapeMark(`${id}:hatch`, hatchPath(box), { stroke, width: 1.6, opacity: 0.4 * hatch }),
+    )
+  }
+  if (pose.strike > 0) {
+    const strike = `M${box.x} ${-box.y}l${box.width * pose.strike} ${-box.height * pose.strike}`
+    marks.push(shapeMark(`${id}:strike`, strike, { stroke: 'i1', width: 1.5 }))
+  }
+  if (index === picture.frame.inside?.entry && !record.isOverwritten)
+    marks.push(shapeMark(`${id}:highlight`, d, { stroke: 'i1', width: 3 }))
+  return hasLabel ? [...marks, ...entryLabelMarks(id, record, box, gray > 0.5, picture)] : marks
+}
+
+function entryLabelMarks(
+  id: string,
+  record: WalRecordView,
+  box: Box,
+  isGray: boolean,
+  picture: WalPicture,
+): readonly Mark[] {
+  const { width, height } = box
+  const isTall = !picture.geometry.isNarrow && height >= DETAILED_CELL.height
+  const entry = hasRoomForDetails(box, picture) ? findEntry(record, picture) : undefined
+  const details = entry === undefined ? [] : entryLines(entry, picture.frame.t)
+  const [size, small] = [labelSize(picture), picture.geometry.font.small]
+  const style = { mono: true, fill: isGray ? 'i2' : 'i1' } as const
+  const y = (isTall ? -16 : 0) + BASELINE_EMS * size
+  return [
+    textMark(`${id}:index`, String(record.index), { ...style, y, size, weight: isGray ? 460 : 680 }),
+    ...details.map((text, i) =>
+      textMark(`${id}:${i}`, truncateText(text, width - 2, small, true), {
+        ...style,
+        y: y + 20 + 15 * i,
+        size: small,
+        item: { kind: 'label', text, box },
+      }),
+    ),
+  ]
+}
+
+function findEntry(
+  { index, term }: WalRecordView,
+  { frame, blend: { view } }: WalPicture,
+): EntryLabelFields | undefined {
+  return (
+    view.memory?.entries.find((entry) => entry.index === index && entry.term === term) ??
+    frame.entryAt(index, term, view.member)
+  )
+}
+
+/** Brings each new entry in from the right edge as a token, through the empty part of its tray. */
+export function tokenFlightMarks(picture: WalPicture): readonly Mark[] {
+  const { frame, geometry, trays } = picture
+  const scale = geometry.font.label / 12
+  const arriving = listEntries(trays).filter(({ enter }) => enter?.phase === 'write' && enter.progress < 1)
+  // A batch travels as one token.
+  const firsts = arriving.filter(({ enter }, i) => enter?.transition !== arriving[i - 1]?.enter?.transition)
+  return firsts.flatMap(({ id, record, box, enter }) => {
+    const n = arriving.filter((one) => one.enter?.transition === enter?.transition).length
+    const entry = findEntry(record, picture)
+    const label =
+      n > 1 ? frame.t('entries', { n }) : entry === undefined ? String(record.index) : frame.t('entry', entry)
+    const progress = enter?.progress ?? 1
+    const token = tokenMarks(`${id}:token`, label)
+    const half = ((token[0]?.item?.box.width ?? 0) * scale) / 2
+    const from = frame.size.width - half - 2
+    const x = lerp(from, Math.min(from, box.x + half), easeCubicOut(progressIn(TOKEN_TRAVEL, progress)))
+    return transformMarks(token, { x, y: boxCenter(box).y, scale, opacity: fadeInOut(progress, 6) })
+  })
+}

@@ -1,0 +1,209 @@
+import { easeCubicInOut, easeQuadIn } from 'd3'
+
+import { MIN_OPACITY, progressIn, type Interval } from '../../shared/animation.ts'
+import { boxCenter, boxPath, clamp, inflateBox } from '../../shared/geometry.ts'
+import { findPhase } from '../../inside/choreography.ts'
+import { fittingLabel, slotMarks } from '../../inside/parts.ts'
+import { shapeMark, transformMarks, type Mark } from '../../shared/mark.ts'
+import { BASELINE_EMS } from '../../shared/text-width.ts'
+import type { Tray, WalPicture } from './picture.ts'
+import { NAME_HEIGHT } from './pieces.ts'
+import { recordsMarks } from './records.ts'
+import { measureName, nameMarks, nameNotesMarks, namingProgress } from './rotation.ts'
+
+const SLIDE_IN: Interval = { from: 0.3, to: 1 }
+const VACANCY_LABEL_FADE_IN: Interval = { from: 0.9, to: 1 }
+const FALL_FADE_OUT: Interval = { from: 0.45, to: 1 }
+
+/** How far a deleted segment drifts to the right as a share of its width, drops in pixels, and tilts in degrees. */
+const FALL = { drift: 0.45, drop: 46, tilt: 7 }
+/** How far from the right the preallocated file slides in, as a share of its width. */
+const SLIDE_SHARE = 0.4
+/** The pixels that a segment's status needs in its briefest and its longest form. */
+const STATUS_WIDTH = { brief: 70, full: 330 }
+/** The pixels between a tray's outline and its records. */
+const PADDING = 3
+
+/** Draws one segment: its name and status, its tray and its records. */
+export function segmentMarks(tray: Tray, picture: WalPicture): readonly Mark[] {
+  const { segment, box, pose, enter, exit } = tray
+  const marks = [
+    ...trayMarks(tray, picture),
+    ...recordsMarks(tray, picture),
+    ...nameMarks(tray, picture),
+    ...statusMarks(tray, picture),
+    ...nameNotesMarks(tray, picture),
+  ]
+  if (exit?.phase === 'purge' || exit?.phase === 'crash') {
+    const [center, fallen] = [boxCenter(box), easeQuadIn(exit.progress)]
+    const falling = transformMarks(transformMarks(marks, { x: -center.x, y: -center.y }), {
+      x: center.x + FALL.drift * box.width * fallen,
+      y: center.y + FALL.drop * fallen,
+      rotate: FALL.tilt * fallen,
+      opacity: 1 - progressIn(FALL_FADE_OUT, fallen),
+    })
+    return [...vacancyMarks(tray, picture), ...falling]
+  }
+  // The second segment's preallocated file is in its place already.
+  const slides = enter?.phase === 'rotate' && picture.trays.length > 2 && segment.seq > 0
+  const arrived = slides ? easeCubicInOut(progressIn(SLIDE_IN, enter.progress)) : (enter?.progress ?? 1)
+  return transformMarks(marks, {
+    x: slides ? SLIDE_SHARE * box.width * (1 - arrived) : 0,
+    y: 0,
+    opacity:
+      clamp(pose.opacity) * Math.max(MIN_OPACITY, arrived) * (1 - (exit?.progress ?? 0)) * tray.emphasis,
+  })
+}
+
+/** Outlines the place of a purged segment, until the others close up. */
+function vacancyMarks({ id, box, exit }: Tray, { frame, geometry }: WalPicture): readonly Mark[] {
+  const left = 1 - clamp(3 * (exit?.transition.phases.get('closeUp') ?? 1))
+  if (exit?.phase !== 'purge' || exit.progress * left <= 0) return []
+  const { x, y } = boxCenter(box)
+  const size = geometry.font.label
+  return [
+    ...slotMarks(`${id}:vacancy`, box, clamp(3 * exit.progress) * left, undefined, 7),
+    ...fittingLabel(`${id}:vacancy:label`, [frame.t('deleted')], box.width, {
+      x,
+      y: y + BASELINE_EMS * size,
+      anchor: 'middle',
+      size,
+      weight: 640,
+      fill: 'i1',
+      opacity: progressIn(VACANCY_LABEL_FADE_IN, exit.progress) * left,
+    }),
+  ]
+}
+
+function trayMarks(tray: Tray, { blend, windowed }: WalPicture): readonly Mark[] {
+  const { id, segment, box, pose, exit, headX, provisional } = tray
+  const outline = boxPath({ ...inflateBox(box, PADDING - 1), y: box.y, height: box.height }, 7)
+  const open = clamp(pose.open)
+  const item = {
+    kind: 'wal-segment',
+    member: blend.view.member,
+    text: segment.name,
+    box: { ...box, y: box.y - NAME_HEIGHT, height: box.height + NAME_HEIGHT },
+  } as const
+  const dash = provisional > 0.5 ? [7, 5] : []
+  const [breakX, tooth] = [box.x + 0.93 * box.width, (box.height + 8) / 4]
+  const zigzag = `M${breakX} ${box.y - 4}l6 ${tooth}l-6 ${tooth}l6 ${tooth}l-6 ${tooth}`
+  return [
+    shapeMark(id, outline, { fill: 'bg1', stroke: 'l2', dash, item: exit === undefined ? item : undefined }),
+    ...(open <= 0
+      ? []
+      : [
+          shapeMark(`${id}:open`, outline, { fill: 'bg2', stroke: 'i1', width: 2, dash, opacity: open }),
+          shapeMark(`${id}:head`, `M0 ${box.y + 7}v${box.height - 14}`, {
+            x: headX + 2,
+            stroke: 'i1',
+            width: 2.5,
+            round: true,
+            opacity: open * (blend.view.memory === null ? 0 : 1),
+          }),
+        ]),
+    // Most of a large file is left out, as on a broken axis.
+    ...(windowed * open <= 0
+      ? []
+      : [
+          shapeMark(`${id}:break`, zigzag, { stroke: 'i1', width: 11, opacity: windowed * open }),
+          shapeMark(`${id}:break:gap`, zigzag, {
+            stroke: 'bg0',
+            width: 8,
+            round: true,
+            opacity: windowed * open,
+          }),
+        ]),
+  ]
+}
+
+/** Says what state a segment is in and why, after its name, and points out the part beyond the limit. */
+function statusMarks(tray: Tray, picture: WalPicture): readonly Mark[] {
+  const { geometry, limitX } = picture
+  const { id, box } = tray
+  const style = { y: box.y - 7, size: geometry.font.label, opacity: Number(namingProgress(tray) >= 1) }
+  const start = box.x + measureName(tray, picture).width + 12
+  const end = geometry.rows.x + geometry.rows.width
+  const { texts, isStrong } = describeStatus(tray, picture)
+  const overshoot = overshootMarks(tray, picture, style)
+  // The status ends at the limit line, unless that is too far to the left.
+  const minRoom = overshoot.length > 0 ? STATUS_WIDTH.brief : geometry.isNarrow ? Infinity : STATUS_WIDTH.full
+  const endsAtLimit = limitX - start > minRoom
+  const x = endsAtLimit ? limitX - 10 : end
+  const paint = isStrong ? ({ weight: 640, fill: 'i1' } as const) : ({ fill: 'i2' } as const)
+  return [
+    ...fittingLabel(`${id}:status`, texts, x - start, { ...style, ...paint, x, anchor: 'end' }),
+    ...(endsAtLimit ? overshoot : overshoot.slice(0, 1)),
+  ]
+}
+
+/** Marks the bytes beyond the limit, on the open segment and on the one that has just been closed. */
+function overshootMarks(
+  tray: Tray,
+  picture: WalPicture,
+  style: { y: number; size: number },
+): readonly Mark[] {
+  const { frame, geometry, limitX } = picture
+  const width = tray.headX - limitX
+  if (width < 1 || !geometry.hasOvershoot || !isLatestWritten(tray, picture)) return []
+  const { id, box } = tray
+  const room = geometry.heading.x + geometry.heading.width - limitX - (geometry.isNarrow ? 14 : 116)
+  const texts = [frame.t('overLimit'), frame.t('overLimitBrief')]
+  return [
+    shapeMark(`${id}:over`, boxPath({ ...box, x: limitX, width: width + 2 }, 4), { stroke: 'i1', width: 3 }),
+    ...fittingLabel(`${id}:over:label`, texts, room, { ...style, x: limitX + 2, weight: 700, fill: 'i1' }),
+  ]
+}
+
+/** Returns whether no later segment has an entry yet. */
+function isLatestWritten({ segment }: Tray, { blend }: WalPicture): boolean {
+  return blend.view.wal.segments.every(({ seq, records }) => seq <= segment.seq || records.length === 0)
+}
+
+/** Returns the forms of a segment's status, longest first. */
+function describeStatus(tray: Tray, picture: WalPicture): { texts: readonly string[]; isStrong?: boolean } {
+  const { segment, pose, exit, provisional } = tray
+  const { frame, blend } = picture
+  const { t } = frame
+  const { segments, olderSegments, maxSegments, snapshot } = blend.view.wal
+  const damage = segment.records.find(({ type }) => type === 'torn' || type === 'corrupt')?.type
+  if (exit?.phase === 'purge') {
+    const hasFired = (exit.transition.phases.get('timer') ?? 1) > 0.3
+    return {
+      texts: hasFired
+        ? [t('deletedByPurge', { keep: maxSegments }), t('deletedBrief'), t('deleted')]
+        : [t('released'), t('releasedBrief')],
+      isStrong: true,
+    }
+  }
+  if (tray.records.some(({ exit: cut }) => cut?.phase === 'repair'))
+    return { texts: [t('tornRecord'), t('torn')], isStrong: true }
+  if (damage !== undefined) return { texts: [t(damage === 'torn' ? 'torn' : 'corrupt')], isStrong: true }
+  if (provisional > 0.5) return { texts: [t('provisional'), t('provisionalBrief')] }
+  if (pose.open > 0.5) return { texts: [t('openBytes', segment), t('open')], isStrong: true }
+  const isAmongNewest = maxSegments === 0 || tray.box.y > (blend.all('bracket')[0]?.pose.top ?? 0)
+  const hasReleased = findPhase(blend, 'release')?.progress !== 0 || isReleasedBefore(tray, picture)
+  if (pose.released > 0.5 && hasReleased)
+    return isAmongNewest
+      ? {
+          texts:
+            maxSegments === 0 || !picture.geometry.hasPurge
+              ? [t('keptBrief')]
+              : [t('kept', { keep: maxSegments }), t('keptBrief')],
+        }
+      : { texts: [t('released'), t('releasedBrief')], isStrong: true }
+  // A snapshot is about to release it, as the caption already says.
+  if (segment.state === 'released') return { texts: [t('closed')] }
+  if (isLatestWritten(tray, picture))
+    return { texts: [t('closedFull', segment), t('closed')], isStrong: true }
+  // A story may be asking whether the segment can go.
+  const isOverflowing =
+    maxSegments > 0 && segments.length + olderSegments > maxSegments && frame.highlights === null
+  const couldBePurged = snapshot !== null || isOverflowing
+  return { texts: couldBePurged ? [t('neededForRestart'), t('neededBrief')] : [t('closed')] }
+}
+
+function isReleasedBefore({ segment }: Tray, { blend }: WalPicture): boolean {
+  const before = findPhase(blend, 'release')?.transition.before.wal.segments
+  return before?.find(({ name }) => name === segment.name)?.state === 'released'
+}

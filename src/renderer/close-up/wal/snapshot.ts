@@ -1,0 +1,272 @@
+import { easeBounceOut, easeSinInOut } from 'd3'
+
+import { MIN_OPACITY } from '../../shared/animation.ts'
+import { clamp, lerp, linePath, ORIGIN, type Box, type Point } from '../../shared/geometry.ts'
+import { findPhase } from '../../inside/choreography.ts'
+import {
+  factLabel,
+  fadeInOut,
+  fileNameMarks,
+  fittingLabel,
+  shortenFileName,
+  tokenMarks,
+} from '../../inside/parts.ts'
+import { shapeMark, transformMarks, type Mark } from '../../shared/mark.ts'
+import { MONO_CHAR_EMS } from '../../shared/text-width.ts'
+import { listEntries, type WalPicture } from './picture.ts'
+import { findFlaggedRecord, FLAG_LABEL_HEIGHT } from './pieces.ts'
+import { raftLogPresence } from './replay.ts'
+
+/** Icons around the origin, 24 units high: a cylinder for the db, and a sheet for a file. */
+const DB_ICON = 'M-10-8a10 4 0 0 1 20 0v16a10 4 0 0 1-20 0zM-10-8a10 4 0 0 0 20 0M-10 0a10 4 0 0 0 20 0'
+const FILE_ICON = 'M-9-12H3L9-6V12H-9ZM3-12V-6H9'
+/** The factor by which a demo enlarges the icons. */
+const FEATURED_ICON_SCALE = 1.5
+/** How far above its place a new flag appears, in pixels. */
+const FLAG_DROP = 36
+
+/** Returns the index up to which the db's sweep has come. It has a fraction while the sweep is inside an entry. */
+function sweptIndex({ blend, trays }: WalPicture): number {
+  const index = blend.view.wal.snapshot?.index ?? 0
+  const sweep = findPhase(blend, 'sweep')
+  if (sweep === null || sweep.progress >= 1) return index
+  const firstShown = (trays[0]?.segment.index ?? 0) - 1
+  const from = Math.max(sweep.transition.before.wal.snapshot?.index ?? 0, firstShown)
+  return lerp(from, index, easeSinInOut(sweep.progress))
+}
+
+/** Returns how far the newest snapshot covers an entry, from 0 to 1. */
+export function coveredShare(index: number, picture: WalPicture): number {
+  return clamp(sweptIndex(picture) - index + 1)
+}
+
+/** Draws the flag after the snapshot's last entry. For a new snapshot, the db first sweeps from the previous flag to there. */
+export function flagMarks(picture: WalPicture): readonly Mark[] {
+  const { blend } = picture
+  const { wal } = blend.view
+  const planting = findPhase(blend, 'flag')
+  const planted = planting?.progress ?? 1
+  const left = 1 - (findPhase(blend, 'db')?.progress ?? 1)
+  return [
+    ...(planting === null
+      ? []
+      : transformMarks(plantedFlagMarks(planting.transition.before.wal, false, picture), {
+          ...ORIGIN,
+          opacity: left,
+        })),
+    ...sweepMarks(picture),
+    ...transformMarks(plantedFlagMarks(wal, true, picture), {
+      x: 0,
+      y: -FLAG_DROP * (1 - easeBounceOut(planted)),
+      opacity: Math.max(MIN_OPACITY, clamp(4 * planted)),
+    }),
+  ]
+}
+
+function plantedFlagMarks(
+  wal: WalPicture['blend']['view']['wal'],
+  isNewest: boolean,
+  picture: WalPicture,
+): readonly Mark[] {
+  const { frame, geometry, blend, trays } = picture
+  const flagged = findFlaggedRecord(wal)
+  const tray = trays.find(({ segment }) => segment.name === flagged?.name)
+  const slot = tray?.records.find(
+    ({ record, pose }) => record.offset === flagged?.record.offset && pose.opacity > 0.5,
+  )?.box
+  if (flagged === undefined || tray === undefined || slot === undefined) return []
+  const { rows, font } = geometry
+  const { index } = flagged.record
+  const [id, x] = [`wal:flag:${index}`, slot.x + slot.width]
+  const height = slot.height + FLAG_LABEL_HEIGHT + 2
+  const pennant = clamp(0.26 * slot.height, 9, 18)
+  const box = { x: -1, y: 0, width: 1.3 * pennant, height }
+  const item = { kind: 'snapshot', member: blend.view.member, text: String(index), box } as const
+  const style = {
+    y: slot.y + slot.height + FLAG_LABEL_HEIGHT - 1,
+    size: font.label,
+    weight: 640,
+    fill: 'i1',
+    opacity: isNewest ? (findPhase(blend, 'file')?.progress ?? 1) : 1,
+  } as const
+  const covered = [frame.t('snapshotCovers', { index }), frame.t('snapshotBrief', { index })]
+  const before = factLabel(`${id}:before`, covered, x - 9 - rows.x, { ...style, x: x - 9, anchor: 'end' })
+  // The snapshot's demo mentions a restart only while it shows one.
+  const mentionsRestart = !geometry.hasCounter || raftLogPresence(picture) > 0
+  const replayed =
+    before.length > 0
+      ? mentionsRestart
+        ? [frame.t('restartReplays'), frame.t('restartReplaysBrief')]
+        : []
+      : [
+          ...(mentionsRestart ? [frame.t('replayStartsHere', { index })] : []),
+          frame.t('snapshotBrief', { index }),
+        ]
+  const flag = `M-1.2 0V${height}H1.2V${pennant}L${1.3 * pennant} ${pennant / 2}L1.2 0Z`
+  const marks = [
+    shapeMark(id, flag, { x, y: slot.y - 3, fill: 'i1', item: isNewest ? item : undefined }),
+    ...before,
+    ...factLabel(`${id}:after`, replayed, rows.x + rows.width - x - 9, { ...style, x: x + 9 }),
+  ]
+  return transformMarks(marks, { ...ORIGIN, opacity: clamp(tray.pose.opacity) * tray.emphasis })
+}
+
+/** Draws the line that runs over the entries that the db already has. */
+function sweepMarks(picture: WalPicture): readonly Mark[] {
+  const { frame, geometry, blend, trays } = picture
+  const progress = findPhase(blend, 'sweep')?.progress ?? 1
+  if (progress <= 0 || progress >= 1) return []
+  const swept = sweptIndex(picture)
+  const index = Math.floor(swept) + 1
+  const box = listEntries(trays).findLast(({ record }) => record.index === index)?.box
+  if (box === undefined) return []
+  const { rows, font } = geometry
+  const x = box.x + (swept % 1) * box.width
+  const scale = font.label / 13
+  const token = tokenMarks('wal:sweep:label', frame.t('dbHasEntry', { index }))
+  const half = ((token[0]?.item?.box.width ?? 0) * scale) / 2
+  const db = iconCenter(footerColumns(picture).dbBox, picture)
+  const tether = { x1: db.x, y1: db.y, x2: x, y2: box.y + box.height + 5 }
+  const marks = [
+    // The snapshot's demo ties the line to the db that it speaks for.
+    ...(geometry.hasCounter
+      ? [
+          shapeMark('wal:sweep:tether', linePath(tether), {
+            stroke: 'i1',
+            width: 2,
+            dash: [2, 6],
+            round: true,
+          }),
+        ]
+      : []),
+    shapeMark('wal:sweep', `M0-6V${box.height + 5}`, { x, y: box.y, stroke: 'i1', width: 3, round: true }),
+    ...transformMarks(token, {
+      x: clamp(x, rows.x + half, rows.x + rows.width - half),
+      y: box.y - 14,
+      scale,
+    }),
+  ]
+  return transformMarks(marks, { ...ORIGIN, opacity: fadeInOut(progress, 14) })
+}
+
+function footerColumns({ geometry: { footer, isNarrow, hasPurge } }: WalPicture) {
+  // On a wide stage, the first third is the purge's timer.
+  const [dbShare, fileShare] = isNarrow ? [0, 0.46] : hasPurge ? [0.3, 0.58] : [0.08, 0.42]
+  const column = (from: number, to: number): Box => ({
+    ...footer,
+    x: footer.x + from * footer.width,
+    width: (to - from) * footer.width,
+  })
+  return { dbBox: column(dbShare, fileShare), fileBox: column(fileShare, 1) }
+}
+
+function iconScale({ frame, geometry }: WalPicture): number {
+  return (geometry.font.label / 12) * (frame.demo == null ? 1 : FEATURED_ICON_SCALE)
+}
+
+function iconCenter(column: Box, picture: WalPicture): Point {
+  return { x: column.x + 11 * iconScale(picture), y: column.y + column.height / 2 + 3 }
+}
+
+/** Draws the db and the newest snapshot file in the footer. Before the first snapshot, says what a restart has to do. */
+export function snapshotFilesMarks(picture: WalPicture): readonly Mark[] {
+  const { frame, geometry, blend } = picture
+  const { footer, font } = geometry
+  const { db, wal } = blend.view
+  if (!geometry.hasFiles) return []
+  const { dbBox, fileBox } = footerColumns(picture)
+  const appearing = findPhase(blend, 'db')
+  const isFirst = appearing?.transition.before.wal.snapshot === null
+  const snapshotted = wal.snapshot === null ? 0 : isFirst ? appearing.progress : 1
+  // A story's step has its own caption, which may be asking what the hint would give away.
+  const shown = Math.max(
+    snapshotted,
+    raftLogPresence(picture),
+    Number(frame.highlights !== null || frame.demo != null),
+  )
+  const hint = {
+    x: dbBox.x,
+    y: footer.y + footer.height / 2 + 8,
+    size: font.label,
+    opacity: 1 - clamp(2 * shown),
+  }
+  const dbName = fileNameMarks('wal:db:name', 'snap/db', font.name)
+  const dbTexts =
+    db === null
+      ? [frame.t('noDb')]
+      : [frame.t('holdsUpTo', { index: db.consistentIndex }), frame.t('upTo', { index: db.consistentIndex })]
+  // In the snapshot's demo, the db stays swollen throughout its sweep.
+  const sweeping = geometry.hasCounter ? fadeInOut(findPhase(blend, 'sweep')?.progress ?? 1, 14) : 0
+  const pulse = Math.max(sweeping / 2, appearing === null ? 0 : Math.sin(Math.PI * appearing.progress))
+  return [
+    ...fittingLabel(
+      'wal:no-snapshot',
+      [frame.t('noSnapshotYet'), frame.t('noSnapshotBrief')],
+      footer.x + footer.width - hint.x,
+      hint,
+    ),
+    ...transformMarks(fileMarks('wal:db', dbBox, DB_ICON, dbName, dbTexts, pulse, picture), {
+      ...ORIGIN,
+      opacity: clamp(2 * shown - 1),
+    }),
+    ...blend.all('snapshot').flatMap(({ id, name, index, enter, exit }) => {
+      const fits = MONO_CHAR_EMS * font.name * name.length < fileBox.width - 40
+      const nameMarks = fileNameMarks(`${id}:name`, fits ? name : shortenFileName(name), font.name)
+      const position = { index, hex: index.toString(16) }
+      const texts = [frame.t('snapFileNote', position), frame.t('snapFileBrief', position)]
+      const item = { kind: 'snapshot', member: blend.view.member, text: name, box: fileBox } as const
+      // The previous file is gone before the new one appears.
+      const presence = clamp(exit === undefined ? 2 * (enter?.progress ?? 1) - 1 : 1 - 2 * exit.progress)
+      const marks = [
+        shapeMark(id, '', { item: exit === undefined ? item : undefined }),
+        ...fileMarks(
+          id,
+          fileBox,
+          FILE_ICON,
+          nameMarks,
+          texts,
+          enter === undefined ? 0 : Math.sin(Math.PI * presence),
+          picture,
+        ),
+      ]
+      return transformMarks(marks, {
+        ...ORIGIN,
+        opacity: Math.max(exit === undefined ? MIN_OPACITY : 0, presence),
+      })
+    }),
+  ]
+}
+
+/** Draws a file in the footer: an icon that swells with `pulse`, its name, and a line about what it holds. */
+function fileMarks(
+  id: string,
+  box: Box,
+  icon: string,
+  name: readonly Mark[],
+  texts: readonly string[],
+  pulse: number,
+  picture: WalPicture,
+): readonly Mark[] {
+  const { font } = picture.geometry
+  const scale = iconScale(picture)
+  const { x: middle, y: top } = iconCenter(box, picture)
+  const x = middle + 11 * scale + 8
+  return [
+    shapeMark(`${id}:icon`, icon, {
+      x: middle,
+      y: top,
+      scale: scale * (1 + 0.45 * pulse),
+      fill: 'bg2',
+      stroke: 'i1',
+      width: 1.4,
+      round: true,
+    }),
+    ...transformMarks(name, { x, y: top - 3 }),
+    ...factLabel(`${id}:note`, texts, box.x + box.width - x - 6, {
+      x,
+      y: top + font.label + 1,
+      size: font.label,
+      fill: 'i2',
+    }),
+  ]
+}

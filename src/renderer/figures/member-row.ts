@@ -1,0 +1,76 @@
+import type { MemberView, World } from '../../model/frames/world.ts'
+import { boxAround, boxPath, ORIGIN } from '../shared/geometry.ts'
+import { CROWN } from '../ring/members.ts'
+import { shapeMark, termFillColor, termLineColor, textMark, transformMarks, type Mark } from '../shared/mark.ts'
+import { estimateTextWidth, truncateText } from '../shared/text-width.ts'
+import type { FigureDrawing } from './draw-figure.ts'
+import type { FigureTranslator } from './requests.ts'
+
+/** Sizes in px. */
+const [ROW_HEIGHT, DISC_SIZE, CENTER_Y, GAP, FONT_SIZE, MAX_NAME_WIDTH] = [48, 32, 28, 10, 14, 80]
+
+export function isVoterOrLearner({ isVoter, isLearner }: MemberView): boolean {
+  return isVoter || isLearner
+}
+
+/** Draws the cluster in one row, for when a figure replaces the stage: the leader, stopped members, and any partition. */
+export function drawMemberRow(world: World): FigureDrawing {
+  const marks: Mark[] = []
+  let x = 1
+  for (const { member, isCutOff } of listRowMembers(world)) {
+    if (isCutOff) {
+      marks.push(
+        shapeMark(`partition:${member.name}`, `M0 0V${ROW_HEIGHT}M4 0V${ROW_HEIGHT}`, {
+          x,
+          stroke: 'i2',
+          width: 1.5,
+        }),
+      )
+      x += 4 + GAP
+    }
+    const name = truncateText(member.name, MAX_NAME_WIDTH, FONT_SIZE)
+    const width = Math.max(DISC_SIZE, Math.round(estimateTextWidth(name, FONT_SIZE, 660)) + GAP)
+    marks.push(...transformMarks(drawDisc(member, name, width), { x: x + width / 2, y: CENTER_Y }))
+    x += width + GAP
+  }
+  return { marks, width: x, height: ROW_HEIGHT }
+}
+
+/** Returns the text form of `drawMemberRow`. */
+export function describeMemberRow(world: World, t: FigureTranslator): string {
+  const phrases = listRowMembers(world).flatMap(({ member: { name, role, status }, isCutOff }) => [
+    ...(isCutOff ? [t('cut')] : []),
+    t('member', { name, leads: role === 'leader', down: status === 'down' }),
+  ])
+  return phrases.join('; ')
+}
+
+/** Sorts the members by their side of a partition. `isCutOff` is set where the partition lies before a member. */
+function listRowMembers({ members, links }: World) {
+  const side = ({ name }: MemberView): number => links.groups?.findIndex((names) => names.includes(name)) ?? 0
+  return members
+    .filter(isVoterOrLearner)
+    .sort((a, b) => side(a) - side(b))
+    .map((member, i, all) => ({ member, isCutOff: side(all[i - 1] ?? member) !== side(member) }))
+}
+
+function drawDisc({ name, role, status, term }: MemberView, label: string, width: number): readonly Mark[] {
+  const id = `member:${name}`
+  const isDown = status === 'down'
+  const leads = role === 'leader' && !isDown
+  const box = boxAround(ORIGIN, width, DISC_SIZE)
+  return [
+    shapeMark(id, boxPath(box, DISC_SIZE / 2), {
+      fill: leads ? termFillColor(term) : null,
+      stroke: isDown ? 'l3' : 'i1',
+      width: 1.5,
+      dash: isDown ? [3, 3] : [],
+      item: { kind: 'member', member: name, text: name, box },
+    }),
+    textMark(`${id}:name`, label, { y: 5, weight: 660, fill: isDown ? 'i3' : leads ? 'on-fill' : 'i1' }),
+    ...(isDown ? [shapeMark(`${id}:down`, 'M-11 11L11-11', { stroke: 'i3' })] : []),
+    ...(leads
+      ? [shapeMark(`${id}:crown`, CROWN, { y: box.y - 2, scale: 0.6, fill: termLineColor(term) })]
+      : []),
+  ]
+}

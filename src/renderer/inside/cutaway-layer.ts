@@ -1,0 +1,214 @@
+import { splitOverlay } from './overlay.ts'
+import { progressIn, type Interval } from '../shared/animation.ts'
+import type { Name } from '../../model/name.ts'
+import type { StoragePart } from '../../model/frames/storage.ts'
+import type { Frame, Layer } from '../shared/frame.ts'
+import { boxCenter, boxPath, lerp, ORIGIN, type Point } from '../shared/geometry.ts'
+import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
+import { estimateTextWidth } from '../shared/text-width.ts'
+import { currentCutawayBox, titleBox, type Cutaway } from './cutaway.ts'
+import { dbCenter, dbMarks } from './db.ts'
+import { keyIndexMarks } from './key-index.ts'
+import { fittingLabel, FONT, type Interior } from './parts.ts'
+import { memberTitleMarks } from './member-title.ts'
+import { layoutPieces, logCellBox } from './pieces.ts'
+import { measureQuadrants, NARROW_HEADER, quadrantBox } from './quadrants.ts'
+import { ackBarEnd, raftLogMarks } from './raft-log.ts'
+import { dimmingOf, panOf } from './subject.ts'
+import { blendStates, findPhase } from './choreography.ts'
+import { OVERVIEW_CHOREOGRAPHY, type Machine } from './transitions.ts'
+import { walMarks } from './wal.ts'
+
+const CONTENT_FADE_IN: Interval = { from: 0.6, to: 1 }
+const EMPTY_LABEL_FADE_IN: Interval = { from: 2 / 3, to: 1 }
+const MEMORY_FADE_IN: Interval = { from: 0, to: 1 / 3 }
+
+const QUADRANT_MARKS: Readonly<Record<StoragePart, (interior: Interior) => readonly Mark[]>> = {
+  log: raftLogMarks,
+  wal: walMarks,
+  index: keyIndexMarks,
+  db: dbMarks,
+}
+const DIRECTORIES: Partial<Record<StoragePart, string>> = { wal: 'wal/', db: 'snap/' }
+/** The pixels at the end of a heading that the zoom icon takes (ui/stage/close-up/CameraControls.tsx). */
+const ZOOM_ICON_WIDTH = 22
+/** The corner radius of an open cutaway in pixels, and the opacity of the veil over a dimmed quadrant. */
+const [CORNER, VEIL] = [18, 0.58]
+
+/** Draws the opened member: memory above the line and disk below it, the log on the left and the store on the right. */
+export const cutawayLayer: Layer = (frame) =>
+  (frame.layout.cutaways ?? []).flatMap((cutaway) => cutawayMarks(cutaway, frame))
+
+/** Returns the point in an opened member at which a message about an entry, an acknowledgment or a snapshot ends. */
+export function findCutawayPoint(frame: Frame, name: Name, what: number | 'ack' | 'db'): Point | null {
+  const cutaway = frame.layout.cutaways?.find(({ member, openness }) => member === name && openness === 1)
+  const last = frame.world.members.find((member) => member.name === name)?.last.index
+  if (cutaway === undefined || last === undefined) return null
+  const quadrants = measureQuadrants(cutaway)
+  const { x, y } =
+    what === 'ack'
+      ? ackBarEnd(quadrants)
+      : what === 'db'
+        ? dbCenter(quadrants)
+        : boxCenter(logCellBox(Math.min(what, last), last, quadrants))
+  return { x: x - (what === 'ack' ? 30 : 0) - shiftOf(cutaway, frame), y }
+}
+
+/** Returns how many pixels a narrow cutaway's contents have moved to the left. */
+function shiftOf({ isNarrow, box, pan, panWeight }: Cutaway, frame: Frame): number {
+  return isNarrow ? box.width * lerp(panOf(frame), pan, panWeight) : 0
+}
+
+function cutawayMarks(cutaway: Cutaway, frame: Frame): readonly Mark[] {
+  const { member: name, openness } = cutaway
+  const id = `cutaway:${name}`
+  const box = currentCutawayBox(cutaway)
+  const quadrants = measureQuadrants(cutaway)
+  const steps = frame.storage?.at(-1)?.view.member === name ? frame.storage : []
+  const machine = blendStates(steps, layoutPieces(quadrants), OVERVIEW_CHOREOGRAPHY, frame)
+  const member = frame.world.members.find((one) => one.name === name)
+  const corner = Math.round(lerp(box.height / 2, CORNER, openness))
+  const outline = boxPath(box, corner)
+  const { marks: title, text } = titleOf(cutaway, frame)
+  const item = openness >= 0.5 ? ({ kind: 'member', member: name, text, box } as const) : undefined
+  const scale = Math.min(box.width / cutaway.box.width, box.height / cutaway.box.height)
+  const [from, to] = [boxCenter(cutaway.box), boxCenter(box)]
+  const contents = [
+    ...(machine === null ? [] : contentMarks(cutaway, { frame, quadrants, machine })),
+    ...title,
+  ]
+  return [
+    shapeMark(item === undefined ? id : `member:${name}`, outline, { fill: 'bg1', item }),
+    ...transformMarks(contents, {
+      x: to.x - from.x * scale,
+      y: to.y - from.y * scale,
+      scale,
+      opacity: progressIn(CONTENT_FADE_IN, openness),
+    }),
+    shapeMark(`${id}:outline`, outline, {
+      stroke: 'i1',
+      width: 1.5,
+      dash: member?.status === 'down' ? [7, 5] : [],
+    }),
+  ]
+}
+
+function contentMarks(
+  cutaway: Cutaway,
+  base: Pick<Interior, 'frame' | 'quadrants' | 'machine'>,
+): readonly Mark[] {
+  const { frame, quadrants, machine } = base
+  const { box, dividerY, isNarrow } = quadrants
+  const interior: Interior = { ...base, selected: frame.inside?.entry ?? null }
+  const shift = shiftOf(cutaway, frame)
+  const dark = darknessOf(machine)
+  const memory = `M${box.x} ${dividerY}V${box.y + CORNER}a${CORNER} ${CORNER} 0 0 1 ${CORNER}-${CORNER}h${box.width - 2 * CORNER}a${CORNER} ${CORNER} 0 0 1 ${CORNER} ${CORNER}V${dividerY}Z`
+  const parts = (['log', 'index', 'wal', 'db'] as const).flatMap((part) => {
+    const isLog = part === 'log' || part === 'wal'
+    if (isNarrow && shift === (isLog ? box.width : 0)) return []
+    const isMemory = part === 'log' || part === 'index'
+    const dimming = dimmingOf(part, frame) * (isMemory ? 1 - dark : 1)
+    const veil = shapeMark(`${part}:veil`, boxPath(quadrantBox(part, quadrants)), {
+      fill: isMemory ? 'bg2' : 'bg1',
+      opacity: VEIL * dimming,
+    })
+    return [
+      ...transformMarks(headingMarks(part, interior), { ...ORIGIN, opacity: isMemory ? 1 - dark : 1 }),
+      ...QUADRANT_MARKS[part](interior),
+      ...(dimming > 0 ? [veil] : []),
+    ]
+  })
+  const empty = {
+    x: box.x + box.width / 2,
+    y: (quadrants.memoryTitleY + dividerY) / 2,
+    anchor: 'middle',
+    size: 20,
+    opacity: progressIn(EMPTY_LABEL_FADE_IN, dark),
+  } as const
+  const { content, overlay } = splitOverlay([...parts, ...applyArrowMarks(interior, 1 - dark)])
+  return [
+    shapeMark('memory', memory, { fill: 'bg2' }),
+    ...(dark > 0 ? [shapeMark('memory:dark', memory, { fill: 'bg3', opacity: dark })] : []),
+    shapeMark('memory:line', `M${box.x} ${dividerY}h${box.width}`, { stroke: 'i1', width: 1.5 }),
+    ...fittingLabel('memory:empty', [frame.t('memoryEmpty')], box.width, empty),
+    ...transformMarks(content, { x: -shift, y: 0 }),
+    ...mediumMarks(interior),
+    ...transformMarks(overlay, { x: -shift, y: 0 }),
+  ]
+}
+
+/** Returns how far memory has gone dark, from 0 while the member runs to 1 while it is down. */
+function darknessOf(machine: Machine): number {
+  if (machine.view.memory === null) return findPhase(machine, 'crash')?.progress ?? 1
+  const starting = findPhase(machine, 'replay')?.transition.phases.get('rebuild') ?? 1
+  return 1 - progressIn(MEMORY_FADE_IN, starting)
+}
+
+/** Draws a quadrant's directory, its name and, if there is room, what it holds. */
+function headingMarks(part: StoragePart, { frame, quadrants }: Interior): readonly Mark[] {
+  const { logX, storeX, memoryTitleY, diskTitleY, width, isCompact, isNarrow } = quadrants
+  const left = part === 'log' || part === 'wal' ? logX : storeX
+  const directory = isNarrow && isCompact ? undefined : DIRECTORIES[part]
+  const style = {
+    y: part === 'log' || part === 'index' ? memoryTitleY : diskTitleY,
+    anchor: 'start',
+    size: isCompact ? 14 : FONT.title,
+  } as const
+  const title = frame.t(`${part}Title`)
+  const x = left + (directory === undefined ? 0 : estimateTextWidth(`${directory} `, 14, 680, true))
+  const after = x + estimateTextWidth(title, style.size, 680) + 6
+  // In a compact cutaway, the labels for memory and disk share a line with the store's headings.
+  const room = left + width - after - (isCompact && (isNarrow || left === storeX) ? 170 + ZOOM_ICON_WIDTH : 0)
+  return [
+    ...(directory === undefined
+      ? []
+      : [textMark(`${part}:directory`, directory, { ...style, x: left, size: 14, mono: true, weight: 680 })]),
+    textMark(`${part}:title`, title, { ...style, x, weight: 680 }),
+    ...fittingLabel(`${part}:subtitle`, [frame.t(`${part}Subtitle`)], room, { ...style, x: after }),
+  ]
+}
+
+/** Says which side of the line survives a crash. */
+function mediumMarks({ frame, quadrants, machine }: Interior): readonly Mark[] {
+  const { box, logX, dividerY, memoryTitleY, diskTitleY, isCompact } = quadrants
+  const end = 2 * box.x + box.width - logX - (frame.reserved.length > 0 ? ZOOM_ICON_WIDTH : 0)
+  return (['memory', 'disk'] as const).flatMap((medium) => {
+    const [name, note] = [
+      frame.t(`${medium}Name`),
+      frame.t(medium === 'disk' && machine.view.ignoresFsync ? 'fsyncOff' : `${medium}Note`),
+    ]
+    const widths = [
+      estimateTextWidth(name, FONT.small, 700) + 5,
+      estimateTextWidth(note, FONT.small, 440),
+    ] as const
+    const x = isCompact ? end - widths[0] - widths[1] : logX
+    const y =
+      medium === 'memory' ? (isCompact ? memoryTitleY : dividerY - 9) : isCompact ? diskTitleY : dividerY + 19
+    const style = { y, anchor: 'start', size: FONT.small } as const
+    return [
+      textMark(`${medium}:name`, name, { ...style, x, weight: 700 }),
+      textMark(`${medium}:note`, note, { ...style, x: x + widths[0], weight: 440, fill: 'i3' }),
+    ]
+  })
+}
+
+function applyArrowMarks(
+  { frame, quadrants: { log, storeX, isNarrow } }: Interior,
+  opacity: number,
+): readonly Mark[] {
+  if (isNarrow) return []
+  const marks = [
+    shapeMark('apply:arrow', 'M-26 0H24M17-4.5L24 0L17 4.5', { stroke: 'l3', width: 1.4, round: true }),
+    textMark('apply:label', frame.t('apply'), { y: -9, size: FONT.label, fill: 'i3' }),
+  ]
+  return transformMarks(marks, { x: (log.x + log.width + storeX) / 2, y: log.y + log.height / 2, opacity })
+}
+
+/** Draws the member's name, role and term: above a wide cutaway, and in the header of a narrow one. */
+function titleOf(cutaway: Cutaway, frame: Frame): ReturnType<typeof memberTitleMarks> {
+  const { member, box, isNarrow } = cutaway
+  const at = isNarrow
+    ? { x: box.x + 12, y: box.y + NARROW_HEADER / 2 + 3 }
+    : { x: titleBox(cutaway).x + 10, y: box.y - 16 }
+  return memberTitleMarks(member, frame, at, isNarrow ? 16 : 20, box.x + box.width - at.x - 140)
+}

@@ -1,0 +1,184 @@
+import { easeCubicInOut } from 'd3'
+
+import { MIN_OPACITY, progressIn, type Interval } from '../shared/animation.ts'
+import { boxCenter, boxPath, clamp, lerp, lerpPoint, type Point } from '../shared/geometry.ts'
+import { shapeMark, termFillColor, transformMarks, type Mark } from '../shared/mark.ts'
+import { estimateTextWidth } from '../shared/text-width.ts'
+import { rowLabel, sweptShare } from './key-index.ts'
+import {
+  carry,
+  cellMarks,
+  dotBox,
+  elide,
+  factLabel,
+  fadeInOut,
+  fadeOf,
+  fallMarks,
+  fittingLabel,
+  FONT,
+  noteMarks,
+  outlineOpacity,
+  slotMarks,
+  type Interior,
+} from './parts.ts'
+import type { Quadrants } from './quadrants.ts'
+import { findPhase } from './choreography.ts'
+import type { LivePiece } from './transitions.ts'
+
+const COPY_NOTE_FADE_IN: Interval = { from: 0, to: 1 / 8 }
+const COPY_NOTE_FADE_OUT: Interval = { from: 2 / 3, to: 1 }
+const RESTORED_ROW_FADE_IN: Interval = { from: 0, to: 0.25 }
+const SLOT_FADE_IN: Interval = { from: 2 / 3, to: 1 }
+
+const COPY_NOTE_SINK_PX = 30
+const RESTORED_ROW_START_SCALE = 0.3
+
+/** Draws the db: its newest rows, and a count of the older ones. The db close-up has its pages. */
+export function dbMarks(interior: Interior): readonly Mark[] {
+  const { machine } = interior
+  return [
+    ...dbCopyNoteMarks(interior),
+    ...snapshotNoteMarks(interior),
+    ...frameMarks(interior),
+    ...machine.all('older').flatMap((older) => olderMarks(older, interior)),
+    ...machine.all('row').flatMap((row) => rowMarks(row, interior)),
+  ]
+}
+
+/** Draws the box around the rows, with the NOSPACE alarm below it. */
+function frameMarks({ machine, quadrants, frame }: Interior): readonly Mark[] {
+  const { db, memory } = machine.view
+  const { storeX: x, width, leaves } = quadrants
+  if (db === null) return fittingLabel('db:none', [frame.t('noDb')], width, { x, y: boxCenter(leaves).y })
+  const alarm = memory?.hasNoSpaceAlarm === true ? [frame.t('noSpaceAlarm')] : []
+  const y = leaves.y + leaves.height + 16
+  return [
+    shapeMark('db:frame', boxPath({ ...leaves, x, width }, 5), { fill: 'bg2', stroke: 'l3' }),
+    ...factLabel('db:alarm', alarm, width, { x: x + width, y, anchor: 'end', weight: 700, fill: 'i1' }),
+  ]
+}
+
+/** Says why a snapshot lets the member drop log entries. */
+function snapshotNoteMarks(interior: Interior): readonly Mark[] {
+  const { machine, quadrants, frame } = interior
+  const save = findPhase(machine, 'save')
+  if (save === null) return []
+  const text = frame.t('dbHasAll', { index: save.transition.after.snapshot?.index ?? 0 })
+  const at = { x: dbCenter(quadrants).x, y: quadrants.leaves.y }
+  return noteMarks(interior, 'db:snapshot', text, at, fadeInOut(save.progress))
+}
+
+/** Returns the point at which a copy of the db leaves or arrives. */
+export function dbCenter({ leaves }: Quadrants): Point {
+  return boxCenter(leaves)
+}
+
+/** Shows the leader's db arriving: it waits above the rows that it replaces, and then sinks into their place. */
+function dbCopyNoteMarks(interior: Interior): readonly Mark[] {
+  const { machine, quadrants, frame } = interior
+  const restore = findPhase(machine, 'restore')
+  if (restore === null) return []
+  const { after, phases, isStill } = restore.transition
+  const text = frame.t('dbCopy', { index: after.snapshot?.index ?? 0 })
+  const at = {
+    x: dbCenter(quadrants).x,
+    y: quadrants.leaves.y + (isStill ? 0 : COPY_NOTE_SINK_PX * restore.progress),
+  }
+  const opacity = Math.min(
+    progressIn(COPY_NOTE_FADE_IN, phases.get('discard') ?? 1),
+    1 - progressIn(COPY_NOTE_FADE_OUT, restore.progress),
+  )
+  return noteMarks(interior, 'db:copy', text, at, isStill ? 1 : opacity)
+}
+
+/** Draws the rows that are folded away as a stack of thin ones. */
+function olderMarks(older: LivePiece<'older'>, { frame, machine }: Interior): readonly Mark[] {
+  const { id, rows, pose } = older
+  const count = Math.min(rows, 11)
+  const d = Array.from(
+    { length: count },
+    (_, i) => `M${pose.width - 8 - 4.8 * i} 7v${pose.height - 14}`,
+  ).join('')
+  const marks = [
+    shapeMark(`${id}:rows`, d, { stroke: termFillColor(machine.view.db?.rows[0]?.term ?? 0), width: 3 }),
+    ...fittingLabel(`${id}:label`, [frame.t('olderRows', { n: rows }), `+${rows}`], pose.width + 8, {
+      x: pose.width / 2,
+      y: pose.height + 16,
+      anchor: 'middle',
+      size: FONT.small,
+    }),
+  ]
+  return transformMarks(marks, { x: pose.x, y: pose.y, opacity: fadeOf(older) })
+}
+
+function rowMarks(piece: LivePiece<'row'>, interior: Interior): readonly Mark[] {
+  const { id, row, label, pose, enter, exit } = piece
+  const { machine, selected, quadrants, frame } = interior
+  const opacity = clamp(pose.opacity)
+  if (opacity === 0) return []
+  const center = boxCenter(pose)
+  const entry = row.index > 0 ? { index: row.index, term: row.term } : undefined
+  const item = {
+    kind: 'db-row',
+    revision: row.main,
+    member: machine.view.member,
+    text: `${label} ${rowLabel(row, interior)}`,
+    entry,
+  } as const
+  // Log entries have numbers too, so say which kind this is.
+  const named = frame.t('revisionLabel', { label })
+  const lines = [
+    estimateTextWidth(named, FONT.small, 440, true) <= pose.width + 1 ? named : label,
+    elide(row.key, pose.width, FONT.small),
+    row.value ?? '×',
+  ]
+  const isSelected = entry !== undefined && row.index === selected
+  const cell = cellMarks(id, pose, row.term, lines, exit === undefined ? item : null, isSelected)
+  if (piece.isDeleted) {
+    const sweep = findPhase(machine, 'sweep')?.transition
+    const isFalling = sweep?.before.db?.rows.some(
+      ({ main, sub, isIndexed }) => isIndexed && main === row.main && sub === row.sub,
+    )
+    const fallen = sweep !== undefined && isFalling === true ? sweptShare(pose, sweep, interior) : 1
+    return [
+      ...slotMarks(`${id}:slot`, pose, fadeOf(piece), exit === undefined ? item : undefined),
+      ...fallMarks(cellMarks(id, pose, row.term, lines, null), center, fallen, opacity),
+    ]
+  }
+  if (exit?.phase === 'settle') return transformMarks(cell, { ...center, opacity: fadeOf(piece) })
+  if (exit !== undefined) {
+    const fallen = exit.phase === 'sweep' ? sweptShare(pose, exit.transition, interior) : exit.progress
+    return [
+      ...slotMarks(`${id}:slot`, pose, opacity * outlineOpacity(exit)),
+      ...fallMarks(cell, center, fallen, opacity),
+    ]
+  }
+  if (enter?.phase === 'restore') {
+    const unpacked = easeCubicInOut(enter.progress)
+    return transformMarks(cell, {
+      ...lerpPoint(dbCenter(quadrants), center, unpacked),
+      scale: lerp(RESTORED_ROW_START_SCALE, 1, unpacked),
+      opacity: opacity * clamp(MIN_OPACITY + progressIn(RESTORED_ROW_FADE_IN, unpacked)),
+    })
+  }
+  const dot = machine.all('dot').find((one) => one.row.main === row.main && one.row.sub === row.sub)
+  const carried =
+    enter?.phase === 'store' && dot !== undefined
+      ? carry(interior, id, rowLabel(row, interior), dotBox(dot), pose, enter)
+      : null
+  const shown = carried?.shown ?? enter?.progress ?? 1
+  // The slot appears as its neighbors make room.
+  const room = enter?.transition.phases.get('apply') ?? 1
+  return [
+    ...(carried?.marks ?? []),
+    ...(shown < 1
+      ? slotMarks(
+          `${id}:slot`,
+          pose,
+          opacity * (1 - shown) * progressIn(SLOT_FADE_IN, room),
+          shown === 0 ? item : undefined,
+        )
+      : []),
+    ...transformMarks(cell, { ...center, opacity: opacity * shown }),
+  ]
+}

@@ -1,0 +1,107 @@
+import type { StoragePart } from '../../model/frames/storage.ts'
+import { clamp, type Box } from '../shared/geometry.ts'
+import { MemoCache } from '../shared/memo-cache.ts'
+import type { Cutaway } from './cutaway.ts'
+
+/**
+ * Where the parts of a fully open cutaway go, in stage pixels. In a narrow one, the store lies one cutaway width to the
+ * right of the log, and the view pans between them.
+ */
+export interface Quadrants {
+  readonly box: Box
+  readonly isNarrow: boolean
+  /** Whether there is no room for subtitles and full-size cells. */
+  readonly isCompact: boolean
+  /** The left edges of the two halves, and the width of each. */
+  readonly logX: number
+  readonly storeX: number
+  readonly width: number
+  /** The line between memory and disk, and the baselines of the titles above and below it. */
+  readonly dividerY: number
+  readonly memoryTitleY: number
+  readonly diskTitleY: number
+  /** The row of log entries, and the number of cells in it. */
+  readonly log: Box & { readonly cells: number }
+  /** The area of the trays, and the height of one without its name. */
+  readonly wal: Box & { readonly trayHeight: number }
+  /** The area of the key lanes, without their labels. It has the same columns as `leaves`. */
+  readonly lanes: Box
+  readonly leaves: Box & { readonly columns: number }
+  /** The baseline of the last line on disk. */
+  readonly footerY: number
+}
+
+/** The height in pixels of a narrow cutaway's header, which has its name and the choice of half. */
+export const NARROW_HEADER = 44
+/** The width in pixels left of the columns, for the keys of the lanes and for the older rows. */
+export const KEY_LABEL_WIDTH = 74
+
+const cache = new MemoCache<Quadrants>(8)
+
+/** Lays out a cutaway. Equal boxes give the same object, as long as it is cached. */
+export function measureQuadrants({ box, isNarrow }: Pick<Cutaway, 'box' | 'isNarrow'>): Quadrants {
+  return cache.getOrCompute(JSON.stringify([box, isNarrow]), () => {
+    const [pad, gutter] = isNarrow ? [12, 0] : [24, 80]
+    const width = isNarrow ? box.width - 2 * pad : (box.width - 2 * pad - gutter) / 2
+    const [top, bottom] = [box.y + (isNarrow ? NARROW_HEADER - 8 : 0), box.y + box.height]
+    const isCompact = bottom - top < 470
+    const dividerY = Math.round(top + clamp(0.41 * (bottom - top), 124, 290))
+    const logX = box.x + pad
+    const storeX = logX + (isNarrow ? box.width : width + gutter)
+    const memoryTitleY = top + (isCompact ? 21 : 36)
+    const diskTitleY = dividerY + (isCompact ? 21 : 46)
+    const footerY = bottom - (isCompact ? 10 : 20)
+    const rowsHeight = clamp(footerY - diskTitleY - 72, 50, 124)
+    const columns = { x: storeX + KEY_LABEL_WIDTH, width: width - KEY_LABEL_WIDTH }
+    const lanesY = memoryTitleY + (isCompact ? 8 : 18)
+    const walY = diskTitleY + (isCompact ? 4 : 12)
+    return {
+      box,
+      isNarrow,
+      isCompact,
+      logX,
+      storeX,
+      width,
+      dividerY,
+      memoryTitleY,
+      diskTitleY,
+      log: {
+        x: logX,
+        y: memoryTitleY + (isCompact ? 26 : 40),
+        width,
+        height: isCompact ? 44 : 60,
+        cells: clamp(Math.floor(width / 62), 3, 10),
+      },
+      wal: {
+        x: logX,
+        y: walY,
+        width,
+        height: bottom - 10 - walY,
+        trayHeight: bottom - dividerY < 330 ? 30 : 38,
+      },
+      lanes: { ...columns, y: lanesY, height: dividerY - (isCompact ? 26 : 36) - lanesY },
+      leaves: {
+        ...columns,
+        y: diskTitleY + 0.55 * (footerY - diskTitleY - rowsHeight),
+        height: rowsHeight,
+        columns: clamp(Math.floor(columns.width / 47), 3, 12),
+      },
+      footerY,
+    }
+  })
+}
+
+/** Returns the box of one quadrant, with its heading. */
+export function quadrantBox(
+  part: StoragePart,
+  { logX, storeX, width, dividerY, memoryTitleY, footerY }: Quadrants,
+): Box {
+  const [top, bottom] =
+    part === 'log' || part === 'index' ? [memoryTitleY - 16, dividerY - 1] : [dividerY + 1, footerY + 6]
+  return {
+    x: (part === 'log' || part === 'wal' ? logX : storeX) - 6,
+    y: top,
+    width: width + 17,
+    height: bottom - top,
+  }
+}

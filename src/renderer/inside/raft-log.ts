@@ -1,0 +1,221 @@
+import { easeCubicOut } from 'd3'
+
+import { progressIn, type Interval } from '../shared/animation.ts'
+import type { StorageView } from '../../model/frames/storage.ts'
+import { boxCenter, clamp, type Box, type Point } from '../shared/geometry.ts'
+import { countAcks } from '../ring/tallies.ts'
+import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
+import { quorumBarMarks, quorumBarWidth } from '../shared/quorum-bar.ts'
+import { estimateTextWidth } from '../shared/text-width.ts'
+import {
+  carry,
+  cellMarks,
+  entryLines,
+  factLabel,
+  fadeOf,
+  fallMarks,
+  fittingLabel,
+  FONT,
+  slotMarks,
+  type Interior,
+} from './parts.ts'
+import { logCellBox } from './pieces.ts'
+import type { Quadrants } from './quadrants.ts'
+import { findPhase } from './choreography.ts'
+import type { LivePiece } from './transitions.ts'
+
+const TRUNCATION_STRIKE: Interval = { from: 0, to: 0.3 }
+const TRUNCATION_FALL: Interval = { from: 0.35, to: 1 }
+const ENTRY_FADE_IN: Interval = { from: 0.5, to: 1 }
+
+/** The share of a replay over which the entries set off. Each takes the remaining share to arrive. */
+const REPLAY_STAGGER = 0.72
+const EXIT_SLIDE_PX = 26
+const EXIT_SHRINK = 0.5
+
+/** Draws the Raft log: its last entries, the commit marker and, on a leader, the acknowledgments of the last entry. */
+export function raftLogMarks(interior: Interior): readonly Mark[] {
+  const { machine, quadrants, frame } = interior
+  const { log } = quadrants
+  const y = log.y + log.height + 19
+  const markers = machine.all('marker').flatMap((marker) => {
+    const { x } = marker.pose
+    const [text, opacity] = [frame.t('commitMarker'), fadeOf(marker)]
+    const width = estimateTextWidth(text, FONT.label, 640)
+    // The old number would contradict a snapshot's caption, so there is none until the entries start to leave.
+    const dropped =
+      findPhase(machine, 'release')?.progress === 0 ? 0 : (machine.view.memory?.firstIndex ?? 1) - 1
+    return [
+      shapeMark(marker.id, `M0 -4V${log.height + 23}`, { x, y: log.y, stroke: 'i1', width: 2.5, opacity }),
+      // The label changes sides only as far as the left edge forces it to.
+      textMark(`${marker.id}:label`, text, {
+        x: x - 6 < log.x + width ? x + 6 + width : x - 6,
+        y,
+        anchor: 'end',
+        size: FONT.label,
+        weight: 640,
+        opacity,
+      }),
+      ...factLabel(
+        'log:dropped',
+        dropped > 0
+          ? [frame.t('droppedUpTo', { index: dropped }), frame.t('droppedBrief', { index: dropped })]
+          : [],
+        x - width - 18 - log.x,
+        { x: log.x, y, opacity },
+      ),
+    ]
+  })
+  return [
+    ...machine.all('entry').flatMap((piece) => entryMarks(piece, interior)),
+    ...markers,
+    ...ackMarks(interior),
+    ...countdownMarks(interior),
+  ]
+}
+
+/** Returns the text of an entry's token, such as `city=oslo`. */
+export function entryLabel({ machine, frame }: Interior, index: number): string {
+  const entry = machine.all('entry').findLast((piece) => piece.entry.index === index)?.entry
+  return entry === undefined ? String(index) : frame.t('entry', entry)
+}
+
+/** Returns the box of an entry in the log, or the log's left end if it has scrolled out. */
+export function findEntryBox({ machine, quadrants }: Interior, index: number): Box {
+  const piece = machine
+    .all('entry')
+    .findLast(({ entry, exit }) => entry.index === index && exit === undefined)
+  return piece?.pose ?? logCellBox(0, Infinity, quadrants)
+}
+
+/** Returns the share of a replay, from 0 to 1, after which the read head reaches an entry. */
+export function replayShare({ memory, snapshot }: StorageView, index: number): number {
+  const from = snapshot?.index ?? 0
+  return (REPLAY_STAGGER * (index - 1 - from)) / Math.max(1, (memory?.lastIndex ?? 0) - from)
+}
+
+function entryMarks(piece: LivePiece<'entry'>, interior: Interior): readonly Mark[] {
+  const { id, entry, pose, enter, exit } = piece
+  const { index, term } = entry
+  const { machine, frame } = interior
+  const opacity = clamp(pose.opacity)
+  if (opacity === 0) return []
+  const center = boxCenter(pose)
+  const isSelected = index === interior.selected && exit === undefined
+  const item = {
+    kind: 'entry',
+    member: machine.view.member,
+    text: `${index} ${frame.t('entry', entry)}`,
+    entry: { index, term },
+  } as const
+  const style = { y: -pose.height / 2 - 7, size: FONT.small, mono: true } as const
+  const cell = (isListed: boolean): readonly Mark[] => [
+    ...cellMarks(id, pose, term, entryLines(entry, frame.t), isListed ? item : null, isSelected),
+    textMark(`${id}:index`, String(index), { ...style, ...(isSelected ? { weight: 700 } : { fill: 'i3' }) }),
+  ]
+  if (exit?.phase === 'truncate') {
+    const strike = shapeMark(
+      `${id}:strike`,
+      `M${-pose.width / 2} 0h${pose.width * progressIn(TRUNCATION_STRIKE, exit.progress)}`,
+      { stroke: 'i1', width: 2 },
+    )
+    return fallMarks([...cell(false), strike], center, progressIn(TRUNCATION_FALL, exit.progress), opacity)
+  }
+  if (exit !== undefined) {
+    // A crash dissolves the entry where it is. After a snapshot, it leaves to the left.
+    const x =
+      center.x - (exit.phase === 'release' || exit.phase === 'settle' ? EXIT_SLIDE_PX * exit.progress : 0)
+    return transformMarks(cell(false), {
+      ...center,
+      x,
+      scale: 1 - EXIT_SHRINK * exit.progress,
+      opacity: fadeOf(piece),
+    })
+  }
+  // After a restart, the slots appear as memory comes back.
+  const restarted = enter?.transition.phases.get('rebuild') ?? 1
+  let shown = enter === undefined ? 1 : easeCubicOut(progressIn(ENTRY_FADE_IN, enter.progress))
+  let carried: ReturnType<typeof carry> | null = null
+  if (enter?.phase === 'replay') {
+    const replayed = (enter.transition.phases.get('replay') ?? 1) - replayShare(enter.transition.after, index)
+    const from = findRecordBox(interior, index)
+    const passage = { ...enter, progress: clamp(replayed / (1 - REPLAY_STAGGER)) }
+    if (from !== null) carried = carry(interior, id, String(index), from, pose, passage)
+    shown = carried?.shown ?? passage.progress
+  }
+  return [
+    ...(carried?.marks ?? []),
+    ...(shown < 1
+      ? slotMarks(`${id}:slot`, pose, opacity * restarted * (1 - shown), shown === 0 ? item : undefined)
+      : []),
+    ...transformMarks(cell(true), { ...center, opacity: opacity * shown }),
+  ]
+}
+
+/** Returns the box of the record that holds an entry, or null if it is folded away. */
+export function findRecordBox({ machine }: Interior, index: number): Box | null {
+  const piece = machine
+    .all('record')
+    .findLast(({ record }) => record.type === 'entry' && record.index === index && !record.isOverwritten)
+  const tray = machine.all('tray').find(({ id }) => id === piece?.tray)?.pose
+  if (piece === undefined || tray === undefined) return null
+  return {
+    x: tray.x + piece.pose.x,
+    y: tray.y + 4,
+    width: piece.pose.width,
+    height: Math.max(0, tray.height - 8),
+  }
+}
+
+/** Returns the right end of the leader's acknowledgment bar. */
+export function ackBarEnd({ log, isCompact }: Quadrants): Point {
+  return { x: log.x + log.width, y: log.y + log.height + (isCompact ? 35 : 42) }
+}
+
+/** A story does not count down to a snapshot that is more entries away than this. */
+const MAX_STORY_COUNTDOWN = 30
+
+/** Counts the entries that remain to be applied until the next snapshot. */
+function countdownMarks({ frame, machine, quadrants }: Interior): readonly Mark[] {
+  const { memory } = machine.view
+  const { y } = ackBarEnd(quadrants)
+  if (memory === null || y > quadrants.dividerY - (quadrants.isCompact ? 10 : 26)) return []
+  // The count stays at zero while the snapshot is being saved.
+  const isSaving = machine.transitions.some(({ phases }) => phases.has('snapshot'))
+  const n = isSaving ? 0 : Math.max(0, memory.snapshotDueAt - memory.applied)
+  if (frame.highlights !== null && n > MAX_STORY_COUNTDOWN) return []
+  const texts =
+    n === 0 ? [frame.t('snapshotNow')] : [frame.t('snapshotIn', { n }), frame.t('snapshotInBrief', { n })]
+  return fittingLabel('log:snapshot', texts, Math.min(176, quadrants.width - 256), {
+    x: quadrants.logX,
+    y: y + 4.5,
+    opacity: findPhase(machine, 'rebuild')?.progress ?? 1,
+  })
+}
+
+function ackMarks({ frame, machine, quadrants }: Interior): readonly Mark[] {
+  const member = frame.world.members.find(({ name }) => name === machine.view.member)
+  const tally = member?.role === 'leader' && member.status !== 'down' ? countAcks(member, frame) : null
+  if (member === undefined || tally === null) return []
+  const { x, y } = ackBarEnd(quadrants)
+  if (y > quadrants.dividerY - 10) return []
+  const [bar] = tally.bars
+  const side = quadrants.isCompact ? 10 : 13
+  const box = {
+    x: x - quorumBarWidth(bar, side),
+    y: y - side,
+    width: quorumBarWidth(bar, side),
+    height: 2 * side,
+  }
+  const id = 'log:acks'
+  return [
+    shapeMark(id, '', { item: { kind: 'quorum', member: member.name, text: tally.texts[0] ?? '', box } }),
+    ...quorumBarMarks(`${id}:0`, bar, { x: box.x, y }, side),
+    ...fittingLabel(`${id}:text`, tally.texts, box.x - quadrants.logX - (quadrants.isCompact ? 8 : 180), {
+      x: box.x - 8,
+      y: y + 4.5,
+      anchor: 'end',
+      fill: 'i2',
+    }),
+  ]
+}

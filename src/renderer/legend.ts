@@ -1,0 +1,37 @@
+import { defaultClusterConfig } from '../model/recording/config.ts'
+import type { Lang } from '../base/lang.ts'
+import type { MemberView, World } from '../model/frames/world.ts'
+import type { Mark } from './shared/mark.ts'
+import { buildStillFrameDrawing } from './still-drawing.ts'
+
+export const LEGEND_SIZE = { width: 220, height: 220 }
+
+/** Draws the legend's member: one from `world`, with a log whose entries are committed, on disk and only in memory. */
+export function buildLegendMember(world: World, lang: Lang): readonly Mark[] {
+  const term = 2
+  const { electionMs } = defaultClusterConfig(1)
+  const members = world.members.slice(0, 1).map((member): MemberView => ({
+    ...member,
+    status: 'running',
+    role: 'follower',
+    isVoter: true,
+    isLearner: false,
+    unstarted: false,
+    term,
+    runs: [{ index: 1, term }],
+    firstIndex: 1,
+    last: { index: 9, term },
+    durable: 8,
+    commit: 7,
+    timer: { startedAt: 0, firesAt: 1400 * electionMs },
+    quorumCheck: null,
+  }))
+  const entries = ['a', 'b', 'c'].map(
+    (key, i) =>
+      ({ index: 7 + i, term, kind: 'put', key, value: String(i + 1), subject: '', bytes: 0 }) as const,
+  )
+  const sample = { ...world, members, clients: [], violations: [], links: { ...world.links, groups: null } }
+  return buildStillFrameDrawing({ world: sample, flights: [], entries, at: 0, electionMs }, lang, {
+    size: LEGEND_SIZE,
+  })
+}

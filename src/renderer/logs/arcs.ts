@@ -1,0 +1,181 @@
+import { flightEnd, isRemovedMember, type Flight } from '../../model/frames/world.ts'
+import { messageScale } from '../shared/demo-focus.ts'
+import type { Frame, Layer } from '../shared/frame.ts'
+import {
+  boxAround,
+  boxCenter,
+  boxPath,
+  clamp,
+  curvePath,
+  lerpPoint,
+  linePath,
+  ORIGIN,
+  type Box,
+  type Point,
+} from '../shared/geometry.ts'
+import { cutMark } from '../ring/network.ts'
+import { shapeMark, termFillColor, textMark, transformMarks, type Mark } from '../shared/mark.ts'
+import { ballotPath } from '../shared/quorum-bar.ts'
+import { BASELINE_EMS, estimateTextWidth } from '../shared/text-width.ts'
+import { measureTicks } from './bracket.ts'
+import { arcBetween, type Arc } from './layout.ts'
+import { getLogTable, type LogTable } from './table.ts'
+
+/** Draws the arcs of each leader and candidate, and those that carry a message, are cut or link a decision's members. */
+export const arcsLayer: Layer = (frame) => {
+  const table = getLogTable(frame)
+  if (table === null) return []
+  const { world, flights, at, disc, layout } = frame
+  const { callout } = frame.motion
+  const rows = table.rows.filter(({ member }) => !isRemovedMember(member) || member.status !== 'down')
+  const marks = rows.flatMap(({ member: a, presence }, i) =>
+    rows.slice(i + 1).flatMap(({ member: b, presence: otherPresence }) => {
+      const joins = (one: string, other: string): boolean =>
+        (one === a.name && other === b.name) || (one === b.name && other === a.name)
+      const [from = ORIGIN, to = ORIGIN] = [a, b].map(({ name }) => layout.positions.get(name))
+      const cuts = world.links.cuts.filter((cut) => joins(cut.from, cut.to))
+      const isDeciding = callout?.others?.some((other) => joins(callout.member, other)) === true
+      const isActive = [a, b].some(({ role, status }) => role !== 'follower' && status !== 'down')
+      if (
+        !isActive &&
+        !isDeciding &&
+        cuts.length === 0 &&
+        !flights.some((one) => joins(one.from, one.to) && at < flightEnd(one))
+      )
+        return []
+      const isSplit =
+        world.links.groups?.some((group) => group.includes(a.name) !== group.includes(b.name)) === true
+      // Across a partition, a whole side of candidates would only add clutter.
+      if (isSplit && a.role !== 'leader' && b.role !== 'leader') return []
+      const { start, control, end } = arcBetween(table.layout, disc.radius, from, to)
+      const id = `link:${a.name}:${b.name}`
+      return [
+        shapeMark(id, curvePath(start, control, end), {
+          stroke: isDeciding ? 'i1' : 'l2',
+          width: isDeciding ? 2 : 1.2,
+          dash: isSplit || cuts.length > 0 ? [2, 5] : [],
+          opacity: Math.min(presence, otherPresence),
+        }),
+        ...cuts.map((cut) =>
+          cut.from === a.name
+            ? cutMark(`${id}:cut`, start, control, end)
+            : cutMark(`${id}:cut-back`, end, control, start),
+        ),
+      ]
+    }),
+  )
+  return transformMarks(marks, { ...ORIGIN, opacity: table.opacity })
+}
+
+/** Draws a partition as a line between its sides' rows, which fades in and out as they glide. */
+export const partitionLinesLayer: Layer = (frame) => {
+  const { from, to, share } = frame.glide
+  const table = getLogTable(frame)
+  const isHealed = to.partitionLines.length === 0 || to.logs === undefined
+  const { partitionLines, logs } = isHealed ? from : to
+  if (table === null || logs === undefined) return []
+  const text = frame.t('partition')
+  const size = frame.layout.minFontSize + 0.5
+  const marks = partitionLines.flatMap((line, i) => {
+    const hasLabel = 1.3 * logs.rowPitch - logs.cellHeight >= size + 6
+    const width = hasLabel ? estimateTextWidth(text, size, 560) + 14 : 18
+    const box = boxAround({ x: logs.cells.x + 8 + width / 2, y: line.y1 }, width, size + 2)
+    const item = i === 0 && !isHealed ? ({ kind: 'partition', text, box } as const) : undefined
+    const { x, y } = boxCenter(box)
+    return [
+      shapeMark(`partition:${i}`, linePath(line), { stroke: 'i2', width: 6 }),
+      shapeMark(`partition:${i}:core`, linePath(line), { stroke: 'bg0', width: 3 }),
+      shapeMark(i === 0 ? 'partition' : `partition:${i}:gap`, boxPath(box), {
+        fill: hasLabel ? 'bg0' : null,
+        item,
+      }),
+      ...(hasLabel
+        ? [textMark(`partition:${i}:label`, text, { x, y: y + BASELINE_EMS * size, size, weight: 560 })]
+        : []),
+    ]
+  })
+  const isSame = from.partitionLines.length === to.partitionLines.length && from.logs !== undefined
+  return transformMarks(marks, { ...ORIGIN, opacity: isHealed ? 1 - share : isSame ? 1 : share })
+}
+
+/**
+ * Returns the path of a message that does not travel along a column, or null if one of its ends is not on the stage.
+ * Raft's messages take the arcs. A client's, and a proposal, travel beyond the ends of the rows.
+ */
+export function findLogsPath(flight: Flight, glyph: Box, table: LogTable, frame: Frame): Arc | null {
+  const { layout, cards, disc, size } = frame
+  const [from, to] = [flight.from, flight.to].map((name) => layout.positions.get(name))
+  const keepOnStage = ({ x, y }: Point): Point => ({
+    x: clamp(x, glyph.width / 2 + 2, size.width - glyph.width / 2 - 2),
+    y,
+  })
+  const cell = table.boxOf(flight.from, flight.index)
+  // In the demo of a commit, an ack swings from its entry toward the leader's row, and into its place in the leader's tally.
+  if (frame.demo?.id === 'commit' && flight.type === 'MsgAppResp' && cell !== null && to !== undefined) {
+    const { x, y } = boxCenter(cell)
+    const end = { x: measureTicks(table).x, y }
+    const start = { x, y: y + (Math.sign(to.y - y) * cell.height) / 2 }
+    return { start, end, control: { x: end.x, y: y + Math.sign(to.y - y) * 0.8 * table.layout.rowPitch } }
+  }
+  if (from !== undefined && to !== undefined && flight.type !== 'MsgProp') {
+    const arc = arcBetween(table.layout, disc.radius, from, to)
+    const shift = (point: Point): Point => keepOnStage({ x: point.x - glyph.width / 2, y: point.y })
+    const [start, end] = [shift(arc.start), shift(arc.end)]
+    // A quadratic curve reaches halfway to its control point.
+    const apex = keepOnStage(lerpPoint(arc.control, lerpPoint(arc.start, arc.end, 0.5), 0.5))
+    return { start, end, control: { x: 2 * Math.min(apex.x, start.x) - start.x, y: arc.control.y } }
+  }
+  const member = from ?? to
+  if (member === undefined || (flight.type === 'MsgProp' && (from === undefined || to === undefined)))
+    return null
+  const pointOf = (name: string, center: Point | undefined): Point => {
+    if (center !== undefined) return keepOnStage({ x: table.right + glyph.width / 2 + 4, y: center.y })
+    const card = cards.find(({ client }) => client === name)
+    return keepOnStage(
+      card === undefined
+        ? { x: size.width, y: member.y }
+        : { x: boxCenter(card.box).x, y: card.box.y - glyph.height / 2 },
+    )
+  }
+  const [start, end] = [pointOf(flight.from, from), pointOf(flight.to, to)]
+  return {
+    start,
+    end,
+    control: { x: Math.max(start.x, end.x), y: flight.type === 'MsgProp' ? (start.y + end.y) / 2 : member.y },
+  }
+}
+
+/**
+ * Draws a vote request around the origin, as a ballot with the index and the term's color of the candidate's last entry.
+ * Returns null for any other message, and outside the Logs view.
+ */
+export function voteRequestGlyph(
+  { id, type, index, logTerm }: Flight,
+  frame: Frame,
+): { readonly marks: readonly Mark[]; readonly box: Box } | null {
+  const { layout, t } = frame
+  if (layout.logs === undefined || (type !== 'MsgVote' && type !== 'MsgPreVote')) return null
+  const size = messageScale(frame) * (layout.minFontSize + (layout.logs.isNarrow ? 0 : 2.5))
+  const text = `${index}?`
+  const box = boxAround(ORIGIN, estimateTextWidth(text, size, 640) + 0.8 * size, 1.9 * size)
+  const isPreVote = type === 'MsgPreVote'
+  const item = {
+    kind: 'message',
+    text: `${t(isPreVote ? 'askPreVote' : 'askVote')} ${t('logEndsAt', { index })}`,
+    box,
+  } as const
+  const paint = {
+    fill: termFillColor(logTerm),
+    stroke: 'i1',
+    width: 1.5,
+    dash: isPreVote ? [4, 3] : [],
+    item,
+  } as const
+  return {
+    box,
+    marks: [
+      shapeMark(`message:${id}`, ballotPath(box, 7), paint),
+      textMark(`message:${id}:text`, text, { y: BASELINE_EMS * size, size, weight: 640 }),
+    ],
+  }
+}

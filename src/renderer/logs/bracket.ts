@@ -1,0 +1,263 @@
+import { easeBackOut, easeCubicInOut, extent } from 'd3'
+
+import { clusterVoterSets } from '../../model/frames/voter-sets.ts'
+import { progressIn, type Interval } from '../shared/animation.ts'
+import type { Frame, Layer } from '../shared/frame.ts'
+import { boxPath, clamp, formatCoord, lerp, ORIGIN } from '../shared/geometry.ts'
+import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
+import { ackMarks, ballotMarks } from '../shared/quorum-bar.ts'
+import { estimateTextWidth, wrapText } from '../shared/text-width.ts'
+import { findCount, type Count } from './count.ts'
+import { getLogTable, type LogTable } from './table.ts'
+
+const RESIZE: Interval = { from: 0, to: 0.3 }
+/** The length in pixels of the bracket's teeth, one of which points at each voter's row. */
+const TOOTH = 7
+
+/** Shades the column whose acknowledgments are being counted. */
+export const countedColumnLayer: Layer = (frame) => {
+  const [table, count] = [getLogTable(frame), findCount(frame)]
+  if (table === null || count?.index == null) return []
+  const { cells, rowPitch, cellHeight, openness } = table.layout
+  const [x, margin] = [table.edge(count.index), 0.3 * (rowPitch - cellHeight)]
+  const box = {
+    x,
+    y: cells.y + margin,
+    width: table.edge(count.index + 1) - x,
+    height: cells.height - 2 * margin,
+  }
+  const opacity = 0.6 * count.presence * openness * (1 - (frame.motion.callout?.presence ?? 0))
+  return [shapeMark('counted-column', boxPath(box, 8), { fill: 'bg3', opacity })]
+}
+
+/**
+ * Draws a bracket along the voters' rows, with a tick for each acknowledgment or vote that has been counted. It closes
+ * around the rows that make a quorum.
+ */
+export const bracketLayer: Layer = (frame) => {
+  const table = getLogTable(frame)
+  if (table === null) return []
+  const { isNarrow } = table.layout
+  const count = frame.motion.quorumChange === null ? findCount(frame) : null
+  const voters = (count?.sets ?? clusterVoterSets(frame.world)).flatMap(({ names }) => names)
+  const { size: tickSize, x: tickX } = measureTicks(table)
+  const x = tickX + tickSize / 2 + TOOTH + (isNarrow ? 2 : 6)
+  const teeth = listTeeth(voters, table, frame)
+  const ticked = table.rows.filter(
+    ({ member }) => count?.responses.get(member.name)?.isYes === true && voters.includes(member.name),
+  )
+  const [top = 0, bottom = 0] = extent(teeth)
+  const [from = top, to = bottom] = count === null || count.closed === 0 ? [] : extent(ticked, ({ y }) => y)
+  const marks = [
+    shapeMark('bracket', combPath(teeth, top, bottom), { x, stroke: 'l3', width: 1.2, round: true }),
+    ...(count === null
+      ? []
+      : transformMarks(
+          [
+            ...table.rows.flatMap(({ member: { name }, y }) =>
+              voters.includes(name) ? transformMarks(tickMarks(name, count, tickSize), { x: tickX, y }) : [],
+            ),
+            ...closingMarks(
+              ticked.map(({ y }) => y),
+              from,
+              to,
+              x,
+              count.closed,
+            ),
+          ],
+          { ...ORIGIN, opacity: count.presence },
+        )),
+  ]
+  const labels = labelMarks(
+    count,
+    {
+      x: x + 14,
+      y: lerp(
+        (top + bottom) / 2,
+        (from + to) / 2,
+        easeCubicInOut(count?.closed ?? 0) * (count?.presence ?? 0),
+      ),
+    },
+    table,
+    frame,
+  )
+  const uncovered = clamp(1 - 3 * (frame.motion.callout?.presence ?? 0))
+  return [
+    ...transformMarks(marks, { ...ORIGIN, opacity: table.opacity * (isNarrow ? 1 : uncovered) }),
+    ...transformMarks(labels, { ...ORIGIN, opacity: table.opacity * uncovered }),
+  ]
+}
+
+/** Returns the size of the bracket's ticks and the x of their centers, in pixels. */
+export function measureTicks({ layout: { isNarrow, rowPitch }, right }: LogTable) {
+  const size = Math.min(isNarrow ? 18 : 24, 0.7 * rowPitch)
+  return { size, x: right + size / 2 + (isNarrow ? 5 : 12) }
+}
+
+/** Returns the y of each voter's tooth. That of a voter who joins or leaves slides from or to its nearest neighbor's. */
+function listTeeth(
+  voters: readonly string[],
+  { rows }: LogTable,
+  { motion: { quorumChange } }: Frame,
+): readonly number[] {
+  const steady = rows
+    .filter(({ member }) => voters.includes(member.name) && member.name !== quorumChange?.subject)
+    .map(({ y }) => y)
+  const subject = rows.find(({ member }) => member.name === quorumChange?.subject)
+  if (quorumChange === null || subject === undefined) return steady
+  const [nearest = subject.y] = steady.toSorted((a, b) => Math.abs(a - subject.y) - Math.abs(b - subject.y))
+  const moved = easeCubicInOut(progressIn(RESIZE, quorumChange.progress))
+  return [...steady, lerp(nearest, subject.y, voters.includes(subject.member.name) ? moved : 1 - moved)]
+}
+
+/** Returns the path of a vertical line at x = 0 from `top` to `bottom`, with a tooth to its left at each y. */
+function combPath(teeth: readonly number[], top: number, bottom: number): string {
+  return `M0 ${formatCoord(top)}V${formatCoord(bottom)}${teeth.map((y) => `M0 ${formatCoord(y)}h${-TOOTH}`).join('')}`
+}
+
+/** Draws the bold bracket around a quorum's rows. It grows from both ends, and meets in the middle. */
+function closingMarks(
+  teeth: readonly number[],
+  top: number,
+  bottom: number,
+  x: number,
+  closed: number,
+): readonly Mark[] {
+  if (closed === 0) return []
+  const reach = (easeCubicInOut(closed) * (bottom - top)) / 2
+  const d = combPath(teeth, top, top + reach) + combPath([], bottom - reach, bottom)
+  return [shapeMark('bracket:closed', d, { x, stroke: 'i1', width: 3, round: true })]
+}
+
+function tickMarks(voter: string, { kind, responses }: Count, size: number): readonly Mark[] {
+  const response = responses.get(voter)
+  const id = `tick:${voter}`
+  const marks =
+    kind === 'ack'
+      ? ackMarks(id, response !== undefined, ORIGIN, size)
+      : ballotMarks(
+          id,
+          kind,
+          response === undefined ? 'pending' : response.isYes ? 'granted' : 'rejected',
+          ORIGIN,
+          size,
+        )
+  return transformMarks(marks, {
+    ...ORIGIN,
+    scale: lerp(0.3, 1, easeBackOut.overshoot(4)(response?.arrived ?? 1)),
+  })
+}
+
+/** Returns the bracket's headline and the line that explains it. */
+function describeCount(
+  count: Count | null,
+  { t, world, motion: { quorumChange } }: Frame,
+): readonly [string, string] {
+  if (quorumChange !== null) {
+    const { from, to } = quorumChange
+    return [
+      t('votersChange', { from: from.voters, to: to.voters }),
+      t('quorumChange', { from: from.quorum, to: to.quorum }),
+    ]
+  }
+  if (count === null) {
+    const halves = clusterVoterSets(world)
+    return [
+      t('voterCount', {
+        n:
+          world.cluster.joint === null
+            ? world.cluster.voters
+            : new Set(halves.flatMap(({ names }) => names)).size,
+      }),
+      t('needed', { n: halves.map(({ quorum }) => quorum).join(' + ') }),
+    ]
+  }
+  const { kind, member, sets, responses, outcome } = count
+  const hasAgreed = (name: string): boolean => responses.get(name)?.isYes === true
+  const headline = sets
+    .map(({ names }) => t('count', { n: names.filter(hasAgreed).length, of: names.length }))
+    .join(', ')
+  const needed = sets.map(({ quorum }) => quorum).join(' + ')
+  if (outcome === 'open')
+    return [
+      headline,
+      t(kind === 'ack' ? 'acksNeeded' : kind === 'vote' ? 'votesNeeded' : 'preVotesNeeded', {
+        member,
+        needed,
+      }),
+    ]
+  // With that safety rule off, a quorum is less than a majority.
+  const isMajority = sets.every(({ names }) => 2 * names.filter(hasAgreed).length > names.length)
+  const notes = {
+    'old-term': 'oldTermOnQuorum',
+    committed: 'majorityCommitted',
+    won: 'electionWon',
+    lost: 'electionLost',
+  } as const
+  const isLowered = sets.some(({ names, quorum }) => 2 * quorum <= names.length)
+  return [headline, t(outcome !== 'lost' && isLowered && !isMajority ? 'quorumReached' : notes[outcome])]
+}
+
+/** Labels the bracket: beside it, or on a narrow stage below the rows. */
+function labelMarks(
+  count: Count | null,
+  beside: { readonly x: number; readonly y: number },
+  table: LogTable,
+  frame: Frame,
+): readonly Mark[] {
+  const { isNarrow, gutter, footer } = table.layout
+  const [headline, note] = describeCount(count, frame)
+  const isIdle = count === null && frame.motion.quorumChange === null
+  // A demo's write passes the label on its way to the leader.
+  if (isIdle && !isNarrow && frame.demo?.messages?.includes('ClientRequest') === true) return []
+  const noteSize = Math.max(frame.layout.minFontSize + 1.5, isNarrow ? 0 : table.fontSize)
+  const room = isNarrow ? footer.width : frame.size.width - beside.x - 8
+  const largest = isIdle ? noteSize : noteSize * (gutter === null ? 1.1 : count === null ? 1.7 : 1.45)
+  const size = Math.min(largest, room / estimateTextWidth(headline, 1, 700))
+  const indent = isNarrow ? estimateTextWidth(headline, size, 700) + 10 : 0
+  // Beside the rows, each clause has its own line.
+  const lines = (isNarrow ? [note] : note.split(/(?<=[,\uff0c]) ?/)).flatMap((clause) =>
+    wrapText(clause, room - indent, noteSize, isNarrow ? 1 : 2),
+  )
+  const height = isNarrow ? size : size + 1.4 * noteSize * lines.length
+  const { x, y } =
+    isNarrow || gutter === null
+      ? { x: footer.x + 4, y: footer.y + (gutter === null ? 4 : 10) }
+      : { x: beside.x, y: clamp(beside.y - height / 2, gutter.y, gutter.y + gutter.height - height) }
+  const box = {
+    x,
+    y,
+    width: Math.max(
+      estimateTextWidth(headline, size, 700),
+      ...lines.map((line) => indent + estimateTextWidth(line, noteSize)),
+    ),
+    height,
+  }
+  const item = {
+    kind: 'quorum',
+    ...(count && { member: count.member }),
+    text: `${headline}: ${note}`,
+    box,
+  } as const
+  const marks = [
+    shapeMark('bracket:label', boxPath(box), { item }),
+    textMark('bracket:headline', headline, {
+      x,
+      y: y + 0.85 * size,
+      size,
+      weight: isIdle ? 560 : 700,
+      anchor: 'start',
+      fill: isIdle ? 'i3' : 'i1',
+    }),
+    ...lines.map((line, i) =>
+      textMark(`bracket:note:${i}`, line, {
+        x: x + indent,
+        y: y + 0.85 * size + (isNarrow ? 0 : 1.4 * noteSize * (i + 1)),
+        size: noteSize,
+        anchor: 'start',
+        fill: isIdle ? 'i3' : 'i2',
+      }),
+    ),
+  ]
+  return transformMarks(marks, { ...ORIGIN, opacity: count?.presence ?? 1 })
+}

@@ -1,0 +1,153 @@
+/** Chooses which log indexes get a column of their own in the Logs view, and folds the rest. */
+import { termAtIndex } from '../../model/frames/term-at-index.ts'
+import type { MemberView } from '../../model/frames/world.ts'
+
+export type LogShape = Pick<MemberView, 'runs' | 'firstIndex' | 'last'>
+
+export interface ColumnsRequest {
+  readonly logs: readonly LogShape[]
+  /** Indexes that must have a column, most important first. They may lie beyond every log. */
+  readonly pins: readonly number[]
+  /** Indexes whose columns are wider, so that their labels fit. */
+  readonly wide?: readonly number[]
+  /** The last index to give a column, or null to follow the newest entries and those that differ. */
+  readonly end: number | null
+  /** The available width, and the preferred and minimum width of a column, in pixels. */
+  readonly width: number
+  readonly pitch: number
+  readonly minPitch: number
+  /** Logs of up to this many entries are not folded if columns of the minimum width avoid it. */
+  readonly unfoldedLength: number
+  /** Returns whether an index needs only a thin column. */
+  readonly isThin: (index: number) => boolean
+}
+
+/** The column of one index, or a fold of the indexes `first` to `last`. `x` is in pixels from the left of the first span. */
+export interface Span {
+  readonly first: number
+  readonly last: number
+  readonly isFold: boolean
+  readonly x: number
+  readonly width: number
+}
+
+/** Widths as multiples of a column's. */
+const WEIGHT = { thin: 0.3, wide: 1.5, fold: 1, outerFold: 0.3 }
+/** Columns grow by up to this factor to fill the width. */
+const MAX_STRETCH = 1.35
+const [MIN_COLUMNS, MIN_FOLD] = [4, 4]
+
+/**
+ * Returns spans that cover every index from 1 to the end of the longest log or the last pin, in order and without gaps.
+ * They fit `width`. Each log's end and each conflict get a column before any other index does.
+ */
+export function chooseColumns(request: ColumnsRequest): readonly Span[] {
+  const { logs, pins, wide = [], end, width, pitch, minPitch, unfoldedLength, isThin } = request
+  const total = Math.max(0, ...pins, ...logs.map(({ last }) => last.index))
+  const [usual, most] = [Math.max(MIN_COLUMNS, Math.round(width / pitch)), Math.floor(width / minPitch)]
+  const weightOf = (index: number): number =>
+    isThin(index) ? WEIGHT.thin : wide.includes(index) ? WEIGHT.wide : 1
+  let chosen: readonly number[] = []
+  let spans = weighSpans(chosen, total, weightOf)
+  const choose = (index: number, budget: number): boolean => {
+    if (index < 1 || index > total || chosen.includes(index)) return true
+    const more = [...chosen, index].sort((a, b) => a - b)
+    const tried = weighSpans(more, total, weightOf)
+    // Choosing an index can also close a fold, which costs nothing.
+    if (sumWidths(tried) > Math.max(budget + WEIGHT.outerFold, sumWidths(spans)) + 1e-6) return false
+    ;[chosen, spans] = [more, tried]
+    return true
+  }
+  const newest = Math.min(end ?? total, total)
+  for (const index of [newest, ...pins]) choose(index, most)
+  if (end === null) {
+    const ends = logs.map(({ last }) => last.index)
+    for (const index of [...ends, ...findConflicts(logs)]) choose(index, most)
+    for (const index of findContext(logs, total)) choose(index, usual)
+  }
+  const budget = total <= Math.min(unfoldedLength, most) ? most : usual
+  const anchors = chosen
+  let index = newest
+  while (index >= 1 && choose(index, budget)) index--
+  if (end === null && index >= 1) {
+    // Thin columns next to the oldest fold add nothing to it.
+    const firstKept = chosen.findIndex((one) => anchors.includes(one) || !isThin(one))
+    chosen = chosen.slice(Math.max(0, firstKept))
+    spans = weighSpans(chosen, total, weightOf)
+  }
+  // Scrolled to the very start, the window fills up to the right.
+  if (index < 1) for (index = newest + 1; index <= total && choose(index, budget);) index++
+  // A fold between two columns has to hide a few entries to be worth reading.
+  for (const { first, last, isFold } of spans.slice(1, -1))
+    if (isFold && last - first + 1 < MIN_FOLD)
+      for (index = first; index <= last; index++) choose(index, Math.min(most, usual + 2))
+  // Logs that are too short to fill the width leave room to grow.
+  const isWhole = spans.every(({ isFold }) => !isFold)
+  const slots = Math.max(sumWidths(spans), usual / (isWhole && unfoldedLength === 0 ? 1 : MAX_STRETCH))
+  let x = 0
+  return spans.map((span) => {
+    const placed = { ...span, x, width: (span.width * width) / slots }
+    x += placed.width
+    return placed
+  })
+}
+
+/** Returns the left edge of an index in pixels. A fold divides its width evenly, and later indexes have none. */
+export function edgeOf(spans: readonly Span[], index: number): number {
+  const span = spans.findLast(({ first }) => first <= index)
+  if (span === undefined) return 0
+  return span.x + span.width * Math.min(1, (index - span.first) / (span.last - span.first + 1))
+}
+
+/** Returns the spans for a sorted list of columns, with widths as multiples of a column's. */
+function weighSpans(chosen: readonly number[], total: number, weightOf: (index: number) => number): Span[] {
+  const spans: Span[] = []
+  const column = (index: number): Span => ({
+    first: index,
+    last: index,
+    isFold: false,
+    x: 0,
+    width: weightOf(index),
+  })
+  let next = 1
+  for (const index of [...chosen, total + 1]) {
+    const isOuter = next === 1 || index > total
+    const width = isOuter ? WEIGHT.outerFold : WEIGHT.fold
+    if (index - next === 1 && !isOuter) spans.push(column(next))
+    else if (index > next) spans.push({ first: next, last: index - 1, isFold: true, x: 0, width })
+    if (index <= total) spans.push(column(index))
+    next = index + 1
+  }
+  return spans
+}
+
+function sumWidths(spans: readonly Span[]): number {
+  return spans.reduce((sum, { width }) => sum + width, 0)
+}
+
+/** Returns, for each pair of conflicting logs, the first index at which their terms differ and the one before it. */
+function findConflicts(logs: readonly LogShape[]): readonly number[] {
+  return logs.flatMap((log, i) =>
+    logs.slice(0, i).flatMap((other) => {
+      const [first, last] = [
+        Math.max(log.firstIndex, other.firstIndex),
+        Math.min(log.last.index, other.last.index),
+      ]
+      const differs = (index: number): boolean => termAtIndex(log, index) !== termAtIndex(other, index)
+      // By the Log Matching Property, logs that agree at an index agree before it.
+      if (first > last || !differs(last)) return []
+      const starts = [...log.runs, ...other.runs].map(({ index }) => Math.max(first, index))
+      const conflict = Math.min(...starts.filter((index) => index <= last && differs(index)))
+      return [conflict, conflict - 1]
+    }),
+  )
+}
+
+/** Returns the indexes that put a short log in context: those around its end, and where the others resume after a snapshot. */
+function findContext(logs: readonly LogShape[], total: number): readonly number[] {
+  const ends = logs.map(({ last }) => last.index).filter((end) => end < total)
+  const resumes = logs
+    .map(({ firstIndex }) => firstIndex)
+    .filter((first) => ends.some((end) => end + 1 < first))
+  return [...ends.map((end) => end + 1), Math.min(...resumes), total - 1, ...ends.map((end) => end - 1)]
+}

@@ -1,0 +1,293 @@
+import { easeCubicInOut } from 'd3'
+
+import { progressIn, type Interval } from '../shared/animation.ts'
+import type { Comparison } from '../shared/callout.ts'
+import type { Frame, Layer } from '../shared/frame.ts'
+import {
+  boxAround,
+  boxCenter,
+  boxPath,
+  circlePath,
+  clamp,
+  formatCoord,
+  inflateBox,
+  lerp,
+  ORIGIN,
+  type Box,
+} from '../shared/geometry.ts'
+import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
+import { BASELINE_EMS, estimateTextWidth } from '../shared/text-width.ts'
+import { CELL_RADIUS } from './cell.ts'
+import { getLogTable, type LogTable } from './table.ts'
+import { findSnapshotTransfers } from './transfers.ts'
+
+/** The part of a hold in which the probe steps left, and the part of a truncation in which its comparison goes. */
+const PROBE_STEP: Interval = { from: 0.45, to: 0.75 }
+const MISMATCH_FADE_OUT: Interval = { from: 0.4, to: 0.5 }
+/** The part of a hold in which a demo's voter scans its row, from the candidate's last index to its own. */
+const SCAN: Interval = { from: 0.15, to: 0.45 }
+/** The pixels by which the outline of a demo's subject extends beyond its row. */
+const ROW_MARGIN = 6
+
+/** Draws a decision on the rows that it compares, and the gap that makes a leader send a snapshot. */
+export const comparisonLayer: Layer = (frame) => {
+  const table = getLogTable(frame)
+  if (table === null) return []
+  const { compared, presence = 0 } = frame.motion.callout ?? {}
+  return transformMarks(
+    [
+      ...transformMarks(subjectGapMarks(table, frame), { ...ORIGIN, opacity: 1 - presence }),
+      ...(compared === undefined
+        ? snapshotGapMarks(table, frame)
+        : transformMarks(comparisonMarks(compared, table, frame), { ...ORIGIN, opacity: presence })),
+    ],
+    { ...ORIGIN, opacity: table.opacity },
+  )
+}
+
+/** Outlines the row of the member that a demo's step is about. */
+export const subjectRowLayer: Layer = (frame) => {
+  const table = getLogTable(frame)
+  const center = frame.layout.positions.get(frame.demo?.subject ?? '')
+  if (table === null || center === undefined) return []
+  const height = Math.min(table.layout.rowPitch, 2 * frame.disc.radius + 2 * ROW_MARGIN)
+  const x = center.x - height / 2
+  const box = { x, y: center.y - height / 2, width: table.right + ROW_MARGIN - x, height }
+  return [
+    shapeMark('subject-row', boxPath(box, 12), {
+      fill: 'bg2',
+      stroke: 'i2',
+      width: 1.5,
+      opacity: table.opacity,
+    }),
+  ]
+}
+
+/** Marks the committed entries that the subject of a demo's step lacks. A snapshot in transit has its own marks. */
+function subjectGapMarks(table: LogTable, frame: Frame): readonly Mark[] {
+  const subject = table.rows.find(({ member }) => member.name === frame.demo?.subject)?.member
+  if (subject === undefined || findSnapshotTransfers(frame).length > 0) return []
+  const next = subject.last.index + 1
+  const commit = Math.max(...table.rows.map(({ member }) => member.commit))
+  const leader = table.rows.find(({ member }) => member.role === 'leader')?.member
+  const first = leader?.firstIndex ?? 0
+  if (next < first) return neededMarks('lacks', subject.name, next, first, table, frame)
+  if (next > commit) return []
+  // While the subject is down, the entry that it will need is followed until the leader compacts it.
+  const needed = subject.status === 'down' && next > 1 ? table.boxOf(leader?.name ?? '', next) : null
+  return [
+    ...gapMarks('lacks', table.boxOf(subject.name, next, commit), [frame.t('missing')], table, frame),
+    ...outlineMarks('lacks:next', needed, undefined, frame),
+  ]
+}
+
+/** Returns how far the hold has come in which a demo's voter compares two logs, from 0 to 1. At any other time it is 1. */
+export function votePhase({ demo, isStill, at, events, motion: { callout } }: Frame): number {
+  const isHeld = events.some((event) => event.kind === 'vote' && event.at === Math.floor(at))
+  return demo != null && !isStill && isHeld && callout?.compared !== undefined && at % 1 > 0 ? at % 1 : 1
+}
+
+function comparisonMarks(comparison: Comparison, table: LogTable, frame: Frame): readonly Mark[] {
+  const { entries, missing, isMismatch, truncation } = comparison
+  const { t, motion } = frame
+  const [theirs, own] = entries
+  const scanned = easeCubicInOut(progressIn(SCAN, votePhase(frame)))
+  const boxOf = (member: string, index: number): Box | null => {
+    const [from, to] = [table.boxOf(member, Math.min(theirs.index, index)), table.boxOf(member, index)]
+    return from && to && { ...to, x: lerp(from.x, to.x, scanned) }
+  }
+  const difference = [
+    ...entries.flatMap(({ member, index, note }) =>
+      index < 1 || (isMismatch && member === missing?.member)
+        ? []
+        : outlineMarks(`compared:${member}`, boxOf(member, index), note, frame),
+    ),
+    ...(isMismatch ? signMarks('mismatch', '≠', theirs.member, own.member, own.index, table) : []),
+  ]
+  // Once the conflicting entries have fallen, the rows no longer differ.
+  const resolved =
+    truncation === undefined
+      ? 0
+      : progressIn(MISMATCH_FADE_OUT, motion.of(own.member).truncation?.progress ?? 1)
+  return [
+    ...(missing === undefined
+      ? []
+      : gapMarks(
+          'missing',
+          table.boxOf(missing.member, missing.first, missing.last),
+          [t('missing')],
+          table,
+          frame,
+        )),
+    ...retryMarks(comparison, table, frame),
+    ...transformMarks(difference, { ...ORIGIN, opacity: 1 - resolved }),
+    ...(truncation === undefined || own.index === 1
+      ? []
+      : signMarks('match', '=', theirs.member, own.member, own.index - 1, table)),
+  ]
+}
+
+/** Outlines a cell. `note` goes in a tag on its lower edge, or on its upper one if the footer is in the way. */
+function outlineMarks(
+  id: string,
+  box: Box | null,
+  note: string | undefined,
+  { layout }: Frame,
+): readonly Mark[] {
+  if (box === null) return []
+  const outline = shapeMark(id, boxPath(inflateBox(box, 2.5), CELL_RADIUS + 2), { stroke: 'i1', width: 2.6 })
+  if (note === undefined) return [outline]
+  const size = layout.minFontSize + 0.5
+  const width = estimateTextWidth(note, size, 640) + 12
+  const isAbove = layout.logs?.isNarrow === true && box.y + box.height + 1.3 * size > layout.logs.footer.y
+  const center = {
+    x: Math.min(boxCenter(box).x, layout.size.width - width / 2 - 2),
+    y: isAbove ? box.y - 0.5 * size : box.y + box.height + 0.5 * size,
+  }
+  const tag = boxAround(center, width, 1.45 * size)
+  return [
+    outline,
+    shapeMark(`${id}:tag`, boxPath(tag, size), { fill: 'i1', item: { kind: 'label', text: note, box: tag } }),
+    textMark(`${id}:note`, note, {
+      x: center.x,
+      y: center.y + BASELINE_EMS * size,
+      size,
+      weight: 640,
+      fill: 'bg0',
+    }),
+  ]
+}
+
+/** Draws the dashed outline of entries that a member lacks, with the first of `texts` that fits. */
+function gapMarks(
+  id: string,
+  box: Box | null,
+  texts: readonly string[],
+  { fontSize }: LogTable,
+  { layout }: Frame,
+): readonly Mark[] {
+  if (box === null) return []
+  const sizeOf = (text: string): number =>
+    Math.min(fontSize + 1, (box.width - 14) / estimateTextWidth(text, 1, 640))
+  const text = texts.find((one) => sizeOf(one) >= layout.minFontSize)
+  const { x, y } = boxCenter(box)
+  const item = { kind: 'label', text: texts[0] ?? '', box } as const
+  return [
+    shapeMark(id, boxPath(inflateBox(box, -1), CELL_RADIUS), {
+      stroke: 'i1',
+      width: 1.8,
+      dash: [6, 5],
+      item,
+    }),
+    ...(text === undefined
+      ? []
+      : [
+          textMark(`${id}:text`, text, {
+            x,
+            y: y + BASELINE_EMS * sizeOf(text),
+            size: sizeOf(text),
+            weight: 640,
+          }),
+        ]),
+  ]
+}
+
+/** Links the leader's and a follower's cell in one column, with a sign next to the follower's that says whether they match. */
+function signMarks(
+  id: string,
+  sign: '=' | '≠',
+  leader: string,
+  follower: string,
+  index: number,
+  table: LogTable,
+): readonly Mark[] {
+  const [from, to] = [table.boxOf(leader, index), table.boxOf(follower, index)]
+  if (from === null || to === null) return []
+  const { rowPitch, cellHeight } = table.layout
+  const direction = Math.sign(to.y - from.y)
+  const [start, end] = [boxCenter(from), boxCenter(to)]
+  const line = `M0 ${formatCoord(start.y + (direction * cellHeight) / 2)}V${formatCoord(end.y - (direction * cellHeight) / 2)}`
+  const radius = Math.min(13, Math.max(8, (rowPitch - cellHeight) / 2), to.width / 2)
+  const at = { x: end.x, y: end.y - (direction * rowPitch) / 2 }
+  const isEqual = sign === '='
+  return [
+    shapeMark(`${id}:line`, line, { x: end.x, stroke: 'i1', width: isEqual ? 1.2 : 2 }),
+    shapeMark(id, circlePath(radius), {
+      ...at,
+      fill: isEqual ? 'bg0' : 'i1',
+      stroke: 'i1',
+      width: 1.5,
+      item: { kind: 'label', text: sign, box: boxAround(ORIGIN, 2 * radius, 2 * radius) },
+    }),
+    shapeMark(`${id}:sign`, `M-6-2.6H6M-6 2.6H6${isEqual ? '' : 'M3-7L-3 7'}`, {
+      ...at,
+      scale: radius / 12,
+      stroke: isEqual ? 'i1' : 'bg0',
+      width: 2,
+      round: true,
+    }),
+  ]
+}
+
+/** Moves the probe left along a follower's row, from the index that did not match to the one that the leader tries next. */
+function retryMarks(
+  { entries: [leader, { member, index }], retryAt }: Comparison,
+  table: LogTable,
+  frame: Frame,
+): readonly Mark[] {
+  const [from, to, leaderBox] = [
+    table.boxOf(member, index),
+    table.boxOf(member, retryAt ?? 0),
+    table.boxOf(leader.member, index),
+  ]
+  const progress = frame.age(Math.floor(frame.at)) === Infinity ? 1 : progressIn(PROBE_STEP, frame.at % 1)
+  if (retryAt === undefined || from === null || to === null || leaderBox === null || progress === 0) return []
+  const x = lerp(boxCenter(from).x, boxCenter(to).x, easeCubicInOut(progress))
+  const { rowPitch, cellHeight } = table.layout
+  // The arrow keeps clear of the sign, which faces the leader, unless it would then run into the indexes.
+  const side = from.y < table.layout.cells.y + rowPitch / 2 ? 1 : Math.sign(from.y - leaderBox.y)
+  const depth = side * clamp((rowPitch - cellHeight) / 2 - 4, 6, 11)
+  const d = `M${formatCoord(boxCenter(from).x)} 0v${depth}H${formatCoord(x)}v${-depth}m-4 ${5 * side}l4 ${-5 * side}l4 ${5 * side}`
+  const probe = inflateBox({ ...to, x: x - to.width / 2 }, 2.5)
+  return [
+    shapeMark('retry', d, {
+      y: boxCenter(from).y + side * (cellHeight / 2 + 4),
+      stroke: 'i1',
+      width: 2,
+      round: true,
+    }),
+    shapeMark('retry:probe', boxPath(probe, CELL_RADIUS + 2), {
+      stroke: 'i1',
+      width: 2.6,
+      item: { kind: 'label', text: String(retryAt), box: probe },
+    }),
+  ]
+}
+
+/** Marks the entries that a follower needs next, and that the leader which is sending it a snapshot no longer has. */
+function snapshotGapMarks(table: LogTable, frame: Frame): readonly Mark[] {
+  return findSnapshotTransfers(frame).flatMap(({ flight, presence }) => {
+    const [leader, follower] = [flight.from, flight.to].map(
+      (name) => table.rows.find(({ member }) => member.name === name)?.member,
+    )
+    if (leader === undefined || follower === undefined) return []
+    const next = follower.last.index + 1
+    if (next >= leader.firstIndex) return []
+    const marks = neededMarks(`needed:${flight.id}`, follower.name, next, leader.firstIndex, table, frame)
+    // A demo has shown the gap before.
+    return transformMarks(marks, { ...ORIGIN, opacity: frame.demo?.subject === follower.name ? 1 : presence })
+  })
+}
+
+/** Draws the gap in a member's row from the index that it needs `next` to the leader's `first`. */
+function neededMarks(
+  id: string,
+  name: string,
+  next: number,
+  first: number,
+  table: LogTable,
+  frame: Frame,
+): readonly Mark[] {
+  const texts = [frame.t('needsNext', { name, index: next }), frame.t('needsBrief', { index: next })]
+  return gapMarks(id, table.boxOf(name, next, first - 1), texts, table, frame)
+}

@@ -1,0 +1,181 @@
+/** Decides what the Logs view's bracket counts: a leader's acknowledgments, or a candidate's votes. */
+import type { TraceEventOf } from '../../model/events/trace.ts'
+import { termAtIndex } from '../../model/frames/term-at-index.ts'
+import type { Name } from '../../model/name.ts'
+import {
+  createVoterSet,
+  matchIndexOf,
+  memberVoterSets,
+  type VoterSet,
+} from '../../model/frames/voter-sets.ts'
+import type { Flight, MemberView } from '../../model/frames/world.ts'
+import { progressIn, type Interval } from '../shared/animation.ts'
+import { MAX_EFFECT_MS } from '../shared/effects.ts'
+import type { Frame } from '../shared/frame.ts'
+import { clamp } from '../shared/geometry.ts'
+import type { BallotKind } from '../shared/quorum-bar.ts'
+import { findSnapshotTransfers } from './transfers.ts'
+
+/** The responses that one member has counted toward a quorum. */
+export interface Count {
+  readonly kind: 'ack' | BallotKind
+  /** The member that counts. */
+  readonly member: Name
+  /** The index that is acknowledged, or null for votes. */
+  readonly index: number | null
+  /** The voters, or both halves of a joint configuration. */
+  readonly sets: readonly VoterSet[]
+  /** The responses by voter. `arrived` runs from 0 to 1 after one reaches the member. */
+  readonly responses: ReadonlyMap<Name, { readonly isYes: boolean; readonly arrived: number }>
+  /** `old-term`: a quorum has the entry, but a leader may not commit it by counting (Raft paper, §5.4.2). */
+  readonly outcome: 'open' | 'old-term' | 'committed' | 'won' | 'lost'
+  /** How far the bracket has closed around a quorum, from 0 to 1. */
+  readonly closed: number
+  /** Falls from 1 to 0 once there is nothing left to wait for. */
+  readonly presence: number
+}
+
+/** Playback milliseconds in which a tick appears, and in which the bracket closes. */
+const [TICK_MS, CLOSE_MS] = [300, 450]
+const FADE_OUT: Interval = { from: 0.7, to: 1 }
+
+/** Returns the count that matters most in this frame, or null if nothing is being counted. */
+export function findCount(frame: Frame): Count | null {
+  // A snapshot has the stage to itself.
+  if (findSnapshotTransfers(frame).length > 0) return null
+  const { members, cluster } = frame.world
+  const running = members.filter(({ status }) => status !== 'down').sort((a, b) => b.term - a.term)
+  const leaders = running.filter(({ role }) => role === 'leader' && frame.draws('MsgAppResp'))
+  const acks = leaders.flatMap((member) => countAcks(member, frame) ?? [])
+  const votes = frame.draws('MsgVoteResp') ? running.flatMap((member) => countVotes(member, frame) ?? []) : []
+  // Beside a working leader, a candidate that reaches no one is not worth the bracket.
+  const isHeard = ({ member, responses }: Count): boolean =>
+    !cluster.leaderHasQuorum ||
+    responses.size > 1 ||
+    frame.flights.some(
+      ({ from, type, dropped }) => from === member && type.endsWith('Vote') && dropped === null,
+    )
+  return (
+    acks.find(({ outcome, closed }) => outcome === 'committed' && closed < 1) ??
+    votes.find(({ outcome }) => outcome === 'won') ??
+    acks.find(
+      ({ member, outcome }) =>
+        member === cluster.leader && cluster.leaderHasQuorum && outcome !== 'committed',
+    ) ??
+    votes.find(isHeard) ??
+    acks[0] ??
+    null
+  )
+}
+
+/** Returns 1 while playback is at an instant, and then falls to 0. A demo keeps the result for as long as it draws `message`. */
+function lingerAfter(instant: number, message: Flight['type'], { at, age, demo }: Frame): number {
+  return instant === Math.floor(at) || demo?.messages?.includes(message) === true
+    ? 1
+    : 1 - progressIn(FADE_OUT, age(instant + 1) / MAX_EFFECT_MS)
+}
+
+function countAcks(leader: MemberView, frame: Frame): Count | null {
+  const { name, commit, last, runs, term } = leader
+  const { events, flights, at, age } = frame
+  const sets = memberVoterSets(leader, frame.world)
+  const matchOf = (voter: Name): number => matchIndexOf(leader, voter)
+  const onQuorum = Math.min(
+    last.index,
+    ...sets.map(({ names, quorum }) => names.map(matchOf).sort((a, b) => b - a)[quorum - 1] ?? 0),
+  )
+  const event = events.findLast(
+    (one): one is TraceEventOf<'committed'> => one.kind === 'committed' && one.member === name,
+  )
+  const presence = event?.leads === true ? lingerAfter(event.at, 'ClientReply', frame) : 0
+  const closed = event === undefined ? 1 : clamp(age(event.at) / CLOSE_MS)
+  const isCommitted = commit === last.index || (presence > 0 && (closed < 1 || event?.at === Math.floor(at)))
+  // After a membership change, the new voters would not explain what the old ones have committed.
+  if (isCommitted && (presence === 0 || onQuorum < commit)) return null
+  const isOldTerm = !isCommitted && onQuorum > commit && termAtIndex(leader, onQuorum) < term
+  const firstOwn = runs.find((run) => run.term === term)?.index ?? last.index
+  const index = isCommitted ? commit : isOldTerm ? onQuorum : Math.max(commit + 1, firstOwn)
+  const responses = sets
+    .flatMap(({ names }) => names)
+    .filter((voter) => matchOf(voter) >= index)
+    .map((voter) => {
+      const ack = flights.find(
+        (one) =>
+          one.type === 'MsgAppResp' &&
+          one.from === voter &&
+          !one.reject &&
+          one.index >= index &&
+          one.arrivesAt <= at,
+      )
+      const isFirst =
+        ack !== undefined &&
+        !events.some(
+          (one) =>
+            one.kind === 'sent' &&
+            one.type === 'MsgAppResp' &&
+            one.from === voter &&
+            !one.reject &&
+            one.index >= index &&
+            one.msg < ack.id,
+        )
+      return [voter, { isYes: true, arrived: isFirst ? clamp(age(ack.arrivesAt) / TICK_MS) : 1 }] as const
+    })
+  return {
+    kind: 'ack',
+    member: name,
+    index,
+    sets,
+    responses: new Map(responses),
+    outcome: isCommitted ? 'committed' : isOldTerm ? 'old-term' : 'open',
+    closed: isCommitted ? closed : 0,
+    presence: isCommitted ? presence : 1,
+  }
+}
+
+function countVotes(member: MemberView, frame: Frame): Count | null {
+  const { name, ballots, role } = member
+  const { events, age } = frame
+  const result = events.findLast(
+    (one): one is TraceEventOf<'election'> => one.kind === 'election' && one.member === name,
+  )
+  const isOver = ballots === null
+  const presence = !isOver
+    ? 1
+    : result === undefined || (result.result === 'won') !== (role === 'leader')
+      ? 0
+      : lingerAfter(result.at, 'MsgVoteResp', frame)
+  const round = ballots ?? result
+  if (presence === 0 || round === undefined) return null
+  const since = events.findLastIndex((one) => one.kind === 'campaign' && one.member === name)
+  const tallies = events
+    .slice(since + 1)
+    .filter(
+      (one): one is TraceEventOf<'tally'> =>
+        one.kind === 'tally' && one.member === name && one.pre === round.pre,
+    )
+  // A candidate's own vote is shown at once, although Raft counts it only when it is on disk.
+  const votes = [{ voter: name, granted: true }, ...(ballots?.votes ?? tallies)]
+  const responses = votes.map(({ voter, granted }) => {
+    const tally = voter === name ? undefined : tallies.find((one) => one.voter === voter)
+    return [
+      voter,
+      { isYes: granted, arrived: tally === undefined ? 1 : clamp(age(tally.at) / TICK_MS) },
+    ] as const
+  })
+  const outcome = isOver ? (result?.result ?? 'open') : 'open'
+  return {
+    kind: round.pre ? 'pre-vote' : 'vote',
+    member: name,
+    index: null,
+    sets: isOver
+      ? memberVoterSets(member, frame.world)
+      : [
+          { names: ballots.voters, quorum: ballots.quorum },
+          ...(ballots.outgoing.length > 0 ? [createVoterSet(ballots.outgoing)] : []),
+        ],
+    responses: new Map(responses),
+    outcome,
+    closed: outcome === 'won' ? clamp(age(result?.at ?? 0) / CLOSE_MS) : 0,
+    presence,
+  }
+}

@@ -1,0 +1,65 @@
+/** Draws a demo's cut links across the columns of the Logs view, where the entries that they stop travel. */
+import type { Name } from '../../model/name.ts'
+import { flightEnd } from '../../model/frames/world.ts'
+import type { Frame, Layer } from '../shared/frame.ts'
+import { boxAround, boxCenter, boxPath, circlePath, linePath, ORIGIN } from '../shared/geometry.ts'
+import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
+import { BASELINE_EMS, estimateTextWidth } from '../shared/text-width.ts'
+import { getLogTable, type LogTable } from './table.ts'
+
+/** Returns the y of the wall in front of the row of `to`, or null if that link has none. */
+export function findCutWall(from: Name, to: Name, { demo, layout, world }: Frame): number | null {
+  const [start, end] = [from, to].map((name) => layout.positions.get(name))
+  const isCut = world.links.cuts.some((cut) => cut.from === from && cut.to === to)
+  if (demo?.id !== 'rejected-vote' || !isCut || !start || !end || layout.logs === undefined) return null
+  return end.y - (Math.sign(end.y - start.y) * layout.logs.rowPitch) / 2
+}
+
+export const cutWallsLayer: Layer = (frame) => {
+  const table = getLogTable(frame)
+  if (table === null) return []
+  const { cells, rowPitch, cellHeight } = table.layout
+  const size = frame.layout.minFontSize + 1
+  const marks = frame.world.links.cuts.flatMap(({ from, to }) => {
+    const y = findCutWall(from, to, frame)
+    if (y === null || from !== frame.world.cluster.leader) return []
+    const id = `cut-wall:${to}`
+    const wall = shapeMark(id, linePath({ x1: cells.x, y1: y, x2: cells.x + cells.width, y2: y }), {
+      stroke: 'i1',
+      width: 4,
+      round: true,
+    })
+    const crosses = crossMarks(from, to, y, table, frame)
+    if (rowPitch - cellHeight < size) return [wall, ...crosses]
+    const text = frame.t('linkCut', { from, to })
+    const width = estimateTextWidth(text, size, 640) + 20
+    const x = cells.x + width / 2
+    return [
+      wall,
+      ...crosses,
+      shapeMark(`${id}:tag`, boxPath(boxAround({ x, y }, width, 1.6 * size), size), { fill: 'i1' }),
+      textMark(`${id}:text`, text, { x, y: y + BASELINE_EMS * size, size, weight: 640, fill: 'bg0' }),
+    ]
+  })
+  return transformMarks(marks, { ...ORIGIN, opacity: table.opacity })
+}
+
+/** Leaves a cross on the wall in the column of each entry that has not come through, once its message has been dropped. */
+function crossMarks(from: Name, to: Name, y: number, table: LogTable, frame: Frame): readonly Mark[] {
+  const [sent = 0, received = 0] = [from, to].map(
+    (name) => table.rows.find(({ member }) => member.name === name)?.member.last.index,
+  )
+  const underway = frame.flights.filter(
+    (flight) => flight.to === to && flight.entries > 0 && frame.at < flightEnd(flight),
+  )
+  const lastLost = Math.min(sent, ...underway.map(({ index }) => index))
+  return table.spans.flatMap(({ first, isFold, isCurrent }) => {
+    const box = table.boxOf(to, first)
+    if (isFold || !isCurrent || first <= received || first > lastLost || box === null) return []
+    const [id, at] = [`cut-wall:${to}:${first}`, { x: boxCenter(box).x, y }]
+    return [
+      shapeMark(id, circlePath(frame.layout.minFontSize), { ...at, fill: 'i1' }),
+      shapeMark(`${id}:cross`, 'M-5-5L5 5M5-5L-5 5', { ...at, stroke: 'bg0', width: 2.4, round: true }),
+    ]
+  })
+}

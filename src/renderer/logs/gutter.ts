@@ -1,0 +1,139 @@
+/** Draws the text of the Logs view, which has its own place beside or below the rows. */
+import { progressIn, type Interval } from '../shared/animation.ts'
+import { calloutCardMarks, calloutMarks, CONTENTS_FADE_IN, summarizeCallout } from '../shared/callout.ts'
+import type { Frame, Layer, Motion } from '../shared/frame.ts'
+import { boxAround, boxPath, clamp, hatchPath, ORIGIN, type Box } from '../shared/geometry.ts'
+import { shapeMark, termFillColor, termLineColor, textMark, transformMarks, type Mark } from '../shared/mark.ts'
+import { BASELINE_EMS, estimateTextWidth, truncateText } from '../shared/text-width.ts'
+import { votePhase } from './comparison.ts'
+import { LINE_HEIGHT } from './layout.ts'
+import { PROGRESS_MARKERS } from './notation.ts'
+import { getLogTable, showsProgress, type LogTable } from './table.ts'
+
+type OpenCallout = NonNullable<Motion['callout']>
+
+/** The narrowest widths in pixels at which a card is laid out: with a comparison, and with quorum bars. */
+const MIN_CARD_WIDTH = { facts: 210, quorums: 296 }
+/** The width at which a card beside the rows has scale 1, and its largest scale. */
+const [USUAL_CARD_WIDTH, MAX_CARD_SCALE] = [230, 1.3]
+/** The size in pixels of a card's smallest text at scale 1. */
+const CARD_MIN_FONT_SIZE = 13
+/** The part of a hold in which a demo's voter gives its verdict, after it has scanned its row. */
+const VERDICT_FADE_IN: Interval = { from: 0.47, to: 0.55 }
+
+/** Draws the open decision's figures in the gutter, level with the row of the member that decides. */
+export const decisionCardLayer: Layer = (frame) => {
+  const table = getLogTable(frame)
+  const { callout } = frame.motion
+  if (table === null || callout === null) return []
+  const marks = cardMarks(callout, table, frame) ?? summaryMarks(callout, table, frame)
+  return transformMarks(marks, {
+    x: 0,
+    y: 8 * (1 - callout.presence),
+    opacity: callout.presence * table.layout.openness,
+  })
+}
+
+/** Returns null if the stage has no room for the card. */
+function cardMarks(callout: OpenCallout, { layout }: LogTable, frame: Frame): readonly Mark[] | null {
+  const { gutter, isNarrow } = layout
+  if (gutter === null) return null
+  const hasQuorums = callout.blocks.some(({ kind }) => kind === 'quorum')
+  const least = MIN_CARD_WIDTH[hasQuorums ? 'quorums' : 'facts']
+  const fitting = isNarrow ? 1 : gutter.width / Math.max(least, USUAL_CARD_WIDTH)
+  const scale = clamp(fitting, frame.layout.minFontSize / CARD_MIN_FONT_SIZE, MAX_CARD_SCALE)
+  const { marks, box: natural } = calloutMarks(callout, Math.max(least, gutter.width / scale))
+  const [width, height] = [natural.width * scale, natural.height * scale]
+  const bottom = isNarrow ? frame.size.height - 2 : gutter.y + gutter.height
+  // A refused membership change compares no rows, so its larger card may cover them.
+  if (height > (hasQuorums ? bottom : bottom - gutter.y)) return null
+  const level = isNarrow
+    ? gutter.y
+    : Math.max(gutter.y, (frame.layout.positions.get(callout.member)?.y ?? 0) - height / 2)
+  const box = { x: gutter.x + gutter.width - width, y: Math.min(level, bottom - height), width, height }
+  const opacity = progressIn(VERDICT_FADE_IN, votePhase(frame))
+  const contents = marks.flatMap((mark) =>
+    mark.id.startsWith('callout:verdict') ? transformMarks([mark], { ...ORIGIN, opacity }) : mark,
+  )
+  return calloutCardMarks(callout, contents, box, scale, { fill: 'bg1', stroke: 'l2' })
+}
+
+function summaryMarks(callout: OpenCallout, { layout: { footer } }: LogTable, frame: Frame): readonly Mark[] {
+  const box = { ...footer, height: LINE_HEIGHT - 2 }
+  const text = summarizeCallout(callout)
+  const size = clamp(
+    (box.width - 12) / estimateTextWidth(text, 1, 640),
+    frame.layout.minFontSize,
+    frame.layout.minFontSize + 2.5,
+  )
+  return [
+    shapeMark(callout.key, boxPath(box, 4), {
+      fill: 'i1',
+      item: { kind: 'callout', member: callout.member, text, box },
+    }),
+    textMark('callout:summary', truncateText(text, (box.width - 8) / 1.05, size), {
+      x: box.x + box.width / 2,
+      y: box.y + box.height / 2 + BASELINE_EMS * size,
+      size,
+      weight: 640,
+      fill: 'bg0',
+      opacity: progressIn(CONTENTS_FADE_IN, callout.presence),
+    }),
+  ]
+}
+
+/** Explains the cells' states and the paper's markers, as far as there is room beside the clients' cards. */
+export const legendLayer: Layer = (frame) => {
+  const table = getLogTable(frame)
+  if (table === null || table.layout.gutter === null) return []
+  const { footer, isNarrow } = table.layout
+  const { t, cards, world } = frame
+  const size = frame.layout.minFontSize + 0.5
+  const swatch = boxAround(ORIGIN, 16, 12)
+  const term = Math.max(1, world.cluster.term)
+  const cell = (id: string, isFilled: boolean): Mark =>
+    shapeMark(
+      id,
+      boxPath(swatch, 3),
+      isFilled ? { fill: termFillColor(term) } : { fill: 'bg2', stroke: termLineColor(term), width: 1.3 },
+    )
+  const markers = Object.entries(PROGRESS_MARKERS).map(([name, d]) => ({
+    text: name,
+    marks: [shapeMark(`legend:${name}`, d, { fill: 'i1' })],
+  }))
+  const keys = [
+    ...(showsProgress(frame) ? markers : []),
+    { text: t('legendCommitted'), marks: [cell('legend:committed', true)] },
+    { text: t('legendDurable'), marks: [cell('legend:durable', false)] },
+    {
+      text: t('legendBuffered'),
+      marks: [
+        cell('legend:buffered', false),
+        shapeMark('legend:hatch', hatchPath(swatch, 5), { stroke: termLineColor(term) }),
+      ],
+    },
+    {
+      text: t('legendCommitIndex'),
+      marks: [shapeMark('legend:commit', 'M3-7V7', { stroke: 'i1', width: 3, round: true })],
+    },
+  ]
+  const line: Box = { ...footer, y: footer.y + (isNarrow ? 3.4 * LINE_HEIGHT : 0), height: LINE_HEIGHT }
+  const end = Math.min(line.x + line.width, ...cards.map(({ box }) => (isNarrow ? Infinity : box.x)))
+  let x = line.x + 12
+  const marks = keys.flatMap(({ text, marks: symbol }, i) => {
+    const at = { x, y: line.y + line.height / 2 }
+    x += estimateTextWidth(text, size) + 38
+    const label = textMark(`legend:${i}`, text, {
+      x: 13,
+      y: BASELINE_EMS * size,
+      size,
+      anchor: 'start',
+      fill: 'i3',
+    })
+    return x - 20 > end ? [] : transformMarks([...symbol, label], at)
+  })
+  return transformMarks(marks, {
+    ...ORIGIN,
+    opacity: table.opacity * (isNarrow ? 1 - (frame.motion.callout?.presence ?? 0) : 1),
+  })
+}

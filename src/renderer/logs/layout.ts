@@ -1,0 +1,161 @@
+import type { Name } from '../../model/name.ts'
+import { clamp, lerp, type Box, type Line, type Point } from '../shared/geometry.ts'
+import { DISC_RADIUS, type StageLayoutParams } from '../ring/layout/layout-constraints.ts'
+
+/** The areas of the Logs view, in stage pixels. They depend on the stage and the members, and never on the logs. */
+export interface LogsLayout {
+  /** The area of the cells. The indexes are above it, and the discs to its left. */
+  readonly cells: Box
+  /** The distance between two rows on one side of a partition, and the height of a cell. */
+  readonly rowPitch: number
+  readonly cellHeight: number
+  /** The width of the area left of the discs in which messages travel. */
+  readonly arcWidth: number
+  /** The distance between a disc and its row. */
+  readonly discGap: number
+  /** Whether text goes below the rows instead of beside them. */
+  readonly isNarrow: boolean
+  /** The area reserved for a decision's figures. Null on a stage that has only the footer to spare. */
+  readonly gutter: Box | null
+  /** The lines of text below the rows. On a narrow stage they share the gutter. */
+  readonly footer: Box
+  /** The top left corner of the note on disabled safety rules. */
+  readonly note: Point
+  readonly notation: boolean
+  /** How far the rows are unrolled, from 0 to 1. Below 1 only while the view changes. */
+  readonly openness: number
+}
+
+export interface LogsLayoutParams extends StageLayoutParams {
+  readonly notation: boolean
+  readonly hasNote: boolean
+}
+
+/** Heights in pixels. */
+export const LINE_HEIGHT = 28
+const [HEADER_HEIGHT, NOTE_HEIGHT, CARD_HEIGHT, CROWN_HEIGHT] = [24, 32, 156, 13]
+/** Below this stage width in pixels, there is no room for a gutter beside the rows. */
+const MIN_WIDE_WIDTH = 640
+/** A narrow stage gets a gutter only if its rows keep this pitch, in pixels. */
+const MIN_PITCH_WITH_GUTTER = 40
+/** The extra distance between the sides of a partition, as a share of a row's. */
+const SIDE_GAP = 0.34
+/** The width in pixels of the ticks and the bracket on a narrow stage. */
+const NARROW_BRACKET_WIDTH = 38
+
+/**
+ * Lays out one row per member. `groups` holds the sides of a partition as indexes into `members`. Rows keep their order,
+ * except that each side is gathered so that one line can separate it.
+ */
+export function layoutLogRows(
+  { members, size, reserved, notation, hasNote }: LogsLayoutParams,
+  groups: readonly (readonly number[])[],
+): {
+  readonly k: number
+  readonly positions: ReadonlyMap<Name, Point>
+  readonly partitionLines: readonly Line[]
+  readonly logs: LogsLayout
+} {
+  const { width, height } = size
+  const isNarrow = width < MIN_WIDE_WIDTH
+  const isAtTop = (box: Box): boolean => box.y + box.height < height / 2 || box.y < 20
+  const controlsBottom = Math.max(4, ...reserved.filter(isAtTop).map((box) => box.y + box.height))
+  const top = controlsBottom + (hasNote ? NOTE_HEIGHT : 0) + HEADER_HEIGHT
+  const count = Math.max(1, members.length)
+  const hasGutterBelow = isNarrow && height - top - CARD_HEIGHT >= count * MIN_PITCH_WITH_GUTTER
+  const room = height - top - (hasGutterBelow ? CARD_HEIGHT + 6 : LINE_HEIGHT + 4)
+  const slots = count + SIDE_GAP * (groups.length - 1)
+  const rowPitch = clamp(room / slots, 12, isNarrow ? 84 : Math.max(112, height / 6))
+  const radius = Math.min(
+    clamp((rowPitch - CROWN_HEIGHT) / 2, 0.38 * rowPitch, 0.41 * rowPitch),
+    isNarrow ? 24 : 0.04 * width + 4,
+  )
+  const arcWidth = isNarrow ? clamp(0.08 * width, 26, 48) : clamp(0.1 * width, 56, 130)
+  const gutterWidth = isNarrow
+    ? NARROW_BRACKET_WIDTH
+    : clamp(0.225 * width, size.isPresenting === true ? 254 : 214, 340)
+  const discGap = isNarrow ? 6 : 16
+  const left = arcWidth + 2 * radius + discGap
+  const y = top + (isNarrow ? 0 : Math.max(0, room - slots * rowPitch) / 2)
+  const cells = { x: left, y, width: width - left - gutterWidth, height: slots * rowPitch }
+  const bottom = y + cells.height
+  const seatTop = Math.min(height - 8, ...reserved.filter((box) => !isAtTop(box)).map((box) => box.y))
+  const below = { x: 8, y: bottom + 2, width: width - 16, height: hasGutterBelow ? CARD_HEIGHT : LINE_HEIGHT }
+  const beside = {
+    x: width - gutterWidth + 14,
+    y: controlsBottom + 4,
+    width: gutterWidth - 26,
+    height: seatTop - controlsBottom - 8,
+  }
+  const sides = groups
+    .map((group) => group.toSorted((a, b) => a - b))
+    .sort((a, b) => (a[0] ?? 0) - (b[0] ?? 0))
+  const order = sides.flat()
+  const rowTop = (member: number): number =>
+    y + (order.indexOf(member) + SIDE_GAP * sides.findIndex((side) => side.includes(member))) * rowPitch
+  const lineEnd = isNarrow ? width : cells.x + cells.width + NARROW_BRACKET_WIDTH
+  return {
+    k: radius / DISC_RADIUS,
+    positions: new Map(
+      members.map((name, i) => [name, { x: arcWidth + radius, y: rowTop(i) + rowPitch / 2 }]),
+    ),
+    partitionLines: sides.slice(1).map(([first = 0]) => {
+      const lineY = rowTop(first) - (SIDE_GAP / 2) * rowPitch
+      return { x1: 0, y1: lineY, x2: lineEnd, y2: lineY }
+    }),
+    logs: {
+      cells,
+      rowPitch,
+      cellHeight: Math.round(
+        Math.min(isNarrow ? 50 : 76, rowPitch * (rowPitch < 60 && !notation ? 0.74 : 0.64)),
+      ),
+      arcWidth,
+      discGap,
+      isNarrow,
+      gutter: isNarrow ? (hasGutterBelow ? below : null) : beside,
+      footer: isNarrow ? below : { ...below, x: arcWidth, width: cells.x + cells.width - arcWidth },
+      note: { x: isNarrow ? 8 : arcWidth, y: controlsBottom + 2 },
+      notation,
+      openness: 1,
+    },
+  }
+}
+
+/** Interpolates between two layouts, of which one or both may belong to another view. `share` runs from 0 to 1. */
+export function blendLogsLayouts(
+  from: LogsLayout | undefined,
+  to: LogsLayout | undefined,
+  share: number,
+): LogsLayout | undefined {
+  if (from === undefined) return to && { ...to, openness: share }
+  if (to === undefined) return { ...from, openness: from.openness * (1 - share) }
+  const blendBoxes = (a: Box, b: Box): Box => ({
+    x: lerp(a.x, b.x, share),
+    y: lerp(a.y, b.y, share),
+    width: lerp(a.width, b.width, share),
+    height: lerp(a.height, b.height, share),
+  })
+  return {
+    ...to,
+    cells: blendBoxes(from.cells, to.cells),
+    footer: blendBoxes(from.footer, to.footer),
+    rowPitch: lerp(from.rowPitch, to.rowPitch, share),
+    cellHeight: lerp(from.cellHeight, to.cellHeight, share),
+    openness: lerp(from.openness, to.openness, share),
+  }
+}
+
+/** A quadratic Bézier curve. */
+export interface Arc {
+  readonly start: Point
+  readonly control: Point
+  readonly end: Point
+}
+
+/** Returns the arc that links two discs of radius `radius`, given by their centers. The longer it is, the more it bulges. */
+export function arcBetween({ arcWidth, cells }: LogsLayout, radius: number, from: Point, to: Point): Arc {
+  const rim = ({ x, y }: Point): Point => ({ x: x - radius - 3, y })
+  const [start, end] = [rim(from), rim(to)]
+  const bulge = (arcWidth - 10) * lerp(0.25, 1, clamp(Math.abs(to.y - from.y) / (0.8 * cells.height)))
+  return { start, end, control: { x: (start.x + end.x) / 2 - 2 * bulge, y: (start.y + end.y) / 2 } }
+}

@@ -1,0 +1,39 @@
+import type { Layer } from '../shared/frame.ts'
+import { boxAround, boxCenter, circlePath, ORIGIN } from '../shared/geometry.ts'
+import { shapeMark, transformMarks, type Mark } from '../shared/mark.ts'
+import { getLogTable, showsProgress } from './table.ts'
+
+/** The markers' shapes around the origin, 12 px wide. */
+export const PROGRESS_MARKERS = { matchIndex: circlePath(4.5), nextIndex: 'M0-5L6 5H-6Z' } as const
+
+/** In the paper's notation, marks the leader's matchIndex and nextIndex under each follower's row. */
+export const progressLayer: Layer = (frame) => {
+  const table = getLogTable(frame)
+  if (table === null || !showsProgress(frame)) return []
+  const { rowPitch, cellHeight } = table.layout
+  const leader = frame.world.members.find(({ name }) => name === frame.world.cluster.leader)
+  const scale = Math.min(1.15, (rowPitch - cellHeight) / 16)
+  const marks = (leader?.progress ?? []).flatMap(({ peer, match, next }) =>
+    (
+      [
+        ['matchIndex', match],
+        ['nextIndex', next],
+      ] as const
+    ).flatMap(([name, index]): readonly Mark[] => {
+      const box = table.boxOf(peer, index)
+      if (box === null || index < 1) return []
+      const item = {
+        kind: 'label',
+        member: peer,
+        text: `${name} ${index}`,
+        box: boxAround(ORIGIN, 12, 12),
+      } as const
+      const at = { x: boxCenter(box).x, y: box.y + box.height + 8 * scale, scale }
+      return [shapeMark(`${name}:${peer}`, PROGRESS_MARKERS[name], { ...at, fill: 'i1', item })]
+    }),
+  )
+  return transformMarks(marks, {
+    ...ORIGIN,
+    opacity: table.opacity * (1 - 0.7 * (frame.motion.callout?.presence ?? 0)),
+  })
+}

@@ -1,0 +1,442 @@
+import { easeCubicInOut, easeQuadIn } from 'd3'
+
+import type { TraceEventOf } from '../../model/events/trace.ts'
+import { termAtIndex } from '../../model/frames/term-at-index.ts'
+import { isRemovedMember, type EntryView, type MemberView } from '../../model/frames/world.ts'
+import { entryOfTerm } from '../../model/raft-logs/members.ts'
+import { MIN_OPACITY, progressIn, type Interval } from '../shared/animation.ts'
+import { labelsHousekeeping } from '../shared/demo-focus.ts'
+import type { EntryTransition, Frame, Layer } from '../shared/frame.ts'
+import {
+  boxCenter,
+  boxPath,
+  formatCoord,
+  hatchPath,
+  inflateBox,
+  lerp,
+  ORIGIN,
+  type Box,
+} from '../shared/geometry.ts'
+import { entryLabels, isHousekeepingEntry } from '../ring/log-tail.ts'
+import { shapeMark, termFillColor, termLineColor, textMark, transformMarks, type Mark } from '../shared/mark.ts'
+import { BASELINE_EMS, estimateTextWidth } from '../shared/text-width.ts'
+import { CELL_RADIUS, cellMarks, type Cell, type CellStyle } from './cell.ts'
+import { getLogTable, type LogRow, type LogTable, type VisibleSpan } from './table.ts'
+import { findSnapshotTransfers } from './transfers.ts'
+import { coveredByNeed } from './unmet-need.ts'
+
+/** The phases of a truncation, after the comparison has had time to be read. */
+const TRUNCATION = {
+  strike: { from: 0.25, to: 0.38 },
+  fall: { from: 0.42, to: 0.66 },
+  refill: { from: 0.62, to: 0.84 },
+  commit: { from: 0.84, to: 0.96 },
+} as const satisfies Record<string, Interval>
+const CELL_FADE_IN: Interval = { from: 0.3, to: 0.9 }
+const FALL_FADE_OUT: Interval = { from: 0.5, to: 1 }
+const SNAPSHOT_TEXT_FADE_IN: Interval = { from: 0.4, to: 0.8 }
+/** A column or fold gets its text only once it has mostly replaced what was there. */
+const SPAN_TEXT_FADE_IN: Interval = { from: 0.6, to: 1 }
+
+/** The opacity of a row that a decision is not about, of the cells of a member that is down, and of the oldest fold. */
+const OPACITY = { bystander: 0.3, down: 0.8, history: 0.55 }
+const FALL_DEGREES = 14
+
+/** Draws each member's log as a row of cells, under a line of indexes. */
+export const rowsLayer: Layer = (frame) => {
+  const table = getLogTable(frame)
+  if (table === null) return []
+  const transfers = findSnapshotTransfers(frame)
+  const { callout } = frame.motion
+  const opacityOf = (name: string): number => {
+    if (callout?.others != null)
+      return name === callout.member || callout.others.includes(name)
+        ? 1
+        : lerp(1, OPACITY.bystander, callout.presence)
+    const isInvolved = transfers.some(({ flight }) => flight.from === name || flight.to === name)
+    return isInvolved
+      ? 1
+      : lerp(1, OPACITY.bystander, Math.max(0, ...transfers.map(({ presence }) => presence)))
+  }
+  // A row that is being refilled comes last, since its new cells cross the others.
+  const isRefilling = ({ member }: LogRow): number =>
+    Number(frame.motion.of(member.name).truncation !== undefined)
+  const inPaintOrder = table.rows.toSorted((a, b) => isRefilling(a) - isRefilling(b))
+  return [
+    ...indexMarks(table, frame),
+    ...inPaintOrder.flatMap((row) =>
+      transformMarks(rowMarks(row, table, frame), {
+        x: row.shift,
+        y: 0,
+        opacity: Math.max(MIN_OPACITY, row.presence * opacityOf(row.member.name)),
+      }),
+    ),
+    ...table.rows.flatMap(({ member }) => fallingMarks(member, table, frame)),
+  ]
+}
+
+/** Labels the columns and folds, leaving out the labels that have no room. */
+function indexMarks(
+  { spans, edge, layout, fontSize, opacity }: LogTable,
+  { t, disc, layout: { minFontSize } }: Frame,
+): readonly Mark[] {
+  const size = Math.max(minFontSize, 0.95 * fontSize)
+  const y =
+    layout.cells.y +
+    (layout.rowPitch - layout.cellHeight) / 2 -
+    Math.min(16, 0.5 * (layout.rowPitch - layout.cellHeight) + 4)
+  const paint = { y, size, fill: 'i3' } as const
+  let free = Infinity
+  const labels = spans
+    .toSorted((a, b) => b.first - a.first)
+    .flatMap(({ first, last, isFold, opacity: presence }) => {
+      const [left, right] = [edge(first), edge(last + 1)]
+      const texts = !isFold ? [String(first)] : first === 1 ? ['…'] : [`${first}–${last}`, '…']
+      const half = (text: string): number => estimateTextWidth(text, size, 420, true) / 2
+      const x = (left + right) / 2
+      const text = texts.find((one) => x + half(one) + 3 <= free && (!isFold || half(one) <= x - left))
+      if (text === undefined || presence <= 0.5) return []
+      free = x - half(text)
+      const id = `index:${first}${isFold ? `-${last}` : ''}`
+      return textMark(id, text, { ...paint, x, mono: true, opacity: 2 * presence - 1 })
+    })
+  const title = textMark('index', t('index'), {
+    ...paint,
+    // The first row's crown rises to the right of it.
+    x: Math.min(free - 6, layout.arcWidth + 0.5 * disc.radius - 4),
+    anchor: 'end',
+    size: minFontSize + 0.5,
+  })
+  const hasRoom = title.x >= estimateTextWidth(t('index'), minFontSize + 0.5)
+  return transformMarks(hasRoom ? [title, ...labels] : labels, { ...ORIGIN, opacity })
+}
+
+function rowMarks({ member, y }: LogRow, table: LogTable, frame: Frame): readonly Mark[] {
+  const { name, status } = member
+  const motion = frame.motion.of(name)
+  const isOut = status === 'down' || isRemovedMember(member)
+  const out = isOut ? (motion.stopping ?? 1) : 1 - (motion.starting ?? 1)
+  const cells = [
+    ...snapshotMarks(member, table, frame),
+    ...table.spans.flatMap((span) =>
+      fadeText(
+        (span.isFold ? foldMarks : entryMarks)(member, span, table, frame),
+        progressIn(SPAN_TEXT_FADE_IN, span.opacity),
+      ),
+    ),
+    ...commitBarMarks(member, table, frame),
+  ]
+  const { cells: area, cellHeight, rowPitch, openness } = table.layout
+  const band = {
+    x: area.x - frame.disc.radius,
+    y: y - cellHeight / 2,
+    width: table.right - area.x + frame.disc.radius,
+    height: cellHeight,
+  }
+  // A gray band sets a member that is down apart from one that is only dimmed.
+  const downMarks = transformMarks(
+    [
+      shapeMark(`row:${name}:down`, boxPath(inflateBox(band, Math.min(6, (rowPitch - cellHeight) / 3)), 9), {
+        fill: 'bg3',
+        stroke: 'l3',
+        dash: [5, 4],
+      }),
+    ],
+    { ...ORIGIN, opacity: out * openness },
+  )
+  return [
+    ...downMarks,
+    ...transformMarks(cells, {
+      ...ORIGIN,
+      opacity: lerp(1, OPACITY.down, out) * Math.min(1, 3 * openness + MIN_OPACITY),
+    }),
+  ]
+}
+
+function fadeText(marks: readonly Mark[], opacity: number): readonly Mark[] {
+  return opacity === 1
+    ? marks
+    : marks.flatMap((mark) => (mark.kind === 'text' ? transformMarks([mark], { ...ORIGIN, opacity }) : mark))
+}
+
+function cellStyle({ fontSize, layout }: LogTable, frame: Frame): CellStyle {
+  return { fontSize, minFontSize: frame.layout.minFontSize, notation: layout.notation }
+}
+
+function describeCell(
+  term: number,
+  entry: EntryView | undefined,
+  frame: Frame,
+): Omit<Cell, 'filled' | 'isHatched'> {
+  const labels = entry?.kind === 'no-op' ? [frame.t('noOp')] : entryLabels(entry, frame).slice(0, 1)
+  // A write that only stands for an entry of a table of logs would repeat the term.
+  const standIn = entryOfTerm(term)
+  const isStandIn = frame.logs?.notation === true && labels[0] === `${standIn.key}=${standIn.value}`
+  return {
+    term,
+    termText: frame.t('termNumber', { term }),
+    labels: isStandIn ? [] : labels,
+    isHousekeeping: isHousekeepingEntry(entry) && !labelsHousekeeping(frame),
+    isData: entry?.kind === 'put',
+  }
+}
+
+function progressOf(transitions: readonly EntryTransition[], index: number): number {
+  return transitions.findLast(({ first, last }) => first <= index && index <= last)?.progress ?? 1
+}
+
+/**
+ * Returns the opacity of an entry that is being appended, and its vertical offset in pixels. The entries that replace
+ * truncated ones wait until those have fallen, and then come from the leader's row.
+ */
+function arrivalOf(
+  { name, lead }: MemberView,
+  index: number,
+  { motion, layout }: Frame,
+): { readonly y: number; readonly opacity: number } {
+  const { appends, truncation } = motion.of(name)
+  if (truncation === undefined || index < truncation.event.from)
+    return { y: 0, opacity: progressIn(CELL_FADE_IN, progressOf(appends, index)) }
+  const refilled = progressIn(TRUNCATION.refill, truncation.progress)
+  const [from, to] = [lead ?? name, name].map((one) => layout.positions.get(one)?.y)
+  return {
+    y: from === undefined || to === undefined ? 0 : (from - to) * (1 - easeCubicInOut(refilled)),
+    opacity: Math.min(1, 5 * refilled),
+  }
+}
+
+function entryMarks(member: MemberView, span: VisibleSpan, table: LogTable, frame: Frame): readonly Mark[] {
+  const { name, commit, durable, disk } = member
+  const index = span.first
+  const [term, box] = [termAtIndex(member, index), table.boxOf(name, index)]
+  if (term === 0 || box === null) return []
+  const { commits, truncation } = frame.motion.of(name)
+  const entry = frame.entryAt(index, term, name)
+  const isReplacement = truncation !== undefined && index >= truncation.event.from
+  const arrival = arrivalOf(member, index, frame)
+  // Until its fsync, the disk still holds the entries that were truncated.
+  const isBuffered = index > durable || (isReplacement && disk.sync?.startedAt === truncation.event.at)
+  const cell = {
+    ...describeCell(term, entry, frame),
+    isHatched: isBuffered && arrival.y === 0,
+    filled: index <= commit ? easeCubicInOut(progressOf(commits, index)) : 0,
+  }
+  const text = `${index} ${entryLabels(entry, frame)[0] ?? ''}`.trim()
+  const item = span.isCurrent
+    ? ({ kind: 'entry', member: name, text, entry: { index, term } } as const)
+    : undefined
+  const { x, y } = boxCenter(box)
+  const id = `entry:${name}:${index}`
+  const marks = cellMarks(id, box, cell, cellStyle(table, frame), item)
+  const selected = frame.logs?.entry
+  const isSelected = selected?.member === name && selected.index === index && (selected.term || term) === term
+  const outline = boxPath(inflateBox({ ...box, x: -box.width / 2, y: -box.height / 2 }, 2), CELL_RADIUS + 2)
+  return transformMarks(
+    isSelected ? [...marks, shapeMark(`${id}:selected`, outline, { stroke: 'i1', width: 2.5 })] : marks,
+    {
+      x,
+      y: y + arrival.y,
+      opacity: Math.max(MIN_OPACITY, arrival.opacity * span.opacity),
+    },
+  )
+}
+
+/** Draws a member's entries in a fold as one block per term and state, creased like folded paper. */
+function foldMarks(member: MemberView, span: VisibleSpan, table: LogTable, frame: Frame): readonly Mark[] {
+  const { name, runs, commit, durable } = member
+  const [first, last] = [Math.max(span.first, member.firstIndex), Math.min(span.last, member.last.index)]
+  const box = table.boxOf(name, first, last)
+  if (first > last || box === null) return []
+  const id = `fold:${name}:${span.first}${span.first === 1 ? '' : `-${span.last}`}`
+  const starts = [...new Set([first, commit + 1, durable + 1, ...runs.map(({ index }) => index)])]
+    .filter((index) => index >= first && index <= last)
+    .sort((a, b) => a - b)
+  const along = (index: number): number => box.x + (box.width * (index - first)) / (last - first + 1)
+  const pieces = starts.flatMap((start, i) => {
+    const piece = { ...box, x: along(start), width: along(starts[i + 1] ?? last + 1) - along(start) }
+    const term = termAtIndex(member, start)
+    const outline = { stroke: termLineColor(term), width: 1.5 }
+    return [
+      shapeMark(
+        `${id}:${start}`,
+        boxPath(piece, 2),
+        start <= commit ? { fill: termFillColor(term) } : { fill: 'bg2', ...outline },
+      ),
+      ...(start > durable
+        ? [shapeMark(`${id}:${start}:hatch`, hatchPath(piece, 9), { ...outline, opacity: 0.35 })]
+        : []),
+    ]
+  })
+  const count = last - first + 1
+  const size = frame.layout.minFontSize + 0.5
+  const texts = count < 2 || span.first === 1 ? [] : [frame.t('entries', { n: count }), `+${count}`]
+  const text = texts.find((one) => estimateTextWidth(one, size) <= box.width - 24)
+  const creases = [5, 10, ...(box.width > 24 ? [box.width - 10, box.width - 5] : [])]
+    .map(
+      (offset) =>
+        `M${formatCoord(box.x + Math.min(offset, box.width))} ${formatCoord(box.y - 1)}v${formatCoord(box.height + 2)}`,
+    )
+    .join('')
+  const { x, y } = boxCenter(box)
+  const item = { kind: 'fold', member: name, text: `${first}–${last}`, range: { first, last }, box } as const
+  const marks = [
+    ...pieces,
+    shapeMark(id, creases, { stroke: 'bg0', width: 1.5, item: span.isCurrent ? item : undefined }),
+    ...(text === undefined
+      ? []
+      : [textMark(`${id}:text`, text, { x, y: y + BASELINE_EMS * size, size, fill: 'i2' })]),
+  ]
+  const arrival = arrivalOf(member, first, frame)
+  const emphasis = span.first === 1 ? OPACITY.history : 1
+  const opacity = arrival.opacity * span.opacity * emphasis * table.opacity
+  return transformMarks(marks, { x: 0, y: arrival.y, opacity: Math.max(MIN_OPACITY, opacity) })
+}
+
+/** Draws the entries that a member has dropped from its log as one gray block. */
+function snapshotMarks(
+  { name, firstIndex, status }: MemberView,
+  table: LogTable,
+  frame: Frame,
+): readonly Mark[] {
+  const last = firstIndex - 1
+  const box = table.boxOf(name, 1, last)
+  if (last < 1 || box === null) return []
+  const { t } = frame
+  const size = Math.max(frame.layout.minFontSize, 0.95 * table.fontSize)
+  // A member that is down has only its disk, whose log starts after its latest snapshot.
+  const texts =
+    status === 'down'
+      ? [t('inSnapshot'), t('snapshot')]
+      : [t('compactedLog'), t('compactedBrief'), t('compacted')]
+  const text = texts.find((one) => estimateTextWidth(one, size) <= box.width - 10)
+  const id = `snapshot:${name}`
+  const { x, y } = boxCenter(box)
+  const item = {
+    kind: 'snapshot',
+    member: name,
+    text: `≤${last} ${t('snapshot')}`,
+    range: { first: 1, last },
+    box,
+  } as const
+  const marks = [
+    shapeMark(id, boxPath(box, Math.min(CELL_RADIUS, box.width / 4)), { fill: 'l1', item }),
+    ...(text === undefined
+      ? []
+      : [textMark(`${id}:text`, text, { x, y: y + BASELINE_EMS * size, size, fill: 'i2' })]),
+  ]
+  const restored = progressIn(SNAPSHOT_TEXT_FADE_IN, frame.motion.of(name).restoring ?? 1)
+  const faded = fadeText(marks, restored * (1 - coveredByNeed(name, table, frame)))
+  return transformMarks(faded, { ...ORIGIN, opacity: Math.max(MIN_OPACITY, table.opacity) })
+}
+
+/** Draws a bar after the last entry that a member knows to be committed. */
+function commitBarMarks(
+  { name, commit }: MemberView,
+  { edge, layout, boxOf, opacity }: LogTable,
+  frame: Frame,
+): readonly Mark[] {
+  const box = boxOf(name, commit)
+  if (commit === 0 || box === null) return []
+  const { commits, truncation } = frame.motion.of(name)
+  const advanced = commits.reduce(
+    (at, { first, last, progress }) => at - (edge(last + 1) - edge(first)) * (1 - easeCubicInOut(progress)),
+    edge(commit + 1),
+  )
+  // The bar may not pass entries that have yet to be replaced.
+  const limit =
+    truncation === undefined
+      ? Infinity
+      : lerp(
+          edge(truncation.event.from),
+          advanced,
+          easeCubicInOut(progressIn(TRUNCATION.commit, truncation.progress)),
+        )
+  const x = Math.min(advanced, limit)
+  const overhang = Math.min(6, (layout.rowPitch - layout.cellHeight) / 3)
+  const bar = `M0 ${-overhang}v${box.height + 2 * overhang}`
+  return [
+    shapeMark(`commit:${name}`, bar, {
+      x,
+      y: box.y,
+      stroke: 'i1',
+      width: 3,
+      round: true,
+      opacity,
+    }),
+  ]
+}
+
+/** Draws the entries that a member has just lost, to a truncation or a crash, falling out of its row. */
+function fallingMarks(member: MemberView, table: LogTable, frame: Frame): readonly Mark[] {
+  const { name, last } = member
+  const { truncation, loss } = frame.motion.of(name)
+  const appends = frame.events.filter(
+    (event): event is TraceEventOf<'appended'> => event.kind === 'appended' && event.member === name,
+  )
+  return table.spans.flatMap(({ first: index, last: spanEnd, isFold }) => {
+    const box = table.boxOf(name, index, spanEnd)
+    if (box === null) return []
+    const fall = (
+      term: number,
+      entry: EntryView | undefined,
+      isHatched: boolean,
+      strike: number,
+      fallen: number,
+    ): readonly Mark[] => {
+      const id = `lost:${name}:${index}-${spanEnd}`
+      const cell = { ...describeCell(term, isFold ? undefined : entry, frame), isHatched, filled: 0 }
+      const marks = [...cellMarks(id, box, cell, cellStyle(table, frame)), ...strikeMarks(id, box, strike)]
+      const { x, y } = boxCenter(box)
+      const drop = easeQuadIn(fallen)
+      return transformMarks(marks, {
+        x,
+        y: y + 1.2 * table.layout.rowPitch * drop,
+        rotate: (index % 2 === 0 ? FALL_DEGREES : -FALL_DEGREES) * drop,
+        opacity: 1 - progressIn(FALL_FADE_OUT, fallen),
+      })
+    }
+    if (truncation !== undefined && index >= truncation.event.from && index <= truncation.event.last) {
+      const { event, progress } = truncation
+      const entry = event.entries.find((one) => one.index === index)
+      return fall(
+        entry?.term ?? event.oldTerm,
+        entry,
+        false,
+        progressIn(TRUNCATION.strike, progress),
+        progressIn(TRUNCATION.fall, progress),
+      )
+    }
+    const settled = frame.motion.callout?.compared?.truncation
+    if (settled?.member === name && index >= settled.from && index <= settled.last)
+      return hangingMarks(`lost:${name}:${index}`, box, settled, index, table, frame)
+    if (loss === undefined || index <= last.index || index > loss.lastBefore) return []
+    const term = appends.findLast((event) => event.first <= index && index <= event.last)?.term ?? member.term
+    return fall(term, frame.entryAt(index, term, name), true, 0, loss.progress)
+  })
+}
+
+/** In a still picture of a truncation, draws a truncated entry struck out below the cell where it was. */
+function hangingMarks(
+  id: string,
+  cell: Box,
+  event: TraceEventOf<'truncated'>,
+  index: number,
+  table: LogTable,
+  frame: Frame,
+): readonly Mark[] {
+  const box = { ...cell, height: Math.min(26, table.layout.rowPitch - cell.height - 3) }
+  if (box.height < frame.layout.minFontSize + 2) return []
+  const entry = event.entries.find((one) => one.index === index)
+  const lost = { ...describeCell(entry?.term ?? event.oldTerm, entry, frame), isHatched: false, filled: 0 }
+  const marks = [...cellMarks(id, box, lost, cellStyle(table, frame)), ...strikeMarks(id, box, 1)]
+  return transformMarks(marks, {
+    x: boxCenter(cell).x,
+    y: cell.y + cell.height + box.height / 2 + 3,
+    rotate: index % 2 === 0 ? 4 : -4,
+  })
+}
+
+function strikeMarks(id: string, { width, height }: Box, progress: number): readonly Mark[] {
+  const d = `M${-width / 2} ${height / 2}l${width * progress} ${-height * progress}`
+  return progress === 0 ? [] : [shapeMark(`${id}:strike`, d, { stroke: 'i1', width: 2.5, round: true })]
+}

@@ -1,0 +1,225 @@
+import { easeCubicInOut } from 'd3'
+
+import { termAtIndex } from '../../model/frames/term-at-index.ts'
+import type { Name } from '../../model/name.ts'
+import type { MemberView } from '../../model/frames/world.ts'
+import { progressIn, type Interval } from '../shared/animation.ts'
+import { isAboutLastEntries, labelsHousekeeping } from '../shared/demo-focus.ts'
+import type { Frame } from '../shared/frame.ts'
+import { lerp, type Box } from '../shared/geometry.ts'
+import { findHighlightedEntries } from '../shared/highlights.ts'
+import { isHousekeepingEntry } from '../ring/log-tail.ts'
+import { chooseColumns, edgeOf, type ColumnsRequest, type LogShape, type Span } from './columns.ts'
+import type { LogsLayout } from './layout.ts'
+
+/** The grid of the Logs view in one frame. All rows share `edge`, so equal indexes have equal x, also in motion. */
+export interface LogTable {
+  readonly layout: LogsLayout
+  readonly rows: readonly LogRow[]
+  /** The columns and folds to draw. While the window moves, this includes those that are fading out. */
+  readonly spans: readonly VisibleSpan[]
+  /** Returns the x of an index's left edge, in stage pixels. */
+  readonly edge: (index: number) => number
+  /** Returns the box of the indexes `first` to `last` in a member's row, or null if it has no row. */
+  readonly boxOf: (member: Name, first: number, last?: number) => Box | null
+  /** The x at which the last column ends. */
+  readonly right: number
+  /** The opacity of everything but the cells, which appears last as the rows unroll. */
+  readonly opacity: number
+  /** The font size of a cell's label, in pixels. */
+  readonly fontSize: number
+}
+
+export interface LogRow {
+  readonly member: MemberView
+  /** The y of the row's center. */
+  readonly y: number
+  /** How far right of its columns the row is while it unrolls from its gliding disc. 0 at rest. */
+  readonly shift: number
+  /** From 0 to 1 while the row appears or leaves. */
+  readonly presence: number
+}
+
+export interface VisibleSpan extends Pick<Span, 'first' | 'last' | 'isFold'> {
+  readonly opacity: number
+  /** Whether the span belongs to the window that the view is moving to. These cover every index exactly once. */
+  readonly isCurrent: boolean
+}
+
+/** The preferred and minimum widths of a column, in multiples of the minimum font size. */
+const PITCH = { labeled: 8, notation: 5.4, narrow: 5.6, narrowNotation: 3, min: 1.7 }
+/** The most columns of full width that the rows are divided into. */
+const MAX_COLUMNS = {
+  labeled: { wide: 7, narrow: Infinity },
+  notation: { wide: 12, narrow: Infinity },
+  demo: { wide: 4.8, narrow: 3.2 },
+}
+/** In the paper's notation, logs of up to this length are shown whole, as in its Figure 7. */
+const UNFOLDED_LENGTH = 16
+/** The window glides through this many of the latest changes. Only fast playback has more under way. */
+const MAX_GLIDES = 4
+/** The part of a truncation in which the window lets go of the entries that fell. */
+const TRUNCATION_RELEASE: Interval = { from: 0.88, to: 1 }
+
+const tables = new WeakMap<Frame, LogTable>()
+
+/** Returns whether the rows have the leader's matchIndex and nextIndex under them. */
+export function showsProgress({ layout, has }: Frame): boolean {
+  return layout.logs?.notation === true && has('index')
+}
+
+/** Returns the frame's table, or null if it does not show the Logs view. */
+export function getLogTable(frame: Frame): LogTable | null {
+  const { logs: layout } = frame.layout
+  if (layout === undefined) return null
+  const table = tables.get(frame) ?? buildLogTable(frame, layout)
+  tables.set(frame, table)
+  return table
+}
+
+function buildLogTable(frame: Frame, layout: LogsLayout): LogTable {
+  const { positions, presence, minFontSize } = frame.layout
+  const { cells, cellHeight, openness } = layout
+  const rows = frame.world.members.flatMap((member) => {
+    const center = positions.get(member.name)
+    if (center === undefined) return []
+    const shift = openness < 1 ? center.x + frame.disc.radius + layout.discGap - cells.x : 0
+    return { member, y: center.y, shift, presence: presence?.get(member.name) ?? 1 }
+  })
+  const windows = blendWindows(frame, layout, rows)
+  const spans = new Map<string, VisibleSpan>()
+  for (const [i, { spans: own, weight }] of windows.entries())
+    for (const { first, last, isFold } of own) {
+      // The fold of the oldest entries stays the same fold as it grows.
+      const key = `${first} ${isFold && (first === 1 || last)}`
+      const opacity = weight + (spans.get(key)?.opacity ?? 0)
+      spans.set(key, { first, last, isFold, opacity, isCurrent: i === windows.length - 1 })
+    }
+  const edge = (index: number): number =>
+    cells.x + openness * windows.reduce((sum, one) => sum + one.weight * edgeOf(one.spans, index), 0)
+  const gap = layout.isNarrow ? 3 : 7
+  const boxOf = (name: Name, first: number, last = first): Box | null => {
+    const center = positions.get(name)
+    if (center === undefined) return null
+    const [x, span] = [edge(first), edge(last + 1) - edge(first)]
+    const inset = Math.min(gap, 0.16 * span)
+    return { x: x + inset / 2, y: center.y - cellHeight / 2, width: span - inset, height: cellHeight }
+  }
+  return {
+    layout,
+    rows,
+    spans: [...spans.values()].filter(({ opacity, isCurrent }) => isCurrent || opacity > 0),
+    edge,
+    boxOf,
+    right: edge(Infinity),
+    opacity: openness ** 8,
+    fontSize: Math.max(minFontSize + 0.5, Math.min(0.31 * cellHeight, cells.width / 44)),
+  }
+}
+
+/** Returns the windows that the view is gliding between, oldest first. Their weights add up to 1. */
+function blendWindows(
+  frame: Frame,
+  layout: LogsLayout,
+  rows: readonly LogRow[],
+): readonly { readonly spans: readonly Span[]; readonly weight: number }[] {
+  const request = describeColumns(frame, layout, rows)
+  // A row that appears or leaves affects the window only as far as it is there.
+  const longest = Math.max(0, ...rows.map(({ member }) => member.last.index))
+  const moving = rows.flatMap(({ member, presence }) =>
+    presence < 1 ? { member: member.name, lastBefore: longest, progress: presence } : [],
+  )
+  const changes = [...frame.motion.logChanges.slice(-MAX_GLIDES), ...(layout.openness < 1 ? [] : moving)]
+  const steps: { readonly request: ColumnsRequest; readonly share: number }[] = []
+  let earlier = request
+  for (const { member, lastBefore, progress } of changes.toReversed()) {
+    steps.unshift({ request: earlier, share: easeCubicInOut(progress) })
+    const undo = (log: LogShape, i: number): LogShape =>
+      rows[i]?.member.name === member ? { ...log, last: { ...log.last, index: lastBefore } } : log
+    earlier = { ...earlier, logs: earlier.logs.map(undo) }
+  }
+  let { pins } = request
+  for (const { indexes, share } of listTemporaryPins(frame, rows)) {
+    pins = [...indexes, ...pins]
+    if (share > 0) steps.push({ request: { ...request, pins }, share: easeCubicInOut(share) })
+  }
+  return steps.reduce(
+    (soFar, step) => [
+      ...soFar.map(({ spans, weight }) => ({ spans, weight: lerp(weight, 0, step.share) })),
+      { spans: chooseColumns(step.request), weight: step.share },
+    ],
+    [{ spans: chooseColumns(earlier), weight: 1 }],
+  )
+}
+
+function describeColumns(
+  frame: Frame,
+  { cells, notation, isNarrow }: LogsLayout,
+  rows: readonly LogRow[],
+): ColumnsRequest {
+  const { logs: options, highlights, world, entryAt } = frame
+  const { minFontSize } = frame.layout
+  const logs = rows.map(({ member }) => member)
+  const longest = Math.max(0, ...logs.map(({ last }) => last.index))
+  const thin = new Map<number, boolean>()
+  const isThin = (index: number): boolean => {
+    if (index === longest && labelsHousekeeping(frame)) return false
+    const holders = logs.filter((log) => termAtIndex(log, index) > 0)
+    return (
+      holders.length > 0 &&
+      holders.every((log) => isHousekeepingEntry(entryAt(index, termAtIndex(log, index), log.name)))
+    )
+  }
+  const pitch = isNarrow
+    ? PITCH[notation ? 'narrowNotation' : 'narrow']
+    : PITCH[notation ? 'notation' : 'labeled']
+  const maxColumns =
+    MAX_COLUMNS[notation ? 'notation' : isAboutLastEntries(frame) ? 'demo' : 'labeled'][
+      isNarrow ? 'narrow' : 'wide'
+    ]
+  const selected = options?.entry?.index ?? 0
+  const highlighted = findHighlightedEntries(highlights, world).map(({ index }) => index)
+  const pins = [
+    // nextIndex may point just past the longest log.
+    ...(showsProgress(frame) ? [longest + 1] : []),
+    ...(selected <= longest ? [selected] : []),
+    ...highlighted,
+  ]
+  return {
+    logs,
+    pins: options?.end == null ? pins : [],
+    wide: isNarrow && !notation ? highlighted : [],
+    end: options?.end ?? null,
+    width: cells.width,
+    pitch: Math.max(pitch * minFontSize, cells.width / maxColumns),
+    minPitch: PITCH.min * minFontSize,
+    unfoldedLength: notation ? UNFOLDED_LENGTH : 0,
+    isThin: (index) => {
+      if (!thin.has(index)) thin.set(index, !notation && isThin(index))
+      return thin.get(index) === true
+    },
+  }
+}
+
+/** Returns the indexes that a decision or a truncation needs, and how far the window has made room for them. */
+function listTemporaryPins(
+  { motion }: Frame,
+  rows: readonly LogRow[],
+): readonly { readonly indexes: readonly number[]; readonly share: number }[] {
+  const truncations = rows.flatMap(({ member }) => motion.of(member.name).truncation ?? [])
+  const { compared, presence = 0 } = motion.callout ?? {}
+  return [
+    ...truncations.map(({ event: { from, last }, progress }) => ({
+      indexes: [from, from - 1, last],
+      share: 1 - progressIn(TRUNCATION_RELEASE, progress),
+    })),
+    ...(compared === undefined
+      ? []
+      : [
+          {
+            indexes: [...compared.entries.map(({ index }) => index), compared.retryAt ?? 0],
+            share: presence,
+          },
+        ]),
+  ]
+}

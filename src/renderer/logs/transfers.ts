@@ -1,0 +1,371 @@
+/** Draws the messages that travel along the Logs view's columns: entries, commit indexes and snapshots. */
+import { easeCubicInOut, easeQuadIn } from 'd3'
+
+import type { TraceEventOf } from '../../model/events/trace.ts'
+import { termAtIndex } from '../../model/frames/term-at-index.ts'
+import { matchIndexOf } from '../../model/frames/voter-sets.ts'
+import { flightEnd, type Flight, type MemberView } from '../../model/frames/world.ts'
+import { labelKubePut } from '../../model/kubernetes/label.ts'
+import { progressIn, type Interval } from '../shared/animation.ts'
+import { DROP_MS, LANDING_MS } from '../shared/effects.ts'
+import type { Frame } from '../shared/frame.ts'
+import {
+  boxAround,
+  boxCenter,
+  boxPath,
+  clamp,
+  formatCoord,
+  lerp,
+  ORIGIN,
+  overlapArea,
+  type Box,
+} from '../shared/geometry.ts'
+import { entryLabels, isHousekeepingEntry } from '../ring/log-tail.ts'
+import {
+  listDrawnItems,
+  shapeMark,
+  termFillColor,
+  textBox,
+  textMark,
+  transformMarks,
+  type Mark,
+  type TextMark,
+} from '../shared/mark.ts'
+import { BASELINE_EMS, estimateTextWidth, wrapText } from '../shared/text-width.ts'
+import { CELL_RADIUS, shortenWrite } from './cell.ts'
+import { findCutWall } from './cut-walls.ts'
+import { getLogTable, type LogTable } from './table.ts'
+
+const LANDING_FADE_OUT: Interval = { from: 0.4, to: 1 }
+const SNAPSHOT_SPREAD: Interval = { from: 0.8, to: 1 }
+/** Playback milliseconds in which a message leaves its row. */
+const LAUNCH_MS = 200
+/** The distance in pixels between a dropped message and the cross ahead of it. */
+const CROSS_GAP = 8
+/** The most entries to examine for keys that have changed since a snapshot was sent. */
+const MAX_SCAN = 50
+
+/** A message that is drawn around y = 0, at the x of its columns. */
+interface Cargo {
+  readonly marks: readonly Mark[]
+  readonly height: number
+  /** The x of the dotted trail that it leaves, or null for none. */
+  readonly trailX: number | null
+}
+
+/** Returns the snapshots in transit. `presence` rises to 1 after one leaves, and falls to 0 after it arrives. */
+export function findSnapshotTransfers({
+  flights,
+  at,
+  age,
+}: Frame): readonly { readonly flight: Flight; readonly presence: number }[] {
+  return flights.flatMap((flight) => {
+    if (flight.type !== 'MsgSnap' || flight.dropped !== null) return []
+    const presence =
+      at < flight.arrivesAt
+        ? clamp(age(flight.sent.at) / LANDING_MS)
+        : 1 - clamp(age(flight.arrivesAt) / DROP_MS)
+    return presence > 0 ? { flight, presence } : []
+  })
+}
+
+/** Draws a message that travels along the columns. Returns null for any other, and outside the Logs view. */
+export function transferMarks(flight: Flight, frame: Frame): readonly Mark[] | null {
+  const table = getLogTable(frame)
+  if (table === null) return null
+  const [from, to] = [flight.from, flight.to].map((name) =>
+    table.rows.find(({ member }) => member.name === name),
+  )
+  if (from === undefined || to === undefined) return null
+  const cargo =
+    flight.type === 'MsgSnap'
+      ? snapshotCargo(flight, from.member, to.member, table, frame)
+      : flight.type === 'MsgApp'
+        ? appendCargo(flight, from.member, to.member, table, frame)
+        : null
+  if (cargo === null) return null
+  const { at, age } = frame
+  const { cellHeight, rowPitch } = table.layout
+  const end = flightEnd(flight)
+  const direction = Math.sign(to.y - from.y)
+  const startY = from.y + (direction * Math.min(rowPitch, cellHeight + cargo.height)) / 2
+  const endY = findStop(flight, startY, to.y, cargo.height, frame)
+  const trail = (y: number, opacity: number): readonly Mark[] =>
+    cargo.trailX === null
+      ? []
+      : [
+          shapeMark(
+            `message:${flight.id}:trail`,
+            `M0 ${formatCoord(from.y + (direction * cellHeight) / 2)}V${formatCoord(y)}`,
+            {
+              x: cargo.trailX,
+              stroke: 'i2',
+              width: 1.5,
+              dash: [2, 5],
+              opacity,
+            },
+          ),
+        ]
+  if (at < end) {
+    // A message sent at a held instant leaves when the hold ends.
+    const launched = flight.sent.at === frame.restedAt ? 1 : clamp(age(flight.sent.at + 1) / LAUNCH_MS)
+    const exactY = lerp(startY, endY, clamp((at - flight.sent.at) / (end - flight.sent.at)))
+    // A picture that is meant to be read has an append next to its receiver's row, where it covers no other.
+    const isParked = frame.isStill && flight.type === 'MsgApp' && flight.dropped === null
+    const y = isParked ? to.y - (direction * rowPitch) / 2 : exactY
+    return launched <= 0
+      ? []
+      : [...trail(y, 0.6 * launched), ...transformMarks(cargo.marks, { x: 0, y, opacity: launched })]
+  }
+  if (flight.dropped === null) {
+    const landed = progressIn(LANDING_FADE_OUT, age(end) / LANDING_MS)
+    return transformMarks(cargo.marks, { x: 0, y: endY, opacity: 1 - easeCubicInOut(landed) })
+  }
+  const fallen = Number.isFinite(age(end)) ? clamp(age(end) / DROP_MS) : 0.3
+  const cross = shapeMark(`message:${flight.id}:dropped`, 'M-6-6L6 6M6-6L-6 6', {
+    x: cargo.trailX ?? 0,
+    y: endY + direction * (cargo.height / 2 + CROSS_GAP),
+    stroke: 'i1',
+    width: 2.4,
+    opacity: 1 - fallen,
+  })
+  return [
+    ...(cargo.trailX === null || findCutWall(flight.from, flight.to, frame) !== null ? [] : [cross]),
+    ...transformMarks(cargo.marks, {
+      x: 0,
+      y: endY - direction * 14 * easeQuadIn(fallen),
+      opacity: 1 - fallen,
+    }),
+  ]
+}
+
+/** Removes the text that messages cover in a still picture, so that no letters peek out from under them. */
+export function hideTextUnderMessages(marks: readonly Mark[]): readonly Mark[] {
+  const covers = marks.flatMap((mark) =>
+    mark.kind === 'shape' && (mark.item?.kind === 'token' || mark.item?.kind === 'message')
+      ? listDrawnItems([mark])
+      : [],
+  )
+  const isCovered = (text: TextMark): boolean =>
+    covers.some(
+      ({ id, box }) =>
+        !text.id.startsWith(`${id}:`) && box.height > 16 && overlapArea(textBox(text), box) > 0,
+    )
+  return marks.filter((mark) => mark.kind !== 'text' || !isCovered(mark))
+}
+
+/** Returns the y at which a message ends: its receiver's row, or short of it if it is dropped. */
+function findStop(
+  { from, to, dropped, sent, arrivesAt }: Flight,
+  startY: number,
+  toY: number,
+  height: number,
+  frame: Frame,
+): number {
+  if (dropped === null) return toY
+  const { layout } = frame
+  const direction = Math.sign(toY - startY)
+  const walls = [...layout.partitionLines.map(({ y1 }) => y1), findCutWall(from, to, frame)]
+    .flatMap((y) => (y === null ? [] : (y - startY) * direction))
+    .filter((ahead) => ahead > -height && ahead < Math.abs(toY - startY))
+  if (dropped.why === 'cut' && walls.length > 0)
+    return startY + direction * (Math.min(...walls) - height / 2 - CROSS_GAP)
+  const shortOfRow = toY - (direction * ((layout.logs?.cellHeight ?? 0) + height)) / 2
+  return lerp(startY, shortOfRow, clamp((dropped.at - sent.at) / Math.max(1, arrivesAt - sent.at)))
+}
+
+/** Draws an append as a token per column. Without entries, it is a short commit bar if it advances the follower's. */
+function appendCargo(
+  flight: Flight,
+  leader: MemberView,
+  follower: MemberView,
+  table: LogTable,
+  frame: Frame,
+): Cargo | null {
+  const { t, entryAt } = frame
+  const id = `message:${flight.id}`
+  const { minFontSize } = frame.layout
+  const size = Math.max(minFontSize, 0.88 * table.fontSize)
+  const height = Math.round(1.75 * size)
+  const pill = (first: number, last: number): Box => {
+    const { x = 0, width = 0 } = table.boxOf(leader.name, first, last) ?? {}
+    const inset = Math.min(3, width / 14)
+    return { x: x + inset, y: -height / 2, width: width - 2 * inset, height }
+  }
+  /** Draws the first of `texts` that fits a box, a little smaller if need be. */
+  const caption = (
+    textId: string,
+    texts: readonly string[],
+    box: Box,
+    mono: boolean,
+    fill: 'bg0' | 'i1',
+  ): readonly Mark[] => {
+    const sizeOf = (text: string): number =>
+      Math.min(size, (box.width - 3) / estimateTextWidth(text, 1, 640, mono))
+    const text = texts.find((one) => sizeOf(one) >= minFontSize)
+    if (text === undefined) return []
+    return [
+      textMark(textId, text, {
+        x: boxCenter(box).x,
+        y: BASELINE_EMS * sizeOf(text),
+        size: sizeOf(text),
+        weight: 640,
+        mono,
+        fill,
+      }),
+    ]
+  }
+  const marks: Mark[] = []
+  const isProbe = isProbing(flight, leader, follower, frame)
+  if (isProbe) {
+    const box = pill(flight.index, flight.index)
+    const question = `${t('termNumber', { term: flight.logTerm })}?`
+    const item = { kind: 'message', text: question, box } as const
+    marks.push(
+      shapeMark(flight.entries === 0 ? id : `${id}:probe`, boxPath(box, height), {
+        fill: termFillColor(flight.logTerm),
+        stroke: 'i1',
+        width: 2,
+        item: flight.entries === 0 ? item : undefined,
+      }),
+      ...caption(`${id}:probe:text`, [question, `${flight.logTerm}?`], box, false, 'i1'),
+    )
+  }
+  const [first, last] = [flight.index + 1, flight.index + flight.entries]
+  if (flight.entries === 0) {
+    if (isProbe) return { marks, height, trailX: boxCenter(pill(flight.index, flight.index)).x }
+    if (flight.commit <= follower.commit && frame.at < flightEnd(flight)) return null
+    if (frame.at >= flightEnd(flight) && frame.motion.of(follower.name).commits.length === 0) return null
+    if (frame.demo?.messages != null) {
+      // Only the demo of a commit is about this message. It names it, on the way to the followers that have the entry.
+      if (frame.demo.id !== 'commit' || matchIndexOf(leader, follower.name) < flight.commit) return null
+      const [box, text] = [pill(flight.commit, flight.commit), t('commitIndex', { index: flight.commit })]
+      return {
+        marks: [
+          shapeMark(id, boxPath(box, height), { fill: 'i1', item: { kind: 'message', text, box } }),
+          ...caption(`${id}:text`, [text], box, false, 'bg0'),
+        ],
+        height,
+        trailX: null,
+      }
+    }
+    const box = boxAround({ x: table.edge(Math.min(flight.commit, flight.index) + 1), y: 0 }, 7, height)
+    const item = { kind: 'message', text: t('commitIndex', { index: flight.commit }), box } as const
+    return {
+      marks: [shapeMark(id, boxPath(box, 3.5), { fill: 'i1', stroke: 'bg0', width: 1.5, item })],
+      height,
+      trailX: null,
+    }
+  }
+  // An append can span terms, and the message records only the last.
+  const termOf = (index: number): number => (index < last && termAtIndex(leader, index)) || flight.entriesTerm
+  const entryOf = (index: number) => entryAt(index, termOf(index), leader.name)
+  for (const span of table.spans) {
+    const [start, end] = [Math.max(first, span.first), Math.min(last, span.last)]
+    if (start > end || !span.isCurrent) continue
+    const [box, entry] = [pill(start, end), entryOf(start)]
+    const isQuiet = !span.isFold && isHousekeepingEntry(entry)
+    const [label = ''] = entryLabels(entry, frame)
+    const isWrite = entry?.kind === 'put'
+    const isLabeled = label !== '' && box.width >= 4 * size && !table.layout.notation
+    const labels = isLabeled ? [isWrite ? shortenWrite(label, box.width - 4, minFontSize) : label] : []
+    const texts = span.isFold ? [`+${end - start + 1}`] : isQuiet ? [] : [...labels, String(termOf(start))]
+    marks.push(
+      shapeMark(`${id}:${start}`, boxPath(box, 4), { fill: isQuiet ? 'l2' : 'i1' }),
+      ...caption(`${id}:${start}:text`, texts, box, isWrite, 'bg0'),
+    )
+  }
+  const box = pill(isProbe ? flight.index : first, last)
+  const text =
+    flight.entries > 1 ? t('entries', { n: flight.entries }) : (entryLabels(entryOf(last), frame)[0] ?? '')
+  marks.push(shapeMark(id, boxPath(box), { item: { kind: 'token', text, box } }))
+  return { marks, height, trailX: boxCenter(isProbe ? pill(flight.index, flight.index) : box).x }
+}
+
+/** Returns whether an append is part of the leader's search for the last entry that a follower shares with it (§5.3). */
+function isProbing(flight: Flight, leader: MemberView, follower: MemberView, { events }: Frame): boolean {
+  const { state } = leader.progress?.find(({ peer }) => peer === follower.name) ?? {}
+  if (state !== 'StateProbe' || flight.index < Math.max(1, follower.firstIndex) || follower.status === 'down')
+    return false
+  return (
+    termAtIndex(follower, flight.index) !== flight.logTerm ||
+    events.some(
+      (event) =>
+        event.kind === 'append-rejected' &&
+        event.member === follower.name &&
+        event.leader === leader.name &&
+        event.prev.index > flight.index,
+    )
+  )
+}
+
+/** Draws the leader's db as a block with its keys, which widens to the part of the follower's row that it replaces. */
+function snapshotCargo(
+  flight: Flight,
+  leader: MemberView,
+  follower: MemberView,
+  table: LogTable,
+  frame: Frame,
+): Cargo {
+  const { t, events, at } = frame
+  const id = `message:${flight.id}`
+  const sent = events.findLast(
+    (event): event is TraceEventOf<'snapshot-sent'> =>
+      event.kind === 'snapshot-sent' && event.to === follower.name && event.at <= flight.sent.at,
+  )
+  const { cells, cellHeight } = table.layout
+  const size = Math.max(frame.layout.minFontSize, 0.92 * table.fontSize)
+  const width = Math.min(cells.width, 17 * size)
+  const title = sent === undefined ? t('snapshot') : t('dbUpTo', { name: leader.name, index: sent.index })
+  const keys = sent === undefined ? [] : listKeysAt(leader, sent.index, frame)
+  const lines = keys.length === 0 ? [] : wrapText(keys.join('  '), width - 20, size, 2, true)
+  const natural = { ...boxAround(ORIGIN, width, (1.5 * lines.length + 2.5) * size), x: 0 }
+  const replaced = table.boxOf(follower.name, 1, sent?.index ?? leader.firstIndex - 1) ?? natural
+  const x = clamp(boxCenter(replaced).x - width / 2, cells.x, cells.x + cells.width - width)
+  const spread = easeCubicInOut(
+    progressIn(SNAPSHOT_SPREAD, (at - flight.sent.at) / (flight.arrivesAt - flight.sent.at)),
+  )
+  const height = lerp(natural.height, cellHeight, spread)
+  const box = {
+    x: lerp(x, replaced.x, spread),
+    y: -height / 2,
+    width: lerp(width, replaced.width, spread),
+    height,
+  }
+  const center = boxCenter(box).x
+  const titleY = lerp(natural.y + 1.6 * size, BASELINE_EMS * size, spread)
+  const marks = [
+    shapeMark(id, boxPath(box, CELL_RADIUS + 2), {
+      fill: 'i1',
+      item: { kind: 'message', text: title, box },
+    }),
+    textMark(`${id}:title`, title, { x: center, y: titleY, size, weight: 680, fill: 'bg0' }),
+    ...lines.map((line, i) =>
+      textMark(`${id}:keys:${i}`, line, {
+        x: center,
+        y: titleY + 1.5 * size * (i + 1),
+        size,
+        mono: true,
+        fill: 'bg0',
+        opacity: clamp(1 - 3 * spread),
+      }),
+    ),
+  ]
+  return { marks, height: natural.height, trailX: center }
+}
+
+/** Returns the `key=value` pairs among a member's latest keys that no entry after `index` has changed, newest first. */
+function listKeysAt(member: MemberView, index: number, { entryAt }: Frame): readonly string[] {
+  if (member.applied - index > MAX_SCAN) return []
+  const later = Array.from({ length: Math.max(0, member.applied - index) }, (_, i) =>
+    entryAt(index + 1 + i, termAtIndex(member, index + 1 + i), member.name),
+  )
+  if (later.some((entry) => entry === undefined || entry.kind === 'txn')) return []
+  // The list's keys may be truncated.
+  const isChanged = (key: string): boolean =>
+    later.some((entry) => entry?.key.startsWith(key.replace(/…$/, '')) === true)
+  return member.list.items
+    .filter(({ key }) => !isChanged(key))
+    .map(({ key, value }) => labelKubePut(key, value) ?? `${key}=${value}`)
+    .toReversed()
+}

@@ -1,0 +1,113 @@
+/** Shows why a demo's subject gets a snapshot: the entry that it needs next lies in the leader's compacted block. */
+import { easeCubicInOut } from 'd3'
+
+import type { Name } from '../../model/name.ts'
+import { progressIn, type Interval } from '../shared/animation.ts'
+import type { Frame, Layer } from '../shared/frame.ts'
+import { boxAround, boxCenter, boxPath, clamp, formatCoord, lerp, ORIGIN } from '../shared/geometry.ts'
+import { shapeMark, textMark, transformMarks } from '../shared/mark.ts'
+import { BASELINE_EMS, estimateTextWidth } from '../shared/text-width.ts'
+import { CELL_RADIUS } from './cell.ts'
+import { getLogTable, type LogTable } from './table.ts'
+import { findSnapshotTransfers } from './transfers.ts'
+
+/** Playback milliseconds after the subject's start in which its need travels to the leader's row and hits the block. */
+const NEED_MS = 1300
+const TRAVEL: Interval = { from: 0.15, to: 0.85 }
+const HIT: Interval = { from: 0.85, to: 1 }
+/** The traveling tag is opaque after the reciprocal of this share of its way. */
+const TAG_FADE_RATE = 8
+
+/** `traveled` and `hit` run from 0 to 1 in turn. `presence` falls to 0 as the snapshot leaves. */
+interface UnmetNeed {
+  readonly subject: Name
+  readonly leader: Name
+  readonly next: number
+  readonly first: number
+  readonly traveled: number
+  readonly hit: number
+  readonly presence: number
+}
+
+function findUnmetNeed({ rows }: LogTable, frame: Frame): UnmetNeed | null {
+  const subject = rows.find(({ member }) => member.name === frame.demo?.subject)?.member
+  const leader = rows.find(({ member }) => member.role === 'leader')?.member
+  if (subject?.status !== 'running' || leader === undefined) return null
+  const [next, first] = [subject.last.index + 1, leader.firstIndex]
+  if (next >= first) return null
+  const started = frame.events.findLast((event) => event.kind === 'started' && event.member === subject.name)
+  const progress = started === undefined || frame.isStill ? 1 : clamp(frame.age(started.at) / NEED_MS)
+  return {
+    subject: subject.name,
+    leader: leader.name,
+    next,
+    first,
+    traveled: easeCubicInOut(progressIn(TRAVEL, progress)),
+    hit: progressIn(HIT, progress),
+    presence: 1 - Math.max(0, ...findSnapshotTransfers(frame).map(({ presence }) => presence)),
+  }
+}
+
+/** Returns how far the need covers the text of a member's compacted block, from 0 to 1. */
+export function coveredByNeed(name: Name, table: LogTable, frame: Frame): number {
+  const need = findUnmetNeed(table, frame)
+  if (need === null) return 0
+  const [y = 0, from = 0, to = 0] = [name, need.subject, need.leader].map(
+    (one) => frame.layout.positions.get(one)?.y,
+  )
+  const isCrossed = (y - from) * (y - to) < 0
+  return (
+    need.presence *
+    (name === need.leader ? need.hit : isCrossed ? Math.min(1, TAG_FADE_RATE * need.traveled) : 0)
+  )
+}
+
+export const unmetNeedLayer: Layer = (frame) => {
+  const table = getLogTable(frame)
+  const need = table && findUnmetNeed(table, frame)
+  if (table === null || need === null) return []
+  const { subject, leader, next, first, traveled, hit, presence } = need
+  const [gap, block] = [table.boxOf(subject, next), table.boxOf(leader, 1, first - 1)]
+  if (gap === null || block === null || traveled === 0) return []
+  const [from, to] = [boxCenter(gap), boxCenter(block)]
+  const direction = Math.sign(to.y - from.y)
+  const startY = from.y + (direction * gap.height) / 2
+  const y = lerp(startY, to.y - (direction * block.height) / 2, traveled)
+  const size = table.fontSize + 1
+  const question = `${next}?`
+  const tag = boxAround({ x: from.x, y }, estimateTextWidth(question, size, 680) + size, 1.7 * size)
+  const answer = frame.t('entryGone', { index: next })
+  const answerSize = Math.min(size, (block.width - 10) / estimateTextWidth(answer, 1, 680))
+  const paint = { weight: 680, fill: 'bg0' } as const
+  const marks = [
+    shapeMark('need:trail', `M0 ${formatCoord(startY)}V${formatCoord(y)}`, {
+      x: from.x,
+      stroke: 'i1',
+      width: 2.5,
+    }),
+    ...transformMarks(
+      [
+        shapeMark('need', boxPath(tag, size), { fill: 'i1' }),
+        textMark('need:text', question, { ...paint, x: from.x, y: y + BASELINE_EMS * size, size }),
+      ],
+      { ...ORIGIN, opacity: Math.min(1, TAG_FADE_RATE * traveled) * (1 - hit) },
+    ),
+    ...transformMarks(
+      [
+        shapeMark('need:gone', boxPath(block, CELL_RADIUS), { fill: 'i1' }),
+        ...(answerSize < frame.layout.minFontSize
+          ? []
+          : [
+              textMark('need:gone:text', answer, {
+                ...paint,
+                x: to.x,
+                y: to.y + BASELINE_EMS * answerSize,
+                size: answerSize,
+              }),
+            ]),
+      ],
+      { ...ORIGIN, opacity: hit },
+    ),
+  ]
+  return transformMarks(marks, { ...ORIGIN, opacity: presence * table.opacity })
+}

@@ -1,0 +1,160 @@
+import type { AnnotatedPart, CalloutTarget } from '../../model/frames/layers.ts'
+import { isRemovedMember, type MemberView } from '../../model/frames/world.ts'
+import { isNarrowStage } from '../shared/demo-focus.ts'
+import { crownBox } from './disc.ts'
+import type { Frame, Layer } from '../shared/frame.ts'
+import {
+  boxAround,
+  boxCenter,
+  boxPath,
+  clamp,
+  distance,
+  inflateBox,
+  lerpPoint,
+  lineBetween,
+  linePath,
+  nearestPointInBox,
+  pointToward,
+  polarToPoint,
+  type Box,
+} from '../shared/geometry.ts'
+import { listDrawnItems, shapeMark, textBox, textMark, type DrawnItem, type Mark } from '../shared/mark.ts'
+import { outerRimPoint } from './layout/place-box.ts'
+import { placeBoxCached } from './layout/placement.ts'
+import { estimateTextWidth } from '../shared/text-width.ts'
+import { isLosingQuorum } from './timers.ts'
+import { takenBoxes } from './overlays.ts'
+
+/** The catalog key of each annotation. The first line of its text is the term, and the rest explains it. */
+const ANNOTATIONS = {
+  list: 'explainList',
+  crown: 'explainCrown',
+  log: 'explainLog',
+  memory: 'explainMemory',
+  disk: 'explainDisk',
+  commit: 'explainCommit',
+  timer: 'explainTimer',
+  votes: 'explainVotes',
+  heartbeat: 'explainHeartbeat',
+  term: 'explainTerm',
+  snapshot: 'explainSnapshot',
+  check: 'explainCheck',
+} as const satisfies Record<Exclude<AnnotatedPart, 'row'>, string>
+
+/** Points at the part of the picture that a story or the tour introduces, and names it. Left out if there is no room. */
+export const annotationLayer: Layer = (frame, below) => {
+  const { detail, glide, world, t } = frame
+  // On a narrow stage, the label would lie in the heartbeats' way.
+  const isDemo = frame.demo?.id === 'heartbeats' && frame.draws('MsgHeartbeat') && !isNarrowStage(frame)
+  const target = isDemo ? 'timer' : (detail.explains ?? detail.named)
+  if (target === null || !(target in ANNOTATIONS) || glide.share < 1) return []
+  const [title = '', explanation = ''] = t(ANNOTATIONS[target as keyof typeof ANNOTATIONS]).split('\n')
+  const items = listDrawnItems(below)
+  const messages = items.flatMap(({ kind, box }) =>
+    frame.isStill && (kind === 'token' || kind === 'message') ? box : [],
+  )
+  const taken = [...takenBoxes(frame, below), ...messages]
+  const size = clamp(13 * glide.to.k, 14, 20)
+  const members = world.members.filter((one) => one.status === 'running' && !isRemovedMember(one))
+  const variants = detail.explains === undefined && !isDemo ? [[title]] : [[title, explanation], [title]]
+  for (const lines of variants) {
+    const width = Math.ceil(
+      Math.max(estimateTextWidth(title, size, 680), estimateTextWidth(lines[1] ?? '', 14)),
+    )
+    const height = Math.ceil(1.3 * size + 18 * (lines.length - 1))
+    const places = members.flatMap((member) => {
+      const center = frame.layout.positions.get(member.name)
+      const subject = center && findSubject(target, member, frame, items, below)
+      if (center === undefined || subject === undefined) return []
+      const rim = outerRimPoint(glide.to, member.name)
+      const reach = frame.disc.radius + 0.45 * width + 24
+      const { x, y } = boxCenter(subject)
+      const isInside = target !== 'heartbeat' && distance({ x, y }, center) < 0.8 * frame.disc.radius
+      const sides = isInside ? [-1, 1].map((side) => ({ x: center.x + side * reach, y })) : []
+      // A heartbeat moves, so its annotation stays by the middle of its link.
+      const midway = lerpPoint(center, frame.layout.positions.get(member.lead ?? '') ?? center, 0.5)
+      const anchor = target === 'heartbeat' ? midway : { x, y }
+      const isOutside = target === 'votes' || target === 'crown' || target === 'heartbeat'
+      return [isOutside ? anchor : pointToward(center, rim, reach), ...sides].flatMap((near) => {
+        const { box, isFree } = placeBoxCached(glide.to, { width, height, near, taken })
+        const length = distance(boxCenter(box), anchor)
+        // A line from above or below would cross the member's name or its other rows.
+        const slant = isInside ? 4 * Math.abs(boxCenter(box).y - y) : 0
+        return isFree ? { box, subject, cost: length + slant } : []
+      })
+    })
+    const [best] = places.sort((a, b) => a.cost - b.cost)
+    if (best === undefined) continue
+    const { box, subject } = best
+    const from = nearestPointInBox(inflateBox(box, 4), boxCenter(subject))
+    const { x } = boxCenter(box)
+    return [
+      shapeMark('annotation', boxPath(box), { item: { kind: 'annotation', text: lines.join('\n'), box } }),
+      shapeMark('annotation:line', linePath(lineBetween(from, nearestPointInBox(subject, from))), {
+        stroke: 'i1',
+        width: 1.5,
+        round: true,
+      }),
+      textMark('annotation:title', title, { x, y: box.y + size, size, weight: 680, halo: 'bg0' }),
+      ...lines
+        .slice(1)
+        .map((line) =>
+          textMark('annotation:text', line, { x, y: box.y + height - 4, fill: 'i2', halo: 'bg0' }),
+        ),
+    ]
+  }
+  return []
+}
+
+/** Returns the box of the part of a member that an annotation points to, or undefined if the member does not show it. */
+function findSubject(
+  target: CalloutTarget,
+  member: MemberView,
+  { layout, disc, at, flights }: Frame,
+  items: readonly DrawnItem[],
+  below: readonly Mark[],
+): Box | undefined {
+  const { name, role, commit, durable } = member
+  const center = layout.positions.get(name) ?? { x: 0, y: 0 }
+  const onDisc = (box: Box): Box => ({ ...box, x: center.x + box.x, y: center.y + box.y })
+  const own = items.filter((item) => item.member === name)
+  const lastEntry = (after: number, upTo: number): Box | undefined =>
+    own.findLast(({ kind, id }) => {
+      const index = Number(id.split(':').at(-1))
+      return kind === 'entry' && index > after && index <= upTo
+    })?.box
+  const ring = onDisc(boxAround(polarToPoint(disc.timer.radius, 50), 4, 4))
+  switch (target) {
+    case 'list':
+    case 'log':
+      return own.find(({ kind }) => kind === 'key' || kind === 'entry')?.box ?? onDisc(disc.log)
+    case 'crown':
+      return role === 'leader' ? onDisc(crownBox(disc.radius)) : undefined
+    case 'timer':
+      return role === 'follower' ? ring : undefined
+    case 'check':
+      return isLosingQuorum(member, at) ? ring : undefined
+    case 'votes':
+      return own.find(({ kind }) => kind === 'quorum')?.box
+    case 'heartbeat': {
+      const heartbeat = flights.findLast(({ type, to }) => type === 'MsgHeartbeat' && to === name)
+      return items.find(({ id }) => id === `message:${heartbeat?.id}`)?.box
+    }
+    case 'memory':
+      return lastEntry(durable, Infinity)
+    case 'disk':
+      return lastEntry(commit, durable)
+    case 'commit':
+      return lastEntry(0, commit)
+    case 'snapshot':
+      return own.find(({ kind }) => kind === 'snapshot')?.box
+    case 'term': {
+      const status = below.find(({ id }) => id === `member:${name}:status`)
+      return status?.kind === 'text' && (role !== 'follower' || member.lead !== null)
+        ? inflateBox(textBox(status), 4)
+        : undefined
+    }
+    default:
+      return undefined
+  }
+}

@@ -1,0 +1,92 @@
+import type { ClientView } from '../../model/frames/world.ts'
+import type { FrameContext, PlacedCard } from '../shared/frame.ts'
+import { DISC_RADIUS } from './layout/layout-constraints.ts'
+import type { StageLayout } from './layout/layout.ts'
+import { formatRequestState, listCommandForms } from '../shared/request-text.ts'
+import { estimateTextWidth } from '../shared/text-width.ts'
+import { FONT } from '../inside/parts.ts'
+
+/** The height of a card and the gap between its texts, in pixels. */
+const [HEIGHT, GAP] = [22, 8]
+
+/** The place for one-line cards: they are stacked up from `bottom`, end at `right`, and are at most `room` pixels wide. */
+interface StripArea {
+  readonly right: number
+  readonly bottom: number
+  readonly room: number
+  readonly count: number
+  readonly fontSize: number
+  /** Set to put the cards side by side instead, from right to left. */
+  readonly isRow?: true
+}
+
+/** Returns the area in the Logs view's footer or above a narrow cutaway, or null if the layout has room for whole cards. */
+export function findStripArea(
+  { cutaways, logs, positions, k, size, minFontSize }: StageLayout,
+  { rulesOff }: FrameContext,
+): StripArea | null {
+  if (logs !== undefined) {
+    const { footer, gutter, isNarrow } = logs
+    const common = { right: footer.x + footer.width, count: 2, fontSize: Math.max(FONT.small, minFontSize) }
+    if (!isNarrow)
+      return {
+        ...common,
+        bottom: footer.y + footer.height,
+        room: (footer.width - GAP) / 2,
+        isRow: true,
+      }
+    return { ...common, bottom: footer.y + 92, room: gutter === null ? 0 : footer.width }
+  }
+  const cutaway = cutaways?.at(-1)
+  if (cutaway?.isNarrow !== true) return null
+  const peers = [...positions.values()].filter(({ y }) => y < cutaway.box.y)
+  const left = Math.max(4, ...peers.map(({ x }) => x + DISC_RADIUS * k + 6))
+  return {
+    right: size.width - 6,
+    bottom: cutaway.box.y - 4,
+    room: size.width - 6 - left,
+    count: rulesOff.length > 0 ? 1 : 2,
+    fontSize: FONT.small,
+  }
+}
+
+/** Lays out one-line cards for the clients that were active last. A command that does not fit is shortened, down to its verb. */
+export function placeClientStrips(
+  clients: readonly ClientView[],
+  { right, bottom, room, count, fontSize, isRow }: StripArea,
+  { at, t }: FrameContext,
+): readonly PlacedCard[] {
+  const latest = clients
+    .flatMap(({ name, requests }) => requests.slice(-1).map((request) => ({ name, request })))
+    .sort((a, b) => a.request.request - b.request.request)
+    .slice(-count)
+    .sort((a, b) => b.name.localeCompare(a.name))
+  let end = right
+  return latest.flatMap(({ name, request }, row) => {
+    const states = [formatRequestState(request, at, t), formatRequestState(request, at, t, 'brief')]
+    const forms = listCommandForms(request)
+    const variants = [...forms, forms[0]?.split(' ')[0] ?? ''].flatMap((form) =>
+      states.map((state) => [form, state] as const),
+    )
+    for (const [command, result] of variants) {
+      let width = GAP
+      const lines = (
+        [
+          [name, 'name'],
+          [command, 'command'],
+          [result, 'state'],
+        ] as const
+      ).map(([text, style]) => {
+        const indent = width - GAP
+        // Measure the widest digits, so that a running clock does not resize the card.
+        width += estimateTextWidth(text.replace(/\d/g, '0'), fontSize, 440, style === 'command') + GAP
+        return { text, style, indent }
+      })
+      if (width > room) continue
+      const box = { x: end - width, y: bottom - (isRow ? 1 : row + 1) * (HEIGHT + 2), width, height: HEIGHT }
+      if (isRow) end = box.x - GAP
+      return { client: name, box, lines, fontSize }
+    }
+    return []
+  })
+}

@@ -1,0 +1,369 @@
+import { easeCubicInOut } from 'd3'
+
+import {
+  isRemoteClientName,
+  USER_CLIENT_NAME,
+  WORKLOAD_CLIENT_NAME,
+} from '../../model/input/client-name.ts'
+import type { Name } from '../../model/name.ts'
+import type { ClientRequestView, ClientView } from '../../model/frames/world.ts'
+import { lingerOpacity, progressIn, type Interval, type Linger } from '../shared/animation.ts'
+import { crownBox } from './disc.ts'
+import type { Frame, FrameContext, Layer, PlacedCard } from '../shared/frame.ts'
+import {
+  boxCenter,
+  boxPath,
+  clamp,
+  inflateBox,
+  lerp,
+  lerpPoint,
+  lineBetween,
+  linePath,
+  type Box,
+  type Point,
+} from '../shared/geometry.ts'
+import { findStripArea, placeClientStrips } from './client-strip.ts'
+import { DISC_RADIUS } from './layout/layout-constraints.ts'
+import type { StageLayout } from './layout/layout.ts'
+import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
+import { outerRimPoint, type PlacedBox } from './layout/place-box.ts'
+import { placeBoxCached } from './layout/placement.ts'
+import { formatRequestState, listCommandForms } from '../shared/request-text.ts'
+import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS, truncateText, wrapText } from '../shared/text-width.ts'
+import { lineAxis } from './network.ts'
+
+/** Line height and padding, as multiples of the font size. */
+const [LEADING, PAD] = [1.45, 0.7]
+/** Below this stage width in pixels, cards are narrow and show one request. */
+const NARROW_STAGE_WIDTH = 640
+
+const NARROW_COLUMNS = 15
+/** The background client's card goes this many simulated microseconds after its last write. */
+const WORKLOAD_CARD_MICROS = 1_500_000
+
+/** How long a card stays open after a success. */
+const LINGER: Linger = { stayMs: 4000, fadeMs: 700 }
+const WORKLOAD_LINGER: Linger = { stayMs: 700, fadeMs: 700 }
+/** Playback milliseconds in which a card opens for a new request. */
+const OPEN_MS = 250
+/** A card first unfolds, and then its requests fade in. */
+const CARD_UNFOLD: Interval = { from: 0, to: 0.5 }
+const REQUESTS_FADE_IN: Interval = { from: 0.5, to: 1 }
+
+/** How much a card shows. `columns` is its maximum width in characters. A tight card may touch the discs. */
+interface CardSize {
+  readonly requests: number
+  readonly columns: number
+  readonly commandLines: number
+  readonly isTight?: true
+}
+
+/** The sizes to try, largest first. */
+const CARD_SIZES: readonly CardSize[] = [
+  ...[3, 2, 1].map((requests) => ({ requests, columns: 34, commandLines: 4 })),
+  { requests: 1, columns: NARROW_COLUMNS, commandLines: 4 },
+  { requests: 1, columns: NARROW_COLUMNS, commandLines: 2, isTight: true },
+  { requests: 1, columns: 9, commandLines: 2, isTight: true },
+  { requests: 1, columns: 9, commandLines: 1, isTight: true },
+  { requests: 1, columns: 7, commandLines: 0, isTight: true },
+  { requests: 0, columns: 7, commandLines: 0, isTight: true },
+]
+
+/** Draws the clients' cards, each with a line to the member that it is waiting for. Discs are painted over the lines. */
+export const clientsLayer: Layer = (frame) => [
+  ...frame.cards.flatMap(({ client, box }) => {
+    const request = frame.world.clients.find(({ name }) => name === client)?.requests.at(-1)
+    const target =
+      request?.state === 'waiting' && client !== WORKLOAD_CLIENT_NAME && frame.layout.logs === undefined
+        ? frame.layout.positions.get(request.to)
+        : undefined
+    if (target === undefined) return []
+    const line = linePath(lineBetween(boxCenter(box), target))
+    return shapeMark(`client:${client}:line`, line, { stroke: 'l3', opacity: cardOpenness(client, frame) })
+  }),
+  ...frame.cards.flatMap((card) => cardMarks(card, cardOpenness(card.client, frame), frame)),
+]
+
+/**
+ * Returns how far a card is open, from 0 to 1. It closes a while after its requests have succeeded, and opens again while
+ * it is hovered or selected. In a story, whose captions may be about a response, cards stay open.
+ */
+function cardOpenness(name: Name, frame: Frame): number {
+  const { world, showsIdleClients, inside, selection, hover, age, viewMs, demo } = frame
+  const client = world.clients.find((one) => one.name === name)
+  const isPointedAt = [selection, hover].some((target) => target?.kind === 'client' && target.client === name)
+  if (client === undefined || client.requests.length === 0) return 1
+  if (!showsIdleClients || inside !== undefined || isPointedAt) return 1
+  const isWorkload = name === WORKLOAD_CLIENT_NAME
+  // A card that opened again for each request of a busy client would never be readable.
+  const [previous, latest] = client.requests.slice(-2).map(({ sentAt }) => viewMs(sentAt))
+  const isBusy = isRemoteClientName(name) && (latest ?? Infinity) - (previous ?? 0) < LINGER.stayMs
+  return Math.max(
+    ...client.requests.slice(demo == null ? 0 : -1).map((request, i, all) => {
+      const { state, sentAt, doneAt } = request
+      const opened = isBusy ? 1 : clamp(age(sentAt) / OPEN_MS)
+      // A failure stays until a later request is done.
+      const endedAt =
+        state === 'waiting' || isSuccess(request) || demo != null ? doneAt : (all[i + 1]?.doneAt ?? null)
+      if (endedAt === null) return opened
+      return Math.min(opened, lingerOpacity(endedAt, isWorkload ? WORKLOAD_LINGER : LINGER, frame))
+    }),
+  )
+}
+
+function isSuccess({ state, what, text }: ClientRequestView): boolean {
+  return state === 'ok' && !(what.verb === 'txn' && text.startsWith('FAILURE'))
+}
+
+/** Draws a card. A closed one is just the client's name, which still leads to its form. The background client's disappears, as do all in the Logs view and in a demo. */
+function cardMarks(
+  { client, box: full, lines: all, fontSize: size }: PlacedCard,
+  openness: number,
+  { layout, demo }: Frame,
+): readonly Mark[] {
+  const id = `client:${client}`
+  const isQuiet = client === WORKLOAD_CLIENT_NAME
+  const disappears = isQuiet || layout.logs !== undefined || demo != null
+  const unfolded = disappears ? 1 : easeCubicInOut(progressIn(CARD_UNFOLD, openness))
+  const requestsOpacity = disappears ? 1 : progressIn(REQUESTS_FADE_IN, openness)
+  const lines = requestsOpacity > 0 ? all : all.slice(0, 1)
+  const box = {
+    ...full,
+    width: lerp(estimateTextWidth(all[0]?.text ?? '', size) + 2 * PAD * size, full.width, unfolded),
+    height: all[0]?.indent === undefined ? lerp((LEADING + PAD) * size, full.height, unfolded) : full.height,
+  }
+  const item = { kind: 'client', text: lines.map(({ text }) => text).join('\n'), box } as const
+  const marks = [
+    shapeMark(id, boxPath(box, 6), { fill: isQuiet ? 'bg0' : 'bg2', stroke: isQuiet ? 'l1' : 'l2', item }),
+    ...lines.map(({ text, style, indent }, i) =>
+      textMark(`${id}:${style}:${i}`, text, {
+        x: box.x + PAD * size + (indent ?? 0),
+        y:
+          box.y +
+          BASELINE_EMS * size +
+          (indent === undefined ? (PAD / 2 + LEADING * (i + 0.5)) * size : box.height / 2),
+        anchor: 'start',
+        size,
+        mono: style === 'command',
+        weight: style === 'alert' || (style === 'command' && !isQuiet) ? 620 : 440,
+        fill: style === 'name' || isQuiet ? 'i3' : style === 'state' ? 'i2' : 'i1',
+        opacity: i === 0 ? 1 : requestsOpacity,
+      }),
+    ),
+  ]
+  return transformMarks(marks, { x: 0, y: 0, opacity: disappears ? openness : 1 })
+}
+
+/** Lays out the clients' cards at both ends of a glide, and returns them at their positions in this frame. */
+export function layoutClientCards(
+  frame: FrameContext,
+  { from, to, share }: Frame['glide'],
+): readonly PlacedCard[] {
+  const cards = placeClientCards(frame, to)
+  const before = from === to ? [] : placeClientCards(frame, from)
+  return cards.map((card) => {
+    const start = before.find(({ client }) => client === card.client)?.box
+    return start === undefined
+      ? card
+      : { ...card, box: { ...card.box, ...lerpPoint(start, card.box, share) } }
+  })
+}
+
+/** Gives each client the largest card that covers nothing. The background client's card is left out if there is no room. */
+export function placeClientCards(frame: FrameContext, layout: StageLayout): readonly PlacedCard[] {
+  const strips = findStripArea(layout, frame)
+  if (strips !== null) return placeClientStrips(clientsWithCards(frame), strips, frame)
+  const isNarrow = layout.size.width < NARROW_STAGE_WIDTH
+  const fontSize = clamp(layout.cutaways === undefined ? 10.5 * layout.k : 12, layout.minFontSize, 17)
+  const cards: PlacedCard[] = []
+  for (const client of clientsWithCards(frame)) {
+    const isScripted = client.name !== USER_CLIENT_NAME && client.name !== WORKLOAD_CLIENT_NAME
+    const taken = [...crownBoxes(frame, layout), ...cards.map(({ box }) => box)]
+    const near = cardAnchor(client, layout)
+    const most =
+      isNarrow || frame.inside !== undefined || !frame.has('index') || layout.size.isPresenting === true
+        ? 1
+        : isScripted
+          ? 3
+          : 2
+    const sizes = CARD_SIZES.filter(
+      ({ requests, columns, isTight }) =>
+        requests <= most &&
+        (!isNarrow || columns <= NARROW_COLUMNS) &&
+        (isTight !== true || client.name !== WORKLOAD_CLIENT_NAME),
+    )
+    for (const size of sizes) {
+      const maxWidth = MONO_CHAR_EMS * fontSize * size.columns + 1
+      const lines = cardLines(client, size, maxWidth, fontSize, frame)
+      const widths = lines.map(({ text, style }) =>
+        estimateTextWidth(text, fontSize, style === 'alert' ? 620 : 440, style === 'command'),
+      )
+      // Most requests fit the minimum width, so that the card keeps its size.
+      const minWidth = size.isTight === true ? 0 : Math.min(maxWidth, 10 * fontSize)
+      const width = Math.ceil(Math.max(minWidth, ...widths) + 2 * PAD * fontSize)
+      const height = Math.ceil((lines.length * LEADING + PAD) * fontSize)
+      const { box, isFree } =
+        layout.cutaways !== undefined
+          ? placeOnRim(layout, width, height, taken)
+          : placeBoxCached(layout, {
+              width,
+              height,
+              near,
+              taken,
+              ...(size.isTight && { clearance: -7 }),
+            })
+      if (isFree) cards.push({ client: client.name, box, lines, fontSize })
+      if (isFree) break
+    }
+  }
+  return cards
+}
+
+/** Stacks a card below the earlier ones, left of an opened member and above its peers. */
+function placeOnRim(
+  { cutaways, positions, k, size }: StageLayout,
+  width: number,
+  height: number,
+  taken: readonly Box[],
+): PlacedBox {
+  const { box: { x } = { x: 0 }, rimY: y = 0 } = cutaways?.at(-1) ?? {}
+  const box = { x: 8, y: Math.max(y, ...taken.map((other) => other.y + other.height + 6)), width, height }
+  const peers = [...positions.values()].filter((center) => center.x < x).map((center) => center.y - 90 * k)
+  return { box, isFree: width + 14 <= x && box.y + height <= Math.min(size.height, ...peers) }
+}
+
+/** Returns the room that the crown of each member would need, so that no box has to move when the leader changes. */
+export function crownBoxes({ has }: FrameContext, { positions, k, cutaways }: StageLayout): readonly Box[] {
+  const crown = inflateBox(crownBox(DISC_RADIUS * k), -3)
+  return has('crown') && cutaways === undefined
+    ? [...positions.values()].map(({ x, y }) => ({ ...crown, x: x + crown.x, y: y + crown.y }))
+    : []
+}
+
+/**
+ * Returns the point that a client's card is placed near. The user and the background client stay in their corners, and
+ * a story's clients stand by the member that they talk to.
+ */
+export function cardAnchor({ name, requests }: ClientView, layout: StageLayout): Point {
+  const { positions, k, size } = layout
+  const cutaway = layout.cutaways?.at(-1)
+  if (cutaway !== undefined)
+    return cutaway.isNarrow
+      ? { x: size.width - 20, y: cutaway.box.y - 40 }
+      : { x: cutaway.box.x / 2, y: name === WORKLOAD_CLIENT_NAME ? cutaway.box.y + 96 : cutaway.box.y }
+  const member = requests.at(-1)?.to ?? ''
+  const target = positions.get(member)
+  const hasCorner =
+    (name === USER_CLIENT_NAME && size.arrangement === undefined) || name === WORKLOAD_CLIENT_NAME
+  if (target !== undefined && !hasCorner) {
+    const axis = lineAxis(layout)
+    if (axis === null) return outerRimPoint(layout, member)
+    // Braces take the other side of a row or column.
+    return axis === 'x' ? { x: target.x, y: target.y - 130 * k } : { x: target.x - 130 * k, y: target.y }
+  }
+  const [xs, ys] = [[...positions.values()].map(({ x }) => x), [...positions.values()].map(({ y }) => y)]
+  return name === WORKLOAD_CLIENT_NAME
+    ? { x: Math.min(...xs) - 110 * k, y: Math.max(...ys) + 40 * k }
+    : { x: Math.min(...xs) + 10 * k, y: Math.min(...ys) - 20 * k }
+}
+
+/**
+ * Returns the clients that get a card, most important first. In a lesson, a finished card goes once another client sends
+ * a request or its member fails. A demo shows only the user's latest request.
+ */
+function clientsWithCards({
+  world,
+  has,
+  detail,
+  size,
+  at,
+  showsIdleClients,
+  inside,
+  logs,
+  demo,
+  draws,
+}: FrameContext): readonly ClientView[] {
+  if (!has('client') || !draws('ClientRequest')) return []
+  if (demo?.messages != null)
+    return world.clients.flatMap((client) =>
+      client.name === USER_CLIENT_NAME && client.requests.length > 0
+        ? { ...client, requests: client.requests.slice(-1) }
+        : [],
+    )
+  const active = world.clients.filter(({ name, requests }) =>
+    name === WORKLOAD_CLIENT_NAME
+      ? has('message') &&
+        inside === undefined &&
+        logs === undefined &&
+        size.width >= NARROW_STAGE_WIDTH &&
+        requests.some(({ sentAt }) => at - sentAt < WORKLOAD_CARD_MICROS)
+      : requests.length > 0 || showsIdleClients,
+  )
+  const latest = active.flatMap(({ requests }) => requests.slice(-1))
+  const isDown = (member: Name): boolean =>
+    world.members.some(({ name, status }) => name === member && status === 'down')
+  const isOver = (one: ClientRequestView | undefined): boolean =>
+    one !== undefined &&
+    (latest.some((other) => isSuperseded(one, other)) || (one.state === 'ok' && isDown(one.to)))
+  return active
+    .filter(({ requests }) => detail.arrangement === undefined || !isOver(requests.at(-1)))
+    .toSorted((a, b) => Number(a.name === WORKLOAD_CLIENT_NAME) - Number(b.name === WORKLOAD_CLIENT_NAME))
+}
+
+/** Returns whether a later request supersedes a finished one. Two writes to different members both stay, for comparison. */
+function isSuperseded(one: ClientRequestView, by: ClientRequestView): boolean {
+  if (one.doneAt === null || one === by || one.doneAt > by.sentAt) return false
+  return one.to === by.to || one.what.verb !== 'put' || by.what.verb !== 'put'
+}
+
+function cardLines(
+  client: ClientView,
+  { requests: count, commandLines, isTight }: CardSize,
+  width: number,
+  size: number,
+  { t, has, at }: FrameContext,
+): PlacedCard['lines'] {
+  const titles = [t('clientTitle', { name: client.name, isStalled: client.stalled === true }), client.name]
+  const name =
+    titles.find((text) => estimateTextWidth(text, size) <= width) ?? truncateText(client.name, width, size)
+  const requests = requestsToShow(client, count).flatMap((request) => {
+    const { what, state, outcome } = request
+    const forms = what.verb === 'put' && !has('value') ? [`put ${what.key}`] : listCommandForms(request)
+    const wrapped =
+      commandLines === 0 ? [] : forms.map((form) => wrapText(form, width, size, commandLines, true))
+    const command = wrapped.find((lines) => lines.at(-1)?.endsWith('…') !== true) ?? wrapped[0] ?? []
+    const states = [formatRequestState(request, at, t), formatRequestState(request, at, t, 'brief')].slice(
+      has('index') ? 0 : 1,
+    )
+    // Choose by the widest digits, so that a running clock does not switch between the two.
+    const fitting =
+      states.find((text) => estimateTextWidth(text.replace(/\d/g, '0'), size, 620) <= width) ?? states.at(-1)
+    const isUnknown = (state === 'timeout' || state === 'lost') && outcome === null
+    return [
+      ...command.map((text) => ({
+        text,
+        style: 'command' as const,
+      })),
+      ...wrapText(fitting ?? '', width, size, isTight === true ? 1 : 2).map((text) => ({
+        text,
+        style: isUnknown ? ('alert' as const) : ('state' as const),
+      })),
+    ]
+  })
+  const idle =
+    client.requests.length === 0 && isTight !== true
+      ? [{ text: t('noRequests'), style: 'name' as const }]
+      : []
+  return [{ text: name, style: 'name' }, ...requests, ...idle]
+}
+
+/** Picks up to `count` requests, oldest first. Open ones come before failed ones, and newer before older. */
+function requestsToShow({ name, requests }: ClientView, count: number): readonly ClientRequestView[] {
+  if (name === WORKLOAD_CLIENT_NAME || count === 1) return requests.slice(-1).slice(0, count)
+  const rank = ({ state }: ClientRequestView): number => (state === 'waiting' ? 2 : state === 'ok' ? 0 : 1)
+  const earlier = requests
+    .slice(0, -1)
+    .filter((request, i) => name !== USER_CLIENT_NAME || rank(request) > (i < requests.length - 2 ? 1 : 0))
+    .toSorted((a, b) => rank(b) - rank(a) || b.request - a.request)
+  return [...requests.slice(-1), ...earlier].slice(0, count).sort((a, b) => a.request - b.request)
+}

@@ -1,0 +1,57 @@
+import { progressIn, type Interval } from '../shared/animation.ts'
+import { boxAround, boxCenter, clamp, inflateBox, type Box } from '../shared/geometry.ts'
+import { listDrawnItems, textBox, transformMarks, type Mark } from '../shared/mark.ts'
+
+/** A message's text fades in over these ranges of its scale and of its opacity. */
+const TEXT_SCALE: Interval = { from: 0.8, to: 0.95 }
+const TEXT_OPACITY: Interval = { from: 0.7, to: 1 }
+/** The height in pixels below which a message does not shrink. */
+const MIN_HEIGHT = 10
+
+/**
+ * Keeps moving messages from printing over other text. A message without room shrinks to a blank chip, and opens again
+ * once it is clear, so the copies of a broadcast unfold as they spread out. A token passes over resting text instead,
+ * because it has to reach a row. Translucent messages have no text.
+ *
+ * @param messages The marks of each message, in paint order. Later ones get room first.
+ * @param below The marks that are at rest.
+ */
+export function declutterMessages(
+  messages: readonly (readonly Mark[])[],
+  below: readonly Mark[],
+): readonly Mark[] {
+  let resting: readonly Box[] | undefined
+  const opened: Box[] = []
+  const decluttered = messages.toReversed().map((marks) => {
+    const body = marks.find(({ item }) => item !== undefined)
+    const [item] = listDrawnItems(marks)
+    if (body === undefined || item === undefined || marks.every(({ kind }) => kind !== 'text')) return marks
+    resting ??= below.flatMap((mark) => (mark.kind === 'text' ? inflateBox(textBox(mark), 1) : []))
+    const { box } = item
+    const obstacles = item.kind === 'token' ? opened : [...resting, ...opened]
+    const room = Math.min(1, ...obstacles.map((other) => scaleToClear(box, other)))
+    const scale = clamp(room, Math.min(1, MIN_HEIGHT / box.height))
+    const legibility = progressIn(TEXT_SCALE, room * body.scale) * progressIn(TEXT_OPACITY, body.opacity)
+    const center = boxCenter(box)
+    // The room that a message claims grows with its text, so that its neighbors give way gradually.
+    const claimed = scale * Math.min(1, 4 * legibility)
+    if (claimed > 0) opened.push(boxAround(center, claimed * box.width, claimed * box.height))
+    const pose = { x: center.x * (1 - scale), y: center.y * (1 - scale), scale }
+    return marks.flatMap((mark, i) =>
+      // Marks before the body, such as the cross where it was dropped, are not part of the message.
+      i < marks.indexOf(body)
+        ? mark
+        : transformMarks([mark], { ...pose, opacity: mark.kind === 'text' ? legibility : 1 }),
+    )
+  })
+  return decluttered.toReversed().flat()
+}
+
+/** Returns the largest factor by which a box can be scaled about its center without overlapping another. */
+function scaleToClear(box: Box, other: Box): number {
+  const [a, b] = [boxCenter(box), boxCenter(other)]
+  return Math.max(
+    (2 * Math.abs(a.x - b.x) - other.width) / box.width,
+    (2 * Math.abs(a.y - b.y) - other.height) / box.height,
+  )
+}

@@ -1,0 +1,318 @@
+import { easeCubicInOut, easeCubicOut, easeQuadIn } from 'd3'
+
+import { progressIn, type Interval } from '../shared/animation.ts'
+import type { EntryKind } from '../../model/events/trace.ts'
+import { termAtIndex } from '../../model/frames/term-at-index.ts'
+import type { EntryView, MemberView, World } from '../../model/frames/world.ts'
+import { labelKubePut } from '../../model/kubernetes/label.ts'
+import { slotBox, type DiscMetrics } from './disc.ts'
+import type { EntryTransition, FrameContext, MemberMotion } from '../shared/frame.ts'
+import { boxAround, boxCenter, boxPath, hatchPath, ORIGIN, type Box } from '../shared/geometry.ts'
+import {
+  shapeMark,
+  termFillColor,
+  termLineColor,
+  textMark,
+  transformMarks,
+  type Mark,
+  type MarkItem,
+} from '../shared/mark.ts'
+import { placeRows, type PlacedRow } from './row-layout.ts'
+import { BASELINE_EMS, estimateTextWidth, truncateText } from '../shared/text-width.ts'
+
+const ROW_FADE_IN: Interval = { from: 0.5, to: 1 }
+const TRUNCATION_STRIKE: Interval = { from: 0, to: 0.25 }
+const TRUNCATION_FALL: Interval = { from: 0.4, to: 1 }
+const FALL_FADE_OUT: Interval = { from: 2 / 3, to: 1 }
+
+/** One row or tile in a member's disc: a log entry, an applied key, or the snapshot that replaces older entries. */
+interface Row {
+  readonly id: string
+  readonly kind: Extract<MarkItem['kind'], 'entry' | 'key' | 'snapshot'>
+  /** The entry's index and term, or 0 for a key. */
+  readonly index: number
+  readonly term: number
+  /** Texts for the row, longest first. */
+  readonly labels: readonly string[]
+  /** How far the row has arrived and how far it is filled, from 0 to 1. */
+  readonly arrived: number
+  readonly filled: number
+  readonly isHatched: boolean
+  readonly isFaint?: boolean
+  /** The entry's contents, if they are known. */
+  readonly entry?: EntryView | undefined
+}
+
+/** Entry kinds that come from client writes. All others are internal to the cluster. */
+const WRITE_KINDS: ReadonlySet<EntryKind> = new Set(['put', 'delete', 'txn'])
+/** How far back to look for writes when internal entries are hidden. */
+const MAX_SCAN = 60
+
+export function isWriteEntry(entry: Pick<EntryView, 'kind'> | undefined): boolean {
+  return entry !== undefined && WRITE_KINDS.has(entry.kind)
+}
+
+/** Returns whether an entry only announces a member's URLs or the cluster's version. Such entries are drawn thin, without text. */
+export function isHousekeepingEntry(entry: Pick<EntryView, 'kind'> | undefined): boolean {
+  return entry?.kind === 'attributes' || entry?.kind === 'version'
+}
+
+/** Returns the texts for a write, longest first. Without the `value` layer, a write is just its key. */
+export function putLabels(
+  { key, value }: Pick<EntryView, 'key' | 'value'>,
+  { has }: FrameContext,
+): readonly string[] {
+  const object = labelKubePut(key, value)
+  if (object !== null || !has('value') || value === '') return [object ?? key]
+  // A lesson is about the values, so they are what remains on a small disc.
+  return has('index') ? [`${key}=${value}`] : [`${key}=${value}`, value]
+}
+
+/** Returns the texts for a log entry, longest first. Empty if its contents are unknown. */
+export function entryLabels(entry: EntryView | undefined, frame: FrameContext): readonly string[] {
+  if (entry === undefined) return []
+  // A tile has room for the Kubernetes object of a transaction, but rarely for its verb as well.
+  if (entry.kind === 'txn' && entry.subject !== '') return [entry.value]
+  return entry.kind === 'put' ? putLabels(entry, frame) : [frame.t('entry', entry)]
+}
+
+/** Draws the last entries of a member's log, or its keys, relative to the center of its disc. New rows push old ones out. */
+export function logTailMarks(
+  member: MemberView,
+  motion: MemberMotion,
+  disc: DiscMetrics,
+  frame: FrameContext,
+): readonly Mark[] {
+  const rows = rowsOf(member, motion, disc, frame)
+  // Entries that replace truncated ones take their slots, so nothing scrolls.
+  const placeWithRoomUpTo = (last: number): readonly PlacedRow[] =>
+    placeRows(
+      rows.map(({ entry, arrived }, i) => ({
+        isThin: isHousekeepingEntry(entry),
+        growth: i <= last || motion.truncation !== undefined ? 1 : easeCubicOut(arrived),
+      })),
+      disc,
+    )
+  const current = placeWithRoomUpTo(-1)
+  const marks = rows.flatMap((row, i) => {
+    // A new row waits under its token, and the oldest shrinks away as it leaves.
+    const placed =
+      row.arrived < 1
+        ? placeWithRoomUpTo(rows.findLastIndex(({ arrived }) => arrived >= row.arrived))
+        : current
+    const { box, kept } = placed[i] ?? { box: disc.log, kept: 0 }
+    const opacity = progressIn(ROW_FADE_IN, row.arrived) * (1.6 * kept - 0.6)
+    if (opacity <= 0) return []
+    const pose = { ...boxCenter(box), opacity, scale: 0.7 + 0.3 * kept }
+    return transformMarks(rowMarks(member, row, box, disc, frame), pose)
+  })
+  return [...marks, ...truncatedRowMarks(member, motion, disc, frame)]
+}
+
+function placeSettledRows(rows: readonly Pick<Row, 'entry'>[], disc: DiscMetrics): readonly PlacedRow[] {
+  return placeRows(
+    rows.map(({ entry }) => ({ isThin: isHousekeepingEntry(entry), growth: 1 })),
+    disc,
+  )
+}
+
+/**
+ * Returns the box of the slot that holds an entry, or in which the next key will appear. An entry that has scrolled out
+ * gets the top slot, through which it left. Null if there is none.
+ */
+export function findEntrySlot(
+  member: MemberView,
+  index: number,
+  disc: DiscMetrics,
+  frame: FrameContext,
+): Box | null {
+  const rows = rowsOf(member, { appends: [], commits: [] }, disc, frame)
+  if (!frame.has('log'))
+    return slotBox(disc, Math.min(disc.slots - 1, rows.length - Number(index <= member.applied)))
+  const placed = placeSettledRows(rows, disc)[rows.findIndex((row) => row.index === index)]
+  if (placed !== undefined) return placed.kept > 0 ? placed.box : slotBox(disc, 0)
+  return index < (rows[0]?.index ?? 0) ? slotBox(disc, 0) : null
+}
+
+/** Returns enough rows, oldest first, to fill the disc while new ones arrive. */
+function rowsOf(
+  member: MemberView,
+  motion: MemberMotion,
+  { slots }: DiscMetrics,
+  frame: FrameContext,
+): readonly Row[] {
+  const { has, entryAt, t } = frame
+  const { name, firstIndex, last } = member
+  const plain = { index: 0, term: 0, arrived: 1, filled: 1, isHatched: false }
+  if (!has('log'))
+    return (has('list') ? member.list.items : []).map((item, i, all) => ({
+      ...plain,
+      id: `key:${name}:${item.key}`,
+      kind: 'key',
+      labels: putLabels(item, frame),
+      arrived: i === all.length - 1 ? (motion.applying ?? 1) : 1,
+      // Lessons do not explain unconfirmed keys.
+      isFaint: item.unconfirmed && !has('value'),
+    }))
+  const commit =
+    frame.detail.arrangement === undefined ? member.commit : lessonCommitIndex(member, frame.world)
+  const progressIn = (all: readonly EntryTransition[], index: number): number =>
+    all.findLast((range) => range.first <= index && index <= range.last)?.progress ?? 1
+  const arriving = motion.appends.filter(({ isCrowded }) => isCrowded !== true)
+  const filling = motion.appends.at(-1)?.isCrowded === true ? [] : motion.commits
+  const { picked } = frame.world.cluster
+  const rows: Row[] = []
+  const oldest = Math.max(firstIndex, last.index - MAX_SCAN)
+  let room = 2 * slots
+  for (let index = last.index; index >= oldest && room > 0; index--) {
+    const term = termAtIndex(member, index)
+    const entry = entryAt(index, term, name)
+    if (!has('index') && !isWriteEntry(entry)) continue
+    if (!isHousekeepingEntry(entry)) room--
+    const isFilled = has('disk')
+      ? index <= commit && has('commit')
+      : index <= commit || member.status === 'down'
+    rows.unshift({
+      id: `entry:${name}:${index}`,
+      kind: 'entry',
+      index,
+      term,
+      labels: entryLabels(entry, frame),
+      arrived: progressIn(arriving, index),
+      filled: isFilled ? easeCubicInOut(progressIn(filling, index)) : 0,
+      isHatched: (has('memory') || has('disk')) && index > member.durable,
+      isFaint: picked !== undefined && index !== picked.index,
+      entry,
+    })
+  }
+  if (firstIndex <= 1 || room === 0 || !has('index')) return rows
+  return [
+    { ...plain, id: `snapshot:${name}`, kind: 'snapshot', index: firstIndex - 1, labels: [t('snapshot')] },
+    ...rows,
+  ]
+}
+
+/** In a lesson, an entry counts as committed on every member that has it on disk, even if that member does not know yet. */
+function lessonCommitIndex(member: MemberView, { cluster: { committed } }: World): number {
+  const log = { runs: committed.runs, firstIndex: 1, last: { index: committed.last, term: 0 } }
+  let commit = Math.min(committed.last, member.durable)
+  while (commit > member.commit && termAtIndex(member, commit) !== termAtIndex(log, commit)) commit--
+  return Math.max(commit, member.commit)
+}
+
+/** Draws a row around the origin: hatched until it is on disk, then outlined, and filled once it is committed. */
+function rowMarks(
+  { name }: MemberView,
+  row: Row,
+  slot: Box,
+  disc: DiscMetrics,
+  { has }: FrameContext,
+): readonly Mark[] {
+  const { id, kind, index, term, labels, filled } = row
+  const box = boxAround(ORIGIN, slot.width, slot.height)
+  const isThin = isHousekeepingEntry(row.entry)
+  const isColored = has('term') && term > 0 && !isThin
+  const neutral = kind === 'entry' ? 'l2' : 'bg3'
+  const [fill, line] = isColored
+    ? [termFillColor(term), termLineColor(term)]
+    : ([neutral, isThin ? 'l3' : 'i2'] as const)
+  const [y, size] = [BASELINE_EMS * disc.fontSize, disc.fontSize]
+  const number =
+    has('index') && index > 0 ? `${kind === 'snapshot' && !disc.hasTiles ? '≤' : ''}${index}` : ''
+  const pad = Math.max(2, 0.4 * disc.fontSize - 2)
+  const indent =
+    number === ''
+      ? 0
+      : estimateTextWidth(number, disc.fontSize, 420, true) +
+        (kind === 'snapshot' ? 0.75 : 0.45) * disc.fontSize
+  const room = box.width - 1.5 * pad - indent
+  // A no-op's label is a description, not data.
+  const mono = row.entry?.kind !== 'no-op'
+  const label = labels.find((text) => estimateTextWidth(text, size, 420, mono) <= room) ?? labels.at(-1)
+  const entry = kind === 'entry' ? { index, term } : undefined
+  const item = { kind, member: name, text: `${number} ${labels[0] ?? ''}`.trim(), entry, box }
+  const marks: Mark[] = [
+    shapeMark(id, boxPath(box, 3), {
+      item,
+      fill: filled < 1 ? 'bg2' : fill,
+      stroke: filled < 1 ? line : null,
+    }),
+  ]
+  if (filled > 0 && filled < 1)
+    marks.push(shapeMark(`${id}:fill`, boxPath({ ...box, width: box.width * filled }, 3), { fill }))
+  if (isThin) return marks
+  if (row.isHatched)
+    marks.push(shapeMark(`${id}:hatch`, hatchPath(box), { stroke: line, width: 1.6, opacity: 0.45 }))
+  if (disc.hasTiles) {
+    if (number !== '') marks.push(textMark(`${id}:index`, number, { y, size, mono: true, weight: 600 }))
+    return marks
+  }
+  if (number !== '')
+    marks.push(
+      textMark(`${id}:index`, number, { y, size, mono: true, x: box.x + pad, anchor: 'start', fill: 'i2' }),
+    )
+  if (label !== undefined)
+    marks.push(
+      textMark(`${id}:label`, truncateText(label, room, size, mono), {
+        y,
+        size,
+        mono,
+        x: number === '' ? 0 : box.x + pad + indent,
+        anchor: number === '' ? 'middle' : 'start',
+        weight: row.isFaint === true || !mono ? 420 : 620,
+        fill: row.isFaint === true ? 'i4' : 'i1',
+      }),
+    )
+  return marks
+}
+
+/** Strikes out the truncated entries in the slots where they were, and then lets them fall out of the disc. */
+function truncatedRowMarks(
+  member: MemberView,
+  { truncation }: MemberMotion,
+  disc: DiscMetrics,
+  frame: FrameContext,
+): readonly Mark[] {
+  if (truncation === undefined || !frame.has('log')) return []
+  const { event, progress } = truncation
+  const entries = event.entries.filter((entry) => frame.has('index') || isWriteEntry(entry))
+  const placed = placeSettledRows(
+    entries.map((entry) => ({ entry })),
+    disc,
+  )
+  // They were at the end of the log.
+  const full = entries.filter((entry) => !isHousekeepingEntry(entry)).length
+  const first = slotBox(disc, Math.max(0, disc.slots - Math.max(1, full)))
+  return entries.flatMap((entry, i) => {
+    const { box, kept } = placed[i] ?? { box: first, kept: 0 }
+    if (kept === 0) return []
+    const { index, term } = entry
+    const id = `truncated:${member.name}:${index}`
+    const row = {
+      id,
+      kind: 'entry',
+      index,
+      term,
+      labels: entryLabels(entry, frame),
+      arrived: 1,
+      filled: 0,
+      isHatched: false,
+      entry,
+    } as const
+    const strike = `M${-box.width / 2} 0h${box.width * progressIn(TRUNCATION_STRIKE, progress)}`
+    const fallen = easeQuadIn(progressIn(TRUNCATION_FALL, progress))
+    const { x, y } = boxCenter(box)
+    return transformMarks(
+      [
+        ...rowMarks(member, row, box, disc, frame),
+        shapeMark(`${id}:strike`, strike, { stroke: 'i1', width: 2 }),
+      ],
+      {
+        x: x + first.x - disc.log.x,
+        y: y + first.y - disc.log.y + 1.3 * disc.radius * fallen,
+        rotate: (i % 2 === 0 ? 16 : -12) * fallen,
+        opacity: 1 - progressIn(FALL_FADE_OUT, fallen),
+      },
+    )
+  })
+}

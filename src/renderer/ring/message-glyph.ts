@@ -1,0 +1,300 @@
+import type { Flight, MemberView } from '../../model/frames/world.ts'
+import { isAboutTimers, messageScale } from '../shared/demo-focus.ts'
+import type { Frame } from '../shared/frame.ts'
+import { boxAround, boxPath, circlePath, clamp, ORIGIN, type Box } from '../shared/geometry.ts'
+import { entryLabels, isHousekeepingEntry, isWriteEntry, putLabels } from './log-tail.ts'
+import { shapeMark, termFillColor, termLineColor, textMark, type Mark } from '../shared/mark.ts'
+import { ackMarks, ballotMarks, ballotPath, type BallotKind } from '../shared/quorum-bar.ts'
+import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS, truncateText } from '../shared/text-width.ts'
+import { termAtIndex } from '../../model/frames/term-at-index.ts'
+
+/** The appearance of a message. */
+export type MessageStyle =
+  /** A write or another log entry. It becomes the row of entry `index`, if that is known. */
+  | {
+      readonly shape: 'token'
+      readonly text: string
+      readonly isInternal: boolean
+      /** Set if it carries only housekeeping entries. It is then as thin as their rows, and its text is not drawn. */
+      readonly isHousekeeping?: boolean
+      readonly index: number | null
+    }
+  /** A heartbeat, or another message that changes nothing. */
+  | { readonly shape: 'dot'; readonly isResponse: boolean }
+  /** A heartbeat that is the subject. */
+  | { readonly shape: 'heart' }
+  /** A response that says yes or no. If it `counts`, it lands in the receiver's quorum bar. */
+  | { readonly shape: 'answer'; readonly text: string; readonly counts: boolean }
+  | { readonly shape: 'tag'; readonly text: string; readonly note?: string; readonly isColored?: boolean }
+  | { readonly shape: 'snapshot'; readonly text: string }
+
+/** Returns what a message looks like with the frame's layers, or null if they hide it. */
+export function describeMessage(flight: Flight, frame: Frame): MessageStyle | null {
+  const { has, t, world, entryAt } = frame
+  const { type, index, reject } = flight
+  const [from, to] = [flight.from, flight.to].map((end) => world.members.find(({ name }) => name === end))
+  const showsAll = has('message')
+  const ifAll = (style: MessageStyle): MessageStyle | null => (showsAll ? style : null)
+  const showsVotes = has('votes') || has('ballot')
+  if (!showsAll && (to?.status === 'down' || (from?.status === 'down' && has('value')))) return null
+  switch (type) {
+    case 'ClientRequest':
+    case 'MsgProp': {
+      const what = world.clients
+        .flatMap(({ requests }) => requests)
+        .find(({ request }) => request === flight.request)?.what
+      // A member's own proposals, such as its URLs, have no client.
+      if (type === 'MsgProp' && flight.request === 0) return ifAll({ shape: 'dot', isResponse: false })
+      if (what?.verb !== 'put')
+        return ifAll({ shape: 'tag', text: what?.verb.replace('-', ' ') ?? t('proposal') })
+      if (!has(type === 'MsgProp' ? 'value' : 'client')) return null
+      const landsAt = to?.role === 'leader' ? to.last.index : null
+      return { shape: 'token', text: putLabels(what, frame)[0] ?? '', isInternal: false, index: landsAt }
+    }
+    case 'MsgApp': {
+      if (flight.entries === 0) {
+        // The commit index rides on an empty append. Between small discs or beside a quorum card, there is no room to say so.
+        const isNotable =
+          flight.commit > (to?.commit ?? 0) &&
+          !frame.disc.hasTiles &&
+          frame.motion.quorumChange === null &&
+          !isHousekeepingAt(flight.commit, from, frame)
+        return ifAll(
+          isNotable
+            ? { shape: 'tag', text: t('commitIndex', { index: flight.commit }), isColored: true }
+            : { shape: 'dot', isResponse: false },
+        )
+      }
+      const entries = Array.from({ length: Math.min(flight.entries, 20) }, (_, back) => {
+        // An append can span terms, and the message records only the last.
+        const at = index + flight.entries - back
+        return entryAt(
+          at,
+          (back > 0 && from !== undefined && termAtIndex(from, at)) || flight.entriesTerm,
+          flight.from,
+        )
+      }).filter((entry) => has('index') || isWriteEntry(entry))
+      const last = entries.find((entry) => !isHousekeepingEntry(entry)) ?? entries[0]
+      if (entries.length === 0 || (!has('list') && !has('log'))) return null
+      const more = (has('index') ? flight.entries : entries.length) - 1
+      const label = entryLabels(last, frame)[0] ?? t('entryNumber', { index: index + flight.entries })
+      const text = more > 2 ? t('entries', { n: more + 1 }) : more > 0 ? `${label} +${more}` : label
+      return {
+        shape: 'token',
+        text,
+        isInternal: !entries.some(isWriteEntry),
+        isHousekeeping: entries.every(isHousekeepingEntry),
+        index: last?.index ?? index + flight.entries,
+      }
+    }
+    case 'MsgAppResp': {
+      // A narrow Logs view has no room for words beside its discs.
+      if (reject && frame.layout.logs?.isNarrow === true) return { shape: 'answer', text: '', counts: false }
+      if (reject)
+        return ifAll(
+          from?.last.index === 0
+            ? { shape: 'tag', text: t('logIsEmpty') }
+            : { shape: 'answer', text: t('mismatch'), counts: false },
+        )
+      if (isRepeatedAck(flight, frame) || isHousekeepingAt(index, from, frame))
+        return ifAll({ shape: 'dot', isResponse: true })
+      // In a lesson, acknowledgments teach how a write commits, and are hidden afterward.
+      const isTaught = has('disk') && !has('commit') && isWriteEntry(entryAt(index, flight.term))
+      return showsAll || isTaught ? { shape: 'answer', text: '', counts: true } : null
+    }
+    case 'MsgPreVote':
+    case 'MsgVote':
+      if (!showsAll)
+        return showsVotes && from?.role.endsWith('candidate') ? { shape: 'tag', text: t('askVote') } : null
+      if (frame.layout.k < 1 || world.members.length > 6)
+        return { shape: 'tag', text: t(type === 'MsgVote' ? 'askVote' : 'askPreVote'), isColored: true }
+      return {
+        shape: 'tag',
+        text: type === 'MsgVote' ? 'RequestVote' : 'PreVote',
+        ...(!isAboutTimers(frame) && { note: t('logEndsAt', { index }) }),
+        isColored: true,
+      }
+    case 'MsgPreVoteResp':
+    case 'MsgVoteResp': {
+      const counts =
+        to?.role.endsWith('candidate') === true ||
+        frame.motion.of(flight.to)[reject ? 'defeat' : 'victory'] !== undefined
+      return showsAll || (showsVotes && (counts || reject))
+        ? { shape: 'answer', text: t(reject ? 'no' : 'yes'), counts }
+        : null
+    }
+    case 'MsgHeartbeat':
+      if (flight.reads) return ifAll({ shape: 'tag', text: t('stillLeader') })
+      if (isAboutTimers(frame)) return { shape: 'heart' }
+      return has('heartbeat') ? { shape: 'dot', isResponse: false } : null
+    case 'MsgHeartbeatResp':
+      return ifAll(
+        flight.reads
+          ? { shape: 'answer', text: t('yes'), counts: false }
+          : { shape: 'dot', isResponse: true },
+      )
+    case 'MsgSnap':
+      return ifAll({ shape: 'snapshot', text: t(frame.inside === undefined ? 'snapshot' : 'snapshotOfDb') })
+    case 'ClientReply':
+      return ifAll({ shape: 'tag', text: t('reply') })
+    default:
+      return ifAll({ shape: 'tag', text: type.replace(/^Msg/, '') })
+  }
+}
+
+/** Returns whether a member's log has a housekeeping entry at an index. */
+export function isHousekeepingAt(index: number, member: MemberView | undefined, { entryAt }: Frame): boolean {
+  return member !== undefined && isHousekeepingEntry(entryAt(index, termAtIndex(member, index), member.name))
+}
+
+/** Returns whether a follower has acknowledged the same index before, so that the leader learns nothing new. */
+function isRepeatedAck({ id, from, index, term }: Flight, { events }: Frame): boolean {
+  return events.some(
+    (event) =>
+      event.kind === 'sent' &&
+      event.type === 'MsgAppResp' &&
+      event.msg < id &&
+      event.from === from &&
+      event.index === index &&
+      event.term === term &&
+      !event.reject,
+  )
+}
+
+/**
+ * Shortens all but one copy of a broadcast among many small discs, where the copies would pile up. A token then shows
+ * its index, as its row does. Returns null for any other message.
+ */
+function shortLabel({ type, from, to }: Flight, style: MessageStyle, { disc, layout }: Frame): string | null {
+  const seats = [...layout.positions.keys()]
+  if (!disc.hasTiles || seats.length <= 5) return null
+  // The copy that crosses the ring has the most room.
+  if (seats[(seats.indexOf(from) + (seats.length >> 1)) % seats.length] === to) return null
+  if (type === 'MsgVote' || type === 'MsgPreVote') return '?'
+  return type === 'MsgApp' && style.shape === 'token' ? String(style.index) : null
+}
+
+/** The messages of an election, which are drawn as ballots. */
+const BALLOT_KINDS: Partial<Record<Flight['type'], BallotKind>> = {
+  MsgPreVote: 'pre-vote',
+  MsgPreVoteResp: 'pre-vote',
+  MsgVote: 'vote',
+  MsgVoteResp: 'vote',
+}
+
+const CHECK = 'M-4.6 0.4l3.4 4 6-8'
+const CROSS = 'M-4-4L4 4M4-4L-4 4'
+const HEART = 'M0 9C-14-1-8-13 0-5C8-13 14-1 0 9Z'
+const HEART_SIZE = 18
+/** A database cylinder, 14 units wide. */
+const CYLINDER = 'M-7-6a7 3 0 0 0 14 0a7 3 0 0 0-14 0V6a7 3 0 0 0 14 0V-6M-7 0a7 3 0 0 0 14 0'
+/** The maximum length of a token's text, in characters. */
+const MAX_TOKEN_COLUMNS = 18
+
+/** Draws a message around the origin, and returns its marks and its box. */
+export function messageGlyph(
+  flight: Flight,
+  style: MessageStyle,
+  frame: Frame,
+): { readonly marks: readonly Mark[]; readonly box: Box } {
+  const { has, layout, t } = frame
+  const id = `message:${flight.id}`
+  const size =
+    messageScale(frame) *
+    clamp(10 * Math.max(layout.k, frame.inside === undefined ? 0 : 1.25), layout.minFontSize, 18)
+  const hue = has('term') && flight.term > 0 ? termLineColor(flight.term) : 'i1'
+  if (style.shape === 'dot') {
+    const radius = size * (style.isResponse ? 0.26 : 0.4)
+    const box = boxAround(ORIGIN, 2 * radius, 2 * radius)
+    const text = flight.type === 'MsgHeartbeat' ? t('heartbeat') : flight.type
+    const paint = style.isResponse ? ({ fill: 'bg0', stroke: hue, width: 1.3 } as const) : { fill: hue }
+    return {
+      box,
+      marks: [
+        shapeMark(id, circlePath(radius), { ...paint, opacity: 0.8, item: { kind: 'message', text, box } }),
+      ],
+    }
+  }
+  if (style.shape === 'heart') {
+    const box = boxAround(ORIGIN, HEART_SIZE, HEART_SIZE)
+    const item = { kind: 'message', text: t('heartbeat'), box } as const
+    const scale = (2 * size) / HEART_SIZE
+    return {
+      box: boxAround(ORIGIN, scale * HEART_SIZE, scale * HEART_SIZE),
+      marks: [shapeMark(id, HEART, { fill: hue, scale, item })],
+    }
+  }
+  if (style.shape === 'token' && style.isHousekeeping === true) {
+    const box = boxAround(ORIGIN, 1.5 * size, 0.4 * size)
+    const item = { kind: 'token', text: style.text, box } as const
+    return {
+      box,
+      marks: [shapeMark(id, boxPath(box, 2), { fill: 'l3', item }), ...delayMarks(id, flight, box)],
+    }
+  }
+  const ballot = BALLOT_KINDS[flight.type]
+  if (
+    style.shape === 'answer' &&
+    (ballot !== undefined || (flight.type === 'MsgAppResp' && !flight.reject))
+  ) {
+    // It already has the shape of the cell that it will fill.
+    const side = (ballot === undefined ? 1.5 : 1.9) * size
+    const box = boxAround(ORIGIN, side, side)
+    const item = { kind: 'message', text: ballot === undefined ? t('ack', flight) : style.text, box } as const
+    const marks =
+      ballot === undefined
+        ? ackMarks(id, true, ORIGIN, side)
+        : ballotMarks(id, ballot, flight.reject ? 'rejected' : 'granted', ORIGIN, side)
+    return { box, marks: [shapeMark(id, '', { item }), ...marks, ...delayMarks(id, flight, box)] }
+  }
+  const mono = style.shape === 'token'
+  const label = shortLabel(flight, style, frame) ?? style.text
+  const text = mono ? truncateText(label, MONO_CHAR_EMS * size * MAX_TOKEN_COLUMNS, size, true) : label
+  const note = style.shape === 'tag' ? style.note : undefined
+  const icon =
+    style.shape === 'snapshot' ? CYLINDER : style.shape === 'answer' ? (flight.reject ? CROSS : CHECK) : null
+  const iconWidth = icon === null ? 0 : size * (style.shape === 'snapshot' ? 1.5 : 1.1)
+  const noteSize = Math.max(layout.minFontSize, 0.88 * size)
+  const textWidth = Math.max(
+    estimateTextWidth(text, size, 640, mono),
+    estimateTextWidth(note ?? '', noteSize),
+  )
+  const height = size * (note !== undefined ? 3 : style.shape === 'snapshot' ? 2.4 : 1.7)
+  const box = boxAround(ORIGIN, text === '' ? height : iconWidth + textWidth + size, height)
+  const isSolid = mono || style.shape === 'snapshot' || (style.shape === 'answer' && flight.reject)
+  const isColored = style.shape === 'tag' && style.isColored === true && has('term')
+  const paint = isSolid
+    ? ({ fill: mono && style.isInternal ? 'i3' : 'i1' } as const)
+    : ({
+        fill: isColored && ballot !== 'pre-vote' ? termFillColor(flight.term) : 'bg2',
+        stroke: isColored ? hue : 'i1',
+        width: ballot === undefined ? 1.3 : 1.7,
+        dash: ballot === 'pre-vote' ? [4, 3] : [],
+      } as const)
+  const textColor = isSolid ? 'bg0' : 'i1'
+  const item = { kind: mono ? 'token' : 'message', text: style.text, box } as const
+  const outline =
+    ballot === undefined
+      ? boxPath(box, style.shape === 'answer' ? height : 4)
+      : ballotPath(box, Math.round(0.6 * size))
+  const marks: Mark[] = [shapeMark(id, outline, { ...paint, item })]
+  if (icon !== null) {
+    const x = text === '' ? 0 : box.x + 0.4 * size + iconWidth / 2
+    marks.push(
+      shapeMark(`${id}:icon`, icon, { x, scale: size / 14, stroke: textColor, width: 1.8, round: true }),
+    )
+  }
+  const y = note === undefined ? BASELINE_EMS * size : -0.25 * size
+  if (text !== '')
+    marks.push(
+      textMark(`${id}:text`, text, { x: iconWidth / 2, y, size, weight: 640, mono, fill: textColor }),
+    )
+  if (note !== undefined) marks.push(textMark(`${id}:note`, note, { y: 0.95 * size, size: noteSize }))
+  return { marks: [...marks, ...delayMarks(id, flight, box)], box }
+}
+
+/** Draws a clock on the corner of a message that the user has delayed. */
+function delayMarks(id: string, { delayed }: Flight, { x, y, width }: Box): readonly Mark[] {
+  const paint = { x: x + width, y, fill: 'bg0', stroke: 'i1', width: 1.5 } as const
+  return delayed ? [shapeMark(`${id}:delayed`, `${circlePath(7)}M0-4V0H3.5`, paint)] : []
+}

@@ -1,0 +1,454 @@
+import { easeCubicInOut, easeCubicOut, easeQuadIn } from 'd3'
+
+import { progressIn, type Interval } from '../shared/animation.ts'
+import type { Name } from '../../model/name.ts'
+import { flightEnd, type Flight } from '../../model/frames/world.ts'
+import { declutterMessages } from './declutter.ts'
+import { CROWDED_MS, DROP_MS, LANDING_MS } from '../shared/effects.ts'
+import type { Frame, Layer } from '../shared/frame.ts'
+import {
+  boxCenter,
+  clamp,
+  curvePath,
+  distance,
+  inflateBox,
+  lerp,
+  lerpPoint,
+  lineBetween,
+  overlapArea,
+  pointOnCurve,
+  pointToward,
+  segmentIntersection,
+  type Box,
+  type Point,
+} from '../shared/geometry.ts'
+import { isFlightRelevantToCaption } from '../shared/highlights.ts'
+import { findEntrySlot } from './log-tail.ts'
+import { findLogsPath, voteRequestGlyph } from '../logs/arcs.ts'
+import { getLogTable } from '../logs/table.ts'
+import { findSnapshotTransfers, transferMarks } from '../logs/transfers.ts'
+import { listDrawnItems, shapeMark, textBox, transformMarks, type Mark } from '../shared/mark.ts'
+import { describeMessage, messageGlyph, type MessageStyle } from './message-glyph.ts'
+import { cardAnchor } from './clients.ts'
+import { findTallyCell } from './tallies.ts'
+import type { StageLayout } from './layout/layout.ts'
+import { findCutawayPoint } from '../inside/cutaway-layer.ts'
+import { linkControlPoint } from '../inside/cutaway.ts'
+import { WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
+
+const LAUNCH_FADE_IN: Interval = { from: 0, to: 0.3 }
+const DROP_FADE_OUT: Interval = { from: 0.6, to: 1 }
+const LANDING_MOVE: Interval = { from: 0, to: 0.8 }
+const LANDING_FADE_OUT: Interval = { from: 0.75, to: 1 }
+
+const LAUNCH_OPACITY = 0.1
+const BACKGROUND_OPACITY = 0.25
+const BYSTANDER_OPACITY = 0.2
+
+/** Playback milliseconds in which a message leaves its sender. */
+const LAUNCH_MS = 260
+/** Playback milliseconds in which a message crosses an opened member, between its edge and its log. */
+const CROSSING_MS = 520
+/** Beyond this many messages, the oldest are not drawn. */
+const MAX_MESSAGES = 80
+
+/** The messages that serve clients' requests. While one is picked, those of the others recede. */
+const TRAFFIC_TYPES: ReadonlySet<Flight['type']> = new Set([
+  'ClientRequest',
+  'ClientReply',
+  'MsgProp',
+  'MsgApp',
+  'MsgAppResp',
+  'MsgReadIndex',
+  'MsgReadIndexResp',
+])
+
+/** Darkens the link under each message that is more than a dot. Discs are painted over it. */
+export const routesLayer: Layer = (frame) => {
+  const routes = new Map<string, Mark>()
+  for (const { flight, style } of visibleMessages(frame)) {
+    const [from, to] = [flight.from, flight.to].map((end) => frame.layout.positions.get(end))
+    if (
+      from === undefined ||
+      to === undefined ||
+      frame.at >= flightEnd(flight) ||
+      frame.at < flight.sent.at + 1 ||
+      (style.shape === 'dot' && frame.has('link'))
+    )
+      continue
+    const id = `route:${[flight.from, flight.to].sort().join(':')}`
+    routes.set(
+      id,
+      shapeMark(id, curvePath(from, linkControlPoint(frame.layout, from, to), to), {
+        stroke: style.shape === 'dot' ? 'l2' : 'l3',
+      }),
+    )
+  }
+  return [...routes.values()]
+}
+
+/** Draws the messages in flight. A token leaves its row, crosses the link and lands as a row of the receiver's log. */
+export const messagesLayer: Layer = (frame, below) => {
+  if (frame.isStill && frame.at === frame.restedAt) return stillMessageMarks(frame, below)
+  const { callout } = frame.motion
+  const involved = callout?.others == null ? null : [callout.member, ...callout.others]
+  // While a member joins, the background writes recede.
+  const isJoining = frame.world.members.some(
+    ({ status, last, lead }) => status === 'running' && last.index === 0 && lead !== null,
+  )
+  const background = frame.world.clients.find(({ name }) => name === WORKLOAD_CLIENT_NAME && isJoining)
+  const messages = visibleMessages(frame).map(({ flight, style }) => {
+    const isBystander = involved !== null && !(involved.includes(flight.from) && involved.includes(flight.to))
+    const isBackground =
+      isBesidePicked(flight, frame) ||
+      background?.requests.some(({ request }) => request === flight.request) === true
+    const opacity = isBackground
+      ? BACKGROUND_OPACITY
+      : isBystander
+        ? lerp(1, BYSTANDER_OPACITY, callout?.presence ?? 0)
+        : 1
+    const drawnAs = isBackground ? ({ shape: 'dot', isResponse: false } as const) : style
+    return transformMarks(messageMarks(flight, drawnAs, frame), { x: 0, y: 0, opacity })
+  })
+  // In the demo of a commit, the write and its reply have to cross cells, and would be blank for most of their way.
+  const obstacles = frame.demo?.id === 'commit' ? [] : below
+  return frame.inside === undefined ? declutterMessages(messages, obstacles) : messages.flat()
+}
+
+function isBesidePicked(
+  { id, type, reads }: Flight,
+  {
+    world: {
+      cluster: { picked },
+    },
+  }: Frame,
+): boolean {
+  return picked !== undefined && (reads || TRAFFIC_TYPES.has(type)) && !picked.messages.includes(id)
+}
+
+/** Draws the messages that travel along the Logs view's columns. A still picture leaves out those that would overlap. */
+export const transfersLayer: Layer = (frame) => {
+  const { callout } = frame.motion
+  const snapshots = findSnapshotTransfers(frame)
+  const taken: Box[] = []
+  return visibleFlights(frame).flatMap((flight) => {
+    const marks = isBesidePicked(flight, frame) ? [] : (transferMarks(flight, frame) ?? [])
+    const box = listDrawnItems(marks).at(-1)?.box
+    if (box === undefined || (frame.isStill && taken.some((other) => overlapArea(box, other) > 0))) return []
+    taken.push(box)
+    // A decision or a snapshot has the stage to itself.
+    const hidden = Math.max(
+      callout !== null && flight.to !== callout.member ? callout.presence : 0,
+      ...(flight.type === 'MsgSnap' ? [] : snapshots.map(({ presence }) => presence)),
+    )
+    return transformMarks(marks, { x: 0, y: 0, opacity: 1 - hidden })
+  })
+}
+
+/** Shifts along a track, as shares of its length, and across it, in pixels, at which to try a still message. */
+const NUDGES = [0, -22, 22, -44, 44].flatMap((across) =>
+  [0, 0.1, -0.1, 0.2, -0.2, 0.35, -0.35, 0.5, -0.5].map((along) => ({ along, across })),
+)
+
+/**
+ * Draws the messages of a picture that is meant to be read, such as a story's step. Each is nudged until it covers no
+ * text, or else loses its own. If even that fails, it is left out.
+ */
+function stillMessageMarks(frame: Frame, below: readonly Mark[]): readonly Mark[] {
+  const taken = below.flatMap((mark) => (mark.kind === 'text' ? inflateBox(textBox(mark), 2) : []))
+  const named = namedMessages(frame)
+  const rank = ({ id, reject }: Flight): number => (named.includes(id) ? 2 : Number(reject))
+  const messages = visibleMessages(frame)
+    .filter(({ flight }) => !isBesidePicked(flight, frame))
+    .toSorted((a, b) => rank(b.flight) - rank(a.flight) || b.flight.id - a.flight.id)
+  return messages.flatMap(({ flight, style }) => {
+    if (style.shape === 'dot' || style.shape === 'heart' || frame.at >= flightEnd(flight))
+      return messageMarks(flight, style, frame)
+    for (const variant of [style, withoutText(style)]) {
+      const { marks, box } = voteRequestGlyph(flight, frame) ?? messageGlyph(flight, variant, frame)
+      const track = findTrack(flight, variant, box, frame)
+      if (track === null) break
+      const { start, end, destination } = track
+      const heading = pointToward(start, destination, 1)
+      for (const { along, across } of NUDGES) {
+        const on = pointOnCurve(start, track.control, end, clamp(shareOf(flight, track, frame) + along))
+        const at = { x: on.x - (heading.y - start.y) * across, y: on.y + (heading.x - start.x) * across }
+        const covered = { ...box, x: at.x + box.x, y: at.y + box.y }
+        const isInside = overlapArea(covered, { ...frame.size, x: 0, y: 0 }) > 0.99 * box.width * box.height
+        if (!isInside || taken.some((other) => overlapArea(covered, other) > 0)) continue
+        taken.push(covered)
+        return transformMarks(marks, at)
+      }
+    }
+    return []
+  })
+}
+
+function withoutText(style: Exclude<MessageStyle, { shape: 'dot' | 'heart' }>): MessageStyle {
+  if (style.shape === 'tag')
+    return { shape: 'tag', text: style.text.endsWith('?') || style.note !== undefined ? '?' : '' }
+  return { ...style, text: '' }
+}
+
+/** Returns the numbers of the messages that are selected or highlighted. */
+function namedMessages({ selection, highlights }: Frame): readonly number[] {
+  return [selection, ...(highlights?.targets ?? [])].flatMap((target) =>
+    target?.kind === 'message' ? target.id : [],
+  )
+}
+
+/** Returns the messages to draw. A story's step leaves out those that its caption cannot be about. */
+function visibleFlights(frame: Frame): readonly Flight[] {
+  const { flights, highlights, at, world, entryAt, age } = frame
+  const named = namedMessages(frame)
+  // A message sent at this exact moment may belong to the next caption.
+  const namedTypes = flights.filter(({ id }) => named.includes(id)).map(({ type }) => type)
+  const isShown = (flight: Flight): boolean => {
+    const end = flightEnd(flight)
+    // A step about a dropped message shows where it fell.
+    if (named.includes(flight.id) && flight.dropped !== null && highlights !== null) return true
+    if (at >= end && age(end) >= (flight.dropped === null ? landingMs(flight, frame) : DROP_MS)) return false
+    if (highlights === null || named.includes(flight.id) || !frame.has('message')) return true
+    return (
+      (flight.sent.at < at || namedTypes.includes(flight.type)) &&
+      isFlightRelevantToCaption(flight, at, world.members, entryAt)
+    )
+  }
+  const picked = world.cluster.picked?.messages ?? []
+  return flights
+    .filter(isShown)
+    .filter(({ id }, i, { length }) => i >= length - MAX_MESSAGES || picked.includes(id))
+}
+
+/** Returns the visible messages that travel along links, with the dots first. */
+function visibleMessages(frame: Frame): readonly { readonly flight: Flight; readonly style: MessageStyle }[] {
+  return visibleFlights(frame)
+    .flatMap((flight) => {
+      const style = transferMarks(flight, frame) === null ? describeMessage(flight, frame) : null
+      // A demo has no use for dots other than heartbeats, or for tags with the commit index.
+      const isNoise =
+        (style?.shape === 'dot' && flight.type !== 'MsgHeartbeat') ||
+        (flight.type === 'MsgApp' && flight.entries === 0)
+      return style === null || (isNoise && frame.demo?.messages != null) ? [] : { flight, style }
+    })
+    .sort((a, b) => paintRank(a.style) - paintRank(b.style))
+}
+
+/** Messages with text are painted over those without, and the most important last. */
+function paintRank(style: MessageStyle): number {
+  if (style.shape === 'dot' || (style.shape === 'token' && style.isHousekeeping === true)) return 0
+  if (style.shape === 'answer') return style.counts || style.text === '' ? 1 : 3
+  return { heart: 1, tag: 2, token: 4, snapshot: 5 }[style.shape]
+}
+
+function messageMarks(flight: Flight, style: MessageStyle, frame: Frame): readonly Mark[] {
+  const { at, age, viewMs, layout } = frame
+  const { marks, box } = voteRequestGlyph(flight, frame) ?? messageGlyph(flight, style, frame)
+  const track = findTrack(flight, style, box, frame)
+  if (track === null) return []
+  const end = flightEnd(flight)
+  const point = pointOnCurve(track.start, track.control, track.end, shareOf(flight, track, frame))
+  if (at < end) {
+    // A message sent at a held instant leaves when the hold ends, so that it does not cover its sender meanwhile.
+    const leavesAt = flight.sent.at + 1
+    const sinceMs = flight.sent.at === frame.restedAt ? Infinity : age(leavesAt)
+    if (sinceMs <= 0) return []
+    const launched = easeCubicOut(
+      clamp(
+        sinceMs /
+          clamp(
+            viewMs(end) - viewMs(leavesAt),
+            1,
+            frame.inside?.member === flight.from ? CROSSING_MS : LAUNCH_MS,
+          ),
+      ),
+    )
+    const isCrowded = wasDiscCrowded(flight.from, flight.sent.at, frame)
+    const row =
+      style.shape === 'token' && flight.type === 'MsgApp' && !isCrowded
+        ? rowCenter(flight.from, style.index, frame)
+        : null
+    const db = style.shape === 'snapshot' ? findCutawayPoint(frame, flight.from, 'db') : null
+    const origin = row ?? db ?? (style.shape === 'dot' || isCrowded ? point : track.origin)
+    return transformMarks(marks, {
+      ...lerpPoint(origin, point, launched),
+      scale: row === null ? lerp(0.5, 1, launched) : 1,
+      opacity: lerp(LAUNCH_OPACITY, 1, progressIn(LAUNCH_FADE_IN, launched)),
+    })
+  }
+  if (flight.dropped !== null) {
+    const fallen = Number.isFinite(age(end)) ? age(end) / DROP_MS : 0.5
+    const opacity = 1 - progressIn(DROP_FADE_OUT, fallen)
+    const drop = easeQuadIn(fallen)
+    const cross = shapeMark(`message:${flight.id}:dropped`, 'M-5-5L5 5M5-5L-5 5', {
+      ...point,
+      stroke: 'i1',
+      width: 2.2,
+      opacity,
+    })
+    const pose = {
+      x: point.x,
+      y: point.y + 70 * layout.k * drop,
+      rotate: (flight.id % 2 === 0 ? 40 : -40) * drop,
+      opacity,
+    }
+    return [
+      ...(style.shape === 'dot' && flight.dropped.why === 'down' ? [] : [cross]),
+      ...transformMarks(marks, pose),
+    ]
+  }
+  if (wasDiscCrowded(flight.to, end, frame)) return []
+  const progress = age(end) / landingMs(flight, frame)
+  const row = style.shape === 'token' ? rowCenter(flight.to, style.index, frame) : null
+  const cell =
+    style.shape === 'answer' && style.counts && layout.logs === undefined
+      ? (findCutawayPoint(frame, flight.to, 'ack') ?? findTallyCell(flight.to, flight.reject, frame))
+      : null
+  const target =
+    row ??
+    cell ??
+    (style.shape === 'snapshot'
+      ? (findCutawayPoint(frame, flight.to, 'db') ?? track.destination)
+      : pointToward(point, track.destination, 12))
+  const landed = easeCubicInOut(progressIn(LANDING_MOVE, progress))
+  const opacity = clamp(
+    row === null && cell === null ? 1 - progress : 1 - progressIn(LANDING_FADE_OUT, progress),
+  )
+  return transformMarks(marks, {
+    ...lerpPoint(point, target, landed),
+    scale: row === null ? lerp(1, 0.5, landed) : 1,
+    opacity,
+  })
+}
+
+/**
+ * Returns whether entries reached a member's disc so fast at the instant `at` that messages would cover its log if they
+ * entered it. Later events have no say, so that a message never changes its course.
+ */
+function wasDiscCrowded(name: Name, at: number, { events, viewMs, layout, inside }: Frame): boolean {
+  if (layout.logs !== undefined || inside?.member === name) return false
+  const previous = events
+    .filter((one) => one.kind === 'appended' && one.member === name && one.at <= at)
+    .at(-2)
+  return previous !== undefined && viewMs(at) - viewMs(previous.at) < CROWDED_MS
+}
+
+function landingMs({ to }: Flight, { inside }: Frame): number {
+  return inside?.member === to ? CROSSING_MS : LANDING_MS
+}
+
+/** Returns the center of an entry's row in a member's disc or cutaway, or null if it has none. */
+function rowCenter(name: Name, index: number | null, frame: Frame): Point | null {
+  if (frame.inside?.member === name) return index === null ? null : findCutawayPoint(frame, name, index)
+  const cell = index === null ? null : getLogTable(frame)?.boxOf(name, index)
+  if (cell != null) return boxCenter(cell)
+  const member = frame.world.members.find((one) => one.name === name)
+  const center = frame.layout.positions.get(name)
+  const slot =
+    member === undefined || index === null || frame.disc.slots === 0
+      ? null
+      : findEntrySlot(member, index, frame.disc, frame)
+  if (slot === null || center === undefined) return null
+  const { x, y } = boxCenter(slot)
+  return { x: center.x + x, y: center.y + y }
+}
+
+interface Track {
+  /** The centers of the sender and the receiver. */
+  readonly origin: Point
+  readonly destination: Point
+  /** The part between them on which the message covers neither. */
+  readonly start: Point
+  readonly end: Point
+  /** The control point of the quadratic curve from `start` to `end`. */
+  readonly control: Point
+}
+
+/** Returns a message's track, or null if its sender or receiver is not on the stage. */
+function findTrack(flight: Flight, style: MessageStyle, glyph: Box, frame: Frame): Track | null {
+  const { layout, cards, world, disc, inside } = frame
+  const table = getLogTable(frame)
+  if (table !== null) {
+    const path = findLogsPath(flight, glyph, table, frame)
+    return path && { ...path, origin: path.start, destination: layout.positions.get(flight.to) ?? path.end }
+  }
+  const [from, to] = [flight.from, flight.to].map((name) => {
+    const center = layout.positions.get(name)
+    if (center !== undefined) return { center, box: null }
+    const client = world.clients.find((one) => one.name === name)
+    const box = cards.find((card) => card.client === name)?.box
+    // A client without a card sends from where its card would be.
+    if (box === undefined)
+      return client && { center: keepOnStage(cardAnchor(client, layout), layout.size), box: glyph }
+    return { center: boxCenter(box), box }
+  })
+  if (from === undefined || to === undefined) return null
+  if (inside !== undefined && from.box === null && to.box === null) {
+    const control = linkControlPoint(layout, from.center, to.center)
+    const rimOf = (name: Name, center: Point): Point =>
+      pointToward(center, control, name === inside.member ? 0 : disc.radius + 6)
+    const [start, end] = [rimOf(flight.from, from.center), rimOf(flight.to, to.center)]
+    return { origin: start, destination: to.center, start, end, control }
+  }
+  const length = Math.max(1, distance(from.center, to.center))
+  const [ux, uy] = [(to.center.x - from.center.x) / length, (to.center.y - from.center.y) / length]
+  const halfOf = ({ width, height }: Box): number =>
+    Math.min(width / 2 / Math.abs(ux), height / 2 / Math.abs(uy))
+  const rimOf = ({ box }: typeof from): number => (box === null ? disc.radius : halfOf(box))
+  // Members that swap seats may overlap on the way. The track then shrinks to a point, so that it can turn around.
+  const squeeze = Math.min(1, length / (rimOf(from) + rimOf(to)))
+  const [start, end] = [squeeze * rimOf(from), squeeze * rimOf(to)]
+  // On a short link, the message overlaps the discs rather than standing still.
+  const inset = Math.min(halfOf(glyph), 0.2 * Math.max(0, length - start - end))
+  // Dots keep to their right, so that requests and responses pass each other.
+  const side = style.shape === 'dot' ? 5 : 0
+  const along = (by: number): Point => ({
+    x: from.center.x + ux * by - uy * side,
+    y: from.center.y + uy * by + ux * side,
+  })
+  return {
+    origin: along(start - 10),
+    destination: to.center,
+    start: along(start + inset),
+    end: along(length - end - inset),
+    control: along((start + length - end) / 2),
+  }
+}
+
+function keepOnStage(
+  { x, y }: Point,
+  { width, height }: { readonly width: number; readonly height: number },
+): Point {
+  return { x: clamp(x, 20, width - 20), y: clamp(y, 12, height - 12) }
+}
+
+/** Returns the share of its track that a message has covered. */
+function shareOf(flight: Flight, track: Track, frame: Frame): number {
+  const { at } = flight.sent
+  return clamp((frame.at - at) / Math.max(1, flightEnd(flight) - at)) * reachOf(flight, track, frame)
+}
+
+/** Returns the share of its track that a message covers in all. A partition or a cut link stops it on the way. */
+function reachOf(
+  { from, to, dropped, sent, arrivesAt }: Flight,
+  { start, end }: Track,
+  { glide, layout }: Frame,
+): number {
+  if (dropped === null) return 1
+  const byTime = clamp((dropped.at - sent.at) / Math.max(1, arrivesAt - sent.at))
+  if (dropped.why !== 'cut') return byTime
+  const endsIn = ({ positions }: StageLayout) =>
+    [positions.get(from) ?? start, positions.get(to) ?? end] as const
+  const inset = (distance(...endsIn(layout)) - distance(start, end)) / 2
+  // Each layout's lines are crossed by its own link, since a gliding one would start to cross them all of a sudden.
+  const reachIn = (settled: StageLayout): number => {
+    const ends = endsIn(settled)
+    const crossings = settled.partitionLines.flatMap(
+      (line) => segmentIntersection(lineBetween(...ends), line) ?? [],
+    )
+    if (crossings.length === 0) return byTime
+    const length = distance(...ends)
+    return clamp((Math.min(...crossings) * length - inset - 10) / Math.max(1, length - 2 * inset))
+  }
+  return lerp(reachIn(glide.from), reachIn(glide.to), glide.share)
+}

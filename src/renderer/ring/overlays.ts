@@ -1,0 +1,251 @@
+import { easeBackOut } from 'd3'
+
+import { progressIn, type Interval } from '../shared/animation.ts'
+import { calloutCardMarks, calloutMarks } from '../shared/callout.ts'
+import type { Frame, Layer } from '../shared/frame.ts'
+import {
+  boxAround,
+  boxCenter,
+  boxPath,
+  circlePath,
+  clamp,
+  clampBoxToStage,
+  cornerBracketsPath,
+  curvePath,
+  distance,
+  inflateBox,
+  lerp,
+  lerpPoint,
+  nearestPointInBox,
+  overlapArea,
+  pointToward,
+  type Box,
+} from '../shared/geometry.ts'
+import { findHighlightedEntries } from '../shared/highlights.ts'
+import { listDrawnItems, shapeMark, textBox, textMark, transformMarks, type Mark } from '../shared/mark.ts'
+import { outerRimPoint } from './layout/place-box.ts'
+import type { StageLayout } from './layout/layout.ts'
+import { placeBoxCached } from './layout/placement.ts'
+import { findTargetBox, linkBetween, type SelectableStageItem } from '../shared/selection.ts'
+import { estimateTextWidth } from '../shared/text-width.ts'
+import { crownBoxes } from './clients.ts'
+
+const CALLOUT_START_SCALE = 0.6
+/** As a callout opens, the text under it fades out before its own fades in. */
+const COVERED_FADE_OUT: Interval = { from: 0, to: 0.5 }
+
+/** Returns the boxes that a new label has to avoid. Messages are left out, since they move. */
+export function takenBoxes(frame: Frame, below: readonly Mark[]): readonly Box[] {
+  const kinds = ['quorum', 'annotation', 'partition']
+  const boxes = listDrawnItems(below).flatMap(({ kind, box }) => (kinds.includes(kind) ? box : []))
+  return [...crownBoxes(frame, frame.glide.to), ...frame.cards.map(({ box }) => box), ...boxes]
+}
+
+/** Places the note on disabled rules near the top left corner. On a crowded stage, it is lower and may touch the discs. */
+function placeNote(layout: StageLayout, width: number, taken: readonly Box[]): Box {
+  const near = { x: 0, y: 0 }
+  const { box, isFree } = placeBoxCached(layout, { width, height: 28, near, taken })
+  return isFree ? box : placeBoxCached(layout, { width, height: 23, near, taken, clearance: -7 }).box
+}
+
+/** Labels the partition line, and names the disabled safety rules so that exported images show them too. */
+export const notesLayer: Layer = (frame, below) => {
+  const { glide, t, rulesOff, size } = frame
+  const taken = [...takenBoxes(frame, below)]
+  const marks: Mark[] = []
+  const note = rulesOff.find((text) => estimateTextWidth(text, 14, 560) < size.width / 2) ?? rulesOff.at(-1)
+  if (note !== undefined && glide.share === 1) {
+    const width = Math.ceil(estimateTextWidth(note, 14, 560)) + 40
+    const cutaway = glide.to.cutaways?.at(-1)
+    // The note goes above a cutaway's right end, clear of any controls. On a narrow one, it replaces a client's card.
+    const box =
+      glide.to.logs !== undefined
+        ? { ...glide.to.logs.note, width, height: 26 }
+        : cutaway === undefined
+          ? placeNote(glide.to, width, taken)
+          : cutaway.isNarrow
+            ? { x: size.width - 6 - width, y: cutaway.box.y - 53, width, height: 23 }
+            : {
+                x: size.width - (frame.reserved.length > 0 ? 180 : 20) - width,
+                y: cutaway.box.y - 38,
+                width,
+                height: 28,
+              }
+    taken.push(box)
+    marks.push(
+      shapeMark('rules-off', boxPath(box, 4), {
+        fill: 'bg2',
+        stroke: 'i1',
+        width: 1.5,
+        item: { kind: 'annotation', text: note, box },
+      }),
+      shapeMark('rules-off:icon', 'M0-6L6.5 5H-6.5ZM0-2.5V1.5M0 3V3.4', {
+        x: box.x + 16,
+        y: box.y + box.height / 2,
+        stroke: 'i1',
+        width: 1.6,
+        round: true,
+      }),
+      textMark('rules-off:text', note, {
+        x: box.x + 28,
+        y: box.y + box.height / 2 + 5,
+        anchor: 'start',
+        weight: 560,
+      }),
+    )
+  }
+  const [line] = glide.to.partitionLines
+  if (line !== undefined && glide.share === 1 && frame.layout.logs === undefined) {
+    const text = t('partition')
+    const on = lerpPoint(
+      { x: line.x1, y: line.y1 },
+      { x: line.x2, y: line.y2 },
+      line.y1 < line.y2 ? 0.9 : 0.1,
+    )
+    // The label goes beside the line, so it must pick a side.
+    const near = { x: on.x + 2, y: on.y + 1 }
+    const { box, isFree } = placeBoxCached(glide.to, {
+      width: Math.ceil(estimateTextWidth(text, 14, 560)),
+      height: 18,
+      near,
+      taken,
+    })
+    const { x, y } = boxCenter(box)
+    // Without room for the label, the line itself can still be selected.
+    const target = isFree ? box : boxAround(on, 18, 18)
+    marks.push(shapeMark('partition', boxPath(target), { item: { kind: 'partition', text, box: target } }))
+    const hasBraces = below.some(({ id }) => id === 'brace:0')
+    if (isFree && !hasBraces)
+      marks.push(textMark('partition:label', text, { x, y: y + 5, weight: 560, halo: 'bg0' }))
+  }
+  return marks
+}
+
+/** Marks what is selected, hovered, picked for a partition, or highlighted by a story's caption. */
+export const selectionLayer: Layer = (
+  { selection, hover, picked, highlights, world, layout, disc, has, motion },
+  below,
+) => {
+  const marks = picked.flatMap((name) => {
+    const center = layout.positions.get(name)
+    const paint = { stroke: 'i1', width: 2.5, dash: [7, 5] } as const
+    return center === undefined
+      ? []
+      : shapeMark(`picked:${name}`, circlePath(disc.radius + 6), { ...center, ...paint })
+  })
+  if (selection === null && hover === null && highlights === null) return marks
+  const items = listDrawnItems(below)
+  if (!has('menu')) {
+    // A click would crash the member, so preview that.
+    const member = world.members.find(
+      ({ name, status }) => hover?.kind === 'member' && name === hover.member && status !== 'down',
+    )
+    const center = layout.positions.get(member?.name ?? '')
+    const paint = { scale: layout.k, stroke: 'i1', width: 4, round: true, opacity: 0.3 } as const
+    return center === undefined
+      ? marks
+      : [...marks, shapeMark('crash-preview', 'M-40-40L40 40M40-40L-40 40', { ...center, ...paint })]
+  }
+  const brackets = (id: string, box: Box | null | undefined, width: number): readonly Mark[] => {
+    if (box == null) return []
+    const around = clampBoxToStage(inflateBox(box, clamp(box.height / 6, 3, 6)), layout.size)
+    return [
+      shapeMark(id, cornerBracketsPath(around, clamp(around.width / 10, 6, 16)), { stroke: 'i1', width }),
+    ]
+  }
+  const emphasize = (id: string, target: SelectableStageItem | null, width: number): readonly Mark[] => {
+    if (target === null) return []
+    const [a, b] =
+      target.kind === 'link' ? [target.a, target.b].map((name) => layout.positions.get(name)) : []
+    const link = a && b && linkBetween(layout, a, b)
+    return [
+      ...(link === undefined
+        ? []
+        : [shapeMark(`${id}:line`, curvePath(link.start, link.control, link.end), { stroke: 'i1', width })]),
+      ...brackets(id, findTargetBox(target, items, layout), width),
+    ]
+  }
+  return [
+    ...marks,
+    ...emphasize('selection', selection, 2),
+    ...(JSON.stringify(hover) === JSON.stringify(selection) ? [] : emphasize('hover', hover, 1)),
+    ...(highlights?.targets ?? []).flatMap((target, i) => emphasize(`highlight:${i}`, target, 2)),
+    ...findHighlightedEntries(highlights, world).flatMap(({ member, index }) => {
+      const row = items.find(({ id }) => id === `entry:${member}:${index}`)
+      // The Logs view has outlined a compared entry already, under its tag.
+      const isTagged =
+        layout.logs !== undefined &&
+        motion.callout?.compared?.entries.some(
+          (one) => one.member === member && one.index === index && one.note !== undefined,
+        ) === true
+      return row === undefined || isTagged
+        ? []
+        : shapeMark(
+            `highlight:${row.id}`,
+            layout.logs === undefined ? boxPath(row.box, 3) : boxPath(inflateBox(row.box, 2.5), 8),
+            { stroke: 'i1', width: 2.2 },
+          )
+    }),
+  ]
+}
+
+/** The scales at which a callout's smallest text is still readable: on a small stage, and from the back of a room. */
+const CALLOUT_SCALE = { small: 0.89, presentation: 1.13 }
+
+/** Draws the open callout beside the member that decides, with a pointer to it. */
+export const calloutLayer: Layer = (frame) => {
+  const { callout } = frame.motion
+  const { disc, highlights } = frame
+  const center = frame.layout.positions.get(callout?.member ?? '')
+  if (callout === null || center === undefined) return []
+  const layout = frame.glide.to
+  const { marks, box: natural } = calloutMarks(callout)
+  const isSmall = layout.size.width < 900 || layout.size.height < 480
+  const scale =
+    layout.size.isPresenting === true ? CALLOUT_SCALE.presentation : isSmall ? CALLOUT_SCALE.small : 1
+  // A story that stops at a rejection is about it. Many steps stop at a commit, and may be about any member.
+  const isOptional = highlights !== null && callout.isRoutine === true
+  const place = placeBoxCached(layout, {
+    width: natural.width * scale + 16,
+    height: natural.height * scale + 16,
+    near: outerRimPoint(layout, callout.member),
+    taken: [],
+    ...(!isOptional && { spare: [callout.member, ...(callout.others ?? []), callout.ghost ?? ''] }),
+  })
+  if (isOptional && !place.isFree) return []
+  const box = inflateBox(place.box, -8)
+  const base = nearestPointInBox(inflateBox(box, -22), center)
+  const tip = pointToward(center, base, disc.radius + 3)
+  const [nx, ny] = [(base.y - tip.y) / distance(base, tip), (tip.x - base.x) / distance(base, tip)].map(
+    (unit) => 13 * unit,
+  ) as [number, number]
+  const pointer = `M${base.x + nx} ${base.y + ny}L${tip.x} ${tip.y}L${base.x - nx} ${base.y - ny}Z`
+  const pointers = distance(center, nearestPointInBox(box, center)) > disc.radius + 3 ? [pointer] : []
+  const outline = { stroke: 'i1', width: 3, round: true } as const
+  const all = [
+    ...pointers.map((d) => shapeMark('callout:pointer:outline', d, outline)),
+    shapeMark('callout:outline', boxPath(box, 10), outline),
+    ...pointers.map((d) => shapeMark('callout:pointer', d, { fill: 'bg2' })),
+    ...calloutCardMarks(callout, marks, box, scale, { fill: 'bg2' }),
+  ]
+  // The callout grows out of its member.
+  const grown = lerp(CALLOUT_START_SCALE, 1, easeBackOut(callout.presence))
+  return transformMarks(all, {
+    x: tip.x * (1 - grown),
+    y: tip.y * (1 - grown),
+    scale: grown,
+    opacity: callout.presence,
+  })
+}
+
+/** Removes the text that an open callout covers, so that no letters peek out from under its edge. */
+export function hideCoveredText(below: readonly Mark[], callout: readonly Mark[]): readonly Mark[] {
+  const [cover] = listDrawnItems(callout)
+  if (cover === undefined) return below
+  const opacity = 1 - progressIn(COVERED_FADE_OUT, callout[0]?.opacity ?? 0)
+  return below.flatMap((mark) =>
+    mark.kind === 'text' && overlapArea(textBox(mark), cover.box) > 0
+      ? transformMarks([mark], { x: 0, y: 0, opacity })
+      : mark,
+  )
+}

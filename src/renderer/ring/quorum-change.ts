@@ -1,0 +1,126 @@
+import { easeBackOut, easeCubicIn, easeCubicInOut } from 'd3'
+
+import { quorumSize } from '../../base/quorum.ts'
+import { progressIn, type Interval } from '../shared/animation.ts'
+import type { Frame, Layer, QuorumChange } from '../shared/frame.ts'
+import { boxAround, boxCenter, boxPath, clamp, lerp, ORIGIN, type Box } from '../shared/geometry.ts'
+import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
+import { placeBoxCached } from './layout/placement.ts'
+import { quorumBarWidth, quorumCellOffset, quorumLineMark, smallMemberMarks } from '../shared/quorum-bar.ts'
+import { estimateTextWidth } from '../shared/text-width.ts'
+import { takenBoxes } from './overlays.ts'
+
+/** The card opens as the members reach their seats. Then the voters change, and then the quorum. */
+const OPEN: Interval = { from: 0.19, to: 0.27 }
+const VOTERS_CHANGE: Interval = { from: 0.3, to: 0.44 }
+const QUORUM_CHANGE: Interval = { from: 0.46, to: 0.6 }
+const CLOSE: Interval = { from: 0.94, to: 1 }
+
+/** The font sizes to try, as multiples of the largest. */
+const FONT_SCALES = [1, 0.84, 0.7, 0.58, 0.48]
+/** The side of a small member and the card's height, as multiples of the font size. */
+const [SIDE_EMS, HEIGHT_EMS] = [1.2, 5.1]
+
+/**
+ * Shows a change in the number of voters, and what it does to the quorum, on a card that covers no member. It is as large
+ * as there is room for, and is left out if there is none.
+ */
+export const quorumChangeLayer: Layer = (frame, below) => {
+  const { motion, glide, has, t } = frame
+  const change = motion.quorumChange ?? previewAddition(frame)
+  const isPreview = motion.quorumChange === null
+  if (change === null || !has('quorum')) return []
+  const { from, to, progress } = change
+  const scale = easeBackOut(progressIn(OPEN, progress)) * (1 - easeCubicIn(progressIn(CLOSE, progress)))
+  if (progress <= OPEN.from) return []
+  const texts = [
+    isPreview ? t('ifAddedFirst') : t('votersChange', { from: from.voters, to: to.voters }),
+    isPreview
+      ? t('upAndNeeded', { n: countUp(change, frame), quorum: to.quorum })
+      : t('quorumChange', { from: from.quorum, to: to.quorum }),
+  ] as const
+  const widthEms = Math.max(
+    quorumBarWidth({ voters: Math.max(from.voters, to.voters) }, SIDE_EMS),
+    ...texts.map((text) => estimateTextWidth(text, 1, 700)),
+  )
+  const { positions, k, minFontSize } = glide.to
+  const seats = [...positions.values()]
+  const near = {
+    x: seats.reduce((sum, { x }) => sum + x, 0) / seats.length,
+    y: seats.reduce((sum, { y }) => sum + y, 0) / seats.length,
+  }
+  const taken = takenBoxes(frame, below)
+  for (const share of FONT_SCALES) {
+    const size = Math.max(minFontSize, share * clamp(26 * k, 22, 40))
+    const [width, height] = [Math.ceil((widthEms + 1.2) * size), Math.ceil(HEIGHT_EMS * size)]
+    const spare = [...positions.keys()]
+    const { box, isFree } = placeBoxCached(glide.to, { width, height, near, taken, spare, clearance: 2 })
+    if (isFree)
+      return transformMarks(cardMarks(change, texts, boxAround(ORIGIN, width, height), size, frame), {
+        ...boxCenter(box),
+        scale,
+      })
+  }
+  return []
+}
+
+/** Returns the change that adding a voter would make, while a demo previews it. */
+function previewAddition({ demo, world, at }: Frame): QuorumChange | null {
+  if (demo?.preview === undefined) return null
+  const { from, to } = demo.preview
+  const voters = world.members.filter(({ isVoter }) => isVoter).length
+  return {
+    from: { voters, quorum: quorumSize(voters) },
+    to: { voters: voters + 1, quorum: quorumSize(voters + 1) },
+    subject: '',
+    progress: lerp(OPEN.from, CLOSE.from, progressIn({ from, to }, at)),
+  }
+}
+
+/** Counts the running voters other than the subject. */
+function countUp({ subject }: QuorumChange, { world }: Frame): number {
+  return world.members.filter(
+    ({ name, status, isVoter }) => status === 'running' && isVoter && name !== subject,
+  ).length
+}
+
+function cardMarks(
+  change: QuorumChange,
+  [voters, quorum]: readonly [string, string],
+  box: Box,
+  size: number,
+  frame: Frame,
+): readonly Mark[] {
+  const id = 'quorum-change'
+  const dash = frame.motion.quorumChange === null ? [7, 5] : []
+  const item = { kind: 'annotation', text: `${voters}, ${quorum}`, box } as const
+  return [
+    shapeMark(id, boxPath(box, 10), { fill: 'bg2', stroke: 'i1', width: 1.5, dash, item }),
+    ...transformMarks(barMarks(id, change, SIDE_EMS * size, frame), { x: 0, y: box.y + 1.35 * size }),
+    textMark(`${id}:voters`, voters, { y: box.y + 3.25 * size, size, weight: 480, fill: 'i2' }),
+    textMark(`${id}:quorum`, quorum, { y: box.y + 4.5 * size, size, weight: 700 }),
+  ]
+}
+
+/** Draws the voters around the origin. The subject, which is last, grows or shrinks, and then the quorum line moves. */
+function barMarks(id: string, change: QuorumChange, side: number, frame: Frame): readonly Mark[] {
+  const { from, to, subject, progress } = change
+  const changed = easeCubicInOut(progressIn(VOTERS_CHANGE, progress))
+  const moved = easeCubicInOut(progressIn(QUORUM_CHANGE, progress))
+  const left = { x: -quorumBarWidth({ voters: lerp(from.voters, to.voters, changed) }, side) / 2, y: 0 }
+  const running = frame.world.members.filter(({ status }) => status === 'running')
+  const up = countUp(change, frame)
+  const isAdded = to.voters > from.voters
+  const subjectState = running.some(({ name }) => name === subject) ? 'up' : isAdded ? 'ghost' : 'down'
+  const last = Math.max(from.voters, to.voters) - 1
+  const cells = Array.from({ length: last + 1 }, (_, i) => {
+    const center = {
+      x: left.x + lerp(quorumCellOffset(from, i, side), quorumCellOffset(to, i, side), moved),
+      y: 0,
+    }
+    return i < last
+      ? smallMemberMarks(`${id}:${i}`, i < up ? 'up' : 'down', center, side)
+      : smallMemberMarks(`${id}:${i}`, subjectState, center, side * (isAdded ? changed : 1 - changed))
+  })
+  return [...cells.flat(), quorumLineMark(`${id}:line`, lerp(from.quorum, to.quorum, moved), left, side)]
+}

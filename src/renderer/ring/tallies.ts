@@ -1,0 +1,275 @@
+import { lingerOpacity, progressIn, type Interval, type Linger } from '../shared/animation.ts'
+import { quorumSize } from '../../base/quorum.ts'
+import type { Name } from '../../model/name.ts'
+import { matchIndexOf, memberVoterSets } from '../../model/frames/voter-sets.ts'
+import { isRemovedMember, type MemberView } from '../../model/frames/world.ts'
+import { isAboutTimers } from '../shared/demo-focus.ts'
+import type { Frame, Layer } from '../shared/frame.ts'
+import {
+  boxPath,
+  clamp,
+  distance,
+  inflateBox,
+  lineBetween,
+  linePath,
+  nearestPointInBox,
+  ORIGIN,
+  pointToward,
+  type Box,
+  type Point,
+} from '../shared/geometry.ts'
+import { findHighlightedEntries } from '../shared/highlights.ts'
+import { DISC_RADIUS } from './layout/layout-constraints.ts'
+import type { StageLayout } from './layout/layout.ts'
+import { isHousekeepingAt } from './message-glyph.ts'
+import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
+import { outerRimPoint, type PlacedBox } from './layout/place-box.ts'
+import { placeBoxCached, placeGlidingBox } from './layout/placement.ts'
+import { quorumBarMarks, quorumBarWidth, quorumCellOffset, type QuorumBar } from '../shared/quorum-bar.ts'
+import { estimateTextWidth } from '../shared/text-width.ts'
+import { crownBoxes, placeClientCards } from './clients.ts'
+
+const TALLY_FADE_IN: Interval = { from: 0, to: 0.25 }
+/** The scale of a tally in a demo of an election. */
+const SUBJECT_SCALE = 1.7
+/** How long the acks of an entry stay after its commit. */
+const ACKS_LINGER: Linger = { stayMs: 900, fadeMs: 600 }
+
+/** A leader's acknowledgment count or a candidate's vote count: one bar, or two in a joint configuration. */
+interface Tally {
+  readonly member: Name
+  readonly bars: readonly [QuorumBar, ...QuorumBar[]]
+  /** Descriptions, longest first. */
+  readonly texts: readonly string[]
+  readonly opacity: number
+}
+
+interface PlacedTally extends Tally {
+  readonly box: Box
+  readonly side: number
+  readonly fontSize: number
+}
+
+/** Draws a quorum bar beside each candidate for its votes, and beside each leader for its acknowledgments. */
+export const talliesLayer: Layer = (frame) =>
+  placeTallies(frame).flatMap((tally) => {
+    const { callout } = frame.motion
+    // The member's own callout replaces its tally.
+    const hidden = callout?.member === tally.member ? callout.presence : 0
+    return transformMarks([...tetherMarks(tally, frame), ...tallyMarks(tally)], {
+      x: tally.box.x,
+      y: tally.box.y,
+      opacity: tally.opacity * (1 - hidden),
+    })
+  })
+
+/** Returns the center of the cell that a member's latest vote or acknowledgment fills, or null if it has no tally. */
+export function findTallyCell(member: Name, isRejection: boolean, frame: Frame): Point | null {
+  const tally = placeTallies(frame).find((one) => one.member === member)
+  if (tally === undefined) return null
+  const {
+    box,
+    side,
+    bars: [bar],
+  } = tally
+  const left = box.x + (box.width - quorumBarWidth(bar, side)) / 2
+  const cell = isRejection ? bar.voters - Math.max(1, bar.rejected ?? 0) : Math.max(0, bar.filled - 1)
+  return { x: left + quorumCellOffset(bar, cell, side), y: box.y + 0.85 * side }
+}
+
+/** Ties a tally to its member if another member is about as close. */
+function tetherMarks({ member, box }: PlacedTally, { layout, disc }: Frame): readonly Mark[] {
+  const gapTo = (center: Point): number => distance(center, nearestPointInBox(box, center))
+  const own = layout.positions.get(member)
+  if (
+    own === undefined ||
+    [...layout.positions.values()].every((other) => other === own || gapTo(other) > gapTo(own) + 30)
+  )
+    return []
+  const from = nearestPointInBox(inflateBox(box, 2), own)
+  const line = linePath(lineBetween(from, pointToward(own, from, disc.radius)))
+  return [shapeMark(`quorum:${member}:tether`, line, { x: -box.x, y: -box.y, stroke: 'i2', width: 1.2 })]
+}
+
+function tallyMarks({ member, bars, texts, box, side, fontSize }: PlacedTally): readonly Mark[] {
+  const id = `quorum:${member}`
+  const own = { ...box, x: 0, y: 0 }
+  const text = texts.find((one) => estimateTextWidth(one, fontSize, 520) <= box.width + 4) ?? ''
+  return [
+    shapeMark(id, boxPath(own), { item: { kind: 'quorum', member, text: texts[0] ?? '', box: own } }),
+    ...bars.flatMap((bar, i) => {
+      const left = { x: (box.width - quorumBarWidth(bar, side)) / 2, y: (0.85 + 1.7 * i) * side }
+      return quorumBarMarks(`${id}:${i}`, bar, left, side)
+    }),
+    textMark(`${id}:text`, text, {
+      x: box.width / 2,
+      y: box.height - 0.25 * fontSize,
+      size: fontSize,
+      weight: 520,
+      fill: 'i2',
+    }),
+  ]
+}
+
+const placed = new WeakMap<Frame, readonly PlacedTally[]>()
+
+function placeTallies(frame: Frame): readonly PlacedTally[] {
+  const known = placed.get(frame)
+  if (known !== undefined) return known
+  const { k, minFontSize } = frame.glide.to
+  const scale = isAboutTimers(frame) ? k * SUBJECT_SCALE : k
+  const fontSize = clamp(10.5 * scale, minFontSize, 17)
+  const side = clamp(12 * scale, 9, 19 * (scale / k))
+  const tallies: PlacedTally[] = []
+  const taken = new Map<StageLayout, Box[]>()
+  for (const tally of frame.world.members.flatMap((member) => tallyOf(member, frame) ?? [])) {
+    const barWidth = Math.max(...tally.bars.map((bar) => quorumBarWidth(bar, side)))
+    const height = Math.ceil(tally.bars.length * 1.7 * side + 1.35 * fontSize)
+    const widths = [12, 6].map((columns) => Math.ceil(Math.max(barWidth, columns * fontSize)))
+    const { box, isFree } = placeGlidingBox(frame.glide, (layout) => {
+      const cards = frame.glide.share === 1 ? frame.cards : placeClientCards(frame, layout)
+      const boxes = taken.get(layout) ?? [...crownBoxes(frame, layout), ...cards.map((card) => card.box)]
+      const found = placeBeside(tally.member, layout, widths, height, boxes)
+      taken.set(layout, found.isFree ? [...boxes, found.box] : boxes)
+      return found
+    })
+    if (isFree) tallies.push({ ...tally, box, side, fontSize })
+  }
+  placed.set(frame, tallies)
+  return tallies
+}
+
+/** Places a box of the first width that fits right beside a member, or else of the last width wherever it fits. */
+function placeBeside(
+  member: Name,
+  layout: StageLayout,
+  [width = 0, ...narrower]: readonly number[],
+  height: number,
+  taken: readonly Box[],
+): PlacedBox {
+  const center = layout.positions.get(member) ?? ORIGIN
+  const isLast = narrower.length === 0
+  // As a last resort, the box may lie on the links.
+  const near = outerRimPoint(layout, member)
+  const found = placeBoxCached(layout, {
+    width,
+    height,
+    near,
+    taken,
+    ...(isLast && { spare: [...layout.positions.keys()] }),
+  })
+  const isBeside =
+    found.isFree && distance(center, nearestPointInBox(found.box, center)) < DISC_RADIUS * layout.k + 30
+  return isBeside || isLast ? found : placeBeside(member, layout, narrower, height, taken)
+}
+
+function tallyOf(member: MemberView, frame: Frame): Tally | null {
+  const { name, ballots } = member
+  const { has, t, world, motion, events, at, glide } = frame
+  if (member.status === 'down' || isRemovedMember(member) || !glide.to.positions.has(name)) return null
+  const votesTally = (bars: Tally['bars']): Tally => {
+    const counts = { n: bars[0].filled, quorum: bars[0].quorum }
+    const isPre = bars[0].kind === 'pre-vote'
+    return {
+      member: name,
+      bars,
+      texts: [t(isPre ? 'preVotes' : 'votes', counts), t(isPre ? 'preVotesBrief' : 'votesBrief', counts)],
+      opacity: progressIn(TALLY_FADE_IN, motion.of(name).campaigning ?? 1),
+    }
+  }
+  const { defeat } = motion.of(name)
+  if (defeat !== undefined && !defeat.joint && member.role === 'follower' && has('votes')) {
+    const { length: voters } = memberVoterSets(member, world)[0].names
+    const { quorum, grants } = defeat
+    // It gives up at the rejection that puts a quorum out of reach.
+    const kind = defeat.pre ? 'pre-vote' : 'vote'
+    const bar = { kind, voters, quorum, filled: grants, rejected: voters - quorum + 1 } as const
+    return { member: name, bars: [bar], texts: [t('electionLost'), t('lost')], opacity: 1 }
+  }
+  if (member.role !== 'leader') {
+    if (ballots === null || member.role === 'follower' || !has('votes')) return null
+    // A candidate's own vote is shown at once, although Raft counts it only when it is on disk.
+    const votes = [{ voter: name, granted: true }, ...ballots.votes.filter(({ voter }) => voter !== name)]
+    const bar = (voters: readonly Name[], quorum: number): QuorumBar => {
+      const count = (granted: boolean): number =>
+        votes.filter((vote) => vote.granted === granted && voters.includes(vote.voter)).length
+      const kind = ballots.pre ? 'pre-vote' : 'vote'
+      return { kind, voters: voters.length, quorum, filled: count(true), rejected: count(false) }
+    }
+    const { voters, outgoing, quorum } = ballots
+    return votesTally([
+      bar(voters, quorum),
+      ...(outgoing.length > 0 ? [bar(outgoing, quorumSize(outgoing.length))] : []),
+    ])
+  }
+  const [incoming] = memberVoterSets(member, world)
+  if (isAboutTimers(frame)) {
+    if (frame.demo?.id !== 'election' || !frame.draws('MsgVoteResp')) return null
+    // The votes stay, and the late ones are added as they arrive.
+    const isOnItsWay = (voter: Name): boolean =>
+      frame.flights.some((one) => one.type === 'MsgVoteResp' && one.from === voter && one.arrivesAt > at)
+    const { length: filled } = world.members.filter(
+      (one) => one.vote === name && one.term === member.term && !isOnItsWay(one.name),
+    )
+    return votesTally([{ kind: 'vote', voters: incoming.names.length, quorum: incoming.quorum, filled }])
+  }
+  const victory =
+    motion.of(name).victory ??
+    events
+      .slice(-40)
+      .find((event) => event.at === Math.floor(at) && event.kind === 'election' && event.member === name)
+  if (victory?.kind === 'election' && has('votes'))
+    return votesTally([
+      { kind: 'vote', voters: incoming.names.length, quorum: victory.quorum, filled: victory.grants },
+    ])
+  return has('quorum') && motion.quorumChange === null ? fadingAcks(member, frame) : null
+}
+
+/** Returns the acks of the picked entry, or else of a leader's last other than housekeeping. They appear with it, and fade after its commit. */
+function fadingAcks(member: MemberView, frame: Frame): Tally | null {
+  const { name, commit, firstIndex } = member
+  const { world, motion, events, highlights } = frame
+  let { index } = member.last
+  while (index > firstIndex && isHousekeepingAt(index, member, frame)) index--
+  const { picked } = world.cluster
+  if (picked !== undefined) {
+    if (picked.index === null || picked.index > member.last.index) return null
+    index = picked.index
+  }
+  const acks = countAcks(member, frame, index)
+  // At a story's step, the count of a committed entry that the caption does not mention would pass for the quorum.
+  if (highlights !== null)
+    return index > commit || findHighlightedEntries(highlights, world).length > 0 ? acks : null
+  const committed = events.findLast(
+    (event) => event.kind === 'committed' && event.member === name && event.leads && event.from <= index,
+  )
+  const appending =
+    motion.of(name).appends.find(({ first, isCrowded }) => first === commit + 1 && isCrowded !== true)
+      ?.progress ?? 1
+  const opacity = Math.max(
+    index > commit ? appending : 0,
+    committed === undefined ? 0 : lingerOpacity(committed.at, ACKS_LINGER, frame),
+  )
+  return acks === null || opacity === 0 ? null : { ...acks, opacity }
+}
+
+/** Counts the voters that a leader knows to have an entry on disk, by default its last. Null if the count would mislead. */
+export function countAcks(member: MemberView, { t, world }: Frame, index = member.last.index): Tally | null {
+  const { name } = member
+  const [incoming, ...outgoing] = memberVoterSets(member, world)
+  const bar = ({ names, quorum }: typeof incoming): QuorumBar => ({
+    voters: names.length,
+    quorum,
+    filled: names.filter((voter) => matchIndexOf(member, voter) >= index).length,
+  })
+  const bars: Tally['bars'] = [bar(incoming), ...outgoing.map(bar)]
+  // The previous configuration committed this entry. Counted by the new one, it would seem to lack a quorum.
+  if (index <= member.commit && bars.some(({ filled, quorum }) => filled < quorum)) return null
+  const counts = { index, n: bars[0].filled, of: incoming.names.length }
+  return {
+    member: name,
+    bars,
+    texts: [t('acks', counts), t('entryNumber', counts)],
+    opacity: 1,
+  }
+}

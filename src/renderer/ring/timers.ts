@@ -1,0 +1,78 @@
+import { easeCubicOut } from 'd3'
+
+import type { SimMicros } from '../../model/position.ts'
+import type { MemberView } from '../../model/frames/world.ts'
+import { progressIn, type Interval } from '../shared/animation.ts'
+import { isAboutTimers } from '../shared/demo-focus.ts'
+import type { Frame } from '../shared/frame.ts'
+import { arcPath, circlePath, clamp } from '../shared/geometry.ts'
+import { shapeMark, termLineColor, textMark, type Mark } from '../shared/mark.ts'
+
+/** Playback milliseconds in which a heartbeat refills an election timer. */
+const REFILL_MS = 300
+const REFILL_FADE_OUT: Interval = { from: 2 / 3, to: 1 }
+
+/** Returns whether a leader has heard from no majority for over a quarter of its CheckQuorum period. */
+export function isLosingQuorum({ quorumCheck: check }: MemberView, at: SimMicros): boolean {
+  if (check === null) return false
+  return check.active.length < check.quorum && at - check.startedAt > (check.checksAt - check.startedAt) / 4
+}
+
+/**
+ * Draws the time left until a member starts an election, or until CheckQuorum makes a leader step down. A full circle is
+ * twice the election timeout, so that the members' randomized timeouts can be compared. In the demo of heartbeats, it is
+ * the member's own timeout, so that a heartbeat fills it.
+ */
+export function timerMarks(member: MemberView, frame: Frame): readonly Mark[] {
+  const { at, disc, has, electionMicros, timerResets, age, demo, t } = frame
+  const deadline =
+    has('role') && isLosingQuorum(member, at) ? member.quorumCheck?.checksAt : member.timer?.firesAt
+  if (deadline === undefined || !has('timer') || member.isLearner) return []
+  const contacts = timerResets.filter(
+    (flight) => flight.to === member.name && flight.from === member.lead && flight.arrivesAt <= at,
+  )
+  const heartbeat = contacts.findLast(({ type }) => type === 'MsgHeartbeat')
+  const refilled = clamp(heartbeat === undefined ? 1 : age(heartbeat.arrivesAt) / REFILL_MS)
+  const refilling = 1 - easeCubicOut(refilled)
+  // A heartbeat gives back the time since the previous message from the leader.
+  const arrival = heartbeat?.arrivesAt ?? 0
+  const previous = contacts.findLast(({ arrivesAt }) => arrivesAt < arrival)?.arrivesAt ?? Infinity
+  const gained = clamp(arrival - previous, member.tickMicros, 2 * electionMicros)
+  const { radius, width } = disc.timer
+  const full =
+    demo?.id === 'heartbeats' && member.timer !== null
+      ? deadline - (heartbeat?.arrivesAt ?? member.timer.startedAt)
+      : 2 * electionMicros
+  const degrees = (left: number): number => clamp((360 * left) / full, 0.1, 359.9)
+  const hue = has('term') ? termLineColor(member.term) : 'i1'
+  const isSubject = isAboutTimers(frame)
+  const end = degrees(deadline - at - refilling * gained)
+  const id = `member:${member.name}:timer`
+  return [
+    shapeMark(`${id}:track`, circlePath(radius), { stroke: 'l1', width }),
+    shapeMark(id, arcPath(radius, 0, end), { stroke: isSubject ? hue : 'i2', width, round: !isSubject }),
+    ...(disc.countdown === undefined
+      ? []
+      : [
+          textMark(
+            `${id}:left`,
+            t('secondsLeft', { seconds: (Math.max(0, deadline - at) / 1e6).toFixed(1) }),
+            { ...disc.countdown, weight: 640 },
+          ),
+        ]),
+    ...(refilled < 1
+      ? [
+          shapeMark(
+            `${id}:gain`,
+            arcPath(radius, Math.min(end - 0.05, degrees(deadline - at - gained)), end),
+            {
+              stroke: hue,
+              width: (isSubject ? 1.6 : 2) * width,
+              round: !isSubject,
+              opacity: 1 - progressIn(REFILL_FADE_OUT, refilled),
+            },
+          ),
+        ]
+      : []),
+  ]
+}

@@ -1,0 +1,273 @@
+import { tickStep } from 'd3'
+
+import { formatSeconds } from '../../base/format-seconds.ts'
+import type { TimeStretch } from '../../model/panels/sequence.ts'
+import { flightEnd, type Flight } from '../../model/frames/world.ts'
+import { formatLocalizedDuration } from '../../i18n/format.ts'
+import {
+  boxPath,
+  circlePath,
+  clamp,
+  distanceToLine,
+  hatchPath,
+  inflateBox,
+  lerp,
+  linePath,
+  overlapArea,
+} from '../shared/geometry.ts'
+import type { Line, Point } from '../shared/geometry.ts'
+import { shapeMark, termLineColor, textBox, textMark, type Mark, type TextMark } from '../shared/mark.ts'
+import { truncateText } from '../shared/text-width.ts'
+import { partitionSeparates } from './lanes.ts'
+import { MIN_TERM_PITCH, type SequenceFrame } from './sequence-frame.ts'
+import { buildSequenceLabels } from './sequence-labels.ts'
+import type { SequenceModel } from './sequence-model.ts'
+import type { SequenceTexts } from './sequence-text.ts'
+import { crossPath, flightLine, flightStyle, isReply } from './space-time.ts'
+
+/** The part of a message's arrow that is in view. */
+export interface SequenceArrow {
+  readonly flight: Flight
+  readonly line: Line
+  /** The line's end marker. `clipped` means that it leaves the view. */
+  readonly end: 'traveling' | 'arrived' | 'lost' | 'clipped'
+}
+
+/** Lists the arrows in view, in the order of sending. */
+export function listSequenceArrows({ data }: SequenceModel, frame: SequenceFrame): readonly SequenceArrow[] {
+  const { x, laneY, at, left, right } = frame
+  return data.flights.flatMap((flight): SequenceArrow[] => {
+    if (flight.sent.at > frame.to || flightEnd(flight) < frame.from) return []
+    const whole = flightLine(flight, x, laneY)
+    if (whole === null) return []
+    const head = Math.min(x(at), right)
+    const share = (px: number, instant: number) =>
+      whole.x2 > whole.x1 ? clamp((px - whole.x1) / (whole.x2 - whole.x1)) : instant
+    const [first, last] = [share(left, 0), share(head, 1)]
+    const line = {
+      x1: lerp(whole.x1, whole.x2, first),
+      y1: lerp(whole.y1, whole.y2, first),
+      x2: lerp(whole.x1, whole.x2, last),
+      y2: lerp(whole.y1, whole.y2, last),
+    }
+    const end =
+      last < 1 ? (head < right ? 'traveling' : 'clipped') : flight.dropped === null ? 'arrived' : 'lost'
+    return [{ flight, line, end }]
+  })
+}
+
+/** Returns the message whose arrow is nearest to a point, if it is within `reach` pixels. */
+export function hitTestSequence(
+  arrows: readonly SequenceArrow[],
+  point: Point,
+  reach: number,
+): Flight | null {
+  let best: Flight | null = null
+  for (const { flight, line } of arrows) {
+    const away = distanceToLine(point, line)
+    if (away < reach) [best, reach] = [flight, away]
+  }
+  return best
+}
+
+export interface SequenceEmphasis {
+  /** The IDs of the selected message and the one under the pointer. */
+  readonly messages: readonly (number | null)[]
+  readonly stretch: TimeStretch | null
+}
+
+/** Draws the run up to the playhead as a space-time diagram. */
+export function buildSequenceDrawing(
+  model: SequenceModel,
+  frame: SequenceFrame,
+  { messages, stretch }: SequenceEmphasis,
+  t: SequenceTexts,
+): readonly Mark[] {
+  const { left, right, bottom } = frame
+  const top = Math.max(4, (frame.lanes[0]?.y ?? 0) - 40)
+  const head = frame.x(frame.at)
+  const [x1, x2] = [stretch?.from ?? 0, stretch?.to ?? 0].map((at) => clamp(frame.x(at), left, right)) as [
+    number,
+    number,
+  ]
+  const band = { x: x1, y: top, width: x2 - x1, height: bottom - top }
+  const playhead = linePath({ x1: head, y1: top, x2: head, y2: bottom })
+  return [
+    ...(x2 > x1 ? [shapeMark('stretch', boxPath(band, 4), { fill: 'bg3', stroke: 'l3', opacity: 0.7 })] : []),
+    ...drawPartitions(model, frame),
+    ...drawLanes(model, frame, t),
+    ...drawAxis(model, frame, t),
+    ...(head <= right ? [shapeMark('playhead', playhead, { stroke: 'i3', width: 1.5 })] : []),
+    ...listSequenceArrows(model, frame).flatMap((arrow) =>
+      drawArrow(arrow, model.nameMessage(arrow.flight), messages.includes(arrow.flight.id)),
+    ),
+    ...buildSequenceLabels(model, frame, t),
+  ]
+}
+
+/** Returns the pixels that a stretch covers in the frame, or null if it is out of view. */
+function clipStretch({ from, to }: TimeStretch, frame: SequenceFrame): readonly [number, number] | null {
+  if (to <= frame.from || from > frame.to) return null
+  return [frame.x(Math.max(from, frame.from)), frame.x(Math.min(to, frame.to))]
+}
+
+function drawLanes({ spans, notes }: SequenceModel, frame: SequenceFrame, t: SequenceTexts): readonly Mark[] {
+  const marks: Mark[] = []
+  for (const { name, label, isClient, y } of frame.lanes) {
+    const box = { x: -6, y: -18, width: frame.left - 8, height: 26 }
+    const item = isClient
+      ? ({ kind: 'client', text: label, box } as const)
+      : ({ kind: 'member', member: name, text: name, box } as const)
+    const paint = { x: 12, y: y + 5, size: 15, anchor: 'start', item } as const
+    const text = truncateText(label, frame.left - 20, 15)
+    marks.push(
+      textMark(`lane:${name}`, text, {
+        ...paint,
+        weight: isClient ? 420 : 620,
+        fill: isClient ? 'i2' : 'i1',
+      }),
+      shapeMark(`rail:${name}`, linePath({ x1: frame.left, y1: y, x2: frame.right, y2: y }), {
+        stroke: isClient ? 'l2' : 'l1',
+      }),
+    )
+  }
+  for (const span of spans) {
+    const [y, xs] = [frame.laneY(span.member), clipStretch(span, frame)]
+    if (y === null || xs === null) continue
+    const { role, status, term, member } = span
+    // Under a member's name is its latest term in view. A story's diagram has no legend for the leader's bar.
+    if (span.to > frame.to && frame.pitch >= MIN_TERM_PITCH) {
+      const paint = { x: 12, y: y + 21, anchor: 'start', fill: termLineColor(term) } as const
+      const isNamed = frame.fittedTo !== null && role === 'leader' && status !== 'down'
+      marks.push(textMark(`term:${member}`, isNamed ? t.leaderRole : t.term({ term }), paint))
+    }
+    const isCandidate = role === 'candidate' || role === 'pre-candidate'
+    const paint =
+      status === 'down'
+        ? ({ stroke: 'i4', width: 1.5, dash: [4, 5] } as const)
+        : {
+            stroke: termLineColor(span.term),
+            width: role === 'leader' ? 7 : role === 'candidate' ? 5 : isCandidate ? 3.5 : 2,
+            ...(isCandidate && { dash: [0.1, 8], round: true }),
+            opacity: status === 'paused' ? 0.35 : 1,
+          }
+    marks.push(
+      shapeMark(`span:${span.member}:${span.from}`, linePath({ x1: xs[0], y1: y, x2: xs[1], y2: y }), paint),
+    )
+  }
+  for (const { id, at, member, kind } of notes) {
+    const y = frame.laneY(member)
+    if (y === null || at < frame.from || at > frame.to) continue
+    const place = { x: frame.x(at), y }
+    if (kind === 'crashed' || kind === 'stopped')
+      marks.push(
+        shapeMark(`event:${id}`, crossPath(0, 0, 7), { ...place, stroke: 'i1', width: 2.6, round: true }),
+      )
+    else
+      marks.push(shapeMark(`event:${id}`, circlePath(4), { ...place, fill: 'bg0', stroke: 'i1', width: 1.6 }))
+  }
+  return marks
+}
+
+/** Hatches the gap between every two neighboring lanes that a partition separates. */
+function drawPartitions({ partitions }: SequenceModel, frame: SequenceFrame): readonly Mark[] {
+  const members = frame.lanes.filter(({ isClient }) => !isClient)
+  return partitions.flatMap((partition, n) => {
+    const xs = clipStretch(partition, frame)
+    return members.flatMap(({ name, y }, i) => {
+      const above = members[i - 1]
+      if (xs === null || above === undefined || !partitionSeparates(partition.groups, above.name, name))
+        return []
+      const box = { x: xs[0], y: y - frame.pitch / 2 - 4, width: xs[1] - xs[0], height: 8 }
+      return [
+        shapeMark(`wall:${n}:${name}`, hatchPath(box, 6), { stroke: 'i3', item: { kind: 'partition', box } }),
+      ]
+    })
+  })
+}
+
+/** Draws the time axis. A fold breaks the axis and every lane, and is labeled with the time that it holds. */
+function drawAxis({ axis }: SequenceModel, frame: SequenceFrame, t: SequenceTexts): readonly Mark[] {
+  const { x, bottom } = frame
+  const step = tickStep(0, (axis.hopMicros * 96) / frame.scale, 1)
+  const marks: Mark[] = []
+  const [folds, ticks]: [{ readonly length: number; readonly mark: TextMark }[], TextMark[]] = [[], []]
+  let rule = ''
+  for (const [i, run] of axis.runs.entries()) {
+    const fold = { from: run.to, to: Math.min(axis.runs[i + 1]?.from ?? Infinity, frame.at) }
+    const [runXs, foldXs] = [clipStretch(run, frame), fold.to > fold.from ? clipStretch(fold, frame) : null]
+    if (runXs !== null) {
+      rule += linePath({ x1: runXs[0], y1: bottom, x2: runXs[1], y2: bottom })
+      for (
+        let at = Math.ceil(Math.max(run.from, frame.from) / step) * step;
+        at <= Math.min(run.to, frame.to);
+        at += step
+      ) {
+        const digits = clamp(6 - Math.floor(Math.log10(step)), 0, 6)
+        rule += linePath({ x1: x(at), y1: bottom, x2: x(at), y2: bottom + 4 })
+        ticks.push(
+          textMark(`tick:${at}`, `${formatSeconds(at, digits)} s`, { x: x(at), y: bottom + 20, fill: 'i3' }),
+        )
+      }
+    }
+    if (foldXs === null) continue
+    const middle = (x(fold.from) + x(fold.to)) / 2
+    marks.push(
+      shapeMark(`fold:${run.to}`, linePath({ x1: foldXs[0], y1: bottom, x2: foldXs[1], y2: bottom }), {
+        stroke: 'l3',
+        dash: [1, 3],
+      }),
+    )
+    // A shorter fold is nearly to scale.
+    const length = fold.to - fold.from
+    if (length < axis.hopMicros || middle < frame.left + 6 || middle > frame.right - 6) continue
+    const ys = [...frame.lanes.map(({ y }) => y), bottom]
+    const each = (d: string): string => ys.map((y) => `M0 ${Math.round(y)}${d}`).join('')
+    const text = t.folded({ duration: formatLocalizedDuration(length, t.lang) })
+    marks.push(
+      shapeMark(`gap:${run.to}`, each('m-5 6l4-12h6l-4 12z'), { x: middle, fill: 'bg0' }),
+      shapeMark(`break:${run.to}`, each('m-5 6l4-12m6 0l-4 12'), { x: middle, stroke: 'i3', width: 1.2 }),
+    )
+    folds.push({
+      length,
+      mark: textMark(`folded:${run.to}`, text, { x: middle, y: bottom + 20, fill: 'i2', weight: 540 }),
+    })
+  }
+  const kept: TextMark[] = []
+  for (const mark of [...folds.sort((a, b) => b.length - a.length).map((fold) => fold.mark), ...ticks]) {
+    const box = textBox(mark)
+    const isInView = box.x >= 0 && box.x + box.width <= frame.size.width
+    if (isInView && kept.every((other) => overlapArea(inflateBox(box, 10), textBox(other)) === 0))
+      kept.push(mark)
+  }
+  return [shapeMark('axis', rule, { stroke: 'l3' }), ...marks, ...kept]
+}
+
+function drawArrow({ flight, line, end }: SequenceArrow, text: string, isStrong: boolean): readonly Mark[] {
+  const isFaint = flightStyle(flight) === 'beat' || end === 'lost'
+  const stroke = flight.reject ? 'bad' : isFaint && !isStrong ? 'i3' : 'i1'
+  const width = isStrong ? 2.8 : isFaint ? 1 : 1.3
+  const [dx, dy] = [line.x2 - line.x1, line.y2 - line.y1]
+  const box = { x: 0, y: Math.min(0, dy), width: dx, height: Math.abs(dy) }
+  // An arrow stops short of the lane, so that its head or cross shows on a leader's bar too.
+  const gap = end === 'arrived' ? 5 : end === 'lost' && flight.dropped?.why === 'down' ? 12 : 0
+  const kept = Math.max(0, 1 - gap / Math.max(1, Math.hypot(dx, dy)))
+  const tip = { x: line.x1 + dx * kept, y: line.y1 + dy * kept, stroke, round: true } as const
+  const id = `message:${flight.id}`
+  const shaft = shapeMark(id, linePath({ x1: 0, y1: 0, x2: dx * kept, y2: dy * kept }), {
+    x: line.x1,
+    y: line.y1,
+    stroke,
+    width,
+    ...(isReply(flight) && { dash: [5, 4] }),
+    item: { kind: 'message', member: flight.from, text, box },
+  })
+  if (end === 'clipped' || Math.hypot(dx, dy) < 4) return [shaft]
+  if (end === 'lost')
+    return [shaft, shapeMark(`${id}:cross`, crossPath(0, 0, 4), { ...tip, width: width + 0.6 })]
+  const rotate = (Math.atan2(dy, dx) * 180) / Math.PI
+  return [
+    shaft,
+    shapeMark(`${id}:head`, 'M-7 -3.5L0 0L-7 3.5', { ...tip, rotate, width, scale: isStrong ? 1.2 : 1 }),
+  ]
+}

@@ -1,0 +1,281 @@
+import type { FlightMessageType } from '../../model/events/sent-event.ts'
+import type { TraceEvent, TraceEventKind, TraceEventOf } from '../../model/events/trace.ts'
+import type { Name } from '../../model/name.ts'
+import { isRemovedMember } from '../../model/frames/world.ts'
+import type { Callout } from './callout.ts'
+import {
+  appendCallout,
+  commitCallout,
+  membershipCallout,
+  truncationCallout,
+  voteCallout,
+} from './decisions.ts'
+import type { FrameContext, MemberMotion, Motion } from './frame.ts'
+import { clamp } from './geometry.ts'
+import { findQuorumChange } from './quorum-change.ts'
+import { getCaptionPriority } from '../../model/events/event-display.ts'
+import { CAPTION_PRIORITIES } from '../../model/events/event-spec.ts'
+
+/** How an event is animated. It is a pure function of the playhead, so it can be scrubbed in both directions. */
+interface Effect<E> {
+  /** Duration of the transition in playback milliseconds. At most `MAX_EFFECT_MS`. */
+  readonly ms?: number
+  /** Set if the Logs view stretches the transition over a longer hold. */
+  readonly fillsHold?: true
+  /** Records the transition in `motion`. `progress` runs from 0 to 1. */
+  readonly animate?: (event: E, progress: number, motion: Motion, frame: FrameContext) => void
+  /** Explains a decision. The callout is shown while playback holds or rests on the event's instant. */
+  readonly callout?: (event: E, frame: FrameContext) => Callout | undefined
+  /** Set with `callout`: the message that the decision is about. A demo that does not draw it has no callout either. */
+  readonly message?: FlightMessageType
+}
+
+/** Playback milliseconds after which no event or finished message affects the picture. */
+export const MAX_EFFECT_MS = 1500
+/** Playback milliseconds in which a token moves from a member's rim into its log. */
+export const LANDING_MS = 320
+/** Appends that are fewer playback milliseconds apart would leave a disc before their rows have faded in. */
+export const CROWDED_MS = LANDING_MS / 2
+/** Playback milliseconds in which a dropped message falls and fades. */
+export const DROP_MS = 900
+const GLIDE_MS = 700
+/** Playback milliseconds in which a callout opens and closes. */
+const CALLOUT_FADE_MS = 220
+/** The same as a share of an instant, where that takes no playback time. */
+const CALLOUT_FADE_SHARE = 0.1
+
+/** The smallest stage, in pixels, whose ring has room for every callout. On a smaller one, the caption explains alone. */
+const MIN_CALLOUT_STAGE = { width: 290, height: 260 }
+
+const regroup: Effect<TraceEventOf<'partitioned' | 'healed'>> = {
+  ms: GLIDE_MS,
+  animate: ({ before }, progress, { reseatings }) => {
+    reseatings.push({ undo: (after) => ({ ...after, groups: before }), progress })
+  },
+}
+
+/** In the Logs view, a removed member has a row only while it runs. Glides the rows as that begins or ends. */
+function moveRemovedRow(
+  member: Name,
+  progress: number,
+  { reseatings }: Motion,
+  { world, logs }: FrameContext,
+): void {
+  if (logs === undefined || !world.members.some((one) => one.name === member && isRemovedMember(one))) return
+  const toggle = (gone: readonly Name[]): readonly Name[] =>
+    gone.includes(member) ? gone.filter((name) => name !== member) : [...gone, member]
+  reseatings.push({ undo: (after) => ({ ...after, gone: toggle(after.gone) }), progress })
+}
+
+function isCrowded(append: TraceEventOf<'appended'>, { events, viewMs }: FrameContext): boolean {
+  const index = events.lastIndexOf(append)
+  const isOwn = (one: TraceEvent): boolean => one.kind === 'appended' && one.member === append.member
+  return [events.slice(0, index).findLast(isOwn), events.slice(index + 1).find(isOwn)].some(
+    (other) => other !== undefined && Math.abs(viewMs(other.at) - viewMs(append.at)) < CROWDED_MS,
+  )
+}
+
+/** The effect of each kind of event. To animate another kind, add it here and read its motion in a layer. */
+const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
+  appended: {
+    ms: LANDING_MS,
+    animate: (event, progress, { of, logChanges }, frame) => {
+      const { member, first, last, at } = event
+      // The entries that a run starts with are in place from the first frame.
+      if (at === 0) return
+      of(member).appends.push({ first, last, progress, isCrowded: isCrowded(event, frame) })
+      logChanges.push({ member, lastBefore: first - 1, progress })
+    },
+  },
+  committed: {
+    ms: 500,
+    animate: ({ member, from, to }, progress, { of }) =>
+      of(member).commits.push({ first: from, last: to, progress }),
+    callout: commitCallout,
+    message: 'ClientReply',
+  },
+  applied: {
+    ms: LANDING_MS,
+    animate: ({ member, entry }, progress, { of }) => {
+      if (entry === 'put') of(member).applying = progress
+    },
+  },
+  truncated: {
+    ms: MAX_EFFECT_MS,
+    fillsHold: true,
+    animate: (event, progress, { of }) => (of(event.member).truncation = { event, progress }),
+    callout: truncationCallout,
+    message: 'MsgAppResp',
+  },
+  'append-rejected': { callout: appendCallout, message: 'MsgAppResp' },
+  vote: { callout: voteCallout, message: 'MsgVoteResp' },
+  'member-change-rejected': { callout: membershipCallout, message: 'ClientRequest' },
+  campaign: {
+    ms: MAX_EFFECT_MS,
+    animate: ({ member, type, at }, progress, { of }, { events, demo }) => {
+      if (progress < 0.5) of(member).ripple = 2 * progress
+      if (type === 'pre') of(member).campaigning = clamp(2 * progress)
+      // Otherwise the user, a leader or a won pre-vote has started it. A demo's input stands for a timeout.
+      const isPrompted = events.some(
+        (one) => one.at === at && (one.kind === 'election' || (one.kind === 'input' && demo == null)),
+      )
+      if (type !== 'transfer' && !isPrompted) of(member).timingOut = progress
+    },
+  },
+  election: {
+    ms: MAX_EFFECT_MS,
+    animate: (event, _, { of }) => {
+      if (event.result === 'won' && !event.pre) of(event.member).victory = event
+      if (event.result === 'lost') of(event.member).defeat = event
+    },
+  },
+  role: {
+    ms: 700,
+    animate: ({ member, from, to }, progress, { of }) => {
+      if (to === 'leader') Object.assign(of(member), { crowning: progress, ripple: progress })
+      if (from === 'leader') of(member).dethroning = progress
+    },
+  },
+  crashed: {
+    ms: 700,
+    animate: ({ member, role, lostEntries }, progress, motion, frame) => {
+      const own = Object.assign(motion.of(member), { stopping: progress })
+      if (role === 'leader') own.dethroning = progress
+      moveRemovedRow(member, progress, motion, frame)
+      if (lostEntries === 0) return
+      const last = frame.world.members.find(({ name }) => name === member)?.last.index ?? 0
+      // Some of the lost entries may have replaced others, so their number does not say where the log ended.
+      const append = frame.events.findLast((one) => one.kind === 'appended' && one.member === member)
+      const lastBefore = append?.kind === 'appended' ? append.last : last + lostEntries
+      own.loss = { lastBefore, progress }
+      // The columns stay until the entries have fallen.
+      motion.logChanges.push({ member, lastBefore, progress: progress ** 4 })
+    },
+  },
+  stopped: {
+    ms: 700,
+    animate: ({ member }, progress, motion, frame) => {
+      motion.of(member).stopping = progress
+      moveRemovedRow(member, progress, motion, frame)
+    },
+  },
+  started: {
+    ms: 500,
+    animate: ({ member, at }, progress, motion, frame) => {
+      if (at > 0) Object.assign(motion.of(member), { starting: progress, ripple: progress })
+      moveRemovedRow(member, progress, motion, frame)
+    },
+  },
+  'snapshot-received': {
+    ms: DROP_MS,
+    animate: ({ member, index, lastBefore }, progress, { of, logChanges }, { world }) => {
+      // Raft ignores a snapshot that the log already covers.
+      if (
+        lastBefore >= index ||
+        !world.members.some(({ name, firstIndex }) => name === member && firstIndex > index)
+      )
+        return
+      of(member).restoring = progress
+      logChanges.push({ member, lastBefore, progress })
+    },
+  },
+  'snapshot-restored': { ms: 700, animate: ({ member }, progress, { of }) => (of(member).ripple = progress) },
+  partitioned: regroup,
+  healed: regroup,
+  configured: {
+    ms: GLIDE_MS,
+    animate: ({ subject, isNewMachine, change }, progress, motion, frame) => {
+      const [{ reseatings }, { world, events }] = [motion, frame]
+      const hasStoppedSince = events.some(
+        (one) => one.kind === 'stopped' && one.member === subject && frame.age(one.at) <= progress * GLIDE_MS,
+      )
+      if (
+        change === 'removed' &&
+        !hasStoppedSince &&
+        world.members.some(({ name, status }) => name === subject && status === 'down')
+      )
+        moveRemovedRow(subject, progress, motion, frame)
+      if (isNewMachine !== true) return
+      const replaced = world.members.find(({ name }) => name === subject)?.replaces ?? []
+      reseatings.push({
+        undo: (after) => ({
+          ...after,
+          members: after.members.flatMap((name) => (name === subject ? replaced : name)),
+        }),
+        progress,
+      })
+    },
+  },
+}
+
+/** Returns whether the picture depends on an event. Besides those with an effect, it looks up acks, votes and inputs. */
+export function affectsPicture(event: TraceEvent): boolean {
+  if (event.kind === 'sent') return event.type === 'MsgAppResp'
+  return event.kind in EFFECTS || ['input', 'tally', 'snapshot-sent'].includes(event.kind)
+}
+
+/** Applies the effects of all recent events at the playhead. */
+export function computeMotion(frame: FrameContext): Motion {
+  const members = new Map<Name, MemberMotion>()
+  const of = (name: Name): MemberMotion => {
+    const member = members.get(name) ?? { appends: [], commits: [] }
+    members.set(name, member)
+    return member
+  }
+  const motion: Motion = {
+    reseatings: [],
+    logChanges: [],
+    of,
+    callout: null,
+    quorumChange: findQuorumChange(frame),
+  }
+  const { events, viewMs, at } = frame
+  const sinceMs = viewMs(at) - MAX_EFFECT_MS
+  const first = events.findLastIndex((event) => event.at < Math.floor(at) && viewMs(event.at) < sinceMs) + 1
+  let bestRank = Infinity
+  for (const event of events.slice(first)) {
+    const {
+      ms: usualMs = 0,
+      fillsHold,
+      animate,
+      callout,
+      message,
+    } = (EFFECTS[event.kind] ?? {}) as Effect<TraceEvent>
+    const holdMs = fillsHold && frame.logs !== undefined ? viewMs(event.at + 1) - viewMs(event.at) : 0
+    const ms = Math.max(usualMs, holdMs)
+    const age = frame.age(event.at)
+    if (age < ms) animate?.(event, age / ms, motion, frame)
+    const presence = message === undefined || !frame.draws(message) ? 0 : calloutPresence(event, frame)
+    // Like the caption, show the last step that the user stepped to, or else the first decision of the highest priority.
+    const rank = event.at === frame.restedAt ? -event.seq : rankOf(event)
+    const content = presence > 0 && rank < bestRank ? callout?.(event, frame) : undefined
+    if (content === undefined) continue
+    motion.callout = { ...content, key: `callout:${event.id}`, presence }
+    bestRank = rank
+  }
+  return motion
+}
+
+function rankOf(event: TraceEvent): number {
+  return CAPTION_PRIORITIES.indexOf(getCaptionPriority(event) ?? 'other')
+}
+
+/** Returns how far an event's callout is open, from 0 to 1. */
+function calloutPresence(
+  event: TraceEvent,
+  { at, restedAt, viewMs, age, has, size, logs, demo }: FrameContext,
+): number {
+  if (event.at !== Math.floor(at) || !has('decision')) return 0
+  const isSmall = size.width < MIN_CALLOUT_STAGE.width || size.height < MIN_CALLOUT_STAGE.height
+  if (isSmall && logs === undefined) return 0
+  if (event.at === restedAt) return 1
+  // A demo may dwell on a decision for which playback does not hold.
+  if (demo != null && viewMs(event.at + 1) - viewMs(event.at) < CALLOUT_FADE_MS)
+    return clamp(Math.min(at - event.at, event.at + 1 - at) / CALLOUT_FADE_SHARE)
+  const leftMs = viewMs(event.at + 1) - viewMs(at)
+  // The members have to make room for a refused one.
+  return clamp(
+    Math.min(age(event.at), leftMs - 1) /
+      (event.kind === 'member-change-rejected' ? GLIDE_MS : CALLOUT_FADE_MS),
+  )
+}

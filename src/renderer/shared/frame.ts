@@ -1,0 +1,105 @@
+import type { TraceEventOf } from '../../model/events/trace.ts'
+import type { Name } from '../../model/name.ts'
+import type { SimMicros } from '../../model/position.ts'
+import type { StageLayer } from '../../model/frames/layers.ts'
+import type { Flight } from '../../model/frames/world.ts'
+import type { Callout } from './callout.ts'
+import type { DiscMetrics } from '../ring/disc.ts'
+import type { Box } from './geometry.ts'
+import type { PictureTexts, StageMoment, StageOptions } from './input.ts'
+import type { StageLayout } from '../ring/layout/layout.ts'
+import type { Mark } from './mark.ts'
+import type { GlidingLayout, Seating } from '../ring/layout/seating.ts'
+
+/** The inputs of one frame, with helpers for timing. Effects read it. */
+export interface FrameContext extends StageOptions, Omit<StageMoment, 'flights'> {
+  /** Messages that have been sent and may still be visible. */
+  readonly flights: readonly Flight[]
+  /** The recent messages that reset election timers, including those that a demo does not draw. */
+  readonly timerResets: readonly Flight[]
+  /** Returns whether a type of message is part of the picture. Outside a demo, all are. */
+  readonly draws: (type: Flight['type']) => boolean
+  readonly t: PictureTexts
+  readonly has: (layer: StageLayer) => boolean
+  /** Returns the playback milliseconds since an instant, or Infinity if its transitions are skipped. */
+  readonly age: (at: SimMicros) => number
+}
+
+/** Everything that a layer draws from. */
+export interface Frame extends FrameContext {
+  readonly motion: Motion
+  /** Where the members are in this frame. */
+  readonly layout: GlidingLayout
+  /** The layouts at the start and the end of the current glide, and how far it has come. Boxes are placed in both. */
+  readonly glide: { readonly from: StageLayout; readonly to: StageLayout; readonly share: number }
+  readonly disc: DiscMetrics
+  readonly cards: readonly PlacedCard[]
+}
+
+/** A client's card: its lines of text, and its box in this frame. */
+export interface PlacedCard {
+  readonly client: Name
+  readonly box: Box
+  /** The texts, stacked. In a one-line card they are side by side, each `indent` pixels from the first. */
+  readonly lines: readonly {
+    readonly text: string
+    readonly style: 'name' | 'command' | 'state' | 'alert'
+    readonly indent?: number
+  }[]
+  readonly fontSize: number
+}
+
+/** Draws one layer of the picture. `below` holds the marks of the layers before it. */
+export type Layer = (frame: Frame, below: readonly Mark[]) => readonly Mark[]
+
+/** The transitions under way in one frame. Effects fill it in, and layers read it. */
+export interface Motion {
+  /** Changes of seating, oldest first. `undo` returns the seating before the change. */
+  readonly reseatings: { readonly undo: (after: Seating) => Seating; readonly progress: number }[]
+  /** Changes of the logs' lengths, oldest first. `lastBefore` is the member's last index before the change. */
+  readonly logChanges: { readonly member: Name; readonly lastBefore: number; readonly progress: number }[]
+  /** Returns the transitions of one member. */
+  readonly of: (member: Name) => MemberMotion
+  callout: (Callout & { readonly key: string; readonly presence: number }) | null
+  readonly quorumChange: QuorumChange | null
+}
+
+/** A voter, `subject`, that has just been added, promoted or removed. `progress` runs from 0 to 1 in a few seconds. */
+export interface QuorumChange {
+  readonly from: { readonly voters: number; readonly quorum: number }
+  readonly to: { readonly voters: number; readonly quorum: number }
+  readonly subject: Name
+  readonly progress: number
+}
+
+/** A range of log indexes, both inclusive, in a transition whose `progress` runs from 0 to 1. */
+export interface EntryTransition {
+  readonly first: number
+  readonly last: number
+  readonly progress: number
+  /** Set for an append that is too close to another for its rows to fade in. */
+  readonly isCrowded?: boolean
+}
+
+/** A member's transitions. Each number is a progress from 0 to 1, and is absent when nothing is under way. */
+export interface MemberMotion {
+  readonly appends: EntryTransition[]
+  readonly commits: EntryTransition[]
+  truncation?: { readonly event: TraceEventOf<'truncated'>; readonly progress: number }
+  /** Set if it has just lost entries in a crash. Its log ended at `lastBefore`. */
+  loss?: { readonly lastBefore: number; readonly progress: number }
+  /** The votes with which it has just won an election, or lost an election or a pre-vote. */
+  victory?: TraceEventOf<'election'>
+  defeat?: TraceEventOf<'election'>
+  /** Runs after its election timer has expired. */
+  timingOut?: number
+  applying?: number
+  /** Runs after a snapshot has replaced its log. */
+  restoring?: number
+  stopping?: number
+  starting?: number
+  crowning?: number
+  dethroning?: number
+  campaigning?: number
+  ripple?: number
+}

@@ -1,0 +1,118 @@
+import type { TraceEvent } from '../../model/events/trace.ts'
+import type { Name } from '../../model/name.ts'
+import type { SimMicros } from '../../model/position.ts'
+import type { StageDetailLevel } from '../../model/frames/layers.ts'
+import type { EntryLookup, Flight, World } from '../../model/frames/world.ts'
+import type { RecordedCommand } from '../../story/recorded-session.ts'
+import type { WalExcerpt } from '../../story/side-view.ts'
+import type { CatalogTranslator } from '../../i18n/catalog.ts'
+import type { Box } from './geometry.ts'
+import type { CaptionHighlights } from './highlights.ts'
+import type { StageSize } from '../ring/layout/layout-constraints.ts'
+import type { WalRecordPlace } from './mark.ts'
+import type { SelectableStageItem } from './selection.ts'
+import type { OpenedMember, StoragePart, StorageStep } from '../../model/frames/storage.ts'
+import type { CutawayHalf } from '../inside/cutaway.ts'
+import type { FlightMessageType } from '../../model/events/sent-event.ts'
+import type { TermAndIndex } from '../../model/raft-state.ts'
+import type { DemoId } from '../../model/steps/demos.ts'
+import type { AdditionPreview } from '../../model/steps/step.ts'
+
+/** How to draw the stage. Plain data that does not change with the playhead, so it can be sent to the paint worker. */
+export interface StageOptions {
+  readonly size: StageSize
+  /** Boxes covered by the controls that float over the stage. */
+  readonly reserved: readonly Box[]
+  readonly detail: StageDetailLevel
+  readonly selection: SelectableStageItem | null
+  readonly hover: SelectableStageItem | null
+  /** The members picked so far for one side of a partition. */
+  readonly picked: readonly Name[]
+  /** The items that a story step's caption refers to, or null outside a step. */
+  readonly highlights: CaptionHighlights | null
+  /** Texts that name the disabled safety rules, longest first. Empty if no rule is off. */
+  readonly rulesOff: readonly string[]
+  readonly electionMicros: SimMicros
+  /** Whether to skip all transitions, as for a poster, a story's step or reduced motion. */
+  readonly isStill: boolean
+  /** Whether to draw a card for a client that has sent nothing. */
+  readonly showsIdleClients: boolean
+  /** Set during a demo and the tour. */
+  readonly demo?: DemoOptions | null
+  /** The entry of the reader's word, which gets a star wherever it is drawn. */
+  readonly word?: TermAndIndex | null
+  /** Set to show one member from the inside. */
+  readonly inside?: InsideOptions | undefined
+  /** Set to show the Logs view. Never set together with `inside`. */
+  readonly logs?: LogsOptions | undefined
+}
+
+export interface DemoOptions {
+  readonly id: DemoId | 'tour'
+  /** The types of message to draw, or null for all. */
+  readonly messages: readonly FlightMessageType[] | null
+  /** The member that the step is about (`StepView`). */
+  readonly subject?: Name
+  readonly preview?: AdditionPreview
+  /** The index of a log entry to outline inside a member. */
+  readonly entry?: number
+}
+
+export interface LogsOptions {
+  /** Whether to use the Raft paper's notation: terms in the cells, and the leader's nextIndex and matchIndex. */
+  readonly notation: boolean
+  /** The last index to give a column, or null to follow the newest entries and those that differ between members. */
+  readonly end: number | null
+  /** The selected entry, or null. A `term` of 0 matches any. */
+  readonly entry: { readonly member: Name; readonly index: number; readonly term: number } | null
+}
+
+export interface InsideOptions extends OpenedMember {
+  /** The half of the overview that the user chose on a narrow stage, or null to follow the captions. */
+  readonly half: CutawayHalf | null
+  /** The index of the selected log entry, and the selected key. */
+  readonly entry: number | null
+  readonly key: string | null
+  readonly line: RevisionLine | null
+  /** Whether the user may act on the run, and so drag a close-up's lines. */
+  readonly canAct?: boolean
+  /** The selected record of the WAL close-up. */
+  readonly record?: WalRecordPlace | undefined
+  /** The terminal of a recorded story, and the bytes that its step shows instead. */
+  readonly commands?: readonly RecordedCommand[] | undefined
+  readonly excerpt?: WalExcerpt | undefined
+}
+
+/** A line across the key index that the user is moving, just after `revision`. */
+export type RevisionLine = {
+  readonly revision: number
+  /** The revision at which the line last left the listed columns. The worker lists those around it. */
+  readonly cursor?: number | undefined
+} & ({ readonly kind: 'read'; readonly key: string } | { readonly kind: 'compact' })
+
+/** The state of the run at the playhead. */
+export interface StageMoment {
+  readonly world: World
+  /** Messages around the playhead. Those that are not visible are ignored. */
+  readonly flights: Iterable<Flight>
+  /** Recent events up to the playhead, oldest first. */
+  readonly events: readonly TraceEvent[]
+  readonly entryAt: EntryLookup
+  /** The playhead in simulated microseconds. Its fraction is the phase of a hold (docs/pacing.md). */
+  readonly at: number
+  /** Converts simulated time to playback milliseconds, in which all transitions are timed. */
+  readonly viewMs: (at: number) => number
+  /** An instant that the user stepped or jumped to. Its events are drawn with their transitions finished. */
+  readonly restedAt: SimMicros | null
+  /** For the inside view: the member's recent storage steps up to the playhead, and what the recent captions were about. */
+  readonly storage?: readonly StorageStep[]
+  readonly subjects?: readonly Subject[]
+}
+
+/** The quadrants that a caption is about, from the instant of its event. */
+export interface Subject {
+  readonly at: SimMicros
+  readonly parts: readonly StoragePart[]
+}
+
+export type PictureTexts = CatalogTranslator<'picture'>

@@ -1,0 +1,53 @@
+import { expect, test } from 'vitest'
+
+import type { ClientRequestView } from '../../model/frames/world.ts'
+import { createCatalogTranslator } from '../../i18n/translator.ts'
+import { formatRequestState, listCommandForms } from './request-text.ts'
+
+const PUT = { verb: 'put', key: 'a', value: '1' } as const
+const GET = { verb: 'get', key: 'a', serializable: false } as const
+const TXN = { verb: 'txn', compare: [], success: [PUT], failure: [] } as const
+const SENT = {
+  what: PUT,
+  to: 'n2',
+  state: 'ok',
+  sentAt: 1e6,
+  deadline: 6e6,
+  text: '',
+  revision: 7,
+  outcome: null,
+}
+
+test.each<[Partial<ClientRequestView>, string, string]>([
+  [{ state: 'waiting' }, 'waiting 0.5 / 5 s', 'waiting'],
+  [{ state: 'waiting', deadline: 1e10 }, 'waiting 0.5 s', 'waiting'],
+  [{ state: 'waiting', responseCount: 1 }, 'listening, 0.5 s', 'listening'],
+  [{ state: 'waiting', eventCount: 2 }, 'got 2 events', 'got 2 events'],
+  [{}, 'ok · revision 7', 'ok'],
+  [{ what: GET, value: 'red' }, 'n2: red', 'red'],
+  [{ what: GET, value: null }, 'n2: no such key', 'no such key'],
+  [{ what: { ...GET, span: { kind: 'prefix' } } }, 'ok · revision 7', 'ok'],
+  [{ what: { verb: 'member-list' } }, 'ok', 'ok'],
+  [{ what: TXN, text: 'FAILURE\n' }, 'condition not met', 'condition not met'],
+  [{ state: 'lost' }, 'outcome unknown', 'no reply'],
+  [{ state: 'timeout', what: GET }, 'timed out', 'no reply'],
+  [{ state: 'unavailable' }, 'no connection', 'no reply'],
+  [{ state: 'error', text: 'Error: interrupted' }, 'canceled', 'canceled'],
+  [{ state: 'error', text: 'required revision has been compacted' }, 'error: compacted', 'error: compacted'],
+])('a request with %j reads "%s", or briefly "%s"', (changes, full, brief) => {
+  const request = { ...SENT, responseCount: 0, ...changes } as ClientRequestView
+  const t = createCatalogTranslator('picture', 'en')
+  expect(formatRequestState(request, 1_500_000, t)).toBe(full)
+  expect(formatRequestState(request, 1_500_000, t, 'brief')).toBe(brief)
+})
+
+test.each<[Parameters<typeof listCommandForms>[0], string[]]>([
+  [{ what: { ...GET, revision: 3 } }, ['get a --rev=3', 'get a']],
+  [
+    { what: { verb: 'member-remove', id: 'abc' }, about: 'n3' },
+    ['member remove n3', 'member remove', 'member'],
+  ],
+  [{ what: TXN }, ['txn put a 1', 'txn: put a 1', 'txn']],
+])('a command is shortened step by step, but never loses its key: %j', (request, forms) => {
+  expect([...new Set(listCommandForms(request))]).toEqual(forms)
+})

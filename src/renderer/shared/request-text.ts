@@ -1,0 +1,83 @@
+import { formatSeconds } from '../../base/format-seconds.ts'
+import { formatRequestForDisplay, MAX_DISPLAYED_LENGTH } from '../../model/input/command-text.ts'
+import type { ClientRequestView } from '../../model/frames/world.ts'
+import type { PictureTexts } from './input.ts'
+import { toPrintableText } from '../../base/printable-text.ts'
+
+/** A request whose deadline is further away than this many seconds is a stream or a remote client's, and has none. */
+const MAX_DEADLINE_SECONDS = 3600
+
+/** The errors that a card names, by a part of etcd's message. */
+const KNOWN_ERRORS = [
+  ['required revision has been compacted', 'errorCompacted'],
+  ['required revision is a future revision', 'errorFuture'],
+  ['database space exceeded', 'errorNoSpace'],
+] as const
+
+/** Formats a request as an etcdctl command, with a member's name in place of its ID and without its peer URLs. */
+export function formatCommand({ what, about }: Pick<ClientRequestView, 'what' | 'about'>): string {
+  const command = formatRequestForDisplay(what).replace(/ --peer-urls=\S*|if -; then |; else -$/g, '')
+  return about !== undefined && 'id' in what ? command.replace(what.id, about) : command
+}
+
+/** Returns ever shorter forms of a request's command, for a card that has no room for the whole. */
+export function listCommandForms(request: Pick<ClientRequestView, 'what' | 'about'>): readonly string[] {
+  const full = formatCommand(request)
+  const withoutIds = full.replace(/ (--lease=)?[\da-f]{15,16}\b/g, '')
+  if (request.what.verb !== 'txn') {
+    const words = withoutIds.split(' ')
+    // A command on a key is never shown without it. Others may end at their subcommand.
+    const heads = 'key' in request.what ? [] : [2, 1].map((count) => words.slice(0, count).join(' '))
+    return [full, withoutIds, withoutIds.replace(/ --\S+/g, ''), ...heads]
+  }
+  // A write to a Kubernetes object loses its name, and then its kind.
+  if (!full.startsWith('txn')) return [3, 2, 1].map((count) => full.split(' ', count).join(' '))
+  const success = withoutIds.replace(/^txn (if .*?; then )?|; else .*$/g, '')
+  return [full, withoutIds, `txn: ${success}`, 'txn']
+}
+
+/**
+ * Describes a request at simulated time `at`: `waiting 0.5 / 5 s`, `ok · revision 7`, `outcome unknown`. The brief form
+ * has no times or revisions.
+ */
+export function formatRequestState(
+  request: ClientRequestView,
+  at: number,
+  t: PictureTexts,
+  form: 'full' | 'brief' = 'full',
+): string {
+  const { what, state, revision, outcome, value } = request
+  const isBrief = form === 'brief'
+  const error = KNOWN_ERRORS.find(([text]) => state !== 'waiting' && request.text.includes(text))
+  if (error !== undefined) return t(error[1])
+  switch (state) {
+    case 'waiting': {
+      if (request.eventCount !== undefined) return t('watchEvents', { n: request.eventCount })
+      if (isBrief) return t(request.responseCount > 0 ? 'listening' : 'waiting')
+      const spent = formatSeconds(Math.max(0, at - request.sentAt))
+      const limit = Math.round((request.deadline - request.sentAt) / 1_000_000)
+      if (request.responseCount > 0) return t('listeningFor', { spent })
+      return t('waitingFor', { spent, limit: limit > MAX_DEADLINE_SECONDS ? '' : String(limit) })
+    }
+    case 'ok':
+      if (what.verb === 'txn' && request.text.startsWith('FAILURE')) return t('conditionFailed')
+      if (what.verb === 'watch') return t('ended')
+      if (what.verb === 'get' && what.span === undefined && what.keysOnly !== true)
+        return `${isBrief ? '' : `${request.to}: `}${toPrintableText(value ?? t('noSuchKey'), MAX_DISPLAYED_LENGTH)}`
+      return !isBrief && ['put', 'del', 'get', 'txn'].includes(what.verb)
+        ? t('okRevision', { revision })
+        : t('ok')
+    case 'timeout':
+    case 'lost':
+      if (isBrief) return t('noReply')
+      if (outcome === null) return t(what.verb === 'get' ? 'timedOut' : 'outcomeUnknown')
+      return outcome.outcome === 'committed'
+        ? t('committedAnyway', outcome)
+        : t('overwritten', { term: outcome.leaderTerm })
+    case 'unavailable':
+      return t(isBrief ? 'noReply' : 'noConnection')
+    case 'error':
+      if (what.verb === 'watch' && request.responseCount > 0) return t('ended')
+      return t(request.text.endsWith('interrupted') ? 'canceled' : 'refused')
+  }
+}

@@ -1,0 +1,95 @@
+import type { Name } from '../../model/input/input.ts'
+import {
+  boxAround,
+  boxCenter,
+  distance,
+  distanceToLine,
+  lerpPoint,
+  lineBetween,
+  pointOnCurve,
+  pointToward,
+  type Box,
+  type Point,
+} from './geometry.ts'
+import { DISC_RADIUS } from '../ring/layout/layout-constraints.ts'
+import type { StageLayout } from '../ring/layout/layout.ts'
+import { arcBetween, type Arc } from '../logs/layout.ts'
+import type { DrawnItem } from './mark.ts'
+
+/** Something that can be selected on the stage. A subset of the store's selection type. */
+export type SelectableStageItem =
+  | { readonly kind: 'member'; readonly member: Name }
+  | { readonly kind: 'link'; readonly a: Name; readonly b: Name }
+  | { readonly kind: 'message'; readonly id: number }
+  | { readonly kind: 'client'; readonly client: Name }
+  | { readonly kind: 'partition' }
+
+/** Returns the box of a target among the drawn items, or null if it is not on the stage. */
+export function findTargetBox(
+  target: SelectableStageItem,
+  items: readonly DrawnItem[],
+  layout: StageLayout,
+): Box | null {
+  if (target.kind !== 'link') return items.find(({ id }) => id === markIdOf(target))?.box ?? null
+  const [a, b] = [layout.positions.get(target.a), layout.positions.get(target.b)]
+  if (a === undefined || b === undefined) return null
+  const { start, control, end } = linkBetween(layout, a, b)
+  return boxAround(pointOnCurve(start, control, end, 0.5), 24, 24)
+}
+
+/** Returns the link between two discs, given by their centers, from rim to rim. */
+export function linkBetween({ k, logs }: StageLayout, a: Point, b: Point): Arc {
+  const radius = DISC_RADIUS * k
+  if (logs !== undefined) return arcBetween(logs, radius, a, b)
+  return { start: pointToward(a, b, radius), control: lerpPoint(a, b, 0.5), end: pointToward(b, a, radius) }
+}
+
+/** Returns the distance in pixels from a point to a link, which is approximated by eight segments. */
+function distanceToLink(point: Point, { start, control, end }: Arc): number {
+  const at = (eighths: number): Point => pointOnCurve(start, control, end, eighths / 8)
+  return Math.min(
+    ...Array.from({ length: 8 }, (_, i) => distanceToLine(point, lineBetween(at(i), at(i + 1)))),
+  )
+}
+
+function markIdOf(target: Exclude<SelectableStageItem, { kind: 'link' }>): string {
+  if (target.kind === 'partition') return 'partition'
+  if (target.kind === 'message') return `message:${target.id}`
+  return target.kind === 'member' ? `member:${target.member}` : `client:${target.client}`
+}
+
+/** Returns the number of the message that an item shows, or null if it is not a message. */
+export function messageNumberOf({ kind, id }: DrawnItem): number | null {
+  return kind === 'message' || kind === 'token' ? Number(id.slice('message:'.length)) : null
+}
+
+/** Maximum distances in pixels at which a click still hits a target. */
+const HIT_PX = { message: 22, partition: 12, link: 9 }
+
+/** Finds the message, partition line or link at a point, in that order. Returns null for the background. */
+export function hitTestStage(
+  point: Point,
+  items: readonly DrawnItem[],
+  layout: StageLayout,
+): SelectableStageItem | null {
+  const { positions, partitionLines } = layout
+  const messages = items.flatMap((item) => {
+    const id = messageNumberOf(item)
+    const off = distance(point, boxCenter(item.box)) - Math.max(HIT_PX.message, item.box.width / 2)
+    return id === null ? [] : { target: { kind: 'message', id } as const, off }
+  })
+  const partitions = partitionLines.map((line) => ({
+    target: { kind: 'partition' } as const,
+    off: distanceToLine(point, line) - HIT_PX.partition,
+  }))
+  const links = [...positions].flatMap(([a, from], i, all) =>
+    all.slice(i + 1).map(([b, to]) => ({
+      target: { kind: 'link', a, b } as const,
+      off: distanceToLink(point, linkBetween(layout, from, to)) - HIT_PX.link,
+    })),
+  )
+  const hits = [messages, partitions, links].flatMap<{ target: SelectableStageItem; off: number }>((group) =>
+    group.toSorted((a, b) => a.off - b.off),
+  )
+  return hits.find(({ off }) => off < 0)?.target ?? null
+}

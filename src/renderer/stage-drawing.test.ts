@@ -1,0 +1,538 @@
+import { describe, expect, test } from 'vitest'
+
+import {
+  createHealthyTestWorld,
+  createTestFlight,
+  createTestMemberView,
+  createTestWorld,
+  drawTestStage,
+  FIXTURE_TIME,
+} from '../../tests/support/worlds.ts'
+import type { TraceEvent, TraceEventData } from '../model/events/trace.ts'
+import { STAGE_LAYERS } from '../model/frames/layers.ts'
+import type { ClientRequestView, EntryLookup, MemberView, World } from '../model/frames/world.ts'
+import { boxCenter, circleOverlapDepth, distance, overlapArea } from './shared/geometry.ts'
+import { listDrawnItems, type DrawnItem } from './shared/mark.ts'
+import { hitTestStage } from './shared/selection.ts'
+
+type Overrides = Parameters<typeof drawTestStage>[1]
+
+const entryAt: EntryLookup = (index, term) => ({
+  index,
+  term,
+  kind: 'put',
+  key: 'k',
+  value: String(index),
+  subject: '',
+  bytes: 9,
+})
+const draw = (world: World, overrides: Overrides = {}) =>
+  listDrawnItems(drawTestStage(world, { entryAt, ...overrides }).marks)
+const find = (items: readonly DrawnItem[], id: string): DrawnItem => items.find((item) => item.id === id)!
+const centerOf = (items: readonly DrawnItem[], id: string) => boxCenter(find(items, id).box)
+const happened = (data: TraceEventData): readonly TraceEvent[] => [
+  { ...data, id: 1, at: FIXTURE_TIME, seq: 1, cause: -1 },
+]
+/** The playhead after `ms` of playback. */
+const after = (ms: number): number => FIXTURE_TIME + 10 * ms
+
+/** Returns a healthy world of five, led by n2, with some members changed. */
+function worldWith(changes: Readonly<Record<string, Partial<MemberView>>>): World {
+  const world = createHealthyTestWorld(5)
+  return { ...world, members: world.members.map((member) => ({ ...member, ...changes[member.name] })) }
+}
+
+describe('a member', () => {
+  test('shows its last three entries: filled once committed, outlined on disk, and hatched before', () => {
+    const { marks } = drawTestStage(worldWith({ n1: { commit: 17, durable: 18 } }), { entryAt })
+    const rows = listDrawnItems(marks).filter(({ kind, member }) => kind === 'entry' && member === 'n1')
+    expect(rows.map(({ text }) => text)).toEqual(['17 k=17', '18 k=18', '19 k=19'])
+    expect(rows.map(({ id }) => marks.find((mark) => mark.id === id)?.fill)).toEqual(['f3', 'bg2', 'bg2'])
+    expect(marks.filter(({ id }) => id.endsWith(':hatch')).map(({ id }) => id)).toEqual(['entry:n1:19:hatch'])
+  })
+
+  test('draws housekeeping entries thin and without text, so that they push no write out', () => {
+    const kinds = { 15: 'no-op', 17: 'attributes', 18: 'version' } as const
+    const { marks } = drawTestStage(createHealthyTestWorld(5), {
+      entryAt: (index, term) => ({ ...entryAt(index, term)!, kind: kinds[index as 15] ?? 'put' }),
+    })
+    const rows = listDrawnItems(marks).filter(({ kind, member }) => kind === 'entry' && member === 'n1')
+    expect(rows.map(({ entry }) => entry?.index)).toEqual([15, 16, 17, 18, 19])
+    expect(rows.map(({ box }) => box.height < 6)).toEqual([false, false, true, true, false])
+    expect(rows.flatMap((a, i) => rows.slice(i + 1).filter((b) => overlapArea(a.box, b.box) > 0))).toEqual([])
+    const texts = marks.flatMap((mark) =>
+      mark.kind === 'text' && mark.id.startsWith('entry:n1:') ? mark.text : [],
+    )
+    expect(texts).toEqual(['15', 'new leader', '16', 'k=16', '19', 'k=19'])
+  })
+
+  test('keeps its log in view while it is down, and shows a snapshot in place of compacted entries', () => {
+    const items = draw(worldWith({ n1: { status: 'down', timer: null }, n3: { firstIndex: 19 } }))
+    const textsOf = (name: string) => items.filter(({ member }) => member === name).map(({ text }) => text)
+    expect(textsOf('n1')).toEqual(['n1 down', '17 k=17', '18 k=18', '19 k=19'])
+    expect(textsOf('n3').slice(1)).toEqual(['≤18 snapshot', '19 k=19'])
+  })
+
+  test.each([3, 5, 9].flatMap((count) => [1260, 700, 390].map((width) => [count, width] as const)))(
+    'of %i on a stage %i pixels wide keeps its rows inside its disc, and its text readable',
+    (count, width) => {
+      const { marks } = drawTestStage(createHealthyTestWorld(count), {
+        entryAt,
+        size: { width, height: 460 },
+      })
+      const items = listDrawnItems(marks)
+      for (const { box, member } of items.filter(({ kind }) => kind === 'entry')) {
+        const disc = find(items, `member:${member}`).box
+        const corners = [0, box.width].flatMap((dx) =>
+          [0, box.height].map((dy) => ({ x: box.x + dx, y: box.y + dy })),
+        )
+        expect(Math.max(...corners.map((corner) => distance(corner, boxCenter(disc))))).toBeLessThan(
+          disc.width / 2,
+        )
+      }
+      expect(items.filter(({ kind }) => kind === 'entry').length).toBeGreaterThanOrEqual(2 * count)
+      expect(marks.filter((mark) => mark.kind === 'text' && mark.size * mark.scale < 11)).toEqual([])
+    },
+  )
+})
+
+test('a heartbeat refills a timer by the time since the previous one', () => {
+  const beat = (id: number, arrivesAt: number) =>
+    createTestFlight(id, {
+      sent: { at: arrivesAt - 5000, seq: 0 },
+      arrivesAt,
+    })
+  const timerAfter = (gap: number, ms: number) =>
+    drawTestStage(createHealthyTestWorld(3), {
+      flights: [beat(1, FIXTURE_TIME - gap), beat(2, FIXTURE_TIME)],
+      at: after(ms),
+    }).marks.filter(({ id }) => id.startsWith('member:n1:timer'))
+  expect(timerAfter(700_000, 50)).not.toEqual(timerAfter(100_000, 50))
+  expect(timerAfter(700_000, 400)).toEqual(timerAfter(100_000, 400))
+})
+
+test('a one-way cut points from the sender to the receiver, for every pair of members', () => {
+  const world = createHealthyTestWorld(3)
+  const names = world.members.map(({ name }) => name)
+  const cuts = names.flatMap((from) => names.filter((to) => to !== from).map((to) => ({ from, to })))
+  for (const cut of cuts) {
+    const { marks } = drawTestStage({ ...world, links: { ...world.links, cuts: [cut] } })
+    const items = listDrawnItems(marks)
+    const [from, to] = [centerOf(items, `member:${cut.from}`), centerOf(items, `member:${cut.to}`)]
+    const arrow = marks.find(({ id }) => id === `link:${cut.from}:${cut.to}:cut`)!
+    const deviation = (arrow.rotate * Math.PI) / 180 - Math.atan2(to.y - from.y, to.x - from.x)
+    expect(Math.cos(deviation), arrow.id).toBeCloseTo(1)
+  }
+})
+
+describe('an election', () => {
+  const labelsOf = (world: World, overrides: Overrides = {}) =>
+    draw(world, overrides).flatMap(({ kind, member, text }) =>
+      kind === 'annotation' || kind === 'quorum' ? `${member} ${text}` : [],
+    )
+  const campaign = {
+    kind: 'campaign',
+    member: 'n1',
+    type: 'pre',
+    term: 5,
+    joint: false,
+    quorum: 3,
+    voters: 5,
+    last: { index: 19, term: 3 },
+  } as const
+
+  test('marks a timeout, but not a campaign that a won pre-vote starts', () => {
+    const world = createHealthyTestWorld(5)
+    expect(labelsOf(world, { events: happened(campaign), at: after(500) })).toContain('n1 timed out')
+    const won = happened({
+      kind: 'election',
+      member: 'n1',
+      result: 'won',
+      pre: true,
+      term: 5,
+      joint: false,
+      grants: 3,
+      quorum: 3,
+    })
+    const events = [...won, ...happened({ ...campaign, type: 'election' })]
+    expect(labelsOf(world, { events, at: after(500) })).not.toContain('n1 timed out')
+  })
+
+  test('keeps the count of a lost vote in view for a moment', () => {
+    const events = happened({
+      kind: 'election',
+      member: 'n1',
+      result: 'lost',
+      pre: true,
+      term: 5,
+      joint: false,
+      grants: 1,
+      quorum: 3,
+    })
+    const world = createHealthyTestWorld(5)
+    expect(labelsOf(world, { events, at: after(500) })).toContain('n1 lost: no majority')
+    expect(labelsOf(world, { events, at: after(2000) })).not.toContain('n1 lost: no majority')
+  })
+
+  test('draws a pre-vote dashed and a vote solid: the outline, the tally, the request and the response', () => {
+    const dashes = (pre: boolean) => {
+      const ballots = {
+        pre,
+        term: 5,
+        voters: ['n1', 'n2', 'n3', 'n4', 'n5'],
+        outgoing: [],
+        quorum: 3,
+        votes: [],
+      }
+      const times = { sent: { at: FIXTURE_TIME - 5000, seq: 0 }, arrivesAt: FIXTURE_TIME + 5000 }
+      const { marks } = drawTestStage(
+        worldWith({ n1: { role: pre ? 'pre-candidate' : 'candidate', ballots } }),
+        {
+          flights: [
+            createTestFlight(1, { ...times, type: pre ? 'MsgPreVote' : 'MsgVote', from: 'n1', to: 'n3' }),
+            createTestFlight(2, {
+              ...times,
+              type: pre ? 'MsgPreVoteResp' : 'MsgVoteResp',
+              from: 'n4',
+              to: 'n1',
+            }),
+          ],
+        },
+      )
+      return ['member:n1:face', 'quorum:n1:0:0:face', 'message:1', 'message:2:face'].map((id) => {
+        const mark = marks.find((one) => one.id === id)
+        return mark?.kind === 'shape' ? mark.dash.length > 0 : null
+      })
+    }
+    expect(dashes(true)).toEqual([true, true, true, true])
+    expect(dashes(false)).toEqual([false, false, false, false])
+  })
+
+  test('labels a log that lacks two or more committed entries', () => {
+    const behind = (index: number) =>
+      labelsOf(worldWith({ n1: { last: { index, term: 3 }, commit: index, durable: index } })).filter(
+        (text) => text.startsWith('n1'),
+      )
+    expect(behind(18)).toEqual([])
+    expect(behind(17)).toEqual(['n1 2 entries behind'])
+  })
+})
+
+describe('a write', () => {
+  const sent = { at: FIXTURE_TIME - 15_000, seq: 1 }
+  const flights = [
+    createTestFlight(1, {
+      type: 'MsgApp',
+      index: 18,
+      entries: 1,
+      entriesTerm: 3,
+      sent,
+      arrivesAt: FIXTURE_TIME,
+    }),
+  ]
+
+  test('is one token that leaves the leader’s row and lands in the follower’s', () => {
+    const world = createHealthyTestWorld(5)
+    const [start, end] = [sent.at + 5, after(270)].map((at) => draw(world, { flights, at })) as [
+      DrawnItem[],
+      DrawnItem[],
+    ]
+    expect(find(start, 'message:1')).toMatchObject({ kind: 'token', text: 'k=19' })
+    expect(distance(centerOf(start, 'message:1'), centerOf(start, 'entry:n2:19'))).toBeLessThan(5)
+    expect(distance(centerOf(end, 'message:1'), centerOf(end, 'entry:n1:19'))).toBeLessThan(5)
+    expect(draw(world, { flights, at: after(400) }).some(({ kind }) => kind === 'token')).toBe(false)
+  })
+
+  const peerProgress = (peer: string, match: number) =>
+    ({
+      peer,
+      state: 'StateReplicate',
+      match,
+      next: 20,
+      paused: false,
+      inflight: 0,
+      recentActive: true,
+    }) as const
+
+  test('is counted at the leader by the acknowledgments it has received, not by the followers’ disks', () => {
+    const progress = ['n1', 'n3', 'n4', 'n5'].map((peer) => peerProgress(peer, peer === 'n4' ? 19 : 18))
+    expect(find(draw(worldWith({ n2: { commit: 18, progress } })), 'quorum:n2').text).toBe(
+      'entry 19: 2 of 5 acks',
+    )
+    // Only an earlier configuration can have committed it with so few, so the count would mislead.
+    expect(find(draw(worldWith({ n2: { commit: 19, progress } })), 'quorum:n2')).toBeUndefined()
+  })
+
+  test('has its acks in view for a moment after its commit', () => {
+    const events = happened({
+      kind: 'committed',
+      member: 'n2',
+      from: 19,
+      to: 19,
+      term: 3,
+      leads: true,
+      runs: [],
+      stored: ['n1', 'n2', 'n5'],
+      voters: 5,
+    })
+    const progress = ['n1', 'n5'].map((peer) => peerProgress(peer, 19))
+    const opacityAfter = (ms: number) =>
+      drawTestStage(worldWith({ n2: { progress } }), { events, at: after(ms) }).marks.find(
+        ({ id }) => id === 'quorum:n2',
+      )?.opacity
+    expect([500, 1200, 1600].map(opacityAfter)).toEqual([1, 0.5, undefined])
+  })
+
+  const what = { verb: 'put', key: '/registry/pods/default/nginx', value: 'a-rather-long-value' } as const
+  const request: ClientRequestView = {
+    request: 1,
+    what,
+    to: 'n2',
+    byUser: true,
+    sentAt: FIXTURE_TIME,
+    deadline: FIXTURE_TIME + 5_000_000,
+    state: 'waiting',
+    doneAt: null,
+    text: '',
+    value: null,
+    revision: 0,
+    responseCount: 0,
+    outcome: null,
+  }
+
+  test('fades from its client’s card once it has succeeded, unless a story or the user may still need it', () => {
+    const cardAfter = (ms: number, state: ClientRequestView['state'], overrides: Overrides = {}) => {
+      const clients = [{ name: 'you', requests: [{ ...request, state, doneAt: FIXTURE_TIME }] }]
+      const items = draw(
+        { ...createHealthyTestWorld(5), clients },
+        { showsIdleClients: true, at: after(ms), ...overrides },
+      )
+      return find(items, 'client:you').text
+    }
+    expect(cardAfter(3000, 'ok')).toContain('ok')
+    expect(cardAfter(3000, 'ok', { isStill: true })).toContain('ok')
+    expect(cardAfter(9000, 'ok')).toBe('you')
+    expect(cardAfter(9000, 'ok', { hover: { kind: 'client', client: 'you' } })).toContain('ok')
+    expect(cardAfter(9000, 'ok', { showsIdleClients: false })).toContain('ok')
+    expect(cardAfter(9000, 'timeout')).toContain('outcome unknown')
+    expect(cardAfter(9000, 'error')).toContain('refused')
+  })
+
+  test('is shown whole on its client’s card, which covers no member', () => {
+    const items = draw({ ...createHealthyTestWorld(5), clients: [{ name: 'you', requests: [request] }] })
+    const card = find(items, 'client:you')
+    expect(card.text?.replaceAll('\n', ' ')).toBe(`you put ${what.key} ${what.value} waiting 0.0 / 5 s`)
+    for (const { box } of items.filter(({ kind }) => kind === 'member'))
+      expect(circleOverlapDepth(card.box, boxCenter(box), box.width / 2)).toBeLessThan(0)
+  })
+
+  test('can be clicked in flight, and so can the link under it', () => {
+    const { marks, layout } = drawTestStage(createHealthyTestWorld(5), {
+      entryAt,
+      flights,
+      at: FIXTURE_TIME - 7500,
+    })
+    const items = listDrawnItems(marks)
+    const point = centerOf(items, 'message:1')
+    expect(hitTestStage(point, items, layout)).toEqual({ kind: 'message', id: 1 })
+    expect(hitTestStage(point, [], layout)).toEqual({ kind: 'link', a: 'n1', b: 'n2' })
+    expect(hitTestStage({ x: 2, y: 2 }, items, layout)).toBeNull()
+  })
+})
+
+describe('a callout', () => {
+  const vote = {
+    kind: 'vote',
+    member: 'n1',
+    candidate: 'n4',
+    term: 5,
+    pre: true,
+    granted: false,
+    reason: 'stale-log',
+    own: { index: 19, term: 3 },
+    votedFor: null,
+    ownTerm: 4,
+    leads: false,
+    leaseTicksLeft: 0,
+  } as const
+  const stale = happened({ ...vote, theirs: { index: 17, term: 3 } })
+  /** A pacing that holds for two seconds at the fixture's instant. */
+  const viewMs = (at: number): number => at / 10 + 2000 * Math.min(1, Math.max(0, at - FIXTURE_TIME))
+  const calloutOf = (
+    events: readonly TraceEvent[],
+    overrides: Overrides = {},
+    world = createHealthyTestWorld(5),
+  ) =>
+    draw(world, { events, viewMs, at: FIXTURE_TIME + 0.5, ...overrides }).find(
+      ({ kind }) => kind === 'callout',
+    )
+
+  test('compares the last index of a stale log, or its last term if that is what decides', () => {
+    expect(calloutOf(stale)?.member).toBe('n1')
+    expect(calloutOf(stale)?.text).toMatch(/Last term 3 = 3 Last index 17 < 19 No: pre-vote rejected$/)
+    expect(calloutOf(happened({ ...vote, pre: false, theirs: { index: 30, term: 2 } }))?.text).toMatch(
+      /Last term 2 < 3 Term outranks length +No: vote rejected$/,
+    )
+  })
+
+  test('is open only while playback holds or rests at its event, and only with the decision layer', () => {
+    expect(calloutOf(stale, { at: FIXTURE_TIME + 1 })).toBeUndefined()
+    expect(calloutOf(stale, { viewMs: (at) => at / 10 })).toBeUndefined()
+    expect(
+      calloutOf(stale, { viewMs: (at) => at / 10, at: FIXTURE_TIME, restedAt: FIXTURE_TIME }),
+    ).toBeDefined()
+    expect(
+      calloutOf(stale, { detail: { layers: STAGE_LAYERS.filter((one) => one !== 'decision'), named: null } }),
+    ).toBeUndefined()
+  })
+
+  test.each(['n1', 'n2', 'n3', 'n5'])('of %s stays out from under the controls on a phone', (member) => {
+    const reserved = [
+      { x: 0, y: 0, width: 165, height: 96 },
+      { x: 295, y: 0, width: 95, height: 52 },
+    ]
+    const events = happened({ ...vote, member, theirs: { index: 17, term: 3 } })
+    const { box } = calloutOf(events, { size: { width: 390, height: 500 }, reserved })!
+    expect(reserved.map((control) => overlapArea(control, box))).toEqual([0, 0])
+  })
+
+  test('leaves the two members that it is about in view', () => {
+    const items = draw(createHealthyTestWorld(5), { events: stale, viewMs, at: FIXTURE_TIME + 0.5 })
+    const { box } = items.find(({ kind }) => kind === 'callout')!
+    for (const disc of ['n1', 'n4'].map((name) => find(items, `member:${name}`).box))
+      expect(circleOverlapDepth(box, boxCenter(disc), disc.width / 2)).toBeLessThan(0)
+  })
+
+  test('explains a rejected append, a truncation and a commit', () => {
+    const refused = happened({
+      kind: 'append-rejected',
+      member: 'n1',
+      leader: 'n2',
+      prev: { index: 19, term: 4 },
+      ownTerm: 3,
+      hint: { index: 18, term: 3 },
+    })
+    expect(calloutOf(refused)?.text).toMatch(/entry, 19\? n2 n1 Term 4 ≠ 3 No: append rejected$/)
+    const truncated = happened({
+      kind: 'truncated',
+      member: 'n1',
+      from: 18,
+      last: 20,
+      oldTerm: 2,
+      newTerm: 3,
+      entries: [],
+    })
+    expect(calloutOf(truncated)?.text).toMatch(
+      /entry 18 the leader’s\? n2 n1 Term 3 ≠ 2 No: truncate entries 18–20$/,
+    )
+    const committed = happened({
+      kind: 'committed',
+      member: 'n2',
+      from: 19,
+      to: 19,
+      term: 4,
+      leads: true,
+      runs: [],
+      stored: ['n1', 'n2', 'n5'],
+      voters: 5,
+    })
+    expect(calloutOf(committed)?.text).toMatch(
+      /Acks from n1, n2, n5 3 acks, 3 needed Yes: entry 19 is committed$/,
+    )
+  })
+
+  test('shows a refused member as a ghost, with the quorum arithmetic', () => {
+    const world = createTestWorld([
+      createTestMemberView('n1'),
+      createTestMemberView('n2'),
+      createTestMemberView('n3', { status: 'down' }),
+    ])
+    const what = { verb: 'member-add', name: 'n4', peerURLs: [], learner: false } as const
+    const events = happened({
+      kind: 'member-change-rejected',
+      member: 'n1',
+      request: 1,
+      what,
+      subject: 'n4',
+      reason: 'unhealthy',
+      index: 0,
+      voters: 3,
+      after: 4,
+      quorum: 3,
+      started: 3,
+      connected: ['n1', 'n2'],
+      needs: 3,
+      missing: ['n3'],
+      match: 0,
+      last: 19,
+      percent: 0,
+    })
+    expect(calloutOf(events, {}, world)?.text).toMatch(
+      /2 up, 2 needed ✓ With n4 added 2 up, 3 needed ✗ Remove n3 first, then add 2 up, 2 needed ✓ etcdserver: unhealthy cluster$/,
+    )
+    expect(find(draw(world, { events, viewMs, at: FIXTURE_TIME + 0.5 }), 'member:n4').text).toBe(
+      'n4 not added',
+    )
+  })
+})
+
+describe('a new member', () => {
+  const events = happened({
+    kind: 'configured',
+    member: 'n2',
+    index: 19,
+    change: 'added',
+    subject: 'n6',
+    voters: 6,
+    quorum: 4,
+    learners: 0,
+    before: { voters: 5, quorum: 3 },
+    isNewMachine: true,
+  })
+  const seatsOf = (items: readonly DrawnItem[]) =>
+    ['n1', 'n2', 'n4', 'n5'].map((name) => centerOf(items, `member:${name}`))
+
+  test('makes the others glide from their old seats to their new ones', () => {
+    const [five, six] = [createHealthyTestWorld(5), createHealthyTestWorld(6)]
+    const [start, middle, end] = [0, 350, 700].map((ms) => seatsOf(draw(six, { events, at: after(ms) })))
+    expect(start).toEqual(seatsOf(draw(five)))
+    expect(end).toEqual(seatsOf(draw(six)))
+    expect(middle![0]!.x).toBeCloseTo((start![0]!.x + end![0]!.x) / 2)
+    expect(seatsOf(draw(six, { events, isStill: true }))).toEqual(end)
+  })
+
+  test('grows out of the Add member seat', () => {
+    const seat = { x: 1140, y: 538, width: 104, height: 96 }
+    const { box } = find(
+      draw(createHealthyTestWorld(6), { events, reserved: [seat], at: after(120) }),
+      'member:n6',
+    )
+    expect(box.width).toBeGreaterThan(40)
+    expect(overlapArea(box, seat)).toBeCloseTo(box.width * box.height)
+  })
+
+  test.each([1260, 390])(
+    'changes the quorum on a card that covers no member, on a stage %i pixels wide',
+    (width) => {
+      const drawAfter = (ms: number) =>
+        draw(createHealthyTestWorld(6), { events, size: { width, height: 500 }, at: after(ms) })
+      const items = drawAfter(2000)
+      const card = find(items, 'quorum-change')
+      expect(card.text).toBe('5 → 6 voters, quorum 3 → 4')
+      for (const { box } of items.filter(({ kind }) => kind === 'member'))
+        expect(circleOverlapDepth(card.box, boxCenter(box), box.width / 2)).toBeLessThan(0)
+      expect(find(drawAfter(3500), 'quorum-change')).toBeUndefined()
+    },
+  )
+
+  test('takes the seat of the member that it replaces, and no one else moves', () => {
+    const before = worldWith({ n3: { status: 'down', isVoter: false } })
+    const now = draw({
+      ...before,
+      members: [...before.members, createTestMemberView('n6', { replaces: 'n3' })],
+    })
+    expect(seatsOf(now)).toEqual(seatsOf(draw(before)))
+    expect(centerOf(now, 'member:n6')).toEqual(centerOf(draw(before), 'member:n3'))
+    expect(now.some(({ id }) => id === 'member:n3')).toBe(false)
+  })
+})

@@ -1,0 +1,196 @@
+import { easeCubicInOut } from 'd3'
+
+import { flightEnd, resetsTimer } from '../model/frames/world.ts'
+import { cameraMarks } from './close-up/camera.ts'
+import { isAboutTimers, isFlightInDemo } from './shared/demo-focus.ts'
+import { measureDisc, measureTimerDisc } from './ring/disc.ts'
+import { computeMotion, MAX_EFFECT_MS } from './shared/effects.ts'
+import type { Frame, FrameContext, Layer, Motion } from './shared/frame.ts'
+import type { PictureTexts, StageMoment, StageOptions } from './shared/input.ts'
+import { annotationLayer } from './ring/annotation.ts'
+import { clientsLayer, layoutClientCards } from './ring/clients.ts'
+import { membersLayer } from './ring/members.ts'
+import { messagesLayer, routesLayer, transfersLayer } from './ring/messages.ts'
+import { linksLayer, partitionLayer } from './ring/network.ts'
+import { calloutLayer, hideCoveredText, notesLayer, selectionLayer } from './ring/overlays.ts'
+import { quorumChangeLayer } from './ring/quorum-change.ts'
+import { talliesLayer } from './ring/tallies.ts'
+import type { StageLayout } from './ring/layout/layout.ts'
+import { arcsLayer, partitionLinesLayer } from './logs/arcs.ts'
+import { bracketLayer, countedColumnLayer } from './logs/bracket.ts'
+import { comparisonLayer, subjectRowLayer } from './logs/comparison.ts'
+import { decisionCardLayer, legendLayer } from './logs/gutter.ts'
+import { progressLayer } from './logs/notation.ts'
+import { rowsLayer } from './logs/rows.ts'
+import { hideTextUnderMessages } from './logs/transfers.ts'
+import { cutWallsLayer } from './logs/cut-walls.ts'
+import { unmetNeedLayer } from './logs/unmet-need.ts'
+import type { Mark } from './shared/mark.ts'
+import { blendLayouts, layoutSeating, seatMembers, type GlidingLayout } from './ring/layout/seating.ts'
+import { wordStarMarks } from './shared/word-stars.ts'
+import { cutawayLayer } from './inside/cutaway-layer.ts'
+import type { StageLayer } from '../model/frames/layers.ts'
+
+/** The layers in paint order. The callout is painted over all of them. */
+const LAYERS: readonly Layer[] = [
+  partitionLayer,
+  linksLayer,
+  routesLayer,
+  clientsLayer,
+  cutawayLayer,
+  membersLayer,
+  talliesLayer,
+  notesLayer,
+  messagesLayer,
+  selectionLayer,
+  annotationLayer,
+]
+
+/** The layers of the Logs view, in paint order. Its decision card is painted over all of them. */
+const LOGS_LAYERS: readonly Layer[] = [
+  subjectRowLayer,
+  countedColumnLayer,
+  arcsLayer,
+  rowsLayer,
+  partitionLinesLayer,
+  cutWallsLayer,
+  progressLayer,
+  bracketLayer,
+  legendLayer,
+  clientsLayer,
+  cutawayLayer,
+  membersLayer,
+  comparisonLayer,
+  unmetNeedLayer,
+  notesLayer,
+  transfersLayer,
+  messagesLayer,
+  selectionLayer,
+]
+
+/** The layers for which there is no room beside an opened member. */
+const CLUSTER_LAYERS: ReadonlySet<StageLayer> = new Set(['decision', 'votes', 'quorum'])
+
+/** One frame of the stage. */
+export interface StageDrawing {
+  /** The marks in paint order. Their IDs are unique. */
+  readonly marks: readonly Mark[]
+  readonly layout: GlidingLayout
+  /** Whether anything other than the election timers is moving. */
+  readonly isBusy: boolean
+}
+
+/** A change of layout that no event causes, such as after a resize or a jump. `share` runs from 0 to 1. */
+export interface LayoutTween {
+  readonly from: StageLayout
+  readonly share: number
+}
+
+/**
+ * Draws the stage. This is the only renderer: the playground, stories, embeds and posters differ in their options. It is
+ * a pure function, and cheap enough to call in every frame.
+ */
+export function buildStageDrawing(
+  options: StageOptions,
+  moment: StageMoment,
+  t: PictureTexts,
+  tween: LayoutTween | null = null,
+): StageDrawing {
+  const { at, viewMs, restedAt, world } = moment
+  const nowMs = viewMs(at)
+  // At a story's step inside a member, only a snapshot in transit is worth covering anything.
+  const isQuiet = options.inside !== undefined && options.highlights !== null
+  const flights = [...moment.flights].filter(
+    (flight) =>
+      flight.sent.at <= at &&
+      (!isQuiet || flight.type === 'MsgSnap' || flightEnd(flight) < Math.floor(at)) &&
+      (flightEnd(flight) >= Math.floor(at) ||
+        (resetsTimer(flight) && at - flight.arrivesAt < 2 * options.electionMicros) ||
+        nowMs - viewMs(flightEnd(flight)) < MAX_EFFECT_MS),
+  )
+  const context: FrameContext = {
+    ...options,
+    ...moment,
+    t,
+    // While the user places a line, the member stands still.
+    ...(options.inside?.line != null && { storage: moment.storage?.slice(-1) ?? [] }),
+    ...(options.inside?.entry === null &&
+      world.cluster.picked !== undefined && {
+        inside: { ...options.inside, entry: world.cluster.picked.index },
+      }),
+    flights: flights.filter((flight) => isFlightInDemo(flight, options, world)),
+    timerResets: flights.filter(resetsTimer),
+    draws: (type) => options.demo?.messages?.includes(type) ?? true,
+    // The Logs view can be simplified only in the paper's notation.
+    has: (layer) =>
+      (options.detail.layers.includes(layer) || (options.logs?.notation === false && layer !== 'menu')) &&
+      (options.inside === undefined || !CLUSTER_LAYERS.has(layer)),
+    age: (since) => (options.isStill || since === restedAt ? Infinity : nowMs - viewMs(since)),
+  }
+  const motion = computeMotion(context)
+  const { layout, glide } = arrange(context, motion, tween)
+  const digits = String(Math.max(...world.members.map(({ last }) => last.index))).length
+  const disc = isAboutTimers(options) ? measureTimerDisc(layout) : measureDisc(layout, context.has, digits)
+  const frame: Frame = { ...context, motion, layout, glide, disc, cards: layoutClientCards(context, glide) }
+  const picture = cameraMarks(frame, () => drawLayers(frame))
+  const marks = options.word == null ? picture : [...picture, ...wordStarMarks(picture, options.word)]
+  const isRecent = (since: number): boolean => context.age(since) < MAX_EFFECT_MS
+  return {
+    marks,
+    layout,
+    isBusy:
+      motion.callout !== null ||
+      motion.quorumChange !== null ||
+      marks.some(({ item }) => item?.kind === 'callout') ||
+      (layout.logs !== undefined && moment.events.slice(-1).some((event) => isRecent(event.at + 1))) ||
+      // Transitions inside a member may last as long as a hold.
+      moment.storage?.slice(-1).some(({ pos }) => isRecent(pos.at + 1)) === true ||
+      marks.some(({ id }) => id.startsWith('message:')) ||
+      moment.events.slice(-1).some((event) => isRecent(event.at)),
+  }
+}
+
+function drawLayers(frame: Frame): readonly Mark[] {
+  const marks: Mark[] = []
+  const isLogs = frame.layout.logs !== undefined
+  for (const layer of isLogs ? LOGS_LAYERS : LAYERS) marks.push(...layer(frame, marks))
+  const ringCardLayer = frame.motion.callout === null ? quorumChangeLayer : calloutLayer
+  const callout = (isLogs ? decisionCardLayer : ringCardLayer)(frame, marks)
+  return [
+    ...hideCoveredText(isLogs && frame.isStill ? hideTextUnderMessages(marks) : marks, callout),
+    ...callout,
+  ]
+}
+
+/** Positions the members, gliding through the changes of seating that are under way. */
+function arrange(
+  context: FrameContext,
+  { reseatings, callout }: Motion,
+  tween: LayoutTween | null,
+): Pick<Frame, 'layout' | 'glide'> {
+  const seating = seatMembers(context.world)
+  // Each step is a layout, and how far the members have come toward it from the steps before.
+  const steps: { readonly to: StageLayout; readonly share: number }[] = []
+  let earlier = seating
+  for (const { undo, progress } of reseatings.toReversed()) {
+    steps.unshift({ to: layoutSeating(earlier, context), share: easeCubicInOut(progress) })
+    earlier = undo(earlier)
+  }
+  let from = layoutSeating(earlier, context)
+  if (callout?.ghost !== undefined) {
+    const { ghost, member, presence } = callout
+    const groups =
+      seating.groups?.map((group) => (group.includes(member) ? [...group, ghost] : group)) ?? null
+    steps.push({
+      to: layoutSeating({ ...seating, members: [...seating.members, ghost], groups }, context),
+      share: easeCubicInOut(presence),
+    })
+  }
+  if (steps.length === 0 && tween !== null) {
+    steps.push({ to: from, share: easeCubicInOut(tween.share) })
+    from = tween.from
+  }
+  const layout = steps.reduce<GlidingLayout>((soFar, { to, share }) => blendLayouts(soFar, to, share), from)
+  const { to, share } = steps.at(-1) ?? { to: from, share: 1 }
+  return { layout, glide: { from: share < 1 ? (steps.at(-2)?.to ?? from) : to, to, share } }
+}

@@ -1,0 +1,122 @@
+import type { Lang } from '../base/lang.ts'
+import type { StillFrame } from '../story/queries.ts'
+import { FULL_DETAIL_LEVEL } from '../model/frames/layers.ts'
+import type { EntryLookup } from '../model/frames/world.ts'
+import { sequenceTexts } from '../i18n/sequence-texts.ts'
+import { createCatalogTranslator } from '../i18n/translator.ts'
+import type { StageMoment, StageOptions } from './shared/input.ts'
+import { minInsideHeight } from './inside/cutaway.ts'
+import { textMark, transformMarks, type Mark } from './shared/mark.ts'
+import { buildStageDrawing } from './stage-drawing.ts'
+import { wrapText } from './shared/text-width.ts'
+import { buildSequenceDrawing } from './sequence/sequence-drawing.ts'
+import { defaultSequenceScale, layoutSequence } from './sequence/sequence-frame.ts'
+import { buildSequenceModel } from './sequence/sequence-model.ts'
+
+/** Playback milliseconds per simulated microsecond, the speed at which automatic pacing plays an election. */
+const PLAYBACK_MS_PER_MICRO = 0.1
+
+/** The least width in pixels at which a segment's name and state fit on one line. */
+const MIN_INSIDE_WIDTH = 360
+
+/** The font size, line height and margin of a note, in pixels, and its maximum number of lines. */
+const NOTE = { size: 12, line: 15, margin: 6, lines: 3 }
+
+/** The options of a picture that stands still and has no controls. */
+export const STILL_OPTIONS: Omit<StageOptions, 'size' | 'electionMicros'> = {
+  reserved: [],
+  detail: FULL_DETAIL_LEVEL,
+  selection: null,
+  hover: null,
+  picked: [],
+  highlights: null,
+  rulesOff: [],
+  isStill: true,
+  showsIdleClients: false,
+}
+
+/** Builds the marks of a still frame for print and static pages. `entryAt` replaces the frame's own entries,
+ * and `events` add the callout of a decision at this instant. */
+export function buildStillFrameDrawing(
+  { world, flights, entries, at, electionMs, inside, logs, sequence }: StillFrame,
+  lang: Lang,
+  {
+    entryAt,
+    events = [],
+    ...options
+  }: Pick<StageOptions, 'size'> & Partial<StageOptions> & Partial<Pick<StageMoment, 'entryAt' | 'events'>>,
+): readonly Mark[] {
+  if (sequence !== undefined) return buildStillSequence(sequence, options.size, lang)
+  const lookUp: EntryLookup = (index, term, member) => {
+    const same = entries.filter((entry) => entry.index === index && entry.term === term)
+    return same.findLast((entry) => entry.member === member) ?? same[0]
+  }
+  const { width, height } = options.size
+  // A still cannot scroll, so a cutaway that does not fit is drawn smaller.
+  const scale =
+    inside === undefined
+      ? 1
+      : Math.min(1, height / minInsideHeight(0, false, inside.focus), width / MIN_INSIDE_WIDTH)
+  const opened = inside && {
+    size: { width: width / scale, height: height / scale },
+    inside: {
+      member: inside.storage.member,
+      focus: inside.focus,
+      key: inside.key,
+      commands: inside.commands,
+      excerpt: inside.excerpt,
+      half: null,
+      entry: null,
+      line: null,
+    },
+  }
+  const { marks } = buildStageDrawing(
+    {
+      ...STILL_OPTIONS,
+      electionMicros: electionMs * 1000,
+      logs: logs && { ...logs, end: null, entry: null },
+      ...options,
+      ...opened,
+    },
+    {
+      storage: inside === undefined ? [] : [{ pos: { at, seq: 0 }, causes: [], view: inside.storage }],
+      world,
+      flights,
+      events,
+      entryAt: entryAt ?? lookUp,
+      at,
+      restedAt: at,
+      viewMs: (time) => time * PLAYBACK_MS_PER_MICRO,
+    },
+    createCatalogTranslator('picture', lang),
+  )
+  return transformMarks(marks, { x: 0, y: 0, scale })
+}
+
+/** Draws a picture with a note in small print below it. `draw` gets the size that is left. */
+export function drawWithNote(
+  note: string | undefined,
+  size: StageOptions['size'],
+  draw: (size: StageOptions['size']) => readonly Mark[],
+): readonly Mark[] {
+  const { width, height } = size
+  const lines = note === undefined ? [] : wrapText(note, width - 2 * NOTE.margin, NOTE.size, NOTE.lines)
+  const top = lines.length === 0 ? height : height - lines.length * NOTE.line - NOTE.margin
+  const paint = { x: width / 2, size: NOTE.size, fill: 'i2' } as const
+  return [
+    ...draw({ ...size, height: top }),
+    ...lines.map((line, i) => textMark(`note ${i}`, line, { ...paint, y: top + (i + 0.75) * NOTE.line })),
+  ]
+}
+
+function buildStillSequence(
+  { data, markers, config }: NonNullable<StillFrame['sequence']>,
+  size: StageOptions['size'],
+  lang: Lang,
+): readonly Mark[] {
+  const t = { ...sequenceTexts(lang), lang }
+  const model = buildSequenceModel(data, markers, config, t)
+  const camera = { scale: defaultSequenceScale(size.width), from: null }
+  const frame = layoutSequence(model, size, data.to, camera, lang, data)
+  return buildSequenceDrawing(model, frame, { messages: [], stretch: null }, t)
+}

@@ -1,0 +1,77 @@
+import type { Lang } from '../base/lang.ts'
+import { splitFaq } from './faq.ts'
+import { isStoryPage, type Guide, type GuideLink, type GuidePageInfo } from './guide.ts'
+import { proseToText, type StoryMarkdownBlock, type StoryListItem } from './page.ts'
+import { parseFrontMatter, parseStoryPage } from './parse-page.ts'
+import { FAQ_PAGE, guidePageNameFromHref, isArticle } from './source.ts'
+
+const INDEX_PAGE = 'index'
+
+/** Builds the guide from page sources keyed by name. Throws `StorySyntaxError` for invalid front matter. */
+export function buildGuide(lang: Lang, pages: ReadonlyMap<string, string>): Guide {
+  const cards = new Map<string, GuidePageInfo>()
+  const { introduction, sections } = splitFaq(pages.get(FAQ_PAGE) ?? '')
+  for (const [name, text] of pages)
+    if (name !== INDEX_PAGE) cards.set(name, toPageInfo(name, name === FAQ_PAGE ? introduction : text))
+  const groups: { title: string; about: string; links: GuideLink[] }[] = []
+  for (const block of blocksOf(pages.get(INDEX_PAGE) ?? '')) {
+    const group = groups.at(-1)
+    if (block.kind === 'heading') groups.push({ title: proseToText(block.prose), about: '', links: [] })
+    else if (block.kind === 'paragraph' && group !== undefined) group.about = proseToText(block.prose)
+    else group?.links.push(...linksIn([block]))
+  }
+  for (const { name, text } of sections.flatMap(({ entries }) => entries))
+    cards.set(name, { ...toPageInfo(name, text), about: joinParagraphs(blocksOf(text)) })
+  const faq = sections.map(({ title, entries }) => ({
+    title,
+    about: '',
+    links: entries.map(({ name }) => plainLink(name)),
+  }))
+  return { lang, cards, groups: groups.filter(({ links }) => links.length > 0), faq }
+}
+
+function plainLink(name: string): GuideLink {
+  return { name, annotation: '', minutes: 0, below: null }
+}
+
+function joinParagraphs(blocks: readonly StoryMarkdownBlock[]): string {
+  return blocks.flatMap((block) => (block.kind === 'paragraph' ? [proseToText(block.prose)] : [])).join(' ')
+}
+
+function toPageInfo(name: string, text: string): GuidePageInfo {
+  const { next = [] } = parseFrontMatter(text).head
+  const [, title = name] = /^# (.+)$/m.exec(text) ?? []
+  const blocks = isStoryPage(text) ? null : blocksOf(text)
+  const links = blocks === null ? null : isArticle(name) ? [] : linksIn(blocks)
+  const before =
+    blocks?.slice(
+      0,
+      blocks.findIndex(({ kind }) => kind === 'list'),
+    ) ?? []
+  return {
+    name,
+    title: title.replaceAll('`', ''),
+    next,
+    text,
+    links,
+    about: joinParagraphs(before),
+  }
+}
+
+function blocksOf(text: string): readonly StoryMarkdownBlock[] {
+  const page = parseStoryPage(text)
+  return page.ok ? page.value.blocks : []
+}
+
+function linksIn(blocks: readonly StoryMarkdownBlock[]): readonly GuideLink[] {
+  return blocks.flatMap((block) => (block.kind === 'list' ? block.items.flatMap(linkOf) : []))
+}
+
+function linkOf({ prose, blocks }: StoryListItem): readonly GuideLink[] {
+  const name = guidePageNameFromHref(prose[0]?.href ?? '')
+  if (name === null) return []
+  const annotation = proseToText(prose.filter(({ href }) => href === null)).replace(/^\s*·\s*/, '')
+  const minutes = Number(/^(\d+) ?\p{L}+/u.exec(annotation)?.[1] ?? 0)
+  const [below] = blocks
+  return [{ name, annotation, minutes, below: below?.kind === 'paragraph' ? below.prose : null }]
+}

@@ -1,0 +1,33 @@
+import type { Name } from '../model/input/input.ts'
+
+/**
+ * Something on the stage, in the log, on the timeline or in a panel that is highlighted while a caption refers to it.
+ * Selectable kinds have the same shape as their selection.
+ */
+export type HighlightTarget =
+  | { readonly kind: 'member'; readonly member: Name }
+  /** The election timer on a member's glyph, or a leader's heartbeats. */
+  | { readonly kind: 'timer'; readonly member: Name }
+  /** A candidate's vote tally. */
+  | { readonly kind: 'votes'; readonly member: Name }
+  | { readonly kind: 'disk'; readonly member: Name }
+  /** The end of a member's log. */
+  | { readonly kind: 'log-end'; readonly member: Name }
+  | { readonly kind: 'entry'; readonly member: Name; readonly index: number; readonly term: number }
+  | { readonly kind: 'link'; readonly a: Name; readonly b: Name }
+  | { readonly kind: 'partition' }
+  | { readonly kind: 'client'; readonly client: Name }
+  | { readonly kind: 'message'; readonly id: number }
+  | { readonly kind: 'key'; readonly key: string }
+  | { readonly kind: 'lease'; readonly member: Name }
+  /** The quorum indicator: how many members must agree, and how many are up. */
+  | { readonly kind: 'quorum' }
+  | { readonly kind: 'file'; readonly member: Name; readonly path: string; readonly offset: null }
+
+export function voteHighlights(...names: readonly Name[]): readonly HighlightTarget[] {
+  return names.map((member) => ({ kind: 'votes', member }))
+}
+
+export function logEndHighlights(...names: readonly Name[]): readonly HighlightTarget[] {
+  return names.map((member) => ({ kind: 'log-end', member }))
+}

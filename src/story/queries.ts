@@ -1,0 +1,82 @@
+import type { RecordedCommand, RecordedSession } from './recorded-session.ts'
+import type { StoryInsideView, StoryLogsView, WalExcerpt } from './side-view.ts'
+import type { TraceEvent } from '../model/events/trace.ts'
+import type { LeasesAndWatchers } from '../model/panels/keys.ts'
+import type { ClusterConfig } from '../model/recording/config.ts'
+import type { SequenceData } from '../model/panels/sequence.ts'
+import type { TimelineMarker } from '../model/frames/timeline-marker.ts'
+import type { StorageView } from '../model/frames/storage.ts'
+import type { CaptionValues } from './caption-value.ts'
+import type { DueScriptLine } from './story.ts'
+import type { Pos, SimMicros } from '../model/position.ts'
+import type { Recording } from '../model/recording/recording.ts'
+import type { EntryView, Flight, World } from '../model/frames/world.ts'
+
+/** A query that plays a story page. On failure, the error names the offending line. */
+export interface PlayStoryQuery {
+  readonly text: string
+  /** The first seed to try. If the story does not play out as written, the following seeds are tried. */
+  readonly seed: number
+  /** Settings that override the page's own. */
+  readonly settings?: Readonly<Record<string, string>>
+  /** Whether the page comes from an unknown author. */
+  readonly untrusted?: boolean
+  /** The session that the page's front matter names. */
+  readonly session?: RecordedSession | undefined
+}
+
+/**
+ * A query for whether the user has solved an exercise in their run up to `until`. Repeating it is cheap, because only
+ * the new part is simulated.
+ */
+export interface GoalCheckQuery {
+  /** The source text of the exercise's page. */
+  readonly text: string
+  readonly recording: Recording
+  /** The position at which the exercise starts, after its setup. */
+  readonly begins: Pos
+  readonly until: Pos
+}
+
+export interface GoalCheckResult {
+  /** The position at which the goal was met, or null if it has not been. */
+  readonly solved: Pos | null
+  /** For each part of the goal, whether it has been met so far. */
+  readonly goalsReached: readonly boolean[]
+  /** Values for the placeholders in the success message. */
+  readonly captionValues: CaptionValues
+  /** A scripted line that must run before checking can continue, or null. */
+  readonly due: DueScriptLine | null
+}
+
+/** Everything needed to draw one moment of a run as a static image. */
+export interface StillFrame {
+  readonly world: World
+  readonly flights: readonly Flight[]
+  /** Descriptions of the entries in the members' logs. */
+  readonly entries: readonly EntryView[]
+  readonly at: SimMicros
+  readonly electionMs: number
+  /** Set if the frame shows one member from the inside. */
+  readonly inside?: Omit<StoryInsideView, 'member'> & {
+    readonly storage: StorageView
+    readonly commands?: readonly RecordedCommand[] | undefined
+    readonly excerpt?: WalExcerpt | undefined
+  }
+  /** Set if the frame shows the Logs view. */
+  readonly logs?: StoryLogsView
+  /** Set if the frame shows a server's log: its last few messages, oldest first. */
+  readonly serverLog?: readonly string[]
+  /** The same moment in the second run of a side-by-side step. */
+  readonly beside?: StillFrame
+  /** Set if the frame shows the sequence view. */
+  readonly sequence?: {
+    readonly data: SequenceData
+    readonly markers: readonly TimelineMarker[]
+    readonly config: Pick<ClusterConfig, 'latencyMs' | 'fsyncMs'>
+  }
+  /** The trace events of this instant, up to the frame's position. */
+  readonly events?: readonly TraceEvent[]
+  /** Set if the frame has a figure. */
+  readonly leasesAndWatchers?: LeasesAndWatchers
+}

@@ -1,0 +1,51 @@
+import { ok, err, type Result } from '../base/result.ts'
+import { parseRecordedInput } from '../model/input/input-parse.ts'
+import type { Input, Name } from '../model/input/input.ts'
+import { parsePos } from '../model/position-text.ts'
+import { MAX_RUN_MICROS, type Pos } from '../model/position.ts'
+import { parseLabLine } from './script/lab-script.ts'
+
+/**
+ * A story line that replays a recorded input, such as `at 12.480017s+3 crash n2`. It advances to exactly that step and
+ * waits for nothing.
+ */
+export interface RecordedInputLine {
+  readonly pos: Pos
+  /**
+   * The input, not yet validated because only the run knows which members exist. Null if the line only advances time.
+   */
+  readonly rawInput: unknown
+}
+
+/** Parses the text after `at`: a position, optionally followed by an input as lab script or as recording JSON. */
+export function parseRecordedInputLine(text: string): Result<RecordedInputLine> {
+  const [, moment = '', rest = ''] = /^(\S*)\s*(.*)$/s.exec(text) ?? []
+  const pos = parsePos(moment)
+  if (!pos.ok) return pos
+  if (pos.value.at > MAX_RUN_MICROS) return err('no run is longer than an hour')
+  if (rest === '') return ok({ pos: pos.value, rawInput: null })
+  const rawInput = rest.startsWith('{') ? jsonOf(rest) : inputOf(rest)
+  return rawInput.ok ? ok({ pos: pos.value, rawInput: rawInput.value }) : rawInput
+}
+
+/** Validates the input of an `at` line. `members` lists the names it may refer to. */
+export function validateRecordedLineInput(rawInput: unknown, members: readonly Name[]): Result<Input> {
+  return parseRecordedInput(rawInput, 'it', members)
+}
+
+function inputOf(text: string): Result<Input> {
+  const line = parseLabLine(text, 0)
+  if (!line.ok) return line
+  const { action } = line.value
+  return action.kind === 'input'
+    ? ok(action.input)
+    : err('"at" takes one immediate action, like this: at 2.5s crash n2')
+}
+
+function jsonOf(text: string): Result<unknown> {
+  try {
+    return ok(JSON.parse(text) as unknown)
+  } catch {
+    return err('the text in braces after "at" is not valid JSON')
+  }
+}

@@ -1,0 +1,84 @@
+import { ok, err, type Result } from '../../base/result.ts'
+import type { Name } from '../../model/input/input.ts'
+
+/**
+ * A shell word in a lab script line: text mixed with placeholders for a member's hex ID (`$n4`) or the last granted
+ * lease's (`$lease`).
+ */
+export type LabShellWord = readonly (string | { readonly idOf: Name })[]
+
+export type LabToken =
+  | { readonly kind: 'word'; readonly word: LabShellWord }
+  | { readonly kind: 'operator'; readonly text: '|' | '&' | '<<<' | '<<' | '</dev/null' }
+
+/** The redirections of stdin. Any other `<` is text, as in the placeholder `<ID>`. */
+const STDIN_REDIRECTION = /^(?:<<<?|< *\/dev\/null(?![^\s|&]))/
+
+/**
+ * Tokenizes a line like a POSIX shell, with `$name` as the only expansion. Single quotes are literal, double quotes
+ * interpret only `\` and `$`, a backslash escapes the next character, and `#` at the start of a word begins a comment.
+ * Unquoted `|` and `&` are separate tokens, and so is a redirection of stdin at the start of a word.
+ */
+export function tokenizeLabLine(line: string): Result<readonly LabToken[]> {
+  const tokens: LabToken[] = []
+  let parts: (string | { idOf: Name })[] | null = null
+  const add = (text: string): void => {
+    parts ??= []
+    const last = parts.at(-1)
+    if (typeof last === 'string') parts[parts.length - 1] = last + text
+    else parts.push(text)
+  }
+  const end = (): void => {
+    if (parts !== null) tokens.push({ kind: 'word', word: parts })
+    parts = null
+  }
+  let quote: '"' | "'" | null = null
+  for (let i = 0; i < line.length; i++) {
+    const c = line.charAt(i)
+    const next = line.charAt(i + 1)
+    const member =
+      c === '$' && quote !== "'" ? /^[A-Za-z][A-Za-z0-9_]*/.exec(line.slice(i + 1))?.[0] : undefined
+    const redirection = c === '<' && parts === null ? STDIN_REDIRECTION.exec(line.slice(i))?.[0] : undefined
+    if (c === quote) quote = null
+    else if (quote === "'") add(c)
+    else if (c === '\\' && quote === '"') {
+      const special = next === '"' || next === '\\' || next === '$' || next === '`'
+      add(special ? next : c)
+      if (special) i++
+    } else if (c === '\\') {
+      if (next === '') return err('the line ends in a backslash')
+      add(next)
+      i++
+    } else if (member !== undefined) {
+      add('')
+      ;(parts ??= []).push({ idOf: member })
+      i += member.length
+    } else if (quote === '"') add(c)
+    else if (c === '"' || c === "'") {
+      quote = c
+      add('')
+    } else if (c === ' ' || c === '\t' || c === '\r') end()
+    else if (c === '#' && parts === null) break
+    else if (c === '|' || c === '&') {
+      end()
+      tokens.push({ kind: 'operator', text: c })
+    } else if (redirection !== undefined) {
+      const text = redirection === '<<<' || redirection === '<<' ? redirection : '</dev/null'
+      tokens.push({ kind: 'operator', text })
+      i += redirection.length - 1
+    } else add(c)
+  }
+  if (quote !== null) return err(`a ${quote} is not closed`)
+  end()
+  return ok(tokens)
+}
+
+/** Returns a word's literal text, or null if it contains an ID placeholder. */
+export function labWordToLiteral(word: LabShellWord): string | null {
+  let text = ''
+  for (const part of word) {
+    if (typeof part !== 'string') return null
+    text += part
+  }
+  return text
+}

@@ -1,0 +1,70 @@
+import type { Lang } from '../base/lang.ts'
+
+/** The file name prefix of built-in pages, for each URL key. */
+const PREFIXES = { lesson: 'lesson-', exercise: 'exercise-', scene: '' } as const
+
+export type StoryKind = keyof typeof PREFIXES | 'story'
+
+/** The URL keys that name a story. If several are present, the first in this list wins. */
+export const STORY_KINDS: readonly StoryKind[] = ['scene', 'lesson', 'story', 'exercise']
+
+/**
+ * A reference to a story in a URL, such as `#scene=figure-8` or `#lesson=votes`. For the kind `story`, the page is
+ * user-written and `id` is its text, encoded by `compressTextForUrl`. Whether a built-in page exists is known only once the
+ * guide has loaded.
+ */
+export interface StoryUrlRef {
+  readonly kind: StoryKind
+  readonly id: string
+  /**
+   * The playlist that the story belongs to: a playlist page's name, or comma-separated story names. An empty `id` means
+   * its first story.
+   */
+  readonly list?: string
+}
+
+/** The name of the article "How etcd works", whose figures cover the whole course. */
+export const ARTICLE_PAGE = 'how-etcd-works'
+
+/** The name of the only built-in playlist. */
+export const LECTURE_PAGE = 'raft-lecture'
+
+/** The name of the FAQ. Each of its entries is a story of its own, named with `FAQ_ENTRY_PREFIX`. */
+export const FAQ_PAGE = 'faq'
+export const FAQ_ENTRY_PREFIX = `${FAQ_PAGE}-`
+
+export function isFaqEntry(name: string): boolean {
+  return name.startsWith(FAQ_ENTRY_PREFIX)
+}
+
+/** Returns whether a guide page is prose that exists only as a static page. */
+export function isArticle(name: string): boolean {
+  return [ARTICLE_PAGE, FAQ_PAGE, 'bugs', 'raft-paper', 'raftscope'].includes(name)
+}
+
+/** Returns the path of an article's page, relative to the site's root. */
+export function articlePath(name: string, lang: Lang): string {
+  return `guide/${lang}/${name}.html`
+}
+
+/** Returns a story's file name in `guide/en`, without `.md`. Empty for a user-written story. */
+export function storyRefToPageName({ kind, id }: StoryUrlRef): string {
+  return kind === 'story' ? '' : PREFIXES[kind] + id
+}
+
+/** Returns the URL reference for a built-in page name. */
+export function pageNameToStoryRef(name: string): StoryUrlRef {
+  const kinds = Object.keys(PREFIXES) as readonly (keyof typeof PREFIXES)[]
+  const kind = kinds.find((one) => name.startsWith(PREFIXES[one])) ?? 'scene'
+  return { kind, id: name.slice(PREFIXES[kind].length) }
+}
+
+/** Returns the name of the guide page that a link such as `up-to-date-log.md` points to, or null for an external link. */
+export function guidePageNameFromHref(href: string): string | null {
+  return /^([\w-]+)\.md(#.*)?$/.exec(href)?.[1] ?? null
+}
+
+/** Returns a unique key for a story. It includes the kind, because a scene and an exercise can share an ID. */
+export function storyKey({ kind, id }: StoryUrlRef): string {
+  return `${kind}:${id}`
+}

@@ -1,0 +1,242 @@
+import type { TermAndIndex } from '../../model/raft-state.ts'
+import type { CommittedEntryRange, CommittedLogView, LostEntryRange } from '../../model/frames/world.ts'
+import type { WriteOutcome } from '../../model/claims/claim.ts'
+import type { Name } from '../../model/input/input.ts'
+import type { SimMicros } from '../../model/position.ts'
+import type { TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
+
+const NOTHING_COMMITTED: CommittedLogView = { last: 0, runs: [], lost: [] }
+
+/**
+ * An index of the outcomes of client writes, built from a run's events in order. Each query takes the trace ID up to
+ * which it looks. Invariant: every list is sorted by trace ID, so forking a run only needs a truncation.
+ */
+export class WriteOutcomeIndex {
+  /** The entries that leaders appended for each request. */
+  private writes = new Map<number, readonly (TermAndIndex & { readonly id: number })[]>()
+  private commits: (CommittedLogView & { readonly id: number })[] = []
+  private revisions: Pick<TraceEventOf<'applied'>, 'id' | 'at' | 'index' | 'term' | 'revision'>[] = []
+  private elected: { readonly id: number; readonly term: number }[] = []
+  private readonly leaders = new Map<number, Name>()
+
+  observe(event: TraceEvent): void {
+    switch (event.kind) {
+      case 'started':
+        if (this.commits.length === 0 && event.commit > 0 && !event.restart)
+          this.commits.push({
+            id: event.id,
+            last: event.commit,
+            runs: [{ index: 1, term: 1, leader: null }],
+            lost: [],
+          })
+        return
+      case 'role':
+        if (event.to !== 'leader') return
+        this.leaders.set(event.term, event.member)
+        this.elected.push(event)
+        return
+      case 'appended':
+        for (const { index, term, asked } of event.entries)
+          if (asked !== undefined)
+            this.writes.set(asked.request, [
+              ...(this.writes.get(asked.request) ?? []),
+              { id: event.id, index, term },
+            ])
+        return
+      case 'committed':
+        return this.commit(event)
+      case 'applied': {
+        const { id, at, index, term, revision } = event
+        if (index > (this.revisions.at(-1)?.index ?? 0))
+          this.revisions.push({ id, at, index, term, revision })
+        return
+      }
+      default:
+        return
+    }
+  }
+
+  /** Discards event `id` and all later events. */
+  truncateFrom(id: number): void {
+    const before = (one: { readonly id: number }): boolean => one.id < id
+    for (const [request, entries] of this.writes)
+      if (!entries.every(before)) this.writes.set(request, entries.filter(before))
+    this.commits = this.commits.filter(before)
+    this.revisions = this.revisions.filter(before)
+    this.elected = this.elected.filter(before)
+  }
+
+  /** Discards what only queries about the events before `id` need. The writes among them lose their outcomes. */
+  forgetBefore(id: number): void {
+    for (const [request, entries] of this.writes)
+      if (entries.every((one) => one.id < id)) this.writes.delete(request)
+    for (const list of [this.commits, this.revisions])
+      list.splice(0, partitionPoint<{ readonly id: number }>(list, (one) => one.id < id) - 1)
+  }
+
+  clone(): WriteOutcomeIndex {
+    const copy = new WriteOutcomeIndex()
+    copy.writes = new Map(this.writes)
+    copy.commits = this.commits.slice()
+    copy.revisions = this.revisions.slice()
+    copy.elected = this.elected.slice()
+    for (const [term, leader] of this.leaders) copy.leaders.set(term, leader)
+    return copy
+  }
+
+  /** Returns the committed log as of the events before trace ID `until`. */
+  committed(until: number): CommittedLogView {
+    return this.commits[partitionPoint(this.commits, ({ id }) => id < until) - 1] ?? NOTHING_COMMITTED
+  }
+
+  /** Returns the entry that a leader appended for a request, or null if none did. */
+  entryOf(request: number, until: number): TermAndIndex | null {
+    return this.writes.get(request)?.findLast(({ id }) => id < until) ?? null
+  }
+
+  /** Returns the trace ID of the first entry applied after time `at`, or Infinity if there is none. */
+  settledBy(at: SimMicros): number {
+    return this.revisions[partitionPoint(this.revisions, (one) => one.at <= at)]?.id ?? Infinity
+  }
+
+  /**
+   * Returns the outcome of a client's write. Null if it is undecided, never reached a log, or is ambiguous because
+   * histories diverged.
+   */
+  outcomeOf(request: number, until: number): WriteOutcome | null {
+    const entry = this.entryOf(request, until)
+    if (entry === null) return null
+    const { index, term } = entry
+    const committed = this.committed(until)
+    const run = findCommittedEntryRange(committed, index)
+    const position = partitionPoint(this.revisions, (one) => one.index < index)
+    const made = this.revisions[position]
+    if (run === null || made?.index !== index || made.id >= until) return null
+    if (this.hadTwoLeaders(term, until) || this.hadTwoLeaders(run.term, until)) return null
+    // Revisions are recorded only for the first entry applied at each index.
+    const isOfAnother = (one: TermAndIndex | undefined): boolean =>
+      one !== undefined && one.term !== (findCommittedEntryRange(committed, one.index)?.term ?? one.term)
+    if (run.term === term && [made, this.revisions[position - 1]].some(isOfAnother)) return null
+    return {
+      kind: 'write-outcome',
+      request,
+      index,
+      term,
+      outcome: run.term === term ? 'committed' : 'superseded',
+      revision: made.revision === this.revisions[position - 1]?.revision ? 0 : made.revision,
+      leader: run.leader,
+      leaderTerm: run.term,
+    }
+  }
+
+  /** Returns whether a term had two leaders, in which case index and term do not identify an entry. */
+  private hadTwoLeaders(term: number, until: number): boolean {
+    return this.elected.filter((win) => win.term === term && win.id < until).length > 1
+  }
+
+  /**
+   * Records a leader's commit. A new leader may recommit entries it did not know were committed; those are not recorded
+   * again.
+   */
+  private commit({ id, leads, member, term, to, runs }: TraceEventOf<'committed'>): void {
+    if (!leads) return
+    const { last, runs: known, lost } = this.commits.at(-1) ?? NOTHING_COMMITTED
+    // With a disabled rule or a disk that lost acknowledged data, members may commit different entries at the same
+    // index.
+    const forgotten = runs.find(
+      (run) =>
+        run.index <= last &&
+        (findCommittedEntryRange({ last, runs: known }, run.index)?.term ?? 0) !== run.term,
+    )
+    const kept = forgotten === undefined ? known : known.filter(({ index }) => index < forgotten.index)
+    const from = forgotten === undefined ? last : forgotten.index - 1
+    if (to <= from) return
+    const leaderOfTerm = (made: number): Name | null => {
+      if (made === term) return member
+      return this.hadTwoLeaders(made, id) ? null : (this.leaders.get(made) ?? null)
+    }
+    const fresh = [...findRecoveredEntries(lost, from + 1, runs[0]?.index ?? 0, term), ...runs]
+      .filter((_, i, all) => (all[i + 1]?.index ?? to + 1) > from + 1)
+      .map(({ index, term }) => ({
+        index: Math.max(index, from + 1),
+        term,
+        leader: leaderOfTerm(term),
+      }))
+      .filter((run, i) => i > 0 || run.term !== kept.at(-1)?.term || run.leader !== kept.at(-1)?.leader)
+    this.commits.push({
+      id,
+      last: to,
+      runs: fresh.length === 0 ? kept : [...kept, ...fresh],
+      lost:
+        forgotten === undefined
+          ? lost
+          : [...lost, ...markLostFrom(from + 1, last, known, { leader: member, term })],
+    })
+  }
+}
+
+/**
+ * Returns the same-term range of committed entries that contains `index`. Null if the entry is uncommitted or predates
+ * the run.
+ */
+export function findCommittedEntryRange(
+  { last, runs }: Pick<CommittedLogView, 'last' | 'runs'>,
+  index: number,
+): CommittedEntryRange | null {
+  return index > last ? null : (runs.findLast((run) => run.index <= index) ?? null)
+}
+
+/** Returns the range of committed but lost entries that contains the given entry, or null if it was not lost. */
+export function findLostEntryRange(
+  { lost }: CommittedLogView,
+  index: number,
+  term: number,
+): LostEntryRange | null {
+  return lost.findLast((run) => run.term === term && run.from <= index && index <= run.to) ?? null
+}
+
+/**
+ * Returns the terms of lost entries in [`from`, `to`) that come back when a leader that still has them commits beyond
+ * them.
+ */
+function findRecoveredEntries(
+  lost: readonly LostEntryRange[],
+  from: number,
+  to: number,
+  leaderTerm: number,
+): readonly TermAndIndex[] {
+  const found: TermAndIndex[] = []
+  for (let index = from; lost.length > 0 && index < to; index++) {
+    const run = lost.findLast((one) => one.from <= index && index <= one.to && one.term <= leaderTerm)
+    if (run !== undefined && run.term !== found.at(-1)?.term) found.push({ index, term: run.term })
+  }
+  return found
+}
+
+/** Marks the committed ranges from `index` through `last` as lost to the leader `by`. */
+function markLostFrom(
+  index: number,
+  last: number,
+  runs: readonly CommittedEntryRange[],
+  by: LostEntryRange['by'],
+): readonly LostEntryRange[] {
+  return runs
+    .map(({ index: from, term }, i) => ({
+      from: Math.max(from, index),
+      to: (runs[i + 1]?.index ?? last + 1) - 1,
+      term,
+      by,
+    }))
+    .filter(({ from, to }) => from <= to)
+}
+
+/** Returns the number of leading items that satisfy `predicate`, which must be true for a prefix only. */
+function partitionPoint<T>(items: readonly T[], predicate: (item: T) => boolean): number {
+  let [low, high] = [0, items.length]
+  while (low < high) {
+    const middle = (low + high) >>> 1
+    if (predicate(items[middle] as T)) low = middle + 1
+    else high = middle
+  }
+  return low
+}

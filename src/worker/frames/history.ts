@@ -1,0 +1,154 @@
+import type { Simulation } from '../../sim/cluster/simulation.ts'
+import type { TimelineMarker } from '../../model/frames/timeline-marker.ts'
+import type { Name } from '../../model/input/input.ts'
+import { isRemoteTraffic } from '../../model/input/remote-traffic.ts'
+import type { SimMicros } from '../../model/position.ts'
+import type { EntryKind, TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
+import { WriteOutcomeIndex } from '../explain/write-outcomes.ts'
+import { LogEntryCatalog } from './entry-catalog.ts'
+import { KubeExchangeLog } from './kube-exchange-log.ts'
+
+type Lane = Extract<TimelineMarker, { readonly kind: 'lane' }>
+type LaneChange = Partial<Pick<Lane, 'role' | 'term' | 'status'>>
+
+/** Entry kinds that can change a key. Other entries leave the revision unchanged. */
+const WRITES: ReadonlySet<EntryKind> = new Set(['put', 'delete', 'txn', 'lease-revoke', 'other'])
+
+/** Identifies the log entry that created an MVCC revision. */
+export interface RevisionSourceEntry {
+  /** Trace ID of the `applied` event. */
+  readonly id: number
+  readonly revision: number
+  readonly index: number
+  readonly term: number
+}
+
+/**
+ * Whole-run data for the page, collected once from the events in order: timeline markers, entry texts and write outcomes.
+ * Invariant: each list is sorted by trace ID, so a fork only truncates it.
+ */
+export class RunHistory {
+  markers: TimelineMarker[] = []
+  readonly entries = new LogEntryCatalog()
+  /** The entry that created each revision, from the first member to apply it. Also sorted by revision. */
+  readonly revisions: RevisionSourceEntry[] = []
+  readonly outcomes = new WriteOutcomeIndex()
+  readonly apiServer = new KubeExchangeLog()
+  /** The time at which each client request was sent, by request number. After a fork, replaying overwrites it. */
+  readonly requestTimes = new Map<number, SimMicros>()
+  private forgottenMarkers = 0
+  private lanes = new Map<Name, Lane>()
+
+  /** The number of markers so far, including forgotten ones. */
+  get markerCount(): number {
+    return this.forgottenMarkers + this.markers.length
+  }
+
+  /** Returns the markers after the first `count`. */
+  markersSince(count: number): readonly TimelineMarker[] {
+    return this.markers.slice(Math.max(0, count - this.forgottenMarkers))
+  }
+
+  /** Discards what describes the run before `start`, except for the lanes and the revisions that are not compacted by then. */
+  forgetBefore(start: Simulation): void {
+    const id = start.trace.length
+    const count = this.markerCount
+    this.markers = this.markers.filter((marker) => marker.id >= id || marker.kind === 'lane')
+    this.forgottenMarkers = count - this.markers.length
+    this.outcomes.forgetBefore(id)
+    this.apiServer.forgetBefore(id)
+    for (const request of this.requestTimes.keys())
+      if (request <= start.requestCount) this.requestTimes.delete(request)
+    const compacted = Math.max(...start.members.map(({ server }) => server?.kv.compactRev ?? 0))
+    this.revisions.splice(0, this.revisions.findLastIndex(({ revision }) => revision < compacted) + 1)
+  }
+
+  /** Records an event. `sim` is the state after the event's step. */
+  observe(event: TraceEvent, sim: Simulation): void {
+    this.entries.observe(event, sim)
+    this.outcomes.observe(event)
+    this.apiServer.observe(event)
+    if (event.kind === 'stopped' && event.why === 'fatal')
+      this.addMarker(event, { kind: 'fatal-exit', member: event.member, text: event.text })
+    switch (event.kind) {
+      case 'started':
+        return this.lane(event, event.member, { role: 'follower', term: event.term, status: 'running' })
+      case 'crashed':
+      case 'stopped':
+        return this.lane(event, event.member, { status: 'down' })
+      case 'paused':
+        return this.lane(event, event.member, { status: 'paused' })
+      case 'resumed':
+        return this.lane(event, event.member, { status: 'running' })
+      case 'role':
+        return this.lane(event, event.member, { role: event.to, term: event.term })
+      case 'term':
+        return this.lane(event, event.member, { term: event.to })
+      case 'input':
+        if (!isRemoteTraffic(event.input)) this.addMarker(event, { kind: 'action', input: event.input })
+        return
+      case 'election':
+        if (event.result === 'won' && !event.pre)
+          this.addMarker(event, { kind: 'elected', member: event.member, term: event.term })
+        return
+      case 'client-sent':
+        this.requestTimes.set(event.request, event.at)
+        return
+      case 'applied':
+        return this.applied(event)
+      default:
+        return
+    }
+  }
+
+  /** Discards everything from trace event `id` on. */
+  truncateFrom(id: number): void {
+    this.outcomes.truncateFrom(id)
+    this.apiServer.truncateFrom(id)
+    while ((this.markers.at(-1)?.id ?? -1) >= id) this.markers.pop()
+    this.entries.truncateFrom(id)
+    while ((this.revisions.at(-1)?.id ?? -1) >= id) this.revisions.pop()
+    this.lanes = new Map()
+    for (const marker of this.markers) if (marker.kind === 'lane') this.lanes.set(marker.member, marker)
+  }
+
+  private applied({ id, index, term, entry, revision }: TraceEventOf<'applied'>): void {
+    if (revision <= (this.revisions.at(-1)?.revision ?? 1) || !WRITES.has(entry)) return
+    this.revisions.push({ id, revision, index, term })
+  }
+
+  /** Adds a lane marker for a member. A later change in the same step replaces the earlier one. */
+  private lane(event: TraceEvent, member: Name, change: LaneChange): void {
+    const before = this.lanes.get(member)
+    const { role, term, status } = {
+      role: 'follower' as const,
+      term: 0,
+      status: 'down' as const,
+      ...before,
+      ...change,
+    }
+    if (before?.role === role && before.term === term && before.status === status) return
+    const marker: Lane = {
+      id: event.id,
+      at: event.at,
+      seq: event.seq,
+      kind: 'lane',
+      member,
+      role,
+      term,
+      status,
+    }
+    this.lanes.set(member, marker)
+    const last = this.markers.at(-1)
+    const sameStep =
+      last?.kind === 'lane' && last.member === member && last.at === event.at && last.seq === event.seq
+    if (sameStep) this.markers.pop()
+    this.markers.push(marker)
+  }
+
+  private addMarker(event: TraceEvent, facts: DistributiveOmit<TimelineMarker, 'id' | 'at' | 'seq'>): void {
+    this.markers.push({ id: event.id, at: event.at, seq: event.seq, ...facts })
+  }
+}
+
+type DistributiveOmit<T, K extends PropertyKey> = T extends unknown ? Omit<T, K> : never

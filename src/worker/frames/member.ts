@@ -1,0 +1,183 @@
+import { idToHex, ID_NONE, type Id64 } from '../../base/id64.ts'
+import type { RaftStatus } from '../../etcd/raft/status.ts'
+import type { SimMember } from '../../sim/cluster/member.ts'
+import { parseWalSegmentPath } from '../../etcd/wal/segment-name.ts'
+import type { Simulation } from '../../sim/cluster/simulation.ts'
+import type {
+  ElectionVotesView,
+  DiskView,
+  MemberView,
+  PeerProgressView,
+  QuorumCheckView,
+  ElectionTimerView,
+} from '../../model/frames/world.ts'
+import { configuredQuorum } from '../../model/recording/configured-quorum.ts'
+import type { Name } from '../../model/input/input.ts'
+import { buildKeyListView } from './key-list.ts'
+import { splitLogByTerm } from './term-runs.ts'
+
+/** Builds the page's view of a member. A member that is down shows the state on its disk. */
+export function buildMemberView(sim: Simulation, member: SimMember): MemberView {
+  return member.server === null ? projectDown(sim, member) : projectRunning(sim, member)
+}
+
+function projectRunning(sim: Simulation, member: SimMember): MemberView {
+  const server = member.server
+  if (server === null) return projectDown(sim, member)
+  const { node } = server
+  const status = node.status()
+  const first = node.firstIndex
+  return {
+    name: member.name,
+    id: idToHex(member.id),
+    clusterId: idToHex(member.identity.clusterId),
+    status: member.status,
+    isLearner: member.membershipStatus === 'learner',
+    isVoter: member.membershipStatus === 'voter',
+    unstarted: member.unstarted,
+    ...(member.identity.replaces !== undefined && { replaces: member.identity.replaces }),
+    role: status.role,
+    term: status.term,
+    vote: nameOf(sim, status.vote),
+    lead: nameOf(sim, status.lead),
+    believesItLeads: server.isLeader,
+    voterSets: [status.voters, status.votersOutgoing]
+      .filter((ids) => ids.length > 0)
+      .map((ids) => {
+        const names = namesInMemberOrder(sim, ids)
+        return {
+          names,
+          quorum: configuredQuorum(sim.config, ids.length),
+          ...(names.length < ids.length && { isIncomplete: true as const }),
+        }
+      }),
+    runs: splitLogByTerm(first, status.lastIndex, (index) => node.term(index)),
+    firstIndex: first,
+    last: { index: status.lastIndex, term: status.lastTerm },
+    durable: server.durableIndex,
+    commit: status.committed,
+    applied: server.applied,
+    revision: server.kv.rev,
+    list: buildKeyListView(server.kv, member.lastKvStore),
+    timer: timerOf(member, status),
+    quorumCheck: quorumCheckOf(sim, member, status),
+    ballots: ballotsOf(sim, status),
+    transferee: nameOf(sim, status.leadTransferee),
+    progress: status.role === 'leader' ? progressOf(sim, status) : null,
+    disk: diskOf(sim, member),
+    tickMicros: member.tickMicros,
+  }
+}
+
+/** Builds the view of a stopped member from its disk: a follower in its persisted term. */
+function projectDown(sim: Simulation, member: SimMember): MemberView {
+  const kept = member.diskState
+  const entries = kept?.entries ?? []
+  const before = kept?.snapshot ?? { index: 0, term: 0 }
+  const first = before.index + 1
+  const last = entries.at(-1) ?? before
+  return {
+    name: member.name,
+    id: idToHex(member.id),
+    clusterId: idToHex(member.identity.clusterId),
+    status: 'down',
+    isLearner: member.membershipStatus === 'learner',
+    isVoter: member.membershipStatus === 'voter',
+    unstarted: member.unstarted,
+    ...(member.identity.replaces !== undefined && { replaces: member.identity.replaces }),
+    role: 'follower',
+    term: kept?.hardState.term ?? 0,
+    vote: kept === null ? null : nameOf(sim, kept.hardState.vote),
+    lead: null,
+    believesItLeads: false,
+    voterSets: [],
+    runs: splitLogByTerm(first, last.index, (index) => entries[index - first]?.term ?? 0),
+    firstIndex: first,
+    last: { index: last.index, term: last.term },
+    durable: last.index,
+    commit: kept?.hardState.commit ?? 0,
+    applied: 0,
+    revision: 0,
+    list: buildKeyListView(member.lastKvStore, null),
+    timer: null,
+    quorumCheck: null,
+    ballots: null,
+    transferee: null,
+    progress: null,
+    disk: diskOf(sim, member),
+    tickMicros: member.tickMicros,
+  }
+}
+
+/** Computes the election timer. It counts whole ticks, so it started at the member's last tick before the reset. */
+function timerOf(member: SimMember, status: RaftStatus): ElectionTimerView | null {
+  if (status.role === 'leader' || member.status !== 'running') return null
+  const tick = member.tickMicros
+  const startedAt = member.nextTickAt - (status.electionElapsed + 1) * tick
+  return { startedAt: Math.max(0, startedAt), firesAt: startedAt + status.randomizedElectionTimeout * tick }
+}
+
+function quorumCheckOf(sim: Simulation, member: SimMember, status: RaftStatus): QuorumCheckView | null {
+  if (status.role !== 'leader' || !sim.config.checkQuorum) return null
+  const tick = member.tickMicros
+  const startedAt = member.nextTickAt - (status.electionElapsed + 1) * tick
+  const active = status.progress.filter(({ id, recentActive }) => recentActive || id === status.id)
+  return {
+    startedAt: Math.max(0, startedAt),
+    checksAt: startedAt + status.electionTimeout * tick,
+    active: namesInMemberOrder(
+      sim,
+      active.map(({ id }) => id),
+    ),
+    quorum: status.quorum,
+  }
+}
+
+function ballotsOf(sim: Simulation, status: RaftStatus): ElectionVotesView | null {
+  if (status.role !== 'candidate' && status.role !== 'pre-candidate') return null
+  const pre = status.role === 'pre-candidate'
+  return {
+    pre,
+    term: pre ? status.term + 1 : status.term,
+    quorum: status.quorum,
+    voters: namesInMemberOrder(sim, status.voters),
+    outgoing: namesInMemberOrder(sim, status.votersOutgoing),
+    votes: status.votes.map(([id, granted]) => ({ voter: nameOf(sim, id) ?? idToHex(id), granted })),
+  }
+}
+
+function progressOf(sim: Simulation, status: RaftStatus): readonly PeerProgressView[] {
+  const views: PeerProgressView[] = []
+  for (const { name, id } of sim.members) {
+    const peer = status.progress.find((progress) => progress.id === id)
+    if (peer === undefined || id === status.id) continue
+    const { state, match, next, paused, inflight, recentActive } = peer
+    views.push({ peer: name, state, match, next, paused, inflight, recentActive })
+  }
+  return views
+}
+
+function diskOf(sim: Simulation, member: SimMember): DiskView {
+  let walBytes = 0
+  let durableBytes = 0
+  let segmentFill = 0
+  for (const { bytes, durableBytes: durable } of member.disk.list(isSegment)) {
+    walBytes += bytes
+    durableBytes += durable
+    segmentFill = Math.min(1, bytes / sim.config.walSegmentBytes)
+  }
+  return { fsyncMicros: member.fsyncMicros, sync: member.sync, walBytes, durableBytes, segmentFill }
+}
+
+function nameOf(sim: Simulation, id: Id64): Name | null {
+  return id === ID_NONE ? null : (sim.memberById(id)?.name ?? idToHex(id))
+}
+
+/** Returns the names of the given member IDs, in member order. */
+export function namesInMemberOrder(sim: Simulation, ids: readonly Id64[]): readonly Name[] {
+  return sim.members.filter(({ id }) => ids.includes(id)).map(({ name }) => name)
+}
+
+function isSegment(path: string): boolean {
+  return parseWalSegmentPath(path) !== null
+}

@@ -1,0 +1,225 @@
+import { idToHex } from '../../base/id64.ts'
+import { configuredQuorum } from '../../model/recording/configured-quorum.ts'
+import type { RaftStatus } from '../../etcd/raft/status.ts'
+import type { Simulation } from '../../sim/cluster/simulation.ts'
+import type {
+  ClientView,
+  ClusterView,
+  JointConfigView,
+  NetworkLinksView,
+  MemberView,
+  MembershipView,
+  ClientRequestView,
+  InvariantViolationView,
+  World,
+} from '../../model/frames/world.ts'
+import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
+import type { WriteOutcome } from '../../model/claims/claim.ts'
+import type { Name } from '../../model/input/input.ts'
+import type { WriteOutcomeIndex } from '../explain/write-outcomes.ts'
+import type { PickedRequest } from '../picked-request.ts'
+import { abridge } from '../../model/events/abridge.ts'
+import { buildMemberView, namesInMemberOrder } from './member.ts'
+import { reuseIfEqual } from './reuse-if-equal.ts'
+
+/** Data derived from a run that is not part of its simulation state: violations, checker count and write outcomes. */
+export interface RunAnalysis {
+  readonly violations: readonly InvariantViolationView[]
+  readonly checkers: number | null
+  readonly outcomes: WriteOutcomeIndex
+  readonly picked?: PickedRequest | undefined
+}
+
+/** Cache of client views. Client records are immutable, so each needs only one. */
+const CLIENT_VIEWS = new WeakMap<Simulation['clients'][number], ClientView>()
+const IDLE_USER_CLIENT: Simulation['clients'][number] = {
+  name: USER_CLIENT_NAME,
+  requests: [],
+  files: new Map(),
+  deferredTasks: null,
+}
+const WORLD_PARTS = ['members', 'links', 'clients', 'cluster', 'violations'] as const
+/** Number of a client's recent requests to show, in addition to the user's own. */
+const REQUESTS_SHOWN = 6
+
+/**
+ * Projects the simulation into the `World` that the page renders. Unchanged parts reuse the objects of `before`, so
+ * `===` shows what needs redrawing. Only members for which `mayDiffer` is true are recomputed.
+ */
+export function buildWorldFromSim(
+  sim: Simulation,
+  known: RunAnalysis,
+  before?: World,
+  mayDiffer: (member: Name) => boolean = () => true,
+): World {
+  const members = sim.members.map((member, i) => {
+    const known = before?.members[i]
+    return known !== undefined && !mayDiffer(member.name)
+      ? known
+      : reuseIfEqual(known, buildMemberView(sim, member))
+  })
+  const { outcomes, violations, picked } = known
+  const { length } = sim.trace
+  const clients = clientsOf(sim).map((client, i) =>
+    reuseIfEqual(
+      before?.clients[i],
+      withOutcomes(projectClient(picked?.narrow(client) ?? client, sim), (request) =>
+        outcomes.outcomeOf(request, length),
+      ),
+    ),
+  )
+  const world: World = {
+    members: sameElements(before?.members, members),
+    links: reuseIfEqual(before?.links, projectLinks(sim)),
+    clients: sameElements(before?.clients, clients),
+    cluster: reuseIfEqual(before?.cluster, {
+      ...projectCluster(sim, members, known),
+      ...(picked && { picked: picked.view }),
+    }),
+    violations,
+  }
+  const isSame = (part: keyof World): boolean => world[part] === before?.[part]
+  return before !== undefined && WORLD_PARTS.every(isSame) ? before : world
+}
+
+function sameElements<T>(before: readonly T[] | undefined, after: readonly T[]): readonly T[] {
+  const same = before?.length === after.length && after.every((element, i) => element === before[i])
+  return same ? before : after
+}
+
+function projectLinks(sim: Simulation): NetworkLinksView {
+  const { groups, cuts, lossPermille } = sim.links
+  return { groups, cuts, lossPermille }
+}
+
+/**
+ * Returns the clients with the user's first. It is present even before any request, so that the user can write from its
+ * card.
+ */
+function clientsOf(sim: Simulation): Simulation['clients'] {
+  const { clients } = sim
+  const user = clients.find(({ name }) => name === USER_CLIENT_NAME) ?? IDLE_USER_CLIENT
+  return [user, ...clients.filter((client) => client !== user)]
+}
+
+function projectClient(client: Simulation['clients'][number], { members }: Simulation): ClientView {
+  const known = CLIENT_VIEWS.get(client)
+  if (known !== undefined) return known
+  const from = client.requests.length - REQUESTS_SHOWN
+  const shown = client.requests.filter(({ byUser }, i) => byUser || i >= from)
+  const requests = shown.map((one): ClientRequestView => {
+    const { request, what, to, byUser, sentAt, deadline, state, doneAt, text, value, revision } = one
+    const { count: responseCount, last } = one.received
+    const eventCount = last.flatMap((response) => (response.kind === 'watch' ? response.events : [])).length
+    const about = 'id' in what ? members.find(({ id }) => idToHex(id) === what.id)?.name : undefined
+    const view = {
+      request,
+      what,
+      to,
+      ...(about !== undefined && { about }),
+      byUser,
+      sentAt,
+      deadline,
+      state,
+      doneAt,
+      text,
+      value,
+      revision,
+      responseCount,
+      ...(eventCount > 0 && last.length === responseCount && { eventCount }),
+      outcome: null,
+    }
+    // The keys panel shows the whole reply to the user's own request.
+    return byUser ? view : abridge(view)
+  })
+  const view = {
+    name: client.name,
+    requests,
+    ...(client.deferredTasks !== null && { stalled: true as const }),
+  }
+  CLIENT_VIEWS.set(client, view)
+  return view
+}
+
+/** Adds what the client cannot know: whether a write that got no response was committed later. */
+function withOutcomes(client: ClientView, findOutcome: (request: number) => WriteOutcome | null): ClientView {
+  let changed = false
+  const requests = client.requests.map((one) => {
+    const outcome = one.state === 'timeout' || one.state === 'lost' ? findOutcome(one.request) : null
+    changed ||= outcome !== null
+    return outcome === null ? one : { ...one, outcome }
+  })
+  return changed ? { ...client, requests } : client
+}
+
+/**
+ * Builds the cluster summary. The leader has a quorum if enough voters in its term, including itself, name it as their
+ * leader.
+ */
+function projectCluster(
+  sim: Simulation,
+  members: readonly MemberView[],
+  { checkers, outcomes }: RunAnalysis,
+): ClusterView {
+  const leader = sim.leader()
+  const running = members.filter(({ status }) => status === 'running')
+  const source = leader ?? sim.members.find(({ server }) => server !== null)
+  const contactMember =
+    leader?.name ?? running.find(({ isVoter }) => isVoter)?.name ?? running[0]?.name ?? null
+  const joint = jointOf(sim, source?.server?.node.status())
+  const voting =
+    joint?.incoming ??
+    sim.members.filter(({ membershipStatus }) => membershipStatus === 'voter').map(({ name }) => name)
+  const voters = voting.length
+  const quorum = configuredQuorum(sim.config, voters)
+  const view = members.find(({ name }) => name === leader?.name)
+  const followers = running.filter(
+    ({ name, lead, term }) => voting.includes(name) && lead === view?.name && term === view?.term,
+  )
+  const memberships = sim.members.map(({ name, id, membershipStatus, unstarted }) => ({
+    name,
+    membership: membershipStatus,
+    unstarted,
+    peerURLs: source?.server?.membership.member(id)?.peerURLs ?? [],
+    ...connectionOf(sim, contactMember, name),
+  }))
+  return {
+    leader: view?.name ?? null,
+    leaderHasQuorum: view !== undefined && followers.length >= quorum,
+    joint,
+    term: Math.max(0, ...running.map(({ term }) => term)),
+    revision: Math.max(0, ...running.map(({ revision }) => revision)),
+    voters,
+    quorum,
+    running: running.filter(({ name }) => voting.includes(name)).length,
+    checkers,
+    committed: outcomes.committed(sim.trace.length),
+    contactMember,
+    memberships,
+  }
+}
+
+function jointOf(sim: Simulation, status: RaftStatus | undefined): JointConfigView | null {
+  if (status === undefined || status.votersOutgoing.length === 0) return null
+  const { voters, votersOutgoing } = status
+  // A voter added only in a forked history has no machine, but still counts.
+  const all = (ids: RaftStatus['voters']) => [
+    ...namesInMemberOrder(sim, ids),
+    ...ids.filter((id) => sim.memberById(id) === undefined).map((id) => sim.nameOf(id)),
+  ]
+  return {
+    incoming: all(voters),
+    outgoing: all(votersOutgoing),
+    outgoingQuorum: configuredQuorum(sim.config, votersOutgoing.length),
+  }
+}
+
+function connectionOf(
+  sim: Simulation,
+  asked: Name | null,
+  name: Name,
+): Pick<MembershipView, 'connectedSince' | 'countsAfter'> {
+  return asked === null || asked === name
+    ? { connectedSince: null, countsAfter: null }
+    : { connectedSince: sim.connectedSince(asked, name), countsAfter: sim.connectionHealthyAt(asked, name) }
+}
