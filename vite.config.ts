@@ -127,7 +127,7 @@ function customElementPlugin(): Plugin {
     name: 'element',
     apply: 'build',
     async generateBundle() {
-      const source = await bundleScript('embed/element/etcd-scope.ts')
+      const source = await bundleScript('embed/etcd-scope.ts')
       this.emitFile({ type: 'asset', fileName: 'etcd-scope.js', source })
     },
   }

@@ -10,7 +10,7 @@ import { measureLayoutShift } from '../e2e/layout-shift.ts'
 import { BROWSER_ARGS, findBrowser } from '../tools/find-browser.mjs'
 import { serveStaticFiles } from '../tools/serve.mjs'
 import { findBuiltFont, loadSite } from '../tools/build/prerendered-site.mjs'
-import { formatSnippet, playgroundAttributes, type EmbedAttribute } from '../src/embed/element/snippet.ts'
+import { formatSnippet, playgroundAttributes, type EmbedAttribute } from '../src/embed/snippet.ts'
 import type { BenchResult } from './engine.ts'
 import { measureMainThread } from './page.ts'
 

@@ -1,4 +1,4 @@
-import type { Etcdscope } from '../src/embed/element/api.d.ts'
+import type { Etcdscope } from '../src/embed/api.d.ts'
 import { rotateColumns } from '../tests/support/scale.ts'
 import { axeViolations } from './axe.ts'
 import { locateMemberButton, locateMemberButtons } from './user-actions.ts'

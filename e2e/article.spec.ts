@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import type { Locator } from '@playwright/test'
 
-import type { EtcdScopeElement } from '../src/embed/element/api.d.ts'
+import type { EtcdScopeElement } from '../src/embed/api.d.ts'
 import { axeViolations } from './axe.ts'
 import { serveEmbedHostPage } from './servers.ts'
 import { expect, test } from './site.ts'

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 
-import type { Etcdscope } from '../src/embed/element/api.d.ts'
+import type { Etcdscope } from '../src/embed/api.d.ts'
 import { axeViolations } from './axe.ts'
 import { expect, test } from './site.ts'
 import { forEachInputDevice, readLastInput } from './user-actions.ts'

@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test'
 
-import type { DrawnFrame, Etcdscope } from '../src/embed/element/api.d.ts'
+import type { DrawnFrame, Etcdscope } from '../src/embed/api.d.ts'
 import { DEMO_IDS, type DemoId } from '../src/model/steps/demos.ts'
 import { rotateColumns } from '../tests/support/scale.ts'
 import { axeViolations } from './axe.ts'

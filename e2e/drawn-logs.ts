@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 
-import type { Etcdscope } from '../src/embed/element/api.d.ts'
+import type { Etcdscope } from '../src/embed/api.d.ts'
 
 /**
  * Returns the terms of each member's drawn entries from left to right, by member name. Of two runs side by side, `run`

@@ -1,6 +1,6 @@
 import type { FrameLocator, Page } from '@playwright/test'
 
-import type { EtcdScopeElement } from '../src/embed/element/api.d.ts'
+import type { EtcdScopeElement } from '../src/embed/api.d.ts'
 import { rotateColumns } from '../tests/support/scale.ts'
 import { watchForElement } from './brief-state.ts'
 import { serveEmbedHostPage } from './servers.ts'

@@ -1,4 +1,4 @@
-import type { EtcdScopeElement, MomentSnapshot } from '../src/embed/element/api.d.ts'
+import type { EtcdScopeElement, MomentSnapshot } from '../src/embed/api.d.ts'
 import { holdHttpRequests } from './hold-requests.ts'
 import { serveEmbedHostPage } from './servers.ts'
 import { expect, test } from './site.ts'

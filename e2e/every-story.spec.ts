@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 
 import { LANGS, type Lang } from '../src/base/lang.ts'
-import { EMBED_HEIGHT } from '../src/embed/element/frame-url.ts'
+import { EMBED_HEIGHT } from '../src/embed/frame-url.ts'
 import { getPlaylistLinks } from '../src/story/guide.ts'
 import { isFaqEntry, pageNameToStoryRef } from '../src/story/source.ts'
 import { readGuide } from '../src/node/cli/read-guide.ts'

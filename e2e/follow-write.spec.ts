@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 
-import type { Etcdscope } from '../src/embed/element/api.d.ts'
+import type { Etcdscope } from '../src/embed/api.d.ts'
 import { expect, test } from './site.ts'
 
 /** Sends a write to the paused default cluster, and starts following it. */

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 
-import { formatSnippet } from '../src/embed/element/snippet.ts'
+import { formatSnippet } from '../src/embed/snippet.ts'
 import { serveEmbedHostPage } from './servers.ts'
 import { expect, test } from './site.ts'
 import { measureLayoutShift } from './layout-shift.ts'

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 
-import type { Etcdscope } from '../src/embed/element/api.d.ts'
+import type { Etcdscope } from '../src/embed/api.d.ts'
 import { IS_NIGHTLY_SCALE } from '../tests/support/scale.ts'
 import { axeViolations } from './axe.ts'
 import { expect, test } from './site.ts'

@@ -1,7 +1,7 @@
 import type { Browser, Page } from '@playwright/test'
 import { gzipSync } from 'node:zlib'
 
-import type { Etcdscope } from '../src/embed/element/api.d.ts'
+import type { Etcdscope } from '../src/embed/api.d.ts'
 import { DEFAULT_RECORDING } from '../src/model/recording/default-recordings.ts'
 import { decodeSessionRecording, findRecordingName } from '../src/story/recorded-session.ts'
 import { readGuide, readSession } from '../src/node/cli/read-guide.ts'

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 
-import type { DrawnFrame, Etcdscope } from '../src/embed/element/api.d.ts'
+import type { DrawnFrame, Etcdscope } from '../src/embed/api.d.ts'
 import { runClockUntil, stopClock } from './page-clock.ts'
 import { expect, test } from './site.ts'
 

@@ -8,7 +8,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { gzipSync } from 'node:zlib'
 
-import type { Etcdscope } from '../src/embed/element/api.d.ts'
+import type { Etcdscope } from '../src/embed/api.d.ts'
 import { readFixtureArchive } from '../tests/support/real-files.ts'
 import { rotateColumns } from '../tests/support/scale.ts'
 import { axeViolations } from './axe.ts'

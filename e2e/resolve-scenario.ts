@@ -1,6 +1,6 @@
 import { resolveRunFromUrlHash, parseUrlHash } from '../src/web/api/url-state.ts'
 import { createPublicApi } from '../src/web/api/js-api.ts'
-import type { Etcdscope } from '../src/embed/element/api.d.ts'
+import type { Etcdscope } from '../src/embed/api.d.ts'
 import { createSession } from '../src/web/session/create-session.ts'
 import type { Recording } from '../src/model/recording/recording.ts'
 import { parseRecording } from '../src/model/recording/recording-parse.ts'

@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test'
 
-import type { Etcdscope } from '../src/embed/element/api.d.ts'
+import type { Etcdscope } from '../src/embed/api.d.ts'
 import { axeViolations } from './axe.ts'
 import { readDrawnTexts } from './drawn-texts.ts'
 import { expect, test } from './site.ts'

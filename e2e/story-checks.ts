@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 
-import type { DrawnFrame } from '../src/embed/element/api.d.ts'
+import type { DrawnFrame } from '../src/embed/api.d.ts'
 import {
   findMissingSubjects,
   findUnshownStatements,

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test'
 import fc from 'fast-check'
 import { isDeepStrictEqual } from 'node:util'
 
-import type { Etcdscope } from '../src/embed/element/api.d.ts'
+import type { Etcdscope } from '../src/embed/api.d.ts'
 import { caseCount, IS_NIGHTLY_SCALE } from '../tests/support/scale.ts'
 import { FIRST_FUZZ_SEED } from '../tests/support/seeds.ts'
 import { locatePageLink, advanceTime, locateMemberButton, locateMemberButtons } from './user-actions.ts'

@@ -1,6 +1,6 @@
 import { expect, type Frame, type Locator, type Page } from '@playwright/test'
 
-import type { Etcdscope } from '../src/embed/element/api.d.ts'
+import type { Etcdscope } from '../src/embed/api.d.ts'
 import { rotateColumns } from '../tests/support/scale.ts'
 import { readTraceHash, test } from './site.ts'
 

@@ -6,27 +6,31 @@ import { fileURLToPath } from 'node:url'
 /** The top-level folders of `src`, and the folders and packages that each may import. Tests are exempt. */
 const MAY_IMPORT = {
   base: '',
-  model: 'base @noble/hashes valibot fflate marked',
+  model: 'base @noble/hashes valibot fflate',
+  story: 'base model @noble/hashes marked',
+  playback: 'base model',
   etcd: 'base model @noble/hashes fflate',
-  sim: 'base model etcd @noble/hashes',
-  worker: 'base model etcd sim @noble/hashes fflate',
-  embed: 'base model',
-  web: 'base model embed react react-dom zustand xstate @xstate/react d3 lucide-react radix-ui valibot minisearch uqr svg-path-bbox @fontsource-variable',
+  sim: 'base model story etcd @noble/hashes',
+  worker: 'base model story playback etcd sim @noble/hashes fflate',
+  i18n: 'base model story',
+  renderer: 'base model story playback i18n d3 svg-path-bbox',
+  embed: 'base model i18n',
+  web: 'base model story playback i18n renderer embed react react-dom zustand xstate @xstate/react d3 lucide-react radix-ui valibot minisearch uqr svg-path-bbox @fontsource-variable',
   node: '.*',
 }
 
 /** Layers within a folder, lowest first. A subfolder may import only from lower layers. */
 const LAYERS = {
-  etcd: ['raft disk lease mvcc backend snap etcdctl', 'wal', 'server', 'datadir'],
+  etcd: ['pb', 'raft disk lease mvcc backend snap etcdctl', 'wal', 'server', 'datadir'],
   sim: ['cluster', 'script compare', 'story'],
-  web: ['search', 'i18n', 'renderer', 'session', 'ui api', 'boot', 'app'],
+  web: ['session', 'ui api', 'boot', 'app'],
 }
 
 /** The parts of a feature. Each may import what the named core folder may, that folder itself, and the listed parts. */
 const FEATURE_PARTS = {
-  model: ['model', 'model'],
+  model: ['story', 'model'],
   worker: ['worker', 'model worker'],
-  i18n: ['web', 'model i18n'],
+  i18n: ['i18n', 'model i18n'],
   web: ['web', 'model i18n web'],
 }
 const REGISTRY = '^src/features/[^/]+$'

@@ -1,4 +1,4 @@
-import type { DrawnFrame, Etcdscope } from '../../src/embed/element/api.d.ts'
+import type { DrawnFrame, Etcdscope } from '../../src/embed/api.d.ts'
 import type { DemoId } from '../../src/model/steps/demos.ts'
 import { expect, test } from '../site.ts'
 

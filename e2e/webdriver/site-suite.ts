@@ -5,7 +5,7 @@ import { Key } from 'selenium-webdriver'
 import sharp, { type Sharp } from 'sharp'
 import { afterAll, beforeEach, expect, test } from 'vitest'
 
-import type { Etcdscope } from '../../src/embed/element/api.d.ts'
+import type { Etcdscope } from '../../src/embed/api.d.ts'
 import {
   installBinaryOrSkip,
   runAtLowPriority,

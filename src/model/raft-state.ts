@@ -18,3 +18,33 @@ export type VoteRejectReason = 'stale-log' | 'already-voted' | 'has-leader' | 'l
  * the cluster.
  */
 export type ProposalDropReason = 'handover' | 'no-leader' | 'removed'
+
+/** Raft message types, indexed by their protobuf enum value. */
+export const MESSAGE_TYPES = [
+  'MsgHup',
+  'MsgBeat',
+  'MsgProp',
+  'MsgApp',
+  'MsgAppResp',
+  'MsgVote',
+  'MsgVoteResp',
+  'MsgSnap',
+  'MsgHeartbeat',
+  'MsgHeartbeatResp',
+  'MsgUnreachable',
+  'MsgSnapStatus',
+  'MsgCheckQuorum',
+  'MsgTransferLeader',
+  'MsgTimeoutNow',
+  'MsgReadIndex',
+  'MsgReadIndexResp',
+  'MsgPreVote',
+  'MsgPreVoteResp',
+  'MsgStorageAppend',
+  'MsgStorageAppendResp',
+  'MsgStorageApply',
+  'MsgStorageApplyResp',
+  'MsgForgetLeader',
+] as const
+
+export type MessageType = (typeof MESSAGE_TYPES)[number]

@@ -1,6 +1,5 @@
 import type { SimMicros } from '../model/position.ts'
-import type { PlaybackSpeed } from '../web/session/store/app-state.ts'
-import type { HoldKinds } from './playhead.ts'
+import type { HoldKinds, PlaybackSpeed } from './playhead.ts'
 
 /**
  * Snapshot of the playhead's position and motion at one frame, from which another thread can extrapolate it for a

@@ -2,7 +2,33 @@ import type { PacingSegment } from '../model/frames/episode.ts'
 import { buildPlaybackPacing, type PlaybackPacing } from './speed/pacing.ts'
 import { END_OF_INSTANT_SEQ, type Pos, type SimMicros } from '../model/position.ts'
 import type { Recording } from '../model/recording/recording.ts'
-import type { PlaybackPace, PlaybackSpeed } from '../web/session/store/app-state.ts'
+
+/** Simulated seconds per real second, or automatic pacing. */
+export type PlaybackSpeed = 'auto' | number
+
+export interface PlaybackPace {
+  /** Simulated seconds per real second. */
+  readonly speed: number
+  readonly reason: PlaybackPaceReason
+}
+
+export type PlaybackPaceReason =
+  | 'election'
+  | 'rejection'
+  | 'write'
+  | 'truncation'
+  | 'step-down'
+  | 'fault'
+  | 'replay'
+  | 'handover'
+  | 'snapshot'
+  | 'idle'
+  | 'leaderless'
+  | 'after-action'
+  | 'holding'
+  | 'held'
+  | 'fixed'
+  | 'paused'
 
 /** The minimum progress in simulated microseconds per ms of playback, which is far slower than the longest hold. */
 const MIN_PROGRESS = 1e-5

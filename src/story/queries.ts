@@ -7,10 +7,26 @@ import type { SequenceData } from '../model/panels/sequence.ts'
 import type { TimelineMarker } from '../model/frames/timeline-marker.ts'
 import type { StorageView } from '../model/frames/storage.ts'
 import type { CaptionValues } from './caption-value.ts'
-import type { DueScriptLine } from './story.ts'
+import type { DueScriptLine, ExerciseGrade, PlayedStory } from './story.ts'
 import type { Pos, SimMicros } from '../model/position.ts'
 import type { Recording } from '../model/recording/recording.ts'
 import type { EntryView, Flight, World } from '../model/frames/world.ts'
+
+declare module '../model/protocol/queries.ts' {
+  interface WorkerQueries {
+    'play-story': { request: PlayStoryQuery; response: PlayedStory }
+    'check-goal': { request: GoalCheckQuery; response: GoalCheckResult }
+    /** Grades a user's run of an exercise. `text` is the exercise's page. */
+    'grade-run': { request: { text: string; recording: Recording; until: Pos }; response: ExerciseGrade }
+    /** Finds the time at which two runs diverge. The response is null if they do not by `until`. */
+    'find-divergence': {
+      request: { a: Recording; b: Recording; until: SimMicros }
+      response: SimMicros | null
+    }
+    /** Renders a still frame for each step of a played story, for printing. */
+    'story-stills': { request: { story: PlayedStory }; response: readonly StillFrame[] }
+  }
+}
 
 /** A query that plays a story page. On failure, the error names the offending line. */
 export interface PlayStoryQuery {

@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { beforeEach, expect, test } from 'vitest'
 
-import { formatSnippet, playgroundAttributes } from '../../src/embed/element/snippet.ts'
+import { formatSnippet, playgroundAttributes } from '../../src/embed/snippet.ts'
 import { installBinaryOrSkip } from './install.ts'
 import { hugoBinary } from './programs.ts'
 

@@ -1,4 +1,4 @@
-import type { DrawnMark } from '../../src/embed/element/api.d.ts'
+import type { DrawnMark } from '../../src/embed/api.d.ts'
 
 type Mark = Pick<DrawnMark, 'kind' | 'member' | 'text'>
 

@@ -2,6 +2,7 @@ import { assert, defined } from '../../src/base/assert.ts'
 import { decodeUtf8, encodeUtf8 } from '../../src/base/bytes.ts'
 import { idToBigint, id64 } from '../../src/base/id64.ts'
 import { Rng } from '../../src/base/rng.ts'
+import type { MessageType } from '../../src/model/raft-state.ts'
 import {
   type ConfChangeType,
   type ConfChangeV2,
@@ -9,7 +10,6 @@ import {
   type Entry,
   type Message,
   createRaftMessage,
-  type MessageType,
 } from '../../src/etcd/pb/raftpb.ts'
 import { confChangeFromEntry } from '../../src/etcd/raft/confchange/conf-change-v2.ts'
 import { BASE_RAFT_OPTIONS } from './plain-options.ts'

@@ -13,7 +13,7 @@ export function devSitePlugin(fontUrl: string): Plugin {
       let site: ReturnType<typeof loadSite> | null = null
       watcher.on('all', () => (site = null))
       const render = async (path: string): Promise<string | null> => {
-        if (path === 'etcd-scope.js') return bundleScript('embed/element/etcd-scope.ts')
+        if (path === 'etcd-scope.js') return bundleScript('embed/etcd-scope.ts')
         // The Markdown files in `guide/` are modules of the app.
         if (!path.startsWith('guide/') || path.endsWith('.md')) return null
         return (await (site ??= loadSite(fontUrl))).renderFile(path)

@@ -44,7 +44,7 @@ export function buildNpmPackage(folder) {
     files: [...TYPES, 'static', 'command', 'layouts', 'hugo.yaml', 'docs', 'NOTICE', 'CHANGELOG.md'],
   }
   writeFileSync(join(folder, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`)
-  for (const file of TYPES) cpSync(join(root, 'src/embed/element', file), join(folder, file))
+  for (const file of TYPES) cpSync(join(root, 'src/embed', file), join(folder, file))
   for (const file of ['LICENSE', 'NOTICE', 'CHANGELOG.md']) cpSync(join(root, file), join(folder, file))
   cpSync(join(root, 'hugo'), folder, { recursive: true })
   cpSync(join(root, 'docs'), join(folder, 'docs'), {
@@ -59,7 +59,7 @@ export function buildNpmPackage(folder) {
   writeFileSync(
     join(folder, 'README.md'),
     unlinkGuide(readme)
-      .replaceAll('](../src/embed/element/', '](')
+      .replaceAll('](../src/embed/', '](')
       .replace(/\]\((?=[\w-]+\.md)/g, '](docs/'),
   )
 }

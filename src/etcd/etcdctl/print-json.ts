@@ -1,7 +1,8 @@
 import { assertNever } from '../../base/assert.ts'
 import { idToHex, ID_NONE } from '../../base/id64.ts'
-import { type Permission, PERMISSION_TYPES } from '../pb/authpb.ts'
-import { ALARM_TYPES } from '../pb/etcdserverpb.ts'
+import { PERMISSION_TYPES } from '../../model/input/client-request.ts'
+import type { Permission } from '../pb/authpb.ts'
+import { ALARM_TYPES } from '../../model/events/key-space.ts'
 import type { Member } from '../pb/membership.ts'
 import type { KeyValue } from '../pb/mvccpb.ts'
 import type {

@@ -1,7 +1,7 @@
 import { assertNever } from '../../base/assert.ts'
 import { decodeUtf8 } from '../../base/bytes.ts'
 import { idToHex } from '../../base/id64.ts'
-import type { PermissionType } from '../pb/authpb.ts'
+import type { PermissionType } from '../../model/input/client-request.ts'
 import type { Member } from '../pb/membership.ts'
 import type { KeyValue } from '../pb/mvccpb.ts'
 import type { ApiResponse, MembersResponse, StatusResponse, WatchResponse } from '../pb/rpcpb.ts'

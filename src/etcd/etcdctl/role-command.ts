@@ -1,5 +1,4 @@
-import { PERMISSION_TYPES } from '../pb/authpb.ts'
-import type { KeyRangeOption } from '../../model/input/client-request.ts'
+import { type KeyRangeOption, PERMISSION_TYPES } from '../../model/input/client-request.ts'
 import { sendAuthRequest, runAuthChangeCommand, requireNameArg } from './auth-request.ts'
 import type { EtcdctlCommandSpec } from './command-spec.ts'
 import type { EtcdctlInvocation } from './invocation.ts'

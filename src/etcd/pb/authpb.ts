@@ -1,10 +1,7 @@
 import * as pb from './schema.ts'
+import { PERMISSION_TYPES, type PermissionType } from '../../model/input/client-request.ts'
 
 /** Users, roles and permissions as stored in etcd's backend (authpb). */
-
-/** Permission types in protobuf enum order. */
-export const PERMISSION_TYPES = ['READ', 'WRITE', 'READWRITE'] as const
-export type PermissionType = (typeof PERMISSION_TYPES)[number]
 
 export interface Permission {
   readonly permType: PermissionType

@@ -10,7 +10,7 @@ import {
   encodeV2Request,
 } from './etcdserverpb-codec.ts'
 import { AUTH_RPC_PROTO_FIELDS, type AuthRpcName, createAuthRequest } from './auth-request.ts'
-import { PERMISSION_TYPES } from './authpb.ts'
+import { PERMISSION_TYPES } from '../../model/input/client-request.ts'
 import {
   type Compare,
   createDeleteRangeRequest,

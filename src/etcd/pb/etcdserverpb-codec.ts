@@ -1,9 +1,9 @@
 import { ID_NONE, type Id64 } from '../../base/id64.ts'
 import { ok, type Result } from '../../base/result.ts'
 import { AUTH_REQUEST_ONEOF } from './auth-request.ts'
+import { ALARM_TYPES } from '../../model/events/key-space.ts'
 import {
   ALARM_ACTIONS,
-  ALARM_TYPES,
   type AlarmRequest,
   type ClusterMemberAttrSetRequest,
   type ClusterVersionSetRequest,

@@ -1,6 +1,7 @@
 import { EMPTY_BYTES } from '../../base/bytes.ts'
 import { ID_NONE, type Id64 } from '../../base/id64.ts'
 import type { AuthRequest } from './auth-request.ts'
+import type { AlarmType } from '../../model/events/key-space.ts'
 
 /**
  * The requests that etcd proposes to Raft, as plain data with etcd's field names. See `etcdserverpb-codec.ts` for the
@@ -104,8 +105,6 @@ export interface LeaseCheckpoint {
 }
 
 export const ALARM_ACTIONS = ['GET', 'ACTIVATE', 'DEACTIVATE'] as const
-export const ALARM_TYPES = ['NONE', 'NOSPACE', 'CORRUPT'] as const
-export type AlarmType = (typeof ALARM_TYPES)[number]
 
 export interface AlarmRequest {
   readonly action: (typeof ALARM_ACTIONS)[number]

@@ -19,7 +19,8 @@ import {
   entrySize,
   messageSize,
 } from './raftpb-codec.ts'
-import { type Entry, MESSAGE_TYPES, createRaftMessage } from './raftpb.ts'
+import { MESSAGE_TYPES } from '../../model/raft-state.ts'
+import { type Entry, createRaftMessage } from './raftpb.ts'
 
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex')
 const bytesOf = (text: string): Uint8Array => new Uint8Array(Buffer.from(text.replaceAll(' ', ''), 'hex'))

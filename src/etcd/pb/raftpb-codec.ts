@@ -1,18 +1,18 @@
 import { idToBigint, type Id64, ID_NONE } from '../../base/id64.ts'
-import {
-  type ConfChange,
-  type ConfChangeSingle,
-  type ConfChangeTransition,
-  type ConfChangeType,
-  type ConfChangeV2,
-  type ConfState,
-  type Entry,
-  type EntryType,
-  type HardState,
-  type Message,
-  MESSAGE_TYPES,
-  type Snapshot,
-  type SnapshotMetadata,
+import { MESSAGE_TYPES } from '../../model/raft-state.ts'
+import type {
+  ConfChange,
+  ConfChangeSingle,
+  ConfChangeTransition,
+  ConfChangeType,
+  ConfChangeV2,
+  ConfState,
+  Entry,
+  EntryType,
+  HardState,
+  Message,
+  Snapshot,
+  SnapshotMetadata,
 } from './raftpb.ts'
 import * as pb from './schema.ts'
 

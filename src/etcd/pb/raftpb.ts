@@ -1,4 +1,5 @@
 import { ID_NONE, type Id64 } from '../../base/id64.ts'
+import type { MessageType } from '../../model/raft-state.ts'
 
 /**
  * raftpb messages as immutable plain data, with etcd's field names. Terms and indexes are safe integers. See
@@ -70,36 +71,6 @@ export interface ConfChangeV2 {
   readonly changes: readonly ConfChangeSingle[]
   readonly context: Uint8Array | null
 }
-
-/** Raft message types, indexed by their protobuf enum value. */
-export const MESSAGE_TYPES = [
-  'MsgHup',
-  'MsgBeat',
-  'MsgProp',
-  'MsgApp',
-  'MsgAppResp',
-  'MsgVote',
-  'MsgVoteResp',
-  'MsgSnap',
-  'MsgHeartbeat',
-  'MsgHeartbeatResp',
-  'MsgUnreachable',
-  'MsgSnapStatus',
-  'MsgCheckQuorum',
-  'MsgTransferLeader',
-  'MsgTimeoutNow',
-  'MsgReadIndex',
-  'MsgReadIndexResp',
-  'MsgPreVote',
-  'MsgPreVoteResp',
-  'MsgStorageAppend',
-  'MsgStorageAppendResp',
-  'MsgStorageApply',
-  'MsgStorageApplyResp',
-  'MsgForgetLeader',
-] as const
-
-export type MessageType = (typeof MESSAGE_TYPES)[number]
 
 export interface Message {
   readonly type: MessageType

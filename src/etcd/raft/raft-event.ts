@@ -4,9 +4,10 @@ import type {
   ProgressState,
   RaftRole,
   VoteRejectReason,
+  MessageType,
 } from '../../model/raft-state.ts'
 import type { Id64 } from '../../base/id64.ts'
-import type { Entry, MessageType } from '../pb/raftpb.ts'
+import type { Entry } from '../pb/raftpb.ts'
 
 export type LogLevel = 'DEBUG' | 'INFO' | 'WARN' | 'ERROR'
 

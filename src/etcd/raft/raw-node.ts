@@ -1,5 +1,6 @@
 import { assert } from '../../base/assert.ts'
 import { idToHex, ID_NONE, type Id64 } from '../../base/id64.ts'
+import type { MessageType } from '../../model/raft-state.ts'
 import {
   type ConfChange,
   type ConfChangeV2,
@@ -8,7 +9,6 @@ import {
   type HardState,
   type Message,
   createRaftMessage,
-  type MessageType,
 } from '../pb/raftpb.ts'
 import type { RaftConfig } from './config.ts'
 import { asV2, confChangeToEntry } from './confchange/conf-change-v2.ts'

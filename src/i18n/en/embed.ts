@@ -1,5 +1,5 @@
 /** Strings of `<etcd-scope>`. Its script bundles them for all languages, so import little here. */
-import type { ElementMessages } from '../../embed/element/messages.ts'
+import type { ElementMessages } from '../element-messages.ts'
 
 export const elementMessages: ElementMessages = {
   start: 'Try it live',

@@ -1,4 +1,4 @@
-import type { ElementMessages } from '../../embed/element/messages.ts'
+import type { ElementMessages } from '../element-messages.ts'
 
 export const elementMessages: ElementMessages = {
   start: '动手试试',

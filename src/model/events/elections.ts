@@ -1,6 +1,5 @@
-import type { RaftRole, VoteRejectReason } from '../raft-state.ts'
+import type { RaftRole, VoteRejectReason, MessageType } from '../raft-state.ts'
 import type { TermAndIndex } from '../raft-state.ts'
-import type { MessageType } from '../../etcd/pb/raftpb.ts'
 import type { Name } from '../name.ts'
 import type { TraceEventSpecTable } from './event-spec.ts'
 

@@ -1,4 +1,3 @@
-import type { AlarmType } from '../../etcd/pb/etcdserverpb.ts'
 import type { Name } from '../name.ts'
 import type { TraceEventSpecTable } from './event-spec.ts'
 
@@ -66,3 +65,7 @@ export const KEY_SPACE_EVENT_SPECS = {
     why: { when: ({ raised, alarm }) => raised && alarm === 'NOSPACE', scene: 'space-quota' },
   },
 } satisfies TraceEventSpecTable<KeySpaceEvent>
+
+/** Alarm types in protobuf enum order. */
+export const ALARM_TYPES = ['NONE', 'NOSPACE', 'CORRUPT'] as const
+export type AlarmType = (typeof ALARM_TYPES)[number]

@@ -1,4 +1,4 @@
-import type { MessageType } from '../../etcd/pb/raftpb.ts'
+import type { MessageType } from '../raft-state.ts'
 import type { Name } from '../name.ts'
 import type { SimMicros } from '../position.ts'
 

@@ -1,8 +1,7 @@
 import { clusterVoterSets, memberVoterSets } from './voter-sets.ts'
-import type { MemberView, World } from './world.ts'
+import type { MemberView, World, CommittedEntryRange, CommittedLogView, LostEntryRange } from './world.ts'
 import type { EntryCommitStatus, EntryReplicationStatus, JointHalfTally } from '../claims/claim.ts'
 import type { Name } from '../input/input.ts'
-import { findLostEntryRange, findCommittedEntryRange } from '../../worker/explain/write-outcomes.ts'
 import { termAtIndex } from './term-at-index.ts'
 
 /** Returns the current replication and commit status of an entry, or null if no member has it. */
@@ -102,4 +101,24 @@ function countReachable(leader: Name, voters: readonly MemberView[], world: Worl
 
 function nameOf(member: MemberView): Name {
   return member.name
+}
+
+/** Returns the range of committed but lost entries that contains the given entry, or null if it was not lost. */
+export function findLostEntryRange(
+  { lost }: CommittedLogView,
+  index: number,
+  term: number,
+): LostEntryRange | null {
+  return lost.findLast((run) => run.term === term && run.from <= index && index <= run.to) ?? null
+}
+
+/**
+ * Returns the same-term range of committed entries that contains `index`. Null if the entry is uncommitted or predates
+ * the run.
+ */
+export function findCommittedEntryRange(
+  { last, runs }: Pick<CommittedLogView, 'last' | 'runs'>,
+  index: number,
+): CommittedEntryRange | null {
+  return index > last ? null : (runs.findLast((run) => run.index <= index) ?? null)
 }

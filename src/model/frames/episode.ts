@@ -1,6 +1,7 @@
 import type { Name } from '../input/input.ts'
-import type { KeyEvent } from '../../playback/episodes/key-events.ts'
 import type { Pos, SimMicros } from '../position.ts'
+import type { TraceEvent } from '../events/trace.ts'
+import type { CloseUp, StoragePart } from './storage.ts'
 
 export type SlowMotionEpisodeKind =
   | 'election'
@@ -51,4 +52,30 @@ export interface PacingSegment {
   readonly keyEvents: readonly KeyEvent[]
   /** Intervals [from, to) in which a leader hears from a quorum. The last may be open-ended (`to` is null). */
   readonly leaderIntervals: readonly { readonly from: SimMicros; readonly to: SimMicros | null }[]
+}
+
+/** An event that is captioned during playback, and for which playback may hold (docs/pacing.md). */
+export interface KeyEvent {
+  readonly event: TraceEvent
+  /** Playback ms to hold at the event's instant while its callout is read. 0 if the event is not a decision. */
+  readonly holdMs: number
+  /** The minimum playback ms between this event and the next key event. The hold is extended to reach it. */
+  readonly readMs: number
+  /**
+   * Set if this is a key event only inside `member`. `parts` are the quadrants that its caption is about. A narrow stage
+   * shows the half that has the last of them. `request` is the user's request that the event serves, if any.
+   */
+  readonly inside?: Omit<StorageTiming, 'holdMs'>
+}
+
+/** How an event is shown while its member is open. */
+export interface StorageTiming {
+  readonly holdMs: number
+  /** Null if it is shown inside every member. */
+  readonly member: Name | null
+  readonly parts: readonly StoragePart[]
+  /** The user's request that the event serves, if any. */
+  readonly request?: number
+  /** Set if only these close-ups can show the event. */
+  readonly onlyIn?: readonly CloseUp[]
 }

@@ -1,5 +1,3 @@
-import type { PermissionType } from '../../etcd/pb/authpb.ts'
-
 /** A client request, as stored in a recording. Keys and values are strings (see `decodeUtf8Losslessly` for other bytes), and 64-bit IDs are hex (`%x`). */
 export type ClientRequest =
   | KeyRequest
@@ -191,3 +189,7 @@ export function isStreamingRequest(request: ClientRequest): boolean {
 export function isMemberChange(request: ClientRequest): request is MembershipRequest {
   return request.verb === 'member-add' || request.verb === 'member-remove'
 }
+
+/** Permission types in protobuf enum order. */
+export const PERMISSION_TYPES = ['READ', 'WRITE', 'READWRITE'] as const
+export type PermissionType = (typeof PERMISSION_TYPES)[number]

@@ -1,7 +1,7 @@
 import { check, pipe, record, string } from 'valibot'
 
 import type { Rng } from '../../base/rng.ts'
-import { MESSAGE_TYPES, type MessageType } from '../../etcd/pb/raftpb.ts'
+import { MESSAGE_TYPES, type MessageType } from '../raft-state.ts'
 import { isClientName } from './client-name.ts'
 import type { ClientRequest } from './client-request.ts'
 import type { Name } from '../name.ts'

@@ -1,13 +1,13 @@
 import type { Lang } from '../../base/lang.ts'
-import { storyPosterPath } from '../../embed/element/frame-url.ts'
-import { demoPosterName, PLAYGROUND_VIEWS, playgroundPosterName } from '../../embed/element/playground.ts'
+import { storyPosterPath } from '../../embed/frame-url.ts'
+import { demoPosterName, PLAYGROUND_VIEWS, playgroundPosterName } from '../../embed/playground.ts'
 import {
   formatSnippet,
   playgroundAttributes,
   SNIPPET_FORMATS,
   SNIPPET_FORMAT_IDS,
   type EmbedAttribute,
-} from '../../embed/element/snippet.ts'
+} from '../../embed/snippet.ts'
 import { DEMO_IDS } from '../../model/steps/demos.ts'
 import type { Guide } from '../../story/guide.ts'
 import { pageNameToStoryRef } from '../../story/source.ts'

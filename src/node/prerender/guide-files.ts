@@ -1,7 +1,7 @@
 import { readSession } from '../cli/read-guide.ts'
 import { defined } from '../../base/assert.ts'
 import type { Lang } from '../../base/lang.ts'
-import { storyPosterPath, captionsScriptPath } from '../../embed/element/frame-url.ts'
+import { storyPosterPath, captionsScriptPath } from '../../embed/frame-url.ts'
 import { parseStory, playParsedStory } from '../../sim/story/play-story.ts'
 import { posterScriptPath } from '../../web/boot/story-poster.ts'
 import { type GuidePageInfo, type Guide } from '../../story/guide.ts'

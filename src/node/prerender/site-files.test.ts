@@ -33,7 +33,7 @@ test('a page with a WAL figure, a revisions figure and a playground loads at mos
     `${name}.js`,
   ])
   const texts = [
-    await bundleScript('embed/element/etcd-scope.ts'),
+    await bundleScript('embed/etcd-scope.ts'),
     ...files.map((file) => site.renderFile(`guide/en/${file}`)!),
   ]
   expect(texts.reduce((sum, text) => sum + gzipSync(text).length, 0)).toBeLessThanOrEqual(15_000)

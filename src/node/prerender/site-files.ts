@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 
 import { LANGS, LANGUAGES } from '../../base/lang.ts'
-import { galleryPath } from '../../embed/element/frame-url.ts'
+import { galleryPath } from '../../embed/frame-url.ts'
 import { ARTICLE_PAGE, pageNameToStoryRef } from '../../story/source.ts'
 import { loadTranslations } from '../../i18n/texts.ts'
 import { readGuide } from '../cli/read-guide.ts'
@@ -15,7 +15,7 @@ import {
 import { buildGalleryPage } from './gallery-page.ts'
 import { renderGuidePage } from './page-template.ts'
 import { buildHexPalettes } from './palette.ts'
-import { demoPosterName } from '../../embed/element/playground.ts'
+import { demoPosterName } from '../../embed/playground.ts'
 import { DEMO_IDS } from '../../model/steps/demos.ts'
 import { prerenderDemoFiles, prerenderPlaygroundFiles } from './figure-files.ts'
 import { guidePageTexts } from '../../i18n/guide-pages-texts.ts'

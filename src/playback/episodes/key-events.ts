@@ -4,21 +4,8 @@ import type { TraceEvent, TraceEventKind, TraceEventOf } from '../../model/event
 import type { Name } from '../../model/input/input.ts'
 import type { OpenedMember } from '../../model/frames/storage.ts'
 import { RepeatLimit } from './repeat-limit.ts'
-import { adaptHoldToCloseUp, StorageKeyEventTracker, type StorageTiming } from './storage-key-events.ts'
-
-/** An event that is captioned during playback, and for which playback may hold (docs/pacing.md). */
-export interface KeyEvent {
-  readonly event: TraceEvent
-  /** Playback ms to hold at the event's instant while its callout is read. 0 if the event is not a decision. */
-  readonly holdMs: number
-  /** The minimum playback ms between this event and the next key event. The hold is extended to reach it. */
-  readonly readMs: number
-  /**
-   * Set if this is a key event only inside `member`. `parts` are the quadrants that its caption is about. A narrow stage
-   * shows the half that has the last of them. `request` is the user's request that the event serves, if any.
-   */
-  readonly inside?: Omit<StorageTiming, 'holdMs'>
-}
+import { adaptHoldToCloseUp, StorageKeyEventTracker } from './storage-key-events.ts'
+import type { KeyEvent } from '../../model/frames/episode.ts'
 
 /** Returns the key events for one view: the inside of a member, or with null the cluster. */
 export function selectKeyEvents(all: readonly KeyEvent[], opened: OpenedMember | null): readonly KeyEvent[] {

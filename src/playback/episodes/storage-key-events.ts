@@ -5,18 +5,7 @@ import { isKubeKeyEvent } from '../../model/kubernetes/request.ts'
 import type { Name } from '../../model/name.ts'
 import type { CloseUp, StoragePart } from '../../model/frames/storage.ts'
 import { CLOSE_UP_HOLDS } from './close-up-holds.ts'
-
-/** How an event is shown while its member is open. */
-export interface StorageTiming {
-  readonly holdMs: number
-  /** Null if it is shown inside every member. */
-  readonly member: Name | null
-  readonly parts: readonly StoragePart[]
-  /** The user's request that the event serves, if any. */
-  readonly request?: number
-  /** Set if only these close-ups can show the event. */
-  readonly onlyIn?: readonly CloseUp[]
-}
+import type { StorageTiming } from '../../model/frames/episode.ts'
 
 /**
  * The hold in playback ms and the quadrants for each kind of event. A hold must cover the renderer's phases for the event

@@ -1,5 +1,6 @@
 import type { SimMicros } from '../../model/position.ts'
-import { groupByInstant, type KeyEvent } from '../episodes/key-events.ts'
+import type { KeyEvent } from '../../model/frames/episode.ts'
+import { groupByInstant } from '../episodes/key-events.ts'
 import { speedIn, type SpeedCurveSegment } from './pace-slew.ts'
 
 /** A pause of `ms` of playback time, during which the playhead crosses the single microsecond that starts at `at`. */

@@ -1,4 +1,4 @@
-import type { MessageType } from '../../etcd/pb/raftpb.ts'
+import type { MessageType } from '../../model/raft-state.ts'
 import type { Name } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
 

@@ -6,7 +6,7 @@ import type { SessionOptions } from '../session/session-options.ts'
 import { DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
 import { spawnInProcessWorker } from '../../../tests/support/in-process-worker.ts'
 import { createPublicApi } from './js-api.ts'
-import type { Etcdscope } from '../../embed/element/api.d.ts'
+import type { Etcdscope } from '../../embed/api.d.ts'
 import { until } from '../../../tests/support/until.ts'
 
 let session: Session | null = null

@@ -1,12 +1,5 @@
 import { formatHashParams } from '../../base/hash-params.ts'
-import type {
-  ApiEvent,
-  ApiEventOf,
-  ClientLine,
-  Etcdscope,
-  LoadSource,
-  ShowView,
-} from '../../embed/element/api.d.ts'
+import type { ApiEvent, ApiEventOf, ClientLine, Etcdscope, LoadSource, ShowView } from '../../embed/api.d.ts'
 import type { StoryUrlRef } from '../../story/source.ts'
 import { comparePos, posAtEndOfInstant } from '../../model/position.ts'
 import { parsePos, formatSimTime, formatPos } from '../../model/position-text.ts'
@@ -21,7 +14,8 @@ import type { JumpToEventKind } from '../../model/protocol/messages.ts'
 import type { Session } from '../session/session.ts'
 import { playClip } from '../session/clip.ts'
 import { isStoryNarrating, waitForStoryLoaded } from '../session/machines/story-machine.ts'
-import type { AppState, Notice, PlaybackSpeed } from '../session/store/app-state.ts'
+import type { PlaybackSpeed } from '../../playback/playhead.ts'
+import type { AppState, Notice } from '../session/store/app-state.ts'
 import { selectIsReady } from '../session/store/readiness.ts'
 import { formatSelectionParam } from '../session/store/share-state.ts'
 import { PLAYBACK_STEP_UNITS } from '../../model/events/event-display.ts'

@@ -6,7 +6,7 @@ import type { Session } from '../session/session.ts'
 import { DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
 import { spawnInProcessWorker } from '../../../tests/support/in-process-worker.ts'
 import { PUBLIC_API_EVENT_NAMES, createPublicApi } from './js-api.ts'
-import type { Etcdscope } from '../../embed/element/api.d.ts'
+import type { Etcdscope } from '../../embed/api.d.ts'
 import { handlePostMessageRequest, servePostMessageApi, type PostMessageReply } from './post-message.ts'
 import { caseCount } from '../../../tests/support/scale.ts'
 

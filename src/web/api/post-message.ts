@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 
-import type { Call, Etcdscope } from '../../embed/element/api.d.ts'
+import type { Call, Etcdscope } from '../../embed/api.d.ts'
 import type { PUBLIC_API_EVENT_NAMES } from './js-api.ts'
 
 /** Calls that any origin may make: reading state and controlling playback. */

@@ -1,4 +1,4 @@
-import type { ClientLine, FlightSnapshot, MemberSnapshot, MomentSnapshot } from '../../embed/element/api.d.ts'
+import type { ClientLine, FlightSnapshot, MemberSnapshot, MomentSnapshot } from '../../embed/api.d.ts'
 import { formatEventCaption } from '../../i18n/captions/event-caption.ts'
 import { partsToPlainText } from '../../i18n/text-part.ts'
 import { getDisabledSafetyRules } from '../../model/recording/disabled-rules.ts'

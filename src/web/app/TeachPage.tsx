@@ -1,7 +1,7 @@
 import { ChevronRight } from 'lucide-react'
 import { useId } from 'react'
 
-import { galleryPath } from '../../embed/element/frame-url.ts'
+import { galleryPath } from '../../embed/frame-url.ts'
 import { isArticle } from '../../story/source.ts'
 import { useGuide } from '../ui/kit/story-texts.ts'
 import { useT } from '../ui/kit/use-t.ts'

@@ -12,7 +12,7 @@ import { undoStackFromHistoryState, startRouter } from './router.ts'
 import { startSimulationWorker } from './start-worker.ts'
 import { syncStageLayersToStory } from './story-layers.ts'
 import { captureDrawnItems, captureStageBox } from '../ui/stage/drawing-capture.ts'
-import type { DrawnFrame } from '../../embed/element/api.d.ts'
+import type { DrawnFrame } from '../../embed/api.d.ts'
 import { findLiveRun, reloadForLiveRuns, withLivePage } from './live-page.ts'
 import { getTranslator } from '../../i18n/translator.ts'
 

@@ -1,7 +1,8 @@
 import type { Pos } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import type { Session } from './session.ts'
-import type { UiViewState, PlaybackSpeed } from './store/app-state.ts'
+import type { PlaybackSpeed } from '../../playback/playhead.ts'
+import type { UiViewState } from './store/app-state.ts'
 import type { UndoPoint } from '../../model/protocol/messages.ts'
 
 export interface SessionOptions {

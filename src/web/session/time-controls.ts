@@ -1,7 +1,7 @@
 import type { JumpToEventKind, RequestSpan } from '../../model/protocol/messages.ts'
 import { comparePos, posAtEndOfInstant, START_POS, type Pos, type SimMicros } from '../../model/position.ts'
 import type { PlaybackStepUnit } from '../../model/events/event-display.ts'
-import type { PlaybackSpeed } from './store/app-state.ts'
+import type { PlaybackSpeed } from '../../playback/playhead.ts'
 import type { PlayheadClock } from '../../playback/clock.ts'
 import type { FramePlayer } from './playback/frame-player.ts'
 import type { UiModesActor } from './machines/modes.ts'

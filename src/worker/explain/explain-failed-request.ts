@@ -2,7 +2,7 @@ import type { WhyCardData } from '../../model/claims/why-card.ts'
 import type { ClusterStateClaim, UnansweredWriteStatus } from '../../model/claims/claim.ts'
 import type { TraceEventOf } from '../../model/events/trace.ts'
 import { createWhyCard, findLastEvent, type WhyCardInputs } from './explain-context.ts'
-import { findLostEntryRange, findCommittedEntryRange } from './write-outcomes.ts'
+import { findLostEntryRange, findCommittedEntryRange } from '../../model/frames/entry-status.ts'
 import { termAtIndex } from '../../model/frames/term-at-index.ts'
 
 type Done = TraceEventOf<'client-done'>

@@ -15,13 +15,8 @@ import {
 } from './explain-context.ts'
 import { isBlockedOnFsync } from '../../model/frames/idle-status.ts'
 import { explainFailedRequest } from './explain-failed-request.ts'
-import {
-  tallyElectionVotes,
-  tallyVotersForRejectedReconfig,
-  tallyVotersWithEntry,
-  tallyAcksAtCommit,
-  tallyRunningVoters,
-} from '../../model/frames/voter-tallies.ts'
+import { tallyElectionVotes, tallyVotersForRejectedReconfig, tallyAcksAtCommit } from './past-tallies.ts'
+import { tallyVotersWithEntry, tallyRunningVoters } from '../../model/frames/voter-tallies.ts'
 import { getEntryReplicationStatus } from '../../model/frames/entry-status.ts'
 
 /**

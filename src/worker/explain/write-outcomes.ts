@@ -4,6 +4,7 @@ import type { WriteOutcome } from '../../model/claims/claim.ts'
 import type { Name } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
+import { findCommittedEntryRange } from '../../model/frames/entry-status.ts'
 
 const NOTHING_COMMITTED: CommittedLogView = { last: 0, runs: [], lost: [] }
 
@@ -173,26 +174,6 @@ export class WriteOutcomeIndex {
           : [...lost, ...markLostFrom(from + 1, last, known, { leader: member, term })],
     })
   }
-}
-
-/**
- * Returns the same-term range of committed entries that contains `index`. Null if the entry is uncommitted or predates
- * the run.
- */
-export function findCommittedEntryRange(
-  { last, runs }: Pick<CommittedLogView, 'last' | 'runs'>,
-  index: number,
-): CommittedEntryRange | null {
-  return index > last ? null : (runs.findLast((run) => run.index <= index) ?? null)
-}
-
-/** Returns the range of committed but lost entries that contains the given entry, or null if it was not lost. */
-export function findLostEntryRange(
-  { lost }: CommittedLogView,
-  index: number,
-  term: number,
-): LostEntryRange | null {
-  return lost.findLast((run) => run.term === term && run.from <= index && index <= run.to) ?? null
 }
 
 /**

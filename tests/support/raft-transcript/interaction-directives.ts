@@ -1,12 +1,8 @@
 import { encodeUtf8 } from '../../../src/base/bytes.ts'
 import { idToBigint, idToDecimal, id64 } from '../../../src/base/id64.ts'
 import { ok, err, type Result } from '../../../src/base/result.ts'
-import {
-  type ConfChange,
-  type ConfChangeV2,
-  createRaftMessage,
-  MESSAGE_TYPES,
-} from '../../../src/etcd/pb/raftpb.ts'
+import { MESSAGE_TYPES } from '../../../src/model/raft-state.ts'
+import { type ConfChange, type ConfChangeV2, createRaftMessage } from '../../../src/etcd/pb/raftpb.ts'
 import { formatRaftProgress } from '../../../src/etcd/raft/tracker/progress.ts'
 import {
   parseAllOrFirstError,

@@ -2,14 +2,8 @@ import { assert } from '../../../src/base/assert.ts'
 import { concatBytes } from '../../../src/base/bytes.ts'
 import { idToBigint, id64, type Id64 } from '../../../src/base/id64.ts'
 import { Rng } from '../../../src/base/rng.ts'
-import type {
-  ConfState,
-  Entry,
-  HardState,
-  Message,
-  MessageType,
-  Snapshot,
-} from '../../../src/etcd/pb/raftpb.ts'
+import type { MessageType } from '../../../src/model/raft-state.ts'
+import type { ConfState, Entry, HardState, Message, Snapshot } from '../../../src/etcd/pb/raftpb.ts'
 import type { RaftConfig } from '../../../src/etcd/raft/config.ts'
 import { confChangeFromEntry } from '../../../src/etcd/raft/confchange/conf-change-v2.ts'
 import { LOCAL_APPEND_THREAD, LOCAL_APPLY_THREAD } from '../../../src/etcd/raft/make-ready.ts'

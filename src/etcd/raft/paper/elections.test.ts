@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { id64 } from '../../../base/id64.ts'
-import { type MessageType } from '../../pb/raftpb.ts'
+import type { MessageType } from '../../../model/raft-state.ts'
 import { createRaftTestNetwork, raftIdToNodeNumber } from '../../../../tests/support/raft-network.ts'
 
 /** Election tests that follow the Raft paper, with one test per statement, grouped by section. */

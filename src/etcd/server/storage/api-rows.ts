@@ -1,6 +1,6 @@
 import { EMPTY_BYTES } from '../../../base/bytes.ts'
 import { idToBigint, type Id64 } from '../../../base/id64.ts'
-import { ALARM_TYPES } from '../../pb/etcdserverpb.ts'
+import { ALARM_TYPES } from '../../../model/events/key-space.ts'
 import type { AlarmMember } from '../../pb/rpcpb.ts'
 import * as pb from '../../pb/schema.ts'
 import type { BoltRow } from '../../backend/bolt-page.ts'

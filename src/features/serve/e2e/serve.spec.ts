@@ -11,7 +11,7 @@ import {
   readLeaders,
   waitForLeader,
 } from '../../../../e2e/user-actions.ts'
-import type { Etcdscope } from '../../../embed/element/api.d.ts'
+import type { Etcdscope } from '../../../embed/api.d.ts'
 import type { InputLogLimits } from '../node/page/input-log.ts'
 import { startPageTestSession, type PageTestSession } from '../tests/page-session.ts'
 

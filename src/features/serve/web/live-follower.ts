@@ -2,7 +2,7 @@ import { posAtEndOfInstant, type Pos, type SimMicros } from '../../../model/posi
 import type { LiveRunExtension } from '../../../model/protocol/messages.ts'
 import { isPlayheadAdvancing, selectPlaybackMode } from '../../../web/session/machines/modes.ts'
 import type { Session } from '../../../web/session/session.ts'
-import type { PlaybackSpeed } from '../../../web/session/store/app-state.ts'
+import type { PlaybackSpeed } from '../../../playback/playhead.ts'
 import { useLiveStore } from './live-store.ts'
 import { RecentTraffic } from './recent-traffic.ts'
 

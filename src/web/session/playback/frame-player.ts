@@ -4,14 +4,14 @@ import type { WorkerClient } from '../worker-client.ts'
 import type { SimFrameBatch, RunResetMessage } from '../../../model/protocol/messages.ts'
 import { comparePos, END_OF_INSTANT_SEQ, type Pos, type SimMicros } from '../../../model/position.ts'
 import { getStepPredicate, type PlaybackStepUnit } from '../../../model/events/event-display.ts'
-import type { AppState, PlaybackSpeed } from '../store/app-state.ts'
+import type { AppState } from '../store/app-state.ts'
 import { appendSimFrames, applyRunReset, applyPlayheadPos } from '../store/reducers.ts'
 import type { PlayheadClock } from '../../../playback/clock.ts'
 import { findNewViolationFrame, findStepInFrames } from './frame-search.ts'
 import { SimulationLookAhead } from './look-ahead.ts'
 import { isPlayheadAdvancing, selectPlaybackMode, type UiModesActor } from '../machines/modes.ts'
 import { PlaybackSpeedReporter } from './pace-reporter.ts'
-import { Playhead, type HoldKinds } from '../../../playback/playhead.ts'
+import { Playhead, type HoldKinds, type PlaybackSpeed } from '../../../playback/playhead.ts'
 
 /**
  * Cap in milliseconds on the time between two animation frames, so that playback does not jump after the tab has slept.

@@ -1,8 +1,8 @@
 import type { StoreApi } from 'zustand/vanilla'
 
-import type { AppState, PlaybackPace } from '../store/app-state.ts'
+import type { AppState } from '../store/app-state.ts'
 import { selectPlaybackMode, type UiModesActor } from '../machines/modes.ts'
-import type { Playhead } from '../../../playback/playhead.ts'
+import type { Playhead, PlaybackPace } from '../../../playback/playhead.ts'
 
 /** Range of the tempo factor that the − and + playback controls apply to automatic pacing. */
 const TEMPO = { least: 0.25, most: 4 } as const

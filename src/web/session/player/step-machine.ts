@@ -12,7 +12,7 @@ import type { Pos } from '../../../model/position.ts'
 import type { StepCaption } from '../../../model/steps/captions.ts'
 import type { DemoId } from '../../../model/steps/demos.ts'
 import type { Step } from '../../../model/steps/step.ts'
-import type { PlaybackSpeed } from '../store/app-state.ts'
+import type { PlaybackSpeed } from '../../../playback/playhead.ts'
 
 /** The steps to play, and what they belong to. */
 export type StepSequence = { readonly steps: readonly Step[] } &

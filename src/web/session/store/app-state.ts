@@ -15,12 +15,13 @@ import type { TimelineMarker } from '../../../model/frames/timeline-marker.ts'
 import type { StageDetailLevel } from '../../../model/frames/layers.ts'
 import type { Flight, World } from '../../../model/frames/world.ts'
 import type { DemoId } from '../../../model/steps/demos.ts'
-import type { PlaygroundView } from '../../../embed/element/playground.ts'
+import type { PlaygroundView } from '../../../embed/playground.ts'
 import type { Route } from '../route.ts'
 import type { TimeStretch } from '../../../model/panels/sequence.ts'
 import type { StorageStep } from '../../../model/frames/storage.ts'
 import type { DemoOptions, InsideOptions, LogsOptions } from '../../../renderer/shared/input.ts'
 import type { StoryBookmark } from './progress.ts'
+import type { PlaybackSpeed, PlaybackPace } from '../../../playback/playhead.ts'
 
 /**
  * State of the app store: data from the worker and the user's view settings. It holds nothing derived and nothing that
@@ -109,8 +110,6 @@ export interface DisplayedMoment {
   readonly events: readonly TraceEvent[]
 }
 
-export type PlaybackSpeed = 'auto' | number
-
 /** Playback speed settings. Whether playback is running is tracked in `session/machines/modes.ts`. */
 interface PlaybackState {
   readonly speed: PlaybackSpeed
@@ -120,30 +119,6 @@ interface PlaybackState {
    */
   readonly pace: PlaybackPace
 }
-
-export interface PlaybackPace {
-  /** Simulated seconds per real second. */
-  readonly speed: number
-  readonly reason: PlaybackPaceReason
-}
-
-export type PlaybackPaceReason =
-  | 'election'
-  | 'rejection'
-  | 'write'
-  | 'truncation'
-  | 'step-down'
-  | 'fault'
-  | 'replay'
-  | 'handover'
-  | 'snapshot'
-  | 'idle'
-  | 'leaderless'
-  | 'after-action'
-  | 'holding'
-  | 'held'
-  | 'fixed'
-  | 'paused'
 
 export type ThemeSetting = 'light' | 'dark' | 'auto'
 export type AppSelection =

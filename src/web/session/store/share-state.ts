@@ -15,7 +15,8 @@ import { getDisabledSafetyRules } from '../../../model/recording/disabled-rules.
 import { formatPos } from '../../../model/position-text.ts'
 import type { EtcdRelease } from '../../../model/releases/releases.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
-import type { EmbedSettings, AppState, AppSelection, PlaybackSpeed, ThemeSetting } from './app-state.ts'
+import type { PlaybackSpeed } from '../../../playback/playhead.ts'
+import type { EmbedSettings, AppState, AppSelection, ThemeSetting } from './app-state.ts'
 import { DEFAULT_PANEL, type PanelId } from './panels.ts'
 
 /** Everything that the URL hash can express. A field is null or empty when its key is absent. */

@@ -1,4 +1,4 @@
-import { formatSnippet } from '../../../embed/element/snippet.ts'
+import { formatSnippet } from '../../../embed/snippet.ts'
 import { getDisabledSafetyRules } from '../../../model/recording/disabled-rules.ts'
 import { useT } from '../kit/use-t.ts'
 import { selectHasCluster } from '../../session/pages.ts'

@@ -1,5 +1,5 @@
 import { parseHashParams, withHashParams } from '../../../base/hash-params.ts'
-import type { EmbedAttribute } from '../../../embed/element/snippet.ts'
+import type { EmbedAttribute } from '../../../embed/snippet.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { UiViewState } from '../../session/store/app-state.ts'
 import { EMPTY_URL_HASH_PARAMS, formatUrlHash } from '../../session/store/share-state.ts'

@@ -1,4 +1,4 @@
-import type { DrawnMark } from '../../../embed/element/api.d.ts'
+import type { DrawnMark } from '../../../embed/api.d.ts'
 import type { TimeStretch } from '../../../model/panels/sequence.ts'
 import type { StageSize } from '../../../renderer/ring/layout/layout-constraints.ts'
 import { listDrawnItems, type Mark } from '../../../renderer/shared/mark.ts'

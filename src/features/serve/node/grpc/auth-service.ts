@@ -1,5 +1,5 @@
 import { RPC_ERRORS } from '../../../../etcd/server/rpc/errors.ts'
-import type { PermissionType } from '../../../../etcd/pb/authpb.ts'
+import type { PermissionType } from '../../../../model/input/client-request.ts'
 import { toKeySpan, type KeyRangeMessage } from './kv-service.ts'
 import { unaryMethod, type RpcMethod } from './member-call.ts'
 import { notSimulatedError, RpcError } from './rpc-error.ts'

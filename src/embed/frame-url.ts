@@ -1,4 +1,4 @@
-import { formatHashParams, parseHashParams } from '../../base/hash-params.ts'
+import { formatHashParams, parseHashParams } from '../base/hash-params.ts'
 import type { EtcdScopeAttributes } from './api.d.ts'
 
 /** Inputs for building an embed frame's URL, from the element's attributes or from a snippet generator. */

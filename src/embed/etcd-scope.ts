@@ -4,8 +4,8 @@ import { createEmbedCover, type EmbedCoverElements } from './cover.ts'
 import { buildEmbedIframeUrl, type EmbedUrlOptions } from './frame-url.ts'
 import { isInDarkTheme } from './host-theme.ts'
 import { fetchEncodedStory } from './story-file.ts'
-import { langFromTag, pickByLang, type Lang } from '../../base/lang.ts'
-import type { ElementMessages } from './messages.ts'
+import { langFromTag, pickByLang, type Lang } from '../base/lang.ts'
+import type { ElementMessages } from '../i18n/element-messages.ts'
 
 /**
  * Defines `<etcd-scope scene="two-leaders">`, which embeds a cluster in any page. Built as `dist/etcd-scope.js`, a
@@ -48,7 +48,7 @@ const API_METHODS: Readonly<Record<Call, 1>> = {
 /** Default style for control buttons in the host page's text, since many sites reset button styles. */
 const CONTROL_BUTTON_STYLE = `[data-etcdscope]{padding:0 .4em;border:0;border-radius:4px;background:#8883;color:inherit;font:inherit;cursor:pointer}`
 
-const MESSAGES = import.meta.glob<ElementMessages>('../../i18n/*/embed.ts', {
+const MESSAGES = import.meta.glob<ElementMessages>('../i18n/*/embed.ts', {
   eager: true,
   import: 'elementMessages',
 })
