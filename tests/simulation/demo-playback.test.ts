@@ -201,7 +201,7 @@ describe('navigation', () => {
   ])('%s cancels a tour that is starting', async (_, leave) => {
     driver = await driveSession()
     await Promise.all([driver.session.startTour(), leave()])
-    expect([state().view.isInTour, player().value, driver.session.recording()]).toEqual([
+    expect([driver.session.tour.getState().isActive, player().value, driver.session.recording()]).toEqual([
       false,
       'closed',
       DEFAULT_RECORDING,
@@ -235,19 +235,19 @@ describe('the tour', () => {
     await driver.playFor(waitMs)
     expect(state().moment?.world.cluster.running).toBe(5)
     await session.answerTour()
-    const second = await watchCaptions(lang, () => !state().view.isInTour)
+    const second = await watchCaptions(lang, () => !driver.session.tour.getState().isActive)
     const shown = [...first.slice(0, -1), ...second]
     expect(shown).toHaveLength(TOUR_STEP_COUNT - 2)
     expect(shown.filter(isTooBrief)).toEqual([])
     const seconds = shown.reduce((sum, { ms }) => sum + ms, 0) / 1000
     // The two prompts take the rest.
     expect([seconds > 60, seconds < 85]).toEqual([true, true])
-    expect([isPlaying(), selectWord(state())?.key, state().moment?.world.cluster.running]).toEqual([
-      true,
-      'jam',
-      5,
-    ])
+    expect([
+      isPlaying(),
+      selectWord(session.tour.getState(), state())?.key,
+      state().moment?.world.cluster.running,
+    ]).toEqual([true, 'jam', 5])
     await session.resetRun()
-    expect(selectWord(state())).toBeNull()
+    expect(selectWord(session.tour.getState(), state())).toBeNull()
   })
 })

@@ -1,6 +1,6 @@
 import { type ReactNode, use } from 'react'
 
-import { useApp, useStepSelector, useStorySelector } from '../session/session-context.tsx'
+import { useStepSelector, useStorySelector, useIsInTour } from '../session/session-context.tsx'
 import type { StoryMachineState } from '../session/machines/story-machine.ts'
 import { getStoryMode } from '../session/machines/story-state.ts'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
@@ -39,7 +39,7 @@ export function CaptionArea({ armed = true }: { readonly armed?: boolean }) {
 
 function DefaultCaption({ armed }: { readonly armed: boolean }) {
   const storyKind = useStorySelector(selectOpenStoryKind)
-  const isInTour = useApp(({ view }) => view.isInTour)
+  const isInTour = useIsInTour()
   // Live narration uses terms that the introductory lessons have not taught yet.
   const isSimple = useIsSimpleLayout()
   const isInDemo = useStepSelector(({ context }) => context.sequence?.kind === 'demo')

@@ -2,7 +2,7 @@ import type { MouseEvent } from 'react'
 
 import { formatHashParams } from '../../base/hash-params.ts'
 import { useT } from '../ui/kit/use-t.ts'
-import { useApp, useIsLive, useSession, useStorySelector } from '../session/session-context.tsx'
+import { useApp, useIsLive, useSession, useStorySelector, useIsInTour } from '../session/session-context.tsx'
 import kit from '../ui/kit/controls.module.css'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { Menu } from '../ui/kit/Menu.tsx'
@@ -35,7 +35,8 @@ export function Header({
   const session = useSession()
   const phone = useMediaQuery(PHONE_MEDIA_QUERY)
   const section = useApp(({ route }) => getPage(route.page).section)
-  const isPlayground = useApp(({ view, route }) => route.page === 'playground' && !view.isInTour)
+  const isInTour = useIsInTour()
+  const isPlayground = useApp(({ route }) => route.page === 'playground') && !isInTour
   const isStory = useStorySelector(selectOpenStoryKind) !== undefined
   const isSimple = useIsSimpleLayout()
   const isLive = useIsLive()
@@ -48,7 +49,7 @@ export function Header({
       if (event.metaKey || event.ctrlKey || event.shiftKey) return
       // Following the URL would start a new cluster instead of keeping the user's.
       event.preventDefault()
-      if (page === 'playground' && session.store.getState().view.isInTour) void session.skipTour()
+      if (page === 'playground' && isInTour) void session.skipTour()
       else session.navigate(parseRoute({ page }))
     },
   })

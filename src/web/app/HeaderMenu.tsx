@@ -9,7 +9,6 @@ import kit from '../ui/kit/controls.module.css'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { Menu, MenuItem, MenuSeparator } from '../ui/kit/Menu.tsx'
 import { useMediaQuery } from '../ui/kit/use-media.ts'
-import { canStartTour } from '../session/tour.ts'
 import { ShareMenuItems } from '../ui/share/ShareMenuItems.tsx'
 import { useSetPreference } from './use-set-preference.ts'
 import { CommandMenuItems } from '../ui/kit/CommandMenuItems.tsx'
@@ -68,7 +67,7 @@ export function HeaderMenu({
 function RunItems() {
   const t = useT()
   const session = useSession()
-  const hasTour = useApp(canStartTour)
+  const hasTour = useApp(() => session.canStartTour())
   return (
     <>
       <CommandMenuItems place="run-menu" />

@@ -28,8 +28,10 @@ export function createSessionFromUrl(): Session {
     view: {
       ...first.view,
       simplifiesLessons: readBrowserStorage('lessons') !== 'all',
-      ...(liveRun && { isLive: true, isInTour: false, embed: null }),
+      ...(liveRun && { embed: null }),
     },
+    tour: { isActive: first.isInTour && liveRun === undefined },
+    isLive: liveRun !== undefined,
     play: first.play,
     speed: first.url.speed ?? 'auto',
   })

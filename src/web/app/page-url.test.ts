@@ -17,11 +17,17 @@ beforeEach(() => {
 afterEach(() => void vi.unstubAllGlobals())
 
 test.each([
-  ['', { isInTour: true }],
-  ['tour=1', { isInTour: true }],
-  ['tour=1&embed=stage', { isInTour: false }],
-  ['tour=1&page=learn', { isInTour: false }],
-  ['seed=7', { isInTour: false, isDetailsOpen: false, stage: 'cluster', inside: null }],
+  ['', true],
+  ['tour=1', true],
+  ['tour=1&embed=stage', false],
+  ['tour=1&page=learn', false],
+  ['seed=7', false],
+])('#%s starts the tour: %s', (hash, isInTour) => {
+  expect(urlHashToDestination(`#${hash}`).isInTour).toBe(isInTour)
+})
+
+test.each([
+  ['seed=7', { isDetailsOpen: false, stage: 'cluster', inside: null }],
   ['panel=disk', { panel: 'disk', isDetailsOpen: true }],
   ['lesson=votes&panel=disk&view=logs', { isDetailsOpen: false, stage: 'cluster' }],
   ['view=logs&notation=1', { stage: 'logs', showsNotation: true }],
@@ -61,11 +67,13 @@ function rewrite(
   isPlaying?: boolean,
   story = CLOSED_STORY,
 ) {
-  const { url, route, recording, at, view, play } = urlHashToDestination(hash)
+  const { url, route, recording, at, view, isInTour, play } = urlHashToDestination(hash)
   const initial = createInitialAppState({ ...view, ...changes }, url.speed ?? 'auto')
   const moment = { pos: at ?? START_POS, hash: '', world: createHealthyTestWorld(3), events: [] }
   const state = { ...initial, route, moment, run: { ...initial.run, recording } }
-  const params = parseHashParams(screenStateToUrlHash({ state, story, isPlaying: isPlaying ?? play }, url))
+  const params = parseHashParams(
+    screenStateToUrlHash({ state, story, isInTour, isPlaying: isPlaying ?? play }, url),
+  )
   params.delete('v')
   return Object.fromEntries(params)
 }

@@ -54,7 +54,6 @@ export function urlHashToDestination(hash: string) {
     stage: shown === 'inside' ? 'cluster' : shown,
     showsNotation: url.notation,
     logsEnd: null,
-    isInTour,
     detail: isInTour ? TOUR_DETAIL_LEVEL : FULL_DETAIL_LEVEL,
     ...viewStateFromUrlHash(url),
     ...insideFromUrl(shown === 'inside', url),
@@ -66,6 +65,7 @@ export function urlHashToDestination(hash: string) {
     recording: run.recording,
     at: run.at,
     view,
+    isInTour,
     play: url.play ?? (url.embed === null && view.motion !== 'reduced'),
     warnings: [...warnings, ...run.warnings],
     errors: [...errors, ...pageErrors, ...run.errors].slice(0, MAX_ERRORS),
@@ -97,6 +97,7 @@ function insideFromUrl(isInside: boolean, { selection, view, focus, embed }: Url
 export interface UrlScreenState {
   readonly state: AppState
   readonly story: StoryMachineState
+  readonly isInTour: boolean
   readonly isPlaying: boolean
 }
 
@@ -127,7 +128,7 @@ export function screenStateToUrlHash(screen: UrlScreenState, opened: UrlHashPara
     return formatHashParams(params)
   }
   // A reload starts the tour over. On a first visit, an empty URL does that too.
-  if (view.isInTour)
+  if (screen.isInTour)
     return formatUrlHash(url) === 'v=1' && !opened.tour ? '' : formatUrlHash({ ...url, tour: true })
   // A reload plays a linked demo again, instead of resuming its run without the captions.
   if (view.demo?.id === opened.demo && run.userActions.length <= 1) {

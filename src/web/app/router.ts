@@ -32,7 +32,7 @@ export function undoStackFromHistoryState(): readonly UndoPoint[] {
  * @param first The URL at page load. The session was created with its run and view.
  */
 export function startRouter(session: Session, first: UrlDestination): void {
-  const { store, story, modes } = session
+  const { store, story, modes, tour } = session
   let current = first
   /** The URL that was applied last, even if the user has left its page since. */
   let latest = first
@@ -47,6 +47,7 @@ export function startRouter(session: Session, first: UrlDestination): void {
   const screen = (state = store.getState()): UrlScreenState => ({
     state,
     story: story.getSnapshot(),
+    isInTour: tour.getState().isActive,
     // A hidden tab resumes when it is shown again.
     isPlaying: ['playing', 'hidden'].includes(modes.getSnapshot().value.playback),
   })
@@ -124,6 +125,7 @@ export function startRouter(session: Session, first: UrlDestination): void {
   })
   story.subscribe(schedule)
   modes.subscribe(schedule)
+  tour.subscribe(schedule)
   addEventListener('hashchange', () => {
     knownHash = location.hash
     const to = urlHashToDestination(knownHash)
@@ -136,7 +138,7 @@ export function startRouter(session: Session, first: UrlDestination): void {
 }
 
 /** Returns the values that `screenStateToUrlHash` depends on. The playhead counts only while it rests. */
-function urlInputs({ state, story, isPlaying }: UrlScreenState): readonly unknown[] {
+function urlInputs({ state, story, isInTour, isPlaying }: UrlScreenState): readonly unknown[] {
   const { route, view, run, playback, moment }: AppState = state
   const isResting = !isPlaying && (route.page !== 'story' || !story.matches('playing'))
   return [
@@ -145,15 +147,7 @@ function urlInputs({ state, story, isPlaying }: UrlScreenState): readonly unknow
     view.motion,
     view.isDetailsOpen,
     JSON.stringify(viewToUrlFields(view)),
-    ...[
-      route,
-      view.panel,
-      view.showsSideView,
-      view.present,
-      view.isInTour,
-      view.demo?.id,
-      isRunPrivate(state),
-    ],
+    ...[route, view.panel, view.showsSideView, view.present, isInTour, view.demo?.id, isRunPrivate(state)],
     ...[run.recording, playback.speed, isPlaying, story.value, story.context.settings],
     ...(isResting ? [moment?.pos.at, moment?.pos.seq] : []),
   ]
@@ -166,7 +160,7 @@ function urlInputs({ state, story, isPlaying }: UrlScreenState): readonly unknow
  */
 async function apply(
   session: Session,
-  { url, route, recording, at, view, play, warnings, errors }: UrlDestination,
+  { url, route, recording, at, view, isInTour, play, warnings, errors }: UrlDestination,
   isFirst: boolean,
   isCurrent: () => boolean,
 ): Promise<void> {
@@ -190,6 +184,7 @@ async function apply(
     // The previous story must not react to the new run.
     story.send({ type: 'LEAVE' })
     session.player.send({ type: 'CLOSE' })
+    session.tour.setState({ isActive: isInTour })
     session.setView(view)
     session.chooseSpeed(url.speed ?? 'auto')
   }
@@ -222,7 +217,7 @@ async function apply(
     else session.pause()
   }
   verifyLinkFingerprint(session, url)
-  if (store.getState().view.isInTour) await session.startTour()
+  if (session.tour.getState().isActive) await session.startTour()
   else if (url.demo !== null && route.page === 'playground') {
     await session.playDemo(url.demo)
     if (!play) session.pause()

@@ -6,7 +6,6 @@ import { START_POS } from '../../model/position.ts'
 import { requestConsoleFocus } from '../ui/kit/console-focus.ts'
 import { isOverlayOpen } from '../ui/kit/overlay.ts'
 import { isAwaitingQuizAnswer } from '../session/machines/story-machine.ts'
-import { canStartTour } from '../session/tour.ts'
 import { letterShortcutsSetting } from './letter-keys.ts'
 import { setPresentationMode } from '../ui/kit/presentation-mode.ts'
 
@@ -22,14 +21,12 @@ export function useKeyboardShortcuts(onHelp: () => void): void {
   const clickedControl = useRef<Element | null>(null)
   const onKeyDown = useEffectEvent((event: KeyboardEvent): void => {
     if (event.defaultPrevented || event.altKey || inDialog(event.target) || isOverlayOpen()) return
-    const { isInTour } = session.store.getState().view
+    const isInTour = session.tour.getState().isActive
     if (event.ctrlKey || event.metaKey) return isInTour ? undefined : historyKey(event)
     if (isTextField(event.target) || handlesNavigationKey(event)) return
     if (event.key === 'e' || event.key === 'E') {
       const toggle = document.querySelector<HTMLElement>('[aria-keyshortcuts=e]')
-      return toggle === null && canStartTour(session.store.getState())
-        ? void session.startTour()
-        : toggle?.click()
+      return toggle === null && session.canStartTour() ? void session.startTour() : toggle?.click()
     }
     const storyAction = storyKey(event) ?? stepKey(event)
     if (storyAction !== null) {

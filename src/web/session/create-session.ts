@@ -35,7 +35,7 @@ import type { WorkerCrash } from '../../model/protocol/messages.ts'
  */
 export function createSession(options: SessionOptions): Session {
   const store = createStore<AppState>(() => createInitialAppState(options.view, options.speed))
-  const { mainSession } = options
+  const { mainSession, isLive = false } = options
   const modes = mainSession?.modes ?? createActor(uiModesMachine)
   const client = new WorkerClient({
     onReset: (reset) => frames.receiveReset(reset),
@@ -58,7 +58,7 @@ export function createSession(options: SessionOptions): Session {
     catchUp,
   )
   const notices = new NoticePublisher(store)
-  const run = new WorkerRunManager(client, options.spawn, store, modes, notices)
+  const run = new WorkerRunManager(client, options.spawn, store, modes, notices, isLive)
   const recording = (): Recording => store.getState().run.recording ?? options.recording
 
   let isSeeking = false
@@ -103,13 +103,14 @@ export function createSession(options: SessionOptions): Session {
   const requestPlan = createPlanRequester(store, frames, run, notices, player)
   player.start()
   story.start()
-  if (!store.getState().view.isLive) void run.open(options.recording, options.at, options.undo)
+  if (!isLive) void run.open(options.recording, options.at, options.undo)
 
   return {
     store,
     modes,
     story,
     player,
+    isLive,
     live: {
       open: (start, source) => {
         run.source = source
@@ -127,7 +128,7 @@ export function createSession(options: SessionOptions): Session {
     frame: (nowMs) => frames.frame(nowMs),
     ...controls,
     ...createPlannedActionMethods(store, modes, notices, player, requestPlan),
-    ...createTourMethods(store, run, modes, player, requestPlan, () => navigation.resetRun()),
+    ...createTourMethods(store, run, modes, player, requestPlan, () => navigation.resetRun(), options.tour),
     ...navigation,
     ...viewMethods,
     queryPanel: async <Q extends PanelQuery>(query: Q, moment?: Pos) => {
@@ -161,7 +162,7 @@ export function createSession(options: SessionOptions): Session {
     dismissNotice: () => notices.dismiss(),
     link: (at) => {
       const { route, view, moment } = store.getState()
-      const obstacle = findLinkObstacle(store.getState())
+      const obstacle = findLinkObstacle({ store, isLive })
       if (obstacle !== null) throw new Error(obstacle)
       const page = options.pageUrl ?? (typeof location === 'undefined' ? '' : location.href.split('#', 1)[0])
       const storyState = story.getSnapshot()

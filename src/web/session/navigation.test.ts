@@ -8,7 +8,6 @@ import { isSameHistoryEntry } from './navigation.ts'
 import { parseRoute, routeToStoryPage } from './pages.ts'
 import { selectTourPrompt } from './player/step-machine.ts'
 import { selectIsTrafficOn } from './store/traffic.ts'
-import { canStartTour } from './tour.ts'
 
 const SMALL = { recording: createTestRecording([], 1, 7), at: { at: 2_000_000, seq: 0 }, play: false }
 
@@ -32,7 +31,11 @@ test('another page closes the opened member, and Reset keeps only the seed and t
   for (const page of ['learn', 'learn', 'playground'] as const) session.navigate({ page })
   expect([state().visit, state().view.inside]).toEqual([2, null])
   await session.resetRun()
-  expect([state().visit, selectIsTrafficOn(state()), canStartTour(state())]).toEqual([3, false, false])
+  expect([state().visit, selectIsTrafficOn(state()), driver.session.canStartTour()]).toEqual([
+    3,
+    false,
+    false,
+  ])
   expect(session.recording()).toEqual(SMALL.recording)
 })
 
@@ -64,12 +67,12 @@ test('adding a learner is undone as one action', async () => {
 test('the tour starts with few layers at its first prompt, and another page ends it', async () => {
   driver = await driveSession({ recording: TOUR_RECORDING, at: TOUR_START_POS, speed: 1, play: false })
   const { session } = driver
-  expect(canStartTour(state())).toBe(true)
+  expect(session.canStartTour()).toBe(true)
   await session.startTour()
   expect(selectTourPrompt(session.player.getSnapshot())).toBe('write')
-  expect([state().view.detail, canStartTour(state())]).toEqual([TOUR_DETAIL_LEVEL, false])
+  expect([state().view.detail, session.canStartTour()]).toEqual([TOUR_DETAIL_LEVEL, false])
   session.navigate({ page: 'learn' })
-  expect(state().view).toMatchObject({ isInTour: false, detail: FULL_DETAIL_LEVEL })
+  expect([session.tour.getState().isActive, state().view.detail]).toEqual([false, FULL_DETAIL_LEVEL])
 })
 
 test('the tempo is clamped, and releasing a hold twice does not release another', async () => {

@@ -76,9 +76,7 @@ export function createPlanRequester(
       notices.show(
         'info',
         describeObstacle(t, outcome.obstacle),
-        (goal.kind === 'demo' || goal.kind === 'storage') && !store.getState().view.isLive
-          ? { offersReset: true }
-          : {},
+        (goal.kind === 'demo' || goal.kind === 'storage') && !run.isLive ? { offersReset: true } : {},
       )
     }
     return null

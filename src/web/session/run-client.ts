@@ -41,6 +41,8 @@ export class WorkerRunManager {
     private readonly store: StoreApi<AppState>,
     private readonly modes: UiModesActor,
     private readonly notices: NoticePublisher,
+    /** Whether the run is live, even before its `source` has connected. */
+    readonly isLive: boolean,
   ) {}
 
   /** Starts a worker and loads a recording. The store's `status` reports success or failure. */
@@ -61,7 +63,7 @@ export class WorkerRunManager {
 
   /** Loads another run in the same worker. If it is rejected, the current run stays. */
   async load(recording: unknown, at: Pos | null, options: LoadRecordingOptions = {}): Promise<void> {
-    if (this.store.getState().view.isLive) return this.notices.showError({ why: 'live-run' })
+    if (this.isLive) return this.notices.showError({ why: 'live-run' })
     // Like a change, it takes its turn, so that it neither overtakes one nor is overtaken.
     const loaded = Promise.all([this.opening, this.lastChange]).then(() =>
       this.replaceRun(recording, at, options),

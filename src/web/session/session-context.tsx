@@ -10,6 +10,7 @@ import type { UiModesSnapshot } from './machines/modes.ts'
 import type { StepMachineState } from './player/step-machine.ts'
 import type { Session } from './session.ts'
 import { isStoryRecorded, type StoryMachineState } from './machines/story-machine.ts'
+import { selectWord, type ReaderWord } from './tour.ts'
 
 const SessionContext = createContext<Session | null>(null)
 
@@ -72,5 +73,15 @@ export function useActionsLocked(): boolean {
 
 /** Returns true if the run is live, so that whatever would fork it, replace it or need its future must not be offered. */
 export function useIsLive(): boolean {
-  return useApp(({ view }) => view.isLive)
+  return useSession().isLive
+}
+
+export function useIsInTour(): boolean {
+  return useStore(useSession().tour, ({ isActive }) => isActive)
+}
+
+/** Returns the key that the reader wrote in the tour, or null if that write is not part of the run on screen. */
+export function useReaderWord(): ReaderWord | null {
+  const tour = useStore(useSession().tour)
+  return useApp((state) => selectWord(tour, state))
 }

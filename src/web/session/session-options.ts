@@ -4,6 +4,7 @@ import type { Session } from './session.ts'
 import type { PlaybackSpeed } from '../../playback/playhead.ts'
 import type { UiViewState } from './store/app-state.ts'
 import type { UndoPoint } from '../../model/protocol/messages.ts'
+import type { TourState } from './tour.ts'
 
 export interface SessionOptions {
   readonly spawn: () => Promise<Worker>
@@ -12,6 +13,9 @@ export interface SessionOptions {
   /** The user actions in `recording` that can be undone. */
   readonly undo?: readonly UndoPoint[]
   readonly view: Partial<UiViewState>
+  readonly tour?: Partial<TourState>
+  /** If true, `recording` is not opened. A feature opens the run with `session.live`. */
+  readonly isLive?: boolean
   readonly play: boolean
   readonly speed?: PlaybackSpeed
   /** Main session that this one runs side by side with. This one follows its playhead and shares its playback state. */

@@ -24,9 +24,9 @@ import { isRunPrivate } from './private-run.ts'
 export const PRIVATE_DATA_OPEN_MESSAGE = 'private data open'
 
 /** Returns the error message of `Session.link`, or null if the run has a link. The page lacks a live run's remote traffic. */
-export function findLinkObstacle(state: AppState): string | null {
-  if (isRunPrivate(state)) return PRIVATE_DATA_OPEN_MESSAGE
-  return state.view.isLive ? 'a live run has no link' : null
+export function findLinkObstacle({ store, isLive }: Pick<Session, 'store' | 'isLive'>): string | null {
+  if (isRunPrivate(store.getState())) return PRIVATE_DATA_OPEN_MESSAGE
+  return isLive ? 'a live run has no link' : null
 }
 
 /**
@@ -51,7 +51,9 @@ export interface Session
   readonly story: StoryActor
   /** The state machine that plays steps. Components read it with `useStepSelector`. */
   readonly player: StepActor
-  /** For use only while `view.isLive`. */
+  /** Whether the page shows a live run (see `LiveRunSource`). It never changes. */
+  readonly isLive: boolean
+  /** For use only if `isLive`. */
   readonly live: LiveRunControls
 
   /** Advances playback. Called once per animation frame with a monotonic time in milliseconds. */

@@ -1,6 +1,6 @@
-import type { StoreApi } from 'zustand/vanilla'
+import { createStore, type StoreApi } from 'zustand/vanilla'
 
-import { posAtEndOfInstant, type Pos } from '../../model/position.ts'
+import { posAtEndOfInstant, type Pos, type SimMicros } from '../../model/position.ts'
 import { FULL_DETAIL_LEVEL, TOUR_DETAIL_LEVEL } from '../../model/frames/layers.ts'
 import {
   DEFAULT_RECORDING,
@@ -17,9 +17,27 @@ import type { StepActor } from './player/step-machine.ts'
 import { stepViewToViewState } from './player/step-view.ts'
 import type { WorkerRunManager } from './run-client.ts'
 import type { AppState } from './store/app-state.ts'
+import type { TermAndIndex } from '../../model/raft-state.ts'
+
+export interface TourState {
+  /** Whether the tour is on screen. It is set before the first step is planned, so the step player may not be open yet. */
+  readonly isActive: boolean
+  /** The key that the reader wrote, or null. It outlives the tour, and its write may be undone: read it with `selectWord`. */
+  readonly word: ReaderWord | null
+}
+
+/** A key that the reader has written, with its log entry and the time of the request. */
+export interface ReaderWord extends TermAndIndex {
+  readonly key: string
+  readonly writtenAt: SimMicros
+}
 
 /** Session methods for the first-visit tour. The tour ends whenever the step player closes. */
 export interface TourMethods {
+  /** Components read it with `useIsInTour` and `useReaderWord`. */
+  readonly tour: StoreApi<TourState>
+  /** Returns whether the playground shows the tour's run, or an untouched default run that the tour may replace. */
+  canStartTour(): boolean
   /** Loads the tour's run unless it is on screen untouched, and plays up to the first prompt. */
   startTour(): Promise<void>
   /** Does what the tour is waiting for: writes `word`, or crashes the leader. Does nothing unless it is waiting. */
@@ -38,10 +56,13 @@ export function createTourMethods(
   player: StepActor,
   requestPlan: RequestPlan,
   resetRun: () => Promise<void>,
+  initial: Partial<TourState> = {},
 ): TourMethods {
+  const tour = createStore<TourState>(() => ({ isActive: false, word: null, ...initial }))
+  const isInTour = (): boolean => tour.getState().isActive
   const play = async (part: TourPart, earlier: readonly Step[]): Promise<void> => {
     const outcome = await requestPlan({ kind: 'tour', ...part })
-    if (!store.getState().view.isInTour) return
+    if (!isInTour()) return
     if (outcome === null) {
       end()
       // The next visit tries again.
@@ -60,7 +81,7 @@ export function createTourMethods(
         term: written.term,
         writtenAt: outcome.start.at,
       }
-      store.setState(({ view }) => ({ view: { ...view, word } }))
+      tour.setState({ word })
     }
     const prompt = ({ intro: 'write', write: 'crash', crash: null } as const)[part.part]
     player.send({
@@ -71,11 +92,12 @@ export function createTourMethods(
   }
 
   const end = (): void => {
-    if (!store.getState().view.isInTour) return
+    if (!isInTour()) return
     setTourCompleted(true)
+    tour.setState({ isActive: false })
     const ring = stepViewToViewState({ stage: 'cluster', messages: [] })
     store.setState(({ view }) => ({
-      view: { ...view, ...ring, isInTour: false, detail: FULL_DETAIL_LEVEL, invited: true },
+      view: { ...view, ...ring, detail: FULL_DETAIL_LEVEL, invited: true },
     }))
     player.send({ type: 'CLOSE' })
   }
@@ -93,15 +115,15 @@ export function createTourMethods(
   )
 
   return {
+    tour,
+    canStartTour: () => !isInTour() && !run.isLive && isRunReplaceable(store.getState()),
     startTour: async () => {
       player.send({ type: 'CLOSE' })
       player.send({ type: 'SPEED', speed: 'auto' })
       setTourCompleted(false)
-      store.setState(({ view }) => ({
-        view: { ...view, isInTour: true, detail: TOUR_DETAIL_LEVEL, word: null },
-      }))
+      tour.setState({ isActive: true, word: null })
+      store.setState(({ view }) => ({ view: { ...view, detail: TOUR_DETAIL_LEVEL } }))
       await run.opened()
-      const isInTour = (): boolean => store.getState().view.isInTour
       if (isInTour() && JSON.stringify(store.getState().run.recording) !== JSON.stringify(TOUR_RECORDING))
         await run.load(TOUR_RECORDING, TOUR_START_POS)
       if (isInTour()) await play({ part: 'intro' }, [])
@@ -109,7 +131,7 @@ export function createTourMethods(
     answerTour: async (typed) => {
       const now = player.getSnapshot()
       const { sequence } = now.context
-      const word = typed ?? store.getState().view.word?.key
+      const word = typed ?? tour.getState().word?.key
       if (sequence?.kind !== 'tour' || sequence.prompt === null || now.matches('planning') || !word) return
       await play({ part: sequence.prompt, word }, sequence.steps)
     },
@@ -135,7 +157,7 @@ function cutAt(step: Step, { at }: Pos): Step {
 }
 
 /** Returns the key that the reader wrote in the tour, as long as that write is part of the run on screen. */
-export function selectWord({ view: { word }, run: { recording } }: AppState): AppState['view']['word'] {
+export function selectWord({ word }: TourState, { run: { recording } }: AppState): ReaderWord | null {
   const isWritten = recording?.inputs.some(
     ({ pos, input }) =>
       pos.at === word?.writtenAt &&
@@ -146,14 +168,11 @@ export function selectWord({ view: { word }, run: { recording } }: AppState): Ap
   return isWritten === true ? word : null
 }
 
-/** Returns whether the playground shows the tour's run, or an untouched default run that the tour may replace. */
-export function canStartTour({ route, view, run: { recording, userActions } }: AppState): boolean {
+function isRunReplaceable({ route, view, run: { recording, userActions } }: AppState): boolean {
   return (
     route.page === 'playground' &&
     view.embed === null &&
     !view.present &&
-    !view.isInTour &&
-    !view.isLive &&
     recording !== null &&
     (hasSameSetup(recording, TOUR_RECORDING) ||
       (hasSameSetup(recording, DEFAULT_RECORDING) && userActions.length === 0))

@@ -4,7 +4,6 @@ import type { EmbeddablePanelId, PanelId } from './panels.ts'
 import type { KeyRequest } from '../../../model/input/client-request.ts'
 import type { Input, Name } from '../../../model/input/input.ts'
 import type { PacingSegment } from '../../../model/frames/episode.ts'
-import type { TermAndIndex } from '../../../model/raft-state.ts'
 import type { Pos, SimMicros } from '../../../model/position.ts'
 import type { RecordedInput, Recording } from '../../../model/recording/recording.ts'
 import type { UserError } from '../../../model/recording/user-error.ts'
@@ -146,64 +145,81 @@ export type AppSelection =
 
 export type StageView = 'cluster' | 'logs' | 'sequence'
 
-export interface UiViewState {
+/**
+ * What the user is looking at, and how. It has only what the core's components share: the tour (`session.tour`) and each
+ * feature keep their own state.
+ */
+export interface UiViewState
+  extends StageViewState, SelectionState, PanelViewState, StoryViewState, DisplaySettings {}
+
+/** Which view the stage shows, and which part of it. */
+interface StageViewState {
   /** The member that the stage shows from the inside, or null. */
   readonly inside: Name | null
   /** The close-up of the opened member, or null for its overview. Always null if no member is open. */
   readonly focus: InsideOptions['focus']
+  /** On a narrow stage, the half of that member that the user chose, or null to follow the captions. */
+  readonly half: InsideOptions['half']
   /** The view of the whole cluster that the stage shows. An opened member takes precedence. */
   readonly stage: StageView
   /** Whether the Logs view uses the Raft paper's notation. */
   readonly showsNotation: boolean
   /** The index that the user has scrolled the Logs view back to, or null while it follows the newest entries. */
   readonly logsEnd: LogsOptions['end']
+  /** The layers that the stage draws. */
+  readonly detail: StageDetailLevel
+  /** How to draw the current step of a demo or the tour, or null outside them. */
+  readonly demo: DemoOptions | null
+}
+
+/** What the user is pointing at. Opening or closing a member clears all of it. */
+interface SelectionState {
+  readonly selection: AppSelection | null
+  readonly hover: AppSelection | null
   /** The stretch of the run that the user chose in the sequence view, for export. Null if there is none. */
   readonly stretch: TimeStretch | null
-  /** On a narrow stage, the half of that member that the user chose, or null to follow the captions. */
-  readonly half: InsideOptions['half']
   /** The read or compaction line that the user is moving, or null. */
   readonly line: InsideOptions['line']
-  /** The key that the current step is about, which the worker must list, or null. */
-  readonly storyKey: string | null
+}
+
+/** The panels and controls around the stage. */
+interface PanelViewState {
   readonly panel: PanelId
+  /** Whether the playground shows its panels. Other pages with a cluster always show them. */
+  readonly isDetailsOpen: boolean
   /**
    * Server log shown in the Members panel, for one member or (with a null `member`) for all. Null shows the member
    * list.
    */
   readonly serverLog: { readonly member: Name | null } | null
-  readonly selection: AppSelection | null
-  readonly hover: AppSelection | null
   readonly clientForm: ClientFormFields
+  /** Whether the caption bar suggests a first action. Acting or opening a story clears it, and the tour's end sets it. */
+  readonly invited: boolean
+}
+
+/** How the open story is shown. Its content and the current step are in `session.story`. */
+interface StoryViewState {
+  /** The key that the current step is about, which the worker must list, or null. */
+  readonly storyKey: string | null
+  /** Whether the story's side view is shown in place of the panels. Cleared when the user picks a panel. */
+  readonly showsSideView: boolean
+  /** Whether the open story's summary is shown over its last step. */
+  readonly isSummaryOpen: boolean
+}
+
+/** Settings that come from the user's preferences or the URL, and outlive a run. */
+interface DisplaySettings {
   readonly theme: ThemeSetting
   readonly lang: Lang
   readonly motion: 'full' | 'reduced'
-  readonly present: boolean
-  /** Whether the playground shows its panels. Other pages with a cluster always show them. */
-  readonly isDetailsOpen: boolean
-  /** The layers that the stage draws. */
-  readonly detail: StageDetailLevel
+  /** Whether single-key shortcuts are on. */
+  readonly shortcuts: boolean
   /** Whether introductory lessons use the simplified layout, with few layers and no tabs, tools or timeline. */
   readonly simplifiesLessons: boolean
-  /** Whether the story's side view is shown in place of the panels. Cleared when the user picks a panel. */
-  readonly showsSideView: boolean
+  /** Whether the stage is drawn for a projector, without its menus. A feature provides the screen around it. */
+  readonly present: boolean
+  /** What an embedded page shows and allows, or null for the full app. */
   readonly embed: EmbedSettings | null
-  readonly invited: boolean
-  /** How to draw the current step of a demo or the tour, or null outside them. */
-  readonly demo: DemoOptions | null
-  readonly isInTour: boolean
-  /** The key that the reader wrote in the tour, or null. Read it with `selectWord`. */
-  readonly word: ReaderWord | null
-  /** Whether the open story's summary is shown over its last step. */
-  readonly isSummaryOpen: boolean
-  readonly shortcuts: boolean
-  /** Whether the page shows a live run (see `LiveRunSource`). It never changes after the page has loaded. */
-  readonly isLive: boolean
-}
-
-/** A key that the reader has written, with its log entry and the time of the request. */
-export interface ReaderWord extends TermAndIndex {
-  readonly key: string
-  readonly writtenAt: SimMicros
 }
 
 /** Field values of the client form. A null `to` targets the current leader. */

@@ -77,9 +77,6 @@ const DEFAULT_VIEW_STATE: UiViewState = {
   embed: null,
   invited: true,
   demo: null,
-  isInTour: false,
-  word: null,
   isSummaryOpen: false,
   shortcuts: true,
-  isLive: false,
 }

@@ -36,7 +36,7 @@ test('Undo and Redo are enabled separately, and a live run has neither, nor Rese
     redo: [{ isDisabled: true }],
     reset: [{}],
   })
-  const live = createStaticSession(undefined, { isLive: true })
+  const live = { ...createStaticSession(), isLive: true }
   expect(renderHook(useBarActions, live)).toMatchObject({ undo: [], redo: [], reset: [] })
 })
 

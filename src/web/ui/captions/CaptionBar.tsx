@@ -4,8 +4,13 @@ import { formatCompletedUserAction } from '../../../i18n/captions/input.ts'
 import { useT } from '../kit/use-t.ts'
 import { hasLayer } from '../../../model/frames/layers.ts'
 import { selectPlaybackMode } from '../../session/machines/modes.ts'
-import { useApp, useIsLive, useUiModeSelector, useSession } from '../../session/session-context.tsx'
-import { selectWord } from '../../session/tour.ts'
+import {
+  useApp,
+  useIsLive,
+  useUiModeSelector,
+  useSession,
+  useReaderWord,
+} from '../../session/session-context.tsx'
 import { comparePos } from '../../../model/position.ts'
 import type { AppState } from '../../session/store/app-state.ts'
 import { ViolationIcon } from '../kit/ViolationIcon.tsx'
@@ -134,7 +139,7 @@ function NoteLine() {
       state.view.embed?.lock !== 'act' &&
       state.view.embed?.lock !== 'all',
   }))
-  const word = useApp(selectWord)
+  const word = useReaderWord()
   const hasLeftBranch = useApp(({ run }) => run.hasLeftBranch)
   const hasFullDetail = useApp(({ view }) => hasLayer(view.detail, 'menu'))
   const isLive = useIsLive()

@@ -35,7 +35,8 @@ export function useComparisonRun(config: ClusterConfig): Session | null {
       spawn: () => session.spawnWorker(),
       recording: next,
       at,
-      view: { ...view, selection: null, isInTour: false, embed: READ_ONLY_STAGE },
+      view: { ...view, selection: null, embed: READ_ONLY_STAGE },
+      tour: { word: session.tour.getState().word },
       play: false,
       mainSession: session,
     })

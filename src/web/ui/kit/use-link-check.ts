@@ -7,7 +7,7 @@ export function useLinkCheck(): () => boolean {
   const t = useT('shell')
   const session = useSession()
   return () => {
-    const obstacle = findLinkObstacle(session.store.getState())
+    const obstacle = findLinkObstacle(session)
     if (obstacle === PRIVATE_DATA_OPEN_MESSAGE) session.showNotice('error', t('privateOpen'))
     else if (obstacle !== null) session.showError({ why: 'live-run' })
     return obstacle === null

@@ -3,7 +3,7 @@ import type { MemberView, World } from '../../../model/frames/world.ts'
 import { boxAround, clampBoxToStage } from '../../../renderer/shared/geometry.ts'
 import type { StageLayout } from '../../../renderer/ring/layout/layout.ts'
 import { selectTourPrompt } from '../../session/player/step-machine.ts'
-import { useApp, useSession, useStepSelector } from '../../session/session-context.tsx'
+import { useApp, useSession, useStepSelector, useIsInTour } from '../../session/session-context.tsx'
 import styles from './Stage.module.css'
 
 /**
@@ -18,7 +18,7 @@ export function CrashToggleButtons({
   readonly layout: StageLayout
 }) {
   const t = useT()
-  const isInTour = useApp(({ view }) => view.isInTour)
+  const isInTour = useIsInTour()
   const asksForCrash = useStepSelector(selectTourPrompt) === 'crash'
   const members = world.members.filter(
     ({ name }) => !isInTour || (asksForCrash && name === world.cluster.leader),
@@ -57,7 +57,7 @@ function CrashToggleButton({
       aria-label={t(down ? 'stage.startServer' : 'stage.crashServer', { name, words })}
       data-member={name}
       onClick={() => {
-        if (session.store.getState().view.isInTour) return void session.answerTour()
+        if (session.tour.getState().isActive) return void session.answerTour()
         if (!isReducedMotion) session.play()
         void session.act({ kind: down ? 'restart' : 'crash', member: name })
       }}

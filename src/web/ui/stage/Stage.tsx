@@ -9,6 +9,8 @@ import {
   useSession,
   useCoarseWorld,
   useStorySelector,
+  useReaderWord,
+  useIsInTour,
 } from '../../session/session-context.tsx'
 import { getStoryMode } from '../../session/machines/story-state.ts'
 import { hasLayer } from '../../../model/frames/layers.ts'
@@ -42,7 +44,6 @@ import { StagePicture } from './StagePicture.tsx'
 import { useLayoutTween } from './use-layout-tween.ts'
 import { isStoryNarrating } from '../../session/machines/story-machine.ts'
 import { findItemAt, openLogItem } from './log-navigation.ts'
-import { selectWord } from '../../session/tour.ts'
 import { useLogsOptions } from './use-logs-options.ts'
 import { CloseUpControls } from './close-up/CloseUpControls.tsx'
 import { InsideControls } from './InsideControls.tsx'
@@ -68,7 +69,8 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
     [measured, isPresenting],
   )
   const embed = useApp(({ view }) => view.embed !== null)
-  const [isInside, isInTour] = useApp(({ view }) => [view.inside !== null, view.isInTour])
+  const isInside = useApp(({ view }) => view.inside !== null)
+  const isInTour = useIsInTour()
   const focus = useApp(({ view }) => view.focus)
   const hasControls = useReservedBoxes(size).length > 0
   const { ref: scroller, size: room } = useElementSize<HTMLDivElement>()
@@ -251,7 +253,7 @@ function useStageOptions(size: StageSize, isHalf: boolean): StageOptions {
   const highlights = useCaptionHighlights()
   const inside = useInsideOptions()
   const logs = useLogsOptions()
-  const word = useApp(selectWord)
+  const word = useReaderWord()
   return useMemo(
     () => ({
       size,

@@ -11,11 +11,12 @@ import {
   useStorySelector,
   useCoarseWorld,
   useUiModeSelector,
+  useIsInTour,
+  useReaderWord,
 } from '../../session/session-context.tsx'
 import { PHONE_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
 import { countQuorumNotes } from './quorum-summary.ts'
 import { selectIsLogsShown } from './use-logs-options.ts'
-import { selectWord } from '../../session/tour.ts'
 
 /** Returns whether the user is offered the action bar: not in the tour, a narrated story, a presentation or a restricted embed. */
 export function useHasActionBar(): boolean {
@@ -77,8 +78,9 @@ export function useStageControls() {
       ] as const,
   )
   const isNarrow = useApp(({ isStageNarrow }) => isStageNarrow)
+  const word = useReaderWord()
   // After the tour, the label is in the header, or below a phone's stage.
-  const hasWordLabel = useApp((state) => state.view.isInTour && selectWord(state) !== null)
+  const hasWordLabel = useIsInTour() && word !== null
   const hasActions = useHasActionBar()
   const isPlayground = hasActions && page === 'playground'
   // A recorded story has no actions, but its views can be explored.

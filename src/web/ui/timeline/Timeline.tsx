@@ -88,7 +88,7 @@ function Track({ width }: { readonly width: number }) {
   const cover = useRef<HTMLDivElement>(null)
   const markers = useThrottledSelector(({ run }) => run.markers, 200)
   const knownTo = useThrottledSelector(
-    ({ run, view }) => Math.max(run.simulatedTo, run.seenTo) + (view.isLive ? LIVE_MARGIN_MICROS : 0),
+    ({ run }) => Math.max(run.simulatedTo, run.seenTo) + (session.isLive ? LIVE_MARGIN_MICROS : 0),
     1000,
   )
   // During a story question, the rest of the run is hidden and a label after the playhead says so.

@@ -7,9 +7,8 @@ import type { World } from '../../../model/frames/world.ts'
 import { useT } from '../kit/use-t.ts'
 import { truncateText } from '../../../renderer/shared/text-width.ts'
 import { selectInsideMember } from '../../session/inside-member.ts'
-import { useApp, useSession } from '../../session/session-context.tsx'
-import type { ReaderWord } from '../../session/store/app-state.ts'
-import { selectWord } from '../../session/tour.ts'
+import { useApp, useSession, useIsInTour, useReaderWord } from '../../session/session-context.tsx'
+import type { ReaderWord } from '../../session/tour.ts'
 import { useWorkerQuery } from '../kit/use-worker-query.ts'
 import styles from './WordLabel.module.css'
 
@@ -23,9 +22,9 @@ const MAX_WORD_WIDTH = 70
  */
 export function WordLabel({ className = '' }: { readonly className?: string | undefined }) {
   const t = useT('tour')
-  const word = useApp(selectWord)
+  const word = useReaderWord()
   const session = useSession()
-  const isInTour = useApp(({ view }) => view.isInTour)
+  const isInTour = useIsInTour()
   const [disks, logs] = useApp(({ moment }) => {
     if (word === null || moment === null) return [0, 0]
     const holders = listHolders(moment.world, word)
@@ -69,11 +68,12 @@ function listHolders({ members }: World, { index, term }: ReaderWord): World['me
 /** Returns whether the leader has applied the word and no longer has it. */
 function useIsDeleted(word: ReaderWord | null): boolean {
   const session = useSession()
-  const member = useApp(({ moment, view }) => {
+  const isInTour = useIsInTour()
+  const member = useApp(({ moment }) => {
     const { members = [], cluster } = moment?.world ?? {}
     const contact = members.find(({ name }) => name === cluster?.contactMember)
     // Nothing is deleted during the tour.
-    return word !== null && !view.isInTour && contact !== undefined && contact.applied >= word.index
+    return word !== null && !isInTour && contact !== undefined && contact.applied >= word.index
       ? contact.name
       : null
   })
