@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url'
 
 import { findRecordingName } from '../src/story/recorded-session.ts'
 import { readGuide } from '../src/node/cli/read-guide.ts'
-import { formatPrebuiltStoryScript, prebuiltStoryPath } from '../src/web/session/prebuilt-story.ts'
+import { encodePrebuiltStory, prebuiltStoryPath } from '../src/web/session/prebuilt-story.ts'
 import { playBuiltInStory } from '../tests/support/play-story.ts'
 import { BROWSER_ARGS, findBrowser } from '../tools/find-browser.mjs'
 import { serveStaticFiles } from '../tools/serve.mjs'
@@ -28,7 +28,7 @@ export async function run(): Promise<BenchResult[]> {
   const prebuilt = new Map(
     stories.map(({ name, text }) => [
       prebuiltStoryPath('en', name),
-      formatPrebuiltStoryScript(text, playBuiltInStory(name)),
+      encodePrebuiltStory(text, playBuiltInStory(name)),
     ]),
   )
   const site = await serveStaticFiles({

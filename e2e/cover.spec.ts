@@ -39,8 +39,8 @@ test('an embed plays its story itself if the site lacks the played copy', async 
   site,
   allowNotFound,
 }) => {
-  allowNotFound(/-played\.js$/)
-  await page.route('**/*-played.js', (route) => route.fulfill({ status: 404 }))
+  allowNotFound(/-played\.txt$/)
+  await page.route('**/*-played.txt', (route) => route.fulfill({ status: 404 }))
   await openHostPage(page, site, '<etcd-scope scene="wal-rotation" step="3" load="now"></etcd-scope>')
   await expect(page.locator('iframe').contentFrame().locator('[data-story=here]')).toContainText('snapshot')
 })

@@ -60,7 +60,7 @@ for (const layout of ['full page', 'embed', 'presentation'] as const)
     test.beforeAll(async ({ sharedPages }) => {
       const page = await sharedPages.get(layout)
       // Leave out the loading posters, because rendering one plays its story twice more.
-      await page.route(/-at-\d+\.js$/, (route) => route.fulfill({ contentType: 'text/javascript', body: '' }))
+      await page.route(/-at-\d+\.json$/, (route) => route.fulfill({ body: 'null' }))
     })
     test.afterAll(({ sharedPages }) => sharedPages.closeAll())
 

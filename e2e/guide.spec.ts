@@ -44,7 +44,7 @@ test('search loads on the first keystroke, and finds glossary terms and error me
   await page.goto(`${site}#page=learn`)
   const guide = page.getByRole('main')
   await expect(guide.getByRole('heading', { name: 'Leader election' })).toBeVisible()
-  const isSearchLoaded = (): boolean => scripts.some((url) => url.includes('part-GuideSearchResults-'))
+  const isSearchLoaded = (): boolean => scripts.some((url) => url.includes('GuideSearchResults-'))
   expect(isSearchLoaded()).toBe(false)
   await page.getByRole('searchbox').fill('tombstone')
   await expect(guide.getByRole('button', { name: /^tombstone glossary/ })).toBeVisible()

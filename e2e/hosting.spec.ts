@@ -1,5 +1,5 @@
-import type { Frame, Page } from '@playwright/test'
-import { symlink, writeFile } from 'node:fs/promises'
+import type { Page } from '@playwright/test'
+import { symlink } from 'node:fs/promises'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 
@@ -8,7 +8,7 @@ import { DIST_DIR, serveEmbedHostPage, serveSite, STRICT_CSP } from './servers.t
 import { expect, test } from './site.ts'
 
 /** Asserts that the app works: a leader is on the stage, and lazily loaded panels and translations appear. */
-async function expectAppWorks(target: Page | Frame): Promise<void> {
+async function expectAppWorks(target: Page): Promise<void> {
   await expect(target.getByRole('button', { name: /^n\d, leader, term \d/ })).toBeVisible()
   await openPanel(target, 'Members')
   await expect(target.getByRole('tabpanel').getByRole('table')).toBeVisible()
@@ -35,7 +35,7 @@ test('the page works at a sub-path under a strict CSP, with no violations and no
   const reports = collectCspViolations(page)
   const elsewhere: string[] = []
   page.on('request', (request) => {
-    if (!request.url().startsWith(served.url) && !/^(data|blob):/.test(request.url()))
+    if (!request.url().startsWith(served.url) && !request.url().startsWith('data:'))
       elsewhere.push(request.url())
   })
   await page.goto(`${served.url}#v=1&t=2s&play=0`)
@@ -44,23 +44,34 @@ test('the page works at a sub-path under a strict CSP, with no violations and no
   await served.close()
 })
 
-test('the page works from a file: URL', async ({ page }) => {
-  await page.goto(`${pathToFileURL(DIST_DIR).href}index.html#v=1&t=2s&play=0`)
-  await expectAppWorks(page)
+test('opened from a file, the page and the element say that they need a web server', async ({ page }) => {
+  await page.goto(`${pathToFileURL(DIST_DIR).href}index.html#lang=zh`)
+  await expect(page.locator('body')).toHaveText(/^etcdscope 需要通过 Web 服务器访问[^。]*。$/, {
+    useInnerText: true,
+  })
+
+  const docs = await serveEmbedHostPage(
+    '<!doctype html><html lang="en"><script src="etcdscope/etcd-scope.js"></script><etcd-scope load="now"></etcd-scope>',
+  )
+  await page.goto(pathToFileURL(join(docs.folder, 'index.html')).href)
+  await expect(page.frameLocator('etcd-scope >> iframe').getByRole('alert')).toContainText(
+    'needs a web server',
+  )
+  await expect(page.locator('etcd-scope >> iframe')).toHaveAttribute('data-ready')
+  await docs.close()
 })
 
-test('the page works in a cross-origin frame with a strict CSP, sandboxed to allow only scripts', async ({
+test('in a frame without allow-same-origin, the page says only that it needs a web server', async ({
   page,
 }) => {
-  const policy = STRICT_CSP.replace("worker-src 'self'", "worker-src 'self' blob:")
-  const inner = await serveSite({ headers: { 'content-security-policy': policy } })
+  // With this header, which GitHub Pages sends, the page script loads even there.
+  const inner = await serveSite({ headers: { 'access-control-allow-origin': '*' } })
   const docs = await serveEmbedHostPage(
-    `<!doctype html><title>A page of docs</title><iframe sandbox="allow-scripts" width="1200" height="800" src="${inner.url}#v=1&t=2s&play=0"></iframe>`,
+    `<!doctype html><title>A page of docs</title><iframe sandbox="allow-scripts" src="${inner.url}"></iframe>`,
   )
   await page.goto(docs.url)
-  const frame = page.frames().find((candidate) => candidate.url().startsWith(inner.url))
-  expect(frame).toBeDefined()
-  await expectAppWorks(frame!)
+  await expect(page.frameLocator('iframe').getByRole('alert')).toContainText('needs a web server')
+  await expect(page.frameLocator('iframe').locator('#root')).toBeEmpty()
   await Promise.all([inner.close(), docs.close()])
 })
 
@@ -82,29 +93,27 @@ test('the page works in same-origin and cross-origin frames, with and without a 
   await docs.close()
 })
 
-test('the element works under a strict CSP without violations, and in a page loaded from a file', async ({
+test('the element works under a strict CSP without violations, and in a local file that loads it from a server', async ({
   page,
   site,
 }) => {
   const siteOrigin = new URL(site).origin
   const policy = `default-src 'none'; script-src ${siteOrigin}; frame-src ${siteOrigin}; img-src ${siteOrigin}`
   const reports = collectCspViolations(page)
-  const html = (from: string): string =>
-    `<!doctype html><html lang="en"><title>A page of docs</title><script src="${from}etcd-scope.js"></script><etcd-scope href="#v=1&t=2s"></etcd-scope></html>`
-  const docs = await serveEmbedHostPage(html(site), { 'content-security-policy': policy })
+  const html = `<!doctype html><html lang="en"><title>A page of docs</title><script src="${site}etcd-scope.js"></script><etcd-scope href="#v=1&t=2s"></etcd-scope></html>`
+  const docs = await serveEmbedHostPage(html, { 'content-security-policy': policy })
   const expectLeaderShown = () =>
     expect(page.frameLocator('etcd-scope >> iframe').getByRole('button', { name: /, leader/ })).toBeVisible()
   await page.goto(docs.url)
   await expectLeaderShown()
   expect(reports).toEqual([])
-  await writeFile(join(docs.folder, 'index.html'), html('etcdscope/'))
-  await page.goto(pathToFileURL(join(docs.folder, 'index.html')).href)
-  await expectLeaderShown()
   await page.evaluate(() => document.body.style.setProperty('color', 'white'))
   await expect(page.frameLocator('etcd-scope >> iframe').locator('html')).toHaveAttribute(
     'data-theme',
     'dark',
   )
+  await page.goto(pathToFileURL(join(docs.folder, 'index.html')).href)
+  await expectLeaderShown()
   await docs.close()
 })
 
@@ -145,30 +154,4 @@ test('a link that replays differently offers to open in the version that created
     madeBy('0.0.8').replace(/^.*etcdscope\/(index\.html)?#/, `${docs.url}etcdscope-0.0.8/index.html#`),
   )
   await docs.close()
-})
-
-test('a chunk that fails to load shows an error, and loads on retry', async ({ page, site }) => {
-  await page.goto(`${site}#v=1&t=2s&play=0`)
-  await page.route(/part-MembersPanel/, (route) => route.abort())
-  await openPanel(page, 'Members')
-  const failed = page.getByRole('alert').filter({ hasText: 'could not be loaded' })
-  await expect(failed).toBeVisible()
-  await page.unroute(/part-MembersPanel/)
-  await failed.getByRole('button', { name: 'Try again' }).click()
-  await expect(page.getByRole('tabpanel').getByRole('table')).toBeVisible()
-})
-
-test('a command fails if its chunk cannot be loaded, and works when sent again', async ({ page, site }) => {
-  const act = (): Promise<string> =>
-    page.evaluate(() => {
-      type Act = (line: string) => Promise<{ stdout: string; stderr: string }>
-      const api = (window as unknown as { etcdscope: { act: Act } }).etcdscope
-      return api.act('etcdctl version').then(({ stdout, stderr }) => stdout + stderr)
-    })
-  await page.context().route(/part-engine-run-line/, (route) => route.abort())
-  await page.goto(`${site}#v=1&t=2s&play=0`)
-  await expect(page.getByRole('button', { name: /^n\d, leader, term \d/ })).toBeVisible()
-  expect(await act()).toContain('could not be loaded')
-  await page.context().unroute(/part-engine-run-line/)
-  expect(await act()).toContain('etcdctl version')
 })

@@ -22,7 +22,7 @@ const APPLY = 'kubernetes-apply'
 const SOURCE = /Recorded from a real Kubernetes [\d.]+ control plane without a kubelet, on simulated etcd 3\./
 const REFUSAL = /Kubernetes cannot react to you in a recording.*npm run serve/
 const PHONE = { width: 390, height: 844 }
-const RECORDING_CHUNK = /part-kubernetes-/
+const RECORDING_CHUNK = /assets\/recordings\//
 /** The most that a story may download beyond a lesson, in gzipped bytes. */
 const MAX_EXTRA_BYTES = 300_000
 

@@ -43,7 +43,7 @@ test('an introductory exercise shows only the tools that it needs', async ({ pag
 })
 
 test('a story opened from the guide shows its poster while it loads', async ({ page, site }) => {
-  await page.route(/assets\/part-story-loader/, () => undefined)
+  await page.route(/assets\/story-loader/, () => undefined)
   await page.goto(`${site}#page=learn`)
   await page
     .getByRole('region', { name: 'Leader election' })

@@ -50,13 +50,6 @@ test.describe('on a first visit', () => {
         await site.close()
       })
     })
-
-  test('the poster is replaced by an error message when the worker fails to load', async ({ page, site }) => {
-    await page.route(/assets\/(worker|engine)-/, (route) => route.abort())
-    await page.goto(site)
-    await expect(page.getByRole('alert')).toContainText('The cluster could not start.')
-    await expect(page.locator('#poster')).toHaveCount(0)
-  })
 })
 
 test('a returning visitor sees no poster', async ({ page, site }) => {

@@ -4,7 +4,7 @@ import { randomBytes } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import { fileURLToPath, pathToFileURL } from 'node:url'
+import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { gzipSync } from 'node:zlib'
 
@@ -12,7 +12,6 @@ import type { Etcdscope } from '../src/embed/api.d.ts'
 import { readFixtureArchive } from '../tests/support/real-files.ts'
 import { rotateColumns } from '../tests/support/scale.ts'
 import { axeViolations } from './axe.ts'
-import { DIST_DIR } from './servers.ts'
 import { expect, readLeaderName, readTraceHash, test } from './site.ts'
 import {
   advanceTime,
@@ -215,10 +214,16 @@ test('a Secret in the files is hidden', async ({ page, site }) => {
   expect(await page.content()).not.toContain('hunter2')
 })
 
-test('files open when the page is loaded from a file: URL', async ({ page }) => {
-  await openPlayground(page, `${pathToFileURL(DIST_DIR).href}index.html`)
+test('retrying a file of the site that failed to load keeps the opened files', async ({ page, site }) => {
+  await openPlayground(page, site)
   await drop(page, `${FIXTURES}datadir/a-single.tar.gz`)
   await expect(locateMemberButton(page, 'solo')).toBeVisible(SLOW)
+  await page.route('**/assets/**', (route) => route.abort())
+  await openPanel(page, 'Members')
+  const opened = page.context().waitForEvent('page')
+  await page.getByRole('button', { name: 'Try again' }).click()
+  await readLeaderName(await opened)
+  await expect(locateMemberButton(page, 'solo')).toBeVisible()
 })
 
 test.describe('on a phone', () => {

@@ -35,9 +35,7 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
     await use(context)
     // The context is reused, and a page that still plays would slow down the next test.
     const [first, ...others] = context.pages()
-    const hasOpenedFile = context.pages().some((page) => page.url().startsWith('file:'))
     await Promise.all(others.map((page) => page.close()))
-    if (first !== undefined && hasOpenedFile) await clearFileStorage(first)
     await first?.goto('about:blank')
   },
   allowNotFound: [
@@ -88,13 +86,6 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
     { scope: 'worker' },
   ],
 })
-
-/** Clears the storage that all `file:` URLs share. Playwright resets only that of HTTP origins between tests. */
-async function clearFileStorage(page: Page): Promise<void> {
-  // Leave the app first, so that it cannot write again.
-  await page.goto(new URL('../public/favicon.svg', import.meta.url).href)
-  await page.evaluate('localStorage.clear(); sessionStorage.clear()')
-}
 
 /** Init script that marks the user as a returning visitor, unless a preference is already stored. */
 const RETURNING_VISITOR_SCRIPT = `try { localStorage.setItem('etcdscope.shows', localStorage.getItem('etcdscope.shows') ?? 'all') } catch {}`

@@ -7,9 +7,9 @@ import { expect, test } from './site.ts'
 
 /**
  * Gzipped size of the scripts, workers and styles that a first visit loads, in kB (1000 bytes). Includes lazy chunks
- * and the painter worker, which shares the renderer with the page.
+ * and the painter worker, which has its own copy of the renderer.
  */
-const RECORDED_KB = 608
+const RECORDED_KB = 732
 const ALLOWED_GROWTH = 1.05
 
 test.use({ visits: 'first' })
@@ -18,7 +18,7 @@ test('a first visit loads at most 5% more than the recorded size', async ({ page
   const requested = new Set<string>()
   const site = await serveSite({ onRequest: (path) => requested.add(path) })
   // The painter worker is the last script to load: it starts after the cluster has played for a second.
-  const painter = page.waitForEvent('worker', (worker) => worker.url().includes('/painter-'))
+  const painter = page.waitForEvent('worker', (worker) => worker.url().includes('/worker-painter-'))
   await page.goto(site.url)
   await expect(page.getByRole('region', { name: 'First steps' })).toBeVisible()
   await painter

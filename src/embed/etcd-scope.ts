@@ -17,10 +17,7 @@ import type { ElementMessages } from '../i18n/element-messages.ts'
 const SCRIPT = Reflect.get(Document.prototype, 'currentScript', document) as HTMLScriptElement | null
 const SCRIPT_URL = SCRIPT?.src ?? location.href
 const SITE_URL = new URL('./', SCRIPT_URL).href
-/**
- * URL of the app. It names `index.html` explicitly, because `file:` URLs and some development servers do not serve
- * directory indexes.
- */
+/** URL of the app. It names `index.html` explicitly, because some development servers do not serve directory indexes. */
 const APP_URL = `${SITE_URL}index.html`
 const OWN_ORIGIN = new URL(SITE_URL).origin
 
@@ -85,6 +82,8 @@ class EtcdScope extends HTMLElement {
   private cover: EmbedCoverElements | null = null
   private frame: HTMLIFrameElement | null = null
   private isReady = false
+  /** Whether the frame shows a notice that it failed to load, which the cover must not hide. */
+  private hasNotice = false
   /** Whether the frame should replace the cover once it is ready. While false, the frame only preloads. */
   private isStarted = false
   /** Whether the user has pressed the cover. An embed may have started loading before that. */
@@ -120,7 +119,7 @@ class EtcdScope extends HTMLElement {
   disconnectedCallback(): void {
     for (const cleanup of this.cleanups) cleanup()
     this.frame = this.cover = this.loadError = null
-    this.isReady = this.isStarted = this.isPressed = false
+    this.isReady = this.hasNotice = this.isStarted = this.isPressed = false
     // Moving the element disconnects it too, and its calls then go to its new frame.
     queueMicrotask(
       () => this.isConnected || this.failCalls(new Error('The element was removed from the page.')),
@@ -225,7 +224,7 @@ class EtcdScope extends HTMLElement {
 
   private reveal(): void {
     const { frame, cover } = this
-    if (frame === null || !this.isReady || !this.isStarted || !frame.inert) return
+    if (frame === null || !(this.isReady || this.hasNotice) || !this.isStarted || !frame.inert) return
     frame.inert = false
     frame.toggleAttribute('data-ready', true)
     setTimeout(() => frame.removeAttribute('data-new'), IGNORE_CLICKS_MS)
@@ -281,7 +280,7 @@ class EtcdScope extends HTMLElement {
       if (this.frame === null || source !== this.frame.contentWindow) return
       const message = data as {
         etcdscope?: 1
-        id?: number
+        id?: number | null
         result?: unknown
         error?: string
         event?: string
@@ -290,6 +289,7 @@ class EtcdScope extends HTMLElement {
       if (message.etcdscope !== 1) return
       if (message.event !== undefined) this.emit(message.event, message.data)
       else if (message.id === 0) this.handleFrameReady()
+      else if (message.id === null) this.handleFrameNotice()
       else this.settleCall(message.id ?? 0, message.result, message.error)
     }
     addEventListener('message', onMessage)
@@ -305,6 +305,11 @@ class EtcdScope extends HTMLElement {
     this.pendingCalls.delete(id)
     if (error === undefined) pendingCall?.done(result)
     else pendingCall?.fail(new Error(error))
+  }
+
+  private handleFrameNotice(): void {
+    this.hasNotice = true
+    this.reveal()
   }
 
   private handleFrameReady(): void {

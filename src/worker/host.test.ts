@@ -77,7 +77,7 @@ class TestHost {
   }
 
   private answer(): Extract<MessageFromWorker, { readonly kind: 'done' | 'failed' }> {
-    const last = this.reports.at(-1)
+    const last = this.reports.findLast(({ kind }) => kind !== 'chunk-failed')
     if (last?.kind !== 'done' && last?.kind !== 'failed')
       throw new Error(`no response: ${JSON.stringify(last)}`)
     return last
@@ -306,6 +306,7 @@ test('lines are rejected if their chunk fails to load, and the run continues', a
     kind: 'failed',
     error: { why: 'not-loaded' },
   })
+  expect(worker.reports).toContainEqual({ kind: 'chunk-failed' })
   expect(worker.at(seconds(1)).pos.at).toBe(1_000_000)
 })
 

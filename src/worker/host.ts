@@ -131,7 +131,7 @@ export class WorkerHost {
   private async loadChunkThenHandle(name: ChunkName, message: RequestMessage<WorkerRequest>): Promise<void> {
     const queued: MessageToWorker[] = []
     this.queued = queued
-    const chunk = await this.options.chunks[name]?.().catch(() => undefined)
+    const chunk = await this.loadChunk(name)
     this.queued = null
     if (chunk !== undefined) {
       this.chunks = { ...this.chunks, [name]: chunk }
@@ -140,6 +140,16 @@ export class WorkerHost {
       this.options.post({ kind: 'failed', id: message.id, error: { why: 'not-loaded' } })
     }
     for (const each of queued) this.handleMessage(each)
+  }
+
+  /** Resolves to undefined if the chunk has no loader or fails to load. The page is notified of a failure. */
+  private async loadChunk<Name extends ChunkName>(name: Name): Promise<WorkerChunks[Name] | undefined> {
+    try {
+      return await this.options.chunks[name]?.()
+    } catch {
+      this.options.post({ kind: 'chunk-failed' })
+      return undefined
+    }
   }
 
   private handleQuery<K extends keyof WorkerQueries>(query: WorkerQuery<K>): Result<unknown, UserError> {
@@ -220,7 +230,7 @@ export class WorkerHost {
 
   /** Loads the checkers in the background. If that fails, nothing is checked and the page shows zero invariants. */
   private async loadCheckersLazily(): Promise<void> {
-    const checkers = await this.options.chunks.checkers?.().catch(() => undefined)
+    const checkers = await this.loadChunk('checkers')
     if (checkers === undefined || this.chunks.checkers !== undefined) return
     this.chunks = { ...this.chunks, checkers }
     this.guarded(() => this.run?.installCheckers(checkers))

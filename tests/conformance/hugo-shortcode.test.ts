@@ -34,7 +34,7 @@ function buildSite(page: string): { html: string; errors: string; files: readonl
     'themes/etcdscope/static/etcdscope/etcd-scope.js': '//',
     'themes/etcdscope/static/etcdscope/guide/en/gallery.html': '<!doctype html>',
     'themes/etcdscope/static/etcdscope/guide/en/lease-keepalive-1.svg': SVG,
-    'themes/etcdscope/static/etcdscope/guide/en/lease-keepalive-played.js': '//',
+    'themes/etcdscope/static/etcdscope/guide/en/lease-keepalive-played.txt': 'AA',
     'themes/etcdscope/static/etcdscope/guide/en/learner.js':
       '(self.etcdscopeCaptions??={})["en/learner"]={"captions":["One.","Two."],"alts":["A.","B."]}\n',
     'themes/etcdscope/static/etcdscope/guide/en/playground-wal-1.svg': SVG,
@@ -85,7 +85,7 @@ test('the Hugo snippets of a playground, a clip and a moment become the same ele
   )
   expect(html).toContain(`<etcd-scope scene="lease-keepalive" until="2" ${BOX}>`)
   expect(html).toContain(`<etcd-scope href="#seed=7&amp;t=2s" ${BOX}>`)
-  expect(files).toContain('etcdscope/guide/en/lease-keepalive-played.js')
+  expect(files).toContain('etcdscope/guide/en/lease-keepalive-played.txt')
 })
 
 test('a step whose poster is not in the package gets a warning, and one that does not exist fails the build', () => {
@@ -112,7 +112,7 @@ test('an embed has its poster, and the whole guide is published, because the app
     'etcdscope/guide/en/gallery.html',
     'etcdscope/guide/en/learner.js',
     'etcdscope/guide/en/lease-keepalive-1.svg',
-    'etcdscope/guide/en/lease-keepalive-played.js',
+    'etcdscope/guide/en/lease-keepalive-played.txt',
     'etcdscope/guide/en/playground-wal-1.svg',
   ])
 })

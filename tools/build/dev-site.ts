@@ -2,7 +2,7 @@ import { extname } from 'node:path'
 import type { Plugin } from 'vite'
 
 import { MIME_TYPES } from '../serve.mjs'
-import { bundleScript } from './bundle-script.ts'
+import { bundleElementScript } from './standalone-scripts.ts'
 import { loadSite } from './prerendered-site.mjs'
 
 /** Makes the dev server render `etcd-scope.js` and the files under `guide/` on request, from the current sources. */
@@ -13,7 +13,7 @@ export function devSitePlugin(fontUrl: string): Plugin {
       let site: ReturnType<typeof loadSite> | null = null
       watcher.on('all', () => (site = null))
       const render = async (path: string): Promise<string | null> => {
-        if (path === 'etcd-scope.js') return bundleScript('embed/etcd-scope.ts')
+        if (path === 'etcd-scope.js') return bundleElementScript()
         // The Markdown files in `guide/` are modules of the app.
         if (!path.startsWith('guide/') || path.endsWith('.md')) return null
         return (await (site ??= loadSite(fontUrl))).renderFile(path)

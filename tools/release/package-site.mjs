@@ -16,7 +16,7 @@ export function copySiteForPackage(dist, target) {
     pages.flatMap((page) => listPosters(page, readFileSync(join(dist, page), 'utf8'))),
   )
   const isOmitted = (path) => {
-    if (/^guide\/.*-at-\d+\.js$/.test(path)) return true
+    if (/^guide\/.*-at-\d+\.json$/.test(path)) return true
     const step = /^guide\/.*-(\d+)\.svg$/.exec(path)?.[1] ?? '1'
     return step !== '1' && !shownPosters.has(path)
   }

@@ -2,5 +2,9 @@
 export const loadingTexts = {
   starting: 'The cluster is starting.',
   slow: 'Still loading. This can take a while on a slow connection or device.',
-  failed: 'The page could not be loaded. Check your connection and reload.',
+  failed: 'Part of the page could not be loaded. Check your connection.',
+  retry: 'Try again',
+  dismiss: 'Dismiss',
+  needsServer:
+    'etcdscope needs a web server, and cannot run from a local file or in a frame without allow-same-origin.',
 }

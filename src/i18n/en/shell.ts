@@ -79,9 +79,7 @@ export const appShellTexts = {
   notCopied: 'This browser blocked access to the clipboard.',
   openAtStart: 'Open this run at its start',
   startAgain: 'Start again',
-  langFailed: 'This language could not be loaded, so the page is shown in English.',
   partFailed: 'This part of the page could not be loaded.',
-  tryAgain: 'Try again',
   crashedTitle: 'The page has stopped: part of it failed to render.',
   /** `text` is the English error message. Other languages format their own from the structured error. */
   userError: (p: { text: string; error: UserError | null }) => p.text,

@@ -183,6 +183,8 @@ export type MessageFromWorker =
   | SimFrameBatch
   | ResponseMessage<UserError>
   | ({ readonly kind: 'crashed' } & WorkerCrash)
+  /** One of the worker's lazy chunks failed to load. The worker continues without it. */
+  | { readonly kind: 'chunk-failed' }
 
 /** A message as it is posted. A reset omits a recording that the previous one had, which can be tens of megabytes. */
 export type PostedMessage =

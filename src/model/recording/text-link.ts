@@ -1,4 +1,4 @@
-import { deflateSync, inflateSync, strFromU8 } from 'fflate'
+import { deflateSync } from 'fflate'
 
 import { fromBase64url, toBase64url } from '../../base/base64url.ts'
 import { decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
@@ -14,10 +14,4 @@ export function decompressTextFromUrl(encoded: string, maxBytes: number): string
   const deflated = fromBase64url(encoded)
   const bytes = deflated === null ? 'broken' : inflateBounded(deflated, maxBytes)
   return typeof bytes === 'string' ? null : decodeUtf8(bytes)
-}
-
-/** Decodes text that the build has encoded, twice as fast and without a limit. Returns null if it is not base64url. */
-export function decompressTrustedText(encoded: string): string | null {
-  const deflated = fromBase64url(encoded)
-  return deflated === null ? null : strFromU8(inflateSync(deflated))
 }

@@ -125,7 +125,7 @@ const PLAIN_MESSAGES: Readonly<Record<DatalessErrorCode, string>> = {
   'memory-full':
     'The run stops here because the cluster holds as much data as this tab can. You can still rewind it or save it with Share.',
   'live-run': 'This is not available for a live cluster.',
-  'not-loaded': 'Part of the app could not be loaded; try again.',
+  'not-loaded': 'Part of the app could not be loaded.',
   'nothing-undone': 'Nothing to redo.',
   'nothing-to-undo': 'Nothing to undo.',
   'at-start': 'This is the start of the run.',

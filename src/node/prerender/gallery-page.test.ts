@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { LANGS } from '../../base/lang.ts'
 import { DEMO_IDS } from '../../model/steps/demos.ts'
 import { playStory } from '../../sim/story/play-story.ts'
-import { decodePrebuiltStory, formatPrebuiltStoryScript } from '../../web/session/prebuilt-story.ts'
+import { decodePrebuiltStory, encodePrebuiltStory } from '../../web/session/prebuilt-story.ts'
 import { readGuide } from '../cli/read-guide.ts'
 import { buildGalleryPage } from './gallery-page.ts'
 import { loadTranslations } from '../../i18n/texts.ts'
@@ -29,7 +29,7 @@ test('a prebuilt story decodes to the played story, unless its page has changed'
   const text = readGuide('en').cards.get('wal-rotation')?.text ?? ''
   const played = playStory(text, { seed: 1 })
   if (!played.ok) throw new Error('the story plays')
-  const [, encoded = ''] = formatPrebuiltStoryScript(text, played.value).split('"')
+  const encoded = encodePrebuiltStory(text, played.value)
   expect(decodePrebuiltStory(encoded, text)).toStrictEqual(played.value)
   expect(decodePrebuiltStory(encoded, `${text}\nMore.`)).toBeNull()
   expect(decodePrebuiltStory('', text)).toBeNull()

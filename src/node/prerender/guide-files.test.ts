@@ -29,8 +29,8 @@ test('a scene gets captions and a poster per step in both languages, with no unf
     ['en', 'zh'].flatMap((lang) =>
       [
         '.js',
-        '-played.js',
-        ...playBuiltInStory('two-replicas').steps.map((_, i) => `-at-${i + 1}.js`),
+        '-played.txt',
+        ...playBuiltInStory('two-replicas').steps.map((_, i) => `-at-${i + 1}.json`),
         ...playBuiltInStory('two-replicas').steps.map((_, i) => `-${i + 1}.svg`),
       ].map((end) => `guide/${lang}/two-replicas${end}`),
     ),

@@ -3,19 +3,19 @@ import { defined } from '../../base/assert.ts'
 import type { Lang } from '../../base/lang.ts'
 import { storyPosterPath, captionsScriptPath } from '../../embed/frame-url.ts'
 import { parseStory, playParsedStory } from '../../sim/story/play-story.ts'
-import { posterScriptPath } from '../../web/boot/story-poster.ts'
+import { loadingPosterPath } from '../../web/boot/story-poster.ts'
 import { type GuidePageInfo, type Guide } from '../../story/guide.ts'
 import { formatStoryError } from '../../story/page.ts'
 import { FAQ_PAGE, isArticle, isFaqEntry, pageNameToStoryRef } from '../../story/source.ts'
 import type { PlayedStory } from '../../story/story.ts'
 import { serializePoster, type ThemePalettes } from '../../web/ui/poster/poster.ts'
 import { buildStoryStillFrames } from '../../worker/guide/stills.ts'
-import { formatPrebuiltStoryScript, prebuiltStoryPath } from '../../web/session/prebuilt-story.ts'
+import { encodePrebuiltStory, prebuiltStoryPath } from '../../web/session/prebuilt-story.ts'
 import { buildArticlePage } from './article-page.ts'
 import { buildFaqPage } from './faq-page.ts'
 import { renderGuidePage } from './page-template.ts'
 import { drawStepPoster } from '../../web/ui/poster/step-poster.ts'
-import { buildLoadingPosterScript } from './story-poster.ts'
+import { buildLoadingPoster } from './story-poster.ts'
 
 /** A generated static file, with its path relative to the site root. */
 export interface PrerenderedFile {
@@ -78,11 +78,9 @@ export function prerenderStoryFiles(
         captionsScriptPath(lang, id),
         () => captionsFile(lang, id, listTexts('caption'), listTexts('alt')).text,
       ),
-      lazyFile(prebuiltStoryPath(lang, id), () => formatPrebuiltStoryScript(card.text, story)),
+      lazyFile(prebuiltStoryPath(lang, id), () => encodePrebuiltStory(card.text, story)),
       ...story.steps.map((_, i) =>
-        lazyFile(posterScriptPath(lang, id, i + 1), () =>
-          buildLoadingPosterScript(name, story, i, stillAt(i)),
-        ),
+        lazyFile(loadingPosterPath(lang, id, i + 1), () => buildLoadingPoster(name, story, i, stillAt(i))),
       ),
       ...posters.map((poster, i) => lazyFile(storyPosterPath(lang, id, i + 1), () => poster().svg)),
     ]

@@ -22,10 +22,10 @@ const STAGE_SIZES = {
 }
 
 /**
- * Builds the script that shows a story step's title, image and caption while the app loads. `step` counts from 0, and
+ * Returns the JSON of a story step's title, image and caption, which are shown while the app loads. `step` counts from 0, and
  * `still` is that step's frame.
  */
-export function buildLoadingPosterScript(
+export function buildLoadingPoster(
   name: string,
   story: PlayedStory,
   step: number,
@@ -59,5 +59,5 @@ export function buildLoadingPosterScript(
     // On a phone, the step's figure replaces the stage.
     phone: hasFigure ? '' : renderSvg(STAGE_SIZES.phone),
   }
-  return `self.etcdscopePoster=${JSON.stringify(poster)}\n`
+  return JSON.stringify(poster)
 }

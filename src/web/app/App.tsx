@@ -3,13 +3,13 @@ import { useEffect, useState } from 'react'
 
 import { getTranslator } from '../../i18n/translator.ts'
 import { LangContext } from '../ui/kit/use-t.ts'
-import { SessionProvider, useApp, useSession } from '../session/session-context.tsx'
+import { SessionProvider, useApp } from '../session/session-context.tsx'
 import type { Session } from '../session/session.ts'
 import { useMediaQuery } from '../ui/kit/use-media.ts'
 import { WhyCardProvider } from '../ui/kit/why-context.tsx'
 import { ElectionAnnouncer } from './ElectionAnnouncer.tsx'
 import { ErrorBoundary } from './ErrorBoundary.tsx'
-import { loadTranslations, loadedLangOrDefault } from '../../i18n/texts.ts'
+import { loadedLangOrDefault, tryLoadTranslations } from '../../i18n/texts.ts'
 import { getPage } from '../session/pages.ts'
 import { RunScreen } from './RunScreen.tsx'
 import { FeatureSlot } from '../ui/kit/FeatureSlot.tsx'
@@ -41,17 +41,15 @@ function Page() {
 
 /** Returns the language to display. Switches to the selected language once its catalog has loaded. */
 function useLoadedLang(): Lang {
-  const session = useSession()
   const wanted = useApp(({ view }) => view.lang)
   const [shown, setShown] = useState<Lang>(loadedLangOrDefault(wanted))
   useEffect(() => {
     let isCurrent = true
-    loadTranslations(wanted).then(
-      () => isCurrent && setShown(wanted),
-      () => isCurrent && session.showNotice('error', getTranslator('en')('shell.langFailed')),
-    )
+    void tryLoadTranslations(wanted).then(() => {
+      if (isCurrent && loadedLangOrDefault(wanted) === wanted) setShown(wanted)
+    })
     return () => void (isCurrent = false)
-  }, [session, wanted])
+  }, [wanted])
   return shown
 }
 

@@ -104,7 +104,6 @@ async function findReleaseUrl(version: string): Promise<string | null> {
       if (found.ok && found.headers.get('content-type')?.includes('javascript') === true)
         return new URL(`index.html${hash}`, folder).href
     } catch {
-      // Fetching is forbidden on `file://` and in frames with an opaque origin.
       return null
     }
   return null

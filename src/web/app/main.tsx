@@ -1,6 +1,7 @@
 import { createRoot } from 'react-dom/client'
 
 import * as features from '../../features/web.ts'
+import { canRunHere } from '../boot/handoff.ts'
 import { withEmbedLocks } from '../session/embed-locks.ts'
 import { sleepWhileOffScreen } from '../session/sleep.ts'
 import { App } from './App.tsx'
@@ -11,14 +12,19 @@ import { tryLoadTranslations } from '../../i18n/texts.ts'
 import './tokens.css'
 import './page.css'
 
-installFeatures(features)
-const root = document.getElementById('root')
-if (root === null) throw new Error('index.html has a #root')
-const reactRoot = createRoot(root)
-const session = withEmbedLocks(createSessionFromUrl())
-const render = (): void => reactRoot.render(<App session={session} />)
-const { lang, embed } = session.store.getState().view
-// Render even if the language fails to load: the page then reports the error in English.
-void tryLoadTranslations(lang).then(render)
-removePosterWhenReady(root, session)
-if (embed !== null) sleepWhileOffScreen()
+// Elsewhere, the boot script says that the page needs a web server.
+if (canRunHere()) start()
+
+function start(): void {
+  installFeatures(features)
+  const root = document.getElementById('root')
+  if (root === null) throw new Error('index.html has a #root')
+  const reactRoot = createRoot(root)
+  const session = withEmbedLocks(createSessionFromUrl())
+  const render = (): void => reactRoot.render(<App session={session} />)
+  const { lang, embed } = session.store.getState().view
+  // If the language fails to load, render in English.
+  void tryLoadTranslations(lang).then(render)
+  removePosterWhenReady(root, session)
+  if (embed !== null) sleepWhileOffScreen()
+}

@@ -9,12 +9,15 @@ import { hasStartedCourse, saveGuideProgress } from '../session/store/progress.t
 import { readBrowserStorage } from '../session/store/browser-storage.ts'
 import { urlHashToDestination } from './page-url.ts'
 import { undoStackFromHistoryState, startRouter } from './router.ts'
-import { startSimulationWorker } from './start-worker.ts'
+import { waitForWorker } from '../boot/handoff.ts'
+import type { PostedMessage } from '../../model/protocol/messages.ts'
 import { syncStageLayersToStory } from './story-layers.ts'
 import { captureDrawnItems, captureStageBox } from '../ui/stage/drawing-capture.ts'
 import type { DrawnFrame } from '../../embed/api.d.ts'
 import { findLiveRun, reloadForLiveRuns, withLivePage } from './live-page.ts'
 import { getTranslator } from '../../i18n/translator.ts'
+
+const boot = globalThis.etcdscopeBoot
 
 /** Creates the session for the current URL, and connects it to the browser history and the public API. */
 export function createSessionFromUrl(): Session {
@@ -37,9 +40,9 @@ export function createSessionFromUrl(): Session {
   })
   const session = liveRun ? withLivePage(created) : created
   const api = installPublicApi(withEmbedLocks(session, true), window, () => drawn(session))
+  if (boot !== undefined) boot.retry = () => retryLoading(session)
   trackProgress(session)
   syncStageLayersToStory(session)
-  // The offer is optional, so a failure to load it is ignored.
   if (location.hash.length < 2 && hasStartedCourse())
     import('./offer-to-continue.ts')
       .then(({ offerToContinue }) => offerToContinue(session))
@@ -50,13 +53,41 @@ export function createSessionFromUrl(): Session {
     liveRun.follow(session).catch(() => session.live.fail(getTranslator(first.view.lang)('shell.partFailed')))
   servePostMessageApi(api, window, {
     allow: first.url.allow,
-    // Only another file can put a `file:` page in a frame.
-    ownOrigin: location.protocol === 'file:' ? 'null' : location.origin,
+    ownOrigin: location.origin,
     blockedReason: () => (isRunPrivate(session.store.getState()) ? PRIVATE_DATA_OPEN_MESSAGE : null),
-    earlyMessages: globalThis.etcdscopeTakeMessages?.() ?? [],
+    earlyMessages: boot?.takeMessages() ?? [],
     events: PUBLIC_API_EVENT_NAMES,
   })
   return session
+}
+
+/** Starts a simulation worker, or adopts the one that the boot script has started. Rejects if it fails to load or throws. */
+async function startSimulationWorker(): Promise<Worker> {
+  const starting =
+    boot?.worker ??
+    waitForWorker(new Worker(new URL('../../worker/main.ts', import.meta.url), { type: 'module' }))
+  if (boot !== undefined) boot.worker = null
+  const worker = await starting
+  if (worker === null) {
+    boot?.reportLoadFailure()
+    throw new Error('This browser could not start the worker that runs the cluster.')
+  }
+  worker.addEventListener('message', ({ data }: MessageEvent<PostedMessage>) => {
+    if (data.kind === 'chunk-failed') boot?.reportLoadFailure()
+  })
+  return worker
+}
+
+/**
+ * Loads the page again after one of its files has failed to load. A reload restores the run from the URL. Where the URL
+ * lacks it, as with the user's files or their actions in an embed, this page stays and a new tab opens.
+ */
+function retryLoading(session: Session): void {
+  const state = session.store.getState()
+  if (isRunPrivate(state)) open(location.href, '_blank', 'noopener')
+  else if (state.view.embed !== null && state.run.userActions.length > 0)
+    open(session.link(), '_blank', 'noopener')
+  else location.reload()
 }
 
 /** Reads the caption and the picture from the page. */

@@ -1,10 +1,15 @@
-import type { Lang } from '../../base/lang.ts'
-import { getLoadingTexts } from './loading-texts.ts'
+import { getLoadingTexts } from './loading-notice.ts'
 import { TOUR_DETAIL_LEVEL, hasLayer } from '../../model/frames/layers.ts'
 import { measureDisc, slotBox } from '../../renderer/ring/disc.ts'
 import { boxPath, circlePath } from '../../renderer/shared/geometry.ts'
 import { layoutStage } from '../../renderer/ring/layout/layout.ts'
-import { shapeMark, termFillColor, termLineColor, textMark, transformMarks } from '../../renderer/shared/mark.ts'
+import {
+  shapeMark,
+  termFillColor,
+  termLineColor,
+  textMark,
+  transformMarks,
+} from '../../renderer/shared/mark.ts'
 import { marksToSvg } from '../../renderer/to-svg-string.ts'
 
 /**
@@ -18,17 +23,17 @@ const [LEADER, TERM] = ['n3', 2]
 /**
  * Covers the page with a static image of the cluster that a first visit starts with, until `removeLoadingPoster` is called.
  */
-export function showFirstVisitPoster(lang: Lang): void {
+export function showFirstVisitPoster(): void {
   const poster = Object.assign(document.createElement('div'), { id: 'poster' })
   const stage = Object.assign(document.createElement('div'), { ariaHidden: 'true' })
   poster.toggleAttribute('data-first-visit')
-  poster.innerHTML = `<b>etcdscope</b><p>${getLoadingTexts(lang).starting}</p>`
+  poster.innerHTML = `<b>etcdscope</b><p>${getLoadingTexts().starting}</p>`
   poster.firstChild?.after(stage)
   document.body.prepend(poster)
   stage.innerHTML = drawMembers(stage.getBoundingClientRect())
 }
 
-/** Returns SVG with each member where a stage of this size places it. The first script is too small for the renderer. */
+/** Returns SVG with each member where a stage of this size places it. The boot script is too small for the renderer. */
 function drawMembers({ width, height }: DOMRect): string {
   const size = { width: Math.floor(width), height: Math.floor(height) }
   const layout = layoutStage({ members: MEMBERS, groups: null, size, reserved: [] })

@@ -1,43 +1,104 @@
-import type { Lang } from '../../base/lang.ts'
-import { getLoadingTexts } from './loading-texts.ts'
+/**
+ * The notices about loading the site. They are plain DOM in the boot script, because the page script, its styles or its
+ * language may be the file that is missing.
+ */
+import { parseHashParams } from '../../base/hash-params.ts'
+import { isLang, LANGUAGES, pickByLang, type Lang } from '../../base/lang.ts'
+import type { LanguagePack } from '../../i18n/language.ts'
+import { loadViewPreferences } from '../session/preferences.ts'
 import { removeLoadingPoster } from './story-poster.ts'
 
+type LoadingTexts = LanguagePack['catalogs']['loading']
+
+const TEXTS = import.meta.glob<LoadingTexts>('../../i18n/*/loading.ts', {
+  eager: true,
+  import: 'loadingTexts',
+})
+const NOTICE_ID = 'loading-notice'
 const SLOW_AFTER_MS = 8000
 
-/**
- * Shows a notice while loading takes long, and an error if the page script fails to load or throws while it starts. The notice only informs: nothing is ever
- * canceled for being slow.
- * @param pageScripts The URLs of the scripts without which the page cannot start.
- */
-export function showNoticeOnSlowLoad(lang: Lang, pageScripts: readonly string[]): void {
-  const notice = Object.assign(document.createElement('p'), { id: 'loading-notice', lang })
-  const show = (role: 'status' | 'alert', text: string): void => {
-    notice.setAttribute('role', role)
-    document.body.append(notice)
-    notice.textContent = text
-  }
-  const timer = setTimeout(() => show('status', getLoadingTexts(lang).slow), SLOW_AFTER_MS)
+/** Returns the language that the reader has chosen, whether or not the page has loaded it. */
+export function getReaderLang(): Lang {
+  const lang = parseHashParams(location.hash).get('lang')
+  return isLang(lang) ? lang : loadViewPreferences().lang
+}
 
-  const html = document.documentElement
+/** Returns the texts that the boot script shows, in the reader's language. */
+export function getLoadingTexts(): LoadingTexts {
+  return pickByLang(TEXTS, getReaderLang())
+}
+
+/** Replaces the page with one sentence that says why it cannot run here. */
+export function showNeedsServerNotice(): void {
+  showAlert(getLoadingTexts().needsServer)
+  addEventListener('DOMContentLoaded', () => document.getElementById('root')?.replaceChildren())
+}
+
+/** Shows a notice while loading takes long. It only informs: nothing is ever canceled for being slow. */
+export function showNoticeOnSlowLoad(): void {
+  let notice: HTMLElement | undefined
+  const timer = setTimeout(() => {
+    if (document.getElementById(NOTICE_ID) === null) notice = showNotice('status', getLoadingTexts().slow)
+  }, SLOW_AFTER_MS)
   const observer = new MutationObserver(() => {
-    if (html.dataset.etcdscope === 'loading' && document.querySelector('#root [role=alert]') === null) return
+    if (isStarting() && document.querySelector('[role=alert]') === null) return
     observer.disconnect()
     clearTimeout(timer)
-    notice.remove()
+    notice?.remove()
   })
-  observer.observe(html, { subtree: true, childList: true, attributeFilter: ['data-etcdscope'] })
+  observer.observe(document, { subtree: true, childList: true, attributeFilter: ['data-etcdscope'] })
+}
 
-  // Load errors do not bubble, so listen in the capture phase.
-  addEventListener(
-    'error',
-    (event: Event) => {
-      const url = event instanceof ErrorEvent ? event.filename : (event.target as { src?: string }).src
-      const isPageScript = pageScripts.some((script) => url === new URL(script, location.href).href)
-      if (!isPageScript || html.dataset.etcdscope !== 'loading') return
-      clearTimeout(timer)
-      removeLoadingPoster()
-      show('alert', getLoadingTexts(lang).failed)
-    },
-    { capture: true },
+/**
+ * Calls `onFailure` when the page's script or styles, or a chunk of either, fails to load, and when the script throws
+ * while it starts. Fonts, posters and prebuilt stories are not watched, because the page works without them.
+ */
+export function watchLoadFailures(onFailure: () => void): void {
+  // The style sheet blocks this script, so it has already loaded or failed.
+  if (getComputedStyle(document.documentElement).getPropertyValue('--ui') === '') onFailure()
+  // Vite fires this for every `import()` that fails, even if its caller handles the error.
+  addEventListener('vite:preloadError', onFailure)
+  const assets = new URL('assets/', location.href).href
+  const onError = (event: Event): void => {
+    const url = event instanceof ErrorEvent ? event.filename : (event.target as { src?: string }).src
+    if (isStarting() && url?.startsWith(assets) === true) onFailure()
+  }
+  // Load errors do not bubble.
+  addEventListener('error', onError, { capture: true })
+}
+
+/** Shows that a file failed to load, with buttons to retry and to dismiss the notice. */
+export function showLoadFailureNotice(retry: () => void): void {
+  const texts = getLoadingTexts()
+  const notice = showAlert(texts.failed)
+  const button = (textContent: string, onclick: () => void): HTMLElement =>
+    Object.assign(document.createElement('button'), { textContent, onclick })
+  notice.append(
+    button(texts.retry, retry),
+    button(texts.dismiss, () => notice.remove()),
   )
+}
+
+function isStarting(): boolean {
+  return document.documentElement.dataset.etcdscope === 'loading'
+}
+
+function showAlert(text: string): HTMLElement {
+  removeLoadingPoster()
+  // `<etcd-scope>` hides its frame until it is ready, or reports an error.
+  if (parent !== window) parent.postMessage({ etcdscope: 1, id: null, error: text }, '*')
+  return showNotice('alert', text)
+}
+
+/** Replaces the current notice. It comes first in the page, so that it is in view even without the style sheet. */
+function showNotice(role: 'status' | 'alert', text: string): HTMLElement {
+  document.getElementById(NOTICE_ID)?.remove()
+  const notice = Object.assign(document.createElement('p'), {
+    id: NOTICE_ID,
+    lang: LANGUAGES[getReaderLang()].tag,
+  })
+  notice.setAttribute('role', role)
+  document.body.prepend(notice)
+  notice.textContent = text
+  return notice
 }

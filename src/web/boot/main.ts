@@ -1,50 +1,85 @@
-/** Boot script, run before the first paint. Starts the worker and shows a poster while the page script loads. */
+/**
+ * Boot script, run before the first paint. Starts the worker and shows a poster while the page script loads, and
+ * reports any file that fails to load.
+ */
 import { parseHashParams } from '../../base/hash-params.ts'
+import { LANGUAGES, type Lang } from '../../base/lang.ts'
+import { startsTour } from '../session/first-visit.ts'
 import { loadViewPreferences } from '../session/preferences.ts'
 import { PHONE_MEDIA_QUERY } from '../ui/kit/use-media.ts'
-import { startsTour } from '../session/first-visit.ts'
-import { holdEarlyMessages } from './early-messages.ts'
 import { showFirstVisitPoster } from './first-visit-poster.ts'
-import { showNoticeOnSlowLoad } from './loading-notice.ts'
-import { spawnWorkerAndWait } from './spawn-worker.ts'
+import { canRunHere, waitForWorker, type BootHandoff } from './handoff.ts'
+import {
+  getReaderLang,
+  showLoadFailureNotice,
+  showNeedsServerNotice,
+  showNoticeOnSlowLoad,
+  watchLoadFailures,
+} from './loading-notice.ts'
 import { showStoryPoster, storyIdFromUrl } from './story-poster.ts'
-import { LANGUAGES, LANGS, type Lang } from '../../base/lang.ts'
 
-/** Defined by `tools/build/boot-script.ts`. The default language has no script of its own. */
-declare const SCRIPT_URLS: Readonly<
-  Record<'page' | 'renderer' | 'worker' | 'tour', string> & Partial<Record<Lang, string>>
->
+/** Defined by `tools/build/standalone-scripts.ts`. The default language has no script of its own. */
+declare const SCRIPT_URLS: Readonly<Record<'worker' | 'tour', string> & Partial<Record<Lang, string>>>
 
-globalThis.etcdscopeWorker = spawnWorkerAndWait(() => new Worker(SCRIPT_URLS.worker))
-
-holdEarlyMessages()
+/** More than the API accepts as pending, so that a flood is still answered with errors. */
+const MAX_HELD_MESSAGES = 1000
 
 const params = parseHashParams(location.hash)
-const view = loadViewPreferences()
-const lang = LANGS.find((one) => one === params.get('lang')) ?? view.lang
-const story = storyIdFromUrl(params)
+const lang = getReaderLang()
 
-// Download the language alongside the page script, which would request it only once it runs.
-const texts = SCRIPT_URLS[lang]
-if (texts !== undefined) preload(texts)
-showNoticeOnSlowLoad(lang, [SCRIPT_URLS.page, SCRIPT_URLS.renderer])
-if (story !== null) {
-  applyThemeAndLanguage()
-  showStoryPoster(lang, story, Number(params.get('step') ?? 1), matchMedia(PHONE_MEDIA_QUERY).matches)
-} else if (startsTour(location.hash)) {
-  applyThemeAndLanguage()
-  preload(SCRIPT_URLS.tour)
-  showFirstVisitPoster(lang)
+if (canRunHere()) boot()
+else showNeedsServerNotice()
+
+function boot(): void {
+  const handoff: BootHandoff = {
+    worker: waitForWorker(new Worker(SCRIPT_URLS.worker, { type: 'module' })),
+    takeMessages: holdMessages(),
+    reportLoadFailure: () => showLoadFailureNotice(() => handoff.retry()),
+    // Browsers remember a failed `import()` until the page is reloaded.
+    retry: () => location.reload(),
+  }
+  globalThis.etcdscopeBoot = handoff
+
+  // Download the language alongside the page script, which would request it only once it runs.
+  const texts = SCRIPT_URLS[lang]
+  if (texts !== undefined) preload(texts)
+  const story = storyIdFromUrl(params)
+  if (story !== null) {
+    applyThemeAndLanguage()
+    showStoryPoster(lang, story, Number(params.get('step') ?? 1), matchMedia(PHONE_MEDIA_QUERY).matches)
+  } else if (startsTour(location.hash)) {
+    applyThemeAndLanguage()
+    preload(SCRIPT_URLS.tour)
+    showFirstVisitPoster()
+  }
+  showNoticeOnSlowLoad()
+  watchLoadFailures(handoff.reportLoadFailure)
+}
+
+/** Keeps the messages that a host page posts before the page script has loaded, so that the API can still answer them. */
+function holdMessages(): BootHandoff['takeMessages'] {
+  const held: MessageEvent<unknown>[] = []
+  const hold = (event: MessageEvent<unknown>): void => {
+    if (held.length < MAX_HELD_MESSAGES) held.push(event)
+  }
+  addEventListener('message', hold)
+  return () => {
+    removeEventListener('message', hold)
+    return held.splice(0)
+  }
 }
 
 function applyThemeAndLanguage(): void {
-  const theme = (['light', 'dark'] as const).find((one) => one === params.get('theme')) ?? view.theme
+  const theme =
+    (['light', 'dark'] as const).find((one) => one === params.get('theme')) ?? loadViewPreferences().theme
   const isDark = matchMedia('(prefers-color-scheme: dark)').matches
   const followsSystem = theme === 'auto' || matchMedia('(forced-colors: active)').matches
   document.documentElement.dataset.theme = followsSystem ? (isDark ? 'dark' : 'light') : theme
   document.documentElement.lang = LANGUAGES[lang].tag
 }
 
+/** Starts to download a module. Its request must match that of the later `import()`, which uses CORS. */
 function preload(href: string): void {
-  document.head.append(Object.assign(document.createElement('link'), { rel: 'preload', as: 'script', href }))
+  const attributes = { rel: 'preload', as: 'script', crossOrigin: 'anonymous', href }
+  document.head.append(Object.assign(document.createElement('link'), attributes))
 }

@@ -13,32 +13,23 @@ export interface StoryPoster {
   readonly phone: string
 }
 
-declare global {
-  /** Set by the generated poster script of a story step. */
-  var etcdscopePoster: StoryPoster | undefined
-}
-
-/** Returns the site-relative path of the poster script for a 1-based step of a scene or lesson. */
-export function posterScriptPath(lang: Lang, story: string, step: number): string {
-  return `guide/${lang}/${story}-at-${step}.js`
+/** Returns the site-relative path of the `StoryPoster`, as JSON, for a 1-based step of a scene or lesson. */
+export function loadingPosterPath(lang: Lang, story: string, step: number): string {
+  return `guide/${lang}/${story}-at-${step}.json`
 }
 
 /**
  * Loads the poster of a story step. Resolves to null if the site has none, as for `Infinity` and `MAX_STORY_STEP`, which
  * both stand for the last step, and for a FAQ entry.
  */
-export function loadStoryPoster(lang: Lang, story: string, step: number): Promise<StoryPoster | null> {
-  if (!isValidStoryStep(story, step) || step === MAX_STORY_STEP || isFaqEntry(story))
-    return Promise.resolve(null)
-  return new Promise((resolve) => {
-    const script = Object.assign(document.createElement('script'), {
-      src: posterScriptPath(lang, story, step),
-      fetchPriority: 'high',
-    })
-    script.addEventListener('load', () => resolve(globalThis.etcdscopePoster ?? null))
-    script.addEventListener('error', () => resolve(null))
-    document.head.append(script)
-  })
+export async function loadStoryPoster(lang: Lang, story: string, step: number): Promise<StoryPoster | null> {
+  if (!isValidStoryStep(story, step) || step === MAX_STORY_STEP || isFaqEntry(story)) return null
+  try {
+    const response = await fetch(loadingPosterPath(lang, story, step))
+    return response.ok ? ((await response.json()) as StoryPoster) : null
+  } catch {
+    return null
+  }
 }
 
 /**

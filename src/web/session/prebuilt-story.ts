@@ -17,30 +17,28 @@ interface PrebuiltStory {
   readonly story: PlayedStory
 }
 
-declare global {
-  /** Set by the script of a prebuilt story: a `PrebuiltStory` as JSON, compressed to keep the package small. */
-  var etcdscopeStory: string | undefined
-}
-
 const MAX_JSON_BYTES = 4_000_000
 
-/** Returns the site-relative path of the script for a scene or lesson. */
+/** Returns the site-relative path of the prebuilt copy of a scene or lesson. */
 export function prebuiltStoryPath(lang: Lang, id: string): string {
-  return `guide/${lang}/${id}-played.js`
+  return `guide/${lang}/${id}-played.txt`
 }
 
-/** Builds the script for a story that was played from the Markdown `text` with the default seed and settings. */
-export function formatPrebuiltStoryScript(text: string, story: PlayedStory): string {
+/**
+ * Encodes a story that was played from the Markdown `text` with the default seed and settings. It is compressed to keep
+ * the package small.
+ */
+export function encodePrebuiltStory(text: string, story: PlayedStory): string {
   const runs = story.runs.map((run) => ({ ...run, recording: { ...run.recording, inputs: [] } }))
   const prebuilt: PrebuiltStory = {
     version: ETCDSCOPE_VERSION,
     checksum: checksumOf(text, story.session),
     story: story.session === undefined ? story : { ...story, runs },
   }
-  return `self.etcdscopeStory="${compressTextForUrl(JSON.stringify(prebuilt))}"\n`
+  return compressTextForUrl(JSON.stringify(prebuilt))
 }
 
-/** Decodes `etcdscopeStory`. Returns null unless this version played it from the Markdown `text` and its `session`. */
+/** Decodes a prebuilt story. Returns null unless this version played it from the Markdown `text` and its `session`. */
 export function decodePrebuiltStory(
   encoded: string,
   text: string,

@@ -91,15 +91,10 @@ async function loadPrebuiltStory(
   session: RecordedSession | undefined,
 ): Promise<PlayedStory | null> {
   if ((source.kind !== 'scene' && source.kind !== 'lesson') || isFaqEntry(source.id)) return null
-  // A script, because `fetch` cannot read files from an opaque origin.
-  const script = Object.assign(document.createElement('script'), { src: prebuiltStoryPath(lang, source.id) })
-  const encoded = await new Promise<string | undefined>((resolve) => {
-    script.addEventListener('load', () => resolve(globalThis.etcdscopeStory))
-    script.addEventListener('error', () => resolve(undefined))
-    document.head.append(script)
-  })
-  script.remove()
-  const story = decodePrebuiltStory(encoded ?? '', text, session)
+  const encoded = await fetch(prebuiltStoryPath(lang, source.id))
+    .then((response) => (response.ok ? response.text() : ''))
+    .catch(() => '')
+  const story = decodePrebuiltStory(encoded, text, session)
   if (story !== null) await tryLoadTranslations(story.lang)
   return story
 }

@@ -80,6 +80,9 @@ export class WorkerClient extends RequestClient<WorkerRequests, UserError> {
         return this.receive(message)
       case 'crashed':
         return this.handleCrash(message)
+      case 'chunk-failed':
+        // The code that spawned the worker reports this.
+        return
     }
   }
 

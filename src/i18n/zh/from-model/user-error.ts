@@ -125,7 +125,7 @@ export function formatUserErrorZh(r: UserError): string {
     case 'live-run':
       return '实时集群不支持此操作。'
     case 'not-loaded':
-      return '程序的一部分没能载入，请再试一次。'
+      return '程序的一部分没能载入。'
     case 'nothing-undone':
       return '没有什么可以重做。'
     case 'nothing-to-undo':

@@ -8,7 +8,6 @@ export function isFileDrag({ dataTransfer }: DragEvent): boolean {
 /** Returns the files and folders of a drop. Call it during the event, after which the browser clears them. */
 export function getDroppedItems({ dataTransfer }: DragEvent): readonly DroppedItem[] {
   return [...(dataTransfer?.items ?? [])].flatMap((item) => {
-    // Chromium cannot read entries on a `file:` page, so only folders use them.
     const entry = item.webkitGetAsEntry()
     return entry?.isDirectory === true ? entry : (item.getAsFile() ?? [])
   })

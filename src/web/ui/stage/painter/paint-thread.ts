@@ -7,7 +7,6 @@ import {
   type PaintWorkerRequest,
   type PaintWorkerResponse,
 } from './messages.ts'
-import painterUrl from './painter.ts?worker&url'
 
 /**
  * Starts a worker that paints the animation on `canvas`, which the main thread can no longer use. Resolves to null if
@@ -17,7 +16,7 @@ export function startPaintThread(canvas: HTMLCanvasElement): Promise<PaintThread
   return new Promise((resolve) => {
     let worker: Worker
     try {
-      worker = new Worker(painterUrl, import.meta.env.DEV ? { type: 'module' } : {})
+      worker = new Worker(new URL('./painter.ts', import.meta.url), { type: 'module' })
       const offscreen = canvas.transferControlToOffscreen()
       worker.postMessage({ canvas: offscreen, fonts: collectPageFonts() } satisfies PaintWorkerRequest, [
         offscreen,

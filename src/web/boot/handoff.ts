@@ -1,0 +1,43 @@
+import type { PostedMessage } from '../../model/protocol/messages.ts'
+
+/** The boot script and the page script are separate bundles, so they share state through one global. */
+export interface BootHandoff {
+  /** The simulation worker that was started early, until the page adopts it. See `waitForWorker`. */
+  worker: Promise<Worker | null> | null
+  /** Stops holding the messages that a host page posts, and returns those that have arrived. */
+  readonly takeMessages: () => readonly MessageEvent<unknown>[]
+  /** Shows the notice that a file of the site failed to load. Only the page's own scripts and styles are noticed without it. */
+  readonly reportLoadFailure: () => void
+  /** The action of that notice's button. The page replaces it once the user can have something to lose. */
+  retry: () => void
+}
+
+declare global {
+  /** Undefined in the dev server, which has no boot script. */
+  var etcdscopeBoot: BootHandoff | undefined
+}
+
+/** Returns false for a local file and in a frame without `allow-same-origin`, where browsers refuse to start a worker. */
+export function canRunHere(): boolean {
+  return origin !== 'null' && location.protocol !== 'file:'
+}
+
+/** Resolves to a new worker once it reports `ready`, or to null on an error. There is no timeout: a slow worker has not failed. */
+export function waitForWorker(worker: Worker): Promise<Worker | null> {
+  return new Promise((resolve) => {
+    const listening = new AbortController()
+    const { signal } = listening
+    const onMessage = ({ data }: MessageEvent<PostedMessage>): void => {
+      if (data.kind !== 'ready') return
+      listening.abort()
+      resolve(worker)
+    }
+    const onError = (event: Event): void => {
+      event.preventDefault()
+      worker.terminate()
+      resolve(null)
+    }
+    worker.addEventListener('message', onMessage, { signal })
+    worker.addEventListener('error', onError, { signal })
+  })
+}

@@ -1,0 +1,84 @@
+/**
+ * The two scripts of the site that are not ES modules. The boot script must run before the first paint, and where
+ * modules cannot load. Other sites load `etcd-scope.js` from any origin, without CORS.
+ */
+import { fileURLToPath } from 'node:url'
+import { build, type Plugin, type Rolldown } from 'vite'
+
+import { DEFAULT_LANG, otherLangs } from '../../src/base/lang.ts'
+
+/** Builds `etcd-scope.js`, which defines `<etcd-scope>`. Its name has no hash, because other sites refer to it. */
+export function elementScriptPlugin(): Plugin {
+  return {
+    name: 'element-script',
+    apply: 'build',
+    async generateBundle() {
+      this.emitFile({ type: 'asset', fileName: 'etcd-scope.js', source: await bundleElementScript() })
+    },
+  }
+}
+
+/** Returns the code of `etcd-scope.js`. It is ASCII, because a classic script is decoded like its host page. */
+export async function bundleElementScript(): Promise<string> {
+  const code = await bundleScript('embed/etcd-scope.ts')
+  return code.replaceAll(
+    /[\u0080-\uffff]/g,
+    (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  )
+}
+
+/** Builds `src/web/boot/main.ts`, and adds it and the fonts that its poster needs to `index.html`. */
+export function bootScriptPlugin(): Plugin {
+  return {
+    name: 'boot-script',
+    apply: 'build',
+    generateBundle: {
+      order: 'post',
+      async handler(_options, bundle) {
+        const page = bundle['index.html']
+        if (page?.type !== 'asset') return
+        const urlOf = (name: string): string => {
+          const file = Object.keys(bundle).find(
+            (one) => one.startsWith(`assets/${name}-`) && !one.endsWith('.css'),
+          )
+          if (file === undefined) throw new Error(`The build has no ${name}`)
+          return `./${file}`
+        }
+        const urls = {
+          worker: urlOf('worker-main'),
+          tour: urlOf('TourStrip'),
+          ...Object.fromEntries(otherLangs(DEFAULT_LANG).map((lang) => [lang, urlOf(`lang/${lang}`)])),
+        }
+        const source = await bundleScript('web/boot/main.ts', { SCRIPT_URLS: JSON.stringify(urls) })
+        const script = this.getFileName(this.emitFile({ type: 'asset', name: 'boot.js', source }))
+        const fonts = ['inter-latin', 'jetbrains-mono-latin'].map(
+          (name) => `<link rel="preload" as="font" type="font/woff2" crossorigin href="${urlOf(name)}">`,
+        )
+        page.source = String(page.source)
+          .replace('<link rel="stylesheet"', `${fonts.join('')}$&`)
+          .replace('<body>', `$&<script src="./${script}"></script>`)
+      },
+    },
+  }
+}
+
+/**
+ * Bundles a file and its imports into one minified classic script.
+ * @param path Relative to `src/`.
+ * @param define Global names to replace with these expressions.
+ */
+async function bundleScript(path: string, define: Record<string, string> = {}): Promise<string> {
+  const root = fileURLToPath(new URL('../..', import.meta.url))
+  const { output } = (await build({
+    root,
+    configFile: false,
+    logLevel: 'warn',
+    define,
+    build: {
+      target: 'es2022',
+      write: false,
+      rolldownOptions: { input: `${root}src/${path}`, output: { format: 'iife' } },
+    },
+  })) as Rolldown.RolldownOutput
+  return output[0].code
+}
