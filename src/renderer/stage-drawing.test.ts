@@ -14,6 +14,7 @@ import type { ClientRequestView, EntryLookup, MemberView, World } from '../model
 import { boxCenter, circleOverlapDepth, distance, overlapArea } from './shared/geometry.ts'
 import { listDrawnItems, type DrawnItem } from './shared/mark.ts'
 import { hitTestStage } from './shared/selection.ts'
+import { createEmphasis } from '../model/frames/emphasis.ts'
 
 type Overrides = Parameters<typeof drawTestStage>[1]
 
@@ -382,7 +383,9 @@ describe('a callout', () => {
       calloutOf(stale, { viewMs: (at) => at / 10, at: FIXTURE_TIME, restedAt: FIXTURE_TIME }),
     ).toBeDefined()
     expect(
-      calloutOf(stale, { detail: { layers: STAGE_LAYERS.filter((one) => one !== 'decision'), named: null } }),
+      calloutOf(stale, {
+        emphasis: createEmphasis({ layers: STAGE_LAYERS.filter((one) => one !== 'decision') }),
+      }),
     ).toBeUndefined()
   })
 

@@ -2,7 +2,7 @@ import { easeCubicInOut } from 'd3'
 
 import { flightEnd, resetsTimer } from '../model/frames/world.ts'
 import { cameraMarks } from './close-up/camera.ts'
-import { isAboutTimers, isFlightInDemo } from './shared/demo-focus.ts'
+import { isAboutTimers, isOutlining, isFlightEmphasized } from './shared/emphasis.ts'
 import { measureDisc, measureTimerDisc } from './ring/disc.ts'
 import { computeMotion, MAX_EFFECT_MS } from './shared/effects.ts'
 import type { Frame, FrameContext, Layer, Motion } from './shared/frame.ts'
@@ -99,7 +99,7 @@ export function buildStageDrawing(
   const { at, viewMs, restedAt, world } = moment
   const nowMs = viewMs(at)
   // At a story's step inside a member, only a snapshot in transit is worth covering anything.
-  const isQuiet = options.inside !== undefined && options.highlights !== null
+  const isQuiet = options.inside !== undefined && isOutlining(options)
   const flights = [...moment.flights].filter(
     (flight) =>
       flight.sent.at <= at &&
@@ -118,12 +118,12 @@ export function buildStageDrawing(
       world.cluster.picked !== undefined && {
         inside: { ...options.inside, entry: world.cluster.picked.index },
       }),
-    flights: flights.filter((flight) => isFlightInDemo(flight, options, world)),
+    flights: flights.filter((flight) => isFlightEmphasized(flight, options, world)),
     timerResets: flights.filter(resetsTimer),
-    draws: (type) => options.demo?.messages?.includes(type) ?? true,
+    draws: (type) => options.emphasis.messages?.includes(type) ?? true,
     // The Logs view can be simplified only in the paper's notation.
     has: (layer) =>
-      (options.detail.layers.includes(layer) || (options.logs?.notation === false && layer !== 'menu')) &&
+      (options.emphasis.layers.includes(layer) || (options.logs?.notation === false && layer !== 'menu')) &&
       (options.inside === undefined || !CLUSTER_LAYERS.has(layer)),
     age: (since) => (options.isStill || since === restedAt ? Infinity : nowMs - viewMs(since)),
   }

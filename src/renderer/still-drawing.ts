@@ -1,6 +1,5 @@
 import type { Lang } from '../base/lang.ts'
 import type { StillFrame } from '../story/queries.ts'
-import { FULL_DETAIL_LEVEL } from '../model/frames/layers.ts'
 import type { EntryLookup } from '../model/frames/world.ts'
 import { sequenceTexts } from '../i18n/sequence-texts.ts'
 import { createCatalogTranslator } from '../i18n/translator.ts'
@@ -12,6 +11,7 @@ import { wrapText } from './shared/text-width.ts'
 import { buildSequenceDrawing } from './sequence/sequence-drawing.ts'
 import { defaultSequenceScale, layoutSequence } from './sequence/sequence-frame.ts'
 import { buildSequenceModel } from './sequence/sequence-model.ts'
+import { NO_EMPHASIS } from '../model/frames/emphasis.ts'
 
 /** Playback milliseconds per simulated microsecond, the speed at which automatic pacing plays an election. */
 const PLAYBACK_MS_PER_MICRO = 0.1
@@ -25,11 +25,10 @@ const NOTE = { size: 12, line: 15, margin: 6, lines: 3 }
 /** The options of a picture that stands still and has no controls. */
 export const STILL_OPTIONS: Omit<StageOptions, 'size' | 'electionMicros'> = {
   reserved: [],
-  detail: FULL_DETAIL_LEVEL,
+  emphasis: NO_EMPHASIS,
   selection: null,
   hover: null,
   picked: [],
-  highlights: null,
   rulesOff: [],
   isStill: true,
   showsIdleClients: false,

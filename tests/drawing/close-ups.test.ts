@@ -13,6 +13,7 @@ import { samplePlayback, type PlaybackSample } from '../support/playback-samples
 import { recordStorageScript } from '../support/storage-script.ts'
 import { drawTestStage } from '../support/worlds.ts'
 import { rotateColumns } from '../support/scale.ts'
+import { createEmphasis } from '../../src/model/frames/emphasis.ts'
 
 /** The rules that all close-ups share. Each has a test of its own for what it shows and how it moves. */
 
@@ -137,7 +138,11 @@ test.each(DEMO_RESULTS)(
         focus,
       })
       return [STAGES.desktop, STAGES.phone].flatMap((size) => {
-        const marks = drawCloseUp(sample!, focus, { size, key, demo: { id, messages: null } })
+        const marks = drawCloseUp(sample!, focus, {
+          size,
+          key,
+          emphasis: createEmphasis({ mode: 'spotlight', parts: view.parts ?? [] }),
+        })
         expect(findTextProblems(marks, { x: 0, y: 0, ...size })).toEqual([])
         return marks.flatMap((mark) => (mark.kind === 'text' && mark.opacity > 0.95 ? mark.text : []))
       })

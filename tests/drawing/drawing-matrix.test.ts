@@ -16,6 +16,7 @@ import { getCaptionDetailLevel } from '../../src/story/story-layers.ts'
 import { buildStoryStillFrames } from '../../src/worker/guide/stills.ts'
 import { playBuiltInStory } from '../support/play-story.ts'
 import { getStoryStills } from '../support/story-stills.ts'
+import { createEmphasis } from '../../src/model/frames/emphasis.ts'
 
 /**
  * Draws every story step and every fixed moment at every stage size in both languages. Marks refer to colors by token,
@@ -62,7 +63,7 @@ test.each(VISUAL_SCENARIOS.filter(({ recording }) => recording === undefined))(
 
 function problemsOf(still: StillFrame, shown: StageDetailLevel): readonly string[] {
   return DISPLAYS.flatMap(({ size, lang }) => {
-    const marks = buildStillFrameDrawing(still, lang, { size, detail: shown })
+    const marks = buildStillFrameDrawing(still, lang, { size, emphasis: createEmphasis(shown) })
     const ids = marks.map(({ id }) => id)
     return [
       ...still.world.members

@@ -13,7 +13,7 @@ import {
   parseStorySideView,
   SHOW_DIRECTIVE_EXAMPLES,
 } from '../../src/story/side-view.ts'
-import { buildHighlights } from '../../src/web/ui/kit/build-highlights.ts'
+import { buildCaptionEmphasis } from '../../src/renderer/caption-emphasis.ts'
 import { getCaptionDetailLevel } from '../../src/story/story-layers.ts'
 import { readGuide } from '../../src/node/cli/read-guide.ts'
 import { STORY_FIGURES } from '../../src/renderer/figures/build-figure.ts'
@@ -21,6 +21,7 @@ import { playBuiltInStory } from '../support/play-story.ts'
 import { loadTranslations } from '../../src/i18n/texts.ts'
 import { getStoryStills } from '../support/story-stills.ts'
 import { rotateColumns } from '../support/scale.ts'
+import { createEmphasis } from '../../src/model/frames/emphasis.ts'
 
 const STAGES = [
   { width: 1366, height: 531 },
@@ -63,7 +64,7 @@ test.each(pagesMatching(/^(layers|explain) /m))(
           (['en', 'zh'] as const).flatMap((lang) => {
             const marks = buildStillFrameDrawing(stills[i]!, lang, {
               size,
-              detail: getCaptionDetailLevel(step),
+              emphasis: createEmphasis(getCaptionDetailLevel(step)),
             })
             const label = marks.find((mark) => id.test(mark.id))
             return label?.kind === 'text' && /\p{L}/u.test(label.text)
@@ -84,13 +85,10 @@ test('in a reduced-detail story, no labels overlap and every highlight has a lab
     .flatMap((page) => {
       const { story, stills } = storyWithStills(page)
       return stills.flatMap((still, step) => {
-        const [shown, highlights] = [
-          getCaptionDetailLevel(story.steps[step]!),
-          buildHighlights(story.steps[step]!.highlights, []),
-        ]
+        const emphasis = buildCaptionEmphasis(story.steps[step]!, [])
         return [...STAGES, ...TINY].flatMap((size) =>
           (['en', 'zh'] as const).flatMap((lang) => {
-            const marks = buildStillFrameDrawing(still, lang, { size, detail: shown, highlights })
+            const marks = buildStillFrameDrawing(still, lang, { size, emphasis })
             const found = [...findOverlappingLabels(marks), ...findUnlabeledMarks(marks)]
             return found.map(
               (problem) => `${page} ${step + 1}, ${size.width}x${size.height}, ${lang}: ${problem}`,
@@ -115,14 +113,15 @@ test.each(pagesMatching(/^layers .*brace/m))(
     const clipped = story.steps.flatMap((step, i) =>
       (step.layers?.includes('brace') === true ? sizes : []).flatMap((size, j) =>
         rotateColumns(i + j, ['en', 'zh'] as const).flatMap((lang) =>
-          buildStillFrameDrawing(stills[i]!, lang, { size, detail: getCaptionDetailLevel(step) }).flatMap(
-            (mark) => {
-              if (mark.kind !== 'text' || !mark.id.startsWith('brace:')) return []
-              const { x, y, width, height } = textBox(mark)
-              const fits = x >= 0 && y >= 0 && x + width <= size.width && y + height <= size.height
-              return fits ? [] : `step ${i + 1}, ${size.width}x${size.height}: ${mark.text}`
-            },
-          ),
+          buildStillFrameDrawing(stills[i]!, lang, {
+            size,
+            emphasis: createEmphasis(getCaptionDetailLevel(step)),
+          }).flatMap((mark) => {
+            if (mark.kind !== 'text' || !mark.id.startsWith('brace:')) return []
+            const { x, y, width, height } = textBox(mark)
+            const fits = x >= 0 && y >= 0 && x + width <= size.width && y + height <= size.height
+            return fits ? [] : `step ${i + 1}, ${size.width}x${size.height}: ${mark.text}`
+          }),
         ),
       ),
     )
@@ -194,7 +193,7 @@ test('no step of the first lessons shows two new visual conventions at once', ()
   const crowded = LESSONS.flatMap((page) =>
     storyWithStills(page).stills.flatMap((still, step) => {
       const shown = getCaptionDetailLevel(storyWithStills(page).story.steps[step]!)
-      const marks = buildStillFrameDrawing(still, 'en', { size: STAGES[0]!, detail: shown })
+      const marks = buildStillFrameDrawing(still, 'en', { size: STAGES[0]!, emphasis: createEmphasis(shown) })
       const fresh = Object.keys(CONVENTIONS).filter(
         (convention) => !seen.has(convention) && marks.some(CONVENTIONS[convention]!),
       )

@@ -11,12 +11,13 @@ import { entryIndexTermKey, LogEntryStore } from '../../src/web/session/store/en
 import { getPlaylistLinks } from '../../src/story/guide.ts'
 import { allStoryCaptions } from '../../src/story/story.ts'
 import { proseToTextParts } from '../../src/i18n/prose-parts.ts'
-import { buildCaptionHighlights, buildHighlights } from '../../src/web/ui/kit/build-highlights.ts'
+import { buildCaptionEmphasis } from '../../src/renderer/caption-emphasis.ts'
 import { storyCommandsUpTo } from '../../src/renderer/figures/requests.ts'
 import { buildStoryStillFrames } from '../../src/worker/guide/stills.ts'
 import { SeekableRun } from '../../src/worker/seekable-run.ts'
 import { playBuiltInStory, playStoryOrThrow } from '../support/play-story.ts'
 import { formatCommand, formatRequestState } from '../../src/renderer/shared/request-text.ts'
+import { FULL_DETAIL_LEVEL } from '../../src/model/frames/layers.ts'
 
 const GUIDE = readGuide('en')
 const LECTURE = getPlaylistLinks(GUIDE, 'raft-lecture')
@@ -79,10 +80,10 @@ test.each(LECTURE)("in %s, every client's response and every rejected vote is dr
   const story = playBuiltInStory(name)
   const missing = buildStoryStillFrames(story).flatMap((still, step) =>
     (still.logs === undefined ? NARROW : NARROW_FOR_LOGS).flatMap((size) => {
-      const { highlights, checks } = story.steps[step]!
+      const { checks } = story.steps[step]!
       const ids = buildStillFrameDrawing(still, 'en', {
         size,
-        highlights: buildHighlights(highlights, []),
+        emphasis: buildCaptionEmphasis(story.steps[step]!, [], FULL_DETAIL_LEVEL),
       }).map(({ id }) => id.replace(/:(state|alert):\d+$/, ':answer'))
       const clients = still.world.clients.filter(
         (one) => one.name !== WORKLOAD_CLIENT_NAME && one.requests.length > 0,
@@ -104,8 +105,8 @@ test.each(LECTURE)("in %s, every client's response and every rejected vote is dr
 test('a side-by-side step highlights no entry, because the second run has others at those indexes', () => {
   const step = playBuiltInStory('rule-no-op').steps.at(-1)!
   const caption = proseToTextParts(step.headline, step.values, 'en')
-  expect(buildHighlights(step.highlights, caption).writes).not.toEqual([])
-  expect(buildCaptionHighlights(step, caption)).toMatchObject({ entries: [], writes: [] })
+  expect(buildCaptionEmphasis({ ...step, beside: null }, caption).writes).not.toEqual([])
+  expect(buildCaptionEmphasis(step, caption)).toMatchObject({ entries: [], writes: [] })
 })
 
 test("a membership request is labeled with the member's name", () => {

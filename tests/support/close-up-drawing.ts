@@ -2,13 +2,14 @@ import type { Lang } from '../../src/base/lang.ts'
 import type { CloseUp } from '../../src/model/frames/storage.ts'
 import { createCatalogTranslator } from '../../src/i18n/translator.ts'
 import { overlapArea, type Box } from '../../src/renderer/shared/geometry.ts'
-import type { DemoOptions, InsideOptions } from '../../src/renderer/shared/input.ts'
+import type { InsideOptions } from '../../src/renderer/shared/input.ts'
 import type { StageSize } from '../../src/renderer/ring/layout/layout-constraints.ts'
 import { textBox, type Mark } from '../../src/renderer/shared/mark.ts'
 import { buildStageDrawing } from '../../src/renderer/stage-drawing.ts'
 import { STILL_OPTIONS } from '../../src/renderer/still-drawing.ts'
 import { entryIndexTermKey } from '../../src/web/session/store/entry-store.ts'
 import type { PlaybackSample } from './playback-samples.ts'
+import { NO_EMPHASIS, type Emphasis } from '../../src/model/frames/emphasis.ts'
 
 /** The playground's stage at 1366x768, the same with Details open, and at 390x844. */
 export const STAGES = {
@@ -25,13 +26,13 @@ export function drawCloseUp(
     size,
     lang = 'en',
     isResting = false,
-    demo = null,
+    emphasis = NO_EMPHASIS,
     ...inside
   }: {
     size: StageSize
     lang?: Lang
     isResting?: boolean
-    demo?: DemoOptions | null
+    emphasis?: Emphasis
   } & Partial<InsideOptions>,
 ): readonly Mark[] {
   const member = storage.at(-1)?.view.member ?? ''
@@ -42,7 +43,7 @@ export function drawCloseUp(
       reserved: [{ x: 8, y: 8, width: 256, height: 44 }],
       electionMicros: 1_000_000,
       isStill: isResting,
-      demo,
+      emphasis,
       inside: { member, focus, half: null, entry: null, key: null, line: null, ...inside },
     },
     {

@@ -1,4 +1,3 @@
-import type { FlightMessageType } from '../events/sent-event.ts'
 import type { TraceEvent } from '../events/trace.ts'
 import type { Name } from '../name.ts'
 import type { Pos } from '../position.ts'
@@ -6,6 +5,7 @@ import type { StageDetailLevel } from '../frames/layers.ts'
 import type { CloseUp } from '../frames/storage.ts'
 import type { Recording } from '../recording/recording.ts'
 import type { StepCaption } from './captions.ts'
+import type { Emphasis } from '../frames/emphasis.ts'
 
 /**
  * A stretch of a run with one caption and one view. Stories, demos, the tour and planned actions all consist of steps, and
@@ -40,26 +40,10 @@ export interface Beat {
 
 export const VOTE_MESSAGES = ['MsgPreVote', 'MsgPreVoteResp', 'MsgVote', 'MsgVoteResp'] as const
 
-/** A span of simulated microseconds in which the ring shows what one more voter would do to the quorum. */
-export interface AdditionPreview {
-  readonly from: number
-  readonly to: number
-}
-
-export type StepView =
-  /** The ring or the Logs view. Only the listed types of message are drawn, with the cards and callouts that belong to them. */
-  | {
-      readonly stage: 'cluster' | 'logs'
-      readonly messages: readonly FlightMessageType[]
-      /** If set, only this member's messages are drawn, and the Logs view marks its row and the entries that it lacks. */
-      readonly subject?: Name
-      readonly preview?: AdditionPreview
-    }
-  /** A member's overview or close-up. The revisions close-up always lists `key`, and the log entry `entry` is outlined. */
-  | {
-      readonly inside: Name
-      readonly focus: CloseUp | null
-      readonly key?: string
-      readonly entry?: number
-      readonly messages?: readonly FlightMessageType[]
-    }
+/** The view of a step, and what it emphasizes. */
+export type StepView = Partial<Pick<Emphasis, 'parts' | 'messages' | 'subject' | 'entry' | 'preview'>> &
+  (
+    | { readonly stage: 'cluster' | 'logs' }
+    /** A member's overview or close-up. The revisions close-up always lists `key`. */
+    | { readonly inside: Name; readonly focus: CloseUp | null; readonly key?: string }
+  )

@@ -9,8 +9,7 @@ import { buildStillFrameDrawing, drawWithNote } from '../../renderer/still-drawi
 import { escapeXml, marksToSvg } from '../../renderer/to-svg-string.ts'
 import { hasStoryFigure } from '../../story/side-view.ts'
 import type { PlayedStory } from '../../story/story.ts'
-import { buildHighlights } from '../../web/ui/kit/build-highlights.ts'
-import { getCaptionDetailLevel } from '../../story/story-layers.ts'
+import { buildCaptionEmphasis } from '../../renderer/caption-emphasis.ts'
 import { formatDisabledRules } from '../../i18n/captions/disabled-rules.ts'
 import { formatRecordingNote } from '../../i18n/recording-note.ts'
 
@@ -43,9 +42,8 @@ export function buildLoadingPoster(
     const marks = drawWithNote(formatRecordingNote(story, lang), size, (rest) =>
       buildStillFrameDrawing(still, lang, {
         size: rest,
-        detail: getCaptionDetailLevel(storyStep),
         rulesOff,
-        highlights: buildHighlights(storyStep.highlights, headline),
+        emphasis: buildCaptionEmphasis(storyStep, headline),
       }),
     )
     return marksToSvg(marks, size, (token) => `var(--${token})`, { minify: true })

@@ -23,6 +23,7 @@ import { logCellBox } from './pieces.ts'
 import type { Quadrants } from './quadrants.ts'
 import { findPhase } from './choreography.ts'
 import type { LivePiece } from './transitions.ts'
+import { isOutlining } from '../shared/emphasis.ts'
 
 const TRUNCATION_STRIKE: Interval = { from: 0, to: 0.3 }
 const TRUNCATION_FALL: Interval = { from: 0.35, to: 1 }
@@ -183,7 +184,7 @@ function countdownMarks({ frame, machine, quadrants }: Interior): readonly Mark[
   // The count stays at zero while the snapshot is being saved.
   const isSaving = machine.transitions.some(({ phases }) => phases.has('snapshot'))
   const n = isSaving ? 0 : Math.max(0, memory.snapshotDueAt - memory.applied)
-  if (frame.highlights !== null && n > MAX_STORY_COUNTDOWN) return []
+  if (isOutlining(frame) && n > MAX_STORY_COUNTDOWN) return []
   const texts =
     n === 0 ? [frame.t('snapshotNow')] : [frame.t('snapshotIn', { n }), frame.t('snapshotInBrief', { n })]
   return fittingLabel('log:snapshot', texts, Math.min(176, quadrants.width - 256), {

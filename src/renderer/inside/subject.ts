@@ -30,10 +30,10 @@ export function listRecentSubjects(segments: readonly PacingSegment[], at: numbe
 /** Returns how far a quadrant is dimmed because the caption is about others, from 0 to 1. */
 export function dimmingOf(
   part: StoragePart,
-  { subjects = [], age, at, viewMs, highlights, demo }: FrameContext,
+  { subjects = [], age, at, viewMs, emphasis }: FrameContext,
 ): number {
   // A story's step has its own caption, which need not be about the last event. Those of a recovery span all quadrants.
-  if (highlights !== null || demo?.id === 'crash-recovery') return 0
+  if (emphasis.mode === 'outline' || emphasis.parts.includes('storage')) return 0
   return subjects.reduce((before, subject) => {
     const isOver =
       age(subject.at) === Infinity

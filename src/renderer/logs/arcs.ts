@@ -1,5 +1,5 @@
 import { flightEnd, isRemovedMember, type Flight } from '../../model/frames/world.ts'
-import { messageScale } from '../shared/demo-focus.ts'
+import { messageScale, isFeatured } from '../shared/emphasis.ts'
 import type { Frame, Layer } from '../shared/frame.ts'
 import {
   boxAround,
@@ -110,8 +110,8 @@ export function findLogsPath(flight: Flight, glyph: Box, table: LogTable, frame:
     y,
   })
   const cell = table.boxOf(flight.from, flight.index)
-  // In the demo of a commit, an ack swings from its entry toward the leader's row, and into its place in the leader's tally.
-  if (frame.demo?.id === 'commit' && flight.type === 'MsgAppResp' && cell !== null && to !== undefined) {
+  // When a commit is featured, an ack swings from its entry toward the leader's row, and into its place in the leader's tally.
+  if (isFeatured(frame, 'commit') && flight.type === 'MsgAppResp' && cell !== null && to !== undefined) {
     const { x, y } = boxCenter(cell)
     const end = { x: measureTicks(table).x, y }
     const start = { x, y: y + (Math.sign(to.y - y) * cell.height) / 2 }

@@ -208,8 +208,8 @@ function labelMarks(
   const { isNarrow, gutter, footer } = table.layout
   const [headline, note] = describeCount(count, frame)
   const isIdle = count === null && frame.motion.quorumChange === null
-  // A demo's write passes the label on its way to the leader.
-  if (isIdle && !isNarrow && frame.demo?.messages?.includes('ClientRequest') === true) return []
+  // An emphasized write passes the label on its way to the leader.
+  if (isIdle && !isNarrow && frame.emphasis.messages?.includes('ClientRequest') === true) return []
   const noteSize = Math.max(frame.layout.minFontSize + 1.5, isNarrow ? 0 : table.fontSize)
   const room = isNarrow ? footer.width : frame.size.width - beside.x - 8
   const largest = isIdle ? noteSize : noteSize * (gutter === null ? 1.1 : count === null ? 1.7 : 1.45)

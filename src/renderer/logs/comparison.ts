@@ -24,9 +24,9 @@ import { findSnapshotTransfers } from './transfers.ts'
 /** The part of a hold in which the probe steps left, and the part of a truncation in which its comparison goes. */
 const PROBE_STEP: Interval = { from: 0.45, to: 0.75 }
 const MISMATCH_FADE_OUT: Interval = { from: 0.4, to: 0.5 }
-/** The part of a hold in which a demo's voter scans its row, from the candidate's last index to its own. */
+/** The part of a hold in which a voter in the spotlight scans its row, from the candidate's last index to its own. */
 const SCAN: Interval = { from: 0.15, to: 0.45 }
-/** The pixels by which the outline of a demo's subject extends beyond its row. */
+/** The pixels by which the outline of the subject extends beyond its row. */
 const ROW_MARGIN = 6
 
 /** Draws a decision on the rows that it compares, and the gap that makes a leader send a snapshot. */
@@ -45,10 +45,10 @@ export const comparisonLayer: Layer = (frame) => {
   )
 }
 
-/** Outlines the row of the member that a demo's step is about. */
+/** Outlines the row of the emphasis's subject. */
 export const subjectRowLayer: Layer = (frame) => {
   const table = getLogTable(frame)
-  const center = frame.layout.positions.get(frame.demo?.subject ?? '')
+  const center = frame.layout.positions.get(frame.emphasis.subject ?? '')
   if (table === null || center === undefined) return []
   const height = Math.min(table.layout.rowPitch, 2 * frame.disc.radius + 2 * ROW_MARGIN)
   const x = center.x - height / 2
@@ -63,9 +63,9 @@ export const subjectRowLayer: Layer = (frame) => {
   ]
 }
 
-/** Marks the committed entries that the subject of a demo's step lacks. A snapshot in transit has its own marks. */
+/** Marks the committed entries that the emphasis's subject lacks. A snapshot in transit has its own marks. */
 function subjectGapMarks(table: LogTable, frame: Frame): readonly Mark[] {
-  const subject = table.rows.find(({ member }) => member.name === frame.demo?.subject)?.member
+  const subject = table.rows.find(({ member }) => member.name === frame.emphasis.subject)?.member
   if (subject === undefined || findSnapshotTransfers(frame).length > 0) return []
   const next = subject.last.index + 1
   const commit = Math.max(...table.rows.map(({ member }) => member.commit))
@@ -81,10 +81,12 @@ function subjectGapMarks(table: LogTable, frame: Frame): readonly Mark[] {
   ]
 }
 
-/** Returns how far the hold has come in which a demo's voter compares two logs, from 0 to 1. At any other time it is 1. */
-export function votePhase({ demo, isStill, at, events, motion: { callout } }: Frame): number {
+/** Returns how far the hold has come in which a voter in the spotlight compares two logs, from 0 to 1. At any other time it is 1. */
+export function votePhase({ emphasis, isStill, at, events, motion: { callout } }: Frame): number {
   const isHeld = events.some((event) => event.kind === 'vote' && event.at === Math.floor(at))
-  return demo != null && !isStill && isHeld && callout?.compared !== undefined && at % 1 > 0 ? at % 1 : 1
+  return emphasis.mode === 'spotlight' && !isStill && isHeld && callout?.compared !== undefined && at % 1 > 0
+    ? at % 1
+    : 1
 }
 
 function comparisonMarks(comparison: Comparison, table: LogTable, frame: Frame): readonly Mark[] {
@@ -274,8 +276,11 @@ function snapshotGapMarks(table: LogTable, frame: Frame): readonly Mark[] {
     const next = follower.last.index + 1
     if (next >= leader.firstIndex) return []
     const marks = neededMarks(`needed:${flight.id}`, follower.name, next, leader.firstIndex, table, frame)
-    // A demo has shown the gap before.
-    return transformMarks(marks, { ...ORIGIN, opacity: frame.demo?.subject === follower.name ? 1 : presence })
+    // The subject's gap is already marked.
+    return transformMarks(marks, {
+      ...ORIGIN,
+      opacity: frame.emphasis.subject === follower.name ? 1 : presence,
+    })
   })
 }
 

@@ -68,9 +68,9 @@ export function findCount(frame: Frame): Count | null {
   )
 }
 
-/** Returns 1 while playback is at an instant, and then falls to 0. A demo keeps the result for as long as it draws `message`. */
-function lingerAfter(instant: number, message: Flight['type'], { at, age, demo }: Frame): number {
-  return instant === Math.floor(at) || demo?.messages?.includes(message) === true
+/** Returns 1 while playback is at an instant, and then falls to 0. It stays 1 while the emphasis lists `message`. */
+function lingerAfter(instant: number, message: Flight['type'], { at, age, emphasis }: Frame): number {
+  return instant === Math.floor(at) || emphasis.messages?.includes(message) === true
     ? 1
     : 1 - progressIn(FADE_OUT, age(instant + 1) / MAX_EFFECT_MS)
 }

@@ -1,4 +1,4 @@
-/** Draws a demo's cut links across the columns of the Logs view, where the entries that they stop travel. */
+/** Draws featured cut links across the columns of the Logs view, where the entries that they stop travel. */
 import type { Name } from '../../model/name.ts'
 import { flightEnd } from '../../model/frames/world.ts'
 import type { Frame, Layer } from '../shared/frame.ts'
@@ -8,10 +8,10 @@ import { BASELINE_EMS, estimateTextWidth } from '../shared/text-width.ts'
 import { getLogTable, type LogTable } from './table.ts'
 
 /** Returns the y of the wall in front of the row of `to`, or null if that link has none. */
-export function findCutWall(from: Name, to: Name, { demo, layout, world }: Frame): number | null {
+export function findCutWall(from: Name, to: Name, { emphasis, layout, world }: Frame): number | null {
   const [start, end] = [from, to].map((name) => layout.positions.get(name))
   const isCut = world.links.cuts.some((cut) => cut.from === from && cut.to === to)
-  if (demo?.id !== 'rejected-vote' || !isCut || !start || !end || layout.logs === undefined) return null
+  if (!emphasis.parts.includes('cuts') || !isCut || !start || !end || layout.logs === undefined) return null
   return end.y - (Math.sign(end.y - start.y) * layout.logs.rowPitch) / 2
 }
 

@@ -3,7 +3,14 @@ import { progressIn, type Interval } from '../shared/animation.ts'
 import { calloutCardMarks, calloutMarks, CONTENTS_FADE_IN, summarizeCallout } from '../shared/callout.ts'
 import type { Frame, Layer, Motion } from '../shared/frame.ts'
 import { boxAround, boxPath, clamp, hatchPath, ORIGIN, type Box } from '../shared/geometry.ts'
-import { shapeMark, termFillColor, termLineColor, textMark, transformMarks, type Mark } from '../shared/mark.ts'
+import {
+  shapeMark,
+  termFillColor,
+  termLineColor,
+  textMark,
+  transformMarks,
+  type Mark,
+} from '../shared/mark.ts'
 import { BASELINE_EMS, estimateTextWidth, truncateText } from '../shared/text-width.ts'
 import { votePhase } from './comparison.ts'
 import { LINE_HEIGHT } from './layout.ts'
@@ -18,7 +25,7 @@ const MIN_CARD_WIDTH = { facts: 210, quorums: 296 }
 const [USUAL_CARD_WIDTH, MAX_CARD_SCALE] = [230, 1.3]
 /** The size in pixels of a card's smallest text at scale 1. */
 const CARD_MIN_FONT_SIZE = 13
-/** The part of a hold in which a demo's voter gives its verdict, after it has scanned its row. */
+/** The part of a hold in which a voter in the spotlight gives its verdict, after it has scanned its row. */
 const VERDICT_FADE_IN: Interval = { from: 0.47, to: 0.55 }
 
 /** Draws the open decision's figures in the gutter, level with the row of the member that decides. */

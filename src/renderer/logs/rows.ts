@@ -5,7 +5,6 @@ import { termAtIndex } from '../../model/frames/term-at-index.ts'
 import { isRemovedMember, type EntryView, type MemberView } from '../../model/frames/world.ts'
 import { entryOfTerm } from '../../model/raft-logs/members.ts'
 import { MIN_OPACITY, progressIn, type Interval } from '../shared/animation.ts'
-import { labelsHousekeeping } from '../shared/demo-focus.ts'
 import type { EntryTransition, Frame, Layer } from '../shared/frame.ts'
 import {
   boxCenter,
@@ -18,12 +17,20 @@ import {
   type Box,
 } from '../shared/geometry.ts'
 import { entryLabels, isHousekeepingEntry } from '../ring/log-tail.ts'
-import { shapeMark, termFillColor, termLineColor, textMark, transformMarks, type Mark } from '../shared/mark.ts'
+import {
+  shapeMark,
+  termFillColor,
+  termLineColor,
+  textMark,
+  transformMarks,
+  type Mark,
+} from '../shared/mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../shared/text-width.ts'
 import { CELL_RADIUS, cellMarks, type Cell, type CellStyle } from './cell.ts'
 import { getLogTable, type LogRow, type LogTable, type VisibleSpan } from './table.ts'
 import { findSnapshotTransfers } from './transfers.ts'
 import { coveredByNeed } from './unmet-need.ts'
+import { isFeatured } from '../shared/emphasis.ts'
 
 /** The phases of a truncation, after the comparison has had time to be read. */
 const TRUNCATION = {
@@ -176,7 +183,7 @@ function describeCell(
     term,
     termText: frame.t('termNumber', { term }),
     labels: isStandIn ? [] : labels,
-    isHousekeeping: isHousekeepingEntry(entry) && !labelsHousekeeping(frame),
+    isHousekeeping: isHousekeepingEntry(entry) && !isFeatured(frame, 'internal-entries'),
     isData: entry?.kind === 'put',
   }
 }

@@ -4,10 +4,9 @@ import { termAtIndex } from '../../model/frames/term-at-index.ts'
 import type { Name } from '../../model/name.ts'
 import type { MemberView } from '../../model/frames/world.ts'
 import { progressIn, type Interval } from '../shared/animation.ts'
-import { isAboutLastEntries, labelsHousekeeping } from '../shared/demo-focus.ts'
 import type { Frame } from '../shared/frame.ts'
 import { lerp, type Box } from '../shared/geometry.ts'
-import { findHighlightedEntries } from '../shared/highlights.ts'
+import { findHighlightedEntries, isFeatured } from '../shared/emphasis.ts'
 import { isHousekeepingEntry } from '../ring/log-tail.ts'
 import { chooseColumns, edgeOf, type ColumnsRequest, type LogShape, type Span } from './columns.ts'
 import type { LogsLayout } from './layout.ts'
@@ -52,7 +51,7 @@ const PITCH = { labeled: 8, notation: 5.4, narrow: 5.6, narrowNotation: 3, min: 
 const MAX_COLUMNS = {
   labeled: { wide: 7, narrow: Infinity },
   notation: { wide: 12, narrow: Infinity },
-  demo: { wide: 4.8, narrow: 3.2 },
+  featured: { wide: 4.8, narrow: 3.2 },
 }
 /** In the paper's notation, logs of up to this length are shown whole, as in its Figure 7. */
 const UNFOLDED_LENGTH = 16
@@ -157,13 +156,13 @@ function describeColumns(
   { cells, notation, isNarrow }: LogsLayout,
   rows: readonly LogRow[],
 ): ColumnsRequest {
-  const { logs: options, highlights, world, entryAt } = frame
+  const { logs: options, emphasis, world, entryAt } = frame
   const { minFontSize } = frame.layout
   const logs = rows.map(({ member }) => member)
   const longest = Math.max(0, ...logs.map(({ last }) => last.index))
   const thin = new Map<number, boolean>()
   const isThin = (index: number): boolean => {
-    if (index === longest && labelsHousekeeping(frame)) return false
+    if (index === longest && isFeatured(frame, 'internal-entries')) return false
     const holders = logs.filter((log) => termAtIndex(log, index) > 0)
     return (
       holders.length > 0 &&
@@ -174,11 +173,11 @@ function describeColumns(
     ? PITCH[notation ? 'narrowNotation' : 'narrow']
     : PITCH[notation ? 'notation' : 'labeled']
   const maxColumns =
-    MAX_COLUMNS[notation ? 'notation' : isAboutLastEntries(frame) ? 'demo' : 'labeled'][
+    MAX_COLUMNS[notation ? 'notation' : isFeatured(frame, 'log-ends') ? 'featured' : 'labeled'][
       isNarrow ? 'narrow' : 'wide'
     ]
   const selected = options?.entry?.index ?? 0
-  const highlighted = findHighlightedEntries(highlights, world).map(({ index }) => index)
+  const highlighted = findHighlightedEntries(emphasis, world).map(({ index }) => index)
   const pins = [
     // nextIndex may point just past the longest log.
     ...(showsProgress(frame) ? [longest + 1] : []),

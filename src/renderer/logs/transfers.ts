@@ -35,6 +35,7 @@ import { BASELINE_EMS, estimateTextWidth, wrapText } from '../shared/text-width.
 import { CELL_RADIUS, shortenWrite } from './cell.ts'
 import { findCutWall } from './cut-walls.ts'
 import { getLogTable, type LogTable } from './table.ts'
+import { isFeatured } from '../shared/emphasis.ts'
 
 const LANDING_FADE_OUT: Interval = { from: 0.4, to: 1 }
 const SNAPSHOT_SPREAD: Interval = { from: 0.8, to: 1 }
@@ -236,9 +237,9 @@ function appendCargo(
     if (isProbe) return { marks, height, trailX: boxCenter(pill(flight.index, flight.index)).x }
     if (flight.commit <= follower.commit && frame.at < flightEnd(flight)) return null
     if (frame.at >= flightEnd(flight) && frame.motion.of(follower.name).commits.length === 0) return null
-    if (frame.demo?.messages != null) {
-      // Only the demo of a commit is about this message. It names it, on the way to the followers that have the entry.
-      if (frame.demo.id !== 'commit' || matchIndexOf(leader, follower.name) < flight.commit) return null
+    if (frame.emphasis.messages !== null) {
+      // This message matters only to a commit. It is then named, on the way to the followers that have the entry.
+      if (!isFeatured(frame, 'commit') || matchIndexOf(leader, follower.name) < flight.commit) return null
       const [box, text] = [pill(flight.commit, flight.commit), t('commitIndex', { index: flight.commit })]
       return {
         marks: [

@@ -1,4 +1,4 @@
-/** Shows why a demo's subject gets a snapshot: the entry that it needs next lies in the leader's compacted block. */
+/** Shows why the emphasis's subject gets a snapshot: the entry that it needs next lies in the leader's compacted block. */
 import { easeCubicInOut } from 'd3'
 
 import type { Name } from '../../model/name.ts'
@@ -30,7 +30,7 @@ interface UnmetNeed {
 }
 
 function findUnmetNeed({ rows }: LogTable, frame: Frame): UnmetNeed | null {
-  const subject = rows.find(({ member }) => member.name === frame.demo?.subject)?.member
+  const subject = rows.find(({ member }) => member.name === frame.emphasis.subject)?.member
   const leader = rows.find(({ member }) => member.role === 'leader')?.member
   if (subject?.status !== 'running' || leader === undefined) return null
   const [next, first] = [subject.last.index + 1, leader.firstIndex]

@@ -1,6 +1,6 @@
 import type { AnnotatedPart, CalloutTarget } from '../../model/frames/layers.ts'
 import { isRemovedMember, type MemberView } from '../../model/frames/world.ts'
-import { isNarrowStage } from '../shared/demo-focus.ts'
+import { isNarrowStage, isFeatured } from '../shared/emphasis.ts'
 import { crownBox } from './disc.ts'
 import type { Frame, Layer } from '../shared/frame.ts'
 import {
@@ -43,10 +43,11 @@ const ANNOTATIONS = {
 
 /** Points at the part of the picture that a story or the tour introduces, and names it. Left out if there is no room. */
 export const annotationLayer: Layer = (frame, below) => {
-  const { detail, glide, world, t } = frame
+  const { emphasis, glide, world, t } = frame
   // On a narrow stage, the label would lie in the heartbeats' way.
-  const isDemo = frame.demo?.id === 'heartbeats' && frame.draws('MsgHeartbeat') && !isNarrowStage(frame)
-  const target = isDemo ? 'timer' : (detail.explains ?? detail.named)
+  const explainsReset =
+    isFeatured(frame, 'timer-resets') && frame.draws('MsgHeartbeat') && !isNarrowStage(frame)
+  const target = explainsReset ? 'timer' : (emphasis.explains ?? emphasis.named)
   if (target === null || !(target in ANNOTATIONS) || glide.share < 1) return []
   const [title = '', explanation = ''] = t(ANNOTATIONS[target as keyof typeof ANNOTATIONS]).split('\n')
   const items = listDrawnItems(below)
@@ -56,7 +57,8 @@ export const annotationLayer: Layer = (frame, below) => {
   const taken = [...takenBoxes(frame, below), ...messages]
   const size = clamp(13 * glide.to.k, 14, 20)
   const members = world.members.filter((one) => one.status === 'running' && !isRemovedMember(one))
-  const variants = detail.explains === undefined && !isDemo ? [[title]] : [[title, explanation], [title]]
+  const variants =
+    emphasis.explains === undefined && !explainsReset ? [[title]] : [[title, explanation], [title]]
   for (const lines of variants) {
     const width = Math.ceil(
       Math.max(estimateTextWidth(title, size, 680), estimateTextWidth(lines[1] ?? '', 14)),

@@ -1,10 +1,6 @@
 import { easeCubicInOut } from 'd3'
 
-import {
-  isRemoteClientName,
-  USER_CLIENT_NAME,
-  WORKLOAD_CLIENT_NAME,
-} from '../../model/input/client-name.ts'
+import { isRemoteClientName, USER_CLIENT_NAME, WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { Name } from '../../model/name.ts'
 import type { ClientRequestView, ClientView } from '../../model/frames/world.ts'
 import { lingerOpacity, progressIn, type Interval, type Linger } from '../shared/animation.ts'
@@ -29,8 +25,15 @@ import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.t
 import { outerRimPoint, type PlacedBox } from './layout/place-box.ts'
 import { placeBoxCached } from './layout/placement.ts'
 import { formatRequestState, listCommandForms } from '../shared/request-text.ts'
-import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS, truncateText, wrapText } from '../shared/text-width.ts'
+import {
+  BASELINE_EMS,
+  estimateTextWidth,
+  MONO_CHAR_EMS,
+  truncateText,
+  wrapText,
+} from '../shared/text-width.ts'
 import { lineAxis } from './network.ts'
+import { isSpotlight } from '../shared/emphasis.ts'
 
 /** Line height and padding, as multiples of the font size. */
 const [LEADING, PAD] = [1.45, 0.7]
@@ -89,7 +92,7 @@ export const clientsLayer: Layer = (frame) => [
  * it is hovered or selected. In a story, whose captions may be about a response, cards stay open.
  */
 function cardOpenness(name: Name, frame: Frame): number {
-  const { world, showsIdleClients, inside, selection, hover, age, viewMs, demo } = frame
+  const { world, showsIdleClients, inside, selection, hover, age, viewMs } = frame
   const client = world.clients.find((one) => one.name === name)
   const isPointedAt = [selection, hover].some((target) => target?.kind === 'client' && target.client === name)
   if (client === undefined || client.requests.length === 0) return 1
@@ -99,12 +102,14 @@ function cardOpenness(name: Name, frame: Frame): number {
   const [previous, latest] = client.requests.slice(-2).map(({ sentAt }) => viewMs(sentAt))
   const isBusy = isRemoteClientName(name) && (latest ?? Infinity) - (previous ?? 0) < LINGER.stayMs
   return Math.max(
-    ...client.requests.slice(demo == null ? 0 : -1).map((request, i, all) => {
+    ...client.requests.slice(isSpotlight(frame) ? -1 : 0).map((request, i, all) => {
       const { state, sentAt, doneAt } = request
       const opened = isBusy ? 1 : clamp(age(sentAt) / OPEN_MS)
       // A failure stays until a later request is done.
       const endedAt =
-        state === 'waiting' || isSuccess(request) || demo != null ? doneAt : (all[i + 1]?.doneAt ?? null)
+        state === 'waiting' || isSuccess(request) || isSpotlight(frame)
+          ? doneAt
+          : (all[i + 1]?.doneAt ?? null)
       if (endedAt === null) return opened
       return Math.min(opened, lingerOpacity(endedAt, isWorkload ? WORKLOAD_LINGER : LINGER, frame))
     }),
@@ -115,15 +120,15 @@ function isSuccess({ state, what, text }: ClientRequestView): boolean {
   return state === 'ok' && !(what.verb === 'txn' && text.startsWith('FAILURE'))
 }
 
-/** Draws a card. A closed one is just the client's name, which still leads to its form. The background client's disappears, as do all in the Logs view and in a demo. */
+/** Draws a card. A closed one is just the client's name, which still leads to its form. The background client's disappears, as do all in the Logs view and in a spotlight. */
 function cardMarks(
   { client, box: full, lines: all, fontSize: size }: PlacedCard,
   openness: number,
-  { layout, demo }: Frame,
+  { layout, emphasis }: Frame,
 ): readonly Mark[] {
   const id = `client:${client}`
   const isQuiet = client === WORKLOAD_CLIENT_NAME
-  const disappears = isQuiet || layout.logs !== undefined || demo != null
+  const disappears = isQuiet || layout.logs !== undefined || emphasis.mode === 'spotlight'
   const unfolded = disappears ? 1 : easeCubicInOut(progressIn(CARD_UNFOLD, openness))
   const requestsOpacity = disappears ? 1 : progressIn(REQUESTS_FADE_IN, openness)
   const lines = requestsOpacity > 0 ? all : all.slice(0, 1)
@@ -269,22 +274,21 @@ export function cardAnchor({ name, requests }: ClientView, layout: StageLayout):
 
 /**
  * Returns the clients that get a card, most important first. In a lesson, a finished card goes once another client sends
- * a request or its member fails. A demo shows only the user's latest request.
+ * a request or its member fails. A spotlight shows only the user's latest request.
  */
 function clientsWithCards({
   world,
   has,
-  detail,
+  emphasis,
   size,
   at,
   showsIdleClients,
   inside,
   logs,
-  demo,
   draws,
 }: FrameContext): readonly ClientView[] {
   if (!has('client') || !draws('ClientRequest')) return []
-  if (demo?.messages != null)
+  if (emphasis.messages !== null)
     return world.clients.flatMap((client) =>
       client.name === USER_CLIENT_NAME && client.requests.length > 0
         ? { ...client, requests: client.requests.slice(-1) }
@@ -306,7 +310,7 @@ function clientsWithCards({
     one !== undefined &&
     (latest.some((other) => isSuperseded(one, other)) || (one.state === 'ok' && isDown(one.to)))
   return active
-    .filter(({ requests }) => detail.arrangement === undefined || !isOver(requests.at(-1)))
+    .filter(({ requests }) => emphasis.arrangement === undefined || !isOver(requests.at(-1)))
     .toSorted((a, b) => Number(a.name === WORKLOAD_CLIENT_NAME) - Number(b.name === WORKLOAD_CLIENT_NAME))
 }
 

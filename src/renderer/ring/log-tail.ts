@@ -155,7 +155,7 @@ function rowsOf(
       isFaint: item.unconfirmed && !has('value'),
     }))
   const commit =
-    frame.detail.arrangement === undefined ? member.commit : lessonCommitIndex(member, frame.world)
+    frame.emphasis.arrangement === undefined ? member.commit : lessonCommitIndex(member, frame.world)
   const progressIn = (all: readonly EntryTransition[], index: number): number =>
     all.findLast((range) => range.first <= index && index <= range.last)?.progress ?? 1
   const arriving = motion.appends.filter(({ isCrowded }) => isCrowded !== true)

@@ -8,10 +8,18 @@ import { crownBox, TAIL_FADE_OUT, type DiscMetrics } from './disc.ts'
 import type { Frame, Layer, MemberMotion } from '../shared/frame.ts'
 import { boxAround, boxCenter, boxPath, circlePath, clamp, lerp, ORIGIN } from '../shared/geometry.ts'
 import { logTailMarks } from './log-tail.ts'
-import { shapeMark, termLineColor, textMark, transformMarks, type ColorToken, type Mark } from '../shared/mark.ts'
+import {
+  shapeMark,
+  termLineColor,
+  textMark,
+  transformMarks,
+  type ColorToken,
+  type Mark,
+} from '../shared/mark.ts'
 import { estimateTextWidth, truncateText } from '../shared/text-width.ts'
 import { timerMarks } from './timers.ts'
 import { currentCutawayBox } from '../inside/cutaway.ts'
+import { isSpotlight } from '../shared/emphasis.ts'
 
 const BADGE_GROW: Interval = { from: 0, to: 1 / 6 }
 const BADGE_FADE_OUT: Interval = { from: 5 / 6, to: 1 }
@@ -110,7 +118,7 @@ function memberMarks(member: MemberView, frame: Frame): readonly Mark[] {
     }),
     ...transformMarks(body, { ...ORIGIN, opacity }),
     ...(has('crown') ? crownMarks(id, leads, hue, motion, disc) : []),
-    ...((frame.layout.logs === undefined && frame.demo == null) ||
+    ...((frame.layout.logs === undefined && !isSpotlight(frame)) ||
     member.unstarted ||
     (isOut && status !== 'down')
       ? []
@@ -127,7 +135,7 @@ function fadeUnrolling(contents: readonly Mark[], openness: number): readonly Ma
 }
 
 /** Draws a label on the lower rim of a member that has just timed out, has a slow disk, or lacks committed entries.
- * The demo of an election also labels each vote. */
+ * If the votes are featured, each is labeled. */
 function flagMarks(member: MemberView, hue: ColorToken, frame: Frame): readonly Mark[] {
   const { world, motion, disc, has, t, layout } = frame
   const { name, status, last } = member
@@ -175,10 +183,10 @@ function flagMarks(member: MemberView, hue: ColorToken, frame: Frame): readonly 
 }
 
 /** Returns the candidate or leader of a member's own term that it has voted for, or null. */
-function findOpenVote({ vote, term }: MemberView, { world, demo }: Frame): Name | null {
+function findOpenVote({ vote, term }: MemberView, { world, emphasis }: Frame): Name | null {
   const chosen = world.members.find(({ name }) => name === vote)
   const isOpen = chosen?.status === 'running' && chosen.term === term && chosen.role !== 'follower'
-  return isOpen && demo?.id === 'election' ? vote : null
+  return isOpen && emphasis.parts.includes('votes') ? vote : null
 }
 
 function ghostMarks(name: string, { disc, t }: Frame): readonly Mark[] {
@@ -262,7 +270,7 @@ function crownMarks(
   ]
 }
 
-/** Draws a cross on the rim of a member that is down. The Logs view and the demos need it, since they also dim members that are up. */
+/** Draws a cross on the rim of a member that is down. The Logs view and a spotlight need it, since they also dim members that are up. */
 function downBadgeMarks(id: string, presence: number, { radius }: DiscMetrics): readonly Mark[] {
   const marks = [
     shapeMark(`${id}:down`, circlePath(10), { fill: 'i1', stroke: 'bg0', width: 2 }),
@@ -307,7 +315,7 @@ function gaugeMarks({ name, disk }: MemberView, { gaugeY: y, radius, status }: D
 }
 
 /** Draws the badges on a member's rim: paused, its release while releases differ, and a violated invariant. */
-function badgeMarks({ name, status }: MemberView, { world, disc, layout, detail }: Frame): readonly Mark[] {
+function badgeMarks({ name, status }: MemberView, { world, disc, layout, emphasis }: Frame): readonly Mark[] {
   const id = `member:${name}`
   const corner = { x: 0.74 * disc.radius, y: -0.74 * disc.radius, scale: clamp(layout.k, 0.7, 1.1) }
   const square = boxPath(boxAround(ORIGIN, 26, 26), 4)
@@ -322,7 +330,7 @@ function badgeMarks({ name, status }: MemberView, { world, disc, layout, detail 
       }),
     )
   // Lessons describe violations in the caption instead. Nothing else on the stage has this color.
-  if (detail.arrangement === undefined && world.violations.some(({ members }) => members.includes(name)))
+  if (emphasis.arrangement === undefined && world.violations.some(({ members }) => members.includes(name)))
     marks.push(
       shapeMark(`violation:${name}`, square, { ...corner, fill: 'bad', stroke: 'bg0', width: 2 }),
       shapeMark(`violation:${name}:cross`, 'M-6-6L6 6M6-6L-6 6', { ...corner, stroke: 'bg0', width: 3 }),

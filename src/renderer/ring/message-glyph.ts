@@ -1,5 +1,5 @@
 import type { Flight, MemberView } from '../../model/frames/world.ts'
-import { isAboutTimers, messageScale } from '../shared/demo-focus.ts'
+import { isAboutTimers, messageScale } from '../shared/emphasis.ts'
 import type { Frame } from '../shared/frame.ts'
 import { boxAround, boxPath, circlePath, clamp, ORIGIN, type Box } from '../shared/geometry.ts'
 import { entryLabels, isHousekeepingEntry, isWriteEntry, putLabels } from './log-tail.ts'

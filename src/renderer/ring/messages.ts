@@ -22,7 +22,7 @@ import {
   type Box,
   type Point,
 } from '../shared/geometry.ts'
-import { isFlightRelevantToCaption } from '../shared/highlights.ts'
+import { isFlightRelevantToCaption, isFeatured, isOutlining } from '../shared/emphasis.ts'
 import { findEntrySlot } from './log-tail.ts'
 import { findLogsPath, voteRequestGlyph } from '../logs/arcs.ts'
 import { getLogTable } from '../logs/table.ts'
@@ -110,8 +110,8 @@ export const messagesLayer: Layer = (frame, below) => {
     const drawnAs = isBackground ? ({ shape: 'dot', isResponse: false } as const) : style
     return transformMarks(messageMarks(flight, drawnAs, frame), { x: 0, y: 0, opacity })
   })
-  // In the demo of a commit, the write and its reply have to cross cells, and would be blank for most of their way.
-  const obstacles = frame.demo?.id === 'commit' ? [] : below
+  // When a commit is featured, the write and its reply have to cross cells, and would be blank for most of their way.
+  const obstacles = isFeatured(frame, 'commit') ? [] : below
   return frame.inside === undefined ? declutterMessages(messages, obstacles) : messages.flat()
 }
 
@@ -191,24 +191,22 @@ function withoutText(style: Exclude<MessageStyle, { shape: 'dot' | 'heart' }>): 
 }
 
 /** Returns the numbers of the messages that are selected or highlighted. */
-function namedMessages({ selection, highlights }: Frame): readonly number[] {
-  return [selection, ...(highlights?.targets ?? [])].flatMap((target) =>
-    target?.kind === 'message' ? target.id : [],
-  )
+function namedMessages({ selection, emphasis }: Frame): readonly number[] {
+  return [selection, ...emphasis.targets].flatMap((target) => (target?.kind === 'message' ? target.id : []))
 }
 
 /** Returns the messages to draw. A story's step leaves out those that its caption cannot be about. */
 function visibleFlights(frame: Frame): readonly Flight[] {
-  const { flights, highlights, at, world, entryAt, age } = frame
+  const { flights, at, world, entryAt, age } = frame
   const named = namedMessages(frame)
   // A message sent at this exact moment may belong to the next caption.
   const namedTypes = flights.filter(({ id }) => named.includes(id)).map(({ type }) => type)
   const isShown = (flight: Flight): boolean => {
     const end = flightEnd(flight)
     // A step about a dropped message shows where it fell.
-    if (named.includes(flight.id) && flight.dropped !== null && highlights !== null) return true
+    if (named.includes(flight.id) && flight.dropped !== null && isOutlining(frame)) return true
     if (at >= end && age(end) >= (flight.dropped === null ? landingMs(flight, frame) : DROP_MS)) return false
-    if (highlights === null || named.includes(flight.id) || !frame.has('message')) return true
+    if (!isOutlining(frame) || named.includes(flight.id) || !frame.has('message')) return true
     return (
       (flight.sent.at < at || namedTypes.includes(flight.type)) &&
       isFlightRelevantToCaption(flight, at, world.members, entryAt)
@@ -225,11 +223,11 @@ function visibleMessages(frame: Frame): readonly { readonly flight: Flight; read
   return visibleFlights(frame)
     .flatMap((flight) => {
       const style = transferMarks(flight, frame) === null ? describeMessage(flight, frame) : null
-      // A demo has no use for dots other than heartbeats, or for tags with the commit index.
+      // A picture with only some messages has no use for dots other than heartbeats, or for tags with the commit index.
       const isNoise =
         (style?.shape === 'dot' && flight.type !== 'MsgHeartbeat') ||
         (flight.type === 'MsgApp' && flight.entries === 0)
-      return style === null || (isNoise && frame.demo?.messages != null) ? [] : { flight, style }
+      return style === null || (isNoise && frame.emphasis.messages !== null) ? [] : { flight, style }
     })
     .sort((a, b) => paintRank(a.style) - paintRank(b.style))
 }

@@ -40,8 +40,8 @@ export const partitionLayer: Layer = (frame) => {
 }
 
 /** Draws the links between members. Members in a row get only the links to their neighbors. */
-export const linksLayer: Layer = ({ layout, world, has, detail, demo }) => {
-  const isRow = detail.arrangement === 'row' && lineAxis(layout) !== null
+export const linksLayer: Layer = ({ layout, world, has, emphasis }) => {
+  const isRow = emphasis.arrangement === 'row' && lineAxis(layout) !== null
   if (!has('link') && !isRow) return []
   const removed = world.members.filter(isRemovedMember).map(({ name }) => name)
   const seats = [...layout.positions].filter(([name]) => !removed.includes(name))
@@ -53,7 +53,7 @@ export const linksLayer: Layer = ({ layout, world, has, detail, demo }) => {
     seats.slice(i + 1, isRow ? i + 2 : undefined).flatMap(([b, to]) => {
       const isUp = isNetworkLinkUp(world.links, a, b) && isNetworkLinkUp(world.links, b, a)
       const isCut = world.links.cuts.some((cut) => [a, b].includes(cut.from) && [a, b].includes(cut.to))
-      const isSubject = demo?.id === 'heartbeats' ? !isUp : isCut && detail.arrangement !== undefined
+      const isSubject = emphasis.parts.includes('cuts') ? !isUp : isCut && emphasis.arrangement !== undefined
       const control = linkControlPoint(layout, from, to)
       // Beside an opened member, only its own links are drawn.
       const opacity = Math.min(presence(a), presence(b), 1 - openness + opennessOf(a) + opennessOf(b))
@@ -124,12 +124,12 @@ function braceMarks({
   world: { links, cluster },
   size: stage,
   layout,
-  detail,
+  emphasis,
   has,
   t,
 }: Frame): readonly Mark[] {
   const axis = lineAxis(layout)
-  if (!has('brace') || detail.arrangement === undefined || axis === null) return []
+  if (!has('brace') || emphasis.arrangement === undefined || axis === null) return []
   const { k } = layout
   const preferredSize = clamp(15 * k, 16, 24)
   return (links.groups ?? []).flatMap((group, i) => {

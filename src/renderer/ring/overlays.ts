@@ -21,12 +21,13 @@ import {
   pointToward,
   type Box,
 } from '../shared/geometry.ts'
-import { findHighlightedEntries } from '../shared/highlights.ts'
+import { findHighlightedEntries, isOutlining } from '../shared/emphasis.ts'
 import { listDrawnItems, shapeMark, textBox, textMark, transformMarks, type Mark } from '../shared/mark.ts'
 import { outerRimPoint } from './layout/place-box.ts'
 import type { StageLayout } from './layout/layout.ts'
 import { placeBoxCached } from './layout/placement.ts'
-import { findTargetBox, linkBetween, type SelectableStageItem } from '../shared/selection.ts'
+import type { SelectableStageItem } from '../../model/frames/emphasis.ts'
+import { findTargetBox, linkBetween } from '../shared/selection.ts'
 import { estimateTextWidth } from '../shared/text-width.ts'
 import { crownBoxes } from './clients.ts'
 
@@ -123,7 +124,7 @@ export const notesLayer: Layer = (frame, below) => {
 
 /** Marks what is selected, hovered, picked for a partition, or highlighted by a story's caption. */
 export const selectionLayer: Layer = (
-  { selection, hover, picked, highlights, world, layout, disc, has, motion },
+  { selection, hover, picked, emphasis, world, layout, disc, has, motion },
   below,
 ) => {
   const marks = picked.flatMap((name) => {
@@ -133,7 +134,7 @@ export const selectionLayer: Layer = (
       ? []
       : shapeMark(`picked:${name}`, circlePath(disc.radius + 6), { ...center, ...paint })
   })
-  if (selection === null && hover === null && highlights === null) return marks
+  if (selection === null && hover === null && emphasis.mode !== 'outline') return marks
   const items = listDrawnItems(below)
   if (!has('menu')) {
     // A click would crash the member, so preview that.
@@ -169,8 +170,8 @@ export const selectionLayer: Layer = (
     ...marks,
     ...emphasize('selection', selection, 2),
     ...(JSON.stringify(hover) === JSON.stringify(selection) ? [] : emphasize('hover', hover, 1)),
-    ...(highlights?.targets ?? []).flatMap((target, i) => emphasize(`highlight:${i}`, target, 2)),
-    ...findHighlightedEntries(highlights, world).flatMap(({ member, index }) => {
+    ...emphasis.targets.flatMap((target, i) => emphasize(`highlight:${i}`, target, 2)),
+    ...findHighlightedEntries(emphasis, world).flatMap(({ member, index }) => {
       const row = items.find(({ id }) => id === `entry:${member}:${index}`)
       // The Logs view has outlined a compared entry already, under its tag.
       const isTagged =
@@ -195,7 +196,7 @@ const CALLOUT_SCALE = { small: 0.89, presentation: 1.13 }
 /** Draws the open callout beside the member that decides, with a pointer to it. */
 export const calloutLayer: Layer = (frame) => {
   const { callout } = frame.motion
-  const { disc, highlights } = frame
+  const { disc } = frame
   const center = frame.layout.positions.get(callout?.member ?? '')
   if (callout === null || center === undefined) return []
   const layout = frame.glide.to
@@ -204,7 +205,7 @@ export const calloutLayer: Layer = (frame) => {
   const scale =
     layout.size.isPresenting === true ? CALLOUT_SCALE.presentation : isSmall ? CALLOUT_SCALE.small : 1
   // A story that stops at a rejection is about it. Many steps stop at a commit, and may be about any member.
-  const isOptional = highlights !== null && callout.isRoutine === true
+  const isOptional = isOutlining(frame) && callout.isRoutine === true
   const place = placeBoxCached(layout, {
     width: natural.width * scale + 16,
     height: natural.height * scale + 16,

@@ -64,10 +64,10 @@ export const quorumChangeLayer: Layer = (frame, below) => {
   return []
 }
 
-/** Returns the change that adding a voter would make, while a demo previews it. */
-function previewAddition({ demo, world, at }: Frame): QuorumChange | null {
-  if (demo?.preview === undefined) return null
-  const { from, to } = demo.preview
+/** Returns the change that adding a voter would make, while the emphasis previews it. */
+function previewAddition({ emphasis: { preview }, world, at }: Frame): QuorumChange | null {
+  if (preview === undefined) return null
+  const { from, to } = preview
   const voters = world.members.filter(({ isVoter }) => isVoter).length
   return {
     from: { voters, quorum: quorumSize(voters) },

@@ -3,7 +3,6 @@ import { quorumSize } from '../../base/quorum.ts'
 import type { Name } from '../../model/name.ts'
 import { matchIndexOf, memberVoterSets } from '../../model/frames/voter-sets.ts'
 import { isRemovedMember, type MemberView } from '../../model/frames/world.ts'
-import { isAboutTimers } from '../shared/demo-focus.ts'
 import type { Frame, Layer } from '../shared/frame.ts'
 import {
   boxPath,
@@ -18,7 +17,7 @@ import {
   type Box,
   type Point,
 } from '../shared/geometry.ts'
-import { findHighlightedEntries } from '../shared/highlights.ts'
+import { findHighlightedEntries, isAboutTimers, isFeatured, isOutlining } from '../shared/emphasis.ts'
 import { DISC_RADIUS } from './layout/layout-constraints.ts'
 import type { StageLayout } from './layout/layout.ts'
 import { isHousekeepingAt } from './message-glyph.ts'
@@ -30,7 +29,7 @@ import { estimateTextWidth } from '../shared/text-width.ts'
 import { crownBoxes, placeClientCards } from './clients.ts'
 
 const TALLY_FADE_IN: Interval = { from: 0, to: 0.25 }
-/** The scale of a tally in a demo of an election. */
+/** The scale of a tally while the timers fill the discs. */
 const SUBJECT_SCALE = 1.7
 /** How long the acks of an entry stay after its commit. */
 const ACKS_LINGER: Linger = { stayMs: 900, fadeMs: 600 }
@@ -204,7 +203,7 @@ function tallyOf(member: MemberView, frame: Frame): Tally | null {
   }
   const [incoming] = memberVoterSets(member, world)
   if (isAboutTimers(frame)) {
-    if (frame.demo?.id !== 'election' || !frame.draws('MsgVoteResp')) return null
+    if (!isFeatured(frame, 'votes') || !frame.draws('MsgVoteResp')) return null
     // The votes stay, and the late ones are added as they arrive.
     const isOnItsWay = (voter: Name): boolean =>
       frame.flights.some((one) => one.type === 'MsgVoteResp' && one.from === voter && one.arrivesAt > at)
@@ -228,7 +227,7 @@ function tallyOf(member: MemberView, frame: Frame): Tally | null {
 /** Returns the acks of the picked entry, or else of a leader's last other than housekeeping. They appear with it, and fade after its commit. */
 function fadingAcks(member: MemberView, frame: Frame): Tally | null {
   const { name, commit, firstIndex } = member
-  const { world, motion, events, highlights } = frame
+  const { world, motion, events, emphasis } = frame
   let { index } = member.last
   while (index > firstIndex && isHousekeepingAt(index, member, frame)) index--
   const { picked } = world.cluster
@@ -238,8 +237,8 @@ function fadingAcks(member: MemberView, frame: Frame): Tally | null {
   }
   const acks = countAcks(member, frame, index)
   // At a story's step, the count of a committed entry that the caption does not mention would pass for the quorum.
-  if (highlights !== null)
-    return index > commit || findHighlightedEntries(highlights, world).length > 0 ? acks : null
+  if (isOutlining(frame))
+    return index > commit || findHighlightedEntries(emphasis, world).length > 0 ? acks : null
   const committed = events.findLast(
     (event) => event.kind === 'committed' && event.member === name && event.leads && event.from <= index,
   )

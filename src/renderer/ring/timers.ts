@@ -3,7 +3,7 @@ import { easeCubicOut } from 'd3'
 import type { SimMicros } from '../../model/position.ts'
 import type { MemberView } from '../../model/frames/world.ts'
 import { progressIn, type Interval } from '../shared/animation.ts'
-import { isAboutTimers } from '../shared/demo-focus.ts'
+import { isAboutTimers, isFeatured } from '../shared/emphasis.ts'
 import type { Frame } from '../shared/frame.ts'
 import { arcPath, circlePath, clamp } from '../shared/geometry.ts'
 import { shapeMark, termLineColor, textMark, type Mark } from '../shared/mark.ts'
@@ -20,11 +20,11 @@ export function isLosingQuorum({ quorumCheck: check }: MemberView, at: SimMicros
 
 /**
  * Draws the time left until a member starts an election, or until CheckQuorum makes a leader step down. A full circle is
- * twice the election timeout, so that the members' randomized timeouts can be compared. In the demo of heartbeats, it is
+ * twice the election timeout, so that the members' randomized timeouts can be compared. If its resets are featured, it is
  * the member's own timeout, so that a heartbeat fills it.
  */
 export function timerMarks(member: MemberView, frame: Frame): readonly Mark[] {
-  const { at, disc, has, electionMicros, timerResets, age, demo, t } = frame
+  const { at, disc, has, electionMicros, timerResets, age, t } = frame
   const deadline =
     has('role') && isLosingQuorum(member, at) ? member.quorumCheck?.checksAt : member.timer?.firesAt
   if (deadline === undefined || !has('timer') || member.isLearner) return []
@@ -40,7 +40,7 @@ export function timerMarks(member: MemberView, frame: Frame): readonly Mark[] {
   const gained = clamp(arrival - previous, member.tickMicros, 2 * electionMicros)
   const { radius, width } = disc.timer
   const full =
-    demo?.id === 'heartbeats' && member.timer !== null
+    isFeatured(frame, 'timer-resets') && member.timer !== null
       ? deadline - (heartbeat?.arrivesAt ?? member.timer.startedAt)
       : 2 * electionMicros
   const degrees = (left: number): number => clamp((360 * left) / full, 0.1, 359.9)

@@ -26,7 +26,7 @@ interface Effect<E> {
   readonly animate?: (event: E, progress: number, motion: Motion, frame: FrameContext) => void
   /** Explains a decision. The callout is shown while playback holds or rests on the event's instant. */
   readonly callout?: (event: E, frame: FrameContext) => Callout | undefined
-  /** Set with `callout`: the message that the decision is about. A demo that does not draw it has no callout either. */
+  /** Set with `callout`: the message that the decision is about. If that is hidden, so is the callout. */
   readonly message?: FlightMessageType
 }
 
@@ -112,12 +112,14 @@ const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
   'member-change-rejected': { callout: membershipCallout, message: 'ClientRequest' },
   campaign: {
     ms: MAX_EFFECT_MS,
-    animate: ({ member, type, at }, progress, { of }, { events, demo }) => {
+    animate: ({ member, type, at }, progress, { of }, { events, emphasis }) => {
       if (progress < 0.5) of(member).ripple = 2 * progress
       if (type === 'pre') of(member).campaigning = clamp(2 * progress)
-      // Otherwise the user, a leader or a won pre-vote has started it. A demo's input stands for a timeout.
+      // Otherwise the user, a leader or a won pre-vote has started it. In a spotlight, an input stands for a timeout.
       const isPrompted = events.some(
-        (one) => one.at === at && (one.kind === 'election' || (one.kind === 'input' && demo == null)),
+        (one) =>
+          one.at === at &&
+          (one.kind === 'election' || (one.kind === 'input' && emphasis.mode !== 'spotlight')),
       )
       if (type !== 'transfer' && !isPrompted) of(member).timingOut = progress
     },
@@ -263,14 +265,14 @@ function rankOf(event: TraceEvent): number {
 /** Returns how far an event's callout is open, from 0 to 1. */
 function calloutPresence(
   event: TraceEvent,
-  { at, restedAt, viewMs, age, has, size, logs, demo }: FrameContext,
+  { at, restedAt, viewMs, age, has, size, logs, emphasis }: FrameContext,
 ): number {
   if (event.at !== Math.floor(at) || !has('decision')) return 0
   const isSmall = size.width < MIN_CALLOUT_STAGE.width || size.height < MIN_CALLOUT_STAGE.height
   if (isSmall && logs === undefined) return 0
   if (event.at === restedAt) return 1
-  // A demo may dwell on a decision for which playback does not hold.
-  if (demo != null && viewMs(event.at + 1) - viewMs(event.at) < CALLOUT_FADE_MS)
+  // A spotlight may dwell on a decision for which playback does not hold.
+  if (emphasis.mode === 'spotlight' && viewMs(event.at + 1) - viewMs(event.at) < CALLOUT_FADE_MS)
     return clamp(Math.min(at - event.at, event.at + 1 - at) / CALLOUT_FADE_SHARE)
   const leftMs = viewMs(event.at + 1) - viewMs(at)
   // The members have to make room for a refused one.

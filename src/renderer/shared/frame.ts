@@ -15,9 +15,9 @@ import type { GlidingLayout, Seating } from '../ring/layout/seating.ts'
 export interface FrameContext extends StageOptions, Omit<StageMoment, 'flights'> {
   /** Messages that have been sent and may still be visible. */
   readonly flights: readonly Flight[]
-  /** The recent messages that reset election timers, including those that a demo does not draw. */
+  /** The recent messages that reset election timers, including those that the emphasis hides. */
   readonly timerResets: readonly Flight[]
-  /** Returns whether a type of message is part of the picture. Outside a demo, all are. */
+  /** Returns whether a type of message is part of the picture. */
   readonly draws: (type: Flight['type']) => boolean
   readonly t: PictureTexts
   readonly has: (layer: StageLayer) => boolean

@@ -1,35 +1,28 @@
 import type { TraceEvent } from '../../model/events/trace.ts'
 import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
-import type { StageDetailLevel } from '../../model/frames/layers.ts'
 import type { EntryLookup, Flight, World } from '../../model/frames/world.ts'
 import type { RecordedCommand } from '../../story/recorded-session.ts'
 import type { WalExcerpt } from '../../story/side-view.ts'
 import type { CatalogTranslator } from '../../i18n/catalog.ts'
 import type { Box } from './geometry.ts'
-import type { CaptionHighlights } from './highlights.ts'
 import type { StageSize } from '../ring/layout/layout-constraints.ts'
 import type { WalRecordPlace } from './mark.ts'
-import type { SelectableStageItem } from './selection.ts'
 import type { OpenedMember, StoragePart, StorageStep } from '../../model/frames/storage.ts'
 import type { CutawayHalf } from '../inside/cutaway.ts'
-import type { FlightMessageType } from '../../model/events/sent-event.ts'
 import type { TermAndIndex } from '../../model/raft-state.ts'
-import type { DemoId } from '../../model/steps/demos.ts'
-import type { AdditionPreview } from '../../model/steps/step.ts'
+import type { SelectableStageItem, Emphasis } from '../../model/frames/emphasis.ts'
 
 /** How to draw the stage. Plain data that does not change with the playhead, so it can be sent to the paint worker. */
 export interface StageOptions {
   readonly size: StageSize
   /** Boxes covered by the controls that float over the stage. */
   readonly reserved: readonly Box[]
-  readonly detail: StageDetailLevel
+  readonly emphasis: Emphasis
   readonly selection: SelectableStageItem | null
   readonly hover: SelectableStageItem | null
   /** The members picked so far for one side of a partition. */
   readonly picked: readonly Name[]
-  /** The items that a story step's caption refers to, or null outside a step. */
-  readonly highlights: CaptionHighlights | null
   /** Texts that name the disabled safety rules, longest first. Empty if no rule is off. */
   readonly rulesOff: readonly string[]
   readonly electionMicros: SimMicros
@@ -37,25 +30,12 @@ export interface StageOptions {
   readonly isStill: boolean
   /** Whether to draw a card for a client that has sent nothing. */
   readonly showsIdleClients: boolean
-  /** Set during a demo and the tour. */
-  readonly demo?: DemoOptions | null
   /** The entry of the reader's word, which gets a star wherever it is drawn. */
   readonly word?: TermAndIndex | null
   /** Set to show one member from the inside. */
   readonly inside?: InsideOptions | undefined
   /** Set to show the Logs view. Never set together with `inside`. */
   readonly logs?: LogsOptions | undefined
-}
-
-export interface DemoOptions {
-  readonly id: DemoId | 'tour'
-  /** The types of message to draw, or null for all. */
-  readonly messages: readonly FlightMessageType[] | null
-  /** The member that the step is about (`StepView`). */
-  readonly subject?: Name
-  readonly preview?: AdditionPreview
-  /** The index of a log entry to outline inside a member. */
-  readonly entry?: number
 }
 
 export interface LogsOptions {

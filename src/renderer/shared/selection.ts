@@ -1,4 +1,3 @@
-import type { Name } from '../../model/input/input.ts'
 import {
   boxAround,
   boxCenter,
@@ -15,14 +14,7 @@ import { DISC_RADIUS } from '../ring/layout/layout-constraints.ts'
 import type { StageLayout } from '../ring/layout/layout.ts'
 import { arcBetween, type Arc } from '../logs/layout.ts'
 import type { DrawnItem } from './mark.ts'
-
-/** Something that can be selected on the stage. A subset of the store's selection type. */
-export type SelectableStageItem =
-  | { readonly kind: 'member'; readonly member: Name }
-  | { readonly kind: 'link'; readonly a: Name; readonly b: Name }
-  | { readonly kind: 'message'; readonly id: number }
-  | { readonly kind: 'client'; readonly client: Name }
-  | { readonly kind: 'partition' }
+import type { SelectableStageItem } from '../../model/frames/emphasis.ts'
 
 /** Returns the box of a target among the drawn items, or null if it is not on the stage. */
 export function findTargetBox(

@@ -147,7 +147,7 @@ function urlInputs({ state, story, isInTour, isPlaying }: UrlScreenState): reado
     view.motion,
     view.isDetailsOpen,
     JSON.stringify(viewToUrlFields(view)),
-    ...[route, view.panel, view.showsSideView, view.present, isInTour, view.demo?.id, isRunPrivate(state)],
+    ...[route, view.panel, view.showsSideView, view.present, isInTour, view.demo, isRunPrivate(state)],
     ...[run.recording, playback.speed, isPlaying, story.value, story.context.settings],
     ...(isResting ? [moment?.pos.at, moment?.pos.seq] : []),
   ]

@@ -81,7 +81,10 @@ function planDemo(
   const planned = result.value
   // Waits and repairs play in the view that the demo starts with.
   const firstView = planned.steps.find(({ view }) => view !== null)?.view ?? null
-  planned.steps = planned.steps.map((step) => ({ ...step, view: step.view ?? firstView }))
+  planned.steps = planned.steps.map((step) => {
+    const view = step.view ?? firstView
+    return { ...step, view: view && { parts: demo.parts, ...view } }
+  })
   planned.wait(CLEANUP_DELAY_MICROS)
   restoreFaults(planned, original)
   return result

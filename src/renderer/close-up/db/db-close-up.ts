@@ -15,6 +15,7 @@ import type { DbPicture } from './picture.ts'
 import { rowsMarks } from './rows.ts'
 import { layoutTree } from './tree-layout.ts'
 import { topBoxesOf, treeMarks } from './tree.ts'
+import { isFeatured } from '../../shared/emphasis.ts'
 
 /** How much faster than a defragmentation's first phase the file's footer makes room for the new file. */
 const FOOTER_FADE_SPEED = 8
@@ -52,7 +53,7 @@ export function dbCloseUpMarks(input: CloseUpInput): readonly Mark[] {
 
 /** Returns null if the member has no readable db file. */
 function buildPicture({ frame, space, steps }: CloseUpInput): DbPicture | null {
-  const bands = measureBands(space, frame.demo?.id === 'compaction')
+  const bands = measureBands(space, isFeatured(frame, 'db-file'))
   const layout = layoutPieces(bands)
   const held = listHeldViews(steps, frame)
   const blend = blendStates(steps, layout, choreographyOf(held), frame)

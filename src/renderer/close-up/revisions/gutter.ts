@@ -122,7 +122,7 @@ function pickNote(picture: Picture): Note {
       text: t('compactionRule'),
     }
   const newest = history.rows.at(-1)
-  if (frame.detail.explains === 'row' && newest !== undefined)
+  if (frame.emphasis.explains === 'row' && newest !== undefined)
     return {
       id: 'note:row-key',
       title: t('rowKeyTitle'),

@@ -2,14 +2,30 @@ import { easeCubicInOut } from 'd3'
 
 import { shortenManager } from '../../../model/kubernetes/revision.ts'
 import type { RevisionRow } from '../../../model/frames/revisions.ts'
-import { arcPath, boxAround, boxPath, circlePath, clamp, formatCoord, lerp, ORIGIN } from '../../shared/geometry.ts'
+import {
+  arcPath,
+  boxAround,
+  boxPath,
+  circlePath,
+  clamp,
+  formatCoord,
+  lerp,
+  ORIGIN,
+} from '../../shared/geometry.ts'
 import { elide, fallMarks, fittingLabel, slotMarks } from '../../inside/parts.ts'
-import { shapeMark, termFillColor, termLineColor, textMark, transformMarks, type Mark } from '../../shared/mark.ts'
+import {
+  shapeMark,
+  termFillColor,
+  termLineColor,
+  textMark,
+  transformMarks,
+  type Mark,
+} from '../../shared/mark.ts'
 import { BASELINE_EMS, estimateTextWidth, truncateText } from '../../shared/text-width.ts'
 import { measureGrid } from './grid.ts'
 import {
   describeItem,
-  emphasisOf,
+  styleOf,
   findFeaturedKey,
   findLane,
   presenceOf,
@@ -175,7 +191,7 @@ function bodyMarks(
 ): readonly Mark[] {
   const { id, row, hue, label, exit } = bar
   const { height } = lane.pose
-  const { dim, highlight, isDoomed } = emphasisOf(bar, picture)
+  const { dim, highlight, isDoomed } = styleOf(bar, picture)
   const box = { x: 0, y: -height / 2, width, height }
   const item = {
     ...describeItem(row, picture),
@@ -204,7 +220,7 @@ function textMarks(
   const { id, row, hue } = bar
   const { height } = lane.pose
   const { font } = picture.regions
-  const { dim, highlight, isDoomed } = emphasisOf(bar, picture)
+  const { dim, highlight, isDoomed } = styleOf(bar, picture)
   const inset = (height - dotHeight(height)) / 2
   const dot = {
     x: inset,

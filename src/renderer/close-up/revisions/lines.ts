@@ -11,6 +11,7 @@ import { BASELINE_EMS, estimateTextWidth } from '../../shared/text-width.ts'
 import { compactionLineX, measureGrid } from './grid.ts'
 import { memoryPresence, presenceOf, type LivePiece, type Picture } from './picture.ts'
 import { HANDLE_HEIGHT } from './regions.ts'
+import { isFeatured } from '../../shared/emphasis.ts'
 
 /** Returns whether a member runs, and has more than one revision that a line can take. */
 export function isLineMovable(kind: RevisionLine['kind'], { memory, revisions }: StorageView): boolean {
@@ -50,9 +51,9 @@ function handleMarks(
   ]
 }
 
-/** Returns whether the read line shows the current revision while it rests, so that a demo's subject is seen to advance. */
-export function isCounterOnLine({ frame: { demo } }: Picture): boolean {
-  return demo?.id === 'revision-history' || demo?.id === 'read-the-past'
+/** Returns whether the read line shows the current revision while it rests, so that it is seen to advance. */
+export function isCounterOnLine({ frame }: Picture): boolean {
+  return isFeatured(frame, 'current-revision')
 }
 
 /** Draws the read line. Without a read, it rests on the current revision, for a user who may drag it. */

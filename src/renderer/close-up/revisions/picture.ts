@@ -9,6 +9,7 @@ import { measurePanelHeight } from './kubernetes/terminal.ts'
 import { REVISIONS_CHOREOGRAPHY, type Phase } from './phases.ts'
 import { isCurrentAt, layoutPieces, type Piece, type PieceKind, type Value } from './pieces.ts'
 import { measureObjectRegions, measureRegions } from './regions.ts'
+import { isFeatured } from '../../shared/emphasis.ts'
 
 export type LivePiece<K extends PieceKind = PieceKind> = Live<Piece<K>, Phase>
 
@@ -80,7 +81,7 @@ export function vacancyOpacity({ pose, exit }: LivePiece): number {
 }
 
 /** How a value stands out, each from 0 to 1. */
-export interface Emphasis {
+export interface ValueStyle {
   /** How far it recedes, because a read passes it by. */
   readonly dim: number
   /** How far it is marked as the answer to a read, or as selected. */
@@ -89,12 +90,12 @@ export interface Emphasis {
   readonly isDoomed: boolean
 }
 
-/** Returns the key whose history a demo is about, or null. */
+/** Returns the key whose history is featured, or null. */
 export function findFeaturedKey({ frame, key }: Picture): string | null {
-  return frame.demo?.id === 'revision-history' ? key : null
+  return isFeatured(frame, 'key') ? key : null
 }
 
-export function emphasisOf(value: Value, picture: Picture): Emphasis {
+export function styleOf(value: Value, picture: Picture): ValueStyle {
   const { all, line, frame } = picture
   const { row, until } = value
   // Beside a featured key, only the newest write stands out.

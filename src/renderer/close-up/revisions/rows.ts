@@ -1,15 +1,31 @@
 import { easeCubicInOut, range } from 'd3'
 
-import { boxAround, boxCenter, boxPath, clamp, hatchPath, lerp, ORIGIN, type Box } from '../../shared/geometry.ts'
+import {
+  boxAround,
+  boxCenter,
+  boxPath,
+  clamp,
+  hatchPath,
+  lerp,
+  ORIGIN,
+  type Box,
+} from '../../shared/geometry.ts'
 import { findPhase } from '../../inside/choreography.ts'
 import { elide, fallMarks, slotMarks } from '../../inside/parts.ts'
-import { shapeMark, termFillColor, termLineColor, textMark, transformMarks, type Mark } from '../../shared/mark.ts'
+import {
+  shapeMark,
+  termFillColor,
+  termLineColor,
+  textMark,
+  transformMarks,
+  type Mark,
+} from '../../shared/mark.ts'
 import { BASELINE_EMS, estimateTextWidth, truncateText } from '../../shared/text-width.ts'
 import { measureGrid } from './grid.ts'
 import { DIMMED_OPACITY } from './lanes.ts'
 import {
   describeItem,
-  emphasisOf,
+  styleOf,
   findLane,
   formatWrite,
   presenceOf,
@@ -63,8 +79,8 @@ function placeMarks(marks: readonly Mark[], piece: LivePiece): readonly Mark[] {
 function cellMarks(piece: LivePiece<'row'>, picture: Picture): readonly Mark[] {
   const { id, row, label, hue, pose, exit } = piece
   const { frame, history } = picture
-  const { dim, highlight, isDoomed } = emphasisOf(piece, picture)
-  const isExplained = frame.detail.explains === 'row' && row === history?.rows.at(-1)
+  const { dim, highlight, isDoomed } = styleOf(piece, picture)
+  const isExplained = frame.emphasis.explains === 'row' && row === history?.rows.at(-1)
   const box = boxAround(ORIGIN, Math.round(pose.width), Math.round(pose.height))
   const [d, hatch, outline] = [boxPath(box, CORNER), clamp(pose.level), isExplained ? 1 : highlight]
   const item = {
@@ -154,7 +170,7 @@ export function foldMarks(fold: LivePiece<'fold'>, picture: Picture): readonly M
   const d = boxPath(box, CORNER)
   const highlight = Math.max(
     0,
-    ...all('row').map((row) => (row.pose.opacity < 0.5 ? emphasisOf(row, picture).highlight : 0)),
+    ...all('row').map((row) => (row.pose.opacity < 0.5 ? styleOf(row, picture).highlight : 0)),
   )
   const text = [String(n), ...frame.t('olderRowsLabel', { n }).split('\n')]
   const card = (name: string, x: number): Mark => shapeMark(name, d, { x, fill: 'bg2', stroke: 'l3' })

@@ -19,16 +19,17 @@ import { measureGrid } from './grid.ts'
 import { CATCH_UP_MS, EVENT_FLIGHT_MS } from './phases.ts'
 import { findLane, formatWrite, presenceOf, type LivePiece, type Picture } from './picture.ts'
 import { isCurrentAt, laneId } from './pieces.ts'
+import { isSpotlight } from '../../shared/emphasis.ts'
 
 /** The least distance in pixels between a token's center and the edge of the close-up. */
 const TOKEN_MARGIN = 50
-const DEMO_TOKEN_SCALE = 1.45
+const SPOTLIGHT_TOKEN_SCALE = 1.45
 /** How far a revision's dot is from the end of its column, in columns. */
 const DOT_BEFORE_COLUMN_END = 0.8
 
-/** A demo has one token at a time, which can then be as large as a bar. */
+/** A spotlight has one token at a time, which can then be as large as a bar. */
 function tokenScale({ frame, regions }: Picture): number {
-  return frame.demo != null && regions.density === 'roomy' ? DEMO_TOKEN_SCALE : 1
+  return isSpotlight(frame) && regions.density === 'roomy' ? SPOTLIGHT_TOKEN_SCALE : 1
 }
 
 /** Draws a write's token, which comes along its lane to the end of the history, and becomes the new bar there. */
@@ -52,12 +53,12 @@ export function writeTokenMarks(bar: LivePiece<'bar'>, picture: Picture): readon
   })
 }
 
-/** Draws a demo's read as a token, which pushes the read line along its key's lane. */
+/** In a spotlight, draws a read as a token, which pushes the read line along its key's lane. */
 export function readTokenMarks({ id, pose }: LivePiece<'readLine'>, picture: Picture): readonly Mark[] {
   const key = picture.all('request').findLast(({ verb }) => verb === 'get')?.lanes[0]
   const lane = key === undefined ? undefined : findLane(picture, laneId(key))
   const opacity = fadeInOut(findPhase(picture, 'read')?.progress ?? 1)
-  if (picture.frame.demo == null || lane === undefined || opacity <= 0) return []
+  if (!isSpotlight(picture.frame) || lane === undefined || opacity <= 0) return []
   const { lanes } = picture.regions
   const [marks, scale] = [tokenMarks(`${id}:token`, `get ${key}`), tokenScale(picture)]
   const half = ((marks[0]?.item?.box.width ?? 0) * scale) / 2

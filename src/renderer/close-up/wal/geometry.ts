@@ -2,13 +2,13 @@ import { max } from 'd3'
 
 import type { WalSegmentView, WalView } from '../../../model/frames/storage.ts'
 import type { Box } from '../../shared/geometry.ts'
-import type { DemoOptions } from '../../shared/input.ts'
 import type { CloseUpSpace } from '../layout.ts'
+import type { Emphasis, FeaturedPart } from '../../../model/frames/emphasis.ts'
 
 /** The three bands of the WAL close-up, in stage pixels, and its font sizes. */
 export interface WalGeometry {
   readonly isNarrow: boolean
-  /** Whether to draw the purge's timer and bracket, and the db and the snapshot file. A demo has only those that it is about. */
+  /** Whether to draw the purge's timer and bracket, and the db and the snapshot file. A spotlight has only those that it features. */
   readonly hasPurge: boolean
   readonly hasFiles: boolean
   /** Whether the heading counts the entries toward the next snapshot, in place of the size limit. */
@@ -40,22 +40,23 @@ const [EMPTY_FOOTER_HEIGHT, FEATURED_FOOTER_SCALE] = [8, 1.4]
 
 export function measureWal(
   { area, isNarrow, minFontSize }: CloseUpSpace,
-  demo?: DemoOptions['id'],
+  { mode, parts }: Emphasis,
 ): WalGeometry {
+  const shows = (part: FeaturedPart): boolean => mode !== 'spotlight' || parts.includes(part)
   const isSmall = isNarrow || area.height < MIN_ROOMY_HEIGHT
   const [headingHeight, filesHeight] = isSmall ? [30, 36] : [42, 50]
-  const demoFooterHeight =
-    demo === 'snapshot' ? Math.round(FEATURED_FOOTER_SCALE * filesHeight) : EMPTY_FOOTER_HEIGHT
-  const footerHeight = demo === undefined ? filesHeight : demoFooterHeight
-  const hasPurge = demo === undefined || demo === 'purge'
+  const [hasPurge, hasFiles, hasCounter] = [shows('purge'), shows('snapshot'), parts.includes('snapshot')]
+  const footerHeight = hasFiles
+    ? Math.round((hasCounter ? FEATURED_FOOTER_SCALE : 1) * filesHeight)
+    : EMPTY_FOOTER_HEIGHT
   const label = Math.max(minFontSize, isSmall ? 12 : 15)
   return {
     isNarrow,
     hasPurge,
-    hasFiles: demo === undefined || demo === 'snapshot',
-    hasCounter: demo === 'snapshot',
-    hasOvershoot: demo === undefined || demo === 'wal-rotation',
-    isTailOnly: demo === 'wal-rotation',
+    hasFiles,
+    hasCounter,
+    hasOvershoot: shows('open-segment'),
+    isTailOnly: parts.includes('open-segment'),
     heading: { ...area, height: headingHeight },
     rows: {
       x: area.x,

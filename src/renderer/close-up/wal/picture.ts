@@ -25,7 +25,7 @@ export type Tray = LiveWalPiece<'segment'> & {
   /** How far it looks provisional, because a crash would take the file away, from 0 to 1. */
   readonly provisional: number
   /** The opacity with which it recedes while the picture is about other segments, or else 1. */
-  readonly emphasis: number
+  readonly presence: number
   /** Its records in file order. */
   readonly records: readonly PlacedRecord[]
 }
@@ -44,7 +44,7 @@ export interface WalPicture {
 
 /** Blends the member's recent states, and converts bytes to pixels. */
 export function composeWalPicture({ frame, space, steps }: CloseUpInput): WalPicture {
-  const geometry = measureWal(space, frame.demo?.id)
+  const geometry = measureWal(space, frame.emphasis)
   const { rows } = geometry
   const blend = defined(
     blendStates(steps, layoutWal(geometry), WAL_CHOREOGRAPHY, frame),
@@ -78,7 +78,7 @@ export function composeWalPicture({ frame, space, steps }: CloseUpInput): WalPic
         box: slot(rows.x, toX(extent.end)),
         headX: toX(extent.head),
         provisional,
-        emphasis: emphasisOf(segment.seq, blend),
+        presence: presenceOf(segment.seq, blend),
         records,
       },
     ]
@@ -88,7 +88,7 @@ export function composeWalPicture({ frame, space, steps }: CloseUpInput): WalPic
 }
 
 /** Returns a segment's opacity: during a rotation, all but the last two recede. */
-function emphasisOf(seq: number, blend: WalPicture['blend']): number {
+function presenceOf(seq: number, blend: WalPicture['blend']): number {
   const { phases, after } = findPhase(blend, 'rotate')?.transition ?? {}
   if (phases === undefined || seq >= (after?.wal.segments.at(-2)?.seq ?? 0)) return 1
   return lerp(

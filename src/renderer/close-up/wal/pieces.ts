@@ -152,7 +152,7 @@ function stackSegments(
   const gaps = gap * (count - 1) + GAP.min
   const height = Math.floor(clamp((room - gaps) / count - NAME_HEIGHT, TRAY.min, TRAY.max))
   const margin = Math.max(0, room - gaps - count * (NAME_HEIGHT + height)) / 2
-  // In the rotation's demo, the previous segment matters only until the open one has more than its first entry.
+  // When the open segment is featured, the previous segment matters only until the open one has more than its first entry.
   const shownCount = isTailOnly && (segments.at(-1)?.records.length ?? 0) > 1 ? 1 : count
   let y = rows.y + (folds ? OLDER_HEIGHT : 0) + margin + NAME_HEIGHT
   return segments.map((segment, i) => {

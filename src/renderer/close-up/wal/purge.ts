@@ -5,10 +5,11 @@ import { shapeMark, transformMarks, type Mark } from '../../shared/mark.ts'
 import { BASELINE_EMS } from '../../shared/text-width.ts'
 import { NARROW_TIMER_WIDTH } from './limit.ts'
 import type { WalPicture } from './picture.ts'
+import { isSpotlight } from '../../shared/emphasis.ts'
 
 /** The interval of etcd's file purge (`purgeFileInterval` in etcdserver), in simulated microseconds. */
 const PURGE_INTERVAL_MICROS = 30_000_000
-/** The timer's radius in its demo and the distance that its ripple travels, in pixels. */
+/** The timer's radius while it is featured, and the distance that its ripple travels, in pixels. */
 const [FEATURED_RADIUS, RIPPLE_REACH] = [26, 30]
 const RIPPLE_MS = 1300
 /** The progress of the segments' fall at which they have faded out, and the timer starts over. */
@@ -41,17 +42,17 @@ export function purgeTimerMarks({ frame, geometry, blend }: WalPicture): readonl
   const { heading, rows, footer, font, isNarrow } = geometry
   const purgeAt = blend.view.memory?.purgeAt
   if (purgeAt == null) return []
-  // In its demo, the timer is large, and beside the segments that it will delete.
-  const isFeatured = frame.demo != null && !isNarrow
-  const radius = isNarrow ? 8 : isFeatured ? FEATURED_RADIUS : 12
+  // In a spotlight, the timer is large, and beside the segments that it will delete.
+  const isLarge = isSpotlight(frame) && !isNarrow
+  const radius = isNarrow ? 8 : isLarge ? FEATURED_RADIUS : 12
   const center = isNarrow
     ? { x: heading.x + radius + 1, y: heading.y + heading.height / 2 - 3 }
-    : isFeatured
+    : isLarge
       ? { x: (rows.x + rows.width + heading.x + heading.width) / 2 + 12, y: rows.y + radius + 8 }
       : { x: footer.x + radius + 2, y: footer.y + footer.height / 2 + 3 }
   const firing = findPhase(blend, 'timer')
-  // A purge that deletes nothing has no transition, so only its demo points it out.
-  const idleRipple = frame.demo == null ? 1 : clamp(frame.age(purgeAt - PURGE_INTERVAL_MICROS) / RIPPLE_MS)
+  // A purge that deletes nothing has no transition, so only a spotlight points it out.
+  const idleRipple = isSpotlight(frame) ? clamp(frame.age(purgeAt - PURGE_INTERVAL_MICROS) / RIPPLE_MS) : 1
   const isFiring =
     firing === null ? idleRipple < 1 : (firing.transition.phases.get('purge') ?? 1) < RESTARTS_AT
   const filled = isFiring ? 1 : 1 - (purgeAt - frame.at) / PURGE_INTERVAL_MICROS
@@ -62,8 +63,8 @@ export function purgeTimerMarks({ frame, geometry, blend }: WalPicture): readonl
     ? [`${when} · ${frame.t('keepNewest', { keep: blend.view.wal.maxSegments })}`, when]
     : [when]
   const room = (isNarrow ? NARROW_TIMER_WIDTH : 0.3 * footer.width) - 2 * radius - 12
-  const width = isFeatured ? 7 : 3.5
-  const place = isFeatured
+  const width = isLarge ? 7 : 3.5
+  const place = isLarge
     ? ({ x: 0, y: radius + font.label + 8, anchor: 'middle' } as const)
     : { x: radius + 9, y: BASELINE_EMS * font.label }
   const marks = [

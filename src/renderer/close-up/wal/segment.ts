@@ -10,6 +10,7 @@ import type { Tray, WalPicture } from './picture.ts'
 import { NAME_HEIGHT } from './pieces.ts'
 import { recordsMarks } from './records.ts'
 import { measureName, nameMarks, nameNotesMarks, namingProgress } from './rotation.ts'
+import { isOutlining } from '../../shared/emphasis.ts'
 
 const SLIDE_IN: Interval = { from: 0.3, to: 1 }
 const VACANCY_LABEL_FADE_IN: Interval = { from: 0.9, to: 1 }
@@ -51,7 +52,7 @@ export function segmentMarks(tray: Tray, picture: WalPicture): readonly Mark[] {
     x: slides ? SLIDE_SHARE * box.width * (1 - arrived) : 0,
     y: 0,
     opacity:
-      clamp(pose.opacity) * Math.max(MIN_OPACITY, arrived) * (1 - (exit?.progress ?? 0)) * tray.emphasis,
+      clamp(pose.opacity) * Math.max(MIN_OPACITY, arrived) * (1 - (exit?.progress ?? 0)) * tray.presence,
   })
 }
 
@@ -198,7 +199,7 @@ function describeStatus(tray: Tray, picture: WalPicture): { texts: readonly stri
     return { texts: [t('closedFull', segment), t('closed')], isStrong: true }
   // A story may be asking whether the segment can go.
   const isOverflowing =
-    maxSegments > 0 && segments.length + olderSegments > maxSegments && frame.highlights === null
+    maxSegments > 0 && segments.length + olderSegments > maxSegments && !isOutlining(frame)
   const couldBePurged = snapshot !== null || isOverflowing
   return { texts: couldBePurged ? [t('neededForRestart'), t('neededBrief')] : [t('closed')] }
 }

@@ -16,11 +16,12 @@ import { MONO_CHAR_EMS } from '../../shared/text-width.ts'
 import { listEntries, type WalPicture } from './picture.ts'
 import { findFlaggedRecord, FLAG_LABEL_HEIGHT } from './pieces.ts'
 import { raftLogPresence } from './replay.ts'
+import { isSpotlight } from '../../shared/emphasis.ts'
 
 /** Icons around the origin, 24 units high: a cylinder for the db, and a sheet for a file. */
 const DB_ICON = 'M-10-8a10 4 0 0 1 20 0v16a10 4 0 0 1-20 0zM-10-8a10 4 0 0 0 20 0M-10 0a10 4 0 0 0 20 0'
 const FILE_ICON = 'M-9-12H3L9-6V12H-9ZM3-12V-6H9'
-/** The factor by which a demo enlarges the icons. */
+/** The factor by which a spotlight enlarges the icons. */
 const FEATURED_ICON_SCALE = 1.5
 /** How far above its place a new flag appears, in pixels. */
 const FLAG_DROP = 36
@@ -91,7 +92,7 @@ function plantedFlagMarks(
   } as const
   const covered = [frame.t('snapshotCovers', { index }), frame.t('snapshotBrief', { index })]
   const before = factLabel(`${id}:before`, covered, x - 9 - rows.x, { ...style, x: x - 9, anchor: 'end' })
-  // The snapshot's demo mentions a restart only while it shows one.
+  // A featured snapshot mentions a restart only while one is shown.
   const mentionsRestart = !geometry.hasCounter || raftLogPresence(picture) > 0
   const replayed =
     before.length > 0
@@ -108,7 +109,7 @@ function plantedFlagMarks(
     ...before,
     ...factLabel(`${id}:after`, replayed, rows.x + rows.width - x - 9, { ...style, x: x + 9 }),
   ]
-  return transformMarks(marks, { ...ORIGIN, opacity: clamp(tray.pose.opacity) * tray.emphasis })
+  return transformMarks(marks, { ...ORIGIN, opacity: clamp(tray.pose.opacity) * tray.presence })
 }
 
 /** Draws the line that runs over the entries that the db already has. */
@@ -128,7 +129,7 @@ function sweepMarks(picture: WalPicture): readonly Mark[] {
   const db = iconCenter(footerColumns(picture).dbBox, picture)
   const tether = { x1: db.x, y1: db.y, x2: x, y2: box.y + box.height + 5 }
   const marks = [
-    // The snapshot's demo ties the line to the db that it speaks for.
+    // A featured snapshot ties the line to the db that it speaks for.
     ...(geometry.hasCounter
       ? [
           shapeMark('wal:sweep:tether', linePath(tether), {
@@ -161,7 +162,7 @@ function footerColumns({ geometry: { footer, isNarrow, hasPurge } }: WalPicture)
 }
 
 function iconScale({ frame, geometry }: WalPicture): number {
-  return (geometry.font.label / 12) * (frame.demo == null ? 1 : FEATURED_ICON_SCALE)
+  return (geometry.font.label / 12) * (isSpotlight(frame) ? FEATURED_ICON_SCALE : 1)
 }
 
 function iconCenter(column: Box, picture: WalPicture): Point {
@@ -179,11 +180,7 @@ export function snapshotFilesMarks(picture: WalPicture): readonly Mark[] {
   const isFirst = appearing?.transition.before.wal.snapshot === null
   const snapshotted = wal.snapshot === null ? 0 : isFirst ? appearing.progress : 1
   // A story's step has its own caption, which may be asking what the hint would give away.
-  const shown = Math.max(
-    snapshotted,
-    raftLogPresence(picture),
-    Number(frame.highlights !== null || frame.demo != null),
-  )
+  const shown = Math.max(snapshotted, raftLogPresence(picture), Number(frame.emphasis.mode !== 'plain'))
   const hint = {
     x: dbBox.x,
     y: footer.y + footer.height / 2 + 8,
@@ -195,7 +192,7 @@ export function snapshotFilesMarks(picture: WalPicture): readonly Mark[] {
     db === null
       ? [frame.t('noDb')]
       : [frame.t('holdsUpTo', { index: db.consistentIndex }), frame.t('upTo', { index: db.consistentIndex })]
-  // In the snapshot's demo, the db stays swollen throughout its sweep.
+  // When the snapshot is featured, the db stays swollen throughout its sweep.
   const sweeping = geometry.hasCounter ? fadeInOut(findPhase(blend, 'sweep')?.progress ?? 1, 14) : 0
   const pulse = Math.max(sweeping / 2, appearing === null ? 0 : Math.sin(Math.PI * appearing.progress))
   return [

@@ -45,11 +45,11 @@ export function layoutSeating(
   {
     size,
     reserved,
-    detail: { arrangement },
+    emphasis: { arrangement },
     inside,
     logs,
     rulesOff,
-  }: Pick<StageOptions, 'size' | 'reserved' | 'detail' | 'inside' | 'logs' | 'rulesOff'>,
+  }: Pick<StageOptions, 'size' | 'reserved' | 'emphasis' | 'inside' | 'logs' | 'rulesOff'>,
 ): StageLayout {
   if (logs !== undefined) {
     const members = seating.members.filter((name) => !gone.includes(name))

@@ -185,7 +185,7 @@ export function createStepPlayer(
           frames.direct(null)
           frames.setSpeedBoost(1)
           if (store.getState().view.demo !== null)
-            store.setState(({ view }) => ({ view: { ...view, demo: null } }))
+            store.setState(({ view }) => ({ view: { ...view, demo: null, emphasis: null } }))
         },
         applySpeed: ({ event }) => {
           if (event.type === 'SPEED') frames.setSpeed(event.speed)

@@ -1,6 +1,7 @@
 import type { StepView } from '../../../model/steps/step.ts'
 import type { UiViewState } from '../store/app-state.ts'
 import type { ActiveStep } from './step-machine.ts'
+import type { Emphasis } from '../../../model/frames/emphasis.ts'
 
 /** Returns the view state that displays one of the stage's views. */
 export function stepViewToViewState(view: StepView): Partial<UiViewState> {
@@ -12,19 +13,23 @@ export function stepViewToViewState(view: StepView): Partial<UiViewState> {
 
 /** Returns the view state for a step of a demo, the tour or an action. */
 export function stepToViewState({ sequence, step: { view, detail } }: ActiveStep): Partial<UiViewState> {
-  const id = sequence.kind === 'demo' ? sequence.id : sequence.kind === 'tour' ? 'tour' : null
-  const messages = view?.messages ?? null
-  const entry = view !== null && 'inside' in view ? view.entry : undefined
-  const { subject, preview } = view !== null && 'stage' in view ? view : {}
+  const demo = sequence.kind === 'demo' ? sequence.id : sequence.kind === 'tour' ? 'tour' : null
   return {
     ...(view && stepViewToViewState(view)),
     ...(detail && { detail }),
-    demo: id && {
-      id,
-      messages,
-      ...(entry && { entry }),
-      ...(subject && { subject }),
-      ...(preview && { preview }),
-    },
+    demo,
+    emphasis: demo && spotlightOf(view),
+  }
+}
+
+function spotlightOf(view: StepView | null): Partial<Emphasis> {
+  const { parts = [], messages = null, entry, subject, preview } = view ?? {}
+  return {
+    mode: 'spotlight',
+    parts,
+    messages,
+    ...(entry && { entry }),
+    ...(subject && { subject }),
+    ...(preview && { preview }),
   }
 }

@@ -18,9 +18,10 @@ import type { PlaygroundView } from '../../../embed/playground.ts'
 import type { Route } from '../route.ts'
 import type { TimeStretch } from '../../../model/panels/sequence.ts'
 import type { StorageStep } from '../../../model/frames/storage.ts'
-import type { DemoOptions, InsideOptions, LogsOptions } from '../../../renderer/shared/input.ts'
+import type { InsideOptions, LogsOptions } from '../../../renderer/shared/input.ts'
 import type { StoryBookmark } from './progress.ts'
 import type { PlaybackSpeed, PlaybackPace } from '../../../playback/playhead.ts'
+import type { Emphasis } from '../../../model/frames/emphasis.ts'
 
 /**
  * State of the app store: data from the worker and the user's view settings. It holds nothing derived and nothing that
@@ -168,8 +169,10 @@ interface StageViewState {
   readonly logsEnd: LogsOptions['end']
   /** The layers that the stage draws. */
   readonly detail: StageDetailLevel
-  /** How to draw the current step of a demo or the tour, or null outside them. */
-  readonly demo: DemoOptions | null
+  /** The demo or tour whose step is on the stage, or null. */
+  readonly demo: DemoId | 'tour' | null
+  /** What that step emphasizes, on top of `detail`. */
+  readonly emphasis: Partial<Emphasis> | null
 }
 
 /** What the user is pointing at. Opening or closing a member clears all of it. */

@@ -77,6 +77,7 @@ const DEFAULT_VIEW_STATE: UiViewState = {
   embed: null,
   invited: true,
   demo: null,
+  emphasis: null,
   isSummaryOpen: false,
   shortcuts: true,
 }

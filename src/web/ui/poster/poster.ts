@@ -4,14 +4,13 @@ import { formatSeconds } from '../../../base/format-seconds.ts'
 import type { Lang } from '../../../base/lang.ts'
 import { createCatalogTranslator } from '../../../i18n/translator.ts'
 import type { StillFrame } from '../../../story/queries.ts'
-import type { StageDetailLevel } from '../../../model/frames/layers.ts'
 import type { StageSize } from '../../../renderer/ring/layout/layout-constraints.ts'
-import type { CaptionHighlights } from '../../../renderer/shared/highlights.ts'
 import type { Mark, ColorToken } from '../../../renderer/shared/mark.ts'
 import { buildStillFrameDrawing, drawWithNote } from '../../../renderer/still-drawing.ts'
 import { marksToSvg, marksToSvgElements } from '../../../renderer/to-svg-string.ts'
 import { buildAltText } from './alt-text.ts'
 import { posterTexts } from '../../../i18n/poster-texts.ts'
+import type { Emphasis } from '../../../model/frames/emphasis.ts'
 
 /** The size in px of a poster: that of the stage in an embed that is 720 px wide. */
 export const POSTER_SIZE: StageSize = { width: 720, height: 480 }
@@ -26,8 +25,7 @@ export type ThemePalettes = Readonly<Record<'light' | 'dark', (token: ColorToken
 /** A still frame with its highlights and caption. `caption` is null if there is none. */
 export interface PosterContent {
   readonly still: StillFrame
-  readonly highlights: CaptionHighlights | null
-  readonly detail: StageDetailLevel
+  readonly emphasis: Emphasis
   readonly caption: string | null
   /** The source of a recorded story, printed below the stage. */
   readonly note?: string | undefined
@@ -48,15 +46,14 @@ export interface SvgPoster extends Pick<PosterDrawing, 'alt' | 'caption'> {
 
 /** Draws the stage in both layouts. `wideSize` leaves room for something beside it. */
 export function drawStagePoster(
-  { still, highlights, detail, caption, note }: PosterContent,
+  { still, emphasis, caption, note }: PosterContent,
   lang: Lang,
   wideSize = POSTER_SIZE,
 ): PosterDrawing {
   const draw = (size: StageSize): readonly Mark[] =>
     buildStillFrameDrawing(still, lang, {
       size,
-      detail,
-      highlights,
+      emphasis,
       events: still.events ?? [],
     })
   const seconds = formatSeconds(still.at)

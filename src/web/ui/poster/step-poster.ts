@@ -1,7 +1,5 @@
 import type { Lang } from '../../../base/lang.ts'
 import type { StillFrame } from '../../../story/queries.ts'
-import { FULL_DETAIL_LEVEL } from '../../../model/frames/layers.ts'
-import { getCaptionDetailLevel } from '../../../story/story-layers.ts'
 import type { PlayedStory, StoryStep } from '../../../story/story.ts'
 import { proseToTextParts } from '../../../i18n/prose-parts.ts'
 import { partsToPlainText } from '../../../i18n/text-part.ts'
@@ -15,7 +13,7 @@ import {
   type PosterContent,
   type PosterDrawing,
 } from './poster.ts'
-import { buildCaptionHighlights } from '../kit/build-highlights.ts'
+import { buildCaptionEmphasis } from '../../../renderer/caption-emphasis.ts'
 import { storyFigureTexts } from '../../../i18n/story-figure-texts.ts'
 import { createCatalogTranslator } from '../../../i18n/translator.ts'
 import { STORY_FIGURES } from '../../../renderer/figures/build-figure.ts'
@@ -24,6 +22,7 @@ import { describeFigure, type Figure } from '../../../renderer/figures/figure.ts
 import { drawMemberRow } from '../../../renderer/figures/member-row.ts'
 import { drawTwoRunsPoster } from './two-runs-poster.ts'
 import { formatRecordingNote } from '../../../i18n/recording-note.ts'
+import { NO_EMPHASIS } from '../../../model/frames/emphasis.ts'
 
 /** The width of a figure's column, and the padding inside it, in px. */
 const [FIGURE_WIDTH, PAD] = [320, 14]
@@ -42,8 +41,7 @@ export function drawStepPoster(
   const caption = partsToPlainText(captionParts)
   const content: PosterContent = {
     still,
-    highlights: buildCaptionHighlights(step, captionParts),
-    detail: getCaptionDetailLevel(step),
+    emphasis: buildCaptionEmphasis(step, captionParts),
     caption,
     note: formatRecordingNote(story, lang),
   }
@@ -86,7 +84,7 @@ function placeInColumn(
 
 /** Draws a moment outside any story. */
 export function drawRunPoster(still: StillFrame, lang: Lang): PosterDrawing {
-  return drawStagePoster({ still, highlights: null, detail: FULL_DETAIL_LEVEL, caption: null }, lang)
+  return drawStagePoster({ still, emphasis: NO_EMPHASIS, caption: null }, lang)
 }
 
 /**

@@ -19,7 +19,7 @@ const PAD = 14
 export function drawTwoRunsPoster(
   { runs, lang }: PlayedStory,
   step: StoryStep,
-  { still, detail, highlights }: PosterContent,
+  { still, emphasis }: PosterContent,
   size: StageSize,
 ): PosterDrawing | null {
   const { beside } = step
@@ -31,8 +31,7 @@ export function drawTwoRunsPoster(
   const drawStage = (side: 0 | 1, width: number, height: number): readonly Mark[] =>
     buildStillFrameDrawing({ ...stills[side], flights: [] }, lang, {
       size: { width, height },
-      detail,
-      highlights,
+      emphasis,
     })
 
   const half = size.width / 2

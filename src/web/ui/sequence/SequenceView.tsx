@@ -30,9 +30,9 @@ export function SequenceView() {
   const world = useCoarseWorld()
   const { ref, size } = useElementSize<HTMLDivElement>()
   const diagram = useRef<SequenceDiagramHandle>(null)
-  const [selection, isDemo, isEmbedded, hasStretch, offersTools] = useApp(({ view }) => [
+  const [selection, featuresHeartbeats, isEmbedded, hasStretch, offersTools] = useApp(({ view }) => [
     view.selection,
-    view.demo?.id === 'heartbeats',
+    view.emphasis?.parts?.includes('timer-resets') === true,
     view.embed !== null,
     view.stretch !== null,
     (view.embed?.controls ?? 'full') === 'full' && !view.present,
@@ -42,7 +42,7 @@ export function SequenceView() {
   const saveCommands = useCommands('save-picture')
   const fit = useStoryStretch()
   const hasTools = offersTools && fit === null
-  const model = useSequenceModel(isUnfolded || isDemo, fit)
+  const model = useSequenceModel(isUnfolded || featuresHeartbeats, fit)
   const { hasTabs } = useStageControls()
   const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY) && !isEmbedded
   const isWide = size.width >= MIN_WIDE_WIDTH
@@ -67,7 +67,7 @@ export function SequenceView() {
             label={t.heartbeats}
             icon={HeartPulse}
             isLabeled={hasLabels || !isWide}
-            isPressed={isUnfolded || isDemo}
+            isPressed={isUnfolded || featuresHeartbeats}
             onClick={() => setUnfolded(!isUnfolded)}
           />
           <Tool label={t.zoomOut} icon={ZoomOut} onClick={() => diagram.current?.zoom(1 / ZOOM_STEP)} />
@@ -96,7 +96,7 @@ export function SequenceView() {
               fullWidth={size.width}
               cardWidth={isWide ? CARD_WIDTH : 0}
               isSelecting={isSelecting}
-              hasHeartbeats={isUnfolded || isDemo}
+              hasHeartbeats={isUnfolded || featuresHeartbeats}
             />
           )}
           {isSelecting && !hasStretch && <p className={styles.hint}>{t.selectHint}</p>}

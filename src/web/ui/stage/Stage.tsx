@@ -20,7 +20,7 @@ import { clamp } from '../../../renderer/shared/geometry.ts'
 import type { StageSize } from '../../../renderer/ring/layout/layout-constraints.ts'
 import type { AppSelection } from '../../session/store/app-state.ts'
 import { toLocalPoint } from '../kit/local-point.ts'
-import { useCaptionHighlights } from '../kit/use-highlights.ts'
+import { useEmphasis } from '../kit/use-emphasis.ts'
 import { HANDHELD_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
 import { useElementSize } from '../kit/use-size.ts'
 import { FaultToolPrompt } from './FaultToolPrompt.tsx'
@@ -37,7 +37,8 @@ import { formatDisabledRules } from '../../../i18n/captions/disabled-rules.ts'
 import type { StageOptions } from '../../../renderer/shared/input.ts'
 import { listDrawnItems } from '../../../renderer/shared/mark.ts'
 import { layoutSeating, seatMembers } from '../../../renderer/ring/layout/seating.ts'
-import { hitTestStage, type SelectableStageItem } from '../../../renderer/shared/selection.ts'
+import type { SelectableStageItem } from '../../../model/frames/emphasis.ts'
+import { hitTestStage } from '../../../renderer/shared/selection.ts'
 import { buildStageDrawing } from '../../../renderer/stage-drawing.ts'
 import { currentStageMoment } from './stage-moment.ts'
 import { StagePicture } from './StagePicture.tsx'
@@ -126,13 +127,13 @@ function StageDrawing({
   const pictureTexts = useT('picture')
   const session = useSession()
   const options = useStageOptions(size, isHalf)
-  const { selection, detail } = options
+  const { selection, emphasis } = options
   const [selected, isReducedMotion, isEmbedded] = useApp(
     ({ view }) => [view.selection, view.motion === 'reduced', view.embed !== null] as const,
   )
   const armed = useUiModeSelector(selectArmedTool)
   const locked = useActionsLocked()
-  const hasMenu = hasLayer(detail, 'menu')
+  const hasMenu = hasLayer(emphasis, 'menu')
   const layout = layoutSeating(seatMembers(world), options)
   const closeUp = layout.closeUps?.at(-1)
   // A story stops at its events, which cuts the renderer's glides short.
@@ -239,18 +240,16 @@ function StageDrawing({
 /** Collects the view settings that the picture depends on. The result keeps its identity until one of them changes. */
 function useStageOptions(size: StageSize, isHalf: boolean): StageOptions {
   const t = useT()
-  const [detail, selected, hovered, motion, config, demo] = useApp(({ view, run }) => [
-    view.detail,
+  const [selected, hovered, motion, config] = useApp(({ view, run }) => [
     view.selection,
     view.hover,
     view.motion,
     run.recording?.config,
-    view.demo,
   ])
   const armed = useUiModeSelector(selectArmedTool)
   const isInStory = useStorySelector(({ context }) => getStoryMode(context) === 'story')
   const reserved = useReservedBoxes(size)
-  const highlights = useCaptionHighlights()
+  const emphasis = useEmphasis()
   const inside = useInsideOptions()
   const logs = useLogsOptions()
   const word = useReaderWord()
@@ -258,16 +257,14 @@ function useStageOptions(size: StageSize, isHalf: boolean): StageOptions {
     () => ({
       size,
       reserved,
-      detail,
+      emphasis,
       selection: selectionToStageItem(selected),
       hover: selectionToStageItem(hovered) ?? ((inside ?? logs) === undefined ? memberOf(selected) : null),
       picked: armed?.kind === 'partition' ? armed.side : [],
-      highlights,
       rulesOff: formatDisabledRules(config === undefined || isHalf ? [] : getDisabledSafetyRules(config), t),
       electionMicros: (config?.electionMs ?? 1000) * 1000,
-      isStill: motion === 'reduced' || highlights !== null,
-      showsIdleClients: !isInStory && hasLayer(detail, 'menu'),
-      demo,
+      isStill: motion === 'reduced' || emphasis.mode === 'outline',
+      showsIdleClients: !isInStory && hasLayer(emphasis, 'menu'),
       word,
       inside,
       logs,
@@ -275,17 +272,15 @@ function useStageOptions(size: StageSize, isHalf: boolean): StageOptions {
     [
       size,
       reserved,
-      detail,
+      emphasis,
       selected,
       hovered,
       armed,
-      highlights,
       config,
       isHalf,
       t,
       motion,
       isInStory,
-      demo,
       word,
       inside,
       logs,

@@ -1,6 +1,6 @@
 import { selectArmedTool } from '../../session/machines/modes.ts'
 import { useApp, useUiModeSelector, useSession, useCoarseWorld } from '../../session/session-context.tsx'
-import type { SelectableStageItem } from '../../../renderer/shared/selection.ts'
+import type { SelectableStageItem } from '../../../model/frames/emphasis.ts'
 import type { AppSelection } from '../../session/store/app-state.ts'
 import { HANDHELD_MEDIA_QUERY, PHONE_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
 import { CardDock } from './CardDock.tsx'

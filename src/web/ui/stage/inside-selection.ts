@@ -22,8 +22,8 @@ export function useInsideOptions(): InsideOptions | undefined {
     ({ view }) => [view.focus, view.half, view.line, view.selection] as const,
   )
   const canAct = useCanDragLines()
-  const demoEntry = useApp(({ view }) => view.demo?.entry ?? null)
-  const entry = selection?.kind === 'entry' ? selection.index : demoEntry
+  const emphasizedEntry = useApp(({ view }) => view.emphasis?.entry ?? null)
+  const entry = selection?.kind === 'entry' ? selection.index : emphasizedEntry
   const step = useStorySelector((now) =>
     now.matches('diverged') ? undefined : getStoryCaptionAt(now.context.story, now.context)?.sideView,
   )

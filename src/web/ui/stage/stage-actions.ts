@@ -3,7 +3,7 @@ import type { MemberView, World } from '../../../model/frames/world.ts'
 import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import type { Input, Name } from '../../../model/input/input.ts'
 import { isNetworkLinkUp } from '../../../model/frames/reachability.ts'
-import type { SelectableStageItem } from '../../../renderer/shared/selection.ts'
+import type { SelectableStageItem } from '../../../model/frames/emphasis.ts'
 import {
   createLinkCutFaults,
   createSlowDiskFault,

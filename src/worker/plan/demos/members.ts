@@ -19,12 +19,19 @@ const CHANGE_VIEW: StepView = { stage: 'cluster', messages: ['ClientRequest', 'M
 
 export const MEMBER_DEMOS: Readonly<Record<DemoId<'members'>, DemoScript>> = {
   'add-member': {
+    parts: [],
     obstacle: ({ members }) => (members.length >= MAX_PLAYGROUND_MEMBERS ? { why: 'member-limit' } : null),
     attempt: showAddMember,
     whatIf: showRefusedMember,
   },
-  'replace-member': { obstacle: requireThreeVoters, attempt: showReplacement, whatIf: showAddFirst },
+  'replace-member': {
+    parts: [],
+    obstacle: requireThreeVoters,
+    attempt: showReplacement,
+    whatIf: showAddFirst,
+  },
   'catch-up': {
+    parts: ['internal-entries'],
     obstacle: (from) =>
       requireThreeVoters(from) ?? requireSmallLimits(from, 'snapshotCount', 'snapshotCatchUpEntries'),
     attempt: showSnapshotCatchUp,

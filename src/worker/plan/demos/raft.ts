@@ -7,9 +7,20 @@ import { showHeartbeats, showLostHeartbeats } from './heartbeats.ts'
 import { showGrantedVote, showRejectedVote } from './rejected-vote.ts'
 
 export const RAFT_DEMOS: Readonly<Record<DemoId<'raft'>, DemoScript>> = {
-  heartbeats: { obstacle: requireTwoVoters, attempt: showHeartbeats, whatIf: showLostHeartbeats },
-  election: { obstacle: requireTwoVoters, attempt: showElection, whatIf: showSplitVote },
+  heartbeats: {
+    parts: ['timers', 'timer-resets', 'cuts'],
+    obstacle: requireTwoVoters,
+    attempt: showHeartbeats,
+    whatIf: showLostHeartbeats,
+  },
+  election: {
+    parts: ['timers', 'votes'],
+    obstacle: requireTwoVoters,
+    attempt: showElection,
+    whatIf: showSplitVote,
+  },
   'rejected-vote': {
+    parts: ['log-ends', 'cuts'],
     obstacle: (from) =>
       from.sim.config.rulesOff.includes('stale-log-vote-check')
         ? { why: 'vote-check-off' }
@@ -17,5 +28,10 @@ export const RAFT_DEMOS: Readonly<Record<DemoId<'raft'>, DemoScript>> = {
     attempt: showRejectedVote,
     whatIf: showGrantedVote,
   },
-  commit: { obstacle: requireTwoVoters, attempt: showCommit, whatIf: showMinority },
+  commit: {
+    parts: ['log-ends', 'commit'],
+    obstacle: requireTwoVoters,
+    attempt: showCommit,
+    whatIf: showMinority,
+  },
 }

@@ -37,14 +37,17 @@ const REVISIONS = { focus: 'revisions' } as const
 
 export const REVISION_DEMOS: Readonly<Record<DemoId<'revisions'>, DemoScript>> = {
   'revision-history': {
+    parts: ['current-revision', 'key'],
     attempt: insideMember({ ...REVISIONS, key: KEY }, showHistory),
     whatIf: insideMember({ ...REVISIONS, key: KEY }, showRecreation),
   },
   'read-the-past': {
+    parts: ['current-revision'],
     attempt: insideMember(REVISIONS, showPastRead),
     whatIf: insideMember(REVISIONS, showCompactedRead),
   },
   compaction: {
+    parts: ['db-file'],
     attempt: insideMember(REVISIONS, showCompaction),
     whatIf: insideMember({ focus: 'db' }, showDefragmentation),
   },

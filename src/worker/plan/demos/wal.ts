@@ -54,16 +54,19 @@ const WAL = { focus: 'wal' } as const
 
 export const WAL_DEMOS: Readonly<Record<DemoId<'wal'>, DemoScript>> = {
   'wal-rotation': {
+    parts: ['open-segment'],
     obstacle: (from) => requireSmallLimits(from, 'walSegmentBytes'),
     attempt: insideMember(WAL, showRotation),
     whatIf: insideMember(WAL, showOversizedWrite),
   },
   snapshot: {
+    parts: ['snapshot'],
     obstacle: (from) => requireSmallLimits(from, 'snapshotCount'),
     attempt: aroundSnapshot(showSnapshot),
     whatIf: aroundSnapshot(showRestartFromSnapshot),
   },
   purge: {
+    parts: ['purge'],
     obstacle: (from) =>
       requireSmallLimits(from, 'walSegmentBytes', 'snapshotCount') ??
       (from.sim.config.maxWals === 0 ? { why: 'maxWals', limit: 0 } : null),
@@ -71,6 +74,7 @@ export const WAL_DEMOS: Readonly<Record<DemoId<'wal'>, DemoScript>> = {
     whatIf: insideMember(WAL, showPurgeWithoutSnapshot),
   },
   'crash-recovery': {
+    parts: ['storage'],
     attempt: insideMember({ focus: null, prefersFollower: true }, retrying(showRecovery)),
     whatIf: insideMember({ ...WAL, prefersFollower: true }, retrying(showCrashBeforeFsync)),
   },

@@ -10,6 +10,7 @@ import { createSession } from '../../../../web/session/create-session.ts'
 import type { Session } from '../../../../web/session/session.ts'
 import { currentStageMoment } from '../../../../web/ui/stage/stage-moment.ts'
 import { composeSlide, readCaption, type Slide } from './slide.ts'
+import { createEmphasis } from '../../../../model/frames/emphasis.ts'
 
 /** The size in CSS pixels of a slide's picture. With a caption of three lines below it, the slide is 16:9. */
 export const PICTURE_SIZE = { width: 1152, height: 541 }
@@ -52,21 +53,19 @@ export async function drawSlide(
 }
 
 function frameOptions(page: Session, lang: Lang): StageOptions {
-  const { inside, focus, detail, stage, showsNotation, demo, storyKey } = page.store.getState().view
+  const { inside, focus, detail, stage, showsNotation, emphasis, storyKey } = page.store.getState().view
   const { config } = page.recording()
   return {
     size: PICTURE_SIZE,
     reserved: [],
-    detail,
+    emphasis: createEmphasis(detail, emphasis),
     selection: null,
     hover: null,
     picked: [],
-    highlights: null,
     rulesOff: formatDisabledRules(getDisabledSafetyRules(config), getTranslator(lang)),
     electionMicros: config.electionMs * 1000,
     isStill: false,
     showsIdleClients: false,
-    demo,
     inside:
       inside === null
         ? undefined

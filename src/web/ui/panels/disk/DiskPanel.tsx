@@ -6,7 +6,7 @@ import type { MemberView, World } from '../../../../model/frames/world.ts'
 import type { AppSelection } from '../../../session/store/app-state.ts'
 import controls from '../../kit/controls.module.css'
 import { GlossaryTerm } from '../../kit/GlossaryTerm.tsx'
-import { useCaptionHighlights } from '../../kit/use-highlights.ts'
+import { useEmphasis } from '../../kit/use-emphasis.ts'
 import { CloseUpButton } from '../CloseUpButton.tsx'
 import { usePanelQuery } from '../use-panel-query.ts'
 import { DataDirDownload } from './DataDirDownload.tsx'
@@ -25,8 +25,8 @@ export function DiskPanel() {
   const t = useT(diskTexts)
   const world = useApp(({ moment }) => moment?.world ?? null)
   const [selection, inside] = useApp(({ view }) => [view.selection, view.inside] as const)
-  const highlights = useCaptionHighlights()
-  const name = inside ?? (world && pickDisplayedMember(world, selection, highlights?.members[0]))
+  const emphasis = useEmphasis()
+  const name = inside ?? (world && pickDisplayedMember(world, selection, emphasis.members[0]))
   const member = world?.members.find((one) => one.name === name)
   return (
     <section className={styles.panel} aria-label={t('wal')}>

@@ -13,7 +13,7 @@ import { getStoryCaptionAt, getStoryMoment } from '../../../session/machines/sto
 import { useApp, useStorySelector } from '../../../session/session-context.tsx'
 import controls from '../../kit/controls.module.css'
 import { formatFlightLabel } from '../../kit/flight-label.ts'
-import { useCaptionHighlights } from '../../kit/use-highlights.ts'
+import { useEmphasis } from '../../kit/use-emphasis.ts'
 import { useElementSize } from '../../kit/use-size.ts'
 import { SvgMarks } from '../../stage/SvgMarks.tsx'
 import { usePanelQuery } from '../use-panel-query.ts'
@@ -84,8 +84,8 @@ function useFigureMoment(world: World): FigureMoment {
 function useHighlightedMessages(): readonly FigureRequest[] {
   const t = useT()
   const flights = useApp(({ run }) => run.flights)
-  return (useCaptionHighlights()?.targets ?? [])
-    .flatMap((one) => (one.kind === 'message' ? (flights.get(one.id) ?? []) : []))
+  return useEmphasis()
+    .targets.flatMap((one) => (one.kind === 'message' ? (flights.get(one.id) ?? []) : []))
     .map((flight) => ({
       sender: flight.from,
       command: `→ ${flight.to}`,

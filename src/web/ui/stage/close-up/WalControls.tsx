@@ -13,6 +13,7 @@ import { useCanDragLines } from '../use-stage-controls.ts'
 import type { CloseUpControlsProps } from './controls-props.ts'
 import { getSliderSteps } from './slider-keys.ts'
 import styles from './WalControls.module.css'
+import { NO_EMPHASIS } from '../../../../model/frames/emphasis.ts'
 
 /** The limit moves in steps of this share of the scale, rounded to a power of two. */
 const STEP_SHARE = 1 / 20
@@ -30,7 +31,7 @@ export function WalControls({ closeUp, items }: CloseUpControlsProps) {
   const wal = useApp((state) => selectStorage(state)?.wal)
   const handle = items.find(({ id }) => id === 'wal:limit')?.box
   if (!useCanDragLines() || wal === undefined || handle === undefined) return null
-  return <LimitSlider wal={wal} handle={handle} rows={measureWal(closeUp.space).rows} />
+  return <LimitSlider wal={wal} handle={handle} rows={measureWal(closeUp.space, NO_EMPHASIS).rows} />
 }
 
 /** Previews the limit while it is dragged, and changes it on all members on release or on a key press. */

@@ -1,41 +1,73 @@
+/** Interprets the emphasis: what the picture leaves out, enlarges and outlines. */
 import type { TermAndIndex } from '../../model/raft-state.ts'
 import type { EntryLookup, Flight, MemberView, World } from '../../model/frames/world.ts'
-import type { Name } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
 import { termAtIndex } from '../../model/frames/term-at-index.ts'
-import type { SelectableStageItem } from './selection.ts'
+import type { HighlightedEntry, Emphasis, FeaturedPart } from '../../model/frames/emphasis.ts'
+import { WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
+import type { StageOptions } from './input.ts'
 
-/** The things that a caption refers to, which are highlighted on the stage. */
-export interface CaptionHighlights {
-  /** Members that the caption names. */
-  readonly members: readonly Name[]
-  /** Members whose last entry is highlighted. */
-  readonly logEnds: readonly Name[]
-  readonly entries: readonly HighlightedEntry[]
-  /** Entries that are highlighted in every log that has them. */
-  readonly writes: readonly TermAndIndex[]
-  readonly targets: readonly SelectableStageItem[]
+const MESSAGE_SCALE = 1.3
+const NARROW_STAGE_WIDTH = 640
+
+type Emphasized = Pick<StageOptions, 'emphasis'>
+
+export function isSpotlight({ emphasis }: Emphasized): boolean {
+  return emphasis.mode === 'spotlight'
 }
 
-export interface HighlightedEntry extends TermAndIndex {
-  readonly member: Name
+export function isOutlining({ emphasis }: Emphasized): boolean {
+  return emphasis.mode === 'outline'
+}
+
+export function isFeatured({ emphasis }: Emphasized, part: FeaturedPart): boolean {
+  return emphasis.parts.includes(part)
+}
+
+/** Returns whether the election timers fill the discs, for which only the ring has room. */
+export function isAboutTimers(options: StageOptions): boolean {
+  return isFeatured(options, 'timers') && options.logs === undefined && options.inside === undefined
+}
+
+export function isNarrowStage({ size }: StageOptions): boolean {
+  return size.width < NARROW_STAGE_WIDTH
+}
+
+/** Returns the scale of a message's glyph. If only some types are drawn, they are larger unless the stage is narrow. */
+export function messageScale(options: StageOptions): number {
+  return options.emphasis.messages === null || isNarrowStage(options) ? 1 : MESSAGE_SCALE
+}
+
+/** Returns whether a message is among those that the emphasis leaves in the picture. */
+export function isFlightEmphasized(flight: Flight, options: StageOptions, { clients }: World): boolean {
+  const { messages, subject } = options.emphasis
+  if (messages === null) return true
+  const { type, from, to, dropped } = flight
+  const background = clients.find(({ name }) => name === WORKLOAD_CLIENT_NAME)?.requests ?? []
+  return (
+    messages.includes(type) &&
+    (subject === undefined || subject === from || subject === to) &&
+    // The loss of a message to a member that is down matters only to a commit.
+    (dropped?.why !== 'down' || isFeatured(options, 'commit')) &&
+    !background.some(({ request }) => request === flight.request)
+  )
 }
 
 /** Returns the highlighted entries that are already in their members' logs. Entries still in flight are excluded. */
 export function findHighlightedEntries(
-  highlights: CaptionHighlights | null,
+  emphasis: Emphasis,
   { members }: Pick<World, 'members'>,
 ): readonly HighlightedEntry[] {
-  if (highlights === null) return []
+  if (emphasis.mode !== 'outline') return []
   return members.flatMap((member) => {
     const { name, last } = member
-    const requested = highlights.entries.filter((entry) => entry.member === name)
-    const written = highlights.writes.filter((write) => !requested.some((one) => isSame(one, write)))
+    const requested = emphasis.entries.filter((entry) => entry.member === name)
+    const written = emphasis.writes.filter((write) => !requested.some((one) => isSame(one, write)))
     const has = [
       ...requested,
       ...written.map((write) => ({ member: name, index: write.index, term: write.term })),
     ].filter(({ index, term }) => termAtIndex(member, index) === term)
-    const ends = highlights.logEnds.includes(name) && last.index > 0 && !has.some((one) => isSame(one, last))
+    const ends = emphasis.logEnds.includes(name) && last.index > 0 && !has.some((one) => isSame(one, last))
     return ends ? [...has, { member: name, index: last.index, term: last.term }] : has
   })
 }

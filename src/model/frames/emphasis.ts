@@ -1,0 +1,103 @@
+/**
+ * The emphasis says what matters in the picture right now. A demo's step or a story's step declares it, and it is all that
+ * the renderer knows about them.
+ */
+import type { FlightMessageType } from '../events/sent-event.ts'
+import type { Name } from '../name.ts'
+import type { TermAndIndex } from '../raft-state.ts'
+import { FULL_DETAIL_LEVEL, type StageDetailLevel } from './layers.ts'
+
+/** The layers, members, entries and messages that matter, and those that are hidden. Plain data. */
+export interface Emphasis extends StageDetailLevel {
+  /**
+   * - `plain`: nothing stands out.
+   * - `outline`: the picture rests under a caption. What that refers to is outlined, and unrelated messages are hidden.
+   * - `spotlight`: the picture moves, and shows one mechanism. Its `parts` are enlarged, and distractions are hidden.
+   */
+  readonly mode: 'plain' | 'outline' | 'spotlight'
+  readonly parts: readonly FeaturedPart[]
+  /** The types of message to draw, with the cards and callouts that belong to them. Null for all. */
+  readonly messages: readonly FlightMessageType[] | null
+  /** If set, only this member's messages are drawn, and the Logs view marks its row and the entries that it lacks. */
+  readonly subject?: Name
+  /** The index of the log entry that is outlined inside a member. */
+  readonly entry?: number
+  readonly preview?: AdditionPreview
+  /** The members that the caption names. */
+  readonly members: readonly Name[]
+  /** The members whose last entry is outlined. */
+  readonly logEnds: readonly Name[]
+  /** Entries that are outlined in one member's log. */
+  readonly entries: readonly HighlightedEntry[]
+  /** Entries that are outlined in every log that has them. */
+  readonly writes: readonly TermAndIndex[]
+  /** Other things that are outlined. */
+  readonly targets: readonly SelectableStageItem[]
+}
+
+/** A part of the picture that a spotlight can feature. A view ignores those that it does not have. */
+export type FeaturedPart =
+  /** The election timers fill the discs, and heartbeats are hearts. */
+  | 'timers'
+  /** Each timer shows the time that is left, and an annotation explains how heartbeats reset it. */
+  | 'timer-resets'
+  /** Each member's vote is labeled, and so is a candidate's tally. */
+  | 'votes'
+  /** Broken links stand out. In the Logs view, they are walls. */
+  | 'cuts'
+  /** The last entries get wider columns in the Logs view. */
+  | 'log-ends'
+  /** Acknowledgments fly into the leader's tally, and the messages that carry the commit index or are lost are drawn. */
+  | 'commit'
+  /** The entries that etcd writes for itself are labeled. */
+  | 'internal-entries'
+  /** A member's overview shows its four structures at once, without dimming any. */
+  | 'storage'
+  /** The read line shows the current revision. */
+  | 'current-revision'
+  /** The keys other than the selected one are dimmed. */
+  | 'key'
+  /** The db close-up gives its room to the file. */
+  | 'db-file'
+  /** The WAL close-up shows only the open segment and its successor, with the bytes beyond the limit. */
+  | 'open-segment'
+  /** The WAL close-up shows the snapshot counter, the db and the snapshot file. */
+  | 'snapshot'
+  /** The WAL close-up shows the purge's timer and bracket. */
+  | 'purge'
+
+/** A span of simulated microseconds in which the ring shows what one more voter would do to the quorum. */
+export interface AdditionPreview {
+  readonly from: number
+  readonly to: number
+}
+
+export interface HighlightedEntry extends TermAndIndex {
+  readonly member: Name
+}
+
+/** Something that can be selected on the stage. A subset of the store's selection type. */
+export type SelectableStageItem =
+  | { readonly kind: 'member'; readonly member: Name }
+  | { readonly kind: 'link'; readonly a: Name; readonly b: Name }
+  | { readonly kind: 'message'; readonly id: number }
+  | { readonly kind: 'client'; readonly client: Name }
+  | { readonly kind: 'partition' }
+
+/** The whole picture, with nothing emphasized. */
+export const NO_EMPHASIS: Emphasis = {
+  ...FULL_DETAIL_LEVEL,
+  mode: 'plain',
+  parts: [],
+  messages: null,
+  members: [],
+  logEnds: [],
+  entries: [],
+  writes: [],
+  targets: [],
+}
+
+/** Builds an emphasis from the fields that differ from `NO_EMPHASIS`. Later arguments override earlier ones. */
+export function createEmphasis(...fields: readonly (Partial<Emphasis> | null)[]): Emphasis {
+  return fields.reduce<Emphasis>((emphasis, more) => ({ ...emphasis, ...more }), NO_EMPHASIS)
+}
