@@ -60,7 +60,8 @@ class TestHost {
         watch: false,
       },
     })
-    for (let i = 0; i < 5 && this.reports.length === before; i++) await Promise.resolve()
+    const isAnswered = (): boolean => this.reports.slice(before).some((report) => 'id' in report)
+    for (let i = 0; i < 10 && !isAnswered(); i++) await Promise.resolve()
     return this.answer()
   }
 
@@ -72,12 +73,13 @@ class TestHost {
       selected: null,
     } as const
     this.host.handleMessage({ kind: 'request', id: ++this.request, request: { kind: 'panel', at, query } })
-    for (let i = 0; i < 5 && this.reports.length === before; i++) await Promise.resolve()
+    const isAnswered = (): boolean => this.reports.slice(before).some((report) => 'id' in report)
+    for (let i = 0; i < 10 && !isAnswered(); i++) await Promise.resolve()
     return this.answer()
   }
 
   private answer(): Extract<MessageFromWorker, { readonly kind: 'done' | 'failed' }> {
-    const last = this.reports.findLast(({ kind }) => kind !== 'chunk-failed')
+    const last = this.reports.at(-1)
     if (last?.kind !== 'done' && last?.kind !== 'failed')
       throw new Error(`no response: ${JSON.stringify(last)}`)
     return last
