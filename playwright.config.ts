@@ -1,8 +1,11 @@
 import { defineConfig } from '@playwright/test'
+import { register } from 'node:module'
 import { availableParallelism } from 'node:os'
 
-import './tests/support/load-typescript.mjs'
 import { BROWSER_ARGS } from './tools/find-browser.mjs'
+
+// Playwright's Babel would take a minute to transform the engine. It keeps the tests, because it needs their source maps.
+register('./tools/load-typescript.mjs', import.meta.url, { data: { exclude: /\/e2e\/(smoke\/)?[^/]+$/ } })
 
 const SMOKE_FILES = 'e2e/smoke/*.spec.ts'
 const executablePath = process.env.CHROMIUM_PATH
@@ -17,8 +20,6 @@ export default defineConfig({
     { name: 'e2e', testMatch: '**/*.spec.ts', testIgnore: SMOKE_FILES },
   ],
   outputDir: 'test-results',
-  // Babel would take a minute to transform the engine. `load-typescript.mjs` loads its sources, and this is its bundle.
-  build: { external: ['**/etcdscope-*/main.mjs'] },
   globalSetup: ['./e2e/find-chromium.ts', './e2e/guide-server.ts'],
   // A test spends part of its time waiting for the cluster, so it takes more workers than cores to keep them busy.
   workers: Math.min(8, Math.ceil(1.5 * availableParallelism())),

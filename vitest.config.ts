@@ -1,7 +1,10 @@
 import { availableParallelism } from 'node:os'
 import { defineConfig, type TestProjectInlineConfiguration, type TestUserConfig } from 'vitest/config'
 
-/** Modules that need no Vite transform, directly or through their imports. Node runs them itself, which is faster. */
+/**
+ * Modules that need no Vite transform, directly or through their imports. Node runs them itself, because Vitest turns every
+ * use of an imported name into a getter call, which makes the engine twice as slow.
+ */
 const NODE_NATIVE_MODULES =
   /\/(?!.*(\.test\.ts|load-guide))(tests\/support|src\/(base|model|story|playback|etcd|sim|worker|i18n|renderer|node\/cli|features\/[^/]+\/(model|worker|node|i18n)))\/.*\.ts$/
 
@@ -65,7 +68,7 @@ function defineKind(name: string, groupOrder: number, test: TestUserConfig): Tes
       execArgv: [
         '--max-semi-space-size=64',
         '--import',
-        new URL('tests/support/load-typescript.mjs', import.meta.url).href,
+        new URL('tools/load-typescript.mjs', import.meta.url).href,
       ],
       server: { deps: { external: [NODE_NATIVE_MODULES] } },
       ...test,

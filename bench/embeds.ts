@@ -9,7 +9,7 @@ import { gzipSync } from 'node:zlib'
 import { measureLayoutShift } from '../e2e/layout-shift.ts'
 import { BROWSER_ARGS, findBrowser } from '../tools/find-browser.mjs'
 import { serveStaticFiles } from '../tools/serve.mjs'
-import { findBuiltFont, loadSite } from '../tools/build/prerendered-site.mjs'
+import { loadSite } from '../tools/build/prerendered-site.mjs'
 import { formatSnippet, playgroundAttributes, type EmbedAttribute } from '../src/embed/snippet.ts'
 import type { BenchResult } from './engine.ts'
 import { measureMainThread } from './page.ts'
@@ -29,7 +29,7 @@ const HEAD = '<!doctype html><html lang="en"><title>Docs</title>'
  * Measures what embedded figures cost a host page before and after a press, and while they are off screen.
  */
 export async function run(): Promise<BenchResult[]> {
-  const { renderFile } = await loadSite(`../${findBuiltFont(DIST)}`)
+  const { renderFile } = await loadSite(DIST)
   const requested = new Set<string>()
   const site = await serveStaticFiles({
     root: DIST,

@@ -1,4 +1,5 @@
 #!/usr/bin/env node
-import { runBundled } from '../tools/run-bundled.mjs'
+import '../tools/load-typescript.mjs'
 
-await runBundled(new URL('../src/node/cli/start.ts', import.meta.url))
+// A static import would be loaded before the hook is registered.
+await import('../src/node/cli/start.ts')

@@ -1,4 +1,4 @@
-import { findBuiltFont, loadSite } from '../tools/build/prerendered-site.mjs'
+import { loadSite } from '../tools/build/prerendered-site.mjs'
 import { serveStaticFiles } from '../tools/serve.mjs'
 import { DIST_DIR } from './servers.ts'
 
@@ -7,7 +7,7 @@ import { DIST_DIR } from './servers.ts'
  * files on request, as `npm start` does. All workers share it, so each story is played once. Returns the teardown.
  */
 export default async function startGuideServer(): Promise<() => Promise<void>> {
-  const { renderFile } = await loadSite(`../${findBuiltFont(DIST_DIR)}`)
+  const { renderFile } = await loadSite(DIST_DIR)
   const render = (path: string) => Promise.resolve(renderFile(path))
   const { url, close } = await serveStaticFiles({ root: DIST_DIR, render })
   process.env.GUIDE_SERVER_URL = url

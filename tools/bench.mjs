@@ -2,14 +2,12 @@ import { readdirSync, writeFileSync } from 'node:fs'
 import { cpus } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
-import { register } from 'tsx/esm/api'
 import { build } from 'vite'
 
 /**
  * Runs every `bench/<topic>.ts`, including the features' (each exports `run()`), prints a table and writes `bench/latest.json`.
  * `npm run bench -- keys raft` runs only those topics and writes nothing.
  */
-register()
 const root = fileURLToPath(new URL('..', import.meta.url))
 const folder = fileURLToPath(new URL('../bench/', import.meta.url))
 const rows = []

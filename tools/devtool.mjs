@@ -1,3 +1,4 @@
-import { runBundled } from './run-bundled.mjs'
+import { runCliAsProcess } from '../src/node/cli/program.ts'
+import { runDevtoolCli } from '../tests/support/devtool.ts'
 
-await runBundled(new URL('../tests/support/devtool.ts', import.meta.url))
+await runCliAsProcess(runDevtoolCli)

@@ -2,9 +2,12 @@ import { chromium } from '@playwright/test'
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
-import { register } from 'tsx/esm/api'
 import { build } from 'vite'
 
+import { VISUAL_SCENARIOS } from '../e2e/visual-scenarios.ts'
+import { walkTour, TOUR_WALKTHROUGHS, TOUR_VIEWPORTS } from '../e2e/tour-walkthrough.ts'
+import { resolveVisualScenario } from '../e2e/resolve-scenario.ts'
+import { openVisualTestPage, showVisualScenario, applyDisplaySettings } from '../e2e/visual-page.ts'
 import { BROWSER_ARGS, findBrowser } from './find-browser.mjs'
 import { serveStaticFiles } from './serve.mjs'
 
@@ -15,11 +18,6 @@ import { serveStaticFiles } from './serve.mjs'
  * `--only election,opening,embed` selects some, `--quick` takes one theme and language per size, and `--no-build` uses the
  * existing `dist/`.
  */
-register()
-const { VISUAL_SCENARIOS } = await import('../e2e/visual-scenarios.ts')
-const { walkTour, TOUR_WALKTHROUGHS, TOUR_VIEWPORTS } = await import('../e2e/tour-walkthrough.ts')
-const { resolveVisualScenario } = await import('../e2e/resolve-scenario.ts')
-const { openVisualTestPage, showVisualScenario, applyDisplaySettings } = await import('../e2e/visual-page.ts')
 const { values } = parseArgs({
   options: {
     only: { type: 'string' },

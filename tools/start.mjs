@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { build } from 'vite'
 
-import { findBuiltFont, loadSite } from './build/prerendered-site.mjs'
+import { loadSite } from './build/prerendered-site.mjs'
 import { serveStaticFiles } from './serve.mjs'
 
 const { values } = parseArgs({ options: { port: { type: 'string', default: '4173' } } })
@@ -17,6 +17,6 @@ const dist = fileURLToPath(new URL('../dist', import.meta.url))
 // Rendering all of `guide/` takes much longer than the build, so each of its files is rendered on first request.
 let site
 const render = async (path) =>
-  path.startsWith('guide/') ? (await (site ??= loadSite(`../${findBuiltFont(dist)}`))).renderFile(path) : null
+  path.startsWith('guide/') ? (await (site ??= loadSite(dist))).renderFile(path) : null
 const { url } = await serveStaticFiles({ root: dist, port, render })
 console.log(`etcdscope is running at ${url}`)

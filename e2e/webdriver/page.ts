@@ -13,7 +13,7 @@ import { fileURLToPath } from 'node:url'
 import type { WebDriver, WebElement } from 'selenium-webdriver'
 import { vi } from 'vitest'
 
-import { findBuiltFont, loadSite } from '../../tools/build/prerendered-site.mjs'
+import { loadSite } from '../../tools/build/prerendered-site.mjs'
 import { serveStaticFiles } from '../../tools/serve.mjs'
 import type { RunningBrowser } from './browsers.ts'
 
@@ -28,7 +28,7 @@ const ERROR_COLLECTOR = `<script>
 </script>`
 
 /** Renders posters on request, as `npm start` does, because `vite build` alone leaves out `guide/`. */
-const guide = await loadSite(`../${findBuiltFont(DIST_DIR)}`)
+const guide = await loadSite(DIST_DIR)
 
 /** A browser tab that shows the built site. Each `open` serves it on a new origin, so its storage starts empty. */
 export class Page {

@@ -3,15 +3,12 @@ import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { createInterface } from 'node:readline'
 import { text } from 'node:stream/consumers'
-import { fileURLToPath, pathToFileURL } from 'node:url'
+import { fileURLToPath } from 'node:url'
 import { expect, test, type TestContext } from 'vitest'
 
-import type * as SiteFiles from '../../src/node/prerender/site-files.ts'
-import { findBuiltFont } from '../../tools/build/prerendered-site.mjs'
 import { BROWSER_ARGS, findBrowser } from '../../tools/find-browser.mjs'
-import { importBundled } from '../../tools/run-bundled.mjs'
-import { serveStaticFiles } from '../../tools/serve.mjs'
 import { scratchDir } from '../conformance/scratch.ts'
 
 /**
@@ -46,10 +43,23 @@ function copyWithoutFeatures(context: TestContext): string {
   return copy
 }
 
+/** Vitest sets NODE_ENV to "test", which would make Vite write a development build. */
+const env = { ...process.env, NODE_ENV: undefined }
+
+/** Builds and serves the site as `npm start` does, until the test ends. Returns its URL. */
+async function startSite(context: TestContext, cwd: string): Promise<string> {
+  const args = ['--import', './tools/load-typescript.mjs', 'tools/start.mjs', '--port', '0']
+  const child = spawn(process.execPath, args, { cwd, env, stdio: ['ignore', 'pipe', 'inherit'] })
+  context.onTestFinished(() => void child.kill())
+  for await (const line of createInterface(child.stdout)) {
+    const [url] = /http:\S+/.exec(line) ?? []
+    if (url !== undefined) return url
+  }
+  throw new Error('The site did not start.')
+}
+
 /** Runs a shell command that must succeed, and returns its standard output. */
 async function run(command: string, cwd: string): Promise<string> {
-  // Vitest sets NODE_ENV to "test", which would make Vite write a development build.
-  const env = { ...process.env, NODE_ENV: undefined }
   const child = spawn(command, { cwd, env, shell: true })
   const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')])
   expect(child.exitCode, `${command}\n${stdout}${stderr}`).toBe(0)
@@ -61,21 +71,14 @@ test('without any feature, the site builds, and the CLI, the playground and a le
   const executablePath = await findBrowser()
   const copy = copyWithoutFeatures(context)
   await run('npm run --silent types', copy)
-  await run('npx vite build', copy)
   expect(await run('node bin/etcdscope.js run --until 3s', copy)).toContain('leader')
 
-  // Rendering all of `guide/` takes over a minute, so only the files that are requested below are rendered.
-  const { loadPrerenderedSite } = (await importBundled(
-    pathToFileURL(join(copy, 'src/node/prerender/site-files.ts')),
-  )) as typeof SiteFiles
-  const { renderFile } = await loadPrerenderedSite(`../${findBuiltFont(join(copy, 'dist'))}`)
-  for (const file of ['how-etcd-works.html', 'gallery.html', 'playground-wal-1.svg', 'demo-election-1.svg'])
-    expect(renderFile(`guide/en/${file}`), file).not.toBeNull()
-  const site = await serveStaticFiles({
-    root: join(copy, 'dist'),
-    render: (path) => Promise.resolve(renderFile(path)),
-  })
-  context.onTestFinished(site.close)
+  const site = await startSite(context, copy)
+  for (const file of ['how-etcd-works.html', 'gallery.html', 'playground-wal-1.svg', 'demo-election-1.svg']) {
+    // The server blocks while it renders, so it could close an idle connection just as it is reused.
+    const { status } = await fetch(`${site}guide/en/${file}`, { headers: { connection: 'close' } })
+    expect(status, file).toBe(200)
+  }
   const browser = await chromium.launch({ executablePath, args: [...BROWSER_ARGS] })
   context.onTestFinished(() => browser.close())
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' })
@@ -85,7 +88,7 @@ test('without any feature, the site builds, and the CLI, the playground and a le
   page.setDefaultTimeout(timeout)
   const eventually = expectPage.configure({ timeout })
 
-  await page.goto(`${site.url}#page=playground`)
+  await page.goto(`${site}#page=playground`)
   const links = page.getByRole('navigation', { name: 'Pages' }).getByRole('link')
   await eventually(links).toHaveText(['Playground', 'Learn', 'Teach'])
   await eventually(page.getByRole('button', { name: /^n\d, leader, term 2/ })).toBeAttached()
@@ -97,7 +100,7 @@ test('without any feature, the site builds, and the CLI, the playground and a le
   await page.evaluate('etcdscope.play(1)')
   await eventually(page.getByRole('button', { name: /^n\d, leader, term [3-9]/ })).toBeAttached()
 
-  await page.goto(`${site.url}#lesson=heartbeats`)
+  await page.goto(`${site}#lesson=heartbeats`)
   await eventually(page.locator('[data-story=here]')).toBeVisible()
   await page.locator('[aria-keyshortcuts=ArrowRight]').click()
   await eventually(page).toHaveURL(/step=2/)

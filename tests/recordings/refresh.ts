@@ -5,7 +5,8 @@ import { generateGoldenRecordings } from './generate.ts'
 import { GOLDEN_RECORDINGS_FILE, playAndHashRecording, readGoldenRecordings } from './play.ts'
 
 /**
- * `npx tsx tests/recordings/refresh.ts` replays the golden recordings and saves their current hashes.
+ * `node --import ./tools/load-typescript.mjs tests/recordings/refresh.ts`
+ * replays the golden recordings and saves their current hashes.
  *
  * Use it only when runs are *meant* to behave differently, and raise `RECORDING_VERSION` in
  * `src/model/recording/recording.ts` first. It refuses otherwise.

@@ -1,4 +1,4 @@
-import { runCliAsProcess, runCliProgram, type CliCommandSpec } from '../../src/node/cli/program.ts'
+import { runCliProgram, type CliCommandSpec } from '../../src/node/cli/program.ts'
 import type { CommandIo } from '../../src/node/cli/io.ts'
 import { etcdctlTranscriptCommand } from './etcdctl-transcript/etcdctl-transcript.ts'
 import { raftTranscriptCommand } from './raft-transcript/raft-transcript.ts'
@@ -46,9 +46,4 @@ export function runDevtoolCli(argv: readonly string[], io: CommandIo): Promise<n
     argv,
     io,
   )
-}
-
-/** Entry point of `npm run devtool`. */
-export function start(): Promise<void> {
-  return runCliAsProcess(runDevtoolCli)
 }

@@ -1,24 +1,29 @@
 import { extname } from 'node:path'
 import type { Plugin } from 'vite'
 
+import type * as SiteFiles from '../../src/node/prerender/site-files.ts'
 import { MIME_TYPES } from '../serve.mjs'
 import { bundleElementScript } from './standalone-scripts.ts'
-import { loadSite } from './prerendered-site.mjs'
 
 /** Makes the dev server render `etcd-scope.js` and the files under `guide/` on request, from the current sources. */
 export function devSitePlugin(fontUrl: string): Plugin {
   return {
     name: 'dev-site',
-    configureServer({ middlewares, watcher }) {
+    configureServer(server) {
+      // Unlike `import()`, this loads a module again after it has changed.
+      const loadSite = async () =>
+        (
+          (await server.ssrLoadModule('/src/node/prerender/site-files.ts')) as typeof SiteFiles
+        ).loadPrerenderedSite(fontUrl)
       let site: ReturnType<typeof loadSite> | null = null
-      watcher.on('all', () => (site = null))
+      server.watcher.on('all', () => (site = null))
       const render = async (path: string): Promise<string | null> => {
         if (path === 'etcd-scope.js') return bundleElementScript()
         // The Markdown files in `guide/` are modules of the app.
         if (!path.startsWith('guide/') || path.endsWith('.md')) return null
-        return (await (site ??= loadSite(fontUrl))).renderFile(path)
+        return (await (site ??= loadSite())).renderFile(path)
       }
-      middlewares.use((request, response, next) => {
+      server.middlewares.use((request, response, next) => {
         const path = new URL(request.url ?? '/', 'http://localhost').pathname.slice(1)
         render(path).then((text) => {
           if (text === null) next()

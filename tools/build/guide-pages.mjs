@@ -2,15 +2,14 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
-import { findBuiltFont, loadSite } from './prerendered-site.mjs'
+import { loadSite } from './prerendered-site.mjs'
 
 /** Writes `dist/guide/`: the static pages and posters, rendered by running the simulator. */
 const dist = fileURLToPath(new URL('../../dist', import.meta.url))
 if (!existsSync(join(dist, 'index.html'))) throw new Error('dist/ holds no page yet: run vite build first')
 
 const began = Date.now()
-const font = findBuiltFont(dist)
-const { renderAll, noscriptLinks } = await loadSite(`../${font}`)
+const { renderAll, noscriptLinks } = await loadSite(dist)
 let files = 0
 for (const { path, text } of renderAll()) {
   mkdirSync(dirname(join(dist, path)), { recursive: true })

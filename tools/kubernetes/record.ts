@@ -29,7 +29,7 @@ type PageMessage =
   | (LiveRunExtension & { readonly status: { readonly now: SimMicros } })
 
 /** Records the scenarios named on the command line, or all of them, into `guide/recordings`. */
-export async function start(): Promise<void> {
+async function main(): Promise<void> {
   process.once('exit', killChildProcesses).once('SIGINT', () => process.exit(1))
   const names = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(SCENARIOS)
   const programs = await kubernetesBinaries.get()
@@ -129,3 +129,5 @@ class LiveRecording {
     }
   }
 }
+
+await main()

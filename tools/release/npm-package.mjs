@@ -4,9 +4,10 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { brotliCompressSync } from 'node:zlib'
 
-import { REQUIRE_SHIM } from '../run-bundled.mjs'
-
 const root = fileURLToPath(new URL('../..', import.meta.url))
+/** Lets bundled CommonJS packages, such as commander, load Node's built-in modules. */
+const REQUIRE_SHIM =
+  "import { createRequire as __createRequire } from 'node:module'; const require = __createRequire(import.meta.url);"
 const TYPES = ['api.d.ts', 'react.d.ts']
 /** The site's path inside the package. Static site generators copy a `static` folder to the site root. */
 export const PACKAGE_SITE_DIR = 'static/etcdscope'
@@ -77,9 +78,8 @@ function unlinkGuide(markdown) {
  * @param {string} folder
  */
 export function addCliToPackage(folder) {
-  const contents = `import { start } from './src/node/cli/start.ts'\nawait start()`
   buildSync({
-    stdin: { contents, resolveDir: root },
+    entryPoints: [join(root, 'src/node/cli/start.ts')],
     outfile: join(folder, CLI_PATH),
     banner: { js: `#!/usr/bin/env node\n${REQUIRE_SHIM}` },
     // grpc-js loads it only for its channelz and ORCA services, which `serve` does not offer.

@@ -1,7 +1,5 @@
-import { runCliAsProcess } from './program.ts'
-import { main } from './main.ts'
-
 /** Entry point of the `etcdscope` process. */
-export function start(): Promise<void> {
-  return runCliAsProcess(main)
-}
+import { main } from './main.ts'
+import { runCliAsProcess } from './program.ts'
+
+await runCliAsProcess(main)

@@ -62,7 +62,7 @@ export async function runSeedsInParallel<R>(
 function runJob<R>(argv: readonly string[]): Promise<R | null> {
   return new Promise((resolve) => {
     const [node, command = ''] = process.argv
-    const flags = [`--max-semi-space-size=${SEMI_SPACE_MB}`]
+    const flags = [...process.execArgv, `--max-semi-space-size=${SEMI_SPACE_MB}`]
     const child = spawn(node ?? '', [...flags, command, ...argv], { stdio: ['ignore', 'pipe', 'inherit'] })
     let text = ''
     child.stdout.on('data', (chunk: Buffer) => (text += chunk.toString('utf8')))
