@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url'
 
 import { CLOSE_UPS } from '../src/model/frames/storage.ts'
 import { BROWSER_ARGS, findBrowser } from '../tools/find-browser.mjs'
-import { serveStaticFiles } from '../tools/serve.mjs'
+import { serveStaticFiles } from '../src/node/static-files.ts'
 import type { BenchResult } from './engine.ts'
 import { measureFps } from './page.ts'
 

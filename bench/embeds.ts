@@ -8,7 +8,7 @@ import { gzipSync } from 'node:zlib'
 
 import { measureLayoutShift } from '../e2e/layout-shift.ts'
 import { BROWSER_ARGS, findBrowser } from '../tools/find-browser.mjs'
-import { serveStaticFiles } from '../tools/serve.mjs'
+import { serveStaticFiles } from '../src/node/static-files.ts'
 import { loadSite } from '../tools/build/prerendered-site.mjs'
 import { formatSnippet, playgroundAttributes, type EmbedAttribute } from '../src/embed/snippet.ts'
 import type { BenchResult } from './engine.ts'
@@ -35,7 +35,7 @@ export async function run(): Promise<BenchResult[]> {
     root: DIST,
     headers: { 'cache-control': 'max-age=600' },
     onRequest: (path) => requested.add(path),
-    render: (path) => Promise.resolve(renderFile(path)),
+    render: renderFile,
   })
   const folder = await mkdtemp(join(tmpdir(), 'etcdscope-docs-'))
   const docs = await serveStaticFiles({ root: folder })

@@ -6,7 +6,7 @@ import { readGuide } from '../src/node/cli/read-guide.ts'
 import { encodePrebuiltStory, prebuiltStoryPath } from '../src/web/session/prebuilt-story.ts'
 import { playBuiltInStory } from '../tests/support/play-story.ts'
 import { BROWSER_ARGS, findBrowser } from '../tools/find-browser.mjs'
-import { serveStaticFiles } from '../tools/serve.mjs'
+import { serveStaticFiles } from '../src/node/static-files.ts'
 import type { BenchResult } from './engine.ts'
 
 const TARGET_MS = 2000
@@ -33,7 +33,7 @@ export async function run(): Promise<BenchResult[]> {
   )
   const site = await serveStaticFiles({
     root: fileURLToPath(new URL('../dist/', import.meta.url)),
-    render: (path) => Promise.resolve(prebuilt.get(path) ?? null),
+    render: (path) => prebuilt.get(path) ?? null,
   })
   const browser = await chromium.launch({ executablePath: await findBrowser(), args: [...BROWSER_ARGS] })
   try {

@@ -2,7 +2,7 @@ import { chromium } from '@playwright/test'
 import { fileURLToPath } from 'node:url'
 
 import { BROWSER_ARGS, findBrowser } from '../tools/find-browser.mjs'
-import { serveStaticFiles } from '../tools/serve.mjs'
+import { serveStaticFiles } from '../src/node/static-files.ts'
 import type { BenchResult } from './engine.ts'
 
 const BUSY_RUN = 'set.workload=50&speed=100&set.autoCompactionRetention=1m&play=0'

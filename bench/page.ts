@@ -2,7 +2,7 @@ import { chromium, type Browser, type CDPSession, type Page } from '@playwright/
 import { fileURLToPath } from 'node:url'
 
 import { BROWSER_ARGS, findBrowser } from '../tools/find-browser.mjs'
-import { serveStaticFiles } from '../tools/serve.mjs'
+import { serveStaticFiles } from '../src/node/static-files.ts'
 import type { BenchResult } from './engine.ts'
 
 const SECONDS = 5

@@ -1,5 +1,5 @@
 import { loadSite } from '../tools/build/prerendered-site.mjs'
-import { serveStaticFiles } from '../tools/serve.mjs'
+import { serveStaticFiles } from '../src/node/static-files.ts'
 import { DIST_DIR } from './servers.ts'
 
 /**
@@ -8,8 +8,7 @@ import { DIST_DIR } from './servers.ts'
  */
 export default async function startGuideServer(): Promise<() => Promise<void>> {
   const { renderFile } = await loadSite(DIST_DIR)
-  const render = (path: string) => Promise.resolve(renderFile(path))
-  const { url, close } = await serveStaticFiles({ root: DIST_DIR, render })
+  const { url, close } = await serveStaticFiles({ root: DIST_DIR, render: renderFile })
   process.env.GUIDE_SERVER_URL = url
   return close
 }

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
-import { serveStaticFiles } from '../tools/serve.mjs'
+import { serveStaticFiles, type StaticFileOptions } from '../src/node/static-files.ts'
 
 export const DIST_DIR = fileURLToPath(new URL('../dist/', import.meta.url))
 
@@ -11,8 +11,8 @@ export const DIST_DIR = fileURLToPath(new URL('../dist/', import.meta.url))
 export const STRICT_CSP =
   "default-src 'none'; script-src 'self'; worker-src 'self'; style-src 'self'; img-src 'self' data:; font-src 'self'; connect-src 'self'"
 
-/** Serves the built site, including the files of `guide/`. The options are those of `serveStaticFiles`. */
-export function serveSite(options: Partial<Parameters<typeof serveStaticFiles>[0]> = {}) {
+/** Serves the built site, including the files of `guide/`. */
+export function serveSite(options: Partial<StaticFileOptions> = {}) {
   return serveStaticFiles({ root: DIST_DIR, render: fetchGuideFile, ...options })
 }
 

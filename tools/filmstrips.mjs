@@ -10,7 +10,7 @@ import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 
 import { BROWSER_ARGS, findBrowser } from './find-browser.mjs'
-import { serveStaticFiles } from './serve.mjs'
+import { serveStaticFiles } from '../src/node/static-files.ts'
 
 /**
  * Each strip runs its `steps`, which are lab script lines, `press BUTTON`, `choose MENU ITEM`, `seek TIME` or `rewind SECONDS`, and starts once a drawn mark's `kind text`

@@ -9,7 +9,7 @@ import sharp from 'sharp'
 import { build } from 'vite'
 
 import { BROWSER_ARGS, findBrowser } from './find-browser.mjs'
-import { serveStaticFiles } from './serve.mjs'
+import { serveStaticFiles } from '../src/node/static-files.ts'
 
 const VIEWPORT = { width: 1280, height: 720 }
 const FRAME_MS = 100

@@ -9,7 +9,7 @@ import { walkTour, TOUR_WALKTHROUGHS, TOUR_VIEWPORTS } from '../e2e/tour-walkthr
 import { resolveVisualScenario } from '../e2e/resolve-scenario.ts'
 import { openVisualTestPage, showVisualScenario, applyDisplaySettings } from '../e2e/visual-page.ts'
 import { BROWSER_ARGS, findBrowser } from './find-browser.mjs'
-import { serveStaticFiles } from './serve.mjs'
+import { serveStaticFiles } from '../src/node/static-files.ts'
 
 /**
  * Takes screenshots of the built page for every fixed moment, size, theme and language, and writes them with a contact

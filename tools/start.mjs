@@ -3,7 +3,7 @@ import { parseArgs } from 'node:util'
 import { build } from 'vite'
 
 import { loadSite } from './build/prerendered-site.mjs'
-import { serveStaticFiles } from './serve.mjs'
+import { serveStaticFiles } from '../src/node/static-files.ts'
 
 const { values } = parseArgs({ options: { port: { type: 'string', default: '4173' } } })
 const port = Number(values.port)
@@ -18,5 +18,5 @@ const dist = fileURLToPath(new URL('../dist', import.meta.url))
 let site
 const render = async (path) =>
   path.startsWith('guide/') ? (await (site ??= loadSite(dist))).renderFile(path) : null
-const { url } = await serveStaticFiles({ root: dist, port, render })
+const { url } = await serveStaticFiles({ root: dist, render }, port)
 console.log(`etcdscope is running at ${url}`)

@@ -14,7 +14,7 @@ import type { WebDriver, WebElement } from 'selenium-webdriver'
 import { vi } from 'vitest'
 
 import { loadSite } from '../../tools/build/prerendered-site.mjs'
-import { serveStaticFiles } from '../../tools/serve.mjs'
+import { serveStaticFiles } from '../../src/node/static-files.ts'
 import type { RunningBrowser } from './browsers.ts'
 
 const DIST_DIR = fileURLToPath(new URL('../../dist/', import.meta.url))
@@ -118,10 +118,10 @@ export class Page {
       <script src="etcdscope/etcd-scope.js" defer></script>
       <style>etcd-scope { display: block; width: 900px; height: 600px; margin: auto }</style>${body}`,
     )
-    const render = (path: string): Promise<string | null> => {
+    const render = (path: string): string | null => {
       const text = guide.renderFile(path.replace(/^etcdscope\//, ''))
       if (text === null) this.problems.push(`404: /${path}`)
-      return Promise.resolve(text)
+      return text
     }
     const { url, close } = await serveStaticFiles({ root, render })
     this.stopServing = () => close().then(() => rmSync(root, { recursive: true }))

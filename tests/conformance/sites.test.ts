@@ -16,7 +16,7 @@ import { fileURLToPath } from 'node:url'
 import { inflateSync } from 'node:zlib'
 import { afterAll, describe, test, type TestContext } from 'vitest'
 
-import { serveStaticFiles } from '../../tools/serve.mjs'
+import { serveStaticFiles } from '../../src/node/static-files.ts'
 import { chromiumBinary } from './chromium.ts'
 import {
   BINARY_CACHE_DIR,

@@ -1,8 +1,7 @@
-import { extname } from 'node:path'
 import type { Plugin } from 'vite'
 
 import type * as SiteFiles from '../../src/node/prerender/site-files.ts'
-import { MIME_TYPES } from '../serve.mjs'
+import { sendText } from '../../src/node/static-files.ts'
 import { bundleElementScript } from './standalone-scripts.ts'
 
 /** Makes the dev server render `etcd-scope.js` and the files under `guide/` on request, from the current sources. */
@@ -27,7 +26,7 @@ export function devSitePlugin(fontUrl: string): Plugin {
         const path = new URL(request.url ?? '/', 'http://localhost').pathname.slice(1)
         render(path).then((text) => {
           if (text === null) next()
-          else response.setHeader('content-type', MIME_TYPES[extname(path)] ?? 'text/plain').end(text)
+          else sendText(response, path, text)
         }, next)
       })
     },

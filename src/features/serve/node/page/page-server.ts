@@ -2,7 +2,7 @@ import { randomBytes, timingSafeEqual } from 'node:crypto'
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
 import { WebSocketServer, type WebSocket } from 'ws'
 
-import { sendStaticFile } from '../../../../../tools/serve.mjs'
+import { createStaticFileHandler } from '../../../../node/static-files.ts'
 import { formatHashParams } from '../../../../base/hash-params.ts'
 import { ok, type Result } from '../../../../base/result.ts'
 import { normalizeHostPort } from '../../../../etcd/etcdctl/host-port.ts'
@@ -87,7 +87,7 @@ export async function startPageServer(
     })
     const root = await site.catch(() => null)
     if (root === null) fail(500, 'The page is not available. The terminal says why.')
-    else await sendStaticFile({ root, headers: HEADERS }, request, response)
+    else createStaticFileHandler({ root, headers: HEADERS })(request, response)
   }
 
   function attach(socket: WebSocket, from: number): void {

@@ -1,0 +1,80 @@
+/** Serves a built site for `npm start`, `etcdscope serve`, the tests and the tools. */
+import { lookup } from 'mrmime'
+import { once } from 'node:events'
+import { createServer, type RequestListener, type ServerResponse } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import sirv from 'sirv'
+
+export interface StaticFileOptions {
+  readonly root: string
+  /** The URL path that `root` is served under, with a slash at both ends. */
+  readonly prefix?: string
+  /** Sent with every response. */
+  readonly headers?: Readonly<Record<string, string>>
+  /** Called with the path and query of each request. */
+  readonly onRequest?: (url: string) => void
+  /** Supplies the text of a file that `root` lacks, given its relative path. Null means 404. */
+  readonly render?: (path: string) => string | null | Promise<string | null>
+}
+
+export interface StaticFileServer {
+  /** The URL of `root`. */
+  readonly url: string
+  readonly close: () => Promise<void>
+}
+
+/** Starts a file server on loopback. Port 0 is any free port. If another port is taken, uses the next free one. */
+export async function serveStaticFiles(options: StaticFileOptions, port = 0): Promise<StaticFileServer> {
+  const server = createServer(createStaticFileHandler(options))
+  try {
+    await once(server.listen(port, '127.0.0.1'), 'listening')
+  } catch (error) {
+    if (port === 0 || (error as NodeJS.ErrnoException).code !== 'EADDRINUSE') throw error
+    return serveStaticFiles(options, port + 1)
+  }
+  return {
+    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}${options.prefix ?? '/'}`,
+    close: async () => {
+      server.close().closeAllConnections()
+      await once(server, 'close')
+    },
+  }
+}
+
+/** Returns the request handler of `serveStaticFiles`, for a server that has other routes too. */
+export function createStaticFileHandler(options: StaticFileOptions): RequestListener {
+  const { root, prefix = '/', headers = {}, onRequest, render } = options
+  // In `dev` mode, sirv looks for a file at each request, so the folder may change.
+  const sendFile = sirv(root, { dev: true, etag: true })
+
+  async function sendRendered(path: string, response: ServerResponse): Promise<void> {
+    try {
+      const text = (await render?.(path)) ?? null
+      if (text === null) response.writeHead(404).end()
+      else sendText(response, path, text)
+    } catch (error) {
+      console.error(error)
+      response.writeHead(500).end()
+    }
+  }
+
+  return (request, response) => {
+    const url = request.url ?? '/'
+    onRequest?.(url)
+    for (const [name, value] of Object.entries(headers)) response.setHeader(name, value)
+    if (!url.startsWith(prefix)) return void response.writeHead(404).end()
+    request.url = url.slice(prefix.length - 1)
+    // sirv throws on a range that ends before it starts, and nothing on the site needs ranges.
+    delete request.headers.range
+    sendFile(
+      request,
+      response,
+      () => void sendRendered(url.slice(prefix.length).replace(/\?.*/, ''), response),
+    )
+  }
+}
+
+/** Responds with generated text, whose content type follows from the extension of `path`. */
+export function sendText(response: ServerResponse, path: string, text: string): void {
+  response.setHeader('content-type', `${lookup(path) ?? 'text/plain'}; charset=utf-8`).end(text)
+}
