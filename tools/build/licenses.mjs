@@ -12,6 +12,9 @@ const packages = execFileSync('npm', ['ls', '--omit=dev', '--all', '--parseable'
   .trim()
   .split('\n')
   .filter((folder) => relative(root, folder) !== '' && existsSync(folder))
+// The fonts are development dependencies, but the site contains subsets of them.
+const fonts = join(root, 'node_modules/@fontsource-variable')
+packages.push(...readdirSync(fonts).map((name) => join(fonts, name)))
 
 const COPYRIGHT_LINE = /^ *Copyright (?:\(c\)|©|\d{4}).*\n/gim
 /** Each license's terms are printed once, below the packages that use them and their copyright lines. */
