@@ -5,11 +5,11 @@ import { fileURLToPath } from 'node:url'
 
 /** The top-level folders of `src`, and the folders and packages that each may import. Tests are exempt. */
 const MAY_IMPORT = {
-  base: '',
+  base: '@scure/base',
   model: 'base @noble/hashes valibot fflate',
   story: 'base model @noble/hashes marked',
   playback: 'base model',
-  etcd: 'base model @noble/hashes fflate',
+  etcd: 'base model @noble/hashes @scure/base fflate',
   sim: 'base model story etcd @noble/hashes',
   worker: 'base model story playback etcd sim @noble/hashes fflate',
   i18n: 'base model story',

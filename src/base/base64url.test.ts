@@ -5,7 +5,7 @@ import { fromBase64url } from './base64url.ts'
 
 test('decodes with or without padding, and rejects other characters', () => {
   for (const text of ['_-8', '_-8=', ' _-8\n']) expect(fromBase64url(text)).toEqual(Uint8Array.of(255, 239))
-  expect(fromBase64url('AQ==')).toEqual(Uint8Array.of(1))
+  for (const text of ['AQ==', 'AR']) expect(fromBase64url(text)).toEqual(Uint8Array.of(1))
   for (const text of ['', '==', 'A', 'A=Q', 'AQ===', 'A Q', 'AQ+', 'AQé'])
     expect(fromBase64url(text)).toBeNull()
 })

@@ -19,3 +19,9 @@ test('reproduces known hashes for empty, short, non-ASCII and long passwords', (
   ])
   for (const hash of hashes) expect(bcryptMatches('pw', hash)).toBe(hash === hashes[1])
 })
+
+test('hashes the bytes of a password that is not valid UTF-8', () => {
+  const hash = bcrypt('é', new Uint8Array(16), 4)
+  // These are the escaped bytes C3 and A9, which together encode é.
+  expect([bcryptMatches('\udcc3\udca9', hash), bcryptMatches('\udcc3', hash)]).toEqual([true, false])
+})

@@ -4,6 +4,9 @@ import { concatBytes, encodeUtf8 } from './bytes.ts'
  * bcrypt, compatible with golang.org/x/crypto: a prefix such as `$2a$04$`, then the salt and the hash in bcrypt's own
  * base64. It is synchronous because a simulation step cannot await. The Blowfish tables are computed from the digits of
  * π.
+ *
+ * bcryptjs cannot replace it. It accepts only strings and encodes them itself, so it gives another hash for a password
+ * that is not valid UTF-8, which a real client can send. Its tables would also add 8 kB to every first visit.
  */
 const ALPHABET = './ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789'
 const SALT_BYTES = 16

@@ -1,5 +1,6 @@
+import { base64 } from '@scure/base'
+
 import { idToDecimal, type Id64 } from '../../base/id64.ts'
-import { toBase64 } from '../../base/base64.ts'
 import { formatInt64 } from './go-int.ts'
 
 /**
@@ -40,7 +41,7 @@ export function idToJsonInt64(id: Id64): GoJsonText {
 }
 
 export function bytesToJsonBase64(bytes: Uint8Array): GoJsonText {
-  return `"${toBase64(bytes)}"` as GoJsonText
+  return `"${base64.encode(bytes)}"` as GoJsonText
 }
 
 /** Encodes a JSON string, escaping HTML characters as Go does. */

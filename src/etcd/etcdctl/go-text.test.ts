@@ -1,7 +1,7 @@
+import { base64 } from '@scure/base'
 import { expect, test } from 'vitest'
 import { encodeUtf8 } from '../../base/bytes.ts'
 import { humanBytes } from '../../base/human-bytes.ts'
-import { toBase64 } from '../../base/base64.ts'
 import { formatGoDuration, parseGoDuration } from '../../base/go-duration.ts'
 import { parseGoInt } from './go-int.ts'
 import { goQuoteBytes } from '../../base/go-quote.ts'
@@ -63,7 +63,7 @@ test('parses 64-bit integers as Go does', () => {
 })
 
 test('encodes base64 with padding', () => {
-  expect(['', 'f', 'fo', 'foo'].map((text) => toBase64(encodeUtf8(text)))).toEqual([
+  expect(['', 'f', 'fo', 'foo'].map((text) => base64.encode(encodeUtf8(text)))).toEqual([
     '',
     'Zg==',
     'Zm8=',

@@ -1,6 +1,6 @@
+import { base64 } from '@scure/base'
 import { sha256 } from '@noble/hashes/sha2.js'
 
-import { toBase64 } from '../../../base/base64.ts'
 import { bcryptMatches } from '../../../base/bcrypt.ts'
 import { EMPTY_BYTES, encodeUtf8 } from '../../../base/bytes.ts'
 import type { Id64 } from '../../../base/id64.ts'
@@ -130,7 +130,7 @@ function withHashedPassword({ options, ids }: ServerState, request: AuthRequest)
   const { password, noPassword } = request
   if (!options.etcd.auth.hashesBeforeProposal || noPassword || password === '') return request
   const hash = hashPassword(password, `${options.id} ${ids.state}`)
-  return { ...request, password: '', hashedPassword: toBase64(encodeUtf8(hash)) }
+  return { ...request, password: '', hashedPassword: base64.encode(encodeUtf8(hash)) }
 }
 
 const LETTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ'
