@@ -15,8 +15,7 @@ const root = fileURLToPath(new URL('..', import.meta.url))
 await build({ root, logLevel: 'warn' })
 const dist = fileURLToPath(new URL('../dist', import.meta.url))
 // Rendering all of `guide/` takes much longer than the build, so each of its files is rendered on first request.
-let site
-const render = async (path) =>
-  path.startsWith('guide/') ? (await (site ??= loadSite(dist))).renderFile(path) : null
+const site = loadSite(dist)
+const render = async (path) => (await site).renderFile(path)
 const { url } = await serveStaticFiles({ root: dist, render }, port)
 console.log(`etcdscope is running at ${url}`)

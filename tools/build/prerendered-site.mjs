@@ -8,7 +8,7 @@ import { join } from 'node:path'
 export async function loadSite(dist) {
   const font = readdirSync(join(dist, 'assets')).find((file) => /^inter-latin.*woff2$/.test(file))
   if (font === undefined) throw new Error(`${dist} has no Inter font`)
-  // It takes seconds to load, so `npm start` does that only for the first request that needs it.
+  // It takes seconds to load, and `npm start` serves the page in the meantime.
   const { loadPrerenderedSite } = await import('../../src/node/prerender/site-files.ts')
   return loadPrerenderedSite(`../assets/${font}`)
 }
