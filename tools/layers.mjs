@@ -68,7 +68,7 @@ const rules = [
     from: { path: '^src/features/[^/]+/(web|worker)[.]tsx?$' },
     to: {
       path: '^src/features/',
-      pathNot: '/(i18n/labels|model/constants)[.]ts$',
+      pathNot: '/(i18n/labels|model/constants|web/keymap)[.]ts$',
       dynamic: false,
       dependencyTypesNot: ['type-only'],
     },

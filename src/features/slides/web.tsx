@@ -10,6 +10,7 @@ import { slideLabels } from './i18n/labels.ts'
 import { setPresentationMode } from '../../web/ui/kit/presentation-mode.ts'
 import { PLAYGROUND_ROUTE } from '../../web/session/route.ts'
 import type { HandoutRequest } from './web/handout/Handout.tsx'
+import { PRESENTATION_KEYMAP } from './web/keymap.ts'
 
 const ExportDialog = lazyComponent(async () => (await import('./web/export/ExportDialog.tsx')).ExportDialog)
 const Handout = lazyComponent(async () => (await import('./web/handout/Handout.tsx')).Handout)
@@ -42,6 +43,7 @@ function Dialogs() {
 }
 
 export const slides: WebFeature = {
+  keymap: PRESENTATION_KEYMAP,
   slots: {
     overlay: Dialogs,
     presentation: lazyComponent(

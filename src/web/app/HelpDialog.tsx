@@ -1,7 +1,6 @@
 import { X } from 'lucide-react'
 import { useState, type MouseEvent } from 'react'
 
-import type { texts as en } from '../../i18n/en/help.ts'
 import { useT } from '../ui/kit/use-t.ts'
 import { useApp } from '../session/session-context.tsx'
 import { resolveRelease } from '../../model/releases/releases.ts'
@@ -9,50 +8,13 @@ import type { ThemeSetting } from '../session/store/app-state.ts'
 import kit from '../ui/kit/controls.module.css'
 import { Dialog } from '../ui/kit/Dialog.tsx'
 import { TOUCH_MEDIA_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
-import { letterShortcutsSetting } from './letter-keys.ts'
 import styles from './HelpDialog.module.css'
 import { StageLegend } from './StageLegend.tsx'
 import { useSetPreference } from './use-set-preference.ts'
 import { helpTexts } from '../../i18n/help-texts.ts'
-
-interface Shortcut {
-  readonly keys: readonly string[]
-  readonly text: Extract<keyof typeof en, `key${string}`>
-}
-
-const PLAYBACK_SHORTCUTS: readonly Shortcut[] = [
-  { keys: ['␣'], text: 'keyPlay' },
-  { keys: ['←', '→'], text: 'keyStep' },
-  { keys: [',', '.'], text: 'keyStepEvent' },
-  { keys: ['Shift ←', 'Shift →'], text: 'keyStepMessage' },
-  { keys: ['Home', 'End'], text: 'keyEnds' },
-  { keys: ['j'], text: 'keyJump' },
-  { keys: ['Ctrl Z'], text: 'keyUndo' },
-  { keys: ['Ctrl Shift Z'], text: 'keyRedo' },
-]
-const CLUSTER_SHORTCUTS: readonly Shortcut[] = [
-  { keys: ['1', '…', '9'], text: 'keyDigits' },
-  { keys: ['Tab'], text: 'keyTab' },
-  { keys: ['i'], text: 'keyInside' },
-  { keys: ['s'], text: 'keyState' },
-  { keys: ['m'], text: 'keyMessage' },
-  { keys: ['n'], text: 'keyWrite' },
-  { keys: ['k'], text: 'keyCrash' },
-  { keys: ['p'], text: 'keyPartition' },
-  { keys: ['w'], text: 'keyWhy' },
-  { keys: ['/'], text: 'keyConsole' },
-  { keys: ['Esc'], text: 'keyEscape' },
-  { keys: ['e'], text: 'keyShowAll' },
-  { keys: ['?'], text: 'keyHelp' },
-]
-
-const PRESENTATION_SHORTCUTS: readonly Shortcut[] = [
-  { keys: ['l'], text: 'keyPresentation' },
-  { keys: ['PgUp', 'PgDn'], text: 'keyPresentationNext' },
-  { keys: ['j'], text: 'keyPresentationStories' },
-  { keys: ['h'], text: 'keyPresentationHide' },
-  { keys: ['b'], text: 'keyPresentationBlack' },
-]
+import { HELP_SECTIONS, KEYMAP, type KeyBinding } from '../session/keymap.ts'
+import { letterShortcutsSetting } from '../ui/kit/use-shortcuts.ts'
+import { listFeatures } from '../session/features.ts'
 
 /** Dialog with the keyboard shortcuts (except on touch devices), the legend and the settings. Opened with `?`. */
 export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
@@ -71,9 +33,9 @@ export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
         </header>
         {hasKeys && (
           <div className={styles.columns}>
-            <ShortcutList title={tHelp('keysGroupTime')} rows={PLAYBACK_SHORTCUTS} />
-            <ShortcutList title={tHelp('keysGroupCluster')} rows={CLUSTER_SHORTCUTS} />
-            <ShortcutList title={tHelp('keysGroupPresentation')} rows={PRESENTATION_SHORTCUTS} />
+            {Object.entries(HELP_SECTIONS).map(([section, heading]) => (
+              <ShortcutList key={section} section={section} title={tHelp(heading)} />
+            ))}
           </div>
         )}
         <StageLegend />
@@ -93,25 +55,49 @@ function SimulationNote() {
   )
 }
 
-function ShortcutList({ title, rows }: { readonly title: string; readonly rows: readonly Shortcut[] }) {
+/** Lists the shortcuts that the keymaps of the core and the features put in one section. */
+function ShortcutList({ section, title }: { readonly section: string; readonly title: string }) {
   const tHelp = useT(helpTexts)
+  const rows = [KEYMAP, ...listFeatures().map(({ keymap }) => keymap ?? {})]
+    .flatMap((keymap) => Object.values<KeyBinding>(keymap))
+    .flatMap(({ keys, help }) => (help?.[0] === section ? [{ keys, label: help[1] }] : []))
   return (
     <section>
       <h3>{title}</h3>
       <dl className={styles.keys}>
-        {rows.map((row) => (
-          <div key={row.text}>
+        {rows.map(({ keys, label }, i) => (
+          <div key={i}>
             <dt>
-              {row.keys.map((key) => (
-                <kbd key={key}>{key === '␣' ? tHelp('keySpace') : key}</kbd>
+              {formatKeys(keys).map((key) => (
+                <kbd key={key}>{key === 'Space' ? tHelp('keySpace') : key}</kbd>
               ))}
             </dt>
-            <dd>{tHelp(row.text)}</dd>
+            <dd>{typeof label === 'string' ? tHelp(label) : label(tHelp.lang)}</dd>
           </div>
         ))}
       </dl>
     </section>
   )
+}
+
+const KEY_CAPS: Readonly<Record<string, string>> = {
+  ArrowLeft: '←',
+  ArrowRight: '→',
+  PageUp: 'PgUp',
+  PageDown: 'PgDn',
+  Escape: 'Esc',
+  Mod: 'Ctrl',
+}
+
+/** Formats keys as a keyboard labels them, such as `Ctrl Z` for `Mod+z`. Abridges a long list to its first and last key. */
+function formatKeys(keys: readonly string[]): readonly string[] {
+  const formatted = keys.map((key) =>
+    key
+      .split('+')
+      .map((part, i) => KEY_CAPS[part] ?? (i > 0 && part.length === 1 ? part.toUpperCase() : part))
+      .join(' '),
+  )
+  return formatted.length > 3 ? formatted.toSpliced(1, formatted.length - 2, '…') : formatted
 }
 
 const THEMES: readonly ThemeSetting[] = ['auto', 'light', 'dark']

@@ -1,180 +1,131 @@
-import { useEffect, useEffectEvent, useRef } from 'react'
+import { useEffect, useRef } from 'react'
 
-import { selectArmedTool } from '../session/machines/modes.ts'
-import { useApp, useUiModeSelector, useSession } from '../session/session-context.tsx'
 import { START_POS } from '../../model/position.ts'
-import { requestConsoleFocus } from '../ui/kit/console-focus.ts'
-import { isOverlayOpen } from '../ui/kit/overlay.ts'
+import { KEYMAP } from '../session/keymap.ts'
+import { selectArmedTool } from '../session/machines/modes.ts'
 import { isAwaitingQuizAnswer } from '../session/machines/story-machine.ts'
-import { letterShortcutsSetting } from './letter-keys.ts'
+import { useSession } from '../session/session-context.tsx'
+import type { Session } from '../session/session.ts'
+import { requestConsoleFocus } from '../ui/kit/console-focus.ts'
 import { setPresentationMode } from '../ui/kit/presentation-mode.ts'
+import { useShortcuts, type ShortcutActions } from '../ui/kit/use-shortcuts.ts'
 
-/**
- * Installs the global keyboard shortcuts. They work wherever the focus is, except in text fields, in dialogs, while
- * a menu or popover is open, and for keys that a component has handled with `preventDefault`.
- */
+type Actions = ShortcutActions<typeof KEYMAP>
+
+/** Supplies the shortcuts of every screen with a cluster: those of playback, stories, demos and the page as a whole. */
 export function useKeyboardShortcuts(onHelp: () => void): void {
   const session = useSession()
-  const embed = useApp(({ view }) => view.embed)
-  const armed = useUiModeSelector(selectArmedTool)
-  const lock = embed?.lock ?? null
-  const clickedControl = useRef<Element | null>(null)
-  const onKeyDown = useEffectEvent((event: KeyboardEvent): void => {
-    if (event.defaultPrevented || event.altKey || inDialog(event.target) || isOverlayOpen()) return
+  const takesSpace = useTakesSpace()
+  useShortcuts(KEYMAP, ({ target }) => {
+    const { embed } = session.store.getState().view
     const isInTour = session.tour.getState().isActive
-    if (event.ctrlKey || event.metaKey) return isInTour ? undefined : historyKey(event)
-    if (isTextField(event.target) || handlesNavigationKey(event)) return
-    if (event.key === 'e' || event.key === 'E') {
-      const toggle = document.querySelector<HTMLElement>('[aria-keyshortcuts=e]')
-      return toggle === null && session.canStartTour() ? void session.startTour() : toggle?.click()
+    const canSeek = embed?.lock !== 'seek' && embed?.lock !== 'all'
+    const isSpaceFree = !takesSpace(target)
+    return {
+      ...(canSeek && getStoryActions(session, isSpaceFree)),
+      ...getDemoActions(session),
+      // The tour has no panels or timeline, but it can be paused and skipped.
+      ...(!isInTour && getPageActions(session, onHelp)),
+      ...(!isInTour && canSeek && getSeekActions(session)),
+      togglePlayback: canSeek && isSpaceFree && (() => session.toggle()),
+      toggleGuidance: () =>
+        findButton('e') === null && session.canStartTour() ? session.startTour() : press('e'),
     }
-    const storyAction = storyKey(event) ?? stepKey(event)
-    if (storyAction !== null) {
-      event.preventDefault()
-      return storyAction()
-    }
-    // The tour has no panels or timeline, but it can be paused.
-    if (isInTour && event.key !== ' ') return
-    if (event.key === 'l' && embed === null) return setPresentationMode(session, true)
-    if (event.key === '?') {
-      event.preventDefault()
-      return onHelp()
-    }
-    if (event.key === '/' && embed?.parts.includes('console') !== false) {
-      event.preventDefault()
-      session.setView({ panel: 'console' })
-      return requestConsoleFocus()
-    }
-    if (event.key === 'n') return document.querySelector<HTMLElement>('[aria-keyshortcuts=n]')?.click()
-    if (event.key === 'j') {
-      const menu = document.querySelector<HTMLElement>('[aria-keyshortcuts=j]')
-      menu?.focus()
-      return menu?.click()
-    }
-    if (event.key === ' ' && takesSpace(event.target)) return
-    if (lock === 'seek' || lock === 'all') return
-    const go = timeKey(event)
-    if (go === null) return
-    event.preventDefault()
-    go()
   })
+}
 
-  /**
-   * Returns whether Space should activate the focused control. It does after keyboard focus; after a click it toggles
-   * playback.
-   */
-  const takesSpace = (target: EventTarget | null): boolean => {
-    const control = closestControl(target)
-    if (control === null || control === clickedControl.current) return false
-    return armed !== null || !isSelectedMember(target)
+function getStoryActions(session: Session, isSpaceFree: boolean): Actions {
+  const now = session.story.getSnapshot()
+  const { selection, embed } = session.store.getState().view
+  if (now.matches('closed') || now.matches('loading') || now.hasTag('attempting')) return {}
+  // Only a presentation remote returns to the story. Escape does not close it, because the user's changes would be lost.
+  if (now.matches('diverged')) return { storyNext: (key) => key === 'PageDown' && press('ArrowRight') }
+  return {
+    storyBack: () => press('ArrowLeft'),
+    storyNext: (key) => (key !== 'Space' || isSpaceFree) && press('ArrowRight'),
+    answerQuiz:
+      isAwaitingQuizAnswer(now) &&
+      embed?.clip === undefined &&
+      ((digit) => session.story.send({ type: 'ANSWER', answer: Number(digit) - 1 })),
+    closeStory: () => (selection !== null ? session.select(null) : embed === null && session.closeStory()),
   }
+}
 
-  /** Returns the story navigation action for a key, including those of a presentation remote, or null. */
-  const storyKey = (event: KeyboardEvent): (() => void) | null => {
-    const { story } = session
-    const now = story.getSnapshot()
-    if (lock === 'seek' || lock === 'all') return null
-    if (now.matches('closed') || now.matches('loading') || now.hasTag('attempting')) return null
-    const next = press('ArrowRight')
-    if (event.key === 'PageDown') return next
-    // The user's changes would be lost with the story, so Escape does not close it either.
-    if (now.matches('diverged')) return null
-    if (event.key === 'Escape' && session.store.getState().view.selection !== null)
-      return () => session.select(null)
-    if (event.key === 'Escape' && embed === null) return () => session.closeStory()
-    if (event.key === 'ArrowRight' || (event.key === ' ' && !takesSpace(event.target))) return next
-    if (event.key === 'ArrowLeft' || event.key === 'PageUp') return press('ArrowLeft')
-    if (/^[1-9]$/.test(event.key) && isAwaitingQuizAnswer(now) && embed?.clip === undefined)
-      return () => story.send({ type: 'ANSWER', answer: Number(event.key) - 1 })
-    return null
+function getDemoActions({ player }: Session): Actions {
+  const kind = player.getSnapshot().context.sequence?.kind
+  if (kind !== 'demo' && kind !== 'tour') return {}
+  return {
+    demoBack: () => press('ArrowLeft'),
+    demoNext: () => press('ArrowRight'),
+    endDemo: () => press('Escape'),
   }
+}
 
-  /** Returns the action for a key during a demo or the tour, or null. */
-  const stepKey = ({ key }: KeyboardEvent): (() => void) | null => {
-    const kind = session.player.getSnapshot().context.sequence?.kind
-    if (kind !== 'demo' && kind !== 'tour') return null
-    if (key === 'ArrowRight' || key === 'PageDown') return press('ArrowRight')
-    if (key === 'ArrowLeft' || key === 'PageUp') return press('ArrowLeft')
-    return key === 'Escape' ? press(key) : null
+function getPageActions(session: Session, onHelp: () => void): Actions {
+  const { embed } = session.store.getState().view
+  return {
+    undo: () => session.undo(),
+    redo: () => session.redo(),
+    write: () => press('n'),
+    openJumpMenu: () => {
+      findButton('j')?.focus()
+      press('j')
+    },
+    focusConsole:
+      embed?.parts.includes('console') !== false &&
+      (() => {
+        session.setView({ panel: 'console' })
+        requestConsoleFocus()
+      }),
+    openHelp: onHelp,
+    present: embed === null && (() => setPresentationMode(session, true)),
   }
+}
 
-  const historyKey = (event: KeyboardEvent): void => {
-    const key = event.key.toLowerCase()
-    if (isTextField(event.target) || (key !== 'z' && key !== 'y')) return
-    event.preventDefault()
-    void (key === 'y' || event.shiftKey ? session.redo() : session.undo())
+function getSeekActions(session: Session): Actions {
+  const { seenTo } = session.store.getState().run
+  return {
+    stepCaption: (key) => session.step(key === 'ArrowLeft' ? -1 : 1, 'caption'),
+    stepMessage: (key) => session.step(key === 'Shift+ArrowLeft' ? -1 : 1, 'message'),
+    stepEvent: (key) => session.step(key === ',' ? -1 : 1, 'event'),
+    seekToEnd: (key) =>
+      session.seek(key === 'Home' ? START_POS : { at: Math.max(session.playhead(), seenTo), seq: 0 }),
   }
+}
 
-  const timeKey = (event: KeyboardEvent): (() => void) | null => {
-    const unit = event.shiftKey ? 'message' : 'caption'
-    switch (event.key) {
-      case ' ':
-        return () => session.toggle()
-      case 'ArrowRight':
-        return () => void session.step(1, unit)
-      case 'ArrowLeft':
-        return () => void session.step(-1, unit)
-      case '.':
-        return () => void session.step(1, 'event')
-      case ',':
-        return () => void session.step(-1, 'event')
-      case 'Home':
-        return () => void session.seek(START_POS)
-      case 'End':
-        return () =>
-          void session.seek({ at: Math.max(session.playhead(), session.store.getState().run.seenTo), seq: 0 })
-      default:
-        return null
-    }
-  }
+function findButton(key: string): HTMLElement | null {
+  return document.querySelector<HTMLElement>(`[aria-keyshortcuts=${key}]`)
+}
 
+/** Clicks the button that advertises a key, if the layout has one, so that the key and the button cannot disagree. */
+function press(key: string): void {
+  findButton(key)?.click()
+}
+
+/**
+ * Returns a function that checks whether Space should activate the focused control. It does after keyboard focus; after a
+ * click it toggles playback.
+ */
+function useTakesSpace(): (target: EventTarget | null) => boolean {
+  const { modes } = useSession()
+  const clickedControl = useRef<Element | null>(null)
   useEffect(() => {
-    const mute = (event: KeyboardEvent): void => {
-      // A menu needs letters for typeahead.
-      if (event.target instanceof Element && event.target.closest('[role=menu]') !== null) return
-      if (!letterShortcutsSetting.on() && isLetter(event) && !isTextField(event.target))
-        event.stopPropagation()
-    }
     const touch = (event: Event): void => void (clickedControl.current = closestControl(event.target))
     const leave = (event: FocusEvent): void => {
       if (closestControl(event.target) === clickedControl.current) clickedControl.current = null
     }
     addEventListener('pointerdown', touch, { capture: true })
     addEventListener('focusout', leave)
-    addEventListener('keydown', mute, { capture: true })
-    addEventListener('keydown', onKeyDown)
     return () => {
       removeEventListener('pointerdown', touch, { capture: true })
       removeEventListener('focusout', leave)
-      removeEventListener('keydown', mute, { capture: true })
-      removeEventListener('keydown', onKeyDown)
     }
   }, [])
-}
-
-/** Returns a function that presses the button with a shortcut. */
-function press(key: string): () => void {
-  return () => document.querySelector<HTMLElement>(`[aria-keyshortcuts=${key}]`)?.click()
-}
-
-function isLetter(event: KeyboardEvent): boolean {
-  return event.key.length === 1 && event.key !== ' ' && !event.ctrlKey && !event.metaKey && !event.altKey
-}
-
-function isTextField(target: EventTarget | null): boolean {
-  return (
-    target instanceof Element &&
-    target.closest('input:not([type=range], [type=checkbox]), textarea, select, [contenteditable]') !== null
-  )
-}
-
-/** Returns whether the focused slider or radio group handles this navigation key itself. */
-function handlesNavigationKey({ key, target }: KeyboardEvent): boolean {
-  return (
-    /^(Arrow|Page|Home|End)/.test(key) &&
-    target instanceof Element &&
-    target.closest('input[type=range], input[type=radio]') !== null
-  )
+  return (target) => {
+    const control = closestControl(target)
+    if (control === null || control === clickedControl.current) return false
+    return selectArmedTool(modes.getSnapshot()) !== null || !isSelectedMember(target)
+  }
 }
 
 /** Returns the closest control at or around `target` that Space would activate, or null. */
@@ -187,8 +138,4 @@ function closestControl(target: EventTarget | null): Element | null {
 /** Returns whether the target is the button of the already selected member, which Space would not change. */
 function isSelectedMember(target: EventTarget | null): boolean {
   return target instanceof Element && target.matches('[data-member][aria-pressed=true]')
-}
-
-function inDialog(target: EventTarget | null): boolean {
-  return target instanceof Element && target.closest('dialog') !== null
 }

@@ -3,6 +3,7 @@ import type { ComponentType, ReactNode } from 'react'
 import { type PageSpec, setFeaturePages } from './pages.ts'
 import type { Session } from './session.ts'
 import type { Texts } from '../../i18n/texts.ts'
+import type { Keymap } from './keymap.ts'
 
 /**
  * What a feature adds to the page. Every visit loads this object, so it reaches the feature's code only through
@@ -11,6 +12,8 @@ import type { Texts } from '../../i18n/texts.ts'
 export interface WebFeature {
   readonly pages?: readonly PageSpec[]
   readonly commands?: readonly FeatureCommand[]
+  /** Keyboard shortcuts, for the help dialog and the test for conflicts. Components supply the actions with `useShortcuts`. */
+  readonly keymap?: Keymap
   readonly slots?: Readonly<Partial<Record<SlotName, ComponentType>>>
   /** Wraps the normal layout, to replace it or to provide a `TaskPanelContext`. The first feature by name is outermost. */
   readonly LayoutWrapper?: ComponentType<{ readonly children: ReactNode }>

@@ -1,4 +1,4 @@
-import { useEffect, useEffectEvent, useRef, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 
 import { formatCompletedUserAction } from '../../../i18n/captions/input.ts'
 import { useT } from '../kit/use-t.ts'
@@ -27,6 +27,8 @@ import { splitCaption } from './split-caption.ts'
 import { useCaption } from './use-caption.ts'
 import { useFollowedWrite } from './use-followed-write.ts'
 import { LookInsideLink } from '../stage/ViewTabs.tsx'
+import { KEYMAP } from '../../session/keymap.ts'
+import { useShortcuts } from '../kit/use-shortcuts.ts'
 
 const ViolationActions = lazyComponent(async () => (await import('./ViolationActions.tsx')).ViolationActions)
 const WriteStepper = lazyComponent(async () => (await import('./WriteStepper.tsx')).WriteStepper)
@@ -57,7 +59,7 @@ export function CaptionBar() {
   const isOpen = why.target !== null && (explainable === null || explainedId === explainable.id)
   const toggle = (event: typeof explainable): void =>
     isOpen ? why.close() : event !== null ? why.open({ kind: 'event', event }) : undefined
-  useWhyKey(() => toggle(explainable ?? last))
+  useShortcuts(KEYMAP, () => ({ toggleWhyCard: () => toggle(explainable ?? last) }))
   const { followed, follow } = useFollowedWrite(caption.event)
   return (
     <section
@@ -239,21 +241,4 @@ function CaptionAnnouncer({ text }: { readonly text: string }) {
     return () => clearTimeout(timer)
   }, [isScrubbing, isPlaying, text])
   return <span className={controls.srOnly} ref={line} aria-live="polite" role="status" />
-}
-
-/** Binds the `w` key, which toggles the why-card, everywhere except in form fields and dialogs. */
-function useWhyKey(press: () => void): void {
-  const pressed = useEffectEvent((event: KeyboardEvent) => {
-    const { target } = event
-    const field =
-      target instanceof Element ? target.closest('input, textarea, select, [contenteditable], dialog') : null
-    if (event.key !== 'w' || event.ctrlKey || event.metaKey || event.altKey) return
-    if (event.defaultPrevented || field !== null) return
-    event.preventDefault()
-    press()
-  })
-  useEffect(() => {
-    addEventListener('keydown', pressed)
-    return () => removeEventListener('keydown', pressed)
-  }, [])
 }

@@ -1,35 +1,23 @@
-import { useEffect, useEffectEvent, useRef } from 'react'
+import { useRef } from 'react'
 
 import { useT } from '../kit/use-t.ts'
 import controls from '../kit/controls.module.css'
-import { isOverlayOpen } from '../kit/overlay.ts'
 import styles from './CaptionBar.module.css'
 import type { FollowedWrite } from './use-followed-write.ts'
 import { useBorrowedFocus } from '../kit/use-borrowed-focus.ts'
+import { KEYMAP } from '../../session/keymap.ts'
+import { useShortcuts, isTargetIn } from '../kit/use-shortcuts.ts'
 
 /** Steps through the stages of one write with buttons or the arrow keys. Escape closes it. */
 export function WriteStepper({ write: { stages, current, goTo, close } }: { readonly write: FollowedWrite }) {
   const t = useT('why')
   const next = useRef<HTMLButtonElement>(null)
   useBorrowedFocus(next)
-  const onKeyDown = useEffectEvent((event: KeyboardEvent) => {
-    const { key, target } = event
-    const isTaken =
-      target instanceof Element &&
-      target.closest('input, textarea, select, dialog, [role=tablist], [role=slider], [role=toolbar]') !==
-        null
-    if (isTaken || isOverlayOpen() || event.altKey || event.ctrlKey || event.metaKey) return
-    if (key === 'Escape') close()
-    else if (key === 'ArrowLeft' || key === 'ArrowRight') goTo(current + (key === 'ArrowLeft' ? -1 : 1))
-    else return
-    event.preventDefault()
-    event.stopPropagation()
-  })
-  useEffect(() => {
-    // Capturing gets the keys before the page's own shortcuts do.
-    addEventListener('keydown', onKeyDown, { capture: true })
-    return () => removeEventListener('keydown', onKeyDown, { capture: true })
-  }, [])
+  useShortcuts(KEYMAP, (event) =>
+    isTargetIn(event, '[role=tablist], [role=slider], [role=toolbar]')
+      ? {}
+      : { stepWrite: (key) => goTo(current + (key === 'ArrowLeft' ? -1 : 1)), closeWrite: close },
+  )
   const step = stages[current]
   if (step === undefined) return null
   const { stage, member, entry, revision = 0 } = step

@@ -28,6 +28,8 @@ import { DecisionSourceExcerpt } from './DecisionSourceExcerpt.tsx'
 import styles from './WhyCard.module.css'
 import { getLanguagePack } from '../../../i18n/translator.ts'
 import { referenceTexts } from '../../../i18n/reference-texts.ts'
+import { KEYMAP } from '../../session/keymap.ts'
+import { useShortcuts } from '../kit/use-shortcuts.ts'
 
 /**
  * The card that explains why something happened. Renders nothing unless the user has asked. In a tall window
@@ -48,7 +50,7 @@ export function WhyCard() {
   const { data, isFresh } = useWorkerQuery(query, ({ question, pos }) => session.queryPanel(question, pos))
   const { card: why, code } = isFresh && data?.ok === true ? data.value.view : { card: null, code: null }
   const card = useRef<HTMLElement>(null)
-  useEscape(close, target !== null)
+  useShortcuts(KEYMAP, () => ({ closeWhyCard: target !== null && close }))
   useCloseOnPlay(close)
   usePlaybackHold(target !== null)
   useEffect(() => card.current?.focus({ preventScroll: true }), [why])
@@ -218,19 +220,6 @@ function TallyBar({ count }: { readonly count: VoterTally }) {
       />
     </div>
   )
-}
-
-function useEscape(close: () => void, open: boolean): void {
-  const pressed = useEffectEvent((event: KeyboardEvent) => {
-    if (event.key !== 'Escape' || event.defaultPrevented) return
-    event.preventDefault()
-    close()
-  })
-  useEffect(() => {
-    if (!open) return
-    addEventListener('keydown', pressed)
-    return () => removeEventListener('keydown', pressed)
-  }, [open])
 }
 
 /**

@@ -1,4 +1,4 @@
-import { useEffect, useEffectEvent, useRef } from 'react'
+import { useEffect, useRef } from 'react'
 
 import type { ArmedStageTool } from '../../session/machines/mode-events.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
@@ -9,13 +9,10 @@ import { handleMemberClick, applyPickedPartition } from './use-tool.ts'
 import { selectInsideMember } from '../../session/inside-member.ts'
 import { useWhyCard } from '../kit/why-context.tsx'
 import { useCanLookInside } from './use-stage-controls.ts'
+import { KEYMAP } from '../../session/keymap.ts'
+import { useShortcuts, isTargetIn } from '../kit/use-shortcuts.ts'
 
-/**
- * Binds the stage's keyboard shortcuts everywhere except in form fields and dialogs. Digits select and focus a member,
- * `k` crashes the current member, and `p` starts a partition. Enter confirms it or moves to the member's actions. `i`
- * switches the view, `s` opens the current member's state, and `m` the next message in flight.
- * Escape cancels or, with nothing to cancel, returns to the cluster view.
- */
+/** Supplies the actions of the shortcuts in the `stage` scope. */
 export function useStageShortcuts(
   world: World,
   armed: ArmedStageTool | null,
@@ -30,49 +27,40 @@ export function useStageShortcuts(
   const why = useWhyCard()
   /** The element that still has focus after Escape. It no longer counts as the current member. */
   const dismissed = useRef<Element | null>(null)
-  const handleKeyDown = useEffectEvent((event: KeyboardEvent): void => {
-    if (
-      !hasFullDetail ||
-      event.defaultPrevented ||
-      event.ctrlKey ||
-      event.metaKey ||
-      event.altKey ||
-      isInFormField(event.target)
-    )
-      return
-    if (event.key === 'Enter' && keepsEnter(event.target)) return
-    // A member's actions are many tab stops away, so Enter jumps to them.
-    if (event.key === 'Enter' && armed === null && !locked && focusedMember(event.target) !== null)
-      focusActions(event.target)
-    if (handleKey(event.key, event.target)) event.preventDefault()
+  useShortcuts(KEYMAP, (event) => {
+    if (!hasFullDetail) return {}
+    const { target } = event
+    return {
+      cancel,
+      selectMember,
+      toggleInside:
+        canLookInside &&
+        (() => session.lookInside(inside === null ? selectInsideMember(session.store.getState()) : null)),
+      ...(!locked && {
+        toggleState: () => toggleState(target),
+        openNextMessage,
+        crash: () => crash(target),
+        partition: () =>
+          session.armTool(armed?.kind === 'partition' ? null : { kind: 'partition', side: [] }),
+        // Some elements handle Enter themselves, even while a partition is being picked.
+        confirm: !isTargetIn(event, '[data-keeps-enter]') && (() => confirm(target)),
+      }),
+    }
   })
 
-  const handleKey = (key: string, target: EventTarget | null): boolean => {
-    if (key === 'Escape') return cancel()
-    if (/^[1-9]$/.test(key)) {
-      const member = world.members[Number(key) - 1]
-      if (member === undefined) return false
-      if (inside !== null && inside !== member.name && armed === null) session.lookInside(member.name)
-      else handleMemberClick(session, world, armed, member.name)
-      focusMember(member.name)
-      return true
-    }
-    if (key === 'i' && canLookInside) {
-      session.lookInside(inside === null ? selectInsideMember(session.store.getState()) : null)
-      return true
-    }
-    if (locked) return false
-    if (key === 's') return toggleState(target)
-    if (key === 'm') {
-      void openNextMessage()
-      return true
-    }
-    if (key === 'k') return crash(target)
-    if (key === 'p') {
-      session.armTool(armed?.kind === 'partition' ? null : { kind: 'partition', side: [] })
-      return true
-    }
-    return key === 'Enter' && applyPickedPartition(session, world, armed)
+  const selectMember = (digit: string): boolean => {
+    const member = world.members[Number(digit) - 1]
+    if (member === undefined) return false
+    if (inside !== null && inside !== member.name && armed === null) session.lookInside(member.name)
+    else handleMemberClick(session, world, armed, member.name)
+    focusMember(member.name)
+    return true
+  }
+
+  const confirm = (target: EventTarget | null): boolean => {
+    // Enter goes on to select the focused member. Its actions are many tab stops away, so the focus jumps to them.
+    if (armed === null && focusedMember(target) !== null) focusActions(target)
+    return applyPickedPartition(session, world, armed)
   }
 
   const cancel = (): boolean => {
@@ -117,31 +105,20 @@ export function useStageShortcuts(
     if (id !== undefined) session.select({ kind: 'message', id })
   }
 
-  const crash = (target: EventTarget | null): boolean => {
+  const crash = (target: EventTarget | null): void => {
     const name = currentMember(target)
     const member = world.members.find((one) => one.name === name)
-    if (member === undefined) return toggleCrash()
+    if (member === undefined) return session.armTool(armed?.kind === 'crash' ? null : { kind: 'crash' })
     if (inside === null) session.select({ kind: 'member', member: member.name })
     void session.act({ kind: member.status === 'down' ? 'restart' : 'crash', member: member.name })
-    return true
-  }
-
-  const toggleCrash = (): boolean => {
-    session.armTool(armed?.kind === 'crash' ? null : { kind: 'crash' })
-    return true
   }
 
   useEffect(() => {
-    const listen = (event: KeyboardEvent): void => handleKeyDown(event)
     const moved = (): void => {
       dismissed.current = null
     }
-    addEventListener('keydown', listen)
     addEventListener('focusin', moved)
-    return () => {
-      removeEventListener('keydown', listen)
-      removeEventListener('focusin', moved)
-    }
+    return () => removeEventListener('focusin', moved)
   }, [])
 }
 
@@ -171,18 +148,4 @@ function focusedMember(target: EventTarget | null): Name | null {
   return target instanceof HTMLElement && target.matches('button[data-member]:focus-visible')
     ? (target.dataset.member ?? null)
     : null
-}
-
-function isInFormField(target: EventTarget | null): boolean {
-  return (
-    target instanceof Element &&
-    target.closest(
-      'input:not([type=range], [type=checkbox]), textarea, select, [contenteditable], dialog',
-    ) !== null
-  )
-}
-
-/** Returns whether an element handles Enter itself, even while a partition is being picked. */
-function keepsEnter(target: EventTarget | null): boolean {
-  return target instanceof Element && target.closest('[data-keeps-enter]') !== null
 }

@@ -1,5 +1,5 @@
 import { Pause, Play } from 'lucide-react'
-import { useEffect, useRef, useState } from 'react'
+import { useRef, useState } from 'react'
 
 import { useT } from '../kit/use-t.ts'
 import { selectPlaybackMode } from '../../session/machines/modes.ts'
@@ -8,6 +8,8 @@ import { useApp, useSession, useStepSelector, useUiModeSelector } from '../../se
 import controls from '../kit/controls.module.css'
 import { StepStrip } from '../steps/StepStrip.tsx'
 import styles from './TourStrip.module.css'
+import { KEYMAP } from '../../session/keymap.ts'
+import { useShortcuts } from '../kit/use-shortcuts.ts'
 
 const SUGGESTED_WORD = 'bread'
 /** A longer word would not fit in a log entry on the stage. */
@@ -67,13 +69,9 @@ function TourPrompt({ prompt }: { readonly prompt: 'write' | 'crash' }) {
   const leader = useApp(({ moment }) => moment?.world.cluster.leader ?? '')
   const [word, setWord] = useState(SUGGESTED_WORD)
   const form = useRef<HTMLFormElement>(null)
-  useEffect(() => {
-    const submit = ({ key, target }: KeyboardEvent): void => {
-      if (key === 'Enter' && target === document.body) form.current?.requestSubmit()
-    }
-    addEventListener('keydown', submit)
-    return () => removeEventListener('keydown', submit)
-  }, [])
+  useShortcuts(KEYMAP, ({ target }) => ({
+    answerTour: target === document.body && (() => form.current?.requestSubmit()),
+  }))
   const writes = prompt === 'write'
   return (
     <form

@@ -10,4 +10,8 @@ export const texts = {
   presentAbout: 'Show your cluster full screen, with captions large enough for a classroom.',
   export: 'Export for slides',
   exportAbout: 'Save your run as an SVG or a PNG, with captions.',
+  keyNext: 'previous, next caption; a click also advances',
+  keyStories: 'list all stories',
+  keyHide: 'hide, show captions',
+  keyBlack: 'black screen',
 }

@@ -11,4 +11,8 @@ export const texts: typeof english = {
   presentAbout: '全屏显示你的集群，字幕大到整个教室都看得清。',
   export: '导出到幻灯片',
   exportAbout: '把你的运行存为带字幕的 SVG 或 PNG。',
+  keyNext: '上一句、下一句；点一下画面也是下一句',
+  keyStories: '按名字选场景',
+  keyHide: '藏起文字，再显示',
+  keyBlack: '黑屏',
 }

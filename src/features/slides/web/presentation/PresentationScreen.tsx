@@ -22,7 +22,7 @@ export function PresentationScreen() {
       // If a stage tool is active, Escape was meant to cancel the tool.
       if (document.querySelector('[data-presentation] [role=toolbar]') === null)
         return setPresentationMode(session, false)
-      dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape' }))
+      dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape', cancelable: true }))
     }
     document.addEventListener('fullscreenchange', onFullscreenChange)
     return () => document.removeEventListener('fullscreenchange', onFullscreenChange)

@@ -1,4 +1,4 @@
-import { useEffect, useEffectEvent, useState, type ReactNode } from 'react'
+import { useEffect, useState, type ReactNode } from 'react'
 
 import { withHashParams } from '../../../../base/hash-params.ts'
 import { partsToPlainText } from '../../../../i18n/text-part.ts'
@@ -21,7 +21,6 @@ import { getPlaylistLinks, type Guide } from '../../../../story/guide.ts'
 import { storyRefToPageName } from '../../../../story/source.ts'
 import controls from '../../../../web/ui/kit/controls.module.css'
 import { lazyComponent } from '../../../../web/ui/kit/lazy-component.tsx'
-import { isOverlayOpen } from '../../../../web/ui/kit/overlay.ts'
 import { useLinkCheck } from '../../../../web/ui/kit/use-link-check.ts'
 import { LessonSummary } from '../../../../web/ui/story/LessonSummary.tsx'
 import {
@@ -42,6 +41,8 @@ import styles from './PresentationView.module.css'
 import { useCaptionStepper } from './use-caption-stepper.ts'
 import { useLogsToggle } from './use-logs-toggle.ts'
 import { presentationTexts } from '../../i18n/presentation-texts.ts'
+import { PRESENTATION_KEYMAP } from '../keymap.ts'
+import { useShortcuts } from '../../../../web/ui/kit/use-shortcuts.ts'
 
 const QrCode = lazyComponent(async () => (await import('./QrCode.tsx')).QrCode)
 
@@ -113,36 +114,19 @@ export function PresentationView({
   const showQrCode = (): void => {
     if (checkLink()) setBlank('qr')
   }
-  usePresentationKeys((key) => {
-    if (blank !== null) return () => setBlank(null)
-    switch (key) {
-      case 'b':
-      case '.':
-        return () => setBlank('blank')
-      case 'h':
-        return () => hide(!isHidden)
-      case 'j':
-        return places.length === 0 ? null : () => setListOpen(true)
-      case 'PageDown':
-        return next
-      case 'PageUp':
-        return back
-      case 'ArrowLeft':
-        return isNarrating ? back : null
-      case 'q':
-        return showQrCode
-      case 'v':
-        return logsToggle.run
-      case 'x':
-        return areToolsOpen ? closeTools : () => setToolsOpen(true)
-      case 'Escape':
-        return armed !== null ? () => session.armTool(null) : areToolsOpen ? closeTools : onLeave
-      case 'l':
-        return onLeave
-      default:
-        return null
-    }
-  })
+  useShortcuts(PRESENTATION_KEYMAP, () => ({
+    step: (key) => (key === 'PageUp' ? back() : next()),
+    storyBack: isNarrating && back,
+    listStories: places.length > 0 && (() => setListOpen(true)),
+    toggleCaptions: () => hide(!isHidden),
+    blank: () => setBlank('blank'),
+    unblank: blank !== null && (() => setBlank(null)),
+    showQrCode,
+    toggleLogs: logsToggle.run,
+    toggleTools: areToolsOpen ? closeTools : () => setToolsOpen(true),
+    cancel: armed !== null ? () => session.armTool(null) : areToolsOpen ? closeTools : onLeave,
+    leave: onLeave,
+  }))
   const scale = Math.min(width / DESIGN_SIZE.width, height / DESIGN_SIZE.height)
   const size = { zoom: scale, width: width / scale, height: height / scale }
   return (
@@ -303,27 +287,4 @@ function Progress({ now }: { readonly now: StoryMachineState }) {
       ))}
     </ol>
   )
-}
-
-/**
- * Handles presentation keys before all other shortcuts. `getAction` returns a key's action, or null to let the key
- * through.
- */
-function usePresentationKeys(getAction: (key: string) => (() => void) | null): void {
-  const onKeyDown = useEffectEvent((event: KeyboardEvent): void => {
-    const { target } = event
-    const isTyped = target instanceof Element && target.closest('input, textarea, select, dialog') !== null
-    // An open glossary card gets the keys, especially Escape.
-    if (isTyped || isOverlayOpen()) return
-    if (event.ctrlKey || event.metaKey || event.altKey) return
-    const act = getAction(event.key)
-    if (act === null) return
-    event.preventDefault()
-    event.stopPropagation()
-    act()
-  })
-  useEffect(() => {
-    addEventListener('keydown', onKeyDown, { capture: true })
-    return () => removeEventListener('keydown', onKeyDown, { capture: true })
-  }, [])
 }
