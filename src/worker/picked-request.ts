@@ -8,6 +8,7 @@ import type { SimClient, SimRequest } from '../sim/cluster/client.ts'
 import { findClientRequest } from '../sim/cluster/requests.ts'
 import type { Simulation } from '../sim/cluster/simulation.ts'
 import { SlowMotionEpisodeBuilder } from '../playback/episodes/episodes.ts'
+import { RequestLife } from './request-life.ts'
 
 /** A pick lasts this much longer than its request, for the followers and the backend's commit. */
 const AFTERMATH_MICROS: SimMicros = 200_000
@@ -38,7 +39,7 @@ export class PickedRequest {
     this.to = events.at(-1)?.at ?? this.from
     this.episodes = new SlowMotionEpisodeBuilder(run.recording.config, request)
     for (const event of events) this.episodes.observe(event)
-    this.view = traceRequest(request, events)
+    this.view = buildPickedView(request, events)
     const sent = findClientRequest(run.peek(posAtEndOfInstant(sentAt)).cluster, request)
     const done = events.find((event) => event.kind === 'client-done' && event.request === request)
     if (sent == null || done?.kind !== 'client-done') return
@@ -81,24 +82,17 @@ export class PickedRequest {
   }
 }
 
-/** Finds a request's log entry, and the messages that carry the request, its entry or the first ack of that. */
-function traceRequest(request: number, events: readonly TraceEvent[]): PickedRequestView {
-  const entries = events.flatMap((event) => (event.kind === 'appended' && event.own ? event.entries : []))
-  const index = entries.find(({ asked }) => asked?.request === request)?.index ?? null
-  const acked = new Set<string>()
-  const messages: number[] = []
-  for (const event of events) {
-    if (event.kind !== 'sent') continue
-    const { type, from } = event
+/** Lists a request's log entry, and the messages that carry the request, its entry or the first ack of that. */
+function buildPickedView(request: number, events: readonly TraceEvent[]): PickedRequestView {
+  const life = new RequestLife(request)
+  for (const event of events) life.observe(event)
+  const index = life.entry?.index ?? null
+  const own = new Set(life.events)
+  const messages = events.flatMap((event) => {
+    if (event.kind !== 'sent') return []
+    const isOwn = event.request === request || (own.has(event) && event.type !== 'MsgProp')
     // Concurrent reads share their ReadIndex rounds.
-    if (event.request === request || (index === null && event.reads)) messages.push(event.msg)
-    else if (index === null) continue
-    else if (type === 'MsgApp' && event.index < index && index <= event.index + event.entries)
-      messages.push(event.msg)
-    else if (type === 'MsgAppResp' && !event.reject && event.index >= index && !acked.has(from)) {
-      acked.add(from)
-      messages.push(event.msg)
-    }
-  }
+    return isOwn || (index === null && event.reads) ? [event.msg] : []
+  })
   return { request, index, messages }
 }

@@ -3,6 +3,8 @@ import { comparePos, posAtEndOfInstant, type SimMicros } from '../../model/posit
 import type { TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
 import { ConsoleTranscript } from '../console/console-timeline.ts'
 import type { RunWithPosition } from './run-at-moment.ts'
+import { RequestLife } from '../request-life.ts'
+import type { Name } from '../../model/name.ts'
 
 const MAX_REQUESTS = 9
 const MAX_STEPS = 80
@@ -18,125 +20,67 @@ export function buildRequestLifecycle(
   const to = comparePos(at, posAtEndOfInstant(until)) > 0 ? at : posAtEndOfInstant(until)
   const line = ConsoleTranscript.of(run).linesUpTo(to)[number]
   if (line === undefined || line.requests.length === 0) return []
-  const wanted = line.requests.slice(0, MAX_REQUESTS)
-  const trackers = new Map(wanted.map((request) => [request, new RequestTracker(request)]))
+  const lives = line.requests.slice(0, MAX_REQUESTS).map((request) => new RequestLife(request))
   const end = line.endedAt !== null && comparePos(line.endedAt, to) < 0 ? line.endedAt : to
   run.forEachEvent({ at: (line.startedAt ?? line.typedAt).at, seq: 0 }, end, (event) => {
-    for (const tracker of trackers.values()) tracker.observe(event)
+    for (const life of lives) life.observe(event)
   })
-  return [...trackers.values()]
-    .flatMap(({ steps }) => steps)
+  return lives
+    .flatMap(listSteps)
     .sort((a, b) => comparePos(a.pos, b.pos) || STAGES.indexOf(a.stage) - STAGES.indexOf(b.stage))
     .slice(0, MAX_STEPS)
 }
 
-/** Follows one request through the trace by the events it caused. */
-class RequestTracker {
-  readonly steps: RequestLifecycleStep[] = []
-  /** IDs of the events that the request caused. */
-  private readonly caused = new Set<number>()
-  private client = ''
-  private server = ''
-  private leader = ''
-  private index = 0
-  private readonly storedBy = new Set<string>()
-  private committed = false
-  private applied = false
-  private answered = false
-  private over = false
+/** The stages whose step names the log index. */
+const ENTRY_STAGES: readonly RequestLifecycleStep['stage'][] = ['appended', 'stored', 'committed', 'applied']
 
-  constructor(private readonly request: number) {}
+/** Lists the stages of a request until its client is done. */
+function listSteps(life: RequestLife): readonly RequestLifecycleStep[] {
+  const { request, entry } = life
+  const server = life.find('client-sent')?.to
+  if (server === undefined) return []
+  const [sent, answered] = ['ClientRequest', 'ClientReply'].map((wanted) =>
+    life.find('sent', ({ type }) => type === wanted),
+  )
+  const committed = life.find('committed', ({ member }) => member === entry?.leader)
+  const doneId = life.find('client-done')?.id ?? Infinity
 
-  observe(event: TraceEvent): void {
-    if (this.over) return
-    if (event.kind === 'client-sent' && event.request === this.request) {
-      this.client = event.client
-      this.server = event.to
-      return
-    }
-    if (this.client === '') return
-    const isOwn = event.kind === 'sent' && event.type === 'ClientRequest' && event.request === this.request
-    const isCaused = isOwn || this.caused.has(event.cause)
-    if (isCaused) this.caused.add(event.id)
-    this.follow(event, isCaused)
-  }
-
-  private follow(event: TraceEvent, isCaused: boolean): void {
+  const toStage = (event: TraceEvent): [RequestLifecycleStep['stage'], at: Name, other?: Name] | null => {
     switch (event.kind) {
-      case 'received':
-        if (isCaused && event.type === 'ClientRequest') this.add(event, 'taken', event.to, event.from)
-        return
-      case 'dropped':
-        if (
-          isCaused &&
-          (event.type === 'ClientRequest' || event.type === 'ClientReply' || event.type === 'MsgProp')
-        )
-          this.add(event, 'lost', event.from, event.to)
-        return
       case 'sent':
-        return this.sent(event, isCaused)
+        if (event === sent) return ['sent', event.from, event.to]
+        if (event === answered) return ['answered', event.from, event.to]
+        return event.type === 'MsgProp' ? ['forwarded', event.from, event.to] : null
+      case 'received':
+        return ['taken', event.to, event.from]
+      case 'dropped':
+        return ['lost', event.from, event.to]
       case 'appended':
-        if (!isCaused || !event.own || this.index > 0) return
-        this.leader = event.member
-        this.index = event.first
-        return this.add(event, 'appended', event.member, '')
+        return ['appended', event.member]
       case 'synced':
-        if (
-          this.index === 0 ||
-          this.committed ||
-          event.durable < this.index ||
-          this.storedBy.has(event.member)
-        )
-          return
-        this.storedBy.add(event.member)
-        return this.add(event, 'stored', event.member, '')
+        return event.id < (committed?.id ?? Infinity) ? ['stored', event.member] : null
       case 'committed':
-        if (this.index === 0 || this.committed || event.member !== this.leader || event.to < this.index)
-          return
-        this.committed = true
-        return this.add(event, 'committed', event.member, '')
+        return event === committed ? ['committed', event.member] : null
       case 'applied':
-        if (this.index === 0 || this.applied || event.member !== this.server || event.index !== this.index)
-          return
-        this.applied = true
-        return this.add(event, 'applied', event.member, '')
+        return event.member === server ? ['applied', event.member] : null
       case 'read-index':
-        if (event.request !== this.request) return
-        return this.add(event, event.stage === 'asked' ? 'read-asked' : 'read-confirmed', event.member, '')
+        return [event.stage === 'asked' ? 'read-asked' : 'read-confirmed', event.member]
       case 'stream-response':
-        if (event.request !== this.request || event.text === '') return
-        return this.add(event, 'heard', event.client, this.server)
+        return event.text === '' ? null : ['heard', event.client, server]
       case 'client-done':
-        if (event.request !== this.request) return
-        this.over = true
-        return this.add(event, doneStage(event), event.client, this.server)
+        return [doneStage(event), event.client, server]
       default:
-        return
+        return null
     }
   }
-
-  private sent(event: TraceEventOf<'sent'>, isCaused: boolean): void {
-    if (event.type === 'ClientRequest' && event.request === this.request && this.steps.length === 0)
-      this.add(event, 'sent', event.from, event.to)
-    if (isCaused && event.type === 'MsgProp') this.add(event, 'forwarded', event.from, event.to)
-    if (event.type !== 'ClientReply' || event.request !== this.request || this.answered) return
-    this.answered = true
-    this.add(event, 'answered', event.from, event.to)
-  }
-
-  private add(event: TraceEvent, stage: RequestLifecycleStep['stage'], at: string, other: string): void {
-    const { index, request } = this
-    const isLogged = ['appended', 'stored', 'committed', 'applied'].includes(stage)
-    this.steps.push({
-      stage,
-      at,
-      other,
-      index: isLogged ? index : 0,
-      pos: { at: event.at, seq: event.seq },
-      message: event.kind === 'sent' ? event.msg : 0,
-      request,
-    })
-  }
+  return life.events.flatMap((event) => {
+    const found = event.id <= doneId ? toStage(event) : null
+    if (found === null) return []
+    const [stage, at, other = ''] = found
+    const index = entry !== null && ENTRY_STAGES.includes(stage) ? entry.index : 0
+    const message = event.kind === 'sent' ? event.msg : 0
+    return [{ stage, at, other, index, pos: { at: event.at, seq: event.seq }, message, request }]
+  })
 }
 
 /** After a timeout or a lost connection the outcome is unknown, because the request may have reached a member. */

@@ -5,6 +5,7 @@ import { findLastEvent, type PastEvents } from '../explain/explain-context.ts'
 import { comparePos, posAtEndOfInstant } from '../../model/position.ts'
 import type { WriteStage } from '../../model/panels/write-stages.ts'
 import type { RunWithPosition } from './run-at-moment.ts'
+import { RequestLife } from '../request-life.ts'
 
 /** How far past the playhead a write is followed, in simulated microseconds. This outlasts a client's default timeout. */
 const HORIZON_MICROS = 8_000_000
@@ -15,22 +16,20 @@ export function buildWriteStages({ run, at }: RunWithPosition, request: number):
   for (const from of [at.at, run.history.requestTimes.get(request) ?? 0]) {
     const { trace } = run.peek(posAtEndOfInstant(from + HORIZON_MICROS))
     const sent = findLastEvent(trace, 'client-sent', (event) => event.request === request)
-    if (sent !== null && sent.id >= trace.firstRetainedId) return followRequest(trace, sent)
+    if (sent === null || sent.id < trace.firstRetainedId) continue
+    const life = new RequestLife(request)
+    for (let id = sent.id; id < trace.length; id++) life.observe(trace.at(id))
+    return listWriteStages(life, sent)
   }
   return []
 }
 
-function followRequest(trace: PastEvents, sent: TraceEventOf<'client-sent'>): readonly WriteStage[] {
-  const { request } = sent
-  const appended = findNext(trace, sent, 'appended', ({ entries }) =>
-    entries.some(({ asked }) => asked?.request === request),
-  )
-  const summary = appended?.entries.find(({ asked }) => asked?.request === request)
-  const entry = summary === undefined ? null : { index: summary.index, term: summary.term }
-  const done = findNext(trace, sent, 'client-done', (event) => event.request === request)
+function listWriteStages(life: RequestLife, sent: TraceEventOf<'client-sent'>): readonly WriteStage[] {
+  const entry = life.entry && { index: life.entry.index, term: life.entry.term }
+  const done = life.find('client-done')
   const stages = [
     ...toStage('sent', sent, null, sent.to),
-    ...(appended === undefined || entry === null ? [] : followEntry(trace, appended, entry)),
+    ...(entry === null ? [] : listEntryStages(life, entry)),
     ...toStage(done?.status === 'ok' ? 'answered' : 'failed', done, entry, sent.to),
   ].sort((a, b) => comparePos(a.pos, b.pos))
   const last = stages.at(-1) as WriteStage
@@ -40,56 +39,27 @@ function followRequest(trace: PastEvents, sent: TraceEventOf<'client-sent'>): re
   return [...stages, { ...last, stage: entry === null ? 'unlogged' : 'pending' }]
 }
 
-function followEntry(
-  trace: PastEvents,
-  appended: TraceEventOf<'appended'>,
-  entry: TermAndIndex,
-): readonly WriteStage[] {
-  const { index, term } = entry
-  const leader = appended.member
+function listEntryStages(life: RequestLife, entry: TermAndIndex): readonly WriteStage[] {
   // Only the leader that created the entry replicates it in its term.
-  const ack = findNext(
-    trace,
-    appended,
-    'sent',
-    (m) => m.type === 'MsgAppResp' && !m.reject && m.term === term && m.index >= index,
-  )
-  const crash = findNext(trace, appended, 'crashed', ({ member }) => member === leader)
-  const synced = findNext(
-    trace,
-    appended,
-    'synced',
-    ({ member, durable }) => member === leader && durable >= index,
-  )
+  const ack = life.find('sent', ({ type, term }) => type === 'MsgAppResp' && term === entry.term)
+  const crashId = life.find('crashed')?.id ?? Infinity
+  const synced = life.find('synced', ({ member, id }) => member === life.entry?.leader && id < crashId)
   const logged = [
-    ...toStage('appended', appended, entry),
-    ...toStage('synced', (synced?.id ?? 0) < (crash?.id ?? Infinity) ? synced : undefined, entry),
+    ...toStage('appended', life.find('appended'), entry),
+    ...toStage('synced', synced, entry),
     ...toStage('acknowledged', ack, entry, ack?.from),
   ]
-  const committed = findNext(trace, appended, 'committed', ({ leads, to }) => leads && to >= index)
+  const committed = life.find('committed', ({ leads }) => leads)
   if (committed === undefined) return logged
-  if (committed.runs.findLast((run) => run.index <= index)?.term !== term) {
-    const truncated = findNext(
-      trace,
-      committed,
-      'truncated',
-      ({ member, from }) => member === leader && from <= index,
-    )
+  if (life.isReplacedBy(committed)) {
+    const truncated = life.find('truncated', ({ id }) => id > committed.id)
     return [...logged, ...toStage('replaced', truncated ?? committed, entry)]
   }
-  const { member } = committed
-  const applied = findNext(
-    trace,
-    appended,
-    'applied',
-    (event) => event.member === member && event.index === index,
-  )
+  const isOnCommitter = ({ member }: { readonly member: Name }): boolean => member === committed.member
+  const applied = life.find('applied', isOnCommitter)
   // A snapshot commits the backend too.
   const [stored] = (['db-committed', 'snapshot-saved'] as const)
-    .flatMap(
-      (kind) =>
-        findNext(trace, committed, kind, (event) => event.member === member && event.index >= index) ?? [],
-    )
+    .flatMap((kind) => life.find(kind, isOnCommitter) ?? [])
     .sort(comparePos)
   const revision = applied?.change === undefined ? {} : { revision: applied.revision }
   return [
@@ -108,17 +78,4 @@ function toStage(
   member: Name = event !== undefined && 'member' in event ? event.member : '',
 ): readonly WriteStage[] {
   return event === undefined ? [] : [{ stage, pos: { at: event.at, seq: event.seq }, member, entry }]
-}
-
-function findNext<K extends TraceEventKind>(
-  trace: PastEvents,
-  after: TraceEvent,
-  kind: K,
-  matches: (event: TraceEventOf<K>) => boolean,
-): TraceEventOf<K> | undefined {
-  for (let id = after.id + 1; id < trace.length; id++) {
-    const event = trace.at(id)
-    if (event.kind === kind && matches(event as TraceEventOf<K>)) return event as TraceEventOf<K>
-  }
-  return undefined
 }
