@@ -8,8 +8,8 @@ import type { StepCaption } from './captions.ts'
 import type { Emphasis } from '../frames/emphasis.ts'
 
 /**
- * A stretch of a run with one caption and one view. Stories, demos, the tour and planned actions all consist of steps, and
- * the step player (web/session/player) plays them. A fraction in a time is the phase of that instant's hold.
+ * A stretch of a run with one caption and one view. Stories, demos, the tour, planned actions and followed writes all
+ * consist of steps, and the step player (web/session/player) plays them. A fraction in a time is the phase of that instant's hold.
  */
 export interface Step {
   /** The run to load, or null for the one on screen. */

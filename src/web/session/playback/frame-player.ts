@@ -35,7 +35,7 @@ export interface PlaybackDirection {
   /** The time at which the playhead stops, whose fraction is the phase of a hold. */
   readonly until: number
   /** `inside` holds only while a member is open, for a story, which has its own stops. */
-  readonly holds: 'motion' | 'inside'
+  readonly holds: 'all' | 'motion' | 'inside'
 }
 
 /** If the main playhead is further than this beyond the simulated time, seek instead of playing to catch up. */

@@ -13,6 +13,7 @@ import type { StepCaption } from '../../../model/steps/captions.ts'
 import type { DemoId } from '../../../model/steps/demos.ts'
 import type { Step } from '../../../model/steps/step.ts'
 import type { PlaybackSpeed } from '../../../playback/playhead.ts'
+import type { WriteStage } from '../../../model/panels/write-stages.ts'
 
 /** The steps to play, and what they belong to. */
 export type StepSequence = { readonly steps: readonly Step[] } &
@@ -21,6 +22,8 @@ export type StepSequence = { readonly steps: readonly Step[] } &
     | { readonly kind: 'story' }
     /** The waits of a planned action, such as adding a member. Playback continues after them. */
     | { readonly kind: 'action' }
+    /** A followed write. Each of its stages is a still frame, and the steps have the same order. */
+    | { readonly kind: 'write'; readonly stages: readonly WriteStage[] }
     | {
         readonly kind: 'demo'
         readonly id: DemoId
@@ -80,7 +83,7 @@ const NAVIGATION = {
 } as const
 
 /**
- * State machine that plays the steps of stories, demos, the tour and planned actions. `step-player.ts` provides the side
+ * State machine that plays the steps of stories, demos, the tour, planned actions and followed writes. `step-player.ts` provides the side
  * effects: `seek` shows the end of a step, `rewind` its start, `play` resolves to whether it reached the end, and `watch`
  * reports what the user does while a step rests.
  */
@@ -107,6 +110,7 @@ export const stepMachine = setup({
     /** At a fixed speed, a demo's captions could not be read. */
     overridesDemo: ({ context, event }) =>
       context.sequence?.kind === 'demo' && event.type === 'SPEED' && event.speed !== 'auto',
+    isWrite: ({ context }) => context.sequence?.kind === 'write',
     hasPrompt: ({ context: { sequence } }) => sequence?.kind === 'tour' && sequence.prompt !== null,
     /** With reduced motion, every step is a still frame. */
     isMotionReduced: () => false,
@@ -182,6 +186,7 @@ export const stepMachine = setup({
         ...NAVIGATION,
         NEXT: { guard: 'hasNext', target: 'rewinding', actions: 'advance' },
         RESUME: [
+          { guard: 'isWrite', target: 'closed' },
           { guard: 'hasNext', target: 'rewinding', actions: 'resume' },
           { guard: 'hasPrompt', target: 'rewinding' },
           { target: 'closed' },

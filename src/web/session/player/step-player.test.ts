@@ -1,4 +1,5 @@
 import { afterEach, expect, test } from 'vitest'
+import { waitFor } from 'xstate'
 
 import { createTestRecording } from '../../../../tests/support/runs.ts'
 import { driveSession, type SessionDriver } from '../../../../tests/support/session-driver.ts'
@@ -6,6 +7,7 @@ import type { Step } from '../../../model/steps/step.ts'
 import { selectPlaybackMode } from '../machines/modes.ts'
 import { selectDemo, type StepMachineEvent } from './step-machine.ts'
 import { timeBeats } from './step-timing.ts'
+import { followWrite } from './followed-write.ts'
 
 /** Three steps of 1000 simulated microseconds and 200 real milliseconds each. */
 const STEPS = [1000, 2000, 3000].map((until): Step => ({
@@ -52,6 +54,33 @@ test('a demo plays to its last step, and Back, Next, Go, Play and Replay move be
   expect(await restAfter({ type: 'REPLAY' })).toEqual(last)
   session.chooseSpeed(1)
   expect([selectDemo(session.player.getSnapshot()), session.store.getState().view.demo]).toEqual([null, null])
+})
+
+test('a followed write shows each stage in its view, survives a seek, and ends on Play or an action', async () => {
+  const request = { verb: 'put', key: 'a', value: '1' } as const
+  const input = { kind: 'client', client: 'you', request, to: ['n1'] } as const
+  const at = { at: 3_000_000, seq: 0 }
+  const recording = createTestRecording([{ pos: at, input }], 1, 1, { workload: 0 })
+  driver = await driveSession({ recording, at })
+  const { session } = driver
+  const { player, store } = session
+  const rest = () => waitFor(player, (now) => now.matches('resting'))
+
+  await followWrite(session, 1)
+  const { sequence } = (await rest()).context
+  expect([store.getState().view.inside, store.getState().view.selection]).toEqual([null, null])
+  await session.seek({ at: 2_000_000, seq: 0 })
+  player.send({ type: 'GO', index: 1 })
+  await rest()
+  expect(store.getState().view).toMatchObject({ inside: 'n1', selection: { kind: 'entry' } })
+  expect(store.getState().moment?.pos).toEqual(sequence?.steps[1]?.to)
+  session.play()
+  expect(player.getSnapshot().value).toBe('closed')
+
+  await followWrite(session, 1)
+  await rest()
+  await session.act({ kind: 'crash', member: 'n1' })
+  expect(player.getSnapshot().value).toBe('closed')
 })
 
 test('a beat keeps its pace within its limits, and all beats stretch until the caption can be read', () => {

@@ -27,6 +27,9 @@ const MIN_REMAINING_MS = 900
 /** A smaller relative change of speed is ignored, because each change sends the paint worker a new clip. */
 const SPEED_TOLERANCE = 0.05
 
+/** The holds of each kind of sequence. A followed write has those of free play. */
+const HOLDS = { story: 'inside', action: 'motion', demo: 'motion', tour: 'motion', write: 'all' } as const
+
 /** Creates the step machine with its side effects. This is the only module that sets the playback speed. */
 export function createStepPlayer(
   store: StoreApi<AppState>,
@@ -51,7 +54,7 @@ export function createStepPlayer(
   const prepare = async (active: ActiveStep, signal: AbortSignal): Promise<void> => {
     const { sequence } = active
     if (opened?.sequence !== sequence) opened = { sequence, run: identifyRun(store.getState()) }
-    frames.direct({ until: frames.clock().at, holds: sequence.kind === 'story' ? 'inside' : 'motion' })
+    frames.direct({ until: frames.clock().at, holds: HOLDS[sequence.kind] })
     // A story sets its view after it has started this move, and no state may change during a transition.
     await Promise.resolve()
     if (sequence.kind !== 'story' && !signal.aborted)
@@ -164,8 +167,12 @@ export function createStepPlayer(
     const unsubscribe = store.subscribe(() => {
       // Opening a member may move the playhead within its instant.
       const hasMoved = isStory ? comparePos(frames.pos(), here) !== 0 : frames.pos().at !== here.at
-      if (hasMoved || hasRunChanged()) send({ type: 'CLOSE' })
+      // The user may look around a stage of a write, and then go on to the next.
+      if ((hasMoved && sequence.kind !== 'write') || hasRunChanged()) send({ type: 'CLOSE' })
     })
+    // Play may have been pressed on the way here.
+    if (sequence.kind === 'write' && selectPlaybackMode(modes.getSnapshot()) === 'playing')
+      send({ type: 'RESUME' })
     const subscription = modes.subscribe((now) => {
       if (selectPlaybackMode(now) !== 'playing') return
       // An action resumes playback too.

@@ -10,6 +10,7 @@ import {
   useUiModeSelector,
   useSession,
   useReaderWord,
+  useStepSelector,
 } from '../../session/session-context.tsx'
 import { comparePos } from '../../../model/position.ts'
 import type { AppState } from '../../session/store/app-state.ts'
@@ -25,7 +26,7 @@ import { ShowBytesLink } from './ShowBytesLink.tsx'
 import styles from './CaptionBar.module.css'
 import { splitCaption } from './split-caption.ts'
 import { useCaption } from './use-caption.ts'
-import { useFollowedWrite } from './use-followed-write.ts'
+import { FollowWriteLink } from './FollowWriteLink.tsx'
 import { LookInsideLink } from '../stage/ViewTabs.tsx'
 import { KEYMAP } from '../../session/keymap.ts'
 import { useShortcuts } from '../kit/use-shortcuts.ts'
@@ -60,7 +61,7 @@ export function CaptionBar() {
   const toggle = (event: typeof explainable): void =>
     isOpen ? why.close() : event !== null ? why.open({ kind: 'event', event }) : undefined
   useShortcuts(KEYMAP, () => ({ toggleWhyCard: () => toggle(explainable ?? last) }))
-  const { followed, follow } = useFollowedWrite(caption.event)
+  const isFollowing = useStepSelector(({ context }) => context.sequence?.kind === 'write')
   return (
     <section
       className={styles.captionBar}
@@ -88,7 +89,7 @@ export function CaptionBar() {
             </span>
           </p>
           <div className={styles.links}>
-            {followed !== null && <WriteStepper write={followed} />}
+            {isFollowing && <WriteStepper />}
             {explainable !== null && (
               <button
                 type="button"
@@ -101,14 +102,10 @@ export function CaptionBar() {
               </button>
             )}
             <LookInsideLink className={`${controls.link} ${styles.why}`} />
-            {followed === null && follow !== null && (
-              <button type="button" className={`${controls.link} ${styles.why}`} onClick={follow}>
-                {t('why.follow')}
-              </button>
-            )}
+            {!isFollowing && <FollowWriteLink event={caption.event} />}
             <ShowBytesLink event={caption.event ?? undefined} />
             <RemoveMemberButton />
-            {isViolation ? <ViolationActions /> : followed === null && <NoteLine />}
+            {isViolation ? <ViolationActions /> : !isFollowing && <NoteLine />}
           </div>
         </div>
       )}

@@ -3,14 +3,19 @@ import { useRef } from 'react'
 import { useT } from '../kit/use-t.ts'
 import controls from '../kit/controls.module.css'
 import styles from './CaptionBar.module.css'
-import type { FollowedWrite } from './use-followed-write.ts'
 import { useBorrowedFocus } from '../kit/use-borrowed-focus.ts'
 import { KEYMAP } from '../../session/keymap.ts'
 import { useShortcuts, isTargetIn } from '../kit/use-shortcuts.ts'
+import { useSession, useStepSelector } from '../../session/session-context.tsx'
 
-/** Steps through the stages of one write with buttons or the arrow keys. Escape closes it. */
-export function WriteStepper({ write: { stages, current, goTo, close } }: { readonly write: FollowedWrite }) {
+/** Moves the step player through the stages of a followed write, with buttons or the arrow keys. Escape closes it. */
+export function WriteStepper() {
   const t = useT('why')
+  const { player } = useSession()
+  const { sequence, index: current } = useStepSelector(({ context }) => context)
+  const stages = sequence?.kind === 'write' ? sequence.stages : []
+  const goTo = (index: number): void => player.send({ type: 'GO', index })
+  const close = (): void => player.send({ type: 'CLOSE' })
   const next = useRef<HTMLButtonElement>(null)
   useBorrowedFocus(next)
   useShortcuts(KEYMAP, (event) =>

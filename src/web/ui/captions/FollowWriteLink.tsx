@@ -1,69 +1,29 @@
-import { useState } from 'react'
-
 import type { TraceEvent } from '../../../model/events/trace.ts'
 import { termAtIndex } from '../../../model/frames/term-at-index.ts'
 import { WORKLOAD_CLIENT_NAME } from '../../../model/input/client-name.ts'
-import type { WriteStage } from '../../../model/panels/write-stages.ts'
-import { selectPlaybackMode } from '../../session/machines/modes.ts'
-import { useApp, useSession, useUiModeSelector } from '../../session/session-context.tsx'
+import { useApp, useSession } from '../../session/session-context.tsx'
 import type { AppState } from '../../session/store/app-state.ts'
 import { entryIndexTermKey } from '../../session/store/entry-store.ts'
+import controls from '../kit/controls.module.css'
+import { useT } from '../kit/use-t.ts'
+import styles from './CaptionBar.module.css'
+import { followWrite } from '../../session/player/followed-write.ts'
 
-/** A write whose stages the user steps through. */
-export interface FollowedWrite {
-  readonly stages: readonly WriteStage[]
-  readonly current: number
-  /** Seeks to the stage with this index in the view that shows it best. Does nothing if there is none. */
-  readonly goTo: (index: number) => void
-  readonly close: () => void
-}
-
-const STORAGE_STAGES: ReadonlySet<WriteStage['stage']> = new Set([
-  'appended',
-  'synced',
-  'applied',
-  'stored',
-] as const)
-
-/**
- * Returns the write that is being followed, and a function that starts following the selected entry or else the write that
- * the captioned event is about. Either is null if there is none. Playing or changing the run ends the following.
- */
-export function useFollowedWrite(captioned: TraceEvent | null): {
-  readonly followed: FollowedWrite | null
-  readonly follow: (() => void) | null
-} {
+/** Offers to follow the selected entry, or else the write that the captioned event is about. Renders nothing if there is none. */
+export function FollowWriteLink({ event }: { readonly event: TraceEvent | null }) {
+  const t = useT('why')
   const session = useSession()
-  const request = useApp((state) => selectWriteRequest(state, captioned))
-  const runKey = useApp(({ run }) => `${run.recording?.seed} ${run.recording?.inputs.length}`)
-  const isPlaying = useUiModeSelector(selectPlaybackMode) === 'playing'
-  const [state, setState] = useState<(Pick<FollowedWrite, 'stages' | 'current'> & { runKey: string }) | null>(
-    null,
+  const request = useApp((state) => selectWriteRequest(state, event))
+  if (request === null) return null
+  return (
+    <button
+      type="button"
+      className={`${controls.link} ${styles.why}`}
+      onClick={() => void followWrite(session, request)}
+    >
+      {t('follow')}
+    </button>
   )
-  if (state !== null && (isPlaying || state.runKey !== runKey)) setState(null)
-
-  const show = async (stages: readonly WriteStage[], current: number): Promise<void> => {
-    const step = stages[current]
-    if (step === undefined) return
-    const { stage, pos, member, entry } = step
-    setState({ stages, current, runKey })
-    session.lookInside(STORAGE_STAGES.has(stage) ? member : null)
-    session.select(entry === null ? null : { kind: 'entry', member, ...entry })
-    await session.seek(pos)
-  }
-  const follow = async (request: number): Promise<void> => {
-    session.pause()
-    const response = await session.queryPanel({ about: 'write', request })
-    if (response.ok) await show(response.value.view.stages, 0)
-  }
-  return {
-    followed: state && {
-      ...state,
-      goTo: (index) => void show(state.stages, index),
-      close: () => setState(null),
-    },
-    follow: request === null ? null : () => void follow(request),
-  }
 }
 
 const WRITES: ReadonlySet<string> = new Set(['put', 'del', 'delete', 'txn'])
