@@ -17,6 +17,7 @@ import { getStoryCaptionAt } from '../../src/web/session/machines/story-state.ts
 import { routeToStoryPage } from '../../src/web/session/pages.ts'
 import { until } from '../support/until.ts'
 import { createTestRecording } from '../support/runs.ts'
+import { driveSession } from '../support/session-driver.ts'
 
 const open: Session[] = []
 afterEach(() => {
@@ -72,6 +73,25 @@ test('a scene opens at its first step, moves with Next and Back, and its link fo
   await waitForStep(session)
   expect(now(session).context.step).toBe(0)
   expectShown(session)
+})
+
+test('Replay goes back to the previous step and plays to the same moment again', async () => {
+  const driver = await driveSession({ play: false })
+  const { session } = driver
+  open.push(session)
+  session.story.send({ type: 'OPEN', source: { kind: 'scene', id: 'leader-failover' } })
+  await waitForStep(session)
+  const start = session.playhead()
+  session.story.send({ type: 'GO', step: 1 })
+  await waitForStep(session)
+  const [end, hash] = [session.playhead(), session.traceHash()]
+  expect(end).toBeGreaterThan(start)
+
+  session.story.send({ type: 'REPLAY' })
+  await driver.playUntil(() => session.player.getSnapshot().matches('playing'))
+  expect(session.playhead()).toBe(start)
+  await driver.playUntil(() => now(session).matches('here'))
+  expect([session.playhead(), session.traceHash()]).toEqual([end, hash])
 })
 
 test('a quiz question waits, its answer plays the deciding moment, and Back asks it again', async () => {

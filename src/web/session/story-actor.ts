@@ -12,6 +12,7 @@ import {
   type StoryActor,
   type StoryMachineEvent,
   type StoryAdvanceResult,
+  type StoryPlayRequest,
 } from './machines/story-machine.ts'
 import { getStoryCaptionAt, type LoadedStory, type StoryMoment } from './machines/story-state.ts'
 import type { FramePlayer } from './playback/frame-player.ts'
@@ -26,7 +27,7 @@ const MAX_STEP_PLAYBACK_MS = { cluster: 7000, inside: 11_000 }
 /** The same for a wait within a step of a recorded session. A shorter one plays in real time. */
 const MAX_IDLE_MS = 3000
 /** The states in which a story is at one of its steps or on the way to one. */
-const NARRATED_STATES = ['seeking', 'here', 'rewinding', 'playing'] as const
+const NARRATED_STATES = ['seeking', 'here', 'playing'] as const
 
 /**
  * Creates the story actor with its side effects: simulating pages in the worker, and handing each step to the step
@@ -40,9 +41,9 @@ export function createStoryActor(
   client: WorkerClient,
   player: StepActor,
 ): StoryActor {
-  /** Has the player show or play the way to a moment. Resolves to whether it rests there. */
+  /** Has the player show a moment, or play or replay the way to it. Resolves to whether it rests there. */
   const goTo = async (
-    type: 'OPEN' | 'SHOW',
+    how: 'show' | 'play' | 'replay',
     { run: { recording }, pos, from, idle = [] }: StoryMoment,
     signal: AbortSignal,
   ): Promise<boolean> => {
@@ -61,17 +62,19 @@ export function createStoryActor(
       kind: 'story',
       steps: [{ recording, from: from ?? pos, to: pos, beats, caption: null, view: null }],
     } as const
-    player.send({ type, sequence })
+    player.send(
+      how === 'show' ? { type: 'SHOW', sequence } : { type: 'OPEN', sequence, rewinds: how === 'replay' },
+    )
     const isOver = (now: StepMachineState): boolean =>
       now.context.sequence !== sequence || now.matches('resting')
     return (await waitFor(player, isOver, { signal })).context.sequence === sequence
   }
 
-  const walk = async (moment: StoryMoment, signal: AbortSignal): Promise<StoryAdvanceResult> => {
-    const { pos, from } = moment
+  const playTo = async (moment: StoryPlayRequest, signal: AbortSignal): Promise<StoryAdvanceResult> => {
+    const { pos, from, isReplay } = moment
     const { motion, embed } = store.getState().view
     const isStill = from === null || comparePos(from, pos) >= 0 || motion === 'reduced'
-    if (!(await goTo(isStill ? 'SHOW' : 'OPEN', moment, signal))) return 'left'
+    if (!(await goTo(isStill ? 'show' : isReplay ? 'replay' : 'play', moment, signal))) return 'left'
     // An embed's steps are short, so a quick press of Next there is meant as Next.
     return isStill || embed !== null ? 'shown' : 'played'
   }
@@ -102,8 +105,10 @@ export function createStoryActor(
       },
       actors: {
         load: fromPromise<LoadedStory, StoryLoadRequest>(({ input }) => stage(input)),
-        seek: fromPromise<unknown, StoryMoment>(({ input, signal }) => goTo('SHOW', input, signal)),
-        playTo: fromPromise<StoryAdvanceResult, StoryMoment>(({ input, signal }) => walk(input, signal)),
+        seek: fromPromise<unknown, StoryMoment>(({ input, signal }) => goTo('show', input, signal)),
+        playTo: fromPromise<StoryAdvanceResult, StoryPlayRequest>(({ input, signal }) =>
+          playTo(input, signal),
+        ),
         watchPlayhead: fromCallback<StoryMachineEvent, StoryMoment>(({ sendBack }) => {
           const subscription = player.subscribe((now) => {
             if (!now.matches('resting')) sendBack({ type: 'DIVERGE' })

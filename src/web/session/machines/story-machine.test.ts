@@ -2,8 +2,13 @@ import { expect, test } from 'vitest'
 import { createActor, fromPromise, SimulatedClock, waitFor } from 'xstate'
 
 import { playBuiltInStory } from '../../../../tests/support/play-story.ts'
-import { storyMachine, type StoryLoadRequest, type StoryAdvanceResult } from './story-machine.ts'
-import type { LoadedStory, StoryMoment } from './story-state.ts'
+import {
+  storyMachine,
+  type StoryLoadRequest,
+  type StoryAdvanceResult,
+  type StoryPlayRequest,
+} from './story-machine.ts'
+import type { LoadedStory } from './story-state.ts'
 
 const SCENE: LoadedStory = {
   source: { kind: 'scene', id: 'single-server' },
@@ -18,7 +23,7 @@ async function startAtSecondStep(how: StoryAdvanceResult) {
     storyMachine.provide({
       actors: {
         load: fromPromise<LoadedStory, StoryLoadRequest>(() => Promise.resolve(SCENE)),
-        playTo: fromPromise<StoryAdvanceResult, StoryMoment>(() => Promise.resolve(how)),
+        playTo: fromPromise<StoryAdvanceResult, StoryPlayRequest>(() => Promise.resolve(how)),
       },
     }),
     { clock },

@@ -67,6 +67,11 @@ export type StoryMachineEvent =
  */
 export type StoryAdvanceResult = 'played' | 'shown' | 'left'
 
+/** Request to play up to a moment: from the playhead or, for a replay, from the moment's `from`. */
+export interface StoryPlayRequest extends StoryMoment {
+  readonly isReplay: boolean
+}
+
 /** Request to load and simulate a story, with its options. */
 export interface StoryLoadRequest extends Pick<StoryMachineContext, 'settings' | 'resumes' | 'step'> {
   readonly source: StoryUrlRef
@@ -116,7 +121,7 @@ export const storyMachine = setup({
       Promise.reject(new Error('the story actor must provide this actor')),
     ),
     seek: fromPromise<unknown, StoryMoment>(() => Promise.resolve()),
-    playTo: fromPromise<StoryAdvanceResult, StoryMoment>(() => Promise.resolve('shown')),
+    playTo: fromPromise<StoryAdvanceResult, StoryPlayRequest>(() => Promise.resolve('shown')),
     watchPlayhead: fromCallback<StoryMachineEvent, StoryMoment>(() => undefined),
     checkGoal: fromCallback<StoryMachineEvent, LoadedStory>(() => undefined),
   },
@@ -233,7 +238,7 @@ export const storyMachine = setup({
     },
     /** Loading failed. If an adjustable setting was rejected, it can be set again. */
     failed: { on: { SET: ASSIGNMENT_TRANSITIONS.SET } },
-    /** Seeking to the current step's moment. */
+    /** Waiting for the step player to show the current step's moment. */
     seeking: {
       invoke: {
         src: 'seek',
@@ -253,28 +258,20 @@ export const storyMachine = setup({
           { guard: 'isFresh', actions: 'settle' },
           { guard: 'hasNext', target: 'playing', actions: 'advance' },
         ],
-        REPLAY: { guard: 'canReplay', target: 'rewinding' },
-        REPLAY_FROM: { target: 'rewinding', actions: 'advanceFrom' },
+        REPLAY: { guard: 'canReplay', target: 'playing' },
+        REPLAY_FROM: { target: 'playing', actions: 'advanceFrom' },
         ANSWER: { guard: 'hasAnswer', target: 'playing', actions: 'choose' },
         DIVERGE: 'diverged',
       },
     },
-    /** Seeking back to where playback of the step or answer starts. */
-    rewinding: {
-      invoke: {
-        src: 'seek',
-        input: ({ context }) => {
-          const storyStep = getStoryMoment(context)
-          return { ...storyStep, pos: storyStep.from ?? storyStep.pos }
-        },
-        onDone: 'playing',
-      },
-    },
-    /** Playing toward the current step's moment. */
+    /** Waiting for the step player to play up to the current step's moment. */
     playing: {
       invoke: {
         src: 'playTo',
-        input: ({ context }) => getStoryMoment(context),
+        input: ({ context, event }) => ({
+          ...getStoryMoment(context),
+          isReplay: event.type === 'REPLAY' || event.type === 'REPLAY_FROM',
+        }),
         onDone: [
           {
             guard: ({ event }) => event.output !== 'left',
@@ -328,7 +325,7 @@ export function isStoryLoading(snapshot: StoryMachineState): boolean {
 
 /** Returns whether a story is on its way to a step, so the displayed moment may still be from another run. */
 export function isStoryMoving(snapshot: StoryMachineState): boolean {
-  return isStoryLoading(snapshot) || snapshot.matches('rewinding') || snapshot.matches('playing')
+  return isStoryLoading(snapshot) || snapshot.matches('playing')
 }
 
 /** Resolves once the opened story is displayed or has failed. */

@@ -37,8 +37,18 @@ export type StepSequence = { readonly steps: readonly Step[] } &
 
 /** Events of the step machine. See the diagram in `docs/modes.md`. */
 export type StepMachineEvent =
-  /** Plays a sequence from step `index`, by default the first, or with `SHOW` goes straight to the end of that step. */
-  | { readonly type: 'OPEN' | 'SHOW'; readonly sequence: StepSequence; readonly index?: number }
+  /**
+   * Plays a sequence from step `index`, by default the first. A story or an action plays on from the playhead, unless `rewinds`
+   * is set.
+   */
+  | {
+      readonly type: 'OPEN'
+      readonly sequence: StepSequence
+      readonly index?: number
+      readonly rewinds?: boolean
+    }
+  /** Goes straight to the end of step `index`, by default the first. */
+  | { readonly type: 'SHOW'; readonly sequence: StepSequence; readonly index?: number }
   /** Keeps the current step on screen while the worker plans the next sequence. `OPEN` or `CLOSE` follows. */
   | { readonly type: 'PLAN' }
   /** Plays the next step. During playback, skips the rest of the current one. */
@@ -102,7 +112,7 @@ export const stepMachine = setup({
       event.type === 'GO' && context.sequence?.steps[event.index] !== undefined,
     continues: ({ context }) => context.isAutoplay && !isAtLastStep(context),
     startsAtPlayhead: ({ event }) =>
-      event.type === 'OPEN' && ['story', 'action'].includes(event.sequence.kind),
+      event.type === 'OPEN' && event.rewinds !== true && ['story', 'action'].includes(event.sequence.kind),
     /** An action and the tour lead into free play. */
     endsInFreePlay: ({ context: { sequence }, context }) =>
       isAtLastStep(context) &&
