@@ -7,7 +7,7 @@ import type { Texts } from '../../i18n/texts.ts'
  *
  * The focused widget, such as a slider, gets a key after the `OVERRIDING_SCOPES` and before all others.
  */
-export const KEY_SCOPES = ['presentation', 'write', 'story', 'demo', 'stage', 'why-card', 'page'] as const
+const KEY_SCOPES = ['presentation', 'write', 'story', 'demo', 'stage', 'why-card', 'page'] as const
 export type KeyScope = (typeof KEY_SCOPES)[number]
 
 /** The scopes that get a key before the focused widget does. A presentation remote must work wherever the focus is. */
