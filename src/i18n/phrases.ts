@@ -1,7 +1,7 @@
 import type { EntrySummary } from '../model/events/trace.ts'
 import { USER_CLIENT_NAME } from '../model/input/client-name.ts'
 import type { TermAndIndex } from '../model/raft-state.ts'
-import { labelKubePut } from '../model/kubernetes/label.ts'
+import { labelKubePut } from '../model/stored-objects.ts'
 import type { LocaleConventions } from './locale.ts'
 import {
   abbreviateLeaseId,

@@ -1,5 +1,5 @@
 import { quorumSize } from '../base/quorum.ts'
-import { toKubeRequest } from '../model/kubernetes/request.ts'
+import { toKubeRequest } from '../features/kubernetes/worker/request.ts'
 import type { TermAndIndex } from '../model/raft-state.ts'
 import {
   codeCaptionValue,

@@ -7,7 +7,7 @@ import { decodeMember } from '../pb/membership.ts'
 import { decodeConfChange, decodeConfChangeV2, entrySize } from '../pb/raftpb-codec.ts'
 import type { Entry } from '../pb/raftpb.ts'
 import type { EntrySummary, EntryKind } from '../../model/events/trace.ts'
-import { nameKubeWrite } from '../../model/kubernetes/label.ts'
+import { nameKubeWrite } from '../../model/stored-objects.ts'
 import { classifyMemberChange } from './membership/membership.ts'
 
 export function encodeV2Put(id: Id64, path: string, value: string): Uint8Array {

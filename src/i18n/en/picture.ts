@@ -1,4 +1,4 @@
-import type { KubeChange } from '../../model/kubernetes/revision.ts'
+import type { KubeChange } from '../../features/kubernetes/worker/revision.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { EntryLabelFields } from '../phrases.ts'
 import { formatEntryLabel, formatInteger, pluralize } from './phrases.ts'

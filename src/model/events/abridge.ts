@@ -1,7 +1,7 @@
 import { shorten } from '../../base/printable-text.ts'
 import type { TraceEvent } from './trace.ts'
 import { isMembershipRequest } from '../input/client-request.ts'
-import { labelKubeKey, maskKubeOutput, maskKubeValue } from '../kubernetes/label.ts'
+import { labelKubeKey, maskKubeOutput, maskKubeValue } from '../stored-objects.ts'
 
 /** The longest key, value or reply text in a frame. Panels query the whole text. */
 export const MAX_FRAME_TEXT = 256

@@ -1,7 +1,7 @@
 import { toBinaryString } from '../../base/binary-string.ts'
 import { encodeUtf8 } from '../../base/bytes.ts'
-import type { KubeRequest } from '../kubernetes/request.ts'
-import type { KubeRevision } from '../kubernetes/revision.ts'
+import type { KubeRequest } from '../../features/kubernetes/worker/request.ts'
+import type { KubeRevision } from '../../features/kubernetes/worker/revision.ts'
 import type { Name } from '../name.ts'
 import type { SimMicros } from '../position.ts'
 

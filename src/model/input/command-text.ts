@@ -1,5 +1,5 @@
 import { toPrintableText } from '../../base/printable-text.ts'
-import { labelKubeKey, maskKubeValue, nameKubeWrite } from '../kubernetes/label.ts'
+import { labelKubeKey, maskKubeValue, nameKubeWrite } from '../stored-objects.ts'
 import type {
   ClientAuthRequest,
   ClientRequest,

@@ -1,6 +1,6 @@
 import type { WatchRequest } from '../input/client-request.ts'
 import type { Name } from '../input/input.ts'
-import type { KubeRevision } from '../kubernetes/revision.ts'
+import type { KubeRevision } from '../../features/kubernetes/worker/revision.ts'
 import type { TermAndIndex } from '../raft-state.ts'
 import type { SimMicros } from '../position.ts'
 import type { ReplyStatus } from '../events/trace.ts'

@@ -33,7 +33,7 @@ import type { Passage as AnyPassage } from './choreography.ts'
 import type { OverviewPose } from './pieces.ts'
 import type { Quadrants } from './quadrants.ts'
 import type { LivePiece, Machine, Passage } from './transitions.ts'
-import { labelKubeKey } from '../../model/kubernetes/label.ts'
+import { labelKubeKey } from '../../model/stored-objects.ts'
 
 const FALL_FADE_OUT: Interval = { from: 0.375, to: 1 }
 const TOKEN_TRAVEL: Interval = { from: 0, to: 0.9 }

@@ -1,5 +1,5 @@
 import type { TraceEvent } from '../../model/events/trace.ts'
-import { isKubeKeyEvent } from '../../model/kubernetes/request.ts'
+import { isKubeKeyEvent } from '../../features/kubernetes/worker/request.ts'
 import { comparePos, posAtEndOfInstant, type SimMicros } from '../../model/position.ts'
 import type { TimeStretch } from '../../model/panels/sequence.ts'
 import type { Recording } from '../../model/recording/recording.ts'

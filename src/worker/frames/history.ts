@@ -6,7 +6,7 @@ import type { SimMicros } from '../../model/position.ts'
 import type { EntryKind, TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
 import { WriteOutcomeIndex } from '../explain/write-outcomes.ts'
 import { LogEntryCatalog } from './entry-catalog.ts'
-import { KubeExchangeLog } from './kube-exchange-log.ts'
+import { KubeExchangeLog } from './exchange-log.ts'
 
 type Lane = Extract<TimelineMarker, { readonly kind: 'lane' }>
 type LaneChange = Partial<Pick<Lane, 'role' | 'term' | 'status'>>

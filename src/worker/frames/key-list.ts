@@ -1,8 +1,8 @@
 import { decodeUtf8 } from '../../base/bytes.ts'
 import type { KvStore } from '../../etcd/mvcc/kv-store.ts'
 import { MAX_LISTED_KEYS, type KeyListView } from '../../model/frames/world.ts'
-import { classifyKubeBackground } from '../../model/kubernetes/key.ts'
-import { maskStoredValue } from '../../model/kubernetes/label.ts'
+import { classifyKubeBackground } from '../../features/kubernetes/worker/key.ts'
+import { maskStoredValue } from '../../model/stored-objects.ts'
 import { MAX_FRAME_TEXT } from '../../model/events/abridge.ts'
 
 /** Maximum number of characters of a key or value to display. */

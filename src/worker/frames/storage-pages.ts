@@ -17,7 +17,7 @@ import {
   type DbSliceView,
 } from '../../model/frames/db-pages.ts'
 import { shorten } from '../../base/printable-text.ts'
-import { labelKubeKey, maskStoredValue } from '../../model/kubernetes/label.ts'
+import { labelKubeKey, maskStoredValue } from '../../model/stored-objects.ts'
 import { formatKey } from './storage-text.ts'
 
 /** A crowded leaf is divided into this many equal parts, and the rows that start in one part share a slice. */

@@ -3,7 +3,7 @@ import type { KvStore } from '../../etcd/mvcc/kv-store.ts'
 import { compareRevisions, type Revision } from '../../etcd/mvcc/revision.ts'
 import type { MvccRevisionRow } from '../../etcd/mvcc/row.ts'
 import type { KeyRange, MvccKeyString } from '../../etcd/mvcc/tree-index.ts'
-import { classifyKubeBackground } from '../../model/kubernetes/key.ts'
+import { classifyKubeBackground } from '../../features/kubernetes/worker/key.ts'
 import {
   REVISION_LIMITS,
   type KeyLane,
@@ -16,7 +16,7 @@ import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { isWorkloadKey } from '../../sim/cluster/workload.ts'
 import { RevisionToEntryLookup } from '../panels/revision-origins.ts'
 import type { RunHistory } from './history.ts'
-import { describeObjectRow, isKubernetesStore, listKeysWithoutEvents } from './kube-objects.ts'
+import { describeObjectRow, isKubernetesStore, listKeysWithoutEvents } from './store-objects.ts'
 import { findRevisionRequest, listWatches, type WithRange } from './revision-requests.ts'
 import { readKeyHistory } from './storage-db.ts'
 import { listIndexedRevisions } from './storage-memory.ts'

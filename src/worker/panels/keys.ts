@@ -22,10 +22,10 @@ import type {
 } from '../../model/panels/keys.ts'
 import type { WatchRequest } from '../../model/input/client-request.ts'
 import type { Name } from '../../model/input/input.ts'
-import { classifyKubeBackground } from '../../model/kubernetes/key.ts'
-import { maskKubeOutput, maskStoredValue } from '../../model/kubernetes/label.ts'
-import { isKubeBackgroundRequest } from '../../model/kubernetes/request.ts'
-import { describeObjectRow, isKubernetesStore } from '../frames/kube-objects.ts'
+import { classifyKubeBackground } from '../../features/kubernetes/worker/key.ts'
+import { maskKubeOutput, maskStoredValue } from '../../model/stored-objects.ts'
+import { isKubeBackgroundRequest } from '../../features/kubernetes/worker/request.ts'
+import { describeObjectRow, isKubernetesStore } from '../frames/store-objects.ts'
 import type { RevisionToEntryLookup } from './revision-origins.ts'
 
 const CHANGES_SHOWN = 6

@@ -6,7 +6,7 @@ import { chromium, type Page } from '@playwright/test'
 import type { BenchResult } from '../../../../bench/engine.ts'
 import { BROWSER_ARGS, findBrowser } from '../../../../tools/find-browser.mjs'
 import { GrpcTestClient } from '../tests/grpc-client.ts'
-import { startServeProcess, type ServeProcess } from '../tests/serve-process.ts'
+import { startServeProcess, type ServeProcess } from '../../../../tests/support/serve-process.ts'
 
 const KEYS = 1000
 const VALUE_BYTES = 100

@@ -10,8 +10,8 @@ import { RecordingPlayer } from '../../../sim/cluster/player.ts'
 import type { QueryHandler } from '../../../worker/query-handler.ts'
 import { MAX_LISTED_REQUESTS, type RemoteRequest, type RemoteRequestList } from '../model/remote-requests.ts'
 import type { ClientRequest } from '../../../model/input/client-request.ts'
-import { isKubeBackgroundRequest } from '../../../model/kubernetes/request.ts'
-import { maskKubeOutput } from '../../../model/kubernetes/label.ts'
+import { isKubeBackgroundRequest } from '../../kubernetes/worker/request.ts'
+import { maskKubeOutput } from '../../../model/stored-objects.ts'
 import type { SeekableRun } from '../../../worker/seekable-run.ts'
 
 /** Simulation steps per query, which bounds how long it delays frames. */

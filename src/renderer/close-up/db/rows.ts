@@ -18,7 +18,7 @@ import { shapeMark, textMark, transformMarks, type Mark } from '../../shared/mar
 import { BASELINE_EMS, estimateTextWidth } from '../../shared/text-width.ts'
 import { opacityOf, PAGE_COLORS, type DbPicture, type LivePiece } from './picture.ts'
 import { formatRevision } from './pieces.ts'
-import { labelKubeKey } from '../../../model/kubernetes/label.ts'
+import { labelKubeKey } from '../../../model/stored-objects.ts'
 import { shorten } from '../../../base/printable-text.ts'
 
 const TOKEN_TRAVEL: Interval = { from: 0, to: 0.8 }

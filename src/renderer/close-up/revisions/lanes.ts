@@ -1,6 +1,6 @@
 import { easeCubicInOut } from 'd3'
 
-import { shortenManager } from '../../../model/kubernetes/revision.ts'
+import { shortenManager } from '../../../features/kubernetes/worker/revision.ts'
 import type { RevisionRow } from '../../../model/frames/revisions.ts'
 import {
   arcPath,

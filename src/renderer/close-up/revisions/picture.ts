@@ -5,7 +5,7 @@ import { blendStates, findPhase, type Blend, type Live } from '../../inside/chor
 import type { MarkItem } from '../../shared/mark.ts'
 import type { CloseUpInput } from '../input.ts'
 import type { Viewpoint } from './grid.ts'
-import { measurePanelHeight } from './kubernetes/terminal.ts'
+import { measurePanelHeight } from '../../../features/kubernetes/renderer/terminal.ts'
 import { REVISIONS_CHOREOGRAPHY, type Phase } from './phases.ts'
 import { isCurrentAt, layoutPieces, type Piece, type PieceKind, type Value } from './pieces.ts'
 import { measureObjectRegions, measureRegions } from './regions.ts'

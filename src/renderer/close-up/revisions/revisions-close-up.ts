@@ -7,7 +7,7 @@ import { estimateTextWidth } from '../../shared/text-width.ts'
 import type { CloseUpInput } from '../input.ts'
 import { measureGrid } from './grid.ts'
 import { noteMarks, resultsMarks } from './gutter.ts'
-import { objectsCloseUpMarks } from './kubernetes/objects-close-up.ts'
+import { objectsCloseUpMarks } from '../../../features/kubernetes/renderer/picture.ts'
 import { barMarks, laneMarks, rowLinkMarks, speckMarks } from './lanes.ts'
 import {
   compactedLabelMarks,

@@ -11,7 +11,7 @@ import {
 } from '../../../../../tests/conformance/programs.ts'
 import { createEtcdEnv } from '../../../../../tests/conformance/real-server.mjs'
 import { scratchDir } from '../../../../../tests/conformance/scratch.ts'
-import { runOnBothClusters, type ClusterUnderTest } from './cluster-pair.ts'
+import { runOnBothClusters, type ClusterUnderTest } from '../../../../../tests/conformance/cluster-pair.ts'
 import { ETCDCTL_SCRIPT, ETCDCTL_SCRIPT_PRELUDE } from './etcdctl-script.ts'
 
 const LINES = ETCDCTL_SCRIPT.split('\n').filter((line) => line !== '')

@@ -7,8 +7,8 @@ import { installBinaryOrSkip } from '../../../../../tests/conformance/install.ts
 import { goModuleBinary, realEtcdBinary } from '../../../../../tests/conformance/programs.ts'
 import { FIRST_FUZZ_SEED } from '../../../../../tests/support/seeds.ts'
 import { defaultPatchRelease } from '../../../../model/releases/releases.ts'
-import { startServeProcess } from '../serve-process.ts'
-import { runOnBothClusters, type ClusterUnderTest } from './cluster-pair.ts'
+import { startServeProcess } from '../../../../../tests/support/serve-process.ts'
+import { runOnBothClusters, type ClusterUnderTest } from '../../../../../tests/conformance/cluster-pair.ts'
 
 const GO_CLIENTS = goModuleBinary('clientv3 and Porcupine', new URL('go-clients', import.meta.url), [
   'build',

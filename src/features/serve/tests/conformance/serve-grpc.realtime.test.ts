@@ -3,7 +3,7 @@ import { test } from 'vitest'
 import { installBinaryOrSkip } from '../../../../../tests/conformance/install.ts'
 import { CONFORMANCE_ETCD_RELEASES, realEtcdBinary } from '../../../../../tests/conformance/programs.ts'
 import { GrpcTestClient, type TestMessage } from '../grpc-client.ts'
-import { runOnBothClusters, type ClusterUnderTest } from './cluster-pair.ts'
+import { runOnBothClusters, type ClusterUnderTest } from '../../../../../tests/conformance/cluster-pair.ts'
 
 const WATCH_TIMEOUT_MS = 60_000
 const MINUS_ONE = 'ffffffffffffffff'

@@ -8,7 +8,7 @@ import { chromiumBinary } from '../../../../../tests/conformance/chromium.ts'
 import { installBinaryOrSkip } from '../../../../../tests/conformance/install.ts'
 import { realEtcdBinary } from '../../../../../tests/conformance/programs.ts'
 import { defaultPatchRelease } from '../../../../model/releases/release-name.ts'
-import { startServeProcess } from '../serve-process.ts'
+import { startServeProcess } from '../../../../../tests/support/serve-process.ts'
 
 const TIMEOUT_MILLIS = 180_000
 const expect = expectSoon.configure({ timeout: TIMEOUT_MILLIS })

@@ -17,7 +17,7 @@ import {
 import { realEtcdBinary } from '../../../../../tests/conformance/programs.ts'
 import { createEtcdEnv } from '../../../../../tests/conformance/real-server.mjs'
 import { scratchDir } from '../../../../../tests/conformance/scratch.ts'
-import { runOnBothClusters, type ClusterUnderTest } from './cluster-pair.ts'
+import { runOnBothClusters, type ClusterUnderTest } from '../../../../../tests/conformance/cluster-pair.ts'
 
 const RUNNER = fileURLToPath(new URL('run_etcd3_tests.py', import.meta.url))
 const VERSION = '0.12.0'

@@ -4,7 +4,7 @@ import { connect, createServer } from 'node:net'
 import { expect, onTestFinished, test } from 'vitest'
 
 import { main } from '../../../../node/cli/main.ts'
-import { startServeProcess } from '../serve-process.ts'
+import { startServeProcess } from '../../../../../tests/support/serve-process.ts'
 import { listenOnLoopback, LOOPBACK_HOST } from '../../node/loopback.ts'
 
 const POLL = { timeout: 60_000 }

@@ -2,11 +2,11 @@ import { useId, type ReactNode } from 'react'
 
 import { bytesToDisplayText, formatKeyForDisplay, truncateMiddle } from '../../../../renderer/shared/key-text.ts'
 import type { KeyRow, KeySpaceView } from '../../../../model/panels/keys.ts'
-import { labelKubeKey } from '../../../../model/kubernetes/label.ts'
+import { labelKubeKey } from '../../../../model/stored-objects.ts'
 import { keyPanelTexts } from '../../../../i18n/keys-texts.ts'
 import { useT } from '../../kit/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
-import { KubeRevisionText } from '../../kit/KubeRevisionText.tsx'
+import { KubeRevisionText } from './ObjectText.tsx'
 import styles from './KeysPanel.module.css'
 
 /** Long keys often differ only at their end, so they are shortened in the middle to this many columns. */

@@ -1,11 +1,11 @@
-import { KUBE_KEY_PREFIX } from '../../../../model/kubernetes/key.ts'
-import { clamp } from '../../../shared/geometry.ts'
-import { elide, fittingLabel } from '../../../inside/parts.ts'
-import { shapeMark, textMark, transformMarks, type Mark } from '../../../shared/mark.ts'
-import { BASELINE_EMS, estimateTextWidth, truncateText } from '../../../shared/text-width.ts'
-import { OBJECT_LABEL_EMS } from '../grid.ts'
-import { laneMarks } from '../lanes.ts'
-import { presenceOf, type LivePiece, type Picture } from '../picture.ts'
+import { KUBE_KEY_PREFIX } from '../worker/key.ts'
+import { clamp } from '../../../renderer/shared/geometry.ts'
+import { elide, fittingLabel } from '../../../renderer/inside/parts.ts'
+import { shapeMark, textMark, transformMarks, type Mark } from '../../../renderer/shared/mark.ts'
+import { BASELINE_EMS, estimateTextWidth, truncateText } from '../../../renderer/shared/text-width.ts'
+import { OBJECT_LABEL_EMS } from '../../../renderer/close-up/revisions/grid.ts'
+import { laneMarks } from '../../../renderer/close-up/revisions/lanes.ts'
+import { presenceOf, type LivePiece, type Picture } from '../../../renderer/close-up/revisions/picture.ts'
 
 /** Draws a lane's line, with the object's kind above its key. A narrow stage or a low lane has room only for the name. */
 export function objectLaneMarks(lane: LivePiece<'lane'>, picture: Picture): readonly Mark[] {

@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest'
 
-import { LANGS } from '../../src/base/lang.ts'
-import { toKubeRequest } from '../../src/model/kubernetes/request.ts'
-import { getStoryInsideView } from '../../src/story/side-view.ts'
-import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
-import { listDrawnItems, type Mark } from '../../src/renderer/shared/mark.ts'
-import { buildStillFrameDrawing } from '../../src/renderer/still-drawing.ts'
-import { firstStoryRun, playBuiltInStory } from '../support/play-story.ts'
-import { drawCloseUp, findTextProblems, STAGES } from '../support/close-up-drawing.ts'
-import { samplePlayback } from '../support/playback-samples.ts'
-import { getStoryStills } from '../support/story-stills.ts'
+import { LANGS } from '../../../../base/lang.ts'
+import { toKubeRequest } from '../../worker/request.ts'
+import { getStoryInsideView } from '../../../../story/side-view.ts'
+import { RecordingPlayer } from '../../../../sim/cluster/player.ts'
+import { listDrawnItems, type Mark } from '../../../../renderer/shared/mark.ts'
+import { buildStillFrameDrawing } from '../../../../renderer/still-drawing.ts'
+import { firstStoryRun, playBuiltInStory } from '../../../../../tests/support/play-story.ts'
+import { drawCloseUp, findTextProblems, STAGES } from '../../../../../tests/support/close-up-drawing.ts'
+import { samplePlayback } from '../../../../../tests/support/playback-samples.ts'
+import { getStoryStills } from '../../../../../tests/support/story-stills.ts'
 
 /** The revisions close-up of a Kubernetes store, on the recordings of the real control plane. */
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { encodeUtf8 } from '../../base/bytes.ts'
+import { encodeUtf8 } from '../../../base/bytes.ts'
 import { classifyKubeBackground, isKubeResourceKey } from './key.ts'
 import { describeKubeRevision } from './revision.ts'
 

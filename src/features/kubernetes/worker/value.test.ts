@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 
-import { concatBytes, encodeUtf8 } from '../../base/bytes.ts'
+import { concatBytes, encodeUtf8 } from '../../../base/bytes.ts'
 import { parseKubeValue } from './value.ts'
-import { encodeProto, type ProtoFieldWriter } from '../../etcd/pb/wire.ts'
+import { encodeProto, type ProtoFieldWriter } from '../../../etcd/pb/wire.ts'
 
 /** Encodes an object as the Kubernetes API server stores it: `k8s\0`, then its type and its raw bytes. */
 function stored(apiVersion: string, kind: string, write: (out: ProtoFieldWriter) => void): Uint8Array {

@@ -1,15 +1,15 @@
 import type { Browser, Page } from '@playwright/test'
 import { gzipSync } from 'node:zlib'
 
-import type { Etcdscope } from '../src/embed/api.d.ts'
-import { DEFAULT_RECORDING } from '../src/model/recording/default-recordings.ts'
-import { decodeSessionRecording, findRecordingName } from '../src/story/recorded-session.ts'
-import { readGuide, readSession } from '../src/node/cli/read-guide.ts'
-import { IS_NIGHTLY_SCALE } from '../tests/support/scale.ts'
-import { serveSite } from './servers.ts'
-import { expect, test } from './site.ts'
-import { goToStep, locateNextButton, waitForStep } from './story-steps.ts'
-import { storyTitle } from './story-title.ts'
+import type { Etcdscope } from '../../../embed/api.d.ts'
+import { DEFAULT_RECORDING } from '../../../model/recording/default-recordings.ts'
+import { decodeSessionRecording, findRecordingName } from '../../../story/recorded-session.ts'
+import { readGuide, readSession } from '../../../node/cli/read-guide.ts'
+import { IS_NIGHTLY_SCALE } from '../../../../tests/support/scale.ts'
+import { serveSite } from '../../../../e2e/servers.ts'
+import { expect, test } from '../../../../e2e/site.ts'
+import { goToStep, locateNextButton, waitForStep } from '../../../../e2e/story-steps.ts'
+import { storyTitle } from '../../../../e2e/story-title.ts'
 
 declare const etcdscope: Etcdscope
 

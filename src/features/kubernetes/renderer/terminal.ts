@@ -1,10 +1,10 @@
 /** The size of the panel below the lanes, and the lines of a recorded command in it. */
 import { max } from 'd3'
 
-import type { RecordedCommand } from '../../../../story/recorded-session.ts'
-import type { Frame } from '../../../shared/frame.ts'
-import { truncateText, wrapText } from '../../../shared/text-width.ts'
-import type { CloseUpSpace } from '../../layout.ts'
+import type { RecordedCommand } from '../../../story/recorded-session.ts'
+import type { Frame } from '../../../renderer/shared/frame.ts'
+import { truncateText, wrapText } from '../../../renderer/shared/text-width.ts'
+import type { CloseUpSpace } from '../../../renderer/close-up/layout.ts'
 
 export const PADDING = { x: 12, y: 7 }
 const MAX_COMMAND_LINES = 2

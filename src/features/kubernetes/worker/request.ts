@@ -1,6 +1,6 @@
-import type { TraceEvent, TraceEventOf } from '../events/trace.ts'
-import type { ClientRequest } from '../input/client-request.ts'
-import type { SimMicros } from '../position.ts'
+import type { TraceEvent, TraceEventOf } from '../../../model/events/trace.ts'
+import type { ClientRequest } from '../../../model/input/client-request.ts'
+import type { SimMicros } from '../../../model/position.ts'
 import { classifyKubeBackground, isKubeForegroundKey, isKubeKey, isKubeResourceKey } from './key.ts'
 
 /** A request of the API server about an object or a namespace that is not in the background. */

@@ -1,14 +1,14 @@
 /** The box below the lanes. It shows the selected revision, a story's excerpt of the WAL, or the recorded terminal. */
 import { pairs } from 'd3'
 
-import { isKubeSecretKey } from '../../../../model/kubernetes/key.ts'
-import type { RevisionRow } from '../../../../model/frames/revisions.ts'
-import type { WalExcerpt } from '../../../../story/side-view.ts'
-import { boxPath, clamp } from '../../../shared/geometry.ts'
-import { fittingLabel, shortenFileName } from '../../../inside/parts.ts'
-import { shapeMark, textMark, type Mark } from '../../../shared/mark.ts'
-import { MONO_CHAR_EMS, wrapText } from '../../../shared/text-width.ts'
-import type { Picture } from '../picture.ts'
+import { isKubeSecretKey } from '../worker/key.ts'
+import type { RevisionRow } from '../../../model/frames/revisions.ts'
+import type { WalExcerpt } from '../../../story/side-view.ts'
+import { boxPath, clamp } from '../../../renderer/shared/geometry.ts'
+import { fittingLabel, shortenFileName } from '../../../renderer/inside/parts.ts'
+import { shapeMark, textMark, type Mark } from '../../../renderer/shared/mark.ts'
+import { MONO_CHAR_EMS, wrapText } from '../../../renderer/shared/text-width.ts'
+import type { Picture } from '../../../renderer/close-up/revisions/picture.ts'
 import {
   findCommand,
   layOutCommand,

@@ -1,6 +1,6 @@
 import type { TraceEvent } from '../../model/events/trace.ts'
-import { isKubeForegroundKey } from '../../model/kubernetes/key.ts'
-import { isKubeResponseShown, toKubeRequest } from '../../model/kubernetes/request.ts'
+import { isKubeForegroundKey } from '../../features/kubernetes/worker/key.ts'
+import { isKubeResponseShown, toKubeRequest } from '../../features/kubernetes/worker/request.ts'
 import type { ApiServerView, KubeExchange, RevisionRow } from '../../model/frames/revisions.ts'
 
 /** The number of the latest exchanges among which a write's transaction and a waiting request are looked for. */

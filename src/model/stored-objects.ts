@@ -1,6 +1,6 @@
 /** Short texts for Kubernetes keys and values. They need no decoder, so a first visit can afford them. */
-import { decodeUtf8 } from '../../base/bytes.ts'
-import { isKubeKey, isKubeSecretKey } from './key.ts'
+import { decodeUtf8 } from '../base/bytes.ts'
+import { isKubeKey, isKubeSecretKey } from '../features/kubernetes/worker/key.ts'
 
 const KINDS = `Pod Deployment ReplicaSet StatefulSet DaemonSet Job CronJob ControllerRevision ConfigMap Secret Namespace
   Event Lease ServiceAccount Role RoleBinding ClusterRole ClusterRoleBinding EndpointSlice PersistentVolume CSINode

@@ -6,20 +6,20 @@ import { fileURLToPath } from 'node:url'
 
 import { WebSocket } from 'ws'
 
-import { posAtEndOfInstant, type SimMicros } from '../../src/model/position.ts'
-import type { LiveRunExtension } from '../../src/model/protocol/messages.ts'
-import { recordingToJson } from '../../src/model/recording/recording-json.ts'
-import type { RecordedInput, Recording } from '../../src/model/recording/recording.ts'
-import { compressTextForUrl } from '../../src/model/recording/text-link.ts'
-import { formatStoryError } from '../../src/story/page.ts'
-import type { RecordedCommand, RecordedSession } from '../../src/story/recorded-session.ts'
-import { checkStory } from '../../src/sim/story/check-story.ts'
-import { killChildProcesses, spawnTracked } from '../../tests/conformance/child-processes.mjs'
-import { KUBERNETES_VERSION, kubernetesBinaries } from '../../tests/conformance/programs.ts'
+import { posAtEndOfInstant, type SimMicros } from '../../../model/position.ts'
+import type { LiveRunExtension } from '../../../model/protocol/messages.ts'
+import { recordingToJson } from '../../../model/recording/recording-json.ts'
+import type { RecordedInput, Recording } from '../../../model/recording/recording.ts'
+import { compressTextForUrl } from '../../../model/recording/text-link.ts'
+import { formatStoryError } from '../../../story/page.ts'
+import type { RecordedCommand, RecordedSession } from '../../../story/recorded-session.ts'
+import { checkStory } from '../../../sim/story/check-story.ts'
+import { killChildProcesses, spawnTracked } from '../../../../tests/conformance/child-processes.mjs'
+import { KUBERNETES_VERSION, kubernetesBinaries } from '../../../../tests/conformance/programs.ts'
 import { ControlPlane } from './control-plane.ts'
 import { FIRST_LEADER_LINE, openTerminal, SCENARIOS, type Terminal } from './scenarios.ts'
 
-const CLI_PATH = fileURLToPath(new URL('../../bin/etcdscope.js', import.meta.url))
+const CLI_PATH = fileURLToPath(new URL('../../../../bin/etcdscope.js', import.meta.url))
 const POLL_MILLIS = 50
 const MAX_ATTEMPTS = 5
 
@@ -48,7 +48,7 @@ async function recordForStory(
   name: string,
   recordOnce: () => Promise<RecordedSession>,
 ): Promise<RecordedSession> {
-  const story = readFileSync(new URL(`../../guide/en/${name}.md`, import.meta.url), 'utf8')
+  const story = readFileSync(new URL(`../../../../guide/en/${name}.md`, import.meta.url), 'utf8')
   for (let attempt = 1; ; attempt++) {
     const session = await recordOnce()
     const { fault } = checkStory(story, { seed: 1, readSession: () => session })

@@ -1,5 +1,5 @@
-import { shortenManager, type KubeRevision } from '../../../model/kubernetes/revision.ts'
-import { useT } from './use-t.ts'
+import { shortenManager, type KubeRevision } from '../../../../features/kubernetes/worker/revision.ts'
+import { useT } from '../../kit/use-t.ts'
 
 /** Says what a revision of a Kubernetes object changed, and which field manager wrote it. */
 export function KubeRevisionText({ object: { change, manager } }: { readonly object: KubeRevision }) {

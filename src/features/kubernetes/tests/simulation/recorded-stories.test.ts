@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 
-import { decodeSessionRecording, findRecordingName } from '../../src/story/recorded-session.ts'
-import { readSession } from '../../src/node/cli/read-guide.ts'
-import { playStoryOrThrow } from '../support/play-story.ts'
+import { decodeSessionRecording, findRecordingName } from '../../../../story/recorded-session.ts'
+import { readSession } from '../../../../node/cli/read-guide.ts'
+import { playStoryOrThrow } from '../../../../../tests/support/play-story.ts'
 
 const NAME = 'kubernetes-apply'
 

@@ -8,8 +8,8 @@ import { delimiter, join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { setTimeout as sleep } from 'node:timers/promises'
 
-import { spawnTracked } from '../../tests/conformance/child-processes.mjs'
-import { findFreePorts } from '../../tests/conformance/free-ports.mjs'
+import { spawnTracked } from '../../../../tests/conformance/child-processes.mjs'
+import { findFreePorts } from '../../../../tests/conformance/free-ports.mjs'
 
 const HOST = '127.0.0.1'
 const POLL_MILLIS = 500

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
-import { encodeUtf8 } from '../../base/bytes.ts'
-import { labelKubeKey, maskKubeOutput, maskKubeValue, maskStoredValue } from './label.ts'
+import { encodeUtf8 } from '../base/bytes.ts'
+import { labelKubeKey, maskKubeOutput, maskKubeValue, maskStoredValue } from './stored-objects.ts'
 
 test.each([
   ['/registry/pods/default/web', 'Pod web', 'Pod default/web'],

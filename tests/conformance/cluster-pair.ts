@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util'
 
-import type { InstalledEtcdBuild } from '../../../../../tests/conformance/programs.ts'
-import { RealCluster } from '../../../../../tests/conformance/real-cluster.mjs'
-import { startServeProcess } from '../serve-process.ts'
+import type { InstalledEtcdBuild } from './programs.ts'
+import { RealCluster } from './real-cluster.mjs'
+import { startServeProcess } from '../support/serve-process.ts'
 
 /** The real members are on one machine, so give the simulated ones a fast network too. */
 const LOOPBACK_NETWORK = ['--set', 'latencyMs=1', '--set', 'jitterMs=1']

@@ -1,8 +1,8 @@
 /** The row above the lanes: the API server's clients, the API server, and the etcd members, with the request between them. */
 import { easeCubicInOut, pairs, sum } from 'd3'
 
-import { shortenManager } from '../../../../model/kubernetes/revision.ts'
-import { drawMemberRow } from '../../../figures/member-row.ts'
+import { shortenManager } from '../worker/revision.ts'
+import { drawMemberRow } from '../../../renderer/figures/member-row.ts'
 import {
   boxCenter,
   boxPath,
@@ -13,13 +13,13 @@ import {
   ORIGIN,
   type Box,
   type Point,
-} from '../../../shared/geometry.ts'
-import { factLabel, fadeInOut, fittingLabel, tokenMarks } from '../../../inside/parts.ts'
-import { shapeMark, transformMarks, type Mark } from '../../../shared/mark.ts'
-import { BASELINE_EMS, estimateTextWidth } from '../../../shared/text-width.ts'
-import type { Phase } from '../phases.ts'
-import { findLane, type Picture } from '../picture.ts'
-import { MIN_CONTROL_PLANE_WIDTH } from '../regions.ts'
+} from '../../../renderer/shared/geometry.ts'
+import { factLabel, fadeInOut, fittingLabel, tokenMarks } from '../../../renderer/inside/parts.ts'
+import { shapeMark, transformMarks, type Mark } from '../../../renderer/shared/mark.ts'
+import { BASELINE_EMS, estimateTextWidth } from '../../../renderer/shared/text-width.ts'
+import type { Phase } from '../../../renderer/close-up/revisions/phases.ts'
+import { findLane, type Picture } from '../../../renderer/close-up/revisions/picture.ts'
+import { MIN_CONTROL_PLANE_WIDTH } from '../../../renderer/close-up/revisions/regions.ts'
 import {
   CALLERS,
   findExchange,

@@ -3,9 +3,9 @@ import { decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
 import type { KvStore } from '../../etcd/mvcc/kv-store.ts'
 import type { MvccRevisionRow } from '../../etcd/mvcc/row.ts'
 import type { MvccKeyString } from '../../etcd/mvcc/tree-index.ts'
-import { KUBE_KEY_PREFIX } from '../../model/kubernetes/key.ts'
-import { describeKubeRevision } from '../../model/kubernetes/revision.ts'
-import { parseKubeValue } from '../../model/kubernetes/value.ts'
+import { KUBE_KEY_PREFIX } from '../../features/kubernetes/worker/key.ts'
+import { describeKubeRevision } from '../../features/kubernetes/worker/revision.ts'
+import { parseKubeValue } from '../../features/kubernetes/worker/value.ts'
 import type { RevisionRow } from '../../model/frames/revisions.ts'
 
 /** Every API server creates this Namespace when it starts, and refuses to delete it. */

@@ -1,13 +1,13 @@
 import { chromium } from '@playwright/test'
 import { fileURLToPath } from 'node:url'
 
-import { findRecordingName } from '../src/story/recorded-session.ts'
-import { readGuide } from '../src/node/cli/read-guide.ts'
-import { encodePrebuiltStory, prebuiltStoryPath } from '../src/web/session/prebuilt-story.ts'
-import { playBuiltInStory } from '../tests/support/play-story.ts'
-import { BROWSER_ARGS, findBrowser } from '../tools/find-browser.mjs'
-import { serveStaticFiles } from '../src/node/static-files.ts'
-import type { BenchResult } from './engine.ts'
+import { findRecordingName } from '../../../story/recorded-session.ts'
+import { readGuide } from '../../../node/cli/read-guide.ts'
+import { encodePrebuiltStory, prebuiltStoryPath } from '../../../web/session/prebuilt-story.ts'
+import { playBuiltInStory } from '../../../../tests/support/play-story.ts'
+import { BROWSER_ARGS, findBrowser } from '../../../../tools/find-browser.mjs'
+import { serveStaticFiles } from '../../../node/static-files.ts'
+import type { BenchResult } from '../../../../bench/engine.ts'
 
 const TARGET_MS = 2000
 

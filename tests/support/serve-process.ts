@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
 
-const CLI_PATH = fileURLToPath(new URL('../../../../bin/etcdscope.js', import.meta.url))
+const CLI_PATH = fileURLToPath(new URL('../../bin/etcdscope.js', import.meta.url))
 
 /** `etcdscope serve` in a child process. */
 export interface ServeProcess {

@@ -6,10 +6,10 @@ import {
   realEtcdBinary,
   systemBinary,
 } from '../../../../../tests/conformance/programs.ts'
-import { ControlPlane } from '../../../../../tools/kubernetes/control-plane.ts'
-import { FIRST_LEADER_LINE, openTerminal, SCENARIOS } from '../../../../../tools/kubernetes/scenarios.ts'
+import { ControlPlane } from '../../recorder/control-plane.ts'
+import { FIRST_LEADER_LINE, openTerminal, SCENARIOS } from '../../recorder/scenarios.ts'
 import { defaultPatchRelease } from '../../../../model/releases/release-name.ts'
-import { runOnBothClusters, type ClusterUnderTest } from './cluster-pair.ts'
+import { runOnBothClusters, type ClusterUnderTest } from '../../../../../tests/conformance/cluster-pair.ts'
 
 const CONFLICT = 'Error from server (Conflict)'
 const TIMEOUT = 'TIMED OUT'

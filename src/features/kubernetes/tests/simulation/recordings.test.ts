@@ -1,12 +1,12 @@
 import { readdirSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 
-import { defined } from '../../src/base/assert.ts'
-import { decodeSessionRecording, findRecordingName } from '../../src/story/recorded-session.ts'
-import { readGuide, readSession } from '../../src/node/cli/read-guide.ts'
-import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
-import { InvariantMonitor } from '../../src/sim/cluster/checkers/invariant-monitor.ts'
-import { SCENARIOS } from '../../tools/kubernetes/scenarios.ts'
+import { defined } from '../../../../base/assert.ts'
+import { decodeSessionRecording, findRecordingName } from '../../../../story/recorded-session.ts'
+import { readGuide, readSession } from '../../../../node/cli/read-guide.ts'
+import { RecordingPlayer } from '../../../../sim/cluster/player.ts'
+import { InvariantMonitor } from '../../../../sim/cluster/checkers/invariant-monitor.ts'
+import { SCENARIOS } from '../../recorder/scenarios.ts'
 
 const NAMES = readdirSync(new URL('../../guide/recordings', import.meta.url))
   .map((file) => file.replace(/\.json$/, ''))

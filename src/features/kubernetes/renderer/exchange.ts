@@ -1,11 +1,11 @@
 /** Picks the request that the control plane shows at the playhead, and words it. */
-import { formatSeconds } from '../../../../base/format-seconds.ts'
-import type { KubeRequest } from '../../../../model/kubernetes/request.ts'
-import type { RevisionRow } from '../../../../model/frames/revisions.ts'
-import type { Frame } from '../../../shared/frame.ts'
-import type { Transition } from '../../../inside/choreography.ts'
-import type { Phase } from '../phases.ts'
-import type { Picture } from '../picture.ts'
+import { formatSeconds } from '../../../base/format-seconds.ts'
+import type { KubeRequest } from '../worker/request.ts'
+import type { RevisionRow } from '../../../model/frames/revisions.ts'
+import type { Frame } from '../../../renderer/shared/frame.ts'
+import type { Transition } from '../../../renderer/inside/choreography.ts'
+import type { Phase } from '../../../renderer/close-up/revisions/phases.ts'
+import type { Picture } from '../../../renderer/close-up/revisions/picture.ts'
 import { findCommand } from './terminal.ts'
 
 /** The API server's clients. Any that is not part of the control plane counts as `kubectl`. */
