@@ -62,9 +62,9 @@ export default defineConfig({
   server: { host: '127.0.0.1' },
 })
 
-/** Returns a folder for the chunk of a file in `guide/`, because a story's translations and recording share its name. */
+/** Returns a folder for the chunk of a story or a recording, because a story's translations and recording share its name. */
 function guideFolder(moduleId: string | null): string {
-  return /\/guide\/(\w+\/)[^/]+\.(md|json)\b/.exec(moduleId ?? '')?.[1] ?? ''
+  return /\/(?:guide|features\/[^/]+)\/(\w+\/)[^/]+\.(md|json)\b/.exec(moduleId ?? '')?.[1] ?? ''
 }
 
 /**

@@ -31,14 +31,15 @@ const FEATURE_PARTS = {
   model: ['story', 'model'],
   worker: ['worker', 'model worker'],
   i18n: ['i18n', 'model i18n'],
+  renderer: ['renderer', 'model i18n renderer'],
   web: ['web', 'model i18n web'],
 }
 const REGISTRY = '^src/features/[^/]+$'
-const ENTRY_POINTS = '^src/(web/app|worker|node/cli)/main[.]tsx?$'
+const ENTRY_POINTS = '^src/((web/app|worker|node/cli)/main|node/prerender/site-files)[.]tsx?$'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const anyOf = (names) => `(${names.trim().split(/ +/).join('|')})`
-const pathNot = '[.]test[.]tsx?$|^src/features/[^/]+/(bench|e2e|tests)/'
+const pathNot = '[.]test[.]tsx?$|^src/features/[^/]+/(bench|e2e|recorder|tests)/'
 /** @type {import('dependency-cruiser').IRegularForbiddenRuleType[]} */
 const rules = [
   { name: 'no import cycles, even of types', from: {}, to: { circular: true } },

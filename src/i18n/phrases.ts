@@ -1,7 +1,7 @@
 import type { EntrySummary } from '../model/events/trace.ts'
 import { USER_CLIENT_NAME } from '../model/input/client-name.ts'
 import type { TermAndIndex } from '../model/raft-state.ts'
-import { labelKubePut } from '../model/stored-objects.ts'
+import { labelObjectPut } from '../model/stored-objects.ts'
 import type { LocaleConventions } from './locale.ts'
 import {
   abbreviateLeaseId,
@@ -147,7 +147,7 @@ function formatEntryLabel(entry: EntryLabelFields, words: EntryLabels): string {
   const changes: Readonly<Record<string, string>> = words.change
   switch (entry.kind) {
     case 'put':
-      return labelKubePut(entry.key, entry.value) ?? `${entry.key}=${entry.value}`
+      return labelObjectPut(entry.key, entry.value) ?? `${entry.key}=${entry.value}`
     case 'delete':
       return `del ${entry.key}`
     case 'conf-change':

@@ -4,21 +4,34 @@ import { isStoryPage, type Guide, type GuideLink, type GuidePageInfo } from './g
 import { proseToText, type StoryMarkdownBlock, type StoryListItem } from './page.ts'
 import { parseFrontMatter, parseStoryPage } from './parse-page.ts'
 import { FAQ_PAGE, guidePageNameFromHref, isArticle } from './source.ts'
+import { findRecordingName } from './recorded-session.ts'
 
 const INDEX_PAGE = 'index'
 
-/** Builds the guide from page sources keyed by name. Throws `StorySyntaxError` for invalid front matter. */
-export function buildGuide(lang: Lang, pages: ReadonlyMap<string, string>): Guide {
+/**
+ * Builds the guide from page sources keyed by name. Throws `StorySyntaxError` for invalid front matter.
+ * @param sessions The names of the recorded sessions. A story that replays another is left out, as its feature is gone.
+ */
+export function buildGuide(
+  lang: Lang,
+  pages: ReadonlyMap<string, string>,
+  sessions: readonly string[] = [],
+): Guide {
+  const isAvailable = (name: string): boolean => {
+    const session = findRecordingName(pages.get(name) ?? '')
+    return session === null || sessions.includes(session)
+  }
   const cards = new Map<string, GuidePageInfo>()
   const { introduction, sections } = splitFaq(pages.get(FAQ_PAGE) ?? '')
   for (const [name, text] of pages)
-    if (name !== INDEX_PAGE) cards.set(name, toPageInfo(name, name === FAQ_PAGE ? introduction : text))
+    if (name !== INDEX_PAGE && isAvailable(name))
+      cards.set(name, toPageInfo(name, name === FAQ_PAGE ? introduction : text))
   const groups: { title: string; about: string; links: GuideLink[] }[] = []
   for (const block of blocksOf(pages.get(INDEX_PAGE) ?? '')) {
     const group = groups.at(-1)
     if (block.kind === 'heading') groups.push({ title: proseToText(block.prose), about: '', links: [] })
     else if (block.kind === 'paragraph' && group !== undefined) group.about = proseToText(block.prose)
-    else group?.links.push(...linksIn([block]))
+    else group?.links.push(...linksIn([block]).filter(({ name }) => isAvailable(name)))
   }
   for (const { name, text } of sections.flatMap(({ entries }) => entries))
     cards.set(name, { ...toPageInfo(name, text), about: joinParagraphs(blocksOf(text)) })

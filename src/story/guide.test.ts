@@ -39,3 +39,13 @@ test.each([
   const found = findStoryMarkdown(GUIDE, { kind, id })
   expect(found.ok ? found.value.source : found.error).toEqual(expected)
 })
+
+test('a story whose recorded session is missing is left out, and so is a chapter of such stories', () => {
+  const pages = new Map([
+    ['index', '# Guide\n\n## Recorded\n\n1. [Replay](kubernetes-apply.md)'],
+    ['kubernetes-apply', '---\nrecording: session\n---\n\n# Replay'],
+  ])
+  const [complete, without] = [buildGuide('en', pages, ['session']), buildGuide('en', pages, [])]
+  expect([complete.cards.size, complete.groups.length]).toEqual([1, 1])
+  expect([without.cards.size, without.groups.length]).toEqual([0, 0])
+})

@@ -22,7 +22,12 @@ const PAGE_LOADERS = import.meta.glob<Pages<() => Promise<{ readonly default: st
   { query: '?loaders', import: 'default' },
 )
 
-const SESSIONS = import.meta.glob<RecordedSession>('../../guide/recordings/*.json', { import: 'default' })
+/** The loaders of the features' recorded sessions, by name. */
+const SESSIONS = new Map(
+  Object.entries(
+    import.meta.glob<RecordedSession>('../features/*/recordings/*.json', { import: 'default' }),
+  ).map(([path, load]) => [path.replace(/^.*\/|\.json$/g, ''), load]),
+)
 
 const LOADED = new Map<Lang, Guide>()
 
@@ -34,12 +39,12 @@ export async function loadGuide(lang: Lang): Promise<Guide> {
   // worker parses that.
   const [own, { buildGuide }] = await Promise.all([pagesOf(lang), import('./build-guide.ts')])
   let pages = own
-  let guide = buildGuide(lang, pages)
+  let guide = buildGuide(lang, pages, [...SESSIONS.keys()])
   // Fall back to the other languages for stories that are not translated.
   for (const other of fallbackLangs(lang)) {
     if (guide.groups.every(({ links }) => links.every(({ name }) => pages.has(name)))) break
     pages = new Map([...(await pagesOf(other)), ...pages])
-    guide = buildGuide(lang, pages)
+    guide = buildGuide(lang, pages, [...SESSIONS.keys()])
   }
   LOADED.set(lang, guide)
   return guide
@@ -61,7 +66,7 @@ export async function loadStoryMarkdown(
 
 /** Loads the session that a page replays. Resolves to undefined if it names none, or an unknown one. */
 export async function loadRecordedSession(page: string): Promise<RecordedSession | undefined> {
-  return SESSIONS[`../../guide/recordings/${findRecordingName(page) ?? ''}.json`]?.()
+  return SESSIONS.get(findRecordingName(page) ?? '')?.()
 }
 
 /**

@@ -64,7 +64,7 @@ export interface ParsedStoryPage {
   readonly lang: Lang
   /** The names of the stories to suggest next. */
   readonly next: readonly string[]
-  /** The name of the session in `guide/recordings` that the page replays, or null. */
+  /** The name of the recorded session that the page replays, or null. */
   readonly recording: string | null
   /** The page's content, excluding the title. */
   readonly blocks: readonly StoryMarkdownBlock[]

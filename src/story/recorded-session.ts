@@ -5,7 +5,7 @@ import type { Recording } from '../model/recording/recording.ts'
 import { decompressTextFromUrl } from '../model/recording/text-link.ts'
 import { StorySyntaxError } from './page.ts'
 
-/** A session of real programs on `etcdscope serve`, which a story replays. It is a file in `guide/recordings`. */
+/** A session of real programs on `etcdscope serve`, which a story replays. It is a file in a feature's `recordings` folder. */
 export interface RecordedSession {
   /** The real programs and their version, such as `Kubernetes 1.34.3`. */
   readonly programs: string

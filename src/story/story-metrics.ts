@@ -1,5 +1,4 @@
 import { quorumSize } from '../base/quorum.ts'
-import { toKubeRequest } from '../features/kubernetes/worker/request.ts'
 import type { TermAndIndex } from '../model/raft-state.ts'
 import {
   codeCaptionValue,
@@ -15,6 +14,7 @@ import {
 import type { RunMoment, MemberAtMoment } from './moment.ts'
 import type { StoryEvalContext } from './eval-context.ts'
 import type { PatternSlotValues } from './pattern.ts'
+import { toObjectRequest } from '../model/application.ts'
 
 /** A value that a story can read from its run, in captions (`{term of n3}`) and in conditions (`term of n3 > 2`). */
 export interface StoryMetric {
@@ -153,7 +153,7 @@ export const STORY_METRICS: readonly StoryMetric[] = [
     example: 'failed compares',
     read: ({ moment }) =>
       countCaptionValue(
-        moment.events('client-done').filter((event) => toKubeRequest(event)?.state === 'conflict').length,
+        moment.events('client-done').filter((event) => toObjectRequest(event)?.state === 'conflict').length,
       ),
   },
   {

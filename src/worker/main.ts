@@ -1,9 +1,11 @@
+import * as codecs from '../features/codecs.ts'
 import * as features from '../features/worker.ts'
 import type { MessageFromWorker, MessageToWorker, PostedMessage } from '../model/protocol/messages.ts'
 import type { Recording } from '../model/recording/recording.ts'
 import { WorkerHost } from './host.ts'
 import { collectChunkLoaders } from './chunks.ts'
 import type { WorkerFeature } from './query-handler.ts'
+import { installCodecs } from '../model/application.ts'
 
 /** Schedules simulation slices through a separate channel, so that they run after pending messages from the page. */
 const channel = new MessageChannel()
@@ -19,6 +21,7 @@ function omitRepeatedRecording(report: MessageFromWorker): PostedMessage {
   return report
 }
 
+installCodecs(codecs)
 const host = new WorkerHost({
   post: (report) => self.postMessage(omitRepeatedRecording(report)),
   defer: (callback) => {

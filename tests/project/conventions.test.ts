@@ -19,7 +19,7 @@ const code = files.filter(
   (file) => /\.(ts|tsx|mjs|js|css)$/.test(file) && !file.startsWith('tests/fixtures/'),
 )
 /** A feature's counterparts of the top-level `bench/`, `e2e/` and `tests/`. */
-const FEATURE_TESTS = /^src\/features\/[^/]+\/(bench|e2e|tests)\//
+const FEATURE_TESTS = /^src\/features\/[^/]+\/(bench|e2e|recorder|tests)\//
 const source = code.filter((file) => /^(src|tests\/support)\//.test(file) && !FEATURE_TESTS.test(file))
 const read = (file: string): string => readFileSync(root + file, 'utf8')
 

@@ -1,5 +1,5 @@
 import { buildSync } from 'esbuild'
-import { chmodSync, cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { chmodSync, cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync, existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { brotliCompressSync } from 'node:zlib'
@@ -97,16 +97,30 @@ export function addCliToPackage(folder) {
 }
 
 /**
- * Writes each folder of `guide/` (a language, or the recordings) as one compressed file for `read-guide.ts`, because the
+ * Writes each language of `guide/`, and the features' recordings, as one compressed file for `read-guide.ts`, because the
  * site already has their text.
  * @param {string} target
  */
 function packGuide(target) {
   mkdirSync(target)
-  for (const folder of readdirSync(join(root, 'guide'))) {
-    const source = join(root, 'guide', folder)
-    const files = readdirSync(source).sort()
-    const texts = Object.fromEntries(files.map((file) => [file, readFileSync(join(source, file), 'utf8')]))
-    writeFileSync(join(target, `${folder}.json.br`), brotliCompressSync(JSON.stringify(texts)))
+  const features = join(root, 'src/features')
+  const sources = {
+    ...Object.fromEntries(
+      readdirSync(join(root, 'guide')).map((lang) => [lang, [join(root, 'guide', lang)]]),
+    ),
+    recordings: readdirSync(features)
+      .map((name) => join(features, name, 'recordings'))
+      .filter(existsSync),
+  }
+  for (const [name, folders] of Object.entries(sources)) {
+    const texts = folders.flatMap((folder) =>
+      readdirSync(folder)
+        .sort()
+        .map((file) => [file, readFileSync(join(folder, file), 'utf8')]),
+    )
+    writeFileSync(
+      join(target, `${name}.json.br`),
+      brotliCompressSync(JSON.stringify(Object.fromEntries(texts))),
+    )
   }
 }

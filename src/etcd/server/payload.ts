@@ -7,7 +7,7 @@ import { decodeMember } from '../pb/membership.ts'
 import { decodeConfChange, decodeConfChangeV2, entrySize } from '../pb/raftpb-codec.ts'
 import type { Entry } from '../pb/raftpb.ts'
 import type { EntrySummary, EntryKind } from '../../model/events/trace.ts'
-import { nameKubeWrite } from '../../model/stored-objects.ts'
+import { nameObjectWrite } from '../../model/stored-objects.ts'
 import { classifyMemberChange } from './membership/membership.ts'
 
 export function encodeV2Put(id: Id64, path: string, value: string): Uint8Array {
@@ -107,11 +107,11 @@ function describeAuthRequest({ call, name, role }: AuthRequest): string {
 
 const ALARMS = { ACTIVATE: 'raised', DEACTIVATE: 'ended' } as const
 
-/** Returns `create`, `update` or `delete` for a transaction of the Kubernetes API server, or else ''. */
+/** Returns `create`, `update` or `delete` for a guarded write to a stored object, or else ''. */
 function nameTxn({ compare: [guard, ...guards], success: [write, ...writes] }: TxnRequest): string {
   if (guards.length + writes.length > 0 || guard?.target.kind !== 'MOD' || guard.result !== 'EQUAL') return ''
   if (write?.kind !== 'put' && write?.kind !== 'deleteRange') return ''
-  const name = nameKubeWrite(
+  const name = nameObjectWrite(
     { key: decodeUtf8(guard.key), revision: guard.target.value },
     { key: decodeUtf8(write.request.key), isDelete: write.kind === 'deleteRange' },
   )

@@ -4,7 +4,7 @@ import type { RemoteRequestList } from './model/remote-requests.ts'
 
 declare module '../../model/protocol/queries.ts' {
   interface WorkerQueries {
-    /** Lists the requests of remote clients around the time `playhead`, or with null the latest ones. Omits Kubernetes' background unless asked. */
+    /** Lists the requests of remote clients around the time `playhead`, or with null the latest ones. Omits an application's background unless asked. */
     'remote-requests': {
       request: { playhead: SimMicros | null; showsBackground?: boolean }
       response: RemoteRequestList

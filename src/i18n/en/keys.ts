@@ -18,6 +18,7 @@ export const texts = {
   valueAt: (p: { revision: number }) => `value at revision ${p.revision}`,
   moreKeys: (p: { n: number }) =>
     `${p.n} more ${pluralize(p.n, 'key', 'keys')}. Enter a prefix to narrow the list.`,
+  maskedValue: (p: { bytes: number }) => `${p.bytes} bytes`,
   showRaw: 'Show raw value',
   hideRaw: 'Hide raw value',
   key: 'key',

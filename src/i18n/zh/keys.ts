@@ -17,6 +17,7 @@ export const texts: TranslatedCatalog<typeof en> = {
   table: (p) => `${p.n} 个键`,
   valueAt: (p) => `修订号 ${p.revision} 时的值`,
   moreKeys: (p) => `还有 ${p.n} 个键。输入前缀可以缩小范围。`,
+  maskedValue: (p) => `${p.bytes} 字节`,
   showRaw: '显示原始值',
   hideRaw: '隐藏原始值',
   key: '键',

@@ -30,7 +30,7 @@ export interface EntrySummary {
   readonly value: string
   /**
    * The member of a conf change, attributes or alarm entry, the version of a version entry, a lease ID in hex, or
-   * `create`, `update` or `delete` for a txn on a Kubernetes object. Otherwise ''.
+   * `create`, `update` or `delete` for a txn on a stored object. Otherwise ''.
    */
   readonly subject: string
   readonly bytes: number

@@ -53,7 +53,7 @@ export interface RowRevision {
 export interface DbSliceView extends RowRevision {
   /** A long key is shortened from the left. */
   readonly key: string
-  /** Set if `key` is the label of a Kubernetes object, which is shortened from the right. */
+  /** Set if `key` is the label of a stored object, which is shortened from the right. */
   readonly isObject?: true
   readonly lastMain: number
   readonly rows: number

@@ -1,9 +1,8 @@
 import { toBinaryString } from '../../base/binary-string.ts'
 import { encodeUtf8 } from '../../base/bytes.ts'
-import type { KubeRequest } from '../../features/kubernetes/worker/request.ts'
-import type { KubeRevision } from '../../features/kubernetes/worker/revision.ts'
 import type { Name } from '../name.ts'
 import type { SimMicros } from '../position.ts'
+import type { ObjectRequest, ObjectRevision } from '../application.ts'
 
 /** The most items of each kind that a `RevisionsView` lists. */
 export const REVISION_LIMITS = {
@@ -50,28 +49,30 @@ export interface RevisionsView {
   readonly watches: readonly RevisionWatch[]
   readonly request: RevisionRequest | null
   /**
-   * Set if the store holds Kubernetes objects. Then there are no `watches` and no `request`, and writes in the background
-   * (`classifyKubeBackground`) have no column: `rows` has the last few of them after each column.
+   * Set if an application uses the store. Then there are no `watches` and no `request`, and writes in the background
+   * have no column: `rows` has the last few of them after each column.
    */
-  readonly apiServer?: ApiServerView
+  readonly application?: ApplicationView
 }
 
-/** The API server's traffic with any member, about objects that are not in the background. */
-export interface ApiServerView {
-  /** The last write that this member has applied, or the last response that `isKubeResponseShown`. */
-  readonly latest: KubeExchange | null
+/** An application's traffic with any member, about objects that are not in the background. */
+export interface ApplicationView {
+  /** The name of its codec and its picture. */
+  readonly name: string
+  /** The last write that this member has applied, or the last response that `isResponseShown`. */
+  readonly latest: Exchange | null
   /** The newest request that has no response yet. */
-  readonly waiting: KubeRequest | null
+  readonly waiting: ObjectRequest | null
 }
 
-export interface KubeExchange {
+export interface Exchange {
   /** The ID and the time of its trace event. */
   readonly id: number
   readonly at: SimMicros
   /** The revision that it wrote, or 0. */
   readonly revision: number
   /** Null for a write that was not a guarded transaction. */
-  readonly request: KubeRequest | null
+  readonly request: ObjectRequest | null
 }
 
 export interface RevisionRow {
@@ -89,8 +90,8 @@ export interface RevisionRow {
   readonly isCommitted: boolean
   /** False if a compaction has removed the revision from the key index, but has not reached its row yet. */
   readonly isIndexed: boolean
-  /** Set for a Kubernetes object. `previous` is its revision before this one, or 0. */
-  readonly object?: (KubeRevision & { readonly previous: number }) | undefined
+  /** Set for an application's object. */
+  readonly object?: ObjectRevision | undefined
 }
 
 export interface KeyLane {

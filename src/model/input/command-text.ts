@@ -1,5 +1,5 @@
 import { toPrintableText } from '../../base/printable-text.ts'
-import { labelKubeKey, maskKubeValue, nameKubeWrite } from '../stored-objects.ts'
+import { labelObjectKey, maskObjectValue, nameObjectWrite } from '../stored-objects.ts'
 import type {
   ClientAuthRequest,
   ClientRequest,
@@ -12,35 +12,35 @@ import type {
 export const MAX_DISPLAYED_LENGTH = 400
 
 /**
- * Like `formatRequestAsEtcdctl`, but short and printable whatever its keys and values are. Kubernetes objects are masked,
+ * Like `formatRequestAsEtcdctl`, but short and printable whatever its keys and values are. Stored objects are masked,
  * and the API server's transaction reads `update Pod web`, with the namespace in the full form.
  */
 export function formatRequestForDisplay(request: ClientRequest, form?: 'full'): string {
-  const text = formatKubeWrite(request, form) ?? formatRequestAsEtcdctl(maskRequest(request))
+  const text = formatObjectWrite(request, form) ?? formatRequestAsEtcdctl(maskRequest(request))
   return toPrintableText(text, MAX_DISPLAYED_LENGTH)
 }
 
-function formatKubeWrite(request: ClientRequest, form?: 'full'): string | null {
+function formatObjectWrite(request: ClientRequest, form?: 'full'): string | null {
   if (request.verb !== 'txn' || request.compare.length > 1 || request.success.length > 1) return null
   const [guard, write] = [request.compare[0], request.success[0]]
   if (guard?.target !== 'MOD' || guard.result !== 'EQUAL') return null
   if (write?.verb !== 'put' && write?.verb !== 'del') return null
   const { key, verb } = write
-  const name = nameKubeWrite(
+  const name = nameObjectWrite(
     { key: guard.key, revision: Number(guard.value) },
     { key, isDelete: verb === 'del' },
   )
-  return name && `${name} ${labelKubeKey(key, form)}`
+  return name && `${name} ${labelObjectKey(key, form)}`
 }
 
 function maskRequest<R extends ClientRequest>(request: R): R {
   const known: ClientRequest = request
-  if (known.verb === 'put') return { ...request, value: maskKubeValue(known.key, known.value) }
+  if (known.verb === 'put') return { ...request, value: maskObjectValue(known.key, known.value) }
   if (known.verb !== 'txn') return request
   return {
     ...request,
     compare: known.compare.map((one) =>
-      one.target === 'VALUE' ? { ...one, value: maskKubeValue(one.key, one.value) } : one,
+      one.target === 'VALUE' ? { ...one, value: maskObjectValue(one.key, one.value) } : one,
     ),
     success: known.success.map(maskRequest),
     failure: known.failure.map(maskRequest),

@@ -1,9 +1,9 @@
 import type { WatchRequest } from '../input/client-request.ts'
 import type { Name } from '../input/input.ts'
-import type { KubeRevision } from '../../features/kubernetes/worker/revision.ts'
 import type { TermAndIndex } from '../raft-state.ts'
 import type { SimMicros } from '../position.ts'
 import type { ReplyStatus } from '../events/trace.ts'
+import type { ObjectRevision } from '../application.ts'
 
 /**
  * A query for the first keys with a prefix on one member. Keys are binary strings (one UTF-16 code unit per byte), so
@@ -18,9 +18,9 @@ export interface KeysPanelQuery {
   readonly read: number
   /** The selected key, which is returned even if it is not among the rows. */
   readonly key: string | null
-  /** Whether to list Kubernetes' Events, Leases and built-in objects. */
+  /** Whether to list an application's background keys. */
   readonly showsBackground?: boolean
-  /** Whether to return the bytes of the selected key's Kubernetes object, even those of a Secret. */
+  /** Whether to return the bytes of the selected key's value even if it is masked, as a Secret is. */
   readonly isRaw?: boolean
 }
 
@@ -33,8 +33,10 @@ export interface KeySpaceView {
   readonly revision: number
   /** The number of keys with the prefix, including deleted keys whose history is not yet compacted. */
   readonly keys: number
-  /** The number of Kubernetes' background keys with the prefix. `keys` includes them only if they are listed. */
+  /** The number of background keys with the prefix. `keys` includes them only if they are listed. */
   readonly background: number
+  /** The name of the application that uses the store. */
+  readonly application?: string | undefined
   readonly rows: readonly KeyRow[]
   /** The revision at which keys were read, and etcd's error if that read fails. */
   readonly read: { readonly revision: number; readonly error: string | null }
@@ -61,9 +63,11 @@ export interface KeyRow {
 }
 
 export interface KeyValueView {
-  /** The start of the value. Empty for a Kubernetes object, unless the query is raw. */
+  /** The start of the value. Empty if it is masked, unless the query is raw. */
   readonly value: Uint8Array
-  readonly object?: KubeRevision
+  /** Set for a stored object (`maskStoredValue`). `object` describes it, if a codec knows its key. */
+  readonly isMasked?: true
+  readonly object?: ObjectRevision | undefined
   readonly valueBytes: number
   readonly create: number
   readonly mod: number

@@ -1,3 +1,4 @@
+import * as codecs from '../../features/codecs.ts'
 import { LANGS } from '../../base/lang.ts'
 import { runCliProgram, type CliCommandSpec } from './program.ts'
 import { exportDataDirsCommand } from './export.ts'
@@ -7,6 +8,7 @@ import type { CommandIo } from './io.ts'
 import { runSimulationCommand } from './run.ts'
 import { verifyStoriesCommand } from './story.ts'
 import { loadTranslations } from '../../i18n/texts.ts'
+import { installCodecs } from '../../model/application.ts'
 
 const CORE_COMMANDS: readonly CliCommandSpec[] = [
   {
@@ -59,6 +61,7 @@ export const CLI_COMMANDS: readonly CliCommandSpec[] = [
 
 /** Runs the `etcdscope` command, and returns its exit code. */
 export async function main(argv: readonly string[], io: CommandIo): Promise<number> {
+  installCodecs(codecs)
   await Promise.all(LANGS.map(loadTranslations))
   const description = 'Simulate an etcd cluster.'
   return runCliProgram({ name: 'etcdscope', description, commands: CLI_COMMANDS }, argv, io)

@@ -15,12 +15,13 @@ export function readGuide(lang: Lang): Guide {
   const pages = Object.entries(readGuideFiles(lang))
     .filter(([file]) => file.endsWith('.md'))
     .map(([file, text]) => [file.slice(0, -3), text] as const)
-  const guide = buildGuide(lang, new Map(pages))
+  const sessions = Object.keys(readGuideFiles('recordings')).map((file) => file.slice(0, -'.json'.length))
+  const guide = buildGuide(lang, new Map(pages), sessions)
   GUIDE_CACHE.set(lang, guide)
   return guide
 }
 
-/** Reads a session from `guide/recordings`. Returns undefined if there is none of that name. */
+/** Reads a session from a feature's `recordings` folder. Returns undefined if there is none of that name. */
 export function readSession(name: string): RecordedSession | undefined {
   const json = readGuideFiles('recordings')[`${name}.json`]
   return json === undefined ? undefined : (JSON.parse(json) as RecordedSession)
@@ -31,7 +32,16 @@ function readGuideFiles(name: Lang | 'recordings'): Readonly<Record<string, stri
   const packed = new URL(`../../../guide/${name}.json.br`, import.meta.url)
   if (existsSync(packed))
     return JSON.parse(brotliDecompressSync(readFileSync(packed)).toString()) as Record<string, string>
-  const folder = new URL(`../../../guide/${name}/`, import.meta.url)
-  const files = readdirSync(folder).sort()
-  return Object.fromEntries(files.map((file) => [file, readFileSync(new URL(file, folder), 'utf8')]))
+  const features = new URL('../../../src/features/', import.meta.url)
+  const folders =
+    name === 'recordings'
+      ? readdirSync(features).map((feature) => new URL(`${feature}/recordings/`, features))
+      : [new URL(`../../../guide/${name}/`, import.meta.url)]
+  return Object.fromEntries(
+    folders.filter(existsSync).flatMap((folder) =>
+      readdirSync(folder)
+        .sort()
+        .map((file) => [file, readFileSync(new URL(file, folder), 'utf8')]),
+    ),
+  )
 }

@@ -1,5 +1,7 @@
 import { readFileSync } from 'node:fs'
 
+import * as pictures from '../../features/pictures.ts'
+import * as codecs from '../../features/codecs.ts'
 import { LANGS, LANGUAGES } from '../../base/lang.ts'
 import { galleryPath } from '../../embed/frame-url.ts'
 import { ARTICLE_PAGE, pageNameToStoryRef } from '../../story/source.ts'
@@ -19,6 +21,8 @@ import { demoPosterName } from '../../embed/playground.ts'
 import { DEMO_IDS } from '../../model/steps/demos.ts'
 import { prerenderDemoFiles, prerenderPlaygroundFiles } from './figure-files.ts'
 import { guidePageTexts } from '../../i18n/guide-pages-texts.ts'
+import { installCodecs } from '../../model/application.ts'
+import { installPictures } from '../../renderer/close-up/revisions/picture.ts'
 
 /** Generates a group of files that share their work, such as everything that needs one story to be played. */
 interface Renderer {
@@ -61,6 +65,8 @@ export interface PrerenderedSite {
  * @param fontUrl The URL of the Inter font, relative to `guide/`.
  */
 export async function loadPrerenderedSite(fontUrl: string): Promise<PrerenderedSite> {
+  installCodecs(codecs)
+  installPictures(pictures)
   await Promise.all(LANGS.map(loadTranslations))
   const options = {
     guides: LANGS.map((lang) => readGuide(lang)),

@@ -1,11 +1,11 @@
 import { isStorageEvent } from '../../model/events/storage-topics.ts'
 import type { TraceEvent, TraceEventKind, TraceEventOf } from '../../model/events/trace.ts'
-import { isKubeKey } from '../../features/kubernetes/worker/key.ts'
-import { isKubeKeyEvent } from '../../features/kubernetes/worker/request.ts'
 import type { Name } from '../../model/name.ts'
 import type { CloseUp, StoragePart } from '../../model/frames/storage.ts'
 import { CLOSE_UP_HOLDS } from './close-up-holds.ts'
 import type { StorageTiming } from '../../model/frames/episode.ts'
+import { isObjectKey } from '../../model/stored-objects.ts'
+import { isObjectEvent } from '../../model/application.ts'
 
 /**
  * The hold in playback ms and the quadrants for each kind of event. A hold must cover the renderer's phases for the event
@@ -32,8 +32,8 @@ const TIMINGS = {
 } as const satisfies { readonly [K in TraceEventKind]?: readonly [number, ...StoragePart[]] }
 
 const OVERWRITE_MS = 3500
-/** The holds of the revisions close-up for a write to a Kubernetes object, and for another response to the API server. */
-const [KUBE_WRITE_MS, KUBE_RESPONSE_MS] = [3600, 2300]
+/** The holds of the revisions close-up for a write to an application's object, and for another response to it. */
+const [OBJECT_WRITE_MS, OBJECT_RESPONSE_MS] = [3600, 2300]
 /** Watches and leases can fire with every background write, so only this many are shown after a user action. */
 const MAX_NOTIFICATIONS = 3
 /** The number of the user's latest writes that are followed into the db. */
@@ -47,16 +47,16 @@ export class StorageKeyEventTracker {
   private writes: readonly { readonly index: number; readonly request: number }[] = []
   /** For each member and kind of sync, the index of a user's write that waits for it. */
   private unsynced = new Map<string, number>()
-  /** Set once Kubernetes has written a key. Its picture has no watches, because the API server watches everything. */
-  private hasKubernetes = false
+  /** Set once an object has been written. An application's picture has no watches, because it watches everything. */
+  private hasObjects = false
 
   /** Returns how to show an event, or null if it is not a key event. `userRequests` are the user's open requests. */
   observe(event: TraceEvent, userRequests: ReadonlySet<number>): StorageTiming | null {
     const timing = this.timeStorageEvent(event, userRequests)
-    if (event.kind === 'applied') this.hasKubernetes ||= isKubeKey(event.change?.key ?? '')
-    if (timing !== null || !isKubeKeyEvent(event)) return timing
+    if (event.kind === 'applied') this.hasObjects ||= isObjectKey(event.change?.key ?? '')
+    if (timing !== null || !isObjectEvent(event)) return timing
     const member = event.kind === 'applied' ? event.member : null
-    return { holdMs: KUBE_WRITE_MS, member, parts: [], onlyIn: ['revisions'] }
+    return { holdMs: OBJECT_WRITE_MS, member, parts: [], onlyIn: ['revisions'] }
   }
 
   private timeStorageEvent(event: TraceEvent, userRequests: ReadonlySet<number>): StorageTiming | null {
@@ -88,7 +88,7 @@ export class StorageKeyEventTracker {
           ? { ...timing, request: event.request, onlyIn: ['revisions', 'db'] }
           : null
       case 'watch-notified':
-        if (this.hasKubernetes) return null
+        if (this.hasObjects) return null
         return this.repeat(
           event.events > 0 ? kind : 'watch-canceled',
           { ...timing, onlyIn: ['revisions'] },
@@ -120,7 +120,7 @@ export class StorageKeyEventTracker {
     const copy = new StorageKeyEventTracker()
     copy.counts = new Map(this.counts)
     copy.writes = this.writes
-    copy.hasKubernetes = this.hasKubernetes
+    copy.hasObjects = this.hasObjects
     copy.unsynced = new Map(this.unsynced)
     return copy
   }
@@ -168,8 +168,8 @@ export class StorageKeyEventTracker {
 
 /** Converts an event's hold in the overview to its hold in a close-up, or returns null if the close-up does not show it. */
 export function adaptHoldToCloseUp(event: TraceEvent, holdMs: number, focus: CloseUp): number | null {
-  if (focus === 'revisions' && isKubeKeyEvent(event))
-    return event.kind === 'applied' ? KUBE_WRITE_MS : KUBE_RESPONSE_MS
+  if (focus === 'revisions' && isObjectEvent(event))
+    return event.kind === 'applied' ? OBJECT_WRITE_MS : OBJECT_RESPONSE_MS
   const fullMs = CLOSE_UP_HOLDS[focus][event.kind]
   // A repeat is shortened by the same factor.
   return fullMs === undefined || !isTimed(event) ? null : (fullMs * holdMs) / TIMINGS[event.kind][0]

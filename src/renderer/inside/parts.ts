@@ -33,7 +33,7 @@ import type { Passage as AnyPassage } from './choreography.ts'
 import type { OverviewPose } from './pieces.ts'
 import type { Quadrants } from './quadrants.ts'
 import type { LivePiece, Machine, Passage } from './transitions.ts'
-import { labelKubeKey } from '../../model/stored-objects.ts'
+import { labelObjectKey } from '../../model/stored-objects.ts'
 
 const FALL_FADE_OUT: Interval = { from: 0.375, to: 1 }
 const TOKEN_TRAVEL: Interval = { from: 0, to: 0.9 }
@@ -327,9 +327,9 @@ export function formatSize(bytes: number): string {
   return `${Number(value.toFixed(value < 10 ? 1 : 0))} ${['B', 'kB', 'MB', 'GB'][power]}`
 }
 
-/** Shortens a key from the left, because long keys tend to share a prefix. A Kubernetes object keeps its kind. */
+/** Shortens a key from the left, because long keys tend to share a prefix. A stored object keeps its kind. */
 export function elide(key: string, width: number, size: number = FONT.label): string {
-  const label = labelKubeKey(key)
+  const label = labelObjectKey(key)
   if (label !== key) return truncateText(label, width, size, true)
   const reverse = (text: string): string => Array.from(text).reverse().join('')
   return reverse(truncateText(reverse(key), width, size, true))

@@ -5,7 +5,7 @@ import type { TraceEventOf } from '../../model/events/trace.ts'
 import { termAtIndex } from '../../model/frames/term-at-index.ts'
 import { matchIndexOf } from '../../model/frames/voter-sets.ts'
 import { flightEnd, type Flight, type MemberView } from '../../model/frames/world.ts'
-import { labelKubePut } from '../../model/stored-objects.ts'
+import { labelObjectPut } from '../../model/stored-objects.ts'
 import { progressIn, type Interval } from '../shared/animation.ts'
 import { DROP_MS, LANDING_MS } from '../shared/effects.ts'
 import type { Frame } from '../shared/frame.ts'
@@ -367,6 +367,6 @@ function listKeysAt(member: MemberView, index: number, { entryAt }: Frame): read
     later.some((entry) => entry?.key.startsWith(key.replace(/…$/, '')) === true)
   return member.list.items
     .filter(({ key }) => !isChanged(key))
-    .map(({ key, value }) => labelKubePut(key, value) ?? `${key}=${value}`)
+    .map(({ key, value }) => labelObjectPut(key, value) ?? `${key}=${value}`)
     .toReversed()
 }

@@ -4,7 +4,7 @@ import { progressIn, type Interval } from '../shared/animation.ts'
 import type { EntryKind } from '../../model/events/trace.ts'
 import { termAtIndex } from '../../model/frames/term-at-index.ts'
 import type { EntryView, MemberView, World } from '../../model/frames/world.ts'
-import { labelKubePut } from '../../model/stored-objects.ts'
+import { labelObjectPut } from '../../model/stored-objects.ts'
 import { slotBox, type DiscMetrics } from './disc.ts'
 import type { EntryTransition, FrameContext, MemberMotion } from '../shared/frame.ts'
 import { boxAround, boxCenter, boxPath, hatchPath, ORIGIN, type Box } from '../shared/geometry.ts'
@@ -62,7 +62,7 @@ export function putLabels(
   { key, value }: Pick<EntryView, 'key' | 'value'>,
   { has }: FrameContext,
 ): readonly string[] {
-  const object = labelKubePut(key, value)
+  const object = labelObjectPut(key, value)
   if (object !== null || !has('value') || value === '') return [object ?? key]
   // A lesson is about the values, so they are what remains on a small disc.
   return has('index') ? [`${key}=${value}`] : [`${key}=${value}`, value]
@@ -71,7 +71,7 @@ export function putLabels(
 /** Returns the texts for a log entry, longest first. Empty if its contents are unknown. */
 export function entryLabels(entry: EntryView | undefined, frame: FrameContext): readonly string[] {
   if (entry === undefined) return []
-  // A tile has room for the Kubernetes object of a transaction, but rarely for its verb as well.
+  // A tile has room for the stored object of a transaction, but rarely for its verb as well.
   if (entry.kind === 'txn' && entry.subject !== '') return [entry.value]
   return entry.kind === 'put' ? putLabels(entry, frame) : [frame.t('entry', entry)]
 }

@@ -30,7 +30,7 @@ export function listCommandForms(request: Pick<ClientRequestView, 'what' | 'abou
     const heads = 'key' in request.what ? [] : [2, 1].map((count) => words.slice(0, count).join(' '))
     return [full, withoutIds, withoutIds.replace(/ --\S+/g, ''), ...heads]
   }
-  // A write to a Kubernetes object loses its name, and then its kind.
+  // A write to a stored object loses its name, and then its kind.
   if (!full.startsWith('txn')) return [3, 2, 1].map((count) => full.split(' ', count).join(' '))
   const success = withoutIds.replace(/^txn (if .*?; then )?|; else .*$/g, '')
   return [full, withoutIds, `txn: ${success}`, 'txn']

@@ -1,5 +1,4 @@
 import type { TraceEvent } from '../../model/events/trace.ts'
-import { isKubeKeyEvent } from '../../features/kubernetes/worker/request.ts'
 import { comparePos, posAtEndOfInstant, type SimMicros } from '../../model/position.ts'
 import type { TimeStretch } from '../../model/panels/sequence.ts'
 import type { Recording } from '../../model/recording/recording.ts'
@@ -11,6 +10,7 @@ import {
 } from '../../story/recorded-session.ts'
 import { RecordingPlayer } from '../cluster/player.ts'
 import type { Simulation } from '../cluster/simulation.ts'
+import { isObjectEvent } from '../../model/application.ts'
 
 /** The time before and after a notable event that plays at the normal pace. */
 const MARGIN_MICROS: SimMicros = 30_000
@@ -78,7 +78,7 @@ export class SessionReplay {
     const { trace, pos } = this.sim
     const notable = trace
       .range(since + 1, trace.length)
-      .filter((event) => NOTABLE_EVENTS.has(event.kind) || isKubeKeyEvent(event))
+      .filter((event) => NOTABLE_EVENTS.has(event.kind) || isObjectEvent(event))
     // The API server retries a request that fails, and only the last failure is worth watching.
     const times = notable.flatMap((event, i) =>
       hasFailed(event) && hasFailed(notable[i + 1]) ? [] : event.at,

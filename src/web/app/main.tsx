@@ -7,7 +7,7 @@ import { sleepWhileOffScreen } from '../session/sleep.ts'
 import { App } from './App.tsx'
 import { removePosterWhenReady } from './remove-poster.ts'
 import { createSessionFromUrl } from './open-page.ts'
-import { installFeatures } from '../session/features.ts'
+import { installFeatures, setPictureImporter } from '../session/features.ts'
 import { tryLoadTranslations } from '../../i18n/texts.ts'
 import './tokens.css'
 import './page.css'
@@ -17,6 +17,7 @@ if (canRunHere()) start()
 
 function start(): void {
   installFeatures(features)
+  setPictureImporter(() => import('../../features/pictures.ts'))
   const root = document.getElementById('root')
   if (root === null) throw new Error('index.html has a #root')
   const reactRoot = createRoot(root)

@@ -2,8 +2,9 @@ import type { ComponentType, ReactNode } from 'react'
 
 import { type PageSpec, setFeaturePages } from './pages.ts'
 import type { Session } from './session.ts'
-import type { Texts } from '../../i18n/texts.ts'
 import type { Keymap } from './keymap.ts'
+import { withTranslations, type Texts } from '../../i18n/texts.ts'
+import { installPictures, type ApplicationPicture } from '../../renderer/close-up/revisions/picture.ts'
 
 /**
  * What a feature adds to the page. Every visit loads this object, so it reaches the feature's code only through
@@ -77,4 +78,18 @@ export function listCommands(): readonly FeatureCommand[] {
 
 export function listSlotComponents(name: SlotName): readonly ComponentType[] {
   return features.flatMap(({ slots }) => slots?.[name] ?? [])
+}
+
+type PictureRegistry = Readonly<Record<string, ApplicationPicture>>
+
+let importPictures: (() => Promise<PictureRegistry>) | null = null
+
+/** Sets the function that imports the registry of application pictures, which most visits never need. */
+export function setPictureImporter(importer: () => Promise<PictureRegistry>): void {
+  importPictures = importer
+}
+
+/** Loads and installs the application pictures, with their texts. Rejects if that fails, and can then be retried. */
+export async function loadPictures(): Promise<void> {
+  if (importPictures !== null) installPictures(await withTranslations(importPictures()))
 }

@@ -25,6 +25,7 @@ import { decodePrebuiltStory, prebuiltStoryPath } from './prebuilt-story.ts'
 import { tryLoadTranslations } from '../../i18n/texts.ts'
 import type { Result } from '../../base/result.ts'
 import type { UserError } from '../../model/recording/user-error.ts'
+import { loadPictures } from './features.ts'
 
 /**
  * Default seed for stories, which their texts were proofread with. Another seed gives the same story with different
@@ -65,6 +66,8 @@ export async function loadAndSimulateStory(
     untrusted: source.kind === 'story',
     session: await loadRecordedSession(found.value.text),
   }
+  // A recorded story opens on its application's picture.
+  if (how.session !== undefined) await loadPictures()
   const isPrebuilt =
     (view.embed !== null || how.session !== undefined) &&
     how.seed === SEED &&

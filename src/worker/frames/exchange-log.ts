@@ -1,23 +1,22 @@
 import type { TraceEvent } from '../../model/events/trace.ts'
-import { isKubeForegroundKey } from '../../features/kubernetes/worker/key.ts'
-import { isKubeResponseShown, toKubeRequest } from '../../features/kubernetes/worker/request.ts'
-import type { ApiServerView, KubeExchange, RevisionRow } from '../../model/frames/revisions.ts'
+import type { ApplicationView, Exchange, RevisionRow } from '../../model/frames/revisions.ts'
+import { isResponseShown, toObjectRequest, isForegroundKey } from '../../model/application.ts'
 
 /** The number of the latest exchanges among which a write's transaction and a waiting request are looked for. */
 const SEARCHED_EXCHANGES = 64
 
-/** Collects the API server's requests and writes from a run's events. Invariant: they are sorted by trace ID. */
-export class KubeExchangeLog {
-  private exchanges: KubeExchange[] = []
+/** Collects an application's requests and writes from a run's events. Invariant: they are sorted by trace ID. */
+export class ExchangeLog {
+  private exchanges: Exchange[] = []
   private lastRevision = 0
 
   observe(event: TraceEvent): void {
     const { id, at } = event
-    const request = toKubeRequest(event)
+    const request = toObjectRequest(event)
     if (request !== null) this.exchanges.push({ id, at, revision: 0, request })
     if (event.kind !== 'applied' || event.revision <= this.lastRevision) return
     const key = event.change?.key ?? ''
-    if (!isKubeForegroundKey(key)) return
+    if (!isForegroundKey(key)) return
     this.lastRevision = event.revision
     this.exchanges.push({ id, at, revision: event.revision, request: null })
   }
@@ -36,14 +35,14 @@ export class KubeExchangeLog {
     return this.exchanges.findLastIndex((one) => one.id < id) + 1
   }
 
-  /** Returns the API server's state before trace event `id`, as seen from a member that has `rows`. */
-  viewAt(id: number, rows: readonly RevisionRow[]): ApiServerView {
+  /** Returns the application's traffic before trace event `id`, as seen from a member that has `rows`. */
+  viewAt(id: number, rows: readonly RevisionRow[]): Omit<ApplicationView, 'name'> {
     const count = this.countBefore(id)
     const recent = this.exchanges.slice(Math.max(0, count - SEARCHED_EXCHANGES), count)
     const requests = recent.flatMap(({ request }) => request ?? [])
     const rowOf = (revision: number): RevisionRow | undefined => rows.find(({ main }) => main === revision)
     const latest = recent.findLast(({ revision, request }) =>
-      request === null ? rowOf(revision) !== undefined : isKubeResponseShown(request),
+      request === null ? rowOf(revision) !== undefined : isResponseShown(request),
     )
     const row = rowOf(latest?.revision ?? 0)
     const cause = requests.findLast(

@@ -6,7 +6,7 @@ import type { SimMicros } from '../../model/position.ts'
 import type { EntryKind, TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
 import { WriteOutcomeIndex } from '../explain/write-outcomes.ts'
 import { LogEntryCatalog } from './entry-catalog.ts'
-import { KubeExchangeLog } from './exchange-log.ts'
+import { ExchangeLog } from './exchange-log.ts'
 
 type Lane = Extract<TimelineMarker, { readonly kind: 'lane' }>
 type LaneChange = Partial<Pick<Lane, 'role' | 'term' | 'status'>>
@@ -33,7 +33,7 @@ export class RunHistory {
   /** The entry that created each revision, from the first member to apply it. Also sorted by revision. */
   readonly revisions: RevisionSourceEntry[] = []
   readonly outcomes = new WriteOutcomeIndex()
-  readonly apiServer = new KubeExchangeLog()
+  readonly exchanges = new ExchangeLog()
   /** The time at which each client request was sent, by request number. After a fork, replaying overwrites it. */
   readonly requestTimes = new Map<number, SimMicros>()
   private forgottenMarkers = 0
@@ -56,7 +56,7 @@ export class RunHistory {
     this.markers = this.markers.filter((marker) => marker.id >= id || marker.kind === 'lane')
     this.forgottenMarkers = count - this.markers.length
     this.outcomes.forgetBefore(id)
-    this.apiServer.forgetBefore(id)
+    this.exchanges.forgetBefore(id)
     for (const request of this.requestTimes.keys())
       if (request <= start.requestCount) this.requestTimes.delete(request)
     const compacted = Math.max(...start.members.map(({ server }) => server?.kv.compactRev ?? 0))
@@ -67,7 +67,7 @@ export class RunHistory {
   observe(event: TraceEvent, sim: Simulation): void {
     this.entries.observe(event, sim)
     this.outcomes.observe(event)
-    this.apiServer.observe(event)
+    this.exchanges.observe(event)
     if (event.kind === 'stopped' && event.why === 'fatal')
       this.addMarker(event, { kind: 'fatal-exit', member: event.member, text: event.text })
     switch (event.kind) {
@@ -104,7 +104,7 @@ export class RunHistory {
   /** Discards everything from trace event `id` on. */
   truncateFrom(id: number): void {
     this.outcomes.truncateFrom(id)
-    this.apiServer.truncateFrom(id)
+    this.exchanges.truncateFrom(id)
     while ((this.markers.at(-1)?.id ?? -1) >= id) this.markers.pop()
     this.entries.truncateFrom(id)
     while ((this.revisions.at(-1)?.id ?? -1) >= id) this.revisions.pop()

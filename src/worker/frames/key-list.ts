@@ -1,9 +1,9 @@
 import { decodeUtf8 } from '../../base/bytes.ts'
 import type { KvStore } from '../../etcd/mvcc/kv-store.ts'
 import { MAX_LISTED_KEYS, type KeyListView } from '../../model/frames/world.ts'
-import { classifyKubeBackground } from '../../features/kubernetes/worker/key.ts'
 import { maskStoredValue } from '../../model/stored-objects.ts'
 import { MAX_FRAME_TEXT } from '../../model/events/abridge.ts'
+import { isBackgroundKey } from '../../model/application.ts'
 
 /** Maximum number of characters of a key or value to display. */
 const MAX_TEXT_LENGTH = 32
@@ -57,7 +57,7 @@ function recentKeys(kv: KvStore): RecentKeys {
   return now
 }
 
-/** Returns the keys that a revision wrote and that have not been overwritten or deleted since, except Kubernetes' background. */
+/** Returns the keys that a revision wrote and that have not been overwritten or deleted since, except background keys. */
 function writtenAt(kv: KvStore, main: number): readonly ListedKey[] {
   const words: ListedKey[] = []
   for (let sub = 0; ; sub++) {
@@ -65,9 +65,9 @@ function writtenAt(kv: KvStore, main: number): readonly ListedKey[] {
     if (row === undefined) return words
     if (row.kind !== 'put') continue
     const name = decodeUtf8(row.kv.key.subarray(0, MAX_FRAME_TEXT))
-    const now = classifyKubeBackground(name) === null ? kv.range(row.kv.key).kvs[0] : undefined
+    const now = isBackgroundKey(name) ? undefined : kv.range(row.kv.key).kvs[0]
     if (now?.modRevision !== main) continue
-    // The page labels a Kubernetes object by the end of its key.
+    // The page labels an object by the end of its key.
     const masked = maskStoredValue(now.key, now.value)
     words.push({
       key: masked === null ? truncate(now.key) : name,

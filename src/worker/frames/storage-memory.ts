@@ -11,7 +11,7 @@ import { STORAGE_LIMITS, type MemoryView, type StorageRead } from '../../model/f
 import type { SimRequest } from '../../sim/cluster/client.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import { maskKubeFields } from '../../model/events/abridge.ts'
+import { maskObjectFields } from '../../model/events/abridge.ts'
 import { formatKey, formatValue } from './storage-text.ts'
 
 /** How long a read stays in the view after its reply has arrived. */
@@ -55,7 +55,7 @@ const SUMMARIES = new WeakMap<Entry, EntrySummary>()
 function summarize(sim: Simulation, entry: Entry): EntrySummary {
   const known = SUMMARIES.get(entry)
   if (known !== undefined) return known
-  const full = maskKubeFields(summarizeEntryPayload(entry, (id) => sim.nameOf(id)))
+  const full = maskObjectFields(summarizeEntryPayload(entry, (id) => sim.nameOf(id)))
   const key = encodeUtf8(full.key)
   const summary = { ...full, key: formatKey(key), value: formatValue({ key, value: encodeUtf8(full.value) }) }
   // A member's name depends on the moment.

@@ -17,7 +17,7 @@ import {
   type DbSliceView,
 } from '../../model/frames/db-pages.ts'
 import { shorten } from '../../base/printable-text.ts'
-import { labelKubeKey, maskStoredValue } from '../../model/stored-objects.ts'
+import { labelObjectKey, maskStoredValue } from '../../model/stored-objects.ts'
 import { formatKey } from './storage-text.ts'
 
 /** A crowded leaf is divided into this many equal parts, and the rows that start in one part share a slice. */
@@ -132,7 +132,7 @@ function describeRow(
 ): DbSliceView {
   const text = formatKey(key)
   const end = text.length > KEY_LENGTH ? `…${text.slice(1 - KEY_LENGTH).replace(/^\p{Cs}/u, '')}` : text
-  const label = maskStoredValue(key, value) === null ? text : labelKubeKey(text)
+  const label = maskStoredValue(key, value) === null ? text : labelObjectKey(text)
   const name = label === text ? { key: end } : ({ key: shorten(label, KEY_LENGTH), isObject: true } as const)
   return {
     main,

@@ -3,7 +3,6 @@ import type { KvStore } from '../../etcd/mvcc/kv-store.ts'
 import { compareRevisions, type Revision } from '../../etcd/mvcc/revision.ts'
 import type { MvccRevisionRow } from '../../etcd/mvcc/row.ts'
 import type { KeyRange, MvccKeyString } from '../../etcd/mvcc/tree-index.ts'
-import { classifyKubeBackground } from '../../features/kubernetes/worker/key.ts'
 import {
   REVISION_LIMITS,
   type KeyLane,
@@ -16,11 +15,12 @@ import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { isWorkloadKey } from '../../sim/cluster/workload.ts'
 import { RevisionToEntryLookup } from '../panels/revision-origins.ts'
 import type { RunHistory } from './history.ts'
-import { describeObjectRow, isKubernetesStore, listKeysWithoutEvents } from './store-objects.ts'
+import { describeObjectRow, findStoreCodec, listKeysExcept } from './store-objects.ts'
 import { findRevisionRequest, listWatches, type WithRange } from './revision-requests.ts'
 import { readKeyHistory } from './storage-db.ts'
 import { listIndexedRevisions } from './storage-memory.ts'
 import { formatKey, formatValue } from './storage-text.ts'
+import { isBackgroundKey, type ApplicationCodec } from '../../model/application.ts'
 
 type Change = readonly [Revision, MvccRevisionRow]
 
@@ -37,7 +37,7 @@ const COLUMNS_AFTER_CURSOR = 12
 const SCANNED_KEYS = 32
 /** The number of rows at the start of a revision whose keys can get a lane for being written. */
 const SCANNED_ROWS = 16
-/** The number of revisions, and of keys, that are searched for Kubernetes objects outside the background. */
+/** The number of revisions, and of keys, that are searched for an application's foreground objects. */
 const SCANNED_OBJECT_ROWS = 1000
 /** The keys of the background traffic only fill up the lanes to this number. */
 const FILLED_LANES = 4
@@ -55,9 +55,13 @@ export function buildRevisionsView(
   const { kv, committedRevision } = history
   const origins = new RevisionToEntryLookup(run.revisions)
   const describe = (change: Change): RevisionRow => describeRow(change, kv, committedRevision, origins)
-  if (isKubernetesStore(kv)) {
-    const view = buildObjectsView(kv, member, cursor.key, describe)
-    return { ...view, apiServer: run.apiServer.viewAt(sim.trace.length, view.rows) }
+  const codec = findStoreCodec(kv)
+  if (codec !== undefined) {
+    const view = buildObjectsView(kv, codec, member, cursor.key, describe)
+    return {
+      ...view,
+      application: { name: codec.name, ...run.exchanges.viewAt(sim.trace.length, view.rows) },
+    }
   }
   const [request, watches] = [findRevisionRequest(sim, member, picked), listWatches(sim, member)]
   const wanted = cursor.revision ?? (request?.error === null ? request.revision : kv.rev)
@@ -89,14 +93,15 @@ export function buildRevisionsView(
   }
 }
 
-/** Builds the window on a store that Kubernetes uses, in which only the selected key and foreground objects count. */
+/** Builds the window on a store that an application uses, in which only the selected key and foreground objects count. */
 function buildObjectsView(
   kv: KvStore,
+  codec: ApplicationCodec,
   member: SimMember,
   selected: MvccKeyString | undefined,
   describe: (change: Change) => RevisionRow,
 ): RevisionsView {
-  const isShown = (key: MvccKeyString): boolean => key === selected || classifyKubeBackground(key) === null
+  const isShown = (key: MvccKeyString): boolean => key === selected || !isBackgroundKey(key)
   const columns: Column[] = []
   const background: Change[] = []
   const gap: Change[] = []
@@ -109,7 +114,7 @@ function buildObjectsView(
   }
   if (columns.length === 0) background.push(...gap)
   const written = columns.flatMap(({ rows }) => rows.map(keyOf)).toReversed()
-  const indexed = take(listKeysWithoutEvents(kv), SCANNED_OBJECT_ROWS)
+  const indexed = take(listKeysExcept(kv, codec.bulkPrefix), SCANNED_OBJECT_ROWS)
   const keys = [...new Set([...(selected === undefined ? [] : [selected]), ...written, ...indexed])]
     .filter((key) => isShown(key) && take(kv.keyIndexes(key), 1)[0]?.[0] === key)
     .slice(0, REVISION_LIMITS.lanes)

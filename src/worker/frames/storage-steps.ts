@@ -51,7 +51,7 @@ export class StorageRecorder {
     const member = sim.members.find(({ name }) => name === this.opened.member)
     if (member === undefined) return null
     const picked = this.run.pickedAt(sim.pos)?.view.request
-    const exchanges = this.run.history.apiServer.countBefore(sim.trace.length)
+    const exchanges = this.run.history.exchanges.countBefore(sim.trace.length)
     const fingerprint = [
       exchanges,
       ...requestsFingerprintOf(sim, member, picked),

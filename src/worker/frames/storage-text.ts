@@ -16,7 +16,7 @@ export function formatKey(key: Uint8Array): string {
   return shorten(text, STORAGE_LIMITS.key - checksum.length) + checksum
 }
 
-/** Returns the start of a value as printable text, or the placeholder for a Kubernetes object. */
+/** Returns the start of a value as printable text, or the placeholder for a stored object. */
 export function formatValue({ key, value }: Pick<KeyValue, 'key' | 'value'>): string {
   return maskStoredValue(key, value) ?? shorten(toPrintable(value, STORAGE_LIMITS.text), STORAGE_LIMITS.text)
 }

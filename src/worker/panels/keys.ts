@@ -22,11 +22,10 @@ import type {
 } from '../../model/panels/keys.ts'
 import type { WatchRequest } from '../../model/input/client-request.ts'
 import type { Name } from '../../model/input/input.ts'
-import { classifyKubeBackground } from '../../features/kubernetes/worker/key.ts'
-import { maskKubeOutput, maskStoredValue } from '../../model/stored-objects.ts'
-import { isKubeBackgroundRequest } from '../../features/kubernetes/worker/request.ts'
-import { describeObjectRow, isKubernetesStore } from '../frames/store-objects.ts'
+import { maskObjectOutput, maskStoredValue } from '../../model/stored-objects.ts'
+import { describeObjectRow, findStoreCodec } from '../frames/store-objects.ts'
 import type { RevisionToEntryLookup } from './revision-origins.ts'
+import { isBackgroundRequest, isBackgroundKey } from '../../model/application.ts'
 
 const CHANGES_SHOWN = 6
 const LEASES_SHOWN = 24
@@ -53,25 +52,24 @@ export function buildKeysPanelResponse(
     const read = row?.kind === 'put' ? toKeyValueView(kv, row.kv, origins, isRaw) : null
     return { key, read, deletedAt: readError === null ? findLastTombstone(index, at) : null }
   }
-  const { count, first, background } = isKubernetesStore(kv)
-    ? listObjects(kv, query)
-    : { ...listKeys(kv, query.prefix), background: 0 }
+  const application = findStoreCodec(kv)?.name
+  const { count, first, background } =
+    application !== undefined ? listObjects(kv, query) : { ...listKeys(kv, query.prefix), background: 0 }
   const [selected] = query.key === null ? [] : kv.keyIndexes(query.key)
-  // The API server's watches, and the leases of its Events, belong to the background.
+  // An application's own watches, and the leases of its background keys, belong to the background.
   const isFolded = background > 0 && query.showsBackground !== true
-  const all = api.lessor.all.filter(
-    ({ keys: [key = ''] }) => !isFolded || classifyKubeBackground(key) === null,
-  )
+  const all = api.lessor.all.filter(({ keys: [key = ''] }) => !isFolded || !isBackgroundKey(key))
   const space: KeySpaceView = {
     revision: kv.rev,
     keys: count,
     background,
+    application,
     rows: first.map((one) => toRow(one)),
     read: { revision: at, error: readError === null ? null : mvccErrorMessage(readError) },
     selected: selected?.[0] === query.key ? toRow(selected, query.isRaw) : null,
     leases: listLeases(all, clock),
     moreLeases: Math.max(0, all.length - LEASES_SHOWN),
-    watchers: watchersOf(sim).filter(({ what }) => !isFolded || !isKubeBackgroundRequest(what)),
+    watchers: watchersOf(sim).filter(({ what }) => !isFolded || !isBackgroundRequest(what)),
   }
   return { space }
 }
@@ -106,13 +104,13 @@ function listKeys(
   return { count, first }
 }
 
-/** Like `listKeys`, but counts the background of a Kubernetes store separately, and omits it unless asked. */
+/** Like `listKeys`, but counts the background of an application's store separately, and omits it unless asked. */
 function listObjects(kv: KvStore, { prefix, showsBackground = false }: KeysPanelQuery) {
   const first: IndexedKey[] = []
   let [count, background] = [0, 0]
   for (const item of kv.keyIndexes(prefix)) {
     if (!item[0].startsWith(prefix)) break
-    const isBackground = classifyKubeBackground(item[0]) !== null
+    const isBackground = isBackgroundKey(item[0])
     if (isBackground) background++
     if ((showsBackground || !isBackground) && count++ < KEYS_SHOWN) first.push(item)
   }
@@ -132,17 +130,10 @@ function toKeyValueView(
   isRaw: boolean,
 ): KeyValueView {
   const { index, term } = origins.entryFor(kv.modRevision)
-  const isObject = maskStoredValue(kv.key, kv.value) !== null
-  const object =
-    isObject &&
-    (describeObjectRow(store, kv.modRevision, { kind: 'put', kv }) ?? {
-      type: null,
-      manager: null,
-      change: { kind: 'unknown', bytes: kv.value.length } as const,
-    })
+  const isMasked = maskStoredValue(kv.key, kv.value) !== null
   return {
-    value: kv.value.slice(0, isObject ? (isRaw ? RAW_BYTES_SHOWN : 0) : VALUE_BYTES_SHOWN),
-    ...(object !== false && { object }),
+    value: kv.value.slice(0, isMasked ? (isRaw ? RAW_BYTES_SHOWN : 0) : VALUE_BYTES_SHOWN),
+    ...(isMasked && { isMasked, object: describeObjectRow(store, kv.modRevision, { kind: 'put', kv }) }),
     valueBytes: kv.value.length,
     create: kv.createRevision,
     mod: kv.modRevision,
@@ -195,6 +186,6 @@ function toWatcherView(sim: Simulation, client: Name, opened: Watch): WatcherVie
       ),
     state,
     compactRevision: response?.kind === 'watch' ? response.compactRevision : 0,
-    text: maskKubeOutput(text),
+    text: maskObjectOutput(text),
   }
 }

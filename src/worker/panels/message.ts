@@ -13,7 +13,7 @@ import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { summarizeEntry } from '../../sim/cluster/summarize-entry.ts'
 import { findLastEvent } from '../explain/explain-context.ts'
 import type { SeekableRun } from '../seekable-run.ts'
-import { maskKubeFields } from '../../model/events/abridge.ts'
+import { maskObjectFields } from '../../model/events/abridge.ts'
 import { classifyReaction, findEvent } from './message-reaction.ts'
 
 type EndEvent = TraceEventOf<'received'> | TraceEventOf<'dropped'>
@@ -104,7 +104,7 @@ function describeFlight(
     entries: hasEntries
       ? message.entries
           .slice(0, MAX_LISTED_ENTRIES)
-          .map((entry) => maskKubeFields(summarizeEntry(sim.cluster, entry)))
+          .map((entry) => maskObjectFields(summarizeEntry(sim.cluster, entry)))
       : [],
     rejectHint: message?.rejectHint ?? 0,
     snapshot: snapshot === undefined ? null : { index: snapshot.index, term: snapshot.term },

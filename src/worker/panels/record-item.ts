@@ -4,7 +4,7 @@ import { summarizeEntryPayload } from '../../etcd/server/payload.ts'
 import { decodeEntry, decodeHardState } from '../../etcd/pb/raftpb-codec.ts'
 import { decodeWalRecord, decodeWalSnapshot, type WalRecord } from '../../etcd/pb/walpb.ts'
 import type { LogEntryView, WalRecordSummary, WalRecordStatus } from '../../model/panels/bytes.ts'
-import { maskKubeFields } from '../../model/events/abridge.ts'
+import { maskObjectFields } from '../../model/events/abridge.ts'
 
 const MAX_TEXT_LENGTH = 60
 /** Size of the length field that precedes each WAL record. */
@@ -56,7 +56,7 @@ export function formatCrc(crc: number): string {
 function entryView(data: Uint8Array, nameOf: MemberIdToName): LogEntryView | null {
   const entry = decodeEntry(data)
   if (!entry.ok) return null
-  const { index, term, kind, key, value, subject } = maskKubeFields(
+  const { index, term, kind, key, value, subject } = maskObjectFields(
     summarizeEntryPayload(entry.value, nameOf),
   )
   return { index, term, kind, key: truncate(key), value: truncate(value), subject: truncate(subject) }

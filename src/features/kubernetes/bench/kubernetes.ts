@@ -8,6 +8,8 @@ import { playBuiltInStory } from '../../../../tests/support/play-story.ts'
 import { BROWSER_ARGS, findBrowser } from '../../../../tools/find-browser.mjs'
 import { serveStaticFiles } from '../../../node/static-files.ts'
 import type { BenchResult } from '../../../../bench/engine.ts'
+import { installCodecs } from '../../../model/application.ts'
+import { kubernetes } from '../worker/codec.ts'
 
 const TARGET_MS = 2000
 
@@ -23,6 +25,7 @@ const timeOpening = (name: string): string => `new Promise((done) => {
 
 /** Measures the time from a click in Learn to the live picture of each recorded story, with an empty cache. */
 export async function run(): Promise<BenchResult[]> {
+  installCodecs({ kubernetes })
   const stories = [...readGuide('en').cards.values()].filter(({ text }) => findRecordingName(text) !== null)
   // The benchmarks' build has no guide pages, so this adds the one kind that a story needs.
   const prebuilt = new Map(
@@ -32,7 +35,7 @@ export async function run(): Promise<BenchResult[]> {
     ]),
   )
   const site = await serveStaticFiles({
-    root: fileURLToPath(new URL('../dist/', import.meta.url)),
+    root: fileURLToPath(new URL('../../../../dist/', import.meta.url)),
     render: (path) => prebuilt.get(path) ?? null,
   })
   const browser = await chromium.launch({ executablePath: await findBrowser(), args: [...BROWSER_ARGS] })

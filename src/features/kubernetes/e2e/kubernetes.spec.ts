@@ -191,3 +191,27 @@ test('a story downloads at most 300 kB more than a lesson', async ({ browser }) 
     expect(extra, name).toBeLessThanOrEqual(MAX_EXTRA_BYTES)
   }
 })
+
+test('the playground loads the picture only once it shows a store that Kubernetes uses', async ({
+  page,
+  site,
+}) => {
+  const fetched: string[] = []
+  page.on('request', (request) => {
+    if (/\/[\w-]*pictures-[\w-]+\.js$/.test(request.url())) fetched.push(request.url())
+  })
+  const listItems = () => page.evaluate(() => JSON.stringify(etcdscope.drawn().marks))
+  await page.goto(`${site}#page=playground&focus=revisions`)
+  await page.waitForFunction(() => typeof etcdscope === 'object')
+  await page.evaluate(() => etcdscope.ready())
+  await page.evaluate(() => etcdscope.act('etcdctl put color red'))
+  await expect.poll(listItems).toContain('color')
+  expect(fetched).toEqual([])
+  const namespace = JSON.stringify({ apiVersion: 'v1', kind: 'Namespace' })
+  await page.evaluate(
+    (line) => etcdscope.act(line),
+    `etcdctl put /registry/namespaces/default '${namespace}'`,
+  )
+  await expect(page.getByTestId('stage').getByText('kube-apiserver')).toBeVisible()
+  expect(fetched).toHaveLength(1)
+})

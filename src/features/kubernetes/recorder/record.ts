@@ -18,6 +18,8 @@ import { killChildProcesses, spawnTracked } from '../../../../tests/conformance/
 import { KUBERNETES_VERSION, kubernetesBinaries } from '../../../../tests/conformance/programs.ts'
 import { ControlPlane } from './control-plane.ts'
 import { FIRST_LEADER_LINE, openTerminal, SCENARIOS, type Terminal } from './scenarios.ts'
+import { installCodecs } from '../../../model/application.ts'
+import { kubernetes } from '../worker/codec.ts'
 
 const CLI_PATH = fileURLToPath(new URL('../../../../bin/etcdscope.js', import.meta.url))
 const POLL_MILLIS = 50
@@ -28,8 +30,9 @@ type PageMessage =
   | { readonly kind: 'start'; readonly recording: Recording }
   | (LiveRunExtension & { readonly status: { readonly now: SimMicros } })
 
-/** Records the scenarios named on the command line, or all of them, into `guide/recordings`. */
+/** Records the scenarios named on the command line, or all of them, into `../recordings`. */
 async function main(): Promise<void> {
+  installCodecs({ kubernetes })
   process.once('exit', killChildProcesses).once('SIGINT', () => process.exit(1))
   const names = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(SCENARIOS)
   const programs = await kubernetesBinaries.get()
@@ -38,7 +41,7 @@ async function main(): Promise<void> {
     if (scenario === undefined) throw new Error(`The scenarios are ${Object.keys(SCENARIOS).join(', ')}.`)
     console.log(`\n${name}`)
     const session = await recordForStory(name, () => record(programs, scenario))
-    const file = new URL(`../../guide/recordings/${name}.json`, import.meta.url)
+    const file = new URL(`../recordings/${name}.json`, import.meta.url)
     writeFileSync(file, `${JSON.stringify(session, null, 2)}\n`)
   }
 }

@@ -1,7 +1,6 @@
 /** The row above the lanes: the API server's clients, the API server, and the etcd members, with the request between them. */
 import { easeCubicInOut, pairs, sum } from 'd3'
 
-import { shortenManager } from '../worker/revision.ts'
 import { drawMemberRow } from '../../../renderer/figures/member-row.ts'
 import {
   boxCenter,
@@ -19,7 +18,6 @@ import { shapeMark, transformMarks, type Mark } from '../../../renderer/shared/m
 import { BASELINE_EMS, estimateTextWidth } from '../../../renderer/shared/text-width.ts'
 import type { Phase } from '../../../renderer/close-up/revisions/phases.ts'
 import { findLane, type Picture } from '../../../renderer/close-up/revisions/picture.ts'
-import { MIN_CONTROL_PLANE_WIDTH } from '../../../renderer/close-up/revisions/regions.ts'
 import {
   CALLERS,
   findExchange,
@@ -30,6 +28,8 @@ import {
   type ShownExchange,
 } from './exchange.ts'
 import { findCommand } from './terminal.ts'
+import { shortenManager } from './change-text.ts'
+import { MIN_CONTROL_PLANE_WIDTH } from './layout.ts'
 
 const API_SERVER = 'kube-apiserver'
 /** Sizes in pixels. */
@@ -61,7 +61,7 @@ interface Places {
 
 /** Places everything in one row, or on a narrow stage in two, with the texts below them. */
 function measurePlaces({ regions, frame }: Picture): Places {
-  const { x, y, width } = regions.controlPlane ?? regions.title
+  const { x, y, width } = regions.area
   const isNarrow = regions.density === 'narrow' || width < MIN_CONTROL_PLANE_WIDTH
   const { box: height, padding, gap, font } = SIZES[isNarrow ? 'narrow' : regions.density]
   let left = x
@@ -105,7 +105,7 @@ export function controlPlaneMarks(picture: Picture): readonly Mark[] {
   const progress = (phase: Phase): number => exchange?.transition?.phases.get(phase) ?? 1
   const size = Math.max(regions.font.small, apiServer.height > 30 ? regions.font.value - 1 : 0)
   const text = { x: labels.x + labels.width / 2, anchor: 'middle', size, fill: 'i1' } as const
-  const manager = exchange?.row?.object?.manager
+  const manager = exchange?.row?.object?.writer
   const nameOf = (caller: Caller): readonly string[] =>
     caller === 'kubectl' && caller === active && manager != null
       ? [shortenManager(manager), caller]

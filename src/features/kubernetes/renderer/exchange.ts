@@ -1,12 +1,14 @@
 /** Picks the request that the control plane shows at the playhead, and words it. */
 import { formatSeconds } from '../../../base/format-seconds.ts'
-import type { KubeRequest } from '../worker/request.ts'
 import type { RevisionRow } from '../../../model/frames/revisions.ts'
 import type { Frame } from '../../../renderer/shared/frame.ts'
 import type { Transition } from '../../../renderer/inside/choreography.ts'
 import type { Phase } from '../../../renderer/close-up/revisions/phases.ts'
 import type { Picture } from '../../../renderer/close-up/revisions/picture.ts'
 import { findCommand } from './terminal.ts'
+import type { ObjectRequest } from '../../../model/application.ts'
+import { kubernetesTexts } from '../i18n/picture-texts.ts'
+import { getChange } from './change-text.ts'
 
 /** The API server's clients. Any that is not part of the control plane counts as `kubectl`. */
 export const CALLERS = ['kubectl', 'controller-manager', 'scheduler'] as const
@@ -18,7 +20,7 @@ const [SHOWN_MICROS, SLOW_MICROS] = [900_000, 400_000]
 export interface ShownExchange {
   /** The row that it wrote, or null. */
   readonly row: RevisionRow | null
-  readonly request: KubeRequest | null
+  readonly request: ObjectRequest | null
   /** Null if nothing identifies who asked the API server. */
   readonly caller: Caller | null
   /** The transition that animates it, or null once it rests. */
@@ -26,7 +28,7 @@ export interface ShownExchange {
 }
 
 export function findExchange({ history, frame, transitions }: Picture): ShownExchange | null {
-  const { latest = null, waiting = null } = history?.apiServer ?? {}
+  const { latest = null, waiting = null } = history?.application ?? {}
   const since = Math.max(frame.at - SHOWN_MICROS, findCommand(frame)?.from ?? 0)
   if (latest === null || latest.at < since)
     return waiting !== null && frame.at - waiting.at > SLOW_MICROS
@@ -38,10 +40,11 @@ export function findExchange({ history, frame, transitions }: Picture): ShownExc
 }
 
 function findWriter({ object }: RevisionRow): Caller | null {
+  if (object === undefined) return null
   // A binding leaves no trace in `managedFields`, but binding Pods is what makes a client a scheduler.
-  if (object?.change.kind === 'bound' || object?.manager === 'kube-scheduler') return 'scheduler'
-  if (object?.manager == null || object.manager === 'kube-apiserver') return null
-  return object.manager === 'kube-controller-manager' ? 'controller-manager' : 'kubectl'
+  if (getChange(object).kind === 'bound' || object.writer === 'kube-scheduler') return 'scheduler'
+  if (object.writer === null || object.writer === 'kube-apiserver') return null
+  return object.writer === 'kube-controller-manager' ? 'controller-manager' : 'kubectl'
 }
 
 /** Returns whether the terminal has shown, from a component's log, that it has lost its Lease and exited. */
@@ -55,10 +58,11 @@ export function hasExited(caller: Caller, { inside, at }: Frame): boolean {
 /** Returns the texts for the API server's request to etcd, longest first. */
 export function formatRequest({ row, request }: ShownExchange, { t }: Frame): readonly string[] {
   if (request === null) return [row?.value === null ? 'DeleteRange' : 'Put']
+  const texts = kubernetesTexts(t.lang)
   const { verb, revision } = request
-  if (verb === 'get') return [t('kubeRange', { revision }), 'Range']
+  if (verb === 'get') return [texts.range({ revision }), 'Range']
   const facts = { revision, isDelete: row?.value === null }
-  return [t('kubeTxn', facts), t('kubeTxnBrief', facts), 'Txn']
+  return [texts.txn(facts), texts.txnBrief(facts), 'Txn']
 }
 
 /** Returns the texts for etcd's response, longest first. */
@@ -67,18 +71,17 @@ export function formatResponse(
   { frame, history }: Picture,
 ): readonly string[] {
   const { t, at } = frame
-  if (row !== null) return [t('kubeStored', { revision: row.main })]
+  const texts = kubernetesTexts(t.lang)
+  if (row !== null) return [texts.stored({ revision: row.main })]
   if (request === null) return []
   const { state, error } = request
-  if (state === 'waiting')
-    return [t('kubeWaiting', { seconds: formatSeconds(Math.floor(at - request.at), 1) })]
+  if (state === 'waiting') return [texts.waiting({ seconds: formatSeconds(Math.floor(at - request.at), 1) })]
   const found = history?.rows.findLast(
     ({ key, main }) => key === request.key && main <= request.storeRevision,
   )
   const current =
     found?.value != null && (request.verb === 'txn' || request.revision === 0) ? found.main : null
-  if (error === null)
-    return [t('kubeResponse', { state, current }), t('kubeResponse', { state, current: null })]
+  if (error === null) return [texts.response({ state, current }), texts.response({ state, current: null })]
   const brief = error.replace(/^etcdserver: (mvcc: )?/, '')
-  return [error, brief, brief.replace(/,.*/, ''), t('kubeResponse', { state, current })]
+  return [error, brief, brief.replace(/,.*/, ''), texts.response({ state, current })]
 }

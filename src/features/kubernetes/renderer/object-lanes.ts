@@ -1,11 +1,12 @@
-import { KUBE_KEY_PREFIX } from '../worker/key.ts'
 import { clamp } from '../../../renderer/shared/geometry.ts'
 import { elide, fittingLabel } from '../../../renderer/inside/parts.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../../../renderer/shared/mark.ts'
 import { BASELINE_EMS, estimateTextWidth, truncateText } from '../../../renderer/shared/text-width.ts'
-import { OBJECT_LABEL_EMS } from '../../../renderer/close-up/revisions/grid.ts'
 import { laneMarks } from '../../../renderer/close-up/revisions/lanes.ts'
 import { presenceOf, type LivePiece, type Picture } from '../../../renderer/close-up/revisions/picture.ts'
+import { OBJECT_KEY_PREFIX } from '../../../model/stored-objects.ts'
+import { OBJECT_LABEL_EMS } from './layout.ts'
+import { kubernetesTexts } from '../i18n/picture-texts.ts'
 
 /** Draws a lane's line, with the object's kind above its key. A narrow stage or a low lane has room only for the name. */
 export function objectLaneMarks(lane: LivePiece<'lane'>, picture: Picture): readonly Mark[] {
@@ -22,7 +23,8 @@ export function objectLaneMarks(lane: LivePiece<'lane'>, picture: Picture): read
   const place = { x: lanes.x, y: pose.y, opacity: presenceOf(lane) }
   if (key === null) {
     const more = [frame.t('moreKeys', { n: count }), `+${count}`]
-    const kinds = [frame.t('backgroundKinds'), frame.t('backgroundKindsBrief')]
+    const { backgroundKinds, backgroundKindsBrief } = kubernetesTexts(frame.t.lang)
+    const kinds = [backgroundKinds, backgroundKindsBrief]
     const labels = [
       ...fittingLabel(`${id}:label`, more, width, { ...upper, size: font.small + 1 }),
       ...fittingLabel(`${id}:kinds`, isStacked ? kinds : [], width + 6, lower),
@@ -30,7 +32,7 @@ export function objectLaneMarks(lane: LivePiece<'lane'>, picture: Picture): read
     return transformMarks([line, ...labels], place)
   }
   const path = key.slice(
-    density === 'narrow' || !isStacked ? key.lastIndexOf('/') + 1 : KUBE_KEY_PREFIX.length,
+    density === 'narrow' || !isStacked ? key.lastIndexOf('/') + 1 : OBJECT_KEY_PREFIX.length,
   )
   const name = truncateText(type ?? '', (isStacked ? width : width / 2) / 1.05, size)
   const x = isStacked ? 0 : estimateTextWidth(name, size, 680) + 6

@@ -1,7 +1,6 @@
 /** The box below the lanes. It shows the selected revision, a story's excerpt of the WAL, or the recorded terminal. */
 import { pairs } from 'd3'
 
-import { isKubeSecretKey } from '../worker/key.ts'
 import type { RevisionRow } from '../../../model/frames/revisions.ts'
 import type { WalExcerpt } from '../../../story/side-view.ts'
 import { boxPath, clamp } from '../../../renderer/shared/geometry.ts'
@@ -17,6 +16,9 @@ import {
   type PanelLine,
   type PanelMetrics,
 } from './terminal.ts'
+import { isSecretKey } from '../../../model/stored-objects.ts'
+import { kubernetesTexts } from '../i18n/picture-texts.ts'
+import { getChange } from './change-text.ts'
 
 /** How long a command's output stays, in simulated microseconds. */
 const COMMAND_SHOWN_MICROS = 3_000_000
@@ -35,7 +37,7 @@ export function panelMarks(picture: Picture): readonly Mark[] {
     return textPanelMarks([{ text: '$', isStrong: false }], true, picture, metrics)
   if (command !== null)
     return textPanelMarks(layOutCommand(command, frame.at >= command.to, metrics), true, picture, metrics)
-  const hint = wrapText(frame.t('objectsNote'), metrics.width, metrics.size, 2)
+  const hint = wrapText(kubernetesTexts(frame.t.lang).objectsNote, metrics.width, metrics.size, 2)
   return textPanelMarks(
     hint.map((text) => ({ text, isStrong: false })),
     false,
@@ -49,16 +51,14 @@ function describeRow(
   { frame }: Picture,
   { width, size }: PanelMetrics,
 ): readonly PanelLine[] {
-  const change = object === undefined ? (value ?? frame.t('tombstone')) : frame.t('kubeChange', object.change)
-  const facts = frame.t('kubeRevision', { revision: main, change, manager: object?.manager ?? null })
+  const texts = kubernetesTexts(frame.t.lang)
+  const change = object === undefined ? (value ?? frame.t('tombstone')) : texts.change(getChange(object))
+  const facts = texts.revision({ revision: main, change, manager: object?.writer ?? null })
   return [
     ...wrapText(key, width / 1.05, size, 1).map((text) => ({ text, isStrong: true })),
-    ...wrapText(
-      isKubeSecretKey(key) ? `${facts} · ${frame.t('kubeSecretHidden')}` : facts,
-      width,
-      size,
-      3,
-    ).map((text) => ({ text, isStrong: false })),
+    ...wrapText(isSecretKey(key) ? `${facts} · ${texts.secretHidden}` : facts, width, size, 3).map(
+      (text) => ({ text, isStrong: false }),
+    ),
   ]
 }
 
@@ -120,7 +120,8 @@ function excerptMarks(
   const bytes = `${before.slice(-start).padStart(start)}${match}${after}`.replaceAll(/[^!-~]/g, '.')
   const [x, top] = [note.x + PADDING.x, note.y + PADDING.y + leading + 2]
   const facts = { member: view.member, file: shortenFileName(excerpt.file), offset, matches }
-  const title = frame.t('walExcerpt', facts)
+  const texts = kubernetesTexts(frame.t.lang)
+  const title = texts.walExcerpt(facts)
   const item = { kind: 'label', text: `${title}: ${match}`, box: note } as const
   const run = (id: string, from: number, to: number, isMatch: boolean): Mark =>
     textMark(`bytes:${id}`, bytes.slice(from, to), {
@@ -148,7 +149,7 @@ function excerptMarks(
   ].sort((a, b) => a - b)
   return [
     shapeMark('note', boxPath(note, 10), { fill: 'bg1', item }),
-    ...fittingLabel('bytes:title', [title, frame.t('walExcerptBrief', facts)], width, {
+    ...fittingLabel('bytes:title', [title, texts.walExcerptBrief(facts)], width, {
       x,
       y: note.y + PADDING.y + 0.95 * size,
       size,

@@ -1,15 +1,28 @@
 import type { Mark } from '../../../renderer/shared/mark.ts'
 import { textMark } from '../../../renderer/shared/mark.ts'
-import { KUBE_KEY_PREFIX } from '../worker/key.ts'
 import { barMarks, speckMarks } from '../../../renderer/close-up/revisions/lanes.ts'
 import { compactedShadeMarks, compactionLineMarks } from '../../../renderer/close-up/revisions/lines.ts'
-import type { Picture } from '../../../renderer/close-up/revisions/picture.ts'
+import type { ApplicationPicture, Picture } from '../../../renderer/close-up/revisions/picture.ts'
 import { controlPlaneMarks, exchangeTokenMarks } from './control-plane.ts'
 import { objectLaneMarks } from './object-lanes.ts'
 import { panelMarks } from './panel.ts'
+import { OBJECT_KEY_PREFIX } from '../../../model/stored-objects.ts'
+import { APPLICATION_NAME } from '../model/constants.ts'
+import { kubernetesTexts } from '../i18n/picture-texts.ts'
+import { measureObjectGrid, measureObjectRegions } from './layout.ts'
+import { describeRevision } from './change-text.ts'
 
-/** Draws the history of a store that Kubernetes uses: the control plane, a lane per object, and a terminal (README.md). */
-export function objectsCloseUpMarks(picture: Picture): readonly Mark[] {
+export const kubernetes: ApplicationPicture = {
+  name: APPLICATION_NAME,
+  measureRegions: measureObjectRegions,
+  measureGrid: measureObjectGrid,
+  draw,
+  describeRevision,
+  labelBackground: (n, lang) => kubernetesTexts(lang).showBackground({ n }),
+}
+
+/** Draws the control plane, a lane per object, and a terminal. */
+function draw(picture: Picture): readonly Mark[] {
   const { all, regions } = picture
   const { title, font } = regions
   const style = {
@@ -20,7 +33,7 @@ export function objectsCloseUpMarks(picture: Picture): readonly Mark[] {
     mono: true,
   } as const
   return [
-    textMark('index:title', KUBE_KEY_PREFIX, { ...style, fill: 'i3' }),
+    textMark('index:title', OBJECT_KEY_PREFIX, { ...style, fill: 'i3' }),
     ...controlPlaneMarks(picture),
     ...panelMarks(picture),
     ...all('compactionLine').flatMap((line) => compactedShadeMarks(line, picture)),

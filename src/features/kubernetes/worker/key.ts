@@ -1,6 +1,6 @@
-/** The keys under which kube-apiserver stores objects: `/registry/[GROUP/]RESOURCE/[NAMESPACE/]NAME`. */
+/** Sorts the keys of kube-apiserver into those that a reader looks for and the background. */
+import { isObjectKey, OBJECT_KEY_PREFIX } from '../../../model/stored-objects.ts'
 
-export const KUBE_KEY_PREFIX = '/registry/'
 /** The key in which API servers agree on the next compaction. */
 const COMPACTION_KEY = 'compact_rev_key'
 
@@ -24,14 +24,10 @@ const BUILT_IN = new RegExp(
   ].join('|')})`,
 )
 
-export function isKubeKey(key: string): boolean {
-  return key.startsWith(KUBE_KEY_PREFIX)
-}
-
 /** Classifies a key that a reader rarely looks for. Returns null for any other, including those of other programs. */
 export function classifyKubeBackground(key: string): KubeBackground | null {
-  if (!isKubeKey(key)) return key === COMPACTION_KEY ? 'built-in' : null
-  const path = key.slice(KUBE_KEY_PREFIX.length)
+  if (!isObjectKey(key)) return key === COMPACTION_KEY ? 'built-in' : null
+  const path = key.slice(OBJECT_KEY_PREFIX.length)
   if (path.startsWith('events/')) return 'event'
   if (LEASE.test(path)) return 'lease'
   return BUILT_IN.test(path) ? 'built-in' : null
@@ -39,16 +35,12 @@ export function classifyKubeBackground(key: string): KubeBackground | null {
 
 /** Returns whether a key holds a Kubernetes object that is not in the background. */
 export function isKubeForegroundKey(key: string): boolean {
-  return isKubeKey(key) && classifyKubeBackground(key) === null
+  return isObjectKey(key) && classifyKubeBackground(key) === null
 }
 
 /** Returns whether a key or prefix names a whole resource, as the API server's own caches do when they list it. */
 export function isKubeResourceKey(key: string): boolean {
-  const [first = '', ...rest] = key.slice(KUBE_KEY_PREFIX.length).replace(/\/$/, '').split('/')
+  const [first = '', ...rest] = key.slice(OBJECT_KEY_PREFIX.length).replace(/\/$/, '').split('/')
   const hasGroup = first.includes('.') || first === 'services'
   return rest.length <= Number(hasGroup)
-}
-
-export function isKubeSecretKey(key: string): boolean {
-  return key.startsWith(`${KUBE_KEY_PREFIX}secrets/`)
 }

@@ -4,7 +4,7 @@ import { encodeUtf8 } from '../../../base/bytes.ts'
 import { classifyKubeBackground, isKubeResourceKey } from './key.ts'
 import { describeKubeRevision } from './revision.ts'
 
-/** Protobuf objects are covered by the recordings of a real control plane, in tests/drawing/kubernetes-close-up.test.ts. */
+/** Protobuf objects are covered by the recordings of a real control plane, in ../tests/drawing/picture.test.ts. */
 
 const KEY = '/registry/example.org/widgets/default/w'
 
@@ -35,7 +35,7 @@ test.for([
 
 test('does not guess the change or the writer once the previous revision is compacted', () => {
   expect(describeUpdate(null, managedBy(['alice', 1]))).toMatchObject({
-    manager: null,
+    writer: null,
     change: { kind: 'stored' },
   })
 })
@@ -46,7 +46,7 @@ test.for([
   ['two changed entries', managedBy(['alice', 2], ['bob', 2]), null],
   ['no changed entry', managedBy(['alice', 1], ['bob', 1]), null],
 ] as const)('the writer, given %s', ([, value, manager]) => {
-  expect(describeUpdate(managedBy(['alice', 1], ['bob', 1]), value)?.manager).toBe(manager)
+  expect(describeUpdate(managedBy(['alice', 1], ['bob', 1]), value)?.writer).toBe(manager)
 })
 
 test('ignores the keys of other programs', () => {

@@ -1,55 +1,23 @@
-import { isKubeKey, isKubeSecretKey } from './key.ts'
 import { parseKubeValue, type KubeObject, type KubeValue } from './value.ts'
-
-/** One revision of a Kubernetes object, in a few facts. It never contains the values of a Secret. */
-export interface KubeRevision {
-  /** The object's kind, such as `Pod`. Null if neither the value nor the key says it. */
-  readonly type: string | null
-  /** The field manager that wrote the revision, or null if `managedFields` does not identify one. */
-  readonly manager: string | null
-  readonly change: KubeChange
-}
-
-export type KubeChange =
-  /** `detail` is a field in YAML, such as `replicas: 3`, or ''. `stored` is an update whose predecessor is compacted. */
-  | { readonly kind: 'created' | 'updated' | 'stored'; readonly detail: string }
-  | { readonly kind: 'bound'; readonly node: string }
-  | { readonly kind: 'encrypted'; readonly provider: string }
-  /** A value that is not a Kubernetes object. */
-  | { readonly kind: 'unknown'; readonly bytes: number }
-  | { readonly kind: 'spec' | 'status' | 'metadata' | 'terminating' | 'deleted' }
-
-/** A revision of a key. */
-export interface KubeWrite {
-  readonly key: string
-  /** Null for a delete. */
-  readonly value: Uint8Array | null
-  /** The key's version, which is 1 for a create. */
-  readonly version: number
-  /** The value that it replaced, or null if there was none or it is not known. */
-  readonly previous: Uint8Array | null
-}
+import { isObjectKey, isSecretKey } from '../../../model/stored-objects.ts'
+import type { KeyWrite, ObjectChange } from '../../../model/application.ts'
+import type { KubeChange } from '../model/change.ts'
 
 const MAX_DETAIL_LENGTH = 40
 
 /** Describes a revision by comparing it with the one before. Returns null for a key that is not Kubernetes'. */
-export function describeKubeRevision({ key, value, version, previous }: KubeWrite): KubeRevision | null {
-  if (!isKubeKey(key)) return null
+export function describeKubeRevision({ key, value, version, previous }: KeyWrite): ObjectChange | null {
+  if (!isObjectKey(key)) return null
   const [before, after] = [previous && parseKubeValue(previous), value && parseKubeValue(value)]
   const [old, current] = [asObject(before), asObject(after)]
-  const type = (current ?? old)?.type ?? (isKubeSecretKey(key) ? 'Secret' : null)
-  const anonymous = (change: KubeChange): KubeRevision => ({ type, manager: null, change })
+  const type = (current ?? old)?.type ?? (isSecretKey(key) ? 'Secret' : null)
+  const anonymous = (change: KubeChange): ObjectChange => ({ type, writer: null, change })
   if (value === null) return anonymous({ kind: 'deleted' })
   if (after === null) return anonymous({ kind: 'unknown', bytes: value.length })
   if (after.kind === 'encrypted') return anonymous({ kind: 'encrypted', provider: after.provider })
   if (version > 1 && old === null) return anonymous({ kind: 'stored', detail: findDetail(null, after) })
   const change = findChange(version === 1 ? null : old, after)
-  return { type, manager: findManager(version === 1 ? null : old, after, change), change }
-}
-
-/** Returns a field manager's name, without the prefix or suffix that Kubernetes' own programs add. */
-export function shortenManager(manager: string): string {
-  return manager.replace(/^kube-|(?<=^kubectl)-.*/, '')
+  return { type, writer: findManager(version === 1 ? null : old, after, change), change }
 }
 
 function asObject(value: KubeValue | null): KubeObject | null {

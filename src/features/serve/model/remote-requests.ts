@@ -26,7 +26,7 @@ export interface RemoteRequest {
 export interface RemoteRequestList {
   /** Consecutive requests, newest first, apart from a folded background. */
   readonly requests: readonly RemoteRequest[]
-  /** The number of Kubernetes' background requests in the list's span of time, whether or not they are listed. */
+  /** The number of an application's background requests in the list's span of time, whether or not they are listed. */
   readonly background: number
   /** False if the run has later requests. */
   readonly isLatest: boolean

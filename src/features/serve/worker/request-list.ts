@@ -10,9 +10,9 @@ import { RecordingPlayer } from '../../../sim/cluster/player.ts'
 import type { QueryHandler } from '../../../worker/query-handler.ts'
 import { MAX_LISTED_REQUESTS, type RemoteRequest, type RemoteRequestList } from '../model/remote-requests.ts'
 import type { ClientRequest } from '../../../model/input/client-request.ts'
-import { isKubeBackgroundRequest } from '../../kubernetes/worker/request.ts'
-import { maskKubeOutput } from '../../../model/stored-objects.ts'
+import { maskObjectOutput } from '../../../model/stored-objects.ts'
 import type { SeekableRun } from '../../../worker/seekable-run.ts'
+import { isBackgroundRequest } from '../../../model/application.ts'
 
 /** Simulation steps per query, which bounds how long it delays frames. */
 const STEPS_PER_QUERY = 6000
@@ -39,7 +39,7 @@ class RemoteRequestCollector {
 
   /**
    * @param fixed The span to list, or null for the latest requests.
-   * @param isFolded Whether to omit Kubernetes' background.
+   * @param isFolded Whether to omit an application's background.
    */
   constructor(
     recording: Recording,
@@ -111,7 +111,7 @@ class RemoteRequestCollector {
       const state = status === 'error' && text.endsWith('interrupted') ? ending : status
       const error =
         state === 'error'
-          ? toPrintableText(maskKubeOutput(text), MAX_DISPLAYED_LENGTH).replace(
+          ? toPrintableText(maskObjectOutput(text), MAX_DISPLAYED_LENGTH).replace(
               /^.*(Error:|desc =|etcdserver:) /s,
               '',
             )
@@ -141,9 +141,9 @@ function findListedSpan({ inputs }: Recording, at: SimMicros, isFolded: boolean)
   return { from: from ?? 0, to: to ?? Infinity }
 }
 
-/** In a Kubernetes session, progress requests also come from the watch cache. */
+/** An application's caches also send the progress requests. */
 function isBackground(request: ClientRequest): boolean {
-  return request.verb === 'watch-progress' || isKubeBackgroundRequest(request)
+  return request.verb === 'watch-progress' || isBackgroundRequest(request)
 }
 
 function countBackground({ inputs }: Recording, { from, to }: ListedSpan): number {
@@ -165,10 +165,10 @@ export const handleRemoteRequests: QueryHandler<'remote-requests'> = (
   if (run === null) return err({ why: 'no-run' })
   const { recording } = run
   const at = playhead ?? Infinity
-  const isKubernetes = recording.inputs.some(
-    ({ input }) => input.kind === 'client' && isKubeBackgroundRequest(input.request),
+  const hasApplication = recording.inputs.some(
+    ({ input }) => input.kind === 'client' && isBackgroundRequest(input.request),
   )
-  const isFolded = isKubernetes && !showsBackground
+  const isFolded = hasApplication && !showsBackground
   let collector = collectors.get(recording)
   if (collector?.isFolded !== isFolded) collector = undefined
   const latest = findListedSpan(recording, Infinity, isFolded)
@@ -181,6 +181,6 @@ export const handleRemoteRequests: QueryHandler<'remote-requests'> = (
     if (collector?.fixed !== fixed) collector = new RemoteRequestCollector(recording, fixed, isFolded)
     collectors.set(recording, collector)
   }
-  const background = isKubernetes ? countBackground(recording, collector.fixed ?? latest) : 0
+  const background = hasApplication ? countBackground(recording, collector.fixed ?? latest) : 0
   return ok({ ...collector.advance(run), background })
 }

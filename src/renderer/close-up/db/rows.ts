@@ -18,7 +18,7 @@ import { shapeMark, textMark, transformMarks, type Mark } from '../../shared/mar
 import { BASELINE_EMS, estimateTextWidth } from '../../shared/text-width.ts'
 import { opacityOf, PAGE_COLORS, type DbPicture, type LivePiece } from './picture.ts'
 import { formatRevision } from './pieces.ts'
-import { labelKubeKey } from '../../../model/stored-objects.ts'
+import { labelObjectKey } from '../../../model/stored-objects.ts'
 import { shorten } from '../../../base/printable-text.ts'
 
 const TOKEN_TRAVEL: Interval = { from: 0, to: 0.8 }
@@ -188,7 +188,10 @@ function tokenOfWrite({ blend, bands, frame }: DbPicture): readonly Mark[] {
   const newest = write?.transition.after.db?.rows.at(-1)
   const target = blend.all('row').findLast(({ page }) => page === null)
   if (write === null || newest === undefined || target === undefined) return []
-  const token = tokenMarks('db:token', `${newest.value === null ? 'del' : 'put'} ${labelKubeKey(newest.key)}`)
+  const token = tokenMarks(
+    'db:token',
+    `${newest.value === null ? 'del' : 'put'} ${labelObjectKey(newest.key)}`,
+  )
   const right = frame.size.width - (token[0]?.item?.box.width ?? 0) / 2
   const [share, end] = [easeCubicOut(progressIn(TOKEN_TRAVEL, write.progress)), boxCenter(target.pose)]
   return transformMarks(token, {

@@ -1,8 +1,4 @@
-import {
-  REVISION_LIMITS,
-  type KeyLane,
-  type RevisionsView,
-} from '../../../model/frames/revisions.ts'
+import type { KeyLane, RevisionsView } from '../../../model/frames/revisions.ts'
 import { clamp } from '../../shared/geometry.ts'
 import type { RevisionLine } from '../../shared/input.ts'
 import { estimateTextWidth } from '../../shared/text-width.ts'
@@ -14,11 +10,13 @@ export interface Viewpoint {
   /** The selected key, which keeps its lane. */
   readonly key: string | null
   readonly line: RevisionLine | null
+  /** Set if an application's picture lays out the lanes and columns. */
+  readonly measureGrid?: ((view: RevisionsView, viewpoint: Viewpoint) => Grid) | undefined
 }
 
 /** The lanes and columns of one state. */
 export interface Grid {
-  /** The lanes from the top, each with its hue from 1 to 8 and its Kubernetes kind, and the number of keys that share one more lane below them. */
+  /** The lanes from the top, each with its hue from 1 to 8 and its object's type, and the number of keys that share one more lane below them. */
   readonly lanes: readonly (KeyLane & {
     readonly hue: number
     readonly y: number
@@ -40,8 +38,6 @@ export interface Grid {
 }
 
 const HUES = 8
-/** Hues from 0 that are far apart, for the kinds that usually appear together. */
-const KIND_HUES = new Map(Object.entries({ Deployment: 1, ReplicaSet: 3, Pod: 2, ConfigMap: 3, Secret: 4 }))
 const MAX_LANES = 7
 /** The distance in pixels between the read line and the end of its column. */
 const [MIN_READ_INSET, MAX_READ_INSET] = [6, 24]
@@ -51,20 +47,11 @@ const SIZES = {
   compact: { column: 76, minLane: 26, maxLane: 68, maxBar: 38, label: 84, longLabelShare: 0.3 },
   narrow: { column: 60, minLane: 26, maxLane: 72, maxBar: 30, label: 52, longLabelShare: 0.32 },
 } as const
-/** The same for Kubernetes objects, whose bars span several columns and whose keys are always long. */
-const OBJECT_SIZES = {
-  roomy: { column: 72, maxLane: 104, maxBar: 58, label: 270 },
-  compact: { column: 56, maxLane: 84, maxBar: 46, label: 220 },
-  narrow: { column: 44, maxLane: 64, maxBar: 34, label: 92 },
-} as const
-/** The heights of an object's two-line label, and of a lane whose label has one line. */
-export const OBJECT_LABEL_EMS = 2.25
-const LOW_LANE_EMS = 1.55
 /** The least and the most slots that a stage has room for, and the number of them that a short history is spread over. */
-const SLOTS = { min: 3, max: 10, short: 4 }
+export const SLOTS = { min: 3, max: 10, short: 4 }
 
 export function measureGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
-  if (viewpoint.regions.controlPlane !== undefined) return measureObjectGrid(view, viewpoint)
+  if (viewpoint.measureGrid !== undefined) return viewpoint.measureGrid(view, viewpoint)
   const { lanes: box, density, font } = viewpoint.regions
   const sizes = SIZES[density]
   const shown = pickLanes(view, viewpoint, sizes.minLane)
@@ -92,48 +79,8 @@ export function measureGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
   }
 }
 
-/** Lays out Kubernetes objects in the order of their creation. Those of one kind share a hue. */
-function measureObjectGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
-  const { lanes: box, density, font } = viewpoint.regions
-  const sizes = OBJECT_SIZES[density]
-  // Only a wide stage has room for a label on one line.
-  const minLane = font.small * (density === 'narrow' ? OBJECT_LABEL_EMS : LOW_LANE_EMS)
-  const shown = pickLanes(view, viewpoint, minLane)
-    .toSorted((a, b) => a.since - b.since)
-    .map((lane) => ({
-      ...lane,
-      type:
-        view.rows.findLast(({ key, object }) => key === lane.key && object?.type != null)?.object?.type ??
-        null,
-    }))
-  const lanePitch = Math.min(sizes.maxLane, box.height / (shown.length + 1))
-  const laneY = (i: number): number => box.y + box.height / 2 + (i - shown.length / 2) * lanePitch
-  const hues = assignHues(
-    shown.map(({ type, key, ...lane }) => ({ ...lane, key: type ?? key })),
-    KIND_HUES,
-  )
-  const column = Math.max(sizes.column, estimateTextWidth(String(view.revision), font.small, 680, true) + 20)
-  const most = clamp(Math.floor((box.width - sizes.label) / column), SLOTS.min, REVISION_LIMITS.columns)
-  const hasFold = view.compacted > 0 || view.olderRows > 0
-  const slots = Math.min(
-    most,
-    Math.max(SLOTS.min - Number(density === 'narrow'), view.columns.length + Number(hasFold)),
-  )
-  const [left, pitch] = [box.x + sizes.label, (box.width - sizes.label) / slots]
-  return {
-    lanes: shown.map((lane, i) => ({ ...lane, hue: hues.get(lane.type ?? lane.key) ?? 0, y: laneY(i) })),
-    others: { count: view.keyCount - shown.length, y: laneY(shown.length) },
-    lanePitch,
-    barHeight: clamp(lanePitch - 6, Math.min(22, lanePitch - 2), Math.min(sizes.maxBar, pitch - 10)),
-    left,
-    pitch,
-    slots,
-    ...placeColumns(view, null, { left, pitch, slots }),
-  }
-}
-
 /** Returns the lanes that there is room for. If keys are left over, they take the last place together. */
-function pickLanes(
+export function pickLanes(
   view: RevisionsView,
   { regions, key: selected }: Viewpoint,
   minHeight: number,
@@ -145,7 +92,7 @@ function pickLanes(
 }
 
 /** Gives each key the hue that its name hashes to, or the next free one. Older keys choose first, and so keep theirs. */
-function assignHues(
+export function assignHues(
   lanes: readonly KeyLane[],
   preferred: ReadonlyMap<string, number> = new Map(),
 ): ReadonlyMap<string, number> {
@@ -162,7 +109,7 @@ function assignHues(
 }
 
 /** Shows the newest revisions, unless the one that is being read or compacted at is older. */
-function placeColumns(
+export function placeColumns(
   { columns, rows, olderRows, newerRows, compacted, request }: RevisionsView,
   line: RevisionLine | null,
   { left, pitch, slots }: Pick<Grid, 'left' | 'pitch' | 'slots'>,

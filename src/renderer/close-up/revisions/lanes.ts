@@ -1,6 +1,5 @@
 import { easeCubicInOut } from 'd3'
 
-import { shortenManager } from '../../../features/kubernetes/worker/revision.ts'
 import type { RevisionRow } from '../../../model/frames/revisions.ts'
 import {
   arcPath,
@@ -111,7 +110,7 @@ function dotHeight(barHeight: number): number {
 /** Returns how far right of its place a new bar still is, while the columns move left to make room for it. */
 function scrollOf({ pose, enter }: LivePiece<'bar' | 'speck'>, picture: Picture): number {
   const before = enter?.phase === 'tick' ? enter.transition.before.revisions : null
-  if (enter === undefined || before === null || before.apiServer !== undefined) return 0
+  if (enter === undefined || before === null || before.application !== undefined) return 0
   const { head, pitch } = measureGrid(before, picture)
   return clamp(head - pose.x, 0, pitch) * (1 - easeCubicInOut(enter.transition.phases.get('tick') ?? 1))
 }
@@ -306,12 +305,10 @@ function fitChange(row: RevisionRow, room: number, height: number, picture: Pict
   return { text: '', size, ...fitting, mono: false }
 }
 
-/** Returns the texts that say how a Kubernetes object changed, longest first. Any other row has none. */
-function listChangeTexts({ object, value }: RevisionRow, { frame }: Picture): readonly string[] {
+/** Returns the texts that say how an application's object changed, longest first. Any other row has none. */
+function listChangeTexts({ object, value }: RevisionRow, { application, frame }: Picture): readonly string[] {
   if (object === undefined || value === null) return []
-  const change = frame.t('kubeChange', object.change)
-  const writer = object.manager === null ? [] : [`${change} · ${shortenManager(object.manager)}`]
-  return [...writer, change, frame.t('kubeChangeBrief', object.change)]
+  return application?.describeRevision(object, frame.t.lang).labels ?? []
 }
 
 /** States the version of a selected or re-created key, and names a tombstone: below the bar, or else after its text. */

@@ -16,7 +16,7 @@ import { isFeatured } from '../../shared/emphasis.ts'
 /** Returns whether a member runs, and has more than one revision that a line can take. */
 export function isLineMovable(kind: RevisionLine['kind'], { memory, revisions }: StorageView): boolean {
   if (memory === null || revisions === null || revisions.revision < 2) return false
-  if (revisions.apiServer !== undefined) return false
+  if (revisions.application !== undefined) return false
   return kind === 'read' || revisions.compacted < revisions.revision
 }
 
@@ -126,7 +126,7 @@ export function compactedLabelMarks(fold: LivePiece<'fold'>, picture: Picture): 
 /** Until the first compaction, its line is only there to be dragged. */
 function compactionLineVisibility(picture: Picture): number {
   const { frame, history } = picture
-  const canAct = frame.inside?.canAct === true && history?.apiServer === undefined
+  const canAct = frame.inside?.canAct === true && history?.application === undefined
   if (history === null || history.compacted === 0) return canAct ? memoryPresence(picture) : 0
   const sweep = findPhase(picture, 'sweep')
   return !canAct && sweep?.transition.before.revisions?.compacted === 0 ? sweep.progress : 1

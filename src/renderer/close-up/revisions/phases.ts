@@ -23,9 +23,9 @@ function listPhases({ before, after, causes, runs, crashes, starts, restores }: 
   const cancels = continues && causes.includes('watch-notified') && is.watches.length < was.watches.length
   const notifies = continues && causes.includes('watch-notified') && listEvents(is) !== listEvents(was)
   const exchange =
-    continues && is.apiServer?.latest?.id !== was.apiServer?.latest?.id ? is.apiServer?.latest : null
+    continues && is.application?.latest?.id !== was.application?.latest?.id ? is.application?.latest : null
   const [writesObject, responds] = [writes && (exchange?.revision ?? 0) > 0, exchange?.revision === 0]
-  const hasRows = is?.apiServer === undefined
+  const hasRows = is?.application === undefined
   return {
     crash: crashes && 1300,
     discard: restores && 900,
@@ -34,7 +34,7 @@ function listPhases({ before, after, causes, runs, crashes, starts, restores }: 
     restore: restores && 1100,
     open: (starts || (writes && listLanes(was) !== listLanes(is))) && 350,
     rebuild: (starts || restores) && 1500,
-    /** A Kubernetes object goes from its writer to the API server, on to etcd, and into its lane. Other requests come back. */
+    /** An object goes from its writer through its application to etcd, and into its lane. Other requests come back. */
     send: writesObject && 700,
     call: (writesObject || responds) && 700,
     drop: writesObject && 550,

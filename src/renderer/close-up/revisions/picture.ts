@@ -2,14 +2,15 @@ import type { RevisionRow, RevisionsView } from '../../../model/frames/revisions
 import type { Frame } from '../../shared/frame.ts'
 import { clamp } from '../../shared/geometry.ts'
 import { blendStates, findPhase, type Blend, type Live } from '../../inside/choreography.ts'
-import type { MarkItem } from '../../shared/mark.ts'
+import type { Mark, MarkItem } from '../../shared/mark.ts'
 import type { CloseUpInput } from '../input.ts'
-import type { Viewpoint } from './grid.ts'
-import { measurePanelHeight } from '../../../features/kubernetes/renderer/terminal.ts'
+import type { Grid, Viewpoint } from './grid.ts'
 import { REVISIONS_CHOREOGRAPHY, type Phase } from './phases.ts'
 import { isCurrentAt, layoutPieces, type Piece, type PieceKind, type Value } from './pieces.ts'
-import { measureObjectRegions, measureRegions } from './regions.ts'
 import { isFeatured } from '../../shared/emphasis.ts'
+import { measureRegions, type Regions } from './regions.ts'
+import type { Lang } from '../../../base/lang.ts'
+import type { ObjectRevision } from '../../../model/application.ts'
 
 export type LivePiece<K extends PieceKind = PieceKind> = Live<Piece<K>, Phase>
 
@@ -18,21 +19,52 @@ export interface Picture extends Viewpoint, Blend<Piece, Phase> {
   readonly frame: Frame
   /** The newest state's history, or null if the member has no readable db. */
   readonly history: RevisionsView | null
+  /** Set if an application uses the store. */
+  readonly application: ApplicationPicture | undefined
 }
 
-export function buildPicture({ frame, space, steps }: CloseUpInput): Picture | null {
-  const objects = steps.at(-1)?.view.revisions
+/** How a feature shows the store of an application whose `ApplicationCodec` has the same name. See `src/features/README.md`. */
+export interface ApplicationPicture {
+  readonly name: string
+  /** These two replace the close-up's layout. The pieces and their motions stay, except for the db's rows. */
+  readonly measureRegions: (input: CloseUpInput, view: RevisionsView) => Regions
+  readonly measureGrid: (view: RevisionsView, viewpoint: Viewpoint) => Grid
+  /** Draws everything but the revision counter and the notice of an empty store. */
+  readonly draw: (picture: Picture) => readonly Mark[]
+  /** Says what a revision changed: in full, and for a label, longest first. Bars and the Keys panel show this. */
+  readonly describeRevision: (
+    object: ObjectRevision,
+    lang: Lang,
+  ) => { readonly full: string; readonly labels: readonly string[] }
+  /** Returns the label of the checkbox that lists the background keys. */
+  readonly labelBackground: (count: number, lang: Lang) => string
+}
+
+let applicationPictures: readonly ApplicationPicture[] = []
+
+/** Installs the pictures that a registry exports. Until then, the close-up of an application's store is empty. */
+export function installPictures(registry: Readonly<Record<string, ApplicationPicture>>): void {
+  applicationPictures = Object.values(registry)
+}
+
+export function findApplicationPicture(name: string | undefined): ApplicationPicture | undefined {
+  return applicationPictures.find((picture) => picture.name === name)
+}
+
+export function buildPicture(input: CloseUpInput): Picture | null {
+  const { frame, space, steps } = input
+  const newest = steps.at(-1)?.view.revisions
+  const application = findApplicationPicture(newest?.application?.name)
+  if (newest?.application !== undefined && application === undefined) return null
   const viewpoint = {
-    regions:
-      objects?.apiServer === undefined
-        ? measureRegions(space)
-        : measureObjectRegions(space, measurePanelHeight(space, frame), objects.lanes.length + 1),
+    regions: (newest && application?.measureRegions(input, newest)) ?? measureRegions(space),
+    measureGrid: application?.measureGrid,
     key: frame.inside?.key ?? null,
     line: frame.inside?.line ?? null,
   }
   const blend = blendStates(steps, layoutPieces(viewpoint), REVISIONS_CHOREOGRAPHY, frame)
   if (blend === null) return null
-  const picture = { ...viewpoint, ...blend, frame, history: blend.view.revisions }
+  const picture = { ...viewpoint, ...blend, frame, application, history: blend.view.revisions }
   return { ...picture, all: (kind) => blend.all(kind).map((piece) => throughSnapshot(piece, picture)) }
 }
 

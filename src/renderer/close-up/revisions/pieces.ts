@@ -73,13 +73,13 @@ export const layoutPieces = memoizeLayout(({ revisions, memory }, viewpoint: Vie
   )
   return [
     ...rowPieces(values, grid, viewpoint).filter(
-      ({ kind }) => revisions.apiServer === undefined || kind === 'fold',
+      ({ kind }) => revisions.application === undefined || kind === 'fold',
     ),
     { kind: 'compactionLine', id: 'line:compact', pose: pose({ x }) },
     ...(memory === null
       ? []
       : [
-          ...lanePieces(values, grid, revisions.apiServer !== undefined),
+          ...lanePieces(values, grid, revisions.application !== undefined),
           ...requestPieces(revisions, values, grid, viewpoint),
         ]),
   ]

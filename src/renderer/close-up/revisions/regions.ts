@@ -6,6 +6,8 @@ export interface Regions {
   readonly density: 'roomy' | 'compact' | 'narrow'
   /** The font sizes of details, of keys and values, and of headings. */
   readonly font: { readonly small: number; readonly value: number; readonly title: number }
+  /** All of the close-up's room. */
+  readonly area: Box
   readonly title: Box
   /** The lanes and the db's rows, each with their labels. */
   readonly lanes: Box
@@ -16,18 +18,11 @@ export interface Regions {
   /** The list of a read's results, beside the lanes. Null on a narrow stage, where the note has them. */
   readonly results: Box | null
   readonly note: Box
-  /** Set for a store that Kubernetes uses. Its picture has no rows, and its note is as wide as the stage. */
-  readonly controlPlane?: Box
 }
 
 export const HANDLE_HEIGHT = 24
 /** A wide area that is lower or narrower than this gets smaller text and rows. */
 const MIN_ROOMY = { width: 860, height: 380 }
-
-/** A narrower control plane, in pixels, takes two rows. */
-export const MIN_CONTROL_PLANE_WIDTH = 820
-/** The height in pixels that the note tries to leave to each lane. */
-const OBJECT_LANE_HEIGHT = 34
 
 export function measureRegions({ area, isNarrow, minFontSize: small }: CloseUpSpace): Regions {
   const isRoomy = area.width >= MIN_ROOMY.width && area.height >= MIN_ROOMY.height
@@ -46,6 +41,7 @@ export function measureRegions({ area, isNarrow, minFontSize: small }: CloseUpSp
   return {
     density: isNarrow ? 'narrow' : isRoomy ? 'roomy' : 'compact',
     font,
+    area,
     title,
     lanes,
     rows,
@@ -56,29 +52,4 @@ export function measureRegions({ area, isNarrow, minFontSize: small }: CloseUpSp
       ? { ...area, y: bottom, height: noteHeight }
       : { ...side, y: rows.y - gap / 2 + 4, height: bottom - rows.y + gap / 2 - 4 },
   }
-}
-
-/** Measures the picture of a store that Kubernetes uses. The note gives way to the lanes, down to its least height. */
-export function measureObjectRegions(
-  space: CloseUpSpace,
-  noteHeight: { readonly least: number; readonly most: number },
-  laneCount: number,
-): Regions {
-  const { area } = space
-  const { density, font } = measureRegions(space)
-  const isStacked = density === 'narrow' || area.width < MIN_CONTROL_PLANE_WIDTH
-  const controlPlane = { ...area, height: isStacked ? 100 : density === 'roomy' ? 68 : 58 }
-  const title = { ...area, y: area.y + controlPlane.height, height: HANDLE_HEIGHT }
-  const [lanesY, bottom] = [title.y + title.height, area.y + area.height]
-  const wanted = clamp(
-    lanesY + laneCount * OBJECT_LANE_HEIGHT,
-    bottom - noteHeight.most,
-    bottom - noteHeight.least,
-  )
-  const noteY = Math.max(wanted, lanesY + 2 * OBJECT_LANE_HEIGHT)
-  const note = { ...area, y: noteY, height: bottom - noteY }
-  const lanes = { ...area, y: lanesY, height: note.y - 4 - lanesY }
-  const rows = { ...lanes, y: lanes.y + lanes.height - 4, height: 0 }
-  const y = rows.y - HANDLE_HEIGHT / 2 + 4
-  return { density, font, controlPlane, title, lanes, rows, readY: y, compactionY: y, results: null, note }
 }

@@ -7,7 +7,6 @@ import { estimateTextWidth } from '../../shared/text-width.ts'
 import type { CloseUpInput } from '../input.ts'
 import { measureGrid } from './grid.ts'
 import { noteMarks, resultsMarks } from './gutter.ts'
-import { objectsCloseUpMarks } from '../../../features/kubernetes/renderer/picture.ts'
 import { barMarks, laneMarks, rowLinkMarks, speckMarks } from './lanes.ts'
 import {
   compactedLabelMarks,
@@ -24,8 +23,8 @@ import { canceledWatchMarks, cursorMarks, lookupMarks, readTokenMarks, writeToke
 export function revisionsCloseUpMarks(input: CloseUpInput): readonly Mark[] {
   const picture = buildPicture(input)
   if (picture === null) return []
-  if (picture.regions.controlPlane !== undefined)
-    return [...counterMarks(picture), ...emptyMarks(picture), ...objectsCloseUpMarks(picture)]
+  if (picture.application !== undefined)
+    return [...counterMarks(picture), ...emptyMarks(picture), ...picture.application.draw(picture)]
   const { all } = picture
   return [
     ...headingMarks(picture),

@@ -5,7 +5,6 @@ import { samplePair } from '../../../model/input/sample-pairs.ts'
 import type { StorageAction } from '../../../model/steps/plan.ts'
 import { isKeyComplete } from '../../../model/frames/storage.ts'
 import { shorten } from '../../../base/printable-text.ts'
-import { isKubeKey } from '../../../features/kubernetes/worker/key.ts'
 import { useT } from '../kit/use-t.ts'
 import { selectStorage } from '../../session/inside-member.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
@@ -14,6 +13,7 @@ import { startRevisionLine } from '../stage/close-up/revision-line.ts'
 import { selectedKeyText } from '../stage/inside-selection.ts'
 import { playAction } from '../stage/use-tool.ts'
 import { selectOpenedVoter, type BarAction } from './use-bar-actions.ts'
+import { isObjectKey } from '../../../model/stored-objects.ts'
 
 /** The bar has no room for more of an object's name. */
 const MAX_OBJECT_NAME_LENGTH = 5
@@ -162,9 +162,9 @@ function selectNameableRows(state: AppState) {
   return selectStorage(state)?.db?.rows.filter(({ key }) => isKeyComplete(key)) ?? []
 }
 
-/** Returns a key as a button names it, which for a Kubernetes object is the start of its name. */
+/** Returns a key as a button names it, which for a stored object is the start of its name. */
 function labelKey(key: string): string {
-  return isKubeKey(key) ? shorten(key.slice(key.lastIndexOf('/') + 1), MAX_OBJECT_NAME_LENGTH) : key
+  return isObjectKey(key) ? shorten(key.slice(key.lastIndexOf('/') + 1), MAX_OBJECT_NAME_LENGTH) : key
 }
 
 /** Returns the selected key, or the one that the user wrote last, or else the listed one that has not changed for longest. */

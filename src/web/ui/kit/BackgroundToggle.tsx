@@ -1,6 +1,6 @@
 import styles from './BackgroundToggle.module.css'
 
-/** A checkbox that unfolds Kubernetes' background in a list. Its label says how much of it there is. */
+/** A checkbox that unfolds an application's background in a list. Its label says how much of it there is. */
 export function BackgroundToggle({
   label,
   isOn,

@@ -18,6 +18,7 @@ import {
 import type { SerializedPalette } from './painter/messages.ts'
 import styles from './Stage.module.css'
 import { usePaintThread } from './use-paint-thread.ts'
+import { selectApplication } from './inside-selection.ts'
 
 /**
  * Drives playback, and paints the drawing on a canvas while it runs. After a moment, a worker takes over on a second
@@ -48,12 +49,14 @@ export function AnimationCanvas({
   /** Paints a frame, or lets the worker do it. Returns whether the worker's canvas is on screen. */
   const paint = useEffectEvent((nowMs: number): boolean => {
     const canvas = ref.current
-    if (!isPlaying) thread.current?.deactivate()
+    // The paint worker has no application pictures.
+    const painter = selectApplication(session.store.getState()) === undefined ? thread.current : null
+    if (!isPlaying || painter === null) thread.current?.deactivate()
     if (!isPlaying || canvas === null) return false
     palette.current ??= paletteOf(canvas)
     const { entries, segments, recording } = session.store.getState().run
     const colors = palette.current.plain
-    thread.current?.update(
+    painter?.update(
       {
         options,
         tweenFrom: tween?.from ?? null,
@@ -67,7 +70,7 @@ export function AnimationCanvas({
       },
       session,
     )
-    if (thread.current?.isLive === true) return true
+    if (painter?.isLive === true) return true
     const [ctx, moment] = [
       canvas.getContext('2d'),
       nowMs < nextPaintMs.current ? null : currentStageMoment(session),

@@ -10,8 +10,9 @@ import { getStoryInsideView } from '../../../story/side-view.ts'
 import { selectDrawnMember } from '../../session/inside-member.ts'
 import { getStoryCaptionAt } from '../../session/machines/story-state.ts'
 import { useApp, useStorySelector } from '../../session/session-context.tsx'
-import type { AppSelection } from '../../session/store/app-state.ts'
+import type { AppSelection, AppState } from '../../session/store/app-state.ts'
 import { useCanDragLines } from './use-stage-controls.ts'
+import { useApplicationPicture } from '../kit/use-application-picture.ts'
 
 const WAL_DIR = 'member/wal/'
 
@@ -33,13 +34,20 @@ export function useInsideOptions(): InsideOptions | undefined {
   const demoKey = useApp(({ view }) => (view.demo === null ? null : view.storyKey))
   const key = selectedKeyText(selection) ?? storyKey ?? demoKey
   const record = useMemo(() => selectedWalRecord(selection), [selection])
+  const picture = useApplicationPicture(useApp(selectApplication))
   return useMemo(
     () =>
       member === null
         ? undefined
         : { member, half, focus, line, canAct, entry, key, record, commands, excerpt },
-    [member, half, focus, line, canAct, entry, key, record, commands, excerpt],
+    // The stage must be drawn again once the picture has loaded.
+    [member, half, focus, line, canAct, entry, key, record, commands, excerpt, picture],
   )
+}
+
+/** Returns the name of the application that uses the opened member's store, or undefined. */
+export function selectApplication({ run }: AppState): string | undefined {
+  return run.storage.at(-1)?.view.revisions?.application?.name
 }
 
 /** Returns the place of the selected WAL record, or undefined if none is selected. */

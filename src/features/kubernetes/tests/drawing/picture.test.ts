@@ -10,6 +10,7 @@ import { firstStoryRun, playBuiltInStory } from '../../../../../tests/support/pl
 import { drawCloseUp, findTextProblems, STAGES } from '../../../../../tests/support/close-up-drawing.ts'
 import { samplePlayback } from '../../../../../tests/support/playback-samples.ts'
 import { getStoryStills } from '../../../../../tests/support/story-stills.ts'
+import { getChange } from '../../renderer/change-text.ts'
 
 /** The revisions close-up of a Kubernetes store, on the recordings of the real control plane. */
 
@@ -56,7 +57,7 @@ describe('the picture shows what each caption claims', () => {
   test('kubectl apply leads to five objects, each with its writer, and the rest is only counted', () => {
     const { revisions } = stillsOf('apply').at(-1)!.inside!.storage
     const objects = revisions!.rows.flatMap(({ object }) => object ?? [])
-    const changes = objects.map(({ type, change, manager }) => `${type} ${change.kind} ${manager}`)
+    const changes = objects.map((object) => `${object.type} ${getChange(object).kind} ${object.writer}`)
     expect([...new Set(changes)].sort()).toEqual([
       'Deployment created kubectl-client-side-apply',
       'Deployment status kube-controller-manager',

@@ -7,8 +7,9 @@ import { readGuide, readSession } from '../../../../node/cli/read-guide.ts'
 import { RecordingPlayer } from '../../../../sim/cluster/player.ts'
 import { InvariantMonitor } from '../../../../sim/cluster/checkers/invariant-monitor.ts'
 import { SCENARIOS } from '../../recorder/scenarios.ts'
+import { expectSecretHidden } from '../../../../../tests/support/hidden-secrets.ts'
 
-const NAMES = readdirSync(new URL('../../guide/recordings', import.meta.url))
+const NAMES = readdirSync(new URL('../../recordings', import.meta.url))
   .map((file) => file.replace(/\.json$/, ''))
   .sort()
 
@@ -54,4 +55,10 @@ describe.for(NAMES)('the recording %s', (name) => {
     for (const [what, pattern] of Object.entries(PRIVATE_DATA))
       expect(pattern.exec(text)?.[0], what).toBeUndefined()
   })
+})
+
+test('the recorded Secret is in no frame or panel until its raw value is requested', () => {
+  expectSecretHidden(
+    decodeSessionRecording(defined(readSession('kubernetes-secrets'), 'the recording exists')),
+  )
 })

@@ -9,6 +9,7 @@ import type { StoryProse } from '../../../../story/page.ts'
 import type { PlayedStory } from '../../../../story/story.ts'
 import { tryLoadTranslations } from '../../../../i18n/texts.ts'
 import { loadRecordedSession } from '../../../../story/load-guide.ts'
+import { loadPictures } from '../../../../web/session/features.ts'
 
 /** One story of a handout, with its still frames. */
 export interface HandoutStory {
@@ -39,6 +40,7 @@ export function useHandoutStories(list: string | null): {
       if (story === undefined) throw new Error('the story could not be simulated')
       const stills = await session.query({ kind: 'story-stills', story })
       if (!stills.ok) throw new Error('the story could not be drawn')
+      if (story.session !== undefined) await loadPictures()
       await tryLoadTranslations(story.lang)
       return { story, stills: stills.value, transition }
     }

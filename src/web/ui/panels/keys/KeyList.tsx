@@ -1,12 +1,16 @@
 import { useId, type ReactNode } from 'react'
 
-import { bytesToDisplayText, formatKeyForDisplay, truncateMiddle } from '../../../../renderer/shared/key-text.ts'
+import {
+  bytesToDisplayText,
+  formatKeyForDisplay,
+  truncateMiddle,
+} from '../../../../renderer/shared/key-text.ts'
 import type { KeyRow, KeySpaceView } from '../../../../model/panels/keys.ts'
-import { labelKubeKey } from '../../../../model/stored-objects.ts'
+import { labelObjectKey } from '../../../../model/stored-objects.ts'
 import { keyPanelTexts } from '../../../../i18n/keys-texts.ts'
 import { useT } from '../../kit/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
-import { KubeRevisionText } from './ObjectText.tsx'
+import { ObjectText } from './ObjectText.tsx'
 import styles from './KeysPanel.module.css'
 
 /** Long keys often differ only at their end, so they are shortened in the middle to this many columns. */
@@ -42,13 +46,7 @@ export function KeyList({ space }: { readonly space: KeySpaceView }) {
                   {formatKey(row, space)}
                 </label>
               </th>
-              <td>
-                {row.read?.object === undefined ? (
-                  formatValue(row)
-                ) : (
-                  <KubeRevisionText object={row.read.object} />
-                )}
-              </td>
+              <td>{row.read?.isMasked ? <ObjectText value={row.read} /> : formatValue(row)}</td>
             </tr>
           ))}
         </tbody>
@@ -60,8 +58,12 @@ export function KeyList({ space }: { readonly space: KeySpaceView }) {
 
 function formatKey({ key, read }: KeyRow, { background }: KeySpaceView): ReactNode {
   const text = formatKeyForDisplay(key)
-  const isObject = read === null ? background > 0 : read.object !== undefined
-  return isObject ? <span title={text}>{labelKubeKey(text, 'full')}</span> : truncateMiddle(text, KEY_COLUMNS)
+  const isObject = read === null ? background > 0 : read.isMasked
+  return isObject ? (
+    <span title={text}>{labelObjectKey(text, 'full')}</span>
+  ) : (
+    truncateMiddle(text, KEY_COLUMNS)
+  )
 }
 
 function formatValue({ read }: KeyRow): string {

@@ -11,6 +11,7 @@ import styles from './KeysPanel.module.css'
 import { LeaseList } from './LeaseList.tsx'
 import { SelectedKeyDetails } from './SelectedKeyDetails.tsx'
 import { WatchList } from './WatchList.tsx'
+import { useApplicationPicture } from '../../kit/use-application-picture.ts'
 
 interface KeySpaceProps {
   readonly member: string
@@ -22,7 +23,6 @@ interface KeySpaceProps {
 /** A member's keys at a revision, with the selected key's details, the watches and the leases. */
 export function KeySpace({ member, prefix, read }: KeySpaceProps) {
   const t = useT(keyPanelTexts)
-  const app = useT()
   const key = useApp(({ view }) => (view.selection?.kind === 'key' ? view.selection.key : null))
   const [showsBackground, setShowsBackground] = useState(false)
   // The request for a raw value ends when another key is selected.
@@ -30,6 +30,9 @@ export function KeySpace({ member, prefix, read }: KeySpaceProps) {
   if (rawKey !== null && rawKey !== key) setRawKey(null)
   const isRaw = rawKey !== null && rawKey === key
   const response = usePanelQuery({ about: 'keys', member, prefix, read, key, showsBackground, isRaw })
+  const picture = useApplicationPicture(
+    typeof response === 'string' ? undefined : response?.view.keys.space?.application,
+  )
   if (response === null || typeof response === 'string')
     return <p className={styles.empty}>{response ?? t('loading')}</p>
   const { space } = response.view.keys
@@ -37,9 +40,9 @@ export function KeySpace({ member, prefix, read }: KeySpaceProps) {
   const { revision, error } = space.read
   return (
     <>
-      {space.background > 0 && (
+      {space.background > 0 && picture !== undefined && (
         <BackgroundToggle
-          label={app('picture.showBackground', { n: space.background })}
+          label={picture.labelBackground(space.background, t.lang)}
           isOn={showsBackground}
           onChange={setShowsBackground}
         />

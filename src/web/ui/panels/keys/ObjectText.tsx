@@ -1,9 +1,12 @@
-import { shortenManager, type KubeRevision } from '../../../../features/kubernetes/worker/revision.ts'
+import { keyPanelTexts } from '../../../../i18n/keys-texts.ts'
+import type { KeyValueView } from '../../../../model/panels/keys.ts'
+import { useApplicationPicture } from '../../kit/use-application-picture.ts'
 import { useT } from '../../kit/use-t.ts'
 
-/** Says what a revision of a Kubernetes object changed, and which field manager wrote it. */
-export function KubeRevisionText({ object: { change, manager } }: { readonly object: KubeRevision }) {
-  const text = useT()('picture.kubeChange', change)
-  const append = (name: string | null): string => (name === null ? text : `${text} · ${name}`)
-  return <span title={append(manager)}>{append(manager && shortenManager(manager))}</span>
+/** Stands in for a masked value: what its revision changed, if its application can say, or else its size. */
+export function ObjectText({ value: { object, valueBytes } }: { readonly value: KeyValueView }) {
+  const t = useT(keyPanelTexts)
+  const picture = useApplicationPicture(object?.application)
+  const text = object && picture?.describeRevision(object, t.lang)
+  return <span title={text?.full}>{text?.labels[0] ?? t('maskedValue', { bytes: valueBytes })}</span>
 }

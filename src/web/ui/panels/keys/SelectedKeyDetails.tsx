@@ -3,14 +3,18 @@ import { useSession } from '../../../session/session-context.tsx'
 import type { KeyRow } from '../../../../model/panels/keys.ts'
 import controls from '../../kit/controls.module.css'
 import { GlossaryTerm } from '../../kit/GlossaryTerm.tsx'
-import { KubeRevisionText } from './ObjectText.tsx'
+import { ObjectText } from './ObjectText.tsx'
 import styles from './KeysPanel.module.css'
-import { formatKeyForDisplay, bytesToDisplayText, truncateMiddle } from '../../../../renderer/shared/key-text.ts'
+import {
+  formatKeyForDisplay,
+  bytesToDisplayText,
+  truncateMiddle,
+} from '../../../../renderer/shared/key-text.ts'
 import { keyPanelTexts } from '../../../../i18n/keys-texts.ts'
 
 /**
  * Shows the selected key at the read revision: its value, create_revision, mod_revision and version, and a link to the log
- * entry that wrote it. The bytes of a Kubernetes object are shown only on request.
+ * entry that wrote it. The bytes of a masked value are shown only on request.
  */
 export function SelectedKeyDetails({
   member,
@@ -31,12 +35,10 @@ export function SelectedKeyDetails({
     <>
       <p className={styles.detail}>
         <b className={styles.mono}>
-          {truncateMiddle(formatKeyForDisplay(key), shown?.object === undefined ? 40 : Infinity)}
-          {shown !== null &&
-            shown.object === undefined &&
-            ` = ${truncateMiddle(bytesToDisplayText(shown.value), 40)}`}
+          {truncateMiddle(formatKeyForDisplay(key), shown?.isMasked ? Infinity : 40)}
+          {shown !== null && !shown.isMasked && ` = ${truncateMiddle(bytesToDisplayText(shown.value), 40)}`}
         </b>
-        {shown?.object !== undefined && <KubeRevisionText object={shown.object} />}
+        {shown?.isMasked && <ObjectText value={shown} />}
         {shown !== null && (
           <span>
             <GlossaryTerm about="create-mod">{t('createdModified', shown)}</GlossaryTerm> ·{' '}
@@ -52,7 +54,7 @@ export function SelectedKeyDetails({
         {shown !== null && shown.lease !== '0' && (
           <span className={styles.mono}>{t('leaseOf', { id: shown.lease })}</span>
         )}
-        {shown?.object !== undefined && (
+        {shown?.isMasked && (
           <button type="button" className={controls.link} aria-expanded={isRaw} onClick={onToggleRaw}>
             {t(isRaw ? 'hideRaw' : 'showRaw')}
           </button>
@@ -71,7 +73,7 @@ export function SelectedKeyDetails({
           </button>
         )}
       </p>
-      {isRaw && shown?.object !== undefined && (
+      {isRaw && shown?.isMasked && (
         <pre className={styles.raw} tabIndex={0}>
           {bytesToDisplayText(shown.value)}
           {shown.valueBytes > shown.value.length && '…'}

@@ -1,0 +1,2 @@
+/** The name that connects the codec with the picture. */
+export const APPLICATION_NAME = 'kubernetes'

@@ -1,0 +1,93 @@
+/** Where the parts of the picture are, and the lanes and columns of a state. */
+import { REVISION_LIMITS, type RevisionsView } from '../../../model/frames/revisions.ts'
+import type { CloseUpInput } from '../../../renderer/close-up/input.ts'
+import {
+  assignHues,
+  pickLanes,
+  placeColumns,
+  SLOTS,
+  type Grid,
+  type Viewpoint,
+} from '../../../renderer/close-up/revisions/grid.ts'
+import { HANDLE_HEIGHT, measureRegions, type Regions } from '../../../renderer/close-up/revisions/regions.ts'
+import { clamp } from '../../../renderer/shared/geometry.ts'
+import { estimateTextWidth } from '../../../renderer/shared/text-width.ts'
+import { measurePanelHeight } from './terminal.ts'
+
+/** Hues from 0 that are far apart, for the kinds that usually appear together. */
+const KIND_HUES = new Map(Object.entries({ Deployment: 1, ReplicaSet: 3, Pod: 2, ConfigMap: 3, Secret: 4 }))
+/** A narrower control plane, in pixels, takes two rows. */
+export const MIN_CONTROL_PLANE_WIDTH = 820
+/** The height in pixels that the note tries to leave to each lane. */
+const OBJECT_LANE_HEIGHT = 34
+/** Sizes in pixels. Bars span several columns, and keys are always long. */
+const OBJECT_SIZES = {
+  roomy: { column: 72, maxLane: 104, maxBar: 58, label: 270 },
+  compact: { column: 56, maxLane: 84, maxBar: 46, label: 220 },
+  narrow: { column: 44, maxLane: 64, maxBar: 34, label: 92 },
+} as const
+/** The heights of an object's two-line label, and of a lane whose label has one line. */
+export const OBJECT_LABEL_EMS = 2.25
+const LOW_LANE_EMS = 1.55
+
+/** Puts the control plane above the title, and leaves no room for rows. The note is as wide as the stage, and gives way to the lanes, down to its least height. */
+export function measureObjectRegions({ space, frame }: CloseUpInput, view: RevisionsView): Regions {
+  const [noteHeight, laneCount] = [measurePanelHeight(space, frame), view.lanes.length + 1]
+  const { area } = space
+  const { density, font } = measureRegions(space)
+  const isStacked = density === 'narrow' || area.width < MIN_CONTROL_PLANE_WIDTH
+  const controlPlaneHeight = isStacked ? 100 : density === 'roomy' ? 68 : 58
+  const title = { ...area, y: area.y + controlPlaneHeight, height: HANDLE_HEIGHT }
+  const [lanesY, bottom] = [title.y + title.height, area.y + area.height]
+  const wanted = clamp(
+    lanesY + laneCount * OBJECT_LANE_HEIGHT,
+    bottom - noteHeight.most,
+    bottom - noteHeight.least,
+  )
+  const noteY = Math.max(wanted, lanesY + 2 * OBJECT_LANE_HEIGHT)
+  const note = { ...area, y: noteY, height: bottom - noteY }
+  const lanes = { ...area, y: lanesY, height: note.y - 4 - lanesY }
+  const rows = { ...lanes, y: lanes.y + lanes.height - 4, height: 0 }
+  const y = rows.y - HANDLE_HEIGHT / 2 + 4
+  return { density, font, area, title, lanes, rows, readY: y, compactionY: y, results: null, note }
+}
+
+/** Lays out Kubernetes objects in the order of their creation. Those of one kind share a hue. */
+export function measureObjectGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
+  const { lanes: box, density, font } = viewpoint.regions
+  const sizes = OBJECT_SIZES[density]
+  // Only a wide stage has room for a label on one line.
+  const minLane = font.small * (density === 'narrow' ? OBJECT_LABEL_EMS : LOW_LANE_EMS)
+  const shown = pickLanes(view, viewpoint, minLane)
+    .toSorted((a, b) => a.since - b.since)
+    .map((lane) => ({
+      ...lane,
+      type:
+        view.rows.findLast(({ key, object }) => key === lane.key && object?.type != null)?.object?.type ??
+        null,
+    }))
+  const lanePitch = Math.min(sizes.maxLane, box.height / (shown.length + 1))
+  const laneY = (i: number): number => box.y + box.height / 2 + (i - shown.length / 2) * lanePitch
+  const hues = assignHues(
+    shown.map(({ type, key, ...lane }) => ({ ...lane, key: type ?? key })),
+    KIND_HUES,
+  )
+  const column = Math.max(sizes.column, estimateTextWidth(String(view.revision), font.small, 680, true) + 20)
+  const most = clamp(Math.floor((box.width - sizes.label) / column), SLOTS.min, REVISION_LIMITS.columns)
+  const hasFold = view.compacted > 0 || view.olderRows > 0
+  const slots = Math.min(
+    most,
+    Math.max(SLOTS.min - Number(density === 'narrow'), view.columns.length + Number(hasFold)),
+  )
+  const [left, pitch] = [box.x + sizes.label, (box.width - sizes.label) / slots]
+  return {
+    lanes: shown.map((lane, i) => ({ ...lane, hue: hues.get(lane.type ?? lane.key) ?? 0, y: laneY(i) })),
+    others: { count: view.keyCount - shown.length, y: laneY(shown.length) },
+    lanePitch,
+    barHeight: clamp(lanePitch - 6, Math.min(22, lanePitch - 2), Math.min(sizes.maxBar, pitch - 10)),
+    left,
+    pitch,
+    slots,
+    ...placeColumns(view, null, { left, pitch, slots }),
+  }
+}
