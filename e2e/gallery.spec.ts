@@ -35,7 +35,7 @@ test('under a strict CSP, the gallery copies a snippet and plays a figure that l
   await frame.getByRole('button', { name: /^Next/ }).click()
   await expect(frame.locator('[data-story=here] [data-caption]')).not.toHaveText(first)
   expect(requested).toContain('/guide/en/wal-rotation-played.txt')
-  expect(requested.filter((path) => /MainLayout|painter|story-queries/.test(path))).toEqual([])
+  expect(requested.filter((path) => /MainLayout|story-queries/.test(path))).toEqual([])
   await page.getByRole('button', { name: 'Close' }).click()
   await expect(page.locator('etcd-scope')).toHaveCount(0)
   await expect(open).toBeFocused()

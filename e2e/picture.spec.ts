@@ -57,16 +57,36 @@ test('a rejected vote has a callout at the voter, which is gone one step earlier
   expect((await drawn(page)).marks.find(({ id }) => id === callout?.id)).toBeUndefined()
 })
 
-test('the paint worker takes over during playback, and the still picture returns on pause', async ({
+test('a canvas takes over during playback, and the still picture returns on pause', async ({
   page,
   site,
 }) => {
   await open(page, `${site}#seed=12&members=5&t=6.5s&play=1`)
   const stage = page.getByTestId('stage')
-  await expect(stage.locator('canvas').last()).toBeVisible()
-  await expect(stage.locator('canvas').first()).toBeHidden()
+  await expect(stage.locator('canvas')).toBeVisible()
   await expect(stage.locator('[data-mark]')).toHaveCount(0)
   await page.evaluate(() => etcdscope.pause())
   await expect(stage.locator('[data-mark="member:n1"]')).toBeVisible()
   await expect(stage.locator('canvas:visible')).toHaveCount(0)
+})
+
+test('repainting only what changed leaves the same pixels as painting everything', async ({ page, site }) => {
+  await open(page, `${site}#seed=12&members=5&t=6.5s&play=1`)
+  await page.evaluate(() => etcdscope.act('crash n3').then(() => etcdscope.play(0.5)))
+  await page.waitForFunction(() => Number.parseFloat(etcdscope.state().at) > 10)
+  const stale = await page
+    .getByTestId('stage')
+    .locator('canvas')
+    .evaluate(async (canvas: HTMLCanvasElement) => {
+      const read = () => canvas.getContext('2d')!.getImageData(0, 0, canvas.width, canvas.height).data
+      // No further frames, and a new painter, as after a change of theme.
+      window.requestAnimationFrame = () => 0
+      await new Promise((resolve) => setTimeout(resolve, 200))
+      const before = read()
+      document.documentElement.classList.add('repaint')
+      await new Promise((resolve) => setTimeout(resolve, 200))
+      return read().filter((value, i) => Math.abs(value - before[i]!) > 64).length
+    })
+  // Antialiasing differs slightly where a curve is clipped.
+  expect(stale).toBeLessThan(300)
 })

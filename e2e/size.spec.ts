@@ -6,8 +6,7 @@ import { DIST_DIR, serveSite } from './servers.ts'
 import { expect, test } from './site.ts'
 
 /**
- * Gzipped size of the scripts, workers and styles that a first visit loads, in kB (1000 bytes). Includes lazy chunks
- * and the painter worker, which has its own copy of the renderer.
+ * Gzipped size of the scripts, workers and styles that a first visit loads, in kB (1000 bytes).
  */
 const RECORDED_KB = 732
 const ALLOWED_GROWTH = 1.05
@@ -17,11 +16,9 @@ test.use({ visits: 'first' })
 test('a first visit loads at most 5% more than the recorded size', async ({ page }) => {
   const requested = new Set<string>()
   const site = await serveSite({ onRequest: (path) => requested.add(path) })
-  // The painter worker is the last script to load: it starts after the cluster has played for a second.
-  const painter = page.waitForEvent('worker', (worker) => worker.url().includes('/worker-painter-'))
   await page.goto(site.url)
   await expect(page.getByRole('region', { name: 'First steps' })).toBeVisible()
-  await painter
+  await page.waitForLoadState('networkidle')
   await site.close()
 
   const files = [...requested]

@@ -21,7 +21,7 @@ const BIN = fileURLToPath(new URL('../../bin/etcdscope.js', import.meta.url))
 const SCREENSHOT_DIR = fileURLToPath(new URL('../../test-results/browsers/', import.meta.url))
 /** A paused cluster that n3 leads. */
 const PLAYGROUND = '#seed=12&members=5&t=6.5s&play=0&theme=light'
-const WORKER_CANVAS = '[data-testid=stage] canvas:last-of-type'
+const CANVAS = '[data-testid=stage] canvas'
 
 /** Returns how much darker than its median an image is on average, from 0 (blank) to 1. */
 async function measureInk(image: Sharp): Promise<number> {
@@ -63,21 +63,21 @@ export function declareSiteTests(program: ExternalBinary<InstalledBrowser>): voi
     await expect.poll(drawnText).toMatch(/(bread=1.*){5}/)
   })
 
-  test("Play hands the stage to the worker's canvas, and Pause brings back the still picture", async () => {
+  test('Play hands the stage to the canvas, and Pause brings back the still picture', async () => {
     const playhead = () => page.evaluate(() => Number.parseFloat(etcdscope.state().at))
     await page.open(PLAYGROUND)
     await page.find('[data-mark="member:n1"]')
     saveImage('playground', await page.screenshot())
     await page.click('[aria-label=Playback] button', 'Play')
     await expect.poll(playhead).toBeGreaterThan(6.5)
-    await page.find(WORKER_CANVAS)
+    await page.find(CANVAS)
     saveImage('playing', await page.screenshot())
     await page.click('[aria-label=Playback] button', 'Pause')
     await page.find('[data-mark="member:n1"]')
     expect(await page.evaluate(() => etcdscope.state().playing)).toBe(false)
   })
 
-  test("bold monospace text is heavier than regular, in the still picture and on the worker's canvas", async () => {
+  test('bold monospace text is heavier than regular, in the still picture and on the canvas', async () => {
     await page.open(PLAYGROUND)
     const entry = await page.find('[data-testid=stage] text', 'k4=4')
     const box = await page.evaluate(
@@ -94,7 +94,7 @@ export function declareSiteTests(program: ExternalBinary<InstalledBrowser>): voi
     await expect.poll(measureEntry).toBeLessThan(still / 1.15)
     const regular = await measureEntry()
     await page.evaluate(() => etcdscope.play(0.001))
-    await page.find(WORKER_CANVAS)
+    await page.find(CANVAS)
     await expect.poll(async () => (await measureEntry()) / regular).toBeGreaterThan(1.15)
   })
 

@@ -75,17 +75,12 @@ export class Playhead {
 
   /** Advances by `ms` of real time, but not beyond `limit`. */
   advance(ms: number, speed: PlaybackSpeed, tempo: number, limit: SimMicros): void {
-    const to = this.peekAdvance(ms, speed, tempo, limit)
-    if (to !== this.at) this.setTime(to)
-  }
-
-  /** Returns the time that `advance` would move to, without moving. */
-  peekAdvance(ms: number, speed: PlaybackSpeed, tempo: number, limit: SimMicros): number {
     const paced = this.pacing !== null && speed === 'auto'
     const next = paced
       ? this.pacedTimeAfter(ms * tempo)
       : this.at + ms * 1000 * (speed === 'auto' ? 0.1 * tempo : speed)
-    return Math.max(this.at, Math.min(next, limit))
+    const to = Math.min(next, limit)
+    if (to > this.at) this.setTime(to)
   }
 
   /** Returns the current pace. During a hold, its speed is the one at which playback will continue. */
@@ -124,4 +119,22 @@ export class Playhead {
 
 function withoutReadingTime(segment: PacingSegment): PacingSegment {
   return { ...segment, keyEvents: segment.keyEvents.map((keyEvent) => ({ ...keyEvent, readMs: 0 })) }
+}
+
+/** The playhead's position and motion in one animation frame. */
+export interface PlayheadClock {
+  /** Playhead position in simulated microseconds, including the fraction, which is the phase of a hold. */
+  readonly at: number
+  /** Whether playback is running and not held. */
+  readonly isAdvancing: boolean
+  readonly speed: PlaybackSpeed
+  readonly tempo: number
+  /** End of the simulated time or of the step that is playing, which the playhead does not pass. */
+  readonly limit: SimMicros
+  readonly holds: HoldKinds
+  /**
+   * The instant at which the playhead last stood paused with zero phase, or null. It stays set until the next jump.
+   * That instant is drawn in its settled state, and resuming from it skips its hold.
+   */
+  readonly restedAt: SimMicros | null
 }

@@ -4,7 +4,7 @@ import { flightEnd, resetsTimer } from '../model/frames/world.ts'
 import { cameraMarks } from './close-up/camera.ts'
 import { isAboutTimers, isOutlining, isFlightEmphasized } from './shared/emphasis.ts'
 import { measureDisc, measureTimerDisc } from './ring/disc.ts'
-import { computeMotion, MAX_EFFECT_MS } from './shared/effects.ts'
+import { affectsPicture, computeMotion, MAX_EFFECT_MS } from './shared/effects.ts'
 import type { Frame, FrameContext, Layer, Motion } from './shared/frame.ts'
 import type { PictureTexts, StageMoment, StageOptions } from './shared/input.ts'
 import { annotationLayer } from './ring/annotation.ts'
@@ -129,11 +129,16 @@ export function buildStageDrawing(
   }
   const motion = computeMotion(context)
   const { layout, glide } = arrange(context, motion, tween)
-  const digits = String(Math.max(...world.members.map(({ last }) => last.index))).length
-  const disc = isAboutTimers(options) ? measureTimerDisc(layout) : measureDisc(layout, context.has, digits)
-  const frame: Frame = { ...context, motion, layout, glide, disc, cards: layoutClientCards(context, glide) }
+  const reuse = reuseWhileUnchanged(options, [world, moment.entryAt, t, layout])
+  const disc = reuse('disc', () => {
+    const digits = String(Math.max(...world.members.map(({ last }) => last.index))).length
+    return isAboutTimers(options) ? measureTimerDisc(layout) : measureDisc(layout, context.has, digits)
+  })
+  const cards = layoutClientCards(context, glide)
+  const frame: Frame = Object.assign(context, { motion, layout, glide, disc, cards, reuse })
   const picture = cameraMarks(frame, () => drawLayers(frame))
   const marks = options.word == null ? picture : [...picture, ...wordStarMarks(picture, options.word)]
+  const lastEvent = moment.events.findLast(affectsPicture)
   const isRecent = (since: number): boolean => context.age(since) < MAX_EFFECT_MS
   return {
     marks,
@@ -142,11 +147,26 @@ export function buildStageDrawing(
       motion.callout !== null ||
       motion.quorumChange !== null ||
       marks.some(({ item }) => item?.kind === 'callout') ||
-      (layout.logs !== undefined && moment.events.slice(-1).some((event) => isRecent(event.at + 1))) ||
       // Transitions inside a member may last as long as a hold.
       moment.storage?.slice(-1).some(({ pos }) => isRecent(pos.at + 1)) === true ||
       marks.some(({ id }) => id.startsWith('message:')) ||
-      moment.events.slice(-1).some((event) => isRecent(event.at)),
+      // In the Logs view, so may others.
+      (lastEvent !== undefined && isRecent(lastEvent.at + Number(layout.logs !== undefined))),
+  }
+}
+
+const reusable = new WeakMap<StageOptions, { inputs: readonly unknown[]; results: Map<string, unknown> }>()
+
+/** Returns a frame's `reuse`. Results are kept with the options, until one of `inputs` changes its identity. */
+function reuseWhileUnchanged(options: StageOptions, inputs: readonly unknown[]): Frame['reuse'] {
+  const kept = reusable.get(options)
+  const results = kept?.inputs.every((input, i) => input === inputs[i])
+    ? kept.results
+    : new Map<string, unknown>()
+  reusable.set(options, { inputs, results })
+  return <T>(key: string, compute: () => T): T => {
+    if (!results.has(key)) results.set(key, compute())
+    return results.get(key) as T
   }
 }
 

@@ -10,7 +10,7 @@ const CHANGES: Readonly<Record<string, string>> = {
 
 type LookupFacts = Readonly<Record<'key' | 'revision' | 'value', string>>
 
-/** The texts that are drawn on the stage. The paint worker bundles this catalog alone. */
+/** The texts that are drawn on the stage. */
 export const pictureTexts = {
   // Members
   leader: 'leader',

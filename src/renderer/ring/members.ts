@@ -5,7 +5,7 @@ import type { Name } from '../../model/name.ts'
 import { isLeaderCutOff } from '../../model/frames/reachability.ts'
 import { isRemovedMember, type MemberView } from '../../model/frames/world.ts'
 import { crownBox, TAIL_FADE_OUT, type DiscMetrics } from './disc.ts'
-import type { Frame, Layer, MemberMotion } from '../shared/frame.ts'
+import type { Frame, Layer, MemberMotion, Motion } from '../shared/frame.ts'
 import { boxAround, boxCenter, boxPath, circlePath, clamp, lerp, ORIGIN } from '../shared/geometry.ts'
 import { logTailMarks } from './log-tail.ts'
 import {
@@ -15,6 +15,7 @@ import {
   transformMarks,
   type ColorToken,
   type Mark,
+  type Pose,
 } from '../shared/mark.ts'
 import { estimateTextWidth, truncateText } from '../shared/text-width.ts'
 import { timerMarks } from './timers.ts'
@@ -49,17 +50,36 @@ export const membersLayer: Layer = (frame) =>
     const member = frame.world.members.find((one) => one.name === name)
     const cutaway = frame.layout.cutaways?.find((one) => one.member === name)
     if (cutaway !== undefined && cutaway.openness >= 0.5) return []
-    const marks = member === undefined ? ghostMarks(name, frame) : memberMarks(member, frame)
-    if (cutaway !== undefined)
-      return transformMarks(marks, {
-        ...boxCenter(currentCutawayBox(cutaway)),
-        opacity: 1 - 2 * cutaway.openness,
-      })
-    return transformMarks(marks, { ...center, scale: frame.layout.presence?.get(name) ?? 1 })
+    const pose: Pose =
+      cutaway === undefined
+        ? { ...center, scale: frame.layout.presence?.get(name) ?? 1 }
+        : { ...boxCenter(currentCutawayBox(cutaway)), opacity: 1 - 2 * cutaway.openness }
+    if (member === undefined) return transformMarks(ghostMarks(name, frame), pose)
+    // Most of the time, only a member's timer moves.
+    const draw = (): MemberDrawing => drawMember(member, pose, frame)
+    const { under, over, opacity } = isAtRest(name, frame.motion)
+      ? frame.reuse(`member:${name}`, draw)
+      : draw()
+    const timer = transformMarks(timerMarks(member, frame), {
+      ...pose,
+      opacity: opacity * (pose.opacity ?? 1),
+    })
+    return [...under, ...timer, ...over]
   })
 
-/** Draws a member around the origin. */
-function memberMarks(member: MemberView, frame: Frame): readonly Mark[] {
+/** A member without its timer: the marks that are painted under and over the timer, and the opacity of its body. */
+interface MemberDrawing {
+  readonly under: readonly Mark[]
+  readonly over: readonly Mark[]
+  readonly opacity: number
+}
+
+function isAtRest(name: Name, motion: Motion): boolean {
+  const { appends, commits, ...others } = motion.of(name)
+  return motion.callout === null && appends.length + commits.length + Object.keys(others).length === 0
+}
+
+function drawMember(member: MemberView, pose: Pose, frame: Frame): MemberDrawing {
   const { name, status } = member
   const { disc, has } = frame
   const { callout } = frame.motion
@@ -87,14 +107,15 @@ function memberMarks(member: MemberView, frame: Frame): readonly Mark[] {
     ...(disc.slots === 0 ? [] : logTailMarks(member, motion, disc, frame)),
     ...(member.unstarted ? [] : gaugeMarks(member, disc)),
   ]
-  const body = [
+  const face = [
     shapeMark(`${id}:face`, circlePath(disc.radius), {
       fill: 'bg1',
       ...outline,
       ...(isOut && { stroke: 'i2' }),
     }),
     ...(isCandidate ? [shapeMark(`${id}:candidacy`, circlePath(disc.radius + 1.5 * width), outline)] : []),
-    ...timerMarks(member, frame),
+  ]
+  const body = [
     ...labelMarks(id, has('name') ? name : '', statuses, member.role !== 'follower' || isOut, disc),
     ...(frame.layout.logs === undefined ? contents : fadeUnrolling(contents, frame.layout.logs.openness)),
     ...badgeMarks(member, frame),
@@ -110,12 +131,15 @@ function memberMarks(member: MemberView, frame: Frame): readonly Mark[] {
   ]
   const box = boxAround(ORIGIN, 2 * disc.radius, 2 * disc.radius)
   const text = [name, ...statuses.slice(0, 1)].join(' ')
-  return [
+  const under = [
     // Opaque, so that links do not show through a faded member.
     shapeMark(id, circlePath(disc.radius), {
       fill: 'bg0',
       item: { kind: 'member', member: name, text, box },
     }),
+    ...transformMarks(face, { ...ORIGIN, opacity }),
+  ]
+  const over = [
     ...transformMarks(body, { ...ORIGIN, opacity }),
     ...(has('crown') ? crownMarks(id, leads, hue, motion, disc) : []),
     ...((frame.layout.logs === undefined && !isSpotlight(frame)) ||
@@ -126,6 +150,7 @@ function memberMarks(member: MemberView, frame: Frame): readonly Mark[] {
     ...(motion.ripple === undefined ? [] : [rippleMark(id, motion.ripple, hue, disc)]),
     ...flagMarks(member, hue, frame),
   ]
+  return { under: transformMarks(under, pose), over: transformMarks(over, pose), opacity }
 }
 
 /** Fades out a disc's contents as the Logs view opens. Its rows now stand for the entries, so these give up their IDs. */

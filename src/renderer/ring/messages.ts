@@ -325,10 +325,14 @@ function messageMarks(flight: Flight, style: MessageStyle, frame: Frame): readon
  */
 function wasDiscCrowded(name: Name, at: number, { events, viewMs, layout, inside }: Frame): boolean {
   if (layout.logs !== undefined || inside?.member === name) return false
-  const previous = events
-    .filter((one) => one.kind === 'appended' && one.member === name && one.at <= at)
-    .at(-2)
-  return previous !== undefined && viewMs(at) - viewMs(previous.at) < CROWDED_MS
+  const sinceMs = viewMs(at) - CROWDED_MS
+  let appends = 0
+  for (let i = events.length - 1; i >= 0; i--) {
+    const event = events[i]
+    if (event?.kind !== 'appended' || event.member !== name || event.at > at) continue
+    if (++appends === 2) return viewMs(event.at) > sinceMs
+  }
+  return false
 }
 
 function landingMs({ to }: Flight, { inside }: Frame): number {

@@ -40,7 +40,9 @@ export const partitionLayer: Layer = (frame) => {
 }
 
 /** Draws the links between members. Members in a row get only the links to their neighbors. */
-export const linksLayer: Layer = ({ layout, world, has, emphasis }) => {
+export const linksLayer: Layer = (frame) => frame.reuse('links', () => linkMarks(frame))
+
+function linkMarks({ layout, world, has, emphasis }: Frame): readonly Mark[] {
   const isRow = emphasis.arrangement === 'row' && lineAxis(layout) !== null
   if (!has('link') && !isRow) return []
   const removed = world.members.filter(isRemovedMember).map(({ name }) => name)

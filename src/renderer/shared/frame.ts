@@ -34,6 +34,11 @@ export interface Frame extends FrameContext {
   readonly glide: { readonly from: StageLayout; readonly to: StageLayout; readonly share: number }
   readonly disc: DiscMetrics
   readonly cards: readonly PlacedCard[]
+  /**
+   * Returns the result of `compute`, which may be from an earlier frame with the same world, options and layout. So
+   * `compute` must not depend on the playhead, the events, the messages or the motion. `key` identifies it.
+   */
+  readonly reuse: <T>(key: string, compute: () => T) => T
 }
 
 /** A client's card: its lines of text, and its box in this frame. */

@@ -199,3 +199,7 @@ export function segmentIntersection(a: Line, b: Line): number | null {
   const u = ((b.x1 - a.x1) * ay - (b.y1 - a.y1) * ax) / cross
   return t >= 0 && t <= 1 && u >= 0 && u <= 1 ? t : null
 }
+
+export function overlaps(a: Box, b: Box): boolean {
+  return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height
+}

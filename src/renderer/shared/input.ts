@@ -13,7 +13,7 @@ import type { CutawayHalf } from '../inside/cutaway.ts'
 import type { TermAndIndex } from '../../model/raft-state.ts'
 import type { SelectableStageItem, Emphasis } from '../../model/frames/emphasis.ts'
 
-/** How to draw the stage. Plain data that does not change with the playhead, so it can be sent to the paint worker. */
+/** How to draw the stage. It does not change with the playhead. Pass the same object in each frame, so that what stands still is reused. */
 export interface StageOptions {
   readonly size: StageSize
   /** Boxes covered by the controls that float over the stage. */

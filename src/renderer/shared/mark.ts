@@ -176,6 +176,7 @@ export function textBox({ text, x, y, size, scale, weight, mono, anchor }: TextM
 
 /** Returns whether two marks paint the same. */
 export function isSameMark(a: Mark, b: Mark): boolean {
+  if (a === b) return true
   if (a.id !== b.id || a.x !== b.x || a.y !== b.y || a.fill !== b.fill) return false
   if (a.rotate !== b.rotate || a.scale !== b.scale || a.opacity !== b.opacity) return false
   if (a.kind === 'shape')
@@ -198,10 +199,13 @@ export function isSameMark(a: Mark, b: Mark): boolean {
   )
 }
 
+/** Where marks go, and how they are scaled, faded and rotated on the way. */
+export type Pose = Point & Partial<Pick<Mark, 'scale' | 'opacity' | 'rotate'>>
+
 /** Scales, fades and rotates (in degrees) marks drawn around the origin, and moves them to a point. */
 export function transformMarks(
   marks: readonly Mark[],
-  { x, y, scale = 1, opacity = 1, rotate = 0 }: Point & Partial<Pick<Mark, 'scale' | 'opacity' | 'rotate'>>,
+  { x, y, scale = 1, opacity = 1, rotate = 0 }: Pose,
 ): readonly Mark[] {
   if (scale <= 0 || opacity <= 0) return []
   if (x === 0 && y === 0 && scale === 1 && opacity === 1 && rotate === 0) return marks

@@ -20,7 +20,7 @@ import { useStorySideView } from '../ui/kit/use-side-view.ts'
 import { useWhyCard } from '../ui/kit/why-context.tsx'
 import { LazyStoryFigure } from '../ui/panels/LazyStoryFigure.tsx'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
-import { useBackgroundPlayback } from '../ui/stage/use-background-playback.ts'
+import { usePlayback } from '../ui/kit/frame-loop.ts'
 import { useHasActionBar } from '../ui/stage/use-stage-controls.ts'
 import { LazyWhyCard } from '../ui/explain/LazyWhyCard.tsx'
 import styles from './EmbedScreen.module.css'
@@ -64,7 +64,7 @@ export function EmbedScreen({ embed }: { readonly embed: EmbedSettings }) {
   const figure = hasPanel ? null : sideView
   const hasTwoRuns = useStorySelector((now) => selectSideBySideRun(now) !== null)
   const isFigureBeside = useMediaQuery(WIDE_MEDIA_QUERY) && figure !== null && !hasTwoRuns
-  useBackgroundPlayback(figure !== null && !isFigureBeside)
+  usePlayback(figure !== null && !isFigureBeside)
   // A story's caption strip has its own navigation buttons, and a playground or a demo only needs Pause.
   const hasStoryNav = useStorySelector(selectOpenStoryKind) === 'story' && hasNarration
   const hasFooter =

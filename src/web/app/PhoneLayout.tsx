@@ -9,7 +9,7 @@ import { LazyStoryFigure } from '../ui/panels/LazyStoryFigure.tsx'
 import { ActionBar } from '../ui/actions/ActionBar.tsx'
 import { StageFooter } from '../ui/stage/StageFooter.tsx'
 import { useHasActionBar } from '../ui/stage/use-stage-controls.ts'
-import { useBackgroundPlayback } from '../ui/stage/use-background-playback.ts'
+import { usePlayback } from '../ui/kit/frame-loop.ts'
 import { ShowMeSheet } from '../ui/show-me/ShowMe.tsx'
 import { WordLabel } from '../ui/tour/WordLabel.tsx'
 import { Header } from './Header.tsx'
@@ -44,7 +44,7 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
   const isSimple = useIsSimpleLayout()
   const subject = useStorySideView()
   const needsTallStage = useApp(({ view }) => view.inside !== null || view.stage === 'logs')
-  useBackgroundPlayback(subject !== null || visibleArea !== null)
+  usePlayback(subject !== null || visibleArea !== null)
   const task = use(TaskPanelContext)
   // Exercises are solved on the stage, so their sheet starts lower.
   const bounds = sheetBounds(height, storyKind === 'exercise' ? 0.18 : 0.38)

@@ -10,7 +10,7 @@ import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { ClientsOnlyStage } from '../ui/stage/ClientsOnlyStage.tsx'
 import { Stage } from '../ui/stage/Stage.tsx'
 import { installPrintRenderer } from '../ui/stage/print-stage.ts'
-import { useBackgroundPlayback } from '../ui/stage/use-background-playback.ts'
+import { usePlayback } from '../ui/kit/frame-loop.ts'
 import { useIsSequenceShown } from '../ui/stage/use-stage-controls.ts'
 import { RecordingNote } from '../ui/story/RecordingNote.tsx'
 import { StoryStageActions } from '../ui/story/StoryStageActions.tsx'
@@ -42,7 +42,7 @@ export function StageBody() {
   )
   const covered = useStorySelector(isClusterHiddenByQuiz)
   const isSequence = useIsSequenceShown()
-  useBackgroundPlayback(covered || isSequence)
+  usePlayback(covered || isSequence)
   const beside = useStorySelector(selectSideBySideRun)
   const isEmbedded = useApp(({ view }) => view.embed !== null)
   const isSimple = useIsSimpleLayout()

@@ -1,8 +1,7 @@
 import type { JumpToEventKind, RequestSpan } from '../../model/protocol/messages.ts'
 import { comparePos, posAtEndOfInstant, START_POS, type Pos, type SimMicros } from '../../model/position.ts'
 import type { PlaybackStepUnit } from '../../model/events/event-display.ts'
-import type { PlaybackSpeed } from '../../playback/playhead.ts'
-import type { PlayheadClock } from '../../playback/clock.ts'
+import type { PlaybackSpeed, PlayheadClock } from '../../playback/playhead.ts'
 import type { FramePlayer } from './playback/frame-player.ts'
 import type { UiModesActor } from './machines/modes.ts'
 import type { WorkerRunManager } from './run-client.ts'
@@ -16,8 +15,6 @@ export interface PlayheadMethods {
    * React state.
    */
   playhead(): SimMicros
-  /** Predicts the playhead's fractional time after `ms` of real time at the current pace. */
-  playheadIn(ms: number): number
   /** Returns a snapshot from which another thread can extrapolate the playhead. */
   clock(): PlayheadClock
   /** Converts simulated time to playback milliseconds since the start of the run, under automatic pacing. */
@@ -70,7 +67,6 @@ export function createPlayheadMethods(
   })
   return {
     playhead: () => frames.micros(),
-    playheadIn: (ms) => frames.microsIn(ms),
     clock: () => frames.clock(),
     viewMs: (at) => frames.viewMs(at),
     atViewMs: (ms) => frames.atViewMs(ms),

@@ -6,12 +6,16 @@ import { comparePos, END_OF_INSTANT_SEQ, type Pos, type SimMicros } from '../../
 import { getStepPredicate, type PlaybackStepUnit } from '../../../model/events/event-display.ts'
 import type { AppState } from '../store/app-state.ts'
 import { appendSimFrames, applyRunReset, applyPlayheadPos } from '../store/reducers.ts'
-import type { PlayheadClock } from '../../../playback/clock.ts'
 import { findNewViolationFrame, findStepInFrames } from './frame-search.ts'
 import { SimulationLookAhead } from './look-ahead.ts'
 import { isPlayheadAdvancing, selectPlaybackMode, type UiModesActor } from '../machines/modes.ts'
 import { PlaybackSpeedReporter } from './pace-reporter.ts'
-import { Playhead, type HoldKinds, type PlaybackSpeed } from '../../../playback/playhead.ts'
+import {
+  Playhead,
+  type HoldKinds,
+  type PlaybackSpeed,
+  type PlayheadClock,
+} from '../../../playback/playhead.ts'
 
 /**
  * Cap in milliseconds on the time between two animation frames, so that playback does not jump after the tab has slept.
@@ -80,19 +84,13 @@ export class FramePlayer {
     return this.head.pos()
   }
 
-  microsIn(ms: number): number {
-    const { speed, tempo, limit } = this.clock()
-    return this.moves() ? this.head.peekAdvance(ms, speed, tempo, limit) : this.head.exact()
-  }
-
   clock(): PlayheadClock {
     const { playback, run } = this.store.getState()
     if (this.mainPlayhead !== null) {
-      const { frameMs, isAdvancing, restedAt } = this.mainPlayhead.clock()
+      const { isAdvancing, restedAt } = this.mainPlayhead.clock()
       const speed = this.mainPlayhead.speed()
       return {
         at: this.head.exact(),
-        frameMs,
         isAdvancing,
         speed,
         tempo: 1,
@@ -103,7 +101,6 @@ export class FramePlayer {
     }
     return {
       at: this.head.exact(),
-      frameMs: performance.timeOrigin + (this.lastFrameMs ?? performance.now()),
       isAdvancing: this.moves(),
       speed: playback.speed,
       tempo: this.pacing.tempo,

@@ -24,7 +24,7 @@ import { stepToViewState } from './step-view.ts'
 
 /** The least real time in ms for the rest of a beat that has overrun, because its pacing was not known in advance. */
 const MIN_REMAINING_MS = 900
-/** A smaller relative change of speed is ignored, because each change sends the paint worker a new clip. */
+/** A smaller relative change of speed is ignored, because each change updates the store. */
 const SPEED_TOLERANCE = 0.05
 
 /** The holds of each kind of sequence. A followed write has those of free play. */

@@ -32,8 +32,6 @@ export interface AppState {
   /** Counts the navigations that need a new history entry. */
   readonly visit: number
   readonly run: RunState
-  /** Whether the Logs view is too narrow for a gutter beside its rows. The stage sets it. */
-  readonly isStageNarrow: boolean
   /** The displayed moment, updated when the playhead crosses a frame. Null until the first reset arrives. */
   readonly moment: DisplayedMoment | null
   readonly playback: PlaybackState

@@ -1,17 +1,10 @@
-import type { EntryView } from '../../../model/frames/world.ts'
+import type { EntryLookup, EntryView } from '../../../model/frames/world.ts'
 import { isSameEntry } from '../../../model/events/entry-summary.ts'
 
 type Conflicts = ReadonlyMap<string, readonly EntryView[]>
 
 /** Maximum number of recent entries that an update copies. */
 const MAX_RECENT_ENTRIES = 1024
-
-/** A store's contents as plain data, for another thread. Each field keeps its identity until it changes. */
-export interface LogEntryStoreData {
-  readonly older: ReadonlyMap<string, EntryView>
-  readonly recent: ReadonlyMap<string, EntryView>
-  readonly conflicts: Conflicts
-}
 
 /** Returns the key under which `LogEntryStore` holds an entry. */
 export function entryIndexTermKey(index: number, term: number): string {
@@ -34,14 +27,8 @@ export class LogEntryStore {
     private readonly eventCount: number,
   ) {}
 
-  /** Recreates a store for lookups from the result of `toData`. */
-  static from({ older, recent, conflicts }: LogEntryStoreData): LogEntryStore {
-    return new LogEntryStore(older, recent, conflicts, Infinity)
-  }
-
-  toData(): LogEntryStoreData {
-    return { older: this.older, recent: this.recent, conflicts: this.conflicts }
-  }
+  /** Looks up an entry for the renderer, which takes a new function to mean new entries. */
+  readonly lookUp: EntryLookup = (index, term, member) => this.get(entryIndexTermKey(index, term), member)
 
   /** Returns the entry as `member` currently has it or, without a member, as it was last appended. */
   get(key: string, member?: string): EntryView | undefined {

@@ -19,7 +19,6 @@ export function createInitialAppState(
     view: { ...DEFAULT_VIEW_STATE, ...view },
     status: { kind: 'loading' },
     isOpeningUrl: false,
-    isStageNarrow: false,
     notice: null,
   }
 }

@@ -41,3 +41,6 @@ export const HANDHELD_MEDIA_QUERY = '(max-width: 559px), (max-width: 899px) and 
 export const TOUCH_MEDIA_QUERY = '(hover: none) and (pointer: coarse)'
 /** Media query for short screens, where the caption and timeline are compact and the why-card replaces the panel. */
 export const SHORT_SCREEN_MEDIA_QUERY = '(max-height: 859px)'
+
+/** Media query for windows in which the stage stays wide beside the open panels. */
+export const WIDE_MEDIA_QUERY = '(min-width: 1280px)'

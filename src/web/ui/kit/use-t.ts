@@ -1,5 +1,5 @@
 import type { Lang } from '../../../base/lang.ts'
-import { createContext, use } from 'react'
+import { createContext, use, useMemo } from 'react'
 
 import type { CatalogTranslator, CatalogRef } from '../../../i18n/catalog.ts'
 import { createCatalogTranslator, getTranslator, type Translator } from '../../../i18n/translator.ts'
@@ -13,7 +13,10 @@ export function useT(): Translator
 export function useT<C extends CatalogRef>(catalog: C): CatalogTranslator<C>
 export function useT(catalog?: CatalogRef): Translator | CatalogTranslator<CatalogRef> {
   const lang = use(LangContext)
-  return catalog === undefined ? getTranslator(lang) : createCatalogTranslator(catalog, lang)
+  return useMemo(
+    () => (catalog === undefined ? getTranslator(lang) : createCatalogTranslator(catalog, lang)),
+    [catalog, lang],
+  )
 }
 
 /** Returns texts in the user's language. Use `useT` instead if they form a flat catalog. */

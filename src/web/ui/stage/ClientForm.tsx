@@ -8,7 +8,7 @@ import type { ClientView, World } from '../../../model/frames/world.ts'
 import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import type { ClientFormFields as Form } from '../../session/store/app-state.ts'
 import controls from '../kit/controls.module.css'
-import { usePlayheadEffect } from '../kit/use-playhead-effect.ts'
+import { usePlayheadEffect } from '../kit/frame-loop.ts'
 import styles from './ClientForm.module.css'
 import { formatCommand, formatRequestState } from '../../../renderer/shared/request-text.ts'
 

@@ -1,4 +1,4 @@
-import { useEffect, useEffectEvent, useLayoutEffect, useMemo, useRef, useState } from 'react'
+import { useEffect, useEffectEvent, useMemo, useRef, useState, useSyncExternalStore } from 'react'
 
 import { useT } from '../kit/use-t.ts'
 import { selectArmedTool } from '../../session/machines/modes.ts'
@@ -39,9 +39,9 @@ import { listDrawnItems } from '../../../renderer/shared/mark.ts'
 import { layoutSeating, seatMembers } from '../../../renderer/ring/layout/seating.ts'
 import type { SelectableStageItem } from '../../../model/frames/emphasis.ts'
 import { hitTestStage } from '../../../renderer/shared/selection.ts'
-import { buildStageDrawing } from '../../../renderer/stage-drawing.ts'
-import { currentStageMoment } from './stage-moment.ts'
+import { StageDrawer } from './stage-drawer.ts'
 import { StagePicture } from './StagePicture.tsx'
+import { usePlayback } from '../kit/frame-loop.ts'
 import { useLayoutTween } from './use-layout-tween.ts'
 import { isStoryNarrating } from '../../session/machines/story-machine.ts'
 import { findItemAt, openLogItem } from './log-navigation.ts'
@@ -143,27 +143,28 @@ function StageDrawing({
     useStorySelector(isStoryNarrating) ? layout : recording,
     isReducedMotion,
   )
-  const isStageNarrow = layout.logs?.isNarrow === true
-  useLayoutEffect(() => session.store.setState({ isStageNarrow }), [session, isStageNarrow])
   useStageShortcuts(world, armed, selected, locked, hasMenu)
   const section = useRef<HTMLElement>(null)
-  const buildMarks = () => {
-    const moment = currentStageMoment(session)
-    return moment === null ? [] : buildStageDrawing(options, moment, pictureTexts, tween).marks
-  }
+  usePlayback()
+  const drawer = useMemo(
+    () => new StageDrawer(session, options, pictureTexts, tween),
+    [session, options, pictureTexts, tween],
+  )
+  const snapshot = useSyncExternalStore(drawer.subscribe, drawer.getSnapshot)
+  const { items, isPlaying } = snapshot
   const capture = useEffectEvent(
-    () => section.current && { marks: buildMarks(), size, element: section.current },
+    () => section.current && { marks: drawer.marks(), size, element: section.current },
   )
   useEffect(() => registerStageCapture(() => capture()), [])
 
   const handleClick = (event: React.MouseEvent<HTMLElement>): void => {
     if (event.target !== event.currentTarget || !hasMenu) return
-    const [point, items] = [toLocalPoint(event, event.currentTarget), listDrawnItems(buildMarks())]
-    if (layout.cutaways !== undefined) return session.select(hitTestInside(point, items))
-    const hit = hitTestStage(point, items, layout)
-    const cell = options.logs === undefined || hit?.kind === 'message' ? undefined : findItemAt(point, items)
+    const [point, drawn] = [toLocalPoint(event, event.currentTarget), listDrawnItems(drawer.marks())]
+    if (layout.cutaways !== undefined) return session.select(hitTestInside(point, drawn))
+    const hit = hitTestStage(point, drawn, layout)
+    const cell = options.logs === undefined || hit?.kind === 'message' ? undefined : findItemAt(point, drawn)
     if (cell === undefined) session.select(hit)
-    else openLogItem(session, cell, items)
+    else openLogItem(session, cell, drawn)
   }
   // In the ring, a member's button covers its entries. Once the member is selected, a click goes through to them.
   const handleMemberEntryClick = (event: React.MouseEvent<HTMLElement>): void => {
@@ -171,19 +172,12 @@ function StageDrawing({
       event.target instanceof Element && event.target.matches('[data-member][aria-pressed=true]')
     if (!isOnSelected || event.detail === 0 || armed !== null || layout.cutaways !== undefined) return
     const { member, entry } =
-      findItemAt(toLocalPoint(event, event.currentTarget), listDrawnItems(buildMarks())) ?? {}
+      findItemAt(toLocalPoint(event, event.currentTarget), listDrawnItems(drawer.marks())) ?? {}
     if (member === undefined || entry === undefined) return
     event.stopPropagation()
     session.select({ kind: 'entry', member, ...entry, showsCard: true })
   }
-  // During playback, the buttons follow the picture only when the world changes.
-  const movingItems = useMemo(() => {
-    const moment = currentStageMoment(session)
-    const still = { ...options, isStill: true }
-    return moment === null
-      ? []
-      : listDrawnItems(buildStageDrawing(still, { ...moment, world }, pictureTexts).marks)
-  }, [session, options, world, pictureTexts])
+  const targets = { world, layout, items, selection: selected, armed }
   return (
     <section
       ref={section}
@@ -194,42 +188,32 @@ function StageDrawing({
       onClickCapture={handleMemberEntryClick}
     >
       <StageControls />
-      <StagePicture options={options} tween={tween}>
-        {(stillItems) => {
-          const targets = { world, layout, items: stillItems ?? movingItems, selection: selected, armed }
-          return (
-            <>
-              {hasMenu || armed !== null ? (
-                <StageHitTargets {...targets} />
-              ) : (
-                !locked && <CrashToggleButtons world={world} layout={layout} />
-              )}
-              {layout.cutaways?.[0] !== undefined && hasMenu && (
-                <InsideControls cutaway={layout.cutaways[0]} closeUp={closeUp} items={stillItems} />
-              )}
-              {closeUp !== undefined && hasMenu && (
-                <CloseUpControls closeUp={closeUp} items={targets.items} />
-              )}
-              {hasMenu && stillItems !== null && <InFlightMessageButtons {...targets} />}
-              <AddMemberSeat />
-              {/* Last in tab order, so that an entry's card follows its cell. */}
-              {layout.logs !== undefined && (
-                <LazyLogsControls
-                  world={world}
-                  layout={layout.logs}
-                  items={targets.items}
-                  isPlaying={stillItems === null}
-                  isInteractive={hasMenu}
-                  stage={section}
-                />
-              )}
-              {selection !== null && armed === null && !locked && !docked && (
-                <LazySelectionToolbar {...targets} target={selection} onCrowded={onCrowded} />
-              )}
-            </>
-          )
-        }}
-      </StagePicture>
+      <StagePicture drawer={drawer} size={size} snapshot={snapshot} />
+      {hasMenu || armed !== null ? (
+        <StageHitTargets {...targets} />
+      ) : (
+        !locked && <CrashToggleButtons world={world} layout={layout} />
+      )}
+      {layout.cutaways?.[0] !== undefined && hasMenu && (
+        <InsideControls cutaway={layout.cutaways[0]} closeUp={closeUp} items={isPlaying ? null : items} />
+      )}
+      {closeUp !== undefined && hasMenu && <CloseUpControls closeUp={closeUp} items={items} />}
+      {hasMenu && !isPlaying && <InFlightMessageButtons {...targets} />}
+      <AddMemberSeat />
+      {/* Last in tab order, so that an entry's card follows its cell. */}
+      {layout.logs !== undefined && (
+        <LazyLogsControls
+          world={snapshot.world ?? world}
+          layout={layout.logs}
+          items={items}
+          isPlaying={isPlaying}
+          isInteractive={hasMenu}
+          stage={section}
+        />
+      )}
+      {selection !== null && armed === null && !locked && !docked && (
+        <LazySelectionToolbar {...targets} target={selection} onCrowded={onCrowded} />
+      )}
       {armed !== null && !docked && isEmbedded && (
         <FaultToolPrompt world={world} armed={armed} placement="armed" />
       )}

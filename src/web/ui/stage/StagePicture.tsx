@@ -1,70 +1,80 @@
-import { useMemo, useSyncExternalStore, type ReactNode } from 'react'
+import { useLayoutEffect, useRef, useSyncExternalStore } from 'react'
 
-import { useT } from '../kit/use-t.ts'
-import type { StageOptions } from '../../../renderer/shared/input.ts'
-import { listDrawnItems, type DrawnItem } from '../../../renderer/shared/mark.ts'
-import { buildStageDrawing, type LayoutTween } from '../../../renderer/stage-drawing.ts'
-import { useApp, useSession } from '../../session/session-context.tsx'
+import type { StageSize } from '../../../renderer/ring/layout/layout-constraints.ts'
 import { subscribeToAnimationFrame } from '../kit/frame-loop.ts'
-import { AnimationCanvas } from './AnimationCanvas.tsx'
-import { currentStageMoment } from './stage-moment.ts'
+import { getCssZoom } from '../kit/local-point.ts'
+import { CanvasPainter } from './canvas-painter.ts'
+import type { StageDrawer, StageSnapshot } from './stage-drawer.ts'
 import styles from './Stage.module.css'
 import { SvgMarks } from './SvgMarks.tsx'
 
+interface PictureProps {
+  readonly drawer: StageDrawer
+  readonly size: StageSize
+}
+
 /**
- * Paints the drawing: on a canvas during playback, and as SVG while it stands still, where text stays sharp at any zoom.
- * `children` gets the items of the still picture, or null during playback.
+ * Paints the stage: on a canvas during playback, and as SVG while it stands still, where text stays sharp at any zoom.
+ * Both are hidden from screen readers, because the stage's buttons have the same information.
  */
-export function StagePicture({
-  options,
-  tween,
-  children,
-}: {
-  readonly options: StageOptions
-  readonly tween: LayoutTween | null
-  readonly children: (items: readonly DrawnItem[] | null) => ReactNode
-}) {
-  const t = useT('picture')
-  const session = useSession()
-  const stillAt = useStillPlayhead()
-  const version = useApp(({ moment, run, playback }) =>
-    stillAt === null ? [] : [moment, run.flights, run.entries, run.segments, run.storage, playback.speed],
-  )
-  const marks = useMemo(() => {
-    const moment = stillAt === null || version.length === 0 ? null : currentStageMoment(session)
-    return moment === null ? null : buildStageDrawing(options, moment, t, tween).marks
-  }, [session, stillAt, version, options, t, tween])
-  const items = useMemo(() => (marks === null ? null : listDrawnItems(marks)), [marks])
+export function StagePicture({ snapshot, ...props }: PictureProps & { readonly snapshot: StageSnapshot }) {
+  if (snapshot.isPlaying) return <AnimationCanvas {...props} />
   return (
-    <>
-      <AnimationCanvas options={options} tween={tween} isPlaying={marks === null} />
-      {marks !== null && (
-        <svg className={`${styles.layer} ${styles.picture}`} aria-hidden="true" focusable="false">
-          <SvgMarks marks={marks} />
-        </svg>
-      )}
-      {children(items)}
-    </>
+    <svg className={`${styles.layer} ${styles.picture}`} aria-hidden="true" focusable="false">
+      <SvgMarks marks={snapshot.marks} />
+    </svg>
   )
 }
 
-/** Returns a value that changes whenever the playhead moves while it is not advancing by itself, and null while it is. */
-function useStillPlayhead(): string | null {
-  const session = useSession()
-  const subscribe = useMemo(
-    () => (changed: () => void) => {
-      const modes = session.modes.subscribe(changed)
-      const stops = [
-        session.store.subscribe(changed),
-        subscribeToAnimationFrame(changed),
-        () => modes.unsubscribe(),
-      ]
-      return () => stops.forEach((stop) => stop())
-    },
-    [session],
+/** Paints in every animation frame, without going through React. */
+function AnimationCanvas({ drawer, size }: PictureProps) {
+  const canvas = useRef<HTMLCanvasElement>(null)
+  const painter = useRef<CanvasPainter>(null)
+  const theme = useSyncExternalStore(watchTheme, () => themeVersion)
+  const ratio = useSyncExternalStore(watchResize, () => Math.min(MAX_PIXEL_RATIO, devicePixelRatio))
+  useLayoutEffect(() => {
+    // Presentation mode scales the whole stage with CSS zoom.
+    painter.current =
+      canvas.current && new CanvasPainter(canvas.current, size, ratio * getCssZoom(canvas.current))
+  }, [size, ratio, theme])
+  // Before the browser shows a new or resized canvas.
+  useLayoutEffect(() => painter.current?.paint(drawer.marks()), [drawer, size, ratio, theme])
+  useLayoutEffect(
+    () =>
+      subscribeToAnimationFrame((nowMs) => {
+        const marks = drawer.marksToPaint(nowMs)
+        if (marks !== null) painter.current?.paint(marks)
+      }),
+    [drawer],
   )
-  return useSyncExternalStore(subscribe, () => {
-    const { isAdvancing, at, restedAt } = session.clock()
-    return isAdvancing ? null : `${at} ${restedAt}`
-  })
+  return <canvas ref={canvas} className={styles.layer} aria-hidden="true" />
+}
+
+const MAX_PIXEL_RATIO = 3
+
+/** Increases whenever the color tokens may have changed or a font has loaded. */
+let themeVersion = 0
+
+function watchTheme(changed: () => void): () => void {
+  const notify = (): void => {
+    themeVersion += 1
+    changed()
+  }
+  const watcher = new MutationObserver(notify)
+  watcher.observe(document.documentElement, { attributeFilter: ['data-theme', 'class', 'style'] })
+  const queries = ['(prefers-color-scheme: dark)', '(forced-colors: active)'].map((query) =>
+    matchMedia(query),
+  )
+  for (const query of queries) query.addEventListener('change', notify)
+  document.fonts.addEventListener('loadingdone', notify)
+  return () => {
+    watcher.disconnect()
+    for (const query of queries) query.removeEventListener('change', notify)
+    document.fonts.removeEventListener('loadingdone', notify)
+  }
+}
+
+function watchResize(changed: () => void): () => void {
+  addEventListener('resize', changed)
+  return () => removeEventListener('resize', changed)
 }

@@ -1,6 +1,6 @@
 import type { ColorToken } from '../../../renderer/shared/mark.ts'
 import { marksToSvg } from '../../../renderer/to-svg-string.ts'
-import { readCanvasPalette } from './paint-canvas.ts'
+import { readCanvasPalette } from './canvas-painter.ts'
 import { captureStageDrawing } from './drawing-capture.ts'
 
 /** Returns a function that resolves color tokens to `#rrggbb`, because not all SVG viewers support oklch. */

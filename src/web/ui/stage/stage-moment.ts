@@ -2,10 +2,8 @@ import { comparePos, type Pos, type SimMicros } from '../../../model/position.ts
 import { resetsTimer, type Flight } from '../../../model/frames/world.ts'
 import { MAX_EFFECT_MS } from '../../../renderer/shared/effects.ts'
 import type { StageMoment } from '../../../renderer/shared/input.ts'
-import type { PlayheadClock } from '../../../playback/clock.ts'
 import type { Session } from '../../session/session.ts'
 import type { PlaybackSpeed } from '../../../playback/playhead.ts'
-import { entryIndexTermKey } from '../../session/store/entry-store.ts'
 import type { StorageStep } from '../../../model/frames/storage.ts'
 import { listRecentSubjects } from '../../../renderer/inside/subject.ts'
 
@@ -15,12 +13,12 @@ interface ViewClock {
   atViewMs(ms: number): number
 }
 
-/** The most past and future messages to keep. Only very fast playback has more, and cannot show them anyway. */
+/** The most messages to keep. Only very fast playback has more, and cannot show them anyway. */
 const MAX_FLIGHTS = 250
 const MAX_STORAGE_STEPS = 40
 
 /** Returns the clock for transitions, which take the same real time at any playback speed. */
-export function transitionClock(
+function transitionClock(
   speed: PlaybackSpeed,
   paced: ViewClock,
 ): Readonly<Record<keyof ViewClock, (time: number) => number>> {
@@ -30,38 +28,18 @@ export function transitionClock(
   return { viewMs: (at) => at / microsPerMs, atViewMs: (ms) => ms * microsPerMs }
 }
 
-/**
- * Returns the messages that may be visible between the playhead and simulated time `until`, and for each member the last
- * earlier one that reset its election timer.
- */
-export function flightsNear(
-  session: Session,
-  { at, speed }: PlayheadClock,
-  until: SimMicros = at,
-): readonly Flight[] {
-  const clock = transitionClock(speed, session)
-  const since = clock.atViewMs(clock.viewMs(at) - MAX_EFFECT_MS) - 1
+/** Returns the messages that may be visible at `at`, and for each member the last one before `since` that reset its election timer. */
+function flightsNear(flights: Iterable<Flight>, since: SimMicros, at: number): readonly Flight[] {
   const near: Flight[] = []
   const resets = new Map<string, Flight>()
-  for (const flight of session.store.getState().run.flights.values())
-    if (flight.arrivesAt >= since && flight.sent.at <= until) near.push(flight)
+  for (const flight of flights)
+    if (flight.arrivesAt >= since && flight.sent.at <= at) near.push(flight)
     else if (flight.arrivesAt < since && resetsTimer(flight)) resets.set(flight.to, flight)
-  return [
-    ...resets.values(),
-    ...near.filter(({ sent }) => sent.at <= at).slice(-MAX_FLIGHTS),
-    ...near.filter(({ sent }) => sent.at > at).slice(0, MAX_FLIGHTS),
-  ]
+  return [...resets.values(), ...near.slice(-MAX_FLIGHTS)]
 }
 
-/** Returns the storage steps up to `until` that may still be in transition at the playhead, and the one before them. */
-export function storageNear(
-  session: Session,
-  { at, speed }: PlayheadClock,
-  until: Pos,
-): readonly StorageStep[] {
-  const clock = transitionClock(speed, session)
-  const since = clock.atViewMs(clock.viewMs(at) - MAX_EFFECT_MS) - 2
-  const { storage } = session.store.getState().run
+/** Returns the storage steps from `since` up to `until`, and the one before them. */
+function storageNear(storage: readonly StorageStep[], since: SimMicros, until: Pos): readonly StorageStep[] {
   const end = storage.findLastIndex(({ pos }) => comparePos(pos, until) <= 0) + 1
   const start = storage.findLastIndex(({ pos }) => pos.at < since)
   return storage.slice(Math.max(0, Math.min(start, end - 1), end - MAX_STORAGE_STEPS), end)
@@ -72,16 +50,18 @@ export function currentStageMoment(session: Session): StageMoment | null {
   const { moment, run } = session.store.getState()
   if (moment === null) return null
   const clock = session.clock()
-  const { viewMs } = transitionClock(clock.speed, session)
+  const { viewMs, atViewMs } = transitionClock(clock.speed, session)
+  // Anything that ended before this has finished its transition.
+  const since = atViewMs(viewMs(clock.at) - MAX_EFFECT_MS) - 1
   return {
     world: moment.world,
     events: moment.events,
-    flights: flightsNear(session, clock),
-    entryAt: (index, term, member) => run.entries.get(entryIndexTermKey(index, term), member),
+    flights: flightsNear(run.flights.values(), since, clock.at),
+    entryAt: run.entries.lookUp,
     at: clock.at,
     restedAt: clock.restedAt,
     viewMs,
-    storage: storageNear(session, clock, moment.pos),
+    storage: storageNear(run.storage, since - 1, moment.pos),
     subjects: listRecentSubjects(run.segments, clock.at),
   }
 }

@@ -14,7 +14,7 @@ import {
   useIsInTour,
   useReaderWord,
 } from '../../session/session-context.tsx'
-import { PHONE_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
+import { PHONE_MEDIA_QUERY, useMediaQuery, WIDE_MEDIA_QUERY } from '../kit/use-media.ts'
 import { countQuorumNotes } from './quorum-summary.ts'
 import { selectIsLogsShown } from './use-logs-options.ts'
 
@@ -67,6 +67,7 @@ function useHasStoryTabs(): boolean {
 /** Returns which controls float over the stage. Without a seat, Add member is in the action bar. */
 export function useStageControls() {
   const phone = useMediaQuery(PHONE_MEDIA_QUERY)
+  const isWide = useMediaQuery(WIDE_MEDIA_QUERY)
   const [page, isEmbedded, isInside, isLogs, isDetailsOpen] = useApp(
     ({ route, view }) =>
       [
@@ -77,7 +78,6 @@ export function useStageControls() {
         view.isDetailsOpen,
       ] as const,
   )
-  const isNarrow = useApp(({ isStageNarrow }) => isStageNarrow)
   const word = useReaderWord()
   // After the tour, the label is in the header, or below a phone's stage.
   const hasWordLabel = useIsInTour() && word !== null
@@ -94,7 +94,7 @@ export function useStageControls() {
   return {
     hasQuorum: hasActions && !isEmbedded && isCluster,
     hasDetails,
-    hasSeat: hasDetails && !phone && (isCluster || (isLogs && !isNarrow)),
+    hasSeat: hasDetails && !phone && (isCluster || (isLogs && (isWide || !isDetailsOpen))),
     hasInsideLink: hasDetails && !phone && (isCluster || isLogs),
     hasTabs,
     hasNotation: hasTabs && isLogs,

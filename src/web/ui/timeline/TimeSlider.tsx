@@ -3,8 +3,8 @@ import type { KeyboardEvent, RefObject } from 'react'
 import { formatTimeForScreenReader } from './clock-text.ts'
 import { useT } from '../kit/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
-import { usePlayheadEffect } from '../kit/use-playhead-effect.ts'
-import { furthestPlayedTime } from './use-follow-playhead.ts'
+import { usePlayheadEffect } from '../kit/frame-loop.ts'
+import { furthestPlayedTime } from './use-scrub.ts'
 
 /**
  * Exposes the playhead as a slider for keyboards and screen readers. Its ARIA values are set directly on the DOM,

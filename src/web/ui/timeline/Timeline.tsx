@@ -1,5 +1,5 @@
 import { TriangleAlert } from 'lucide-react'
-import { useRef, useState } from 'react'
+import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react'
 
 import { formatDisabledRules } from '../../../i18n/captions/disabled-rules.ts'
 import { useT } from '../kit/use-t.ts'
@@ -17,8 +17,8 @@ import styles from './Timeline.module.css'
 import { JumpToEventMenu } from './JumpMenu.tsx'
 import { TimeSlider } from './TimeSlider.tsx'
 import { PlaybackButtons } from './PlaybackButtons.tsx'
-import { furthestPlayedTime, useFollowPlayhead } from './use-follow-playhead.ts'
-import { useTimelineScrub } from './use-scrub.ts'
+import { useTimelineScrub, furthestPlayedTime } from './use-scrub.ts'
+import { subscribeToAnimationFrame } from '../kit/frame-loop.ts'
 
 /** The playback buttons, the clock, the track and the menu, in one row. An embed may leave out the track. */
 export function Timeline({ hasTrack = true }: { readonly hasTrack?: boolean }) {
@@ -97,16 +97,17 @@ function Track({ width }: { readonly width: number }) {
   const { onKeyDown, ...scrub } = useTimelineScrub(slider, (px) =>
     Math.max(0, ((px - INSET) / (trackWidth - 2 * INSET)) * total),
   )
-  useFollowPlayhead(
-    (at) => [
-      { element: head.current, x: x(at) },
-      { element: cover.current, x: x(furthestPlayedTime(session, at)) },
-    ],
-    (at) => {
-      const wanted = timelineOverviewLengthMs(session.viewMs(furthestPlayedTime(session, at)))
-      if (wanted !== total) setTotal(wanted)
-    },
-  )
+  const follow = (): void => {
+    const { at } = session.clock()
+    const played = furthestPlayedTime(session, at)
+    moveTo(head.current, x(at))
+    moveTo(cover.current, x(played))
+    const wanted = timelineOverviewLengthMs(session.viewMs(played))
+    if (wanted !== total) setTotal(wanted)
+  }
+  const followLatest = useEffectEvent(follow)
+  useEffect(() => subscribeToAnimationFrame(() => followLatest()), [])
+  useLayoutEffect(follow)
   const leaders = buildTimelineLaneSpans(markers, Math.min(knownTo, session.atViewMs(total))).filter(
     ({ role, status }) => role === 'leader' && status !== 'down',
   )
@@ -134,4 +135,10 @@ function Track({ width }: { readonly width: number }) {
       <TimeSlider slider={slider} className={styles.slider} onKeyDown={onKeyDown} />
     </div>
   )
+}
+
+/** Moves an element to `x` pixels. It snaps to device pixels, so that most frames leave the timeline unchanged. */
+function moveTo(element: HTMLElement | null, x: number): void {
+  const transform = `translateX(${Math.round(x * devicePixelRatio) / devicePixelRatio}px)`
+  if (element !== null && element.style.transform !== transform) element.style.transform = transform
 }

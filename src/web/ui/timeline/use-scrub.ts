@@ -3,6 +3,7 @@ import type { KeyboardEvent, PointerEvent, RefObject } from 'react'
 import { selectPlaybackMode } from '../../session/machines/modes.ts'
 import { useSession } from '../../session/session-context.tsx'
 import { toLocalPoint } from '../kit/local-point.ts'
+import type { Session } from '../../session/session.ts'
 
 export interface ScrubHandlers {
   readonly onPointerDown: (event: PointerEvent<HTMLDivElement>) => void
@@ -36,7 +37,7 @@ export function useTimelineScrub(
     const lock = session.store.getState().view.embed?.lock
     return lock === 'seek' || lock === 'all'
   }
-  const seenTo = (): number => Math.max(session.clock().at, session.store.getState().run.seenTo)
+  const seenTo = (): number => furthestPlayedTime(session, session.clock().at)
   const to = (event: PointerEvent): void => {
     if (ref.current === null) return
     const { x } = toLocalPoint(event, ref.current)
@@ -81,4 +82,9 @@ export function useTimelineScrub(
       session.scrubEnd()
     },
   }
+}
+
+/** Returns the furthest simulated time that has been played, given that the playhead is at `at`. */
+export function furthestPlayedTime(session: Session, at: number): number {
+  return Math.max(at, session.store.getState().run.seenTo)
 }

@@ -4,11 +4,7 @@ import { marksToSvg } from '../../../../renderer/to-svg-string.ts'
 import uiFont from '../../../../web/ui/fonts/inter-latin-opsz-normal.woff2?inline'
 import monoFont from '../../../../web/ui/fonts/jetbrains-mono-latin-wght-normal.woff2?inline'
 import { createHexColorResolver } from '../../../../web/ui/stage/print-stage.ts'
-import {
-  paintCanvas,
-  readCanvasPalette,
-  resetCanvasFontCache,
-} from '../../../../web/ui/stage/paint-canvas.ts'
+import { paintCanvas, readCanvasPalette } from '../../../../web/ui/stage/canvas-painter.ts'
 import type { Slide } from './slide.ts'
 
 /** Twice the CSS pixel size, so that the image is sharp in print and on a projector. */
@@ -40,7 +36,6 @@ function separateHalo(mark: Mark): readonly Mark[] {
 export function paintSlide(canvas: HTMLCanvasElement, { marks, size }: Slide, element: Element): void {
   canvas.width = Math.round(size.width * PNG_RATIO)
   canvas.height = Math.round(size.height * PNG_RATIO)
-  resetCanvasFontCache(canvas)
   const ctx = defined(canvas.getContext('2d'), 'the page needs a canvas to play at all')
   paintCanvas(ctx, marks, size, PNG_RATIO, readCanvasPalette(element))
 }

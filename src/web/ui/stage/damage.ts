@@ -1,13 +1,21 @@
 import { svgPathBbox } from 'svg-path-bbox'
 
-import { boxAround, inflateBox, overlapArea, type Box } from '../../../../renderer/shared/geometry.ts'
-import { isSameMark, textBox, type Mark } from '../../../../renderer/shared/mark.ts'
-import { MemoCache } from '../../../../renderer/shared/memo-cache.ts'
+import { boxAround, inflateBox, overlaps, type Box } from '../../../renderer/shared/geometry.ts'
+import { isSameMark, textBox, type Mark } from '../../../renderer/shared/mark.ts'
+import { MemoCache } from '../../../renderer/shared/memo-cache.ts'
 
 const pathBoxes = new MemoCache<readonly [number, number, number, number]>(2048)
+/** The renderer reuses the marks of what stands still. */
+const markBoxes = new WeakMap<Mark, Box>()
 
 /** Returns a box, in stage pixels, outside of which a mark paints nothing. */
 export function paintedBox(mark: Mark): Box {
+  let box = markBoxes.get(mark)
+  if (box === undefined) markBoxes.set(mark, (box = measureMark(mark)))
+  return box
+}
+
+function measureMark(mark: Mark): Box {
   const { x, y, scale, rotate } = mark
   let box: Box
   if (mark.kind === 'text') {
@@ -36,7 +44,8 @@ export function paintedBox(mark: Mark): Box {
 
 /** Returns disjoint boxes that cover everything that looks different in two frames. Marks must keep their order. */
 export function findDamage(before: readonly Mark[], after: readonly Mark[]): readonly Box[] {
-  const previous = new Map(before.map((mark) => [mark.id, mark]))
+  const previous = new Map<string, Mark>()
+  for (const mark of before) previous.set(mark.id, mark)
   const changed: Mark[] = []
   for (const mark of after) {
     const old = previous.get(mark.id)
@@ -47,7 +56,7 @@ export function findDamage(before: readonly Mark[], after: readonly Mark[]): rea
 }
 
 function mergeBox(boxes: readonly Box[], box: Box): readonly Box[] {
-  const other = boxes.find((one) => overlapArea(one, box) > 0)
+  const other = boxes.find((one) => overlaps(one, box))
   if (other === undefined) return [...boxes, box]
   const [x, y] = [Math.min(box.x, other.x), Math.min(box.y, other.y)]
   const width = Math.max(box.x + box.width, other.x + other.width) - x

@@ -1,0 +1,137 @@
+import type { Mark, ShapeMark, TextMark, ColorToken } from '../../../renderer/shared/mark.ts'
+import type { StageSize } from '../../../renderer/ring/layout/layout-constraints.ts'
+import { inflateBox, overlaps } from '../../../renderer/shared/geometry.ts'
+import { MemoCache } from '../../../renderer/shared/memo-cache.ts'
+import { findDamage, paintedBox } from './damage.ts'
+
+type Ctx = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D
+
+/** The page's colors and fonts, resolved to values that a canvas accepts. */
+export interface CanvasPalette {
+  color(token: ColorToken): string
+  readonly ui: string
+  readonly mono: string
+}
+
+/** Resolves the CSS color and font tokens that apply to an element. Call it again when the theme changes. */
+export function readCanvasPalette(element: Element): CanvasPalette {
+  const style = getComputedStyle(element)
+  const read = (name: string): string => style.getPropertyValue(`--${name}`).trim()
+  const known = new Map<ColorToken, string>()
+  return {
+    color: (token) => {
+      const color = known.get(token) ?? read(token)
+      known.set(token, color)
+      return color
+    },
+    ui: read('ui'),
+    mono: read('mono'),
+  }
+}
+
+/** Paints a series of drawings on a canvas. It repaints only the areas in which a drawing differs from the previous one. */
+export class CanvasPainter {
+  private readonly ctx: CanvasRenderingContext2D | null
+  private readonly palette: CanvasPalette
+  /** The marks on the canvas, or null if all of it must be repainted. */
+  private painted: readonly Mark[] | null = null
+
+  /** Resizes the canvas, and reads its colors. Create a new painter when any of these change, or a font has loaded. */
+  constructor(
+    canvas: HTMLCanvasElement,
+    private readonly size: StageSize,
+    private readonly pixelRatio: number,
+  ) {
+    canvas.width = Math.round(size.width * pixelRatio)
+    canvas.height = Math.round(size.height * pixelRatio)
+    // An opaque canvas is cheaper to composite.
+    this.ctx = canvas.getContext('2d', { alpha: false })
+    this.palette = readCanvasPalette(canvas)
+    // The browser may discard the canvas's contents, for example after a GPU reset.
+    canvas.oncontextrestored = () => (this.painted = null)
+  }
+
+  paint(marks: readonly Mark[]): void {
+    const { ctx, painted, size, pixelRatio, palette } = this
+    this.painted = marks
+    if (ctx === null || marks === painted) return
+    if (painted === null) return paintCanvas(ctx, marks, size, pixelRatio, palette)
+    const boxes = marks.map(paintedBox)
+    for (const area of findDamage(painted, marks)) {
+      // Whole device pixels, so that the edges of the area leave no seam.
+      const [left, top] = [Math.floor(area.x * pixelRatio), Math.floor(area.y * pixelRatio)]
+      ctx.save()
+      ctx.resetTransform()
+      ctx.beginPath()
+      ctx.rect(left, top, Math.ceil(area.width * pixelRatio) + 1, Math.ceil(area.height * pixelRatio) + 1)
+      ctx.clip()
+      const around = inflateBox(area, 2 / Math.min(1, pixelRatio))
+      const visible = marks.filter((_, i) => overlaps(boxes[i] ?? area, around))
+      paintCanvas(ctx, visible, size, pixelRatio, palette)
+      ctx.restore()
+    }
+  }
+}
+
+/** Clears the canvas and paints the marks in order. */
+export function paintCanvas(
+  ctx: Ctx,
+  marks: readonly Mark[],
+  size: StageSize,
+  pixelRatio: number,
+  palette: CanvasPalette,
+): void {
+  ctx.setTransform(pixelRatio, 0, 0, pixelRatio, 0, 0)
+  ctx.fillStyle = palette.color('bg0')
+  ctx.fillRect(0, 0, size.width + 1, size.height + 1)
+  let font = ''
+  for (const mark of marks) {
+    const turn = (mark.rotate * Math.PI) / 180
+    const scale = mark.scale * pixelRatio
+    const cos = Math.cos(turn) * scale
+    const sin = Math.sin(turn) * scale
+    ctx.setTransform(cos, sin, -sin, cos, mark.x * pixelRatio, mark.y * pixelRatio)
+    ctx.globalAlpha = mark.opacity
+    if (mark.kind === 'shape') {
+      paintShape(ctx, mark, palette)
+      continue
+    }
+    const next = `${mark.weight} ${mark.size}px ${mark.mono ? palette.mono : palette.ui}`
+    // Setting the font is slow even when it is unchanged.
+    if (next !== font) ctx.font = font = next
+    paintText(ctx, mark, palette)
+  }
+  ctx.globalAlpha = 1
+}
+
+const SOLID: number[] = []
+/** Glyphs move between frames, but their outlines do not change. */
+const paths = new MemoCache<Path2D>(2048)
+
+function paintShape(ctx: Ctx, mark: ShapeMark, palette: CanvasPalette): void {
+  const path = paths.getOrCompute(mark.d, () => new Path2D(mark.d))
+  if (mark.fill !== null) {
+    ctx.fillStyle = palette.color(mark.fill)
+    ctx.fill(path)
+  }
+  if (mark.stroke === null) return
+  ctx.strokeStyle = palette.color(mark.stroke)
+  ctx.lineWidth = mark.width
+  ctx.lineCap = mark.round ? 'round' : 'butt'
+  ctx.lineJoin = mark.round ? 'round' : 'miter'
+  ctx.setLineDash(mark.dash.length === 0 ? SOLID : [...mark.dash])
+  ctx.stroke(path)
+}
+
+function paintText(ctx: Ctx, mark: TextMark, palette: CanvasPalette): void {
+  ctx.textAlign = mark.anchor === 'middle' ? 'center' : mark.anchor
+  if (mark.halo !== null) {
+    ctx.strokeStyle = palette.color(mark.halo)
+    ctx.lineWidth = 5
+    ctx.lineJoin = 'round'
+    ctx.setLineDash(SOLID)
+    ctx.strokeText(mark.text, 0, 0)
+  }
+  ctx.fillStyle = palette.color(mark.fill)
+  ctx.fillText(mark.text, 0, 0)
+}

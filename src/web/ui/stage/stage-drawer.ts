@@ -1,0 +1,87 @@
+import type { World } from '../../../model/frames/world.ts'
+import type { PictureTexts, StageOptions } from '../../../renderer/shared/input.ts'
+import { listDrawnItems, type DrawnItem, type Mark } from '../../../renderer/shared/mark.ts'
+import { buildStageDrawing, type LayoutTween } from '../../../renderer/stage-drawing.ts'
+import type { Session } from '../../session/session.ts'
+import { subscribeToBeat } from '../kit/frame-loop.ts'
+import { currentStageMoment } from './stage-moment.ts'
+
+/** Milliseconds between two drawings while only the timers move, which they do by about a pixel in this time. */
+const IDLE_REDRAW_MS = 50
+/** The number of beats between two snapshots during playback. */
+const SNAPSHOT_BEATS = 2
+
+/** A drawing as React sees it. During playback it may be half a second older than the picture. */
+export interface StageSnapshot {
+  readonly marks: readonly Mark[]
+  readonly items: readonly DrawnItem[]
+  /** The world that was drawn, or null before the run has loaded. */
+  readonly world: World | null
+  readonly isPlaying: boolean
+}
+
+/**
+ * Draws a session's stage at its playhead, with fixed options. The painter, the buttons over the picture and clicks all
+ * share its latest drawing.
+ */
+export class StageDrawer {
+  private drawn: { readonly inputs: readonly unknown[]; readonly marks: readonly Mark[] } | null = null
+  /** The world of the latest drawing if only its timers were moving, and the time at which it was painted. */
+  private idleWorld: World | undefined
+  private paintedMs = -Infinity
+  private snapshot: StageSnapshot | null = null
+
+  constructor(
+    private readonly session: Session,
+    private readonly options: StageOptions,
+    private readonly t: PictureTexts,
+    private readonly tween: LayoutTween | null,
+  ) {}
+
+  /** Returns the marks at the playhead. They are drawn again only if the playhead or the run has changed. */
+  marks(): readonly Mark[] {
+    const { moment, run } = this.session.store.getState()
+    const { at, restedAt, speed } = this.session.clock()
+    const inputs = [at, restedAt, speed, moment, run.flights, run.entries, run.segments, run.storage]
+    if (this.drawn?.inputs.every((input, i) => input === inputs[i]) !== true) {
+      const now = currentStageMoment(this.session)
+      const drawing = now && buildStageDrawing(this.options, now, this.t, this.tween)
+      this.drawn = { inputs, marks: drawing?.marks ?? [] }
+      this.idleWorld = drawing?.isBusy === false ? now?.world : undefined
+    }
+    return this.drawn.marks
+  }
+
+  /** Returns the marks to paint in the animation frame at `nowMs`, or null if it can be skipped. */
+  marksToPaint(nowMs: number): readonly Mark[] | null {
+    const isIdle = this.idleWorld === this.session.store.getState().moment?.world
+    if (isIdle && nowMs - this.paintedMs < IDLE_REDRAW_MS) return null
+    this.paintedMs = nowMs
+    return this.marks()
+  }
+
+  /** For `useSyncExternalStore`, as is `subscribe`. */
+  readonly getSnapshot = (): StageSnapshot => {
+    const isPlaying = this.session.clock().isAdvancing
+    if (this.snapshot?.isPlaying !== isPlaying || (!isPlaying && this.snapshot.marks !== this.marks())) {
+      const marks = this.marks()
+      const world = this.session.store.getState().moment?.world ?? null
+      this.snapshot = { marks, items: listDrawnItems(marks), world, isPlaying }
+    }
+    return this.snapshot
+  }
+
+  readonly subscribe = (onChange: () => void): (() => void) => {
+    const { session } = this
+    const onBeat = (): void => {
+      if (session.clock().isAdvancing) this.snapshot = null
+      onChange()
+    }
+    const modes = session.modes.subscribe(onChange)
+    const stops = [session.store.subscribe(onChange), subscribeToBeat(session, onBeat, SNAPSHOT_BEATS)]
+    return () => {
+      modes.unsubscribe()
+      for (const stop of stops) stop()
+    }
+  }
+}
