@@ -11,6 +11,10 @@ import { shapeMark, termLineColor, textMark, type Mark } from '../shared/mark.ts
 /** Playback milliseconds in which a heartbeat refills an election timer. */
 const REFILL_MS = 300
 const REFILL_FADE_OUT: Interval = { from: 2 / 3, to: 1 }
+/** The end of a timer's arc is a mark of its own, so that only a small area has to be repainted as it moves. */
+const [TIP_DEGREES, TIP_OVERLAP_DEGREES] = [15, 0.5]
+/** An arc moves in steps of less than a pixel, so that its few outlines can be cached. */
+const STEP_DEGREES = 0.5
 
 /** Returns whether a leader has heard from no majority for over a quarter of its CheckQuorum period. */
 export function isLosingQuorum({ quorumCheck: check }: MemberView, at: SimMicros): boolean {
@@ -43,14 +47,18 @@ export function timerMarks(member: MemberView, frame: Frame): readonly Mark[] {
     isFeatured(frame, 'timer-resets') && member.timer !== null
       ? deadline - (heartbeat?.arrivesAt ?? member.timer.startedAt)
       : 2 * electionMicros
-  const degrees = (left: number): number => clamp((360 * left) / full, 0.1, 359.9)
+  const degrees = (left: number): number =>
+    clamp(STEP_DEGREES * Math.round((360 * left) / full / STEP_DEGREES), 0.1, 359.9)
   const hue = has('term') ? termLineColor(member.term) : 'i1'
   const isSubject = isAboutTimers(frame)
   const end = degrees(deadline - at - refilling * gained)
+  const joint = Math.max(0.1, Math.floor(end / TIP_DEGREES) * TIP_DEGREES)
+  const paint = { stroke: isSubject ? hue : 'i2', width, round: !isSubject }
   const id = `member:${member.name}:timer`
   return [
     shapeMark(`${id}:track`, circlePath(radius), { stroke: 'l1', width }),
-    shapeMark(id, arcPath(radius, 0, end), { stroke: isSubject ? hue : 'i2', width, round: !isSubject }),
+    shapeMark(id, arcPath(radius, 0, joint), paint),
+    shapeMark(`${id}:tip`, arcPath(radius, Math.max(0, joint - TIP_OVERLAP_DEGREES), end), paint),
     ...(disc.countdown === undefined
       ? []
       : [
