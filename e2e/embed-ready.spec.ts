@@ -16,8 +16,8 @@ test('the page is not ready before its story has loaded, and calls made meanwhil
   page,
   site,
 }) => {
-  const release = await holdHttpRequests(page, /story-two-leaders/)
-  const requested = page.waitForRequest(/story-two-leaders/)
+  const release = await holdHttpRequests(page, /assets\/en\/two-leaders/)
+  const requested = page.waitForRequest(/assets\/en\/two-leaders/)
   await page.goto(`${site}#scene=two-leaders&embed=stage+narration&controls=play`, { waitUntil: 'commit' })
   await requested
   await page.waitForFunction(() => (window.etcdscope?.traceHash() ?? '') !== '')
@@ -40,7 +40,7 @@ test('a message posted before the page script has loaded is answered', async ({ 
   )
   const release = await holdHttpRequests(page, /assets\/page-/)
   await page.goto(docs.url, { waitUntil: 'commit' })
-  await page.waitForFunction(() => 'etcdscopeTakeMessages' in (frames[0] ?? {}))
+  await page.waitForFunction(() => 'etcdscopeBoot' in (frames[0] ?? {}))
   const reply = await page.evaluateHandle(() => ({
     state: new Promise<MomentSnapshot>((resolve) => {
       addEventListener('message', ({ data }: MessageEvent<{ id?: number; result: MomentSnapshot }>) => {
