@@ -129,30 +129,29 @@ export function buildStageDrawing(
   }
   const motion = computeMotion(context)
   const { layout, glide } = arrange(context, motion, tween)
-  const reuse = reuseWhileUnchanged(options, [world, moment.entryAt, t, layout])
+  const reuse = reuseWhileUnchanged(options, [world, moment.entryAt, moment.storage?.at(-1), t, layout])
   const disc = reuse('disc', () => {
     const digits = String(Math.max(...world.members.map(({ last }) => last.index))).length
     return isAboutTimers(options) ? measureTimerDisc(layout) : measureDisc(layout, context.has, digits)
   })
-  const cards = layoutClientCards(context, glide)
-  const frame: Frame = Object.assign(context, { motion, layout, glide, disc, cards, reuse })
+  const isSettled = hasSettled(context, motion)
+  const cards = layoutClientCards(context, glide, reuse)
+  const frame: Frame = Object.assign(context, { motion, layout, glide, disc, cards, isSettled, reuse })
   const picture = cameraMarks(frame, () => drawLayers(frame))
   const marks = options.word == null ? picture : [...picture, ...wordStarMarks(picture, options.word)]
-  const lastEvent = moment.events.findLast(affectsPicture)
-  const isRecent = (since: number): boolean => context.age(since) < MAX_EFFECT_MS
-  return {
-    marks,
-    layout,
-    isBusy:
-      motion.callout !== null ||
-      motion.quorumChange !== null ||
-      marks.some(({ item }) => item?.kind === 'callout') ||
-      // Transitions inside a member may last as long as a hold.
-      moment.storage?.slice(-1).some(({ pos }) => isRecent(pos.at + 1)) === true ||
-      marks.some(({ id }) => id.startsWith('message:')) ||
-      // In the Logs view, so may others.
-      (lastEvent !== undefined && isRecent(lastEvent.at + Number(layout.logs !== undefined))),
-  }
+  const isBusy =
+    !isSettled || marks.some(({ id, item }) => item?.kind === 'callout' || id.startsWith('message:'))
+  return { marks, layout, isBusy }
+}
+
+function hasSettled(
+  { events, storage, subjects, age }: FrameContext,
+  { callout, quorumChange }: Motion,
+): boolean {
+  const latest = [events.findLast(affectsPicture)?.at, storage?.at(-1)?.pos.at, subjects?.at(-1)?.at]
+  // A transition may last as long as the hold at its instant, which ends one microsecond later.
+  const isOver = (at: number | undefined): boolean => at === undefined || age(at + 1) >= MAX_EFFECT_MS
+  return callout === null && quorumChange === null && latest.every(isOver)
 }
 
 const reusable = new WeakMap<StageOptions, { inputs: readonly unknown[]; results: Map<string, unknown> }>()

@@ -37,7 +37,12 @@ const [CORNER, VEIL] = [18, 0.58]
 
 /** Draws the opened member: memory above the line and disk below it, the log on the left and the store on the right. */
 export const cutawayLayer: Layer = (frame) =>
-  (frame.layout.cutaways ?? []).flatMap((cutaway) => cutawayMarks(cutaway, frame))
+  (frame.layout.cutaways ?? []).flatMap((cutaway) => {
+    const draw = (): readonly Mark[] => cutawayMarks(cutaway, frame)
+    return frame.isSettled && !frame.isStill
+      ? frame.reuse(`cutaway:${cutaway.member} ${shiftOf(cutaway, frame)}`, draw)
+      : draw()
+  })
 
 /** Returns the point in an opened member at which a message about an entry, an acknowledgment or a snapshot ends. */
 export function findCutawayPoint(frame: Frame, name: Name, what: number | 'ack' | 'db'): Point | null {

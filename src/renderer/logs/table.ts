@@ -4,7 +4,7 @@ import { termAtIndex } from '../../model/frames/term-at-index.ts'
 import type { Name } from '../../model/name.ts'
 import type { MemberView } from '../../model/frames/world.ts'
 import { progressIn, type Interval } from '../shared/animation.ts'
-import type { Frame } from '../shared/frame.ts'
+import { type Frame, oncePerFrame } from '../shared/frame.ts'
 import { lerp, type Box } from '../shared/geometry.ts'
 import { findHighlightedEntries, isFeatured } from '../shared/emphasis.ts'
 import { isHousekeepingEntry } from '../ring/log-tail.ts'
@@ -60,21 +60,15 @@ const MAX_GLIDES = 4
 /** The part of a truncation in which the window lets go of the entries that fell. */
 const TRUNCATION_RELEASE: Interval = { from: 0.88, to: 1 }
 
-const tables = new WeakMap<Frame, LogTable>()
-
 /** Returns whether the rows have the leader's matchIndex and nextIndex under them. */
 export function showsProgress({ layout, has }: Frame): boolean {
   return layout.logs?.notation === true && has('index')
 }
 
 /** Returns the frame's table, or null if it does not show the Logs view. */
-export function getLogTable(frame: Frame): LogTable | null {
-  const { logs: layout } = frame.layout
-  if (layout === undefined) return null
-  const table = tables.get(frame) ?? buildLogTable(frame, layout)
-  tables.set(frame, table)
-  return table
-}
+export const getLogTable = oncePerFrame((frame) =>
+  frame.layout.logs === undefined ? null : buildLogTable(frame, frame.layout.logs),
+)
 
 function buildLogTable(frame: Frame, layout: LogsLayout): LogTable {
   const { positions, presence, minFontSize } = frame.layout

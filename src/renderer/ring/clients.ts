@@ -163,8 +163,13 @@ function cardMarks(
 export function layoutClientCards(
   frame: FrameContext,
   { from, to, share }: Frame['glide'],
+  reuse: Frame['reuse'],
 ): readonly PlacedCard[] {
-  const cards = placeClientCards(frame, to)
+  const clients = clientsWithCards(frame)
+  const place = (): readonly PlacedCard[] => placeClientCards(frame, to)
+  // Only a waiting request shows the time.
+  const isWaiting = clients.some(({ requests }) => requests.some(({ state }) => state === 'waiting'))
+  const cards = isWaiting ? place() : reuse(`cards ${clients.map(({ name }) => name).join()}`, place)
   const before = from === to ? [] : placeClientCards(frame, from)
   return cards.map((card) => {
     const start = before.find(({ client }) => client === card.client)?.box

@@ -5,7 +5,7 @@ import type { Name } from '../../model/name.ts'
 import { flightEnd, type Flight } from '../../model/frames/world.ts'
 import { declutterMessages } from './declutter.ts'
 import { CROWDED_MS, DROP_MS, LANDING_MS } from '../shared/effects.ts'
-import type { Frame, Layer } from '../shared/frame.ts'
+import { type Frame, type Layer, oncePerFrame } from '../shared/frame.ts'
 import {
   boxCenter,
   clamp,
@@ -219,7 +219,9 @@ function visibleFlights(frame: Frame): readonly Flight[] {
 }
 
 /** Returns the visible messages that travel along links, with the dots first. */
-function visibleMessages(frame: Frame): readonly { readonly flight: Flight; readonly style: MessageStyle }[] {
+const visibleMessages = oncePerFrame(styleMessages)
+
+function styleMessages(frame: Frame): readonly { readonly flight: Flight; readonly style: MessageStyle }[] {
   return visibleFlights(frame)
     .flatMap((flight) => {
       const style = transferMarks(flight, frame) === null ? describeMessage(flight, frame) : null

@@ -13,8 +13,8 @@ const REFILL_MS = 300
 const REFILL_FADE_OUT: Interval = { from: 2 / 3, to: 1 }
 /** The end of a timer's arc is a mark of its own, so that only a small area has to be repainted as it moves. */
 const [TIP_DEGREES, TIP_OVERLAP_DEGREES] = [15, 0.5]
-/** An arc moves in steps of less than a pixel, so that its few outlines can be cached. */
-const STEP_DEGREES = 0.5
+/** An arc moves in steps of about a pixel, so that its few outlines can be cached. */
+const STEP_DEGREES = 0.75
 
 /** Returns whether a leader has heard from no majority for over a quarter of its CheckQuorum period. */
 export function isLosingQuorum({ quorumCheck: check }: MemberView, at: SimMicros): boolean {

@@ -34,8 +34,10 @@ export interface Frame extends FrameContext {
   readonly glide: { readonly from: StageLayout; readonly to: StageLayout; readonly share: number }
   readonly disc: DiscMetrics
   readonly cards: readonly PlacedCard[]
+  /** Whether all transitions are over, so that only timers, messages and clients' cards can move. */
+  readonly isSettled: boolean
   /**
-   * Returns the result of `compute`, which may be from an earlier frame with the same world, options and layout. So
+   * Returns the result of `compute`, which may be from an earlier frame with the same world, storage, options and layout. So
    * `compute` must not depend on the playhead, the events, the messages or the motion. `key` identifies it.
    */
   readonly reuse: <T>(key: string, compute: () => T) => T
@@ -107,4 +109,13 @@ export interface MemberMotion {
   dethroning?: number
   campaigning?: number
   ripple?: number
+}
+
+/** Wraps a function that several layers call, so that it runs once for each frame. */
+export function oncePerFrame<T>(compute: (frame: Frame) => T): (frame: Frame) => T {
+  let last: { readonly frame: Frame; readonly result: T } | null = null
+  return (frame) => {
+    if (last?.frame !== frame) last = { frame, result: compute(frame) }
+    return last.result
+  }
 }

@@ -1,8 +1,8 @@
 import type { Mark, ShapeMark, TextMark, ColorToken } from '../../../renderer/shared/mark.ts'
 import type { StageSize } from '../../../renderer/ring/layout/layout-constraints.ts'
-import { inflateBox, overlaps } from '../../../renderer/shared/geometry.ts'
+import { inflateBox } from '../../../renderer/shared/geometry.ts'
 import { MemoCache } from '../../../renderer/shared/memo-cache.ts'
-import { findDamage, paintedBox } from './damage.ts'
+import { DamageTracker } from './damage.ts'
 
 type Ctx = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D
 
@@ -33,8 +33,8 @@ export function readCanvasPalette(element: Element): CanvasPalette {
 export class CanvasPainter {
   private readonly ctx: CanvasRenderingContext2D | null
   private readonly palette: CanvasPalette
-  /** The marks on the canvas, or null if all of it must be repainted. */
-  private painted: readonly Mark[] | null = null
+  private readonly tracker = new DamageTracker()
+  private isBlank = true
 
   /** Resizes the canvas, and reads its colors. Create a new painter when any of these change, or a font has loaded. */
   constructor(
@@ -48,16 +48,16 @@ export class CanvasPainter {
     this.ctx = canvas.getContext('2d', { alpha: false })
     this.palette = readCanvasPalette(canvas)
     // The browser may discard the canvas's contents, for example after a GPU reset.
-    canvas.oncontextrestored = () => (this.painted = null)
+    canvas.oncontextrestored = () => (this.isBlank = true)
   }
 
   paint(marks: readonly Mark[]): void {
-    const { ctx, painted, size, pixelRatio, palette } = this
-    this.painted = marks
-    if (ctx === null || marks === painted) return
-    if (painted === null) return paintCanvas(ctx, marks, size, pixelRatio, palette)
-    const boxes = marks.map(paintedBox)
-    for (const area of findDamage(painted, marks)) {
+    const { ctx, tracker, size, pixelRatio, palette } = this
+    if (ctx === null) return
+    const damage = tracker.update(marks)
+    const areas = this.isBlank ? [{ x: 0, y: 0, ...size }] : damage
+    this.isBlank = false
+    for (const area of areas) {
       // Whole device pixels, so that the edges of the area leave no seam.
       const [left, top] = [Math.floor(area.x * pixelRatio), Math.floor(area.y * pixelRatio)]
       ctx.save()
@@ -65,9 +65,7 @@ export class CanvasPainter {
       ctx.beginPath()
       ctx.rect(left, top, Math.ceil(area.width * pixelRatio) + 1, Math.ceil(area.height * pixelRatio) + 1)
       ctx.clip()
-      const around = inflateBox(area, 2 / Math.min(1, pixelRatio))
-      const visible = marks.filter((_, i) => overlaps(boxes[i] ?? area, around))
-      paintCanvas(ctx, visible, size, pixelRatio, palette)
+      paintCanvas(ctx, tracker.marksIn(inflateBox(area, 2 / pixelRatio)), size, pixelRatio, palette)
       ctx.restore()
     }
   }
@@ -104,7 +102,6 @@ export function paintCanvas(
   ctx.globalAlpha = 1
 }
 
-const SOLID: number[] = []
 /** Glyphs move between frames, but their outlines do not change. */
 const paths = new MemoCache<Path2D>(2048)
 
@@ -117,10 +114,12 @@ function paintShape(ctx: Ctx, mark: ShapeMark, palette: CanvasPalette): void {
   if (mark.stroke === null) return
   ctx.strokeStyle = palette.color(mark.stroke)
   ctx.lineWidth = mark.width
-  ctx.lineCap = mark.round ? 'round' : 'butt'
-  ctx.lineJoin = mark.round ? 'round' : 'miter'
-  ctx.setLineDash(mark.dash.length === 0 ? SOLID : [...mark.dash])
+  // Most lines are solid and have square ends, so the context is left that way.
+  if (mark.round) ctx.lineCap = ctx.lineJoin = 'round'
+  if (mark.dash.length > 0) ctx.setLineDash([...mark.dash])
   ctx.stroke(path)
+  if (mark.round) [ctx.lineCap, ctx.lineJoin] = ['butt', 'miter']
+  if (mark.dash.length > 0) ctx.setLineDash([])
 }
 
 function paintText(ctx: Ctx, mark: TextMark, palette: CanvasPalette): void {
@@ -129,8 +128,8 @@ function paintText(ctx: Ctx, mark: TextMark, palette: CanvasPalette): void {
     ctx.strokeStyle = palette.color(mark.halo)
     ctx.lineWidth = 5
     ctx.lineJoin = 'round'
-    ctx.setLineDash(SOLID)
     ctx.strokeText(mark.text, 0, 0)
+    ctx.lineJoin = 'miter'
   }
   ctx.fillStyle = palette.color(mark.fill)
   ctx.fillText(mark.text, 0, 0)

@@ -1,16 +1,22 @@
 import { expect, test } from 'vitest'
 
 import { circlePath, overlapArea } from '../../../renderer/shared/geometry.ts'
-import { shapeMark, textMark } from '../../../renderer/shared/mark.ts'
-import { findDamage, paintedBox } from './damage.ts'
+import { shapeMark, textMark, type Mark } from '../../../renderer/shared/mark.ts'
+import { DamageTracker, paintedBox } from './damage.ts'
 
 const dot = (x: number) => shapeMark('dot', circlePath(5), { x, y: 50, fill: 'i1' })
 const label = (text: string) => textMark('label', text, { x: 400, y: 300 })
 
+function findDamage(before: readonly Mark[], after: readonly Mark[]) {
+  const tracker = new DamageTracker()
+  tracker.update(before)
+  return tracker.update(after)
+}
+
 test('only what moved, changed, appeared or disappeared is repainted', () => {
   expect(findDamage([dot(10), label('a')], [dot(10), label('a')])).toEqual([])
   expect(findDamage([dot(10), label('a')], [dot(100), label('a')])).toEqual(
-    [dot(100), dot(10)].map(paintedBox),
+    [dot(10), dot(100)].map(paintedBox),
   )
   expect(findDamage([dot(10), label('a')], [dot(10)])).toEqual([paintedBox(label('a'))])
   expect(findDamage([label('a')], [label('b')])).toHaveLength(1)

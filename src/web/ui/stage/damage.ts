@@ -5,17 +5,8 @@ import { isSameMark, textBox, type Mark } from '../../../renderer/shared/mark.ts
 import { MemoCache } from '../../../renderer/shared/memo-cache.ts'
 
 const pathBoxes = new MemoCache<readonly [number, number, number, number]>(2048)
-/** The renderer reuses the marks of what stands still. */
-const markBoxes = new WeakMap<Mark, Box>()
-
 /** Returns a box, in stage pixels, outside of which a mark paints nothing. */
 export function paintedBox(mark: Mark): Box {
-  let box = markBoxes.get(mark)
-  if (box === undefined) markBoxes.set(mark, (box = measureMark(mark)))
-  return box
-}
-
-function measureMark(mark: Mark): Box {
   const { x, y, scale, rotate } = mark
   let box: Box
   if (mark.kind === 'text') {
@@ -32,7 +23,9 @@ function measureMark(mark: Mark): Box {
       width: (right - left) * scale,
       height: (bottom - top) * scale,
     }
-    box = inflateBox(outline, 2 * mark.width * scale + 1)
+    // A sharp corner reaches further than a round one.
+    const stroke = mark.stroke === null ? 0 : (mark.round ? 0.5 : 2) * mark.width
+    box = inflateBox(outline, stroke * scale + 1)
   }
   if (rotate === 0) return box
   const reach = Math.hypot(
@@ -42,17 +35,53 @@ function measureMark(mark: Mark): Box {
   return boxAround(mark, 2 * reach, 2 * reach)
 }
 
-/** Returns disjoint boxes that cover everything that looks different in two frames. Marks must keep their order. */
-export function findDamage(before: readonly Mark[], after: readonly Mark[]): readonly Box[] {
-  const previous = new Map<string, Mark>()
-  for (const mark of before) previous.set(mark.id, mark)
-  const changed: Mark[] = []
-  for (const mark of after) {
-    const old = previous.get(mark.id)
-    if (old !== undefined && isSameMark(old, mark)) previous.delete(mark.id)
-    else changed.push(mark)
+interface TrackedMark {
+  mark: Mark
+  box: Box
+  /** The number of the last drawing that had the mark. */
+  seen: number
+}
+
+/** Follows a series of drawings, and finds the areas in which each differs from the previous one. Marks must keep their order. */
+export class DamageTracker {
+  private readonly byId = new Map<string, TrackedMark>()
+  private inOrder: readonly TrackedMark[] = []
+  private count = 0
+
+  /** Takes the next drawing, and returns disjoint boxes that cover everything that looks different. */
+  update(marks: readonly Mark[]): readonly Box[] {
+    const damage: Box[] = []
+    const before = this.inOrder
+    const seen = ++this.count
+    this.inOrder = marks.map((mark, i) => {
+      let tracked = before[i]?.mark === mark ? before[i] : this.byId.get(mark.id)
+      if (tracked === undefined) {
+        tracked = { mark, box: paintedBox(mark), seen }
+        this.byId.set(mark.id, tracked)
+        damage.push(tracked.box)
+      } else if (!isSameMark(tracked.mark, mark)) {
+        const box = paintedBox(mark)
+        damage.push(tracked.box, box)
+        tracked.box = box
+      }
+      tracked.mark = mark
+      tracked.seen = seen
+      return tracked
+    })
+    for (const gone of before) {
+      if (gone.seen === seen) continue
+      this.byId.delete(gone.mark.id)
+      damage.push(gone.box)
+    }
+    return damage.reduce(mergeBox, [])
   }
-  return [...changed, ...previous.values()].map(paintedBox).reduce(mergeBox, [])
+
+  /** Returns the marks of the latest drawing that may paint within `area`, in paint order. */
+  marksIn(area: Box): readonly Mark[] {
+    const marks: Mark[] = []
+    for (const { mark, box } of this.inOrder) if (overlaps(box, area)) marks.push(mark)
+    return marks
+  }
 }
 
 function mergeBox(boxes: readonly Box[], box: Box): readonly Box[] {

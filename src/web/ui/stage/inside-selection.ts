@@ -46,7 +46,7 @@ export function useInsideOptions(): InsideOptions | undefined {
 }
 
 /** Returns the name of the application that uses the opened member's store, or undefined. */
-export function selectApplication({ run }: AppState): string | undefined {
+function selectApplication({ run }: AppState): string | undefined {
   return run.storage.at(-1)?.view.revisions?.application?.name
 }
 
