@@ -3,7 +3,7 @@ import { easeCubicOut } from 'd3'
 import { progressIn, type Interval } from '../shared/animation.ts'
 import type { StorageView } from '../../model/frames/storage.ts'
 import { boxCenter, clamp, type Box, type Point } from '../shared/geometry.ts'
-import { countAcks } from '../ring/tallies.ts'
+import { ackTally } from '../ring/tallies.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
 import { quorumBarMarks, quorumBarWidth } from '../shared/quorum-bar.ts'
 import { estimateTextWidth } from '../shared/text-width.ts'
@@ -196,16 +196,16 @@ function countdownMarks({ frame, machine, quadrants }: Interior): readonly Mark[
 
 function ackMarks({ frame, machine, quadrants }: Interior): readonly Mark[] {
   const member = frame.world.members.find(({ name }) => name === machine.view.member)
-  const tally = member?.role === 'leader' && member.status !== 'down' ? countAcks(member, frame) : null
+  const tally = member?.role === 'leader' && member.status !== 'down' ? ackTally(member, frame) : null
   if (member === undefined || tally === null) return []
   const { x, y } = ackBarEnd(quadrants)
   if (y > quadrants.dividerY - 10) return []
-  const [bar] = tally.bars
+  const bar = { kind: tally.kind, ...tally.counts[0] }
   const side = quadrants.isCompact ? 10 : 13
   const box = {
-    x: x - quorumBarWidth(bar, side),
+    x: x - quorumBarWidth(bar.pips.length, side),
     y: y - side,
-    width: quorumBarWidth(bar, side),
+    width: quorumBarWidth(bar.pips.length, side),
     height: 2 * side,
   }
   const id = 'log:acks'

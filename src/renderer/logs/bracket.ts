@@ -5,10 +5,11 @@ import { progressIn, type Interval } from '../shared/animation.ts'
 import type { Frame, Layer } from '../shared/frame.ts'
 import { boxPath, clamp, formatCoord, lerp, ORIGIN } from '../shared/geometry.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
-import { ackMarks, ballotMarks } from '../shared/quorum-bar.ts'
+import { responseMarks } from '../shared/quorum-bar.ts'
 import { estimateTextWidth, wrapText } from '../shared/text-width.ts'
 import { findCount, type Count } from './count.ts'
 import { getLogTable, type LogTable } from './table.ts'
+import { countPips, type Pip } from '../../model/frames/voter-tallies.ts'
 
 const RESIZE: Interval = { from: 0, to: 0.3 }
 /** The length in pixels of the bracket's teeth, one of which points at each voter's row. */
@@ -39,13 +40,13 @@ export const bracketLayer: Layer = (frame) => {
   if (table === null) return []
   const { isNarrow } = table.layout
   const count = frame.motion.quorumChange === null ? findCount(frame) : null
-  const voters = (count?.sets ?? clusterVoterSets(frame.world)).flatMap(({ names }) => names)
+  const pips = count?.counts.flatMap((one) => one.pips)
+  const voters = pips?.map(({ name }) => name) ?? clusterVoterSets(frame.world).flatMap(({ names }) => names)
+  const stateOf = (voter: string) => pips?.find(({ name }) => name === voter)?.state
   const { size: tickSize, x: tickX } = measureTicks(table)
   const x = tickX + tickSize / 2 + TOOTH + (isNarrow ? 2 : 6)
   const teeth = listTeeth(voters, table, frame)
-  const ticked = table.rows.filter(
-    ({ member }) => count?.responses.get(member.name)?.isYes === true && voters.includes(member.name),
-  )
+  const ticked = table.rows.filter(({ member }) => stateOf(member.name) === 'acked')
   const [top = 0, bottom = 0] = extent(teeth)
   const [from = top, to = bottom] = count === null || count.closed === 0 ? [] : extent(ticked, ({ y }) => y)
   const marks = [
@@ -55,7 +56,12 @@ export const bracketLayer: Layer = (frame) => {
       : transformMarks(
           [
             ...table.rows.flatMap(({ member: { name }, y }) =>
-              voters.includes(name) ? transformMarks(tickMarks(name, count, tickSize), { x: tickX, y }) : [],
+              voters.includes(name)
+                ? transformMarks(tickMarks(name, stateOf(name) ?? 'missing', count, tickSize), {
+                    x: tickX,
+                    y,
+                  })
+                : [],
             ),
             ...closingMarks(
               ticked.map(({ y }) => y),
@@ -129,22 +135,16 @@ function closingMarks(
   return [shapeMark('bracket:closed', d, { x, stroke: 'i1', width: 3, round: true })]
 }
 
-function tickMarks(voter: string, { kind, responses }: Count, size: number): readonly Mark[] {
-  const response = responses.get(voter)
-  const id = `tick:${voter}`
-  const marks =
-    kind === 'ack'
-      ? ackMarks(id, response !== undefined, ORIGIN, size)
-      : ballotMarks(
-          id,
-          kind,
-          response === undefined ? 'pending' : response.isYes ? 'granted' : 'rejected',
-          ORIGIN,
-          size,
-        )
+function tickMarks(
+  voter: string,
+  state: Pip['state'],
+  { kind, arrivals }: Count,
+  size: number,
+): readonly Mark[] {
+  const marks = responseMarks(`tick:${voter}`, kind, state, ORIGIN, size)
   return transformMarks(marks, {
     ...ORIGIN,
-    scale: lerp(0.3, 1, easeBackOut.overshoot(4)(response?.arrived ?? 1)),
+    scale: lerp(0.3, 1, easeBackOut.overshoot(4)(arrivals.get(voter) ?? 1)),
   })
 }
 
@@ -172,12 +172,9 @@ function describeCount(
       t('needed', { n: halves.map(({ quorum }) => quorum).join(' + ') }),
     ]
   }
-  const { kind, member, sets, responses, outcome } = count
-  const hasAgreed = (name: string): boolean => responses.get(name)?.isYes === true
-  const headline = sets
-    .map(({ names }) => t('count', { n: names.filter(hasAgreed).length, of: names.length }))
-    .join(', ')
-  const needed = sets.map(({ quorum }) => quorum).join(' + ')
+  const { kind, member, counts, outcome } = count
+  const headline = counts.map((one) => t('count', { n: countPips(one), of: one.pips.length })).join(', ')
+  const needed = counts.map(({ quorum }) => quorum).join(' + ')
   if (outcome === 'open')
     return [
       headline,
@@ -187,14 +184,14 @@ function describeCount(
       }),
     ]
   // With that safety rule off, a quorum is less than a majority.
-  const isMajority = sets.every(({ names }) => 2 * names.filter(hasAgreed).length > names.length)
+  const isMajority = counts.every((one) => 2 * countPips(one) > one.pips.length)
   const notes = {
     'old-term': 'oldTermOnQuorum',
     committed: 'majorityCommitted',
     won: 'electionWon',
     lost: 'electionLost',
   } as const
-  const isLowered = sets.some(({ names, quorum }) => 2 * quorum <= names.length)
+  const isLowered = counts.some(({ pips, quorum }) => 2 * quorum <= pips.length)
   return [headline, t(outcome !== 'lost' && isLowered && !isMajority ? 'quorumReached' : notes[outcome])]
 }
 

@@ -2,12 +2,7 @@
 import type { TraceEventOf } from '../../model/events/trace.ts'
 import { termAtIndex } from '../../model/frames/term-at-index.ts'
 import type { Name } from '../../model/name.ts'
-import {
-  createVoterSet,
-  matchIndexOf,
-  memberVoterSets,
-  type VoterSet,
-} from '../../model/frames/voter-sets.ts'
+import { matchIndexOf, memberVoterSets } from '../../model/frames/voter-sets.ts'
 import type { Flight, MemberView } from '../../model/frames/world.ts'
 import { progressIn, type Interval } from '../shared/animation.ts'
 import { MAX_EFFECT_MS } from '../shared/effects.ts'
@@ -15,6 +10,7 @@ import type { Frame } from '../shared/frame.ts'
 import { clamp } from '../shared/geometry.ts'
 import type { BallotKind } from '../shared/quorum-bar.ts'
 import { findSnapshotTransfers } from './transfers.ts'
+import { countAcks, countVotes, type QuorumCounts } from '../../model/frames/voter-tallies.ts'
 
 /** The responses that one member has counted toward a quorum. */
 export interface Count {
@@ -23,10 +19,9 @@ export interface Count {
   readonly member: Name
   /** The index that is acknowledged, or null for votes. */
   readonly index: number | null
-  /** The voters, or both halves of a joint configuration. */
-  readonly sets: readonly VoterSet[]
-  /** The responses by voter. `arrived` runs from 0 to 1 after one reaches the member. */
-  readonly responses: ReadonlyMap<Name, { readonly isYes: boolean; readonly arrived: number }>
+  readonly counts: QuorumCounts
+  /** For each voter that has responded, a progress that runs from 0 to 1 after its response reaches the member. */
+  readonly arrivals: ReadonlyMap<Name, number>
   /** `old-term`: a quorum has the entry, but a leader may not commit it by counting (Raft paper, §5.4.2). */
   readonly outcome: 'open' | 'old-term' | 'committed' | 'won' | 'lost'
   /** How far the bracket has closed around a quorum, from 0 to 1. */
@@ -46,12 +41,14 @@ export function findCount(frame: Frame): Count | null {
   const { members, cluster } = frame.world
   const running = members.filter(({ status }) => status !== 'down').sort((a, b) => b.term - a.term)
   const leaders = running.filter(({ role }) => role === 'leader' && frame.draws('MsgAppResp'))
-  const acks = leaders.flatMap((member) => countAcks(member, frame) ?? [])
-  const votes = frame.draws('MsgVoteResp') ? running.flatMap((member) => countVotes(member, frame) ?? []) : []
+  const acks = leaders.flatMap((member) => findAckCount(member, frame) ?? [])
+  const votes = frame.draws('MsgVoteResp')
+    ? running.flatMap((member) => findVoteCount(member, frame) ?? [])
+    : []
   // Beside a working leader, a candidate that reaches no one is not worth the bracket.
-  const isHeard = ({ member, responses }: Count): boolean =>
+  const isHeard = ({ member, arrivals }: Count): boolean =>
     !cluster.leaderHasQuorum ||
-    responses.size > 1 ||
+    arrivals.size > 1 ||
     frame.flights.some(
       ({ from, type, dropped }) => from === member && type.endsWith('Vote') && dropped === null,
     )
@@ -75,7 +72,7 @@ function lingerAfter(instant: number, message: Flight['type'], { at, age, emphas
     : 1 - progressIn(FADE_OUT, age(instant + 1) / MAX_EFFECT_MS)
 }
 
-function countAcks(leader: MemberView, frame: Frame): Count | null {
+function findAckCount(leader: MemberView, frame: Frame): Count | null {
   const { name, commit, last, runs, term } = leader
   const { events, flights, at, age } = frame
   const sets = memberVoterSets(leader, frame.world)
@@ -95,10 +92,11 @@ function countAcks(leader: MemberView, frame: Frame): Count | null {
   const isOldTerm = !isCommitted && onQuorum > commit && termAtIndex(leader, onQuorum) < term
   const firstOwn = runs.find((run) => run.term === term)?.index ?? last.index
   const index = isCommitted ? commit : isOldTerm ? onQuorum : Math.max(commit + 1, firstOwn)
-  const responses = sets
-    .flatMap(({ names }) => names)
-    .filter((voter) => matchOf(voter) >= index)
-    .map((voter) => {
+  const counts = countAcks(leader, index, frame.world)
+  const arrivals = counts
+    .flatMap(({ pips }) => pips)
+    .filter(({ state }) => state === 'acked')
+    .map(({ name: voter }) => {
       const ack = flights.find(
         (one) =>
           one.type === 'MsgAppResp' &&
@@ -118,21 +116,21 @@ function countAcks(leader: MemberView, frame: Frame): Count | null {
             one.index >= index &&
             one.msg < ack.id,
         )
-      return [voter, { isYes: true, arrived: isFirst ? clamp(age(ack.arrivesAt) / TICK_MS) : 1 }] as const
+      return [voter, isFirst ? clamp(age(ack.arrivesAt) / TICK_MS) : 1] as const
     })
   return {
     kind: 'ack',
     member: name,
     index,
-    sets,
-    responses: new Map(responses),
+    counts,
+    arrivals: new Map(arrivals),
     outcome: isCommitted ? 'committed' : isOldTerm ? 'old-term' : 'open',
     closed: isCommitted ? closed : 0,
     presence: isCommitted ? presence : 1,
   }
 }
 
-function countVotes(member: MemberView, frame: Frame): Count | null {
+function findVoteCount(member: MemberView, frame: Frame): Count | null {
   const { name, ballots, role } = member
   const { events, age } = frame
   const result = events.findLast(
@@ -153,27 +151,17 @@ function countVotes(member: MemberView, frame: Frame): Count | null {
       (one): one is TraceEventOf<'tally'> =>
         one.kind === 'tally' && one.member === name && one.pre === round.pre,
     )
-  // A candidate's own vote is shown at once, although Raft counts it only when it is on disk.
-  const votes = [{ voter: name, granted: true }, ...(ballots?.votes ?? tallies)]
-  const responses = votes.map(({ voter, granted }) => {
+  const arrivals = [{ voter: name }, ...(ballots?.votes ?? tallies)].map(({ voter }) => {
     const tally = voter === name ? undefined : tallies.find((one) => one.voter === voter)
-    return [
-      voter,
-      { isYes: granted, arrived: tally === undefined ? 1 : clamp(age(tally.at) / TICK_MS) },
-    ] as const
+    return [voter, tally === undefined ? 1 : clamp(age(tally.at) / TICK_MS)] as const
   })
   const outcome = isOver ? (result?.result ?? 'open') : 'open'
   return {
     kind: round.pre ? 'pre-vote' : 'vote',
     member: name,
     index: null,
-    sets: isOver
-      ? memberVoterSets(member, frame.world)
-      : [
-          { names: ballots.voters, quorum: ballots.quorum },
-          ...(ballots.outgoing.length > 0 ? [createVoterSet(ballots.outgoing)] : []),
-        ],
-    responses: new Map(responses),
+    counts: countVotes(member, frame.world, tallies),
+    arrivals: new Map(arrivals),
     outcome,
     closed: outcome === 'won' ? clamp(age(result?.at ?? 0) / CLOSE_MS) : 0,
     presence,

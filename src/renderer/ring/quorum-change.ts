@@ -40,7 +40,7 @@ export const quorumChangeLayer: Layer = (frame, below) => {
       : t('quorumChange', { from: from.quorum, to: to.quorum }),
   ] as const
   const widthEms = Math.max(
-    quorumBarWidth({ voters: Math.max(from.voters, to.voters) }, SIDE_EMS),
+    quorumBarWidth(Math.max(from.voters, to.voters), SIDE_EMS),
     ...texts.map((text) => estimateTextWidth(text, 1, 700)),
   )
   const { positions, k, minFontSize } = glide.to
@@ -107,7 +107,7 @@ function barMarks(id: string, change: QuorumChange, side: number, frame: Frame):
   const { from, to, subject, progress } = change
   const changed = easeCubicInOut(progressIn(VOTERS_CHANGE, progress))
   const moved = easeCubicInOut(progressIn(QUORUM_CHANGE, progress))
-  const left = { x: -quorumBarWidth({ voters: lerp(from.voters, to.voters, changed) }, side) / 2, y: 0 }
+  const left = { x: -quorumBarWidth(lerp(from.voters, to.voters, changed), side) / 2, y: 0 }
   const running = frame.world.members.filter(({ status }) => status === 'running')
   const up = countUp(change, frame)
   const isAdded = to.voters > from.voters

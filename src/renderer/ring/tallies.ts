@@ -1,7 +1,6 @@
 import { lingerOpacity, progressIn, type Interval, type Linger } from '../shared/animation.ts'
-import { quorumSize } from '../../base/quorum.ts'
 import type { Name } from '../../model/name.ts'
-import { matchIndexOf, memberVoterSets } from '../../model/frames/voter-sets.ts'
+import { memberVoterSets } from '../../model/frames/voter-sets.ts'
 import { isRemovedMember, type MemberView } from '../../model/frames/world.ts'
 import type { Frame, Layer } from '../shared/frame.ts'
 import {
@@ -24,9 +23,22 @@ import { isHousekeepingAt } from './message-glyph.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
 import { outerRimPoint, type PlacedBox } from './layout/place-box.ts'
 import { placeBoxCached, placeGlidingBox } from './layout/placement.ts'
-import { quorumBarMarks, quorumBarWidth, quorumCellOffset, type QuorumBar } from '../shared/quorum-bar.ts'
+import {
+  quorumBarMarks,
+  quorumBarWidth,
+  quorumCellOffset,
+  type QuorumBar,
+  createUnnamedCount,
+} from '../shared/quorum-bar.ts'
 import { estimateTextWidth } from '../shared/text-width.ts'
 import { crownBoxes, placeClientCards } from './clients.ts'
+import {
+  countAcks,
+  countPips,
+  countQuorum,
+  countVotes,
+  type QuorumCounts,
+} from '../../model/frames/voter-tallies.ts'
 
 const TALLY_FADE_IN: Interval = { from: 0, to: 0.25 }
 /** The scale of a tally while the timers fill the discs. */
@@ -37,7 +49,8 @@ const ACKS_LINGER: Linger = { stayMs: 900, fadeMs: 600 }
 /** A leader's acknowledgment count or a candidate's vote count: one bar, or two in a joint configuration. */
 interface Tally {
   readonly member: Name
-  readonly bars: readonly [QuorumBar, ...QuorumBar[]]
+  readonly kind: QuorumBar['kind']
+  readonly counts: QuorumCounts
   /** Descriptions, longest first. */
   readonly texts: readonly string[]
   readonly opacity: number
@@ -69,10 +82,12 @@ export function findTallyCell(member: Name, isRejection: boolean, frame: Frame):
   const {
     box,
     side,
-    bars: [bar],
+    counts: [bar],
   } = tally
-  const left = box.x + (box.width - quorumBarWidth(bar, side)) / 2
-  const cell = isRejection ? bar.voters - Math.max(1, bar.rejected ?? 0) : Math.max(0, bar.filled - 1)
+  const left = box.x + (box.width - quorumBarWidth(bar.pips.length, side)) / 2
+  const cell = isRejection
+    ? bar.pips.length - Math.max(1, countPips(bar, 'down'))
+    : Math.max(0, countPips(bar) - 1)
   return { x: left + quorumCellOffset(bar, cell, side), y: box.y + 0.85 * side }
 }
 
@@ -90,15 +105,15 @@ function tetherMarks({ member, box }: PlacedTally, { layout, disc }: Frame): rea
   return [shapeMark(`quorum:${member}:tether`, line, { x: -box.x, y: -box.y, stroke: 'i2', width: 1.2 })]
 }
 
-function tallyMarks({ member, bars, texts, box, side, fontSize }: PlacedTally): readonly Mark[] {
+function tallyMarks({ member, kind, counts, texts, box, side, fontSize }: PlacedTally): readonly Mark[] {
   const id = `quorum:${member}`
   const own = { ...box, x: 0, y: 0 }
   const text = texts.find((one) => estimateTextWidth(one, fontSize, 520) <= box.width + 4) ?? ''
   return [
     shapeMark(id, boxPath(own), { item: { kind: 'quorum', member, text: texts[0] ?? '', box: own } }),
-    ...bars.flatMap((bar, i) => {
-      const left = { x: (box.width - quorumBarWidth(bar, side)) / 2, y: (0.85 + 1.7 * i) * side }
-      return quorumBarMarks(`${id}:${i}`, bar, left, side)
+    ...counts.flatMap((bar, i) => {
+      const left = { x: (box.width - quorumBarWidth(bar.pips.length, side)) / 2, y: (0.85 + 1.7 * i) * side }
+      return quorumBarMarks(`${id}:${i}`, { kind, ...bar }, left, side)
     }),
     textMark(`${id}:text`, text, {
       x: box.width / 2,
@@ -122,8 +137,8 @@ function placeTallies(frame: Frame): readonly PlacedTally[] {
   const tallies: PlacedTally[] = []
   const taken = new Map<StageLayout, Box[]>()
   for (const tally of frame.world.members.flatMap((member) => tallyOf(member, frame) ?? [])) {
-    const barWidth = Math.max(...tally.bars.map((bar) => quorumBarWidth(bar, side)))
-    const height = Math.ceil(tally.bars.length * 1.7 * side + 1.35 * fontSize)
+    const barWidth = Math.max(...tally.counts.map((bar) => quorumBarWidth(bar.pips.length, side)))
+    const height = Math.ceil(tally.counts.length * 1.7 * side + 1.35 * fontSize)
     const widths = [12, 6].map((columns) => Math.ceil(Math.max(barWidth, columns * fontSize)))
     const { box, isFree } = placeGlidingBox(frame.glide, (layout) => {
       const cards = frame.glide.share === 1 ? frame.cards : placeClientCards(frame, layout)
@@ -166,13 +181,13 @@ function tallyOf(member: MemberView, frame: Frame): Tally | null {
   const { name, ballots } = member
   const { has, t, world, motion, events, at, glide } = frame
   if (member.status === 'down' || isRemovedMember(member) || !glide.to.positions.has(name)) return null
-  const votesTally = (bars: Tally['bars']): Tally => {
-    const counts = { n: bars[0].filled, quorum: bars[0].quorum }
-    const isPre = bars[0].kind === 'pre-vote'
+  const votesTally = (isPre: boolean, counts: QuorumCounts): Tally => {
+    const numbers = { n: countPips(counts[0]), quorum: counts[0].quorum }
     return {
       member: name,
-      bars,
-      texts: [t(isPre ? 'preVotes' : 'votes', counts), t(isPre ? 'preVotesBrief' : 'votesBrief', counts)],
+      kind: isPre ? 'pre-vote' : 'vote',
+      counts,
+      texts: [t(isPre ? 'preVotes' : 'votes', numbers), t(isPre ? 'preVotesBrief' : 'votesBrief', numbers)],
       opacity: progressIn(TALLY_FADE_IN, motion.of(name).campaigning ?? 1),
     }
   }
@@ -181,25 +196,13 @@ function tallyOf(member: MemberView, frame: Frame): Tally | null {
     const { length: voters } = memberVoterSets(member, world)[0].names
     const { quorum, grants } = defeat
     // It gives up at the rejection that puts a quorum out of reach.
+    const count = createUnnamedCount(voters, quorum, grants, voters - quorum + 1)
     const kind = defeat.pre ? 'pre-vote' : 'vote'
-    const bar = { kind, voters, quorum, filled: grants, rejected: voters - quorum + 1 } as const
-    return { member: name, bars: [bar], texts: [t('electionLost'), t('lost')], opacity: 1 }
+    return { member: name, kind, counts: [count], texts: [t('electionLost'), t('lost')], opacity: 1 }
   }
   if (member.role !== 'leader') {
     if (ballots === null || member.role === 'follower' || !has('votes')) return null
-    // A candidate's own vote is shown at once, although Raft counts it only when it is on disk.
-    const votes = [{ voter: name, granted: true }, ...ballots.votes.filter(({ voter }) => voter !== name)]
-    const bar = (voters: readonly Name[], quorum: number): QuorumBar => {
-      const count = (granted: boolean): number =>
-        votes.filter((vote) => vote.granted === granted && voters.includes(vote.voter)).length
-      const kind = ballots.pre ? 'pre-vote' : 'vote'
-      return { kind, voters: voters.length, quorum, filled: count(true), rejected: count(false) }
-    }
-    const { voters, outgoing, quorum } = ballots
-    return votesTally([
-      bar(voters, quorum),
-      ...(outgoing.length > 0 ? [bar(outgoing, quorumSize(outgoing.length))] : []),
-    ])
+    return votesTally(ballots.pre, countVotes(member, world))
   }
   const [incoming] = memberVoterSets(member, world)
   if (isAboutTimers(frame)) {
@@ -207,10 +210,12 @@ function tallyOf(member: MemberView, frame: Frame): Tally | null {
     // The votes stay, and the late ones are added as they arrive.
     const isOnItsWay = (voter: Name): boolean =>
       frame.flights.some((one) => one.type === 'MsgVoteResp' && one.from === voter && one.arrivesAt > at)
-    const { length: filled } = world.members.filter(
-      (one) => one.vote === name && one.term === member.term && !isOnItsWay(one.name),
+    const hasVoted = (voter: Name): boolean =>
+      world.members.some((one) => one.name === voter && one.vote === name && one.term === member.term)
+    return votesTally(
+      false,
+      countQuorum([incoming], (voter) => (hasVoted(voter) && !isOnItsWay(voter) ? 'acked' : 'missing')),
     )
-    return votesTally([{ kind: 'vote', voters: incoming.names.length, quorum: incoming.quorum, filled }])
   }
   const victory =
     motion.of(name).victory ??
@@ -218,9 +223,7 @@ function tallyOf(member: MemberView, frame: Frame): Tally | null {
       .slice(-40)
       .find((event) => event.at === Math.floor(at) && event.kind === 'election' && event.member === name)
   if (victory?.kind === 'election' && has('votes'))
-    return votesTally([
-      { kind: 'vote', voters: incoming.names.length, quorum: victory.quorum, filled: victory.grants },
-    ])
+    return votesTally(false, [createUnnamedCount(incoming.names.length, victory.quorum, victory.grants)])
   return has('quorum') && motion.quorumChange === null ? fadingAcks(member, frame) : null
 }
 
@@ -235,7 +238,7 @@ function fadingAcks(member: MemberView, frame: Frame): Tally | null {
     if (picked.index === null || picked.index > member.last.index) return null
     index = picked.index
   }
-  const acks = countAcks(member, frame, index)
+  const acks = ackTally(member, frame, index)
   // At a story's step, the count of a committed entry that the caption does not mention would pass for the quorum.
   if (isOutlining(frame))
     return index > commit || findHighlightedEntries(emphasis, world).length > 0 ? acks : null
@@ -252,23 +255,17 @@ function fadingAcks(member: MemberView, frame: Frame): Tally | null {
   return acks === null || opacity === 0 ? null : { ...acks, opacity }
 }
 
-/** Counts the voters that a leader knows to have an entry on disk, by default its last. Null if the count would mislead. */
-export function countAcks(member: MemberView, { t, world }: Frame, index = member.last.index): Tally | null {
-  const { name } = member
-  const [incoming, ...outgoing] = memberVoterSets(member, world)
-  const bar = ({ names, quorum }: typeof incoming): QuorumBar => ({
-    voters: names.length,
-    quorum,
-    filled: names.filter((voter) => matchIndexOf(member, voter) >= index).length,
-  })
-  const bars: Tally['bars'] = [bar(incoming), ...outgoing.map(bar)]
+/** Returns a leader's tally of the acks of an entry, by default its last. Null if the count would mislead. */
+export function ackTally(member: MemberView, { t, world }: Frame, index = member.last.index): Tally | null {
+  const counts = countAcks(member, index, world)
   // The previous configuration committed this entry. Counted by the new one, it would seem to lack a quorum.
-  if (index <= member.commit && bars.some(({ filled, quorum }) => filled < quorum)) return null
-  const counts = { index, n: bars[0].filled, of: incoming.names.length }
+  if (index <= member.commit && counts.some((count) => countPips(count) < count.quorum)) return null
+  const numbers = { index, n: countPips(counts[0]), of: counts[0].pips.length }
   return {
-    member: name,
-    bars,
-    texts: [t('acks', counts), t('entryNumber', counts)],
+    member: member.name,
+    kind: 'ack',
+    counts,
+    texts: [t('acks', numbers), t('entryNumber', numbers)],
     opacity: 1,
   }
 }

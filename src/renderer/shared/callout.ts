@@ -150,7 +150,7 @@ function factMarks(
   const value = { ...style, x: width - PAD, anchor: 'end' } as const
   if (block.kind === 'fact') return [label, textMark(`${id}:value`, block.value, { ...value, y: top + 14 })]
   const room = inner - estimateTextWidth(block.value, FONT, style.weight) - 8
-  const cell = Math.min(15, room / quorumBarWidth(block.bar, 1))
+  const cell = Math.min(15, room / quorumBarWidth(block.bar.pips.length, 1))
   return [
     label,
     ...quorumBarMarks(`${id}:bar`, block.bar, { x: PAD, y: top + 30 }, cell),

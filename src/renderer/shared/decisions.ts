@@ -8,6 +8,7 @@ import type { TermAndIndex } from '../../model/raft-state.ts'
 import type { World } from '../../model/frames/world.ts'
 import type { Callout, CalloutBlock } from './callout.ts'
 import type { FrameContext } from './frame.ts'
+import { createUnnamedCount } from './quorum-bar.ts'
 
 /**
  * Explains a vote or pre-vote. For a stale log, compares the two last entries (Raft paper, §5.4.1). Only the Logs view
@@ -131,7 +132,7 @@ export function commitCallout(
   // The configured quorum is less than a majority if that safety rule is off.
   const [voterSet] = world.members.find(({ name }) => name === member)?.voterSets ?? []
   const quorum = voterSet?.names.length === voters ? voterSet.quorum : quorumSize(voters)
-  const bar = { voters, quorum, filled: stored.length }
+  const bar = { kind: 'ack', ...createUnnamedCount(voters, quorum, stored.length) } as const
   const value = t('acksAndNeed', { n: stored.length, quorum })
   return {
     member,
@@ -159,9 +160,7 @@ export function membershipCallout(
     const quorum = quorumSize(size)
     const bar = {
       kind: 'member',
-      voters: size,
-      quorum,
-      filled: up,
+      ...createUnnamedCount(size, quorum, up),
       hasGhost: more.hasGhost === true,
     } as const
     const value = t(up >= quorum ? 'hasQuorum' : 'lacksQuorum', { n: up, quorum })

@@ -1,23 +1,37 @@
-import { arcPath, boxAround, circlePath, formatCoord, ORIGIN, type Box, type Point } from './geometry.ts'
-import { shapeMark, transformMarks, type Mark } from './mark.ts'
+import {
+  arcPath,
+  boxAround,
+  circlePath,
+  formatCoord,
+  ORIGIN,
+  type Box,
+  type Point,
+  boxCenter,
+  boxPath,
+  clamp,
+  inflateBox,
+} from './geometry.ts'
+import { shapeMark, termLineColor, textMark, transformMarks, type Mark } from './mark.ts'
+import { BASELINE_EMS, estimateTextWidth, truncateText } from './text-width.ts'
+import type { Pip, QuorumCount } from '../../model/frames/voter-tallies.ts'
 
-/** One cell per voter, filled from the left, with a line after the cell that completes a quorum. */
-export interface QuorumBar {
-  /** The thing that is counted, which sets the shape of the cells. The default is `ack`. */
-  readonly kind?: 'ack' | BallotKind | 'member'
-  readonly voters: number
-  readonly quorum: number
-  readonly filled: number
-  /** The number of rejected votes, counted from the right. */
-  readonly rejected?: number
-  /** Whether the last cell is a member that does not exist yet. */
+/** One cell per voter, those that count first, with a line after the cell that completes a quorum. */
+export interface QuorumBar extends QuorumCount {
+  /** The shape of the cells: the thing that is counted, or a tag with the voter's name. */
+  readonly kind: 'ack' | BallotKind | 'member' | 'name'
+  /** The term that colors a bar of names. */
+  readonly term?: number
+  /** Whether the last cell of a bar of members is one that does not exist yet. */
   readonly hasGhost?: boolean
 }
 
 export type BallotKind = 'vote' | 'pre-vote'
 
 /** Distances as multiples of a cell's side: between cells, and added for the quorum line. */
-const [PITCH, LINE_GAP] = [1.25, 0.4]
+const [CELL_GAP, LINE_GAP] = [0.25, 0.4]
+/** A name's font size, and the least and greatest width of its cell, as multiples of a cell's side. */
+const NAME = { size: 0.6, minWidth: 1.45, maxWidth: 7.5 }
+const ORDER: readonly Pip['state'][] = ['acked', 'stored', 'missing', 'down']
 /** The side of the square in which the cells' paths are given. */
 const UNITS = 16
 
@@ -102,47 +116,133 @@ export function smallMemberMarks(
   return transformMarks(marks, { ...center, scale: side / UNITS })
 }
 
-/** Returns the width in pixels of a bar whose cells are `side` pixels wide. */
-export function quorumBarWidth({ voters }: Pick<QuorumBar, 'voters'>, side: number): number {
-  return (voters * PITCH + LINE_GAP) * side
+/** Draws a voter's name in a tag: filled if it counts, outlined if it only has the entry, and struck out if it is down. */
+function nameMarks(id: string, { name, state }: Pip, term: number, box: Box): readonly Mark[] {
+  const [color, size] = [termLineColor(term), NAME.size * box.height]
+  const { x, y } = boxCenter(box)
+  const text = truncateText(name, (box.width - size / 2) / 1.05, size)
+  const length = estimateTextWidth(text, size, 640)
+  const isAbsent = state === 'missing' || state === 'down'
+  return [
+    shapeMark(`${id}:face`, boxPath(inflateBox(box, -0.75), 3), {
+      fill: state === 'acked' ? color : null,
+      stroke: isAbsent ? 'l3' : color,
+      width: 1.5,
+      dash: isAbsent ? [3, 3] : [],
+    }),
+    textMark(`${id}:name`, text, {
+      x,
+      y: y + BASELINE_EMS * size,
+      size,
+      weight: 640,
+      fill: isAbsent ? 'i3' : state === 'acked' ? 'on-term' : 'i1',
+    }),
+    ...(state === 'down'
+      ? [shapeMark(`${id}:strike`, `M${-length / 2} 0h${length}`, { x, y, stroke: 'i3' })]
+      : []),
+  ]
 }
 
-/** Returns the distance in pixels from a bar's left end to the center of a zero-based cell. */
+/** Returns a count for an event that gives numbers but no names. */
+export function createUnnamedCount(voters: number, quorum: number, acked: number, rejected = 0): QuorumCount {
+  const stateOf = (i: number): Pip['state'] =>
+    i < acked ? 'acked' : i >= voters - rejected ? 'down' : 'missing'
+  return { quorum, pips: Array.from({ length: voters }, (_, i) => ({ name: '', state: stateOf(i) })) }
+}
+
+/** Returns the width in pixels of a bar of square cells, each `side` pixels wide. */
+export function quorumBarWidth(voters: number, side: number): number {
+  return (voters * (1 + CELL_GAP) + LINE_GAP) * side
+}
+
+/** Returns the distance in pixels from the left end of a bar of square cells to the center of a zero-based cell. */
 export function quorumCellOffset({ quorum }: Pick<QuorumBar, 'quorum'>, cell: number, side: number): number {
-  return (cell * PITCH + 0.5 + (cell >= quorum ? LINE_GAP : 0)) * side
+  return (cell * (1 + CELL_GAP) + 0.5 + (cell >= quorum ? LINE_GAP : 0)) * side
 }
 
-/** Draws the line after the cell that completes a quorum. `left` is the middle of the bar's left end. */
+/** Draws the line after the cell that completes a quorum, in a bar of square cells. `left` is the middle of its left end. */
 export function quorumLineMark(id: string, quorum: number, left: Point, side: number): Mark {
-  const x = left.x + (quorum * PITCH + (LINE_GAP + 1 - PITCH) / 2) * side
+  return lineMark(
+    id,
+    { x: left.x + (quorum * (1 + CELL_GAP) + (LINE_GAP - CELL_GAP) / 2) * side, y: left.y },
+    side,
+  )
+}
+
+function lineMark(id: string, center: Point, side: number): Mark {
   return shapeMark(id, `M0 ${-0.8 * side}V${0.8 * side}`, {
-    x,
-    y: left.y,
+    ...center,
     stroke: 'i1',
     width: Math.max(1.5, side / 12),
   })
 }
 
+/** One voter's part of a bar: its cell, the gap after it, and the line if it completes the quorum. */
+export interface QuorumSlot {
+  /** The distance from the bar's left end and the width, in pixels. */
+  readonly x: number
+  readonly width: number
+  /** The marks, relative to the middle of the bar's left end. */
+  readonly marks: readonly Mark[]
+}
+
+/** Draws a quorum bar slot by slot, so that a page can wrap it. The cells are `side` pixels high. */
+export function quorumBarSlots(id: string, bar: QuorumBar, side: number): readonly QuorumSlot[] {
+  let end = 0
+  return ORDER.flatMap((state) => bar.pips.filter((pip) => pip.state === state)).map((pip, i) => {
+    const nameWidth = estimateTextWidth(pip.name, NAME.size, 640) + NAME.size
+    const width = side * (bar.kind === 'name' ? clamp(nameWidth, NAME.minWidth, NAME.maxWidth) : 1)
+    const box = { x: end, y: -side / 2, width, height: side }
+    const hasLine = i + 1 === bar.quorum
+    const gap = (CELL_GAP + (hasLine ? LINE_GAP : 0)) * side
+    end += width + gap
+    const marks = [
+      ...cellMarks(`${id}:${i}`, bar, pip, i === bar.pips.length - 1, box),
+      ...(hasLine ? [lineMark(`${id}:quorum`, { x: end - gap / 2, y: 0 }, side)] : []),
+    ]
+    return { x: box.x, width: width + gap, marks }
+  })
+}
+
 /** Draws a quorum bar. `left` is the middle of its left end. */
 export function quorumBarMarks(id: string, bar: QuorumBar, left: Point, side: number): readonly Mark[] {
-  const { kind = 'ack', voters, filled, rejected = 0, hasGhost = false } = bar
-  const cells = Array.from({ length: voters }, (_, i) => {
-    const [cell, center] = [`${id}:${i}`, { x: left.x + quorumCellOffset(bar, i, side), y: left.y }]
-    if (kind === 'ack') return ackMarks(cell, i < filled, center, side)
-    if (kind === 'member')
+  return transformMarks(
+    quorumBarSlots(id, bar, side).flatMap(({ marks }) => marks),
+    left,
+  )
+}
+
+function cellMarks(id: string, bar: QuorumBar, pip: Pip, isLast: boolean, box: Box): readonly Mark[] {
+  const [center, side, isAcked] = [boxCenter(box), box.height, pip.state === 'acked']
+  switch (bar.kind) {
+    case 'name':
+      return nameMarks(id, pip, bar.term ?? 0, box)
+    case 'member':
       return smallMemberMarks(
-        cell,
-        i < filled ? 'up' : hasGhost && i === voters - 1 ? 'ghost' : 'down',
+        id,
+        isAcked ? 'up' : bar.hasGhost === true && isLast ? 'ghost' : 'down',
         center,
         side,
       )
-    return ballotMarks(
-      cell,
-      kind,
-      i < filled ? 'granted' : i >= voters - rejected ? 'rejected' : 'pending',
-      center,
-      side,
-    )
-  })
-  return [...cells.flat(), quorumLineMark(`${id}:quorum`, bar.quorum, left, side)]
+    default:
+      return responseMarks(id, bar.kind, pip.state, center, side)
+  }
+}
+
+/** Draws a voter's response, `side` pixels wide: an ack or a ballot. */
+export function responseMarks(
+  id: string,
+  kind: 'ack' | BallotKind,
+  state: Pip['state'],
+  center: Point,
+  side: number,
+): readonly Mark[] {
+  if (kind === 'ack') return ackMarks(id, state === 'acked', center, side)
+  return ballotMarks(
+    id,
+    kind,
+    state === 'acked' ? 'granted' : state === 'down' ? 'rejected' : 'pending',
+    center,
+    side,
+  )
 }

@@ -174,7 +174,7 @@ test.each(['3.5', '3.6'])(
       voters: 2,
       quorum: 2,
     })
-    expect(summarizeQuorum(world).sets).toEqual([{ up: 1, voters: 2, quorum: 2 }])
+    expect(summarizeQuorum(world).sets).toMatchObject([{ up: 1, voters: 2, quorum: 2 }])
   },
 )
 

@@ -1,7 +1,7 @@
 import { useT } from '../ui/kit/use-t.ts'
 import { buildLegendMember, LEGEND_SIZE } from '../../renderer/legend.ts'
 import { useWorldWithoutTimers } from '../session/session-context.tsx'
-import { SvgMarks } from '../ui/stage/SvgMarks.tsx'
+import { SvgMarks } from '../ui/kit/SvgMarks.tsx'
 import styles from './HelpDialog.module.css'
 import { legendTexts } from '../../i18n/legend-texts.ts'
 

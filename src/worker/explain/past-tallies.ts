@@ -1,28 +1,23 @@
 /** Tallies the voters behind a past decision, for its why-card. */
 import type { VoterTally } from '../../model/claims/claim.ts'
 import type { TraceEventOf } from '../../model/events/trace.ts'
-import { tallyEachHalf } from '../../model/frames/voter-tallies.ts'
-import type { Name } from '../../model/input/input.ts'
+import { tallyEachHalf, voteStateOf, type Pip } from '../../model/frames/voter-tallies.ts'
 import type { WhyCardInputs } from './explain-context.ts'
-
-type Pip = VoterTally['pips'][number]
+import { matchIndexOf } from '../../model/frames/voter-sets.ts'
 
 /** Tallies the votes that a candidate had received when its election was decided. */
 export function tallyElectionVotes(
   { member, term, pre, id }: TraceEventOf<'election'>,
   { world, past }: WhyCardInputs,
 ): readonly VoterTally[] {
-  const votes = new Map<Name, boolean>()
+  const votes: TraceEventOf<'tally'>[] = []
   for (let i = id; i >= past.firstRetainedId; i--) {
     const event = past.at(i)
     if (event.kind === 'campaign' && event.member === member) break
     if (event.kind === 'tally' && event.member === member && event.term === term && event.pre === pre)
-      votes.set(event.voter, event.granted)
+      votes.unshift(event)
   }
-  return tallyEachHalf(world, { of: 'votes', by: member, term, index: 0 }, (name) => {
-    const granted = votes.get(name)
-    return granted === undefined ? 'missing' : granted ? 'acked' : 'down'
-  })
+  return tallyEachHalf(world, { of: 'votes', by: member, term, index: 0 }, (name) => voteStateOf(name, votes))
 }
 
 /** Tallies the voters whose match index had reached an entry when the leader committed it. */
@@ -32,12 +27,8 @@ export function tallyAcksAtCommit(
 ): readonly VoterTally[] {
   const leader = world.members.find(({ name }) => name === member)
   if (leader?.progress == null || leader.term !== term) return []
-  const known = new Map([
-    [member, leader.durable],
-    ...leader.progress.map(({ peer, match }) => [peer, match] as const),
-  ])
   const counts = tallyEachHalf(world, { of: 'logs', by: member, term, index: to }, (name) =>
-    (known.get(name) ?? 0) >= to ? 'acked' : 'missing',
+    matchIndexOf(leader, name) >= to ? 'acked' : 'missing',
   )
   // Other members may already have applied a membership change while the leader still counts the old voters.
   const isNewer = counts.length === 1 && counts[0]?.pips.length !== voters

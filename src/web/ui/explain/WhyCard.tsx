@@ -20,7 +20,7 @@ import controls from '../kit/controls.module.css'
 import { GlossaryText } from '../kit/GlossaryText.tsx'
 import { RichText } from '../kit/RichText.tsx'
 import { QuorumBar } from '../kit/QuorumBar.tsx'
-import { termLineCssColor, termColorStyle } from '../kit/term-colors.ts'
+import { termLineCssColor } from '../kit/term-colors.ts'
 import { usePlaybackHold } from '../kit/use-playback-hold.ts'
 import { useWorkerQuery } from '../kit/use-worker-query.ts'
 import { useWhyCard, type WhyCardSubject } from '../kit/why-context.tsx'
@@ -30,6 +30,7 @@ import { getLanguagePack } from '../../../i18n/translator.ts'
 import { referenceTexts } from '../../../i18n/reference-texts.ts'
 import { KEYMAP } from '../../session/keymap.ts'
 import { useShortcuts } from '../kit/use-shortcuts.ts'
+import { countPips } from '../../../model/frames/voter-tallies.ts'
 
 /**
  * The card that explains why something happened. Renders nothing unless the user has asked. In a tall window
@@ -208,10 +209,9 @@ function LastEntryComparison({ vote }: { readonly vote: ClaimOfKind<'vote'> }) {
 
 function TallyBar({ count }: { readonly count: VoterTally }) {
   const t = useT()
-  const acked = count.pips.filter((pip) => pip.state === 'acked').length
-  const stored = count.pips.filter((pip) => pip.state === 'stored').length
+  const [acked, stored] = [countPips(count), countPips(count, 'stored')]
   return (
-    <div className={styles.tally} style={termColorStyle(count.term)}>
+    <div className={styles.tally}>
       <QuorumBar
         pips={count.pips}
         quorum={count.quorum}

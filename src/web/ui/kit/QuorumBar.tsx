@@ -1,33 +1,29 @@
+import type { QuorumCount } from '../../../model/frames/voter-tallies.ts'
+import { quorumBarSlots } from '../../../renderer/shared/quorum-bar.ts'
 import styles from './QuorumBar.module.css'
-import { termColorStyle } from './term-colors.ts'
+import { SvgMarks } from './SvgMarks.tsx'
 
-type VoterAckState = 'acked' | 'stored' | 'missing' | 'down'
+/** The height of a cell and of the whole bar, in the units of the drawing. */
+const [SIDE, HEIGHT] = [20, 32]
 
-export interface QuorumBarVoter {
-  readonly name: string
-  readonly state: VoterAckState
+interface QuorumBarProps extends QuorumCount {
+  readonly term: number
+  /** The count in words, for screen readers. */
+  readonly label: string
+  /** A note at the quorum line. */
+  readonly note?: string
 }
 
-/** Shows one marker per voter, acknowledged ones first, with a notch at the quorum. */
-export function QuorumBar({
-  pips,
-  quorum,
-  term,
-  label,
-}: {
-  readonly pips: readonly QuorumBarVoter[]
-  readonly quorum: number
-  readonly term: number
-  readonly label: string
-}) {
-  const order: readonly VoterAckState[] = ['acked', 'stored', 'missing', 'down']
-  const sorted = order.flatMap((state) => pips.filter((pip) => pip.state === state))
+/** Shows the renderer's quorum bar with the voters' names. It wraps like text, and `--quorum-bar-height` sets its size. */
+export function QuorumBar({ pips, quorum, term, label, note }: QuorumBarProps) {
   return (
-    <span className={styles.bar} role="img" aria-label={label} style={termColorStyle(term)}>
-      {sorted.map((pip, i) => (
-        <span key={pip.name} className={styles.slot}>
-          <span className={`${styles.pip} ${styles[pip.state]}`}>{pip.name}</span>
-          {i + 1 === quorum && <span className={styles.notch} />}
+    <span className={styles.bar} role="img" aria-label={label}>
+      {quorumBarSlots('bar', { kind: 'name', pips, quorum, term }, SIDE).map(({ x, width, marks }, i) => (
+        <span key={i}>
+          <svg viewBox={`${x} ${-HEIGHT / 2} ${width} ${HEIGHT}`} style={{ aspectRatio: width / HEIGHT }}>
+            <SvgMarks marks={marks} isIcon />
+          </svg>
+          {i + 1 === quorum && note !== undefined && <small>{note}</small>}
         </span>
       ))}
     </span>

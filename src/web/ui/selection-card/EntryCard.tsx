@@ -1,7 +1,7 @@
 import type { EntrySummary } from '../../../model/events/entry-summary.ts'
 import { getEntryReplicationStatus } from '../../../model/frames/entry-status.ts'
 import { termAtIndex } from '../../../model/frames/term-at-index.ts'
-import { tallyVotersWithEntry } from '../../../model/frames/voter-tallies.ts'
+import { tallyVotersWithEntry, countPips } from '../../../model/frames/voter-tallies.ts'
 import { formatEntryLabel } from '../../../i18n/format.ts'
 import { asCaptionData } from '../../../i18n/text-part.ts'
 import { getLanguagePack } from '../../../i18n/translator.ts'
@@ -51,8 +51,8 @@ export function EntryCard({ selected }: { readonly selected: Extract<AppSelectio
                   quorum={quorum}
                   term={term}
                   label={t('panel.votersHold', {
-                    acked: pips.filter(({ state }) => state === 'acked').length,
-                    stored: pips.filter(({ state }) => state === 'stored').length,
+                    acked: countPips({ pips }),
+                    stored: countPips({ pips }, 'stored'),
                     quorum,
                   })}
                 />

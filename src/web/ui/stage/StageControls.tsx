@@ -10,7 +10,7 @@ import { ViolationIcon } from '../kit/ViolationIcon.tsx'
 import { WordLabel } from '../tour/WordLabel.tsx'
 import { summarizeQuorum } from './quorum-summary.ts'
 import styles from './StageControls.module.css'
-import { SvgMarks } from './SvgMarks.tsx'
+import { SvgMarks } from '../kit/SvgMarks.tsx'
 import { useStageControls } from './use-stage-controls.ts'
 import { playAction } from './use-tool.ts'
 import { ViewTabs } from './ViewTabs.tsx'
@@ -78,8 +78,8 @@ function QuorumDisplay() {
   const world = useCoarseWorld()
   if (world === null) return null
   const { sets, countedBy, connected } = summarizeQuorum(world)
-  const [{ up, voters, quorum }, outgoing] = sets
-  const bar = { kind: 'member', voters, quorum, filled: up } as const
+  const [{ up, voters, quorum, pips }, outgoing] = sets
+  const bar = { kind: 'member', quorum, pips } as const
   const notes = [
     ...(outgoing === undefined ? [] : [t('actions.outgoingVoters', outgoing)]),
     ...(countedBy === null ? [] : [t('actions.countedBy', { name: countedBy })]),
@@ -87,7 +87,7 @@ function QuorumDisplay() {
   ]
   return (
     <div className={styles.quorum} role="group" aria-label={t('actions.quorum')}>
-      <svg className={styles.voters} viewBox={`-1 -13 ${quorumBarWidth(bar, 16)} 26`} aria-hidden>
+      <svg className={styles.voters} viewBox={`-1 -13 ${quorumBarWidth(voters, 16)} 26`} aria-hidden>
         <SvgMarks marks={quorumBarMarks('voters', bar, ORIGIN, 16)} isIcon />
       </svg>
       <span data-lost={up < quorum || undefined}>{t('actions.votersUp', { up, voters, quorum })}</span>

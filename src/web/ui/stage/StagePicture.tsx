@@ -6,7 +6,7 @@ import { getCssZoom } from '../kit/local-point.ts'
 import { CanvasPainter } from './canvas-painter.ts'
 import type { StageDrawer, StageSnapshot } from './stage-drawer.ts'
 import styles from './Stage.module.css'
-import { SvgMarks } from './SvgMarks.tsx'
+import { SvgMarks } from '../kit/SvgMarks.tsx'
 
 interface PictureProps {
   readonly drawer: StageDrawer

@@ -1,13 +1,13 @@
 import type { Name } from '../../../model/input/input.ts'
 import { largestConnectedGroup } from '../../../model/frames/reachability.ts'
-import { clusterVoterSets, memberVoterSets, type VoterSet } from '../../../model/frames/voter-sets.ts'
+import { clusterVoterSets, memberVoterSets } from '../../../model/frames/voter-sets.ts'
 import type { MemberView, World } from '../../../model/frames/world.ts'
+import { countPips, countQuorum, type QuorumCount } from '../../../model/frames/voter-tallies.ts'
 
-interface VoterCount {
+interface VoterCount extends QuorumCount {
   /** Voters that are running. A paused member does not count. */
   readonly up: number
   readonly voters: number
-  readonly quorum: number
 }
 
 export interface QuorumSummary {
@@ -25,18 +25,17 @@ export function summarizeQuorum(world: World): QuorumSummary {
     .filter(({ voterSets }) => voterSets.some(({ names }) => names.length > 0))
     .toSorted((a, b) => Number(a.status === 'down') - Number(b.status === 'down') || b.applied - a.applied)
   const source = informed.find(({ name }) => name === world.cluster.leader) ?? informed[0]
-  const [first, ...rest] = source === undefined ? clusterVoterSets(world) : memberVoterSets(source, world)
-  const count = ({ names, quorum }: VoterSet): VoterCount => ({
-    up: world.members.filter(({ name, status }) => status === 'running' && names.includes(name)).length,
-    voters: names.length,
-    quorum,
-  })
+  const sets = source === undefined ? clusterVoterSets(world) : memberVoterSets(source, world)
+  const [first, ...rest] = countQuorum(sets, (voter) =>
+    world.members.some(({ name, status }) => name === voter && status === 'running') ? 'acked' : 'down',
+  )
+  const count = (one: QuorumCount): VoterCount => ({ ...one, up: countPips(one), voters: one.pips.length })
   const isDisputed = new Set(informed.map(memberListKey)).size > 1
   const isSplit = world.links.groups !== null || world.links.cuts.length > 0
   return {
     sets: [count(first), ...rest.map(count)],
     countedBy: isDisputed ? (source?.name ?? null) : null,
-    connected: isSplit ? largestConnectedGroup(first.names, world).length : count(first).up,
+    connected: isSplit ? largestConnectedGroup(sets[0].names, world).length : count(first).up,
   }
 }
 

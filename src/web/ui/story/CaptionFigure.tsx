@@ -11,6 +11,7 @@ import { termColorStyle } from '../kit/term-colors.ts'
 import { buildCaptionFigureData, type MemberLogEnd, type CaptionContent } from './story-figure.ts'
 import styles from './CaptionFigure.module.css'
 import { getLanguagePack } from '../../../i18n/translator.ts'
+import { QuorumBar } from '../kit/QuorumBar.tsx'
 
 /** Shows the figure for the current story caption, if it has one. */
 export function CaptionFigure({ context }: { readonly context: StoryMachineContext }) {
@@ -52,13 +53,12 @@ function Figure({ content }: { readonly content: CaptionContent }) {
   )
 }
 
-const ORDER = ['acked', 'stored', 'missing', 'down'] as const
-
 function TallyFigure({ count, write }: { readonly count: VoterTally; readonly write: string | null }) {
   const t = useT('guide')
   const { pips, quorum, term, of, by } = count
-  const sorted = ORDER.flatMap((state) => pips.filter((pip) => pip.state === state))
-  const have = sorted.filter(({ state }) => state === 'acked' || (of === 'disks' && state === 'stored'))
+  const have = (of === 'disks' ? ['acked', 'stored'] : ['acked']).flatMap((state) =>
+    pips.filter((pip) => pip.state === state),
+  )
   const what =
     of === 'votes'
       ? t('countVotes', { name: by ?? '' })
@@ -67,21 +67,14 @@ function TallyFigure({ count, write }: { readonly count: VoterTally; readonly wr
         : t('countRunning')
   const names = have.map(({ name }) => name).join(getLanguagePack(t.lang).locale.listSeparator)
   return (
-    <figure className={styles.figure} style={termColorStyle(term)}>
-      <div role="img" aria-label={t('counted', { what, names, n: have.length, of: pips.length, quorum })}>
-        {sorted.map(({ name, state }, i) => (
-          <span key={name} className={styles.slot}>
-            <span className={styles.pip} data-state={state} data-of={of}>
-              {name}
-            </span>
-            {i + 1 === quorum && (
-              <span className={styles.notch}>
-                <span>{t('quorumOf', { n: quorum })}</span>
-              </span>
-            )}
-          </span>
-        ))}
-      </div>
+    <figure className={styles.figure}>
+      <QuorumBar
+        pips={pips}
+        quorum={quorum}
+        term={term}
+        label={t('counted', { what, names, n: have.length, of: pips.length, quorum })}
+        note={t('quorumOf', { n: quorum })}
+      />
       <figcaption>
         {what}
         {of === 'disks' && by !== null && have.length > 0 && t('countKnown', { name: by })}

@@ -4,7 +4,7 @@ import type { StillFrame } from '../../../../story/queries.ts'
 import type { PlayedStory, StoryStep } from '../../../../story/story.ts'
 import type { StageSize } from '../../../../renderer/ring/layout/layout-constraints.ts'
 import { buildStepFigure, drawStepPoster } from '../../../../web/ui/poster/step-poster.ts'
-import { SvgMarks } from '../../../../web/ui/stage/SvgMarks.tsx'
+import { SvgMarks } from '../../../../web/ui/kit/SvgMarks.tsx'
 
 /** A figure or a second run shares the image with the stage, so the image is laid out this much larger. */
 const SHARED_SCALE = 1.4

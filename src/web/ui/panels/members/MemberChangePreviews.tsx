@@ -7,11 +7,12 @@ import type { World } from '../../../../model/frames/world.ts'
 import { DEFAULT_RELEASE } from '../../../../model/releases/releases.ts'
 import { nextMemberName } from '../../../../model/recording/default-members.ts'
 import controls from '../../kit/controls.module.css'
-import { QuorumBar, type QuorumBarVoter } from '../../kit/QuorumBar.tsx'
+import { QuorumBar } from '../../kit/QuorumBar.tsx'
 import styles from './MembersPanel.module.css'
 import { previewMemberChanges, type MemberChangePreview } from './member-change-preview.ts'
 import { focusMemberRow } from './use-member-request.ts'
 import { quorumBarVoters } from './voter-pips.ts'
+import type { Pip } from '../../../../model/frames/voter-tallies.ts'
 
 /**
  * Compares the current quorum with the quorum after adding a member first or removing one first, each with a button to
@@ -89,7 +90,7 @@ function PreviewCard({ preview, world, next }: PreviewProps) {
     return m('runs', { up, voters, needed })
   }
 
-  function previewPips(): readonly QuorumBarVoter[] {
+  function previewPips(): readonly Pip[] {
     const pips = quorumBarVoters(world)
     if (kind === 'add') return [...pips, { name: next, state: 'missing' }]
     return pips.filter(({ name }) => name !== preview.member)

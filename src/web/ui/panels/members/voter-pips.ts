@@ -1,11 +1,11 @@
 import { largestConnectedGroup } from '../../../../model/frames/reachability.ts'
 import type { World } from '../../../../model/frames/world.ts'
-import type { QuorumBarVoter } from '../../kit/QuorumBar.tsx'
+import type { Pip } from '../../../../model/frames/voter-tallies.ts'
 
 /**
  * Returns a quorum bar pip for each voter: in the largest connected group, running outside it, down, or never started.
  */
-export function quorumBarVoters(world: World): readonly QuorumBarVoter[] {
+export function quorumBarVoters(world: World): readonly Pip[] {
   const { memberships } = world.cluster
   const names = memberships.filter(({ membership }) => membership === 'voter').map(({ name }) => name)
   const counted = largestConnectedGroup(names, world)

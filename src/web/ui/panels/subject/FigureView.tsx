@@ -15,7 +15,7 @@ import controls from '../../kit/controls.module.css'
 import { formatFlightLabel } from '../../kit/flight-label.ts'
 import { useEmphasis } from '../../kit/use-emphasis.ts'
 import { useElementSize } from '../../kit/use-size.ts'
-import { SvgMarks } from '../../stage/SvgMarks.tsx'
+import { SvgMarks } from '../../kit/SvgMarks.tsx'
 import { usePanelQuery } from '../use-panel-query.ts'
 import styles from './StoryFigure.module.css'
 
