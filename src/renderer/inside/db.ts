@@ -7,7 +7,7 @@ import { estimateTextWidth } from '../shared/text-width.ts'
 import { rowLabel, sweptShare } from './key-index.ts'
 import {
   carry,
-  cellMarks,
+  pieceCellMarks,
   dotBox,
   elide,
   factLabel,
@@ -133,7 +133,7 @@ function rowMarks(piece: LivePiece<'row'>, interior: Interior): readonly Mark[] 
     row.value ?? '×',
   ]
   const isSelected = entry !== undefined && row.index === selected
-  const cell = cellMarks(id, pose, row.term, lines, exit === undefined ? item : null, isSelected)
+  const cell = pieceCellMarks(id, pose, row.term, lines, exit === undefined ? item : null, isSelected)
   if (piece.isDeleted) {
     const sweep = findPhase(machine, 'sweep')?.transition
     const isFalling = sweep?.before.db?.rows.some(
@@ -142,7 +142,7 @@ function rowMarks(piece: LivePiece<'row'>, interior: Interior): readonly Mark[] 
     const fallen = sweep !== undefined && isFalling === true ? sweptShare(pose, sweep, interior) : 1
     return [
       ...slotMarks(`${id}:slot`, pose, fadeOf(piece), exit === undefined ? item : undefined),
-      ...fallMarks(cellMarks(id, pose, row.term, lines, null), center, fallen, opacity),
+      ...fallMarks(pieceCellMarks(id, pose, row.term, lines, null), center, fallen, opacity),
     ]
   }
   if (exit?.phase === 'settle') return transformMarks(cell, { ...center, opacity: fadeOf(piece) })

@@ -2,7 +2,6 @@ import { easeCubicInOut, easeQuadIn } from 'd3'
 
 import { asOverlay } from './overlay.ts'
 import { MIN_OPACITY, progressIn, type Interval } from '../shared/animation.ts'
-import type { EntryLabelFields } from '../../i18n/phrases.ts'
 import type { Frame } from '../shared/frame.ts'
 import {
   boxAround,
@@ -10,7 +9,6 @@ import {
   boxPath,
   clamp,
   curvePath,
-  hatchPath,
   lerp,
   ORIGIN,
   pointOnCurve,
@@ -19,8 +17,6 @@ import {
 } from '../shared/geometry.ts'
 import {
   shapeMark,
-  termFillColor,
-  termLineColor,
   textBox,
   textMark,
   transformMarks,
@@ -28,23 +24,21 @@ import {
   type MarkItem,
   type TextMark,
 } from '../shared/mark.ts'
-import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS, truncateText } from '../shared/text-width.ts'
+import { estimateTextWidth, MONO_CHAR_EMS, truncateText } from '../shared/text-width.ts'
 import type { Passage as AnyPassage } from './choreography.ts'
 import type { OverviewPose } from './pieces.ts'
 import type { Quadrants } from './quadrants.ts'
 import type { LivePiece, Machine, Passage } from './transitions.ts'
 import { labelObjectKey } from '../../model/stored-objects.ts'
+import { logCellMarks } from '../shared/log-cell.ts'
 
 const FALL_FADE_OUT: Interval = { from: 0.375, to: 1 }
 const TOKEN_TRAVEL: Interval = { from: 0, to: 0.9 }
 const RECEIVER_FADE_IN: Interval = { from: 0.8, to: 1 }
 
 const FALL_PX = 90
-const HATCH_OPACITY = 0.4
 const ARROW_OPACITY = 0.6
 const TOKEN_START_SCALE = 0.7
-/** A cell that is filled beyond this share is drawn as one solid shape. */
-const SOLID_THRESHOLD = 0.99
 
 /** Everything that a quadrant is drawn from. */
 export interface Interior {
@@ -83,8 +77,8 @@ export function factLabel(...args: Parameters<typeof fittingLabel>): readonly Ma
   )
 }
 
-/** Draws a cell around the origin in its term's color. `lines` are stacked, and the last one is bold. */
-export function cellMarks(
+/** Draws an entry, a record or a row as a log cell around the origin. */
+export function pieceCellMarks(
   id: string,
   { width, height, hatch, fill }: OverviewPose,
   term: number,
@@ -92,46 +86,18 @@ export function cellMarks(
   item: Omit<MarkItem, 'box'> | null,
   isSelected = false,
 ): readonly Mark[] {
-  const box = boxAround(ORIGIN, Math.round(width), Math.round(height))
-  const [d, solid] = [boxPath(box, 4), clamp(fill) * (1 - clamp(hatch))]
-  const size = width >= 56 ? FONT.label : FONT.small
-  const leading = Math.min(20, (height - 6) / lines.length)
-  const marks: Mark[] = [
-    shapeMark(id, d, {
-      fill: solid > SOLID_THRESHOLD ? termFillColor(term) : 'bg2',
-      stroke: solid > SOLID_THRESHOLD ? null : termLineColor(term),
-      item: item === null ? undefined : { ...item, box },
-    }),
-  ]
-  if (solid > 0 && solid <= SOLID_THRESHOLD)
-    marks.push(shapeMark(`${id}:fill`, d, { fill: termFillColor(term), opacity: solid }))
-  if (hatch > 0)
-    marks.push(
-      shapeMark(`${id}:hatch`, hatchPath(box), {
-        stroke: termLineColor(term),
-        width: 1.6,
-        opacity: HATCH_OPACITY * clamp(hatch),
-      }),
-    )
-  if (isSelected) marks.push(shapeMark(`${id}:selected`, d, { stroke: 'i1', width: 2.5 }))
-  for (const [i, line] of lines.entries())
-    marks.push(
-      textMark(`${id}:${i}`, truncateText(line, Math.max(width + 1, 20), size, true), {
-        y: (i - (lines.length - 1) / 2) * leading + BASELINE_EMS * size,
-        size,
-        mono: true,
-        weight: i > 0 && i === lines.length - 1 ? 680 : 440,
-      }),
-    )
-  return marks
-}
-
-/** Returns up to two short lines that say what an entry does: a put's key and value, or else its kind and subject, or its object's. */
-export function entryLines(entry: EntryLabelFields, t: Frame['t']): readonly string[] {
-  if (entry.kind === 'put') return [entry.key, entry.value]
-  const isObject = entry.kind === 'txn' && entry.subject !== ''
-  const [first = '', ...rest] = (isObject ? entry.value : t('entry', entry)).split(' ')
-  return rest.length === 0 ? [first] : [first, rest.join(' ')]
+  return logCellMarks(
+    id,
+    { width: Math.round(width), height: Math.round(height) },
+    {
+      color: term,
+      hatch,
+      filled: clamp(fill) * (1 - clamp(hatch)),
+      text: { layout: 'stack', lines, fontSize: width >= 56 ? FONT.label : FONT.small },
+      isSelected,
+      item: item ?? undefined,
+    },
+  )
 }
 
 /** Draws the dashed outline of a place that a piece is about to take, or has just left. */

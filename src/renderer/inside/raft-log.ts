@@ -7,10 +7,10 @@ import { ackTally } from '../ring/tallies.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
 import { quorumBarMarks, quorumBarWidth } from '../shared/quorum-bar.ts'
 import { estimateTextWidth } from '../shared/text-width.ts'
+import { entryLines } from '../shared/entry-text.ts'
 import {
   carry,
-  cellMarks,
-  entryLines,
+  pieceCellMarks,
   factLabel,
   fadeOf,
   fallMarks,
@@ -111,7 +111,7 @@ function entryMarks(piece: LivePiece<'entry'>, interior: Interior): readonly Mar
   } as const
   const style = { y: -pose.height / 2 - 7, size: FONT.small, mono: true } as const
   const cell = (isListed: boolean): readonly Mark[] => [
-    ...cellMarks(id, pose, term, entryLines(entry, frame.t), isListed ? item : null, isSelected),
+    ...pieceCellMarks(id, pose, term, entryLines(entry, frame.t), isListed ? item : null, isSelected),
     textMark(`${id}:index`, String(index), { ...style, ...(isSelected ? { weight: 700 } : { fill: 'i3' }) }),
   ]
   if (exit?.phase === 'truncate') {

@@ -9,7 +9,7 @@ import { MONO_CHAR_EMS } from '../shared/text-width.ts'
 import {
   carry,
   damagedRecordMarks,
-  cellMarks,
+  pieceCellMarks,
   fadeInOut,
   fallMarks,
   fileNameMarks,
@@ -227,12 +227,19 @@ function entryRecordMarks(
   { id, record, pose }: LivePiece<'record'>,
   { width, height }: Box,
   needed: number,
-  item: Parameters<typeof cellMarks>[4],
+  item: Parameters<typeof pieceCellMarks>[4],
   interior: Interior,
 ): readonly Mark[] {
   const { index, term, isOverwritten } = record
   const isSelected = index === interior.selected && !isOverwritten
-  const cell = cellMarks(id, { ...pose, width, height, fill: 1 }, term, [String(index)], item, isSelected)
+  const cell = pieceCellMarks(
+    id,
+    { ...pose, width, height, fill: 1 },
+    term,
+    [String(index)],
+    item,
+    isSelected,
+  )
   const box = boxAround(ORIGIN, Math.round(width), Math.round(height))
   const gray =
     1 - clamp(Math.min(needed, pose.fill + 0.3, 1 - COVERED_GRAY_SHARE * coveredShare(index, interior)))

@@ -17,7 +17,7 @@ import {
 } from '../shared/geometry.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../shared/text-width.ts'
-import { CELL_RADIUS } from './cell.ts'
+import { CELL_RADIUS } from '../shared/log-cell.ts'
 import { getLogTable, type LogTable } from './table.ts'
 import { findSnapshotTransfers } from './transfers.ts'
 

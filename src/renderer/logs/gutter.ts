@@ -2,20 +2,14 @@
 import { progressIn, type Interval } from '../shared/animation.ts'
 import { calloutCardMarks, calloutMarks, CONTENTS_FADE_IN, summarizeCallout } from '../shared/callout.ts'
 import type { Frame, Layer, Motion } from '../shared/frame.ts'
-import { boxAround, boxPath, clamp, hatchPath, ORIGIN, type Box } from '../shared/geometry.ts'
-import {
-  shapeMark,
-  termFillColor,
-  termLineColor,
-  textMark,
-  transformMarks,
-  type Mark,
-} from '../shared/mark.ts'
+import { boxAround, boxPath, clamp, ORIGIN, type Box } from '../shared/geometry.ts'
+import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
 import { BASELINE_EMS, estimateTextWidth, truncateText } from '../shared/text-width.ts'
 import { votePhase } from './comparison.ts'
 import { LINE_HEIGHT } from './layout.ts'
 import { PROGRESS_MARKERS } from './notation.ts'
 import { getLogTable, showsProgress, type LogTable } from './table.ts'
+import { logCellMarks } from '../shared/log-cell.ts'
 
 type OpenCallout = NonNullable<Motion['callout']>
 
@@ -98,27 +92,17 @@ export const legendLayer: Layer = (frame) => {
   const size = frame.layout.minFontSize + 0.5
   const swatch = boxAround(ORIGIN, 16, 12)
   const term = Math.max(1, world.cluster.term)
-  const cell = (id: string, isFilled: boolean): Mark =>
-    shapeMark(
-      id,
-      boxPath(swatch, 3),
-      isFilled ? { fill: termFillColor(term) } : { fill: 'bg2', stroke: termLineColor(term), width: 1.3 },
-    )
+  const cell = (id: string, filled: number, hatch: number) =>
+    logCellMarks(id, swatch, { color: term, filled, hatch })
   const markers = Object.entries(PROGRESS_MARKERS).map(([name, d]) => ({
     text: name,
     marks: [shapeMark(`legend:${name}`, d, { fill: 'i1' })],
   }))
   const keys = [
     ...(showsProgress(frame) ? markers : []),
-    { text: t('legendCommitted'), marks: [cell('legend:committed', true)] },
-    { text: t('legendDurable'), marks: [cell('legend:durable', false)] },
-    {
-      text: t('legendBuffered'),
-      marks: [
-        cell('legend:buffered', false),
-        shapeMark('legend:hatch', hatchPath(swatch, 5), { stroke: termLineColor(term) }),
-      ],
-    },
+    { text: t('legendCommitted'), marks: cell('legend:committed', 1, 0) },
+    { text: t('legendDurable'), marks: cell('legend:durable', 0, 0) },
+    { text: t('legendBuffered'), marks: cell('legend:buffered', 0, 1) },
     {
       text: t('legendCommitIndex'),
       marks: [shapeMark('legend:commit', 'M3-7V7', { stroke: 'i1', width: 3, round: true })],

@@ -6,17 +6,8 @@ import { isRemovedMember, type EntryView, type MemberView } from '../../model/fr
 import { entryOfTerm } from '../../model/raft-logs/members.ts'
 import { MIN_OPACITY, progressIn, type Interval } from '../shared/animation.ts'
 import type { EntryTransition, Frame, Layer } from '../shared/frame.ts'
-import {
-  boxCenter,
-  boxPath,
-  formatCoord,
-  hatchPath,
-  inflateBox,
-  lerp,
-  ORIGIN,
-  type Box,
-} from '../shared/geometry.ts'
-import { entryLabels, isHousekeepingEntry } from '../ring/log-tail.ts'
+import { boxCenter, boxPath, formatCoord, inflateBox, lerp, ORIGIN, type Box } from '../shared/geometry.ts'
+import { entryLabels, isHousekeepingEntry } from '../shared/entry-text.ts'
 import {
   shapeMark,
   termFillColor,
@@ -26,7 +17,7 @@ import {
   type Mark,
 } from '../shared/mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../shared/text-width.ts'
-import { CELL_RADIUS, cellMarks, type Cell, type CellStyle } from './cell.ts'
+import { hatchMark, logCellMarks, logCellRadius, type LogCell } from '../shared/log-cell.ts'
 import { getLogTable, type LogRow, type LogTable, type VisibleSpan } from './table.ts'
 import { findSnapshotTransfers } from './transfers.ts'
 import { coveredByNeed } from './unmet-need.ts'
@@ -166,25 +157,30 @@ function fadeText(marks: readonly Mark[], opacity: number): readonly Mark[] {
     : marks.flatMap((mark) => (mark.kind === 'text' ? transformMarks([mark], { ...ORIGIN, opacity }) : mark))
 }
 
-function cellStyle({ fontSize, layout }: LogTable, frame: Frame): CellStyle {
-  return { fontSize, minFontSize: frame.layout.minFontSize, notation: layout.notation }
-}
-
+/** Returns the color and text of an entry's cell. One that etcd wrote for its own bookkeeping stays blank. */
 function describeCell(
   term: number,
   entry: EntryView | undefined,
+  { fontSize, layout }: LogTable,
   frame: Frame,
-): Omit<Cell, 'filled' | 'isHatched'> {
+): Pick<LogCell, 'color' | 'text'> {
+  const isHousekeeping = isHousekeepingEntry(entry) && !isFeatured(frame, 'internal-entries')
+  if (isHousekeeping && !layout.notation) return { color: term }
   const labels = entry?.kind === 'no-op' ? [frame.t('noOp')] : entryLabels(entry, frame).slice(0, 1)
   // A write that only stands for an entry of a table of logs would repeat the term.
   const standIn = entryOfTerm(term)
   const isStandIn = frame.logs?.notation === true && labels[0] === `${standIn.key}=${standIn.value}`
   return {
-    term,
-    termText: frame.t('termNumber', { term }),
-    labels: isStandIn ? [] : labels,
-    isHousekeeping: isHousekeepingEntry(entry) && !isFeatured(frame, 'internal-entries'),
-    isData: entry?.kind === 'put',
+    color: term,
+    text: {
+      layout: layout.notation ? 'notation' : 'term',
+      term,
+      termText: frame.t('termNumber', { term }),
+      labels: isStandIn || isHousekeeping ? [] : labels,
+      isData: entry?.kind === 'put',
+      fontSize,
+      minFontSize: frame.layout.minFontSize,
+    },
   }
 }
 
@@ -224,8 +220,8 @@ function entryMarks(member: MemberView, span: VisibleSpan, table: LogTable, fram
   // Until its fsync, the disk still holds the entries that were truncated.
   const isBuffered = index > durable || (isReplacement && disk.sync?.startedAt === truncation.event.at)
   const cell = {
-    ...describeCell(term, entry, frame),
-    isHatched: isBuffered && arrival.y === 0,
+    ...describeCell(term, entry, table, frame),
+    hatch: Number(isBuffered && arrival.y === 0),
     filled: index <= commit ? easeCubicInOut(progressOf(commits, index)) : 0,
   }
   const text = `${index} ${entryLabels(entry, frame)[0] ?? ''}`.trim()
@@ -234,18 +230,13 @@ function entryMarks(member: MemberView, span: VisibleSpan, table: LogTable, fram
     : undefined
   const { x, y } = boxCenter(box)
   const id = `entry:${name}:${index}`
-  const marks = cellMarks(id, box, cell, cellStyle(table, frame), item)
   const selected = frame.logs?.entry
   const isSelected = selected?.member === name && selected.index === index && (selected.term || term) === term
-  const outline = boxPath(inflateBox({ ...box, x: -box.width / 2, y: -box.height / 2 }, 2), CELL_RADIUS + 2)
-  return transformMarks(
-    isSelected ? [...marks, shapeMark(`${id}:selected`, outline, { stroke: 'i1', width: 2.5 })] : marks,
-    {
-      x,
-      y: y + arrival.y,
-      opacity: Math.max(MIN_OPACITY, arrival.opacity * span.opacity),
-    },
-  )
+  return transformMarks(logCellMarks(id, box, { ...cell, isSelected, item }), {
+    x,
+    y: y + arrival.y,
+    opacity: Math.max(MIN_OPACITY, arrival.opacity * span.opacity),
+  })
 }
 
 /** Draws a member's entries in a fold as one block per term and state, creased like folded paper. */
@@ -269,9 +260,7 @@ function foldMarks(member: MemberView, span: VisibleSpan, table: LogTable, frame
         boxPath(piece, 2),
         start <= commit ? { fill: termFillColor(term) } : { fill: 'bg2', ...outline },
       ),
-      ...(start > durable
-        ? [shapeMark(`${id}:${start}:hatch`, hatchPath(piece, 9), { ...outline, opacity: 0.35 })]
-        : []),
+      ...(start > durable ? [hatchMark(`${id}:${start}`, piece, outline.stroke)] : []),
     ]
   })
   const count = last - first + 1
@@ -326,7 +315,7 @@ function snapshotMarks(
     box,
   } as const
   const marks = [
-    shapeMark(id, boxPath(box, Math.min(CELL_RADIUS, box.width / 4)), { fill: 'l1', item }),
+    shapeMark(id, boxPath(box, logCellRadius(box)), { fill: 'l1', item }),
     ...(text === undefined
       ? []
       : [textMark(`${id}:text`, text, { x, y: y + BASELINE_EMS * size, size, fill: 'i2' })]),
@@ -391,8 +380,12 @@ function fallingMarks(member: MemberView, table: LogTable, frame: Frame): readon
       fallen: number,
     ): readonly Mark[] => {
       const id = `lost:${name}:${index}-${spanEnd}`
-      const cell = { ...describeCell(term, isFold ? undefined : entry, frame), isHatched, filled: 0 }
-      const marks = [...cellMarks(id, box, cell, cellStyle(table, frame)), ...strikeMarks(id, box, strike)]
+      const cell = {
+        ...describeCell(term, isFold ? undefined : entry, table, frame),
+        hatch: Number(isHatched),
+        filled: 0,
+      }
+      const marks = [...logCellMarks(id, box, cell), ...strikeMarks(id, box, strike)]
       const { x, y } = boxCenter(box)
       const drop = easeQuadIn(fallen)
       return transformMarks(marks, {
@@ -434,8 +427,8 @@ function hangingMarks(
   const box = { ...cell, height: Math.min(26, table.layout.rowPitch - cell.height - 3) }
   if (box.height < frame.layout.minFontSize + 2) return []
   const entry = event.entries.find((one) => one.index === index)
-  const lost = { ...describeCell(entry?.term ?? event.oldTerm, entry, frame), isHatched: false, filled: 0 }
-  const marks = [...cellMarks(id, box, lost, cellStyle(table, frame)), ...strikeMarks(id, box, 1)]
+  const lost = { ...describeCell(entry?.term ?? event.oldTerm, entry, table, frame), hatch: 0, filled: 0 }
+  const marks = [...logCellMarks(id, box, lost), ...strikeMarks(id, box, 1)]
   return transformMarks(marks, {
     x: boxCenter(cell).x,
     y: cell.y + cell.height + box.height / 2 + 3,

@@ -7,7 +7,7 @@ import { progressIn, type Interval } from '../shared/animation.ts'
 import { type Frame, oncePerFrame } from '../shared/frame.ts'
 import { lerp, type Box } from '../shared/geometry.ts'
 import { findHighlightedEntries, isFeatured } from '../shared/emphasis.ts'
-import { isHousekeepingEntry } from '../ring/log-tail.ts'
+import { isHousekeepingEntry } from '../shared/entry-text.ts'
 import { chooseColumns, edgeOf, type ColumnsRequest, type LogShape, type Span } from './columns.ts'
 import type { LogsLayout } from './layout.ts'
 

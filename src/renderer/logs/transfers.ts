@@ -20,7 +20,7 @@ import {
   overlapArea,
   type Box,
 } from '../shared/geometry.ts'
-import { entryLabels, isHousekeepingEntry } from '../ring/log-tail.ts'
+import { entryLabels, isHousekeepingEntry } from '../shared/entry-text.ts'
 import {
   listDrawnItems,
   shapeMark,
@@ -32,7 +32,7 @@ import {
   type TextMark,
 } from '../shared/mark.ts'
 import { BASELINE_EMS, estimateTextWidth, wrapText } from '../shared/text-width.ts'
-import { CELL_RADIUS, shortenWrite } from './cell.ts'
+import { CELL_RADIUS, shortenWrite } from '../shared/log-cell.ts'
 import { findCutWall } from './cut-walls.ts'
 import { getLogTable, type LogTable } from './table.ts'
 import { isFeatured } from '../shared/emphasis.ts'

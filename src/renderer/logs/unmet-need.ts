@@ -7,7 +7,7 @@ import type { Frame, Layer } from '../shared/frame.ts'
 import { boxAround, boxCenter, boxPath, clamp, formatCoord, lerp, ORIGIN } from '../shared/geometry.ts'
 import { shapeMark, textMark, transformMarks } from '../shared/mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../shared/text-width.ts'
-import { CELL_RADIUS } from './cell.ts'
+import { CELL_RADIUS } from '../shared/log-cell.ts'
 import { getLogTable, type LogTable } from './table.ts'
 import { findSnapshotTransfers } from './transfers.ts'
 

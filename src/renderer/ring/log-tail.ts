@@ -1,24 +1,15 @@
 import { easeCubicInOut, easeCubicOut, easeQuadIn } from 'd3'
 
 import { progressIn, type Interval } from '../shared/animation.ts'
-import type { EntryKind } from '../../model/events/trace.ts'
 import { termAtIndex } from '../../model/frames/term-at-index.ts'
 import type { EntryView, MemberView, World } from '../../model/frames/world.ts'
-import { labelObjectPut } from '../../model/stored-objects.ts'
 import { slotBox, type DiscMetrics } from './disc.ts'
 import type { EntryTransition, FrameContext, MemberMotion } from '../shared/frame.ts'
-import { boxAround, boxCenter, boxPath, hatchPath, ORIGIN, type Box } from '../shared/geometry.ts'
-import {
-  shapeMark,
-  termFillColor,
-  termLineColor,
-  textMark,
-  transformMarks,
-  type Mark,
-  type MarkItem,
-} from '../shared/mark.ts'
+import { boxCenter, type Box } from '../shared/geometry.ts'
+import { shapeMark, transformMarks, type Mark, type MarkItem } from '../shared/mark.ts'
 import { placeRows, type PlacedRow } from './row-layout.ts'
-import { BASELINE_EMS, estimateTextWidth, truncateText } from '../shared/text-width.ts'
+import { isWriteEntry, isHousekeepingEntry, putLabels, entryLabels } from '../shared/entry-text.ts'
+import { logCellMarks } from '../shared/log-cell.ts'
 
 const ROW_FADE_IN: Interval = { from: 0.5, to: 1 }
 const TRUNCATION_STRIKE: Interval = { from: 0, to: 0.25 }
@@ -43,38 +34,8 @@ interface Row {
   readonly entry?: EntryView | undefined
 }
 
-/** Entry kinds that come from client writes. All others are internal to the cluster. */
-const WRITE_KINDS: ReadonlySet<EntryKind> = new Set(['put', 'delete', 'txn'])
 /** How far back to look for writes when internal entries are hidden. */
 const MAX_SCAN = 60
-
-export function isWriteEntry(entry: Pick<EntryView, 'kind'> | undefined): boolean {
-  return entry !== undefined && WRITE_KINDS.has(entry.kind)
-}
-
-/** Returns whether an entry only announces a member's URLs or the cluster's version. Such entries are drawn thin, without text. */
-export function isHousekeepingEntry(entry: Pick<EntryView, 'kind'> | undefined): boolean {
-  return entry?.kind === 'attributes' || entry?.kind === 'version'
-}
-
-/** Returns the texts for a write, longest first. Without the `value` layer, a write is just its key. */
-export function putLabels(
-  { key, value }: Pick<EntryView, 'key' | 'value'>,
-  { has }: FrameContext,
-): readonly string[] {
-  const object = labelObjectPut(key, value)
-  if (object !== null || !has('value') || value === '') return [object ?? key]
-  // A lesson is about the values, so they are what remains on a small disc.
-  return has('index') ? [`${key}=${value}`] : [`${key}=${value}`, value]
-}
-
-/** Returns the texts for a log entry, longest first. Empty if its contents are unknown. */
-export function entryLabels(entry: EntryView | undefined, frame: FrameContext): readonly string[] {
-  if (entry === undefined) return []
-  // A tile has room for the stored object of a transaction, but rarely for its verb as well.
-  if (entry.kind === 'txn' && entry.subject !== '') return [entry.value]
-  return entry.kind === 'put' ? putLabels(entry, frame) : [frame.t('entry', entry)]
-}
 
 /** Draws the last entries of a member's log, or its keys, relative to the center of its disc. New rows push old ones out. */
 export function logTailMarks(
@@ -200,7 +161,7 @@ function lessonCommitIndex(member: MemberView, { cluster: { committed } }: World
   return Math.max(commit, member.commit)
 }
 
-/** Draws a row around the origin: hatched until it is on disk, then outlined, and filled once it is committed. */
+/** Draws a row around the origin. */
 function rowMarks(
   { name }: MemberView,
   row: Row,
@@ -209,61 +170,26 @@ function rowMarks(
   { has }: FrameContext,
 ): readonly Mark[] {
   const { id, kind, index, term, labels, filled } = row
-  const box = boxAround(ORIGIN, slot.width, slot.height)
   const isThin = isHousekeepingEntry(row.entry)
-  const isColored = has('term') && term > 0 && !isThin
-  const neutral = kind === 'entry' ? 'l2' : 'bg3'
-  const [fill, line] = isColored
-    ? [termFillColor(term), termLineColor(term)]
-    : ([neutral, isThin ? 'l3' : 'i2'] as const)
-  const [y, size] = [BASELINE_EMS * disc.fontSize, disc.fontSize]
+  const neutral = { fill: kind === 'entry' ? 'l2' : 'bg3', line: isThin ? 'l3' : 'i2' } as const
   const number =
     has('index') && index > 0 ? `${kind === 'snapshot' && !disc.hasTiles ? '≤' : ''}${index}` : ''
-  const pad = Math.max(2, 0.4 * disc.fontSize - 2)
-  const indent =
-    number === ''
-      ? 0
-      : estimateTextWidth(number, disc.fontSize, 420, true) +
-        (kind === 'snapshot' ? 0.75 : 0.45) * disc.fontSize
-  const room = box.width - 1.5 * pad - indent
-  // A no-op's label is a description, not data.
-  const mono = row.entry?.kind !== 'no-op'
-  const label = labels.find((text) => estimateTextWidth(text, size, 420, mono) <= room) ?? labels.at(-1)
+  const text = {
+    layout: disc.hasTiles ? 'tile' : 'row',
+    index: number,
+    labels,
+    isData: row.entry?.kind !== 'no-op',
+    isFaint: row.isFaint === true,
+    fontSize: disc.fontSize,
+  } as const
   const entry = kind === 'entry' ? { index, term } : undefined
-  const item = { kind, member: name, text: `${number} ${labels[0] ?? ''}`.trim(), entry, box }
-  const marks: Mark[] = [
-    shapeMark(id, boxPath(box, 3), {
-      item,
-      fill: filled < 1 ? 'bg2' : fill,
-      stroke: filled < 1 ? line : null,
-    }),
-  ]
-  if (filled > 0 && filled < 1)
-    marks.push(shapeMark(`${id}:fill`, boxPath({ ...box, width: box.width * filled }, 3), { fill }))
-  if (isThin) return marks
-  if (row.isHatched)
-    marks.push(shapeMark(`${id}:hatch`, hatchPath(box), { stroke: line, width: 1.6, opacity: 0.45 }))
-  if (disc.hasTiles) {
-    if (number !== '') marks.push(textMark(`${id}:index`, number, { y, size, mono: true, weight: 600 }))
-    return marks
-  }
-  if (number !== '')
-    marks.push(
-      textMark(`${id}:index`, number, { y, size, mono: true, x: box.x + pad, anchor: 'start', fill: 'i2' }),
-    )
-  if (label !== undefined)
-    marks.push(
-      textMark(`${id}:label`, truncateText(label, room, size, mono), {
-        y,
-        size,
-        mono,
-        x: number === '' ? 0 : box.x + pad + indent,
-        anchor: number === '' ? 'middle' : 'start',
-        weight: row.isFaint === true || !mono ? 420 : 620,
-        fill: row.isFaint === true ? 'i4' : 'i1',
-      }),
-    )
-  return marks
+  return logCellMarks(id, slot, {
+    color: has('term') && term > 0 && !isThin ? term : neutral,
+    hatch: Number(row.isHatched && !isThin),
+    filled,
+    text: isThin ? undefined : text,
+    item: { kind, member: name, text: `${number} ${labels[0] ?? ''}`.trim(), entry },
+  })
 }
 
 /** Strikes out the truncated entries in the slots where they were, and then lets them fall out of the disc. */

@@ -7,7 +7,6 @@ import {
   boxPath,
   clamp,
   formatCoord,
-  hatchPath,
   lerp,
   ORIGIN,
   type Box,
@@ -20,6 +19,7 @@ import { opacityOf, PAGE_COLORS, type DbPicture, type LivePiece } from './pictur
 import { formatRevision } from './pieces.ts'
 import { labelObjectKey } from '../../../model/stored-objects.ts'
 import { shorten } from '../../../base/printable-text.ts'
+import { hatchMark } from '../../shared/log-cell.ts'
 
 const TOKEN_TRAVEL: Interval = { from: 0, to: 0.8 }
 const ROW_FADE_IN: Interval = { from: 0.65, to: 1 }
@@ -94,7 +94,7 @@ function rowMarks(row: LivePiece<'row'>, minLabeledWidth: number, picture: DbPic
     ...(hatch > 0
       ? [
           shapeMark(`${id}:pale`, d, { fill: 'bg2', stroke: line, opacity: hatch }),
-          shapeMark(`${id}:hatch`, hatchPath(box), { stroke: line, width: 1.4, opacity: 0.3 * hatch }),
+          hatchMark(id, box, line, hatch),
         ]
       : []),
     ...(slice.rows === 1 && box.width >= minLabeledWidth

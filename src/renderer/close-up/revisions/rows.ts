@@ -1,15 +1,6 @@
 import { easeCubicInOut, range } from 'd3'
 
-import {
-  boxAround,
-  boxCenter,
-  boxPath,
-  clamp,
-  hatchPath,
-  lerp,
-  ORIGIN,
-  type Box,
-} from '../../shared/geometry.ts'
+import { boxAround, boxCenter, boxPath, clamp, lerp, ORIGIN, type Box } from '../../shared/geometry.ts'
 import { findPhase } from '../../inside/choreography.ts'
 import { elide, fallMarks, slotMarks } from '../../inside/parts.ts'
 import {
@@ -34,9 +25,9 @@ import {
   type Picture,
 } from './picture.ts'
 import { laneId } from './pieces.ts'
+import { hatchMark } from '../../shared/log-cell.ts'
 
 const CORNER = 6
-const HATCH_OPACITY = 0.35
 /** The most rows that are drawn falling out of the fold, and the distance in pixels that a restored row slides. */
 const [MAX_FALLING, RESTORE_SLIDE] = [6, 120]
 
@@ -98,15 +89,7 @@ function cellMarks(piece: LivePiece<'row'>, picture: Picture): readonly Mark[] {
       item: exit === undefined ? item : undefined,
     }),
     ...(fill > 0 ? [shapeMark(`${id}:fill`, d, { fill: termFillColor(hue), opacity: fill })] : []),
-    ...(hatch > 0
-      ? [
-          shapeMark(`${id}:hatch`, hatchPath(box), {
-            stroke: termLineColor(hue),
-            width: 1.6,
-            opacity: HATCH_OPACITY * hatch,
-          }),
-        ]
-      : []),
+    ...(hatch > 0 ? [hatchMark(id, box, termLineColor(hue), hatch)] : []),
     ...(outline > 0 ? [shapeMark(`${id}:highlight`, d, { stroke: 'i1', width: 2.5, opacity: outline })] : []),
     ...stackMarks(id, listLines(piece, box, picture), box, dim > 0.5 || isDoomed, picture),
   ]

@@ -3,10 +3,19 @@ import { easeCubicOut } from 'd3'
 import { MIN_OPACITY, progressIn, type Interval } from '../../shared/animation.ts'
 import type { EntryLabelFields } from '../../../i18n/phrases.ts'
 import type { WalRecordView } from '../../../model/frames/storage.ts'
-import { boxAround, boxCenter, boxPath, clamp, hatchPath, lerp, ORIGIN, type Box } from '../../shared/geometry.ts'
+import {
+  boxAround,
+  boxCenter,
+  boxPath,
+  clamp,
+  hatchPath,
+  lerp,
+  ORIGIN,
+  type Box,
+} from '../../shared/geometry.ts'
+import { entryLines } from '../../shared/entry-text.ts'
 import {
   damagedRecordMarks,
-  entryLines,
   factLabel,
   fadeInOut,
   fallMarks,
@@ -27,6 +36,7 @@ import {
 import { BASELINE_EMS, MONO_CHAR_EMS, truncateText } from '../../shared/text-width.ts'
 import { listEntries, type PlacedRecord, type Tray, type WalPicture } from './picture.ts'
 import { coveredShare } from './snapshot.ts'
+import { hatchMark } from '../../shared/log-cell.ts'
 
 const TOKEN_TRAVEL: Interval = { from: 0, to: 0.8 }
 const RECORD_FADE_IN: Interval = { from: 0.7, to: 1 }
@@ -230,7 +240,7 @@ function entryMarks(
     const stroke = termLineColor(term)
     marks.push(
       shapeMark(`${id}:unsynced`, d, { fill: 'bg2', stroke, width: 1.5, opacity: hatch }),
-      shapeMark(`${id}:hatch`, hatchPath(box), { stroke, width: 1.6, opacity: 0.4 * hatch }),
+      hatchMark(id, box, stroke, hatch),
     )
   }
   if (pose.strike > 0) {

@@ -1,0 +1,45 @@
+/** Says what kind a log entry is and what it contains, for its cell and for the messages that carry it. */
+import type { EntryLabelFields } from '../../i18n/phrases.ts'
+import type { EntryKind } from '../../model/events/trace.ts'
+import type { EntryView } from '../../model/frames/world.ts'
+import { labelObjectPut } from '../../model/stored-objects.ts'
+import type { Frame, FrameContext } from './frame.ts'
+
+/** Entry kinds that come from client writes. All others are internal to the cluster. */
+const WRITE_KINDS: ReadonlySet<EntryKind> = new Set(['put', 'delete', 'txn'])
+
+export function isWriteEntry(entry: Pick<EntryView, 'kind'> | undefined): boolean {
+  return entry !== undefined && WRITE_KINDS.has(entry.kind)
+}
+
+/** Returns whether an entry only announces a member's URLs or the cluster's version. Such entries are drawn thin, without text. */
+export function isHousekeepingEntry(entry: Pick<EntryView, 'kind'> | undefined): boolean {
+  return entry?.kind === 'attributes' || entry?.kind === 'version'
+}
+
+/** Returns the texts for a write, longest first. Without the `value` layer, a write is just its key. */
+export function putLabels(
+  { key, value }: Pick<EntryView, 'key' | 'value'>,
+  { has }: FrameContext,
+): readonly string[] {
+  const object = labelObjectPut(key, value)
+  if (object !== null || !has('value') || value === '') return [object ?? key]
+  // A lesson is about the values, so they are what remains on a small disc.
+  return has('index') ? [`${key}=${value}`] : [`${key}=${value}`, value]
+}
+
+/** Returns the texts for a log entry, longest first. Empty if its contents are unknown. */
+export function entryLabels(entry: EntryView | undefined, frame: FrameContext): readonly string[] {
+  if (entry === undefined) return []
+  // A tile has room for the stored object of a transaction, but rarely for its verb as well.
+  if (entry.kind === 'txn' && entry.subject !== '') return [entry.value]
+  return entry.kind === 'put' ? putLabels(entry, frame) : [frame.t('entry', entry)]
+}
+
+/** Returns up to two short lines that say what an entry does: a put's key and value, or else its kind and subject, or its object's. */
+export function entryLines(entry: EntryLabelFields, t: Frame['t']): readonly string[] {
+  if (entry.kind === 'put') return [entry.key, entry.value]
+  const isObject = entry.kind === 'txn' && entry.subject !== ''
+  const [first = '', ...rest] = (isObject ? entry.value : t('entry', entry)).split(' ')
+  return rest.length === 0 ? [first] : [first, rest.join(' ')]
+}

@@ -1,0 +1,243 @@
+import { MIN_OPACITY } from './animation.ts'
+import { boxAround, boxPath, hatchPath, ORIGIN, type Box, clamp, inflateBox } from './geometry.ts'
+import {
+  shapeMark,
+  termFillColor,
+  termLineColor,
+  textMark,
+  type Mark,
+  type MarkItem,
+  type TextMark,
+  type ColorToken,
+} from './mark.ts'
+import { BASELINE_EMS, estimateTextWidth, truncateText } from './text-width.ts'
+
+/** A log entry as a cell. The ring, the Logs view and the inside view only place and size it. */
+export interface LogCell {
+  /** The term that colors the cell, or two colors for a cell that does not show its term. */
+  readonly color: number | CellColors
+  /** The strength of the hatching that shows that the entry is not on disk yet, from 0 to 1. */
+  readonly hatch: number
+  /** How far the cell is filled from the left, from 0 to 1. It is full once the entry is committed. */
+  readonly filled: number
+  readonly text?: RowText | StackedText | TermText | undefined
+  readonly isSelected?: boolean
+  readonly item?: Omit<MarkItem, 'box'> | undefined
+}
+
+interface CellColors {
+  readonly fill: ColorToken
+  readonly line: ColorToken
+}
+
+/** One line for a flat cell: the index, and then the contents. A tile has only the index. */
+interface RowText {
+  readonly layout: 'row' | 'tile'
+  /** Empty to center the contents. */
+  readonly index: string
+  /** Texts for the entry's contents, longest first. */
+  readonly labels: readonly string[]
+  /** Whether the label is data, such as `pet=cat`, rather than a description. */
+  readonly isData: boolean
+  readonly isFaint: boolean
+  readonly fontSize: number
+}
+
+/** Centered lines for a narrow cell. The last of several is bold. */
+interface StackedText {
+  readonly layout: 'stack'
+  readonly lines: readonly string[]
+  readonly fontSize: number
+}
+
+/** The term and, if there is room, the contents. In the Raft paper's `notation`, the term is the main text. */
+interface TermText extends Pick<RowText, 'labels' | 'isData' | 'fontSize'> {
+  readonly layout: 'term' | 'notation'
+  readonly term: number
+  /** The term in words, such as "term 3". */
+  readonly termText: string
+  readonly minFontSize: number
+}
+
+/** The corner radius of a cell that is large enough, in pixels. */
+export const CELL_RADIUS = 6
+/** A cell shows its label beside its term only if it is this many times as wide as the minimum font size. */
+const MIN_LABELED_EMS = 4.3
+/** A cell that is filled beyond this share is drawn as one solid shape. */
+const SOLID_THRESHOLD = 0.99
+
+/** Draws a cell around the origin: hatched until fsync, outlined once on disk, and filled once committed. */
+export function logCellMarks(
+  id: string,
+  { width, height }: Pick<Box, 'width' | 'height'>,
+  { color, hatch, filled, text, isSelected = false, item }: LogCell,
+): readonly Mark[] {
+  const box = boxAround(ORIGIN, Math.max(MIN_OPACITY, width), height)
+  const { fill, line } =
+    typeof color === 'number' ? { fill: termFillColor(color), line: termLineColor(color) } : color
+  const [radius, isSolid] = [logCellRadius(box), filled > SOLID_THRESHOLD]
+  const marks: Mark[] = [
+    shapeMark(id, boxPath(box, radius), {
+      item: item && { ...item, box },
+      fill: isSolid ? fill : 'bg2',
+      stroke: isSolid ? null : line,
+      width: clamp(Math.min(width, height) / 20, 1, 2),
+    }),
+  ]
+  if (filled > 0 && !isSolid)
+    marks.push(shapeMark(`${id}:fill`, boxPath({ ...box, width: width * filled }, radius), { fill }))
+  if (hatch > 0) marks.push(hatchMark(id, box, line, hatch))
+  if (text !== undefined) marks.push(...cellTextMarks(id, box, text, isSolid ? null : line))
+  if (isSelected)
+    marks.push(
+      shapeMark(`${id}:selected`, boxPath(inflateBox(box, 2), radius + 2), { stroke: 'i1', width: 2.5 }),
+    )
+  return marks
+}
+
+/** Returns the corner radius of a cell in pixels. */
+export function logCellRadius({ width, height }: Pick<Box, 'width' | 'height'>): number {
+  return Math.min(CELL_RADIUS, width / 5, Math.max(3, height / 6))
+}
+
+/** Draws the hatching of anything that is not on disk yet. `strength` runs from 0 to 1. */
+export function hatchMark(id: string, box: Box, stroke: ColorToken, strength = 1): Mark {
+  return shapeMark(`${id}:hatch`, hatchPath(box), { stroke, width: 1.5, opacity: 0.4 * clamp(strength) })
+}
+
+/** `outline` is the color of the cell's outline, or null if the cell is solid. */
+function cellTextMarks(
+  id: string,
+  box: Box,
+  text: NonNullable<LogCell['text']>,
+  outline: ColorToken | null,
+): readonly Mark[] {
+  switch (text.layout) {
+    case 'row':
+    case 'tile':
+      return rowTextMarks(id, box, text)
+    case 'stack':
+      return stackedTextMarks(id, box, text)
+    default:
+      return termTextMarks(id, box, text, outline)
+  }
+}
+
+function rowTextMarks(
+  id: string,
+  box: Box,
+  { layout, index, labels, isData, isFaint, fontSize: size }: RowText,
+): readonly Mark[] {
+  const y = BASELINE_EMS * size
+  if (layout === 'tile')
+    return index === '' ? [] : [textMark(`${id}:index`, index, { y, size, mono: true, weight: 600 })]
+  const pad = Math.max(2, 0.4 * size - 2)
+  const indent =
+    index === ''
+      ? 0
+      : estimateTextWidth(index, size, 420, true) + (index.startsWith('≤') ? 0.75 : 0.45) * size
+  const room = box.width - 1.5 * pad - indent
+  const label = labels.find((text) => estimateTextWidth(text, size, 420, isData) <= room) ?? labels.at(-1)
+  const marks: Mark[] = []
+  if (index !== '')
+    marks.push(
+      textMark(`${id}:index`, index, { y, size, mono: true, x: box.x + pad, anchor: 'start', fill: 'i2' }),
+    )
+  if (label !== undefined)
+    marks.push(
+      textMark(`${id}:label`, truncateText(label, room, size, isData), {
+        y,
+        size,
+        mono: isData,
+        x: index === '' ? 0 : box.x + pad + indent,
+        anchor: index === '' ? 'middle' : 'start',
+        weight: isFaint || !isData ? 420 : 620,
+        fill: isFaint ? 'i4' : 'i1',
+      }),
+    )
+  return marks
+}
+
+function stackedTextMarks(
+  id: string,
+  { width, height }: Box,
+  { lines, fontSize: size }: StackedText,
+): readonly Mark[] {
+  const leading = Math.min(20, (height - 6) / lines.length)
+  return lines.map((line, i) =>
+    textMark(`${id}:${i}`, truncateText(line, Math.max(width + 1, 20), size, true), {
+      y: (i - (lines.length - 1) / 2) * leading + BASELINE_EMS * size,
+      size,
+      mono: true,
+      weight: i > 0 && i === lines.length - 1 ? 680 : 440,
+    }),
+  )
+}
+
+/** Without a fill, the term's text carries its color, which is `termColor`. */
+function termTextMarks(id: string, box: Box, text: TermText, termColor: ColorToken | null): readonly Mark[] {
+  const { term, termText, labels, isData, fontSize, minFontSize } = text
+  const notation = text.layout === 'notation'
+  const hasTwoLines = box.height >= 2.6 * minFontSize
+  const hasLabel =
+    labels.length > 0 && box.width >= MIN_LABELED_EMS * minFontSize && (hasTwoLines || !notation)
+  const termMark = (text: string, size: number, paint: Partial<TextMark>): Mark =>
+    textMark(`${id}:term`, text, { size, weight: 640, fill: termColor ?? 'i1', ...paint })
+  /** Draws the label in the part of the cell that begins `indent` pixels from its left edge. */
+  const labelMark = (indent: number, y: number, largest: number, weight: number): Mark => {
+    const room = box.width - 8 - indent
+    const sizeOf = (text: string): number =>
+      Math.min(largest, room / estimateTextWidth(text, 1, weight, isData))
+    const label = labels.find((text) => sizeOf(text) >= minFontSize) ?? labels.at(-1) ?? ''
+    const size = Math.max(minFontSize, sizeOf(label))
+    // Under a term, there is rarely room for more than the value.
+    const brief = notation && sizeOf(label) < minFontSize ? label.slice(label.indexOf('=') + 1) : label
+    const text = isData ? shortenWrite(brief, room, size) : truncateText(label, room + 4, size)
+    return textMark(`${id}:label`, text, {
+      x: indent / 2,
+      y: y + BASELINE_EMS * size,
+      size,
+      weight,
+      mono: isData,
+      fill: isData ? 'i1' : 'i2',
+    })
+  }
+  if (hasLabel && !notation) {
+    const [weight, x] = [isData ? 620 : 440, box.x + (hasTwoLines ? 7 : 5)]
+    const corner = { x, anchor: 'start', fill: termColor ?? 'i2' } as const
+    if (hasTwoLines)
+      return [
+        termMark(termText, minFontSize, {
+          ...corner,
+          y: box.y + minFontSize + Math.min(4, 0.06 * box.height),
+          weight: 420,
+        }),
+        labelMark(0, 0.6 * minFontSize, fontSize, weight),
+      ]
+    const brief = `t${term}`
+    return [
+      termMark(brief, minFontSize, { ...corner, y: BASELINE_EMS * minFontSize }),
+      labelMark(estimateTextWidth(brief, minFontSize, 640) + 3, 0, fontSize, weight),
+    ]
+  }
+  const size = Math.min(
+    Math.max(fontSize + 2, 0.36 * box.height),
+    box.width / estimateTextWidth(`${term} `, 1, 640),
+  )
+  if (size < minFontSize) return []
+  return [
+    termMark(String(term), size, { y: (hasLabel ? -0.19 * box.height : 0) + BASELINE_EMS * size }),
+    ...(hasLabel ? [labelMark(0, 0.26 * box.height, minFontSize + 0.5, 440)] : []),
+  ]
+}
+
+/** Shortens `key=value` to `room` pixels of monospace text, at the key's expense first, since values tell writes apart. */
+export function shortenWrite(label: string, room: number, size: number): string {
+  const whole = truncateText(label, room + 0.5, size, true)
+  const split = label.indexOf('=')
+  if (whole === label || split < 0) return whole
+  const value = truncateText(label.slice(split), 0.7 * room, size, true)
+  return (
+    truncateText(label.slice(0, split), room - estimateTextWidth(value, size, 620, true), size, true) + value
+  )
+}
