@@ -2,38 +2,32 @@ import { isStorageEvent } from '../../model/events/storage-topics.ts'
 import type { TraceEvent, TraceEventKind, TraceEventOf } from '../../model/events/trace.ts'
 import type { Name } from '../../model/name.ts'
 import type { CloseUp, StoragePart } from '../../model/frames/storage.ts'
-import { CLOSE_UP_HOLDS } from './close-up-holds.ts'
+import { holdMsOf } from '../motions.ts'
 import type { StorageTiming } from '../../model/frames/episode.ts'
 import { isObjectKey } from '../../model/stored-objects.ts'
 import { isObjectEvent } from '../../model/application.ts'
 
-/**
- * The hold in playback ms and the quadrants for each kind of event. A hold must cover the renderer's phases for the event
- * (`listPhases` in src/renderer/inside/transitions.ts) plus 800 ms.
- */
-const TIMINGS = {
-  written: [2200, 'log', 'wal'],
-  synced: [1400, 'wal'],
-  applied: [3100, 'log', 'index', 'db'],
-  'db-committed': [1800, 'db'],
-  'wal-cut': [4000, 'wal'],
-  'snapshot-saved': [6500, 'db', 'log', 'wal'],
-  purged: [3600, 'wal'],
-  'snapshot-sent': [3000, 'log', 'db'],
-  'snapshot-restored': [4500, 'log', 'wal', 'index', 'db'],
-  'memory-lost': [3000, 'log', 'index', 'db', 'wal'],
-  stopped: [2300, 'log', 'index', 'db', 'wal'],
-  replayed: [6000, 'index', 'db', 'log', 'wal'],
-  'read-served': [4500, 'index', 'db'],
-  'rows-compacted': [3000, 'index', 'db'],
-  defragmented: [3000, 'db'],
-  'leaf-split': [3000, 'db'],
-  'watch-notified': [4500, 'db', 'index'],
-} as const satisfies { readonly [K in TraceEventKind]?: readonly [number, ...StoragePart[]] }
+/** The kinds of storage event that can be key events, and the quadrants that each is about. */
+const PARTS = {
+  written: ['log', 'wal'],
+  synced: ['wal'],
+  applied: ['log', 'index', 'db'],
+  'db-committed': ['db'],
+  'wal-cut': ['wal'],
+  'snapshot-saved': ['db', 'log', 'wal'],
+  purged: ['wal'],
+  'snapshot-sent': ['log', 'db'],
+  'snapshot-restored': ['log', 'wal', 'index', 'db'],
+  'memory-lost': ['log', 'index', 'db', 'wal'],
+  stopped: ['log', 'index', 'db', 'wal'],
+  replayed: ['index', 'db', 'log', 'wal'],
+  'read-served': ['index', 'db'],
+  'rows-compacted': ['index', 'db'],
+  defragmented: ['db'],
+  'leaf-split': ['db'],
+  'watch-notified': ['db', 'index'],
+} as const satisfies { readonly [K in TraceEventKind]?: readonly StoragePart[] }
 
-const OVERWRITE_MS = 3500
-/** The holds of the revisions close-up for a write to an application's object, and for another response to it. */
-const [OBJECT_WRITE_MS, OBJECT_RESPONSE_MS] = [3600, 2300]
 /** Watches and leases can fire with every background write, so only this many are shown after a user action. */
 const MAX_NOTIFICATIONS = 3
 /** The number of the user's latest writes that are followed into the db. */
@@ -56,7 +50,7 @@ export class StorageKeyEventTracker {
     if (event.kind === 'applied') this.hasObjects ||= isObjectKey(event.change?.key ?? '')
     if (timing !== null || !isObjectEvent(event)) return timing
     const member = event.kind === 'applied' ? event.member : null
-    return { holdMs: OBJECT_WRITE_MS, member, parts: [], onlyIn: ['revisions'] }
+    return { holdMs: holdMsOf('revisions', 'object-written'), member, parts: [], onlyIn: ['revisions'] }
   }
 
   private timeStorageEvent(event: TraceEvent, userRequests: ReadonlySet<number>): StorageTiming | null {
@@ -64,11 +58,10 @@ export class StorageKeyEventTracker {
     if (event.kind === 'appended' && event.own) this.follow(event, userRequests)
     if (!isTimed(event)) return null
     const { member, kind } = event
-    const [fullMs, ...parts] = TIMINGS[kind]
-    const timing = { holdMs: fullMs, member, parts }
+    const timing = { holdMs: holdMsOf('overview', kind), member, parts: PARTS[kind] }
     switch (event.kind) {
       case 'written':
-        if (event.overwritten > 0) return { ...timing, holdMs: OVERWRITE_MS }
+        if (event.overwritten > 0) return { ...timing, holdMs: holdMsOf('overview', 'overwritten') }
         return this.startWaiting('synced', timing, event.first, event.last)
       case 'applied':
         if (!isStorageEvent(event)) return null
@@ -169,14 +162,14 @@ export class StorageKeyEventTracker {
 /** Converts an event's hold in the overview to its hold in a close-up, or returns null if the close-up does not show it. */
 export function adaptHoldToCloseUp(event: TraceEvent, holdMs: number, focus: CloseUp): number | null {
   if (focus === 'revisions' && isObjectEvent(event))
-    return event.kind === 'applied' ? OBJECT_WRITE_MS : OBJECT_RESPONSE_MS
-  const fullMs = CLOSE_UP_HOLDS[focus][event.kind]
+    return holdMsOf(focus, event.kind === 'applied' ? 'object-written' : 'object-response')
+  const fullMs = holdMsOf(focus, event.kind)
   // A repeat is shortened by the same factor.
-  return fullMs === undefined || !isTimed(event) ? null : (fullMs * holdMs) / TIMINGS[event.kind][0]
+  return fullMs === 0 ? null : (fullMs * holdMs) / holdMsOf('overview', event.kind)
 }
 
 type Sync = 'synced' | 'db-committed' | 'pages-freed'
 
-function isTimed(event: TraceEvent): event is TraceEventOf<keyof typeof TIMINGS> {
-  return event.kind in TIMINGS
+function isTimed(event: TraceEvent): event is TraceEventOf<keyof typeof PARTS> {
+  return event.kind in PARTS
 }

@@ -10,6 +10,7 @@ import { MAX_EFFECT_MS } from '../shared/effects.ts'
 import type { FrameContext } from '../shared/frame.ts'
 import { clamp, type Box } from '../shared/geometry.ts'
 import { describeChange, type StorageChange } from './storage-change.ts'
+import { REST_MS, SETTLE_MS } from '../../playback/motions.ts'
 
 /** Where a piece is. A picture may add numbers of its own. */
 export interface Pose extends Box {
@@ -31,7 +32,7 @@ type Settle = 'settle'
 export interface Choreography<Piece extends PieceBase, Phase extends string> {
   /**
    * Returns the playback milliseconds of each phase, in their order, and false for those that do not occur. They take that
-   * long if playback holds on the instant for 300 ms more than their sum and `SETTLE_MS`. Otherwise all are shortened alike.
+   * long if playback holds on the instant for their sum, `SETTLE_MS` and `REST_MS`. Otherwise all are shortened alike.
    */
   readonly listPhases: (change: StorageChange) => Readonly<Record<Phase, number | false>>
   /** Returns the phases in which a piece may enter, move or leave. The first that occurs counts. */
@@ -81,7 +82,6 @@ export interface Blend<Piece extends PieceBase, Phase extends string> {
 /** Places the pieces of one state, by ID. */
 export type PieceLayout<Piece> = (view: StorageView) => ReadonlyMap<string, Piece>
 
-const SETTLE_MS = 500
 /** An instant that lasts longer than this many playback milliseconds is a hold. */
 const MIN_HOLD_MS = 100
 const WITHOUT_HOLD = { ms: MAX_EFFECT_MS - 50, delayMs: 0 }
@@ -175,7 +175,7 @@ function timeTransition<Piece extends PieceBase, Phase extends string>(
   const heldMs = viewMs(at + 1) - viewMs(at)
   const ageMs = age(at)
   const { ms: unheldMs, delayMs } = timeWithoutHold?.(phases.map(([phase]) => phase)) ?? WITHOUT_HOLD
-  let elapsedMs = (ageMs - delayMs) * Math.max(1, fullMs / (Math.max(heldMs - 300, unheldMs) - delayMs))
+  let elapsedMs = (ageMs - delayMs) * Math.max(1, fullMs / (Math.max(heldMs - REST_MS, unheldMs) - delayMs))
   const progress = phases.map(([phase, ms]) => {
     elapsedMs -= ms
     return [phase, clamp(1 + elapsedMs / ms)] as const

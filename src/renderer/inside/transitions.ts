@@ -3,6 +3,7 @@ import type { Blend, Choreography, Live, Way } from './choreography.ts'
 import type * as choreography from './choreography.ts'
 import type { Piece, PieceKind } from './pieces.ts'
 import type { StorageChange } from './storage-change.ts'
+import { PHASE_MS } from '../../playback/motions.ts'
 
 /** The playback milliseconds for a write without a hold, and for which a commit waits until that write has landed. */
 const [WRITE_MS, COMMIT_DELAY_MS] = [850, 400]
@@ -18,25 +19,26 @@ export type Machine = Blend<Piece, Phase>
 function listPhases(change: StorageChange) {
   const { before, after, causes, runs, starts, restores, rotates, applies, compacts } = change
   const saves = causes.includes('snapshot-saved')
+  const ms = PHASE_MS.overview
   return {
-    crash: change.crashes && 1500,
-    discard: restores && 1200,
-    restore: restores && 1100,
-    rebuild: (starts || restores) && 1300,
-    repair: change.repairs && 1500,
-    replay: starts && 2600,
-    truncate: causes.includes('truncated') && 1300,
-    append: runs && causes.includes('appended') && 450,
-    write: change.writes && 900,
-    rotate: rotates && 1300,
-    commit: (after.memory?.commit ?? 0) > (before.memory?.commit ?? Infinity) && 350,
-    apply: applies && 850,
-    store: applies && 650,
-    sweep: compacts && 1700,
-    save: saves && 1900,
-    snapshot: (saves || after.snapshot?.name !== before.snapshot?.name) && 1200,
-    release: saves && 2400,
-    purge: causes.includes('purged') && 2800,
+    crash: change.crashes && ms.crash,
+    discard: restores && ms.discard,
+    restore: restores && ms.restore,
+    rebuild: (starts || restores) && ms.rebuild,
+    repair: change.repairs && ms.repair,
+    replay: starts && ms.replay,
+    truncate: causes.includes('truncated') && ms.truncate,
+    append: runs && causes.includes('appended') && ms.append,
+    write: change.writes && ms.write,
+    rotate: rotates && ms.rotate,
+    commit: (after.memory?.commit ?? 0) > (before.memory?.commit ?? Infinity) && ms.commit,
+    apply: applies && ms.apply,
+    store: applies && ms.store,
+    sweep: compacts && ms.sweep,
+    save: saves && ms.save,
+    snapshot: (saves || after.snapshot?.name !== before.snapshot?.name) && ms.snapshot,
+    release: saves && ms.release,
+    purge: causes.includes('purged') && ms.purge,
   }
 }
 

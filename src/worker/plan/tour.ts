@@ -7,6 +7,7 @@ import { followWrite, playHold } from './demos/inside.ts'
 import { awaitElection, commitWrite, crashLeader, findTeam, playHeartbeat, type Team } from './raft-moves.ts'
 import { NOT_FOUND, type PlanResult, type Rehearsal } from './rehearsal.ts'
 import { awaitEvent, listEvents } from './trace-search.ts'
+import { shareWhenSettled } from '../../playback/motions.ts'
 
 /** The rounds of heartbeats that play while the tour waits for the reader, which take about two minutes. */
 const PROMPT_ROUNDS = 60
@@ -107,7 +108,7 @@ function showWal(rehearsal: Rehearsal, member: Name, word: string): boolean {
   )
   const [replayed] = listEvents(rehearsal, 'replayed', since)
   if (replayed === undefined) return false
-  playHold(rehearsal, replayed, 0.7, 5500)
+  playHold(rehearsal, replayed, shareWhenSettled('wal', 'replayed', ['replay']), 5500)
   rehearsal.endStep({ kind: 'tour-replay', word, member })
   return true
 }
@@ -127,7 +128,7 @@ function showRevisions(rehearsal: Rehearsal, member: Name, word: string): boolea
   rehearsal.send({ verb: 'get', key: word, revision, serializable: true }, member)
   const read = awaitEvent(rehearsal, 'read-served', rehearsal.electionMicros)
   if (read === null) return false
-  playHold(rehearsal, read, 0.8, 5500)
+  playHold(rehearsal, read, shareWhenSettled('revisions', 'read-served'), 5500)
   rehearsal.endStep({ kind: 'tour-read', word, revision })
   return true
 }

@@ -3,6 +3,7 @@ import type { FrameContext } from '../../shared/frame.ts'
 import type { Choreography, Way } from '../../inside/choreography.ts'
 import type { StorageChange } from '../../inside/storage-change.ts'
 import type { Piece, PieceKind } from './pieces.ts'
+import { PHASE_MS } from '../../../playback/motions.ts'
 
 export type Phase = keyof ReturnType<typeof listPhases>
 
@@ -19,21 +20,22 @@ function listPhases(change: StorageChange, isHeld: boolean) {
   const commits = isHeld && runs && isRewritten && (splits || causes.includes('db-committed'))
   const outgrows = commits && before.db?.pages.tree[0]?.span === 0 && after.db?.pages.tree[0]?.span !== 0
   const reads = isHeld && change.reads
+  const ms = PHASE_MS.db
   return {
-    crash: change.crashes && 1500,
-    restore: restores && 3000,
-    write: isHeld && change.applies && 1000,
-    sweep: runs && countDeletedRows(after) > countDeletedRows(before) && 2600,
-    shift: !isHeld && (change.applies || isRewritten) && 900,
-    full: commits && (splits || outgrows) && 1300,
-    reshape: commits && (splits || outgrows || countDeletedRows(before) > 0) && 1300,
-    copy: commits && 1600,
-    switch: commits && 1000,
-    free: commits && 1400,
-    rebuild: defragments && 2800,
-    replace: defragments && 2000,
-    index: reads && 1200,
-    descend: reads && 2400,
+    crash: change.crashes && ms.crash,
+    restore: restores && ms.restore,
+    write: isHeld && change.applies && ms.write,
+    sweep: runs && countDeletedRows(after) > countDeletedRows(before) && ms.sweep,
+    shift: !isHeld && (change.applies || isRewritten) && ms.shift,
+    full: commits && (splits || outgrows) && ms.full,
+    reshape: commits && (splits || outgrows || countDeletedRows(before) > 0) && ms.reshape,
+    copy: commits && ms.copy,
+    switch: commits && ms.switch,
+    free: commits && ms.free,
+    rebuild: defragments && ms.rebuild,
+    replace: defragments && ms.replace,
+    index: reads && ms.index,
+    descend: reads && ms.descend,
   }
 }
 

@@ -2,13 +2,11 @@ import type { RevisionsView } from '../../../model/frames/revisions.ts'
 import type { Choreography, Way } from '../../inside/choreography.ts'
 import type { StorageChange } from '../../inside/storage-change.ts'
 import type { Piece, PieceKind } from './pieces.ts'
+import { PHASE_MS } from '../../../playback/motions.ts'
 
 export type Phase = keyof ReturnType<typeof listPhases>
 
-/** The playback milliseconds in which a watch's cursor catches up, and in which one event reaches its client. */
-export const [CATCH_UP_MS, EVENT_FLIGHT_MS] = [2200, 1000]
-
-/** Returns the phases in their order, with their playback milliseconds. The holds are in playback/episodes/close-up-holds.ts. */
+/** Returns the phases in their order, with their playback milliseconds. */
 function listPhases({ before, after, causes, runs, crashes, starts, restores }: StorageChange) {
   const [was, is] = [before.revisions, after.revisions]
   const continues = runs && !restores && was !== null && is !== null
@@ -26,31 +24,33 @@ function listPhases({ before, after, causes, runs, crashes, starts, restores }: 
     continues && is.application?.latest?.id !== was.application?.latest?.id ? is.application?.latest : null
   const [writesObject, responds] = [writes && (exchange?.revision ?? 0) > 0, exchange?.revision === 0]
   const hasRows = is?.application === undefined
+  const ms = PHASE_MS.revisions
   return {
-    crash: crashes && 1300,
-    discard: restores && 900,
+    crash: crashes && ms.crash,
+    discard: restores && ms.discard,
     /** The moment at which the picture is empty, and changes from the old db to the new one. */
-    swap: restores && 1,
-    restore: restores && 1100,
-    open: (starts || (writes && listLanes(was) !== listLanes(is))) && 350,
-    rebuild: (starts || restores) && 1500,
+    swap: restores && ms.swap,
+    restore: restores && ms.restore,
+    open: (starts || (writes && listLanes(was) !== listLanes(is))) && ms.open,
+    rebuild: (starts || restores) && ms.rebuild,
     /** An object goes from its writer through its application to etcd, and into its lane. Other requests come back. */
-    send: writesObject && 700,
-    call: (writesObject || responds) && 700,
-    drop: writesObject && 550,
-    reply: responds && 700,
-    arrive: writes && runs && hasRows && 750,
-    tick: writes && 550,
-    store: writes && hasRows && 650,
-    notify: notifies && !writes && CATCH_UP_MS,
-    deliver: notifies && EVENT_FLIGHT_MS,
-    sweep: continues && is.compacted > was.compacted && 1400,
-    fall: deletes && 1500,
-    close: (deletes || (continues && is.compacted > was.compacted)) && 800,
-    read: reads && 1000,
-    pick: asks && 900,
-    answer: isAnswered && 1200,
-    cancel: cancels && 1200,
+    send: writesObject && ms.send,
+    call: (writesObject || responds) && ms.call,
+    drop: writesObject && ms.drop,
+    reply: responds && ms.reply,
+    arrive: writes && runs && hasRows && ms.arrive,
+    tick: writes && ms.tick,
+    store: writes && hasRows && ms.store,
+    /** A watch's cursor catches up, and an event reaches its client. */
+    notify: notifies && !writes && ms.notify,
+    deliver: notifies && ms.deliver,
+    sweep: continues && is.compacted > was.compacted && ms.sweep,
+    fall: deletes && ms.fall,
+    close: (deletes || (continues && is.compacted > was.compacted)) && ms.close,
+    read: reads && ms.read,
+    pick: asks && ms.pick,
+    answer: isAnswered && ms.answer,
+    cancel: cancels && ms.cancel,
   }
 }
 

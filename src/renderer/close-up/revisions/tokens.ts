@@ -16,10 +16,10 @@ import { findPhase } from '../../inside/choreography.ts'
 import { arrowMarks, fadeInOut, fallMarks, tokenMarks } from '../../inside/parts.ts'
 import { shapeMark, transformMarks, type Mark } from '../../shared/mark.ts'
 import { measureGrid } from './grid.ts'
-import { CATCH_UP_MS, EVENT_FLIGHT_MS } from './phases.ts'
 import { findLane, formatWrite, presenceOf, type LivePiece, type Picture } from './picture.ts'
 import { isCurrentAt, laneId } from './pieces.ts'
 import { isSpotlight } from '../../shared/emphasis.ts'
+import { PHASE_MS } from '../../../playback/motions.ts'
 
 /** The least distance in pixels between a token's center and the edge of the close-up. */
 const TOKEN_MARGIN = 50
@@ -126,14 +126,15 @@ export function listEventProgress(
   const before = transition?.before.revisions?.watches.find((one) => one.request === request)
   if (transition === undefined || before === undefined) return events.map((event) => [event, 1])
   const { phases } = transition
-  const catchUpMs = phases.has('notify') ? CATCH_UP_MS : 0
-  const elapsedMs = catchUpMs * (phases.get('notify') ?? 0) + EVENT_FLIGHT_MS * (phases.get('deliver') ?? 1)
+  const { notify: notifyMs, deliver: flightMs } = PHASE_MS.revisions
+  const catchUpMs = phases.has('notify') ? notifyMs : 0
+  const elapsedMs = catchUpMs * (phases.get('notify') ?? 0) + flightMs * (phases.get('deliver') ?? 1)
   return events.map((event) => {
     const passed = clamp(
       (event.main - DOT_BEFORE_COLUMN_END - before.position) / (position - before.position),
     )
     const startMs = catchUpMs * invertEasing(passed)
-    return [event, event.main <= before.position ? 1 : clamp((elapsedMs - startMs) / EVENT_FLIGHT_MS)]
+    return [event, event.main <= before.position ? 1 : clamp((elapsedMs - startMs) / flightMs)]
   })
 }
 

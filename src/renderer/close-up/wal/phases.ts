@@ -2,6 +2,7 @@ import { MAX_EFFECT_MS } from '../../shared/effects.ts'
 import type { Choreography, Way } from '../../inside/choreography.ts'
 import type { StorageChange } from '../../inside/storage-change.ts'
 import type { WalPiece } from './pieces.ts'
+import { PHASE_MS } from '../../../playback/motions.ts'
 
 export type WalPhase = keyof ReturnType<typeof listPhases>
 
@@ -14,26 +15,27 @@ function listPhases({ before, after, causes, crashes, repairs, starts, writes, r
     causes.includes('purged') &&
     after.wal.segments.length + after.wal.olderSegments <
       before.wal.segments.length + before.wal.olderSegments
+  const ms = PHASE_MS.wal
   return {
-    crash: crashes && 1500,
-    repair: repairs && 1600,
-    replay: starts && 3400,
+    crash: crashes && ms.crash,
+    repair: repairs && ms.repair,
+    replay: starts && ms.replay,
     // A HardState record alone can cause the cut.
-    write: !starts && (writes ? 1200 : rotates && 400),
+    write: !starts && (writes ? ms.write : rotates && ms.writeHardState),
     // Rotation: the overshoot is pointed out, the next file slides in, and it gets its name.
-    full: rotates && 1400,
-    rotate: rotates && 1400,
-    name: rotates && 2800,
+    full: rotates && ms.full,
+    rotate: rotates && ms.rotate,
+    name: rotates && ms.name,
     // Snapshot: the db appears and sweeps over its entries, the flag is planted, and the .snap file appears.
-    db: snapshots && 900,
-    sweep: snapshots && 2400,
-    flag: snapshots && 800,
-    file: snapshots && 900,
-    release: snapshots && 900,
+    db: snapshots && ms.db,
+    sweep: snapshots && ms.sweep,
+    flag: snapshots && ms.flag,
+    file: snapshots && ms.file,
+    release: snapshots && ms.release,
     // Purge: the timer fires, the segments fall, and the rest close up.
-    timer: purges && 1300,
-    purge: purges && 1700,
-    closeUp: purges && 700,
+    timer: purges && ms.timer,
+    purge: purges && ms.purge,
+    closeUp: purges && ms.closeUp,
   }
 }
 

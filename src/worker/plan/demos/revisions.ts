@@ -10,6 +10,7 @@ import type { DemoScript } from '../script.ts'
 import { recordEvents } from '../trace-search.ts'
 import { call, contactFor, obstacleOf } from '../writes.ts'
 import { endSetup, followWrite, insideMember, playHold, QUIET_MICROS } from './inside.ts'
+import { shareAfter, shareWhenSettled } from '../../../playback/motions.ts'
 
 const [KEY, OTHER_KEY] = ['city', 'pet']
 const put = (key: string, value: string): ClientPutRequest => ({ verb: 'put', key, value })
@@ -18,17 +19,17 @@ const HISTORY = [put(KEY, 'paris'), put(OTHER_KEY, 'owl'), put(KEY, 'delhi'), pu
 /** These values take about five pages of the db. */
 const LARGE_VALUES = { count: 12, bytes: 1200 }
 
-/** The shares of a hold by which its motions are over (`listPhases` in src/renderer/close-up, and `CLOSE_UP_HOLDS`). */
+/** The points within a hold at which the steps end. */
 const SHARES = {
-  stored: 0.65,
-  lineMoved: 0.222,
-  answered: 0.85,
-  swept: 0.28,
-  fallen: 0.58,
-  closed: 0.9,
-  deleted: 0.8,
-  freed: 0.97,
-  replaced: 0.857,
+  stored: shareAfter('revisions', 'applied', ['open', 'arrive', 'tick', 'store']),
+  lineMoved: shareAfter('revisions', 'read-served', ['read']),
+  answered: shareWhenSettled('revisions', 'read-served'),
+  swept: shareAfter('revisions', 'rows-compacted', ['sweep']),
+  fallen: shareAfter('revisions', 'rows-compacted', ['sweep', 'fall']),
+  closed: shareWhenSettled('revisions', 'rows-compacted'),
+  deleted: shareAfter('db', 'rows-compacted', ['sweep']),
+  freed: shareWhenSettled('db', 'db-committed'),
+  replaced: shareAfter('db', 'defragmented', ['rebuild', 'replace']),
 }
 /** Real milliseconds in which a write gets its revision, its row reaches the db file, and a compaction's pages are freed. */
 const [WRITE_MS, COMMIT_MS, FREE_MS] = [2900, 500, 3400]

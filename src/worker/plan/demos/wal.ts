@@ -12,25 +12,19 @@ import type { Attempt, DemoScript } from '../script.ts'
 import { recordEvents, type EventFinder } from '../trace-search.ts'
 import { MAX_WRITES, requireSmallLimits, sampleWrite, writeUntil } from '../writes.ts'
 import { endSetup, followWrite, insideMember, playHold, QUIET_MICROS, type FollowedWrite } from './inside.ts'
+import { shareAfter, shareWhenSettled } from '../../../playback/motions.ts'
 
-/** The shares of a hold by which its motions are over (`listPhases` in src/renderer, and the holds in src/playback). */
+/** The points within a hold at which the steps end. */
 const SHARES = {
-  written: 0.6,
-  synced: 0.4,
-  applied: 0.85,
-  /** These three follow a HardState record. A cut that follows an entry comes `entryFirst` later. */
-  full: 0.236,
-  rotated: 0.421,
-  named: 0.86,
-  entryFirst: 0.105,
-  due: 0.13,
-  swept: 0.492,
-  saved: 0.97,
-  fired: 0.288,
-  purged: 0.666,
-  crashed: 0.75,
-  replayed: 0.566,
-  recovered: 0.9,
+  written: shareAfter('wal', 'written', ['write']),
+  synced: shareWhenSettled('wal', 'synced'),
+  due: shareAfter('wal', 'snapshot-saved', ['db']),
+  swept: shareAfter('wal', 'snapshot-saved', ['db', 'sweep']),
+  saved: shareWhenSettled('wal', 'snapshot-saved'),
+  fired: shareAfter('wal', 'purged', ['timer']),
+  purged: shareAfter('wal', 'purged', ['timer', 'purge']),
+  crashed: shareWhenSettled('wal', 'memory-lost'),
+  replayed: shareAfter('wal', 'replayed', ['replay']),
 }
 /** A `snapshotCount` that no demo reaches. */
 const NO_SNAPSHOTS = 100_000
@@ -128,9 +122,9 @@ function showRotation(rehearsal: Rehearsal, member: Name): PlanResult {
   const cut = playUntilFull(rehearsal, member, lead, sampleWrite)
   if (cut === undefined) return NOT_FOUND
   rehearsal.endStep({ kind: 'rotation-cause' })
-  playHold(rehearsal, cut.event, cut.delay + SHARES.rotated)
+  playHold(rehearsal, cut.event, cut.shares.rotated)
   rehearsal.endStep({ kind: 'rotation-effect', member })
-  playHold(rehearsal, cut.event, cut.delay + SHARES.named, NAMING_MS)
+  playHold(rehearsal, cut.event, cut.shares.named, NAMING_MS)
   const { seq = 0, index = 0 } = parseWalSegmentPath(cut.event.path) ?? {}
   rehearsal.endStep({ kind: 'rotation-name', seq, index, hex: index.toString(16) })
   const next = write(rehearsal, member)
@@ -141,13 +135,24 @@ function showRotation(rehearsal: Rehearsal, member: Name): PlanResult {
   return ok(rehearsal)
 }
 
-/** Plays up to `most` writes, until the segment is full. Returns the cut, and the share of its hold that an entry takes first. */
+/** Returns the points within a cut's hold, which begins by writing an entry or only a HardState record. */
+function listCutShares(write: 'write' | 'writeHardState') {
+  return {
+    full: shareAfter('wal', 'wal-cut', [write, 'full']),
+    rotated: shareAfter('wal', 'wal-cut', [write, 'full', 'rotate']),
+    named: shareWhenSettled('wal', 'wal-cut', [write, 'full', 'rotate', 'name']),
+  }
+}
+
+/** Plays up to `most` writes, until the segment is full. Returns the cut, and the points within its hold. */
 function playUntilFull(
   rehearsal: Rehearsal,
   member: Name,
   most: number,
   nextWrite: (rehearsal: Rehearsal) => ClientRequest,
-): { readonly event: TraceEventOf<'wal-cut'>; readonly delay: number } | undefined {
+):
+  | { readonly event: TraceEventOf<'wal-cut'>; readonly shares: ReturnType<typeof listCutShares> }
+  | undefined {
   const find = recordEvents(rehearsal, member)
   for (let i = 0; i < most; i++) {
     const result = write(rehearsal, member, nextWrite(rehearsal))
@@ -155,9 +160,9 @@ function playUntilFull(
     const event = find('wal-cut')
     playAppend(rehearsal, result.value, event?.at)
     if (event === undefined) continue
-    const delay = event.at === result.value.written.at ? SHARES.entryFirst : 0
-    playHold(rehearsal, event, delay + SHARES.full, LOOK_MS)
-    return { event, delay }
+    const shares = listCutShares(event.at === result.value.written.at ? 'write' : 'writeHardState')
+    playHold(rehearsal, event, shares.full, LOOK_MS)
+    return { event, shares }
   }
   return undefined
 }
@@ -172,7 +177,7 @@ function showOversizedWrite(rehearsal: Rehearsal, member: Name): PlanResult {
   const cut = playUntilFull(rehearsal, member, 1, () => ({ ...CITY_WRITE, value }))
   if (cut === undefined) return NOT_FOUND
   rehearsal.endStep({ kind: 'oversize-cause', member })
-  playHold(rehearsal, cut.event, cut.delay + SHARES.named)
+  playHold(rehearsal, cut.event, cut.shares.named)
   rehearsal.endStep({ kind: 'rotation-effect', member })
   // The key gets a short value again.
   const next = write(rehearsal, member, CITY_WRITE)
@@ -398,13 +403,13 @@ function showRecovery(rehearsal: Rehearsal, member: Name): PlanResult {
     messages: ['ClientRequest', 'ClientReply', 'MsgProp', 'MsgApp'],
   }
   endSetup(rehearsal, { kind: 'recovery-setup', member }, lost.at - 1)
-  playHold(rehearsal, lost, SHARES.crashed)
+  playHold(rehearsal, lost, shareWhenSettled('overview', 'memory-lost'))
   rehearsal.endStep({ kind: 'recovery-crash', member, index })
-  playHold(rehearsal, replayed, SHARES.recovered)
+  playHold(rehearsal, replayed, shareWhenSettled('overview', 'replayed'))
   rehearsal.endStep({ kind: 'recovery-restart', member })
   // If the WAL also has the commit index, the restart itself applies the entry.
   if (applied.at > replayed.at) {
-    playHold(rehearsal, applied, SHARES.applied)
+    playHold(rehearsal, applied, shareWhenSettled('overview', 'applied'))
     rehearsal.endStep({ kind: 'recovery-apply', member, index, key: CITY_WRITE.key, value: CITY_WRITE.value })
   }
   // The row reaches the db file. The demo ends before the unrelated entry in which the member publishes its URLs.

@@ -1,0 +1,197 @@
+/**
+ * The length of every motion inside a member. The renderer times its transitions by `PHASE_MS`. The holds, and the points
+ * at which a demo stops within one, are derived from it here (docs/pacing.md).
+ */
+import type { TraceEventKind } from '../model/events/trace.ts'
+import type { CloseUp } from '../model/frames/storage.ts'
+
+/** A picture of a member's storage. */
+export type InsideView = 'overview' | CloseUp
+
+/** The playback ms of each view's phases. The view's `listPhases` in src/renderer says when they occur, and in what order. */
+export const PHASE_MS = {
+  overview: {
+    crash: 1500,
+    discard: 1200,
+    restore: 1100,
+    rebuild: 1300,
+    repair: 1500,
+    replay: 2600,
+    truncate: 1300,
+    append: 450,
+    write: 900,
+    rotate: 1300,
+    commit: 350,
+    apply: 850,
+    store: 650,
+    sweep: 1700,
+    save: 1900,
+    snapshot: 1200,
+    release: 2400,
+    purge: 2800,
+  },
+  wal: {
+    crash: 1500,
+    repair: 1600,
+    replay: 3400,
+    write: 1200,
+    /** The length of `write` if there is only a HardState record. */
+    writeHardState: 400,
+    full: 1400,
+    rotate: 1400,
+    name: 2800,
+    db: 900,
+    sweep: 2400,
+    flag: 800,
+    file: 900,
+    release: 900,
+    timer: 1300,
+    purge: 1700,
+    closeUp: 700,
+  },
+  revisions: {
+    crash: 1300,
+    discard: 900,
+    swap: 1,
+    restore: 1100,
+    open: 350,
+    rebuild: 1500,
+    send: 700,
+    call: 700,
+    drop: 550,
+    reply: 700,
+    arrive: 750,
+    tick: 550,
+    store: 650,
+    notify: 2200,
+    deliver: 1000,
+    sweep: 1400,
+    fall: 1500,
+    close: 800,
+    read: 1000,
+    pick: 900,
+    answer: 1200,
+    cancel: 1200,
+  },
+  db: {
+    crash: 1500,
+    restore: 3000,
+    write: 1000,
+    sweep: 2600,
+    shift: 900,
+    full: 1300,
+    reshape: 1300,
+    copy: 1600,
+    switch: 1000,
+    free: 1400,
+    rebuild: 2800,
+    replace: 2000,
+    index: 1200,
+    descend: 2400,
+  },
+} as const satisfies Record<InsideView, Record<string, number>>
+
+/** The playback ms of `settle`, the last phase of every transition. */
+export const SETTLE_MS = 500
+/** The playback ms for which the finished picture stays before its hold ends. */
+export const REST_MS = 300
+
+type PhaseOf<View extends InsideView> = keyof (typeof PHASE_MS)[View]
+
+/** What a view shows for an event. */
+interface Motion<View extends InsideView> {
+  /** The phases that the event can cause. Those of a coinciding event do not count, so the renderer shortens them all. */
+  readonly phases: readonly PhaseOf<View>[]
+  /** The shortest hold in playback ms, for a result that takes longer to read than to draw. */
+  readonly minHoldMs?: number
+}
+
+/** The kind of an event, or a variant of one that has its own motion. */
+type MotionName = TraceEventKind | 'overwritten' | 'object-written' | 'object-response'
+
+/** The events for which each view holds. A close-up's events must also be listed for the overview. */
+const MOTIONS: { readonly [View in InsideView]: { readonly [Name in MotionName]?: Motion<View> } } = {
+  overview: {
+    written: { phases: ['append', 'write'], minHoldMs: 2200 },
+    overwritten: { phases: ['truncate', 'append', 'write'], minHoldMs: 3500 },
+    synced: { phases: [], minHoldMs: 1400 },
+    applied: { phases: ['commit', 'apply', 'store'], minHoldMs: 3100 },
+    'db-committed': { phases: [], minHoldMs: 1800 },
+    'wal-cut': { phases: ['append', 'write', 'rotate', 'commit'], minHoldMs: 4000 },
+    'snapshot-saved': { phases: ['save', 'snapshot', 'release'], minHoldMs: 6500 },
+    purged: { phases: ['purge'] },
+    'snapshot-sent': { phases: [], minHoldMs: 3000 },
+    'snapshot-restored': { phases: ['discard', 'restore', 'rebuild'], minHoldMs: 4500 },
+    'memory-lost': { phases: ['crash'], minHoldMs: 3000 },
+    stopped: { phases: ['crash'] },
+    replayed: { phases: ['rebuild', 'repair', 'replay'] },
+    'read-served': { phases: [], minHoldMs: 4500 },
+    'rows-compacted': { phases: ['commit', 'sweep'], minHoldMs: 3000 },
+    defragmented: { phases: [], minHoldMs: 3000 },
+    'leaf-split': { phases: [], minHoldMs: 3000 },
+    'watch-notified': { phases: [], minHoldMs: 4500 },
+  },
+  wal: {
+    written: { phases: ['write'], minHoldMs: 2200 },
+    synced: { phases: [], minHoldMs: 1400 },
+    'wal-cut': { phases: ['write', 'full', 'rotate', 'name'] },
+    'snapshot-saved': { phases: ['db', 'sweep', 'flag', 'file', 'release'] },
+    purged: { phases: ['timer', 'purge', 'closeUp'] },
+    'snapshot-restored': { phases: ['db', 'sweep', 'flag', 'file', 'release'] },
+    'memory-lost': { phases: ['crash'], minHoldMs: 3000 },
+    stopped: { phases: ['crash'] },
+    replayed: { phases: ['repair', 'replay'], minHoldMs: 6000 },
+  },
+  revisions: {
+    applied: { phases: ['open', 'arrive', 'tick', 'store'] },
+    'object-written': { phases: ['open', 'send', 'call', 'drop', 'tick'] },
+    'object-response': { phases: ['call', 'reply'], minHoldMs: 2300 },
+    'snapshot-restored': { phases: ['discard', 'swap', 'restore', 'rebuild'], minHoldMs: 4500 },
+    'memory-lost': { phases: ['crash'], minHoldMs: 3000 },
+    stopped: { phases: ['crash'], minHoldMs: 2300 },
+    replayed: { phases: ['open', 'rebuild'], minHoldMs: 3000 },
+    'read-served': { phases: ['read', 'pick', 'answer'], minHoldMs: 4500 },
+    'rows-compacted': { phases: ['sweep', 'fall', 'close'], minHoldMs: 5000 },
+    'watch-notified': { phases: ['notify', 'deliver'], minHoldMs: 4500 },
+  },
+  db: {
+    applied: { phases: ['write'] },
+    'db-committed': { phases: ['reshape', 'copy', 'switch', 'free'] },
+    'leaf-split': { phases: ['full', 'reshape', 'copy', 'switch', 'free'] },
+    'snapshot-restored': { phases: ['restore'] },
+    'memory-lost': { phases: ['crash'] },
+    stopped: { phases: ['crash'] },
+    'read-served': { phases: ['index', 'descend'], minHoldMs: 5400 },
+    'rows-compacted': { phases: ['sweep'] },
+    defragmented: { phases: ['rebuild', 'replace'] },
+  },
+}
+
+/** Returns the playback ms for which a view holds at the first occurrence of an event, or 0 if it does not show it. */
+export function holdMsOf<View extends InsideView>(view: View, name: MotionName): number {
+  const motion = MOTIONS[view][name]
+  if (motion === undefined) return 0
+  return Math.max(sumMs(view, motion.phases) + SETTLE_MS + REST_MS, motion.minHoldMs ?? 0)
+}
+
+/** Returns the share of an event's hold in which `phases` play. It ends a millisecond early, so the next has not begun. */
+export function shareAfter<View extends InsideView>(
+  view: View,
+  name: MotionName,
+  phases: readonly PhaseOf<View>[],
+): number {
+  return (sumMs(view, phases) - 1) / holdMsOf(view, name)
+}
+
+/** Returns the share of an event's hold after which the picture has settled. By default, all of its phases occur. */
+export function shareWhenSettled<View extends InsideView>(
+  view: View,
+  name: MotionName,
+  phases: readonly PhaseOf<View>[] = MOTIONS[view][name]?.phases ?? [],
+): number {
+  return (sumMs(view, phases) + SETTLE_MS + 1) / holdMsOf(view, name)
+}
+
+function sumMs<View extends InsideView>(view: View, phases: readonly PhaseOf<View>[]): number {
+  return phases.reduce((sum, phase) => sum + Number(PHASE_MS[view][phase]), 0)
+}

@@ -1,0 +1,70 @@
+import { sum } from 'd3'
+import { expect, test } from 'vitest'
+
+import { CLOSE_UPS, type StorageStep } from '../../src/model/frames/storage.ts'
+import { posAtEndOfInstant } from '../../src/model/position.ts'
+import { groupByInstant } from '../../src/playback/episodes/key-events.ts'
+import { REST_MS, SETTLE_MS, type InsideView } from '../../src/playback/motions.ts'
+import { choreographyOf } from '../../src/renderer/close-up/db/phases.ts'
+import { REVISIONS_CHOREOGRAPHY } from '../../src/renderer/close-up/revisions/phases.ts'
+import { WAL_CHOREOGRAPHY } from '../../src/renderer/close-up/wal/phases.ts'
+import { describeChange, type StorageChange } from '../../src/renderer/inside/storage-change.ts'
+import { OVERVIEW_CHOREOGRAPHY } from '../../src/renderer/inside/transitions.ts'
+import { StorageRecorder } from '../../src/worker/frames/storage-steps.ts'
+import { SeekableRun } from '../../src/worker/seekable-run.ts'
+import { recordStorageScript } from '../support/storage-script.ts'
+
+/** Compares the holds that src/playback/motions.ts derives with the phases that the renderer really plays. */
+
+const LIST_PHASES: Readonly<Record<InsideView, (change: StorageChange) => Record<string, number | false>>> = {
+  overview: OVERVIEW_CHOREOGRAPHY.listPhases,
+  wal: WAL_CHOREOGRAPHY.listPhases,
+  revisions: REVISIONS_CHOREOGRAPHY.listPhases,
+  db: (change) => choreographyOf([change.after]).listPhases(change),
+}
+
+/** Phases that only now and then fall on an event's instant. The renderer then shortens the whole motion to fit. */
+const COINCIDENCES = new Set([
+  'overview written commit',
+  'overview applied snapshot',
+  // The bucket outgrows its parent's page, which happens once.
+  'db db-committed full',
+])
+
+const { recording, end } = recordStorageScript()
+
+/** Returns the change in storage at an instant, or null if there is none. */
+function changeAt(steps: readonly StorageStep[], at: number): StorageChange | null {
+  const own = steps.filter(({ pos }) => pos.at === at)
+  const [before, after] = [steps.findLast(({ pos }) => pos.at < at), own.at(-1)]
+  const causes = own.flatMap((step) => step.causes)
+  return before === undefined || after === undefined ? null : describeChange(before.view, after.view, causes)
+}
+
+test.each(['n1', 'n3'])('inside %s, no hold is shorter than the motion of its event', (member) => {
+  const run = new SeekableRun(recording, [])
+  const recorder = new StorageRecorder(run, { member, focus: null })
+  const steps = [...recorder.recent]
+  let traced = run.sim.trace.length
+  run.advance(posAtEndOfInstant(end), (sim) => {
+    const step = recorder.observe(sim, sim.trace.since(traced))
+    if (step !== null) steps.push(step)
+    traced = sim.trace.length
+  })
+  const [checked, tooShort] = [new Set<string>(), new Set<string>()]
+  for (const focus of [null, ...CLOSE_UPS])
+    for (const { keyEvents, to } of run.segmentsFor({ member, focus }))
+      for (const [{ event, holdMs }, ...others] of groupByInstant(
+        keyEvents.filter(({ event, inside }) => inside !== undefined && event.at < (to?.at ?? end)),
+      )) {
+        const change = changeAt(steps, event.at)
+        if (change === null || others.some((other) => other.event.kind !== event.kind)) continue
+        const name = `${focus ?? 'overview'} ${event.kind}`
+        const phases = Object.entries(LIST_PHASES[focus ?? 'overview'](change))
+        const motionMs = sum(phases, ([phase, ms]) => (COINCIDENCES.has(`${name} ${phase}`) ? 0 : Number(ms)))
+        if (motionMs > 0) checked.add(name)
+        if (holdMs < motionMs + SETTLE_MS + REST_MS) tooShort.add(`${name}: ${holdMs} ms for ${motionMs} ms`)
+      }
+  expect([...tooShort]).toEqual([])
+  expect(checked.size).toBeGreaterThan(15)
+})
