@@ -1,6 +1,13 @@
 import type { PacingSegment } from '../model/frames/episode.ts'
 import { buildPlaybackPacing, type PlaybackPacing } from './speed/pacing.ts'
-import { END_OF_INSTANT_SEQ, type Pos, type SimMicros } from '../model/position.ts'
+import {
+  END_OF_INSTANT_SEQ,
+  type Pos,
+  type SimMicros,
+  instantOf,
+  afterHold,
+  type PlayheadTime,
+} from '../model/position.ts'
 import type { Recording } from '../model/recording/recording.ts'
 
 /** Simulated seconds per real second, or automatic pacing. */
@@ -37,11 +44,10 @@ const MIN_PROGRESS = 1e-5
 export type HoldKinds = 'none' | 'motion' | 'all'
 
 /**
- * The playback position in simulated time. It keeps fractions of a microsecond, so that slow motion accumulates. During
- * a hold, the fraction is the presentation phase: the part of the hold that has passed.
+ * The playback position in simulated time. It keeps the phase within a microsecond, so that slow motion accumulates.
  */
 export class Playhead {
-  private at = 0
+  private at: PlayheadTime = 0
   private seq = 0
   private pacing: PlaybackPacing | null = null
   private pacedBy: readonly PacingSegment[] | null = null
@@ -49,21 +55,21 @@ export class Playhead {
   private holds: HoldKinds = 'none'
 
   micros(): SimMicros {
-    return Math.floor(this.at)
+    return instantOf(this.at)
   }
 
   /** Returns the position up to which the playhead has passed every step. */
   pos(): Pos {
-    return { at: Math.floor(this.at), seq: this.seq }
+    return { at: instantOf(this.at), seq: this.seq }
   }
 
-  /** Returns the position in simulated microseconds, including the fraction. */
-  exact(): number {
+  /** Returns the time, including the phase. */
+  exact(): PlayheadTime {
     return this.at
   }
 
-  /** Moves to a possibly fractional time between two steps. */
-  setTime(at: number): void {
+  /** Moves to a time between two steps. */
+  setTime(at: PlayheadTime): void {
     this.at = at
     this.seq = END_OF_INSTANT_SEQ
   }
@@ -74,7 +80,7 @@ export class Playhead {
   }
 
   /** Advances by `ms` of real time, but not beyond `limit`. */
-  advance(ms: number, speed: PlaybackSpeed, tempo: number, limit: SimMicros): void {
+  advance(ms: number, speed: PlaybackSpeed, tempo: number, limit: PlayheadTime): void {
     const paced = this.pacing !== null && speed === 'auto'
     const next = paced
       ? this.pacedTimeAfter(ms * tempo)
@@ -88,7 +94,7 @@ export class Playhead {
     if (speed !== 'auto') return { speed, reason: 'fixed' }
     if (this.pacing === null) return { speed: 0.1 * tempo, reason: 'idle' }
     const now = this.pacing.speedAt(this.micros())
-    const moving = now.reason === 'holding' ? this.pacing.speedAt(this.micros() + 1) : now
+    const moving = now.reason === 'holding' ? this.pacing.speedAt(afterHold(this.micros())) : now
     return { speed: moving.speed * tempo, reason: now.reason }
   }
 
@@ -103,16 +109,16 @@ export class Playhead {
     this.pacing = segments.length === 0 ? null : buildPlaybackPacing(paced, recording, 1, holds !== 'none')
   }
 
-  viewMs(at: SimMicros): number {
+  viewMs(at: PlayheadTime): number {
     return this.pacing === null ? at / 100 : this.pacing.viewMs(at)
   }
 
-  atViewMs(ms: number): SimMicros {
+  atViewMs(ms: number): PlayheadTime {
     return this.pacing === null ? ms * 100 : this.pacing.atViewMs(ms)
   }
 
   /** Returns the time after `ms` of automatic pacing, always making some progress despite rounding. */
-  private pacedTimeAfter(ms: number): number {
+  private pacedTimeAfter(ms: number): PlayheadTime {
     return Math.max(this.atViewMs(this.viewMs(this.at) + ms), this.at + ms * MIN_PROGRESS)
   }
 }
@@ -123,14 +129,13 @@ function withoutReadingTime(segment: PacingSegment): PacingSegment {
 
 /** The playhead's position and motion in one animation frame. */
 export interface PlayheadClock {
-  /** Playhead position in simulated microseconds, including the fraction, which is the phase of a hold. */
-  readonly at: number
+  readonly at: PlayheadTime
   /** Whether playback is running and not held. */
   readonly isAdvancing: boolean
   readonly speed: PlaybackSpeed
   readonly tempo: number
   /** End of the simulated time or of the step that is playing, which the playhead does not pass. */
-  readonly limit: SimMicros
+  readonly limit: PlayheadTime
   readonly holds: HoldKinds
   /**
    * The instant at which the playhead last stood paused with zero phase, or null. It stays set until the next jump.

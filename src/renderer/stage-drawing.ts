@@ -30,6 +30,7 @@ import { blendLayouts, layoutSeating, seatMembers, type GlidingLayout } from './
 import { wordStarMarks } from './shared/word-stars.ts'
 import { cutawayLayer } from './inside/cutaway-layer.ts'
 import type { StageLayer } from '../model/frames/layers.ts'
+import { afterHold, instantOf } from '../model/position.ts'
 
 /** The layers in paint order. The callout is painted over all of them. */
 const LAYERS: readonly Layer[] = [
@@ -103,8 +104,8 @@ export function buildStageDrawing(
   const flights = [...moment.flights].filter(
     (flight) =>
       flight.sent.at <= at &&
-      (!isQuiet || flight.type === 'MsgSnap' || flightEnd(flight) < Math.floor(at)) &&
-      (flightEnd(flight) >= Math.floor(at) ||
+      (!isQuiet || flight.type === 'MsgSnap' || flightEnd(flight) < instantOf(at)) &&
+      (flightEnd(flight) >= instantOf(at) ||
         (resetsTimer(flight) && at - flight.arrivesAt < 2 * options.electionMicros) ||
         nowMs - viewMs(flightEnd(flight)) < MAX_EFFECT_MS),
   )
@@ -150,7 +151,7 @@ function hasSettled(
 ): boolean {
   const latest = [events.findLast(affectsPicture)?.at, storage?.at(-1)?.pos.at, subjects?.at(-1)?.at]
   // A transition may last as long as the hold at its instant, which ends one microsecond later.
-  const isOver = (at: number | undefined): boolean => at === undefined || age(at + 1) >= MAX_EFFECT_MS
+  const isOver = (at: number | undefined): boolean => at === undefined || age(afterHold(at)) >= MAX_EFFECT_MS
   return callout === null && quorumChange === null && latest.every(isOver)
 }
 

@@ -1,6 +1,6 @@
 import type { TraceEvent } from '../events/trace.ts'
 import type { Name } from '../name.ts'
-import type { Pos } from '../position.ts'
+import type { Pos, PlayheadTime } from '../position.ts'
 import type { StageDetailLevel } from '../frames/layers.ts'
 import type { CloseUp } from '../frames/storage.ts'
 import type { Recording } from '../recording/recording.ts'
@@ -9,7 +9,7 @@ import type { Emphasis } from '../frames/emphasis.ts'
 
 /**
  * A stretch of a run with one caption and one view. Stories, demos, the tour, planned actions and followed writes all
- * consist of steps, and the step player (web/session/player) plays them. A fraction in a time is the phase of that instant's hold.
+ * consist of steps, and the step player (web/session/player) plays them. The `at` of a position is a `PlayheadTime`.
  */
 export interface Step {
   /** The run to load, or null for the one on screen. */
@@ -31,8 +31,8 @@ export interface Step {
 
 /** A part of a step that plays at a constant multiple of the automatic pace (docs/pacing.md). */
 export interface Beat {
-  /** The end in simulated microseconds. A beat starts where the previous one ends. */
-  readonly until: number
+  /** The end. A beat starts where the previous one ends. */
+  readonly until: PlayheadTime
   /** The range of real milliseconds that the beat may take. Within it, the pace is left as it is. */
   readonly minMs: number
   readonly maxMs: number

@@ -8,7 +8,7 @@ import {
   type PlaygroundView,
 } from '../../embed/playground.ts'
 import { EMBEDDED_PLAYGROUNDS } from '../../story/embedded-playgrounds.ts'
-import { posAtEndOfInstant } from '../../model/position.ts'
+import { posAtEndOfInstant, instantOf } from '../../model/position.ts'
 import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../../model/recording/default-recordings.ts'
 import type { DemoId } from '../../model/steps/demos.ts'
 import type { StepView } from '../../model/steps/step.ts'
@@ -48,7 +48,7 @@ export function prerenderDemoFiles(id: DemoId, options: PrerenderOptions): reado
   if (!plan.ok) throw new Error(`the demo ${id} does not play on a fresh playground`)
   const { to, view } = defined(plan.value.steps.at(-1), 'a demo has steps')
   const recording = { ...DEFAULT_RECORDING, inputs: [...DEFAULT_RECORDING.inputs, ...plan.value.inputs] }
-  const step = { run: 0, pos: posAtEndOfInstant(Math.floor(to.at)), sideView: toSideView(view) }
+  const step = { run: 0, pos: posAtEndOfInstant(instantOf(to.at)), sideView: toSideView(view) }
   const [still] = buildStoryStillFrames({ runs: [{ recording }], steps: [step] })
   const draw = (lang: Lang): PosterDrawing => ({
     ...drawRunPoster(defined(still, 'every step has a still frame'), lang),

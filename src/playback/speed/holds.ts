@@ -1,4 +1,4 @@
-import type { SimMicros } from '../../model/position.ts'
+import { type SimMicros, afterHold } from '../../model/position.ts'
 import type { KeyEvent } from '../../model/frames/episode.ts'
 import { groupByInstant } from '../episodes/key-events.ts'
 import { speedIn, type SpeedCurveSegment } from './pace-slew.ts'
@@ -43,7 +43,7 @@ export function insertHolds(
       const hold = holds[next]
       if (hold !== undefined && hold.at <= from) {
         const speed = 1 / (hold.ms * 1000)
-        from = hold.at + 1
+        from = afterHold(hold.at)
         out.push({ t0: hold.at, t1: from, s0: speed, s1: speed, reason: 'holding' })
         next++
       } else {

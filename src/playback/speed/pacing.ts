@@ -12,7 +12,7 @@ import {
   type SpeedCurveSegment,
 } from './pace-slew.ts'
 import { targetPlaybackSpeeds, type PacingReason, type EpisodeOrdinalsByTraceId } from './pace-target.ts'
-import type { SimMicros } from '../../model/position.ts'
+import type { SimMicros, PlayheadTime } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 
 export type { PacingReason } from './pace-target.ts'
@@ -22,13 +22,13 @@ export type { PacingReason } from './pace-target.ts'
  * playback time. It depends only on the recording and its run, never on what the user has watched.
  */
 export interface PlaybackPacing {
-  /** Converts a simulated time, which may be fractional, to milliseconds of playback since the start of the run. */
-  viewMs(at: SimMicros): number
+  /** Converts a time to milliseconds of playback since the start of the run. */
+  viewMs(at: PlayheadTime): number
   /**
-   * Converts playback milliseconds to simulated time. The result may be fractional, because rounding the playhead every
+   * Converts playback milliseconds to simulated time. The result keeps its phase, because rounding the playhead every
    * frame would make it drift or stall.
    */
-  atViewMs(ms: number): SimMicros
+  atViewMs(ms: number): PlayheadTime
   /** Returns the playback speed at `at`, in simulated seconds per real second, and the reason for it. */
   speedAt(at: SimMicros): { readonly speed: number; readonly reason: PacingReason }
   /** The linear pieces of the speed curve, in order and without gaps. The last is infinite. */
@@ -124,14 +124,14 @@ function cumulate(pieces: readonly SpeedCurveSegment[]): readonly number[] {
 }
 
 /** Returns the playback time in ms from the start of a piece to `at`: the integral of dt / speed. */
-function playbackMsIn(piece: SpeedCurveSegment, at: SimMicros): number {
+function playbackMsIn(piece: SpeedCurveSegment, at: PlayheadTime): number {
   const micros = at - piece.t0
   if (piece.s0 === piece.s1) return micros / piece.s0 / 1000
   return ln(speedIn(piece, at) / piece.s0) / slope(piece) / 1000
 }
 
 /** Returns the simulated time reached after `ms` of playback within a piece. */
-function simTimeIn(piece: SpeedCurveSegment, ms: number): SimMicros {
+function simTimeIn(piece: SpeedCurveSegment, ms: number): PlayheadTime {
   if (piece.s0 === piece.s1) return piece.t0 + ms * 1000 * piece.s0
   const m = slope(piece)
   return Math.min(piece.t1, piece.t0 + (piece.s0 * exp(ms * 1000 * m) - piece.s0) / m)

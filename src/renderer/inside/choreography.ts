@@ -4,7 +4,7 @@
  */
 import { easeCubicInOut, group } from 'd3'
 
-import type { SimMicros } from '../../model/position.ts'
+import { type SimMicros, instantOf, afterHold, measureHold } from '../../model/position.ts'
 import type { StorageStep, StorageView } from '../../model/frames/storage.ts'
 import { MAX_EFFECT_MS } from '../shared/effects.ts'
 import type { FrameContext } from '../shared/frame.ts'
@@ -152,7 +152,11 @@ function findTransitions<Piece extends PieceBase, Phase extends string>(
     )
     const start = Math.max(1, first, crash)
     const before = steps[start - 1]?.view
-    if (start >= end || before === undefined || frame.viewMs(frame.at) - frame.viewMs(at + 1) > MAX_EFFECT_MS)
+    if (
+      start >= end ||
+      before === undefined ||
+      frame.viewMs(frame.at) - frame.viewMs(afterHold(at)) > MAX_EFFECT_MS
+    )
       break
     const causes = steps.slice(start, end).flatMap((step) => step.causes)
     transitions.unshift(timeTransition(describeChange(before, last.view, causes), choreography, at, frame))
@@ -172,7 +176,7 @@ function timeTransition<Piece extends PieceBase, Phase extends string>(
     (entry): entry is [Phase | Settle, number] => entry[1] !== false,
   )
   const fullMs = phases.reduce((sum, [, ms]) => sum + ms, 0)
-  const heldMs = viewMs(at + 1) - viewMs(at)
+  const heldMs = measureHold(at, viewMs)
   const ageMs = age(at)
   const { ms: unheldMs, delayMs } = timeWithoutHold?.(phases.map(([phase]) => phase)) ?? WITHOUT_HOLD
   let elapsedMs = (ageMs - delayMs) * Math.max(1, fullMs / (Math.max(heldMs - REST_MS, unheldMs) - delayMs))
@@ -181,7 +185,7 @@ function timeTransition<Piece extends PieceBase, Phase extends string>(
     return [phase, clamp(1 + elapsedMs / ms)] as const
   })
   const { before, after } = change
-  const isStill = ageMs === Infinity && Math.floor(now) === at
+  const isStill = ageMs === Infinity && instantOf(now) === at
   return { before, after, phases: new Map(progress), isStill, isHeld: heldMs > MIN_HOLD_MS }
 }
 

@@ -5,6 +5,7 @@ import type { StoragePart } from '../../model/frames/storage.ts'
 import type { FrameContext } from '../shared/frame.ts'
 import { clamp, lerp } from '../shared/geometry.ts'
 import type { Subject } from '../shared/input.ts'
+import { instantOf, afterHold } from '../../model/position.ts'
 
 /** Playback milliseconds in which the other quadrants dim, for which they stay dim after a hold, and of a pan. */
 const [DIM_MS, LINGER_MS, PAN_MS] = [300, 1000, 650]
@@ -37,8 +38,8 @@ export function dimmingOf(
   return subjects.reduce((before, subject) => {
     const isOver =
       age(subject.at) === Infinity
-        ? Number(Math.floor(at) > subject.at)
-        : clamp((viewMs(at) - viewMs(subject.at + 1) - LINGER_MS) / DIM_MS)
+        ? Number(instantOf(at) > subject.at)
+        : clamp((viewMs(at) - viewMs(afterHold(subject.at)) - LINGER_MS) / DIM_MS)
     return lerp(before, subject.parts.includes(part) ? 0 : 1 - isOver, clamp(age(subject.at) / DIM_MS))
   }, 0)
 }

@@ -20,6 +20,7 @@ import { BASELINE_EMS, estimateTextWidth } from '../shared/text-width.ts'
 import { CELL_RADIUS } from '../shared/log-cell.ts'
 import { getLogTable, type LogTable } from './table.ts'
 import { findSnapshotTransfers } from './transfers.ts'
+import { instantOf, phaseOf, isMidInstant } from '../../model/position.ts'
 
 /** The part of a hold in which the probe steps left, and the part of a truncation in which its comparison goes. */
 const PROBE_STEP: Interval = { from: 0.45, to: 0.75 }
@@ -83,9 +84,13 @@ function subjectGapMarks(table: LogTable, frame: Frame): readonly Mark[] {
 
 /** Returns how far the hold has come in which a voter in the spotlight compares two logs, from 0 to 1. At any other time it is 1. */
 export function votePhase({ emphasis, isStill, at, events, motion: { callout } }: Frame): number {
-  const isHeld = events.some((event) => event.kind === 'vote' && event.at === Math.floor(at))
-  return emphasis.mode === 'spotlight' && !isStill && isHeld && callout?.compared !== undefined && at % 1 > 0
-    ? at % 1
+  const isHeld = events.some((event) => event.kind === 'vote' && event.at === instantOf(at))
+  return emphasis.mode === 'spotlight' &&
+    !isStill &&
+    isHeld &&
+    callout?.compared !== undefined &&
+    isMidInstant(at)
+    ? phaseOf(at)
     : 1
 }
 
@@ -242,7 +247,7 @@ function retryMarks(
     table.boxOf(member, retryAt ?? 0),
     table.boxOf(leader.member, index),
   ]
-  const progress = frame.age(Math.floor(frame.at)) === Infinity ? 1 : progressIn(PROBE_STEP, frame.at % 1)
+  const progress = frame.age(instantOf(frame.at)) === Infinity ? 1 : progressIn(PROBE_STEP, phaseOf(frame.at))
   if (retryAt === undefined || from === null || to === null || leaderBox === null || progress === 0) return []
   const x = lerp(boxCenter(from).x, boxCenter(to).x, easeCubicInOut(progress))
   const { rowPitch, cellHeight } = table.layout

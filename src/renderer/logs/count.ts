@@ -11,6 +11,7 @@ import { clamp } from '../shared/geometry.ts'
 import type { BallotKind } from '../shared/quorum-bar.ts'
 import { findSnapshotTransfers } from './transfers.ts'
 import { countAcks, countVotes, type QuorumCounts } from '../../model/frames/voter-tallies.ts'
+import { instantOf } from '../../model/position.ts'
 
 /** The responses that one member has counted toward a quorum. */
 export interface Count {
@@ -67,7 +68,7 @@ export function findCount(frame: Frame): Count | null {
 
 /** Returns 1 while playback is at an instant, and then falls to 0. It stays 1 while the emphasis lists `message`. */
 function lingerAfter(instant: number, message: Flight['type'], { at, age, emphasis }: Frame): number {
-  return instant === Math.floor(at) || emphasis.messages?.includes(message) === true
+  return instant === instantOf(at) || emphasis.messages?.includes(message) === true
     ? 1
     : 1 - progressIn(FADE_OUT, age(instant + 1) / MAX_EFFECT_MS)
 }
@@ -86,7 +87,7 @@ function findAckCount(leader: MemberView, frame: Frame): Count | null {
   )
   const presence = event?.leads === true ? lingerAfter(event.at, 'ClientReply', frame) : 0
   const closed = event === undefined ? 1 : clamp(age(event.at) / CLOSE_MS)
-  const isCommitted = commit === last.index || (presence > 0 && (closed < 1 || event?.at === Math.floor(at)))
+  const isCommitted = commit === last.index || (presence > 0 && (closed < 1 || event?.at === instantOf(at)))
   // After a membership change, the new voters would not explain what the old ones have committed.
   if (isCommitted && (presence === 0 || onQuorum < commit)) return null
   const isOldTerm = !isCommitted && onQuorum > commit && termAtIndex(leader, onQuorum) < term

@@ -36,6 +36,7 @@ import { CELL_RADIUS, shortenWrite } from '../shared/log-cell.ts'
 import { findCutWall } from './cut-walls.ts'
 import { getLogTable, type LogTable } from './table.ts'
 import { isFeatured } from '../shared/emphasis.ts'
+import { afterHold } from '../../model/position.ts'
 
 const LANDING_FADE_OUT: Interval = { from: 0.4, to: 1 }
 const SNAPSHOT_SPREAD: Interval = { from: 0.8, to: 1 }
@@ -109,7 +110,7 @@ export function transferMarks(flight: Flight, frame: Frame): readonly Mark[] | n
         ]
   if (at < end) {
     // A message sent at a held instant leaves when the hold ends.
-    const launched = flight.sent.at === frame.restedAt ? 1 : clamp(age(flight.sent.at + 1) / LAUNCH_MS)
+    const launched = flight.sent.at === frame.restedAt ? 1 : clamp(age(afterHold(flight.sent.at)) / LAUNCH_MS)
     const exactY = lerp(startY, endY, clamp((at - flight.sent.at) / (end - flight.sent.at)))
     // A picture that is meant to be read has an append next to its receiver's row, where it covers no other.
     const isParked = frame.isStill && flight.type === 'MsgApp' && flight.dropped === null

@@ -35,6 +35,7 @@ import type { StageLayout } from './layout/layout.ts'
 import { findCutawayPoint } from '../inside/cutaway-layer.ts'
 import { linkControlPoint } from '../inside/cutaway.ts'
 import { WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
+import { afterHold } from '../../model/position.ts'
 
 const LAUNCH_FADE_IN: Interval = { from: 0, to: 0.3 }
 const DROP_FADE_OUT: Interval = { from: 0.6, to: 1 }
@@ -72,7 +73,7 @@ export const routesLayer: Layer = (frame) => {
       from === undefined ||
       to === undefined ||
       frame.at >= flightEnd(flight) ||
-      frame.at < flight.sent.at + 1 ||
+      frame.at < afterHold(flight.sent.at) ||
       (style.shape === 'dot' && frame.has('link'))
     )
       continue
@@ -250,7 +251,7 @@ function messageMarks(flight: Flight, style: MessageStyle, frame: Frame): readon
   const point = pointOnCurve(track.start, track.control, track.end, shareOf(flight, track, frame))
   if (at < end) {
     // A message sent at a held instant leaves when the hold ends, so that it does not cover its sender meanwhile.
-    const leavesAt = flight.sent.at + 1
+    const leavesAt = afterHold(flight.sent.at)
     const sinceMs = flight.sent.at === frame.restedAt ? Infinity : age(leavesAt)
     if (sinceMs <= 0) return []
     const launched = easeCubicOut(

@@ -39,6 +39,7 @@ import {
   countVotes,
   type QuorumCounts,
 } from '../../model/frames/voter-tallies.ts'
+import { instantOf } from '../../model/position.ts'
 
 const TALLY_FADE_IN: Interval = { from: 0, to: 0.25 }
 /** The scale of a tally while the timers fill the discs. */
@@ -221,7 +222,7 @@ function tallyOf(member: MemberView, frame: Frame): Tally | null {
     motion.of(name).victory ??
     events
       .slice(-40)
-      .find((event) => event.at === Math.floor(at) && event.kind === 'election' && event.member === name)
+      .find((event) => event.at === instantOf(at) && event.kind === 'election' && event.member === name)
   if (victory?.kind === 'election' && has('votes'))
     return votesTally(false, [createUnnamedCount(incoming.names.length, victory.quorum, victory.grants)])
   return has('quorum') && motion.quorumChange === null ? fadingAcks(member, frame) : null

@@ -15,6 +15,7 @@ import { clamp } from './geometry.ts'
 import { findQuorumChange } from './quorum-change.ts'
 import { getCaptionPriority } from '../../model/events/event-display.ts'
 import { CAPTION_PRIORITIES } from '../../model/events/event-spec.ts'
+import { instantOf, phaseOf, afterHold, measureHold } from '../../model/position.ts'
 
 /** How an event is animated. It is a pure function of the playhead, so it can be scrubbed in both directions. */
 interface Effect<E> {
@@ -233,7 +234,7 @@ export function computeMotion(frame: FrameContext): Motion {
   }
   const { events, viewMs, at } = frame
   const sinceMs = viewMs(at) - MAX_EFFECT_MS
-  const first = events.findLastIndex((event) => event.at < Math.floor(at) && viewMs(event.at) < sinceMs) + 1
+  const first = events.findLastIndex((event) => event.at < instantOf(at) && viewMs(event.at) < sinceMs) + 1
   let bestRank = Infinity
   for (const event of events.slice(first)) {
     const {
@@ -243,7 +244,7 @@ export function computeMotion(frame: FrameContext): Motion {
       callout,
       message,
     } = (EFFECTS[event.kind] ?? {}) as Effect<TraceEvent>
-    const holdMs = fillsHold && frame.logs !== undefined ? viewMs(event.at + 1) - viewMs(event.at) : 0
+    const holdMs = fillsHold && frame.logs !== undefined ? measureHold(event.at, viewMs) : 0
     const ms = Math.max(usualMs, holdMs)
     const age = frame.age(event.at)
     if (age < ms) animate?.(event, age / ms, motion, frame)
@@ -267,14 +268,14 @@ function calloutPresence(
   event: TraceEvent,
   { at, restedAt, viewMs, age, has, size, logs, emphasis }: FrameContext,
 ): number {
-  if (event.at !== Math.floor(at) || !has('decision')) return 0
+  if (event.at !== instantOf(at) || !has('decision')) return 0
   const isSmall = size.width < MIN_CALLOUT_STAGE.width || size.height < MIN_CALLOUT_STAGE.height
   if (isSmall && logs === undefined) return 0
   if (event.at === restedAt) return 1
   // A spotlight may dwell on a decision for which playback does not hold.
-  if (emphasis.mode === 'spotlight' && viewMs(event.at + 1) - viewMs(event.at) < CALLOUT_FADE_MS)
-    return clamp(Math.min(at - event.at, event.at + 1 - at) / CALLOUT_FADE_SHARE)
-  const leftMs = viewMs(event.at + 1) - viewMs(at)
+  if (emphasis.mode === 'spotlight' && measureHold(event.at, viewMs) < CALLOUT_FADE_MS)
+    return clamp(Math.min(phaseOf(at), 1 - phaseOf(at)) / CALLOUT_FADE_SHARE)
+  const leftMs = viewMs(afterHold(event.at)) - viewMs(at)
   // The members have to make room for a refused one.
   return clamp(
     Math.min(age(event.at), leftMs - 1) /

@@ -1,6 +1,6 @@
 import type { TraceEvent } from '../../model/events/trace.ts'
 import type { Name } from '../../model/name.ts'
-import type { SimMicros } from '../../model/position.ts'
+import type { SimMicros, PlayheadTime } from '../../model/position.ts'
 import type { EntryLookup, Flight, World } from '../../model/frames/world.ts'
 import type { RecordedCommand } from '../../story/recorded-session.ts'
 import type { WalExcerpt } from '../../story/side-view.ts'
@@ -78,10 +78,9 @@ export interface StageMoment {
   /** Recent events up to the playhead, oldest first. */
   readonly events: readonly TraceEvent[]
   readonly entryAt: EntryLookup
-  /** The playhead in simulated microseconds. Its fraction is the phase of a hold (docs/pacing.md). */
-  readonly at: number
+  readonly at: PlayheadTime
   /** Converts simulated time to playback milliseconds, in which all transitions are timed. */
-  readonly viewMs: (at: number) => number
+  readonly viewMs: (at: PlayheadTime) => number
   /** An instant that the user stepped or jumped to. Its events are drawn with their transitions finished. */
   readonly restedAt: SimMicros | null
   /** For the inside view: the member's recent storage steps up to the playhead, and what the recent captions were about. */

@@ -1,7 +1,7 @@
 import { formatHashParams } from '../../base/hash-params.ts'
 import type { ApiEvent, ApiEventOf, ClientLine, Etcdscope, LoadSource, ShowView } from '../../embed/api.d.ts'
 import type { StoryUrlRef } from '../../story/source.ts'
-import { comparePos, posAtEndOfInstant } from '../../model/position.ts'
+import { comparePos, posAtEndOfInstant, atPhase } from '../../model/position.ts'
 import { parsePos, formatSimTime, formatPos } from '../../model/position-text.ts'
 import { defaultClusterConfig } from '../../model/recording/config.ts'
 import { RECORDING_VERSION } from '../../model/recording/recording.ts'
@@ -151,7 +151,7 @@ function seek(session: Session, at: unknown): Promise<void> {
   // Digits beyond the microsecond are the phase of a hold.
   const phased = /^(\d+)\.(\d{6})(\d+)s$/.exec(at.trim())
   if (phased !== null) {
-    const time = Number(`${phased[1]}${phased[2]}.${phased[3]}`)
+    const time = atPhase(Number(`${phased[1]}${phased[2]}`), Number(`0.${phased[3]}`))
     return runOrThrow(session, () => session.seek(posAtEndOfInstant(time)))
   }
   const pos = parsePos(at)

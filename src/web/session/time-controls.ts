@@ -1,5 +1,14 @@
 import type { JumpToEventKind, RequestSpan } from '../../model/protocol/messages.ts'
-import { comparePos, posAtEndOfInstant, START_POS, type Pos, type SimMicros } from '../../model/position.ts'
+import {
+  comparePos,
+  posAtEndOfInstant,
+  START_POS,
+  type Pos,
+  type SimMicros,
+  instantOf,
+  isMidInstant,
+  type PlayheadTime,
+} from '../../model/position.ts'
 import type { PlaybackStepUnit } from '../../model/events/event-display.ts'
 import type { PlaybackSpeed, PlayheadClock } from '../../playback/playhead.ts'
 import type { FramePlayer } from './playback/frame-player.ts'
@@ -15,12 +24,12 @@ export interface PlayheadMethods {
    * React state.
    */
   playhead(): SimMicros
-  /** Returns a snapshot from which another thread can extrapolate the playhead. */
+  /** Returns the playhead's exact time, and how it is moving. */
   clock(): PlayheadClock
   /** Converts simulated time to playback milliseconds since the start of the run, under automatic pacing. */
-  viewMs(at: SimMicros): number
+  viewMs(at: PlayheadTime): number
   /** Converts playback milliseconds to simulated time. The inverse of `viewMs`. */
-  atViewMs(ms: number): SimMicros
+  atViewMs(ms: number): PlayheadTime
 
   play(speed?: PlaybackSpeed): void
   pause(): void
@@ -37,7 +46,7 @@ export interface PlayheadMethods {
   step(n: number, unit: PlaybackStepUnit): Promise<void>
   /**
    * Moves the playhead to a position. Seeking to the very start shows the members already started, as after loading.
-   * A fraction in `to.at` is the phase of that instant's hold.
+   * `to.at` may be a `PlayheadTime` within a hold.
    */
   seek(to: Pos): Promise<void>
   /** Moves to just before a remote client's request, which then plays as if no other were under way. */
@@ -47,8 +56,8 @@ export interface PlayheadMethods {
   /** Pauses playback and moves to the next or previous landmark, such as an election. */
   seekLandmark(direction: 'next' | 'previous', what: JumpToEventKind): Promise<void>
   scrubStart(): void
-  /** Moves the playhead to a time in simulated microseconds, whose fraction is the phase of a hold. */
-  scrub(at: number): void
+  /** Moves the playhead to a time, which may be within a hold. */
+  scrub(at: PlayheadTime): void
   scrubEnd(): void
 }
 
@@ -62,7 +71,7 @@ export function createPlayheadMethods(
   /** Settles after all seeks so far. A relative move waits for it, so that it starts where they end. */
   let lastSeek = Promise.resolve()
   const scrubber = new ScrubSeekQueue(async (at) => {
-    await seekPos(posAtEndOfInstant(Math.floor(at)))
+    await seekPos(posAtEndOfInstant(instantOf(at)))
     frames.seekPhase(at)
   })
   return {
@@ -100,9 +109,7 @@ export function createPlayheadMethods(
       const seeking = lastSeek.then(async () => {
         await run.settled()
         const pos =
-          comparePos(to, START_POS) === 0 || !Number.isInteger(to.at)
-            ? posAtEndOfInstant(Math.floor(to.at))
-            : to
+          comparePos(to, START_POS) === 0 || isMidInstant(to.at) ? posAtEndOfInstant(instantOf(to.at)) : to
         if (!frames.jump(pos)) await seekPos(pos)
         frames.seekPhase(to.at)
       })
@@ -123,7 +130,7 @@ export function createPlayheadMethods(
     scrubStart: () => modes.send({ type: 'SCRUB_START' }),
     scrub: (at) => {
       const to = Math.max(0, at)
-      if (!frames.jump(posAtEndOfInstant(Math.floor(to)))) return scrubber.seekTo(to)
+      if (!frames.jump(posAtEndOfInstant(instantOf(to)))) return scrubber.seekTo(to)
       scrubber.cancelQueued()
       frames.seekPhase(to)
     },

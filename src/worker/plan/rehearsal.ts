@@ -2,7 +2,7 @@ import type { TraceEvent } from '../../model/events/trace.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { ClientRequest } from '../../model/input/client-request.ts'
 import type { Input, Name } from '../../model/input/input.ts'
-import { posAtEndOfInstant, type SimMicros } from '../../model/position.ts'
+import { posAtEndOfInstant, type SimMicros, type PlayheadTime } from '../../model/position.ts'
 import type { PlanObstacle } from '../../model/steps/plan.ts'
 import type { RecordedInput } from '../../model/recording/recording.ts'
 import type { StepCaption } from '../../model/steps/captions.ts'
@@ -136,9 +136,10 @@ export class Rehearsal {
   /**
    * Adds a beat to the current step. Does nothing unless `until` is later than the previous beat's end.
    * @param ms The real time that it takes, or a range of it. The default keeps the automatic pace.
-   * @param until For an event at `t`: `t - 1` stops before it, `t + 0.5` halfway through its hold, and `t + 1` after that.
+   * @param until For an event at `t`: `t - 1` stops before it, `atPhase(t, 0.5)` halfway through its hold, and
+   *   `afterHold(t)` after that.
    */
-  play(ms: number | readonly [number, number] = [0, Infinity], until: number = this.now): void {
+  play(ms: number | readonly [number, number] = [0, Infinity], until: PlayheadTime = this.now): void {
     const [minMs, maxMs] = typeof ms === 'number' ? [ms, ms] : ms
     if (until > (this.beats.at(-1)?.until ?? this.stepStart))
       this.beats = [...this.beats, { until, minMs, maxMs }]

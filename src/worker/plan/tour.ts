@@ -8,6 +8,7 @@ import { awaitElection, commitWrite, crashLeader, findTeam, playHeartbeat, type 
 import { NOT_FOUND, type PlanResult, type Rehearsal } from './rehearsal.ts'
 import { awaitEvent, listEvents } from './trace-search.ts'
 import { shareWhenSettled } from '../../playback/motions.ts'
+import { afterHold } from '../../model/position.ts'
 
 /** The rounds of heartbeats that play while the tour waits for the reader, which take about two minutes. */
 const PROMPT_ROUNDS = 60
@@ -60,7 +61,7 @@ function write(rehearsal: Rehearsal, team: Team, word: string): PlanResult {
   rehearsal.play(7000, committed.at - 1)
   rehearsal.endStep({ kind: 'tour-replicate', word })
   rehearsal.view = { stage: 'logs', messages: [...messages, 'ClientReply'] }
-  rehearsal.play(2500, committed.at + 1)
+  rehearsal.play(2500, afterHold(committed.at))
   rehearsal.wait(rehearsal.heartbeatMicros / 4)
   rehearsal.play(3500)
   rehearsal.endStep({ kind: 'tour-commit', word, quorum: quorumSize(servers), servers })

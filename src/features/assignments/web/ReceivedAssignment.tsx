@@ -153,7 +153,7 @@ export function ReceivedAssignmentPanel() {
     useStashedAttempt.setState({
       text,
       recording,
-      at: posAtEndOfInstant(Math.floor(session.playhead())),
+      at: posAtEndOfInstant(session.playhead()),
       ends: until,
     })
     await session.load(run, story?.task?.begins ?? null)

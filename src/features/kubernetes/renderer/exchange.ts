@@ -9,6 +9,7 @@ import { findCommand } from './terminal.ts'
 import type { ObjectRequest } from '../../../model/application.ts'
 import { kubernetesTexts } from '../i18n/picture-texts.ts'
 import { getChange } from './change-text.ts'
+import { instantOf } from '../../../model/position.ts'
 
 /** The API server's clients. Any that is not part of the control plane counts as `kubectl`. */
 export const CALLERS = ['kubectl', 'controller-manager', 'scheduler'] as const
@@ -75,7 +76,7 @@ export function formatResponse(
   if (row !== null) return [texts.stored({ revision: row.main })]
   if (request === null) return []
   const { state, error } = request
-  if (state === 'waiting') return [texts.waiting({ seconds: formatSeconds(Math.floor(at - request.at), 1) })]
+  if (state === 'waiting') return [texts.waiting({ seconds: formatSeconds(instantOf(at) - request.at, 1) })]
   const found = history?.rows.findLast(
     ({ key, main }) => key === request.key && main <= request.storeRevision,
   )

@@ -4,6 +4,7 @@ import type { Choreography, Way } from '../../inside/choreography.ts'
 import type { StorageChange } from '../../inside/storage-change.ts'
 import type { Piece, PieceKind } from './pieces.ts'
 import { PHASE_MS } from '../../../playback/motions.ts'
+import { measureHold } from '../../../model/position.ts'
 
 export type Phase = keyof ReturnType<typeof listPhases>
 
@@ -72,9 +73,7 @@ export function listHeldViews(
   { viewMs }: FrameContext,
 ): readonly StorageView[] {
   const instants = steps.slice(-MAX_CHECKED_STEPS).filter(({ pos }, i, all) => all[i + 1]?.pos.at !== pos.at)
-  return instants
-    .filter(({ pos: { at } }) => viewMs(at + 1) - viewMs(at) >= MIN_HOLD_MS)
-    .map(({ view }) => view)
+  return instants.filter(({ pos: { at } }) => measureHold(at, viewMs) >= MIN_HOLD_MS).map(({ view }) => view)
 }
 
 /** Returns the choreography that explains the changes to the states in `held`, and keeps the others quiet. */

@@ -2,7 +2,17 @@ import type { StoreApi } from 'zustand/vanilla'
 
 import type { WorkerClient } from '../worker-client.ts'
 import type { SimFrameBatch, RunResetMessage } from '../../../model/protocol/messages.ts'
-import { comparePos, END_OF_INSTANT_SEQ, type Pos, type SimMicros } from '../../../model/position.ts'
+import {
+  comparePos,
+  END_OF_INSTANT_SEQ,
+  type Pos,
+  type SimMicros,
+  instantOf,
+  isMidInstant,
+  atLastPhase,
+  afterHold,
+  type PlayheadTime,
+} from '../../../model/position.ts'
 import { getStepPredicate, type PlaybackStepUnit } from '../../../model/events/event-display.ts'
 import type { AppState } from '../store/app-state.ts'
 import { appendSimFrames, applyRunReset, applyPlayheadPos } from '../store/reducers.ts'
@@ -22,22 +32,20 @@ import {
  */
 const MAX_FRAME_MS = 500
 const PACE_EVERY_MS = 200
-/** The phase at which a hold is over, though the playhead is still within its instant. */
-const LAST_PHASE = 0.9999
 
 /** The playhead of the main run, which a side-by-side run follows in simulated time. */
 export interface MainRunPlayhead {
   clock(): PlayheadClock
-  viewMs(at: SimMicros): number
-  atViewMs(ms: number): SimMicros
+  viewMs(at: PlayheadTime): number
+  atViewMs(ms: number): PlayheadTime
   /** Returns the speed in simulated seconds per real second. */
   speed(): number
 }
 
 /** The limits within which the step player lets the playhead move. */
 export interface PlaybackDirection {
-  /** The time at which the playhead stops, whose fraction is the phase of a hold. */
-  readonly until: number
+  /** The time at which the playhead stops. */
+  readonly until: PlayheadTime
   /** `inside` holds only while a member is open, for a story, which has its own stops. */
   readonly holds: 'all' | 'motion' | 'inside'
 }
@@ -110,11 +118,11 @@ export class FramePlayer {
     }
   }
 
-  viewMs(at: SimMicros): number {
+  viewMs(at: PlayheadTime): number {
     return (this.mainPlayhead ?? this.head).viewMs(at)
   }
 
-  atViewMs(ms: number): SimMicros {
+  atViewMs(ms: number): PlayheadTime {
     return (this.mainPlayhead ?? this.head).atViewMs(ms)
   }
 
@@ -128,7 +136,7 @@ export class FramePlayer {
     if (this.mainPlayhead !== null) this.follow(this.mainPlayhead.clock().at, run.simulatedTo)
     else if (this.moves()) {
       if (this.head.exact() === this.restedAt && this.restedAt < this.limit() && this.holds() !== 'none')
-        this.head.setTime(Math.min(this.restedAt + LAST_PHASE, this.limit()))
+        this.head.setTime(Math.min(atLastPhase(this.restedAt), this.limit()))
       this.head.advance(ms, playback.speed, this.pacing.tempo, this.limit())
       this.publishMoment()
       if (this.head.micros() >= run.maxMicros) this.onRunEnd('run-ends')
@@ -171,7 +179,7 @@ export class FramePlayer {
   }
 
   /** Lets a directed playhead advance up to `until`. */
-  extendTo(until: number): void {
+  extendTo(until: PlayheadTime): void {
     if (this.direction !== null) this.direction = { ...this.direction, until }
   }
 
@@ -181,9 +189,9 @@ export class FramePlayer {
     return () => this.moveListeners.delete(listener)
   }
 
-  /** Moves to the fractional time `at` if the playhead is already at the start of that instant. */
-  seekPhase(at: number): void {
-    if (Number.isInteger(at) || this.head.exact() !== Math.floor(at)) return
+  /** Moves to `at` if the playhead is already at the start of that instant. */
+  seekPhase(at: PlayheadTime): void {
+    if (!isMidInstant(at) || this.head.exact() !== instantOf(at)) return
     this.head.setTime(at)
     this.restedAt = null
   }
@@ -213,8 +221,8 @@ export class FramePlayer {
 
   /** Returns the position for a user action. During a hold, that is the next microsecond, so that the hold does not start over. */
   actionPos(): Pos {
-    const isHolding = !Number.isInteger(this.head.exact()) && this.pacing.runningPace().reason === 'holding'
-    return isHolding ? { at: this.head.micros() + 1, seq: END_OF_INSTANT_SEQ } : this.currentPos()
+    const isHolding = isMidInstant(this.head.exact()) && this.pacing.runningPace().reason === 'holding'
+    return isHolding ? { at: afterHold(this.head.micros()), seq: END_OF_INSTANT_SEQ } : this.currentPos()
   }
 
   /** Moves to a position within the loaded frames. Returns false if it is outside them. */
@@ -273,7 +281,7 @@ export class FramePlayer {
   }
 
   /** Returns the time that the playhead must not pass. */
-  private limit(): number {
+  private limit(): PlayheadTime {
     return Math.min(this.store.getState().run.simulatedTo, this.direction?.until ?? Infinity)
   }
 
@@ -285,7 +293,7 @@ export class FramePlayer {
   /** Returns the playhead's time if it is paused with zero phase, or else null. */
   private restingInstant(): SimMicros | null {
     const at = this.head.exact()
-    return Number.isInteger(at) && selectPlaybackMode(this.modes.getSnapshot()) !== 'playing' ? at : null
+    return !isMidInstant(at) && selectPlaybackMode(this.modes.getSnapshot()) !== 'playing' ? at : null
   }
 
   /** Moves to the main run's playhead, as far as this run has been simulated. */
@@ -296,7 +304,7 @@ export class FramePlayer {
       if (next <= current) return
       this.head.setTime(next)
       this.publishMoment()
-    } else if (!this.jump({ at: Math.floor(to), seq: END_OF_INSTANT_SEQ })) this.onOutOfRange(Math.floor(to))
+    } else if (!this.jump({ at: instantOf(to), seq: END_OF_INSTANT_SEQ })) this.onOutOfRange(instantOf(to))
   }
 
   private moves(): boolean {

@@ -1,7 +1,7 @@
 import { createActor, fromCallback, fromPromise } from 'xstate'
 import type { StoreApi } from 'zustand/vanilla'
 
-import { comparePos, posAtEndOfInstant, type Pos } from '../../../model/position.ts'
+import { comparePos, posAtEndOfInstant, type Pos, instantOf } from '../../../model/position.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { Step } from '../../../model/steps/step.ts'
 import { formatStepCaption } from '../../../i18n/step-caption.ts'
@@ -65,7 +65,7 @@ export function createStepPlayer(
   }
 
   const moveTo = async ({ recording }: Step, to: Pos): Promise<void> => {
-    const pos = { at: Math.floor(to.at), seq: to.seq }
+    const pos = { at: instantOf(to.at), seq: to.seq }
     if (recording !== null && !(isLoaded(recording) && comparePos(frames.currentPos(), pos) <= 0)) {
       // Reload the run, so that stepping back also discards what was played after that point.
       await run.load(recording, pos, { stopsAtEnd: true })
@@ -119,7 +119,7 @@ export function createStepPlayer(
       const update = (): void => {
         const state = store.getState()
         const { at } = frames.clock()
-        const hasLeft = Math.floor(at) < Math.floor(last) || Math.floor(at) > until
+        const hasLeft = instantOf(at) < instantOf(last) || instantOf(at) > until
         if (signal.aborted || hasLeft || hasRunChanged()) return finish(false)
         if (at >= until) return finish(true)
         const viewMs = (time: number): number => frames.viewMs(time)

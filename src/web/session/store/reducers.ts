@@ -1,5 +1,5 @@
 import { isInEventLog } from '../../../model/events/event-display.ts'
-import { comparePos, type Pos } from '../../../model/position.ts'
+import { comparePos, type Pos, instantOf } from '../../../model/position.ts'
 import type { TraceEvent } from '../../../model/events/trace.ts'
 import type { SimFrameBatch, RunResetMessage } from '../../../model/protocol/messages.ts'
 import { trimEventLog } from '../../../model/frames/event-log.ts'
@@ -118,7 +118,7 @@ export function applyPlayheadPos(state: AppState, pos: Pos): AppState {
   const frame = frames[index]
   if (frame === undefined) return state
   const crossed = state.moment === null || comparePos(state.moment.pos, frame.pos) !== 0
-  const seen = Math.max(seenTo, Math.floor(pos.at))
+  const seen = Math.max(seenTo, instantOf(pos.at))
   if (!crossed && seen === seenTo) return state
   if (!crossed) return { ...state, run: { ...state.run, seenTo: seen } }
   const moment = momentOf(frame, eventsSinceMoment(state, index) ?? eventsUpTo(frames, index))

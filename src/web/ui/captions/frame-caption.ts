@@ -5,7 +5,7 @@ import { isStorageEvent, STORAGE_TOPICS } from '../../../model/events/storage-to
 import type { TraceEvent } from '../../../model/events/trace.ts'
 import type { KeyEvent } from '../../../model/frames/episode.ts'
 import { groupByInstant } from '../../../playback/episodes/key-events.ts'
-import { comparePos, posAtEndOfInstant } from '../../../model/position.ts'
+import { comparePos, posAtEndOfInstant, afterHold, type PlayheadTime } from '../../../model/position.ts'
 import type { CloseUp } from '../../../model/frames/storage.ts'
 import type { World } from '../../../model/frames/world.ts'
 import { formatIdleCaption } from '../../../i18n/captions/idle.ts'
@@ -23,8 +23,7 @@ import { isStillTrue } from './still-true.ts'
 export interface CaptionFrame {
   readonly moment: Pick<DisplayedMoment, 'pos' | 'world' | 'events'>
   readonly run: Pick<RunState, 'segments' | 'frames' | 'simulatedTo'>
-  /** The playhead in simulated microseconds, including the phase. */
-  readonly at: number
+  readonly at: PlayheadTime
   readonly isPaused: boolean
   /** The opened member, or null in the cluster view. */
   readonly inside: string | null
@@ -99,9 +98,9 @@ function fitEvent(
 ): { readonly caption: FrameCaption; readonly endMs: number } {
   const { event, parts, isHeld } = candidate
   const { pacing, run, actionAt } = context
-  const [heldMs, nextMs] = [realMs(context, event.at + 1), realMs(context, next?.event.at ?? Infinity)]
+  const [heldMs, nextMs] = [realMs(context, afterHold(event.at)), realMs(context, next?.event.at ?? Infinity)]
   const expiryMs = Math.max(
-    realMs(context, pacing.atViewMs(pacing.viewMs(event.at + 1) + MAX_AGE_MS)),
+    realMs(context, pacing.atViewMs(pacing.viewMs(afterHold(event.at)) + MAX_AGE_MS)),
     heldMs + Math.max(MAX_AGE_MS, readingMs(partsToPlainText(parts))),
   )
   // Old news is better than an idle caption that cannot be read.
@@ -176,7 +175,7 @@ function listInstants(keyEvents: readonly KeyEvent[], frame: CaptionFrame): read
   const { pos, world, events } = frame.moment
   const nowMs = realMs(frame, frame.at)
   const oldAt =
-    keyEvents.findLast(({ event }) => realMs(frame, event.at + 1) < nowMs - WINDOW_MS)?.event.at ?? 0
+    keyEvents.findLast(({ event }) => realMs(frame, afterHold(event.at)) < nowMs - WINDOW_MS)?.event.at ?? 0
   const keys = keyEvents.filter(
     ({ event }) => event.at >= oldAt && (event.at !== pos.at || comparePos(event, pos) <= 0),
   )

@@ -63,7 +63,7 @@ export function SequenceDiagram({
   const { ref, size } = useElementSize<HTMLDivElement>()
   const [selection, stretch] = useApp(({ view }) => [view.selection, view.stretch] as const)
   const isLocked = useActionsLocked()
-  const at = useSyncExternalStore(subscribeToAnimationFrame, () => Math.floor(session.playhead()))
+  const at = useSyncExternalStore(subscribeToAnimationFrame, () => session.playhead())
   const [zoom, setZoom] = useState(1)
   const [pan, setPan] = useState<{ readonly from: number; readonly at: number } | null>(null)
   if (pan !== null && Math.abs(pan.at - at) > 1) setPan(null)
@@ -77,7 +77,7 @@ export function SequenceDiagram({
   const panTo = (x: number): void => {
     if (fit !== null) return
     session.pause()
-    setPan({ from: frame.timeAt(x), at: Math.floor(session.playhead()) })
+    setPan({ from: frame.timeAt(x), at: session.playhead() })
   }
   const move = (dx: number, factor = 1, x?: number): void => {
     const next = clamp(zoom * factor, MIN_ZOOM, MAX_ZOOM)
@@ -99,7 +99,7 @@ export function SequenceDiagram({
     zoom: (factor) => move(0, factor),
   }))
   const capture = useEffectEvent((): CapturedDrawing | null => {
-    const now = layoutSequence(model, size, Math.floor(session.playhead()), camera, t.lang, fit)
+    const now = layoutSequence(model, size, session.playhead(), camera, t.lang, fit)
     const drawn = buildSequenceDrawing(model, now, { messages: [selected], stretch: null }, t)
     const drawStretch: CapturedDrawing['drawStretch'] = (shown, pictureSize) =>
       drawSequenceStretch(session, shown, pictureSize, hasHeartbeats, t)

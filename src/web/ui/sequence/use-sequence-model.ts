@@ -1,11 +1,7 @@
 import { useEffect, useMemo, useState } from 'react'
 
-import { posAtEndOfInstant } from '../../../model/position.ts'
-import {
-  MAX_SEQUENCE_FLIGHTS,
-  type SequenceData,
-  type TimeStretch,
-} from '../../../model/panels/sequence.ts'
+import { posAtEndOfInstant, instantOf } from '../../../model/position.ts'
+import { MAX_SEQUENCE_FLIGHTS, type SequenceData, type TimeStretch } from '../../../model/panels/sequence.ts'
 import { useSequenceTexts } from './sequence-texts.ts'
 import {
   buildSequenceModel,
@@ -36,7 +32,7 @@ export function useSequenceModel(hasHeartbeats: boolean, fit: TimeStretch | null
       if (isPending || !isMounted || (old !== null && old.to >= Math.min(run.maxMicros, at + LOOK_AHEAD / 2)))
         return
       isPending = true
-      const until = posAtEndOfInstant(Math.min(Math.max(to, Math.floor(at) + LOOK_AHEAD), run.maxMicros))
+      const until = posAtEndOfInstant(Math.min(Math.max(to, instantOf(at) + LOOK_AHEAD), run.maxMicros))
       const since = old === null ? from : old.to + 1
       const response = await session.queryPanel({ about: 'sequence', since, hasHeartbeats }, until)
       isPending = false

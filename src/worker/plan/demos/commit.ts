@@ -5,6 +5,7 @@ import { appendWrite, awaitCommit, findTeam, STEP_GAP_MICROS, type Team } from '
 import { NOT_FOUND, type PlanResult, type Rehearsal } from '../rehearsal.ts'
 import { listEvents } from '../trace-search.ts'
 import { obstacleOf, sampleWrite } from '../writes.ts'
+import { afterHold } from '../../../model/position.ts'
 
 const WRITE_MESSAGES = ['ClientRequest', 'MsgApp', 'MsgAppResp'] as const
 /**
@@ -38,7 +39,7 @@ export function showCommit(rehearsal: Rehearsal): PlanResult {
   rehearsal.play(4400, committed.at - 1)
   rehearsal.endStep({ kind: 'commit-replicate', leader })
   rehearsal.view = { stage: 'logs', messages: ['ClientRequest', 'MsgAppResp', 'ClientReply'] }
-  rehearsal.play(1800, committed.at + 1)
+  rehearsal.play(1800, afterHold(committed.at))
   rehearsal.play(1500)
   const { stored, voters } = committed
   rehearsal.endStep({ kind: 'commit-majority', leader, acks: stored.length, voters })

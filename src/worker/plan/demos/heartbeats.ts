@@ -4,6 +4,7 @@ import { VOTE_MESSAGES } from '../../../model/steps/step.ts'
 import { findTeam, playHeartbeat, STEP_GAP_MICROS, type Team } from '../raft-moves.ts'
 import { NOT_FOUND, type PlanResult, type Rehearsal } from '../rehearsal.ts'
 import { awaitEvent, listEvents } from '../trace-search.ts'
+import { atPhase } from '../../../model/position.ts'
 
 /** Heartbeat intervals that are left on a follower's timer when the missed heartbeats end. */
 const SPARE_BEATS = 2.5
@@ -49,7 +50,7 @@ export function showLostHeartbeats(rehearsal: Rehearsal): PlanResult {
   const vote = awaitEvent(rehearsal, 'vote', rehearsal.electionMicros / 2, (e) => e.member !== e.candidate)
   if (vote?.candidate !== member) return NOT_FOUND
   rehearsal.play(2400, vote.at - 1)
-  rehearsal.play(900, vote.at + 0.6)
+  rehearsal.play(900, atPhase(vote.at, 0.6))
   rehearsal.endStep({ kind: 'heartbeats-timeout', member })
   const isIgnored = vote.reason === 'in-lease'
   rehearsal.endStep({ kind: 'heartbeats-timeout-rule', leader: team.leader, isIgnored }, vote)

@@ -3,7 +3,7 @@ import { err, ok, type Result } from '../../../base/result.ts'
 import type { TraceEvent, TraceEventOf } from '../../../model/events/trace.ts'
 import type { ClientRequest } from '../../../model/input/client-request.ts'
 import type { Name } from '../../../model/name.ts'
-import type { SimMicros } from '../../../model/position.ts'
+import { type SimMicros, atPhase } from '../../../model/position.ts'
 import type { PlanObstacle } from '../../../model/steps/plan.ts'
 import type { CloseUp } from '../../../model/frames/storage.ts'
 import type { StepCaption } from '../../../model/steps/captions.ts'
@@ -59,7 +59,7 @@ export function endSetup(rehearsal: Rehearsal, caption: StepCaption, until = reh
 export function playHold(rehearsal: Rehearsal, { at }: TraceEvent, share: number, ms?: number): void {
   // Playback that is paused at the very start of a hold would skip it.
   rehearsal.play([0, GAP_MS], at - 1)
-  rehearsal.play(ms, at + share)
+  rehearsal.play(ms, atPhase(at, share))
 }
 
 /** A write's events in one member. */

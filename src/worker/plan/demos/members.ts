@@ -13,6 +13,7 @@ import type { DemoScript } from '../script.ts'
 import { listEvents } from '../trace-search.ts'
 import { obstacleOf, requireSmallLimits } from '../writes.ts'
 import { awaitCatchUp, CATCH_UP_MESSAGES, showAppendCatchUp, showSnapshotCatchUp } from './catch-up.ts'
+import { atPhase } from '../../../model/position.ts'
 
 const QUIET_VIEW: StepView = { stage: 'cluster', messages: [] }
 const CHANGE_VIEW: StepView = { stage: 'cluster', messages: ['ClientRequest', 'MsgApp', 'MsgAppResp'] }
@@ -210,7 +211,7 @@ function playRejection(
   { at, member, subject }: TraceEventOf<'member-change-rejected'>,
 ): void {
   rehearsal.play(1300, at - 1)
-  rehearsal.play(2600, at + 0.5)
+  rehearsal.play(2600, atPhase(at, 0.5))
   rehearsal.endStep({ kind: 'refused-request', leader: member, member: subject })
 }
 

@@ -5,6 +5,7 @@ import { awaitElection, commitWrite, crashLeader, findTeam, type Team } from '..
 import { NOT_FOUND, type PlanResult, type Rehearsal } from '../rehearsal.ts'
 import { awaitEvent, listEvents } from '../trace-search.ts'
 import { sampleWrite } from '../writes.ts'
+import { atPhase, afterHold } from '../../../model/position.ts'
 
 const MISSED_WRITES = 2
 const WRITE_MS = 1200
@@ -48,7 +49,7 @@ function tryRejection(rehearsal: Rehearsal, team: Team, stale: Name, isForced: b
   rehearsal.endStep({ kind: 'vote-setup', stale })
   const vote = playCampaign(rehearsal, team, stale, isForced)
   if (vote?.reason !== 'stale-log') return NOT_FOUND
-  rehearsal.play(3200, vote.at + 0.85)
+  rehearsal.play(3200, atPhase(vote.at, 0.85))
   rehearsal.endStep({
     kind: 'vote-effect',
     voter: vote.member,
@@ -61,7 +62,7 @@ function tryRejection(rehearsal: Rehearsal, team: Team, stale: Name, isForced: b
   if (last === undefined || tallies.some(({ member, granted }) => granted || member !== stale))
     return NOT_FOUND
   const votes = listEvents(rehearsal, 'vote', vote.id)
-  rehearsal.play([0, 1600], (votes.at(-1) ?? vote).at + 1)
+  rehearsal.play([0, 1600], afterHold((votes.at(-1) ?? vote).at))
   rehearsal.play(1500, last.at)
   rehearsal.play(600)
   rehearsal.endStep({ kind: 'vote-answers', stale })
@@ -79,7 +80,7 @@ function tryVictory(rehearsal: Rehearsal, team: Team, member: Name, isForced: bo
   const election = vote?.granted === true ? awaitElection(rehearsal, since) : null
   if (vote === null || election?.won.member !== member) return NOT_FOUND
   const { won } = election
-  rehearsal.play(2600, vote.at + 0.85)
+  rehearsal.play(2600, atPhase(vote.at, 0.85))
   rehearsal.endStep({ kind: 'granted-effect', voter: vote.member, member })
   rehearsal.play(3000, won.at - 1)
   rehearsal.wait(rehearsal.heartbeatMicros / 8)

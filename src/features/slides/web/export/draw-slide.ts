@@ -1,5 +1,5 @@
 import type { Lang } from '../../../../base/lang.ts'
-import { posAtEndOfInstant } from '../../../../model/position.ts'
+import { posAtEndOfInstant, instantOf, type PlayheadTime } from '../../../../model/position.ts'
 import { getDisabledSafetyRules } from '../../../../model/recording/disabled-rules.ts'
 import { formatDisabledRules } from '../../../../i18n/captions/disabled-rules.ts'
 import { createCatalogTranslator, getTranslator } from '../../../../i18n/translator.ts'
@@ -18,12 +18,12 @@ export const PICTURE_SIZE = { width: 1152, height: 541 }
 const PACING_HORIZON_MICROS = 1_000_000
 
 /** Starts a second session on the page's run, with its own worker. The caller must dispose of it. */
-export function createExportSession(page: Session, at: number, lang: Lang): Session {
+export function createExportSession(page: Session, at: PlayheadTime, lang: Lang): Session {
   const { inside, focus, detail } = page.store.getState().view
   return createSession({
     spawn: () => page.spawnWorker(),
     recording: page.recording(),
-    at: posAtEndOfInstant(Math.floor(at)),
+    at: posAtEndOfInstant(instantOf(at)),
     view: { inside, focus, detail, lang },
     play: false,
     speed: page.clock().speed,
