@@ -7,8 +7,11 @@ import {
   instantOf,
   afterHold,
   type PlayheadTime,
+  atLastPhase,
+  isMidInstant,
 } from '../model/position.ts'
 import type { Recording } from '../model/recording/recording.ts'
+import type { PacingReason } from './speed/target-speed.ts'
 
 /** Simulated seconds per real second, or automatic pacing. */
 export type PlaybackSpeed = 'auto' | number
@@ -19,23 +22,11 @@ export interface PlaybackPace {
   readonly reason: PlaybackPaceReason
 }
 
-export type PlaybackPaceReason =
-  | 'election'
-  | 'rejection'
-  | 'write'
-  | 'truncation'
-  | 'step-down'
-  | 'fault'
-  | 'replay'
-  | 'handover'
-  | 'snapshot'
-  | 'idle'
-  | 'leaderless'
-  | 'after-action'
-  | 'holding'
-  | 'held'
-  | 'fixed'
-  | 'paused'
+/** The reason for the speed. `holding` is a hold at a key event, and `held` a pause while the user reads or points. */
+export type PlaybackPaceReason = PacingReason | 'held' | 'fixed' | 'paused'
+
+/** The range of the factor that the − and + playback controls apply to automatic pacing. */
+const [MIN_TEMPO, MAX_TEMPO] = [0.25, 4]
 
 /** The minimum progress in simulated microseconds per ms of playback, which is far slower than the longest hold. */
 const MIN_PROGRESS = 1e-5
@@ -53,6 +44,25 @@ export class Playhead {
   private pacedBy: readonly PacingSegment[] | null = null
   private pacedFor: Recording | null = null
   private holds: HoldKinds = 'none'
+  private rested: SimMicros | null = null
+  private userTempo = 1
+  /** A temporary factor on the automatic pace, to reach an awaited position sooner. */
+  boost = 1
+
+  /** The combined factor on the automatic pace. */
+  get tempo(): number {
+    return this.userTempo * this.boost
+  }
+
+  /** See `PlayheadClock.restedAt`. */
+  get restedAt(): SimMicros | null {
+    return this.rested
+  }
+
+  /** Sets the user's factor on the automatic pace, clamped to between 0.25 and 4. */
+  setTempo(factor: number): void {
+    this.userTempo = Math.min(MAX_TEMPO, Math.max(MIN_TEMPO, factor))
+  }
 
   micros(): SimMicros {
     return instantOf(this.at)
@@ -77,25 +87,40 @@ export class Playhead {
   jump(pos: Pos): void {
     this.at = pos.at
     this.seq = pos.seq
+    this.rested = null
   }
 
-  /** Advances by `ms` of real time, but not beyond `limit`. */
-  advance(ms: number, speed: PlaybackSpeed, tempo: number, limit: PlayheadTime): void {
+  /** Moves to `at` if the playhead is already at the start of that instant. */
+  seekPhase(at: PlayheadTime): void {
+    if (!isMidInstant(at) || this.at !== instantOf(at)) return
+    this.setTime(at)
+    this.rested = null
+  }
+
+  /** Records that playback is paused here. Has no effect within a hold, which then resumes where it stopped. */
+  rest(): void {
+    if (!isMidInstant(this.at)) this.rested = this.at
+  }
+
+  /** Advances by `ms` of real time, but not beyond `limit`. Skips the hold of an instant at which it has rested. */
+  advance(ms: number, speed: PlaybackSpeed, limit: PlayheadTime): void {
+    if (this.at === this.rested && this.at < limit && this.holds !== 'none')
+      this.setTime(Math.min(atLastPhase(this.at), limit))
     const paced = this.pacing !== null && speed === 'auto'
     const next = paced
-      ? this.pacedTimeAfter(ms * tempo)
-      : this.at + ms * 1000 * (speed === 'auto' ? 0.1 * tempo : speed)
+      ? this.pacedTimeAfter(ms * this.tempo)
+      : this.at + ms * 1000 * (speed === 'auto' ? 0.1 * this.tempo : speed)
     const to = Math.min(next, limit)
     if (to > this.at) this.setTime(to)
   }
 
   /** Returns the current pace. During a hold, its speed is the one at which playback will continue. */
-  pace(speed: PlaybackSpeed, tempo: number): PlaybackPace {
+  pace(speed: PlaybackSpeed): PlaybackPace {
     if (speed !== 'auto') return { speed, reason: 'fixed' }
-    if (this.pacing === null) return { speed: 0.1 * tempo, reason: 'idle' }
+    if (this.pacing === null) return { speed: 0.1 * this.tempo, reason: 'idle' }
     const now = this.pacing.speedAt(this.micros())
     const moving = now.reason === 'holding' ? this.pacing.speedAt(afterHold(this.micros())) : now
-    return { speed: moving.speed * tempo, reason: now.reason }
+    return { speed: moving.speed * this.tempo, reason: now.reason }
   }
 
   /** Updates the automatic pacing from new segments. Cheap if nothing has changed. */

@@ -7,15 +7,12 @@ import { defaultClusterConfig, type ClusterConfig } from '../../src/model/record
 import { parseLabScript } from '../../src/story/script/lab-script.ts'
 import type { SlowMotionEpisode, SlowMotionEpisodeKind } from '../../src/model/frames/episode.ts'
 import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
-import {
-  buildPlaybackPacing,
-  type PacingReason,
-  type PlaybackPacing,
-} from '../../src/playback/speed/pacing.ts'
+import { buildPlaybackPacing, type PlaybackPacing } from '../../src/playback/speed/pacing.ts'
 import { posAtEndOfInstant, type SimMicros } from '../../src/model/position.ts'
 import { RECORDING_VERSION, type Recording } from '../../src/model/recording/recording.ts'
 import type { TraceEvent } from '../../src/model/events/trace.ts'
 import { SeekableRun } from '../../src/worker/seekable-run.ts'
+import type { PacingReason } from '../../src/playback/speed/target-speed.ts'
 
 /**
  * Checks the guarantees of auto speed (docs/pacing.md) on whole runs, using the segments that the worker sends to the

@@ -72,7 +72,7 @@ export function* samplePlayback(
   const segments = run.segmentsFor(opened)
   head.updatePacing(segments, recording, speed === 'auto' ? 'all' : 'none')
   const viewMs = (at: number): number => head.viewMs(at)
-  for (; head.exact() < to; head.advance(stepMs, speed, 1, to)) {
+  for (; head.exact() < to; head.advance(stepMs, speed, to)) {
     state = applyPlayheadPos(state, head.pos())
     const runState = state.run
     const { flights, entries } = runState

@@ -1,6 +1,4 @@
 import type { ClusterConfig } from '../../model/recording/config.ts'
-import { trackLatestPut, type LatestPut } from './bursts.ts'
-import { EventRootCauseIndex } from './cause-roots.ts'
 import { ElectionEpisodeTracker } from './election-tracker.ts'
 import { OMITTED_EPISODE, SlowMotionEpisodeList } from './episode-list.ts'
 import type { SlowMotionEpisode, KeyEvent } from '../../model/frames/episode.ts'
@@ -220,4 +218,67 @@ function flightKind({
   // A batch of entries that were committed without a member catches it up, as a snapshot would.
   const isCatchUp = type === 'MsgApp' && entries > 1 && (index === 0 || index + 1 < commit)
   return type === 'MsgSnap' || isCatchUp ? 'snapshot' : null
+}
+
+/** A put that an input sends at most this long after another one continues a burst. */
+const MAX_BURST_GAP_MICROS: SimMicros = 100_000
+
+/** The latest input, if it is a put. `gap` is the time since the put before it if they form a burst, and otherwise null. */
+type LatestPut = { readonly at: SimMicros; readonly gap: SimMicros | null } | null
+
+/** Returns the latest put after an event. */
+function trackLatestPut(latest: LatestPut, event: TraceEvent): LatestPut {
+  if (event.kind !== 'input') return latest
+  if (event.input.kind !== 'client' || event.input.request.verb !== 'put') return null
+  const gap = event.at - (latest?.at ?? -Infinity)
+  return { at: event.at, gap: gap <= MAX_BURST_GAP_MICROS ? gap : null }
+}
+
+const CHUNK = 4096
+/** The number of chunks kept. An event whose cause is older has that cause as its root. */
+const MAX_CHUNKS = 32
+
+/**
+ * Maps each event to the root of its causal chain. A chain starts at a timer, a client request, a user action or a
+ * process start, and never extends back past one.
+ */
+class EventRootCauseIndex {
+  private readonly chunks: Int32Array[]
+  private length: number
+
+  constructor(from?: EventRootCauseIndex) {
+    this.chunks = from === undefined ? [] : [...from.chunks]
+    this.length = from?.length ?? 0
+    const last = this.chunks.at(-1)
+    if (last !== undefined) this.chunks[this.chunks.length - 1] = last.slice()
+  }
+
+  /** Records an event and returns its root. Events must arrive in ID order, without gaps. */
+  observe(event: TraceEvent): number {
+    const root = event.cause < 0 || beginsChain(event) ? event.id : this.rootOf(event.cause)
+    const offset = event.id % CHUNK
+    if (offset === 0 && this.chunks.push(new Int32Array(CHUNK)) > MAX_CHUNKS) this.chunks.shift()
+    const chunk = this.chunks.at(-1)
+    if (chunk !== undefined) chunk[offset] = root
+    this.length = event.id + 1
+    return root
+  }
+
+  rootOf(id: number): number {
+    const evicted = Math.ceil(this.length / CHUNK) - this.chunks.length
+    return id < this.length ? (this.chunks[Math.floor(id / CHUNK) - evicted]?.[id % CHUNK] ?? id) : id
+  }
+
+  clone(): EventRootCauseIndex {
+    return new EventRootCauseIndex(this)
+  }
+}
+
+function beginsChain(event: TraceEvent): boolean {
+  return (
+    event.kind === 'timer-fired' ||
+    event.kind === 'client-sent' ||
+    event.kind === 'input' ||
+    event.kind === 'started'
+  )
 }

@@ -3,7 +3,7 @@ import type { CaptionPriority } from '../../model/events/event-spec.ts'
 import type { TraceEvent, TraceEventKind, TraceEventOf } from '../../model/events/trace.ts'
 import type { Name } from '../../model/input/input.ts'
 import type { OpenedMember } from '../../model/frames/storage.ts'
-import { RepeatLimit } from './repeat-limit.ts'
+import { RepeatLimit } from './episode-list.ts'
 import { adaptHoldToCloseUp, StorageKeyEventTracker } from './storage-key-events.ts'
 import type { KeyEvent } from '../../model/frames/episode.ts'
 

@@ -1,7 +1,7 @@
 import { type SimMicros, afterHold } from '../../model/position.ts'
 import type { KeyEvent } from '../../model/frames/episode.ts'
 import { groupByInstant } from '../episodes/key-events.ts'
-import { speedIn, type SpeedCurveSegment } from './pace-slew.ts'
+import { speedIn, type SpeedCurveSegment } from './speed-curve.ts'
 
 /** A pause of `ms` of playback time, during which the playhead crosses the single microsecond that starts at `at`. */
 export interface PlaybackHold {

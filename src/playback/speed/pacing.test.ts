@@ -1,13 +1,9 @@
 import { expect, test } from 'vitest'
 
 import { defaultClusterConfig } from '../../model/recording/config.ts'
-import type {
-  SlowMotionEpisode,
-  SlowMotionEpisodeKind,
-  PacingSegment,
-} from '../../model/frames/episode.ts'
+import type { SlowMotionEpisode, SlowMotionEpisodeKind, PacingSegment } from '../../model/frames/episode.ts'
 import { buildPlaybackPacing, type PlaybackPacing } from './pacing.ts'
-import { PLAYBACK_SPEED_SLEW_LIMIT } from './pace-slew.ts'
+import { PLAYBACK_SPEED_SLEW_LIMIT } from './speed-curve.ts'
 import { posAtEndOfInstant, START_POS, type SimMicros } from '../../model/position.ts'
 import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
 

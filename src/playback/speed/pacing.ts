@@ -1,21 +1,18 @@
 import { assert } from '../../base/assert.ts'
 import { isRemoteTraffic } from '../../model/input/remote-traffic.ts'
-import { speedUpBursts } from '../episodes/bursts.ts'
 import type { PacingSegment } from '../../model/frames/episode.ts'
 import { insertHolds, planHolds } from './holds.ts'
-import { exp, ln } from './ln-exp.ts'
 import {
   truncateSpeedCurve,
   smoothPlaybackSpeeds,
-  slope,
+  playbackMsIn,
+  simTimeIn,
   speedIn,
   type SpeedCurveSegment,
-} from './pace-slew.ts'
-import { targetPlaybackSpeeds, type PacingReason, type EpisodeOrdinalsByTraceId } from './pace-target.ts'
+} from './speed-curve.ts'
+import { targetPlaybackSpeeds, type PacingReason, type EpisodeOrdinalsByTraceId } from './target-speed.ts'
 import type { SimMicros, PlayheadTime } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
-
-export type { PacingReason } from './pace-target.ts'
 
 /**
  * The automatic playback speed (docs/pacing.md): a strictly increasing, invertible mapping between simulated time and
@@ -103,6 +100,16 @@ function allPieces(
   return pieces.length > 0 ? pieces : [{ t0: 0, t1: Infinity, s0: 0.5, s1: 0.5, reason: 'leaderless' }]
 }
 
+/** Gives each write that continues a burst 0.35 s of playback until the next one is due. Smoothing adds about 0.15 s. */
+function speedUpBursts(segment: PacingSegment): PacingSegment {
+  const episodes = segment.episodes.map((episode) =>
+    episode.burstGap === undefined || episode.burstGap === 0
+      ? episode
+      : { ...episode, end: episode.start + episode.burstGap, budget: 350_000 },
+  )
+  return { ...segment, episodes }
+}
+
 function lastAction(recording: Recording, at: SimMicros): SimMicros | null {
   let last: SimMicros | null = null
   for (const { pos, input } of recording.inputs) {
@@ -121,20 +128,6 @@ function cumulate(pieces: readonly SpeedCurveSegment[]): readonly number[] {
     if (piece.t1 < Infinity) sum += playbackMsIn(piece, piece.t1)
   }
   return starts
-}
-
-/** Returns the playback time in ms from the start of a piece to `at`: the integral of dt / speed. */
-function playbackMsIn(piece: SpeedCurveSegment, at: PlayheadTime): number {
-  const micros = at - piece.t0
-  if (piece.s0 === piece.s1) return micros / piece.s0 / 1000
-  return ln(speedIn(piece, at) / piece.s0) / slope(piece) / 1000
-}
-
-/** Returns the simulated time reached after `ms` of playback within a piece. */
-function simTimeIn(piece: SpeedCurveSegment, ms: number): PlayheadTime {
-  if (piece.s0 === piece.s1) return piece.t0 + ms * 1000 * piece.s0
-  const m = slope(piece)
-  return Math.min(piece.t1, piece.t0 + (piece.s0 * exp(ms * 1000 * m) - piece.s0) / m)
 }
 
 /** Returns the index of the last of `count` ascending keys that is at most `wanted`, or 0 if there is none. */

@@ -5,12 +5,13 @@ import { ok } from '../../base/result.ts'
 import { WorkerClient } from './worker-client.ts'
 import type { PanelQuery, PanelResponseOf } from '../../model/panels/panel.ts'
 import { computeLinkFingerprint } from '../../model/recording/link-fingerprint.ts'
-import { posAtEndOfInstant, type Pos, type SimMicros } from '../../model/position.ts'
+import type { Pos } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import type { AppState } from './store/app-state.ts'
 import { createInitialAppState } from './store/initial-state.ts'
 import { formatMomentUrlHash, formatStoryUrlHash } from './store/share-state.ts'
-import { FramePlayer, type MainRunPlayhead } from './playback/frame-player.ts'
+import { FramePlayer } from './playback/frame-player.ts'
+import { SideFramePlayer } from './playback/side-frame-player.ts'
 import { uiModesMachine, selectPlaybackMode } from './machines/modes.ts'
 import { NoticePublisher } from './notice-board.ts'
 import { createPlannedActionMethods, createPlanRequester } from './planned-actions.ts'
@@ -42,26 +43,14 @@ export function createSession(options: SessionOptions): Session {
     onFrames: (batch) => frames.receiveFrames(batch),
     onCrash: halt,
   })
-  const frames = new FramePlayer(
-    store,
-    modes,
-    client,
-    (why) => {
-      // The end of a recorded session needs no explanation.
-      const isExpected = why === 'run-ends' && isStoryRecorded(story.getSnapshot())
-      // A story's last step may be there, and the step player stops by itself.
-      if (isExpected && isStoryNarrating(story.getSnapshot())) return
-      modes.send({ type: 'PAUSE' })
-      if (!isExpected) notices.showError({ why })
-    },
-    mainSession === undefined ? null : playheadSourceOf(mainSession),
-    catchUp,
-  )
+  const frames: FramePlayer =
+    mainSession === undefined
+      ? new FramePlayer(store, modes, client, stopAtRunEnd)
+      : new SideFramePlayer(store, client, mainSession, (pos) => run.seek({ kind: 'pos', pos }))
   const notices = new NoticePublisher(store)
   const run = new WorkerRunManager(client, options.spawn, store, modes, notices, isLive)
   const recording = (): Recording => store.getState().run.recording ?? options.recording
 
-  let isSeeking = false
   let mode = selectPlaybackMode(modes.getSnapshot())
   const modesSubscription = modes.subscribe((now) => {
     const before = mode
@@ -215,11 +204,13 @@ export function createSession(options: SessionOptions): Session {
     })
   }
 
-  /** Seeks this run when the main run has moved beyond the frames loaded for this one. */
-  function catchUp(at: SimMicros): void {
-    if (isSeeking || store.getState().status.kind !== 'ready') return
-    isSeeking = true
-    void run.seek({ kind: 'pos', pos: posAtEndOfInstant(at) }).finally(() => (isSeeking = false))
+  function stopAtRunEnd(why: 'run-ends' | 'memory-full'): void {
+    // The end of a recorded session needs no explanation.
+    const isExpected = why === 'run-ends' && isStoryRecorded(story.getSnapshot())
+    // A story's last step may be there, and the step player stops by itself.
+    if (isExpected && isStoryNarrating(story.getSnapshot())) return
+    modes.send({ type: 'PAUSE' })
+    if (!isExpected) notices.showError({ why })
   }
 
   function halt(crash: WorkerCrash): void {
@@ -229,18 +220,3 @@ export function createSession(options: SessionOptions): Session {
     if (mainSession === undefined) modes.send({ type: 'HALT' })
   }
 }
-
-function playheadSourceOf(beside: Session): MainRunPlayhead {
-  return {
-    clock: () => beside.clock(),
-    viewMs: (at) => beside.viewMs(at),
-    atViewMs: (ms) => beside.atViewMs(ms),
-    // While the main run is paused, assume the idle speed.
-    speed: () => {
-      const { speed, reason } = beside.store.getState().playback.pace
-      return reason === 'holding' ? 0 : speed || IDLE_SPEED
-    },
-  }
-}
-
-const IDLE_SPEED = 0.1

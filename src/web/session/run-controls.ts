@@ -4,16 +4,16 @@ import { ok, err, type Result } from '../../base/result.ts'
 import type { World } from '../../model/frames/world.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { KeyRequest } from '../../model/input/client-request.ts'
-import type { Pos } from '../../model/position.ts'
+import { type Pos, comparePos } from '../../model/position.ts'
 import type { Input } from '../../model/input/input.ts'
 import { formatUserError } from '../../model/recording/user-error-text.ts'
 import type { UserError } from '../../model/recording/user-error.ts'
 import type { AppState, ClientFormFields } from './store/app-state.ts'
 import type { FramePlayer } from './playback/frame-player.ts'
-import type { UiModesActor } from './machines/modes.ts'
+import { type UiModesActor, selectPlaybackMode } from './machines/modes.ts'
 import type { NoticePublisher } from './notice-board.ts'
-import { playUntil } from './playback/play-to.ts'
 import type { LoadRecordingOptions, WorkerRunManager } from './run-client.ts'
+import { keepAwake } from './sleep.ts'
 
 /** Session methods that change the current run. Errors are reported as a `notice` in the store. */
 export interface RunMutationMethods {
@@ -95,6 +95,44 @@ export function createRunMutationMethods(
     },
     load: (next, at, options) => run.load(next, at, options),
   }
+}
+
+/**
+ * Plays until the playhead reaches `end`, then pauses again if playback was paused before. Resolves to false if the run
+ * changes, the playhead moves back or `signal` aborts first.
+ */
+function playUntil(
+  store: StoreApi<AppState>,
+  modes: UiModesActor,
+  getPos: () => Pos,
+  end: Pos,
+  signal?: AbortSignal,
+): Promise<boolean> {
+  const allowSleep = keepAwake()
+  const { epoch } = store.getState().run
+  const wasPaused = selectPlaybackMode(modes.getSnapshot()) !== 'playing'
+  let last = getPos()
+  if (wasPaused) modes.send({ type: 'PLAY' })
+  return new Promise((resolve) => {
+    const check = (): void => {
+      const now = getPos()
+      const isInterrupted =
+        signal?.aborted === true || store.getState().run.epoch !== epoch || comparePos(now, last) < 0
+      last = now
+      if (!isInterrupted && comparePos(now, end) < 0) return
+      stop()
+      if (!isInterrupted && wasPaused) modes.send({ type: 'PAUSE' })
+      allowSleep()
+      resolve(!isInterrupted)
+    }
+    const unsubscribe = store.subscribe(check)
+    const stop = (): void => {
+      unsubscribe()
+      signal?.removeEventListener('abort', check)
+    }
+    signal?.addEventListener('abort', check)
+    check()
+  })
 }
 
 /**

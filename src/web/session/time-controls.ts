@@ -15,7 +15,6 @@ import type { FramePlayer } from './playback/frame-player.ts'
 import type { UiModesActor } from './machines/modes.ts'
 import type { WorkerRunManager } from './run-client.ts'
 import type { StepActor } from './player/step-machine.ts'
-import { ScrubSeekQueue } from './playback/scrubber.ts'
 
 /** Session methods that move or read the playhead. */
 export interface PlayheadMethods {
@@ -135,5 +134,39 @@ export function createPlayheadMethods(
       frames.seekPhase(to)
     },
     scrubEnd: () => modes.send({ type: 'SCRUB_END' }),
+  }
+}
+
+/**
+ * Serializes seeks while the user drags the playhead beyond the loaded frames: one request at a time, always for the
+ * latest position.
+ */
+export class ScrubSeekQueue {
+  private target: PlayheadTime | null = null
+  private isSeeking = false
+  private readonly seek: (at: PlayheadTime) => Promise<unknown>
+
+  constructor(seek: (at: PlayheadTime) => Promise<unknown>) {
+    this.seek = seek
+  }
+
+  seekTo(at: PlayheadTime): void {
+    this.target = at
+    if (!this.isSeeking) void this.drain()
+  }
+
+  /** Discards the queued position, when the latest one needs no request. */
+  cancelQueued(): void {
+    this.target = null
+  }
+
+  private async drain(): Promise<void> {
+    this.isSeeking = true
+    while (this.target !== null) {
+      const at = this.target
+      this.target = null
+      await this.seek(at)
+    }
+    this.isSeeking = false
   }
 }

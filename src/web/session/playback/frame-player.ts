@@ -7,40 +7,28 @@ import {
   END_OF_INSTANT_SEQ,
   type Pos,
   type SimMicros,
-  instantOf,
   isMidInstant,
-  atLastPhase,
   afterHold,
   type PlayheadTime,
 } from '../../../model/position.ts'
 import { getStepPredicate, type PlaybackStepUnit } from '../../../model/events/event-display.ts'
-import type { AppState } from '../store/app-state.ts'
+import type { AppState, PlaybackFrame } from '../store/app-state.ts'
 import { appendSimFrames, applyRunReset, applyPlayheadPos } from '../store/reducers.ts'
-import { findNewViolationFrame, findStepInFrames } from './frame-search.ts'
-import { SimulationLookAhead } from './look-ahead.ts'
 import { isPlayheadAdvancing, selectPlaybackMode, type UiModesActor } from '../machines/modes.ts'
-import { PlaybackSpeedReporter } from './pace-reporter.ts'
 import {
   Playhead,
   type HoldKinds,
   type PlaybackSpeed,
   type PlayheadClock,
+  type PlaybackPace,
 } from '../../../playback/playhead.ts'
+import { findStepInFrames, SimulationLookAhead } from '../../../playback/loaded-frames.ts'
 
 /**
  * Cap in milliseconds on the time between two animation frames, so that playback does not jump after the tab has slept.
  */
 const MAX_FRAME_MS = 500
 const PACE_EVERY_MS = 200
-
-/** The playhead of the main run, which a side-by-side run follows in simulated time. */
-export interface MainRunPlayhead {
-  clock(): PlayheadClock
-  viewMs(at: PlayheadTime): number
-  atViewMs(ms: number): PlayheadTime
-  /** Returns the speed in simulated seconds per real second. */
-  speed(): number
-}
 
 /** The limits within which the step player lets the playhead move. */
 export interface PlaybackDirection {
@@ -50,36 +38,28 @@ export interface PlaybackDirection {
   readonly holds: 'all' | 'motion' | 'inside'
 }
 
-/** If the main playhead is further than this beyond the simulated time, seek instead of playing to catch up. */
-const MAX_CATCH_UP_MICROS = 2_000_000
-
 /**
  * Moves the playhead through the loaded frames, publishes the current moment and keeps the worker simulating ahead.
- * Positions outside those frames are requested through `WorkerRunManager`.
+ * It connects src/playback to the store, the modes and the worker. Positions outside those frames are requested through
+ * `WorkerRunManager`.
  */
 export class FramePlayer {
-  private readonly head = new Playhead()
+  protected readonly head = new Playhead()
   private readonly ahead: SimulationLookAhead
-  private readonly pacing: PlaybackSpeedReporter
   private lastFrameMs: number | null = null
   private lastPaceMs = -Infinity
   private direction: PlaybackDirection | null = null
   private readonly moveListeners = new Set<() => void>()
-  private restedAt: SimMicros | null = null
   private memoryFullAt: SimMicros | null = null
 
   constructor(
-    private readonly store: StoreApi<AppState>,
+    protected readonly store: StoreApi<AppState>,
     private readonly modes: UiModesActor,
     client: WorkerClient,
     /** Called when the playhead reaches the maximum run length, or the time at which the run's memory is full. */
     private readonly onRunEnd: (why: 'run-ends' | 'memory-full') => void,
-    private readonly mainPlayhead: MainRunPlayhead | null = null,
-    /** Called when the main playhead is outside the frames loaded for this run. */
-    private readonly onOutOfRange: (at: SimMicros) => void = () => undefined,
   ) {
-    this.ahead = new SimulationLookAhead(client)
-    this.pacing = new PlaybackSpeedReporter(this.head, store, modes)
+    this.ahead = new SimulationLookAhead((request) => client.watch(request))
   }
 
   /** Returns the playhead's simulated time, which may be between two steps. */
@@ -93,37 +73,23 @@ export class FramePlayer {
   }
 
   clock(): PlayheadClock {
-    const { playback, run } = this.store.getState()
-    if (this.mainPlayhead !== null) {
-      const { isAdvancing, restedAt } = this.mainPlayhead.clock()
-      const speed = this.mainPlayhead.speed()
-      return {
-        at: this.head.exact(),
-        isAdvancing,
-        speed,
-        tempo: 1,
-        limit: run.simulatedTo,
-        holds: 'none',
-        restedAt,
-      }
-    }
     return {
       at: this.head.exact(),
-      isAdvancing: this.moves(),
-      speed: playback.speed,
-      tempo: this.pacing.tempo,
+      isAdvancing: this.isAdvancing(),
+      speed: this.store.getState().playback.speed,
+      tempo: this.head.tempo,
       limit: this.limit(),
       holds: this.holds(),
-      restedAt: this.restedAt,
+      restedAt: this.head.restedAt,
     }
   }
 
   viewMs(at: PlayheadTime): number {
-    return (this.mainPlayhead ?? this.head).viewMs(at)
+    return this.head.viewMs(at)
   }
 
   atViewMs(ms: number): PlayheadTime {
-    return (this.mainPlayhead ?? this.head).atViewMs(ms)
+    return this.head.atViewMs(ms)
   }
 
   /** Handles an animation frame, advancing the playhead by the elapsed real time if playing. */
@@ -133,21 +99,13 @@ export class FramePlayer {
     const { playback, run } = this.store.getState()
     if (run.recording === null || selectPlaybackMode(this.modes.getSnapshot()) === 'halted') return
     this.updatePacing()
-    if (this.mainPlayhead !== null) this.follow(this.mainPlayhead.clock().at, run.simulatedTo)
-    else if (this.moves()) {
-      if (this.head.exact() === this.restedAt && this.restedAt < this.limit() && this.holds() !== 'none')
-        this.head.setTime(Math.min(atLastPhase(this.restedAt), this.limit()))
-      this.head.advance(ms, playback.speed, this.pacing.tempo, this.limit())
-      this.publishMoment()
-      if (this.head.micros() >= run.maxMicros) this.onRunEnd('run-ends')
-      else if (this.head.micros() >= (this.memoryFullAt ?? Infinity)) this.onRunEnd('memory-full')
-    }
+    this.advance(ms)
     for (const listener of this.moveListeners) listener()
     this.keepAhead()
-    const isHolding = this.pacing.runningPace().reason === 'holding'
+    const isHolding = this.runningPace().reason === 'holding'
     if (nowMs - this.lastPaceMs >= PACE_EVERY_MS || isHolding !== (playback.pace.reason === 'holding')) {
       this.lastPaceMs = nowMs
-      this.pacing.publish()
+      this.publishPace()
     }
   }
 
@@ -155,11 +113,12 @@ export class FramePlayer {
     this.store.setState(({ playback }) => ({ playback: { ...playback, speed } }))
     this.updatePacing()
     this.keepAhead()
-    this.pacing.publish()
+    this.publishPace()
   }
 
   setTempo(factor: number): void {
-    this.pacing.setTempo(factor)
+    this.head.setTempo(factor)
+    this.publishPace()
   }
 
   /** Makes further frames batch at least `grain` simulated microseconds each, at any speed. */
@@ -169,7 +128,8 @@ export class FramePlayer {
 
   /** Multiplies the playback speed by a temporary factor, to reach an awaited position sooner. Pass 1 to reset. */
   setSpeedBoost(factor: number): void {
-    this.pacing.setBoost(factor)
+    this.head.boost = factor
+    this.publishPace()
   }
 
   /** Puts the playhead under the step player's control, or with null releases it. It then ignores invariant violations. */
@@ -191,16 +151,14 @@ export class FramePlayer {
 
   /** Moves to `at` if the playhead is already at the start of that instant. */
   seekPhase(at: PlayheadTime): void {
-    if (!isMidInstant(at) || this.head.exact() !== instantOf(at)) return
-    this.head.setTime(at)
-    this.restedAt = null
+    this.head.seekPhase(at)
   }
 
   /** Publishes the played extent and the pace after a mode change. */
   handleModeChange(): void {
-    this.restedAt = this.restingInstant() ?? this.restedAt
+    if (!this.isPlaying()) this.head.rest()
     this.publishPosition()
-    this.pacing.publish()
+    this.publishPace()
   }
 
   /** Returns whether the loaded frames batch several simulation steps each. */
@@ -221,7 +179,7 @@ export class FramePlayer {
 
   /** Returns the position for a user action. During a hold, that is the next microsecond, so that the hold does not start over. */
   actionPos(): Pos {
-    const isHolding = isMidInstant(this.head.exact()) && this.pacing.runningPace().reason === 'holding'
+    const isHolding = isMidInstant(this.head.exact()) && this.runningPace().reason === 'holding'
     return isHolding ? { at: afterHold(this.head.micros()), seq: END_OF_INSTANT_SEQ } : this.currentPos()
   }
 
@@ -259,13 +217,33 @@ export class FramePlayer {
     this.store.setState((state) => applyRunReset(state, reset))
     for (const listener of this.moveListeners) listener()
     this.keepAhead()
-    this.pacing.publish()
+    this.publishPace()
   }
 
   receiveFrames(report: SimFrameBatch): void {
     this.memoryFullAt = report.memoryFullAt
     this.store.setState((state) => appendSimFrames(state, report))
     this.updatePacing()
+  }
+
+  /** Moves the playhead on by `ms` of real time, if playback is running. */
+  protected advance(ms: number): void {
+    if (!this.isAdvancing()) return
+    const { playback, run } = this.store.getState()
+    this.head.advance(ms, playback.speed, this.limit())
+    this.publishMoment()
+    if (this.head.micros() >= run.maxMicros) this.onRunEnd('run-ends')
+    else if (this.head.micros() >= (this.memoryFullAt ?? Infinity)) this.onRunEnd('memory-full')
+  }
+
+  /** Returns the speed that the worker has to keep up with, in simulated seconds per real second. */
+  protected speed(): number {
+    return this.runningPace().speed
+  }
+
+  /** Returns the pace that playback has while it is running. */
+  private runningPace(): PlaybackPace {
+    return this.head.pace(this.store.getState().playback.speed)
   }
 
   private updatePacing(): void {
@@ -287,27 +265,15 @@ export class FramePlayer {
 
   private jumpHead(to: Pos): void {
     this.head.jump(to)
-    this.restedAt = this.restingInstant()
+    if (!this.isPlaying()) this.head.rest()
   }
 
-  /** Returns the playhead's time if it is paused with zero phase, or else null. */
-  private restingInstant(): SimMicros | null {
-    const at = this.head.exact()
-    return !isMidInstant(at) && selectPlaybackMode(this.modes.getSnapshot()) !== 'playing' ? at : null
+  private isPlaying(): boolean {
+    return selectPlaybackMode(this.modes.getSnapshot()) === 'playing'
   }
 
-  /** Moves to the main run's playhead, as far as this run has been simulated. */
-  private follow(to: number, limit: SimMicros): void {
-    const current = this.head.exact()
-    if (to >= current && to <= limit + MAX_CATCH_UP_MICROS) {
-      const next = Math.min(to, limit)
-      if (next <= current) return
-      this.head.setTime(next)
-      this.publishMoment()
-    } else if (!this.jump({ at: instantOf(to), seq: END_OF_INSTANT_SEQ })) this.onOutOfRange(instantOf(to))
-  }
-
-  private moves(): boolean {
+  /** Returns whether playback is running, and not held by the user. */
+  private isAdvancing(): boolean {
     return isPlayheadAdvancing(this.modes.getSnapshot())
   }
 
@@ -316,11 +282,11 @@ export class FramePlayer {
     this.jumpHead(to)
     this.store.setState((state) => applyPlayheadPos(state, to))
     this.keepAhead()
-    this.pacing.publish()
+    this.publishPace()
   }
 
   /** Publishes the moment that the playhead has reached, pausing at any invariant violation on the way. */
-  private publishMoment(): void {
+  protected publishMoment(): void {
     const before = this.store.getState()
     const after = applyPlayheadPos(before, this.head.pos())
     // Between two steps, only `publishPosition` updates the store.
@@ -340,9 +306,34 @@ export class FramePlayer {
     this.store.setState((state) => applyPlayheadPos(state, this.head.pos()))
   }
 
+  /** Publishes the speed and the reason for it, if they have changed. */
+  private publishPace(): void {
+    const { playback } = this.store.getState()
+    const pace = this.displayedPace()
+    if (pace.reason !== playback.pace.reason || pace.speed !== playback.pace.speed)
+      this.store.setState({ playback: { ...playback, pace } })
+  }
+
+  private displayedPace(): PlaybackPace {
+    const pace = this.runningPace()
+    if (!this.isPlaying()) return { speed: pace.speed, reason: 'paused' }
+    if (this.modes.getSnapshot().hasTag('held')) return { speed: 0, reason: 'held' }
+    return pace.reason === 'holding' ? { speed: 0, reason: 'holding' } : pace
+  }
+
   private keepAhead(): void {
     const { run, status } = this.store.getState()
     if (status.kind === 'ready' && run.recording !== null)
-      this.ahead.ensureAhead(this.head.pos(), this.mainPlayhead?.speed() ?? this.pacing.runningPace().speed)
+      this.ahead.ensureAhead(this.head.pos(), this.speed())
   }
+}
+
+/**
+ * Returns the frame of the run's first invariant violation if it occurred between two states, so that playback can
+ * pause there.
+ */
+function findNewViolationFrame(before: AppState, after: AppState): PlaybackFrame | null {
+  if (before.moment === null || before.moment.world.violations.length > 0) return null
+  if (after.moment === null || after.moment.world.violations.length === 0) return null
+  return before.run.frames.find((frame) => frame.world.violations.length > 0) ?? null
 }

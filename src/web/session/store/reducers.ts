@@ -8,6 +8,7 @@ import { LogEntryStore } from './entry-store.ts'
 import { findRecordingDivergence } from '../../../model/recording/recording-divergence.ts'
 import { patchWorld } from './patch-world.ts'
 import type { AppState, DisplayedMoment, RunState, AppSelection, PlaybackFrame } from './app-state.ts'
+import { frameIndexAt } from '../../../playback/loaded-frames.ts'
 
 /** Maximum number of event log entries that a moment carries. */
 const MAX_MOMENT_EVENTS = 500
@@ -129,18 +130,6 @@ export function applyPlayheadPos(state: AppState, pos: Pos): AppState {
 
 function momentOf(frame: PlaybackFrame, events: DisplayedMoment['events']): DisplayedMoment {
   return { pos: frame.pos, hash: frame.hash, eventCount: frame.eventCount ?? 0, world: frame.world, events }
-}
-
-/** Returns the index of the last frame at or before `pos`, or -1 if there is none. */
-export function frameIndexAt(frames: readonly PlaybackFrame[], pos: Pos): number {
-  let low = 0
-  let high = frames.length
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if (comparePos((frames[middle] as PlaybackFrame).pos, pos) <= 0) low = middle + 1
-    else high = middle
-  }
-  return low - 1
 }
 
 /**

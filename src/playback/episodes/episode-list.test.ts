@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { RepeatLimit } from './repeat-limit.ts'
+import { RepeatLimit } from './episode-list.ts'
 
 const countAdmitted = (limit: RepeatLimit, kind: string): number =>
   Array.from({ length: 1000 }).filter(() => limit.admit(kind)).length

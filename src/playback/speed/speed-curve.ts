@@ -1,6 +1,10 @@
-import { LN10 } from './ln-exp.ts'
-import type { PacingReason, ConstantSpeedInterval } from './pace-target.ts'
-import type { SimMicros } from '../../model/position.ts'
+import type { PacingReason, ConstantSpeedInterval } from './target-speed.ts'
+import type { SimMicros, PlayheadTime } from '../../model/position.ts'
+import { assert } from '../../base/assert.ts'
+
+export const LN2 = 0.6931471805599453
+export const LN10 = 2.302585092994046
+const SQRT2 = 1.4142135623730951
 
 /**
  * The slew rate limit: playback speed changes by at most a factor of 10 per 0.3 s of playback time.
@@ -51,8 +55,22 @@ export function speedIn(piece: SpeedCurveSegment, at: SimMicros): number {
 }
 
 /** Returns the change in speed per simulated microsecond. */
-export function slope(piece: SpeedCurveSegment): number {
+function slope(piece: SpeedCurveSegment): number {
   return (piece.s1 - piece.s0) / (piece.t1 - piece.t0)
+}
+
+/** Returns the playback time in ms from the start of a piece to `at`: the integral of dt / speed. */
+export function playbackMsIn(piece: SpeedCurveSegment, at: PlayheadTime): number {
+  const micros = at - piece.t0
+  if (piece.s0 === piece.s1) return micros / piece.s0 / 1000
+  return ln(speedIn(piece, at) / piece.s0) / slope(piece) / 1000
+}
+
+/** Returns the simulated time reached after `ms` of playback within a piece. */
+export function simTimeIn(piece: SpeedCurveSegment, ms: number): PlayheadTime {
+  if (piece.s0 === piece.s1) return piece.t0 + ms * 1000 * piece.s0
+  const m = slope(piece)
+  return Math.min(piece.t1, piece.t0 + (piece.s0 * exp(ms * 1000 * m) - piece.s0) / m)
 }
 
 function limitRises(plateaus: readonly ConstantSpeedInterval[], anchor: number | null): SpeedCurveSegment[] {
@@ -99,4 +117,33 @@ function fallInto(piece: SpeedCurveSegment, next: SpeedCurveSegment): readonly S
   const peak = rises ? s0 + (at - t0) * PLAYBACK_SPEED_SLEW_LIMIT : s0
   const fall = { t0: at, t1, s0: peak, s1: floor, reason: next.reason }
   return at > t0 ? [fall, { ...piece, t1: at, s1: peak }] : [fall]
+}
+
+// `ln` and `exp` use only +, −, × and ÷, which all JavaScript engines round identically, so that a link shows the same
+// timeline everywhere. They are accurate to a few ULPs.
+
+/** Returns the natural logarithm of a finite x > 0, by writing x = m · 2^e and using the artanh series for m. */
+export function ln(x: number): number {
+  assert(x > 0 && x < Infinity, 'ln takes a finite number above 0')
+  let m = x
+  let e = 0
+  for (; m > SQRT2; m /= 2) e++
+  for (; m < SQRT2 / 2; m *= 2) e--
+  const z = (m - 1) / (m + 1)
+  const z2 = z * z
+  let sum = 0
+  for (let k = 21; k >= 1; k -= 2) sum = 1 / k + z2 * sum
+  return e * LN2 + 2 * z * sum
+}
+
+/** Returns e^y for |y| ≤ 700, by writing y = k · ln 2 + r and using the power series for r. */
+export function exp(y: number): number {
+  assert(y >= -700 && y <= 700, 'exp takes a number from -700 to 700')
+  const k = Math.round(y / LN2)
+  const r = y - k * LN2
+  let sum = 1
+  for (let n = 16; n >= 1; n--) sum = 1 + (r / n) * sum
+  let power = 1
+  for (let i = 0; i < Math.abs(k); i++) power *= 2
+  return k < 0 ? sum / power : sum * power
 }

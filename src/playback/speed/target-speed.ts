@@ -1,8 +1,4 @@
-import type {
-  SlowMotionEpisode,
-  SlowMotionEpisodeKind,
-  PacingSegment,
-} from '../../model/frames/episode.ts'
+import type { SlowMotionEpisode, SlowMotionEpisodeKind, PacingSegment } from '../../model/frames/episode.ts'
 import type { SimMicros } from '../../model/position.ts'
 
 /** The reason for the current automatic playback speed. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { exp, ln, LN10, LN2 } from './ln-exp.ts'
+import { exp, ln, LN10, LN2 } from './speed-curve.ts'
 
 test('ln and exp agree with Math.log and Math.exp to within a few ULPs', () => {
   for (const x of [1e-9, 1 / 2000, 0.1, 0.5, 0.99, 1, 1.01, 1.4142, 2, 10, 12345.678]) {

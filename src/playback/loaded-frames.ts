@@ -1,0 +1,90 @@
+/** The frames that the worker has sent around the playhead: how far ahead they reach, and how to find a position in them. */
+import type { TraceEvent } from '../model/events/trace.ts'
+import { comparePos, type Pos, type SimMicros } from '../model/position.ts'
+
+const SECOND = 1_000_000
+/** Maximum speed, in simulated seconds per real second, at which the worker sends every step. */
+const MAX_UNBATCHED_SPEED = 2
+const MAX_AUTO_SPEED = 0.5
+/** A long caption is shown only if it is known to stay true for about this many real seconds. */
+const READING_SECONDS = 7
+
+/**
+ * Keeps the worker simulating ahead of the playhead by at least max(1 simulated second, 0.3 s × speed). Each request
+ * asks for 1.5 times that. At the speeds of automatic pacing, it also covers the time to read a caption.
+ */
+export class SimulationLookAhead {
+  private requestedTo: SimMicros = 0
+  /** Whether the frames since the last reset batch several steps each. */
+  coarse = false
+  minGrain: SimMicros = 0
+
+  /** @param request Asks the worker to simulate up to `until`, in frames of at least `grain`. */
+  constructor(
+    private readonly request: (ahead: { playhead: Pos; until: SimMicros; grain: SimMicros }) => void,
+  ) {}
+
+  /** Resets the look-ahead for a reset that starts at `pos`. */
+  restart(pos: Pos, coarse: boolean): void {
+    this.requestedTo = pos.at
+    this.coarse = coarse
+  }
+
+  ensureAhead(playhead: Pos, speed: number): void {
+    const ahead = Math.max(SECOND, (speed <= MAX_AUTO_SPEED ? READING_SECONDS : 0.3) * SECOND * speed)
+    if (this.requestedTo >= playhead.at + ahead) return
+    const grain = Math.max(this.minGrain, frameBatchMicros(speed))
+    if (grain > 0) this.coarse = true
+    this.requestedTo = playhead.at + Math.round(1.5 * ahead)
+    this.request({ playhead, until: this.requestedTo, grain })
+  }
+}
+
+/**
+ * Returns the simulated microseconds that one frame may batch: none at low speeds, otherwise half an animation frame's
+ * worth.
+ */
+function frameBatchMicros(speed: number): SimMicros {
+  return speed <= MAX_UNBATCHED_SPEED ? 0 : Math.round(speed * 8000)
+}
+
+/** The part of a frame that a search reads. Frames are ordered by position. */
+interface Frame {
+  readonly pos: Pos
+  readonly events: readonly TraceEvent[]
+}
+
+/** Returns the index of the last frame at or before `pos`, or -1 if there is none. */
+export function frameIndexAt(frames: readonly Frame[], pos: Pos): number {
+  let low = 0
+  let high = frames.length
+  while (low < high) {
+    const middle = (low + high) >> 1
+    if (comparePos((frames[middle] as Frame).pos, pos) <= 0) low = middle + 1
+    else high = middle
+  }
+  return low - 1
+}
+
+/**
+ * Returns the position of the `n`th step from `pos` (backward if negative) with an event that `counts`, or null if that is outside the
+ * loaded frames.
+ */
+export function findStepInFrames(
+  frames: readonly Frame[],
+  pos: Pos,
+  n: number,
+  counts: (event: TraceEvent) => boolean,
+): Pos | null {
+  const direction = Math.sign(n)
+  let left = Math.abs(n)
+  let index = frameIndexAt(frames, pos)
+  if (left === 0) return pos
+  // When going back from between two steps, the step just passed counts as the first.
+  if (direction < 0 && comparePos(frames[index]?.pos ?? pos, pos) < 0) index++
+  for (index += direction; index > 0 && index < frames.length; index += direction) {
+    const frame = frames[index] as Frame
+    if (frame.events.some(counts) && --left === 0) return frame.pos
+  }
+  return null
+}
