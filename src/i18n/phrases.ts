@@ -1,4 +1,4 @@
-import type { EntrySummary } from '../model/events/trace.ts'
+import type { EntrySummary } from '../model/events/entry-summary.ts'
 import { USER_CLIENT_NAME } from '../model/input/client-name.ts'
 import type { TermAndIndex } from '../model/raft-state.ts'
 import { labelObjectPut } from '../model/stored-objects.ts'

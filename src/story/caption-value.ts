@@ -1,6 +1,6 @@
 import { formatSeconds } from '../base/format-seconds.ts'
 import type { TermAndIndex } from '../model/raft-state.ts'
-import type { Name } from '../model/input/input.ts'
+import type { Name } from '../model/name.ts'
 import type { SimMicros } from '../model/position.ts'
 
 /** A value from a run that fills a caption's placeholder. It is pure data; each language formats it. */

@@ -1,4 +1,4 @@
-import type { Name } from '../model/input/input.ts'
+import type { Name } from '../model/name.ts'
 
 /**
  * Something on the stage, in the log, on the timeline or in a panel that is highlighted while a caption refers to it.

@@ -1,8 +1,9 @@
 import type { TermAndIndex } from '../model/raft-state.ts'
 import type { ClusterConfig } from '../model/recording/config.ts'
-import type { Name } from '../model/input/input.ts'
+import type { Name } from '../model/name.ts'
 import type { Pos, SimMicros } from '../model/position.ts'
-import type { ReplyStatus, TraceEventKind, TraceEventOf } from '../model/events/trace.ts'
+import type { ReplyStatus } from '../model/events/clients.ts'
+import type { TraceEventKind, TraceEventOf } from '../model/events/trace.ts'
 
 /**
  * A read-only view of the simulation at one moment, for evaluating a story's conditions and captions. It is valid only

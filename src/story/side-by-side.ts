@@ -1,5 +1,5 @@
-import type { ReplyStatus } from '../model/events/trace.ts'
-import type { Name } from '../model/input/input.ts'
+import type { ReplyStatus } from '../model/events/clients.ts'
+import type { Name } from '../model/name.ts'
 import type { Recording } from '../model/recording/recording.ts'
 
 /** A pair of values: one from the story's main run and one from its comparison run. */

@@ -4,7 +4,7 @@ import { belongsInEventLog, type EventLogEntry } from '../model/frames/event-log
 import type { PacingSegment } from '../model/frames/episode.ts'
 import type { EntryView, Flight, World } from '../model/frames/world.ts'
 import { comparePos, type Pos, type SimMicros } from '../model/position.ts'
-import type { Name } from '../model/input/input.ts'
+import type { Name } from '../model/name.ts'
 import { isInEventLog } from '../model/events/event-display.ts'
 import type { TraceEvent } from '../model/events/trace.ts'
 import { isUserAction } from '../model/events/user-action.ts'

@@ -2,16 +2,14 @@ import { defined } from '../../src/base/assert.ts'
 import { Rng } from '../../src/base/rng.ts'
 import { defaultClusterConfig, type ClusterConfig } from '../../src/model/recording/config.ts'
 import type { ClientRequest } from '../../src/model/input/client-request.ts'
-import type { Input, Name } from '../../src/model/input/input.ts'
+import type { Name } from '../../src/model/name.ts'
+import type { Input } from '../../src/model/input/input.ts'
 import { posAtEndOfInstant } from '../../src/model/position.ts'
 import { RECORDING_VERSION, type RecordedInput, type Recording } from '../../src/model/recording/recording.ts'
 import type { TraceEventKind, TraceEventOf } from '../../src/model/events/trace.ts'
 import { InvariantCheckerSet } from '../../src/sim/cluster/checkers/checker-set.ts'
-import {
-  INVARIANT_CHECKERS,
-  type InvariantChecker,
-  type InvariantViolation,
-} from '../../src/sim/cluster/checkers/index.ts'
+import type { InvariantChecker, InvariantViolation } from '../../src/sim/cluster/checkers/checker.ts'
+import { INVARIANT_CHECKERS } from '../../src/sim/cluster/checkers/index.ts'
 import type { SimMember } from '../../src/sim/cluster/member.ts'
 import { Simulation } from '../../src/sim/cluster/simulation.ts'
 

@@ -11,7 +11,7 @@ import {
   MEMBERSHIP_STATUSES,
 } from '../../model/recording/data-dirs.ts'
 import { inflateBounded } from '../../model/recording/inflate-bounded.ts'
-import type { Name } from '../../model/input/input.ts'
+import type { Name } from '../../model/name.ts'
 
 /** Maximum total size of all imported files, excluding the zero padding at the end of WAL segments. */
 export const MAX_DATA_DIRS_BYTES = 128 * 1024 * 1024

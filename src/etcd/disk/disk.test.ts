@@ -1,7 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { concatBytes, decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
-import { Disk, type LazyDbFileContent } from './disk.ts'
+import type { LazyDbFileContent } from './content-file.ts'
+import { Disk } from './disk.ts'
 import { caseCount } from '../../../tests/support/scale.ts'
 
 function withFile(text = 'first'): Disk {

@@ -4,8 +4,6 @@ import type { FileSet } from '../../base/file-set.ts'
 import { CopyOnWriteDbFile, type LazyDbFileContent } from './content-file.ts'
 import { DiskFile } from './disk-file.ts'
 
-export type { LazyDbFileContent } from './content-file.ts'
-
 export interface FileInfo {
   readonly path: string
   /** Number of bytes written. */

@@ -6,7 +6,7 @@ import { decodeEntryPayload, encodeV2Request, type EntryPayload } from '../pb/et
 import { decodeMember } from '../pb/membership.ts'
 import { decodeConfChange, decodeConfChangeV2, entrySize } from '../pb/raftpb-codec.ts'
 import type { Entry } from '../pb/raftpb.ts'
-import type { EntrySummary, EntryKind } from '../../model/events/trace.ts'
+import type { EntrySummary, EntryKind } from '../../model/events/entry-summary.ts'
 import { nameObjectWrite } from '../../model/stored-objects.ts'
 import { classifyMemberChange } from './membership/membership.ts'
 

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
 
 import { TRACE_EVENT_SPECS as KINDS } from '../../model/events/event-specs.ts'
-import type { EntrySummary, TraceEventData } from '../../model/events/trace.ts'
+import type { EntrySummary } from '../../model/events/entry-summary.ts'
+import type { TraceEventData } from '../../model/events/trace.ts'
 import { LANGS } from '../../base/lang.ts'
 import { partsToPlainText } from '../text-part.ts'
 import type {

@@ -10,11 +10,6 @@ import type { MembershipEvent } from './membership.ts'
 import type { NetworkEvent } from './network.ts'
 import type { ProcessLifecycleEvent } from './processes.ts'
 
-export type { ReplyStatus } from './clients.ts'
-export type { EntrySummary, EntryKind } from './entry-summary.ts'
-export type { MemberChangeKind } from './membership.ts'
-export type { StartupRepair, ProcessStopReason } from './processes.ts'
-
 /**
  * One event in a run's trace. The event log, captions, why-cards, animation, checkers and the trace hash all consume
  * these.

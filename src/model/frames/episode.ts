@@ -1,4 +1,4 @@
-import type { Name } from '../input/input.ts'
+import type { Name } from '../name.ts'
 import type { Pos, SimMicros } from '../position.ts'
 import type { TraceEvent } from '../events/trace.ts'
 import type { CloseUp, StoragePart } from './storage.ts'

@@ -2,7 +2,7 @@ import { clusterVoterSets } from './voter-sets.ts'
 import { largestConnectedGroup } from './reachability.ts'
 import type { MemberView, World } from './world.ts'
 import type { IdleClusterStatus } from '../claims/claim.ts'
-import type { Name } from '../input/input.ts'
+import type { Name } from '../name.ts'
 
 /** Returns the cluster's status for when there is no event to narrate: which member is leader, or why there is none. */
 export function getIdleClusterStatus(world: World): IdleClusterStatus {

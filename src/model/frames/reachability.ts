@@ -1,4 +1,4 @@
-import type { Name } from '../input/input.ts'
+import type { Name } from '../name.ts'
 import { clusterVoterSets, memberVoterSets, type VoterSet } from './voter-sets.ts'
 import type { MemberView, NetworkLinksView, World } from './world.ts'
 

@@ -1,4 +1,5 @@
-import type { EntrySummary, TraceEventKind } from '../events/trace.ts'
+import type { EntrySummary } from '../events/entry-summary.ts'
+import type { TraceEventKind } from '../events/trace.ts'
 import type { Name } from '../name.ts'
 import type { Pos, SimMicros } from '../position.ts'
 import type { RevisionsCursor, RevisionsView } from './revisions.ts'

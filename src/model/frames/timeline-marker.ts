@@ -1,5 +1,6 @@
 import type { RaftRole } from '../raft-state.ts'
-import type { Input, Name } from '../input/input.ts'
+import type { Name } from '../name.ts'
+import type { Input } from '../input/input.ts'
 import type { SimMicros } from '../position.ts'
 
 /**

@@ -1,5 +1,5 @@
 import { quorumSize } from '../../base/quorum.ts'
-import type { Name } from '../input/input.ts'
+import type { Name } from '../name.ts'
 import type { MemberView, World } from './world.ts'
 
 /** A set of voters and its quorum size. A joint configuration has two such halves; a normal one has one. */

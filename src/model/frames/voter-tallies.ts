@@ -8,7 +8,7 @@ import {
 } from './voter-sets.ts'
 import type { MemberView, World } from './world.ts'
 import type { VoterTally, EntryReplicationStatus } from '../claims/claim.ts'
-import type { Name } from '../input/input.ts'
+import type { Name } from '../name.ts'
 
 /**
  * A voter and its state in a count. Only `acked` counts toward the quorum. `stored` has the entry but has not

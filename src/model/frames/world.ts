@@ -1,10 +1,11 @@
 import type { TermAndIndex, ProgressState, RaftRole } from '../raft-state.ts'
 import type { WriteOutcome } from '../claims/claim.ts'
 import type { ClientRequest } from '../input/client-request.ts'
-import type { Name } from '../input/input.ts'
+import type { Name } from '../name.ts'
 import type { MessageDropReason, FlightMessageType } from '../events/sent-event.ts'
 import type { Pos, SimMicros } from '../position.ts'
-import type { EntrySummary, ReplyStatus } from '../events/trace.ts'
+import type { ReplyStatus } from '../events/clients.ts'
+import type { EntrySummary } from '../events/entry-summary.ts'
 
 /**
  * An immutable view of the cluster at one position, for rendering. Consecutive worlds share unchanged parts, so `===`

@@ -1,7 +1,8 @@
 import { optional } from 'valibot'
 
 import { ok, err, type Result } from '../../base/result.ts'
-import { SIM_INPUT_KINDS, getSimInputSpec, type Input, type SimInputKind, type Name } from './input.ts'
+import type { Name } from '../name.ts'
+import { SIM_INPUT_KINDS, getSimInputSpec, type Input, type SimInputKind } from './input.ts'
 import { uniqueMachineName } from './machine-name.ts'
 import { taggedUnionSchema, validateWithSchema, refineSchema } from './schema.ts'
 

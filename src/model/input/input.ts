@@ -24,8 +24,7 @@ import {
   type OptionalInputFieldSpec,
 } from './input-fields.ts'
 import { MAX_TOKEN_LENGTH } from './request-parse.ts'
-
-export type { Name } from '../name.ts'
+import type { Name } from '../name.ts'
 
 /** The definition of one kind of input: its fields, lab script syntax and fuzzing weight. */
 export interface SimInputSpec {

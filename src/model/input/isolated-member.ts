@@ -1,4 +1,4 @@
-import type { Name } from './input.ts'
+import type { Name } from '../name.ts'
 
 /**
  * Returns the member that a two-way partition isolates, or null for any other partition. The UI then says "isolate",

@@ -1,6 +1,6 @@
 import type { TermAndIndex } from '../raft-state.ts'
-import type { Name } from '../input/input.ts'
-import type { EntryKind } from '../events/trace.ts'
+import type { Name } from '../name.ts'
+import type { EntryKind } from '../events/entry-summary.ts'
 
 /**
  * The type of a WAL record in views of a simulated member's or an imported WAL. Offsets in these views are bytes from

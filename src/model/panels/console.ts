@@ -1,4 +1,4 @@
-import type { Name } from '../input/input.ts'
+import type { Name } from '../name.ts'
 import type { Pos } from '../position.ts'
 
 /** The state of the user's terminal at one moment. */

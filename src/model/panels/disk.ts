@@ -1,5 +1,6 @@
 import type { TermAndIndex } from '../raft-state.ts'
-import type { Name, StorageSetting } from '../input/input.ts'
+import type { Name } from '../name.ts'
+import type { StorageSetting } from '../input/input.ts'
 import type { SimMicros } from '../position.ts'
 import type { WalRecordDetails, WalSegmentRecords } from './bytes.ts'
 

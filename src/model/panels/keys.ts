@@ -1,8 +1,8 @@
 import type { WatchRequest } from '../input/client-request.ts'
-import type { Name } from '../input/input.ts'
+import type { Name } from '../name.ts'
 import type { TermAndIndex } from '../raft-state.ts'
 import type { SimMicros } from '../position.ts'
-import type { ReplyStatus } from '../events/trace.ts'
+import type { ReplyStatus } from '../events/clients.ts'
 import type { ObjectRevision } from '../application.ts'
 
 /**

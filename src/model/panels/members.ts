@@ -1,4 +1,4 @@
-import type { Name } from '../input/input.ts'
+import type { Name } from '../name.ts'
 
 /** A query for the status of all members. */
 export interface MemberStatusQuery {

@@ -1,4 +1,4 @@
-import type { Name } from '../input/input.ts'
+import type { Name } from '../name.ts'
 
 /**
  * A query for a why-card about an event (by trace ID), an entry's commit status, or a leader's replication to a peer.

@@ -1,6 +1,6 @@
 import type { Result } from '../../base/result.ts'
 import type { DataDirProblem } from '../recording/data-dirs.ts'
-import type { Name } from '../input/input.ts'
+import type { Name } from '../name.ts'
 import type { ClusterConfig } from '../recording/config.ts'
 
 /** A file that the user chose or dropped. */

@@ -1,7 +1,7 @@
 import { defined } from '../../base/assert.ts'
 import type { Id64 } from '../../base/id64.ts'
 import type { ClusterConfig } from './config.ts'
-import type { Name } from '../input/input.ts'
+import type { Name } from '../name.ts'
 
 /**
  * The initial disk contents of a run that starts from imported data dirs. `ClusterConfig.dataDirs` stores them as one

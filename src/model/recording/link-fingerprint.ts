@@ -1,5 +1,5 @@
 import { ok, err, type Result } from '../../base/result.ts'
-import type { Name } from '../input/input.ts'
+import type { Name } from '../name.ts'
 
 /** The version of etcdscope. Links record which version created them. */
 export const ETCDSCOPE_VERSION = '1.0.0'

@@ -1,5 +1,6 @@
 import type { ClusterConfig } from './config.ts'
-import type { Input, Name } from '../input/input.ts'
+import type { Name } from '../name.ts'
+import type { Input } from '../input/input.ts'
 import type { Pos } from '../position.ts'
 
 /**

@@ -1,5 +1,5 @@
 import type { ShareLinkFingerprint } from './link-fingerprint.ts'
-import type { Name } from '../input/input.ts'
+import type { Name } from '../name.ts'
 
 /** Why an input cannot be applied in the current state. The engine checks this before applying it. */
 export type InputRejection =

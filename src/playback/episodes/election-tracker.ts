@@ -1,5 +1,5 @@
 import type { SlowMotionEpisodeList } from './episode-list.ts'
-import type { Name } from '../../model/input/input.ts'
+import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { FlightMessageType } from '../../model/events/sent-event.ts'
 import type { TraceEvent, TraceEventOf } from '../../model/events/trace.ts'

@@ -1,6 +1,6 @@
 import { assert } from '../../base/assert.ts'
 import type { SlowMotionEpisode, SlowMotionEpisodeKind } from '../../model/frames/episode.ts'
-import type { Name } from '../../model/input/input.ts'
+import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
 

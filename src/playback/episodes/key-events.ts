@@ -1,7 +1,7 @@
 import { getCaptionPriority } from '../../model/events/event-display.ts'
 import type { CaptionPriority } from '../../model/events/event-spec.ts'
 import type { TraceEvent, TraceEventKind, TraceEventOf } from '../../model/events/trace.ts'
-import type { Name } from '../../model/input/input.ts'
+import type { Name } from '../../model/name.ts'
 import type { OpenedMember } from '../../model/frames/storage.ts'
 import { RepeatLimit } from './episode-list.ts'
 import { adaptHoldToCloseUp, StorageKeyEventTracker } from './storage-key-events.ts'

@@ -1,6 +1,6 @@
 import { configuredQuorum } from '../../model/recording/configured-quorum.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
-import type { Name } from '../../model/input/input.ts'
+import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
 

@@ -1,6 +1,6 @@
 import { median } from 'd3'
 
-import type { EntrySummary } from '../../model/events/trace.ts'
+import type { EntrySummary } from '../../model/events/entry-summary.ts'
 import type {
   DbRowView,
   DbView,

@@ -1,6 +1,6 @@
 import type { RaftRole } from '../../model/raft-state.ts'
 import type { TimelineMarker } from '../../model/frames/timeline-marker.ts'
-import type { Name } from '../../model/input/input.ts'
+import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
 
 /** An interval of a member's timeline lane during which its role, term and status are constant. */

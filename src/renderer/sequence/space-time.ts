@@ -1,6 +1,6 @@
 import { lerp, type Line } from '../shared/geometry.ts'
 import { flightEnd, type Flight } from '../../model/frames/world.ts'
-import type { Name } from '../../model/input/input.ts'
+import type { Name } from '../../model/name.ts'
 
 const px = (value: number): string => String(Math.round(value * 10) / 10)
 

@@ -1,6 +1,6 @@
 /** Says what kind a log entry is and what it contains, for its cell and for the messages that carry it. */
 import type { EntryLabelFields } from '../../i18n/phrases.ts'
-import type { EntryKind } from '../../model/events/trace.ts'
+import type { EntryKind } from '../../model/events/entry-summary.ts'
 import type { EntryView } from '../../model/frames/world.ts'
 import { labelObjectPut } from '../../model/stored-objects.ts'
 import type { Frame, FrameContext } from './frame.ts'

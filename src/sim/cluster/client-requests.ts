@@ -1,7 +1,7 @@
 import { defined } from '../../base/assert.ts'
 import { isRemoteClientName } from '../../model/input/client-name.ts'
 import { isStreamingRequest, type ClientRequest } from '../../model/input/client-request.ts'
-import type { Name } from '../../model/input/input.ts'
+import type { Name } from '../../model/name.ts'
 import { serverRequestTimeout } from '../../model/recording/request-timeout.ts'
 import { getReleaseBehavior } from '../../model/releases/releases.ts'
 import type { SimMicros } from '../../model/position.ts'

@@ -1,8 +1,8 @@
 import type { ApiResponse } from '../../etcd/pb/rpcpb.ts'
 import type { ClientRequest } from '../../model/input/client-request.ts'
-import type { Name } from '../../model/input/input.ts'
+import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
-import type { ReplyStatus } from '../../model/events/trace.ts'
+import type { ReplyStatus } from '../../model/events/clients.ts'
 import type { SimTask } from './task.ts'
 
 /** A request and its outcome, as seen by the client. Immutable. */

@@ -1,4 +1,4 @@
-import type { Name } from '../../model/input/input.ts'
+import type { Name } from '../../model/name.ts'
 import { Disk } from '../../etcd/disk/disk.ts'
 import { readPersistedRaftState } from '../../etcd/server/start/recover.ts'
 import { readWalIds } from '../../etcd/wal/wal-ids.ts'

@@ -1,5 +1,5 @@
 import type { DataDirFileBytes, ImportedDataDirs } from '../../model/recording/data-dirs.ts'
-import type { Name } from '../../model/input/input.ts'
+import type { Name } from '../../model/name.ts'
 import { Disk } from '../../etcd/disk/disk.ts'
 
 /** Returns a disk on which the given files are already durable. Simulations of the same recording share its blocks. */

@@ -16,7 +16,7 @@ import {
 } from '../../../tests/support/runs.ts'
 import { posAtEndOfInstant } from '../../model/position.ts'
 import { MINOR_VERSIONS, resolveRelease, type ReleaseName } from '../../model/releases/releases.ts'
-import type { Name } from '../../model/input/input.ts'
+import type { Name } from '../../model/name.ts'
 import type { Simulation } from './simulation.ts'
 import { inputErrorMessage } from '../script/input-error-message.ts'
 

@@ -1,5 +1,5 @@
 import type { MessageType } from '../../model/raft-state.ts'
-import type { Name } from '../../model/input/input.ts'
+import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
 
 /** Selects the next message of a given type on one link, to be dropped, duplicated or delayed. */

@@ -1,6 +1,6 @@
 import type { Id64 } from '../../base/id64.ts'
 import type { ClusterBootstrapFlags } from '../../model/recording/initial-cluster.ts'
-import type { Name } from '../../model/input/input.ts'
+import type { Name } from '../../model/name.ts'
 import type { ServerFlags } from '../../model/recording/server-settings.ts'
 import type { SimMicros } from '../../model/position.ts'
 import { Disk } from '../../etcd/disk/disk.ts'
@@ -9,8 +9,6 @@ import type { KvStore } from '../../etcd/mvcc/kv-store.ts'
 import type { ServerState } from '../../etcd/server/server-state.ts'
 import { MachineClock } from './machine-clock.ts'
 import type { SimTask } from './task.ts'
-
-export type { PersistedRaftState } from '../../etcd/server/start/recover.ts'
 
 export type MemberProcessStatus = 'running' | 'paused' | 'down'
 

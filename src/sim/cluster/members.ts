@@ -1,6 +1,6 @@
 import type { Id64 } from '../../base/id64.ts'
 import type { ConfState } from '../../etcd/pb/raftpb.ts'
-import type { Name } from '../../model/input/input.ts'
+import type { Name } from '../../model/name.ts'
 import { configuredQuorum } from '../../model/recording/configured-quorum.ts'
 import { getReleaseBehavior } from '../../model/releases/releases.ts'
 import type { SimMicros } from '../../model/position.ts'

@@ -4,7 +4,7 @@ import { deepSnapshotObject } from '../../../tests/support/state-snapshot.ts'
 import { idToHex, ID_NONE } from '../../base/id64.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
 import type { MembershipRequest } from '../../model/input/client-request.ts'
-import type { Name } from '../../model/input/input.ts'
+import type { Name } from '../../model/name.ts'
 import { posAtEndOfInstant } from '../../model/position.ts'
 import type { RecordedInput } from '../../model/recording/recording.ts'
 import {

@@ -1,7 +1,8 @@
 import type { Id64 } from '../../base/id64.ts'
 import { idToHex } from '../../base/id64.ts'
-import type { Name } from '../../model/input/input.ts'
-import type { EntrySummary, TraceEventData } from '../../model/events/trace.ts'
+import type { Name } from '../../model/name.ts'
+import type { EntrySummary } from '../../model/events/entry-summary.ts'
+import type { TraceEventData } from '../../model/events/trace.ts'
 import type { RaftEvent } from '../../etcd/raft/raft-event.ts'
 
 /**

@@ -1,7 +1,7 @@
 import type { ApiResponse } from '../../etcd/pb/rpcpb.ts'
 import { isRemoteClientName } from '../../model/input/client-name.ts'
-import type { Name } from '../../model/input/input.ts'
-import type { ReplyStatus } from '../../model/events/trace.ts'
+import type { Name } from '../../model/name.ts'
+import type { ReplyStatus } from '../../model/events/clients.ts'
 import {
   appendStreamResponse,
   createSimClient,

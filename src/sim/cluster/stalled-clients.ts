@@ -1,5 +1,5 @@
 import { defined } from '../../base/assert.ts'
-import type { Name } from '../../model/input/input.ts'
+import type { Name } from '../../model/name.ts'
 import type { SimClient } from './client.ts'
 import type { SimClusterState } from './cluster.ts'
 import { findClientRequest } from './requests.ts'

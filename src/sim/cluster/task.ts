@@ -1,6 +1,6 @@
 import type { Id64 } from '../../base/id64.ts'
 import type { ServerTimerKind } from '../../etcd/server/server-host.ts'
-import type { Name } from '../../model/input/input.ts'
+import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
 import { Heap } from '../../base/heap.ts'
 

@@ -12,7 +12,8 @@ import {
   type CommandIoResult,
 } from '../../etcd/etcdctl/program.ts'
 import { runEtcdCommandLine } from '../../etcd/etcdctl/run-command-line.ts'
-import type { Input, Name } from '../../model/input/input.ts'
+import type { Name } from '../../model/name.ts'
+import type { Input } from '../../model/input/input.ts'
 import type { Pos, SimMicros } from '../../model/position.ts'
 import type { SimRequest } from '../cluster/client.ts'
 import type { Simulation } from '../cluster/simulation.ts'

@@ -9,7 +9,8 @@ import {
   formatInitialCluster,
   type InitialMember,
 } from '../../model/recording/initial-cluster.ts'
-import type { Input, Name, SimInputOfKind } from '../../model/input/input.ts'
+import type { Name } from '../../model/name.ts'
+import type { Input, SimInputOfKind } from '../../model/input/input.ts'
 import { formatFatalLogLine } from '../../etcd/etcdctl/fatal-log-line.ts'
 import type { EtcdRelease } from '../../model/releases/releases.ts'
 import { hasWal } from '../../etcd/server/start/recover.ts'

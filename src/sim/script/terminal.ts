@@ -1,5 +1,6 @@
 import { ok, type Result } from '../../base/result.ts'
-import type { Input, Name } from '../../model/input/input.ts'
+import type { Name } from '../../model/name.ts'
+import type { Input } from '../../model/input/input.ts'
 import { isLabVerb, parseLabLine, type LabScriptLine } from '../../story/script/lab-script.ts'
 import type { Pos, SimMicros } from '../../model/position.ts'
 import { CTRL_D, CTRL_C, CTRL_Z } from '../../model/input/terminal-keys.ts'

@@ -1,5 +1,5 @@
 import { WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
-import type { Name } from '../../model/input/input.ts'
+import type { Name } from '../../model/name.ts'
 import type {
   ComparedValuePair,
   RunDifference,

@@ -1,5 +1,5 @@
 import { ok, err, type Result } from '../../base/result.ts'
-import type { Name } from '../../model/input/input.ts'
+import type { Name } from '../../model/name.ts'
 
 /**
  * A shell word in a lab script line: text mixed with placeholders for a member's hex ID (`$n4`) or the last granted

@@ -2,6 +2,7 @@
 import type { VoterTally } from '../../model/claims/claim.ts'
 import type { TraceEventOf } from '../../model/events/trace.ts'
 import { tallyEachHalf, voteStateOf, type Pip } from '../../model/frames/voter-tallies.ts'
+import type { Name } from '../../model/name.ts'
 import type { WhyCardInputs } from './explain-context.ts'
 import { matchIndexOf } from '../../model/frames/voter-sets.ts'
 

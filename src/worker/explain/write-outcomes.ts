@@ -1,7 +1,7 @@
 import type { TermAndIndex } from '../../model/raft-state.ts'
 import type { CommittedEntryRange, CommittedLogView, LostEntryRange } from '../../model/frames/world.ts'
 import type { WriteOutcome } from '../../model/claims/claim.ts'
-import type { Name } from '../../model/input/input.ts'
+import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
 import { findCommittedEntryRange } from '../../model/frames/entry-status.ts'

@@ -12,7 +12,7 @@ import type {
   ElectionTimerView,
 } from '../../model/frames/world.ts'
 import { configuredQuorum } from '../../model/recording/configured-quorum.ts'
-import type { Name } from '../../model/input/input.ts'
+import type { Name } from '../../model/name.ts'
 import { buildKeyListView } from './key-list.ts'
 import { splitLogByTerm } from './term-runs.ts'
 

@@ -15,7 +15,7 @@ import type {
 } from '../../model/frames/world.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { WriteOutcome } from '../../model/claims/claim.ts'
-import type { Name } from '../../model/input/input.ts'
+import type { Name } from '../../model/name.ts'
 import type { WriteOutcomeIndex } from '../explain/write-outcomes.ts'
 import type { PickedRequest } from '../picked-request.ts'
 import { abridge } from '../../model/events/abridge.ts'

@@ -21,7 +21,7 @@ import type {
   WatcherView,
 } from '../../model/panels/keys.ts'
 import type { WatchRequest } from '../../model/input/client-request.ts'
-import type { Name } from '../../model/input/input.ts'
+import type { Name } from '../../model/name.ts'
 import { maskObjectOutput, maskStoredValue } from '../../model/stored-objects.ts'
 import { describeObjectRow, findStoreCodec } from '../frames/store-objects.ts'
 import type { RevisionToEntryLookup } from './revision-origins.ts'

@@ -1,7 +1,7 @@
 import { ID_NONE } from '../../../src/base/id64.ts'
 import { findDisabledPrerequisiteRules } from '../../../src/model/claims/why-card.ts'
 import type { ClientRequest } from '../../../src/model/input/client-request.ts'
-import type { Name } from '../../../src/model/input/input.ts'
+import type { Name } from '../../../src/model/name.ts'
 import type { SimRequest } from '../../../src/sim/cluster/client.ts'
 import { formatReplyAsEtcdctl } from '../../../src/sim/cluster/reply-text.ts'
 import type { Simulation } from '../../../src/sim/cluster/simulation.ts'

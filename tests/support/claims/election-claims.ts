@@ -1,6 +1,6 @@
 import { isLogBehind } from '../../../src/model/events/is-log-behind.ts'
 import type { Id64 } from '../../../src/base/id64.ts'
-import type { Name } from '../../../src/model/input/input.ts'
+import type { Name } from '../../../src/model/name.ts'
 import type { SimMicros } from '../../../src/model/position.ts'
 import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
 import type { ClaimCheckers } from './check.ts'

@@ -2,7 +2,7 @@ import { configuredQuorum } from '../../../src/model/recording/configured-quorum
 import { quorumSize } from '../../../src/base/quorum.ts'
 import { idToHex, ID_NONE, parseId64, type Id64 } from '../../../src/base/id64.ts'
 import type { MembershipRequest } from '../../../src/model/input/client-request.ts'
-import type { Name } from '../../../src/model/input/input.ts'
+import type { Name } from '../../../src/model/name.ts'
 import { connectionsNeededToAddMember } from '../../../src/model/releases/releases.ts'
 import type { TraceEventOf } from '../../../src/model/events/trace.ts'
 import type { Membership } from '../../../src/etcd/server/membership/membership.ts'

@@ -5,7 +5,7 @@ import {
   findDisabledPrerequisiteRules,
   type WhyCardRuleId,
 } from '../../../src/model/claims/why-card.ts'
-import type { Name } from '../../../src/model/input/input.ts'
+import type { Name } from '../../../src/model/name.ts'
 import type { TraceEvent, TraceEventKind, TraceEventOf } from '../../../src/model/events/trace.ts'
 import { listWalSegments } from '../../../src/etcd/wal/segments.ts'
 import type { RaftStatus } from '../../../src/etcd/raft/status.ts'

@@ -1,7 +1,7 @@
 import { getGivenLogs } from '../../../src/model/raft-logs/config.ts'
 import type { TermAndIndex } from '../../../src/model/raft-state.ts'
 import { ID_NONE, type Id64 } from '../../../src/base/id64.ts'
-import type { Name } from '../../../src/model/input/input.ts'
+import type { Name } from '../../../src/model/name.ts'
 import type { Pos } from '../../../src/model/position.ts'
 import type { TraceEvent, TraceEventKind, TraceEventOf } from '../../../src/model/events/trace.ts'
 import type { RaftStatus } from '../../../src/etcd/raft/status.ts'

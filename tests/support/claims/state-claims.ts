@@ -6,7 +6,7 @@ import type {
   EntryReplicationStatus,
   ClusterStateClaim,
 } from '../../../src/model/claims/claim.ts'
-import type { Name } from '../../../src/model/input/input.ts'
+import type { Name } from '../../../src/model/name.ts'
 import type { RaftStatus } from '../../../src/etcd/raft/status.ts'
 import type { SimMember } from '../../../src/sim/cluster/member.ts'
 import type { Simulation } from '../../../src/sim/cluster/simulation.ts'

@@ -1,6 +1,7 @@
 import type { Rng } from '../../../src/base/rng.ts'
 import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
-import type { Input, Name } from '../../../src/model/input/input.ts'
+import type { Name } from '../../../src/model/name.ts'
+import type { Input } from '../../../src/model/input/input.ts'
 import type { SimMicros } from '../../../src/model/position.ts'
 import { inputsToHealAllFaults } from './chaos.ts'
 

@@ -1,7 +1,8 @@
 import type { Rng } from '../../../src/base/rng.ts'
 import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
 import type { ClientRequest } from '../../../src/model/input/client-request.ts'
-import type { Input, Name } from '../../../src/model/input/input.ts'
+import type { Name } from '../../../src/model/name.ts'
+import type { Input } from '../../../src/model/input/input.ts'
 import {
   attackStepAfter,
   type FuzzAttack,

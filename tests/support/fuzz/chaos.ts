@@ -3,12 +3,12 @@ import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
 import { idToHex } from '../../../src/base/id64.ts'
 import type { MembershipRequest } from '../../../src/model/input/client-request.ts'
 import { faultResetInputs, randomFuzzInput } from './random-input.ts'
+import type { Name } from '../../../src/model/name.ts'
 import {
   SIM_INPUT_KINDS,
   getSimInputSpec,
   type Input,
   type SimInputKind,
-  type Name,
 } from '../../../src/model/input/input.ts'
 import type { SimMicros } from '../../../src/model/position.ts'
 import { getReleaseBehavior } from '../../../src/model/releases/releases.ts'

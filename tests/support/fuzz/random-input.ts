@@ -1,6 +1,7 @@
 import type { Rng } from '../../../src/base/rng.ts'
 import { isLinkFaultToSelf } from '../../../src/model/input/input-parse.ts'
-import { getSimInputSpec, type Input, type SimInputKind, type Name } from '../../../src/model/input/input.ts'
+import type { Name } from '../../../src/model/name.ts'
+import { getSimInputSpec, type Input, type SimInputKind } from '../../../src/model/input/input.ts'
 
 /**
  * Generates a random input of the given kind, whether or not it applies right now. Returns null if none exists, such as

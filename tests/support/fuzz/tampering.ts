@@ -3,7 +3,8 @@ import { idToHex } from '../../../src/base/id64.ts'
 import type { SimMember } from '../../../src/sim/cluster/member.ts'
 import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
 import type { MembershipRequest } from '../../../src/model/input/client-request.ts'
-import type { Input, Name } from '../../../src/model/input/input.ts'
+import type { Name } from '../../../src/model/name.ts'
+import type { Input } from '../../../src/model/input/input.ts'
 import { findIdleClient } from './chaos.ts'
 
 /** The ways to tamper with a member's disk, while it runs or after it is down. */

@@ -2,16 +2,11 @@ import { assert } from '../../../base/assert.ts'
 import { EMPTY_BYTES, decodeUtf8, encodeUtf8 } from '../../../base/bytes.ts'
 import type { Id64 } from '../../../base/id64.ts'
 import { ok, err, type Result } from '../../../base/result.ts'
-import {
-  computeAddedMemberId,
-  decodeMember,
-  encodeMember,
-  type Member,
-} from '../../pb/membership.ts'
+import { computeAddedMemberId, decodeMember, encodeMember, type Member } from '../../pb/membership.ts'
 import { decodeConfChangeV2 } from '../../pb/raftpb-codec.ts'
 import type { ConfChangeSingle, ConfChangeV2, Entry } from '../../pb/raftpb.ts'
-import type { Name } from '../../../model/input/input.ts'
-import type { EntryKind } from '../../../model/events/trace.ts'
+import type { Name } from '../../../model/name.ts'
+import type { EntryKind } from '../../../model/events/entry-summary.ts'
 import { flushRaftEvents } from '../leadership.ts'
 import { onMembershipChanged } from './members-changed.ts'
 import type { ServerHost } from '../server-host.ts'

@@ -4,7 +4,7 @@ import { decodeMember, isLearnerPromotion, type Member } from '../../pb/membersh
 import type { ConfChange, ConfState } from '../../pb/raftpb.ts'
 import { EMPTY_CONF_STATE } from '../../raft/storage.ts'
 import type { MemberChangeError } from '../../../model/events/member-change-error.ts'
-import type { MemberChangeKind } from '../../../model/events/trace.ts'
+import type { MemberChangeKind } from '../../../model/events/membership.ts'
 
 export const MAX_LEARNERS = 1
 

@@ -1,7 +1,7 @@
 import { ok, err, type Result } from '../../../base/result.ts'
 import { EMPTY_HARD_STATE, type Entry, type HardState, type Snapshot } from '../../pb/raftpb.ts'
 import type { ReleaseBehavior } from '../../../model/releases/releases.ts'
-import type { StartupRepair } from '../../../model/events/trace.ts'
+import type { StartupRepair } from '../../../model/events/processes.ts'
 import type { Disk } from '../../disk/disk.ts'
 import { KvStore } from '../../mvcc/kv-store.ts'
 import { readWalEntriesAtRows, readWalContents, type WalStartSnapshot } from '../../wal/read-all.ts'

@@ -1,4 +1,5 @@
-import type { EntrySummary, TraceEventOf } from '../../../model/events/trace.ts'
+import type { EntrySummary } from '../../../model/events/entry-summary.ts'
+import type { TraceEventOf } from '../../../model/events/trace.ts'
 import {
   b,
   codeTextPart,

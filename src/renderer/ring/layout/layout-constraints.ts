@@ -1,5 +1,5 @@
 import type { MemberArrangement } from '../../../model/frames/layers.ts'
-import type { Name } from '../../../model/input/input.ts'
+import type { Name } from '../../../model/name.ts'
 import { circleOverlapDepth, distanceToLine, type Box, type Line, type Point } from '../../shared/geometry.ts'
 
 export interface StageSize {

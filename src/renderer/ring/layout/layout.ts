@@ -1,4 +1,4 @@
-import type { Name } from '../../../model/input/input.ts'
+import type { Name } from '../../../model/name.ts'
 import type { OpenedMember } from '../../../model/frames/storage.ts'
 import { layoutCloseUp, type CloseUpLayout } from '../../close-up/layout.ts'
 import { arrangeMembersInLine } from './inline-layout.ts'

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { ClusterConfig, SafetyRule } from '../../../model/recording/config.ts'
 import type { MembershipRequest } from '../../../model/input/client-request.ts'
-import type { Input, Name } from '../../../model/input/input.ts'
+import type { Name } from '../../../model/name.ts'
+import type { Input } from '../../../model/input/input.ts'
 import { posAtEndOfInstant } from '../../../model/position.ts'
 import type { RecordedInput } from '../../../model/recording/recording.ts'
 import {

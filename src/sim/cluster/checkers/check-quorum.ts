@@ -1,7 +1,7 @@
 import { formatSeconds } from '../../../base/format-seconds.ts'
 import { quorumSize } from '../../../base/quorum.ts'
 import { defined } from '../../../base/assert.ts'
-import type { Name } from '../../../model/input/input.ts'
+import type { Name } from '../../../model/name.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import type { TraceEventOf } from '../../../model/events/trace.ts'
 import type { Simulation } from '../simulation.ts'

@@ -1,4 +1,4 @@
-import type { Name } from '../../../model/input/input.ts'
+import type { Name } from '../../../model/name.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import type { TraceEvent, TraceEventKind } from '../../../model/events/trace.ts'
 import type { Simulation } from '../simulation.ts'

@@ -1,5 +1,5 @@
 import type { TraceEvent } from '../../../model/events/trace.ts'
-import type { Name } from '../../../model/input/input.ts'
+import type { Name } from '../../../model/name.ts'
 import type { Simulation } from '../simulation.ts'
 import { isCoveredBySnapshot, storedEntryTerm } from './stored-log.ts'
 

@@ -17,8 +17,6 @@ import { strictReconfigChecker } from './strict-reconfig.ts'
 import { skipCheckerIfDisksTampered } from './trusted-disks.ts'
 import { watchDeliveryChecker } from './watch-delivery.ts'
 
-export type { InvariantChecker, InvariantDefinition, InvariantViolation } from './checker.ts'
-
 const INVARIANTS: readonly InvariantDefinition[] = [
   electionSafetyChecker,
   leaderAppendOnlyChecker,

@@ -1,4 +1,4 @@
-import type { Name } from '../../../model/input/input.ts'
+import type { Name } from '../../../model/name.ts'
 import {
   createViolation,
   type InvariantChecker,

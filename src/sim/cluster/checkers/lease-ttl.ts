@@ -1,6 +1,6 @@
 import { idToHex, parseId64 } from '../../../base/id64.ts'
 import type { ApiResponse } from '../../../etcd/pb/rpcpb.ts'
-import type { Name } from '../../../model/input/input.ts'
+import type { Name } from '../../../model/name.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import { findClientRequest } from '../requests.ts'
 import type { Simulation } from '../simulation.ts'

@@ -1,6 +1,6 @@
 import { compareBytes } from '../../../base/bytes.ts'
 import type { TraceEvent } from '../../../model/events/trace.ts'
-import type { Name } from '../../../model/input/input.ts'
+import type { Name } from '../../../model/name.ts'
 import type { ServerState } from '../../../etcd/server/server-state.ts'
 import type { KvStore } from '../../../etcd/mvcc/kv-store.ts'
 import type { Simulation } from '../simulation.ts'

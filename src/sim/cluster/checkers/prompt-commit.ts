@@ -1,6 +1,6 @@
 import { quorumSize } from '../../../base/quorum.ts'
 import { isUserAction } from '../../../model/events/user-action.ts'
-import type { Name } from '../../../model/input/input.ts'
+import type { Name } from '../../../model/name.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import type { SimMember } from '../member.ts'
 import type { Simulation } from '../simulation.ts'

@@ -2,7 +2,7 @@ import { quorumSize } from '../../../base/quorum.ts'
 import type { Id64 } from '../../../base/id64.ts'
 import { parseId64 } from '../../../base/id64.ts'
 import type { MembershipRequest } from '../../../model/input/client-request.ts'
-import type { Name } from '../../../model/input/input.ts'
+import type { Name } from '../../../model/name.ts'
 import type { TraceEventOf } from '../../../model/events/trace.ts'
 import type { Simulation } from '../simulation.ts'
 import {

@@ -1,4 +1,5 @@
-import type { SimInputKind, SimInputOfKind, Name } from '../../../model/input/input.ts'
+import type { Name } from '../../../model/name.ts'
+import type { SimInputKind, SimInputOfKind } from '../../../model/input/input.ts'
 import { isMachineName } from '../../../model/input/machine-name.ts'
 import type { InputRejection } from '../../../model/recording/user-error.ts'
 import type { SimClusterState } from '../cluster.ts'

@@ -1,6 +1,6 @@
 import { assign, setup } from 'xstate'
 
-import type { Name } from '../../../model/input/input.ts'
+import type { Name } from '../../../model/name.ts'
 
 /**
  * A stage tool that is waiting for the user to pick its target. For a partition, `side` holds the members picked so

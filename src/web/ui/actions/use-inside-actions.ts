@@ -1,6 +1,7 @@
 import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import type { ClientRequest } from '../../../model/input/client-request.ts'
-import type { Input, Name } from '../../../model/input/input.ts'
+import type { Name } from '../../../model/name.ts'
+import type { Input } from '../../../model/input/input.ts'
 import { samplePair } from '../../../model/input/sample-pairs.ts'
 import type { StorageAction } from '../../../model/steps/plan.ts'
 import { isKeyComplete } from '../../../model/frames/storage.ts'

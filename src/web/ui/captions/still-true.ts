@@ -1,5 +1,5 @@
 import type { TraceEvent } from '../../../model/events/trace.ts'
-import type { Name } from '../../../model/input/input.ts'
+import type { Name } from '../../../model/name.ts'
 import type { MemberView, World } from '../../../model/frames/world.ts'
 
 const MEMBERSHIP_AFTER = {

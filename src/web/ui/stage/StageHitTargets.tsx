@@ -5,8 +5,14 @@ import { useT } from '../kit/use-t.ts'
 import type { ArmedStageTool } from '../../session/machines/mode-events.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import { isInFlight, type MemberView, type World } from '../../../model/frames/world.ts'
-import type { Name } from '../../../model/input/input.ts'
-import { boxAround, boxCenter, clampBoxToStage, type Box, type Point } from '../../../renderer/shared/geometry.ts'
+import type { Name } from '../../../model/name.ts'
+import {
+  boxAround,
+  boxCenter,
+  clampBoxToStage,
+  type Box,
+  type Point,
+} from '../../../renderer/shared/geometry.ts'
 import type { StageLayout } from '../../../renderer/ring/layout/layout.ts'
 import { isNetworkLinkUp } from '../../../model/frames/reachability.ts'
 import type { AppSelection } from '../../session/store/app-state.ts'

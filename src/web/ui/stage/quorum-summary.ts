@@ -1,4 +1,4 @@
-import type { Name } from '../../../model/input/input.ts'
+import type { Name } from '../../../model/name.ts'
 import { largestConnectedGroup } from '../../../model/frames/reachability.ts'
 import { clusterVoterSets, memberVoterSets } from '../../../model/frames/voter-sets.ts'
 import type { MemberView, World } from '../../../model/frames/world.ts'

@@ -1,7 +1,8 @@
 import type { Translator } from '../../../i18n/translator.ts'
 import type { MemberView, World } from '../../../model/frames/world.ts'
 import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
-import type { Input, Name } from '../../../model/input/input.ts'
+import type { Name } from '../../../model/name.ts'
+import type { Input } from '../../../model/input/input.ts'
 import { isNetworkLinkUp } from '../../../model/frames/reachability.ts'
 import type { SelectableStageItem } from '../../../model/frames/emphasis.ts'
 import {

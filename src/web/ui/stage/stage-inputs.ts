@@ -1,5 +1,6 @@
 import type { World } from '../../../model/frames/world.ts'
-import type { Input, Name } from '../../../model/input/input.ts'
+import type { Name } from '../../../model/name.ts'
+import type { Input } from '../../../model/input/input.ts'
 
 /** Duration of an fsync on a disk made slow from the stage, in simulated microseconds. */
 export const SLOW_FSYNC_MICROS = 100_000

@@ -1,7 +1,8 @@
 import type { ArmedStageTool } from '../../session/machines/mode-events.ts'
 import type { Session } from '../../session/session.ts'
 import type { World } from '../../../model/frames/world.ts'
-import type { Input, Name } from '../../../model/input/input.ts'
+import type { Name } from '../../../model/name.ts'
+import type { Input } from '../../../model/input/input.ts'
 import { createLinkCutFaults, createSlowDiskFault, createPartitionFault } from './stage-inputs.ts'
 
 /** Sends inputs to the session one after another. */

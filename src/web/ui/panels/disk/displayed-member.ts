@@ -1,5 +1,5 @@
 import type { World } from '../../../../model/frames/world.ts'
-import type { Name } from '../../../../model/input/input.ts'
+import type { Name } from '../../../../model/name.ts'
 import type { AppSelection } from '../../../session/store/app-state.ts'
 
 /**

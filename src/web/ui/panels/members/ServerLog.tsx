@@ -1,7 +1,7 @@
 import { useT } from '../../kit/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
 import type { MemberView } from '../../../../model/frames/world.ts'
-import type { Name } from '../../../../model/input/input.ts'
+import type { Name } from '../../../../model/name.ts'
 import { formatLogFields } from '../../../../model/events/log-fields.ts'
 import { formatSimTime } from '../../../../model/position-text.ts'
 import controls from '../../kit/controls.module.css'

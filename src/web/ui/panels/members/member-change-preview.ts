@@ -1,7 +1,7 @@
 import { quorumSize } from '../../../../base/quorum.ts'
 import type { ClusterView, MembershipView } from '../../../../model/frames/world.ts'
 import { connectionsNeededToAddMember, type ReleaseBehavior } from '../../../../model/releases/releases.ts'
-import type { Name } from '../../../../model/input/input.ts'
+import type { Name } from '../../../../model/name.ts'
 import type { SimMicros } from '../../../../model/position.ts'
 
 /** The effect that a membership change would have on the quorum, and whether etcd would accept it. */

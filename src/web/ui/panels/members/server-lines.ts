@@ -1,6 +1,6 @@
 import type { EventLogEntry } from '../../../../model/frames/event-log.ts'
 import type { MemberView } from '../../../../model/frames/world.ts'
-import type { Name } from '../../../../model/input/input.ts'
+import type { Name } from '../../../../model/name.ts'
 import { comparePos, type Pos } from '../../../../model/position.ts'
 import type { TraceEventOf } from '../../../../model/events/trace.ts'
 
