@@ -8,10 +8,9 @@ import { createInternalRaftRequest, createPutRequest } from '../src/etcd/pb/etcd
 import { computeClusterId } from '../src/etcd/pb/membership.ts'
 import type { Entry } from '../src/etcd/pb/raftpb.ts'
 import { defaultClusterConfig } from '../src/model/recording/config.ts'
-import { RECORDING_VERSION } from '../src/model/recording/recording.ts'
+import { RECORDING_VERSION, recordingToJson } from '../src/model/recording/recording.ts'
 import type { DataDirMember } from '../src/model/recording/data-dirs.ts'
-import { encodeDataDirs } from '../src/etcd/datadir/encode-data-dirs.ts'
-import { recordingToJson } from '../src/model/recording/recording-json.ts'
+import { encodeDataDirs } from '../src/etcd/datadir/parse-data-dirs.ts'
 import { IS_NIGHTLY_SCALE } from '../tests/support/scale.ts'
 
 const ENTRIES = IS_NIGHTLY_SCALE ? 100_000 : 5000

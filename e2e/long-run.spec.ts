@@ -1,5 +1,5 @@
 import { defaultAppClusterConfig } from '../src/model/recording/config.ts'
-import { encodeRecording } from '../src/model/recording/encode-recording.ts'
+import { encodeRecording } from '../src/model/recording/recording-link.ts'
 import { RECORDING_VERSION } from '../src/model/recording/recording.ts'
 import { expect, test } from './site.ts'
 

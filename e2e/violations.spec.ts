@@ -1,4 +1,4 @@
-import { encodeRecording } from '../src/model/recording/encode-recording.ts'
+import { encodeRecording } from '../src/model/recording/recording-link.ts'
 import type { Recording } from '../src/model/recording/recording.ts'
 import { playStoryOrThrow } from '../tests/support/play-story.ts'
 import { forEachInputDevice } from './user-actions.ts'

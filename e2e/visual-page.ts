@@ -1,6 +1,6 @@
 import type { Browser, CDPSession, Page } from '@playwright/test'
 
-import { recordingToJson } from '../src/model/recording/recording-json.ts'
+import { recordingToJson } from '../src/model/recording/recording.ts'
 import type { ResolvedVisualScenario } from './resolve-scenario.ts'
 import type { VisualScenario } from './visual-scenarios.ts'
 

@@ -1,6 +1,6 @@
 import { defaultAppClusterConfig } from '../src/model/recording/config.ts'
 import { RECORDING_VERSION } from '../src/model/recording/recording.ts'
-import { encodeRecording } from '../src/model/recording/encode-recording.ts'
+import { encodeRecording } from '../src/model/recording/recording-link.ts'
 import { getLongLogRecording } from './long-log.ts'
 
 /**

@@ -1,5 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { execFileSync } from 'node:child_process'
+
 import {
   compareBytes,
   concatBytes,
@@ -7,6 +9,8 @@ import {
   decodeUtf8,
   decodeUtf8Losslessly,
   encodeUtf8,
+  isAllZeros,
+  fromBase64url,
 } from './bytes.ts'
 
 const bytes = fc.uint8Array({ maxLength: 12 })
@@ -79,4 +83,25 @@ test('concatBytes joins its parts in order', () => {
       expect([...concatBytes(parts)]).toEqual(parts.flatMap((part) => [...part]))
     }),
   )
+})
+
+test.each([0, 1, 2, 3])('a nonzero byte counts only inside a view at offset %i', (offset) => {
+  for (let i = 0; i < 20; i++) {
+    const view = new Uint8Array(20).with(i, 1).subarray(offset, offset + 14)
+    expect(isAllZeros(view), `byte ${i}`).toBe(i < offset || i >= offset + 14)
+  }
+})
+
+test('decodes with or without padding, and rejects other characters', () => {
+  for (const text of ['_-8', '_-8=', ' _-8\n']) expect(fromBase64url(text)).toEqual(Uint8Array.of(255, 239))
+  for (const text of ['AQ==', 'AR']) expect(fromBase64url(text)).toEqual(Uint8Array.of(1))
+  for (const text of ['', '==', 'A', 'A=Q', 'AQ===', 'A Q', 'AQ+', 'AQé'])
+    expect(fromBase64url(text)).toBeNull()
+})
+
+// V8 stops optimizing regular expressions once a process has compiled many, and a loop then takes stack for each character.
+test('decodes the largest imported data directories without regex optimization', () => {
+  const script = `import('./src/base/bytes.ts').then((m) => console.log('%s', m.fromBase64url('A'.repeat(2 ** 24)).length))`
+  const args = ['--no-regexp-optimization', '--import', './tools/load-typescript.mjs', '--eval', script]
+  expect(Number(execFileSync('node', args, { encoding: 'utf8' }))).toBe(12 * 2 ** 20)
 })

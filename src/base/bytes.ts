@@ -1,4 +1,5 @@
 /** Byte array and UTF-8 helpers. They avoid TextEncoder because the engine must not depend on DOM APIs. */
+import { base64urlnopad } from '@scure/base'
 
 export const EMPTY_BYTES: Uint8Array = new Uint8Array(0)
 
@@ -103,4 +104,70 @@ function decode(bytes: Uint8Array, replaceInvalid: (byte: number) => number): st
     i += valid ? size : 1
   }
   return out + String.fromCodePoint(...codes)
+}
+
+/** Bytes are converted in chunks, because appending each one to a string takes 32 bytes of heap. */
+const CHUNK_LENGTH = 4096
+
+/**
+ * Converts bytes to a string with one UTF-16 code unit per byte. The string sorts like the bytes and works as a Map
+ * key.
+ */
+export function toBinaryString(bytes: Uint8Array): string {
+  let text = ''
+  for (let at = 0; at < bytes.length; at += CHUNK_LENGTH)
+    text += String.fromCharCode.apply(
+      null,
+      (bytes.length > CHUNK_LENGTH ? bytes.subarray(at, at + CHUNK_LENGTH) : bytes) as unknown as number[],
+    )
+  return text
+}
+
+/** Converts a string with one code unit per byte back to bytes; the inverse of `toBinaryString`. */
+export function fromBinaryString(text: string): Uint8Array {
+  // `Uint8Array.from` iterates over the string, which is many times slower.
+  const bytes = new Uint8Array(text.length)
+  for (let i = 0; i < text.length; i++) bytes[i] = text.charCodeAt(i)
+  return bytes
+}
+
+/** Returns whether every byte is 0, checking four bytes at a time where alignment allows. */
+export function isAllZeros(bytes: Uint8Array): boolean {
+  const lead = Math.min((4 - (bytes.byteOffset % 4)) % 4, bytes.length)
+  const words = Math.floor((bytes.length - lead) / 4)
+  const wide = words > 0 ? new Uint32Array(bytes.buffer, bytes.byteOffset + lead, words) : new Uint32Array(0)
+  for (let i = 0; i < lead; i++) if (bytes[i] !== 0) return false
+  for (let i = 0; i < words; i++) if (wide[i] !== 0) return false
+  for (let i = lead + words * 4; i < bytes.length; i++) if (bytes[i] !== 0) return false
+  return true
+}
+
+/** Encodes a number as 8 big-endian bytes, the way etcd's backend stores integers. */
+export function encodeUint64BE(value: number): Uint8Array {
+  const bytes = new Uint8Array(8)
+  // Avoids DataView, which would move the bytes off the JS heap and dominate the cost of this function.
+  for (let i = 7, rest = value; i >= 0; i--, rest = Math.floor(rest / 256)) bytes[i] = rest
+  return bytes
+}
+
+export function decodeUint64BE(bytes: Uint8Array): number {
+  return Number(new DataView(bytes.buffer, bytes.byteOffset, 8).getBigUint64(0))
+}
+
+/** Encodes bytes as base64url, without padding. */
+export function toBase64url(bytes: Uint8Array): string {
+  return base64urlnopad.encode(bytes)
+}
+
+/** Decodes base64url, with or without padding. Returns null for empty or invalid input. */
+export function fromBase64url(padded: string): Uint8Array | null {
+  const text = padded.trim().replace(/={1,2}$/, '')
+  if (text === '' || text.length % 4 === 1) return null
+  try {
+    // The library rejects a last character whose unused bits are set. Go and browsers ignore them, so complete its group.
+    const bytes = base64urlnopad.decode(text.padEnd(4 * Math.ceil(text.length / 4), 'A'))
+    return bytes.slice(0, Math.floor((text.length * 3) / 4))
+  } catch {
+    return null
+  }
 }

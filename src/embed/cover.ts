@@ -1,5 +1,10 @@
-import { isValidStoryStep, storyPosterPath, captionsScriptPath } from './frame-url.ts'
-import { demoPosterName, playgroundPosterName } from './playground.ts'
+import {
+  isValidStoryStep,
+  storyPosterPath,
+  captionsScriptPath,
+  demoPosterName,
+  playgroundPosterName,
+} from './frame-url.ts'
 
 /** The caption of each step of a story, and the alt text of its poster. */
 interface StoryTexts {

@@ -1,5 +1,5 @@
 import type { TraceEventKind, TraceEventOf } from '../model/events/trace.ts'
-import { toPrintableText } from '../base/printable-text.ts'
+import { toPrintableText } from '../base/text.ts'
 
 /**
  * A typed span of a caption, so that one caption can be rendered in color, with links, for screen readers or as plain

@@ -1,3 +1,5 @@
+import { ok, err, type Result } from '../base/result.ts'
+
 /** Simulated time in whole microseconds since the start of the run. */
 export type SimMicros = number
 
@@ -28,6 +30,7 @@ export function comparePos(a: Pos, b: Pos): number {
   return a.at - b.at || a.seq - b.seq
 }
 
+<<<<<<< HEAD
 /**
  * The playhead's time: an instant in `SimMicros`, plus a **phase** from 0 up to 1, which says how much of that instant has
  * been played. Playback holds at an event by taking seconds to cross its microsecond (docs/pacing.md), so the phase is then
@@ -71,4 +74,50 @@ export function afterHold(instant: SimMicros): SimMicros {
 /** Returns the playback milliseconds that an instant takes: the length of its hold, or almost 0 if it has none. */
 export function measureHold(instant: SimMicros, viewMs: (time: PlayheadTime) => number): number {
   return viewMs(afterHold(instant)) - viewMs(instant)
+=======
+/** Formats a position such as `12.480017s+3`. The `+seq` suffix is omitted for the end of an instant. */
+export function formatPos(pos: Pos): string {
+  const time = formatSimTime(pos.at)
+  return pos.seq === END_OF_INSTANT_SEQ ? time : `${time}+${pos.seq}`
+}
+
+/** Formats a simulated time in seconds with three decimals, or six if needed: `12.480s`, `12.480017s`. */
+export function formatSimTime(micros: SimMicros): string {
+  const seconds = Math.floor(micros / 1_000_000)
+  const rest = String(micros % 1_000_000).padStart(6, '0')
+  return `${seconds}.${rest.endsWith('000') ? rest.slice(0, 3) : rest}s`
+}
+
+/** Formats a duration in its shortest natural form: `2s`, `80ms`, `12.5ms`. */
+export function formatDuration(micros: SimMicros): string {
+  return micros >= 1_000_000 && micros % 1000 === 0 ? `${micros / 1_000_000}s` : `${micros / 1000}ms`
+}
+
+/** Parses a duration such as `12.480s`, `80ms`, `15us` or `2m` into whole microseconds. The unit is required. */
+export function parseDurationToMicros(text: string): Result<SimMicros> {
+  const match = /^(\d+)(?:\.(\d+))?(us|µs|ms|s|m)$/.exec(text.trim())
+  if (match === null) return err(`"${text}" is not a time: write it like 12.480s or 80ms`)
+  const [, whole = '0', fraction = '', unit = 's'] = match
+  const digits = unit === 'm' ? 0 : unit === 's' ? 6 : unit === 'ms' ? 3 : 0
+  if (fraction.length > digits && /[1-9]/.test(fraction.slice(digits))) {
+    return err(`"${text}" is finer than a microsecond`)
+  }
+  const scale = unit === 'm' ? 60_000_000 : 10 ** digits
+  const micros =
+    Number(whole) * scale + (digits > 0 ? Number(fraction.slice(0, digits).padEnd(digits, '0')) : 0)
+  if (unit === 'm' && fraction !== '') return err(`"${text}" is not a time: write whole minutes`)
+  return Number.isSafeInteger(micros) ? ok(micros) : err(`"${text}" is too long a duration`)
+}
+
+/** Parses a position such as `12.480017s+3`; the inverse of `formatPos`. */
+export function parsePos(text: string): Result<Pos> {
+  const plus = text.indexOf('+')
+  const time = parseDurationToMicros(plus < 0 ? text : text.slice(0, plus))
+  if (!time.ok) return time
+  if (plus < 0) return ok(posAtEndOfInstant(time.value))
+  const seq = text.slice(plus + 1)
+  if (!/^\d{1,9}$/.test(seq))
+    return err(`"${text}" is not a position: the + must be followed by a whole number`)
+  return ok({ at: time.value, seq: Number(seq) })
+>>>>>>> 95391468 (Files: merge the crumbs of the engine, the model and the worker)
 }

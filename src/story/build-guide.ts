@@ -1,9 +1,8 @@
 import type { Lang } from '../base/lang.ts'
-import { splitFaq } from './faq.ts'
 import { isStoryPage, type Guide, type GuideLink, type GuidePageInfo } from './guide.ts'
 import { proseToText, type StoryMarkdownBlock, type StoryListItem } from './page.ts'
 import { parseFrontMatter, parseStoryPage } from './parse-page.ts'
-import { FAQ_PAGE, guidePageNameFromHref, isArticle } from './source.ts'
+import { FAQ_PAGE, guidePageNameFromHref, isArticle, FAQ_ENTRY_PREFIX } from './source.ts'
 import { findRecordingName } from './recorded-session.ts'
 
 const INDEX_PAGE = 'index'
@@ -87,4 +86,40 @@ function linkOf({ prose, blocks }: StoryListItem): readonly GuideLink[] {
   const minutes = Number(/^(\d+) ?\p{L}+/u.exec(annotation)?.[1] ?? 0)
   const [below] = blocks
   return [{ name, annotation, minutes, below: below?.kind === 'paragraph' ? below.prose : null }]
+}
+
+/** `faq.md`, split into pages that the rest of the guide treats like any other. */
+export interface SplitFaq {
+  /** The title and the introduction. */
+  readonly introduction: string
+  readonly sections: readonly { readonly title: string; readonly entries: readonly FaqEntry[] }[]
+}
+
+interface FaqEntry {
+  /** The page name, such as `faq-lease-reads`. */
+  readonly name: string
+  /** The Markdown of a story with one step. */
+  readonly text: string
+}
+
+/** Matches an entry after its `###`: the question, a comment with the ID, and the story. */
+const ENTRY = /^(.+)\n+<!-- id: ([a-z\d-]+) -->\n+([^]+)$/
+
+/** Splits the FAQ at its `##` and `###` headings. Throws if an entry lacks its comment. */
+export function splitFaq(text: string): SplitFaq {
+  const [introduction = '', ...sections] = text.split(/^## /m)
+  return {
+    introduction,
+    sections: sections.map((section) => {
+      const [title = '', ...entries] = section.split(/^### /m)
+      return { title: title.trim(), entries: entries.map(toEntry) }
+    }),
+  }
+}
+
+function toEntry(source: string): FaqEntry {
+  const [, question, id, story] = ENTRY.exec(source.trim()) ?? []
+  if (id === undefined)
+    throw new Error(`FAQ entry "${source.split('\n', 1).join('')}" needs a line <!-- id: name -->`)
+  return { name: FAQ_ENTRY_PREFIX + id, text: `# ${question}\n\n${story}\n` }
 }

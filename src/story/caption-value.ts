@@ -1,4 +1,4 @@
-import { formatSeconds } from '../base/format-seconds.ts'
+import { formatSeconds } from '../base/text.ts'
 import type { TermAndIndex } from '../model/raft-state.ts'
 import type { Name } from '../model/name.ts'
 import type { SimMicros } from '../model/position.ts'

@@ -1,6 +1,5 @@
 import { logEndHighlights, voteHighlights, type HighlightTarget } from './highlight-target.ts'
-import type { MemberAtMoment } from './moment.ts'
-import { happenedSinceLastStoryStep, type StoryEvalContext } from './eval-context.ts'
+import { type MemberAtMoment, happenedSinceLastStoryStep, type StoryEvalContext } from './moment.ts'
 import type { PatternSlotValues } from './pattern.ts'
 
 /**

@@ -2,8 +2,7 @@ import { ok, err, type Result } from '../base/result.ts'
 import { parseRecordedInput } from '../model/input/input-parse.ts'
 import type { Name } from '../model/name.ts'
 import type { Input } from '../model/input/input.ts'
-import { parsePos } from '../model/position-text.ts'
-import { MAX_RUN_MICROS, type Pos } from '../model/position.ts'
+import { parsePos, MAX_RUN_MICROS, type Pos } from '../model/position.ts'
 import { parseLabLine } from './script/lab-script.ts'
 
 /**

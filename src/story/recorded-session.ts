@@ -1,7 +1,6 @@
 import type { SimMicros } from '../model/position.ts'
-import { RECORDING_LIMITS } from '../model/recording/recording-limits.ts'
+import { RECORDING_LIMITS, type Recording } from '../model/recording/recording.ts'
 import { parseRecording } from '../model/recording/recording-parse.ts'
-import type { Recording } from '../model/recording/recording.ts'
 import { decompressTextFromUrl } from '../model/recording/text-link.ts'
 import { StorySyntaxError } from './page.ts'
 

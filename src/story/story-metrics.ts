@@ -11,8 +11,7 @@ import {
   termCaptionValue,
   type CaptionValue,
 } from './caption-value.ts'
-import type { RunMoment, MemberAtMoment } from './moment.ts'
-import type { StoryEvalContext } from './eval-context.ts'
+import type { RunMoment, MemberAtMoment, StoryEvalContext } from './moment.ts'
 import type { PatternSlotValues } from './pattern.ts'
 import { toObjectRequest } from '../model/application.ts'
 

@@ -2,14 +2,15 @@ import type { Lang } from '../base/lang.ts'
 import type { Pos } from '../model/position.ts'
 import type { TimeStretch } from '../model/panels/sequence.ts'
 import type { Recording } from '../model/recording/recording.ts'
-import type { SideBySideRun } from './side-by-side.ts'
 import type { CaptionValues } from './caption-value.ts'
 import type { HighlightTarget } from './highlight-target.ts'
 import type { StoryProse } from './page.ts'
 import type { RecordedSession } from './recorded-session.ts'
 import type { StorySideViewSpec } from './side-view.ts'
 import type { CaptionLayers, RequestButton } from './story-layers.ts'
-import type { StoryConditionAst } from './condition-syntax.ts'
+import type { StoryConditionAst } from './subject.ts'
+import type { ReplyStatus } from '../model/events/clients.ts'
+import type { Name } from '../model/name.ts'
 
 /** The result of playing a story, as plain data: its recorded runs, and its captions with their positions in them. */
 export interface PlayedStory {
@@ -163,4 +164,67 @@ export function allStoryCaptions({ steps }: PlayedStory): readonly PlayedStoryCa
     step,
     ...[...step.answers, ...step.asides].flatMap(({ captions }) => captions),
   ])
+}
+
+/**
+ * For each story, the real etcd releases on which every client command has the same outcome.
+ * `npm run test:conformance -- scenes` verifies this.
+ */
+export const VERIFIED_RELEASES_BY_STORY: Readonly<Record<string, readonly string[]>> = {
+  learner: ['3.7.4'],
+  'lease-failover': ['3.7.4'],
+  'stale-reads': ['3.7.4'],
+  'replace-member': ['3.7.4'],
+  'single-server': ['3.7.4'],
+  'second-member': ['3.7.4'],
+  'two-data-centers': ['3.7.4'],
+  'stale-data-dir': ['3.7.4'],
+}
+
+/** A pair of values: one from the story's main run and one from its comparison run. */
+export type ComparedValuePair<T> = readonly [own: T, beside: T]
+
+/** A comparison run at one story step: the same actions at the same times, in a cluster with different settings. */
+export interface SideBySideRun {
+  readonly recording: Recording
+  /** The names of the settings that differ. */
+  readonly keys: readonly string[]
+  /** The resulting differences so far, most significant first. */
+  readonly differences: readonly RunDifference[]
+  /** Whether each run has violated an invariant so far. */
+  readonly violated: ComparedValuePair<boolean>
+}
+
+export type RunDifference =
+  | {
+      readonly kind: 'client-outcome'
+      readonly client: Name
+      readonly command: string
+      readonly is: ComparedValuePair<ClientOutput>
+    }
+  /** A key's value differs, considering only the members that are up in both runs. */
+  | {
+      readonly kind: 'key'
+      readonly key: string
+      readonly is: ComparedValuePair<readonly MembersWithValue[]>
+    }
+  | { readonly kind: 'down'; readonly is: ComparedValuePair<readonly Name[]> }
+  | {
+      readonly kind: 'leads'
+      readonly is: ComparedValuePair<readonly { readonly name: Name; readonly term: number }[]>
+    }
+
+/** The response that a client has received so far. */
+export interface ClientOutput {
+  readonly status: 'waiting' | ReplyStatus
+  /** The response or error text. For a watch, each event so far, as its value or `DELETE`. */
+  readonly lines: readonly string[]
+  /** Whether the client is waiting for watch events rather than for a response. */
+  readonly listens: boolean
+}
+
+/** The members that hold a given value for a key. A null value means that they lack the key. */
+export interface MembersWithValue {
+  readonly members: readonly Name[]
+  readonly value: string | null
 }

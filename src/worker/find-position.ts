@@ -1,7 +1,6 @@
 import { assertNever } from '../base/assert.ts'
 import { err, ok, type Result } from '../base/result.ts'
-import { getStepPredicate } from '../model/events/event-display.ts'
-import { isUserAction } from '../model/events/user-action.ts'
+import { getStepPredicate, isUserAction } from '../model/events/event-display.ts'
 import type { Name } from '../model/name.ts'
 import type { UserError } from '../model/recording/user-error.ts'
 import type { Simulation } from '../sim/cluster/simulation.ts'

@@ -1,18 +1,15 @@
 import type { Simulation } from '../sim/cluster/simulation.ts'
-import type { SimFrame, SimFrameBatch } from '../model/protocol/messages.ts'
+import type { SimFrame, SimFrameBatch, ClientPatch, WorldPatch } from '../model/protocol/messages.ts'
 import { belongsInEventLog, type EventLogEntry } from '../model/frames/event-log.ts'
 import type { PacingSegment } from '../model/frames/episode.ts'
-import type { EntryView, Flight, World } from '../model/frames/world.ts'
+import type { EntryView, Flight, World, ClientView } from '../model/frames/world.ts'
 import { comparePos, type Pos, type SimMicros } from '../model/position.ts'
 import type { Name } from '../model/name.ts'
-import { isInEventLog } from '../model/events/event-display.ts'
+import { isInEventLog, isUserAction } from '../model/events/event-display.ts'
 import type { TraceEvent } from '../model/events/trace.ts'
-import { isUserAction } from '../model/events/user-action.ts'
-import type { SeekableRun } from './seekable-run.ts'
-import { violationsToTraceEvents } from './frames/violation-events.ts'
+import type { SeekableRun, FoundViolation } from './seekable-run.ts'
 import { buildEndedFlightView, buildActiveFlightView } from './frames/flight.ts'
 import { abridgeEvent } from '../model/events/abridge.ts'
-import { diffWorlds } from './frames/world-patch.ts'
 import { buildWorldFromSim } from './frames/world.ts'
 import { reuseIfEqual } from './frames/reuse-if-equal.ts'
 import type { StorageStep } from '../model/frames/storage.ts'
@@ -210,4 +207,54 @@ function countCommonPrefix<T>(before: readonly T[] = [], after: readonly T[] = [
     (item, i) => i >= before.length || reuseIfEqual(before[i], item) !== before[i],
   )
   return index < 0 ? after.length : index
+}
+
+/** Returns the patch that turns one world into the next. Unchanged parts of `after` must be those of `before`. */
+function diffWorlds(before: World, after: World): WorldPatch {
+  if (before === after) return {}
+  const members = after.members.flatMap((member, i) => {
+    const old = before.members[i]
+    if (member === old) return []
+    return old?.name === member.name ? { ...changedFields(old, member), name: member.name } : member
+  })
+  const clients = after.clients.flatMap((client, i) =>
+    client === before.clients[i] ? [] : diffClients(before.clients[i], client),
+  )
+  return {
+    ...(members.length > 0 && { members }),
+    ...(after.links !== before.links && { links: after.links }),
+    ...(clients.length > 0 && { clients }),
+    ...(after.cluster !== before.cluster && { cluster: changedFields(before.cluster, after.cluster) }),
+    ...(after.violations !== before.violations && { violations: after.violations }),
+  }
+}
+
+/** Returns the fields that differ. One that `after` lacks is undefined. */
+function changedFields<T extends object>(before: T, after: T): Partial<T> {
+  const changed: Partial<T> = {}
+  for (const key in after)
+    if (reuseIfEqual(before[key], after[key]) !== before[key]) changed[key] = after[key]
+  for (const key in before) if (!(key in after)) changed[key] = after[key]
+  return changed
+}
+
+function diffClients(before: ClientView | undefined, after: ClientView): ClientPatch {
+  const known = before?.name === after.name ? before.requests : []
+  const requests = after.requests.map((one) => {
+    const old = known.find(({ request }) => request === one.request)
+    return old === undefined ? one : { ...changedFields(old, one), request: one.request }
+  })
+  return { ...after, requests }
+}
+
+/**
+ * Converts invariant violations to events for the feed and captions. The trace has none, because checking must not
+ * affect a run. Their IDs are fractions between those of the trace.
+ */
+export function violationsToTraceEvents(found: readonly FoundViolation[]): readonly TraceEvent[] {
+  return found.map(({ pos, violation }, i) => {
+    const { event, invariant, members, index, term, detail } = violation
+    const facts = { kind: 'violation', invariant, members, index, term, detail } as const
+    return { id: event + (i + 1) / 1024, at: pos.at, seq: pos.seq, cause: event, ...facts }
+  })
 }

@@ -1,6 +1,5 @@
 import { AssertionError } from '../base/assert.ts'
-import { BlockCache } from '../base/block-cache.ts'
-import type { ByteSource } from '../base/byte-source.ts'
+import { BlockCache, type ByteSource } from '../base/byte-source.ts'
 import { quorumSize } from '../base/quorum.ts'
 import { err, ok } from '../base/result.ts'
 import { extractIfArchive } from '../etcd/datadir/archive.ts'
@@ -16,7 +15,7 @@ import {
   OPENED_FILES_SEED,
   type OpenedFilesStart,
   type OpenFilesResponse,
-} from '../model/protocol/open-files.ts'
+} from '../model/protocol/queries.ts'
 import type { ClusterConfig } from '../model/recording/config.ts'
 import { Simulation } from '../sim/cluster/simulation.ts'
 import type { QueryHandler } from './query-handler.ts'

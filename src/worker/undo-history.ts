@@ -1,8 +1,7 @@
 import type { UndoPoint } from '../model/protocol/messages.ts'
 import type { Input } from '../model/input/input.ts'
 import { comparePos, type Pos, type SimMicros } from '../model/position.ts'
-import { findRecordingDivergence } from '../model/recording/recording-divergence.ts'
-import type { Recording } from '../model/recording/recording.ts'
+import { findRecordingDivergence, type Recording } from '../model/recording/recording.ts'
 
 interface UndoneAction {
   readonly recording: Recording

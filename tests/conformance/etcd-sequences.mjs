@@ -2,10 +2,9 @@ import { request as httpRequest } from 'node:http'
 import { isDeepStrictEqual } from 'node:util'
 
 import { Rng } from '../../src/base/rng.ts'
-import { encodeUtf8 } from '../../src/base/bytes.ts'
+import { encodeUtf8, fromBinaryString } from '../../src/base/bytes.ts'
 import { id64, idToBigint } from '../../src/base/id64.ts'
 import { KvStore } from '../../src/etcd/mvcc/kv-store.ts'
-import { bytesOfKey } from '../../src/etcd/mvcc/key-range.ts'
 import { Lessor } from '../../src/etcd/lease/lessor.ts'
 import {
   checkDeleteRequest,
@@ -238,14 +237,14 @@ function applyToStore({ kv, lessor, etcd }, { kind, request }) {
       const lease = lessor.lookup(request.id)
       return lease === undefined
         ? { granted: 0, keys: [] }
-        : { granted: lease.ttl, keys: [...lease.keys].map((key) => base64(bytesOfKey(key))).sort() }
+        : { granted: lease.ttl, keys: [...lease.keys].map((key) => base64(fromBinaryString(key))).sort() }
     }
     case 'leases':
       return { leases: lessor.all.map(({ id }) => leaseText(id)).sort() }
     default: {
       const keys = lessor.revoke(request.id)
       if (keys === null) return { error: leaseErrorMessage('ErrLeaseNotFound') }
-      kv.write((txn) => keys.forEach((key) => txn.deleteRange(bytesOfKey(key), null)))
+      kv.write((txn) => keys.forEach((key) => txn.deleteRange(fromBinaryString(key), null)))
       return { revision: kv.rev }
     }
   }

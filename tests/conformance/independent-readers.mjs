@@ -3,7 +3,7 @@ import { closeSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 
 import { openDataDirs } from '../../src/etcd/datadir/open-data-dirs.ts'
-import { readDataFiles } from '../../src/node/cli/data-files.ts'
+import { readDataFiles } from '../../src/node/cli/data-dir-run.ts'
 import { countByName, describeDataDir, unwrap } from '../support/real-files.ts'
 
 /**

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { VERIFIED_RELEASES_BY_STORY } from '../../src/story/verified-releases.ts'
+import { VERIFIED_RELEASES_BY_STORY } from '../../src/story/story.ts'
 import { compareRealAndSimClusters, simulateStory } from './compare-clusters.mjs'
 import { installBinaryOrSkip } from './install.ts'
 import { realEtcdBinary, CONFORMANCE_ETCD_RELEASES } from './programs.ts'

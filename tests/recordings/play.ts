@@ -5,8 +5,7 @@ import { defined } from '../../src/base/assert.ts'
 import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
 import { parseRecording } from '../../src/model/recording/recording-parse.ts'
 import type { Pos } from '../../src/model/position.ts'
-import { recordingToJson } from '../../src/model/recording/recording-json.ts'
-import { RECORDING_VERSION, type Recording } from '../../src/model/recording/recording.ts'
+import { recordingToJson, RECORDING_VERSION, type Recording } from '../../src/model/recording/recording.ts'
 
 /** Path of the file with the 200 golden recordings, one per line, each with its final trace hash. */
 export const GOLDEN_RECORDINGS_FILE = fileURLToPath(new URL('recordings.jsonl', import.meta.url))

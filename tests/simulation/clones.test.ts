@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
 import { INVARIANT_CHECKERS } from '../../src/sim/cluster/checkers/index.ts'
-import { CommittedLog } from '../../src/sim/cluster/checkers/committed-log.ts'
+import { CommittedLog } from '../../src/sim/cluster/checkers/leader-completeness.ts'
 import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
 import { deepSnapshotObject } from '../support/state-snapshot.ts'
 import { posAtEndOfInstant, type Pos } from '../../src/model/position.ts'

@@ -1,18 +1,13 @@
 import { expect, test } from 'vitest'
 
 import type { MessageFromWorker, WorkerRequest, RunResetMessage } from '../../src/model/protocol/messages.ts'
-import type {
-  TabCompletions,
-  ConsoleView,
-  RequestLifecycleStep,
-} from '../../src/model/panels/console.ts'
+import type { TabCompletions, ConsoleView, RequestLifecycleStep } from '../../src/model/panels/console.ts'
 import type { PanelQuery } from '../../src/model/panels/panel.ts'
 import { Rng } from '../../src/base/rng.ts'
 import { defaultClusterConfig } from '../../src/model/recording/config.ts'
 import { posAtEndOfInstant, type Pos } from '../../src/model/position.ts'
-import { recordingToJson } from '../../src/model/recording/recording-json.ts'
+import { recordingToJson, RECORDING_VERSION, type Recording } from '../../src/model/recording/recording.ts'
 import { parseRecording } from '../../src/model/recording/recording-parse.ts'
-import { RECORDING_VERSION, type Recording } from '../../src/model/recording/recording.ts'
 import { WorkerHost } from '../../src/worker/host.ts'
 import * as plan from '../../src/worker/plan/planner.ts'
 import * as line from '../../src/worker/run-line.ts'

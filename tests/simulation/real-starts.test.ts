@@ -1,8 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 
-import { decodeUtf8, encodeUtf8 } from '../../src/base/bytes.ts'
-import { isAllZeros } from '../../src/base/zeros.ts'
+import { decodeUtf8, encodeUtf8, isAllZeros } from '../../src/base/bytes.ts'
 import { createDataDirFile, type DataDirFile } from '../../src/etcd/datadir/data-file.ts'
 import { openDataDirs } from '../../src/etcd/datadir/open-data-dirs.ts'
 import { MEMBER_REMOVED_ERROR } from '../../src/etcd/server/server-log.ts'

@@ -25,10 +25,9 @@ import {
 } from '../../src/etcd/pb/walpb.ts'
 import type { Result } from '../../src/base/result.ts'
 import { Disk } from '../../src/etcd/disk/disk.ts'
-import { listWalSegments } from '../../src/etcd/wal/segments.ts'
+import { listWalSegments, parseWalSegmentPath } from '../../src/etcd/wal/segments.ts'
 import { encodeWalFrame } from '../../src/etcd/wal/frame.ts'
 import { scanWalSegment, type WalSegmentScan } from '../../src/etcd/wal/scan.ts'
-import { parseWalSegmentPath } from '../../src/etcd/wal/segment-name.ts'
 import { Wal } from '../../src/etcd/wal/wal.ts'
 
 /** WALs from a real etcd 3.4.23. Decoding and re-encoding them must give identical bytes. */

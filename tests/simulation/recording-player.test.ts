@@ -4,7 +4,7 @@ import { Rng } from '../../src/base/rng.ts'
 import { comparePos, posAtEndOfInstant, START_POS, type Pos } from '../../src/model/position.ts'
 import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
 import { randomFaultsAndRequests, createTestRecording } from '../support/runs.ts'
-import { inputErrorMessage } from '../../src/sim/script/input-error-message.ts'
+import { inputErrorMessage } from '../../src/sim/script/lab-runner.ts'
 import { fuzzSeeds } from '../support/seeds.ts'
 
 const expectSameState = (a: RecordingPlayer, b: RecordingPlayer): void => {

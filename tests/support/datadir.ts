@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 
-import { walSegmentUsedBytes } from '../../src/etcd/datadir/used-bytes.ts'
+import { walSegmentUsedBytes } from '../../src/etcd/datadir/member-dirs.ts'
 import { readFixtureArchive } from './real-files.ts'
 
 /**

@@ -1,5 +1,5 @@
 import { runCliProgram, type CliCommandSpec } from '../../src/node/cli/program.ts'
-import type { CommandIo } from '../../src/node/cli/io.ts'
+import type { CommandIo } from '../../src/node/cli/args.ts'
 import { etcdctlTranscriptCommand } from './etcdctl-transcript/etcdctl-transcript.ts'
 import { raftTranscriptCommand } from './raft-transcript/raft-transcript.ts'
 import { whyCardFuzzCommand } from './why-fuzz/why-fuzz.ts'

@@ -1,7 +1,7 @@
 import { expect } from 'vitest'
 
 import { startSyncWorker } from './sync-worker.ts'
-import { toBinaryString } from '../../src/base/binary-string.ts'
+import { toBinaryString } from '../../src/base/bytes.ts'
 import { posAtEndOfInstant, type SimMicros } from '../../src/model/position.ts'
 import type { PanelQuery } from '../../src/model/panels/panel.ts'
 import type { Recording } from '../../src/model/recording/recording.ts'

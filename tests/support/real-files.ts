@@ -1,10 +1,9 @@
 import { readFileSync } from 'node:fs'
 
 import { byteSourceFromArray } from '../../src/base/byte-source.ts'
-import { decodeUtf8, EMPTY_BYTES, encodeUtf8, equalBytes } from '../../src/base/bytes.ts'
+import { decodeUtf8, EMPTY_BYTES, encodeUtf8, equalBytes, isAllZeros } from '../../src/base/bytes.ts'
 import { ID_NONE, idToHex } from '../../src/base/id64.ts'
 import type { Result } from '../../src/base/result.ts'
-import { isAllZeros } from '../../src/base/zeros.ts'
 import { openBolt } from '../../src/etcd/backend/bolt-reader.ts'
 import { decodeKeyBucketRow } from '../../src/etcd/backend/key-rows.ts'
 import { extractIfArchive } from '../../src/etcd/datadir/archive.ts'

@@ -1,4 +1,4 @@
-import { toBinaryString } from '../../base/binary-string.ts'
+import { toBinaryString } from '../../base/bytes.ts'
 import { type KeyValue, keyValueSize } from '../pb/mvccpb.ts'
 import {
   encodeLeafValue,

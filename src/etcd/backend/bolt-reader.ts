@@ -2,8 +2,9 @@ import { byteSourceFromArray } from '../../base/byte-source.ts'
 import { EMPTY_BYTES } from '../../base/bytes.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import { BOLT_ELEMENT_HEADER_BYTES, PAGE_HEADER_BYTES } from './bolt-format.ts'
-import { readNewestBoltMeta, type ParsedBoltMeta } from './bolt-meta.ts'
 import {
+  readNewestBoltMeta,
+  type ParsedBoltMeta,
   CORRUPT_TREE_MESSAGE,
   readBranchElement,
   CorruptTreeError,

@@ -1,7 +1,9 @@
 import type { ByteSource } from '../../base/byte-source.ts'
 import { ok, err, type Result } from '../../base/result.ts'
-import { MAX_META_REGION_BYTES, readNewestBoltMeta, type ParsedBoltMeta } from './bolt-meta.ts'
 import {
+  MAX_META_REGION_BYTES,
+  readNewestBoltMeta,
+  type ParsedBoltMeta,
   CORRUPT_TREE_MESSAGE,
   readBranchElement,
   CorruptTreeError,

@@ -5,7 +5,7 @@ import { ok, err, type Result } from '../../base/result.ts'
 import type { DataDirProblem } from '../../model/recording/data-dirs.ts'
 import { hasBoltMagic, type DataDirFile, SparseFileBuilder } from './data-file.ts'
 import { TarReader } from './tar.ts'
-import { isAllZeros } from '../../base/zeros.ts'
+import { isAllZeros } from '../../base/bytes.ts'
 
 /**
  * Limit on an archive's uncompressed size: enough for a few members with preallocated WAL segments, whose zeros take no

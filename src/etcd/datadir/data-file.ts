@@ -1,6 +1,5 @@
-import { type ByteSource, byteSourceFromArray } from '../../base/byte-source.ts'
-import { SparseBytes } from '../../base/sparse-bytes.ts'
-import { isAllZeros } from '../../base/zeros.ts'
+import { type ByteSource, byteSourceFromArray, SparseBytes } from '../../base/byte-source.ts'
+import { isAllZeros } from '../../base/bytes.ts'
 import { BOLT_MAGIC } from '../backend/bolt-format.ts'
 
 /** A file from a data directory: its path and a source to read its bytes from. */

@@ -8,12 +8,17 @@ import {
   type ConfiguredMember,
 } from '../../model/recording/config.ts'
 import type { DataDirFileBytes, DataDirMember, DataDirProblem } from '../../model/recording/data-dirs.ts'
-import { encodeDataDirs } from './encode-data-dirs.ts'
+import { encodeDataDirs } from './parse-data-dirs.ts'
 import { isValidMemberName, validateClusterConfig } from '../../model/recording/settings.ts'
-import { type ParsedMemberDir, findMemberName } from './parsed-member.ts'
-import { membershipAtIndex } from './known-members.ts'
+import { type ParsedMemberDir, findMemberName, isEntryKindReleaseDependent } from './parsed-member.ts'
 import { listFilesToCopy } from './member-dirs.ts'
-import { detectRelease } from './detect-release.ts'
+import { EMPTY_BYTES } from '../../base/bytes.ts'
+import { applyEntryToMembership } from '../server/membership/replay-membership.ts'
+import { Membership } from '../server/membership/membership.ts'
+import { decodeV2Store } from '../server/storage/v2-store.ts'
+import { decodeEntryPayload } from '../pb/etcdserverpb-codec.ts'
+import { type MinorVersion, minorNumberOf, MINOR_VERSIONS } from '../../model/releases/releases.ts'
+import type { WalRecordIndex } from '../wal/wal-log.ts'
 
 const MAX_MEMBERS = 9
 
@@ -127,4 +132,57 @@ function toConfiguredMember(member: Member, name: string, i: number): Configured
 
 function isUrl(url: string): boolean {
   return url.length <= 200 && /^https?:\/\/[^\s/]+:\d{1,5}$/.test(url)
+}
+
+/**
+ * Reconstructs the cluster membership, including removed members, as of entry `until` from the snapshots and the WAL.
+ */
+function membershipAtIndex({ wal, snapshots }: ParsedMemberDir, until: number): Membership {
+  const last = snapshots.findLast(({ metadata }) => metadata.index <= until)
+  const from = last?.metadata.index ?? 0
+  const store = decodeV2Store(last?.data ?? EMPTY_BYTES)
+  let members = store.ok ? store.value.membership : Membership.EMPTY
+  for (let i = 0; i < wal.entries; i++) {
+    const row = wal.entryRow(i)
+    const index = wal.index(row)
+    const kind = wal.kind(row)
+    if (index <= from || index > until || !MEMBERSHIP_ENTRY_KINDS.has(kind)) continue
+    const entry = wal.entry(row)
+    if (entry !== null) members = applyEntryToMembership(members, entry)
+  }
+  return members
+}
+
+const MEMBERSHIP_ENTRY_KINDS: ReadonlySet<string> = new Set([
+  'conf_change',
+  'v2:PUT',
+  'v3:cluster_member_attr_set',
+])
+
+/**
+ * Infers the etcd minor release from the highest version in the files: the storage version, or the cluster version in
+ * the db or WAL.
+ */
+export function detectRelease(members: readonly ParsedMemberDir[]): MinorVersion {
+  const versions = members.flatMap(({ db, wal }) => [
+    db?.storageVersion ?? null,
+    db?.known.clusterVersion ?? null,
+    ...findClusterVersions(wal),
+  ])
+  const newest = Math.max(...versions.map((version) => (version === null ? 0 : minorNumberOf(version))))
+  return MINOR_VERSIONS.findLast((release) => minorNumberOf(release) <= newest) ?? '3.4'
+}
+
+function findClusterVersions(wal: WalRecordIndex): readonly string[] {
+  const versions: string[] = []
+  for (let i = 0; i < wal.entries; i++) {
+    const row = wal.entryRow(i)
+    if (!isEntryKindReleaseDependent(wal.kind(row))) continue
+    const payload = decodeEntryPayload(wal.entry(row)?.data ?? null)
+    if (!payload.ok || payload.value.kind === 'empty') continue
+    const { value } = payload
+    if (value.kind === 'v2' && value.request.path === '/0/version') versions.push(value.request.val)
+    if (value.kind === 'v3') versions.push(value.request.clusterVersionSet?.ver ?? '')
+  }
+  return versions.filter((version) => /^\d+\.\d+/.test(version))
 }

@@ -6,7 +6,7 @@ import { getReleaseBehavior } from '../../model/releases/releases.ts'
 import { splitBackupHash, validateBackupHash } from '../server/offline/db-file.ts'
 import { restoreDataDir } from '../server/offline/restore.ts'
 import { createDataDirFile, type DataDirFile } from './data-file.ts'
-import { detectRelease } from './detect-release.ts'
+import { detectRelease } from './import-cluster.ts'
 import { groupFilesByMember, listFilesToCopy, type MemberDir } from './member-dirs.ts'
 import { type ParsedMemberDir, parseMemberDir } from './parsed-member.ts'
 

@@ -1,6 +1,8 @@
-import { fromBase64url } from '../../base/base64url.ts'
+import { deflateSync } from 'fflate'
+
+import { fromBase64url, toBase64url } from '../../base/bytes.ts'
 import { ID_NONE } from '../../base/id64.ts'
-import { err, type Result } from '../../base/result.ts'
+import { err, type Result, ok } from '../../base/result.ts'
 import * as pb from '../pb/schema.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
 import {
@@ -10,7 +12,7 @@ import {
   cacheDataDirs,
   MEMBERSHIP_STATUSES,
 } from '../../model/recording/data-dirs.ts'
-import { inflateBounded } from '../../model/recording/inflate-bounded.ts'
+import { inflateBounded } from '../../model/recording/text-link.ts'
 import type { Name } from '../../model/name.ts'
 
 /** Maximum total size of all imported files, excluding the zero padding at the end of WAL segments. */
@@ -30,7 +32,7 @@ const MEMBER_SCHEMA = pb.message<DataDirMember>({
 })
 
 /** The format of data dirs in a recording, before compression. This message is ours, not etcd's. */
-export const DATA_DIRS_SCHEMA = pb.message<ImportedDataDirs>({
+const DATA_DIRS_SCHEMA = pb.message<ImportedDataDirs>({
   clusterId: pb.required(1, 'cluster_id', pb.id),
   confChangeIndex: pb.required(2, 'conf_change_index', pb.int),
   forceNewClusterMember: pb.required(3, 'force_new_cluster_member', pb.string),
@@ -77,4 +79,18 @@ export function validateDataDirs(config: ClusterConfig): string | null {
   const dirs = parseDataDirs(config.dataDirs, names)
   if (dirs.ok) cacheDataDirs(config, dirs.value)
   return dirs.ok ? null : `This recording is invalid: ${dirs.error}.`
+}
+
+/** Maximum length of the encoded string. It must fit in a recording file. */
+const MAX_ENCODED_LENGTH = 12 * 1024 * 1024
+
+/** Encodes data dirs for `ClusterConfig.dataDirs`. Returns an error if they are too large. */
+export function encodeDataDirs(dirs: ImportedDataDirs): Result<string, 'too-large'> {
+  const bytes = dirs.members.reduce(
+    (sum, { files }) => sum + files.reduce((all, file) => all + file.bytes.length, 0),
+    0,
+  )
+  if (bytes > MAX_DATA_DIRS_BYTES) return err('too-large')
+  const text = toBase64url(deflateSync(DATA_DIRS_SCHEMA.encode(dirs)))
+  return text.length > MAX_ENCODED_LENGTH ? err('too-large') : ok(text)
 }

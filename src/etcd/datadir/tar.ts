@@ -8,8 +8,11 @@ import {
   parsePaxRecords,
   PAX_SPARSE_MAP_KEY,
   type TarEntryType,
+  type SparseExtent,
+  parseSparseExtents,
+  expandPaxSparseFile,
+  expandSparseFile,
 } from './tar-header.ts'
-import { type SparseExtent, parseSparseExtents, expandPaxSparseFile, expandSparseFile } from './tar-sparse.ts'
 
 const MAX_FILES = 10_000
 /** Size limit for a long name or pax header. Anything larger means the input is not a tar archive. */

@@ -1,6 +1,5 @@
 import { assert, defined } from '../../base/assert.ts'
-import { type ByteSource, byteSourceFromArray } from '../../base/byte-source.ts'
-import type { FileSet } from '../../base/file-set.ts'
+import { type ByteSource, byteSourceFromArray, type FileSet } from '../../base/byte-source.ts'
 import { CopyOnWriteDbFile, type LazyDbFileContent } from './content-file.ts'
 import { DiskFile } from './disk-file.ts'
 

@@ -1,7 +1,17 @@
 import { formatAuthConfirmation } from './auth-text.ts'
 import type { EtcdctlCommandSpec } from './command-spec.ts'
-import type { EtcdctlInvocation } from './invocation.ts'
-import { callRpc, EXIT_ERROR, ExitError, type CommandCoroutine, type RpcReply } from './program.ts'
+import { type EtcdctlInvocation, unwrapRpcReply } from './invocation.ts'
+import {
+  callRpc,
+  EXIT_ERROR,
+  ExitError,
+  type CommandCoroutine,
+  type RpcReply,
+  type CommandIoRequest,
+  type CommandIoResult,
+} from './program.ts'
+import type { ApiResponse } from '../pb/rpcpb.ts'
+import type { ClientAuthRequest } from '../../model/input/client-request.ts'
 
 export const AUTH_COMMAND: EtcdctlCommandSpec = {
   use: 'auth <enable or disable>',
@@ -46,4 +56,26 @@ function* authEnable(cmd: EtcdctlInvocation): CommandCoroutine {
   if (!reply.ok) throw new ExitError(EXIT_ERROR, reply.error)
   cmd.shell.out(`${formatAuthConfirmation(request)}\n`)
   return 0
+}
+
+/** Sends a request for a `user` or `role` command. These commands have no timeout. */
+export function* sendAuthRequest(
+  cmd: EtcdctlInvocation,
+  request: ClientAuthRequest,
+): Generator<CommandIoRequest, ApiResponse, CommandIoResult> {
+  cmd.checkClientConfig()
+  return unwrapRpcReply(yield* callRpc(cmd.buildCallWithoutDeadline(request)))
+}
+
+/** Sends a request that changes a user or role, and prints the confirmation. */
+export function* runAuthChangeCommand(cmd: EtcdctlInvocation, request: ClientAuthRequest): CommandCoroutine {
+  cmd.print(yield* sendAuthRequest(cmd, request), { subject: formatAuthConfirmation(request) })
+  return 0
+}
+
+/** Returns the command's single argument, a user or role name. Fails with a usage error otherwise. */
+export function requireNameArg(cmd: EtcdctlInvocation, command: string): string {
+  const [name] = cmd.args
+  if (name !== undefined && cmd.args.length === 1) return name
+  return cmd.badArgs(`${command} command requires ${command.split(' ')[0] ?? ''} name as its argument`)
 }

@@ -1,7 +1,6 @@
 import { equalBytes, decodeUtf8 } from '../../base/bytes.ts'
 import type { Permission } from '../pb/authpb.ts'
-import type { ClientRequest } from '../../model/input/client-request.ts'
-import { prefixRangeEnd, rangeEndForKeyOption } from '../../model/input/key-span.ts'
+import { type ClientRequest, prefixRangeEnd, rangeEndForKeyOption } from '../../model/input/client-request.ts'
 
 /** Returns etcdctl's confirmation message for a change to users, roles or auth, or '' for any other request. */
 export function formatAuthConfirmation(request: ClientRequest): string {

@@ -1,4 +1,3 @@
-import { promptPassword } from './prompt-password.ts'
 import type { EtcdctlInvocation } from './invocation.ts'
 import {
   callRpc,
@@ -9,6 +8,7 @@ import {
   type CommandCoroutine,
   type RpcReply,
   type CommandIoResult,
+  type CommandShell,
 } from './program.ts'
 
 interface Credentials {
@@ -121,4 +121,16 @@ class AuthenticatedClients {
     if (colon >= 0) return { name: user.slice(0, colon), password: user.slice(colon + 1) }
     return { name: user, password: yield* promptPassword(cmd.shell, 'Password: ') }
   }
+}
+
+/** Prompts for a password without echoing it. Returns '' at end of input. */
+export function* promptPassword(
+  shell: CommandShell,
+  prompt: string,
+): Generator<CommandIoRequest, string, CommandIoResult> {
+  shell.out(prompt)
+  const resumed = yield { kind: 'listen', stdin: true, timeout: null, noEcho: true }
+  shell.out('\n')
+  const typed = resumed.kind === 'heard' && resumed.event.kind === 'line' ? resumed.event.text : null
+  return (typed ?? '').replace(/\n$/, '')
 }

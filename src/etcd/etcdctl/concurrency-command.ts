@@ -11,8 +11,7 @@ import {
   SESSION_TTL,
   watchRequest,
 } from './concurrency-requests.ts'
-import { simulateLockExecCommand } from './execute.ts'
-import { unwrapRpcReply, type EtcdctlInvocation } from './invocation.ts'
+import { simulateLockExecCommand, unwrapRpcReply, type EtcdctlInvocation } from './invocation.ts'
 import {
   callRpc,
   closeRpcStream,

@@ -9,8 +9,8 @@ import {
   encodeJsonBool,
   jsonStringOmitEmpty,
   type GoJsonText,
-} from './go-json.ts'
-import { formatGoDuration } from '../../base/go-duration.ts'
+} from './go-values.ts'
+import { formatGoDuration } from '../../base/go-format.ts'
 import { unwrapRpcReply, buildMemberListRequest, type EtcdctlInvocation } from './invocation.ts'
 import type { FlagSpec } from './pflag.ts'
 import { formatFieldsOutputLine, formatHashFields, formatStatusFields } from './print-fields.ts'

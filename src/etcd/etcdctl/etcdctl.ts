@@ -6,11 +6,16 @@ import {
   type ReleaseName,
 } from '../../model/releases/releases.ts'
 import { AUTH_COMMAND } from './auth-command.ts'
-import { commandsForRelease, flagsForRelease, type EtcdctlCommandSpec } from './command-spec.ts'
+import {
+  commandsForRelease,
+  flagsForRelease,
+  type EtcdctlCommandSpec,
+  type CliHelpFormat,
+  type CliTool,
+} from './command-spec.ts'
 import { ELECT_COMMAND, LOCK_COMMAND } from './concurrency-command.ts'
 import { ENDPOINT_COMMAND } from './endpoint-command.ts'
-import { formatFlagUsages, GROUPED_HELP_FORMAT } from './help-cobra.ts'
-import { sectionedHelpFormat } from './help-sections.ts'
+import { formatFlagUsages, GROUPED_HELP_FORMAT, sectionedHelpFormat } from './help.ts'
 import { DEL_COMMAND, GET_COMMAND, PUT_COMMAND } from './kv-command.ts'
 import { LEASE_COMMAND } from './lease-command.ts'
 import {
@@ -25,7 +30,6 @@ import { MEMBER_COMMAND } from './member-command.ts'
 import type { FlagSpec } from './pflag.ts'
 import { ROLE_COMMAND } from './role-command.ts'
 import { SNAPSHOT_COMMAND } from './snapshot-command.ts'
-import type { CliHelpFormat, CliTool } from './tool.ts'
 import { TXN_COMMAND } from './txn-command.ts'
 import { USER_COMMAND } from './user-command.ts'
 import { WATCH_COMMAND } from './watch-command.ts'

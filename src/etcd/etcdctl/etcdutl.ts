@@ -8,15 +8,14 @@ import {
   type ReleaseName,
   defaultPatchRelease,
 } from '../../model/releases/releases.ts'
-import { commandsForRelease, flagsForRelease, type EtcdctlCommandSpec } from './command-spec.ts'
-import { encodeJsonNumber, encodeJsonObject } from './go-json.ts'
-import { USAGE_ONLY_HELP_FORMAT } from './help-cobra.ts'
+import { commandsForRelease, flagsForRelease, type EtcdctlCommandSpec, type CliTool } from './command-spec.ts'
+import { encodeJsonNumber, encodeJsonObject } from './go-values.ts'
+import { USAGE_ONLY_HELP_FORMAT } from './help.ts'
 import type { EtcdctlInvocation } from './invocation.ts'
 import type { FlagSpec } from './pflag.ts'
 import { formatFieldsOutputLine } from './print-fields.ts'
 import { EXIT_ERROR, ExitError } from './program.ts'
 import { SNAPSHOT_RESTORE_FLAGS, runSnapshotRestore, runSnapshotStatus } from './snapshot-files.ts'
-import type { CliTool } from './tool.ts'
 
 /** The release that introduced etcdutl, the tool for data files that no server has open. */
 

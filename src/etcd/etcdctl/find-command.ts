@@ -1,6 +1,5 @@
-import { commandName, type EtcdctlCommandSpec } from './command-spec.ts'
+import { commandName, type EtcdctlCommandSpec, type CliTool } from './command-spec.ts'
 import type { FlagSpec } from './pflag.ts'
-import type { CliTool } from './tool.ts'
 
 export interface ResolvedEtcdctlCommand {
   /** The matched command, or null for the root command. */

@@ -2,14 +2,17 @@ import type { ClientRequest } from '../../model/input/client-request.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { ApiResponse } from '../pb/rpcpb.ts'
 import { valueForRelease, type ByRelease } from '../../model/releases/releases.ts'
-import { parseGoDuration } from '../../base/go-duration.ts'
-import { parseGoInt } from './go-int.ts'
-import type { GoJsonText } from './go-json.ts'
+import { parseGoDuration } from '../../base/go-format.ts'
+import { parseGoInt, type GoJsonText } from './go-values.ts'
 import { isFlagTrue, type FlagValues } from './pflag.ts'
 import { formatResponseFields } from './print-fields.ts'
 import { formatResponseJson } from './print-json.ts'
-import type { EtcdctlPrintSettings } from './print-context.ts'
-import { DEFAULT_PRINT_OPTIONS, formatResponseSimple, type SimplePrintOptions } from './print-simple.ts'
+import {
+  type EtcdctlPrintSettings,
+  DEFAULT_PRINT_OPTIONS,
+  formatResponseSimple,
+  type SimplePrintOptions,
+} from './print-simple.ts'
 import { formatAsciiTable } from './table.ts'
 import {
   callRpc,
@@ -197,4 +200,27 @@ const LINEARIZABLE_MEMBER_LIST: ByRelease<boolean> = { '3.4': false, '3.5': true
 export function buildMemberListRequest({ shell }: EtcdctlInvocation, serializable = false): ClientRequest {
   const linearizable = !serializable && valueForRelease(LINEARIZABLE_MEMBER_LIST, shell.release)
   return { verb: 'member-list', ...(linearizable ? { linearizable: true } : {}) }
+}
+
+/**
+ * Simulates the command that `etcdctl lock` executes, and returns its output.
+ * DIFF(etcd): no other programs exist here. `echo` and `sh -c 'echo …'` print their arguments; any other command prints
+ * the environment variables it would get.
+ */
+export function simulateLockExecCommand(
+  command: readonly string[],
+  variables: ReadonlyMap<string, string>,
+): string {
+  const [program, option, script = ''] = command
+  if (program === 'echo') return `${command.slice(1).join(' ')}\n`
+  const words =
+    program === 'sh' && option === '-c' ? /^\s*echo\s+([^|;&><`()]*)$/.exec(script)?.[1] : undefined
+  if (words !== undefined) {
+    const output = words
+      .replace(/["']/g, '')
+      .trim()
+      .replace(/\$\{?(\w+)\}?/g, (_, name: string) => variables.get(name) ?? '')
+    return `${output}\n`
+  }
+  return [...variables].map(([name, value]) => `${name}=${value}\n`).join('')
 }

@@ -1,6 +1,6 @@
 import { idToHex, id64, type Id64 } from '../../base/id64.ts'
 import type { EtcdctlCommandSpec } from './command-spec.ts'
-import { parseGoInt } from './go-int.ts'
+import { parseGoInt } from './go-values.ts'
 import { type EtcdctlInvocation, clampToSafeInteger } from './invocation.ts'
 import type { FlagSpec } from './pflag.ts'
 import {

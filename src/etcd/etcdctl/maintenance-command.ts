@@ -2,8 +2,8 @@ import { idToHex, id64, ID_NONE } from '../../base/id64.ts'
 import type { AlarmMember } from '../pb/rpcpb.ts'
 import { getReleaseBehavior, valueForRelease, type ByRelease } from '../../model/releases/releases.ts'
 import type { EtcdctlCommandSpec } from './command-spec.ts'
-import { formatGoDuration } from '../../base/go-duration.ts'
-import { parseGoInt } from './go-int.ts'
+import { formatGoDuration } from '../../base/go-format.ts'
+import { parseGoInt } from './go-values.ts'
 import { clampToSafeInteger, type EtcdctlInvocation } from './invocation.ts'
 import {
   callRpc,

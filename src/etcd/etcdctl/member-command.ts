@@ -1,7 +1,7 @@
 import { idToHex, id64 } from '../../base/id64.ts'
 import { getReleaseBehavior } from '../../model/releases/releases.ts'
 import type { EtcdctlCommandSpec } from './command-spec.ts'
-import { parseGoInt } from './go-int.ts'
+import { parseGoInt } from './go-values.ts'
 import { buildMemberListRequest, type EtcdctlInvocation } from './invocation.ts'
 import { validatePeerUrls } from './peer-urls.ts'
 import type { FlagSpec } from './pflag.ts'

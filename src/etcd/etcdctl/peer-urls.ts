@@ -1,4 +1,4 @@
-import { goQuote } from '../../base/go-quote.ts'
+import { goQuote } from '../../base/go-format.ts'
 import { describeUrlMismatch } from '../../model/recording/initial-cluster.ts'
 
 const SCHEMES = ['http', 'https', 'unix', 'unixs']
@@ -73,4 +73,16 @@ export function validateAdvertisedPeerUrls(
   }
   const extra = advertisedUrls.filter((url) => !initialUrls.includes(url))
   return `--initial-advertise-peer-urls has ${extra.join(',')} but missing from --initial-cluster=${advertisedUrls.map((url) => `${name}=${url}`).join(',')}`
+}
+
+/**
+ * Normalizes an endpoint to `host:port`, so that `http://127.0.0.1:2379/`, `localhost:2379`, `:2379` and
+ * `127.0.0.1:2379` compare equal.
+ */
+export function normalizeHostPort(url: string): string {
+  return url
+    .trim()
+    .replace(/^https?:\/\//, '')
+    .replace(/\/.*$/, '')
+    .replace(/^localhost$|^(?:localhost|0\.0\.0\.0)?(?=:\d)/, '127.0.0.1')
 }

@@ -1,6 +1,5 @@
-import { parseGoDuration } from '../../base/go-duration.ts'
-import { parseGoInt } from './go-int.ts'
-import { goQuote } from '../../base/go-quote.ts'
+import { parseGoDuration, goQuote } from '../../base/go-format.ts'
+import { parseGoInt } from './go-values.ts'
 import type { VersionRange } from '../../model/releases/releases.ts'
 
 /** The definition of a command-line flag, modeled on spf13/pflag. */

@@ -1,10 +1,10 @@
-import { goQuoteBytes, goQuote } from '../../base/go-quote.ts'
+import { goQuoteBytes, goQuote } from '../../base/go-format.ts'
 import { idToDecimal, idToHex, type Id64 } from '../../base/id64.ts'
 import type { KeyValue } from '../pb/mvccpb.ts'
 import type { ApiResponse, HashResponse, ResponseHeader, StatusResponse } from '../pb/rpcpb.ts'
 import { valueForRelease, type ByRelease, getReleaseBehavior } from '../../model/releases/releases.ts'
-import { formatInt64 } from './go-int.ts'
-import type { EtcdctlPrintSettings } from './print-context.ts'
+import { formatInt64 } from './go-values.ts'
+import type { EtcdctlPrintSettings } from './print-simple.ts'
 
 /**
  * Whether a release uses the `-w fields` format of 3.6, where `--hex` also applies to IDs and a revision of 0 is

@@ -31,8 +31,8 @@ import {
   jsonStringOmitEmpty,
   jsonNumberOmitEmpty,
   type GoJsonText,
-} from './go-json.ts'
-import type { EtcdctlPrintSettings } from './print-context.ts'
+} from './go-values.ts'
+import type { EtcdctlPrintSettings } from './print-simple.ts'
 
 /** The JSON field names of the per-operation responses inside a txn response, by release. */
 const OP_NAMES: ByRelease<Readonly<Record<OpResponse['kind'], string>>> = {

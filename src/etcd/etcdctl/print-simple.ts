@@ -1,16 +1,14 @@
 import { assertNever } from '../../base/assert.ts'
 import { decodeUtf8 } from '../../base/bytes.ts'
-import { idToHex } from '../../base/id64.ts'
+import { idToHex, idToDecimal, ID_NONE } from '../../base/id64.ts'
 import type { PermissionType } from '../../model/input/client-request.ts'
 import type { Member } from '../pb/membership.ts'
 import type { KeyValue } from '../pb/mvccpb.ts'
-import type { ApiResponse, MembersResponse, StatusResponse, WatchResponse } from '../pb/rpcpb.ts'
-import { formatAlarm } from './alarm-text.ts'
-import { valueForRelease, type ByRelease } from '../../model/releases/releases.ts'
-import { humanBytes } from '../../base/human-bytes.ts'
+import type { ApiResponse, MembersResponse, StatusResponse, WatchResponse, AlarmMember } from '../pb/rpcpb.ts'
+import { valueForRelease, type ByRelease, type ReleaseName } from '../../model/releases/releases.ts'
+import { humanBytes } from '../../base/text.ts'
 import { formatPermissionLine } from './auth-text.ts'
-import { hexEscapeBytes } from './go-text.ts'
-import type { EtcdctlPrintSettings } from './print-context.ts'
+import { hexEscapeBytes } from './go-values.ts'
 
 export interface SimplePrintOptions extends EtcdctlPrintSettings {
   readonly valueOnly: boolean
@@ -238,4 +236,18 @@ export const STATUS_TABLE_FORMATS: ByRelease<EndpointTableFormat<StatusResponse>
       String(status.downgrade?.enabled ?? false),
     ],
   },
+}
+
+/** The settings that affect how etcdctl prints any response. */
+export interface EtcdctlPrintSettings {
+  /** The etcdctl release whose output to reproduce. */
+  readonly release: ReleaseName
+  /** True if `--hex` was given. */
+  readonly hex: boolean
+}
+
+/** Formats an alarm in protobuf text format. The protobuf library of older releases adds a trailing space. */
+export function formatAlarm({ memberId, alarm }: AlarmMember, release: ReleaseName): string {
+  const memberField = memberId === ID_NONE ? '' : `memberID:${idToDecimal(memberId)} `
+  return `${memberField}alarm:${alarm}${valueForRelease({ '3.4': ' ', '3.7': '' }, release)}`
 }

@@ -1,5 +1,5 @@
 import { type KeyRangeOption, PERMISSION_TYPES } from '../../model/input/client-request.ts'
-import { sendAuthRequest, runAuthChangeCommand, requireNameArg } from './auth-request.ts'
+import { sendAuthRequest, runAuthChangeCommand, requireNameArg } from './auth-command.ts'
 import type { EtcdctlCommandSpec } from './command-spec.ts'
 import type { EtcdctlInvocation } from './invocation.ts'
 import type { FlagSpec } from './pflag.ts'

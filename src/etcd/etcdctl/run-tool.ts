@@ -1,10 +1,11 @@
 import { withAuthentication } from './authenticated-clients.ts'
-import { commandName, fullCommandName, type EtcdctlCommandSpec } from './command-spec.ts'
+import { commandName, fullCommandName, type EtcdctlCommandSpec, type CliTool } from './command-spec.ts'
 import { resolveEtcdctlCommand } from './find-command.ts'
 import { EtcdctlInvocation } from './invocation.ts'
 import { HELP_REQUESTED_ERROR, parseFlags, type FlagValues } from './pflag.ts'
 import { EXIT_ERROR, ExitError, type CommandCoroutine, type CommandShell, PanicError } from './program.ts'
-import type { CliTool } from './tool.ts'
+import { getEtcdctl } from './etcdctl.ts'
+import { getEtcdutl } from './etcdutl.ts'
 
 /** Parses and runs a command line of etcdctl or etcdutl, with the messages and exit codes of the tool's release. */
 export function* runCliTool(tool: CliTool, argv: readonly string[], shell: CommandShell): CommandCoroutine {
@@ -100,4 +101,16 @@ function editDistance(one: string, other: string): number {
     row = next
   }
   return row[other.length] ?? 0
+}
+
+/** The shell's exit code for "command not found". */
+const EXIT_NOT_FOUND = 127
+
+/** Runs a command line such as `etcdctl get k` or `etcdutl version`, using the tools of the shell's etcd release. */
+export function* runEtcdCommandLine(argv: readonly string[], shell: CommandShell): CommandCoroutine {
+  const [name = '', ...rest] = argv
+  const tool = name === 'etcdutl' ? getEtcdutl(shell.release) : getEtcdctl(shell.release)
+  if (tool !== null) return yield* runCliTool(tool, rest, shell)
+  shell.err(`${name}: command not found\n`)
+  return EXIT_NOT_FOUND
 }

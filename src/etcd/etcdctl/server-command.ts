@@ -1,5 +1,4 @@
-import { parseGoDuration } from '../../base/go-duration.ts'
-import { goQuote } from '../../base/go-quote.ts'
+import { parseGoDuration, goQuote } from '../../base/go-format.ts'
 import {
   FLAG_PARSE_ERROR,
   parseFeatureGates,
@@ -13,7 +12,7 @@ import {
   type ByRelease,
   type ReleaseName,
 } from '../../model/releases/releases.ts'
-import { parseGoInt } from './go-int.ts'
+import { parseGoInt } from './go-values.ts'
 import { validateFeatureGates } from './unsupported-flags.ts'
 import { validatePeerUrls } from './peer-urls.ts'
 import { validateFlagValue } from './pflag.ts'

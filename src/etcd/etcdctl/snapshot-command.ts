@@ -1,4 +1,4 @@
-import { cleanPath } from '../../base/clean-path.ts'
+import { cleanPath } from '../../base/go-format.ts'
 import { valueForRelease } from '../../model/releases/releases.ts'
 import type { EtcdctlCommandSpec } from './command-spec.ts'
 import type { EtcdctlInvocation } from './invocation.ts'

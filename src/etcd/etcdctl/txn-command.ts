@@ -3,8 +3,8 @@ import type { TxnCompare, TxnOp } from '../../model/input/client-request.ts'
 import { getReleaseBehavior } from '../../model/releases/releases.ts'
 import { commandsForRelease, commandName, type EtcdctlCommandSpec } from './command-spec.ts'
 import { findCommandByPrefix } from './find-command.ts'
-import { parseGoInt } from './go-int.ts'
-import { goQuote } from '../../base/go-quote.ts'
+import { parseGoInt } from './go-values.ts'
+import { goQuote } from '../../base/go-format.ts'
 import { EtcdctlInvocation, unwrapRpcReply } from './invocation.ts'
 import {
   DEL_COMMAND,
@@ -15,7 +15,7 @@ import {
   parsePutRequest,
 } from './kv-command.ts'
 import { parseFlags } from './pflag.ts'
-import { formatTxnOpUsage } from './help-cobra.ts'
+import { formatTxnOpUsage } from './help.ts'
 import {
   callRpc,
   EXIT_INVALID_INPUT,

@@ -1,5 +1,5 @@
-import { promptPassword } from './prompt-password.ts'
-import { sendAuthRequest, runAuthChangeCommand, requireNameArg } from './auth-request.ts'
+import { promptPassword } from './authenticated-clients.ts'
+import { sendAuthRequest, runAuthChangeCommand, requireNameArg } from './auth-command.ts'
 import type { EtcdctlCommandSpec } from './command-spec.ts'
 import type { EtcdctlInvocation } from './invocation.ts'
 import type { FlagSpec } from './pflag.ts'

@@ -1,8 +1,7 @@
 import { ID_NONE, type Id64 } from '../../base/id64.ts'
 import type { KeyValue } from '../pb/mvccpb.ts'
-import { toKeyRange } from './key-range.ts'
+import { toKeyRange, type KeyRange } from './tree-index.ts'
 import type { Revision } from './revision.ts'
-import type { KeyRange } from './tree-index.ts'
 
 /** The name of an etcd MVCC error. `MVCC_ERRORS` has the messages. */
 export type MvccError = 'ErrCompacted' | 'ErrFutureRev'

@@ -1,8 +1,7 @@
 import { encodeUtf8 } from '../../base/bytes.ts'
 import { crc32c } from '../../base/crc32c.ts'
 import { encodeKeyValue, encodeTombstone } from '../pb/mvccpb.ts'
-import { type Revision, revisionToBytes, revisionToString } from './revision.ts'
-import type { MvccRevisionRow } from './row.ts'
+import { type Revision, revisionToBytes, revisionToString, type MvccRevisionRow } from './revision.ts'
 
 /**
  * A hash of the rows up to `revision`, excluding those compacted at `compactRevision`. Members compare it to detect

@@ -2,12 +2,11 @@ import { assert, defined } from '../../base/assert.ts'
 import type { Id64 } from '../../base/id64.ts'
 import type { KeyValue } from '../pb/mvccpb.ts'
 import type { KeyIndex } from './key-index.ts'
-import { keyText } from './key-range.ts'
+import { toBinaryString } from '../../base/bytes.ts'
 import { type KvsInRange, KeySpace, type MvccError } from './key-space.ts'
 import { computeKvHash, type KvHash } from './kv-hash.ts'
 import { OrderedMap } from './ordered-map.ts'
-import { compareRevisions, type Revision, revisionToString } from './revision.ts'
-import type { MvccRevisionRow } from './row.ts'
+import { compareRevisions, type Revision, revisionToString, type MvccRevisionRow } from './revision.ts'
 import { type KeyRange, type MvccKeyString, TreeIndex } from './tree-index.ts'
 
 /** A row of the `key` bucket that compaction removed. */
@@ -73,8 +72,8 @@ export class KvStore extends KeySpace {
     store.finishedCompactRev = compactRev
     store.rev = Math.max(store.rev, compactRev, ignoresScheduledRev ? 0 : scheduled)
     for (const [revision, row] of rows) {
-      if (row.kind === 'put') store.index.restore(keyText(row.kv.key), revision, row.kv)
-      else store.index.restore(keyText(row.key), revision, null)
+      if (row.kind === 'put') store.index.restore(toBinaryString(row.kv.key), revision, row.kv)
+      else store.index.restore(toBinaryString(row.key), revision, null)
       store.add(revision, row)
       store.rev = Math.max(store.rev, revision.main)
     }
@@ -216,7 +215,7 @@ export class KvStore extends KeySpace {
 
   /** Returns a key's index, which is empty if the key is unknown. */
   keyIndex(key: Uint8Array): KeyIndex {
-    return this.index.history(keyText(key))
+    return this.index.history(toBinaryString(key))
   }
 
   /** Number of rows, including tombstones. */
@@ -261,7 +260,7 @@ export class KvStore extends KeySpace {
   }
 
   protected putAt(key: Uint8Array, value: Uint8Array, lease: Id64, revision: Revision): KeyValue | null {
-    const text = keyText(key)
+    const text = toBinaryString(key)
     const before = this.index.get(text, revision.main)
     const kv: KeyValue = {
       key,
@@ -279,7 +278,7 @@ export class KvStore extends KeySpace {
 
   protected deleteAt(key: Uint8Array, revision: Revision): void {
     this.liveKeyCount--
-    this.index.tombstone(keyText(key), revision)
+    this.index.tombstone(toBinaryString(key), revision)
     this.add(revision, { kind: 'delete', key, modRevision: revision.main })
   }
 

@@ -1,4 +1,5 @@
-import { encodeUint64BE } from '../../base/uint64-be.ts'
+import { encodeUint64BE } from '../../base/bytes.ts'
+import type { KeyValue } from '../pb/mvccpb.ts'
 
 /** An MVCC revision: `main` numbers the write transactions, and `sub` the changes within one. */
 export interface Revision {
@@ -27,3 +28,8 @@ export function revisionToBytes({ main, sub }: Revision, tombstone: boolean): Ui
   if (tombstone) bytes[17] = 0x74
   return bytes
 }
+
+/** One put or delete, stored as a row of etcd's `key` bucket. */
+export type MvccRevisionRow =
+  | { readonly kind: 'put'; readonly kv: KeyValue }
+  | { readonly kind: 'delete'; readonly key: Uint8Array; readonly modRevision: number }

@@ -3,6 +3,7 @@ import type { KeyValue } from '../pb/mvccpb.ts'
 import { KeyIndex, type KeyVersion } from './key-index.ts'
 import { OrderedMap } from './ordered-map.ts'
 import { type Revision, revisionToString } from './revision.ts'
+import { toBinaryString } from '../../base/bytes.ts'
 
 /**
  * A key as a string with one UTF-16 code unit per byte, so that `<` matches etcd's byte order and it can be a Map key.
@@ -100,4 +101,14 @@ export class TreeIndex {
 
 function compareText(a: MvccKeyString, b: MvccKeyString): number {
   return a < b ? -1 : a > b ? 1 : 0
+}
+
+/**
+ * Converts etcd's `key` and `range_end` to a key range. An empty end means the single key, and `\0` means all keys from
+ * `key` on.
+ */
+export function toKeyRange(key: Uint8Array, rangeEnd: Uint8Array | null): KeyRange {
+  const start = toBinaryString(key)
+  if (rangeEnd === null || rangeEnd.length === 0) return { start, end: `${start}\0` }
+  return { start, end: rangeEnd.length === 1 && rangeEnd[0] === 0 ? null : toBinaryString(rangeEnd) }
 }

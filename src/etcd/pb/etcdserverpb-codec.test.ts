@@ -9,7 +9,7 @@ import {
   encodeInternalRaftRequest,
   encodeV2Request,
 } from './etcdserverpb-codec.ts'
-import { AUTH_RPC_PROTO_FIELDS, type AuthRpcName, createAuthRequest } from './auth-request.ts'
+import { AUTH_RPC_PROTO_FIELDS, type AuthRpcName, createAuthRequest } from './authpb.ts'
 import { PERMISSION_TYPES } from '../../model/input/client-request.ts'
 import {
   type Compare,

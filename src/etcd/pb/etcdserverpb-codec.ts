@@ -1,6 +1,6 @@
 import { ID_NONE, type Id64 } from '../../base/id64.ts'
 import { ok, type Result } from '../../base/result.ts'
-import { AUTH_REQUEST_ONEOF } from './auth-request.ts'
+import { AUTH_REQUEST_ONEOF } from './authpb.ts'
 import { ALARM_TYPES } from '../../model/events/key-space.ts'
 import {
   ALARM_ACTIONS,

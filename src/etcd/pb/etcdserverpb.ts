@@ -1,6 +1,6 @@
 import { EMPTY_BYTES } from '../../base/bytes.ts'
 import { ID_NONE, type Id64 } from '../../base/id64.ts'
-import type { AuthRequest } from './auth-request.ts'
+import type { AuthRequest } from './authpb.ts'
 import type { AlarmType } from '../../model/events/key-space.ts'
 
 /**

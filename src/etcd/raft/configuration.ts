@@ -1,15 +1,13 @@
 import { assert } from '../../base/assert.ts'
 import { ID_NONE } from '../../base/id64.ts'
 import type { ConfChangeV2, ConfState, Snapshot } from '../pb/raftpb.ts'
-import { Changer, type ConfigChangeResult } from './confchange/changer.ts'
+import { Changer, type ConfigChangeResult, restoreConfig } from './confchange/changer.ts'
 import { entersJoint, leavesJoint } from './confchange/conf-change-v2.ts'
-import { restoreConfig } from './confchange/restore.ts'
 import type { Raft } from './raft.ts'
 import { bcastAppend, maybeCommit, maybeSendAppend } from './replicate.ts'
 import { becomeFollower } from './roles.ts'
 import { jointVoters } from './quorum/joint.ts'
-import { toConfState } from './tracker/tracker-config.ts'
-import { ProgressTracker } from './tracker/progress-tracker.ts'
+import { toConfState, ProgressTracker } from './tracker/progress-tracker.ts'
 
 /** Switches a node's active configuration when a conf change is applied or a snapshot is restored (Raft paper §6). */
 

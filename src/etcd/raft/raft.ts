@@ -5,15 +5,13 @@ import type { Rng } from '../../base/rng.ts'
 import type { Entry, HardState, Message } from '../pb/raftpb.ts'
 import type { RaftConfig } from './config.ts'
 import type { RaftRelease } from './release.ts'
-import { RaftEventBuffer } from './journal.ts'
-import { RAFT_LOG_LINE_FORMATS } from './log-format.ts'
+import { RaftEventBuffer, RAFT_LOG_LINE_FORMATS } from './journal.ts'
 import { RaftLog } from './raft-log.ts'
 import type { ReadOnlyQueue } from './pending-reads.ts'
 import { createReadOnlyQueue } from './read-only.ts'
 import type { ReadState, SoftState } from './ready.ts'
 import { ENTRY_SIZE_BY_RELEASE, payloadsSize } from './entry-size.ts'
-import { ProgressTracker } from './tracker/progress-tracker.ts'
-import { formatTrackerConfig } from './tracker/tracker-config.ts'
+import { ProgressTracker, formatTrackerConfig } from './tracker/progress-tracker.ts'
 
 /** A message that has not been sent yet and is therefore still mutable. */
 type OutgoingMessage = { -readonly [K in keyof Message]: Message[K] }

@@ -3,7 +3,7 @@ import type { InternalRaftRequest, TxnRequest } from '../pb/etcdserverpb.ts'
 import type { ApiResponse, ResponseHeader } from '../pb/rpcpb.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { Lessor } from '../lease/lessor.ts'
-import { bytesOfKey } from '../mvcc/key-range.ts'
+import { fromBinaryString } from '../../base/bytes.ts'
 import type { KeySpace } from '../mvcc/key-space.ts'
 import type { ReleaseBehavior } from '../../model/releases/releases.ts'
 import { applyAuth } from './auth/apply-auth.ts'
@@ -91,7 +91,7 @@ function revokeLease({ kv, lessor }: StateMachine, id: Id64, header: HeaderFacto
   const keys = lessor.revoke(id)
   if (keys === null) return RPC_ERRORS.leaseNotFound
   kv.write((txn) => {
-    for (const key of keys) txn.deleteRange(bytesOfKey(key), null)
+    for (const key of keys) txn.deleteRange(fromBinaryString(key), null)
   })
   return { kind: 'lease-revoke', header: header(kv.rev) }
 }

@@ -6,21 +6,24 @@ import type { DowngradeInfoSetRequest, InternalRaftRequest, V2Request } from '..
 import { decodeConfChange } from '../pb/raftpb-codec.ts'
 import { decodeMemberAttributes } from '../pb/membership.ts'
 import type { ConfChange, Entry } from '../pb/raftpb.ts'
-import { formatGoDuration } from '../../base/go-duration.ts'
-import type { MemberChangeError } from '../../model/events/member-change-error.ts'
+import { formatGoDuration } from '../../base/go-format.ts'
+import type { MemberChangeError } from '../../model/events/membership.ts'
 import type { EntryKind } from '../../model/events/entry-summary.ts'
 import type { RevisionChange } from '../../model/events/replication.ts'
 import type { KvStore } from '../mvcc/kv-store.ts'
 import { applyV3 } from './apply-v3.ts'
-import { minorNumberOf } from '../../model/releases/releases.ts'
+import { minorNumberOf, type ReleaseBehavior } from '../../model/releases/releases.ts'
 import { applyConfChangeV2, handleInvalidConfChange } from './membership/joint.ts'
-import { fatalErrorForEntry } from './membership/incompatible-entry.ts'
 import { onLeaderNoOpApplied } from './leadership.ts'
 import { buildMemberChangeResponse, rejectMemberChange } from './membership/member-requests.ts'
 import { onMembershipChanged, scheduleStopAfterRemoval } from './membership/members-changed.ts'
-import { classifyMemberChange } from './membership/membership.ts'
+import {
+  classifyMemberChange,
+  INVALID_DOWNGRADE_ERROR,
+  isClusterVersionNewer,
+} from './membership/membership.ts'
 import { isAlarmListEntry, classifyEntryPayload, memberIdFromV2Path } from './payload.ts'
-import { serverRequestTimeout } from '../../model/recording/request-timeout.ts'
+import { serverRequestTimeout } from '../../model/recording/config.ts'
 import { mayChangeClusterVersion, VERSION_MONITOR_INTERVAL_MICROS } from './publish.ts'
 import { type ServerHost } from './server-host.ts'
 import { initialClusterVersionLogLine, attributesPublishedLogLine } from './server-log.ts'
@@ -262,4 +265,31 @@ function completeClusterProposal(server: ServerState, id: Id64, host: ServerHost
   if (!server.options.etcd.has('keeps-old-members'))
     server.backend.dropUnknownMembers(server.backendState, host)
   startServingClients(server, host)
+}
+
+const V2_ENTRY_PANIC = 'panic: unmarshal should never fail (proto: cannot parse invalid wire-format data)'
+
+/**
+ * Returns the fatal error for an entry that this release cannot apply, or that sets a newer cluster version. Returns
+ * null if there is none.
+ * `isNew` is true if the backend has not applied the entry yet. Older entries are replayed only by releases that keep
+ * members in the v2 store.
+ */
+function fatalErrorForEntry(etcd: ReleaseBehavior, payload: EntryPayload, isNew: boolean): string | null {
+  const { otherV2, newerRequests } = etcd.panicsOn
+  if (payload.kind === 'empty') return null
+  if (payload.kind === 'v2') {
+    const { path, val } = payload.request
+    if (etcd.has('panics-on-v2-entries')) return V2_ENTRY_PANIC
+    if (path !== '/0/version' && !path.endsWith('/attributes')) return otherV2
+    return path === '/0/version' && isClusterVersionNewer(val, etcd) ? INVALID_DOWNGRADE_ERROR : null
+  }
+  const { clusterVersionSet, clusterMemberAttrSet, downgradeInfoSet, auth, other } = payload.request
+  const isClusterRequest =
+    clusterVersionSet !== undefined || clusterMemberAttrSet !== undefined || downgradeInfoSet !== undefined
+  const isNewerRequest = isClusterRequest || auth?.call === 'auth_status' || other !== undefined
+  if (isNewerRequest && newerRequests !== null) return isNew ? newerRequests : null
+  return clusterVersionSet !== undefined && isClusterVersionNewer(clusterVersionSet.ver, etcd)
+    ? INVALID_DOWNGRADE_ERROR
+    : null
 }

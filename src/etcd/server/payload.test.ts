@@ -9,11 +9,7 @@ import { Disk } from '../disk/disk.ts'
 import { Wal } from '../wal/wal.ts'
 import { bootRaftNode } from './start/boot.ts'
 import { clusterIdOf, initialMembers, bootstrapEntries } from './initial-members.ts'
-import {
-  createDeleteRangeRequest,
-  createInternalRaftRequest,
-  createPutRequest,
-} from '../pb/etcdserverpb.ts'
+import { createDeleteRangeRequest, createInternalRaftRequest, createPutRequest } from '../pb/etcdserverpb.ts'
 import { encodeInternalRaftRequest } from '../pb/etcdserverpb-codec.ts'
 import {
   summarizeEntryPayload,
@@ -23,7 +19,7 @@ import {
   encodeV2Put,
 } from './payload.ts'
 import { LinearizableReadQueue } from './rpc/read-queue.ts'
-import { RequestIdGenerator } from './request-ids.ts'
+import { RequestIdGenerator } from './server-state.ts'
 import { Rng } from '../../base/rng.ts'
 import { getReleaseBehavior } from '../../model/releases/releases.ts'
 

@@ -1,6 +1,6 @@
 import { EMPTY_BYTES, decodeUtf8 } from '../../base/bytes.ts'
 import { idToBigint, idToHex, id64, ID_NONE, parseId64, type Id64 } from '../../base/id64.ts'
-import type { AuthRequest } from '../pb/auth-request.ts'
+import type { AuthRequest } from '../pb/authpb.ts'
 import { type InternalRaftRequest, createV2PutRequest, type TxnRequest } from '../pb/etcdserverpb.ts'
 import { decodeEntryPayload, encodeV2Request, type EntryPayload } from '../pb/etcdserverpb-codec.ts'
 import { decodeMember } from '../pb/membership.ts'

@@ -1,16 +1,14 @@
 import { defined } from '../../base/assert.ts'
-import type { Entry } from '../pb/raftpb.ts'
+import type { Entry, Message } from '../pb/raftpb.ts'
 import type { Ready } from '../raft/raw-node.ts'
 import { applyEntry } from './apply.ts'
 import { endDefrag } from './storage/defrag.ts'
 import { updateLeaderAndCommit, flushRaftEvents } from './leadership.ts'
 import { diskFullError } from './storage/no-space.ts'
-import { detectLateHeartbeats } from './late-heartbeats.ts'
 import { decodeRequestId } from './payload.ts'
-import { processMessages } from './process-messages.ts'
 import { serveConfirmedReads, handleReadState } from './rpc/read-index.ts'
 import { retryLeaseRequests } from './rpc/forward-to-leader.ts'
-import { isActiveLeasePrimary } from './rpc/active-primary.ts'
+import { isActiveLeasePrimary } from './rpc/lease-clock.ts'
 import { hardStateToPersist, isSafetyRuleDisabled } from './rules-off.ts'
 import type { ServerHost } from './server-host.ts'
 import type { ServerState } from './server-state.ts'
@@ -20,6 +18,7 @@ import {
   saveReceivedSnapshot,
   sendSnapshots,
 } from './storage/snapshots.ts'
+import { lateHeartbeatLogLines, writeServerLogLines } from './server-log.ts'
 
 const SAVE_FAILED = 'failed to save Raft hard state and entries'
 
@@ -155,4 +154,33 @@ function send(server: ServerState, ready: Ready, host: ServerHost): void {
   if (others.length === 0) return
   host.send(others)
   detectLateHeartbeats(server, others, host)
+}
+
+/**
+ * Logs a warning if the leader's heartbeats to a peer are more than two intervals apart (etcd's
+ * `contention.TimeoutDetector`). The usual cause is a slow disk.
+ */
+function detectLateHeartbeats(server: ServerState, messages: readonly Message[], host: ServerHost): void {
+  const { heartbeats, options } = server
+  const interval = options.config.heartbeatMs * 1000
+  for (const { type, to } of messages) {
+    if (type !== 'MsgHeartbeat') continue
+    const late = host.now - (heartbeats.get(to) ?? host.now) - 2 * interval
+    heartbeats.set(to, host.now)
+    if (late > 0) writeServerLogLines(host, lateHeartbeatLogLines(to, interval, late))
+  }
+}
+
+/**
+ * Filters a Ready's messages like etcd's `processMessages`: keeps only the last MsgAppResp, and separates the
+ * snapshots, which are sent together with the db.
+ */
+function processMessages(messages: readonly Message[]): {
+  readonly others: readonly Message[]
+  readonly snapshots: readonly Message[]
+} {
+  const last = messages.findLastIndex(({ type }) => type === 'MsgAppResp')
+  const kept = last < 0 ? messages : messages.filter(({ type }, i) => type !== 'MsgAppResp' || i === last)
+  const snapshots = kept.filter(({ type }) => type === 'MsgSnap')
+  return { others: snapshots.length === 0 ? kept : kept.filter(({ type }) => type !== 'MsgSnap'), snapshots }
 }

@@ -1,5 +1,5 @@
 import type { LogLevel } from '../raft/raft-event.ts'
-import type { LogFieldValue } from '../../model/events/log-fields.ts'
+import type { LogFieldValue } from '../../model/events/run-events.ts'
 import type { ByRelease } from '../../model/releases/releases.ts'
 
 /**

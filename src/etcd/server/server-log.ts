@@ -1,10 +1,9 @@
 import { idToHex, type Id64 } from '../../base/id64.ts'
 import type { Member } from '../pb/membership.ts'
 import type { AlarmMember } from '../pb/rpcpb.ts'
-import { formatGoDuration } from '../../base/go-duration.ts'
+import { formatGoDuration } from '../../base/go-format.ts'
 import type { SimMicros } from '../../model/position.ts'
-import { MIN_CLUSTER_VERSION } from './membership/cluster-info.ts'
-import type { MemberChange } from './membership/membership.ts'
+import { MIN_CLUSTER_VERSION, type MemberChange } from './membership/membership.ts'
 import type { ServerHost } from './server-host.ts'
 import {
   clusterIdLogFields,

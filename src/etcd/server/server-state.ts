@@ -1,4 +1,4 @@
-import { ID_NONE, type Id64 } from '../../base/id64.ts'
+import { ID_NONE, type Id64, idToBigint, id64 } from '../../base/id64.ts'
 import type { Rng } from '../../base/rng.ts'
 import type { Member } from '../pb/membership.ts'
 import type { ConfState, Entry } from '../pb/raftpb.ts'
@@ -15,14 +15,11 @@ import { ClientApiState } from './rpc/api-state.ts'
 import type { Backend } from './storage/backend.ts'
 import type { BackendStateToCommit } from './storage/backend-changes.ts'
 import type { BackendClusterMetadata } from './storage/cluster-rows.ts'
-import { INITIAL_COMPACTOR_STATE } from './storage/compactor-state.ts'
+import { INITIAL_COMPACTOR_STATE, initialSnapshotBookkeeping } from './storage/snapshot-state.ts'
 import { Membership } from './membership/membership.ts'
-import { PeerStatus } from './peer-status.ts'
 import type { PendingProposal, Proposal } from './proposals.ts'
 import { LinearizableReadQueue } from './rpc/read-queue.ts'
-import type { RequestIdGenerator } from './request-ids.ts'
 import type { PeerKvHash, ServerHost } from './server-host.ts'
-import { initialSnapshotBookkeeping } from './storage/snapshot-state.ts'
 
 /** The identity and configuration with which an etcd server process starts. */
 export interface ServerOptions {
@@ -194,5 +191,65 @@ export class ServerState {
     if (this.exited) return
     this.exited = true
     host.exitFatally(text)
+  }
+}
+
+/**
+ * Tracks which peers are active, like rafthttp's `peerStatus`. It is used only for logging.
+ * DIFF(etcd): there are no streams here, so a connection counts as established when the first message arrives.
+ */
+class PeerStatus {
+  private active: ReadonlySet<Id64> = new Set()
+
+  /** Records a message from a peer. Returns true if the peer was inactive before. */
+  activate(peer: Id64): boolean {
+    if (this.active.has(peer)) return false
+    this.active = new Set(this.active).add(peer)
+    return true
+  }
+
+  /** Records a failed send to a peer. Returns true if the peer was active before. */
+  deactivate(peer: Id64): boolean {
+    if (!this.active.has(peer)) return false
+    this.active = new Set([...this.active].filter((other) => other !== peer))
+    return true
+  }
+
+  clone(): PeerStatus {
+    const copy = new PeerStatus()
+    copy.active = this.active
+    return copy
+  }
+}
+
+/**
+ * Generates request IDs like etcd's `pkg/idutil`: the low 16 bits of the member ID, 40 bits of the start time in Unix
+ * milliseconds, and an 8-bit counter that overflows into the timestamp.
+ */
+export class RequestIdGenerator {
+  private constructor(
+    private readonly prefix: bigint,
+    private suffix: bigint,
+  ) {}
+
+  static startingAt(member: Id64, wallMillis: number): RequestIdGenerator {
+    return new RequestIdGenerator(
+      (idToBigint(member) & 0xffffn) << 48n,
+      (BigInt(wallMillis) & 0xff_ffff_ffffn) << 8n,
+    )
+  }
+
+  next(): Id64 {
+    this.suffix += 1n
+    return id64(this.prefix | (this.suffix & 0xffff_ffff_ffffn))
+  }
+
+  clone(): RequestIdGenerator {
+    return new RequestIdGenerator(this.prefix, this.suffix)
+  }
+
+  /** The most recently generated ID. */
+  get state(): Id64 {
+    return id64(this.prefix | this.suffix)
   }
 }

@@ -15,7 +15,7 @@ import { scheduleStorageVersionUpdate } from './storage/storage-version.ts'
 import { resumeCompaction } from './storage/compaction.ts'
 import { publishAttributes } from './publish.ts'
 import { completeWalSync, runReadyLoop } from './ready-loop.ts'
-import { RequestIdGenerator } from './request-ids.ts'
+import { RequestIdGenerator, type ServerOptions, ServerState } from './server-state.ts'
 import { startLeaderTransfer } from './rpc/move-leader.ts'
 import { queueRequestIfStarting, startServingClients } from './rpc/early-requests.ts'
 import { serveRequest } from './rpc/serve.ts'
@@ -26,10 +26,14 @@ import {
   writeServerLogLines,
   memberStartingLogLine,
 } from './server-log.ts'
-import { type ServerOptions, ServerState } from './server-state.ts'
-import { saveReceivedDb, purgeSnapAndWalFiles, finishSnapshotSend } from './storage/snapshots.ts'
+import {
+  saveReceivedDb,
+  purgeSnapAndWalFiles,
+  finishSnapshotSend,
+  installRecoveredState,
+  logRecoveredMembers,
+} from './storage/snapshots.ts'
 import { initialSnapshotBookkeeping } from './storage/snapshot-state.ts'
-import { installRecoveredState, logRecoveredMembers } from './storage/install-state.ts'
 import { runTimerTask } from './timers.ts'
 
 /**

@@ -1,4 +1,4 @@
-import { humanBytes } from '../../base/human-bytes.ts'
+import { humanBytes } from '../../base/text.ts'
 import { idToHex, type Id64 } from '../../base/id64.ts'
 import {
   infoLogLine,

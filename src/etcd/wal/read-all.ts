@@ -2,8 +2,11 @@ import { NumericColumn } from '../../base/numeric-column.ts'
 import { equalBytes, EMPTY_BYTES } from '../../base/bytes.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import { EMPTY_HARD_STATE, type Entry, type HardState } from '../pb/raftpb.ts'
-import { selectWalSegmentsFromIndex, type WalSegment } from './segments.ts'
+import { selectWalSegmentsFromIndex, type WalSegment, listWalSegments } from './segments.ts'
 import type { WalRecordIndex } from './wal-log.ts'
+import { type WalSnapshot, decodeWalMetadata, type WalMetadata } from '../pb/walpb.ts'
+import type { FileSet } from '../../base/byte-source.ts'
+import { scanWalSegment } from './scan.ts'
 
 /** The snapshot position from which to read a WAL. Entries up to its index are skipped. */
 export interface WalStartSnapshot {
@@ -107,4 +110,28 @@ class RecordReader {
     this.metadata = data
     return undefined
   }
+}
+
+/**
+ * Returns the WAL's snapshot records that its last hard state has committed (etcd's `ValidSnapshotEntries`). Reading
+ * starts at the oldest segment, stops at a torn tail and fails on a corrupt record.
+ */
+export function validSnapshotEntries(log: WalRecordIndex): Result<readonly WalSnapshot[]> {
+  if (log.segments.length === 0) return err('wal: file not found')
+  if (log.end.kind === 'corrupt') return err(log.end.error)
+  const commit = log.hardState?.commit ?? 0
+  return ok(log.snapshots.filter(({ index }) => index <= commit))
+}
+
+/** Bytes to read from the start of a segment, enough to include its metadata record. */
+const HEAD_BYTES = 512
+
+/** Reads the member and cluster ID from a WAL. Returns null if they are unreadable. */
+export function readWalIds(files: FileSet): WalMetadata | null {
+  const last = listWalSegments(files).at(-1)
+  if (last === undefined) return null
+  const { records } = scanWalSegment(files.source(last.path).read(0, HEAD_BYTES), 0, true)
+  const metadata = records.find(({ record }) => record.type === 'metadata')
+  const ids = decodeWalMetadata(metadata?.record.data ?? EMPTY_BYTES)
+  return metadata !== undefined && ids.ok ? ids.value : null
 }

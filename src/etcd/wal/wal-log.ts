@@ -1,8 +1,6 @@
-import type { ByteSource } from '../../base/byte-source.ts'
-import { BlockCache } from '../../base/block-cache.ts'
+import { type ByteSource, type FileSet, BlockCache } from '../../base/byte-source.ts'
 import { EMPTY_BYTES } from '../../base/bytes.ts'
 import { NumericColumn } from '../../base/numeric-column.ts'
-import type { FileSet } from '../../base/file-set.ts'
 import { decodeEntry, decodeHardState } from '../pb/raftpb-codec.ts'
 import type { Entry, HardState } from '../pb/raftpb.ts'
 import {

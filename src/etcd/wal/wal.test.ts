@@ -7,7 +7,7 @@ import { Disk } from '../disk/disk.ts'
 import { purgeOldFiles } from '../disk/purge.ts'
 import { listWalSegments } from './segments.ts'
 import { WalRecordIndex } from './wal-log.ts'
-import { validSnapshotEntries } from './valid-snapshots.ts'
+import { validSnapshotEntries } from './read-all.ts'
 import { type OpenedWal, Wal } from './wal.ts'
 
 const METADATA = encodeWalMetadata({ nodeId: id64(0xa1), clusterId: id64(0xc0ffee) })

@@ -6,8 +6,6 @@ import { EMPTY_HARD_STATE, type ConfState, type Entry, type HardState } from '..
 import { encodeWalSnapshot, type WalRecordType } from '../pb/walpb.ts'
 import type { Disk } from '../disk/disk.ts'
 import { encodeWalFrame, WAL_LENGTH_FIELD_BYTES } from './frame.ts'
-import { closeFilePipeline, preallocateSegment, takePreallocatedSegment } from './file-pipeline.ts'
-import { WalPageBuffer } from './page-buffer.ts'
 import {
   readWalEntriesAtRows,
   readWalContents,
@@ -15,10 +13,81 @@ import {
   type WalError,
   type WalStartSnapshot,
 } from './read-all.ts'
-import { type WalRepair, repairWalTail } from './repair.ts'
-import { walSegmentPath, WAL_DIR } from './segment-name.ts'
-import { findWalSegmentsFromIndex, type WalSegment } from './segments.ts'
+import { walSegmentPath, WAL_DIR, findWalSegmentsFromIndex, type WalSegment } from './segments.ts'
 import { WalRecordIndex } from './wal-log.ts'
+
+const PAGE_BYTES = 4096
+const BUFFER_BYTES = 128 * 1024
+
+/**
+ * Models the buffering of etcd's `ioutil.PageWriter`: bytes wait in a 128 KiB buffer until a flush, or leave in whole
+ * pages when it overflows. It only counts bytes; the data is already on the simulated disk.
+ */
+class WalPageBuffer {
+  private buffered = 0
+
+  constructor(private offset: number) {}
+
+  /** The file offset up to which bytes have been passed to the operating system. */
+  get flushed(): number {
+    return this.offset
+  }
+
+  write(bytes: number): void {
+    if (this.buffered + bytes <= BUFFER_BYTES) {
+      this.buffered += bytes
+      return
+    }
+    const slack = (PAGE_BYTES - ((this.offset + this.buffered) % PAGE_BYTES)) % PAGE_BYTES
+    if (slack > bytes) {
+      this.buffered += bytes
+      return
+    }
+    this.buffered += slack
+    this.flush()
+    const rest = bytes - slack
+    const wholePages = rest > PAGE_BYTES ? rest - (rest % PAGE_BYTES) : 0
+    this.offset += wholePages
+    this.buffered = rest - wholePages
+  }
+
+  flush(): void {
+    this.offset += this.buffered
+    this.buffered = 0
+  }
+
+  clone(): WalPageBuffer {
+    const copy = new WalPageBuffer(this.offset)
+    copy.buffered = this.buffered
+    return copy
+  }
+}
+
+/**
+ * Prepares the next WAL segment as a preallocated `0.tmp` or `1.tmp`, like etcd's file pipeline, and returns its path.
+ * Any data left in it by a power loss is overwritten.
+ */
+function preallocateSegment(disk: Disk, count: number, segmentBytes: number): string {
+  const path = tmpPath(count)
+  if (!disk.has(path)) disk.create(path)
+  else if (disk.fileLength(path) > 0) disk.truncate(path, 0)
+  disk.allocate(path, segmentBytes)
+  return path
+}
+
+/** Renames the preallocated file to the segment `path`, and preallocates the next one. */
+function takePreallocatedSegment(disk: Disk, count: number, path: string, segmentBytes: number): void {
+  disk.rename(preallocateSegment(disk, count, segmentBytes), path)
+  preallocateSegment(disk, count + 1, segmentBytes)
+}
+
+function closeFilePipeline(disk: Disk): void {
+  for (const count of [0, 1]) if (disk.has(tmpPath(count))) disk.remove(tmpPath(count))
+}
+
+function tmpPath(count: number): string {
+  return `${WAL_DIR}/${count % 2}.tmp`
+}
 
 const DEFAULT_WAL_SEGMENT_BYTES = 64_000_000
 
@@ -249,4 +318,31 @@ function segmentAt(seq: number, index: number): WalSegment {
 
 function isEmpty({ term, vote, commit }: HardState): boolean {
   return term === 0 && vote === EMPTY_HARD_STATE.vote && commit === 0
+}
+
+/**
+ * The result of repairing a torn WAL tail: `path` was shortened by `lostBytes`, and `<path>.broken` keeps the original.
+ */
+interface WalRepair {
+  readonly path: string
+  readonly lostBytes: number
+}
+
+/**
+ * Truncates the last segment after its last valid record. If the tail was torn, syncs the file and keeps the original
+ * as `.broken`; otherwise returns null.
+ */
+function repairWalTail(disk: Disk, path: string, log: WalRecordIndex): WalRepair | null {
+  const validBytes = log.files.at(-1)?.validBytes ?? 0
+  const bytes = disk.read(path)
+  const lostBytes = bytes.length - validBytes
+  disk.truncate(path, validBytes)
+  if (log.torn === null) return null
+  disk.fsync(path)
+  const broken = `${path}.broken`
+  if (disk.has(broken)) disk.remove(broken)
+  disk.create(broken)
+  disk.append(broken, bytes)
+  disk.fsync(broken)
+  return { path, lostBytes }
 }

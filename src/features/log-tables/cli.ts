@@ -1,5 +1,5 @@
 import type { CliCommandSpec } from '../../node/cli/program.ts'
-import { JSON_FLAG } from '../../node/cli/flags.ts'
+import { JSON_FLAG } from '../../node/cli/args.ts'
 import { raftLogsCommand } from './node/raft-logs.ts'
 
 export const logTables: readonly CliCommandSpec[] = [

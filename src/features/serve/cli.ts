@@ -1,4 +1,4 @@
-import { RUN_FLAGS } from '../../node/cli/flags.ts'
+import { RUN_FLAGS } from '../../node/cli/args.ts'
 import type { CliCommandSpec } from '../../node/cli/program.ts'
 
 export const serve: readonly CliCommandSpec[] = [

@@ -1,9 +1,5 @@
-import type { MessageDropReason } from '../../model/events/sent-event.ts'
-import type {
-  MessageDelivery,
-  MessageDetails,
-  MessageReaction,
-} from '../../model/panels/message.ts'
+import type { MessageDropReason } from '../../model/events/network.ts'
+import type { MessageDelivery, MessageDetails, MessageReaction } from '../../model/panels/message.ts'
 import type { Name } from '../../model/name.ts'
 
 /** The parameters of a sentence about a delivery. `m` is the message, and `to` the member that received it. */

@@ -1,4 +1,4 @@
-import { shorten } from '../../base/printable-text.ts'
+import { shorten } from '../../base/text.ts'
 import type { TraceEvent } from './trace.ts'
 import { isMembershipRequest } from '../input/client-request.ts'
 import { labelObjectKey, maskObjectOutput, maskObjectValue } from '../stored-objects.ts'

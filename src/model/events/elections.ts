@@ -1,5 +1,4 @@
-import type { RaftRole, VoteRejectReason, MessageType } from '../raft-state.ts'
-import type { TermAndIndex } from '../raft-state.ts'
+import type { RaftRole, VoteRejectReason, MessageType, TermAndIndex } from '../raft-state.ts'
 import type { Name } from '../name.ts'
 import type { TraceEventSpecTable } from './event-spec.ts'
 
@@ -133,3 +132,11 @@ export const ELECTION_EVENT_SPECS = {
   'quorum-lost': { hashed: null, display: 'captioned', priority: 'election', why: { scene: null } },
   transfer: { hashed: null, display: 'captioned', priority: 'election' },
 } satisfies TraceEventSpecTable<ElectionEvent>
+
+/**
+ * Returns whether the first log is less up-to-date (Raft §5.4.1): its last entry has a lower term, or the same term and
+ * a lower index.
+ */
+export function isLogBehind(one: TermAndIndex, other: TermAndIndex): boolean {
+  return one.term < other.term || (one.term === other.term && one.index < other.index)
+}

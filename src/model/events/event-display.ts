@@ -3,6 +3,7 @@ import type { CaptionPriority } from './event-spec.ts'
 import type { Name } from '../name.ts'
 import { isStorageEvent } from './storage-topics.ts'
 import type { TraceEvent, TraceEventOf } from './trace.ts'
+import { isRemoteTraffic } from '../input/remote-traffic.ts'
 
 /** Returns the priority of an event's caption, or null if it has none. */
 export function getCaptionPriority(event: TraceEvent): CaptionPriority | null {
@@ -66,3 +67,8 @@ export function getStepPredicate(
 }
 
 const ROUTINE_PRIORITIES: ReadonlySet<CaptionPriority | null> = new Set([null, 'other', 'commit'] as const)
+
+/** Returns whether an event is an input other than a remote client's traffic. */
+export function isUserAction(event: TraceEvent): event is TraceEventOf<'input'> {
+  return event.kind === 'input' && !isRemoteTraffic(event.input)
+}

@@ -1,8 +1,6 @@
-import type { RaftRole } from '../raft-state.ts'
-import type { TermAndIndex } from '../raft-state.ts'
+import type { RaftRole, TermAndIndex } from '../raft-state.ts'
 import type { Name } from '../name.ts'
 import type { SimMicros } from '../position.ts'
-import { classifyFatalError } from './fatal-error.ts'
 import type { TraceEventSpecTable } from './event-spec.ts'
 
 /**
@@ -80,3 +78,19 @@ export const PROCESS_EVENT_SPECS = {
   paused: { hashed: ['member'], display: 'captioned', priority: 'action' },
   resumed: { hashed: ['member'], display: 'captioned', priority: 'action' },
 } satisfies TraceEventSpecTable<ProcessLifecycleEvent>
+
+/** Classifies the last log line of a crashed etcd process. Returns the ID of the rule that explains it, or null. */
+export function classifyFatalError(text: string): keyof typeof FATAL_ERROR_PATTERNS | null {
+  return FATAL_ERROR_IDS.find((id) => FATAL_ERROR_PATTERNS[id].test(text)) ?? null
+}
+
+const FATAL_ERROR_PATTERNS = {
+  'acked-entries-kept': /^panic: tocommit/,
+  'empty-dir': /already been bootstrapped/,
+  'no-room': /no space left on device/,
+  'only-copy': /database|freepages|v3 backend|mvccpb|smaller revision/,
+  'hard-state': /state\.commit/,
+  'torn-end':
+    /crc mismatch|^(discovery failed: )?(wal|proto|unexpected EOF)|^failed to (read|open) WAL|cannot use none as id/,
+} as const
+const FATAL_ERROR_IDS = Object.keys(FATAL_ERROR_PATTERNS) as (keyof typeof FATAL_ERROR_PATTERNS)[]

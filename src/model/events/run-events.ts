@@ -2,7 +2,6 @@ import type { Input } from '../input/input.ts'
 import { isRemoteTraffic } from '../input/remote-traffic.ts'
 import type { Name } from '../name.ts'
 import type { TraceEventSpecTable } from './event-spec.ts'
-import type { LogFields } from './log-fields.ts'
 
 export type RunLevelEvent =
   | { readonly kind: 'input'; readonly input: Input }
@@ -35,3 +34,17 @@ export const RUN_EVENT_SPECS = {
   'log-line': { hashed: null, display: 'drawn', isListed: () => false },
   violation: { hashed: null, display: 'captioned', priority: 'violation' },
 } satisfies TraceEventSpecTable<RunLevelEvent>
+
+/** The structured fields that follow the message in a log line of newer etcd releases, in order. */
+type LogFields = readonly (readonly [name: string, value: LogFieldValue])[]
+export type LogFieldValue = string | number | boolean | readonly string[]
+
+/** Formats structured log fields as `cluster-version=3.7 active-remote-members=2`. */
+export function formatLogFields(fields: LogFields): string {
+  return fields.map(([name, value]) => `${name}=${formatValue(value)}`).join(' ')
+}
+
+function formatValue(value: LogFieldValue): string {
+  if (typeof value === 'string') return /^[^\s"=]+$/.test(value) ? value : JSON.stringify(value)
+  return typeof value === 'object' ? `[${value.join(' ')}]` : String(value)
+}

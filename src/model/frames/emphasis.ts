@@ -2,7 +2,7 @@
  * The emphasis says what matters in the picture right now. A demo's step or a story's step declares it, and it is all that
  * the renderer knows about them.
  */
-import type { FlightMessageType } from '../events/sent-event.ts'
+import type { FlightMessageType } from '../events/network.ts'
 import type { Name } from '../name.ts'
 import type { TermAndIndex } from '../raft-state.ts'
 import { FULL_DETAIL_LEVEL, type StageDetailLevel } from './layers.ts'

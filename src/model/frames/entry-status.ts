@@ -1,8 +1,14 @@
 import { clusterVoterSets, memberVoterSets } from './voter-sets.ts'
-import type { MemberView, World, CommittedEntryRange, CommittedLogView, LostEntryRange } from './world.ts'
+import {
+  type MemberView,
+  type World,
+  type CommittedEntryRange,
+  type CommittedLogView,
+  type LostEntryRange,
+  termAtIndex,
+} from './world.ts'
 import type { EntryCommitStatus, EntryReplicationStatus, JointHalfTally } from '../claims/claim.ts'
 import type { Name } from '../name.ts'
-import { termAtIndex } from './term-at-index.ts'
 
 /** Returns the current replication and commit status of an entry, or null if no member has it. */
 export function getEntryReplicationStatus(

@@ -2,6 +2,9 @@ import { isRemoteClientName } from '../input/client-name.ts'
 import { isKeyRequest, isMembershipRequest } from '../input/client-request.ts'
 import type { Name } from '../name.ts'
 import type { TraceEvent } from '../events/trace.ts'
+import type { RaftRole } from '../raft-state.ts'
+import type { Input } from '../input/input.ts'
+import type { SimMicros } from '../position.ts'
 
 /**
  * An event that panels keep for the whole run, however old: a server log line, or a membership request and its result.
@@ -41,3 +44,21 @@ export function trimEventLog(events: readonly EventLogEntry[]): readonly EventLo
   }
   return events.toReversed().filter(isKept).reverse()
 }
+
+/**
+ * A marker on the timeline of a run. Markers are in trace order and stay few and small, however long the run
+ * is.
+ */
+export type TimelineMarker = { readonly id: number; readonly at: SimMicros; readonly seq: number } & (
+  | {
+      readonly kind: 'lane'
+      readonly member: Name
+      readonly role: RaftRole
+      readonly term: number
+      readonly status: 'running' | 'paused' | 'down'
+    }
+  | { readonly kind: 'elected'; readonly member: Name; readonly term: number }
+  | { readonly kind: 'action'; readonly input: Input }
+  /** A member exited with a fatal error. `text` is its last log line. */
+  | { readonly kind: 'fatal-exit'; readonly member: Name; readonly text: string }
+)

@@ -1,5 +1,4 @@
-import { toBinaryString } from '../../base/binary-string.ts'
-import { encodeUtf8 } from '../../base/bytes.ts'
+import { toBinaryString, encodeUtf8 } from '../../base/bytes.ts'
 import type { Name } from '../name.ts'
 import type { SimMicros } from '../position.ts'
 import type { ObjectRequest, ObjectRevision } from '../application.ts'

@@ -2,7 +2,7 @@ import type { TermAndIndex, ProgressState, RaftRole } from '../raft-state.ts'
 import type { WriteOutcome } from '../claims/claim.ts'
 import type { ClientRequest } from '../input/client-request.ts'
 import type { Name } from '../name.ts'
-import type { MessageDropReason, FlightMessageType } from '../events/sent-event.ts'
+import type { MessageDropReason, FlightMessageType } from '../events/network.ts'
 import type { Pos, SimMicros } from '../position.ts'
 import type { ReplyStatus } from '../events/clients.ts'
 import type { EntrySummary } from '../events/entry-summary.ts'
@@ -327,4 +327,17 @@ export function isInFlight(flight: Flight, at: SimMicros): boolean {
 /** Returns whether a message resets its receiver's election timer, provided that its sender is the leader. */
 export function resetsTimer({ type, dropped }: Flight): boolean {
   return dropped === null && (type === 'MsgHeartbeat' || type === 'MsgApp')
+}
+
+/** Returns the term of a member's log entry at `index`, or 0 if it has no such entry. */
+export function termAtIndex(member: Pick<MemberView, 'runs' | 'firstIndex' | 'last'>, index: number): number {
+  if (index < member.firstIndex || index > member.last.index) return 0
+  let low = 0
+  let high = member.runs.length
+  while (low < high) {
+    const middle = (low + high) >> 1
+    if ((member.runs[middle]?.index ?? 0) <= index) low = middle + 1
+    else high = middle
+  }
+  return member.runs[low - 1]?.term ?? 0
 }

@@ -1,3 +1,6 @@
+import { assertNever } from '../../base/assert.ts'
+import { EMPTY_BYTES, encodeUtf8 } from '../../base/bytes.ts'
+
 /** A client request, as stored in a recording. Keys and values are strings (see `decodeUtf8Losslessly` for other bytes), and 64-bit IDs are hex (`%x`). */
 export type ClientRequest =
   | KeyRequest
@@ -193,3 +196,34 @@ export function isMemberChange(request: ClientRequest): request is MembershipReq
 /** Permission types in protobuf enum order. */
 export const PERMISSION_TYPES = ['READ', 'WRITE', 'READWRITE'] as const
 export type PermissionType = (typeof PERMISSION_TYPES)[number]
+
+const OPEN_RANGE_END = Uint8Array.of(0)
+
+/**
+ * Returns etcd's `range_end` for a key span: empty for a single key, the key after the prefix, or `\0` for all keys
+ * from `key` on.
+ */
+export function rangeEndForKeyOption(key: string, span: KeyRangeOption | undefined): Uint8Array {
+  if (span === undefined) return EMPTY_BYTES
+  switch (span.kind) {
+    case 'to':
+      return encodeUtf8(span.end)
+    case 'from-key':
+      return OPEN_RANGE_END
+    case 'prefix':
+      return prefixRangeEnd(encodeUtf8(key))
+    default:
+      return assertNever(span)
+  }
+}
+
+export function prefixRangeEnd(prefix: Uint8Array): Uint8Array {
+  for (let i = prefix.length - 1; i >= 0; i--) {
+    const byte = prefix[i] ?? 0xff
+    if (byte === 0xff) continue
+    const end = prefix.slice(0, i + 1)
+    end[i] = byte + 1
+    return end
+  }
+  return OPEN_RANGE_END
+}

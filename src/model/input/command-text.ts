@@ -1,4 +1,4 @@
-import { toPrintableText } from '../../base/printable-text.ts'
+import { toPrintableText } from '../../base/text.ts'
 import { labelObjectKey, maskObjectValue, nameObjectWrite } from '../stored-objects.ts'
 import type {
   ClientAuthRequest,

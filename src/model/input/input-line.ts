@@ -2,6 +2,7 @@ import { ok, err, type Result } from '../../base/result.ts'
 import type { MemberNameResolver } from './input-fields.ts'
 import { isLinkFaultToSelf } from './input-parse.ts'
 import { SIM_INPUT_KINDS, getSimInputSpec, type Input, type SimInputKind } from './input.ts'
+import { formatRequestAsEtcdctl } from './command-text.ts'
 
 /** A lab script line template for an input, such as `copy-dir {member} as {as}`. */
 interface LineTemplate {
@@ -96,4 +97,18 @@ function notesOf(kind: SimInputKind): readonly string[] {
 /** Returns the field name in a placeholder such as `{member}`, or null for a literal word. */
 function placeholderName(word: string): string | null {
   return word.startsWith('{') ? word.slice(1, -1) : null
+}
+
+/**
+ * Describes an input as a command, such as `crash n2` or `etcdctl put a 1`. For display only; it may not parse as lab
+ * script.
+ */
+export function formatInputAsCommand(input: Input): string {
+  if (input.kind === 'client') return `etcdctl ${formatRequestAsEtcdctl(input.request)}`
+  if (input.kind === 'launch') return `etcd --name ${input.name ?? input.member}`
+  if (input.kind === 'restore-files') return `etcdutl snapshot restore ${input.path}`
+  return (
+    formatInputAsLabLine(input) ??
+    ('message' in input ? `${input.kind} message ${input.message}` : input.kind)
+  )
 }

@@ -1,5 +1,5 @@
 import type { EntrySummary } from '../events/entry-summary.ts'
-import type { MessageDropReason, MessageSentEvent } from '../events/sent-event.ts'
+import type { MessageDropReason, MessageSentEvent } from '../events/network.ts'
 import type { Name } from '../name.ts'
 import type { RaftRole, TermAndIndex, VoteRejectReason } from '../raft-state.ts'
 import type { SimMicros } from '../position.ts'

@@ -5,10 +5,9 @@ import type { RecordedInput, Recording } from '../recording/recording.ts'
 import type { UserError } from '../recording/user-error.ts'
 import type { PlaybackStepUnit } from '../events/event-display.ts'
 import type { TraceEvent } from '../events/trace.ts'
-import type { EventLogEntry } from '../frames/event-log.ts'
+import type { EventLogEntry, TimelineMarker } from '../frames/event-log.ts'
 import type { WorkerQueries } from './queries.ts'
 import type { PlanGoal, PlanOutcome } from '../steps/plan.ts'
-import type { TimelineMarker } from '../frames/timeline-marker.ts'
 import type {
   ClientRequestView,
   ClientView,

@@ -1,7 +1,10 @@
 import type { RequestOf } from '../../base/request-client.ts'
 import type { Pos } from '../position.ts'
-import type { OpenFilesResponse, UserFile } from './open-files.ts'
 import type { PanelQuery, PanelResponse } from '../panels/panel.ts'
+import type { Result } from '../../base/result.ts'
+import type { DataDirProblem } from '../recording/data-dirs.ts'
+import type { Name } from '../name.ts'
+import type { ClusterConfig } from '../recording/config.ts'
 
 /**
  * The requests that leave the displayed run unchanged, by kind. The page sends them with `session.query`, and
@@ -16,3 +19,29 @@ export interface WorkerQueries {
 
 /** A query of one of the kinds `K`. */
 export type WorkerQuery<K extends keyof WorkerQueries = keyof WorkerQueries> = RequestOf<WorkerQueries, K>
+
+/** A file that the user chose or dropped. */
+export interface UserFile {
+  /** The file's name, or its path if it is inside a chosen folder. */
+  readonly path: string
+  /** A `Blob`. The model is compiled without the browser's types. */
+  readonly blob: { readonly size: number }
+}
+
+/** How a cluster starts from real files. */
+export type OpenedFilesStart =
+  | { readonly kind: 'started' }
+  /** The files were a snapshot, which was restored into a cluster of one. */
+  | { readonly kind: 'restored' }
+  /** Too few members have files for a quorum, so this one starts with `--force-new-cluster`. */
+  | { readonly kind: 'alone'; readonly member: Name }
+  /** The first member that exits, with etcd's message. */
+  | { readonly kind: 'exited'; readonly member: Name; readonly message: string }
+
+export type OpenFilesResponse = Result<
+  { readonly config: ClusterConfig; readonly start: OpenedFilesStart },
+  DataDirProblem
+>
+
+/** The seed of a run that starts from real files. */
+export const OPENED_FILES_SEED = 1

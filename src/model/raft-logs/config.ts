@@ -1,8 +1,7 @@
 import { err, ok, type Result } from '../../base/result.ts'
 import { defaultClusterConfig, type ClusterConfig } from '../recording/config.ts'
 import { initialMemberUrls } from '../recording/default-members.ts'
-import { memberNamesOf } from './members.ts'
-import { formatLogTable, formatLogTableError, parseLogTable, type LogTable } from './table.ts'
+import { memberNamesOf, formatLogTable, formatLogTableError, parseLogTable, type LogTable } from './table.ts'
 
 /** Turns the preset "as in the paper" on or off (guide/en/raft-paper.md). Turning it off also drops any given logs. */
 export function configWithPaper(config: ClusterConfig, isOn: boolean): ClusterConfig {

@@ -1,5 +1,6 @@
 import { err, ok, type Result } from '../../base/result.ts'
-import { toPlainLogTable } from './table-text.ts'
+import { isClientName } from '../input/client-name.ts'
+import type { Name } from '../name.ts'
 
 /** The logs of some Raft servers, as Figure 7 of the paper draws them. It has 1 to `MAX_ROWS` rows with distinct names. */
 export type LogTable = readonly LogRow[]
@@ -146,4 +147,72 @@ export function compareLogs(a: readonly number[], b: readonly number[]): number 
 /** Returns the size of a majority of all servers, running or not. */
 export function majorityOf(table: LogTable): number {
   return Math.floor(table.length / 2) + 1
+}
+
+/** The text of a table of logs, without the decorations that lecture notes add. */
+export interface PlainLogTable {
+  /** One line per server, such as `a: 1 1 2`. */
+  readonly lines: readonly string[]
+  /** The number of entries before the first column, which is 0 unless a row of indexes starts above 1. */
+  readonly omitted: number
+}
+
+/** Matches bullets, list numbers and quote marks at the start of a line. */
+const LIST_MARKERS = /^(?:[\s>]|[-*+•◦·–]|\d+[.)]\s)+/
+/** Matches a line without content: a code fence, or a rule such as `|---|:-:|`. */
+const RULE = /^(?:```.*|[-=+|:\s]*)$/
+/** Matches the rule under the header of a Markdown table. */
+const HEADER_RULE = /^\|?[\s:]*-+[\s:]*\|[-|:\s]*$/
+/** Matches a row of numbers that has no name, or a name that means "index". */
+const INDEX_ROW = /^(?:(?:log )?(?:index(?:es)?|indices|idx|slot)|#)?[\s,:]*(\d[\d\s,]*)$/i
+
+/** Removes comments, blank lines, Markdown list and table syntax, and a first row of consecutive indexes. */
+export function toPlainLogTable(text: string): PlainLogTable {
+  const lines = text
+    .normalize('NFKC')
+    .replace(/#(?! *\|).*/g, '')
+    .split(/[\n;]/)
+    // A table's header holds the indexes, whatever its first cell says.
+    .map((line, i, all) =>
+      HEADER_RULE.test(all[i + 1]?.trim() ?? '') ? line.replace(/^\s*\|?[^|]*/, '| index ') : line,
+    )
+    .map((line) => line.replace(LIST_MARKERS, ''))
+    .filter((line) => !RULE.test(line))
+    .map((line) => joinCells(line.replace(/[*`]/g, '').replace(/[[\]]/g, ' ')).trim())
+  const indexes = (INDEX_ROW.exec(lines[0] ?? '')?.[1]?.match(/\d+/g) ?? []).map(Number)
+  const [first = 0] = indexes
+  const hasIndexRow = lines.length > 1 && first >= 1 && indexes.every((index, i) => index === first + i)
+  return hasIndexRow ? { lines: lines.slice(1), omitted: first - 1 } : { lines, omitted: 0 }
+}
+
+/** Converts `| a | 1 | 2 |` to `a: 1 2`. An empty cell before a term becomes `_`, which the parser rejects. */
+function joinCells(line: string): string {
+  if (!line.includes('|')) return line
+  const [name = '', ...cells] = line
+    .replace(/^\|/, '')
+    .split('|')
+    .map((cell) => cell.trim())
+  const terms = cells.slice(0, cells.findLastIndex((cell) => cell !== '') + 1)
+  return [name.includes(':') ? name : `${name}:`, ...terms.map((cell) => cell || '_')].join(' ')
+}
+
+/**
+ * Returns the member name for each row. A row keeps its name, even `leader`, unless that starts with a digit or an
+ * underscore, is a client's, or is another word of lab script. It then gets the prefix `s`.
+ */
+export function memberNamesOf(table: LogTable): readonly Name[] {
+  const taken = new Set(table.map(({ name }) => name))
+  return table.map(({ name }) => {
+    if (/^[a-z]/i.test(name) && !isClientName(name) && !['follower', 'next', 'lease'].includes(name))
+      return name
+    let renamed = `s${name}`
+    while (taken.has(renamed)) renamed = `s${renamed}`
+    taken.add(renamed)
+    return renamed
+  })
+}
+
+/** Returns the write that stands for an entry of a table. Its value names the term, so that the stage shows it. */
+export function entryOfTerm(term: number): { readonly key: string; readonly value: string } {
+  return { key: 'x', value: `t${term}` }
 }

@@ -9,6 +9,8 @@ import {
   type EtcdRelease,
   type ReleaseName,
 } from '../releases/releases.ts'
+import { quorumSize } from '../../base/quorum.ts'
+import type { SimMicros } from '../position.ts'
 
 /**
  * The configuration of a simulated cluster. Every field is stored in the recording, and durations have their unit in
@@ -159,4 +161,37 @@ export function defaultAppClusterConfig(
   release: ReleaseName = DEFAULT_RELEASE,
 ): ClusterConfig {
   return { ...defaultClusterConfig(members, release), workload: 1, walSegmentBytes: 4096, snapshotCount: 50 }
+}
+
+/**
+ * Returns the quorum size for a number of voters, taking into account whether the config disables the majority rule.
+ */
+export function configuredQuorum({ rulesOff }: ClusterConfig, voters: number): number {
+  return quorumSize(voters, !rulesOff.includes('majority-quorum'))
+}
+
+/**
+ * Returns a server's request timeout (etcd's ReqTimeout): 5 s plus two election timeouts by its own clock, so 7 s by
+ * default.
+ */
+export function serverRequestTimeout({ electionMs }: Pick<ClusterConfig, 'electionMs'>): SimMicros {
+  return 5_000_000 + 2000 * electionMs
+}
+
+/**
+ * Returns the safety rules that a config disables, either by name or through a setting that is on by default in every
+ * release. PreVote counts only if disabled by name, since many real clusters run without it. The paper has no CheckQuorum.
+ */
+export function getDisabledSafetyRules({
+  rulesOff,
+  checkQuorum,
+  strictReconfigCheck,
+  paper,
+}: ClusterConfig): readonly SafetyRule[] {
+  return SAFETY_RULES.filter(
+    (rule) =>
+      rulesOff.includes(rule) ||
+      (rule === 'check-quorum' && !checkQuorum && paper !== true) ||
+      (rule === 'strict-reconfig-check' && !strictReconfigCheck),
+  )
 }

@@ -1,4 +1,4 @@
-import { goQuote } from '../../base/go-quote.ts'
+import { goQuote } from '../../base/go-format.ts'
 
 /** A member in `--initial-cluster`. One with several URLs appears in the flag once per URL. */
 export interface InitialMember {

@@ -3,12 +3,10 @@ import { expect, test } from 'vitest'
 import { defaultClusterConfig } from './config.ts'
 import type { Input } from '../input/input.ts'
 import { posAtEndOfInstant } from '../position.ts'
-import { formatUrlError } from './url-error-text.ts'
-import { decodeRecording } from './decode-recording.ts'
-import { encodeRecording } from './encode-recording.ts'
-import { recordingToJson } from './recording-json.ts'
+import { formatUrlError } from './user-error-text.ts'
+import { decodeRecording, encodeRecording } from './recording-link.ts'
+import { recordingToJson, RECORDING_VERSION, type Recording } from './recording.ts'
 import { parseClusterConfig, parseRecording } from './recording-parse.ts'
-import { RECORDING_VERSION, type Recording } from './recording.ts'
 
 const EVERY_INPUT: readonly Input[] = [
   { kind: 'start', member: 'n1' },

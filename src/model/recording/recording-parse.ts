@@ -14,12 +14,10 @@ import {
   validateWithSchema,
   refineSchema,
 } from '../input/schema.ts'
-import { MAX_COMMAND_LENGTH } from '../input/terminal-keys.ts'
-import { parsePos } from '../position-text.ts'
-import { comparePos, END_OF_INSTANT_SEQ, type Pos } from '../position.ts'
+import { MAX_COMMAND_LENGTH } from '../input/client-name.ts'
+import { parsePos, comparePos, END_OF_INSTANT_SEQ, type Pos } from '../position.ts'
 import type { ClusterConfig } from './config.ts'
-import { RECORDING_LIMITS } from './recording-limits.ts'
-import { RECORDING_VERSION, type RecordedInput, type Recording } from './recording.ts'
+import { RECORDING_LIMITS, RECORDING_VERSION, type RecordedInput, type Recording } from './recording.ts'
 import { CLUSTER_CONFIG_SCHEMA } from './settings.ts'
 
 const POS_TEXT = refineSchema(

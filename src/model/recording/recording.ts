@@ -1,7 +1,7 @@
 import type { ClusterConfig } from './config.ts'
 import type { Name } from '../name.ts'
 import type { Input } from '../input/input.ts'
-import type { Pos } from '../position.ts'
+import { type Pos, comparePos, formatPos } from '../position.ts'
 
 /**
  * The recording version that this build writes. Raise it when existing recordings would play differently, and refresh
@@ -31,7 +31,7 @@ export interface Recording {
 
 /**
  * A line typed in the terminal right after the step at `pos`. Lines are sorted by position, and may contain the control
- * characters in `terminal-keys.ts`. `apart` marks a line from a page script, which does not queue behind the previous
+ * characters in `client-name.ts`. `apart` marks a line from a page script, which does not queue behind the previous
  * one.
  */
 export interface TypedTerminalLine {
@@ -45,4 +45,48 @@ export interface TypedTerminalLine {
 export interface RecordedInput {
   readonly pos: Pos
   readonly input: Input
+}
+
+/** The limits of a recording file. A link has stricter ones (`decodeRecording`). */
+export const RECORDING_LIMITS = {
+  /** All inputs, including the traffic of remote clients. */
+  inputs: 200_000,
+  /** The inputs that are not such traffic, and separately the typed lines. */
+  actions: 20_000,
+  /** The size of the JSON file. */
+  bytes: 64 * 1024 * 1024,
+  /** The latest position. */
+  micros: 24 * 3_600_000_000,
+} as const
+
+/**
+ * Returns the position of the first input at which two recordings of a run differ, or null if their inputs are
+ * identical.
+ */
+export function findRecordingDivergence(one: Recording, other: Recording): Pos | null {
+  const length = Math.max(one.inputs.length, other.inputs.length)
+  for (let i = 0; i < length; i++) {
+    const [a, b] = [one.inputs[i], other.inputs[i]]
+    if (JSON.stringify(a) !== JSON.stringify(b)) return earlier(a, b)
+  }
+  return null
+}
+
+function earlier(a: RecordedInput | undefined, b: RecordedInput | undefined): Pos | null {
+  if (a === undefined || b === undefined) return a?.pos ?? b?.pos ?? null
+  return comparePos(a.pos, b.pos) <= 0 ? a.pos : b.pos
+}
+
+/**
+ * Converts a recording to its JSON form for files and links, with positions as strings. `parseRecording` is the
+ * inverse.
+ */
+export function recordingToJson(recording: Recording): unknown {
+  const { inputs, typed, end } = recording
+  return {
+    ...recording,
+    inputs: inputs.map(({ pos, input }) => ({ pos: formatPos(pos), input })),
+    ...(end && { end: formatPos(end) }),
+    ...(typed && { typed: typed.map((one) => ({ ...one, pos: formatPos(one.pos) })) }),
+  }
 }

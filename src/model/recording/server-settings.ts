@@ -1,5 +1,4 @@
-import { parseGoDuration } from '../../base/go-duration.ts'
-import { goQuote } from '../../base/go-quote.ts'
+import { parseGoDuration, goQuote } from '../../base/go-format.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import type { SimMicros } from '../position.ts'
 import { getMinorVersionBehavior } from '../releases/releases.ts'

@@ -1,10 +1,9 @@
 import { expect, test } from 'vitest'
 
-import { formatGoDuration } from '../../base/go-duration.ts'
+import { formatGoDuration } from '../../base/go-format.ts'
 import { parseAutoCompaction } from './auto-compaction.ts'
-import { defaultClusterConfig } from './config.ts'
-import { getDisabledSafetyRules } from './disabled-rules.ts'
-import { parseLabScriptHeader } from '../../story/script/script-header.ts'
+import { defaultClusterConfig, getDisabledSafetyRules } from './config.ts'
+import { parseLabScriptHeader } from '../../story/script/lab-script.ts'
 import { applyKeyValueSetting, applyClusterSetting, validateClusterConfig } from './settings.ts'
 
 const CONFIG = defaultClusterConfig(3)

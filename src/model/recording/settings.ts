@@ -17,6 +17,7 @@ import * as s from '../input/schema.ts'
 import type { Schema } from '../input/schema.ts'
 import { CLIENT_NAME_SCHEMA, RELEASE_SCHEMA } from '../input/input-fields.ts'
 import { parseRelease, type EtcdRelease } from '../releases/releases.ts'
+import { formatInitialCluster } from './initial-cluster.ts'
 
 /** Describes how to validate and parse one field of the cluster config. */
 interface Setting<T> {
@@ -285,4 +286,30 @@ function parseRules(value: string): Result<readonly SafetyRule[]> {
     if (!names.includes(name)) names.push(name)
   }
   return ok(names.sort())
+}
+
+/** Returns the settings that turn `byDefault` into `config`, in the order to apply them. */
+export function changedSettings(
+  config: ClusterConfig,
+  byDefault: ClusterConfig,
+): readonly (readonly [key: string, text: string])[] {
+  const changes: (readonly [string, string])[] = []
+  let current = byDefault
+  const set = (key: string, text: string): void => {
+    const changed = applyClusterSetting(current, key, text)
+    if (!changed.ok) return
+    current = changed.value
+    changes.push([key, text])
+  }
+  const { initialCluster: members } = config
+  if (config.logs !== undefined) set('logs', config.logs)
+  if (members.length !== current.initialCluster.length) set('members', String(members.length))
+  if (formatInitialCluster(members) !== formatInitialCluster(current.initialCluster))
+    set('initialCluster', formatInitialCluster(members))
+  for (const key of CLUSTER_SETTING_KEYS) {
+    if (key === 'members' || key === 'initialCluster' || key === 'etcd-defaults') continue
+    if (formatClusterSetting(current, key) !== formatClusterSetting(config, key))
+      set(key, formatClusterSetting(config, key))
+  }
+  return changes
 }

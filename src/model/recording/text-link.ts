@@ -1,8 +1,6 @@
-import { deflateSync } from 'fflate'
+import { deflateSync, Inflate } from 'fflate'
 
-import { fromBase64url, toBase64url } from '../../base/base64url.ts'
-import { decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
-import { inflateBounded } from './inflate-bounded.ts'
+import { fromBase64url, toBase64url, decodeUtf8, encodeUtf8, concatBytes } from '../../base/bytes.ts'
 
 /** Encodes text for embedding in a link: deflated and base64url-encoded. The output is the same on every platform. */
 export function compressTextForUrl(text: string): string {
@@ -14,4 +12,28 @@ export function decompressTextFromUrl(encoded: string, maxBytes: number): string
   const deflated = fromBase64url(encoded)
   const bytes = deflated === null ? 'broken' : inflateBounded(deflated, maxBytes)
   return typeof bytes === 'string' ? null : decodeUtf8(bytes)
+}
+
+/** Deflate expands at most 1032-fold, so one slice can exceed the limit by at most half a megabyte. */
+const SLICE_BYTES = 512
+
+/** Inflates untrusted data, stopping as soon as the output exceeds `maxBytes`. */
+export function inflateBounded(deflated: Uint8Array, maxBytes: number): Uint8Array | 'broken' | 'too large' {
+  const chunks: Uint8Array[] = []
+  let bytes = 0
+  let ended = false
+  const inflate = new Inflate((chunk, final) => {
+    chunks.push(chunk)
+    bytes += chunk.length
+    ended ||= final
+  })
+  try {
+    for (let from = 0; from < deflated.length; from += SLICE_BYTES) {
+      inflate.push(deflated.subarray(from, from + SLICE_BYTES), from + SLICE_BYTES >= deflated.length)
+      if (bytes > maxBytes) return 'too large'
+    }
+  } catch {
+    return 'broken'
+  }
+  return ended ? concatBytes(chunks) : 'broken'
 }

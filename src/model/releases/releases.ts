@@ -1,8 +1,10 @@
 import { ETCD_BUGS, isReleaseInRanges } from './bugs.ts'
-import { ETCD_3_4_BEHAVIOR } from './etcd-3-4.ts'
-import { ETCD_3_5_BEHAVIOR } from './etcd-3-5.ts'
-import { ETCD_3_6_BEHAVIOR } from './etcd-3-6.ts'
-import { ETCD_3_7_BEHAVIOR } from './etcd-3-7.ts'
+import {
+  ETCD_3_4_BEHAVIOR,
+  ETCD_3_5_BEHAVIOR,
+  ETCD_3_6_BEHAVIOR,
+  ETCD_3_7_BEHAVIOR,
+} from './minor-versions.ts'
 import { LOW_SEVERITY_BUGS } from './low-severity-bugs.ts'
 import type { MinorVersionBehavior, ReleaseBehavior } from './release-behavior.ts'
 import {

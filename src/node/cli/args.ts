@@ -1,5 +1,6 @@
 import { ok, err, type Result } from '../../base/result.ts'
 import { parseRelease, type EtcdRelease } from '../../model/releases/releases.ts'
+import { LANGS } from '../../base/lang.ts'
 
 export interface ParsedArgs {
   readonly positional: readonly string[]
@@ -32,4 +33,43 @@ export function parseReleaseFlag(args: ParsedArgs): Result<EtcdRelease | null> {
   if (text === null) return ok(null)
   const release = parseRelease(text)
   return release.ok ? release : err(`--release: ${release.error}`)
+}
+
+// Flags that several commands share, in the format of `CliCommandSpec.options`.
+
+export const JSON_FLAG = { '--json': 'print the result as JSON' }
+export const LANG_FLAG = { '--lang <code>': `language: ${LANGS.join(', ')}` }
+
+/** Flags that describe a new run. */
+export const RUN_FLAGS = {
+  '--script <file>': 'lab script to play',
+  '--seed <n>': 'random seed (default: 1)',
+  '--members <n>': 'cluster size, 1 to 9 (default: 3)',
+  '--release <version>': 'etcd release, such as 3.6 or 3.5.12 (default: the newest)',
+  '--set <key=value>': 'change a cluster setting; repeatable',
+}
+
+/** Flags that start a run from real data directories. */
+export const DATA_DIR_FLAGS = {
+  '--data-dir <path>': 'start from a real data directory, archive or snapshot; repeatable',
+  '--force-new-cluster <name>': 'with --data-dir: start this member as a new one-member cluster',
+}
+
+/** The stdout and stderr of a CLI command. */
+export interface CommandIo {
+  readonly out: (text: string) => void
+  readonly err: (text: string) => void
+}
+
+/** Prints a usage error to stderr and returns exit code 2. */
+export function usageError(io: CommandIo, message: string): number {
+  io.err(`etcdscope: ${message}\n`)
+  return 2
+}
+
+/** Escapes control characters as JSON does, so that text from an untrusted file cannot drive the terminal. */
+export function withoutControlCharacters({ out, err }: CommandIo): CommandIo {
+  const escape = (text: string): string =>
+    text.replaceAll(/[^\P{Cc}\n\t]/gu, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`)
+  return { out: (text) => out(escape(text)), err: (text) => err(escape(text)) }
 }

@@ -3,12 +3,11 @@ import { dirname, join } from 'node:path'
 
 import { idToHex } from '../../base/id64.ts'
 import { ok, err, type Result } from '../../base/result.ts'
-import { formatAlarm } from '../../etcd/etcdctl/alarm-text.ts'
+import { formatAlarm } from '../../etcd/etcdctl/print-simple.ts'
 import { realEtcdBootCommand, dataDirFiles } from '../../sim/cluster/data-dir.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import { type ParsedArgs, getFlag } from './args.ts'
-import { usageError, type CommandIo } from './io.ts'
+import { type ParsedArgs, getFlag, usageError, type CommandIo } from './args.ts'
 import { executeCliRunPlan, parseCliRunPlan } from './run.ts'
 
 interface ExportedMember {

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { afterAll, expect, test } from 'vitest'
 
 import { defaultClusterConfig } from '../../model/recording/config.ts'
-import { encodeRecording } from '../../model/recording/encode-recording.ts'
+import { encodeRecording } from '../../model/recording/recording-link.ts'
 import { parseRecording } from '../../model/recording/recording-parse.ts'
 import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
 import { CLI_COMMANDS, main } from './main.ts'

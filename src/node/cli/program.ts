@@ -1,8 +1,7 @@
 import { Command, CommanderError, Option } from 'commander'
 
 import { ETCDSCOPE_VERSION } from '../../model/recording/link-fingerprint.ts'
-import type { ParsedArgs } from './args.ts'
-import type { CommandIo } from './io.ts'
+import type { ParsedArgs, CommandIo } from './args.ts'
 
 /** A subcommand, with everything that its `--help` prints. */
 export interface CliCommandSpec {

@@ -4,9 +4,8 @@ import { idToHex } from '../../base/id64.ts'
 import type { LabLineResult } from '../../sim/script/lab-runner.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import { getDisabledSafetyRules } from '../../model/recording/disabled-rules.ts'
-import type { Pos } from '../../model/position.ts'
-import { formatSimTime, formatPos } from '../../model/position-text.ts'
+import { getDisabledSafetyRules } from '../../model/recording/config.ts'
+import { type Pos, formatSimTime, formatPos } from '../../model/position.ts'
 import type { InvariantViolation } from '../../sim/cluster/checkers/checker.ts'
 
 /** The output of `etcdscope run --json`. */

@@ -6,17 +6,20 @@ import { RecordingPlayer } from '../../sim/cluster/player.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { defaultClusterConfig, configWithRelease, type ClusterConfig } from '../../model/recording/config.ts'
 import { DEFAULT_RELEASE } from '../../model/releases/releases.ts'
-import { parseLabScript, type LabScriptLine } from '../../story/script/lab-script.ts'
-import { END_OF_INSTANT_SEQ, posAtEndOfInstant, type Pos } from '../../model/position.ts'
+import { parseLabScript, type LabScriptLine, parseLabScriptHeader } from '../../story/script/lab-script.ts'
+import { END_OF_INSTANT_SEQ, posAtEndOfInstant, type Pos, parsePos } from '../../model/position.ts'
 import { validateDataDirs } from '../../etcd/datadir/parse-data-dirs.ts'
-import { parsePos } from '../../model/position-text.ts'
-import { recordingToJson } from '../../model/recording/recording-json.ts'
-import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
-import { parseLabScriptHeader } from '../../story/script/script-header.ts'
+import { recordingToJson, RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
 import { applyKeyValueSetting, validateClusterConfig } from '../../model/recording/settings.ts'
-import { getFlag, parseReleaseFlag, parseIntegerFlag, type ParsedArgs } from './args.ts'
+import {
+  getFlag,
+  parseReleaseFlag,
+  parseIntegerFlag,
+  type ParsedArgs,
+  usageError,
+  type CommandIo,
+} from './args.ts'
 import { loadConfigFromDataDirs } from './data-dir-run.ts'
-import { usageError, type CommandIo } from './io.ts'
 import { loadRecordingArg, readTextFile, type LoadedRecordingArg } from './recording-source.ts'
 import { formatRunReport, buildRunReport, type RunReport } from './run-report.ts'
 import { InvariantMonitor } from '../../sim/cluster/checkers/invariant-monitor.ts'

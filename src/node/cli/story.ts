@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 
-import { formatSeconds } from '../../base/format-seconds.ts'
+import { formatSeconds } from '../../base/text.ts'
 import { type Lang, LANGS, isLang } from '../../base/lang.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import { checkStory, type StoryCheckResult } from '../../sim/story/check-story.ts'
@@ -10,8 +10,14 @@ import { findStoryMarkdown } from '../../story/guide.ts'
 import { formatStoryError } from '../../story/page.ts'
 import { pageNameToStoryRef } from '../../story/source.ts'
 import type { PlayedStoryCaption } from '../../story/story.ts'
-import { getFlag, type ParsedArgs, parseReleaseFlag, parseIntegerFlag } from './args.ts'
-import { usageError, type CommandIo } from './io.ts'
+import {
+  getFlag,
+  type ParsedArgs,
+  parseReleaseFlag,
+  parseIntegerFlag,
+  usageError,
+  type CommandIo,
+} from './args.ts'
 import { readGuide, readSession } from './read-guide.ts'
 
 /**

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 
 import { playBuiltInStory } from '../../../tests/support/play-story.ts'
 import { LANGS, type Lang } from '../../base/lang.ts'
-import { PLAYGROUND_VIEWS } from '../../embed/playground.ts'
+import { PLAYGROUND_VIEWS } from '../../embed/frame-url.ts'
 import { ARTICLE_PAGE } from '../../story/source.ts'
 import { proseToTextParts } from '../../i18n/prose-parts.ts'
 import { partsToPlainText } from '../../i18n/text-part.ts'

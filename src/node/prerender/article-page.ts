@@ -1,11 +1,17 @@
 import { Marked } from 'marked'
 
 import type { Lang } from '../../base/lang.ts'
-import type { GuidePageInfo } from '../../story/guide.ts'
+import type { GuidePageInfo, Guide } from '../../story/guide.ts'
 import { parseFrontMatter } from '../../story/parse-page.ts'
 import { guidePageNameFromHref, isArticle, pageNameToStoryRef } from '../../story/source.ts'
-import { html, type SafeHtml } from './html.ts'
-import { appHref, createGuidePageTranslator, type StaticGuidePage } from './page-template.ts'
+import {
+  html,
+  type SafeHtml,
+  appHref,
+  createGuidePageTranslator,
+  type StaticGuidePage,
+} from './page-template.ts'
+import { defined } from '../../base/assert.ts'
 
 /** Matches a figure in the article's Markdown: an empty `<etcd-scope>` element on a line of its own. */
 const FIGURE = /^<etcd-scope .*><\/etcd-scope>$/gm
@@ -97,4 +103,26 @@ function linkTo({ id, label }: Heading): SafeHtml {
 function renderFigure(element: string): string {
   const { id = '', title = '' } = parseAttributes(element)
   return `<figure>${element}<figcaption>${linkTo({ id, label: title }).html}</figcaption></figure>`
+}
+
+/** Builds the FAQ as an article. Each answer is followed by a link that plays it, and by its collapsed script. */
+export function buildFaqPage(card: GuidePageInfo, { faq, cards, lang }: Guide): StaticGuidePage {
+  const t = createGuidePageTranslator(lang)
+  const sections = faq.flatMap(({ title, links }) => [
+    `## ${title}`,
+    ...links.flatMap(({ name }) => {
+      const entry = defined(cards.get(name), 'every FAQ entry is a page')
+      const [, script = '', answer = ''] = entry.text.split(/^```.*\n/m)
+      return [
+        `### ${entry.title}`,
+        answer.trim().replaceAll('\n\n', ' '),
+        `[${t('playAnswer')}](${name}.md)`,
+        html`<details>
+          <summary>${t('answerScript')}</summary>
+          <pre>${script}</pre>
+        </details>`.html,
+      ]
+    }),
+  ])
+  return buildArticlePage({ ...card, text: [card.text.trim(), ...sections].join('\n\n') }, lang)
 }

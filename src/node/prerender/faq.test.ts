@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 
 import { LANGS } from '../../base/lang.ts'
-import { splitFaq } from '../../story/faq.ts'
+import { splitFaq } from '../../story/build-guide.ts'
 import { FAQ_PAGE } from '../../story/source.ts'
 import { readGuide } from '../cli/read-guide.ts'
-import { buildFaqPage } from './faq-page.ts'
+import { buildFaqPage } from './article-page.ts'
 import { loadTranslations } from '../../i18n/texts.ts'
 import { playStoryOrThrow } from '../../../tests/support/play-story.ts'
 

@@ -1,12 +1,12 @@
 import { defined } from '../../base/assert.ts'
 import type { Lang } from '../../base/lang.ts'
-import { storyPosterPath } from '../../embed/frame-url.ts'
 import {
+  storyPosterPath,
   demoPosterName,
   PLAYGROUND_VIEWS,
   playgroundPosterName,
   type PlaygroundView,
-} from '../../embed/playground.ts'
+} from '../../embed/frame-url.ts'
 import { EMBEDDED_PLAYGROUNDS } from '../../story/embedded-playgrounds.ts'
 import { posAtEndOfInstant, instantOf } from '../../model/position.ts'
 import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../../model/recording/default-recordings.ts'

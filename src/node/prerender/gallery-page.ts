@@ -1,6 +1,10 @@
 import type { Lang } from '../../base/lang.ts'
-import { storyPosterPath } from '../../embed/frame-url.ts'
-import { demoPosterName, PLAYGROUND_VIEWS, playgroundPosterName } from '../../embed/playground.ts'
+import {
+  storyPosterPath,
+  demoPosterName,
+  PLAYGROUND_VIEWS,
+  playgroundPosterName,
+} from '../../embed/frame-url.ts'
 import {
   formatSnippet,
   playgroundAttributes,
@@ -12,8 +16,7 @@ import { DEMO_IDS } from '../../model/steps/demos.ts'
 import type { Guide } from '../../story/guide.ts'
 import { pageNameToStoryRef } from '../../story/source.ts'
 import { createCatalogTranslator } from '../../i18n/translator.ts'
-import { html, type SafeHtml } from './html.ts'
-import type { StaticGuidePage } from './page-template.ts'
+import { html, type SafeHtml, type StaticGuidePage } from './page-template.ts'
 import { galleryTexts } from '../../i18n/gallery-texts.ts'
 
 /** The path at which `docs/embed.md` has authors serve the site. */

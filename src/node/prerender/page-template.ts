@@ -2,7 +2,6 @@ import { formatHashParams } from '../../base/hash-params.ts'
 import { type Lang, LANGUAGES, otherLangs } from '../../base/lang.ts'
 import type { CatalogTranslator } from '../../i18n/catalog.ts'
 import { createCatalogTranslator } from '../../i18n/translator.ts'
-import { html, type SafeHtml } from './html.ts'
 import { guidePageTexts } from '../../i18n/guide-pages-texts.ts'
 
 export type GuidePageTranslator = CatalogTranslator<typeof guidePageTexts>
@@ -62,4 +61,36 @@ export function renderGuidePage({ name, lang, title, description, body }: Static
     </html> `
   // These pages are hosted in other sites, whose link checkers would mistake the app's URL hash for a heading anchor.
   return page.html.replaceAll('href="../../#', 'data-proofer-ignore $&')
+}
+
+/** A string of markup that is inserted into templates without escaping. */
+export interface SafeHtml {
+  readonly html: string
+}
+
+type Interpolation = string | number | SafeHtml | readonly SafeHtml[]
+
+/**
+ * Template tag that builds HTML. Escapes interpolated strings, inserts `SafeHtml` values as they are, and concatenates
+ * arrays.
+ */
+export function html(strings: TemplateStringsArray, ...pieces: readonly Interpolation[]): SafeHtml {
+  return {
+    html: strings
+      .map((text, i) => text + (i < pieces.length ? renderInterpolation(pieces[i] ?? '') : ''))
+      .join(''),
+  }
+}
+
+function renderInterpolation(piece: Interpolation): string {
+  if (typeof piece === 'string' || typeof piece === 'number') return escapeHtml(String(piece))
+  return 'html' in piece ? piece.html : piece.map((one) => one.html).join('')
+}
+
+function escapeHtml(text: string): string {
+  return text
+    .replaceAll('&', '&amp;')
+    .replaceAll('<', '&lt;')
+    .replaceAll('>', '&gt;')
+    .replaceAll('"', '&quot;')
 }

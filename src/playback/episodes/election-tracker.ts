@@ -1,7 +1,7 @@
 import type { SlowMotionEpisodeList } from './episode-list.ts'
 import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
-import type { FlightMessageType } from '../../model/events/sent-event.ts'
+import type { FlightMessageType } from '../../model/events/network.ts'
 import type { TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
 
 /** The state of one member's campaign, from its first vote request until it ends. */

@@ -1,5 +1,4 @@
-import { configuredQuorum } from '../../model/recording/configured-quorum.ts'
-import type { ClusterConfig } from '../../model/recording/config.ts'
+import { configuredQuorum, type ClusterConfig } from '../../model/recording/config.ts'
 import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'

@@ -1,6 +1,5 @@
 /** Chooses which log indexes get a column of their own in the Logs view, and folds the rest. */
-import { termAtIndex } from '../../model/frames/term-at-index.ts'
-import type { MemberView } from '../../model/frames/world.ts'
+import { termAtIndex, type MemberView } from '../../model/frames/world.ts'
 
 export type LogShape = Pick<MemberView, 'runs' | 'firstIndex' | 'last'>
 

@@ -1,9 +1,8 @@
 /** Decides what the Logs view's bracket counts: a leader's acknowledgments, or a candidate's votes. */
 import type { TraceEventOf } from '../../model/events/trace.ts'
-import { termAtIndex } from '../../model/frames/term-at-index.ts'
+import { termAtIndex, type Flight, type MemberView } from '../../model/frames/world.ts'
 import type { Name } from '../../model/name.ts'
 import { matchIndexOf, memberVoterSets } from '../../model/frames/voter-sets.ts'
-import type { Flight, MemberView } from '../../model/frames/world.ts'
 import { progressIn, type Interval } from '../shared/animation.ts'
 import { MAX_EFFECT_MS } from '../shared/effects.ts'
 import type { Frame } from '../shared/frame.ts'

@@ -1,9 +1,8 @@
 import { easeCubicInOut, easeQuadIn } from 'd3'
 
 import type { TraceEventOf } from '../../model/events/trace.ts'
-import { termAtIndex } from '../../model/frames/term-at-index.ts'
-import { isRemovedMember, type EntryView, type MemberView } from '../../model/frames/world.ts'
-import { entryOfTerm } from '../../model/raft-logs/members.ts'
+import { termAtIndex, isRemovedMember, type EntryView, type MemberView } from '../../model/frames/world.ts'
+import { entryOfTerm } from '../../model/raft-logs/table.ts'
 import { MIN_OPACITY, progressIn, type Interval } from '../shared/animation.ts'
 import type { EntryTransition, Frame, Layer } from '../shared/frame.ts'
 import { boxCenter, boxPath, formatCoord, inflateBox, lerp, ORIGIN, type Box } from '../shared/geometry.ts'

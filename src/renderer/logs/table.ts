@@ -1,8 +1,7 @@
 import { easeCubicInOut } from 'd3'
 
-import { termAtIndex } from '../../model/frames/term-at-index.ts'
+import { termAtIndex, type MemberView } from '../../model/frames/world.ts'
 import type { Name } from '../../model/name.ts'
-import type { MemberView } from '../../model/frames/world.ts'
 import { progressIn, type Interval } from '../shared/animation.ts'
 import { type Frame, oncePerFrame } from '../shared/frame.ts'
 import { lerp, type Box } from '../shared/geometry.ts'

@@ -2,9 +2,8 @@
 import { easeCubicInOut, easeQuadIn } from 'd3'
 
 import type { TraceEventOf } from '../../model/events/trace.ts'
-import { termAtIndex } from '../../model/frames/term-at-index.ts'
+import { termAtIndex, flightEnd, type Flight, type MemberView } from '../../model/frames/world.ts'
 import { matchIndexOf } from '../../model/frames/voter-sets.ts'
-import { flightEnd, type Flight, type MemberView } from '../../model/frames/world.ts'
 import { labelObjectPut } from '../../model/stored-objects.ts'
 import { progressIn, type Interval } from '../shared/animation.ts'
 import { DROP_MS, LANDING_MS } from '../shared/effects.ts'

@@ -1,9 +1,7 @@
 import { easeCubicInOut, easeCubicOut, easeQuadIn } from 'd3'
 
 import { progressIn, type Interval } from '../shared/animation.ts'
-import type { EntryKind } from '../../model/events/entry-summary.ts'
-import { termAtIndex } from '../../model/frames/term-at-index.ts'
-import type { EntryView, MemberView, World } from '../../model/frames/world.ts'
+import { termAtIndex, type EntryView, type MemberView, type World } from '../../model/frames/world.ts'
 import { slotBox, type DiscMetrics } from './disc.ts'
 import type { EntryTransition, FrameContext, MemberMotion } from '../shared/frame.ts'
 import { boxCenter, type Box } from '../shared/geometry.ts'

@@ -1,4 +1,4 @@
-import type { Flight, MemberView } from '../../model/frames/world.ts'
+import { type Flight, type MemberView, termAtIndex } from '../../model/frames/world.ts'
 import { isAboutTimers, messageScale } from '../shared/emphasis.ts'
 import type { Frame } from '../shared/frame.ts'
 import { boxAround, boxPath, circlePath, clamp, ORIGIN, type Box } from '../shared/geometry.ts'
@@ -6,7 +6,6 @@ import { entryLabels, isHousekeepingEntry, isWriteEntry, putLabels } from '../sh
 import { shapeMark, termFillColor, termLineColor, textMark, type Mark } from '../shared/mark.ts'
 import { ackMarks, ballotMarks, ballotPath, type BallotKind } from '../shared/quorum-bar.ts'
 import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS, truncateText } from '../shared/text-width.ts'
-import { termAtIndex } from '../../model/frames/term-at-index.ts'
 
 /** The appearance of a message. */
 export type MessageStyle =

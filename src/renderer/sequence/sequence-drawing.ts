@@ -1,6 +1,6 @@
 import { tickStep } from 'd3'
 
-import { formatSeconds } from '../../base/format-seconds.ts'
+import { formatSeconds } from '../../base/text.ts'
 import type { TimeStretch } from '../../model/panels/sequence.ts'
 import { flightEnd, type Flight } from '../../model/frames/world.ts'
 import { formatLocalizedDuration } from '../../i18n/format.ts'
@@ -14,8 +14,9 @@ import {
   lerp,
   linePath,
   overlapArea,
+  type Line,
+  type Point,
 } from '../shared/geometry.ts'
-import type { Line, Point } from '../shared/geometry.ts'
 import { shapeMark, termLineColor, textBox, textMark, type Mark, type TextMark } from '../shared/mark.ts'
 import { truncateText } from '../shared/text-width.ts'
 import { partitionSeparates } from './lanes.ts'

@@ -1,6 +1,6 @@
 import type { Name } from '../../model/name.ts'
 import type { SequenceData } from '../../model/panels/sequence.ts'
-import type { TimelineMarker } from '../../model/frames/timeline-marker.ts'
+import type { TimelineMarker } from '../../model/frames/event-log.ts'
 import { flightEnd, type Flight } from '../../model/frames/world.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
 import { buildFoldedAxis, type FoldedAxis } from './folded-axis.ts'

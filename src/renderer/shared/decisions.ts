@@ -1,7 +1,7 @@
 /** Builds the callouts for the decisions that members make. Each shows the values that its event recorded. */
 import { quorumSize } from '../../base/quorum.ts'
-import { MEMBER_CHANGE_ERROR_MESSAGES } from '../../model/events/member-change-error.ts'
-import { isLogBehind } from '../../model/events/is-log-behind.ts'
+import { MEMBER_CHANGE_ERROR_MESSAGES } from '../../model/events/membership.ts'
+import { isLogBehind } from '../../model/events/elections.ts'
 import type { TraceEventOf } from '../../model/events/trace.ts'
 import type { Name } from '../../model/name.ts'
 import type { TermAndIndex } from '../../model/raft-state.ts'

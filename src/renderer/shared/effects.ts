@@ -1,4 +1,4 @@
-import type { FlightMessageType } from '../../model/events/sent-event.ts'
+import type { FlightMessageType } from '../../model/events/network.ts'
 import type { TraceEvent, TraceEventKind, TraceEventOf } from '../../model/events/trace.ts'
 import type { Name } from '../../model/name.ts'
 import { isRemovedMember } from '../../model/frames/world.ts'

@@ -1,8 +1,13 @@
 /** Interprets the emphasis: what the picture leaves out, enlarges and outlines. */
 import type { TermAndIndex } from '../../model/raft-state.ts'
-import type { EntryLookup, Flight, MemberView, World } from '../../model/frames/world.ts'
+import {
+  type EntryLookup,
+  type Flight,
+  type MemberView,
+  type World,
+  termAtIndex,
+} from '../../model/frames/world.ts'
 import type { SimMicros } from '../../model/position.ts'
-import { termAtIndex } from '../../model/frames/term-at-index.ts'
 import type { HighlightedEntry, Emphasis, FeaturedPart } from '../../model/frames/emphasis.ts'
 import { WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { StageOptions } from './input.ts'

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { encodeUtf8 } from '../../base/bytes.ts'
-import { toBinaryString } from '../../base/binary-string.ts'
+import { encodeUtf8, toBinaryString } from '../../base/bytes.ts'
 import { formatKeyForDisplay, bytesToDisplayText, truncateMiddle } from './key-text.ts'
 
 test('valid UTF-8 in any script is shown unchanged', () => {

@@ -1,4 +1,4 @@
-import { fromBinaryString } from '../../base/binary-string.ts'
+import { fromBinaryString } from '../../base/bytes.ts'
 
 /**
  * Returns whether a character is non-printable: a control character (C0, DEL, C1), a line or paragraph separator, or a

@@ -1,7 +1,7 @@
 import type { Name } from '../../model/name.ts'
 import type { Box, Point } from './geometry.ts'
 import { estimateTextWidth } from './text-width.ts'
-import { toPrintableText } from '../../base/printable-text.ts'
+import { toPrintableText } from '../../base/text.ts'
 
 /** Name of a color in `tokens.css`, without the leading dashes: `t3`, `bg1`. */
 export type ColorToken =

@@ -1,8 +1,7 @@
-import { formatSeconds } from '../../base/format-seconds.ts'
+import { formatSeconds, toPrintableText } from '../../base/text.ts'
 import { formatRequestForDisplay, MAX_DISPLAYED_LENGTH } from '../../model/input/command-text.ts'
 import type { ClientRequestView } from '../../model/frames/world.ts'
 import type { PictureTexts } from './input.ts'
-import { toPrintableText } from '../../base/printable-text.ts'
 
 /** A request whose deadline is further away than this many seconds is a stream or a remote client's, and has none. */
 const MAX_DEADLINE_SECONDS = 3600

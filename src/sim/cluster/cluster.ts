@@ -5,16 +5,15 @@ import type { ClusterConfig } from '../../model/recording/config.ts'
 import { writeRowToDisk } from '../../etcd/server/start/paper.ts'
 import { getGivenLogs } from '../../model/raft-logs/config.ts'
 import { currentTermOf, type LogTable } from '../../model/raft-logs/table.ts'
-import { type ImportedDataDirs, getDataDirs } from '../../model/recording/data-dirs.ts'
+import { type ImportedDataDirs, getDataDirs, type DataDirFileBytes } from '../../model/recording/data-dirs.ts'
 import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { TraceEvent, TraceEventData } from '../../model/events/trace.ts'
-import type { Disk } from '../../etcd/disk/disk.ts'
+import { Disk } from '../../etcd/disk/disk.ts'
 import { clusterIdOf, initialMemberId } from '../../etcd/server/initial-members.ts'
 import { readPersistedRaftState } from '../../etcd/server/start/recover.ts'
 import type { ServerHost } from '../../etcd/server/server-host.ts'
 import type { SimClient } from './client.ts'
-import { diskFromFiles, shouldAutoStartMember } from './initial-disk.ts'
 import type { SimFlight } from './flight.ts'
 import { SimNetworkLinks } from './links.ts'
 import { SimMember, type MemberIdentity } from './member.ts'
@@ -311,4 +310,31 @@ export class SimClusterState {
     this.byName = new Map(this.members.map((member) => [member.name, member]))
     this.byId = new Map(this.members.map((member) => [member.id, member]))
   }
+}
+
+/** Returns a disk on which the given files are already durable. Simulations of the same recording share its blocks. */
+function diskFromFiles(files: readonly DataDirFileBytes[]): Disk {
+  let disk = DISKS.get(files)
+  if (disk === undefined) {
+    disk = new Disk()
+    for (const { path, bytes } of files) {
+      disk.create(path)
+      disk.append(path, bytes)
+      disk.fsync(path)
+    }
+    DISKS.set(files, disk)
+  }
+  return disk.clone()
+}
+
+const DISKS = new WeakMap<readonly DataDirFileBytes[], Disk>()
+
+/**
+ * Returns true if a member starts when the run begins. With imported data dirs, only members that have one start, or
+ * only the `alone` member.
+ */
+function shouldAutoStartMember(dirs: ImportedDataDirs | null, name: Name): boolean {
+  if (dirs === null) return true
+  const files = dirs.members.find((member) => member.name === name)?.files ?? []
+  return files.length > 0 && (dirs.forceNewClusterMember === '' || dirs.forceNewClusterMember === name)
 }

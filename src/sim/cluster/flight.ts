@@ -2,7 +2,7 @@ import type { LazyDbFileContent } from '../../etcd/disk/content-file.ts'
 import type { Message } from '../../etcd/pb/raftpb.ts'
 import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
-import type { MessageDropReason, FlightMessageType } from '../../model/events/sent-event.ts'
+import type { MessageDropReason, FlightMessageType } from '../../model/events/network.ts'
 import type { TraceEventOf } from '../../model/events/trace.ts'
 import type { ServerResponse } from '../../etcd/server/server-host.ts'
 

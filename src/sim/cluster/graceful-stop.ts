@@ -1,6 +1,6 @@
 import { isStreamingRequest } from '../../model/input/client-request.ts'
 import type { Name } from '../../model/name.ts'
-import { serverRequestTimeout } from '../../model/recording/request-timeout.ts'
+import { serverRequestTimeout } from '../../model/recording/config.ts'
 import type { SimMicros } from '../../model/position.ts'
 import { transferLeadership } from '../../etcd/server/server.ts'
 import type { SimClusterState } from './cluster.ts'

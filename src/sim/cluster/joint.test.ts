@@ -18,7 +18,7 @@ import { posAtEndOfInstant } from '../../model/position.ts'
 import { MINOR_VERSIONS, resolveRelease, type ReleaseName } from '../../model/releases/releases.ts'
 import type { Name } from '../../model/name.ts'
 import type { Simulation } from './simulation.ts'
-import { inputErrorMessage } from '../script/input-error-message.ts'
+import { inputErrorMessage } from '../script/lab-runner.ts'
 
 function settledCluster(members = 3, release: ReleaseName = '3.4'): Simulation {
   const sim = createTestCluster(members, 1, { release: resolveRelease(release) })

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 
-import { formatLogFields } from '../../model/events/log-fields.ts'
+import { formatLogFields } from '../../model/events/run-events.ts'
 import { MINOR_VERSIONS, resolveRelease, type ReleaseName } from '../../model/releases/releases.ts'
 import {
   createTestCluster,

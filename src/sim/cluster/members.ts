@@ -1,7 +1,7 @@
 import type { Id64 } from '../../base/id64.ts'
 import type { ConfState } from '../../etcd/pb/raftpb.ts'
 import type { Name } from '../../model/name.ts'
-import { configuredQuorum } from '../../model/recording/configured-quorum.ts'
+import { configuredQuorum } from '../../model/recording/config.ts'
 import { getReleaseBehavior } from '../../model/releases/releases.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { MemberChange } from '../../etcd/server/membership/membership.ts'
@@ -240,4 +240,23 @@ function addMachine(cluster: SimClusterState, by: SimMember, { id }: MemberChang
 /** Derives a client URL from a peer URL by decrementing the port, as in etcd's defaults 2379 and 2380. */
 function peerUrlToClientUrl(peerURL: string): string {
   return peerURL.replace(/:(\d+)$/, (_, port) => `:${Number(port) - 1}`)
+}
+
+/** Returns the running leader with the highest term, or null if there is none. */
+export function findLeader(members: readonly SimMember[]): SimMember | null {
+  let leader: SimMember | null = null
+  let highest = -1
+  for (const member of members) {
+    if (member.status !== 'running' || member.server?.isLeader !== true) continue
+    // The server may not have noticed yet that its Raft node has stepped down.
+    if (!member.server.node.isLeader) continue
+    const { currentTerm: term } = member.server.node
+    if (term > highest) [leader, highest] = [member, term]
+  }
+  return leader
+}
+
+/** Returns true if `member` is a voter according to `observer`'s member list. */
+export function countsAsVoter(observer: SimMember, member: SimMember): boolean {
+  return observer.server?.membership.member(member.id)?.isLearner === false
 }

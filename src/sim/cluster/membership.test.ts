@@ -21,7 +21,7 @@ import {
   runWithCheckers,
 } from '../../../tests/support/runs.ts'
 import type { Simulation } from './simulation.ts'
-import { inputErrorMessage } from '../script/input-error-message.ts'
+import { inputErrorMessage } from '../script/lab-runner.ts'
 
 const ADD_N4 = {
   verb: 'member-add',

@@ -3,11 +3,13 @@ import { isStreamingRequest, type ClientRequest } from '../../model/input/client
 import { isRemoteClientName } from '../../model/input/client-name.ts'
 import { getReleaseBehavior } from '../../model/releases/releases.ts'
 import type { Name } from '../../model/name.ts'
-import type { SimRequest } from './client.ts'
+import type { SimRequest, SimClient } from './client.ts'
 import type { SimClusterState } from './cluster.ts'
 import type { MemberProcessStatus, SimMember } from './member.ts'
 import { sendClientMessage } from './network.ts'
 import { endClientRequest, findClientRequest, upsertClientRequest, cancelRequestTasks } from './requests.ts'
+import { defined } from '../../base/assert.ts'
+import type { SimTask } from './task.ts'
 
 /** Interval between a client's reconnection attempts (gRPC's initial backoff). */
 const RECONNECT_MICROS = 1_000_000
@@ -91,4 +93,42 @@ export function nextWatchResumeRevision({ resumesAt }: SimRequest, response: Api
   const last = response.events.at(-1)
   if (last !== undefined) return last.kv.modRevision + 1
   return response.created && resumesAt !== 0 ? resumesAt : response.header.revision
+}
+
+/** Stalls a client's process, or resumes it and reschedules the tasks that came due in the meantime. */
+export function setClientStalled(cluster: SimClusterState, name: Name, stalled: boolean): void {
+  const client = defined(cluster.clients.get(name), 'a stalled client has sent a request before')
+  const { deferredTasks } = client
+  if ((deferredTasks !== null) === stalled) return
+  storeClient(cluster, { ...client, deferredTasks: stalled ? [] : null })
+  for (const task of deferredTasks ?? []) cluster.reschedule(task, cluster.at)
+}
+
+/** Defers a task if it belongs to a stalled client. Returns true if it did. */
+export function deferIfClientStalled(cluster: SimClusterState, task: SimTask): boolean {
+  const name = taskOwner(cluster, task)
+  const client = name === null ? undefined : cluster.clients.get(name)
+  if (client === undefined || client.deferredTasks === null) return false
+  storeClient(cluster, { ...client, deferredTasks: [...client.deferredTasks, task] })
+  return true
+}
+
+/** Returns the name of the client or message receiver that would run a task, or null for a member's own task. */
+function taskOwner(cluster: SimClusterState, task: SimTask): Name | null {
+  switch (task.kind) {
+    case 'arrive':
+      return task.to
+    case 'client-timeout':
+    case 'client-renewal':
+    case 'client-reconnect':
+      return findClientRequest(cluster, task.request)?.client ?? null
+    case 'workload':
+      return cluster.config.workloadClient
+    default:
+      return null
+  }
+}
+
+function storeClient(cluster: SimClusterState, client: SimClient): void {
+  cluster.clients = new Map(cluster.clients).set(client.name, client)
 }

@@ -8,11 +8,12 @@ import {
   handleClientRequest,
   tickServer,
   handleServerTimer,
+  cancelRequest,
 } from '../../etcd/server/server.ts'
-import { RPC_ERRORS } from '../../etcd/server/rpc/errors.ts'
+import { RPC_ERRORS, hasServerTimeout, requestTimeoutError } from '../../etcd/server/rpc/errors.ts'
 import { errorResponse } from '../../etcd/server/server-host.ts'
 import { getDataDirs } from '../../model/recording/data-dirs.ts'
-import { serverRequestTimeout } from '../../model/recording/request-timeout.ts'
+import { serverRequestTimeout } from '../../model/recording/config.ts'
 import type { SimClusterState } from './cluster.ts'
 import type { SimFlight } from './flight.ts'
 import { dropOtherClusterMessage, isFromOtherCluster, rejectRemovedMember } from './peer-dial.ts'
@@ -21,14 +22,14 @@ import type { SimMember } from './member.ts'
 import { acknowledgeSnapshot, dropFlight } from './network.ts'
 import { stopProcess } from './process-exit.ts'
 import { startProcess } from './process-lifecycle.ts'
-import { requestWithResumeRevision, retryRequestAfterDisconnect } from './reconnect.ts'
+import { requestWithResumeRevision, retryRequestAfterDisconnect, deferIfClientStalled } from './reconnect.ts'
 import { findClientRequest, isLeaseRequest } from './requests.ts'
-import { expireServerTimeout, startServerTimeout } from './server-timeout.ts'
-import { deferIfClientStalled } from './stalled-clients.ts'
 import { pollGracefulStop } from './graceful-stop.ts'
 import type { SimTask } from './task.ts'
 import { crashWithTornWrite } from './torn-write.ts'
 import { sendNextWorkloadPut } from './workload.ts'
+import { isRemoteClientName } from '../../model/input/client-name.ts'
+import type { ClientRequest } from '../../model/input/client-request.ts'
 
 /** Runs a scheduled task within a step that has already begun. */
 export function runSimTask(cluster: SimClusterState, task: SimTask): void {
@@ -211,4 +212,32 @@ function snapReport(
 /** Defers a task until the paused process resumes. */
 function defer(member: SimMember, task: SimTask): void {
   member.deferredTasks = [...member.deferredTasks, task]
+}
+
+/** Requests that etcd's client library repeats after a timeout. A simulated client just keeps waiting for them. */
+const REPEATED_VERBS: readonly ClientRequest['verb'][] = ['get', 'lease-keep-alive', 'lease-timetolive']
+
+/** Starts a member's timeout for a request that it has just received from a client, unless the client gives up first. */
+function startServerTimeout(cluster: SimClusterState, member: SimMember, request: number): void {
+  const open = findClientRequest(cluster, request)
+  if (open === null || !hasServerTimeout(open.opened.what)) return
+  if (!isRemoteClientName(open.client) && REPEATED_VERBS.includes(open.opened.what.verb)) return
+  const due = cluster.at + member.clock.toSimDuration(serverRequestTimeout(cluster.config))
+  if (due < open.opened.deadline)
+    cluster.schedule(due, cluster.cause, { kind: 'server-timeout', member: member.name, request })
+}
+
+/** Fails a request whose timeout has expired on a running member. If it was already proposed, it may still be committed. */
+function expireServerTimeout(cluster: SimClusterState, member: SimMember, request: number): void {
+  const opened = findClientRequest(cluster, request)?.opened
+  if (opened?.state !== 'waiting') return
+  if ([...cluster.flights.values()].some((one) => one.type === 'ClientReply' && one.request === request))
+    return
+  withMemberServer(cluster, member, (server, host) => {
+    // A member that does not serve clients yet has not read the request.
+    if (server.api.earlyRequests !== null) return startServerTimeout(cluster, member, request)
+    const error = requestTimeoutError(server, opened, host)
+    cancelRequest(server, request)
+    host.respond(request, errorResponse(error))
+  })
 }

@@ -3,7 +3,7 @@ import { decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
 import { idToHex } from '../../base/id64.ts'
 import { summarizeEntryPayload } from '../../etcd/server/payload.ts'
 import type { SimMember } from './member.ts'
-import { storedEntries } from './checkers/stored-log.ts'
+import { storedEntries } from './checkers/checker.ts'
 import {
   sendRequestAndWait,
   createTestCluster,

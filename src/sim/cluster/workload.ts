@@ -1,4 +1,4 @@
-import { samplePair } from '../../model/input/sample-pairs.ts'
+import { samplePair } from '../../model/input/client-name.ts'
 import { beginClientRequest } from './client-requests.ts'
 import type { SimClusterState } from './cluster.ts'
 import { scheduleWorkload } from './workload-schedule.ts'

@@ -1,14 +1,12 @@
-import { toBinaryString } from '../../base/binary-string.ts'
-import { decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
-import { cleanPath } from '../../base/clean-path.ts'
+import { toBinaryString, decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
+import { cleanPath } from '../../base/go-format.ts'
 import { crc32c } from '../../base/crc32c.ts'
 import type { ClientFileSystem, SnapshotStatus } from '../../etcd/etcdctl/program.ts'
 import type { Name } from '../../model/name.ts'
 import type { Input } from '../../model/input/input.ts'
 import { openBolt } from '../../etcd/backend/bolt-reader.ts'
 import { decodeKeyBucketRow } from '../../etcd/backend/key-rows.ts'
-import { splitBackupHash, validateBackupHash } from '../../etcd/server/offline/db-file.ts'
-import { hashDbFile } from '../../etcd/server/offline/hash.ts'
+import { splitBackupHash, validateBackupHash, hashDbFile } from '../../etcd/server/offline/db-file.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 
 /** Path of the backend db within a data dir. */

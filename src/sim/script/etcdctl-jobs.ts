@@ -1,5 +1,5 @@
 import { assertNever } from '../../base/assert.ts'
-import { normalizeHostPort } from '../../etcd/etcdctl/host-port.ts'
+import { normalizeHostPort } from '../../etcd/etcdctl/peer-urls.ts'
 import {
   DEADLINE_EXCEEDED,
   InterruptedError,
@@ -11,7 +11,7 @@ import {
   type RpcReply,
   type CommandIoResult,
 } from '../../etcd/etcdctl/program.ts'
-import { runEtcdCommandLine } from '../../etcd/etcdctl/run-command-line.ts'
+import { runEtcdCommandLine } from '../../etcd/etcdctl/run-tool.ts'
 import type { Name } from '../../model/name.ts'
 import type { Input } from '../../model/input/input.ts'
 import type { Pos, SimMicros } from '../../model/position.ts'

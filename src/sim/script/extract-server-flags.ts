@@ -1,4 +1,4 @@
-import { parseGoDuration } from '../../base/go-duration.ts'
+import { parseGoDuration } from '../../base/go-format.ts'
 import { mayPredateServerFlag } from '../../etcd/etcdctl/server-flags.ts'
 import { unsupportedFeatureGateError, unsupportedFlagError } from '../../etcd/etcdctl/unsupported-flags.ts'
 import type { FlagValues } from '../../etcd/etcdctl/pflag.ts'

@@ -99,3 +99,96 @@ function settingToInputs(assignment: string, sim: Simulation): Result<readonly I
         : err(`${key} cannot be set`)
   }
 }
+
+/** Troubleshooting hints for startup errors, matched against etcd's message and printed below it. */
+const HINTS: readonly (readonly [is: RegExp, hint: string])[] = [
+  [/couldn't find local name/, '--name has to be one of the names in --initial-cluster.'],
+  [
+    /member count is unequal/,
+    '--initial-cluster has to list as many members as `etcdctl member list` does, each under a name of its own.',
+  ],
+  [
+    /no match found for existing member/,
+    '--initial-cluster has to have every address as `etcdctl member list` has it.',
+  ],
+  [
+    /address already in use/,
+    'A server is already running there. A second one needs its own --data-dir and addresses.',
+  ],
+]
+
+/** Returns the hint for a startup error as a newline-terminated line, or '' if there is none. */
+export function startupErrorHint(text: string): string {
+  const hint = HINTS.find(([is]) => is.test(text))?.[1]
+  return hint === undefined ? '' : `${hint}\n`
+}
+
+/**
+ * Returns a newline-terminated note if this start will assume that the member's flags follow a `member update`, or ''.
+ * Call it before applying the input.
+ */
+export function updatedAddressNote(sim: Simulation, input: Input): string {
+  if (input.kind !== 'restart' && input.kind !== 'start' && input.kind !== 'launch') return ''
+  if (input.kind === 'launch' && input.peerURLs !== undefined) return ''
+  const { name, hasOwnPeerUrls, updatedPeerUrls, listenPeerUrls } = sim.member(input.member)
+  if (hasOwnPeerUrls || updatedPeerUrls === null || updatedPeerUrls.join() === listenPeerUrls.join())
+    return ''
+  return `${name} now listens on ${updatedPeerUrls.join(',')}, as if you had changed its flags after member update. Use an etcd line to choose its URLs.\n`
+}
+
+/** Returns true if the condition of `wait until leader` or `wait until healthy` holds. */
+export function isWaitConditionMet(what: 'leader' | 'healthy', sim: Simulation): boolean {
+  return what === 'leader' ? hasStableLeader(sim) : isHealthy(sim)
+}
+
+/** Returns true if a member is up and has this entry in its log. */
+export function hasEntry(
+  sim: Simulation,
+  name: string,
+  { index, term }: { readonly index: number; readonly term: number },
+): boolean {
+  return sim.member(name).server?.node.term(index) === term
+}
+
+/** Returns true if a running member is leader in the highest term and a quorum of voters follows it. */
+export function hasStableLeader(sim: Simulation): boolean {
+  const leader = sim.leader()
+  if (leader?.server == null) return false
+  const { term, quorum } = leader.server.node.status()
+  const members = sim.members.filter(({ membershipStatus }) => membershipStatus !== 'removed')
+  const followers = members.filter((member) => {
+    if (member.membershipStatus !== 'voter' || member.status !== 'running' || member.server === null)
+      return false
+    const status = member.server.node.status()
+    return status.term === term && status.lead === leader.id
+  })
+  return followers.length >= quorum && members.every((member) => termOf(member) <= term)
+}
+
+function termOf(member: Simulation['members'][number]): number {
+  return member.status === 'running' && member.server !== null ? member.server.node.status().term : 0
+}
+
+/**
+ * Returns true if there is a stable leader, every running member has applied its commit index, and all voters have been
+ * connected for 5 s.
+ */
+function isHealthy(sim: Simulation): boolean {
+  if (!hasStableLeader(sim)) return false
+  const commit = sim.leader()?.server?.node.status().committed ?? Infinity
+  const behind = sim.members.some(
+    ({ membershipStatus, status, server }) =>
+      membershipStatus !== 'removed' && status === 'running' && server !== null && server.applied < commit,
+  )
+  if (behind) return false
+  const now = sim.pos.at
+  const voters = sim.members.filter(({ membershipStatus }) => membershipStatus === 'voter')
+  return voters.every((from) =>
+    voters.every((to) => {
+      if (from === to) return true
+      // Check the link itself, because members take a while to notice a new partition.
+      if (sim.links.isCut(from.name, to.name)) return false
+      return now >= (sim.connectionHealthyAt(from.name, to.name) ?? Infinity)
+    }),
+  )
+}

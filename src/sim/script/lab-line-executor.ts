@@ -1,20 +1,27 @@
 import { defined } from '../../base/assert.ts'
 import { idToHex, type Id64 } from '../../base/id64.ts'
 import { ok, err, type Result } from '../../base/result.ts'
-import { normalizeHostPort } from '../../etcd/etcdctl/host-port.ts'
+import { normalizeHostPort } from '../../etcd/etcdctl/peer-urls.ts'
 import { SCRIPT_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { Name } from '../../model/name.ts'
 import type { Input } from '../../model/input/input.ts'
 import type { LabScriptAction, LabScriptLine } from '../../story/script/lab-script.ts'
 import type { LabShellWord } from '../../story/script/lab-words.ts'
-import type { Pos, SimMicros } from '../../model/position.ts'
-import { formatSimTime } from '../../model/position-text.ts'
+import { type Pos, type SimMicros, formatSimTime } from '../../model/position.ts'
 import { formatUserError } from '../../model/recording/user-error-text.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 import { EtcdctlJobRunner, EXIT_CTRL_C, type RequestSendRecord, type TerminalChunk } from './etcdctl-jobs.ts'
 import { validateSnapshotFile } from './client-files.ts'
-import { labActionToInputs, isRejectedAsRedundant, resolveMemberRef } from './lab-inputs.ts'
+import {
+  labActionToInputs,
+  isRejectedAsRedundant,
+  resolveMemberRef,
+  startupErrorHint,
+  updatedAddressNote,
+  hasEntry,
+  isWaitConditionMet,
+} from './lab-inputs.ts'
 import {
   snapshotRestoreArgv,
   planRestart,
@@ -22,8 +29,6 @@ import {
   firstStartCommandLine,
   type ServerStartOutcome,
 } from './server-start.ts'
-import { startupErrorHint, updatedAddressNote } from './start-hints.ts'
-import { hasEntry, isWaitConditionMet } from './wait-goals.ts'
 
 export const MAX_LAB_WAIT_MICROS: SimMicros = 60_000_000
 export const LAB_LINE_EXIT_ERROR = 1

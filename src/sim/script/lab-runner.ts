@@ -1,9 +1,13 @@
 import type { Input } from '../../model/input/input.ts'
-import type { LabScriptLine } from '../../story/script/lab-script.ts'
-import { comparePos, posAtEndOfInstant, type Pos, type SimMicros } from '../../model/position.ts'
-import { formatSimTime } from '../../model/position-text.ts'
+import { type LabScriptLine, parseLabScriptHeader } from '../../story/script/lab-script.ts'
+import {
+  comparePos,
+  posAtEndOfInstant,
+  type Pos,
+  type SimMicros,
+  formatSimTime,
+} from '../../model/position.ts'
 import type { RecordedInput } from '../../model/recording/recording.ts'
-import { parseLabScriptHeader } from '../../story/script/script-header.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 import {
   LAB_LINE_EXIT_ERROR,
@@ -11,7 +15,7 @@ import {
   MAX_LAB_WAIT_MICROS,
   type StartedLabLine,
 } from './lab-line-executor.ts'
-import { inputErrorMessage } from './input-error-message.ts'
+import { formatUserError } from '../../model/recording/user-error-text.ts'
 
 /** Exit code of a line that did not finish in time, as with the `timeout` command. */
 export const EXIT_TIMED_OUT = 124
@@ -216,3 +220,9 @@ function timedOutMessage(): string {
 }
 
 const STOPPED_EARLY = 'the run ended before the line did\n'
+
+/** Returns the English error message for an input that cannot be applied now, or null if it is valid. */
+export function inputErrorMessage(sim: Simulation, input: Input): string | null {
+  const error = sim.validate(input)
+  return error === null ? null : formatUserError(error)
+}

@@ -2,8 +2,7 @@ import { STORY_MEMBER_PREDICATES, type StoryMemberPredicate } from '../../story/
 import { countCaptionValue, secondsCaptionValue, type CaptionValue } from '../../story/caption-value.ts'
 import { STORY_METRICS } from '../../story/story-metrics.ts'
 import type { HighlightTarget } from '../../story/highlight-target.ts'
-import type { MemberAtMoment } from '../../story/moment.ts'
-import type { StoryEvalContext } from '../../story/eval-context.ts'
+import type { MemberAtMoment, StoryEvalContext } from '../../story/moment.ts'
 import {
   fillConditionPattern,
   fillPatternForSuggestion,
@@ -14,8 +13,12 @@ import {
   type PatternSlotValues,
 } from '../../story/pattern.ts'
 import { STORY_CLUSTER_CONDITIONS } from '../../story/cluster-conditions.ts'
-import { parseConditionSubject, type ConditionSubject } from '../../story/subject.ts'
-import type { StoryConditionAst, ConditionOperandAst } from '../../story/condition-syntax.ts'
+import {
+  parseConditionSubject,
+  type ConditionSubject,
+  type StoryConditionAst,
+  type ConditionOperandAst,
+} from '../../story/subject.ts'
 
 /** A true-or-false statement about a run at one moment, as used in a story's `wait until`, `check` and `goal` lines. */
 export interface StoryCondition {

@@ -1,5 +1,5 @@
 import type { StoryCondition } from './condition.ts'
-import type { StoryEvalContext } from '../../story/eval-context.ts'
+import type { StoryEvalContext } from '../../story/moment.ts'
 import type { StoryOutline } from './outline.ts'
 
 /** Tracks an exercise's goals, which must be reached in order. A goal is reached when it changes from false to true. */

@@ -1,6 +1,6 @@
 import { parseStoryMetric, ConditionSyntaxError } from './condition.ts'
 import { memberCaptionValue, type CaptionValue } from '../../story/caption-value.ts'
-import type { StoryEvalContext } from '../../story/eval-context.ts'
+import type { StoryEvalContext } from '../../story/moment.ts'
 import { MEMBER_NAME, unquote, splitConditionWords } from '../../story/pattern.ts'
 
 /** Evaluates a caption's `{placeholder}` at a given moment of the run. */

@@ -1,14 +1,21 @@
 import { comparePos, type Pos } from '../../model/position.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
 import type { Recording } from '../../model/recording/recording.ts'
-import type { StoryEvalContext } from '../../story/eval-context.ts'
-import type { SideBySideRun } from '../../story/side-by-side.ts'
+import type { StoryEvalContext, RequestAtMoment, RunMoment } from '../../story/moment.ts'
+import type {
+  SideBySideRun,
+  ComparedValuePair,
+  RunDifference,
+  MembersWithValue,
+  ClientOutput,
+} from '../../story/story.ts'
 import { RecordingPlayer } from '../cluster/player.ts'
 import type { StoryWorkBudget } from './budget.ts'
-import { findRunDifferences } from './differences.ts'
 import { configFromSetLines } from './playthrough-config.ts'
 import { StoryRunObserver } from './run-observer.ts'
 import type { ParsedStoryLine } from './script-line.ts'
+import { WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
+import type { Name } from '../../model/name.ts'
 
 /** A story's own run so far. */
 export interface OwnRun {
@@ -61,4 +68,83 @@ export class ComparisonRun {
 
 function keyOf({ text }: ParsedStoryLine): string {
   return text.replace(/^set\s+/, '').split('=')[0] ?? ''
+}
+
+/**
+ * Lists how two runs of the same actions differ, in this order: the latest response, stored values, earlier responses,
+ * members that are down. Falls back to the leaders.
+ */
+function findRunDifferences(runs: ComparedValuePair<RunMoment>): readonly RunDifference[] {
+  const [own, alternate] = mapBoth(runs, requestsOf)
+  const responseDiffs = own.flatMap((request, i): readonly RunDifference[] => {
+    const { client, command } = request
+    const other = alternate[i]
+    if (other?.command !== command) return []
+    return [{ kind: 'client-outcome', client, command, is: mapBoth([request, other], clientOutcome) }]
+  })
+  const up = runs[0].members
+    .map(({ name }) => name)
+    .filter((name) => runs.every((m) => m.member(name).serves))
+  const written = new Set(
+    own.flatMap(({ command }) => [...command.matchAll(/\bput ([^\s;]+)/g)].map(([, key = '']) => key)),
+  )
+  const keyDiffs = [...written].map((key): RunDifference => ({
+    kind: 'key',
+    key,
+    is: mapBoth(runs, (m) => groupByValue(m, key, up)),
+  }))
+  const [newest, ...earlier] = responseDiffs.filter(differs).toReversed()
+  const gone: RunDifference = { kind: 'down', is: mapBoth(runs, downMembers) }
+  const found = [...(newest === undefined ? [] : [newest]), ...keyDiffs, ...earlier, gone].filter(differs)
+  // The leader often differs by chance, so report it only if nothing else does.
+  return found.length > 0 ? found : [{ kind: 'leads', is: mapBoth(runs, leaders) } as const].filter(differs)
+}
+
+function mapBoth<A, B>([own, alternate]: ComparedValuePair<A>, of: (one: A) => B): ComparedValuePair<B> {
+  return [of(own), of(alternate)]
+}
+
+function differs({ is: [own, alternate] }: RunDifference): boolean {
+  return JSON.stringify(own) !== JSON.stringify(alternate)
+}
+
+function requestsOf(m: RunMoment): readonly RequestAtMoment[] {
+  return m.requests('').filter(({ client }) => client !== WORKLOAD_CLIENT_NAME)
+}
+
+function clientOutcome({ command, status, text, value, watchOutput }: RequestAtMoment): ClientOutput {
+  const listens = command.startsWith('watch ') && status === 'waiting'
+  if (listens) return { status, listens, lines: watchOutput.flatMap(changesIn) }
+  // For a keep-alive stream, the client goes by its latest response.
+  if (status === 'waiting') return { status: watchOutput.length > 0 ? 'ok' : status, listens, lines: [] }
+  if (status === 'error')
+    return { status, listens, lines: [text.replace(/^(Error: )?(etcdserver: )?/, '').trim()] }
+  if (status !== 'ok') return { status, listens, lines: [] }
+  // Other responses contain only IDs and revisions, which are not worth comparing.
+  return { status, listens, lines: command.startsWith('get ') ? [value ?? ''] : [] }
+}
+
+/** Extracts the values from watch output, which has three lines per event: type, key and value. */
+function changesIn(printed: string): readonly string[] {
+  return [...printed.matchAll(/^(PUT|DELETE)\n.*\n?(.*)/gm)].map(([, verb, value = '']) =>
+    verb === 'PUT' ? value : 'DELETE',
+  )
+}
+
+function groupByValue(m: RunMoment, key: string, up: readonly Name[]): readonly MembersWithValue[] {
+  const valueOf = (name: Name): string | null => m.member(name).key(key)?.value ?? null
+  return [...new Set(up.map(valueOf))].map((value) => ({
+    value,
+    members: up.filter((name) => valueOf(name) === value),
+  }))
+}
+
+function downMembers({ members }: RunMoment): readonly Name[] {
+  return members
+    .filter((one) => one.status === 'down' && one.membership !== 'removed')
+    .map(({ name }) => name)
+}
+
+function leaders({ members }: RunMoment): readonly { readonly name: Name; readonly term: number }[] {
+  return members.filter(({ leads }) => leads).map(({ name, term }) => ({ name, term }))
 }

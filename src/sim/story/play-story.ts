@@ -1,14 +1,19 @@
 import { ok, err, type Result } from '../../base/result.ts'
 import type { EtcdRelease } from '../../model/releases/releases.ts'
 import { goalConditions, splitGoalConjuncts } from './goals.ts'
-import { storyLinksToPlainText } from './links-as-text.ts'
 import {
   buildStoryOutline,
   type StoryBranchOutline,
   type StoryOutline,
   type CaptionOutline,
 } from './outline.ts'
-import { StorySyntaxError, type ParsedStoryPage, type StoryErrorInfo } from '../../story/page.ts'
+import {
+  StorySyntaxError,
+  type ParsedStoryPage,
+  type StoryErrorInfo,
+  type StoryMarkdownBlock,
+  type StoryProse,
+} from '../../story/page.ts'
 import type { RecordedSession } from '../../story/recorded-session.ts'
 import { parseStoryPage } from '../../story/parse-page.ts'
 import type { StoryBranch, PlayedStoryCaption, PlayedStory, StoryExercise } from '../../story/story.ts'
@@ -237,4 +242,41 @@ function fails(play: () => void): boolean {
     if (error instanceof StorySyntaxError) return true
     throw error
   }
+}
+
+/** Disables the links in an untrusted page, replacing each with its text followed by its URL. */
+function storyLinksToPlainText(page: ParsedStoryPage): ParsedStoryPage {
+  return { ...page, next: [], blocks: page.blocks.map(blockAsText) }
+}
+
+function blockAsText(block: StoryMarkdownBlock): StoryMarkdownBlock {
+  switch (block.kind) {
+    case 'paragraph':
+    case 'heading':
+      return { ...block, prose: asText(block.prose) }
+    case 'list':
+      return {
+        ...block,
+        items: block.items.map((item) => ({
+          ...item,
+          prose: asText(item.prose),
+          blocks: item.blocks.map(blockAsText),
+        })),
+      }
+    case 'quote':
+      return { ...block, blocks: block.blocks.map(blockAsText) }
+    case 'table':
+      return { ...block, rows: block.rows.map((row) => row.map(asText)) }
+    case 'lab':
+    case 'code':
+      return block
+  }
+}
+
+function asText(prose: StoryProse): StoryProse {
+  return prose.flatMap((span, i): StoryProse => {
+    const plain = { ...span, href: null }
+    const ends = span.href !== null && prose[i + 1]?.href !== span.href && span.text !== span.href
+    return ends ? [plain, { ...plain, kind: 'text', text: ` (${span.href})` }] : [plain]
+  })
 }

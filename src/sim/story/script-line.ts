@@ -1,5 +1,4 @@
-import { parseDurationToMicros } from '../../model/position-text.ts'
-import type { SimMicros } from '../../model/position.ts'
+import { parseDurationToMicros, type SimMicros } from '../../model/position.ts'
 import { CLUSTER_SETTING_KEYS } from '../../model/recording/settings.ts'
 import { WAIT_FOR_ENTRY, parseLabLine, type LabScriptLine } from '../../story/script/lab-script.ts'
 import { labWordToLiteral } from '../../story/script/lab-words.ts'

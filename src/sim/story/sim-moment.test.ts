@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 
 import { playLabScript } from '../../../tests/support/play.ts'
 import { runSimFor } from '../../../tests/support/runs.ts'
-import type { StoryEvalContext } from '../../story/eval-context.ts'
+import type { StoryEvalContext } from '../../story/moment.ts'
 import { parseStoryCondition } from './condition.ts'
 import { ExerciseGoalTracker } from './goals.ts'
 import { parseStoryLine } from './script-line.ts'

@@ -1,7 +1,6 @@
 import type { TermAndIndex } from '../../model/raft-state.ts'
 import { defined } from '../../base/assert.ts'
-import { toBinaryString } from '../../base/binary-string.ts'
-import { decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
+import { toBinaryString, decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
 import { ID_NONE } from '../../base/id64.ts'
 import type { RequestAtMoment, KeyAtMoment, MemberAtMoment, RunMoment } from '../../story/moment.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
@@ -11,7 +10,7 @@ import type { TraceEventKind, TraceEventOf } from '../../model/events/trace.ts'
 import type { SimMember } from '../cluster/member.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 import type { KvStore } from '../../etcd/mvcc/kv-store.ts'
-import { parseWalSegmentPath } from '../../etcd/wal/segment-name.ts'
+import { parseWalSegmentPath } from '../../etcd/wal/segments.ts'
 import type { TraceIndex } from './trace-index.ts'
 
 /** A lazy view of a simulation's current state for story conditions, which are evaluated at thousands of steps. */

@@ -3,7 +3,7 @@ import type { Input } from '../../model/input/input.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { LabScriptLine } from '../../story/script/lab-script.ts'
 import { labWordToLiteral } from '../../story/script/lab-words.ts'
-import type { TypedCommandResult } from '../../story/eval-context.ts'
+import type { TypedCommandResult } from '../../story/moment.ts'
 import { parseTerminalLine, SimTerminal } from '../script/terminal.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 

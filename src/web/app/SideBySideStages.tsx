@@ -4,7 +4,7 @@ import { summarizeSideBySideRuns, type RunPaneSummary } from '../../i18n/side-by
 import { useT } from '../ui/kit/use-t.ts'
 import { SessionProvider, useApp, useSession, useStorySelector } from '../session/session-context.tsx'
 import type { Session } from '../session/session.ts'
-import type { SideBySideRun } from '../../story/side-by-side.ts'
+import type { SideBySideRun } from '../../story/story.ts'
 import { useComparisonRun } from '../ui/kit/use-comparison-run.ts'
 import { ViolationIcon } from '../ui/kit/ViolationIcon.tsx'
 import controls from '../ui/kit/controls.module.css'

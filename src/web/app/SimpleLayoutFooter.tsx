@@ -1,4 +1,4 @@
-import { formatSeconds } from '../../base/format-seconds.ts'
+import { formatSeconds } from '../../base/text.ts'
 import { useT } from '../ui/kit/use-t.ts'
 import { buildTimelineLaneSpans } from '../../renderer/sequence/lanes.ts'
 import { selectPlaybackMode } from '../session/machines/modes.ts'

@@ -3,7 +3,7 @@ import type { ClusterStateClaim, UnansweredWriteStatus } from '../../model/claim
 import type { TraceEventOf } from '../../model/events/trace.ts'
 import { createWhyCard, findLastEvent, type WhyCardInputs } from './explain-context.ts'
 import { findLostEntryRange, findCommittedEntryRange } from '../../model/frames/entry-status.ts'
-import { termAtIndex } from '../../model/frames/term-at-index.ts'
+import { termAtIndex } from '../../model/frames/world.ts'
 
 type Done = TraceEventOf<'client-done'>
 

@@ -1,5 +1,5 @@
 import { summarizeEntryPayload } from '../../etcd/server/payload.ts'
-import { storedEntries } from '../../sim/cluster/checkers/stored-log.ts'
+import { storedEntries } from '../../sim/cluster/checkers/checker.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import type { EntryView } from '../../model/frames/world.ts'
 import { isSameEntry, type EntrySummary } from '../../model/events/entry-summary.ts'

@@ -3,7 +3,7 @@ import type { SimFlight } from '../../sim/cluster/flight.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import type { Flight } from '../../model/frames/world.ts'
 import type { Pos, SimMicros } from '../../model/position.ts'
-import type { MessageDropReason } from '../../model/events/sent-event.ts'
+import type { MessageDropReason } from '../../model/events/network.ts'
 import type { TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
 
 /** How long a finished flight is still included in a reset, while its trail fades. */

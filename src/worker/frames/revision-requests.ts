@@ -1,8 +1,7 @@
 /** Finds the reads and watches that the revisions close-up shows, from the responses that a member has really sent. */
-import { encodeUtf8 } from '../../base/bytes.ts'
-import { bytesOfKey, toKeyRange } from '../../etcd/mvcc/key-range.ts'
-import type { KeyRange } from '../../etcd/mvcc/tree-index.ts'
-import { rangeEndForKeyOption } from '../../model/input/key-span.ts'
+import { encodeUtf8, fromBinaryString } from '../../base/bytes.ts'
+import { toKeyRange, type KeyRange } from '../../etcd/mvcc/tree-index.ts'
+import { rangeEndForKeyOption } from '../../model/input/client-request.ts'
 import type { ApiResponse } from '../../etcd/pb/rpcpb.ts'
 import {
   COMPACTED_ERROR,
@@ -71,7 +70,7 @@ export function listWatches(sim: Simulation, { server }: SimMember): readonly Wi
           value: type === 'DELETE' ? null : formatValue(kv),
         }))
       const position = Math.max(minRevision - 1, synced ? server.kv.rev : 0)
-      const key = formatKey(bytesOfKey(range.start))
+      const key = formatKey(fromBinaryString(range.start))
       return { request, client: open.client, key, range, position, events }
     })
 }

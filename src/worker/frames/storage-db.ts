@@ -1,23 +1,20 @@
-import { EMPTY_BYTES } from '../../base/bytes.ts'
-import { decodeUint64BE } from '../../base/uint64-be.ts'
+import { EMPTY_BYTES, decodeUint64BE, fromBinaryString, toBinaryString } from '../../base/bytes.ts'
 import { BoltDb } from '../../etcd/backend/bolt-db.ts'
 import { encodeLeafValue } from '../../etcd/backend/bolt-encode.ts'
 import { openBolt } from '../../etcd/backend/bolt-reader.ts'
 import { lowerBound, type BoltLeafValue, type BoltTreePage } from '../../etcd/backend/bolt-tree.ts'
 import { decodeKeyBucketRow, decodeRevisionBytes } from '../../etcd/backend/key-rows.ts'
 import type { Disk } from '../../etcd/disk/disk.ts'
-import { bytesOfKey, keyText } from '../../etcd/mvcc/key-range.ts'
 import { KvStore } from '../../etcd/mvcc/kv-store.ts'
-import { compareRevisions, revisionToBytes, type Revision } from '../../etcd/mvcc/revision.ts'
-import type { MvccRevisionRow } from '../../etcd/mvcc/row.ts'
+import {
+  compareRevisions,
+  revisionToBytes,
+  type Revision,
+  type MvccRevisionRow,
+} from '../../etcd/mvcc/revision.ts'
 import { BackendImage } from '../../etcd/server/storage/backend-image.ts'
 import { DB_PATH } from '../../etcd/server/storage/backend.ts'
-import {
-  STORAGE_LIMITS,
-  type DbRowView,
-  type DbView,
-  type StorageRead,
-} from '../../model/frames/storage.ts'
+import { STORAGE_LIMITS, type DbRowView, type DbView, type StorageRead } from '../../model/frames/storage.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { RevisionToEntryLookup } from '../panels/revision-origins.ts'
 import { listIndexedRevisions } from './storage-memory.ts'
@@ -120,7 +117,10 @@ function readRow({ leaves }: DbFile, position: number): Change | undefined {
   const item = leaf?.page.items[position - leaf.start]
   const row =
     item &&
-    decodeKeyBucketRow({ key: bytesOfKey(item.key), value: encodeLeafValue(item.value as BoltLeafValue) })
+    decodeKeyBucketRow({
+      key: fromBinaryString(item.key),
+      value: encodeLeafValue(item.value as BoltLeafValue),
+    })
   if (row == null) return undefined
   const { main, sub, tombstone, kv } = row
   return [{ main, sub }, tombstone ? { kind: 'delete', key: kv.key, modRevision: main } : { kind: 'put', kv }]
@@ -130,7 +130,7 @@ function readRow({ leaves }: DbFile, position: number): Change | undefined {
 function findPosition({ leaves, view }: DbFile, pending: readonly Change[], revision: Revision): number {
   const waiting = pending.findIndex(([one]) => compareRevisions(one, revision) === 0)
   if (waiting >= 0) return view.rowCount + waiting
-  const key = keyText(revisionToBytes(revision, false))
+  const key = toBinaryString(revisionToBytes(revision, false))
   const leaf = leaves.find(({ page }) => (page.items.at(-1)?.key ?? '') >= key)
   return leaf === undefined ? -1 : leaf.start + lowerBound(leaf.page.items, key)
 }

@@ -1,5 +1,4 @@
-import { encodeUtf8 } from '../../base/bytes.ts'
-import { keyText } from '../../etcd/mvcc/key-range.ts'
+import { encodeUtf8, toBinaryString } from '../../base/bytes.ts'
 import type { KvStore } from '../../etcd/mvcc/kv-store.ts'
 import type { Revision } from '../../etcd/mvcc/revision.ts'
 import { summarizeEntryPayload } from '../../etcd/server/payload.ts'
@@ -107,9 +106,9 @@ function findLastChange(kv: KvStore, key: Uint8Array, main: number): Revision | 
 
 /** Lists the revisions up to `main` that the key index has for a key, oldest first. */
 export function listIndexedRevisions(kv: KvStore, key: Uint8Array, main: number): readonly Revision[] {
-  const [first] = kv.keyIndexes(keyText(key))
+  const [first] = kv.keyIndexes(toBinaryString(key))
   const revisions: Revision[] = []
-  if (first?.[0] !== keyText(key)) return revisions
+  if (first?.[0] !== toBinaryString(key)) return revisions
   for (const revision of first[1].revisions()) {
     if (revision.main > main) break
     revisions.push(revision)

@@ -1,13 +1,16 @@
-import { EMPTY_BYTES } from '../../base/bytes.ts'
+import { EMPTY_BYTES, fromBinaryString } from '../../base/bytes.ts'
 import type { BoltDb } from '../../etcd/backend/bolt-db.ts'
 import { encodeLeafValue } from '../../etcd/backend/bolt-encode.ts'
 import { BOLT_ELEMENT_HEADER_BYTES } from '../../etcd/backend/bolt-format.ts'
 import { encodedPageSize, type BoltLeafValue, type BoltTreePage } from '../../etcd/backend/bolt-tree.ts'
 import { decodeRevisionBytes } from '../../etcd/backend/key-rows.ts'
-import { bytesOfKey } from '../../etcd/mvcc/key-range.ts'
 import type { KvStore } from '../../etcd/mvcc/kv-store.ts'
-import { compareRevisions, revisionToBytes, type Revision } from '../../etcd/mvcc/revision.ts'
-import type { MvccRevisionRow } from '../../etcd/mvcc/row.ts'
+import {
+  compareRevisions,
+  revisionToBytes,
+  type Revision,
+  type MvccRevisionRow,
+} from '../../etcd/mvcc/revision.ts'
 import { decodeKeyValue, encodeTombstone, keyValueSize } from '../../etcd/pb/mvccpb.ts'
 import {
   DB_PAGE_LIMITS,
@@ -15,8 +18,8 @@ import {
   type DbPageUse,
   type DbPageView,
   type DbSliceView,
-} from '../../model/frames/db-pages.ts'
-import { shorten } from '../../base/printable-text.ts'
+} from '../../model/frames/storage.ts'
+import { shorten } from '../../base/text.ts'
 import { labelObjectKey, maskStoredValue } from '../../model/stored-objects.ts'
 import { formatKey } from './storage-text.ts'
 
@@ -115,7 +118,7 @@ export function buildPagesView(
       ...position,
       id: page.id,
       span: page.span,
-      separator: decodeRevisionBytes(bytesOfKey(separator)),
+      separator: decodeRevisionBytes(fromBinaryString(separator)),
       bytes: encodedPageSize(page.items),
       slices: page.leaf ? slice(listRows(page).map(markDeleted)) : null,
     })),
@@ -160,7 +163,7 @@ function listRows(page: BoltTreePage): readonly DbSliceView[] {
   const rows =
     ROWS.get(page) ??
     page.items.flatMap(({ key, value, bytes }) => {
-      const [revision, row] = [decodeRevisionBytes(bytesOfKey(key)), readRow(value as BoltLeafValue)]
+      const [revision, row] = [decodeRevisionBytes(fromBinaryString(key)), readRow(value as BoltLeafValue)]
       return revision === null || row === null ? [] : describeRow(revision, row.key, bytes, row.value)
     })
   ROWS.set(page, rows)

@@ -1,7 +1,5 @@
-import { bytesOfKey, keyText } from '../../etcd/mvcc/key-range.ts'
 import type { KvStore } from '../../etcd/mvcc/kv-store.ts'
-import { compareRevisions, type Revision } from '../../etcd/mvcc/revision.ts'
-import type { MvccRevisionRow } from '../../etcd/mvcc/row.ts'
+import { compareRevisions, type Revision, type MvccRevisionRow } from '../../etcd/mvcc/revision.ts'
 import type { KeyRange, MvccKeyString } from '../../etcd/mvcc/tree-index.ts'
 import {
   REVISION_LIMITS,
@@ -15,12 +13,17 @@ import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { isWorkloadKey } from '../../sim/cluster/workload.ts'
 import { RevisionToEntryLookup } from '../panels/revision-origins.ts'
 import type { RunHistory } from './history.ts'
-import { describeObjectRow, findStoreCodec, listKeysExcept } from './store-objects.ts'
 import { findRevisionRequest, listWatches, type WithRange } from './revision-requests.ts'
 import { readKeyHistory } from './storage-db.ts'
 import { listIndexedRevisions } from './storage-memory.ts'
 import { formatKey, formatValue } from './storage-text.ts'
-import { isBackgroundKey, type ApplicationCodec } from '../../model/application.ts'
+import {
+  isBackgroundKey,
+  type ApplicationCodec,
+  listCodecs,
+  type ObjectRevision,
+} from '../../model/application.ts'
+import { decodeUtf8, encodeUtf8, fromBinaryString, toBinaryString } from '../../base/bytes.ts'
 
 type Change = readonly [Revision, MvccRevisionRow]
 
@@ -195,7 +198,7 @@ function listColumnRows(
   if (rowCount === rows.length) return scanned
   const lastScanned = rows.at(-1)?.[0].sub ?? 0
   const later = keys
-    .flatMap((key) => listIndexedRevisions(kv, bytesOfKey(key), main))
+    .flatMap((key) => listIndexedRevisions(kv, fromBinaryString(key), main))
     .filter((revision) => revision.main === main && revision.sub > lastScanned)
   return [...scanned, ...readRows(kv, later)]
 }
@@ -204,7 +207,7 @@ function listColumnRows(
 function listValuesAt(kv: KvStore, keys: readonly MvccKeyString[], main: number): readonly Change[] {
   return readRows(
     kv,
-    keys.flatMap((key) => kv.keyIndex(bytesOfKey(key)).get(main)?.modified ?? []),
+    keys.flatMap((key) => kv.keyIndex(fromBinaryString(key)).get(main)?.modified ?? []),
   )
 }
 
@@ -241,7 +244,7 @@ function describeRow(
 }
 
 function describeLane(key: MvccKeyString, kv: KvStore, { server, clock }: SimMember): KeyLane {
-  const { closed, open } = kv.keyIndex(bytesOfKey(key))
+  const { closed, open } = kv.keyIndex(fromBinaryString(key))
   const row = listValuesAt(kv, [key], kv.rev)[0]?.[1]
   const lease = row?.kind === 'put' ? server?.api.lessor.leases.get(row.kv.lease) : undefined
   return {
@@ -258,13 +261,50 @@ function describeLane(key: MvccKeyString, kv: KvStore, { server, clock }: SimMem
 }
 
 function keyOf([, row]: Change): MvccKeyString {
-  return keyText(row.kind === 'put' ? row.kv.key : row.key)
+  return toBinaryString(row.kind === 'put' ? row.kv.key : row.key)
 }
 
 function formatKeyText(key: MvccKeyString): string {
-  return formatKey(bytesOfKey(key))
+  return formatKey(fromBinaryString(key))
 }
 
 function isInRange(key: MvccKeyString, { start, end }: KeyRange): boolean {
   return key >= start && (end === null || key < end)
+}
+
+/** Returns the codec of the application that uses a store, or undefined. */
+export function findStoreCodec(kv: KvStore): ApplicationCodec | undefined {
+  return listCodecs().find((codec) => codec.usesStore((key) => kv.range(encodeUtf8(key)).kvs[0]?.value))
+}
+
+/** Yields a store's keys in order, and skips those with a prefix without visiting them. */
+function* listKeysExcept(kv: KvStore, prefix: MvccKeyString): Generator<MvccKeyString> {
+  for (const [key] of kv.keyIndexes('')) {
+    if (key >= prefix) break
+    yield key
+  }
+  // A key has one code unit per byte, so this sorts after every key with the prefix.
+  for (const [key] of kv.keyIndexes(`${prefix}\u0100`)) yield key
+}
+
+/** Describes a row by comparing it with its key's previous revision. Returns undefined if no codec knows its key. */
+export function describeObjectRow(
+  kv: KvStore,
+  main: number,
+  row: MvccRevisionRow,
+): ObjectRevision | undefined {
+  const [key, put] = row.kind === 'put' ? [row.kv.key, row.kv] : [row.key, null]
+  const revision = put?.version === 1 ? undefined : kv.keyIndex(key).get(main - 1)?.modified
+  const before = revision && kv.rowAt(revision)
+  const write = {
+    key: decodeUtf8(key),
+    value: put?.value ?? null,
+    version: put?.version ?? 0,
+    previous: before?.kind === 'put' ? before.kv.value : null,
+  }
+  for (const codec of listCodecs()) {
+    const change = codec.describeWrite(write)
+    if (change !== null) return { ...change, application: codec.name, previous: revision?.main ?? 0 }
+  }
+  return undefined
 }

@@ -1,7 +1,7 @@
 import { decodeUtf8 } from '../../base/bytes.ts'
 import { crc32c } from '../../base/crc32c.ts'
 import { STORAGE_LIMITS } from '../../model/frames/storage.ts'
-import { shorten } from '../../base/printable-text.ts'
+import { shorten } from '../../base/text.ts'
 import { maskStoredValue } from '../../model/stored-objects.ts'
 import type { KeyValue } from '../../etcd/pb/mvccpb.ts'
 

@@ -1,5 +1,5 @@
 import { idToHex } from '../../base/id64.ts'
-import { configuredQuorum } from '../../model/recording/configured-quorum.ts'
+import { configuredQuorum } from '../../model/recording/config.ts'
 import type { RaftStatus } from '../../etcd/raft/status.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import type {

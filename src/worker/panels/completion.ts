@@ -1,13 +1,11 @@
-import { shellQuote } from '../../base/shell-quote.ts'
 import { idToHex } from '../../base/id64.ts'
 import { decodeUtf8 } from '../../base/bytes.ts'
-import { commandName } from '../../etcd/etcdctl/command-spec.ts'
+import { commandName, type CliTool } from '../../etcd/etcdctl/command-spec.ts'
 import { getEtcdctl } from '../../etcd/etcdctl/etcdctl.ts'
 import { getEtcdutl } from '../../etcd/etcdctl/etcdutl.ts'
 import { findCommandByPrefix } from '../../etcd/etcdctl/find-command.ts'
-import { normalizeHostPort } from '../../etcd/etcdctl/host-port.ts'
+import { normalizeHostPort } from '../../etcd/etcdctl/peer-urls.ts'
 import type { FlagSpec } from '../../etcd/etcdctl/pflag.ts'
-import type { CliTool } from '../../etcd/etcdctl/tool.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import type { TabCompletions } from '../../model/panels/console.ts'
@@ -140,4 +138,9 @@ function mostAppliedServer(sim: Simulation): SimMember['server'] {
 
 function flagWord({ name, type }: FlagSpec): string {
   return type === 'bool' ? `--${name}` : `--${name}=`
+}
+
+/** Quotes an argument for a POSIX shell, only if it needs quoting. */
+export function shellQuote(text: string): string {
+  return /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`
 }

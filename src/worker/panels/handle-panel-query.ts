@@ -1,24 +1,27 @@
+import { zipSync } from 'fflate'
+
 import { ok, err, type Result } from '../../base/result.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import type { PanelQuery, PanelResponse } from '../../model/panels/panel.ts'
+import type { PanelQuery, PanelResponse, MemberStatusList } from '../../model/panels/panel.ts'
 import type { Name } from '../../model/name.ts'
 import type { UserError } from '../../model/recording/user-error.ts'
 import type { RevisionSourceEntry } from '../frames/history.ts'
 import { buildTabCompletions } from './completion.ts'
-import { buildConsoleView } from './console.ts'
-import { buildDataDirDownload } from './data-dir.ts'
+import { buildConsoleView, buildRequestLifecycle } from './console.ts'
 import { buildDiskView } from './disk.ts'
 import { buildSequenceData } from './sequence.ts'
 import { buildKeysPanelResponse, buildLeasesAndWatchers } from './keys.ts'
-import { buildRequestLifecycle } from './request-lifecycle.ts'
 import type { RunWithPosition } from './run-at-moment.ts'
-import { buildMemberStatusList } from './members.ts'
 import { buildMessageDetails } from './message.ts'
 import { buildWhyCardResponse } from './why.ts'
 import { RevisionToEntryLookup } from './revision-origins.ts'
 import { buildWriteStages } from './write-stages.ts'
 import { withRun, type QueryHandler } from '../query-handler.ts'
+import { buildStatusResponse } from '../../etcd/server/rpc/maintenance.ts'
+import { realEtcdBootCommand, dataDirFiles } from '../../sim/cluster/data-dir.ts'
+import type { DataDirExportView } from '../../model/panels/disk.ts'
+import { formatSimTime } from '../../model/position.ts'
 
 /** Builds a panel's view of the displayed run. */
 export const handlePanel: QueryHandler<'panel'> = withRun(({ at, query }, run) =>
@@ -91,4 +94,51 @@ function withMember(
 ): Result<PanelResponse, UserError> {
   const member = sim.members.find((one) => one.name === name)
   return member === undefined ? err({ why: 'no-member', member: name }) : ok(build(member))
+}
+
+/**
+ * Returns the `member list` and `endpoint status` fields that frames do not carry. A member that is down or paused has
+ * no status.
+ */
+function buildMemberStatusList(sim: Simulation): MemberStatusList {
+  const source = sim.leader()?.server ?? sim.members.find(({ server }) => server !== null)?.server
+  return {
+    members: sim.members.map(({ name, id, server, status: process }) => {
+      const response = server === null || process === 'paused' ? null : buildStatusResponse(server)
+      return {
+        name,
+        clientURLs: source?.membership.member(id)?.clientURLs ?? [],
+        status:
+          response?.kind !== 'status'
+            ? null
+            : {
+                version: response.version,
+                dbSize: response.dbSize,
+                raftTerm: response.raftTerm,
+                errors: response.errors,
+              },
+      }
+    }),
+  }
+}
+
+/**
+ * Fixed modification time, the earliest that ZIP supports, so that identical runs produce identical archives in any
+ * time zone.
+ */
+const ZIP_MTIME = '1980-01-01T00:00:00'
+
+/** Zips the members' data dirs, one directory each, with the same files that `etcdscope export` writes. */
+function buildDataDirDownload(sim: Simulation, members: readonly SimMember[]): DataDirExportView {
+  const alone = members.length === 1 && sim.members.length > 1
+  const [only] = members
+  const stem = alone && only !== undefined ? only.name : 'cluster'
+  const entries = members.flatMap((member) =>
+    dataDirFiles(member).map(({ path, bytes }) => [`${member.name}/${path}`, bytes] as const),
+  )
+  return {
+    zip: zipSync(Object.fromEntries(entries), { level: 6, mtime: ZIP_MTIME }),
+    name: `etcd-${stem}-${formatSimTime(sim.pos.at)}.zip`,
+    commands: members.map((member) => realEtcdBootCommand(sim, member, alone)),
+  }
 }

@@ -23,7 +23,7 @@ import type {
 import type { WatchRequest } from '../../model/input/client-request.ts'
 import type { Name } from '../../model/name.ts'
 import { maskObjectOutput, maskStoredValue } from '../../model/stored-objects.ts'
-import { describeObjectRow, findStoreCodec } from '../frames/store-objects.ts'
+import { describeObjectRow, findStoreCodec } from '../frames/storage-revisions.ts'
 import type { RevisionToEntryLookup } from './revision-origins.ts'
 import { isBackgroundRequest, isBackgroundKey } from '../../model/application.ts'
 

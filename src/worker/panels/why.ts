@@ -1,6 +1,5 @@
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import type { PanelResponseOf } from '../../model/panels/panel.ts'
-import type { WhyCardQuery } from '../../model/panels/why.ts'
+import type { PanelResponseOf, WhyCardQuery } from '../../model/panels/panel.ts'
 import type { WhyCardData } from '../../model/claims/why-card.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
 import type { WhyCardInputs } from '../explain/explain-context.ts'

@@ -3,7 +3,7 @@ import type { Name } from '../../model/name.ts'
 import type { TermAndIndex } from '../../model/raft-state.ts'
 import { findLastEvent } from '../explain/explain-context.ts'
 import { comparePos, posAtEndOfInstant } from '../../model/position.ts'
-import type { WriteStage } from '../../model/panels/write-stages.ts'
+import type { WriteStage } from '../../model/panels/panel.ts'
 import type { RunWithPosition } from './run-at-moment.ts'
 import { RequestLife } from '../request-life.ts'
 

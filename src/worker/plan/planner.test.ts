@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 
 import { openPlayground as open, performPlan as perform } from '../../../tests/support/plans.ts'
 import { defined } from '../../base/assert.ts'
-import { fromBinaryString } from '../../base/binary-string.ts'
+import { fromBinaryString } from '../../base/bytes.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
 import { posAtEndOfInstant } from '../../model/position.ts'
 import type { PlanGoal, StorageAction } from '../../model/steps/plan.ts'

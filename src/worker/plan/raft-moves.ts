@@ -6,8 +6,7 @@ import type { ClientRequest } from '../../model/input/client-request.ts'
 import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { PlanObstacle } from '../../model/steps/plan.ts'
-import type { Rehearsal } from './rehearsal.ts'
-import { awaitEvent, listEvents } from './trace-search.ts'
+import { type Rehearsal, awaitEvent, listEvents } from './rehearsal.ts'
 import { obstacleOf } from './writes.ts'
 
 /** The most real time to spend on the requests that are in flight when a script begins. */

@@ -1,4 +1,4 @@
-import type { TraceEvent } from '../../model/events/trace.ts'
+import type { TraceEvent, TraceEventKind, TraceEventOf } from '../../model/events/trace.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { ClientRequest } from '../../model/input/client-request.ts'
 import type { Input } from '../../model/input/input.ts'
@@ -12,6 +12,7 @@ import { err, type Result } from '../../base/result.ts'
 import type { SimRequest } from '../../sim/cluster/client.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
+import type { FeaturedPart } from '../../model/frames/emphasis.ts'
 
 /** A rehearsal that has reached its goal, or the reason why it could not. */
 export type PlanResult = Result<Rehearsal, PlanObstacle>
@@ -154,4 +155,63 @@ export class Rehearsal {
     const [from, to] = [posAtEndOfInstant(stepStart), posAtEndOfInstant(this.stepStart)]
     this.steps = [...this.steps, { recording: null, from, to, beats, caption, view, detail, explains }]
   }
+}
+
+/** Returns the events of one kind so far, starting at the event with the ID `since`. */
+export function listEvents<K extends TraceEventKind>(
+  { sim }: Rehearsal,
+  kind: K,
+  since: number,
+): readonly TraceEventOf<K>[] {
+  return sim.trace.since(since).filter((event) => isOfKind(event, kind))
+}
+
+/** Runs until a matching event of one kind occurs and returns it, or returns null after `limit`. */
+export function awaitEvent<K extends TraceEventKind>(
+  rehearsal: Rehearsal,
+  kind: K,
+  limit: SimMicros,
+  matches: (event: TraceEventOf<K>) => boolean = () => true,
+): TraceEventOf<K> | null {
+  const found = rehearsal.waitForEvent((event) => isOfKind(event, kind) && matches(event), limit)
+  return found !== null && isOfKind(found, kind) ? found : null
+}
+
+/** Finds the first event of a kind. */
+export type EventFinder = <K extends TraceEventKind>(
+  kind: K,
+  matches?: (event: TraceEventOf<K>) => boolean,
+) => TraceEventOf<K> | undefined
+
+/** Returns a function that searches the events of `member` that happen after this call. */
+export function recordEvents(rehearsal: Rehearsal, member: Name): EventFinder {
+  const since = rehearsal.sim.trace.length
+  const isOwn = (event: TraceEvent): boolean => 'member' in event && event.member === member
+  return (kind, matches) =>
+    listEvents(rehearsal, kind, since).find((event) => isOwn(event) && (matches?.(event) ?? true))
+}
+
+function isOfKind<K extends TraceEventKind>(event: TraceEvent, kind: K): event is TraceEventOf<K> {
+  return event.kind === kind
+}
+
+/** Tries to bring about an event. It may change `rehearsal`, which is a copy. `inside` is the opened member. */
+export type Attempt = (rehearsal: Rehearsal, inside: Name | null) => PlanResult
+
+/** A way to bring about an event from any state. If an attempt fails, the planner repairs the cluster and tries again. */
+export interface Script {
+  /** Returns why no repair can make the event possible, or null. */
+  readonly obstacle?: (from: Rehearsal) => PlanObstacle | null
+  readonly attempt: Attempt
+}
+
+/**
+ * The script of a demo. The planner turns the background traffic off first, and afterward restores every fault to what it
+ * was (faults.ts), so a script may end with members down and links cut.
+ */
+export interface DemoScript extends Script {
+  /** The parts of the picture that all of its steps feature. */
+  readonly parts: readonly FeaturedPart[]
+  /** Tries the contrasting case, from the state in which the demo began. */
+  readonly whatIf: Attempt
 }

@@ -4,9 +4,14 @@ import type { SimMicros } from '../../model/position.ts'
 import type { StorageAction } from '../../model/steps/plan.ts'
 import type { CloseUp } from '../../model/frames/storage.ts'
 import type { SimRequest } from '../../sim/cluster/client.ts'
-import { IDLE_MS, NOT_FOUND, type PlanResult, type Rehearsal } from './rehearsal.ts'
-import type { Script } from './script.ts'
-import { recordEvents } from './trace-search.ts'
+import {
+  IDLE_MS,
+  NOT_FOUND,
+  type PlanResult,
+  type Rehearsal,
+  recordEvents,
+  type Script,
+} from './rehearsal.ts'
 import { BURST_MICROS, call, contactFor, gapAfter, obstacleOf, sampleWrite } from './writes.ts'
 
 /** The time that an event's consequences get at the automatic pace, or its lead-in after fast-forwarding. */

@@ -5,8 +5,7 @@ import { STAGE_LAYERS, TOUR_DETAIL_LEVEL, type StageDetailLevel } from '../../mo
 import type { TourPart } from '../../model/steps/tour.ts'
 import { followWrite, playHold } from './demos/inside.ts'
 import { awaitElection, commitWrite, crashLeader, findTeam, playHeartbeat, type Team } from './raft-moves.ts'
-import { NOT_FOUND, type PlanResult, type Rehearsal } from './rehearsal.ts'
-import { awaitEvent, listEvents } from './trace-search.ts'
+import { NOT_FOUND, type PlanResult, type Rehearsal, awaitEvent, listEvents } from './rehearsal.ts'
 import { shareWhenSettled } from '../../playback/motions.ts'
 import { afterHold } from '../../model/position.ts'
 

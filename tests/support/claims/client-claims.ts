@@ -3,7 +3,7 @@ import { findDisabledPrerequisiteRules } from '../../../src/model/claims/why-car
 import type { ClientRequest } from '../../../src/model/input/client-request.ts'
 import type { Name } from '../../../src/model/name.ts'
 import type { SimRequest } from '../../../src/sim/cluster/client.ts'
-import { formatReplyAsEtcdctl } from '../../../src/sim/cluster/reply-text.ts'
+import { formatReplyAsEtcdctl } from '../../../src/sim/cluster/requests.ts'
 import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
 import type { ClaimCheckers } from './check.ts'
 import {

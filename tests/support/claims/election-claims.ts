@@ -1,4 +1,4 @@
-import { isLogBehind } from '../../../src/model/events/is-log-behind.ts'
+import { isLogBehind } from '../../../src/model/events/elections.ts'
 import type { Id64 } from '../../../src/base/id64.ts'
 import type { Name } from '../../../src/model/name.ts'
 import type { SimMicros } from '../../../src/model/position.ts'

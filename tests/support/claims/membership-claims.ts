@@ -1,4 +1,4 @@
-import { configuredQuorum } from '../../../src/model/recording/configured-quorum.ts'
+import { configuredQuorum } from '../../../src/model/recording/config.ts'
 import { quorumSize } from '../../../src/base/quorum.ts'
 import { idToHex, ID_NONE, parseId64, type Id64 } from '../../../src/base/id64.ts'
 import type { MembershipRequest } from '../../../src/model/input/client-request.ts'

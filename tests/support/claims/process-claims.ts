@@ -1,7 +1,7 @@
 import type { TraceEventOf } from '../../../src/model/events/trace.ts'
 import type { ClaimCheckers } from './check.ts'
 import { hasWal } from '../../../src/etcd/server/start/recover.ts'
-import { lastStoredIndex } from '../../../src/sim/cluster/checkers/stored-log.ts'
+import { lastStoredIndex } from '../../../src/sim/cluster/checkers/checker.ts'
 import { memberHasEntry, eventsOfStep } from './sim-queries.ts'
 import { fileSizes } from './run-observer.ts'
 

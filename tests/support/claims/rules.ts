@@ -1,4 +1,4 @@
-import { isLogBehind } from '../../../src/model/events/is-log-behind.ts'
+import { isLogBehind } from '../../../src/model/events/elections.ts'
 import { ID_NONE } from '../../../src/base/id64.ts'
 import {
   findBugsBreakingRule,

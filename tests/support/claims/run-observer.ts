@@ -6,7 +6,7 @@ import type { EntrySummary } from '../../../src/model/events/entry-summary.ts'
 import type { TraceEvent, TraceEventOf } from '../../../src/model/events/trace.ts'
 import { Disk } from '../../../src/etcd/disk/disk.ts'
 import type { RaftStatus } from '../../../src/etcd/raft/status.ts'
-import { CommittedLog } from '../../../src/sim/cluster/checkers/committed-log.ts'
+import { CommittedLog } from '../../../src/sim/cluster/checkers/leader-completeness.ts'
 import type { MemberProcessStatus } from '../../../src/sim/cluster/member.ts'
 import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
 

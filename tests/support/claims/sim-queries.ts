@@ -8,7 +8,7 @@ import type { RaftStatus } from '../../../src/etcd/raft/status.ts'
 import {
   isCoveredBySnapshot as isStoredInSnapshot,
   storedEntryTerm,
-} from '../../../src/sim/cluster/checkers/stored-log.ts'
+} from '../../../src/sim/cluster/checkers/checker.ts'
 import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
 import type { ClaimCheckEvidence } from './run-observer.ts'
 

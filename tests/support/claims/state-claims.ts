@@ -1,4 +1,4 @@
-import { configuredQuorum } from '../../../src/model/recording/configured-quorum.ts'
+import { configuredQuorum } from '../../../src/model/recording/config.ts'
 import { quorumSize } from '../../../src/base/quorum.ts'
 import type {
   ClaimOfKind,

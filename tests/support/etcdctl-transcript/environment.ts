@@ -1,7 +1,7 @@
 import { valueForRelease, type ByRelease } from '../../../src/model/releases/releases.ts'
 import { getEtcdctl } from '../../../src/etcd/etcdctl/etcdctl.ts'
 import { validateFlagValue } from '../../../src/etcd/etcdctl/pflag.ts'
-import { runEtcdCommandLine } from '../../../src/etcd/etcdctl/run-command-line.ts'
+import { runEtcdCommandLine } from '../../../src/etcd/etcdctl/run-tool.ts'
 import {
   EXIT_ERROR,
   type CommandShell,

@@ -1,4 +1,4 @@
-import type { ParsedArgs } from '../../../src/node/cli/args.ts'
+import { type ParsedArgs, usageError, type CommandIo } from '../../../src/node/cli/args.ts'
 import type { EtcdctlTestCase } from './etcdctl-case.ts'
 import {
   extractCreatedIds,
@@ -9,7 +9,6 @@ import {
 } from './normalize-output.ts'
 import { EtcdctlTranscriptRunner, type EtcdctlCaseOutput } from './etcdctl-session.ts'
 import { readEtcdctlTranscript } from './read-session.ts'
-import { usageError, type CommandIo } from '../../../src/node/cli/io.ts'
 
 interface CaseResult extends EtcdctlCaseOutput {
   readonly case: string

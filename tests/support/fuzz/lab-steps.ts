@@ -1,6 +1,6 @@
-import { changedSettings } from '../../../src/model/recording/changed-settings.ts'
+import { changedSettings } from '../../../src/model/recording/settings.ts'
 import type { ClusterConfig } from '../../../src/model/recording/config.ts'
-import { normalizeHostPort } from '../../../src/etcd/etcdctl/host-port.ts'
+import { normalizeHostPort } from '../../../src/etcd/etcdctl/peer-urls.ts'
 import { RecordingPlayer } from '../../../src/sim/cluster/player.ts'
 import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
 import { MESSAGE_TYPES } from '../../../src/model/raft-state.ts'

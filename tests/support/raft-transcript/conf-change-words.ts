@@ -3,7 +3,7 @@ import { idToDecimal } from '../../../src/base/id64.ts'
 import { ok, err, type Result } from '../../../src/base/result.ts'
 import type { ConfChangeSingle, ConfChangeType } from '../../../src/etcd/pb/raftpb.ts'
 import { parseIdArgument } from './arguments.ts'
-import { goQuoteBytes } from '../../../src/base/go-quote.ts'
+import { goQuoteBytes } from '../../../src/base/go-format.ts'
 
 const TYPES: Readonly<Record<string, ConfChangeType>> = {
   v: 'ConfChangeAddNode',

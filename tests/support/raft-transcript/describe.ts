@@ -5,7 +5,7 @@ import { asV2, confChangeFromEntry } from '../../../src/etcd/raft/confchange/con
 import { LOCAL_APPEND_THREAD, LOCAL_APPLY_THREAD } from '../../../src/etcd/raft/make-ready.ts'
 import type { Ready } from '../../../src/etcd/raft/ready.ts'
 import { formatConfChangeWords } from './conf-change-words.ts'
-import { goQuoteBytes } from '../../../src/base/go-quote.ts'
+import { goQuoteBytes } from '../../../src/base/go-format.ts'
 
 /** Formats Raft values exactly as the raft library's own `Describe…` functions do. */
 

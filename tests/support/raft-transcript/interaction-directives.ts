@@ -22,7 +22,7 @@ import {
   type InteractionEnv,
   type RaftMessageRecipient,
 } from './interaction-env.ts'
-import { goQuoteBytes } from '../../../src/base/go-quote.ts'
+import { goQuoteBytes } from '../../../src/base/go-format.ts'
 import type { DataDrivenDirective } from './transcript-file.ts'
 import { LOG_LEVEL_NAMES } from './transcript-output.ts'
 

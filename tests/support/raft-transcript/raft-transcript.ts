@@ -2,8 +2,7 @@ import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'n
 import { basename, dirname, join, relative } from 'node:path'
 import { runRaftTranscript } from './run-transcript.ts'
 import { err, ok, type Result } from '../../../src/base/result.ts'
-import { getFlag, type ParsedArgs } from '../../../src/node/cli/args.ts'
-import { usageError, type CommandIo } from '../../../src/node/cli/io.ts'
+import { getFlag, type ParsedArgs, usageError, type CommandIo } from '../../../src/node/cli/args.ts'
 
 interface Options {
   readonly paths: readonly string[]

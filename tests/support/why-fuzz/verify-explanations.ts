@@ -10,7 +10,7 @@ import { RecordingPlayer } from '../../../src/sim/cluster/player.ts'
 import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
 import { formatEventCaption } from '../../../src/i18n/captions/event-caption.ts'
 import { formatWhyCard, formatClusterStateClaim } from '../../../src/i18n/explain/format-why-card.ts'
-import type { WhyCardQuery } from '../../../src/model/panels/why.ts'
+import type { WhyCardQuery } from '../../../src/model/panels/panel.ts'
 import {
   findDisabledPrerequisiteRules,
   type WhyCardData,

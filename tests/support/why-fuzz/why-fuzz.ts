@@ -2,10 +2,16 @@ import { ok, err, type Result } from '../../../src/base/result.ts'
 import type { Claim } from '../../../src/model/claims/claim.ts'
 import { SAFETY_RULES, type SafetyRule } from '../../../src/model/recording/config.ts'
 import { isSafetyRule } from '../../../src/model/recording/settings.ts'
-import { formatSimTime } from '../../../src/model/position-text.ts'
+import { formatSimTime } from '../../../src/model/position.ts'
 import type { EtcdRelease } from '../../../src/model/releases/releases.ts'
-import { getFlag, type ParsedArgs, parseReleaseFlag, parseIntegerFlag } from '../../../src/node/cli/args.ts'
-import { usageError, type CommandIo } from '../../../src/node/cli/io.ts'
+import {
+  getFlag,
+  type ParsedArgs,
+  parseReleaseFlag,
+  parseIntegerFlag,
+  usageError,
+  type CommandIo,
+} from '../../../src/node/cli/args.ts'
 import { parseSeedRange, type JobReportMerger, runSeedsInParallel, type SeedRange } from './jobs.ts'
 import { randomRecording } from '../fuzz/random-run.ts'
 import { verifyExplanations, type FalseClaim } from './verify-explanations.ts'

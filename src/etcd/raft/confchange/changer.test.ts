@@ -3,10 +3,8 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { ID_NONE, id64, type Id64 } from '../../../base/id64.ts'
 import type { ConfChangeSingle } from '../../pb/raftpb.ts'
-import { ProgressTracker } from '../tracker/progress-tracker.ts'
-import { toConfState } from '../tracker/tracker-config.ts'
-import { Changer, type ConfigChangeResult } from './changer.ts'
-import { restoreConfig } from './restore.ts'
+import { ProgressTracker, toConfState } from '../tracker/progress-tracker.ts'
+import { Changer, type ConfigChangeResult, restoreConfig } from './changer.ts'
 import { caseCount } from '../../../../tests/support/scale.ts'
 
 const changes = fc.array(

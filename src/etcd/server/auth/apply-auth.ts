@@ -1,12 +1,15 @@
-import { fromBase64url } from '../../../base/base64url.ts'
-import { compareBytes, equalBytes, EMPTY_BYTES, decodeUtf8 } from '../../../base/bytes.ts'
-import type { AuthRequest } from '../../pb/auth-request.ts'
-import type { Permission, AuthRole, AuthUser } from '../../pb/authpb.ts'
+import { fromBase64url, compareBytes, equalBytes, EMPTY_BYTES, decodeUtf8 } from '../../../base/bytes.ts'
+import type { AuthRequest, Permission, AuthRole, AuthUser } from '../../pb/authpb.ts'
 import type { ApiResponse, ResponseHeader } from '../../pb/rpcpb.ts'
 import type { ReleaseBehavior } from '../../../model/releases/releases.ts'
 import { RPC_ERRORS } from '../rpc/errors.ts'
-import { type AuthStore, withMapEntry, sortByUtf8Bytes, ROOT_USER_AND_ROLE } from './auth-store.ts'
-import { hashPassword } from './password.ts'
+import {
+  type AuthStore,
+  withMapEntry,
+  sortByUtf8Bytes,
+  ROOT_USER_AND_ROLE,
+  hashPassword,
+} from './auth-store.ts'
 
 /** The result of applying an auth request: the new auth store, and the response or etcd's error message. */
 export interface AuthApplyResult {

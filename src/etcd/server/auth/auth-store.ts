@@ -1,5 +1,8 @@
+import { sha256 } from '@noble/hashes/sha2.js'
+
 import { compareBytes, encodeUtf8 } from '../../../base/bytes.ts'
 import type { AuthRole, AuthUser } from '../../pb/authpb.ts'
+import { bcrypt } from '../../../base/bcrypt.ts'
 
 /**
  * The immutable set of users, roles and permissions. It is replicated through the log, so it is the same on every
@@ -34,4 +37,16 @@ export function withMapEntry<T>(
   if (value === null) copy.delete(name)
   else copy.set(name, value)
   return copy
+}
+
+/**
+ * DIFF(etcd): equivalent to `--bcrypt-cost 4`. At etcd's default of 10 a hash takes 100 ms instead of 2, and up to 3.4
+ * every member hashes each new password.
+ */
+const BCRYPT_COST = 4
+const SALT_BYTES = 16
+
+/** Hashes a password with bcrypt. `salt` must be unique within the simulation run. */
+export function hashPassword(password: string, salt: string): string {
+  return bcrypt(password, sha256(encodeUtf8(salt)).subarray(0, SALT_BYTES), BCRYPT_COST)
 }

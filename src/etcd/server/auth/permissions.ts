@@ -1,6 +1,6 @@
-import { EMPTY_BYTES } from '../../../base/bytes.ts'
+import { EMPTY_BYTES, fromBinaryString } from '../../../base/bytes.ts'
 import { ID_NONE, type Id64 } from '../../../base/id64.ts'
-import type { AuthRequest } from '../../pb/auth-request.ts'
+import type { AuthRequest } from '../../pb/authpb.ts'
 import type {
   AuthInfo,
   DeleteRangeRequest,
@@ -12,7 +12,7 @@ import type {
 } from '../../pb/etcdserverpb.ts'
 import type { ReleaseBehavior } from '../../../model/releases/releases.ts'
 import type { Lessor } from '../../lease/lessor.ts'
-import { bytesOfKey, toKeyRange } from '../../mvcc/key-range.ts'
+import { toKeyRange } from '../../mvcc/tree-index.ts'
 import { RPC_ERRORS } from '../rpc/errors.ts'
 import { type AuthStore, ROOT_USER_AND_ROLE } from './auth-store.ts'
 
@@ -141,7 +141,7 @@ function checkLeasePermission(
   id: Id64,
 ): string | null {
   for (const key of lessor.lookup(id)?.keys ?? []) {
-    const error = checkKeyPermission(auth, caller, 'WRITE', bytesOfKey(key), EMPTY_BYTES)
+    const error = checkKeyPermission(auth, caller, 'WRITE', fromBinaryString(key), EMPTY_BYTES)
     if (error !== null) return error
   }
   return null

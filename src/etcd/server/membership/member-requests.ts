@@ -8,10 +8,7 @@ import {
 } from '../../pb/membership.ts'
 import type { ConfChange, ConfChangeType } from '../../pb/raftpb.ts'
 import type { MembershipRequest } from '../../../model/input/client-request.ts'
-import {
-  MEMBER_CHANGE_ERROR_MESSAGES,
-  type MemberChangeError,
-} from '../../../model/events/member-change-error.ts'
+import { MEMBER_CHANGE_ERROR_MESSAGES, type MemberChangeError } from '../../../model/events/membership.ts'
 import { connectionsNeededToAddMember } from '../../../model/releases/releases.ts'
 import { submitProposal } from '../propose.ts'
 import {

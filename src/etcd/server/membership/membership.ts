@@ -3,8 +3,8 @@ import type { Id64 } from '../../../base/id64.ts'
 import { decodeMember, isLearnerPromotion, type Member } from '../../pb/membership.ts'
 import type { ConfChange, ConfState } from '../../pb/raftpb.ts'
 import { EMPTY_CONF_STATE } from '../../raft/storage.ts'
-import type { MemberChangeError } from '../../../model/events/member-change-error.ts'
-import type { MemberChangeKind } from '../../../model/events/membership.ts'
+import type { MemberChangeError, MemberChangeKind } from '../../../model/events/membership.ts'
+import { minorNumberOf, type ReleaseBehavior } from '../../../model/releases/releases.ts'
 
 export const MAX_LEARNERS = 1
 
@@ -197,4 +197,25 @@ function decodeChangedMember({ context }: ConfChange): Member {
   const member = context === null ? null : decodeMember(context)
   assert(member?.ok === true, 'a conf change carries its member in the context')
   return member.value
+}
+
+/**
+ * The membership and cluster version recovered at startup or from a leader's snapshot, before any log entry is applied.
+ */
+export interface RecoveredClusterInfo {
+  readonly membership: Membership
+  readonly clusterVersion: string | null
+}
+
+export const EMPTY_CLUSTER_INFO: RecoveredClusterInfo = { membership: Membership.EMPTY, clusterVersion: null }
+
+/** The cluster version that a leader proposes while it cannot reach every peer. */
+export const MIN_CLUSTER_VERSION = '3.0.0'
+
+/** The fatal error of a server whose cluster version is newer than its own release. */
+export const INVALID_DOWNGRADE_ERROR =
+  'invalid downgrade; server version is lower than determined cluster version'
+
+export function isClusterVersionNewer(clusterVersion: string | null, etcd: ReleaseBehavior): boolean {
+  return clusterVersion !== null && minorNumberOf(clusterVersion) > minorNumberOf(etcd.version)
 }

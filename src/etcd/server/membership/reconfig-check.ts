@@ -3,7 +3,7 @@ import type { Id64 } from '../../../base/id64.ts'
 import type { Member } from '../../pb/membership.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import { connectionsNeededToAddMember, type ReleaseBehavior } from '../../../model/releases/releases.ts'
-import type { MemberChangeError } from '../../../model/events/member-change-error.ts'
+import type { MemberChangeError } from '../../../model/events/membership.ts'
 import type { Membership } from './membership.ts'
 
 /** etcd's `HealthInterval`: a peer counts as connected only after its connection has been up this long. */

@@ -1,10 +1,13 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 
 import { concatBytes, equalBytes } from '../../../base/bytes.ts'
-import { ok, type Result } from '../../../base/result.ts'
+import { ok, type Result, err } from '../../../base/result.ts'
 import { BoltDb } from '../../backend/bolt-db.ts'
 import { openBolt } from '../../backend/bolt-reader.ts'
 import { applyStartupBoltCommits } from '../storage/backend-changes.ts'
+import { MVCC_ERRORS } from '../../mvcc/key-space.ts'
+import type { KvHash } from '../../mvcc/kv-hash.ts'
+import { readBackend } from '../storage/backend-image.ts'
 
 /** etcdutl's offline operations on a stopped member's `db` file or on a backup. */
 
@@ -45,4 +48,14 @@ function modifyDbFile(bytes: Uint8Array, change: (db: BoltDb) => BoltDb): Result
   const file = openBolt(db)
   if (!file.ok) return file
   return ok(concatBytes([change(applyStartupBoltCommits(BoltDb.open(db, file.value))).bytes(), hash]))
+}
+
+/** Computes the hash that `endpoint hashkv` would return for a db file. A `revision` of 0 means the latest. */
+export function hashDbFile(bytes: Uint8Array, revision: number): Result<KvHash> {
+  const read = readBackend(splitBackupHash(bytes).db)
+  if (!read.ok) return read
+  const { kv } = read.value
+  if (revision > 0 && revision < kv.compactRev) return err(MVCC_ERRORS.ErrCompacted)
+  if (revision > kv.rev) return err(MVCC_ERRORS.ErrFutureRev)
+  return ok(kv.hashAt(revision))
 }

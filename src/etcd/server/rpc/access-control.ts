@@ -1,15 +1,13 @@
-import { EMPTY_BYTES, encodeUtf8 } from '../../../base/bytes.ts'
+import { EMPTY_BYTES, encodeUtf8, fromBinaryString } from '../../../base/bytes.ts'
 import { ID_NONE, parseId64, type Id64 } from '../../../base/id64.ts'
-import type { AuthInfo } from '../../pb/etcdserverpb.ts'
-import type { ClientRequest } from '../../../model/input/client-request.ts'
-import { rangeEndForKeyOption } from '../../../model/input/key-span.ts'
+import { type AuthInfo, ANONYMOUS_AUTH_INFO } from '../../pb/etcdserverpb.ts'
+import { type ClientRequest, rangeEndForKeyOption } from '../../../model/input/client-request.ts'
 import type { ReleaseAuthBehavior, ReleaseBehavior } from '../../../model/releases/releases.ts'
 import { checkAdminPermission, checkKeyPermission } from '../auth/permissions.ts'
-import { bytesOfKey } from '../../mvcc/key-range.ts'
 import type { ServerRequest } from '../server-host.ts'
 import type { ServerState } from '../server-state.ts'
-import { identifyCaller } from './identify-caller.ts'
 import { RPC_ERRORS } from './errors.ts'
+import type { ClientApiState } from './api-state.ts'
 
 type Verb = ClientRequest['verb']
 /** The callers allowed to use an RPC: anyone, any authenticated user, or only users with the root role. */
@@ -89,7 +87,9 @@ function checkLeaseKeyAccess({ api }: ServerState, caller: AuthInfo, what: Clien
   if (checkAdminPermission(auth, caller) === null) return null
   const keysOf = (id: Id64): readonly string[] => [...(lessor.lookup(id)?.keys ?? [])]
   const checkKeys = (keys: readonly string[], access: 'READ' | 'WRITE'): string | null => {
-    const errors = keys.map((key) => checkKeyPermission(auth, caller, access, bytesOfKey(key), EMPTY_BYTES))
+    const errors = keys.map((key) =>
+      checkKeyPermission(auth, caller, access, fromBinaryString(key), EMPTY_BYTES),
+    )
     return errors.find((error) => error !== null) ?? null
   }
   switch (what.verb) {
@@ -133,4 +133,18 @@ const GRPC_CODES: Readonly<Record<string, string>> = {
   [RPC_ERRORS.oldAuthRevision]: 'InvalidArgument',
   [RPC_ERRORS.badToken]: 'Unauthenticated',
   [RPC_ERRORS.permissionDenied]: 'PermissionDenied',
+}
+
+/**
+ * Resolves a request's auth token to the calling user. Returns etcd's error message if this process does not know the
+ * token.
+ * DIFF(etcd): a real member waits until it has applied the entry that issued the token; here the token is rejected.
+ */
+export function identifyCaller(
+  { auth, tokens }: ClientApiState,
+  { token }: ServerRequest,
+): AuthInfo | string {
+  if (!auth.enabled || token === null) return ANONYMOUS_AUTH_INFO
+  const username = tokens.get(token)
+  return username === undefined ? RPC_ERRORS.badToken : { username, authRevision: auth.revision }
 }

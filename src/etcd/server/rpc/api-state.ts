@@ -2,7 +2,7 @@ import { ID_NONE, type Id64 } from '../../../base/id64.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import { Lessor } from '../../lease/lessor.ts'
 import { type AuthStore, EMPTY_AUTH_STORE } from '../auth/auth-store.ts'
-import { keyText } from '../../mvcc/key-range.ts'
+import { toBinaryString } from '../../../base/bytes.ts'
 import type { KvStore } from '../../mvcc/kv-store.ts'
 import type { LeaseAlarmAuthRows } from '../storage/api-rows.ts'
 import type { ActiveAlarms } from './alarms.ts'
@@ -65,7 +65,7 @@ export class ClientApiState {
     const leased = kvs.filter(({ lease }) => lease !== ID_NONE)
     this.lessor.restore(
       leases,
-      leased.map(({ key, lease }) => [keyText(key), lease]),
+      leased.map(({ key, lease }) => [toBinaryString(key), lease]),
     )
     this.alarms = alarms
     this.auth = auth

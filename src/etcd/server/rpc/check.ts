@@ -6,7 +6,7 @@ import type {
   RequestOp,
   TxnRequest,
 } from '../../pb/etcdserverpb.ts'
-import { keyText } from '../../mvcc/key-range.ts'
+import { toBinaryString } from '../../../base/bytes.ts'
 import { RPC_ERRORS } from './errors.ts'
 
 /**
@@ -104,7 +104,7 @@ function collectWrites(ops: readonly RequestOp[]): Writes | null {
   }
   for (const op of ops) {
     if (op.kind !== 'put') continue
-    const key = keyText(op.request.key)
+    const key = toBinaryString(op.request.key)
     if (clashes(key)) return null
     puts.add(key)
   }
@@ -116,7 +116,7 @@ function collectWrites(ops: readonly RequestOp[]): Writes | null {
  * nothing.
  */
 function covers({ key, rangeEnd }: DeleteRangeRequest, text: string): boolean {
-  const start = keyText(key)
+  const start = toBinaryString(key)
   if (rangeEnd.length === 0) return text === start
-  return text >= start && text < keyText(rangeEnd)
+  return text >= start && text < toBinaryString(rangeEnd)
 }

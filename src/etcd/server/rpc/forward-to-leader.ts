@@ -1,6 +1,6 @@
 import { ID_NONE } from '../../../base/id64.ts'
 import type { SimMicros } from '../../../model/position.ts'
-import { serverRequestTimeout } from '../../../model/recording/request-timeout.ts'
+import { serverRequestTimeout } from '../../../model/recording/config.ts'
 import type { ServerState } from '../server-state.ts'
 import type { ServerHost, ServerRequest } from '../server-host.ts'
 

@@ -1,4 +1,4 @@
-import { compareBytes } from '../../../base/bytes.ts'
+import { compareBytes, toBinaryString } from '../../../base/bytes.ts'
 import { idToBigint, ID_NONE } from '../../../base/id64.ts'
 import type {
   Compare,
@@ -18,7 +18,6 @@ import {
   type TxnResponse,
 } from '../../pb/rpcpb.ts'
 import type { Lessor } from '../../lease/lessor.ts'
-import { keyText } from '../../mvcc/key-range.ts'
 import type { KeySpace, MvccError, WriteTxn } from '../../mvcc/key-space.ts'
 import { RPC_ERRORS, mvccErrorMessage } from './errors.ts'
 import { type ReleaseRangeBehavior, executeRange, type KeyRangeReader } from './range.ts'
@@ -209,7 +208,7 @@ function putInTxn(txn: WriteTxn, request: PutRequest, lessor: Lessor, header: He
   const value = ignoreValue ? (before?.value ?? request.value) : request.value
   const lease = ignoreLease ? (before?.lease ?? request.lease) : request.lease
   const { revision, prev } = txn.put(key, value, lease)
-  lessor.attach(keyText(key), lease)
+  lessor.attach(toBinaryString(key), lease)
   return { kind: 'put', header: header(revision), prevKv: prevKv ? prev : null }
 }
 
@@ -220,6 +219,6 @@ function deleteInTxn(
   header: HeaderFactory,
 ): DeleteRangeResponse {
   const { revision, deleted, prevKvs } = txn.deleteRange(key, rangeEnd)
-  for (const prev of prevKvs) if (prev.lease !== ID_NONE) lessor.attach(keyText(prev.key), ID_NONE)
+  for (const prev of prevKvs) if (prev.lease !== ID_NONE) lessor.attach(toBinaryString(prev.key), ID_NONE)
   return { kind: 'delete-range', header: header(revision), deleted, prevKvs: prevKv ? prevKvs : [] }
 }

@@ -1,5 +1,6 @@
 import type { ServerHost } from '../server-host.ts'
 import type { ServerState } from '../server-state.ts'
+import type { SimMicros } from '../../../model/position.ts'
 
 const EXPIRY_CHECK_INTERVAL_MICROS = 500_000
 
@@ -22,4 +23,20 @@ export function scheduleLeaseExpiryCheck(server: ServerState, host: ServerHost):
   if (!lessor.isPrimary || lessor.size === 0) return
   host.clearTimer('lease-expiry')
   host.setTimer(host.now + EXPIRY_CHECK_INTERVAL_MICROS, 'lease-expiry')
+}
+
+/** Number of missed ticks after which the Ready loop counts as stalled. */
+const STALLED_AFTER_TICKS = 3
+
+/**
+ * Checks whether this member may renew and expire leases (etcdserver's `ensureLeadership`). A stalled leader would not
+ * notice that it was replaced, and cannot confirm with its peers either, so its lease requests wait until the loop
+ * resumes.
+ */
+export function isActiveLeasePrimary({ api, options, lastTickAt }: ServerState, now: SimMicros): boolean {
+  if (!api.lessor.isPrimary) return false
+  return (
+    options.etcd.has('stale-leader-revokes-leases') ||
+    now - lastTickAt < STALLED_AFTER_TICKS * options.config.heartbeatMs * 1000
+  )
 }

@@ -1,14 +1,13 @@
 import { idToHex } from '../../../base/id64.ts'
 import { encodeInternalRaftRequest } from '../../pb/etcdserverpb-codec.ts'
 import { createInternalRaftRequest, ANONYMOUS_AUTH_INFO } from '../../pb/etcdserverpb.ts'
-import { serverRequestTimeout } from '../../../model/recording/request-timeout.ts'
+import { serverRequestTimeout } from '../../../model/recording/config.ts'
 import { ROOT_USER_AND_ROLE } from '../auth/auth-store.ts'
-import { scheduleLeaseExpiryCheck } from './lease-clock.ts'
+import { scheduleLeaseExpiryCheck, isActiveLeasePrimary } from './lease-clock.ts'
 import { submitProposal } from '../propose.ts'
 import { runReadyLoop } from '../ready-loop.ts'
 import type { ServerHost } from '../server-host.ts'
 import type { ServerState } from '../server-state.ts'
-import { isActiveLeasePrimary } from './active-primary.ts'
 
 /** Maximum number of lease revocations in flight at once. */
 const MAX_PENDING_REVOKES = 16

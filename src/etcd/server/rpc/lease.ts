@@ -1,12 +1,12 @@
 import type { Id64 } from '../../../base/id64.ts'
 import type { ApiResponse, ResponseHeader } from '../../pb/rpcpb.ts'
 import { leaseRemainingSeconds, type Lease } from '../../lease/lessor.ts'
-import { bytesOfKey } from '../../mvcc/key-range.ts'
+import { fromBinaryString } from '../../../base/bytes.ts'
 import type { ServerState } from '../server-state.ts'
 import { forwardToLeader } from './forward-to-leader.ts'
 import { okResponse, type ServerHost, type ServerRequest } from '../server-host.ts'
 import { responseHeaderFactory } from './header.ts'
-import { isActiveLeasePrimary } from './active-primary.ts'
+import { isActiveLeasePrimary } from './lease-clock.ts'
 
 /**
  * Serves a lease keep-alive (etcd's `LeaseRenew`). Only the primary lessor renews, which is the leader once it has
@@ -53,7 +53,7 @@ export function serveLeaseTimeToLive(
     id,
     ttl: lease === undefined ? -1 : leaseRemainingSeconds(lease, host.now),
     grantedTtl: lease?.ttl ?? 0,
-    keys: wantsKeys && lease !== undefined ? [...lease.keys].sort().map(bytesOfKey) : [],
+    keys: wantsKeys && lease !== undefined ? [...lease.keys].sort().map(fromBinaryString) : [],
   }
   host.respond(incoming.request, okResponse(server, response))
 }

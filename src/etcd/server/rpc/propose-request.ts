@@ -3,10 +3,9 @@ import { createInternalRaftRequest, type InternalRaftRequest } from '../../pb/et
 import { submitProposal } from '../propose.ts'
 import { errorResponse, type ServerHost, type ServerRequest } from '../server-host.ts'
 import type { ServerState } from '../server-state.ts'
-import { identifyCaller } from './identify-caller.ts'
+import { identifyCaller } from './access-control.ts'
 import { RPC_ERRORS } from './errors.ts'
-import { fitsQuota } from './quota.ts'
-import { raiseNoSpaceAlarm } from './raise-no-space.ts'
+import { fitsQuota, raiseNoSpaceAlarm } from './quota.ts'
 
 /** Maximum gap between the committed and applied index. Beyond it, proposals fail with "too many requests". */
 const MAX_APPLY_GAP = 5000

@@ -1,7 +1,15 @@
-import type { PutRequest, RequestOp, TxnRequest } from '../../pb/etcdserverpb.ts'
-import type { InternalRaftRequest } from '../../pb/etcdserverpb.ts'
+import {
+  type PutRequest,
+  type RequestOp,
+  type TxnRequest,
+  type InternalRaftRequest,
+  createInternalRaftRequest,
+} from '../../pb/etcdserverpb.ts'
 import type { ReleaseBehavior } from '../../../model/releases/releases.ts'
 import type { ServerState } from '../server-state.ts'
+import { encodeInternalRaftRequest } from '../../pb/etcdserverpb-codec.ts'
+import { submitProposal } from '../propose.ts'
+import type { ServerHost } from '../server-host.ts'
 
 const KV_OVERHEAD_BYTES = 256
 const LEASE_BYTES = 64
@@ -40,4 +48,15 @@ function txnCost({ success, failure }: TxnRequest, includeNested: boolean): numb
   }
   const cost = (ops: readonly RequestOp[]): number => ops.reduce((sum, op) => sum + costOf(op), 0)
   return Math.max(cost(success), cost(failure))
+}
+
+/**
+ * Proposes a NOSPACE alarm for this member. The client request that triggered it, if any, fails once the alarm is
+ * applied.
+ */
+export function raiseNoSpaceAlarm(server: ServerState, request: number, host: ServerHost): void {
+  const id = server.nextId()
+  const alarm = { action: 'ACTIVATE', memberId: server.options.id, alarm: 'NOSPACE' } as const
+  const data = encodeInternalRaftRequest(createInternalRaftRequest(id, { alarm }))
+  submitProposal(server, { id, data }, { kind: 'no-space', request }, host)
 }

@@ -11,7 +11,7 @@ import {
 } from '../server-host.ts'
 import type { ServerState } from '../server-state.ts'
 import { buildMembershipRpcResponse } from '../membership/member-response.ts'
-import { identifyCaller } from './identify-caller.ts'
+import { identifyCaller } from './access-control.ts'
 import { RPC_ERRORS } from './errors.ts'
 import { responseHeaderFactory } from './header.ts'
 import { applyTxn, checkRangeRevision } from './kv-apply.ts'

@@ -5,7 +5,7 @@ import { runReadyLoop } from '../ready-loop.ts'
 import { RPC_ERRORS } from './errors.ts'
 import { scheduleForwardRetry } from './forward-to-leader.ts'
 import { serveRequest } from './serve.ts'
-import { isActiveLeasePrimary } from './active-primary.ts'
+import { isActiveLeasePrimary } from './lease-clock.ts'
 import { errorResponse, type ServerHost } from '../server-host.ts'
 import type { ServerState } from '../server-state.ts'
 

@@ -12,15 +12,15 @@ import {
   type RequestOp,
   type TxnRequest,
 } from '../../pb/etcdserverpb.ts'
-import type {
-  DelRequest,
-  GetRequest,
-  ClientPutRequest as PutText,
-  TxnCompare,
-  TxnOp,
-  ClientTxnRequest as TxnText,
+import {
+  type DelRequest,
+  type GetRequest,
+  type ClientPutRequest as PutText,
+  type TxnCompare,
+  type TxnOp,
+  type ClientTxnRequest as TxnText,
+  rangeEndForKeyOption,
 } from '../../../model/input/client-request.ts'
-import { rangeEndForKeyOption } from '../../../model/input/key-span.ts'
 
 /** Converts a client's get to the protobuf RangeRequest that clientv3 would send. */
 

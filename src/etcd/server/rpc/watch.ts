@@ -1,14 +1,12 @@
 import { ID_NONE } from '../../../base/id64.ts'
-import { compareBytes, EMPTY_BYTES, encodeUtf8 } from '../../../base/bytes.ts'
+import { compareBytes, EMPTY_BYTES, encodeUtf8, toBinaryString } from '../../../base/bytes.ts'
 import { keyValueSize, type KeyValue } from '../../pb/mvccpb.ts'
 import type { ResponseHeader, WatchEvent, WatchResponse } from '../../pb/rpcpb.ts'
-import type { WatchRequest } from '../../../model/input/client-request.ts'
-import { rangeEndForKeyOption } from '../../../model/input/key-span.ts'
+import { type WatchRequest, rangeEndForKeyOption } from '../../../model/input/client-request.ts'
 import type { SimMicros } from '../../../model/position.ts'
-import { keyText, toKeyRange } from '../../mvcc/key-range.ts'
+import { toKeyRange, type KeyRange } from '../../mvcc/tree-index.ts'
 import type { KvStore } from '../../mvcc/kv-store.ts'
-import type { MvccRevisionRow } from '../../mvcc/row.ts'
-import type { KeyRange } from '../../mvcc/tree-index.ts'
+import type { MvccRevisionRow } from '../../mvcc/revision.ts'
 
 /** The server-side state of one watch. `minRevision` is the next revision to deliver to it. */
 export interface Watcher {
@@ -227,7 +225,7 @@ function collectEvents(watcher: Watcher, kv: KvStore, header: HeaderFactory, rev
   let next = kv.rev + 1
   let last = 0
   for (const [revision, row] of kv.changes(watcher.minRevision)) {
-    const key = keyText(row.kind === 'put' ? row.kv.key : row.key)
+    const key = toBinaryString(row.kind === 'put' ? row.kv.key : row.key)
     const { start, end } = watcher.range
     if (key < start || (end !== null && key >= end)) continue
     const type = row.kind === 'put' ? 'PUT' : 'DELETE'

@@ -1,4 +1,4 @@
-import type { FileSet } from '../../../base/file-set.ts'
+import type { FileSet } from '../../../base/byte-source.ts'
 import { EMPTY_BYTES } from '../../../base/bytes.ts'
 import { idToHex, ID_NONE } from '../../../base/id64.ts'
 import { ok, err, type Result } from '../../../base/result.ts'
@@ -11,8 +11,8 @@ import {
   type WalContents,
   type WalError,
   type WalStartSnapshot,
+  validSnapshotEntries,
 } from '../../wal/read-all.ts'
-import { validSnapshotEntries } from '../../wal/valid-snapshots.ts'
 import type { WalRecordIndex } from '../../wal/wal-log.ts'
 import type { LoadedBackend } from '../storage/backend-image.ts'
 import { DB_PATH } from '../storage/backend.ts'
@@ -22,8 +22,8 @@ import {
   isClusterVersionNewer,
   type RecoveredClusterInfo,
   EMPTY_CLUSTER_INFO,
-} from '../membership/cluster-info.ts'
-import { MAX_LEARNERS } from '../membership/membership.ts'
+  MAX_LEARNERS,
+} from '../membership/membership.ts'
 import { decodeV2Store } from '../storage/v2-store.ts'
 
 /** The state that a starting process finds on its disk. */

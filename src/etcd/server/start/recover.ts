@@ -4,9 +4,13 @@ import type { ReleaseBehavior } from '../../../model/releases/releases.ts'
 import type { StartupRepair } from '../../../model/events/processes.ts'
 import type { Disk } from '../../disk/disk.ts'
 import { KvStore } from '../../mvcc/kv-store.ts'
-import { readWalEntriesAtRows, readWalContents, type WalStartSnapshot } from '../../wal/read-all.ts'
+import {
+  readWalEntriesAtRows,
+  readWalContents,
+  type WalStartSnapshot,
+  validSnapshotEntries,
+} from '../../wal/read-all.ts'
 import { listWalSegments } from '../../wal/segments.ts'
-import { validSnapshotEntries } from '../../wal/valid-snapshots.ts'
 import { Wal } from '../../wal/wal.ts'
 import { WalRecordIndex } from '../../wal/wal-log.ts'
 import { type ServerLogLine, warnLogLine } from '../server-log-line.ts'
@@ -16,7 +20,7 @@ import { DB_PATH } from '../storage/backend.ts'
 import { createInitialBoltDb } from '../storage/backend-changes.ts'
 import { type LoadedBackend, readBackend } from '../storage/backend-image.ts'
 import { isSnapFile, loadNewestSnapshot } from '../storage/snap-dir.ts'
-import type { RecoveredClusterInfo } from '../membership/cluster-info.ts'
+import type { RecoveredClusterInfo } from '../membership/membership.ts'
 import { readBootState, findRaftStartPanic } from './read-boot-state.ts'
 
 /** The state that a starting process recovered from its disk: open WAL, snapshot, entries and backend. */

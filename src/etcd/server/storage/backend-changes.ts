@@ -1,20 +1,17 @@
-import { equalBytes, encodeUtf8 } from '../../../base/bytes.ts'
+import { equalBytes, encodeUtf8, encodeUint64BE, toBinaryString } from '../../../base/bytes.ts'
 import { idToHex, type Id64 } from '../../../base/id64.ts'
 import { decodeMember, encodeMember, type Member } from '../../pb/membership.ts'
 import { encodeTombstone } from '../../pb/mvccpb.ts'
 import type { ConfState } from '../../pb/raftpb.ts'
 import { BoltDb, type BoltTxn } from '../../backend/bolt-db.ts'
 import type { Lease } from '../../lease/lessor.ts'
-import { keyText } from '../../mvcc/key-range.ts'
 import type { KvStore } from '../../mvcc/kv-store.ts'
 import { type Revision, revisionToBytes } from '../../mvcc/revision.ts'
 import type { AuthStore } from '../auth/auth-store.ts'
-import { encodeAlarmRow, encodeLeaseRow } from './api-rows.ts'
-import { writeAuthChanges } from './auth-rows.ts'
-import { encodeUint64BE } from '../../../base/uint64-be.ts'
+import { encodeAlarmRow, encodeLeaseRow, writeAuthChanges } from './api-rows.ts'
 import { type BackendClusterMetadata, encodeConfStateJson, encodeDowngradeJson } from './cluster-rows.ts'
 import type { ActiveAlarms } from '../rpc/alarms.ts'
-import type { RecoveredClusterInfo } from '../membership/cluster-info.ts'
+import type { RecoveredClusterInfo } from '../membership/membership.ts'
 
 /** The in-memory server state that a backend commit writes to the db. */
 export interface BackendStateToCommit extends RecoveredClusterInfo {
@@ -92,8 +89,9 @@ export function commitBackendChanges(
   putRows(txn, committed.revision, state.kv)
   putLeases(txn, committed.leases, state.leases)
   if (committed.alarms !== state.alarms) {
-    for (const { key } of committed.alarms.map(encodeAlarmRow)) txn.delete('alarm', keyText(key))
-    for (const { key, value } of state.alarms.map(encodeAlarmRow)) txn.put('alarm', keyText(key), value)
+    for (const { key } of committed.alarms.map(encodeAlarmRow)) txn.delete('alarm', toBinaryString(key))
+    for (const { key, value } of state.alarms.map(encodeAlarmRow))
+      txn.put('alarm', toBinaryString(key), value)
   }
   writeAuthChanges(txn, committed.auth, state.auth)
   const sync = (bucket: string, key: string, value: Uint8Array): void => {
@@ -153,15 +151,15 @@ function putRows(txn: BoltTxn, revision: number, kv: KvStore): void {
 function putLeases(txn: BoltTxn, before: ReadonlyMap<Id64, Lease>, leases: ReadonlyMap<Id64, Lease>): void {
   if (before === leases) return
   for (const [id, lease] of before) {
-    if (!leases.has(id)) txn.delete('lease', keyText(encodeLeaseRow(lease).key))
+    if (!leases.has(id)) txn.delete('lease', toBinaryString(encodeLeaseRow(lease).key))
   }
   for (const [id, lease] of leases) {
     if (before.get(id)?.ttl === lease.ttl) continue
     const { key, value } = encodeLeaseRow(lease)
-    txn.put('lease', keyText(key), value)
+    txn.put('lease', toBinaryString(key), value)
   }
 }
 
 function rowKey(revision: Revision, tombstone: boolean): string {
-  return keyText(revisionToBytes(revision, tombstone))
+  return toBinaryString(revisionToBytes(revision, tombstone))
 }

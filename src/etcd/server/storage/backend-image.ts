@@ -4,13 +4,10 @@ import { CORRUPT_TREE_MESSAGE } from '../../backend/bolt-page.ts'
 import { openBolt } from '../../backend/bolt-reader.ts'
 import { decodeKeyBucketRow, decodeRevisionBytes, KEY_INDEX_RESTORE_ERRORS } from '../../backend/key-rows.ts'
 import type { LazyDbFileContent } from '../../disk/content-file.ts'
-import { keyText } from '../../mvcc/key-range.ts'
 import { KvStore } from '../../mvcc/kv-store.ts'
-import type { MvccRevisionRow } from '../../mvcc/row.ts'
-import { compareRevisions, type Revision } from '../../mvcc/revision.ts'
-import { decodeAlarmRow, type LeaseAlarmAuthRows, decodeLeaseRow } from './api-rows.ts'
-import { readAuthStore } from './auth-rows.ts'
-import { decodeUint64BE } from '../../../base/uint64-be.ts'
+import { type MvccRevisionRow, compareRevisions, type Revision } from '../../mvcc/revision.ts'
+import { decodeAlarmRow, type LeaseAlarmAuthRows, decodeLeaseRow, readAuthStore } from './api-rows.ts'
+import { decodeUint64BE, toBinaryString } from '../../../base/bytes.ts'
 import { type BackendClusterMetadata, readBackendClusterMetadata } from './cluster-rows.ts'
 
 /** The contents of the `db` file after one commit. `consistentIndex` is the last log entry that it includes. */
@@ -63,7 +60,7 @@ export function readBackend(bytes: Uint8Array, ignoresScheduledRev = false): Res
     const read = decodeKeyBucketRow(bytesOfRow)
     if (read === null) return err(KEY_INDEX_RESTORE_ERRORS.unreadable)
     const { main, sub, tombstone, kv } = read
-    const key = keyText(kv.key)
+    const key = toBinaryString(kv.key)
     const before = newest.get(key)
     if (before !== undefined && compareRevisions(before, { main, sub }) >= 0)
       return err(KEY_INDEX_RESTORE_ERRORS.revisionOutOfOrder)

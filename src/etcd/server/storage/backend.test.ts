@@ -13,9 +13,8 @@ import type { LeaseAlarmAuthRows } from './api-rows.ts'
 import { commitBackendChanges, createInitialBoltDb } from './backend-changes.ts'
 import { BackendImage, type LoadedBackend, readBackend } from './backend-image.ts'
 import { DB_PATH, EMPTY_COMMITTED_BACKEND_STATE } from './backend.ts'
-import { Membership } from '../membership/membership.ts'
+import { Membership, type RecoveredClusterInfo } from '../membership/membership.ts'
 import { decodeV2Store, encodeV2Store } from './v2-store.ts'
-import type { RecoveredClusterInfo } from '../membership/cluster-info.ts'
 import { caseCount } from '../../../../tests/support/scale.ts'
 
 const member = (n: number, changes: Partial<Member> = {}): Member => ({

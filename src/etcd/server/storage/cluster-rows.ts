@@ -10,8 +10,7 @@ import {
   MINOR_VERSIONS,
 } from '../../../model/releases/releases.ts'
 import type { BoltRow } from '../../backend/bolt-page.ts'
-import type { RecoveredClusterInfo } from '../membership/cluster-info.ts'
-import { Membership } from '../membership/membership.ts'
+import { type RecoveredClusterInfo, Membership } from '../membership/membership.ts'
 
 /** The cluster metadata in the backend. Every release writes the members there, but only newer ones read them back. */
 export interface BackendClusterMetadata {

@@ -1,4 +1,4 @@
-import type { FileSet } from '../../../base/file-set.ts'
+import type { FileSet } from '../../../base/byte-source.ts'
 import type { Snapshot } from '../../pb/raftpb.ts'
 import type { WalSnapshot } from '../../pb/walpb.ts'
 import type { Disk } from '../../disk/disk.ts'

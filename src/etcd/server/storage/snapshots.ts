@@ -1,14 +1,14 @@
 import { defined } from '../../../base/assert.ts'
 import { ok } from '../../../base/result.ts'
 import type { Id64 } from '../../../base/id64.ts'
-import type { ConfState, Message, Snapshot } from '../../pb/raftpb.ts'
+import type { ConfState, Message, Snapshot, SnapshotMetadata } from '../../pb/raftpb.ts'
 import { messageSize } from '../../pb/raftpb-codec.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import type { LazyDbFileContent } from '../../disk/content-file.ts'
 import { purgeOldFiles } from '../../disk/purge.ts'
-import { parseWalSegmentPath } from '../../wal/segment-name.ts'
+import { parseWalSegmentPath } from '../../wal/segments.ts'
 import { DB_PATH, SNAP_DIR } from './backend.ts'
-import { readBackend } from './backend-image.ts'
+import { readBackend, type LoadedBackend } from './backend-image.ts'
 import { resumeCompaction } from './compaction.ts'
 import { diskFullError } from './no-space.ts'
 import { scheduleWatcherSync } from '../rpc/watch-notifications.ts'
@@ -17,8 +17,9 @@ import { filePurgedLogLine, SNAPSHOT_LOG_LINES } from '../snapshot-log.ts'
 import type { ServerState } from '../server-state.ts'
 import { isSnapDb, isSnapFile, releaseSnapDbs, snapDbPath, snapPath, writeSnapFile } from './snap-dir.ts'
 import type { SnapshotBookkeeping } from './snapshot-state.ts'
-import { installRecoveredState, logRecoveredMembers } from './install-state.ts'
 import { decodeV2Store, encodeV2Store } from './v2-store.ts'
+import { recoveredMemberLogLines, writeServerLogLines, peerChangeLogLines } from '../server-log.ts'
+import type { RecoveredClusterInfo } from '../membership/membership.ts'
 
 /**
  * A server's snapshot handling: taking one every `snapshotCount` entries, sending them to lagging followers, receiving
@@ -260,4 +261,32 @@ function stillSending(
 /** Schedules the end of a snapshot write, which takes two fsyncs: the file, then the WAL. */
 function scheduleWritten(host: ServerHost): void {
   host.setTimer(host.now + 2 * host.fsyncMicros, 'snapshot-written')
+}
+
+/** Replaces a server's in-memory state with the state loaded from its disk or from a leader's snapshot at `at`. */
+export function installRecoveredState(
+  server: ServerState,
+  backend: LoadedBackend,
+  known: RecoveredClusterInfo,
+  at: SnapshotMetadata,
+): void {
+  server.kv = backend.kv
+  server.api.restore(backend)
+  server.consistentIndex = backend.consistentIndex
+  server.backend.consistentIndex = backend.consistentIndex
+  server.membership = known.membership
+  server.clusterVersion = known.clusterVersion
+  server.storageVersion = backend.storageVersion
+  server.downgrade = backend.downgrade
+  server.applied = at.index
+  server.appliedTerm = at.term
+  server.confState = at.confState
+}
+
+/** Logs the members recovered from the store, and the start of a peer for each of the others. */
+export function logRecoveredMembers({ membership, options }: ServerState, host: ServerHost): void {
+  const { members } = membership
+  writeServerLogLines(host, recoveredMemberLogLines(members, options.clusterId))
+  for (const { id } of members)
+    if (id !== options.id) writeServerLogLines(host, peerChangeLogLines('added', id))
 }

@@ -1,14 +1,8 @@
 import { decodeUtf8, encodeUtf8 } from '../../../base/bytes.ts'
 import { idToHex, parseId64, type Id64 } from '../../../base/id64.ts'
 import { ok, err, type Result } from '../../../base/result.ts'
-import {
-  decodeMemberAttributes,
-  encodeMemberAttributes,
-  toGoJson,
-  type Member,
-} from '../../pb/membership.ts'
-import type { RecoveredClusterInfo } from '../membership/cluster-info.ts'
-import { Membership } from '../membership/membership.ts'
+import { decodeMemberAttributes, encodeMemberAttributes, toGoJson, type Member } from '../../pb/membership.ts'
+import { type RecoveredClusterInfo, Membership } from '../membership/membership.ts'
 
 /**
  * A JSON node of the v2 store. Older releases keep the cluster membership in that store, and all releases use its

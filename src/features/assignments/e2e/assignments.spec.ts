@@ -1,7 +1,7 @@
 import type { BrowserContext, Locator, Page } from '@playwright/test'
 import { readFile } from 'node:fs/promises'
 
-import { encodeRecording } from '../../../model/recording/encode-recording.ts'
+import { encodeRecording } from '../../../model/recording/recording-link.ts'
 import { defaultAppClusterConfig } from '../../../model/recording/config.ts'
 import { decompressTextFromUrl, compressTextForUrl } from '../../../model/recording/text-link.ts'
 import { RECORDING_VERSION, type Recording } from '../../../model/recording/recording.ts'

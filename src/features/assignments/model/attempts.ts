@@ -1,20 +1,18 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 
-import { formatSeconds } from '../../../base/format-seconds.ts'
+import { formatSeconds } from '../../../base/text.ts'
 import { parseHashParams } from '../../../base/hash-params.ts'
 import { encodeUtf8 } from '../../../base/bytes.ts'
 import { ok, err, type Result } from '../../../base/result.ts'
-import { parsePos } from '../../../model/position-text.ts'
-import { comparePos, posAtEndOfInstant, MAX_RUN_MICROS, type Pos } from '../../../model/position.ts'
+import { parsePos, comparePos, posAtEndOfInstant, MAX_RUN_MICROS, type Pos } from '../../../model/position.ts'
 import { normalizeStudentName, regenerateStudentVariant } from '../../../model/raft-logs/exercise.ts'
 import { compressTextForUrl } from '../../../model/recording/text-link.ts'
-import { formatUrlError } from '../../../model/recording/url-error-text.ts'
-import { decodeRecording } from '../../../model/recording/decode-recording.ts'
+import { formatUrlError } from '../../../model/recording/user-error-text.ts'
+import { decodeRecording } from '../../../model/recording/recording-link.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import { decodeStoryFromUrl } from '../../../story/guide.ts'
-import type { StoryUrlRef } from '../../../story/source.ts'
+import { type StoryUrlRef, MAX_STUDENT_NAME_LENGTH } from '../../../story/source.ts'
 import type { ExerciseGrade } from '../../../story/story.ts'
-import { MAX_STUDENT_NAME_LENGTH } from '../../../story/author-name.ts'
 
 /** How long to keep simulating after the last input, since a solution may take time to reach the goal. */
 const AFTER_LAST_INPUT = 10_000_000

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
 import { playStoryOrThrow } from '../../../../tests/support/play-story.ts'
-import { encodeRecording } from '../../../model/recording/encode-recording.ts'
+import { encodeRecording } from '../../../model/recording/recording-link.ts'
 import { main } from '../../../node/cli/main.ts'
 import { readGuide } from '../../../node/cli/read-guide.ts'
 

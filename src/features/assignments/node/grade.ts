@@ -1,6 +1,6 @@
 import { ok, type Result } from '../../../base/result.ts'
 import { gradeExerciseAttempt } from '../../../sim/story/grade-run.ts'
-import { formatPos } from '../../../model/position-text.ts'
+import { formatPos } from '../../../model/position.ts'
 import {
   gradeSubmissionLine,
   formatGradesCsv,
@@ -13,8 +13,7 @@ import {
 import { findStoryMarkdown, decodeStoryFromUrl } from '../../../story/guide.ts'
 import type { StoryUrlRef } from '../../../story/source.ts'
 import type { ExerciseGrade } from '../../../story/story.ts'
-import { getFlag, type ParsedArgs } from '../../../node/cli/args.ts'
-import { usageError, type CommandIo } from '../../../node/cli/io.ts'
+import { getFlag, type ParsedArgs, usageError, type CommandIo } from '../../../node/cli/args.ts'
 import { readGuide } from '../../../node/cli/read-guide.ts'
 import { readTextFile } from '../../../node/cli/recording-source.ts'
 

@@ -1,9 +1,9 @@
 import { Check, Download } from 'lucide-react'
 import { useMemo, useState, type KeyboardEvent } from 'react'
 
-import { formatSeconds } from '../../../base/format-seconds.ts'
+import { formatSeconds } from '../../../base/text.ts'
 import { useT } from '../../../web/ui/kit/use-t.ts'
-import { formatInputAsCommand } from '../../../model/input/input-text.ts'
+import { formatInputAsCommand } from '../../../model/input/input-line.ts'
 import { useSession } from '../../../web/session/session-context.tsx'
 import { formatGradesCsv, findDuplicateSubmissions, type GradedSubmission } from '../model/attempts.ts'
 import controls from '../../../web/ui/kit/controls.module.css'

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
 import { create } from 'zustand'
 
-import { formatSeconds } from '../../../base/format-seconds.ts'
+import { formatSeconds } from '../../../base/text.ts'
 import { proseToTextParts } from '../../../i18n/prose-parts.ts'
 import { useT } from '../../../web/ui/kit/use-t.ts'
 import { comparePos, posAtEndOfInstant, START_POS, type Pos } from '../../../model/position.ts'
@@ -11,7 +11,7 @@ import { useApp, useSession, useStorySelector } from '../../../web/session/sessi
 import { EMPTY_URL_HASH_PARAMS, formatUrlHash } from '../../../web/session/store/share-state.ts'
 import { writeBrowserStorage, readBrowserStorage } from '../../../web/session/store/browser-storage.ts'
 import type { AssignmentSolutionSummary } from '../model/solution-summary.ts'
-import { parseAuthorName, MAX_STUDENT_NAME_LENGTH } from '../../../story/author-name.ts'
+import { parseAuthorName, MAX_STUDENT_NAME_LENGTH } from '../../../story/source.ts'
 import type { StoryProse } from '../../../story/page.ts'
 import controls from '../../../web/ui/kit/controls.module.css'
 import { RichText } from '../../../web/ui/kit/RichText.tsx'

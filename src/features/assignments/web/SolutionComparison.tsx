@@ -1,4 +1,4 @@
-import { formatSeconds } from '../../../base/format-seconds.ts'
+import { formatSeconds } from '../../../base/text.ts'
 import { useT } from '../../../web/ui/kit/use-t.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import type { AssignmentSolutionSummary } from '../model/solution-summary.ts'

@@ -1,12 +1,12 @@
 import type { TraceEventOf } from '../../../model/events/trace.ts'
-import { formatInputAsCommand } from '../../../model/input/input-text.ts'
+import { formatInputAsCommand } from '../../../model/input/input-line.ts'
 import type { Pos, SimMicros } from '../../../model/position.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import { ExerciseGoalTracker } from '../../../sim/story/goals.ts'
-import type { StoryEvalContext } from '../../../story/eval-context.ts'
+import type { StoryEvalContext } from '../../../story/moment.ts'
 import type { StoryOutline } from '../../../sim/story/outline.ts'
 import { countTypedCommands, type AssignmentSolutionSummary } from '../model/solution-summary.ts'
-import { areWritesSucceeding, isWriteRequest } from '../../../story/writes.ts'
+import { areWritesSucceeding, isWriteRequest } from '../../../story/cluster-conditions.ts'
 import { ExerciseGoalReplayer, type GoalEvaluator } from '../../../sim/story/goal-tracker.ts'
 
 /**

@@ -1,5 +1,5 @@
 /** Picks the request that the control plane shows at the playhead, and words it. */
-import { formatSeconds } from '../../../base/format-seconds.ts'
+import { formatSeconds } from '../../../base/text.ts'
 import type { RevisionRow } from '../../../model/frames/revisions.ts'
 import type { Frame } from '../../../renderer/shared/frame.ts'
 import type { Transition } from '../../../renderer/inside/choreography.ts'

@@ -1,6 +1,5 @@
 /** Reads the values that kube-apiserver stores. The field numbers are those of `generated.proto` in k8s.io/api and apimachinery. */
-import { toBinaryString } from '../../../base/binary-string.ts'
-import { decodeUtf8 } from '../../../base/bytes.ts'
+import { toBinaryString, decodeUtf8 } from '../../../base/bytes.ts'
 import * as pb from '../../../etcd/pb/schema.ts'
 
 export type KubeValue = KubeObject | EncryptedKubeValue

@@ -1,9 +1,8 @@
 import { initialMemberUrls } from '../../../model/recording/default-members.ts'
 import { predictElections } from '../../../model/raft-logs/elections.ts'
 import type { HistoryTerm, LogHistory } from './history.ts'
-import { entryOfTerm, memberNamesOf } from '../../../model/raft-logs/members.ts'
-import type { LogTable } from '../../../model/raft-logs/table.ts'
-import { tableScript } from '../../../model/raft-logs/table-script.ts'
+import { entryOfTerm, memberNamesOf, type LogTable } from '../../../model/raft-logs/table.ts'
+import { tableScript } from '../../../model/raft-logs/exercise.ts'
 
 /**
  * Returns a lab script in which a running server starts an election. If it wins, it then appends an entry, which repairs the

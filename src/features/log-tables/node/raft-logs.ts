@@ -1,10 +1,13 @@
 import { decideLogTable, formatVerdict } from '../model/decide.ts'
 import { listSafeEntries, predictElections } from '../../../model/raft-logs/elections.ts'
 import { historyScript } from '../model/scripts.ts'
-import { formatLogTableError, majorityOf, parseLogTable } from '../../../model/raft-logs/table.ts'
-import { toPlainLogTable } from '../../../model/raft-logs/table-text.ts'
-import type { ParsedArgs } from '../../../node/cli/args.ts'
-import { usageError, type CommandIo } from '../../../node/cli/io.ts'
+import {
+  formatLogTableError,
+  majorityOf,
+  parseLogTable,
+  toPlainLogTable,
+} from '../../../model/raft-logs/table.ts'
+import { type ParsedArgs, usageError, type CommandIo } from '../../../node/cli/args.ts'
 import { readTextFile } from '../../../node/cli/recording-source.ts'
 
 /**

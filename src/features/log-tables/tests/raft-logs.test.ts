@@ -4,24 +4,23 @@ import { expect, test } from 'vitest'
 import { LANGS } from '../../../base/lang.ts'
 import { decideLogTable, formatVerdict } from '../model/decide.ts'
 import { listSafeEntries, predictElections } from '../../../model/raft-logs/elections.ts'
-import { memberNamesOf } from '../../../model/raft-logs/members.ts'
-import { FIGURE_7, FIGURE_8 } from '../model/presets.ts'
 import {
+  memberNamesOf,
   formatLogTable,
   formatLogTableError,
   parseLogTable,
   type LogTable,
 } from '../../../model/raft-logs/table.ts'
-import { defaultAppClusterConfig } from '../../../model/recording/config.ts'
-import { getDisabledSafetyRules } from '../../../model/recording/disabled-rules.ts'
+import { FIGURE_7, FIGURE_8 } from '../model/presets.ts'
+import { defaultAppClusterConfig, getDisabledSafetyRules } from '../../../model/recording/config.ts'
 import { configToSetLines } from '../../../../tests/support/fuzz/lab-steps.ts'
 import { applyClusterSetting, validateClusterConfig } from '../../../model/recording/settings.ts'
-import { parseLabScriptHeader } from '../../../story/script/script-header.ts'
+import { parseLabScriptHeader } from '../../../story/script/lab-script.ts'
 import { MINOR_VERSIONS } from '../../../model/releases/releases.ts'
 import { eventsOfKind, playLabScript } from '../../../../tests/support/play.ts'
 import { readLogsFromDisks } from './raft-logs.ts'
 import { fuzzSeeds } from '../../../../tests/support/seeds.ts'
-import { tableScript } from '../../../model/raft-logs/table-script.ts'
+import { tableScript } from '../../../model/raft-logs/exercise.ts'
 import { decideAndReplay, readFixture } from './replay-table.ts'
 
 function parse(text: string): LogTable {

@@ -3,15 +3,15 @@ import { useEffect, useId, useRef, useState } from 'react'
 import { Rng } from '../../../base/rng.ts'
 import { listSafeEntries, predictElections, predictRepair } from '../../../model/raft-logs/elections.ts'
 import { FIGURE_7, FIGURE_8 } from '../model/presets.ts'
-import { randomLogTable } from '../../../model/raft-logs/random-table.ts'
+import { randomLogTable } from '../../../model/raft-logs/exercise.ts'
 import {
   commonPrefixLength,
   formatLogTable,
   parseLogTable,
   type LogRow,
   type LogTable,
+  toPlainLogTable,
 } from '../../../model/raft-logs/table.ts'
-import { toPlainLogTable } from '../../../model/raft-logs/table-text.ts'
 import { compressTextForUrl } from '../../../model/recording/text-link.ts'
 import { useTexts, useT } from '../../../web/ui/kit/use-t.ts'
 import type { Route } from '../../../web/session/route.ts'

@@ -10,7 +10,7 @@ import { exerciseStory } from './log-stories.ts'
 import styles from './LogTablePage.module.css'
 import { useTexts } from '../../../web/ui/kit/use-t.ts'
 import { logTableTexts } from '../i18n/log-table-texts.ts'
-import { MAX_STUDENT_NAME_LENGTH } from '../../../story/author-name.ts'
+import { MAX_STUDENT_NAME_LENGTH } from '../../../story/source.ts'
 
 /** The page that a class's link opens. It asks for the student's name, and opens the assignment for that name. */
 export function StudentStart({ classSeed, author }: { readonly classSeed: number; readonly author: string }) {

@@ -5,10 +5,15 @@ import { setFlagsFromString } from 'node:v8'
 import { ok, type Result } from '../../../base/result.ts'
 import { formatInputAsLabLine } from '../../../model/input/input-line.ts'
 import { isRemoteTraffic } from '../../../model/input/remote-traffic.ts'
-import { formatSimTime } from '../../../model/position-text.ts'
+import { formatSimTime } from '../../../model/position.ts'
 import { parseLabLine } from '../../../story/script/lab-script.ts'
-import { parseIntegerFlag, type ParsedArgs } from '../../../node/cli/args.ts'
-import { usageError, withoutControlCharacters, type CommandIo } from '../../../node/cli/io.ts'
+import {
+  parseIntegerFlag,
+  type ParsedArgs,
+  usageError,
+  withoutControlCharacters,
+  type CommandIo,
+} from '../../../node/cli/args.ts'
 import { parseCliRunPlan } from '../../../node/cli/run.ts'
 import type { LiveCluster, RunningLine } from './live-cluster.ts'
 import { MAX_PORT } from './loopback.ts'

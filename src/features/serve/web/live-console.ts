@@ -1,4 +1,4 @@
-import { toPrintableText } from '../../../base/printable-text.ts'
+import { toPrintableText } from '../../../base/text.ts'
 import type { Pos } from '../../../model/position.ts'
 import type { ConsoleLine, ConsoleView } from '../../../model/panels/console.ts'
 import type { LineOutput } from '../model/socket-messages.ts'

@@ -1,6 +1,6 @@
 import { parseHashParams } from '../../../base/hash-params.ts'
 import { err, ok } from '../../../base/result.ts'
-import { CTRL_C, CTRL_D, CTRL_Z } from '../../../model/input/terminal-keys.ts'
+import { CTRL_C, CTRL_D, CTRL_Z } from '../../../model/input/client-name.ts'
 import type { WorkerRequest, WorkerResult } from '../../../model/protocol/messages.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import { formatUserError } from '../../../model/recording/user-error-text.ts'

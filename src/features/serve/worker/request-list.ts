@@ -1,5 +1,5 @@
 import { defined } from '../../../base/assert.ts'
-import { toPrintableText } from '../../../base/printable-text.ts'
+import { toPrintableText } from '../../../base/text.ts'
 import { err, ok } from '../../../base/result.ts'
 import type { TraceEvent } from '../../../model/events/trace.ts'
 import { isRemoteClientName } from '../../../model/input/client-name.ts'

@@ -1,4 +1,4 @@
-import { humanBytes } from '../../../base/human-bytes.ts'
+import { humanBytes } from '../../../base/text.ts'
 import { b, codeTextPart, memberTextPart, p, type EventCaptionTable } from '../../text-part.ts'
 import { pluralize } from '../phrases.ts'
 

@@ -1,4 +1,4 @@
-import { humanBytes } from '../../../base/human-bytes.ts'
+import { humanBytes } from '../../../base/text.ts'
 import { parseSegmentPath, pathBaseName } from '../../captions/caption-data.ts'
 import type { StorageTexts } from '../../explain/explanation-template.ts'
 import {

@@ -1,4 +1,4 @@
-import { isLogBehind } from '../../../model/events/is-log-behind.ts'
+import { isLogBehind } from '../../../model/events/elections.ts'
 import { memberTextPart, p } from '../../text-part.ts'
 import { pluralize, logPointParts, termPart } from '../phrases.ts'
 import type { WhyCardTemplatesByKind } from '../../explain/explanation-template.ts'

@@ -1,4 +1,4 @@
-import { findIsolatedMember } from '../../../model/input/isolated-member.ts'
+import { findIsolatedMember } from '../../../model/input/input.ts'
 import { b, asCaptionData, memberTextPart, p, formatPermille } from '../../text-part.ts'
 import { formatLocalizedDuration, memberListParts } from '../phrases.ts'
 import type { UserActionTextsByKind } from '../../inputs/input-texts.ts'

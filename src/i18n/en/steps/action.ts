@@ -1,4 +1,4 @@
-import type { ActionCaptionFacts, RepairKind } from '../../../model/steps/action-captions.ts'
+import type { ActionCaptionFacts, RepairKind } from '../../../model/steps/captions.ts'
 import { b, p, type StepCaptionTable } from '../../text-part.ts'
 import { formatList } from '../phrases.ts'
 

@@ -1,4 +1,4 @@
-import type { ClusterCaptionFacts } from '../../../model/steps/cluster-captions.ts'
+import type { ClusterCaptionFacts } from '../../../model/steps/captions.ts'
 import { b, memberTextPart as name, p, type StepCaptionTable } from '../../text-part.ts'
 import { formatList } from '../phrases.ts'
 

@@ -1,5 +1,5 @@
-import { humanBytes } from '../../../base/human-bytes.ts'
-import type { StorageCaptionFacts } from '../../../model/steps/storage-captions.ts'
+import { humanBytes } from '../../../base/text.ts'
+import type { StorageCaptionFacts } from '../../../model/steps/captions.ts'
 import { b, codeTextPart as code, memberTextPart, p, type StepCaptionTable } from '../../text-part.ts'
 
 export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {

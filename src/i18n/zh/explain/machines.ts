@@ -1,4 +1,4 @@
-import { classifyFatalError } from '../../../model/events/fatal-error.ts'
+import { classifyFatalError } from '../../../model/events/processes.ts'
 import {
   b,
   codeTextPart,

@@ -3,7 +3,7 @@ import type {
   ConditionOperandAst,
   ConditionPatternMatch,
   ConditionSubjectAst,
-} from '../../../story/condition-syntax.ts'
+} from '../../../story/subject.ts'
 import { fillConditionPattern } from '../../../story/pattern.ts'
 import { METRIC_NAMES } from './metric-names.ts'
 

@@ -1,4 +1,4 @@
-import { DB_PAGE_LIMITS, type DbPagesView } from '../../../model/frames/db-pages.ts'
+import { DB_PAGE_LIMITS, type DbPagesView } from '../../../model/frames/storage.ts'
 import type { Box } from '../../shared/geometry.ts'
 import type { Bands } from './bands.ts'
 import { poseOf, type Piece } from './pieces.ts'

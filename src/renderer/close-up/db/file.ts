@@ -1,6 +1,6 @@
 import { easeCubicInOut } from 'd3'
 
-import type { DbPageUse } from '../../../model/frames/db-pages.ts'
+import type { DbPageUse } from '../../../model/frames/storage.ts'
 import { progressIn, type Interval } from '../../shared/animation.ts'
 import { boxPath, clamp, inflateBox, lerp, ORIGIN, type Box } from '../../shared/geometry.ts'
 import { factLabel, formatSize } from '../../inside/parts.ts'

@@ -1,7 +1,6 @@
 import { easeCubicInOut } from 'd3'
 
-import type { RowRevision } from '../../../model/frames/db-pages.ts'
-import type { StorageView } from '../../../model/frames/storage.ts'
+import type { RowRevision, StorageView } from '../../../model/frames/storage.ts'
 import {
   boxCenter,
   boxPath,

@@ -1,5 +1,4 @@
-import type { DbPageUse } from '../../../model/frames/db-pages.ts'
-import type { DbView, StorageView } from '../../../model/frames/storage.ts'
+import type { DbPageUse, DbView, StorageView } from '../../../model/frames/storage.ts'
 import { progressIn, type Interval } from '../../shared/animation.ts'
 import type { Frame } from '../../shared/frame.ts'
 import { boxCenter, type Box } from '../../shared/geometry.ts'

@@ -1,9 +1,4 @@
-import type {
-  DbPageUse,
-  DbPageView,
-  DbSliceView,
-  RowRevision,
-} from '../../../model/frames/db-pages.ts'
+import type { DbPageUse, DbPageView, DbSliceView, RowRevision } from '../../../model/frames/storage.ts'
 import type { Box } from '../../shared/geometry.ts'
 import type { Pose } from '../../inside/choreography.ts'
 

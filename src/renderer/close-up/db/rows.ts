@@ -18,7 +18,7 @@ import { BASELINE_EMS, estimateTextWidth } from '../../shared/text-width.ts'
 import { opacityOf, PAGE_COLORS, type DbPicture, type LivePiece } from './picture.ts'
 import { formatRevision } from './pieces.ts'
 import { labelObjectKey } from '../../../model/stored-objects.ts'
-import { shorten } from '../../../base/printable-text.ts'
+import { shorten } from '../../../base/text.ts'
 import { hatchMark } from '../../shared/log-cell.ts'
 
 const TOKEN_TRAVEL: Interval = { from: 0, to: 0.8 }

@@ -6,7 +6,7 @@ import {
   type DbPageView,
   type DbSliceView,
   type RowRevision,
-} from '../../../model/frames/db-pages.ts'
+} from '../../../model/frames/storage.ts'
 import { boxCenter, clamp, type Box } from '../../shared/geometry.ts'
 import { estimateTextWidth } from '../../shared/text-width.ts'
 import type { Bands } from './bands.ts'

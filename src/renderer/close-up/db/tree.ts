@@ -1,8 +1,15 @@
 import { sum } from 'd3'
 
-import type { DbPageView } from '../../../model/frames/db-pages.ts'
-import type { StorageView } from '../../../model/frames/storage.ts'
-import { boxAround, boxCenter, boxPath, formatCoord, ORIGIN, type Box, type Point } from '../../shared/geometry.ts'
+import type { DbPageView, StorageView } from '../../../model/frames/storage.ts'
+import {
+  boxAround,
+  boxCenter,
+  boxPath,
+  formatCoord,
+  ORIGIN,
+  type Box,
+  type Point,
+} from '../../shared/geometry.ts'
 import { findPhase } from '../../inside/choreography.ts'
 import { fittingLabel } from '../../inside/parts.ts'
 import { shapeMark, textBox, transformMarks, type Mark } from '../../shared/mark.ts'

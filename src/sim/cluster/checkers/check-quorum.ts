@@ -1,4 +1,4 @@
-import { formatSeconds } from '../../../base/format-seconds.ts'
+import { formatSeconds } from '../../../base/text.ts'
 import { quorumSize } from '../../../base/quorum.ts'
 import { defined } from '../../../base/assert.ts'
 import type { Name } from '../../../model/name.ts'

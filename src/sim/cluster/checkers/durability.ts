@@ -7,8 +7,8 @@ import {
   type InvariantChecker,
   type InvariantDefinition,
   type InvariantViolation,
+  hasStoredEntry,
 } from './checker.ts'
-import { hasStoredEntry } from './stored-log.ts'
 
 const NAME = 'durability-of-acknowledged-writes'
 const EVENT_KINDS = ['applied', 'client-done', 'crashed', 'truncated'] as const

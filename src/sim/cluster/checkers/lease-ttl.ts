@@ -10,8 +10,8 @@ import {
   type InvariantChecker,
   type InvariantDefinition,
   type InvariantViolation,
+  findStreamResponse,
 } from './checker.ts'
-import { findStreamResponse } from './stream-response.ts'
 
 const NAME = 'lease-ttl'
 const EVENT_KINDS = [

@@ -6,8 +6,9 @@ import {
   type InvariantChecker,
   type InvariantDefinition,
   type InvariantViolation,
+  storedEntries,
+  lastStoredIndex,
 } from './checker.ts'
-import { storedEntries, lastStoredIndex } from './stored-log.ts'
 
 const NAME = 'log-matching'
 const EVENT_KINDS = ['truncated', 'synced', 'started'] as const

@@ -10,8 +10,10 @@ import {
   type InvariantChecker,
   type InvariantDefinition,
   type InvariantViolation,
+  type RevisionChanges,
+  appliedKeyChanges,
+  revisionRowKey,
 } from './checker.ts'
-import { type RevisionChanges, appliedKeyChanges, revisionRowKey } from './key-changes.ts'
 
 const NAME = 'members-agree'
 const EVENT_KINDS = ['started', 'snapshot-restored', 'applied'] as const

@@ -1,5 +1,5 @@
 import { quorumSize } from '../../../base/quorum.ts'
-import { isUserAction } from '../../../model/events/user-action.ts'
+import { isUserAction } from '../../../model/events/event-display.ts'
 import type { Name } from '../../../model/name.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import type { SimMember } from '../member.ts'
@@ -9,8 +9,10 @@ import {
   type InvariantChecker,
   type InvariantDefinition,
   type InvariantViolation,
+  hasStoredEntry,
+  lastStoredIndex,
+  storedEntryTerm,
 } from './checker.ts'
-import { hasStoredEntry, lastStoredIndex, storedEntryTerm } from './stored-log.ts'
 
 const NAME = 'prompt-commit'
 const EVENT_KINDS = ['input', 'role', 'received'] as const

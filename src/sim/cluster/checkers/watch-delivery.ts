@@ -1,18 +1,16 @@
 import type { WatchResponse } from '../../../etcd/pb/rpcpb.ts'
-import { encodeUtf8 } from '../../../base/bytes.ts'
-import type { WatchRequest } from '../../../model/input/client-request.ts'
-import { rangeEndForKeyOption } from '../../../model/input/key-span.ts'
-import { keyText, toKeyRange } from '../../../etcd/mvcc/key-range.ts'
-import type { MvccRevisionRow } from '../../../etcd/mvcc/row.ts'
-import type { KeyRange } from '../../../etcd/mvcc/tree-index.ts'
+import { encodeUtf8, toBinaryString } from '../../../base/bytes.ts'
+import { type WatchRequest, rangeEndForKeyOption } from '../../../model/input/client-request.ts'
+import { toKeyRange, type KeyRange } from '../../../etcd/mvcc/tree-index.ts'
+import type { MvccRevisionRow } from '../../../etcd/mvcc/revision.ts'
 import {
   createViolation,
   type InvariantChecker,
   type InvariantDefinition,
   type InvariantViolation,
+  findStreamResponse,
+  appliedKeyChanges,
 } from './checker.ts'
-import { findStreamResponse } from './stream-response.ts'
-import { appliedKeyChanges } from './key-changes.ts'
 
 const NAME = 'watch-delivery'
 const EVENT_KINDS = ['applied', 'client-sent', 'client-done', 'client-retry', 'stream-response'] as const
@@ -104,8 +102,8 @@ function initialWatchState({ key, span, revision, filters }: WatchRequest): Watc
 
 function toChangedKey(row: MvccRevisionRow): ChangedKey {
   return row.kind === 'put'
-    ? { key: keyText(row.kv.key), type: 'PUT' }
-    : { key: keyText(row.key), type: 'DELETE' }
+    ? { key: toBinaryString(row.kv.key), type: 'PUT' }
+    : { key: toBinaryString(row.key), type: 'DELETE' }
 }
 
 /** Describes the violation in a watch response, as a phrase that follows the client's name, or returns null. */
@@ -115,7 +113,7 @@ function findViolation({ events }: WatchResponse, watch: WatchState, changes: Ch
   const keys = new Set(watch.fragmentKeys)
   for (const { kv } of events) {
     const at = kv.modRevision
-    const key = keyText(kv.key)
+    const key = toBinaryString(kv.key)
     const sameRevision = at === next - 1 && keys.size > 0 && !keys.has(key)
     if (at < next && !sameRevision)
       return `received revision ${at}, although it had already reached ${next - 1}`
@@ -142,7 +140,8 @@ function advanceWatch({ events, created, header, fragment }: WatchResponse, watc
   if (last !== undefined) {
     const earlier = last + 1 === watch.next ? watch.fragmentKeys : []
     const ofLast = fragment === true ? events.filter(({ kv }) => kv.modRevision === last) : null
-    const fragmentKeys = ofLast === null ? [] : [...earlier, ...ofLast.map(({ kv }) => keyText(kv.key))]
+    const fragmentKeys =
+      ofLast === null ? [] : [...earlier, ...ofLast.map(({ kv }) => toBinaryString(kv.key))]
     return { ...watch, next: last + 1, resumes: last + 1, fragmentKeys }
   }
   const next = created && watch.next === 0 ? header.revision + 1 : watch.next

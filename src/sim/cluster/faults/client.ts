@@ -16,7 +16,7 @@ import type { SimClusterState } from '../cluster.ts'
 import { readClientFile, findMemberUsingPath, writeDirFiles } from '../data-files.ts'
 import { isMachineReusable } from '../members.ts'
 import { findClientRequest } from '../requests.ts'
-import { setClientStalled } from '../stalled-clients.ts'
+import { setClientStalled } from '../reconnect.ts'
 import { startWorkload } from '../workload-schedule.ts'
 import {
   validateMemberExists,

@@ -4,7 +4,7 @@ import { Rng } from '../../../base/rng.ts'
 import type { Input } from '../../../model/input/input.ts'
 import { INVARIANT_CHECKERS } from '../checkers/index.ts'
 import { noFatalExitChecker } from '../checkers/no-fatal-exit.ts'
-import { inputErrorMessage } from '../../script/input-error-message.ts'
+import { inputErrorMessage } from '../../script/lab-runner.ts'
 import type { Simulation } from '../simulation.ts'
 import {
   createTestCluster,

@@ -3,7 +3,6 @@ import { readPersistedRaftState } from '../../../etcd/server/start/recover.ts'
 import { resolveServerConfig } from '../../../model/recording/server-settings.ts'
 import type { SimClusterState } from '../cluster.ts'
 import { listFilesUnder, clientDataDirs, writeDirFiles } from '../data-files.ts'
-import { resolveDiskFilePath } from '../resolve-disk-file.ts'
 import type { SimMember } from '../member.ts'
 import { armTornWrite } from '../torn-write.ts'
 import {
@@ -13,6 +12,9 @@ import {
   validateMemberDown,
   type SimInputHandlers,
 } from './fault.ts'
+import { DB_PATH } from '../../../etcd/server/storage/backend.ts'
+import { isSnapFile } from '../../../etcd/server/storage/snap-dir.ts'
+import { listWalSegments } from '../../../etcd/wal/segments.ts'
 
 /** Handlers for inputs that inject disk faults. */
 export const diskFaultHandlers = {
@@ -162,4 +164,21 @@ function installClientDataDir(cluster: SimClusterState, member: SimMember, dir: 
   const made = [...listFilesUnder(cluster, client, dir)].map(([path, bytes]) => ({ path, bytes }))
   member.disk = new Disk()
   writeDirFiles(cluster, client, member.dataDir, made)
+}
+
+/**
+ * Resolves a fault's file argument to a path: `wal` and `snap` mean the newest such file, `db` the backend, and
+ * anything else is a path. Returns null if it does not exist.
+ */
+function resolveDiskFilePath(disk: Disk, file: string): string | null {
+  switch (file) {
+    case 'wal':
+      return listWalSegments(disk).at(-1)?.path ?? null
+    case 'snap':
+      return disk.paths().findLast(isSnapFile) ?? null
+    case 'db':
+      return disk.has(DB_PATH) ? DB_PATH : null
+    default:
+      return disk.has(file) ? file : null
+  }
 }

@@ -1,6 +1,6 @@
 import type { Name } from '../../../model/name.ts'
 import type { SimInputKind, SimInputOfKind } from '../../../model/input/input.ts'
-import { isMachineName } from '../../../model/input/machine-name.ts'
+import { isMachineName } from '../../../model/input/input-parse.ts'
 import type { InputRejection } from '../../../model/recording/user-error.ts'
 import type { SimClusterState } from '../cluster.ts'
 import { isMachineReusable } from '../members.ts'

@@ -14,7 +14,7 @@ import {
   runSimUntil,
   runUntilLeader,
 } from '../../../../tests/support/runs.ts'
-import { inputErrorMessage } from '../../script/input-error-message.ts'
+import { inputErrorMessage } from '../../script/lab-runner.ts'
 
 function clusterWithLeader(members = 3): Simulation {
   const sim = createTestCluster(members)

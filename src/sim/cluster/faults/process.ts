@@ -2,9 +2,10 @@ import { hasWal } from '../../../etcd/server/start/recover.ts'
 import { crashProcess } from '../process-exit.ts'
 import { pauseProcess, resumeProcess, startProcess } from '../process-lifecycle.ts'
 import { beginGracefulStop } from '../graceful-stop.ts'
-import { setClockSpeed } from '../set-clock.ts'
 import { validateMemberExists, validateMemberNotRunning, type SimInputHandlers } from './fault.ts'
 import { launchMemberHandler } from './launch.ts'
+import type { SimClusterState } from '../cluster.ts'
+import type { SimMember } from '../member.ts'
 
 /** Handlers for inputs that act on a member's process: start, stop, pause, crash and clock speed. */
 export const processFaultHandlers = {
@@ -117,3 +118,17 @@ export const processFaultHandlers = {
     },
   },
 } satisfies Partial<SimInputHandlers>
+
+/** Sets the speed of a member's clock, in percent, and reschedules its pending server timers to match. */
+function setClockSpeed(cluster: SimClusterState, member: SimMember, percent: number): void {
+  const before = member.clock
+  member.clock = before.withSpeed(percent, cluster.at)
+  member.tickMicros = Math.round((cluster.config.heartbeatMs * 100_000) / percent)
+  const waiting = cluster.queue
+    .sorted()
+    .filter((task) => task.kind === 'server-timer' && task.member === member.name)
+  cluster.queue.retain((task) => !waiting.includes(task))
+  for (const task of waiting) {
+    cluster.reschedule(task, Math.max(cluster.at, member.clock.toSimTime(before.toLocalTime(task.at))))
+  }
+}

@@ -9,7 +9,7 @@ import {
   type SnapshotFrom,
 } from 'xstate'
 
-import type { SideBySideRun } from '../../../story/side-by-side.ts'
+import type { SideBySideRun } from '../../../story/story.ts'
 import type { StoryUrlRef } from '../../../story/source.ts'
 import {
   applyQuizAnswer,

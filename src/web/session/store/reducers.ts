@@ -5,7 +5,7 @@ import type { SimFrameBatch, RunResetMessage } from '../../../model/protocol/mes
 import { trimEventLog } from '../../../model/frames/event-log.ts'
 import type { EntryView, Flight, World } from '../../../model/frames/world.ts'
 import { LogEntryStore } from './entry-store.ts'
-import { findRecordingDivergence } from '../../../model/recording/recording-divergence.ts'
+import { findRecordingDivergence } from '../../../model/recording/recording.ts'
 import { patchWorld } from './patch-world.ts'
 import type { AppState, DisplayedMoment, RunState, AppSelection, PlaybackFrame } from './app-state.ts'
 import { frameIndexAt } from '../../../playback/loaded-frames.ts'

@@ -2,8 +2,7 @@ import { defaultAppClusterConfig } from '../../../model/recording/config.ts'
 import { DEFAULT_RECORDING } from '../../../model/recording/default-recordings.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { UrlHashParams } from './share-state.ts'
-import { changedSettings } from '../../../model/recording/changed-settings.ts'
-import { applyClusterSetting } from '../../../model/recording/settings.ts'
+import { changedSettings, applyClusterSetting } from '../../../model/recording/settings.ts'
 
 /** Returns the shortest URL keys for a run. Without inputs it needs no recording: its seed and settings are enough. */
 export function runToUrlFields(recording: Recording): Partial<UrlHashParams> {

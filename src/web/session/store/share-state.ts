@@ -1,18 +1,16 @@
 import { formatHashParams } from '../../../base/hash-params.ts'
 import type { Lang } from '../../../base/lang.ts'
-import { toBase64url } from '../../../base/base64url.ts'
-import { fromBinaryString } from '../../../base/binary-string.ts'
-import { encodeRecording } from '../../../model/recording/encode-recording.ts'
+import { toBase64url, fromBinaryString } from '../../../base/bytes.ts'
+import { encodeRecording } from '../../../model/recording/recording-link.ts'
 import type { DemoId } from '../../../model/steps/demos.ts'
 import type { StoryUrlRef } from '../../../story/source.ts'
-import type { Pos } from '../../../model/position.ts'
+import { type Pos, formatPos } from '../../../model/position.ts'
 import {
   formatLinkFingerprint,
   ETCDSCOPE_VERSION,
   type ShareLinkFingerprint,
 } from '../../../model/recording/link-fingerprint.ts'
-import { getDisabledSafetyRules } from '../../../model/recording/disabled-rules.ts'
-import { formatPos } from '../../../model/position-text.ts'
+import { getDisabledSafetyRules } from '../../../model/recording/config.ts'
 import type { EtcdRelease } from '../../../model/releases/releases.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { PlaybackSpeed } from '../../../playback/playhead.ts'

@@ -1,4 +1,4 @@
-import type { PlaygroundView } from '../../../embed/playground.ts'
+import type { PlaygroundView } from '../../../embed/frame-url.ts'
 import type { Name } from '../../../model/name.ts'
 import { useT } from '../kit/use-t.ts'
 import { useApp } from '../../session/session-context.tsx'

@@ -1,4 +1,4 @@
-import { samplePair } from '../../../model/input/sample-pairs.ts'
+import { samplePair, USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import { useT } from '../kit/use-t.ts'
 import { selectStorage } from '../../session/inside-member.ts'
 import type { ArmedStageTool } from '../../session/machines/mode-events.ts'
@@ -9,7 +9,6 @@ import { playAction } from '../stage/use-tool.ts'
 import { selectArmedTool } from '../../session/machines/modes.ts'
 import type { Name } from '../../../model/name.ts'
 import type { AppState } from '../../session/store/app-state.ts'
-import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 
 /** An action that the bar shows as a button or as a menu item. */
 export interface BarAction {

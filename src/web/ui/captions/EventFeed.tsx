@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'react'
 
 import { useT } from '../kit/use-t.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
-import { formatSimTime } from '../../../model/position-text.ts'
+import { formatSimTime } from '../../../model/position.ts'
 import controls from '../kit/controls.module.css'
 import { RichText } from '../kit/RichText.tsx'
 import { useThrottledSelector } from '../kit/use-throttled-selector.ts'

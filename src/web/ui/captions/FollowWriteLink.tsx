@@ -1,5 +1,5 @@
 import type { TraceEvent } from '../../../model/events/trace.ts'
-import { termAtIndex } from '../../../model/frames/term-at-index.ts'
+import { termAtIndex } from '../../../model/frames/world.ts'
 import { WORKLOAD_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import type { AppState } from '../../session/store/app-state.ts'

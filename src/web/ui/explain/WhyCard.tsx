@@ -6,7 +6,7 @@ import { useT } from '../kit/use-t.ts'
 import { selectPlaybackMode } from '../../session/machines/modes.ts'
 import { useApp, useUiModeSelector, useSession } from '../../session/session-context.tsx'
 import { formatRuleCitation, formatWhyCard } from '../../../i18n/explain/format-why-card.ts'
-import type { WhyCardQuery } from '../../../model/panels/why.ts'
+import type { WhyCardQuery } from '../../../model/panels/panel.ts'
 import {
   findBugsBreakingRule,
   findDisabledPrerequisiteRules,
@@ -14,7 +14,7 @@ import {
   type WhyCardData,
 } from '../../../model/claims/why-card.ts'
 import type { Claim, ClaimOfKind, VoterTally } from '../../../model/claims/claim.ts'
-import { MEMBER_CHANGE_ERROR_MESSAGES } from '../../../model/events/member-change-error.ts'
+import { MEMBER_CHANGE_ERROR_MESSAGES } from '../../../model/events/membership.ts'
 import type { Pos } from '../../../model/position.ts'
 import controls from '../kit/controls.module.css'
 import { GlossaryText } from '../kit/GlossaryText.tsx'

@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent, useState } from 'react'
 
 import type { DataDirProblem } from '../../../model/recording/data-dirs.ts'
-import { OPENED_FILES_SEED, type OpenFilesResponse } from '../../../model/protocol/open-files.ts'
+import { OPENED_FILES_SEED, type OpenFilesResponse } from '../../../model/protocol/queries.ts'
 import { RECORDING_VERSION } from '../../../model/recording/recording.ts'
 import { openFilesTexts } from '../../../i18n/open-files-texts.ts'
 import { useT } from '../kit/use-t.ts'

@@ -1,6 +1,6 @@
 import { err, ok, type Result } from '../../../base/result.ts'
 import type { DataDirProblem } from '../../../model/recording/data-dirs.ts'
-import type { UserFile } from '../../../model/protocol/open-files.ts'
+import type { UserFile } from '../../../model/protocol/queries.ts'
 import type { DroppedItem } from '../kit/dropped-items.ts'
 
 const MAX_FILES = 10_000

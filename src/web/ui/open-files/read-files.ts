@@ -1,5 +1,5 @@
 import { err } from '../../../base/result.ts'
-import type { OpenFilesResponse } from '../../../model/protocol/open-files.ts'
+import type { OpenFilesResponse } from '../../../model/protocol/queries.ts'
 import type { Session } from '../../session/session.ts'
 import { WorkerClient } from '../../session/worker-client.ts'
 import type { DroppedItem } from '../kit/dropped-items.ts'

@@ -1,6 +1,6 @@
 import { rollup } from 'd3'
 
-import { formatSeconds } from '../../../base/format-seconds.ts'
+import { formatSeconds } from '../../../base/text.ts'
 import type { Lang } from '../../../base/lang.ts'
 import { createCatalogTranslator } from '../../../i18n/translator.ts'
 import type { StillFrame } from '../../../story/queries.ts'

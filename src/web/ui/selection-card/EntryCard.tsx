@@ -1,6 +1,6 @@
 import type { EntrySummary } from '../../../model/events/entry-summary.ts'
 import { getEntryReplicationStatus } from '../../../model/frames/entry-status.ts'
-import { termAtIndex } from '../../../model/frames/term-at-index.ts'
+import { termAtIndex } from '../../../model/frames/world.ts'
 import { tallyVotersWithEntry, countPips } from '../../../model/frames/voter-tallies.ts'
 import { formatEntryLabel } from '../../../i18n/format.ts'
 import { asCaptionData } from '../../../i18n/text-part.ts'

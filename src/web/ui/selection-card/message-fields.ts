@@ -1,4 +1,4 @@
-import { formatSeconds } from '../../../base/format-seconds.ts'
+import { formatSeconds } from '../../../base/text.ts'
 import type { EntrySummary } from '../../../model/events/entry-summary.ts'
 import type { MessageDetails } from '../../../model/panels/message.ts'
 import type { SelectionCardTexts } from './selection-card-texts.ts'

@@ -1,5 +1,5 @@
 import { formatSnippet } from '../../../embed/snippet.ts'
-import { getDisabledSafetyRules } from '../../../model/recording/disabled-rules.ts'
+import { getDisabledSafetyRules } from '../../../model/recording/config.ts'
 import { useT } from '../kit/use-t.ts'
 import { selectHasCluster } from '../../session/pages.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'

@@ -1,7 +1,6 @@
 import { memo } from 'react'
 
-import { termAtIndex } from '../../../model/frames/term-at-index.ts'
-import type { MemberView, World } from '../../../model/frames/world.ts'
+import { termAtIndex, type MemberView, type World } from '../../../model/frames/world.ts'
 import { formatEntryLabel } from '../../../i18n/format.ts'
 import { logsViewTexts } from '../../../i18n/logs-view-texts.ts'
 import { useT, useTexts } from '../kit/use-t.ts'

@@ -15,7 +15,7 @@ import {
 import { getStoryMode } from '../../session/machines/story-state.ts'
 import { hasLayer } from '../../../model/frames/layers.ts'
 import type { World } from '../../../model/frames/world.ts'
-import { getDisabledSafetyRules } from '../../../model/recording/disabled-rules.ts'
+import { getDisabledSafetyRules } from '../../../model/recording/config.ts'
 import { clamp } from '../../../renderer/shared/geometry.ts'
 import type { StageSize } from '../../../renderer/ring/layout/layout-constraints.ts'
 import type { AppSelection } from '../../session/store/app-state.ts'

@@ -1,7 +1,6 @@
 import { useMemo } from 'react'
 
-import { fromBinaryString, toBinaryString } from '../../../base/binary-string.ts'
-import { decodeUtf8, encodeUtf8 } from '../../../base/bytes.ts'
+import { fromBinaryString, toBinaryString, decodeUtf8, encodeUtf8 } from '../../../base/bytes.ts'
 import { isKeyComplete } from '../../../model/frames/storage.ts'
 import { distance, nearestPointInBox, type Point } from '../../../renderer/shared/geometry.ts'
 import type { InsideOptions } from '../../../renderer/shared/input.ts'

@@ -5,7 +5,7 @@ import { isAwaitingQuizAnswer, type StoryMachineState } from '../../session/mach
 import { computeNextStoryPosition } from '../../session/machines/story-state.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import type { Guide } from '../../../story/guide.ts'
-import { VERIFIED_RELEASES_BY_STORY } from '../../../story/verified-releases.ts'
+import { VERIFIED_RELEASES_BY_STORY } from '../../../story/story.ts'
 import { storyRefToPageName, pageNameToStoryRef } from '../../../story/source.ts'
 import controls from '../kit/controls.module.css'
 import { CaptionFigure } from './CaptionFigure.tsx'

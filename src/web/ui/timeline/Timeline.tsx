@@ -4,7 +4,7 @@ import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 're
 import { formatDisabledRules } from '../../../i18n/captions/disabled-rules.ts'
 import { useT } from '../kit/use-t.ts'
 import type { PlaybackStepUnit } from '../../../model/events/event-display.ts'
-import { getDisabledSafetyRules } from '../../../model/recording/disabled-rules.ts'
+import { getDisabledSafetyRules } from '../../../model/recording/config.ts'
 import { useApp, useSession, useStorySelector } from '../../session/session-context.tsx'
 import { isAwaitingQuizAnswer } from '../../session/machines/story-machine.ts'
 import { timelineOverviewLengthMs } from '../../../renderer/sequence/axis.ts'

@@ -1,9 +1,7 @@
 import { Star } from 'lucide-react'
 
-import { toBinaryString } from '../../../base/binary-string.ts'
-import { encodeUtf8 } from '../../../base/bytes.ts'
-import { termAtIndex } from '../../../model/frames/term-at-index.ts'
-import type { World } from '../../../model/frames/world.ts'
+import { toBinaryString, encodeUtf8 } from '../../../base/bytes.ts'
+import { termAtIndex, type World } from '../../../model/frames/world.ts'
 import { useT } from '../kit/use-t.ts'
 import { truncateText } from '../../../renderer/shared/text-width.ts'
 import { selectInsideMember } from '../../session/inside-member.ts'

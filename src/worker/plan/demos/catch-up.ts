@@ -2,8 +2,7 @@ import { quorumSize } from '../../../base/quorum.ts'
 import { err, ok } from '../../../base/result.ts'
 import type { Name } from '../../../model/name.ts'
 import { commitWrite, findTeam, STEP_GAP_MICROS } from '../raft-moves.ts'
-import { NOT_FOUND, type PlanResult, type Rehearsal } from '../rehearsal.ts'
-import { listEvents } from '../trace-search.ts'
+import { NOT_FOUND, type PlanResult, type Rehearsal, listEvents } from '../rehearsal.ts'
 import { sampleWrite, writeUntil } from '../writes.ts'
 
 const FEW_WRITES = 2

@@ -2,8 +2,7 @@ import { ok } from '../../../base/result.ts'
 import type { Name } from '../../../model/name.ts'
 import { VOTE_MESSAGES, type StepView } from '../../../model/steps/step.ts'
 import { awaitElection, crashLeader, findTeam, playHeartbeat, type Team } from '../raft-moves.ts'
-import { NOT_FOUND, type PlanResult, type Rehearsal } from '../rehearsal.ts'
-import { awaitEvent, listEvents } from '../trace-search.ts'
+import { NOT_FOUND, type PlanResult, type Rehearsal, awaitEvent, listEvents } from '../rehearsal.ts'
 
 const VOTE_VIEW: StepView = { stage: 'cluster', messages: ['MsgHeartbeat', ...VOTE_MESSAGES] }
 /** The real time in which the timers run down. */

@@ -7,9 +7,7 @@ import { type SimMicros, atPhase } from '../../../model/position.ts'
 import type { PlanObstacle } from '../../../model/steps/plan.ts'
 import type { CloseUp } from '../../../model/frames/storage.ts'
 import type { StepCaption } from '../../../model/steps/captions.ts'
-import { NOT_FOUND, type PlanResult, type Rehearsal } from '../rehearsal.ts'
-import type { Attempt } from '../script.ts'
-import { recordEvents } from '../trace-search.ts'
+import { NOT_FOUND, type PlanResult, type Rehearsal, recordEvents, type Attempt } from '../rehearsal.ts'
 import { call, obstacleOf } from '../writes.ts'
 
 /** Long enough for a write to reach the db file, and for the next one not to count as part of a burst. */

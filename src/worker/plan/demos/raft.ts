@@ -1,6 +1,6 @@
 import type { DemoId } from '../../../model/steps/demos.ts'
 import { requireTwoVoters } from '../raft-moves.ts'
-import type { DemoScript } from '../script.ts'
+import type { DemoScript } from '../rehearsal.ts'
 import { showCommit, showMinority } from './commit.ts'
 import { showElection, showSplitVote } from './election.ts'
 import { showHeartbeats, showLostHeartbeats } from './heartbeats.ts'

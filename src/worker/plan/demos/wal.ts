@@ -1,15 +1,20 @@
 import { err, ok, type Result } from '../../../base/result.ts'
-import { parseWalSegmentPath } from '../../../etcd/wal/segment-name.ts'
-import { listWalSegments } from '../../../etcd/wal/segments.ts'
+import { parseWalSegmentPath, listWalSegments } from '../../../etcd/wal/segments.ts'
 import type { TraceEventOf } from '../../../model/events/trace.ts'
 import type { ClientPutRequest, ClientRequest } from '../../../model/input/client-request.ts'
 import type { Name } from '../../../model/name.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import type { PlanObstacle } from '../../../model/steps/plan.ts'
 import type { DemoId } from '../../../model/steps/demos.ts'
-import { NOT_FOUND, type PlanResult, type Rehearsal } from '../rehearsal.ts'
-import type { Attempt, DemoScript } from '../script.ts'
-import { recordEvents, type EventFinder } from '../trace-search.ts'
+import {
+  NOT_FOUND,
+  type PlanResult,
+  type Rehearsal,
+  recordEvents,
+  type EventFinder,
+  type Attempt,
+  type DemoScript,
+} from '../rehearsal.ts'
 import { MAX_WRITES, requireSmallLimits, sampleWrite, writeUntil } from '../writes.ts'
 import { endSetup, followWrite, insideMember, playHold, QUIET_MICROS, type FollowedWrite } from './inside.ts'
 import { shareAfter, shareWhenSettled } from '../../../playback/motions.ts'

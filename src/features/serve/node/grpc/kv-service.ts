@@ -1,16 +1,16 @@
 import { encodeUtf8, equalBytes } from '../../../../base/bytes.ts'
 import { RPC_ERRORS } from '../../../../etcd/server/rpc/errors.ts'
-import type {
-  ClientPutRequest,
-  ClientTxnRequest,
-  DelRequest,
-  GetRequest,
-  KeyRangeOption,
-  SortTarget,
-  TxnCompare,
-  TxnOp,
+import {
+  type ClientPutRequest,
+  type ClientTxnRequest,
+  type DelRequest,
+  type GetRequest,
+  type KeyRangeOption,
+  type SortTarget,
+  type TxnCompare,
+  type TxnOp,
+  prefixRangeEnd,
 } from '../../../../model/input/client-request.ts'
-import { prefixRangeEnd } from '../../../../model/input/key-span.ts'
 import { MAX_TXN_OPS } from '../../../../model/input/request-parse.ts'
 import { keyValueSize, type KeyValue } from '../../../../etcd/pb/mvccpb.ts'
 import type { OpResponse, RangeResponse, TxnResponse } from '../../../../etcd/pb/rpcpb.ts'

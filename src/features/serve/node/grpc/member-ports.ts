@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 
-import { normalizeHostPort } from '../../../../etcd/etcdctl/host-port.ts'
+import { normalizeHostPort } from '../../../../etcd/etcdctl/peer-urls.ts'
 import type { Name } from '../../../../model/name.ts'
 import type { LiveCluster, PortState } from '../live-cluster.ts'
 import { ETCD_CLIENT_PORT, listenOnLoopback, LOOPBACK_HOST, MAX_PORT } from '../loopback.ts'

@@ -1,7 +1,6 @@
 import { isRemoteTraffic } from '../../../../model/input/remote-traffic.ts'
 import type { SimMicros } from '../../../../model/position.ts'
-import { RECORDING_LIMITS } from '../../../../model/recording/recording-limits.ts'
-import type { RecordedInput } from '../../../../model/recording/recording.ts'
+import { RECORDING_LIMITS, type RecordedInput } from '../../../../model/recording/recording.ts'
 import type { LiveCheckpoint } from '../live-cluster.ts'
 
 /** The size from which a batch takes no further chunk. */

@@ -1,7 +1,7 @@
 import { X } from 'lucide-react'
 import { useState } from 'react'
 
-import { formatSeconds } from '../../../../base/format-seconds.ts'
+import { formatSeconds } from '../../../../base/text.ts'
 import type { TimeStretch } from '../../../../model/panels/sequence.ts'
 import { useT, useTexts } from '../../../../web/ui/kit/use-t.ts'
 import { isStoryNarrating } from '../../../../web/session/machines/story-machine.ts'

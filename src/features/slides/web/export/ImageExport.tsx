@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
 
-import { formatSeconds } from '../../../../base/format-seconds.ts'
+import { formatSeconds } from '../../../../base/text.ts'
 import type { TimeStretch } from '../../../../model/panels/sequence.ts'
 import { useT, useTexts } from '../../../../web/ui/kit/use-t.ts'
 import { useApp, useSession } from '../../../../web/session/session-context.tsx'

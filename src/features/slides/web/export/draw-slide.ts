@@ -1,6 +1,6 @@
 import type { Lang } from '../../../../base/lang.ts'
 import { posAtEndOfInstant, instantOf, type PlayheadTime } from '../../../../model/position.ts'
-import { getDisabledSafetyRules } from '../../../../model/recording/disabled-rules.ts'
+import { getDisabledSafetyRules } from '../../../../model/recording/config.ts'
 import { formatDisabledRules } from '../../../../i18n/captions/disabled-rules.ts'
 import { createCatalogTranslator, getTranslator } from '../../../../i18n/translator.ts'
 import type { StageOptions } from '../../../../renderer/shared/input.ts'

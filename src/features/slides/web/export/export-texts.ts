@@ -1,4 +1,4 @@
-import { formatSeconds } from '../../../../base/format-seconds.ts'
+import { formatSeconds } from '../../../../base/text.ts'
 
 /** Returns a file name without its extension, from a view and its times: `etcdscope-inside-n2-3.250s`. */
 export function formatFileStem(

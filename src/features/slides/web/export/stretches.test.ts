@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import type { TimelineMarker } from '../../../../model/frames/timeline-marker.ts'
+import type { TimelineMarker } from '../../../../model/frames/event-log.ts'
 import { createInitialAppState } from '../../../../web/session/store/initial-state.ts'
 import { suggestMoment, suggestStretches } from './stretches.ts'
 

@@ -1,6 +1,6 @@
 import type { SimMicros } from '../../../../model/position.ts'
 import type { TimeStretch } from '../../../../model/panels/sequence.ts'
-import type { TimelineMarker } from '../../../../model/frames/timeline-marker.ts'
+import type { TimelineMarker } from '../../../../model/frames/event-log.ts'
 import type { AppState } from '../../../../web/session/store/app-state.ts'
 
 export type StretchPreset = 'selected' | 'election' | 'action' | 'all'

@@ -1,7 +1,7 @@
 import type { StillFrame } from '../../../../story/queries.ts'
 import type { StoryProse } from '../../../../story/page.ts'
 import type { PlayedStoryCaption } from '../../../../story/story.ts'
-import { getDisabledSafetyRules } from '../../../../model/recording/disabled-rules.ts'
+import { getDisabledSafetyRules } from '../../../../model/recording/config.ts'
 import { formatDisabledRules } from '../../../../i18n/captions/disabled-rules.ts'
 import { proseToTextParts } from '../../../../i18n/prose-parts.ts'
 import { useT } from '../../../../web/ui/kit/use-t.ts'

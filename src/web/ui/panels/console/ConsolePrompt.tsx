@@ -3,7 +3,7 @@ import { useEffect, useRef, useState, type ClipboardEvent, type KeyboardEvent } 
 import { useT } from '../../kit/use-t.ts'
 import { useSession } from '../../../session/session-context.tsx'
 import type { ConsoleView } from '../../../../model/panels/console.ts'
-import { CTRL_D, CTRL_C, CTRL_Z } from '../../../../model/input/terminal-keys.ts'
+import { CTRL_D, CTRL_C, CTRL_Z } from '../../../../model/input/client-name.ts'
 import { onConsoleFocusRequest } from '../../kit/console-focus.ts'
 import controls from '../../kit/controls.module.css'
 import { usePlaybackHold } from '../../kit/use-playback-hold.ts'

@@ -1,4 +1,4 @@
-import { formatSeconds } from '../../../../base/format-seconds.ts'
+import { formatSeconds } from '../../../../base/text.ts'
 import { useT } from '../../kit/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
 import type { ConsoleLine, RequestLifecycleStep } from '../../../../model/panels/console.ts'

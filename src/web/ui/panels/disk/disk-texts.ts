@@ -2,8 +2,7 @@ import { format } from 'd3'
 
 import type { CatalogTranslator } from '../../../../i18n/catalog.ts'
 import type { DiskFileInfo, DataDirFileRole } from '../../../../model/panels/disk.ts'
-import type { SimMicros } from '../../../../model/position.ts'
-import { formatSimTime } from '../../../../model/position-text.ts'
+import { type SimMicros, formatSimTime } from '../../../../model/position.ts'
 import type { diskTexts } from '../../../../i18n/disk-texts.ts'
 
 export type DiskPanelTranslator = CatalogTranslator<typeof diskTexts>

@@ -1,7 +1,6 @@
 import { useState } from 'react'
 
-import { encodeUtf8 } from '../../../../base/bytes.ts'
-import { toBinaryString } from '../../../../base/binary-string.ts'
+import { encodeUtf8, toBinaryString } from '../../../../base/bytes.ts'
 import { useT } from '../../kit/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
 import type { World } from '../../../../model/frames/world.ts'

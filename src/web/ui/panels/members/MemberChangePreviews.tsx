@@ -1,4 +1,4 @@
-import { formatSeconds } from '../../../../base/format-seconds.ts'
+import { formatSeconds } from '../../../../base/text.ts'
 import { useT } from '../../kit/use-t.ts'
 import { useApp, useSession, useActionsLocked } from '../../../session/session-context.tsx'
 import { clusterVoterSets } from '../../../../model/frames/voter-sets.ts'

@@ -1,0 +1,46 @@
+/** Formats microseconds as seconds without a unit, rounded to `digits` decimals: 12,480,000 becomes `12.5`. */
+export function formatSeconds(micros: number, digits = 1): string {
+  return (micros / 1_000_000).toFixed(digits)
+}
+
+/**
+ * Formats a size like go-humanize, which etcd and etcdctl use: powers of 1000, with one decimal for values below 10.
+ */
+export function humanBytes(bytes: number): string {
+  if (bytes < 10) return `${bytes} B`
+  const units = ['B', 'kB', 'MB', 'GB', 'TB']
+  let unit = 0
+  let scale = 1
+  while (bytes >= scale * 1000 && unit < units.length - 1) {
+    scale *= 1000
+    unit++
+  }
+  const tenths = Math.floor((bytes * 10) / scale + 0.5)
+  const whole = Math.floor(tenths / 10)
+  const rest = tenths % 10
+  // Round half to even.
+  const rounded = rest > 5 || (rest === 5 && whole % 2 === 1) ? whole + 1 : whole
+  const value = tenths < 100 ? `${whole}.${rest}` : String(rounded)
+  return `${value} ${units[unit] ?? ''}`
+}
+
+/** Control characters other than tab and newline, lone surrogates, U+FFFD, and the two code points that XML forbids besides. */
+const UNPRINTABLE = /(?![\t\n])[\p{Cc}\p{Cs}\ufffd-\uffff]/gu
+/** Most texts are printable ASCII, and this is much faster than the Unicode pattern. */
+const BEYOND_PRINTABLE_ASCII = /[^ -~]/
+/** As in a hex dump. The fonts have no U+FFFD, and its fallback overlaps its neighbors. */
+const REPLACEMENT = '·'
+
+/**
+ * Returns text that is safe in SVG and URLs, for showing keys and values that may be binary. Each unprintable character
+ * becomes a dot, and the text is shortened to `maxLength`.
+ */
+export function toPrintableText(text: string, maxLength = Infinity): string {
+  const short = shorten(text, maxLength)
+  return BEYOND_PRINTABLE_ASCII.test(short) ? short.replace(UNPRINTABLE, REPLACEMENT) : short
+}
+
+/** Cuts a text between characters to `limit` UTF-16 units, including an ellipsis. */
+export function shorten(text: string, limit: number): string {
+  return text.length <= limit ? text : `${text.slice(0, limit - 1).replace(/[\ud800-\udbff]$/, '')}…`
+}

@@ -1,0 +1,87 @@
+import type { MinorVersionBehavior } from './release-behavior.ts'
+
+export const ETCD_3_4_BEHAVIOR: MinorVersionBehavior = {
+  minor: '3.4',
+  defaults: { preVote: false, snapshotCount: 100_000 },
+  panicsOn: { otherV2: null, newerRequests: 'panic: not implemented' },
+  dropsV2Puts: false,
+  members: 'v2-store',
+  memorySnapshotCount: null,
+  backendKeepsRaft: false,
+  recordsStorageVersion: false,
+  repairsPromotions: false,
+  readsSnapFiles: true,
+  checksDowngradeTarget: false,
+  walKeepsConfState: false,
+  learnerEndsWatch: false,
+  alarmsHaveHeader: false,
+  hasLinearizableMemberList: false,
+  hasExtendedStatus: false,
+  hashesCompactions: false,
+  retriesUnproposed: false,
+  logs: 'plain',
+  identifiesCorruptMember: false,
+  connectionLostText: 'transport is closing',
+  keysOnlyHasLeases: true,
+  auth: {
+    hashesBeforeProposal: false,
+    moveLeaderNeedsRoot: false,
+    translatesAuthErrors: false,
+    reportsRootPermissions: false,
+    authStatusIsPublic: false,
+  },
+  raftLines: '3.4',
+}
+
+export const ETCD_3_5_BEHAVIOR: MinorVersionBehavior = {
+  ...ETCD_3_4_BEHAVIOR,
+  minor: '3.5',
+  defaults: { preVote: true, snapshotCount: 100_000 },
+  panicsOn: { otherV2: null, newerRequests: null },
+  backendKeepsRaft: true,
+  checksDowngradeTarget: true,
+  walKeepsConfState: true,
+  alarmsHaveHeader: true,
+  hasLinearizableMemberList: true,
+  hashesCompactions: true,
+  retriesUnproposed: true,
+  connectionLostText: 'error reading from server: EOF',
+  logs: 'json',
+  auth: { ...ETCD_3_4_BEHAVIOR.auth, hashesBeforeProposal: true },
+}
+
+export const ETCD_3_6_BEHAVIOR: MinorVersionBehavior = {
+  ...ETCD_3_5_BEHAVIOR,
+  minor: '3.6',
+  identifiesCorruptMember: true,
+  defaults: { preVote: true, snapshotCount: 10_000 },
+  panicsOn: {
+    otherV2: 'panic: detected disallowed v2 WAL for stage --v2-deprecation=write-only',
+    newerRequests: null,
+  },
+  members: 'backend',
+  repairsPromotions: true,
+  learnerEndsWatch: true,
+  memorySnapshotCount: 100,
+  checksDowngradeTarget: false,
+  recordsStorageVersion: true,
+  hasExtendedStatus: true,
+  auth: {
+    ...ETCD_3_5_BEHAVIOR.auth,
+    moveLeaderNeedsRoot: true,
+    translatesAuthErrors: true,
+    reportsRootPermissions: true,
+  },
+}
+
+export const ETCD_3_7_BEHAVIOR: MinorVersionBehavior = {
+  ...ETCD_3_6_BEHAVIOR,
+  minor: '3.7',
+  panicsOn: { otherV2: 'panic: unexpected non-metadata legacy v2 request', newerRequests: null },
+  dropsV2Puts: true,
+  repairsPromotions: false,
+  readsSnapFiles: false,
+  keysOnlyHasLeases: false,
+  raftLines: '3.7',
+  auth: { ...ETCD_3_6_BEHAVIOR.auth, authStatusIsPublic: true },
+}

@@ -1,0 +1,145 @@
+import { hasCaption } from '../../model/events/event-display.ts'
+import type { Pos } from '../../model/position.ts'
+import type { StoryCondition } from './condition.ts'
+import type { StoryEvalContext } from '../../story/moment.ts'
+import type { CaptionPlaceholderEvaluator } from './placeholders.ts'
+import type { Simulation } from '../cluster/simulation.ts'
+import { toBinaryString, encodeUtf8 } from '../../base/bytes.ts'
+import { parseWalSegmentPath } from '../../etcd/wal/segments.ts'
+import { StorySyntaxError } from '../../story/page.ts'
+import type { StorySideViewSpec, WalExcerpt, HighlightDirective } from '../../story/side-view.ts'
+import type { SimMember } from '../cluster/member.ts'
+import type { CaptionOutline } from './outline.ts'
+import type { LabScriptAction } from '../../story/script/lab-script.ts'
+import type { HighlightTarget } from '../../story/highlight-target.ts'
+
+/**
+ * Tracks how long a story step's caption stays accurate as time passes. Conservative: it expires once a condition turns
+ * false, a placeholder's value changes, an input occurs, or an event with its own caption happens.
+ */
+export class CaptionExpiryTracker {
+  /** The first position at which the caption may be wrong, or null while it is still valid. */
+  expiresAt: Pos | null = null
+  private readonly conditions: readonly StoryCondition[]
+  private readonly facts: string
+  private traced: number
+
+  /**
+   * `reached` lists the conditions waited for or checked before the step. Those no longer true at the step are ignored.
+   */
+  constructor(
+    sim: Simulation,
+    now: StoryEvalContext,
+    reached: readonly StoryCondition[],
+    private readonly placeholders: readonly CaptionPlaceholderEvaluator[],
+  ) {
+    this.conditions = reached.filter((condition) => condition.test(now))
+    this.facts = this.read(now)
+    this.traced = sim.trace.length
+  }
+
+  /** Checks whether the caption has expired. Call it after every simulation step. */
+  update(sim: Simulation, now: StoryEvalContext): void {
+    if (this.expiresAt !== null) return
+    const events = sim.trace.range(this.traced, sim.trace.length)
+    this.traced = sim.trace.length
+    const holds =
+      !events.some((event) => event.kind === 'input' || hasCaption(event)) &&
+      this.conditions.every((condition) => condition.test(now)) &&
+      this.read(now) === this.facts
+    if (!holds) this.expiresAt = sim.pos
+  }
+
+  private read(now: StoryEvalContext): string {
+    return JSON.stringify(this.placeholders.map((read) => read(now)))
+  }
+}
+
+/** The bytes that an excerpt has before and after its match. */
+const CONTEXT_BYTES = 480
+
+/** Completes a caption's `show` line with what it needs from the run. Throws `StorySyntaxError` if that is missing. */
+export function evaluateSideView(
+  { view, args, line }: CaptionOutline['shown'],
+  sim: Simulation,
+): StorySideViewSpec {
+  if (view !== 'bytes') return { view, args }
+  const [name = '', text = ''] = args
+  const member = sim.members.find((one) => one.name === name)
+  const excerpt = member === undefined ? null : findInWal(member, text)
+  if (excerpt === null) throw new StorySyntaxError(line, `the WAL of ${name} does not contain "${text}"`)
+  return { view, args, excerpt }
+}
+
+/** Searches a member's WAL segments for a text, as `grep` would. Returns the last match, or null. */
+function findInWal({ disk }: SimMember, text: string): WalExcerpt | null {
+  const wanted = toBinaryString(encodeUtf8(text))
+  const segments = disk
+    .paths()
+    .filter((path) => parseWalSegmentPath(path) !== null)
+    .map((path) => ({ path, content: toBinaryString(disk.read(path)) }))
+  const last = segments.findLast(({ content }) => content.includes(wanted))
+  if (last === undefined) return null
+  const offset = last.content.lastIndexOf(wanted)
+  const end = offset + wanted.length
+  return {
+    file: last.path.slice(last.path.lastIndexOf('/') + 1),
+    offset,
+    matches: segments.reduce((count, { content }) => count + content.split(wanted).length - 1, 0),
+    before: last.content.slice(Math.max(0, offset - CONTEXT_BYTES), offset),
+    match: wanted,
+    after: last.content.slice(end, end + CONTEXT_BYTES),
+  }
+}
+
+/**
+ * Returns the highlights of a story step, besides those its caption names: the subjects of its block's last line, plus
+ * those added by `light` lines.
+ */
+export function storyStepHighlights(
+  now: StoryEvalContext,
+  { last, highlights }: Pick<CaptionOutline, 'last' | 'highlights'>,
+): readonly HighlightTarget[] {
+  const action = last?.action
+  const named =
+    action?.kind === 'wait' || action?.kind === 'check'
+      ? action.condition.highlights(now)
+      : action?.kind === 'lab'
+        ? actionHighlights(action.line.action, now)
+        : []
+  const all = [...named, ...highlights.flatMap((one) => explicitHighlights(one, now))]
+  return [...new Map(all.map((highlighted) => [JSON.stringify(highlighted), highlighted])).values()]
+}
+
+function explicitHighlights(
+  { what, members }: HighlightDirective,
+  { moment }: StoryEvalContext,
+): readonly HighlightTarget[] {
+  const names =
+    members.length > 0
+      ? members
+      : moment.members.filter(({ membership }) => membership !== 'removed').map(({ name }) => name)
+  switch (what) {
+    case 'quorum':
+      return [{ kind: 'quorum' }]
+    case 'timers':
+      return names.map((member) => ({ kind: 'timer', member }))
+    case 'log':
+      return names.map((member) => ({ kind: 'log-end', member }))
+  }
+}
+
+function actionHighlights(action: LabScriptAction, { moment }: StoryEvalContext): readonly HighlightTarget[] {
+  if (action.kind === 'etcdctl' || action.kind === 'interrupt')
+    return [{ kind: 'client', client: action.client ?? 'c1' }]
+  if (action.kind !== 'input') return []
+  const { input } = action
+  if (input.kind === 'partition') return [{ kind: 'partition' }]
+  if ('from' in input && 'to' in input && typeof input.from === 'string' && typeof input.to === 'string')
+    return [{ kind: 'link', a: input.from, b: input.to }]
+  return 'member' in input &&
+    typeof input.member === 'string' &&
+    moment.members.some(({ name }) => name === input.member)
+    ? [{ kind: 'member', member: input.member }]
+    : []
+}
