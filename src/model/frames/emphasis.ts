@@ -67,7 +67,7 @@ export type FeaturedPart =
   | 'purge'
 
 /** A span of simulated microseconds in which the ring shows what one more voter would do to the quorum. */
-export interface AdditionPreview {
+interface AdditionPreview {
   readonly from: number
   readonly to: number
 }

@@ -9,7 +9,7 @@ import { isAsleep, subscribeToSleep } from '../../session/sleep.ts'
 /** Milliseconds between two ticks while no playhead moves. */
 const IDLE_TICK_MS = 50
 /** Milliseconds between two updates of the text and the controls during playback. They all update in the same tick. */
-export const BEAT_MS = 250
+const BEAT_MS = 250
 
 const players = new Set<{ readonly session: Session }>()
 const followers = new Set<(nowMs: number) => void>()
