@@ -30,7 +30,6 @@ export function comparePos(a: Pos, b: Pos): number {
   return a.at - b.at || a.seq - b.seq
 }
 
-<<<<<<< HEAD
 /**
  * The playhead's time: an instant in `SimMicros`, plus a **phase** from 0 up to 1, which says how much of that instant has
  * been played. Playback holds at an event by taking seconds to cross its microsecond (docs/pacing.md), so the phase is then
@@ -74,7 +73,7 @@ export function afterHold(instant: SimMicros): SimMicros {
 /** Returns the playback milliseconds that an instant takes: the length of its hold, or almost 0 if it has none. */
 export function measureHold(instant: SimMicros, viewMs: (time: PlayheadTime) => number): number {
   return viewMs(afterHold(instant)) - viewMs(instant)
-=======
+
 /** Formats a position such as `12.480017s+3`. The `+seq` suffix is omitted for the end of an instant. */
 export function formatPos(pos: Pos): string {
   const time = formatSimTime(pos.at)
@@ -119,5 +118,4 @@ export function parsePos(text: string): Result<Pos> {
   if (!/^\d{1,9}$/.test(seq))
     return err(`"${text}" is not a position: the + must be followed by a whole number`)
   return ok({ at: time.value, seq: Number(seq) })
->>>>>>> 95391468 (Files: merge the crumbs of the engine, the model and the worker)
 }
