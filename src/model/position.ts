@@ -73,6 +73,7 @@ export function afterHold(instant: SimMicros): SimMicros {
 /** Returns the playback milliseconds that an instant takes: the length of its hold, or almost 0 if it has none. */
 export function measureHold(instant: SimMicros, viewMs: (time: PlayheadTime) => number): number {
   return viewMs(afterHold(instant)) - viewMs(instant)
+}
 
 /** Formats a position such as `12.480017s+3`. The `+seq` suffix is omitted for the end of an instant. */
 export function formatPos(pos: Pos): string {
