@@ -12,6 +12,7 @@ import { buildSequenceDrawing } from './sequence/sequence-drawing.ts'
 import { defaultSequenceScale, layoutSequence } from './sequence/sequence-frame.ts'
 import { buildSequenceModel } from './sequence/sequence-model.ts'
 import { NO_EMPHASIS } from '../model/frames/emphasis.ts'
+import { FONT_SIZE } from './shared/measures.ts'
 
 /** Playback milliseconds per simulated microsecond, the speed at which automatic pacing plays an election. */
 const PLAYBACK_MS_PER_MICRO = 0.1
@@ -20,7 +21,7 @@ const PLAYBACK_MS_PER_MICRO = 0.1
 const MIN_INSIDE_WIDTH = 360
 
 /** The font size, line height and margin of a note, in pixels, and its maximum number of lines. */
-const NOTE = { size: 12, line: 15, margin: 6, lines: 3 }
+const NOTE = { size: FONT_SIZE.tiny, line: 15, margin: 6, lines: 3 }
 
 /** The options of a picture that stands still and has no controls. */
 export const STILL_OPTIONS: Omit<StageOptions, 'size' | 'electionMicros'> = {

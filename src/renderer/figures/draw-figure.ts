@@ -13,6 +13,7 @@ import type {
   FigureTable,
 } from './figure.ts'
 import { measureText, Pen, toRegularWidth, type TextStyle } from './pen.ts'
+import { DASH, FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../shared/measures.ts'
 
 /** Marks that extend from the origin to the right and down, with their size in px. */
 export interface FigureDrawing {
@@ -23,12 +24,12 @@ export interface FigureDrawing {
 
 /** No text is under 14 px, which presentation mode zooms to 26 px. */
 const TEXT = {
-  title: { size: 17, weight: 660, mono: false, fill: 'i1' },
-  name: { size: 16, weight: 660, mono: false, fill: 'i1' },
-  label: { size: 15, weight: 420, mono: false, fill: 'i1' },
-  note: { size: 14, weight: 420, mono: false, fill: 'i2' },
-  command: { size: 14, weight: 440, mono: true, fill: 'i2' },
-  output: { size: 14, weight: 640, mono: true, fill: 'i1' },
+  title: { size: 17, weight: WEIGHT.bold, mono: false, fill: 'i1' },
+  name: { size: 16, weight: WEIGHT.bold, mono: false, fill: 'i1' },
+  label: { size: FONT_SIZE.label, weight: WEIGHT.regular, mono: false, fill: 'i1' },
+  note: { size: FONT_SIZE.body, weight: WEIGHT.regular, mono: false, fill: 'i2' },
+  command: { size: FONT_SIZE.body, weight: WEIGHT.regular, mono: true, fill: 'i2' },
+  output: { size: FONT_SIZE.body, weight: WEIGHT.bold, mono: true, fill: 'i1' },
 } as const satisfies Record<string, TextStyle>
 
 /** Sizes in px. */
@@ -84,11 +85,11 @@ function writeLines(pen: Pen, text: string, style: TextStyle, x = 0): number {
 
 function drawTable(pen: Pen, { columns, rows, footer }: FigureTable): void {
   const layOut = (size: number) => [
-    { cells: ['', ...columns], first: TEXT.note, rest: { ...TEXT.note, weight: 660 } },
+    { cells: ['', ...columns], first: TEXT.note, rest: { ...TEXT.note, weight: WEIGHT.bold } },
     ...rows.map((cells) => ({
       cells,
       first: { ...TEXT.output, size },
-      rest: { ...TEXT.output, size, weight: 440 },
+      rest: { ...TEXT.output, size, weight: WEIGHT.regular },
     })),
     { cells: footer, first: TEXT.note, rest: TEXT.note },
   ]
@@ -133,7 +134,10 @@ function drawBars(pen: Pen, rows: readonly FigureBar[]): void {
   for (const [i, { name, label, value, share }] of rows.entries()) {
     if (i > 0) pen.y += GAP
     if (name !== rows[i - 1]?.name) pen.write(name, TEXT.name, { x: 0, dy, room: MAX_NAME_WIDTH })
-    pen.draw(boxPath(box, 5), label === '' ? { stroke: 'l3', dash: [3, 3] } : { fill: 'bg2', stroke: 'l3' })
+    pen.draw(
+      boxPath(box, RADIUS.medium),
+      label === '' ? { stroke: 'l3', dash: DASH.short } : { fill: 'bg2', stroke: 'l3' },
+    )
     const valueStyle = share === null ? TEXT.note : TEXT.name
     const room = right - left - measureText(value, valueStyle) - GAP
     pen.write(
@@ -175,7 +179,7 @@ function drawCards(pen: Pen, { heading, cards, bracket }: FigureCards): void {
   }
   pen.y += height
   if (bracket === undefined) return
-  pen.draw(`M1 3V${GAP + 2}H${right - 1}V3`, { stroke: 'i1', width: 2 })
+  pen.draw(`M1 3V${GAP + 2}H${right - 1}V3`, { stroke: 'i1', width: STROKE.strong })
   const center = Math.max(right, measureText(bracket, TEXT.name)) / 2
   pen.write(bracket, TEXT.name, { x: center, dy: 2 * GAP + LINE_HEIGHT / 2, anchor: 'middle' })
   pen.y += 2 * GAP + LINE_HEIGHT
@@ -188,10 +192,12 @@ function drawCard(
   width: number,
   height: number,
 ): void {
-  const outline = boxPath({ x: x + 1, y: 1, width: width - 2, height: height - 2 }, 8)
+  const outline = boxPath({ x: x + 1, y: 1, width: width - 2, height: height - 2 }, RADIUS.card)
   pen.draw(
     outline,
-    isAbsent ? { stroke: 'l3', width: 1.5, dash: [4, 3] } : { fill: 'bg2', stroke: 'i1', width: 1.5 },
+    isAbsent
+      ? { stroke: 'l3', width: STROKE.regular, dash: DASH.short }
+      : { fill: 'bg2', stroke: 'i1', width: STROKE.regular },
   )
   for (const [i, text] of [name, ...notes].entries()) {
     const style = { ...(i === 0 ? TEXT.name : TEXT.note), fill: isAbsent ? 'i3' : 'i1' } as const
@@ -205,7 +211,7 @@ function drawCard(
 }
 
 function drawRequests(pen: Pen, rows: readonly FigureRequest[]): void {
-  const senderStyle = { ...TEXT.note, weight: 660 }
+  const senderStyle = { ...TEXT.note, weight: WEIGHT.bold }
   const indent =
     GAP + Math.min(MAX_NAME_WIDTH, max(rows, ({ sender }) => measureText(sender, senderStyle)) ?? 0)
   for (const [i, { sender, command, output, status }] of rows.entries()) {

@@ -1,10 +1,18 @@
 import type { MemberView, World } from '../../model/frames/world.ts'
 import { boxAround, boxPath, ORIGIN } from '../shared/geometry.ts'
 import { CROWN } from '../ring/members.ts'
-import { shapeMark, termFillColor, termLineColor, textMark, transformMarks, type Mark } from '../shared/mark.ts'
+import {
+  shapeMark,
+  termFillColor,
+  termLineColor,
+  textMark,
+  transformMarks,
+  type Mark,
+} from '../shared/mark.ts'
 import { estimateTextWidth, truncateText } from '../shared/text-width.ts'
 import type { FigureDrawing } from './draw-figure.ts'
 import type { FigureTranslator } from './requests.ts'
+import { DASH, STROKE, WEIGHT } from '../shared/measures.ts'
 
 /** Sizes in px. */
 const [ROW_HEIGHT, DISC_SIZE, CENTER_Y, GAP, FONT_SIZE, MAX_NAME_WIDTH] = [48, 32, 28, 10, 14, 80]
@@ -23,13 +31,13 @@ export function drawMemberRow(world: World): FigureDrawing {
         shapeMark(`partition:${member.name}`, `M0 0V${ROW_HEIGHT}M4 0V${ROW_HEIGHT}`, {
           x,
           stroke: 'i2',
-          width: 1.5,
+          width: STROKE.regular,
         }),
       )
       x += 4 + GAP
     }
     const name = truncateText(member.name, MAX_NAME_WIDTH, FONT_SIZE)
-    const width = Math.max(DISC_SIZE, Math.round(estimateTextWidth(name, FONT_SIZE, 660)) + GAP)
+    const width = Math.max(DISC_SIZE, Math.round(estimateTextWidth(name, FONT_SIZE, WEIGHT.bold)) + GAP)
     marks.push(...transformMarks(drawDisc(member, name, width), { x: x + width / 2, y: CENTER_Y }))
     x += width + GAP
   }
@@ -63,11 +71,15 @@ function drawDisc({ name, role, status, term }: MemberView, label: string, width
     shapeMark(id, boxPath(box, DISC_SIZE / 2), {
       fill: leads ? termFillColor(term) : null,
       stroke: isDown ? 'l3' : 'i1',
-      width: 1.5,
-      dash: isDown ? [3, 3] : [],
+      width: STROKE.regular,
+      dash: isDown ? DASH.short : [],
       item: { kind: 'member', member: name, text: name, box },
     }),
-    textMark(`${id}:name`, label, { y: 5, weight: 660, fill: isDown ? 'i3' : leads ? 'on-fill' : 'i1' }),
+    textMark(`${id}:name`, label, {
+      y: 5,
+      weight: WEIGHT.bold,
+      fill: isDown ? 'i3' : leads ? 'on-fill' : 'i1',
+    }),
     ...(isDown ? [shapeMark(`${id}:down`, 'M-11 11L11-11', { stroke: 'i3' })] : []),
     ...(leads
       ? [shapeMark(`${id}:crown`, CROWN, { y: box.y - 2, scale: 0.6, fill: termLineColor(term) })]

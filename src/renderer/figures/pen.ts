@@ -1,5 +1,6 @@
 import { shapeMark, textMark, type Mark, type ShapeMark, type TextMark } from '../shared/mark.ts'
 import { BASELINE_EMS, estimateTextWidth, truncateText } from '../shared/text-width.ts'
+import { WEIGHT } from '../shared/measures.ts'
 
 export type TextStyle = Pick<TextMark, 'size' | 'weight' | 'mono' | 'fill'>
 
@@ -9,7 +10,7 @@ export function measureText(text: string, { size, weight, mono }: TextStyle): nu
 
 /** Converts the room for text in a style to that for text of regular weight, which `truncateText` and `wrapText` assume. */
 export function toRegularWidth(room: number, style: TextStyle): number {
-  return (room * measureText('n', { ...style, weight: 400 })) / measureText('n', style)
+  return (room * measureText('n', { ...style, weight: WEIGHT.regular })) / measureText('n', style)
 }
 
 /** Collects the marks of a figure from top to bottom. */

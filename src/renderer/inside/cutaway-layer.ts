@@ -9,7 +9,7 @@ import { estimateTextWidth } from '../shared/text-width.ts'
 import { currentCutawayBox, titleBox, type Cutaway } from './cutaway.ts'
 import { dbCenter, dbMarks } from './db.ts'
 import { keyIndexMarks } from './key-index.ts'
-import { fittingLabel, FONT, type Interior } from './parts.ts'
+import { fittingLabel, type Interior } from './parts.ts'
 import { memberTitleMarks } from './member-title.ts'
 import { layoutPieces, logCellBox } from './pieces.ts'
 import { measureQuadrants, NARROW_HEADER, quadrantBox } from './quadrants.ts'
@@ -18,6 +18,7 @@ import { dimmingOf, panOf } from './subject.ts'
 import { blendStates, findPhase } from './choreography.ts'
 import { OVERVIEW_CHOREOGRAPHY, type Machine } from './transitions.ts'
 import { walMarks } from './wal.ts'
+import { DASH, FONT_SIZE, STROKE, WEIGHT } from '../shared/measures.ts'
 
 const CONTENT_FADE_IN: Interval = { from: 0.6, to: 1 }
 const EMPTY_LABEL_FADE_IN: Interval = { from: 2 / 3, to: 1 }
@@ -92,8 +93,8 @@ function cutawayMarks(cutaway: Cutaway, frame: Frame): readonly Mark[] {
     }),
     shapeMark(`${id}:outline`, outline, {
       stroke: 'i1',
-      width: 1.5,
-      dash: member?.status === 'down' ? [7, 5] : [],
+      width: STROKE.regular,
+      dash: member?.status === 'down' ? DASH.long : [],
     }),
   ]
 }
@@ -134,7 +135,7 @@ function contentMarks(
   return [
     shapeMark('memory', memory, { fill: 'bg2' }),
     ...(dark > 0 ? [shapeMark('memory:dark', memory, { fill: 'bg3', opacity: dark })] : []),
-    shapeMark('memory:line', `M${box.x} ${dividerY}h${box.width}`, { stroke: 'i1', width: 1.5 }),
+    shapeMark('memory:line', `M${box.x} ${dividerY}h${box.width}`, { stroke: 'i1', width: STROKE.regular }),
     ...fittingLabel('memory:empty', [frame.t('memoryEmpty')], box.width, empty),
     ...transformMarks(content, { x: -shift, y: 0 }),
     ...mediumMarks(interior),
@@ -157,18 +158,28 @@ function headingMarks(part: StoragePart, { frame, quadrants }: Interior): readon
   const style = {
     y: part === 'log' || part === 'index' ? memoryTitleY : diskTitleY,
     anchor: 'start',
-    size: isCompact ? 14 : FONT.title,
+    size: isCompact ? 14 : FONT_SIZE.label,
   } as const
   const title = frame.t(`${part}Title`)
-  const x = left + (directory === undefined ? 0 : estimateTextWidth(`${directory} `, 14, 680, true))
-  const after = x + estimateTextWidth(title, style.size, 680) + 6
+  const x =
+    left +
+    (directory === undefined ? 0 : estimateTextWidth(`${directory} `, FONT_SIZE.body, WEIGHT.bold, true))
+  const after = x + estimateTextWidth(title, style.size, WEIGHT.bold) + 6
   // In a compact cutaway, the labels for memory and disk share a line with the store's headings.
   const room = left + width - after - (isCompact && (isNarrow || left === storeX) ? 170 + ZOOM_ICON_WIDTH : 0)
   return [
     ...(directory === undefined
       ? []
-      : [textMark(`${part}:directory`, directory, { ...style, x: left, size: 14, mono: true, weight: 680 })]),
-    textMark(`${part}:title`, title, { ...style, x, weight: 680 }),
+      : [
+          textMark(`${part}:directory`, directory, {
+            ...style,
+            x: left,
+            size: FONT_SIZE.body,
+            mono: true,
+            weight: WEIGHT.bold,
+          }),
+        ]),
+    textMark(`${part}:title`, title, { ...style, x, weight: WEIGHT.bold }),
     ...fittingLabel(`${part}:subtitle`, [frame.t(`${part}Subtitle`)], room, { ...style, x: after }),
   ]
 }
@@ -183,16 +194,16 @@ function mediumMarks({ frame, quadrants, machine }: Interior): readonly Mark[] {
       frame.t(medium === 'disk' && machine.view.ignoresFsync ? 'fsyncOff' : `${medium}Note`),
     ]
     const widths = [
-      estimateTextWidth(name, FONT.small, 700) + 5,
-      estimateTextWidth(note, FONT.small, 440),
+      estimateTextWidth(name, FONT_SIZE.tiny, WEIGHT.bold) + 5,
+      estimateTextWidth(note, FONT_SIZE.tiny, WEIGHT.regular),
     ] as const
     const x = isCompact ? end - widths[0] - widths[1] : logX
     const y =
       medium === 'memory' ? (isCompact ? memoryTitleY : dividerY - 9) : isCompact ? diskTitleY : dividerY + 19
-    const style = { y, anchor: 'start', size: FONT.small } as const
+    const style = { y, anchor: 'start', size: FONT_SIZE.tiny } as const
     return [
-      textMark(`${medium}:name`, name, { ...style, x, weight: 700 }),
-      textMark(`${medium}:note`, note, { ...style, x: x + widths[0], weight: 440, fill: 'i3' }),
+      textMark(`${medium}:name`, name, { ...style, x, weight: WEIGHT.bold }),
+      textMark(`${medium}:note`, note, { ...style, x: x + widths[0], weight: WEIGHT.regular, fill: 'i3' }),
     ]
   })
 }
@@ -203,8 +214,12 @@ function applyArrowMarks(
 ): readonly Mark[] {
   if (isNarrow) return []
   const marks = [
-    shapeMark('apply:arrow', 'M-26 0H24M17-4.5L24 0L17 4.5', { stroke: 'l3', width: 1.4, round: true }),
-    textMark('apply:label', frame.t('apply'), { y: -9, size: FONT.label, fill: 'i3' }),
+    shapeMark('apply:arrow', 'M-26 0H24M17-4.5L24 0L17 4.5', {
+      stroke: 'l3',
+      width: STROKE.regular,
+      round: true,
+    }),
+    textMark('apply:label', frame.t('apply'), { y: -9, size: FONT_SIZE.note, fill: 'i3' }),
   ]
   return transformMarks(marks, { x: (log.x + log.width + storeX) / 2, y: log.y + log.height / 2, opacity })
 }

@@ -15,7 +15,6 @@ import {
   fadeOf,
   fallMarks,
   fittingLabel,
-  FONT,
   noteMarks,
   outlineOpacity,
   slotMarks,
@@ -24,6 +23,7 @@ import {
 import type { Quadrants } from './quadrants.ts'
 import { findPhase } from './choreography.ts'
 import type { LivePiece } from './transitions.ts'
+import { FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../shared/measures.ts'
 
 const COPY_NOTE_FADE_IN: Interval = { from: 0, to: 1 / 8 }
 const COPY_NOTE_FADE_OUT: Interval = { from: 2 / 3, to: 1 }
@@ -53,8 +53,14 @@ function frameMarks({ machine, quadrants, frame }: Interior): readonly Mark[] {
   const alarm = memory?.hasNoSpaceAlarm === true ? [frame.t('noSpaceAlarm')] : []
   const y = leaves.y + leaves.height + 16
   return [
-    shapeMark('db:frame', boxPath({ ...leaves, x, width }, 5), { fill: 'bg2', stroke: 'l3' }),
-    ...factLabel('db:alarm', alarm, width, { x: x + width, y, anchor: 'end', weight: 700, fill: 'i1' }),
+    shapeMark('db:frame', boxPath({ ...leaves, x, width }, RADIUS.medium), { fill: 'bg2', stroke: 'l3' }),
+    ...factLabel('db:alarm', alarm, width, {
+      x: x + width,
+      y,
+      anchor: 'end',
+      weight: WEIGHT.bold,
+      fill: 'i1',
+    }),
   ]
 }
 
@@ -100,12 +106,15 @@ function olderMarks(older: LivePiece<'older'>, { frame, machine }: Interior): re
     (_, i) => `M${pose.width - 8 - 4.8 * i} 7v${pose.height - 14}`,
   ).join('')
   const marks = [
-    shapeMark(`${id}:rows`, d, { stroke: termFillColor(machine.view.db?.rows[0]?.term ?? 0), width: 3 }),
+    shapeMark(`${id}:rows`, d, {
+      stroke: termFillColor(machine.view.db?.rows[0]?.term ?? 0),
+      width: STROKE.heavy,
+    }),
     ...fittingLabel(`${id}:label`, [frame.t('olderRows', { n: rows }), `+${rows}`], pose.width + 8, {
       x: pose.width / 2,
       y: pose.height + 16,
       anchor: 'middle',
-      size: FONT.small,
+      size: FONT_SIZE.tiny,
     }),
   ]
   return transformMarks(marks, { x: pose.x, y: pose.y, opacity: fadeOf(older) })
@@ -128,8 +137,8 @@ function rowMarks(piece: LivePiece<'row'>, interior: Interior): readonly Mark[] 
   // Log entries have numbers too, so say which kind this is.
   const named = frame.t('revisionLabel', { label })
   const lines = [
-    estimateTextWidth(named, FONT.small, 440, true) <= pose.width + 1 ? named : label,
-    elide(row.key, pose.width, FONT.small),
+    estimateTextWidth(named, FONT_SIZE.tiny, WEIGHT.regular, true) <= pose.width + 1 ? named : label,
+    elide(row.key, pose.width, FONT_SIZE.tiny),
     row.value ?? '×',
   ]
   const isSelected = entry !== undefined && row.index === selected

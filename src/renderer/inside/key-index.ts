@@ -3,8 +3,24 @@ import { easeBackOut, easeCubicInOut } from 'd3'
 import { asOverlay } from './overlay.ts'
 import { MIN_OPACITY, progressIn, type Interval } from '../shared/animation.ts'
 import type { DbRowView } from '../../model/frames/storage.ts'
-import { boxAround, boxPath, circlePath, clamp, lerp, lerpPoint, ORIGIN, type Box } from '../shared/geometry.ts'
-import { shapeMark, termFillColor, termLineColor, textMark, transformMarks, type Mark } from '../shared/mark.ts'
+import {
+  boxAround,
+  boxPath,
+  circlePath,
+  clamp,
+  lerp,
+  lerpPoint,
+  ORIGIN,
+  type Box,
+} from '../shared/geometry.ts'
+import {
+  shapeMark,
+  termFillColor,
+  termLineColor,
+  textMark,
+  transformMarks,
+  type Mark,
+} from '../shared/mark.ts'
 import {
   arrowMarks,
   carry,
@@ -13,7 +29,6 @@ import {
   fadeOf,
   fallMarks,
   fittingLabel,
-  FONT,
   outlineOpacity,
   slotMarks,
   type Interior,
@@ -22,6 +37,7 @@ import { KEY_LABEL_WIDTH } from './quadrants.ts'
 import { findEntryBox } from './raft-log.ts'
 import { findPhase } from './choreography.ts'
 import type { LivePiece, Transition } from './transitions.ts'
+import { FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../shared/measures.ts'
 
 const REBUILT_DOT_FADE_IN: Interval = { from: 0, to: 1 / 6 }
 
@@ -42,7 +58,7 @@ export function keyIndexMarks(interior: Interior): readonly Mark[] {
     ...fittingLabel('index:more', more > 0 ? [frame.t('moreKeys', { n: more })] : [], 120, {
       x: quadrants.storeX,
       y: quadrants.dividerY - 10,
-      size: FONT.small,
+      size: FONT_SIZE.tiny,
       opacity: findPhase(machine, 'rebuild')?.progress ?? 1,
     }),
   ]
@@ -54,7 +70,7 @@ function laneMarks(lane: LivePiece<'lane'>, { quadrants, frame, machine }: Inter
   const box = { x: 0, y: -12, width: KEY_LABEL_WIDTH - 6, height: 24 }
   const item = { kind: 'key', member: machine.view.member, text: key, box } as const
   const marks = [
-    shapeMark(id, boxPath({ ...box, x: -4 }, 4), {
+    shapeMark(id, boxPath({ ...box, x: -4 }, RADIUS.medium), {
       fill: isSelected ? 'i1' : null,
       item: exit === undefined ? item : undefined,
     }),
@@ -62,9 +78,9 @@ function laneMarks(lane: LivePiece<'lane'>, { quadrants, frame, machine }: Inter
     textMark(`${id}:key`, elide(key, box.width - 4), {
       y: 4.5,
       anchor: 'start',
-      size: FONT.label,
+      size: FONT_SIZE.note,
       mono: true,
-      weight: 680,
+      weight: WEIGHT.bold,
       fill: isSelected ? 'bg0' : 'i1',
     }),
   ]
@@ -108,22 +124,22 @@ function dotMarks(dot: LivePiece<'dot'>, interior: Interior): readonly Mark[] {
           shapeMark(id, circlePath(pose.height / 2), {
             fill: 'bg2',
             stroke: color,
-            width: 1.6,
+            width: STROKE.regular,
             item: listed,
           }),
           shapeMark(`${id}:cross`, 'M-4.5-4.5L4.5 4.5M4.5-4.5L-4.5 4.5', {
             stroke: color,
-            width: 2,
+            width: STROKE.strong,
             round: true,
           }),
         ]
       : [
-          shapeMark(id, boxPath(box, 99), { fill: color, item: listed }),
+          shapeMark(id, boxPath(box, RADIUS.pill), { fill: color, item: listed }),
           textMark(`${id}:text`, label, {
             y: 4.2,
-            size: FONT.small,
+            size: FONT_SIZE.tiny,
             mono: true,
-            weight: 680,
+            weight: WEIGHT.bold,
             fill: color === 'i1' ? 'bg0' : 'on-term',
           }),
         ]

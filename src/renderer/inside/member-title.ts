@@ -3,8 +3,9 @@ import type { Frame } from '../shared/frame.ts'
 import type { Point } from '../shared/geometry.ts'
 import { CROWN, statusTexts } from '../ring/members.ts'
 import { shapeMark, termLineColor, textMark, type Mark } from '../shared/mark.ts'
-import { estimateTextWidth, truncateText } from '../shared/text-width.ts'
+import { estimateTextWidth, truncateText, BASELINE_EMS } from '../shared/text-width.ts'
 import { fittingLabel } from './parts.ts'
+import { WEIGHT } from '../shared/measures.ts'
 
 /**
  * Draws an opened member's crown, name, role and term on one line that starts at `at` and is at most `room` pixels long.
@@ -22,13 +23,13 @@ export function memberTitleMarks(
   const leads = member.role === 'leader' && member.status !== 'down'
   const x = left + (leads ? 1.5 * size : 0)
   const shortName = truncateText(name, Math.min(200, room / 2), size)
-  const after = x + estimateTextWidth(shortName, size, 700) + 0.35 * size
+  const after = x + estimateTextWidth(shortName, size, WEIGHT.bold) + BASELINE_EMS * size
   const statuses = statusTexts(member, frame)
   const crown = { x: left + 0.6 * size, y, scale: size / 19, fill: termLineColor(member.term) }
   return {
     marks: [
       ...(leads ? [shapeMark(`title:${name}:crown`, CROWN, crown)] : []),
-      textMark(`title:${name}:name`, shortName, { x, y, anchor: 'start', size, weight: 700 }),
+      textMark(`title:${name}:name`, shortName, { x, y, anchor: 'start', size, weight: WEIGHT.bold }),
       ...fittingLabel(`title:${name}:status`, statuses, left + room - after, {
         x: after,
         y,

@@ -31,6 +31,7 @@ import type { Quadrants } from './quadrants.ts'
 import type { LivePiece, Machine, Passage } from './transitions.ts'
 import { labelObjectKey } from '../../model/stored-objects.ts'
 import { logCellMarks } from '../shared/log-cell.ts'
+import { DASH, FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../shared/measures.ts'
 
 const FALL_FADE_OUT: Interval = { from: 0.375, to: 1 }
 const TOKEN_TRAVEL: Interval = { from: 0, to: 0.9 }
@@ -49,8 +50,6 @@ export interface Interior {
   readonly selected: number | null
 }
 
-/** Font sizes in pixels. */
-export const FONT = { small: 12, label: 13, title: 15 } as const
 /** The font size of a file name. Its characters are a whole number of pixels wide, so hinting cannot shift its parts. */
 export const SHORT_NAME_FONT = 8 / MONO_CHAR_EMS
 
@@ -61,7 +60,7 @@ export function fittingLabel(
   room: number,
   style: Partial<Omit<TextMark, 'kind' | 'id' | 'text'>>,
 ): readonly Mark[] {
-  const { size = FONT.label, weight = 440, opacity = 1 } = style
+  const { size = FONT_SIZE.note, weight = WEIGHT.regular, opacity = 1 } = style
   const text = texts.find((one) => estimateTextWidth(one, size, weight) <= room)
   return text === undefined || opacity <= 0
     ? []
@@ -93,7 +92,7 @@ export function pieceCellMarks(
       color: term,
       hatch,
       filled: clamp(fill) * (1 - clamp(hatch)),
-      text: { layout: 'stack', lines, fontSize: width >= 56 ? FONT.label : FONT.small },
+      text: { layout: 'stack', lines, fontSize: width >= 56 ? FONT_SIZE.note : FONT_SIZE.tiny },
       isSelected,
       item: item ?? undefined,
     },
@@ -110,7 +109,7 @@ export function slotMarks(
 ): readonly Mark[] {
   const paint = {
     stroke: 'l3',
-    dash: [3, 3],
+    dash: DASH.short,
     opacity: Math.max(opacity, MIN_OPACITY),
     item: item && { ...item, box },
   } as const
@@ -141,11 +140,17 @@ export function outlineOpacity({ transition }: AnyPassage<string>): number {
 
 /** Draws a write's token around the origin, as it looks between members. */
 export function tokenMarks(id: string, label: string): readonly Mark[] {
-  const text = truncateText(label, 150, FONT.label, true)
-  const box = boxAround(ORIGIN, estimateTextWidth(text, FONT.label, 640, true) + 14, 24)
+  const text = truncateText(label, 150, FONT_SIZE.note, true)
+  const box = boxAround(ORIGIN, estimateTextWidth(text, FONT_SIZE.note, WEIGHT.bold, true) + 14, 24)
   return [
-    shapeMark(id, boxPath(box, 4), { fill: 'i1', item: { kind: 'token', text: label, box } }),
-    textMark(`${id}:text`, text, { y: 4.5, size: FONT.label, weight: 640, mono: true, fill: 'bg0' }),
+    shapeMark(id, boxPath(box, RADIUS.medium), { fill: 'i1', item: { kind: 'token', text: label, box } }),
+    textMark(`${id}:text`, text, {
+      y: 4.5,
+      size: FONT_SIZE.note,
+      weight: WEIGHT.bold,
+      mono: true,
+      fill: 'bg0',
+    }),
   ]
 }
 
@@ -163,14 +168,14 @@ export function noteMarks(
   opacity: number,
 ): readonly Mark[] {
   if (opacity <= 0) return []
-  const length = estimateTextWidth(text, FONT.label, 640) + 20
+  const length = estimateTextWidth(text, FONT_SIZE.note, WEIGHT.bold) + 20
   const left = at.x < storeX ? logX : storeX
   const x = clamp(at.x, left + length / 2, left + width + 4 - length / 2) - at.x
   const box = boxAround({ x, y: -19 }, length, 26)
   const marks = [
     shapeMark(`${id}:tip`, 'M-6-7L0 0L6-7Z', { fill: 'i1' }),
-    shapeMark(id, boxPath(box, 6), { fill: 'i1', item: { kind: 'callout', text, box } }),
-    textMark(`${id}:text`, text, { x, y: -14.5, size: FONT.label, weight: 640, fill: 'bg0' }),
+    shapeMark(id, boxPath(box, RADIUS.large), { fill: 'i1', item: { kind: 'callout', text, box } }),
+    textMark(`${id}:text`, text, { x, y: -14.5, size: FONT_SIZE.note, weight: WEIGHT.bold, fill: 'bg0' }),
   ]
   return asOverlay(transformMarks(marks, { x: at.x, y: at.y, opacity }))
 }
@@ -185,9 +190,9 @@ export function arrowMarks(
 ): readonly Mark[] {
   if (opacity <= 0) return []
   const rotate = (Math.atan2(to.y - control.y, to.x - control.x) * 180) / Math.PI
-  const paint = { stroke: 'i1', width: 1.6, round: true, opacity } as const
+  const paint = { stroke: 'i1', width: STROKE.regular, round: true, opacity } as const
   return [
-    shapeMark(id, curvePath(from, control, to), { ...paint, dash: [2, 5] }),
+    shapeMark(id, curvePath(from, control, to), { ...paint, dash: DASH.dotted }),
     shapeMark(`${id}:head`, 'M-7-4.5L0 0L-7 4.5', { ...paint, ...to, rotate }),
   ]
 }
@@ -259,12 +264,16 @@ export function fileNameMarks(
   opacities: readonly [number, number] = [1, 1],
 ): readonly Mark[] {
   const parts = /^([0…]*)([\da-f]+)(-)([0…]*)([\da-f]+)(\..+)$/.exec(name)?.slice(1) ?? ['', name]
-  const styles = [{ fill: 'i3' }, { weight: 680, opacity: opacities[0] }, { weight: 680 }] as const
+  const styles = [
+    { fill: 'i3' },
+    { weight: WEIGHT.bold, opacity: opacities[0] },
+    { weight: WEIGHT.bold },
+  ] as const
   let column = 0
   return parts.flatMap((text, i) => {
     const x = MONO_CHAR_EMS * size * column
     column += text.length
-    const style = i === 4 ? { weight: 680, opacity: opacities[1] } : styles[i % 3]
+    const style = i === 4 ? { weight: WEIGHT.bold, opacity: opacities[1] } : styles[i % 3]
     return text === '' ? [] : textMark(`${id}:${i}`, text, { x, size, mono: true, anchor: 'start', ...style })
   })
 }
@@ -280,10 +289,10 @@ export function damagedRecordMarks(
   const item = { kind: 'damaged-record', text: type, box: boxAround(ORIGIN, width, height) } as const
   if (type === 'corrupt')
     return [
-      shapeMark(id, boxPath(item.box, 4), { fill: 'i1', item }),
-      textMark(`${id}:text`, '!', { y: 5, weight: 700, fill: 'bg0' }),
+      shapeMark(id, boxPath(item.box, RADIUS.medium), { fill: 'i1', item }),
+      textMark(`${id}:text`, '!', { y: 5, weight: WEIGHT.bold, fill: 'bg0' }),
     ]
-  return [shapeMark(id, d, { fill: 'l2', stroke: 'i1', width: 1.5, item })]
+  return [shapeMark(id, d, { fill: 'l2', stroke: 'i1', width: STROKE.regular, item })]
 }
 
 /** Formats a size as etcdctl does, in powers of 1,000. */
@@ -294,7 +303,7 @@ export function formatSize(bytes: number): string {
 }
 
 /** Shortens a key from the left, because long keys tend to share a prefix. A stored object keeps its kind. */
-export function elide(key: string, width: number, size: number = FONT.label): string {
+export function elide(key: string, width: number, size: number = FONT_SIZE.note): string {
   const label = labelObjectKey(key)
   if (label !== key) return truncateText(label, width, size, true)
   const reverse = (text: string): string => Array.from(text).reverse().join('')
@@ -305,7 +314,7 @@ export function elide(key: string, width: number, size: number = FONT.label): st
 export function dotBox({ pose, label }: LivePiece<'dot'>): Box {
   return boxAround(
     pose,
-    Math.max(pose.height, estimateTextWidth(label, FONT.small, 680, true) + 8),
+    Math.max(pose.height, estimateTextWidth(label, FONT_SIZE.tiny, WEIGHT.bold, true) + 8),
     pose.height,
   )
 }

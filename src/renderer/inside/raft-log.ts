@@ -15,7 +15,6 @@ import {
   fadeOf,
   fallMarks,
   fittingLabel,
-  FONT,
   slotMarks,
   type Interior,
 } from './parts.ts'
@@ -24,6 +23,7 @@ import type { Quadrants } from './quadrants.ts'
 import { findPhase } from './choreography.ts'
 import type { LivePiece } from './transitions.ts'
 import { isOutlining } from '../shared/emphasis.ts'
+import { FONT_SIZE, STROKE, WEIGHT } from '../shared/measures.ts'
 
 const TRUNCATION_STRIKE: Interval = { from: 0, to: 0.3 }
 const TRUNCATION_FALL: Interval = { from: 0.35, to: 1 }
@@ -42,19 +42,25 @@ export function raftLogMarks(interior: Interior): readonly Mark[] {
   const markers = machine.all('marker').flatMap((marker) => {
     const { x } = marker.pose
     const [text, opacity] = [frame.t('commitMarker'), fadeOf(marker)]
-    const width = estimateTextWidth(text, FONT.label, 640)
+    const width = estimateTextWidth(text, FONT_SIZE.note, WEIGHT.bold)
     // The old number would contradict a snapshot's caption, so there is none until the entries start to leave.
     const dropped =
       findPhase(machine, 'release')?.progress === 0 ? 0 : (machine.view.memory?.firstIndex ?? 1) - 1
     return [
-      shapeMark(marker.id, `M0 -4V${log.height + 23}`, { x, y: log.y, stroke: 'i1', width: 2.5, opacity }),
+      shapeMark(marker.id, `M0 -4V${log.height + 23}`, {
+        x,
+        y: log.y,
+        stroke: 'i1',
+        width: STROKE.highlight,
+        opacity,
+      }),
       // The label changes sides only as far as the left edge forces it to.
       textMark(`${marker.id}:label`, text, {
         x: x - 6 < log.x + width ? x + 6 + width : x - 6,
         y,
         anchor: 'end',
-        size: FONT.label,
-        weight: 640,
+        size: FONT_SIZE.note,
+        weight: WEIGHT.bold,
         opacity,
       }),
       ...factLabel(
@@ -109,16 +115,19 @@ function entryMarks(piece: LivePiece<'entry'>, interior: Interior): readonly Mar
     text: `${index} ${frame.t('entry', entry)}`,
     entry: { index, term },
   } as const
-  const style = { y: -pose.height / 2 - 7, size: FONT.small, mono: true } as const
+  const style = { y: -pose.height / 2 - 7, size: FONT_SIZE.tiny, mono: true } as const
   const cell = (isListed: boolean): readonly Mark[] => [
     ...pieceCellMarks(id, pose, term, entryLines(entry, frame.t), isListed ? item : null, isSelected),
-    textMark(`${id}:index`, String(index), { ...style, ...(isSelected ? { weight: 700 } : { fill: 'i3' }) }),
+    textMark(`${id}:index`, String(index), {
+      ...style,
+      ...(isSelected ? { weight: WEIGHT.bold } : { fill: 'i3' }),
+    }),
   ]
   if (exit?.phase === 'truncate') {
     const strike = shapeMark(
       `${id}:strike`,
       `M${-pose.width / 2} 0h${pose.width * progressIn(TRUNCATION_STRIKE, exit.progress)}`,
-      { stroke: 'i1', width: 2 },
+      { stroke: 'i1', width: STROKE.strong },
     )
     return fallMarks([...cell(false), strike], center, progressIn(TRUNCATION_FALL, exit.progress), opacity)
   }

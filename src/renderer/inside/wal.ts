@@ -14,7 +14,6 @@ import {
   fallMarks,
   fileNameMarks,
   fittingLabel,
-  FONT,
   SHORT_NAME_FONT,
   outlineOpacity,
   shortenFileName,
@@ -25,6 +24,7 @@ import { NAME_HEIGHT } from './pieces.ts'
 import { entryLabel, findEntryBox, findRecordBox, replayShare } from './raft-log.ts'
 import { findPhase } from './choreography.ts'
 import type { LivePiece } from './transitions.ts'
+import { DASH, FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../shared/measures.ts'
 
 const SEGMENT_SLIDE_IN: Interval = { from: 1 / 3, to: 1 }
 const SEGMENT_FALL: Interval = { from: 0.375, to: 1 }
@@ -48,7 +48,7 @@ export function walMarks(interior: Interior): readonly Mark[] {
     ...fittingLabel('wal:older', n > 0 ? [frame.t('olderSegments', { n })] : [], quadrants.width, {
       x: quadrants.logX,
       y: quadrants.wal.y + NAME_HEIGHT - 6,
-      size: FONT.small,
+      size: FONT_SIZE.tiny,
     }),
     ...trays.flatMap((tray) => trayMarks(tray, interior)),
     ...readHeadMarks(interior),
@@ -84,11 +84,11 @@ function trayMarks(tray: LivePiece<'tray'>, interior: Interior): readonly Mark[]
       : [stateText(isOpen ? 'open' : pose.fill > 0.5 ? 'closed' : 'released', interior)]
   const records = splitOverlay(opened > 0 ? recordsMarks(tray, box, interior) : [])
   const marks = [
-    shapeMark(id, boxPath(box, 5), {
+    shapeMark(id, boxPath(box, RADIUS.medium), {
       fill: isOpen ? 'bg2' : 'bg3',
       stroke: isOpen ? 'i1' : 'l2',
       width: isOpen ? 1.6 : 1,
-      dash: isPurged ? [4, 3] : [],
+      dash: isPurged ? DASH.short : [],
       opacity: Math.max(MIN_OPACITY, clamp(pose.height / 3)),
       item: exit === undefined ? item : undefined,
     }),
@@ -97,7 +97,7 @@ function trayMarks(tray: LivePiece<'tray'>, interior: Interior): readonly Mark[]
       x: -box.x,
       y: nameAt.y,
       anchor: 'end',
-      ...((isOpen || isPurged) && { weight: 640, fill: 'i1' }),
+      ...((isOpen || isPurged) && { weight: WEIGHT.bold, fill: 'i1' }),
     }),
     ...transformMarks(records.content, { ...ORIGIN, opacity: opened }),
   ]
@@ -126,7 +126,7 @@ function recordsMarks(tray: LivePiece<'tray'>, box: Box, interior: Interior): re
     ...fittingLabel(`${tray.id}:folded`, folded > 0 ? [`+${folded}`, '…'] : [], start - 6, {
       x: box.x + 5,
       y: 4.5,
-      size: FONT.small,
+      size: FONT_SIZE.tiny,
     }),
     // Flags stand in front of the entries.
     ...records
@@ -246,9 +246,11 @@ function entryRecordMarks(
   const strike = `M${box.x + 2} ${-box.y - 2}L${lerp(box.x + 2, -box.x - 2, 1 - pose.fill)} ${lerp(-box.y - 2, box.y + 2, 1 - pose.fill)}`
   return [
     ...cell.slice(0, 1),
-    ...(gray > 0 ? [shapeMark(`${id}:gray`, boxPath(box, 4), { fill: 'l1', opacity: gray })] : []),
+    ...(gray > 0
+      ? [shapeMark(`${id}:gray`, boxPath(box, RADIUS.medium), { fill: 'l1', opacity: gray })]
+      : []),
     ...cell.slice(1),
-    ...(pose.fill < 0.99 ? [shapeMark(`${id}:strike`, strike, { stroke: 'i1', width: 1.5 })] : []),
+    ...(pose.fill < 0.99 ? [shapeMark(`${id}:strike`, strike, { stroke: 'i1', width: STROKE.regular })] : []),
   ]
 }
 

@@ -20,6 +20,7 @@ import { BASELINE_EMS, estimateTextWidth } from '../shared/text-width.ts'
 import { measureTicks } from './bracket.ts'
 import { arcBetween, type Arc } from './layout.ts'
 import { getLogTable, type LogTable } from './table.ts'
+import { DASH, STROKE, WEIGHT } from '../shared/measures.ts'
 
 /** Draws the arcs of each leader and candidate, and those that carry a message, are cut or link a decision's members. */
 export const arcsLayer: Layer = (frame) => {
@@ -53,7 +54,7 @@ export const arcsLayer: Layer = (frame) => {
         shapeMark(id, curvePath(start, control, end), {
           stroke: isDeciding ? 'i1' : 'l2',
           width: isDeciding ? 2 : 1.2,
-          dash: isSplit || cuts.length > 0 ? [2, 5] : [],
+          dash: isSplit || cuts.length > 0 ? DASH.dotted : [],
           opacity: Math.min(presence, otherPresence),
         }),
         ...cuts.map((cut) =>
@@ -78,19 +79,26 @@ export const partitionLinesLayer: Layer = (frame) => {
   const size = frame.layout.minFontSize + 0.5
   const marks = partitionLines.flatMap((line, i) => {
     const hasLabel = 1.3 * logs.rowPitch - logs.cellHeight >= size + 6
-    const width = hasLabel ? estimateTextWidth(text, size, 560) + 14 : 18
+    const width = hasLabel ? estimateTextWidth(text, size, WEIGHT.medium) + 14 : 18
     const box = boxAround({ x: logs.cells.x + 8 + width / 2, y: line.y1 }, width, size + 2)
     const item = i === 0 && !isHealed ? ({ kind: 'partition', text, box } as const) : undefined
     const { x, y } = boxCenter(box)
     return [
       shapeMark(`partition:${i}`, linePath(line), { stroke: 'i2', width: 6 }),
-      shapeMark(`partition:${i}:core`, linePath(line), { stroke: 'bg0', width: 3 }),
+      shapeMark(`partition:${i}:core`, linePath(line), { stroke: 'bg0', width: STROKE.heavy }),
       shapeMark(i === 0 ? 'partition' : `partition:${i}:gap`, boxPath(box), {
         fill: hasLabel ? 'bg0' : null,
         item,
       }),
       ...(hasLabel
-        ? [textMark(`partition:${i}:label`, text, { x, y: y + BASELINE_EMS * size, size, weight: 560 })]
+        ? [
+            textMark(`partition:${i}:label`, text, {
+              x,
+              y: y + BASELINE_EMS * size,
+              size,
+              weight: WEIGHT.medium,
+            }),
+          ]
         : []),
     ]
   })
@@ -157,7 +165,7 @@ export function voteRequestGlyph(
   if (layout.logs === undefined || (type !== 'MsgVote' && type !== 'MsgPreVote')) return null
   const size = messageScale(frame) * (layout.minFontSize + (layout.logs.isNarrow ? 0 : 2.5))
   const text = `${index}?`
-  const box = boxAround(ORIGIN, estimateTextWidth(text, size, 640) + 0.8 * size, 1.9 * size)
+  const box = boxAround(ORIGIN, estimateTextWidth(text, size, WEIGHT.bold) + 0.8 * size, 1.9 * size)
   const isPreVote = type === 'MsgPreVote'
   const item = {
     kind: 'message',
@@ -167,15 +175,15 @@ export function voteRequestGlyph(
   const paint = {
     fill: termFillColor(logTerm),
     stroke: 'i1',
-    width: 1.5,
-    dash: isPreVote ? [4, 3] : [],
+    width: STROKE.regular,
+    dash: isPreVote ? DASH.short : [],
     item,
   } as const
   return {
     box,
     marks: [
       shapeMark(`message:${id}`, ballotPath(box, 7), paint),
-      textMark(`message:${id}:text`, text, { y: BASELINE_EMS * size, size, weight: 640 }),
+      textMark(`message:${id}:text`, text, { y: BASELINE_EMS * size, size, weight: WEIGHT.bold }),
     ],
   }
 }

@@ -10,6 +10,7 @@ import { estimateTextWidth, wrapText } from '../shared/text-width.ts'
 import { findCount, type Count } from './count.ts'
 import { getLogTable, type LogTable } from './table.ts'
 import { countPips, type Pip } from '../../model/frames/voter-tallies.ts'
+import { RADIUS, STROKE, WEIGHT } from '../shared/measures.ts'
 
 const RESIZE: Interval = { from: 0, to: 0.3 }
 /** The length in pixels of the bracket's teeth, one of which points at each voter's row. */
@@ -28,7 +29,7 @@ export const countedColumnLayer: Layer = (frame) => {
     height: cells.height - 2 * margin,
   }
   const opacity = 0.6 * count.presence * openness * (1 - (frame.motion.callout?.presence ?? 0))
-  return [shapeMark('counted-column', boxPath(box, 8), { fill: 'bg3', opacity })]
+  return [shapeMark('counted-column', boxPath(box, RADIUS.card), { fill: 'bg3', opacity })]
 }
 
 /**
@@ -50,7 +51,7 @@ export const bracketLayer: Layer = (frame) => {
   const [top = 0, bottom = 0] = extent(teeth)
   const [from = top, to = bottom] = count === null || count.closed === 0 ? [] : extent(ticked, ({ y }) => y)
   const marks = [
-    shapeMark('bracket', combPath(teeth, top, bottom), { x, stroke: 'l3', width: 1.2, round: true }),
+    shapeMark('bracket', combPath(teeth, top, bottom), { x, stroke: 'l3', width: STROKE.thin, round: true }),
     ...(count === null
       ? []
       : transformMarks(
@@ -132,7 +133,7 @@ function closingMarks(
   if (closed === 0) return []
   const reach = (easeCubicInOut(closed) * (bottom - top)) / 2
   const d = combPath(teeth, top, top + reach) + combPath([], bottom - reach, bottom)
-  return [shapeMark('bracket:closed', d, { x, stroke: 'i1', width: 3, round: true })]
+  return [shapeMark('bracket:closed', d, { x, stroke: 'i1', width: STROKE.heavy, round: true })]
 }
 
 function tickMarks(
@@ -210,8 +211,8 @@ function labelMarks(
   const noteSize = Math.max(frame.layout.minFontSize + 1.5, isNarrow ? 0 : table.fontSize)
   const room = isNarrow ? footer.width : frame.size.width - beside.x - 8
   const largest = isIdle ? noteSize : noteSize * (gutter === null ? 1.1 : count === null ? 1.7 : 1.45)
-  const size = Math.min(largest, room / estimateTextWidth(headline, 1, 700))
-  const indent = isNarrow ? estimateTextWidth(headline, size, 700) + 10 : 0
+  const size = Math.min(largest, room / estimateTextWidth(headline, 1, WEIGHT.bold))
+  const indent = isNarrow ? estimateTextWidth(headline, size, WEIGHT.bold) + 10 : 0
   // Beside the rows, each clause has its own line.
   const lines = (isNarrow ? [note] : note.split(/(?<=[,\uff0c]) ?/)).flatMap((clause) =>
     wrapText(clause, room - indent, noteSize, isNarrow ? 1 : 2),
@@ -225,7 +226,7 @@ function labelMarks(
     x,
     y,
     width: Math.max(
-      estimateTextWidth(headline, size, 700),
+      estimateTextWidth(headline, size, WEIGHT.bold),
       ...lines.map((line) => indent + estimateTextWidth(line, noteSize)),
     ),
     height,
@@ -242,7 +243,7 @@ function labelMarks(
       x,
       y: y + 0.85 * size,
       size,
-      weight: isIdle ? 560 : 700,
+      weight: isIdle ? WEIGHT.medium : WEIGHT.bold,
       anchor: 'start',
       fill: isIdle ? 'i3' : 'i1',
     }),

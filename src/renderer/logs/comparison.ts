@@ -17,10 +17,10 @@ import {
 } from '../shared/geometry.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../shared/text-width.ts'
-import { CELL_RADIUS } from '../shared/log-cell.ts'
 import { getLogTable, type LogTable } from './table.ts'
 import { findSnapshotTransfers } from './transfers.ts'
 import { instantOf, phaseOf, isMidInstant } from '../../model/position.ts'
+import { DASH, STROKE, WEIGHT, RADIUS } from '../shared/measures.ts'
 
 /** The part of a hold in which the probe steps left, and the part of a truncation in which its comparison goes. */
 const PROBE_STEP: Interval = { from: 0.45, to: 0.75 }
@@ -58,7 +58,7 @@ export const subjectRowLayer: Layer = (frame) => {
     shapeMark('subject-row', boxPath(box, 12), {
       fill: 'bg2',
       stroke: 'i2',
-      width: 1.5,
+      width: STROKE.regular,
       opacity: table.opacity,
     }),
   ]
@@ -142,10 +142,13 @@ function outlineMarks(
   { layout }: Frame,
 ): readonly Mark[] {
   if (box === null) return []
-  const outline = shapeMark(id, boxPath(inflateBox(box, 2.5), CELL_RADIUS + 2), { stroke: 'i1', width: 2.6 })
+  const outline = shapeMark(id, boxPath(inflateBox(box, 2.5), RADIUS.large + 2), {
+    stroke: 'i1',
+    width: STROKE.highlight,
+  })
   if (note === undefined) return [outline]
   const size = layout.minFontSize + 0.5
-  const width = estimateTextWidth(note, size, 640) + 12
+  const width = estimateTextWidth(note, size, WEIGHT.bold) + 12
   const isAbove = layout.logs?.isNarrow === true && box.y + box.height + 1.3 * size > layout.logs.footer.y
   const center = {
     x: Math.min(boxCenter(box).x, layout.size.width - width / 2 - 2),
@@ -159,7 +162,7 @@ function outlineMarks(
       x: center.x,
       y: center.y + BASELINE_EMS * size,
       size,
-      weight: 640,
+      weight: WEIGHT.bold,
       fill: 'bg0',
     }),
   ]
@@ -175,15 +178,15 @@ function gapMarks(
 ): readonly Mark[] {
   if (box === null) return []
   const sizeOf = (text: string): number =>
-    Math.min(fontSize + 1, (box.width - 14) / estimateTextWidth(text, 1, 640))
+    Math.min(fontSize + 1, (box.width - 14) / estimateTextWidth(text, 1, WEIGHT.bold))
   const text = texts.find((one) => sizeOf(one) >= layout.minFontSize)
   const { x, y } = boxCenter(box)
   const item = { kind: 'label', text: texts[0] ?? '', box } as const
   return [
-    shapeMark(id, boxPath(inflateBox(box, -1), CELL_RADIUS), {
+    shapeMark(id, boxPath(inflateBox(box, -1), RADIUS.large), {
       stroke: 'i1',
-      width: 1.8,
-      dash: [6, 5],
+      width: STROKE.strong,
+      dash: DASH.long,
       item,
     }),
     ...(text === undefined
@@ -193,7 +196,7 @@ function gapMarks(
             x,
             y: y + BASELINE_EMS * sizeOf(text),
             size: sizeOf(text),
-            weight: 640,
+            weight: WEIGHT.bold,
           }),
         ]),
   ]
@@ -223,14 +226,14 @@ function signMarks(
       ...at,
       fill: isEqual ? 'bg0' : 'i1',
       stroke: 'i1',
-      width: 1.5,
+      width: STROKE.regular,
       item: { kind: 'label', text: sign, box: boxAround(ORIGIN, 2 * radius, 2 * radius) },
     }),
     shapeMark(`${id}:sign`, `M-6-2.6H6M-6 2.6H6${isEqual ? '' : 'M3-7L-3 7'}`, {
       ...at,
       scale: radius / 12,
       stroke: isEqual ? 'i1' : 'bg0',
-      width: 2,
+      width: STROKE.strong,
       round: true,
     }),
   ]
@@ -260,12 +263,12 @@ function retryMarks(
     shapeMark('retry', d, {
       y: boxCenter(from).y + side * (cellHeight / 2 + 4),
       stroke: 'i1',
-      width: 2,
+      width: STROKE.strong,
       round: true,
     }),
-    shapeMark('retry:probe', boxPath(probe, CELL_RADIUS + 2), {
+    shapeMark('retry:probe', boxPath(probe, RADIUS.large + 2), {
       stroke: 'i1',
-      width: 2.6,
+      width: STROKE.highlight,
       item: { kind: 'label', text: String(retryAt), box: probe },
     }),
   ]

@@ -6,6 +6,7 @@ import { boxAround, boxCenter, boxPath, circlePath, linePath, ORIGIN } from '../
 import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../shared/text-width.ts'
 import { getLogTable, type LogTable } from './table.ts'
+import { STROKE, WEIGHT } from '../shared/measures.ts'
 
 /** Returns the y of the wall in front of the row of `to`, or null if that link has none. */
 export function findCutWall(from: Name, to: Name, { emphasis, layout, world }: Frame): number | null {
@@ -32,13 +33,13 @@ export const cutWallsLayer: Layer = (frame) => {
     const crosses = crossMarks(from, to, y, table, frame)
     if (rowPitch - cellHeight < size) return [wall, ...crosses]
     const text = frame.t('linkCut', { from, to })
-    const width = estimateTextWidth(text, size, 640) + 20
+    const width = estimateTextWidth(text, size, WEIGHT.bold) + 20
     const x = cells.x + width / 2
     return [
       wall,
       ...crosses,
       shapeMark(`${id}:tag`, boxPath(boxAround({ x, y }, width, 1.6 * size), size), { fill: 'i1' }),
-      textMark(`${id}:text`, text, { x, y: y + BASELINE_EMS * size, size, weight: 640, fill: 'bg0' }),
+      textMark(`${id}:text`, text, { x, y: y + BASELINE_EMS * size, size, weight: WEIGHT.bold, fill: 'bg0' }),
     ]
   })
   return transformMarks(marks, { ...ORIGIN, opacity: table.opacity })
@@ -59,7 +60,12 @@ function crossMarks(from: Name, to: Name, y: number, table: LogTable, frame: Fra
     const [id, at] = [`cut-wall:${to}:${first}`, { x: boxCenter(box).x, y }]
     return [
       shapeMark(id, circlePath(frame.layout.minFontSize), { ...at, fill: 'i1' }),
-      shapeMark(`${id}:cross`, 'M-5-5L5 5M5-5L-5 5', { ...at, stroke: 'bg0', width: 2.4, round: true }),
+      shapeMark(`${id}:cross`, 'M-5-5L5 5M5-5L-5 5', {
+        ...at,
+        stroke: 'bg0',
+        width: STROKE.highlight,
+        round: true,
+      }),
     ]
   })
 }

@@ -10,6 +10,7 @@ import { LINE_HEIGHT } from './layout.ts'
 import { PROGRESS_MARKERS } from './notation.ts'
 import { getLogTable, showsProgress, type LogTable } from './table.ts'
 import { logCellMarks } from '../shared/log-cell.ts'
+import { RADIUS, STROKE, WEIGHT } from '../shared/measures.ts'
 
 type OpenCallout = NonNullable<Motion['callout']>
 
@@ -63,12 +64,12 @@ function summaryMarks(callout: OpenCallout, { layout: { footer } }: LogTable, fr
   const box = { ...footer, height: LINE_HEIGHT - 2 }
   const text = summarizeCallout(callout)
   const size = clamp(
-    (box.width - 12) / estimateTextWidth(text, 1, 640),
+    (box.width - 12) / estimateTextWidth(text, 1, WEIGHT.bold),
     frame.layout.minFontSize,
     frame.layout.minFontSize + 2.5,
   )
   return [
-    shapeMark(callout.key, boxPath(box, 4), {
+    shapeMark(callout.key, boxPath(box, RADIUS.medium), {
       fill: 'i1',
       item: { kind: 'callout', member: callout.member, text, box },
     }),
@@ -76,7 +77,7 @@ function summaryMarks(callout: OpenCallout, { layout: { footer } }: LogTable, fr
       x: box.x + box.width / 2,
       y: box.y + box.height / 2 + BASELINE_EMS * size,
       size,
-      weight: 640,
+      weight: WEIGHT.bold,
       fill: 'bg0',
       opacity: progressIn(CONTENTS_FADE_IN, callout.presence),
     }),
@@ -105,7 +106,7 @@ export const legendLayer: Layer = (frame) => {
     { text: t('legendBuffered'), marks: cell('legend:buffered', 0, 1) },
     {
       text: t('legendCommitIndex'),
-      marks: [shapeMark('legend:commit', 'M3-7V7', { stroke: 'i1', width: 3, round: true })],
+      marks: [shapeMark('legend:commit', 'M3-7V7', { stroke: 'i1', width: STROKE.heavy, round: true })],
     },
   ]
   const line: Box = { ...footer, y: footer.y + (isNarrow ? 3.4 * LINE_HEIGHT : 0), height: LINE_HEIGHT }

@@ -1,6 +1,7 @@
 import type { Name } from '../../model/name.ts'
 import { clamp, lerp, type Box, type Line, type Point } from '../shared/geometry.ts'
 import { DISC_RADIUS, type StageLayoutParams } from '../ring/layout/layout-constraints.ts'
+import { NARROW_STAGE_WIDTH } from '../shared/measures.ts'
 
 /** The areas of the Logs view, in stage pixels. They depend on the stage and the members, and never on the logs. */
 export interface LogsLayout {
@@ -34,8 +35,6 @@ export interface LogsLayoutParams extends StageLayoutParams {
 /** Heights in pixels. */
 export const LINE_HEIGHT = 28
 const [HEADER_HEIGHT, NOTE_HEIGHT, CARD_HEIGHT, CROWN_HEIGHT] = [24, 32, 156, 13]
-/** Below this stage width in pixels, there is no room for a gutter beside the rows. */
-const MIN_WIDE_WIDTH = 640
 /** A narrow stage gets a gutter only if its rows keep this pitch, in pixels. */
 const MIN_PITCH_WITH_GUTTER = 40
 /** The extra distance between the sides of a partition, as a share of a row's. */
@@ -57,7 +56,7 @@ export function layoutLogRows(
   readonly logs: LogsLayout
 } {
   const { width, height } = size
-  const isNarrow = width < MIN_WIDE_WIDTH
+  const isNarrow = width < NARROW_STAGE_WIDTH
   const isAtTop = (box: Box): boolean => box.y + box.height < height / 2 || box.y < 20
   const controlsBottom = Math.max(4, ...reserved.filter(isAtTop).map((box) => box.y + box.height))
   const top = controlsBottom + (hasNote ? NOTE_HEIGHT : 0) + HEADER_HEIGHT

@@ -21,6 +21,7 @@ import { getLogTable, type LogRow, type LogTable, type VisibleSpan } from './tab
 import { findSnapshotTransfers } from './transfers.ts'
 import { coveredByNeed } from './unmet-need.ts'
 import { isFeatured } from '../shared/emphasis.ts'
+import { DASH, RADIUS, STROKE, WEIGHT } from '../shared/measures.ts'
 
 /** The phases of a truncation, after the comparison has had time to be read. */
 const TRUNCATION = {
@@ -89,7 +90,7 @@ function indexMarks(
     .flatMap(({ first, last, isFold, opacity: presence }) => {
       const [left, right] = [edge(first), edge(last + 1)]
       const texts = !isFold ? [String(first)] : first === 1 ? ['…'] : [`${first}–${last}`, '…']
-      const half = (text: string): number => estimateTextWidth(text, size, 420, true) / 2
+      const half = (text: string): number => estimateTextWidth(text, size, WEIGHT.regular, true) / 2
       const x = (left + right) / 2
       const text = texts.find((one) => x + half(one) + 3 <= free && (!isFold || half(one) <= x - left))
       if (text === undefined || presence <= 0.5) return []
@@ -133,11 +134,15 @@ function rowMarks({ member, y }: LogRow, table: LogTable, frame: Frame): readonl
   // A gray band sets a member that is down apart from one that is only dimmed.
   const downMarks = transformMarks(
     [
-      shapeMark(`row:${name}:down`, boxPath(inflateBox(band, Math.min(6, (rowPitch - cellHeight) / 3)), 9), {
-        fill: 'bg3',
-        stroke: 'l3',
-        dash: [5, 4],
-      }),
+      shapeMark(
+        `row:${name}:down`,
+        boxPath(inflateBox(band, Math.min(6, (rowPitch - cellHeight) / 3)), RADIUS.card),
+        {
+          fill: 'bg3',
+          stroke: 'l3',
+          dash: DASH.regular,
+        },
+      ),
     ],
     { ...ORIGIN, opacity: out * openness },
   )
@@ -252,7 +257,7 @@ function foldMarks(member: MemberView, span: VisibleSpan, table: LogTable, frame
   const pieces = starts.flatMap((start, i) => {
     const piece = { ...box, x: along(start), width: along(starts[i + 1] ?? last + 1) - along(start) }
     const term = termAtIndex(member, start)
-    const outline = { stroke: termLineColor(term), width: 1.5 }
+    const outline = { stroke: termLineColor(term), width: STROKE.regular }
     return [
       shapeMark(
         `${id}:${start}`,
@@ -276,7 +281,7 @@ function foldMarks(member: MemberView, span: VisibleSpan, table: LogTable, frame
   const item = { kind: 'fold', member: name, text: `${first}–${last}`, range: { first, last }, box } as const
   const marks = [
     ...pieces,
-    shapeMark(id, creases, { stroke: 'bg0', width: 1.5, item: span.isCurrent ? item : undefined }),
+    shapeMark(id, creases, { stroke: 'bg0', width: STROKE.regular, item: span.isCurrent ? item : undefined }),
     ...(text === undefined
       ? []
       : [textMark(`${id}:text`, text, { x, y: y + BASELINE_EMS * size, size, fill: 'i2' })]),
@@ -354,7 +359,7 @@ function commitBarMarks(
       x,
       y: box.y,
       stroke: 'i1',
-      width: 3,
+      width: STROKE.heavy,
       round: true,
       opacity,
     }),
@@ -437,5 +442,7 @@ function hangingMarks(
 
 function strikeMarks(id: string, { width, height }: Box, progress: number): readonly Mark[] {
   const d = `M${-width / 2} ${height / 2}l${width * progress} ${-height * progress}`
-  return progress === 0 ? [] : [shapeMark(`${id}:strike`, d, { stroke: 'i1', width: 2.5, round: true })]
+  return progress === 0
+    ? []
+    : [shapeMark(`${id}:strike`, d, { stroke: 'i1', width: STROKE.highlight, round: true })]
 }

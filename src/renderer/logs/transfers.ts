@@ -31,11 +31,12 @@ import {
   type TextMark,
 } from '../shared/mark.ts'
 import { BASELINE_EMS, estimateTextWidth, wrapText } from '../shared/text-width.ts'
-import { CELL_RADIUS, shortenWrite } from '../shared/log-cell.ts'
+import { shortenWrite } from '../shared/log-cell.ts'
 import { findCutWall } from './cut-walls.ts'
 import { getLogTable, type LogTable } from './table.ts'
 import { isFeatured } from '../shared/emphasis.ts'
 import { afterHold } from '../../model/position.ts'
+import { DASH, RADIUS, STROKE, WEIGHT } from '../shared/measures.ts'
 
 const LANDING_FADE_OUT: Interval = { from: 0.4, to: 1 }
 const SNAPSHOT_SPREAD: Interval = { from: 0.8, to: 1 }
@@ -101,8 +102,8 @@ export function transferMarks(flight: Flight, frame: Frame): readonly Mark[] | n
             {
               x: cargo.trailX,
               stroke: 'i2',
-              width: 1.5,
-              dash: [2, 5],
+              width: STROKE.regular,
+              dash: DASH.dotted,
               opacity,
             },
           ),
@@ -127,7 +128,7 @@ export function transferMarks(flight: Flight, frame: Frame): readonly Mark[] | n
     x: cargo.trailX ?? 0,
     y: endY + direction * (cargo.height / 2 + CROSS_GAP),
     stroke: 'i1',
-    width: 2.4,
+    width: STROKE.highlight,
     opacity: 1 - fallen,
   })
   return [
@@ -202,7 +203,7 @@ function appendCargo(
     fill: 'bg0' | 'i1',
   ): readonly Mark[] => {
     const sizeOf = (text: string): number =>
-      Math.min(size, (box.width - 3) / estimateTextWidth(text, 1, 640, mono))
+      Math.min(size, (box.width - 3) / estimateTextWidth(text, 1, WEIGHT.bold, mono))
     const text = texts.find((one) => sizeOf(one) >= minFontSize)
     if (text === undefined) return []
     return [
@@ -210,7 +211,7 @@ function appendCargo(
         x: boxCenter(box).x,
         y: BASELINE_EMS * sizeOf(text),
         size: sizeOf(text),
-        weight: 640,
+        weight: WEIGHT.bold,
         mono,
         fill,
       }),
@@ -226,7 +227,7 @@ function appendCargo(
       shapeMark(flight.entries === 0 ? id : `${id}:probe`, boxPath(box, height), {
         fill: termFillColor(flight.logTerm),
         stroke: 'i1',
-        width: 2,
+        width: STROKE.strong,
         item: flight.entries === 0 ? item : undefined,
       }),
       ...caption(`${id}:probe:text`, [question, `${flight.logTerm}?`], box, false, 'i1'),
@@ -253,7 +254,9 @@ function appendCargo(
     const box = boxAround({ x: table.edge(Math.min(flight.commit, flight.index) + 1), y: 0 }, 7, height)
     const item = { kind: 'message', text: t('commitIndex', { index: flight.commit }), box } as const
     return {
-      marks: [shapeMark(id, boxPath(box, 3.5), { fill: 'i1', stroke: 'bg0', width: 1.5, item })],
+      marks: [
+        shapeMark(id, boxPath(box, RADIUS.small), { fill: 'i1', stroke: 'bg0', width: STROKE.regular, item }),
+      ],
       height,
       trailX: null,
     }
@@ -272,7 +275,7 @@ function appendCargo(
     const labels = isLabeled ? [isWrite ? shortenWrite(label, box.width - 4, minFontSize) : label] : []
     const texts = span.isFold ? [`+${end - start + 1}`] : isQuiet ? [] : [...labels, String(termOf(start))]
     marks.push(
-      shapeMark(`${id}:${start}`, boxPath(box, 4), { fill: isQuiet ? 'l2' : 'i1' }),
+      shapeMark(`${id}:${start}`, boxPath(box, RADIUS.medium), { fill: isQuiet ? 'l2' : 'i1' }),
       ...caption(`${id}:${start}:text`, texts, box, isWrite, 'bg0'),
     )
   }
@@ -336,11 +339,11 @@ function snapshotCargo(
   const center = boxCenter(box).x
   const titleY = lerp(natural.y + 1.6 * size, BASELINE_EMS * size, spread)
   const marks = [
-    shapeMark(id, boxPath(box, CELL_RADIUS + 2), {
+    shapeMark(id, boxPath(box, RADIUS.large + 2), {
       fill: 'i1',
       item: { kind: 'message', text: title, box },
     }),
-    textMark(`${id}:title`, title, { x: center, y: titleY, size, weight: 680, fill: 'bg0' }),
+    textMark(`${id}:title`, title, { x: center, y: titleY, size, weight: WEIGHT.bold, fill: 'bg0' }),
     ...lines.map((line, i) =>
       textMark(`${id}:keys:${i}`, line, {
         x: center,

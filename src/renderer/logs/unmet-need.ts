@@ -7,9 +7,9 @@ import type { Frame, Layer } from '../shared/frame.ts'
 import { boxAround, boxCenter, boxPath, clamp, formatCoord, lerp, ORIGIN } from '../shared/geometry.ts'
 import { shapeMark, textMark, transformMarks } from '../shared/mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../shared/text-width.ts'
-import { CELL_RADIUS } from '../shared/log-cell.ts'
 import { getLogTable, type LogTable } from './table.ts'
 import { findSnapshotTransfers } from './transfers.ts'
+import { STROKE, WEIGHT, RADIUS } from '../shared/measures.ts'
 
 /** Playback milliseconds after the subject's start in which its need travels to the leader's row and hits the block. */
 const NEED_MS = 1300
@@ -75,15 +75,15 @@ export const unmetNeedLayer: Layer = (frame) => {
   const y = lerp(startY, to.y - (direction * block.height) / 2, traveled)
   const size = table.fontSize + 1
   const question = `${next}?`
-  const tag = boxAround({ x: from.x, y }, estimateTextWidth(question, size, 680) + size, 1.7 * size)
+  const tag = boxAround({ x: from.x, y }, estimateTextWidth(question, size, WEIGHT.bold) + size, 1.7 * size)
   const answer = frame.t('entryGone', { index: next })
-  const answerSize = Math.min(size, (block.width - 10) / estimateTextWidth(answer, 1, 680))
-  const paint = { weight: 680, fill: 'bg0' } as const
+  const answerSize = Math.min(size, (block.width - 10) / estimateTextWidth(answer, 1, WEIGHT.bold))
+  const paint = { weight: WEIGHT.bold, fill: 'bg0' } as const
   const marks = [
     shapeMark('need:trail', `M0 ${formatCoord(startY)}V${formatCoord(y)}`, {
       x: from.x,
       stroke: 'i1',
-      width: 2.5,
+      width: STROKE.highlight,
     }),
     ...transformMarks(
       [
@@ -94,7 +94,7 @@ export const unmetNeedLayer: Layer = (frame) => {
     ),
     ...transformMarks(
       [
-        shapeMark('need:gone', boxPath(block, CELL_RADIUS), { fill: 'i1' }),
+        shapeMark('need:gone', boxPath(block, RADIUS.large), { fill: 'i1' }),
         ...(answerSize < frame.layout.minFontSize
           ? []
           : [

@@ -24,6 +24,7 @@ import { placeBoxCached } from './layout/placement.ts'
 import { estimateTextWidth } from '../shared/text-width.ts'
 import { isLosingQuorum } from './timers.ts'
 import { takenBoxes } from './overlays.ts'
+import { FONT_SIZE, STROKE, WEIGHT } from '../shared/measures.ts'
 
 /** The catalog key of each annotation. The first line of its text is the term, and the rest explains it. */
 const ANNOTATIONS = {
@@ -61,7 +62,10 @@ export const annotationLayer: Layer = (frame, below) => {
     emphasis.explains === undefined && !explainsReset ? [[title]] : [[title, explanation], [title]]
   for (const lines of variants) {
     const width = Math.ceil(
-      Math.max(estimateTextWidth(title, size, 680), estimateTextWidth(lines[1] ?? '', 14)),
+      Math.max(
+        estimateTextWidth(title, size, WEIGHT.bold),
+        estimateTextWidth(lines[1] ?? '', FONT_SIZE.body),
+      ),
     )
     const height = Math.ceil(1.3 * size + 18 * (lines.length - 1))
     const places = members.flatMap((member) => {
@@ -94,10 +98,10 @@ export const annotationLayer: Layer = (frame, below) => {
       shapeMark('annotation', boxPath(box), { item: { kind: 'annotation', text: lines.join('\n'), box } }),
       shapeMark('annotation:line', linePath(lineBetween(from, nearestPointInBox(subject, from))), {
         stroke: 'i1',
-        width: 1.5,
+        width: STROKE.regular,
         round: true,
       }),
-      textMark('annotation:title', title, { x, y: box.y + size, size, weight: 680, halo: 'bg0' }),
+      textMark('annotation:title', title, { x, y: box.y + size, size, weight: WEIGHT.bold, halo: 'bg0' }),
       ...lines
         .slice(1)
         .map((line) =>

@@ -4,7 +4,7 @@ import { DISC_RADIUS } from './layout/layout-constraints.ts'
 import type { StageLayout } from './layout/layout.ts'
 import { formatRequestState, listCommandForms } from '../shared/request-text.ts'
 import { estimateTextWidth } from '../shared/text-width.ts'
-import { FONT } from '../inside/parts.ts'
+import { FONT_SIZE, WEIGHT } from '../shared/measures.ts'
 
 /** The height of a card and the gap between its texts, in pixels. */
 const [HEIGHT, GAP] = [22, 8]
@@ -27,7 +27,11 @@ export function findStripArea(
 ): StripArea | null {
   if (logs !== undefined) {
     const { footer, gutter, isNarrow } = logs
-    const common = { right: footer.x + footer.width, count: 2, fontSize: Math.max(FONT.small, minFontSize) }
+    const common = {
+      right: footer.x + footer.width,
+      count: 2,
+      fontSize: Math.max(FONT_SIZE.tiny, minFontSize),
+    }
     if (!isNarrow)
       return {
         ...common,
@@ -46,7 +50,7 @@ export function findStripArea(
     bottom: cutaway.box.y - 4,
     room: size.width - 6 - left,
     count: rulesOff.length > 0 ? 1 : 2,
-    fontSize: FONT.small,
+    fontSize: FONT_SIZE.tiny,
   }
 }
 
@@ -79,7 +83,8 @@ export function placeClientStrips(
       ).map(([text, style]) => {
         const indent = width - GAP
         // Measure the widest digits, so that a running clock does not resize the card.
-        width += estimateTextWidth(text.replace(/\d/g, '0'), fontSize, 440, style === 'command') + GAP
+        width +=
+          estimateTextWidth(text.replace(/\d/g, '0'), fontSize, WEIGHT.regular, style === 'command') + GAP
         return { text, style, indent }
       })
       if (width > room) continue

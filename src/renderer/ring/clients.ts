@@ -34,11 +34,10 @@ import {
 } from '../shared/text-width.ts'
 import { lineAxis } from './network.ts'
 import { isSpotlight } from '../shared/emphasis.ts'
+import { RADIUS, WEIGHT, NARROW_STAGE_WIDTH } from '../shared/measures.ts'
 
 /** Line height and padding, as multiples of the font size. */
 const [LEADING, PAD] = [1.45, 0.7]
-/** Below this stage width in pixels, cards are narrow and show one request. */
-const NARROW_STAGE_WIDTH = 640
 
 const NARROW_COLUMNS = 15
 /** The background client's card goes this many simulated microseconds after its last write. */
@@ -139,7 +138,11 @@ function cardMarks(
   }
   const item = { kind: 'client', text: lines.map(({ text }) => text).join('\n'), box } as const
   const marks = [
-    shapeMark(id, boxPath(box, 6), { fill: isQuiet ? 'bg0' : 'bg2', stroke: isQuiet ? 'l1' : 'l2', item }),
+    shapeMark(id, boxPath(box, RADIUS.large), {
+      fill: isQuiet ? 'bg0' : 'bg2',
+      stroke: isQuiet ? 'l1' : 'l2',
+      item,
+    }),
     ...lines.map(({ text, style, indent }, i) =>
       textMark(`${id}:${style}:${i}`, text, {
         x: box.x + PAD * size + (indent ?? 0),
@@ -150,7 +153,7 @@ function cardMarks(
         anchor: 'start',
         size,
         mono: style === 'command',
-        weight: style === 'alert' || (style === 'command' && !isQuiet) ? 620 : 440,
+        weight: style === 'alert' || (style === 'command' && !isQuiet) ? WEIGHT.bold : WEIGHT.regular,
         fill: style === 'name' || isQuiet ? 'i3' : style === 'state' ? 'i2' : 'i1',
         opacity: i === 0 ? 1 : requestsOpacity,
       }),
@@ -206,7 +209,12 @@ export function placeClientCards(frame: FrameContext, layout: StageLayout): read
       const maxWidth = MONO_CHAR_EMS * fontSize * size.columns + 1
       const lines = cardLines(client, size, maxWidth, fontSize, frame)
       const widths = lines.map(({ text, style }) =>
-        estimateTextWidth(text, fontSize, style === 'alert' ? 620 : 440, style === 'command'),
+        estimateTextWidth(
+          text,
+          fontSize,
+          style === 'alert' ? WEIGHT.bold : WEIGHT.regular,
+          style === 'command',
+        ),
       )
       // Most requests fit the minimum width, so that the card keeps its size.
       const minWidth = size.isTight === true ? 0 : Math.min(maxWidth, 10 * fontSize)
@@ -346,7 +354,8 @@ function cardLines(
     )
     // Choose by the widest digits, so that a running clock does not switch between the two.
     const fitting =
-      states.find((text) => estimateTextWidth(text.replace(/\d/g, '0'), size, 620) <= width) ?? states.at(-1)
+      states.find((text) => estimateTextWidth(text.replace(/\d/g, '0'), size, WEIGHT.bold) <= width) ??
+      states.at(-1)
     const isUnknown = (state === 'timeout' || state === 'lost') && outcome === null
     return [
       ...command.map((text) => ({

@@ -9,6 +9,7 @@ import { shapeMark, transformMarks, type Mark, type MarkItem } from '../shared/m
 import { placeRows, type PlacedRow } from './row-layout.ts'
 import { isWriteEntry, isHousekeepingEntry, putLabels, entryLabels } from '../shared/entry-text.ts'
 import { logCellMarks } from '../shared/log-cell.ts'
+import { STROKE } from '../shared/measures.ts'
 
 const ROW_FADE_IN: Interval = { from: 0.5, to: 1 }
 const TRUNCATION_STRIKE: Interval = { from: 0, to: 0.25 }
@@ -230,7 +231,7 @@ function truncatedRowMarks(
     return transformMarks(
       [
         ...rowMarks(member, row, box, disc, frame),
-        shapeMark(`${id}:strike`, strike, { stroke: 'i1', width: 2 }),
+        shapeMark(`${id}:strike`, strike, { stroke: 'i1', width: STROKE.strong }),
       ],
       {
         x: x + first.x - disc.log.x,

@@ -17,10 +17,11 @@ import {
   type Mark,
   type Pose,
 } from '../shared/mark.ts'
-import { estimateTextWidth, truncateText } from '../shared/text-width.ts'
+import { estimateTextWidth, truncateText, BASELINE_EMS } from '../shared/text-width.ts'
 import { timerMarks } from './timers.ts'
 import { currentCutawayBox } from '../inside/cutaway.ts'
 import { isSpotlight } from '../shared/emphasis.ts'
+import { DASH, RADIUS, STROKE, WEIGHT } from '../shared/measures.ts'
 
 const BADGE_GROW: Interval = { from: 0, to: 1 / 6 }
 const BADGE_FADE_OUT: Interval = { from: 5 / 6, to: 1 }
@@ -101,8 +102,8 @@ function drawMember(member: MemberView, pose: Pose, frame: Frame): MemberDrawing
   // A leader's outline is solid, a candidate's double, and a pre-candidate's dashed like its ballots.
   const outline =
     leads || campaigns
-      ? { stroke: hue, width: leads ? width : 0.65 * width, dash: leads || isCandidate ? [] : [9, 6] }
-      : ({ stroke: 'l3', width: 1, dash: isOut || member.isLearner ? [5, 4] : [] } as const)
+      ? { stroke: hue, width: leads ? width : 0.65 * width, dash: leads || isCandidate ? [] : DASH.long }
+      : ({ stroke: 'l3', width: 1, dash: isOut || member.isLearner ? DASH.regular : [] } as const)
   const contents = [
     ...(disc.slots === 0 ? [] : logTailMarks(member, motion, disc, frame)),
     ...(member.unstarted ? [] : gaugeMarks(member, disc)),
@@ -124,7 +125,7 @@ function drawMember(member: MemberView, pose: Pose, frame: Frame): MemberDrawing
           shapeMark(`${id}:strike`, `M${-disc.radius} 0H${disc.radius}`, {
             rotate: -45,
             stroke: 'i1',
-            width: 2.5,
+            width: STROKE.highlight,
           }),
         ]
       : []),
@@ -184,16 +185,17 @@ function flagMarks(member: MemberView, hue: ColorToken, frame: Frame): readonly 
           ? [t('slowDiskBy', { ms: Math.round(member.disk.fsyncMicros / 1000) }), t('slowDisk')]
           : [t('behindBy', { n: lag }), t('behindBrief', { n: lag })]
   const text =
-    texts.find((one) => estimateTextWidth(one, size, 640) < 1.5 * disc.radius) ?? texts.at(-1) ?? ''
-  const box = boxAround(ORIGIN, estimateTextWidth(text, size, 640) + size, 1.45 * size)
+    texts.find((one) => estimateTextWidth(one, size, WEIGHT.bold) < 1.5 * disc.radius) ?? texts.at(-1) ?? ''
+  const box = boxAround(ORIGIN, estimateTextWidth(text, size, WEIGHT.bold) + size, 1.45 * size)
   const id = `member:${name}:flag`
-  const paint = timingOut === undefined ? ({ fill: 'bg0', stroke: 'i1', width: 1.5 } as const) : { fill: hue }
+  const paint =
+    timingOut === undefined ? ({ fill: 'bg0', stroke: 'i1', width: STROKE.regular } as const) : { fill: hue }
   const marks = [
     shapeMark(id, boxPath(box, size), { ...paint, item: { kind: 'annotation', member: name, text, box } }),
     textMark(`${id}:text`, text, {
       y: 0.36 * size,
       size,
-      weight: 640,
+      weight: WEIGHT.bold,
       fill: timingOut === undefined ? 'i1' : 'on-term',
     }),
   ]
@@ -219,7 +221,13 @@ function ghostMarks(name: string, { disc, t }: Frame): readonly Mark[] {
   const box = boxAround(ORIGIN, 2 * disc.radius, 2 * disc.radius)
   const item = { kind: 'member', member: name, text: `${name} ${t('notAdded')}`, box } as const
   return [
-    shapeMark(id, circlePath(disc.radius), { fill: 'bg0', stroke: 'i1', width: 1.5, dash: [6, 5], item }),
+    shapeMark(id, circlePath(disc.radius), {
+      fill: 'bg0',
+      stroke: 'i1',
+      width: STROKE.regular,
+      dash: DASH.long,
+      item,
+    }),
     ...transformMarks(labelMarks(id, name, [t('notAdded')], false, disc), { x: 0, y: -disc.name.y }),
   ]
 }
@@ -253,11 +261,11 @@ function labelMarks(
 ): readonly Mark[] {
   // The smallest discs have room for one line only.
   const { y, size, width } = disc.status ?? { ...disc.name, width: name === '' ? 2 * disc.radius : 0 }
-  const weight = isBold ? 640 : 440
+  const weight = isBold ? WEIGHT.bold : WEIGHT.regular
   const status = statuses.find((text) => estimateTextWidth(text, size, weight) <= width)
   const shortName = truncateText(name, Math.max(20, 1.1 * disc.radius), disc.name.size)
   return [
-    ...(name === '' ? [] : [textMark(`${id}:name`, shortName, { ...disc.name, weight: 700 })]),
+    ...(name === '' ? [] : [textMark(`${id}:name`, shortName, { ...disc.name, weight: WEIGHT.bold })]),
     ...(status === undefined ? [] : [textMark(`${id}:status`, status, { y, size, weight, fill: 'i2' })]),
   ]
 }
@@ -298,8 +306,8 @@ function crownMarks(
 /** Draws a cross on the rim of a member that is down. The Logs view and a spotlight need it, since they also dim members that are up. */
 function downBadgeMarks(id: string, presence: number, { radius }: DiscMetrics): readonly Mark[] {
   const marks = [
-    shapeMark(`${id}:down`, circlePath(10), { fill: 'i1', stroke: 'bg0', width: 2 }),
-    shapeMark(`${id}:down:cross`, 'M-4-4L4 4M4-4L-4 4', { stroke: 'bg0', width: 2.2, round: true }),
+    shapeMark(`${id}:down`, circlePath(10), { fill: 'i1', stroke: 'bg0', width: STROKE.strong }),
+    shapeMark(`${id}:down:cross`, 'M-4-4L4 4M4-4L-4 4', { stroke: 'bg0', width: STROKE.strong, round: true }),
   ]
   return transformMarks(marks, {
     x: -0.72 * radius,
@@ -313,7 +321,7 @@ function rippleMark(id: string, progress: number, stroke: ColorToken, { radius }
   return shapeMark(`${id}:ripple`, circlePath(radius), {
     scale,
     stroke,
-    width: 3,
+    width: STROKE.heavy,
     opacity: RIPPLE_OPACITY * (1 - progress),
   })
 }
@@ -333,8 +341,11 @@ function gaugeMarks({ name, disk }: MemberView, { gaugeY: y, radius, status }: D
     height: height - 3,
   }
   return [
-    textMark(`${id}:label`, 'WAL', { x: x - 4, y: y + 0.36 * size, size, anchor: 'end', fill: 'i3' }),
-    shapeMark(id, boxPath({ x, y: y - height / 2, width, height }, 2.5), { fill: 'bg2', stroke: 'l3' }),
+    textMark(`${id}:label`, 'WAL', { x: x - 4, y: y + BASELINE_EMS * size, size, anchor: 'end', fill: 'i3' }),
+    shapeMark(id, boxPath({ x, y: y - height / 2, width, height }, RADIUS.small), {
+      fill: 'bg2',
+      stroke: 'l3',
+    }),
     shapeMark(`${id}:level`, boxPath(level, 1.5), { fill: 'i3' }),
   ]
 }
@@ -343,11 +354,17 @@ function gaugeMarks({ name, disk }: MemberView, { gaugeY: y, radius, status }: D
 function badgeMarks({ name, status }: MemberView, { world, disc, layout, emphasis }: Frame): readonly Mark[] {
   const id = `member:${name}`
   const corner = { x: 0.74 * disc.radius, y: -0.74 * disc.radius, scale: clamp(layout.k, 0.7, 1.1) }
-  const square = boxPath(boxAround(ORIGIN, 26, 26), 4)
+  const square = boxPath(boxAround(ORIGIN, 26, 26), RADIUS.medium)
   const marks: Mark[] = []
   if (status === 'paused')
     marks.push(
-      shapeMark(`${id}:paused`, square, { ...corner, x: -corner.x, fill: 'bg0', stroke: 'i1', width: 2 }),
+      shapeMark(`${id}:paused`, square, {
+        ...corner,
+        x: -corner.x,
+        fill: 'bg0',
+        stroke: 'i1',
+        width: STROKE.strong,
+      }),
       shapeMark(`${id}:paused:bars`, 'M-5.5-6h4v12h-4ZM1.5-6h4v12h-4Z', {
         ...corner,
         x: -corner.x,
@@ -357,8 +374,12 @@ function badgeMarks({ name, status }: MemberView, { world, disc, layout, emphasi
   // Lessons describe violations in the caption instead. Nothing else on the stage has this color.
   if (emphasis.arrangement === undefined && world.violations.some(({ members }) => members.includes(name)))
     marks.push(
-      shapeMark(`violation:${name}`, square, { ...corner, fill: 'bad', stroke: 'bg0', width: 2 }),
-      shapeMark(`violation:${name}:cross`, 'M-6-6L6 6M6-6L-6 6', { ...corner, stroke: 'bg0', width: 3 }),
+      shapeMark(`violation:${name}`, square, { ...corner, fill: 'bad', stroke: 'bg0', width: STROKE.strong }),
+      shapeMark(`violation:${name}:cross`, 'M-6-6L6 6M6-6L-6 6', {
+        ...corner,
+        stroke: 'bg0',
+        width: STROKE.heavy,
+      }),
     )
   return marks
 }

@@ -6,6 +6,7 @@ import { entryLabels, isHousekeepingEntry, isWriteEntry, putLabels } from '../sh
 import { shapeMark, termFillColor, termLineColor, textMark, type Mark } from '../shared/mark.ts'
 import { ackMarks, ballotMarks, ballotPath, type BallotKind } from '../shared/quorum-bar.ts'
 import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS, truncateText } from '../shared/text-width.ts'
+import { DASH, STROKE, WEIGHT } from '../shared/measures.ts'
 
 /** The appearance of a message. */
 export type MessageStyle =
@@ -206,7 +207,9 @@ export function messageGlyph(
     const radius = size * (style.isResponse ? 0.26 : 0.4)
     const box = boxAround(ORIGIN, 2 * radius, 2 * radius)
     const text = flight.type === 'MsgHeartbeat' ? t('heartbeat') : flight.type
-    const paint = style.isResponse ? ({ fill: 'bg0', stroke: hue, width: 1.3 } as const) : { fill: hue }
+    const paint = style.isResponse
+      ? ({ fill: 'bg0', stroke: hue, width: STROKE.thin } as const)
+      : { fill: hue }
     return {
       box,
       marks: [
@@ -255,7 +258,7 @@ export function messageGlyph(
   const iconWidth = icon === null ? 0 : size * (style.shape === 'snapshot' ? 1.5 : 1.1)
   const noteSize = Math.max(layout.minFontSize, 0.88 * size)
   const textWidth = Math.max(
-    estimateTextWidth(text, size, 640, mono),
+    estimateTextWidth(text, size, WEIGHT.bold, mono),
     estimateTextWidth(note ?? '', noteSize),
   )
   const height = size * (note !== undefined ? 3 : style.shape === 'snapshot' ? 2.4 : 1.7)
@@ -268,7 +271,7 @@ export function messageGlyph(
         fill: isColored && ballot !== 'pre-vote' ? termFillColor(flight.term) : 'bg2',
         stroke: isColored ? hue : 'i1',
         width: ballot === undefined ? 1.3 : 1.7,
-        dash: ballot === 'pre-vote' ? [4, 3] : [],
+        dash: ballot === 'pre-vote' ? DASH.short : [],
       } as const)
   const textColor = isSolid ? 'bg0' : 'i1'
   const item = { kind: mono ? 'token' : 'message', text: style.text, box } as const
@@ -280,13 +283,19 @@ export function messageGlyph(
   if (icon !== null) {
     const x = text === '' ? 0 : box.x + 0.4 * size + iconWidth / 2
     marks.push(
-      shapeMark(`${id}:icon`, icon, { x, scale: size / 14, stroke: textColor, width: 1.8, round: true }),
+      shapeMark(`${id}:icon`, icon, {
+        x,
+        scale: size / 14,
+        stroke: textColor,
+        width: STROKE.strong,
+        round: true,
+      }),
     )
   }
   const y = note === undefined ? BASELINE_EMS * size : -0.25 * size
   if (text !== '')
     marks.push(
-      textMark(`${id}:text`, text, { x: iconWidth / 2, y, size, weight: 640, mono, fill: textColor }),
+      textMark(`${id}:text`, text, { x: iconWidth / 2, y, size, weight: WEIGHT.bold, mono, fill: textColor }),
     )
   if (note !== undefined) marks.push(textMark(`${id}:note`, note, { y: 0.95 * size, size: noteSize }))
   return { marks: [...marks, ...delayMarks(id, flight, box)], box }
@@ -294,6 +303,6 @@ export function messageGlyph(
 
 /** Draws a clock on the corner of a message that the user has delayed. */
 function delayMarks(id: string, { delayed }: Flight, { x, y, width }: Box): readonly Mark[] {
-  const paint = { x: x + width, y, fill: 'bg0', stroke: 'i1', width: 1.5 } as const
+  const paint = { x: x + width, y, fill: 'bg0', stroke: 'i1', width: STROKE.regular } as const
   return delayed ? [shapeMark(`${id}:delayed`, `${circlePath(7)}M0-4V0H3.5`, paint)] : []
 }

@@ -36,6 +36,7 @@ import { findCutawayPoint } from '../inside/cutaway-layer.ts'
 import { linkControlPoint } from '../inside/cutaway.ts'
 import { WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
 import { afterHold } from '../../model/position.ts'
+import { STROKE } from '../shared/measures.ts'
 
 const LAUNCH_FADE_IN: Interval = { from: 0, to: 0.3 }
 const DROP_FADE_OUT: Interval = { from: 0.6, to: 1 }
@@ -284,7 +285,7 @@ function messageMarks(flight: Flight, style: MessageStyle, frame: Frame): readon
     const cross = shapeMark(`message:${flight.id}:dropped`, 'M-5-5L5 5M5-5L-5 5', {
       ...point,
       stroke: 'i1',
-      width: 2.2,
+      width: STROKE.strong,
       opacity,
     })
     const pose = {

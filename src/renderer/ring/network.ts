@@ -19,6 +19,7 @@ import type { StageLayout } from './layout/layout.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
 import { estimateTextWidth } from '../shared/text-width.ts'
 import { linkControlPoint } from '../inside/cutaway.ts'
+import { DASH, STROKE, WEIGHT } from '../shared/measures.ts'
 
 /** The height of a brace's two-line label, in multiples of its font size. */
 const BRACE_LABEL_EMS = 2.5
@@ -63,7 +64,7 @@ function linkMarks({ layout, world, has, emphasis }: Frame): readonly Mark[] {
       const link = shapeMark(`link:${a}:${b}`, curvePath(from, control, to), {
         stroke: isSubject ? 'i1' : isRow || !isUp ? 'l3' : openness > 0.5 ? 'l2' : 'l1',
         width: isRow || isSubject ? 2.5 : 1,
-        dash: isUp ? [] : [2, 6],
+        dash: isUp ? [] : DASH.dotted,
         opacity,
       })
       const cuts = world.links.cuts.flatMap((cut) => {
@@ -82,7 +83,7 @@ export function cutMark(id: string, from: Point, control: Point, to: Point): Mar
     ...pointOnCurve(from, control, to, 0.5),
     rotate,
     stroke: 'i1',
-    width: 2,
+    width: STROKE.strong,
   })
 }
 
@@ -148,15 +149,15 @@ function braceMarks({
       axis === 'x'
         ? (stage.height - off - 14) / BRACE_LABEL_EMS
         : (stage.width - off - 20) /
-          Math.max(estimateTextWidth(count, 1, 700), estimateTextWidth(outcome, 0.9))
+          Math.max(estimateTextWidth(count, 1, WEIGHT.bold), estimateTextWidth(outcome, 0.9))
     const size = clamp(fitting, layout.minFontSize, preferredSize)
     const at =
       axis === 'x'
         ? { x: (from + to) / 2, y: off + 14 + size }
         : ({ x: off + 18, y: (from + to) / 2 - 3, anchor: 'start' } as const)
     return [
-      shapeMark(`brace:${i}`, d, { stroke: 'i1', width: 2 }),
-      textMark(`brace:${i}:count`, count, { ...at, size, weight: 700 }),
+      shapeMark(`brace:${i}`, d, { stroke: 'i1', width: STROKE.strong }),
+      textMark(`brace:${i}:count`, count, { ...at, size, weight: WEIGHT.bold }),
       textMark(`brace:${i}:outcome`, outcome, {
         ...at,
         y: at.y + size * 1.2,

@@ -30,6 +30,7 @@ import type { SelectableStageItem } from '../../model/frames/emphasis.ts'
 import { findTargetBox, linkBetween } from '../shared/selection.ts'
 import { estimateTextWidth } from '../shared/text-width.ts'
 import { crownBoxes } from './clients.ts'
+import { DASH, FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../shared/measures.ts'
 
 const CALLOUT_START_SCALE = 0.6
 /** As a callout opens, the text under it fades out before its own fades in. */
@@ -54,9 +55,11 @@ export const notesLayer: Layer = (frame, below) => {
   const { glide, t, rulesOff, size } = frame
   const taken = [...takenBoxes(frame, below)]
   const marks: Mark[] = []
-  const note = rulesOff.find((text) => estimateTextWidth(text, 14, 560) < size.width / 2) ?? rulesOff.at(-1)
+  const note =
+    rulesOff.find((text) => estimateTextWidth(text, FONT_SIZE.body, WEIGHT.medium) < size.width / 2) ??
+    rulesOff.at(-1)
   if (note !== undefined && glide.share === 1) {
-    const width = Math.ceil(estimateTextWidth(note, 14, 560)) + 40
+    const width = Math.ceil(estimateTextWidth(note, FONT_SIZE.body, WEIGHT.medium)) + 40
     const cutaway = glide.to.cutaways?.at(-1)
     // The note goes above a cutaway's right end, clear of any controls. On a narrow one, it replaces a client's card.
     const box =
@@ -74,24 +77,24 @@ export const notesLayer: Layer = (frame, below) => {
               }
     taken.push(box)
     marks.push(
-      shapeMark('rules-off', boxPath(box, 4), {
+      shapeMark('rules-off', boxPath(box, RADIUS.medium), {
         fill: 'bg2',
         stroke: 'i1',
-        width: 1.5,
+        width: STROKE.regular,
         item: { kind: 'annotation', text: note, box },
       }),
       shapeMark('rules-off:icon', 'M0-6L6.5 5H-6.5ZM0-2.5V1.5M0 3V3.4', {
         x: box.x + 16,
         y: box.y + box.height / 2,
         stroke: 'i1',
-        width: 1.6,
+        width: STROKE.regular,
         round: true,
       }),
       textMark('rules-off:text', note, {
         x: box.x + 28,
         y: box.y + box.height / 2 + 5,
         anchor: 'start',
-        weight: 560,
+        weight: WEIGHT.medium,
       }),
     )
   }
@@ -106,7 +109,7 @@ export const notesLayer: Layer = (frame, below) => {
     // The label goes beside the line, so it must pick a side.
     const near = { x: on.x + 2, y: on.y + 1 }
     const { box, isFree } = placeBoxCached(glide.to, {
-      width: Math.ceil(estimateTextWidth(text, 14, 560)),
+      width: Math.ceil(estimateTextWidth(text, FONT_SIZE.body, WEIGHT.medium)),
       height: 18,
       near,
       taken,
@@ -117,7 +120,7 @@ export const notesLayer: Layer = (frame, below) => {
     marks.push(shapeMark('partition', boxPath(target), { item: { kind: 'partition', text, box: target } }))
     const hasBraces = below.some(({ id }) => id === 'brace:0')
     if (isFree && !hasBraces)
-      marks.push(textMark('partition:label', text, { x, y: y + 5, weight: 560, halo: 'bg0' }))
+      marks.push(textMark('partition:label', text, { x, y: y + 5, weight: WEIGHT.medium, halo: 'bg0' }))
   }
   return marks
 }
@@ -129,7 +132,7 @@ export const selectionLayer: Layer = (
 ) => {
   const marks = picked.flatMap((name) => {
     const center = layout.positions.get(name)
-    const paint = { stroke: 'i1', width: 2.5, dash: [7, 5] } as const
+    const paint = { stroke: 'i1', width: STROKE.highlight, dash: DASH.long } as const
     return center === undefined
       ? []
       : shapeMark(`picked:${name}`, circlePath(disc.radius + 6), { ...center, ...paint })
@@ -183,8 +186,10 @@ export const selectionLayer: Layer = (
         ? []
         : shapeMark(
             `highlight:${row.id}`,
-            layout.logs === undefined ? boxPath(row.box, 3) : boxPath(inflateBox(row.box, 2.5), 8),
-            { stroke: 'i1', width: 2.2 },
+            layout.logs === undefined
+              ? boxPath(row.box, RADIUS.small)
+              : boxPath(inflateBox(row.box, 2.5), RADIUS.card),
+            { stroke: 'i1', width: STROKE.strong },
           )
     }),
   ]
@@ -222,10 +227,10 @@ export const calloutLayer: Layer = (frame) => {
   ) as [number, number]
   const pointer = `M${base.x + nx} ${base.y + ny}L${tip.x} ${tip.y}L${base.x - nx} ${base.y - ny}Z`
   const pointers = distance(center, nearestPointInBox(box, center)) > disc.radius + 3 ? [pointer] : []
-  const outline = { stroke: 'i1', width: 3, round: true } as const
+  const outline = { stroke: 'i1', width: STROKE.heavy, round: true } as const
   const all = [
     ...pointers.map((d) => shapeMark('callout:pointer:outline', d, outline)),
-    shapeMark('callout:outline', boxPath(box, 10), outline),
+    shapeMark('callout:outline', boxPath(box, RADIUS.card), outline),
     ...pointers.map((d) => shapeMark('callout:pointer', d, { fill: 'bg2' })),
     ...calloutCardMarks(callout, marks, box, scale, { fill: 'bg2' }),
   ]

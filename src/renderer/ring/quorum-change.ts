@@ -9,6 +9,7 @@ import { placeBoxCached } from './layout/placement.ts'
 import { quorumBarWidth, quorumCellOffset, quorumLineMark, smallMemberMarks } from '../shared/quorum-bar.ts'
 import { estimateTextWidth } from '../shared/text-width.ts'
 import { takenBoxes } from './overlays.ts'
+import { DASH, RADIUS, STROKE, WEIGHT } from '../shared/measures.ts'
 
 /** The card opens as the members reach their seats. Then the voters change, and then the quorum. */
 const OPEN: Interval = { from: 0.19, to: 0.27 }
@@ -41,7 +42,7 @@ export const quorumChangeLayer: Layer = (frame, below) => {
   ] as const
   const widthEms = Math.max(
     quorumBarWidth(Math.max(from.voters, to.voters), SIDE_EMS),
-    ...texts.map((text) => estimateTextWidth(text, 1, 700)),
+    ...texts.map((text) => estimateTextWidth(text, 1, WEIGHT.bold)),
   )
   const { positions, k, minFontSize } = glide.to
   const seats = [...positions.values()]
@@ -92,13 +93,19 @@ function cardMarks(
   frame: Frame,
 ): readonly Mark[] {
   const id = 'quorum-change'
-  const dash = frame.motion.quorumChange === null ? [7, 5] : []
+  const dash = frame.motion.quorumChange === null ? DASH.long : []
   const item = { kind: 'annotation', text: `${voters}, ${quorum}`, box } as const
   return [
-    shapeMark(id, boxPath(box, 10), { fill: 'bg2', stroke: 'i1', width: 1.5, dash, item }),
+    shapeMark(id, boxPath(box, RADIUS.card), {
+      fill: 'bg2',
+      stroke: 'i1',
+      width: STROKE.regular,
+      dash,
+      item,
+    }),
     ...transformMarks(barMarks(id, change, SIDE_EMS * size, frame), { x: 0, y: box.y + 1.35 * size }),
-    textMark(`${id}:voters`, voters, { y: box.y + 3.25 * size, size, weight: 480, fill: 'i2' }),
-    textMark(`${id}:quorum`, quorum, { y: box.y + 4.5 * size, size, weight: 700 }),
+    textMark(`${id}:voters`, voters, { y: box.y + 3.25 * size, size, weight: WEIGHT.regular, fill: 'i2' }),
+    textMark(`${id}:quorum`, quorum, { y: box.y + 4.5 * size, size, weight: WEIGHT.bold }),
   ]
 }
 

@@ -40,6 +40,7 @@ import {
   type QuorumCounts,
 } from '../../model/frames/voter-tallies.ts'
 import { instantOf } from '../../model/position.ts'
+import { STROKE, WEIGHT } from '../shared/measures.ts'
 
 const TALLY_FADE_IN: Interval = { from: 0, to: 0.25 }
 /** The scale of a tally while the timers fill the discs. */
@@ -103,13 +104,15 @@ function tetherMarks({ member, box }: PlacedTally, { layout, disc }: Frame): rea
     return []
   const from = nearestPointInBox(inflateBox(box, 2), own)
   const line = linePath(lineBetween(from, pointToward(own, from, disc.radius)))
-  return [shapeMark(`quorum:${member}:tether`, line, { x: -box.x, y: -box.y, stroke: 'i2', width: 1.2 })]
+  return [
+    shapeMark(`quorum:${member}:tether`, line, { x: -box.x, y: -box.y, stroke: 'i2', width: STROKE.thin }),
+  ]
 }
 
 function tallyMarks({ member, kind, counts, texts, box, side, fontSize }: PlacedTally): readonly Mark[] {
   const id = `quorum:${member}`
   const own = { ...box, x: 0, y: 0 }
-  const text = texts.find((one) => estimateTextWidth(one, fontSize, 520) <= box.width + 4) ?? ''
+  const text = texts.find((one) => estimateTextWidth(one, fontSize, WEIGHT.medium) <= box.width + 4) ?? ''
   return [
     shapeMark(id, boxPath(own), { item: { kind: 'quorum', member, text: texts[0] ?? '', box: own } }),
     ...counts.flatMap((bar, i) => {
@@ -120,7 +123,7 @@ function tallyMarks({ member, kind, counts, texts, box, side, fontSize }: Placed
       x: box.width / 2,
       y: box.height - 0.25 * fontSize,
       size: fontSize,
-      weight: 520,
+      weight: WEIGHT.medium,
       fill: 'i2',
     }),
   ]

@@ -7,6 +7,7 @@ import { isAboutTimers, isFeatured } from '../shared/emphasis.ts'
 import type { Frame } from '../shared/frame.ts'
 import { arcPath, circlePath, clamp } from '../shared/geometry.ts'
 import { shapeMark, termLineColor, textMark, type Mark } from '../shared/mark.ts'
+import { WEIGHT } from '../shared/measures.ts'
 
 /** Playback milliseconds in which a heartbeat refills an election timer. */
 const REFILL_MS = 300
@@ -65,7 +66,7 @@ export function timerMarks(member: MemberView, frame: Frame): readonly Mark[] {
           textMark(
             `${id}:left`,
             t('secondsLeft', { seconds: (Math.max(0, deadline - at) / 1e6).toFixed(1) }),
-            { ...disc.countdown, weight: 640 },
+            { ...disc.countdown, weight: WEIGHT.bold },
           ),
         ]),
     ...(refilled < 1

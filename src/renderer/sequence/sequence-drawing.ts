@@ -25,6 +25,7 @@ import { buildSequenceLabels } from './sequence-labels.ts'
 import type { SequenceModel } from './sequence-model.ts'
 import type { SequenceTexts } from './sequence-text.ts'
 import { crossPath, flightLine, flightStyle, isReply } from './space-time.ts'
+import { DASH, FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../shared/measures.ts'
 
 /** The part of a message's arrow that is in view. */
 export interface SequenceArrow {
@@ -94,11 +95,13 @@ export function buildSequenceDrawing(
   const band = { x: x1, y: top, width: x2 - x1, height: bottom - top }
   const playhead = linePath({ x1: head, y1: top, x2: head, y2: bottom })
   return [
-    ...(x2 > x1 ? [shapeMark('stretch', boxPath(band, 4), { fill: 'bg3', stroke: 'l3', opacity: 0.7 })] : []),
+    ...(x2 > x1
+      ? [shapeMark('stretch', boxPath(band, RADIUS.medium), { fill: 'bg3', stroke: 'l3', opacity: 0.7 })]
+      : []),
     ...drawPartitions(model, frame),
     ...drawLanes(model, frame, t),
     ...drawAxis(model, frame, t),
-    ...(head <= right ? [shapeMark('playhead', playhead, { stroke: 'i3', width: 1.5 })] : []),
+    ...(head <= right ? [shapeMark('playhead', playhead, { stroke: 'i3', width: STROKE.regular })] : []),
     ...listSequenceArrows(model, frame).flatMap((arrow) =>
       drawArrow(arrow, model.nameMessage(arrow.flight), messages.includes(arrow.flight.id)),
     ),
@@ -119,12 +122,12 @@ function drawLanes({ spans, notes }: SequenceModel, frame: SequenceFrame, t: Seq
     const item = isClient
       ? ({ kind: 'client', text: label, box } as const)
       : ({ kind: 'member', member: name, text: name, box } as const)
-    const paint = { x: 12, y: y + 5, size: 15, anchor: 'start', item } as const
+    const paint = { x: 12, y: y + 5, size: FONT_SIZE.label, anchor: 'start', item } as const
     const text = truncateText(label, frame.left - 20, 15)
     marks.push(
       textMark(`lane:${name}`, text, {
         ...paint,
-        weight: isClient ? 420 : 620,
+        weight: isClient ? WEIGHT.regular : WEIGHT.bold,
         fill: isClient ? 'i2' : 'i1',
       }),
       shapeMark(`rail:${name}`, linePath({ x1: frame.left, y1: y, x2: frame.right, y2: y }), {
@@ -145,7 +148,7 @@ function drawLanes({ spans, notes }: SequenceModel, frame: SequenceFrame, t: Seq
     const isCandidate = role === 'candidate' || role === 'pre-candidate'
     const paint =
       status === 'down'
-        ? ({ stroke: 'i4', width: 1.5, dash: [4, 5] } as const)
+        ? ({ stroke: 'i4', width: STROKE.regular, dash: DASH.regular } as const)
         : {
             stroke: termLineColor(span.term),
             width: role === 'leader' ? 7 : role === 'candidate' ? 5 : isCandidate ? 3.5 : 2,
@@ -162,10 +165,22 @@ function drawLanes({ spans, notes }: SequenceModel, frame: SequenceFrame, t: Seq
     const place = { x: frame.x(at), y }
     if (kind === 'crashed' || kind === 'stopped')
       marks.push(
-        shapeMark(`event:${id}`, crossPath(0, 0, 7), { ...place, stroke: 'i1', width: 2.6, round: true }),
+        shapeMark(`event:${id}`, crossPath(0, 0, 7), {
+          ...place,
+          stroke: 'i1',
+          width: STROKE.highlight,
+          round: true,
+        }),
       )
     else
-      marks.push(shapeMark(`event:${id}`, circlePath(4), { ...place, fill: 'bg0', stroke: 'i1', width: 1.6 }))
+      marks.push(
+        shapeMark(`event:${id}`, circlePath(4), {
+          ...place,
+          fill: 'bg0',
+          stroke: 'i1',
+          width: STROKE.regular,
+        }),
+      )
   }
   return marks
 }
@@ -227,11 +242,20 @@ function drawAxis({ axis }: SequenceModel, frame: SequenceFrame, t: SequenceText
     const text = t.folded({ duration: formatLocalizedDuration(length, t.lang) })
     marks.push(
       shapeMark(`gap:${run.to}`, each('m-5 6l4-12h6l-4 12z'), { x: middle, fill: 'bg0' }),
-      shapeMark(`break:${run.to}`, each('m-5 6l4-12m6 0l-4 12'), { x: middle, stroke: 'i3', width: 1.2 }),
+      shapeMark(`break:${run.to}`, each('m-5 6l4-12m6 0l-4 12'), {
+        x: middle,
+        stroke: 'i3',
+        width: STROKE.thin,
+      }),
     )
     folds.push({
       length,
-      mark: textMark(`folded:${run.to}`, text, { x: middle, y: bottom + 20, fill: 'i2', weight: 540 }),
+      mark: textMark(`folded:${run.to}`, text, {
+        x: middle,
+        y: bottom + 20,
+        fill: 'i2',
+        weight: WEIGHT.medium,
+      }),
     })
   }
   const kept: TextMark[] = []
@@ -260,7 +284,7 @@ function drawArrow({ flight, line, end }: SequenceArrow, text: string, isStrong:
     y: line.y1,
     stroke,
     width,
-    ...(isReply(flight) && { dash: [5, 4] }),
+    ...(isReply(flight) && { dash: DASH.regular }),
     item: { kind: 'message', member: flight.from, text, box },
   })
   if (end === 'clipped' || Math.hypot(dx, dy) < 4) return [shaft]

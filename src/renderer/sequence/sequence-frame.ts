@@ -6,6 +6,7 @@ import { estimateTextWidth } from '../shared/text-width.ts'
 import { clientDisplayName } from '../../i18n/format.ts'
 import type { Lang } from '../../base/lang.ts'
 import type { SequenceModel } from './sequence-model.ts'
+import { FONT_SIZE, WEIGHT } from '../shared/measures.ts'
 
 /** The part of the diagram that is in view. */
 export interface SequenceCamera {
@@ -69,7 +70,7 @@ export function layoutSequence(
   })
   const names = Math.max(
     pitch < MIN_TERM_PITCH ? 0 : 46,
-    ...lanes.map(({ label }) => estimateTextWidth(label, 15, 620)),
+    ...lanes.map(({ label }) => estimateTextWidth(label, FONT_SIZE.label, WEIGHT.bold)),
   )
   const [left, right] = [Math.min(names, size.width / 5) + 26, size.width - 10]
   // Labels at the playhead need room to its right.

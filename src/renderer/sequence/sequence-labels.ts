@@ -6,6 +6,7 @@ import type { SequenceFrame } from './sequence-frame.ts'
 import type { SequenceModel } from './sequence-model.ts'
 import type { SequenceTexts } from './sequence-text.ts'
 import { flightLine, flightStyle } from './space-time.ts'
+import { FONT_SIZE, WEIGHT } from '../shared/measures.ts'
 
 /** Labels this many pixels out of view are still placed, so that those in view stay put as the diagram scrolls. */
 const MARGIN = 260
@@ -45,7 +46,7 @@ export function buildSequenceLabels(
   })
   const requests: LabelRequest[] = []
   const onLane = (id: string, text: string, at: number, y: number, rank: number, fill: ColorToken): void => {
-    const half = estimateTextWidth(text, 14, 620) / 2
+    const half = estimateTextWidth(text, FONT_SIZE.body, WEIGHT.bold) / 2
     const rows = [-16, ...(pitch > 60 || y === frame.lanes[0]?.y ? [17, -32] : [17])]
     const spots = rows.flatMap((dy) => [0, half - 4, 4 - half].map((dx) => ({ x: x(at) + dx, y: y + dy })))
     requests.push({ id, text, at, rank, fill, spots })
@@ -87,7 +88,7 @@ export function buildSequenceLabels(
     }
     const gaps = Math.round(Math.abs(line.y2 - line.y1) / pitch)
     const reach =
-      estimateTextWidth(text, 14) / 2 +
+      estimateTextWidth(text, FONT_SIZE.body) / 2 +
       6 +
       (7 * Math.abs(line.x2 - line.x1)) / Math.max(20, Math.abs(line.y2 - line.y1))
     // A message that is still in flight at the end is labeled on the part that is drawn.
@@ -103,8 +104,8 @@ export function buildSequenceLabels(
   const placed: { readonly box: Box; readonly mark: TextMark; readonly at: number }[] = []
   const isFree = (box: Box): boolean => placed.every((other) => overlapArea(box, other.box) === 0)
   for (const { id, text, at, rank, fill, spots } of requests.sort((a, b) => a.rank - b.rank)) {
-    const weight = rank < 2 ? 640 : rank === 4 ? 540 : 420
-    const width = estimateTextWidth(text, 14, weight)
+    const weight = rank < 2 ? WEIGHT.bold : rank === 4 ? WEIGHT.medium : WEIGHT.regular
+    const width = estimateTextWidth(text, FONT_SIZE.body, weight)
     let best: { readonly box: Box; readonly cost: number } | null = null
     for (const [i, spot] of spots.entries()) {
       const box = { x: spot.x - width / 2 - 4, y: spot.y - 8, width: width + 8, height: 16 }

@@ -5,6 +5,7 @@ import { boxPath, type Box } from './geometry.ts'
 import { shapeMark, textMark, transformMarks, type Mark, type ShapeMark } from './mark.ts'
 import { quorumBarMarks, quorumBarWidth, type QuorumBar } from './quorum-bar.ts'
 import { estimateTextWidth, truncateText, wrapText } from './text-width.ts'
+import { FONT_SIZE, RADIUS, WEIGHT } from './measures.ts'
 
 /** A decision as its member sees it: a question, the things that it compared, and the answer. */
 export interface Callout {
@@ -82,7 +83,13 @@ export function calloutMarks(
   let y = PAD - 4
   for (const [i, line] of wrapText(title, inner / 1.04, 14.5, 3).entries()) {
     marks.push(
-      textMark(`callout:title:${i}`, line, { x: PAD, y: y + 15, anchor: 'start', size: 14.5, weight: 680 }),
+      textMark(`callout:title:${i}`, line, {
+        x: PAD,
+        y: y + 15,
+        anchor: 'start',
+        size: FONT_SIZE.body,
+        weight: WEIGHT.bold,
+      }),
     )
     y += 20
   }
@@ -97,13 +104,13 @@ export function calloutMarks(
   const lines = wrapText(verdict, (inner - 12) / 1.05, FONT, 3)
   const banner = { x: PAD, y: y + 6, width: inner, height: 11 + 18 * lines.length }
   marks.push(
-    shapeMark('callout:verdict', boxPath(banner, 4), { fill: 'i1' }),
+    shapeMark('callout:verdict', boxPath(banner, RADIUS.medium), { fill: 'i1' }),
     ...lines.map((line, i) =>
       textMark(`callout:verdict:${i}`, line, {
         x: width / 2,
         y: y + 25.5 + 18 * i,
         size: FONT,
-        weight: 640,
+        weight: WEIGHT.bold,
         fill: 'bg0',
       }),
     ),
@@ -121,7 +128,7 @@ export function calloutCardMarks(
 ): readonly Mark[] {
   const text = contents.flatMap((mark) => (mark.kind === 'text' ? mark.text : [])).join(' ')
   return [
-    shapeMark(key, boxPath(box, 10), { ...paint, item: { kind: 'callout', member, text, box } }),
+    shapeMark(key, boxPath(box, RADIUS.card), { ...paint, item: { kind: 'callout', member, text, box } }),
     ...transformMarks(contents, {
       x: box.x,
       y: box.y,
@@ -138,7 +145,11 @@ function factMarks(
   width: number,
 ): readonly Mark[] {
   const inner = width - 2 * PAD
-  const style = { size: FONT, weight: block.decides ? 680 : 440, fill: block.decides ? 'i1' : 'i2' } as const
+  const style = {
+    size: FONT,
+    weight: block.decides ? WEIGHT.bold : WEIGHT.regular,
+    fill: block.decides ? 'i1' : 'i2',
+  } as const
   const labelRoom =
     inner - (block.kind === 'fact' ? estimateTextWidth(block.value, FONT, style.weight) + 6 : 0)
   const label = textMark(`${id}:label`, truncateText(block.label, labelRoom / 1.05, FONT), {
@@ -170,13 +181,18 @@ function numbersMarks(
   const shorten = (name: Name): string => (estimateTextWidth(name, 12.5) <= 44 ? name : `…${name.slice(-4)}`)
   return [
     ...names.map((name, i) =>
-      textMark(`${id}:name:${i}`, shorten(name), { x: xOf(2 * i), y: top + 12, size: 13, fill: 'i2' }),
+      textMark(`${id}:name:${i}`, shorten(name), {
+        x: xOf(2 * i),
+        y: top + 12,
+        size: FONT_SIZE.note,
+        fill: 'i2',
+      }),
     ),
     ...rows.flatMap(({ label, values: [a, b], sign }, row) => {
       const decides = row === rows.length - 1
       const style = {
         y: top + 34 + ROW_HEIGHT * row,
-        weight: decides ? 700 : 440,
+        weight: decides ? WEIGHT.bold : WEIGHT.regular,
         fill: decides ? 'i1' : 'i2',
       } as const
       return [

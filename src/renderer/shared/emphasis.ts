@@ -11,9 +11,9 @@ import type { SimMicros } from '../../model/position.ts'
 import type { HighlightedEntry, Emphasis, FeaturedPart } from '../../model/frames/emphasis.ts'
 import { WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { StageOptions } from './input.ts'
+import { NARROW_STAGE_WIDTH } from './measures.ts'
 
 const MESSAGE_SCALE = 1.3
-const NARROW_STAGE_WIDTH = 640
 
 type Emphasized = Pick<StageOptions, 'emphasis'>
 

@@ -11,6 +11,7 @@ import {
   type ColorToken,
 } from './mark.ts'
 import { BASELINE_EMS, estimateTextWidth, truncateText } from './text-width.ts'
+import { STROKE, WEIGHT, RADIUS } from './measures.ts'
 
 /** A log entry as a cell. The ring, the Logs view and the inside view only place and size it. */
 export interface LogCell {
@@ -59,8 +60,6 @@ interface TermText extends Pick<RowText, 'labels' | 'isData' | 'fontSize'> {
   readonly minFontSize: number
 }
 
-/** The corner radius of a cell that is large enough, in pixels. */
-export const CELL_RADIUS = 6
 /** A cell shows its label beside its term only if it is this many times as wide as the minimum font size. */
 const MIN_LABELED_EMS = 4.3
 /** A cell that is filled beyond this share is drawn as one solid shape. */
@@ -90,19 +89,26 @@ export function logCellMarks(
   if (text !== undefined) marks.push(...cellTextMarks(id, box, text, isSolid ? null : line))
   if (isSelected)
     marks.push(
-      shapeMark(`${id}:selected`, boxPath(inflateBox(box, 2), radius + 2), { stroke: 'i1', width: 2.5 }),
+      shapeMark(`${id}:selected`, boxPath(inflateBox(box, 2), radius + 2), {
+        stroke: 'i1',
+        width: STROKE.highlight,
+      }),
     )
   return marks
 }
 
 /** Returns the corner radius of a cell in pixels. */
 export function logCellRadius({ width, height }: Pick<Box, 'width' | 'height'>): number {
-  return Math.min(CELL_RADIUS, width / 5, Math.max(3, height / 6))
+  return Math.min(RADIUS.large, width / 5, Math.max(3, height / 6))
 }
 
 /** Draws the hatching of anything that is not on disk yet. `strength` runs from 0 to 1. */
 export function hatchMark(id: string, box: Box, stroke: ColorToken, strength = 1): Mark {
-  return shapeMark(`${id}:hatch`, hatchPath(box), { stroke, width: 1.5, opacity: 0.4 * clamp(strength) })
+  return shapeMark(`${id}:hatch`, hatchPath(box), {
+    stroke,
+    width: STROKE.regular,
+    opacity: 0.4 * clamp(strength),
+  })
 }
 
 /** `outline` is the color of the cell's outline, or null if the cell is solid. */
@@ -130,14 +136,15 @@ function rowTextMarks(
 ): readonly Mark[] {
   const y = BASELINE_EMS * size
   if (layout === 'tile')
-    return index === '' ? [] : [textMark(`${id}:index`, index, { y, size, mono: true, weight: 600 })]
+    return index === '' ? [] : [textMark(`${id}:index`, index, { y, size, mono: true, weight: WEIGHT.bold })]
   const pad = Math.max(2, 0.4 * size - 2)
   const indent =
     index === ''
       ? 0
-      : estimateTextWidth(index, size, 420, true) + (index.startsWith('≤') ? 0.75 : 0.45) * size
+      : estimateTextWidth(index, size, WEIGHT.regular, true) + (index.startsWith('≤') ? 0.75 : 0.45) * size
   const room = box.width - 1.5 * pad - indent
-  const label = labels.find((text) => estimateTextWidth(text, size, 420, isData) <= room) ?? labels.at(-1)
+  const label =
+    labels.find((text) => estimateTextWidth(text, size, WEIGHT.regular, isData) <= room) ?? labels.at(-1)
   const marks: Mark[] = []
   if (index !== '')
     marks.push(
@@ -151,7 +158,7 @@ function rowTextMarks(
         mono: isData,
         x: index === '' ? 0 : box.x + pad + indent,
         anchor: index === '' ? 'middle' : 'start',
-        weight: isFaint || !isData ? 420 : 620,
+        weight: isFaint || !isData ? WEIGHT.regular : WEIGHT.bold,
         fill: isFaint ? 'i4' : 'i1',
       }),
     )
@@ -169,7 +176,7 @@ function stackedTextMarks(
       y: (i - (lines.length - 1) / 2) * leading + BASELINE_EMS * size,
       size,
       mono: true,
-      weight: i > 0 && i === lines.length - 1 ? 680 : 440,
+      weight: i > 0 && i === lines.length - 1 ? WEIGHT.bold : WEIGHT.regular,
     }),
   )
 }
@@ -182,7 +189,7 @@ function termTextMarks(id: string, box: Box, text: TermText, termColor: ColorTok
   const hasLabel =
     labels.length > 0 && box.width >= MIN_LABELED_EMS * minFontSize && (hasTwoLines || !notation)
   const termMark = (text: string, size: number, paint: Partial<TextMark>): Mark =>
-    textMark(`${id}:term`, text, { size, weight: 640, fill: termColor ?? 'i1', ...paint })
+    textMark(`${id}:term`, text, { size, weight: WEIGHT.bold, fill: termColor ?? 'i1', ...paint })
   /** Draws the label in the part of the cell that begins `indent` pixels from its left edge. */
   const labelMark = (indent: number, y: number, largest: number, weight: number): Mark => {
     const room = box.width - 8 - indent
@@ -203,31 +210,31 @@ function termTextMarks(id: string, box: Box, text: TermText, termColor: ColorTok
     })
   }
   if (hasLabel && !notation) {
-    const [weight, x] = [isData ? 620 : 440, box.x + (hasTwoLines ? 7 : 5)]
+    const [weight, x] = [isData ? WEIGHT.bold : WEIGHT.regular, box.x + (hasTwoLines ? 7 : 5)]
     const corner = { x, anchor: 'start', fill: termColor ?? 'i2' } as const
     if (hasTwoLines)
       return [
         termMark(termText, minFontSize, {
           ...corner,
           y: box.y + minFontSize + Math.min(4, 0.06 * box.height),
-          weight: 420,
+          weight: WEIGHT.regular,
         }),
         labelMark(0, 0.6 * minFontSize, fontSize, weight),
       ]
     const brief = `t${term}`
     return [
       termMark(brief, minFontSize, { ...corner, y: BASELINE_EMS * minFontSize }),
-      labelMark(estimateTextWidth(brief, minFontSize, 640) + 3, 0, fontSize, weight),
+      labelMark(estimateTextWidth(brief, minFontSize, WEIGHT.bold) + 3, 0, fontSize, weight),
     ]
   }
   const size = Math.min(
     Math.max(fontSize + 2, 0.36 * box.height),
-    box.width / estimateTextWidth(`${term} `, 1, 640),
+    box.width / estimateTextWidth(`${term} `, 1, WEIGHT.bold),
   )
   if (size < minFontSize) return []
   return [
     termMark(String(term), size, { y: (hasLabel ? -0.19 * box.height : 0) + BASELINE_EMS * size }),
-    ...(hasLabel ? [labelMark(0, 0.26 * box.height, minFontSize + 0.5, 440)] : []),
+    ...(hasLabel ? [labelMark(0, 0.26 * box.height, minFontSize + 0.5, WEIGHT.regular)] : []),
   ]
 }
 
@@ -238,6 +245,11 @@ export function shortenWrite(label: string, room: number, size: number): string 
   if (whole === label || split < 0) return whole
   const value = truncateText(label.slice(split), 0.7 * room, size, true)
   return (
-    truncateText(label.slice(0, split), room - estimateTextWidth(value, size, 620, true), size, true) + value
+    truncateText(
+      label.slice(0, split),
+      room - estimateTextWidth(value, size, WEIGHT.bold, true),
+      size,
+      true,
+    ) + value
   )
 }

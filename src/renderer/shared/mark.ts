@@ -2,6 +2,7 @@ import type { Name } from '../../model/name.ts'
 import type { Box, Point } from './geometry.ts'
 import { estimateTextWidth } from './text-width.ts'
 import { toPrintableText } from '../../base/text.ts'
+import { FONT_SIZE, WEIGHT } from './measures.ts'
 
 /** Name of a color in `tokens.css`, without the leading dashes: `t3`, `bg1`. */
 export type ColorToken =
@@ -146,7 +147,14 @@ export function textMark(
   paint: Partial<Omit<TextMark, 'kind' | 'id' | 'text'>>,
 ): TextMark {
   const { x = 0, y = 0, rotate = 0, scale = 1, opacity = 1, item } = paint
-  const { size = 14, weight = 420, mono = false, anchor = 'middle', fill = 'i1', halo = null } = paint
+  const {
+    size = FONT_SIZE.body,
+    weight = WEIGHT.regular,
+    mono = false,
+    anchor = 'middle',
+    fill = 'i1',
+    halo = null,
+  } = paint
   return {
     kind: 'text',
     id,

@@ -14,6 +14,7 @@ import {
 import { shapeMark, termLineColor, textMark, transformMarks, type Mark } from './mark.ts'
 import { BASELINE_EMS, estimateTextWidth, truncateText } from './text-width.ts'
 import type { Pip, QuorumCount } from '../../model/frames/voter-tallies.ts'
+import { DASH, RADIUS, WEIGHT } from './measures.ts'
 
 /** One cell per voter, those that count first, with a line after the cell that completes a quorum. */
 export interface QuorumBar extends QuorumCount {
@@ -42,7 +43,7 @@ const CROSS = 'M-3.2-3.2L3.2 3.2M3.2-3.2L-3.2 3.2'
 const TIMER = arcPath(UNITS / 2 - 0.9, 0, 270)
 const LOG_ROWS = 'M-3.6-1.8H3.6M-3.6 1.8H3.6'
 const PLUS = 'M-3.6 0H3.6M0-3.6V3.6'
-const DASH = [2.4, 2.37]
+const DISC_DASH = [2.4, 2.37]
 
 /** Returns the outline of a ballot: a box whose top right corner is cut off by `fold` pixels. */
 export function ballotPath({ x, y, width, height }: Box, fold: number): string {
@@ -57,7 +58,7 @@ export function ackMarks(id: string, isAcked: boolean, center: Point, side: numb
         shapeMark(`${id}:face`, DISC, { fill: 'i1', stroke: 'i1' }),
         shapeMark(`${id}:icon`, CHECK, { stroke: 'bg0', width: 2, round: true }),
       ]
-    : [shapeMark(`${id}:face`, DISC, { fill: 'bg0', stroke: 'i3', width: 1.2, dash: DASH })]
+    : [shapeMark(`${id}:face`, DISC, { fill: 'bg0', stroke: 'i3', width: 1.2, dash: DISC_DASH })]
   return transformMarks(marks, { ...center, scale: side / UNITS })
 }
 
@@ -105,7 +106,7 @@ export function smallMemberMarks(
     shapeMark(
       id,
       DISC,
-      isUp ? { fill: 'bg1', stroke: 'i2', width: 0.7 } : { fill: 'bg0', stroke: 'i3', dash: DASH },
+      isUp ? { fill: 'bg1', stroke: 'i2', width: 0.7 } : { fill: 'bg0', stroke: 'i3', dash: DISC_DASH },
     ),
     shapeMark(`${id}:icon`, state === 'ghost' ? PLUS : LOG_ROWS, {
       stroke: ({ up: 'i3', down: 'l2', ghost: 'i1' } as const)[state],
@@ -121,20 +122,20 @@ function nameMarks(id: string, { name, state }: Pip, term: number, box: Box): re
   const [color, size] = [termLineColor(term), NAME.size * box.height]
   const { x, y } = boxCenter(box)
   const text = truncateText(name, (box.width - size / 2) / 1.05, size)
-  const length = estimateTextWidth(text, size, 640)
+  const length = estimateTextWidth(text, size, WEIGHT.bold)
   const isAbsent = state === 'missing' || state === 'down'
   return [
-    shapeMark(`${id}:face`, boxPath(inflateBox(box, -0.75), 3), {
+    shapeMark(`${id}:face`, boxPath(inflateBox(box, -0.75), RADIUS.small), {
       fill: state === 'acked' ? color : null,
       stroke: isAbsent ? 'l3' : color,
       width: 1.5,
-      dash: isAbsent ? [3, 3] : [],
+      dash: isAbsent ? DASH.short : [],
     }),
     textMark(`${id}:name`, text, {
       x,
       y: y + BASELINE_EMS * size,
       size,
-      weight: 640,
+      weight: WEIGHT.bold,
       fill: isAbsent ? 'i3' : state === 'acked' ? 'on-term' : 'i1',
     }),
     ...(state === 'down'
@@ -190,7 +191,7 @@ export interface QuorumSlot {
 export function quorumBarSlots(id: string, bar: QuorumBar, side: number): readonly QuorumSlot[] {
   let end = 0
   return ORDER.flatMap((state) => bar.pips.filter((pip) => pip.state === state)).map((pip, i) => {
-    const nameWidth = estimateTextWidth(pip.name, NAME.size, 640) + NAME.size
+    const nameWidth = estimateTextWidth(pip.name, NAME.size, WEIGHT.bold) + NAME.size
     const width = side * (bar.kind === 'name' ? clamp(nameWidth, NAME.minWidth, NAME.maxWidth) : 1)
     const box = { x: end, y: -side / 2, width, height: side }
     const hasLine = i + 1 === bar.quorum

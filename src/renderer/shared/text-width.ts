@@ -1,5 +1,7 @@
+import { WEIGHT } from './measures.ts'
+
 /**
- * Advance widths of the ASCII characters from space onward, in thousandths of an em, for Inter at weight 420 with
+ * Advance widths of the ASCII characters from space onward, in thousandths of an em, for Inter at the regular weight with
  * tabular figures. Lets labels be placed without a DOM.
  */
 const ADVANCES: readonly number[] = [
@@ -12,10 +14,15 @@ const ADVANCES: readonly number[] = [
 const FIRST = 32
 
 /** Estimates the width in pixels of a line of text, erring on the wide side. */
-export function estimateTextWidth(text: string, size: number, weight = 420, mono = false): number {
+export function estimateTextWidth(
+  text: string,
+  size: number,
+  weight: number = WEIGHT.regular,
+  mono = false,
+): number {
   let thousandths = 0
   for (const letter of text) thousandths += advance(letter, mono)
-  return (thousandths * size * (weight > 550 && !mono ? 1.05 : 1)) / 1000
+  return (thousandths * size * (weight > WEIGHT.regular && !mono ? 1.05 : 1)) / 1000
 }
 
 function advance(letter: string, mono: boolean): number {
@@ -36,9 +43,9 @@ function fitsWidth(text: string, width: number, size: number, mono: boolean): bo
 /** Shortens text with an ellipsis until it fits `width` pixels. */
 export function truncateText(text: string, width: number, size: number, mono = false): string {
   if (fitsWidth(text, width, size, mono)) return text
-  let [kept, room] = ['', width - estimateTextWidth('…', size, 420, mono)]
+  let [kept, room] = ['', width - estimateTextWidth('…', size, WEIGHT.regular, mono)]
   for (const letter of text) {
-    room -= estimateTextWidth(letter, size, 420, mono)
+    room -= estimateTextWidth(letter, size, WEIGHT.regular, mono)
     if (room < 0) break
     kept += letter
   }

@@ -11,6 +11,7 @@ import {
   transformMarks,
 } from '../../renderer/shared/mark.ts'
 import { marksToSvg } from '../../renderer/to-svg-string.ts'
+import { RADIUS, STROKE, WEIGHT } from '../../renderer/shared/measures.ts'
 
 /**
  * The members, last writes and leader of `TOUR_RECORDING` at `TOUR_START_POS`. A browser test compares the poster with the running
@@ -41,15 +42,15 @@ function drawMembers({ width, height }: DOMRect): string {
   const drawMember = (name: string) => [
     shapeMark('', circlePath(disc.radius), {
       fill: 'bg1',
-      ...(name === LEADER ? { stroke: termLineColor(TERM), width: 3 } : { stroke: 'l3' }),
+      ...(name === LEADER ? { stroke: termLineColor(TERM), width: STROKE.heavy } : { stroke: 'l3' }),
     }),
-    textMark('', name, { ...disc.name, weight: 700 }),
+    textMark('', name, { ...disc.name, weight: WEIGHT.bold }),
     ...KEYS.slice(-disc.slots).flatMap((key, i) => {
       const box = slotBox(disc, i)
       const y = box.y + box.height / 2 + 0.35 * disc.fontSize
       return [
-        shapeMark('', boxPath(box, 3), { fill: termFillColor(TERM) }),
-        textMark('', key, { y, size: disc.fontSize, weight: 620, mono: true, fill: 'on-fill' }),
+        shapeMark('', boxPath(box, RADIUS.small), { fill: termFillColor(TERM) }),
+        textMark('', key, { y, size: disc.fontSize, weight: WEIGHT.bold, mono: true, fill: 'on-fill' }),
       ]
     }),
   ]

@@ -30,6 +30,7 @@ import {
 import { findCommand } from './terminal.ts'
 import { shortenManager } from './change-text.ts'
 import { MIN_CONTROL_PLANE_WIDTH } from './layout.ts'
+import { DASH, WEIGHT } from '../../../renderer/shared/measures.ts'
 
 const API_SERVER = 'kube-apiserver'
 /** Sizes in pixels. */
@@ -66,7 +67,7 @@ function measurePlaces({ regions, frame }: Picture): Places {
   const { box: height, padding, gap, font } = SIZES[isNarrow ? 'narrow' : regions.density]
   let left = x
   const place = (name: string, top: number): Box => {
-    const box = { x: left, y: top, width: estimateTextWidth(name, font, 640) + padding, height }
+    const box = { x: left, y: top, width: estimateTextWidth(name, font, WEIGHT.bold) + padding, height }
     left += box.width + gap
     return box
   }
@@ -139,7 +140,7 @@ export function controlPlaneMarks(picture: Picture): readonly Mark[] {
       y: etcd.y + etcd.height + regions.font.small + 6,
       anchor: 'middle',
       size: regions.font.small + 1,
-      weight: 640,
+      weight: WEIGHT.bold,
       fill: 'i2',
     }),
     ...(exchange === null
@@ -148,13 +149,13 @@ export function controlPlaneMarks(picture: Picture): readonly Mark[] {
           ...factLabel('exchange:request', formatRequest(exchange, frame), labels.width, {
             ...text,
             y: labels.request,
-            weight: 640,
+            weight: WEIGHT.bold,
             opacity: progress('send') < 1 ? 0 : clamp(4 * progress('call')),
           }),
           ...factLabel('exchange:response', formatResponse(exchange, picture), labels.width, {
             ...text,
             y: labels.response,
-            ...(isFailure(exchange) ? { weight: 680 } : { fill: 'i2' }),
+            ...(isFailure(exchange) ? { weight: WEIGHT.bold } : { fill: 'i2' }),
             opacity: clamp(3 * progress(exchange.row === null ? 'reply' : 'drop') - 1),
           }),
         ]),
@@ -178,14 +179,14 @@ function componentMarks(
     shapeMark(id, boxPath(box, box.height / 5), {
       fill: isActive ? 'i1' : 'bg2',
       stroke: isActive ? 'i1' : 'l3',
-      dash: state === 'down' ? [4, 3] : [],
+      dash: state === 'down' ? DASH.short : [],
     }),
     ...fittingLabel(`${id}:name`, names, box.width - 4, {
       x,
       y: y + BASELINE_EMS * size,
       anchor: 'middle',
       size,
-      weight: 640,
+      weight: WEIGHT.bold,
       fill: isActive ? 'bg0' : state === 'down' ? 'i3' : 'i1',
     }),
   ]

@@ -13,6 +13,7 @@ import { HANDLE_HEIGHT, measureRegions, type Regions } from '../../../renderer/c
 import { clamp } from '../../../renderer/shared/geometry.ts'
 import { estimateTextWidth } from '../../../renderer/shared/text-width.ts'
 import { measurePanelHeight } from './terminal.ts'
+import { WEIGHT } from '../../../renderer/shared/measures.ts'
 
 /** Hues from 0 that are far apart, for the kinds that usually appear together. */
 const KIND_HUES = new Map(Object.entries({ Deployment: 1, ReplicaSet: 3, Pod: 2, ConfigMap: 3, Secret: 4 }))
@@ -72,7 +73,10 @@ export function measureObjectGrid(view: RevisionsView, viewpoint: Viewpoint): Gr
     shown.map(({ type, key, ...lane }) => ({ ...lane, key: type ?? key })),
     KIND_HUES,
   )
-  const column = Math.max(sizes.column, estimateTextWidth(String(view.revision), font.small, 680, true) + 20)
+  const column = Math.max(
+    sizes.column,
+    estimateTextWidth(String(view.revision), font.small, WEIGHT.bold, true) + 20,
+  )
   const most = clamp(Math.floor((box.width - sizes.label) / column), SLOTS.min, REVISION_LIMITS.columns)
   const hasFold = view.compacted > 0 || view.olderRows > 0
   const slots = Math.min(

@@ -7,6 +7,7 @@ import { presenceOf, type LivePiece, type Picture } from '../../../renderer/clos
 import { OBJECT_KEY_PREFIX } from '../../../model/stored-objects.ts'
 import { OBJECT_LABEL_EMS } from './layout.ts'
 import { kubernetesTexts } from '../i18n/picture-texts.ts'
+import { STROKE, WEIGHT } from '../../../renderer/shared/measures.ts'
 
 /** Draws a lane's line, with the object's kind above its key. A narrow stage or a low lane has room only for the name. */
 export function objectLaneMarks(lane: LivePiece<'lane'>, picture: Picture): readonly Mark[] {
@@ -35,16 +36,16 @@ export function objectLaneMarks(lane: LivePiece<'lane'>, picture: Picture): read
     density === 'narrow' || !isStacked ? key.lastIndexOf('/') + 1 : OBJECT_KEY_PREFIX.length,
   )
   const name = truncateText(type ?? '', (isStacked ? width : width / 2) / 1.05, size)
-  const x = isStacked ? 0 : estimateTextWidth(name, size, 680) + 6
+  const x = isStacked ? 0 : estimateTextWidth(name, size, WEIGHT.bold) + 6
   const box = { x: -4, y: -pose.level / 2, width: width + 4, height: pose.level }
   const marks = [
     line,
     shapeMark(id, key === picture.key ? `M-6 ${-size}V${font.small + 3}` : '', {
       stroke: 'i1',
-      width: 3,
+      width: STROKE.heavy,
       item: exit === undefined ? { kind: 'key', member: view.member, text: key, box } : undefined,
     }),
-    textMark(`${id}:type`, name, { ...upper, size, weight: 680 }),
+    textMark(`${id}:type`, name, { ...upper, size, weight: WEIGHT.bold }),
     textMark(`${id}:key`, elide(path, width - x, font.small), { ...lower, x, mono: true, fill: 'i2' }),
   ]
   return transformMarks(marks, place)

@@ -19,6 +19,7 @@ import {
 import { isSecretKey } from '../../../model/stored-objects.ts'
 import { kubernetesTexts } from '../i18n/picture-texts.ts'
 import { getChange } from './change-text.ts'
+import { RADIUS, WEIGHT } from '../../../renderer/shared/measures.ts'
 
 /** How long a command's output stays, in simulated microseconds. */
 const COMMAND_SHOWN_MICROS = 3_000_000
@@ -76,7 +77,7 @@ function textPanelMarks(
     )
   const item = { kind: 'label', text: all.map(({ text }) => text).join(' '), box: note } as const
   return [
-    shapeMark('note', boxPath(note, 10), { fill: 'bg1', item }),
+    shapeMark('note', boxPath(note, RADIUS.card), { fill: 'bg1', item }),
     ...lines.flatMap(({ text, isStrong }, i) =>
       // SVG collapses spaces, so each column of a table is placed by itself.
       Array.from(text.matchAll(/\S+( \S+)*/g), ({ 0: cell, index }) =>
@@ -86,7 +87,7 @@ function textPanelMarks(
           anchor: 'start',
           size,
           mono,
-          weight: isStrong ? 640 : 440,
+          weight: isStrong ? WEIGHT.bold : WEIGHT.regular,
           fill: isStrong ? 'i1' : 'i2',
         }),
       ),
@@ -130,7 +131,7 @@ function excerptMarks(
       anchor: 'start',
       size,
       mono: true,
-      weight: isMatch ? 700 : 440,
+      weight: isMatch ? WEIGHT.bold : WEIGHT.regular,
       fill: isMatch ? 'bg0' : 'i3',
     })
   const end = start + Math.min(match.length, columns)
@@ -148,15 +149,15 @@ function excerptMarks(
     ]),
   ].sort((a, b) => a - b)
   return [
-    shapeMark('note', boxPath(note, 10), { fill: 'bg1', item }),
+    shapeMark('note', boxPath(note, RADIUS.card), { fill: 'bg1', item }),
     ...fittingLabel('bytes:title', [title, texts.walExcerptBrief(facts)], width, {
       x,
       y: note.y + PADDING.y + 0.95 * size,
       size,
-      weight: 640,
+      weight: WEIGHT.bold,
       fill: 'i1',
     }),
-    shapeMark('bytes:match', boxPath(highlight, 3), { fill: 'i1' }),
+    shapeMark('bytes:match', boxPath(highlight, RADIUS.small), { fill: 'i1' }),
     ...pairs(cuts).map(([from, to]) => run(String(from), from, to, from === start)),
   ]
 }

@@ -16,6 +16,7 @@ import { rowsMarks } from './rows.ts'
 import { layoutTree } from './tree-layout.ts'
 import { topBoxesOf, treeMarks } from './tree.ts'
 import { isFeatured } from '../../shared/emphasis.ts'
+import { WEIGHT } from '../../shared/measures.ts'
 
 /** How much faster than a defragmentation's first phase the file's footer makes room for the new file. */
 const FOOTER_FADE_SPEED = 8
@@ -77,14 +78,14 @@ function fileMarks(picture: DbPicture, input: CloseUpInput): readonly Mark[] {
 function treeTitleMarks({ frame, bands }: DbPicture): readonly Mark[] {
   const { top, font } = bands
   const [title, end] = [frame.t('treeTitle'), topBoxesOf(bands).meta.x - 8]
-  const x = top.x + estimateTextWidth(title, font.title, 680) + 8
+  const x = top.x + estimateTextWidth(title, font.title, WEIGHT.bold) + 8
   const y = boxCenter(top).y + BASELINE_EMS * font.title
   return [
     ...fittingLabel('db:title', [title], end - top.x, {
       x: top.x,
       y,
       size: font.title,
-      weight: 680,
+      weight: WEIGHT.bold,
       fill: 'i1',
     }),
     ...fittingLabel('db:subtitle', [frame.t('treeSubtitle')], end - x, { x, y, size: font.note }),

@@ -10,6 +10,7 @@ import { cellMarks, currentMetaMarks, lerpBox, stripMarks } from './file.ts'
 import type { Phase } from './phases.ts'
 import type { DbPicture } from './picture.ts'
 import type { Piece } from './pieces.ts'
+import { WEIGHT } from '../../shared/measures.ts'
 
 const OLD_FILE_FADE_OUT: Interval = { from: 0.15, to: 0.55 }
 const NEW_FILE_RISE: Interval = { from: 0.5, to: 1 }
@@ -65,7 +66,7 @@ export function defragMarks(
       x: end.x + 8,
       y: end.y + end.height / 2 + 5,
       size: bands.font.note,
-      weight: 640,
+      weight: WEIGHT.bold,
       fill: 'i1',
       opacity: clamp(4 * rebuilt - 3) * (1 - clamp(4 * risen)),
     },

@@ -16,6 +16,7 @@ import {
   type LivePiece,
 } from './picture.ts'
 import { topBoxesOf } from './tree.ts'
+import { DASH, RADIUS, STROKE, WEIGHT } from '../../shared/measures.ts'
 
 const COPY_FADE_IN: Interval = { from: 0, to: 0.15 }
 const CELL_FADE_IN: Interval = { from: 0, to: 0.3 }
@@ -35,7 +36,9 @@ export function stripMarks(picture: DbPicture): readonly Mark[] {
 }
 
 export function currentMetaMarks({ id, pose }: LivePiece<'current'>): readonly Mark[] {
-  return [shapeMark(id, boxPath(inflateBox(pose, -0.5), 4), { stroke: 'i1', width: 2.5 })]
+  return [
+    shapeMark(id, boxPath(inflateBox(pose, -0.5), RADIUS.medium), { stroke: 'i1', width: STROKE.highlight }),
+  ]
 }
 
 function isNamed({ width, height }: Box): boolean {
@@ -43,7 +46,7 @@ function isNamed({ width, height }: Box): boolean {
 }
 
 function paintOf(use: DbPageUse) {
-  return use === 'free' ? ({ stroke: 'l3', dash: [3, 3] } as const) : { fill: PAGE_COLORS[use].fill }
+  return use === 'free' ? ({ stroke: 'l3', dash: DASH.short } as const) : { fill: PAGE_COLORS[use].fill }
 }
 
 /** Draws a page of the file in `box`. */
@@ -61,7 +64,7 @@ export function cellMarks(
   const style = { size: bands.font.small, fill: use === 'free' ? 'i3' : 'i1' } as const
   const ids = db.pages.pagesPerCell === 1 && box.width >= style.size + 4 ? [String(page)] : []
   return [
-    shapeMark(id, boxPath(box, 4), {
+    shapeMark(id, boxPath(box, RADIUS.medium), {
       ...paintOf(use),
       item: isListed ? pageItem(picture, page, name, box) : undefined,
     }),
@@ -69,7 +72,7 @@ export function cellMarks(
       `${id}:id`,
       ids,
       { ...box, y: box.y - lift },
-      { ...style, mono: true, weight: use === 'free' ? 440 : 680 },
+      { ...style, mono: true, weight: use === 'free' ? WEIGHT.regular : WEIGHT.bold },
     ),
     ...centeredLabel(`${id}:use`, lift > 0 ? [name] : [], { ...box, y: box.y + lift }, style),
   ]
@@ -113,12 +116,12 @@ function contentMarks(content: LivePiece<'content'>, picture: DbPicture): readon
   // The outline tells the new copy from the old one, until that is freed.
   const outline = {
     stroke: PAGE_COLORS[use].line,
-    width: 2,
+    width: STROKE.strong,
     opacity: 1 - (enter.transition.phases.get('settle') ?? 1),
   }
   const marks = [
     ...cellMarks(id, page, use, box, !exit, picture),
-    shapeMark(`${id}:new`, boxPath(box, 4), outline),
+    shapeMark(`${id}:new`, boxPath(box, RADIUS.medium), outline),
   ]
   return transformMarks(marks, { ...ORIGIN, opacity })
 }
@@ -142,14 +145,20 @@ export function fileTitleMarks(picture: DbPicture): readonly Mark[] {
   const { count, freeCount, pagesPerCell } = (stateAt(picture, ['free', 'replace']).db ?? picture.db).pages
   const title = frame.t('dbFile', { size: formatSize(bytes) })
   const y = box.y + box.height - 0.5 * font.title
-  const x = box.x + estimateTextWidth(title, font.title, 680) + 10
+  const x = box.x + estimateTextWidth(title, font.title, WEIGHT.bold) + 10
   const free = frame.t('freePages', { n: freeCount, of: count })
   const facts = [free, ...(pagesPerCell > 1 ? [frame.t('pagesPerCell', { n: pagesPerCell })] : [])].join(
     ' · ',
   )
   const right = box.x + box.width
   return [
-    ...factLabel('db:size', [title], box.width, { x: box.x, y, size: font.title, weight: 680, fill: 'i1' }),
+    ...factLabel('db:size', [title], box.width, {
+      x: box.x,
+      y,
+      size: font.title,
+      weight: WEIGHT.bold,
+      fill: 'i1',
+    }),
     ...factLabel('db:free', [facts, free], right - x, { x, y, size: font.note }),
   ]
 }
@@ -171,7 +180,7 @@ function quotaMarks(quota: LivePiece<'quota'>, { frame, bands, blend }: DbPictur
     frame.t('quota', { size: formatSize(bytes) }),
     ...(hasAlarm ? [frame.t('noSpaceAlarm')] : []),
   ].join(' · ')
-  const half = estimateTextWidth(text, font.note, 680) / 2
+  const half = estimateTextWidth(text, font.note, WEIGHT.bold) / 2
   const x = clamp(pose.x, below.x + half, below.x + below.width - half)
   const marks = [
     shapeMark(id, `M0 -4v${pose.height + 7}`, {
@@ -184,7 +193,7 @@ function quotaMarks(quota: LivePiece<'quota'>, { frame, bands, blend }: DbPictur
       x,
       y: below.y + 3 + font.note,
       size: font.note,
-      weight: 680,
+      weight: WEIGHT.bold,
       anchor: 'middle',
       fill: 'i1',
     }),

@@ -18,8 +18,9 @@ import { centeredLabel, type DbPicture } from './picture.ts'
 import { formatRevision } from './pieces.ts'
 import { covers, findLeaf, pieceIdOf } from './tree-layout.ts'
 import { bottomOf, edgePath, findEdgeEnd, topBoxesOf } from './tree.ts'
+import { RADIUS, STROKE, WEIGHT } from '../../shared/measures.ts'
 
-const HIGHLIGHT = { stroke: 'i1', width: 2.5 } as const
+const HIGHLIGHT = { stroke: 'i1', width: STROKE.highlight } as const
 /** The share of each hop that the token travels. It rests for the remainder. */
 const TRAVEL_SHARE = 0.7
 
@@ -54,17 +55,23 @@ export function lookupMarks(picture: DbPicture): readonly Mark[] {
   const progress = findPhase(blend, 'descend')?.progress ?? 1
   const hops = progress * stops.length
   const marks = [
-    shapeMark('db:lookup', boxPath(card, 6), {
+    shapeMark('db:lookup', boxPath(card, RADIUS.large), {
       fill: 'bg2',
       ...HIGHLIGHT,
       width: 1.5,
       item: { kind: 'callout', text: texts[0] ?? '', box: card },
     }),
-    ...centeredLabel('db:lookup:label', texts, card, { size: font.small + Number(!isNarrow), weight: 640 }),
+    ...centeredLabel('db:lookup:label', texts, card, {
+      size: font.small + Number(!isNarrow),
+      weight: WEIGHT.bold,
+    }),
     ...stops.flatMap(({ box, edge }, i) => {
       const opacity = clamp((hops - i) / TRAVEL_SHARE) ** 2
       return opacity > 0
-        ? shapeMark(`db:lookup:${i}`, edge + boxPath(inflateBox(box, 0.5), 4), { ...HIGHLIGHT, opacity })
+        ? shapeMark(`db:lookup:${i}`, edge + boxPath(inflateBox(box, 0.5), RADIUS.medium), {
+            ...HIGHLIGHT,
+            opacity,
+          })
         : []
     }),
     ...transformMarks(tokenMarks('db:lookup:token', label), {

@@ -9,6 +9,7 @@ import { countDeletedRows, type Phase } from './phases.ts'
 import type { DbPicture } from './picture.ts'
 import { formatRevision } from './pieces.ts'
 import { findLeaf } from './tree-layout.ts'
+import { WEIGHT } from '../../shared/measures.ts'
 
 /** The share of a phase in which its note fades in. */
 const FADE_IN_SHARE = 0.15
@@ -31,7 +32,7 @@ export function noteMarks(picture: DbPicture): readonly Mark[] {
         y: y + (i - (lines.length - 1) / 2) * leading + BASELINE_EMS * font.note,
         size: font.note,
         opacity,
-        ...(i === 0 ? { weight: 640 } : { fill: 'i3' }),
+        ...(i === 0 ? { weight: WEIGHT.bold } : { fill: 'i3' }),
       }),
     ),
   ]

@@ -20,6 +20,7 @@ import { formatRevision } from './pieces.ts'
 import { labelObjectKey } from '../../../model/stored-objects.ts'
 import { shorten } from '../../../base/text.ts'
 import { hatchMark } from '../../shared/log-cell.ts'
+import { RADIUS, STROKE, WEIGHT } from '../../shared/measures.ts'
 
 const TOKEN_TRAVEL: Interval = { from: 0, to: 0.8 }
 const ROW_FADE_IN: Interval = { from: 0.65, to: 1 }
@@ -58,7 +59,7 @@ function findMinLabeledWidth({ blend, bands }: DbPicture): number {
 }
 
 function fitsRow(text: string, width: number, fontSize: number): boolean {
-  return estimateTextWidth(text, fontSize, 640, true) <= width
+  return estimateTextWidth(text, fontSize, WEIGHT.bold, true) <= width
 }
 
 /** Leaves a gap between neighbors. */
@@ -88,7 +89,7 @@ function rowMarks(row: LivePiece<'row'>, minLabeledWidth: number, picture: DbPic
   const item = exit
     ? undefined
     : ({ kind: 'db-row', member: picture.blend.view.member, revision: slice.main, text, box } as const)
-  const d = boxPath(box, 3)
+  const d = boxPath(box, RADIUS.small)
   const marks = [
     shapeMark(id, d, { fill, item }),
     ...(hatch > 0
@@ -118,8 +119,10 @@ function rowLabels({ id, slice }: LivePiece<'row'>, box: Box, { bands }: DbPictu
   const key = keys.find((text) => fitsRow(text, box.width, size))
   const [y, lift] = [BASELINE_EMS * size, key === undefined ? 0 : Math.min(10, box.height / 4)]
   return [
-    textMark(`${id}:revision`, formatRevision(slice), { ...style, y: y - lift, weight: 680 }),
-    ...(key === undefined ? [] : [textMark(`${id}:key`, key, { ...style, y: y + lift, weight: 440 })]),
+    textMark(`${id}:revision`, formatRevision(slice), { ...style, y: y - lift, weight: WEIGHT.bold }),
+    ...(key === undefined
+      ? []
+      : [textMark(`${id}:key`, key, { ...style, y: y + lift, weight: WEIGHT.regular })]),
   ]
 }
 
@@ -170,7 +173,7 @@ function bracketMarks(
   return [
     shapeMark(id, `M${formatCoord(span.x + 1)} ${y + 3}v4h${formatCoord(span.width - 2)}v-4`, {
       stroke: 'i2',
-      width: 1.5,
+      width: STROKE.regular,
     }),
     ...fittingLabel(`${id}:label`, [text], width, {
       x: middle,

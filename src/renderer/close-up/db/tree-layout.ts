@@ -11,6 +11,7 @@ import { boxCenter, clamp, type Box } from '../../shared/geometry.ts'
 import { estimateTextWidth } from '../../shared/text-width.ts'
 import type { Bands } from './bands.ts'
 import { compareRowRevisions, formatRevision, poseOf, type Piece } from './pieces.ts'
+import { WEIGHT } from '../../shared/measures.ts'
 
 /** bbolt keeps a bucket inline while it fits this share of a page. */
 const INLINE_SHARE = 1 / 4
@@ -175,7 +176,7 @@ function placeBranches({ tree }: DbPagesView, columns: readonly Column[], bands:
     const y = band.y + (level + 0.85) * gap + level * height
     let x = 0
     const take = (text: string): Box => {
-      const width = estimateTextWidth(text, font.small + 1, 640, true) + padding
+      const width = estimateTextWidth(text, font.small + 1, WEIGHT.bold, true) + padding
       return { x: (x += width) - width, y, width, height }
     }
     const row = drawn

@@ -25,12 +25,13 @@ import {
 } from './picture.ts'
 import { formatRevision } from './pieces.ts'
 import { formatSeparator, LEAF_HEADER, MIN_TALL_LEAF } from './tree-layout.ts'
+import { RADIUS, STROKE, WEIGHT } from '../../shared/measures.ts'
 
 /** The widths in pixels of the boxes of the meta page and the root bucket, and of the arrow between them. */
 const TOP_WIDTHS = { wide: [116, 204, 36], narrow: [76, 136, 22] } as const
 /** In a narrower area, in pixels, those boxes shrink. */
 const MIN_TOP_WIDTH = 336
-const EDGE = { stroke: 'l3', width: 1.5 } as const
+const EDGE = { stroke: 'l3', width: STROKE.regular } as const
 
 /** Draws the pages from the current meta page down to the leaves, without the rows. */
 export function treeMarks(picture: DbPicture): readonly Mark[] {
@@ -120,20 +121,23 @@ function topMarks(picture: DbPicture): readonly Mark[] {
   const [size, y] = [bands.font.small + Number(!bands.isNarrow), boxCenter(root).y]
   return [
     shapeMark('db:meta:arrow', `M${meta.x + meta.width} ${y}H${root.x}m-6-4l6 4l-6 4`, EDGE),
-    shapeMark('db:meta', boxPath(meta, 6), {
+    shapeMark('db:meta', boxPath(meta, RADIUS.large), {
       fill: 'i1',
       item: pageItem(picture, metaPage, frame.t('metaPage'), meta),
     }),
     ...centeredLabel('db:meta:label', listPageNames('metaPage', String(metaPage), picture), meta, {
       size,
-      weight: 640,
+      weight: WEIGHT.bold,
       fill: 'bg0',
     }),
-    shapeMark('db:root', boxPath(root, 6), {
+    shapeMark('db:root', boxPath(root, RADIUS.large), {
       fill: PAGE_COLORS.root.fill,
       item: pageItem(picture, rootPage, frame.t('rootBucket'), root),
     }),
-    ...centeredLabel('db:root:label', listPageNames('rootBucket', id, picture), root, { size, weight: 640 }),
+    ...centeredLabel('db:root:label', listPageNames('rootBucket', id, picture), root, {
+      size,
+      weight: WEIGHT.bold,
+    }),
   ]
 }
 
@@ -142,9 +146,9 @@ function branchMarks(branch: LivePiece<'branch'>, picture: DbPicture): readonly 
   const [name, pageId] = [picture.frame.t('branchPage'), formatTreePageId(id, page, picture)]
   const { fill, line } = PAGE_COLORS.branch
   const item = exit ? undefined : pageItem(picture, page.id, name, pose)
-  const style = { size: picture.bands.font.small + 1, weight: 640 }
+  const style = { size: picture.bands.font.small + 1, weight: WEIGHT.bold }
   const marks = [
-    shapeMark(id, boxPath(pose, 3), { fill, stroke: line, item }),
+    shapeMark(id, boxPath(pose, RADIUS.small), { fill, stroke: line, item }),
     ...centeredLabel(
       `${id}:label`,
       [...listPageNames('branchPage', pageId, picture), String(page.id)],
@@ -158,11 +162,11 @@ function branchMarks(branch: LivePiece<'branch'>, picture: DbPicture): readonly 
 function pointerMarks(pointer: LivePiece<'pointer'>, { bands }: DbPicture): readonly Mark[] {
   const { id, pose, separator } = pointer
   const marks = [
-    shapeMark(id, boxPath(pose, 3), { fill: 'bg2', stroke: PAGE_COLORS.branch.line }),
+    shapeMark(id, boxPath(pose, RADIUS.small), { fill: 'bg2', stroke: PAGE_COLORS.branch.line }),
     ...centeredLabel(`${id}:label`, [formatSeparator(separator)], pose, {
       size: bands.font.small + 1,
       mono: true,
-      weight: 640,
+      weight: WEIGHT.bold,
     }),
   ]
   return transformMarks(marks, { ...ORIGIN, opacity: opacityOf(pointer) })
@@ -183,7 +187,7 @@ function foldMarks(fold: LivePiece<'fold'>, { frame, bands, blend }: DbPicture):
   const { fill, line } = PAGE_COLORS.leaf
   const marks = [
     ...sheets.map((box, i) =>
-      shapeMark(`${id}:${i}`, boxPath(box, 6), {
+      shapeMark(`${id}:${i}`, boxPath(box, RADIUS.large), {
         fill,
         stroke: line,
         item: i > 0 || exit ? undefined : item,
@@ -193,7 +197,7 @@ function foldMarks(fold: LivePiece<'fold'>, { frame, bands, blend }: DbPicture):
       `${id}:count`,
       [String(leaves)],
       { ...front, y: front.y - 8 },
-      { size: size + 1, weight: 640 },
+      { size: size + 1, weight: WEIGHT.bold },
     ),
     ...centeredLabel(
       `${id}:label`,
@@ -238,17 +242,17 @@ function leafMarks(leaf: LivePiece<'leaf'>, picture: DbPicture): readonly Mark[]
     x: left,
     y: top,
     size: size + 1,
-    weight: 640,
+    weight: WEIGHT.bold,
     fill: 'i1',
   })
   const room =
     right - Math.max(left, ...name.map((mark) => (mark.kind === 'text' ? left + textBox(mark).width : 0))) - 8
   const end = { x: right, size, anchor: 'end' } as const
   const marks = [
-    shapeMark(id, boxPath(pose, 6), {
+    shapeMark(id, boxPath(pose, RADIUS.large), {
       fill: 'bg2',
       stroke: PAGE_COLORS[page.id === 0 ? 'root' : 'leaf'].line,
-      width: 1.5,
+      width: STROKE.regular,
       item,
     }),
     ...name,

@@ -3,6 +3,7 @@ import { clamp } from '../../shared/geometry.ts'
 import type { RevisionLine } from '../../shared/input.ts'
 import { estimateTextWidth } from '../../shared/text-width.ts'
 import type { Regions } from './regions.ts'
+import { WEIGHT } from '../../shared/measures.ts'
 
 /** Everything but the member's state that the layout depends on. */
 export interface Viewpoint {
@@ -60,7 +61,9 @@ export function measureGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
   const lanePitch = Math.min(sizes.maxLane, box.height / count)
   const laneY = (i: number): number => box.y + box.height / 2 + (i + 0.5 - count / 2) * lanePitch
   const hues = assignHues(shown)
-  const isLong = shown.some(({ key }) => estimateTextWidth(key, font.value, 680, true) > sizes.label - 4)
+  const isLong = shown.some(
+    ({ key }) => estimateTextWidth(key, font.value, WEIGHT.bold, true) > sizes.label - 4,
+  )
   const labelWidth = isLong ? sizes.longLabelShare * box.width : sizes.label
   const most = clamp(Math.floor((box.width - labelWidth) / sizes.column), SLOTS.min, SLOTS.max)
   const slots = Math.min(most, Math.max(SLOTS.short, view.columns.length + Number(view.compacted > 0)))

@@ -7,6 +7,7 @@ import { shapeMark, textBox, textMark, type Mark } from '../../shared/mark.ts'
 import { BASELINE_EMS, truncateText, wrapText } from '../../shared/text-width.ts'
 import { findLane, formatWrite, memoryPresence, presenceOf, type LivePiece, type Picture } from './picture.ts'
 import { listEventProgress } from './tokens.ts'
+import { STROKE, WEIGHT } from '../../shared/measures.ts'
 
 const [CORNER, PADDING] = [10, 12]
 
@@ -50,7 +51,7 @@ export function resultsMarks(picture: Picture): readonly Mark[] {
         anchor: 'start',
         size: font.value,
         mono: value !== null,
-        weight: isAsked ? 700 : 440,
+        weight: isAsked ? WEIGHT.bold : WEIGHT.regular,
         fill: isAsked ? 'i1' : 'i3',
         opacity: shown * presenceOf(lane),
       },
@@ -63,7 +64,7 @@ export function resultsMarks(picture: Picture): readonly Mark[] {
     return exit === undefined ? { ...mark, item } : mark
   })
   const opacity = memoryPresence(picture)
-  const style = { x, y: readY + 9, anchor: 'start', size: font.small + 2, weight: 680 } as const
+  const style = { x, y: readY + 9, anchor: 'start', size: font.small + 2, weight: WEIGHT.bold } as const
   return [
     shapeMark('results', boxPath(box, CORNER), { fill: 'bg1', opacity }),
     textMark('results:title', title, { ...style, opacity, fill: read === undefined ? 'i3' : 'i1' }),
@@ -89,14 +90,19 @@ export function noteMarks(picture: Picture): readonly Mark[] {
     BASELINE_EMS * size
   const item = { kind: 'label', text: [title ?? [], paragraphs].flat().join(' · '), box } as const
   return [
-    shapeMark('note', boxPath(box, CORNER), { fill: 'bg1', stroke: isError ? 'i1' : null, width: 2, item }),
+    shapeMark('note', boxPath(box, CORNER), {
+      fill: 'bg1',
+      stroke: isError ? 'i1' : null,
+      width: STROKE.strong,
+      item,
+    }),
     ...all.map((line, i) =>
       textMark(`${id}:${i}`, line, {
         x: box.x + padding,
         y: top + i * leading,
         anchor: 'start',
         size,
-        weight: i === 0 && title !== undefined ? 680 : 440,
+        weight: i === 0 && title !== undefined ? WEIGHT.bold : WEIGHT.regular,
         fill: title === undefined ? 'i3' : 'i1',
       }),
     ),

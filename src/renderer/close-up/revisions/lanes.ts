@@ -32,6 +32,7 @@ import {
   type LivePiece,
   type Picture,
 } from './picture.ts'
+import { DASH, STROKE, WEIGHT } from '../../shared/measures.ts'
 
 /** The opacity of a bar that a read passes by, and the width in pixels of a lease's countdown. */
 export const DIMMED_OPACITY = 0.35
@@ -58,20 +59,21 @@ export function laneMarks(lane: LivePiece<'lane'>, picture: Picture): readonly M
   const isSelected = key === picture.key
   const room = width + (lease === null ? 2 : -LEASE_WIDTH)
   const split = key.lastIndexOf('/', key.length - 2) + 1
-  const isSplit = split > 0 && pose.level >= 32 && estimateTextWidth(key, font.value, 680, true) > room
+  const isSplit =
+    split > 0 && pose.level >= 32 && estimateTextWidth(key, font.value, WEIGHT.bold, true) > room
   const name = elide(isSplit ? key.slice(split) : key, room, font.value)
   const y = BASELINE_EMS * font.value + (isSplit ? font.small / 2 + 1 : 0)
   const box = { x: -4, y: -pose.level / 2, width: width + 4, height: pose.level }
   const style = { anchor: 'start', mono: true } as const
-  const underline = `M0 ${y + 4}h${estimateTextWidth(name, font.value, 680, true)}`
+  const underline = `M0 ${y + 4}h${estimateTextWidth(name, font.value, WEIGHT.bold, true)}`
   const marks = [
     line,
     shapeMark(id, isSelected ? underline : '', {
       stroke: 'i1',
-      width: 2,
+      width: STROKE.strong,
       item: exit === undefined ? { kind: 'key', member: view.member, text: key, box } : undefined,
     }),
-    textMark(`${id}:key`, name, { ...style, y, size: font.value, weight: 680 }),
+    textMark(`${id}:key`, name, { ...style, y, size: font.value, weight: WEIGHT.bold }),
     ...(isSplit
       ? [
           textMark(`${id}:directory`, elide(key.slice(0, split), room, font.small), {
@@ -93,14 +95,20 @@ function leaseMarks({ id, key, lease }: LivePiece<'lane'>, { frame }: Picture): 
   const left = lease.expiresAt === null ? 1 : (lease.expiresAt - frame.at) / lease.ttlMicros
   const item = { kind: 'lease', text: key ?? '', box: boxAround(ORIGIN, 16, 16) } as const
   return [
-    shapeMark(`${id}:lease`, circlePath(7), { stroke: 'l2', width: 3, item }),
-    shapeMark(`${id}:lease:left`, arcPath(7, 0, clamp(360 * left, 0.1, 359.9)), { stroke: 'i1', width: 3 }),
+    shapeMark(`${id}:lease`, circlePath(7), { stroke: 'l2', width: STROKE.heavy, item }),
+    shapeMark(`${id}:lease:left`, arcPath(7, 0, clamp(360 * left, 0.1, 359.9)), {
+      stroke: 'i1',
+      width: STROKE.heavy,
+    }),
   ]
 }
 
 /** Returns the width in pixels of a revision's dot. It is a circle unless its number needs more room. */
 function dotWidth(main: number, barHeight: number, { regions }: Picture): number {
-  return Math.max(dotHeight(barHeight), estimateTextWidth(String(main), regions.font.small, 680, true) + 6)
+  return Math.max(
+    dotHeight(barHeight),
+    estimateTextWidth(String(main), regions.font.small, WEIGHT.bold, true) + 6,
+  )
 }
 
 function dotHeight(barHeight: number): number {
@@ -168,7 +176,7 @@ export function rowLinkMarks(bar: LivePiece<'bar'>, picture: Picture): readonly 
     {
       x: pose.x + lane.height / 2,
       stroke: termLineColor(hue),
-      width: 2,
+      width: STROKE.strong,
       opacity: presenceOf(bar) * clamp(isInColumn),
     },
   )
@@ -202,10 +210,14 @@ function bodyMarks(
   return [
     shapeMark(id, d, { fill: 'bg0', item: exit === undefined ? item : undefined }),
     isDoomed
-      ? shapeMark(`${id}:doomed`, d, { stroke: termLineColor(hue), width: 1.5, dash: [4, 4] })
+      ? shapeMark(`${id}:doomed`, d, {
+          stroke: termLineColor(hue),
+          width: STROKE.regular,
+          dash: DASH.regular,
+        })
       : shapeMark(`${id}:fill`, d, { fill: termFillColor(hue), opacity: lerp(1, DIMMED_OPACITY, dim) }),
     ...(highlight > 0
-      ? [shapeMark(`${id}:highlight`, d, { stroke: 'i1', width: 2, opacity: highlight })]
+      ? [shapeMark(`${id}:highlight`, d, { stroke: 'i1', width: STROKE.strong, opacity: highlight })]
       : []),
   ]
 }
@@ -231,7 +243,7 @@ function textMarks(
   const room = width - x - 1
   const { text, size, mono } = (row.object === undefined ? fitValue : fitChange)(row, room, height, picture)
   const isPale = dim > 0.5 || isDoomed || row.value === null
-  const end = x + estimateTextWidth(text, size, 640, mono)
+  const end = x + estimateTextWidth(text, size, WEIGHT.bold, mono)
   const arm = 0.2 * dot.height
   return [
     ...(row.value === null
@@ -239,13 +251,13 @@ function textMarks(
           shapeMark(`${id}:dot`, boxPath(dot, dot.height), {
             fill: 'bg0',
             stroke: highlight > 0.5 ? 'i1' : termLineColor(hue),
-            width: 2,
-            dash: isDoomed ? [3, 3] : [],
+            width: STROKE.strong,
+            dash: isDoomed ? DASH.short : [],
           }),
           shapeMark(`${id}:cross`, `M${-arm} ${-arm}L${arm} ${arm}M${arm} ${-arm}L${-arm} ${arm}`, {
             x: center,
             stroke: 'i1',
-            width: 2,
+            width: STROKE.strong,
             round: true,
           }),
         ]
@@ -258,7 +270,7 @@ function textMarks(
             y: BASELINE_EMS * font.small,
             size: font.small + Number(dot.height > (row.main < 100 ? 30 : 36) && row.main < 1000) * 2,
             mono: true,
-            weight: 680,
+            weight: WEIGHT.bold,
             fill: highlight > 0.5 ? 'bg0' : 'on-term',
           }),
         ]),
@@ -268,10 +280,12 @@ function textMarks(
       anchor: 'start',
       size,
       mono,
-      weight: isPale ? 440 : mono ? 640 : 540,
+      weight: isPale ? WEIGHT.regular : mono ? WEIGHT.bold : WEIGHT.medium,
       fill: isPale ? 'i3' : 'i1',
     }),
-    ...(isDoomed ? [shapeMark(`${id}:struck`, `M${x - 2} 0H${end + 2}`, { stroke: 'i1', width: 1.5 })] : []),
+    ...(isDoomed
+      ? [shapeMark(`${id}:struck`, `M${x - 2} 0H${end + 2}`, { stroke: 'i1', width: STROKE.regular })]
+      : []),
     ...versionMarks(bar, { end, width }, lane, picture),
   ]
 }
@@ -286,7 +300,7 @@ interface BarText {
 function fitValue(row: RevisionRow, room: number, height: number, { regions: { font } }: Picture): BarText {
   const value = row.value ?? String(row.main)
   const inset = (height - dotHeight(height)) / 2
-  const fits = (size: number): boolean => estimateTextWidth(value, size, 640, true) <= room - inset
+  const fits = (size: number): boolean => estimateTextWidth(value, size, WEIGHT.bold, true) <= room - inset
   const size = [font.value, font.value - 2].find((one) => one >= font.small && fits(one)) ?? font.small
   const mono = fits(font.small)
   return { text: room < size ? '' : truncateText(value, room, size, mono), size, mono }
@@ -301,7 +315,7 @@ function fitChange(row: RevisionRow, room: number, height: number, picture: Pict
     ...texts.map((text) => ({ text, size })),
     ...texts.slice(-1).map((text) => ({ text, size: small })),
   ]
-  const fitting = options.find((one) => estimateTextWidth(one.text, one.size, 540) <= room - 2)
+  const fitting = options.find((one) => estimateTextWidth(one.text, one.size, WEIGHT.medium) <= room - 2)
   return { text: '', size, ...fitting, mono: false }
 }
 

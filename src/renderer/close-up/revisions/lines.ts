@@ -12,6 +12,7 @@ import { compactionLineX, measureGrid } from './grid.ts'
 import { memoryPresence, presenceOf, type LivePiece, type Picture } from './picture.ts'
 import { HANDLE_HEIGHT } from './regions.ts'
 import { isFeatured } from '../../shared/emphasis.ts'
+import { WEIGHT } from '../../shared/measures.ts'
 
 /** Returns whether a member runs, and has more than one revision that a line can take. */
 export function isLineMovable(kind: RevisionLine['kind'], { memory, revisions }: StorageView): boolean {
@@ -32,7 +33,7 @@ function handleMarks(
   const { lanes, font } = regions
   const isHandle = frame.inside?.canAct === true && isLineMovable(kind, view)
   const [id, label, size] = [`line:${kind}`, isHandle ? `‹ ${text} ›` : text, font.small + 1]
-  const width = estimateTextWidth(label, size, 640) + 20
+  const width = estimateTextWidth(label, size, WEIGHT.bold) + 20
   const center = { x: clamp(x, lanes.x + width / 2, lanes.x + lanes.width + 4 - width / 2), y }
   const box = boxAround(center, width, HANDLE_HEIGHT - 2)
   return [
@@ -45,7 +46,7 @@ function handleMarks(
       x: center.x,
       y: y + BASELINE_EMS * size,
       size,
-      weight: 640,
+      weight: WEIGHT.bold,
       fill: isActive ? 'bg0' : 'i2',
     }),
   ]

@@ -18,6 +18,7 @@ import {
 import { buildPicture, memoryPresence, presenceOf, type Picture } from './picture.ts'
 import { foldMarks, overflowMarks, rowMarks } from './rows.ts'
 import { canceledWatchMarks, cursorMarks, lookupMarks, readTokenMarks, writeTokenMarks } from './tokens.ts'
+import { WEIGHT } from '../../shared/measures.ts'
 
 /** Draws a member's key history: a lane per key, a column per revision, and the db's rows below (README.md). */
 export function revisionsCloseUpMarks(input: CloseUpInput): readonly Mark[] {
@@ -59,16 +60,18 @@ const COUNTER_LABEL_WIDTH = 80
 /** Returns the font size of the counter's digits and their width, in pixels. */
 function measureCounter({ regions: { font }, all }: Picture) {
   const size = font.title + 4
-  const widths = all('counter').map(({ revision }) => estimateTextWidth(String(revision), size, 700, true))
+  const widths = all('counter').map(({ revision }) =>
+    estimateTextWidth(String(revision), size, WEIGHT.bold, true),
+  )
   return { size, width: Math.max(0, ...widths) }
 }
 
 function headingMarks(picture: Picture): readonly Mark[] {
   const { frame, regions, history } = picture
   const { title, rows, font, density } = regions
-  const style = { x: title.x, anchor: 'start', size: font.title, weight: 680 } as const
+  const style = { x: title.x, anchor: 'start', size: font.title, weight: WEIGHT.bold } as const
   const [name, y] = [frame.t('lanesTitle'), title.y + font.title]
-  const after = estimateTextWidth(name, font.title, 680) + 6
+  const after = estimateTextWidth(name, font.title, WEIGHT.bold) + 6
   const room = title.width - after - COUNTER_LABEL_WIDTH - measureCounter(picture).width
   const subtitle = frame.t(density === 'narrow' ? 'rowsSubtitleBrief' : 'rowsSubtitle').split('\n')
   const newerRows = history === null ? 0 : measureGrid(history, picture).newerRows
@@ -126,7 +129,14 @@ function counterMarks(picture: Picture): readonly Mark[] {
     ...counters.flatMap((counter) => {
       const { id, revision, enter, exit } = counter
       const roll = easeCubicInOut(enter?.progress ?? 1) + easeCubicInOut(exit?.progress ?? 0) - 1
-      const style = { x, y: y - 0.6 * size * roll, anchor: 'end', size, mono: true, weight: 700 } as const
+      const style = {
+        x,
+        y: y - 0.6 * size * roll,
+        anchor: 'end',
+        size,
+        mono: true,
+        weight: WEIGHT.bold,
+      } as const
       const text = String(revision)
       const item = { kind: 'label', text, box: { x: -width, y: -size, width, height: size } } as const
       return presenceOf(counter) > 0

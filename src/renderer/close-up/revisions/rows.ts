@@ -26,8 +26,8 @@ import {
 } from './picture.ts'
 import { laneId } from './pieces.ts'
 import { hatchMark } from '../../shared/log-cell.ts'
+import { DASH, RADIUS, STROKE, WEIGHT } from '../../shared/measures.ts'
 
-const CORNER = 6
 /** The most rows that are drawn falling out of the fold, and the distance in pixels that a restored row slides. */
 const [MAX_FALLING, RESTORE_SLIDE] = [6, 120]
 
@@ -60,7 +60,7 @@ function placeMarks(marks: readonly Mark[], piece: LivePiece): readonly Mark[] {
   const center = boxCenter(pose)
   if (exit?.phase === 'fall' || exit?.phase === 'crash' || exit?.phase === 'discard')
     return [
-      ...slotMarks(`${piece.id}:vacancy`, pose, vacancyOpacity(piece), undefined, CORNER),
+      ...slotMarks(`${piece.id}:vacancy`, pose, vacancyOpacity(piece), undefined, RADIUS.large),
       ...fallMarks(marks, center, exit.progress, clamp(pose.opacity) * (enter?.progress ?? 1)),
     ]
   const slide = enter?.phase === 'restore' ? RESTORE_SLIDE * (1 - easeCubicInOut(enter.progress)) : 0
@@ -73,7 +73,7 @@ function cellMarks(piece: LivePiece<'row'>, picture: Picture): readonly Mark[] {
   const { dim, highlight, isDoomed } = styleOf(piece, picture)
   const isExplained = frame.emphasis.explains === 'row' && row === history?.rows.at(-1)
   const box = boxAround(ORIGIN, Math.round(pose.width), Math.round(pose.height))
-  const [d, hatch, outline] = [boxPath(box, CORNER), clamp(pose.level), isExplained ? 1 : highlight]
+  const [d, hatch, outline] = [boxPath(box, RADIUS.large), clamp(pose.level), isExplained ? 1 : highlight]
   const item = {
     ...describeItem(row, picture),
     kind: 'db-row',
@@ -85,12 +85,14 @@ function cellMarks(piece: LivePiece<'row'>, picture: Picture): readonly Mark[] {
     shapeMark(id, d, {
       fill: 'bg0',
       stroke: isDoomed || hatch > 0.5 ? termLineColor(hue) : null,
-      dash: isDoomed ? [4, 4] : [],
+      dash: isDoomed ? DASH.regular : [],
       item: exit === undefined ? item : undefined,
     }),
     ...(fill > 0 ? [shapeMark(`${id}:fill`, d, { fill: termFillColor(hue), opacity: fill })] : []),
     ...(hatch > 0 ? [hatchMark(id, box, termLineColor(hue), hatch)] : []),
-    ...(outline > 0 ? [shapeMark(`${id}:highlight`, d, { stroke: 'i1', width: 2.5, opacity: outline })] : []),
+    ...(outline > 0
+      ? [shapeMark(`${id}:highlight`, d, { stroke: 'i1', width: STROKE.highlight, opacity: outline })]
+      : []),
     ...stackMarks(id, listLines(piece, box, picture), box, dim > 0.5 || isDoomed, picture),
   ]
 }
@@ -103,7 +105,7 @@ function listLines(
 ): readonly string[] {
   const { small } = picture.regions.font
   const named = picture.frame.t('rowRevision', { label })
-  const revision = estimateTextWidth(named, small, 440, true) <= width - 2 ? named : label
+  const revision = estimateTextWidth(named, small, WEIGHT.regular, true) <= width - 2 ? named : label
   if (height >= 3 * (small + 4)) return [revision, elide(row.key, width - 2, small), row.value ?? '×']
   return height >= 2 * (small + 2) ? [revision, formatWrite(row, picture)] : [`${label} ${row.value ?? '×'}`]
 }
@@ -119,13 +121,15 @@ function stackMarks(
   const leading = Math.min(1.6 * font.value, (height - 4) / lines.length)
   return lines.map((line, i) => {
     const isLarge =
-      i > 0 && leading > font.value + 4 && estimateTextWidth(line, font.value - 1, 680, true) < width - 4
+      i > 0 &&
+      leading > font.value + 4 &&
+      estimateTextWidth(line, font.value - 1, WEIGHT.bold, true) < width - 4
     const size = isLarge ? font.value - 1 : font.small
     return textMark(`${id}:${i}`, truncateText(line, width - 2, size, true), {
       y: (i - (lines.length - 1) / 2) * leading + BASELINE_EMS * size,
       size,
       mono: true,
-      weight: i === lines.length - 1 && !isPale ? 680 : 440,
+      weight: i === lines.length - 1 && !isPale ? WEIGHT.bold : WEIGHT.regular,
       fill: isPale ? 'i3' : 'i1',
     })
   })
@@ -135,7 +139,7 @@ export function overflowMarks(piece: LivePiece<'overflow'>, picture: Picture): r
   const { id, count, pose } = piece
   const box = boxAround(ORIGIN, pose.width, pose.height)
   const marks = [
-    shapeMark(id, boxPath(box, CORNER), { fill: 'bg3' }),
+    shapeMark(id, boxPath(box, RADIUS.large), { fill: 'bg3' }),
     ...stackMarks(id, [`+${count}`], box, false, picture),
   ]
   return placeMarks(marks, piece)
@@ -150,7 +154,7 @@ export function foldMarks(fold: LivePiece<'fold'>, picture: Picture): readonly M
   const left = pose.level - removed * progress * (1 - closed)
   const n = Math.round(left)
   const box = { ...boxAround(ORIGIN, pose.width, pose.height), x: 6 - pose.width / 2, width: pose.width - 6 }
-  const d = boxPath(box, CORNER)
+  const d = boxPath(box, RADIUS.large)
   const highlight = Math.max(
     0,
     ...all('row').map((row) => (row.pose.opacity < 0.5 ? styleOf(row, picture).highlight : 0)),
@@ -162,14 +166,14 @@ export function foldMarks(fold: LivePiece<'fold'>, picture: Picture): readonly M
     card(`${id}:middle`, -3),
     { ...card(id, 0), item: { kind: 'fold', text: String(n), box } } as const,
     ...(highlight > 0
-      ? [shapeMark(`${id}:highlight`, d, { stroke: 'i1', width: 2.5, opacity: highlight })]
+      ? [shapeMark(`${id}:highlight`, d, { stroke: 'i1', width: STROKE.highlight, opacity: highlight })]
       : []),
     ...text.map((line, i) =>
       textMark(`${id}:${i}`, line, {
         x: 3,
         y: (i - 1) * Math.min(20, (pose.height - 4) / 3) + BASELINE_EMS * regions.font.small,
         size: i === 0 ? regions.font.value : regions.font.small,
-        weight: i === 0 ? 680 : 440,
+        weight: i === 0 ? WEIGHT.bold : WEIGHT.regular,
         fill: i === 0 ? 'i1' : 'i3',
       }),
     ),

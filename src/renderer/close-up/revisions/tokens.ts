@@ -20,6 +20,7 @@ import { findLane, formatWrite, presenceOf, type LivePiece, type Picture } from 
 import { isCurrentAt, laneId } from './pieces.ts'
 import { isSpotlight } from '../../shared/emphasis.ts'
 import { PHASE_MS } from '../../../playback/motions.ts'
+import { STROKE } from '../../shared/measures.ts'
 
 /** The least distance in pixels between a token's center and the edge of the close-up. */
 const TOKEN_MARGIN = 50
@@ -182,14 +183,14 @@ export function canceledWatchMarks(request: LivePiece<'request'>, picture: Pictu
   if (verb !== 'watch' || lane === undefined) return []
   const marks = [
     ...eyeMarks(id),
-    shapeMark(`${id}:cross`, 'M-10 10L10-10', { stroke: 'i1', width: 3, round: true }),
+    shapeMark(`${id}:cross`, 'M-10 10L10-10', { stroke: 'i1', width: STROKE.heavy, round: true }),
   ]
   return transformMarks(marks, { x: pose.x - 8, y: lane.pose.y, scale: 1.3, opacity: presenceOf(request) })
 }
 
 function eyeMarks(id: string): readonly Mark[] {
   return [
-    shapeMark(id, 'M-12 0Q0-14 12 0Q0 14-12 0Z', { fill: 'bg2', stroke: 'i1', width: 1.6 }),
+    shapeMark(id, 'M-12 0Q0-14 12 0Q0 14-12 0Z', { fill: 'bg2', stroke: 'i1', width: STROKE.regular }),
     shapeMark(`${id}:pupil`, circlePath(3.6), { fill: 'i1' }),
   ]
 }

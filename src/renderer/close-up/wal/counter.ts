@@ -5,6 +5,7 @@ import { factLabel } from '../../inside/parts.ts'
 import { shapeMark, type Mark } from '../../shared/mark.ts'
 import { BASELINE_EMS } from '../../shared/text-width.ts'
 import type { WalPicture } from './picture.ts'
+import { STROKE, WEIGHT } from '../../shared/measures.ts'
 
 /** The shares of the heading's width at which the meter begins and ends. */
 const METER = { wide: [0.3, 0.74], narrow: [0.32, 0.66] } as const
@@ -41,22 +42,22 @@ export function counterMarks({ frame, geometry, blend }: WalPicture): readonly M
     shapeMark('wal:counter:fill', boxPath({ ...box, width: clamp(entries * cell, 0, box.width) }), {
       fill: isDue ? 'i1' : 'i3',
     }),
-    shapeMark('wal:counter:cells', dividers.join(''), { stroke: 'bg0', width: 2 }),
+    shapeMark('wal:counter:cells', dividers.join(''), { stroke: 'bg0', width: STROKE.strong }),
     shapeMark('wal:counter:limit', `M${end - cell} ${box.y - 4}v${box.height + 8}`, {
       stroke: 'i1',
-      width: 2.5,
+      width: STROKE.highlight,
     }),
     ...factLabel('wal:counter:count', counts, box.x - GAP - heading.x, {
       ...style,
       x: box.x - GAP,
       anchor: 'end',
-      weight: 640,
+      weight: WEIGHT.bold,
       fill: 'i1',
     }),
     ...factLabel('wal:counter:note', limits, heading.x + heading.width - end - GAP, {
       ...style,
       x: end + GAP,
-      ...(isDue ? { weight: 680, fill: 'i1' } : { fill: 'i2' }),
+      ...(isDue ? { weight: WEIGHT.bold, fill: 'i1' } : { fill: 'i2' }),
     }),
   ]
 }

@@ -3,6 +3,7 @@ import { fittingLabel } from '../../inside/parts.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../../shared/mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../../shared/text-width.ts'
 import type { WalPicture } from './picture.ts'
+import { DASH, RADIUS, STROKE, WEIGHT } from '../../shared/measures.ts'
 
 /** Real etcd's segment size in bytes (`wal.SegmentSizeBytes`). */
 const REAL_SEGMENT_BYTES = 64_000_000
@@ -12,14 +13,14 @@ export const NARROW_TIMER_WIDTH = 176
 /** The pixels that the limit's handle and the note after it take at most. */
 const HANDLE_WITH_NOTE_WIDTH = 330
 
-const LINE = { stroke: 'i1', width: 1.6, dash: [5, 4] } as const
+const LINE = { stroke: 'i1', width: STROKE.regular, dash: DASH.regular } as const
 
 /** Returns the text of the limit's handle, and its box, which stays within the heading. */
 function measureHandle({ frame, geometry, blend, limitX }: WalPicture): { text: string; box: Box } {
   const { heading, font, isNarrow } = geometry
   const label = frame.t('segmentLimit', { bytes: blend.view.wal.segmentBytes })
   const text = frame.inside?.canAct === true ? `‹ ${label} ›` : label
-  const width = estimateTextWidth(text, font.label, 640) + 20
+  const width = estimateTextWidth(text, font.label, WEIGHT.bold) + 20
   const left = heading.x + (isNarrow ? NARROW_TIMER_WIDTH : 0) + width / 2
   const x = Math.min(Math.max(limitX, left), heading.x + heading.width - width / 2)
   return { text, box: boxAround({ x, y: heading.y + heading.height / 2 - 3 }, width, font.label + 12) }
@@ -32,7 +33,7 @@ export function titleMarks(picture: WalPicture): readonly Mark[] {
   if (isNarrow) return []
   const end = measureHandle(picture).box.x - 16
   const [title, y] = [frame.t('walTitle'), heading.y + heading.height / 2 + 3]
-  const after = heading.x + estimateTextWidth(title, font.title, 680) + 12
+  const after = heading.x + estimateTextWidth(title, font.title, WEIGHT.bold) + 12
   const notes = [frame.t('walScaleNote'), frame.t('walScaleBrief')]
   const style = { y, size: font.label }
   const subtitle = fittingLabel('wal:subtitle', notes, end - after, { ...style, x: after })
@@ -43,7 +44,7 @@ export function titleMarks(picture: WalPicture): readonly Mark[] {
       x: heading.x,
       y,
       size: font.title,
-      weight: 680,
+      weight: WEIGHT.bold,
       fill: 'i1',
     }),
     ...(subtitle.length > 0
@@ -62,12 +63,12 @@ export function limitLabelMarks(picture: WalPicture): readonly Mark[] {
   const real = blend.view.wal.segmentBytes < REAL_SEGMENT_BYTES ? [frame.t('realSegmentSize')] : []
   return [
     shapeMark('wal:limit:stem', `M0 ${box.y + box.height}v8`, { ...LINE, x: picture.limitX }),
-    shapeMark('wal:limit', boxPath(box, 99), { fill: 'i1', item: { kind: 'line', text, box } }),
+    shapeMark('wal:limit', boxPath(box, RADIUS.pill), { fill: 'i1', item: { kind: 'line', text, box } }),
     textMark('wal:limit:text', text, {
       x: box.x + box.width / 2,
       y,
       size: font.label,
-      weight: 640,
+      weight: WEIGHT.bold,
       fill: 'bg0',
     }),
     ...fittingLabel('wal:limit:real', real, heading.x + heading.width - after, {

@@ -6,6 +6,7 @@ import { BASELINE_EMS } from '../../shared/text-width.ts'
 import { NARROW_TIMER_WIDTH } from './limit.ts'
 import type { WalPicture } from './picture.ts'
 import { isSpotlight } from '../../shared/emphasis.ts'
+import { DASH, RADIUS, STROKE, WEIGHT } from '../../shared/measures.ts'
 
 /** The interval of etcd's file purge (`purgeFileInterval` in etcdserver), in simulated microseconds. */
 const PURGE_INTERVAL_MICROS = 30_000_000
@@ -24,8 +25,16 @@ export function bracketMarks({ frame, geometry, blend }: WalPicture): readonly M
     const style = { x: x + 9, y: (top + bottom) / 2, size: font.label }
     const keep = frame.t('keepNewest', { keep: blend.view.wal.maxSegments })
     const marks = [
-      shapeMark(id, `M${x - arm} ${top}h${arm}V${bottom}h${-arm}`, { stroke: 'i1', width: 2, round: true }),
-      ...factLabel(`${id}:label`, isNarrow ? [] : [keep], Infinity, { ...style, weight: 680, fill: 'i1' }),
+      shapeMark(id, `M${x - arm} ${top}h${arm}V${bottom}h${-arm}`, {
+        stroke: 'i1',
+        width: STROKE.strong,
+        round: true,
+      }),
+      ...factLabel(`${id}:label`, isNarrow ? [] : [keep], Infinity, {
+        ...style,
+        weight: WEIGHT.bold,
+        fill: 'i1',
+      }),
       ...fittingLabel(`${id}:flag`, isNarrow ? [] : ['--max-wals'], Infinity, {
         ...style,
         y: style.y + 19,
@@ -81,7 +90,7 @@ export function purgeTimerMarks({ frame, geometry, blend }: WalPicture): readonl
     ...factLabel('wal:timer:label', texts, room, {
       ...place,
       size: font.label,
-      ...(isFiring ? { weight: 680, fill: 'i1' } : { fill: 'i2' }),
+      ...(isFiring ? { weight: WEIGHT.bold, fill: 'i1' } : { fill: 'i2' }),
     }),
   ]
   return transformMarks(marks, { ...center, opacity: clamp(blend.all('bracket')[0]?.pose.opacity ?? 0) })
@@ -94,7 +103,10 @@ export function olderSegmentsMarks({ frame, geometry: { rows, font }, blend }: W
     const text = frame.t(isPurged ? 'purgedSegments' : 'olderSegments', { n })
     const marks = [
       isPurged
-        ? shapeMark(id, boxPath({ x: 0, y: 4, width: 44, height: 13 }, 3), { stroke: 'l3', dash: [3, 3] })
+        ? shapeMark(id, boxPath({ x: 0, y: 4, width: 44, height: 13 }, RADIUS.small), {
+            stroke: 'l3',
+            dash: DASH.short,
+          })
         : shapeMark(id, edges, { fill: 'l2' }),
       ...factLabel(`${id}:label`, [text], rows.width, { x: 54, y: 16, size: font.label, fill: 'i2' }),
     ]

@@ -37,6 +37,7 @@ import { BASELINE_EMS, MONO_CHAR_EMS, truncateText } from '../../shared/text-wid
 import { listEntries, type PlacedRecord, type Tray, type WalPicture } from './picture.ts'
 import { coveredShare } from './snapshot.ts'
 import { hatchMark } from '../../shared/log-cell.ts'
+import { RADIUS, STROKE, WEIGHT } from '../../shared/measures.ts'
 
 const TOKEN_TRAVEL: Interval = { from: 0, to: 0.8 }
 const RECORD_FADE_IN: Interval = { from: 0.7, to: 1 }
@@ -100,7 +101,7 @@ function foldMarks(tray: Tray, { frame, geometry }: WalPicture): readonly Mark[]
   const size = geometry.font.label
   const center = boxCenter(block)
   return [
-    shapeMark(`${id}:fold`, boxPath(block, 4), {
+    shapeMark(`${id}:fold`, boxPath(block, RADIUS.medium), {
       fill: 'bg3',
       item: { kind: 'fold', text: String(n), box: block },
     }),
@@ -136,7 +137,10 @@ function recordMarks(
   const selected = picture.frame.inside?.record
   if (selected?.segment === name && selected.offset === record.offset)
     return transformMarks(
-      [...cell, shapeMark(`${id}:selected`, boxPath(box, 4), { stroke: 'i1', width: 3 })],
+      [
+        ...cell,
+        shapeMark(`${id}:selected`, boxPath(box, RADIUS.medium), { stroke: 'i1', width: STROKE.heavy }),
+      ],
       center,
     )
   const opacity = clamp(pose.opacity)
@@ -181,7 +185,7 @@ function damageLabelMarks(
     x: slot.width / 2 + 8,
     y: BASELINE_EMS * font.label,
     size: font.label,
-    weight: 640,
+    weight: WEIGHT.bold,
     fill: 'i1',
   } as const
   return factLabel(`${id}:label`, [picture.frame.t(type)], room, style)
@@ -198,7 +202,7 @@ function otherRecordMarks(
 ): readonly Mark[] {
   const item =
     place === null ? undefined : ({ kind: 'wal-other-record', text: record.type, ...place } as const)
-  const d = boxPath(box, 3)
+  const d = boxPath(box, RADIUS.small)
   const isSnapshot = record.type === 'snapshot' && 'index' in record
   const size = geometry.font.small
   const style = { y: BASELINE_EMS * size, anchor: 'middle', size, fill: 'i1' } as const
@@ -239,16 +243,16 @@ function entryMarks(
   if (hatch > 0) {
     const stroke = termLineColor(term)
     marks.push(
-      shapeMark(`${id}:unsynced`, d, { fill: 'bg2', stroke, width: 1.5, opacity: hatch }),
+      shapeMark(`${id}:unsynced`, d, { fill: 'bg2', stroke, width: STROKE.regular, opacity: hatch }),
       hatchMark(id, box, stroke, hatch),
     )
   }
   if (pose.strike > 0) {
     const strike = `M${box.x} ${-box.y}l${box.width * pose.strike} ${-box.height * pose.strike}`
-    marks.push(shapeMark(`${id}:strike`, strike, { stroke: 'i1', width: 1.5 }))
+    marks.push(shapeMark(`${id}:strike`, strike, { stroke: 'i1', width: STROKE.regular }))
   }
   if (index === picture.frame.inside?.entry && !record.isOverwritten)
-    marks.push(shapeMark(`${id}:highlight`, d, { stroke: 'i1', width: 3 }))
+    marks.push(shapeMark(`${id}:highlight`, d, { stroke: 'i1', width: STROKE.heavy }))
   return hasLabel ? [...marks, ...entryLabelMarks(id, record, box, gray > 0.5, picture)] : marks
 }
 
@@ -267,7 +271,12 @@ function entryLabelMarks(
   const style = { mono: true, fill: isGray ? 'i2' : 'i1' } as const
   const y = (isTall ? -16 : 0) + BASELINE_EMS * size
   return [
-    textMark(`${id}:index`, String(record.index), { ...style, y, size, weight: isGray ? 460 : 680 }),
+    textMark(`${id}:index`, String(record.index), {
+      ...style,
+      y,
+      size,
+      weight: isGray ? WEIGHT.regular : WEIGHT.bold,
+    }),
     ...details.map((text, i) =>
       textMark(`${id}:${i}`, truncateText(text, width - 2, small, true), {
         ...style,

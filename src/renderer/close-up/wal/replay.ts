@@ -7,6 +7,7 @@ import { factLabel, fadeInOut } from '../../inside/parts.ts'
 import { shapeMark, termFillColor, textMark, transformMarks, type Mark } from '../../shared/mark.ts'
 import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS } from '../../shared/text-width.ts'
 import { listEntries, type PlacedEntry, type WalPicture } from './picture.ts'
+import { DASH, RADIUS, WEIGHT } from '../../shared/measures.ts'
 
 /** The part of a replay in which the read head moves, and the share that an entry then takes to rise. */
 const READING: Interval = { from: 0.05, to: 0.72 }
@@ -31,7 +32,7 @@ export function raftLogMarks(picture: WalPicture): readonly Mark[] {
   const entries = listEntries(trays).filter(({ record }) => record.index > from && !record.isOverwritten)
   const title = frame.t(isNarrow ? 'logTitle' : 'logInMemory')
   const style = { y: box.y + box.height / 2 + BASELINE_EMS * font.label, size: font.label }
-  const start = box.x + 22 + estimateTextWidth(title, font.label, 680)
+  const start = box.x + 22 + estimateTextWidth(title, font.label, WEIGHT.bold)
   const pitch = MONO_CHAR_EMS * font.label * String(entries.at(-1)?.record.index ?? 0).length + 14
   const hidden = Math.max(0, entries.length - Math.floor((box.x + box.width - start) / pitch))
   const cells = entries.flatMap(({ id, record, box: slot }, i) => {
@@ -48,12 +49,16 @@ export function raftLogMarks(picture: WalPicture): readonly Mark[] {
       box: cell,
     } as const
     const marks = [
-      shapeMark(`${id}:replayed`, boxPath(cell, 4), { fill: termFillColor(term), stroke: 'bg0', item }),
+      shapeMark(`${id}:replayed`, boxPath(cell, RADIUS.medium), {
+        fill: termFillColor(term),
+        stroke: 'bg0',
+        item,
+      }),
       textMark(`${id}:replayed:index`, String(index), {
         ...style,
         y: BASELINE_EMS * font.label,
         mono: true,
-        weight: 680,
+        weight: WEIGHT.bold,
       }),
     ]
     // The entries for which the row has no room disappear at its left end.
@@ -62,8 +67,17 @@ export function raftLogMarks(picture: WalPicture): readonly Mark[] {
   })
   const note = progress > 0 ? [] : [frame.t('logIsLost'), frame.t('memoryEmpty')]
   const marks = [
-    shapeMark('wal:log', boxPath(box, 6), { fill: 'bg2', stroke: 'i3', dash: progress > 0 ? [] : [5, 4] }),
-    ...factLabel('wal:log:title', [title], Infinity, { ...style, x: box.x + 10, weight: 680, fill: 'i1' }),
+    shapeMark('wal:log', boxPath(box, RADIUS.large), {
+      fill: 'bg2',
+      stroke: 'i3',
+      dash: progress > 0 ? [] : DASH.regular,
+    }),
+    ...factLabel('wal:log:title', [title], Infinity, {
+      ...style,
+      x: box.x + 10,
+      weight: WEIGHT.bold,
+      fill: 'i1',
+    }),
     ...factLabel('wal:log:note', note, box.x + box.width - start, { ...style, x: start }),
     ...readHeadMarks(entries, progressIn(READING, progress)),
     ...cells,

@@ -14,6 +14,7 @@ import { shapeMark, transformMarks, type Mark } from '../../shared/mark.ts'
 import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS } from '../../shared/text-width.ts'
 import type { Tray, WalPicture } from './picture.ts'
 import { FLAG_LABEL_HEIGHT } from './pieces.ts'
+import { DASH, RADIUS, STROKE, WEIGHT } from '../../shared/measures.ts'
 
 /** The parts of the naming phase: the zeros appear, and then the sequence number and the index fly in. */
 const ZEROS_FADE_IN: Interval = { from: 0, to: 0.1 }
@@ -85,7 +86,7 @@ export function preallocatedFileMarks({
   const opacity = second === undefined ? 1 : 1 - (second.enter?.progress ?? 1)
   const isCrowded = y - FLAG_LABEL_HEIGHT < first.box.y + first.box.height
   const marks = [
-    shapeMark('wal:next', boxPath(box, 7), { stroke: 'l2', dash: [4, 5] }),
+    shapeMark('wal:next', boxPath(box, RADIUS.large), { stroke: 'l2', dash: DASH.regular }),
     ...fittingLabel('wal:next:label', [frame.t('nextSegment')], box.width - 20, {
       ...boxCenter(box),
       anchor: 'middle',
@@ -113,7 +114,7 @@ export function nameNotesMarks(tray: Tray, picture: WalPicture): readonly Mark[]
   let free = headX + 12
   return measureName(tray, picture).numbers.flatMap((number, i) => {
     const text = texts[i] ?? ''
-    const width = estimateTextWidth(text, size, 640)
+    const width = estimateTextWidth(text, size, WEIGHT.bold)
     const wanted = Math.max(free, number.x - width / 2)
     // A note that does not fit into a short tray goes after it.
     const end = box.x + box.width
@@ -124,8 +125,8 @@ export function nameNotesMarks(tray: Tray, picture: WalPicture): readonly Mark[]
     const marks = [
       ...(number.x + 20 < x
         ? []
-        : [shapeMark(`${id}:note:${i}:pointer`, pointer, { stroke: 'i1', width: 1.5 })]),
-      ...factLabel(`${id}:note:${i}`, [text], Infinity, { x, y, size, weight: 640, fill: 'i1' }),
+        : [shapeMark(`${id}:note:${i}:pointer`, pointer, { stroke: 'i1', width: STROKE.regular })]),
+      ...factLabel(`${id}:note:${i}`, [text], Infinity, { x, y, size, weight: WEIGHT.bold, fill: 'i1' }),
     ]
     return x + width > geometry.rows.x + geometry.rows.width
       ? []

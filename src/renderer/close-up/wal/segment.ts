@@ -11,6 +11,7 @@ import { NAME_HEIGHT } from './pieces.ts'
 import { recordsMarks } from './records.ts'
 import { measureName, nameMarks, nameNotesMarks, namingProgress } from './rotation.ts'
 import { isOutlining } from '../../shared/emphasis.ts'
+import { DASH, RADIUS, STROKE, WEIGHT } from '../../shared/measures.ts'
 
 const SLIDE_IN: Interval = { from: 0.3, to: 1 }
 const VACANCY_LABEL_FADE_IN: Interval = { from: 0.9, to: 1 }
@@ -69,7 +70,7 @@ function vacancyMarks({ id, box, exit }: Tray, { frame, geometry }: WalPicture):
       y: y + BASELINE_EMS * size,
       anchor: 'middle',
       size,
-      weight: 640,
+      weight: WEIGHT.bold,
       fill: 'i1',
       opacity: progressIn(VACANCY_LABEL_FADE_IN, exit.progress) * left,
     }),
@@ -78,7 +79,7 @@ function vacancyMarks({ id, box, exit }: Tray, { frame, geometry }: WalPicture):
 
 function trayMarks(tray: Tray, { blend, windowed }: WalPicture): readonly Mark[] {
   const { id, segment, box, pose, exit, headX, provisional } = tray
-  const outline = boxPath({ ...inflateBox(box, PADDING - 1), y: box.y, height: box.height }, 7)
+  const outline = boxPath({ ...inflateBox(box, PADDING - 1), y: box.y, height: box.height }, RADIUS.large)
   const open = clamp(pose.open)
   const item = {
     kind: 'wal-segment',
@@ -86,7 +87,7 @@ function trayMarks(tray: Tray, { blend, windowed }: WalPicture): readonly Mark[]
     text: segment.name,
     box: { ...box, y: box.y - NAME_HEIGHT, height: box.height + NAME_HEIGHT },
   } as const
-  const dash = provisional > 0.5 ? [7, 5] : []
+  const dash = provisional > 0.5 ? DASH.long : []
   const [breakX, tooth] = [box.x + 0.93 * box.width, (box.height + 8) / 4]
   const zigzag = `M${breakX} ${box.y - 4}l6 ${tooth}l-6 ${tooth}l6 ${tooth}l-6 ${tooth}`
   return [
@@ -94,11 +95,17 @@ function trayMarks(tray: Tray, { blend, windowed }: WalPicture): readonly Mark[]
     ...(open <= 0
       ? []
       : [
-          shapeMark(`${id}:open`, outline, { fill: 'bg2', stroke: 'i1', width: 2, dash, opacity: open }),
+          shapeMark(`${id}:open`, outline, {
+            fill: 'bg2',
+            stroke: 'i1',
+            width: STROKE.strong,
+            dash,
+            opacity: open,
+          }),
           shapeMark(`${id}:head`, `M0 ${box.y + 7}v${box.height - 14}`, {
             x: headX + 2,
             stroke: 'i1',
-            width: 2.5,
+            width: STROKE.highlight,
             round: true,
             opacity: open * (blend.view.memory === null ? 0 : 1),
           }),
@@ -131,7 +138,7 @@ function statusMarks(tray: Tray, picture: WalPicture): readonly Mark[] {
   const minRoom = overshoot.length > 0 ? STATUS_WIDTH.brief : geometry.isNarrow ? Infinity : STATUS_WIDTH.full
   const endsAtLimit = limitX - start > minRoom
   const x = endsAtLimit ? limitX - 10 : end
-  const paint = isStrong ? ({ weight: 640, fill: 'i1' } as const) : ({ fill: 'i2' } as const)
+  const paint = isStrong ? ({ weight: WEIGHT.bold, fill: 'i1' } as const) : ({ fill: 'i2' } as const)
   return [
     ...fittingLabel(`${id}:status`, texts, x - start, { ...style, ...paint, x, anchor: 'end' }),
     ...(endsAtLimit ? overshoot : overshoot.slice(0, 1)),
@@ -151,8 +158,16 @@ function overshootMarks(
   const room = geometry.heading.x + geometry.heading.width - limitX - (geometry.isNarrow ? 14 : 116)
   const texts = [frame.t('overLimit'), frame.t('overLimitBrief')]
   return [
-    shapeMark(`${id}:over`, boxPath({ ...box, x: limitX, width: width + 2 }, 4), { stroke: 'i1', width: 3 }),
-    ...fittingLabel(`${id}:over:label`, texts, room, { ...style, x: limitX + 2, weight: 700, fill: 'i1' }),
+    shapeMark(`${id}:over`, boxPath({ ...box, x: limitX, width: width + 2 }, RADIUS.medium), {
+      stroke: 'i1',
+      width: STROKE.heavy,
+    }),
+    ...fittingLabel(`${id}:over:label`, texts, room, {
+      ...style,
+      x: limitX + 2,
+      weight: WEIGHT.bold,
+      fill: 'i1',
+    }),
   ]
 }
 

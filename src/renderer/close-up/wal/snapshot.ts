@@ -17,6 +17,7 @@ import { listEntries, type WalPicture } from './picture.ts'
 import { findFlaggedRecord, FLAG_LABEL_HEIGHT } from './pieces.ts'
 import { raftLogPresence } from './replay.ts'
 import { isSpotlight } from '../../shared/emphasis.ts'
+import { DASH, STROKE, WEIGHT } from '../../shared/measures.ts'
 
 /** Icons around the origin, 24 units high: a cylinder for the db, and a sheet for a file. */
 const DB_ICON = 'M-10-8a10 4 0 0 1 20 0v16a10 4 0 0 1-20 0zM-10-8a10 4 0 0 0 20 0M-10 0a10 4 0 0 0 20 0'
@@ -86,7 +87,7 @@ function plantedFlagMarks(
   const style = {
     y: slot.y + slot.height + FLAG_LABEL_HEIGHT - 1,
     size: font.label,
-    weight: 640,
+    weight: WEIGHT.bold,
     fill: 'i1',
     opacity: isNewest ? (findPhase(blend, 'file')?.progress ?? 1) : 1,
   } as const
@@ -134,13 +135,19 @@ function sweepMarks(picture: WalPicture): readonly Mark[] {
       ? [
           shapeMark('wal:sweep:tether', linePath(tether), {
             stroke: 'i1',
-            width: 2,
-            dash: [2, 6],
+            width: STROKE.strong,
+            dash: DASH.dotted,
             round: true,
           }),
         ]
       : []),
-    shapeMark('wal:sweep', `M0-6V${box.height + 5}`, { x, y: box.y, stroke: 'i1', width: 3, round: true }),
+    shapeMark('wal:sweep', `M0-6V${box.height + 5}`, {
+      x,
+      y: box.y,
+      stroke: 'i1',
+      width: STROKE.heavy,
+      round: true,
+    }),
     ...transformMarks(token, {
       x: clamp(x, rows.x + half, rows.x + rows.width - half),
       y: box.y - 14,
@@ -255,7 +262,7 @@ function fileMarks(
       scale: scale * (1 + 0.45 * pulse),
       fill: 'bg2',
       stroke: 'i1',
-      width: 1.4,
+      width: STROKE.regular,
       round: true,
     }),
     ...transformMarks(name, { x, y: top - 3 }),

@@ -7,6 +7,7 @@ import { estimateTextWidth, truncateText } from '../../../renderer/shared/text-w
 import type { StoryStep, PlayedStory } from '../../../story/story.ts'
 import { NARROW_POSTER_SIZE, type PosterContent, type PosterDrawing } from './poster.ts'
 import { buildAltText } from './alt-text.ts'
+import { FONT_SIZE, STROKE, WEIGHT } from '../../../renderer/shared/measures.ts'
 
 /** Heights in px of the header with a run's name, and of one of the outcomes under its stage. */
 const [HEADER_HEIGHT, OUTCOME_HEIGHT] = [36, 44]
@@ -72,11 +73,11 @@ export function drawTwoRunsPoster(
 }
 
 function headerMarks({ name, note }: RunPaneSummary, width: number): readonly Mark[] {
-  const noteX = PAD + estimateTextWidth(name, 17, 660) + 10
+  const noteX = PAD + estimateTextWidth(name, 17, WEIGHT.bold) + 10
   const line = { anchor: 'start', y: 24 } as const
   return [
-    textMark('name', name, { ...line, x: PAD, size: 17, weight: 660 }),
-    ...(noteX + estimateTextWidth(note, 14) < width - PAD
+    textMark('name', name, { ...line, x: PAD, size: 17, weight: WEIGHT.bold }),
+    ...(noteX + estimateTextWidth(note, FONT_SIZE.body) < width - PAD
       ? [textMark('note', note, { ...line, x: noteX, fill: 'i2' })]
       : []),
   ]
@@ -87,7 +88,7 @@ function outcomeMarks({ hasViolation, rows }: RunPaneSummary, width: number): re
   const room = width - x - PAD
   const cross = shapeMark('violation', 'M0 0H22V22H0ZM6 6L16 16M16 6L6 16', {
     stroke: 'bad',
-    width: 3,
+    width: STROKE.heavy,
     x: PAD,
     y: 14,
   })
@@ -95,13 +96,13 @@ function outcomeMarks({ hasViolation, rows }: RunPaneSummary, width: number): re
     ...(hasViolation ? [cross] : []),
     ...rows.flatMap(({ about, is }, i) => {
       const y = i * OUTCOME_HEIGHT
-      const size = Math.max(12, Math.min(16, room / estimateTextWidth(is, 1, 660)))
+      const size = Math.max(12, Math.min(16, room / estimateTextWidth(is, 1, WEIGHT.bold)))
       return [
         textMark(`about:${i}`, truncateText(about, room, 13, true), {
           anchor: 'start',
           x,
           y: y + 20,
-          size: 13,
+          size: FONT_SIZE.note,
           mono: true,
           fill: 'i2',
         }),
@@ -110,7 +111,7 @@ function outcomeMarks({ hasViolation, rows }: RunPaneSummary, width: number): re
           x,
           y: y + 40,
           size,
-          weight: 660,
+          weight: WEIGHT.bold,
         }),
       ]
     }),

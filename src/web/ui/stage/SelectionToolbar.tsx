@@ -23,6 +23,7 @@ import type { SelectableStageItem } from '../../../model/frames/emphasis.ts'
 import { findTargetBox } from '../../../renderer/shared/selection.ts'
 import { Menu, MenuItem } from '../kit/Menu.tsx'
 import { useCanLookInside } from './use-stage-controls.ts'
+import { FONT_SIZE, WEIGHT } from '../../../renderer/shared/measures.ts'
 
 /** Toolbar height for touch input, in pixels. It is shorter with a mouse. */
 const TOOLBAR_HEIGHT = 46
@@ -61,7 +62,9 @@ export function SelectionToolbar({
   const placement =
     own &&
     placeBoxCached(layout, {
-      width: Math.ceil(labels.reduce((sum, label) => sum + estimateTextWidth(label, 14, 560) + 25, 40)),
+      width: Math.ceil(
+        labels.reduce((sum, label) => sum + estimateTextWidth(label, FONT_SIZE.body, WEIGHT.medium) + 25, 40),
+      ),
       height: TOOLBAR_HEIGHT,
       near: target.kind === 'member' ? outerRimPoint(layout, target.member) : boxCenter(own),
       taken: [

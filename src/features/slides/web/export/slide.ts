@@ -9,6 +9,7 @@ import type { Session } from '../../../../web/session/session.ts'
 import { splitCaption } from '../../../../web/ui/captions/split-caption.ts'
 import { computeCaption } from '../../../../web/ui/captions/use-caption.ts'
 import { getCurrentStoryCaption } from '../../../../web/ui/kit/current-caption.ts'
+import { WEIGHT } from '../../../../renderer/shared/measures.ts'
 
 /** A picture with its caption below it. */
 export interface Slide {
@@ -19,8 +20,8 @@ export interface Slide {
 
 /** The space around the caption, in pixels. */
 const MARGIN = { x: 24, y: 14 }
-const HEADLINE = { size: 22, lineHeight: 29, weight: 660, fill: 'i1' } as const
-const DETAIL = { size: 18, lineHeight: 25, weight: 420, fill: 'i2' } as const
+const HEADLINE = { size: 22, lineHeight: 29, weight: WEIGHT.bold, fill: 'i1' } as const
+const DETAIL = { size: 18, lineHeight: 25, weight: WEIGHT.regular, fill: 'i2' } as const
 
 /** Returns the caption at a session's playhead: that of the current step, the latest event or the cluster's state. */
 export function readCaption(session: Session, lang: Lang): readonly RichTextPart[] {
