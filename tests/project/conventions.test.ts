@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 
 import { DEFAULT_LANG, LANGS, otherLangs } from '../../src/base/lang.ts'
+import { CONTAINER_HEIGHTS, CONTAINER_WIDTHS, HEIGHTS, WIDTHS } from '../../src/web/ui/kit/breakpoints.ts'
 
 /** Checks the project conventions that no linter covers (CONTRIBUTING.md). */
 
@@ -180,4 +181,29 @@ test('every mark that is drawn with a background or a shadow survives forced col
         .map(([, selector = '']) => `${file}: ${selector.trim()}`),
     )
   expect(lost, 'add forced-color-adjust: none').toEqual([])
+})
+
+test('every size query uses a breakpoint from breakpoints.ts, with < or >=', () => {
+  const media = { width: Object.values(WIDTHS), height: Object.values(HEIGHTS) }
+  const allowed: Record<string, Record<string, readonly number[]>> = {
+    media,
+    container: {
+      width: [...media.width, ...Object.values(CONTAINER_WIDTHS)],
+      height: Object.values(CONTAINER_HEIGHTS),
+    },
+  }
+  const stray = source.flatMap((file) =>
+    [...read(file).matchAll(/@(media|container)[^{]*/g)].flatMap(([query, kind = '']) =>
+      [...query.matchAll(/\([^()]*(width|height)[^()]*\)/g)]
+        .filter(
+          ([condition, axis = '']) =>
+            !/^\((\d+px <= )?\w+ ?(<|>=) ?\d+px\)$/.test(condition) ||
+            condition.match(/\d+/g)!.some((size) => !allowed[kind]![axis]!.includes(Number(size))),
+        )
+        .map(([condition]) => `${file}: @${kind} ${condition}`),
+    ),
+  )
+  expect(stray).toEqual([])
+  const scripts = source.filter((file) => /(?<!breakpoints|\.test)\.tsx?$/.test(file))
+  expect(scripts.filter((file) => /['`]\((min-|max-)?(width|height)[: ]/.test(read(file)))).toEqual([])
 })

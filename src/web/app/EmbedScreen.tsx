@@ -31,6 +31,7 @@ import { StageBody } from './StageBody.tsx'
 import { useKeyboardShortcuts } from './use-keyboard-shortcuts.ts'
 import { toFullPageUrl } from '../ui/share/share-url.ts'
 import { selectOpenStoryKind, CaptionArea } from './CaptionArea.tsx'
+import { WIDE_EMBED_MEDIA_QUERY } from '../ui/kit/breakpoints.ts'
 
 // A story needs none of these, nor the menu library that they bring along.
 const PanelTabs = lazyComponent(async () => (await import('../ui/panels/PanelTabs.tsx')).PanelTabs)
@@ -43,9 +44,6 @@ const TimelineTrack = lazyComponent(async () => (await import('../ui/timeline/Ti
 const PlaybackButtons = lazyComponent(
   async () => (await import('../ui/timeline/PlaybackButtons.tsx')).PlaybackButtons,
 )
-
-/** From this width, a story's figure fits beside the stage. Below it, the figure replaces the stage, as on a phone. */
-const WIDE_MEDIA_QUERY = '(min-width: 700px)'
 
 /** Layout for an embed: the stage plus only the parts named in the URL, with no page chrome. */
 export function EmbedScreen({ embed }: { readonly embed: EmbedSettings }) {
@@ -63,7 +61,7 @@ export function EmbedScreen({ embed }: { readonly embed: EmbedSettings }) {
   const sideView = useStorySideView()
   const figure = hasPanel ? null : sideView
   const hasTwoRuns = useStorySelector((now) => selectSideBySideRun(now) !== null)
-  const isFigureBeside = useMediaQuery(WIDE_MEDIA_QUERY) && figure !== null && !hasTwoRuns
+  const isFigureBeside = useMediaQuery(WIDE_EMBED_MEDIA_QUERY) && figure !== null && !hasTwoRuns
   usePlayback(figure !== null && !isFigureBeside)
   // A story's caption strip has its own navigation buttons, and a playground or a demo only needs Pause.
   const hasStoryNav = useStorySelector(selectOpenStoryKind) === 'story' && hasNarration

@@ -1,6 +1,7 @@
 import { useApp } from '../session/session-context.tsx'
 import kit from '../ui/kit/controls.module.css'
-import { PHONE_MEDIA_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
+import { PHONE_MEDIA_QUERY } from '../ui/kit/breakpoints.ts'
+import { useMediaQuery } from '../ui/kit/use-media.ts'
 import { useSetPreference } from './use-set-preference.ts'
 import { LANGUAGES, otherLangs } from '../../base/lang.ts'
 

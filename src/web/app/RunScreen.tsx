@@ -2,7 +2,8 @@ import { useApp } from '../session/session-context.tsx'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { FeatureSlot } from '../ui/kit/FeatureSlot.tsx'
 import { listFeatures, listSlotComponents } from '../session/features.ts'
-import { useMediaQuery, PHONE_MEDIA_QUERY } from '../ui/kit/use-media.ts'
+import { PHONE_MEDIA_QUERY } from '../ui/kit/breakpoints.ts'
+import { useMediaQuery } from '../ui/kit/use-media.ts'
 import { MainLayout } from './MainLayout.tsx'
 
 const EmbedShell = lazyComponent(async () => (await import('./EmbedScreen.tsx')).EmbedScreen)

@@ -3,7 +3,8 @@ import { useEffect, useState } from 'react'
 import { loadStoryPoster, type StoryPoster } from '../boot/story-poster.ts'
 import { useT } from '../ui/kit/use-t.ts'
 import { useStorySelector } from '../session/session-context.tsx'
-import { PHONE_MEDIA_QUERY, useMediaQuery } from '../ui/kit/use-media.ts'
+import { PHONE_MEDIA_QUERY } from '../ui/kit/breakpoints.ts'
+import { useMediaQuery } from '../ui/kit/use-media.ts'
 
 /** Shows the prebuilt image of the requested step while a built-in story is still being simulated. */
 export function StagePoster() {

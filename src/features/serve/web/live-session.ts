@@ -15,7 +15,7 @@ import { LiveFollower } from './live-follower.ts'
 import { LiveSocket, type LiveSocketListener, type SocketEnd } from './live-socket.ts'
 import { useLiveStore } from './live-store.ts'
 import { isRemoteTraffic } from '../../../model/input/remote-traffic.ts'
-import { PHONE_MEDIA_QUERY } from '../../../web/ui/kit/use-media.ts'
+import { PHONE_MEDIA_QUERY } from '../../../web/ui/kit/breakpoints.ts'
 
 type Extension = Extract<MessageToPage, { readonly kind: 'extend' }>
 

@@ -1,7 +1,8 @@
 import { type CommandPlace, listCommands } from '../../session/features.ts'
 import { useT } from './use-t.ts'
 import { useSession, useIsLive } from '../../session/session-context.tsx'
-import { useMediaQuery, PHONE_MEDIA_QUERY } from './use-media.ts'
+import { PHONE_MEDIA_QUERY } from './breakpoints.ts'
+import { useMediaQuery } from './use-media.ts'
 
 /** A feature's command in the user's language, bound to the session. */
 export interface OfferedCommand {

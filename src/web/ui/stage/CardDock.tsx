@@ -1,7 +1,8 @@
 import type { ReactNode } from 'react'
 
 import { useApp } from '../../session/session-context.tsx'
-import { HANDHELD_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
+import { HANDHELD_MEDIA_QUERY } from '../kit/breakpoints.ts'
+import { useMediaQuery } from '../kit/use-media.ts'
 import styles from './Stage.module.css'
 
 /** Holds a selection's card: under the stage, beside a wide one unless `staysBelow`, or as a sheet on a phone. */

@@ -7,7 +7,8 @@ import type { Name } from '../../../model/name.ts'
 import type { World } from '../../../model/frames/world.ts'
 import { estimateTextWidth } from '../../../renderer/shared/text-width.ts'
 import { usePlaybackHold } from '../kit/use-playback-hold.ts'
-import { HANDHELD_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
+import { HANDHELD_MEDIA_QUERY, NARROW_MEDIA_QUERY } from '../kit/breakpoints.ts'
+import { useMediaQuery } from '../kit/use-media.ts'
 import { lazyComponent } from '../kit/lazy-component.tsx'
 import { Toolbar, ToolbarButton } from '../kit/Toolbar.tsx'
 import { CardDock } from './CardDock.tsx'
@@ -133,7 +134,7 @@ function useTargetActions({ world, target }: ToolbarProps): ActionSet | null {
     hasMembersPanel
   const isInside = useApp(({ view }) => view.inside !== null)
   const canOpen = useCanLookInside() && !isInside
-  const hasRoomForState = useMediaQuery('(min-width: 520px)')
+  const hasRoomForState = !useMediaQuery(NARROW_MEDIA_QUERY)
   if (target.kind === 'message') return null
   const actions = getStageActions(target, world, t, fsyncMs * 1000).filter(
     ({ id, log, inside }) =>

@@ -21,7 +21,8 @@ import type { StageSize } from '../../../renderer/ring/layout/layout-constraints
 import type { AppSelection } from '../../session/store/app-state.ts'
 import { toLocalPoint } from '../kit/local-point.ts'
 import { useEmphasis } from '../kit/use-emphasis.ts'
-import { HANDHELD_MEDIA_QUERY, useMediaQuery } from '../kit/use-media.ts'
+import { HANDHELD_MEDIA_QUERY, ZOOMED_MEDIA_QUERY } from '../kit/breakpoints.ts'
+import { useMediaQuery } from '../kit/use-media.ts'
 import { useElementSize } from '../kit/use-size.ts'
 import { FaultToolPrompt } from './FaultToolPrompt.tsx'
 import { LazyLogsControls, LazySelectionToolbar } from './lazy-controls.ts'
@@ -54,8 +55,6 @@ import { minInsideHeight } from '../../../renderer/inside/cutaway.ts'
 /** On a stage narrower than this many pixels, a selection's toolbar is docked below it. */
 const MIN_FLOATING_WIDTH = 440
 
-/** A desktop window this low is probably zoomed, so its text stays legible when the inside view is scaled down to fit. */
-const ZOOMED_MEDIA_QUERY = '(max-height: 559px) and (pointer: fine)'
 /** Below this scale, the inside view scrolls instead. */
 const MIN_INSIDE_SCALE = 0.6
 

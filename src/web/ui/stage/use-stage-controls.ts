@@ -14,7 +14,8 @@ import {
   useIsInTour,
   useReaderWord,
 } from '../../session/session-context.tsx'
-import { PHONE_MEDIA_QUERY, useMediaQuery, WIDE_MEDIA_QUERY } from '../kit/use-media.ts'
+import { PHONE_MEDIA_QUERY, WIDE_MEDIA_QUERY, CONTAINER_WIDTHS } from '../kit/breakpoints.ts'
+import { useMediaQuery } from '../kit/use-media.ts'
 import { countQuorumNotes } from './quorum-summary.ts'
 import { selectIsLogsShown } from './use-logs-options.ts'
 
@@ -120,14 +121,14 @@ export function useReservedBoxes({
   return useMemo(() => {
     const top = hasTabs ? 48 : 0
     const quorum =
-      width < 760
+      width < CONTAINER_WIDTHS.xl
         ? { x: 12, y: top + 8, width: 150, height: 38 + 20 * notes }
         : { x: 16, y: top + 16, width: 290, height: 28 + 20 * notes }
     // On a wide stage, the box also holds the button that scrolls to the newest entries.
     const notation =
-      width < 316
+      width < CONTAINER_WIDTHS.xs
         ? { x: width - 48, y: 52, width: 44, height: 44 }
-        : width < 640
+        : width < CONTAINER_WIDTHS.l
           ? { x: width - 96, y: 8, width: 92, height: 44 }
           : { x: 272, y: 8, width: 260, height: 44 }
     return [

@@ -17,9 +17,7 @@ import { StoryCaption } from './StoryCaption.tsx'
 import styles from './StoryStrip.module.css'
 import { useGuideForNavigation } from './use-guide-for-navigation.ts'
 import { StoryStepNav } from './StepNav.tsx'
-
-/** Matches `StoryStrip.module.css`. */
-const NARROW_MEDIA_QUERY = '(max-width: 559px)'
+import { NARROW_MEDIA_QUERY } from '../kit/breakpoints.ts'
 
 /**
  * Strip for the open story, with one caption at a time and navigation in a fixed position. `children` are shown while

@@ -6,7 +6,8 @@ import { useT } from '../../kit/use-t.ts'
 import { walRecordTexts } from '../../../../i18n/wal-records-texts.ts'
 import { walRecordTitle } from '../../bytes/bytes-texts.ts'
 import controls from '../../kit/controls.module.css'
-import { PHONE_MEDIA_QUERY, useMediaQuery } from '../../kit/use-media.ts'
+import { PHONE_MEDIA_QUERY } from '../../kit/breakpoints.ts'
+import { useMediaQuery } from '../../kit/use-media.ts'
 import styles from './DiskPanel.module.css'
 
 interface RecordPickerProps {

@@ -1,0 +1,32 @@
+/**
+ * The sizes at which a layout may change, in pixels. A CSS query cannot use a variable, so style sheets repeat these
+ * numbers, and `tests/project/conventions.test.ts` rejects any other.
+ */
+
+/** Window widths: a phone in portrait is below `narrow`, the desktop layout starts at `desktop`, and all fits at `wide`. */
+export const WIDTHS = { narrow: 560, desktop: 900, wide: 1280 } as const
+
+/** Window heights: a phone in landscape is below `tiny`, a zoomed page below `zoomed`, a small phone below `short`, and a laptop below `tall`. */
+export const HEIGHTS = { tiny: 480, zoomed: 560, short: 700, tall: 860 } as const
+
+/** Further steps for `@container` queries, because a panel, a stage or an embed is only a part of the window. */
+export const CONTAINER_WIDTHS = { xs: 320, s: 380, m: 480, l: 640, xl: 800 } as const
+export const CONTAINER_HEIGHTS = { xs: 200, s: 360 } as const
+
+export const NARROW_MEDIA_QUERY = `(width < ${WIDTHS.narrow}px)`
+export const PHONE_MEDIA_QUERY = `(width < ${WIDTHS.desktop}px)`
+/** Windows in which the stage stays wide beside the open panels. */
+export const WIDE_MEDIA_QUERY = `(width >= ${WIDTHS.wide}px)`
+/**
+ * Handheld screens, in portrait or landscape. Selection actions then go at the top of the sheet, within thumb reach and
+ * off the stage.
+ */
+export const HANDHELD_MEDIA_QUERY = `${NARROW_MEDIA_QUERY}, ${PHONE_MEDIA_QUERY} and (height < ${HEIGHTS.short}px)`
+/** Short screens, where the caption and timeline are compact and the why-card replaces the panel. */
+export const SHORT_SCREEN_MEDIA_QUERY = `(height < ${HEIGHTS.tall}px)`
+/** A desktop window this low is probably zoomed, so its text stays legible when the inside view is scaled down to fit. */
+export const ZOOMED_MEDIA_QUERY = `(height < ${HEIGHTS.zoomed}px) and (pointer: fine)`
+/** Embeds in which a story's figure fits beside the stage. The limit is just above the width of the article's column. */
+export const WIDE_EMBED_MEDIA_QUERY = '(width >= 700px)'
+/** Touch-only devices, which get no keyboard hints. */
+export const TOUCH_MEDIA_QUERY = '(hover: none) and (pointer: coarse)'
