@@ -6,6 +6,7 @@ import { expect, test } from 'vitest'
 
 import { DEFAULT_LANG, LANGS, otherLangs } from '../../src/base/lang.ts'
 import { CONTAINER_HEIGHTS, CONTAINER_WIDTHS, HEIGHTS, WIDTHS } from '../../src/web/ui/kit/breakpoints.ts'
+import { FONT_SIZE, WEIGHT } from '../../src/renderer/shared/measures.ts'
 
 /** Checks the project conventions that no linter covers (CONTRIBUTING.md). */
 
@@ -206,4 +207,17 @@ test('every size query uses a breakpoint from breakpoints.ts, with < or >=', () 
   expect(stray).toEqual([])
   const scripts = source.filter((file) => /(?<!breakpoints|\.test)\.tsx?$/.test(file))
   expect(scripts.filter((file) => /['`]\((min-|max-)?(width|height)[: ]/.test(read(file)))).toEqual([])
+})
+
+test('font weights and fixed font sizes come from the type scale', () => {
+  // A font face lists a range of weights. The static pages do not load the tokens.
+  const literal =
+    /font-weight: \d+;|font(-size)?: (\d{3} |(var\(\S+\) )?[\d.]+px)|\bweight(:| =) [^,\n]*\b[4-9]\d0\b(?! \d)/
+  const styled = source.filter((file) =>
+    /^src\/(web|renderer|features)\/.*(?<!\.test)\.(css|tsx?)$/.test(file),
+  )
+  expect(styled.filter((file) => literal.test(read(file).replaceAll(/@font-face[^}]*/g, '')))).toEqual([])
+  const tokens = read('src/web/app/tokens.css')
+  for (const [name, weight] of Object.entries(WEIGHT)) expect(tokens).toContain(`--fw-${name}: ${weight};`)
+  for (const [name, size] of Object.entries(FONT_SIZE)) expect(tokens).toContain(`--fs-${name}: ${size}px;`)
 })

@@ -7,6 +7,7 @@ import type { RequestButton } from '../../story/story-layers.ts'
 import controls from '../ui/kit/controls.module.css'
 import { Toolbar, ToolbarButton } from '../ui/kit/Toolbar.tsx'
 import styles from './SimpleLayoutFooter.module.css'
+import { WEIGHT } from '../../renderer/shared/measures.ts'
 
 /**
  * Strip below the stage in the simplified layout: an exercise's few tools, or a lesson's leadership timeline once it
@@ -69,7 +70,7 @@ function LeaderChangeTimeline() {
       <text x={x(after.from)} y="14">
         {t('leadsNow', { name: after.member })}
       </text>
-      <text x={x(before.to + gap / 2)} y="50" textAnchor="middle" fontWeight="680">
+      <text x={x(before.to + gap / 2)} y="50" textAnchor="middle" fontWeight={WEIGHT.bold}>
         {label}
       </text>
     </svg>
