@@ -128,7 +128,7 @@ function nameMarks(id: string, { name, state }: Pip, term: number, box: Box): re
     shapeMark(`${id}:face`, boxPath(inflateBox(box, -0.75), RADIUS.small), {
       fill: state === 'acked' ? color : null,
       stroke: isAbsent ? 'l3' : color,
-      width: 1.5,
+      width: isAbsent ? 1 : 1.5,
       dash: isAbsent ? DASH.short : [],
     }),
     textMark(`${id}:name`, text, {
