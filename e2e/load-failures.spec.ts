@@ -58,7 +58,8 @@ test.describe('for a new visitor', () => {
         await page.goto(site.url + hash)
       }
       const expectLoaded = async (): Promise<void> => {
-        await expect(page.locator(shows)).toBeVisible()
+        // The first visit also waits for the server to play the story.
+        await expect(page.locator(shows)).toBeVisible({ timeout: 180_000 })
         await expect(page.getByRole('alert')).toHaveCount(0)
       }
       await visit()
