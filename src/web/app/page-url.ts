@@ -131,7 +131,7 @@ export function screenStateToUrlHash(screen: UrlScreenState, opened: UrlHashPara
   if (screen.isInTour)
     return formatUrlHash(url) === 'v=1' && !opened.tour ? '' : formatUrlHash({ ...url, tour: true })
   // A reload plays a linked demo again, instead of resuming its run without the captions.
-  if (view.demo === opened.demo && run.userActions.length <= 1) {
+  if (opened.demo !== null && view.demo === opened.demo && run.userActions.length <= 1) {
     const { lang, theme, motion } = url
     return formatUrlHash({ ...opened, lang, theme, motion })
   }
