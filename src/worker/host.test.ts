@@ -8,7 +8,7 @@ import type {
   WorkerRequest,
   RunResetMessage,
 } from '../model/protocol/messages.ts'
-import { patchWorld } from '../web/session/store/patch-world.ts'
+import { patchWorld } from '../web/session/store/reducers.ts'
 import { defaultClusterConfig, defaultAppClusterConfig } from '../model/recording/config.ts'
 import type { Input } from '../model/input/input.ts'
 import { DEFAULT_RECORDING, TOUR_RECORDING } from '../model/recording/default-recordings.ts'

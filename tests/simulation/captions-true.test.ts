@@ -9,7 +9,7 @@ import { fuzzSeeds } from '../support/seeds.ts'
 
 /**
  * Checks that the caption is true of the frame that it appears in. The oracle reads the caption's English text and
- * compares it with the displayed members, so it shares nothing with the page's own table (`still-true.ts`).
+ * compares it with the displayed members, so it shares nothing with the page's own table (`frame-caption.ts`).
  */
 
 /** A sample, the members that the caption names in order, and the numbers that its pattern captured. */

@@ -5,11 +5,7 @@ import { defined } from '../../src/base/assert.ts'
 import { step } from '../../src/etcd/raft/step.ts'
 import type { TraceEventOf } from '../../src/model/events/trace.ts'
 import { posAtEndOfInstant, type Pos } from '../../src/model/position.ts'
-import type {
-  MessageDelivery,
-  MessageDetails,
-  MessageReaction,
-} from '../../src/model/panels/message.ts'
+import type { MessageDelivery, MessageDetails, MessageReaction } from '../../src/model/panels/message.ts'
 import { defaultClusterConfig } from '../../src/model/recording/config.ts'
 import { RECORDING_VERSION, type Recording } from '../../src/model/recording/recording.ts'
 import { parseLabScript } from '../../src/story/script/lab-script.ts'
@@ -20,8 +16,8 @@ import { LabScriptRunner } from '../../src/sim/script/lab-runner.ts'
 import { texts } from '../../src/i18n/en/selection-card.ts'
 import { partsToPlainText } from '../../src/i18n/text-part.ts'
 import { texts as chinese } from '../../src/i18n/zh/selection-card.ts'
-import { captionForEvent } from '../../src/web/ui/captions/event-caption.ts'
-import { explainMemberKnowledge } from '../../src/web/ui/selection-card/member-knowledge.ts'
+import { captionForEvent } from '../../src/web/ui/captions/frame-caption.ts'
+import { explainMemberKnowledge } from '../../src/web/ui/selection-card/MemberCard.tsx'
 import { describeFate, describeMessage } from '../../src/web/ui/selection-card/message-fields.ts'
 import { buildMessageDetails } from '../../src/worker/panels/message.ts'
 import { buildWhyCardResponse } from '../../src/worker/panels/why.ts'

@@ -8,9 +8,9 @@ import {
   TOUR_RECORDING,
   TOUR_START_POS,
 } from '../../src/model/recording/default-recordings.ts'
-import type { SessionOptions } from '../../src/web/session/session-options.ts'
+import type { SessionOptions } from '../../src/web/session/create-session.ts'
 import type { Session } from '../../src/web/session/session.ts'
-import { selectIsTrafficOn } from '../../src/web/session/store/traffic.ts'
+import { selectIsTrafficOn } from '../../src/web/session/store/app-state.ts'
 import { LEARN_ROUTE } from '../../src/web/session/route.ts'
 
 let session: Session

@@ -1,9 +1,8 @@
 import { waitFor } from 'xstate'
 
 import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../../src/model/recording/default-recordings.ts'
-import { createSession } from '../../src/web/session/create-session.ts'
+import { createSession, type SessionOptions } from '../../src/web/session/create-session.ts'
 import { selectDemo } from '../../src/web/session/player/step-machine.ts'
-import type { SessionOptions } from '../../src/web/session/session-options.ts'
 import type { Session } from '../../src/web/session/session.ts'
 import { spawnInProcessWorker } from './in-process-worker.ts'
 

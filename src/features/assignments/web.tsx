@@ -8,7 +8,7 @@ import { oneOf } from '../../web/api/url-state.ts'
 import type { StoryUrlRef } from '../../story/source.ts'
 import { useTexts } from '../../web/ui/kit/use-t.ts'
 import { useApp, useStorySelector } from '../../web/session/session-context.tsx'
-import { usePlaybackHold } from '../../web/ui/kit/use-playback-hold.ts'
+import { usePlaybackHold } from '../../web/ui/kit/session-hooks.ts'
 import { type TaskPanel, TaskPanelContext } from '../../web/ui/kit/task-panel-context.ts'
 import type { WebFeature, FeatureCommand } from '../../web/session/features.ts'
 

@@ -1,13 +1,16 @@
-import { afterEach, expect, test, vi } from 'vitest'
+import { afterEach, expect, test, vi, onTestFinished } from 'vitest'
 
-import { createSession } from '../session/create-session.ts'
+import { createSession, type SessionOptions } from '../session/create-session.ts'
 import type { Session } from '../session/session.ts'
-import type { SessionOptions } from '../session/session-options.ts'
 import { DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
 import { spawnInProcessWorker } from '../../../tests/support/in-process-worker.ts'
-import { createPublicApi } from './js-api.ts'
+import { createPublicApi, buildApiStateSnapshot } from './js-api.ts'
 import type { Etcdscope } from '../../embed/api.d.ts'
 import { until } from '../../../tests/support/until.ts'
+import { createTestRecording } from '../../../tests/support/runs.ts'
+import { driveSession } from '../../../tests/support/session-driver.ts'
+import { parseUrlHash } from './url-state.ts'
+import { verifyLinkFingerprint } from '../app/router.ts'
 
 let session: Session | null = null
 afterEach(() => session?.dispose())
@@ -140,4 +143,31 @@ test('calls take effect in the order in which they were made, even if nothing aw
   await page.seek('2.5s')
   await Promise.all([page.act('crash n1'), page.load({ seed: 3 })])
   expect(page.recording()).toMatchObject({ seed: 3, inputs: [] })
+})
+
+test('after a crash, the state shows the member as down, and an earlier link’s fingerprint no longer matches', async () => {
+  const at = { at: 2_000_000, seq: 0 }
+  const { session } = await driveSession({
+    recording: createTestRecording([], 1),
+    at,
+    play: false,
+    pageUrl: 'https://example.org/',
+  })
+  onTestFinished(() => session.dispose())
+  const { state: link } = parseUrlHash(new URL(session.link()).hash)
+  const observe = () => {
+    verifyLinkFingerprint(session, link)
+    return { ...buildApiStateSnapshot(session, []), error: session.store.getState().notice?.error?.why }
+  }
+  const n1 = { name: 'n1', term: 2, lastIndex: 4 }
+  expect(observe()).toMatchObject({
+    members: [{ ...n1, role: 'leader', alive: true }],
+    step: null,
+    error: undefined,
+  })
+  await session.act({ kind: 'crash', member: 'n1' })
+  expect(observe()).toMatchObject({
+    members: [{ ...n1, role: 'down', alive: false }],
+    error: 'replay-mismatch',
+  })
 })

@@ -1,8 +1,25 @@
 import { formatHashParams } from '../../base/hash-params.ts'
-import type { ApiEvent, ApiEventOf, ClientLine, Etcdscope, LoadSource, ShowView } from '../../embed/api.d.ts'
+import type {
+  ApiEvent,
+  ApiEventOf,
+  ClientLine,
+  Etcdscope,
+  LoadSource,
+  ShowView,
+  FlightSnapshot,
+  MemberSnapshot,
+  MomentSnapshot,
+} from '../../embed/api.d.ts'
 import type { StoryUrlRef } from '../../story/source.ts'
-import { comparePos, posAtEndOfInstant, atPhase, parsePos, formatSimTime, formatPos } from '../../model/position.ts'
-import { defaultClusterConfig } from '../../model/recording/config.ts'
+import {
+  comparePos,
+  posAtEndOfInstant,
+  atPhase,
+  parsePos,
+  formatSimTime,
+  formatPos,
+} from '../../model/position.ts'
+import { defaultClusterConfig, getDisabledSafetyRules } from '../../model/recording/config.ts'
 import { RECORDING_VERSION } from '../../model/recording/recording.ts'
 import { isReplayMismatch } from '../../model/recording/user-error.ts'
 import { ETCDSCOPE_VERSION } from '../../model/recording/link-fingerprint.ts'
@@ -12,15 +29,16 @@ import type { TraceEvent } from '../../model/events/trace.ts'
 import type { JumpToEventKind } from '../../model/protocol/messages.ts'
 import type { Session } from '../session/session.ts'
 import { playClip } from '../session/clip.ts'
-import { isStoryNarrating, waitForStoryLoaded } from '../session/machines/story-machine.ts'
+import { isStoryNarrating, waitForStoryLoaded, isStoryLoading } from '../session/machines/story-machine.ts'
 import type { PlaybackSpeed } from '../../playback/playhead.ts'
 import type { AppState, Notice } from '../session/store/app-state.ts'
-import { selectIsReady } from '../session/store/readiness.ts'
 import { formatSelectionParam } from '../session/store/share-state.ts'
 import { PLAYBACK_STEP_UNITS } from '../../model/events/event-display.ts'
-import { createCallQueue } from './call-queue.ts'
-import { buildApiStateSnapshot } from './snapshot.ts'
 import { viewStateFromUrlHash, parseUrlHash } from './url-state.ts'
+import { formatEventCaption } from '../../i18n/captions/event-caption.ts'
+import { partsToPlainText } from '../../i18n/text-part.ts'
+import { selectPlaybackMode } from '../session/machines/modes.ts'
+import type { MemberView, InvariantViolationView } from '../../model/frames/world.ts'
 
 export const PUBLIC_API_EVENT_NAMES: readonly ApiEvent['event'][] = [
   'ready',
@@ -311,4 +329,118 @@ function traceEventToApiEvents(event: TraceEvent): readonly ApiEvent[] {
   if (event.kind === 'violation')
     return [{ event: 'violation', claim: event.invariant, at: formatSimTime(event.at) }]
   return []
+}
+
+export function buildApiStateSnapshot(session: Session, lines: readonly ClientLine[]): MomentSnapshot {
+  const state = session.store.getState()
+  const world = state.moment?.world
+  const { source, step } = session.story.getSnapshot().context
+  const rule = session.recording().config.rulesOff.join(',') || null
+  return {
+    seed: session.recording().seed,
+    at: state.moment === null ? '0.000s' : formatPos(state.moment.pos),
+    events: state.moment?.eventCount ?? 0,
+    traceHash: session.traceHash(),
+    leader: world?.cluster.leader ?? null,
+    term: world?.cluster.term ?? 0,
+    revision: world?.cluster.revision ?? 0,
+    members: (world?.members ?? []).map(toMemberSnapshot),
+    violations: (world?.violations ?? []).map(({ invariant, at }: InvariantViolationView) => ({
+      claim: invariant,
+      at: formatSimTime(at),
+      rule,
+    })),
+    rulesOff: getDisabledSafetyRules(session.recording().config),
+    died: findFatalExits(state),
+    client: lines,
+    playing: selectPlaybackMode(session.modes.getSnapshot()) === 'playing',
+    speed: state.playback.speed,
+    lesson: source?.kind === 'lesson' ? source.id : null,
+    step: source === null ? null : step + 1,
+    selection: state.view.selection === null ? null : formatSelectionParam(state.view.selection),
+    inFlight: inFlight(state, session.playhead()),
+    narration: latestCaptionText(state),
+  }
+}
+
+/** Returns the fatal exits of members up to the displayed moment, taken from the timeline markers. */
+function findFatalExits({ run, moment }: AppState): MomentSnapshot['died'] {
+  return run.markers.flatMap((marker) => {
+    if (marker.kind !== 'fatal-exit' || moment === null || comparePos(marker, moment.pos) > 0) return []
+    return [{ member: marker.member, at: formatSimTime(marker.at), line: marker.text }]
+  })
+}
+
+function toMemberSnapshot(member: MemberView): MemberSnapshot {
+  const { name, id, role, status, term, commit, applied, last, revision } = member
+  const alive = status !== 'down'
+  return {
+    name,
+    id,
+    role: alive ? role : 'down',
+    alive,
+    term,
+    commit,
+    applied,
+    lastIndex: last.index,
+    revision,
+  }
+}
+
+function inFlight(state: AppState, at: number): readonly FlightSnapshot[] {
+  const out: FlightSnapshot[] = []
+  for (const { id, type, from, to, sent, arrivesAt, dropped } of state.run.flights.values()) {
+    const end = dropped?.at ?? arrivesAt
+    if (sent.at > at || end <= at) continue
+    out.push({ id, type, from, to, sentAt: formatSimTime(sent.at), arrivesAt: formatSimTime(arrivesAt) })
+  }
+  return out.sort((a, b) => a.id - b.id)
+}
+
+/** Returns the caption of the latest event that has one, as plain text, or an empty string. */
+function latestCaptionText({ moment, view }: AppState): string {
+  for (const event of moment?.events.toReversed() ?? []) {
+    const captionParts = formatEventCaption(event, view.lang)
+    if (captionParts !== null) return partsToPlainText(captionParts)
+  }
+  return ''
+}
+
+/** Holds API calls back while the page is opening a run or a story, which would otherwise overwrite their effect. */
+export interface CallQueue {
+  /** Runs `call` as soon as the page is ready, after every earlier call. If it is ready now, runs it synchronously. */
+  run<T>(call: () => T | Promise<T>): Promise<T>
+  /** Like `run`, for a call that returns nothing and cannot fail. */
+  post(call: () => void): void
+}
+
+function createCallQueue({ store, story }: Session): CallQueue {
+  const waiting: (() => void)[] = []
+  const isReady = (): boolean => {
+    const state = store.getState()
+    if (state.status.kind === 'failed' || state.status.kind === 'halted') return true
+    return selectIsReady(state) && !isStoryLoading(story.getSnapshot())
+  }
+  // A call may open another story, so readiness is checked again before each one.
+  const flush = (): void => {
+    while (waiting.length > 0 && isReady()) waiting.shift()?.()
+  }
+  const flushSoon = (): void => {
+    if (waiting.length > 0) queueMicrotask(flush)
+  }
+  store.subscribe(flushSoon)
+  story.subscribe(flushSoon)
+  const post = (call: () => void): void => {
+    waiting.push(call)
+    flush()
+  }
+  return {
+    post,
+    run: (call) => new Promise((resolve) => post(() => resolve((async () => call())()))),
+  }
+}
+
+/** Returns whether the cluster has started and the page shows everything that its URL names. */
+function selectIsReady({ status, isOpeningUrl }: AppState): boolean {
+  return status.kind === 'ready' && !isOpeningUrl
 }

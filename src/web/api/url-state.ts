@@ -12,8 +12,13 @@ import { parseClusterConfig } from '../../model/recording/recording-parse.ts'
 import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
 import type { UrlError, UserError } from '../../model/recording/user-error.ts'
 import { applyClusterSetting, validateClusterConfig } from '../../model/recording/settings.ts'
-import type { EmbedSettings, UiViewState, AppSelection } from '../session/store/app-state.ts'
-import { EMBEDDABLE_PANEL_IDS, PANEL_IDS } from '../session/store/panels.ts'
+import {
+  type EmbedSettings,
+  type UiViewState,
+  type AppSelection,
+  EMBEDDABLE_PANEL_IDS,
+  PANEL_IDS,
+} from '../session/store/app-state.ts'
 import { EMPTY_URL_HASH_PARAMS, type UrlHashParams, formatUrlHash } from '../session/store/share-state.ts'
 import { MAX_STORY_STEP, PLAYGROUND_VIEWS, type PlaygroundView } from '../../embed/frame-url.ts'
 import { EMBEDDED_PLAYGROUNDS } from '../../story/embedded-playgrounds.ts'

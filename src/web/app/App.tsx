@@ -1,18 +1,19 @@
-import { type Lang, LANGUAGES } from '../../base/lang.ts'
-import { useEffect, useState } from 'react'
+import { useEffect, useState, Component, type ReactNode } from 'react'
 
+import { type Lang, LANGUAGES, langFromTag } from '../../base/lang.ts'
 import { getTranslator } from '../../i18n/translator.ts'
-import { LangContext } from '../ui/kit/use-t.ts'
-import { SessionProvider, useApp } from '../session/session-context.tsx'
+import { LangContext, useT } from '../ui/kit/use-t.ts'
+import { SessionProvider, useApp, useSession } from '../session/session-context.tsx'
 import type { Session } from '../session/session.ts'
 import { useMediaQuery } from '../ui/kit/use-media.ts'
 import { WhyCardProvider } from '../ui/kit/why-context.tsx'
-import { ElectionAnnouncer } from './ElectionAnnouncer.tsx'
-import { ErrorBoundary } from './ErrorBoundary.tsx'
 import { loadedLangOrDefault, tryLoadTranslations } from '../../i18n/texts.ts'
 import { getPage } from '../session/pages.ts'
 import { RunScreen } from './RunScreen.tsx'
-import { FeatureSlot } from '../ui/kit/FeatureSlot.tsx'
+import { FeatureSlot } from '../ui/kit/commands.tsx'
+import styles from './StatusPanel.module.css'
+import { watchElectionWinners, type ElectionWinner } from '../session/election-winners.ts'
+import kit from '../ui/kit/controls.module.css'
 
 export function App({ session }: { readonly session: Session }) {
   return (
@@ -78,4 +79,40 @@ function useDocumentAttributes(lang: Lang): void {
   useEffect(() => {
     document.documentElement.dataset.etcdscope = status === 'failed' ? 'halted' : status
   }, [status])
+}
+
+/** Top-level React error boundary: shows the error message and a reload button. */
+class ErrorBoundary extends Component<{ readonly children: ReactNode }, { readonly failed: string | null }> {
+  override state: { readonly failed: string | null } = { failed: null }
+
+  static getDerivedStateFromError(error: unknown): { readonly failed: string } {
+    return { failed: error instanceof Error ? error.message : String(error) }
+  }
+
+  override render(): ReactNode {
+    if (this.state.failed === null) return this.props.children
+    const t = getTranslator(loadedLangOrDefault(langFromTag(document.documentElement.lang)))
+    return (
+      <section className={styles.panel} role="alert">
+        <h2>{t('shell.crashedTitle')}</h2>
+        <p lang="en">{this.state.failed}</p>
+        <button type="button" className={styles.reload} onClick={() => location.reload()}>
+          {t('shell.reload')}
+        </button>
+      </section>
+    )
+  }
+}
+
+/** Live region for the winner of each election. The caption's own is throttled, and some layouts have no caption. */
+function ElectionAnnouncer() {
+  const t = useT('shell')
+  const session = useSession()
+  const [winner, setWinner] = useState<ElectionWinner | null>(null)
+  useEffect(() => watchElectionWinners(session, setWinner), [session])
+  return (
+    <span className={kit.srOnly} aria-live="polite" aria-atomic>
+      {winner !== null && t('elected', winner)}
+    </span>
+  )
 }

@@ -1,7 +1,7 @@
 import { useState, type ReactNode } from 'react'
 
 import { useApp } from '../session/session-context.tsx'
-import { usePlaybackHold } from '../ui/kit/use-playback-hold.ts'
+import { usePlaybackHold } from '../ui/kit/session-hooks.ts'
 import styles from './ContentPage.module.css'
 import { Header } from './Header.tsx'
 import { LazyHelpDialog } from './lazy-help-dialog.ts'

@@ -4,7 +4,7 @@ import { compressTextForUrl } from '../../model/recording/text-link.ts'
 import { useT } from '../ui/kit/use-t.ts'
 import { useIsLive, useSession } from '../session/session-context.tsx'
 import type { Session } from '../session/session.ts'
-import { type DroppedItem, getDroppedItems, isFileDrag } from '../ui/kit/dropped-items.ts'
+import { type DroppedItem, getDroppedItems, isFileDrag } from '../ui/kit/files.ts'
 import { LazyOpenFilesDialog } from '../ui/open-files/lazy-dialog.ts'
 import styles from './DropTarget.module.css'
 

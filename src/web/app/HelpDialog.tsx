@@ -2,7 +2,7 @@ import { X } from 'lucide-react'
 import { useState, type MouseEvent } from 'react'
 
 import { useT } from '../ui/kit/use-t.ts'
-import { useApp } from '../session/session-context.tsx'
+import { useApp, useWorldWithoutTimers } from '../session/session-context.tsx'
 import { resolveRelease } from '../../model/releases/releases.ts'
 import type { ThemeSetting } from '../session/store/app-state.ts'
 import kit from '../ui/kit/controls.module.css'
@@ -10,12 +10,14 @@ import { Dialog } from '../ui/kit/Dialog.tsx'
 import { TOUCH_MEDIA_QUERY } from '../ui/kit/breakpoints.ts'
 import { useMediaQuery } from '../ui/kit/use-media.ts'
 import styles from './HelpDialog.module.css'
-import { StageLegend } from './StageLegend.tsx'
 import { useSetPreference } from './use-set-preference.ts'
 import { helpTexts } from '../../i18n/help-texts.ts'
 import { HELP_SECTIONS, KEYMAP, type KeyBinding } from '../session/keymap.ts'
 import { letterShortcutsSetting } from '../ui/kit/use-shortcuts.ts'
 import { listFeatures } from '../session/features.ts'
+import { buildLegendMember, LEGEND_SIZE } from '../../renderer/legend.ts'
+import { SvgMarks } from '../ui/kit/SvgMarks.tsx'
+import { legendTexts } from '../../i18n/legend-texts.ts'
 
 /** Dialog with the keyboard shortcuts (except on touch devices), the legend and the settings. Opened with `?`. */
 export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
@@ -156,4 +158,23 @@ function Settings({ hasKeys }: { readonly hasKeys: boolean }) {
 /** Closes the dialog on a backdrop click, whose target is the dialog element itself. */
 function closeOnBackdropClick(event: MouseEvent): void {
   if (event.target instanceof HTMLDialogElement) event.target.close()
+}
+
+/** Explains the stage, beside a member that is drawn by the same code. */
+function StageLegend() {
+  const t = useT(legendTexts)
+  const world = useWorldWithoutTimers()
+  return (
+    <section className={styles.legend}>
+      <h3>{t('title')}</h3>
+      {world !== null && (
+        <svg {...LEGEND_SIZE} aria-hidden="true">
+          <SvgMarks marks={buildLegendMember(world, t.lang)} />
+        </svg>
+      )}
+      {(['rows', 'ring', 'quorum', 'messages'] as const).map((key) => (
+        <p key={key}>{t(key)}</p>
+      ))}
+    </section>
+  )
 }

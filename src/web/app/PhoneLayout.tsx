@@ -1,9 +1,9 @@
-import { type CSSProperties, use, useCallback, useState } from 'react'
+import { type CSSProperties, use, useCallback, useState, useEffect } from 'react'
 
 import { useT } from '../ui/kit/use-t.ts'
 import { useApp, useIsLive, useStorySelector } from '../session/session-context.tsx'
 import { HANDHELD_MEDIA_QUERY } from '../ui/kit/breakpoints.ts'
-import { useMediaQuery } from '../ui/kit/use-media.ts'
+import { useMediaQuery, useViewport } from '../ui/kit/use-media.ts'
 import { useWhyCard } from '../ui/kit/why-context.tsx'
 import { useIsTermsExercise, useStorySideView } from '../ui/kit/use-side-view.ts'
 import { LazyStoryFigure } from '../ui/panels/LazyStoryFigure.tsx'
@@ -16,14 +16,10 @@ import { WordLabel } from '../ui/tour/WordLabel.tsx'
 import { Header } from './Header.tsx'
 import { SidePanelBody } from './SidePanelBody.tsx'
 import { TimelineFooter } from './TimelineFooter.tsx'
-import { ResizeHandle } from './ResizeHandle.tsx'
+import { ResizeHandle, usePaneSize, type PaneSizeBounds } from './ResizeHandle.tsx'
 import styles from './MainLayout.module.css'
 import { StageBody } from './StageBody.tsx'
-import { useIsSimpleLayout } from './story-layers.ts'
-import { useAreaAboveKeyboard } from './use-above-keyboard.ts'
-import { usePaneSize, type PaneSizeBounds } from './use-pane-size.ts'
-import { useTourPhase } from './use-tour-phase.ts'
-import { useViewport } from './use-viewport.ts'
+import { useIsSimpleLayout, useTourPhase } from './story-layers.ts'
 import { selectOpenStoryKind, CaptionArea } from './CaptionArea.tsx'
 import { TaskPanelContext } from '../ui/kit/task-panel-context.ts'
 
@@ -140,4 +136,43 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
 /** Returns the sheet's height limits in pixels. `fraction` is its initial share of the screen height. */
 function sheetBounds(height: number, fraction: number): PaneSizeBounds {
   return { min: 120, max: Math.max(120, height - 48 - 200 - 160), initial: Math.round(height * fraction) }
+}
+
+/** Vertical extent of the page that the on-screen keyboard leaves visible, in pixels. */
+interface VisibleArea {
+  readonly top: number
+  readonly height: number
+}
+
+/** Minimum height in pixels that counts as an on-screen keyboard. Browser toolbars are shorter. */
+const MIN_KEYBOARD_HEIGHT = 150
+
+/**
+ * Returns the area above the on-screen keyboard while the user types in a panel, or null. Handles both browsers that
+ * resize the window and those that overlay it.
+ */
+function useAreaAboveKeyboard(): VisibleArea | null {
+  const [area, setArea] = useState<VisibleArea | null>(null)
+  useEffect(() => {
+    const viewport = window.visualViewport
+    if (viewport === null) return
+    let fullSize = { width: innerWidth, height: innerHeight }
+    const update = (): void => {
+      const isTyping = document.activeElement?.matches('#panel-body :is(input, textarea)') === true
+      if (innerWidth !== fullSize.width || innerHeight > fullSize.height)
+        fullSize = { width: innerWidth, height: innerHeight }
+      const isCovered = fullSize.height - viewport.height * viewport.scale >= MIN_KEYBOARD_HEIGHT
+      // Keep the layout until the keyboard closes, or a button could move away in the middle of a tap.
+      setArea((was) =>
+        isCovered && (isTyping || was !== null) ? { top: viewport.offsetTop, height: viewport.height } : null,
+      )
+    }
+    viewport.addEventListener('resize', update)
+    viewport.addEventListener('scroll', update)
+    return () => {
+      viewport.removeEventListener('resize', update)
+      viewport.removeEventListener('scroll', update)
+    }
+  }, [])
+  return area
 }

@@ -1,7 +1,8 @@
-import { useRef, type KeyboardEvent, type PointerEvent } from 'react'
+import { useRef, type KeyboardEvent, type PointerEvent, useMemo, useState } from 'react'
 
-import { getCssZoom } from '../ui/kit/local-point.ts'
+import { getCssZoom } from '../ui/kit/use-size.ts'
 import styles from './ResizeHandle.module.css'
+import { writeBrowserStorage, readBrowserStorage } from '../session/store/browser-storage.ts'
 
 export interface ResizeHandleProps {
   readonly label: string
@@ -85,5 +86,31 @@ function sizeAfterKey(
       return min
     default:
       return null
+  }
+}
+
+/** Minimum, maximum and default size of a resizable pane, in pixels. */
+export interface PaneSizeBounds {
+  readonly min: number
+  readonly max: number
+  readonly initial: number
+}
+
+/** Returns `ResizeHandle` props for a pane size that is persisted under `key` and clamped to the bounds. */
+export function usePaneSize(key: string, { min, max, initial }: PaneSizeBounds) {
+  const [sizes, setSizes] = useState<Readonly<Record<string, number>>>({})
+  const stored = useMemo(() => Number(readBrowserStorage(key) ?? Number.NaN), [key])
+  const preferred = sizes[key] ?? stored
+  const setPreferred = (next: number): void => setSizes({ ...sizes, [key]: next })
+  const value = Math.min(max, Math.max(min, Number.isFinite(preferred) ? preferred : initial))
+  return {
+    value,
+    min,
+    max,
+    onChange: setPreferred,
+    onDone: (next: number) => {
+      setPreferred(next)
+      writeBrowserStorage(key, String(next))
+    },
   }
 }

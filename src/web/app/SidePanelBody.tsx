@@ -1,9 +1,12 @@
+import { createContext, use, type ReactNode, useState } from 'react'
+import { createPortal } from 'react-dom'
+
 import { useApp } from '../session/session-context.tsx'
 import { LazyWhyCard } from '../ui/explain/LazyWhyCard.tsx'
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { EventsDrawer } from './EventsDrawer.tsx'
 import styles from './MainLayout.module.css'
-import { PanelSlot } from './PanelHost.tsx'
+import { PanelTabs } from '../ui/panels/PanelTabs.tsx'
 
 const ClusterSummary = lazyComponent(async () => (await import('./ClusterSummary.tsx')).ClusterSummary)
 
@@ -38,4 +41,35 @@ export function SidePanelBody({
       )}
     </div>
   )
+}
+
+/** Provides the ref callback with which a layout says where to mount the panels. Passing null hides them. */
+const PanelSlotContext = createContext<(slot: HTMLElement | null) => void>(() => undefined)
+
+/**
+ * Renders the panels through a portal so that they keep their state, such as typed text, when the layout
+ * changes.
+ */
+export function PanelPortalHost({ children }: { readonly children: ReactNode }) {
+  const [container] = useState(() => {
+    const element = document.createElement('div')
+    element.className = styles.panelHost ?? ''
+    return element
+  })
+  const [shown, show] = useState(false)
+  const [move] = useState(() => (slot: HTMLElement | null) => {
+    slot?.append(container)
+    show(slot !== null)
+  })
+  return (
+    <PanelSlotContext value={move}>
+      {children}
+      {shown && createPortal(<PanelTabs />, container)}
+    </PanelSlotContext>
+  )
+}
+
+/** Marks where the layout shows the panels. Without a slot, they are not rendered at all. */
+function PanelSlot() {
+  return <div className={styles.panelSlot} ref={use(PanelSlotContext)} />
 }

@@ -9,14 +9,17 @@ import {
 import { lazyComponent } from '../ui/kit/lazy-component.tsx'
 import { ClientsOnlyStage } from '../ui/stage/ClientsOnlyStage.tsx'
 import { Stage } from '../ui/stage/Stage.tsx'
-import { installPrintRenderer } from '../ui/stage/print-stage.ts'
+import { installPrintRenderer } from '../ui/stage/drawing-capture.ts'
 import { usePlayback } from '../ui/kit/frame-loop.ts'
 import { useIsSequenceShown } from '../ui/stage/use-stage-controls.ts'
 import { RecordingNote } from '../ui/story/RecordingNote.tsx'
 import { StoryStageActions } from '../ui/story/StoryStageActions.tsx'
-import { StagePoster } from './StagePoster.tsx'
 import { SimulationStatusMessage } from './StatusPanel.tsx'
 import { useIsSimpleLayout } from './story-layers.ts'
+import { loadStoryPoster, type StoryPoster } from '../boot/story-poster.ts'
+import { useT } from '../ui/kit/use-t.ts'
+import { PHONE_MEDIA_QUERY } from '../ui/kit/breakpoints.ts'
+import { useMediaQuery } from '../ui/kit/use-media.ts'
 
 const SimpleLayoutFooter = lazyComponent(
   async () => (await import('./SimpleLayoutFooter.tsx')).SimpleLayoutFooter,
@@ -68,4 +71,27 @@ export function StageBody() {
       <SimulationStatusMessage />
     </>
   )
+}
+
+/** Shows the prebuilt image of the requested step while a built-in story is still being simulated. */
+function StagePoster() {
+  const { lang } = useT()
+  const isPhone = useMediaQuery(PHONE_MEDIA_QUERY)
+  const id = useStorySelector(({ context: { source } }) =>
+    source?.kind === 'scene' || source?.kind === 'lesson' ? source.id : '',
+  )
+  const step = useStorySelector(({ context }) => context.step)
+  const [poster, setPoster] = useState<StoryPoster | null>(null)
+  useEffect(() => {
+    // If the story was opened by URL, the boot script's poster already covers the page.
+    if (id === '' || document.getElementById('poster') !== null) return
+    let isCurrent = true
+    void loadStoryPoster(lang, id, step + 1).then((loaded) => isCurrent && setPoster(loaded))
+    return () => {
+      isCurrent = false
+      setPoster(null)
+    }
+  }, [lang, id, step])
+  const svg = (isPhone ? poster?.phone : poster?.desktop) ?? ''
+  return <div className="poster" aria-hidden dangerouslySetInnerHTML={{ __html: svg }} />
 }

@@ -5,7 +5,7 @@ import { useT } from '../ui/kit/use-t.ts'
 import { useApp, useSession } from '../session/session-context.tsx'
 import { formatSimTime } from '../../model/position.ts'
 import kit from '../ui/kit/controls.module.css'
-import { copyText } from '../ui/kit/copy-text.ts'
+import { copyText } from '../ui/kit/links.ts'
 import styles from './StatusPanel.module.css'
 
 /**

@@ -8,7 +8,7 @@ import { useT } from '../ui/kit/use-t.ts'
 import { LectureCard } from '../ui/learn/LectureCard.tsx'
 import { StoryList } from '../ui/learn/StoryRow.tsx'
 import styles from './TeachPage.module.css'
-import { useCommands, type OfferedCommand } from '../ui/kit/use-commands.ts'
+import { useCommands, type OfferedCommand } from '../ui/kit/commands.tsx'
 import { galleryTexts } from '../../i18n/gallery-texts.ts'
 
 /** The content of the Teach page: the lecture, the features' tools, and the articles for teachers. */

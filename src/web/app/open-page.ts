@@ -3,7 +3,7 @@ import { servePostMessageApi } from '../api/post-message.ts'
 import { createSession } from '../session/create-session.ts'
 import { withEmbedLocks } from '../session/embed-locks.ts'
 import { selectDemo } from '../session/player/step-machine.ts'
-import { isRunPrivate } from '../session/private-run.ts'
+import { isRunPrivate } from '../session/store/app-state.ts'
 import { PRIVATE_DATA_OPEN_MESSAGE, type Session } from '../session/session.ts'
 import { hasStartedCourse, saveGuideProgress } from '../session/store/progress.ts'
 import { readBrowserStorage } from '../session/store/browser-storage.ts'
@@ -14,8 +14,12 @@ import type { PostedMessage } from '../../model/protocol/messages.ts'
 import { syncStageLayersToStory } from './story-layers.ts'
 import { captureDrawnItems, captureStageBox } from '../ui/stage/drawing-capture.ts'
 import type { DrawnFrame } from '../../embed/api.d.ts'
-import { findLiveRun, reloadForLiveRuns, withLivePage } from './live-page.ts'
 import { getTranslator } from '../../i18n/translator.ts'
+import { parseHashParams } from '../../base/hash-params.ts'
+import { listFeatures, type WebFeature } from '../session/features.ts'
+import { getPage, routeToStoryPage } from '../session/pages.ts'
+import type { Route } from '../session/route.ts'
+import { EMPTY_URL_HASH_PARAMS, formatUrlHash } from '../session/store/share-state.ts'
 
 const boot = globalThis.etcdscopeBoot
 
@@ -109,4 +113,35 @@ function trackProgress(session: Session): void {
     if (session.store.getState().view.embed !== null) return
     saveGuideProgress(source, step, story.task === null ? step === story.steps.length - 1 : solved !== null)
   })
+}
+
+/** Returns the feature's live run that a URL hash asks for, if any. */
+function findLiveRun(hash: string): WebFeature['liveRun'] {
+  const params = parseHashParams(hash)
+  return listFeatures().find(({ liveRun }) => liveRun && params.has(liveRun.urlKey))?.liveRun
+}
+
+/** Reloads the page when its URL changes to or from a live run, which needs a session of its own. Call it before `startRouter`. */
+function reloadForLiveRuns(isLive: boolean): void {
+  addEventListener('hashchange', (event) => {
+    if (!isLive && findLiveRun(location.hash) === undefined) return
+    event.stopImmediatePropagation()
+    location.reload()
+  })
+}
+
+/** Wraps the session of a live run, which keeps its tab: other pages open in a new one, and a restart replays it again. */
+function withLivePage(session: Session): Session {
+  const navigate = (route: Route): void => {
+    if (route.page === 'playground') return
+    const { lang } = session.store.getState().view
+    const hash = formatUrlHash({ ...EMPTY_URL_HASH_PARAMS, ...getPage(route.page).print(route), lang })
+    open(`#${hash}`, '_blank', 'noopener')
+  }
+  return {
+    ...session,
+    navigate,
+    openStory: (source, step) => navigate(routeToStoryPage(source, step)),
+    restart: () => Promise.resolve(location.reload()),
+  }
 }

@@ -9,21 +9,18 @@ import {
   parseUrlHash,
   viewStateFromUrlHash,
 } from '../api/url-state.ts'
-import { loadViewPreferences } from '../session/preferences.ts'
+import { loadViewPreferences, startsTour } from '../session/preferences.ts'
 import { isStoryRecorded, type StoryMachineState } from '../session/machines/story-machine.ts'
-import type { AppState, UiViewState } from '../session/store/app-state.ts'
+import { type AppState, type UiViewState, DEFAULT_PANEL, isRunPrivate } from '../session/store/app-state.ts'
 import {
   EMPTY_URL_HASH_PARAMS,
   formatUrlHash,
   viewToUrlFields,
   type UrlHashParams,
+  runToUrlFields,
 } from '../session/store/share-state.ts'
-import { DEFAULT_PANEL } from '../session/store/panels.ts'
-import { runToUrlFields } from '../session/store/run-url-fields.ts'
-import { startsTour } from '../session/first-visit.ts'
 import { DEFAULT_MEMBER } from '../session/inside-member.ts'
 import { getPage, parseRoute } from '../session/pages.ts'
-import { isRunPrivate } from '../session/private-run.ts'
 
 /** The number of errors that one notice has room for. */
 const MAX_ERRORS = 3

@@ -2,12 +2,11 @@ import { shallow } from 'zustand/shallow'
 
 import { parseHashParams } from '../../base/hash-params.ts'
 import type { UndoPoint } from '../../model/protocol/messages.ts'
-import { verifyLinkFingerprint } from '../api/verify-link.ts'
 import { isStoryRecorded, waitForStoryLoaded } from '../session/machines/story-machine.ts'
 import { isSameHistoryEntry } from '../session/navigation.ts'
 import type { Route } from '../session/route.ts'
 import type { Session } from '../session/session.ts'
-import type { AppState } from '../session/store/app-state.ts'
+import { type AppState, isRunPrivate } from '../session/store/app-state.ts'
 import {
   screenStateToUrlHash,
   urlHashToDestination,
@@ -15,8 +14,9 @@ import {
   type UrlScreenState,
 } from './page-url.ts'
 import { viewToUrlFields } from '../session/store/share-state.ts'
-import { isRunPrivate } from '../session/private-run.ts'
 import { getPage } from '../session/pages.ts'
+import { computeLinkFingerprint, isSameLinkFingerprint } from '../../model/recording/link-fingerprint.ts'
+import type { UrlHashState } from '../api/url-state.ts'
 
 /** Safari throws after 100 history updates in 10 seconds. Updates beyond this rate wait. */
 const RATE_LIMIT = { updates: 60, perMs: 10_000 }
@@ -234,4 +234,28 @@ function watchUserInput(): () => boolean {
     watch.abort()
     return isUntouched
   }
+}
+
+/** Warns the user if a shared link replays to a different state than it did for its author. The link still loads. */
+export function verifyLinkFingerprint(
+  session: Session,
+  { recording, at, engine, expect }: UrlHashState,
+): void {
+  if (recording === null || at === null || expect === null) return
+  const verify = ({ moment }: AppState): void => {
+    const is = moment === null ? expect : computeLinkFingerprint(moment.world)
+    if (!isSameLinkFingerprint(expect, is))
+      session.showError({ why: 'replay-mismatch', engine: engine ?? '?', was: expect, is })
+  }
+  const now = session.store.getState()
+  if (isMomentReady(now)) return verify(now)
+  const stop = session.store.subscribe((state) => {
+    if (!isMomentReady(state)) return
+    stop()
+    verify(state)
+  })
+}
+
+function isMomentReady({ moment, status }: AppState): boolean {
+  return moment !== null && status.kind === 'ready'
 }

@@ -1,6 +1,8 @@
+import { useState } from 'react'
+
 import { getCaptionDetailLevel } from '../../story/story-layers.ts'
 import { getStoryCaptionAt, getStoryMode } from '../session/machines/story-state.ts'
-import { useApp, useStorySelector } from '../session/session-context.tsx'
+import { useApp, useStorySelector, useIsInTour } from '../session/session-context.tsx'
 import type { Session } from '../session/session.ts'
 
 /** Keeps the stage's layers and annotation in sync with the open story's caption. */
@@ -40,4 +42,12 @@ export function useSupportsSimpleLayout(): boolean {
 export function useIsSimpleLayout(): boolean {
   const isStoryOpen = useStorySelector(({ context }) => getStoryMode(context) !== null)
   return useApp(({ view }) => view.detail.arrangement !== undefined) && isStoryOpen
+}
+
+/** Returns whether the tour is running, and whether it has ended while the calling layout was mounted. */
+export function useTourPhase(): { readonly isInTour: boolean; readonly hasLeftTour: boolean } {
+  const isInTour = useIsInTour()
+  const [wasInTour, setWasInTour] = useState(isInTour)
+  if (isInTour && !wasInTour) setWasInTour(true)
+  return { isInTour, hasLeftTour: wasInTour && !isInTour }
 }

@@ -6,8 +6,8 @@ import { selectArmedTool } from '../session/machines/modes.ts'
 import { isAwaitingQuizAnswer } from '../session/machines/story-machine.ts'
 import { useSession } from '../session/session-context.tsx'
 import type { Session } from '../session/session.ts'
-import { requestConsoleFocus } from '../ui/kit/console-focus.ts'
-import { setPresentationMode } from '../ui/kit/presentation-mode.ts'
+import { requestConsoleFocus } from '../ui/kit/focus.ts'
+import { setPresentationMode } from '../ui/kit/session-hooks.ts'
 import { useShortcuts, type ShortcutActions } from '../ui/kit/use-shortcuts.ts'
 
 type Actions = ShortcutActions<typeof KEYMAP>

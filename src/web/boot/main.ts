@@ -4,8 +4,7 @@
  */
 import { parseHashParams } from '../../base/hash-params.ts'
 import { LANGUAGES, type Lang } from '../../base/lang.ts'
-import { startsTour } from '../session/first-visit.ts'
-import { loadViewPreferences } from '../session/preferences.ts'
+import { startsTour, loadViewPreferences } from '../session/preferences.ts'
 import { PHONE_MEDIA_QUERY } from '../ui/kit/breakpoints.ts'
 import { showFirstVisitPoster } from './first-visit-poster.ts'
 import { canRunHere, waitForWorker, type BootHandoff } from './handoff.ts'

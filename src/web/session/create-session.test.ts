@@ -11,9 +11,8 @@ import {
   spawnInProcessWorker,
   type InProcessWorker,
 } from '../../../tests/support/in-process-worker.ts'
-import { createSession } from './create-session.ts'
+import { createSession, type SessionOptions } from './create-session.ts'
 import { selectPlaybackMode } from './machines/modes.ts'
-import type { SessionOptions } from './session-options.ts'
 import type { Session } from './session.ts'
 import { until } from '../../../tests/support/until.ts'
 

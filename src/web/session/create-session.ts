@@ -7,7 +7,7 @@ import type { PanelQuery, PanelResponseOf } from '../../model/panels/panel.ts'
 import { computeLinkFingerprint } from '../../model/recording/link-fingerprint.ts'
 import type { Pos } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
-import type { AppState } from './store/app-state.ts'
+import type { AppState, UiViewState } from './store/app-state.ts'
 import { createInitialAppState } from './store/initial-state.ts'
 import { formatMomentUrlHash, formatStoryUrlHash } from './store/share-state.ts'
 import { FramePlayer } from './playback/frame-player.ts'
@@ -16,19 +16,19 @@ import { uiModesMachine, selectPlaybackMode } from './machines/modes.ts'
 import { NoticePublisher } from './notice-board.ts'
 import { createPlannedActionMethods, createPlanRequester } from './planned-actions.ts'
 import { createStepPlayer } from './player/step-player.ts'
-import { watchUserActivity } from './user-activity.ts'
 import { createRunMutationMethods } from './run-controls.ts'
 import { WorkerRunManager } from './run-client.ts'
-import type { SessionOptions } from './session-options.ts'
 import { findLinkObstacle, type Session } from './session.ts'
 import { createStoryActor } from './story-actor.ts'
-import { createTourMethods } from './tour.ts'
+import { createTourMethods, type TourState } from './tour.ts'
 import { createPlayheadMethods } from './time-controls.ts'
 import { createViewStateMethods } from './view-controls.ts'
 import { createPageNavigator } from './navigation.ts'
 import { isStoryMoving, isStoryNarrating, isStoryRecorded } from './machines/story-machine.ts'
 import { followInsideMember, getOpenedMember } from './inside-member.ts'
-import type { WorkerCrash } from '../../model/protocol/messages.ts'
+import type { WorkerCrash, UndoPoint } from '../../model/protocol/messages.ts'
+import type { PlaybackSpeed } from '../../playback/playhead.ts'
+import { isAsleep, subscribeToSleep } from './sleep.ts'
 
 /**
  * Creates a session and starts a worker with the recording. The session is usable at once; the store's `status` reports
@@ -218,5 +218,57 @@ export function createSession(options: SessionOptions): Session {
     const last = crash.recording ?? store.getState().run.recording
     store.setState({ status: { kind: 'halted', message: crash.message, at, recording: last } })
     if (mainSession === undefined) modes.send({ type: 'HALT' })
+  }
+}
+
+export interface SessionOptions {
+  readonly spawn: () => Promise<Worker>
+  readonly recording: Recording
+  readonly at: Pos | null
+  /** The user actions in `recording` that can be undone. */
+  readonly undo?: readonly UndoPoint[]
+  readonly view: Partial<UiViewState>
+  readonly tour?: Partial<TourState>
+  /** If true, `recording` is not opened. A feature opens the run with `session.live`. */
+  readonly isLive?: boolean
+  readonly play: boolean
+  readonly speed?: PlaybackSpeed
+  /** Main session that this one runs side by side with. This one follows its playhead and shares its playback state. */
+  readonly mainSession?: Session
+  /** Page URL without the hash, used for links. Defaults to the document's URL. */
+  readonly pageUrl?: string
+}
+
+/** Callbacks for user activity, at most once per second, and for the tab or the embed being hidden or shown. */
+export interface UserActivityListener {
+  onActivity(): void
+  onHidden(): void
+  onVisible(): void
+}
+
+const ACTIVITY_EVENTS = ['pointerdown', 'pointermove', 'keydown', 'wheel', 'touchstart'] as const
+
+/**
+ * Reports user activity and tab visibility to the listener. Returns a function that stops it. Does nothing without a
+ * DOM.
+ */
+function watchUserActivity(listener: UserActivityListener): () => void {
+  if (typeof document === 'undefined') return () => undefined
+  let lastMs = -Infinity
+  const handleActivity = (event: Event): void => {
+    if (event.timeStamp - lastMs < 1000) return
+    lastMs = event.timeStamp
+    listener.onActivity()
+  }
+  const handleVisibilityChange = (): void =>
+    document.visibilityState === 'hidden' || isAsleep() ? listener.onHidden() : listener.onVisible()
+  for (const kind of ACTIVITY_EVENTS)
+    document.addEventListener(kind, handleActivity, { passive: true, capture: true })
+  document.addEventListener('visibilitychange', handleVisibilityChange)
+  const unsubscribe = subscribeToSleep(handleVisibilityChange)
+  return () => {
+    unsubscribe()
+    for (const kind of ACTIVITY_EVENTS) document.removeEventListener(kind, handleActivity, { capture: true })
+    document.removeEventListener('visibilitychange', handleVisibilityChange)
   }
 }

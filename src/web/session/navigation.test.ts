@@ -7,7 +7,7 @@ import { TOUR_RECORDING, TOUR_START_POS } from '../../model/recording/default-re
 import { isSameHistoryEntry } from './navigation.ts'
 import { parseRoute, routeToStoryPage } from './pages.ts'
 import { selectTourPrompt } from './player/step-machine.ts'
-import { selectIsTrafficOn } from './store/traffic.ts'
+import { selectIsTrafficOn } from './store/app-state.ts'
 
 const SMALL = { recording: createTestRecording([], 1, 7), at: { at: 2_000_000, seq: 0 }, play: false }
 

@@ -13,9 +13,8 @@ import type { StoryUrlRef } from '../../story/source.ts'
 import type { StoryActor } from './machines/story-machine.ts'
 import type { StepActor } from './player/step-machine.ts'
 import { LEARN_ROUTE, PLAYGROUND_ROUTE, type Route } from './route.ts'
-import type { AppState, UiViewState } from './store/app-state.ts'
+import { type AppState, type UiViewState, isRunPrivate } from './store/app-state.ts'
 import { routeToStoryPage, type PageSpec, getPage } from './pages.ts'
-import { isRunPrivate } from './private-run.ts'
 
 /** Changes the top-level page. `app/router.ts` records each change in the URL and the browser history. */
 export interface PageNavigator {

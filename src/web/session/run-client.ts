@@ -15,11 +15,10 @@ import type { Pos } from '../../model/position.ts'
 import { formatUserError } from '../../model/recording/user-error-text.ts'
 import type { UserError } from '../../model/recording/user-error.ts'
 import { getOpenedMember } from './inside-member.ts'
-import type { AppState } from './store/app-state.ts'
+import { type AppState, isRunPrivate } from './store/app-state.ts'
 import type { UiModesActor } from './machines/modes.ts'
 import type { NoticePublisher } from './notice-board.ts'
 import type { LiveRunSource } from './live-run.ts'
-import { isRunPrivate } from './private-run.ts'
 
 export interface LoadRecordingOptions {
   /** The user actions in the recording that can be undone. */

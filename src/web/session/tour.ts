@@ -10,7 +10,7 @@ import {
 } from '../../model/recording/default-recordings.ts'
 import type { Step } from '../../model/steps/step.ts'
 import { TOUR_STEP_COUNT, type TourPart } from '../../model/steps/tour.ts'
-import { setTourCompleted } from './first-visit.ts'
+import { setTourCompleted } from './preferences.ts'
 import type { UiModesActor } from './machines/modes.ts'
 import type { RequestPlan } from './planned-actions.ts'
 import type { StepActor } from './player/step-machine.ts'

@@ -8,9 +8,9 @@ import type {
   AppSelection,
   StageView,
   ThemeSetting,
+  PanelId,
 } from './store/app-state.ts'
 import { selectInsideMember } from './inside-member.ts'
-import type { PanelId } from './store/panels.ts'
 import type { ArmedStageTool } from './machines/mode-events.ts'
 import type { UiModesActor } from './machines/modes.ts'
 

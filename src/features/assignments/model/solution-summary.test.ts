@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest'
 
 import { DEFAULT_RECORDING } from '../../../model/recording/default-recordings.ts'
-import { toSolutionStats } from './solution-stats.ts'
-import { countTypedCommands } from './solution-summary.ts'
+import { toSolutionStats, countTypedCommands } from './solution-summary.ts'
 
 const pos = (at: number) => ({ at, seq: 0 })
 

@@ -23,7 +23,7 @@ export interface AssignmentSolutionSummary {
 }
 
 /** Returns the total time for which the cluster was unavailable. */
-export function totalDowntime({ outages }: AssignmentSolutionSummary): SimMicros {
+function totalDowntime({ outages }: AssignmentSolutionSummary): SimMicros {
   return outages.reduce((sum, { from, to }) => sum + to - from, 0)
 }
 
@@ -36,4 +36,24 @@ export function countTypedCommands({ typed = [] }: Recording, from: Pos, to: Pos
       comparePos(pos, from) >= 0 &&
       comparePos(pos, to) <= 0,
   ).length
+}
+
+/** Statistics of one solution to an assignment. */
+export interface SolutionStats extends Pick<AssignmentSolutionSummary, 'lines' | 'failed' | 'lost'> {
+  /** The time taken to solve the assignment, or null if it was not solved. */
+  readonly took: SimMicros | null
+  readonly downtime: SimMicros
+  readonly actions: number
+}
+
+export function toSolutionStats(summary: AssignmentSolutionSummary): SolutionStats {
+  const { solved, took, lines, failed, lost, actions } = summary
+  return {
+    took: solved === null ? null : took,
+    downtime: totalDowntime(summary),
+    lines,
+    actions: actions.length,
+    failed,
+    lost,
+  }
 }

@@ -15,7 +15,7 @@ import { formatAuthorName, parseAuthorName } from '../../../story/source.ts'
 import { StoryWorkBudget, WorkBudgetExceededError } from '../../../sim/story/budget.ts'
 import { ExerciseGoalReplayer } from '../../../sim/story/goal-tracker.ts'
 import { gradeExerciseAttempt, gradeExerciseRun } from '../../../sim/story/grade-run.ts'
-import { playAssignmentSolution } from '../worker/play-solution.ts'
+import { playAssignmentSolution } from '../worker/assignment-queries.ts'
 import { parseStory, playStory } from '../../../sim/story/play-story.ts'
 import { caseCount } from '../../../../tests/support/scale.ts'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
 import type { GradedSubmission } from '../model/attempts.ts'
-import { getGradeOutcome } from '../web/class-grades.ts'
+import { getGradeOutcome } from '../web/Grading.tsx'
 
 test.each([
   [true, { parts: [true, true] }, 'solvedIt'],

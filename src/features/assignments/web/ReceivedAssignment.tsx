@@ -29,7 +29,7 @@ import { SolutionComparison } from './SolutionComparison.tsx'
 import styles from './Authoring.module.css'
 import { getLanguagePack } from '../../../i18n/translator.ts'
 import { authoringTexts } from '../i18n/authoring-texts.ts'
-import { urlWithHash } from '../../../web/ui/kit/page-links.ts'
+import { urlWithHash } from '../../../web/ui/kit/links.ts'
 
 /** The user's own attempt at the assignment `text`, stashed while the author's solution is shown. */
 const useStashedAttempt = create<{

@@ -1,8 +1,11 @@
 import { formatSeconds } from '../../../base/text.ts'
 import { useT } from '../../../web/ui/kit/use-t.ts'
 import type { SimMicros } from '../../../model/position.ts'
-import type { AssignmentSolutionSummary } from '../model/solution-summary.ts'
-import { toSolutionStats, type SolutionStats } from '../model/solution-stats.ts'
+import {
+  type AssignmentSolutionSummary,
+  toSolutionStats,
+  type SolutionStats,
+} from '../model/solution-summary.ts'
 import results from './Results.module.css'
 import { authoringTexts } from '../i18n/authoring-texts.ts'
 

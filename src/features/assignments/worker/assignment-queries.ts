@@ -1,13 +1,14 @@
 import { ok, err, type Result } from '../../../base/result.ts'
 import { gradeExerciseAttempt } from '../../../sim/story/grade-run.ts'
-import { playAssignmentSolution } from './play-solution.ts'
 import { parseStory, playStory } from '../../../sim/story/play-story.ts'
 import { summarizeAssignmentAttempt } from './summarize-attempt.ts'
 import type { AssignmentSolutionSummary } from '../model/solution-summary.ts'
 import { formatStoryError } from '../../../story/page.ts'
 import type { QueryHandler } from '../../../worker/query-handler.ts'
 import type { WorkerQuery } from '../../../model/protocol/queries.ts'
-import { catchBudgetExceeded } from '../../../sim/story/budget.ts'
+import { catchBudgetExceeded, StoryWorkBudget } from '../../../sim/story/budget.ts'
+import type { Recording } from '../../../model/recording/recording.ts'
+import { runStoryPlaythrough } from '../../../sim/story/run-playthrough.ts'
 
 export const handlePlaySolution: QueryHandler<'play-solution'> = ({ text, seed }) =>
   playAssignmentSolution(text, seed)
@@ -31,4 +32,31 @@ function summarizeSubmission({
   const opened = parseStory(text)
   if (!opened.ok) return err(formatStoryError(opened.error))
   return ok(summarizeAssignmentAttempt(opened.value.outline, recording, given, begins, until))
+}
+
+/** Plays a page's first solution and returns its recording and summary, or null if the page has none. */
+export function playAssignmentSolution(
+  text: string,
+  seed: number,
+): Result<{ readonly recording: Recording; readonly summary: AssignmentSolutionSummary } | null> {
+  const opened = parseStory(text)
+  if (!opened.ok) return err(formatStoryError(opened.error))
+  const { outline } = opened.value
+  const route = outline.routes.find(({ role }) => role === 'solution')
+  if (route === undefined) return ok(null)
+  return catchBudgetExceeded(() => {
+    const playOptions = { seed: outline.seed ?? seed, budget: new StoryWorkBudget() }
+    const { recording, begun, ends } = runStoryPlaythrough(outline, route, playOptions)
+    // The recording already includes the scheduled `after` actions, at its own times.
+    return ok({
+      recording,
+      summary: summarizeAssignmentAttempt(
+        { ...outline, later: [] },
+        recording,
+        begun.inputs,
+        begun.pos,
+        ends,
+      ),
+    })
+  })
 }

@@ -2,7 +2,7 @@ import { median } from 'd3'
 
 import { Rng } from '../../../base/rng.ts'
 import { decideLogTable } from '../model/decide.ts'
-import { FIGURE_7 } from '../model/presets.ts'
+import { FIGURE_7 } from '../web/table-edits.ts'
 import type { LogTable } from '../../../model/raft-logs/table.ts'
 import { mutateOneCell, simulateLogTable } from '../tests/raft-logs.ts'
 import type { BenchResult } from '../../../../bench/engine.ts'

@@ -9,12 +9,11 @@ import {
   studentLogTable,
   regenerateStudentVariant,
 } from '../../../model/raft-logs/exercise.ts'
-import { FIGURE_7, FIGURE_8 } from '../model/presets.ts'
+import { FIGURE_7, FIGURE_8, textToUrlValue, urlValueToText } from '../web/table-edits.ts'
 import { formatLogTable, parseLogTable, type LogTable } from '../../../model/raft-logs/table.ts'
 import { texts as en } from '../i18n/en/log-table.ts'
 import { texts as zh } from '../i18n/zh/log-table.ts'
 import { electionStory, exerciseStory, historyStory } from '../web/log-stories.ts'
-import { textToUrlValue, urlValueToText } from '../web/table-edits.ts'
 import { playStoryOrThrow } from '../../../../tests/support/play-story.ts'
 import { fuzzSeeds } from '../../../../tests/support/seeds.ts'
 

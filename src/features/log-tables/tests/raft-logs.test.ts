@@ -11,7 +11,7 @@ import {
   parseLogTable,
   type LogTable,
 } from '../../../model/raft-logs/table.ts'
-import { FIGURE_7, FIGURE_8 } from '../model/presets.ts'
+import { FIGURE_7, FIGURE_8 } from '../web/table-edits.ts'
 import { defaultAppClusterConfig, getDisabledSafetyRules } from '../../../model/recording/config.ts'
 import { configToSetLines } from '../../../../tests/support/fuzz/lab-steps.ts'
 import { applyClusterSetting, validateClusterConfig } from '../../../model/recording/settings.ts'

@@ -11,14 +11,13 @@ import {
 } from '../../../web/session/store/share-state.ts'
 import controls from '../../../web/ui/kit/controls.module.css'
 import { Dialog } from '../../../web/ui/kit/Dialog.tsx'
-import { useRetainedState } from '../../../web/ui/kit/use-retained-state.ts'
+import { useRetainedState } from '../../../web/ui/kit/session-hooks.ts'
 import { NameField } from '../../../web/ui/kit/NameField.tsx'
 import { exerciseStory } from './log-stories.ts'
 import styles from './LogTablePage.module.css'
 import { textToUrlValue } from './table-edits.ts'
 import { logTableTexts } from '../i18n/log-table-texts.ts'
-import { storyPageUrl, urlWithHash } from '../../../web/ui/kit/page-links.ts'
-import { useCopyLink } from '../../../web/ui/kit/use-copy-link.ts'
+import { storyPageUrl, urlWithHash, useCopyLink } from '../../../web/ui/kit/links.ts'
 
 const KINDS = ['question', 'table', 'class'] as const
 

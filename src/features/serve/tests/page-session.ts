@@ -4,7 +4,7 @@ import type { ServerResponse } from '../../../etcd/server/server-host.ts'
 import type { ClientRequest } from '../../../model/input/client-request.ts'
 import { defaultClusterConfig } from '../../../model/recording/config.ts'
 import { INPUT_LOG_LIMITS, type InputLogLimits } from '../node/page/input-log.ts'
-import { startServeSession, type ServeSession } from '../node/serve-session.ts'
+import { startServeSession, type ServeSession } from '../node/serve-command.ts'
 
 /** A serve session in this process, for tests of its page. */
 export interface PageTestSession extends ServeSession {

@@ -6,13 +6,14 @@ import { useT } from '../../../web/ui/kit/use-t.ts'
 import { useApp, useSession } from '../../../web/session/session-context.tsx'
 import { BackgroundToggle } from '../../../web/ui/kit/BackgroundToggle.tsx'
 import kit from '../../../web/ui/kit/controls.module.css'
-import { copyText } from '../../../web/ui/kit/copy-text.ts'
-import { formatClock } from '../../../web/ui/timeline/clock-text.ts'
+import { copyText } from '../../../web/ui/kit/links.ts'
+import { formatClock } from '../../../web/ui/timeline/PlaybackControls.tsx'
 import { serveTexts } from '../i18n/serve-texts.ts'
 import { MAX_LISTED_REQUESTS, type RemoteRequest, type RemoteRequestList } from '../model/remote-requests.ts'
 import { useLiveStore } from './live-store.ts'
-import { playRequest } from './play-request.ts'
 import styles from './RequestsPanel.module.css'
+import { selectPlaybackMode } from '../../../web/session/machines/modes.ts'
+import type { Session } from '../../../web/session/session.ts'
 
 const REFRESH_MILLIS = 800
 /** How long the rows stay in place after the pointer has moved over them. */
@@ -233,4 +234,37 @@ function moveFocus(event: KeyboardEvent): void {
   const row = (event.target as Element).closest('tr')
   const next = event.key === 'ArrowDown' ? row?.nextElementSibling : row?.previousElementSibling
   next?.querySelector('button')?.focus()
+}
+
+/** The part that is played of a stream, such as a watch, or of a request without a response. */
+const MAX_OPEN_MICROS: SimMicros = 300_000
+/** Playback pauses this long after the end of a request. */
+const TAIL_MICROS: SimMicros = 5000
+
+const POLL_MILLIS = 50
+
+let stopWatching = (): void => undefined
+
+/** Seeks to a request, plays it in slow motion, and pauses on its result. */
+async function playRequest(
+  session: Session,
+  { request, sentAt, doneAt, state }: RemoteRequest,
+): Promise<void> {
+  const { store, modes } = session
+  stopWatching()
+  useLiveStore.getState().controls?.leave()
+  session.pause()
+  const isStream = state === 'listening' || state === 'canceled'
+  const endsAt = doneAt === null || isStream ? Math.min(doneAt ?? Infinity, sentAt + MAX_OPEN_MICROS) : doneAt
+  await session.pickRequest({ request, sentAt, endsAt })
+  session.chooseSpeed('auto')
+  if (store.getState().view.motion === 'reduced') return
+  session.play()
+  const { epoch } = store.getState().run
+  const timer = setInterval(() => {
+    if (store.getState().run.epoch !== epoch || selectPlaybackMode(modes.getSnapshot()) !== 'playing')
+      stopWatching()
+    else if (session.playhead() >= endsAt + TAIL_MICROS) session.pause()
+  }, POLL_MILLIS)
+  stopWatching = () => clearInterval(timer)
 }

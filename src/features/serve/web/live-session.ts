@@ -9,13 +9,22 @@ import type { LiveActionKind, LiveRunSource } from '../../../web/session/live-ru
 import type { Session } from '../../../web/session/session.ts'
 import { serveTexts } from '../i18n/serve-texts.ts'
 import { LIVE_URL_KEY } from '../model/constants.ts'
-import type { ActionOutcome, MessageToPage, PageAction } from '../model/socket-messages.ts'
-import { LiveConsole } from './live-console.ts'
+import {
+  type ActionOutcome,
+  type MessageToPage,
+  type PageAction,
+  type LineOutput,
+  CLOSE_CODES,
+  SOCKET_PATH,
+  type MessageFromPage,
+} from '../model/socket-messages.ts'
 import { LiveFollower } from './live-follower.ts'
-import { LiveSocket, type LiveSocketListener, type SocketEnd } from './live-socket.ts'
 import { useLiveStore } from './live-store.ts'
 import { isRemoteTraffic } from '../../../model/input/remote-traffic.ts'
 import { PHONE_MEDIA_QUERY } from '../../../web/ui/kit/breakpoints.ts'
+import { toPrintableText } from '../../../base/text.ts'
+import type { Pos } from '../../../model/position.ts'
+import type { ConsoleLine, ConsoleView } from '../../../model/panels/console.ts'
 
 type Extension = Extract<MessageToPage, { readonly kind: 'extend' }>
 
@@ -159,5 +168,136 @@ class LiveSession implements LiveRunSource, LiveSocketListener {
 
   private get texts() {
     return serveTexts(this.session.store.getState().view.lang)
+  }
+}
+
+const MAX_LINES = 300
+
+/** The console of a live session. Its lines run in Node, and it shows their present state wherever the playhead is. */
+export class LiveConsole {
+  private readonly lines = new Map<number, ConsoleLine>()
+  private readonly waiting = new Map<number, (output: LineOutput) => void>()
+  private count = 0
+
+  /** Adds a line, and returns its number and its final output. */
+  add(text: string, pos: Pos): { readonly line: number; readonly ended: Promise<LineOutput> } {
+    const number = this.count++
+    const started = { typedAt: pos, startedAt: pos, endedAt: null, state: 'waits', exit: null } as const
+    this.lines.set(number, {
+      number,
+      text,
+      ...started,
+      pieces: [],
+      sendsRequest: false,
+      target: null,
+    })
+    this.lines.delete(number - MAX_LINES)
+    return { line: number, ended: new Promise((resolve) => this.waiting.set(number, resolve)) }
+  }
+
+  receive(output: LineOutput): void {
+    const { line, stdout, stderr, isStreaming, exit } = output
+    const known = this.lines.get(line)
+    const pieces = [
+      { to: 'out', text: toPrintableText(stdout) } as const,
+      { to: 'err', text: toPrintableText(stderr) } as const,
+    ].filter(({ text }) => text !== '')
+    const state = exit !== null ? 'ended' : isStreaming ? 'listens' : 'waits'
+    if (known !== undefined)
+      this.lines.set(line, { ...known, pieces, state, exit, endedAt: exit === null ? null : known.typedAt })
+    if (exit === null) return
+    this.waiting.get(line)?.(output)
+    this.waiting.delete(line)
+  }
+
+  /** Ends a line, or by default every running one, with an error. */
+  fail(message: string, lines: readonly number[] = [...this.waiting.keys()]): void {
+    for (const line of lines) {
+      const stdout = this.lines.get(line)?.pieces.find(({ to }) => to === 'out')?.text ?? ''
+      this.receive({ kind: 'output', line, stdout, stderr: `${message}\n`, isStreaming: false, exit: 2 })
+    }
+  }
+
+  /** Returns the number of the newest running line. */
+  newestRunning(): number | undefined {
+    return [...this.waiting.keys()].at(-1)
+  }
+
+  /** Lines never queue, so none is in the foreground. */
+  read(): Pick<ConsoleView, 'lines' | 'foreground'> {
+    return { lines: [...this.lines.values()], foreground: null }
+  }
+}
+
+const LOOPBACK_NAMES = ['127.0.0.1', 'localhost']
+const RETRY_MILLIS = { first: 250, most: 5000 }
+
+/** Why a socket has closed for good. `unreachable` means that it never opened. */
+type SocketEnd = keyof typeof CLOSE_CODES | 'unreachable'
+
+interface LiveSocketListener {
+  onMessage(message: Exclude<MessageToPage, { readonly kind: 'outcome' }>): void
+  /** The socket has broken. It reconnects, and resumes after the inputs that it has delivered. */
+  onDisconnect(): void
+  onEnd(why: SocketEnd): void
+}
+
+/** The page's connection to `etcdscope serve`, always on the page's own origin. */
+class LiveSocket {
+  private socket: WebSocket | null = null
+  private received = 0
+  private hasOpened = false
+  private retryMillis = RETRY_MILLIS.first
+  private lastId = 0
+  private readonly pending = new Map<number, (outcome: ActionOutcome | null) => void>()
+
+  constructor(
+    private readonly token: string,
+    private readonly listener: LiveSocketListener,
+  ) {}
+
+  connect(): void {
+    // A copy of the site elsewhere must never send the token to its server.
+    if (
+      location.protocol !== 'http:' ||
+      !LOOPBACK_NAMES.includes(location.hostname) ||
+      !/^\w+$/.test(this.token)
+    )
+      return this.listener.onEnd('unreachable')
+    const socket = new WebSocket(`ws://${location.host}${SOCKET_PATH}?from=${this.received}`, this.token)
+    this.socket = socket
+    socket.addEventListener('message', ({ data }: MessageEvent<string>) =>
+      this.handleMessage(JSON.parse(data) as MessageToPage),
+    )
+    socket.addEventListener('close', ({ code }) => this.handleClose(code))
+  }
+
+  /** Resolves to null if the socket is not open, or closes before the outcome arrives. */
+  request(action: PageAction): Promise<ActionOutcome | null> {
+    if (this.socket?.readyState !== WebSocket.OPEN) return Promise.resolve(null)
+    const id = ++this.lastId
+    this.socket.send(JSON.stringify({ id, action } satisfies MessageFromPage))
+    return new Promise((resolve) => this.pending.set(id, resolve))
+  }
+
+  private handleMessage(message: MessageToPage): void {
+    this.hasOpened = true
+    this.retryMillis = RETRY_MILLIS.first
+    if (message.kind === 'extend') this.received += message.inputs.length
+    if (message.kind !== 'outcome') return this.listener.onMessage(message)
+    this.pending.get(message.id)?.(message.outcome)
+    this.pending.delete(message.id)
+  }
+
+  private handleClose(code: number): void {
+    for (const resolve of this.pending.values()) resolve(null)
+    this.pending.clear()
+    const why = (Object.keys(CLOSE_CODES) as (keyof typeof CLOSE_CODES)[]).find(
+      (one) => CLOSE_CODES[one] === code,
+    )
+    if (why !== undefined || !this.hasOpened) return this.listener.onEnd(why ?? 'unreachable')
+    this.listener.onDisconnect()
+    setTimeout(() => this.connect(), this.retryMillis)
+    this.retryMillis = Math.min(2 * this.retryMillis, RETRY_MILLIS.most)
   }
 }

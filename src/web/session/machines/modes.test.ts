@@ -3,8 +3,13 @@ import { expect, test } from 'vitest'
 import { createActor, SimulatedClock, type AnyStateNode } from 'xstate'
 
 import type { UiModeEvent } from './mode-events.ts'
-import { selectArmedTool, uiModesMachine, isPlayheadAdvancing, selectPlaybackMode } from './modes.ts'
-import { PAUSE_WHEN_IDLE_MS } from './playback.ts'
+import {
+  selectArmedTool,
+  uiModesMachine,
+  isPlayheadAdvancing,
+  selectPlaybackMode,
+  PAUSE_WHEN_IDLE_MS,
+} from './modes.ts'
 import { stepMachine } from '../player/step-machine.ts'
 import { storyMachine } from './story-machine.ts'
 

@@ -3,7 +3,7 @@ import type { StoreApi } from 'zustand/vanilla'
 
 import { comparePos, posAtEndOfInstant, type Pos, instantOf } from '../../../model/position.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
-import type { Step } from '../../../model/steps/step.ts'
+import type { Step, Beat } from '../../../model/steps/step.ts'
 import { formatStepCaption } from '../../../i18n/step-caption.ts'
 import { partsToPlainText } from '../../../i18n/text-part.ts'
 import { selectPlaybackMode, type UiModesActor } from '../machines/modes.ts'
@@ -19,8 +19,9 @@ import {
   type StepMachineEvent,
   type StepSequence,
 } from './step-machine.ts'
-import { timeBeats } from './step-timing.ts'
 import { stepToViewState } from './step-view.ts'
+import type { Lang } from '../../../base/lang.ts'
+import { readingMs } from '../../../i18n/reading-time.ts'
 
 /** The least real time in ms for the rest of a beat that has overrun, because its pacing was not known in advance. */
 const MIN_REMAINING_MS = 900
@@ -219,4 +220,24 @@ function identifyRun({ run: { recording, userActions } }: AppState): string {
     runKeys.get(recording) ?? JSON.stringify([seed, config, inputs.length, inputs.at(-1), userActions.at(-1)])
   runKeys.set(recording, key)
   return key
+}
+
+/**
+ * Returns the real milliseconds that each beat of a step takes. If the caption could not be read in that time, all beats
+ * are stretched alike.
+ * @param viewMs Converts simulated time to playback milliseconds at the automatic pace, in the step's view.
+ */
+export function timeBeats(step: Step, viewMs: (at: number) => number, lang: Lang): readonly number[] {
+  const durations = step.beats.map(({ until, minMs, maxMs }: Beat, i) => {
+    const pacedMs = viewMs(until) - viewMs(step.beats[i - 1]?.until ?? step.from.at)
+    return Math.min(maxMs, Math.max(minMs, pacedMs))
+  })
+  const totalMs = durations.reduce((sum, ms) => sum + ms, 0)
+  const stretch = totalMs > 0 ? Math.max(1, captionMs(step, lang) / totalMs) : 1
+  return durations.map((ms) => ms * stretch)
+}
+
+/** Returns the real milliseconds needed to read a step's caption, or 0 if it has none. */
+function captionMs({ caption }: Step, lang: Lang): number {
+  return caption === null ? 0 : readingMs(partsToPlainText(formatStepCaption(caption, lang)))
 }

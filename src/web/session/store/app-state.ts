@@ -1,11 +1,10 @@
 import type { Lang } from '../../../base/lang.ts'
 import type { LogEntryStore } from './entry-store.ts'
-import type { EmbeddablePanelId, PanelId } from './panels.ts'
 import type { KeyRequest } from '../../../model/input/client-request.ts'
 import type { Name } from '../../../model/name.ts'
 import type { Input } from '../../../model/input/input.ts'
 import type { PacingSegment } from '../../../model/frames/episode.ts'
-import type { Pos, SimMicros } from '../../../model/position.ts'
+import { type Pos, type SimMicros, comparePos } from '../../../model/position.ts'
 import type { RecordedInput, Recording } from '../../../model/recording/recording.ts'
 import type { UserError } from '../../../model/recording/user-error.ts'
 import type { TraceEvent } from '../../../model/events/trace.ts'
@@ -268,4 +267,50 @@ export interface Notice {
   readonly offersReset?: true
   /** The story and step that the notice's Continue button opens. */
   readonly continues?: StoryBookmark
+}
+
+/** Properties of a panel that are needed before its chunk has loaded. */
+interface PanelInfo {
+  /** Whether an embed may show the panel, as in `embed=stage+keys`. */
+  readonly isEmbeddable: boolean
+}
+
+/**
+ * All panels, in tab order. The keys are also URL values (`panel=keys`). Adding one makes the compiler require its
+ * component and its tab label in each language (`i18n/<lang>/panels.ts`).
+ */
+const PANELS = {
+  /** The page's own tool: an editor or an assignment. The playground has none. */
+  task: { isEmbeddable: false },
+  members: { isEmbeddable: true },
+  disk: { isEmbeddable: true },
+  keys: { isEmbeddable: true },
+  console: { isEmbeddable: true },
+} as const satisfies Readonly<Record<string, PanelInfo>>
+
+export type PanelId = keyof typeof PANELS
+
+type EmbeddablePanelId = {
+  [Id in PanelId]: (typeof PANELS)[Id]['isEmbeddable'] extends true ? Id : never
+}[PanelId]
+
+/** The panel that Details opens on. */
+export const DEFAULT_PANEL: PanelId = 'members'
+
+export const PANEL_IDS = Object.keys(PANELS) as readonly PanelId[]
+
+export const EMBEDDABLE_PANEL_IDS = PANEL_IDS.filter((id): id is EmbeddablePanelId => PANELS[id].isEmbeddable)
+
+/** Returns whether background traffic is on at the displayed moment. */
+export function selectIsTrafficOn({ run: { recording }, moment }: AppState): boolean {
+  if (recording === null || moment === null) return false
+  const last = recording.inputs.findLast(
+    ({ pos, input }) => input.kind === 'traffic' && comparePos(pos, moment.pos) < 0,
+  )?.input
+  return last?.kind === 'traffic' ? last.on : recording.config.workload > 0
+}
+
+/** Returns true if the run starts from real files. It then stays out of the URL, links and messages to other pages. */
+export function isRunPrivate({ run }: Pick<AppState, 'run'>): boolean {
+  return run.recording?.config.dataDirs !== undefined
 }

@@ -2,8 +2,13 @@ import { MAX_RUN_MICROS } from '../../../model/position.ts'
 import { FULL_DETAIL_LEVEL } from '../../../model/frames/layers.ts'
 import { LogEntryStore } from './entry-store.ts'
 import type { PlaybackSpeed } from '../../../playback/playhead.ts'
-import type { AppState, ClientFormFields, UiViewState, RunState } from './app-state.ts'
-import { DEFAULT_PANEL } from './panels.ts'
+import {
+  type AppState,
+  type ClientFormFields,
+  type UiViewState,
+  type RunState,
+  DEFAULT_PANEL,
+} from './app-state.ts'
 import { PLAYGROUND_ROUTE } from '../route.ts'
 
 export function createInitialAppState(

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 
-import { setTourCompleted, startsTour } from '../first-visit.ts'
+import { setTourCompleted, startsTour } from '../preferences.ts'
 import { loadGuideProgress, saveGuideProgress } from './progress.ts'
 
 const LESSON = { kind: 'lesson', id: 'votes', list: 'raft-lecture' } as const

@@ -10,12 +10,20 @@ import {
   ETCDSCOPE_VERSION,
   type ShareLinkFingerprint,
 } from '../../../model/recording/link-fingerprint.ts'
-import { getDisabledSafetyRules } from '../../../model/recording/config.ts'
+import { getDisabledSafetyRules, defaultAppClusterConfig } from '../../../model/recording/config.ts'
 import type { EtcdRelease } from '../../../model/releases/releases.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { PlaybackSpeed } from '../../../playback/playhead.ts'
-import type { EmbedSettings, AppState, AppSelection, ThemeSetting } from './app-state.ts'
-import { DEFAULT_PANEL, type PanelId } from './panels.ts'
+import {
+  type EmbedSettings,
+  type AppState,
+  type AppSelection,
+  type ThemeSetting,
+  DEFAULT_PANEL,
+  type PanelId,
+} from './app-state.ts'
+import { DEFAULT_RECORDING } from '../../../model/recording/default-recordings.ts'
+import { changedSettings, applyClusterSetting } from '../../../model/recording/settings.ts'
 
 /** Everything that the URL hash can express. A field is null or empty when its key is absent. */
 export interface UrlHashParams {
@@ -239,4 +247,26 @@ export function formatMomentUrlHash(
     play: false,
     ...(expect === null ? {} : { engine: ETCDSCOPE_VERSION, expect }),
   })
+}
+
+/** Returns the shortest URL keys for a run. Without inputs it needs no recording: its seed and settings are enough. */
+export function runToUrlFields(recording: Recording): Partial<UrlHashParams> {
+  const { seed, config, inputs, typed } = recording
+  const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other)
+  if (typed !== undefined) return { recording }
+  if (
+    seed === DEFAULT_RECORDING.seed &&
+    isSame(config, DEFAULT_RECORDING.config) &&
+    isSame(inputs, DEFAULT_RECORDING.inputs)
+  )
+    return {}
+  const members = config.initialCluster.length
+  if (inputs.length > 0) return { recording }
+  let rebuilt = defaultAppClusterConfig(members, config.release)
+  const settings = changedSettings(config, rebuilt)
+  for (const [key, text] of settings) {
+    const next = applyClusterSetting(rebuilt, key, text)
+    if (next.ok) rebuilt = next.value
+  }
+  return isSame(config, rebuilt) ? { release: config.release, seed, members, settings } : { recording }
 }

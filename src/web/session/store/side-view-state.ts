@@ -1,10 +1,5 @@
-import {
-  getStoryInsideView,
-  getStoryLogsView,
-  type StorySideViewSpec,
-} from '../../../story/side-view.ts'
-import type { UiViewState } from './app-state.ts'
-import { DEFAULT_PANEL } from './panels.ts'
+import { getStoryInsideView, getStoryLogsView, type StorySideViewSpec } from '../../../story/side-view.ts'
+import { type UiViewState, DEFAULT_PANEL } from './app-state.ts'
 
 type SideViewState = Pick<
   UiViewState,

@@ -4,11 +4,10 @@ import { selectStorage } from '../../session/inside-member.ts'
 import type { ArmedStageTool } from '../../session/machines/mode-events.ts'
 import { useApp, useIsLive, useSession, useUiModeSelector } from '../../session/session-context.tsx'
 import type { Session } from '../../session/session.ts'
-import { selectIsTrafficOn } from '../../session/store/traffic.ts'
+import { selectIsTrafficOn, type AppState } from '../../session/store/app-state.ts'
 import { playAction } from '../stage/use-tool.ts'
 import { selectArmedTool } from '../../session/machines/modes.ts'
 import type { Name } from '../../../model/name.ts'
-import type { AppState } from '../../session/store/app-state.ts'
 
 /** An action that the bar shows as a button or as a menu item. */
 export interface BarAction {

@@ -5,11 +5,11 @@ import { useApp, useSession } from '../../session/session-context.tsx'
 import { formatSimTime } from '../../../model/position.ts'
 import controls from '../kit/controls.module.css'
 import { RichText } from '../kit/RichText.tsx'
-import { useThrottledSelector } from '../kit/use-throttled-selector.ts'
+import { useThrottledSelector } from '../kit/session-hooks.ts'
 import { useWhyCard } from '../kit/why-context.tsx'
 import { hasWhyCard } from '../../../model/events/event-display.ts'
 import styles from './EventFeed.module.css'
-import { captionForEvent, type EventCaption } from './event-caption.ts'
+import { captionForEvent, type EventCaption } from './frame-caption.ts'
 
 const MAX_ROWS = 200
 

@@ -1,5 +1,5 @@
-import type { Lang } from '../../../base/lang.ts'
-import { getCaptionPriority, getStepPredicate } from '../../../model/events/event-display.ts'
+import { type Lang, LANGS } from '../../../base/lang.ts'
+import { getCaptionPriority, getStepPredicate, hasWhyCard } from '../../../model/events/event-display.ts'
 import { CAPTION_PRIORITIES } from '../../../model/events/event-spec.ts'
 import { isStorageEvent, STORAGE_TOPICS } from '../../../model/events/storage-topics.ts'
 import type { TraceEvent } from '../../../model/events/trace.ts'
@@ -7,7 +7,7 @@ import type { KeyEvent } from '../../../model/frames/episode.ts'
 import { groupByInstant } from '../../../playback/episodes/key-events.ts'
 import { comparePos, posAtEndOfInstant, afterHold, type PlayheadTime } from '../../../model/position.ts'
 import type { CloseUp } from '../../../model/frames/storage.ts'
-import type { World } from '../../../model/frames/world.ts'
+import type { World, MemberView } from '../../../model/frames/world.ts'
 import { formatIdleCaption } from '../../../i18n/captions/idle.ts'
 import { readingMs } from '../../../i18n/reading-time.ts'
 import { partsToPlainText, type RichTextPart } from '../../../i18n/text-part.ts'
@@ -15,9 +15,10 @@ import type { PlaybackPacing } from '../../../playback/speed/pacing.ts'
 import type { PlaybackSpeed } from '../../../playback/playhead.ts'
 import type { DisplayedMoment, RunState } from '../../session/store/app-state.ts'
 import { frameIndexAt } from '../../../playback/loaded-frames.ts'
-import { captionForEvent, type EventCaption } from './event-caption.ts'
 import { splitCaption } from './split-caption.ts'
-import { isStillTrue } from './still-true.ts'
+import type { Name } from '../../../model/name.ts'
+import { formatEventCaption } from '../../../i18n/captions/event-caption.ts'
+import { formatStorageText } from '../../../i18n/captions/storage-caption.ts'
 
 /** Everything that the caption depends on. */
 export interface CaptionFrame {
@@ -227,4 +228,117 @@ function rank(event: TraceEvent, inside: string | null): number {
   }
   const priority = event.kind === 'input' ? null : getCaptionPriority(event)
   return priority === null ? CAPTION_PRIORITIES.length : CAPTION_PRIORITIES.indexOf(priority)
+}
+
+const MEMBERSHIP_AFTER = {
+  added: 'voter',
+  promoted: 'voter',
+  'learner-added': 'learner',
+  removed: 'removed',
+} as const
+
+/**
+ * Returns whether a key event's caption still describes `world`. Kinds that are not listed report a completed fact, or
+ * a state that only another user action can end.
+ */
+export function isStillTrue(event: TraceEvent, world: World): boolean {
+  const find = (name: Name): MemberView | undefined => world.members.find((one) => one.name === name)
+  const member = 'member' in event ? find(event.member) : undefined
+  const isUp = member !== undefined && member.status !== 'down'
+  const leads = isUp && member.role === 'leader'
+  switch (event.kind) {
+    case 'campaign':
+      return isCampaigning(member, event.term, event.type === 'pre')
+    case 'vote':
+      return isCampaigning(find(event.candidate), event.term, event.pre)
+    case 'election':
+      return event.result === 'won'
+        ? world.cluster.leader === event.member && member?.term === event.term
+        : isUp && member.role === 'follower'
+    case 'quorum-lost':
+    case 'role':
+      return isUp && member.role === 'follower' && member.term === event.term
+    case 'transfer':
+      return leads && member.transferee === (event.stage === 'begun' ? event.to : null)
+    case 'appended':
+      return leads && member.term === event.term && member.commit < event.last
+    case 'committed':
+      return leads && member.term === event.term
+    case 'progress':
+      return (
+        leads &&
+        member.progress?.some(({ peer, state }) => peer === event.peer && state === event.state) === true
+      )
+    case 'append-rejected': {
+      const { index, term } = event.prev
+      if (!isUp || member.lead !== event.leader || member.commit >= index) return false
+      if (event.hint.index === 0 && event.ownTerm === 0) return member.last.index === 0
+      return member.last.index < index || member.runs.findLast((run) => run.index <= index)?.term !== term
+    }
+    case 'append-ignored':
+      return isUp && member.last.index === event.lastIndex
+    case 'snapshot-sent':
+      return leads && (event.ahead === true || (find(event.to)?.applied ?? 0) < event.index)
+    case 'configured': {
+      const now = world.cluster.memberships.find(({ name }) => name === event.subject)?.membership
+      return (
+        event.change === 'updated' ||
+        (now === MEMBERSHIP_AFTER[event.change] && world.cluster.voters === event.voters)
+      )
+    }
+    case 'joint':
+      return (world.cluster.joint !== null) === (event.stage === 'entered')
+    case 'client-sent':
+      return world.clients.some(({ requests }) =>
+        requests.some(({ request, state }) => request === event.request && state === 'waiting'),
+      )
+    case 'written':
+      return isUp && (event.overwritten > 0 || member.durable < event.last)
+    case 'replayed':
+      return isUp && (event.next > event.last || member.applied < event.last)
+    case 'memory-lost':
+    case 'crashed':
+    case 'stopped':
+      return !isUp
+    case 'started':
+    case 'resumed':
+    case 'closing':
+    case 'truncated':
+    case 'snapshot-restored':
+      return isUp
+    default:
+      return true
+  }
+}
+
+function isCampaigning(member: MemberView | undefined, term: number, pre: boolean): boolean {
+  return member?.ballots?.term === term && member.ballots.pre === pre
+}
+
+export interface EventCaption {
+  readonly event: TraceEvent
+  readonly parts: readonly RichTextPart[]
+  readonly hasWhyCard: boolean
+}
+
+const createCache = () => new Map(LANGS.map((lang) => [lang, new WeakMap<TraceEvent, EventCaption | null>()]))
+const [clusterCache, insideCache] = [createCache(), createCache()]
+
+/**
+ * Returns an event's caption while the member `inside` is open, or null if it has none. The same arguments always yield the
+ * same object.
+ */
+export function captionForEvent(
+  event: TraceEvent,
+  lang: Lang,
+  inside: string | null = null,
+): EventCaption | null {
+  const isStorage = isStorageEvent(event) && event.member === inside
+  const cache = (isStorage ? insideCache : clusterCache).get(lang)
+  const known = cache?.get(event)
+  if (known !== undefined) return known
+  const parts = isStorage ? formatStorageText(event, 'caption', lang) : formatEventCaption(event, lang)
+  const caption = parts === null ? null : { event, parts, hasWhyCard: isStorage || hasWhyCard(event) }
+  cache?.set(event, caption)
+  return caption
 }

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef, type KeyboardEvent, type MouseEvent, type ReactNode } from 'react'
 
 import styles from './Dialog.module.css'
-import { usePlaybackHold } from './use-playback-hold.ts'
+import { usePlaybackHold } from './session-hooks.ts'
 
 /** Native modal dialog that is open while mounted. It holds playback and restores the focus on close. */
 export function Dialog({

@@ -9,7 +9,7 @@ import { useApp, useSession } from '../../session/session-context.tsx'
 import controls from './controls.module.css'
 import { PopoverContent } from './Popover.tsx'
 import styles from './GlossaryCard.module.css'
-import { usePlaybackHold } from './use-playback-hold.ts'
+import { usePlaybackHold } from './session-hooks.ts'
 import { useWhyCard } from './why-context.tsx'
 
 /** The glossary term whose definition is open, and the button that opened it. */

@@ -1,4 +1,4 @@
-import { useState, type MouseEvent } from 'react'
+import { useState, type MouseEvent, type ReactNode } from 'react'
 
 import { markGlossaryTerms } from '../../../i18n/mark-glossary-terms.ts'
 import type { RichTextPart } from '../../../i18n/text-part.ts'
@@ -6,9 +6,9 @@ import { useGlossary } from './story-texts.ts'
 import { useT } from './use-t.ts'
 import { RichText } from './RichText.tsx'
 import type { ActiveGlossaryTerm } from './GlossaryCard.tsx'
-import { LazyGlossaryCard } from './LazyGlossaryCard.tsx'
 import styles from './GlossaryCard.module.css'
 import type { GlossaryTermId } from '../../../story/terms.ts'
+import { lazyComponent } from './lazy-component.tsx'
 
 /**
  * Renders a caption in which glossary terms are buttons that open their definition. Plain until the glossary has
@@ -93,4 +93,35 @@ function nearestTermButton({
     )
   }
   return [...words].reduce((best, word) => (distanceTo(word) < distanceTo(best) ? word : best), currentTarget)
+}
+
+/** Lazy, because an embed otherwise needs no popover library. */
+const LazyGlossaryCard = lazyComponent(async () => (await import('./GlossaryCard.tsx')).GlossaryCard)
+
+/** A glossary term in a panel, rendered as a button that opens its definition. */
+export function GlossaryTerm({
+  about,
+  children,
+}: {
+  readonly about: GlossaryTermId
+  readonly children: ReactNode
+}) {
+  const [openTerm, setOpenTerm] = useState<ActiveGlossaryTerm | null>(null)
+  return (
+    <>
+      <button
+        type="button"
+        className={styles.term}
+        data-term=""
+        aria-haspopup="dialog"
+        aria-expanded={openTerm !== null}
+        onClick={({ currentTarget }) =>
+          setOpenTerm(openTerm === null ? { term: about, button: currentTarget } : null)
+        }
+      >
+        {children}
+      </button>
+      {openTerm !== null && <LazyGlossaryCard openTerm={openTerm} onClose={() => setOpenTerm(null)} />}
+    </>
+  )
 }

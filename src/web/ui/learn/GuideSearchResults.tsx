@@ -1,13 +1,16 @@
 import { useDeferredValue, useMemo } from 'react'
 
-import { createGuideSearch } from './search-guide.ts'
+import { createGuideSearch, type SearchHit } from './search-guide.ts'
 import { detectLang } from '../../../base/lang.ts'
-import { useGlossary, useGuide } from '../kit/story-texts.ts'
+import { useGlossary, useGuide, getStoryTitle } from '../kit/story-texts.ts'
 import { useT } from '../kit/use-t.ts'
 import type { Guide } from '../../../story/guide.ts'
-import { SearchHitRow } from './SearchHitRow.tsx'
 import styles from './StoryRow.module.css'
 import { referenceTexts } from '../../../i18n/reference-texts.ts'
+import { isFaqEntry, pageNameToStoryRef } from '../../../story/source.ts'
+import { GLOSSARY_TERMS } from '../../../story/terms.ts'
+import { useSession } from '../../session/session-context.tsx'
+import { StoryRow } from './StoryRow.tsx'
 
 /** Results of a guide search. This chunk includes the search engine, and loads when the user starts typing. */
 export function GuideSearchResults({ query, guide }: { readonly query: string; readonly guide: Guide }) {
@@ -32,5 +35,84 @@ export function GuideSearchResults({ query, guide }: { readonly query: string; r
         ))}
       </ul>
     </section>
+  )
+}
+
+/** One search result as a list item, labeled by its kind. */
+function SearchHitRow({ hit, guide }: { readonly hit: SearchHit; readonly guide: Guide }) {
+  const t = useT()
+  const session = useSession()
+  if (hit.kind === 'term') {
+    const { term, definition } = referenceTexts(t.lang).glossary[hit.id]
+    const demo = GLOSSARY_TERMS[hit.id]
+    return (
+      <DescribedRow
+        id={`term ${hit.id}`}
+        note={t('search.term')}
+        title={term}
+        link={demo === null ? '' : t('search.seeIt', { title: getStoryTitle(demo.source, guide) })}
+        onOpen={demo === null ? null : () => session.openStory(demo.source, demo.step)}
+      >
+        {definition}
+      </DescribedRow>
+    )
+  }
+  const card = guide.cards.get(hit.id)
+  if (card === undefined) return null
+  const source = pageNameToStoryRef(card.name)
+  if (isFaqEntry(card.name))
+    return (
+      <DescribedRow
+        id={card.name}
+        note={t('guide.faq')}
+        title={card.title}
+        link={t('search.playAnswer')}
+        onOpen={() => session.openStory(source)}
+      >
+        {card.about}
+      </DescribedRow>
+    )
+  const kind = card.links === null ? source.kind : 'playlist'
+  const note = kind === 'exercise' || kind === 'playlist' ? t(`search.${kind}`) : t(`guide.${kind}`)
+  return <StoryRow source={source} guide={guide} note={note} />
+}
+
+/** A result with a description below its title. The whole row is a button, unless there is nothing to open. */
+function DescribedRow({
+  id,
+  title,
+  note,
+  link,
+  onOpen,
+  children,
+}: {
+  /** Identifies the row, so that it regains focus when the user returns. */
+  readonly id: string
+  readonly title: string
+  readonly note: string
+  /** Says what the row opens, if its title does not. */
+  readonly link: string
+  readonly onOpen: (() => void) | null
+  readonly children: string
+}) {
+  const content = (
+    <>
+      <span>{title}</span>
+      <small>{note}</small>
+      <span className={styles.description}>{children}</span>
+      {link !== '' && <span className={styles.demo}>{link}</span>}
+    </>
+  )
+  const className = `${styles.row} ${styles.described}`
+  return (
+    <li className={styles.story}>
+      {onOpen === null ? (
+        <div className={className}>{content}</div>
+      ) : (
+        <button type="button" className={className} data-opens={id} onClick={onOpen}>
+          {content}
+        </button>
+      )}
+    </li>
   )
 }

@@ -1,5 +1,5 @@
 import { ArrowRight, BookOpen, Search } from 'lucide-react'
-import { Fragment } from 'react'
+import { Fragment, useLayoutEffect, useRef, type RefObject } from 'react'
 
 import { isChapter, isNumbered, type Guide } from '../../../story/guide.ts'
 import {
@@ -15,12 +15,11 @@ import { useT } from '../kit/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
 import { loadGuideProgress } from '../../session/store/progress.ts'
 import { lazyComponent } from '../kit/lazy-component.tsx'
-import { useRetainedState } from '../kit/use-retained-state.ts'
+import { useRetainedState } from '../kit/session-hooks.ts'
 import { ChapterCard } from './ChapterCard.tsx'
 import { Tile, useAccordion } from './Disclosure.tsx'
 import styles from './LearnPage.module.css'
 import { StoryList } from './StoryRow.tsx'
-import { useScrollAndFocusRestoration } from './use-scroll-restoration.ts'
 
 const GuideSearchResults = lazyComponent(
   async () => (await import('./GuideSearchResults.tsx')).GuideSearchResults,
@@ -141,4 +140,53 @@ function ResumeButton({ guide }: { readonly guide: Guide }) {
       <ArrowRight size={18} aria-hidden="true" />
     </button>
   )
+}
+
+/** The control that opened a story: the `index`th with this `data-opens` value, `top` pixels below the top of the window. */
+interface Opener {
+  readonly opens: string
+  readonly index: number
+  readonly top: number
+}
+
+let saved: { readonly scrollTop: number; readonly opener: Opener | null } = { scrollTop: 0, opener: null }
+
+/**
+ * Restores the scroll position of the enclosing `<main>` when the element with the returned ref mounts again. If the
+ * user left through a control with a `data-opens` attribute, that control also gets the focus back.
+ */
+function useScrollAndFocusRestoration(): RefObject<HTMLDivElement | null> {
+  const ref = useRef<HTMLDivElement>(null)
+  useLayoutEffect(() => {
+    const main = ref.current?.closest('main')
+    if (main == null) return
+    const controlsFor = (opens: string) => [...main.querySelectorAll<HTMLElement>(`[data-opens="${opens}"]`)]
+
+    main.scrollTop = saved.scrollTop
+    if (saved.opener !== null) {
+      const { opens, index, top } = saved.opener
+      const control = controlsFor(opens)[index]
+      // The resume button may have appeared or disappeared above the control.
+      if (control !== undefined && saved.scrollTop > 0)
+        main.scrollTop += control.getBoundingClientRect().top - top
+      control?.focus()
+    }
+
+    let opener: Opener | null = null
+    const onClick = ({ target }: MouseEvent): void => {
+      const control = target instanceof Element ? target.closest<HTMLElement>('[data-opens]') : null
+      const opens = control?.dataset.opens ?? ''
+      opener = control && {
+        opens,
+        index: controlsFor(opens).indexOf(control),
+        top: control.getBoundingClientRect().top,
+      }
+    }
+    main.addEventListener('click', onClick)
+    return () => {
+      main.removeEventListener('click', onClick)
+      saved = { scrollTop: main.scrollTop, opener }
+    }
+  }, [])
+  return ref
 }

@@ -8,7 +8,7 @@ import { useT } from '../kit/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { Dialog } from '../kit/Dialog.tsx'
-import { type DroppedItem, getDroppedItems, isFileDrag } from '../kit/dropped-items.ts'
+import { type DroppedItem, getDroppedItems, isFileDrag } from '../kit/files.ts'
 import styles from './OpenFilesDialog.module.css'
 import { readFiles } from './read-files.ts'
 

@@ -1,6 +1,6 @@
 import { createElement, use, type ComponentType } from 'react'
 
-import type { PanelId } from '../../session/store/panels.ts'
+import type { PanelId } from '../../session/store/app-state.ts'
 import { lazyComponent } from '../kit/lazy-component.tsx'
 import { TaskPanelContext } from '../kit/task-panel-context.ts'
 

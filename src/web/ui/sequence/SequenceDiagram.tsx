@@ -17,7 +17,7 @@ import {
   layoutSequence,
   MIN_TERM_PITCH,
 } from '../../../renderer/sequence/sequence-frame.ts'
-import type { SequenceModel } from '../../../renderer/sequence/sequence-model.ts'
+import { type SequenceModel, buildSequenceModel } from '../../../renderer/sequence/sequence-model.ts'
 import { buildSequenceDrawing } from '../../../renderer/sequence/sequence-drawing.ts'
 import { useActionsLocked, useApp, useSession } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
@@ -25,9 +25,13 @@ import { subscribeToAnimationFrame } from '../kit/frame-loop.ts'
 import { useElementSize } from '../kit/use-size.ts'
 import { registerStageCapture, type CapturedDrawing } from '../stage/drawing-capture.ts'
 import { SvgMarks } from '../kit/SvgMarks.tsx'
-import { drawSequenceStretch } from './draw-stretch.ts'
 import styles from './SequenceView.module.css'
 import { useSequenceGestures } from './use-sequence-gestures.ts'
+import { posAtEndOfInstant } from '../../../model/position.ts'
+import type { StageSize } from '../../../renderer/ring/layout/layout-constraints.ts'
+import type { Mark } from '../../../renderer/shared/mark.ts'
+import type { SequenceTexts } from '../../../renderer/sequence/sequence-text.ts'
+import type { Session } from '../../session/session.ts'
 
 export interface SequenceDiagramHandle {
   zoom(factor: number): void
@@ -150,4 +154,22 @@ export function SequenceDiagram({
         )}
     </>
   )
+}
+
+/** Draws the diagram of a whole stretch, fitted to `size`. Rejects if the worker cannot provide its messages. */
+async function drawSequenceStretch(
+  session: Session,
+  stretch: TimeStretch,
+  size: StageSize,
+  hasHeartbeats: boolean,
+  t: SequenceTexts,
+): Promise<readonly Mark[]> {
+  const until = posAtEndOfInstant(Math.ceil(stretch.to))
+  const response = await session.queryPanel({ about: 'sequence', since: 0, hasHeartbeats }, until)
+  if (!response.ok) throw new Error(response.error.why)
+  const { markers } = session.store.getState().run
+  const model = buildSequenceModel(response.value.view.sequence, markers, session.recording().config, t)
+  const camera = { scale: defaultSequenceScale(size.width), from: null }
+  const frame = layoutSequence(model, size, stretch.to, camera, t.lang, stretch)
+  return buildSequenceDrawing(model, frame, { messages: [], stretch: null }, t)
 }

@@ -1,5 +1,5 @@
 import { Download, HeartPulse, SquareDashed, ZoomIn, ZoomOut, type LucideIcon } from 'lucide-react'
-import { useRef, useState } from 'react'
+import { useRef, useState, useEffect, useMemo } from 'react'
 
 import type { World } from '../../../model/frames/world.ts'
 import { useSequenceTexts } from './sequence-texts.ts'
@@ -17,8 +17,14 @@ import { useStageShortcuts } from '../stage/use-stage-shortcuts.ts'
 import { SequenceDiagram, type SequenceDiagramHandle } from './SequenceDiagram.tsx'
 import styles from './SequenceView.module.css'
 import { ZOOM_STEP } from './use-sequence-gestures.ts'
-import { useSequenceModel } from './use-sequence-model.ts'
-import { useCommands } from '../kit/use-commands.ts'
+import { useCommands } from '../kit/commands.tsx'
+import { posAtEndOfInstant, instantOf } from '../../../model/position.ts'
+import { MAX_SEQUENCE_FLIGHTS, type SequenceData, type TimeStretch } from '../../../model/panels/sequence.ts'
+import {
+  buildSequenceModel,
+  mergeSequenceData,
+  type SequenceModel,
+} from '../../../renderer/sequence/sequence-model.ts'
 
 /** From this width in pixels, a message's card is beside the diagram, and takes `CARD_WIDTH` of it. */
 const MIN_WIDE_WIDTH = 680
@@ -142,4 +148,53 @@ function StageShortcuts({ world }: { readonly world: World }) {
   const selection = useApp(({ view }) => view.selection)
   useStageShortcuts(world, null, selection, useActionsLocked(), true)
   return null
+}
+
+/** How far beyond the playhead messages are loaded, in simulated microseconds. More are loaded when half is left. */
+const LOOK_AHEAD = 1_000_000
+
+/**
+ * Loads the run's messages up to a little beyond the playhead, and keeps up with it. With `fit`, it loads that stretch
+ * at once, and nothing earlier. Null until the first response.
+ */
+function useSequenceModel(hasHeartbeats: boolean, fit: TimeStretch | null): SequenceModel | null {
+  const [from, to] = [fit?.from ?? 0, fit?.to ?? 0]
+  const t = useSequenceTexts()
+  const session = useSession()
+  const [data, setData] = useState<SequenceData | null>(null)
+  useEffect(() => {
+    let loaded: { readonly data: SequenceData; readonly epoch: number } | null = null
+    let [isPending, isMounted] = [false, true]
+    const load = async (): Promise<void> => {
+      const { run } = session.store.getState()
+      const at = session.playhead()
+      const old = loaded?.epoch === run.epoch ? loaded.data : null
+      if (isPending || !isMounted || (old !== null && old.to >= Math.min(run.maxMicros, at + LOOK_AHEAD / 2)))
+        return
+      isPending = true
+      const until = posAtEndOfInstant(Math.min(Math.max(to, instantOf(at) + LOOK_AHEAD), run.maxMicros))
+      const since = old === null ? from : old.to + 1
+      const response = await session.queryPanel({ about: 'sequence', since, hasHeartbeats }, until)
+      isPending = false
+      if (!response.ok || !isMounted) return
+      const { sequence } = response.value.view
+      loaded = {
+        epoch: run.epoch,
+        data: old === null ? sequence : mergeSequenceData(old, sequence, MAX_SEQUENCE_FLIGHTS),
+      }
+      setData(loaded.data)
+      if (session.store.getState().run !== run) void load()
+    }
+    void load()
+    const unsubscribe = session.store.subscribe(() => void load())
+    return () => {
+      isMounted = false
+      unsubscribe()
+    }
+  }, [session, hasHeartbeats, from, to])
+  const [markers, config] = useApp(({ run }) => [run.markers, run.recording?.config] as const)
+  return useMemo(
+    () => (data === null || config === undefined ? null : buildSequenceModel(data, markers, config, t)),
+    [data, markers, config, t],
+  )
 }

@@ -14,7 +14,7 @@ import type { SequenceFrame } from '../../../renderer/sequence/sequence-frame.ts
 import type { SequenceModel } from '../../../renderer/sequence/sequence-model.ts'
 import { hitTestSequence, listSequenceArrows } from '../../../renderer/sequence/sequence-drawing.ts'
 import { useSession } from '../../session/session-context.tsx'
-import { toLocalPoint } from '../kit/local-point.ts'
+import { toLocalPoint } from '../kit/use-size.ts'
 
 export const ZOOM_STEP = 1.4
 /** A press that moves fewer pixels than this is a click. */

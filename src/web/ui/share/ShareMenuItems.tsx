@@ -3,9 +3,8 @@ import { getDisabledSafetyRules } from '../../../model/recording/config.ts'
 import { useT } from '../kit/use-t.ts'
 import { selectHasCluster } from '../../session/pages.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
-import { copyText } from '../kit/copy-text.ts'
+import { copyText, useLinkCheck } from '../kit/links.ts'
 import { MenuItem } from '../kit/Menu.tsx'
-import { useLinkCheck } from '../kit/use-link-check.ts'
 import { toEmbedAttributes, toShareUrl } from './share-url.ts'
 
 /**

@@ -1,10 +1,11 @@
 import type { Translator } from '../../../i18n/translator.ts'
 import { useT } from '../kit/use-t.ts'
 import type { ArmedStageTool } from '../../session/machines/mode-events.ts'
-import { useSession } from '../../session/session-context.tsx'
+import { useSession, useUiModeSelector, useCoarseWorld } from '../../session/session-context.tsx'
 import type { World } from '../../../model/frames/world.ts'
 import styles from './Stage.module.css'
 import { applyPickedPartition } from './use-tool.ts'
+import { selectArmedTool } from '../../session/machines/modes.ts'
 
 /**
  * Prompts for the input that the active tool needs, such as which member to crash. Escape or Cancel deactivates the
@@ -59,4 +60,13 @@ function promptText(armed: ArmedStageTool, world: World, t: Translator): string 
       return t('stage.pickedSide', { side: armed.side.join(' '), rest: rest.join(' ') })
     }
   }
+}
+
+/** Shows the active tool's prompt in place of the caption. Renders nothing when no tool is active. */
+export function CaptionAreaToolPrompt() {
+  const world = useCoarseWorld()
+  const armed = useUiModeSelector(selectArmedTool)
+  return world === null || armed === null ? null : (
+    <FaultToolPrompt world={world} armed={armed} placement="hint" />
+  )
 }

@@ -3,8 +3,8 @@ import { memo } from 'react'
 import { clientDisplayName } from '../../../i18n/format.ts'
 import { useT } from '../kit/use-t.ts'
 import type { ArmedStageTool } from '../../session/machines/mode-events.ts'
-import { useApp, useSession } from '../../session/session-context.tsx'
-import { isInFlight, type MemberView, type World } from '../../../model/frames/world.ts'
+import { useApp, useSession, useStepSelector, useIsInTour } from '../../session/session-context.tsx'
+import { isInFlight, type MemberView, type World, type Flight } from '../../../model/frames/world.ts'
 import type { Name } from '../../../model/name.ts'
 import {
   boxAround,
@@ -17,12 +17,14 @@ import type { StageLayout } from '../../../renderer/ring/layout/layout.ts'
 import { isNetworkLinkUp } from '../../../model/frames/reachability.ts'
 import type { AppSelection } from '../../session/store/app-state.ts'
 import { useMediaQuery } from '../kit/use-media.ts'
-import { memberAriaLabel, messageAriaLabel } from './accessible-names.ts'
 import styles from './Stage.module.css'
 import { handleMemberClick } from './use-tool.ts'
 import type { DrawnItem } from '../../../renderer/shared/mark.ts'
 import { findTargetBox, messageNumberOf } from '../../../renderer/shared/selection.ts'
 import { titleBox } from '../../../renderer/inside/cutaway.ts'
+import type { Translator } from '../../../i18n/translator.ts'
+import { formatFlightLabel } from '../kit/flight-label.ts'
+import { selectTourPrompt } from '../../session/player/step-machine.ts'
 
 interface TargetsProps {
   readonly world: World
@@ -235,4 +237,107 @@ export function InFlightMessageButtons({ items, layout, selection }: TargetsProp
 
 export function boxStyle({ x, y, width, height }: Box): Record<string, string> {
   return { left: `${x}px`, top: `${y}px`, width: `${width}px`, height: `${height}px` }
+}
+
+function memberRoleLabel(t: Translator, member: MemberView): string {
+  if (!member.isVoter && !member.isLearner) return t('stage.removed')
+  if (member.unstarted) return t('stage.unstarted')
+  if (member.status === 'down') return t('stage.down')
+  const role = member.isLearner ? t('stage.learner') : plainRole(t, member.role)
+  return member.status === 'paused' ? t('stage.paused', { role }) : role
+}
+
+/** Returns the accessible name of a member's button. */
+export function memberAriaLabel(t: Translator, member: MemberView): string {
+  return t(member.status === 'down' ? 'stage.memberDown' : 'stage.memberButton', {
+    name: member.name,
+    role: memberRoleLabel(t, member),
+    term: member.term,
+    last: member.last.index,
+    commit: member.commit,
+  })
+}
+
+export function messageAriaLabel(t: Translator, flight: Flight): string {
+  const { from, to, term } = flight
+  const what = formatFlightLabel(t, flight)
+  return term < 1
+    ? t('stage.messageNoTerm', { what, from, to })
+    : t('stage.messageButton', { what, from, to, term })
+}
+
+function plainRole(t: Translator, role: MemberView['role']): string {
+  switch (role) {
+    case 'leader':
+      return t('stage.leader')
+    case 'candidate':
+      return t('stage.candidate')
+    case 'pre-candidate':
+      return t('stage.preCandidate')
+    case 'follower':
+      return t('stage.follower')
+  }
+}
+
+/**
+ * Makes each member on the simplified stage a button: one click crashes it, and the next restarts it. In the tour, only the
+ * leader is one, while the tour asks to crash it.
+ */
+export function CrashToggleButtons({
+  world,
+  layout,
+}: {
+  readonly world: World
+  readonly layout: StageLayout
+}) {
+  const t = useT()
+  const isInTour = useIsInTour()
+  const asksForCrash = useStepSelector(selectTourPrompt) === 'crash'
+  const members = world.members.filter(
+    ({ name }) => !isInTour || (asksForCrash && name === world.cluster.leader),
+  )
+  return (
+    <div role="group" aria-label={t('stage.servers')}>
+      {members.map((member) => (
+        <CrashToggleButton key={member.name} member={member} layout={layout} />
+      ))}
+    </div>
+  )
+}
+
+function CrashToggleButton({
+  member,
+  layout,
+}: {
+  readonly member: MemberView
+  readonly layout: StageLayout
+}) {
+  const t = useT()
+  const session = useSession()
+  const isReducedMotion = useApp(({ view }) => view.motion === 'reduced')
+  const { name, status, list } = member
+  const spot = layout.positions.get(name)
+  if (spot === undefined) return null
+  const wide = Math.max(44, 148 * layout.k)
+  const { x, y, width, height } = clampBoxToStage(boxAround(spot, wide, wide), layout.size)
+  const words = list.items.map(({ key }) => key)
+  const down = status === 'down'
+  return (
+    <button
+      type="button"
+      className={`${styles.target} ${styles.round}`}
+      style={{ left: `${x}px`, top: `${y}px`, width: `${width}px`, height: `${height}px` }}
+      aria-label={t(down ? 'stage.startServer' : 'stage.crashServer', { name, words })}
+      data-member={name}
+      onClick={() => {
+        if (session.tour.getState().isActive) return void session.answerTour()
+        if (!isReducedMotion) session.play()
+        void session.act({ kind: down ? 'restart' : 'crash', member: name })
+      }}
+      onPointerEnter={() => session.hover({ kind: 'member', member: name })}
+      onPointerLeave={() => session.hover(null)}
+      onFocus={() => session.hover({ kind: 'member', member: name })}
+      onBlur={() => session.hover(null)}
+    />
+  )
 }

@@ -3,7 +3,7 @@ import * as Tabs from 'radix-ui/tabs'
 import { useT } from '../kit/use-t.ts'
 import { selectInsideMember } from '../../session/inside-member.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
-import { Tab } from '../kit/Tab.tsx'
+import { Tab } from '../kit/Toolbar.tsx'
 import { useStageControls } from './use-stage-controls.ts'
 import styles from './ViewTabs.module.css'
 

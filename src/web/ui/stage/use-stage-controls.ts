@@ -17,7 +17,9 @@ import {
 import { PHONE_MEDIA_QUERY, WIDE_MEDIA_QUERY, CONTAINER_WIDTHS } from '../kit/breakpoints.ts'
 import { useMediaQuery } from '../kit/use-media.ts'
 import { countQuorumNotes } from './quorum-summary.ts'
-import { selectIsLogsShown } from './use-logs-options.ts'
+import type { LogsOptions } from '../../../renderer/shared/input.ts'
+import { selectDrawnMember } from '../../session/inside-member.ts'
+import type { AppState } from '../../session/store/app-state.ts'
 
 /** Returns whether the user is offered the action bar: not in the tour, a narrated story, a presentation or a restricted embed. */
 export function useHasActionBar(): boolean {
@@ -140,4 +142,22 @@ export function useReservedBoxes({
       ...(hasSeat ? [{ x: width - 120, y: height - 112, width: 104, height: 96 }] : []),
     ]
   }, [width, height, hasQuorum, hasDetails, hasSeat, hasTabs, hasNotation, hasWordLabel, notes])
+}
+
+function selectIsLogsShown({ view }: Pick<AppState, 'view'>): boolean {
+  return view.stage === 'logs' && view.inside === null
+}
+
+/** Returns the renderer's options for the Logs view, or undefined in any other view. */
+export function useLogsOptions(): LogsOptions | undefined {
+  const [isShown, notation, end, entry] = useApp(
+    ({ view, run }) =>
+      [
+        view.stage === 'logs' && selectDrawnMember({ view, run }) === null,
+        view.showsNotation,
+        view.logsEnd,
+        view.selection?.kind === 'entry' ? view.selection : null,
+      ] as const,
+  )
+  return useMemo(() => (isShown ? { notation, end, entry } : undefined), [isShown, notation, end, entry])
 }

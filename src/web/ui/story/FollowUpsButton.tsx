@@ -5,16 +5,11 @@ import type { RichTextPart } from '../../../i18n/text-part.ts'
 import { useT } from '../kit/use-t.ts'
 import { getCurrentStoryStep, type StoryMachineContext } from '../../session/machines/story-state.ts'
 import { useSession } from '../../session/session-context.tsx'
-import {
-  articlePath,
-  guidePageNameFromHref,
-  isArticle,
-  pageNameToStoryRef,
-} from '../../../story/source.ts'
+import { articlePath, guidePageNameFromHref, isArticle, pageNameToStoryRef } from '../../../story/source.ts'
 import controls from '../kit/controls.module.css'
 import { Dialog } from '../kit/Dialog.tsx'
 import { RichText } from '../kit/RichText.tsx'
-import { getCurrentStoryCaption } from '../kit/current-caption.ts'
+import { getCurrentStoryCaption } from '../kit/use-emphasis.ts'
 import styles from './FollowUpsButton.module.css'
 
 /**

@@ -1,3 +1,5 @@
+import { Fragment } from 'react'
+
 import { partsToPlainText, type RichTextPart } from '../../../i18n/text-part.ts'
 import { proseToTextParts } from '../../../i18n/prose-parts.ts'
 import { useT } from '../kit/use-t.ts'
@@ -6,17 +8,24 @@ import {
   isStoryRecorded,
   type StoryMachineState,
 } from '../../session/machines/story-machine.ts'
-import { getCurrentStoryStep, type StoryMachineContext } from '../../session/machines/story-state.ts'
-import { useSession } from '../../session/session-context.tsx'
+import {
+  getCurrentStoryStep,
+  type StoryMachineContext,
+  captionFadePos,
+  getStoryMoment,
+} from '../../session/machines/story-state.ts'
+import { useSession, useApp } from '../../session/session-context.tsx'
 import type { StoryBranch } from '../../../story/story.ts'
 import { GlossaryText } from '../kit/GlossaryText.tsx'
 import { RichText } from '../kit/RichText.tsx'
-import { getCurrentStoryCaption } from '../kit/current-caption.ts'
-import { TransitionCaption } from './TransitionCaption.tsx'
+import { getCurrentStoryCaption, type CurrentStoryCaption } from '../kit/use-emphasis.ts'
 import { CaptionLine } from './CaptionLine.tsx'
 import styles from './StoryStrip.module.css'
 import { getLanguagePack } from '../../../i18n/translator.ts'
 import { KUBERNETES_HOMONYMS } from '../../../story/terms.ts'
+import { formatCompletedUserAction } from '../../../i18n/captions/input.ts'
+import { isRemoteTraffic } from '../../../model/input/remote-traffic.ts'
+import { comparePos } from '../../../model/position.ts'
 
 /** Shows the current story step: a caption, or a quiz question with its answers. A clip sets `asks` to false. */
 export function StoryCaption({
@@ -110,5 +119,46 @@ function QuizAnswers({ choices }: { readonly choices: readonly (readonly RichTex
         </button>
       ))}
     </div>
+  )
+}
+
+const MAX_LISTED_ACTIONS = 3
+
+/**
+ * Caption shown while playing to the next story step: the previous caption, dimmed once it may no longer be true, and a
+ * note listing the actions being performed.
+ */
+function TransitionCaption({
+  context,
+  last,
+}: {
+  readonly context: StoryMachineContext
+  readonly last: CurrentStoryCaption
+}) {
+  const { lang } = useT()
+  const { run, from } = getStoryMoment(context)
+  const fades = captionFadePos(context)
+  const inputs =
+    from === null
+      ? []
+      : run.recording.inputs.filter(({ pos, input }) => comparePos(pos, from) >= 0 && !isRemoteTraffic(input))
+  const [isDimmed, done] = useApp(({ moment }) => [
+    moment === null || fades === null || comparePos(moment.pos, fades) >= 0,
+    inputs.filter(({ pos }) => moment !== null && comparePos(pos, moment.pos) < 0).length,
+  ])
+  const note = inputs.slice(Math.max(0, done - MAX_LISTED_ACTIONS), done).map(({ input }, i) => (
+    <Fragment key={i}>
+      {i > 0 && ' · '}
+      <RichText parts={formatCompletedUserAction(input, lang)} />
+    </Fragment>
+  ))
+  return (
+    <CaptionLine
+      note={note.length === 0 ? null : note}
+      plainText={partsToPlainText(last.text)}
+      isDimmed={isDimmed}
+    >
+      <RichText parts={last.text} />
+    </CaptionLine>
   )
 }

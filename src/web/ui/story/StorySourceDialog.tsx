@@ -1,7 +1,7 @@
 import { useState } from 'react'
 
 import { useT } from '../kit/use-t.ts'
-import { copyText } from '../kit/copy-text.ts'
+import { copyText } from '../kit/links.ts'
 import controls from '../kit/controls.module.css'
 import { Dialog } from '../kit/Dialog.tsx'
 import styles from './StoryStrip.module.css'

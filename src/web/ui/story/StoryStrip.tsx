@@ -1,23 +1,32 @@
 import { useState, type ReactNode } from 'react'
 
 import { useT } from '../kit/use-t.ts'
-import { isAwaitingQuizAnswer } from '../../session/machines/story-machine.ts'
-import { getStoryMode, getCurrentStoryStep } from '../../session/machines/story-state.ts'
+import { isAwaitingQuizAnswer, type StoryMachineState } from '../../session/machines/story-machine.ts'
+import {
+  getStoryMode,
+  getCurrentStoryStep,
+  getStoryCaptionAt,
+  computeNextStoryPosition,
+} from '../../session/machines/story-state.ts'
 import { useApp, useSession, useStorySelector } from '../../session/session-context.tsx'
 import { allowsNavigation } from '../../session/embed-locks.ts'
 import { useMediaQuery } from '../kit/use-media.ts'
 import { StepDots } from '../steps/StepDots.tsx'
-import { CaptionExtras } from './CaptionExtras.tsx'
 import { ExerciseStrip } from './ExerciseStrip.tsx'
-import { canShowCaptionFigure } from './can-show-figure.ts'
 import { FollowUpQuestionsButton } from './FollowUpsButton.tsx'
 import { LessonSummary } from './LessonSummary.tsx'
-import { buildStoryNavItems, type StoryNavItem } from './nav-items.ts'
+import { buildStoryNavItems, type StoryNavItem, useGuideForNavigation } from './story-navigation.ts'
 import { StoryCaption } from './StoryCaption.tsx'
 import styles from './StoryStrip.module.css'
-import { useGuideForNavigation } from './use-guide-for-navigation.ts'
 import { StoryStepNav } from './StepNav.tsx'
 import { NARROW_MEDIA_QUERY } from '../kit/breakpoints.ts'
+import { getStoryTitle } from '../kit/story-texts.ts'
+import { hasLayer } from '../../../model/frames/layers.ts'
+import type { Guide } from '../../../story/guide.ts'
+import { VERIFIED_RELEASES_BY_STORY } from '../../../story/story.ts'
+import { storyRefToPageName, pageNameToStoryRef } from '../../../story/source.ts'
+import controls from '../kit/controls.module.css'
+import { CaptionFigure } from './CaptionFigure.tsx'
 
 /**
  * Strip for the open story, with one caption at a time and navigation in a fixed position. `children` are shown while
@@ -89,5 +98,58 @@ function StoryDots({ items }: { readonly items: readonly StoryNavItem[] }) {
       steps={items.map(({ name, event }) => ({ name, go: name === null ? null : () => event(session) }))}
       current={items.findIndex(({ isCurrent }) => isCurrent)}
     />
+  )
+}
+
+/**
+ * Returns whether a caption's figure may be shown. It is hidden during a quiz question, which it could give away,
+ * unless the question is about acknowledgments or the quorum, which appear nowhere else.
+ */
+function canShowCaptionFigure(now: StoryMachineState): boolean {
+  const { checks = [], highlights = [] } = getStoryCaptionAt(now.context.story, now.context) ?? {}
+  return (
+    !isAwaitingQuizAnswer(now) ||
+    highlights.some(({ kind }) => kind === 'quorum') ||
+    checks.some((one) => /\bha(s|ve) confirmed\b/.test(one))
+  )
+}
+
+/** Content next to a story caption: its figure and the step's extra actions, such as follow-up questions. */
+function CaptionExtras({ now, guide }: { readonly now: StoryMachineState; readonly guide: Guide | null }) {
+  const t = useT('guide')
+  const session = useSession()
+  const isEmbedded = useApp(({ view }) => view.embed !== null)
+  // The figure uses colors and terms that the simplified lessons have not introduced.
+  const hasFigure = useApp(({ view }) => hasLayer(view.detail, 'menu'))
+  const { context } = now
+  const { source, story } = context
+  if (source === null || story === null || !now.matches('here')) return null
+  const isEnd = computeNextStoryPosition(context) === null
+  const versions = isEnd ? VERIFIED_RELEASES_BY_STORY[storyRefToPageName(source)] : undefined
+  const exercise = isEnd
+    ? story.next.map(pageNameToStoryRef).find(({ kind }) => kind === 'exercise')
+    : undefined
+  return (
+    <div className={styles.extras}>
+      {exercise === undefined && hasFigure && <CaptionFigure context={context} />}
+      {!isEmbedded && versions !== undefined && (
+        <small className={styles.real}>{t('playedForReal', { versions })}</small>
+      )}
+      {!isEmbedded && !isAwaitingQuizAnswer(now) && (
+        <div className={styles.more}>
+          <FollowUpQuestionsButton context={context} />
+          {exercise !== undefined && (
+            <button
+              type="button"
+              className={controls.button}
+              title={getStoryTitle(exercise, guide)}
+              onClick={() => session.openStory(exercise)}
+            >
+              {t('exercise')}
+            </button>
+          )}
+        </div>
+      )}
+    </div>
   )
 }

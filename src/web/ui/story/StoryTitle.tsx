@@ -7,14 +7,17 @@ import { useSession, useStorySelector } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { Menu, MenuGroup, MenuItem } from '../kit/Menu.tsx'
 import { ShareMenuItems } from '../share/ShareMenuItems.tsx'
-import { buildStoryNavItems, type StoryNavItem } from './nav-items.ts'
-import { formatLessonPosition } from './story-navigation.ts'
+import {
+  buildStoryNavItems,
+  type StoryNavItem,
+  formatLessonPosition,
+  useGuideForNavigation,
+} from './story-navigation.ts'
 import { StorySourceDialog } from './StorySourceDialog.tsx'
 import styles from './StoryTitle.module.css'
-import { useGuideForNavigation } from './use-guide-for-navigation.ts'
 import { LEARN_ROUTE, PLAYGROUND_ROUTE } from '../../session/route.ts'
 import type { CatalogTranslator } from '../../../i18n/catalog.ts'
-import { CommandMenuItems } from '../kit/CommandMenuItems.tsx'
+import { CommandMenuItems } from '../kit/commands.tsx'
 
 /** Header title of the open story, with its progress and a menu of steps and actions. */
 export function StoryTitle({ phone }: { readonly phone: boolean }) {

@@ -7,8 +7,8 @@ import { createCatalogTranslator } from '../../../i18n/translator.ts'
 import { storyMachine } from '../../session/machines/story-machine.ts'
 import { CLOSED_STORY_CONTEXT, type StoryMachineContext } from '../../session/machines/story-state.ts'
 import type { Session } from '../../session/session.ts'
-import { buildStoryNavItems } from './nav-items.ts'
 import {
+  buildStoryNavItems,
   findNextStory,
   formatLessonPosition,
   goToNextStep,

@@ -5,7 +5,12 @@ import { storyRefToPageName, pageNameToStoryRef, type StoryUrlRef } from '../../
 import type { CatalogTranslator } from '../../../i18n/catalog.ts'
 import { LEARN_ROUTE } from '../../session/route.ts'
 import type { Session } from '../../session/session.ts'
-import { setPresentationMode } from '../kit/presentation-mode.ts'
+import { setPresentationMode } from '../kit/session-hooks.ts'
+import { partsToPlainText } from '../../../i18n/text-part.ts'
+import { proseToTextParts } from '../../../i18n/prose-parts.ts'
+import { useGuide } from '../kit/story-texts.ts'
+import { useT } from '../kit/use-t.ts'
+import { useApp, useStorySelector } from '../../session/session-context.tsx'
 
 /**
  * Handles Next: advances to the next caption, returns to the story, shows its summary, or opens the following story. `guide` is null if
@@ -104,4 +109,66 @@ function neighborInSequence(source: StoryUrlRef, guide: Guide, offset: number): 
   return other === undefined
     ? null
     : { ...pageNameToStoryRef(other.name), ...(list !== undefined && { list }) }
+}
+
+/** A story step or a playlist's story that the user can jump to. */
+export interface StoryNavItem {
+  readonly id: string
+  /** Display name, or null for a step not seen yet, whose name could give away a quiz answer. */
+  readonly name: string | null
+  readonly isCurrent: boolean
+  readonly event: (session: Session) => void
+}
+
+/** Maximum number of caption characters used as a step's name. */
+const MAX_NAME_LENGTH = 60
+
+/** Returns the navigation items: the stories of the current playlist, or else the steps of the open story. */
+export function buildStoryNavItems(
+  { source, story, step, furthest }: StoryMachineContext,
+  guide: Guide | null,
+): readonly StoryNavItem[] {
+  if (source?.list !== undefined) {
+    const { list } = source
+    return (guide === null ? [] : getPlaylistLinks(guide, list)).map(({ name }) => ({
+      id: name,
+      name: guide?.cards.get(name)?.title ?? name,
+      isCurrent: name === storyRefToPageName(source),
+      event: (session) => session.openStory({ ...pageNameToStoryRef(name), list }),
+    }))
+  }
+  if (story === null || story.task !== null || story.steps.length < 2) return []
+  return story.steps.map(({ chapter, headline, values }, index) => ({
+    id: String(index),
+    name:
+      index > furthest
+        ? null
+        : shortened(partsToPlainText(proseToTextParts(chapter ?? headline, values, story.lang))),
+    isCurrent: index === step,
+    event: (session) => session.story.send({ type: 'GO', step: index }),
+  }))
+}
+
+function shortened(text: string): string {
+  const [first = text] = /^.*?([.?!:](?= |$)|[。？！：])/.exec(text) ?? []
+  return first.length > MAX_NAME_LENGTH
+    ? `${first.slice(0, MAX_NAME_LENGTH).replace(/ \S*$/, '')}…`
+    : first.replace(/[.:。：]$/, '')
+}
+
+/**
+ * Returns the guide if the open story can lead to other stories. Null in embeds, for user-written stories and while
+ * loading.
+ */
+export function useGuideForNavigation(): Guide | null {
+  const { lang } = useT()
+  const isEmbedded = useApp(({ view }) => view.embed !== null)
+  const isBuiltIn = useStorySelector(({ context: { source } }) => source !== null && source.kind !== 'story')
+  // A single scene links onward only at its end, so do not load the guide for its first step.
+  const needsGuide = useStorySelector(
+    ({ context: { source, story, step } }) =>
+      source?.kind !== 'scene' || source.list !== undefined || step > 0 || story?.steps.length === 1,
+  )
+  const guide = useGuide(isBuiltIn && !isEmbedded && needsGuide ? lang : null)
+  return isBuiltIn ? guide : null
 }

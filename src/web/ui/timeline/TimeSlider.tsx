@@ -1,10 +1,12 @@
-import type { KeyboardEvent, RefObject } from 'react'
+import type { KeyboardEvent, RefObject, PointerEvent } from 'react'
 
-import { formatTimeForScreenReader } from './clock-text.ts'
+import { formatTimeForScreenReader } from './PlaybackControls.tsx'
 import { useT } from '../kit/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
 import { usePlayheadEffect } from '../kit/frame-loop.ts'
-import { furthestPlayedTime } from './use-scrub.ts'
+import { selectPlaybackMode } from '../../session/machines/modes.ts'
+import { toLocalPoint } from '../kit/use-size.ts'
+import type { Session } from '../../session/session.ts'
 
 /**
  * Exposes the playhead as a slider for keyboards and screen readers. Its ARIA values are set directly on the DOM,
@@ -49,4 +51,88 @@ export function TimeSlider({
       onKeyDown={onKeyDown}
     />
   )
+}
+
+export interface ScrubHandlers {
+  readonly onPointerDown: (event: PointerEvent<HTMLDivElement>) => void
+  readonly onPointerMove: (event: PointerEvent<HTMLDivElement>) => void
+  readonly onPointerUp: (event: PointerEvent<HTMLDivElement>) => void
+  readonly onPointerCancel: (event: PointerEvent<HTMLDivElement>) => void
+  readonly onKeyDown: (event: KeyboardEvent<HTMLDivElement>) => void
+}
+
+/** How far each key moves the playhead, in ms of viewer time. */
+const KEY_MS: Readonly<Record<string, number>> = {
+  ArrowLeft: -1000,
+  ArrowDown: -1000,
+  ArrowRight: 1000,
+  ArrowUp: 1000,
+  PageDown: -10_000,
+  PageUp: 10_000,
+}
+
+/**
+ * Returns pointer and keyboard handlers for scrubbing the timeline. `msAt` maps an x coordinate in the element to viewer time
+ * in ms. Scrubbing is limited to the played part of the run.
+ */
+export function useTimelineScrub(
+  ref: RefObject<HTMLElement | null>,
+  msAt: (x: number) => number,
+): ScrubHandlers {
+  const session = useSession()
+  const isScrubbing = (): boolean => selectPlaybackMode(session.modes.getSnapshot()) === 'scrubbing'
+  const lockedNow = (): boolean => {
+    const lock = session.store.getState().view.embed?.lock
+    return lock === 'seek' || lock === 'all'
+  }
+  const seenTo = (): number => furthestPlayedTime(session, session.clock().at)
+  const to = (event: PointerEvent): void => {
+    if (ref.current === null) return
+    const { x } = toLocalPoint(event, ref.current)
+    session.scrub(Math.min(seenTo(), session.atViewMs(msAt(x))))
+  }
+  const start = (event: PointerEvent<HTMLDivElement>): void => {
+    event.currentTarget.setPointerCapture(event.pointerId)
+    session.scrubStart()
+    to(event)
+  }
+  const end = (event: PointerEvent<HTMLDivElement>): void => {
+    if (!isScrubbing()) return
+    event.currentTarget.releasePointerCapture(event.pointerId)
+    session.scrubEnd()
+  }
+  return {
+    onPointerDown: (event) => {
+      if (event.button === 0 && !lockedNow()) start(event)
+    },
+    onPointerMove: (event) => {
+      if (isScrubbing()) to(event)
+    },
+    onPointerUp: end,
+    onPointerCancel: end,
+    onKeyDown: (event) => {
+      if (lockedNow() || event.ctrlKey || event.metaKey || event.altKey) return
+      const now = session.clock().at
+      const by = KEY_MS[event.key]
+      const target =
+        event.key === 'Home'
+          ? 0
+          : event.key === 'End'
+            ? seenTo()
+            : by === undefined
+              ? null
+              : session.atViewMs(Math.max(0, session.viewMs(now) + by))
+      if (target === null) return
+      event.preventDefault()
+      event.stopPropagation()
+      session.scrubStart()
+      session.scrub(Math.max(0, Math.min(seenTo(), target)))
+      session.scrubEnd()
+    },
+  }
+}
+
+/** Returns the furthest simulated time that has been played, given that the playhead is at `at`. */
+export function furthestPlayedTime(session: Session, at: number): number {
+  return Math.max(at, session.store.getState().run.seenTo)
 }

@@ -4,7 +4,6 @@ import type { ClientRequest } from '../../../../model/input/client-request.ts'
 import type { ApiResponse, MembersResponse } from '../../../../etcd/pb/rpcpb.ts'
 import { nextMemberName } from '../../../../model/recording/default-members.ts'
 import { LOOPBACK_HOST } from '../loopback.ts'
-import type { IdMessage } from './lease-service.ts'
 import { unaryMethod, type MemberCall, type RpcMethod } from './member-call.ts'
 import { notSimulatedError, RpcError } from './rpc-error.ts'
 
@@ -102,4 +101,52 @@ async function streamSnapshot(call: MemberCall): Promise<void> {
     await stream.flush()
   }
   stream.send({ blob: blob.subarray(size), version })
+}
+
+/** The most renewals of one stream that may be unanswered. Further messages wait. */
+const MAX_PENDING_RENEWALS = 64
+
+interface IdMessage {
+  readonly id: string
+}
+
+export const LEASE_SERVICE: Readonly<Record<string, RpcMethod>> = {
+  LeaseGrant: unaryMethod(['LeaseGrant', 'LeaseResponse'], (message: IdMessage & { ttl: number }) => ({
+    verb: 'lease-grant',
+    ...message,
+  })),
+  LeaseRevoke: unaryMethod(['Id', 'HeaderOnly'], ({ id }: IdMessage) => ({ verb: 'lease-revoke', id })),
+  LeaseKeepAlive: { messages: ['Id', 'LeaseResponse'], stream: 'other', serve: keepAlive },
+  LeaseTimeToLive: unaryMethod(
+    ['TimeToLive', 'TimeToLiveResponse'],
+    (message: IdMessage & { keys: boolean }) => ({ verb: 'lease-timetolive', ...message }),
+  ),
+  LeaseLeases: unaryMethod(
+    ['Empty', 'LeasesResponse'],
+    () => ({ verb: 'lease-list' }),
+    ({ header, leases }: Extract<ApiResponse, { kind: 'lease-list' }>) => ({
+      header,
+      leases: leases.map((id) => ({ id })),
+    }),
+  ),
+}
+
+/**
+ * Renews a lease for each message, and responds in their order. The renewals overlap, because each takes a simulated
+ * round trip, which etcd's loop does not wait for.
+ */
+async function keepAlive(call: MemberCall): Promise<void> {
+  const { stream } = call
+  const pending: Promise<void>[] = []
+  for (let message; (message = await stream.receive<IdMessage>()) !== null;) {
+    const renewal = call.request({ verb: 'lease-keep-alive', id: message.id, once: true })
+    pending.push(
+      Promise.all([renewal, pending.at(-1)]).then(
+        ([response]) => stream.send(response),
+        (error: unknown) => stream.fail(error as RpcError),
+      ),
+    )
+    if (pending.length >= MAX_PENDING_RENEWALS) await pending.shift()
+  }
+  await pending.at(-1)
 }

@@ -7,18 +7,34 @@ import { MAX_REQUEST_MESSAGE_BYTES, MAX_TOKEN_LENGTH } from '../../../../model/i
 import type { Name } from '../../../../model/name.ts'
 import { isInVersionRange, type VersionRange } from '../../../../model/releases/releases.ts'
 import type { LiveCluster } from '../live-cluster.ts'
-import { CLUSTER_SERVICE, MAINTENANCE_SERVICE } from './admin-services.ts'
+import { CLUSTER_SERVICE, MAINTENANCE_SERVICE, LEASE_SERVICE } from './admin-services.ts'
 import { AUTH_SERVICE } from './auth-service.ts'
-import { RemoteClientNames } from './client-names.ts'
 import { ELECTION_SERVICE, LOCK_SERVICE } from './concurrency-services.ts'
-import { HEALTH_SERVICE } from './health-service.ts'
 import { KV_SERVICE } from './kv-service.ts'
-import { LEASE_SERVICE } from './lease-service.ts'
 import { MemberCall, type Caller, type RpcMethod } from './member-call.ts'
 import { RpcError } from './rpc-error.ts'
 import { ResponseBacklog, RpcStream } from './rpc-stream.ts'
 import { WATCH_SERVICE } from './watch-service.ts'
 import { wireCodec } from './wire-codec.ts'
+
+/** gRPC's health checks. As in etcd, only the server as a whole has a status, which does not depend on a quorum. */
+const HEALTH_SERVICE: Readonly<Record<string, RpcMethod>> = {
+  Check: {
+    messages: ['Name', 'HealthResponse'],
+    async serve(call) {
+      if (!(await asksForServer(call))) throw new RpcError('NotFound', 'unknown service')
+      call.stream.send({ status: 'SERVING' })
+    },
+  },
+  Watch: {
+    messages: ['Name', 'HealthResponse'],
+    stream: 'other',
+    async serve(call) {
+      call.stream.send({ status: (await asksForServer(call)) ? 'SERVING' : 'SERVICE_UNKNOWN' })
+      await call.stream.closed
+    },
+  },
+}
 
 /** The methods of each service, by its full name. */
 export const GRPC_SERVICES = {
@@ -121,4 +137,27 @@ function monitorLeader({ cluster, caller, stream }: MemberCall): void {
     if (leaderlessCount >= MAX_NO_LEADER_COUNT) stream.fail(RpcError.fromEngine(RPC_ERRORS.noLeader))
   }, cluster.sim.config.electionMs).unref()
   void stream.closed.then(() => clearInterval(timer))
+}
+
+/** The most programs that get a client of their own on the stage. */
+const MAX_NAMED_CLIENTS = 6
+const MAX_PRODUCT_LENGTH = 31
+const OTHER_CLIENTS: Name = '@others'
+
+/** Groups the connections of a session into remote clients. */
+export class RemoteClientNames {
+  private readonly names = new Set<Name>()
+
+  /** Returns the name for a user agent's first product, such as `@grpc-go` for `grpc-go/1.71.1`. */
+  nameFor(userAgent: string): Name {
+    const product = /[\w.-]+/.exec(userAgent)?.[0]
+    if (product === undefined) return OTHER_CLIENTS
+    const name = `@${product.slice(0, MAX_PRODUCT_LENGTH)}`
+    if (this.names.size < MAX_NAMED_CLIENTS) this.names.add(name)
+    return this.names.has(name) ? name : OTHER_CLIENTS
+  }
+}
+
+async function asksForServer(call: MemberCall): Promise<boolean> {
+  return (await call.message<{ name: string }>()).name === ''
 }

@@ -1,20 +1,29 @@
 import { randomBytes, timingSafeEqual } from 'node:crypto'
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
 import { WebSocketServer, type WebSocket } from 'ws'
+import { execFile } from 'node:child_process'
+import { existsSync } from 'node:fs'
+import { mkdir, mkdtemp, readdir, rename, rm, stat, utimes } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { promisify } from 'node:util'
 
 import { createStaticFileHandler } from '../../../../node/static-files.ts'
 import { formatHashParams } from '../../../../base/hash-params.ts'
-import { ok, type Result } from '../../../../base/result.ts'
+import { ok, type Result, err } from '../../../../base/result.ts'
 import { normalizeHostPort } from '../../../../etcd/etcdctl/peer-urls.ts'
 import { RECORDING_VERSION } from '../../../../model/recording/recording.ts'
 import { LIVE_URL_KEY } from '../../model/constants.ts'
-import { CLOSE_CODES, SOCKET_PATH, type SessionStatus } from '../../model/socket-messages.ts'
+import {
+  CLOSE_CODES,
+  SOCKET_PATH,
+  type SessionStatus,
+  type MessageToPage,
+} from '../../model/socket-messages.ts'
 import type { LiveCluster } from '../live-cluster.ts'
 import { listenOnLoopback, LOOPBACK_HOST } from '../loopback.ts'
 import { InputLog, type InputLogLimits } from './input-log.ts'
-import { PageActions } from './page-actions.ts'
-import { PageConnection } from './page-connection.ts'
-import { findSiteFolder } from './site-folder.ts'
+import { PageActions, parsePageMessage } from './page-actions.ts'
 
 export const MAX_PAGES = 8
 export const MAX_MESSAGE_BYTES = 512 * 1024
@@ -146,4 +155,133 @@ function authorizeSocket(request: IncomingMessage, token: string): number | null
   return hasToken && hasOwnHost(request) && origin === `http://${host}` && path === SOCKET_PATH
     ? Number(from)
     : null
+}
+
+/** The site's folder in the npm package. */
+const PACKAGE_SITE = 'static/etcdscope'
+const VITE_CONFIG = 'vite.config.ts'
+/** The folder for builds in a checkout. It is not `dist`, which another process may be serving. */
+const CACHE = 'node_modules/.cache/etcdscope'
+const SOURCE_FOLDERS = ['src', 'guide']
+/** Matches the paths in those folders that are not part of the site. */
+const NOT_IN_SITE = /\.test\.|README|(^|[/\\])(node|tests|e2e|bench)[/\\]/
+
+/**
+ * Returns the folder of the built site. In a checkout whose `dist` is missing or older than the sources, first builds
+ * one in a child process. Rejects if that fails.
+ */
+async function findSiteFolder(notify: (sentence: string) => void, signal: AbortSignal): Promise<string> {
+  let root = dirname(fileURLToPath(import.meta.url))
+  while (![PACKAGE_SITE, VITE_CONFIG].some((path) => existsSync(join(root, path)))) {
+    if (dirname(root) === root) throw new Error('its files are missing')
+    root = dirname(root)
+  }
+  if (!existsSync(join(root, VITE_CONFIG))) return join(root, PACKAGE_SITE)
+  const startedAt = new Date()
+  const changedAt = await findLatestChange(root)
+  const cached = join(root, CACHE, 'site')
+  for (const folder of [join(root, 'dist'), cached])
+    if ((await modifiedAt(join(folder, 'index.html'))) >= changedAt) return folder
+
+  notify('Building the page, which takes a few seconds.')
+  await mkdir(dirname(cached), { recursive: true })
+  const built = await mkdtemp(`${cached}-`)
+  try {
+    const args = ['node_modules/vite/bin/vite.js', 'build', '--logLevel', 'error', '--outDir', built]
+    const env = { ...process.env, NODE_ENV: 'production' }
+    await promisify(execFile)(process.execPath, args, { cwd: root, env, signal })
+    // A file that changed during the build makes it stale.
+    await utimes(join(built, 'index.html'), startedAt, startedAt)
+    await rm(cached, { recursive: true, force: true })
+    await rename(built, cached)
+    return cached
+  } finally {
+    await rm(built, { recursive: true, force: true })
+  }
+}
+
+async function findLatestChange(root: string): Promise<number> {
+  const paths = [VITE_CONFIG, 'index.html']
+  for (const folder of SOURCE_FOLDERS)
+    for (const path of await readdir(join(root, folder), { recursive: true }))
+      if (/\.\w+$/.test(path) && !NOT_IN_SITE.test(path)) paths.push(join(folder, path))
+  return Math.max(...(await Promise.all(paths.map((path) => modifiedAt(join(root, path))))))
+}
+
+/** Returns a file's modification time in milliseconds, or 0 if it does not exist. */
+async function modifiedAt(path: string): Promise<number> {
+  return (await stat(path).catch(() => null))?.mtimeMs ?? 0
+}
+
+/** A page may send this many messages at once, and regains this many per second. */
+export const MESSAGE_RATE = { burst: 40, perSecond: 10 }
+/** A plan copies the whole simulation, so it counts as this many messages. */
+const PLAN_COST = 8
+/** A page that sends while it has left this many bytes unread is disconnected. */
+const MAX_UNREAD_BYTES = 64 * 1024 * 1024
+/** WebSocket's close code for a message that breaks the rules. */
+export const POLICY_VIOLATION = 1008
+
+/** One page's socket. It has at most one batch of inputs on its way, so a slow reader costs no memory. */
+class PageConnection {
+  private isSending = false
+  private allowance = MESSAGE_RATE.burst
+  private refilledAt = performance.now()
+
+  /** @param next The number of inputs that the page already has. */
+  constructor(
+    private readonly socket: WebSocket,
+    private readonly log: InputLog,
+    private readonly actions: PageActions,
+    private readonly status: () => SessionStatus,
+    private next: number,
+  ) {
+    socket.on('message', (data: Buffer) => this.handleMessage(data.toString()))
+    socket.on('close', () => actions.interruptLines())
+  }
+
+  send(message: MessageToPage): void {
+    this.socket.send(JSON.stringify(message))
+  }
+
+  /** Sends the page what it lacks, unless it has yet to read the previous batch. */
+  update(): void {
+    const { socket } = this
+    if (this.isSending || socket.readyState !== socket.OPEN) return
+    const batch = this.log.read(this.next)
+    if (batch === null) return socket.close(CLOSE_CODES.tooLong)
+    for (const output of this.actions.takeOutputs()) this.send(output)
+    const { json, next, until, hash } = batch
+    const rest = JSON.stringify({ kind: 'extend', until, hash, status: this.status() })
+    this.next = next
+    this.isSending = true
+    socket.send(`{"inputs":${json},${rest.slice(1)}`, () => {
+      this.isSending = false
+      // A write that the kernel accepts at once must not keep the cluster's timer waiting.
+      if (hash === null) setImmediate(() => this.update())
+    })
+  }
+
+  private handleMessage(text: string): void {
+    const { socket } = this
+    if (socket.readyState !== socket.OPEN) return
+    if (socket.bufferedAmount > MAX_UNREAD_BYTES) return socket.terminate()
+    const message = parsePageMessage(text)
+    if (!message.ok) return socket.close(POLICY_VIOLATION, 'invalid message')
+    const { id, action } = message.value
+    const outcome = this.spend(action.kind === 'plan' ? PLAN_COST : 1)
+      ? this.actions.perform(action)
+      : err({ why: 'message', text: 'too many actions at once' } as const)
+    this.send({ kind: 'outcome', id, outcome })
+  }
+
+  private spend(cost: number): boolean {
+    const now = performance.now()
+    const regained = ((now - this.refilledAt) / 1000) * MESSAGE_RATE.perSecond
+    this.allowance = Math.min(MESSAGE_RATE.burst, this.allowance + regained)
+    this.refilledAt = now
+    if (this.allowance < cost) return false
+    this.allowance -= cost
+    return true
+  }
 }

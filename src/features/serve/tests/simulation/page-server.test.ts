@@ -10,8 +10,7 @@ import { CLOSE_CODES, type ActionOutcome, type MessageToPage } from '../../model
 import { startPageTestSession, type PageTestSession } from '../page-session.ts'
 import { InputLog, INPUT_LOG_LIMITS, type InputLogLimits } from '../../node/page/input-log.ts'
 import { MAX_RUNNING_ACTIONS } from '../../node/page/page-actions.ts'
-import { MESSAGE_RATE, POLICY_VIOLATION } from '../../node/page/page-connection.ts'
-import { MAX_MESSAGE_BYTES, MAX_PAGES } from '../../node/page/page-server.ts'
+import { MESSAGE_RATE, POLICY_VIOLATION, MAX_MESSAGE_BYTES, MAX_PAGES } from '../../node/page/page-server.ts'
 import { until } from '../../../../../tests/support/until.ts'
 
 const MESSAGE_TOO_BIG = 1009

@@ -6,15 +6,22 @@ import { useT, useTexts } from '../../../../web/ui/kit/use-t.ts'
 import { useApp, useSession } from '../../../../web/session/session-context.tsx'
 import type { Session } from '../../../../web/session/session.ts'
 import controls from '../../../../web/ui/kit/controls.module.css'
-import { downloadBlob } from '../../../../web/ui/kit/download-blob.ts'
+import { downloadBlob } from '../../../../web/ui/kit/files.ts'
 import { captureStageDrawing } from '../../../../web/ui/stage/drawing-capture.ts'
 import { SvgMarks } from '../../../../web/ui/kit/SvgMarks.tsx'
 import { formatFileStem } from './export-texts.ts'
 import styles from './ExportDialog.module.css'
-import { paintSlide, slideToSvg } from './slide-image.ts'
-import { composeSlide, readCaption, type Slide } from './slide.ts'
+import {
+  paintSlide,
+  slideToSvg,
+  composeSlide,
+  readCaption,
+  type Slide,
+  createExportSession,
+  drawSlide,
+  PICTURE_SIZE,
+} from './slide.ts'
 import { suggestMoment } from './stretches.ts'
-import { createExportSession, drawSlide, PICTURE_SIZE } from './draw-slide.ts'
 import { exportTexts } from '../../i18n/export-texts.ts'
 
 /** Saves an image: the whole stretch in the sequence view, and otherwise a moment of it. Without a stretch, it is the picture on screen. */

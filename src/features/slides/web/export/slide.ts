@@ -8,8 +8,23 @@ import { isStoryNarrating } from '../../../../web/session/machines/story-machine
 import type { Session } from '../../../../web/session/session.ts'
 import { splitCaption } from '../../../../web/ui/captions/split-caption.ts'
 import { computeCaption } from '../../../../web/ui/captions/use-caption.ts'
-import { getCurrentStoryCaption } from '../../../../web/ui/kit/current-caption.ts'
+import { getCurrentStoryCaption } from '../../../../web/ui/kit/use-emphasis.ts'
 import { WEIGHT } from '../../../../renderer/shared/measures.ts'
+import { defined } from '../../../../base/assert.ts'
+import { marksToSvg } from '../../../../renderer/to-svg-string.ts'
+import uiFont from '../../../../web/ui/fonts/inter-latin-opsz-normal.woff2?inline'
+import monoFont from '../../../../web/ui/fonts/jetbrains-mono-latin-wght-normal.woff2?inline'
+import { createHexColorResolver } from '../../../../web/ui/stage/drawing-capture.ts'
+import { paintCanvas, readCanvasPalette } from '../../../../web/ui/stage/canvas-painter.ts'
+import { posAtEndOfInstant, instantOf, type PlayheadTime } from '../../../../model/position.ts'
+import { getDisabledSafetyRules } from '../../../../model/recording/config.ts'
+import { formatDisabledRules } from '../../../../i18n/captions/disabled-rules.ts'
+import { createCatalogTranslator, getTranslator } from '../../../../i18n/translator.ts'
+import type { StageOptions } from '../../../../renderer/shared/input.ts'
+import { buildStageDrawing } from '../../../../renderer/stage-drawing.ts'
+import { createSession } from '../../../../web/session/create-session.ts'
+import { currentStageMoment } from '../../../../web/ui/stage/stage-moment.ts'
+import { createEmphasis } from '../../../../model/frames/emphasis.ts'
 
 /** A picture with its caption below it. */
 export interface Slide {
@@ -66,4 +81,115 @@ export function composeSlide(
     size: { width, height },
     caption: partsToPlainText(caption),
   }
+}
+
+/** Twice the CSS pixel size, so that the image is sharp in print and on a projector. */
+const PNG_RATIO = 2
+
+const FONT_FACES = Object.entries({ 'Inter V': uiFont, 'JBM V': monoFont })
+  .map(([name, url]) => `@font-face{font-family:'${name}';src:url(${url});font-weight:400 900}`)
+  .join('')
+
+/** Returns a self-contained SVG file, with its fonts embedded and its colors as they apply to `element`. */
+export function slideToSvg({ marks, size, caption }: Slide, element: Element): Blob {
+  const svg = marksToSvg(marks.flatMap(separateHalo), size, createHexColorResolver(element), {
+    css: FONT_FACES,
+    metadata: { title: caption, desc: 'etcdscope' },
+  })
+  return new Blob([svg], { type: 'image/svg+xml' })
+}
+
+/** Draws a text's halo as a mark of its own. A viewer without `paint-order` would paint it over the text. */
+function separateHalo(mark: Mark): readonly Mark[] {
+  if (mark.kind !== 'text' || mark.halo === null) return [mark]
+  return [
+    { ...mark, id: '', fill: mark.halo },
+    { ...mark, halo: null },
+  ]
+}
+
+/** Resizes a canvas to a slide and paints it, in the colors that apply to `element`. */
+export function paintSlide(canvas: HTMLCanvasElement, { marks, size }: Slide, element: Element): void {
+  canvas.width = Math.round(size.width * PNG_RATIO)
+  canvas.height = Math.round(size.height * PNG_RATIO)
+  const ctx = defined(canvas.getContext('2d'), 'the page needs a canvas to play at all')
+  paintCanvas(ctx, marks, size, PNG_RATIO, readCanvasPalette(element))
+}
+
+/** The size in CSS pixels of a slide's picture. With a caption of three lines below it, the slide is 16:9. */
+export const PICTURE_SIZE = { width: 1152, height: 541 }
+/** Pacing is final only once the run has been simulated this far beyond the playhead. */
+const PACING_HORIZON_MICROS = 1_000_000
+
+/** Starts a second session on the page's run, with its own worker. The caller must dispose of it. */
+export function createExportSession(page: Session, at: PlayheadTime, lang: Lang): Session {
+  const { inside, focus, detail } = page.store.getState().view
+  return createSession({
+    spawn: () => page.spawnWorker(),
+    recording: page.recording(),
+    at: posAtEndOfInstant(instantOf(at)),
+    view: { inside, focus, detail, lang },
+    play: false,
+    speed: page.clock().speed,
+  })
+}
+
+/**
+ * Moves a loaded export session to a time, and draws the stage with its caption. Calls must not overlap.
+ * @param picture Marks of `PICTURE_SIZE` to use in place of the stage.
+ * @throws If the worker crashes.
+ */
+export async function drawSlide(
+  page: Session,
+  session: Session,
+  at: number,
+  lang: Lang,
+  picture?: readonly Mark[],
+): Promise<Slide> {
+  await waitForLookAhead(session)
+  await session.seek(posAtEndOfInstant(at))
+  await waitForLookAhead(session)
+  const moment = currentStageMoment(session)
+  const texts = createCatalogTranslator('picture', lang)
+  const marks =
+    picture ?? (moment === null ? [] : buildStageDrawing(frameOptions(page, lang), moment, texts).marks)
+  return composeSlide({ marks, size: PICTURE_SIZE }, readCaption(session, lang))
+}
+
+function frameOptions(page: Session, lang: Lang): StageOptions {
+  const { inside, focus, detail, stage, showsNotation, emphasis, storyKey } = page.store.getState().view
+  const { config } = page.recording()
+  return {
+    size: PICTURE_SIZE,
+    reserved: [],
+    emphasis: createEmphasis(detail, emphasis),
+    selection: null,
+    hover: null,
+    picked: [],
+    rulesOff: formatDisabledRules(getDisabledSafetyRules(config), getTranslator(lang)),
+    electionMicros: config.electionMs * 1000,
+    isStill: false,
+    showsIdleClients: false,
+    inside:
+      inside === null
+        ? undefined
+        : { member: inside, focus, half: null, entry: null, key: storyKey, line: null },
+    logs:
+      inside === null && stage === 'logs' ? { notation: showsNotation, end: null, entry: null } : undefined,
+  }
+}
+
+function waitForLookAhead(session: Session): Promise<void> {
+  const until = Math.min(session.playhead() + PACING_HORIZON_MICROS, session.store.getState().run.maxMicros)
+  return new Promise((resolve, reject) => {
+    const check = (): void => {
+      const { run, status } = session.store.getState()
+      if (status.kind === 'ready' && run.simulatedTo < until) return
+      unsubscribe()
+      if (status.kind === 'ready') resolve()
+      else reject(new Error(`the run is ${status.kind}`))
+    }
+    const unsubscribe = session.store.subscribe(check)
+    check()
+  })
 }

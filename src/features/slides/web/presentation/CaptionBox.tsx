@@ -1,6 +1,16 @@
-import { useLayoutEffect, useRef, type ReactNode } from 'react'
+import { useLayoutEffect, useRef, type ReactNode, useEffect, useState } from 'react'
 
 import styles from './PresentationView.module.css'
+import { useT } from '../../../../web/ui/kit/use-t.ts'
+import { useApp, useSession } from '../../../../web/session/session-context.tsx'
+import { ViolationIcon } from '../../../../web/ui/kit/ViolationIcon.tsx'
+import { RichText } from '../../../../web/ui/kit/RichText.tsx'
+import type { FrameCaption } from '../../../../web/ui/captions/frame-caption.ts'
+import { CaptionLine } from '../../../../web/ui/story/CaptionLine.tsx'
+import type { Lang } from '../../../../base/lang.ts'
+import { comparePos, type Pos } from '../../../../model/position.ts'
+import { hasCaption } from '../../../../model/events/event-display.ts'
+import { useCaption } from '../../../../web/ui/captions/use-caption.ts'
 
 /** The scales at which the text is tried until it fits. */
 const SCALES = [1, 0.95, 0.9, 0.85, 0.8, 0.7, 0.6]
@@ -30,4 +40,75 @@ export function CaptionBox({
       <div ref={ref}>{children}</div>
     </section>
   )
+}
+
+/** Caption in presentation mode that narrates the run itself when no story does. */
+export function LiveCaption({ narration }: { readonly narration: FrameCaption }) {
+  const t = useT('guide')
+  // The idle caption talks about majorities, which would be wrong with the majority rule off.
+  const isMajorityRuleOff = useApp(
+    ({ run }) => run.recording?.config.rulesOff.includes('majority-quorum') === true,
+  )
+  if (narration.event === null && isMajorityRuleOff) return <CaptionLine>{t('watch')}</CaptionLine>
+  return (
+    <CaptionLine plainText={narration.text}>
+      {narration.event?.kind === 'violation' && <ViolationIcon size={36} />}
+      <RichText parts={narration.parts} />
+    </CaptionLine>
+  )
+}
+
+/** Steps through a run one caption at a time. Each caption stays until the presenter advances. */
+export interface CaptionStepper {
+  readonly narration: FrameCaption
+  /** Plays to the next captioned event and pauses there. If called again before then, pauses at once. */
+  readonly next: () => void
+  readonly back: () => void
+}
+
+export function useCaptionStepper(lang: Lang): CaptionStepper {
+  const session = useSession()
+  const narration = useCaption(lang)
+  /** Caption to keep showing while playing to the next one. Undefined while paused or playing freely. */
+  const [frozen, setFrozen] = useState<FrameCaption | undefined>(undefined)
+  /** Positions that the presenter advanced from, for going back. */
+  const trail = useRef<readonly Pos[]>([])
+  const isAdvancing = frozen !== undefined
+  useEffect(() => {
+    if (!isAdvancing) return
+    const from = session.store.getState().moment?.pos ?? null
+    const unsubscribe = session.store.subscribe(({ moment }) => {
+      const nextEvent = moment?.events.find(
+        (event) => hasCaption(event) && from !== null && comparePos(event, from) > 0,
+      )
+      if (nextEvent === undefined) return
+      unsubscribe()
+      session.pause()
+      // Playback may already have passed the event. Keep the old caption until it is back, or a later one would flash.
+      void session.seek({ at: nextEvent.at, seq: nextEvent.seq }).finally(() => setFrozen(undefined))
+    })
+    return unsubscribe
+  }, [isAdvancing, session])
+  return {
+    narration: frozen ?? narration,
+    next: () => {
+      const { moment } = session.store.getState()
+      if (isAdvancing || moment === null) {
+        setFrozen(undefined)
+        return session.pause()
+      }
+      trail.current = [...trail.current, moment.pos]
+      setFrozen(narration)
+      session.play()
+    },
+    back: () => {
+      setFrozen(undefined)
+      session.pause()
+      const { moment } = session.store.getState()
+      if (moment === null) return
+      const from = trail.current.findLast((pos) => comparePos(pos, moment.pos) < 0)
+      trail.current = from === undefined ? [] : trail.current.slice(0, trail.current.indexOf(from))
+      void (from === undefined ? session.step(-1, 'caption') : session.seek(from))
+    },
+  }
 }

@@ -3,11 +3,11 @@ import { useEffect, useState } from 'react'
 import { useSession } from '../../../../web/session/session-context.tsx'
 import { LazyHelpDialog } from '../../../../web/app/lazy-help-dialog.ts'
 import { Notices } from '../../../../web/app/Notices.tsx'
-import { setPresentationMode } from '../../../../web/ui/kit/presentation-mode.ts'
+import { setPresentationMode } from '../../../../web/ui/kit/session-hooks.ts'
 import styles from './PresentationScreen.module.css'
 import { StageBody } from '../../../../web/app/StageBody.tsx'
 import { useKeyboardShortcuts } from '../../../../web/app/use-keyboard-shortcuts.ts'
-import { useViewport } from '../../../../web/app/use-viewport.ts'
+import { useViewport } from '../../../../web/ui/kit/use-media.ts'
 import { PresentationView } from './PresentationView.tsx'
 
 /** Full-window presentation mode, for projecting to a class. */

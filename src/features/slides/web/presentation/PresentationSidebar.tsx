@@ -1,10 +1,10 @@
 import { useT } from '../../../../web/ui/kit/use-t.ts'
 import { useSession, useWorldWithoutTimers } from '../../../../web/session/session-context.tsx'
-import type { PlayedStoryCaption } from '../../../../story/story.ts'
+import type { PlayedStoryCaption, PlayedStory } from '../../../../story/story.ts'
 import { LazyStoryFigure } from '../../../../web/ui/panels/LazyStoryFigure.tsx'
-import { hasPresentableFigure } from './sidebar-plan.ts'
 import styles from './PresentationSidebar.module.css'
 import { formatCommand, formatRequestState } from '../../../../renderer/shared/request-text.ts'
+import { hasStoryFigure, replacesCluster } from '../../../../story/side-view.ts'
 
 /** Sidebar in presentation mode: the story's figure, if this step has one, and the latest client requests. */
 export function PresentationSidebar({ caption }: { readonly caption: PlayedStoryCaption }) {
@@ -39,4 +39,19 @@ function RecentRequests() {
       ))}
     </dl>
   )
+}
+
+/** Returns whether a step has a figure for the presentation sidebar. */
+export function hasPresentableFigure({ sideView, beside }: PlayedStoryCaption): boolean {
+  return beside === null && hasStoryFigure(sideView)
+}
+
+/**
+ * Returns whether a step has a sidebar in presentation mode. If any step of a run has a figure, the sidebar stays for
+ * the others, so that members do not move between captions.
+ */
+export function hasPresentationSidebar({ steps }: PlayedStory, here: PlayedStoryCaption): boolean {
+  const { beside, sideView } = here
+  const needsFullWidth = beside !== null || replacesCluster(sideView)
+  return !needsFullWidth && [here, ...steps.filter(({ run }) => run === here.run)].some(hasPresentableFigure)
 }

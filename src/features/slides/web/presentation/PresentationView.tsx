@@ -21,28 +21,27 @@ import { getPlaylistLinks, type Guide } from '../../../../story/guide.ts'
 import { storyRefToPageName } from '../../../../story/source.ts'
 import controls from '../../../../web/ui/kit/controls.module.css'
 import { lazyComponent } from '../../../../web/ui/kit/lazy-component.tsx'
-import { useLinkCheck } from '../../../../web/ui/kit/use-link-check.ts'
+import { useLinkCheck } from '../../../../web/ui/kit/links.ts'
 import { LessonSummary } from '../../../../web/ui/story/LessonSummary.tsx'
 import {
   goToPreviousStep,
   goToNextStep,
   isAtEndOfLastStory,
+  buildStoryNavItems,
+  useGuideForNavigation,
 } from '../../../../web/ui/story/story-navigation.ts'
-import { CaptionBox } from './CaptionBox.tsx'
-import { buildStoryNavItems } from '../../../../web/ui/story/nav-items.ts'
+import { CaptionBox, LiveCaption, useCaptionStepper } from './CaptionBox.tsx'
 import { StoryCaption } from '../../../../web/ui/story/StoryCaption.tsx'
-import { useGuideForNavigation } from '../../../../web/ui/story/use-guide-for-navigation.ts'
-import { FaultTools } from './FaultTools.tsx'
-import { hasPresentableFigure, hasPresentationSidebar } from './sidebar-plan.ts'
-import { PresentationSidebar } from './PresentationSidebar.tsx'
-import { LiveCaption } from './LiveCaption.tsx'
+import { hasPresentableFigure, hasPresentationSidebar, PresentationSidebar } from './PresentationSidebar.tsx'
 import { SceneListDialog } from './SceneListDialog.tsx'
 import styles from './PresentationView.module.css'
-import { useCaptionStepper } from './use-caption-stepper.ts'
-import { useLogsToggle } from './use-logs-toggle.ts'
 import { presentationTexts } from '../../i18n/presentation-texts.ts'
 import { PRESENTATION_KEYMAP } from '../keymap.ts'
 import { useShortcuts } from '../../../../web/ui/kit/use-shortcuts.ts'
+import { useLogsOptions } from '../../../../web/ui/stage/use-stage-controls.ts'
+import { useBarActions } from '../../../../web/ui/actions/use-bar-actions.ts'
+import { Toolbar, ToolbarButton } from '../../../../web/ui/kit/Toolbar.tsx'
+import { CaptionAreaToolPrompt } from '../../../../web/ui/stage/FaultToolPrompt.tsx'
 
 const QrCode = lazyComponent(async () => (await import('./QrCode.tsx')).QrCode)
 
@@ -286,5 +285,48 @@ function Progress({ now }: { readonly now: StoryMachineState }) {
         <li key={line} data-position={index < step ? 'before' : index === step ? 'here' : undefined} />
       ))}
     </ol>
+  )
+}
+
+/** Returns the presenter's action that switches the stage to the Logs view, or from it back to the cluster view. */
+function useLogsToggle(): { readonly label: string; readonly run: () => void } {
+  const t = useT(presentationTexts)
+  const session = useSession()
+  const isShown = useLogsOptions() !== undefined
+  return {
+    label: t(isShown ? 'showCluster' : 'showLogs'),
+    run: () => session.switchView(isShown ? 'cluster' : 'logs'),
+  }
+}
+
+/** The presenter's large fault injection buttons, or the prompt of the one that is active. */
+function FaultTools({ onDone }: { readonly onDone: () => void }) {
+  const t = useT()
+  const session = useSession()
+  const armed = useUiModeSelector(selectArmedTool)
+  const { network } = useBarActions()
+  const actions = [
+    { label: t('stage.crash'), run: () => session.armTool({ kind: 'crash' }) },
+    { label: t('stage.pause'), run: () => session.armTool({ kind: 'pause' }) },
+    { label: t('actions.cutLink'), run: () => session.armTool({ kind: 'cut', from: null }) },
+    ...network.toReversed(),
+  ]
+  return (
+    <Toolbar className={styles.tools} aria-label={t('actions.title')}>
+      {armed !== null ? (
+        <CaptionAreaToolPrompt />
+      ) : (
+        <>
+          {actions.map(({ label, run }) => (
+            <ToolbarButton key={label} className={controls.button} onClick={run}>
+              {label}
+            </ToolbarButton>
+          ))}
+          <ToolbarButton className={styles.closeTools} onClick={onDone}>
+            {presentationTexts(t.lang).putAway}
+          </ToolbarButton>
+        </>
+      )}
+    </Toolbar>
   )
 }

@@ -2,20 +2,12 @@ import { useEffect, useRef, useState, type ClipboardEvent, type KeyboardEvent } 
 
 import { useT } from '../../kit/use-t.ts'
 import { useSession } from '../../../session/session-context.tsx'
-import type { ConsoleView } from '../../../../model/panels/console.ts'
+import type { ConsoleView, Endpoint, TabCompletions } from '../../../../model/panels/console.ts'
 import { CTRL_D, CTRL_C, CTRL_Z } from '../../../../model/input/client-name.ts'
-import { onConsoleFocusRequest } from '../../kit/console-focus.ts'
+import { onConsoleFocusRequest } from '../../kit/focus.ts'
 import controls from '../../kit/controls.module.css'
-import { usePlaybackHold } from '../../kit/use-playback-hold.ts'
-import { applyTabCompletion } from './tab-completion.ts'
+import { usePlaybackHold } from '../../kit/session-hooks.ts'
 import styles from './ConsolePanel.module.css'
-import {
-  mentionsEndpoints,
-  EndpointList,
-  insertEndpointAtCaret,
-  tabCompletionLabel,
-} from './EndpointList.tsx'
-import { getCommandHistoryEntry, addToCommandHistory } from './command-history.ts'
 import { consoleTexts } from '../../../../i18n/console-texts.ts'
 
 /**
@@ -235,4 +227,114 @@ function overlap(text: string, word: string): number {
 function hasTextSelection(field: HTMLInputElement | null): boolean {
   if (field !== null && field.selectionStart !== field.selectionEnd) return true
   return (getSelection()?.toString() ?? '') !== ''
+}
+
+/**
+ * Lists each member's client address, because etcdctl uses addresses while the stage shows names. A click inserts the
+ * address into the prompt.
+ */
+function EndpointList({
+  endpoints,
+  onInsert,
+}: {
+  readonly endpoints: readonly Endpoint[]
+  readonly onInsert: (address: string) => void
+}) {
+  const t = useT(consoleTexts)
+  return (
+    <div className={styles.endpoints} role="group" aria-label={t('endpoints')}>
+      {endpoints.map((endpoint) => (
+        <button
+          key={endpoint.address}
+          type="button"
+          className={styles.choice}
+          title={t('writeEndpoint', endpoint)}
+          onClick={() => onInsert(endpoint.address)}
+        >
+          {formatEndpoint(endpoint)}
+        </button>
+      ))}
+    </div>
+  )
+}
+
+/** Returns the label of a tab completion. An endpoint address is prefixed with its member's name. */
+export function tabCompletionLabel(word: string, endpoints: readonly Endpoint[]): string {
+  const known = endpoints.find(({ address }) => address === word)
+  return known === undefined ? word : formatEndpoint(known)
+}
+
+function formatEndpoint({ member, address }: Endpoint): string {
+  return `${member} = ${address}`
+}
+
+/** Returns whether an endpoint address appears in the console transcript, or the draft contains `--endpoints`. */
+export function mentionsEndpoints({ lines, endpoints }: ConsoleView, draft: string): boolean {
+  const containsAddress = (text: string): boolean => endpoints.some(({ address }) => text.includes(address))
+  return (
+    draft.includes('--endpoints') ||
+    lines.some(
+      ({ text, pieces }) => containsAddress(text) || pieces.some((piece) => containsAddress(piece.text)),
+    )
+  )
+}
+
+/**
+ * Inserts an address into the draft at the caret, adding `--endpoints=` unless the caret is already in that flag's
+ * value.
+ */
+export function insertEndpointAtCaret(
+  draft: string,
+  caret: number,
+  address: string,
+): { readonly line: string; readonly at: number } {
+  const before = draft.slice(0, caret)
+  const flag = before === '' ? 'etcdctl --endpoints=' : /\s$/.test(before) ? '--endpoints=' : ' --endpoints='
+  const isValue = /--endpoints(=|\s+)(\S*,)?$/.test(before)
+  const word = isValue ? address : `${flag}${address} `
+  return { line: `${before}${word}${draft.slice(caret)}`, at: caret + word.length }
+}
+
+/** Commands that the user has run since the page loaded, oldest first. */
+const lines: string[] = []
+const MAX_HISTORY = 500
+
+export function addToCommandHistory(line: string): void {
+  if (line.trim() === '' || lines.at(-1) === line) return
+  lines.push(line)
+  if (lines.length > MAX_HISTORY) lines.shift()
+}
+
+/** Returns the command from `back` entries ago (1 is the latest), or null past the oldest. */
+export function getCommandHistoryEntry(back: number): string | null {
+  return lines.at(-back) ?? null
+}
+
+export interface TabCompletionResult {
+  readonly line: string
+  /** Caret position after the completion. */
+  readonly at: number
+  /** Candidates left to choose from: null after a unique match, and empty if nothing matched. */
+  readonly choices: readonly string[] | null
+}
+
+/** Applies tab completion to a line: inserts the candidates' common prefix, or the whole word if there is only one. */
+export function applyTabCompletion(
+  text: string,
+  caret: number,
+  { from, words }: TabCompletions,
+): TabCompletionResult {
+  const [only] = words
+  if (only === undefined) return { line: text, at: caret, choices: [] }
+  const shared = words.reduce(commonPrefix)
+  const end = words.length === 1 && !only.endsWith('=') ? ' ' : ''
+  const begun = shared.length >= caret - from ? shared : text.slice(from, caret)
+  const line = `${text.slice(0, from)}${begun}${end}${text.slice(caret)}`
+  return { line, at: from + begun.length + end.length, choices: words.length === 1 ? null : words }
+}
+
+function commonPrefix(a: string, b: string): string {
+  let n = 0
+  while (n < a.length && a.charAt(n) === b.charAt(n)) n++
+  return a.slice(0, n)
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
 import type { ConsoleView } from '../../../../model/panels/console.ts'
-import { mentionsEndpoints, insertEndpointAtCaret, tabCompletionLabel } from './EndpointList.tsx'
+import { mentionsEndpoints, insertEndpointAtCaret, tabCompletionLabel } from './ConsolePrompt.tsx'
 
 const endpoints = [
   { member: 'n1', address: '127.0.0.1:2379' },

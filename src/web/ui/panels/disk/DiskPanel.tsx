@@ -1,24 +1,36 @@
+import { useState } from 'react'
+import { ChevronLeft, ChevronRight } from 'lucide-react'
+
 import { pathBaseName } from '../../../../i18n/captions/caption-data.ts'
 import { useT } from '../../kit/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
-import type { DiskFileInfo, DiskPanelSelection } from '../../../../model/panels/disk.ts'
+import type {
+  DiskFileInfo,
+  DiskPanelSelection,
+  DataDirExportView,
+  DiskFilesView,
+} from '../../../../model/panels/disk.ts'
 import type { MemberView, World } from '../../../../model/frames/world.ts'
 import type { AppSelection } from '../../../session/store/app-state.ts'
 import controls from '../../kit/controls.module.css'
-import { GlossaryTerm } from '../../kit/GlossaryTerm.tsx'
+import { GlossaryTerm } from '../../kit/GlossaryText.tsx'
 import { useEmphasis } from '../../kit/use-emphasis.ts'
 import { CloseUpButton } from '../CloseUpButton.tsx'
 import { usePanelQuery } from '../use-panel-query.ts'
-import { DataDirDownload } from './DataDirDownload.tsx'
 import { DiskSettingSliders } from './DiskSettingSliders.tsx'
-import { FatalErrorBanner } from './FatalErrorBanner.tsx'
 import styles from './DiskPanel.module.css'
 import { DiskFaultButtons } from './DiskFaultButtons.tsx'
 import { DiskSelectionDetails } from './DiskSelectionDetails.tsx'
 import { describeFileRole, formatFileSize } from './disk-texts.ts'
-import { pickDisplayedMember } from './displayed-member.ts'
-import { RecordPicker } from './RecordPicker.tsx'
 import { diskTexts } from '../../../../i18n/disk-texts.ts'
+import { downloadBlob } from '../../kit/files.ts'
+import { useWhyCard } from '../../kit/why-context.tsx'
+import type { WalRecordSummary, WalSegmentRecords } from '../../../../model/panels/bytes.ts'
+import { walRecordTexts } from '../../../../i18n/wal-records-texts.ts'
+import { walRecordTitle } from '../../bytes/bytes-texts.ts'
+import { PHONE_MEDIA_QUERY } from '../../kit/breakpoints.ts'
+import { useMediaQuery } from '../../kit/use-media.ts'
+import type { Name } from '../../../../model/name.ts'
 
 /** The "Disk" panel: one file of a member's data dir down to the bytes, and disk faults and limits. */
 export function DiskPanel() {
@@ -160,4 +172,144 @@ function toDiskSelection(selection: AppSelection | null, member: string): DiskPa
   if (selection?.kind === 'entry' && selection.member === member)
     return { index: selection.index, term: selection.term }
   return null
+}
+
+/** Buttons that download a data dir as a zip that a real etcd can boot from, and then show the commands to start it. */
+function DataDirDownload({ member }: { readonly member: string }) {
+  const t = useT(diskTexts)
+  const session = useSession()
+  const [done, setDone] = useState<Pick<DataDirExportView, 'name' | 'commands'> | null>(null)
+  const load = async (of: string | null): Promise<void> => {
+    const response = await session.queryPanel({ about: 'data-dir', member: of })
+    if (!response.ok) return session.showError(response.error)
+    const { zip, name, commands } = response.value.view.dataDir
+    downloadZip(zip, name)
+    setDone({ name, commands })
+  }
+  return (
+    <>
+      <span className={styles.download} role="group" aria-label={t('download')}>
+        <span>{t('download')}</span>
+        <button type="button" className={controls.link} onClick={() => void load(member)}>
+          {t('downloadOf', { member })}
+        </button>
+        <button type="button" className={controls.link} onClick={() => void load(null)}>
+          {t('downloadAll')}
+        </button>
+      </span>
+      {done !== null && (
+        <div className={styles.commands} role="status">
+          <p>{t('downloaded', { name: done.name })}</p>
+          <pre>{done.commands.join('\n')}</pre>
+          <button type="button" className={controls.button} onClick={() => setDone(null)}>
+            {t('closeCommand')}
+          </button>
+        </div>
+      )}
+    </>
+  )
+}
+
+/** Saves bytes as a zip file through the browser's download mechanism. */
+function downloadZip(bytes: Uint8Array, name: string): void {
+  downloadBlob(new Blob([bytes as BlobPart], { type: 'application/zip' }), name)
+}
+
+/** Shows the fatal error with which a member's process exited, as etcd prints it. */
+function FatalErrorBanner({ disk, member }: { readonly disk: DiskFilesView; readonly member: string }) {
+  const t = useT(diskTexts)
+  const { open } = useWhyCard()
+  const id = disk.fatalError?.event ?? -1
+  const event = useApp(({ moment }) => moment?.events.find((one) => one.id === id) ?? null)
+  if (disk.fatalError === null) return null
+  return (
+    <div className={styles.fatalError} role="status">
+      {t('died', { member })} <code>{disk.fatalError.text}</code>{' '}
+      {event !== null && (
+        <button type="button" className={controls.button} onClick={() => open({ kind: 'event', event })}>
+          {t('why')}
+        </button>
+      )}
+    </div>
+  )
+}
+
+interface RecordPickerProps {
+  readonly segment: WalSegmentRecords
+  /** The file offset of the selected record, or null. */
+  readonly selected: number | null
+  readonly onSelect: (offset: number) => void
+}
+
+/** Selects a record of a WAL segment, from a list or by stepping. Without a selection, stepping back starts at the newest. */
+function RecordPicker({ segment, selected, onSelect }: RecordPickerProps) {
+  const t = useT(diskTexts)
+  const recordTexts = useT(walRecordTexts)
+  // On a phone, the bytes would appear below the visible part of the panel.
+  const needsRoom = useMediaQuery(PHONE_MEDIA_QUERY) && selected !== null
+  const { records, count, broken } = segment
+  const found = records.findIndex(({ offset }) => offset === selected)
+  const position = found < 0 ? records.length : found
+  const stepButton = (name: 'previous' | 'next', target: WalRecordSummary | undefined) => (
+    <button
+      type="button"
+      className={controls.button}
+      aria-label={recordTexts(name)}
+      // A disabled button would lose the focus at the end of the file.
+      aria-disabled={target === undefined}
+      onClick={() => target && onSelect(target.offset)}
+    >
+      {name === 'previous' ? <ChevronLeft size={16} aria-hidden /> : <ChevronRight size={16} aria-hidden />}
+    </button>
+  )
+  return (
+    <>
+      <div className={styles.records} ref={needsRoom ? scrollToTop : undefined}>
+        {stepButton('previous', records[position - 1])}
+        <select
+          className={controls.select}
+          aria-label={t('record')}
+          value={selected ?? ''}
+          onChange={({ target }) => onSelect(Number(target.value))}
+        >
+          {records.map((record) => (
+            <option key={record.offset} value={record.offset}>
+              {walRecordTitle(record, recordTexts)} ·{' '}
+              {recordTexts(record.offset === broken?.offset ? 'damaged' : record.status)}
+            </option>
+          ))}
+          {selected === null && <option value="">{t('pick', { count })}</option>}
+        </select>
+        {stepButton('next', records[position + 1])}
+      </div>
+      {broken !== null && <p className={styles.damage}>{t('brokenAt', broken)}</p>}
+    </>
+  )
+}
+
+function scrollToTop(element: HTMLElement | null): void {
+  const panel = element?.offsetParent
+  if (element && panel) panel.scrollTop = element.offsetTop
+}
+
+/**
+ * Picks the member that a panel displays: the selected one, else the one a story highlights, else the leader, else the
+ * first.
+ */
+export function pickDisplayedMember(
+  world: World,
+  selection: AppSelection | null,
+  highlighted: Name | undefined,
+): Name | null {
+  const preferred =
+    selection?.kind === 'member' || selection?.kind === 'file' || selection?.kind === 'entry'
+      ? selection.member
+      : highlighted
+  const { members, cluster } = world
+  return (
+    (members.find(({ name }) => name === preferred) ?? members.find(({ name }) => name === cluster.leader))
+      ?.name ??
+    members[0]?.name ??
+    null
+  )
 }

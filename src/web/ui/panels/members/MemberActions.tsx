@@ -1,14 +1,13 @@
-import { useState } from 'react'
+import { useState, useId, type KeyboardEvent } from 'react'
 
 import { useT } from '../../kit/use-t.ts'
 import { useApp, useSession, useActionsLocked } from '../../../session/session-context.tsx'
 import type { MemberView, MembershipView, World } from '../../../../model/frames/world.ts'
 import { newMemberPeerUrl } from '../../../../model/recording/default-members.ts'
 import controls from '../../kit/controls.module.css'
-import { PeerUrlForm } from './PeerUrlForm.tsx'
-import { LearnerProgressBar } from './LearnerProgressBar.tsx'
 import styles from './MembersPanel.module.css'
 import { focusMemberRow, useSendMembershipRequest } from './use-member-request.ts'
+import { termLineCssColor } from '../../kit/term-colors.ts'
 
 interface ActionsProps {
   readonly member: MemberView
@@ -150,5 +149,81 @@ function Button({
     >
       {label}
     </button>
+  )
+}
+
+const READY_PERCENT = 90
+
+/** Shows a learner's progress toward 90% of the leader's log, at which it can be promoted. */
+function LearnerProgressBar({ member, world }: { readonly member: MemberView; readonly world: World }) {
+  const m = useT('members')
+  const leader = world.members.find(({ name }) => name === world.cluster.leader)
+  const match = leader?.progress?.find(({ peer }) => peer === member.name)?.match ?? 0
+  const last = leader?.last.index ?? 0
+  const share = Math.min(100, Math.floor((match * 100) / Math.max(1, last)))
+  return (
+    <p className={styles.learner}>
+      <svg width="124" height="16" viewBox="-2 -2 124 16" aria-hidden="true">
+        <path d={`M0 6H${1.2 * share}`} stroke={termLineCssColor(member.term)} strokeWidth="8" />
+        <path d="M0 1.5H120V10.5H0Z" fill="none" stroke="var(--l3)" strokeWidth="1.5" />
+        <path d={`M${1.2 * READY_PERCENT}-2V14`} stroke="var(--i1)" strokeWidth="2.5" />
+      </svg>
+      {m('learnerAt', { match, last, percent: share })}
+    </p>
+  )
+}
+
+const URLS = 'https?://[^\\s,/]+:\\d+(,https?://[^\\s,/]+:\\d+)*'
+
+/** A form for updating a member's peer URLs. Escape cancels it. */
+function PeerUrlForm({
+  name,
+  urls,
+  onSend,
+  onClose,
+}: {
+  readonly name: string
+  readonly urls: readonly string[]
+  readonly onSend: (urls: readonly string[]) => void
+  readonly onClose: () => void
+}) {
+  const m = useT('members')
+  const id = useId()
+  const [text, setText] = useState(urls.join(','))
+  const handleKeyDown = (event: KeyboardEvent): void => {
+    if (event.key !== 'Escape') return
+    event.preventDefault()
+    event.stopPropagation()
+    onClose()
+  }
+  return (
+    <form
+      className={styles.form}
+      onKeyDown={handleKeyDown}
+      onSubmit={(event) => {
+        event.preventDefault()
+        onSend(text.split(','))
+        onClose()
+      }}
+    >
+      <label htmlFor={id}>{m('peerURL', { name })}</label>
+      <input
+        id={id}
+        className={`${controls.field} ${styles.field}`}
+        value={text}
+        pattern={URLS}
+        title={m('urlForm')}
+        required
+        autoFocus
+        spellCheck={false}
+        onChange={(event) => setText(event.target.value)}
+      />
+      <button type="submit" className={controls.button}>
+        {m('send')}
+      </button>
+      <button type="button" className={controls.button} onClick={onClose}>
+        {m('cancel')}
+      </button>
+    </form>
   )
 }

@@ -3,20 +3,21 @@ import { useState, useEffect, useRef, type RefObject, type UIEvent } from 'react
 import { useT } from '../../kit/use-t.ts'
 import { useApp, useSession, useActionsLocked, useIsLive } from '../../../session/session-context.tsx'
 import { clusterVoterSets } from '../../../../model/frames/voter-sets.ts'
-import {
-  remainingFailureTolerance,
-  largestConnectedGroup,
-} from '../../../../model/frames/reachability.ts'
+import { remainingFailureTolerance, largestConnectedGroup } from '../../../../model/frames/reachability.ts'
 import type { World } from '../../../../model/frames/world.ts'
 import controls from '../../kit/controls.module.css'
 import { QuorumBar } from '../../kit/QuorumBar.tsx'
-import { LastMemberChange } from './LastMemberChange.tsx'
 import { MembersTable } from './MembersTable.tsx'
 import styles from './MembersPanel.module.css'
-import { MemberChangePreviews } from './MemberChangePreviews.tsx'
-import { serverLogUpTo } from './server-lines.ts'
-import { ServerLogFilter, ServerLog } from './ServerLog.tsx'
-import { quorumBarVoters } from './voter-pips.ts'
+import { MemberChangePreviews, quorumBarVoters } from './MemberChangePreviews.tsx'
+import { serverLogUpTo, ServerLogFilter, ServerLog } from './ServerLog.tsx'
+import { formatClientCommand } from '../../../../i18n/captions/caption-data.ts'
+import { formatEventCaption } from '../../../../i18n/captions/event-caption.ts'
+import { type Pos, comparePos } from '../../../../model/position.ts'
+import { RichText } from '../../kit/RichText.tsx'
+import { useWhyCard } from '../../kit/why-context.tsx'
+import type { EventLogEntry } from '../../../../model/frames/event-log.ts'
+import type { TraceEventOf } from '../../../../model/events/trace.ts'
 
 /**
  * The "Members" panel: lists the cluster's members, previews how each membership change affects the quorum, and applies
@@ -158,4 +159,81 @@ function StrictSwitch() {
       {m(strict ? 'strict' : 'strictOff')}
     </label>
   )
+}
+
+/**
+ * Shows the last membership request as an etcdctl command with its response and, if it was rejected, the reason. A
+ * failure is scrolled into view once.
+ */
+function LastMemberChange({ pos }: { readonly pos: Pos }) {
+  const t = useT()
+  const m = useT('members')
+  const why = useWhyCard()
+  const eventLog = useApp(({ run }) => run.eventLog)
+  const last = findLastMemberChange(eventLog, pos)
+  const box = useRef<HTMLElement>(null)
+  const shown = useRef(0)
+  const failedRequest = last?.done?.status === 'ok' ? 0 : (last?.done?.request ?? 0)
+  useEffect(() => {
+    if (failedRequest <= shown.current) return
+    shown.current = failedRequest
+    box.current?.scrollIntoView({ block: 'nearest' })
+  }, [failedRequest])
+  if (last === null) return null
+  const { sent, rejected, done } = last
+  const reason = rejected === null ? null : formatEventCaption(rejected, t.lang)
+  return (
+    <section className={styles.response} ref={box} aria-label={m('answer')}>
+      <pre>
+        <b>{`$ etcdctl ${formatClientCommand(sent.what)}`}</b>
+      </pre>
+      <pre role="status">{done === null ? m('waiting', { to: sent.to }) : done.text}</pre>
+      {rejected !== null && reason !== null && (
+        <p>
+          <RichText parts={reason} />{' '}
+          <button
+            type="button"
+            className={controls.link}
+            onClick={() => why.open({ kind: 'event', event: rejected })}
+          >
+            {t('why.why')}
+          </button>
+        </p>
+      )}
+    </section>
+  )
+}
+
+/**
+ * The events of one membership request: when it was sent and, if that has happened yet, its rejection and its response.
+ */
+export interface MemberChangeEvents {
+  readonly sent: TraceEventOf<'client-sent'>
+  readonly rejected: TraceEventOf<'member-change-rejected'> | null
+  readonly done: TraceEventOf<'client-done'> | null
+}
+
+/** Returns the latest membership request as of `pos`, or null if there has been none. */
+export function findLastMemberChange(
+  eventLog: readonly EventLogEntry[],
+  pos: Pos,
+): MemberChangeEvents | null {
+  const events = eventLog.filter((event) => event.kind !== 'log-line' && comparePos(event, pos) <= 0)
+  const sent = events.findLast(
+    (event) =>
+      event.kind === 'client-sent' &&
+      event.what.verb.startsWith('member-') &&
+      event.what.verb !== 'member-list',
+  )
+  if (sent?.kind !== 'client-sent') return null
+  const { request } = sent
+  const rejected = events.findLast(
+    (event) => event.kind === 'member-change-rejected' && event.request === request,
+  )
+  const done = events.findLast((event) => event.kind === 'client-done' && event.request === request)
+  return {
+    sent,
+    rejected: rejected?.kind === 'member-change-rejected' ? rejected : null,
+    done: done?.kind === 'client-done' ? done : null,
+  }
 }

@@ -1,7 +1,7 @@
 import type { ComponentType } from 'react'
 
 import type { CloseUp } from '../../../../model/frames/storage.ts'
-import type { CloseUpControlsProps } from './controls-props.ts'
+import type { CloseUpControlsProps } from './sliders.ts'
 import { RevisionsControls } from './RevisionsControls.tsx'
 import { WalControls } from './WalControls.tsx'
 

@@ -10,15 +10,14 @@ import { boxAround, boxCenter, type Box } from '../../../../renderer/shared/geom
 import type { RevisionLine } from '../../../../renderer/shared/input.ts'
 import { selectStorage } from '../../../session/inside-member.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
-import { getCssZoom } from '../../kit/local-point.ts'
-import { usePlaybackHold } from '../../kit/use-playback-hold.ts'
+import { getCssZoom } from '../../kit/use-size.ts'
+import { usePlaybackHold } from '../../kit/session-hooks.ts'
 import { selectedKeyText } from '../inside-selection.ts'
 import { boxStyle } from '../StageHitTargets.tsx'
 import { useCanDragLines } from '../use-stage-controls.ts'
-import type { CloseUpControlsProps } from './controls-props.ts'
+import { type CloseUpControlsProps, getSliderSteps } from './sliders.ts'
 import { getLineRange, moveRevisionLine, selectKeyToRead, sendRevisionLine } from './revision-line.ts'
 import styles from './RevisionsControls.module.css'
-import { getSliderSteps } from './slider-keys.ts'
 
 /** The height in pixels of a handle's touch target. */
 const TARGET_HEIGHT = 44

@@ -1,0 +1,43 @@
+import { useEffect, type RefObject } from 'react'
+
+/** Focuses an element while it is mounted. The focus then returns to where it was or, if that is gone, to the play button. */
+export function useBorrowedFocus(ref: RefObject<HTMLElement | null>): void {
+  useEffect(() => {
+    const opener = document.activeElement
+    ref.current?.focus({ preventScroll: true })
+    return () => {
+      if (document.activeElement !== document.body) return
+      if (opener instanceof HTMLButtonElement && opener.isConnected) opener.focus({ preventScroll: true })
+      else focusPlayButton()
+    }
+  }, [ref])
+}
+
+/**
+ * Focuses the play button (marked `data-plays`), so that after picking a moment from a list, Space plays instead of
+ * reopening the list.
+ */
+function focusPlayButton(): void {
+  document.querySelector<HTMLElement>('[data-plays]')?.focus()
+}
+
+const FOCUS_EVENT = 'etcdscope-console'
+let isPending = false
+
+/** Requests focus for the console prompt. The request stays pending if the console panel has not loaded yet. */
+export function requestConsoleFocus(): void {
+  isPending = true
+  dispatchEvent(new Event(FOCUS_EVENT))
+}
+
+/** Calls `focus` for any pending and all future console focus requests. Returns an unsubscribe function. */
+export function onConsoleFocusRequest(focus: () => void): () => void {
+  const handleRequest = (): void => {
+    if (!isPending) return
+    isPending = false
+    focus()
+  }
+  handleRequest()
+  addEventListener(FOCUS_EVENT, handleRequest)
+  return () => removeEventListener(FOCUS_EVENT, handleRequest)
+}

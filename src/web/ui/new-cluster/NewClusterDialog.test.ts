@@ -1,0 +1,51 @@
+import { expect, test } from 'vitest'
+
+import { assert } from '../../../base/assert.ts'
+import { resolveRunFromUrlHash, parseUrlHash } from '../../api/url-state.ts'
+import { DEFAULT_RECORDING } from '../../../model/recording/default-recordings.ts'
+import { DEFAULT_RELEASE } from '../../../model/releases/releases.ts'
+import { parseClusterForm, recordingToClusterForm } from './NewClusterDialog.tsx'
+import type { Recording } from '../../../model/recording/recording.ts'
+import { EMPTY_URL_HASH_PARAMS, formatUrlHash, runToUrlFields } from '../../session/store/share-state.ts'
+
+const FORM = { ...recordingToClusterForm(DEFAULT_RECORDING), release: DEFAULT_RELEASE }
+const hashFor = (recording: Recording): string =>
+  formatUrlHash({ ...EMPTY_URL_HASH_PARAMS, ...runToUrlFields(recording) })
+
+test('the URL of a new cluster opens the same run', () => {
+  const parsed = parseClusterForm({ ...FORM, members: '7', seed: '40', workload: '0', electionMs: '2000' })
+  assert(parsed.ok, 'these settings go together')
+  expect(hashFor(parsed.value)).toContain('set.electionMs=2000')
+  const { state, warnings, errors } = parseUrlHash(hashFor(parsed.value))
+  expect([warnings, errors]).toEqual([[], []])
+  expect(resolveRunFromUrlHash(state).recording).toEqual(parsed.value)
+  expect(parsed.value.config).toMatchObject({ workload: 0, electionMs: 2000, heartbeatMs: 100 })
+  expect(parsed.value.config.initialCluster).toHaveLength(7)
+})
+
+test('a new cluster runs the chosen patch release, also when opened from its URL', () => {
+  const parsed = parseClusterForm({ ...FORM, release: '3.5.12' })
+  assert(parsed.ok, 'these settings go together')
+  expect(parsed.value.config.release).toBe('3.5.12')
+  expect(resolveRunFromUrlHash(parseUrlHash(hashFor(parsed.value)).state).recording).toEqual(parsed.value)
+})
+
+test('default settings are omitted from the URL', () => {
+  const parsed = parseClusterForm({ ...FORM, snapshotCount: '50', walSegmentBytes: '4096' })
+  assert(parsed.ok, 'the defaults are valid')
+  expect(hashFor(parsed.value)).toBe(`v=1&release=${DEFAULT_RELEASE}&seed=12&members=5`)
+})
+
+test.each([
+  [{ heartbeatMs: '300' }, { why: 'too-short', min: 1500 }],
+  [{ electionMs: '499' }, { why: 'too-short', min: 500 }],
+  [{ workload: '' }, { why: 'not-integer', field: 'workload', min: 0, max: 1000 }],
+  [{ snapshotCount: '0' }, { why: 'not-integer', field: 'snapshotCount', min: 1, max: 1_000_000_000 }],
+  [{ seed: '1.5' }, { why: 'not-integer', field: 'seed', min: 0, max: 999_999_999 }],
+])('rejects %o', (typed, problem) => {
+  expect(parseClusterForm({ ...FORM, ...typed })).toEqual({ ok: false, error: problem })
+})
+
+test('accepts an election timeout of exactly five heartbeats', () => {
+  expect(parseClusterForm({ ...FORM, heartbeatMs: '200', electionMs: '1000' }).ok).toBe(true)
+})
