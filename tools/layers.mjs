@@ -23,7 +23,7 @@ const MAY_IMPORT = {
 const LAYERS = {
   etcd: ['pb', 'raft disk lease mvcc backend snap etcdctl', 'wal', 'server', 'datadir'],
   sim: ['cluster', 'script compare', 'story'],
-  web: ['session', 'ui api', 'boot', 'app'],
+  web: ['session', 'ui api', 'boot', 'layouts', 'app'],
 }
 
 /** The parts of a feature. Each may import what the named core folder may, that folder itself, and the listed parts. */
@@ -47,6 +47,16 @@ const rules = [
     name: 'panels do not import each other',
     from: { path: '^src/web/ui/panels/([^/]+)/' },
     to: { path: '^src/web/ui/panels/[^/]+/', pathNot: '^src/web/ui/panels/$1/' },
+  },
+  {
+    name: 'the kit knows nothing about clusters or the session',
+    from: { path: '^src/web/ui/kit/' },
+    to: { path: '^src/(web|model|playback|renderer)/', pathNot: '^src/web/ui/kit/' },
+  },
+  {
+    name: 'ui/shared imports no other part of the UI than the kit',
+    from: { path: '^src/web/ui/shared/' },
+    to: { path: '^src/web/ui/', pathNot: '^src/web/ui/(kit|shared)/' },
   },
   { name: 'only tests import from tests/', from: { path: '^src/', pathNot }, to: { path: '^tests/' } },
   {

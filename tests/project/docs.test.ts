@@ -12,7 +12,7 @@ import { LAB_VERBS } from '../../src/story/script/lab-script.ts'
 import { labWordToLiteral, tokenizeLabLine } from '../../src/story/script/lab-words.ts'
 import { CLUSTER_SETTING_KEYS } from '../../src/model/recording/settings.ts'
 import { runDevtoolCli } from '../support/devtool.ts'
-import { installFeatures } from '../../src/web/session/features.ts'
+import { installFeatures } from '../../src/web/session/pages/features.ts'
 
 /** Checks that the links, paths, commands and settings mentioned in the documentation exist and work. */
 

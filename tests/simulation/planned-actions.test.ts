@@ -11,7 +11,7 @@ import {
 import type { SessionOptions } from '../../src/web/session/create-session.ts'
 import type { Session } from '../../src/web/session/session.ts'
 import { selectIsTrafficOn } from '../../src/web/session/store/app-state.ts'
-import { LEARN_ROUTE } from '../../src/web/session/route.ts'
+import { LEARN_ROUTE } from '../../src/web/session/pages/route.ts'
 
 let session: Session
 let driver: SessionDriver

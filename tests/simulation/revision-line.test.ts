@@ -10,9 +10,9 @@ import { createSession } from '../../src/web/session/create-session.ts'
 import { selectStorage } from '../../src/web/session/inside-member.ts'
 import type { Session } from '../../src/web/session/session.ts'
 import { sideViewToViewState } from '../../src/web/session/store/side-view-state.ts'
-import { WorkerClient } from '../../src/web/session/worker-client.ts'
-import { moveRevisionLine, selectKeyToRead } from '../../src/web/ui/stage/close-up/revision-line.ts'
-import { selectedKeyText, selectionOf } from '../../src/web/ui/stage/inside-selection.ts'
+import { WorkerClient } from '../../src/web/session/run/worker-client.ts'
+import { moveRevisionLine, selectKeyToRead } from '../../src/web/ui/stage/inside/revision-line.ts'
+import { selectedKeyText, selectionOf } from '../../src/web/ui/stage/inside/inside-selection.ts'
 import { spawnInProcessWorker } from '../support/in-process-worker.ts'
 
 /** Writes revisions 2 to 41. */

@@ -3,18 +3,18 @@ import { create } from 'zustand'
 
 import { assignmentLabels } from './i18n/labels.ts'
 import { lazyComponent } from '../../web/ui/kit/lazy-component.tsx'
-import type { PageSpec } from '../../web/session/pages.ts'
+import type { PageSpec } from '../../web/session/pages/pages.ts'
 import { oneOf } from '../../web/api/url-state.ts'
 import type { StoryUrlRef } from '../../story/source.ts'
 import { useTexts } from '../../web/ui/kit/use-t.ts'
 import { useApp, useStorySelector } from '../../web/session/session-context.tsx'
-import { usePlaybackHold } from '../../web/ui/kit/session-hooks.ts'
-import { type TaskPanel, TaskPanelContext } from '../../web/ui/kit/task-panel-context.ts'
-import type { WebFeature, FeatureCommand } from '../../web/session/features.ts'
+import { usePlaybackHold } from '../../web/ui/shared/session-hooks.ts'
+import { type TaskPanel, TaskPanelContext } from '../../web/ui/shared/task-panel-context.ts'
+import type { WebFeature, FeatureCommand } from '../../web/session/pages/features.ts'
 
 const EDITORS = ['script', 'grades'] as const
 
-declare module '../../web/session/route.ts' {
+declare module '../../web/session/pages/route.ts' {
   interface RouteParams {
     editor: { readonly editor: (typeof EDITORS)[number] }
   }

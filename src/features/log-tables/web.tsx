@@ -1,11 +1,11 @@
 import { lazyComponent } from '../../web/ui/kit/lazy-component.tsx'
-import type { PageSpec } from '../../web/session/pages.ts'
+import type { PageSpec } from '../../web/session/pages/pages.ts'
 import { logTableLabels } from './i18n/labels.ts'
 import { ok } from '../../base/result.ts'
 import { oneOf, integerIn } from '../../web/api/url-state.ts'
-import type { WebFeature } from '../../web/session/features.ts'
+import type { WebFeature } from '../../web/session/pages/features.ts'
 
-declare module '../../web/session/route.ts' {
+declare module '../../web/session/pages/route.ts' {
   interface RouteParams {
     /** A table of Raft logs, and what follows from it. */
     logs: {

@@ -2,10 +2,10 @@ import { type ReactNode, use } from 'react'
 
 import { withTranslations } from '../../i18n/texts.ts'
 import { useTexts } from '../../web/ui/kit/use-t.ts'
-import type { WebFeature } from '../../web/session/features.ts'
+import type { WebFeature } from '../../web/session/pages/features.ts'
 import { useIsLive } from '../../web/session/session-context.tsx'
 import { lazyComponent } from '../../web/ui/kit/lazy-component.tsx'
-import { TaskPanelContext } from '../../web/ui/kit/task-panel-context.ts'
+import { TaskPanelContext } from '../../web/ui/shared/task-panel-context.ts'
 import { serveLabels } from './i18n/labels.ts'
 import { LIVE_URL_KEY } from './model/constants.ts'
 

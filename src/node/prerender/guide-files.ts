@@ -10,7 +10,7 @@ import { FAQ_PAGE, isArticle, isFaqEntry, pageNameToStoryRef } from '../../story
 import type { PlayedStory } from '../../story/story.ts'
 import { serializePoster, type ThemePalettes } from '../../web/ui/poster/poster.ts'
 import { buildStoryStillFrames } from '../../worker/guide/stills.ts'
-import { encodePrebuiltStory, prebuiltStoryPath } from '../../web/session/prebuilt-story.ts'
+import { encodePrebuiltStory, prebuiltStoryPath } from '../../web/session/story/prebuilt-story.ts'
 import { buildArticlePage, buildFaqPage } from './article-page.ts'
 import { renderGuidePage } from './page-template.ts'
 import { drawStepPoster } from '../../web/ui/poster/step-poster.ts'

@@ -31,7 +31,7 @@ const QUADRANT_MARKS: Readonly<Record<StoragePart, (interior: Interior) => reado
   db: dbMarks,
 }
 const DIRECTORIES: Partial<Record<StoragePart, string>> = { wal: 'wal/', db: 'snap/' }
-/** The pixels at the end of a heading that the zoom icon takes (ui/stage/close-up/CameraControls.tsx). */
+/** The pixels at the end of a heading that the zoom icon takes (ui/stage/inside/CameraControls.tsx). */
 const ZOOM_ICON_WIDTH = 22
 /** The corner radius of an open cutaway in pixels, and the opacity of the veil over a dimmed quadrant. */
 const [CORNER, VEIL] = [18, 0.58]

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { getIdleClusterStatus } from '../../model/frames/idle-status.ts'
 import { WriteOutcomeIndex } from '../../worker/explain/write-outcomes.ts'
 import { buildWorldFromSim } from '../../worker/frames/world.ts'
-import { summarizeQuorum } from '../../web/ui/stage/quorum-summary.ts'
+import { summarizeQuorum } from '../../web/ui/stage/controls/quorum-summary.ts'
 import { playLabScript, type LabScriptTestResult, eventsOfKind } from '../../../tests/support/play.ts'
 
 /**

@@ -11,8 +11,8 @@ import { formatUserError } from '../../model/recording/user-error-text.ts'
 import { createSession } from '../session/create-session.ts'
 import { createPublicApi } from './js-api.ts'
 import { parseUrlHash, resolveRunFromUrlHash, URL_KEYS } from './url-state.ts'
-import { installFeatures } from '../session/features.ts'
-import { listPages, parseRoute } from '../session/pages.ts'
+import { installFeatures } from '../session/pages/features.ts'
+import { listPages, parseRoute } from '../session/pages/pages.ts'
 
 installFeatures(features)
 afterAll(() => installFeatures({}))

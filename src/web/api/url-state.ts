@@ -24,7 +24,7 @@ import { MAX_STORY_STEP, PLAYGROUND_VIEWS, type PlaygroundView } from '../../emb
 import { EMBEDDED_PLAYGROUNDS } from '../../story/embedded-playgrounds.ts'
 import { DEMO_IDS } from '../../model/steps/demos.ts'
 import { LANGS } from '../../base/lang.ts'
-import { storyRefFromUrlHash, listPages } from '../session/pages.ts'
+import { storyRefFromUrlHash, listPages } from '../session/pages/pages.ts'
 
 export { formatUrlHash }
 export type UrlHashState = UrlHashParams

@@ -10,7 +10,7 @@ import {
   viewStateFromUrlHash,
 } from '../api/url-state.ts'
 import { loadViewPreferences, startsTour } from '../session/preferences.ts'
-import { isStoryRecorded, type StoryMachineState } from '../session/machines/story-machine.ts'
+import { isStoryRecorded, type StoryMachineState } from '../session/story/story-machine.ts'
 import { type AppState, type UiViewState, DEFAULT_PANEL, isRunPrivate } from '../session/store/app-state.ts'
 import {
   EMPTY_URL_HASH_PARAMS,
@@ -20,7 +20,7 @@ import {
   runToUrlFields,
 } from '../session/store/share-state.ts'
 import { DEFAULT_MEMBER } from '../session/inside-member.ts'
-import { getPage, parseRoute } from '../session/pages.ts'
+import { getPage, parseRoute } from '../session/pages/pages.ts'
 
 /** The number of errors that one notice has room for. */
 const MAX_ERRORS = 3

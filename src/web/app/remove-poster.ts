@@ -1,5 +1,5 @@
 import { removeLoadingPoster } from '../boot/story-poster.ts'
-import { waitForStoryLoaded } from '../session/machines/story-machine.ts'
+import { waitForStoryLoaded } from '../session/story/story-machine.ts'
 import type { Session } from '../session/session.ts'
 
 const CAPTION_SELECTOR = '[data-tour-step], [data-story]:not([data-story=loading], [data-story=seeking])'

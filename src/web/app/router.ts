@@ -2,9 +2,9 @@ import { shallow } from 'zustand/shallow'
 
 import { parseHashParams } from '../../base/hash-params.ts'
 import type { UndoPoint } from '../../model/protocol/messages.ts'
-import { isStoryRecorded, waitForStoryLoaded } from '../session/machines/story-machine.ts'
-import { isSameHistoryEntry } from '../session/navigation.ts'
-import type { Route } from '../session/route.ts'
+import { isStoryRecorded, waitForStoryLoaded } from '../session/story/story-machine.ts'
+import { isSameHistoryEntry } from '../session/pages/navigation.ts'
+import type { Route } from '../session/pages/route.ts'
 import type { Session } from '../session/session.ts'
 import { type AppState, isRunPrivate } from '../session/store/app-state.ts'
 import {
@@ -14,7 +14,7 @@ import {
   type UrlScreenState,
 } from './page-url.ts'
 import { viewToUrlFields } from '../session/store/share-state.ts'
-import { getPage } from '../session/pages.ts'
+import { getPage } from '../session/pages/pages.ts'
 import { computeLinkFingerprint, isSameLinkFingerprint } from '../../model/recording/link-fingerprint.ts'
 import type { UrlHashState } from '../api/url-state.ts'
 

@@ -12,7 +12,7 @@ import {
   type InProcessWorker,
 } from '../../../tests/support/in-process-worker.ts'
 import { createSession, type SessionOptions } from './create-session.ts'
-import { selectPlaybackMode } from './machines/modes.ts'
+import { selectPlaybackMode } from './modes/modes.ts'
 import type { Session } from './session.ts'
 import { until } from '../../../tests/support/until.ts'
 

@@ -1,6 +1,6 @@
 import type { Name } from '../../model/name.ts'
 import { comparePos } from '../../model/position.ts'
-import { isClusterHiddenByQuiz, isStoryLoading } from './machines/story-machine.ts'
+import { isClusterHiddenByQuiz, isStoryLoading } from './story/story-machine.ts'
 import type { Session } from './session.ts'
 
 export interface ElectionWinner {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
 import * as registry from '../../features/web.ts'
-import type { WebFeature } from './features.ts'
+import type { WebFeature } from './pages/features.ts'
 import { KEYMAP, listKeys, matchBindings, type Keymap, type KeyPress } from './keymap.ts'
 
 /** Returns each key that has two bindings in one scope, where neither would take precedence. */

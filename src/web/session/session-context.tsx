@@ -6,10 +6,10 @@ import { useShallow } from 'zustand/react/shallow'
 import type { World } from '../../model/frames/world.ts'
 import type { AppState } from './store/app-state.ts'
 import { createCoarseWorldSelector, memoizeWorldIgnoringTimers } from './store/stable-world.ts'
-import type { UiModesSnapshot } from './machines/modes.ts'
+import type { UiModesSnapshot } from './modes/modes.ts'
 import type { StepMachineState } from './player/step-machine.ts'
 import type { Session } from './session.ts'
-import { isStoryRecorded, type StoryMachineState } from './machines/story-machine.ts'
+import { isStoryRecorded, type StoryMachineState } from './story/story-machine.ts'
 import { selectWord, type ReaderWord } from './tour.ts'
 
 const SessionContext = createContext<Session | null>(null)

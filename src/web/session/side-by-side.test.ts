@@ -4,7 +4,7 @@ import { defaultClusterConfig } from '../../model/recording/config.ts'
 import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
 import { spawnInProcessWorker } from '../../../tests/support/in-process-worker.ts'
 import { createSession } from './create-session.ts'
-import { selectPlaybackMode } from './machines/modes.ts'
+import { selectPlaybackMode } from './modes/modes.ts'
 import type { Session } from './session.ts'
 
 const open: Session[] = []

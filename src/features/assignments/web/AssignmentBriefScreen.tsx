@@ -2,10 +2,10 @@ import { useRef, useState } from 'react'
 
 import { useSession, useStorySelector } from '../../../web/session/session-context.tsx'
 import { LazyAssignmentBrief, LazyAssignmentBriefStrip } from './Authoring.tsx'
-import { useIsTermsExercise } from '../../../web/ui/kit/use-side-view.ts'
-import { Header } from '../../../web/app/Header.tsx'
-import { LazyHelpDialog } from '../../../web/app/lazy-help-dialog.ts'
-import { StageBody } from '../../../web/app/StageBody.tsx'
+import { useIsTermsExercise } from '../../../web/ui/shared/use-side-view.ts'
+import { Header } from '../../../web/layouts/regions/Header.tsx'
+import { LazyHelpDialog } from '../../../web/layouts/regions/lazy-help-dialog.ts'
+import { StageBody } from '../../../web/layouts/regions/StageBody.tsx'
 import styles from './Authoring.module.css'
 
 /**

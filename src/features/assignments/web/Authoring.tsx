@@ -2,7 +2,7 @@ import type { ComponentType } from 'react'
 
 import { lazyComponent } from '../../../web/ui/kit/lazy-component.tsx'
 import type { AuthoringStripProps } from './EditorFrame.tsx'
-import type { Route } from '../../../web/session/route.ts'
+import type { Route } from '../../../web/session/pages/route.ts'
 
 /** The side panel and the strip of each authoring mode, loaded on first use. */
 const VIEWS_BY_MODE: Readonly<

@@ -5,11 +5,11 @@ import { useT } from '../../../web/ui/kit/use-t.ts'
 import { useApp, useSession } from '../../../web/session/session-context.tsx'
 import controls from '../../../web/ui/kit/controls.module.css'
 import styles from './Authoring.module.css'
-import { PLAYGROUND_ROUTE } from '../../../web/session/route.ts'
+import { PLAYGROUND_ROUTE } from '../../../web/session/pages/route.ts'
 import { downloadBlob } from '../../../web/ui/kit/files.ts'
 import { authoringTexts } from '../i18n/authoring-texts.ts'
 import { isRunPrivate } from '../../../web/session/store/app-state.ts'
-import { useCopyLink, storyPageUrl } from '../../../web/ui/kit/links.ts'
+import { useCopyLink, storyPageUrl } from '../../../web/ui/shared/links.ts'
 
 /** Props of an authoring strip, which replaces the caption area below the stage. */
 export interface AuthoringStripProps {

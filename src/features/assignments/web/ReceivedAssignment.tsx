@@ -6,7 +6,7 @@ import { proseToTextParts } from '../../../i18n/prose-parts.ts'
 import { useT } from '../../../web/ui/kit/use-t.ts'
 import { comparePos, posAtEndOfInstant, START_POS, type Pos } from '../../../model/position.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
-import type { StoryMachineContext } from '../../../web/session/machines/story-state.ts'
+import type { StoryMachineContext } from '../../../web/session/story/story-state.ts'
 import { useApp, useSession, useStorySelector } from '../../../web/session/session-context.tsx'
 import { EMPTY_URL_HASH_PARAMS, formatUrlHash } from '../../../web/session/store/share-state.ts'
 import { writeBrowserStorage, readBrowserStorage } from '../../../web/session/store/browser-storage.ts'
@@ -14,10 +14,10 @@ import type { AssignmentSolutionSummary } from '../model/solution-summary.ts'
 import { parseAuthorName, MAX_STUDENT_NAME_LENGTH } from '../../../story/source.ts'
 import type { StoryProse } from '../../../story/page.ts'
 import controls from '../../../web/ui/kit/controls.module.css'
-import { RichText } from '../../../web/ui/kit/RichText.tsx'
-import { useIsTermsExercise } from '../../../web/ui/kit/use-side-view.ts'
-import { useWorkerQuery } from '../../../web/ui/kit/use-worker-query.ts'
-import { NameField } from '../../../web/ui/kit/NameField.tsx'
+import { RichText } from '../../../web/ui/shared/RichText.tsx'
+import { useIsTermsExercise } from '../../../web/ui/shared/use-side-view.ts'
+import { useWorkerQuery } from '../../../web/ui/shared/use-worker-query.ts'
+import { NameField } from '../../../web/ui/shared/NameField.tsx'
 import {
   CopyLinkButton,
   hasKeyboard,
@@ -29,7 +29,7 @@ import { SolutionComparison } from './SolutionComparison.tsx'
 import styles from './Authoring.module.css'
 import { getLanguagePack } from '../../../i18n/translator.ts'
 import { authoringTexts } from '../i18n/authoring-texts.ts'
-import { urlWithHash } from '../../../web/ui/kit/links.ts'
+import { urlWithHash } from '../../../web/ui/shared/links.ts'
 
 /** The user's own attempt at the assignment `text`, stashed while the author's solution is shown. */
 const useStashedAttempt = create<{

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url'
 
 import { findRecordingName } from '../../../story/recorded-session.ts'
 import { readGuide } from '../../../node/cli/read-guide.ts'
-import { encodePrebuiltStory, prebuiltStoryPath } from '../../../web/session/prebuilt-story.ts'
+import { encodePrebuiltStory, prebuiltStoryPath } from '../../../web/session/story/prebuilt-story.ts'
 import { playBuiltInStory } from '../../../../tests/support/play-story.ts'
 import { BROWSER_ARGS, findBrowser } from '../../../../tools/find-browser.mjs'
 import { serveStaticFiles } from '../../../node/static-files.ts'

@@ -10,14 +10,14 @@ import {
   type UrlHashParams,
 } from '../../../web/session/store/share-state.ts'
 import controls from '../../../web/ui/kit/controls.module.css'
-import { Dialog } from '../../../web/ui/kit/Dialog.tsx'
-import { useRetainedState } from '../../../web/ui/kit/session-hooks.ts'
-import { NameField } from '../../../web/ui/kit/NameField.tsx'
+import { Dialog } from '../../../web/ui/shared/Dialog.tsx'
+import { useRetainedState } from '../../../web/ui/shared/session-hooks.ts'
+import { NameField } from '../../../web/ui/shared/NameField.tsx'
 import { exerciseStory } from './log-stories.ts'
 import styles from './LogTablePage.module.css'
 import { textToUrlValue } from './table-edits.ts'
 import { logTableTexts } from '../i18n/log-table-texts.ts'
-import { storyPageUrl, urlWithHash, useCopyLink } from '../../../web/ui/kit/links.ts'
+import { storyPageUrl, urlWithHash, useCopyLink } from '../../../web/ui/shared/links.ts'
 
 const KINDS = ['question', 'table', 'class'] as const
 

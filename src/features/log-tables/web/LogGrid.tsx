@@ -3,7 +3,7 @@ import { useEffect, useRef, useState, type KeyboardEvent } from 'react'
 
 import { MAX_ENTRIES, MAX_NAME_LENGTH, type LogRow, type LogTable } from '../../../model/raft-logs/table.ts'
 import controls from '../../../web/ui/kit/controls.module.css'
-import { termColorStyle } from '../../../web/ui/kit/term-colors.ts'
+import { termColorStyle } from '../../../web/ui/shared/term-colors.ts'
 import styles from './LogGrid.module.css'
 import {
   addRow,

@@ -8,7 +8,7 @@ import { logTableTexts } from '../i18n/log-table-texts.ts'
 import type { LogTableVerdict } from '../model/decide.ts'
 import { formatLogTable, type LogTable } from '../../../model/raft-logs/table.ts'
 import { useSession } from '../../../web/session/session-context.tsx'
-import { WorkerClient } from '../../../web/session/worker-client.ts'
+import { WorkerClient } from '../../../web/session/run/worker-client.ts'
 
 /** The answer to "Can these logs happen?", or the state of the search for it. */
 export function Verdict({

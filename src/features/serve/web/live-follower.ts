@@ -1,6 +1,6 @@
 import { posAtEndOfInstant, type Pos, type SimMicros } from '../../../model/position.ts'
 import type { LiveRunExtension } from '../../../model/protocol/messages.ts'
-import { isPlayheadAdvancing, selectPlaybackMode } from '../../../web/session/machines/modes.ts'
+import { isPlayheadAdvancing, selectPlaybackMode } from '../../../web/session/modes/modes.ts'
 import type { Session } from '../../../web/session/session.ts'
 import type { PlaybackSpeed } from '../../../playback/playhead.ts'
 import { useLiveStore } from './live-store.ts'

@@ -5,7 +5,7 @@ import type { WorkerRequest, WorkerResult } from '../../../model/protocol/messag
 import type { Recording } from '../../../model/recording/recording.ts'
 import { formatUserError } from '../../../model/recording/user-error-text.ts'
 import { tryLoadTranslations } from '../../../i18n/texts.ts'
-import type { LiveActionKind, LiveRunSource } from '../../../web/session/live-run.ts'
+import type { LiveActionKind, LiveRunSource } from '../../../web/session/run/live-run.ts'
 import type { Session } from '../../../web/session/session.ts'
 import { serveTexts } from '../i18n/serve-texts.ts'
 import { LIVE_URL_KEY } from '../model/constants.ts'

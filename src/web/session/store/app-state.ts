@@ -14,7 +14,7 @@ import type { StageDetailLevel } from '../../../model/frames/layers.ts'
 import type { Flight, World } from '../../../model/frames/world.ts'
 import type { DemoId } from '../../../model/steps/demos.ts'
 import type { PlaygroundView } from '../../../embed/frame-url.ts'
-import type { Route } from '../route.ts'
+import type { Route } from '../pages/route.ts'
 import type { TimeStretch } from '../../../model/panels/sequence.ts'
 import type { StorageStep } from '../../../model/frames/storage.ts'
 import type { InsideOptions, LogsOptions } from '../../../renderer/shared/input.ts'
@@ -107,7 +107,7 @@ export interface DisplayedMoment {
   readonly events: readonly TraceEvent[]
 }
 
-/** Playback speed settings. Whether playback is running is tracked in `session/machines/modes.ts`. */
+/** Playback speed settings. Whether playback is running is tracked in `session/modes/modes.ts`. */
 interface PlaybackState {
   readonly speed: PlaybackSpeed
   /**

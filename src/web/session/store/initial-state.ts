@@ -9,7 +9,7 @@ import {
   type RunState,
   DEFAULT_PANEL,
 } from './app-state.ts'
-import { PLAYGROUND_ROUTE } from '../route.ts'
+import { PLAYGROUND_ROUTE } from '../pages/route.ts'
 
 export function createInitialAppState(
   view: Partial<UiViewState> = {},

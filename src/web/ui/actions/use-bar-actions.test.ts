@@ -6,7 +6,7 @@ import {
   createTestMemberView,
   createTestWorld,
 } from '../../../../tests/support/worlds.ts'
-import { selectArmedTool } from '../../session/machines/modes.ts'
+import { selectArmedTool } from '../../session/modes/modes.ts'
 import { useBarActions, useRestartActions } from './use-bar-actions.ts'
 
 test.each([

@@ -1,12 +1,12 @@
 import { samplePair, USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import { useT } from '../kit/use-t.ts'
 import { selectStorage } from '../../session/inside-member.ts'
-import type { ArmedStageTool } from '../../session/machines/mode-events.ts'
+import type { ArmedStageTool } from '../../session/modes/mode-events.ts'
 import { useApp, useIsLive, useSession, useUiModeSelector } from '../../session/session-context.tsx'
 import type { Session } from '../../session/session.ts'
 import { selectIsTrafficOn, type AppState } from '../../session/store/app-state.ts'
-import { playAction } from '../stage/use-tool.ts'
-import { selectArmedTool } from '../../session/machines/modes.ts'
+import { playAction } from '../stage/controls/use-tool.ts'
+import { selectArmedTool } from '../../session/modes/modes.ts'
 import type { Name } from '../../../model/name.ts'
 
 /** An action that the bar shows as a button or as a menu item. */

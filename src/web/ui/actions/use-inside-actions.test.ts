@@ -4,7 +4,7 @@ import type { StorageView } from '../../../model/frames/storage.ts'
 import type { MemberView } from '../../../model/frames/world.ts'
 import { createStaticSession, renderHook } from '../../../../tests/support/static-session.tsx'
 import { createTestMemberView, createTestWorld } from '../../../../tests/support/worlds.ts'
-import { moveRevisionLine, sendRevisionLine } from '../stage/close-up/revision-line.ts'
+import { moveRevisionLine, sendRevisionLine } from '../stage/inside/revision-line.ts'
 import type { BarAction } from './use-bar-actions.ts'
 import { useInsideActions } from './use-inside-actions.ts'
 

@@ -6,7 +6,7 @@ import {
   type ProtoFieldView,
   type WalRecordDetails,
 } from '../../../model/panels/bytes.ts'
-import { termColorStyle } from '../kit/term-colors.ts'
+import { termColorStyle } from '../shared/term-colors.ts'
 import controls from '../kit/controls.module.css'
 import { walRecordTitle, type WalByteViewTranslator } from './bytes-texts.ts'
 import styles from './WalRecordHexDump.module.css'

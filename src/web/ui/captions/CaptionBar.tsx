@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'react'
 import { formatCompletedUserAction } from '../../../i18n/captions/input.ts'
 import { useT } from '../kit/use-t.ts'
 import { hasLayer } from '../../../model/frames/layers.ts'
-import { selectPlaybackMode } from '../../session/machines/modes.ts'
+import { selectPlaybackMode } from '../../session/modes/modes.ts'
 import {
   useApp,
   useIsLive,
@@ -14,21 +14,21 @@ import {
 } from '../../session/session-context.tsx'
 import { comparePos } from '../../../model/position.ts'
 import type { AppState } from '../../session/store/app-state.ts'
-import { ViolationIcon } from '../kit/ViolationIcon.tsx'
+import { ViolationIcon } from '../shared/ViolationIcon.tsx'
 import controls from '../kit/controls.module.css'
-import { RichText } from '../kit/RichText.tsx'
+import { RichText } from '../shared/RichText.tsx'
 import { SHORT_SCREEN_MEDIA_QUERY, PHONE_MEDIA_QUERY } from '../kit/breakpoints.ts'
 import { useMediaQuery } from '../kit/use-media.ts'
-import { useWhyCard } from '../kit/why-context.tsx'
+import { useWhyCard } from '../shared/why-context.tsx'
 import { LazyWhyCard } from '../explain/LazyWhyCard.tsx'
 import { lazyComponent } from '../kit/lazy-component.tsx'
 import { RemoveMemberButton, ShowBytesLink, FollowWriteLink } from './CaptionLinks.tsx'
 import styles from './CaptionBar.module.css'
 import { splitCaption } from './split-caption.ts'
 import { useCaption } from './use-caption.ts'
-import { LookInsideLink } from '../stage/ViewTabs.tsx'
+import { LookInsideLink } from '../stage/controls/ViewTabs.tsx'
 import { KEYMAP } from '../../session/keymap.ts'
-import { useShortcuts } from '../kit/use-shortcuts.ts'
+import { useShortcuts } from '../shared/use-shortcuts.ts'
 
 const ViolationActions = lazyComponent(async () => (await import('./ViolationActions.tsx')).ViolationActions)
 const WriteStepper = lazyComponent(async () => (await import('./WriteStepper.tsx')).WriteStepper)

@@ -5,7 +5,7 @@ import controls from '../kit/controls.module.css'
 import styles from './CaptionBar.module.css'
 import { useBorrowedFocus } from '../kit/focus.ts'
 import { KEYMAP } from '../../session/keymap.ts'
-import { useShortcuts, isTargetIn } from '../kit/use-shortcuts.ts'
+import { useShortcuts, isTargetIn } from '../shared/use-shortcuts.ts'
 import { useSession, useStepSelector } from '../../session/session-context.tsx'
 
 /** Moves the step player through the stages of a followed write, with buttons or the arrow keys. Escape closes it. */

@@ -1,10 +1,10 @@
 import { useCallback, useMemo, useSyncExternalStore } from 'react'
 
 import type { Lang } from '../../../base/lang.ts'
-import { selectPlaybackMode } from '../../session/machines/modes.ts'
+import { selectPlaybackMode } from '../../session/modes/modes.ts'
 import { useSession } from '../../session/session-context.tsx'
 import type { Session } from '../../session/session.ts'
-import { subscribeToBeat } from '../kit/frame-loop.ts'
+import { subscribeToBeat } from '../shared/frame-loop.ts'
 import { describeFrame, NO_CAPTION, type FrameCaption } from './frame-caption.ts'
 
 /** Returns the caption of the displayed frame. */

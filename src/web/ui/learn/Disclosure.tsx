@@ -2,7 +2,7 @@ import { ChevronDown } from 'lucide-react'
 import { useId, type ReactNode } from 'react'
 import { flushSync } from 'react-dom'
 
-import { useRetainedState } from '../kit/session-hooks.ts'
+import { useRetainedState } from '../shared/session-hooks.ts'
 import styles from './LearnPage.module.css'
 
 /** The state of one panel of an accordion, and the props of the button that toggles it. */

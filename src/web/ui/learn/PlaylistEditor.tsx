@@ -6,11 +6,11 @@ import { useT } from '../kit/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
 import type { Guide } from '../../../story/guide.ts'
 import controls from '../kit/controls.module.css'
-import { copyText } from '../kit/links.ts'
-import { Dialog } from '../kit/Dialog.tsx'
-import { setPresentationMode } from '../kit/session-hooks.ts'
+import { copyText } from '../shared/links.ts'
+import { Dialog } from '../shared/Dialog.tsx'
+import { setPresentationMode } from '../shared/session-hooks.ts'
 import styles from './PlaylistEditor.module.css'
-import { CommandButtons } from '../kit/commands.tsx'
+import { CommandButtons } from '../shared/commands.tsx'
 
 /**
  * A dialog in which a teacher picks and orders stories for a custom playlist. The playlist is stored entirely in its

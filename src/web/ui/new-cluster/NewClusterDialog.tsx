@@ -10,8 +10,8 @@ import {
   validateClusterConfig,
 } from '../../../model/recording/settings.ts'
 import controls from '../kit/controls.module.css'
-import { Dialog } from '../kit/Dialog.tsx'
-import { ReleaseSelect } from '../kit/ReleaseSelect.tsx'
+import { Dialog } from '../shared/Dialog.tsx'
+import { ReleaseSelect } from './ReleaseSelect.tsx'
 import styles from './NewClusterDialog.module.css'
 import { newClusterTexts } from '../../../i18n/new-cluster-texts.ts'
 import { ok, err, type Result } from '../../../base/result.ts'

@@ -1,7 +1,7 @@
 import { err, ok, type Result } from '../../../base/result.ts'
 import type { OpenFilesResponse, UserFile } from '../../../model/protocol/queries.ts'
 import type { Session } from '../../session/session.ts'
-import { WorkerClient } from '../../session/worker-client.ts'
+import { WorkerClient } from '../../session/run/worker-client.ts'
 import type { DroppedItem } from '../kit/files.ts'
 import type { DataDirProblem } from '../../../model/recording/data-dirs.ts'
 

@@ -2,7 +2,7 @@ import { createElement, use, type ComponentType } from 'react'
 
 import type { PanelId } from '../../session/store/app-state.ts'
 import { lazyComponent } from '../kit/lazy-component.tsx'
-import { TaskPanelContext } from '../kit/task-panel-context.ts'
+import { TaskPanelContext } from '../shared/task-panel-context.ts'
 
 /** The component of each panel, by panel id. Each is loaded when its panel is first opened. */
 export const PANEL_COMPONENTS: Readonly<Record<PanelId, ComponentType>> = {

@@ -3,7 +3,7 @@ import { useSession } from '../../session/session-context.tsx'
 import type { PanelQuery, PanelResponseOf } from '../../../model/panels/panel.ts'
 import type { Pos } from '../../../model/position.ts'
 import { formatUserError } from '../../../model/recording/user-error-text.ts'
-import { useWorkerQuery } from '../kit/use-worker-query.ts'
+import { useWorkerQuery } from '../shared/use-worker-query.ts'
 
 /** Minimum time between a panel's queries during playback, because the worker also has to serve the playhead. */
 const THROTTLE_MS = 120

@@ -1,9 +1,9 @@
 import { formatSnippet } from '../../../embed/snippet.ts'
 import { getDisabledSafetyRules } from '../../../model/recording/config.ts'
 import { useT } from '../kit/use-t.ts'
-import { selectHasCluster } from '../../session/pages.ts'
+import { selectHasCluster } from '../../session/pages/pages.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
-import { copyText, useLinkCheck } from '../kit/links.ts'
+import { copyText, useLinkCheck } from '../shared/links.ts'
 import { MenuItem } from '../kit/Menu.tsx'
 import { toEmbedAttributes, toShareUrl } from './share-url.ts'
 

@@ -6,7 +6,7 @@ import { useT } from '../kit/use-t.ts'
 import { isAtLastStep } from '../../session/player/step-machine.ts'
 import { useActionsLocked, useApp, useSession, useStepSelector } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
-import { useWhyCard } from '../kit/why-context.tsx'
+import { useWhyCard } from '../shared/why-context.tsx'
 import { StepStrip } from '../steps/StepStrip.tsx'
 import styles from './ShowMe.module.css'
 

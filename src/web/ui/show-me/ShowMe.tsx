@@ -6,7 +6,7 @@ import { useT } from '../kit/use-t.ts'
 import { selectDemo } from '../../session/player/step-machine.ts'
 import { useActionsLocked, useSession, useStepSelector } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
-import { Dialog } from '../kit/Dialog.tsx'
+import { Dialog } from '../shared/Dialog.tsx'
 import styles from './ShowMe.module.css'
 
 /** The rail beside the stage, which lists the demos. */

@@ -1,12 +1,12 @@
 import { useLayoutEffect, useRef, useSyncExternalStore } from 'react'
 
 import type { StageSize } from '../../../renderer/ring/layout/layout-constraints.ts'
-import { subscribeToAnimationFrame } from '../kit/frame-loop.ts'
+import { subscribeToAnimationFrame } from '../shared/frame-loop.ts'
 import { getCssZoom } from '../kit/use-size.ts'
 import { CanvasPainter } from './canvas-painter.ts'
 import type { StageDrawer, StageSnapshot } from './stage-drawer.ts'
 import styles from './Stage.module.css'
-import { SvgMarks } from '../kit/SvgMarks.tsx'
+import { SvgMarks } from '../shared/SvgMarks.tsx'
 
 interface PictureProps {
   readonly drawer: StageDrawer

@@ -3,7 +3,7 @@ import type { PictureTexts, StageOptions } from '../../../renderer/shared/input.
 import { listDrawnItems, type DrawnItem, type Mark } from '../../../renderer/shared/mark.ts'
 import { buildStageDrawing, type LayoutTween } from '../../../renderer/stage-drawing.ts'
 import type { Session } from '../../session/session.ts'
-import { subscribeToBeat } from '../kit/frame-loop.ts'
+import { subscribeToBeat } from '../shared/frame-loop.ts'
 import { currentStageMoment } from './stage-moment.ts'
 
 /** Milliseconds between two drawings while only the timers move, which they do by about a pixel in this time. */

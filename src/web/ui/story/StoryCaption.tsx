@@ -7,18 +7,18 @@ import {
   isAwaitingQuizAnswer,
   isStoryRecorded,
   type StoryMachineState,
-} from '../../session/machines/story-machine.ts'
+} from '../../session/story/story-machine.ts'
 import {
   getCurrentStoryStep,
   type StoryMachineContext,
   captionFadePos,
   getStoryMoment,
-} from '../../session/machines/story-state.ts'
+} from '../../session/story/story-state.ts'
 import { useSession, useApp } from '../../session/session-context.tsx'
 import type { StoryBranch } from '../../../story/story.ts'
-import { GlossaryText } from '../kit/GlossaryText.tsx'
-import { RichText } from '../kit/RichText.tsx'
-import { getCurrentStoryCaption, type CurrentStoryCaption } from '../kit/use-emphasis.ts'
+import { GlossaryText } from '../shared/GlossaryText.tsx'
+import { RichText } from '../shared/RichText.tsx'
+import { getCurrentStoryCaption, type CurrentStoryCaption } from '../shared/use-emphasis.ts'
 import { CaptionLine } from './CaptionLine.tsx'
 import styles from './StoryStrip.module.css'
 import { getLanguagePack } from '../../../i18n/translator.ts'

@@ -1,9 +1,9 @@
 import { useState } from 'react'
 
 import { useT } from '../kit/use-t.ts'
-import { copyText } from '../kit/links.ts'
+import { copyText } from '../shared/links.ts'
 import controls from '../kit/controls.module.css'
-import { Dialog } from '../kit/Dialog.tsx'
+import { Dialog } from '../shared/Dialog.tsx'
 import styles from './StoryStrip.module.css'
 
 /** Dialog that shows a story's Markdown source, with a copy button. */

@@ -2,7 +2,7 @@ import { isRemovedMember } from '../../../model/frames/world.ts'
 import { useT } from '../kit/use-t.ts'
 import { useSession, useStorySelector, useWorldWithoutTimers } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
-import { useIsTermsExercise } from '../kit/use-side-view.ts'
+import { useIsTermsExercise } from '../shared/use-side-view.ts'
 import styles from './StoryStageActions.module.css'
 
 /**

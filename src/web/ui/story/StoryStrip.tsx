@@ -1,15 +1,15 @@
 import { useState, type ReactNode } from 'react'
 
 import { useT } from '../kit/use-t.ts'
-import { isAwaitingQuizAnswer, type StoryMachineState } from '../../session/machines/story-machine.ts'
+import { isAwaitingQuizAnswer, type StoryMachineState } from '../../session/story/story-machine.ts'
 import {
   getStoryMode,
   getCurrentStoryStep,
   getStoryCaptionAt,
   computeNextStoryPosition,
-} from '../../session/machines/story-state.ts'
+} from '../../session/story/story-state.ts'
 import { useApp, useSession, useStorySelector } from '../../session/session-context.tsx'
-import { allowsNavigation } from '../../session/embed-locks.ts'
+import { allowsNavigation } from '../../session/controls/embed-locks.ts'
 import { useMediaQuery } from '../kit/use-media.ts'
 import { StepDots } from '../steps/StepDots.tsx'
 import { ExerciseStrip } from './ExerciseStrip.tsx'

@@ -2,7 +2,7 @@ import { Check, ChevronDown, X } from 'lucide-react'
 import { useState } from 'react'
 
 import { useT } from '../kit/use-t.ts'
-import { getStoryMode, type StoryMachineContext } from '../../session/machines/story-state.ts'
+import { getStoryMode, type StoryMachineContext } from '../../session/story/story-state.ts'
 import { useSession, useStorySelector } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { Menu, MenuGroup, MenuItem } from '../kit/Menu.tsx'
@@ -15,9 +15,9 @@ import {
 } from './story-navigation.ts'
 import { StorySourceDialog } from './StorySourceDialog.tsx'
 import styles from './StoryTitle.module.css'
-import { LEARN_ROUTE, PLAYGROUND_ROUTE } from '../../session/route.ts'
+import { LEARN_ROUTE, PLAYGROUND_ROUTE } from '../../session/pages/route.ts'
 import type { CatalogTranslator } from '../../../i18n/catalog.ts'
-import { CommandMenuItems } from '../kit/commands.tsx'
+import { CommandMenuItems } from '../shared/commands.tsx'
 
 /** Header title of the open story, with its progress and a menu of steps and actions. */
 export function StoryTitle({ phone }: { readonly phone: boolean }) {

@@ -4,8 +4,8 @@ import type { Guide } from '../../../story/guide.ts'
 import { pageNameToStoryRef as ref } from '../../../story/source.ts'
 import { playStoryOrThrow } from '../../../../tests/support/play-story.ts'
 import { createCatalogTranslator } from '../../../i18n/translator.ts'
-import { storyMachine } from '../../session/machines/story-machine.ts'
-import { CLOSED_STORY_CONTEXT, type StoryMachineContext } from '../../session/machines/story-state.ts'
+import { storyMachine } from '../../session/story/story-machine.ts'
+import { CLOSED_STORY_CONTEXT, type StoryMachineContext } from '../../session/story/story-state.ts'
 import type { Session } from '../../session/session.ts'
 import {
   buildStoryNavItems,

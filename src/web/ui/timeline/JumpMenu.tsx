@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 
 import { useT } from '../kit/use-t.ts'
 import { useApp, useIsLive, useSession, useStorySelector } from '../../session/session-context.tsx'
-import { isAwaitingQuizAnswer } from '../../session/machines/story-machine.ts'
+import { isAwaitingQuizAnswer } from '../../session/story/story-machine.ts'
 import controls from '../kit/controls.module.css'
 import { Popover } from '../kit/Popover.tsx'
 import styles from './PlaybackControls.module.css'

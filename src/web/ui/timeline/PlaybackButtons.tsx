@@ -2,9 +2,9 @@ import { Pause, Play, StepBack, StepForward } from 'lucide-react'
 import type { ReactNode } from 'react'
 
 import { useT } from '../kit/use-t.ts'
-import { selectPlaybackMode } from '../../session/machines/modes.ts'
+import { selectPlaybackMode } from '../../session/modes/modes.ts'
 import { useApp, useUiModeSelector, useSession, useStorySelector } from '../../session/session-context.tsx'
-import { isAwaitingQuizAnswer } from '../../session/machines/story-machine.ts'
+import { isAwaitingQuizAnswer } from '../../session/story/story-machine.ts'
 import type { PlaybackStepUnit } from '../../../model/events/event-display.ts'
 import styles from './PlaybackControls.module.css'
 

@@ -5,7 +5,7 @@ import { useApp, useUiModeSelector, useSession } from '../../session/session-con
 import { PLAYBACK_STEP_UNITS, type PlaybackStepUnit } from '../../../model/events/event-display.ts'
 import type { PlaybackPaceReason, PlaybackSpeed } from '../../../playback/playhead.ts'
 import controls from '../kit/controls.module.css'
-import { usePlayheadEffect } from '../kit/frame-loop.ts'
+import { usePlayheadEffect } from '../shared/frame-loop.ts'
 import styles from './PlaybackControls.module.css'
 import { formatSeconds } from '../../../base/text.ts'
 import type { SimMicros } from '../../../model/position.ts'

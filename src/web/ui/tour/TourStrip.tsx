@@ -2,14 +2,14 @@ import { Pause, Play } from 'lucide-react'
 import { useRef, useState } from 'react'
 
 import { useT } from '../kit/use-t.ts'
-import { selectPlaybackMode } from '../../session/machines/modes.ts'
+import { selectPlaybackMode } from '../../session/modes/modes.ts'
 import { isAtLastStep, selectTourPrompt } from '../../session/player/step-machine.ts'
 import { useApp, useSession, useStepSelector, useUiModeSelector } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { StepStrip } from '../steps/StepStrip.tsx'
 import styles from './TourStrip.module.css'
 import { KEYMAP } from '../../session/keymap.ts'
-import { useShortcuts } from '../kit/use-shortcuts.ts'
+import { useShortcuts } from '../shared/use-shortcuts.ts'
 
 const SUGGESTED_WORD = 'bread'
 /** A longer word would not fit in a log entry on the stage. */

@@ -7,7 +7,7 @@ import { truncateText } from '../../../renderer/shared/text-width.ts'
 import { selectInsideMember } from '../../session/inside-member.ts'
 import { useApp, useSession, useIsInTour, useReaderWord } from '../../session/session-context.tsx'
 import type { ReaderWord } from '../../session/tour.ts'
-import { useWorkerQuery } from '../kit/use-worker-query.ts'
+import { useWorkerQuery } from '../shared/use-worker-query.ts'
 import styles from './WordLabel.module.css'
 
 const REFRESH_MS = 500

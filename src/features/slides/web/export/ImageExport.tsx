@@ -8,7 +8,7 @@ import type { Session } from '../../../../web/session/session.ts'
 import controls from '../../../../web/ui/kit/controls.module.css'
 import { downloadBlob } from '../../../../web/ui/kit/files.ts'
 import { captureStageDrawing } from '../../../../web/ui/stage/drawing-capture.ts'
-import { SvgMarks } from '../../../../web/ui/kit/SvgMarks.tsx'
+import { SvgMarks } from '../../../../web/ui/shared/SvgMarks.tsx'
 import { formatFileStem } from './export-texts.ts'
 import styles from './ExportDialog.module.css'
 import {

@@ -7,12 +7,12 @@ import { getDisabledSafetyRules } from '../../../../model/recording/config.ts'
 import { formatDisabledRules } from '../../../../i18n/captions/disabled-rules.ts'
 import { proseToTextParts } from '../../../../i18n/prose-parts.ts'
 import { useT } from '../../../../web/ui/kit/use-t.ts'
-import { RichText } from '../../../../web/ui/kit/RichText.tsx'
+import { RichText } from '../../../../web/ui/shared/RichText.tsx'
 import styles from './Slides.module.css'
 import type { HandoutStory } from './use-handout-stories.ts'
 import type { StageSize } from '../../../../renderer/ring/layout/layout-constraints.ts'
 import { buildStepFigure, drawStepPoster } from '../../../../web/ui/poster/step-poster.ts'
-import { SvgMarks } from '../../../../web/ui/kit/SvgMarks.tsx'
+import { SvgMarks } from '../../../../web/ui/shared/SvgMarks.tsx'
 
 /** The stage as presentation mode lays it out, in the proportions of a slide's picture. */
 const STAGE_SIZE = { width: 736, height: 270, isPresenting: true }

@@ -9,7 +9,7 @@ import type { StoryProse } from '../../../../story/page.ts'
 import type { PlayedStory } from '../../../../story/story.ts'
 import { tryLoadTranslations } from '../../../../i18n/texts.ts'
 import { loadRecordedSession } from '../../../../story/load-guide.ts'
-import { loadPictures } from '../../../../web/session/features.ts'
+import { loadPictures } from '../../../../web/session/pages/features.ts'
 
 /** One story of a handout, with its still frames. */
 export interface HandoutStory {

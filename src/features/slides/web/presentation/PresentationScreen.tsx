@@ -1,12 +1,12 @@
 import { useEffect, useState } from 'react'
 
 import { useSession } from '../../../../web/session/session-context.tsx'
-import { LazyHelpDialog } from '../../../../web/app/lazy-help-dialog.ts'
-import { Notices } from '../../../../web/app/Notices.tsx'
-import { setPresentationMode } from '../../../../web/ui/kit/session-hooks.ts'
+import { LazyHelpDialog } from '../../../../web/layouts/regions/lazy-help-dialog.ts'
+import { Notices } from '../../../../web/layouts/regions/Notices.tsx'
+import { setPresentationMode } from '../../../../web/ui/shared/session-hooks.ts'
 import styles from './PresentationScreen.module.css'
-import { StageBody } from '../../../../web/app/StageBody.tsx'
-import { useKeyboardShortcuts } from '../../../../web/app/use-keyboard-shortcuts.ts'
+import { StageBody } from '../../../../web/layouts/regions/StageBody.tsx'
+import { useKeyboardShortcuts } from '../../../../web/layouts/use-keyboard-shortcuts.ts'
 import { useViewport } from '../../../../web/ui/kit/use-media.ts'
 import { PresentationView } from './PresentationView.tsx'
 

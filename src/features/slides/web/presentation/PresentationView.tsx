@@ -4,24 +4,24 @@ import { withHashParams } from '../../../../base/hash-params.ts'
 import { partsToPlainText } from '../../../../i18n/text-part.ts'
 import { proseToTextParts } from '../../../../i18n/prose-parts.ts'
 import { useT } from '../../../../web/ui/kit/use-t.ts'
-import { selectArmedTool } from '../../../../web/session/machines/modes.ts'
+import { selectArmedTool } from '../../../../web/session/modes/modes.ts'
 import {
   useApp,
   useUiModeSelector,
   useSession,
   useStorySelector,
 } from '../../../../web/session/session-context.tsx'
-import { isStoryNarrating, type StoryMachineState } from '../../../../web/session/machines/story-machine.ts'
+import { isStoryNarrating, type StoryMachineState } from '../../../../web/session/story/story-machine.ts'
 import {
   getStoryMode,
   computeNextStoryPosition,
   getStoryCaptionAt,
-} from '../../../../web/session/machines/story-state.ts'
+} from '../../../../web/session/story/story-state.ts'
 import { getPlaylistLinks, type Guide } from '../../../../story/guide.ts'
 import { storyRefToPageName } from '../../../../story/source.ts'
 import controls from '../../../../web/ui/kit/controls.module.css'
 import { lazyComponent } from '../../../../web/ui/kit/lazy-component.tsx'
-import { useLinkCheck } from '../../../../web/ui/kit/links.ts'
+import { useLinkCheck } from '../../../../web/ui/shared/links.ts'
 import { LessonSummary } from '../../../../web/ui/story/LessonSummary.tsx'
 import {
   goToPreviousStep,
@@ -37,11 +37,11 @@ import { SceneListDialog } from './SceneListDialog.tsx'
 import styles from './PresentationView.module.css'
 import { presentationTexts } from '../../i18n/presentation-texts.ts'
 import { PRESENTATION_KEYMAP } from '../keymap.ts'
-import { useShortcuts } from '../../../../web/ui/kit/use-shortcuts.ts'
-import { useLogsOptions } from '../../../../web/ui/stage/use-stage-controls.ts'
+import { useShortcuts } from '../../../../web/ui/shared/use-shortcuts.ts'
+import { useLogsOptions } from '../../../../web/ui/stage/controls/use-stage-controls.ts'
 import { useBarActions } from '../../../../web/ui/actions/use-bar-actions.ts'
 import { Toolbar, ToolbarButton } from '../../../../web/ui/kit/Toolbar.tsx'
-import { CaptionAreaToolPrompt } from '../../../../web/ui/stage/FaultToolPrompt.tsx'
+import { CaptionAreaToolPrompt } from '../../../../web/ui/stage/controls/FaultToolPrompt.tsx'
 
 const QrCode = lazyComponent(async () => (await import('./QrCode.tsx')).QrCode)
 

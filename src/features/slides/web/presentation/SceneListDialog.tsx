@@ -2,7 +2,7 @@ import { useEffect, useRef, type KeyboardEvent } from 'react'
 
 import { useT } from '../../../../web/ui/kit/use-t.ts'
 import { useSession } from '../../../../web/session/session-context.tsx'
-import { Dialog } from '../../../../web/ui/kit/Dialog.tsx'
+import { Dialog } from '../../../../web/ui/shared/Dialog.tsx'
 import type { StoryNavItem } from '../../../../web/ui/story/story-navigation.ts'
 import styles from './SceneListDialog.module.css'
 import { presentationTexts } from '../../i18n/presentation-texts.ts'

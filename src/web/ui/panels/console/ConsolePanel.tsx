@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState, type PointerEvent, type ReactNode } from 'react'
 
-import { selectPlaybackMode } from '../../../session/machines/modes.ts'
+import { selectPlaybackMode } from '../../../session/modes/modes.ts'
 import { useActionsLocked, useUiModeSelector } from '../../../session/session-context.tsx'
 import { useT } from '../../kit/use-t.ts'
 import type { ConsoleView } from '../../../../model/panels/console.ts'

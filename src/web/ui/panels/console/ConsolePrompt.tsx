@@ -6,7 +6,7 @@ import type { ConsoleView, Endpoint, TabCompletions } from '../../../../model/pa
 import { CTRL_D, CTRL_C, CTRL_Z } from '../../../../model/input/client-name.ts'
 import { onConsoleFocusRequest } from '../../kit/focus.ts'
 import controls from '../../kit/controls.module.css'
-import { usePlaybackHold } from '../../kit/session-hooks.ts'
+import { usePlaybackHold } from '../../shared/session-hooks.ts'
 import styles from './ConsolePanel.module.css'
 import { consoleTexts } from '../../../../i18n/console-texts.ts'
 

@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useRef } from 'react'
 
 import { useT } from '../../kit/use-t.ts'
-import { selectPlaybackMode } from '../../../session/machines/modes.ts'
+import { selectPlaybackMode } from '../../../session/modes/modes.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
 import type { SimMicros } from '../../../../model/position.ts'
 import type { PanelQueryResult } from '../use-panel-query.ts'

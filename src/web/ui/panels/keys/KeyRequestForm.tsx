@@ -17,7 +17,7 @@ import {
 } from './request-draft.ts'
 import { keyPanelTexts } from '../../../../i18n/keys-texts.ts'
 import { formatClientCommand } from '../../../../i18n/captions/caption-data.ts'
-import { selectPlaybackMode } from '../../../session/machines/modes.ts'
+import { selectPlaybackMode } from '../../../session/modes/modes.ts'
 
 /** A form that sends requests to the displayed member, to modify or watch its keys. */
 export function KeyRequestForm({ member, read }: { readonly member: string; readonly read: number }) {

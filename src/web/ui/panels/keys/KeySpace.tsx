@@ -8,10 +8,10 @@ import {
 import { keyPanelTexts } from '../../../../i18n/keys-texts.ts'
 import { useT } from '../../kit/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
-import { BackgroundToggle } from '../../kit/BackgroundToggle.tsx'
+import { BackgroundToggle } from '../../shared/BackgroundToggle.tsx'
 import { usePanelQuery } from '../use-panel-query.ts'
 import styles from './KeysPanel.module.css'
-import { useApplicationPicture } from '../../kit/use-application-picture.ts'
+import { useApplicationPicture } from '../../shared/use-application-picture.ts'
 import type {
   KeySpaceView,
   LeaseView,
@@ -23,7 +23,7 @@ import { abbreviateLeaseId } from '../../../../i18n/text-part.ts'
 import type { KeysPanelTranslator } from './keys-texts.ts'
 import { labelObjectKey } from '../../../../model/stored-objects.ts'
 import controls from '../../kit/controls.module.css'
-import { GlossaryTerm } from '../../kit/GlossaryText.tsx'
+import { GlossaryTerm } from '../../shared/GlossaryText.tsx'
 
 interface KeySpaceProps {
   readonly member: string

@@ -7,7 +7,7 @@ import { newMemberPeerUrl } from '../../../../model/recording/default-members.ts
 import controls from '../../kit/controls.module.css'
 import styles from './MembersPanel.module.css'
 import { focusMemberRow, useSendMembershipRequest } from './use-member-request.ts'
-import { termLineCssColor } from '../../kit/term-colors.ts'
+import { termLineCssColor } from '../../shared/term-colors.ts'
 
 interface ActionsProps {
   readonly member: MemberView

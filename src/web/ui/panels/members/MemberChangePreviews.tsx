@@ -11,7 +11,7 @@ import {
 } from '../../../../model/releases/releases.ts'
 import { nextMemberName } from '../../../../model/recording/default-members.ts'
 import controls from '../../kit/controls.module.css'
-import { QuorumBar } from '../../kit/QuorumBar.tsx'
+import { QuorumBar } from '../../shared/QuorumBar.tsx'
 import styles from './MembersPanel.module.css'
 import { focusMemberRow } from './use-member-request.ts'
 import type { Pip } from '../../../../model/frames/voter-tallies.ts'

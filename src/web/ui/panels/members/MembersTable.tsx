@@ -9,7 +9,7 @@ import type { MemberStatusView } from '../../../../model/panels/panel.ts'
 import brackets from '../../kit/brackets.module.css'
 import { MemberActions } from './MemberActions.tsx'
 import { memberRowId } from './use-member-request.ts'
-import { termFillCssColor, termLineCssColor } from '../../kit/term-colors.ts'
+import { termFillCssColor, termLineCssColor } from '../../shared/term-colors.ts'
 
 /**
  * Combines `member list` and `endpoint status` in one table, with a row per member and actions under the selected one.

@@ -1,0 +1,34 @@
+import { useState, type ReactNode } from 'react'
+
+import { useApp } from '../session/session-context.tsx'
+import { usePlaybackHold } from '../ui/shared/session-hooks.ts'
+import styles from './ContentPage.module.css'
+import { Header } from './regions/Header.tsx'
+import { LazyHelpDialog } from './regions/lazy-help-dialog.ts'
+import { Notices } from './regions/Notices.tsx'
+
+/** Layout of a page without a cluster. The user's run is held until they return to it. */
+export function ContentPage({
+  width,
+  children,
+}: {
+  /** `text` and `wide` are scrolling columns, and `full` has no margins. */
+  readonly width: 'text' | 'wide' | 'full'
+  readonly children: ReactNode
+}) {
+  const [help, setHelp] = useState(false)
+  const isEmbedded = useApp(({ view }) => view.embed !== null)
+  usePlaybackHold(true)
+  return (
+    <div className={styles.screen}>
+      {!isEmbedded && <Header onHelp={() => setHelp(true)} skipTo={['main']} />}
+      <main id="main" className={styles.page} data-width={width}>
+        {children}
+      </main>
+      <div className={styles.notices}>
+        <Notices />
+      </div>
+      {help && <LazyHelpDialog onClose={() => setHelp(false)} />}
+    </div>
+  )
+}

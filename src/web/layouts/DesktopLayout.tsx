@@ -1,0 +1,116 @@
+import { type CSSProperties, use } from 'react'
+
+import { useT } from '../ui/kit/use-t.ts'
+import { isStoryNarrating } from '../session/story/story-machine.ts'
+import { useApp, useIsLive, useSession, useStorySelector } from '../session/session-context.tsx'
+import { SHORT_SCREEN_MEDIA_QUERY } from '../ui/kit/breakpoints.ts'
+import { useMediaQuery, useViewport } from '../ui/kit/use-media.ts'
+import { useStorySideView } from '../ui/shared/use-side-view.ts'
+import { LazyStoryFigure } from '../ui/panels/LazyStoryFigure.tsx'
+import { ActionBar } from '../ui/actions/ActionBar.tsx'
+import { useWhyCard } from '../ui/shared/why-context.tsx'
+import { LazyClientForm } from '../ui/stage/controls/lazy-controls.ts'
+import { useHasActionBar } from '../ui/stage/controls/use-stage-controls.ts'
+import { ShowMe } from '../ui/show-me/ShowMe.tsx'
+import { Header } from './regions/Header.tsx'
+import { SidePanelBody } from './regions/SidePanelBody.tsx'
+import { TimelineFooter } from './regions/TimelineFooter.tsx'
+import { ResizeHandle, usePaneSize, type PaneSizeBounds } from './regions/ResizeHandle.tsx'
+import styles from './MainLayout.module.css'
+import { selectOpenStoryKind, CaptionArea } from './regions/CaptionArea.tsx'
+import { StageBody } from './regions/StageBody.tsx'
+import { useIsSimpleLayout, useTourPhase } from './story-layers.ts'
+import { TaskPanelContext } from '../ui/shared/task-panel-context.ts'
+
+/** Layout for wide screens: the stage and any side panel, above the timeline, the caption and the action bar. */
+export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
+  const t = useT()
+  const isShort = useMediaQuery(SHORT_SCREEN_MEDIA_QUERY)
+  const { width } = useViewport()
+  const session = useSession()
+  const [page, isDetailsOpen, isClientSelected] = useApp(
+    ({ route, view }) => [route.page, view.isDetailsOpen, view.selection?.kind === 'client'] as const,
+  )
+  const isPlayground = page === 'playground'
+  const hasActions = useHasActionBar()
+  const isLive = useIsLive()
+  const showsWhyCard = useWhyCard().target !== null && isShort
+  const storyKind = useStorySelector(selectOpenStoryKind)
+  const { isInTour, hasLeftTour } = useTourPhase()
+  const isSimple = useIsSimpleLayout()
+  const subject = useStorySideView()
+  const isNarrating = useStorySelector(isStoryNarrating)
+  const hasChosenPanel = useApp(({ view }) => !view.showsSideView)
+  const hasPanels =
+    !isInTour &&
+    (isPlayground ? isDetailsOpen : subject !== null || hasChosenPanel || !(isSimple || isNarrating))
+  const task = use(TaskPanelContext)
+  const isWide = task?.isWide === true
+  const panelSize = usePaneSize(isWide ? 'panel-wide' : 'panel', panelWidthBounds(width, isWide))
+  const hasSide = hasPanels || showsWhyCard
+  return (
+    <div
+      className={`${styles.desktop} ${isShort ? styles.short : ''}`}
+      data-page={page}
+      data-story-kind={storyKind}
+      data-simple={isSimple || undefined}
+      data-tour={isInTour ? 'led' : undefined}
+      data-entering={hasLeftTour || undefined}
+      style={{ '--panel': `${hasSide ? panelSize.value : 0}px` } as CSSProperties}
+    >
+      <Header onHelp={onHelp} skipTo={[hasActions ? 'actions' : 'caption', 'main']} />
+      {/* The actions and the story navigation precede the stage's many controls in tab order. */}
+      {hasActions && !isPlayground && (
+        <div className={styles.actions}>
+          <ActionBar layout="row" />
+        </div>
+      )}
+      <div className={styles.bottom}>
+        {hasActions && isPlayground && <ActionBar layout="block" />}
+        <section id="caption" className={styles.narration} aria-label={t('shell.narration')}>
+          <CaptionArea />
+          {isPlayground && isClientSelected && (
+            <div className={styles.form}>
+              <LazyClientForm onSent={() => session.select(null)} />
+            </div>
+          )}
+        </section>
+      </div>
+      {hasActions && !isLive && isPlayground && (
+        <aside className={styles.showMe} aria-label={t('showMe.title')}>
+          <ShowMe />
+        </aside>
+      )}
+      <main id="main" className={styles.stage} aria-label={t('shell.stage')}>
+        <StageBody />
+      </main>
+      {hasSide && (
+        <aside className={styles.side} aria-label={t('shell.panel')}>
+          <ResizeHandle label={t('shell.split')} orientation="vertical" {...panelSize} />
+          {isSimple && subject !== null && !hasChosenPanel ? (
+            <LazyStoryFigure shown={subject} />
+          ) : (
+            <SidePanelBody
+              showsWhyCard={showsWhyCard}
+              hasSummary={page !== 'story'}
+              hasEvents={storyKind !== 'story' && task?.renderCaption === undefined}
+            />
+          )}
+        </aside>
+      )}
+      {!isInTour && !isSimple && <TimelineFooter />}
+    </div>
+  )
+}
+
+/**
+ * Returns the side panel's width limits in pixels. They leave the stage 560 px on wide screens, less on narrower ones,
+ * and give the panel 520 px where possible.
+ */
+function panelWidthBounds(width: number, wide: boolean): PaneSizeBounds {
+  const stage = width >= 1440 ? 560 : width >= 1366 ? 520 : 400
+  const max = Math.max(320, Math.min(864, width - stage))
+  const min = Math.min(width >= 1180 ? 520 : 400, max)
+  const usual = width >= 1440 ? 600 : width >= 1360 ? 560 : width >= 1180 ? 536 : 440
+  return { min, max, initial: wide && width >= 1180 ? max : usual }
+}

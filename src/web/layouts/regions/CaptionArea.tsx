@@ -1,0 +1,73 @@
+import { type ReactNode, use } from 'react'
+
+import { useStepSelector, useStorySelector, useIsInTour } from '../../session/session-context.tsx'
+import type { StoryMachineState } from '../../session/story/story-machine.ts'
+import { getStoryMode } from '../../session/story/story-state.ts'
+import { lazyComponent } from '../../ui/kit/lazy-component.tsx'
+import { CaptionBar } from '../../ui/captions/CaptionBar.tsx'
+import { CaptionAreaToolPrompt } from '../../ui/stage/controls/FaultToolPrompt.tsx'
+import { DemoStrip } from '../../ui/show-me/DemoStrip.tsx'
+import { useWhyCard } from '../../ui/shared/why-context.tsx'
+import { Notices } from './Notices.tsx'
+import { useIsSimpleLayout } from '../story-layers.ts'
+import { LinePrompt } from '../../ui/stage/inside/LinePrompt.tsx'
+import { TaskPanelContext } from '../../ui/shared/task-panel-context.ts'
+
+const StoryStrip = lazyComponent(async () => (await import('../../ui/story/StoryStrip.tsx')).StoryStrip)
+const TourStrip = lazyComponent(async () => (await import('../../ui/tour/TourStrip.tsx')).TourStrip)
+
+/**
+ * Returns whether a story or an exercise is open, which selects the layout. Undefined for neither.
+ */
+export function selectOpenStoryKind({ context }: StoryMachineState): 'story' | 'exercise' | undefined {
+  return getStoryMode(context) ?? undefined
+}
+
+/** Area below the stage that shows a task panel's strip, the open story's caption or the run's live narration. */
+export function CaptionArea({ armed = true }: { readonly armed?: boolean }) {
+  const renderCaption = use(TaskPanelContext)?.renderCaption
+  const defaultCaption = <DefaultCaption armed={armed} />
+  if (renderCaption === undefined) return defaultCaption
+  const around = (strip: ReactNode): ReactNode => (
+    <Notices>
+      {strip}
+      {armed && <CaptionAreaToolPrompt />}
+    </Notices>
+  )
+  return renderCaption(defaultCaption, around)
+}
+
+function DefaultCaption({ armed }: { readonly armed: boolean }) {
+  const storyKind = useStorySelector(selectOpenStoryKind)
+  const isInTour = useIsInTour()
+  // Live narration uses terms that the introductory lessons have not taught yet.
+  const isSimple = useIsSimpleLayout()
+  const isInDemo = useStepSelector(({ context }) => context.sequence?.kind === 'demo')
+  // The caption bar has room for a why-card.
+  const hasWhyCard = useWhyCard().target !== null
+  const liveNarration = (
+    <>
+      {isInDemo && !hasWhyCard ? <DemoStrip /> : <CaptionBar />}
+      {armed && <CaptionAreaToolPrompt />}
+      <LinePrompt />
+    </>
+  )
+  // Nest the notices inside the strip so that an error never covers the instructions.
+  if (storyKind === 'exercise')
+    return (
+      <StoryStrip>
+        <Notices>{!isSimple && liveNarration}</Notices>
+      </StoryStrip>
+    )
+  return (
+    <Notices>
+      {storyKind !== undefined ? (
+        <StoryStrip>{liveNarration}</StoryStrip>
+      ) : isInTour ? (
+        <TourStrip />
+      ) : (
+        liveNarration
+      )}
+    </Notices>
+  )
+}

@@ -1,0 +1,304 @@
+import { type MouseEvent, useState } from 'react'
+import { ListMinus, PanelsTopLeft, Check, Ellipsis } from 'lucide-react'
+import { createPortal } from 'react-dom'
+
+import { formatHashParams } from '../../../base/hash-params.ts'
+import { useT } from '../../ui/kit/use-t.ts'
+import {
+  useApp,
+  useIsLive,
+  useSession,
+  useStorySelector,
+  useIsInTour,
+} from '../../session/session-context.tsx'
+import kit from '../../ui/kit/controls.module.css'
+import { lazyComponent } from '../../ui/kit/lazy-component.tsx'
+import { Menu, MenuItem, MenuSeparator } from '../../ui/kit/Menu.tsx'
+import { PHONE_MEDIA_QUERY } from '../../ui/kit/breakpoints.ts'
+import { useMediaQuery } from '../../ui/kit/use-media.ts'
+import { WordLabel } from '../../ui/tour/WordLabel.tsx'
+import { selectOpenStoryKind } from './CaptionArea.tsx'
+import styles from './Header.module.css'
+import { ShareMenuItems } from '../../ui/share/ShareMenuItems.tsx'
+import { useIsSimpleLayout, useSupportsSimpleLayout } from '../story-layers.ts'
+import { getPage, parseRoute, listPages, selectHasCluster } from '../../session/pages/pages.ts'
+import type { PageName } from '../../session/pages/route.ts'
+import { FeatureSlot, CommandMenuItems } from '../../ui/shared/commands.tsx'
+import { useSetPreference } from './use-set-preference.ts'
+import { LANGUAGES, otherLangs } from '../../../base/lang.ts'
+import { writeBrowserStorage } from '../../session/store/browser-storage.ts'
+import type { ThemeSetting } from '../../session/store/app-state.ts'
+import { LazyOpenFilesDialog } from '../../ui/open-files/lazy-dialog.ts'
+
+const StoryTitle = lazyComponent(async () => (await import('../../ui/story/StoryTitle.tsx')).StoryTitle)
+
+/** Page header: the logo, the main pages or the open story's title, Share, the language and a menu for the rest. */
+export function Header({
+  onHelp,
+  skipTo = [],
+}: {
+  readonly onHelp: () => void
+  readonly skipTo?: readonly SkipTarget[]
+}) {
+  const t = useT()
+  const session = useSession()
+  const phone = useMediaQuery(PHONE_MEDIA_QUERY)
+  const section = useApp(({ route }) => getPage(route.page).section)
+  const isInTour = useIsInTour()
+  const isPlayground = useApp(({ route }) => route.page === 'playground') && !isInTour
+  const isStory = useStorySelector(selectOpenStoryKind) !== undefined
+  const isSimple = useIsSimpleLayout()
+  const isLive = useIsLive()
+  // On phones, the title of a story or a live run needs the logo's room.
+  const hasLogo = !phone || (!isStory && !isLive)
+  const canShare = !isSimple && !isLive
+  const linkTo = (page: PageName) => ({
+    href: `#${formatHashParams({ page })}`,
+    onClick: (event: MouseEvent): void => {
+      if (event.metaKey || event.ctrlKey || event.shiftKey) return
+      // Following the URL would start a new cluster instead of keeping the user's.
+      event.preventDefault()
+      if (page === 'playground' && isInTour) void session.skipTour()
+      else session.navigate(parseRoute({ page }))
+    },
+  })
+  return (
+    <>
+      <SkipLinks targets={skipTo} />
+      <header className={styles.header}>
+        <h1 className={hasLogo ? styles.name : kit.srOnly} aria-label="etcdscope">
+          {hasLogo ? (
+            <a {...linkTo('playground')}>
+              <Logo />
+              <span className={phone ? kit.srOnly : ''}>etcdscope</span>
+            </a>
+          ) : (
+            'etcdscope'
+          )}
+        </h1>
+        {isStory ? (
+          <StoryTitle phone={phone} />
+        ) : isLive ? (
+          <FeatureSlot name="live-title" />
+        ) : (
+          <nav className={styles.pages} aria-label={t('shell.pages')}>
+            {listPages().map(
+              ({ page, headerLabel }) =>
+                headerLabel && (
+                  <a key={page} {...linkTo(page)} aria-current={page === section ? 'page' : undefined}>
+                    {headerLabel(t.lang)}
+                  </a>
+                ),
+            )}
+          </nav>
+        )}
+        <div className={styles.tools}>
+          {isPlayground && !phone && <WordLabel />}
+          {canShare && !phone && (
+            <Menu
+              trigger={
+                <button className={kit.quiet} type="button">
+                  {t('shell.share')}
+                </button>
+              }
+            >
+              <ShareMenuItems />
+            </Menu>
+          )}
+          <LanguageSwitch />
+          <SimpleLayoutToggle phone={phone} />
+          {!isSimple && <HeaderMenu onHelp={onHelp} hasShare={canShare && phone} />}
+        </div>
+      </header>
+    </>
+  )
+}
+
+/**
+ * The etcdscope logo: a small member glyph with three arcs around a dot. Uses color tokens, so it works in both themes.
+ */
+function Logo() {
+  return (
+    <svg width="24" height="24" viewBox="0 0 32 32" aria-hidden="true" focusable="false">
+      <g fill="none" strokeWidth="2.8" strokeLinecap="round">
+        <path d="M16 3.6A12.4 12.4 0 1 1 3.6 16" stroke="var(--i1)" />
+        <path d="M16 9A7 7 0 0 1 23 16" stroke="var(--t4)" />
+        <path d="M22.4 18.8A7 7 0 1 1 12.4 10" stroke="var(--t3)" />
+      </g>
+      <circle cx="16" cy="16" r="3" fill="var(--i1)" />
+    </svg>
+  )
+}
+
+/** Button that switches to the next language in the list, and is labeled in that language. */
+function LanguageSwitch() {
+  const choose = useSetPreference()
+  const phone = useMediaQuery(PHONE_MEDIA_QUERY)
+  const lang = useApp(({ view }) => view.lang)
+  const [next = lang] = otherLangs(lang)
+  const { tag, name, shortName, switchLabel } = LANGUAGES[next]
+  return (
+    <button
+      className={kit.quiet}
+      type="button"
+      lang={tag}
+      title={switchLabel}
+      onClick={() => choose({ lang: next })}
+    >
+      {phone ? shortName : name}
+    </button>
+  )
+}
+
+const LABELS = { actions: 'skipToActions', caption: 'skipToCaption', main: 'skipToMain' } as const
+
+/** The id of an element that a skip link leads to. */
+type SkipTarget = keyof typeof LABELS
+
+/** Links that are visible only while focused. Each moves the focus to the first control of its target, or else to the target. */
+function SkipLinks({ targets }: { readonly targets: readonly SkipTarget[] }) {
+  const t = useT('shell')
+  return targets.map((target) => (
+    <a
+      key={target}
+      className={styles.skip}
+      href={`#${target}`}
+      onClick={(event) => {
+        // The hash holds the state of the page, so it must not change.
+        event.preventDefault()
+        focusTarget(target)
+      }}
+    >
+      {t(LABELS[target])}
+    </a>
+  ))
+}
+
+function focusTarget(id: SkipTarget): void {
+  const target = document.getElementById(id)
+  if (target === null) return
+  // The main content is read from its start, which need not be a control.
+  for (const control of id === 'main' ? [] : target.querySelectorAll('button')) {
+    control.focus()
+    if (document.activeElement === control) return
+  }
+  target.tabIndex = -1
+  target.addEventListener('blur', () => target.removeAttribute('tabindex'), { once: true })
+  target.focus()
+}
+
+/**
+ * Toggles introductory lessons between the simplified and the full layout. The choice applies to all of them and
+ * persists across visits.
+ */
+function SimpleLayoutToggle({ phone }: { readonly phone: boolean }) {
+  const t = useT()
+  const session = useSession()
+  const isSimple = useApp(({ view }) => view.simplifiesLessons)
+  if (!useSupportsSimpleLayout()) return null
+  const Icon = isSimple ? PanelsTopLeft : ListMinus
+  const label = t(isSimple ? 'shell.showAll' : 'shell.showLess')
+  return (
+    <button
+      className={kit.quiet}
+      type="button"
+      aria-keyshortcuts="e"
+      aria-label={label}
+      title={`${label} ( E )`}
+      onClick={() => {
+        writeBrowserStorage('lessons', isSimple ? 'all' : 'simple')
+        session.setView({ simplifiesLessons: !isSimple })
+      }}
+    >
+      <Icon size={17} strokeWidth={1.8} aria-hidden />
+      {!phone && <span className={isSimple ? undefined : styles.optionalLabel}>{label}</span>}
+    </button>
+  )
+}
+
+const NewClusterDialog = lazyComponent(
+  async () => (await import('../../ui/new-cluster/NewClusterDialog.tsx')).NewClusterDialog,
+)
+
+/** The header's "More" menu. It includes Share's items if `hasShare` is set, for headers with no room for that button. */
+function HeaderMenu({ onHelp, hasShare }: { readonly onHelp: () => void; readonly hasShare: boolean }) {
+  const t = useT()
+  const [dialog, setDialog] = useState<'cluster' | 'files' | null>(null)
+  const close = (): void => setDialog(null)
+  const isClusterShown = useApp(selectHasCluster)
+  const isLive = useIsLive()
+  const trigger = (
+    <button className={kit.quiet} type="button" aria-label={t('shell.more')} title={t('shell.more')}>
+      <Ellipsis size={18} aria-hidden />
+    </button>
+  )
+  return (
+    <>
+      <Menu trigger={trigger}>
+        {hasShare && (
+          <>
+            <ShareMenuItems />
+            <MenuSeparator />
+          </>
+        )}
+        {!isLive && (
+          <>
+            <MenuItem onSelect={() => setDialog('cluster')}>{t('shell.newCluster')}</MenuItem>
+            <MenuItem onSelect={() => setDialog('files')}>{t('shell.openFiles')}</MenuItem>
+            {isClusterShown && <RunItems />}
+            <MenuSeparator />
+          </>
+        )}
+        <PreferenceItems />
+        <MenuItem onSelect={onHelp}>{t('shell.help')}</MenuItem>
+      </Menu>
+      {dialog === 'cluster' && createPortal(<NewClusterDialog onClose={close} />, document.body)}
+      {dialog === 'files' && createPortal(<LazyOpenFilesDialog onClose={close} />, document.body)}
+    </>
+  )
+}
+
+/** Menu items that use the run on screen. */
+function RunItems() {
+  const t = useT()
+  const session = useSession()
+  const hasTour = useApp(() => session.canStartTour())
+  return (
+    <>
+      <CommandMenuItems place="run-menu" />
+      {hasTour && (
+        <MenuItem title="E" onSelect={() => void session.startTour()}>
+          {t('shell.takeTour')}
+        </MenuItem>
+      )}
+      <MenuSeparator />
+      <CommandMenuItems place="save-picture" />
+    </>
+  )
+}
+
+/** The theme and motion settings. From "auto", the theme cycles to the opposite of the system's, to have a visible effect. */
+function PreferenceItems() {
+  const t = useT()
+  const choose = useSetPreference()
+  const order: readonly ThemeSetting[] = useMediaQuery('(prefers-color-scheme: dark)')
+    ? ['auto', 'light', 'dark']
+    : ['auto', 'dark', 'light']
+  const [theme, isReduced] = useApp(({ view }) => [view.theme, view.motion === 'reduced'] as const)
+  const name = { auto: t('shell.themeAuto'), light: t('shell.themeLight'), dark: t('shell.themeDark') }
+  return (
+    <>
+      <MenuItem onSelect={() => choose({ theme: order[(order.indexOf(theme) + 1) % 3] ?? 'auto' })}>
+        {t('shell.theme', { theme: name[theme] })}
+      </MenuItem>
+      <MenuItem
+        role="menuitemcheckbox"
+        aria-checked={isReduced}
+        onSelect={() => choose({ motion: isReduced ? 'full' : 'reduced' })}
+      >
+        {t('shell.motion')}
+        {isReduced && <Check size={16} aria-hidden />}
+      </MenuItem>
+    </>
+  )
+}

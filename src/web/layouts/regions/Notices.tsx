@@ -1,0 +1,198 @@
+import { X } from 'lucide-react'
+import { type ReactNode, useEffect, useState, type PointerEvent } from 'react'
+
+import { useT } from '../../ui/kit/use-t.ts'
+import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../../../model/recording/default-recordings.ts'
+import { ETCDSCOPE_VERSION } from '../../../model/recording/link-fingerprint.ts'
+import { useApp, useSession } from '../../session/session-context.tsx'
+import kit from '../../ui/kit/controls.module.css'
+import styles from './Notices.module.css'
+import { selectPlaybackMode, type PlaybackMode } from '../../session/modes/modes.ts'
+import { comparePos } from '../../../model/position.ts'
+import { isReplayMismatch } from '../../../model/recording/user-error.ts'
+import type { AppState, Notice } from '../../session/store/app-state.ts'
+
+/**
+ * Shows the current error or info notice in place of the caption until it is dismissed, so it covers no member and
+ * shifts no layout. With a why-card expanded, it appears below the card.
+ */
+export function Notices({ children }: { readonly children?: ReactNode }) {
+  const t = useT()
+  const session = useSession()
+  const notice = useApp((state) => state.notice)
+  const continues = notice?.continues
+  const hoverProps = useNoticeAutoDismiss()
+  // The obstacle may be in the settings, so this resets them too.
+  const reset = (): void => void session.startRun(DEFAULT_RECORDING, PLAYGROUND_START_POS)
+  return (
+    <div className={styles.stack}>
+      {children}
+      <div className={styles.slot} role="status">
+        {notice !== null && (
+          <p
+            key={notice.id}
+            className={`${styles.notice} ${notice.tone === 'error' ? styles.error : ''}`}
+            {...hoverProps}
+          >
+            <span>
+              {t('shell.userError', notice)}
+              {notice.error?.why === 'replay-mismatch' && (
+                <OriginalReleaseLink engine={notice.error.engine} />
+              )}
+            </span>
+            {notice.offersReset && (
+              <button type="button" className={`${kit.button} ${kit.solid}`} onClick={reset}>
+                {t('showMe.reset')}
+              </button>
+            )}
+            {continues !== undefined && (
+              <button
+                type="button"
+                className={`${kit.button} ${kit.solid}`}
+                onClick={() => session.openStory(continues.source, continues.step)}
+              >
+                {t('guide.resume')}
+              </button>
+            )}
+            <button
+              type="button"
+              className={styles.dismiss}
+              aria-label={t('shell.dismiss')}
+              onClick={() => session.dismissNotice()}
+            >
+              <X size={16} aria-hidden />
+            </button>
+          </p>
+        )}
+      </div>
+    </div>
+  )
+}
+
+/**
+ * Link that opens a shared run in the etcdscope release that created it. Renders nothing if the site does not host that
+ * release.
+ */
+function OriginalReleaseLink({ engine }: { readonly engine: string }) {
+  const t = useT()
+  const [url, setUrl] = useState<string | null>(null)
+  useEffect(() => {
+    let isCurrent = true
+    void findReleaseUrl(engine).then((kept) => isCurrent && setUrl(kept))
+    return () => void (isCurrent = false)
+  }, [engine])
+  if (url === null) return null
+  return (
+    <>
+      {' '}
+      <a className={kit.link} href={url}>
+        {t('shell.openRelease', { version: engine })}
+      </a>
+    </>
+  )
+}
+
+/**
+ * Returns the current link's URL under another etcdscope release, or null if none is hosted. Probes the folder that
+ * `npm run release` creates, inside and next to the page's own. The response must be a script, because some hosts
+ * answer every URL with HTML.
+ */
+async function findReleaseUrl(version: string): Promise<string | null> {
+  if (version === ETCDSCOPE_VERSION) return null
+  const { hash } = location
+  for (const at of ['.', '..'])
+    try {
+      const folder = new URL(`${at}/etcdscope-${encodeURIComponent(version)}/`, location.href)
+      const found = await fetch(new URL('etcd-scope.js', folder), { method: 'HEAD', mode: 'same-origin' })
+      if (found.ok && found.headers.get('content-type')?.includes('javascript') === true)
+        return new URL(`index.html${hash}`, folder).href
+    } catch {
+      return null
+    }
+  return null
+}
+
+const INFO_DURATION_MS = 6000
+/**
+ * Base display time of an error notice. Time per character is added so that it can be read slowly or by a screen
+ * reader.
+ */
+const ERROR_DURATION_MS = 6000
+const MS_PER_CHARACTER = 100
+
+/**
+ * Dismisses the notice after a timeout or once the user has moved to another moment. Returns event handlers that pause
+ * the timeout on hover or focus. An offer to continue, and notices about an invalid URL or a replay mismatch, stay until the user's first action
+ * or until dismissed, and those about the end of the run until the user rewinds.
+ */
+function useNoticeAutoDismiss() {
+  const session = useSession()
+  const notice = useApp((state) => state.notice)
+  // Stores the notice id, because an element removed under the pointer never gets `pointerleave`.
+  const [held, hold] = useState<number | null>(null)
+  const isHeld = notice !== null && held === notice.id
+  useEffect(() => {
+    if (notice === null) return
+    const mode = (): PlaybackMode => selectPlaybackMode(session.modes.getSnapshot())
+    const before = { ...session.store.getState(), mode: mode() }
+    return session.store.subscribe((now) => {
+      if (now.notice === notice && isStale(notice, before, { ...now, mode: mode() })) session.dismissNotice()
+    })
+  }, [notice, session])
+  useEffect(() => {
+    if (
+      notice === null ||
+      isHeld ||
+      notice.continues !== undefined ||
+      isUrlNotice(notice) ||
+      isEndOfRunNotice(notice)
+    )
+      return
+    const timer = setTimeout(() => session.dismissNotice(), displayDurationMs(notice))
+    return () => clearTimeout(timer)
+  }, [notice, isHeld, session])
+  return {
+    // A notice that appears under a resting pointer does not count as hovered.
+    onPointerMove: ({ movementX, movementY }: PointerEvent) => {
+      if (movementX !== 0 || movementY !== 0) hold(notice?.id ?? null)
+    },
+    onPointerLeave: () => hold(null),
+    onFocus: () => hold(notice?.id ?? null),
+    onBlur: () => hold(null),
+  }
+}
+
+type PlaybackSnapshot = Pick<AppState, 'run' | 'moment' | 'route' | 'view'> & { readonly mode: PlaybackMode }
+
+/** Returns whether a notice is stale because the user has since acted or moved to another moment. */
+function isStale(notice: Notice, before: PlaybackSnapshot, now: PlaybackSnapshot): boolean {
+  if (notice.continues !== undefined && (now.route !== before.route || now.view.demo !== null)) return true
+  if (notice.continues !== undefined || isUrlNotice(notice))
+    return now.run.lastAction !== before.run.lastAction
+  // Pausing fast playback reloads the same moment in a new epoch, which is not the user's doing.
+  if (isEndOfRunNotice(notice)) return (now.moment?.pos.at ?? 0) < (before.moment?.pos.at ?? 0)
+  if (now.run.epoch !== before.run.epoch || now.mode === 'scrubbing') return true
+  const staysPaused = before.mode === 'paused' && now.mode === 'paused'
+  return (
+    staysPaused && before.moment !== null && now.moment !== null && !isSamePosition(before.moment, now.moment)
+  )
+}
+
+function isSamePosition(
+  one: NonNullable<AppState['moment']>,
+  other: NonNullable<AppState['moment']>,
+): boolean {
+  return comparePos(one.pos, other.pos) === 0
+}
+
+function isUrlNotice({ error }: Notice): boolean {
+  return error !== null && (error.why === 'several' || isReplayMismatch(error))
+}
+
+function isEndOfRunNotice({ error }: Notice): boolean {
+  return error?.why === 'run-ends' || error?.why === 'memory-full'
+}
+
+function displayDurationMs({ tone, text }: Notice): number {
+  return tone === 'info' ? INFO_DURATION_MS : ERROR_DURATION_MS + text.length * MS_PER_CHARACTER
+}

@@ -1,0 +1,75 @@
+import { createContext, use, type ReactNode, useState } from 'react'
+import { createPortal } from 'react-dom'
+
+import { useApp } from '../../session/session-context.tsx'
+import { LazyWhyCard } from '../../ui/explain/LazyWhyCard.tsx'
+import { lazyComponent } from '../../ui/kit/lazy-component.tsx'
+import { EventsDrawer } from './EventsDrawer.tsx'
+import styles from '../MainLayout.module.css'
+import { PanelTabs } from '../../ui/panels/PanelTabs.tsx'
+
+const ClusterSummary = lazyComponent(async () => (await import('./ClusterSummary.tsx')).ClusterSummary)
+
+/** Content of the side panel: the cluster summary, the panel tabs and the event log, or a why-card in their place. */
+export function SidePanelBody({
+  showsWhyCard,
+  hasSummary,
+  hasEvents,
+}: {
+  readonly showsWhyCard: boolean
+  readonly hasSummary: boolean
+  readonly hasEvents: boolean
+}) {
+  const hasMoment = useApp((state) => state.moment !== null)
+  if (!hasMoment) return <div className={styles.panel} />
+  return (
+    <div className={styles.panel}>
+      {showsWhyCard ? (
+        <div className={styles.why}>
+          <LazyWhyCard />
+        </div>
+      ) : (
+        <>
+          {hasSummary && (
+            <div className={styles.summary}>
+              <ClusterSummary />
+            </div>
+          )}
+          <PanelSlot />
+          {hasEvents && <EventsDrawer />}
+        </>
+      )}
+    </div>
+  )
+}
+
+/** Provides the ref callback with which a layout says where to mount the panels. Passing null hides them. */
+const PanelSlotContext = createContext<(slot: HTMLElement | null) => void>(() => undefined)
+
+/**
+ * Renders the panels through a portal so that they keep their state, such as typed text, when the layout
+ * changes.
+ */
+export function PanelPortalHost({ children }: { readonly children: ReactNode }) {
+  const [container] = useState(() => {
+    const element = document.createElement('div')
+    element.className = styles.panelHost ?? ''
+    return element
+  })
+  const [shown, show] = useState(false)
+  const [move] = useState(() => (slot: HTMLElement | null) => {
+    slot?.append(container)
+    show(slot !== null)
+  })
+  return (
+    <PanelSlotContext value={move}>
+      {children}
+      {shown && createPortal(<PanelTabs />, container)}
+    </PanelSlotContext>
+  )
+}
+
+/** Marks where the layout shows the panels. Without a slot, they are not rendered at all. */
+function PanelSlot() {
+  return <div className={styles.panelSlot} ref={use(PanelSlotContext)} />
+}

@@ -1,0 +1,78 @@
+import { formatSeconds } from '../../../base/text.ts'
+import { useT } from '../../ui/kit/use-t.ts'
+import { buildTimelineLaneSpans } from '../../../renderer/sequence/lanes.ts'
+import { selectPlaybackMode } from '../../session/modes/modes.ts'
+import { useApp, useUiModeSelector, useSession, useStorySelector } from '../../session/session-context.tsx'
+import type { RequestButton } from '../../../story/story-layers.ts'
+import controls from '../../ui/kit/controls.module.css'
+import { Toolbar, ToolbarButton } from '../../ui/kit/Toolbar.tsx'
+import styles from './SimpleLayoutFooter.module.css'
+import { WEIGHT } from '../../../renderer/shared/measures.ts'
+
+/**
+ * Strip below the stage in the simplified layout: an exercise's few tools, or a lesson's leadership timeline once it
+ * has been introduced.
+ */
+export function SimpleLayoutFooter() {
+  const buttons = useStorySelector(({ context }) => context.story?.task?.buttons)
+  const hasTime = useApp(({ view }) => view.detail.layers.includes('time'))
+  return buttons !== undefined ? <ExerciseToolbar buttons={buttons} /> : hasTime && <LeaderChangeTimeline />
+}
+
+function ExerciseToolbar({ buttons }: { readonly buttons: readonly RequestButton[] }) {
+  const t = useT('guide')
+  const session = useSession()
+  const isPlaying = useUiModeSelector(selectPlaybackMode) === 'playing'
+  return (
+    <Toolbar className={styles.tools} aria-label={t('fewTools')}>
+      <p>{t('pressServer')}</p>
+      {buttons.map((request) => (
+        <ToolbarButton
+          key={`${request.verb} ${request.key} ${request.value}`}
+          className={controls.button}
+          onClick={() => {
+            session.updateForm({ ...request, to: null })
+            void session.sendForm()
+            if (session.store.getState().view.motion === 'full') session.play()
+          }}
+        >
+          {t(request.verb === 'put' ? 'writeIt' : 'readIt', request)}
+        </ToolbarButton>
+      ))}
+      <ToolbarButton className={controls.button} onClick={() => session.toggle()}>
+        {t(isPlaying ? 'stopTime' : 'letTimeRun')}
+      </ToolbarButton>
+    </Toolbar>
+  )
+}
+
+/** Draws the latest leader change to scale: the old leader, the leaderless gap and the new leader. */
+function LeaderChangeTimeline() {
+  const t = useT('guide')
+  const [markers, now] = useApp(({ run, moment }) => [run.markers, moment?.pos.at ?? 0])
+  const [before, after] = buildTimelineLaneSpans(markers, now + 1)
+    .filter(({ role, status }) => role === 'leader' && status === 'running')
+    .sort((a, b) => a.from - b.from)
+    .slice(-2)
+  if (before === undefined || after === undefined) return <div className={styles.time} />
+  const gap = after.from - before.to
+  const start = before.to - gap / 2
+  const x = (at: number): string => `${(100 * (at - start)) / Math.max(now - start, 2.1 * gap)}%`
+  const label = t('leaderless', { seconds: formatSeconds(gap) })
+  return (
+    <svg className={styles.time} role="img" aria-label={label}>
+      <line x1="0" x2="100%" y1="26" y2="26" strokeWidth="1" opacity="0.25" />
+      <line x1="0" x2={x(before.to)} y1="26" y2="26" strokeWidth="6" />
+      <line x1={x(before.to)} x2={x(after.from)} y1="26" y2="26" strokeWidth="2" strokeDasharray="2 5" />
+      <line x1={x(after.from)} x2={x(now)} y1="26" y2="26" strokeWidth="6" />
+      <circle cx={x(now)} cy="26" r="6" />
+      <text y="14">{t('led', { name: before.member })}</text>
+      <text x={x(after.from)} y="14">
+        {t('leadsNow', { name: after.member })}
+      </text>
+      <text x={x(before.to + gap / 2)} y="50" textAnchor="middle" fontWeight={WEIGHT.bold}>
+        {label}
+      </text>
+    </svg>
+  )
+}

@@ -1,0 +1,99 @@
+import { useEffect, useState } from 'react'
+
+import { useApp, useStorySelector } from '../../session/session-context.tsx'
+import {
+  selectSideBySideRun,
+  isClusterHiddenByQuiz,
+  isStoryLoading,
+} from '../../session/story/story-machine.ts'
+import { lazyComponent } from '../../ui/kit/lazy-component.tsx'
+import { ClientsOnlyStage } from '../../ui/stage/ClientsOnlyStage.tsx'
+import { Stage } from '../../ui/stage/Stage.tsx'
+import { installPrintRenderer } from '../../ui/stage/drawing-capture.ts'
+import { usePlayback } from '../../ui/shared/frame-loop.ts'
+import { useIsSequenceShown } from '../../ui/stage/controls/use-stage-controls.ts'
+import { RecordingNote } from '../../ui/story/RecordingNote.tsx'
+import { StoryStageActions } from '../../ui/story/StoryStageActions.tsx'
+import { SimulationStatusMessage } from './StatusPanel.tsx'
+import { useIsSimpleLayout } from '../story-layers.ts'
+import { loadStoryPoster, type StoryPoster } from '../../boot/story-poster.ts'
+import { useT } from '../../ui/kit/use-t.ts'
+import { PHONE_MEDIA_QUERY } from '../../ui/kit/breakpoints.ts'
+import { useMediaQuery } from '../../ui/kit/use-media.ts'
+
+const SimpleLayoutFooter = lazyComponent(
+  async () => (await import('./SimpleLayoutFooter.tsx')).SimpleLayoutFooter,
+)
+const SequenceView = lazyComponent(
+  async () => (await import('../../ui/sequence/SequenceView.tsx')).SequenceView,
+)
+const SideBySideStages = lazyComponent(async () => (await import('./SideBySideStages.tsx')).SideBySideStages)
+
+/** Renders the stage once there is a moment to show, along with any loading or error status. */
+export function StageBody() {
+  useEffect(installPrintRenderer, [])
+  // An embed shows nothing until it reaches the moment its author chose.
+  const isLoading = useStorySelector(isStoryLoading)
+  const [hasLoaded, setHasLoaded] = useState(false)
+  if (!isLoading && !hasLoaded) setHasLoaded(true)
+  const shown = useApp(({ moment, view }) => moment !== null && (hasLoaded || view.embed === null))
+  // Hide the previous run while a story is loading.
+  const isPreviousRun = useStorySelector(
+    (now) =>
+      isStoryLoading(now) &&
+      now.context.captionAt === null &&
+      now.context.story?.task == null &&
+      !now.context.resumes,
+  )
+  const covered = useStorySelector(isClusterHiddenByQuiz)
+  const isSequence = useIsSequenceShown()
+  usePlayback(covered || isSequence)
+  const beside = useStorySelector(selectSideBySideRun)
+  const isEmbedded = useApp(({ view }) => view.embed !== null)
+  const isSimple = useIsSimpleLayout()
+  return (
+    <>
+      <RecordingNote />
+      {shown &&
+        !isPreviousRun &&
+        (covered ? (
+          <ClientsOnlyStage />
+        ) : beside === null ? (
+          isSequence ? (
+            <SequenceView />
+          ) : (
+            <Stage />
+          )
+        ) : (
+          <SideBySideStages beside={beside} />
+        ))}
+      {isPreviousRun && !isEmbedded && <StagePoster />}
+      {shown && !isPreviousRun && <StoryStageActions />}
+      {shown && isSimple && <SimpleLayoutFooter />}
+      <SimulationStatusMessage />
+    </>
+  )
+}
+
+/** Shows the prebuilt image of the requested step while a built-in story is still being simulated. */
+function StagePoster() {
+  const { lang } = useT()
+  const isPhone = useMediaQuery(PHONE_MEDIA_QUERY)
+  const id = useStorySelector(({ context: { source } }) =>
+    source?.kind === 'scene' || source?.kind === 'lesson' ? source.id : '',
+  )
+  const step = useStorySelector(({ context }) => context.step)
+  const [poster, setPoster] = useState<StoryPoster | null>(null)
+  useEffect(() => {
+    // If the story was opened by URL, the boot script's poster already covers the page.
+    if (id === '' || document.getElementById('poster') !== null) return
+    let isCurrent = true
+    void loadStoryPoster(lang, id, step + 1).then((loaded) => isCurrent && setPoster(loaded))
+    return () => {
+      isCurrent = false
+      setPoster(null)
+    }
+  }, [lang, id, step])
+  const svg = (isPhone ? poster?.phone : poster?.desktop) ?? ''
+  return <div className="poster" aria-hidden dangerouslySetInnerHTML={{ __html: svg }} />
+}

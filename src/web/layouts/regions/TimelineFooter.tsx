@@ -1,0 +1,12 @@
+import { useT } from '../../ui/kit/use-t.ts'
+import { Timeline } from '../../ui/timeline/Timeline.tsx'
+import styles from '../MainLayout.module.css'
+
+export function TimelineFooter() {
+  const t = useT()
+  return (
+    <footer className={styles.time} aria-label={t('shell.timeline')}>
+      <Timeline />
+    </footer>
+  )
+}

@@ -1,0 +1,141 @@
+import { useEffect, useRef } from 'react'
+
+import { START_POS } from '../../model/position.ts'
+import { KEYMAP } from '../session/keymap.ts'
+import { selectArmedTool } from '../session/modes/modes.ts'
+import { isAwaitingQuizAnswer } from '../session/story/story-machine.ts'
+import { useSession } from '../session/session-context.tsx'
+import type { Session } from '../session/session.ts'
+import { requestConsoleFocus } from '../ui/kit/focus.ts'
+import { setPresentationMode } from '../ui/shared/session-hooks.ts'
+import { useShortcuts, type ShortcutActions } from '../ui/shared/use-shortcuts.ts'
+
+type Actions = ShortcutActions<typeof KEYMAP>
+
+/** Supplies the shortcuts of every screen with a cluster: those of playback, stories, demos and the page as a whole. */
+export function useKeyboardShortcuts(onHelp: () => void): void {
+  const session = useSession()
+  const takesSpace = useTakesSpace()
+  useShortcuts(KEYMAP, ({ target }) => {
+    const { embed } = session.store.getState().view
+    const isInTour = session.tour.getState().isActive
+    const canSeek = embed?.lock !== 'seek' && embed?.lock !== 'all'
+    const isSpaceFree = !takesSpace(target)
+    return {
+      ...(canSeek && getStoryActions(session, isSpaceFree)),
+      ...getDemoActions(session),
+      // The tour has no panels or timeline, but it can be paused and skipped.
+      ...(!isInTour && getPageActions(session, onHelp)),
+      ...(!isInTour && canSeek && getSeekActions(session)),
+      togglePlayback: canSeek && isSpaceFree && (() => session.toggle()),
+      toggleGuidance: () =>
+        findButton('e') === null && session.canStartTour() ? session.startTour() : press('e'),
+    }
+  })
+}
+
+function getStoryActions(session: Session, isSpaceFree: boolean): Actions {
+  const now = session.story.getSnapshot()
+  const { selection, embed } = session.store.getState().view
+  if (now.matches('closed') || now.matches('loading') || now.hasTag('attempting')) return {}
+  // Only a presentation remote returns to the story. Escape does not close it, because the user's changes would be lost.
+  if (now.matches('diverged')) return { storyNext: (key) => key === 'PageDown' && press('ArrowRight') }
+  return {
+    storyBack: () => press('ArrowLeft'),
+    storyNext: (key) => (key !== 'Space' || isSpaceFree) && press('ArrowRight'),
+    answerQuiz:
+      isAwaitingQuizAnswer(now) &&
+      embed?.clip === undefined &&
+      ((digit) => session.story.send({ type: 'ANSWER', answer: Number(digit) - 1 })),
+    closeStory: () => (selection !== null ? session.select(null) : embed === null && session.closeStory()),
+  }
+}
+
+function getDemoActions({ player }: Session): Actions {
+  const kind = player.getSnapshot().context.sequence?.kind
+  if (kind !== 'demo' && kind !== 'tour') return {}
+  return {
+    demoBack: () => press('ArrowLeft'),
+    demoNext: () => press('ArrowRight'),
+    endDemo: () => press('Escape'),
+  }
+}
+
+function getPageActions(session: Session, onHelp: () => void): Actions {
+  const { embed } = session.store.getState().view
+  return {
+    undo: () => session.undo(),
+    redo: () => session.redo(),
+    write: () => press('n'),
+    openJumpMenu: () => {
+      findButton('j')?.focus()
+      press('j')
+    },
+    focusConsole:
+      embed?.parts.includes('console') !== false &&
+      (() => {
+        session.setView({ panel: 'console' })
+        requestConsoleFocus()
+      }),
+    openHelp: onHelp,
+    present: embed === null && (() => setPresentationMode(session, true)),
+  }
+}
+
+function getSeekActions(session: Session): Actions {
+  const { seenTo } = session.store.getState().run
+  return {
+    stepCaption: (key) => session.step(key === 'ArrowLeft' ? -1 : 1, 'caption'),
+    stepMessage: (key) => session.step(key === 'Shift+ArrowLeft' ? -1 : 1, 'message'),
+    stepEvent: (key) => session.step(key === ',' ? -1 : 1, 'event'),
+    seekToEnd: (key) =>
+      session.seek(key === 'Home' ? START_POS : { at: Math.max(session.playhead(), seenTo), seq: 0 }),
+  }
+}
+
+function findButton(key: string): HTMLElement | null {
+  return document.querySelector<HTMLElement>(`[aria-keyshortcuts=${key}]`)
+}
+
+/** Clicks the button that advertises a key, if the layout has one, so that the key and the button cannot disagree. */
+function press(key: string): void {
+  findButton(key)?.click()
+}
+
+/**
+ * Returns a function that checks whether Space should activate the focused control. It does after keyboard focus; after a
+ * click it toggles playback.
+ */
+function useTakesSpace(): (target: EventTarget | null) => boolean {
+  const { modes } = useSession()
+  const clickedControl = useRef<Element | null>(null)
+  useEffect(() => {
+    const touch = (event: Event): void => void (clickedControl.current = closestControl(event.target))
+    const leave = (event: FocusEvent): void => {
+      if (closestControl(event.target) === clickedControl.current) clickedControl.current = null
+    }
+    addEventListener('pointerdown', touch, { capture: true })
+    addEventListener('focusout', leave)
+    return () => {
+      removeEventListener('pointerdown', touch, { capture: true })
+      removeEventListener('focusout', leave)
+    }
+  }, [])
+  return (target) => {
+    const control = closestControl(target)
+    if (control === null || control === clickedControl.current) return false
+    return selectArmedTool(modes.getSnapshot()) !== null || !isSelectedMember(target)
+  }
+}
+
+/** Returns the closest control at or around `target` that Space would activate, or null. */
+function closestControl(target: EventTarget | null): Element | null {
+  return target instanceof Element
+    ? target.closest('button, a[href], summary, [role=button], [role=tab], input')
+    : null
+}
+
+/** Returns whether the target is the button of the already selected member, which Space would not change. */
+function isSelectedMember(target: EventTarget | null): boolean {
+  return target instanceof Element && target.matches('[data-member][aria-pressed=true]')
+}

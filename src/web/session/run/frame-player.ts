@@ -1,0 +1,339 @@
+import type { StoreApi } from 'zustand/vanilla'
+
+import type { WorkerClient } from './worker-client.ts'
+import type { SimFrameBatch, RunResetMessage } from '../../../model/protocol/messages.ts'
+import {
+  comparePos,
+  END_OF_INSTANT_SEQ,
+  type Pos,
+  type SimMicros,
+  isMidInstant,
+  afterHold,
+  type PlayheadTime,
+} from '../../../model/position.ts'
+import { getStepPredicate, type PlaybackStepUnit } from '../../../model/events/event-display.ts'
+import type { AppState, PlaybackFrame } from '../store/app-state.ts'
+import { appendSimFrames, applyRunReset, applyPlayheadPos } from '../store/reducers.ts'
+import { isPlayheadAdvancing, selectPlaybackMode, type UiModesActor } from '../modes/modes.ts'
+import {
+  Playhead,
+  type HoldKinds,
+  type PlaybackSpeed,
+  type PlayheadClock,
+  type PlaybackPace,
+} from '../../../playback/playhead.ts'
+import { findStepInFrames, SimulationLookAhead } from '../../../playback/loaded-frames.ts'
+
+/**
+ * Cap in milliseconds on the time between two animation frames, so that playback does not jump after the tab has slept.
+ */
+const MAX_FRAME_MS = 500
+const PACE_EVERY_MS = 200
+
+/** The limits within which the step player lets the playhead move. */
+export interface PlaybackDirection {
+  /** The time at which the playhead stops. */
+  readonly until: PlayheadTime
+  /** `inside` holds only while a member is open, for a story, which has its own stops. */
+  readonly holds: 'all' | 'motion' | 'inside'
+}
+
+/**
+ * Moves the playhead through the loaded frames, publishes the current moment and keeps the worker simulating ahead.
+ * It connects src/playback to the store, the modes and the worker. Positions outside those frames are requested through
+ * `WorkerRunManager`.
+ */
+export class FramePlayer {
+  protected readonly head = new Playhead()
+  private readonly ahead: SimulationLookAhead
+  private lastFrameMs: number | null = null
+  private lastPaceMs = -Infinity
+  private direction: PlaybackDirection | null = null
+  private readonly moveListeners = new Set<() => void>()
+  private memoryFullAt: SimMicros | null = null
+
+  constructor(
+    protected readonly store: StoreApi<AppState>,
+    private readonly modes: UiModesActor,
+    client: WorkerClient,
+    /** Called when the playhead reaches the maximum run length, or the time at which the run's memory is full. */
+    private readonly onRunEnd: (why: 'run-ends' | 'memory-full') => void,
+  ) {
+    this.ahead = new SimulationLookAhead((request) => client.watch(request))
+  }
+
+  /** Returns the playhead's simulated time, which may be between two steps. */
+  micros(): SimMicros {
+    return this.head.micros()
+  }
+
+  /** Returns the position up to which the playhead has passed every step. */
+  pos(): Pos {
+    return this.head.pos()
+  }
+
+  clock(): PlayheadClock {
+    return {
+      at: this.head.exact(),
+      isAdvancing: this.isAdvancing(),
+      speed: this.store.getState().playback.speed,
+      tempo: this.head.tempo,
+      limit: this.limit(),
+      holds: this.holds(),
+      restedAt: this.head.restedAt,
+    }
+  }
+
+  viewMs(at: PlayheadTime): number {
+    return this.head.viewMs(at)
+  }
+
+  atViewMs(ms: number): PlayheadTime {
+    return this.head.atViewMs(ms)
+  }
+
+  /** Handles an animation frame, advancing the playhead by the elapsed real time if playing. */
+  frame(nowMs: number): void {
+    const ms = Math.min(MAX_FRAME_MS, nowMs - (this.lastFrameMs ?? nowMs))
+    this.lastFrameMs = nowMs
+    const { playback, run } = this.store.getState()
+    if (run.recording === null || selectPlaybackMode(this.modes.getSnapshot()) === 'halted') return
+    this.updatePacing()
+    this.advance(ms)
+    for (const listener of this.moveListeners) listener()
+    this.keepAhead()
+    const isHolding = this.runningPace().reason === 'holding'
+    if (nowMs - this.lastPaceMs >= PACE_EVERY_MS || isHolding !== (playback.pace.reason === 'holding')) {
+      this.lastPaceMs = nowMs
+      this.publishPace()
+    }
+  }
+
+  setSpeed(speed: PlaybackSpeed): void {
+    this.store.setState(({ playback }) => ({ playback: { ...playback, speed } }))
+    this.updatePacing()
+    this.keepAhead()
+    this.publishPace()
+  }
+
+  setTempo(factor: number): void {
+    this.head.setTempo(factor)
+    this.publishPace()
+  }
+
+  /** Makes further frames batch at least `grain` simulated microseconds each, at any speed. */
+  setMinGrain(grain: SimMicros): void {
+    this.ahead.minGrain = grain
+  }
+
+  /** Multiplies the playback speed by a temporary factor, to reach an awaited position sooner. Pass 1 to reset. */
+  setSpeedBoost(factor: number): void {
+    this.head.boost = factor
+    this.publishPace()
+  }
+
+  /** Puts the playhead under the step player's control, or with null releases it. It then ignores invariant violations. */
+  direct(direction: PlaybackDirection | null): void {
+    this.direction = direction
+    this.updatePacing()
+  }
+
+  /** Lets a directed playhead advance up to `until`. */
+  extendTo(until: PlayheadTime): void {
+    if (this.direction !== null) this.direction = { ...this.direction, until }
+  }
+
+  /** Calls `listener` after every animation frame and every reset. Returns a function that stops that. */
+  onMove(listener: () => void): () => void {
+    this.moveListeners.add(listener)
+    return () => this.moveListeners.delete(listener)
+  }
+
+  /** Moves to `at` if the playhead is already at the start of that instant. */
+  seekPhase(at: PlayheadTime): void {
+    this.head.seekPhase(at)
+  }
+
+  /** Publishes the played extent and the pace after a mode change. */
+  handleModeChange(): void {
+    if (!this.isPlaying()) this.head.rest()
+    this.publishPosition()
+    this.publishPace()
+  }
+
+  /** Returns whether the loaded frames batch several simulation steps each. */
+  isCoarse(): boolean {
+    return this.ahead.coarse
+  }
+
+  /** Returns the position of the displayed moment: an exact step, or the end of an instant between two steps. */
+  currentPos(): Pos {
+    const { moment } = this.store.getState()
+    const pos = this.head.pos()
+    if (moment === null) return pos
+    // The step player would take a move back to the last batch for a seek by the user.
+    return (this.ahead.coarse && this.direction === null) || moment.pos.at === pos.at
+      ? moment.pos
+      : { at: pos.at, seq: END_OF_INSTANT_SEQ }
+  }
+
+  /** Returns the position for a user action. During a hold, that is the next microsecond, so that the hold does not start over. */
+  actionPos(): Pos {
+    const isHolding = isMidInstant(this.head.exact()) && this.runningPace().reason === 'holding'
+    return isHolding ? { at: afterHold(this.head.micros()), seq: END_OF_INSTANT_SEQ } : this.currentPos()
+  }
+
+  /** Moves to a position within the loaded frames. Returns false if it is outside them. */
+  jump(to: Pos): boolean {
+    const { frames, simulatedTo } = this.store.getState().run
+    const first = frames[0]
+    if (this.ahead.coarse || first === undefined || comparePos(to, first.pos) < 0 || to.at > simulatedTo)
+      return false
+    // A reset covers only its own position, not later steps of the same instant.
+    if (frames.length === 1 && comparePos(to, first.pos) > 0) return false
+    this.moveTo(to)
+    return true
+  }
+
+  /** Moves `n` steps forward or back within the loaded frames. Returns false if the target is outside them. */
+  step(n: number, unit: PlaybackStepUnit): boolean {
+    const { run, view } = this.store.getState()
+    const counts = getStepPredicate(unit, view.inside)
+    const near = this.ahead.coarse ? null : findStepInFrames(run.frames, this.currentPos(), n, counts)
+    if (near !== null) this.moveTo(near)
+    return near !== null
+  }
+
+  /**
+   * Handles a reset from the worker: another run, or another position in it. Ignores resets from an older epoch.
+   */
+  receiveReset(reset: RunResetMessage): void {
+    if (reset.epoch < this.store.getState().run.epoch && reset.reason !== 'load') return
+    this.publishPosition()
+    this.jumpHead(reset.pos)
+    this.head.updatePacing(reset.segments, reset.recording, this.holds())
+    this.ahead.restart(reset.pos, false)
+    this.memoryFullAt = null
+    this.store.setState((state) => applyRunReset(state, reset))
+    for (const listener of this.moveListeners) listener()
+    this.keepAhead()
+    this.publishPace()
+  }
+
+  receiveFrames(report: SimFrameBatch): void {
+    this.memoryFullAt = report.memoryFullAt
+    this.store.setState((state) => appendSimFrames(state, report))
+    this.updatePacing()
+  }
+
+  /** Moves the playhead on by `ms` of real time, if playback is running. */
+  protected advance(ms: number): void {
+    if (!this.isAdvancing()) return
+    const { playback, run } = this.store.getState()
+    this.head.advance(ms, playback.speed, this.limit())
+    this.publishMoment()
+    if (this.head.micros() >= run.maxMicros) this.onRunEnd('run-ends')
+    else if (this.head.micros() >= (this.memoryFullAt ?? Infinity)) this.onRunEnd('memory-full')
+  }
+
+  /** Returns the speed that the worker has to keep up with, in simulated seconds per real second. */
+  protected speed(): number {
+    return this.runningPace().speed
+  }
+
+  /** Returns the pace that playback has while it is running. */
+  private runningPace(): PlaybackPace {
+    return this.head.pace(this.store.getState().playback.speed)
+  }
+
+  private updatePacing(): void {
+    const { run } = this.store.getState()
+    this.head.updatePacing(run.segments, run.recording, this.holds())
+  }
+
+  private holds(): HoldKinds {
+    const { playback, view } = this.store.getState()
+    if (playback.speed !== 'auto') return 'none'
+    if (this.direction?.holds === 'inside') return view.inside === null ? 'none' : 'all'
+    return this.direction?.holds ?? 'all'
+  }
+
+  /** Returns the time that the playhead must not pass. */
+  private limit(): PlayheadTime {
+    return Math.min(this.store.getState().run.simulatedTo, this.direction?.until ?? Infinity)
+  }
+
+  private jumpHead(to: Pos): void {
+    this.head.jump(to)
+    if (!this.isPlaying()) this.head.rest()
+  }
+
+  private isPlaying(): boolean {
+    return selectPlaybackMode(this.modes.getSnapshot()) === 'playing'
+  }
+
+  /** Returns whether playback is running, and not held by the user. */
+  private isAdvancing(): boolean {
+    return isPlayheadAdvancing(this.modes.getSnapshot())
+  }
+
+  private moveTo(to: Pos): void {
+    this.publishPosition()
+    this.jumpHead(to)
+    this.store.setState((state) => applyPlayheadPos(state, to))
+    this.keepAhead()
+    this.publishPace()
+  }
+
+  /** Publishes the moment that the playhead has reached, pausing at any invariant violation on the way. */
+  protected publishMoment(): void {
+    const before = this.store.getState()
+    const after = applyPlayheadPos(before, this.head.pos())
+    // Between two steps, only `publishPosition` updates the store.
+    if (after.moment === before.moment) return
+    const violation = this.direction !== null ? null : findNewViolationFrame(before, after)
+    if (violation === null) {
+      this.store.setState(after)
+      return
+    }
+    this.jumpHead(violation.pos)
+    this.store.setState(applyPlayheadPos(before, violation.pos))
+    this.modes.send({ type: 'PAUSE' })
+  }
+
+  /** Records how far the run has been played. Called before the playhead jumps. */
+  private publishPosition(): void {
+    this.store.setState((state) => applyPlayheadPos(state, this.head.pos()))
+  }
+
+  /** Publishes the speed and the reason for it, if they have changed. */
+  private publishPace(): void {
+    const { playback } = this.store.getState()
+    const pace = this.displayedPace()
+    if (pace.reason !== playback.pace.reason || pace.speed !== playback.pace.speed)
+      this.store.setState({ playback: { ...playback, pace } })
+  }
+
+  private displayedPace(): PlaybackPace {
+    const pace = this.runningPace()
+    if (!this.isPlaying()) return { speed: pace.speed, reason: 'paused' }
+    if (this.modes.getSnapshot().hasTag('held')) return { speed: 0, reason: 'held' }
+    return pace.reason === 'holding' ? { speed: 0, reason: 'holding' } : pace
+  }
+
+  private keepAhead(): void {
+    const { run, status } = this.store.getState()
+    if (status.kind === 'ready' && run.recording !== null)
+      this.ahead.ensureAhead(this.head.pos(), this.speed())
+  }
+}
+
+/**
+ * Returns the frame of the run's first invariant violation if it occurred between two states, so that playback can
+ * pause there.
+ */
+function findNewViolationFrame(before: AppState, after: AppState): PlaybackFrame | null {
+  if (before.moment === null || before.moment.world.violations.length > 0) return null
+  if (after.moment === null || after.moment.world.violations.length === 0) return null
+  return before.run.frames.find((frame) => frame.world.violations.length > 0) ?? null
+}

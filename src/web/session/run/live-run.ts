@@ -1,0 +1,36 @@
+import type { LiveRunExtension, WorkerRequest, WorkerResult } from '../../../model/protocol/messages.ts'
+import type { Pos, SimMicros } from '../../../model/position.ts'
+import type { ConsoleView } from '../../../model/panels/console.ts'
+import type { Recording } from '../../../model/recording/recording.ts'
+
+/** The requests that a live run's source applies at its own present, whatever their position says. */
+export type LiveActionKind = 'act' | 'plan' | 'line'
+
+/**
+ * The owner of a **live run**: one that happens outside this page, which only replays it. It cannot be forked or replaced,
+ * and has no future. `WorkerRunManager` refuses such requests, and `useIsLive` hides their controls.
+ */
+export interface LiveRunSource {
+  perform(request: WorkerRequest<LiveActionKind>): Promise<WorkerResult<LiveActionKind>>
+  /** Returns the console's lines, which are not part of a live run's recording. */
+  readConsole(): Pick<ConsoleView, 'lines' | 'foreground'>
+}
+
+/** The session methods with which a feature feeds and plays a live run. */
+export interface LiveRunControls {
+  /** Starts the worker with a recording that has no inputs yet. The store's `status` reports success or failure. */
+  open(recording: Recording, source: LiveRunSource): Promise<void>
+  /** Shows why the run cannot be opened. `text` must already be in the user's language. */
+  fail(text: string): void
+  extend(extension: LiveRunExtension): void
+  /** Simulates part of the way to `to`. Frames resume only after `reset`. */
+  catchUp(to: SimMicros): Promise<WorkerResult<'catch-up'>>
+  /** Seeks in the worker, which replaces the loaded frames. */
+  reset(pos: Pos): Promise<unknown>
+  /** Keeps the playhead from passing a time, or with null releases it. */
+  stopAt(until: SimMicros | null): void
+  /** Has each further frame batch at least `grain` simulated microseconds. */
+  setMinGrain(grain: SimMicros): void
+  /** Returns whether the loaded frames batch several steps each. */
+  isCoarse(): boolean
+}

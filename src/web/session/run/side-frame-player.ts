@@ -1,0 +1,74 @@
+import type { StoreApi } from 'zustand/vanilla'
+
+import { instantOf, posAtEndOfInstant, type PlayheadTime, type Pos } from '../../../model/position.ts'
+import type { PlayheadClock } from '../../../playback/playhead.ts'
+import type { Session } from '../session.ts'
+import type { AppState } from '../store/app-state.ts'
+import type { WorkerClient } from './worker-client.ts'
+import { FramePlayer } from './frame-player.ts'
+
+/** If the main playhead is further than this beyond the simulated time, seek instead of playing to catch up. */
+const MAX_CATCH_UP_MICROS = 2_000_000
+/** The speed that is assumed while the main run stands still. */
+const IDLE_SPEED = 0.1
+
+/** Plays the second of two side-by-side runs. It has no pace of its own, and follows the main run in simulated time. */
+export class SideFramePlayer extends FramePlayer {
+  private isSeeking = false
+
+  constructor(
+    store: StoreApi<AppState>,
+    client: WorkerClient,
+    private readonly main: Session,
+    /** Asks the worker for a position outside the loaded frames. */
+    private readonly seek: (pos: Pos) => Promise<unknown>,
+  ) {
+    // Only the main run ends playback.
+    super(store, main.modes, client, () => undefined)
+  }
+
+  override clock(): PlayheadClock {
+    const { isAdvancing, restedAt } = this.main.clock()
+    return {
+      at: this.head.exact(),
+      isAdvancing,
+      speed: this.speed(),
+      tempo: 1,
+      limit: this.store.getState().run.simulatedTo,
+      holds: 'none',
+      restedAt,
+    }
+  }
+
+  override viewMs(at: PlayheadTime): number {
+    return this.main.viewMs(at)
+  }
+
+  override atViewMs(ms: number): PlayheadTime {
+    return this.main.atViewMs(ms)
+  }
+
+  /** Moves to the main run's playhead, as far as this run has been simulated. */
+  protected override advance(): void {
+    const [from, to] = [this.head.exact(), this.main.clock().at]
+    const { simulatedTo } = this.store.getState().run
+    if (to < from || to > simulatedTo + MAX_CATCH_UP_MICROS)
+      return this.catchUp(posAtEndOfInstant(instantOf(to)))
+    const next = Math.min(to, simulatedTo)
+    if (next <= from) return
+    this.head.setTime(next)
+    this.publishMoment()
+  }
+
+  protected override speed(): number {
+    const { speed, reason } = this.main.store.getState().playback.pace
+    return reason === 'holding' ? 0 : speed || IDLE_SPEED
+  }
+
+  /** Jumps to a position, or else seeks it, one request at a time. */
+  private catchUp(pos: Pos): void {
+    if (this.jump(pos) || this.isSeeking || this.store.getState().status.kind !== 'ready') return
+    this.isSeeking = true
+    void this.seek(pos).finally(() => (this.isSeeking = false))
+  }
+}

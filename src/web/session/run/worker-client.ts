@@ -1,0 +1,98 @@
+import { defined } from '../../../base/assert.ts'
+import { RequestClient } from '../../../base/request-client.ts'
+import {
+  WORKER_PROTOCOL_VERSION,
+  type LiveRunExtension,
+  type MessageToWorker,
+  type PostedMessage,
+  type RunResetMessage,
+  type SimFrameBatch,
+  type WorkerCrash,
+  type WorkerRequests,
+} from '../../../model/protocol/messages.ts'
+import type { Recording } from '../../../model/recording/recording.ts'
+import type { UserError } from '../../../model/recording/user-error.ts'
+
+export interface WorkerListener {
+  readonly onReset?: (reset: RunResetMessage) => void
+  readonly onFrames?: (batch: SimFrameBatch) => void
+  /** Called once if the worker crashes. All pending requests fail. */
+  readonly onCrash?: (crash: WorkerCrash) => void
+}
+
+/** A request client that owns an instance of `src/worker/main.ts`, and also reports its frames and crashes. */
+export class WorkerClient extends RequestClient<WorkerRequests, UserError> {
+  private worker: Worker | null = null
+  /** The recording of the last reset. */
+  private recording: Recording | null = null
+
+  constructor(private readonly listener: WorkerListener = {}) {
+    super({ why: 'no-worker' })
+  }
+
+  /** Takes ownership of a started worker, and terminates the previous one. */
+  override connect(worker: Worker): void {
+    this.disconnect()
+    super.connect(worker)
+    this.worker = worker
+    worker.addEventListener('message', (event: MessageEvent<PostedMessage>) => {
+      if (this.worker === worker) this.handleMessage(event.data)
+    })
+    worker.addEventListener('error', (event) => {
+      event.preventDefault()
+      if (this.worker === worker) this.handleError(event.message || 'the worker stopped')
+    })
+    worker.addEventListener('messageerror', () => {
+      if (this.worker === worker) this.handleError('a report could not be read')
+    })
+  }
+
+  /** Terminates the worker, and fails all pending requests. */
+  override disconnect(error?: UserError): void {
+    this.worker?.terminate()
+    this.worker = null
+    super.disconnect(error)
+  }
+
+  /** Asks the worker to simulate ahead of the playhead. The frames arrive through `onFrames`. */
+  watch(range: Omit<Extract<MessageToWorker, { readonly kind: 'watch' }>, 'kind'>): void {
+    this.worker?.postMessage({ kind: 'watch', ...range } satisfies MessageToWorker)
+  }
+
+  extend(extension: LiveRunExtension): void {
+    this.worker?.postMessage(extension satisfies MessageToWorker)
+  }
+
+  private handleMessage(message: PostedMessage): void {
+    switch (message.kind) {
+      case 'ready':
+        if (message.version !== WORKER_PROTOCOL_VERSION)
+          this.handleError('the page and the worker must come from the same build')
+        return
+      case 'reset':
+        this.recording = message.recording ?? defined(this.recording, 'the first reset has a recording')
+        return this.listener.onReset?.({ ...message, recording: this.recording })
+      case 'frames':
+        this.worker?.postMessage({ kind: 'ack' } satisfies MessageToWorker)
+        return this.listener.onFrames?.(message)
+      case 'done':
+      case 'failed':
+        return this.receive(message)
+      case 'crashed':
+        return this.handleCrash(message)
+      case 'chunk-failed':
+        // The code that spawned the worker reports this.
+        return
+    }
+  }
+
+  /** Handles a failure that the worker could not report itself. */
+  private handleError(message: string): void {
+    this.handleCrash({ message, at: 0, recording: null })
+  }
+
+  private handleCrash(crash: WorkerCrash): void {
+    this.disconnect({ why: 'worker-stopped', message: crash.message })
+    this.listener.onCrash?.(crash)
+  }
+}

@@ -1,0 +1,192 @@
+import { createActor, fromCallback, fromPromise, waitFor } from 'xstate'
+import type { StoreApi } from 'zustand/vanilla'
+
+import { comparePos } from '../../../model/position.ts'
+import type { PlayedStoryCaption } from '../../../story/story.ts'
+import type { WorkerClient } from '../run/worker-client.ts'
+import type { UiModesActor } from '../modes/modes.ts'
+import {
+  toStoryLoadRequest,
+  storyMachine,
+  type StoryLoadRequest,
+  type StoryActor,
+  type StoryMachineEvent,
+  type StoryAdvanceResult,
+  type StoryPlayRequest,
+} from './story-machine.ts'
+import { getStoryCaptionAt, type LoadedStory, type StoryMoment } from './story-state.ts'
+import type { FramePlayer } from '../run/frame-player.ts'
+import type { StepActor, StepMachineState } from '../player/step-machine.ts'
+import type { WorkerRunManager } from '../run/run-client.ts'
+import type { AppState } from '../store/app-state.ts'
+import { sideViewToViewState } from '../store/side-view-state.ts'
+import type { StoryLoaderDeps } from './story-loader.ts'
+
+/** Maximum time in milliseconds to play to the next story step. Longer stretches are sped up. */
+const MAX_STEP_PLAYBACK_MS = { cluster: 7000, inside: 11_000 }
+/** The same for a wait within a step of a recorded session. A shorter one plays in real time. */
+const MAX_IDLE_MS = 3000
+/** The states in which a story is at one of its steps or on the way to one. */
+const NARRATED_STATES = ['seeking', 'here', 'playing'] as const
+
+/**
+ * Creates the story actor with its side effects: simulating pages in the worker, and handing each step to the step
+ * player.
+ */
+export function createStoryActor(
+  store: StoreApi<AppState>,
+  frames: FramePlayer,
+  run: WorkerRunManager,
+  modes: UiModesActor,
+  client: WorkerClient,
+  player: StepActor,
+): StoryActor {
+  /** Has the player show a moment, or play or replay the way to it. Resolves to whether it rests there. */
+  const goTo = async (
+    how: 'show' | 'play' | 'replay',
+    { run: { recording }, pos, from, idle = [] }: StoryMoment,
+    signal: AbortSignal,
+  ): Promise<boolean> => {
+    // The view follows the story only after the story has started this move.
+    await Promise.resolve()
+    if (signal.aborted) return false
+    const maxMs = MAX_STEP_PLAYBACK_MS[store.getState().view.inside === null ? 'cluster' : 'inside']
+    const beats = [
+      ...idle.flatMap((stretch) => [
+        { until: stretch.from, minMs: 0, maxMs },
+        { until: stretch.to, minMs: 0, maxMs: Math.min(MAX_IDLE_MS, (stretch.to - stretch.from) / 1000) },
+      ]),
+      { until: pos.at, minMs: 0, maxMs },
+    ].filter(({ until }, i, all) => until > (from ?? pos).at || i === all.length - 1)
+    const sequence = {
+      kind: 'story',
+      steps: [{ recording, from: from ?? pos, to: pos, beats, caption: null, view: null }],
+    } as const
+    player.send(
+      how === 'show' ? { type: 'SHOW', sequence } : { type: 'OPEN', sequence, rewinds: how === 'replay' },
+    )
+    const isOver = (now: StepMachineState): boolean =>
+      now.context.sequence !== sequence || now.matches('resting')
+    return (await waitFor(player, isOver, { signal })).context.sequence === sequence
+  }
+
+  const playTo = async (moment: StoryPlayRequest, signal: AbortSignal): Promise<StoryAdvanceResult> => {
+    const { pos, from, isReplay } = moment
+    const { motion, embed } = store.getState().view
+    const isStill = from === null || comparePos(from, pos) >= 0 || motion === 'reduced'
+    if (!(await goTo(isStill ? 'show' : isReplay ? 'replay' : 'play', moment, signal))) return 'left'
+    // An embed's steps are short, so a quick press of Next there is meant as Next.
+    return isStill || embed !== null ? 'shown' : 'played'
+  }
+
+  /** The Markdown parser and the guide's pages are loaded with the first story. */
+  const importLoader = () => import('./story-loader.ts')
+  const runScriptedLine: StoryLoaderDeps['runScriptedLine'] = ({ pos, text }) =>
+    run.change(() => ({ kind: 'line', at: pos, line: text, watch: true, typed: false }))
+  const staging: StoryLoaderDeps = {
+    store,
+    client,
+    currentPos: () => frames.currentPos(),
+    runScriptedLine,
+  }
+  const stage = async (request: StoryLoadRequest): Promise<LoadedStory> => {
+    const [loaded] = await Promise.all([importLoader(), run.opened()])
+    return loaded.loadAndSimulateStory(staging, request)
+  }
+
+  const actor = createActor(
+    storyMachine.provide({
+      actions: {
+        play: () => {
+          const { motion, embed } = store.getState().view
+          if (motion === 'full' && embed === null) modes.send({ type: 'PLAY' })
+        },
+        pause: () => modes.send({ type: 'PAUSE' }),
+      },
+      actors: {
+        load: fromPromise<LoadedStory, StoryLoadRequest>(({ input }) => stage(input)),
+        seek: fromPromise<unknown, StoryMoment>(({ input, signal }) => goTo('show', input, signal)),
+        playTo: fromPromise<StoryAdvanceResult, StoryPlayRequest>(({ input, signal }) =>
+          playTo(input, signal),
+        ),
+        watchPlayhead: fromCallback<StoryMachineEvent, StoryMoment>(({ sendBack }) => {
+          const subscription = player.subscribe((now) => {
+            if (!now.matches('resting')) sendBack({ type: 'DIVERGE' })
+          })
+          return () => subscription.unsubscribe()
+        }),
+        checkGoal: fromCallback<StoryMachineEvent, LoadedStory>(({ input, sendBack }) => {
+          let isOver = false
+          let leave = (): void => undefined
+          void importLoader().then(({ monitorExerciseGoal }) => {
+            if (!isOver)
+              leave = monitorExerciseGoal(staging, input, (goalStatus) =>
+                sendBack({ type: 'GOAL_CHECKED', goalStatus }),
+              )
+          })
+          return () => {
+            isOver = true
+            leave()
+          }
+        }),
+      },
+    }),
+  )
+  actor.subscribe((now) => {
+    const isNarrated = NARRATED_STATES.some((state) => now.matches(state))
+    if (!isNarrated && player.getSnapshot().context.sequence?.kind === 'story') player.send({ type: 'CLOSE' })
+  })
+  syncViewWithStory(actor, store)
+  syncStoryLanguage(actor, store, stage)
+  return actor
+}
+
+/** Opens the side view of each caption as the story reaches it. */
+function syncViewWithStory(actor: StoryActor, store: StoreApi<AppState>): void {
+  let shown: PlayedStoryCaption | null = null
+  actor.subscribe(({ context }) => {
+    const caption = getStoryCaptionAt(context.story, context)
+    if (caption === shown) return
+    shown = caption
+    if (caption === null) return
+    store.setState(({ view }) => ({
+      view: {
+        ...view,
+        ...sideViewToViewState(caption.sideView),
+        ...(caption.beside !== null && { inside: null, focus: null }),
+        invited: false,
+      },
+    }))
+  })
+}
+
+/** Reloads the story when the language changes, keeping the user's position. Both translations have the same blocks. */
+function syncStoryLanguage(
+  actor: StoryActor,
+  store: StoreApi<AppState>,
+  stage: (request: StoryLoadRequest) => Promise<LoadedStory>,
+): void {
+  let requestedLang = ''
+  const sync = (): void => {
+    const { context } = actor.getSnapshot()
+    const { source, story } = context
+    const { lang } = store.getState().view
+    if (source === null || story === null || story.lang === lang || source.kind === 'story')
+      return void (requestedLang = '')
+    if (requestedLang === lang) return
+    requestedLang = lang
+    void stage(toStoryLoadRequest(context)).then(
+      (staged) => {
+        const isWanted = actor.getSnapshot().context.story === story && store.getState().view.lang === lang
+        if (isWanted && staged.story.steps.length === story.steps.length)
+          actor.send({ type: 'TRANSLATE', staged })
+      },
+      // If loading fails, for example offline, keep the current language.
+      () => undefined,
+    )
+  }
+  store.subscribe(({ view }, before) => {
+    if (view.lang !== before.view.lang) sync()
+  })
+  actor.subscribe(sync)
+}

@@ -1,0 +1,181 @@
+import type { StoreApi } from 'zustand/vanilla'
+
+import type { Lang } from '../../../base/lang.ts'
+import type { PlayStoryQuery } from '../../../story/queries.ts'
+import { comparePos, posAtEndOfInstant, type Pos } from '../../../model/position.ts'
+import type { Recording } from '../../../model/recording/recording.ts'
+import { formatUserError } from '../../../model/recording/user-error-text.ts'
+import { formatClusterSetting } from '../../../model/recording/settings.ts'
+import type { StoryMarkdownSource } from '../../../story/guide.ts'
+import { loadRecordedSession, loadStoryMarkdown } from '../../../story/load-guide.ts'
+import type { RecordedSession } from '../../../story/recorded-session.ts'
+import { isFaqEntry } from '../../../story/source.ts'
+import {
+  actedBeforeExerciseStart,
+  recordingStartsWith,
+  storyPartContainingStep,
+  type DueScriptLine,
+  type PlayedStory,
+} from '../../../story/story.ts'
+import type { WorkerClient } from '../run/worker-client.ts'
+import type { StoryLoadRequest } from './story-machine.ts'
+import type { ExerciseGoalStatus, LoadedStory } from './story-state.ts'
+import type { AppState } from '../store/app-state.ts'
+import { decodePrebuiltStory, prebuiltStoryPath } from './prebuilt-story.ts'
+import { tryLoadTranslations } from '../../../i18n/texts.ts'
+import type { Result } from '../../../base/result.ts'
+import type { UserError } from '../../../model/recording/user-error.ts'
+import { loadPictures } from '../pages/features.ts'
+
+/**
+ * Default seed for stories, which their texts were proofread with. Another seed gives the same story with different
+ * member names.
+ */
+const SEED = 1
+/** Minimum interval in milliseconds between goal checks. */
+const GOAL_CHECK_INTERVAL_MS = 200
+
+/** The parts of a session needed to load stories and check goals. */
+export interface StoryLoaderDeps {
+  readonly store: StoreApi<AppState>
+  readonly client: WorkerClient
+  readonly currentPos: () => Pos
+  /** Runs a scripted line on behalf of another operator at its position, discarding the run after it. */
+  readonly runScriptedLine: (due: DueScriptLine) => Promise<unknown>
+}
+
+/** Loads a story's page in the user's language and has the worker simulate it. Rejects with an English message. */
+export async function loadAndSimulateStory(
+  { store, client }: StoryLoaderDeps,
+  { source, settings, resumes, isAssignment, step }: StoryLoadRequest,
+): Promise<LoadedStory> {
+  const { run, view } = store.getState()
+  const play = async (how: PlayStoryQuery): Promise<PlayedStory> => {
+    const played = responseOrThrow(await client.request({ kind: 'play-story', ...how }))
+    // A story's captions and goals are formatted in its own language, which may differ from the page's.
+    await tryLoadTranslations(played.lang)
+    return played
+  }
+  const found = await loadStoryMarkdown(source, view.lang)
+  if (!found.ok) throw new Error(found.error)
+  const attempt = resumes ? run.recording : null
+  const how = {
+    text: found.value.text,
+    seed: attempt?.seed ?? SEED,
+    settings,
+    untrusted: source.kind === 'story',
+    session: await loadRecordedSession(found.value.text),
+  }
+  // A recorded story opens on its application's picture.
+  if (how.session !== undefined) await loadPictures()
+  const isPrebuilt =
+    (view.embed !== null || how.session !== undefined) &&
+    how.seed === SEED &&
+    Object.keys(settings).length === 0
+  const prebuilt = isPrebuilt ? await loadPrebuiltStory(found.value, view.lang, how.session) : null
+  const story = storyPartContainingStep(
+    prebuilt ?? (await play(how)),
+    resumes || isAssignment ? Infinity : step,
+  )
+  const config = story.runs[0]?.recording.config
+  if (attempt === null || config === undefined) return { ...found.value, story }
+  // If the attempt changed an adjustable setting, simulate the story again with that value.
+  const changed = (story.task?.free ?? [])
+    .map((key) => [key, formatClusterSetting(attempt.config, key)] as const)
+    .filter(([key, value]) => value !== formatClusterSetting(config, key))
+  const again = changed.length === 0 ? story : await play({ ...how, settings: Object.fromEntries(changed) })
+  return { ...found.value, story: storyPartContainingStep(again, Infinity) }
+}
+
+/** Loads a scene or lesson as the build played it. Resolves to null if the site has no current copy. */
+async function loadPrebuiltStory(
+  { source, text }: StoryMarkdownSource,
+  lang: Lang,
+  session: RecordedSession | undefined,
+): Promise<PlayedStory | null> {
+  if ((source.kind !== 'scene' && source.kind !== 'lesson') || isFaqEntry(source.id)) return null
+  const encoded = await fetch(prebuiltStoryPath(lang, source.id))
+    .then((response) => (response.ok ? response.text() : ''))
+    .catch(() => '')
+  const story = decodePrebuiltStory(encoded, text, session)
+  if (story !== null) await tryLoadTranslations(story.lang)
+  return story
+}
+
+/**
+ * Checks the goal whenever the run advances or changes, one request at a time, and reports each result. Returns a
+ * function that stops checking.
+ */
+export function monitorExerciseGoal(
+  { store, client, currentPos, runScriptedLine }: StoryLoaderDeps,
+  { text, story: { task, runs } }: LoadedStory,
+  onResult: (status: ExerciseGoalStatus) => void,
+): () => void {
+  const start = runs[0]?.recording
+  if (task === null || start === undefined) return () => undefined
+  const { begins } = task
+  let lastChecked: { readonly recording: Recording; readonly until: Pos } | null = null
+  /**
+   * The recording right after the last scripted line was run. Prevents an endless retry if it still lacks that line.
+   */
+  let afterScriptedLine: Recording | null = null
+  let due: DueScriptLine | null = null
+  const isDue = (): boolean => due !== null && currentPos().at > due.pos.at
+  let busy = false
+  let isStopped = false
+  const checkGoal = async (
+    recording: Recording,
+    until: Pos,
+  ): Promise<ExerciseGoalStatus & { readonly due?: DueScriptLine | null }> => {
+    const isAlike =
+      recordingStartsWith(recording, start) &&
+      !actedBeforeExerciseStart(recording, start, begins) &&
+      JSON.stringify(recording.config) === JSON.stringify(start.config)
+    if (isAlike)
+      return {
+        ...responseOrThrow(await client.request({ kind: 'check-goal', text, recording, begins, until })),
+        setupDiffers: false,
+      }
+    const grade = responseOrThrow(await client.request({ kind: 'grade-run', text, recording, until }))
+    const setupDiffers = grade.differs.length > 0
+    return {
+      solved: grade.at,
+      goalsReached: setupDiffers ? [] : grade.parts,
+      captionValues: {},
+      setupDiffers,
+    }
+  }
+  const check = async (): Promise<void> => {
+    const { recording, seenTo } = store.getState().run
+    const until = currentPos().at >= seenTo ? currentPos() : posAtEndOfInstant(seenTo)
+    if (busy || isStopped || recording === null) return
+    if (lastChecked?.recording === recording && comparePos(lastChecked.until, until) === 0 && !isDue()) return
+    busy = true
+    lastChecked = { recording, until }
+    // A worker crash is reported elsewhere.
+    const found = await checkGoal(recording, until).catch(() => null)
+    if (isStopped) return
+    if (found !== null) onResult(found)
+    // If the user undid the scripted line, it runs again as soon as time advances.
+    due = recording === afterScriptedLine ? null : (found?.due ?? null)
+    if (due !== null && isDue() && store.getState().run.recording === recording) {
+      await runScriptedLine(due)
+      afterScriptedLine = store.getState().run.recording
+    }
+    await new Promise((resolve) => setTimeout(resolve, GOAL_CHECK_INTERVAL_MS))
+    busy = false
+    void check()
+  }
+  const unsubscribe = store.subscribe(() => void check())
+  void check()
+  return () => {
+    isStopped = true
+    unsubscribe()
+  }
+}
+
+/** Returns the worker's response, or throws its error as an English message. */
+function responseOrThrow<T>(result: Result<T, UserError>): T {
+  if (!result.ok) throw new Error(formatUserError(result.error))
+  return result.value
+}

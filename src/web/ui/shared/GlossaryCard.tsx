@@ -1,0 +1,102 @@
+import { Anchor, Root } from 'radix-ui/popover'
+import { useMemo, useState } from 'react'
+
+import { storyKey } from '../../../story/source.ts'
+import { GLOSSARY_TERMS, type GlossaryTermId } from '../../../story/terms.ts'
+import { getStoryTitle, useGlossary, useGuide, type Glossary } from '../kit/story-texts.ts'
+import { useT } from '../kit/use-t.ts'
+import { useApp, useSession } from '../../session/session-context.tsx'
+import controls from '../kit/controls.module.css'
+import { PopoverContent } from '../kit/Popover.tsx'
+import styles from './GlossaryCard.module.css'
+import { usePlaybackHold } from './session-hooks.ts'
+import { useWhyCard } from './why-context.tsx'
+
+/** The glossary term whose definition is open, and the button that opened it. */
+export interface ActiveGlossaryTerm {
+  readonly term: GlossaryTermId
+  readonly button: HTMLElement
+}
+
+interface CardProps {
+  readonly openTerm: ActiveGlossaryTerm
+  readonly onClose: () => void
+}
+
+/**
+ * Popover with a glossary term's definition and a link to a story that demonstrates it. Renders once the glossary has
+ * loaded.
+ */
+export function GlossaryCard(props: CardProps) {
+  const t = useT()
+  const glossary = useGlossary(t.lang)
+  return glossary?.lang === t.lang ? <Card {...props} glossary={glossary} /> : null
+}
+
+function Card({
+  openTerm: { term, button },
+  glossary,
+  onClose,
+}: CardProps & { readonly glossary: Glossary }) {
+  const t = useT()
+  const session = useSession()
+  const { close: closeWhy } = useWhyCard()
+  const [card, setCard] = useState<HTMLElement | null>(null)
+  const anchor = useMemo(() => ({ current: createAnchor(button, card) }), [button, card])
+  // An embed must stay on its own run, so it gets no story link.
+  const isFullPage = useApp(({ view }) => view.embed === null)
+  const demo = GLOSSARY_TERMS[term]
+  const guide = useGuide(isFullPage ? t.lang : null)
+  const { source } = session.story.getSnapshot().context
+  const isHere = source !== null && demo !== null && storyKey(source) === storyKey(demo.source)
+  usePlaybackHold(true)
+  const { top, bottom } = anchor.current.getBoundingClientRect()
+  return (
+    <Root open onOpenChange={onClose}>
+      <Anchor virtualRef={anchor} />
+      <PopoverContent
+        ref={setCard}
+        opener={button}
+        aria-label={glossary.terms[term].term}
+        side={top > innerHeight - bottom ? 'top' : 'bottom'}
+        align="start"
+        className={styles.card}
+        // A click on the term toggles the card itself.
+        onPointerDownOutside={(event) =>
+          event.target instanceof Node && button.contains(event.target) && event.preventDefault()
+        }
+      >
+        <b>{glossary.terms[term].term}</b>
+        <span>{glossary.terms[term].definition}</span>
+        {demo !== null && isFullPage && !isHere && (
+          <button
+            type="button"
+            className={styles.see}
+            onClick={() => {
+              onClose()
+              closeWhy()
+              session.openStory(demo.source, demo.step)
+            }}
+          >
+            <span className={controls.link}>{t('why.seeIt')}</span>{' '}
+            <small>{getStoryTitle(demo.source, guide)}</small>
+          </button>
+        )}
+      </PopoverContent>
+    </Root>
+  )
+}
+
+/** Creates an anchor as wide as the term and as tall as its sentence, which the card covers only if it must. */
+function createAnchor(button: HTMLElement, card: HTMLElement | null) {
+  return {
+    contextElement: button,
+    getBoundingClientRect(): DOMRect {
+      const word = button.getBoundingClientRect()
+      const sentence = (button.closest('p, dd') ?? button).getBoundingClientRect()
+      const room = Math.max(sentence.top, innerHeight - sentence.bottom)
+      const { y, height } = room > (card?.scrollHeight ?? 0) + 16 ? sentence : word
+      return new DOMRect(word.x, y, word.width, height)
+    },
+  }
+}

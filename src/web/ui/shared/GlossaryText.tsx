@@ -1,0 +1,127 @@
+import { useState, type MouseEvent, type ReactNode } from 'react'
+
+import { markGlossaryTerms } from '../../../i18n/mark-glossary-terms.ts'
+import type { RichTextPart } from '../../../i18n/text-part.ts'
+import { useGlossary } from '../kit/story-texts.ts'
+import { useT } from '../kit/use-t.ts'
+import { RichText } from './RichText.tsx'
+import type { ActiveGlossaryTerm } from './GlossaryCard.tsx'
+import styles from './GlossaryCard.module.css'
+import type { GlossaryTermId } from '../../../story/terms.ts'
+import { lazyComponent } from '../kit/lazy-component.tsx'
+
+/**
+ * Renders a caption in which glossary terms are buttons that open their definition. Plain until the glossary has
+ * loaded.
+ */
+export function GlossaryText({
+  parts,
+  skipped,
+}: {
+  readonly parts: readonly RichTextPart[]
+  readonly skipped?: readonly GlossaryTermId[]
+}) {
+  const t = useT()
+  const glossary = useGlossary(t.lang)
+  const [openTerm, setOpenTerm] = useState<ActiveGlossaryTerm | null>(null)
+  if (glossary === null || glossary.lang !== t.lang) return <RichText parts={parts} />
+  const marked = markGlossaryTerms(parts, glossary.terms, t.lang, skipped)
+  const press = (event: MouseEvent<HTMLElement>): void => {
+    const button = nearestTermButton(event)
+    const term = marked[Number(button.dataset.part)]?.about ?? null
+    if (term !== null) setOpenTerm((before) => (before?.term === term ? null : { term, button }))
+  }
+  return (
+    <>
+      {marked.map((part, i) => {
+        const { about } = part
+        const followsTerm = marked[i - 1]?.about != null
+        const trimmed = followsTerm ? { ...part, text: part.text.replace(LEADING_PUNCTUATION, '') } : part
+        if (about === null) return <RichText key={i} parts={[trimmed]} />
+        const after = marked[i + 1]
+        const [punctuation = ''] = LEADING_PUNCTUATION.exec(after?.text ?? '') ?? []
+        const word = (
+          <button
+            key={i}
+            type="button"
+            className={styles.term}
+            data-term=""
+            aria-haspopup="dialog"
+            aria-expanded={openTerm?.term === about}
+            data-part={i}
+            onClick={press}
+          >
+            <span>
+              <RichText parts={[part]} />
+            </span>
+          </button>
+        )
+        // Keep trailing punctuation with the button, or a line could start with a comma.
+        if (after === undefined || punctuation === '') return word
+        return (
+          <span key={i} className={styles.noWrap}>
+            {word}
+            <RichText parts={[{ ...after, text: punctuation }]} />
+          </span>
+        )
+      })}
+      {openTerm !== null && (
+        <LazyGlossaryCard key={openTerm.term} openTerm={openTerm} onClose={() => setOpenTerm(null)} />
+      )}
+    </>
+  )
+}
+
+/** Matches leading punctuation that must not start a line. */
+const LEADING_PUNCTUATION = /^[,.;:?!)”，。；：？！、）]+/
+
+/** Returns the glossary term closest to a click, since the enlarged touch targets of neighboring terms overlap. */
+function nearestTermButton({
+  currentTarget,
+  clientX,
+  clientY,
+  detail,
+}: MouseEvent<HTMLElement>): HTMLElement {
+  // Activated by keyboard.
+  if (detail === 0) return currentTarget
+  const words = currentTarget.closest('p, dd')?.querySelectorAll<HTMLElement>('[data-part]') ?? []
+  const distanceTo = (word: HTMLElement): number => {
+    const { left, right, top, bottom } = (word.firstElementChild ?? word).getBoundingClientRect()
+    return Math.hypot(
+      Math.max(left - clientX, 0, clientX - right),
+      Math.max(top - clientY, 0, clientY - bottom),
+    )
+  }
+  return [...words].reduce((best, word) => (distanceTo(word) < distanceTo(best) ? word : best), currentTarget)
+}
+
+/** Lazy, because an embed otherwise needs no popover library. */
+const LazyGlossaryCard = lazyComponent(async () => (await import('./GlossaryCard.tsx')).GlossaryCard)
+
+/** A glossary term in a panel, rendered as a button that opens its definition. */
+export function GlossaryTerm({
+  about,
+  children,
+}: {
+  readonly about: GlossaryTermId
+  readonly children: ReactNode
+}) {
+  const [openTerm, setOpenTerm] = useState<ActiveGlossaryTerm | null>(null)
+  return (
+    <>
+      <button
+        type="button"
+        className={styles.term}
+        data-term=""
+        aria-haspopup="dialog"
+        aria-expanded={openTerm !== null}
+        onClick={({ currentTarget }) =>
+          setOpenTerm(openTerm === null ? { term: about, button: currentTarget } : null)
+        }
+      >
+        {children}
+      </button>
+      {openTerm !== null && <LazyGlossaryCard openTerm={openTerm} onClose={() => setOpenTerm(null)} />}
+    </>
+  )
+}

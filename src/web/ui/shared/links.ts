@@ -1,0 +1,85 @@
+import { useState } from 'react'
+
+import { formatHashParams } from '../../../base/hash-params.ts'
+import { compressTextForUrl } from '../../../model/recording/text-link.ts'
+import { useT } from '../kit/use-t.ts'
+import { isRunPrivate } from '../../session/store/app-state.ts'
+import { useSession } from '../../session/session-context.tsx'
+import { findLinkObstacle, PRIVATE_DATA_OPEN_MESSAGE } from '../../session/session.ts'
+
+/**
+ * Copies text with the Clipboard API, falling back to `execCommand` without permission or a secure context. Resolves to
+ * false if both fail.
+ */
+export async function copyText(text: string): Promise<boolean> {
+  try {
+    await navigator.clipboard.writeText(text)
+    return true
+  } catch {
+    return copyBySelection(text)
+  }
+}
+
+function copyBySelection(text: string): boolean {
+  const area = document.createElement('textarea')
+  area.value = text
+  area.setAttribute('readonly', '')
+  area.className = 'copy-source'
+  document.body.append(area)
+  const before = document.activeElement
+  area.select()
+  const copied = runCopy()
+  area.remove()
+  if (before instanceof HTMLElement) before.focus()
+  return copied
+}
+
+function runCopy(): boolean {
+  try {
+    return (document as unknown as { execCommand(name: string): boolean }).execCommand('copy')
+  } catch {
+    return false
+  }
+}
+
+/** Returns this page's URL with another hash, given without `#`. */
+export function urlWithHash(hash: string): string {
+  return `${location.href.split('#', 1)[0] ?? ''}#${hash}`
+}
+
+/** Returns the URL that plays a story, given as Markdown. */
+export function storyPageUrl(page: string): string {
+  return urlWithHash(formatHashParams({ story: compressTextForUrl(page) }))
+}
+
+const COPIED_MS = 2000
+
+/**
+ * Returns whether a link was just copied, and the function that copies one. It shows an error while private files are open,
+ * and the link itself if the clipboard is unavailable.
+ */
+export function useCopyLink(onCopied?: () => void): readonly [boolean, (link: string) => Promise<void>] {
+  const t = useT('shell')
+  const session = useSession()
+  const [isCopied, setCopied] = useState(false)
+  const copy = async (link: string): Promise<void> => {
+    if (isRunPrivate(session.store.getState())) return session.showNotice('error', t('privateLink'))
+    if (!(await copyText(link))) return session.showNotice('info', link)
+    setCopied(true)
+    onCopied?.()
+    setTimeout(() => setCopied(false), COPIED_MS)
+  }
+  return [isCopied, copy]
+}
+
+/** Returns a function that returns whether the run has a link, and otherwise shows the user why not. */
+export function useLinkCheck(): () => boolean {
+  const t = useT('shell')
+  const session = useSession()
+  return () => {
+    const obstacle = findLinkObstacle(session)
+    if (obstacle === PRIVATE_DATA_OPEN_MESSAGE) session.showNotice('error', t('privateOpen'))
+    else if (obstacle !== null) session.showError({ why: 'live-run' })
+    return obstacle === null
+  }
+}

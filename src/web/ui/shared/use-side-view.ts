@@ -1,0 +1,41 @@
+import { isStoryNarrating, type StoryMachineState } from '../../session/story/story-machine.ts'
+import { getStoryCaptionAt } from '../../session/story/story-state.ts'
+import { useApp, useStorySelector } from '../../session/session-context.tsx'
+import type { TimeStretch } from '../../../model/panels/sequence.ts'
+import { hasStoryFigure, type StorySideViewSpec } from '../../../story/side-view.ts'
+
+/** Returns the figure that the narrating story requested with `show`, or null if there is none. */
+export function useStorySideView(): StorySideViewSpec | null {
+  return useStorySelector(selectSideView)
+}
+
+/** Returns whether the open story is an exercise that is solved on whole logs (`show terms`). */
+export function useIsTermsExercise(): boolean {
+  return useStorySelector(
+    ({ context: { story } }) => story?.task != null && story.steps[0]?.sideView.view === 'terms',
+  )
+}
+
+/** Returns the time that the narrating story's sequence diagram spans, or null if it shows none. */
+export function useStoryStretch(): TimeStretch | null {
+  return useStorySelector((now) => selectShown(now)?.stretch ?? null)
+}
+
+function selectShown(now: StoryMachineState): StorySideViewSpec | undefined {
+  return isStoryNarrating(now) ? getStoryCaptionAt(now.context.story, now.context)?.sideView : undefined
+}
+
+function selectSideView(now: StoryMachineState): StorySideViewSpec | null {
+  const shown = selectShown(now)
+  return shown !== undefined && hasStoryFigure(shown) ? shown : null
+}
+
+/**
+ * Returns the story's figure if it gets its own tab among the panels, and whether that tab is selected. A server's log
+ * does not, because the Members panel shows it.
+ */
+export function useSideViewTab(): readonly [subject: StorySideViewSpec | null, isChosen: boolean] {
+  const sideView = useStorySideView()
+  const [isSelected, isEmbedded] = useApp(({ view }) => [view.showsSideView, view.embed !== null])
+  return sideView === null || isEmbedded || sideView.view === 'logs' ? [null, false] : [sideView, isSelected]
+}

@@ -1,0 +1,228 @@
+import { X } from 'lucide-react'
+import { useEffect, useId, useRef, useState, type ReactNode } from 'react'
+
+import { clientDisplayName } from '../../../../i18n/format.ts'
+import { useT } from '../../kit/use-t.ts'
+import { useApp, useSession } from '../../../session/session-context.tsx'
+import type { ClientView, World } from '../../../../model/frames/world.ts'
+import { USER_CLIENT_NAME } from '../../../../model/input/client-name.ts'
+import type { ClientFormFields as Form } from '../../../session/store/app-state.ts'
+import controls from '../../kit/controls.module.css'
+import { usePlayheadEffect } from '../../shared/frame-loop.ts'
+import styles from './ClientForm.module.css'
+import { formatCommand, formatRequestState } from '../../../../renderer/shared/request-text.ts'
+
+/** Number of requests that are visible without scrolling. */
+const VISIBLE_REQUESTS = 3
+const MAX_LISTED_REQUESTS = 40
+
+/**
+ * The request form of the selected client, or nothing if none is selected. Playback is held while it is open, and Enter
+ * sends the request and calls `onSent`. It is placed beside the stage, never over it, and fills its container's width.
+ */
+export function ClientForm({ onSent }: { readonly onSent?: () => void }) {
+  const [world, selection, locked] = useApp(({ moment, view }) => [
+    moment?.world ?? null,
+    view.selection,
+    view.embed?.lock === 'act' || view.embed?.lock === 'all',
+  ])
+  const client =
+    selection?.kind === 'client' ? world?.clients.find((one) => one.name === selection.client) : undefined
+  if (world === null || client === undefined) return null
+  return <OpenForm world={world} client={client} locked={locked} onSent={onSent} />
+}
+
+function OpenForm({
+  world,
+  client,
+  locked,
+  onSent,
+}: {
+  readonly world: World
+  readonly client: ClientView
+  readonly locked: boolean
+  readonly onSent: (() => void) | undefined
+}) {
+  const t = useT()
+  const session = useSession()
+  const name = clientDisplayName(client.name, t.lang)
+  // Only the user's own client can send requests. For other clients, the form just lists theirs.
+  const canSend = !locked && client.name === USER_CLIENT_NAME
+  useEffect(() => {
+    if (!canSend) return
+    session.setFormOpen(true)
+    return () => session.setFormOpen(false)
+  }, [session, canSend])
+  return (
+    <form
+      className={styles.form}
+      aria-label={t(canSend ? 'stage.formName' : 'stage.requestsOf', { name })}
+      onSubmit={(event) => {
+        event.preventDefault()
+        const { key } = session.store.getState().view.clientForm
+        void session.sendForm()
+        if (key !== '') onSent?.()
+      }}
+      onKeyDown={(event) => {
+        if (event.key !== 'Escape') return
+        event.stopPropagation()
+        session.select(null)
+      }}
+    >
+      <div className={styles.fields}>
+        <strong className={styles.name}>{name}</strong>
+        {canSend ? <Fields world={world} /> : <span className={styles.rest}>{t('stage.client')}</span>}
+        {!locked && client.requests.length > 0 && (
+          <button
+            type="button"
+            className={controls.button}
+            onClick={() =>
+              void session.act({ kind: 'stall', client: client.name, stalled: client.stalled !== true })
+            }
+          >
+            {t(client.stalled === true ? 'stage.goOn' : 'stage.stall')}
+          </button>
+        )}
+        <button
+          type="button"
+          className={styles.close}
+          aria-label={t('stage.close')}
+          onClick={() => session.select(null)}
+        >
+          <X size={16} aria-hidden />
+        </button>
+      </div>
+      <RequestList client={client} />
+    </form>
+  )
+}
+
+function Fields({ world }: { readonly world: World }) {
+  const t = useT()
+  const session = useSession()
+  const form = useApp((state) => state.view.clientForm)
+  const first = useRef<HTMLInputElement>(null)
+  useEffect(() => {
+    first.current?.focus({ preventScroll: true })
+    first.current?.select()
+  }, [])
+  const set = (change: Partial<Form>): void => {
+    session.updateForm(change)
+    session.setFormOpen(true)
+  }
+  const { leader } = world.cluster
+  const plain = { autoComplete: 'off', autoCapitalize: 'off', spellCheck: false } as const
+  return (
+    <>
+      <Field label={t('stage.verb')} area={styles.verb}>
+        {(id) => (
+          <select
+            id={id}
+            value={form.verb}
+            onChange={(event) => set({ verb: parseVerb(event.currentTarget.value) })}
+          >
+            <option>put</option>
+            <option>get</option>
+            <option>del</option>
+          </select>
+        )}
+      </Field>
+      <Field label={t('stage.key')} area={styles.text}>
+        {(id) => (
+          <input
+            id={id}
+            ref={first}
+            value={form.key}
+            placeholder={t('stage.key')}
+            onChange={(event) => set({ key: event.currentTarget.value })}
+            {...plain}
+          />
+        )}
+      </Field>
+      {form.verb === 'put' && (
+        <Field label={t('stage.value')} area={styles.text}>
+          {(id) => (
+            <input
+              id={id}
+              value={form.value}
+              placeholder={t('stage.value')}
+              onChange={(event) => set({ value: event.currentTarget.value })}
+              {...plain}
+            />
+          )}
+        </Field>
+      )}
+      <Field label={t('stage.to')} area={styles.to}>
+        {(id) => (
+          <select
+            id={id}
+            value={form.to ?? ''}
+            onChange={(event) =>
+              set({ to: event.currentTarget.value === '' ? null : event.currentTarget.value })
+            }
+          >
+            <option value="">
+              {leader === null ? t('stage.toLeader') : t('stage.toLeaderNow', { name: leader })}
+            </option>
+            {world.members.map(({ name }) => (
+              <option key={name}>{name}</option>
+            ))}
+          </select>
+        )}
+      </Field>
+      <button type="submit" className={styles.send}>
+        {t('stage.send')}
+      </button>
+    </>
+  )
+}
+
+/** A labeled form control. In narrow layouts the label is hidden and the placeholder replaces it. */
+function Field({
+  label,
+  area,
+  children,
+}: {
+  readonly label: string
+  readonly area: string | undefined
+  readonly children: (id: string) => ReactNode
+}) {
+  const id = useId()
+  return (
+    <span className={`${styles.field} ${area ?? ''}`}>
+      <label htmlFor={id}>{label}</label>
+      {children(id)}
+    </span>
+  )
+}
+
+/** Lists a client's requests and their outcomes, newest first. Elapsed times update at 10 Hz. */
+function RequestList({ client }: { readonly client: ClientView }) {
+  const t = useT()
+  const texts = useT('picture')
+  const session = useSession()
+  const [at, setAt] = useState(() => session.playhead())
+  usePlayheadEffect(setAt)
+  if (client.requests.length === 0) return null
+  return (
+    <ul
+      className={styles.list}
+      aria-label={t('stage.requests')}
+      {...(client.requests.length > VISIBLE_REQUESTS && { tabIndex: 0 })}
+    >
+      {[...client.requests]
+        .reverse()
+        .slice(0, MAX_LISTED_REQUESTS)
+        .map((request) => (
+          <li key={request.request}>
+            <code>{formatCommand(request)}</code>
+            <span>{formatRequestState(request, at, texts)}</span>
+          </li>
+        ))}
+    </ul>
+  )
+}
+
+function parseVerb(text: string): Form['verb'] {
+  return text === 'get' || text === 'del' ? text : 'put'
+}

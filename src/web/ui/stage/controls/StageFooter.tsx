@@ -1,0 +1,88 @@
+import { selectArmedTool } from '../../../session/modes/modes.ts'
+import { useApp, useUiModeSelector, useSession, useCoarseWorld } from '../../../session/session-context.tsx'
+import type { SelectableStageItem } from '../../../../model/frames/emphasis.ts'
+import type { AppSelection } from '../../../session/store/app-state.ts'
+import { HANDHELD_MEDIA_QUERY, PHONE_MEDIA_QUERY } from '../../kit/breakpoints.ts'
+import { useMediaQuery } from '../../kit/use-media.ts'
+import { CardDock } from './CardDock.tsx'
+import { FaultToolPrompt } from './FaultToolPrompt.tsx'
+import { useIsSequenceShown } from './use-stage-controls.ts'
+import {
+  LazyClientForm,
+  LazyDockedSelectionToolbar,
+  LazyEntryCard,
+  LazyWalRecordCard,
+} from './lazy-controls.ts'
+
+/**
+ * Holds the controls that must not cover a member: the client form, a card, the selection toolbar or the tool prompt. It sits
+ * under the stage. On a phone, the layout puts it over the action bar so that nothing shifts.
+ */
+export function StageFooter({ docked }: { readonly docked: boolean }) {
+  const session = useSession()
+  const world = useCoarseWorld()
+  const [selection, embed, stage] = useApp(
+    ({ view }) => [view.selection, view.embed, view.inside === null ? view.stage : null] as const,
+  )
+  // The Disk panel shows the selected record itself.
+  const hasRecordCard = useApp(
+    ({ view }) => view.focus === 'wal' && !(view.isDetailsOpen && view.panel === 'disk'),
+  )
+  const armed = useUiModeSelector(selectArmedTool)
+  const isPlayground = useApp(
+    ({ route, view }) => route.page === 'playground' && view.embed === null && !view.present,
+  )
+  const phone = useMediaQuery(PHONE_MEDIA_QUERY)
+  const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY)
+  const locked = embed?.lock === 'act' || embed?.lock === 'all'
+  const target = selectionToStageItem(selection)
+  // The sequence view shows a message's card itself.
+  if (useIsSequenceShown() && target?.kind === 'message') return null
+  if (world === null) return null
+  if (target?.kind === 'client') {
+    // The desktop playground shows the form in place of the caption.
+    if (isPlayground && !phone) return null
+    return isHandheld && embed === null ? (
+      <LazyClientForm onSent={() => session.select(null)} />
+    ) : (
+      <LazyClientForm />
+    )
+  }
+  const hasEntryCard =
+    selection?.kind === 'entry' && (stage === 'logs' || (stage === 'cluster' && selection.showsCard === true))
+  if (hasEntryCard && armed === null)
+    return (
+      <CardDock staysBelow={stage === 'logs'}>
+        <LazyEntryCard selected={selection} />
+      </CardDock>
+    )
+  if (hasRecordCard && selection?.kind === 'file' && selection.offset !== null && armed === null)
+    return (
+      <CardDock>
+        <LazyWalRecordCard selected={selection} />
+      </CardDock>
+    )
+  if (locked || !docked) return null
+  // In other layouts, the prompt replaces the caption.
+  if (armed !== null)
+    return isHandheld || embed !== null ? (
+      <FaultToolPrompt world={world} armed={armed} placement="docked" />
+    ) : null
+  return target === null ? null : (
+    <LazyDockedSelectionToolbar key={JSON.stringify(target)} world={world} target={target} />
+  )
+}
+
+/** Returns the selection if it is something drawn on the stage, or else null. */
+export function selectionToStageItem(selection: AppSelection | null): SelectableStageItem | null {
+  switch (selection?.kind) {
+    case undefined:
+    case 'entry':
+    case 'event':
+    case 'file':
+    case 'key':
+      return null
+    default:
+      return selection
+  }
+}

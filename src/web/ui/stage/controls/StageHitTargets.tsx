@@ -1,0 +1,343 @@
+import { memo } from 'react'
+
+import { clientDisplayName } from '../../../../i18n/format.ts'
+import { useT } from '../../kit/use-t.ts'
+import type { ArmedStageTool } from '../../../session/modes/mode-events.ts'
+import { useApp, useSession, useStepSelector, useIsInTour } from '../../../session/session-context.tsx'
+import { isInFlight, type MemberView, type World, type Flight } from '../../../../model/frames/world.ts'
+import type { Name } from '../../../../model/name.ts'
+import {
+  boxAround,
+  boxCenter,
+  clampBoxToStage,
+  type Box,
+  type Point,
+} from '../../../../renderer/shared/geometry.ts'
+import type { StageLayout } from '../../../../renderer/ring/layout/layout.ts'
+import { isNetworkLinkUp } from '../../../../model/frames/reachability.ts'
+import type { AppSelection } from '../../../session/store/app-state.ts'
+import { useMediaQuery } from '../../kit/use-media.ts'
+import styles from '../Stage.module.css'
+import { handleMemberClick } from './use-tool.ts'
+import type { DrawnItem } from '../../../../renderer/shared/mark.ts'
+import { findTargetBox, messageNumberOf } from '../../../../renderer/shared/selection.ts'
+import { titleBox } from '../../../../renderer/inside/cutaway.ts'
+import type { Translator } from '../../../../i18n/translator.ts'
+import { formatFlightLabel } from '../../shared/flight-label.ts'
+import { selectTourPrompt } from '../../../session/player/step-machine.ts'
+
+interface TargetsProps {
+  readonly world: World
+  readonly layout: StageLayout
+  /** The items drawn on the stage. */
+  readonly items: readonly DrawnItem[]
+  readonly selection: AppSelection | null
+  readonly armed: ArmedStageTool | null
+}
+
+/** Invisible buttons over the drawn stage, which make it usable by pointer, keyboard and screen reader. */
+export function StageHitTargets(props: TargetsProps) {
+  const t = useT()
+  const { world, layout, items, selection } = props
+  const partition = findTargetBox({ kind: 'partition' }, items, layout)
+  const session = useSession()
+  return (
+    <>
+      <div role="group" aria-label={t('stage.members')}>
+        {world.members.map((member) => (
+          <MemberButton
+            key={member.name}
+            member={member}
+            layout={layout}
+            armed={props.armed}
+            pressed={isPressed(member.name, props)}
+          />
+        ))}
+      </div>
+      {selection?.kind === 'member' && layout.cutaways === undefined && (
+        <LinkButtons {...props} of={selection.member} />
+      )}
+      {partition !== null && (
+        <button
+          type="button"
+          className={styles.target}
+          style={boxStyle(
+            clampBoxToStage(boxAround(partitionHandle(partition, layout), 44, 44), layout.size),
+          )}
+          aria-label={t('stage.wallButton')}
+          aria-pressed={selection?.kind === 'partition'}
+          onClick={() => session.select({ kind: 'partition' })}
+        />
+      )}
+      {world.clients.map(({ name, requests }, i) => {
+        const boxOf = (client: Name) => findTargetBox({ kind: 'client', client }, items, layout)
+        const box = boxOf(name)
+        // The cards above a narrow cutaway have room for only one touch target. The rest take only the keyboard.
+        const isCrowded =
+          layout.cutaways?.at(-1)?.isNarrow === true &&
+          world.clients.slice(0, i).some((one) => boxOf(one.name) !== null)
+        if (box === null) return null
+        // An established stream is not waiting.
+        const waiting = requests.filter(
+          ({ state, responseCount }) => state === 'waiting' && responseCount === 0,
+        ).length
+        return (
+          <button
+            key={name}
+            type="button"
+            className={`${styles.target} ${isCrowded ? styles.keyboardOnly : ''}`}
+            style={clientButtonStyle(box, layout)}
+            aria-label={t('stage.clientButton', { name: clientDisplayName(name, t.lang), waiting })}
+            aria-expanded={selection?.kind === 'client' && selection.client === name}
+            onClick={() => session.select({ kind: 'client', client: name })}
+          />
+        )
+      })}
+    </>
+  )
+}
+
+/** Returns where a partition's button is. In the Logs view, its label is among the cells, so the button goes to the line's left end. */
+function partitionHandle(label: Box, { logs }: StageLayout): Point {
+  return { ...boxCenter(label), ...(logs !== undefined && { x: 0 }) }
+}
+
+/** Sizes a client's button for touch. In the Logs view, the part that reaches into the last row is clipped. */
+function clientButtonStyle(card: Box, { size, logs }: StageLayout): Record<string, string> {
+  const box = clampBoxToStage(toTouchTarget(card), size)
+  if (logs === undefined) return boxStyle(box)
+  const overlap = Math.min(card.y, logs.cells.y + logs.cells.height) - box.y
+  return { ...boxStyle(box), clipPath: `inset(${overlap > 0 ? overlap : -4}px -4px -4px)` }
+}
+
+/** Extends a box to the minimum size of a touch target, 44 px. */
+function toTouchTarget(box: Box): Box {
+  return boxAround(boxCenter(box), Math.max(44, box.width), Math.max(44, box.height))
+}
+
+function isPressed(name: Name, { armed, selection }: TargetsProps): boolean {
+  return armed?.kind === 'partition'
+    ? armed.side.includes(name)
+    : selection?.kind === 'member' && selection.member === name
+}
+
+const MemberButton = memo(function MemberButton({
+  member,
+  layout,
+  armed,
+  pressed,
+}: {
+  readonly member: MemberView
+  readonly layout: StageLayout
+  readonly armed: ArmedStageTool | null
+  readonly pressed: boolean
+}) {
+  const t = useT()
+  const session = useSession()
+  const { name } = member
+  const spot = layout.positions.get(name)
+  const opened = layout.cutaways?.at(-1)
+  const closeUp = layout.closeUps?.at(-1)
+  if (spot === undefined || (closeUp !== undefined && closeUp.member !== name)) return null
+  const wide = Math.max(44, 148 * layout.k)
+  const choose = (): void => {
+    // The picture may still show the previous member, so ask the view which one is open.
+    const { moment, view } = session.store.getState()
+    if (view.inside !== null && armed === null && view.inside !== name) session.lookInside(name)
+    else if (moment !== null) handleMemberClick(session, moment.world, armed, name)
+  }
+  return (
+    <button
+      type="button"
+      className={`${styles.target} ${opened?.member === name ? '' : styles.round} ${armed === null ? '' : styles.aimed}`}
+      style={boxStyle(
+        opened?.member === name
+          ? (closeUp?.title ?? titleBox(opened))
+          : clampBoxToStage(boxAround(spot, wide, wide), layout.size),
+      )}
+      aria-label={memberAriaLabel(t, member)}
+      aria-pressed={pressed}
+      data-member={name}
+      onClick={choose}
+      onPointerEnter={() => session.hover(opened?.member === name ? null : { kind: 'member', member: name })}
+      onPointerLeave={() => session.hover(null)}
+    />
+  )
+})
+
+/** Buttons for the selected member's links, for keyboard use. With a pointer, the line itself is clickable. */
+function LinkButtons({ world, layout, items, of, selection }: TargetsProps & { readonly of: string }) {
+  const t = useT()
+  const session = useSession()
+  return (
+    <div role="group" aria-label={t('stage.links')}>
+      {[...layout.positions.keys()].map((other, i, seats) => {
+        const link = {
+          kind: 'link',
+          ...(i < seats.indexOf(of) ? { a: other, b: of } : { a: of, b: other }),
+        } as const
+        const box = other === of ? null : findTargetBox(link, items, layout)
+        if (box === null) return null
+        const open =
+          isNetworkLinkUp(world.links, link.a, link.b) && isNetworkLinkUp(world.links, link.b, link.a)
+        return (
+          <button
+            key={other}
+            type="button"
+            className={styles.target}
+            style={boxStyle(box)}
+            aria-label={t(open ? 'stage.linkButton' : 'stage.linkCut', { a: of, b: other })}
+            aria-pressed={selection?.kind === 'link'}
+            onClick={() => session.select(link)}
+          />
+        )
+      })}
+    </div>
+  )
+}
+
+/**
+ * One button for each message in flight, shown while paused. In an embed they are not tab stops, so that the user can
+ * tab past quickly.
+ */
+export function InFlightMessageButtons({ items, layout, selection }: TargetsProps) {
+  const t = useT()
+  const session = useSession()
+  const flights = useApp(({ run }) => run.flights)
+  const isInlineEmbed = useApp(({ view }) => view.embed !== null && view.embed.controls !== 'full')
+  const side = useMediaQuery('(pointer: coarse)') ? 44 : 28
+  return (
+    <div role="group" aria-label={t('stage.messages')}>
+      {items.map((item) => {
+        const flight = flights.get(messageNumberOf(item) ?? 0)
+        if (flight === undefined || !isInFlight(flight, session.playhead())) return null
+        return (
+          <button
+            key={flight.id}
+            type="button"
+            className={`${styles.target} ${styles.message}`}
+            style={boxStyle(
+              clampBoxToStage(
+                boxAround(boxCenter(item.box), Math.max(side, item.box.width), side),
+                layout.size,
+              ),
+            )}
+            tabIndex={isInlineEmbed ? -1 : 0}
+            aria-label={messageAriaLabel(t, flight)}
+            aria-pressed={selection?.kind === 'message' && selection.id === flight.id}
+            onClick={() => session.select({ kind: 'message', id: flight.id })}
+            onPointerEnter={() => session.hover({ kind: 'message', id: flight.id })}
+            onPointerLeave={() => session.hover(null)}
+          />
+        )
+      })}
+    </div>
+  )
+}
+
+export function boxStyle({ x, y, width, height }: Box): Record<string, string> {
+  return { left: `${x}px`, top: `${y}px`, width: `${width}px`, height: `${height}px` }
+}
+
+function memberRoleLabel(t: Translator, member: MemberView): string {
+  if (!member.isVoter && !member.isLearner) return t('stage.removed')
+  if (member.unstarted) return t('stage.unstarted')
+  if (member.status === 'down') return t('stage.down')
+  const role = member.isLearner ? t('stage.learner') : plainRole(t, member.role)
+  return member.status === 'paused' ? t('stage.paused', { role }) : role
+}
+
+/** Returns the accessible name of a member's button. */
+export function memberAriaLabel(t: Translator, member: MemberView): string {
+  return t(member.status === 'down' ? 'stage.memberDown' : 'stage.memberButton', {
+    name: member.name,
+    role: memberRoleLabel(t, member),
+    term: member.term,
+    last: member.last.index,
+    commit: member.commit,
+  })
+}
+
+export function messageAriaLabel(t: Translator, flight: Flight): string {
+  const { from, to, term } = flight
+  const what = formatFlightLabel(t, flight)
+  return term < 1
+    ? t('stage.messageNoTerm', { what, from, to })
+    : t('stage.messageButton', { what, from, to, term })
+}
+
+function plainRole(t: Translator, role: MemberView['role']): string {
+  switch (role) {
+    case 'leader':
+      return t('stage.leader')
+    case 'candidate':
+      return t('stage.candidate')
+    case 'pre-candidate':
+      return t('stage.preCandidate')
+    case 'follower':
+      return t('stage.follower')
+  }
+}
+
+/**
+ * Makes each member on the simplified stage a button: one click crashes it, and the next restarts it. In the tour, only the
+ * leader is one, while the tour asks to crash it.
+ */
+export function CrashToggleButtons({
+  world,
+  layout,
+}: {
+  readonly world: World
+  readonly layout: StageLayout
+}) {
+  const t = useT()
+  const isInTour = useIsInTour()
+  const asksForCrash = useStepSelector(selectTourPrompt) === 'crash'
+  const members = world.members.filter(
+    ({ name }) => !isInTour || (asksForCrash && name === world.cluster.leader),
+  )
+  return (
+    <div role="group" aria-label={t('stage.servers')}>
+      {members.map((member) => (
+        <CrashToggleButton key={member.name} member={member} layout={layout} />
+      ))}
+    </div>
+  )
+}
+
+function CrashToggleButton({
+  member,
+  layout,
+}: {
+  readonly member: MemberView
+  readonly layout: StageLayout
+}) {
+  const t = useT()
+  const session = useSession()
+  const isReducedMotion = useApp(({ view }) => view.motion === 'reduced')
+  const { name, status, list } = member
+  const spot = layout.positions.get(name)
+  if (spot === undefined) return null
+  const wide = Math.max(44, 148 * layout.k)
+  const { x, y, width, height } = clampBoxToStage(boxAround(spot, wide, wide), layout.size)
+  const words = list.items.map(({ key }) => key)
+  const down = status === 'down'
+  return (
+    <button
+      type="button"
+      className={`${styles.target} ${styles.round}`}
+      style={{ left: `${x}px`, top: `${y}px`, width: `${width}px`, height: `${height}px` }}
+      aria-label={t(down ? 'stage.startServer' : 'stage.crashServer', { name, words })}
+      data-member={name}
+      onClick={() => {
+        if (session.tour.getState().isActive) return void session.answerTour()
+        if (!isReducedMotion) session.play()
+        void session.act({ kind: down ? 'restart' : 'crash', member: name })
+      }}
+      onPointerEnter={() => session.hover({ kind: 'member', member: name })}
+      onPointerLeave={() => session.hover(null)}
+      onFocus={() => session.hover({ kind: 'member', member: name })}
+      onBlur={() => session.hover(null)}
+    />
+  )
+}

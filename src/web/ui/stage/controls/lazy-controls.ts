@@ -1,0 +1,20 @@
+import { lazyComponent } from '../../kit/lazy-component.tsx'
+
+export const LazyLogsControls = lazyComponent(
+  async () => (await import('../logs/LogsControls.tsx')).LogsControls,
+)
+
+// These controls load the first time the user selects something on the stage.
+export const LazyClientForm = lazyComponent(async () => (await import('./ClientForm.tsx')).ClientForm)
+export const LazyEntryCard = lazyComponent(
+  async () => (await import('../../selection-card/EntryCard.tsx')).EntryCard,
+)
+export const LazyWalRecordCard = lazyComponent(
+  async () => (await import('../../selection-card/WalRecordCard.tsx')).WalRecordCard,
+)
+export const LazySelectionToolbar = lazyComponent(
+  async () => (await import('./SelectionToolbar.tsx')).SelectionToolbar,
+)
+export const LazyDockedSelectionToolbar = lazyComponent(
+  async () => (await import('./SelectionToolbar.tsx')).DockedSelectionToolbar,
+)

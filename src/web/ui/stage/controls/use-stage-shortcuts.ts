@@ -1,0 +1,151 @@
+import { useEffect, useRef } from 'react'
+
+import type { ArmedStageTool } from '../../../session/modes/mode-events.ts'
+import { useApp, useSession } from '../../../session/session-context.tsx'
+import { isInFlight, type World } from '../../../../model/frames/world.ts'
+import type { Name } from '../../../../model/name.ts'
+import type { AppSelection } from '../../../session/store/app-state.ts'
+import { handleMemberClick, applyPickedPartition } from './use-tool.ts'
+import { selectInsideMember } from '../../../session/inside-member.ts'
+import { useWhyCard } from '../../shared/why-context.tsx'
+import { useCanLookInside } from './use-stage-controls.ts'
+import { KEYMAP } from '../../../session/keymap.ts'
+import { useShortcuts, isTargetIn } from '../../shared/use-shortcuts.ts'
+
+/** Supplies the actions of the shortcuts in the `stage` scope. */
+export function useStageShortcuts(
+  world: World,
+  armed: ArmedStageTool | null,
+  selection: AppSelection | null,
+  locked: boolean,
+  /** Whether members are drawn in full detail. Otherwise they cannot be selected. */
+  hasFullDetail: boolean,
+): void {
+  const session = useSession()
+  const canLookInside = useCanLookInside()
+  const [inside, isPresenting] = useApp(({ view }) => [view.inside, view.present] as const)
+  const why = useWhyCard()
+  /** The element that still has focus after Escape. It no longer counts as the current member. */
+  const dismissed = useRef<Element | null>(null)
+  useShortcuts(KEYMAP, (event) => {
+    if (!hasFullDetail) return {}
+    const { target } = event
+    return {
+      cancel,
+      selectMember,
+      toggleInside:
+        canLookInside &&
+        (() => session.lookInside(inside === null ? selectInsideMember(session.store.getState()) : null)),
+      ...(!locked && {
+        toggleState: () => toggleState(target),
+        openNextMessage,
+        crash: () => crash(target),
+        partition: () =>
+          session.armTool(armed?.kind === 'partition' ? null : { kind: 'partition', side: [] }),
+        // Some elements handle Enter themselves, even while a partition is being picked.
+        confirm: !isTargetIn(event, '[data-keeps-enter]') && (() => confirm(target)),
+      }),
+    }
+  })
+
+  const selectMember = (digit: string): boolean => {
+    const member = world.members[Number(digit) - 1]
+    if (member === undefined) return false
+    if (inside !== null && inside !== member.name && armed === null) session.lookInside(member.name)
+    else handleMemberClick(session, world, armed, member.name)
+    focusMember(member.name)
+    return true
+  }
+
+  const confirm = (target: EventTarget | null): boolean => {
+    // Enter goes on to select the focused member. Its actions are many tab stops away, so the focus jumps to them.
+    if (armed === null && focusedMember(target) !== null) focusActions(target)
+    return applyPickedPartition(session, world, armed)
+  }
+
+  const cancel = (): boolean => {
+    // In a presentation, Escape exits. Otherwise it closes an open why-card, and then goes back toward the cluster view.
+    const { focus, stage } = session.store.getState().view
+    const leavesView =
+      (inside !== null || (stage === 'logs' && canLookInside)) && !isPresenting && why.target === null
+    if (armed !== null) session.armTool(null)
+    else if (selection !== null) session.select(null)
+    else if (leavesView && inside === null) session.switchView('cluster')
+    else if (leavesView) session.lookInside(focus === null ? null : inside, null)
+    dismissed.current = document.activeElement
+    return armed !== null || selection !== null || leavesView
+  }
+
+  const currentMember = (target: EventTarget | null): Name | null =>
+    (target === dismissed.current ? null : focusedMember(target)) ??
+    (selection?.kind === 'member' ? selection.member : inside)
+
+  const toggleState = (target: EventTarget | null): boolean => {
+    const member = currentMember(target) ?? world.cluster.leader ?? world.members[0]?.name
+    if (member === undefined) return false
+    const isOpen =
+      selection?.kind === 'member' && selection.member === member && selection.showsState === true
+    session.select(isOpen ? null : { kind: 'member', member, showsState: true })
+    return true
+  }
+
+  const listInFlight = (): readonly number[] =>
+    [...session.store.getState().run.flights.values()]
+      .filter((flight) => isInFlight(flight, session.playhead()))
+      .map(({ id }) => id)
+      .toSorted((a, b) => a - b)
+
+  /** Pauses and cycles through the messages in flight. If there is none, steps to the next message first. */
+  const openNextMessage = async (): Promise<void> => {
+    session.pause()
+    if (listInFlight().length === 0 && session.store.getState().view.embed?.lock !== 'seek')
+      await session.step(1, 'message')
+    const ids = listInFlight()
+    const id = ids.find((one) => selection?.kind === 'message' && one > selection.id) ?? ids[0]
+    if (id !== undefined) session.select({ kind: 'message', id })
+  }
+
+  const crash = (target: EventTarget | null): void => {
+    const name = currentMember(target)
+    const member = world.members.find((one) => one.name === name)
+    if (member === undefined) return session.armTool(armed?.kind === 'crash' ? null : { kind: 'crash' })
+    if (inside === null) session.select({ kind: 'member', member: member.name })
+    void session.act({ kind: member.status === 'down' ? 'restart' : 'crash', member: member.name })
+  }
+
+  useEffect(() => {
+    const moved = (): void => {
+      dismissed.current = null
+    }
+    addEventListener('focusin', moved)
+    return () => removeEventListener('focusin', moved)
+  }, [])
+}
+
+/**
+ * Focuses the first action of the selection toolbar. The toolbar loads lazily, so this polls for as long as the
+ * selected member keeps the focus.
+ */
+function focusActions(member: EventTarget | null): void {
+  setTimeout(() => {
+    const { activeElement } = document
+    if (activeElement !== member || activeElement?.ariaPressed !== 'true') return
+    const first = document.querySelector<HTMLElement>('[data-actions] button')
+    if (first === null) focusActions(member)
+    else first.focus()
+  }, 50)
+}
+
+/** Focuses a member's button, so that the focus and the selection agree. */
+function focusMember(name: Name): void {
+  for (const button of document.querySelectorAll<HTMLElement>('button[data-member]')) {
+    if (button.dataset.member === name) button.focus()
+  }
+}
+
+/** Returns the member whose button has visible keyboard focus, or null. Focus from a click does not count. */
+function focusedMember(target: EventTarget | null): Name | null {
+  return target instanceof HTMLElement && target.matches('button[data-member]:focus-visible')
+    ? (target.dataset.member ?? null)
+    : null
+}

@@ -1,0 +1,141 @@
+import { useT } from '../../kit/use-t.ts'
+import { boxAround, boxCenter, type Box } from '../../../../renderer/shared/geometry.ts'
+import type { CloseUpLayout } from '../../../../renderer/close-up/layout.ts'
+import type { Cutaway, CutawayHalf } from '../../../../renderer/inside/cutaway.ts'
+import { listRecentSubjects, panOf } from '../../../../renderer/inside/subject.ts'
+import type { DrawnItem } from '../../../../renderer/shared/mark.ts'
+import { useApp, useSession } from '../../../session/session-context.tsx'
+import controls from '../../kit/controls.module.css'
+import { Toolbar, ToolbarButton } from '../../kit/Toolbar.tsx'
+import { selectionOf } from './inside-selection.ts'
+import { CameraControls } from './CameraControls.tsx'
+import { useStageControls } from '../controls/use-stage-controls.ts'
+import styles from './InsideControls.module.css'
+import { boxStyle } from '../controls/StageHitTargets.tsx'
+
+/** The controls on an opened member. `items` are those of the still picture, or null during playback. */
+export function InsideControls({
+  cutaway,
+  closeUp,
+  items,
+}: {
+  readonly cutaway: Cutaway
+  readonly closeUp: CloseUpLayout | undefined
+  readonly items: readonly DrawnItem[] | null
+}) {
+  const line = useApp(({ view }) => view.line)
+  const half = useShownHalf(cutaway)
+  const { hasTabs } = useStageControls()
+  return (
+    <>
+      {hasTabs && <CameraControls cutaway={cutaway} closeUp={closeUp} half={half} />}
+      {items !== null && line === null && (
+        <div role="group">
+          <Parts member={cutaway.member} items={items} />
+        </div>
+      )}
+      {cutaway.isNarrow && closeUp === undefined && <HalfSwitch top={cutaway.box.y} shown={half} />}
+    </>
+  )
+}
+
+/** The least width and height of a part's button, in pixels (WCAG 2.5.8). */
+const MIN_PART_SIZE = 24
+
+/** Grows a part's box to the least size, without crossing the stage's left edge. */
+function toPartTarget(box: Box): Box {
+  const target = boxAround(
+    boxCenter(box),
+    Math.max(MIN_PART_SIZE, box.width),
+    Math.max(MIN_PART_SIZE, box.height),
+  )
+  return { ...target, x: Math.max(0, target.x) }
+}
+
+const PART_KINDS = [
+  'entry',
+  'wal-segment',
+  'wal-record',
+  'wal-other-record',
+  'key',
+  'db-row',
+  'db-page',
+] as const
+
+/**
+ * One tab stop that lets the keyboard and a screen reader go through the parts that can be selected. A screen reader gets the
+ * others as a list.
+ */
+function Parts({ member, items }: { readonly member: string; readonly items: readonly DrawnItem[] }) {
+  const t = useT()
+  const session = useSession()
+  const selected = useApp(({ view }) => JSON.stringify(view.selection))
+  const parts = PART_KINDS.flatMap((kind) =>
+    items
+      .filter((item) => item.kind === kind && item.member === member)
+      // In the overview, a record selects its entry, which has a button already.
+      .filter((item) => item.kind !== 'wal-record' || item.record !== undefined)
+      .map((item) => ({
+        ...item,
+        label: t(`stage.part ${kind}`, { text: item.text ?? '' }),
+        selection: selectionOf(item),
+      })),
+  )
+  const buttons = parts.filter(({ selection }) => selection !== null)
+  const texts = parts.filter(({ selection }) => selection === null)
+  const name = t('stage.insideOf', { name: member })
+  return (
+    <>
+      {buttons.length > 0 && (
+        <Toolbar aria-label={name}>
+          {buttons.map(({ id, box, label, selection }) => (
+            <ToolbarButton
+              key={id}
+              className={styles.part}
+              style={boxStyle(toPartTarget(box))}
+              aria-label={label}
+              aria-pressed={JSON.stringify(selection) === selected}
+              onClick={() => session.select(selection)}
+            />
+          ))}
+        </Toolbar>
+      )}
+      {texts.length > 0 && (
+        <ul className={controls.srOnly} aria-label={name}>
+          {texts.map(({ id, label }) => (
+            <li key={id}>{label}</li>
+          ))}
+        </ul>
+      )}
+    </>
+  )
+}
+
+/** Returns the half of a narrow overview that is in view, or that it is panning to. */
+function useShownHalf({ pan, panWeight }: Cutaway): CutawayHalf {
+  return useApp(({ run, moment }) => {
+    const subjects = listRecentSubjects(run.segments, moment?.pos.at ?? 0)
+    const now = panWeight > 0 ? pan : panOf({ subjects, age: () => Infinity })
+    return now === 0 ? 'log' : 'store'
+  })
+}
+
+/** Chooses the half of a narrow overview, until the user's next action. */
+function HalfSwitch({ top, shown }: { readonly top: number; readonly shown: CutawayHalf }) {
+  const t = useT()
+  const session = useSession()
+  return (
+    <div className={styles.halves} style={{ top }} role="group" aria-label={t('stage.halves')}>
+      {(['log', 'store'] as const).map((half) => (
+        <button
+          key={half}
+          type="button"
+          aria-pressed={half === shown}
+          onClick={() => session.setView({ half })}
+        >
+          {t(`stage.${half}Half`)}
+        </button>
+      ))}
+    </div>
+  )
+}

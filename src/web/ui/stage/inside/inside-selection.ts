@@ -1,0 +1,87 @@
+import { useMemo } from 'react'
+
+import { fromBinaryString, toBinaryString, decodeUtf8, encodeUtf8 } from '../../../../base/bytes.ts'
+import { isKeyComplete } from '../../../../model/frames/storage.ts'
+import { distance, nearestPointInBox, type Point } from '../../../../renderer/shared/geometry.ts'
+import type { InsideOptions } from '../../../../renderer/shared/input.ts'
+import type { DrawnItem, WalRecordPlace } from '../../../../renderer/shared/mark.ts'
+import { getStoryInsideView } from '../../../../story/side-view.ts'
+import { selectDrawnMember } from '../../../session/inside-member.ts'
+import { getStoryCaptionAt } from '../../../session/story/story-state.ts'
+import { useApp, useStorySelector } from '../../../session/session-context.tsx'
+import type { AppSelection, AppState } from '../../../session/store/app-state.ts'
+import { useCanDragLines } from '../controls/use-stage-controls.ts'
+import { useApplicationPicture } from '../../shared/use-application-picture.ts'
+
+const WAL_DIR = 'member/wal/'
+
+/** Returns the renderer's options for the inside view, or undefined in the cluster view. */
+export function useInsideOptions(): InsideOptions | undefined {
+  const member = useApp(selectDrawnMember)
+  const [focus, half, line, selection] = useApp(
+    ({ view }) => [view.focus, view.half, view.line, view.selection] as const,
+  )
+  const canAct = useCanDragLines()
+  const emphasizedEntry = useApp(({ view }) => view.emphasis?.entry ?? null)
+  const entry = selection?.kind === 'entry' ? selection.index : emphasizedEntry
+  const step = useStorySelector((now) =>
+    now.matches('diverged') ? undefined : getStoryCaptionAt(now.context.story, now.context)?.sideView,
+  )
+  const storyKey = (step && getStoryInsideView(step))?.key ?? null
+  const commands = useStorySelector(({ context }) => context.story?.session?.commands)
+  const excerpt = step?.excerpt
+  const demoKey = useApp(({ view }) => (view.demo === null ? null : view.storyKey))
+  const key = selectedKeyText(selection) ?? storyKey ?? demoKey
+  const record = useMemo(() => selectedWalRecord(selection), [selection])
+  const picture = useApplicationPicture(useApp(selectApplication))
+  return useMemo(
+    () =>
+      member === null
+        ? undefined
+        : { member, half, focus, line, canAct, entry, key, record, commands, excerpt },
+    // The stage must be drawn again once the picture has loaded.
+    [member, half, focus, line, canAct, entry, key, record, commands, excerpt, picture],
+  )
+}
+
+/** Returns the name of the application that uses the opened member's store, or undefined. */
+function selectApplication({ run }: AppState): string | undefined {
+  return run.storage.at(-1)?.view.revisions?.application?.name
+}
+
+/** Returns the place of the selected WAL record, or undefined if none is selected. */
+function selectedWalRecord(selection: AppSelection | null): WalRecordPlace | undefined {
+  if (selection?.kind !== 'file' || selection.offset === null || !selection.path.startsWith(WAL_DIR))
+    return undefined
+  return { segment: selection.path.slice(WAL_DIR.length), offset: selection.offset }
+}
+
+/** Returns the selected key as text, or null if its bytes are not text. */
+export function selectedKeyText(selection: AppSelection | null): string | null {
+  if (selection?.kind !== 'key') return null
+  const text = decodeUtf8(fromBinaryString(selection.key))
+  return toBinaryString(encodeUtf8(text)) === selection.key ? text : null
+}
+
+/** Returns what a click on a drawn item selects, or null if it selects nothing. */
+export function selectionOf({
+  kind,
+  member = '',
+  entry,
+  revision,
+  record,
+  text = '',
+}: DrawnItem): AppSelection | null {
+  if (record !== undefined)
+    return { kind: 'file', member, path: WAL_DIR + record.segment, offset: record.offset }
+  if (entry !== undefined)
+    return { kind: 'entry', member, ...entry, ...(revision !== undefined && { revision }) }
+  if (kind === 'wal-segment') return { kind: 'file', member, path: WAL_DIR + text, offset: null }
+  return kind === 'key' && isKeyComplete(text) ? { kind: 'key', key: toBinaryString(encodeUtf8(text)) } : null
+}
+
+/** Finds the topmost entry, record, revision, key or segment at a point of the inside view. */
+export function hitTestInside(point: Point, items: readonly DrawnItem[]): AppSelection | null {
+  const hits = items.filter(({ box }) => distance(point, nearestPointInBox(box, point)) < 3)
+  return hits.map(selectionOf).findLast((selection) => selection !== null) ?? null
+}

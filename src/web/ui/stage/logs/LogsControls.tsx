@@ -1,0 +1,140 @@
+import { ChevronLeft, ChevronsRight } from 'lucide-react'
+import { useEffect, useEffectEvent, useState, type RefObject } from 'react'
+
+import type { World } from '../../../../model/frames/world.ts'
+import { logsViewTexts } from '../../../../i18n/logs-view-texts.ts'
+import { useTexts } from '../../kit/use-t.ts'
+import type { LogsLayout } from '../../../../renderer/logs/layout.ts'
+import type { DrawnItem } from '../../../../renderer/shared/mark.ts'
+import { useApp, useSession } from '../../../session/session-context.tsx'
+import controls from '../../kit/controls.module.css'
+import { getIndexBounds, listColumnIndexes } from './log-navigation.ts'
+import styles from './LogsControls.module.css'
+import { LogsTable } from './LogsTable.tsx'
+import { useStageControls } from '../controls/use-stage-controls.ts'
+
+/** Milliseconds between two updates of the table during playback. */
+const TABLE_REFRESH_MS = 2000
+/** The height of a button in the row of indexes, in pixels. */
+const HEADING_HEIGHT = 24
+
+/** Makes the Logs view scrollable, and readable by keyboard and screen reader. `items` are drawn from `world`. */
+export function LogsControls({
+  world,
+  layout,
+  items,
+  isPlaying,
+  isInteractive,
+  stage,
+}: {
+  readonly world: World
+  readonly layout: LogsLayout
+  readonly items: readonly DrawnItem[]
+  readonly isPlaying: boolean
+  /** Whether entries can be selected. */
+  readonly isInteractive: boolean
+  readonly stage: RefObject<HTMLElement | null>
+}) {
+  const texts = useTexts(logsViewTexts)
+  const session = useSession()
+  const isScrolled = useApp(({ view }) => view.logsEnd !== null)
+  const { hasNotation } = useStageControls()
+  useLogGestures(stage, items)
+  const [table, setTable] = useState({ world, items })
+  if (!isPlaying && (table.world !== world || table.items !== items)) setTable({ world, items })
+  const refresh = useEffectEvent(() => {
+    if (table.items !== items) setTable({ world, items })
+  })
+  useEffect(() => {
+    if (!isPlaying) return
+    const timer = setInterval(() => refresh(), TABLE_REFRESH_MS)
+    return () => clearInterval(timer)
+  }, [isPlaying])
+  const firstIndex = listColumnIndexes(items)[0] ?? 0
+  const firstCell = items.find(({ kind, entry }) => kind === 'entry' && entry?.index === firstIndex)
+  const hasOlder = isInteractive && firstCell !== undefined && firstIndex > getIndexBounds(world).first
+  const headingTop = layout.cells.y - HEADING_HEIGHT + (layout.rowPitch - layout.cellHeight) / 4
+  return (
+    <div className={styles.controls} role="group">
+      {hasOlder && (
+        <button
+          type="button"
+          className={`${controls.button} ${styles.heading} ${styles.older}`}
+          style={{ top: headingTop, left: firstCell.box.x, width: firstCell.box.x - layout.cells.x }}
+          aria-label={texts.older}
+          onClick={() => session.setView({ logsEnd: firstIndex - 1 })}
+        >
+          <span title={texts.older}>
+            <ChevronLeft size={16} aria-hidden />
+          </span>
+        </button>
+      )}
+      {isScrolled && (
+        <button
+          type="button"
+          className={`${controls.button} ${controls.solid} ${layout.isNarrow ? styles.heading : styles.newest}`}
+          style={layout.isNarrow ? { top: headingTop, right: 4 } : undefined}
+          data-beside-tabs={hasNotation || undefined}
+          aria-label={texts.newest}
+          onClick={() => session.setView({ logsEnd: null })}
+        >
+          {!layout.isNarrow && texts.newest}
+          <ChevronsRight size={16} aria-hidden />
+        </button>
+      )}
+      <LogsTable {...table} isInteractive={isInteractive} />
+    </div>
+  )
+}
+
+/** Pixels of wheel or finger movement that scroll the logs by one index. */
+const PIXELS_PER_INDEX = 40
+
+/**
+ * Scrolls the Logs view with the wheel and with sideways swipes on `stage`. Scrolling past the end follows the newest
+ * entries again. An embed leaves vertical scrolling to its page.
+ */
+function useLogGestures(stage: RefObject<HTMLElement | null>, items: readonly DrawnItem[]): void {
+  const session = useSession()
+  const scrollBy = useEffectEvent((count: number): void => {
+    const { view, moment } = session.store.getState()
+    if (moment === null) return
+    const { first, last } = getIndexBounds(moment.world)
+    // At the start of the logs, the columns stay filled.
+    const minEnd = first + listColumnIndexes(items).length - 1
+    const end = Math.max(minEnd, Math.min(view.logsEnd ?? last, last) + count)
+    const logsEnd = end < last ? end : null
+    if (logsEnd !== view.logsEnd) session.setView({ logsEnd })
+  })
+  useEffect(() => {
+    const element = stage.current
+    if (element === null) return
+    let pendingPixels = 0
+    let touchX = 0
+    const move = (pixels: number): void => {
+      pendingPixels += pixels
+      const count = Math.trunc(pendingPixels / PIXELS_PER_INDEX)
+      pendingPixels -= count * PIXELS_PER_INDEX
+      if (count !== 0) scrollBy(count)
+    }
+    const handleWheel = (event: WheelEvent): void => {
+      const isSideways = Math.abs(event.deltaX) > Math.abs(event.deltaY)
+      if (event.ctrlKey || (!isSideways && session.store.getState().view.embed !== null)) return
+      event.preventDefault()
+      const unit = event.deltaMode === WheelEvent.DOM_DELTA_PIXEL ? 1 : PIXELS_PER_INDEX
+      move((isSideways ? event.deltaX : event.deltaY) * unit)
+    }
+    const handlePointer = ({ type, pointerType, isPrimary, clientX }: PointerEvent): void => {
+      if (pointerType !== 'touch' || !isPrimary) return
+      if (type === 'pointerdown') pendingPixels = 0
+      else move(touchX - clientX)
+      touchX = clientX
+    }
+    const listeners = new AbortController()
+    const { signal } = listeners
+    element.addEventListener('wheel', handleWheel, { signal, passive: false })
+    element.addEventListener('pointerdown', handlePointer, { signal })
+    element.addEventListener('pointermove', handlePointer, { signal })
+    return () => listeners.abort()
+  }, [session, stage])
+}
