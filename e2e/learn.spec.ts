@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test'
 
 import { isChapter, listLessons } from '../src/story/guide.ts'
-import { readGuide } from '../src/node/cli/read-guide.ts'
+import { readGuide } from '../src/node/read-guide.ts'
 import { rotateColumns } from '../tests/support/scale.ts'
 import { axeViolations } from './axe.ts'
 import { expect, readTraceHash, test } from './site.ts'

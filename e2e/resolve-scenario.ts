@@ -1,4 +1,4 @@
-import { resolveRunFromUrlHash, parseUrlHash } from '../src/web/api/url-state.ts'
+import { resolveRunFromUrlHash, parseUrlHash } from '../src/web/session/url/parse-url.ts'
 import { createPublicApi } from '../src/web/api/js-api.ts'
 import type { Etcdscope } from '../src/embed/api.d.ts'
 import { createSession } from '../src/web/session/create-session.ts'

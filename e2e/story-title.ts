@@ -1,5 +1,5 @@
 import type { Lang } from '../src/base/lang.ts'
-import { readGuide } from '../src/node/cli/read-guide.ts'
+import { readGuide } from '../src/node/read-guide.ts'
 
 /** Returns the title of a guide page, such as `lesson-votes`. Throws if there is no such page. */
 export function storyTitle(name: string, lang: Lang = 'en'): string {

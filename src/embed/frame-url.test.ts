@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { parseUrlHash } from '../web/api/url-state.ts'
+import { parseUrlHash } from '../web/session/url/parse-url.ts'
 import { buildEmbedIframeUrl, isValidStoryStep } from './frame-url.ts'
 
 const SITE = 'https://docs.example/etcdscope/'

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 
-import { readGuide } from '../node/cli/read-guide.ts'
+import { readGuide } from '../node/read-guide.ts'
 import { GLOSSARY_TERMS, KUBERNETES_HOMONYMS, type GlossaryTermId } from '../story/terms.ts'
 import { glossaryEntries as en } from './en/glossary.ts'
 import { markGlossaryTerms } from './mark-glossary-terms.ts'

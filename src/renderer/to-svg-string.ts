@@ -1,5 +1,5 @@
 import type { Mark, ColorToken } from './shared/mark.ts'
-import type { StageSize } from './ring/layout/layout-constraints.ts'
+import type { StageSize } from './layout/layout-constraints.ts'
 
 /** Resolves a color token to the CSS color written into the file, such as `#3a6ea5`. */
 export type ColorResolver = (token: ColorToken) => string

@@ -5,7 +5,7 @@ import { LANGS, type Lang } from '../base/lang.ts'
 import { isChapter, listLessons } from './guide.ts'
 import { proseToText } from './page.ts'
 import { ARTICLE_PAGE, FAQ_PAGE, isFaqEntry } from './source.ts'
-import { readGuide } from '../node/cli/read-guide.ts'
+import { readGuide } from '../node/read-guide.ts'
 import { parseStory } from '../sim/story/play-story.ts'
 
 function outlineOf(text: string) {

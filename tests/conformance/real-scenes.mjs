@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 
-import { readGuide } from '../../src/node/cli/read-guide.ts'
+import { readGuide } from '../../src/node/read-guide.ts'
 import { playStory } from '../../src/sim/story/play-story.ts'
 import { findRecordingName } from '../../src/story/recorded-session.ts'
 import { pageNameToStoryRef } from '../../src/story/source.ts'

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 
 import { resolveVisualScenario } from '../../e2e/resolve-scenario.ts'
 import { VISUAL_SCENARIOS } from '../../e2e/visual-scenarios.ts'
-import { readGuide } from '../../src/node/cli/read-guide.ts'
+import { readGuide } from '../../src/node/read-guide.ts'
 import { LANGS } from '../../src/base/lang.ts'
 import type { StillFrame } from '../../src/story/queries.ts'
 import { FULL_DETAIL_LEVEL, type StageDetailLevel } from '../../src/model/frames/layers.ts'

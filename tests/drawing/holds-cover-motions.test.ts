@@ -8,7 +8,7 @@ import { REST_MS, SETTLE_MS, type InsideView } from '../../src/playback/motions.
 import { choreographyOf } from '../../src/renderer/close-up/db/phases.ts'
 import { REVISIONS_CHOREOGRAPHY } from '../../src/renderer/close-up/revisions/phases.ts'
 import { WAL_CHOREOGRAPHY } from '../../src/renderer/close-up/wal/phases.ts'
-import { describeChange, type StorageChange } from '../../src/renderer/inside/storage-change.ts'
+import { describeChange, type StorageChange } from '../../src/renderer/storage/storage-change.ts'
 import { OVERVIEW_CHOREOGRAPHY } from '../../src/renderer/inside/transitions.ts'
 import { StorageRecorder } from '../../src/worker/frames/storage-steps.ts'
 import { SeekableRun } from '../../src/worker/seekable-run.ts'

@@ -15,7 +15,7 @@ import {
 } from '../../src/story/side-view.ts'
 import { buildCaptionEmphasis } from '../../src/renderer/caption-emphasis.ts'
 import { getCaptionDetailLevel } from '../../src/story/story-layers.ts'
-import { readGuide } from '../../src/node/cli/read-guide.ts'
+import { readGuide } from '../../src/node/read-guide.ts'
 import { STORY_FIGURES } from '../../src/renderer/figures/build-figure.ts'
 import { playBuiltInStory } from '../support/play-story.ts'
 import { loadTranslations } from '../../src/i18n/texts.ts'

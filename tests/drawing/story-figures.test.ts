@@ -1,8 +1,8 @@
 import { beforeAll, expect, test } from 'vitest'
 
 import { LANGS } from '../../src/base/lang.ts'
-import { readGuide } from '../../src/node/cli/read-guide.ts'
-import { buildStepFigure } from '../../src/web/ui/poster/step-poster.ts'
+import { readGuide } from '../../src/node/read-guide.ts'
+import { buildStepFigure } from '../../src/renderer/poster/step-poster.ts'
 import { loadTranslations } from '../../src/i18n/texts.ts'
 import { drawFigure } from '../../src/renderer/figures/draw-figure.ts'
 import { describeFigure, listFigureLines, type Figure } from '../../src/renderer/figures/figure.ts'

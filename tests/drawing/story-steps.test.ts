@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { readGuide } from '../../src/node/cli/read-guide.ts'
+import { readGuide } from '../../src/node/read-guide.ts'
 import { summarizeEntryPayload } from '../../src/etcd/server/payload.ts'
 import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
 import { formatEntryLabel } from '../../src/i18n/format.ts'

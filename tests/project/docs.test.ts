@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 
 import * as features from '../../src/features/web.ts'
 import { main } from '../../src/node/cli/main.ts'
-import { parseUrlHash } from '../../src/web/api/url-state.ts'
+import { parseUrlHash } from '../../src/web/session/url/parse-url.ts'
 import { LAB_VERBS } from '../../src/story/script/lab-script.ts'
 import { labWordToLiteral, tokenizeLabLine } from '../../src/story/script/lab-words.ts'
 import { CLUSTER_SETTING_KEYS } from '../../src/model/recording/settings.ts'

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 
-import { readGuide } from '../../src/node/cli/read-guide.ts'
+import { readGuide } from '../../src/node/read-guide.ts'
 import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
 import { StoryRunObserver } from '../../src/sim/story/run-observer.ts'
 import { comparePos } from '../../src/model/position.ts'

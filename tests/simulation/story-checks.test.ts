@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 
-import { readGuide, readSession } from '../../src/node/cli/read-guide.ts'
+import { readGuide, readSession } from '../../src/node/read-guide.ts'
 import { checkStory } from '../../src/sim/story/check-story.ts'
 import { parseRelease, type EtcdRelease } from '../../src/model/releases/release-name.ts'
 import { FIRST_FUZZ_SEED, fuzzSeeds } from '../support/seeds.ts'

@@ -2,7 +2,7 @@ import { afterEach, expect, test } from 'vitest'
 import { waitFor } from 'xstate'
 
 import { createPublicApi } from '../../src/web/api/js-api.ts'
-import { parseUrlHash } from '../../src/web/api/url-state.ts'
+import { parseUrlHash } from '../../src/web/session/url/parse-url.ts'
 import { gradeExerciseRun } from '../../src/sim/story/grade-run.ts'
 import type { StoryUrlRef } from '../../src/story/source.ts'
 import { USER_CLIENT_NAME } from '../../src/model/input/client-name.ts'

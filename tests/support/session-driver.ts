@@ -2,7 +2,7 @@ import { waitFor } from 'xstate'
 
 import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../../src/model/recording/default-recordings.ts'
 import { createSession, type SessionOptions } from '../../src/web/session/create-session.ts'
-import { selectDemo } from '../../src/web/session/player/step-machine.ts'
+import { selectDemo } from '../../src/web/session/steps/step-machine.ts'
 import type { Session } from '../../src/web/session/session.ts'
 import { spawnInProcessWorker } from './in-process-worker.ts'
 

@@ -2,7 +2,7 @@ import { lazyComponent } from '../../web/ui/kit/lazy-component.tsx'
 import type { PageSpec } from '../../web/session/pages/pages.ts'
 import { logTableLabels } from './i18n/labels.ts'
 import { ok } from '../../base/result.ts'
-import { oneOf, integerIn } from '../../web/api/url-state.ts'
+import { oneOf, integerIn } from '../../web/session/url/parse-url.ts'
 import type { WebFeature } from '../../web/session/pages/features.ts'
 
 declare module '../../web/session/pages/route.ts' {

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { LANGS } from '../../base/lang.ts'
 import { ETCD_BUGS, isReleaseInRanges } from './bugs.ts'
 import { allReleases, compareReleases, MINOR_VERSIONS, minorVersionOf } from './release-name.ts'
-import { readGuide } from '../../node/cli/read-guide.ts'
+import { readGuide } from '../../node/read-guide.ts'
 import { summarizeSideBySideRuns } from '../../i18n/side-by-side-summary.ts'
 import { playBuiltInStory } from '../../../tests/support/play-story.ts'
 

@@ -18,7 +18,7 @@ import {
   usageError,
   type CommandIo,
 } from './args.ts'
-import { readGuide, readSession } from './read-guide.ts'
+import { readGuide, readSession } from '../read-guide.ts'
 
 /**
  * Runs `etcdscope story`: plays Markdown stories and verifies their claims against the simulation. With no arguments,

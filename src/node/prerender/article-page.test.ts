@@ -7,7 +7,7 @@ import { PLAYGROUND_VIEWS } from '../../embed/frame-url.ts'
 import { ARTICLE_PAGE } from '../../story/source.ts'
 import { proseToTextParts } from '../../i18n/prose-parts.ts'
 import { partsToPlainText } from '../../i18n/text-part.ts'
-import { readGuide } from '../cli/read-guide.ts'
+import { readGuide } from '../read-guide.ts'
 import { buildArticlePage, listArticleFigures, type FigureAttributes } from './article-page.ts'
 import { loadTranslations } from '../../i18n/texts.ts'
 

@@ -16,11 +16,11 @@ import { DEFAULT_STORY_SIDE_VIEW, type StorySideViewSpec } from '../../story/sid
 import { RecordingPlayer } from '../../sim/cluster/player.ts'
 import { createCatalogTranslator } from '../../i18n/translator.ts'
 import { galleryTexts } from '../../i18n/gallery-texts.ts'
-import { serializePoster, type PosterDrawing } from '../../web/ui/poster/poster.ts'
+import { serializePoster, type PosterDrawing } from '../../renderer/poster/poster.ts'
 import { buildStoryStillFrames } from '../../worker/guide/stills.ts'
 import { planGoal } from '../../worker/plan/planner.ts'
 import { captionsFile, type PrerenderedFile, type PrerenderOptions } from './guide-files.ts'
-import { drawRunPoster } from '../../web/ui/poster/step-poster.ts'
+import { drawRunPoster } from '../../renderer/poster/step-poster.ts'
 import { guidePageTexts } from '../../i18n/guide-pages-texts.ts'
 
 /** Draws the moment at which a view of `<etcd-scope playground>` starts. */

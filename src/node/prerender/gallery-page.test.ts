@@ -4,7 +4,7 @@ import { LANGS } from '../../base/lang.ts'
 import { DEMO_IDS } from '../../model/steps/demos.ts'
 import { playStory } from '../../sim/story/play-story.ts'
 import { decodePrebuiltStory, encodePrebuiltStory } from '../../web/session/story/prebuilt-story.ts'
-import { readGuide } from '../cli/read-guide.ts'
+import { readGuide } from '../read-guide.ts'
 import { buildGalleryPage } from './gallery-page.ts'
 import { loadTranslations } from '../../i18n/texts.ts'
 

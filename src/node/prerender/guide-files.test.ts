@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { beforeAll, expect, test } from 'vitest'
 
 import { playBuiltInStory } from '../../../tests/support/play-story.ts'
-import { readGuide } from '../cli/read-guide.ts'
+import { readGuide } from '../read-guide.ts'
 import {
   prerenderStoryFiles,
   prerenderArticleFiles,

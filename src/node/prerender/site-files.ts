@@ -6,7 +6,7 @@ import { LANGS, LANGUAGES } from '../../base/lang.ts'
 import { galleryPath, demoPosterName } from '../../embed/frame-url.ts'
 import { ARTICLE_PAGE, pageNameToStoryRef } from '../../story/source.ts'
 import { loadTranslations } from '../../i18n/texts.ts'
-import { readGuide } from '../cli/read-guide.ts'
+import { readGuide } from '../read-guide.ts'
 import {
   listPrerenderedStories,
   prerenderArticleFiles,

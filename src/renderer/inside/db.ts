@@ -19,9 +19,9 @@ import {
   outlineOpacity,
   slotMarks,
   type Interior,
-} from './parts.ts'
+} from '../storage/piece-marks.ts'
 import type { Quadrants } from './quadrants.ts'
-import { findPhase } from './choreography.ts'
+import { findPhase } from '../storage/choreography.ts'
 import type { LivePiece } from './transitions.ts'
 import { FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../shared/measures.ts'
 

@@ -1,6 +1,6 @@
 import { easeBackOut, easeCubicInOut } from 'd3'
 
-import { asOverlay } from './overlay.ts'
+import { asOverlay } from '../storage/overlay.ts'
 import { MIN_OPACITY, progressIn, type Interval } from '../shared/animation.ts'
 import type { DbRowView } from '../../model/frames/storage.ts'
 import {
@@ -32,10 +32,10 @@ import {
   outlineOpacity,
   slotMarks,
   type Interior,
-} from './parts.ts'
+} from '../storage/piece-marks.ts'
 import { KEY_LABEL_WIDTH } from './quadrants.ts'
 import { findEntryBox } from './raft-log.ts'
-import { findPhase } from './choreography.ts'
+import { findPhase } from '../storage/choreography.ts'
 import type { LivePiece, Transition } from './transitions.ts'
 import { FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../shared/measures.ts'
 

@@ -4,7 +4,7 @@ import type { Point } from '../shared/geometry.ts'
 import { CROWN, statusTexts } from '../ring/members.ts'
 import { shapeMark, termLineColor, textMark, type Mark } from '../shared/mark.ts'
 import { estimateTextWidth, truncateText, BASELINE_EMS } from '../shared/text-width.ts'
-import { fittingLabel } from './parts.ts'
+import { fittingLabel } from '../storage/piece-marks.ts'
 import { WEIGHT } from '../shared/measures.ts'
 
 /**

@@ -10,9 +10,9 @@ import type {
   WalView,
 } from '../../model/frames/storage.ts'
 import { clamp, type Box } from '../shared/geometry.ts'
-import { memoizeLayout } from './choreography.ts'
+import { memoizeLayout } from '../storage/choreography.ts'
 import { KEY_LABEL_WIDTH, type Quadrants } from './quadrants.ts'
-import type { Pose } from './choreography.ts'
+import type { Pose } from '../storage/choreography.ts'
 
 /** The properties of a piece that are interpolated between two states. The last three run from 0 to 1. */
 export interface OverviewPose extends Pose {

@@ -17,10 +17,10 @@ import {
   fittingLabel,
   slotMarks,
   type Interior,
-} from './parts.ts'
+} from '../storage/piece-marks.ts'
 import { logCellBox } from './pieces.ts'
 import type { Quadrants } from './quadrants.ts'
-import { findPhase } from './choreography.ts'
+import { findPhase } from '../storage/choreography.ts'
 import type { LivePiece } from './transitions.ts'
 import { isOutlining } from '../shared/emphasis.ts'
 import { FONT_SIZE, STROKE, WEIGHT } from '../shared/measures.ts'

@@ -1,8 +1,8 @@
 import { MAX_EFFECT_MS } from '../shared/effects.ts'
-import type { Blend, Choreography, Live, Way } from './choreography.ts'
-import type * as choreography from './choreography.ts'
+import type { Blend, Choreography, Live, Way } from '../storage/choreography.ts'
+import type * as choreography from '../storage/choreography.ts'
 import type { Piece, PieceKind } from './pieces.ts'
-import type { StorageChange } from './storage-change.ts'
+import type { StorageChange } from '../storage/storage-change.ts'
 import { PHASE_MS } from '../../playback/motions.ts'
 
 /** The playback milliseconds for a write without a hold, and for which a commit waits until that write has landed. */

@@ -1,6 +1,6 @@
 import { easeCubicInOut } from 'd3'
 
-import { splitOverlay } from './overlay.ts'
+import { splitOverlay } from '../storage/overlay.ts'
 import { MIN_OPACITY, progressIn, type Interval } from '../shared/animation.ts'
 import type { WalSegmentView } from '../../model/frames/storage.ts'
 import { boxAround, boxCenter, boxPath, clamp, lerp, ORIGIN, type Box } from '../shared/geometry.ts'
@@ -19,10 +19,10 @@ import {
   shortenFileName,
   slotMarks,
   type Interior,
-} from './parts.ts'
+} from '../storage/piece-marks.ts'
 import { NAME_HEIGHT } from './pieces.ts'
 import { entryLabel, findEntryBox, findRecordBox, replayShare } from './raft-log.ts'
-import { findPhase } from './choreography.ts'
+import { findPhase } from '../storage/choreography.ts'
 import type { LivePiece } from './transitions.ts'
 import { DASH, FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../shared/measures.ts'
 

@@ -1,7 +1,7 @@
 import type { AnnotatedPart, CalloutTarget } from '../../model/frames/layers.ts'
 import { isRemovedMember, type MemberView } from '../../model/frames/world.ts'
 import { isNarrowStage, isFeatured } from '../shared/emphasis.ts'
-import { crownBox } from './disc.ts'
+import { crownBox } from '../layout/disc.ts'
 import type { Frame, Layer } from '../shared/frame.ts'
 import {
   boxAround,
@@ -19,8 +19,8 @@ import {
   type Box,
 } from '../shared/geometry.ts'
 import { listDrawnItems, shapeMark, textBox, textMark, type DrawnItem, type Mark } from '../shared/mark.ts'
-import { outerRimPoint } from './layout/place-box.ts'
-import { placeBoxCached } from './layout/placement.ts'
+import { outerRimPoint } from '../layout/place-box.ts'
+import { placeBoxCached } from '../layout/placement.ts'
 import { estimateTextWidth } from '../shared/text-width.ts'
 import { isLosingQuorum } from './timers.ts'
 import { takenBoxes } from './overlays.ts'

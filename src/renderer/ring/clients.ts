@@ -4,7 +4,7 @@ import { isRemoteClientName, USER_CLIENT_NAME, WORKLOAD_CLIENT_NAME } from '../.
 import type { Name } from '../../model/name.ts'
 import type { ClientRequestView, ClientView } from '../../model/frames/world.ts'
 import { lingerOpacity, progressIn, type Interval, type Linger } from '../shared/animation.ts'
-import { crownBox } from './disc.ts'
+import { crownBox } from '../layout/disc.ts'
 import type { Frame, FrameContext, Layer, PlacedCard } from '../shared/frame.ts'
 import {
   boxCenter,
@@ -19,11 +19,11 @@ import {
   type Point,
 } from '../shared/geometry.ts'
 import { findStripArea, placeClientStrips } from './client-strip.ts'
-import { DISC_RADIUS } from './layout/layout-constraints.ts'
-import type { StageLayout } from './layout/layout.ts'
+import { DISC_RADIUS } from '../layout/layout-constraints.ts'
+import type { StageLayout } from '../layout/layout.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
-import { outerRimPoint, type PlacedBox } from './layout/place-box.ts'
-import { placeBoxCached } from './layout/placement.ts'
+import { outerRimPoint, type PlacedBox } from '../layout/place-box.ts'
+import { placeBoxCached } from '../layout/placement.ts'
 import { formatRequestState, listCommandForms } from '../shared/request-text.ts'
 import {
   BASELINE_EMS,

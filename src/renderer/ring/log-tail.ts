@@ -2,7 +2,7 @@ import { easeCubicInOut, easeCubicOut, easeQuadIn } from 'd3'
 
 import { progressIn, type Interval } from '../shared/animation.ts'
 import { termAtIndex, type EntryView, type MemberView, type World } from '../../model/frames/world.ts'
-import { slotBox, type DiscMetrics } from './disc.ts'
+import { slotBox, type DiscMetrics } from '../layout/disc.ts'
 import type { EntryTransition, FrameContext, MemberMotion } from '../shared/frame.ts'
 import { boxCenter, type Box } from '../shared/geometry.ts'
 import { shapeMark, transformMarks, type Mark, type MarkItem } from '../shared/mark.ts'

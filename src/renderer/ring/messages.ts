@@ -31,7 +31,7 @@ import { listDrawnItems, shapeMark, textBox, transformMarks, type Mark } from '.
 import { describeMessage, messageGlyph, type MessageStyle } from './message-glyph.ts'
 import { cardAnchor } from './clients.ts'
 import { findTallyCell } from './tallies.ts'
-import type { StageLayout } from './layout/layout.ts'
+import type { StageLayout } from '../layout/layout.ts'
 import { findCutawayPoint } from '../inside/cutaway-layer.ts'
 import { linkControlPoint } from '../inside/cutaway.ts'
 import { WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'

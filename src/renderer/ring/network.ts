@@ -15,7 +15,7 @@ import {
   type Line,
   type Point,
 } from '../shared/geometry.ts'
-import type { StageLayout } from './layout/layout.ts'
+import type { StageLayout } from '../layout/layout.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
 import { estimateTextWidth } from '../shared/text-width.ts'
 import { linkControlPoint } from '../inside/cutaway.ts'

@@ -1,4 +1,4 @@
-import { slotBox, SLOT_GAP, type DiscMetrics } from './disc.ts'
+import { slotBox, SLOT_GAP, type DiscMetrics } from '../layout/disc.ts'
 import { clamp, type Box } from '../shared/geometry.ts'
 
 /** A row of a member's disc. `growth`, from 0 to 1, is how much of its room an arriving row has taken so far. */

@@ -17,12 +17,12 @@ import {
   type Point,
 } from '../shared/geometry.ts'
 import { findHighlightedEntries, isAboutTimers, isFeatured, isOutlining } from '../shared/emphasis.ts'
-import { DISC_RADIUS } from './layout/layout-constraints.ts'
-import type { StageLayout } from './layout/layout.ts'
+import { DISC_RADIUS } from '../layout/layout-constraints.ts'
+import type { StageLayout } from '../layout/layout.ts'
 import { isHousekeepingAt } from './message-glyph.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
-import { outerRimPoint, type PlacedBox } from './layout/place-box.ts'
-import { placeBoxCached, placeGlidingBox } from './layout/placement.ts'
+import { outerRimPoint, type PlacedBox } from '../layout/place-box.ts'
+import { placeBoxCached, placeGlidingBox } from '../layout/placement.ts'
 import {
   quorumBarMarks,
   quorumBarWidth,

@@ -1,7 +1,7 @@
 import type { Name } from '../../model/name.ts'
 import type { TimeStretch } from '../../model/panels/sequence.ts'
 import { clamp } from '../shared/geometry.ts'
-import type { StageSize } from '../ring/layout/layout-constraints.ts'
+import type { StageSize } from '../layout/layout-constraints.ts'
 import { estimateTextWidth } from '../shared/text-width.ts'
 import { clientDisplayName } from '../../i18n/format.ts'
 import type { Lang } from '../../base/lang.ts'

@@ -4,12 +4,12 @@ import type { SimMicros } from '../../model/position.ts'
 import type { StageLayer } from '../../model/frames/layers.ts'
 import type { Flight } from '../../model/frames/world.ts'
 import type { Callout } from './callout.ts'
-import type { DiscMetrics } from '../ring/disc.ts'
+import type { DiscMetrics } from '../layout/disc.ts'
 import type { Box } from './geometry.ts'
 import type { PictureTexts, StageMoment, StageOptions } from './input.ts'
-import type { StageLayout } from '../ring/layout/layout.ts'
+import type { StageLayout } from '../layout/layout.ts'
 import type { Mark } from './mark.ts'
-import type { GlidingLayout, Seating } from '../ring/layout/seating.ts'
+import type { GlidingLayout, Seating } from '../layout/seating.ts'
 
 /** The inputs of one frame, with helpers for timing. Effects read it. */
 export interface FrameContext extends StageOptions, Omit<StageMoment, 'flights'> {

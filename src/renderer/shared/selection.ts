@@ -10,8 +10,8 @@ import {
   type Box,
   type Point,
 } from './geometry.ts'
-import { DISC_RADIUS } from '../ring/layout/layout-constraints.ts'
-import type { StageLayout } from '../ring/layout/layout.ts'
+import { DISC_RADIUS } from '../layout/layout-constraints.ts'
+import type { StageLayout } from '../layout/layout.ts'
 import { arcBetween, type Arc } from '../logs/layout.ts'
 import type { DrawnItem } from './mark.ts'
 import type { SelectableStageItem } from '../../model/frames/emphasis.ts'

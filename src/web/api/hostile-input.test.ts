@@ -10,7 +10,7 @@ import { CLUSTER_SETTING_KEYS } from '../../model/recording/settings.ts'
 import { formatUserError } from '../../model/recording/user-error-text.ts'
 import { createSession } from '../session/create-session.ts'
 import { createPublicApi } from './js-api.ts'
-import { parseUrlHash, resolveRunFromUrlHash, URL_KEYS } from './url-state.ts'
+import { parseUrlHash, resolveRunFromUrlHash, URL_KEYS } from '../session/url/parse-url.ts'
 import { installFeatures } from '../session/pages/features.ts'
 import { listPages, parseRoute } from '../session/pages/pages.ts'
 

@@ -9,7 +9,7 @@ import type { Etcdscope } from '../../embed/api.d.ts'
 import { until } from '../../../tests/support/until.ts'
 import { createTestRecording } from '../../../tests/support/runs.ts'
 import { driveSession } from '../../../tests/support/session-driver.ts'
-import { parseUrlHash } from './url-state.ts'
+import { parseUrlHash } from '../session/url/parse-url.ts'
 import { verifyLinkFingerprint } from '../app/router.ts'
 
 let session: Session | null = null

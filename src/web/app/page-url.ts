@@ -8,7 +8,7 @@ import {
   resolveRunFromUrlHash,
   parseUrlHash,
   viewStateFromUrlHash,
-} from '../api/url-state.ts'
+} from '../session/url/parse-url.ts'
 import { loadViewPreferences, startsTour } from '../session/preferences.ts'
 import { isStoryRecorded, type StoryMachineState } from '../session/story/story-machine.ts'
 import { type AppState, type UiViewState, DEFAULT_PANEL, isRunPrivate } from '../session/store/app-state.ts'
@@ -18,7 +18,7 @@ import {
   viewToUrlFields,
   type UrlHashParams,
   runToUrlFields,
-} from '../session/store/share-state.ts'
+} from '../session/url/format-url.ts'
 import { DEFAULT_MEMBER } from '../session/inside-member.ts'
 import { getPage, parseRoute } from '../session/pages/pages.ts'
 

@@ -13,10 +13,10 @@ import {
   type UrlDestination,
   type UrlScreenState,
 } from './page-url.ts'
-import { viewToUrlFields } from '../session/store/share-state.ts'
+import { viewToUrlFields } from '../session/url/format-url.ts'
 import { getPage } from '../session/pages/pages.ts'
 import { computeLinkFingerprint, isSameLinkFingerprint } from '../../model/recording/link-fingerprint.ts'
-import type { UrlHashState } from '../api/url-state.ts'
+import type { UrlHashState } from '../session/url/parse-url.ts'
 
 /** Safari throws after 100 history updates in 10 seconds. Updates beyond this rate wait. */
 const RATE_LIMIT = { updates: 60, perMs: 10_000 }

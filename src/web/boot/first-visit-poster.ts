@@ -1,8 +1,8 @@
 import { getLoadingTexts } from './loading-notice.ts'
 import { TOUR_DETAIL_LEVEL, hasLayer } from '../../model/frames/layers.ts'
-import { measureDisc, slotBox } from '../../renderer/ring/disc.ts'
+import { measureDisc, slotBox } from '../../renderer/layout/disc.ts'
 import { boxPath, circlePath } from '../../renderer/shared/geometry.ts'
-import { layoutStage } from '../../renderer/ring/layout/layout.ts'
+import { layoutStage } from '../../renderer/layout/layout.ts'
 import {
   shapeMark,
   termFillColor,

@@ -19,7 +19,7 @@ import { ResizeHandle, usePaneSize, type PaneSizeBounds } from './regions/Resize
 import styles from './MainLayout.module.css'
 import { selectOpenStoryKind, CaptionArea } from './regions/CaptionArea.tsx'
 import { StageBody } from './regions/StageBody.tsx'
-import { useIsSimpleLayout, useTourPhase } from './story-layers.ts'
+import { useIsSimpleLayout, useTourPhase } from './use-simple-layout.ts'
 import { TaskPanelContext } from '../ui/shared/task-panel-context.ts'
 
 /** Layout for wide screens: the stage and any side panel, above the timeline, the caption and the action bar. */

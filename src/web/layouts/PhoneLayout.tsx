@@ -19,7 +19,7 @@ import { TimelineFooter } from './regions/TimelineFooter.tsx'
 import { ResizeHandle, usePaneSize, type PaneSizeBounds } from './regions/ResizeHandle.tsx'
 import styles from './MainLayout.module.css'
 import { StageBody } from './regions/StageBody.tsx'
-import { useIsSimpleLayout, useTourPhase } from './story-layers.ts'
+import { useIsSimpleLayout, useTourPhase } from './use-simple-layout.ts'
 import { selectOpenStoryKind, CaptionArea } from './regions/CaptionArea.tsx'
 import { TaskPanelContext } from '../ui/shared/task-panel-context.ts'
 

@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'vitest'
 
 import { createPublicApi } from '../api/js-api.ts'
-import { resolveRunFromUrlHash, parseUrlHash } from '../api/url-state.ts'
+import { resolveRunFromUrlHash, parseUrlHash } from './url/parse-url.ts'
 import { defaultClusterConfig } from '../../model/recording/config.ts'
 import { DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
 import { posAtEndOfInstant, MAX_RUN_MICROS, type Pos } from '../../model/position.ts'

@@ -4,7 +4,7 @@ import type { Name } from '../../model/name.ts'
 import { comparePos } from '../../model/position.ts'
 import { getKeyCursor, isRevisionListed, type RevisionsCursor } from '../../model/frames/revisions.ts'
 import type { OpenedMember, StorageView } from '../../model/frames/storage.ts'
-import { seatMembers } from '../../renderer/ring/layout/seating.ts'
+import { seatMembers } from '../../renderer/layout/seating.ts'
 import type { AppState } from './store/app-state.ts'
 
 /** A value of `view.inside` that names no member, so that the default one is opened once there is a run. */

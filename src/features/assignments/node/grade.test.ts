@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { playStoryOrThrow } from '../../../../tests/support/play-story.ts'
 import { encodeRecording } from '../../../model/recording/recording-link.ts'
 import { main } from '../../../node/cli/main.ts'
-import { readGuide } from '../../../node/cli/read-guide.ts'
+import { readGuide } from '../../../node/read-guide.ts'
 
 /** Builds a student's submission link: the exercise's setup followed by `studentLines`, on the given seed. */
 function submissionLink(id: string, studentLines: string, seed: number, settings = {}): string {

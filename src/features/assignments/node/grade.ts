@@ -14,7 +14,7 @@ import { findStoryMarkdown, decodeStoryFromUrl } from '../../../story/guide.ts'
 import type { StoryUrlRef } from '../../../story/source.ts'
 import type { ExerciseGrade } from '../../../story/story.ts'
 import { getFlag, type ParsedArgs, usageError, type CommandIo } from '../../../node/cli/args.ts'
-import { readGuide } from '../../../node/cli/read-guide.ts'
+import { readGuide } from '../../../node/read-guide.ts'
 import { readTextFile } from '../../../node/cli/recording-source.ts'
 
 interface GradeRow extends Pick<ExerciseGrade, 'solved' | 'actions' | 'differs'> {

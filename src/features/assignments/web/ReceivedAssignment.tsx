@@ -8,7 +8,7 @@ import { comparePos, posAtEndOfInstant, START_POS, type Pos } from '../../../mod
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { StoryMachineContext } from '../../../web/session/story/story-state.ts'
 import { useApp, useSession, useStorySelector } from '../../../web/session/session-context.tsx'
-import { EMPTY_URL_HASH_PARAMS, formatUrlHash } from '../../../web/session/store/share-state.ts'
+import { EMPTY_URL_HASH_PARAMS, formatUrlHash } from '../../../web/session/url/format-url.ts'
 import { writeBrowserStorage, readBrowserStorage } from '../../../web/session/store/browser-storage.ts'
 import type { AssignmentSolutionSummary } from '../model/solution-summary.ts'
 import { parseAuthorName, MAX_STUDENT_NAME_LENGTH } from '../../../story/source.ts'

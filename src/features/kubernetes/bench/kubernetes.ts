@@ -2,7 +2,7 @@ import { chromium } from '@playwright/test'
 import { fileURLToPath } from 'node:url'
 
 import { findRecordingName } from '../../../story/recorded-session.ts'
-import { readGuide } from '../../../node/cli/read-guide.ts'
+import { readGuide } from '../../../node/read-guide.ts'
 import { encodePrebuiltStory, prebuiltStoryPath } from '../../../web/session/story/prebuilt-story.ts'
 import { playBuiltInStory } from '../../../../tests/support/play-story.ts'
 import { BROWSER_ARGS, findBrowser } from '../../../../tools/find-browser.mjs'

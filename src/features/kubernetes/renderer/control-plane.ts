@@ -13,7 +13,7 @@ import {
   type Box,
   type Point,
 } from '../../../renderer/shared/geometry.ts'
-import { factLabel, fadeInOut, fittingLabel, tokenMarks } from '../../../renderer/inside/parts.ts'
+import { factLabel, fadeInOut, fittingLabel, tokenMarks } from '../../../renderer/storage/piece-marks.ts'
 import { shapeMark, transformMarks, type Mark } from '../../../renderer/shared/mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../../../renderer/shared/text-width.ts'
 import type { Phase } from '../../../renderer/close-up/revisions/phases.ts'

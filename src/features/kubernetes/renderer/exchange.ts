@@ -2,7 +2,7 @@
 import { formatSeconds } from '../../../base/text.ts'
 import type { RevisionRow } from '../../../model/frames/revisions.ts'
 import type { Frame } from '../../../renderer/shared/frame.ts'
-import type { Transition } from '../../../renderer/inside/choreography.ts'
+import type { Transition } from '../../../renderer/storage/choreography.ts'
 import type { Phase } from '../../../renderer/close-up/revisions/phases.ts'
 import type { Picture } from '../../../renderer/close-up/revisions/picture.ts'
 import { findCommand } from './terminal.ts'

@@ -1,5 +1,5 @@
 import { clamp } from '../../../renderer/shared/geometry.ts'
-import { elide, fittingLabel } from '../../../renderer/inside/parts.ts'
+import { elide, fittingLabel } from '../../../renderer/storage/piece-marks.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../../../renderer/shared/mark.ts'
 import { BASELINE_EMS, estimateTextWidth, truncateText } from '../../../renderer/shared/text-width.ts'
 import { laneMarks } from '../../../renderer/close-up/revisions/lanes.ts'

@@ -8,7 +8,7 @@ import {
   EMPTY_URL_HASH_PARAMS,
   formatUrlHash,
   type UrlHashParams,
-} from '../../../web/session/store/share-state.ts'
+} from '../../../web/session/url/format-url.ts'
 import controls from '../../../web/ui/kit/controls.module.css'
 import { Dialog } from '../../../web/ui/shared/Dialog.tsx'
 import { useRetainedState } from '../../../web/ui/shared/session-hooks.ts'

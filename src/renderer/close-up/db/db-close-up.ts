@@ -1,6 +1,6 @@
 import { boxCenter, clamp, ORIGIN } from '../../shared/geometry.ts'
-import { blendStates, findPhase, memoizeLayout } from '../../inside/choreography.ts'
-import { factLabel, fittingLabel } from '../../inside/parts.ts'
+import { blendStates, findPhase, memoizeLayout } from '../../storage/choreography.ts'
+import { factLabel, fittingLabel } from '../../storage/piece-marks.ts'
 import { transformMarks, type Mark } from '../../shared/mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../../shared/text-width.ts'
 import type { CloseUpInput } from '../input.ts'

@@ -3,7 +3,7 @@ import { easeCubicInOut } from 'd3'
 import type { DbPageUse } from '../../../model/frames/storage.ts'
 import { progressIn, type Interval } from '../../shared/animation.ts'
 import { boxPath, clamp, inflateBox, lerp, ORIGIN, type Box } from '../../shared/geometry.ts'
-import { factLabel, formatSize } from '../../inside/parts.ts'
+import { factLabel, formatSize } from '../../storage/piece-marks.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../../shared/mark.ts'
 import { estimateTextWidth } from '../../shared/text-width.ts'
 import {

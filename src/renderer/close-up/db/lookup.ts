@@ -11,8 +11,8 @@ import {
   type Box,
   type Point,
 } from '../../shared/geometry.ts'
-import { findPhase } from '../../inside/choreography.ts'
-import { elide, fadeInOut, tokenMarks } from '../../inside/parts.ts'
+import { findPhase } from '../../storage/choreography.ts'
+import { elide, fadeInOut, tokenMarks } from '../../storage/piece-marks.ts'
 import { shapeMark, transformMarks, type Mark } from '../../shared/mark.ts'
 import { centeredLabel, type DbPicture } from './picture.ts'
 import { formatRevision } from './pieces.ts'

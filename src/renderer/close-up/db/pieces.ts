@@ -1,6 +1,6 @@
 import type { DbPageUse, DbPageView, DbSliceView, RowRevision } from '../../../model/frames/storage.ts'
 import type { Box } from '../../shared/geometry.ts'
-import type { Pose } from '../../inside/choreography.ts'
+import type { Pose } from '../../storage/choreography.ts'
 
 /** The data of each kind of piece. */
 interface PieceData {

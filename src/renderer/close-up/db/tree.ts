@@ -10,8 +10,8 @@ import {
   type Box,
   type Point,
 } from '../../shared/geometry.ts'
-import { findPhase } from '../../inside/choreography.ts'
-import { fittingLabel } from '../../inside/parts.ts'
+import { findPhase } from '../../storage/choreography.ts'
+import { fittingLabel } from '../../storage/piece-marks.ts'
 import { shapeMark, textBox, transformMarks, type Mark } from '../../shared/mark.ts'
 import type { Bands } from './bands.ts'
 import {

@@ -1,8 +1,8 @@
 /** The text beside the picture, or on a narrow stage below it: a read's results, and one note. */
 import type { RevisionRow } from '../../../model/frames/revisions.ts'
 import { boxPath, clamp } from '../../shared/geometry.ts'
-import { findPhase } from '../../inside/choreography.ts'
-import { elide } from '../../inside/parts.ts'
+import { findPhase } from '../../storage/choreography.ts'
+import { elide } from '../../storage/piece-marks.ts'
 import { shapeMark, textBox, textMark, type Mark } from '../../shared/mark.ts'
 import { BASELINE_EMS, truncateText, wrapText } from '../../shared/text-width.ts'
 import { findLane, formatWrite, memoryPresence, presenceOf, type LivePiece, type Picture } from './picture.ts'

@@ -11,7 +11,7 @@ import {
   lerp,
   ORIGIN,
 } from '../../shared/geometry.ts'
-import { elide, fallMarks, fittingLabel, slotMarks } from '../../inside/parts.ts'
+import { elide, fallMarks, fittingLabel, slotMarks } from '../../storage/piece-marks.ts'
 import {
   shapeMark,
   termFillColor,

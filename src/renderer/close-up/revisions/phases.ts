@@ -1,6 +1,6 @@
 import type { RevisionsView } from '../../../model/frames/revisions.ts'
-import type { Choreography, Way } from '../../inside/choreography.ts'
-import type { StorageChange } from '../../inside/storage-change.ts'
+import type { Choreography, Way } from '../../storage/choreography.ts'
+import type { StorageChange } from '../../storage/storage-change.ts'
 import type { Piece, PieceKind } from './pieces.ts'
 import { PHASE_MS } from '../../../playback/motions.ts'
 

@@ -1,7 +1,7 @@
 import type { RevisionRow, RevisionsView } from '../../../model/frames/revisions.ts'
 import type { Frame } from '../../shared/frame.ts'
 import { clamp } from '../../shared/geometry.ts'
-import { blendStates, findPhase, type Blend, type Live } from '../../inside/choreography.ts'
+import { blendStates, findPhase, type Blend, type Live } from '../../storage/choreography.ts'
 import type { Mark, MarkItem } from '../../shared/mark.ts'
 import type { CloseUpInput } from '../input.ts'
 import type { Grid, Viewpoint } from './grid.ts'

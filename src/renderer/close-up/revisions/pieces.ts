@@ -7,9 +7,9 @@ import {
   type RevisionWatch,
 } from '../../../model/frames/revisions.ts'
 import type { Box } from '../../shared/geometry.ts'
-import { memoizeLayout } from '../../inside/choreography.ts'
+import { memoizeLayout } from '../../storage/choreography.ts'
 import { columnEnd, compactionLineX, measureGrid, readLineX, type Grid, type Viewpoint } from './grid.ts'
-import type { Pose } from '../../inside/choreography.ts'
+import type { Pose } from '../../storage/choreography.ts'
 
 /** The properties of a piece that are interpolated between two states. */
 interface LanePose extends Pose {

@@ -1,7 +1,7 @@
 import { easeCubicInOut } from 'd3'
 
 import { boxCenter, clamp } from '../../shared/geometry.ts'
-import { fittingLabel, slotMarks } from '../../inside/parts.ts'
+import { fittingLabel, slotMarks } from '../../storage/piece-marks.ts'
 import { textMark, type Mark } from '../../shared/mark.ts'
 import { estimateTextWidth } from '../../shared/text-width.ts'
 import type { CloseUpInput } from '../input.ts'

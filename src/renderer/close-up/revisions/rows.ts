@@ -1,8 +1,8 @@
 import { easeCubicInOut, range } from 'd3'
 
 import { boxAround, boxCenter, boxPath, clamp, lerp, ORIGIN, type Box } from '../../shared/geometry.ts'
-import { findPhase } from '../../inside/choreography.ts'
-import { elide, fallMarks, slotMarks } from '../../inside/parts.ts'
+import { findPhase } from '../../storage/choreography.ts'
+import { elide, fallMarks, slotMarks } from '../../storage/piece-marks.ts'
 import {
   shapeMark,
   termFillColor,

@@ -12,8 +12,8 @@ import {
   ORIGIN,
   type Point,
 } from '../../shared/geometry.ts'
-import { findPhase } from '../../inside/choreography.ts'
-import { arrowMarks, fadeInOut, fallMarks, tokenMarks } from '../../inside/parts.ts'
+import { findPhase } from '../../storage/choreography.ts'
+import { arrowMarks, fadeInOut, fallMarks, tokenMarks } from '../../storage/piece-marks.ts'
 import { shapeMark, transformMarks, type Mark } from '../../shared/mark.ts'
 import { measureGrid } from './grid.ts'
 import { findLane, formatWrite, presenceOf, type LivePiece, type Picture } from './picture.ts'

@@ -1,7 +1,7 @@
 import { range } from 'd3'
 
 import { boxPath, clamp } from '../../shared/geometry.ts'
-import { factLabel } from '../../inside/parts.ts'
+import { factLabel } from '../../storage/piece-marks.ts'
 import { shapeMark, type Mark } from '../../shared/mark.ts'
 import { BASELINE_EMS } from '../../shared/text-width.ts'
 import type { WalPicture } from './picture.ts'

@@ -1,5 +1,5 @@
 import { boxAround, boxPath, clamp, ORIGIN, type Box } from '../../shared/geometry.ts'
-import { fittingLabel } from '../../inside/parts.ts'
+import { fittingLabel } from '../../storage/piece-marks.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../../shared/mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../../shared/text-width.ts'
 import type { WalPicture } from './picture.ts'

@@ -1,6 +1,6 @@
 import { MAX_EFFECT_MS } from '../../shared/effects.ts'
-import type { Choreography, Way } from '../../inside/choreography.ts'
-import type { StorageChange } from '../../inside/storage-change.ts'
+import type { Choreography, Way } from '../../storage/choreography.ts'
+import type { StorageChange } from '../../storage/storage-change.ts'
 import type { WalPiece } from './pieces.ts'
 import { PHASE_MS } from '../../../playback/motions.ts'
 

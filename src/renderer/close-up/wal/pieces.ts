@@ -6,7 +6,7 @@ import type {
   WalView,
 } from '../../../model/frames/storage.ts'
 import { clamp } from '../../shared/geometry.ts'
-import { memoizeLayout } from '../../inside/choreography.ts'
+import { memoizeLayout } from '../../storage/choreography.ts'
 import { limitShare, pickByteScale, windowOrigin, type ByteScale, type WalGeometry } from './geometry.ts'
 
 /** A piece's kind, the numbers of its pose, and its other data. Flags in a pose run from 0 to 1. */

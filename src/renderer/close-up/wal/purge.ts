@@ -1,6 +1,6 @@
 import { arcPath, boxPath, circlePath, clamp, ORIGIN } from '../../shared/geometry.ts'
-import { findPhase } from '../../inside/choreography.ts'
-import { factLabel, fittingLabel } from '../../inside/parts.ts'
+import { findPhase } from '../../storage/choreography.ts'
+import { factLabel, fittingLabel } from '../../storage/piece-marks.ts'
 import { shapeMark, transformMarks, type Mark } from '../../shared/mark.ts'
 import { BASELINE_EMS } from '../../shared/text-width.ts'
 import { NARROW_TIMER_WIDTH } from './limit.ts'

@@ -23,7 +23,7 @@ import {
   outlineOpacity,
   slotMarks,
   tokenMarks,
-} from '../../inside/parts.ts'
+} from '../../storage/piece-marks.ts'
 import {
   shapeMark,
   termFillColor,

@@ -9,7 +9,7 @@ import {
   fittingLabel,
   shortenFileName,
   tokenMarks,
-} from '../../inside/parts.ts'
+} from '../../storage/piece-marks.ts'
 import { shapeMark, transformMarks, type Mark } from '../../shared/mark.ts'
 import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS } from '../../shared/text-width.ts'
 import type { Tray, WalPicture } from './picture.ts'

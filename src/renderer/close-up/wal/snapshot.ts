@@ -2,7 +2,7 @@ import { easeBounceOut, easeSinInOut } from 'd3'
 
 import { MIN_OPACITY } from '../../shared/animation.ts'
 import { clamp, lerp, linePath, ORIGIN, type Box, type Point } from '../../shared/geometry.ts'
-import { findPhase } from '../../inside/choreography.ts'
+import { findPhase } from '../../storage/choreography.ts'
 import {
   factLabel,
   fadeInOut,
@@ -10,7 +10,7 @@ import {
   fittingLabel,
   shortenFileName,
   tokenMarks,
-} from '../../inside/parts.ts'
+} from '../../storage/piece-marks.ts'
 import { shapeMark, transformMarks, type Mark } from '../../shared/mark.ts'
 import { MONO_CHAR_EMS } from '../../shared/text-width.ts'
 import { listEntries, type WalPicture } from './picture.ts'

@@ -1,5 +1,5 @@
 import { ORIGIN } from '../../shared/geometry.ts'
-import { fittingLabel } from '../../inside/parts.ts'
+import { fittingLabel } from '../../storage/piece-marks.ts'
 import { transformMarks, type Mark } from '../../shared/mark.ts'
 import type { CloseUpInput } from '../input.ts'
 import { counterMarks } from './counter.ts'

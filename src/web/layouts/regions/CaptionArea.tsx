@@ -9,7 +9,7 @@ import { CaptionAreaToolPrompt } from '../../ui/stage/controls/FaultToolPrompt.t
 import { DemoStrip } from '../../ui/show-me/DemoStrip.tsx'
 import { useWhyCard } from '../../ui/shared/why-context.tsx'
 import { Notices } from './Notices.tsx'
-import { useIsSimpleLayout } from '../story-layers.ts'
+import { useIsSimpleLayout } from '../use-simple-layout.ts'
 import { LinePrompt } from '../../ui/stage/inside/LinePrompt.tsx'
 import { TaskPanelContext } from '../../ui/shared/task-panel-context.ts'
 

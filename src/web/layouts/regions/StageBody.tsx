@@ -15,7 +15,7 @@ import { useIsSequenceShown } from '../../ui/stage/controls/use-stage-controls.t
 import { RecordingNote } from '../../ui/story/RecordingNote.tsx'
 import { StoryStageActions } from '../../ui/story/StoryStageActions.tsx'
 import { SimulationStatusMessage } from './StatusPanel.tsx'
-import { useIsSimpleLayout } from '../story-layers.ts'
+import { useIsSimpleLayout } from '../use-simple-layout.ts'
 import { loadStoryPoster, type StoryPoster } from '../../boot/story-poster.ts'
 import { useT } from '../../ui/kit/use-t.ts'
 import { PHONE_MEDIA_QUERY } from '../../ui/kit/breakpoints.ts'

@@ -10,7 +10,7 @@ import {
   selectPlaybackMode,
   PAUSE_WHEN_IDLE_MS,
 } from './modes.ts'
-import { stepMachine } from '../player/step-machine.ts'
+import { stepMachine } from '../steps/step-machine.ts'
 import { storyMachine } from '../story/story-machine.ts'
 
 function started(...events: readonly UiModeEvent['type'][]) {

@@ -6,7 +6,7 @@ import { FULL_DETAIL_LEVEL, TOUR_DETAIL_LEVEL } from '../../../model/frames/laye
 import { TOUR_RECORDING, TOUR_START_POS } from '../../../model/recording/default-recordings.ts'
 import { isSameHistoryEntry } from './navigation.ts'
 import { parseRoute, routeToStoryPage } from './pages.ts'
-import { selectTourPrompt } from '../player/step-machine.ts'
+import { selectTourPrompt } from '../steps/step-machine.ts'
 import { selectIsTrafficOn } from '../store/app-state.ts'
 
 const SMALL = { recording: createTestRecording([], 1, 7), at: { at: 2_000_000, seq: 0 }, play: false }

@@ -4,7 +4,7 @@ import { useApp, useSession } from '../../session/session-context.tsx'
 import type { AppState } from '../../session/store/app-state.ts'
 import controls from '../kit/controls.module.css'
 import { useHasActionBar, useStageControls } from '../stage/controls/use-stage-controls.ts'
-import { playAction } from '../stage/controls/use-tool.ts'
+import { playAction } from '../stage/controls/fault-tools.ts'
 import styles from './CaptionBar.module.css'
 import type { TraceEvent } from '../../../model/events/trace.ts'
 import { listRecentSubjects } from '../../../renderer/inside/subject.ts'
@@ -13,7 +13,7 @@ import type { Session } from '../../session/session.ts'
 import { termAtIndex } from '../../../model/frames/world.ts'
 import { WORKLOAD_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import { entryIndexTermKey } from '../../session/store/entry-store.ts'
-import { followWrite } from '../../session/player/followed-write.ts'
+import { followWrite } from '../../session/steps/followed-write.ts'
 
 /** After etcd has refused a new member because another is down, offers to remove that one. Stays until the next input. */
 export function RemoveMemberButton() {

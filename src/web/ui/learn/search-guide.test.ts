@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 
 import type { Lang } from '../../../base/lang.ts'
-import { readGuide } from '../../../node/cli/read-guide.ts'
+import { readGuide } from '../../../node/read-guide.ts'
 import { loadGlossary } from '../kit/story-texts.ts'
 import { createGuideSearch } from './search-guide.ts'
 

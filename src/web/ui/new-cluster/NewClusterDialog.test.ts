@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 
 import { assert } from '../../../base/assert.ts'
-import { resolveRunFromUrlHash, parseUrlHash } from '../../api/url-state.ts'
+import { resolveRunFromUrlHash, parseUrlHash } from '../../session/url/parse-url.ts'
 import { DEFAULT_RECORDING } from '../../../model/recording/default-recordings.ts'
 import { DEFAULT_RELEASE } from '../../../model/releases/releases.ts'
 import { parseClusterForm, recordingToClusterForm } from './NewClusterDialog.tsx'
 import type { Recording } from '../../../model/recording/recording.ts'
-import { EMPTY_URL_HASH_PARAMS, formatUrlHash, runToUrlFields } from '../../session/store/share-state.ts'
+import { EMPTY_URL_HASH_PARAMS, formatUrlHash, runToUrlFields } from '../../session/url/format-url.ts'
 
 const FORM = { ...recordingToClusterForm(DEFAULT_RECORDING), release: DEFAULT_RELEASE }
 const hashFor = (recording: Recording): string =>

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 
-import { EMPTY_URL_HASH_PARAMS, formatUrlHash } from '../../session/store/share-state.ts'
+import { EMPTY_URL_HASH_PARAMS, formatUrlHash } from '../../session/url/format-url.ts'
 import type { AppSelection } from '../../session/store/app-state.ts'
-import { resolveRunFromUrlHash, parseUrlHash } from '../../api/url-state.ts'
+import { resolveRunFromUrlHash, parseUrlHash } from '../../session/url/parse-url.ts'
 import { defaultAppClusterConfig } from '../../../model/recording/config.ts'
 import { DEFAULT_RECORDING } from '../../../model/recording/default-recordings.ts'
 import { toEmbedAttributes, toShareUrl } from './share-url.ts'

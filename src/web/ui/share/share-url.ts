@@ -2,7 +2,7 @@ import { parseHashParams, withHashParams } from '../../../base/hash-params.ts'
 import type { EmbedAttribute } from '../../../embed/snippet.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { UiViewState } from '../../session/store/app-state.ts'
-import { EMPTY_URL_HASH_PARAMS, formatUrlHash, runToUrlFields } from '../../session/store/share-state.ts'
+import { EMPTY_URL_HASH_PARAMS, formatUrlHash, runToUrlFields } from '../../session/url/format-url.ts'
 
 /** Converts an embed's link into a link to the same moment in the full app, keeping the theme and language. */
 export function toFullPageUrl(link: string, { lang, theme }: Pick<UiViewState, 'lang' | 'theme'>): string {

@@ -3,7 +3,7 @@ import { useId, useState, type KeyboardEvent } from 'react'
 
 import { DEMO_GROUPS, type DemoGroup } from '../../../model/steps/demos.ts'
 import { useT } from '../kit/use-t.ts'
-import { selectDemo } from '../../session/player/step-machine.ts'
+import { selectDemo } from '../../session/steps/step-machine.ts'
 import { useActionsLocked, useSession, useStepSelector } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { Dialog } from '../shared/Dialog.tsx'

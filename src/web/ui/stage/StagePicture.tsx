@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef, useSyncExternalStore } from 'react'
 
-import type { StageSize } from '../../../renderer/ring/layout/layout-constraints.ts'
+import type { StageSize } from '../../../renderer/layout/layout-constraints.ts'
 import { subscribeToAnimationFrame } from '../shared/frame-loop.ts'
 import { getCssZoom } from '../kit/use-size.ts'
 import { CanvasPainter } from './canvas-painter.ts'

@@ -1,5 +1,5 @@
 import type { Mark, ShapeMark, TextMark, ColorToken } from '../../../renderer/shared/mark.ts'
-import type { StageSize } from '../../../renderer/ring/layout/layout-constraints.ts'
+import type { StageSize } from '../../../renderer/layout/layout-constraints.ts'
 import { inflateBox } from '../../../renderer/shared/geometry.ts'
 import { MemoCache } from '../../../renderer/shared/memo-cache.ts'
 import { DamageTracker } from './damage.ts'

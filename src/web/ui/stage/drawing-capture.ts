@@ -1,6 +1,6 @@
 import type { DrawnMark } from '../../../embed/api.d.ts'
 import type { TimeStretch } from '../../../model/panels/sequence.ts'
-import type { StageSize } from '../../../renderer/ring/layout/layout-constraints.ts'
+import type { StageSize } from '../../../renderer/layout/layout-constraints.ts'
 import { listDrawnItems, type Mark, type ColorToken } from '../../../renderer/shared/mark.ts'
 import { getCssZoom } from '../kit/use-size.ts'
 import { marksToSvg } from '../../../renderer/to-svg-string.ts'

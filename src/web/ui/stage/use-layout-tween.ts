@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 
-import type { StageLayout } from '../../../renderer/ring/layout/layout.ts'
+import type { StageLayout } from '../../../renderer/layout/layout.ts'
 import type { LayoutTween } from '../../../renderer/stage-drawing.ts'
 
 /** Milliseconds of a glide, and of one in which the view changes. */

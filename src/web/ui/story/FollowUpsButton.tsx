@@ -1,6 +1,6 @@
 import { useState } from 'react'
 
-import { formatStoryUrlHash } from '../../session/store/share-state.ts'
+import { formatStoryUrlHash } from '../../session/url/format-url.ts'
 import type { RichTextPart } from '../../../i18n/text-part.ts'
 import { useT } from '../kit/use-t.ts'
 import { getCurrentStoryStep, type StoryMachineContext } from '../../session/story/story-state.ts'

@@ -1,6 +1,6 @@
 import { formatRecordingNote } from '../../../i18n/recording-note.ts'
 import { useT } from '../kit/use-t.ts'
-import { RECORDED_RUN_ERROR } from '../../session/controls/embed-locks.ts'
+import { RECORDED_RUN_ERROR } from '../../session/methods/embed-locks.ts'
 import { useApp, useSession, useStorySelector } from '../../session/session-context.tsx'
 import styles from './RecordingNote.module.css'
 

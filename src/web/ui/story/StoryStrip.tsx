@@ -9,7 +9,7 @@ import {
   computeNextStoryPosition,
 } from '../../session/story/story-state.ts'
 import { useApp, useSession, useStorySelector } from '../../session/session-context.tsx'
-import { allowsNavigation } from '../../session/controls/embed-locks.ts'
+import { allowsNavigation } from '../../session/methods/embed-locks.ts'
 import { useMediaQuery } from '../kit/use-media.ts'
 import { StepDots } from '../steps/StepDots.tsx'
 import { ExerciseStrip } from './ExerciseStrip.tsx'

@@ -3,7 +3,7 @@ import { useRef, useState } from 'react'
 
 import { useT } from '../kit/use-t.ts'
 import { selectPlaybackMode } from '../../session/modes/modes.ts'
-import { isAtLastStep, selectTourPrompt } from '../../session/player/step-machine.ts'
+import { isAtLastStep, selectTourPrompt } from '../../session/steps/step-machine.ts'
 import { useApp, useSession, useStepSelector, useUiModeSelector } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { StepStrip } from '../steps/StepStrip.tsx'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
 import { decodeSessionRecording, findRecordingName } from '../../../../story/recorded-session.ts'
-import { readSession } from '../../../../node/cli/read-guide.ts'
+import { readSession } from '../../../../node/read-guide.ts'
 import { playStoryOrThrow } from '../../../../../tests/support/play-story.ts'
 
 const NAME = 'kubernetes-apply'

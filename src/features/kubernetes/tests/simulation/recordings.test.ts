@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 
 import { defined } from '../../../../base/assert.ts'
 import { decodeSessionRecording, findRecordingName } from '../../../../story/recorded-session.ts'
-import { readGuide, readSession } from '../../../../node/cli/read-guide.ts'
+import { readGuide, readSession } from '../../../../node/read-guide.ts'
 import { RecordingPlayer } from '../../../../sim/cluster/player.ts'
 import { InvariantMonitor } from '../../../../sim/cluster/checkers/invariant-monitor.ts'
 import { SCENARIOS } from '../../recorder/scenarios.ts'

@@ -1,7 +1,7 @@
 import type { Lang } from '../../../../base/lang.ts'
 import { formatStepCaption } from '../../../../i18n/step-caption.ts'
 import { partsToPlainText, type RichTextPart } from '../../../../i18n/text-part.ts'
-import type { StageSize } from '../../../../renderer/ring/layout/layout-constraints.ts'
+import type { StageSize } from '../../../../renderer/layout/layout-constraints.ts'
 import { shapeMark, textMark, type Mark } from '../../../../renderer/shared/mark.ts'
 import { wrapText } from '../../../../renderer/shared/text-width.ts'
 import { isStoryNarrating } from '../../../../web/session/story/story-machine.ts'

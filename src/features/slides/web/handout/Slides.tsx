@@ -10,8 +10,8 @@ import { useT } from '../../../../web/ui/kit/use-t.ts'
 import { RichText } from '../../../../web/ui/shared/RichText.tsx'
 import styles from './Slides.module.css'
 import type { HandoutStory } from './use-handout-stories.ts'
-import type { StageSize } from '../../../../renderer/ring/layout/layout-constraints.ts'
-import { buildStepFigure, drawStepPoster } from '../../../../web/ui/poster/step-poster.ts'
+import type { StageSize } from '../../../../renderer/layout/layout-constraints.ts'
+import { buildStepFigure, drawStepPoster } from '../../../../renderer/poster/step-poster.ts'
 import { SvgMarks } from '../../../../web/ui/shared/SvgMarks.tsx'
 
 /** The stage as presentation mode lays it out, in the proportions of a slide's picture. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { readGuide } from '../../../../node/cli/read-guide.ts'
+import { readGuide } from '../../../../node/read-guide.ts'
 import { getPlaylistLinks } from '../../../../story/guide.ts'
 import { playBuiltInStory } from '../../../../../tests/support/play-story.ts'
 import { hasPresentationSidebar } from './PresentationSidebar.tsx'

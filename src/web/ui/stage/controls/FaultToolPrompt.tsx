@@ -4,7 +4,7 @@ import type { ArmedStageTool } from '../../../session/modes/mode-events.ts'
 import { useSession, useUiModeSelector, useCoarseWorld } from '../../../session/session-context.tsx'
 import type { World } from '../../../../model/frames/world.ts'
 import styles from '../Stage.module.css'
-import { applyPickedPartition } from './use-tool.ts'
+import { applyPickedPartition } from './fault-tools.ts'
 import { selectArmedTool } from '../../../session/modes/modes.ts'
 
 /**

@@ -13,18 +13,18 @@ import {
   type Box,
   type Point,
 } from '../../../../renderer/shared/geometry.ts'
-import type { StageLayout } from '../../../../renderer/ring/layout/layout.ts'
+import type { StageLayout } from '../../../../renderer/layout/layout.ts'
 import { isNetworkLinkUp } from '../../../../model/frames/reachability.ts'
 import type { AppSelection } from '../../../session/store/app-state.ts'
 import { useMediaQuery } from '../../kit/use-media.ts'
 import styles from '../Stage.module.css'
-import { handleMemberClick } from './use-tool.ts'
+import { handleMemberClick } from './fault-tools.ts'
 import type { DrawnItem } from '../../../../renderer/shared/mark.ts'
 import { findTargetBox, messageNumberOf } from '../../../../renderer/shared/selection.ts'
 import { titleBox } from '../../../../renderer/inside/cutaway.ts'
 import type { Translator } from '../../../../i18n/translator.ts'
 import { formatFlightLabel } from '../../shared/flight-label.ts'
-import { selectTourPrompt } from '../../../session/player/step-machine.ts'
+import { selectTourPrompt } from '../../../session/steps/step-machine.ts'
 
 interface TargetsProps {
   readonly world: World

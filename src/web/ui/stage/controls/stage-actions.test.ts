@@ -7,7 +7,7 @@ import {
   createHealthyTestWorld,
 } from '../../../../../tests/support/worlds.ts'
 import { getStageActions } from './stage-actions.ts'
-import { SLOW_FSYNC_MICROS, createPartitionFault } from './use-tool.ts'
+import { SLOW_FSYNC_MICROS, createPartitionFault } from './fault-tools.ts'
 
 const t = getTranslator('en')
 const labels = (...args: Parameters<typeof getStageActions>): string[] =>

@@ -1,0 +1,47 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { brotliDecompressSync } from 'node:zlib'
+
+import type { Lang } from '../base/lang.ts'
+import type { Guide } from '../story/guide.ts'
+import type { RecordedSession } from '../story/recorded-session.ts'
+import { buildGuide } from '../story/build-guide.ts'
+
+const GUIDE_CACHE = new Map<Lang, Guide>()
+
+/** Reads the built-in stories of one language from `guide/`. The result is cached. */
+export function readGuide(lang: Lang): Guide {
+  const known = GUIDE_CACHE.get(lang)
+  if (known !== undefined) return known
+  const pages = Object.entries(readGuideFiles(lang))
+    .filter(([file]) => file.endsWith('.md'))
+    .map(([file, text]) => [file.slice(0, -3), text] as const)
+  const sessions = Object.keys(readGuideFiles('recordings')).map((file) => file.slice(0, -'.json'.length))
+  const guide = buildGuide(lang, new Map(pages), sessions)
+  GUIDE_CACHE.set(lang, guide)
+  return guide
+}
+
+/** Reads a session from a feature's `recordings` folder. Returns undefined if there is none of that name. */
+export function readSession(name: string): RecordedSession | undefined {
+  const json = readGuideFiles('recordings')[`${name}.json`]
+  return json === undefined ? undefined : (JSON.parse(json) as RecordedSession)
+}
+
+/** Returns the text of each file by its name, in sorted order. The npm package stores them as one compressed file. */
+function readGuideFiles(name: Lang | 'recordings'): Readonly<Record<string, string>> {
+  const packed = new URL(`../../guide/${name}.json.br`, import.meta.url)
+  if (existsSync(packed))
+    return JSON.parse(brotliDecompressSync(readFileSync(packed)).toString()) as Record<string, string>
+  const features = new URL('../features/', import.meta.url)
+  const folders =
+    name === 'recordings'
+      ? readdirSync(features).map((feature) => new URL(`${feature}/recordings/`, features))
+      : [new URL(`../../guide/${name}/`, import.meta.url)]
+  return Object.fromEntries(
+    folders.filter(existsSync).flatMap((folder) =>
+      readdirSync(folder)
+        .sort()
+        .map((file) => [file, readFileSync(new URL(file, folder), 'utf8')]),
+    ),
+  )
+}

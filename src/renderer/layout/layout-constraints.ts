@@ -1,0 +1,83 @@
+import type { MemberArrangement } from '../../model/frames/layers.ts'
+import type { Name } from '../../model/name.ts'
+import { circleOverlapDepth, distanceToLine, type Box, type Line, type Point } from '../shared/geometry.ts'
+
+export interface StageSize {
+  readonly width: number
+  readonly height: number
+  /** Whether the stage is in presentation mode, where members fill the space and cards go between them. */
+  readonly isPresenting?: boolean
+  readonly arrangement?: MemberArrangement
+}
+
+export interface StageLayoutParams {
+  readonly members: readonly Name[]
+  readonly groups: readonly (readonly Name[])[] | null
+  readonly size: StageSize
+  /** Boxes covered by the buttons that float over the stage. Nothing may be placed there. */
+  readonly reserved: readonly Box[]
+}
+
+/** Member positions, in member order, and partition lines that a layout algorithm produces at a given scale. */
+export interface MemberPlacement {
+  readonly positions: readonly Point[]
+  readonly partitionLines: readonly Line[]
+  /** Number of links that pass through a third member's glyph. Tolerated, but minimized. */
+  readonly crossed: number
+}
+
+/** Radius in pixels of a member's disc at scale 1. */
+export const DISC_RADIUS = 74
+/** Radius in pixels, at scale 1, kept free around a member. */
+export const MEMBER_CLEARANCE_RADIUS = 82
+
+/**
+ * Returns whether members at these positions and scale `k` stay clear of each other, the stage edges and the reserved
+ * boxes.
+ */
+export function membersFitOnStage(
+  positions: readonly Point[],
+  { size, reserved }: StageLayoutParams,
+  k: number,
+): boolean {
+  const side = 80 * k
+  return positions.every((p, i) => {
+    if (p.x < side + 3 || p.x > size.width - side - 3) return false
+    if (p.y < spaceAboveMember(k) - 1 || p.y > size.height - spaceBelowMember(k) + 1) return false
+    if (reserved.some((box) => circleOverlapDepth(box, p, MEMBER_CLEARANCE_RADIUS * k) > 0)) return false
+    return positions.every((q, j) => j <= i || Math.hypot(p.x - q.x, p.y - q.y) >= minMemberDistance(k, size))
+  })
+}
+
+/** Returns the minimum distance in pixels between two members' centers at scale `k`. */
+export function minMemberDistance(k: number, { arrangement }: Pick<StageSize, 'arrangement'> = {}): number {
+  return 2 * DISC_RADIUS * k + (arrangement === 'apart' ? 44 : Math.max(12, 30 * k))
+}
+
+/** Returns the space in pixels needed above a member's center, for its disc and crown. */
+export function spaceAboveMember(k: number): number {
+  return 90 * k + 6
+}
+
+/** Returns the space in pixels needed below a member's center, for its disc and release badge. */
+export function spaceBelowMember(k: number): number {
+  return 78 * k + 8
+}
+
+export function countLinksThroughMembers(positions: readonly Point[], k: number): number {
+  let crossed = 0
+  positions.forEach((p, i) =>
+    positions.forEach((q, j) => {
+      if (j <= i) return
+      const line = { x1: p.x, y1: p.y, x2: q.x, y2: q.y }
+      crossed += positions.filter((r, m) => m !== i && m !== j && distanceToLine(r, line) < 64 * k).length
+    }),
+  )
+  return crossed
+}
+
+/** Returns the top offsets to try for the member ring: zero, and just below any buttons floating at the top. */
+export function memberRingTopOffsets({ reserved, size }: StageLayoutParams): readonly number[] {
+  const under = reserved.filter((box) => box.y < size.height / 4).map((box) => box.y + box.height)
+  return under.length === 0 ? [0] : [0, Math.max(...under)]
+}

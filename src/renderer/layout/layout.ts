@@ -1,0 +1,177 @@
+import type { Name } from '../../model/name.ts'
+import type { OpenedMember } from '../../model/frames/storage.ts'
+import { layoutCloseUp, type CloseUpLayout } from '../close-up/layout.ts'
+import { arrangeMembersInLine } from './inline-layout.ts'
+import { clamp, type Box, type Line, type Point } from '../shared/geometry.ts'
+import { layoutTwoWayPartition, layoutPartitionInPlace } from './partition-layout.ts'
+import { arrangeMembersInRing } from './ring-layout.ts'
+import {
+  membersFitOnStage,
+  memberRingTopOffsets,
+  type MemberPlacement,
+  type StageLayoutParams,
+  type StageSize,
+} from './layout-constraints.ts'
+import { layoutMultiWayPartition } from './spokes-layout.ts'
+import { layoutCutaway, type Cutaway, type CutawayHalf } from '../inside/cutaway.ts'
+import { layoutLogRows, type LogsLayout, type LogsLayoutParams } from '../logs/layout.ts'
+
+/** Positions and scale of the members and partition lines on the stage. A pure function of `StageLayoutParams`. */
+export interface StageLayout {
+  readonly size: StageSize
+  /** Scale of the member glyphs. At 1, a glyph has a radius of 74 px. */
+  readonly k: number
+  readonly positions: ReadonlyMap<Name, Point>
+  /** Partition lines, running from edge to edge, or from a central hub to an edge. */
+  readonly partitionLines: readonly Line[]
+  /** Boxes covered by the buttons that float over the stage. Nothing may be placed there. */
+  readonly reserved: readonly Box[]
+  /** Minimum font size in pixels for text inside a member glyph. */
+  readonly minFontSize: number
+  /** The opened member. While the view changes, there may be one that closes and one that opens. */
+  readonly cutaways?: readonly Cutaway[]
+  /** The close-up that covers the opened member. While the camera moves, there may be two. */
+  readonly closeUps?: readonly CloseUpLayout[]
+  /** Set in the Logs view, and while it opens or closes. */
+  readonly logs?: LogsLayout | undefined
+}
+
+/** Minimum font sizes in pixels. The presentation size becomes 26 px after zooming. */
+const MIN_FONT_SIZE = { page: 11.5, presentation: 14 }
+
+/** Pixels to leave free at the left and right of the ring, in order of preference, to avoid the floating controls. */
+const SIDE_INSETS = [
+  [0, 0],
+  [0, 120],
+  [160, 120],
+] as const
+const K_MIN = 0.2
+const K_STEP = 0.025
+/** Glyphs may shrink by up to this factor so that no link passes through a third member. */
+const SHRINK_TO_UNCROSS = 0.82
+/** Glyphs may shrink by up to this factor so that members keep their positions when partitioned. */
+const SHRINK_TO_STAY = 0.78
+
+/** Returns the maximum scale, which is 1 at 1000 × 520 and grows with the square root of the stage area. */
+function maxScale({ width, height }: StageSize): number {
+  const usual = Math.sqrt((width * height) / (1000 * 520))
+  return clamp(usual, 1, 1.7)
+}
+
+export function layoutStage(input: StageLayoutParams): StageLayout {
+  const groups = groupsOf(input)
+  const line =
+    input.size.arrangement === 'row' ? arrangeMembersInLine(input.members.length, groups, input.size) : null
+  if (line !== null) return toStageLayout(input, line, line.k)
+  let k = groups.length === 1 ? maxScale(input.size) : layoutStage({ ...input, groups: null }).k
+  const still = groups.length === 2 ? inPlace(input, groups, k) : null
+  if (still !== null) return still
+  let found: MemberPlacement | null = null
+  let foundAt = K_MIN
+  for (; k > K_MIN; k -= K_STEP) {
+    const placement = arrange(input, groups, k)
+    if (placement !== null && (found === null || placement.crossed === 0)) [found, foundAt] = [placement, k]
+    if (found !== null && (found.crossed === 0 || k < foundAt * SHRINK_TO_UNCROSS)) break
+  }
+  k = foundAt
+  const placement = found ?? {
+    positions: arrangeMembersInRing(input.members.length, input, K_MIN),
+    partitionLines: [],
+    crossed: 0,
+  }
+  return toStageLayout(input, placement, k)
+}
+
+/** Lays out the inside view. A close-up keeps the overview's layout beneath it, for the camera to zoom from. */
+export function layoutInside(
+  input: StageLayoutParams,
+  { member, focus }: OpenedMember,
+  half: CutawayHalf | null,
+): StageLayout {
+  const hasControls = input.reserved.length > 0
+  const { k, positions, cutaway } = layoutCutaway(input.members, member, half, input.size, hasControls)
+  const { size } = input
+  const covered = [
+    { x: 0, y: 0, width: size.width, height: cutaway.isNarrow ? size.height : cutaway.box.y - 10 },
+    cutaway.box,
+  ]
+  const reserved = [...input.reserved, ...covered]
+  return {
+    ...toStageLayout(input, { positions: [], partitionLines: [], crossed: 0 }, k),
+    positions,
+    reserved,
+    cutaways: [cutaway],
+    closeUps: focus === null ? [] : [layoutCloseUp(member, focus, size, hasControls)],
+  }
+}
+
+/** Lays out the Logs view. */
+export function layoutLogs(input: LogsLayoutParams): StageLayout {
+  const { k, ...rows } = layoutLogRows(input, groupsOf(input))
+  return { ...toStageLayout(input, { positions: [], partitionLines: [], crossed: 0 }, k), ...rows }
+}
+
+function toStageLayout(
+  { members, size, reserved }: StageLayoutParams,
+  placement: MemberPlacement,
+  k: number,
+): StageLayout {
+  const positions = new Map(members.map((name, i) => [name, placement.positions[i] ?? middle(size)]))
+  const minFontSize = size.isPresenting === true ? MIN_FONT_SIZE.presentation : MIN_FONT_SIZE.page
+  return {
+    size,
+    k,
+    positions,
+    partitionLines: placement.partitionLines,
+    reserved,
+    minFontSize,
+  }
+}
+
+/** Tries to fit a partition line without reordering the members. Discs may shrink a little. */
+function inPlace(
+  input: StageLayoutParams,
+  groups: readonly (readonly number[])[],
+  from: number,
+): StageLayout | null {
+  // A lesson has no links that could cross.
+  const isLesson = input.size.arrangement !== undefined
+  const minScale = Math.max(from * SHRINK_TO_STAY, K_MIN)
+  for (let k = from; ; k = Math.max(minScale, k - K_STEP)) {
+    const placement = layoutPartitionInPlace(groups, input, k)
+    if (placement !== null && (placement.crossed === 0 || isLesson)) return toStageLayout(input, placement, k)
+    if (k <= minScale) return null
+  }
+}
+
+function arrange(
+  input: StageLayoutParams,
+  groups: readonly (readonly number[])[],
+  k: number,
+): MemberPlacement | null {
+  if (groups.length === 2) return layoutTwoWayPartition(groups, input, k)
+  if (groups.length > 2) return layoutMultiWayPartition(groups, input, k)
+  for (const lift of memberRingTopOffsets(input))
+    for (const [left, right] of input.reserved.length === 0 ? SIDE_INSETS.slice(0, 1) : SIDE_INSETS) {
+      const size = { ...input.size, width: input.size.width - left - right }
+      const ring = arrangeMembersInRing(input.members.length, { ...input, size }, k, lift)
+      const positions = ring.map(({ x, y }) => ({ x: x + left, y }))
+      if (membersFitOnStage(positions, input, k)) return { positions, partitionLines: [], crossed: 0 }
+    }
+  return null
+}
+
+/** Returns the partition groups as indexes into `members`, or a single group if there is no partition. */
+function groupsOf({ members, groups }: StageLayoutParams): readonly (readonly number[])[] {
+  const singleGroup = [members.map((_, i) => i)]
+  if (groups === null) return singleGroup
+  const known = groups.map((group) => group.map((name) => members.indexOf(name)).filter((i) => i >= 0))
+  const named = new Set(known.flat())
+  const rest = members.map((_, i) => i).filter((i) => !named.has(i))
+  const parts = [...known, rest].filter((group) => group.length > 0)
+  return parts.length < 2 ? singleGroup : parts
+}
+
+function middle(size: StageSize): Point {
+  return { x: size.width / 2, y: size.height / 2 }
+}

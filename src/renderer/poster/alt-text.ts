@@ -1,0 +1,96 @@
+import type { Lang } from '../../base/lang.ts'
+import type { StillFrame } from '../../story/queries.ts'
+import { isLeaderCutOff } from '../../model/frames/reachability.ts'
+import type { MemberView } from '../../model/frames/world.ts'
+import type { LogAltTextFacts } from '../../i18n/en/poster.ts'
+import { formatClientCommand } from '../../i18n/captions/caption-data.ts'
+import { createCatalogTranslator } from '../../i18n/translator.ts'
+import { listDrawnItems, type DrawnItem, type Mark } from '../shared/mark.ts'
+import { posterTexts } from '../../i18n/poster-texts.ts'
+
+const MAX_REVISIONS = 4
+const MAX_TERMS = 8
+/** The kinds of drawn item that best explain a word of the caption, best first. Other kinds come last. */
+const PREFERRED_KINDS: readonly DrawnItem['kind'][] = ['revision', 'entry', 'wal-record', 'key', 'client']
+
+/** Describes a still frame for people who cannot see it. */
+export function buildAltText({ world, inside, logs }: StillFrame, lang: Lang): string {
+  const t = createCatalogTranslator(posterTexts, lang)
+  if (inside !== undefined) {
+    const { member, memory, wal, db, snapshot } = inside.storage
+    const rows = db?.rows.filter(({ key }) => inside.key === null || key === inside.key) ?? []
+    const log = {
+      lastIndex: memory?.lastIndex ?? null,
+      segments: wal.olderSegments + wal.segments.length,
+      files: wal.segments.slice(-2).map(({ name }) => name),
+      snapshotIndex: snapshot?.index ?? 0,
+    }
+    const store = {
+      revision: memory?.revision ?? null,
+      rows: db?.rowCount ?? 0,
+      compacted: db?.compacted ?? 0,
+      newest: rows.slice(-MAX_REVISIONS),
+      tree:
+        inside.focus === 'db' && db !== null
+          ? { bytes: db.bytes, depth: db.depth, leaves: db.leafCount }
+          : null,
+    }
+    return t('insidePicture', {
+      member,
+      isDown: memory === null,
+      log: inside.focus === null || inside.focus === 'wal' ? log : null,
+      store: inside.focus === 'wal' ? null : store,
+    })
+  }
+  const { members, cluster, links } = world
+  const leader = members.find(({ name }) => name === cluster.leader)
+  const picture = t('picture', {
+    members: members.length,
+    leader: leader?.name ?? null,
+    term: leader?.term ?? cluster.term,
+    alone: leader !== undefined && isLeaderCutOff(leader, world),
+    down: members.filter(({ status }) => status === 'down').map(({ name }) => name),
+    sides: links.groups ?? [],
+  })
+  return logs === undefined ? picture : t('withLogs', { picture, logs: members.map(summarizeLog) })
+}
+
+function summarizeLog({ name, runs, last, commit }: MemberView): LogAltTextFacts {
+  const terms = runs.map(({ index, term }, i) => ({
+    term,
+    first: index,
+    last: (runs[i + 1]?.index ?? last.index + 1) - 1,
+  }))
+  return { name, commit, terms: terms.filter((run) => run.last >= run.first).slice(-MAX_TERMS) }
+}
+
+/**
+ * Extends an alt text with the drawn things that the caption names and the text lacks: members, clients, keys, and
+ * anything with a number, such as an entry, a revision or a file.
+ */
+export function addCaptionSubjects(
+  alt: string,
+  caption: string,
+  { entries, world }: StillFrame,
+  marks: readonly Mark[],
+  lang: Lang,
+): string {
+  const t = createCatalogTranslator(posterTexts, lang)
+  const wordsOf = (text: string): readonly string[] => text.match(/[\w/][\w/-]*/g) ?? []
+  const rank = ({ kind }: DrawnItem): number => PREFERRED_KINDS.toReversed().indexOf(kind)
+  const items = listDrawnItems(marks).toSorted((a, b) => rank(b) - rank(a))
+  // A key may so far be only in a request, or inside a transaction.
+  const commands = world.clients.flatMap(({ requests }) =>
+    requests.map(({ what }) => formatClientCommand(what)),
+  )
+  const keys = [...entries.map(({ key }) => key), ...(commands.join(' ').match(/(?<=\bput )[\w/-]+/g) ?? [])]
+  const phrases: string[] = []
+  for (const word of wordsOf(caption)) {
+    const isSubject = /\d/.test(word) || (keys.includes(word) && word !== 'a')
+    if (!isSubject || wordsOf([alt, ...phrases].join(' ')).includes(word)) continue
+    const item = items.find(({ text = '' }) => wordsOf(text).includes(word))
+    if (item !== undefined)
+      phrases.push(t('drawnItem', { kind: item.kind, text: (item.text ?? '').replaceAll(/\s+/g, ' ') }))
+  }
+  return phrases.length === 0 ? alt : t('alsoShows', { alt, phrases })
+}

@@ -1,0 +1,130 @@
+import type { Lang } from '../../base/lang.ts'
+import type { StillFrame } from '../../story/queries.ts'
+import type { PlayedStory, StoryStep } from '../../story/story.ts'
+import { proseToTextParts } from '../../i18n/prose-parts.ts'
+import { partsToPlainText } from '../../i18n/text-part.ts'
+import type { StageSize } from '../layout/layout-constraints.ts'
+import { shapeMark, transformMarks, type Mark } from '../shared/mark.ts'
+import { addCaptionSubjects } from './alt-text.ts'
+import {
+  drawStagePoster,
+  NARROW_POSTER_SIZE,
+  POSTER_SIZE,
+  type PosterContent,
+  type PosterDrawing,
+} from './poster.ts'
+import { buildCaptionEmphasis } from '../caption-emphasis.ts'
+import { storyFigureTexts } from '../../i18n/story-figure-texts.ts'
+import { createCatalogTranslator } from '../../i18n/translator.ts'
+import { STORY_FIGURES } from '../figures/build-figure.ts'
+import { drawFigure, type FigureDrawing } from '../figures/draw-figure.ts'
+import { describeFigure, type Figure } from '../figures/figure.ts'
+import { drawMemberRow } from '../figures/member-row.ts'
+import { drawTwoRunsPoster } from './two-runs-poster.ts'
+import { formatRecordingNote } from '../../i18n/recording-note.ts'
+import { NO_EMPHASIS } from '../../model/frames/emphasis.ts'
+
+/** The width of a figure's column, and the padding inside it, in px. */
+const [FIGURE_WIDTH, PAD] = [320, 14]
+/** A figure is laid out wider than its column and scaled down by this factor, which leaves its smallest text 12.3 px. */
+const FIGURE_SCALE = 0.88
+
+/** Draws what an embed shows at a story's step, whose frame is `still`. `size` is that of the wide layout. */
+export function drawStepPoster(
+  story: PlayedStory,
+  step: StoryStep,
+  still: StillFrame,
+  size = POSTER_SIZE,
+): PosterDrawing {
+  const { lang } = story
+  const captionParts = proseToTextParts(step.headline, step.values, lang)
+  const caption = partsToPlainText(captionParts)
+  const content: PosterContent = {
+    still,
+    emphasis: buildCaptionEmphasis(step, captionParts),
+    caption,
+    note: formatRecordingNote(story, lang),
+  }
+  const figure = buildStepFigure(story, step, still)
+  const isCovered = step.sideView.view === 'only clients' && step.answers.length > 0
+  const drawing =
+    drawTwoRunsPoster(story, step, content, size) ??
+    (figure === undefined
+      ? drawStagePoster(content, lang, size)
+      : drawFigurePoster(figure, isCovered ? null : content, lang, size))
+  return {
+    ...drawing,
+    caption,
+    alt: addCaptionSubjects(drawing.alt, caption, still, drawing.wide, lang),
+  }
+}
+
+/** Returns the figure of a story's step, or undefined if it shows none, or a panel that has no static form. */
+export function buildStepFigure(story: PlayedStory, step: StoryStep, still: StillFrame): Figure | undefined {
+  const previous = story.steps[story.steps.indexOf(step) - 1]
+  const moment = {
+    world: still.world,
+    pos: step.pos,
+    leasesAndWatchers: still.leasesAndWatchers,
+    script: { lines: story.runs[step.run]?.lines ?? [], line: step.line },
+    responsesSince: previous?.run === step.run ? previous.pos.at : 0,
+  }
+  return STORY_FIGURES[step.sideView.view]?.(moment, createCatalogTranslator(storyFigureTexts, story.lang))
+}
+
+/** Puts a drawing in the column that starts at `x`, between `top` and `bottom`, scaled to at most `maxScale`. */
+function placeInColumn(
+  { marks, width, height }: FigureDrawing,
+  { x, top, bottom }: { readonly x: number; readonly top: number; readonly bottom: number },
+  maxScale = FIGURE_SCALE,
+): readonly Mark[] {
+  const scale = Math.min(maxScale, (FIGURE_WIDTH - 2 * PAD) / width, (bottom - top - PAD) / height)
+  return transformMarks(marks, { x: x + PAD, y: top, scale })
+}
+
+/** Draws a moment outside any story. */
+export function drawRunPoster(still: StillFrame, lang: Lang): PosterDrawing {
+  return drawStagePoster({ still, emphasis: NO_EMPHASIS, caption: null }, lang)
+}
+
+/**
+ * Draws a figure beside the stage, or in the narrow layout under a row of members. `stage` is null while a question
+ * hides the cluster.
+ */
+function drawFigurePoster(
+  figure: Figure,
+  stage: PosterContent | null,
+  lang: Lang,
+  size: StageSize,
+): PosterDrawing {
+  const drawing = drawFigure(figure, Math.floor((FIGURE_WIDTH - 2 * PAD) / FIGURE_SCALE))
+  const stageWidth = size.width - FIGURE_WIDTH
+  const wideColumn = { x: stageWidth, top: PAD, bottom: size.height }
+  const narrowColumn = { x: 0, top: PAD, bottom: NARROW_POSTER_SIZE.height }
+  const centeredTop = Math.max(PAD, Math.round((size.height - FIGURE_SCALE * drawing.height) / 2))
+  if (stage === null)
+    return {
+      wide: placeInColumn(drawing, { ...wideColumn, x: stageWidth / 2, top: centeredTop }),
+      narrow: placeInColumn(drawing, narrowColumn),
+      alt: describeFigure(figure),
+      caption: '',
+    }
+  const { wide, alt, caption } = drawStagePoster(stage, lang, {
+    ...size,
+    width: stageWidth,
+  })
+  const row = drawMemberRow(stage.still.world)
+  return {
+    wide: [
+      ...wide,
+      shapeMark('divider', `M0 0V${size.height}`, { x: stageWidth, stroke: 'l1' }),
+      ...placeInColumn(drawing, wideColumn),
+    ],
+    narrow: [
+      ...placeInColumn(row, { ...narrowColumn, top: 0 }, 1),
+      ...placeInColumn(drawing, { ...narrowColumn, top: row.height + PAD }),
+    ],
+    alt: `${alt} ${describeFigure(figure)}`,
+    caption,
+  }
+}

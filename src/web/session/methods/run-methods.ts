@@ -1,0 +1,159 @@
+import type { StoreApi } from 'zustand/vanilla'
+
+import { ok, err, type Result } from '../../../base/result.ts'
+import type { World } from '../../../model/frames/world.ts'
+import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
+import type { KeyRequest } from '../../../model/input/client-request.ts'
+import { type Pos, comparePos } from '../../../model/position.ts'
+import type { Input } from '../../../model/input/input.ts'
+import { formatUserError } from '../../../model/recording/user-error-text.ts'
+import type { UserError } from '../../../model/recording/user-error.ts'
+import type { AppState, ClientFormFields } from '../store/app-state.ts'
+import type { FramePlayer } from '../run/frame-player.ts'
+import { type UiModesActor, selectPlaybackMode } from '../modes/modes.ts'
+import type { NoticePublisher } from '../notice-publisher.ts'
+import type { LoadRecordingOptions, WorkerRunManager } from '../run/run-manager.ts'
+import { keepAwake } from '../activity.ts'
+
+/** Session methods that change the current run. Errors are reported as a `notice` in the store. */
+export interface RunMutationMethods {
+  /** Applies a user input at the playhead. */
+  act(input: Input): Promise<void>
+  /** Turns background traffic on or off at the playhead. `selectIsTrafficOn` returns its state. */
+  setTraffic(on: boolean): Promise<void>
+  /** Sends the request entered in the client form. */
+  sendForm(): Promise<void>
+  /**
+   * Runs a line of lab script or, if `typed`, console input: a command, a control key or input for the previous
+   * command. With `watch`, it plays out on the stage.
+   */
+  runLine(text: string, watch: boolean, typed?: boolean): Promise<CommandLineResult>
+  undo(): Promise<void>
+  redo(): Promise<void>
+  load(recording: unknown, at: Pos | null, options?: LoadRecordingOptions): Promise<void>
+}
+
+interface CommandLineResult {
+  readonly stdout: string
+  readonly stderr: string
+  readonly exit: number
+}
+
+/** Exit code of a watched line that was interrupted because the run changed or the playhead moved back. */
+const EXIT_INTERRUPTED = 130
+
+export function createRunMutationMethods(
+  store: StoreApi<AppState>,
+  frames: FramePlayer,
+  run: WorkerRunManager,
+  modes: UiModesActor,
+  notices: NoticePublisher,
+): RunMutationMethods {
+  const act = async (input: Input): Promise<void> => {
+    run.reportIfError(await run.change(() => ({ kind: 'act', at: frames.actionPos(), input })))
+    dismissInvitation()
+  }
+  /** Hides the invitation to act once the user has done so. */
+  const dismissInvitation = (): void => {
+    if (store.getState().view.invited) store.setState(({ view }) => ({ view: { ...view, invited: false } }))
+  }
+  return {
+    act,
+    setTraffic: (on) => act({ kind: 'traffic', on }),
+    sendForm: async () => {
+      const { view, moment } = store.getState()
+      const input = formToInput(view.clientForm, moment?.world)
+      if (!input.ok) return notices.showError(input.error)
+      modes.send({ type: 'CLOSE_FORM' })
+      // Clear the form for the next request. The sent one appears in the request list.
+      store.setState(({ view }) => ({
+        view: { ...view, clientForm: { ...view.clientForm, key: '', value: '' } },
+      }))
+      await act(input.value)
+    },
+    runLine: async (text, wantsWatch, typed = false) => {
+      // In a hidden tab, run the line at once instead of playing it.
+      const watch = wantsWatch && (typed || typeof document === 'undefined' || !document.hidden)
+      const response = await run.change(() => ({
+        kind: 'line',
+        at: frames.currentPos(),
+        line: text,
+        watch,
+        typed,
+      }))
+      if (!response.ok) return { stdout: '', stderr: formatUserError(response.error), exit: 2 }
+      dismissInvitation()
+      const { stdout, stderr, exit, seenAt } = response.value
+      const isSeen = !watch || typed || (await playUntil(store, modes, () => frames.pos(), seenAt))
+      return isSeen ? { stdout, stderr, exit } : { stdout: '', stderr: '', exit: EXIT_INTERRUPTED }
+    },
+    undo: async () => {
+      run.reportIfError(await run.change(() => ({ kind: 'undo', at: frames.currentPos(), input: null })))
+    },
+    redo: async () => {
+      run.reportIfError(await run.change(() => ({ kind: 'redo' })))
+    },
+    load: (next, at, options) => run.load(next, at, options),
+  }
+}
+
+/**
+ * Plays until the playhead reaches `end`, then pauses again if playback was paused before. Resolves to false if the run
+ * changes, the playhead moves back or `signal` aborts first.
+ */
+function playUntil(
+  store: StoreApi<AppState>,
+  modes: UiModesActor,
+  getPos: () => Pos,
+  end: Pos,
+  signal?: AbortSignal,
+): Promise<boolean> {
+  const allowSleep = keepAwake()
+  const { epoch } = store.getState().run
+  const wasPaused = selectPlaybackMode(modes.getSnapshot()) !== 'playing'
+  let last = getPos()
+  if (wasPaused) modes.send({ type: 'PLAY' })
+  return new Promise((resolve) => {
+    const check = (): void => {
+      const now = getPos()
+      const isInterrupted =
+        signal?.aborted === true || store.getState().run.epoch !== epoch || comparePos(now, last) < 0
+      last = now
+      if (!isInterrupted && comparePos(now, end) < 0) return
+      stop()
+      if (!isInterrupted && wasPaused) modes.send({ type: 'PAUSE' })
+      allowSleep()
+      resolve(!isInterrupted)
+    }
+    const unsubscribe = store.subscribe(check)
+    const stop = (): void => {
+      unsubscribe()
+      signal?.removeEventListener('abort', check)
+    }
+    signal?.addEventListener('abort', check)
+    check()
+  })
+}
+
+/**
+ * Converts the client form into an input for the chosen member, else the leader, else any running member. Fails if the
+ * key is empty or no member is running.
+ */
+function formToInput(form: ClientFormFields, world: World | undefined): Result<Input, UserError> {
+  if (form.key === '') return err({ why: 'no-key' })
+  const running = world?.members.find((member) => member.status === 'running')
+  const to = form.to ?? world?.cluster.leader ?? running?.name
+  if (to === undefined) return err({ why: 'nobody-runs' })
+  return ok({ kind: 'client', client: USER_CLIENT_NAME, request: requestOf(form), to: [to] })
+}
+
+function requestOf({ verb, key, value }: ClientFormFields): KeyRequest {
+  switch (verb) {
+    case 'put':
+      return { verb, key, value }
+    case 'get':
+      return { verb, key, serializable: false }
+    case 'del':
+      return { verb, key }
+  }
+}

@@ -1,0 +1,151 @@
+import type { StoreApi } from 'zustand/vanilla'
+
+import { err, type Result } from '../../../base/result.ts'
+import type { WorkerClient } from './worker-client.ts'
+import type {
+  RequestSpan,
+  RunCommands,
+  UndoPoint,
+  WorkerRequest,
+  WorkerResult,
+  SeekTarget,
+} from '../../../model/protocol/messages.ts'
+import { parseRecording } from '../../../model/recording/recording-parse.ts'
+import type { Pos } from '../../../model/position.ts'
+import { formatUserError } from '../../../model/recording/user-error-text.ts'
+import type { UserError } from '../../../model/recording/user-error.ts'
+import { getOpenedMember } from '../inside-member.ts'
+import { type AppState, isRunPrivate } from '../store/app-state.ts'
+import type { UiModesActor } from '../modes/modes.ts'
+import type { NoticePublisher } from '../notice-publisher.ts'
+import type { LiveRunSource } from './live-run.ts'
+
+export interface LoadRecordingOptions {
+  /** The user actions in the recording that can be undone. */
+  readonly undo?: readonly UndoPoint[]
+  /** True if playback must stop at the recording's `end`, if it has one. */
+  readonly stopsAtEnd?: boolean
+}
+
+/** Manages the run in the worker: opens it before any other request and applies changes one at a time. */
+export class WorkerRunManager {
+  /** The owner of the run, once a live run has been opened. */
+  source: LiveRunSource | null = null
+  private opening: Promise<void> = Promise.resolve()
+  private lastChange: Promise<unknown> = Promise.resolve()
+
+  constructor(
+    private readonly client: WorkerClient,
+    private readonly spawn: () => Promise<Worker>,
+    private readonly store: StoreApi<AppState>,
+    private readonly modes: UiModesActor,
+    private readonly notices: NoticePublisher,
+    /** Whether the run is live, even before its `source` has connected. */
+    readonly isLive: boolean,
+  ) {}
+
+  /** Starts a worker and loads a recording. The store's `status` reports success or failure. */
+  open(recording: unknown, at: Pos | null, undo?: readonly UndoPoint[]): Promise<void> {
+    this.opening = this.startAndLoad(recording, at, undo)
+    return this.opening
+  }
+
+  /** Resolves once the run has opened or failed to open. Requests wait for this. */
+  opened(): Promise<void> {
+    return this.opening
+  }
+
+  /** Resolves when the run is open and every change requested so far is applied. A change moves the playhead, so seeks wait for this. */
+  async settled(): Promise<void> {
+    await Promise.all([this.opening, this.lastChange])
+  }
+
+  /** Loads another run in the same worker. If it is rejected, the current run stays. */
+  async load(recording: unknown, at: Pos | null, options: LoadRecordingOptions = {}): Promise<void> {
+    if (this.isLive) return this.notices.showError({ why: 'live-run' })
+    // Like a change, it takes its turn, so that it neither overtakes one nor is overtaken.
+    const loaded = Promise.all([this.opening, this.lastChange]).then(() =>
+      this.replaceRun(recording, at, options),
+    )
+    this.lastChange = loaded.catch(() => undefined)
+    await loaded
+  }
+
+  private async replaceRun(recording: unknown, at: Pos | null, options: LoadRecordingOptions): Promise<void> {
+    // The selection can name a private key or member, so it must not outlive the run.
+    if (isRunPrivate(this.store.getState()))
+      this.store.setState(({ view }) => ({ view: { ...view, selection: null } }))
+    const response = this.reportIfError(await this.requestLoad(recording, at, options))
+    if (!response.ok && this.store.getState().run.recording === null) this.fail(response.error)
+  }
+
+  async seek(to: SeekTarget): Promise<WorkerResult<'seek'>> {
+    return this.reportIfError(await this.client.request({ kind: 'seek', to, grain: 0 }))
+  }
+
+  async pick(span: RequestSpan): Promise<WorkerResult<'pick'>> {
+    return this.reportIfError(await this.client.request({ kind: 'pick', span }))
+  }
+
+  /** Queues a change to the run. `buildRequest` is called only after all earlier changes have been applied. */
+  change<R extends WorkerRequest<keyof RunCommands>>(
+    buildRequest: () => R,
+  ): Promise<WorkerResult<R['kind']>> {
+    this.modes.send({ type: 'CHANGE' })
+    const turn = Promise.all([this.opening, this.lastChange])
+    const response = turn
+      .then(() => this.send(buildRequest()))
+      .finally(() => this.modes.send({ type: 'CHANGED' }))
+    this.lastChange = response.catch(() => undefined)
+    return response
+  }
+
+  /**
+   * Shows a failed response as a notice and returns the response. Worker crashes are reported through `status` instead.
+   */
+  reportIfError<T>(response: Result<T, UserError>): Result<T, UserError> {
+    if (!response.ok && this.client.isConnected) this.notices.showError(response.error)
+    return response
+  }
+
+  /** Sends an action on a live run to its source, and any other request to the worker, which refuses to change a live run. */
+  private send<R extends WorkerRequest<keyof RunCommands>>(request: R): Promise<WorkerResult<R['kind']>> {
+    const { source } = this
+    const action: WorkerRequest<keyof RunCommands> = request
+    return source !== null && (action.kind === 'act' || action.kind === 'plan' || action.kind === 'line')
+      ? source.perform(action)
+      : this.client.request(request)
+  }
+
+  private async startAndLoad(recording: unknown, at: Pos | null, undo?: readonly UndoPoint[]): Promise<void> {
+    this.store.setState({ status: { kind: 'loading' } })
+    try {
+      this.client.disconnect()
+      this.client.connect(await this.spawn())
+    } catch (error) {
+      const text = error instanceof Error ? error.message : 'The worker could not be started.'
+      this.fail({ why: 'message', text })
+      return
+    }
+    const response = await this.requestLoad(recording, at, undo && { undo })
+    if (!response.ok && this.store.getState().status.kind === 'loading') this.fail(response.error)
+  }
+
+  /** Validates a recording and sends it to the worker to load. */
+  private async requestLoad(
+    recording: unknown,
+    at: Pos | null,
+    options: LoadRecordingOptions = {},
+  ): Promise<WorkerResult<'load'>> {
+    const parsed = parseRecording(recording)
+    if (!parsed.ok) return err({ why: 'bad-recording', problem: parsed.error })
+    const opened = getOpenedMember(this.store.getState())
+    const extras = { ...options, ...(this.source && { isLive: true }) }
+    return this.client.request({ kind: 'load', recording: parsed.value, at, opened, ...extras })
+  }
+
+  /** Reports that no run could be started. */
+  fail(error: UserError): void {
+    this.store.setState({ status: { kind: 'failed', reason: formatUserError(error), error } })
+  }
+}

@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest'
+
+import { START_POS } from '../../../model/position.ts'
+import { DEFAULT_RECORDING } from '../../../model/recording/default-recordings.ts'
+import type { UiViewState } from '../store/app-state.ts'
+import { createInitialAppState } from '../store/initial-state.ts'
+import { formatMomentUrlHash } from './format-url.ts'
+import { sideViewToViewState } from '../store/side-view-state.ts'
+
+const show = (view: string, ...args: string[]) => sideViewToViewState({ view, args })
+
+test.each<[Partial<UiViewState>, string]>([
+  [{ panel: 'keys', showsNotation: true }, ''],
+  [{ isDetailsOpen: true }, 'panel=members'],
+  [{ inside: 'n1', selection: { kind: 'member', member: 'n2' } }, 'view=inside select=member:n1'],
+  [
+    { inside: 'n1', selection: { kind: 'entry', member: 'n1', index: 4, term: 2 } },
+    'view=inside select=entry:n1:4',
+  ],
+  [show('log'), 'view=logs'],
+  [show('terms'), 'view=logs notation=1'],
+  [show('sequence'), 'view=sequence'],
+  [{ ...show('wal', 'n2'), isDetailsOpen: true }, 'view=inside focus=wal panel=disk select=member:n2'],
+])('the link of view %# is paused, and names only what is on screen', (view, expected) => {
+  const hash = formatMomentUrlHash(createInitialAppState(view), DEFAULT_RECORDING, START_POS)
+  const pairs = decodeURIComponent(hash)
+    .split('&')
+    .filter((pair) => !/^[vtr]=/.test(pair))
+  expect(pairs.join(' ')).toBe(`${expected} play=0`.trim())
+})
