@@ -5,7 +5,7 @@ import { cameraMarks } from './close-up/camera.ts'
 import { isAboutTimers, isOutlining, isFlightEmphasized } from './shared/emphasis.ts'
 import { measureDisc, measureTimerDisc } from './layout/disc.ts'
 import { affectsPicture, computeMotion, MAX_EFFECT_MS } from './shared/effects.ts'
-import type { Frame, FrameContext, Layer, Motion } from './shared/frame.ts'
+import type { Scene, SceneInputs, DrawLayer, Motion } from './shared/scene.ts'
 import type { PictureTexts, StageMoment, StageOptions } from './shared/input.ts'
 import { annotationLayer } from './ring/annotation.ts'
 import { clientsLayer, layoutClientCards } from './ring/clients.ts'
@@ -27,13 +27,13 @@ import { cutWallsLayer } from './logs/cut-walls.ts'
 import { unmetNeedLayer } from './logs/unmet-need.ts'
 import type { Mark } from './shared/mark.ts'
 import { blendLayouts, layoutSeating, seatMembers, type GlidingLayout } from './layout/seating.ts'
-import { wordStarMarks } from './shared/entry-stars.ts'
+import { entryStarMarks } from './shared/entry-stars.ts'
 import { cutawayLayer } from './inside/cutaway-layer.ts'
 import type { StageLayer } from '../model/frames/layers.ts'
 import { afterHold, instantOf } from '../model/position.ts'
 
 /** The layers in paint order. The callout is painted over all of them. */
-const LAYERS: readonly Layer[] = [
+const LAYERS: readonly DrawLayer[] = [
   partitionLayer,
   linksLayer,
   routesLayer,
@@ -48,7 +48,7 @@ const LAYERS: readonly Layer[] = [
 ]
 
 /** The layers of the Logs view, in paint order. Its decision card is painted over all of them. */
-const LOGS_LAYERS: readonly Layer[] = [
+const LOGS_LAYERS: readonly DrawLayer[] = [
   subjectRowLayer,
   countedColumnLayer,
   arcsLayer,
@@ -109,7 +109,7 @@ export function buildStageDrawing(
         (resetsTimer(flight) && at - flight.arrivesAt < 2 * options.electionMicros) ||
         nowMs - viewMs(flightEnd(flight)) < MAX_EFFECT_MS),
   )
-  const context: FrameContext = {
+  const context: SceneInputs = {
     ...options,
     ...moment,
     t,
@@ -137,16 +137,16 @@ export function buildStageDrawing(
   })
   const isSettled = hasSettled(context, motion)
   const cards = layoutClientCards(context, glide, reuse)
-  const frame: Frame = Object.assign(context, { motion, layout, glide, disc, cards, isSettled, reuse })
+  const frame: Scene = Object.assign(context, { motion, layout, glide, disc, cards, isSettled, reuse })
   const picture = cameraMarks(frame, () => drawLayers(frame))
-  const marks = options.word == null ? picture : [...picture, ...wordStarMarks(picture, options.word)]
+  const marks = options.word == null ? picture : [...picture, ...entryStarMarks(picture, options.word)]
   const isBusy =
     !isSettled || marks.some(({ id, item }) => item?.kind === 'callout' || id.startsWith('message:'))
   return { marks, layout, isBusy }
 }
 
 function hasSettled(
-  { events, storage, subjects, age }: FrameContext,
+  { events, storage, subjects, age }: SceneInputs,
   { callout, quorumChange }: Motion,
 ): boolean {
   const latest = [events.findLast(affectsPicture)?.at, storage?.at(-1)?.pos.at, subjects?.at(-1)?.at]
@@ -158,7 +158,7 @@ function hasSettled(
 const reusable = new WeakMap<StageOptions, { inputs: readonly unknown[]; results: Map<string, unknown> }>()
 
 /** Returns a frame's `reuse`. Results are kept with the options, until one of `inputs` changes its identity. */
-function reuseWhileUnchanged(options: StageOptions, inputs: readonly unknown[]): Frame['reuse'] {
+function reuseWhileUnchanged(options: StageOptions, inputs: readonly unknown[]): Scene['reuse'] {
   const kept = reusable.get(options)
   const results = kept?.inputs.every((input, i) => input === inputs[i])
     ? kept.results
@@ -170,7 +170,7 @@ function reuseWhileUnchanged(options: StageOptions, inputs: readonly unknown[]):
   }
 }
 
-function drawLayers(frame: Frame): readonly Mark[] {
+function drawLayers(frame: Scene): readonly Mark[] {
   const marks: Mark[] = []
   const isLogs = frame.layout.logs !== undefined
   for (const layer of isLogs ? LOGS_LAYERS : LAYERS) marks.push(...layer(frame, marks))
@@ -184,10 +184,10 @@ function drawLayers(frame: Frame): readonly Mark[] {
 
 /** Positions the members, gliding through the changes of seating that are under way. */
 function arrange(
-  context: FrameContext,
+  context: SceneInputs,
   { reseatings, callout }: Motion,
   tween: LayoutTween | null,
-): Pick<Frame, 'layout' | 'glide'> {
+): Pick<Scene, 'layout' | 'glide'> {
   const seating = seatMembers(context.world)
   // Each step is a layout, and how far the members have come toward it from the steps before.
   const steps: { readonly to: StageLayout; readonly share: number }[] = []

@@ -16,41 +16,7 @@ import { RECORDING_LIMITS, RECORDING_VERSION, type Recording } from '../../model
 import { parseRecording } from '../../model/recording/recording-parse.ts'
 import { DEFAULT_RELEASE, parseRelease } from '../../model/releases/releases.ts'
 import { applyClusterSetting, validateClusterConfig } from '../../model/recording/settings.ts'
-
-/** All known URL parameters. The CLI uses only some of them, and warns about any that are not listed. */
-const LINK_KEYS = [
-  'v',
-  'r',
-  't',
-  'scene',
-  'lesson',
-  'exercise',
-  'story',
-  'playlist',
-  'step',
-  'panel',
-  'select',
-  'seed',
-  'members',
-  'speed',
-  'play',
-  'lang',
-  'theme',
-  'motion',
-  'embed',
-  'controls',
-  'lock',
-  'present',
-  'allow',
-  'engine',
-  'expect',
-  'off',
-  'release',
-  'create',
-  'page',
-  'tour',
-  'by',
-]
+import { URL_KEYS } from '../../web/session/url/parse-url.ts'
 
 /** A recording given on the command line, and the position that its link names, if any. */
 export interface LoadedRecordingArg {
@@ -99,7 +65,7 @@ function fromJson(path: string, text: string): Result<LoadedRecordingArg> {
 function fromHash(hash: string): Result<LoadedRecordingArg> {
   const keys = new Map(parseHashParams(`#${hash}`))
   const notes = [...keys.keys()]
-    .filter((key) => !LINK_KEYS.includes(key) && !key.startsWith('set.'))
+    .filter((key) => !URL_KEYS.includes(key) && !key.startsWith('set.'))
     .map((key) => `"${key.slice(0, 40)}" in the link is unknown and was ignored`)
   const version = keys.get('v') ?? '1'
   if (version !== '1') return err(`this link is of version ${version}; this etcdscope reads version 1`)

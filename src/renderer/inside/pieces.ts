@@ -12,10 +12,10 @@ import type {
 import { clamp, type Box } from '../shared/geometry.ts'
 import { memoizeLayout } from '../storage/choreography.ts'
 import { KEY_LABEL_WIDTH, type Quadrants } from './quadrants.ts'
-import type { Pose } from '../storage/choreography.ts'
+import type { PiecePose } from '../storage/choreography.ts'
 
 /** The properties of a piece that are interpolated between two states. The last three run from 0 to 1. */
-export interface OverviewPose extends Pose {
+export interface OverviewPose extends PiecePose {
   /** How far the piece is hatched, because it would not survive a crash. For a tray, how far it is open. */
   readonly hatch: number
   /** How far it has its full color: an entry is committed, a segment still needed. */

@@ -1,6 +1,6 @@
 import { flightEnd, isRemovedMember, type Flight } from '../../model/frames/world.ts'
 import { messageScale, isFeatured } from '../shared/emphasis.ts'
-import type { Frame, Layer } from '../shared/frame.ts'
+import type { Scene, DrawLayer } from '../shared/scene.ts'
 import {
   boxAround,
   boxCenter,
@@ -19,12 +19,12 @@ import { ballotPath } from '../shared/quorum-bar.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../shared/text-width.ts'
 import { measureTicks } from './bracket.ts'
 import { arcBetween, type Arc } from './layout.ts'
-import { getLogTable, type LogTable } from './table.ts'
+import { getLogGrid, type LogGrid } from './grid.ts'
 import { DASH, STROKE, WEIGHT } from '../shared/measures.ts'
 
 /** Draws the arcs of each leader and candidate, and those that carry a message, are cut or link a decision's members. */
-export const arcsLayer: Layer = (frame) => {
-  const table = getLogTable(frame)
+export const arcsLayer: DrawLayer = (frame) => {
+  const table = getLogGrid(frame)
   if (table === null) return []
   const { world, flights, at, disc, layout } = frame
   const { callout } = frame.motion
@@ -69,9 +69,9 @@ export const arcsLayer: Layer = (frame) => {
 }
 
 /** Draws a partition as a line between its sides' rows, which fades in and out as they glide. */
-export const partitionLinesLayer: Layer = (frame) => {
+export const partitionLinesLayer: DrawLayer = (frame) => {
   const { from, to, share } = frame.glide
-  const table = getLogTable(frame)
+  const table = getLogGrid(frame)
   const isHealed = to.partitionLines.length === 0 || to.logs === undefined
   const { partitionLines, logs } = isHealed ? from : to
   if (table === null || logs === undefined) return []
@@ -110,7 +110,7 @@ export const partitionLinesLayer: Layer = (frame) => {
  * Returns the path of a message that does not travel along a column, or null if one of its ends is not on the stage.
  * Raft's messages take the arcs. A client's, and a proposal, travel beyond the ends of the rows.
  */
-export function findLogsPath(flight: Flight, glyph: Box, table: LogTable, frame: Frame): Arc | null {
+export function findLogsPath(flight: Flight, glyph: Box, table: LogGrid, frame: Scene): Arc | null {
   const { layout, cards, disc, size } = frame
   const [from, to] = [flight.from, flight.to].map((name) => layout.positions.get(name))
   const keepOnStage = ({ x, y }: Point): Point => ({
@@ -159,7 +159,7 @@ export function findLogsPath(flight: Flight, glyph: Box, table: LogTable, frame:
  */
 export function voteRequestGlyph(
   { id, type, index, logTerm }: Flight,
-  frame: Frame,
+  frame: Scene,
 ): { readonly marks: readonly Mark[]; readonly box: Box } | null {
   const { layout, t } = frame
   if (layout.logs === undefined || (type !== 'MsgVote' && type !== 'MsgPreVote')) return null

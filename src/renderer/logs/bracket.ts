@@ -2,13 +2,13 @@ import { easeBackOut, easeCubicInOut, extent } from 'd3'
 
 import { clusterVoterSets } from '../../model/frames/voter-sets.ts'
 import { progressIn, type Interval } from '../shared/animation.ts'
-import type { Frame, Layer } from '../shared/frame.ts'
+import type { Scene, DrawLayer } from '../shared/scene.ts'
 import { boxPath, clamp, formatCoord, lerp, ORIGIN } from '../shared/geometry.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
 import { responseMarks } from '../shared/quorum-bar.ts'
 import { estimateTextWidth, wrapText } from '../shared/text-width.ts'
 import { findCount, type Count } from './count.ts'
-import { getLogTable, type LogTable } from './table.ts'
+import { getLogGrid, type LogGrid } from './grid.ts'
 import { countPips, type Pip } from '../../model/frames/voter-tallies.ts'
 import { RADIUS, STROKE, WEIGHT } from '../shared/measures.ts'
 
@@ -17,8 +17,8 @@ const RESIZE: Interval = { from: 0, to: 0.3 }
 const TOOTH = 7
 
 /** Shades the column whose acknowledgments are being counted. */
-export const countedColumnLayer: Layer = (frame) => {
-  const [table, count] = [getLogTable(frame), findCount(frame)]
+export const countedColumnLayer: DrawLayer = (frame) => {
+  const [table, count] = [getLogGrid(frame), findCount(frame)]
   if (table === null || count?.index == null) return []
   const { cells, rowPitch, cellHeight, openness } = table.layout
   const [x, margin] = [table.edge(count.index), 0.3 * (rowPitch - cellHeight)]
@@ -36,8 +36,8 @@ export const countedColumnLayer: Layer = (frame) => {
  * Draws a bracket along the voters' rows, with a tick for each acknowledgment or vote that has been counted. It closes
  * around the rows that make a quorum.
  */
-export const bracketLayer: Layer = (frame) => {
-  const table = getLogTable(frame)
+export const bracketLayer: DrawLayer = (frame) => {
+  const table = getLogGrid(frame)
   if (table === null) return []
   const { isNarrow } = table.layout
   const count = frame.motion.quorumChange === null ? findCount(frame) : null
@@ -96,7 +96,7 @@ export const bracketLayer: Layer = (frame) => {
 }
 
 /** Returns the size of the bracket's ticks and the x of their centers, in pixels. */
-export function measureTicks({ layout: { isNarrow, rowPitch }, right }: LogTable) {
+export function measureTicks({ layout: { isNarrow, rowPitch }, right }: LogGrid) {
   const size = Math.min(isNarrow ? 18 : 24, 0.7 * rowPitch)
   return { size, x: right + size / 2 + (isNarrow ? 5 : 12) }
 }
@@ -104,8 +104,8 @@ export function measureTicks({ layout: { isNarrow, rowPitch }, right }: LogTable
 /** Returns the y of each voter's tooth. That of a voter who joins or leaves slides from or to its nearest neighbor's. */
 function listTeeth(
   voters: readonly string[],
-  { rows }: LogTable,
-  { motion: { quorumChange } }: Frame,
+  { rows }: LogGrid,
+  { motion: { quorumChange } }: Scene,
 ): readonly number[] {
   const steady = rows
     .filter(({ member }) => voters.includes(member.name) && member.name !== quorumChange?.subject)
@@ -152,7 +152,7 @@ function tickMarks(
 /** Returns the bracket's headline and the line that explains it. */
 function describeCount(
   count: Count | null,
-  { t, world, motion: { quorumChange } }: Frame,
+  { t, world, motion: { quorumChange } }: Scene,
 ): readonly [string, string] {
   if (quorumChange !== null) {
     const { from, to } = quorumChange
@@ -200,8 +200,8 @@ function describeCount(
 function labelMarks(
   count: Count | null,
   beside: { readonly x: number; readonly y: number },
-  table: LogTable,
-  frame: Frame,
+  table: LogGrid,
+  frame: Scene,
 ): readonly Mark[] {
   const { isNarrow, gutter, footer } = table.layout
   const [headline, note] = describeCount(count, frame)

@@ -2,7 +2,7 @@ import { easeCubicInOut } from 'd3'
 
 import { progressIn, type Interval } from '../shared/animation.ts'
 import type { Comparison } from '../shared/callout.ts'
-import type { Frame, Layer } from '../shared/frame.ts'
+import type { Scene, DrawLayer } from '../shared/scene.ts'
 import {
   boxAround,
   boxCenter,
@@ -17,7 +17,7 @@ import {
 } from '../shared/geometry.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../shared/text-width.ts'
-import { getLogTable, type LogTable } from './table.ts'
+import { getLogGrid, type LogGrid } from './grid.ts'
 import { findSnapshotTransfers } from './transfers.ts'
 import { instantOf, phaseOf, isMidInstant } from '../../model/position.ts'
 import { DASH, STROKE, WEIGHT, RADIUS } from '../shared/measures.ts'
@@ -31,8 +31,8 @@ const SCAN: Interval = { from: 0.15, to: 0.45 }
 const ROW_MARGIN = 6
 
 /** Draws a decision on the rows that it compares, and the gap that makes a leader send a snapshot. */
-export const comparisonLayer: Layer = (frame) => {
-  const table = getLogTable(frame)
+export const comparisonLayer: DrawLayer = (frame) => {
+  const table = getLogGrid(frame)
   if (table === null) return []
   const { compared, presence = 0 } = frame.motion.callout ?? {}
   return transformMarks(
@@ -47,8 +47,8 @@ export const comparisonLayer: Layer = (frame) => {
 }
 
 /** Outlines the row of the emphasis's subject. */
-export const subjectRowLayer: Layer = (frame) => {
-  const table = getLogTable(frame)
+export const subjectRowLayer: DrawLayer = (frame) => {
+  const table = getLogGrid(frame)
   const center = frame.layout.positions.get(frame.emphasis.subject ?? '')
   if (table === null || center === undefined) return []
   const height = Math.min(table.layout.rowPitch, 2 * frame.disc.radius + 2 * ROW_MARGIN)
@@ -65,7 +65,7 @@ export const subjectRowLayer: Layer = (frame) => {
 }
 
 /** Marks the committed entries that the emphasis's subject lacks. A snapshot in transit has its own marks. */
-function subjectGapMarks(table: LogTable, frame: Frame): readonly Mark[] {
+function subjectGapMarks(table: LogGrid, frame: Scene): readonly Mark[] {
   const subject = table.rows.find(({ member }) => member.name === frame.emphasis.subject)?.member
   if (subject === undefined || findSnapshotTransfers(frame).length > 0) return []
   const next = subject.last.index + 1
@@ -83,7 +83,7 @@ function subjectGapMarks(table: LogTable, frame: Frame): readonly Mark[] {
 }
 
 /** Returns how far the hold has come in which a voter in the spotlight compares two logs, from 0 to 1. At any other time it is 1. */
-export function votePhase({ emphasis, isStill, at, events, motion: { callout } }: Frame): number {
+export function votePhase({ emphasis, isStill, at, events, motion: { callout } }: Scene): number {
   const isHeld = events.some((event) => event.kind === 'vote' && event.at === instantOf(at))
   return emphasis.mode === 'spotlight' &&
     !isStill &&
@@ -94,7 +94,7 @@ export function votePhase({ emphasis, isStill, at, events, motion: { callout } }
     : 1
 }
 
-function comparisonMarks(comparison: Comparison, table: LogTable, frame: Frame): readonly Mark[] {
+function comparisonMarks(comparison: Comparison, table: LogGrid, frame: Scene): readonly Mark[] {
   const { entries, missing, isMismatch, truncation } = comparison
   const { t, motion } = frame
   const [theirs, own] = entries
@@ -139,7 +139,7 @@ function outlineMarks(
   id: string,
   box: Box | null,
   note: string | undefined,
-  { layout }: Frame,
+  { layout }: Scene,
 ): readonly Mark[] {
   if (box === null) return []
   const outline = shapeMark(id, boxPath(inflateBox(box, 2.5), RADIUS.large + 2), {
@@ -173,8 +173,8 @@ function gapMarks(
   id: string,
   box: Box | null,
   texts: readonly string[],
-  { fontSize }: LogTable,
-  { layout }: Frame,
+  { fontSize }: LogGrid,
+  { layout }: Scene,
 ): readonly Mark[] {
   if (box === null) return []
   const sizeOf = (text: string): number =>
@@ -209,7 +209,7 @@ function signMarks(
   leader: string,
   follower: string,
   index: number,
-  table: LogTable,
+  table: LogGrid,
 ): readonly Mark[] {
   const [from, to] = [table.boxOf(leader, index), table.boxOf(follower, index)]
   if (from === null || to === null) return []
@@ -242,8 +242,8 @@ function signMarks(
 /** Moves the probe left along a follower's row, from the index that did not match to the one that the leader tries next. */
 function retryMarks(
   { entries: [leader, { member, index }], retryAt }: Comparison,
-  table: LogTable,
-  frame: Frame,
+  table: LogGrid,
+  frame: Scene,
 ): readonly Mark[] {
   const [from, to, leaderBox] = [
     table.boxOf(member, index),
@@ -275,7 +275,7 @@ function retryMarks(
 }
 
 /** Marks the entries that a follower needs next, and that the leader which is sending it a snapshot no longer has. */
-function snapshotGapMarks(table: LogTable, frame: Frame): readonly Mark[] {
+function snapshotGapMarks(table: LogGrid, frame: Scene): readonly Mark[] {
   return findSnapshotTransfers(frame).flatMap(({ flight, presence }) => {
     const [leader, follower] = [flight.from, flight.to].map(
       (name) => table.rows.find(({ member }) => member.name === name)?.member,
@@ -298,8 +298,8 @@ function neededMarks(
   name: string,
   next: number,
   first: number,
-  table: LogTable,
-  frame: Frame,
+  table: LogGrid,
+  frame: Scene,
 ): readonly Mark[] {
   const texts = [frame.t('needsNext', { name, index: next }), frame.t('needsBrief', { index: next })]
   return gapMarks(id, table.boxOf(name, next, first - 1), texts, table, frame)

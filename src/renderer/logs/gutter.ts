@@ -1,14 +1,14 @@
 /** Draws the text of the Logs view, which has its own place beside or below the rows. */
 import { progressIn, type Interval } from '../shared/animation.ts'
 import { calloutCardMarks, calloutMarks, CONTENTS_FADE_IN, summarizeCallout } from '../shared/callout.ts'
-import type { Frame, Layer, Motion } from '../shared/frame.ts'
+import type { Scene, DrawLayer, Motion } from '../shared/scene.ts'
 import { boxAround, boxPath, clamp, ORIGIN, type Box } from '../shared/geometry.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
 import { BASELINE_EMS, estimateTextWidth, truncateText } from '../shared/text-width.ts'
 import { votePhase } from './comparison.ts'
 import { LINE_HEIGHT } from './layout.ts'
 import { PROGRESS_MARKERS } from './notation.ts'
-import { getLogTable, showsProgress, type LogTable } from './table.ts'
+import { getLogGrid, showsProgress, type LogGrid } from './grid.ts'
 import { logCellMarks } from '../shared/log-cell.ts'
 import { RADIUS, STROKE, WEIGHT } from '../shared/measures.ts'
 
@@ -24,8 +24,8 @@ const CARD_MIN_FONT_SIZE = 13
 const VERDICT_FADE_IN: Interval = { from: 0.47, to: 0.55 }
 
 /** Draws the open decision's figures in the gutter, level with the row of the member that decides. */
-export const decisionCardLayer: Layer = (frame) => {
-  const table = getLogTable(frame)
+export const decisionCardLayer: DrawLayer = (frame) => {
+  const table = getLogGrid(frame)
   const { callout } = frame.motion
   if (table === null || callout === null) return []
   const marks = cardMarks(callout, table, frame) ?? summaryMarks(callout, table, frame)
@@ -37,7 +37,7 @@ export const decisionCardLayer: Layer = (frame) => {
 }
 
 /** Returns null if the stage has no room for the card. */
-function cardMarks(callout: OpenCallout, { layout }: LogTable, frame: Frame): readonly Mark[] | null {
+function cardMarks(callout: OpenCallout, { layout }: LogGrid, frame: Scene): readonly Mark[] | null {
   const { gutter, isNarrow } = layout
   if (gutter === null) return null
   const hasQuorums = callout.blocks.some(({ kind }) => kind === 'quorum')
@@ -60,7 +60,7 @@ function cardMarks(callout: OpenCallout, { layout }: LogTable, frame: Frame): re
   return calloutCardMarks(callout, contents, box, scale, { fill: 'bg1', stroke: 'l2' })
 }
 
-function summaryMarks(callout: OpenCallout, { layout: { footer } }: LogTable, frame: Frame): readonly Mark[] {
+function summaryMarks(callout: OpenCallout, { layout: { footer } }: LogGrid, frame: Scene): readonly Mark[] {
   const box = { ...footer, height: LINE_HEIGHT - 2 }
   const text = summarizeCallout(callout)
   const size = clamp(
@@ -85,8 +85,8 @@ function summaryMarks(callout: OpenCallout, { layout: { footer } }: LogTable, fr
 }
 
 /** Explains the cells' states and the paper's markers, as far as there is room beside the clients' cards. */
-export const legendLayer: Layer = (frame) => {
-  const table = getLogTable(frame)
+export const legendLayer: DrawLayer = (frame) => {
+  const table = getLogGrid(frame)
   if (table === null || table.layout.gutter === null) return []
   const { footer, isNarrow } = table.layout
   const { t, cards, world } = frame

@@ -1,14 +1,14 @@
-import type { Layer } from '../shared/frame.ts'
+import type { DrawLayer } from '../shared/scene.ts'
 import { boxAround, boxCenter, circlePath, ORIGIN } from '../shared/geometry.ts'
 import { shapeMark, transformMarks, type Mark } from '../shared/mark.ts'
-import { getLogTable, showsProgress } from './table.ts'
+import { getLogGrid, showsProgress } from './grid.ts'
 
 /** The markers' shapes around the origin, 12 px wide. */
 export const PROGRESS_MARKERS = { matchIndex: circlePath(4.5), nextIndex: 'M0-5L6 5H-6Z' } as const
 
 /** In the paper's notation, marks the leader's matchIndex and nextIndex under each follower's row. */
-export const progressLayer: Layer = (frame) => {
-  const table = getLogTable(frame)
+export const progressLayer: DrawLayer = (frame) => {
+  const table = getLogGrid(frame)
   if (table === null || !showsProgress(frame)) return []
   const { rowPitch, cellHeight } = table.layout
   const leader = frame.world.members.find(({ name }) => name === frame.world.cluster.leader)

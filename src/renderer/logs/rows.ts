@@ -4,7 +4,7 @@ import type { TraceEventOf } from '../../model/events/trace.ts'
 import { termAtIndex, isRemovedMember, type EntryView, type MemberView } from '../../model/frames/world.ts'
 import { entryOfTerm } from '../../model/raft-logs/table.ts'
 import { MIN_OPACITY, progressIn, type Interval } from '../shared/animation.ts'
-import type { EntryTransition, Frame, Layer } from '../shared/frame.ts'
+import type { EntryTransition, Scene, DrawLayer } from '../shared/scene.ts'
 import { boxCenter, boxPath, formatCoord, inflateBox, lerp, ORIGIN, type Box } from '../shared/geometry.ts'
 import { entryLabels, isHousekeepingEntry } from '../shared/entry-text.ts'
 import {
@@ -17,7 +17,7 @@ import {
 } from '../shared/mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../shared/text-width.ts'
 import { hatchMark, logCellMarks, logCellRadius, type LogCell } from '../shared/log-cell.ts'
-import { getLogTable, type LogRow, type LogTable, type VisibleSpan } from './table.ts'
+import { getLogGrid, type LogGridRow, type LogGrid, type VisibleSpan } from './grid.ts'
 import { findSnapshotTransfers } from './transfers.ts'
 import { coveredByNeed } from './unmet-need.ts'
 import { isFeatured } from '../shared/emphasis.ts'
@@ -41,8 +41,8 @@ const OPACITY = { bystander: 0.3, down: 0.8, history: 0.55 }
 const FALL_DEGREES = 14
 
 /** Draws each member's log as a row of cells, under a line of indexes. */
-export const rowsLayer: Layer = (frame) => {
-  const table = getLogTable(frame)
+export const rowsLayer: DrawLayer = (frame) => {
+  const table = getLogGrid(frame)
   if (table === null) return []
   const transfers = findSnapshotTransfers(frame)
   const { callout } = frame.motion
@@ -57,7 +57,7 @@ export const rowsLayer: Layer = (frame) => {
       : lerp(1, OPACITY.bystander, Math.max(0, ...transfers.map(({ presence }) => presence)))
   }
   // A row that is being refilled comes last, since its new cells cross the others.
-  const isRefilling = ({ member }: LogRow): number =>
+  const isRefilling = ({ member }: LogGridRow): number =>
     Number(frame.motion.of(member.name).truncation !== undefined)
   const inPaintOrder = table.rows.toSorted((a, b) => isRefilling(a) - isRefilling(b))
   return [
@@ -75,8 +75,8 @@ export const rowsLayer: Layer = (frame) => {
 
 /** Labels the columns and folds, leaving out the labels that have no room. */
 function indexMarks(
-  { spans, edge, layout, fontSize, opacity }: LogTable,
-  { t, disc, layout: { minFontSize } }: Frame,
+  { spans, edge, layout, fontSize, opacity }: LogGrid,
+  { t, disc, layout: { minFontSize } }: Scene,
 ): readonly Mark[] {
   const size = Math.max(minFontSize, 0.95 * fontSize)
   const y =
@@ -109,7 +109,7 @@ function indexMarks(
   return transformMarks(hasRoom ? [title, ...labels] : labels, { ...ORIGIN, opacity })
 }
 
-function rowMarks({ member, y }: LogRow, table: LogTable, frame: Frame): readonly Mark[] {
+function rowMarks({ member, y }: LogGridRow, table: LogGrid, frame: Scene): readonly Mark[] {
   const { name, status } = member
   const motion = frame.motion.of(name)
   const isOut = status === 'down' || isRemovedMember(member)
@@ -165,8 +165,8 @@ function fadeText(marks: readonly Mark[], opacity: number): readonly Mark[] {
 function describeCell(
   term: number,
   entry: EntryView | undefined,
-  { fontSize, layout }: LogTable,
-  frame: Frame,
+  { fontSize, layout }: LogGrid,
+  frame: Scene,
 ): Pick<LogCell, 'color' | 'text'> {
   const isHousekeeping = isHousekeepingEntry(entry) && !isFeatured(frame, 'internal-entries')
   if (isHousekeeping && !layout.notation) return { color: term }
@@ -199,7 +199,7 @@ function progressOf(transitions: readonly EntryTransition[], index: number): num
 function arrivalOf(
   { name, lead }: MemberView,
   index: number,
-  { motion, layout }: Frame,
+  { motion, layout }: Scene,
 ): { readonly y: number; readonly opacity: number } {
   const { appends, truncation } = motion.of(name)
   if (truncation === undefined || index < truncation.event.from)
@@ -212,7 +212,7 @@ function arrivalOf(
   }
 }
 
-function entryMarks(member: MemberView, span: VisibleSpan, table: LogTable, frame: Frame): readonly Mark[] {
+function entryMarks(member: MemberView, span: VisibleSpan, table: LogGrid, frame: Scene): readonly Mark[] {
   const { name, commit, durable, disk } = member
   const index = span.first
   const [term, box] = [termAtIndex(member, index), table.boxOf(name, index)]
@@ -244,7 +244,7 @@ function entryMarks(member: MemberView, span: VisibleSpan, table: LogTable, fram
 }
 
 /** Draws a member's entries in a fold as one block per term and state, creased like folded paper. */
-function foldMarks(member: MemberView, span: VisibleSpan, table: LogTable, frame: Frame): readonly Mark[] {
+function foldMarks(member: MemberView, span: VisibleSpan, table: LogGrid, frame: Scene): readonly Mark[] {
   const { name, runs, commit, durable } = member
   const [first, last] = [Math.max(span.first, member.firstIndex), Math.min(span.last, member.last.index)]
   const box = table.boxOf(name, first, last)
@@ -295,8 +295,8 @@ function foldMarks(member: MemberView, span: VisibleSpan, table: LogTable, frame
 /** Draws the entries that a member has dropped from its log as one gray block. */
 function snapshotMarks(
   { name, firstIndex, status }: MemberView,
-  table: LogTable,
-  frame: Frame,
+  table: LogGrid,
+  frame: Scene,
 ): readonly Mark[] {
   const last = firstIndex - 1
   const box = table.boxOf(name, 1, last)
@@ -332,8 +332,8 @@ function snapshotMarks(
 /** Draws a bar after the last entry that a member knows to be committed. */
 function commitBarMarks(
   { name, commit }: MemberView,
-  { edge, layout, boxOf, opacity }: LogTable,
-  frame: Frame,
+  { edge, layout, boxOf, opacity }: LogGrid,
+  frame: Scene,
 ): readonly Mark[] {
   const box = boxOf(name, commit)
   if (commit === 0 || box === null) return []
@@ -367,7 +367,7 @@ function commitBarMarks(
 }
 
 /** Draws the entries that a member has just lost, to a truncation or a crash, falling out of its row. */
-function fallingMarks(member: MemberView, table: LogTable, frame: Frame): readonly Mark[] {
+function fallingMarks(member: MemberView, table: LogGrid, frame: Scene): readonly Mark[] {
   const { name, last } = member
   const { truncation, loss } = frame.motion.of(name)
   const appends = frame.events.filter(
@@ -425,8 +425,8 @@ function hangingMarks(
   cell: Box,
   event: TraceEventOf<'truncated'>,
   index: number,
-  table: LogTable,
-  frame: Frame,
+  table: LogGrid,
+  frame: Scene,
 ): readonly Mark[] {
   const box = { ...cell, height: Math.min(26, table.layout.rowPitch - cell.height - 3) }
   if (box.height < frame.layout.minFontSize + 2) return []

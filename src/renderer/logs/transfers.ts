@@ -7,7 +7,7 @@ import { matchIndexOf } from '../../model/frames/voter-sets.ts'
 import { labelObjectPut } from '../../model/stored-objects.ts'
 import { progressIn, type Interval } from '../shared/animation.ts'
 import { DROP_MS, LANDING_MS } from '../shared/effects.ts'
-import type { Frame } from '../shared/frame.ts'
+import type { Scene } from '../shared/scene.ts'
 import {
   boxAround,
   boxCenter,
@@ -33,7 +33,7 @@ import {
 import { BASELINE_EMS, estimateTextWidth, wrapText } from '../shared/text-width.ts'
 import { shortenWrite } from '../shared/log-cell.ts'
 import { findCutWall } from './cut-walls.ts'
-import { getLogTable, type LogTable } from './table.ts'
+import { getLogGrid, type LogGrid } from './grid.ts'
 import { isFeatured } from '../shared/emphasis.ts'
 import { afterHold } from '../../model/position.ts'
 import { DASH, RADIUS, STROKE, WEIGHT } from '../shared/measures.ts'
@@ -60,7 +60,7 @@ export function findSnapshotTransfers({
   flights,
   at,
   age,
-}: Frame): readonly { readonly flight: Flight; readonly presence: number }[] {
+}: Scene): readonly { readonly flight: Flight; readonly presence: number }[] {
   return flights.flatMap((flight) => {
     if (flight.type !== 'MsgSnap' || flight.dropped !== null) return []
     const presence =
@@ -72,8 +72,8 @@ export function findSnapshotTransfers({
 }
 
 /** Draws a message that travels along the columns. Returns null for any other, and outside the Logs view. */
-export function transferMarks(flight: Flight, frame: Frame): readonly Mark[] | null {
-  const table = getLogTable(frame)
+export function transferMarks(flight: Flight, frame: Scene): readonly Mark[] | null {
+  const table = getLogGrid(frame)
   if (table === null) return null
   const [from, to] = [flight.from, flight.to].map((name) =>
     table.rows.find(({ member }) => member.name === name),
@@ -162,7 +162,7 @@ function findStop(
   startY: number,
   toY: number,
   height: number,
-  frame: Frame,
+  frame: Scene,
 ): number {
   if (dropped === null) return toY
   const { layout } = frame
@@ -181,8 +181,8 @@ function appendCargo(
   flight: Flight,
   leader: MemberView,
   follower: MemberView,
-  table: LogTable,
-  frame: Frame,
+  table: LogGrid,
+  frame: Scene,
 ): Cargo | null {
   const { t, entryAt } = frame
   const id = `message:${flight.id}`
@@ -287,7 +287,7 @@ function appendCargo(
 }
 
 /** Returns whether an append is part of the leader's search for the last entry that a follower shares with it (§5.3). */
-function isProbing(flight: Flight, leader: MemberView, follower: MemberView, { events }: Frame): boolean {
+function isProbing(flight: Flight, leader: MemberView, follower: MemberView, { events }: Scene): boolean {
   const { state } = leader.progress?.find(({ peer }) => peer === follower.name) ?? {}
   if (state !== 'StateProbe' || flight.index < Math.max(1, follower.firstIndex) || follower.status === 'down')
     return false
@@ -308,8 +308,8 @@ function snapshotCargo(
   flight: Flight,
   leader: MemberView,
   follower: MemberView,
-  table: LogTable,
-  frame: Frame,
+  table: LogGrid,
+  frame: Scene,
 ): Cargo {
   const { t, events, at } = frame
   const id = `message:${flight.id}`
@@ -359,7 +359,7 @@ function snapshotCargo(
 }
 
 /** Returns the `key=value` pairs among a member's latest keys that no entry after `index` has changed, newest first. */
-function listKeysAt(member: MemberView, index: number, { entryAt }: Frame): readonly string[] {
+function listKeysAt(member: MemberView, index: number, { entryAt }: Scene): readonly string[] {
   if (member.applied - index > MAX_SCAN) return []
   const later = Array.from({ length: Math.max(0, member.applied - index) }, (_, i) =>
     entryAt(index + 1 + i, termAtIndex(member, index + 1 + i), member.name),

@@ -3,11 +3,11 @@ import { easeCubicInOut } from 'd3'
 
 import type { Name } from '../../model/name.ts'
 import { progressIn, type Interval } from '../shared/animation.ts'
-import type { Frame, Layer } from '../shared/frame.ts'
+import type { Scene, DrawLayer } from '../shared/scene.ts'
 import { boxAround, boxCenter, boxPath, clamp, formatCoord, lerp, ORIGIN } from '../shared/geometry.ts'
 import { shapeMark, textMark, transformMarks } from '../shared/mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../shared/text-width.ts'
-import { getLogTable, type LogTable } from './table.ts'
+import { getLogGrid, type LogGrid } from './grid.ts'
 import { findSnapshotTransfers } from './transfers.ts'
 import { STROKE, WEIGHT, RADIUS } from '../shared/measures.ts'
 
@@ -29,7 +29,7 @@ interface UnmetNeed {
   readonly presence: number
 }
 
-function findUnmetNeed({ rows }: LogTable, frame: Frame): UnmetNeed | null {
+function findUnmetNeed({ rows }: LogGrid, frame: Scene): UnmetNeed | null {
   const subject = rows.find(({ member }) => member.name === frame.emphasis.subject)?.member
   const leader = rows.find(({ member }) => member.role === 'leader')?.member
   if (subject?.status !== 'running' || leader === undefined) return null
@@ -49,7 +49,7 @@ function findUnmetNeed({ rows }: LogTable, frame: Frame): UnmetNeed | null {
 }
 
 /** Returns how far the need covers the text of a member's compacted block, from 0 to 1. */
-export function coveredByNeed(name: Name, table: LogTable, frame: Frame): number {
+export function coveredByNeed(name: Name, table: LogGrid, frame: Scene): number {
   const need = findUnmetNeed(table, frame)
   if (need === null) return 0
   const [y = 0, from = 0, to = 0] = [name, need.subject, need.leader].map(
@@ -62,8 +62,8 @@ export function coveredByNeed(name: Name, table: LogTable, frame: Frame): number
   )
 }
 
-export const unmetNeedLayer: Layer = (frame) => {
-  const table = getLogTable(frame)
+export const unmetNeedLayer: DrawLayer = (frame) => {
+  const table = getLogGrid(frame)
   const need = table && findUnmetNeed(table, frame)
   if (table === null || need === null) return []
   const { subject, leader, next, first, traveled, hit, presence } = need

@@ -2,7 +2,7 @@ import type { AnnotatedPart, CalloutTarget } from '../../model/frames/layers.ts'
 import { isRemovedMember, type MemberView } from '../../model/frames/world.ts'
 import { isNarrowStage, isFeatured } from '../shared/emphasis.ts'
 import { crownBox } from '../layout/disc.ts'
-import type { Frame, Layer } from '../shared/frame.ts'
+import type { Scene, DrawLayer } from '../shared/scene.ts'
 import {
   boxAround,
   boxCenter,
@@ -43,7 +43,7 @@ const ANNOTATIONS = {
 } as const satisfies Record<Exclude<AnnotatedPart, 'row'>, string>
 
 /** Points at the part of the picture that a story or the tour introduces, and names it. Left out if there is no room. */
-export const annotationLayer: Layer = (frame, below) => {
+export const annotationLayer: DrawLayer = (frame, below) => {
   const { emphasis, glide, world, t } = frame
   // On a narrow stage, the label would lie in the heartbeats' way.
   const explainsReset =
@@ -116,7 +116,7 @@ export const annotationLayer: Layer = (frame, below) => {
 function findSubject(
   target: CalloutTarget,
   member: MemberView,
-  { layout, disc, at, flights }: Frame,
+  { layout, disc, at, flights }: Scene,
   items: readonly DrawnItem[],
   below: readonly Mark[],
 ): Box | undefined {

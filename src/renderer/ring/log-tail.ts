@@ -3,7 +3,7 @@ import { easeCubicInOut, easeCubicOut, easeQuadIn } from 'd3'
 import { progressIn, type Interval } from '../shared/animation.ts'
 import { termAtIndex, type EntryView, type MemberView, type World } from '../../model/frames/world.ts'
 import { slotBox, type DiscMetrics } from '../layout/disc.ts'
-import type { EntryTransition, FrameContext, MemberMotion } from '../shared/frame.ts'
+import type { EntryTransition, SceneInputs, MemberMotion } from '../shared/scene.ts'
 import { boxCenter, type Box } from '../shared/geometry.ts'
 import { shapeMark, transformMarks, type Mark, type MarkItem } from '../shared/mark.ts'
 import { placeRows, type PlacedRow } from './row-layout.ts'
@@ -42,7 +42,7 @@ export function logTailMarks(
   member: MemberView,
   motion: MemberMotion,
   disc: DiscMetrics,
-  frame: FrameContext,
+  frame: SceneInputs,
 ): readonly Mark[] {
   const rows = rowsOf(member, motion, disc, frame)
   // Entries that replace truncated ones take their slots, so nothing scrolls.
@@ -85,7 +85,7 @@ export function findEntrySlot(
   member: MemberView,
   index: number,
   disc: DiscMetrics,
-  frame: FrameContext,
+  frame: SceneInputs,
 ): Box | null {
   const rows = rowsOf(member, { appends: [], commits: [] }, disc, frame)
   if (!frame.has('log'))
@@ -100,7 +100,7 @@ function rowsOf(
   member: MemberView,
   motion: MemberMotion,
   { slots }: DiscMetrics,
-  frame: FrameContext,
+  frame: SceneInputs,
 ): readonly Row[] {
   const { has, entryAt, t } = frame
   const { name, firstIndex, last } = member
@@ -167,7 +167,7 @@ function rowMarks(
   row: Row,
   slot: Box,
   disc: DiscMetrics,
-  { has }: FrameContext,
+  { has }: SceneInputs,
 ): readonly Mark[] {
   const { id, kind, index, term, labels, filled } = row
   const isThin = isHousekeepingEntry(row.entry)
@@ -197,7 +197,7 @@ function truncatedRowMarks(
   member: MemberView,
   { truncation }: MemberMotion,
   disc: DiscMetrics,
-  frame: FrameContext,
+  frame: SceneInputs,
 ): readonly Mark[] {
   if (truncation === undefined || !frame.has('log')) return []
   const { event, progress } = truncation

@@ -1,6 +1,6 @@
 import { type Flight, type MemberView, termAtIndex } from '../../model/frames/world.ts'
 import { isAboutTimers, messageScale } from '../shared/emphasis.ts'
-import type { Frame } from '../shared/frame.ts'
+import type { Scene } from '../shared/scene.ts'
 import { boxAround, boxPath, circlePath, clamp, ORIGIN, type Box } from '../shared/geometry.ts'
 import { entryLabels, isHousekeepingEntry, isWriteEntry, putLabels } from '../shared/entry-text.ts'
 import { shapeMark, termFillColor, termLineColor, textMark, type Mark } from '../shared/mark.ts'
@@ -29,7 +29,7 @@ export type MessageStyle =
   | { readonly shape: 'snapshot'; readonly text: string }
 
 /** Returns what a message looks like with the frame's layers, or null if they hide it. */
-export function describeMessage(flight: Flight, frame: Frame): MessageStyle | null {
+export function describeMessage(flight: Flight, frame: Scene): MessageStyle | null {
   const { has, t, world, entryAt } = frame
   const { type, index, reject } = flight
   const [from, to] = [flight.from, flight.to].map((end) => world.members.find(({ name }) => name === end))
@@ -143,12 +143,12 @@ export function describeMessage(flight: Flight, frame: Frame): MessageStyle | nu
 }
 
 /** Returns whether a member's log has a housekeeping entry at an index. */
-export function isHousekeepingAt(index: number, member: MemberView | undefined, { entryAt }: Frame): boolean {
+export function isHousekeepingAt(index: number, member: MemberView | undefined, { entryAt }: Scene): boolean {
   return member !== undefined && isHousekeepingEntry(entryAt(index, termAtIndex(member, index), member.name))
 }
 
 /** Returns whether a follower has acknowledged the same index before, so that the leader learns nothing new. */
-function isRepeatedAck({ id, from, index, term }: Flight, { events }: Frame): boolean {
+function isRepeatedAck({ id, from, index, term }: Flight, { events }: Scene): boolean {
   return events.some(
     (event) =>
       event.kind === 'sent' &&
@@ -165,7 +165,7 @@ function isRepeatedAck({ id, from, index, term }: Flight, { events }: Frame): bo
  * Shortens all but one copy of a broadcast among many small discs, where the copies would pile up. A token then shows
  * its index, as its row does. Returns null for any other message.
  */
-function shortLabel({ type, from, to }: Flight, style: MessageStyle, { disc, layout }: Frame): string | null {
+function shortLabel({ type, from, to }: Flight, style: MessageStyle, { disc, layout }: Scene): string | null {
   const seats = [...layout.positions.keys()]
   if (!disc.hasTiles || seats.length <= 5) return null
   // The copy that crosses the ring has the most room.
@@ -195,7 +195,7 @@ const MAX_TOKEN_COLUMNS = 18
 export function messageGlyph(
   flight: Flight,
   style: MessageStyle,
-  frame: Frame,
+  frame: Scene,
 ): { readonly marks: readonly Mark[]; readonly box: Box } {
   const { has, layout, t } = frame
   const id = `message:${flight.id}`

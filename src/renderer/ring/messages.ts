@@ -5,7 +5,7 @@ import type { Name } from '../../model/name.ts'
 import { flightEnd, type Flight } from '../../model/frames/world.ts'
 import { declutterMessages } from './declutter.ts'
 import { CROWDED_MS, DROP_MS, LANDING_MS } from '../shared/effects.ts'
-import { type Frame, type Layer, oncePerFrame } from '../shared/frame.ts'
+import { type Scene, type DrawLayer, oncePerFrame } from '../shared/scene.ts'
 import {
   boxCenter,
   clamp,
@@ -25,7 +25,7 @@ import {
 import { isFlightRelevantToCaption, isFeatured, isOutlining } from '../shared/emphasis.ts'
 import { findEntrySlot } from './log-tail.ts'
 import { findLogsPath, voteRequestGlyph } from '../logs/arcs.ts'
-import { getLogTable } from '../logs/table.ts'
+import { getLogGrid } from '../logs/grid.ts'
 import { findSnapshotTransfers, transferMarks } from '../logs/transfers.ts'
 import { listDrawnItems, shapeMark, textBox, transformMarks, type Mark } from '../shared/mark.ts'
 import { describeMessage, messageGlyph, type MessageStyle } from './message-glyph.ts'
@@ -66,7 +66,7 @@ const TRAFFIC_TYPES: ReadonlySet<Flight['type']> = new Set([
 ])
 
 /** Darkens the link under each message that is more than a dot. Discs are painted over it. */
-export const routesLayer: Layer = (frame) => {
+export const routesLayer: DrawLayer = (frame) => {
   const routes = new Map<string, Mark>()
   for (const { flight, style } of visibleMessages(frame)) {
     const [from, to] = [flight.from, flight.to].map((end) => frame.layout.positions.get(end))
@@ -90,7 +90,7 @@ export const routesLayer: Layer = (frame) => {
 }
 
 /** Draws the messages in flight. A token leaves its row, crosses the link and lands as a row of the receiver's log. */
-export const messagesLayer: Layer = (frame, below) => {
+export const messagesLayer: DrawLayer = (frame, below) => {
   if (frame.isStill && frame.at === frame.restedAt) return stillMessageMarks(frame, below)
   const { callout } = frame.motion
   const involved = callout?.others == null ? null : [callout.member, ...callout.others]
@@ -123,13 +123,13 @@ function isBesidePicked(
     world: {
       cluster: { picked },
     },
-  }: Frame,
+  }: Scene,
 ): boolean {
   return picked !== undefined && (reads || TRAFFIC_TYPES.has(type)) && !picked.messages.includes(id)
 }
 
 /** Draws the messages that travel along the Logs view's columns. A still picture leaves out those that would overlap. */
-export const transfersLayer: Layer = (frame) => {
+export const transfersLayer: DrawLayer = (frame) => {
   const { callout } = frame.motion
   const snapshots = findSnapshotTransfers(frame)
   const taken: Box[] = []
@@ -156,7 +156,7 @@ const NUDGES = [0, -22, 22, -44, 44].flatMap((across) =>
  * Draws the messages of a picture that is meant to be read, such as a story's step. Each is nudged until it covers no
  * text, or else loses its own. If even that fails, it is left out.
  */
-function stillMessageMarks(frame: Frame, below: readonly Mark[]): readonly Mark[] {
+function stillMessageMarks(frame: Scene, below: readonly Mark[]): readonly Mark[] {
   const taken = below.flatMap((mark) => (mark.kind === 'text' ? inflateBox(textBox(mark), 2) : []))
   const named = namedMessages(frame)
   const rank = ({ id, reject }: Flight): number => (named.includes(id) ? 2 : Number(reject))
@@ -193,12 +193,12 @@ function withoutText(style: Exclude<MessageStyle, { shape: 'dot' | 'heart' }>): 
 }
 
 /** Returns the numbers of the messages that are selected or highlighted. */
-function namedMessages({ selection, emphasis }: Frame): readonly number[] {
+function namedMessages({ selection, emphasis }: Scene): readonly number[] {
   return [selection, ...emphasis.targets].flatMap((target) => (target?.kind === 'message' ? target.id : []))
 }
 
 /** Returns the messages to draw. A story's step leaves out those that its caption cannot be about. */
-function visibleFlights(frame: Frame): readonly Flight[] {
+function visibleFlights(frame: Scene): readonly Flight[] {
   const { flights, at, world, entryAt, age } = frame
   const named = namedMessages(frame)
   // A message sent at this exact moment may belong to the next caption.
@@ -223,7 +223,7 @@ function visibleFlights(frame: Frame): readonly Flight[] {
 /** Returns the visible messages that travel along links, with the dots first. */
 const visibleMessages = oncePerFrame(styleMessages)
 
-function styleMessages(frame: Frame): readonly { readonly flight: Flight; readonly style: MessageStyle }[] {
+function styleMessages(frame: Scene): readonly { readonly flight: Flight; readonly style: MessageStyle }[] {
   return visibleFlights(frame)
     .flatMap((flight) => {
       const style = transferMarks(flight, frame) === null ? describeMessage(flight, frame) : null
@@ -243,7 +243,7 @@ function paintRank(style: MessageStyle): number {
   return { heart: 1, tag: 2, token: 4, snapshot: 5 }[style.shape]
 }
 
-function messageMarks(flight: Flight, style: MessageStyle, frame: Frame): readonly Mark[] {
+function messageMarks(flight: Flight, style: MessageStyle, frame: Scene): readonly Mark[] {
   const { at, age, viewMs, layout } = frame
   const { marks, box } = voteRequestGlyph(flight, frame) ?? messageGlyph(flight, style, frame)
   const track = findTrack(flight, style, box, frame)
@@ -327,7 +327,7 @@ function messageMarks(flight: Flight, style: MessageStyle, frame: Frame): readon
  * Returns whether entries reached a member's disc so fast at the instant `at` that messages would cover its log if they
  * entered it. Later events have no say, so that a message never changes its course.
  */
-function wasDiscCrowded(name: Name, at: number, { events, viewMs, layout, inside }: Frame): boolean {
+function wasDiscCrowded(name: Name, at: number, { events, viewMs, layout, inside }: Scene): boolean {
   if (layout.logs !== undefined || inside?.member === name) return false
   const sinceMs = viewMs(at) - CROWDED_MS
   let appends = 0
@@ -339,14 +339,14 @@ function wasDiscCrowded(name: Name, at: number, { events, viewMs, layout, inside
   return false
 }
 
-function landingMs({ to }: Flight, { inside }: Frame): number {
+function landingMs({ to }: Flight, { inside }: Scene): number {
   return inside?.member === to ? CROSSING_MS : LANDING_MS
 }
 
 /** Returns the center of an entry's row in a member's disc or cutaway, or null if it has none. */
-function rowCenter(name: Name, index: number | null, frame: Frame): Point | null {
+function rowCenter(name: Name, index: number | null, frame: Scene): Point | null {
   if (frame.inside?.member === name) return index === null ? null : findCutawayPoint(frame, name, index)
-  const cell = index === null ? null : getLogTable(frame)?.boxOf(name, index)
+  const cell = index === null ? null : getLogGrid(frame)?.boxOf(name, index)
   if (cell != null) return boxCenter(cell)
   const member = frame.world.members.find((one) => one.name === name)
   const center = frame.layout.positions.get(name)
@@ -371,9 +371,9 @@ interface Track {
 }
 
 /** Returns a message's track, or null if its sender or receiver is not on the stage. */
-function findTrack(flight: Flight, style: MessageStyle, glyph: Box, frame: Frame): Track | null {
+function findTrack(flight: Flight, style: MessageStyle, glyph: Box, frame: Scene): Track | null {
   const { layout, cards, world, disc, inside } = frame
-  const table = getLogTable(frame)
+  const table = getLogGrid(frame)
   if (table !== null) {
     const path = findLogsPath(flight, glyph, table, frame)
     return path && { ...path, origin: path.start, destination: layout.positions.get(flight.to) ?? path.end }
@@ -429,7 +429,7 @@ function keepOnStage(
 }
 
 /** Returns the share of its track that a message has covered. */
-function shareOf(flight: Flight, track: Track, frame: Frame): number {
+function shareOf(flight: Flight, track: Track, frame: Scene): number {
   const { at } = flight.sent
   return clamp((frame.at - at) / Math.max(1, flightEnd(flight) - at)) * reachOf(flight, track, frame)
 }
@@ -438,7 +438,7 @@ function shareOf(flight: Flight, track: Track, frame: Frame): number {
 function reachOf(
   { from, to, dropped, sent, arrivesAt }: Flight,
   { start, end }: Track,
-  { glide, layout }: Frame,
+  { glide, layout }: Scene,
 ): number {
   if (dropped === null) return 1
   const byTime = clamp((dropped.at - sent.at) / Math.max(1, arrivesAt - sent.at))

@@ -2,7 +2,7 @@ import { easeBackOut } from 'd3'
 
 import { progressIn, type Interval } from '../shared/animation.ts'
 import { calloutCardMarks, calloutMarks } from '../shared/callout.ts'
-import type { Frame, Layer } from '../shared/frame.ts'
+import type { Scene, DrawLayer } from '../shared/scene.ts'
 import {
   boxAround,
   boxCenter,
@@ -37,7 +37,7 @@ const CALLOUT_START_SCALE = 0.6
 const COVERED_FADE_OUT: Interval = { from: 0, to: 0.5 }
 
 /** Returns the boxes that a new label has to avoid. Messages are left out, since they move. */
-export function takenBoxes(frame: Frame, below: readonly Mark[]): readonly Box[] {
+export function takenBoxes(frame: Scene, below: readonly Mark[]): readonly Box[] {
   const kinds = ['quorum', 'annotation', 'partition']
   const boxes = listDrawnItems(below).flatMap(({ kind, box }) => (kinds.includes(kind) ? box : []))
   return [...crownBoxes(frame, frame.glide.to), ...frame.cards.map(({ box }) => box), ...boxes]
@@ -51,7 +51,7 @@ function placeNote(layout: StageLayout, width: number, taken: readonly Box[]): B
 }
 
 /** Labels the partition line, and names the disabled safety rules so that exported images show them too. */
-export const notesLayer: Layer = (frame, below) => {
+export const notesLayer: DrawLayer = (frame, below) => {
   const { glide, t, rulesOff, size } = frame
   const taken = [...takenBoxes(frame, below)]
   const marks: Mark[] = []
@@ -126,7 +126,7 @@ export const notesLayer: Layer = (frame, below) => {
 }
 
 /** Marks what is selected, hovered, picked for a partition, or highlighted by a story's caption. */
-export const selectionLayer: Layer = (
+export const selectionLayer: DrawLayer = (
   { selection, hover, picked, emphasis, world, layout, disc, has, motion },
   below,
 ) => {
@@ -199,7 +199,7 @@ export const selectionLayer: Layer = (
 const CALLOUT_SCALE = { small: 0.89, presentation: 1.13 }
 
 /** Draws the open callout beside the member that decides, with a pointer to it. */
-export const calloutLayer: Layer = (frame) => {
+export const calloutLayer: DrawLayer = (frame) => {
   const { callout } = frame.motion
   const { disc } = frame
   const center = frame.layout.positions.get(callout?.member ?? '')

@@ -70,3 +70,13 @@ export function buildPartitionSpans(
 export function partitionSeparates(groups: PartitionSpan['groups'], a: Name, b: Name): boolean {
   return groups.find((group) => group.includes(a)) !== groups.find((group) => group.includes(b))
 }
+
+/**
+ * Returns the length of the timeline in playback milliseconds. It starts at 30 s and grows by a quarter
+ * whenever the played part nears its end, so that marks do not drift continuously.
+ */
+export function timelineOverviewLengthMs(seenMs: number): number {
+  let total = 30_000
+  while (seenMs > total * 0.94) total *= 1.25
+  return total
+}

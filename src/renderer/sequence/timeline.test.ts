@@ -2,8 +2,12 @@ import { expect, test } from 'vitest'
 
 import type { TimelineMarker } from '../../model/frames/event-log.ts'
 import type { Flight } from '../../model/frames/world.ts'
-import { timelineOverviewLengthMs } from './axis.ts'
-import { buildTimelineLaneSpans, partitionSeparates, buildPartitionSpans } from './lanes.ts'
+import {
+  timelineOverviewLengthMs,
+  buildTimelineLaneSpans,
+  partitionSeparates,
+  buildPartitionSpans,
+} from './lanes.ts'
 import { flightLine } from './space-time.ts'
 
 const S = 1_000_000

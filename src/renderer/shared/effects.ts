@@ -10,7 +10,7 @@ import {
   truncationCallout,
   voteCallout,
 } from './decisions.ts'
-import type { FrameContext, MemberMotion, Motion } from './frame.ts'
+import type { SceneInputs, MemberMotion, Motion } from './scene.ts'
 import { clamp } from './geometry.ts'
 import { findQuorumChange } from './quorum-change.ts'
 import { getCaptionPriority } from '../../model/events/event-display.ts'
@@ -24,9 +24,9 @@ interface Effect<E> {
   /** Set if the Logs view stretches the transition over a longer hold. */
   readonly fillsHold?: true
   /** Records the transition in `motion`. `progress` runs from 0 to 1. */
-  readonly animate?: (event: E, progress: number, motion: Motion, frame: FrameContext) => void
+  readonly animate?: (event: E, progress: number, motion: Motion, frame: SceneInputs) => void
   /** Explains a decision. The callout is shown while playback holds or rests on the event's instant. */
-  readonly callout?: (event: E, frame: FrameContext) => Callout | undefined
+  readonly callout?: (event: E, frame: SceneInputs) => Callout | undefined
   /** Set with `callout`: the message that the decision is about. If that is hidden, so is the callout. */
   readonly message?: FlightMessageType
 }
@@ -60,7 +60,7 @@ function moveRemovedRow(
   member: Name,
   progress: number,
   { reseatings }: Motion,
-  { world, logs }: FrameContext,
+  { world, logs }: SceneInputs,
 ): void {
   if (logs === undefined || !world.members.some((one) => one.name === member && isRemovedMember(one))) return
   const toggle = (gone: readonly Name[]): readonly Name[] =>
@@ -68,7 +68,7 @@ function moveRemovedRow(
   reseatings.push({ undo: (after) => ({ ...after, gone: toggle(after.gone) }), progress })
 }
 
-function isCrowded(append: TraceEventOf<'appended'>, { events, viewMs }: FrameContext): boolean {
+function isCrowded(append: TraceEventOf<'appended'>, { events, viewMs }: SceneInputs): boolean {
   const index = events.lastIndexOf(append)
   const isOwn = (one: TraceEvent): boolean => one.kind === 'appended' && one.member === append.member
   return [events.slice(0, index).findLast(isOwn), events.slice(index + 1).find(isOwn)].some(
@@ -218,7 +218,7 @@ export function affectsPicture(event: TraceEvent): boolean {
 }
 
 /** Applies the effects of all recent events at the playhead. */
-export function computeMotion(frame: FrameContext): Motion {
+export function computeMotion(frame: SceneInputs): Motion {
   const members = new Map<Name, MemberMotion>()
   const of = (name: Name): MemberMotion => {
     const member = members.get(name) ?? { appends: [], commits: [] }
@@ -266,7 +266,7 @@ function rankOf(event: TraceEvent): number {
 /** Returns how far an event's callout is open, from 0 to 1. */
 function calloutPresence(
   event: TraceEvent,
-  { at, restedAt, viewMs, age, has, size, logs, emphasis }: FrameContext,
+  { at, restedAt, viewMs, age, has, size, logs, emphasis }: SceneInputs,
 ): number {
   if (event.at !== instantOf(at) || !has('decision')) return 0
   const isSmall = size.width < MIN_CALLOUT_STAGE.width || size.height < MIN_CALLOUT_STAGE.height

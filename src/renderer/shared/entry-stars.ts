@@ -12,7 +12,7 @@ const STAR_PATH = `M${Array.from({ length: 10 }, (_, i) => {
 }).join('L')}Z`
 
 /** Returns a star for the top right corner of everything that is or holds the `word` entry, unless a callout covers it. */
-export function wordStarMarks(marks: readonly Mark[], word: TermAndIndex): readonly Mark[] {
+export function entryStarMarks(marks: readonly Mark[], word: TermAndIndex): readonly Mark[] {
   const callouts = listDrawnItems(marks).filter(({ kind }) => kind === 'callout')
   return marks.flatMap((mark) => {
     const { item, id, opacity } = mark

@@ -1,4 +1,4 @@
-import type { FrameContext, QuorumChange } from './frame.ts'
+import type { SceneInputs, QuorumChange } from './scene.ts'
 
 /** Playback milliseconds for which a change of quorum is shown. It outlasts other effects, because it has to be read. */
 const QUORUM_CHANGE_MS = 3400
@@ -13,7 +13,7 @@ export function findQuorumChange({
   restedAt,
   viewMs,
   isStill,
-}: FrameContext): QuorumChange | null {
+}: SceneInputs): QuorumChange | null {
   const event = events.findLast(({ kind }) => kind === 'configured')
   if (event?.kind !== 'configured' || event.before === undefined || world.cluster.joint !== null) return null
   const progress = (viewMs(at) - viewMs(event.at)) / QUORUM_CHANGE_MS

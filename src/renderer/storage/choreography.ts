@@ -7,13 +7,13 @@ import { easeCubicInOut, group } from 'd3'
 import { type SimMicros, instantOf, afterHold, measureHold } from '../../model/position.ts'
 import type { StorageStep, StorageView } from '../../model/frames/storage.ts'
 import { MAX_EFFECT_MS } from '../shared/effects.ts'
-import type { FrameContext } from '../shared/frame.ts'
+import type { SceneInputs } from '../shared/scene.ts'
 import { clamp, type Box } from '../shared/geometry.ts'
 import { describeChange, type StorageChange } from './storage-change.ts'
 import { REST_MS, SETTLE_MS } from '../../playback/motions.ts'
 
 /** Where a piece is. A picture may add numbers of its own. */
-export interface Pose extends Box {
+export interface PiecePose extends Box {
   /** 0 for a piece that is folded away. */
   readonly opacity: number
 }
@@ -22,7 +22,7 @@ export interface Pose extends Box {
 export interface PieceBase {
   readonly kind: string
   readonly id: string
-  readonly pose: Pick<Pose, 'opacity'>
+  readonly pose: Pick<PiecePose, 'opacity'>
 }
 
 /** The last phase of every transition. Pieces for which no other phase is named enter, move and leave in it. */
@@ -111,7 +111,7 @@ export function blendStates<Piece extends PieceBase, Phase extends string>(
   steps: readonly StorageStep[],
   layout: PieceLayout<Piece>,
   choreography: Choreography<Piece, Phase>,
-  frame: FrameContext,
+  frame: SceneInputs,
 ): Blend<Piece, Phase> | null {
   const view = steps.at(-1)?.view
   if (view === undefined) return null
@@ -139,7 +139,7 @@ export function findPhase<Phase extends string>(
 function findTransitions<Piece extends PieceBase, Phase extends string>(
   steps: readonly StorageStep[],
   choreography: Choreography<Piece, Phase>,
-  frame: FrameContext,
+  frame: SceneInputs,
 ): readonly Transition<Phase>[] {
   const transitions: Transition<Phase>[] = []
   let end = steps.length
@@ -170,7 +170,7 @@ function timeTransition<Piece extends PieceBase, Phase extends string>(
   change: StorageChange,
   { listPhases, timeWithoutHold }: Choreography<Piece, Phase>,
   at: SimMicros,
-  { age, viewMs, at: now }: FrameContext,
+  { age, viewMs, at: now }: SceneInputs,
 ): Transition<Phase> {
   const phases = Object.entries<number | false>({ ...listPhases(change), settle: SETTLE_MS }).filter(
     (entry): entry is [Phase | Settle, number] => entry[1] !== false,

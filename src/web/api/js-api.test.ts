@@ -10,7 +10,7 @@ import { until } from '../../../tests/support/until.ts'
 import { createTestRecording } from '../../../tests/support/runs.ts'
 import { driveSession } from '../../../tests/support/session-driver.ts'
 import { parseUrlHash } from '../session/url/parse-url.ts'
-import { verifyLinkFingerprint } from '../app/router.ts'
+import { verifyLinkFingerprint } from '../app/apply-url.ts'
 
 let session: Session | null = null
 afterEach(() => session?.dispose())

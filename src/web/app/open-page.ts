@@ -8,10 +8,10 @@ import { PRIVATE_DATA_OPEN_MESSAGE, type Session } from '../session/session.ts'
 import { hasStartedCourse, saveGuideProgress } from '../session/store/progress.ts'
 import { readBrowserStorage } from '../session/store/browser-storage.ts'
 import { urlHashToDestination } from './page-url.ts'
-import { undoStackFromHistoryState, startRouter } from './router.ts'
+import { undoStackFromHistoryState } from './apply-url.ts'
+import { startRouter } from './router.ts'
 import { waitForWorker } from '../boot/handoff.ts'
 import type { PostedMessage } from '../../model/protocol/messages.ts'
-import { syncStageLayersToStory } from '../layouts/use-simple-layout.ts'
 import { captureDrawnItems, captureStageBox } from '../ui/stage/drawing-capture.ts'
 import type { DrawnFrame } from '../../embed/api.d.ts'
 import { getTranslator } from '../../i18n/translator.ts'
@@ -20,6 +20,8 @@ import { listFeatures, type WebFeature } from '../session/pages/features.ts'
 import { getPage, routeToStoryPage } from '../session/pages/pages.ts'
 import type { Route } from '../session/pages/route.ts'
 import { EMPTY_URL_HASH_PARAMS, formatUrlHash } from '../session/url/format-url.ts'
+import { getCaptionDetailLevel } from '../../story/story-layers.ts'
+import { getStoryCaptionAt } from '../session/story/story-state.ts'
 
 const boot = globalThis.etcdscopeBoot
 
@@ -144,4 +146,30 @@ function withLivePage(session: Session): Session {
     openStory: (source, step) => navigate(routeToStoryPage(source, step)),
     restart: () => Promise.resolve(location.reload()),
   }
+}
+
+/** Keeps the stage's layers and annotation in sync with the open story's caption. */
+function syncStageLayersToStory(session: Session): void {
+  const { store, story: storyActor } = session
+  let wasOpen = false
+  const sync = (): void => {
+    const now = storyActor.getSnapshot()
+    const { source, story, captionAt, problem } = now.context
+    const { view } = store.getState()
+    if (source === null && !wasOpen) return
+    wasOpen = source !== null
+    // Keep the layout while a story loads, so that it does not flicker between two lessons.
+    if (source !== null && story === null && problem === null) return
+    // A layer appears with its caption, and its annotation stays as long as that caption is shown.
+    const caption = getStoryCaptionAt(story, captionAt ?? now.context)
+    const detail = getCaptionDetailLevel({
+      layers: view.simplifiesLessons ? (caption?.layers ?? null) : null,
+      explains: now.matches('here') ? (caption?.explains ?? null) : null,
+    })
+    if (JSON.stringify(detail) !== JSON.stringify(view.detail)) session.setView({ detail })
+  }
+  storyActor.subscribe(sync)
+  store.subscribe(({ view }, before) => {
+    if (view.simplifiesLessons !== before.view.simplifiesLessons) sync()
+  })
 }

@@ -1,9 +1,6 @@
 import { shallow } from 'zustand/shallow'
 
 import { parseHashParams } from '../../base/hash-params.ts'
-import type { UndoPoint } from '../../model/protocol/messages.ts'
-import { isStoryRecorded, waitForStoryLoaded } from '../session/story/story-machine.ts'
-import { isSameHistoryEntry } from '../session/pages/navigation.ts'
 import type { Route } from '../session/pages/route.ts'
 import type { Session } from '../session/session.ts'
 import { type AppState, isRunPrivate } from '../session/store/app-state.ts'
@@ -14,17 +11,10 @@ import {
   type UrlScreenState,
 } from './page-url.ts'
 import { viewToUrlFields } from '../session/url/format-url.ts'
-import { getPage } from '../session/pages/pages.ts'
-import { computeLinkFingerprint, isSameLinkFingerprint } from '../../model/recording/link-fingerprint.ts'
-import type { UrlHashState } from '../session/url/parse-url.ts'
+import { undoStackFromHistoryState, applyUrl } from './apply-url.ts'
 
 /** Safari throws after 100 history updates in 10 seconds. Updates beyond this rate wait. */
 const RATE_LIMIT = { updates: 60, perMs: 10_000 }
-
-/** Returns the undo stack saved with the current history entry. It survives a reload, but is not part of a shared link. */
-export function undoStackFromHistoryState(): readonly UndoPoint[] {
-  return (history.state as { undo?: readonly UndoPoint[] } | null)?.undo ?? []
-}
 
 /**
  * Keeps the URL and the screen equal, in both directions. This is the only code that writes to the browser history. An embed follows its
@@ -33,9 +23,10 @@ export function undoStackFromHistoryState(): readonly UndoPoint[] {
  */
 export function startRouter(session: Session, first: UrlDestination): void {
   const { store, story, modes, tour } = session
-  let current = first
   /** The URL that was applied last, even if the user has left its page since. */
   let latest = first
+  /** The same, until the user leaves its page. That cancels whatever part of it is still to be applied. */
+  let current: UrlDestination | null = first
   /** The hash that was last read or written. If `location.hash` differs, a `hashchange` event is on its way. */
   let knownHash = location.hash
   /** The `urlInputs` at the last read or write, or null while a URL is being applied. */
@@ -61,7 +52,7 @@ export function startRouter(session: Session, first: UrlDestination): void {
       // The browser has already made this history entry.
       visit = store.getState().visit
     }
-    const isReady = apply({ ...session, navigate }, to, isFirst, () => current === to)
+    const isReady = applyUrl({ ...session, navigate }, to, isFirst, () => current === to)
     const isUntouched = watchUserInput()
     await isReady.finally(() => {
       if (latest === to) store.setState({ isOpeningUrl: false })
@@ -76,7 +67,7 @@ export function startRouter(session: Session, first: UrlDestination): void {
 
   function write(now: UrlScreenState, method: 'pushState' | 'replaceState'): void {
     synced = urlInputs(now)
-    const hash = screenStateToUrlHash(now, current.url)
+    const hash = screenStateToUrlHash(now, latest.url)
     recentUpdates.push(performance.now())
     // Undo points belong to a recording, which a URL has only together with a time.
     try {
@@ -104,8 +95,7 @@ export function startRouter(session: Session, first: UrlDestination): void {
       return void setTimeout(sync, 250)
     }
     visit = now.state.visit
-    // Leaving a page that is still loading cancels the rest of its URL.
-    if (isNewEntry) current = { ...current }
+    if (isNewEntry) current = null
     write(now, isNewEntry ? 'pushState' : 'replaceState')
   }
 
@@ -153,77 +143,6 @@ function urlInputs({ state, story, isInTour, isPlaying }: UrlScreenState): reado
   ]
 }
 
-/**
- * Makes the session show a URL. The route changes synchronously, and the promise resolves when the run is on screen too.
- * @param isFirst True at page load, when the session already has the URL's run.
- * @param isCurrent Returns false once the user has gone elsewhere.
- */
-async function apply(
-  session: Session,
-  { url, route, recording, at, view, isInTour, play, warnings, errors }: UrlDestination,
-  isFirst: boolean,
-  isCurrent: () => boolean,
-): Promise<void> {
-  const { store, story } = session
-  const { run, opensTaskPanel } = getPage(route.page)
-  const hasRun = run === 'user' || (run === 'story' && url.recording !== null)
-  const undo = undoStackFromHistoryState()
-  const load = (): Promise<void> => session.load(recording, at, { undo })
-  const from = store.getState().route
-  const isNextStep =
-    route.page === 'story' &&
-    isSameHistoryEntry(from, route) &&
-    !hasRun &&
-    story.getSnapshot().hasTag('narrating')
-
-  if (isNextStep) {
-    const { lang, theme, motion, present, selection } = view
-    session.setView({ lang, theme, motion, present, selection })
-    story.send({ type: 'GO', step: route.step })
-  } else if (!isFirst) {
-    // The previous story must not react to the new run.
-    story.send({ type: 'LEAVE' })
-    session.player.send({ type: 'CLOSE' })
-    session.tour.setState({ isActive: isInTour })
-    session.setView(view)
-    session.chooseSpeed(url.speed ?? 'auto')
-  }
-  // The worker answers in order, but a story reads the attempt from the store, so the attempt must arrive first.
-  const isAttempt = route.page === 'story' && route.resumes
-  if (isAttempt && !isFirst) {
-    await load()
-    if (!isCurrent()) return
-  }
-  if (!isNextStep) session.navigate(route)
-  if (warnings.length > 0) console.info(`etcdscope: ${warnings.join(' ')}`)
-  if (errors.length > 0) session.showError({ why: 'several', all: errors })
-
-  if (run === 'story') await waitForStoryLoaded(story)
-  if (!isCurrent()) return
-  // The story has just loaded its own run, but the URL has the user's changed copy of it.
-  const hasDiverged = hasRun && story.getSnapshot().matches('here') && !isStoryRecorded(story.getSnapshot())
-  if (hasDiverged) story.send({ type: 'DIVERGE' })
-  if (hasDiverged || (run === 'user' && !isFirst)) await load()
-  else await session.loaded()
-  if (!isCurrent()) return
-  // The previous run may not have had this member, or had another leader.
-  if (!isFirst && view.inside !== null) session.setView({ inside: view.inside })
-  if (url.panel !== null && url.embed === null && (run === 'story' || (hasRun && opensTaskPanel)))
-    session.setView({ panel: url.panel })
-  if (run === 'story' && url.selection !== null) session.select(url.selection)
-  if (!hasRun) return
-  if (!isFirst || run === 'story') {
-    if (play) session.play()
-    else session.pause()
-  }
-  verifyLinkFingerprint(session, url)
-  if (session.tour.getState().isActive) await session.startTour()
-  else if (url.demo !== null && route.page === 'playground') {
-    await session.playDemo(url.demo)
-    if (!play) session.pause()
-  }
-}
-
 /** Returns a function that stops watching, and returns true if the user has not pressed anything since this call. */
 function watchUserInput(): () => boolean {
   const watch = new AbortController()
@@ -234,28 +153,4 @@ function watchUserInput(): () => boolean {
     watch.abort()
     return isUntouched
   }
-}
-
-/** Warns the user if a shared link replays to a different state than it did for its author. The link still loads. */
-export function verifyLinkFingerprint(
-  session: Session,
-  { recording, at, engine, expect }: UrlHashState,
-): void {
-  if (recording === null || at === null || expect === null) return
-  const verify = ({ moment }: AppState): void => {
-    const is = moment === null ? expect : computeLinkFingerprint(moment.world)
-    if (!isSameLinkFingerprint(expect, is))
-      session.showError({ why: 'replay-mismatch', engine: engine ?? '?', was: expect, is })
-  }
-  const now = session.store.getState()
-  if (isMomentReady(now)) return verify(now)
-  const stop = session.store.subscribe((state) => {
-    if (!isMomentReady(state)) return
-    stop()
-    verify(state)
-  })
-}
-
-function isMomentReady({ moment, status }: AppState): boolean {
-  return moment !== null && status.kind === 'ready'
 }

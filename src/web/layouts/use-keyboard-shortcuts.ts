@@ -7,7 +7,7 @@ import { isAwaitingQuizAnswer } from '../session/story/story-machine.ts'
 import { useSession } from '../session/session-context.tsx'
 import type { Session } from '../session/session.ts'
 import { requestConsoleFocus } from '../ui/kit/focus.ts'
-import { setPresentationMode } from '../ui/shared/session-hooks.ts'
+import { setPresentationMode } from '../ui/shared/session-actions.ts'
 import { useShortcuts, type ShortcutActions } from '../ui/shared/use-shortcuts.ts'
 
 type Actions = ShortcutActions<typeof KEYMAP>

@@ -174,7 +174,7 @@ test('an action changes the world at the playhead and can be undone and redone',
   expect(world(session)?.members[2]?.status).toBe('down')
   expect(mode(session)).toBe('playing')
   expect(session.store.getState().run.lastAction?.input).toEqual({ kind: 'crash', member: 'n3' })
-  expect(session.store.getState().view.invited).toBe(false)
+  expect(session.store.getState().view.showsFirstActionHint).toBe(false)
   const hash = session.traceHash()
   await session.undo()
   expect(world(session)?.members[2]?.status).toBe('running')

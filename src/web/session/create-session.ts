@@ -28,7 +28,25 @@ import { isStoryMoving, isStoryNarrating, isStoryRecorded } from './story/story-
 import { followInsideMember, getOpenedMember } from './inside-member.ts'
 import type { WorkerCrash, UndoPoint } from '../../model/protocol/messages.ts'
 import type { PlaybackSpeed } from '../../playback/playhead.ts'
-import { isAsleep, subscribeToSleep } from './activity.ts'
+import { watchUserActivity } from './activity.ts'
+
+export interface SessionOptions {
+  readonly spawn: () => Promise<Worker>
+  readonly recording: Recording
+  readonly at: Pos | null
+  /** The user actions in `recording` that can be undone. */
+  readonly undo?: readonly UndoPoint[]
+  readonly view: Partial<UiViewState>
+  readonly tour?: Partial<TourState>
+  /** If true, `recording` is not opened. A feature opens the run with `session.live`. */
+  readonly isLive?: boolean
+  readonly play: boolean
+  readonly speed?: PlaybackSpeed
+  /** Main session that this one runs side by side with. This one follows its playhead and shares its playback state. */
+  readonly mainSession?: Session
+  /** Page URL without the hash, used for links. Defaults to the document's URL. */
+  readonly pageUrl?: string
+}
 
 /**
  * Creates a session and starts a worker with the recording. The session is usable at once; the store's `status` reports
@@ -218,57 +236,5 @@ export function createSession(options: SessionOptions): Session {
     const last = crash.recording ?? store.getState().run.recording
     store.setState({ status: { kind: 'halted', message: crash.message, at, recording: last } })
     if (mainSession === undefined) modes.send({ type: 'HALT' })
-  }
-}
-
-export interface SessionOptions {
-  readonly spawn: () => Promise<Worker>
-  readonly recording: Recording
-  readonly at: Pos | null
-  /** The user actions in `recording` that can be undone. */
-  readonly undo?: readonly UndoPoint[]
-  readonly view: Partial<UiViewState>
-  readonly tour?: Partial<TourState>
-  /** If true, `recording` is not opened. A feature opens the run with `session.live`. */
-  readonly isLive?: boolean
-  readonly play: boolean
-  readonly speed?: PlaybackSpeed
-  /** Main session that this one runs side by side with. This one follows its playhead and shares its playback state. */
-  readonly mainSession?: Session
-  /** Page URL without the hash, used for links. Defaults to the document's URL. */
-  readonly pageUrl?: string
-}
-
-/** Callbacks for user activity, at most once per second, and for the tab or the embed being hidden or shown. */
-export interface UserActivityListener {
-  onActivity(): void
-  onHidden(): void
-  onVisible(): void
-}
-
-const ACTIVITY_EVENTS = ['pointerdown', 'pointermove', 'keydown', 'wheel', 'touchstart'] as const
-
-/**
- * Reports user activity and tab visibility to the listener. Returns a function that stops it. Does nothing without a
- * DOM.
- */
-function watchUserActivity(listener: UserActivityListener): () => void {
-  if (typeof document === 'undefined') return () => undefined
-  let lastMs = -Infinity
-  const handleActivity = (event: Event): void => {
-    if (event.timeStamp - lastMs < 1000) return
-    lastMs = event.timeStamp
-    listener.onActivity()
-  }
-  const handleVisibilityChange = (): void =>
-    document.visibilityState === 'hidden' || isAsleep() ? listener.onHidden() : listener.onVisible()
-  for (const kind of ACTIVITY_EVENTS)
-    document.addEventListener(kind, handleActivity, { passive: true, capture: true })
-  document.addEventListener('visibilitychange', handleVisibilityChange)
-  const unsubscribe = subscribeToSleep(handleVisibilityChange)
-  return () => {
-    unsubscribe()
-    for (const kind of ACTIVITY_EVENTS) document.removeEventListener(kind, handleActivity, { capture: true })
-    document.removeEventListener('visibilitychange', handleVisibilityChange)
   }
 }

@@ -97,7 +97,7 @@ export function createTourMethods(
     tour.setState({ isActive: false })
     const ring = stepViewToViewState({ stage: 'cluster', messages: [] })
     store.setState(({ view }) => ({
-      view: { ...view, ...ring, detail: FULL_DETAIL_LEVEL, invited: true },
+      view: { ...view, ...ring, detail: FULL_DETAIL_LEVEL, showsFirstActionHint: true },
     }))
     player.send({ type: 'CLOSE' })
   }

@@ -17,7 +17,7 @@ import { factLabel, fadeInOut, fittingLabel, tokenMarks } from '../../../rendere
 import { shapeMark, transformMarks, type Mark } from '../../../renderer/shared/mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../../../renderer/shared/text-width.ts'
 import type { Phase } from '../../../renderer/close-up/revisions/phases.ts'
-import { findLane, type Picture } from '../../../renderer/close-up/revisions/picture.ts'
+import { findLane, type RevisionsPicture } from '../../../renderer/close-up/revisions/picture.ts'
 import {
   CALLERS,
   findExchange,
@@ -61,7 +61,7 @@ interface Places {
 }
 
 /** Places everything in one row, or on a narrow stage in two, with the texts below them. */
-function measurePlaces({ regions, frame }: Picture): Places {
+function measurePlaces({ regions, frame }: RevisionsPicture): Places {
   const { x, y, width } = regions.area
   const isNarrow = regions.density === 'narrow' || width < MIN_CONTROL_PLANE_WIDTH
   const { box: height, padding, gap, font } = SIZES[isNarrow ? 'narrow' : regions.density]
@@ -93,7 +93,7 @@ function measurePlaces({ regions, frame }: Picture): Places {
   return { callers, apiServer, etcd, members, font, labels }
 }
 
-export function controlPlaneMarks(picture: Picture): readonly Mark[] {
+export function controlPlaneMarks(picture: RevisionsPicture): readonly Mark[] {
   const { frame, regions } = picture
   const places = measurePlaces(picture)
   const { callers, apiServer, etcd, members, font, labels } = places
@@ -225,7 +225,7 @@ function linkMarks(id: string, points: readonly Point[], isActive: boolean): rea
 }
 
 /** Draws the token that carries an object from its writer through the API server and etcd to its lane, or a request there and back. */
-export function exchangeTokenMarks(picture: Picture): readonly Mark[] {
+export function exchangeTokenMarks(picture: RevisionsPicture): readonly Mark[] {
   const exchange = findExchange(picture)
   const phases = exchange?.transition?.isStill === false ? exchange.transition.phases : undefined
   if (exchange === null || phases === undefined) return []

@@ -1,10 +1,10 @@
 /** Picks the request that the control plane shows at the playhead, and words it. */
 import { formatSeconds } from '../../../base/text.ts'
 import type { RevisionRow } from '../../../model/frames/revisions.ts'
-import type { Frame } from '../../../renderer/shared/frame.ts'
+import type { Scene } from '../../../renderer/shared/scene.ts'
 import type { Transition } from '../../../renderer/storage/choreography.ts'
 import type { Phase } from '../../../renderer/close-up/revisions/phases.ts'
-import type { Picture } from '../../../renderer/close-up/revisions/picture.ts'
+import type { RevisionsPicture } from '../../../renderer/close-up/revisions/picture.ts'
 import { findCommand } from './terminal.ts'
 import type { ObjectRequest } from '../../../model/application.ts'
 import { kubernetesTexts } from '../i18n/picture-texts.ts'
@@ -28,7 +28,7 @@ export interface ShownExchange {
   readonly transition: Transition<Phase> | null
 }
 
-export function findExchange({ history, frame, transitions }: Picture): ShownExchange | null {
+export function findExchange({ history, frame, transitions }: RevisionsPicture): ShownExchange | null {
   const { latest = null, waiting = null } = history?.application ?? {}
   const since = Math.max(frame.at - SHOWN_MICROS, findCommand(frame)?.from ?? 0)
   if (latest === null || latest.at < since)
@@ -49,7 +49,7 @@ function findWriter({ object }: RevisionRow): Caller | null {
 }
 
 /** Returns whether the terminal has shown, from a component's log, that it has lost its Lease and exited. */
-export function hasExited(caller: Caller, { inside, at }: Frame): boolean {
+export function hasExited(caller: Caller, { inside, at }: Scene): boolean {
   return (inside?.commands ?? []).some(
     ({ text, output, to }) =>
       to <= at && text.includes(`${caller}.log`) && output.includes('leaderelection lost'),
@@ -57,7 +57,7 @@ export function hasExited(caller: Caller, { inside, at }: Frame): boolean {
 }
 
 /** Returns the texts for the API server's request to etcd, longest first. */
-export function formatRequest({ row, request }: ShownExchange, { t }: Frame): readonly string[] {
+export function formatRequest({ row, request }: ShownExchange, { t }: Scene): readonly string[] {
   if (request === null) return [row?.value === null ? 'DeleteRange' : 'Put']
   const texts = kubernetesTexts(t.lang)
   const { verb, revision } = request
@@ -69,7 +69,7 @@ export function formatRequest({ row, request }: ShownExchange, { t }: Frame): re
 /** Returns the texts for etcd's response, longest first. */
 export function formatResponse(
   { row, request }: ShownExchange,
-  { frame, history }: Picture,
+  { frame, history }: RevisionsPicture,
 ): readonly string[] {
   const { t, at } = frame
   const texts = kubernetesTexts(t.lang)

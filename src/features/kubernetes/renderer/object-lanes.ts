@@ -3,14 +3,18 @@ import { elide, fittingLabel } from '../../../renderer/storage/piece-marks.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../../../renderer/shared/mark.ts'
 import { BASELINE_EMS, estimateTextWidth, truncateText } from '../../../renderer/shared/text-width.ts'
 import { laneMarks } from '../../../renderer/close-up/revisions/lanes.ts'
-import { presenceOf, type LivePiece, type Picture } from '../../../renderer/close-up/revisions/picture.ts'
+import {
+  presenceOf,
+  type LivePiece,
+  type RevisionsPicture,
+} from '../../../renderer/close-up/revisions/picture.ts'
 import { OBJECT_KEY_PREFIX } from '../../../model/stored-objects.ts'
 import { OBJECT_LABEL_EMS } from './layout.ts'
 import { kubernetesTexts } from '../i18n/picture-texts.ts'
 import { STROKE, WEIGHT } from '../../../renderer/shared/measures.ts'
 
 /** Draws a lane's line, with the object's kind above its key. A narrow stage or a low lane has room only for the name. */
-export function objectLaneMarks(lane: LivePiece<'lane'>, picture: Picture): readonly Mark[] {
+export function objectLaneMarks(lane: LivePiece<'lane'>, picture: RevisionsPicture): readonly Mark[] {
   const { id, key, type, count, pose, exit } = lane
   if (key !== null && type === null) return laneMarks(lane, picture)
   const { regions, frame, view } = picture

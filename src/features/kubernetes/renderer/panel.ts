@@ -7,7 +7,7 @@ import { boxPath, clamp } from '../../../renderer/shared/geometry.ts'
 import { fittingLabel, shortenFileName } from '../../../renderer/storage/piece-marks.ts'
 import { shapeMark, textMark, type Mark } from '../../../renderer/shared/mark.ts'
 import { MONO_CHAR_EMS, wrapText } from '../../../renderer/shared/text-width.ts'
-import type { Picture } from '../../../renderer/close-up/revisions/picture.ts'
+import type { RevisionsPicture } from '../../../renderer/close-up/revisions/picture.ts'
 import {
   findCommand,
   layOutCommand,
@@ -24,7 +24,7 @@ import { RADIUS, WEIGHT } from '../../../renderer/shared/measures.ts'
 /** How long a command's output stays, in simulated microseconds. */
 const COMMAND_SHOWN_MICROS = 3_000_000
 
-export function panelMarks(picture: Picture): readonly Mark[] {
+export function panelMarks(picture: RevisionsPicture): readonly Mark[] {
   const { frame, regions, history } = picture
   const metrics = measureMetrics(regions.note.width, regions.font.small)
   const selected = history?.rows.findLast(({ index, key }) =>
@@ -49,7 +49,7 @@ export function panelMarks(picture: Picture): readonly Mark[] {
 
 function describeRow(
   { main, key, value, object }: RevisionRow,
-  { frame }: Picture,
+  { frame }: RevisionsPicture,
   { width, size }: PanelMetrics,
 ): readonly PanelLine[] {
   const texts = kubernetesTexts(frame.t.lang)
@@ -66,7 +66,7 @@ function describeRow(
 function textPanelMarks(
   all: readonly PanelLine[],
   mono: boolean,
-  { regions: { note } }: Picture,
+  { regions: { note } }: RevisionsPicture,
   { size, leading }: PanelMetrics,
 ): readonly Mark[] {
   const room = Math.floor((note.height - 2 * PADDING.y + 1) / leading)
@@ -98,7 +98,7 @@ function textPanelMarks(
 /** Draws the bytes around a match as a grid of characters. Those that are not printable ASCII are dots. */
 function excerptMarks(
   excerpt: WalExcerpt,
-  { regions: { note }, frame, view }: Picture,
+  { regions: { note }, frame, view }: RevisionsPicture,
   { size, leading, width }: PanelMetrics,
 ): readonly Mark[] {
   const { before, match, after, offset, matches } = excerpt

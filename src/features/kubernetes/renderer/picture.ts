@@ -2,7 +2,7 @@ import type { Mark } from '../../../renderer/shared/mark.ts'
 import { textMark } from '../../../renderer/shared/mark.ts'
 import { barMarks, speckMarks } from '../../../renderer/close-up/revisions/lanes.ts'
 import { compactedShadeMarks, compactionLineMarks } from '../../../renderer/close-up/revisions/lines.ts'
-import type { ApplicationPicture, Picture } from '../../../renderer/close-up/revisions/picture.ts'
+import type { ApplicationPicture, RevisionsPicture } from '../../../renderer/close-up/revisions/picture.ts'
 import { controlPlaneMarks, exchangeTokenMarks } from './control-plane.ts'
 import { objectLaneMarks } from './object-lanes.ts'
 import { panelMarks } from './panel.ts'
@@ -22,7 +22,7 @@ export const kubernetes: ApplicationPicture = {
 }
 
 /** Draws the control plane, a lane per object, and a terminal. */
-function draw(picture: Picture): readonly Mark[] {
+function draw(picture: RevisionsPicture): readonly Mark[] {
   const { all, regions } = picture
   const { title, font } = regions
   const style = {

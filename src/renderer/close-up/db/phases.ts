@@ -1,5 +1,5 @@
 import type { StorageStep, StorageView } from '../../../model/frames/storage.ts'
-import type { FrameContext } from '../../shared/frame.ts'
+import type { SceneInputs } from '../../shared/scene.ts'
 import type { Choreography, Way } from '../../storage/choreography.ts'
 import type { StorageChange } from '../../storage/storage-change.ts'
 import type { Piece, PieceKind } from './pieces.ts'
@@ -70,7 +70,7 @@ const TIMING: Partial<Record<PieceKind, Partial<Record<Way, readonly Phase[]>>>>
 /** Returns the states on which playback holds. */
 export function listHeldViews(
   steps: readonly StorageStep[],
-  { viewMs }: FrameContext,
+  { viewMs }: SceneInputs,
 ): readonly StorageView[] {
   const instants = steps.slice(-MAX_CHECKED_STEPS).filter(({ pos }, i, all) => all[i + 1]?.pos.at !== pos.at)
   return instants.filter(({ pos: { at } }) => measureHold(at, viewMs) >= MIN_HOLD_MS).map(({ view }) => view)

@@ -1,6 +1,6 @@
 import type { DbPageUse, DbView, StorageView } from '../../../model/frames/storage.ts'
 import { progressIn, type Interval } from '../../shared/animation.ts'
-import type { Frame } from '../../shared/frame.ts'
+import type { Scene } from '../../shared/scene.ts'
 import { boxCenter, type Box } from '../../shared/geometry.ts'
 import { type Blend, type Live, type Passage, type PieceLayout } from '../../storage/choreography.ts'
 import { fittingLabel } from '../../storage/piece-marks.ts'
@@ -14,7 +14,7 @@ export type LivePiece<K extends PieceKind = PieceKind> = Live<Piece<K>, Phase>
 
 /** Everything that the parts of the db close-up are drawn from. */
 export interface DbPicture {
-  readonly frame: Frame
+  readonly frame: Scene
   readonly bands: Bands
   readonly layout: PieceLayout<Piece>
   readonly blend: Blend<Piece, Phase>

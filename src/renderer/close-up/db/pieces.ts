@@ -1,6 +1,6 @@
 import type { DbPageUse, DbPageView, DbSliceView, RowRevision } from '../../../model/frames/storage.ts'
 import type { Box } from '../../shared/geometry.ts'
-import type { Pose } from '../../storage/choreography.ts'
+import type { PiecePose } from '../../storage/choreography.ts'
 
 /** The data of each kind of piece. */
 interface PieceData {
@@ -36,10 +36,10 @@ export type PieceKind = keyof PieceData
 
 /** One thing in the db close-up. Its `id` is the same in every state that has it. */
 export type Piece<K extends PieceKind = PieceKind> = {
-  [Kind in K]: { readonly kind: Kind; readonly id: string; readonly pose: Pose } & PieceData[Kind]
+  [Kind in K]: { readonly kind: Kind; readonly id: string; readonly pose: PiecePose } & PieceData[Kind]
 }[K]
 
-export function poseOf({ x, y, width, height }: Box): Pose {
+export function poseOf({ x, y, width, height }: Box): PiecePose {
   return { x, y, width, height, opacity: 1 }
 }
 

@@ -5,7 +5,14 @@ import { findPhase } from '../../storage/choreography.ts'
 import { elide } from '../../storage/piece-marks.ts'
 import { shapeMark, textBox, textMark, type Mark } from '../../shared/mark.ts'
 import { BASELINE_EMS, truncateText, wrapText } from '../../shared/text-width.ts'
-import { findLane, formatWrite, memoryPresence, presenceOf, type LivePiece, type Picture } from './picture.ts'
+import {
+  findLane,
+  formatWrite,
+  memoryPresence,
+  presenceOf,
+  type LivePiece,
+  type RevisionsPicture,
+} from './picture.ts'
 import { listEventProgress } from './tokens.ts'
 import { STROKE, WEIGHT } from '../../shared/measures.ts'
 
@@ -21,12 +28,12 @@ interface Note {
 }
 
 /** Returns the read whose results are listed, once its line has arrived. */
-function findRead({ all }: Picture): LivePiece<'request'> | undefined {
+function findRead({ all }: RevisionsPicture): LivePiece<'request'> | undefined {
   return all('request').find((request) => request.verb === 'get' && presenceOf(request) > 0)
 }
 
 /** Lists each lane's value at the read line, level with the lane. */
-export function resultsMarks(picture: Picture): readonly Mark[] {
+export function resultsMarks(picture: RevisionsPicture): readonly Mark[] {
   const { regions, frame, all } = picture
   const { results: box, font, readY } = regions
   if (box === null) return []
@@ -72,7 +79,7 @@ export function resultsMarks(picture: Picture): readonly Mark[] {
   ]
 }
 
-export function noteMarks(picture: Picture): readonly Mark[] {
+export function noteMarks(picture: RevisionsPicture): readonly Mark[] {
   const { note: box, font, density } = picture.regions
   const isNarrow = density === 'narrow'
   const { id = 'note', title, text, isError = false } = pickNote(picture)
@@ -110,7 +117,7 @@ export function noteMarks(picture: Picture): readonly Mark[] {
 }
 
 /** Picks the most pressing note: on what is happening, then on what the user has selected, and else on the picture itself. */
-function pickNote(picture: Picture): Note {
+function pickNote(picture: RevisionsPicture): Note {
   const { frame, view, history, line, all } = picture
   const { t } = frame
   if (history === null) return { text: t('noDb') }
@@ -148,7 +155,7 @@ function pickNote(picture: Picture): Note {
   )
 }
 
-function describeRevision(row: RevisionRow | undefined, picture: Picture): Note | null {
+function describeRevision(row: RevisionRow | undefined, picture: RevisionsPicture): Note | null {
   if (row === undefined) return null
   const { main, key, value, version, createRevision } = row
   const { frame, regions } = picture
@@ -162,7 +169,7 @@ function describeRevision(row: RevisionRow | undefined, picture: Picture): Note 
 }
 
 /** Lists a read's results, if there is no room for them beside the lanes. */
-function describeRead(picture: Picture): Note | null {
+function describeRead(picture: RevisionsPicture): Note | null {
   const { frame, regions, all } = picture
   const read = findRead(picture)
   if (read === undefined || regions.results !== null) return null
@@ -178,7 +185,7 @@ function describeRead(picture: Picture): Note | null {
 }
 
 /** Lists the events that the newest watch has been sent. */
-function describeWatch(picture: Picture): Note | null {
+function describeWatch(picture: RevisionsPicture): Note | null {
   const { frame, history, regions } = picture
   const watch = history?.watches.at(-1)
   if (watch === undefined) return null

@@ -30,7 +30,7 @@ import {
   presenceOf,
   vacancyOpacity,
   type LivePiece,
-  type Picture,
+  type RevisionsPicture,
 } from './picture.ts'
 import { DASH, STROKE, WEIGHT } from '../../shared/measures.ts'
 
@@ -41,7 +41,7 @@ const LEASE_WIDTH = 20
 const MIN_LABEL_GAP = 16
 
 /** Draws a lane's line and its key. A long key gets two lines if there is room: its directory, and then its name. */
-export function laneMarks(lane: LivePiece<'lane'>, picture: Picture): readonly Mark[] {
+export function laneMarks(lane: LivePiece<'lane'>, picture: RevisionsPicture): readonly Mark[] {
   const { id, key, count, lease, pose, exit } = lane
   const { regions, frame, view } = picture
   const { font, lanes } = regions
@@ -90,7 +90,7 @@ export function laneMarks(lane: LivePiece<'lane'>, picture: Picture): readonly M
 }
 
 /** Draws a lease as a ring that runs down. Only the leader counts it down. */
-function leaseMarks({ id, key, lease }: LivePiece<'lane'>, { frame }: Picture): readonly Mark[] {
+function leaseMarks({ id, key, lease }: LivePiece<'lane'>, { frame }: RevisionsPicture): readonly Mark[] {
   if (lease === null) return []
   const left = lease.expiresAt === null ? 1 : (lease.expiresAt - frame.at) / lease.ttlMicros
   const item = { kind: 'lease', text: key ?? '', box: boxAround(ORIGIN, 16, 16) } as const
@@ -104,7 +104,7 @@ function leaseMarks({ id, key, lease }: LivePiece<'lane'>, { frame }: Picture): 
 }
 
 /** Returns the width in pixels of a revision's dot. It is a circle unless its number needs more room. */
-function dotWidth(main: number, barHeight: number, { regions }: Picture): number {
+function dotWidth(main: number, barHeight: number, { regions }: RevisionsPicture): number {
   return Math.max(
     dotHeight(barHeight),
     estimateTextWidth(String(main), regions.font.small, WEIGHT.bold, true) + 6,
@@ -116,7 +116,7 @@ function dotHeight(barHeight: number): number {
 }
 
 /** Returns how far right of its place a new bar still is, while the columns move left to make room for it. */
-function scrollOf({ pose, enter }: LivePiece<'bar' | 'speck'>, picture: Picture): number {
+function scrollOf({ pose, enter }: LivePiece<'bar' | 'speck'>, picture: RevisionsPicture): number {
   const before = enter?.phase === 'tick' ? enter.transition.before.revisions : null
   if (enter === undefined || before === null || before.application !== undefined) return 0
   const { head, pitch } = measureGrid(before, picture)
@@ -124,7 +124,11 @@ function scrollOf({ pose, enter }: LivePiece<'bar' | 'speck'>, picture: Picture)
 }
 
 /** Draws a value as a bar with its revision's dot, or a delete as a tombstone. `layer` lets a line pass between the two. */
-export function barMarks(bar: LivePiece<'bar'>, layer: 'body' | 'text', picture: Picture): readonly Mark[] {
+export function barMarks(
+  bar: LivePiece<'bar'>,
+  layer: 'body' | 'text',
+  picture: RevisionsPicture,
+): readonly Mark[] {
   const { pose, enter, exit } = bar
   const lane = findLane(picture, bar.lane)
   if (lane === undefined || pose.opacity <= 0) return []
@@ -164,7 +168,7 @@ export function barMarks(bar: LivePiece<'bar'>, layer: 'body' | 'text', picture:
 }
 
 /** Links each revision of a featured key to its row. The link grows as the row drops. */
-export function rowLinkMarks(bar: LivePiece<'bar'>, picture: Picture): readonly Mark[] {
+export function rowLinkMarks(bar: LivePiece<'bar'>, picture: RevisionsPicture): readonly Mark[] {
   const { id, row, hue, pose, enter } = bar
   const lane = findLane(picture, bar.lane)?.pose
   if (lane === undefined || row.key !== findFeaturedKey(picture)) return []
@@ -194,7 +198,7 @@ function bodyMarks(
   bar: LivePiece<'bar'>,
   width: number,
   lane: LivePiece<'lane'>,
-  picture: Picture,
+  picture: RevisionsPicture,
 ): readonly Mark[] {
   const { id, row, hue, label, exit } = bar
   const { height } = lane.pose
@@ -226,7 +230,7 @@ function textMarks(
   bar: LivePiece<'bar'>,
   width: number,
   lane: LivePiece<'lane'>,
-  picture: Picture,
+  picture: RevisionsPicture,
 ): readonly Mark[] {
   const { id, row, hue } = bar
   const { height } = lane.pose
@@ -297,7 +301,12 @@ interface BarText {
 }
 
 /** Fits a value into `room` pixels of a bar. It first gets smaller, then proportional, and then shorter. */
-function fitValue(row: RevisionRow, room: number, height: number, { regions: { font } }: Picture): BarText {
+function fitValue(
+  row: RevisionRow,
+  room: number,
+  height: number,
+  { regions: { font } }: RevisionsPicture,
+): BarText {
   const value = row.value ?? String(row.main)
   const inset = (height - dotHeight(height)) / 2
   const fits = (size: number): boolean => estimateTextWidth(value, size, WEIGHT.bold, true) <= room - inset
@@ -307,7 +316,7 @@ function fitValue(row: RevisionRow, room: number, height: number, { regions: { f
 }
 
 /** Picks the longest description of an object's change that fits into `room` pixels, or else a short one in small text. */
-function fitChange(row: RevisionRow, room: number, height: number, picture: Picture): BarText {
+function fitChange(row: RevisionRow, room: number, height: number, picture: RevisionsPicture): BarText {
   const { small, value } = picture.regions.font
   const size = clamp(height / 2, small, value + 2)
   const texts = listChangeTexts(row, picture)
@@ -320,7 +329,10 @@ function fitChange(row: RevisionRow, room: number, height: number, picture: Pict
 }
 
 /** Returns the texts that say how an application's object changed, longest first. Any other row has none. */
-function listChangeTexts({ object, value }: RevisionRow, { application, frame }: Picture): readonly string[] {
+function listChangeTexts(
+  { object, value }: RevisionRow,
+  { application, frame }: RevisionsPicture,
+): readonly string[] {
   if (object === undefined || value === null) return []
   return application?.describeRevision(object, frame.t.lang).labels ?? []
 }
@@ -330,7 +342,7 @@ function versionMarks(
   { id, row, isRecreated }: LivePiece<'bar'>,
   { end, width }: { readonly end: number; readonly width: number },
   { pose }: LivePiece<'lane'>,
-  picture: Picture,
+  picture: RevisionsPicture,
 ): readonly Mark[] {
   const { frame, key } = picture
   const { font } = picture.regions
@@ -358,7 +370,7 @@ function versionMarks(
 }
 
 /** Draws a write to a key without a lane as a small dot. Selecting it gives the key a lane. */
-export function speckMarks(speck: LivePiece<'speck'>, picture: Picture): readonly Mark[] {
+export function speckMarks(speck: LivePiece<'speck'>, picture: RevisionsPicture): readonly Mark[] {
   const { id, row, pose, exit } = speck
   const lane = findLane(picture, speck.lane)
   if (lane === undefined) return []

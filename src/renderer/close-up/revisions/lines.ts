@@ -9,7 +9,7 @@ import { fittingLabel } from '../../storage/piece-marks.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../../shared/mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../../shared/text-width.ts'
 import { compactionLineX, measureGrid } from './grid.ts'
-import { memoryPresence, presenceOf, type LivePiece, type Picture } from './picture.ts'
+import { memoryPresence, presenceOf, type LivePiece, type RevisionsPicture } from './picture.ts'
 import { HANDLE_HEIGHT } from './regions.ts'
 import { isFeatured } from '../../shared/emphasis.ts'
 import { WEIGHT } from '../../shared/measures.ts'
@@ -28,7 +28,7 @@ function handleMarks(
   x: number,
   y: number,
   isActive: boolean,
-  { frame, regions, view }: Picture,
+  { frame, regions, view }: RevisionsPicture,
 ): readonly Mark[] {
   const { lanes, font } = regions
   const isHandle = frame.inside?.canAct === true && isLineMovable(kind, view)
@@ -53,12 +53,12 @@ function handleMarks(
 }
 
 /** Returns whether the read line shows the current revision while it rests, so that it is seen to advance. */
-export function isCounterOnLine({ frame }: Picture): boolean {
+export function isCounterOnLine({ frame }: RevisionsPicture): boolean {
   return isFeatured(frame, 'current-revision')
 }
 
 /** Draws the read line. Without a read, it rests on the current revision, for a user who may drag it. */
-export function readLineMarks(line: LivePiece<'readLine'>, picture: Picture): readonly Mark[] {
+export function readLineMarks(line: LivePiece<'readLine'>, picture: RevisionsPicture): readonly Mark[] {
   const { id, pose } = line
   const { frame, regions, all } = picture
   const read = all('request').findLast(({ verb }) => verb === 'get')
@@ -86,7 +86,7 @@ export function readLineMarks(line: LivePiece<'readLine'>, picture: Picture): re
 }
 
 /** Returns the compaction line's position. It sweeps over the old columns, and moves with them when they close up. */
-function sweptX({ pose }: LivePiece<'compactionLine'>, picture: Picture): number {
+function sweptX({ pose }: LivePiece<'compactionLine'>, picture: RevisionsPicture): number {
   return picture.transitions.reduce((x, { phases, before: { revisions: before }, after }) => {
     if (!phases.has('sweep') || before === null) return x
     const grid = measureGrid(before, picture)
@@ -99,7 +99,10 @@ function sweptX({ pose }: LivePiece<'compactionLine'>, picture: Picture): number
 }
 
 /** Shades the revisions that cannot be read, because they are before the compaction line. */
-export function compactedShadeMarks(line: LivePiece<'compactionLine'>, picture: Picture): readonly Mark[] {
+export function compactedShadeMarks(
+  line: LivePiece<'compactionLine'>,
+  picture: RevisionsPicture,
+): readonly Mark[] {
   const { lanes, rows } = picture.regions
   const x = (picture.all('fold')[0]?.pose.x ?? lanes.x) - 2
   const box = { x, y: lanes.y, width: sweptX(line, picture) - x, height: rows.y + rows.height + 4 - lanes.y }
@@ -109,7 +112,7 @@ export function compactedShadeMarks(line: LivePiece<'compactionLine'>, picture: 
 }
 
 /** Names the shaded slot once a compaction has emptied it. */
-export function compactedLabelMarks(fold: LivePiece<'fold'>, picture: Picture): readonly Mark[] {
+export function compactedLabelMarks(fold: LivePiece<'fold'>, picture: RevisionsPicture): readonly Mark[] {
   const { frame, regions, history } = picture
   const emptied = findPhase(picture, 'close')?.progress ?? 1
   if (history === null || history.compacted === 0 || emptied < 1) return []
@@ -125,7 +128,7 @@ export function compactedLabelMarks(fold: LivePiece<'fold'>, picture: Picture): 
 }
 
 /** Until the first compaction, its line is only there to be dragged. */
-function compactionLineVisibility(picture: Picture): number {
+function compactionLineVisibility(picture: RevisionsPicture): number {
   const { frame, history } = picture
   const canAct = frame.inside?.canAct === true && history?.application === undefined
   if (history === null || history.compacted === 0) return canAct ? memoryPresence(picture) : 0
@@ -133,7 +136,10 @@ function compactionLineVisibility(picture: Picture): number {
   return !canAct && sweep?.transition.before.revisions?.compacted === 0 ? sweep.progress : 1
 }
 
-export function compactionLineMarks(piece: LivePiece<'compactionLine'>, picture: Picture): readonly Mark[] {
+export function compactionLineMarks(
+  piece: LivePiece<'compactionLine'>,
+  picture: RevisionsPicture,
+): readonly Mark[] {
   const { frame, regions, line, history } = picture
   const revision = history?.compacted ?? 0
   const isActive = line?.kind === 'compact' || (findPhase(picture, 'close')?.progress ?? 1) < 1

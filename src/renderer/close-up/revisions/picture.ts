@@ -1,5 +1,5 @@
 import type { RevisionRow, RevisionsView } from '../../../model/frames/revisions.ts'
-import type { Frame } from '../../shared/frame.ts'
+import type { Scene } from '../../shared/scene.ts'
 import { clamp } from '../../shared/geometry.ts'
 import { blendStates, findPhase, type Blend, type Live } from '../../storage/choreography.ts'
 import type { Mark, MarkItem } from '../../shared/mark.ts'
@@ -15,8 +15,8 @@ import type { ObjectRevision } from '../../../model/application.ts'
 export type LivePiece<K extends PieceKind = PieceKind> = Live<Piece<K>, Phase>
 
 /** The close-up at the playhead: everything that its parts are drawn from. */
-export interface Picture extends Viewpoint, Blend<Piece, Phase> {
-  readonly frame: Frame
+export interface RevisionsPicture extends Viewpoint, Blend<Piece, Phase> {
+  readonly frame: Scene
   /** The newest state's history, or null if the member has no readable db. */
   readonly history: RevisionsView | null
   /** Set if an application uses the store. */
@@ -30,7 +30,7 @@ export interface ApplicationPicture {
   readonly measureRegions: (input: CloseUpInput, view: RevisionsView) => Regions
   readonly measureGrid: (view: RevisionsView, viewpoint: Viewpoint) => Grid
   /** Draws everything but the revision counter and the notice of an empty store. */
-  readonly draw: (picture: Picture) => readonly Mark[]
+  readonly draw: (picture: RevisionsPicture) => readonly Mark[]
   /** Says what a revision changed: in full, and for a label, longest first. Bars and the Keys panel show this. */
   readonly describeRevision: (
     object: ObjectRevision,
@@ -51,7 +51,7 @@ export function findApplicationPicture(name: string | undefined): ApplicationPic
   return applicationPictures.find((picture) => picture.name === name)
 }
 
-export function buildPicture(input: CloseUpInput): Picture | null {
+export function buildPicture(input: CloseUpInput): RevisionsPicture | null {
   const { frame, space, steps } = input
   const newest = steps.at(-1)?.view.revisions
   const application = findApplicationPicture(newest?.application?.name)
@@ -69,7 +69,7 @@ export function buildPicture(input: CloseUpInput): Picture | null {
 }
 
 /** A snapshot replaces the whole db, so even the pieces that both states have leave and then enter, from left to right. */
-function throughSnapshot<P extends LivePiece>(piece: P, picture: Picture): P {
+function throughSnapshot<P extends LivePiece>(piece: P, picture: RevisionsPicture): P {
   const swap = findPhase(picture, 'swap')
   if (swap === null) return piece
   const { progress, transition } = swap
@@ -92,13 +92,13 @@ export function presenceOf({ pose, enter, exit }: LivePiece): number {
 }
 
 /** Returns how far the member's memory is there, from 0 while it is down to 1 while it runs. */
-export function memoryPresence(picture: Picture): number {
+export function memoryPresence(picture: RevisionsPicture): number {
   if (picture.view.memory === null) return 1 - (findPhase(picture, 'crash')?.progress ?? 1)
   const starting = picture.transitions.findLast(({ before }) => before.memory === null)
   return starting?.phases.get('open') ?? 1
 }
 
-export function findLane({ all }: Picture, id: string): LivePiece<'lane'> | undefined {
+export function findLane({ all }: RevisionsPicture, id: string): LivePiece<'lane'> | undefined {
   return all('lane').find((lane) => lane.id === id)
 }
 
@@ -123,11 +123,11 @@ export interface ValueStyle {
 }
 
 /** Returns the key whose history is featured, or null. */
-export function findFeaturedKey({ frame, key }: Picture): string | null {
+export function findFeaturedKey({ frame, key }: RevisionsPicture): string | null {
   return isFeatured(frame, 'key') ? key : null
 }
 
-export function styleOf(value: Value, picture: Picture): ValueStyle {
+export function styleOf(value: Value, picture: RevisionsPicture): ValueStyle {
   const { all, line, frame } = picture
   const { row, until } = value
   // Beside a featured key, only the newest write stands out.
@@ -146,11 +146,17 @@ export function styleOf(value: Value, picture: Picture): ValueStyle {
 }
 
 /** Returns the text of a write, such as `city=oslo`. */
-export function formatWrite({ key, value }: Pick<RevisionRow, 'key' | 'value'>, { frame }: Picture): string {
+export function formatWrite(
+  { key, value }: Pick<RevisionRow, 'key' | 'value'>,
+  { frame }: RevisionsPicture,
+): string {
   return frame.t('entry', { kind: value === null ? 'delete' : 'put', key, value: value ?? '', subject: '' })
 }
 
 /** Returns the fields that a revision's dot and its row have in common as drawn items. */
-export function describeItem({ main, index, term }: RevisionRow, { view }: Picture): Partial<MarkItem> {
+export function describeItem(
+  { main, index, term }: RevisionRow,
+  { view }: RevisionsPicture,
+): Partial<MarkItem> {
   return { revision: main, member: view.member, entry: index > 0 ? { index, term } : undefined }
 }

@@ -9,10 +9,10 @@ import {
 import type { Box } from '../../shared/geometry.ts'
 import { memoizeLayout } from '../../storage/choreography.ts'
 import { columnEnd, compactionLineX, measureGrid, readLineX, type Grid, type Viewpoint } from './grid.ts'
-import type { Pose } from '../../storage/choreography.ts'
+import type { PiecePose } from '../../storage/choreography.ts'
 
 /** The properties of a piece that are interpolated between two states. */
-interface LanePose extends Pose {
+interface LanePose extends PiecePose {
   /** For a row, 1 until it is committed. For a lane, its pitch. For the fold, its number of rows. */
   readonly level: number
 }

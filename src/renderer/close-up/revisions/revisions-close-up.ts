@@ -15,7 +15,7 @@ import {
   isCounterOnLine,
   readLineMarks,
 } from './lines.ts'
-import { buildPicture, memoryPresence, presenceOf, type Picture } from './picture.ts'
+import { buildPicture, memoryPresence, presenceOf, type RevisionsPicture } from './picture.ts'
 import { foldMarks, overflowMarks, rowMarks } from './rows.ts'
 import { canceledWatchMarks, cursorMarks, lookupMarks, readTokenMarks, writeTokenMarks } from './tokens.ts'
 import { WEIGHT } from '../../shared/measures.ts'
@@ -58,7 +58,7 @@ export function revisionsCloseUpMarks(input: CloseUpInput): readonly Mark[] {
 const COUNTER_LABEL_WIDTH = 80
 
 /** Returns the font size of the counter's digits and their width, in pixels. */
-function measureCounter({ regions: { font }, all }: Picture) {
+function measureCounter({ regions: { font }, all }: RevisionsPicture) {
   const size = font.title + 4
   const widths = all('counter').map(({ revision }) =>
     estimateTextWidth(String(revision), size, WEIGHT.bold, true),
@@ -66,7 +66,7 @@ function measureCounter({ regions: { font }, all }: Picture) {
   return { size, width: Math.max(0, ...widths) }
 }
 
-function headingMarks(picture: Picture): readonly Mark[] {
+function headingMarks(picture: RevisionsPicture): readonly Mark[] {
   const { frame, regions, history } = picture
   const { title, rows, font, density } = regions
   const style = { x: title.x, anchor: 'start', size: font.title, weight: WEIGHT.bold } as const
@@ -108,7 +108,7 @@ function headingMarks(picture: Picture): readonly Mark[] {
 }
 
 /** Draws the store's revision as a counter that rolls on. */
-function counterMarks(picture: Picture): readonly Mark[] {
+function counterMarks(picture: RevisionsPicture): readonly Mark[] {
   const {
     frame,
     regions: { title, font },
@@ -151,7 +151,7 @@ function counterMarks(picture: Picture): readonly Mark[] {
 }
 
 /** Says why there are no lanes: memory is gone, or there are no keys. */
-function emptyMarks(picture: Picture): readonly Mark[] {
+function emptyMarks(picture: RevisionsPicture): readonly Mark[] {
   const { frame, view, regions, all } = picture
   const { lanes, font } = regions
   const dark = 1 - memoryPresence(picture)

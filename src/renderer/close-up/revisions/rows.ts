@@ -22,7 +22,7 @@ import {
   presenceOf,
   vacancyOpacity,
   type LivePiece,
-  type Picture,
+  type RevisionsPicture,
 } from './picture.ts'
 import { laneId } from './pieces.ts'
 import { hatchMark } from '../../shared/log-cell.ts'
@@ -32,7 +32,7 @@ import { DASH, RADIUS, STROKE, WEIGHT } from '../../shared/measures.ts'
 const [MAX_FALLING, RESTORE_SLIDE] = [6, 120]
 
 /** Draws a row of the db. A new one drops out of its bar. */
-export function rowMarks(piece: LivePiece<'row'>, picture: Picture): readonly Mark[] {
+export function rowMarks(piece: LivePiece<'row'>, picture: RevisionsPicture): readonly Mark[] {
   const { row, hue, pose, enter } = piece
   if (pose.opacity <= 0) return []
   const marks = cellMarks(piece, picture)
@@ -67,7 +67,7 @@ function placeMarks(marks: readonly Mark[], piece: LivePiece): readonly Mark[] {
   return transformMarks(marks, { x: center.x - slide, y: center.y, opacity: presenceOf(piece) })
 }
 
-function cellMarks(piece: LivePiece<'row'>, picture: Picture): readonly Mark[] {
+function cellMarks(piece: LivePiece<'row'>, picture: RevisionsPicture): readonly Mark[] {
   const { id, row, label, hue, pose, exit } = piece
   const { frame, history } = picture
   const { dim, highlight, isDoomed } = styleOf(piece, picture)
@@ -101,7 +101,7 @@ function cellMarks(piece: LivePiece<'row'>, picture: Picture): readonly Mark[] {
 function listLines(
   { row, label }: LivePiece<'row'>,
   { width, height }: Box,
-  picture: Picture,
+  picture: RevisionsPicture,
 ): readonly string[] {
   const { small } = picture.regions.font
   const named = picture.frame.t('rowRevision', { label })
@@ -116,7 +116,7 @@ function stackMarks(
   lines: readonly string[],
   { width, height }: Box,
   isPale: boolean,
-  { regions: { font } }: Picture,
+  { regions: { font } }: RevisionsPicture,
 ): readonly Mark[] {
   const leading = Math.min(1.6 * font.value, (height - 4) / lines.length)
   return lines.map((line, i) => {
@@ -135,7 +135,7 @@ function stackMarks(
   })
 }
 
-export function overflowMarks(piece: LivePiece<'overflow'>, picture: Picture): readonly Mark[] {
+export function overflowMarks(piece: LivePiece<'overflow'>, picture: RevisionsPicture): readonly Mark[] {
   const { id, count, pose } = piece
   const box = boxAround(ORIGIN, pose.width, pose.height)
   const marks = [
@@ -146,7 +146,7 @@ export function overflowMarks(piece: LivePiece<'overflow'>, picture: Picture): r
 }
 
 /** Draws the older rows as a stack with their number. It lights up if a read finds one, and a compaction drops some out of it. */
-export function foldMarks(fold: LivePiece<'fold'>, picture: Picture): readonly Mark[] {
+export function foldMarks(fold: LivePiece<'fold'>, picture: RevisionsPicture): readonly Mark[] {
   const { id, pose } = fold
   const { frame, regions, all } = picture
   const { removed, progress } = findFoldedDeletions(picture)
@@ -191,7 +191,10 @@ export function foldMarks(fold: LivePiece<'fold'>, picture: Picture): readonly M
 }
 
 /** Returns how many of the folded rows a compaction under way deletes, and how far they have fallen. */
-function findFoldedDeletions(picture: Picture): { readonly removed: number; readonly progress: number } {
+function findFoldedDeletions(picture: RevisionsPicture): {
+  readonly removed: number
+  readonly progress: number
+} {
   const fall = findPhase(picture, 'fall')
   const [before, after] = [fall?.transition.before.revisions, fall?.transition.after.revisions]
   if (fall === null || before == null || after == null) return { removed: 0, progress: 0 }

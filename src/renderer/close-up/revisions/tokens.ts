@@ -16,7 +16,7 @@ import { findPhase } from '../../storage/choreography.ts'
 import { arrowMarks, fadeInOut, fallMarks, tokenMarks } from '../../storage/piece-marks.ts'
 import { shapeMark, transformMarks, type Mark } from '../../shared/mark.ts'
 import { measureGrid } from './grid.ts'
-import { findLane, formatWrite, presenceOf, type LivePiece, type Picture } from './picture.ts'
+import { findLane, formatWrite, presenceOf, type LivePiece, type RevisionsPicture } from './picture.ts'
 import { isCurrentAt, laneId } from './pieces.ts'
 import { isSpotlight } from '../../shared/emphasis.ts'
 import { PHASE_MS } from '../../../playback/motions.ts'
@@ -29,12 +29,12 @@ const SPOTLIGHT_TOKEN_SCALE = 1.45
 const DOT_BEFORE_COLUMN_END = 0.8
 
 /** A spotlight has one token at a time, which can then be as large as a bar. */
-function tokenScale({ frame, regions }: Picture): number {
+function tokenScale({ frame, regions }: RevisionsPicture): number {
   return isSpotlight(frame) && regions.density === 'roomy' ? SPOTLIGHT_TOKEN_SCALE : 1
 }
 
 /** Draws a write's token, which comes along its lane to the end of the history, and becomes the new bar there. */
-export function writeTokenMarks(bar: LivePiece<'bar'>, picture: Picture): readonly Mark[] {
+export function writeTokenMarks(bar: LivePiece<'bar'>, picture: RevisionsPicture): readonly Mark[] {
   const { phases, before } =
     bar.enter?.phase === 'tick' ? bar.enter.transition : { phases: null, before: null }
   const [arrived, ticked] = [phases?.get('arrive') ?? 0, phases?.get('tick') ?? 1]
@@ -55,7 +55,10 @@ export function writeTokenMarks(bar: LivePiece<'bar'>, picture: Picture): readon
 }
 
 /** In a spotlight, draws a read as a token, which pushes the read line along its key's lane. */
-export function readTokenMarks({ id, pose }: LivePiece<'readLine'>, picture: Picture): readonly Mark[] {
+export function readTokenMarks(
+  { id, pose }: LivePiece<'readLine'>,
+  picture: RevisionsPicture,
+): readonly Mark[] {
   const key = picture.all('request').findLast(({ verb }) => verb === 'get')?.lanes[0]
   const lane = key === undefined ? undefined : findLane(picture, laneId(key))
   const opacity = fadeInOut(findPhase(picture, 'read')?.progress ?? 1)
@@ -68,7 +71,7 @@ export function readTokenMarks({ id, pose }: LivePiece<'readLine'>, picture: Pic
 }
 
 /** Draws a read's way from the index to the db: a pointer from the picked dot to its row, and the value that comes back. */
-export function lookupMarks(request: LivePiece<'request'>, picture: Picture): readonly Mark[] {
+export function lookupMarks(request: LivePiece<'request'>, picture: RevisionsPicture): readonly Mark[] {
   const { all, regions, line } = picture
   if (request.verb !== 'get' || request.error !== null) return []
   const picked = all('bar').filter(
@@ -121,7 +124,7 @@ function flyMarks(
 /** Returns a watch's events, each with how far it has traveled to its client, from 0 to 1. It leaves as the cursor passes it. */
 export function listEventProgress(
   { request, events, position }: RevisionWatch,
-  picture: Picture,
+  picture: RevisionsPicture,
 ): readonly (readonly [RevisionWatch['events'][number], number])[] {
   const transition = findPhase(picture, 'deliver')?.transition
   const before = transition?.before.revisions?.watches.find((one) => one.request === request)
@@ -145,7 +148,7 @@ function invertEasing(eased: number): number {
 }
 
 /** Draws a watch as an eye on its lane, after the last revision that it has seen, and sends its events to the note. */
-export function cursorMarks(cursor: LivePiece<'cursor'>, picture: Picture): readonly Mark[] {
+export function cursorMarks(cursor: LivePiece<'cursor'>, picture: RevisionsPicture): readonly Mark[] {
   const { id, watch, pose, exit } = cursor
   const lane = findLane(picture, cursor.lane)
   if (lane === undefined) return []
@@ -177,7 +180,10 @@ export function cursorMarks(cursor: LivePiece<'cursor'>, picture: Picture): read
 }
 
 /** Draws a canceled watch as a crossed-out eye, at the compacted revision from which it wanted to start. */
-export function canceledWatchMarks(request: LivePiece<'request'>, picture: Picture): readonly Mark[] {
+export function canceledWatchMarks(
+  request: LivePiece<'request'>,
+  picture: RevisionsPicture,
+): readonly Mark[] {
   const { id, verb, lanes, pose } = request
   const lane = findLane(picture, laneId(lanes[0] ?? null))
   if (verb !== 'watch' || lane === undefined) return []

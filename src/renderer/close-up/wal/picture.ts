@@ -2,7 +2,7 @@ import { group } from 'd3'
 
 import { defined } from '../../../base/assert.ts'
 import type { WalRecordView } from '../../../model/frames/storage.ts'
-import type { Frame } from '../../shared/frame.ts'
+import type { Scene } from '../../shared/scene.ts'
 import { clamp, lerp, type Box } from '../../shared/geometry.ts'
 import { blendStates, findPhase, type Blend, type Live } from '../../storage/choreography.ts'
 import type { CloseUpInput } from '../input.ts'
@@ -32,7 +32,7 @@ export type Tray = LiveWalPiece<'segment'> & {
 
 /** Everything that the parts of the WAL close-up are drawn from. */
 export interface WalPicture {
-  readonly frame: Frame
+  readonly frame: Scene
   readonly geometry: WalGeometry
   readonly blend: Blend<WalPiece, WalPhase>
   /** The visible segments, oldest first. */

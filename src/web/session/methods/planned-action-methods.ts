@@ -66,7 +66,7 @@ export function createPlanRequester(
     if (hasCaptions && latest !== goal) return null
     const outcome = response.ok ? response.value : null
     if (outcome?.kind === 'planned') {
-      store.setState(({ view }) => ({ view: { ...view, invited: false } }))
+      store.setState(({ view }) => ({ view: { ...view, showsFirstActionHint: false } }))
       // The user may have gone elsewhere in the meantime.
       return hasCaptions && !player.getSnapshot().matches('planning') ? null : outcome
     }

@@ -55,7 +55,8 @@ export function createRunMutationMethods(
   }
   /** Hides the invitation to act once the user has done so. */
   const dismissInvitation = (): void => {
-    if (store.getState().view.invited) store.setState(({ view }) => ({ view: { ...view, invited: false } }))
+    if (store.getState().view.showsFirstActionHint)
+      store.setState(({ view }) => ({ view: { ...view, showsFirstActionHint: false } }))
   }
   return {
     act,

@@ -111,7 +111,7 @@ export interface DisplayedMoment {
 interface PlaybackState {
   readonly speed: PlaybackSpeed
   /**
-   * Current speed and the reason for it, updated at most 10 times per second. `held` means playback is waiting for the
+   * Current speed and the reason for it, updated about five times per second. `held` means playback is waiting for the
    * user, and `holding` that it has stopped briefly at a key event.
    */
   readonly pace: PlaybackPace
@@ -194,7 +194,7 @@ interface PanelViewState {
   readonly serverLog: { readonly member: Name | null } | null
   readonly clientForm: ClientFormFields
   /** Whether the caption bar suggests a first action. Acting or opening a story clears it, and the tour's end sets it. */
-  readonly invited: boolean
+  readonly showsFirstActionHint: boolean
 }
 
 /** How the open story is shown. Its content and the current step are in `session.story`. */

@@ -79,7 +79,7 @@ const DEFAULT_VIEW_STATE: UiViewState = {
   simplifiesLessons: true,
   showsSideView: false,
   embed: null,
-  invited: true,
+  showsFirstActionHint: true,
   demo: null,
   emphasis: null,
   isSummaryOpen: false,

@@ -154,7 +154,7 @@ function syncViewWithStory(actor: StoryActor, store: StoreApi<AppState>): void {
         ...view,
         ...sideViewToViewState(caption.sideView),
         ...(caption.beside !== null && { inside: null, focus: null }),
-        invited: false,
+        showsFirstActionHint: false,
       },
     }))
   })

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest'
 import { defaultClusterConfig } from '../../../model/recording/config.ts'
 import { DEFAULT_RECORDING } from '../../../model/recording/default-recordings.ts'
 import { RECORDING_VERSION, type Recording } from '../../../model/recording/recording.ts'
-import { EMPTY_URL_HASH_PARAMS, type UrlHashParams } from './format-url.ts'
-import { resolveRunFromUrlHash, viewStateFromUrlHash, parseUrlHash, formatUrlHash } from './parse-url.ts'
+import { EMPTY_URL_HASH_PARAMS, type UrlHashParams, formatUrlHash } from './format-url.ts'
+import { resolveRunFromUrlHash, viewStateFromUrlHash, parseUrlHash } from './parse-url.ts'
 
 const recording: Recording = {
   version: RECORDING_VERSION,

@@ -19,18 +19,15 @@ import {
   EMBEDDABLE_PANEL_IDS,
   PANEL_IDS,
 } from '../store/app-state.ts'
-import { EMPTY_URL_HASH_PARAMS, type UrlHashParams, formatUrlHash } from './format-url.ts'
+import { EMPTY_URL_HASH_PARAMS, type UrlHashParams } from './format-url.ts'
 import { MAX_STORY_STEP, PLAYGROUND_VIEWS, type PlaygroundView } from '../../../embed/frame-url.ts'
 import { EMBEDDED_PLAYGROUNDS } from '../../../story/embedded-playgrounds.ts'
 import { DEMO_IDS } from '../../../model/steps/demos.ts'
 import { LANGS } from '../../../base/lang.ts'
 import { storyRefFromUrlHash, listPages } from '../pages/pages.ts'
 
-export { formatUrlHash }
-export type UrlHashState = UrlHashParams
-
 export interface ParsedUrlHash {
-  readonly state: UrlHashState
+  readonly state: UrlHashParams
   /** Console warnings about unknown keys. */
   readonly warnings: readonly string[]
   /** User-facing errors, one for each invalid value. */
@@ -122,7 +119,7 @@ export function invalidUrlValue(key: string, value: string, problem: UrlError): 
  * Selects the run that a URL describes. In order of precedence: `r`, then `seed`/`members`/`set.*`, then the default
  * recording.
  */
-export function resolveRunFromUrlHash(state: UrlHashState): {
+export function resolveRunFromUrlHash(state: UrlHashParams): {
   readonly recording: Recording
   readonly at: Pos | null
   readonly warnings: readonly string[]
@@ -159,7 +156,7 @@ export function resolveRunFromUrlHash(state: UrlHashState): {
 /** Applies the `set.*` keys in order, and rejects those with which the cluster could not start. */
 function applyUrlSettings(
   base: ClusterConfig,
-  settings: UrlHashState['settings'],
+  settings: UrlHashParams['settings'],
 ): { readonly config: ClusterConfig; readonly rejected: readonly UserError[] } {
   const applyAll = (
     start: ClusterConfig,
@@ -192,7 +189,7 @@ function checkConfig(config: ClusterConfig): Result<unknown> {
 }
 
 /** Returns the view settings given in the URL. Omitted settings keep the user's preferences. */
-export function viewStateFromUrlHash(state: UrlHashState): Partial<UiViewState> {
+export function viewStateFromUrlHash(state: UrlHashParams): Partial<UiViewState> {
   const view: Mutable<Partial<UiViewState>> = {}
   if (state.panel !== null) view.panel = state.panel
   if (state.selection !== null) view.selection = state.selection

@@ -5,7 +5,7 @@ import type { ArmedStageTool } from '../../session/modes/mode-events.ts'
 import { useApp, useIsLive, useSession, useUiModeSelector } from '../../session/session-context.tsx'
 import type { Session } from '../../session/session.ts'
 import { selectIsTrafficOn, type AppState } from '../../session/store/app-state.ts'
-import { playAction } from '../stage/controls/fault-tools.ts'
+import { playAction } from '../shared/session-actions.ts'
 import { selectArmedTool } from '../../session/modes/modes.ts'
 import type { Name } from '../../../model/name.ts'
 

@@ -11,7 +11,7 @@ import { useApp, useSession } from '../../session/session-context.tsx'
 import type { AppState } from '../../session/store/app-state.ts'
 import { startRevisionLine } from '../stage/inside/revision-line.ts'
 import { selectedKeyText } from '../stage/inside/inside-selection.ts'
-import { playAction } from '../stage/controls/fault-tools.ts'
+import { playAction } from '../shared/session-actions.ts'
 import { selectOpenedVoter, type BarAction } from './use-bar-actions.ts'
 import { isObjectKey } from '../../../model/stored-objects.ts'
 

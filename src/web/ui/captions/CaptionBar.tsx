@@ -124,14 +124,14 @@ function isLong(text: string): boolean {
 function NoteLine() {
   const t = useT()
   const session = useSession()
-  const { action, undone, undoable, redoable, leader, invited } = useApp((state) => ({
+  const { action, undone, undoable, redoable, leader, showsFirstActionHint } = useApp((state) => ({
     action: lastActionBeforePlayhead(state),
     undone: state.run.undone,
     undoable: state.run.undoable,
     redoable: state.run.redoable,
     leader: state.moment?.world.cluster.leaderHasQuorum === true ? state.moment.world.cluster.leader : null,
-    invited:
-      state.view.invited &&
+    showsFirstActionHint:
+      state.view.showsFirstActionHint &&
       state.view.inside === null &&
       state.view.embed?.playground === undefined &&
       state.view.embed?.lock !== 'act' &&
@@ -165,7 +165,7 @@ function NoteLine() {
       </p>
     )
   }
-  if (invited && word !== null)
+  if (showsFirstActionHint && word !== null)
     return (
       <p className={styles.note}>
         <i className={styles.hint}>{t('tour.challenge', { word: word.key })}</i>
@@ -195,7 +195,7 @@ function NoteLine() {
   }
   if (redoable && phone) return <p className={styles.note}>{redo}</p>
   // Below full detail, a click on a member crashes it directly, so the hint about a second button does not apply.
-  if (!invited || !hasFullDetail || (isLive && leader === null)) return null
+  if (!showsFirstActionHint || !hasFullDetail || (isLive && leader === null)) return null
   return (
     <p className={styles.note}>
       {leader === null ? (

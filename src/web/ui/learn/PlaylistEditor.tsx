@@ -8,7 +8,7 @@ import type { Guide } from '../../../story/guide.ts'
 import controls from '../kit/controls.module.css'
 import { copyText } from '../shared/links.ts'
 import { Dialog } from '../shared/Dialog.tsx'
-import { setPresentationMode } from '../shared/session-hooks.ts'
+import { setPresentationMode } from '../shared/session-actions.ts'
 import styles from './PlaylistEditor.module.css'
 import { CommandButtons } from '../shared/commands.tsx'
 

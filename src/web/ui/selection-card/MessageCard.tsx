@@ -7,7 +7,7 @@ import { useActionsLocked, useApp, useSession } from '../../session/session-cont
 import controls from '../kit/controls.module.css'
 import { usePanelQuery } from '../panels/use-panel-query.ts'
 import { getMessageActions } from '../stage/controls/stage-actions.ts'
-import { sendSimInputs } from '../stage/controls/fault-tools.ts'
+import { sendSimInputs } from '../shared/session-actions.ts'
 import styles from './Card.module.css'
 import { Card, FieldTable } from './Card.tsx'
 import { useSelectionCardTexts } from './selection-card-texts.ts'

@@ -2,8 +2,6 @@ import { useEffect, useState, useRef } from 'react'
 
 import { useSession } from '../../session/session-context.tsx'
 import type { AppState } from '../../session/store/app-state.ts'
-import type { Session } from '../../session/session.ts'
-import { listSlotComponents } from '../../session/pages/features.ts'
 
 /** Suspends playback while `isActive`, so that the cluster does not move on while the user is reading. */
 export function usePlaybackHold(isActive: boolean): void {
@@ -52,13 +50,4 @@ export function useThrottledSelector<T>(selector: (state: AppState) => T, everyM
     }
   }, [store, everyMs])
   return value
-}
-
-/** Enters or leaves presentation mode, including browser fullscreen where allowed. Does nothing if no feature provides it. */
-export function setPresentationMode(session: Session, on: boolean): void {
-  if (listSlotComponents('presentation').length === 0) return
-  session.setView({ present: on })
-  const { documentElement } = document
-  if (on && document.fullscreenEnabled) void documentElement.requestFullscreen().catch(() => undefined)
-  if (!on && document.fullscreenElement !== null) void document.exitFullscreen().catch(() => undefined)
 }

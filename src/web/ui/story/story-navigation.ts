@@ -5,7 +5,7 @@ import { storyRefToPageName, pageNameToStoryRef, type StoryUrlRef } from '../../
 import type { CatalogTranslator } from '../../../i18n/catalog.ts'
 import { LEARN_ROUTE } from '../../session/pages/route.ts'
 import type { Session } from '../../session/session.ts'
-import { setPresentationMode } from '../shared/session-hooks.ts'
+import { setPresentationMode } from '../shared/session-actions.ts'
 import { partsToPlainText } from '../../../i18n/text-part.ts'
 import { proseToTextParts } from '../../../i18n/prose-parts.ts'
 import { useGuide } from '../kit/story-texts.ts'

@@ -12,7 +12,7 @@ import { summarizeQuorum } from './quorum-summary.ts'
 import styles from './StageControls.module.css'
 import { SvgMarks } from '../../shared/SvgMarks.tsx'
 import { useStageControls } from './use-stage-controls.ts'
-import { playAction } from './fault-tools.ts'
+import { playAction } from '../../shared/session-actions.ts'
 import { ViewTabs } from './ViewTabs.tsx'
 
 /** The controls that float over the top of the stage: the view tabs, the notation toggle, the quorum display and Details. */

@@ -3,11 +3,7 @@ import type { Session } from '../../../session/session.ts'
 import type { World } from '../../../../model/frames/world.ts'
 import type { Name } from '../../../../model/name.ts'
 import type { Input } from '../../../../model/input/input.ts'
-
-/** Sends inputs to the session one after another. */
-export async function sendSimInputs(session: Session, inputs: readonly Input[]): Promise<void> {
-  for (const input of inputs) await session.act(input)
-}
+import { playAction, sendSimInputs } from '../../shared/session-actions.ts'
 
 /** Handles a click on a member: applies the active tool to it, or selects it if there is none. */
 export function handleMemberClick(
@@ -55,16 +51,6 @@ function finishTool(session: Session, action: Promise<void>): void {
   session.armTool(null)
   session.select(null)
   playAction(session, action)
-}
-
-/**
- * Plays what an action that has just been requested causes. With reduced motion, the user steps through it instead,
- * except in an embedded playground, which has no buttons for that.
- * Playback resumes before the action is applied, because an instant at which it stands paused is drawn already finished.
- */
-export function playAction(session: Session, _action: Promise<unknown>): void {
-  const { motion, embed } = session.store.getState().view
-  if (motion === 'full' || embed?.playground !== undefined) session.play()
 }
 
 /** Duration of an fsync on a disk made slow from the stage, in simulated microseconds. */

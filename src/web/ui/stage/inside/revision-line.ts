@@ -7,7 +7,7 @@ import { selectStorage } from '../../../session/inside-member.ts'
 import type { Session } from '../../../session/session.ts'
 import type { AppState } from '../../../session/store/app-state.ts'
 import { selectedKeyText } from './inside-selection.ts'
-import { playAction } from '../controls/fault-tools.ts'
+import { playAction } from '../../shared/session-actions.ts'
 
 type LineKind = RevisionLine['kind']
 

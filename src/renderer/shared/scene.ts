@@ -12,7 +12,7 @@ import type { Mark } from './mark.ts'
 import type { GlidingLayout, Seating } from '../layout/seating.ts'
 
 /** The inputs of one frame, with helpers for timing. Effects read it. */
-export interface FrameContext extends StageOptions, Omit<StageMoment, 'flights'> {
+export interface SceneInputs extends StageOptions, Omit<StageMoment, 'flights'> {
   /** Messages that have been sent and may still be visible. */
   readonly flights: readonly Flight[]
   /** The recent messages that reset election timers, including those that the emphasis hides. */
@@ -26,7 +26,7 @@ export interface FrameContext extends StageOptions, Omit<StageMoment, 'flights'>
 }
 
 /** Everything that a layer draws from. */
-export interface Frame extends FrameContext {
+export interface Scene extends SceneInputs {
   readonly motion: Motion
   /** Where the members are in this frame. */
   readonly layout: GlidingLayout
@@ -57,7 +57,7 @@ export interface PlacedCard {
 }
 
 /** Draws one layer of the picture. `below` holds the marks of the layers before it. */
-export type Layer = (frame: Frame, below: readonly Mark[]) => readonly Mark[]
+export type DrawLayer = (frame: Scene, below: readonly Mark[]) => readonly Mark[]
 
 /** The transitions under way in one frame. Effects fill it in, and layers read it. */
 export interface Motion {
@@ -112,8 +112,8 @@ export interface MemberMotion {
 }
 
 /** Wraps a function that several layers call, so that it runs once for each frame. */
-export function oncePerFrame<T>(compute: (frame: Frame) => T): (frame: Frame) => T {
-  let last: { readonly frame: Frame; readonly result: T } | null = null
+export function oncePerFrame<T>(compute: (frame: Scene) => T): (frame: Scene) => T {
+  let last: { readonly frame: Scene; readonly result: T } | null = null
   return (frame) => {
     if (last?.frame !== frame) last = { frame, result: compute(frame) }
     return last.result

@@ -3,7 +3,7 @@ import { easeCubicInOut } from 'd3'
 import { termAtIndex, type MemberView } from '../../model/frames/world.ts'
 import type { Name } from '../../model/name.ts'
 import { progressIn, type Interval } from '../shared/animation.ts'
-import { type Frame, oncePerFrame } from '../shared/frame.ts'
+import { type Scene, oncePerFrame } from '../shared/scene.ts'
 import { lerp, type Box } from '../shared/geometry.ts'
 import { findHighlightedEntries, isFeatured } from '../shared/emphasis.ts'
 import { isHousekeepingEntry } from '../shared/entry-text.ts'
@@ -11,9 +11,9 @@ import { chooseColumns, edgeOf, type ColumnsRequest, type LogShape, type Span } 
 import type { LogsLayout } from './layout.ts'
 
 /** The grid of the Logs view in one frame. All rows share `edge`, so equal indexes have equal x, also in motion. */
-export interface LogTable {
+export interface LogGrid {
   readonly layout: LogsLayout
-  readonly rows: readonly LogRow[]
+  readonly rows: readonly LogGridRow[]
   /** The columns and folds to draw. While the window moves, this includes those that are fading out. */
   readonly spans: readonly VisibleSpan[]
   /** Returns the x of an index's left edge, in stage pixels. */
@@ -28,7 +28,7 @@ export interface LogTable {
   readonly fontSize: number
 }
 
-export interface LogRow {
+export interface LogGridRow {
   readonly member: MemberView
   /** The y of the row's center. */
   readonly y: number
@@ -60,16 +60,16 @@ const MAX_GLIDES = 4
 const TRUNCATION_RELEASE: Interval = { from: 0.88, to: 1 }
 
 /** Returns whether the rows have the leader's matchIndex and nextIndex under them. */
-export function showsProgress({ layout, has }: Frame): boolean {
+export function showsProgress({ layout, has }: Scene): boolean {
   return layout.logs?.notation === true && has('index')
 }
 
 /** Returns the frame's table, or null if it does not show the Logs view. */
-export const getLogTable = oncePerFrame((frame) =>
-  frame.layout.logs === undefined ? null : buildLogTable(frame, frame.layout.logs),
+export const getLogGrid = oncePerFrame((frame) =>
+  frame.layout.logs === undefined ? null : buildLogGrid(frame, frame.layout.logs),
 )
 
-function buildLogTable(frame: Frame, layout: LogsLayout): LogTable {
+function buildLogGrid(frame: Scene, layout: LogsLayout): LogGrid {
   const { positions, presence, minFontSize } = frame.layout
   const { cells, cellHeight, openness } = layout
   const rows = frame.world.members.flatMap((member) => {
@@ -111,9 +111,9 @@ function buildLogTable(frame: Frame, layout: LogsLayout): LogTable {
 
 /** Returns the windows that the view is gliding between, oldest first. Their weights add up to 1. */
 function blendWindows(
-  frame: Frame,
+  frame: Scene,
   layout: LogsLayout,
-  rows: readonly LogRow[],
+  rows: readonly LogGridRow[],
 ): readonly { readonly spans: readonly Span[]; readonly weight: number }[] {
   const request = describeColumns(frame, layout, rows)
   // A row that appears or leaves affects the window only as far as it is there.
@@ -145,9 +145,9 @@ function blendWindows(
 }
 
 function describeColumns(
-  frame: Frame,
+  frame: Scene,
   { cells, notation, isNarrow }: LogsLayout,
-  rows: readonly LogRow[],
+  rows: readonly LogGridRow[],
 ): ColumnsRequest {
   const { logs: options, emphasis, world, entryAt } = frame
   const { minFontSize } = frame.layout
@@ -195,8 +195,8 @@ function describeColumns(
 
 /** Returns the indexes that a decision or a truncation needs, and how far the window has made room for them. */
 function listTemporaryPins(
-  { motion }: Frame,
-  rows: readonly LogRow[],
+  { motion }: Scene,
+  rows: readonly LogGridRow[],
 ): readonly { readonly indexes: readonly number[]; readonly share: number }[] {
   const truncations = rows.flatMap(({ member }) => motion.of(member.name).truncation ?? [])
   const { compared, presence = 0 } = motion.callout ?? {}

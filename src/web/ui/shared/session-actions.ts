@@ -1,0 +1,27 @@
+import type { Session } from '../../session/session.ts'
+import type { Input } from '../../../model/input/input.ts'
+import { listSlotComponents } from '../../session/pages/features.ts'
+
+/**
+ * Plays what an action that has just been requested causes. With reduced motion, the user steps through it instead,
+ * except in an embedded playground, which has no buttons for that.
+ * Playback resumes before the action is applied, because an instant at which it stands paused is drawn already finished.
+ */
+export function playAction(session: Session, _action: Promise<unknown>): void {
+  const { motion, embed } = session.store.getState().view
+  if (motion === 'full' || embed?.playground !== undefined) session.play()
+}
+
+/** Sends inputs to the session one after another. */
+export async function sendSimInputs(session: Session, inputs: readonly Input[]): Promise<void> {
+  for (const input of inputs) await session.act(input)
+}
+
+/** Enters or leaves presentation mode, including browser fullscreen where allowed. Does nothing if no feature provides it. */
+export function setPresentationMode(session: Session, on: boolean): void {
+  if (listSlotComponents('presentation').length === 0) return
+  session.setView({ present: on })
+  const { documentElement } = document
+  if (on && document.fullscreenEnabled) void documentElement.requestFullscreen().catch(() => undefined)
+  if (!on && document.fullscreenElement !== null) void document.exitFullscreen().catch(() => undefined)
+}
