@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test'
 
-import { isChapter, listLessons } from '../src/story/guide.ts'
+import { isChapter, listLessons } from '../src/story/guide/guide.ts'
 import { readGuide } from '../src/node/read-guide.ts'
 import { rotateColumns } from '../tests/support/scale.ts'
 import { axeViolations } from './axe.ts'

@@ -2,7 +2,7 @@ import type { ClusterStateClaim } from '../model/claims/claim.ts'
 import type { WhyCardRuleId } from '../model/claims/why-card.ts'
 import type { CaptionedEventKind } from '../model/events/event-specs.ts'
 import type { StepCaptionFacts } from '../model/steps/captions.ts'
-import type { GlossaryTermId } from '../story/terms.ts'
+import type { GlossaryTermId } from '../story/guide/terms.ts'
 import type { TranslatedCatalog, Catalogs } from './catalog.ts'
 import type { GlossaryEntry } from './en/glossary.ts'
 import type {

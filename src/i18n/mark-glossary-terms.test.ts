@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 
 import { readGuide } from '../node/read-guide.ts'
-import { GLOSSARY_TERMS, KUBERNETES_HOMONYMS, type GlossaryTermId } from '../story/terms.ts'
+import { GLOSSARY_TERMS, KUBERNETES_HOMONYMS, type GlossaryTermId } from '../story/guide/terms.ts'
 import { glossaryEntries as en } from './en/glossary.ts'
 import { markGlossaryTerms } from './mark-glossary-terms.ts'
 import { codeTextPart, partsToPlainText, plainTextParts } from './text-part.ts'

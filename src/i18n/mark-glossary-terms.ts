@@ -1,5 +1,5 @@
 import type { Lang } from '../base/lang.ts'
-import { GLOSSARY_TERMS, type GlossaryTermId } from '../story/terms.ts'
+import { GLOSSARY_TERMS, type GlossaryTermId } from '../story/guide/terms.ts'
 import type { GlossaryEntry } from './en/glossary.ts'
 import type { RichTextPart } from './text-part.ts'
 import { getLanguagePack } from './translator.ts'

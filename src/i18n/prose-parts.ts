@@ -1,6 +1,6 @@
 import { assertNever } from '../base/assert.ts'
 import type { CaptionValue, CaptionValues } from '../story/caption-value.ts'
-import type { StoryProse, ProseSpan } from '../story/page.ts'
+import type { StoryProse, ProseSpan } from '../story/page/page.ts'
 import type { Lang } from '../base/lang.ts'
 import {
   addCjkSpacing,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
-import { formatUserError } from '../model/recording/user-error-text.ts'
-import type { UrlError, UserError } from '../model/recording/user-error.ts'
+import { formatUserError } from '../model/errors/user-error-text.ts'
+import type { UrlError, UserError } from '../model/errors/user-error.ts'
 import { getTranslator } from './translator.ts'
 import { formatUserErrorZh as inChinese } from './zh/from-model/user-error.ts'
 import { loadTranslations } from './texts.ts'

@@ -2,9 +2,9 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { brotliDecompressSync } from 'node:zlib'
 
 import type { Lang } from '../base/lang.ts'
-import type { Guide } from '../story/guide.ts'
+import type { Guide } from '../story/guide/guide.ts'
 import type { RecordedSession } from '../story/recorded-session.ts'
-import { buildGuide } from '../story/build-guide.ts'
+import { buildGuide } from '../story/guide/build-guide.ts'
 
 const GUIDE_CACHE = new Map<Lang, Guide>()
 

@@ -1,6 +1,6 @@
 import { createEmphasis, type Emphasis } from '../model/frames/emphasis.ts'
 import type { HighlightTarget } from '../story/highlight-target.ts'
-import { getCaptionDetailLevel } from '../story/story-layers.ts'
+import { getCaptionDetailLevel } from '../story/page/story-layers.ts'
 import type { PlayedStoryCaption } from '../story/story.ts'
 import type { RichTextPart } from '../i18n/text-part.ts'
 

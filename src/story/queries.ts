@@ -1,5 +1,5 @@
 import type { RecordedCommand, RecordedSession } from './recorded-session.ts'
-import type { StoryInsideView, StoryLogsView, WalExcerpt } from './side-view.ts'
+import type { StoryInsideView, StoryLogsView, WalExcerpt } from './page/side-view.ts'
 import type { TraceEvent } from '../model/events/trace.ts'
 import type { LeasesAndWatchers } from '../model/panels/keys.ts'
 import type { ClusterConfig } from '../model/recording/config.ts'

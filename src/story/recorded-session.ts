@@ -2,7 +2,7 @@ import type { SimMicros } from '../model/position.ts'
 import { RECORDING_LIMITS, type Recording } from '../model/recording/recording.ts'
 import { parseRecording } from '../model/recording/recording-parse.ts'
 import { decompressTextFromUrl } from '../model/recording/text-link.ts'
-import { StorySyntaxError } from './page.ts'
+import { StoryError } from './page/page.ts'
 
 /** A session of real programs on `etcdscope serve`, which a story replays. It is a file in a feature's `recordings` folder. */
 export interface RecordedSession {
@@ -31,11 +31,11 @@ export function findRecordingName(page: string): string | null {
   return /^recording: *([\w-]+)\s*$/m.exec(/^---\r?\n.*?\n---/s.exec(page)?.[0] ?? '')?.[1] ?? null
 }
 
-/** Returns a session's recording. Throws `StorySyntaxError` if it is damaged. */
+/** Returns a session's recording. Throws `StoryError` if it is damaged. */
 export function decodeSessionRecording({ recording }: RecordedSession): Recording {
   const parsed = parseRecording(
     JSON.parse(decompressTextFromUrl(recording, RECORDING_LIMITS.bytes) ?? 'null'),
   )
-  if (!parsed.ok) throw new StorySyntaxError(1, 'the recording is damaged')
+  if (!parsed.ok) throw new StoryError(1, 'the recording is damaged')
   return parsed.value
 }

@@ -1,12 +1,12 @@
 import type { validateDataDirs } from '../etcd/datadir/parse-data-dirs.ts'
 import type { RunCommands, WorkerRequest } from '../model/protocol/messages.ts'
 import type { InvariantDefinition } from '../sim/cluster/checkers/checker.ts'
-import { interruptsPlan } from './branching.ts'
-import type { RunBeforeAction } from './undo-history.ts'
+import { interruptsPlan } from './actions/branching.ts'
+import type { RunBeforeAction } from './actions/undo-history.ts'
 import type { Pos } from '../model/position.ts'
 import type * as planner from './plan/planner.ts'
 import type { QueryHandlers, WorkerFeature } from './query-handler.ts'
-import type * as lines from './run-line.ts'
+import type * as lines from './actions/run-line.ts'
 import type { StorageRecorder } from './frames/storage-steps.ts'
 
 /** The worker's lazily loaded code: the handler of each query, and the code that only some commands need. */
@@ -29,18 +29,18 @@ export type ChunkName = keyof WorkerChunks
 export type ChunkLoaders = { readonly [Name in ChunkName]?: () => Promise<WorkerChunks[Name]> }
 
 const CORE_LOADERS: ChunkLoaders = {
-  line: () => import('./run-line.ts'),
+  line: () => import('./actions/run-line.ts'),
   plan: () => import('./plan/planner.ts'),
   storage: async () => (await import('./frames/storage-steps.ts')).StorageRecorder,
   checkers: async () => (await import('../sim/cluster/checkers/index.ts')).INVARIANT_CHECKERS,
   dirs: async () => (await import('../etcd/datadir/parse-data-dirs.ts')).validateDataDirs,
   panel: async () => (await import('./panels/handle-panel-query.ts')).handlePanel,
   'open-files': async () => (await import('./open-files.ts')).handleOpenFiles,
-  'play-story': async () => (await import('./guide/story-queries.ts')).handlePlayStory,
-  'grade-run': async () => (await import('./guide/story-queries.ts')).handleGradeRun,
-  'story-stills': async () => (await import('./guide/story-queries.ts')).handleStoryStills,
-  'check-goal': async () => (await import('./guide/story-queries.ts')).handleCheckGoal,
-  'find-divergence': async () => (await import('./guide/divergence-query.ts')).handleFindDivergence,
+  'play-story': async () => (await import('./story/story-queries.ts')).handlePlayStory,
+  'grade-run': async () => (await import('./story/story-queries.ts')).handleGradeRun,
+  'story-stills': async () => (await import('./story/story-queries.ts')).handleStoryStills,
+  'check-goal': async () => (await import('./story/story-queries.ts')).handleCheckGoal,
+  'find-divergence': async () => (await import('./story/divergence-query.ts')).handleFindDivergence,
 }
 
 /** Returns the loaders of the core and of the given features. */

@@ -15,10 +15,10 @@ import { DEFAULT_RECORDING, TOUR_RECORDING } from '../model/recording/default-re
 import { posAtEndOfInstant, START_POS, type Pos } from '../model/position.ts'
 import { RECORDING_VERSION, type Recording, type RecordedInput } from '../model/recording/recording.ts'
 import { WorkerHost, type WorkerHostOptions, advanceWithinBudget } from './host.ts'
-import * as runLine from './run-line.ts'
+import * as runLine from './actions/run-line.ts'
 import { StorageRecorder } from './frames/storage-steps.ts'
 import { handlePanel } from './panels/handle-panel-query.ts'
-import { SeekableRun } from './seekable-run.ts'
+import { SeekableRun } from './run/seekable-run.ts'
 
 const PARTS: WorkerHostOptions['chunks'] = {
   line: () => Promise.resolve(runLine),

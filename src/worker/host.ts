@@ -13,14 +13,14 @@ import {
 } from '../model/protocol/messages.ts'
 import { MAX_RUN_MICROS, comparePos, posAtEndOfInstant, type Pos, type SimMicros } from '../model/position.ts'
 import type { Recording } from '../model/recording/recording.ts'
-import type { UserError } from '../model/recording/user-error.ts'
-import { UserAction, type ActionKind } from './user-action.ts'
-import { UndoHistory } from './undo-history.ts'
-import { SeekableRun, type RunLimits } from './seekable-run.ts'
-import { SimFrameBuilder } from './frame-writer.ts'
-import { LiveFeed } from './live-feed.ts'
-import { resolveSeekTarget } from './find-position.ts'
-import { buildRunResetMessage } from './reset-message.ts'
+import type { UserError } from '../model/errors/user-error.ts'
+import { UserAction, type ActionKind } from './actions/user-action.ts'
+import { UndoHistory } from './actions/undo-history.ts'
+import { SeekableRun, type RunLimits } from './run/seekable-run.ts'
+import { SimFrameBuilder } from './frames/frame-builder.ts'
+import { LiveFeed } from './run/live-feed.ts'
+import { resolveSeekTarget } from './run/find-position.ts'
+import { buildRunResetMessage } from './frames/reset-message.ts'
 import {
   isRunCommand,
   requiredChunks,
@@ -31,7 +31,7 @@ import {
 import type { QueryHandlers } from './query-handler.ts'
 import type { WorkerQueries, WorkerQuery } from '../model/protocol/queries.ts'
 import type { RequestMessage } from '../base/request-client.ts'
-import { StoryWorkBudget, WorkBudgetExceededError, STORY_WORK_LIMITS } from '../sim/story/budget.ts'
+import { WorkBudget, WorkBudgetExceededError, STORY_WORK_LIMITS } from '../sim/story/budget.ts'
 import { isRemoteTraffic } from '../model/input/remote-traffic.ts'
 
 /** Step budget for loading a link. Enough for an hour of nine members with a workload. */
@@ -47,7 +47,7 @@ const PACING_LOOKAHEAD: SimMicros = 1_000_000
  * same on every machine.
  */
 export function advanceWithinBudget(run: SeekableRun, at: Pos, maxSteps = MAX_STEPS): boolean {
-  const budget = new StoryWorkBudget({ steps: maxSteps, bytes: MAX_BYTES })
+  const budget = new WorkBudget({ steps: maxSteps, bytes: MAX_BYTES })
   let [inputs, paced] = [0, { at: 0, done: 0 }]
   try {
     run.advance(at, (sim) => {

@@ -9,10 +9,10 @@ import type { Input } from '../model/input/input.ts'
 import { posAtEndOfInstant } from '../model/position.ts'
 import { RECORDING_VERSION, type Recording } from '../model/recording/recording.ts'
 import { patchWorld } from '../web/session/store/reducers.ts'
-import { UndoHistory } from './undo-history.ts'
-import { SeekableRun } from './seekable-run.ts'
-import { SimFrameBuilder } from './frame-writer.ts'
-import { buildRunResetMessage } from './reset-message.ts'
+import { UndoHistory } from './actions/undo-history.ts'
+import { SeekableRun } from './run/seekable-run.ts'
+import { SimFrameBuilder } from './frames/frame-builder.ts'
+import { buildRunResetMessage } from './frames/reset-message.ts'
 
 /** Tests what reaches the page from one run with membership changes, a follower read and a leadership transfer. */
 

@@ -1,8 +1,8 @@
 import { err, type Result } from '../base/result.ts'
 import type { Pos } from '../model/position.ts'
 import type { WorkerQueries, WorkerQuery } from '../model/protocol/queries.ts'
-import type { UserError } from '../model/recording/user-error.ts'
-import type { SeekableRun } from './seekable-run.ts'
+import type { UserError } from '../model/errors/user-error.ts'
+import type { SeekableRun } from './run/seekable-run.ts'
 
 /**
  * Responds to a query of kind `K`. An error may be an English message. An exception stops the worker.

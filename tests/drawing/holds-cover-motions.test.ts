@@ -11,7 +11,7 @@ import { WAL_CHOREOGRAPHY } from '../../src/renderer/close-up/wal/phases.ts'
 import { describeChange, type StorageChange } from '../../src/renderer/storage/storage-change.ts'
 import { OVERVIEW_CHOREOGRAPHY } from '../../src/renderer/inside/transitions.ts'
 import { StorageRecorder } from '../../src/worker/frames/storage-steps.ts'
-import { SeekableRun } from '../../src/worker/seekable-run.ts'
+import { SeekableRun } from '../../src/worker/run/seekable-run.ts'
 import { recordStorageScript } from '../support/storage-script.ts'
 
 /** Compares the holds that src/playback/motions.ts derives with the phases that the renderer really plays. */

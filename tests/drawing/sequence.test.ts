@@ -13,7 +13,7 @@ import { defaultSequenceScale, layoutSequence } from '../../src/renderer/sequenc
 import { buildSequenceModel, mergeSequenceData } from '../../src/renderer/sequence/sequence-model.ts'
 import { buildSequenceDrawing, listSequenceArrows } from '../../src/renderer/sequence/sequence-drawing.ts'
 import { buildSequenceData } from '../../src/worker/panels/sequence.ts'
-import { SeekableRun } from '../../src/worker/seekable-run.ts'
+import { SeekableRun } from '../../src/worker/run/seekable-run.ts'
 import { fuzzSeeds } from '../support/seeds.ts'
 
 const END = 6_000_000

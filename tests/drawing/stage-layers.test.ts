@@ -12,9 +12,9 @@ import {
   hasStoryFigure,
   parseStorySideView,
   SHOW_DIRECTIVE_EXAMPLES,
-} from '../../src/story/side-view.ts'
+} from '../../src/story/page/side-view.ts'
 import { buildCaptionEmphasis } from '../../src/renderer/caption-emphasis.ts'
-import { getCaptionDetailLevel } from '../../src/story/story-layers.ts'
+import { getCaptionDetailLevel } from '../../src/story/page/story-layers.ts'
 import { readGuide } from '../../src/node/read-guide.ts'
 import { STORY_FIGURES } from '../../src/renderer/figures/build-figure.ts'
 import { playBuiltInStory } from '../support/play-story.ts'

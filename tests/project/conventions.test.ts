@@ -75,7 +75,7 @@ test('every feature and every folder of the engine has a README', () => {
 })
 
 test.each([
-  ['src/sim/cluster/faults', /satisfies Partial<SimInputHandlers>/],
+  ['src/sim/cluster/inputs', /satisfies Partial<SimInputHandlers>/],
   ['src/sim/cluster/checkers', /: InvariantDefinition = /],
 ])('every definition in %s is listed in its index.ts', (folder, one) => {
   const list = read(`${folder}/index.ts`)

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { proseToText } from '../../src/story/page.ts'
+import { proseToText } from '../../src/story/page/page.ts'
 import { checkStory } from '../../src/sim/story/check-story.ts'
 import { playStory } from '../../src/sim/story/play-story.ts'
 

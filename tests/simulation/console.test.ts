@@ -10,7 +10,7 @@ import { recordingToJson, RECORDING_VERSION, type Recording } from '../../src/mo
 import { parseRecording } from '../../src/model/recording/recording-parse.ts'
 import { WorkerHost } from '../../src/worker/host.ts'
 import * as plan from '../../src/worker/plan/planner.ts'
-import * as line from '../../src/worker/run-line.ts'
+import * as line from '../../src/worker/actions/run-line.ts'
 import { StorageRecorder } from '../../src/worker/frames/storage-steps.ts'
 import { handlePanel } from '../../src/worker/panels/handle-panel-query.ts'
 import { fuzzSeeds } from '../support/seeds.ts'

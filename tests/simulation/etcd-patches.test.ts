@@ -9,7 +9,7 @@ import { DB_PATH } from '../../src/etcd/server/storage/backend.ts'
 import { playLabScript, type LabScriptTestResult, advanceSimBy, eventsOfKind } from '../support/play.ts'
 import { startFromFiles } from '../support/real-files.ts'
 import { createDataDirFile } from '../../src/etcd/datadir/data-file.ts'
-import { dataDirFiles } from '../../src/sim/cluster/data-dir.ts'
+import { dataDirFiles } from '../../src/sim/cluster/export-data-dir.ts'
 
 function played(release: EtcdRelease, script: string): LabScriptTestResult {
   const settings = script.startsWith('set ') ? script : `wait until leader\n${script}`

@@ -8,7 +8,7 @@ import { DB_PAGE_LIMITS, STORAGE_LIMITS, type StorageStep } from '../../src/mode
 import type { ClusterConfig } from '../../src/model/recording/config.ts'
 import { defaultPatchRelease, MINOR_VERSIONS } from '../../src/model/releases/releases.ts'
 import { randomRecording } from '../support/fuzz/random-run.ts'
-import { SeekableRun } from '../../src/worker/seekable-run.ts'
+import { SeekableRun } from '../../src/worker/run/seekable-run.ts'
 import { StorageRecorder } from '../../src/worker/frames/storage-steps.ts'
 import { expectPictureToMatchFiles } from '../support/inside-truth.ts'
 import { createTestRecording } from '../support/runs.ts'

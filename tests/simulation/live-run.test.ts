@@ -5,8 +5,8 @@ import { inputAt, liveExtensions, remoteSession, steadyPuts } from '../support/r
 import { startSyncWorker } from '../support/sync-worker.ts'
 import { posAtEndOfInstant, START_POS, type Pos } from '../../src/model/position.ts'
 import type { WorkerRequest } from '../../src/model/protocol/messages.ts'
-import { LiveFeed } from '../../src/worker/live-feed.ts'
-import { SeekableRun, type RunLimits } from '../../src/worker/seekable-run.ts'
+import { LiveFeed } from '../../src/worker/run/live-feed.ts'
+import { SeekableRun, type RunLimits } from '../../src/worker/run/seekable-run.ts'
 
 const SECOND = 1_000_000
 const at = (seconds: number): Pos => posAtEndOfInstant(seconds * SECOND)

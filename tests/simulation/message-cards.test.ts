@@ -21,7 +21,7 @@ import { explainMemberKnowledge } from '../../src/web/ui/selection-card/MemberCa
 import { describeFate, describeMessage } from '../../src/web/ui/selection-card/message-fields.ts'
 import { buildMessageDetails } from '../../src/worker/panels/message.ts'
 import { buildWhyCardResponse } from '../../src/worker/panels/why.ts'
-import { SeekableRun } from '../../src/worker/seekable-run.ts'
+import { SeekableRun } from '../../src/worker/run/seekable-run.ts'
 import { buildWorldFromSim } from '../../src/worker/frames/world.ts'
 import { eventsOfKind } from '../support/play.ts'
 import { coveringSeeds } from '../support/seeds.ts'

@@ -11,7 +11,7 @@ import { buildPlaybackPacing, type PlaybackPacing } from '../../src/playback/spe
 import { posAtEndOfInstant, type SimMicros } from '../../src/model/position.ts'
 import { RECORDING_VERSION, type Recording } from '../../src/model/recording/recording.ts'
 import type { TraceEvent } from '../../src/model/events/trace.ts'
-import { SeekableRun } from '../../src/worker/seekable-run.ts'
+import { SeekableRun } from '../../src/worker/run/seekable-run.ts'
 import type { PacingReason } from '../../src/playback/speed/target-speed.ts'
 
 /**

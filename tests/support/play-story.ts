@@ -2,7 +2,7 @@ import { defined } from '../../src/base/assert.ts'
 import type { Lang } from '../../src/base/lang.ts'
 import { readGuide, readSession } from '../../src/node/read-guide.ts'
 import { playStory, type PlayStoryOptions } from '../../src/sim/story/play-story.ts'
-import { formatStoryError } from '../../src/story/page.ts'
+import { formatStoryError } from '../../src/story/page/page.ts'
 import type { PlayedStoryRun, PlayedStory } from '../../src/story/story.ts'
 
 const STORY_CACHE = new Map<string, PlayedStory>()

@@ -6,7 +6,7 @@ import { CopyOnWriteDbFile } from '../../src/etcd/disk/content-file.ts'
 import { DiskFile } from '../../src/etcd/disk/disk-file.ts'
 import { OrderedMap } from '../../src/etcd/mvcc/ordered-map.ts'
 import { ContiguousEntries } from '../../src/etcd/raft/entry-seq.ts'
-import { SimClusterState } from '../../src/sim/cluster/cluster.ts'
+import { SimClusterState } from '../../src/sim/cluster/cluster-state.ts'
 import { TraceLog } from '../../src/sim/cluster/trace-log.ts'
 
 /** Pairs a class with the function that extracts the logical state of its instances. */

@@ -1,5 +1,5 @@
 import type { StillFrame } from '../../src/story/queries.ts'
-import { buildStoryStillFrames } from '../../src/worker/guide/stills.ts'
+import { buildStoryStillFrames } from '../../src/worker/story/stills.ts'
 import { playBuiltInStory } from './play-story.ts'
 
 const STILLS = new Map<string, readonly StillFrame[]>()

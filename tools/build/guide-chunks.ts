@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { Plugin } from 'vite'
 
-import { isStoryPage } from '../../src/story/guide.ts'
+import { isStoryPage } from '../../src/story/guide/guide.ts'
 
 /**
  * Generates two modules per folder of `guide/`, so that no source file has to name a language. `index.md?pages` holds

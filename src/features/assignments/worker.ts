@@ -2,7 +2,7 @@ import type { AssignmentSolutionSummary } from './model/solution-summary.ts'
 import type { Pos } from '../../model/position.ts'
 import type { ExerciseGrade, PlayedStory } from '../../story/story.ts'
 import type { Result } from '../../base/result.ts'
-import type { StoryErrorInfo } from '../../story/page.ts'
+import type { StoryErrorInfo } from '../../story/page/page.ts'
 import type { WorkerFeature } from '../../worker/query-handler.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 

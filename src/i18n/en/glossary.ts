@@ -1,4 +1,4 @@
-import type { GlossaryTermId } from '../../story/terms.ts'
+import type { GlossaryTermId } from '../../story/guide/terms.ts'
 
 /** A glossary term and its one-sentence definition, which must hold for every run, release and setting. */
 export interface GlossaryEntry {

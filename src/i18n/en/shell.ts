@@ -1,4 +1,4 @@
-import type { UserError } from '../../model/recording/user-error.ts'
+import type { UserError } from '../../model/errors/user-error.ts'
 import { pluralize } from './phrases.ts'
 
 export const appShellTexts = {

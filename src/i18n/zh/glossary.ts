@@ -1,4 +1,4 @@
-import type { GlossaryTermId } from '../../story/terms.ts'
+import type { GlossaryTermId } from '../../story/guide/terms.ts'
 import type { GlossaryEntry } from '../en/glossary.ts'
 
 export const glossaryEntries: Readonly<Record<GlossaryTermId, GlossaryEntry>> = {

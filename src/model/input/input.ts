@@ -52,7 +52,7 @@ export type StorageSetting = (typeof STORAGE_SETTINGS)[number]
  * `crash leader` records the actual member, by name and never by index.
  *
  * The types, recording parser, lab script syntax, completion and fuzzer all derive from this table. For a new kind, the
- * compiler requires its effect (`src/sim/cluster/faults`), its labels and its icon (`src/i18n`), and a test requires an
+ * compiler requires its effect (`src/sim/cluster/inputs`), its labels and its icon (`src/i18n`), and a test requires an
  * entry in `docs/lab-script.md`.
  */
 const SIM_INPUT_SPECS = {

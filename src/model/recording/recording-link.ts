@@ -5,7 +5,7 @@ import { recordingToJson, type Recording, RECORDING_LIMITS } from './recording.t
 import { err, type Result } from '../../base/result.ts'
 import { inflateBounded } from './text-link.ts'
 import { parseRecording } from './recording-parse.ts'
-import type { UrlError } from './user-error.ts'
+import type { UrlError } from '../errors/user-error.ts'
 
 /**
  * Encodes a recording for a link's `r=` parameter: JSON, deflated and base64url-encoded. The output is the same on

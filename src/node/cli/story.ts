@@ -6,9 +6,9 @@ import { ok, err, type Result } from '../../base/result.ts'
 import { checkStory, type StoryCheckResult } from '../../sim/story/check-story.ts'
 import { partsToPlainText } from '../../i18n/text-part.ts'
 import { proseToTextParts } from '../../i18n/prose-parts.ts'
-import { findStoryMarkdown } from '../../story/guide.ts'
-import { formatStoryError } from '../../story/page.ts'
-import { pageNameToStoryRef } from '../../story/source.ts'
+import { findStoryMarkdown } from '../../story/guide/guide.ts'
+import { formatStoryError } from '../../story/page/page.ts'
+import { pageNameToStoryRef } from '../../story/story-ref.ts'
 import type { PlayedStoryCaption } from '../../story/story.ts'
 import {
   getFlag,

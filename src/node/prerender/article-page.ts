@@ -1,9 +1,9 @@
 import { Marked } from 'marked'
 
 import type { Lang } from '../../base/lang.ts'
-import type { GuidePageInfo, Guide } from '../../story/guide.ts'
-import { parseFrontMatter } from '../../story/parse-page.ts'
-import { guidePageNameFromHref, isArticle, pageNameToStoryRef } from '../../story/source.ts'
+import type { GuidePageInfo, Guide } from '../../story/guide/guide.ts'
+import { parseFrontMatter } from '../../story/page/parse-page.ts'
+import { guidePageNameFromHref, isArticle, pageNameToStoryRef } from '../../story/story-ref.ts'
 import {
   html,
   type SafeHtml,

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 
 import { LANGS } from '../../base/lang.ts'
-import { splitFaq } from '../../story/build-guide.ts'
-import { FAQ_PAGE } from '../../story/source.ts'
+import { splitFaq } from '../../story/guide/build-guide.ts'
+import { FAQ_PAGE } from '../../story/story-ref.ts'
 import { readGuide } from '../read-guide.ts'
 import { buildFaqPage } from './article-page.ts'
 import { loadTranslations } from '../../i18n/texts.ts'

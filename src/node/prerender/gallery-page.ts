@@ -13,8 +13,8 @@ import {
   type EmbedAttribute,
 } from '../../embed/snippet.ts'
 import { DEMO_IDS } from '../../model/steps/demos.ts'
-import type { Guide } from '../../story/guide.ts'
-import { pageNameToStoryRef } from '../../story/source.ts'
+import type { Guide } from '../../story/guide/guide.ts'
+import { pageNameToStoryRef } from '../../story/story-ref.ts'
 import { createCatalogTranslator } from '../../i18n/translator.ts'
 import { html, type SafeHtml, type StaticGuidePage } from './page-template.ts'
 import { galleryTexts } from '../../i18n/gallery-texts.ts'

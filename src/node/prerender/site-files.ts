@@ -4,7 +4,7 @@ import * as pictures from '../../features/pictures.ts'
 import * as codecs from '../../features/codecs.ts'
 import { LANGS, LANGUAGES } from '../../base/lang.ts'
 import { galleryPath, demoPosterName } from '../../embed/frame-url.ts'
-import { ARTICLE_PAGE, pageNameToStoryRef } from '../../story/source.ts'
+import { ARTICLE_PAGE, pageNameToStoryRef } from '../../story/story-ref.ts'
 import { loadTranslations } from '../../i18n/texts.ts'
 import { readGuide } from '../read-guide.ts'
 import {

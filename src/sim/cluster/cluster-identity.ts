@@ -2,7 +2,7 @@ import { defined } from '../../base/assert.ts'
 import { computeClusterId, type Member } from '../../etcd/pb/membership.ts'
 import { clusterIdOf, initialMembers, membersFromInitialCluster } from '../../etcd/server/initial-members.ts'
 import { readWalIds } from '../../etcd/wal/read-all.ts'
-import type { SimClusterState } from './cluster.ts'
+import type { SimClusterState } from './cluster-state.ts'
 import type { SimMember } from './member.ts'
 
 /**

@@ -2,8 +2,8 @@ import type { Name } from '../../model/name.ts'
 import { Disk } from '../../etcd/disk/disk.ts'
 import { readPersistedRaftState } from '../../etcd/server/start/recover.ts'
 import { readWalIds } from '../../etcd/wal/read-all.ts'
-import { saveClientFile } from './client-requests.ts'
-import type { SimClusterState } from './cluster.ts'
+import { saveClientFile } from './clients/send-requests.ts'
+import type { SimClusterState } from './cluster-state.ts'
 import type { SimMember } from './member.ts'
 
 /**

@@ -7,7 +7,7 @@ import type { Entry } from '../../etcd/pb/raftpb.ts'
 import type { EntrySummary } from '../../model/events/entry-summary.ts'
 import { summarizeEntryPayload } from '../../etcd/server/payload.ts'
 import type { MemoryStorage } from '../../etcd/raft/storage.ts'
-import type { SimClusterState } from './cluster.ts'
+import type { SimClusterState } from './cluster-state.ts'
 import type { SimMember } from './member.ts'
 import { createMemberNameResolver } from './raft-trace.ts'
 

@@ -1,7 +1,7 @@
 import { idToHex } from '../../base/id64.ts'
 import { getReleaseBehavior, valueForRelease } from '../../model/releases/releases.ts'
 import { LOCAL_MEMBER_ID_PLACEHOLDER, type ServerLogLine } from '../../etcd/server/server-log-line.ts'
-import type { SimClusterState } from './cluster.ts'
+import type { SimClusterState } from './cluster-state.ts'
 import type { SimMember } from './member.ts'
 
 /** Emits a server log line as a trace event, in the log format of the cluster's release. */

@@ -22,7 +22,7 @@ import { buildHashKvResponse } from '../../etcd/server/rpc/maintenance.ts'
 import type { ServerLogLine } from '../../etcd/server/server-log-line.ts'
 import type { ServerState } from '../../etcd/server/server-state.ts'
 import type { RaftEvent } from '../../etcd/raft/raft-event.ts'
-import type { SimClusterState } from './cluster.ts'
+import type { SimClusterState } from './cluster-state.ts'
 import { emitLogLine } from './log-lines.ts'
 import type { SimMember } from './member.ts'
 import {
@@ -32,14 +32,14 @@ import {
   onConfChangeApplied,
   canReach,
   isLinkUp,
-} from './members.ts'
+} from './reachability.ts'
 import { sendRaftMessage, sendClientMessage } from './network.ts'
 import { exitWithFatalError } from './process-exit.ts'
 import { createMemberNameResolver, raftEventToTrace } from './raft-trace.ts'
-import { findWaitingClient, isLeaseRequest } from './requests.ts'
+import { findWaitingClient, isLeaseRequest } from './clients/request-outcomes.ts'
 import { scheduleTornWriteIfArmed } from './torn-write.ts'
 import { summarizeEntry, findTracedEntrySummaries } from './summarize-entry.ts'
-import { startWorkload } from './workload-schedule.ts'
+import { startWorkload } from './clients/workload-schedule.ts'
 
 /**
  * Calls `act` synchronously on a member's server, if it has one. Then reports unreachable peers to the server and

@@ -7,11 +7,11 @@ import type { TraceEventOf } from '../../model/events/trace.ts'
 import type { LazyDbFileContent } from '../../etcd/disk/content-file.ts'
 import type { ServerResponse } from '../../etcd/server/server-host.ts'
 import { extractRequestId } from '../../etcd/server/payload.ts'
-import type { SimClusterState } from './cluster.ts'
+import type { SimClusterState } from './cluster-state.ts'
 import type { SimFlight } from './flight.ts'
 import type { SimMember } from './member.ts'
 import { UNREACHABLE_AFTER_MICROS } from './links.ts'
-import { haveLostEachOthersAddress, listensOnAdvertisedUrl, hasPeerReadTimeout } from './members.ts'
+import { haveLostEachOthersAddress, listensOnAdvertisedUrl, hasPeerReadTimeout } from './reachability.ts'
 import { findMachineInOtherCluster } from './cluster-identity.ts'
 
 /** Sends a Raft message. Its arrival time, and whether it is lost, are decided at send time. */

@@ -7,10 +7,10 @@ import {
   clusterIdMismatchLogLine,
   type LoggedMemberIdentity,
 } from '../../etcd/server/server-log.ts'
-import type { SimClusterState } from './cluster.ts'
+import type { SimClusterState } from './cluster-state.ts'
 import { withMemberServer } from './member-host.ts'
 import type { SimMember } from './member.ts'
-import { canReach, haveLostEachOthersAddress } from './members.ts'
+import { canReach, haveLostEachOthersAddress } from './reachability.ts'
 import { dropFlight } from './network.ts'
 
 /**

@@ -10,10 +10,10 @@ import { stopServer } from '../../etcd/server/server.ts'
 import { fatalLogLine, type ServerLogLine } from '../../etcd/server/server-log-line.ts'
 import type { ServerState } from '../../etcd/server/server-state.ts'
 import { listWalSegments } from '../../etcd/wal/segments.ts'
-import type { SimClusterState } from './cluster.ts'
+import type { SimClusterState } from './cluster-state.ts'
 import type { SimMember } from './member.ts'
 import { dropFlight, notifyForwardedRequestLost } from './network.ts'
-import { breakClientConnections } from './reconnect.ts'
+import { breakClientConnections } from './clients/reconnect.ts'
 
 /** Cuts a member's power: the process ends and unsynced writes are lost, except for the bytes listed in `surviving`. */
 export function crashProcess(

@@ -1,5 +1,5 @@
 import { assertNever, defined } from '../../base/assert.ts'
-import { receiveClientReply, sendKeepAlive, timeOutRequest } from './client-requests.ts'
+import { receiveClientReply, sendKeepAlive, timeOutRequest } from './clients/send-requests.ts'
 import {
   receiveMessage,
   receiveSnapshot,
@@ -14,7 +14,7 @@ import { RPC_ERRORS, hasServerTimeout, requestTimeoutError } from '../../etcd/se
 import { errorResponse } from '../../etcd/server/server-host.ts'
 import { getDataDirs } from '../../model/recording/data-dirs.ts'
 import { serverRequestTimeout } from '../../model/recording/config.ts'
-import type { SimClusterState } from './cluster.ts'
+import type { SimClusterState } from './cluster-state.ts'
 import type { SimFlight } from './flight.ts'
 import { dropOtherClusterMessage, isFromOtherCluster, rejectRemovedMember } from './peer-dial.ts'
 import { withMemberServer } from './member-host.ts'
@@ -22,12 +22,16 @@ import type { SimMember } from './member.ts'
 import { acknowledgeSnapshot, dropFlight } from './network.ts'
 import { stopProcess } from './process-exit.ts'
 import { startProcess } from './process-lifecycle.ts'
-import { requestWithResumeRevision, retryRequestAfterDisconnect, deferIfClientStalled } from './reconnect.ts'
-import { findClientRequest, isLeaseRequest } from './requests.ts'
+import {
+  requestWithResumeRevision,
+  retryRequestAfterDisconnect,
+  deferIfClientStalled,
+} from './clients/reconnect.ts'
+import { findClientRequest, isLeaseRequest } from './clients/request-outcomes.ts'
 import { pollGracefulStop } from './graceful-stop.ts'
 import type { SimTask } from './task.ts'
 import { crashWithTornWrite } from './torn-write.ts'
-import { sendNextWorkloadPut } from './workload.ts'
+import { sendNextWorkloadPut } from './clients/workload.ts'
 import { isRemoteClientName } from '../../model/input/client-name.ts'
 import type { ClientRequest } from '../../model/input/client-request.ts'
 

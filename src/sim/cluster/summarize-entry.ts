@@ -4,9 +4,9 @@ import type { Entry } from '../../etcd/pb/raftpb.ts'
 import type { EntrySummary } from '../../model/events/entry-summary.ts'
 import type { TraceEventOf } from '../../model/events/trace.ts'
 import { summarizeEntryPayload, extractRequestId } from '../../etcd/server/payload.ts'
-import type { SimClusterState } from './cluster.ts'
+import type { SimClusterState } from './cluster-state.ts'
 import { createMemberNameResolver } from './raft-trace.ts'
-import { findClientRequest } from './requests.ts'
+import { findClientRequest } from './clients/request-outcomes.ts'
 import type { TraceLog } from './trace-log.ts'
 
 /** Describes an appended entry for the trace, including the client request that caused it. */

@@ -1,5 +1,5 @@
 import { DB_PATH } from '../../etcd/server/storage/backend.ts'
-import type { SimClusterState } from './cluster.ts'
+import type { SimClusterState } from './cluster-state.ts'
 import type { SimMember } from './member.ts'
 import { crashProcess } from './process-exit.ts'
 

@@ -15,7 +15,7 @@ import { runEtcdCommandLine } from '../../etcd/etcdctl/run-tool.ts'
 import type { Name } from '../../model/name.ts'
 import type { Input } from '../../model/input/input.ts'
 import type { Pos, SimMicros } from '../../model/position.ts'
-import type { SimRequest } from '../cluster/client.ts'
+import type { SimRequest } from '../cluster/clients/client-state.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 import { createClientFileSystem } from './client-files.ts'
 

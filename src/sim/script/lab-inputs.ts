@@ -5,7 +5,7 @@ import { resolveInputMembers } from '../../model/input/input-line.ts'
 import type { Name } from '../../model/name.ts'
 import type { Input } from '../../model/input/input.ts'
 import type { LabScriptAction } from '../../story/script/lab-script.ts'
-import type { InputRejection } from '../../model/recording/user-error.ts'
+import type { InputRejection } from '../../model/errors/user-error.ts'
 import { applyKeyValueSetting } from '../../model/recording/settings.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 

@@ -15,7 +15,7 @@ import {
   MAX_LAB_WAIT_MICROS,
   type StartedLabLine,
 } from './lab-line-executor.ts'
-import { formatUserError } from '../../model/recording/user-error-text.ts'
+import { formatUserError } from '../../model/errors/user-error-text.ts'
 
 /** Exit code of a line that did not finish in time, as with the `timeout` command. */
 export const EXIT_TIMED_OUT = 124

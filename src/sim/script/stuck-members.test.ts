@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 
 import { Membership } from '../../etcd/server/membership/membership.ts'
-import { raftInputHandlers } from '../cluster/faults/raft.ts'
+import { raftInputHandlers } from '../cluster/inputs/raft.ts'
 import { playLabScript, eventsOfKind } from '../../../tests/support/play.ts'
 
 /**

@@ -1,11 +1,11 @@
 import type { PlaythroughItem, StoryOutline } from './outline.ts'
-import { StorySyntaxError, type StoryProse } from '../../story/page.ts'
+import { StoryError, type StoryProse } from '../../story/page/page.ts'
 import type { LabScriptRunner } from '../script/lab-runner.ts'
 
 /** Placeholders that print their own noun, such as `term 4`, and that noun in English and Chinese. */
 const SELF_NAMING = { placeholder: /^term\b/, word: /(\bterm|\u4efb\u671f)\s*$/i }
 
-/** Throws `StorySyntaxError` for text that plays, but not as its author meant it to. */
+/** Throws `StoryError` for text that plays, but not as its author meant it to. */
 export function verifyProse({ captions, steps, hints, solved, summary }: StoryOutline): void {
   for (const { line, headline, note, more } of captions)
     for (const prose of [headline, note ?? [], ...more]) verifyPlaceholders(prose, line)
@@ -14,7 +14,7 @@ export function verifyProse({ captions, steps, hints, solved, summary }: StoryOu
     const { line = 1, more = [] } = captions[caption] ?? {}
     const [skipped] = more
     if (answers.length > 0 && skipped !== undefined)
-      throw new StorySyntaxError(
+      throw new StoryError(
         line,
         `a step with a question shows only its caption and its prompt: move "${skipped[0]?.text.slice(0, 30).trim() ?? ''}…" into one of them, or into another step`,
       )
@@ -27,11 +27,11 @@ function verifyPlaceholders(prose: StoryProse, line: number): void {
     if (kind !== 'placeholder' || !SELF_NAMING.placeholder.test(text)) continue
     const [, word] = SELF_NAMING.word.exec(prose[i - 1]?.text ?? '') ?? []
     if (word !== undefined)
-      throw new StorySyntaxError(line, `{${text}} already prints "${word}": remove the word before it`)
+      throw new StoryError(line, `{${text}} already prints "${word}": remove the word before it`)
   }
 }
 
-/** Throws `StorySyntaxError` for a command that failed without reaching a member, unless the story checks for that. */
+/** Throws `StoryError` for a command that failed without reaching a member, unless the story checks for that. */
 export function verifyCommandsArrived(items: readonly PlaythroughItem[], runner: LabScriptRunner): void {
   const checked = items.flatMap((item) =>
     item.kind === 'line' && (item.action.kind === 'check' || item.action.kind === 'wait')
@@ -44,5 +44,5 @@ export function verifyCommandsArrived(items: readonly PlaythroughItem[], runner:
   const advice = lost.text.includes('--endpoints')
     ? `: --endpoints takes a client URL, such as ${member?.identity.clientURLs[0] ?? ''} for ${member?.name ?? ''}`
     : ''
-  throw new StorySyntaxError(lost.lineNumber, `this command fails without reaching any member${advice}`)
+  throw new StoryError(lost.lineNumber, `this command fails without reaching any member${advice}`)
 }

@@ -1,19 +1,19 @@
 import type { Simulation } from '../cluster/simulation.ts'
 import { type Result, err } from '../../base/result.ts'
-import { StorySyntaxError, formatStoryError } from '../../story/page.ts'
+import { StoryError, formatStoryError } from '../../story/page/page.ts'
 
 /**
  * Limits on the total work of all of a story's runs. Independent of the machine, so a story that plays on one plays on
  * all.
  */
-export interface StoryWorkLimits {
+export interface WorkLimits {
   /** Maximum simulation steps plus trace events. A new cluster and a script line each count as several. */
   readonly steps: number
   /** Maximum bytes on the members' disks in one run. */
   readonly bytes: number
 }
 
-export const STORY_WORK_LIMITS: StoryWorkLimits = { steps: 600_000, bytes: 50_000_000 }
+export const STORY_WORK_LIMITS: WorkLimits = { steps: 600_000, bytes: 50_000_000 }
 
 /** Budget multiplier for verifying a story, which plays its runs several times. */
 const VERIFICATION_FACTOR = 8
@@ -31,18 +31,18 @@ const BYTES_PER_STEP = 4000
 export class WorkBudgetExceededError extends Error {}
 
 /** Tracks the work done by a story's runs and enforces its limits. */
-export class StoryWorkBudget {
+export class WorkBudget {
   private steps = 0
   private isOver = false
   private lastDiskCheck = 0
   /** The most recently stepped simulation, and its trace length at that time. */
   private last: { readonly sim: Simulation; traced: number } | null = null
 
-  constructor(private readonly limits: StoryWorkLimits = STORY_WORK_LIMITS) {}
+  constructor(private readonly limits: WorkLimits = STORY_WORK_LIMITS) {}
 
   /** Returns the larger budget for verifying the same story. */
-  static forVerification({ limits: { steps, bytes } }: StoryWorkBudget): StoryWorkBudget {
-    return new StoryWorkBudget({ steps: steps * VERIFICATION_FACTOR, bytes })
+  static forVerification({ limits: { steps, bytes } }: WorkBudget): WorkBudget {
+    return new WorkBudget({ steps: steps * VERIFICATION_FACTOR, bytes })
   }
 
   get isExceeded(): boolean {
@@ -93,7 +93,7 @@ export function catchBudgetExceeded<T>(work: () => Result<T>): Result<T> {
   try {
     return work()
   } catch (error) {
-    if (error instanceof StorySyntaxError) return err(formatStoryError(error.info))
+    if (error instanceof StoryError) return err(formatStoryError(error.info))
     if (error instanceof WorkBudgetExceededError) return err(error.message)
     throw error
   }

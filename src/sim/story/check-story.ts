@@ -1,5 +1,5 @@
 import type { Lang } from '../../base/lang.ts'
-import type { StoryErrorInfo } from '../../story/page.ts'
+import type { StoryErrorInfo } from '../../story/page/page.ts'
 import { allStoryCaptions, type PlayedStoryCaption } from '../../story/story.ts'
 import { parseStory, playParsedStory, type PlayStoryOptions } from './play-story.ts'
 

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 
 import { parseStoryCondition, parseStoryMetric, ConditionSyntaxError } from './condition.ts'
-import { STORY_MEMBER_PREDICATES } from '../../story/predicates.ts'
-import { STORY_METRICS } from '../../story/story-metrics.ts'
-import { splitConditionWords } from '../../story/pattern.ts'
-import { STORY_CLUSTER_CONDITIONS } from '../../story/cluster-conditions.ts'
+import { STORY_MEMBER_PREDICATES } from '../../story/conditions/predicates.ts'
+import { STORY_METRICS } from '../../story/conditions/story-metrics.ts'
+import { splitConditionWords } from '../../story/conditions/pattern.ts'
+import { STORY_CLUSTER_CONDITIONS } from '../../story/conditions/cluster-conditions.ts'
 import { translateCondition } from '../../i18n/zh/from-model/conditions.ts'
 
 const inChinese = (text: string): string => translateCondition(parseStoryCondition(text).syntax)

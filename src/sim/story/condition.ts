@@ -1,8 +1,8 @@
-import { STORY_MEMBER_PREDICATES, type StoryMemberPredicate } from '../../story/predicates.ts'
+import { STORY_MEMBER_PREDICATES, type StoryMemberPredicate } from '../../story/conditions/predicates.ts'
 import { countCaptionValue, secondsCaptionValue, type CaptionValue } from '../../story/caption-value.ts'
-import { STORY_METRICS } from '../../story/story-metrics.ts'
+import { STORY_METRICS } from '../../story/conditions/story-metrics.ts'
 import type { HighlightTarget } from '../../story/highlight-target.ts'
-import type { MemberAtMoment, StoryEvalContext } from '../../story/moment.ts'
+import type { MemberAtMoment, StoryEvalContext } from '../../story/conditions/moment.ts'
 import {
   fillConditionPattern,
   fillPatternForSuggestion,
@@ -11,14 +11,14 @@ import {
   matchConditionPattern,
   splitConditionWords,
   type PatternSlotValues,
-} from '../../story/pattern.ts'
-import { STORY_CLUSTER_CONDITIONS } from '../../story/cluster-conditions.ts'
+} from '../../story/conditions/pattern.ts'
+import { STORY_CLUSTER_CONDITIONS } from '../../story/conditions/cluster-conditions.ts'
 import {
   parseConditionSubject,
   type ConditionSubject,
   type StoryConditionAst,
   type ConditionOperandAst,
-} from '../../story/subject.ts'
+} from '../../story/conditions/subject.ts'
 
 /** A true-or-false statement about a run at one moment, as used in a story's `wait until`, `check` and `goal` lines. */
 export interface StoryCondition {

@@ -1,13 +1,13 @@
 import { ConditionSyntaxError } from './condition.ts'
 import {
-  StorySyntaxError,
+  StoryError,
   type StoryMarkdownBlock,
   type LabBlock,
   type StoryListBlock,
   type StoryListItem,
   type ParsedStoryPage,
   type StoryProse,
-} from '../../story/page.ts'
+} from '../../story/page/page.ts'
 import { parseCaptionPlaceholder, type CaptionPlaceholderEvaluator } from './placeholders.ts'
 import {
   parseStoryLine,
@@ -19,8 +19,8 @@ import {
   DEFAULT_STORY_SIDE_VIEW,
   type HighlightDirective,
   type StorySideViewSpec,
-} from '../../story/side-view.ts'
-import type { CaptionLayers, RequestButton } from '../../story/story-layers.ts'
+} from '../../story/page/side-view.ts'
+import type { CaptionLayers, RequestButton } from '../../story/page/story-layers.ts'
 
 /** A caption in a story's outline, with the placeholders that must be evaluated when the run reaches it. */
 export interface CaptionOutline extends CaptionLayers {
@@ -86,7 +86,7 @@ export interface StoryOutline {
   readonly solvedPlaceholders: ReadonlyMap<string, CaptionPlaceholderEvaluator>
 }
 
-/** Builds a page's outline: its captions, its steps and the runs that they need. Throws `StorySyntaxError`. */
+/** Builds a page's outline: its captions, its steps and the runs that they need. Throws `StoryError`. */
 export function buildStoryOutline({ blocks }: ParsedStoryPage): StoryOutline {
   return new Outliner(blocks).outline
 }
@@ -225,7 +225,7 @@ class Outliner {
     if (modifier === 'new') this.startRoute(at, [], at.role === 'branch' ? 'branch' : 'main')
     if (modifier === 'again') {
       if (this.routeToQuestion === null)
-        throw new StorySyntaxError(line, '"again" goes back to the last question, and there is none above')
+        throw new StoryError(line, '"again" goes back to the last question, and there is none above')
       this.startRoute(at, this.routeToQuestion, 'main')
     }
     if (modifier === 'solution' || modifier === 'near-miss') {
@@ -245,12 +245,12 @@ class Outliner {
     for (const one of parsed) {
       const { action } = one
       if (action.kind === 'set' && !begins)
-        throw new StorySyntaxError(
+        throw new StoryError(
           one.line,
           '"set" is allowed only at the start of a run: in its first block, under an answer, or after "lab again"',
         )
       if (action.kind === 'seed' && this.seed !== null)
-        throw new StorySyntaxError(one.line, 'a page has one seed, for all of its runs')
+        throw new StoryError(one.line, 'a page has one seed, for all of its runs')
       if (action.kind === 'seed') this.seed = action.seed
       else if (action.kind === 'goal') this.goals.push(one)
       else if (action.kind === 'free') this.free.push(action.setting)
@@ -274,7 +274,7 @@ class Outliner {
       this.flushStep(at, false)
       const parsePlaceholders = this.captions.at(-1)?.placeholders
       if (parsePlaceholders === undefined)
-        throw new StorySyntaxError(line, 'hints must follow the paragraph that states the task')
+        throw new StoryError(line, 'hints must follow the paragraph that states the task')
       this.hints.push(...items.map((item) => this.read(item.prose, item.line, parsePlaceholders)))
       return
     }
@@ -284,11 +284,11 @@ class Outliner {
     const { step } = at
     if (!isQuestion && (step === null || at.role !== 'main')) return
     if (step === null || at.role !== 'main')
-      throw new StorySyntaxError(line, 'answers must follow a block and the paragraph that asks the question')
+      throw new StoryError(line, 'answers must follow a block and the paragraph that asks the question')
     if (isQuestion && !items.some(({ right }) => right === true))
-      throw new StorySyntaxError(line, 'no answer is marked correct: mark one with - [x]')
+      throw new StoryError(line, 'no answer is marked correct: mark one with - [x]')
     if (isQuestion && step.answers.length > 0)
-      throw new StorySyntaxError(
+      throw new StoryError(
         line,
         'a step can have only one question: write a block and a paragraph before this one',
       )
@@ -313,7 +313,7 @@ class Outliner {
       ? this.walk(blocks, here, 'branch').map((one) => one.caption)
       : this.addInlineCaption(blocks, at)
     if (hasBlock && captions.length === 0)
-      throw new StorySyntaxError(line, 'this run has no caption: write an indented paragraph after its block')
+      throw new StoryError(line, 'this run has no caption: write an indented paragraph after its block')
     this.shown = shown
     this.layers = layers
     this.routeToQuestion = routeToQuestion
@@ -359,7 +359,7 @@ class Outliner {
     const [first, second, ...more] = paragraphs
     if (first === undefined) throw new Error('a caption has at least one paragraph')
     if (this.captions.length === MAX_CAPTIONS)
-      throw new StorySyntaxError(
+      throw new StoryError(
         first.line,
         `a story has ${MAX_CAPTIONS} steps and answers at most: split it in two`,
       )
@@ -403,7 +403,7 @@ class Outliner {
       try {
         into.set(text, parseCaptionPlaceholder(text, this.writes))
       } catch (error) {
-        throw error instanceof ConditionSyntaxError ? new StorySyntaxError(line, error.message) : error
+        throw error instanceof ConditionSyntaxError ? new StoryError(line, error.message) : error
       }
     }
   }

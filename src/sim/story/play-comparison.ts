@@ -1,7 +1,7 @@
 import { comparePos, type Pos } from '../../model/position.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
 import type { Recording } from '../../model/recording/recording.ts'
-import type { StoryEvalContext, RequestAtMoment, RunMoment } from '../../story/moment.ts'
+import type { StoryEvalContext, RequestAtMoment, RunMoment } from '../../story/conditions/moment.ts'
 import type {
   SideBySideRun,
   ComparedValuePair,
@@ -10,7 +10,7 @@ import type {
   ClientOutput,
 } from '../../story/story.ts'
 import { RecordingPlayer } from '../cluster/player.ts'
-import type { StoryWorkBudget } from './budget.ts'
+import type { WorkBudget } from './budget.ts'
 import { configFromSetLines } from './playthrough-config.ts'
 import { StoryRunObserver } from './run-observer.ts'
 import type { ParsedStoryLine } from './script-line.ts'
@@ -34,7 +34,7 @@ export class ComparisonRun {
   constructor(
     sets: readonly ParsedStoryLine[],
     lines: readonly ParsedStoryLine[],
-    private readonly options: Parameters<typeof configFromSetLines>[1] & { readonly budget: StoryWorkBudget },
+    private readonly options: Parameters<typeof configFromSetLines>[1] & { readonly budget: WorkBudget },
   ) {
     const own = lines.filter(({ action }) => action.kind === 'set')
     this.keys = own.map(keyOf)

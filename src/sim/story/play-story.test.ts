@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
 import { playStoryOrThrow } from '../../../tests/support/play-story.ts'
-import { proseToText } from '../../story/page.ts'
+import { proseToText } from '../../story/page/page.ts'
 
 const lab = (lines: string, modifier = ''): string => `~~~lab ${modifier}\n${lines}\n~~~`
 const indent = (text: string): string => text.replaceAll(/^/gm, '  ')

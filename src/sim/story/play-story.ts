@@ -1,6 +1,6 @@
 import { ok, err, type Result } from '../../base/result.ts'
 import type { EtcdRelease } from '../../model/releases/releases.ts'
-import { goalConditions, splitGoalConjuncts } from './goals.ts'
+import { goalConditions, splitGoalConjuncts } from './goal-tracker.ts'
 import {
   buildStoryOutline,
   type StoryBranchOutline,
@@ -8,16 +8,16 @@ import {
   type CaptionOutline,
 } from './outline.ts'
 import {
-  StorySyntaxError,
+  StoryError,
   type ParsedStoryPage,
   type StoryErrorInfo,
   type StoryMarkdownBlock,
   type StoryProse,
-} from '../../story/page.ts'
+} from '../../story/page/page.ts'
 import type { RecordedSession } from '../../story/recorded-session.ts'
-import { parseStoryPage } from '../../story/parse-page.ts'
+import { parseStoryPage } from '../../story/page/parse-page.ts'
 import type { StoryBranch, PlayedStoryCaption, PlayedStory, StoryExercise } from '../../story/story.ts'
-import { StoryWorkBudget, type StoryWorkLimits } from './budget.ts'
+import { WorkBudget, type WorkLimits } from './budget.ts'
 import { verifyProse } from './author-mistakes.ts'
 import {
   runStoryPlaythrough,
@@ -38,7 +38,7 @@ export interface PlayStoryOptions {
   readonly settings?: Readonly<Record<string, string>>
   /** True for a page from an unknown author. Its links are turned into plain text. */
   readonly untrusted?: boolean
-  readonly limits?: StoryWorkLimits
+  readonly limits?: WorkLimits
   /** Returns the session that a page names with `recording:`, or undefined if there is none. */
   readonly readSession?: (name: string) => RecordedSession | undefined
   /**
@@ -78,7 +78,7 @@ export function parseStory(text: string, untrusted = false): Result<ParsedStory,
   try {
     return ok({ page, outline: buildStoryOutline(page) })
   } catch (error) {
-    if (error instanceof StorySyntaxError) return err(error.info)
+    if (error instanceof StoryError) return err(error.info)
     throw error
   }
 }
@@ -95,11 +95,11 @@ export function playParsedStory(
   const last = outline.seed ?? options.seed + retries
   for (let seed = outline.seed ?? options.seed; seed <= last; seed++) {
     const captions: EvaluatedCaptionsByIndex = new Map()
-    const budget = new StoryWorkBudget(options.limits)
+    const budget = new WorkBudget(options.limits)
     try {
       return ok(playOnce(page, outline, { ...options, seed }, { budget, captions }))
     } catch (error) {
-      if (!(error instanceof StorySyntaxError)) throw error
+      if (!(error instanceof StoryError)) throw error
       first ??= {
         fault: error.info,
         captions: [...captions].map(([index, moment]) => toPlayedCaption(outline, index, moment, 0)),
@@ -130,7 +130,7 @@ function playOnce(
 ): PlayedStory {
   const session = page.recording === null ? undefined : readSession?.(page.recording)
   if (page.recording !== null && (session === undefined || outline.goals.length > 0))
-    throw new StorySyntaxError(
+    throw new StoryError(
       1,
       session === undefined
         ? `there is no recording "${page.recording}"`
@@ -149,7 +149,7 @@ function playOnce(
   const own = outline.goals.length === 0 ? undefined : played.findLast(({ role }) => role === 'main')
   const routes = own === undefined ? played : [own, ...played.filter((route) => route !== own)]
   const runs = routes.map((route) => runStoryPlaythrough(outline, route, { ...routeOptions, captions }))
-  if (verify) verifyStory(outline, { ...routeOptions, budget: StoryWorkBudget.forVerification(budget) })
+  if (verify) verifyStory(outline, { ...routeOptions, budget: WorkBudget.forVerification(budget) })
   const captionAt = (index: number): PlayedStoryCaption => {
     const run = runs.findIndex((one) => one.captions.has(index))
     const [result, shown] = [runs[run], outline.captions[index]?.shown]
@@ -190,18 +190,15 @@ function buildAssignment(outline: StoryOutline, run: PlaythroughResult | undefin
   const { goals, hints, free, buttons, solved, steps } = outline
   const [idle] = outline.later
   if (goals.length === 0 && (idle !== undefined || free.length > 0))
-    throw new StorySyntaxError(
+    throw new StoryError(
       idle?.line ?? 1,
       '"after" and "free" belong to an exercise, and this page has no goal',
     )
   if (goals.length === 0 && buttons.length > 0)
-    throw new StorySyntaxError(1, '"button" belongs to an exercise, and this page has no goal')
+    throw new StoryError(1, '"button" belongs to an exercise, and this page has no goal')
   if (goals.length === 0 || run === undefined) return null
   if (!run.captions.has(steps.at(-1)?.caption ?? -1))
-    throw new StorySyntaxError(
-      goals[0]?.line ?? 1,
-      'the task is missing: write it in a paragraph after this block',
-    )
+    throw new StoryError(goals[0]?.line ?? 1, 'the task is missing: write it in a paragraph after this block')
   return {
     goals: goalConditions(outline)
       .flatMap(splitGoalConjuncts)
@@ -229,8 +226,7 @@ function verifyStory(outline: StoryOutline, options: PlaythroughOptions): void {
     const isNeeded = routes
       .filter(({ items }) => items.some((step) => step.kind === 'line' && step.line === skipLine))
       .some((route) => fails(() => runStoryPlaythrough(outline, route, { ...options, skipLine })))
-    if (!isNeeded)
-      throw new StorySyntaxError(skipLine, 'this line has no effect: the story also holds without it')
+    if (!isNeeded) throw new StoryError(skipLine, 'this line has no effect: the story also holds without it')
   }
 }
 
@@ -239,7 +235,7 @@ function fails(play: () => void): boolean {
     play()
     return false
   } catch (error) {
-    if (error instanceof StorySyntaxError) return true
+    if (error instanceof StoryError) return true
     throw error
   }
 }

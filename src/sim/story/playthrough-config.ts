@@ -6,7 +6,7 @@ import {
 } from '../../model/recording/settings.ts'
 import { DEFAULT_RELEASE, type ReleaseName } from '../../model/releases/releases.ts'
 import type { LabScriptAction, LabScriptLine } from '../../story/script/lab-script.ts'
-import { StorySyntaxError } from '../../story/page.ts'
+import { StoryError } from '../../story/page/page.ts'
 import type { ParsedStoryLine } from './script-line.ts'
 
 /** Builds the cluster config from the `set` lines. */
@@ -21,16 +21,16 @@ export function configFromSetLines(
   for (const { action, line } of sets) {
     if (action.kind !== 'set') continue
     const made = applyKeyValueSetting(config, action.assignment)
-    if (!made.ok) throw new StorySyntaxError(line, made.error)
+    if (!made.ok) throw new StoryError(line, made.error)
     config = made.value
   }
   for (const [key, value] of Object.entries(settings)) {
     const made = applyClusterSetting(config, key, value)
-    if (!made.ok) throw new StorySyntaxError(1, made.error)
+    if (!made.ok) throw new StoryError(1, made.error)
     config = made.value
   }
   const error = validateClusterConfig(config)
-  if (error !== null) throw new StorySyntaxError(sets.at(-1)?.line ?? 1, error)
+  if (error !== null) throw new StoryError(sets.at(-1)?.line ?? 1, error)
   return config
 }
 

@@ -1,6 +1,6 @@
 import { hasInvariantViolatingBug } from '../../model/releases/bugs.ts'
 import type { SimMicros } from '../../model/position.ts'
-import type { RunMoment } from '../../story/moment.ts'
+import type { RunMoment } from '../../story/conditions/moment.ts'
 import { InvariantCheckerSet } from '../cluster/checkers/checker-set.ts'
 import { INVARIANT_CHECKERS } from '../cluster/checkers/index.ts'
 import type { Simulation } from '../cluster/simulation.ts'

@@ -6,8 +6,8 @@ import type { EtcdRelease } from '../../model/releases/releases.ts'
 import type { LabScriptLine } from '../../story/script/lab-script.ts'
 import type { RecordedSession } from '../../story/recorded-session.ts'
 import type { StoryCondition } from './condition.ts'
-import { ExerciseGoalTracker } from './goals.ts'
-import type { StoryEvalContext } from '../../story/moment.ts'
+import { ExerciseGoalTracker } from './goal-tracker.ts'
+import type { StoryEvalContext } from '../../story/conditions/moment.ts'
 import {
   scheduledExerciseActions,
   type StoryOutline,
@@ -15,7 +15,7 @@ import {
   type CaptionOutline,
   type PlaythroughItem,
 } from './outline.ts'
-import { StorySyntaxError } from '../../story/page.ts'
+import { StoryError } from '../../story/page/page.ts'
 import { validateRecordedLineInput, type RecordedInputLine } from '../../story/recorded-line.ts'
 import type { ParsedStoryLine } from './script-line.ts'
 import type { PlayedScriptLine, PlayedStoryCaption } from '../../story/story.ts'
@@ -23,12 +23,12 @@ import { LabScriptRunner } from '../script/lab-runner.ts'
 import { RecordingPlayer } from '../cluster/player.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 import { verifyCommandsArrived } from './author-mistakes.ts'
-import { WorkBudgetExceededError, type StoryWorkBudget } from './budget.ts'
+import { WorkBudgetExceededError, type WorkBudget } from './budget.ts'
 import { storyStepHighlights, evaluateSideView, CaptionExpiryTracker } from './step-captions.ts'
 import { ComparisonRun, type OwnRun } from './play-comparison.ts'
 import { SessionReplay } from './session-replay.ts'
 import { StoryRunObserver } from './run-observer.ts'
-import { StoryCommandHistory } from './typed-lines.ts'
+import { StoryCommandHistory } from './command-history.ts'
 import { configFromSetLines, asBackgroundLabLine } from './playthrough-config.ts'
 
 /** Time limit for a `wait until` condition, after which the story fails. */
@@ -44,7 +44,7 @@ export interface PlaythroughOptions {
   readonly release?: EtcdRelease
   /** Settings that override the story's own. */
   readonly settings?: Readonly<Record<string, string>>
-  readonly budget: StoryWorkBudget
+  readonly budget: WorkBudget
   /** The session to replay, in place of a new cluster. */
   readonly session?: RecordedSession | undefined
   /** Whether to reject a command that fails without reaching a member, unless the story checks its result. */
@@ -174,10 +174,7 @@ class RoutePlayer {
     if (role === 'solution' || role === 'near-miss') {
       const [goal] = this.outline.goals
       if (goal?.action.kind === 'goal' && goal.action.condition.test(this.now))
-        throw new StorySyntaxError(
-          goal.line,
-          `${quoted(goal.action.condition.text)} is already true at the start`,
-        )
+        throw new StoryError(goal.line, `${quoted(goal.action.condition.text)} is already true at the start`)
       this.goals.update(this.now)
       this.scheduled = scheduledExerciseActions(this.outline).map(({ after, line }) => ({
         at: this.sim.pos.at + after,
@@ -202,13 +199,10 @@ class RoutePlayer {
     runner.runUntil(() => goals.areReached, end)
     const goal = outline.goals[goals.reached]
     if (role === 'solution' && goal?.action.kind === 'goal')
-      throw new StorySyntaxError(
-        goal.line,
-        `the solution does not reach ${quoted(goal.action.condition.text)}`,
-      )
+      throw new StoryError(goal.line, `the solution does not reach ${quoted(goal.action.condition.text)}`)
     const [first] = this.steps.slice(this.route.from)
     if (role === 'near-miss' && goal === undefined)
-      throw new StorySyntaxError(first?.kind === 'line' ? first.line : 1, 'this near miss reaches the goal')
+      throw new StoryError(first?.kind === 'line' ? first.line : 1, 'this near miss reaches the goal')
   }
 
   private line(step: PlaythroughItem & { readonly kind: 'line' }, i: number): void {
@@ -221,7 +215,7 @@ class RoutePlayer {
       return this.replayLine(this.replay, step, i)
     switch (action.kind) {
       case 'replay':
-        throw new StorySyntaxError(line, '"replay" needs a recording in the front matter')
+        throw new StoryError(line, '"replay" needs a recording in the front matter')
       case 'set':
         break
       case 'wait':
@@ -247,11 +241,11 @@ class RoutePlayer {
   private replayLine(replay: SessionReplay, { action, line }: ParsedStoryLine, i: number): void {
     const lab = action.kind === 'lab' ? action.line.action : null
     if (lab?.kind === 'wait') replay.runUntil(() => false, this.sim.pos.at + lab.micros)
-    else if (action.kind !== 'replay') throw new StorySyntaxError(line, RECORDED_ERROR)
+    else if (action.kind !== 'replay') throw new StoryError(line, RECORDED_ERROR)
     else if (
       replay.replayCommand(action.prefix, action.isBackground || this.isWaitedFor(i) ? 'from' : 'to') === null
     )
-      throw new StorySyntaxError(line, `no further command of the recording starts with "${action.prefix}"`)
+      throw new StoryError(line, `no further command of the recording starts with "${action.prefix}"`)
     this.watchFrom(i + 1)
   }
 
@@ -264,24 +258,24 @@ class RoutePlayer {
   private recorded({ pos, rawInput }: RecordedInputLine, { text, line }: ParsedStoryLine): void {
     const { sim, runner, named } = this
     if (pos.at < sim.pos.at)
-      throw new StorySyntaxError(line, `this moment has passed: the run is at ${formatSimTime(sim.pos.at)}`)
+      throw new StoryError(line, `this moment has passed: the run is at ${formatSimTime(sim.pos.at)}`)
     runner.runTo(pos)
     const done = { text, line, printed: '', from: sim.pos }
     if (rawInput === null) return void this.lines.push({ ...done, to: sim.pos })
     for (const { name } of sim.members) named.add(name)
     const input = validateRecordedLineInput(rawInput, [...named])
-    if (!input.ok) throw new StorySyntaxError(line, input.error)
+    if (!input.ok) throw new StoryError(line, input.error)
     for (const name of memberNamesAddedByInput(input.value, [...named])) named.add(name)
     this.options.budget.spendLine(sim)
     const error = runner.act(input.value)
-    if (error !== null && this.options.skipLine === undefined) throw new StorySyntaxError(line, error)
+    if (error !== null && this.options.skipLine === undefined) throw new StoryError(line, error)
     this.lines.push({ ...done, text: formatInputAsCommand(input.value), to: sim.pos })
   }
 
   private wait(condition: StoryCondition, line: number): void {
     const { text, past } = condition
     if (condition.test(this.now) && this.watched?.wasFalse !== true)
-      throw new StorySyntaxError(
+      throw new StoryError(
         line,
         `${quoted(text)} has been true ${this.trueSince(condition)}: there is nothing for this line to wait for`,
       )
@@ -292,7 +286,7 @@ class RoutePlayer {
       ) &&
       !condition.test(this.now)
     )
-      throw new StorySyntaxError(
+      throw new StoryError(
         line,
         past === null
           ? `a minute passed, and ${quoted(text)} was never true: ${condition.describeActual(this.now)}`
@@ -306,10 +300,7 @@ class RoutePlayer {
   private check(condition: StoryCondition, line: number): void {
     const { text } = condition
     if (!condition.test(this.now))
-      throw new StorySyntaxError(
-        line,
-        `${quoted(text)} is not true here: ${condition.describeActual(this.now)}`,
-      )
+      throw new StoryError(line, `${quoted(text)} is not true here: ${condition.describeActual(this.now)}`)
     this.checks.push(text)
   }
 
@@ -324,14 +315,13 @@ class RoutePlayer {
     this.afterStep()
     // With the `# decides` line skipped, other lines may become invalid, which proves nothing.
     if (options.skipLine !== undefined) return ''
-    if (refused !== undefined)
-      throw new StorySyntaxError(parsed.lineNumber, refused.replace(/^line \d+: /, ''))
+    if (refused !== undefined) throw new StoryError(parsed.lineNumber, refused.replace(/^line \d+: /, ''))
     const { kind } = line.action
     const isDone = kind === 'input' && exit === 0 && stdout.includes(' is already ')
     if (isDone && route.role !== 'solution' && route.role !== 'near-miss')
-      throw new StorySyntaxError(parsed.lineNumber, stdout.trim())
+      throw new StoryError(parsed.lineNumber, stdout.trim())
     if (exit === EXIT_BAD_ARGUMENTS || (exit !== 0 && kind.startsWith('wait-')))
-      throw new StorySyntaxError(parsed.lineNumber, stderr.trim())
+      throw new StoryError(parsed.lineNumber, stderr.trim())
     if (kind.startsWith('wait')) this.watchFrom(i + 1)
     return stdout + stderr
   }
@@ -341,7 +331,7 @@ class RoutePlayer {
     const values = Object.fromEntries([...caption.placeholders].map(([text, read]) => [text, read(this.now)]))
     const empty = Object.keys(values).find((text) => values[text] === null)
     if (empty !== undefined && i >= this.route.from)
-      throw new StorySyntaxError(caption.line, `{${empty}} has no value at this point of the run`)
+      throw new StoryError(caption.line, `{${empty}} has no value at this point of the run`)
     if (caption.shown.view === 'bytes') this.options.budget.spendLine(this.sim)
     const { pos } = this.sim
     const highlights = storyStepHighlights(this.now, caption)
@@ -382,16 +372,16 @@ class RoutePlayer {
   }
 
   private beside(step: PlaythroughItem & { readonly kind: 'beside' }): void {
-    if (this.replay !== null) throw new StorySyntaxError(step.line, RECORDED_ERROR)
+    if (this.replay !== null) throw new StoryError(step.line, RECORDED_ERROR)
     this.comparison = new ComparisonRun(this.sets, step.lines, this.options)
     const now = this.comparison.play(this.ownRun())
     for (const { action, line } of step.lines) {
       if (action.kind === 'set') continue
       if (action.kind !== 'check')
-        throw new StorySyntaxError(line, 'a block beside the run has only lines with "set" and "check"')
+        throw new StoryError(line, 'a block beside the run has only lines with "set" and "check"')
       const { text } = action.condition
       if (!action.condition.test(now))
-        throw new StorySyntaxError(
+        throw new StoryError(
           line,
           `${quoted(text)} is not true in the side-by-side run: ${action.condition.describeActual(now)}`,
         )
@@ -445,7 +435,7 @@ class RoutePlayer {
       again.play()
     } catch (error) {
       // Expected: the replay fails at the same point as this run.
-      if (!(error instanceof StorySyntaxError)) throw error
+      if (!(error instanceof StoryError)) throw error
     }
     const line = again.followed?.since ?? 0
     return line === 0 ? 'from the beginning' : `since line ${line}`
@@ -455,7 +445,7 @@ class RoutePlayer {
     try {
       act()
     } catch (error) {
-      throw error instanceof WorkBudgetExceededError ? new StorySyntaxError(line, error.message) : error
+      throw error instanceof WorkBudgetExceededError ? new StoryError(line, error.message) : error
     }
   }
 }

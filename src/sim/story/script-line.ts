@@ -3,7 +3,7 @@ import { CLUSTER_SETTING_KEYS } from '../../model/recording/settings.ts'
 import { WAIT_FOR_ENTRY, parseLabLine, type LabScriptLine } from '../../story/script/lab-script.ts'
 import { labWordToLiteral } from '../../story/script/lab-words.ts'
 import { parseStoryCondition, ConditionSyntaxError, type StoryCondition } from './condition.ts'
-import { StorySyntaxError, type LabBlockLine } from '../../story/page.ts'
+import { StoryError, type LabBlockLine } from '../../story/page/page.ts'
 import { parseRecordedInputLine, type RecordedInputLine } from '../../story/recorded-line.ts'
 import {
   parseHighlightDirective,
@@ -11,14 +11,14 @@ import {
   SHOW_DIRECTIVE_EXAMPLES,
   type HighlightDirective,
   type StorySideViewSpec,
-} from '../../story/side-view.ts'
+} from '../../story/page/side-view.ts'
 import {
   parseAnnotatedPart,
   parseLayers,
   parseRequestButton,
   type CaptionLayers,
   type RequestButton,
-} from '../../story/story-layers.ts'
+} from '../../story/page/story-layers.ts'
 
 /** The parsed action of a line in a `lab` block: either lab script or a story-specific directive. */
 export type StoryLineAction =
@@ -53,14 +53,14 @@ const LAB_WAIT_FORMS = /^wait until (leader|healthy|committed)$/
 /** Matches the one-word subjects of a condition that are not a member's name. */
 const ANY_MEMBER = /^(somebody|everybody|nobody)$/
 
-/** Parses one line of a `lab` block, or returns null for a comment. Throws `StorySyntaxError` if it is invalid. */
+/** Parses one line of a `lab` block, or returns null for a comment. Throws `StoryError` if it is invalid. */
 export function parseStoryLine({ text: typed, line }: LabBlockLine): ParsedStoryLine | null {
   const text = withoutComment(typed)
   if (text === '') return null
   try {
     return { text, line, action: actionOf(text, line), decides: /#\s*decides\b/.test(typed) }
   } catch (error) {
-    throw error instanceof ConditionSyntaxError ? new StorySyntaxError(line, error.message) : error
+    throw error instanceof ConditionSyntaxError ? new StoryError(line, error.message) : error
   }
 }
 
@@ -73,37 +73,34 @@ function actionOf(text: string, line: number): StoryLineAction {
     return { kind: 'wait', condition: parseStoryCondition(words.slice(1).join(' ')) }
   // A user's run has no script lines to measure from.
   if (verb === 'goal' && /(^| )seconds since /.test(rest))
-    throw new StorySyntaxError(line, 'a goal cannot ask for "seconds since": name what has to be true')
+    throw new StoryError(line, 'a goal cannot ask for "seconds since": name what has to be true')
   if (verb === 'check' || verb === 'goal') return { kind: verb, condition: parseStoryCondition(rest) }
   if (verb === 'set' && rest.startsWith('seed=')) {
     const seed = /^seed=\d+$/.test(rest) ? Number(rest.slice('seed='.length)) : NaN
     if (Number.isSafeInteger(seed)) return { kind: 'seed', seed }
-    throw new StorySyntaxError(line, 'a seed is a whole number, like this: set seed=12')
+    throw new StoryError(line, 'a seed is a whole number, like this: set seed=12')
   }
   if (verb === 'at') {
     const recorded = parseRecordedInputLine(text.slice(verb.length).trim())
     if (recorded.ok) return { kind: 'at', ...recorded.value }
-    throw new StorySyntaxError(line, recorded.error)
+    throw new StoryError(line, recorded.error)
   }
   if (verb === 'replay')
     return { kind: verb, prefix: rest.replace(/ &$/, ''), isBackground: rest.endsWith(' &') }
   if (verb === 'set') return { kind: 'set', assignment: rest }
   if (verb === 'free') {
     if (CLUSTER_SETTING_KEYS.some((key) => key === rest)) return { kind: 'free', setting: rest }
-    throw new StorySyntaxError(line, `"${rest}" is not a setting that can be free. Example: free preVote`)
+    throw new StoryError(line, `"${rest}" is not a setting that can be free. Example: free preVote`)
   }
   if (verb === 'show') {
     const shown = parseStorySideView(words)
     if (shown !== null) return { kind: 'show', shown }
-    throw new StorySyntaxError(
-      line,
-      `"${rest}" cannot be shown: there are ${SHOW_DIRECTIVE_EXAMPLES.join(', ')}`,
-    )
+    throw new StoryError(line, `"${rest}" cannot be shown: there are ${SHOW_DIRECTIVE_EXAMPLES.join(', ')}`)
   }
   if (verb === 'light') {
     const highlight = parseHighlightDirective(words)
     if (highlight !== null) return { kind: 'light', highlight }
-    throw new StorySyntaxError(
+    throw new StoryError(
       line,
       `"${rest}" cannot be highlighted: write timers, quorum or log, followed by members`,
     )
@@ -114,7 +111,7 @@ function actionOf(text: string, line: number): StoryLineAction {
   if (verb === 'after') {
     const after = parseDurationToMicros(words[0] ?? '')
     const later = words.slice(1).join(' ')
-    if (!after.ok) throw new StorySyntaxError(line, 'usage: after 6m restart n2')
+    if (!after.ok) throw new StoryError(line, 'usage: after 6m restart n2')
     return { kind: 'later', after: after.value, line: labLine(later, line) }
   }
   return { kind: 'lab', line: labLine(text, line) }
@@ -122,7 +119,7 @@ function actionOf(text: string, line: number): StoryLineAction {
 
 function labLine(text: string, line: number): LabScriptLine {
   const parsed = parseLabLine(text, line)
-  if (!parsed.ok) throw new StorySyntaxError(line, parsed.error)
+  if (!parsed.ok) throw new StoryError(line, parsed.error)
   return parsed.value
 }
 

@@ -2,7 +2,7 @@ import type { TraceEvent } from '../../model/events/trace.ts'
 import { comparePos, posAtEndOfInstant, type SimMicros } from '../../model/position.ts'
 import type { TimeStretch } from '../../model/panels/sequence.ts'
 import type { Recording } from '../../model/recording/recording.ts'
-import type { TypedCommandResult } from '../../story/moment.ts'
+import type { TypedCommandResult } from '../../story/conditions/moment.ts'
 import {
   decodeSessionRecording,
   type RecordedCommand,

@@ -2,7 +2,12 @@ import type { TermAndIndex } from '../../model/raft-state.ts'
 import { defined } from '../../base/assert.ts'
 import { toBinaryString, decodeUtf8, encodeUtf8 } from '../../base/bytes.ts'
 import { ID_NONE } from '../../base/id64.ts'
-import type { RequestAtMoment, KeyAtMoment, MemberAtMoment, RunMoment } from '../../story/moment.ts'
+import type {
+  RequestAtMoment,
+  KeyAtMoment,
+  MemberAtMoment,
+  RunMoment,
+} from '../../story/conditions/moment.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
 import type { Name } from '../../model/name.ts'
 import type { Pos, SimMicros } from '../../model/position.ts'

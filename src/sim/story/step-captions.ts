@@ -1,13 +1,13 @@
 import { hasCaption } from '../../model/events/event-display.ts'
 import type { Pos } from '../../model/position.ts'
 import type { StoryCondition } from './condition.ts'
-import type { StoryEvalContext } from '../../story/moment.ts'
+import type { StoryEvalContext } from '../../story/conditions/moment.ts'
 import type { CaptionPlaceholderEvaluator } from './placeholders.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 import { toBinaryString, encodeUtf8 } from '../../base/bytes.ts'
 import { parseWalSegmentPath } from '../../etcd/wal/segments.ts'
-import { StorySyntaxError } from '../../story/page.ts'
-import type { StorySideViewSpec, WalExcerpt, HighlightDirective } from '../../story/side-view.ts'
+import { StoryError } from '../../story/page/page.ts'
+import type { StorySideViewSpec, WalExcerpt, HighlightDirective } from '../../story/page/side-view.ts'
 import type { SimMember } from '../cluster/member.ts'
 import type { CaptionOutline } from './outline.ts'
 import type { LabScriptAction } from '../../story/script/lab-script.ts'
@@ -58,7 +58,7 @@ export class CaptionExpiryTracker {
 /** The bytes that an excerpt has before and after its match. */
 const CONTEXT_BYTES = 480
 
-/** Completes a caption's `show` line with what it needs from the run. Throws `StorySyntaxError` if that is missing. */
+/** Completes a caption's `show` line with what it needs from the run. Throws `StoryError` if that is missing. */
 export function evaluateSideView(
   { view, args, line }: CaptionOutline['shown'],
   sim: Simulation,
@@ -67,7 +67,7 @@ export function evaluateSideView(
   const [name = '', text = ''] = args
   const member = sim.members.find((one) => one.name === name)
   const excerpt = member === undefined ? null : findInWal(member, text)
-  if (excerpt === null) throw new StorySyntaxError(line, `the WAL of ${name} does not contain "${text}"`)
+  if (excerpt === null) throw new StoryError(line, `the WAL of ${name} does not contain "${text}"`)
   return { view, args, excerpt }
 }
 

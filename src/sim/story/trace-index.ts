@@ -1,6 +1,6 @@
 import type { TermAndIndex } from '../../model/raft-state.ts'
 import { assertNever } from '../../base/assert.ts'
-import type { RequestAtMoment } from '../../story/moment.ts'
+import type { RequestAtMoment } from '../../story/conditions/moment.ts'
 import { formatRequestAsEtcdctl } from '../../model/input/command-text.ts'
 import { isInEventLog } from '../../model/events/event-display.ts'
 import type { TraceEvent, TraceEventKind, TraceEventOf } from '../../model/events/trace.ts'

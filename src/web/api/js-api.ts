@@ -10,7 +10,7 @@ import type {
   MemberSnapshot,
   MomentSnapshot,
 } from '../../embed/api.d.ts'
-import type { StoryUrlRef } from '../../story/source.ts'
+import type { StoryUrlRef } from '../../story/story-ref.ts'
 import {
   comparePos,
   posAtEndOfInstant,
@@ -21,10 +21,10 @@ import {
 } from '../../model/position.ts'
 import { defaultClusterConfig, getDisabledSafetyRules } from '../../model/recording/config.ts'
 import { RECORDING_VERSION } from '../../model/recording/recording.ts'
-import { isReplayMismatch } from '../../model/recording/user-error.ts'
+import { isReplayMismatch } from '../../model/errors/user-error.ts'
 import { ETCDSCOPE_VERSION } from '../../model/recording/link-fingerprint.ts'
 import { parseLabScriptHeader } from '../../story/script/lab-script.ts'
-import { formatUrlError } from '../../model/recording/user-error-text.ts'
+import { formatUrlError } from '../../model/errors/user-error-text.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
 import type { JumpToEventKind } from '../../model/protocol/messages.ts'
 import type { Session } from '../session/session.ts'

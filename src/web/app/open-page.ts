@@ -20,7 +20,7 @@ import { listFeatures, type WebFeature } from '../session/pages/features.ts'
 import { getPage, routeToStoryPage } from '../session/pages/pages.ts'
 import type { Route } from '../session/pages/route.ts'
 import { EMPTY_URL_HASH_PARAMS, formatUrlHash } from '../session/url/format-url.ts'
-import { getCaptionDetailLevel } from '../../story/story-layers.ts'
+import { getCaptionDetailLevel } from '../../story/page/story-layers.ts'
 import { getStoryCaptionAt } from '../session/story/story-state.ts'
 
 const boot = globalThis.etcdscopeBoot

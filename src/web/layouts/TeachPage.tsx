@@ -2,7 +2,7 @@ import { ChevronRight } from 'lucide-react'
 import { useId } from 'react'
 
 import { galleryPath } from '../../embed/frame-url.ts'
-import { isArticle } from '../../story/source.ts'
+import { isArticle } from '../../story/story-ref.ts'
 import { useGuide } from '../ui/kit/story-texts.ts'
 import { useT } from '../ui/kit/use-t.ts'
 import { LectureCard } from '../ui/learn/LectureCard.tsx'

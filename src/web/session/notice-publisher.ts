@@ -1,7 +1,7 @@
 import type { StoreApi } from 'zustand/vanilla'
 
-import { formatUserError } from '../../model/recording/user-error-text.ts'
-import type { UserError } from '../../model/recording/user-error.ts'
+import { formatUserError } from '../../model/errors/user-error-text.ts'
+import type { UserError } from '../../model/errors/user-error.ts'
 import type { AppState, Notice } from './store/app-state.ts'
 
 /** Posts error and info notices to the store, one at a time. */

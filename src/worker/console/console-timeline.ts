@@ -5,7 +5,7 @@ import { USER_CLIENT_NAME, CTRL_C } from '../../model/input/client-name.ts'
 import type { Input } from '../../model/input/input.ts'
 import { comparePos, posAtEndOfInstant, type Pos, type SimMicros } from '../../model/position.ts'
 import type { RecordedInput, Recording, TypedTerminalLine } from '../../model/recording/recording.ts'
-import type { SeekableRun } from '../seekable-run.ts'
+import type { SeekableRun } from '../run/seekable-run.ts'
 import { TerminalSimulation } from './console-run.ts'
 import { deepEqual } from '../../base/deep-equal.ts'
 

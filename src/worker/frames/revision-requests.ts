@@ -9,9 +9,9 @@ import {
   type RevisionRequest,
   type RevisionWatch,
 } from '../../model/frames/revisions.ts'
-import type { SimRequest } from '../../sim/cluster/client.ts'
+import type { SimRequest } from '../../sim/cluster/clients/client-state.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
-import { findClientRequest } from '../../sim/cluster/requests.ts'
+import { findClientRequest } from '../../sim/cluster/clients/request-outcomes.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { findRecentUserRequest } from './storage-memory.ts'
 import { formatKey, formatValue } from './storage-text.ts'

@@ -10,7 +10,7 @@ import {
 } from '../../model/frames/revisions.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import { isWorkloadKey } from '../../sim/cluster/workload.ts'
+import { isWorkloadKey } from '../../sim/cluster/clients/workload.ts'
 import { RevisionToEntryLookup } from '../panels/revision-origins.ts'
 import type { RunHistory } from './history.ts'
 import { findRevisionRequest, listWatches, type WithRange } from './revision-requests.ts'

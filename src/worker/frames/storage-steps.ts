@@ -5,7 +5,7 @@ import type { OpenedMember, StorageStep, StorageView } from '../../model/frames/
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { RevisionToEntryLookup } from '../panels/revision-origins.ts'
-import type { SeekableRun } from '../seekable-run.ts'
+import type { SeekableRun } from '../run/seekable-run.ts'
 import type { RunHistory } from './history.ts'
 import { reuseIfEqual } from './reuse-if-equal.ts'
 import { findRevisionRequest, listWatches } from './revision-requests.ts'

@@ -7,7 +7,7 @@ import { comparePos, type Pos, posAtEndOfInstant, type SimMicros } from '../../m
 import { ConsoleTranscript } from '../console/console-timeline.ts'
 import type { RunWithPosition } from './run-at-moment.ts'
 import type { TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
-import { RequestLife } from '../request-life.ts'
+import { RequestLife } from '../run/request-life.ts'
 
 const MAX_LINES = 300
 

@@ -1,5 +1,5 @@
 import type { Pos } from '../../model/position.ts'
-import type { SeekableRun } from '../seekable-run.ts'
+import type { SeekableRun } from '../run/seekable-run.ts'
 
 /** A position together with its whole run, for panels that need more than the state at that position. */
 export interface RunWithPosition {

@@ -12,7 +12,7 @@ import {
 } from '../explain/explain.ts'
 import { abridgeEvent } from '../../model/events/abridge.ts'
 import { buildWorldFromSim } from '../frames/world.ts'
-import type { SeekableRun } from '../seekable-run.ts'
+import type { SeekableRun } from '../run/seekable-run.ts'
 import type { RunWithPosition } from './run-at-moment.ts'
 
 /**

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 
 import type { Input } from '../../model/input/input.ts'
 import { DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
-import { SeekableRun } from '../seekable-run.ts'
+import { SeekableRun } from '../run/seekable-run.ts'
 import { buildWriteStages } from './write-stages.ts'
 
 const START = 3_000_000

@@ -5,7 +5,7 @@ import { findLastEvent } from '../explain/explain-context.ts'
 import { comparePos, posAtEndOfInstant } from '../../model/position.ts'
 import type { WriteStage } from '../../model/panels/panel.ts'
 import type { RunWithPosition } from './run-at-moment.ts'
-import { RequestLife } from '../request-life.ts'
+import { RequestLife } from '../run/request-life.ts'
 
 /** How far past the playhead a write is followed, in simulated microseconds. This outlasts a client's default timeout. */
 const HORIZON_MICROS = 8_000_000

@@ -9,7 +9,7 @@ import {
   newMemberPeerUrl,
   nextMemberName,
 } from '../../model/recording/default-members.ts'
-import type { SimRequest } from '../../sim/cluster/client.ts'
+import type { SimRequest } from '../../sim/cluster/clients/client-state.ts'
 import { IDLE_MS, type PlanResult, type Rehearsal } from './rehearsal.ts'
 
 /** The time after which the user's client has given up on a request. */

@@ -3,7 +3,7 @@ import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { StorageAction } from '../../model/steps/plan.ts'
 import type { CloseUp } from '../../model/frames/storage.ts'
-import type { SimRequest } from '../../sim/cluster/client.ts'
+import type { SimRequest } from '../../sim/cluster/clients/client-state.ts'
 import {
   IDLE_MS,
   NOT_FOUND,

@@ -3,7 +3,7 @@ import { samplePair } from '../../model/input/client-name.ts'
 import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { PlanObstacle } from '../../model/steps/plan.ts'
-import type { SimRequest } from '../../sim/cluster/client.ts'
+import type { SimRequest } from '../../sim/cluster/clients/client-state.ts'
 import type { Rehearsal } from './rehearsal.ts'
 
 /** The time between two writes of a burst. Pacing treats writes up to 100 ms apart as one burst. */

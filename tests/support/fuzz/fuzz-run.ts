@@ -1,7 +1,7 @@
 import { Rng } from '../../../src/base/rng.ts'
 import type { InvariantViolation } from '../../../src/sim/cluster/checkers/checker.ts'
 import type { SimMember } from '../../../src/sim/cluster/member.ts'
-import { listensOnAdvertisedUrl } from '../../../src/sim/cluster/members.ts'
+import { listensOnAdvertisedUrl } from '../../../src/sim/cluster/reachability.ts'
 import { Simulation } from '../../../src/sim/cluster/simulation.ts'
 import { hasRemovedMembersWal } from '../../../src/sim/cluster/cluster-identity.ts'
 import type { ClusterConfig, SafetyRule } from '../../../src/model/recording/config.ts'

@@ -19,7 +19,7 @@ import {
 import type { Claim, EventClaim } from '../../../src/model/claims/claim.ts'
 import { randomFuzzInput } from '../fuzz/random-input.ts'
 import { SIM_INPUT_KINDS } from '../../../src/model/input/input.ts'
-import type { InputRejection } from '../../../src/model/recording/user-error.ts'
+import type { InputRejection } from '../../../src/model/errors/user-error.ts'
 import { posAtEndOfInstant, type Pos, type SimMicros } from '../../../src/model/position.ts'
 import type { Recording } from '../../../src/model/recording/recording.ts'
 import type { TraceEvent } from '../../../src/model/events/trace.ts'
@@ -28,7 +28,7 @@ import { getEntryReplicationStatus } from '../../../src/model/frames/entry-statu
 import { explainStorageEvent } from '../../../src/worker/explain/explain.ts'
 import { isStorageEvent } from '../../../src/model/events/storage-topics.ts'
 import { hasWhyCard } from '../../../src/model/events/event-display.ts'
-import { SeekableRun, CLUSTER_SETTLE_MICROS } from '../../../src/worker/seekable-run.ts'
+import { SeekableRun, CLUSTER_SETTLE_MICROS } from '../../../src/worker/run/seekable-run.ts'
 import { buildWhyCardInputs, buildWhyCard, buildWhyCardResponse } from '../../../src/worker/panels/why.ts'
 import { ContradictionFinder } from './contradictions.ts'
 

@@ -1,12 +1,12 @@
 import { ANNOTATED_PARTS, STAGE_LAYERS } from '../../../model/frames/layers.ts'
 import { CLUSTER_SETTING_KEYS } from '../../../model/recording/settings.ts'
 import { LAB_VERBS } from '../../../story/script/lab-script.ts'
-import { STORY_MEMBER_PREDICATES } from '../../../story/predicates.ts'
-import { STORY_METRICS } from '../../../story/story-metrics.ts'
-import { parseConditionSubject } from '../../../story/subject.ts'
-import { matchConditionPattern, splitConditionWords } from '../../../story/pattern.ts'
-import { STORY_CLUSTER_CONDITIONS } from '../../../story/cluster-conditions.ts'
-import { SHOW_DIRECTIVE_EXAMPLES } from '../../../story/side-view.ts'
+import { STORY_MEMBER_PREDICATES } from '../../../story/conditions/predicates.ts'
+import { STORY_METRICS } from '../../../story/conditions/story-metrics.ts'
+import { parseConditionSubject } from '../../../story/conditions/subject.ts'
+import { matchConditionPattern, splitConditionWords } from '../../../story/conditions/pattern.ts'
+import { STORY_CLUSTER_CONDITIONS } from '../../../story/conditions/cluster-conditions.ts'
+import { SHOW_DIRECTIVE_EXAMPLES } from '../../../story/page/side-view.ts'
 
 /** Completion candidates for the end of a line. Each replaces the text from offset `from` onward. */
 export interface StoryEditorCompletions {

@@ -10,8 +10,8 @@ import {
   type SubmittedRun,
   type GradedSubmission,
 } from '../model/attempts.ts'
-import { findStoryMarkdown, decodeStoryFromUrl } from '../../../story/guide.ts'
-import type { StoryUrlRef } from '../../../story/source.ts'
+import { findStoryMarkdown, decodeStoryFromUrl } from '../../../story/guide/guide.ts'
+import type { StoryUrlRef } from '../../../story/story-ref.ts'
 import type { ExerciseGrade } from '../../../story/story.ts'
 import { getFlag, type ParsedArgs, usageError, type CommandIo } from '../../../node/cli/args.ts'
 import { readGuide } from '../../../node/read-guide.ts'

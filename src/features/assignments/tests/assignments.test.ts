@@ -9,11 +9,11 @@ import { posAtEndOfInstant } from '../../../model/position.ts'
 import { formatGradesCsv, parseStudentSubmission } from '../model/attempts.ts'
 import { labLineCompletions } from '../model/completions.ts'
 import { parseStoryCondition } from '../../../sim/story/condition.ts'
-import { proseToText } from '../../../story/page.ts'
+import { proseToText } from '../../../story/page/page.ts'
 import { formatStoryMarkdown } from '../../../story/format-story.ts'
-import { formatAuthorName, parseAuthorName } from '../../../story/source.ts'
-import { StoryWorkBudget, WorkBudgetExceededError } from '../../../sim/story/budget.ts'
-import { ExerciseGoalReplayer } from '../../../sim/story/goal-tracker.ts'
+import { formatAuthorName, parseAuthorName } from '../../../story/story-ref.ts'
+import { WorkBudget, WorkBudgetExceededError } from '../../../sim/story/budget.ts'
+import { ExerciseGoalReplayer } from '../../../sim/story/goal-replayer.ts'
 import { gradeExerciseAttempt, gradeExerciseRun } from '../../../sim/story/grade-run.ts'
 import { playAssignmentSolution } from '../worker/assignment-queries.ts'
 import { parseStory, playStory } from '../../../sim/story/play-story.ts'
@@ -174,7 +174,7 @@ test('an untrusted run is graded within a work budget', () => {
     posAtEndOfInstant(0),
     never,
     undefined,
-    new StoryWorkBudget({ steps: 10_000, bytes: Infinity }),
+    new WorkBudget({ steps: 10_000, bytes: Infinity }),
   )
   expect(() => watch.solvedAt(posAtEndOfInstant(3_600_000_000))).toThrow(WorkBudgetExceededError)
 })

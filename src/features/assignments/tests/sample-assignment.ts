@@ -5,7 +5,7 @@ import type { Input } from '../../../model/input/input.ts'
 import { formatPos, posAtEndOfInstant } from '../../../model/position.ts'
 import { encodeRecording } from '../../../model/recording/recording-link.ts'
 import { compressTextForUrl } from '../../../model/recording/text-link.ts'
-import { formatStoryError } from '../../../story/page.ts'
+import { formatStoryError } from '../../../story/page/page.ts'
 
 /** An assignment in which three of five members have crashed. Restarting them solves it. */
 export const SAMPLE_ASSIGNMENT = `# Three are gone

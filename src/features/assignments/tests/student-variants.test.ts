@@ -11,7 +11,7 @@ import { playStoryOrThrow } from '../../../../tests/support/play-story.ts'
 import { compressTextForUrl } from '../../../model/recording/text-link.ts'
 import { encodeRecording } from '../../../model/recording/recording-link.ts'
 import { gradeSubmissionLine } from '../model/attempts.ts'
-import { decodeStoryFromUrl } from '../../../story/guide.ts'
+import { decodeStoryFromUrl } from '../../../story/guide/guide.ts'
 import { gradeExerciseAttempt } from '../../../sim/story/grade-run.ts'
 import { predictElections } from '../../../model/raft-logs/elections.ts'
 

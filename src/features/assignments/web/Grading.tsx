@@ -20,10 +20,10 @@ import { getLanguagePack } from '../../../i18n/translator.ts'
 import { authoringTexts } from '../i18n/authoring-texts.ts'
 import { err } from '../../../base/result.ts'
 import type { Session } from '../../../web/session/session.ts'
-import { loadStoryMarkdown } from '../../../story/load-guide.ts'
-import type { StoryUrlRef } from '../../../story/source.ts'
+import { loadStoryMarkdown } from '../../../story/guide/load-guide.ts'
+import type { StoryUrlRef } from '../../../story/story-ref.ts'
 import { createDraftStore } from './draft-store.ts'
-import { formatUserError } from '../../../model/recording/user-error-text.ts'
+import { formatUserError } from '../../../model/errors/user-error-text.ts'
 
 const useStudentGrades = createDraftStore<ClassGrades>(
   'links',

@@ -8,7 +8,7 @@ import {
   placeholderCompletions,
   type StoryEditorCompletions,
 } from '../model/completions.ts'
-import type { StoryErrorInfo } from '../../../story/page.ts'
+import type { StoryErrorInfo } from '../../../story/page/page.ts'
 import controls from '../../../web/ui/kit/controls.module.css'
 import { useWorkerQuery } from '../../../web/ui/shared/use-worker-query.ts'
 import { CopyLinkButton, OpenOrSaveStoryLinks, EditorPanelFrame, EditorStatusStrip } from './EditorFrame.tsx'

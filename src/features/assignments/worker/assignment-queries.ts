@@ -3,10 +3,10 @@ import { gradeExerciseAttempt } from '../../../sim/story/grade-run.ts'
 import { parseStory, playStory } from '../../../sim/story/play-story.ts'
 import { summarizeAssignmentAttempt } from './summarize-attempt.ts'
 import type { AssignmentSolutionSummary } from '../model/solution-summary.ts'
-import { formatStoryError } from '../../../story/page.ts'
+import { formatStoryError } from '../../../story/page/page.ts'
 import type { QueryHandler } from '../../../worker/query-handler.ts'
 import type { WorkerQuery } from '../../../model/protocol/queries.ts'
-import { catchBudgetExceeded, StoryWorkBudget } from '../../../sim/story/budget.ts'
+import { catchBudgetExceeded, WorkBudget } from '../../../sim/story/budget.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import { runStoryPlaythrough } from '../../../sim/story/run-playthrough.ts'
 
@@ -45,7 +45,7 @@ export function playAssignmentSolution(
   const route = outline.routes.find(({ role }) => role === 'solution')
   if (route === undefined) return ok(null)
   return catchBudgetExceeded(() => {
-    const playOptions = { seed: outline.seed ?? seed, budget: new StoryWorkBudget() }
+    const playOptions = { seed: outline.seed ?? seed, budget: new WorkBudget() }
     const { recording, begun, ends } = runStoryPlaythrough(outline, route, playOptions)
     // The recording already includes the scheduled `after` actions, at its own times.
     return ok({

@@ -2,12 +2,12 @@ import type { TraceEventOf } from '../../../model/events/trace.ts'
 import { formatInputAsCommand } from '../../../model/input/input-line.ts'
 import type { Pos, SimMicros } from '../../../model/position.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
-import { ExerciseGoalTracker } from '../../../sim/story/goals.ts'
-import type { StoryEvalContext } from '../../../story/moment.ts'
+import { ExerciseGoalTracker } from '../../../sim/story/goal-tracker.ts'
+import type { StoryEvalContext } from '../../../story/conditions/moment.ts'
 import type { StoryOutline } from '../../../sim/story/outline.ts'
 import { countTypedCommands, type AssignmentSolutionSummary } from '../model/solution-summary.ts'
-import { areWritesSucceeding, isWriteRequest } from '../../../story/cluster-conditions.ts'
-import { ExerciseGoalReplayer, type GoalEvaluator } from '../../../sim/story/goal-tracker.ts'
+import { areWritesSucceeding, isWriteRequest } from '../../../story/conditions/cluster-conditions.ts'
+import { ExerciseGoalReplayer, type GoalEvaluator } from '../../../sim/story/goal-replayer.ts'
 
 /**
  * Plays an attempt at an assignment until it reaches the goal or `until`, and summarizes its actions, outages and

@@ -2,7 +2,7 @@
 import { pairs } from 'd3'
 
 import type { RevisionRow } from '../../../model/frames/revisions.ts'
-import type { WalExcerpt } from '../../../story/side-view.ts'
+import type { WalExcerpt } from '../../../story/page/side-view.ts'
 import { boxPath, clamp } from '../../../renderer/shared/geometry.ts'
 import { fittingLabel, shortenFileName } from '../../../renderer/storage/piece-marks.ts'
 import { shapeMark, textMark, type Mark } from '../../../renderer/shared/mark.ts'

@@ -2,7 +2,7 @@ import { useState } from 'react'
 
 import { buildLogExercise } from '../../../model/raft-logs/exercise.ts'
 import { formatLogTable, type LogTable } from '../../../model/raft-logs/table.ts'
-import { MAX_AUTHOR_NAME_LENGTH } from '../../../story/source.ts'
+import { MAX_AUTHOR_NAME_LENGTH } from '../../../story/story-ref.ts'
 import { useTexts } from '../../../web/ui/kit/use-t.ts'
 import {
   EMPTY_URL_HASH_PARAMS,

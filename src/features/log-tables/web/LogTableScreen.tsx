@@ -13,7 +13,7 @@ import { exerciseStory } from './log-stories.ts'
 import styles from './LogTablePage.module.css'
 import { useTexts } from '../../../web/ui/kit/use-t.ts'
 import { logTableTexts } from '../i18n/log-table-texts.ts'
-import { MAX_STUDENT_NAME_LENGTH } from '../../../story/source.ts'
+import { MAX_STUDENT_NAME_LENGTH } from '../../../story/story-ref.ts'
 
 /** The page "Start from these logs", or the start of a class's exercise on it. */
 export function LogTableScreen({ route }: { readonly route: Route<'logs'> }) {

@@ -7,7 +7,7 @@ import {
 import type { LogHistory } from '../model/history.ts'
 import { electionScript, historyScriptParts } from '../model/scripts.ts'
 import { majorityOf, type LogTable } from '../../../model/raft-logs/table.ts'
-import { formatAuthorName } from '../../../story/source.ts'
+import { formatAuthorName } from '../../../story/story-ref.ts'
 import type { LogTableTexts } from '../i18n/en/log-table.ts'
 import { formatStoryMarkdown } from '../../../story/format-story.ts'
 

@@ -5,7 +5,7 @@ import type { Pos } from '../../../model/position.ts'
 import type { LiveRunExtension } from '../../../model/protocol/messages.ts'
 import type { PlanGoal, PlanObstacle } from '../../../model/steps/plan.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
-import type { UserError } from '../../../model/recording/user-error.ts'
+import type { UserError } from '../../../model/errors/user-error.ts'
 
 /**
  * The socket's path. The query parameter `from` is the number of inputs that the page already has. The token is the

@@ -11,7 +11,7 @@ import type { QueryHandler } from '../../../worker/query-handler.ts'
 import { MAX_LISTED_REQUESTS, type RemoteRequest, type RemoteRequestList } from '../model/remote-requests.ts'
 import type { ClientRequest } from '../../../model/input/client-request.ts'
 import { maskObjectOutput } from '../../../model/stored-objects.ts'
-import type { SeekableRun } from '../../../worker/seekable-run.ts'
+import type { SeekableRun } from '../../../worker/run/seekable-run.ts'
 import { isBackgroundRequest } from '../../../model/application.ts'
 
 /** Simulation steps per query, which bounds how long it delays frames. */

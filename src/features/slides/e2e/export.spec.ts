@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises'
 
 import { playBuiltInStory } from '../../../../tests/support/play-story.ts'
 import { IS_NIGHTLY_SCALE } from '../../../../tests/support/scale.ts'
-import { getPlaylistLinks } from '../../../story/guide.ts'
+import { getPlaylistLinks } from '../../../story/guide/guide.ts'
 import { readGuide } from '../../../node/read-guide.ts'
 import { serveSite, STRICT_CSP } from '../../../../e2e/servers.ts'
 import { expect, readTraceHash, test } from '../../../../e2e/site.ts'

@@ -3,8 +3,8 @@ import type {
   ConditionOperandAst,
   ConditionPatternMatch,
   ConditionSubjectAst,
-} from '../../../story/subject.ts'
-import { fillConditionPattern } from '../../../story/pattern.ts'
+} from '../../../story/conditions/subject.ts'
+import { fillConditionPattern } from '../../../story/conditions/pattern.ts'
 import { METRIC_NAMES } from './metric-names.ts'
 
 /** Translations by English pattern. Uppercase words are slots, which are filled in order. */

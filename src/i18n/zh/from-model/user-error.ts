@@ -1,4 +1,4 @@
-import type { UrlError, UserError } from '../../../model/recording/user-error.ts'
+import type { UrlError, UserError } from '../../../model/errors/user-error.ts'
 
 const REJECTED_VOTE_HINT = '想看到它：选一个跟随者，再点“参选”。'
 

@@ -2,7 +2,7 @@ import { idToHex, parseId64 } from '../../../base/id64.ts'
 import type { ApiResponse } from '../../../etcd/pb/rpcpb.ts'
 import type { Name } from '../../../model/name.ts'
 import type { SimMicros } from '../../../model/position.ts'
-import { findClientRequest } from '../requests.ts'
+import { findClientRequest } from '../clients/request-outcomes.ts'
 import type { Simulation } from '../simulation.ts'
 import {
   CHECKED_HISTORY,

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { encodeUtf8 } from '../../../base/bytes.ts'
 import type { TraceEvent } from '../../../model/events/trace.ts'
 import { playLabScript, eventsOfKind } from '../../../../tests/support/play.ts'
-import { findClientRequest } from '../requests.ts'
+import { findClientRequest } from '../clients/request-outcomes.ts'
 import { watchDeliveryChecker } from './watch-delivery.ts'
 
 /** A real request, into which the tests inject responses that no server would send. */

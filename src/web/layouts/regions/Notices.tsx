@@ -9,7 +9,7 @@ import kit from '../../ui/kit/controls.module.css'
 import styles from './Notices.module.css'
 import { selectPlaybackMode, type PlaybackMode } from '../../session/modes/modes.ts'
 import { comparePos } from '../../../model/position.ts'
-import { isReplayMismatch } from '../../../model/recording/user-error.ts'
+import { isReplayMismatch } from '../../../model/errors/user-error.ts'
 import type { AppState, Notice } from '../../session/store/app-state.ts'
 
 /**

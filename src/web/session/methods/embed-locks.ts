@@ -1,5 +1,5 @@
-import { formatUserError } from '../../../model/recording/user-error-text.ts'
-import type { UserError } from '../../../model/recording/user-error.ts'
+import { formatUserError } from '../../../model/errors/user-error-text.ts'
+import type { UserError } from '../../../model/errors/user-error.ts'
 import { isStoryRecorded } from '../story/story-machine.ts'
 import type { Session } from '../session.ts'
 import type { EmbedSettings } from '../store/app-state.ts'

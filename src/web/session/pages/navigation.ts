@@ -9,7 +9,7 @@ import {
 } from '../../../model/recording/default-recordings.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import { FULL_DETAIL_LEVEL } from '../../../model/frames/layers.ts'
-import type { StoryUrlRef } from '../../../story/source.ts'
+import type { StoryUrlRef } from '../../../story/story-ref.ts'
 import type { StoryActor } from '../story/story-machine.ts'
 import type { StepActor } from '../steps/step-machine.ts'
 import { LEARN_ROUTE, PLAYGROUND_ROUTE, type Route } from './route.ts'

@@ -3,11 +3,11 @@ import type { ReactNode } from 'react'
 import { type PageName, type Route, PLAYGROUND_ROUTE } from './route.ts'
 import type { Texts } from '../../../i18n/texts.ts'
 import type { Result } from '../../../base/result.ts'
-import type { UrlError } from '../../../model/recording/user-error.ts'
+import type { UrlError } from '../../../model/errors/user-error.ts'
 import { type UrlHashParams, EMPTY_URL_HASH_PARAMS } from '../url/format-url.ts'
 import { getTranslator } from '../../../i18n/translator.ts'
 import { defined } from '../../../base/assert.ts'
-import { type StoryUrlRef, STORY_KINDS } from '../../../story/source.ts'
+import { type StoryUrlRef, STORY_KINDS } from '../../../story/story-ref.ts'
 import type { AppState } from '../store/app-state.ts'
 
 /** How a top-level page appears in the URL and on screen. */

@@ -1,4 +1,4 @@
-import type { StoryUrlRef } from '../../../story/source.ts'
+import type { StoryUrlRef } from '../../../story/story-ref.ts'
 
 /**
  * The parameters of each top-level page, by name.

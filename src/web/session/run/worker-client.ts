@@ -11,7 +11,7 @@ import {
   type WorkerRequests,
 } from '../../../model/protocol/messages.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
-import type { UserError } from '../../../model/recording/user-error.ts'
+import type { UserError } from '../../../model/errors/user-error.ts'
 
 export interface WorkerListener {
   readonly onReset?: (reset: RunResetMessage) => void

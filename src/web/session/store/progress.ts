@@ -1,4 +1,4 @@
-import { STORY_KINDS, storyKey, type StoryUrlRef } from '../../../story/source.ts'
+import { STORY_KINDS, storyKey, type StoryUrlRef } from '../../../story/story-ref.ts'
 import { writeBrowserStorage, readBrowserStorage } from './browser-storage.ts'
 
 /** The user's progress through the guide, stored only in this browser. */

@@ -1,4 +1,8 @@
-import { getStoryInsideView, getStoryLogsView, type StorySideViewSpec } from '../../../story/side-view.ts'
+import {
+  getStoryInsideView,
+  getStoryLogsView,
+  type StorySideViewSpec,
+} from '../../../story/page/side-view.ts'
 import { type UiViewState, DEFAULT_PANEL } from './app-state.ts'
 
 type SideViewState = Pick<

@@ -4,12 +4,12 @@ import type { Lang } from '../../../base/lang.ts'
 import type { PlayStoryQuery } from '../../../story/queries.ts'
 import { comparePos, posAtEndOfInstant, type Pos } from '../../../model/position.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
-import { formatUserError } from '../../../model/recording/user-error-text.ts'
+import { formatUserError } from '../../../model/errors/user-error-text.ts'
 import { formatClusterSetting } from '../../../model/recording/settings.ts'
-import type { StoryMarkdownSource } from '../../../story/guide.ts'
-import { loadRecordedSession, loadStoryMarkdown } from '../../../story/load-guide.ts'
+import type { StoryMarkdownSource } from '../../../story/guide/guide.ts'
+import { loadRecordedSession, loadStoryMarkdown } from '../../../story/guide/load-guide.ts'
 import type { RecordedSession } from '../../../story/recorded-session.ts'
-import { isFaqEntry } from '../../../story/source.ts'
+import { isFaqEntry } from '../../../story/story-ref.ts'
 import {
   actedBeforeExerciseStart,
   recordingStartsWith,
@@ -24,7 +24,7 @@ import type { AppState } from '../store/app-state.ts'
 import { decodePrebuiltStory, prebuiltStoryPath } from './prebuilt-story.ts'
 import { tryLoadTranslations } from '../../../i18n/texts.ts'
 import type { Result } from '../../../base/result.ts'
-import type { UserError } from '../../../model/recording/user-error.ts'
+import type { UserError } from '../../../model/errors/user-error.ts'
 import { loadPictures } from '../pages/features.ts'
 
 /**

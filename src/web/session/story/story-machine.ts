@@ -10,7 +10,7 @@ import {
 } from 'xstate'
 
 import type { SideBySideRun } from '../../../story/story.ts'
-import type { StoryUrlRef } from '../../../story/source.ts'
+import type { StoryUrlRef } from '../../../story/story-ref.ts'
 import {
   applyQuizAnswer,
   storyPositionAtStep,

@@ -1,6 +1,6 @@
 import type { Pos } from '../../../model/position.ts'
 import type { CaptionValues } from '../../../story/caption-value.ts'
-import type { StoryUrlRef } from '../../../story/source.ts'
+import type { StoryUrlRef } from '../../../story/story-ref.ts'
 import type {
   StoryBranch,
   PlayedStoryRun,

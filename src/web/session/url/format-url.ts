@@ -3,7 +3,7 @@ import type { Lang } from '../../../base/lang.ts'
 import { toBase64url, fromBinaryString } from '../../../base/bytes.ts'
 import { encodeRecording } from '../../../model/recording/recording-link.ts'
 import type { DemoId } from '../../../model/steps/demos.ts'
-import type { StoryUrlRef } from '../../../story/source.ts'
+import type { StoryUrlRef } from '../../../story/story-ref.ts'
 import { type Pos, formatPos } from '../../../model/position.ts'
 import {
   formatLinkFingerprint,

@@ -10,7 +10,7 @@ import { DEFAULT_RELEASE, parseRelease } from '../../../model/releases/releases.
 import { decodeRecording } from '../../../model/recording/recording-link.ts'
 import { parseClusterConfig } from '../../../model/recording/recording-parse.ts'
 import { RECORDING_VERSION, type Recording } from '../../../model/recording/recording.ts'
-import type { UrlError, UserError } from '../../../model/recording/user-error.ts'
+import type { UrlError, UserError } from '../../../model/errors/user-error.ts'
 import { applyClusterSetting, validateClusterConfig } from '../../../model/recording/settings.ts'
 import {
   type EmbedSettings,
@@ -21,7 +21,7 @@ import {
 } from '../store/app-state.ts'
 import { EMPTY_URL_HASH_PARAMS, type UrlHashParams } from './format-url.ts'
 import { MAX_STORY_STEP, PLAYGROUND_VIEWS, type PlaygroundView } from '../../../embed/frame-url.ts'
-import { EMBEDDED_PLAYGROUNDS } from '../../../story/embedded-playgrounds.ts'
+import { EMBEDDED_PLAYGROUNDS } from '../../../story/guide/embedded-playgrounds.ts'
 import { DEMO_IDS } from '../../../model/steps/demos.ts'
 import { LANGS } from '../../../base/lang.ts'
 import { storyRefFromUrlHash, listPages } from '../pages/pages.ts'

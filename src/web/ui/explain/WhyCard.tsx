@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useEffectEvent, useRef } from 'react'
 
 import { findDemoSceneForEvent } from '../../../model/events/event-display.ts'
-import { pageNameToStoryRef } from '../../../story/source.ts'
+import { pageNameToStoryRef } from '../../../story/story-ref.ts'
 import { useT } from '../kit/use-t.ts'
 import { selectPlaybackMode } from '../../session/modes/modes.ts'
 import { useApp, useUiModeSelector, useSession } from '../../session/session-context.tsx'

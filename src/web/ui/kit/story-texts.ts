@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'react'
 
 import type { Lang } from '../../../base/lang.ts'
-import type { Guide } from '../../../story/guide.ts'
-import { storyRefToPageName, type StoryUrlRef } from '../../../story/source.ts'
-import type { GlossaryTermId } from '../../../story/terms.ts'
+import type { Guide } from '../../../story/guide/guide.ts'
+import { storyRefToPageName, type StoryUrlRef } from '../../../story/story-ref.ts'
+import type { GlossaryTermId } from '../../../story/guide/terms.ts'
 import type { GlossaryEntry } from '../../../i18n/en/glossary.ts'
 import { loadTranslations, withTranslations } from '../../../i18n/texts.ts'
 
@@ -24,7 +24,7 @@ export async function loadGlossary(lang: Lang): Promise<Glossary> {
  */
 export const useGlossary = createLoaderHook(loadGlossary)
 export const useGuide = createLoaderHook(async (lang) =>
-  (await import('../../../story/load-guide.ts')).loadGuide(lang),
+  (await import('../../../story/guide/load-guide.ts')).loadGuide(lang),
 )
 
 function createLoaderHook<T>(load: (lang: Lang) => Promise<T>): (lang: Lang | null) => T | null {

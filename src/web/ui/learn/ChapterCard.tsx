@@ -1,8 +1,8 @@
 import { Check, ChevronDown } from 'lucide-react'
 import { useId } from 'react'
 
-import { getLessonNumber, isNumbered, type Guide, type GuideSection } from '../../../story/guide.ts'
-import { pageNameToStoryRef, storyKey, storyRefToPageName } from '../../../story/source.ts'
+import { getLessonNumber, isNumbered, type Guide, type GuideSection } from '../../../story/guide/guide.ts'
+import { pageNameToStoryRef, storyKey, storyRefToPageName } from '../../../story/story-ref.ts'
 import { useT } from '../kit/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
 import { loadGuideProgress } from '../../session/store/progress.ts'

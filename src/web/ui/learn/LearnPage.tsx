@@ -1,7 +1,7 @@
 import { ArrowRight, BookOpen, Search } from 'lucide-react'
 import { Fragment, useLayoutEffect, useRef, type RefObject } from 'react'
 
-import { isChapter, isNumbered, type Guide } from '../../../story/guide.ts'
+import { isChapter, isNumbered, type Guide } from '../../../story/guide/guide.ts'
 import {
   ARTICLE_PAGE,
   articlePath,
@@ -9,7 +9,7 @@ import {
   pageNameToStoryRef,
   storyKey,
   storyRefToPageName,
-} from '../../../story/source.ts'
+} from '../../../story/story-ref.ts'
 import { getStoryTitle, useGuide } from '../kit/story-texts.ts'
 import { useT } from '../kit/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'

@@ -1,8 +1,8 @@
 import { ChevronDown } from 'lucide-react'
 import { useId, useState } from 'react'
 
-import { getPlaylistLinks, type Guide } from '../../../story/guide.ts'
-import { LECTURE_PAGE, pageNameToStoryRef } from '../../../story/source.ts'
+import { getPlaylistLinks, type Guide } from '../../../story/guide/guide.ts'
+import { LECTURE_PAGE, pageNameToStoryRef } from '../../../story/story-ref.ts'
 import { useT } from '../kit/use-t.ts'
 import { listSlotComponents } from '../../session/pages/features.ts'
 import { useSession } from '../../session/session-context.tsx'

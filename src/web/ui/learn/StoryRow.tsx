@@ -1,7 +1,7 @@
 import { Check, ListOrdered } from 'lucide-react'
 import { useId, useEffect, useState } from 'react'
 
-import { type Guide, type GuideLink } from '../../../story/guide.ts'
+import { type Guide, type GuideLink } from '../../../story/guide/guide.ts'
 import {
   articlePath,
   isArticle,
@@ -10,7 +10,7 @@ import {
   storyKey,
   storyRefToPageName,
   type StoryUrlRef,
-} from '../../../story/source.ts'
+} from '../../../story/story-ref.ts'
 import { getStoryTitle } from '../kit/story-texts.ts'
 import { useT } from '../kit/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
@@ -19,7 +19,7 @@ import { useRetainedState } from '../shared/session-hooks.ts'
 import styles from './StoryRow.module.css'
 import { partsToPlainText } from '../../../i18n/text-part.ts'
 import { proseToTextParts } from '../../../i18n/prose-parts.ts'
-import { loadRecordedSession, loadStoryMarkdown } from '../../../story/load-guide.ts'
+import { loadRecordedSession, loadStoryMarkdown } from '../../../story/guide/load-guide.ts'
 
 /** Lists stories in as many columns as fit. With `playlist`, each one opens as a part of that playlist. */
 export function StoryList({

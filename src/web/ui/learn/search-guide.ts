@@ -1,7 +1,7 @@
 import MiniSearch from 'minisearch'
 
-import type { Guide } from '../../../story/guide.ts'
-import type { GlossaryTermId } from '../../../story/terms.ts'
+import type { Guide } from '../../../story/guide/guide.ts'
+import type { GlossaryTermId } from '../../../story/guide/terms.ts'
 
 /** A search result: a guide page by its name, or a glossary entry. */
 export type SearchHit =

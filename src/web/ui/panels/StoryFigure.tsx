@@ -5,7 +5,7 @@ import { useT } from '../kit/use-t.ts'
 import { isClusterHiddenByQuiz } from '../../session/story/story-machine.ts'
 import { getStoryCaptionAt, getStoryMoment } from '../../session/story/story-state.ts'
 import { useApp, useWorldWithoutTimers, useStorySelector } from '../../session/session-context.tsx'
-import type { StorySideViewSpec } from '../../../story/side-view.ts'
+import type { StorySideViewSpec } from '../../../story/page/side-view.ts'
 import { storyFigureTexts } from '../../../i18n/story-figure-texts.ts'
 import {
   STORY_FIGURES,

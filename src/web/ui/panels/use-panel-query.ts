@@ -2,7 +2,7 @@ import { useT } from '../kit/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
 import type { PanelQuery, PanelResponseOf } from '../../../model/panels/panel.ts'
 import type { Pos } from '../../../model/position.ts'
-import { formatUserError } from '../../../model/recording/user-error-text.ts'
+import { formatUserError } from '../../../model/errors/user-error-text.ts'
 import { useWorkerQuery } from '../shared/use-worker-query.ts'
 
 /** Minimum time between a panel's queries during playback, because the worker also has to serve the playhead. */

@@ -1,8 +1,8 @@
 import { Anchor, Root } from 'radix-ui/popover'
 import { useMemo, useState } from 'react'
 
-import { storyKey } from '../../../story/source.ts'
-import { GLOSSARY_TERMS, type GlossaryTermId } from '../../../story/terms.ts'
+import { storyKey } from '../../../story/story-ref.ts'
+import { GLOSSARY_TERMS, type GlossaryTermId } from '../../../story/guide/terms.ts'
 import { getStoryTitle, useGlossary, useGuide, type Glossary } from '../kit/story-texts.ts'
 import { useT } from '../kit/use-t.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'

@@ -7,7 +7,7 @@ import { useT } from '../kit/use-t.ts'
 import { RichText } from './RichText.tsx'
 import type { ActiveGlossaryTerm } from './GlossaryCard.tsx'
 import styles from './GlossaryCard.module.css'
-import type { GlossaryTermId } from '../../../story/terms.ts'
+import type { GlossaryTermId } from '../../../story/guide/terms.ts'
 import { lazyComponent } from '../kit/lazy-component.tsx'
 
 /**

@@ -7,7 +7,7 @@ import { buildCaptionEmphasis } from '../../../renderer/caption-emphasis.ts'
 import type { RichTextPart } from '../../../i18n/text-part.ts'
 import { proseToTextParts } from '../../../i18n/prose-parts.ts'
 import { getStoryCaptionAt, type StoryMachineContext } from '../../session/story/story-state.ts'
-import type { StoryProse } from '../../../story/page.ts'
+import type { StoryProse } from '../../../story/page/page.ts'
 import type { PlayedStoryCaption } from '../../../story/story.ts'
 
 /** Returns the emphasis of the story's caption, the demo's step or free play. It keeps its identity until it changes. */

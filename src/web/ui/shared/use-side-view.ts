@@ -2,7 +2,7 @@ import { isStoryNarrating, type StoryMachineState } from '../../session/story/st
 import { getStoryCaptionAt } from '../../session/story/story-state.ts'
 import { useApp, useStorySelector } from '../../session/session-context.tsx'
 import type { TimeStretch } from '../../../model/panels/sequence.ts'
-import { hasStoryFigure, type StorySideViewSpec } from '../../../story/side-view.ts'
+import { hasStoryFigure, type StorySideViewSpec } from '../../../story/page/side-view.ts'
 
 /** Returns the figure that the narrating story requested with `show`, or null if there is none. */
 export function useStorySideView(): StorySideViewSpec | null {

@@ -5,7 +5,7 @@ import { useApp, useWorldWithoutTimers } from '../../session/session-context.tsx
 import type { StoryMachineContext } from '../../session/story/story-state.ts'
 import { entryIndexTermKey } from '../../session/store/entry-store.ts'
 import type { VoterTally } from '../../../model/claims/claim.ts'
-import { getStoryLogsView } from '../../../story/side-view.ts'
+import { getStoryLogsView } from '../../../story/page/side-view.ts'
 import { getCurrentStoryCaption } from '../shared/use-emphasis.ts'
 import { termColorStyle } from '../shared/term-colors.ts'
 import styles from './CaptionFigure.module.css'

@@ -5,7 +5,12 @@ import type { RichTextPart } from '../../../i18n/text-part.ts'
 import { useT } from '../kit/use-t.ts'
 import { getCurrentStoryStep, type StoryMachineContext } from '../../session/story/story-state.ts'
 import { useSession } from '../../session/session-context.tsx'
-import { articlePath, guidePageNameFromHref, isArticle, pageNameToStoryRef } from '../../../story/source.ts'
+import {
+  articlePath,
+  guidePageNameFromHref,
+  isArticle,
+  pageNameToStoryRef,
+} from '../../../story/story-ref.ts'
 import controls from '../kit/controls.module.css'
 import { Dialog } from '../shared/Dialog.tsx'
 import { RichText } from '../shared/RichText.tsx'

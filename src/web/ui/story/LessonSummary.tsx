@@ -1,8 +1,8 @@
 import { ArrowLeft, ArrowRight, Check } from 'lucide-react'
 import { useEffect, useRef, type KeyboardEvent } from 'react'
 
-import type { Guide } from '../../../story/guide.ts'
-import type { StoryUrlRef } from '../../../story/source.ts'
+import type { Guide } from '../../../story/guide/guide.ts'
+import type { StoryUrlRef } from '../../../story/story-ref.ts'
 import type { PlayedStory } from '../../../story/story.ts'
 import { proseToTextParts } from '../../../i18n/prose-parts.ts'
 import { getStoryTitle } from '../kit/story-texts.ts'

@@ -22,7 +22,7 @@ import { getCurrentStoryCaption, type CurrentStoryCaption } from '../shared/use-
 import { CaptionLine } from './CaptionLine.tsx'
 import styles from './StoryStrip.module.css'
 import { getLanguagePack } from '../../../i18n/translator.ts'
-import { KUBERNETES_HOMONYMS } from '../../../story/terms.ts'
+import { KUBERNETES_HOMONYMS } from '../../../story/guide/terms.ts'
 import { formatCompletedUserAction } from '../../../i18n/captions/input.ts'
 import { isRemoteTraffic } from '../../../model/input/remote-traffic.ts'
 import { comparePos } from '../../../model/position.ts'

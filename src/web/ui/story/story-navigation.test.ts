@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
-import type { Guide } from '../../../story/guide.ts'
-import { pageNameToStoryRef as ref } from '../../../story/source.ts'
+import type { Guide } from '../../../story/guide/guide.ts'
+import { pageNameToStoryRef as ref } from '../../../story/story-ref.ts'
 import { playStoryOrThrow } from '../../../../tests/support/play-story.ts'
 import { createCatalogTranslator } from '../../../i18n/translator.ts'
 import { storyMachine } from '../../session/story/story-machine.ts'

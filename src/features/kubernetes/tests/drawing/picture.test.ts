@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 
 import { LANGS } from '../../../../base/lang.ts'
 import { toKubeRequest } from '../../worker/codec.ts'
-import { getStoryInsideView } from '../../../../story/side-view.ts'
+import { getStoryInsideView } from '../../../../story/page/side-view.ts'
 import { RecordingPlayer } from '../../../../sim/cluster/player.ts'
 import { listDrawnItems, type Mark } from '../../../../renderer/shared/mark.ts'
 import { buildStillFrameDrawing } from '../../../../renderer/still-drawing.ts'

@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 
 import type { StillFrame } from '../../../../story/queries.ts'
-import type { StoryProse } from '../../../../story/page.ts'
+import type { StoryProse } from '../../../../story/page/page.ts'
 import type { PlayedStoryCaption, PlayedStory, StoryStep } from '../../../../story/story.ts'
 import { getDisabledSafetyRules } from '../../../../model/recording/config.ts'
 import { formatDisabledRules } from '../../../../i18n/captions/disabled-rules.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
 import { readGuide } from '../../../../node/read-guide.ts'
-import { getPlaylistLinks } from '../../../../story/guide.ts'
+import { getPlaylistLinks } from '../../../../story/guide/guide.ts'
 import { playBuiltInStory } from '../../../../../tests/support/play-story.ts'
 import { hasPresentationSidebar } from './PresentationSidebar.tsx'
 

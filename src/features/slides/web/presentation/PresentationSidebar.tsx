@@ -4,7 +4,7 @@ import type { PlayedStoryCaption, PlayedStory } from '../../../../story/story.ts
 import { LazyStoryFigure } from '../../../../web/ui/panels/LazyStoryFigure.tsx'
 import styles from './PresentationSidebar.module.css'
 import { formatCommand, formatRequestState } from '../../../../renderer/shared/request-text.ts'
-import { hasStoryFigure, replacesCluster } from '../../../../story/side-view.ts'
+import { hasStoryFigure, replacesCluster } from '../../../../story/page/side-view.ts'
 
 /** Sidebar in presentation mode: the story's figure, if this step has one, and the latest client requests. */
 export function PresentationSidebar({ caption }: { readonly caption: PlayedStoryCaption }) {

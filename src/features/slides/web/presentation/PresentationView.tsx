@@ -17,8 +17,8 @@ import {
   computeNextStoryPosition,
   getStoryCaptionAt,
 } from '../../../../web/session/story/story-state.ts'
-import { getPlaylistLinks, type Guide } from '../../../../story/guide.ts'
-import { storyRefToPageName } from '../../../../story/source.ts'
+import { getPlaylistLinks, type Guide } from '../../../../story/guide/guide.ts'
+import { storyRefToPageName } from '../../../../story/story-ref.ts'
 import controls from '../../../../web/ui/kit/controls.module.css'
 import { lazyComponent } from '../../../../web/ui/kit/lazy-component.tsx'
 import { useLinkCheck } from '../../../../web/ui/shared/links.ts'

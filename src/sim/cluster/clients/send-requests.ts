@@ -1,0 +1,178 @@
+import { defined } from '../../../base/assert.ts'
+import { isRemoteClientName } from '../../../model/input/client-name.ts'
+import { isStreamingRequest, type ClientRequest } from '../../../model/input/client-request.ts'
+import type { Name } from '../../../model/name.ts'
+import { serverRequestTimeout } from '../../../model/recording/config.ts'
+import { getReleaseBehavior } from '../../../model/releases/releases.ts'
+import type { SimMicros } from '../../../model/position.ts'
+import { RPC_ERRORS, unproposedTimeoutError } from '../../../etcd/server/rpc/errors.ts'
+import { cancelRequest } from '../../../etcd/server/server.ts'
+import { createSimClient, NO_STREAM_RESPONSES, type SimRequest } from './client-state.ts'
+import type { SimClusterState } from '../cluster-state.ts'
+import type { SimFlight } from '../flight.ts'
+import { withMemberServer } from '../member-host.ts'
+import { sendClientMessage } from '../network.ts'
+import { scheduleReconnect, nextWatchResumeRevision, pickEndpoint } from './reconnect.ts'
+import {
+  endClientRequest,
+  findClientRequest,
+  receiveStreamResponse,
+  upsertClientRequest,
+  cancelRequestTasks,
+} from './request-outcomes.ts'
+
+/** etcdctl's --command-timeout. */
+const COMMAND_TIMEOUT_MICROS = 5_000_000
+const DEADLINE_TEXT = 'context deadline exceeded'
+/** Maximum number of attempts by the client library before it returns the last error. */
+const MAX_ATTEMPTS = 100
+/** Deadline for requests that never time out. */
+const NEVER: SimMicros = Number.MAX_SAFE_INTEGER
+const INTERRUPTED_TEXT = 'interrupted'
+
+/** Sends a client request to the first running member in `to`, or to the first one listed if none is running. */
+export function beginClientRequest(
+  cluster: SimClusterState,
+  client: Name,
+  what: ClientRequest,
+  to: readonly Name[],
+  byUser: boolean,
+  timeoutMicros = COMMAND_TIMEOUT_MICROS,
+  token: string | null = null,
+): void {
+  const isRemote = isRemoteClientName(client)
+  // A remote client may already be connected to a member that is shutting down.
+  const running = isRemote
+    ? to.find((name) => cluster.member(name).status !== 'down')
+    : pickEndpoint(cluster, to)
+  const target = running ?? defined(to[0], 'a request goes to at least one member')
+  const request = ++cluster.requests
+  const sentAt = cluster.at
+  const deadline =
+    isRemote || isStreamingRequest(what) ? NEVER : sentAt + Math.min(timeoutMicros, retryLimit(cluster))
+  const id = cluster.emit({ kind: 'client-sent', client, request, to: target, what, byUser, deadline })
+  const opened: SimRequest = {
+    request,
+    what,
+    token,
+    to: target,
+    endpoints: to,
+    byUser,
+    sentAt,
+    deadline,
+    state: 'waiting',
+    doneAt: null,
+    text: '',
+    revision: 0,
+    value: null,
+    response: null,
+    error: null,
+    received: NO_STREAM_RESPONSES,
+    resumesAt: what.verb === 'watch' ? what.revision : 0,
+    id,
+    accepted: running !== undefined,
+  }
+  upsertClientRequest(cluster, client, opened)
+  if (deadline < NEVER) cluster.schedule(deadline, id, { kind: 'client-timeout', request })
+  if (running === undefined) scheduleReconnect(cluster, request, isRemote ? 0 : undefined)
+  sendClientMessage(cluster, client, target, request, null)
+}
+
+/** Returns the time after which the client library has used up its attempts, if each one times out on the server. */
+function retryLimit({ config }: SimClusterState): SimMicros {
+  return MAX_ATTEMPTS * serverRequestTimeout(config)
+}
+
+/** Handles a reply that has reached its client. */
+export function receiveClientReply(cluster: SimClusterState, flight: SimFlight): void {
+  const open = findClientRequest(cluster, flight.request)
+  if (open?.opened.state !== 'waiting') return
+  const { client, opened } = open
+  const answer = defined(flight.reply, 'a reply carries a response')
+  const isRemote = isRemoteClientName(client)
+  if (answer.status === 'ok' && !answer.last) {
+    const resumesAt = nextWatchResumeRevision(opened, answer.response)
+    receiveStreamResponse(cluster, client, { ...opened, resumesAt }, answer.response, answer.revision)
+    if (answer.response.kind === 'lease-keep-alive' && !isRemote)
+      scheduleRenewal(cluster, opened, answer.response.ttl)
+    return
+  }
+  const etcd = getReleaseBehavior(cluster.config.release)
+  const isUnproposed = answer.status === 'error' && answer.error === unproposedTimeoutError(etcd)
+  // A client that was stalled may have no time left to retry.
+  if (isUnproposed && !isRemote && etcd.retriesUnproposed && cluster.at < opened.deadline)
+    return retryUnproposedRequest(cluster, client, opened)
+  cancelRequestTasks(cluster, flight.request)
+  if (answer.status === 'error') {
+    const status = isUnproposed || answer.error.startsWith(RPC_ERRORS.timeout) ? 'timeout' : 'error'
+    return endClientRequest(cluster, client, opened, {
+      status,
+      error: answer.error,
+      response: null,
+      revision: 0,
+    })
+  }
+  const { response, revision } = answer
+  endClientRequest(cluster, client, opened, { status: 'ok', response, error: null, revision })
+  if (response.kind === 'lease-grant') cluster.lastLease = response.id
+  if (response.kind === 'snapshot' && opened.what.verb === 'snapshot' && !isRemote) {
+    saveClientFile(cluster, client, opened.what.path, response.blob)
+  }
+}
+
+/** Stores a file in a client's working directory. */
+export function saveClientFile(cluster: SimClusterState, name: Name, path: string, bytes: Uint8Array): void {
+  const client = cluster.clients.get(name) ?? createSimClient(name)
+  const files = new Map(client.files).set(path, bytes)
+  cluster.clients = new Map(cluster.clients).set(name, { ...client, files })
+}
+
+/** Ends a request at its client's deadline and cancels it on the server. If it was already proposed, it may still be committed. */
+export function timeOutRequest(cluster: SimClusterState, request: number): void {
+  const open = findClientRequest(cluster, request)
+  if (open?.opened.state !== 'waiting') return
+  const { accepted, to, sentAt, deadline } = open.opened
+  const attemptsExhausted = deadline - sentAt === retryLimit(cluster)
+  endClientRequest(cluster, open.client, open.opened, {
+    status: accepted ? 'timeout' : 'unavailable',
+    response: null,
+    error: attemptsExhausted
+      ? unproposedTimeoutError(getReleaseBehavior(cluster.config.release))
+      : DEADLINE_TEXT,
+    revision: 0,
+  })
+  withMemberServer(cluster, cluster.member(to), (server) => cancelRequest(server, request))
+}
+
+/** Retries a write that was never proposed and so cannot be applied twice, as etcd's client does until its deadline. */
+function retryUnproposedRequest(
+  cluster: SimClusterState,
+  client: Name,
+  { request, what, to }: SimRequest,
+): void {
+  cluster.emit({ kind: 'client-retry', client, request, what, from: to, to, noLeader: true })
+  sendClientMessage(cluster, client, to, request, null)
+}
+
+/** Cancels a pending request, as Ctrl-C does. */
+export function interruptRequest(cluster: SimClusterState, request: number): void {
+  const open = findClientRequest(cluster, request)
+  if (open?.opened.state !== 'waiting') return
+  cancelRequestTasks(cluster, request)
+  const ending = { status: 'error', response: null, error: INTERRUPTED_TEXT, revision: 0 } as const
+  endClientRequest(cluster, open.client, open.opened, ending)
+  withMemberServer(cluster, cluster.member(open.opened.to), (server) => cancelRequest(server, request))
+}
+
+/** Sends the next keep-alive on a lease keep-alive stream. */
+export function sendKeepAlive(cluster: SimClusterState, request: number): void {
+  const open = findClientRequest(cluster, request)
+  if (open?.opened.state === 'waiting') sendClientMessage(cluster, open.client, open.opened.to, request, null)
+}
+
+/** Schedules the next keep-alive after a third of the TTL, as etcd's client does, replacing any already scheduled. */
+function scheduleRenewal(cluster: SimClusterState, { request }: SimRequest, ttl: number): void {
+  cluster.queue.retain((task) => task.kind !== 'client-renewal' || task.request !== request)
+  const at = cluster.at + Math.floor((ttl * 1_000_000) / 3)
+  cluster.schedule(at, cluster.cause, { kind: 'client-renewal', request })
+}

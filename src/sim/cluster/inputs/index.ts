@@ -1,0 +1,38 @@
+import type { Input } from '../../../model/input/input.ts'
+import type { InputRejection } from '../../../model/errors/user-error.ts'
+import type { SimClusterState } from '../cluster-state.ts'
+import { clientInputHandlers } from './client.ts'
+import { diskFaultHandlers } from './disk.ts'
+import type { SimInputHandler, SimInputHandlers } from './input-handler.ts'
+import { networkFaultHandlers } from './network.ts'
+import { processFaultHandlers } from './process.ts'
+import { raftInputHandlers } from './raft.ts'
+
+/**
+ * Handlers for every input kind, by group. Rarely used groups come last, so that a docs page loads them only when
+ * needed.
+ */
+const HANDLER_GROUPS = [
+  clientInputHandlers,
+  processFaultHandlers,
+  diskFaultHandlers,
+  networkFaultHandlers,
+  raftInputHandlers,
+] as const
+
+type KindsIn<Group> = Group extends unknown ? keyof Group : never
+
+export function validateSimInput(cluster: SimClusterState, input: Input): InputRejection | null {
+  return handlerFor(input).validate(cluster, input)
+}
+
+/** Emits an `input` event and then applies the input, so that its effects are caused by that event. */
+export function applySimInput(cluster: SimClusterState, input: Input): void {
+  cluster.emit({ kind: 'input', input })
+  handlerFor(input).apply(cluster, input)
+}
+
+function handlerFor({ kind }: Input): SimInputHandler<Input> {
+  const known: KindsIn<(typeof HANDLER_GROUPS)[number]> = kind
+  return (HANDLER_GROUPS.find((group) => known in group) as SimInputHandlers)[known]
+}

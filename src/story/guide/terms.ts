@@ -1,0 +1,86 @@
+import { pageNameToStoryRef, type StoryUrlRef } from '../story-ref.ts'
+
+/** A location in a story: the story and the 0-based index of a step. */
+export interface StoryStepRef {
+  readonly source: StoryUrlRef
+  readonly step: number
+}
+
+function scene(name: string): StoryStepRef {
+  return { source: pageNameToStoryRef(name), step: 0 }
+}
+
+/** Creates a location in a lesson. `step` is 1-based, as in URLs. */
+function lesson(id: string, step: number): StoryStepRef {
+  return { source: { kind: 'lesson', id }, step: step - 1 }
+}
+
+/** The glossary terms, each with the story step that demonstrates it, or null if none does yet. */
+export const GLOSSARY_TERMS = {
+  member: scene('replace-member'),
+  leader: scene('write-path'),
+  follower: scene('leader-failover'),
+  candidate: scene('leader-election'),
+  vote: scene('split-vote'),
+  heartbeat: lesson('heartbeats', 4),
+  'election-timeout': lesson('heartbeats', 1),
+  'pre-vote': lesson('partitions', 7),
+  'check-quorum': lesson('partitions', 4),
+  majority: scene('majority-overlap'),
+  quorum: lesson('why-a-majority', 10),
+  term: lesson('votes', 1),
+  revision: lesson('revisions', 1),
+  version: scene('index-revision-version'),
+  'raft-index': scene('index-revision-version'),
+  log: scene('write-path'),
+  entry: lesson('votes', 5),
+  committed: scene('commit-index'),
+  applied: scene('write-path'),
+  truncated: scene('log-truncation'),
+  'data-dir': scene('stale-data-dir'),
+  fsync: lesson('log-replication', 4),
+  snapshot: scene('snapshot-transfer'),
+  backup: lesson('disaster-recovery', 8),
+  voter: scene('second-member'),
+  learner: scene('learner'),
+  'joint-configuration': scene('joint-consensus'),
+  tombstone: lesson('revisions', 6),
+  'b-tree': scene('key-index-and-btree'),
+  transaction: lesson('revisions', 8),
+  watch: scene('watch-compacted'),
+  compaction: lesson('compaction', 4),
+  defragmentation: lesson('compaction', 9),
+  quota: scene('space-quota'),
+  alarm: scene('space-quota'),
+  lease: scene('lease-keepalive'),
+  'write-ahead-log': lesson('crash-recovery', 1),
+  segment: scene('wal-rotation'),
+  hexadecimal: scene('wal-rotation'),
+  'crc-chain': null,
+  'consistent-index': lesson('crash-recovery', 2),
+  'read-line': lesson('revisions', 4),
+  'create-mod': lesson('revisions', 6),
+  'version-zero': lesson('revisions', 5),
+  generation: lesson('revisions', 6),
+  delta: lesson('compaction', 1),
+  'main-sub-type': scene('key-index-and-btree'),
+  'tree-index': scene('key-index-and-btree'),
+  'request-vote': scene('leader-election'),
+  'voted-for': scene('rule-persist-vote'),
+  'append-entries': scene('write-path'),
+  'prev-log-index': scene('log-truncation'),
+  'next-index': scene('log-truncation'),
+  'match-index': scene('commit-index'),
+  'commit-index': scene('commit-index'),
+  'last-applied': scene('write-path'),
+  'no-op': scene('rule-no-op'),
+  'read-index': scene('linearizable-reads'),
+  linearizable: scene('linearizable-reads'),
+  serializable: scene('stale-reads'),
+  'wal-rotation': scene('wal-rotation'),
+} as const satisfies Readonly<Record<string, StoryStepRef | null>>
+
+export type GlossaryTermId = keyof typeof GLOSSARY_TERMS
+
+/** The terms whose words mean something else in Kubernetes: `kubectl apply`, a Lease, a resource version, an API watch. */
+export const KUBERNETES_HOMONYMS: readonly GlossaryTermId[] = ['applied', 'lease', 'version', 'watch']

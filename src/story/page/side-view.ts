@@ -1,0 +1,116 @@
+import type { TimeStretch } from '../../model/panels/sequence.ts'
+import { CLOSE_UPS, type OpenedMember } from '../../model/frames/storage.ts'
+import { matchConditionPattern, MEMBER_NAME, unquote } from '../conditions/pattern.ts'
+
+/** The arguments of a `show` line, in suggestion order. Uppercase words are slots (`pattern.ts`). */
+const SIDE_VIEW_PATTERNS = [
+  'nothing',
+  'inside',
+  'inside MEMBER',
+  'wal',
+  'wal MEMBER',
+  'revisions',
+  'revisions MEMBER',
+  'revisions MEMBER KEY',
+  'bytes MEMBER KEY',
+  'db',
+  'db MEMBER',
+  'log',
+  'terms',
+  'sequence',
+  'keys',
+  'leases',
+  'members',
+  'clients',
+  'only clients',
+  'console',
+  'logs MEMBER',
+] as const
+
+/** A parsed `show` line, such as `{ view: 'revisions', args: ['n1', 'color'] }`. */
+export interface StorySideViewSpec {
+  readonly view: string
+  /** The view's arguments: a member's name, and then a key. */
+  readonly args: readonly string[]
+  /** For a played `show sequence`, the time that the diagram spans: from that line to the caption. */
+  readonly stretch?: TimeStretch
+  /** For a played `show bytes`, the match in the member's WAL at the caption. */
+  readonly excerpt?: WalExcerpt
+}
+
+/** The last occurrence of a text in a member's WAL. The bytes are binary strings. */
+export interface WalExcerpt {
+  /** The segment's file name, and the match's offset in it. */
+  readonly file: string
+  readonly offset: number
+  /** The number of occurrences in all segments. */
+  readonly matches: number
+  readonly before: string
+  readonly match: string
+  readonly after: string
+}
+
+export const DEFAULT_STORY_SIDE_VIEW: StorySideViewSpec = { view: 'nothing', args: [] }
+
+/** Parses the arguments of a `show` line, or returns null for an unknown view. */
+export function parseStorySideView(words: readonly string[]): StorySideViewSpec | null {
+  for (const pattern of SIDE_VIEW_PATTERNS) {
+    const args = matchConditionPattern(pattern, words)
+    if (args !== null) return { view: pattern.replace(/ [A-Z ]+$/, ''), args }
+  }
+  return null
+}
+
+export const SHOW_DIRECTIVE_EXAMPLES: readonly string[] = SIDE_VIEW_PATTERNS.map((one) =>
+  one.replace('KEY', 'color').replace('MEMBER', 'n1'),
+)
+
+/** A member that a step shows from the inside. */
+export interface StoryInsideView extends OpenedMember {
+  /** The key that the step is about, or null. */
+  readonly key: string | null
+}
+
+/** Returns the member that a `show` line opens, or null if the stage shows the whole cluster. */
+export function getStoryInsideView({ view, args }: StorySideViewSpec): StoryInsideView | null {
+  if (view === 'bytes') return { member: args[0] ?? 'n1', focus: 'revisions', key: null }
+  const focus = view === 'inside' ? null : CLOSE_UPS.find((one) => one === view)
+  return focus === undefined ? null : { member: args[0] ?? 'n1', focus, key: args[1] ?? null }
+}
+
+/** The Logs view, as a step shows it. */
+export interface StoryLogsView {
+  /** Whether to use the Raft paper's notation. */
+  readonly notation: boolean
+}
+
+/** Returns the Logs view that `show log` or `show terms` puts on the stage, or null for any other `show` line. */
+export function getStoryLogsView({ view }: StorySideViewSpec): StoryLogsView | null {
+  return view === 'log' || view === 'terms' ? { notation: view === 'terms' } : null
+}
+
+/** Returns whether a `show` line puts another view on the stage in place of the cluster. */
+export function replacesCluster(shown: StorySideViewSpec): boolean {
+  return shown.view === 'sequence' || getStoryInsideView(shown) !== null || getStoryLogsView(shown) !== null
+}
+
+/** Returns whether a `show` line asks for a figure beside the stage. */
+export function hasStoryFigure(shown: StorySideViewSpec): boolean {
+  return shown.view !== 'nothing' && !replacesCluster(shown)
+}
+
+/** Extra highlights from a `light` line, in addition to what the caption and its block refer to. */
+export interface HighlightDirective {
+  readonly what: 'timers' | 'quorum' | 'log'
+  /** The members to highlight, or empty for all of them. */
+  readonly members: readonly string[]
+}
+
+const HIGHLIGHT_KINDS = ['timers', 'quorum', 'log'] as const
+
+export function parseHighlightDirective([first, ...members]: readonly string[]): HighlightDirective | null {
+  const what = HIGHLIGHT_KINDS.find((one) => one === first)
+  return what === undefined || members.some((name) => !MEMBER_NAME.test(name))
+    ? null
+    : { what, members: members.map(unquote) }
+}

@@ -1,0 +1,63 @@
+import {
+  ANNOTATED_PARTS,
+  FULL_DETAIL_LEVEL,
+  STAGE_LAYERS,
+  type AnnotatedPart,
+  type StageDetailLevel,
+  type StageLayer,
+} from '../../model/frames/layers.ts'
+import { StoryError } from './page.ts'
+
+/** The stage's appearance at a caption, as set by the story's `layers` and `explain` lines. */
+export interface CaptionLayers {
+  /** The layers to draw, in the order of `STAGE_LAYERS`. Null for `layers all`, the default. */
+  readonly layers: readonly StageLayer[] | null
+  /** The part of the picture that an annotation introduces at this caption. */
+  readonly explains: AnnotatedPart | null
+}
+
+/** A client request that an exercise offers as a button. `value` is empty for a read. */
+export interface RequestButton {
+  readonly verb: 'put' | 'get'
+  readonly key: string
+  readonly value: string
+}
+
+/** Parses the arguments of a `layers` line. Returns null for `all`. Throws `StoryError`. */
+export function parseLayers(words: readonly string[], line: number): CaptionLayers['layers'] {
+  if (words.join(' ') === 'all') return null
+  const unknown = words.length === 0 ? '' : words.find((word) => !STAGE_LAYERS.some((one) => one === word))
+  if (unknown === undefined) return STAGE_LAYERS.filter((layer) => words.includes(layer))
+  throw new StoryError(
+    line,
+    `"${unknown}" is not a layer: write "layers all", or choose from ${STAGE_LAYERS.join(', ')}`,
+  )
+}
+
+/** Parses the argument of an `explain` line. Throws `StoryError`. */
+export function parseAnnotatedPart(name: string, line: number): AnnotatedPart {
+  const part = ANNOTATED_PARTS.find((one) => one === name)
+  if (part !== undefined) return part
+  throw new StoryError(line, `"${name}" cannot be explained: choose one of ${ANNOTATED_PARTS.join(', ')}`)
+}
+
+/** Parses the arguments of a `button` line. Throws `StoryError`. */
+export function parseRequestButton(words: readonly string[], line: number): RequestButton {
+  const [verb, key = '', value = ''] = words
+  if ((verb === 'put' && words.length === 3) || (verb === 'get' && words.length === 2))
+    return { verb, key, value }
+  throw new StoryError(line, 'usage: button put color red, or button get color')
+}
+
+/** Returns the detail level at which the stage draws a caption. It has an `arrangement` unless all layers are drawn. */
+export function getCaptionDetailLevel({ layers, explains }: CaptionLayers): StageDetailLevel {
+  const annotation = explains === null ? {} : { explains }
+  if (layers === null) return { ...FULL_DETAIL_LEVEL, ...annotation }
+  return {
+    layers,
+    // Heartbeats move, so they carry their own label.
+    named: explains === 'heartbeat' ? explains : null,
+    arrangement: layers.includes('crown') || layers.includes('timer') ? 'apart' : 'row',
+    ...annotation,
+  }
+}

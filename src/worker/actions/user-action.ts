@@ -1,0 +1,173 @@
+import { defined } from '../../base/assert.ts'
+import { err, ok } from '../../base/result.ts'
+import type { Input } from '../../model/input/input.ts'
+import { posAtEndOfInstant, type Pos, type SimMicros } from '../../model/position.ts'
+import type { WorkerRequest, WorkerResult } from '../../model/protocol/messages.ts'
+import type { Recording } from '../../model/recording/recording.ts'
+import { appendInputs, findDemoAt, findFollowUps, truncateRunAt } from './branching.ts'
+import type { WorkerChunks } from '../chunks.ts'
+import type { SeekableRun } from '../run/seekable-run.ts'
+import type { RunBeforeAction, UndoHistory } from './undo-history.ts'
+
+/** The requests that change the run as one undo step. */
+export type ActionKind = 'act' | 'plan' | 'line'
+
+/** How far the run must be simulated beyond a time for the pacing at that time to be final. */
+const PACING_HORIZON: SimMicros = 1_000_000
+
+/**
+ * Applies one user action to a run. If it interrupts a demo, the demo's faults are removed first, so that they never
+ * replace one of the user's. If it interrupts a membership change, the rest of that is planned again after it.
+ */
+export class UserAction {
+  private readonly before: RunBeforeAction
+  private followUps: readonly Input[] = []
+  private isRecorded = false
+
+  constructor(
+    private readonly run: SeekableRun,
+    private readonly history: UndoHistory,
+    private readonly chunks: Partial<WorkerChunks>,
+  ) {
+    this.before = { recording: run.recording, acts: history.acts, reach: run.reach.at }
+  }
+
+  /** Returns the response, and the reason for the reset that the page needs, if any. A failure leaves the run unchanged. */
+  perform(request: WorkerRequest<ActionKind>): {
+    readonly result: WorkerResult<ActionKind>
+    readonly reason: 'act' | 'seek' | null
+  } {
+    const { run, before } = this
+    const obstacle =
+      request.at.at >= (run.memoryFullAt ?? Infinity)
+        ? ({ why: 'memory-full' } as const)
+        : run.isTooLate(request.at)
+          ? ({ why: 'too-late' } as const)
+          : request.kind === 'act'
+            ? run.peek(request.at).validate(request.input)
+            : null
+    if (obstacle !== null) return { result: err(obstacle), reason: null }
+    const sentTo = run.sim.pos
+    const { pos } = truncateRunAt(run, request.at)
+    this.followUps = findFollowUps(before.recording, before.acts, pos)
+    const at = this.endDemo(pos)
+    const result =
+      request.kind === 'act'
+        ? this.act(at, request.input)
+        : request.kind === 'plan'
+          ? this.plan(at, request)
+          : this.line(at, request)
+    if (this.isRecorded) return { result, reason: 'act' }
+    const hasMoved = result.ok && !('obstacle' in result.value)
+    // Without a reset, the frames continue from where they were.
+    const end = !hasMoved
+      ? sentTo
+      : run.sim.pos.at > pos.at || run.recording === before.recording
+        ? run.sim.pos
+        : pos
+    if (run.recording !== before.recording) {
+      run.fork(pos, before.recording)
+      run.moveTo(posAtEndOfInstant(before.reach))
+    }
+    run.moveTo(end)
+    return { result, reason: hasMoved ? 'seek' : null }
+  }
+
+  /** Removes the faults of the demo that is playing at `at`, if there is one. Returns the position after that. */
+  private endDemo(at: Pos): Pos {
+    const { run, before } = this
+    const demo = findDemoAt(before.recording, before.acts, at)
+    if (demo === undefined) return at
+    appendInputs(run, this.planner.planCleanup(run.sim.clone(), run.peek(demo.pos)), this.chunks.line)
+    return run.sim.pos
+  }
+
+  private act(at: Pos, input: Input): WorkerResult<'act'> {
+    const { run } = this
+    const { prefix, pos } = truncateRunAt(run, at)
+    this.record(prefix, pos)
+    // Ending a demo may have done the same already, such as restarting the member that it crashed.
+    if (run.sim.validate(input) === null) appendInputs(run, [{ pos, input }], this.chunks.line)
+    this.resumeMemberChanges()
+    return ok(run.sim.pos)
+  }
+
+  /** Plans a goal and records its inputs. Playback then shows them. */
+  private plan(at: Pos, { goal, skipsSteps = false }: WorkerRequest<'plan'>): WorkerResult<'plan'> {
+    const { run } = this
+    const { prefix, pos } = truncateRunAt(run, goal.kind === 'demo' ? this.finishMemberChanges(at) : at)
+    if ('member' in goal && !run.sim.members.some(({ name }) => name === goal.member))
+      return err({ why: 'no-member', member: goal.member })
+    const plan = this.planner.planGoal(run.sim.clone(), goal, this.followUps)
+    if (!plan.ok) return ok({ kind: 'impossible', obstacle: plan.error })
+    const { inputs, steps, whatIf, sim } = plan.value
+    if (this.run.isTooLate(sim.pos)) return err({ why: 'too-late' })
+    if (
+      inputs.length > 0 ||
+      prefix.inputs.length < this.before.recording.inputs.length ||
+      run.recording !== this.before.recording
+    ) {
+      this.record(prefix, pos, goal.kind === 'demo' ? sim.pos : undefined)
+      run.fork(
+        pos,
+        prefix.typed === undefined ? prefix : this.lines.continueRunningCommands(run, prefix, pos, null),
+      )
+      appendInputs(run, inputs, this.chunks.line)
+    }
+    // The page needs the pacing of the whole plan to decide how fast to play it.
+    run.moveTo(posAtEndOfInstant(sim.pos.at + PACING_HORIZON))
+    const start = { at: pos.at, seq: pos.seq + inputs.filter((one) => one.pos.at === pos.at).length }
+    run.moveTo((skipsSteps ? steps.at(-1)?.to : undefined) ?? start)
+    return ok({ kind: 'planned', start: pos, steps, whatIf })
+  }
+
+  private line(at: Pos, request: WorkerRequest<'line'>): WorkerResult<'line'> {
+    const { run } = this
+    const { prefix, pos } = truncateRunAt(run, at)
+    const outcome = this.lines.runConsoleLine(run, prefix, pos, request.line, request)
+    if (!outcome.ok) return err({ why: 'message', text: outcome.error })
+    const { recording, endedAt, ...output } = outcome.value
+    if (recording !== null) {
+      this.record(prefix, pos)
+      run.fork(pos, recording)
+    }
+    run.moveWithinMemory(endedAt)
+    if (recording !== null) this.resumeMemberChanges()
+    return ok({ ...output, endedAt })
+  }
+
+  private record(prefix: Recording, pos: Pos, demoEnd?: Pos): void {
+    this.history.recordAction(prefix, pos, this.before, demoEnd)
+    this.isRecorded = true
+  }
+
+  /**
+   * Records the follow-ups as part of the action that owes them, so that a demo's cleanup or what-if cannot drop them.
+   * Returns the position after them.
+   */
+  private finishMemberChanges(at: Pos): Pos {
+    const { run, followUps } = this
+    if (followUps.length === 0) return at
+    this.followUps = []
+    run.fork(at, truncateRunAt(run, at).prefix)
+    appendInputs(run, this.planner.planFollowUps(run.sim.clone(), followUps), this.chunks.line)
+    return run.sim.pos
+  }
+
+  /** Records the follow-ups again after they were discarded. Does not move the run. */
+  private resumeMemberChanges(): void {
+    const { run, followUps } = this
+    if (followUps.length === 0) return
+    const { pos } = run.sim
+    appendInputs(run, this.planner.planFollowUps(run.sim.clone(), followUps), this.chunks.line)
+    run.moveTo(pos)
+  }
+
+  private get planner(): WorkerChunks['plan'] {
+    return defined(this.chunks.plan, 'the planner is loaded')
+  }
+
+  private get lines(): WorkerChunks['line'] {
+    return defined(this.chunks.line, 'lines are loaded')
+  }
+}

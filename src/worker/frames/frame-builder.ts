@@ -1,0 +1,260 @@
+import type { Simulation } from '../../sim/cluster/simulation.ts'
+import type { SimFrame, SimFrameBatch, ClientPatch, WorldPatch } from '../../model/protocol/messages.ts'
+import { belongsInEventLog, type EventLogEntry } from '../../model/frames/event-log.ts'
+import type { PacingSegment } from '../../model/frames/episode.ts'
+import type { EntryView, Flight, World, ClientView } from '../../model/frames/world.ts'
+import { comparePos, type Pos, type SimMicros } from '../../model/position.ts'
+import type { Name } from '../../model/name.ts'
+import { isInEventLog, isUserAction } from '../../model/events/event-display.ts'
+import type { TraceEvent } from '../../model/events/trace.ts'
+import type { SeekableRun, FoundViolation } from '../run/seekable-run.ts'
+import { buildEndedFlightView, buildActiveFlightView } from './flight.ts'
+import { abridgeEvent } from '../../model/events/abridge.ts'
+import { buildWorldFromSim } from './world.ts'
+import { reuseIfEqual } from './reuse-if-equal.ts'
+import type { StorageStep } from '../../model/frames/storage.ts'
+import type { StorageRecorder } from './storage-steps.ts'
+
+/** The number of events that a frame of many steps carries. The page shows no more than the last ones anyway. */
+const MAX_BATCHED_EVENTS = 500
+
+/**
+ * Converts a run's steps into frames for the page: state patches plus events. Starts from a reset and never emits a
+ * step twice, so the run may seek back and forth underneath it.
+ */
+export class SimFrameBuilder {
+  private writtenPos: Pos
+  private world: World
+  private traced: number
+  private markers: number
+  private entries: number
+  private segments: number
+  /** The open pacing segment, as last sent to the page. */
+  private openSegment: PacingSegment | undefined
+  private frames: SimFrame[] = []
+  private replayedEntries: EntryView[] = []
+  private eventLog: EventLogEntry[] = []
+  private storageSteps: StorageStep[] = []
+  private readonly flights = new Map<number, Flight>()
+  /** Messages in flight, as last sent to the page. */
+  private readonly live = new Map<number, Flight>()
+  /** Each member's next tick time, as of the last frame. */
+  private readonly ticks: SimMicros[] = []
+  private readonly epoch: number
+  private readonly run: SeekableRun
+
+  constructor(
+    epoch: number,
+    run: SeekableRun,
+    world: World,
+    private readonly storage: StorageRecorder | null = null,
+  ) {
+    this.epoch = epoch
+    this.run = run
+    this.world = world
+    this.writtenPos = run.sim.pos
+    this.traced = run.sim.trace.length
+    this.markers = run.history.markerCount
+    this.entries = run.history.entries.count
+    this.segments = run.closedSegments
+    for (const flight of run.sim.flights.values()) this.live.set(flight.id, buildActiveFlightView(flight))
+  }
+
+  get writtenTo(): Pos {
+    return this.writtenPos
+  }
+
+  /**
+   * Called after a step. Writes a frame, or merges the step into the next frame if that falls in the same `grain` µs
+   * interval.
+   */
+  writeChanges(sim: Simulation, grain: SimMicros): void {
+    if (comparePos(sim.pos, this.writtenPos) <= 0) return
+    const next = grain > 0 ? sim.nextAt() : null
+    if (next !== null && Math.floor(next / grain) === Math.floor(sim.pos.at / grain)) return
+    const happened = sim.trace.since(this.traced)
+    this.writtenPos = sim.pos
+    this.traced = sim.trace.length
+    const { run } = this
+    const events =
+      grain > 0
+        ? happened.filter(isInEventLog).slice(-MAX_BATCHED_EVENTS)
+        : happened.filter(
+            (event) => event.kind !== 'log-line' && (event.kind !== 'input' || isUserAction(event)),
+          )
+    this.trackFlights(sim, happened, grain > 0 ? (events[0]?.id ?? 0) : null)
+    for (const event of happened) {
+      if (belongsInEventLog(event)) this.eventLog.push(abridgeEvent(event))
+      else if (event.kind === 'appended') this.replayedEntries.push(...run.history.entries.evictedFrom(event))
+    }
+    const touched = this.touchedBy(sim, happened)
+    const world = buildWorldFromSim(sim, run.analysisAt(sim.pos), this.world, (name) => touched.has(name))
+    const patch = diffWorlds(this.world, world)
+    const violations = this.newViolationEvents(sim, happened)
+    const step = this.storage?.observe(sim, happened) ?? null
+    if (step !== null) this.storageSteps.push(step)
+    if (step === null && events.length === 0 && violations.length === 0 && world === this.world) return
+    this.world = world
+    this.frames.push({
+      pos: sim.pos,
+      hash: sim.hash(),
+      eventCount: sim.trace.length,
+      patch,
+      events: [...events.map(abridgeEvent), ...violations],
+    })
+  }
+
+  /** Returns everything not yet sent to the page, and clears the buffers. */
+  flush(simulatedTo: SimMicros): SimFrameBatch {
+    const { history } = this.run
+    const segments = this.run.segmentsFor(this.storage?.opened ?? null, this.segments)
+    const open = reuseIfEqual(this.openSegment, segments.at(-1))
+    const [first, ...later] = segments.length === 1 && open === this.openSegment ? [] : segments
+    const unchanged = {
+      episodes: countCommonPrefix(this.openSegment?.episodes, first?.episodes),
+      keyEvents: countCommonPrefix(this.openSegment?.keyEvents, first?.keyEvents),
+    }
+    const changed = first && {
+      ...first,
+      episodes: first.episodes.slice(unchanged.episodes),
+      keyEvents: first.keyEvents.slice(unchanged.keyEvents),
+    }
+    const report: SimFrameBatch = {
+      kind: 'frames',
+      epoch: this.epoch,
+      frames: this.frames,
+      flights: [...this.flights.values()],
+      entries: [...this.replayedEntries, ...history.entries.since(this.entries)],
+      markers: history.markersSince(this.markers),
+      eventLog: this.eventLog,
+      segments: changed === undefined ? [] : [changed, ...later],
+      unchanged,
+      storage: this.storageSteps,
+      simulatedTo,
+      earliestAt: this.run.earliestAt,
+      memoryFullAt: this.run.memoryFullAt,
+    }
+    this.storageSteps = []
+    this.frames = []
+    this.replayedEntries = []
+    this.openSegment = open
+    this.eventLog = []
+    this.flights.clear()
+    this.markers = Math.max(this.markers, history.markerCount)
+    this.entries = Math.max(this.entries, history.entries.count)
+    this.segments += segments.length - 1
+    return report
+  }
+
+  /** Returns the members whose view may have changed: those named in an event, or that ticked. */
+  private touchedBy(sim: Simulation, happened: readonly TraceEvent[]): ReadonlySet<Name> {
+    const touched = new Set<Name>()
+    for (const event of happened) {
+      if (isUserAction(event)) return new Set(sim.members.map(({ name }) => name))
+      if ('member' in event) touched.add(event.member)
+      if (event.kind === 'configured') touched.add(event.subject)
+      if (event.kind === 'sent' || event.kind === 'received' || event.kind === 'dropped') {
+        touched.add(event.from)
+        touched.add(event.to)
+      }
+    }
+    for (const [i, { name, nextTickAt }] of sim.members.entries()) {
+      if (this.ticks[i] !== nextTickAt) touched.add(name)
+      this.ticks[i] = nextTickAt
+    }
+    return touched
+  }
+
+  /**
+   * Records messages that were sent, ended or rescheduled by an action. Fast playback omits heartbeats, and new messages
+   * before the trace ID `coarseFrom`.
+   */
+  private trackFlights(sim: Simulation, happened: readonly TraceEvent[], coarseFrom: number | null): void {
+    for (const event of happened) {
+      if (coarseFrom !== null && !isInEventLog(event)) continue
+      if (event.kind === 'sent') {
+        const flight = sim.flights.get(event.msg)
+        if (flight !== undefined) this.recordFlight(buildActiveFlightView(flight))
+      } else if (event.kind === 'received' || event.kind === 'dropped') {
+        if (event.id < (coarseFrom ?? 0) && !this.live.has(event.msg)) continue
+        this.recordFlight(buildEndedFlightView(sim, event, this.live.get(event.msg)?.delayed ?? false))
+        this.live.delete(event.msg)
+      } else if (isUserAction(event)) {
+        for (const flight of sim.flights.values()) this.recordFlight(buildActiveFlightView(flight))
+      }
+    }
+  }
+
+  private recordFlight(flight: Flight): void {
+    const before = this.live.get(flight.id)
+    if (before !== undefined && reuseIfEqual(before, flight) === before) return
+    this.live.set(flight.id, flight)
+    this.flights.set(flight.id, flight)
+  }
+
+  private newViolationEvents(sim: Simulation, happened: readonly TraceEvent[]): readonly TraceEvent[] {
+    const before = this.traced - happened.length
+    return violationsToTraceEvents(
+      this.run.violations.filter(
+        ({ traced, pos }) => traced > before && traced <= this.traced && comparePos(pos, sim.pos) <= 0,
+      ),
+    )
+  }
+}
+
+function countCommonPrefix<T>(before: readonly T[] = [], after: readonly T[] = []): number {
+  const index = after.findIndex(
+    (item, i) => i >= before.length || reuseIfEqual(before[i], item) !== before[i],
+  )
+  return index < 0 ? after.length : index
+}
+
+/** Returns the patch that turns one world into the next. Unchanged parts of `after` must be those of `before`. */
+function diffWorlds(before: World, after: World): WorldPatch {
+  if (before === after) return {}
+  const members = after.members.flatMap((member, i) => {
+    const old = before.members[i]
+    if (member === old) return []
+    return old?.name === member.name ? { ...changedFields(old, member), name: member.name } : member
+  })
+  const clients = after.clients.flatMap((client, i) =>
+    client === before.clients[i] ? [] : diffClients(before.clients[i], client),
+  )
+  return {
+    ...(members.length > 0 && { members }),
+    ...(after.links !== before.links && { links: after.links }),
+    ...(clients.length > 0 && { clients }),
+    ...(after.cluster !== before.cluster && { cluster: changedFields(before.cluster, after.cluster) }),
+    ...(after.violations !== before.violations && { violations: after.violations }),
+  }
+}
+
+/** Returns the fields that differ. One that `after` lacks is undefined. */
+function changedFields<T extends object>(before: T, after: T): Partial<T> {
+  const changed: Partial<T> = {}
+  for (const key in after)
+    if (reuseIfEqual(before[key], after[key]) !== before[key]) changed[key] = after[key]
+  for (const key in before) if (!(key in after)) changed[key] = after[key]
+  return changed
+}
+
+function diffClients(before: ClientView | undefined, after: ClientView): ClientPatch {
+  const known = before?.name === after.name ? before.requests : []
+  const requests = after.requests.map((one) => {
+    const old = known.find(({ request }) => request === one.request)
+    return old === undefined ? one : { ...changedFields(old, one), request: one.request }
+  })
+  return { ...after, requests }
+}
+
+/**
+ * Converts invariant violations to events for the feed and captions. The trace has none, because checking must not
+ * affect a run. Their IDs are fractions between those of the trace.
+ */
+export function violationsToTraceEvents(found: readonly FoundViolation[]): readonly TraceEvent[] {
+  return found.map(({ pos, violation }, i) => {
+    const { event, invariant, members, index, term, detail } = violation
+    const facts = { kind: 'violation', invariant, members, index, term, detail } as const
+    return { id: event + (i + 1) / 1024, at: pos.at, seq: pos.seq, cause: event, ...facts }
+  })
+}

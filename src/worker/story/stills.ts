@@ -1,0 +1,101 @@
+import { RecordingPlayer } from '../../sim/cluster/player.ts'
+import type { Simulation } from '../../sim/cluster/simulation.ts'
+import type { TraceEvent } from '../../model/events/trace.ts'
+import type { StillFrame } from '../../story/queries.ts'
+import { getKeyCursor } from '../../model/frames/revisions.ts'
+import { comparePos, type Pos } from '../../model/position.ts'
+import type { Recording } from '../../model/recording/recording.ts'
+import { getStoryInsideView, getStoryLogsView, hasStoryFigure } from '../../story/page/side-view.ts'
+import type { PlayedStory, PlayedStoryCaption } from '../../story/story.ts'
+import { buildLeasesAndWatchers } from '../panels/keys.ts'
+import { buildSequenceData } from '../panels/sequence.ts'
+import { abridgeEvent } from '../../model/events/abridge.ts'
+import { RunHistory } from '../frames/history.ts'
+import { buildStorageView } from '../frames/storage-steps.ts'
+import { buildRecentFlightViews } from '../frames/flight.ts'
+import { buildWorldFromSim } from '../frames/world.ts'
+
+/** The number of a server's log messages that a still frame keeps. */
+const SERVER_LOG_LINES = 4
+
+interface Moments extends Pick<PlayedStory, 'session'> {
+  readonly runs: readonly { readonly recording: Recording }[]
+  readonly steps: readonly ({ readonly run: number; readonly pos: Pos } & Partial<
+    Pick<PlayedStoryCaption, 'sideView' | 'beside'>
+  >)[]
+}
+
+/** Returns a still frame for each story step, in order. Plays each run only once. */
+export function buildStoryStillFrames({ runs, steps, session }: Moments): readonly StillFrame[] {
+  const stills = new Map<number, StillFrame>()
+  for (const [runIndex, { recording }] of runs.entries()) {
+    const own = steps
+      .flatMap((one, step) => (one.run === runIndex ? [{ ...one, step }] : []))
+      .sort((a, b) => comparePos(a.pos, b.pos))
+    const player = RecordingPlayer.start(recording)
+    const history = new RunHistory()
+    const { outcomes, entries } = history
+    let traced = 0
+    let events: TraceEvent[] = []
+    for (const { step, pos, sideView, beside } of own) {
+      events = events.filter(({ at }) => at === pos.at)
+      player.runTo(pos, (sim) => {
+        for (const event of sim.trace.since(traced)) {
+          history.observe(event, sim)
+          if (event.at === pos.at) events.push(abridgeEvent(event))
+        }
+        traced = sim.trace.length
+      })
+      const { sim } = player
+      const world = buildWorldFromSim(sim, { violations: [], checkers: 0, outcomes })
+      const opened = sideView === undefined || beside != null ? null : getStoryInsideView(sideView)
+      const member = sim.members.find(({ name }) => name === opened?.member) ?? sim.leader() ?? sim.members[0]
+      const logs = sideView === undefined ? null : getStoryLogsView(sideView)
+      const since = beside == null ? sideView?.stretch?.from : undefined
+      const [second] =
+        beside == null
+          ? []
+          : buildStoryStillFrames({
+              runs: [beside],
+              steps: [{ run: 0, pos, ...(logs && sideView && { sideView }) }],
+            })
+      stills.set(step, {
+        ...(second !== undefined && { beside: second }),
+        world,
+        flights: buildRecentFlightViews(sim),
+        entries: entries.listFor(sim),
+        at: pos.at,
+        events,
+        ...(opened !== null &&
+          member !== undefined && {
+            inside: {
+              focus: opened.focus,
+              key: opened.key,
+              commands: session?.commands,
+              excerpt: sideView?.excerpt,
+              storage: buildStorageView(sim, member, history, getKeyCursor(opened.key)),
+            },
+          }),
+        ...(logs !== null && { logs }),
+        ...(sideView?.view === 'logs' && { serverLog: listLastMessages(sim.trace, sideView.args[0]) }),
+        ...(since !== undefined && {
+          sequence: {
+            data: buildSequenceData(sim, { about: 'sequence', since, hasHeartbeats: false }, pos.at),
+            markers: [...history.markers],
+            config: recording.config,
+          },
+        }),
+        ...(sideView !== undefined &&
+          hasStoryFigure(sideView) && { leasesAndWatchers: buildLeasesAndWatchers(sim) }),
+        electionMs: recording.config.electionMs,
+      })
+    }
+  }
+  return steps.flatMap((_, step) => stills.get(step) ?? [])
+}
+
+function listLastMessages(trace: Simulation['trace'], member: string | undefined): readonly string[] {
+  return [...trace.since(trace.firstRetainedId)]
+    .flatMap((event) => (event.kind === 'log-line' && event.member === member ? [event.text] : []))
+    .slice(-SERVER_LOG_LINES)
+}

@@ -1,0 +1,50 @@
+import { ok, err, type Result } from '../../base/result.ts'
+import { WorkBudget, catchBudgetExceeded } from '../../sim/story/budget.ts'
+import { ExerciseGoalReplayer } from '../../sim/story/goal-replayer.ts'
+import { gradeExerciseRun } from '../../sim/story/grade-run.ts'
+import { parseStory, playStory } from '../../sim/story/play-story.ts'
+import type { GoalCheckQuery, GoalCheckResult } from '../../story/queries.ts'
+import { ExerciseGoalTracker } from '../../sim/story/goal-tracker.ts'
+import { formatStoryError } from '../../story/page/page.ts'
+import { buildStoryStillFrames } from './stills.ts'
+import type { QueryHandler } from '../query-handler.ts'
+
+export const handlePlayStory: QueryHandler<'play-story'> = (query) => {
+  const played = playStory(query.text, { ...query, readSession: () => query.session })
+  if (!played.ok) return err(formatStoryError(played.error))
+  return played.value.steps.length === 0
+    ? err('line 1: the story has no caption: write a paragraph after a block that begins with ```lab')
+    : played
+}
+
+export const handleGradeRun: QueryHandler<'grade-run'> = ({ text, recording, until }) =>
+  gradeExerciseRun(text, recording, until)
+
+export const handleStoryStills: QueryHandler<'story-stills'> = ({ story }) => ok(buildStoryStillFrames(story))
+
+export const handleCheckGoal: QueryHandler<'check-goal'> = (query) =>
+  catchBudgetExceeded(() => checkGoal(query))
+
+/** The last requested exercise, cached so that the next request can continue it. */
+let trackedGoal: { readonly text: string; readonly watch: ExerciseGoalReplayer } | null = null
+
+function checkGoal({ text, recording, begins, until }: GoalCheckQuery): Result<GoalCheckResult> {
+  if (trackedGoal?.text !== text || !trackedGoal.watch.switchRecording(recording)) {
+    const opened = parseStory(text)
+    if (!opened.ok) return err(formatStoryError(opened.error))
+    const { outline } = opened.value
+    // Use the larger budget, because a user may take a long time.
+    const budget = WorkBudget.forVerification(new WorkBudget())
+    trackedGoal = {
+      text,
+      watch: new ExerciseGoalReplayer(recording, begins, new ExerciseGoalTracker(outline), outline, budget),
+    }
+  }
+  const { watch } = trackedGoal
+  return ok({
+    solved: watch.solvedAt(until),
+    goalsReached: watch.parts,
+    captionValues: watch.facts,
+    due: watch.missing,
+  })
+}
