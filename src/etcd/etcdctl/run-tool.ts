@@ -8,7 +8,7 @@ import { getEtcdctl } from './etcdctl.ts'
 import { getEtcdutl } from './etcdutl.ts'
 
 /** Parses and runs a command line of etcdctl or etcdutl, with the messages and exit codes of the tool's release. */
-export function* runCliTool(tool: CliTool, argv: readonly string[], shell: CommandShell): CommandCoroutine {
+function* runCliTool(tool: CliTool, argv: readonly string[], shell: CommandShell): CommandCoroutine {
   const found = resolveEtcdctlCommand(tool, argv)
   const { spec, parent, rest } = found
   const printUsage = (withHelp = true): void => {

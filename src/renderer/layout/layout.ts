@@ -1,18 +1,17 @@
 import type { Name } from '../../model/name.ts'
 import type { OpenedMember } from '../../model/frames/storage.ts'
 import { layoutCloseUp, type CloseUpLayout } from '../close-up/layout.ts'
-import { arrangeMembersInLine } from './inline-layout.ts'
-import { clamp, type Box, type Line, type Point } from '../shared/geometry.ts'
+import { clamp, type Box, type Line, type Point, distanceToLine, polarToPoint } from '../shared/geometry.ts'
 import { layoutTwoWayPartition, layoutPartitionInPlace } from './partition-layout.ts'
-import { arrangeMembersInRing } from './ring-layout.ts'
+import { arrangeMembersInRing, fitEllipse, pointsOnEllipse } from './ring-layout.ts'
 import {
   membersFitOnStage,
   memberRingTopOffsets,
   type MemberPlacement,
   type StageLayoutParams,
   type StageSize,
+  MEMBER_CLEARANCE_RADIUS,
 } from './layout-constraints.ts'
-import { layoutMultiWayPartition } from './spokes-layout.ts'
 import { layoutCutaway, type Cutaway, type CutawayHalf } from '../inside/cutaway.ts'
 import { layoutLogRows, type LogsLayout, type LogsLayoutParams } from '../logs/layout.ts'
 
@@ -174,4 +173,92 @@ function groupsOf({ members, groups }: StageLayoutParams): readonly (readonly nu
 
 function middle(size: StageSize): Point {
   return { x: size.width / 2, y: size.height / 2 }
+}
+
+/**
+ * Space in pixels that a client card needs above a row, beside a column and at the end of a short row. Braces need no
+ * more.
+ */
+const CARD = { over: 104, overSlim: 78, beside: 112, atEnd: 160 }
+const BRACES = 72
+
+/**
+ * Arranges up to three members in a row, or in a column if that makes them larger. A partition does not move them.
+ * Returns null for more members, too little room, or partition sides that are not adjacent runs.
+ */
+function arrangeMembersInLine(
+  count: number,
+  groups: readonly (readonly number[])[],
+  { width, height }: StageSize,
+): (MemberPlacement & { readonly k: number }) | null {
+  const first = groups.find((group) => group.includes(0)) ?? []
+  if (count > 3 || groups.length > 2 || first.some((i) => i >= first.length)) return null
+  const over = width < 560 ? CARD.overSlim : CARD.over
+  const under = Math.min((width / count - Math.min(40, width / 12)) / 148, (height - 2 * over) / 148)
+  // On a short stage, one or two members have their cards to the left and right.
+  const between =
+    count > 2 ? 0 : Math.min((height - 2 * BRACES) / 148, (width - 2 * CARD.atEnd) / (230 * count - 82))
+  // A single member needs room for a label beside it.
+  const maxScale = Math.min(1.9, count > 1 ? Infinity : (width - 200) / 148)
+  const inRow = Math.min(maxScale, Math.max(under, between))
+  const inColumn = Math.min(maxScale, (height / count - 24) / 148, (width - 2 * CARD.beside) / 148)
+  const isRow = inRow >= inColumn * 0.9
+  const k = isRow ? inRow : inColumn
+  if (k < 0.4) return null
+  const pitch = Math.min((isRow ? width : height) / count, Math.max(230 * k, isRow ? 100 : 0))
+  const at = (index: number): number => (isRow ? width : height) / 2 + (index - (count - 1) / 2) * pitch
+  const cut = at(first.length - 0.5)
+  const divider = isRow ? { x1: cut, y1: 0, x2: cut, y2: height } : { x1: 0, y1: cut, x2: width, y2: cut }
+  return {
+    k,
+    positions: Array.from({ length: count }, (_, i) =>
+      isRow ? { x: at(i), y: height / 2 + 8 } : { x: width / 2, y: at(i) },
+    ),
+    partitionLines: groups.length === 2 ? [divider] : [],
+    crossed: 0,
+  }
+}
+
+/**
+ * Arranges three or more partition groups as arcs of the ring, with a partition line from the center through each gap.
+ * Returns null if they do not fit.
+ */
+function layoutMultiWayPartition(
+  groups: readonly (readonly number[])[],
+  input: StageLayoutParams,
+  k: number,
+): MemberPlacement | null {
+  const count = input.members.length
+  const wide = 0.35
+  const total = count + wide * groups.length
+  const turns: number[] = Array.from({ length: count }, () => 0)
+  const gaps: number[] = []
+  let at = 0
+  for (const group of groups) {
+    gaps.push((at - 0.5 - wide / 2) / total)
+    for (const member of group) turns[member] = at++ / total
+    at += wide
+  }
+  for (const topOffset of memberRingTopOffsets(input)) {
+    const oval = fitEllipse(turns, input, k, topOffset)
+    const positions = pointsOnEllipse(turns, oval)
+    const hub = { x: oval.cx, y: oval.cy }
+    const partitionLines = pointsOnEllipse(gaps, oval).map((p) => outward(hub, p, input.size))
+    const clear = positions.every((p) =>
+      partitionLines.every((divider) => distanceToLine(p, divider) >= MEMBER_CLEARANCE_RADIUS * k + 10),
+    )
+    if (clear && membersFitOnStage(positions, input, k)) return { positions, partitionLines, crossed: 0 }
+  }
+  return null
+}
+
+/** Returns the line from the hub through a point to the edge of the stage. */
+function outward(hub: Point, through: Point, size: StageLayoutParams['size']): Line {
+  const d = Math.hypot(through.x - hub.x, through.y - hub.y)
+  const u = d < 0.01 ? polarToPoint(1, 0) : { x: (through.x - hub.x) / d, y: (through.y - hub.y) / d }
+  const reach = Math.min(
+    u.x > 0 ? (size.width - hub.x) / u.x : u.x < 0 ? -hub.x / u.x : Infinity,
+    u.y > 0 ? (size.height - hub.y) / u.y : u.y < 0 ? -hub.y / u.y : Infinity,
+  )
+  return { x1: hub.x, y1: hub.y, x2: hub.x + u.x * reach, y2: hub.y + u.y * reach }
 }

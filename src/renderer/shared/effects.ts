@@ -10,9 +10,8 @@ import {
   truncationCallout,
   voteCallout,
 } from './decisions.ts'
-import type { SceneInputs, MemberMotion, Motion } from './scene.ts'
+import type { SceneInputs, MemberMotion, Motion, QuorumChange } from './scene.ts'
 import { clamp } from './geometry.ts'
-import { findQuorumChange } from './quorum-change.ts'
 import { getCaptionPriority } from '../../model/events/event-display.ts'
 import { CAPTION_PRIORITIES } from '../../model/events/event-spec.ts'
 import { instantOf, phaseOf, afterHold, measureHold } from '../../model/position.ts'
@@ -281,4 +280,31 @@ function calloutPresence(
     Math.min(age(event.at), leftMs - 1) /
       (event.kind === 'member-change-rejected' ? GLIDE_MS : CALLOUT_FADE_MS),
   )
+}
+
+/** Playback milliseconds for which a change of quorum is shown. It outlasts other effects, because it has to be read. */
+const QUORUM_CHANGE_MS = 3400
+/** The progress at which a change is shown without motion. Its shapes have changed, and it has not begun to close. */
+const SETTLED = 0.7
+
+/** Returns the latest change in the number of voters, if it is recent. Joint changes have two quorums, and are left out. */
+function findQuorumChange({
+  events,
+  world,
+  at,
+  restedAt,
+  viewMs,
+  isStill,
+}: SceneInputs): QuorumChange | null {
+  const event = events.findLast(({ kind }) => kind === 'configured')
+  if (event?.kind !== 'configured' || event.before === undefined || world.cluster.joint !== null) return null
+  const progress = (viewMs(at) - viewMs(event.at)) / QUORUM_CHANGE_MS
+  if (progress >= 1) return null
+  const { before, voters, quorum, subject } = event
+  return {
+    from: before,
+    to: { voters, quorum },
+    subject,
+    progress: isStill ? SETTLED : event.at === restedAt ? Math.max(SETTLED, progress) : progress,
+  }
 }

@@ -197,7 +197,7 @@ export function snapshotRestoreArgv(
 }
 
 /** The default cluster flags for a machine's next start, as its service file would hold them. */
-export interface MachineBootstrapFlags {
+interface MachineBootstrapFlags {
   readonly members: readonly InitialMember[]
   readonly token: string
   readonly joins: boolean

@@ -130,7 +130,7 @@ function toReceiverState(sim: Simulation, status: RaftStatus, sender: Id64 | und
 }
 
 /** The step in which a member received a message: its Raft state on both sides, and the events in between. */
-export interface DeliveryStep {
+interface DeliveryStep {
   readonly flight: SimFlight
   readonly before: RaftStatus
   readonly after: RaftStatus

@@ -1,4 +1,4 @@
-import { boxCenter, clamp, ORIGIN } from '../../shared/geometry.ts'
+import { boxCenter, clamp, ORIGIN, type Box } from '../../shared/geometry.ts'
 import { blendStates, findPhase, memoizeLayout } from '../../storage/choreography.ts'
 import { factLabel, fittingLabel } from '../../storage/piece-marks.ts'
 import { transformMarks, type Mark } from '../../shared/mark.ts'
@@ -6,17 +6,17 @@ import { BASELINE_EMS, estimateTextWidth } from '../../shared/text-width.ts'
 import type { CloseUpInput } from '../input.ts'
 import { measureBands, type Bands } from './bands.ts'
 import { defragMarks, findRecentDefrag } from './defrag.ts'
-import { layoutFile } from './file-layout.ts'
 import { fileFooterMarks, fileTitleMarks, stripMarks } from './file.ts'
 import { findFetchedRevision, lookupMarks } from './lookup.ts'
 import { noteMarks } from './notes.ts'
-import { choreographyOf, listHeldViews } from './phases.ts'
-import type { DbPicture } from './picture.ts'
+import { choreographyOf, listHeldViews, type DbPicture } from './picture.ts'
 import { rowsMarks } from './rows.ts'
 import { layoutTree } from './tree-layout.ts'
 import { topBoxesOf, treeMarks } from './tree.ts'
 import { isFeatured } from '../../shared/emphasis.ts'
 import { WEIGHT } from '../../shared/measures.ts'
+import { DB_PAGE_LIMITS, type DbPagesView } from '../../../model/frames/storage.ts'
+import { poseOf, type Piece } from './pieces.ts'
 
 /** How much faster than a defragmentation's first phase the file's footer makes room for the new file. */
 const FOOTER_FADE_SPEED = 8
@@ -90,4 +90,37 @@ function treeTitleMarks({ frame, bands }: DbPicture): readonly Mark[] {
     }),
     ...fittingLabel('db:subtitle', [frame.t('treeSubtitle')], end - x, { x, y, size: font.note }),
   ]
+}
+
+/** The width in pixels of a page in a file that fits the strip. A longer file is scaled down in steps. */
+const FULL_PITCH = { wide: 56, narrow: 23 }
+const SCALE_STEP = 1.25
+/** A quota is drawn if it is at most this many times the file's size, or fits the strip anyway. */
+const QUOTA_REACH = 4
+
+/** Places the file's pages. `quotaBytes` is 0 if there is no quota. */
+function layoutFile(pages: DbPagesView, quotaBytes: number, bands: Bands): readonly Piece[] {
+  const { cells, pagesPerCell, pageBytes, txid } = pages
+  const { strip } = bands
+  const quotaCells = quotaBytes / pageBytes / pagesPerCell
+  const isNear = quotaCells <= Math.min(QUOTA_REACH * cells.length, DB_PAGE_LIMITS.cells)
+  const needed = Math.max(cells.length, isNear ? quotaCells : 0)
+  let pitch = FULL_PITCH[bands.isNarrow ? 'narrow' : 'wide']
+  while (pitch * needed > strip.width) pitch /= SCALE_STEP
+  const gap = Math.min(4, pitch / 8)
+  const boxOf = (cell: number): Box => ({ ...strip, x: strip.x + cell * pitch, width: pitch - gap })
+  const pieces = cells.flatMap((use, i): readonly Piece[] => {
+    const [page, pose] = [i * pagesPerCell, poseOf(boxOf(i))]
+    const cell: Piece = { kind: 'cell', id: `db:cell:${i}`, pose, page, isFree: use === 'free' }
+    return use === 'free' ? [cell] : [cell, { kind: 'content', id: `db:cell:${i}:${use}`, pose, page, use }]
+  })
+  if (pagesPerCell === 1) pieces.push({ kind: 'current', id: 'db:current', pose: poseOf(boxOf(txid % 2)) })
+  if (quotaBytes > 0 && quotaCells * pitch <= strip.width)
+    pieces.push({
+      kind: 'quota',
+      id: 'db:quota',
+      pose: poseOf({ ...boxOf(quotaCells), width: 0 }),
+      bytes: quotaBytes,
+    })
+  return pieces
 }

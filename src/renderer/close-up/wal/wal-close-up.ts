@@ -1,16 +1,19 @@
-import { ORIGIN } from '../../shared/geometry.ts'
-import { fittingLabel } from '../../storage/piece-marks.ts'
-import { transformMarks, type Mark } from '../../shared/mark.ts'
+import { range } from 'd3'
+
+import { ORIGIN, boxPath, clamp } from '../../shared/geometry.ts'
+import { fittingLabel, factLabel } from '../../storage/piece-marks.ts'
+import { transformMarks, type Mark, shapeMark } from '../../shared/mark.ts'
 import type { CloseUpInput } from '../input.ts'
-import { counterMarks } from './counter.ts'
 import { limitLabelMarks, limitLineMarks, titleMarks } from './limit.ts'
-import { composeWalPicture } from './picture.ts'
+import { composeWalPicture, type WalPicture } from './picture.ts'
 import { bracketMarks, olderSegmentsMarks, purgeTimerMarks } from './purge.ts'
 import { tokenFlightMarks } from './records.ts'
 import { raftLogMarks, raftLogPresence } from './replay.ts'
 import { nameFlightMarks, preallocatedFileMarks } from './rotation.ts'
 import { segmentMarks } from './segment.ts'
 import { flagMarks, snapshotFilesMarks } from './snapshot.ts'
+import { BASELINE_EMS } from '../../shared/text-width.ts'
+import { STROKE, WEIGHT } from '../../shared/measures.ts'
 
 /** Draws the WAL close-up: the segments on one byte scale, with a line at the size limit (docs/decisions/renderer.md). */
 export function walCloseUpMarks(input: CloseUpInput): readonly Mark[] {
@@ -44,5 +47,60 @@ export function walCloseUpMarks(input: CloseUpInput): readonly Mark[] {
     ...raftLogMarks(picture),
     ...tokenFlightMarks(picture),
     ...nameFlightMarks(picture),
+  ]
+}
+
+/** The shares of the heading's width at which the meter begins and ends. */
+const METER = { wide: [0.3, 0.74], narrow: [0.32, 0.66] } as const
+/** The least width in pixels of one entry's cell. A meter with narrower cells is not divided. */
+const MIN_CELL_WIDTH = 6
+/** The pixels between the meter and its labels. */
+const GAP = 10
+
+/** Draws the entries since the last snapshot as a meter. The entry that passes `--snapshot-count` fills it, and triggers the next. */
+export function counterMarks({ frame, geometry, blend }: WalPicture): readonly Mark[] {
+  const { heading, font, isNarrow } = geometry
+  const limit = blend.view.memory?.snapshotCount
+  const entries = blend.all('counter')[0]?.pose.entries
+  if (limit === undefined || entries === undefined) return []
+  const [from, to] = isNarrow ? METER.narrow : METER.wide
+  const box = {
+    x: heading.x + from * heading.width,
+    y: heading.y + 3,
+    width: (to - from) * heading.width,
+    height: heading.height - 16,
+  }
+  const [n, cell, end] = [Math.round(entries), box.width / (limit + 1), box.x + box.width]
+  const isDue = n > limit
+  const dividers = range(1, cell < MIN_CELL_WIDTH ? 0 : limit + 1).map(
+    (i) => `M${box.x + i * cell} ${box.y}v${box.height}`,
+  )
+  const style = { y: box.y + box.height / 2 + BASELINE_EMS * font.label, size: font.label }
+  const counts = [frame.t('sinceSnapshot', { n }), frame.t('sinceSnapshotBrief', { n })]
+  const limits = isDue
+    ? [frame.t('snapshotDue', { limit }), frame.t('snapshotDueBrief')]
+    : [frame.t('snapshotLimit', { limit }), frame.t('snapshotLimitBrief', { limit })]
+  return [
+    shapeMark('wal:counter', boxPath(box), { fill: 'l1' }),
+    shapeMark('wal:counter:fill', boxPath({ ...box, width: clamp(entries * cell, 0, box.width) }), {
+      fill: isDue ? 'i1' : 'i3',
+    }),
+    shapeMark('wal:counter:cells', dividers.join(''), { stroke: 'bg0', width: STROKE.strong }),
+    shapeMark('wal:counter:limit', `M${end - cell} ${box.y - 4}v${box.height + 8}`, {
+      stroke: 'i1',
+      width: STROKE.highlight,
+    }),
+    ...factLabel('wal:counter:count', counts, box.x - GAP - heading.x, {
+      ...style,
+      x: box.x - GAP,
+      anchor: 'end',
+      weight: WEIGHT.bold,
+      fill: 'i1',
+    }),
+    ...factLabel('wal:counter:note', limits, heading.x + heading.width - end - GAP, {
+      ...style,
+      x: end + GAP,
+      ...(isDue ? { weight: WEIGHT.bold, fill: 'i1' } : { fill: 'i2' }),
+    }),
   ]
 }
