@@ -4,7 +4,7 @@ import { relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { defineConfig, type Rolldown } from 'vite'
 
-import { DEFAULT_LANG, otherLangs } from './src/base/lang.ts'
+import { LANGS } from './src/base/lang.ts'
 import { devSitePlugin } from './tools/build/dev-site.ts'
 import { guideChunksPlugin } from './tools/build/guide-chunks.ts'
 import { bootScriptPlugin, elementScriptPlugin } from './tools/build/standalone-scripts.ts'
@@ -12,11 +12,10 @@ import { bootScriptPlugin, elementScriptPlugin } from './tools/build/standalone-
 /** Everything that an entry needs at startup. The default splitting makes 60 chunks of it, which waste bytes on importing each other. */
 const STARTUP_CHUNK: Rolldown.CodeSplittingGroup = { name: 'start', tags: ['$initial'] }
 
-/** One chunk per translation for the texts that every visit needs: the language pack and the features' labels. */
-const LANGUAGE_CHUNKS = otherLangs(DEFAULT_LANG).map((lang) => ({
-  name: `lang/${lang}`,
-  test: new RegExp(`i18n.${lang}.(language|labels)[.]ts$`),
-}))
+/** Two chunks per language, each with the texts of the core and of all features. See `src/i18n/README.md`. */
+const LANGUAGE_CHUNKS = ['startup', 'lazy'].flatMap((chunk) =>
+  LANGS.map((lang) => ({ name: `lang/${lang}-${chunk}`, test: new RegExp(`i18n.${lang}.${chunk}[.]ts$`) })),
+)
 
 export default defineConfig({
   // Relative URLs let one build run under any path.
@@ -46,11 +45,6 @@ export default defineConfig({
     assetsInlineLimit: 0,
     chunkSizeWarningLimit: 1200,
     rolldownOptions: {
-      onLog(level, log, report) {
-        // English is bundled with the code that uses it, although the pattern that loads a language matches it too.
-        const isEnglish = log.code === 'INEFFECTIVE_DYNAMIC_IMPORT' && log.message.includes('i18n/en/')
-        if (!isEnglish) report(level, log)
-      },
       output: {
         entryFileNames: 'assets/page-[hash].js',
         chunkFileNames: ({ facadeModuleId }) => `assets/${guideFolder(facadeModuleId)}[name]-[hash].js`,

@@ -79,7 +79,7 @@ const rules = [
     from: { path: '^src/features/[^/]+/(web|worker)[.]tsx?$' },
     to: {
       path: '^src/features/',
-      pathNot: '/(i18n/labels|model/constants|web/keymap)[.]ts$',
+      pathNot: '/(model/constants|web/keymap)[.]ts$',
       dynamic: false,
       dependencyTypesNot: ['type-only'],
     },

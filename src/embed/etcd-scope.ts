@@ -2,7 +2,7 @@ import type { Call, EtcdScopeAttributes } from './api.d.ts'
 import { createEmbedCover, type EmbedCoverElements, EMBED_COVER_CSS } from './cover.ts'
 import { buildEmbedIframeUrl, type EmbedUrlOptions } from './frame-url.ts'
 import { langFromTag, pickByLang, type Lang } from '../base/lang.ts'
-import type { ElementMessages } from '../i18n/element-messages.ts'
+import type { Catalog } from '../i18n/catalog.ts'
 
 /**
  * Defines `<etcd-scope scene="two-leaders">`, which embeds a cluster in any page. Built as `dist/etcd-scope.js`, a
@@ -42,9 +42,9 @@ const API_METHODS: Readonly<Record<Call, 1>> = {
 /** Default style for control buttons in the host page's text, since many sites reset button styles. */
 const CONTROL_BUTTON_STYLE = `[data-etcdscope]{padding:0 .4em;border:0;border-radius:4px;background:#8883;color:inherit;font:inherit;cursor:pointer}`
 
-const MESSAGES = import.meta.glob<ElementMessages>('../i18n/*/embed.ts', {
+const MESSAGES = import.meta.glob<Catalog<'element'>>('../i18n/*/standalone.ts', {
   eager: true,
-  import: 'elementMessages',
+  import: 'element',
 })
 
 /**

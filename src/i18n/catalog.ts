@@ -1,13 +1,93 @@
+/** The shape of a language's texts. The English catalogs define the keys and parameters for all languages. */
+import type { ClusterStateClaim } from '../model/claims/claim.ts'
+import type { WhyCardRuleId } from '../model/claims/why-card.ts'
 import type { Lang } from '../base/lang.ts'
-import type { catalogs } from './en/catalogs.ts'
-import type { Texts } from './texts.ts'
+import type { CaptionedEventKind } from '../model/events/event-specs.ts'
+import type { StepCaptionFacts } from '../model/steps/captions.ts'
+import type { GoalText } from '../story/story.ts'
+import type { GlossaryTermId } from '../story/guide/terms.ts'
+import type { GlossaryEntry } from './en/glossary.ts'
+import type * as guide from './en/guide.ts'
+import type * as picture from './en/picture.ts'
+import type * as shell from './en/shell.ts'
+import type * as stage from './en/stage.ts'
+import type * as standalone from './en/standalone.ts'
+import type * as dialogs from './en/dialogs.ts'
+import type * as panels from './en/panels.ts'
+import type * as staticPages from './en/static-pages.ts'
+import type * as views from './en/views.ts'
+import type {
+  ExplainedClaimKind,
+  StorageTexts,
+  WhyCardTemplate,
+  WhyCardRuleText,
+  EventCaptionTemplate,
+  StateClaimTemplate,
+  StepCaptionTable,
+  UserActionTextsByKind,
+} from './text-part.ts'
+import type { LocaleConventions, PhraseFormatters } from './phrases.ts'
 
-/** Message catalog for one area of the UI. Each value is a string or a function of named parameters. */
-export type MessageCatalog = Readonly<Record<string, string | ((p: never) => string)>>
+export type StartupCatalogs = typeof guide & typeof picture & typeof shell & typeof stage & typeof standalone
+type LazyCatalogs = typeof dialogs & typeof panels & typeof staticPages & typeof views
 
-/** Translation of a message catalog, with the same keys and parameters as the English original. */
-export type TranslatedCatalog<A extends MessageCatalog> = {
-  readonly [K in keyof A]: A[K] extends (p: infer P) => string ? (p: P) => string : string
+/** The English catalogs by name. A feature adds its own with `declare module`. */
+export interface Catalogs extends StartupCatalogs, LazyCatalogs {}
+
+export type CatalogName = keyof Catalogs
+
+/** The texts of one area of the UI, in any language. Each is a string, a function of named parameters, or a table of those. */
+export type Catalog<N extends CatalogName> = { readonly [K in keyof Catalogs[N]]: Translated<Catalogs[N][K]> }
+
+/** Widens a text that returns one of a few English strings. */
+type Translated<T> = T extends (...params: infer P) => string
+  ? (...params: P) => string
+  : T extends string
+    ? string
+    : T
+
+type CatalogsNamed<Names extends CatalogName> = { readonly [N in Names]: Catalog<N> }
+
+type ClaimTemplates = {
+  readonly [K in ClusterStateClaim['kind']]: StateClaimTemplate<
+    Extract<ClusterStateClaim, { readonly kind: K }>
+  >
+}
+
+/** The texts that load with the page, which a language folder exports from `startup.ts`. */
+export interface StartupTexts extends CatalogsNamed<keyof StartupCatalogs> {
+  readonly locale: LocaleConventions
+  readonly phrases: PhraseFormatters
+  /** Captions for trace events. Those for `input` events are in `inputs`. */
+  readonly captions: { readonly [K in Exclude<CaptionedEventKind, 'input'>]: EventCaptionTemplate<K> }
+  /** Captions for the steps of demos, the tour and planned actions. */
+  readonly steps: StepCaptionTable<StepCaptionFacts>
+  readonly invariants: Readonly<Record<string, string>>
+  readonly inputs: UserActionTextsByKind
+  readonly storage: StorageTexts
+  readonly idleStatus: ClaimTemplates['idle']
+}
+
+/** The texts that load with the first lazy component, which a language folder exports from `lazy.ts`. */
+export interface LazyTexts extends CatalogsNamed<keyof LazyCatalogs> {
+  readonly glossary: Readonly<Record<GlossaryTermId, GlossaryEntry>>
+  readonly explanations: { readonly [K in ExplainedClaimKind]: WhyCardTemplate<K> }
+  readonly citedRules: Readonly<Record<WhyCardRuleId, WhyCardRuleText>>
+  readonly facts: ClaimTemplates
+  /** Words the goal of an exercise. */
+  readonly formatGoal: (goal: GoalText) => string
+}
+
+/** All texts and conventions of a language, including the features' catalogs. */
+export type LanguagePack = StartupTexts & LazyTexts & CatalogsNamed<CatalogName>
+
+/** Translation function for one catalog: `t('size')`, `t('segments', { n: 2 })`. */
+export interface CatalogTranslator<N extends CatalogName> {
+  <K extends keyof Catalogs[N] & string>(
+    key: K,
+    ...params: Catalogs[N][K] extends (p: infer P) => string ? [params: P] : []
+  ): string
+  readonly lang: Lang
 }
 
 /**
@@ -17,28 +97,3 @@ export type TranslatedCatalog<A extends MessageCatalog> = {
 export function markUntranslated<T>(text: T): T {
   return text
 }
-
-/** The English message catalogs, which define the keys and parameters for all languages. */
-export type Catalogs = typeof catalogs
-
-export type CatalogName = keyof Catalogs
-
-/** Translation function for one catalog: `t('size')`, `t('segments', { n: 2 })`. */
-interface TranslatorOf<C extends MessageCatalog> {
-  <K extends keyof C & string>(
-    key: K,
-    ...params: C[K] extends (p: infer P) => string ? [params: P] : []
-  ): string
-  readonly lang: Lang
-}
-
-/** A catalog: the name of one in the language pack, or one that loads with the code that uses it. */
-export type CatalogRef = CatalogName | Texts<MessageCatalog>
-
-type CatalogOf<C extends CatalogRef> = C extends CatalogName
-  ? Catalogs[C]
-  : C extends Texts<infer T extends MessageCatalog>
-    ? T
-    : never
-
-export type CatalogTranslator<C extends CatalogRef> = TranslatorOf<CatalogOf<C>>

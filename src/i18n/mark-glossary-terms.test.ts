@@ -8,6 +8,7 @@ import { glossaryEntries as en } from './en/glossary.ts'
 import { markGlossaryTerms } from './mark-glossary-terms.ts'
 import { codeTextPart, partsToPlainText, plainTextParts } from './text-part.ts'
 import { glossaryEntries as zh } from './zh/glossary.ts'
+import { LANGS } from '../base/lang.ts'
 
 const IDS = Object.keys(GLOSSARY_TERMS) as readonly GlossaryTermId[]
 
@@ -42,7 +43,11 @@ test('every glossary term appears in a scene, lesson or why-card in both languag
   }
   const corpus = JSON.stringify([
     [...readGuide('en').cards.values(), ...readGuide('zh').cards.values()],
-    source('./explain/'),
+    LANGS.flatMap((lang) =>
+      ['why-cards', 'facts'].map((file) =>
+        readFileSync(new URL(`./${lang}/${file}.ts`, import.meta.url), 'utf8'),
+      ),
+    ),
   ]).toLowerCase()
   const panelSource = source('../web/ui/panels/').join()
   const unusedTerms = (terms: typeof en): readonly GlossaryTermId[] =>

@@ -2,7 +2,6 @@ import type { EntrySummary } from '../model/events/entry-summary.ts'
 import { USER_CLIENT_NAME } from '../model/input/client-name.ts'
 import type { TermAndIndex } from '../model/raft-state.ts'
 import { labelObjectPut } from '../model/stored-objects.ts'
-import type { LocaleConventions } from './locale.ts'
 import {
   abbreviateLeaseId,
   entryTextPart,
@@ -15,6 +14,23 @@ import {
   type BrandedCaptionString,
   type RichTextPart,
 } from './text-part.ts'
+
+/** Writing conventions of a language. */
+export interface LocaleConventions {
+  /** Locale for `Intl` formatters. */
+  readonly intl: string
+  /** Separator between the names in a plain list. */
+  readonly listSeparator: string
+  /** Separator between the parts of a sentence. */
+  readonly comma: string
+  /** Separator between clauses that may contain commas. */
+  readonly semicolon: string
+  readonly period: string
+  /** Space between sentences. Empty if the script uses none. */
+  readonly space: string
+  /** Regular expression assertions that must hold before and after a glossary term. */
+  readonly termBoundaries: readonly [before: string, after: string]
+}
 
 /** Words and short patterns from which `createPhraseFormatters` builds the recurring phrases of a language. */
 export interface PhraseVocabulary {

@@ -4,7 +4,6 @@ import { formatClusterSetting } from '../model/recording/settings.ts'
 import { ETCD_BUGS, bugsInRelease } from '../model/releases/bugs.ts'
 import type { SideBySideRun, ComparedValuePair, RunDifference, ClientOutput } from '../story/story.ts'
 import { getTranslator, getLanguagePack } from './translator.ts'
-import { sideBySideTexts } from './side-by-side-texts.ts'
 
 /** Heading and outcome text for one of two side-by-side runs. */
 export interface RunPaneSummary {
@@ -34,7 +33,7 @@ export function summarizeSideBySideRuns(
   const isFixed = beside.violated[0] && !beside.violated[1] && lacksBugsOf(configs[1], baseConfig)
   const summarize = (side: 0 | 1): RunPaneSummary => {
     const [config, other] = side === 0 ? configs : [configs[1], configs[0]]
-    const t = sideBySideTexts(lang)
+    const t = getLanguagePack(lang).sideBySide
     const rules = config.rulesOff.map((rule) => getTranslator(lang)(`rules.${rule}`)).join(' · ')
     return {
       name: beside.keys.map((key) => formatRunName(key, config, other, lang)).join(', '),
@@ -55,7 +54,7 @@ function lacksBugsOf(config: ClusterConfig, other: ClusterConfig): boolean {
 function formatRunName(key: string, config: ClusterConfig, other: ClusterConfig, lang: Lang): string {
   if (key === 'release') return `etcd ${config.release}`
   const more = config.rulesOff.length - other.rulesOff.length
-  if (key === 'rulesOff' && more !== 0) return sideBySideTexts(lang)[more > 0 ? 'without' : 'with']
+  if (key === 'rulesOff' && more !== 0) return getLanguagePack(lang).sideBySide[more > 0 ? 'without' : 'with']
   return `${key}=${formatClusterSetting(config, key)}`
 }
 
@@ -64,7 +63,7 @@ function formatDifference(
   side: 0 | 1,
   lang: Lang,
 ): RunPaneSummary['rows'][number] {
-  const t = sideBySideTexts(lang)
+  const t = getLanguagePack(lang).sideBySide
   const listed = (names: readonly string[]): string => names.join(getLanguagePack(lang).locale.listSeparator)
   if (difference.kind === 'client-outcome') {
     const command = difference.command.replace(/ --?[a-z].*|(?<=^txn) .*/, '')
@@ -80,7 +79,7 @@ function formatDifference(
 }
 
 function formatClientOutput({ status, lines, listens }: ClientOutput, lang: Lang): string {
-  const t = sideBySideTexts(lang)
+  const t = getLanguagePack(lang).sideBySide
   if (listens) {
     const last = lines.length > MAX_WATCH_EVENTS ? ['…', ...lines.slice(-MAX_WATCH_EVENTS)] : lines
     return last.join(', ') || t.heardNothing

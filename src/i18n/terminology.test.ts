@@ -25,7 +25,7 @@ test.each([
   ['a learner is not promoted automatically', /may vote from 90/i],
   ['only keys have tombstones', /tombstone(s)? of (a|the) (member|file)/i],
 ])('%s', (_, wrong) => {
-  expect(texts.length).toBeGreaterThan(60)
+  expect(texts.length).toBeGreaterThan(40)
   expect(
     texts.flatMap(([file, text]) => (wrong.test(text) ? [`${file}: ${wrong.exec(text)?.[0] ?? ''}`] : [])),
   ).toEqual([])

@@ -4,7 +4,6 @@ import { formatUserError } from '../model/errors/user-error-text.ts'
 import type { UrlError, UserError } from '../model/errors/user-error.ts'
 import { getTranslator } from './translator.ts'
 import { formatUserErrorZh as inChinese } from './zh/from-model/user-error.ts'
-import { loadTranslations } from './texts.ts'
 
 const member = 'n1'
 const name = 'n1'
@@ -144,7 +143,6 @@ test('every URL error has a distinct message in both languages', () => {
 })
 
 test("a notice is displayed in the user's language", async () => {
-  await loadTranslations('zh')
   const error = ONE_OF_EACH['nothing-to-undo']
   const text = formatUserError(error)
   expect(getTranslator('en')('shell.userError', { text, error })).toBe('Nothing to undo.')

@@ -1,8 +1,7 @@
 import type { Lang } from '../base/lang.ts'
 import type { StillFrame } from '../story/queries.ts'
 import type { EntryLookup } from '../model/frames/world.ts'
-import { sequenceTexts } from '../i18n/sequence-texts.ts'
-import { createCatalogTranslator } from '../i18n/translator.ts'
+import { createCatalogTranslator, getLanguagePack } from '../i18n/translator.ts'
 import type { StageMoment, StageOptions } from './shared/input.ts'
 import { minInsideHeight } from './inside/cutaway.ts'
 import { textMark, transformMarks, type Mark } from './shared/mark.ts'
@@ -114,7 +113,7 @@ function buildStillSequence(
   size: StageOptions['size'],
   lang: Lang,
 ): readonly Mark[] {
-  const t = { ...sequenceTexts(lang), lang }
+  const t = getLanguagePack(lang).sequence
   const model = buildSequenceModel(data, markers, config, t)
   const camera = { scale: defaultSequenceScale(size.width), from: null }
   const frame = layoutSequence(model, size, data.to, camera, lang, data)

@@ -1,4 +1,4 @@
-import { beforeAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 
 import type { Lang } from '../../src/base/lang.ts'
 import { Rng } from '../../src/base/rng.ts'
@@ -7,7 +7,6 @@ import type { Input } from '../../src/model/input/input.ts'
 import { posAtEndOfInstant } from '../../src/model/position.ts'
 import type { Recording } from '../../src/model/recording/recording.ts'
 import type { SimMember } from '../../src/sim/cluster/member.ts'
-import { loadTranslations } from '../../src/i18n/texts.ts'
 import { boxCenter, distance, overlapArea } from '../../src/renderer/shared/geometry.ts'
 import type { StageMoment, StageOptions } from '../../src/renderer/shared/input.ts'
 import { listDrawnItems, textBox, type Mark } from '../../src/renderer/shared/mark.ts'
@@ -30,8 +29,6 @@ const SIZES = [
   { width: 390, height: 460 },
   { width: 318, height: 322 },
 ] as const
-
-beforeAll(() => loadTranslations('zh'))
 
 const send = (request: ClientRequest): Input => ({ kind: 'client', client: 'c1', request, to: ['n1'] })
 const put = (key: string, bytes: number): Input => send({ verb: 'put', key, value: 'v'.repeat(bytes) })

@@ -18,7 +18,6 @@ import { getCaptionDetailLevel } from '../../src/story/page/story-layers.ts'
 import { readGuide } from '../../src/node/read-guide.ts'
 import { STORY_FIGURES } from '../../src/renderer/figures/build-figure.ts'
 import { playBuiltInStory } from '../support/play-story.ts'
-import { loadTranslations } from '../../src/i18n/texts.ts'
 import { getStoryStills } from '../support/story-stills.ts'
 import { rotateColumns } from '../support/scale.ts'
 import { createEmphasis } from '../../src/model/frames/emphasis.ts'
@@ -51,7 +50,6 @@ function storyWithStills(page: string) {
 test.each(pagesMatching(/^(layers|explain) /m))(
   '%s labels each part that it introduces, on a desktop and on a phone',
   async (page) => {
-    await loadTranslations('zh')
     const { story, stills } = storyWithStills(page)
     const problems = story.steps.flatMap((step, i) => {
       const added = step.layers?.filter((layer) => story.steps[i - 1]?.layers?.includes(layer) !== true) ?? []
@@ -79,7 +77,6 @@ test.each(pagesMatching(/^(layers|explain) /m))(
 )
 
 test('in a reduced-detail story, no labels overlap and every highlight has a label', async () => {
-  await loadTranslations('zh')
   const problems = pagesMatching(/^layers /m)
     .filter((page) => !page.startsWith('exercise-'))
     .flatMap((page) => {
@@ -103,7 +100,6 @@ test('in a reduced-detail story, no labels overlap and every highlight has a lab
 test.each(pagesMatching(/^layers .*brace/m))(
   "in %s, a brace's label fits a stage of any size",
   async (page) => {
-    await loadTranslations('zh')
     const { story, stills } = storyWithStills(page)
     const sizes = [320, 390, 560, 740, 1366].flatMap((width) =>
       [200, 240, 280, 320, 400, 480, 560, 640].flatMap((height) =>

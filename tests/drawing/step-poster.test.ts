@@ -1,4 +1,4 @@
-import { beforeAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 
 import { playBuiltInStory } from '../support/play-story.ts'
 import { findMissingSubjects, listWrittenKeys } from '../support/caption-subjects.ts'
@@ -10,7 +10,6 @@ import { readGuide } from '../../src/node/read-guide.ts'
 import { listPrerenderedStories } from '../../src/node/prerender/guide-files.ts'
 import { drawPlaygroundPoster } from '../../src/node/prerender/figure-files.ts'
 import { drawStepPoster } from '../../src/renderer/poster/step-poster.ts'
-import { loadTranslations } from '../../src/i18n/texts.ts'
 import { getStoryStills } from '../support/story-stills.ts'
 
 /** The IDs of the text in a figure and under two runs. */
@@ -20,8 +19,6 @@ const SUBJECT_BY_VIEW: Readonly<Record<string, { readonly kind: string; readonly
   log: { kind: 'entry', alt: /commit index|提交索引/ },
   revisions: { kind: 'label', alt: /\bdb\b/ },
 }
-
-beforeAll(() => loadTranslations('zh'))
 
 function listSubjects(marks: readonly Mark[]) {
   const texts = marks.flatMap((mark) => (mark.kind === 'text' && FIGURE_ID.test(mark.id) ? mark.text : []))

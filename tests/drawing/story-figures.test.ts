@@ -1,9 +1,8 @@
-import { beforeAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 
 import { LANGS } from '../../src/base/lang.ts'
 import { readGuide } from '../../src/node/read-guide.ts'
 import { buildStepFigure } from '../../src/renderer/poster/step-poster.ts'
-import { loadTranslations } from '../../src/i18n/texts.ts'
 import { drawFigure } from '../../src/renderer/figures/draw-figure.ts'
 import { describeFigure, listFigureLines, type Figure } from '../../src/renderer/figures/figure.ts'
 import { overlapArea } from '../../src/renderer/shared/geometry.ts'
@@ -13,8 +12,6 @@ import { getStoryStills } from '../support/story-stills.ts'
 
 /** The widths in px of a figure in presentation mode, on a phone and on a desktop. */
 const WIDTHS = [275, 358, 440]
-
-beforeAll(() => loadTranslations('zh'))
 
 /** Finds text that is small, outside the drawing, or on top of other text. */
 function findLayoutProblems(figure: Figure, room: number): readonly string[] {

@@ -182,7 +182,7 @@ test('docs/stories.md documents every condition, placeholder and `show` argument
     .filter(({ example }) => !/^MsgVote (?!from n2 to n3)/.test(example))
     .map(
       ({ example, means = '' }) =>
-        `| \`${example}\` | ${means} | ${getLanguagePack('zh').story.formatGoal(parseStoryCondition(example))} |`,
+        `| \`${example}\` | ${means} | ${getLanguagePack('zh').formatGoal(parseStoryCondition(example))} |`,
     )
   const places = STORY_METRICS.map(({ example }) => `\`{${example}}\``)
   const shown = SHOW_DIRECTIVE_EXAMPLES.map((words) => `\`${words}\``)

@@ -1,13 +1,12 @@
 import fc from 'fast-check'
-import { beforeAll, expect } from 'vitest'
+import { expect } from 'vitest'
 
 import * as pictures from '../../src/features/pictures.ts'
 import * as codecs from '../../src/features/codecs.ts'
-import { LANGS } from '../../src/base/lang.ts'
-import '../../src/i18n/translator.ts'
+import * as featureTexts from '../../src/features/texts.ts'
 import { caseCount } from './scale.ts'
 import { FIRST_FUZZ_SEED } from './seeds.ts'
-import { loadTranslations } from '../../src/i18n/texts.ts'
+import { installFeatureTexts, loadAllLanguages } from '../../src/i18n/translator.ts'
 import { installCodecs } from '../../src/model/application.ts'
 import { installPictures } from '../../src/renderer/close-up/revisions/picture.ts'
 
@@ -24,8 +23,5 @@ expect.addEqualityTesters([
       : undefined,
 ])
 
-/** Load all languages up front. A page loads only the one that it shows. */
-const loadAllLanguages = () => Promise.all(LANGS.map(loadTranslations))
+installFeatureTexts(featureTexts)
 await loadAllLanguages()
-// A test file's imports may have declared more texts.
-beforeAll(loadAllLanguages)

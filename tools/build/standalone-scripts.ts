@@ -5,7 +5,7 @@
 import { fileURLToPath } from 'node:url'
 import { build, type Plugin, type Rolldown } from 'vite'
 
-import { DEFAULT_LANG, otherLangs } from '../../src/base/lang.ts'
+import { LANGS } from '../../src/base/lang.ts'
 
 /** Builds `etcd-scope.js`, which defines `<etcd-scope>`. Its name has no hash, because other sites refer to it. */
 export function elementScriptPlugin(): Plugin {
@@ -46,8 +46,7 @@ export function bootScriptPlugin(): Plugin {
         }
         const urls = {
           worker: urlOf('worker-main'),
-          tour: urlOf('TourStrip'),
-          ...Object.fromEntries(otherLangs(DEFAULT_LANG).map((lang) => [lang, urlOf(`lang/${lang}`)])),
+          ...Object.fromEntries(LANGS.map((lang) => [lang, urlOf(`lang/${lang}-startup`)])),
         }
         const source = await bundleScript('web/boot/main.ts', { SCRIPT_URLS: JSON.stringify(urls) })
         const script = this.getFileName(this.emitFile({ type: 'asset', name: 'boot.js', source }))

@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react'
 import { create } from 'zustand'
 
-import { assignmentLabels } from './i18n/labels.ts'
 import { lazyComponent } from '../../web/ui/kit/lazy-component.tsx'
 import type { PageSpec } from '../../web/session/pages/pages.ts'
 import { oneOf } from '../../web/session/url/parse-url.ts'
@@ -11,6 +10,7 @@ import { useApp, useStorySelector } from '../../web/session/session-context.tsx'
 import { usePlaybackHold } from '../../web/ui/shared/session-hooks.ts'
 import { type TaskPanel, TaskPanelContext } from '../../web/ui/shared/task-panel-context.ts'
 import type { WebFeature, FeatureCommand } from '../../web/session/pages/features.ts'
+import { getLanguagePack } from '../../i18n/translator.ts'
 
 const EDITORS = ['script', 'grades'] as const
 
@@ -44,7 +44,7 @@ const useStarted = create<{ readonly source: StoryUrlRef | null }>(() => ({ sour
 
 /** Adds the open editor or a received assignment to the layout. An assignment first shows its instructions, with playback held. */
 function LayoutWrapper({ children }: { readonly children: ReactNode }) {
-  const labels = useTexts(assignmentLabels)
+  const labels = useTexts('assignmentLabels')
   const editor = useApp(({ route }) => (route.page === 'editor' ? route.editor : null))
   const mode = useStorySelector(({ context: { source, story } }) =>
     source === null ? editor : source.kind === 'story' && story?.task != null ? 'received' : null,
@@ -73,8 +73,8 @@ export const assignments: WebFeature = {
     ...EDITORS.map((editor): FeatureCommand => ({
       places: ['teach'],
       order: editor === 'grades' ? 0 : 2,
-      label: (lang) => assignmentLabels(lang)[editor],
-      hint: (lang) => assignmentLabels(lang)[`${editor}About`],
+      label: (lang) => getLanguagePack(lang).assignmentLabels[editor],
+      hint: (lang) => getLanguagePack(lang).assignmentLabels[`${editor}About`],
       run: (session) => session.navigate({ page: 'editor', editor }),
     })),
   ],

@@ -1,9 +1,9 @@
 import { lazyComponent } from '../../web/ui/kit/lazy-component.tsx'
 import type { PageSpec } from '../../web/session/pages/pages.ts'
-import { logTableLabels } from './i18n/labels.ts'
 import { ok } from '../../base/result.ts'
 import { oneOf, integerIn } from '../../web/session/url/parse-url.ts'
 import type { WebFeature } from '../../web/session/pages/features.ts'
+import { getLanguagePack } from '../../i18n/translator.ts'
 
 declare module '../../web/session/pages/route.ts' {
   interface RouteParams {
@@ -28,7 +28,7 @@ const page: PageSpec<'logs'> = {
   page: 'logs',
   section: 'teach',
   run: 'none',
-  storyParent: logTableLabels,
+  storyParent: (lang) => getLanguagePack(lang).logTableLabels,
   keys: { logs: ok, answers: oneOf(['0', '1']), class: integerIn(0, 999_999_999) },
   parse: ({ page, author, pageKeys: { logs = null, answers, class: seed } }) => {
     if (page !== 'logs' && logs === null) return null
@@ -61,15 +61,15 @@ export const logTables: WebFeature = {
     {
       places: ['teach'],
       order: -2,
-      label: (lang) => logTableLabels(lang).title,
-      hint: (lang) => logTableLabels(lang).about,
+      label: (lang) => getLanguagePack(lang).logTableLabels.title,
+      hint: (lang) => getLanguagePack(lang).logTableLabels.about,
       run: (session) => session.navigate(DEFAULT_ROUTE),
     },
     {
       places: ['teach'],
       order: -1,
-      label: (lang) => logTableLabels(lang).homework,
-      hint: (lang) => logTableLabels(lang).homeworkAbout,
+      label: (lang) => getLanguagePack(lang).logTableLabels.homework,
+      hint: (lang) => getLanguagePack(lang).logTableLabels.homeworkAbout,
       run: (session) => session.navigate({ ...DEFAULT_ROUTE, opensExerciseDialog: true }),
     },
   ],

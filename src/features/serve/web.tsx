@@ -1,19 +1,18 @@
 import { type ReactNode, use } from 'react'
 
-import { withTranslations } from '../../i18n/texts.ts'
+import { loadLazyTexts } from '../../i18n/translator.ts'
 import { useTexts } from '../../web/ui/kit/use-t.ts'
 import type { WebFeature } from '../../web/session/pages/features.ts'
 import { useIsLive } from '../../web/session/session-context.tsx'
 import { lazyComponent } from '../../web/ui/kit/lazy-component.tsx'
 import { TaskPanelContext } from '../../web/ui/shared/task-panel-context.ts'
-import { serveLabels } from './i18n/labels.ts'
 import { LIVE_URL_KEY } from './model/constants.ts'
 
 const RequestsPanel = lazyComponent(async () => (await import('./web/RequestsPanel.tsx')).RequestsPanel)
 
 /** Gives the playground the request list during a live session. */
 function LayoutWrapper({ children }: { readonly children: ReactNode }) {
-  const { requests: title } = useTexts(serveLabels)
+  const { requests: title } = useTexts('serveLabels')
   const inherited = use(TaskPanelContext)
   const panel = useIsLive() ? { title, body: <RequestsPanel /> } : inherited
   return <TaskPanelContext value={panel}>{children}</TaskPanelContext>
@@ -22,8 +21,10 @@ function LayoutWrapper({ children }: { readonly children: ReactNode }) {
 export const serve: WebFeature = {
   liveRun: {
     urlKey: LIVE_URL_KEY,
-    follow: async (session) =>
-      (await withTranslations(import('./web/live-session.ts'))).followLiveSession(session),
+    follow: async (session) => {
+      const [{ followLiveSession }] = await Promise.all([import('./web/live-session.ts'), loadLazyTexts()])
+      followLiveSession(session)
+    },
   },
   LayoutWrapper,
   slots: { 'live-title': lazyComponent(async () => (await import('./web/LiveStatus.tsx')).LiveStatus) },

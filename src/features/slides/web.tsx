@@ -6,11 +6,11 @@ import { lazyComponent } from '../../web/ui/kit/lazy-component.tsx'
 import { useApp } from '../../web/session/session-context.tsx'
 import { selectHasCluster } from '../../web/session/pages/pages.ts'
 import type { FeatureCommand, WebFeature } from '../../web/session/pages/features.ts'
-import { slideLabels } from './i18n/labels.ts'
 import { setPresentationMode } from '../../web/ui/shared/session-actions.ts'
 import { PLAYGROUND_ROUTE } from '../../web/session/pages/route.ts'
 import type { HandoutRequest } from './web/handout/Handout.tsx'
 import { PRESENTATION_KEYMAP } from './web/keymap.ts'
+import { getLanguagePack } from '../../i18n/translator.ts'
 
 const ExportDialog = lazyComponent(async () => (await import('./web/export/ExportDialog.tsx')).ExportDialog)
 const Handout = lazyComponent(async () => (await import('./web/handout/Handout.tsx')).Handout)
@@ -53,27 +53,27 @@ export const slides: WebFeature = {
   commands: [
     {
       places: ['run-menu'],
-      label: (lang) => slideLabels(lang).presentMenu,
-      hint: (lang) => slideLabels(lang).presentHint,
+      label: (lang) => getLanguagePack(lang).slideLabels.presentMenu,
+      hint: (lang) => getLanguagePack(lang).slideLabels.presentHint,
       when: ({ isPhone }) => !isPhone,
       run: (session) => setPresentationMode(session, true),
     },
     {
       places: ['save-picture'],
-      label: (lang) => slideLabels(lang).exportMenu,
-      hint: (lang) => slideLabels(lang).exportHint,
+      label: (lang) => getLanguagePack(lang).slideLabels.exportMenu,
+      hint: (lang) => getLanguagePack(lang).slideLabels.exportHint,
       run: () => setState({ isExporting: true }),
     },
     ...(['slides', 'handout'] as const).map((format): FeatureCommand => ({
       places: ['story-menu', 'playlist'],
-      label: (lang) => slideLabels(lang)[format],
+      label: (lang) => getLanguagePack(lang).slideLabels[format],
       run: (_session, playlist) => setState({ handout: { list: playlist ?? null, format } }),
     })),
     {
       places: ['teach'],
       order: 1,
-      label: (lang) => slideLabels(lang).present,
-      hint: (lang) => slideLabels(lang).presentAbout,
+      label: (lang) => getLanguagePack(lang).slideLabels.present,
+      hint: (lang) => getLanguagePack(lang).slideLabels.presentAbout,
       when: ({ isPhone }) => !isPhone,
       run: (session) => {
         session.navigate(PLAYGROUND_ROUTE)
@@ -83,8 +83,8 @@ export const slides: WebFeature = {
     {
       places: ['teach'],
       order: 1,
-      label: (lang) => slideLabels(lang).export,
-      hint: (lang) => slideLabels(lang).exportAbout,
+      label: (lang) => getLanguagePack(lang).slideLabels.export,
+      hint: (lang) => getLanguagePack(lang).slideLabels.exportAbout,
       run: (session) => {
         session.navigate(PLAYGROUND_ROUTE)
         setState({ isExporting: true })

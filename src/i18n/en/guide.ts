@@ -1,6 +1,6 @@
-import { formatList } from './phrases.ts'
+import { formatList, pluralize } from './phrases.ts'
 
-export const guideTexts = {
+export const guide = {
   title: 'How etcd works',
   intro: 'Read it as one article, or take short lessons on a running cluster. No prior knowledge needed.',
   search: 'Search the guide',
@@ -127,4 +127,19 @@ export const guideTexts = {
   startAgain: 'Start again',
   nextExercise: 'Next exercise',
   yourName: 'Your name',
-} as const
+}
+
+export const search = {
+  nothing: 'No results. Try other words.',
+  found: (p: { n: number }) => pluralize(p.n, '1 result', `${p.n} results`),
+  exercise: 'exercise',
+  playlist: 'playlist',
+  term: 'glossary',
+  playAnswer: 'See it happen',
+  seeIt: (p: { title: string }) => `See it happen: ${p.title}`,
+}
+
+export const teach = {
+  title: 'Teach with a live cluster',
+  intro: 'Give a lecture, assign homework and grade it. Students need only a link.',
+}

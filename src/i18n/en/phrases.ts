@@ -1,6 +1,16 @@
-import { createPhraseFormatters } from '../phrases.ts'
+import { createPhraseFormatters, type LocaleConventions } from '../phrases.ts'
 import { p } from '../text-part.ts'
-import { locale } from './locale.ts'
+
+export const locale: LocaleConventions = {
+  // Unlike en-US, en-GB writes lists without a comma before "and".
+  intl: 'en-GB',
+  listSeparator: ', ',
+  comma: ', ',
+  semicolon: '; ',
+  period: '.',
+  space: ' ',
+  termBoundaries: [String.raw`(?<![\w-])`, String.raw`(?![\w-])`],
+}
 
 export const phrases = createPhraseFormatters(locale, {
   you: 'you',

@@ -11,7 +11,7 @@ const CHANGES: Readonly<Record<string, string>> = {
 type LookupFacts = Readonly<Record<'key' | 'revision' | 'value', string>>
 
 /** The texts that are drawn on the stage. */
-export const pictureTexts = {
+export const picture = {
   // Members
   leader: 'leader',
   follower: 'follower',
@@ -368,4 +368,4 @@ export const pictureTexts = {
   explainTerm: 'its term\neach has a color',
   explainSnapshot: 'snapshot\nreplaces older entries',
   explainCheck: 'CheckQuorum timer\ntime left without a majority',
-} as const
+}

@@ -1,7 +1,8 @@
 import type { UserError } from '../../model/errors/user-error.ts'
-import { pluralize } from './phrases.ts'
+import { pluralize, formatInteger, formatList } from './phrases.ts'
+import type { SafetyRule } from '../../model/recording/config.ts'
 
-export const appShellTexts = {
+export const shell = {
   tagline: 'A complete etcd cluster in a browser tab',
   cluster: 'Cluster status',
   term: (p: { term: number }) => `term ${p.term}`,
@@ -88,4 +89,238 @@ export const appShellTexts = {
   undo: 'Undo',
   redo: 'Redo',
   privateLink: 'Links are disabled while your files are open.',
-} as const
+}
+
+export const panel = {
+  panels: 'Panels',
+  subject: 'Story',
+  disk: 'Disk',
+  keys: 'Keys',
+  members: 'Members',
+  console: 'Console',
+  covered: 'Hidden, because it would reveal the answer.',
+  'closeUp wal': 'WAL',
+  'closeUp revisions': 'Revisions',
+  'closeUp db': 'db',
+  'showCloseUp wal': 'Show the WAL on the stage',
+  'showCloseUp revisions': 'Show the revisions on the stage',
+  'showCloseUp db': 'Show the db on the stage',
+
+  leader: 'leader',
+  follower: 'follower',
+  candidate: 'candidate',
+  preCandidate: 'pre-candidate',
+  learner: 'learner',
+  down: 'down',
+  paused: 'paused',
+
+  votersHold: (p: { acked: number; stored: number; quorum: number }) =>
+    `${p.acked} counted, ${p.stored} stored and not counted, quorum ${p.quorum}`,
+
+  loading: 'The cluster is starting.',
+}
+
+export const jump = {
+  goOn: 'Run until',
+  'until leader': 'a leader is elected',
+  'until committed': 'all requests finish',
+  'until healthy': 'all members catch up',
+  'previous election': 'Previous election',
+  'next election': 'Next election',
+  'previous refusal': 'Previous rejected vote',
+  'next refusal': 'Next rejected vote',
+  'previous commit': 'Previous commit',
+  'next commit': 'Next commit',
+  'previous fault': 'Previous fault',
+  'next fault': 'Next fault',
+  'previous violation': 'Previous violation',
+  'next violation': 'Next violation',
+  election: 'election',
+  refusal: 'rejected vote',
+  commit: 'commit',
+  fault: 'fault',
+  violation: 'violation',
+}
+
+export const timeline = {
+  timeline: 'Timeline',
+  leftBranch: 'You left a branch. Undo brings back your later actions',
+  hidden: 'hidden until you answer',
+  playbackControls: 'Playback',
+  virtual: 'virtual',
+  stepBack: 'Step back',
+  play: 'Play',
+  pause: 'Pause',
+  step: 'Step',
+  jump: 'Jump to',
+
+  speed: 'Speed',
+  auto: 'Auto',
+  slower: 'Slower',
+  faster: 'Faster',
+  tempo: (p: { factor: string }) => `Tempo ${p.factor}`,
+  stepTo: 'Step size',
+  'step caption': 'by caption',
+  'step event': 'by event',
+  'step message': 'by message',
+
+  reasonElection: 'slow: election',
+  reasonRejection: 'slow: a rejection',
+  reasonWrite: 'slow: a request',
+  reasonTruncation: 'slow: log truncated',
+  reasonStepDown: 'slow: a leader steps down',
+  reasonFault: 'slow: a fault',
+  reasonHandover: 'slow: leader transfer',
+  reasonSnapshot: 'slow: a snapshot',
+  reasonReplay: 'slow: a restart',
+  reasonIdle: 'idle',
+  reasonLeaderless: 'waiting for a timer',
+  reasonAfterAction: 'after your action',
+  reasonHolding: 'holding',
+  reasonHeld: 'waiting for you',
+  reasonFixed: 'fixed speed',
+  reasonPaused: 'paused',
+  idle: 'paused: no activity',
+  halted: 'stopped',
+  ended: 'one-hour limit reached',
+
+  sliderValue: (p: { time: string; seen: string }) => `${p.time} of ${p.seen} played`,
+}
+
+/** Texts of the action bar and the quorum display. */
+export const actions = {
+  title: 'Cluster actions',
+  selection: 'Selection',
+  more: 'More actions',
+  write: 'Write a key',
+  writeShort: 'Write',
+  deleteShort: 'Delete',
+  writeHint: 'Put a sample key and value',
+  editRequest: 'Edit the request',
+  crash: 'Crash…',
+  crashLeader: (p: { name: string }) => `Crash the leader (${p.name})`,
+  crashMember: (p: { name: string }) => `Crash ${p.name}`,
+  restartMember: (p: { name: string }) => `Restart ${p.name}`,
+  addMember: 'Add member',
+  removeMember: 'Remove member…',
+  pauseMember: 'Pause member…',
+  cutLink: 'Cut link…',
+  slowDisk: 'Slow disk…',
+  trafficOn: 'Traffic: on',
+  trafficOff: 'Traffic: off',
+  trafficHint: 'Turn the background writes on or off',
+  reset: 'Reset',
+  resetHint: 'Start over with a healthy cluster',
+
+  'write-ten': 'Write 10',
+  writeTenHint: 'Put ten sample keys and values',
+  read: 'Read the past',
+  readHint: 'Read a key at an earlier revision',
+  compact: 'Compact',
+  compactHint: 'Discard the history before a revision',
+  delete: (p: { key: string }) => `Delete “${p.key}”`,
+  txn: 'Write two keys in a transaction',
+  watch: (p: { key: string }) => `Watch “${p.key}”`,
+  watchCompacted: 'Watch from a compacted revision',
+  stopWatch: 'Stop watching',
+  lease: 'Write with a short lease',
+  'fill-page': 'Grow the tree',
+  lookUp: (p: { key: string }) => `Look up “${p.key}”`,
+  compactAll: 'Compact all history',
+  defragment: 'Defragment',
+  'torn-write': 'Crash during a write',
+
+  quorum: 'Quorum',
+  votersUp: (p: { up: number; voters: number; quorum: number }) =>
+    `${p.up} of ${p.voters} up, ${p.quorum} needed`,
+  outgoingVoters: (p: { up: number; voters: number; quorum: number }) =>
+    `old: ${p.up} of ${p.voters}, ${p.quorum} needed`,
+  countedBy: (p: { name: string }) => `by ${p.name}’s member list`,
+  connected: (p: { n: number }) => `at most ${p.n} connected`,
+}
+
+/** Short statement of each safety rule, also shown after "Rule off:". */
+const names = {
+  'stale-log-vote-check': 'vote only for an up-to-date log',
+  'persist-vote': 'persist a vote before granting it',
+  'fsync-before-answer': 'fsync a write before acknowledging it',
+  'commit-own-term': 'a leader counts only entries of its own term',
+  'log-matching-check': 'a new entry must match the log before it',
+  'majority-quorum': 'a majority must agree',
+  'read-index-confirmation': 'ReadIndex: confirm leadership before a read',
+  'no-op': 'a new leader appends a no-op entry',
+  'pre-vote': 'win a pre-vote before starting an election',
+  'check-quorum': 'CheckQuorum: a leader without a majority steps down',
+  'strict-reconfig-check': 'reject membership changes that risk quorum loss',
+} as const satisfies Readonly<Record<SafetyRule, string>>
+
+export const rules = {
+  ...names,
+  off: (p: { rules: string }) => `Rule off: “${p.rules}”`,
+  severalOff: (p: { n: number }) => pluralize(p.n, 'A rule is off', `${p.n} rules are off`),
+  linkNote: 'Anyone who opens the link sees which rule is off.',
+}
+
+export const showMe = {
+  title: 'Show me',
+  heartbeats: 'Heartbeats',
+  election: 'An election',
+  'rejected-vote': 'A rejected vote',
+  commit: 'A commit',
+  'add-member': 'Add a member',
+  'replace-member': 'Replace a member',
+  'catch-up': 'Catch up by snapshot',
+  'revision-history': 'Revision history',
+  'read-the-past': 'Read the past',
+  compaction: 'Compaction',
+  'wal-rotation': 'WAL rotation',
+  snapshot: 'A snapshot',
+  purge: 'A purge',
+  'crash-recovery': 'Crash recovery',
+  raft: 'Raft',
+  members: 'Members',
+  revisions: 'Revisions',
+  wal: 'Write-ahead log',
+  demo: 'Demo',
+  hint: 'elections, commits, the WAL…',
+  close: 'Close',
+  startOver: 'Start over',
+  end: 'End the demo',
+  reset: 'Reset to defaults',
+  walSegmentBytes: (p: { limit: number }) =>
+    `A WAL segment holds ${formatInteger(p.limit)} bytes in this cluster, so filling one takes too many writes to watch.`,
+  snapshotCount: (p: { limit: number }) =>
+    `This cluster takes a snapshot every ${formatInteger(p.limit)} entries, which is too many writes to watch.`,
+  snapshotCatchUpEntries: (p: { limit: number }) =>
+    `This cluster keeps ${formatInteger(p.limit)} entries for slow followers, so falling further behind takes too many writes to watch.`,
+  maxWals: (p: { limit: number }) =>
+    p.limit === 0
+      ? 'This cluster never deletes WAL segments, because max-wals is 0.'
+      : `With max-wals at ${p.limit}, it takes too many writes until a segment can be deleted.`,
+  'member-limit': (p: { max: number }) =>
+    `The playground has room for ${p.max} members, so remove one before you add another.`,
+  'one-voter': 'This takes at least two voting members, and this cluster has only one.',
+  'no-spare-voter': 'This takes at least three voting members, so that a majority remains while one is down.',
+  joint: 'The cluster is in a joint configuration, and takes no other membership change until it leaves it.',
+  'vote-check-off': 'No vote can be rejected for a stale log, because that rule is turned off in this run.',
+  'majority-lost': (p: { members: readonly string[] }) =>
+    `${formatList(p.members)} cannot start from ${pluralize(p.members.length, 'its', 'their')} data, and too few members are left to form a majority.`,
+  'write-rejected': (p: { text: string }) => `etcd rejects your writes: “${p.text}”.`,
+  'not-found': 'This cluster does not get there, even after repairs.',
+}
+
+export const tour = {
+  name: 'First steps',
+  field: 'A word to store',
+  write: 'Write',
+  crash: (p: { name: string }) => `Crash ${p.name}`,
+  skip: 'Skip the tour',
+  skipHint: 'Go to the playground, now and on future visits',
+  finish: 'Open the playground',
+  onDisks: (p: { word: string; n: number }) => `${p.word}: on ${pluralize(p.n, '1 disk', `${p.n} disks`)}`,
+  /** `n` counts the Raft logs that still have the write. */
+  deleted: (p: { word: string; n: number }) =>
+    `${p.word}: deleted${p.n === 0 ? '' : `, in ${pluralize(p.n, '1 log', `${p.n} logs`)}`}`,
+  showRevisions: 'Show its revisions',
+  challenge: (p: { word: string }) => `Can you make the cluster forget ${p.word}?`,
+}

@@ -1,4 +1,6 @@
-export const stageTexts = {
+import { pluralize } from './phrases.ts'
+
+export const stage = {
   picture: 'The cluster',
   // Roles and member labels
   leader: 'leader',
@@ -146,4 +148,158 @@ export const stageTexts = {
   draw: 'Apply',
   cancel: 'Cancel',
   startMember: (p: { name: string }) => `Start ${p.name}`,
-} as const
+}
+
+interface IndexRange {
+  readonly first: number
+  readonly last: number
+}
+
+/** Texts of the Logs view's controls and of its table for screen readers. */
+export const logsView = {
+  older: 'Older',
+  newest: 'Newest',
+  table: 'Raft logs',
+  member: 'Member',
+  column: (p: IndexRange) => (p.first === p.last ? `Index ${p.first}` : `Indexes ${p.first} to ${p.last}`),
+  cell: (p: { member: string; index: number; term: number; content: string; state: string }) =>
+    `${p.member}, index ${p.index}, term ${p.term}, ${p.content}, ${p.state}`,
+  fold: (p: IndexRange) =>
+    p.first === p.last ? `Show entry ${p.first}` : `Show entries ${p.first} to ${p.last}`,
+  snapshot: (p: IndexRange) => `compacted up to ${p.last}`,
+  noEntry: 'no entry',
+  buffered: 'not yet on disk',
+  durable: 'on disk',
+  committed: 'committed',
+  applied: 'applied',
+}
+
+export const members = {
+  name: 'name',
+  id: 'ID',
+  state: 'state',
+  index: 'raft index',
+  applied: 'applied',
+  connected: 'connected',
+  connectedTo: (p: { name: string }) => `connected, per ${p.name}`,
+  itself: 'itself',
+  notConnected: 'not connected',
+  connectionAge: (p: { seconds: string }) => `${p.seconds} / 5 s`,
+  quorum: (p: { voters: number; quorum: number }) =>
+    `${p.voters} ${pluralize(p.voters, 'voter', 'voters')}, quorum ${p.quorum}`,
+  canLose: (p: { n: number }) => (p.n === 0 ? 'can lose no more' : `can lose ${p.n} more`),
+  noQuorum: (p: { up: number; quorum: number }) =>
+    `no majority: ${p.up} up and connected, ${p.quorum} are needed`,
+  strict: 'Strict check',
+  strictOff: 'Strict check: off in this run',
+  strictHint: 'etcd’s --strict-reconfig-check. Toggling it replays the same run with the new setting.',
+  now: 'Now',
+  addAllowed: (p: { member: string }) => `Add ${p.member} first: allowed`,
+  addRejected: (p: { member: string }) => `Add ${p.member} first: rejected`,
+  addNotYet: (p: { member: string; at: string }) => `Add ${p.member} first: rejected until ${p.at} s`,
+  addLoses: (p: { member: string }) => `Add ${p.member} first: loses the majority`,
+  removeAllowed: (p: { member: string }) => `Remove ${p.member} first: allowed`,
+  removeRejected: (p: { member: string }) => `Remove ${p.member} first: rejected`,
+  addStuck: (p: { member: string }) => `Add ${p.member} first: cannot be committed`,
+  removeStuck: (p: { member: string }) => `Remove ${p.member} first: cannot be committed`,
+  stuck: (p: { up: number; voters: number; needed: number }) =>
+    `A membership change is a log entry: ${p.needed} of ${p.voters} must store it, and ${p.up} ${pluralize(p.up, 'is', 'are')} up and connected.`,
+  away: (p: { asked: string; away: readonly string[]; recent: readonly string[] }) =>
+    `Not connected to ${p.asked}: ${p.away.join(', ')}.${p.recent.length === 0 ? '' : ` Connected for less than 5 s: ${p.recent.join(', ')}.`}`,
+  connectedTooRecently: (p: { asked: string; names: readonly string[] }) =>
+    `etcd counts a member once it has been connected to ${p.asked} for 5 s. Not long enough yet: ${p.names.join(', ')}.`,
+  runs: (p: { up: number; voters: number; needed: number }) =>
+    `${p.up} of ${p.voters} ${pluralize(p.voters, 'voter', 'voters')} ${pluralize(p.up, 'is', 'are')} up and connected, ${p.needed} ${pluralize(p.needed, 'is', 'are')} needed.`,
+  loses: (p: { up: number; voters: number; needed: number; name: string }) =>
+    `${p.name} counts immediately but has not started: ${p.up} of ${p.voters} would be up and connected, ${p.needed} would be needed.`,
+  addVoter: (p: { name: string }) => `Add ${p.name}`,
+  addLearner: (p: { name: string }) => `Add ${p.name} as learner`,
+  asLearner: 'as learner',
+  promote: (p: { name: string }) => `Promote ${p.name}`,
+  remove: (p: { name: string }) => `Remove ${p.name}`,
+  startElection: (p: { name: string }) => `Start an election on ${p.name}`,
+  transfer: (p: { name: string }) => `Make ${p.name} leader`,
+  update: (p: { name: string }) => `Update ${p.name}…`,
+  actionsOf: (p: { name: string }) => `Membership of ${p.name}`,
+  address: (p: { url: string }) => (p.url === '' ? 'peer URL unknown' : `peer URL ${p.url}`),
+  peerURL: (p: { name: string }) => `Peer URL of ${p.name}`,
+  urlForm: 'http://host:port, comma-separated',
+  send: 'Update',
+  cancel: 'Cancel',
+  learnerAt: (p: { match: number; last: number; percent: number }) =>
+    `${p.match} of ${p.last} entries (${p.percent}%); it can be promoted at 90%`,
+  answer: 'Last change',
+  pages: 'Member views',
+  serverLog: 'Server log',
+  serverLogs: 'Server logs',
+  logOf: (p: { name: string }) => `Server log of ${p.name}`,
+  whose: 'of',
+  allMembers: 'all members',
+  namesForIds: 'names instead of IDs',
+  noLines: 'Nothing has been logged yet.',
+  waiting: (p: { to: string }) => `sent to ${p.to}, no response yet`,
+  table: 'Members and their status',
+  clientURLs: 'client URLs',
+  version: 'version',
+  dbSize: 'db size',
+  raftTerm: 'raft term',
+  errors: 'errors',
+  addAgain: (p: { name: string }) => `Add ${p.name} again`,
+  wipe: (p: { name: string }) => `Delete ${p.name}’s data dir`,
+  againNote: (p: { name: string }) =>
+    `A removed ID is never reused. You can add ${p.name} again with a new ID and an empty data dir.`,
+}
+
+type Stage = { member: string; index: number; revision: number }
+
+export const why = {
+  narration: 'Narration',
+  why: 'Why?',
+  close: 'close',
+  escape: 'Esc',
+  undone: 'Undone: ',
+  whatThisIs:
+    'A complete etcd cluster runs in this tab. You see what it actually does, and no data leaves the tab.',
+  invite: (p: { member: string; touch: boolean }) => `${p.touch ? 'Tap' : 'Click'} ${p.member}, then Crash`,
+  events: 'Events',
+  noEvents: 'Nothing has happened yet.',
+  goThere: (p: { time: string }) => `Go to ${p.time}`,
+
+  follow: 'Follow this write',
+  previousStage: 'Previous stage',
+  nextStage: 'Next stage',
+  stopFollowing: 'Stop following',
+  stageOf: (p: { number: number; count: number; label: string }) => `${p.number} of ${p.count}: ${p.label}`,
+  'stage.sent': (p: Stage) => `sent to ${p.member}`,
+  'stage.appended': (p: Stage) => `appended as entry ${p.index}`,
+  'stage.synced': (p: Stage) => `fsync on ${p.member}`,
+  'stage.acknowledged': (p: Stage) => `replicated, ${p.member} acknowledges`,
+  'stage.committed': (p: Stage) => `committed by ${p.member}`,
+  'stage.applied': (p: Stage) =>
+    p.revision === 0 ? 'applied, no key changed' : `applied as revision ${p.revision}`,
+  'stage.answered': (p: Stage) => `reply from ${p.member}`,
+  'stage.failed': (p: Stage) => `request to ${p.member} fails`,
+  'stage.stored': (p: Stage) => `in ${p.member}’s db file`,
+  'stage.unlogged': (p: Stage) => `Sent to ${p.member}, it has reached no log.`,
+  'stage.replaced': (p: Stage) => `It is lost: another entry ${p.index} was committed.`,
+  'stage.pending': (p: Stage) => `Entry ${p.index} is still not committed.`,
+
+  lastEntry: 'last entry',
+  term: 'term',
+  index: 'index',
+  decides: 'decides',
+  tie: 'tie, compare next',
+  rule: 'rule',
+  source: 'source',
+  departs: 'etcd differs',
+  bugsHere: 'This etcd release can violate it, because of a bug that a later release fixes:',
+  offHere: 'Not in this run, which disables:',
+  answer: 'etcd says',
+  newer: 'newer etcd',
+  toCause: 'Rewind to the cause',
+  causeHere: 'This is where the disabled rule first matters: with it on, the run diverges here.',
+  noCause: 'With every rule on, the run is the same up to here.',
+  seeIt: 'See it happen',
+  code: 'The code that decided',
+  codeGives: 'With this run’s values, the highlighted line evaluates to',
+}

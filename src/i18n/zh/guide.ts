@@ -1,7 +1,6 @@
-import type { guideTexts as en } from '../en/guide.ts'
-import type { TranslatedCatalog } from '../catalog.ts'
+import type { Catalog } from '../catalog.ts'
 
-export const guideTexts: TranslatedCatalog<typeof en> = {
+export const guide: Catalog<'guide'> = {
   title: 'etcd 的工作原理',
   intro: '读一篇文章，或在运行中的集群上学几节短课。不需要预备知识。',
   search: '搜索课程和术语',
@@ -123,4 +122,19 @@ export const guideTexts: TranslatedCatalog<typeof en> = {
   startAgain: '重新开始',
   nextExercise: '下一个练习',
   yourName: '你的名字',
+}
+
+export const search: Catalog<'search'> = {
+  nothing: '没有结果，换个词试试。',
+  found: (p) => `找到 ${p.n} 个`,
+  exercise: '练习',
+  playlist: '播放列表',
+  term: '术语',
+  playAnswer: '看演示',
+  seeIt: (p) => `看演示：${p.title}`,
+}
+
+export const teach: Catalog<'teach'> = {
+  title: '用运行中的集群来教学',
+  intro: '讲课、布置作业、批改。学生只需要一个链接。',
 }

@@ -1,6 +1,16 @@
-import { createPhraseFormatters } from '../phrases.ts'
+import { createPhraseFormatters, type LocaleConventions } from '../phrases.ts'
 import { p } from '../text-part.ts'
-import { locale } from './locale.ts'
+
+export const locale: LocaleConventions = {
+  intl: 'zh-CN',
+  listSeparator: '、',
+  comma: '，',
+  semicolon: '；',
+  period: '。',
+  space: '',
+  // 票 also means "ticket". The lookbehind excludes 张票 and 门票, which are not votes.
+  termBoundaries: ['(?<![张门])', ''],
+}
 
 export const phrases = createPhraseFormatters(locale, {
   you: '你',

@@ -1,7 +1,6 @@
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
-import type { TranslatedCatalog } from '../catalog.ts'
-import type { pictureTexts as en } from '../en/picture.ts'
 import { formatEntryLabel } from './phrases.ts'
+import type { Catalog } from '../catalog.ts'
 
 const CHANGES: Readonly<Record<string, string>> = {
   'member-add': '添加',
@@ -9,7 +8,7 @@ const CHANGES: Readonly<Record<string, string>> = {
   'member-promote': '提升',
 }
 
-export const pictureTexts: TranslatedCatalog<typeof en> = {
+export const picture: Catalog<'picture'> = {
   leader: '领导者',
   follower: '跟随者',
   candidate: '候选人',

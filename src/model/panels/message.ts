@@ -65,7 +65,7 @@ export interface ReceiverState {
   readonly next: number | null
 }
 
-/** The branch that a member took for a message. The texts in `i18n/<lang>/selection-card.ts` describe each one. */
+/** The branch that a member took for a message. The texts in `i18n/<lang>/views.ts` describe each one. */
 export type MessageReaction =
   | 'fatal'
   | 'sender-removed'

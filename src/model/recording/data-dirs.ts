@@ -51,7 +51,7 @@ export function cacheDataDirs(config: ClusterConfig, dirs: ImportedDataDirs): vo
 /** Parsed data dirs per (immutable) config, so that starting a run does not need the lazily loaded parser. */
 const PARSED = new WeakMap<ClusterConfig, ImportedDataDirs>()
 
-/** Why real files cannot be simulated. `src/i18n/en/open-files.ts` has a sentence for each. */
+/** Why real files cannot be simulated. `src/i18n/en/dialogs.ts` has a sentence for each. */
 export type DataDirProblem =
   | 'not-etcd'
   | 'no-wal'

@@ -7,7 +7,7 @@ import { type ParsedMemberDir, findMemberName } from '../../etcd/datadir/parsed-
 import { openDataDirs } from '../../etcd/datadir/open-data-dirs.ts'
 import { configFromDataDirs } from '../../etcd/datadir/import-cluster.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
-import { texts } from '../../i18n/en/open-files.ts'
+import { openFiles as texts } from '../../i18n/en/dialogs.ts'
 import { extractIfArchive } from '../../etcd/datadir/archive.ts'
 import type { ByteSource } from '../../base/byte-source.ts'
 

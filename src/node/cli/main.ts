@@ -1,12 +1,11 @@
 import * as codecs from '../../features/codecs.ts'
-import { LANGS } from '../../base/lang.ts'
 import { runCliProgram, type CliCommandSpec } from './program.ts'
 import { exportDataDirsCommand } from './export.ts'
 import { DATA_DIR_FLAGS, JSON_FLAG, LANG_FLAG, RUN_FLAGS, type CommandIo } from './args.ts'
 import * as features from '../../features/cli.ts'
 import { runSimulationCommand } from './run.ts'
 import { verifyStoriesCommand } from './story.ts'
-import { loadTranslations } from '../../i18n/texts.ts'
+import { loadAllLanguages } from '../../i18n/translator.ts'
 import { installCodecs } from '../../model/application.ts'
 
 const CORE_COMMANDS: readonly CliCommandSpec[] = [
@@ -61,7 +60,7 @@ export const CLI_COMMANDS: readonly CliCommandSpec[] = [
 /** Runs the `etcdscope` command, and returns its exit code. */
 export async function main(argv: readonly string[], io: CommandIo): Promise<number> {
   installCodecs(codecs)
-  await Promise.all(LANGS.map(loadTranslations))
+  await loadAllLanguages()
   const description = 'Simulate an etcd cluster.'
   return runCliProgram({ name: 'etcdscope', description, commands: CLI_COMMANDS }, argv, io)
 }

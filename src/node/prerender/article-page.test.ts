@@ -9,7 +9,6 @@ import { proseToTextParts } from '../../i18n/prose-parts.ts'
 import { partsToPlainText } from '../../i18n/text-part.ts'
 import { readGuide } from '../read-guide.ts'
 import { buildArticlePage, listArticleFigures, type FigureAttributes } from './article-page.ts'
-import { loadTranslations } from '../../i18n/texts.ts'
 
 /** The 21 claims that the article must show, each with its figure and the words of a caption that makes the point. */
 const CLAIMS: readonly (readonly [claim: string, figure: string, caption: string])[] = [
@@ -72,7 +71,6 @@ test('the clips show what the text was written for', () => {
 test.each(LANGS)(
   'the page has the same figures and sections as in English, and its anchors resolve (%s)',
   async (lang) => {
-    await loadTranslations(lang)
     const [document, english] = [lang, 'en' as const].map(
       (one) => parseHTML(buildArticlePage(cardOf(one), one).body.html).document,
     )

@@ -5,7 +5,6 @@ import { splitFaq } from '../../story/guide/build-guide.ts'
 import { FAQ_PAGE } from '../../story/story-ref.ts'
 import { readGuide } from '../read-guide.ts'
 import { buildFaqPage } from './article-page.ts'
-import { loadTranslations } from '../../i18n/texts.ts'
 import { playStoryOrThrow } from '../../../tests/support/play-story.ts'
 
 const namesIn = (lang: (typeof LANGS)[number]): readonly string[] =>
@@ -40,7 +39,6 @@ test.each(LANGS)('every answer has one or two sentences, and then a paragraph of
 })
 
 test.each(LANGS)('the static page has every answer, with a link that plays it (%s)', async (lang) => {
-  await loadTranslations(lang)
   const guide = readGuide(lang)
   const { html } = buildFaqPage(guide.cards.get(FAQ_PAGE)!, guide).body
   expect(html.match(/(?<=href="[^"]*scene=)faq-[\w-]+/g)).toEqual(namesIn(lang))

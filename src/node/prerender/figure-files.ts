@@ -14,14 +14,12 @@ import type { DemoId } from '../../model/steps/demos.ts'
 import type { StepView } from '../../model/steps/step.ts'
 import { DEFAULT_STORY_SIDE_VIEW, type StorySideViewSpec } from '../../story/page/side-view.ts'
 import { RecordingPlayer } from '../../sim/cluster/player.ts'
-import { createCatalogTranslator } from '../../i18n/translator.ts'
-import { galleryTexts } from '../../i18n/gallery-texts.ts'
+import { createCatalogTranslator, getLanguagePack } from '../../i18n/translator.ts'
 import { serializePoster, type PosterDrawing } from '../../renderer/poster/poster.ts'
 import { buildStoryStillFrames } from '../../worker/story/stills.ts'
 import { planGoal } from '../../worker/plan/planner.ts'
 import { captionsFile, type PrerenderedFile, type PrerenderOptions } from './guide-files.ts'
 import { drawRunPoster } from '../../renderer/poster/step-poster.ts'
-import { guidePageTexts } from '../../i18n/guide-pages-texts.ts'
 
 /** Draws the moment at which a view of `<etcd-scope playground>` starts. */
 export function drawPlaygroundPoster(view: PlaygroundView, lang: Lang): PosterDrawing {
@@ -29,7 +27,7 @@ export function drawPlaygroundPoster(view: PlaygroundView, lang: Lang): PosterDr
   const [still] = buildStoryStillFrames({ runs: [{ recording }], steps: [{ run: 0, pos: at, sideView }] })
   return {
     ...drawRunPoster(defined(still, 'every step has a still frame'), lang),
-    caption: createCatalogTranslator(guidePageTexts, lang)('playground', { view }),
+    caption: createCatalogTranslator('guidePages', lang)('playground', { view }),
   }
 }
 
@@ -52,7 +50,7 @@ export function prerenderDemoFiles(id: DemoId, options: PrerenderOptions): reado
   const [still] = buildStoryStillFrames({ runs: [{ recording }], steps: [step] })
   const draw = (lang: Lang): PosterDrawing => ({
     ...drawRunPoster(defined(still, 'every step has a still frame'), lang),
-    caption: galleryTexts(lang)[`about-${id}`],
+    caption: getLanguagePack(lang).gallery[`about-${id}`],
   })
   return posterFiles(demoPosterName(id), draw, options)
 }

@@ -6,12 +6,10 @@ import { playStory } from '../../sim/story/play-story.ts'
 import { decodePrebuiltStory, encodePrebuiltStory } from '../../web/session/story/prebuilt-story.ts'
 import { readGuide } from '../read-guide.ts'
 import { buildGalleryPage } from './gallery-page.ts'
-import { loadTranslations } from '../../i18n/texts.ts'
 
 test.each(LANGS)(
   'the gallery lists the playgrounds, the demos, then every story but the FAQ entries, once each (%s)',
   async (lang) => {
-    await loadTranslations(lang)
     const guide = readGuide(lang)
     const listed = [...buildGalleryPage(guide).body.html.matchAll(/data-figure="(\w+)=([^"]*)"/g)].map(
       ([, kind, id = '']) => (kind === 'playground' ? kind : kind === 'scene' ? id : `${kind}-${id}`),

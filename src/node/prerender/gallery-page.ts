@@ -17,7 +17,6 @@ import type { Guide } from '../../story/guide/guide.ts'
 import { pageNameToStoryRef } from '../../story/story-ref.ts'
 import { createCatalogTranslator } from '../../i18n/translator.ts'
 import { html, type SafeHtml, type StaticGuidePage } from './page-template.ts'
-import { galleryTexts } from '../../i18n/gallery-texts.ts'
 
 /** The path at which `docs/embed.md` has authors serve the site. */
 const INSTALL_PATH = '/etcdscope/'
@@ -32,7 +31,7 @@ interface GalleryFigure {
 /** Builds the gallery: every embeddable figure with a preview and its snippets. `gallery.js` makes its buttons work. */
 export function buildGalleryPage(guide: Guide): StaticGuidePage {
   const { lang } = guide
-  const t = createCatalogTranslator(galleryTexts, lang)
+  const t = createCatalogTranslator('gallery', lang)
   const playgrounds = PLAYGROUND_VIEWS.map((view) => ({
     title: t(view),
     attributes: playgroundAttributes(view),
@@ -97,7 +96,7 @@ function listStorySections(guide: Guide) {
 }
 
 function renderFigure({ title, attributes, poster }: GalleryFigure, lang: Lang): SafeHtml {
-  const t = createCatalogTranslator(galleryTexts, lang)
+  const t = createCatalogTranslator('gallery', lang)
   const query = new URLSearchParams(Object.fromEntries(attributes)).toString()
   return html`<article>
     <h3>${title}</h3>

@@ -10,14 +10,12 @@ import {
   type PrerenderOptions,
 } from './guide-files.ts'
 import { buildHexPalettes } from './palette.ts'
-import { loadTranslations } from '../../i18n/texts.ts'
 
 const css = readFileSync(new URL('../../web/app/tokens.css', import.meta.url), 'utf8')
 let options: PrerenderOptions
 let files: readonly PrerenderedFile[]
 
 beforeAll(async () => {
-  await loadTranslations('zh')
   options = { guides: [readGuide('en'), readGuide('zh')], palettes: buildHexPalettes(css) }
   files = prerenderStoryFiles('two-replicas', options)
 })

@@ -2,12 +2,11 @@ import { formatHashParams } from '../../base/hash-params.ts'
 import { type Lang, LANGUAGES, otherLangs } from '../../base/lang.ts'
 import type { CatalogTranslator } from '../../i18n/catalog.ts'
 import { createCatalogTranslator } from '../../i18n/translator.ts'
-import { guidePageTexts } from '../../i18n/guide-pages-texts.ts'
 
-export type GuidePageTranslator = CatalogTranslator<typeof guidePageTexts>
+export type GuidePageTranslator = CatalogTranslator<'guidePages'>
 
 export function createGuidePageTranslator(lang: Lang): GuidePageTranslator {
-  return createCatalogTranslator(guidePageTexts, lang)
+  return createCatalogTranslator('guidePages', lang)
 }
 
 /** Returns the URL with which a static page links to the app. */

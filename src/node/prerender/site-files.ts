@@ -2,10 +2,11 @@ import { readFileSync } from 'node:fs'
 
 import * as pictures from '../../features/pictures.ts'
 import * as codecs from '../../features/codecs.ts'
+import * as featureTexts from '../../features/texts.ts'
 import { LANGS, LANGUAGES } from '../../base/lang.ts'
 import { galleryPath, demoPosterName } from '../../embed/frame-url.ts'
 import { ARTICLE_PAGE, pageNameToStoryRef } from '../../story/story-ref.ts'
-import { loadTranslations } from '../../i18n/texts.ts'
+import { getLanguagePack, loadAllLanguages, installFeatureTexts } from '../../i18n/translator.ts'
 import { readGuide } from '../read-guide.ts'
 import {
   listPrerenderedStories,
@@ -19,7 +20,6 @@ import { renderGuidePage } from './page-template.ts'
 import { buildHexPalettes } from './palette.ts'
 import { DEMO_IDS } from '../../model/steps/demos.ts'
 import { prerenderDemoFiles, prerenderPlaygroundFiles } from './figure-files.ts'
-import { guidePageTexts } from '../../i18n/guide-pages-texts.ts'
 import { installCodecs } from '../../model/application.ts'
 import { installPictures } from '../../renderer/close-up/revisions/picture.ts'
 
@@ -66,7 +66,8 @@ export interface PrerenderedSite {
 export async function loadPrerenderedSite(fontUrl: string): Promise<PrerenderedSite> {
   installCodecs(codecs)
   installPictures(pictures)
-  await Promise.all(LANGS.map(loadTranslations))
+  installFeatureTexts(featureTexts)
+  await loadAllLanguages()
   const options = {
     guides: LANGS.map((lang) => readGuide(lang)),
     palettes: buildHexPalettes(readSource('../../web/app/tokens.css')),
@@ -75,7 +76,7 @@ export async function loadPrerenderedSite(fontUrl: string): Promise<PrerenderedS
   const rendered = new Map<Renderer, readonly PrerenderedFile[]>()
   const anchors = LANGS.map(
     (lang) =>
-      `<a href="guide/${lang}/${ARTICLE_PAGE}.html" lang="${LANGUAGES[lang].tag}">${guidePageTexts(lang).noscriptLink}</a>`,
+      `<a href="guide/${lang}/${ARTICLE_PAGE}.html" lang="${LANGUAGES[lang].tag}">${getLanguagePack(lang).guidePages.noscriptLink}</a>`,
   )
   return {
     noscriptLinks: `<p>${anchors.join(' ')}</p>`,

@@ -10,8 +10,7 @@ import { escapeXml, marksToSvg } from '../../renderer/to-svg-string.ts'
 import { hasStoryFigure } from '../../story/page/side-view.ts'
 import type { PlayedStory } from '../../story/story.ts'
 import { buildCaptionEmphasis } from '../../renderer/caption-emphasis.ts'
-import { formatDisabledRules } from '../../i18n/captions/disabled-rules.ts'
-import { formatRecordingNote } from '../../i18n/recording-note.ts'
+import { formatDisabledRules, formatRecordingNote } from '../../i18n/captions.ts'
 
 /** Typical stage sizes in px for each layout. On other screens the poster is scaled. */
 const STAGE_SIZES = {

@@ -2,7 +2,6 @@ import { expect, test } from 'vitest'
 
 import { createTestMemberView, createTestWorld } from '../../../tests/support/worlds.ts'
 import type { ClientRequestView } from '../../model/frames/world.ts'
-import { storyFigureTexts } from '../../i18n/story-figure-texts.ts'
 import { createCatalogTranslator } from '../../i18n/translator.ts'
 import { STORY_FIGURES, type FigureMoment } from './build-figure.ts'
 import { listFigureLines } from './figure.ts'
@@ -26,7 +25,7 @@ function linesOf(name: string, changes: Partial<FigureMoment> = {}) {
     responsesSince: null,
   }
   return listFigureLines(
-    STORY_FIGURES[name]!({ ...moment, ...changes }, createCatalogTranslator(storyFigureTexts, 'en')),
+    STORY_FIGURES[name]!({ ...moment, ...changes }, createCatalogTranslator('storyFigure', 'en')),
   )
 }
 

@@ -3,12 +3,11 @@ import { WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { WatcherView } from '../../model/panels/keys.ts'
 import type { ClientRequestView, World } from '../../model/frames/world.ts'
 import type { PlayedScriptLine } from '../../story/story.ts'
-import { formatClientCommand } from '../../i18n/captions/caption-data.ts'
+import { formatClientCommand } from '../../i18n/text-part.ts'
 import type { CatalogTranslator } from '../../i18n/catalog.ts'
-import type { storyFigureTexts } from '../../i18n/story-figure-texts.ts'
 import type { FigureRequest } from './figure.ts'
 
-export type FigureTranslator = CatalogTranslator<typeof storyFigureTexts>
+export type FigureTranslator = CatalogTranslator<'storyFigure'>
 
 /** Limits for the list under a figure: completed requests, pending requests, and lines per response. */
 const MAX_COMPLETED = 2

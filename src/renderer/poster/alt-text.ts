@@ -2,11 +2,10 @@ import type { Lang } from '../../base/lang.ts'
 import type { StillFrame } from '../../story/queries.ts'
 import { isLeaderCutOff } from '../../model/frames/reachability.ts'
 import type { MemberView } from '../../model/frames/world.ts'
-import type { LogAltTextFacts } from '../../i18n/en/poster.ts'
-import { formatClientCommand } from '../../i18n/captions/caption-data.ts'
+import type { LogAltTextFacts } from '../../i18n/en/static-pages.ts'
+import { formatClientCommand } from '../../i18n/text-part.ts'
 import { createCatalogTranslator } from '../../i18n/translator.ts'
 import { listDrawnItems, type DrawnItem, type Mark } from '../shared/mark.ts'
-import { posterTexts } from '../../i18n/poster-texts.ts'
 
 const MAX_REVISIONS = 4
 const MAX_TERMS = 8
@@ -15,7 +14,7 @@ const PREFERRED_KINDS: readonly DrawnItem['kind'][] = ['revision', 'entry', 'wal
 
 /** Describes a still frame for people who cannot see it. */
 export function buildAltText({ world, inside, logs }: StillFrame, lang: Lang): string {
-  const t = createCatalogTranslator(posterTexts, lang)
+  const t = createCatalogTranslator('poster', lang)
   if (inside !== undefined) {
     const { member, memory, wal, db, snapshot } = inside.storage
     const rows = db?.rows.filter(({ key }) => inside.key === null || key === inside.key) ?? []
@@ -75,7 +74,7 @@ export function addCaptionSubjects(
   marks: readonly Mark[],
   lang: Lang,
 ): string {
-  const t = createCatalogTranslator(posterTexts, lang)
+  const t = createCatalogTranslator('poster', lang)
   const wordsOf = (text: string): readonly string[] => text.match(/[\w/][\w/-]*/g) ?? []
   const rank = ({ kind }: DrawnItem): number => PREFERRED_KINDS.toReversed().indexOf(kind)
   const items = listDrawnItems(marks).toSorted((a, b) => rank(b) - rank(a))

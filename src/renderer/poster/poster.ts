@@ -9,7 +9,6 @@ import type { Mark, ColorToken } from '../shared/mark.ts'
 import { buildStillFrameDrawing, drawWithNote } from '../still-drawing.ts'
 import { marksToSvg, marksToSvgElements } from '../to-svg-string.ts'
 import { buildAltText } from './alt-text.ts'
-import { posterTexts } from '../../i18n/poster-texts.ts'
 import type { Emphasis } from '../../model/frames/emphasis.ts'
 
 /** The size in px of a poster: that of the stage in an embed that is 720 px wide. */
@@ -61,7 +60,7 @@ export function drawStagePoster(
     wide: drawWithNote(note, wideSize, draw),
     narrow: drawWithNote(note, NARROW_POSTER_SIZE, draw),
     alt: buildAltText(still, lang),
-    caption: caption ?? createCatalogTranslator(posterTexts, lang)('run', { seconds }),
+    caption: caption ?? createCatalogTranslator('poster', lang)('run', { seconds }),
   }
 }
 

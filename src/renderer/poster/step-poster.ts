@@ -14,14 +14,13 @@ import {
   type PosterDrawing,
 } from './poster.ts'
 import { buildCaptionEmphasis } from '../caption-emphasis.ts'
-import { storyFigureTexts } from '../../i18n/story-figure-texts.ts'
 import { createCatalogTranslator } from '../../i18n/translator.ts'
 import { STORY_FIGURES } from '../figures/build-figure.ts'
 import { drawFigure, type FigureDrawing } from '../figures/draw-figure.ts'
 import { describeFigure, type Figure } from '../figures/figure.ts'
 import { drawMemberRow } from '../figures/member-row.ts'
 import { drawTwoRunsPoster } from './two-runs-poster.ts'
-import { formatRecordingNote } from '../../i18n/recording-note.ts'
+import { formatRecordingNote } from '../../i18n/captions.ts'
 import { NO_EMPHASIS } from '../../model/frames/emphasis.ts'
 
 /** The width of a figure's column, and the padding inside it, in px. */
@@ -69,7 +68,7 @@ export function buildStepFigure(story: PlayedStory, step: StoryStep, still: Stil
     script: { lines: story.runs[step.run]?.lines ?? [], line: step.line },
     responsesSince: previous?.run === step.run ? previous.pos.at : 0,
   }
-  return STORY_FIGURES[step.sideView.view]?.(moment, createCatalogTranslator(storyFigureTexts, story.lang))
+  return STORY_FIGURES[step.sideView.view]?.(moment, createCatalogTranslator('storyFigure', story.lang))
 }
 
 /** Puts a drawing in the column that starts at `x`, between `top` and `bottom`, scaled to at most `maxScale`. */

@@ -3,7 +3,6 @@ import { tickStep } from 'd3'
 import { formatSeconds } from '../../base/text.ts'
 import type { TimeStretch } from '../../model/panels/sequence.ts'
 import { flightEnd, type Flight } from '../../model/frames/world.ts'
-import { formatLocalizedDuration } from '../../i18n/format.ts'
 import {
   boxPath,
   circlePath,
@@ -239,7 +238,7 @@ function drawAxis({ axis }: SequenceModel, frame: SequenceFrame, t: SequenceText
     if (length < axis.hopMicros || middle < frame.left + 6 || middle > frame.right - 6) continue
     const ys = [...frame.lanes.map(({ y }) => y), bottom]
     const each = (d: string): string => ys.map((y) => `M0 ${Math.round(y)}${d}`).join('')
-    const text = t.folded({ duration: formatLocalizedDuration(length, t.lang) })
+    const text = t.folded({ micros: length })
     marks.push(
       shapeMark(`gap:${run.to}`, each('m-5 6l4-12h6l-4 12z'), { x: middle, fill: 'bg0' }),
       shapeMark(`break:${run.to}`, each('m-5 6l4-12m6 0l-4 12'), {

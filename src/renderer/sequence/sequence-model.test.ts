@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { createTestFlight } from '../../../tests/support/worlds.ts'
 import type { SequenceEvent } from '../../model/panels/sequence.ts'
 import type { Flight } from '../../model/frames/world.ts'
-import { texts } from '../../i18n/en/sequence.ts'
+import { sequence as texts } from '../../i18n/en/views.ts'
 import { listSequenceArrows } from './sequence-drawing.ts'
 import { layoutSequence } from './sequence-frame.ts'
 import { buildSequenceModel, mergeSequenceData } from './sequence-model.ts'
@@ -12,7 +12,7 @@ const flight = (id: number, at: number, changes: Partial<Flight> = {}) =>
   createTestFlight(id, { sent: { at, seq: 0 }, arrivesAt: at + 1000, ...changes })
 const build = (flights: readonly Flight[], events: readonly object[] = []) => {
   const data = { from: 0, to: 1e6, flights, events: events as SequenceEvent[] }
-  return buildSequenceModel(data, [], { latencyMs: 1, fsyncMs: 1 }, { ...texts, lang: 'en' })
+  return buildSequenceModel(data, [], { latencyMs: 1, fsyncMs: 1 }, texts)
 }
 
 test.each<[Partial<Flight>, string]>([

@@ -2,15 +2,14 @@ import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { SequenceData, SequenceEvent } from '../../model/panels/sequence.ts'
 import type { Flight } from '../../model/frames/world.ts'
-import type { Lang } from '../../base/lang.ts'
-import type { texts } from '../../i18n/en/sequence.ts'
 import { formatCommand } from '../shared/request-text.ts'
 import { truncateText } from '../shared/text-width.ts'
+import type { Catalog } from '../../i18n/catalog.ts'
 
 /** The width in pixels beyond which a command or a value is shortened. */
 const MAX_LABEL_WIDTH = 180
 
-export type SequenceTexts = typeof texts & { readonly lang: Lang }
+export type SequenceTexts = Catalog<'sequence'>
 
 /** A label on a member's or a client's lane. */
 export interface LaneNote {

@@ -1,13 +1,12 @@
 import { useEffect, useState, Component, type ReactNode } from 'react'
 
 import { type Lang, LANGUAGES, langFromTag } from '../../base/lang.ts'
-import { getTranslator } from '../../i18n/translator.ts'
+import { getTranslator, resolveLoadedLang, tryLoadTranslations } from '../../i18n/translator.ts'
 import { LangContext, useT } from '../ui/kit/use-t.ts'
 import { SessionProvider, useApp, useSession } from '../session/session-context.tsx'
 import type { Session } from '../session/session.ts'
 import { useMediaQuery } from '../ui/kit/use-media.ts'
 import { WhyCardProvider } from '../ui/shared/why-context.tsx'
-import { loadedLangOrDefault, tryLoadTranslations } from '../../i18n/texts.ts'
 import { getPage } from '../session/pages/pages.ts'
 import { RunScreen } from '../layouts/RunScreen.tsx'
 import { FeatureSlot } from '../ui/shared/commands.tsx'
@@ -43,11 +42,11 @@ function Page() {
 /** Returns the language to display. Switches to the selected language once its catalog has loaded. */
 function useLoadedLang(): Lang {
   const wanted = useApp(({ view }) => view.lang)
-  const [shown, setShown] = useState<Lang>(loadedLangOrDefault(wanted))
+  const [shown, setShown] = useState<Lang>(resolveLoadedLang(wanted))
   useEffect(() => {
     let isCurrent = true
     void tryLoadTranslations(wanted).then(() => {
-      if (isCurrent && loadedLangOrDefault(wanted) === wanted) setShown(wanted)
+      if (isCurrent && resolveLoadedLang(wanted) === wanted) setShown(wanted)
     })
     return () => void (isCurrent = false)
   }, [wanted])
@@ -91,7 +90,7 @@ class ErrorBoundary extends Component<{ readonly children: ReactNode }, { readon
 
   override render(): ReactNode {
     if (this.state.failed === null) return this.props.children
-    const t = getTranslator(loadedLangOrDefault(langFromTag(document.documentElement.lang)))
+    const t = getTranslator(resolveLoadedLang(langFromTag(document.documentElement.lang)))
     return (
       <section className={styles.panel} role="alert">
         <h2>{t('shell.crashedTitle')}</h2>

@@ -1,6 +1,7 @@
 import { createRoot } from 'react-dom/client'
 
 import * as features from '../../features/web.ts'
+import * as featureTexts from '../../features/texts.ts'
 import { canRunHere } from '../boot/handoff.ts'
 import { withEmbedLocks } from '../session/methods/embed-locks.ts'
 import { sleepWhileOffScreen } from '../session/activity.ts'
@@ -8,7 +9,7 @@ import { App } from './App.tsx'
 import { removePosterWhenReady } from './remove-poster.ts'
 import { createSessionFromUrl } from './open-page.ts'
 import { installFeatures, setPictureImporter } from '../session/pages/features.ts'
-import { tryLoadTranslations } from '../../i18n/texts.ts'
+import { installFeatureTexts, loadFirstLanguage } from '../../i18n/translator.ts'
 import './tokens.css'
 import './page.css'
 
@@ -17,6 +18,7 @@ if (canRunHere()) start()
 
 function start(): void {
   installFeatures(features)
+  installFeatureTexts(featureTexts)
   setPictureImporter(() => import('../../features/pictures.ts'))
   const root = document.getElementById('root')
   if (root === null) throw new Error('index.html has a #root')
@@ -24,8 +26,8 @@ function start(): void {
   const session = withEmbedLocks(createSessionFromUrl())
   const render = (): void => reactRoot.render(<App session={session} />)
   const { lang, embed } = session.store.getState().view
-  // If the language fails to load, render in English.
-  void tryLoadTranslations(lang).then(render)
+  // Without any language there is nothing to render. The boot script reports the failure.
+  loadFirstLanguage(lang).then(render, () => undefined)
   removePosterWhenReady(root, session)
   if (embed !== null) sleepWhileOffScreen()
 }

@@ -1,8 +1,7 @@
 import { getLessonNumber, listLessons } from '../../story/guide/guide.ts'
 import { loadGuide } from '../../story/guide/load-guide.ts'
 import { pageNameToStoryRef, storyKey, storyRefToPageName } from '../../story/story-ref.ts'
-import { tryLoadTranslations } from '../../i18n/texts.ts'
-import { getTranslator } from '../../i18n/translator.ts'
+import { tryLoadTranslations, getTranslator } from '../../i18n/translator.ts'
 import type { Session } from '../session/session.ts'
 import { loadGuideProgress } from '../session/store/progress.ts'
 

@@ -14,7 +14,7 @@ import { waitForWorker } from '../boot/handoff.ts'
 import type { PostedMessage } from '../../model/protocol/messages.ts'
 import { captureDrawnItems, captureStageBox } from '../ui/stage/drawing-capture.ts'
 import type { DrawnFrame } from '../../embed/api.d.ts'
-import { getTranslator } from '../../i18n/translator.ts'
+import { getTranslator, loadFirstLanguage } from '../../i18n/translator.ts'
 import { parseHashParams } from '../../base/hash-params.ts'
 import { listFeatures, type WebFeature } from '../session/pages/features.ts'
 import { getPage, routeToStoryPage } from '../session/pages/pages.ts'
@@ -29,8 +29,10 @@ const boot = globalThis.etcdscopeBoot
 export function createSessionFromUrl(): Session {
   const first = urlHashToDestination(location.hash)
   const liveRun = findLiveRun(location.hash)
+  const texts = loadFirstLanguage(first.view.lang)
   const created = createSession({
-    spawn: startSimulationWorker,
+    // Frames get captions, so none may arrive before the texts.
+    spawn: async () => (await Promise.all([startSimulationWorker(), texts]))[0],
     recording: first.recording,
     at: first.at,
     undo: undoStackFromHistoryState(),
@@ -56,7 +58,13 @@ export function createSessionFromUrl(): Session {
   reloadForLiveRuns(liveRun !== undefined)
   if (liveRun === undefined) startRouter(session, first)
   else
-    liveRun.follow(session).catch(() => session.live.fail(getTranslator(first.view.lang)('shell.partFailed')))
+    texts.then(
+      () =>
+        liveRun
+          .follow(session)
+          .catch(() => session.live.fail(getTranslator(first.view.lang)('shell.partFailed'))),
+      () => undefined,
+    )
   servePostMessageApi(api, window, {
     allow: first.url.allow,
     ownOrigin: location.origin,

@@ -4,15 +4,15 @@
  */
 import { parseHashParams } from '../../base/hash-params.ts'
 import { isLang, LANGUAGES, pickByLang, type Lang } from '../../base/lang.ts'
-import type { LanguagePack } from '../../i18n/language.ts'
+import type { Catalog } from '../../i18n/catalog.ts'
 import { loadViewPreferences } from '../session/preferences.ts'
 import { removeLoadingPoster } from './story-poster.ts'
 
-type LoadingTexts = LanguagePack['catalogs']['loading']
+type LoadingTexts = Catalog<'loading'>
 
-const TEXTS = import.meta.glob<LoadingTexts>('../../i18n/*/loading.ts', {
+const TEXTS = import.meta.glob<LoadingTexts>('../../i18n/*/standalone.ts', {
   eager: true,
-  import: 'loadingTexts',
+  import: 'loading',
 })
 const NOTICE_ID = 'loading-notice'
 const SLOW_AFTER_MS = 8000

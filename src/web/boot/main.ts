@@ -17,8 +17,8 @@ import {
 } from './loading-notice.ts'
 import { showStoryPoster, storyIdFromUrl } from './story-poster.ts'
 
-/** Defined by `tools/build/standalone-scripts.ts`. The default language has no script of its own. */
-declare const SCRIPT_URLS: Readonly<Record<'worker' | 'tour', string> & Partial<Record<Lang, string>>>
+/** Defined by `tools/build/standalone-scripts.ts`. */
+declare const SCRIPT_URLS: Readonly<Record<'worker' | Lang, string>>
 
 /** More than the API accepts as pending, so that a flood is still answered with errors. */
 const MAX_HELD_MESSAGES = 1000
@@ -40,15 +40,13 @@ function boot(): void {
   globalThis.etcdscopeBoot = handoff
 
   // Download the language alongside the page script, which would request it only once it runs.
-  const texts = SCRIPT_URLS[lang]
-  if (texts !== undefined) preload(texts)
+  preload(SCRIPT_URLS[lang])
   const story = storyIdFromUrl(params)
   if (story !== null) {
     applyThemeAndLanguage()
     showStoryPoster(lang, story, Number(params.get('step') ?? 1), matchMedia(PHONE_MEDIA_QUERY).matches)
   } else if (startsTour(location.hash)) {
     applyThemeAndLanguage()
-    preload(SCRIPT_URLS.tour)
     showFirstVisitPoster()
   }
   showNoticeOnSlowLoad()

@@ -3,18 +3,17 @@ import { useId } from 'react'
 
 import { galleryPath } from '../../embed/frame-url.ts'
 import { isArticle } from '../../story/story-ref.ts'
-import { useGuide } from '../ui/kit/story-texts.ts'
+import { useGuide } from '../ui/kit/use-guide.ts'
 import { useT } from '../ui/kit/use-t.ts'
 import { LectureCard } from '../ui/learn/LectureCard.tsx'
 import { StoryList } from '../ui/learn/StoryRow.tsx'
 import styles from './TeachPage.module.css'
 import { useCommands, type OfferedCommand } from '../ui/shared/commands.tsx'
-import { galleryTexts } from '../../i18n/gallery-texts.ts'
 
 /** The content of the Teach page: the lecture, the features' tools, and the articles for teachers. */
 export function TeachPage() {
   const t = useT('teach')
-  const gallery = useT(galleryTexts)
+  const gallery = useT('gallery')
   const tools = useCommands('teach')
   const guide = useGuide(t.lang)
   // Without the lecture's card, the tools would move down when it appears.

@@ -1,5 +1,5 @@
-import type { texts as helpTexts } from '../../i18n/en/help.ts'
-import type { Texts } from '../../i18n/texts.ts'
+import type { Texts } from '../../i18n/translator.ts'
+import type { Catalog } from '../../i18n/catalog.ts'
 
 /**
  * The scopes of keyboard shortcuts, in order of precedence. A key press goes to the first scope that binds the key and has
@@ -32,7 +32,7 @@ export interface KeyBinding {
   /** The section and label of its row in the help dialog, if it has one. A feature's label comes from its own texts. */
   readonly help?: readonly [
     section: keyof typeof HELP_SECTIONS,
-    label: Extract<keyof typeof helpTexts, `key${string}`> | Texts<string>,
+    label: Extract<keyof Catalog<'help'>, `key${string}`> | Texts<string>,
   ]
   /** Set if the shortcut also works while the focus is in a text field. */
   readonly worksInTextFields?: true

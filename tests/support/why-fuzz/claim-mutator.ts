@@ -1,10 +1,13 @@
 import { LANGS } from '../../../src/base/lang.ts'
 import { partsToPlainText } from '../../../src/i18n/text-part.ts'
-import { formatEventCaption } from '../../../src/i18n/captions/event-caption.ts'
-import { formatWhyCard, formatClusterStateClaim } from '../../../src/i18n/explain/format-why-card.ts'
+import {
+  formatEventCaption,
+  formatStorageText,
+  formatWhyCard,
+  formatClusterStateClaim,
+} from '../../../src/i18n/captions.ts'
 import type { Claim } from '../../../src/model/claims/claim.ts'
 import { isStorageEvent } from '../../../src/model/events/storage-topics.ts'
-import { formatStorageText } from '../../../src/i18n/captions/storage-caption.ts'
 
 type Path = readonly string[]
 type Data = Readonly<Record<string, unknown>>

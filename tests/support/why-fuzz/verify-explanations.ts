@@ -8,8 +8,7 @@ import { WhyCardRuleMonitor } from '../claims/rules.ts'
 import { type ClaimCheckEvidence, ClaimEvidenceRecorder } from '../claims/run-observer.ts'
 import { RecordingPlayer } from '../../../src/sim/cluster/player.ts'
 import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
-import { formatEventCaption } from '../../../src/i18n/captions/event-caption.ts'
-import { formatWhyCard, formatClusterStateClaim } from '../../../src/i18n/explain/format-why-card.ts'
+import { formatEventCaption, formatWhyCard, formatClusterStateClaim } from '../../../src/i18n/captions.ts'
 import type { WhyCardQuery } from '../../../src/model/panels/panel.ts'
 import {
   findDisabledPrerequisiteRules,

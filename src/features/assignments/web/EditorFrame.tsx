@@ -7,7 +7,6 @@ import controls from '../../../web/ui/kit/controls.module.css'
 import styles from './Authoring.module.css'
 import { PLAYGROUND_ROUTE } from '../../../web/session/pages/route.ts'
 import { downloadBlob } from '../../../web/ui/kit/files.ts'
-import { authoringTexts } from '../i18n/authoring-texts.ts'
 import { isRunPrivate } from '../../../web/session/store/app-state.ts'
 import { useCopyLink, storyPageUrl } from '../../../web/ui/shared/links.ts'
 
@@ -27,7 +26,7 @@ export function EditorPanelFrame({
   readonly title: string
   readonly children: ReactNode
 }) {
-  const t = useT(authoringTexts)
+  const t = useT('authoring')
   const session = useSession()
   // Focus the heading so that keyboard users continue from here.
   const heading = useRef<HTMLHeadingElement>(null)
@@ -137,7 +136,7 @@ export function CopyLinkButton({
   readonly hint?: string
   readonly onCopied?: () => void
 }) {
-  const t = useT(authoringTexts)
+  const t = useT('authoring')
   const [copied, copy] = useCopyLink(onCopied)
   return (
     <PrimaryButton
@@ -153,7 +152,7 @@ export function CopyLinkButton({
 
 /** Links to open a finished story page in a new tab or save it as Markdown. */
 export function OpenOrSaveStoryLinks({ page }: { readonly page: string | null }) {
-  const t = useT(authoringTexts)
+  const t = useT('authoring')
   const isPrivate = useApp(isRunPrivate)
   if (page === null || isPrivate) return null
   return (

@@ -17,7 +17,6 @@ import { PrimaryButton, EditorPanelFrame, downloadTextFile, EditorStatusStrip } 
 import results from './Results.module.css'
 import styles from './Authoring.module.css'
 import { getLanguagePack } from '../../../i18n/translator.ts'
-import { authoringTexts } from '../i18n/authoring-texts.ts'
 import { err } from '../../../base/result.ts'
 import type { Session } from '../../../web/session/session.ts'
 import { loadStoryMarkdown } from '../../../story/guide/load-guide.ts'
@@ -44,7 +43,7 @@ const VISIBLE_ROWS = 12
 const UTF8_BOM = '\ufeff'
 
 export function GradingPanel() {
-  const t = useT(authoringTexts)
+  const t = useT('authoring')
   const { pasted, lines, graded } = useStudentGrades()
   const classes = new Map<string, GradedSubmission[]>()
   for (const one of graded) classes.set(one.attempt.task, [...(classes.get(one.attempt.task) ?? []), one])
@@ -86,7 +85,7 @@ function AssignmentResults({
   readonly isCopy: boolean
   readonly rows: readonly GradedSubmission[]
 }) {
-  const t = useT(authoringTexts)
+  const t = useT('authoring')
   const [only, setOnly] = useState<GradeOutcome | null>(null)
   const [search, setSearch] = useState('')
   const graded = useStudentGrades((now) => now.graded)
@@ -143,7 +142,7 @@ function AssignmentResults({
               )}
             </th>
             {goals.map((goal, index) => (
-              <th key={index}>{getLanguagePack(t.lang).story.formatGoal(goal)}</th>
+              <th key={index}>{getLanguagePack(t.lang).formatGoal(goal)}</th>
             ))}
             <th>{t('at')}</th>
             <th>{t('actions')}</th>
@@ -168,7 +167,7 @@ function AssignmentResults({
 }
 
 function useName(row: GradedSubmission | null): string {
-  const t = useT(authoringTexts)
+  const t = useT('authoring')
   const n = useStudentGrades(({ graded }) => (row === null ? 0 : graded.indexOf(row) + 1))
   return row === null || row.attempt.studentName === '' ? t('row', { n }) : row.attempt.studentName
 }
@@ -182,7 +181,7 @@ function SubmissionRow({
   readonly sameAs: GradedSubmission | null
   readonly goals: number
 }) {
-  const t = useT(authoringTexts)
+  const t = useT('authoring')
   const session = useSession()
   const isShown = useStudentGrades(({ shown }) => shown === row)
   const name = useName(row)
@@ -255,7 +254,7 @@ function handleArrowKeys(event: KeyboardEvent<HTMLButtonElement>): void {
 }
 
 export function GradingStrip() {
-  const t = useT(authoringTexts)
+  const t = useT('authoring')
   const session = useSession()
   const { pasted, lines, graded, shown } = useStudentGrades()
   const who = useName(shown)

@@ -28,7 +28,6 @@ import {
 import { SolutionComparison } from './SolutionComparison.tsx'
 import styles from './Authoring.module.css'
 import { getLanguagePack } from '../../../i18n/translator.ts'
-import { authoringTexts } from '../i18n/authoring-texts.ts'
 import { urlWithHash } from '../../../web/ui/shared/links.ts'
 
 /** The user's own attempt at the assignment `text`, stashed while the author's solution is shown. */
@@ -92,7 +91,7 @@ function AuthorProse({
 
 /** Introduction to a received assignment: the author's text, the goal and the available tools. */
 export function AssignmentBrief() {
-  const t = useT(authoringTexts)
+  const t = useT('authoring')
   const context = useStorySelector((now) => now.context)
   const { story } = context
   const name = parseAuthorName(context.text)
@@ -106,7 +105,7 @@ export function AssignmentBrief() {
       <dl>
         <div>
           <dt>{t('goal')}</dt>
-          <dd>{story?.task?.goals.map(getLanguagePack(t.lang).story.formatGoal).join(' · ')}</dd>
+          <dd>{story?.task?.goals.map(getLanguagePack(t.lang).formatGoal).join(' · ')}</dd>
         </div>
         <div>
           <dt>{t('youHave')}</dt>
@@ -118,7 +117,7 @@ export function AssignmentBrief() {
 }
 
 export function AssignmentBriefStrip({ onBegin }: { readonly onBegin: () => void }) {
-  const t = useT(authoringTexts)
+  const t = useT('authoring')
   const now = useStorySelector((state) => state)
   const { context } = now
   const staysPaused = useIsTermsExercise()
@@ -142,7 +141,7 @@ export function AssignmentBriefStrip({ onBegin }: { readonly onBegin: () => void
 /** Shows a received assignment's text while the user works on it, and afterward their results next to the author's. */
 export function ReceivedAssignmentPanel() {
   const author = useAuthor()
-  const t = useT(authoringTexts)
+  const t = useT('authoring')
   const session = useSession()
   const context = useStorySelector((now) => now.context)
   const { text, story, resumes } = context
@@ -203,7 +202,7 @@ export function ReceivedAssignmentPanel() {
  * has ended.
  */
 export function ReceivedAssignmentStrip({ children, withNotices }: AuthoringStripProps) {
-  const t = useT(authoringTexts)
+  const t = useT('authoring')
   const session = useSession()
   const { source } = useStorySelector((now) => now.context)
   const { isViewingSolution, recording, until, summary } = useUserAttempt()

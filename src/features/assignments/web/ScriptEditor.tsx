@@ -14,7 +14,6 @@ import { useWorkerQuery } from '../../../web/ui/shared/use-worker-query.ts'
 import { CopyLinkButton, OpenOrSaveStoryLinks, EditorPanelFrame, EditorStatusStrip } from './EditorFrame.tsx'
 import { createDraftStore } from './draft-store.ts'
 import styles from './Authoring.module.css'
-import { authoringTexts } from '../i18n/authoring-texts.ts'
 import { storyPageUrl } from '../../../web/ui/shared/links.ts'
 import type { PlayedStory } from '../../../story/story.ts'
 import type { Pos } from '../../../model/position.ts'
@@ -46,7 +45,7 @@ const useDraft = createDraftStore<Draft>(
 )
 
 export function ScriptEditorPanel() {
-  const t = useT(authoringTexts)
+  const t = useT('authoring')
   const session = useSession()
   const { typed, caret, error, printed } = useDraft()
   const field = useRef<HTMLTextAreaElement>(null)
@@ -143,7 +142,7 @@ async function completionsAt(
  * Status strip of the script editor. Simulates the script once typing pauses and loads the moment of the caret's line onto the stage.
  */
 export function ScriptEditorStrip() {
-  const t = useT(authoringTexts)
+  const t = useT('authoring')
   const session = useSession()
   const { typed, caret, error } = useDraft()
   const { text, lineOffset, lateSet } = wrapScriptAsStory(typed, t('someScript'), t('scriptEnd'))

@@ -7,7 +7,6 @@ import {
   type SolutionStats,
 } from '../model/solution-summary.ts'
 import results from './Results.module.css'
-import { authoringTexts } from '../i18n/authoring-texts.ts'
 
 const MAX_LISTED_ACTIONS = 12
 
@@ -21,7 +20,7 @@ export interface ComparedSolution {
  * not rank them.
  */
 export function SolutionComparison({ solutions }: { readonly solutions: readonly ComparedSolution[] }) {
-  const t = useT(authoringTexts)
+  const t = useT('authoring')
   const time = (micros: SimMicros | null): string =>
     micros === null ? '–' : t('seconds', { s: formatSeconds(micros) })
   const byWrites = solutions.some(({ summary }) => summary.service === 'writes')

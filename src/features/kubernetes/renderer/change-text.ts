@@ -1,8 +1,8 @@
 import type { Lang } from '../../../base/lang.ts'
 import type { ObjectRevision } from '../../../model/application.ts'
 import type { ApplicationPicture } from '../../../renderer/close-up/revisions/picture.ts'
-import { kubernetesTexts } from '../i18n/picture-texts.ts'
 import type { KubeChange } from '../model/change.ts'
+import { getLanguagePack } from '../../../i18n/translator.ts'
 
 /** Returns the change of a revision that this feature's codec described. */
 export function getChange({ change }: ObjectRevision): KubeChange {
@@ -19,7 +19,7 @@ export function describeRevision(
   object: ObjectRevision,
   lang: Lang,
 ): ReturnType<ApplicationPicture['describeRevision']> {
-  const texts = kubernetesTexts(lang)
+  const texts = getLanguagePack(lang).kubernetes
   const [change, brief] = [texts.change(getChange(object)), texts.changeBrief(getChange(object))]
   const { writer } = object
   return writer === null

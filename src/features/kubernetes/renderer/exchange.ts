@@ -7,9 +7,9 @@ import type { Phase } from '../../../renderer/close-up/revisions/phases.ts'
 import type { RevisionsPicture } from '../../../renderer/close-up/revisions/picture.ts'
 import { findCommand } from './terminal.ts'
 import type { ObjectRequest } from '../../../model/application.ts'
-import { kubernetesTexts } from '../i18n/picture-texts.ts'
 import { getChange } from './change-text.ts'
 import { instantOf } from '../../../model/position.ts'
+import { getLanguagePack } from '../../../i18n/translator.ts'
 
 /** The API server's clients. Any that is not part of the control plane counts as `kubectl`. */
 export const CALLERS = ['kubectl', 'controller-manager', 'scheduler'] as const
@@ -59,7 +59,7 @@ export function hasExited(caller: Caller, { inside, at }: Scene): boolean {
 /** Returns the texts for the API server's request to etcd, longest first. */
 export function formatRequest({ row, request }: ShownExchange, { t }: Scene): readonly string[] {
   if (request === null) return [row?.value === null ? 'DeleteRange' : 'Put']
-  const texts = kubernetesTexts(t.lang)
+  const texts = getLanguagePack(t.lang).kubernetes
   const { verb, revision } = request
   if (verb === 'get') return [texts.range({ revision }), 'Range']
   const facts = { revision, isDelete: row?.value === null }
@@ -72,7 +72,7 @@ export function formatResponse(
   { frame, history }: RevisionsPicture,
 ): readonly string[] {
   const { t, at } = frame
-  const texts = kubernetesTexts(t.lang)
+  const texts = getLanguagePack(t.lang).kubernetes
   if (row !== null) return [texts.stored({ revision: row.main })]
   if (request === null) return []
   const { state, error } = request

@@ -10,8 +10,8 @@ import {
 } from '../../../renderer/close-up/revisions/picture.ts'
 import { OBJECT_KEY_PREFIX } from '../../../model/stored-objects.ts'
 import { OBJECT_LABEL_EMS } from './layout.ts'
-import { kubernetesTexts } from '../i18n/picture-texts.ts'
 import { STROKE, WEIGHT } from '../../../renderer/shared/measures.ts'
+import { getLanguagePack } from '../../../i18n/translator.ts'
 
 /** Draws a lane's line, with the object's kind above its key. A narrow stage or a low lane has room only for the name. */
 export function objectLaneMarks(lane: LivePiece<'lane'>, picture: RevisionsPicture): readonly Mark[] {
@@ -28,7 +28,7 @@ export function objectLaneMarks(lane: LivePiece<'lane'>, picture: RevisionsPictu
   const place = { x: lanes.x, y: pose.y, opacity: presenceOf(lane) }
   if (key === null) {
     const more = [frame.t('moreKeys', { n: count }), `+${count}`]
-    const { backgroundKinds, backgroundKindsBrief } = kubernetesTexts(frame.t.lang)
+    const { backgroundKinds, backgroundKindsBrief } = getLanguagePack(frame.t.lang).kubernetes
     const kinds = [backgroundKinds, backgroundKindsBrief]
     const labels = [
       ...fittingLabel(`${id}:label`, more, width, { ...upper, size: font.small + 1 }),

@@ -17,9 +17,9 @@ import {
   type PanelMetrics,
 } from './terminal.ts'
 import { isSecretKey } from '../../../model/stored-objects.ts'
-import { kubernetesTexts } from '../i18n/picture-texts.ts'
 import { getChange } from './change-text.ts'
 import { RADIUS, WEIGHT } from '../../../renderer/shared/measures.ts'
+import { getLanguagePack } from '../../../i18n/translator.ts'
 
 /** How long a command's output stays, in simulated microseconds. */
 const COMMAND_SHOWN_MICROS = 3_000_000
@@ -38,7 +38,7 @@ export function panelMarks(picture: RevisionsPicture): readonly Mark[] {
     return textPanelMarks([{ text: '$', isStrong: false }], true, picture, metrics)
   if (command !== null)
     return textPanelMarks(layOutCommand(command, frame.at >= command.to, metrics), true, picture, metrics)
-  const hint = wrapText(kubernetesTexts(frame.t.lang).objectsNote, metrics.width, metrics.size, 2)
+  const hint = wrapText(getLanguagePack(frame.t.lang).kubernetes.objectsNote, metrics.width, metrics.size, 2)
   return textPanelMarks(
     hint.map((text) => ({ text, isStrong: false })),
     false,
@@ -52,7 +52,7 @@ function describeRow(
   { frame }: RevisionsPicture,
   { width, size }: PanelMetrics,
 ): readonly PanelLine[] {
-  const texts = kubernetesTexts(frame.t.lang)
+  const texts = getLanguagePack(frame.t.lang).kubernetes
   const change = object === undefined ? (value ?? frame.t('tombstone')) : texts.change(getChange(object))
   const facts = texts.revision({ revision: main, change, manager: object?.writer ?? null })
   return [
@@ -121,7 +121,7 @@ function excerptMarks(
   const bytes = `${before.slice(-start).padStart(start)}${match}${after}`.replaceAll(/[^!-~]/g, '.')
   const [x, top] = [note.x + PADDING.x, note.y + PADDING.y + leading + 2]
   const facts = { member: view.member, file: shortenFileName(excerpt.file), offset, matches }
-  const texts = kubernetesTexts(frame.t.lang)
+  const texts = getLanguagePack(frame.t.lang).kubernetes
   const title = texts.walExcerpt(facts)
   const item = { kind: 'label', text: `${title}: ${match}`, box: note } as const
   const run = (id: string, from: number, to: number, isMatch: boolean): Mark =>

@@ -8,9 +8,9 @@ import { objectLaneMarks } from './object-lanes.ts'
 import { panelMarks } from './panel.ts'
 import { OBJECT_KEY_PREFIX } from '../../../model/stored-objects.ts'
 import { APPLICATION_NAME } from '../model/constants.ts'
-import { kubernetesTexts } from '../i18n/picture-texts.ts'
 import { measureObjectGrid, measureObjectRegions } from './layout.ts'
 import { describeRevision } from './change-text.ts'
+import { getLanguagePack } from '../../../i18n/translator.ts'
 
 export const kubernetes: ApplicationPicture = {
   name: APPLICATION_NAME,
@@ -18,7 +18,7 @@ export const kubernetes: ApplicationPicture = {
   measureGrid: measureObjectGrid,
   draw,
   describeRevision,
-  labelBackground: (n, lang) => kubernetesTexts(lang).showBackground({ n }),
+  labelBackground: (n, lang) => getLanguagePack(lang).kubernetes.showBackground({ n }),
 }
 
 /** Draws the control plane, a lane per object, and a terminal. */

@@ -11,12 +11,13 @@ import {
 } from '../../../model/raft-logs/exercise.ts'
 import { FIGURE_7, FIGURE_8, textToUrlValue, urlValueToText } from '../web/table-edits.ts'
 import { formatLogTable, parseLogTable, type LogTable } from '../../../model/raft-logs/table.ts'
-import { texts as en } from '../i18n/en/log-table.ts'
-import { texts as zh } from '../i18n/zh/log-table.ts'
 import { electionStory, exerciseStory, historyStory } from '../web/log-stories.ts'
 import { playStoryOrThrow } from '../../../../tests/support/play-story.ts'
 import { fuzzSeeds } from '../../../../tests/support/seeds.ts'
+import { getLanguagePack } from '../../../i18n/translator.ts'
 
+const zh = getLanguagePack('zh').logTable
+const en = getLanguagePack('en').logTable
 function tableOf(text: string): LogTable {
   const parsed = parseLogTable(text)
   return defined(parsed.ok ? parsed.value : null, 'a valid table')

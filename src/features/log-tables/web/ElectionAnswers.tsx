@@ -3,7 +3,6 @@ import { majorityOf, type LogTable } from '../../../model/raft-logs/table.ts'
 import controls from '../../../web/ui/kit/controls.module.css'
 import styles from './ElectionAnswers.module.css'
 import { useTexts } from '../../../web/ui/kit/use-t.ts'
-import { logTableTexts } from '../i18n/log-table-texts.ts'
 
 /** The candidate whose answers are drawn on the table, and the voter whose comparison is shown, if any. */
 export interface AnswerFocus {
@@ -30,7 +29,7 @@ export function ElectionAnswers({
   readonly onFocus: (focus: AnswerFocus) => void
   readonly onRun: (election: PredictedElection) => void
 }) {
-  const t = useTexts(logTableTexts)
+  const t = useTexts('logTable')
   const electedHead = t.electedHead(majorityOf(table), table.length)
   return (
     <section className={styles.answers} aria-label={electedHead}>

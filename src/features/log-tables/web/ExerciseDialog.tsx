@@ -16,7 +16,6 @@ import { NameField } from '../../../web/ui/shared/NameField.tsx'
 import { exerciseStory } from './log-stories.ts'
 import styles from './LogTablePage.module.css'
 import { textToUrlValue } from './table-edits.ts'
-import { logTableTexts } from '../i18n/log-table-texts.ts'
 import { storyPageUrl, urlWithHash, useCopyLink } from '../../../web/ui/shared/links.ts'
 
 const KINDS = ['question', 'table', 'class'] as const
@@ -34,7 +33,7 @@ export function ExerciseDialog({
   readonly isHomework: boolean
   readonly onClose: () => void
 }) {
-  const t = useTexts(logTableTexts)
+  const t = useTexts('logTable')
   const [isCopied, copy] = useCopyLink()
   const [kind, setKind] = useState<(typeof KINDS)[number]>(isHomework ? 'table' : 'question')
   const [author, setAuthor] = useRetainedState('exercise author', '')

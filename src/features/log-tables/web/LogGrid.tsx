@@ -15,7 +15,6 @@ import {
   type TableEdit,
 } from './table-edits.ts'
 import { useTexts } from '../../../web/ui/kit/use-t.ts'
-import { logTableTexts } from '../i18n/log-table-texts.ts'
 
 /** An entry's status according to the answers. */
 export type EntryMarker = 'safe' | 'lost' | 'compared' | 'violation'
@@ -45,7 +44,7 @@ export function LogGrid({
   readonly marksOf: (row: LogRow, index: number) => readonly EntryMarker[]
   readonly onChange: (table: LogTable) => void
 }) {
-  const t = useTexts(logTableTexts)
+  const t = useTexts('logTable')
   const editor = useRef<HTMLDivElement>(null)
   const [chosen, setChosen] = useState<CellPosition>({ row: 0, index: 0 })
   const [isEditing, setEditing] = useState(false)
@@ -196,7 +195,7 @@ function Keypad({
   readonly onEdit: (edit: TableEdit) => void
   readonly onClose: () => void
 }) {
-  const t = useTexts(logTableTexts)
+  const t = useTexts('logTable')
   const row = table[cell.row]
   if (row === undefined) return null
   const update = (change: Partial<LogRow>): void =>

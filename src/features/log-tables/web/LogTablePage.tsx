@@ -25,8 +25,6 @@ import { electionStory, historyStory } from './log-stories.ts'
 import { LogGrid, type EntryMarker } from './LogGrid.tsx'
 import styles from './LogTablePage.module.css'
 import { useVerdict, Verdict } from './Verdict.tsx'
-import { logTableTexts } from '../i18n/log-table-texts.ts'
-import { logTableLabels } from '../i18n/labels.ts'
 
 const PRESETS = [
   [7, FIGURE_7],
@@ -37,9 +35,9 @@ const randomSeed = (): number => Math.floor(Math.random() * 1_000_000)
 
 /** The page "Start from these logs": an editable table of Raft logs, and the answers that follow from it. */
 export function LogTablePage({ route }: { readonly route: Route<'logs'> }) {
-  const t = useTexts(logTableTexts)
+  const t = useTexts('logTable')
   const guide = useT('guide')
-  const labels = useTexts(logTableLabels)
+  const labels = useTexts('logTableLabels')
   const session = useSession()
   const isEmbedded = useApp(({ view }) => view.embed !== null)
   const { hidesAnswers } = route
@@ -262,7 +260,7 @@ function TableText({
   readonly selectsAll: boolean
   readonly onChange: (text: string) => void
 }) {
-  const t = useTexts(logTableTexts)
+  const t = useTexts('logTable')
   const id = useId()
   const field = useRef<HTMLTextAreaElement>(null)
   const [opensSelected] = useState(selectsAll)

@@ -12,7 +12,6 @@ import { NameField } from '../../../web/ui/shared/NameField.tsx'
 import { exerciseStory } from './log-stories.ts'
 import styles from './LogTablePage.module.css'
 import { useTexts } from '../../../web/ui/kit/use-t.ts'
-import { logTableTexts } from '../i18n/log-table-texts.ts'
 import { MAX_STUDENT_NAME_LENGTH } from '../../../story/story-ref.ts'
 
 /** The page "Start from these logs", or the start of a class's exercise on it. */
@@ -30,7 +29,7 @@ export function LogTableScreen({ route }: { readonly route: Route<'logs'> }) {
 
 /** The page that a class's link opens. It asks for the student's name, and opens the assignment for that name. */
 function StudentStart({ classSeed, author }: { readonly classSeed: number; readonly author: string }) {
-  const t = useTexts(logTableTexts)
+  const t = useTexts('logTable')
   const session = useSession()
   const [student, setStudent] = useState(() => readBrowserStorage('name') ?? '')
   const start = (event: SyntheticEvent): void => {

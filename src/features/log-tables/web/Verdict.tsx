@@ -4,7 +4,6 @@ import type { LogHistory } from '../model/history.ts'
 import controls from '../../../web/ui/kit/controls.module.css'
 import styles from './LogTablePage.module.css'
 import { useTexts } from '../../../web/ui/kit/use-t.ts'
-import { logTableTexts } from '../i18n/log-table-texts.ts'
 import type { LogTableVerdict } from '../model/decide.ts'
 import { formatLogTable, type LogTable } from '../../../model/raft-logs/table.ts'
 import { useSession } from '../../../web/session/session-context.tsx'
@@ -18,7 +17,7 @@ export function Verdict({
   readonly search: VerdictSearch
   readonly onPlay: (history: LogHistory) => void
 }) {
-  const t = useTexts(logTableTexts)
+  const t = useTexts('logTable')
   const [headline, why, action]: readonly [string, string?, (readonly [string, () => void])?] =
     verdict === 'searching'
       ? [t.deciding, '', [t.cancel, cancel]]

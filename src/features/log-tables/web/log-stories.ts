@@ -8,11 +8,11 @@ import type { LogHistory } from '../model/history.ts'
 import { electionScript, historyScriptParts } from '../model/scripts.ts'
 import { majorityOf, type LogTable } from '../../../model/raft-logs/table.ts'
 import { formatAuthorName } from '../../../story/story-ref.ts'
-import type { LogTableTexts } from '../i18n/en/log-table.ts'
 import { formatStoryMarkdown } from '../../../story/format-story.ts'
+import type { Catalog } from '../../../i18n/catalog.ts'
 
 /** Returns a story in which a server runs for election and, if it wins, repairs the other logs. */
-export function electionStory(table: LogTable, election: PredictedElection, t: LogTableTexts): string {
+export function electionStory(table: LogTable, election: PredictedElection, t: Catalog<'logTable'>): string {
   const { candidate, end, votes, wins } = election
   const lines = electionScript(table, candidate).trimEnd().split('\n')
   const campaign = lines.findIndex((line) => line.startsWith('campaign '))
@@ -35,7 +35,7 @@ export function electionStory(table: LogTable, election: PredictedElection, t: L
 }
 
 /** Returns a story that goes from empty logs to the table's, with one step per term. */
-export function historyStory(table: LogTable, history: LogHistory, t: LogTableTexts): string {
+export function historyStory(table: LogTable, history: LogHistory, t: Catalog<'logTable'>): string {
   const { setup, terms, ending } = historyScriptParts(table, history)
   return formatStoryMarkdown(t.historyTitle, [
     { lines: [...setup, 'wait 1ms', 'show terms'], texts: [t.historyStart] },
@@ -60,7 +60,7 @@ export function exerciseStory(
   { erases, lines }: LogExercise,
   author: string,
   variant: StudentVariant | null,
-  t: LogTableTexts,
+  t: Catalog<'logTable'>,
 ): string {
   const head = [...formatAuthorName(author), ...(variant === null ? [] : [formatStudentVariant(variant)])]
   return formatStoryMarkdown(t.exerciseTitle, [{ lines, texts: [t.task(erases), t.taskHow(erases)] }], head)

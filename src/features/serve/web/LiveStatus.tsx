@@ -1,12 +1,11 @@
 import { useT } from '../../../web/ui/kit/use-t.ts'
 import kit from '../../../web/ui/kit/controls.module.css'
-import { serveTexts } from '../i18n/serve-texts.ts'
 import styles from './LiveStatus.module.css'
 import { useLiveStore } from './live-store.ts'
 
 /** The header of a live session: whether the stage shows the present, and the way back to it. */
 export function LiveStatus() {
-  const t = useT(serveTexts)
+  const t = useT('serve')
   const connection = useLiveStore((state) => state.connection)
   const percent = useLiveStore((state) => state.percent)
   const seconds = useLiveStore((state) => state.secondsBehind)

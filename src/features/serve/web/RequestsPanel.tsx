@@ -8,7 +8,6 @@ import { BackgroundToggle } from '../../../web/ui/shared/BackgroundToggle.tsx'
 import kit from '../../../web/ui/kit/controls.module.css'
 import { copyText } from '../../../web/ui/shared/links.ts'
 import { formatClock } from '../../../web/ui/timeline/PlaybackControls.tsx'
-import { serveTexts } from '../i18n/serve-texts.ts'
 import { MAX_LISTED_REQUESTS, type RemoteRequest, type RemoteRequestList } from '../model/remote-requests.ts'
 import { useLiveStore } from './live-store.ts'
 import styles from './RequestsPanel.module.css'
@@ -22,7 +21,7 @@ const COLUMNS = ['time', 'client', 'member', 'request', 'result', 'duration'] as
 
 /** The "Requests" panel: the latest requests of remote clients, or how to connect one. */
 export function RequestsPanel() {
-  const t = useT(serveTexts)
+  const t = useT('serve')
   const [showsBackground, setShowsBackground] = useState(false)
   const list = useRequestList(showsBackground)
   const refused = useLiveStore((state) => state.refusedCalls)
@@ -85,7 +84,7 @@ function useRequestList(showsBackground: boolean): RemoteRequestList | null {
 }
 
 function ConnectHelp() {
-  const t = useT(serveTexts)
+  const t = useT('serve')
   const endpoints = useLiveStore((state) => state.endpoints)
   const [isCopied, setCopied] = useState(false)
   const command = `etcdctl --endpoints=${endpoints} put color red`
@@ -113,7 +112,7 @@ function ConnectHelp() {
 
 /** The table is one tab stop, with the arrow keys inside. Its rows stay in place while the pointer moves over it, or it has the keyboard's focus. */
 function RequestTable({ latest }: { readonly latest: RemoteRequestList }) {
-  const t = useT(serveTexts)
+  const t = useT('serve')
   const [isHovered, setHovered] = useState(false)
   const release = useRef<ReturnType<typeof setTimeout>>(undefined)
   const hold = (): void => {
@@ -197,7 +196,7 @@ const Row = memo(function Row({
   readonly isTabStop: boolean
   readonly onPick: (request: number) => void
 }) {
-  const t = useT(serveTexts)
+  const t = useT('serve')
   const session = useSession()
   const { request, sentAt, client, member, command, state, error, doneAt } = row
   const pick = (): void => {

@@ -4,10 +4,9 @@ import { CTRL_C, CTRL_D, CTRL_Z } from '../../../model/input/client-name.ts'
 import type { WorkerRequest, WorkerResult } from '../../../model/protocol/messages.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import { formatUserError } from '../../../model/errors/user-error-text.ts'
-import { tryLoadTranslations } from '../../../i18n/texts.ts'
+import { getLanguagePack } from '../../../i18n/translator.ts'
 import type { LiveActionKind, LiveRunSource } from '../../../web/session/run/live-run.ts'
 import type { Session } from '../../../web/session/session.ts'
-import { serveTexts } from '../i18n/serve-texts.ts'
 import { LIVE_URL_KEY } from '../model/constants.ts'
 import {
   type ActionOutcome,
@@ -29,11 +28,9 @@ import type { ConsoleLine, ConsoleView } from '../../../model/panels/console.ts'
 type Extension = Extract<MessageToPage, { readonly kind: 'extend' }>
 
 /** Connects the page to the `etcdscope serve` that served it, with the token in its URL. */
-export async function followLiveSession(session: Session): Promise<void> {
-  const { lang } = session.store.getState().view
+export function followLiveSession(session: Session): void {
   session.setView({ panel: 'task' })
   session.pause()
-  await tryLoadTranslations(lang)
   new LiveSession(session, parseHashParams(location.hash).get(LIVE_URL_KEY) ?? '').connect()
 }
 
@@ -167,7 +164,7 @@ class LiveSession implements LiveRunSource, LiveSocketListener {
   }
 
   private get texts() {
-    return serveTexts(this.session.store.getState().view.lang)
+    return getLanguagePack(this.session.store.getState().view.lang).serve
   }
 }
 

@@ -12,9 +12,9 @@ import { Notices } from './Notices.tsx'
 import { useIsSimpleLayout } from '../use-simple-layout.ts'
 import { LinePrompt } from '../../ui/stage/inside/LinePrompt.tsx'
 import { TaskPanelContext } from '../../ui/shared/task-panel-context.ts'
+import { TourStrip } from '../../ui/tour/TourStrip.tsx'
 
 const StoryStrip = lazyComponent(async () => (await import('../../ui/story/StoryStrip.tsx')).StoryStrip)
-const TourStrip = lazyComponent(async () => (await import('../../ui/tour/TourStrip.tsx')).TourStrip)
 
 /**
  * Returns whether a story or an exercise is open, which selects the layout. Undefined for neither.

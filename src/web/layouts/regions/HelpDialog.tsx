@@ -11,18 +11,16 @@ import { TOUCH_MEDIA_QUERY } from '../../ui/kit/breakpoints.ts'
 import { useMediaQuery } from '../../ui/kit/use-media.ts'
 import styles from './HelpDialog.module.css'
 import { useSetPreference } from './use-set-preference.ts'
-import { helpTexts } from '../../../i18n/help-texts.ts'
 import { HELP_SECTIONS, KEYMAP, type KeyBinding } from '../../session/keymap.ts'
 import { letterShortcutsSetting } from '../../ui/shared/use-shortcuts.ts'
 import { listFeatures } from '../../session/pages/features.ts'
 import { buildLegendMember, LEGEND_SIZE } from '../../../renderer/legend.ts'
 import { SvgMarks } from '../../ui/shared/SvgMarks.tsx'
-import { legendTexts } from '../../../i18n/legend-texts.ts'
 
 /** Dialog with the keyboard shortcuts (except on touch devices), the legend and the settings. Opened with `?`. */
 export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
   const t = useT()
-  const tHelp = useT(helpTexts)
+  const tHelp = useT('help')
   const hasKeys = !useMediaQuery(TOUCH_MEDIA_QUERY)
   const title = hasKeys ? t('shell.help') : tHelp('titleTouch')
   return (
@@ -51,7 +49,7 @@ export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
 
 /** Note on which parts follow the selected etcd release and which are simulated. */
 function SimulationNote() {
-  const tHelp = useT(helpTexts)
+  const tHelp = useT('help')
   const release = useApp(({ run }) => run.recording?.config.release ?? null)
   return release === null ? null : (
     <p className={styles.models}>{tHelp('models', { version: resolveRelease(release) })}</p>
@@ -60,7 +58,7 @@ function SimulationNote() {
 
 /** Lists the shortcuts that the keymaps of the core and the features put in one section. */
 function ShortcutList({ section, title }: { readonly section: string; readonly title: string }) {
-  const tHelp = useT(helpTexts)
+  const tHelp = useT('help')
   const rows = [KEYMAP, ...listFeatures().map(({ keymap }) => keymap ?? {})]
     .flatMap((keymap) => Object.values<KeyBinding>(keymap))
     .flatMap(({ keys, help }) => (help?.[0] === section ? [{ keys, label: help[1] }] : []))
@@ -107,7 +105,7 @@ const THEMES: readonly ThemeSetting[] = ['auto', 'light', 'dark']
 
 function Settings({ hasKeys }: { readonly hasKeys: boolean }) {
   const t = useT()
-  const tHelp = useT(helpTexts)
+  const tHelp = useT('help')
   const choose = useSetPreference()
   const [theme, reduced] = useApp((state) => [state.view.theme, state.view.motion === 'reduced'])
   const [letters, setLetters] = useState(letterShortcutsSetting.on)
@@ -162,7 +160,7 @@ function closeOnBackdropClick(event: MouseEvent): void {
 
 /** Explains the stage, beside a member that is drawn by the same code. */
 function StageLegend() {
-  const t = useT(legendTexts)
+  const t = useT('legend')
   const world = useWorldWithoutTimers()
   return (
     <section className={styles.legend}>

@@ -11,7 +11,6 @@ import controls from '../../ui/kit/controls.module.css'
 import { useElementSize } from '../../ui/kit/use-size.ts'
 import { Stage } from '../../ui/stage/Stage.tsx'
 import styles from './SideBySideStages.module.css'
-import { sideBySideTexts } from '../../../i18n/side-by-side-texts.ts'
 
 /** Minimum width in pixels for showing both stages at once. */
 const MIN_WIDTH_FOR_BOTH = 640
@@ -21,7 +20,7 @@ const MIN_WIDTH_FOR_BOTH = 640
  * below it.
  */
 export function SideBySideStages({ beside }: { readonly beside: SideBySideRun }) {
-  const t = useT(sideBySideTexts)
+  const t = useT('sideBySide')
   const base = useApp(({ run }) => run.recording?.config ?? null)
   const second = useSideBySideSession(beside)
   const { ref, size } = useElementSize<HTMLDivElement>()
@@ -73,7 +72,7 @@ function RunPane({
   readonly isHidden: boolean
   readonly children: ReactNode
 }) {
-  const t = useT(sideBySideTexts)
+  const t = useT('sideBySide')
   // The outcome describes the current step, so it is stale while playing toward the next one.
   const isAtStep = useStorySelector((now) => now.matches('here'))
   return (

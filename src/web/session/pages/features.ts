@@ -3,7 +3,7 @@ import type { ComponentType, ReactNode } from 'react'
 import { type PageSpec, setFeaturePages } from './pages.ts'
 import type { Session } from '../session.ts'
 import type { Keymap } from '../keymap.ts'
-import { withTranslations, type Texts } from '../../../i18n/texts.ts'
+import { loadLazyTexts, type Texts } from '../../../i18n/translator.ts'
 import { installPictures, type ApplicationPicture } from '../../../renderer/close-up/revisions/picture.ts'
 
 /**
@@ -91,5 +91,7 @@ export function setPictureImporter(importer: () => Promise<PictureRegistry>): vo
 
 /** Loads and installs the application pictures, with their texts. Rejects if that fails, and can then be retried. */
 export async function loadPictures(): Promise<void> {
-  if (importPictures !== null) installPictures(await withTranslations(importPictures()))
+  if (importPictures === null) return
+  const [pictures] = await Promise.all([importPictures(), loadLazyTexts()])
+  installPictures(pictures)
 }

@@ -4,7 +4,7 @@ import type { StoreApi } from 'zustand/vanilla'
 import { comparePos, posAtEndOfInstant, type Pos, instantOf } from '../../../model/position.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { Step, Beat } from '../../../model/steps/step.ts'
-import { formatStepCaption } from '../../../i18n/step-caption.ts'
+import { formatStepCaption, readingMs } from '../../../i18n/captions.ts'
 import { partsToPlainText } from '../../../i18n/text-part.ts'
 import { selectPlaybackMode, type UiModesActor } from '../modes/modes.ts'
 import type { NoticePublisher } from '../notice-publisher.ts'
@@ -21,7 +21,6 @@ import {
 } from './step-machine.ts'
 import { stepToViewState } from './step-view.ts'
 import type { Lang } from '../../../base/lang.ts'
-import { readingMs } from '../../../i18n/reading-time.ts'
 
 /** The least real time in ms for the rest of a beat that has overrun, because its pacing was not known in advance. */
 const MIN_REMAINING_MS = 900

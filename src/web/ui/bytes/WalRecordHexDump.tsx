@@ -8,14 +8,14 @@ import {
 } from '../../../model/panels/bytes.ts'
 import { termColorStyle } from '../shared/term-colors.ts'
 import controls from '../kit/controls.module.css'
-import { walRecordTitle, type WalByteViewTranslator } from './bytes-texts.ts'
+import { walRecordTitle } from './wal-record-title.ts'
 import styles from './WalRecordHexDump.module.css'
 import { getLanguagePack } from '../../../i18n/translator.ts'
-import { walRecordTexts } from '../../../i18n/wal-records-texts.ts'
+import type { CatalogTranslator } from '../../../i18n/catalog.ts'
 
 /** Shows a WAL record as a hex dump next to its decoded fields. Hovering over either highlights the other. */
 export function WalRecordHexDump({ card }: { readonly card: WalRecordDetails }) {
-  const t = useT(walRecordTexts)
+  const t = useT('walRecords')
   const [hovered, setHovered] = useState<number | null>(null)
   const { item, bytes, fields } = card
   const term = item.entry?.term ?? item.state?.term ?? item.snapshot?.term ?? 0
@@ -67,7 +67,7 @@ export function WalRecordHexDump({ card }: { readonly card: WalRecordDetails }) 
 function formatFieldValue(
   { name, depth, value }: ProtoFieldView,
   card: WalRecordDetails,
-  t: WalByteViewTranslator,
+  t: CatalogTranslator<'walRecords'>,
 ): string {
   if (depth > 0) return value
   const { recordBytes: record, padBytes: pad, crcBefore: before, crcValid, item } = card

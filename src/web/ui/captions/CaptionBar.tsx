@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
 
-import { formatCompletedUserAction } from '../../../i18n/captions/input.ts'
+import { formatCompletedUserAction } from '../../../i18n/captions.ts'
 import { useT } from '../kit/use-t.ts'
 import { hasLayer } from '../../../model/frames/layers.ts'
 import { selectPlaybackMode } from '../../session/modes/modes.ts'

@@ -8,8 +8,12 @@ import { groupByInstant } from '../../../playback/episodes/key-events.ts'
 import { comparePos, posAtEndOfInstant, afterHold, type PlayheadTime } from '../../../model/position.ts'
 import type { CloseUp } from '../../../model/frames/storage.ts'
 import type { World, MemberView } from '../../../model/frames/world.ts'
-import { formatIdleCaption } from '../../../i18n/captions/idle.ts'
-import { readingMs } from '../../../i18n/reading-time.ts'
+import {
+  formatIdleCaption,
+  formatEventCaption,
+  formatStorageText,
+  readingMs,
+} from '../../../i18n/captions.ts'
 import { partsToPlainText, type RichTextPart } from '../../../i18n/text-part.ts'
 import type { PlaybackPacing } from '../../../playback/speed/pacing.ts'
 import type { PlaybackSpeed } from '../../../playback/playhead.ts'
@@ -17,8 +21,6 @@ import type { DisplayedMoment, RunState } from '../../session/store/app-state.ts
 import { frameIndexAt } from '../../../playback/loaded-frames.ts'
 import { splitCaption } from './split-caption.ts'
 import type { Name } from '../../../model/name.ts'
-import { formatEventCaption } from '../../../i18n/captions/event-caption.ts'
-import { formatStorageText } from '../../../i18n/captions/storage-caption.ts'
 
 /** Everything that the caption depends on. */
 export interface CaptionFrame {

@@ -5,7 +5,7 @@ import { pageNameToStoryRef } from '../../../story/story-ref.ts'
 import { useT } from '../kit/use-t.ts'
 import { selectPlaybackMode } from '../../session/modes/modes.ts'
 import { useApp, useUiModeSelector, useSession } from '../../session/session-context.tsx'
-import { formatRuleCitation, formatWhyCard } from '../../../i18n/explain/format-why-card.ts'
+import { formatRuleCitation, formatWhyCard } from '../../../i18n/captions.ts'
 import type { WhyCardQuery } from '../../../model/panels/panel.ts'
 import {
   findBugsBreakingRule,
@@ -27,7 +27,6 @@ import { useWhyCard, type WhyCardSubject } from '../shared/why-context.tsx'
 import { DecisionSourceExcerpt } from './DecisionSourceExcerpt.tsx'
 import styles from './WhyCard.module.css'
 import { getLanguagePack } from '../../../i18n/translator.ts'
-import { referenceTexts } from '../../../i18n/reference-texts.ts'
 import { KEYMAP } from '../../session/keymap.ts'
 import { useShortcuts } from '../shared/use-shortcuts.ts'
 import { countPips } from '../../../model/frames/voter-tallies.ts'
@@ -123,7 +122,7 @@ function useCloseOnPlay(close: () => void): void {
 
 function Sources({ why }: { readonly why: WhyCardData }) {
   const t = useT()
-  const { rule, etcdDifference } = referenceTexts(t.lang).citedRules[why.rule]
+  const { rule, etcdDifference } = getLanguagePack(t.lang).citedRules[why.rule]
   const errorMessage = etcdErrorMessage(why.subject)
   const config = useApp(({ run }) => run.recording?.config ?? null)
   const off = config === null ? [] : findDisabledPrerequisiteRules(why.rule, config)

@@ -1,6 +1,6 @@
 import { lazy, Suspense, useEffect, useReducer, type ComponentType } from 'react'
 
-import { withTranslations } from '../../../i18n/texts.ts'
+import { loadLazyTexts } from '../../../i18n/translator.ts'
 
 /**
  * `React.lazy` with its own Suspense boundary. Renders nothing while the chunk and its texts load, or if that fails,
@@ -10,7 +10,11 @@ export function lazyComponent<P extends object>(
   importComponent: () => Promise<ComponentType<P>>,
 ): ComponentType<P> {
   let loading: Promise<ComponentType<P>> | undefined
-  const load = () => (loading ??= withTranslations(importComponent()).catch(() => Nothing))
+  const load = () =>
+    (loading ??= Promise.all([importComponent(), loadLazyTexts()]).then(
+      ([component]) => component,
+      () => Nothing,
+    ))
   const Body = lazy(async () => ({ default: await load() }))
 
   return function Lazy(props: P) {

@@ -1,17 +1,21 @@
 import type { Lang } from '../../../base/lang.ts'
 import { createContext, use, useMemo } from 'react'
 
-import type { CatalogTranslator, CatalogRef } from '../../../i18n/catalog.ts'
-import { createCatalogTranslator, getTranslator, type Translator } from '../../../i18n/translator.ts'
-import type { Texts } from '../../../i18n/texts.ts'
+import type { CatalogTranslator, CatalogName, LanguagePack } from '../../../i18n/catalog.ts'
+import {
+  createCatalogTranslator,
+  getTranslator,
+  type Translator,
+  getLanguagePack,
+} from '../../../i18n/translator.ts'
 
 /** The display language, whose catalogs are already loaded. `App` provides it based on `view.lang`. */
 export const LangContext = createContext<Lang>('en')
 
 /** Returns a typed translation function in the user's language, for `area.key` keys or for the keys of one catalog. */
 export function useT(): Translator
-export function useT<C extends CatalogRef>(catalog: C): CatalogTranslator<C>
-export function useT(catalog?: CatalogRef): Translator | CatalogTranslator<CatalogRef> {
+export function useT<C extends CatalogName>(catalog: C): CatalogTranslator<C>
+export function useT(catalog?: CatalogName): unknown {
   const lang = use(LangContext)
   return useMemo(
     () => (catalog === undefined ? getTranslator(lang) : createCatalogTranslator(catalog, lang)),
@@ -19,7 +23,7 @@ export function useT(catalog?: CatalogRef): Translator | CatalogTranslator<Catal
   )
 }
 
-/** Returns texts in the user's language. Use `useT` instead if they form a flat catalog. */
-export function useTexts<T>(texts: Texts<T>): T {
-  return texts(use(LangContext))
+/** Returns a catalog in the user's language as an object. Use it for a catalog with nested tables, which `useT` cannot read. */
+export function useTexts<N extends CatalogName>(name: N): LanguagePack[N] {
+  return getLanguagePack(use(LangContext))[name]
 }

@@ -2,15 +2,15 @@ import { useDeferredValue, useMemo } from 'react'
 
 import { createGuideSearch, type SearchHit } from './search-guide.ts'
 import { detectLang } from '../../../base/lang.ts'
-import { useGlossary, useGuide, getStoryTitle } from '../kit/story-texts.ts'
+import { useGlossary, useGuide, getStoryTitle } from '../kit/use-guide.ts'
 import { useT } from '../kit/use-t.ts'
 import type { Guide } from '../../../story/guide/guide.ts'
 import styles from './StoryRow.module.css'
-import { referenceTexts } from '../../../i18n/reference-texts.ts'
 import { isFaqEntry, pageNameToStoryRef } from '../../../story/story-ref.ts'
 import { GLOSSARY_TERMS } from '../../../story/guide/terms.ts'
 import { useSession } from '../../session/session-context.tsx'
 import { StoryRow } from './StoryRow.tsx'
+import { getLanguagePack } from '../../../i18n/translator.ts'
 
 /** Results of a guide search. This chunk includes the search engine, and loads when the user starts typing. */
 export function GuideSearchResults({ query, guide }: { readonly query: string; readonly guide: Guide }) {
@@ -22,7 +22,7 @@ export function GuideSearchResults({ query, guide }: { readonly query: string; r
   // Loading the glossary loads all texts of its language. Until then, search in the page's language.
   const searched = useGlossary(lang)?.lang === lang && queryGuide?.lang === lang ? queryGuide : guide
   const search = useMemo(
-    () => createGuideSearch(searched, referenceTexts(searched.lang).glossary),
+    () => createGuideSearch(searched, getLanguagePack(searched.lang).glossary),
     [searched],
   )
   const hits = useMemo(() => search(deferredQuery), [search, deferredQuery])
@@ -43,7 +43,7 @@ function SearchHitRow({ hit, guide }: { readonly hit: SearchHit; readonly guide:
   const t = useT()
   const session = useSession()
   if (hit.kind === 'term') {
-    const { term, definition } = referenceTexts(t.lang).glossary[hit.id]
+    const { term, definition } = getLanguagePack(t.lang).glossary[hit.id]
     const demo = GLOSSARY_TERMS[hit.id]
     return (
       <DescribedRow

@@ -13,7 +13,6 @@ import controls from '../kit/controls.module.css'
 import { Dialog } from '../shared/Dialog.tsx'
 import { ReleaseSelect } from './ReleaseSelect.tsx'
 import styles from './NewClusterDialog.module.css'
-import { newClusterTexts } from '../../../i18n/new-cluster-texts.ts'
 import { ok, err, type Result } from '../../../base/result.ts'
 import { configWithPaper } from '../../../model/raft-logs/config.ts'
 import { defaultAppClusterConfig, type ClusterConfig } from '../../../model/recording/config.ts'
@@ -32,7 +31,7 @@ const UNITS = {
 
 /** A dialog for configuring a new cluster without editing the URL. */
 export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) {
-  const t = useT(newClusterTexts)
+  const t = useT('newCluster')
   const session = useSession()
   const [form, setForm] = useState(() => recordingToClusterForm(session.recording()))
   const parsed = parseClusterForm(form)
@@ -135,7 +134,7 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
 }
 
 function FormErrorText({ problem }: { readonly problem: ClusterFormError }) {
-  const t = useT(newClusterTexts)
+  const t = useT('newCluster')
   if (problem.why === 'too-short') return t('tooShort', { least: problem.min })
   const { field, min, max } = problem
   return t('notWhole', { field: t(field), least: min, most: max })

@@ -3,7 +3,6 @@ import { useEffect, useEffectEvent, useState } from 'react'
 import type { DataDirProblem } from '../../../model/recording/data-dirs.ts'
 import { OPENED_FILES_SEED, type OpenFilesResponse } from '../../../model/protocol/queries.ts'
 import { RECORDING_VERSION } from '../../../model/recording/recording.ts'
-import { openFilesTexts } from '../../../i18n/open-files-texts.ts'
 import { useT } from '../kit/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
@@ -21,7 +20,7 @@ export function OpenFilesDialog({
   readonly dropped?: readonly DroppedItem[] | null
   readonly onClose: () => void
 }) {
-  const t = useT(openFilesTexts)
+  const t = useT('openFiles')
   const session = useSession()
   const [items, setItems] = useState(dropped)
   const [failure, setFailure] = useState<{ items: typeof items; problem: DataDirProblem } | null>(null)

@@ -6,7 +6,6 @@ import { isClusterHiddenByQuiz } from '../../session/story/story-machine.ts'
 import { getStoryCaptionAt, getStoryMoment } from '../../session/story/story-state.ts'
 import { useApp, useWorldWithoutTimers, useStorySelector } from '../../session/session-context.tsx'
 import type { StorySideViewSpec } from '../../../story/page/side-view.ts'
-import { storyFigureTexts } from '../../../i18n/story-figure-texts.ts'
 import {
   STORY_FIGURES,
   appendRequests,
@@ -39,7 +38,7 @@ export interface StoryFigureProps {
 
 /** The read-only illustration of a story step: one figure, with the latest client responses under it. */
 export function StoryFigure({ shown, Panel, children }: StoryFigureProps) {
-  const t = useT(storyFigureTexts)
+  const t = useT('storyFigure')
   const world = useWorldWithoutTimers()
   const caption = useStorySelector(({ context }) => getStoryCaptionAt(context.story, context))
   const isReady = useStorySelector(({ context }) => context.captionAt !== null || context.story?.task != null)
@@ -97,7 +96,7 @@ interface FigureViewProps {
 
 /** Draws a figure at the playhead, as wide as its container. Screen readers get the same content as a list. */
 function FigureView({ build, world, replacesStage }: FigureViewProps) {
-  const t = useT(storyFigureTexts)
+  const t = useT('storyFigure')
   const { ref, size } = useElementSize<HTMLDivElement>()
   const messages = useHighlightedMessages()
   const figure = appendRequests(build(useFigureMoment(world), t), replacesStage ? messages : [])

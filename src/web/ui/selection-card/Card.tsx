@@ -1,14 +1,13 @@
 import { X } from 'lucide-react'
 import type { ReactNode } from 'react'
 
-import { useT } from '../kit/use-t.ts'
+import { useT, useTexts } from '../kit/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { HANDHELD_MEDIA_QUERY } from '../kit/breakpoints.ts'
 import { useMediaQuery } from '../kit/use-media.ts'
 import { useWhyCard, type WhyCardSubject } from '../shared/why-context.tsx'
 import styles from './Card.module.css'
-import { useSelectionCardTexts } from './selection-card-texts.ts'
 import type { Field } from './message-fields.ts'
 
 /** The frame of the message, member and entry cards. It fills its parent's width, and has two columns if that is wide. */
@@ -67,7 +66,7 @@ export function WhyButton({ subject, label }: { readonly subject: WhyCardSubject
 }
 
 export function FieldTable({ fields }: { readonly fields: readonly Field[] }) {
-  const t = useSelectionCardTexts()
+  const t = useTexts('selectionCard')
   return (
     <table className={styles.fields}>
       <thead>

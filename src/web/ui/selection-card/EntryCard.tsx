@@ -2,10 +2,9 @@ import type { EntrySummary } from '../../../model/events/entry-summary.ts'
 import { getEntryReplicationStatus } from '../../../model/frames/entry-status.ts'
 import { termAtIndex } from '../../../model/frames/world.ts'
 import { tallyVotersWithEntry, countPips } from '../../../model/frames/voter-tallies.ts'
-import { formatEntryLabel } from '../../../i18n/format.ts'
+import { formatEntryLabel, getLanguagePack } from '../../../i18n/translator.ts'
 import { asCaptionData } from '../../../i18n/text-part.ts'
-import { getLanguagePack } from '../../../i18n/translator.ts'
-import { useT } from '../kit/use-t.ts'
+import { useT, useTexts } from '../kit/use-t.ts'
 import { useApp, useWorldWithoutTimers } from '../../session/session-context.tsx'
 import type { AppSelection } from '../../session/store/app-state.ts'
 import { entryIndexTermKey } from '../../session/store/entry-store.ts'
@@ -13,12 +12,12 @@ import { QuorumBar } from '../shared/QuorumBar.tsx'
 import { RichText } from '../shared/RichText.tsx'
 import styles from './Card.module.css'
 import { Card, WhyButton } from './Card.tsx'
-import { useSelectionCardTexts, type SelectionCardTexts } from './selection-card-texts.ts'
+import type { Catalog } from '../../../i18n/catalog.ts'
 
 /** Shows a log entry's content, the voters that have it and whether it is committed. */
 export function EntryCard({ selected }: { readonly selected: Extract<AppSelection, { kind: 'entry' }> }) {
   const t = useT()
-  const texts = useSelectionCardTexts()
+  const texts = useTexts('selectionCard')
   const world = useWorldWithoutTimers()
   const { index } = selected
   const member = world?.members.find(({ name }) => name === selected.member)
@@ -67,7 +66,10 @@ export function EntryCard({ selected }: { readonly selected: Extract<AppSelectio
 }
 
 /** Returns a sentence that says what an entry is for, or undefined for a client's request, which speaks for itself. */
-function explainEntryPurpose({ kind, subject }: EntrySummary, texts: SelectionCardTexts): string | undefined {
+function explainEntryPurpose(
+  { kind, subject }: EntrySummary,
+  texts: Catalog<'selectionCard'>,
+): string | undefined {
   switch (kind) {
     case 'attributes':
       return texts.attributesEntry({ name: subject })

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 
 import type { MemberView } from '../../../model/frames/world.ts'
 import { createTestMemberView, createTestWorld } from '../../../../tests/support/worlds.ts'
-import { texts } from '../../../i18n/en/selection-card.ts'
+import { selectionCard as texts } from '../../../i18n/en/views.ts'
 import { explainMemberKnowledge } from './MemberCard.tsx'
 
 const PEER = {

@@ -1,15 +1,15 @@
 import type { Name } from '../../../model/name.ts'
-import { useT } from '../kit/use-t.ts'
+import { useT, useTexts } from '../kit/use-t.ts'
 import { useApp } from '../../session/session-context.tsx'
 import styles from './Card.module.css'
 import { Card, FieldTable, WhyButton } from './Card.tsx'
-import { useSelectionCardTexts, type SelectionCardTexts } from './selection-card-texts.ts'
 import type { MemberView, World } from '../../../model/frames/world.ts'
+import type { Catalog } from '../../../i18n/catalog.ts'
 
 /** Shows a member's variables from Figure 2 of the Raft paper, as the member itself knows them. */
 export function MemberCard({ name }: { readonly name: Name }) {
   const t = useT('stage')
-  const texts = useSelectionCardTexts()
+  const texts = useTexts('selectionCard')
   const world = useApp(({ moment }) => moment?.world ?? null)
   const member = world?.members.find((one) => one.name === name)
   if (world === null || member === undefined) return null
@@ -82,7 +82,7 @@ export function MemberCard({ name }: { readonly name: Name }) {
 export function explainMemberKnowledge(
   member: MemberView,
   world: World,
-  t: SelectionCardTexts,
+  t: Catalog<'selectionCard'>,
 ): readonly string[] {
   const { name, status, commit, applied, role } = member
   if (status === 'down') return member.unstarted ? [] : [t.down({ name })]
@@ -104,7 +104,7 @@ export function explainMemberKnowledge(
 function explainLeaderBelief(
   { name, lead, term }: MemberView,
   world: World,
-  t: SelectionCardTexts,
+  t: Catalog<'selectionCard'>,
 ): string | null {
   const leader = world.members.find((one) => one.name === world.cluster.leader)
   if (leader !== undefined && lead !== leader.name && leader.term >= term) {

@@ -1,8 +1,8 @@
 import type { EntrySummary } from '../../../model/events/entry-summary.ts'
 import { posAtEndOfInstant } from '../../../model/position.ts'
 import type { MessageDelivery, MessageDetails } from '../../../model/panels/message.ts'
-import { clientDisplayName, formatEntryLabel } from '../../../i18n/format.ts'
-import { useT } from '../kit/use-t.ts'
+import { clientDisplayName, formatEntryLabel } from '../../../i18n/translator.ts'
+import { useT, useTexts } from '../kit/use-t.ts'
 import { useActionsLocked, useApp, useSession } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { usePanelQuery } from '../panels/use-panel-query.ts'
@@ -10,7 +10,6 @@ import { getMessageActions } from '../stage/controls/stage-actions.ts'
 import { sendSimInputs } from '../shared/session-actions.ts'
 import styles from './Card.module.css'
 import { Card, FieldTable } from './Card.tsx'
-import { useSelectionCardTexts } from './selection-card-texts.ts'
 import { describeFate, describeMessage } from './message-fields.ts'
 
 /**
@@ -18,7 +17,7 @@ import { describeFate, describeMessage } from './message-fields.ts'
  * needs 300 px. Load it with `lazyComponent`.
  */
 export function MessageCard({ id }: { readonly id: number }) {
-  const texts = useSelectionCardTexts()
+  const texts = useTexts('selectionCard')
   const result = usePanelQuery({ about: 'message', id })
   if (result === null) return null
   const details = typeof result === 'string' ? null : result.view.message
@@ -32,7 +31,7 @@ export function MessageCard({ id }: { readonly id: number }) {
 
 function LoadedCard({ details }: { readonly details: MessageDetails }) {
   const t = useT()
-  const texts = useSelectionCardTexts()
+  const texts = useTexts('selectionCard')
   const session = useSession()
   const isLocked = useActionsLocked()
   const canSeek = useApp(({ view: { embed } }) => embed?.lock !== 'seek' && embed?.lock !== 'all')
@@ -100,7 +99,7 @@ function StateChanges({
   readonly to: string
 }) {
   const t = useT('stage')
-  const texts = useSelectionCardTexts()
+  const texts = useTexts('selectionCard')
   const roleName = ({ role }: typeof before): string => t(role === 'pre-candidate' ? 'preCandidate' : role)
   const rows = [
     [texts.role, roleName(before), roleName(after)],

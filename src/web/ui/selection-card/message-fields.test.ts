@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
 import type { MessageDetails } from '../../../model/panels/message.ts'
-import { texts } from '../../../i18n/en/selection-card.ts'
+import { selectionCard as texts } from '../../../i18n/en/views.ts'
 import { describeFate, describeMessage } from './message-fields.ts'
 
 const SENT = {

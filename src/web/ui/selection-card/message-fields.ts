@@ -1,7 +1,7 @@
 import { formatSeconds } from '../../../base/text.ts'
 import type { EntrySummary } from '../../../model/events/entry-summary.ts'
 import type { MessageDetails } from '../../../model/panels/message.ts'
-import type { SelectionCardTexts } from './selection-card-texts.ts'
+import type { Catalog } from '../../../i18n/catalog.ts'
 
 /** A row of a card. `paper` is the name in Figure 2 or 13 of the Raft paper. Either name is null if only the other has the field. */
 export type Field = readonly [paper: string | null, etcd: string | null, value: string | number | boolean]
@@ -17,7 +17,7 @@ export interface MessageDescription {
 /** Names a message and its fields as the Raft paper does, next to the names in etcd's `raftpb.Message`. */
 export function describeMessage(
   { sent: m, entries, rejectHint, snapshot, command }: MessageDetails,
-  t: SelectionCardTexts,
+  t: Catalog<'selectionCard'>,
   formatEntry: (entry: EntrySummary) => string,
 ): MessageDescription {
   const term: Field = ['term', 'Term', m.term]
@@ -95,7 +95,7 @@ export function describeMessage(
 }
 
 /** Returns the sentence that says what has become of a message. */
-export function describeFate({ sent: m, fate }: MessageDetails, t: SelectionCardTexts): string {
+export function describeFate({ sent: m, fate }: MessageDetails, t: Catalog<'selectionCard'>): string {
   const { from, to } = m
   switch (fate.kind) {
     case 'not-sent':

@@ -10,7 +10,6 @@ import {
 
 import type { TimeStretch } from '../../../model/panels/sequence.ts'
 import { flightEnd, type Flight } from '../../../model/frames/world.ts'
-import { useSequenceTexts } from './sequence-texts.ts'
 import { clamp } from '../../../renderer/shared/geometry.ts'
 import {
   defaultSequenceScale,
@@ -30,8 +29,10 @@ import { useSequenceGestures } from './use-sequence-gestures.ts'
 import { posAtEndOfInstant } from '../../../model/position.ts'
 import type { StageSize } from '../../../renderer/layout/layout-constraints.ts'
 import type { Mark } from '../../../renderer/shared/mark.ts'
-import type { SequenceTexts } from '../../../renderer/sequence/sequence-text.ts'
 import type { Session } from '../../session/session.ts'
+import { useTexts, useT } from '../kit/use-t.ts'
+import { getLanguagePack } from '../../../i18n/translator.ts'
+import type { Lang } from '../../../base/lang.ts'
 
 export interface SequenceDiagramHandle {
   zoom(factor: number): void
@@ -61,7 +62,8 @@ export function SequenceDiagram({
   isSelecting,
   hasHeartbeats,
 }: DiagramProps) {
-  const t = useSequenceTexts()
+  const t = useTexts('sequence')
+  const { lang } = useT()
   const session = useSession()
   const keysId = useId()
   const { ref, size } = useElementSize<HTMLDivElement>()
@@ -74,7 +76,7 @@ export function SequenceDiagram({
   const [hovered, setHovered] = useState<number | null>(null)
   const selected = selection?.kind === 'message' ? selection.id : null
   const camera = { scale: defaultSequenceScale(fullWidth) * zoom, from: pan?.from ?? null }
-  const frame = layoutSequence(model, size, at, camera, t.lang, fit)
+  const frame = layoutSequence(model, size, at, camera, lang, fit)
   const marks =
     size.width === 0 ? [] : buildSequenceDrawing(model, frame, { messages: [selected, hovered], stretch }, t)
 
@@ -103,10 +105,10 @@ export function SequenceDiagram({
     zoom: (factor) => move(0, factor),
   }))
   const capture = useEffectEvent((): CapturedDrawing | null => {
-    const now = layoutSequence(model, size, session.playhead(), camera, t.lang, fit)
+    const now = layoutSequence(model, size, session.playhead(), camera, lang, fit)
     const drawn = buildSequenceDrawing(model, now, { messages: [selected], stretch: null }, t)
     const drawStretch: CapturedDrawing['drawStretch'] = (shown, pictureSize) =>
-      drawSequenceStretch(session, shown, pictureSize, hasHeartbeats, t)
+      drawSequenceStretch(session, shown, pictureSize, hasHeartbeats, lang)
     return ref.current && { marks: drawn, size, element: ref.current, drawStretch }
   })
   useEffect(() => registerStageCapture(() => capture()), [])
@@ -162,14 +164,15 @@ async function drawSequenceStretch(
   stretch: TimeStretch,
   size: StageSize,
   hasHeartbeats: boolean,
-  t: SequenceTexts,
+  lang: Lang,
 ): Promise<readonly Mark[]> {
+  const t = getLanguagePack(lang).sequence
   const until = posAtEndOfInstant(Math.ceil(stretch.to))
   const response = await session.queryPanel({ about: 'sequence', since: 0, hasHeartbeats }, until)
   if (!response.ok) throw new Error(response.error.why)
   const { markers } = session.store.getState().run
   const model = buildSequenceModel(response.value.view.sequence, markers, session.recording().config, t)
   const camera = { scale: defaultSequenceScale(size.width), from: null }
-  const frame = layoutSequence(model, size, stretch.to, camera, t.lang, stretch)
+  const frame = layoutSequence(model, size, stretch.to, camera, lang, stretch)
   return buildSequenceDrawing(model, frame, { messages: [], stretch: null }, t)
 }

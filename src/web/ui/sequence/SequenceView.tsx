@@ -2,7 +2,6 @@ import { Download, HeartPulse, SquareDashed, ZoomIn, ZoomOut, type LucideIcon } 
 import { useRef, useState, useEffect, useMemo } from 'react'
 
 import type { World } from '../../../model/frames/world.ts'
-import { useSequenceTexts } from './sequence-texts.ts'
 import { useActionsLocked, useApp, useCoarseWorld, useSession } from '../../session/session-context.tsx'
 import { MessageCard } from '../selection-card/MessageCard.tsx'
 import controls from '../kit/controls.module.css'
@@ -25,6 +24,7 @@ import {
   mergeSequenceData,
   type SequenceModel,
 } from '../../../renderer/sequence/sequence-model.ts'
+import { useTexts } from '../kit/use-t.ts'
 
 /** From this width in pixels, a message's card is beside the diagram, and takes `CARD_WIDTH` of it. */
 const MIN_WIDE_WIDTH = 680
@@ -32,7 +32,7 @@ const CARD_WIDTH = 332
 
 /** The sequence view: the run as a space-time diagram, with its tools and the selected message's card. */
 export function SequenceView() {
-  const t = useSequenceTexts()
+  const t = useTexts('sequence')
   const session = useSession()
   const world = useCoarseWorld()
   const { ref, size } = useElementSize<HTMLDivElement>()
@@ -159,7 +159,7 @@ const LOOK_AHEAD = 1_000_000
  */
 function useSequenceModel(hasHeartbeats: boolean, fit: TimeStretch | null): SequenceModel | null {
   const [from, to] = [fit?.from ?? 0, fit?.to ?? 0]
-  const t = useSequenceTexts()
+  const t = useTexts('sequence')
   const session = useSession()
   const [data, setData] = useState<SequenceData | null>(null)
   useEffect(() => {

@@ -1,6 +1,6 @@
 import { X } from 'lucide-react'
 
-import { formatStepCaption } from '../../../i18n/step-caption.ts'
+import { formatStepCaption } from '../../../i18n/captions.ts'
 import { partsToPlainText } from '../../../i18n/text-part.ts'
 import { useT } from '../kit/use-t.ts'
 import { isAtLastStep } from '../../session/steps/step-machine.ts'

@@ -1,4 +1,4 @@
-import { clientDisplayName } from '../../../i18n/format.ts'
+import { clientDisplayName } from '../../../i18n/translator.ts'
 import { useT } from '../kit/use-t.ts'
 import { useSession, useWorldWithoutTimers } from '../../session/session-context.tsx'
 import styles from './ClientsOnlyStage.module.css'

@@ -24,7 +24,7 @@ import { useEmphasis } from '../shared/use-emphasis.ts'
 import { HANDHELD_MEDIA_QUERY, ZOOMED_MEDIA_QUERY } from '../kit/breakpoints.ts'
 import { useMediaQuery } from '../kit/use-media.ts'
 import { FaultToolPrompt } from './controls/FaultToolPrompt.tsx'
-import { LazyLogsControls, LazySelectionToolbar } from './controls/lazy-controls.ts'
+import { LazySelectionToolbar } from './controls/lazy-controls.ts'
 import { CrashToggleButtons, InFlightMessageButtons, StageHitTargets } from './controls/StageHitTargets.tsx'
 import { registerStageCapture } from './drawing-capture.ts'
 import styles from './Stage.module.css'
@@ -32,7 +32,7 @@ import { StageFooter, selectionToStageItem } from './controls/StageFooter.tsx'
 import { AddMemberSeat, StageControls } from './controls/StageControls.tsx'
 import { useReservedBoxes, useLogsOptions } from './controls/use-stage-controls.ts'
 import { useStageShortcuts } from './controls/use-stage-shortcuts.ts'
-import { formatDisabledRules } from '../../../i18n/captions/disabled-rules.ts'
+import { formatDisabledRules } from '../../../i18n/captions.ts'
 import type { StageOptions } from '../../../renderer/shared/input.ts'
 import { listDrawnItems } from '../../../renderer/shared/mark.ts'
 import { layoutSeating, seatMembers } from '../../../renderer/layout/seating.ts'
@@ -48,6 +48,7 @@ import { CloseUpControls } from './inside/CloseUpControls.tsx'
 import { InsideControls } from './inside/InsideControls.tsx'
 import { hitTestInside, useInsideOptions } from './inside/inside-selection.ts'
 import { minInsideHeight } from '../../../renderer/inside/cutaway.ts'
+import { LogsControls } from './logs/LogsControls.tsx'
 
 /** On a stage narrower than this many pixels, a selection's toolbar is docked below it. */
 const MIN_FLOATING_WIDTH = 440
@@ -198,7 +199,7 @@ function StageDrawing({
       <AddMemberSeat />
       {/* Last in tab order, so that an entry's card follows its cell. */}
       {layout.logs !== undefined && (
-        <LazyLogsControls
+        <LogsControls
           world={snapshot.world ?? world}
           layout={layout.logs}
           items={items}

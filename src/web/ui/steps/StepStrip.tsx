@@ -1,7 +1,7 @@
 import { ArrowRight } from 'lucide-react'
 import type { ReactNode } from 'react'
 
-import { formatStepCaption } from '../../../i18n/step-caption.ts'
+import { formatStepCaption } from '../../../i18n/captions.ts'
 import { useT } from '../kit/use-t.ts'
 import { isAtLastStep } from '../../session/steps/step-machine.ts'
 import { allowsNavigation } from '../../session/methods/embed-locks.ts'

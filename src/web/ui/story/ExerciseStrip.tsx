@@ -1,7 +1,7 @@
 import { Check, Circle, RotateCcw } from 'lucide-react'
 import { useState, type ReactNode } from 'react'
 
-import { formatLocalizedDuration } from '../../../i18n/format.ts'
+import { formatLocalizedDuration, getLanguagePack } from '../../../i18n/translator.ts'
 import { proseToTextParts } from '../../../i18n/prose-parts.ts'
 import { useT } from '../kit/use-t.ts'
 import type { StoryMachineState } from '../../session/story/story-machine.ts'
@@ -18,7 +18,6 @@ import { RichText } from '../shared/RichText.tsx'
 import { useIsTermsExercise } from '../shared/use-side-view.ts'
 import styles from './ExerciseStrip.module.css'
 import { findNextStory, openNextStory } from './story-navigation.ts'
-import { getLanguagePack } from '../../../i18n/translator.ts'
 
 interface ExerciseProps {
   readonly now: StoryMachineState
@@ -90,7 +89,7 @@ export function ExerciseStrip({ now, guide, children }: ExerciseProps & { readon
         </div>
         {!isSolved && (
           <GoalChecklist
-            labels={goals.map(getLanguagePack(story?.lang ?? t.lang).story.formatGoal)}
+            labels={goals.map(getLanguagePack(story?.lang ?? t.lang).formatGoal)}
             reached={goalsReached}
           />
         )}

@@ -1,4 +1,4 @@
-import { formatRecordingNote } from '../../../i18n/recording-note.ts'
+import { formatRecordingNote } from '../../../i18n/captions.ts'
 import { useT } from '../kit/use-t.ts'
 import { RECORDED_RUN_ERROR } from '../../session/methods/embed-locks.ts'
 import { useApp, useSession, useStorySelector } from '../../session/session-context.tsx'

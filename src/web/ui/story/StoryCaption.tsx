@@ -23,7 +23,7 @@ import { CaptionLine } from './CaptionLine.tsx'
 import styles from './StoryStrip.module.css'
 import { getLanguagePack } from '../../../i18n/translator.ts'
 import { KUBERNETES_HOMONYMS } from '../../../story/guide/terms.ts'
-import { formatCompletedUserAction } from '../../../i18n/captions/input.ts'
+import { formatCompletedUserAction } from '../../../i18n/captions.ts'
 import { isRemoteTraffic } from '../../../model/input/remote-traffic.ts'
 import { comparePos } from '../../../model/position.ts'
 

@@ -1,7 +1,7 @@
 import { TriangleAlert } from 'lucide-react'
 import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react'
 
-import { formatDisabledRules } from '../../../i18n/captions/disabled-rules.ts'
+import { formatDisabledRules } from '../../../i18n/captions.ts'
 import { useT } from '../kit/use-t.ts'
 import type { PlaybackStepUnit } from '../../../model/events/event-display.ts'
 import { getDisabledSafetyRules } from '../../../model/recording/config.ts'

@@ -12,14 +12,13 @@ import { Dialog } from '../../../../web/ui/shared/Dialog.tsx'
 import styles from './ExportDialog.module.css'
 import { ImageExport } from './ImageExport.tsx'
 import { suggestStretches } from './stretches.ts'
-import { exportTexts } from '../../i18n/export-texts.ts'
 
 const ENDS = ['from', 'to'] as const
 
 /** Lets the user choose a stretch of the run, and saves it as an image with its caption. */
 export function ExportDialog({ onClose }: { readonly onClose: () => void }) {
   const t = useT()
-  const texts = useTexts(exportTexts)
+  const texts = useTexts('slideExport')
   const session = useSession()
   const [{ presets, end }] = useState(() => {
     const [state, now] = [session.store.getState(), session.playhead()]

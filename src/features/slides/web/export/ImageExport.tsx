@@ -9,7 +9,6 @@ import controls from '../../../../web/ui/kit/controls.module.css'
 import { downloadBlob } from '../../../../web/ui/kit/files.ts'
 import { captureStageDrawing } from '../../../../web/ui/stage/drawing-capture.ts'
 import { SvgMarks } from '../../../../web/ui/shared/SvgMarks.tsx'
-import { formatFileStem } from './export-texts.ts'
 import styles from './ExportDialog.module.css'
 import {
   paintSlide,
@@ -22,7 +21,6 @@ import {
   PICTURE_SIZE,
 } from './slide.ts'
 import { suggestMoment } from './stretches.ts'
-import { exportTexts } from '../../i18n/export-texts.ts'
 
 /** Saves an image: the whole stretch in the sequence view, and otherwise a moment of it. Without a stretch, it is the picture on screen. */
 export function ImageExport({
@@ -34,7 +32,7 @@ export function ImageExport({
   readonly isOnScreen: boolean
   readonly onOnScreenChange: (isOnScreen: boolean) => void
 }) {
-  const texts = useTexts(exportTexts)
+  const texts = useTexts('slideExport')
   const session = useSession()
   const isSequence = useApp(({ view }) => view.stage === 'sequence' && view.inside === null)
   const [status, setStatus] = useState('')
@@ -175,4 +173,13 @@ function useStill(from: number | null, at: number | null): { still: Still | null
     }
   }, [page, lang, from, at, key])
   return { still: result.still, isCurrent: result.key === key }
+}
+
+/** Returns a file name without its extension, from a view and its times: `etcdscope-inside-n2-3.250s`. */
+function formatFileStem(
+  { inside, stage }: { readonly inside: string | null; readonly stage: string },
+  ...times: readonly number[]
+): string {
+  const view = inside === null ? stage : `inside-${inside}`
+  return ['etcdscope', view, ...times.map((at) => `${formatSeconds(at, 3)}s`)].join('-')
 }

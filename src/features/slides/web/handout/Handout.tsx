@@ -13,7 +13,6 @@ import { RichText } from '../../../../web/ui/shared/RichText.tsx'
 import styles from './Handout.module.css'
 import { Slides, StepImage } from './Slides.tsx'
 import { useHandoutStories, type HandoutStory } from './use-handout-stories.ts'
-import { handoutTexts } from '../../i18n/handout-texts.ts'
 
 /** The stage's size in a handout. It uses the presentation layout, whose few, large labels match the text beside it. */
 const STAGE_SIZE = { width: 470, height: 300, isPresenting: true }
@@ -26,7 +25,7 @@ export interface HandoutRequest {
 
 /** Previews a story or a playlist for printing, as a handout or as slides. */
 export function Handout({ list, format, onClose }: HandoutRequest & { readonly onClose: () => void }) {
-  const t = useT(handoutTexts)
+  const t = useT('handout')
   const tGuide = useT('guide')
   const isUserWritten = useStorySelector(({ context }) => list === null && context.source?.kind === 'story')
   const { title, stories } = useHandoutStories(list)
@@ -75,7 +74,7 @@ function HandoutPages({
   readonly stories: readonly HandoutStory[]
   readonly hasTitles: boolean
 }) {
-  const t = useT(handoutTexts)
+  const t = useT('handout')
   const tGuide = useT('guide')
   return (
     <>
@@ -155,7 +154,7 @@ function Step({ storyStep, story, still }: StepProps & { readonly still: StillFr
 }
 
 function Answers({ storyStep, story }: StepProps) {
-  const t = useT(handoutTexts)
+  const t = useT('handout')
   const renderProse = (prose: StoryProse | null, { values }: PlayedStoryCaption) => (
     <RichText parts={proseToTextParts(prose ?? [], values, story.lang)} />
   )

@@ -1,13 +1,13 @@
 import { useEffect, useState } from 'react'
 
-import { useGuide } from '../../../../web/ui/kit/story-texts.ts'
+import { useGuide } from '../../../../web/ui/kit/use-guide.ts'
 import { useT } from '../../../../web/ui/kit/use-t.ts'
 import type { StillFrame } from '../../../../story/queries.ts'
 import { useSession, useStorySelector } from '../../../../web/session/session-context.tsx'
 import { getPlaylistLinks } from '../../../../story/guide/guide.ts'
 import type { StoryProse } from '../../../../story/page/page.ts'
 import type { PlayedStory } from '../../../../story/story.ts'
-import { tryLoadTranslations } from '../../../../i18n/texts.ts'
+import { tryLoadTranslations } from '../../../../i18n/translator.ts'
 import { loadRecordedSession } from '../../../../story/guide/load-guide.ts'
 import { loadPictures } from '../../../../web/session/pages/features.ts'
 

@@ -35,13 +35,13 @@ import { StoryCaption } from '../../../../web/ui/story/StoryCaption.tsx'
 import { hasPresentableFigure, hasPresentationSidebar, PresentationSidebar } from './PresentationSidebar.tsx'
 import { SceneListDialog } from './SceneListDialog.tsx'
 import styles from './PresentationView.module.css'
-import { presentationTexts } from '../../i18n/presentation-texts.ts'
 import { PRESENTATION_KEYMAP } from '../keymap.ts'
 import { useShortcuts } from '../../../../web/ui/shared/use-shortcuts.ts'
 import { useLogsOptions } from '../../../../web/ui/stage/controls/use-stage-controls.ts'
 import { useBarActions } from '../../../../web/ui/actions/use-bar-actions.ts'
 import { Toolbar, ToolbarButton } from '../../../../web/ui/kit/Toolbar.tsx'
 import { CaptionAreaToolPrompt } from '../../../../web/ui/stage/controls/FaultToolPrompt.tsx'
+import { getLanguagePack } from '../../../../i18n/translator.ts'
 
 const QrCode = lazyComponent(async () => (await import('./QrCode.tsx')).QrCode)
 
@@ -63,7 +63,7 @@ export function PresentationView({
   readonly onLeave: () => void
   readonly children: ReactNode
 }) {
-  const t = useT(presentationTexts)
+  const t = useT('presentation')
   const tGuide = useT('guide')
   const session = useSession()
   const guide = useGuideForNavigation()
@@ -199,7 +199,7 @@ function SceneHeading({
   readonly onBreak: () => void
   readonly onCode: () => void
 }) {
-  const t = useT(presentationTexts)
+  const t = useT('presentation')
   const logsToggle = useLogsToggle()
   const { story, step, answer } = now.context
   if (story === null || step > 0 || answer !== null || !isStoryNarrating(now)) return null
@@ -275,7 +275,7 @@ function ExerciseInstructions({
 
 /** Story progress bar along the bottom edge of the screen. */
 function Progress({ now }: { readonly now: StoryMachineState }) {
-  const t = useT(presentationTexts)
+  const t = useT('presentation')
   const { story, step } = now.context
   const of = story?.steps.length ?? 0
   if (of < 2) return null
@@ -290,7 +290,7 @@ function Progress({ now }: { readonly now: StoryMachineState }) {
 
 /** Returns the presenter's action that switches the stage to the Logs view, or from it back to the cluster view. */
 function useLogsToggle(): { readonly label: string; readonly run: () => void } {
-  const t = useT(presentationTexts)
+  const t = useT('presentation')
   const session = useSession()
   const isShown = useLogsOptions() !== undefined
   return {
@@ -323,7 +323,7 @@ function FaultTools({ onDone }: { readonly onDone: () => void }) {
             </ToolbarButton>
           ))}
           <ToolbarButton className={styles.closeTools} onClick={onDone}>
-            {presentationTexts(t.lang).putAway}
+            {getLanguagePack(t.lang).presentation.putAway}
           </ToolbarButton>
         </>
       )}

@@ -2,7 +2,6 @@ import { encode } from 'uqr'
 
 import { useT } from '../../../../web/ui/kit/use-t.ts'
 import styles from './PresentationView.module.css'
-import { presentationTexts } from '../../i18n/presentation-texts.ts'
 
 /**
  * Maximum link length for a QR code. A longer one needs over 117 modules per side, too dense to scan from the back of a
@@ -12,7 +11,7 @@ const MAX_LINK_LENGTH = 1200
 
 /** Shows a link as a QR code for an audience to scan. */
 export function QrCode({ link }: { readonly link: string }) {
-  const t = useT(presentationTexts)
+  const t = useT('presentation')
   if (link.length > MAX_LINK_LENGTH) return <span className={styles.end}>{t('qrTooLong')}</span>
   const { data, size } = encode(link, { ecc: 'L', border: 4 })
   const squares = data.flatMap((row, y) => row.map((isDark, x) => (isDark ? `M${x} ${y}h1v1h-1z` : '')))

@@ -5,7 +5,6 @@ import { useSession } from '../../../../web/session/session-context.tsx'
 import { Dialog } from '../../../../web/ui/shared/Dialog.tsx'
 import type { StoryNavItem } from '../../../../web/ui/story/story-navigation.ts'
 import styles from './SceneListDialog.module.css'
-import { presentationTexts } from '../../i18n/presentation-texts.ts'
 
 /**
  * Dialog that lists a playlist's scenes by name. The arrow keys or a presentation remote move through them, and Enter
@@ -18,7 +17,7 @@ export function SceneListDialog({
   readonly items: readonly StoryNavItem[]
   readonly onClose: () => void
 }) {
-  const t = useT(presentationTexts)
+  const t = useT('presentation')
   const session = useSession()
   const list = useRef<HTMLOListElement>(null)
   useEffect(() => list.current?.querySelector<HTMLElement>('[aria-current]')?.focus(), [])

@@ -8,10 +8,9 @@ import { CTRL_C } from '../../../../model/input/client-name.ts'
 import { copyText } from '../../shared/links.ts'
 import controls from '../../kit/controls.module.css'
 import styles from './ConsolePanel.module.css'
-import { consoleTexts } from '../../../../i18n/console-texts.ts'
 import { formatSeconds } from '../../../../base/text.ts'
 import { usePanelQuery } from '../use-panel-query.ts'
-import type { ConsoleTranslator } from './console-texts.ts'
+import type { CatalogTranslator } from '../../../../i18n/catalog.ts'
 
 /** Output wider than this many columns may need scrolling, so it is made keyboard-focusable. */
 const WIDE_OUTPUT_COLUMNS = 56
@@ -28,7 +27,7 @@ export const ConsoleCommandBlock = memo(function ConsoleCommandBlock({
   readonly onSelect: () => void
   readonly type: ((text: string) => void) | null
 }) {
-  const t = useT(consoleTexts)
+  const t = useT('consolePanel')
   const { text, pieces, number, state } = line
   const open = state !== 'ended' && state !== 'queues'
   const at = formatPos(line.startedAt ?? line.typedAt)
@@ -81,7 +80,7 @@ function Command({
   readonly onSelect: () => void
   readonly title: string
 }) {
-  const t = useT(consoleTexts)
+  const t = useT('consolePanel')
   const session = useSession()
   const { text, sendsRequest, startedAt } = line
   const shown = (
@@ -114,7 +113,7 @@ function Command({
 }
 
 function CommandStatus({ line }: { readonly line: ConsoleLine }) {
-  const t = useT(consoleTexts)
+  const t = useT('consolePanel')
   const { state, exit, startedAt } = line
   if (state === 'ended')
     return exit === 0 ? null : <span className={styles.state}>{t('exit', { code: exit ?? 0 })}</span>
@@ -129,7 +128,7 @@ function ElapsedStatus({
   readonly does: 'waits' | 'listens' | 'reads'
   readonly since: SimMicros
 }) {
-  const t = useT(consoleTexts)
+  const t = useT('consolePanel')
   const hundredths = useApp(({ moment }) =>
     Math.max(0, Math.floor(((moment?.pos.at ?? since) - since) / 10_000)),
   )
@@ -142,7 +141,7 @@ function ElapsedStatus({
 }
 
 function CopyButton({ line }: { readonly line: ConsoleLine }) {
-  const t = useT(consoleTexts)
+  const t = useT('consolePanel')
   const session = useSession()
   const [copied, setCopied] = useState(false)
   const copy = async (): Promise<void> => {
@@ -185,7 +184,7 @@ function isWide(pieces: ConsoleLine['pieces']): boolean {
  * the playhead are listed if they have been played before.
  */
 function RequestLifecycle({ line }: { readonly line: ConsoleLine }) {
-  const t = useT(consoleTexts)
+  const t = useT('consolePanel')
   const session = useSession()
   const until = useApp(({ run }) => run.seenTo)
   const pos = useApp(({ moment }) => moment?.pos ?? null)
@@ -228,7 +227,10 @@ function formatElapsed({ pos }: RequestLifecycleStep, first: RequestLifecycleSte
   return ms < 1000 ? `+${ms.toFixed(1)} ms` : `+${(ms / 1000).toFixed(3)} s`
 }
 
-function lifecycleStepText(t: ConsoleTranslator, { stage, at, other, index }: RequestLifecycleStep): string {
+function lifecycleStepText(
+  t: CatalogTranslator<'consolePanel'>,
+  { stage, at, other, index }: RequestLifecycleStep,
+): string {
   switch (stage) {
     case 'sent':
     case 'lost':

@@ -11,7 +11,6 @@ import styles from './ConsolePanel.module.css'
 import { ConsoleCommandBlock } from './ConsoleCommandBlock.tsx'
 import { ConsolePrompt } from './ConsolePrompt.tsx'
 import { useSubmitConsoleInput } from './use-console-input.ts'
-import { consoleTexts } from '../../../../i18n/console-texts.ts'
 
 const EMPTY_CONSOLE: ConsoleView = { lines: [], next: 'command', foreground: null, endpoints: [] }
 const CONSOLE_QUERY = { about: 'console' } as const
@@ -82,7 +81,7 @@ function Transcript({
   readonly choose: (number: number | null) => void
   readonly type: ((text: string) => void) | null
 }) {
-  const t = useT(consoleTexts)
+  const t = useT('consolePanel')
   const scrubbing = useUiModeSelector(selectPlaybackMode) === 'scrubbing'
   return (
     <div role="log" aria-label={t('transcript')} aria-live={scrubbing ? 'off' : 'polite'}>
@@ -102,7 +101,7 @@ function Transcript({
 }
 
 function ShowClearedButton({ n, show }: { readonly n: number; readonly show: () => void }) {
-  const t = useT(consoleTexts)
+  const t = useT('consolePanel')
   return (
     <button type="button" className={controls.link} onClick={show}>
       {t('showAll', { n })}
@@ -113,7 +112,7 @@ function ShowClearedButton({ n, show }: { readonly n: number; readonly show: () 
 const SUGGESTED_COMMANDS = ['endpoint status -w table', 'put color red', 'watch color &', 'get color -w json']
 
 function EmptyConsole({ type, locked }: { readonly type: (text: string) => void; readonly locked: boolean }) {
-  const t = useT(consoleTexts)
+  const t = useT('consolePanel')
   if (locked) return <p className={styles.note}>{keepFlagsUnbroken(t('empty'))}</p>
   return (
     <div className={styles.note}>

@@ -8,7 +8,6 @@ import { onConsoleFocusRequest } from '../../kit/focus.ts'
 import controls from '../../kit/controls.module.css'
 import { usePlaybackHold } from '../../shared/session-hooks.ts'
 import styles from './ConsolePanel.module.css'
-import { consoleTexts } from '../../../../i18n/console-texts.ts'
 
 /**
  * The console's input line, with buttons for terminal keys. Playback is held while the user types a command.
@@ -22,7 +21,7 @@ export function ConsolePrompt({
   readonly type: (text: string) => void
   readonly clear: () => void
 }) {
-  const t = useT(consoleTexts)
+  const t = useT('consolePanel')
   const session = useSession()
   const field = useRef<HTMLInputElement>(null)
   const [draft, setDraft] = useState('')
@@ -240,7 +239,7 @@ function EndpointList({
   readonly endpoints: readonly Endpoint[]
   readonly onInsert: (address: string) => void
 }) {
-  const t = useT(consoleTexts)
+  const t = useT('consolePanel')
   return (
     <div className={styles.endpoints} role="group" aria-label={t('endpoints')}>
       {endpoints.map((endpoint) => (

@@ -5,7 +5,6 @@ import { selectPlaybackMode } from '../../../session/modes/modes.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
 import type { SimMicros } from '../../../../model/position.ts'
 import type { PanelQueryResult } from '../use-panel-query.ts'
-import { consoleTexts } from '../../../../i18n/console-texts.ts'
 import { ok, err, type Result } from '../../../../base/result.ts'
 import type { Recording } from '../../../../model/recording/recording.ts'
 import { applyKeyValueSetting, validateClusterConfig } from '../../../../model/recording/settings.ts'
@@ -28,7 +27,7 @@ const PENDING_SPEED_FACTOR = 20
 export function useSubmitConsoleInput(
   response: PanelQueryResult<{ readonly about: 'console' }> | string | null,
 ): (text: string) => void {
-  const t = useT(consoleTexts)
+  const t = useT('consolePanel')
   const session = useSession()
   const queue = useRef<Promise<unknown>>(Promise.resolve())
   /** Epoch of the run after the last command, if that command was entered while paused. Otherwise null. */

@@ -6,7 +6,6 @@ import { BACKUP_FILE } from '../../../../model/input/client-name.ts'
 import type { Input } from '../../../../model/input/input.ts'
 import controls from '../../kit/controls.module.css'
 import styles from './DiskPanel.module.css'
-import { diskTexts } from '../../../../i18n/disk-texts.ts'
 
 const SLOW_MICROS = 200_000
 const LENGTH_BYTES = 8
@@ -19,7 +18,7 @@ export function DiskFaultButtons({
   readonly disk: DiskFilesView
   readonly member: MemberView
 }) {
-  const t = useT(diskTexts)
+  const t = useT('diskPanel')
   const session = useSession()
   const othersRun = useApp(({ moment }) =>
     (moment?.world.members ?? []).some((one) => one.status === 'running' && one.name !== member.name),

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { ChevronLeft, ChevronRight } from 'lucide-react'
 
-import { pathBaseName } from '../../../../i18n/captions/caption-data.ts'
+import { pathBaseName } from '../../../../i18n/text-part.ts'
 import { useT } from '../../kit/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
 import type {
@@ -21,20 +21,18 @@ import { DiskSettingSliders } from './DiskSettingSliders.tsx'
 import styles from './DiskPanel.module.css'
 import { DiskFaultButtons } from './DiskFaultButtons.tsx'
 import { DiskSelectionDetails } from './DiskSelectionDetails.tsx'
-import { describeFileRole, formatFileSize } from './disk-texts.ts'
-import { diskTexts } from '../../../../i18n/disk-texts.ts'
+import { describeFileRole, formatFileSize } from './format-files.ts'
 import { downloadBlob } from '../../kit/files.ts'
 import { useWhyCard } from '../../shared/why-context.tsx'
 import type { WalRecordSummary, WalSegmentRecords } from '../../../../model/panels/bytes.ts'
-import { walRecordTexts } from '../../../../i18n/wal-records-texts.ts'
-import { walRecordTitle } from '../../bytes/bytes-texts.ts'
+import { walRecordTitle } from '../../bytes/wal-record-title.ts'
 import { PHONE_MEDIA_QUERY } from '../../kit/breakpoints.ts'
 import { useMediaQuery } from '../../kit/use-media.ts'
 import type { Name } from '../../../../model/name.ts'
 
 /** The "Disk" panel: one file of a member's data dir down to the bytes, and disk faults and limits. */
 export function DiskPanel() {
-  const t = useT(diskTexts)
+  const t = useT('diskPanel')
   const world = useApp(({ moment }) => moment?.world ?? null)
   const [selection, inside] = useApp(({ view }) => [view.selection, view.inside] as const)
   const emphasis = useEmphasis()
@@ -57,7 +55,7 @@ interface MemberDiskProps {
 }
 
 function MemberDisk({ member, world, selection }: MemberDiskProps) {
-  const t = useT(diskTexts)
+  const t = useT('diskPanel')
   const session = useSession()
   const selected = toDiskSelection(selection, member.name)
   const response = usePanelQuery({ about: 'disk', member: member.name, selected })
@@ -113,7 +111,7 @@ function MemberDisk({ member, world, selection }: MemberDiskProps) {
 
 /** Chooses the member. In the inside view, that opens it. */
 function MemberPicker({ world, shown }: { readonly world: World; readonly shown: string }) {
-  const t = useT(diskTexts)
+  const t = useT('diskPanel')
   const session = useSession()
   const isInside = useApp(({ view }) => view.inside !== null)
   return (
@@ -142,7 +140,7 @@ interface FileSelectProps {
 }
 
 function FileSelect({ files, shown, onSelect }: FileSelectProps) {
-  const t = useT(diskTexts)
+  const t = useT('diskPanel')
   return (
     <select
       className={`${controls.select} ${styles.file}`}
@@ -176,7 +174,7 @@ function toDiskSelection(selection: AppSelection | null, member: string): DiskPa
 
 /** Buttons that download a data dir as a zip that a real etcd can boot from, and then show the commands to start it. */
 function DataDirDownload({ member }: { readonly member: string }) {
-  const t = useT(diskTexts)
+  const t = useT('diskPanel')
   const session = useSession()
   const [done, setDone] = useState<Pick<DataDirExportView, 'name' | 'commands'> | null>(null)
   const load = async (of: string | null): Promise<void> => {
@@ -217,7 +215,7 @@ function downloadZip(bytes: Uint8Array, name: string): void {
 
 /** Shows the fatal error with which a member's process exited, as etcd prints it. */
 function FatalErrorBanner({ disk, member }: { readonly disk: DiskFilesView; readonly member: string }) {
-  const t = useT(diskTexts)
+  const t = useT('diskPanel')
   const { open } = useWhyCard()
   const id = disk.fatalError?.event ?? -1
   const event = useApp(({ moment }) => moment?.events.find((one) => one.id === id) ?? null)
@@ -243,8 +241,8 @@ interface RecordPickerProps {
 
 /** Selects a record of a WAL segment, from a list or by stepping. Without a selection, stepping back starts at the newest. */
 function RecordPicker({ segment, selected, onSelect }: RecordPickerProps) {
-  const t = useT(diskTexts)
-  const recordTexts = useT(walRecordTexts)
+  const t = useT('diskPanel')
+  const recordTexts = useT('walRecords')
   // On a phone, the bytes would appear below the visible part of the panel.
   const needsRoom = useMediaQuery(PHONE_MEDIA_QUERY) && selected !== null
   const { records, count, broken } = segment

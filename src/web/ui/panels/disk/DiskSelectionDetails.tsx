@@ -4,9 +4,9 @@ import { useT } from '../../kit/use-t.ts'
 import type { DbFileDetails, DiskFilesView, SnapFileDetails } from '../../../../model/panels/disk.ts'
 import { WalRecordHexDump } from '../../bytes/WalRecordHexDump.tsx'
 import { GlossaryTerm } from '../../shared/GlossaryText.tsx'
-import { formatThousands, type DiskPanelTranslator } from './disk-texts.ts'
+import { formatThousands } from './format-files.ts'
 import styles from './DiskSelectionDetails.module.css'
-import { diskTexts } from '../../../../i18n/disk-texts.ts'
+import type { CatalogTranslator } from '../../../../i18n/catalog.ts'
 
 /** Shows the details of the selected WAL record, snapshot file or database file. */
 export function DiskSelectionDetails({ disk }: { readonly disk: DiskFilesView }) {
@@ -27,7 +27,7 @@ export function DiskSelectionDetails({ disk }: { readonly disk: DiskFilesView })
 }
 
 function SnapFileCard({ path, snap }: { readonly path: string; readonly snap: SnapFileDetails }) {
-  const t = useT(diskTexts)
+  const t = useT('diskPanel')
   const { at, crc, error, voters, learners, dataBytes, bytes } = snap
   const title = error === null ? t('snapTitle', at) : t('snapRejectedTitle')
   return (
@@ -51,7 +51,7 @@ function SnapFileCard({ path, snap }: { readonly path: string; readonly snap: Sn
 }
 
 function DbFileCard({ path, db }: { readonly path: string; readonly db: DbFileDetails }) {
-  const t = useT(diskTexts)
+  const t = useT('diskPanel')
   const { bytes, error, pages, pageSize, txid, revision, buckets } = db
   const size: readonly [string, string] = [t('size'), t('bytes', { bytes: formatThousands(bytes) })]
   const rows: Rows =
@@ -76,7 +76,10 @@ function DbFileCard({ path, db }: { readonly path: string; readonly db: DbFileDe
   return <DetailsCard path={path} title={t('dbTitle')} rows={rows} />
 }
 
-function indexText({ consistentIndex: index, applied }: DbFileDetails, t: DiskPanelTranslator): string {
+function indexText(
+  { consistentIndex: index, applied }: DbFileDetails,
+  t: CatalogTranslator<'diskPanel'>,
+): string {
   return applied === null ? t('dbIndexDown', { index }) : t('dbIndex', { index, applied })
 }
 

@@ -4,9 +4,8 @@ import { useT } from '../../kit/use-t.ts'
 import { useSession, useActionsLocked } from '../../../session/session-context.tsx'
 import type { DiskFilesView } from '../../../../model/panels/disk.ts'
 import type { StorageSetting } from '../../../../model/input/input.ts'
-import { formatThousands } from './disk-texts.ts'
+import { formatThousands } from './format-files.ts'
 import styles from './DiskSettingSliders.module.css'
-import { diskTexts } from '../../../../i18n/disk-texts.ts'
 
 const FSYNC_MS = [0, 1, 2, 4, 8, 16, 30, 60, 120, 250, 500, 1000]
 const SEGMENT_BYTES = [1024, 2048, 4096, 8192, 16_384, 65_536, 1_048_576, 64_000_000]
@@ -21,7 +20,7 @@ export function DiskSettingSliders({
   readonly disk: DiskFilesView
   readonly member: string
 }) {
-  const t = useT(diskTexts)
+  const t = useT('diskPanel')
   const session = useSession()
   const change = (setting: StorageSetting, value: number): void =>
     void session.act({ kind: 'limit', setting, value })

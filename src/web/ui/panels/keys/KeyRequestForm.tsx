@@ -15,13 +15,12 @@ import {
   type TxnCompareDraft,
   type TxnOpDraft,
 } from './request-draft.ts'
-import { keyPanelTexts } from '../../../../i18n/keys-texts.ts'
-import { formatClientCommand } from '../../../../i18n/captions/caption-data.ts'
+import { formatClientCommand } from '../../../../i18n/text-part.ts'
 import { selectPlaybackMode } from '../../../session/modes/modes.ts'
 
 /** A form that sends requests to the displayed member, to modify or watch its keys. */
 export function KeyRequestForm({ member, read }: { readonly member: string; readonly read: number }) {
-  const t = useT(keyPanelTexts)
+  const t = useT('keysPanel')
   const session = useSession()
   const locked = useActionsLocked()
   const selected = useApp(({ view }) => (view.selection?.kind === 'key' ? view.selection.key : null))
@@ -90,7 +89,7 @@ function Fields({
   readonly read: number
   readonly set: (change: Partial<RequestDraft>) => void
 }) {
-  const t = useT(keyPanelTexts)
+  const t = useT('keysPanel')
   const key = <TextField label={t('key')} value={draft.key} onChange={(text) => set({ key: text })} />
   const prefix = (
     <label className={styles.check}>
@@ -175,7 +174,7 @@ function TxnFormFields({
   readonly draft: RequestDraft
   readonly set: (change: Partial<RequestDraft>) => void
 }) {
-  const t = useT(keyPanelTexts)
+  const t = useT('keysPanel')
   const { compare } = draft
   const change = (part: Partial<TxnCompareDraft>): void => set({ compare: { ...compare, ...part } })
   return (
@@ -212,7 +211,7 @@ function Op({
   readonly op: TxnOpDraft
   readonly onChange: (op: TxnOpDraft) => void
 }) {
-  const t = useT(keyPanelTexts)
+  const t = useT('keysPanel')
   return (
     <fieldset>
       <legend>{name}</legend>
@@ -292,7 +291,7 @@ function TextField({
 
 /** Shows the user's last request as an etcdctl command, with its response or error. */
 function LastClientResponse() {
-  const t = useT(keyPanelTexts)
+  const t = useT('keysPanel')
   const last = useApp(({ moment }) =>
     moment?.world.clients
       .find(({ name }) => name === USER_CLIENT_NAME)

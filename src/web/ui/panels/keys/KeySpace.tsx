@@ -5,7 +5,6 @@ import {
   truncateMiddle,
   bytesToDisplayText,
 } from '../../../../renderer/shared/key-text.ts'
-import { keyPanelTexts } from '../../../../i18n/keys-texts.ts'
 import { useT } from '../../kit/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
 import { BackgroundToggle } from '../../shared/BackgroundToggle.tsx'
@@ -20,10 +19,10 @@ import type {
   KeyValueView,
 } from '../../../../model/panels/keys.ts'
 import { abbreviateLeaseId } from '../../../../i18n/text-part.ts'
-import type { KeysPanelTranslator } from './keys-texts.ts'
 import { labelObjectKey } from '../../../../model/stored-objects.ts'
 import controls from '../../kit/controls.module.css'
 import { GlossaryTerm } from '../../shared/GlossaryText.tsx'
+import type { CatalogTranslator } from '../../../../i18n/catalog.ts'
 
 interface KeySpaceProps {
   readonly member: string
@@ -34,7 +33,7 @@ interface KeySpaceProps {
 
 /** A member's keys at a revision, with the selected key's details, the watches and the leases. */
 export function KeySpace({ member, prefix, read }: KeySpaceProps) {
-  const t = useT(keyPanelTexts)
+  const t = useT('keysPanel')
   const key = useApp(({ view }) => (view.selection?.kind === 'key' ? view.selection.key : null))
   const [showsBackground, setShowsBackground] = useState(false)
   // The request for a raw value ends when another key is selected.
@@ -91,7 +90,7 @@ const CIRCUMFERENCE = 2 * Math.PI * RADIUS
  * time.
  */
 export function LeaseList({ space, at }: { readonly space: KeySpaceView; readonly at: number }) {
-  const t = useT(keyPanelTexts)
+  const t = useT('keysPanel')
   if (space.leases.length === 0) return null
   return (
     <ul className={styles.chips} aria-label={t('leases')}>
@@ -141,7 +140,7 @@ function secondsLeft({ expiry }: LeaseView, at: number): number {
 
 /** Lists the watches on a member, with each one's next revision, the number of events it received, and how it ended. */
 export function WatchList({ space }: { readonly space: KeySpaceView }) {
-  const t = useT(keyPanelTexts)
+  const t = useT('keysPanel')
   if (space.watchers.length === 0) return null
   return (
     <ul className={styles.chips} aria-label={t('watchers')}>
@@ -173,7 +172,7 @@ function spanText({ what, member }: WatcherView): string {
   return `${what.key}${span}${from} @${member}`
 }
 
-function stateText(t: KeysPanelTranslator, watcher: WatcherView, revision: number): string {
+function stateText(t: CatalogTranslator<'keysPanel'>, watcher: WatcherView, revision: number): string {
   const { state, next, synced, compactRevision, text } = watcher
   if (state !== 'waiting') {
     if (compactRevision > 0) return t('cancelled', { text: t('overtaken') })
@@ -189,7 +188,7 @@ const KEY_COLUMNS = 24
 
 /** Lists the keys with their values at the read revision. It is one tab stop, in which the arrow keys select a key. */
 function KeyList({ space }: { readonly space: KeySpaceView }) {
-  const t = useT(keyPanelTexts)
+  const t = useT('keysPanel')
   const session = useSession()
   const group = useId()
   const selected = useApp(({ view: { selection } }) => (selection?.kind === 'key' ? selection.key : null))
@@ -257,7 +256,7 @@ function SelectedKeyDetails({
   readonly isRaw: boolean
   readonly onToggleRaw: () => void
 }) {
-  const t = useT(keyPanelTexts)
+  const t = useT('keysPanel')
   const session = useSession()
   const { key, read: shown, deletedAt } = row
   const entry = shown !== null && shown.entry.index > 0 ? shown.entry : null
@@ -315,7 +314,7 @@ function SelectedKeyDetails({
 
 /** Stands in for a masked value: what its revision changed, if its application can say, or else its size. */
 function ObjectText({ value: { object, valueBytes } }: { readonly value: KeyValueView }) {
-  const t = useT(keyPanelTexts)
+  const t = useT('keysPanel')
   const picture = useApplicationPicture(object?.application)
   const text = object && picture?.describeRevision(object, t.lang)
   return <span title={text?.full}>{text?.labels[0] ?? t('maskedValue', { bytes: valueBytes })}</span>

@@ -10,7 +10,6 @@ import { KeyRequestForm } from './KeyRequestForm.tsx'
 import styles from './KeysPanel.module.css'
 import { KeySpace } from './KeySpace.tsx'
 import { CloseUpButton } from '../CloseUpButton.tsx'
-import { keyPanelTexts } from '../../../../i18n/keys-texts.ts'
 
 /** The user's prefix filter and read revision in the Keys panel. A `read` of 0 means the latest revision. */
 interface KeysPanelState {
@@ -20,7 +19,7 @@ interface KeysPanelState {
 
 /** The "Keys" panel: one member's key space, and a form that sends requests to it. */
 export function KeysPanel() {
-  const t = useT(keyPanelTexts)
+  const t = useT('keysPanel')
   const world = useApp((state) => state.moment?.world ?? null)
   const chosen = useApp(({ view }) => (view.selection?.kind === 'member' ? view.selection.member : null))
   const inside = useApp(({ view }) => view.inside)
@@ -92,7 +91,7 @@ function MemberSelect({
   readonly member: string
   readonly onChoose: (name: string) => void
 }) {
-  const t = useT(keyPanelTexts)
+  const t = useT('keysPanel')
   const session = useSession()
   const names = useApp(({ moment }) => moment?.world.members.map(({ name }) => name).join(' ') ?? '')
   const chosen = useApp(({ view }) => view.selection?.kind === 'member')

@@ -1,7 +1,7 @@
 import { X } from 'lucide-react'
 import { useEffect, useId, useRef, useState, type ReactNode } from 'react'
 
-import { clientDisplayName } from '../../../../i18n/format.ts'
+import { clientDisplayName } from '../../../../i18n/translator.ts'
 import { useT } from '../../kit/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
 import type { ClientView, World } from '../../../../model/frames/world.ts'

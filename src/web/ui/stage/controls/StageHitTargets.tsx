@@ -1,6 +1,6 @@
 import { memo } from 'react'
 
-import { clientDisplayName } from '../../../../i18n/format.ts'
+import { clientDisplayName, type Translator } from '../../../../i18n/translator.ts'
 import { useT } from '../../kit/use-t.ts'
 import type { ArmedStageTool } from '../../../session/modes/mode-events.ts'
 import { useApp, useSession, useStepSelector, useIsInTour } from '../../../session/session-context.tsx'
@@ -22,7 +22,6 @@ import { handleMemberClick } from './fault-tools.ts'
 import type { DrawnItem } from '../../../../renderer/shared/mark.ts'
 import { findTargetBox, messageNumberOf } from '../../../../renderer/shared/selection.ts'
 import { titleBox } from '../../../../renderer/inside/cutaway.ts'
-import type { Translator } from '../../../../i18n/translator.ts'
 import { formatFlightLabel } from '../../shared/flight-label.ts'
 import { selectTourPrompt } from '../../../session/steps/step-machine.ts'
 

@@ -1,9 +1,5 @@
 import { lazyComponent } from '../../kit/lazy-component.tsx'
 
-export const LazyLogsControls = lazyComponent(
-  async () => (await import('../logs/LogsControls.tsx')).LogsControls,
-)
-
 // These controls load the first time the user selects something on the stage.
 export const LazyClientForm = lazyComponent(async () => (await import('./ClientForm.tsx')).ClientForm)
 export const LazyEntryCard = lazyComponent(

@@ -2,7 +2,6 @@ import { ChevronLeft, ChevronsRight } from 'lucide-react'
 import { useEffect, useEffectEvent, useState, type RefObject } from 'react'
 
 import type { World } from '../../../../model/frames/world.ts'
-import { logsViewTexts } from '../../../../i18n/logs-view-texts.ts'
 import { useTexts } from '../../kit/use-t.ts'
 import type { LogsLayout } from '../../../../renderer/logs/layout.ts'
 import type { DrawnItem } from '../../../../renderer/shared/mark.ts'
@@ -35,7 +34,7 @@ export function LogsControls({
   readonly isInteractive: boolean
   readonly stage: RefObject<HTMLElement | null>
 }) {
-  const texts = useTexts(logsViewTexts)
+  const texts = useTexts('logsView')
   const session = useSession()
   const isScrolled = useApp(({ view }) => view.logsEnd !== null)
   const { hasNotation } = useStageControls()

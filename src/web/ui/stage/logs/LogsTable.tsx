@@ -11,8 +11,7 @@ import {
 } from 'react'
 
 import { termAtIndex, type MemberView, type World } from '../../../../model/frames/world.ts'
-import { formatEntryLabel } from '../../../../i18n/format.ts'
-import { logsViewTexts } from '../../../../i18n/logs-view-texts.ts'
+import { formatEntryLabel } from '../../../../i18n/translator.ts'
 import { useT, useTexts } from '../../kit/use-t.ts'
 import { boxAround, boxCenter, clamp } from '../../../../renderer/shared/geometry.ts'
 import type { DrawnItem } from '../../../../renderer/shared/mark.ts'
@@ -46,7 +45,7 @@ export const LogsTable = memo(function LogsTable({
   readonly isInteractive: boolean
 }) {
   const { lang } = useT()
-  const texts = useTexts(logsViewTexts)
+  const texts = useTexts('logsView')
   const session = useSession()
   const selected = useApp(({ view }) => (view.selection?.kind === 'entry' ? view.selection : null))
   const members = items.flatMap(({ kind, member }) =>

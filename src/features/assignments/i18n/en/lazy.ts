@@ -1,0 +1,98 @@
+import { pluralize } from '../../../../i18n/en/phrases.ts'
+
+/** Texts for the script editor, grading and received assignments. */
+const authoring = {
+  inTheLink: 'the link is all they need',
+  playIt: 'Play it in a new tab',
+  saveMd: 'Save as .md',
+  playing: 'Running…',
+  seconds: (p: { s: string }) => `${p.s} s`,
+
+  more: (p: { n: number }) => `and ${p.n} more`,
+
+  sent: 'Someone sent you this assignment. The text was written by the sender.',
+  sentBy: (p: { name: string }) =>
+    `This assignment is signed “${p.name}”. The text was written by the sender.`,
+  goal: 'Goal',
+  youHave: 'You have',
+  everything: 'the stage with its tools, and a console',
+  thenSolved: 'Then it is solved.',
+  waits: 'Time is paused until you begin.',
+  begin: 'Begin',
+  clockStarts: 'the clock starts',
+  showSolution: 'Show the solution',
+  solved: 'Solved.',
+  solvedBy: (p: { n: number; s: string }) =>
+    `It took ${p.n} ${pluralize(p.n, 'action', 'actions')} and ${p.s} s.`,
+  sendBack: 'Copy submission link',
+  sendHint: 'copies a link to your run',
+  sendHow: 'Paste the link into your reply to the sender.',
+  again: 'Try it again',
+  watching: 'This is the author’s solution.',
+  backToMine: 'Back to my run',
+  mine: 'you',
+  thisRun: 'this run',
+  author: 'author',
+  took: 'time to solve',
+  silent: 'without service',
+  lines: 'commands typed',
+  actions: 'actions',
+  failed: 'failed writes',
+  lost: 'acknowledged writes lost',
+  leaderless: 'without a leader',
+  noLeader: 'Each tick is an action. Where the line is hollow, there was no leader.',
+  noWrites: 'Each tick is an action. Where the line is hollow, no write was acknowledged.',
+
+  scriptHead: 'A script, or a story in Markdown',
+  suggestions: 'Suggestions; Tab accepts the first',
+  someScript: 'A script',
+  scriptEnd: 'The script has ended.',
+  lateSet: '"set" must come first, because it configures the cluster',
+  faultAt: (p: { line: number }) => `Line ${p.line}:`,
+  plays: 'It runs.',
+  playsHow: 'The stage shows the cluster after the line with the cursor.',
+
+  gradeHead: 'Grade submissions',
+  paste: 'Paste the links, one per line. If a link has no name, type one before it',
+  pasteMore: 'Edit the links',
+  grade: 'Grade',
+  noLinks: 'Paste your students’ submission links.',
+  staysHere: 'Each run is replayed in this tab. Nothing is sent anywhere.',
+  grading: (p: { n: number; of: number }) => `${p.n} of ${p.of} graded.`,
+  graded: (p: { n: number; of: number }) => `${p.n} of ${p.of} solved it.`,
+  clickRow: 'Click a row to see that run at the deciding moment.',
+  onStage: (p: { who: string; actions: string }) => `${p.who}, on the stage: ${p.actions}`,
+  actionAt: (p: { what: string; s: string }) => `${p.what} (${p.s} s)`,
+  fromStart: 'Watch it from the start',
+  findName: 'Find a name',
+  sameAs: (p: { who: string }) => `same run as ${p.who}`,
+  didNothing: 'no actions',
+  saveCsv: 'Save CSV',
+  pastedOrder: 'in the order you pasted',
+  unread: 'Links without an assignment',
+  otherText: 'same title but different text: was it edited?',
+  solvedIt: 'solved it',
+  partly: 'partly solved',
+  not: 'not solved',
+  uncounted: 'not counted',
+  who: 'name',
+  wasChanged: (p: { key: string }) => `${p.key} was changed`,
+  at: 'after',
+  changed: (p: { why: string }) => `does not count: ${p.why}`,
+  'broke-start': 'its start differs from the assignment',
+  'broke-after': 'scripted actions were left out',
+  met: 'met',
+  unmet: 'not met',
+  row: (p: { n: number }) => `line ${p.n}`,
+  close: 'Close',
+  copied: 'Copied',
+  copyLink: 'Copy link',
+}
+
+export const texts = { authoring }
+
+declare module '../../../../i18n/catalog.ts' {
+  interface Catalogs {
+    readonly authoring: typeof authoring
+  }
+}

@@ -1,0 +1,13 @@
+import type { Catalog } from '../../../../i18n/catalog.ts'
+
+const assignmentLabels: Catalog<'assignmentLabels'> = {
+  script: '运行脚本或故事',
+  scriptAbout: '粘贴实验脚本或 Markdown 故事，直接播放。',
+  grades: '批改作业',
+  gradesAbout: '粘贴学生的链接，逐个重放并检查是否达成目标。',
+  scriptTab: '脚本',
+  gradesTab: '批改',
+  receivedTab: '题目',
+}
+
+export const texts = { assignmentLabels }

@@ -1,4 +1,0 @@
-import { defineTexts } from '../../../i18n/texts.ts'
-import { texts } from './en/labels.ts'
-
-export const slideLabels = defineTexts(texts, (lang) => import(`./${lang}/labels.ts`))

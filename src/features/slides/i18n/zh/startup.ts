@@ -1,0 +1,20 @@
+import type { Catalog } from '../../../../i18n/catalog.ts'
+
+const slideLabels: Catalog<'slideLabels'> = {
+  presentMenu: '全屏',
+  presentHint: '给整个教室看：图大，字也大（ l ）',
+  exportMenu: '导出…',
+  exportHint: '把当前画面存为 SVG 或 PNG',
+  handout: '讲义',
+  slides: '幻灯片（PDF）',
+  present: '演示你的集群',
+  presentAbout: '全屏显示你的集群，字幕大到整个教室都看得清。',
+  export: '导出到幻灯片',
+  exportAbout: '把你的运行存为带字幕的 SVG 或 PNG。',
+  keyNext: '上一句、下一句；点一下画面也是下一句',
+  keyStories: '按名字选场景',
+  keyHide: '藏起文字，再显示',
+  keyBlack: '黑屏',
+}
+
+export const texts = { slideLabels }

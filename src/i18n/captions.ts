@@ -1,0 +1,161 @@
+import type { Lang } from '../base/lang.ts'
+import type { TraceEvent, TraceEventKind } from '../model/events/trace.ts'
+import {
+  asCaptionData,
+  type RichTextPart,
+  type EventCaptionTemplate,
+  type UserActionTexts,
+  type StateClaimTemplate,
+  type StepCaptionTable,
+  plainTextParts,
+  type WhyCardTemplate,
+  type ExplainedClaimKind,
+} from './text-part.ts'
+import { getLanguagePack, type Translator, getTranslator } from './translator.ts'
+import type { Input } from '../model/input/input.ts'
+import { type StorageEvent, isStorageEvent } from '../model/events/storage-topics.ts'
+import type { CloseUp } from '../model/frames/storage.ts'
+import type { World } from '../model/frames/world.ts'
+import { getIdleClusterStatus } from '../model/frames/idle-status.ts'
+import type { StepCaption, StepCaptionFacts } from '../model/steps/captions.ts'
+import type { SafetyRule } from '../model/recording/config.ts'
+import type { PlayedStory } from '../story/story.ts'
+import { type WhyCardData, WHY_CARD_RULES, type WhyCardRuleId } from '../model/claims/why-card.ts'
+import type { Claim, ClusterStateClaim } from '../model/claims/claim.ts'
+
+/** Returns the caption of a trace event in the given language, or null if the event has none. */
+export function formatEventCaption(event: TraceEvent, lang: Lang): readonly RichTextPart[] | null {
+  if (event.kind === 'input') return formatUserActionCaption(event.input, lang)
+  const template = getLanguagePack(lang).captions[event.kind as never] as
+    | EventCaptionTemplate<TraceEventKind>
+    | undefined
+  return template?.(asCaptionData(event)) ?? null
+}
+
+/** Describes a completed user action for the undo line, such as `n2 crashed`. */
+export function formatCompletedUserAction(input: Input, lang: Lang): readonly RichTextPart[] {
+  return textsForInput(input, lang).done(asCaptionData(input))
+}
+
+/** Returns the caption of a user action, or null if its effect has a trace event with its own caption. */
+function formatUserActionCaption(input: Input, lang: Lang): readonly RichTextPart[] | null {
+  return textsForInput(input, lang).caption?.(asCaptionData(input)) ?? null
+}
+
+function textsForInput({ kind }: Input, lang: Lang): UserActionTexts<Input> {
+  return getLanguagePack(lang).inputs[kind] as unknown as UserActionTexts<Input>
+}
+
+/** Returns an event's caption in the inside view, or the question or the answer on its why-card. */
+export function formatStorageText(
+  event: StorageEvent,
+  text: 'caption' | 'question' | 'answer',
+  lang: Lang,
+): readonly RichTextPart[] {
+  const template = getLanguagePack(lang).storage[event.kind][text] as StateClaimTemplate<StorageEvent>
+  return template(asCaptionData(event))
+}
+
+const IDLE_CAPTIONS = { wal: 'idleWal', revisions: 'idleRevisions', db: 'idleDb' } as const
+
+/**
+ * Returns the caption for when there is no event to narrate. It describes the cluster's state, or the opened member `inside`
+ * if that is down or the cluster has nothing to report. `focus` is its close-up.
+ */
+export function formatIdleCaption(
+  world: World,
+  lang: Lang,
+  inside: string | null = null,
+  focus: CloseUp | null = null,
+): readonly RichTextPart[] {
+  const { idleStatus, storage } = getLanguagePack(lang)
+  const member = world.members.find(({ name, unstarted }) => name === inside && !unstarted)
+  if (member?.status === 'down') return storage.down(asCaptionData(member.name))
+  const status = getIdleClusterStatus(world)
+  if (member?.status === 'running' && status.state === 'led' && member.lead === status.leader)
+    return storage[focus === null ? 'idle' : IDLE_CAPTIONS[focus]](asCaptionData(member.name))
+  return idleStatus(asCaptionData(status))
+}
+
+export function formatStepCaption<K extends keyof StepCaptionFacts>(
+  caption: StepCaption<K>,
+  lang: Lang,
+): readonly RichTextPart[] {
+  const templates: StepCaptionTable<StepCaptionFacts> = getLanguagePack(lang).steps
+  return templates[caption.kind](asCaptionData<StepCaptionFacts[K]>(caption))
+}
+
+export function describeInvariant(name: string, lang: Lang): string {
+  return getLanguagePack(lang).invariants[name] ?? name
+}
+
+/**
+ * Returns labels for a run's disabled safety rules, the long form first and then the short one. Empty if no rule is
+ * off.
+ */
+export function formatDisabledRules(rules: readonly SafetyRule[], t: Translator): readonly string[] {
+  if (rules.length === 0) return []
+  const names = rules.map((rule) => t(`rules.${rule}`)).join(getLanguagePack(t.lang).locale.semicolon)
+  return [t('rules.off', { rules: names }), t('rules.severalOff', { n: rules.length })]
+}
+
+/** Says which real programs a story was recorded from, and what is simulated. Undefined for any other story. */
+export function formatRecordingNote(story: PlayedStory | null, lang: Lang): string | undefined {
+  const release = story?.runs[0]?.recording.config.release
+  if (story?.session === undefined || release === undefined) return undefined
+  return getTranslator(lang)('guide.recordedFrom', { programs: story.session.programs, release })
+}
+
+/** Formats a why-card: its question as the title, and the answer followed by the supporting facts as the text. */
+export function formatWhyCard(
+  { subject, relatedFacts }: WhyCardData,
+  lang: Lang,
+): { readonly title: readonly RichTextPart[]; readonly text: readonly RichTextPart[] } {
+  if ('id' in subject && isStorageEvent(subject))
+    return {
+      title: formatStorageText(subject, 'question', lang),
+      text: formatStorageText(subject, 'answer', lang),
+    }
+  const { explanations, locale } = getLanguagePack(lang)
+  const template = explanations[subject.kind as ExplainedClaimKind] as unknown as WhyCardTemplate<
+    Claim['kind']
+  >
+  const gap = plainTextParts(locale.space)
+  const sentences = [
+    template.answer(asCaptionData(subject) as never),
+    ...relatedFacts.map((fact) => formatClusterStateClaim(fact, lang)),
+  ]
+  return {
+    title: template.question(asCaptionData(subject) as never),
+    text: sentences.flatMap((parts, i) => (i === 0 || parts.length === 0 ? parts : [...gap, ...parts])),
+  }
+}
+
+export function formatClusterStateClaim(fact: ClusterStateClaim, lang: Lang): readonly RichTextPart[] {
+  return (getLanguagePack(lang).facts[fact.kind] as StateClaimTemplate<ClusterStateClaim>)(
+    asCaptionData(fact),
+  )
+}
+
+/** Formats the sources of a rule, such as `Raft §5.2, thesis §9.6`. */
+export function formatRuleCitation(rule: WhyCardRuleId, lang: Lang): string {
+  const { phrases, locale } = getLanguagePack(lang)
+  const sections = { raft: null, thesis: null, docs: null, ...WHY_CARD_RULES[rule] }
+  return (['raft', 'thesis', 'docs'] as const)
+    .flatMap((source) =>
+      sections[source] === null ? [] : `${phrases.words.sources[source]}${sections[source]}`,
+    )
+    .join(locale.comma)
+}
+
+/** Subtitling guidelines allow about 20 characters a second in English, and 9 in Chinese. */
+const MS_PER_LETTER = 50
+const MS_PER_HAN_CHARACTER = 110
+/** Even a very short text has to be noticed first. */
+const MIN_READING_MS = 1500
+
+/** Returns the real time, in milliseconds, for which a caption must stay on screen to be read. */
+export function readingMs(text: string): number {
+  const han = text.match(/\p{Script=Han}/gu)?.length ?? 0
+  return Math.max(MIN_READING_MS, han * MS_PER_HAN_CHARACTER + (text.length - han) * MS_PER_LETTER)
+}

@@ -1,2 +1,0 @@
-/** UI strings of `<etcd-scope>`. */
-export type ElementMessages = Readonly<Record<'start' | 'title' | 'missing', string>>

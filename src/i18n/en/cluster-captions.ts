@@ -1,0 +1,234 @@
+import { isKeyRequest, isStreamingRequest } from '../../model/input/client-request.ts'
+import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
+import {
+  b,
+  codeTextPart,
+  memberTextPart,
+  p,
+  type RichTextPart,
+  type EventCaptionTable,
+  type BrandedCaptionString,
+  entryTextPart,
+  type BrandedCaptionData,
+  type EventCaptionTemplate,
+  INTERRUPTED_ERROR_TEXT,
+  formatClientCommand,
+  pathBaseName,
+} from '../text-part.ts'
+import {
+  clientPart,
+  clientPossessive,
+  pluralize,
+  memberListParts,
+  clientListParts,
+  formatLocalizedDuration,
+  termPart,
+} from './phrases.ts'
+import { humanBytes } from '../../base/text.ts'
+
+export const clientCaptions = {
+  'client-sent': (e) =>
+    p`${b`${clientWithVerb(e.client, 'sends', 'send')} ${codeTextPart(formatClientCommand(e.what))} to ${memberTextPart(e.to)}.`}`,
+  'client-done': (e) => {
+    const request = codeTextPart(formatClientCommand(e.what))
+    const client = clientPart(e.client)
+    switch (e.status) {
+      case 'ok':
+        if (isStreamingRequest(e.what)) return p`${b`${request} ended for ${client}.`} ${e.text}`
+        if (!isKeyRequest(e.what)) return p`${b`${request} succeeded.`} The response has reached ${client}.`
+        return e.what.verb === 'get'
+          ? p`${b`${request} returned ${e.value === null ? 'no key' : codeTextPart(e.value)}.`} ${clientPart(e.client, true)} read revision ${e.what.revision || e.revision}.`
+          : p`${b`${request} succeeded.`} The response tells ${client} that the store is at revision ${e.revision}.`
+      case 'timeout':
+        return p`${b`${request} timed out.`} No response reached ${client} in time, so the outcome is unknown.`
+      case 'lost':
+        return p`${b`${clientPart(e.client, true)} lost the connection.`} There was no response to ${request}, so the outcome is unknown.`
+      case 'unavailable':
+        return p`${b`${request} failed.`} ${clientPart(e.client, true)} could not reach any member.`
+      case 'error':
+        if (e.text === INTERRUPTED_ERROR_TEXT) return null
+        return p`${b`${request} failed for ${client}.`} ${e.text}`
+    }
+  },
+  /** A watch gets an empty response when it is created and after a long time without events. */
+  'stream-response': (e) => {
+    if (e.what.verb === 'lease-keep-alive')
+      return p`${b`${clientWithVerb(e.client, 'renews', 'renew')} lease ${codeTextPart(e.what.id)}.`} Its TTL starts over.`
+    const watch = codeTextPart(formatClientCommand(e.what))
+    return e.text === ''
+      ? p`${b`${clientWithVerb(e.client, 'has', 'have')} an open watch.`} ${watch} is waiting for changes.`
+      : p`${b`${clientWithVerb(e.client, 'receives', 'receive')} a watch event.`} ${watch} reports a change.`
+  },
+  'client-retry': (e) => {
+    const retries = p`${clientWithVerb(e.client, 'retries', 'retry')} ${codeTextPart(formatClientCommand(e.what))}`
+    if (e.to === null) return p`${b`${retries} every second.`} No member is reachable.`
+    if (e.noLeader)
+      return p`${b`${retries} on ${memberTextPart(e.to)}.`} The request was never proposed, because there was no known leader.`
+    return e.to === e.from
+      ? p`${b`${retries} on ${memberTextPart(e.to)}.`} The member is reachable again.`
+      : p`${b`${retries} on ${memberTextPart(e.to)}.`} The connection to ${memberTextPart(e.from)} broke.`
+  },
+  /** Caption for a proposal that Raft dropped. */
+  'proposal-dropped': (e) => {
+    const head = b`${memberTextPart(e.member)} drops ${clientPossessive(e.client)} write.`
+    switch (e.why) {
+      case 'handover':
+        return p`${head} It accepts no writes while it transfers leadership${e.to === null ? '' : p` to ${memberTextPart(e.to)}`}.`
+      case 'no-leader':
+        return p`${head} It knows no leader to forward it to.`
+      case 'removed':
+        return p`${head} It has been removed from the cluster.`
+    }
+  },
+  proposed: (e) => {
+    switch (e.outcome) {
+      case 'appended':
+        return null
+      case 'forwarded':
+        return p`${b`${memberTextPart(e.member)} forwards the write to ${e.lead === null ? 'the leader' : memberTextPart(e.lead)}.`} Only the leader can create log entries.`
+      case 'waiting':
+        return p`${b`${memberTextPart(e.member)} knows no leader.`} The write waits until there is one.`
+    }
+  },
+  'read-index': (e) =>
+    e.stage === 'confirmed'
+      ? p`${b`${memberTextPart(e.member)} can serve the read once it has applied entry ${e.index}.`} ${e.unconfirmed === true ? 'The leader assumes that it still leads, and does not check' : e.byHalf === true ? 'The leader needs no majority to confirm that it still leads' : 'ReadIndex: a majority has just confirmed the leader'}.`
+      : null,
+} satisfies EventCaptionTable
+
+/** Formats a client name with the matching English verb form: `c1 asks`, `You ask`. */
+function clientWithVerb(name: BrandedCaptionString, third: string, second: string): readonly RichTextPart[] {
+  return p`${clientPart(name, true)} ${name === USER_CLIENT_NAME ? second : third}`
+}
+
+export const keySpaceCaptions = {
+  'lease-expired': (e) =>
+    p`${b`Lease ${codeTextPart(e.lease)} expired.`} It was not renewed within its TTL of ${e.ttl} s, so ${memberTextPart(e.member)} revokes it${e.keys === 0 ? '' : pluralize(e.keys, ' and deletes its key', ` and deletes its ${e.keys} keys`)}.`,
+  compacted: (e) =>
+    p`${b`${e.auto ? p`${memberTextPart(e.member)} auto-compacts the history` : 'The history is compacted'} at revision ${e.revision}.`} Reads of earlier revisions now fail.`,
+  'leases-restarted': (e) =>
+    p`${b`${memberTextPart(e.member)} resets the TTL of ${pluralize(e.leases, 'a lease', `${e.leases} leases`)}.`} Only the leader tracks lease expiry, so a new leader starts over.`,
+  alarm: (e) => {
+    if (!e.raised)
+      return p`${b`${e.subject === '' ? 'The' : p`${memberTextPart(e.subject)}’s`} alarm is disarmed.`} ${e.left === 0 ? 'The cluster accepts writes again' : 'Another alarm is still active'}.`
+    if (e.subject === '')
+      return p`${b`Alarm: the members’ data differs.`} The cluster rejects writes until the alarm is disarmed.`
+    return e.alarm === 'NOSPACE'
+      ? p`${b`Alarm: ${memberTextPart(e.subject)}’s db file has reached its quota.`} The cluster rejects new values until the alarm is disarmed.`
+      : p`${b`Alarm: ${memberTextPart(e.subject)}’s data differs from the others’.`} The cluster rejects writes until the alarm is disarmed.`
+  },
+  defragmented: (e) =>
+    e.stage === 'begun'
+      ? p`${b`${memberTextPart(e.member)} is defragmenting its db file.`} It rewrites the file without its free pages, and blocks reads meanwhile.`
+      : p`${b`${memberTextPart(e.member)} has defragmented its db file.`} It copied the rows to a new file: ${humanBytes(e.before)} before, ${humanBytes(e.after)} now.${e.after < e.before ? '' : ' It had too few free pages to shrink.'}`,
+} satisfies EventCaptionTable
+
+export const diskCaptions = {
+  'snapshot-taken': (e) =>
+    p`${b`${memberTextPart(e.member)} takes a snapshot at entry ${entryTextPart(e.index, e.term)}.`} It has applied ${e.applied} entries since ${e.since === 0 ? p`the start` : p`its snapshot at ${e.since}`}.`,
+  'snapshot-saved': (e) =>
+    p`${b`${memberTextPart(e.member)}’s snapshot at entry ${entryTextPart(e.index, e.term)} is on disk.`} ${e.compacted === 0 ? 'It keeps its whole log in memory for now' : p`It compacts its in-memory log up to entry ${e.compacted}`}.`,
+  'snapshot-sent': (e) =>
+    p`${b`${memberTextPart(e.member)} sends ${memberTextPart(e.to)} a snapshot at entry ${entryTextPart(e.index, e.term)}.`} ${e.ahead === true ? p`${memberTextPart(e.to)} has acknowledged entries that the leader does not have` : p`The entries that ${memberTextPart(e.to)} needs were dropped: the leader’s log starts at ${e.first}`}.`,
+  'snapshot-received': (e) =>
+    p`${b`${memberTextPart(e.member)} receives ${memberTextPart(e.from)}’s snapshot at entry ${entryTextPart(e.index, e.term)}.`} It is saved next to the member’s own db until it is installed.`,
+  'snapshot-restored': (e) =>
+    p`${b`${memberTextPart(e.member)} installs the snapshot at entry ${entryTextPart(e.index, e.term)}.`} It replaces the member’s log and its key-value store, which is now at revision ${e.revision}.`,
+  'wal-cut': (e) =>
+    p`${b`${memberTextPart(e.member)} rotates its WAL.`} The last segment is full, so it opens ${codeTextPart(pathBaseName(e.path))}.`,
+  purged: (e) =>
+    p`${b`${memberTextPart(e.member)} purges ${codeTextPart(pathBaseName(e.path))}.`} Newer files have made it obsolete.`,
+} satisfies EventCaptionTable
+
+export const networkCaptions = {
+  partitioned: (e) => p`${b`The network is partitioned.`} It separates ${formatPartitionSides(e.groups)}.`,
+  healed: () => p`${b`The network is healed.`} No link is cut anymore.`,
+  'link-cut': (e) =>
+    p`${b`The link from ${memberTextPart(e.from)} to ${memberTextPart(e.to)} is cut.`} This affects only that direction.`,
+  'link-restored': (e) =>
+    e.stillPartitioned
+      ? p`${b`The link from ${memberTextPart(e.from)} to ${memberTextPart(e.to)} is restored.`} The partition still separates them.`
+      : p`${b`The link from ${memberTextPart(e.from)} to ${memberTextPart(e.to)} is restored.`}`,
+  /**
+   * Only messages dropped by the user, sent from another cluster or to an old address get a caption. Other losses are evident on the
+   * stage.
+   */
+  dropped: (e) =>
+    e.why === 'user'
+      ? p`${b`A message from ${memberTextPart(e.from)} to ${memberTextPart(e.to)} is dropped`} (${e.type}).`
+      : e.why === 'cluster-mismatch'
+        ? p`${b`${memberTextPart(e.to)} ignores ${memberTextPart(e.from)}’s message.`} It comes from another cluster.`
+        : e.why === 'address'
+          ? p`${b`${memberTextPart(e.from)} cannot reach ${memberTextPart(e.to)}.`} Each dials the address in its member list, where the other no longer listens.`
+          : null,
+} satisfies EventCaptionTable
+
+function formatPartitionSides(
+  groups: BrandedCaptionData<readonly (readonly string[])[]>,
+): readonly RichTextPart[] {
+  return groups.flatMap((group, i) => p`${i === 0 ? '' : ' from '}${memberListParts(group)}`)
+}
+
+const REPAIR_NOTES = {
+  log: ' It truncated the torn end of its WAL.',
+  snapshot: ' It skipped a corrupt snapshot file.',
+} as const
+
+export const processCaptions = {
+  started: (e) =>
+    e.restart
+      ? p`${b`${memberTextPart(e.member)} restarts.`} It recovers ${termPart(e.term)} and its log from disk, up to entry ${e.last.index} (${termPart(e.last.term)}).${e.repairs.map((what) => REPAIR_NOTES[what]).join('')}`
+      : p`${b`${memberTextPart(e.member)} starts.`} Every member begins as a follower.`,
+  crashed: (e) => {
+    const head = b`${memberTextPart(e.member)}, ${e.role === 'leader' ? 'the' : 'a'} ${e.role}, crashed.`
+    if (e.lostEntries > 0)
+      return p`${head} It lost ${e.lostEntries} ${pluralize(e.lostEntries, 'entry', 'entries')} that it had not yet fsynced.`
+    return e.role === 'leader'
+      ? p`${head} Its heartbeats stop, so they no longer reset the election timers.`
+      : p`${head} Its log is safe on disk.`
+  },
+  stopped: (e) => {
+    if (e.why === 'removed')
+      return p`${b`${memberTextPart(e.member)} shuts down.`} It was permanently removed from the cluster.`
+    return e.why === 'clean'
+      ? p`${b`${memberTextPart(e.member)} shuts down cleanly.`} Everything that it applied is on disk.`
+      : p`${b`${memberTextPart(e.member)} exits with a fatal error.`} ${e.text}`
+  },
+  closing: (e) =>
+    p`${b`${memberTextPart(e.member)} is shutting down.`} It accepts no new requests, and waits up to ${formatLocalizedDuration(e.until - e.at)} for ${clientListParts(e.clients)} to disconnect.`,
+  paused: (e) =>
+    p`${b`${memberTextPart(e.member)} is paused.`} Its timers stop, and incoming messages queue up.`,
+  resumed: (e) => p`${b`${memberTextPart(e.member)} resumes.`} It handles the messages that queued up.`,
+} satisfies EventCaptionTable
+
+export const violationCaption: EventCaptionTemplate<'violation'> = (e) =>
+  p`${b`Invariant violated:`} ${INVARIANT_DESCRIPTIONS[e.invariant] ?? e.invariant}${involvedMembers(e.members)}; ${e.detail}.`
+
+/**
+ * Lists the members involved in parentheses. Empty for violations that concern no particular member, such as
+ * linearizability.
+ */
+function involvedMembers(names: BrandedCaptionData<readonly string[]>): readonly RichTextPart[] {
+  if (names.length === 0) return []
+  return p` (${memberListParts(names)})`
+}
+
+/** Plain-language description of each invariant, keyed by the name of its checker. */
+export const INVARIANT_DESCRIPTIONS: Readonly<Record<string, string>> = {
+  'election-safety': 'a term has at most one leader',
+  'leader-append-only': 'a leader never truncates its own log',
+  'log-matching': 'if two logs share an entry, all earlier entries match',
+  'leader-completeness': 'every committed entry is in the log of every later leader',
+  'state-machine-safety': 'all members apply the same entry at the same index',
+  'durability-of-acknowledged-writes': 'an acknowledged write is never lost',
+  linearizability: 'no response is older than one returned before the request was sent',
+  'revision-monotonicity': 'revisions only increase',
+  'members-agree': 'members at the same revision hold the same data',
+  'watch-delivery': 'a watch delivers every change once, in order, and nothing older',
+  'lease-ttl': 'a lease that is renewed in time does not expire',
+  'prompt-commit': 'an entry stored on a majority is committed promptly',
+  'check-quorum': 'a leader without a majority steps down',
+  'pre-vote': 'no member starts a term while a majority hears a leader',
+  'strict-reconfig-check': 'no membership change costs the cluster its majority',
+  'no-fatal-exit': 'no process exits as long as its disk keeps what was written',
+}

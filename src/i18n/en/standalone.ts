@@ -1,0 +1,19 @@
+/** The boot script and `etcd-scope.js` bundle this file for all languages, so import only types here. */
+
+/** Texts that the boot script shows before the message catalogs have loaded. */
+export const loading = {
+  starting: 'The cluster is starting.',
+  slow: 'Still loading. This can take a while on a slow connection or device.',
+  failed: 'Part of the page could not be loaded. Check your connection.',
+  retry: 'Try again',
+  dismiss: 'Dismiss',
+  needsServer:
+    'etcdscope needs a web server, and cannot run from a local file or in a frame without allow-same-origin.',
+}
+
+/** Texts of `<etcd-scope>`. */
+export const element = {
+  start: 'Try it live',
+  title: 'An etcd cluster, running in this page',
+  missing: 'The story could not be loaded.',
+}

@@ -1,0 +1,172 @@
+import { pluralize, formatList } from './phrases.ts'
+
+/** Facts about the cluster from which the alt text of a stage image is generated. */
+export interface AltTextFacts {
+  readonly members: number
+  readonly leader: string | null
+  readonly term: number
+  /** Whether the leader has lost contact with a majority. */
+  readonly alone: boolean
+  readonly down: readonly string[]
+  /** Member names on each side of a partition. Empty if there is no partition. */
+  readonly sides: readonly (readonly string[])[]
+}
+
+/** Facts about one member's row in the Logs view. */
+export interface LogAltTextFacts {
+  readonly name: string
+  readonly commit: number
+  /** The log's newest ranges of equal term, in ascending order. Both indexes are inclusive. */
+  readonly terms: readonly { readonly term: number; readonly first: number; readonly last: number }[]
+}
+
+/** Facts about an opened member. A half is null if the picture is about the other one. */
+interface InsideAltTextFacts {
+  readonly member: string
+  readonly isDown: boolean
+  /** `lastIndex` is null while the member is down, and `snapshotIndex` is 0 without a snapshot. */
+  readonly log: {
+    readonly lastIndex: number | null
+    readonly segments: number
+    /** The names of the newest segments. */
+    readonly files: readonly string[]
+    readonly snapshotIndex: number
+  } | null
+  /** `revision` is null while the member is down, and `compacted` is 0 before the first compaction. */
+  readonly store: {
+    readonly revision: number | null
+    readonly rows: number
+    readonly compacted: number
+    /** The file's size and the shape of its `key` bucket, in the db close-up. */
+    readonly tree: { readonly bytes: number; readonly depth: number; readonly leaves: number } | null
+    /** The newest rows. A tombstone's value is null. */
+    readonly newest: readonly { readonly main: number; readonly key: string; readonly value: string | null }[]
+  } | null
+}
+
+/** The nouns for drawn items whose text does not say what they are, by kind. */
+const ITEM_NOUNS: Readonly<Record<string, string>> = {
+  member: 'member',
+  entry: 'entry',
+  key: 'key',
+  revision: 'revision',
+  snapshot: 'snapshot',
+  client: 'the card',
+  'wal-segment': 'segment',
+  'wal-record': 'WAL record',
+  'db-row': 'db row',
+}
+
+export const poster = {
+  run: (p: { seconds: string }) => `A simulated etcd cluster, ${p.seconds} seconds after startup.`,
+  insidePicture: ({ member, isDown, log, store }: InsideAltTextFacts) =>
+    [
+      `Inside the etcd member ${member}.`,
+      isDown && 'It is down, so its memory is empty.',
+      log?.lastIndex != null && `Its Raft log ends at entry ${log.lastIndex}.`,
+      log !== null &&
+        `Its WAL has ${log.segments} ${pluralize(log.segments, 'segment', 'segments')}${log.segments > log.files.length ? ', ending with' : ':'} ${formatList(log.files)}.`,
+      log !== null && log.snapshotIndex > 0 && `Its latest snapshot is at entry ${log.snapshotIndex}.`,
+      store?.revision != null && `Its key index is at revision ${store.revision}.`,
+      store !== null && store.compacted > 0 && `It is compacted to revision ${store.compacted}.`,
+      store !== null && `Its db has ${store.rows} ${pluralize(store.rows, 'row', 'rows')}.`,
+      store?.tree != null &&
+        `The file has ${store.tree.bytes} bytes, and its B+tree has ${store.tree.depth} ${pluralize(store.tree.depth, 'level', 'levels')} and ${store.tree.leaves} ${pluralize(store.tree.leaves, 'leaf', 'leaves')}.`,
+      ...(store?.newest ?? []).map(({ main, key, value }) =>
+        value === null ? `Revision ${main} deletes ${key}.` : `Revision ${main} sets ${key} to ${value}.`,
+      ),
+    ]
+      .filter((sentence) => sentence !== false)
+      .join(' '),
+  withLogs: (p: { picture: string; logs: readonly LogAltTextFacts[] }) =>
+    [
+      p.picture,
+      ...p.logs.map(({ name, commit, terms }) => {
+        const ranges = terms.map(
+          ({ term, first, last }) =>
+            `${first === last ? `entry ${first}` : `entries ${first} to ${last}`} of term ${term}`,
+        )
+        return terms.length === 0
+          ? `${name}’s log is empty.`
+          : `${name} has ${formatList(ranges)}, and its commit index is ${commit}.`
+      }),
+    ].join(' '),
+  drawnItem: (p: { kind: string; text: string }) => `${ITEM_NOUNS[p.kind] ?? 'the label'} “${p.text}”`,
+  alsoShows: (p: { alt: string; phrases: readonly string[] }) =>
+    `${p.alt} The picture shows ${formatList(p.phrases)}.`,
+  picture: (p: AltTextFacts) =>
+    [
+      p.leader === null
+        ? `An etcd cluster of ${p.members} without a leader.`
+        : `An etcd cluster of ${p.members}: ${p.leader} leads in term ${p.term}${p.alone ? ', without a majority' : ''}.`,
+      p.down.length > 0 && `${formatList(p.down)} ${pluralize(p.down.length, 'is', 'are')} down.`,
+      p.sides.length > 1 && `A partition separates ${p.sides.map(formatList).join(' from ')}.`,
+    ]
+      .filter((sentence) => sentence !== false)
+      .join(' '),
+}
+
+/** Texts of the static gallery page, and of the links to it. */
+export const gallery = {
+  link: 'Embed a figure in your own page',
+  linkAbout: 'Browse the gallery, and copy a snippet for HTML, Hugo or MDX.',
+  title: 'Gallery of figures',
+  intro:
+    'Every figure is a live etcd cluster for your documentation, blog or course. Try one, then copy its snippet.',
+  contents: 'Contents',
+  format: 'Format',
+  htmlSetup:
+    'Serve the etcdscope site at /etcdscope/, or adjust the script’s path. One script tag per page is enough.',
+  hugoSetup: 'Add the etcdscope package to your site as a theme or module. The shortcode loads the script.',
+  mdxSetup:
+    'Serve the etcdscope site at /etcdscope/, and load /etcdscope/etcd-scope.js in your site’s config.',
+  demos: 'Demos',
+  playgrounds: 'Playgrounds',
+  cluster: 'A cluster to write to, crash and grow',
+  logs: 'Raft logs that fall behind and catch up',
+  wal: 'A write-ahead log that fills and rotates',
+  revisions: 'Revisions to write, delete and compact',
+  inside: 'Inside a member: Raft log, WAL, key index and db',
+  play: 'Try it',
+  close: 'Close',
+  copy: 'Copy',
+  copied: 'Copied',
+  notCopied: 'Copy the selected code',
+
+  // The captions of the demos' posters.
+  'about-heartbeats': 'Watch the leader’s heartbeats reset each follower’s election timer.',
+  'about-election': 'Watch a follower time out, request votes and become the leader.',
+  'about-rejected-vote': 'Watch a candidate with a stale log get rejected.',
+  'about-commit': 'Watch a write get replicated, committed and applied.',
+  'about-add-member': 'Watch a new member join, and the quorum grow.',
+  'about-replace-member': 'Watch a dead member being removed, and a new one added.',
+  'about-catch-up': 'Watch the leader send its db to a member that is too far behind.',
+  'about-read-the-past': 'Watch a read find the value that a key had at an earlier revision.',
+  'about-compaction': 'Watch compaction delete old revisions and keep the current values.',
+  'about-purge': 'Watch old WAL segments being deleted after a snapshot.',
+  'about-crash-recovery': 'Watch a member replay its WAL after a crash.',
+  'about-revision-history': 'Watch each write to a key add a revision.',
+  'about-wal-rotation': 'Watch a WAL segment fill up and the next one begin.',
+  'about-snapshot': 'Watch a member take a snapshot.',
+}
+
+/** Texts for the static pages and the posters. */
+export const guidePages = {
+  home: 'etcdscope, a complete etcd cluster in a browser tab',
+  open: 'Open the playground',
+  /** Link to the article on the page for browsers without JavaScript. */
+  noscriptLink: 'How etcd works',
+  /** The caption under the poster of an embedded playground. */
+  playground: (p: { view: 'cluster' | 'logs' | 'wal' | 'revisions' | 'inside' }) =>
+    ({
+      cluster: 'A running etcd cluster. Write a key, crash a member or add one.',
+      logs: 'The Raft logs of an etcd cluster. Crash a member, write keys and watch its log fall behind.',
+      wal: 'The write-ahead log of an etcd member. Write keys until it starts a new segment.',
+      revisions: 'The revision history of an etcd member. Every write adds a revision.',
+      inside: 'Inside an etcd member. Follow a write from the Raft log to the db.',
+    })[p.view],
+  playAnswer: 'See it happen',
+  answerScript: 'Lab script',
+  contents: 'Contents',
+  learn: 'Learn',
+}

@@ -1,0 +1,232 @@
+import { isKeyRequest, isStreamingRequest } from '../../model/input/client-request.ts'
+import {
+  b,
+  codeTextPart,
+  memberTextPart,
+  p,
+  type EventCaptionTable,
+  entryTextPart,
+  type BrandedCaptionData,
+  type RichTextPart,
+  type EventCaptionTemplate,
+  INTERRUPTED_ERROR_TEXT,
+  formatClientCommand,
+  pathBaseName,
+} from '../text-part.ts'
+import {
+  clientPart,
+  clientPossessive,
+  memberListParts,
+  clientListParts,
+  formatLocalizedDuration,
+  termPart,
+} from './phrases.ts'
+import { humanBytes } from '../../base/text.ts'
+
+export const clientCaptions = {
+  'client-sent': (e) =>
+    p`${b`${clientPart(e.client)}向 ${memberTextPart(e.to)} 发送 ${codeTextPart(formatClientCommand(e.what))}。`}`,
+  'client-done': (e) => {
+    const request = codeTextPart(formatClientCommand(e.what))
+    const client = clientPart(e.client)
+    switch (e.status) {
+      case 'ok':
+        if (isStreamingRequest(e.what)) return p`${b`${client}的 ${request} 结束了。`}${e.text}`
+        if (!isKeyRequest(e.what)) return p`${b`${request} 执行成功。`}${client}收到了响应。`
+        return e.what.verb === 'get'
+          ? p`${b`${request} ${e.value === null ? '没有找到这个键' : p`返回 ${codeTextPart(e.value)}`}。`}${client}读到的是修订号 ${e.what.revision || e.revision}。`
+          : p`${b`${request} 执行成功。`}${client}收到了响应，修订号是 ${e.revision}。`
+      case 'timeout':
+        return p`${b`${request} 超时。`}${client}没有按时收到响应，结果未知。`
+      case 'lost':
+        return p`${b`${client}的连接断开了。`}${request} 还没有收到响应，结果未知。`
+      case 'unavailable':
+        return p`${b`${request} 失败。`}${client}连不上任何成员。`
+      case 'error':
+        if (e.text === INTERRUPTED_ERROR_TEXT) return null
+        return p`${b`${client}的 ${request} 失败。`}${e.text}`
+    }
+  },
+  /** A watch gets an empty response when it is created and after a long time without events. */
+  'stream-response': (e) => {
+    if (e.what.verb === 'lease-keep-alive')
+      return p`${b`${clientPart(e.client)}续了租约 ${codeTextPart(e.what.id)}`}：重新从头计时。`
+    return e.text === ''
+      ? p`${b`${clientPart(e.client)}的监听开着`}：${codeTextPart(formatClientCommand(e.what))}。`
+      : p`${b`${clientPart(e.client)}收到了改动通知`}：${codeTextPart(formatClientCommand(e.what))}。`
+  },
+  'client-retry': (e) => {
+    const request = codeTextPart(formatClientCommand(e.what))
+    const who = clientPart(e.client)
+    if (e.to === null) return p`${b`${who}一个成员也连不上`}：${request}，每秒再试一次。`
+    if (e.noLeader)
+      return p`${b`${who}再问一次 ${memberTextPart(e.to)}`}：${request}。它找不到领导者，刚才没法往下转。`
+    return e.to === e.from
+      ? p`${b`${who}再问一次 ${memberTextPart(e.to)}`}：${request}。它又在运行了。`
+      : p`${b`${who}改问 ${memberTextPart(e.to)}`}：${request}。它和 ${memberTextPart(e.from)} 的连接断了。`
+  },
+  /** Caption for a proposal that Raft dropped. */
+  'proposal-dropped': (e) => {
+    const head = b`${memberTextPart(e.member)} 丢下了${clientPossessive(e.client)}写入：`
+    switch (e.why) {
+      case 'handover':
+        return p`${head}它正在把领导权移交给 ${e.to === null ? '别人' : memberTextPart(e.to)}，这时不接受写入。`
+      case 'no-leader':
+        return p`${head}它不知道谁在领导，没法往下转。`
+      case 'removed':
+        return p`${head}它已经不是成员了。`
+    }
+  },
+  proposed: (e) => {
+    switch (e.outcome) {
+      case 'appended':
+        return null
+      case 'forwarded':
+        return p`${b`${memberTextPart(e.member)} 把写入转给${e.lead === null ? '领导者' : p` ${memberTextPart(e.lead)}`}`}：只有领导者能往日志里追加。`
+      case 'waiting':
+        return p`${b`${memberTextPart(e.member)} 不知道谁在领导：`}写入只好等着。`
+    }
+  },
+  'read-index': (e) =>
+    e.stage === 'confirmed'
+      ? p`${b`${memberTextPart(e.member)} 应用到条目 ${e.index}，就可以回复读请求`}：${e.unconfirmed === true ? '领导者以为自己还在领导，谁也没问' : e.byHalf === true ? '不用过半成员确认，领导者就认定自己还在领导' : '过半成员刚刚确认，领导者还在领导（read index）'}。`
+      : null,
+} satisfies EventCaptionTable
+
+export const keySpaceCaptions = {
+  'lease-expired': (e) =>
+    p`${b`租约 ${codeTextPart(e.lease)} 已到期`}：${memberTextPart(e.member)} 数满了 ${e.ttl} 秒，没有见到续约，于是提议撤销这个租约${e.keys === 0 ? '' : `，绑定的 ${e.keys} 个键也随之删除`}。`,
+  compacted: (e) =>
+    p`${b`历史压缩到修订号 ${e.revision}`}${e.auto ? p`（${memberTextPart(e.member)} 自动做的）` : ''}：从现在起，更早的修订号读不到了。`,
+  'leases-restarted': (e) =>
+    p`${b`${memberTextPart(e.member)} 让 ${e.leases} 个租约重新计时`}：只有领导者在数，换了领导者就从头数。`,
+  alarm: (e) => {
+    if (e.subject === '')
+      return e.raised
+        ? p`${b`告警：成员之间数据不一样。`}有人解除之前，什么也写不进去。`
+        : p`${b`告警已解除`}${e.left === 0 ? '：又可以写入新值了' : '，还有别的告警没有解除'}。`
+    if (!e.raised)
+      return p`${b`${memberTextPart(e.subject)} 的告警已解除`}${e.left === 0 ? '：又可以写入新值了' : '，还有别的告警没有解除'}。`
+    return e.alarm === 'NOSPACE'
+      ? p`${b`告警：${memberTextPart(e.subject)} 的 db 文件到了配额上限。`}有人解除之前，所有成员都不收新值。`
+      : p`${b`告警：${memberTextPart(e.subject)} 的数据和别的成员不一样。`}有人解除之前，什么也写不进去。`
+  },
+  defragmented: (e) =>
+    e.stage === 'begun'
+      ? p`${b`${memberTextPart(e.member)} 正在重写 db 文件`}，去掉里面的空位：写完之前，向它读取要等着。`
+      : p`${b`${memberTextPart(e.member)} 整理完了 db 文件`}：原来 ${humanBytes(e.before)}，现在 ${humanBytes(e.after)}。${e.after < e.before ? '' : '空闲页太少，所以没有变小。'}`,
+} satisfies EventCaptionTable
+
+export const diskCaptions = {
+  'snapshot-taken': (e) =>
+    p`${b`${memberTextPart(e.member)} 在条目 ${entryTextPart(e.index, e.term)} 处生成快照。`}自${e.since === 0 ? p`启动` : p`条目 ${e.since} 的快照`}以来，它又应用了 ${e.applied} 个条目。`,
+  'snapshot-saved': (e) =>
+    p`${b`${memberTextPart(e.member)} 在条目 ${entryTextPart(e.index, e.term)} 处的快照已落盘。`}${e.compacted === 0 ? '内存中的日志暂时全部保留' : p`内存中的日志压缩到条目 ${e.compacted}`}。`,
+  'snapshot-sent': (e) =>
+    p`${b`${memberTextPart(e.member)} 向 ${memberTextPart(e.to)} 发送条目 ${entryTextPart(e.index, e.term)} 处的快照。`}${e.ahead === true ? p`${memberTextPart(e.to)} 确认过的条目，领导者的日志里没有` : p`${memberTextPart(e.to)} 需要的条目已被压缩：领导者的日志从 ${e.first} 开始`}。`,
+  'snapshot-received': (e) =>
+    p`${b`${memberTextPart(e.member)} 收到 ${memberTextPart(e.from)} 在条目 ${entryTextPart(e.index, e.term)} 处的快照。`}安装之前，快照先存放在它自己的 db 旁边。`,
+  'snapshot-restored': (e) =>
+    p`${b`${memberTextPart(e.member)} 安装了条目 ${entryTextPart(e.index, e.term)} 处的快照。`}快照替换了它的日志和键值存储，现在的修订号是 ${e.revision}。`,
+  'wal-cut': (e) =>
+    p`${b`${memberTextPart(e.member)} 切分 WAL。`}上一段已写满，它新开了 ${codeTextPart(pathBaseName(e.path))}。`,
+  purged: (e) =>
+    p`${b`${memberTextPart(e.member)} 清理了 ${codeTextPart(pathBaseName(e.path))}。`}有了更新的文件，它已经没用了。`,
+} satisfies EventCaptionTable
+
+export const networkCaptions = {
+  partitioned: (e) => p`${b`发生网络分区。`}${formatPartitionSides(e.groups)}。`,
+  healed: () => p`${b`网络已恢复。`}所有链路都通了。`,
+  'link-cut': (e) =>
+    p`${b`从 ${memberTextPart(e.from)} 到 ${memberTextPart(e.to)} 的链路断开了。`}只影响这一个方向。`,
+  'link-restored': (e) =>
+    e.stillPartitioned
+      ? p`${b`从 ${memberTextPart(e.from)} 到 ${memberTextPart(e.to)} 的链路已恢复。`}但它们之间仍隔着网络分区。`
+      : p`${b`从 ${memberTextPart(e.from)} 到 ${memberTextPart(e.to)} 的链路已恢复。`}`,
+  /**
+   * Only messages dropped by the user, sent from another cluster or to an old address get a caption. Other losses are evident on the
+   * stage.
+   */
+  dropped: (e) =>
+    e.why === 'user'
+      ? p`${b`${memberTextPart(e.from)} 发给 ${memberTextPart(e.to)} 的一条消息丢了`}（${e.type}）。`
+      : e.why === 'cluster-mismatch'
+        ? p`${b`${memberTextPart(e.to)} 不理会 ${memberTextPart(e.from)} 发来的消息`}：它们不属于同一个集群。`
+        : e.why === 'address'
+          ? p`${b`${memberTextPart(e.from)} 连不上 ${memberTextPart(e.to)}。`}双方连的都是成员名单里的地址，而对方已经不在那里监听了。`
+          : null,
+} satisfies EventCaptionTable
+
+function formatPartitionSides(
+  groups: BrandedCaptionData<readonly (readonly string[])[]>,
+): readonly RichTextPart[] {
+  return groups.flatMap((group, i) => p`${i === 0 ? '' : '，'}${memberListParts(group)} 在一边`)
+}
+
+const REPAIR_NOTES = {
+  log: '日志末尾有一条没写完，已经截掉。',
+  snapshot: '有个快照文件坏了，启动时没有用它。',
+} as const
+
+export const processCaptions = {
+  started: (e) =>
+    e.restart
+      ? p`${b`${memberTextPart(e.member)} 重启了。`}它从磁盘恢复了${termPart(e.term)}和日志，最后是条目 ${e.last.index}（${termPart(e.last.term)}）。${e.repairs.map((what) => REPAIR_NOTES[what]).join('')}`
+      : p`${b`${memberTextPart(e.member)} 启动了。`}每个成员一开始都是跟随者。`,
+  crashed: (e) => {
+    const head = b`${ROLE_NAMES[e.role]} ${memberTextPart(e.member)} 宕机。`
+    if (e.lostEntries > 0) return p`${head}它丢失了 ${e.lostEntries} 个还没 fsync 的条目。`
+    return e.role === 'leader'
+      ? p`${head}它的心跳停了，不再重置各成员的选举计时器。`
+      : p`${head}它的日志仍保存在磁盘上。`
+  },
+  stopped: (e) => {
+    if (e.why === 'removed') return p`${b`${memberTextPart(e.member)} 自行停止。`}它已被永久移出集群。`
+    return e.why === 'clean'
+      ? p`${b`${memberTextPart(e.member)} 正常停止。`}应用过的内容都已写入磁盘。`
+      : p`${b`${memberTextPart(e.member)} 因致命错误退出。`}${e.text}`
+  },
+  closing: (e) =>
+    p`${b`${memberTextPart(e.member)} 正在停止。`}它不再接受新请求，并等待${clientListParts(e.clients)}断开，最多 ${formatLocalizedDuration(e.until - e.at)}。`,
+  paused: (e) => p`${b`${memberTextPart(e.member)} 已暂停。`}它的计时器停止，发给它的消息排队等待。`,
+  resumed: (e) => p`${b`${memberTextPart(e.member)} 恢复运行。`}它开始处理排队的消息。`,
+} satisfies EventCaptionTable
+
+const ROLE_NAMES = {
+  follower: '跟随者',
+  'pre-candidate': '预候选人',
+  candidate: '候选人',
+  leader: '领导者',
+} as const
+
+export const violationCaption: EventCaptionTemplate<'violation'> = (e) =>
+  p`${b`不变量被破坏：`}${INVARIANT_DESCRIPTIONS[e.invariant] ?? e.invariant}${involvedMembers(e.members)}。`
+
+/**
+ * Lists the members involved in parentheses. Empty for violations that concern no particular member, such as
+ * linearizability.
+ */
+function involvedMembers(names: BrandedCaptionData<readonly string[]>): readonly RichTextPart[] {
+  if (names.length === 0) return []
+  return p`（${memberListParts(names)}）`
+}
+
+/** Plain-language description of each invariant, keyed by the name of its checker. */
+export const INVARIANT_DESCRIPTIONS: Readonly<Record<string, string>> = {
+  'election-safety': '一个任期最多一个领导者',
+  'leader-append-only': '领导者不会截掉自己的日志',
+  'log-matching': '两份日志有一条相同，它前面的就都相同',
+  'leader-completeness': '提交过的条目，以后每个领导者的日志里都有',
+  'state-machine-safety': '同一个位置，每个成员应用的都是同一条',
+  'durability-of-acknowledged-writes': '回复过成功的写入，不会丢',
+  linearizability: '客户端问到的，不会比它提问之前别人问到的更旧',
+  'revision-monotonicity': '修订号只增不减',
+  'members-agree': '修订号相同的成员，数据也相同',
+  'watch-delivery': '监听按顺序告诉每一次改动，不漏，不重复，也不翻旧账',
+  'lease-ttl': '按时续期的租约，不会被收走',
+  'prompt-commit': '过半成员都存下的条目，很快就会提交',
+  'check-quorum': '响应它的成员太少，领导者就不再领导',
+  'pre-vote': '过半成员还收得到领导者的消息，就没有成员开始新的任期',
+  'strict-reconfig-check': '成员变更不会让集群凑不够过半',
+  'no-fatal-exit': '磁盘没丢东西，进程就不会自己停掉',
+}

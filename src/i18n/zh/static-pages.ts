@@ -1,0 +1,118 @@
+import { formatList } from './phrases.ts'
+import type { Catalog } from '../catalog.ts'
+
+const ITEM_NOUNS: Readonly<Record<string, string>> = {
+  member: '成员',
+  entry: '条目',
+  key: '键',
+  revision: '修订号',
+  snapshot: '快照',
+  client: '卡片',
+  'wal-segment': '段',
+  'wal-record': 'WAL 记录',
+  'db-row': 'db 行',
+}
+
+export const poster: Catalog<'poster'> = {
+  run: (p) => `模拟的 etcd 集群，启动后 ${p.seconds} 秒。`,
+  insidePicture: ({ member, isDown, log, store }) =>
+    [
+      `etcd 成员 ${member} 的内部。`,
+      isDown && '它未运行，内存是空的。',
+      log?.lastIndex != null && `Raft 日志到条目 ${log.lastIndex}。`,
+      log !== null &&
+        `WAL 有 ${log.segments} 个段${log.segments > log.files.length ? '，最新的是' : '：'} ${formatList(log.files)}。`,
+      log !== null && log.snapshotIndex > 0 && `最新的快照在条目 ${log.snapshotIndex} 处。`,
+      store?.revision != null && `键索引到修订号 ${store.revision}。`,
+      store !== null && store.compacted > 0 && `历史压缩到了修订号 ${store.compacted}。`,
+      store !== null && `db 有 ${store.rows} 行。`,
+      store?.tree != null &&
+        `文件有 ${store.tree.bytes} 字节，B+ 树有 ${store.tree.depth} 层、${store.tree.leaves} 个叶子页。`,
+      ...(store?.newest ?? []).map(({ main, key, value }) =>
+        value === null ? `修订号 ${main} 删除了 ${key}。` : `修订号 ${main} 把 ${key} 设为 ${value}。`,
+      ),
+    ]
+      .filter((sentence) => sentence !== false)
+      .join(''),
+  withLogs: (p) =>
+    [
+      p.picture,
+      ...p.logs.map(({ name, commit, terms }) => {
+        const ranges = terms.map(
+          ({ term, first, last }) => `任期 ${term} 的条目 ${first === last ? first : `${first} 到 ${last}`}`,
+        )
+        return terms.length === 0
+          ? `${name} 的日志是空的。`
+          : `${name} 有${ranges.join('、')}，提交索引是 ${commit}。`
+      }),
+    ].join(''),
+  drawnItem: (p) => `${ITEM_NOUNS[p.kind] ?? '文字'}“${p.text}”`,
+  alsoShows: (p) => `${p.alt}图中有${p.phrases.join('、')}。`,
+  picture: (p) =>
+    [
+      p.leader === null
+        ? `${p.members} 个成员的 etcd 集群，没有领导者。`
+        : `${p.members} 个成员的 etcd 集群，${p.leader} 是任期 ${p.term} 的领导者${p.alone ? '，但跟随者不够半数' : ''}。`,
+      p.down.length > 0 && `${formatList(p.down)} 未运行。`,
+      p.sides.length > 1 && `网络分区把 ${p.sides.map(formatList).join('同 ')} 隔开。`,
+    ]
+      .filter((sentence) => sentence !== false)
+      .join(''),
+}
+
+export const gallery: Catalog<'gallery'> = {
+  link: '把动态图嵌入你的网页',
+  linkAbout: '浏览图库，复制 HTML、Hugo 或 MDX 代码。',
+  title: '图库',
+  intro: '每张图都是一个能运行的 etcd 集群，可以放进你的文档、博客或课程。先试一试，再复制代码。',
+  contents: '目录',
+  format: '格式',
+  htmlSetup: '把 etcdscope 站点部署在 /etcdscope/ 下，或修改脚本的路径。每个页面只需要一个 script 标签。',
+  hugoSetup: '把 etcdscope 包作为主题或模块加入站点。短代码会自动加载脚本。',
+  mdxSetup: '把 etcdscope 站点部署在 /etcdscope/ 下，并在站点配置中加载 /etcdscope/etcd-scope.js。',
+  demos: '演示',
+  playgrounds: '演练场',
+  cluster: '集群：写入、让成员宕机、添加成员',
+  logs: 'Raft 日志：落后与追赶',
+  wal: '预写式日志（WAL）：写满与切分',
+  revisions: '修订号历史：写入、删除与压缩历史',
+  inside: '成员内部：Raft 日志、WAL、键索引和 db',
+  play: '试一试',
+  close: '关闭',
+  copy: '复制',
+  copied: '已复制',
+  notCopied: '请复制选中的代码',
+
+  'about-heartbeats': '看领导者的心跳怎样重置跟随者的选举计时器。',
+  'about-election': '看跟随者超时、请求投票、当选领导者。',
+  'about-rejected-vote': '看日志落后的候选人怎样被拒绝。',
+  'about-commit': '看一次写入怎样复制、提交和应用。',
+  'about-add-member': '看新成员加入，法定人数随之变化。',
+  'about-replace-member': '看宕机的成员被移除，再加入一个新成员。',
+  'about-catch-up': '看领导者把 db 发给落后太多的成员。',
+  'about-read-the-past': '看一次读取怎样找到键在旧修订号上的值。',
+  'about-compaction': '看压缩删除旧的修订号，只保留当前的值。',
+  'about-purge': '看快照之后，旧的段怎样被删除。',
+  'about-crash-recovery': '看成员宕机后怎样重放 WAL。',
+  'about-revision-history': '看每次写入怎样产生新的修订号。',
+  'about-wal-rotation': '看 WAL 的一个段写满，下一个段开始。',
+  'about-snapshot': '看成员怎样生成快照。',
+}
+
+export const guidePages: Catalog<'guidePages'> = {
+  home: 'etcdscope：整个 etcd 集群，就在一个浏览器标签页里',
+  open: '打开演练场',
+  noscriptLink: 'etcd 是怎么工作的',
+  playground: (p) =>
+    ({
+      cluster: '一个正在运行的 etcd 集群。试试写入一个键、让成员宕机，或者添加成员。',
+      logs: 'etcd 集群各成员的 Raft 日志。让一个成员宕机，再写入几个键，看它的日志怎样落后。',
+      wal: 'etcd 成员的预写式日志（WAL）。不断写入，直到它切分出新的段。',
+      revisions: 'etcd 成员的修订号历史。每次写入都会产生一个新的修订号。',
+      inside: 'etcd 成员的内部。跟着一次写入，从 Raft 日志走到 db。',
+    })[p.view],
+  playAnswer: '看演示',
+  answerScript: '实验脚本',
+  contents: '目录',
+  learn: '学习',
+}

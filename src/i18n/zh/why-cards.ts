@@ -1,0 +1,342 @@
+import { isLogBehind } from '../../model/events/elections.ts'
+import {
+  memberTextPart,
+  p,
+  entryTextPart as position,
+  codeTextPart,
+  b,
+  type BrandedCaptionData,
+  type RichTextPart,
+  truncatedEntryTerms,
+  formatClientCommand,
+  type WhyCardTemplatesByKind,
+} from '../text-part.ts'
+import { logPointParts, termPart, termListParts, clientPart, memberListParts } from './phrases.ts'
+import { formatCommittedRange, formatTruncatedRange, MEMBER_CHANGE_VERBS } from './raft-captions.ts'
+import { classifyFatalError } from '../../model/events/processes.ts'
+import type { ClaimOfKind } from '../../model/claims/claim.ts'
+
+export const electionExplanations = {
+  vote: {
+    question: (e) => {
+      const [voter, candidate] = [memberTextPart(e.member), memberTextPart(e.candidate)]
+      if (e.pre) return p`${voter} 为什么${e.granted ? '愿意' : '不愿'}投给 ${candidate}？`
+      return p`${voter} 为什么${e.granted ? '投给' : '不投给'} ${candidate}？`
+    },
+    answer: (e) => {
+      const candidate = memberTextPart(e.candidate)
+      switch (e.reason) {
+        case null: {
+          const free =
+            e.ownTerm < e.term
+              ? p`${termPart(e.term)}比它自己的任期高`
+              : p`它在${termPart(e.term)}还没有投给别人`
+          if (isLogBehind(e.theirs, e.own))
+            return p`${free}。${candidate} 的最后一个条目（${logPointParts(e.theirs)}）比它自己的（${logPointParts(e.own)}）旧，可是这条检查关掉了，它不看。`
+          return p`${free}，${candidate} 的最后一个条目（${logPointParts(e.theirs)}）也不比它自己的（${logPointParts(e.own)}）旧。`
+        }
+        case 'stale-log':
+          return e.own.term === e.theirs.term
+            ? p`最后一个条目的任期相同，就看谁的日志长：${e.own.index} 对 ${e.theirs.index}。`
+            : p`看最后一个条目的任期，日志多长都没用：${termPart(e.own.term)}对${termPart(e.theirs.term)}。`
+        case 'already-voted':
+          return p`在${termPart(e.term)}它已经投${e.votedFor === null ? '过票' : p`给了 ${memberTextPart(e.votedFor)}`}，而它只有一票。`
+        case 'has-leader':
+          return e.leads
+            ? p`${termPart(e.term)}的领导者就是它自己：那次选举结束了。`
+            : p`它在${termPart(e.term)}已经有了领导者：那次选举结束了。`
+        case 'lower-term':
+          return p`请求是${termPart(e.term)}的，而 ${memberTextPart(e.member)} 的任期已经更高。`
+        case 'in-lease':
+          if (e.leads)
+            return p`它自己就是${termPart(e.ownTerm)}的领导者。所以它不理会这个请求，也不进入${termPart(e.term)}。`
+          return p`上次收到领导者的消息以后，它还没数满一个选举超时，还剩 ${e.leaseTicksLeft} 个 tick。所以它不理会这个请求，也不进入${termPart(e.term)}。`
+      }
+    },
+  },
+  election: {
+    question: (e) =>
+      e.result === 'lost'
+        ? p`${memberTextPart(e.member)} 为什么落选？`
+        : p`${memberTextPart(e.member)} 为什么${e.pre ? '能' : ''}当选？`,
+    answer: (e) => {
+      if (e.result === 'lost' && e.joint) return p`新旧两个配置都要过半，而其中一边不投给它的太多了。`
+      if (e.result === 'lost')
+        return p`它得到 ${e.grants} 票，需要 ${e.quorum} 票；不投给它的太多，剩下的凑不够了。`
+      if (e.joint) return p`新旧两个配置都要过半，它都拿到了。`
+      return e.pre
+        ? p`有 ${e.grants} 个成员愿意投给它，${e.quorum} 个就够了。现在它才正式参选。`
+        : p`它得到 ${e.grants} 票，${e.quorum} 票就够了。更早任期的条目，会随着它自己任期的第一个条目一起提交。`
+    },
+  },
+  'quorum-lost': {
+    question: (e) => p`${memberTextPart(e.member)} 为什么不再领导？`,
+    answer: (e) =>
+      e.joint
+        ? p`整整一个选举超时里，新旧两个配置，至少有一个没有过半成员响应它。`
+        : p`整整一个选举超时里，响应它的成员，连它自己只有 ${e.active} 个，需要 ${e.quorum} 个。`,
+  },
+  role: {
+    question: (e) => p`${memberTextPart(e.member)} 为什么不再领导？`,
+    answer: (e) => p`它收到的消息来自${termPart(e.term)}，比它自己的任期高。`,
+  },
+  campaign: {
+    question: (e) => p`明明有领导者，${memberTextPart(e.member)} 为什么还参选？`,
+    answer: (e) =>
+      p`是领导者叫它参选的（MsgTimeoutNow）：${memberTextPart(e.member)} 已经有了领导者的全部日志（${logPointParts(e.last)}）。`,
+  },
+  input: {
+    question: (e) =>
+      e.input.kind === 'transfer' ? p`领导权怎样移交给 ${memberTextPart(e.input.member)}？` : p`为什么？`,
+    answer: () =>
+      p`领导者先不接受新的提案，把接任者的日志补到和自己一样长，然后叫它马上参选，谁也不用等选举超时。`,
+  },
+} satisfies WhyCardTemplatesByKind
+
+export const logExplanations = {
+  'append-rejected': {
+    question: (e) => p`${memberTextPart(e.member)} 为什么拒绝 ${memberTextPart(e.leader)} 的条目？`,
+    answer: (e) =>
+      p`它们接在${termPart(e.prev.term)}的条目 ${e.prev.index} 后面，而 ${memberTextPart(e.member)} ${e.ownTerm === 0 ? '没有这个条目' : p`那里的条目是${termPart(e.ownTerm)}的`}。收下的话，日志不是缺一段，就是分了叉。它在回复里说，两份日志也许到 ${e.hint.index} 是一致的。`,
+  },
+  'append-ignored': {
+    question: (e) => p`${memberTextPart(e.member)} 为什么保留条目 ${e.last} 之后的内容？`,
+    answer: (e) =>
+      p`消息只到条目 ${e.last}，日志已到 ${e.lastIndex}，但两者没有冲突。消息可能迟到，也可能重复。如果在这里截掉，就可能丢掉 ${memberTextPart(e.member)} 已经确认、领导者也许已经提交的条目。`,
+  },
+  truncated: {
+    question: (e) => p`${memberTextPart(e.member)} 为什么截掉条目 ${formatTruncatedRange(e)}？`,
+    answer: (e) =>
+      e.entries.some(({ committed }) => committed === true)
+        ? p`${termPart(e.newTerm)}的领导者在那里记的是别的，日志以领导者为准。可截掉的里面有已经提交过的：要么这个领导者本不该当选，要么它当初就不该算作已提交。`
+        : p`那是${termListParts(truncatedEntryTerms(e))}的，而${termPart(e.newTerm)}的领导者在那里记的是别的。截掉的没有提交过，所以也没有向哪个客户端返回过成功。`,
+  },
+  committed: {
+    question: (e) => p`条目 ${formatCommittedRange(e)} 为什么已提交？`,
+    answer: (e) =>
+      p`${memberTextPart(e.member)} 得知过半的磁盘上都有了。别的成员要等它的下一条消息，才知道已经提交。`,
+  },
+  entry: {
+    question: (s) =>
+      s.fate === 'lost'
+        ? p`条目 ${s.index} 提交过，为什么又不算数了？`
+        : p`条目 ${s.index} 为什么${s.fate === 'committed' ? '已经' : '还没有'}提交？`,
+    answer: (s) => {
+      const disks =
+        s.joint === null
+          ? p`${s.voters} 块磁盘里有 ${s.holders.length} 块存着它。`
+          : p`新旧两个配置都要过半。`
+      const leader = s.leader === null ? p`领导者` : memberTextPart(s.leader)
+      const other = s.other?.leader == null ? p`另一个领导者` : memberTextPart(s.other.leader)
+      const otherTerm = s.other === null ? p`` : termPart(s.other.term)
+      switch (s.fate) {
+        case 'committed':
+          return p`有领导者得知过半的成员存下了它。${disks}`
+        case 'superseded':
+          return p`${otherTerm}在这个位置提交了别的条目，是 ${other} 写的。`
+        case 'lost':
+          return p`提交过，本该永远算数。后来 ${other} 领导${otherTerm}，提交的日志里却没有它。`
+        case 'counting':
+          return p`${disks}${s.joint === null ? p`${leader} 数到了 ${s.counted.length} 个，需要 ${s.quorum} 个。` : ''}在那之前客户端等不到回复：回复就是承诺。`
+        case 'awaiting-acks':
+          return p`${disks}光存下还不够：得 ${leader} 知道才行。`
+        case 'match-beyond-log':
+          return p`${disks}有跟随者提交得比 ${leader} 的日志还远，确认的也是那个位置。自己没有的条目，${leader} 提交不了。`
+        case 'old-term':
+          return p`${disks}它仍可能被截掉，只要最后条目任期更高的成员当选（图 8）。${termPart(s.leaderTerm)}的第一个条目过半存下时，它才一起提交。`
+        case 'contested':
+          return p`${disks}${other} 领导着${otherTerm}，没有这个条目，联系到谁就会从谁的日志里截掉它。要是有它的成员又当选了，它仍可能提交。`
+        case 'leaderless':
+          return p`${disks}有它的成员当选，它还能提交；没有它的成员当选，它就可能被截掉。`
+      }
+    },
+  },
+  sends: {
+    question: (s) => {
+      const [leader, peer] = [memberTextPart(s.member), memberTextPart(s.peer)]
+      switch (s.state) {
+        case 'StateProbe':
+          return p`${leader} 为什么在探测 ${peer}？`
+        case 'StateReplicate':
+          return p`${leader} 为什么不等确认就接着发给 ${peer}？`
+        case 'StateSnapshot':
+          return p`${leader} 为什么给 ${peer} 发快照？`
+      }
+    },
+    answer: (s) => {
+      const peer = memberTextPart(s.peer)
+      switch (s.state) {
+        case 'StateProbe':
+          return p`它还不知道 ${peer} 的日志和自己一致到哪里：到 ${s.match} 是肯定的，接着试 ${s.next}。${s.paused ? '现在有一条在路上，等到它或心跳的确认再发。' : ''}`
+        case 'StateReplicate':
+          return p`${peer} 已经确认：到 ${s.match} 为止它都有。接着发 ${s.next}。有 ${s.inflight} 条追加还没有确认，最多 ${s.maxInflight} 条。`
+        case 'StateSnapshot':
+          return s.match >= s.next
+            ? p`${peer} 确认到了条目 ${s.match}，可领导者的日志没有那么长，接不上。`
+            : p`${peer} 在 ${s.match} 之后缺的，日志里已经没有了，光靠条目追不上。`
+      }
+    },
+  },
+  'read-index': {
+    question: (e) => p`${memberTextPart(e.member)} 为什么什么也不写，就能回复读请求？`,
+    answer: (e) =>
+      e.unconfirmed === true
+        ? p`领导者直接给出了自己知道的提交位置 ${e.index}，没有问谁自己还是不是领导者：也许已经有更新的领导者提交了更多。`
+        : e.byHalf === true
+          ? p`领导者给出了自己的提交位置 ${e.index}。它不用过半成员确认，就认定自己还在领导：也许别的领导者已经提交了更多。`
+          : p`读请求到的时候，领导者记下了提交位置 ${e.index}；从那以后，过半的成员确认了它的心跳：那一刻不可能有更新的领导者在工作。${memberTextPart(e.member)} 应用到 ${e.index} 就回复。`,
+  },
+  'lease-expired': {
+    question: (e) => p`租约 ${codeTextPart(e.lease)} 为什么现在结束？`,
+    answer: (e) =>
+      p`谁认为自己是领导者，谁就给租约计时。从给出、续上或者接手算起，${memberTextPart(e.member)} 数满了 ${e.ttl} 秒。它自己什么也不删：撤销租约也要先提议，和写入一样。`,
+  },
+  compacted: {
+    question: (e) => p`在修订号 ${e.revision} 压缩历史，会失去什么？`,
+    answer: (e) =>
+      p`到 ${e.revision} 为止，每个键只留最后一次改动，更早的样子都没了；那时已经删掉的键，什么也不留。从 ${e.revision} 开始往后读，结果不变；更早的读不到了。`,
+  },
+  /** Explains why a new leader resets every lease to its full TTL. */
+  'leases-restarted': {
+    question: (e) => p`${e.leases} 个租约为什么重新计时？`,
+    answer: (e) =>
+      p`日志告诉每个成员有哪些租约，却不记它们已经过了多久：只有领导者在内存里数着。${memberTextPart(e.member)} 刚开始领导，所以让每个租约都从头计时。`,
+  },
+  /** Explains why one member exceeding its quota blocks writes on all members. */
+  alarm: {
+    question: (e) => p`${memberTextPart(e.subject)} 到了配额上限，为什么所有成员都停下？`,
+    answer: () =>
+      p`再写一次，它的 db 文件就要超出配额。磁盘真的写满，成员就会停掉，所以 etcd 提前停手：告警经过日志，告诉每个成员。读取和删除照常。`,
+  },
+  /** Explains the purpose of defragmentation and that it blocks reads on the member. */
+  defragmented: {
+    question: () => p`整理碎片有什么用？`,
+    answer: (e) =>
+      p`压缩历史只在 db 文件里面腾出空位，文件还是那么长。${memberTextPart(e.member)} 把还在用的内容复制到一个新文件，再用它换掉旧的。复制完之前，向 ${memberTextPart(e.member)} 读取要等着。`,
+  },
+  /** Explains why a member restores a snapshot instead of receiving entries. */
+  'snapshot-restored': {
+    question: (e) => p`${memberTextPart(e.member)} 为什么从快照重新开始？`,
+    answer: (e) =>
+      p`它接下来需要的条目，领导者的日志里已经没有了。领导者就把到 ${position(e.index, e.term)} 为止所有条目的结果发给它，${memberTextPart(e.member)} 用它换掉了自己的键。从那里起，它又一条一条地接收。`,
+  },
+} satisfies WhyCardTemplatesByKind
+
+export const memberAndClientExplanations = {
+  crashed: {
+    question: (e) => p`${memberTextPart(e.member)} 为什么丢了 ${e.lostEntries} 个条目？`,
+    answer: (e) =>
+      p`它们还没有 fsync（真正写到磁盘上）：有 ${e.lostBytes} 字节还在操作系统手里，而 ${memberTextPart(e.member)} 也没有向谁确认过它们。`,
+  },
+  stopped: {
+    question: (e) => p`${memberTextPart(e.member)} 为什么自己停了？`,
+    answer: (e) => {
+      const it = memberTextPart(e.member)
+      if (e.why === 'removed') return p`${it} 应用了移除它的那个条目，知道自己不再是成员。`
+      switch (classifyFatalError(e.text)) {
+        case 'acked-entries-kept':
+          return p`领导者知道 ${it} 的磁盘上有过这些条目，告诉它已经提交。可 ${it} 的日志里没有了：它的数据目录比它确认过的要旧。`
+        case 'empty-dir':
+          return p`${it} 的数据目录是空的，可其他成员知道，这个 ID 的成员运行过，也投过票。`
+        case 'no-room':
+          return p`${it} 要新建文件或把文件写大，可磁盘满了。之前写下的都还在。`
+        case 'only-copy':
+          return p`${it} 的 db 文件里的键空间读不出来，或者缺了快照说它有的内容。`
+        case 'hard-state':
+          return p`${it} 磁盘上的硬状态里，提交位置超过了日志的末尾。`
+        case 'torn-end':
+        case null:
+          return p`${it} 的日志里有一条记录和当初写下的不一样，而每条都带着校验和（CRC）：这不是写了一半就断电，而是损坏。`
+      }
+    },
+  },
+  proposed: {
+    question: () => p`写入为什么还没有回复？`,
+    answer: (e) => p`${memberTextPart(e.member)} 不知道谁在领导，不知道转给谁。客户端等到自己的时限为止。`,
+  },
+  'client-done': {
+    question: (e) => {
+      const request = codeTextPart(formatClientCommand(e.what))
+      return e.status === 'unavailable' || e.status === 'error'
+        ? p`${request} 为什么没成？`
+        : p`${request} 为什么没有回复？`
+    },
+    answer: (e) => {
+      switch (e.status) {
+        case 'unavailable':
+          return p`${clientPart(e.client)}知道的成员，一个也没有响应。`
+        case 'error':
+          return p`回复是：${e.text}。`
+        case 'lost':
+          return p`拿着请求的成员还没回复，连接就断了。`
+        case 'timeout':
+        case 'ok':
+          return p`${clientPart(e.client)}等到了时限。`
+      }
+    },
+  },
+  configured: {
+    question: (e) => {
+      const subject = memberTextPart(e.subject)
+      switch (e.change) {
+        case 'added':
+          return p`${subject} 为什么一加进来就算数？`
+        case 'learner-added':
+          return p`${subject} 为什么没有投票权？`
+        case 'removed':
+          return p`${subject} 为什么再也回不来？`
+        case 'promoted':
+          return p`${subject} 为什么现在可以投票了？`
+        case 'updated':
+          return p`${subject} 改地址为什么要经过日志？`
+      }
+    },
+    answer: (e) =>
+      p`${memberTextPart(e.member)} 应用条目 ${e.index} 时，它就生效了：${e.voters} 个投票成员，法定人数 ${e.quorum}。`,
+  },
+  joint: {
+    question: (e) => (e.stage === 'entered' ? p`为什么现在要两边都过半？` : p`为什么又只要一边过半？`),
+    answer: (e) =>
+      e.stage === 'entered'
+        ? p`一次换了几个投票成员，${memberListParts(e.voters)} 的过半和 ${memberListParts(e.outgoing)} 的过半可能没有共同的成员。从条目 ${e.index} 开始。${e.auto ? '领导者会自己提议结束。' : '要叫领导者离开，它才结束。'}`
+        : p`结束也是一个条目：${e.index}。${memberListParts(e.voters)} 以外的成员不再算数。`,
+  },
+  'member-change-rejected': {
+    question: (e) =>
+      p`${memberTextPart(e.member)} 为什么拒绝${MEMBER_CHANGE_VERBS[e.what.verb]} ${memberTextPart(e.subject)}？`,
+    answer: (e) =>
+      p`${rejectionReason(e)}${e.index === 0 ? '什么也没提议，所以什么也没变。' : p`这次变更已经在日志里（条目 ${e.index}），每个成员应用到它，都一样会拒绝。`}`,
+  },
+} satisfies WhyCardTemplatesByKind
+
+type RejectedMemberChange = BrandedCaptionData<ClaimOfKind<'member-change-rejected'>>
+
+function rejectionReason(e: RejectedMemberChange): readonly RichTextPart[] {
+  const subject = memberTextPart(e.subject)
+  const learner = e.what.verb === 'member-add' && e.what.learner
+  switch (e.reason) {
+    case 'not-enough-started':
+      if (e.voters === 0) return p`${memberTextPart(e.member)} 还不知道有哪些投票成员，谁也不移除。`
+      return e.after === 0
+        ? p`它是最后一个投票成员：没有它就没有集群了。`
+        : p`改完剩下 ${e.after} 个投票成员，法定人数 ${e.quorum}，启动过的却只有 ${e.started} 个：${b`${e.started} < ${e.quorum}`}。`
+    case 'unhealthy':
+      return e.what.verb === 'member-remove'
+        ? p`${e.voters} 个投票成员里有 ${e.connected.length} 个（含 ${memberTextPart(e.member)}）连满了 5 秒。再少一个，就不到 ${e.after} 个投票成员的法定人数 ${e.quorum}。该移除的是已经宕机的那个。`
+        : p`${e.voters} 个投票成员里有 ${e.connected.length} 个（含 ${memberTextPart(e.member)}）连满了 5 秒，而${e.needs === e.voters ? '必须全部都是' : p`至少要 ${e.needs} 个`}：没连满的是 ${memberListParts(e.missing)}。${learner ? '' : p`${subject} 一加进来就算数：${e.after} 个投票成员，法定人数 ${e.quorum}。`}`
+    case 'learner-not-ready':
+      return p`已知它的日志到 ${e.match}，领导者的到 ${e.last}：${b`${e.percent}% < 90%`}。`
+    case 'not-a-learner':
+      return p`${subject} 已经能投票了；只有学习者可以提升。`
+    case 'not-found':
+      return p`没有成员的 ID 是 ${subject}。`
+    case 'id-exists':
+      return p`${subject} 会得到的 ID，已经有成员在用。`
+    case 'peer-url-exists':
+      return p`另一个成员用着这个成员间地址；两个成员共用一个地址，会收到对方的消息。`
+    case 'too-many-learners':
+      return p`已经有一个学习者了，etcd 一次只收一个。`
+    case 'removed-all':
+      return p`它是最后一个投票成员。etcd 自己在这里什么也不拦：哪个成员应用它，哪个就 panic。这里早一步停下。`
+  }
+}
