@@ -1,4 +1,5 @@
 import { assert } from './assert.ts'
+import { partitionPoint } from './partition-point.ts'
 
 /**
  * An immutable, append-only list: `push` returns a longer list. Lists with the same history share one backing array, so
@@ -40,14 +41,7 @@ export class AppendList<T> implements Iterable<T> {
    * prefix of the list and false for the rest.
    */
   partitionPoint(predicate: (item: T) => boolean): number {
-    let low = 0
-    let high = this.length
-    while (low < high) {
-      const middle = (low + high) >>> 1
-      if (predicate(this.items[middle] as T)) low = middle + 1
-      else high = middle
-    }
-    return low
+    return partitionPoint(this.items, predicate, this.length)
   }
 
   *[Symbol.iterator](): Iterator<T> {

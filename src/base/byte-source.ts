@@ -1,3 +1,5 @@
+import { partitionPoint } from './partition-point.ts'
+
 /**
  * Random access to bytes that need not be in memory, such as a file read in slices. Reads are synchronous (a worker's
  * `FileReaderSync`, Node's `readSync`, or memory). Invariant: `read` returns `to - from` bytes, or fewer only past
@@ -113,13 +115,6 @@ export class SparseBytes implements ByteSource {
 
   /** Returns the index of the last piece that starts at or before `offset`, or 0 if there is none. */
   private pieceAt(offset: number): number {
-    let low = 0
-    let high = this.starts.length
-    while (low < high) {
-      const middle = (low + high) >> 1
-      if ((this.starts[middle] ?? 0) <= offset) low = middle + 1
-      else high = middle
-    }
-    return Math.max(0, low - 1)
+    return Math.max(0, partitionPoint(this.starts, (start) => start <= offset) - 1)
   }
 }

@@ -2,7 +2,7 @@ import type { Lang } from '../base/lang.ts'
 import type { ClusterConfig } from '../model/recording/config.ts'
 import { formatClusterSetting } from '../model/recording/settings.ts'
 import { ETCD_BUGS, bugsInRelease } from '../model/releases/bugs.ts'
-import type { SideBySideRun, ComparedValuePair, RunDifference, ClientOutput } from '../story/story.ts'
+import type { SideBySideRun, ComparedValuePair, RunDifference, ClientOutput } from '../story/comparison.ts'
 import { getTranslator, getLanguagePack } from './translator.ts'
 
 /** Heading and outcome text for one of two side-by-side runs. */

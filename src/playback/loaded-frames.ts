@@ -1,6 +1,7 @@
 /** The frames that the worker has sent around the playhead: how far ahead they reach, and how to find a position in them. */
 import type { TraceEvent } from '../model/events/trace.ts'
 import { comparePos, type Pos, type SimMicros } from '../model/position.ts'
+import { partitionPoint } from '../base/partition-point.ts'
 
 const SECOND = 1_000_000
 /** Maximum speed, in simulated seconds per real second, at which the worker sends every step. */
@@ -56,14 +57,7 @@ interface Frame {
 
 /** Returns the index of the last frame at or before `pos`, or -1 if there is none. */
 export function frameIndexAt(frames: readonly Frame[], pos: Pos): number {
-  let low = 0
-  let high = frames.length
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if (comparePos((frames[middle] as Frame).pos, pos) <= 0) low = middle + 1
-    else high = middle
-  }
-  return low - 1
+  return partitionPoint(frames, (frame) => comparePos(frame.pos, pos) <= 0) - 1
 }
 
 /**

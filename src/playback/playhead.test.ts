@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
 
 import type { PacingSegment } from '../model/frames/episode.ts'
-import { atPhase, instantOf, phaseOf, posAtEndOfInstant, START_POS } from '../model/position.ts'
+import { atPhase, instantOf, phaseOf } from '../model/playhead-time.ts'
+import { posAtEndOfInstant, START_POS } from '../model/position.ts'
 import { DEFAULT_RECORDING } from '../model/recording/default-recordings.ts'
 import { Playhead } from './playhead.ts'
 

@@ -1,15 +1,7 @@
 import type { PacingSegment } from '../model/frames/episode.ts'
 import { buildPlaybackPacing, type PlaybackPacing } from './speed/pacing.ts'
-import {
-  END_OF_INSTANT_SEQ,
-  type Pos,
-  type SimMicros,
-  instantOf,
-  afterHold,
-  type PlayheadTime,
-  atLastPhase,
-  isMidInstant,
-} from '../model/position.ts'
+import { instantOf, afterHold, type PlayheadTime, atLastPhase, isMidInstant } from '../model/playhead-time.ts'
+import { END_OF_INSTANT_SEQ, type Pos, type SimMicros } from '../model/position.ts'
 import type { Recording } from '../model/recording/recording.ts'
 import type { PacingReason } from './speed/target-speed.ts'
 
@@ -22,14 +14,18 @@ export interface PlaybackPace {
   readonly reason: PlaybackPaceReason
 }
 
-/** The reason for the speed. `holding` is a hold at a key event, and `held` a pause while the user reads or points. */
-export type PlaybackPaceReason = PacingReason | 'held' | 'fixed' | 'paused'
+/** The reason for the speed. `event-hold` is a hold at a key event, and `user-hold` a pause while the user reads or points. */
+export type PlaybackPaceReason = PacingReason | 'user-hold' | 'fixed' | 'paused'
 
 /** The range of the factor that the − and + playback controls apply to automatic pacing. */
 const [MIN_TEMPO, MAX_TEMPO] = [0.25, 4]
 
 /** The minimum progress in simulated microseconds per ms of playback, which is far slower than the longest hold. */
 const MIN_PROGRESS = 1e-5
+
+/** The automatic speed until the first pacing segments arrive, in simulated seconds per real second. */
+const FALLBACK_SPEED = 0.1
+const FALLBACK_MICROS_PER_MS = FALLBACK_SPEED * 1000
 
 /** The holds that the pacing includes (docs/pacing.md). `motion` leaves out the time to read live captions. */
 export type HoldKinds = 'none' | 'motion' | 'all'
@@ -109,7 +105,7 @@ export class Playhead {
     const paced = this.pacing !== null && speed === 'auto'
     const next = paced
       ? this.pacedTimeAfter(ms * this.tempo)
-      : this.at + ms * 1000 * (speed === 'auto' ? 0.1 * this.tempo : speed)
+      : this.at + ms * 1000 * (speed === 'auto' ? FALLBACK_SPEED * this.tempo : speed)
     const to = Math.min(next, limit)
     if (to > this.at) this.setTime(to)
   }
@@ -117,9 +113,9 @@ export class Playhead {
   /** Returns the current pace. During a hold, its speed is the one at which playback will continue. */
   pace(speed: PlaybackSpeed): PlaybackPace {
     if (speed !== 'auto') return { speed, reason: 'fixed' }
-    if (this.pacing === null) return { speed: 0.1 * this.tempo, reason: 'idle' }
+    if (this.pacing === null) return { speed: FALLBACK_SPEED * this.tempo, reason: 'idle' }
     const now = this.pacing.speedAt(this.micros())
-    const moving = now.reason === 'holding' ? this.pacing.speedAt(afterHold(this.micros())) : now
+    const moving = now.reason === 'event-hold' ? this.pacing.speedAt(afterHold(this.micros())) : now
     return { speed: moving.speed * this.tempo, reason: now.reason }
   }
 
@@ -131,15 +127,15 @@ export class Playhead {
     this.pacedBy = segments
     this.pacedFor = recording
     const paced = holds === 'motion' ? segments.map(withoutReadingTime) : segments
-    this.pacing = segments.length === 0 ? null : buildPlaybackPacing(paced, recording, 1, holds !== 'none')
+    this.pacing = segments.length === 0 ? null : buildPlaybackPacing(paced, recording, holds !== 'none')
   }
 
   viewMs(at: PlayheadTime): number {
-    return this.pacing === null ? at / 100 : this.pacing.viewMs(at)
+    return this.pacing === null ? at / FALLBACK_MICROS_PER_MS : this.pacing.viewMs(at)
   }
 
   atViewMs(ms: number): PlayheadTime {
-    return this.pacing === null ? ms * 100 : this.pacing.atViewMs(ms)
+    return this.pacing === null ? ms * FALLBACK_MICROS_PER_MS : this.pacing.atViewMs(ms)
   }
 
   /** Returns the time after `ms` of automatic pacing, always making some progress despite rounding. */

@@ -30,7 +30,7 @@ import { blendLayouts, layoutSeating, seatMembers, type GlidingLayout } from './
 import { entryStarMarks } from './shared/entry-stars.ts'
 import { cutawayLayer } from './inside/cutaway-layer.ts'
 import type { StageLayer } from '../model/frames/layers.ts'
-import { afterHold, instantOf } from '../model/position.ts'
+import { afterHold, instantOf } from '../model/playhead-time.ts'
 
 /** The layers in paint order. The callout is painted over all of them. */
 const LAYERS: readonly DrawLayer[] = [

@@ -1,8 +1,7 @@
 import type { validateDataDirs } from '../etcd/datadir/parse-data-dirs.ts'
 import type { RunCommands, WorkerRequest } from '../model/protocol/messages.ts'
 import type { InvariantDefinition } from '../sim/cluster/checkers/checker.ts'
-import { interruptsPlan } from './actions/branching.ts'
-import type { RunBeforeAction } from './actions/undo-history.ts'
+import { type RunBeforeAction, interruptsPlan } from './actions/undo-history.ts'
 import type { Pos } from '../model/position.ts'
 import type * as planner from './plan/planner.ts'
 import type { QueryHandlers, WorkerFeature } from './query-handler.ts'
@@ -63,13 +62,13 @@ const COMMAND_CHUNKS: {
     // Unless the first frame can show a violation, the checkers load after it. Imported data dirs are never checked.
     config.dataDirs === undefined && (at !== null || isLive || config.rulesOff.length > 0) && 'checkers',
   ],
-  open: ({ opened }) => [opened !== null && 'storage'],
+  'open-member': ({ opened }) => [opened !== null && 'storage'],
   seek: () => [],
-  pick: () => [],
+  'pick-request': () => [],
   'catch-up': () => [],
   act: ({ at }, current) => [hasConsoleInput(current) && 'line', needsPlanner(current, at) && 'plan'],
   plan: (_, current) => ['plan', hasConsoleInput(current) && 'line'],
-  line: ({ at }, current) => ['line', needsPlanner(current, at) && 'plan'],
+  'run-line': ({ at }, current) => ['line', needsPlanner(current, at) && 'plan'],
   undo: (_, current) => [hasConsoleInput(current) && 'line'],
   redo: () => [],
 }
@@ -80,10 +79,10 @@ function hasConsoleInput(current: CurrentRun | null): boolean {
 }
 
 function needsPlanner(current: CurrentRun | null, at: Pos): boolean {
-  return current !== null && interruptsPlan(current.recording, current.acts, at)
+  return current !== null && interruptsPlan(current.recording, current.undoPoints, at)
 }
 
-type CurrentRun = Pick<RunBeforeAction, 'recording' | 'acts'>
+type CurrentRun = Pick<RunBeforeAction, 'recording' | 'undoPoints'>
 
 /** Distinguishes commands from queries. */
 export function isRunCommand(request: WorkerRequest): request is WorkerRequest<keyof RunCommands> {

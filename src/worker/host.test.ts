@@ -55,7 +55,7 @@ class TestHost {
       kind: 'request',
       id: ++this.request,
       request: {
-        kind: 'line',
+        kind: 'run-line',
         at: this.reset.pos,
         line,
         watch: false,
@@ -87,7 +87,7 @@ class TestHost {
   }
 
   watch(until: number, grain = 0): void {
-    this.host.handleMessage({ kind: 'watch', playhead: START_POS, until, grain })
+    this.host.handleMessage({ kind: 'simulate-ahead', playhead: START_POS, until, grain })
     for (let go = this.waiting.shift(); go !== undefined; go = this.waiting.shift()) {
       go()
       if (this.reports.at(-1)?.kind === 'frames') this.host.handleMessage({ kind: 'ack' })
@@ -287,10 +287,10 @@ test('a rejected vote or pre-vote is a landmark', async () => {
 
 test('a line runs to completion in simulated time and adds its input to the recording', async () => {
   const worker = loaded(quiet)
-  const answerOf = async (line: string): Promise<WorkerRequests['line']['response']> => {
+  const answerOf = async (line: string): Promise<WorkerRequests['run-line']['response']> => {
     const answer = await worker.line(line)
     if (answer.kind !== 'done') throw new Error(JSON.stringify(answer))
-    return answer.response as WorkerRequests['line']['response']
+    return answer.response as WorkerRequests['run-line']['response']
   }
   expect((await answerOf('wait until leader')).exit).toBe(0)
   expect(await answerOf('etcdctl put a 1')).toMatchObject({ stdout: 'OK\n', exit: 0 })
@@ -398,7 +398,7 @@ test('checkers can load after the first frame, and then recheck the run from the
   const first = reports.find((report) => report.kind === 'reset')
   expect(first?.world.cluster.checkers).toBe(0)
   for (let i = 0; i < 5; i++) await Promise.resolve()
-  host.handleMessage({ kind: 'watch', playhead: START_POS, until: 1_000_000, grain: 0 })
+  host.handleMessage({ kind: 'simulate-ahead', playhead: START_POS, until: 1_000_000, grain: 0 })
   for (let go = waiting.shift(); go !== undefined; go = waiting.shift()) go()
   const frames = reports.flatMap((report) => (report.kind === 'frames' ? report.frames : []))
   expect(frames.findLast(({ patch }) => patch.cluster)?.patch.cluster?.checkers).toBe(

@@ -33,6 +33,7 @@ import type { WorkerQueries, WorkerQuery } from '../model/protocol/queries.ts'
 import type { RequestMessage } from '../base/request-client.ts'
 import { WorkBudget, WorkBudgetExceededError, STORY_WORK_LIMITS } from '../sim/story/budget.ts'
 import { isRemoteTraffic } from '../model/input/remote-traffic.ts'
+import { ReadAhead } from './run/read-ahead.ts'
 
 /** Step budget for loading a link. Enough for an hour of nine members with a workload. */
 const MAX_STEPS = 4_000_000
@@ -69,21 +70,18 @@ export function advanceWithinBudget(run: SeekableRun, at: Pos, maxSteps = MAX_ST
   }
 }
 
-/** Simulation steps to run before yielding to the message queue. Bounds the latency of a user input. */
-const STEPS_PER_SLICE = 400
-/** How much longer a slice is during fast playback, where the cost of each batch would otherwise dominate. */
-const COARSE_SLICE_FACTOR = 3
-/** Size of the first slice, kept small so that playback starts quickly. */
-const FIRST_SLICE_STEPS = 40
 /** Simulation steps per `catch-up` request. */
 const CATCH_UP_STEPS = 10_000
 /** Simulated time between two checks of that limit. */
 const CATCH_UP_STRIDE: SimMicros = 100_000
-/** The number of frame batches that the page may have left unacknowledged before the worker waits for it. */
-const MAX_UNACKNOWLEDGED_BATCHES = 4
 
 /** The commands that do not change a run's inputs. */
-const LIVE_COMMANDS: ReadonlySet<keyof RunCommands> = new Set(['seek', 'pick', 'open', 'catch-up'] as const)
+const LIVE_COMMANDS: ReadonlySet<keyof RunCommands> = new Set([
+  'seek',
+  'pick-request',
+  'open-member',
+  'catch-up',
+] as const)
 
 export interface WorkerHostOptions {
   readonly post: (report: MessageFromWorker) => void
@@ -95,11 +93,6 @@ export interface WorkerHostOptions {
   readonly limits?: RunLimits
 }
 
-interface ReadAhead {
-  readonly until: SimMicros
-  readonly grain: SimMicros
-}
-
 /**
  * The worker's main loop: handles the page's messages, plays the run and posts reports. Any exception produces one
  * `crashed` report, after which the worker stops responding.
@@ -108,17 +101,11 @@ export class WorkerHost {
   private readonly options: WorkerHostOptions
   private run: SeekableRun | null = null
   private undoHistory: UndoHistory | null = null
-  private frames: SimFrameBuilder | null = null
-  private readAhead: ReadAhead | null = null
-  /** Whether the read-ahead has reached the end of a live run, and waits for it to grow. */
-  private isStarved = false
+  private readonly readAhead: ReadAhead
   /** The member that the inside view shows, or null. */
   private opened: OpenedMember | null = null
   private epoch = 0
   private resetPos: Pos = { at: 0, seq: 0 }
-  private running = false
-  private unacknowledged = 0
-  private sliceSteps = FIRST_SLICE_STEPS
   private dead = false
   private chunks: Partial<WorkerChunks>
   /** Messages queued while a chunk is loading, or null if none is loading. */
@@ -127,6 +114,10 @@ export class WorkerHost {
   constructor(options: WorkerHostOptions) {
     this.options = options
     this.chunks = { ...options.preloaded }
+    this.readAhead = new ReadAhead(
+      (batch) => options.post(batch),
+      (callback) => options.defer(() => this.guarded(callback)),
+    )
   }
 
   start(): void {
@@ -139,19 +130,27 @@ export class WorkerHost {
   }
 
   private dispatch(message: MessageToWorker): void {
-    if (message.kind === 'request') return this.handleRequest(message)
-    if (message.kind === 'ack') this.unacknowledged--
-    else {
-      if (message.kind === 'extend') this.run?.live?.extend(message)
-      else this.readAhead = { until: message.until, grain: message.grain }
-      this.isStarved = false
+    switch (message.kind) {
+      case 'request':
+        return this.handleRequest(message)
+      case 'simulate-ahead':
+        return this.readAhead.setGoal(message)
+      case 'extend':
+        this.run?.live?.extend(message)
+        return this.readAhead.resume()
+      case 'ack':
+        return this.readAhead.acknowledge()
+      default:
+        return assertNever(message)
     }
-    this.keepRunning()
   }
 
   private handleRequest(message: RequestMessage<WorkerRequest>): void {
     const { id, request } = message
-    const current = this.run && { recording: this.run.recording, acts: this.undoHistory?.acts ?? [] }
+    const current = this.run && {
+      recording: this.run.recording,
+      undoPoints: this.undoHistory?.undoPoints ?? [],
+    }
     const missing = requiredChunks(request, current).find((name) => this.chunks[name] === undefined)
     if (missing !== undefined) {
       void this.loadChunkThenHandle(missing, message)
@@ -206,10 +205,10 @@ export class WorkerHost {
         return this.catchUp(run, message.to)
       case 'seek':
         return this.seek(run, message.to)
-      case 'pick':
+      case 'pick-request':
         run.pick(message.span)
         return this.postReset('seek')
-      case 'open':
+      case 'open-member':
         this.opened = message.opened
         return this.seek(run, {
           kind: 'pos',
@@ -217,7 +216,7 @@ export class WorkerHost {
         })
       case 'act':
       case 'plan':
-      case 'line':
+      case 'run-line':
         return this.perform(run, undoHistory, message)
       case 'undo':
         return this.undo(run, undoHistory, message.at, message.input)
@@ -244,13 +243,10 @@ export class WorkerHost {
     const text = this.chunks.dirs?.(recording.config) ?? null
     if (text !== null) return err({ why: 'message', text })
     const live = isLive ? new LiveFeed(recording) : null
-    const run = new SeekableRun(
-      live?.recording ?? recording,
-      this.chunks.checkers ?? [],
-      true,
-      this.options.limits,
+    const run = new SeekableRun(live?.recording ?? recording, this.chunks.checkers ?? [], {
+      limits: this.options.limits,
       live,
-    )
+    })
     if (stopsAtEnd) run.stopsAt = recording.end?.at ?? null
     if (!advanceWithinBudget(run, at ?? posAtEndOfInstant(0))) return err({ why: 'too-costly' })
     // Runs that start from data dirs are not checked.
@@ -285,7 +281,7 @@ export class WorkerHost {
   }
 
   private catchUp(run: SeekableRun, to: SimMicros): WorkerResult<'catch-up'> {
-    this.frames = null
+    this.readAhead.suspend()
     const end = Math.min(to, run.endsAt)
     if (run.reach.at >= end) return ok(run.reach.at)
     run.moveTo(run.reach)
@@ -347,56 +343,13 @@ export class WorkerHost {
     const { run, undoHistory } = this
     if (run === null || undoHistory === null) return err({ why: 'no-run' })
     this.epoch++
-    this.readAhead = null
     const Recorder = this.chunks.storage
     const storage = this.opened === null || Recorder === undefined ? null : new Recorder(run, this.opened)
     const reset = buildRunResetMessage(this.epoch, reason, run, undoHistory, storage)
-    this.frames = new SimFrameBuilder(this.epoch, run, reset.world, storage)
+    this.readAhead.reset(run, new SimFrameBuilder(this.epoch, run, reset.world, storage))
     this.resetPos = reset.pos
     this.options.post(reset)
     return ok(reset.pos)
-  }
-
-  private keepRunning(): void {
-    if (
-      this.running ||
-      this.isStarved ||
-      this.readAhead === null ||
-      this.unacknowledged >= MAX_UNACKNOWLEDGED_BATCHES
-    )
-      return
-    this.running = true
-    this.options.defer(() => this.guarded(() => this.slice()))
-  }
-
-  /** Simulates one slice of the requested read-ahead, and schedules the rest for after the message queue. */
-  private slice(): void {
-    this.running = false
-    const { run, frames, readAhead } = this
-    if (run === null || frames === null || readAhead === null) return
-    const limit = this.sliceSteps * (readAhead.grain > 0 ? COARSE_SLICE_FACTOR : 1)
-    this.sliceSteps = STEPS_PER_SLICE
-    // After a failed search, the run may be behind the frames already sent.
-    let steps = 0
-    const until = Math.min(readAhead.until, run.endsAt)
-    const end = (): SimMicros => Math.min(until, run.memoryFullAt ?? Infinity)
-    while (steps < limit) {
-      const next = run.sim.nextAt()
-      const input = run.recording.inputs[run.player.inputsDone]
-      const due = Math.min(next ?? Infinity, input?.pos.at ?? Infinity)
-      if (due > end()) break
-      run.advance(posAtEndOfInstant(due), (sim) => {
-        steps++
-        frames.writeChanges(sim, readAhead.grain)
-      })
-    }
-    const done = steps < limit
-    if (done) run.advance(posAtEndOfInstant(end()))
-    this.unacknowledged++
-    this.options.post(frames.flush(done ? end() : run.sim.pos.at))
-    if (!done) this.keepRunning()
-    else if (readAhead.until > run.knownUntil) this.isStarved = true
-    else this.readAhead = null
   }
 
   /** Top-level error handler: reports the crash and stops the worker. */

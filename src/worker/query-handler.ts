@@ -30,3 +30,9 @@ export function withRun<Query extends { readonly at: Pos }, Response>(
       : handle({ ...query, at: run.clamp(query.at) }, run)
   }
 }
+
+/** A position together with its whole run, for panels that need more than the state at that position. */
+export interface RunWithPosition {
+  readonly run: SeekableRun
+  readonly at: Pos
+}

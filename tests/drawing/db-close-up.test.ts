@@ -79,7 +79,7 @@ function drawAtRest(
 }
 
 function runTo(recording: Recording, at: number): SeekableRun {
-  const run = new SeekableRun(recording, [], false)
+  const run = new SeekableRun(recording, [], { isPaced: false })
   run.moveTo(posAtEndOfInstant(at))
   return run
 }

@@ -92,7 +92,7 @@ test('names, records, offsets and hatching equal the exported files, on one scal
       ...random,
       config: { ...random.config, walSegmentBytes, snapshotCount: rng.between(6, 30) },
     }
-    const run = new SeekableRun(recording, [], false)
+    const run = new SeekableRun(recording, [], { isPaced: false })
     for (const from of [1.5, 2.5, 3.5].map((seconds) => seconds * SECOND)) {
       // Most changes are over within milliseconds, so stop shortly after an input.
       const at = (recording.inputs.find(({ pos }) => pos.at > from)?.pos.at ?? from) + rng.below(60_000)

@@ -124,7 +124,7 @@ test('no text-decoration shorthand uses a variable, because WebKit then draws no
 })
 
 test('the version in links matches package.json and the changelog', async () => {
-  const { ETCDSCOPE_VERSION } = await import('../../src/model/recording/link-fingerprint.ts')
+  const { ETCDSCOPE_VERSION } = await import('../../src/model/recording/recording.ts')
   expect(JSON.parse(read('package.json'))).toMatchObject({ version: ETCDSCOPE_VERSION })
   expect(read('CHANGELOG.md')).toContain(`\n## ${ETCDSCOPE_VERSION}\n`)
 })

@@ -18,7 +18,7 @@ function startWorker(limits: RunLimits) {
 }
 
 test('the trace that a run holds stops growing', () => {
-  const run = new SeekableRun(BUSY, INVARIANT_CHECKERS, true, SMALL)
+  const run = new SeekableRun(BUSY, INVARIANT_CHECKERS, { limits: SMALL })
   for (const seconds of [60, 120, 30, 90]) {
     run.moveTo(at(seconds))
     const { length, firstRetainedId } = run.sim.trace
@@ -53,7 +53,7 @@ test('seeking, querying, acting and undoing give the same results after eviction
 
 test('the worker waits until the page acknowledges its frames', () => {
   const { send } = startWorker(RUN_LIMITS)
-  expect(send({ kind: 'watch', playhead: START_POS, until: 600 * SECOND, grain: 0 })).toHaveLength(4)
+  expect(send({ kind: 'simulate-ahead', playhead: START_POS, until: 600 * SECOND, grain: 0 })).toHaveLength(4)
   expect(send({ kind: 'ack' }).map(({ kind }) => kind)).toEqual(['frames'])
 })
 
@@ -62,7 +62,7 @@ test('a run stops when its memory is full, and can still be rewound, saved and c
   const { pos, recording } = seek(at(3000))
   expect(pos.at).toBeLessThan(300 * SECOND)
   expect(recording).toEqual(BUSY)
-  expect(send({ kind: 'watch', playhead: pos, until: 3000 * SECOND, grain: 0 })).toMatchObject([
+  expect(send({ kind: 'simulate-ahead', playhead: pos, until: 3000 * SECOND, grain: 0 })).toMatchObject([
     { memoryFullAt: pos.at },
   ])
   const input = { kind: 'crash', member: 'n2' } as const

@@ -55,7 +55,7 @@ class Page {
 
   /** Types a line at the current position, or at `at`. */
   async type(text: string, at: Pos = this.reset.pos): Promise<void> {
-    await this.send({ kind: 'line', at, line: text, watch: true, typed: true })
+    await this.send({ kind: 'run-line', at, line: text, watch: true, typed: true })
   }
 
   queryPanel(query: PanelQuery, at: Pos): Promise<unknown> {
@@ -274,7 +274,7 @@ test('lab-script commands work without a prefix, waits take time, and blank line
 test('a page script’s line does not wait for the console, and returns its own output', async () => {
   const page = await atLeader()
   await page.type('watch a')
-  const answer = await page.send({ kind: 'line', at: seconds(6), line: 'etcdctl put a 1', watch: false })
+  const answer = await page.send({ kind: 'run-line', at: seconds(6), line: 'etcdctl put a 1', watch: false })
   expect(answer).toMatchObject({ stdout: 'OK\n', stderr: '', exit: 0 })
   expect(await page.shown()).toEqual(['watch a → PUT\na\n1\nlistens', 'etcdctl put a 1 → OK\n0'])
 })

@@ -146,7 +146,7 @@ function playDemoFrom(seed: number): 'completed' | 'interrupted' | 'explained' {
   const outcome = result.value as PlanOutcome
   if (outcome.kind === 'impossible') {
     expect(isTrue(outcome.obstacle, before), `${id}: ${JSON.stringify(outcome.obstacle)}`).toBe(true)
-    expect(history.acts).toEqual([])
+    expect(history.undoPoints).toEqual([])
     return 'explained'
   }
   const held = Math.floor(outcome.steps.at(-1)!.to.at)
@@ -157,7 +157,7 @@ function playDemoFrom(seed: number): 'completed' | 'interrupted' | 'explained' {
       Math.max(...atHeld.members.map(({ server, lastKvStore }) => (server?.kv ?? lastKvStore)?.rev ?? 0)),
     ).toBeGreaterThanOrEqual(acknowledgedRevision(before))
 
-  let end: Pos = history.acts.at(-1)?.demoEnd ?? posAtEndOfInstant(held)
+  let end: Pos = history.undoPoints.at(-1)?.demoEnd ?? posAtEndOfInstant(held)
   const isInterrupted = Math.floor(seed / DEMO_IDS.length) % 2 === 1
   if (isInterrupted) {
     const at = posAtEndOfInstant(start.at + rng.below(held - start.at + 1))

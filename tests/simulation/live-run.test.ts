@@ -12,7 +12,7 @@ const SECOND = 1_000_000
 const at = (seconds: number): Pos => posAtEndOfInstant(seconds * SECOND)
 const CRASH = inputAt(6.5 * SECOND, { kind: 'crash', member: 'n2' })
 const SESSION = remoteSession([...steadyPuts(60, 20), CRASH])
-const WATCH_ALL = { kind: 'watch', playhead: START_POS, until: Infinity, grain: 0 } as const
+const WATCH_ALL = { kind: 'simulate-ahead', playhead: START_POS, until: Infinity, grain: 0 } as const
 
 function startLiveWorker(limits?: RunLimits) {
   const worker = startSyncWorker(limits)
@@ -95,7 +95,7 @@ test.each([{ liveMicros: 40 * SECOND }, { liveInputBytes: 400_000 }])(
   (limit) => {
     const long = remoteSession(steadyPuts(150, 20))
     const live = new LiveFeed({ ...long, inputs: [] })
-    const run = new SeekableRun(live.recording, [], true, { ...SMALL, ...limit }, live)
+    const run = new SeekableRun(live.recording, [], { limits: { ...SMALL, ...limit }, live })
     const hashes = new Map<number, string | null>()
     for (const extension of liveExtensions(long, 150 * SECOND, SECOND)) {
       live.extend(extension)

@@ -38,7 +38,7 @@ function playScript(script: string): SeekableRun {
 }
 
 function playTo(recording: Recording, end: Pos): SeekableRun {
-  const run = new SeekableRun(recording, [], false)
+  const run = new SeekableRun(recording, [], { isPaced: false })
   run.advance(end)
   return run
 }

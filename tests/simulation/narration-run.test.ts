@@ -129,7 +129,7 @@ test('a hold can be sought by its phase, and resuming from its rested instant sk
   await until(() => session.clock().limit > at + 1)
   for (const ms of [0, 500, 1000]) session.frame(ms)
   expect(session.clock().at).toBeCloseTo(at + 0.75, 3)
-  expect(session.store.getState().playback.pace.reason).toBe('holding')
+  expect(session.store.getState().playback.pace.reason).toBe('event-hold')
   expect(computeCaption(session, 'en').text).toBe(paused.text)
 
   session.pause()

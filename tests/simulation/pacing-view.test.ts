@@ -121,7 +121,7 @@ function paceRun(recording: Recording): PacedRun {
   const seekable = new SeekableRun(recording, [])
   seekable.moveTo(posAtEndOfInstant(END))
   const events = seekable.sim.trace.since(0)
-  const pacing = buildPlaybackPacing(seekable.segments, recording, 1)
+  const pacing = buildPlaybackPacing(seekable.segments, recording)
   const made = { seekable, events, pacing }
   pacedRuns.set(recording, made)
   return made
@@ -226,7 +226,7 @@ test.each(RUNS)('%s: the speed curve is the same after seeking back and continui
   const whole = paceRun(recording).pacing.pieces
   const seekable = new SeekableRun(recording, [])
   for (const at of [4, 2, 9, 1, 12]) seekable.moveTo(posAtEndOfInstant(at * SECOND))
-  const part = buildPlaybackPacing(seekable.segments, recording, 1).pieces
+  const part = buildPlaybackPacing(seekable.segments, recording).pieces
   const until = 12 * SECOND - 1.1 * SECOND
   const known = (pieces: typeof whole) => pieces.filter(({ t1 }) => t1 <= until)
   expect(known(part).length).toBeGreaterThan(1)

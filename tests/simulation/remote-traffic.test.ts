@@ -26,7 +26,7 @@ function play(inputs: readonly RecordedInput[], seconds: number) {
   const worker = startSyncWorker()
   const start = worker.move({ kind: 'load', recording: remoteSession(inputs), at: null })
   const batches = Array.from({ length: 10 * seconds }, (_, i) =>
-    worker.play({ kind: 'watch', playhead: START_POS, until: ((i + 1) * SECOND) / 10, grain: 0 }),
+    worker.play({ kind: 'simulate-ahead', playhead: START_POS, until: ((i + 1) * SECOND) / 10, grain: 0 }),
   ).flat()
   const { run } = batches.reduce(appendSimFrames, applyRunReset(createInitialAppState(), start))
   return { batches, run, reset: worker.seek(at(seconds)) }
@@ -93,9 +93,12 @@ function pick(request: ClientRequest, others: readonly RecordedInput[], opened: 
   const { world } = worker.move({ kind: 'load', recording, at: posAtEndOfInstant(sentAt), opened })
   const number =
     world.clients.flatMap(({ requests }) => requests).find((one) => one.sentAt === sentAt)?.request ?? 0
-  const reset = worker.move({ kind: 'pick', span: { request: number, sentAt, endsAt: sentAt + 100_000 } })
+  const reset = worker.move({
+    kind: 'pick-request',
+    span: { request: number, sentAt, endsAt: sentAt + 100_000 },
+  })
   const { run } = worker
-    .play({ kind: 'watch', playhead: reset.pos, until: 5.2 * SECOND, grain: 0 })
+    .play({ kind: 'simulate-ahead', playhead: reset.pos, until: 5.2 * SECOND, grain: 0 })
     .reduce(appendSimFrames, applyRunReset(createInitialAppState(), reset))
   const stages = run.segments
     .flatMap(({ keyEvents }) => keyEvents)

@@ -59,7 +59,7 @@ test('the worker is asked for other columns only when the line leaves them, and 
     for (const revision of revisions) moveRevisionLine(session, 'read', revision)
     await settle()
     expect(isRevisionListed(history(), revisions.at(-1)!)).toBe(true)
-    return request.mock.calls.filter(([{ kind }]) => kind === 'open').length
+    return request.mock.calls.filter(([{ kind }]) => kind === 'open-member').length
   }
   expect(await drag(6, 7, 17)).toBe(0)
   expect(await drag(41)).toBe(1)

@@ -38,8 +38,8 @@ function scriptOutline(blocks: readonly StoryMarkdownBlock[]): readonly string[]
     if (block.kind === 'lab')
       return [`lab ${block.modifier ?? ''}`, ...block.lines.map(({ text }) => text.replace(/\s+#.*$/, ''))]
     return block.kind === 'list'
-      ? block.items.flatMap(({ right, blocks: inner }) => [
-          ...(right === null ? [] : [String(right)]),
+      ? block.items.flatMap(({ isCorrect, blocks: inner }) => [
+          ...(isCorrect === null ? [] : [String(isCorrect)]),
           ...scriptOutline(inner),
         ])
       : []
@@ -76,7 +76,9 @@ test('both languages have the same steps, so the user can switch language anywhe
     const { steps = [], hints = [] } = opened.ok ? opened.value.outline : {}
     return [
       hints.length,
-      ...steps.map(({ answers, asides }) => [...answers, ...asides].map(({ captions }) => captions.length)),
+      ...steps.map(({ answers, followUps }) =>
+        [...answers, ...followUps].map(({ captions }) => captions.length),
+      ),
     ]
   }
   for (const name of names) expect([name, stepOutline('zh', name)]).toEqual([name, stepOutline('en', name)])
@@ -168,7 +170,7 @@ test('correct answers are spread across the answer positions', () => {
   const places = names
     .flatMap((name) =>
       pageOf('en', name).blocks.flatMap((block) =>
-        block.kind === 'list' ? [block.items.findIndex(({ right }) => right === true)] : [],
+        block.kind === 'list' ? [block.items.findIndex(({ isCorrect }) => isCorrect === true)] : [],
       ),
     )
     .filter((index) => index >= 0)

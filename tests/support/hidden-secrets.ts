@@ -37,7 +37,7 @@ export function expectSecretHidden(recording: Recording): void {
         at: posAtEndOfInstant(sentAt - 1),
         opened: { member: 'n1', focus },
       })
-      const batches = worker.play({ kind: 'watch', playhead: reset.pos, until: at.at, grain: 0 })
+      const batches = worker.play({ kind: 'simulate-ahead', playhead: reset.pos, until: at.at, grain: 0 })
       // The page needs the recording to save and share the run, and does not display it.
       expect(findPassword([batches, { ...worker.seek(at), recording: null }])).toBeUndefined()
       for (const { id, type } of batches.flatMap(({ flights }) => flights))

@@ -28,7 +28,7 @@ export function startSyncWorker(limits: RunLimits = RUN_LIMITS) {
   /** Returns the reports that a message causes. */
   const send = (message: Message): MessageFromWorker[] => {
     host.handleMessage(
-      message.kind === 'watch' || message.kind === 'ack' || message.kind === 'extend'
+      message.kind === 'simulate-ahead' || message.kind === 'ack' || message.kind === 'extend'
         ? message
         : { kind: 'request', id: 0, request: message },
     )

@@ -1,5 +1,6 @@
 import type { KeyValue } from '../pb/mvccpb.ts'
 import { BUCKET_HEADER_BYTES, BOLT_ELEMENT_HEADER_BYTES, PAGE_HEADER_BYTES } from './bolt-format.ts'
+import { partitionPoint } from '../../base/partition-point.ts'
 
 /** A byte string with one UTF-16 code unit per byte, so that `<` orders keys as bbolt does. */
 export type BoltKeyString = string
@@ -236,12 +237,5 @@ function split(items: BoltPageElement[], pageBytes: number, fill: number): BoltP
 
 /** Returns the index of the first element whose key is greater than or equal to `key`. */
 export function lowerBound(items: readonly BoltPageElement<unknown>[], key: BoltKeyString): number {
-  let low = 0
-  let high = items.length
-  while (low < high) {
-    const middle = (low + high) >>> 1
-    if ((items[middle] as BoltPageElement<unknown>).key < key) low = middle + 1
-    else high = middle
-  }
-  return low
+  return partitionPoint(items, (item) => item.key < key)
 }

@@ -1,6 +1,7 @@
 import type { AssignmentSolutionSummary } from './model/solution-summary.ts'
 import type { Pos } from '../../model/position.ts'
-import type { ExerciseGrade, PlayedStory } from '../../story/story.ts'
+import type { ExerciseGrade } from '../../story/exercise.ts'
+import type { PlayedStory } from '../../story/story.ts'
 import type { Result } from '../../base/result.ts'
 import type { StoryErrorInfo } from '../../story/page/page.ts'
 import type { WorkerFeature } from '../../worker/query-handler.ts'

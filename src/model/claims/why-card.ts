@@ -1,6 +1,7 @@
 import type { ClusterConfig, SafetyRule } from '../recording/config.ts'
 import { ETCD_BUGS, bugsInRelease, type EtcdBug } from '../releases/bugs.ts'
 import type { Claim, VoterTally, ClusterStateClaim } from './claim.ts'
+import type { Name } from '../name.ts'
 
 /** The explanation shown when the user asks "why?". It consists only of claims, so all of it can be verified. */
 export interface WhyCardData {
@@ -160,3 +161,11 @@ export function findDisabledPrerequisiteRules(
   const { needs = [] }: RuleReferences = WHY_CARD_RULES[rule]
   return needs.filter((one) => config.rulesOff.includes(one))
 }
+
+/**
+ * A query for a why-card about an event (by trace ID), an entry's commit status, or a leader's replication to a peer.
+ */
+export type WhyCardQuery =
+  | { readonly about: 'why'; readonly event: number }
+  | { readonly about: 'why'; readonly index: number; readonly term: number }
+  | { readonly about: 'why'; readonly member: Name; readonly peer: Name }

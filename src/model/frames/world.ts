@@ -6,6 +6,7 @@ import type { MessageDropReason, FlightMessageType } from '../events/network.ts'
 import type { Pos, SimMicros } from '../position.ts'
 import type { ReplyStatus } from '../events/clients.ts'
 import type { EntrySummary } from '../events/entry-summary.ts'
+import { partitionPoint } from '../../base/partition-point.ts'
 
 /**
  * An immutable view of the cluster at one position, for rendering. Consecutive worlds share unchanged parts, so `===`
@@ -332,12 +333,5 @@ export function resetsTimer({ type, dropped }: Flight): boolean {
 /** Returns the term of a member's log entry at `index`, or 0 if it has no such entry. */
 export function termAtIndex(member: Pick<MemberView, 'runs' | 'firstIndex' | 'last'>, index: number): number {
   if (index < member.firstIndex || index > member.last.index) return 0
-  let low = 0
-  let high = member.runs.length
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if ((member.runs[middle]?.index ?? 0) <= index) low = middle + 1
-    else high = middle
-  }
-  return member.runs[low - 1]?.term ?? 0
+  return member.runs[partitionPoint(member.runs, (run) => run.index <= index) - 1]?.term ?? 0
 }

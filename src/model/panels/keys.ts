@@ -1,7 +1,7 @@
 import type { WatchRequest } from '../input/client-request.ts'
 import type { Name } from '../name.ts'
 import type { TermAndIndex } from '../raft-state.ts'
-import type { SimMicros } from '../position.ts'
+import type { SimMicros, Pos } from '../position.ts'
 import type { ReplyStatus } from '../events/clients.ts'
 import type { ObjectRevision } from '../application.ts'
 
@@ -106,4 +106,32 @@ export interface WatcherView {
   /** The compact revision that canceled the watch, or 0 if compaction did not cancel it. */
   readonly compactRevision: number
   readonly text: string
+}
+
+/**
+ * One stage in the life of a write. A write that does not reach a db ends with `unlogged` (no leader appended it),
+ * `replaced` (another entry was committed at its index) or `pending` (neither happens without further inputs).
+ */
+export interface WriteStage {
+  readonly stage:
+    | 'sent'
+    | 'appended'
+    | 'synced'
+    | 'acknowledged'
+    | 'committed'
+    | 'applied'
+    | 'answered'
+    | 'failed'
+    | 'stored'
+    | 'unlogged'
+    | 'replaced'
+    | 'pending'
+  /** The step in which it happened. */
+  readonly pos: Pos
+  /** The member where it happened, or the one that the client sent the write to. */
+  readonly member: Name
+  /** The write's log entry, or null before there is one. */
+  readonly entry: TermAndIndex | null
+  /** For `applied`, the revision that the write created, if any. */
+  readonly revision?: number
 }

@@ -36,7 +36,12 @@ export type MessageToWorker =
    * Simulates ahead to `until` (the playhead plus look-ahead), emitting one frame per `grain` µs, or per step if
    * `grain` is 0.
    */
-  | { readonly kind: 'watch'; readonly playhead: Pos; readonly until: SimMicros; readonly grain: SimMicros }
+  | {
+      readonly kind: 'simulate-ahead'
+      readonly playhead: Pos
+      readonly until: SimMicros
+      readonly grain: SimMicros
+    }
   | LiveRunExtension
   /** Confirms that the page has handled a frame batch. The worker waits if too many are unconfirmed. */
   | { readonly kind: 'ack' }
@@ -44,7 +49,7 @@ export type MessageToWorker =
 /**
  * Appends validated inputs to a live run, with no fork, undo step or reset. The run is then known up to the end of instant
  * `until`, where its trace hash is `hash`. The hash is null while more inputs of the past are on their way.
- * The worker resumes the last `watch`, and reports `crashed` if its replay reaches `until` with another hash.
+ * The worker resumes the last `simulate-ahead`, and reports `crashed` if its replay reaches `until` with another hash.
  */
 export interface LiveRunExtension {
   readonly kind: 'extend'
@@ -87,7 +92,7 @@ export interface RunCommands {
       at: Pos | null
       /** The user actions in the recording that can be undone. */
       undo?: readonly UndoPoint[]
-      /** The member that the inside view shows, as for `open`. */
+      /** The member that the inside view shows, as for `open-member`. */
       opened?: OpenedMember | null
       /** Whether the run happens elsewhere. It then grows only through `extend`, and never goes beyond what that has sent.
        * Positions are clamped to that, and the commands that would change the run fail with `live-run`. */
@@ -101,13 +106,13 @@ export interface RunCommands {
    * Reports the storage of the `opened` member from now on, or of none, and paces playback for that view. The worker resets to `at`, or to the position of its
    * last reset if that is newer than the page's `epoch`, as when another run is being loaded.
    */
-  open: { request: { epoch: number; at: Pos; opened: OpenedMember | null }; response: Pos }
+  'open-member': { request: { epoch: number; at: Pos; opened: OpenedMember | null }; response: Pos }
   seek: { request: { to: SeekTarget; grain: SimMicros }; response: Pos }
   /**
    * Seeks to just before a remote client's request, and paces and draws it as if it were isolated. That lasts until the
    * next pick or a change of the run.
    */
-  pick: { request: { span: RequestSpan }; response: Pos }
+  'pick-request': { request: { span: RequestSpan }; response: Pos }
   /**
    * Simulates one slice of the way to `to`, without frames or a reset, and responds with the time up to which the run
    * has been simulated. Repeat it while that is less than `to`, to show progress, and never ask for more than `extend` has sent. Frames resume only after a `seek`.
@@ -124,7 +129,7 @@ export interface RunCommands {
    * Runs one lab script line at `at` to completion in simulated time. With `watch`, it only applies the input and lets
    * the page play it.
    */
-  line: {
+  'run-line': {
     request: {
       at: Pos
       line: string
@@ -216,7 +221,7 @@ export interface RunResetMessage {
   /** The number of inputs at or before `pos`. `undoable` says whether the user has an action to undo. */
   readonly done: number
   readonly undoable: boolean
-  readonly acts: readonly UndoPoint[]
+  readonly undoPoints: readonly UndoPoint[]
   readonly redoable: boolean
   /** Whether the last action was taken in the past and displaced later actions, to which an undo returns. */
   readonly hasLeftBranch: boolean

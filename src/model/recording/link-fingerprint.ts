@@ -1,9 +1,6 @@
 import { ok, err, type Result } from '../../base/result.ts'
 import type { Name } from '../name.ts'
 
-/** The version of etcdscope. Links record which version created them. */
-export const ETCDSCOPE_VERSION = '1.0.0'
-
 /**
  * A summary of the state at a link's position when it was created: leader, term and highest commit index. A later
  * version compares it to detect that the recording now plays differently.

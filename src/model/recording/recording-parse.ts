@@ -14,10 +14,15 @@ import {
   validateWithSchema,
   refineSchema,
 } from '../input/schema.ts'
-import { MAX_COMMAND_LENGTH } from '../input/client-name.ts'
 import { parsePos, comparePos, END_OF_INSTANT_SEQ, type Pos } from '../position.ts'
 import type { ClusterConfig } from './config.ts'
-import { RECORDING_LIMITS, RECORDING_VERSION, type RecordedInput, type Recording } from './recording.ts'
+import {
+  RECORDING_LIMITS,
+  RECORDING_VERSION,
+  type RecordedInput,
+  type Recording,
+  MAX_COMMAND_LENGTH,
+} from './recording.ts'
 import { CLUSTER_CONFIG_SCHEMA } from './settings.ts'
 
 const POS_TEXT = refineSchema(

@@ -9,6 +9,9 @@ import { type Pos, comparePos, formatPos } from '../position.ts'
  */
 export const RECORDING_VERSION = 3
 
+/** The version of etcdscope. Links record which version created them. */
+export const ETCDSCOPE_VERSION = '1.0.0'
+
 /**
  * The seed, config and inputs that determine a run, bit for bit. Invariant: inputs are sorted by position. Each runs
  * right after the step at its position and counts as a step of that instant.
@@ -90,3 +93,9 @@ export function recordingToJson(recording: Recording): unknown {
     ...(typed && { typed: typed.map((one) => ({ ...one, pos: formatPos(one.pos) })) }),
   }
 }
+
+/**
+ * The maximum length of a command line. Recordings with longer lines are rejected, so the terminal does not create
+ * them.
+ */
+export const MAX_COMMAND_LENGTH = 65_536

@@ -1,6 +1,7 @@
 import type { TraceEvent } from '../events/trace.ts'
 import type { Name } from '../name.ts'
-import type { Pos, PlayheadTime } from '../position.ts'
+import type { PlayheadTime } from '../playhead-time.ts'
+import type { Pos } from '../position.ts'
 import type { StageDetailLevel } from '../frames/layers.ts'
 import type { CloseUp } from '../frames/storage.ts'
 import type { Recording } from '../recording/recording.ts'

@@ -7,10 +7,9 @@ import { afterAll, expect, test } from 'vitest'
 import { defaultClusterConfig } from '../../model/recording/config.ts'
 import { encodeRecording } from '../../model/recording/recording-link.ts'
 import { parseRecording } from '../../model/recording/recording-parse.ts'
-import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
+import { RECORDING_VERSION, type Recording, ETCDSCOPE_VERSION } from '../../model/recording/recording.ts'
 import { CLI_COMMANDS, main } from './main.ts'
 import type { RunReport } from './run-report.ts'
-import { ETCDSCOPE_VERSION } from '../../model/recording/link-fingerprint.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'etcdscope-cli-'))
 afterAll(() => rmSync(folder, { recursive: true }))

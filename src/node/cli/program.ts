@@ -1,6 +1,6 @@
 import { Command, CommanderError, Option } from 'commander'
 
-import { ETCDSCOPE_VERSION } from '../../model/recording/link-fingerprint.ts'
+import { ETCDSCOPE_VERSION } from '../../model/recording/recording.ts'
 import type { ParsedArgs, CommandIo } from './args.ts'
 
 /** A subcommand, with everything that its `--help` prints. */

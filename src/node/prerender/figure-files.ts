@@ -8,7 +8,8 @@ import {
   type PlaygroundView,
 } from '../../embed/frame-url.ts'
 import { EMBEDDED_PLAYGROUNDS } from '../../story/guide/embedded-playgrounds.ts'
-import { posAtEndOfInstant, instantOf } from '../../model/position.ts'
+import { instantOf } from '../../model/playhead-time.ts'
+import { posAtEndOfInstant } from '../../model/position.ts'
 import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../../model/recording/default-recordings.ts'
 import type { DemoId } from '../../model/steps/demos.ts'
 import type { StepView } from '../../model/steps/step.ts'

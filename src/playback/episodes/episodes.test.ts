@@ -67,7 +67,7 @@ test('the first election takes 4 to 8 seconds of playback', () => {
       keyEvents: builder.keyEvents(),
       leaderIntervals: builder.leaderIntervals(),
     }
-    const pacing = buildPlaybackPacing([segment], recording, 1)
+    const pacing = buildPlaybackPacing([segment], recording)
     const [election] = kinds('election')
     const took = pacing.viewMs(election?.end ?? 0) - pacing.viewMs(election?.start ?? 0)
     expect(took).toBeGreaterThan(4000)

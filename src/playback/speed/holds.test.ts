@@ -24,7 +24,7 @@ function pace(
     keyEvents: tracker.keyEvents(),
     leaderIntervals: [{ from: 0, to: null }],
   }
-  return buildPlaybackPacing([segment], DEFAULT_RECORDING, 1, true)
+  return buildPlaybackPacing([segment], DEFAULT_RECORDING, true)
 }
 
 const holdMs = (pacing: PlaybackPacing, at: number): number =>
@@ -62,7 +62,7 @@ test('the phase is linear in playback time and invertible', () => {
   const ms = pacing.viewMs(SECOND + 0.5)
   expect(ms - pacing.viewMs(SECOND)).toBeCloseTo(1750)
   expect(pacing.atViewMs(ms)).toBeCloseTo(SECOND + 0.5, 6)
-  expect([-1, 0.5, 1].map((by) => pacing.speedAt(SECOND + by).reason)).toEqual(['idle', 'holding', 'idle'])
+  expect([-1, 0.5, 1].map((by) => pacing.speedAt(SECOND + by).reason)).toEqual(['idle', 'event-hold', 'idle'])
 })
 
 test('even the first background write takes only 1.2 s', () => {

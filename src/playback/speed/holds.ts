@@ -1,7 +1,8 @@
-import { type SimMicros, afterHold } from '../../model/position.ts'
+import { afterHold } from '../../model/playhead-time.ts'
+import type { SimMicros } from '../../model/position.ts'
 import type { KeyEvent } from '../../model/frames/episode.ts'
 import { groupByInstant } from '../episodes/key-events.ts'
-import { speedIn, type SpeedCurveSegment } from './speed-curve.ts'
+import { speedIn, type SpeedCurvePiece } from './speed-curve.ts'
 
 /** A pause of `ms` of playback time, during which the playhead crosses the single microsecond that starts at `at`. */
 export interface PlaybackHold {
@@ -32,10 +33,10 @@ export function planHolds(
 
 /** Replaces the microsecond of each hold with a piece that lasts as long as the hold. The rest keeps its speed. */
 export function insertHolds(
-  pieces: readonly SpeedCurveSegment[],
+  pieces: readonly SpeedCurvePiece[],
   holds: readonly PlaybackHold[],
-): readonly SpeedCurveSegment[] {
-  const out: SpeedCurveSegment[] = []
+): readonly SpeedCurvePiece[] {
+  const out: SpeedCurvePiece[] = []
   let next = 0
   let from = pieces[0]?.t0 ?? 0
   for (const piece of pieces) {
@@ -44,7 +45,7 @@ export function insertHolds(
       if (hold !== undefined && hold.at <= from) {
         const speed = 1 / (hold.ms * 1000)
         from = afterHold(hold.at)
-        out.push({ t0: hold.at, t1: from, s0: speed, s1: speed, reason: 'holding' })
+        out.push({ t0: hold.at, t1: from, s0: speed, s1: speed, reason: 'event-hold' })
         next++
       } else {
         const to = Math.min(piece.t1, hold?.at ?? Infinity)

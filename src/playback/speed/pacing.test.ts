@@ -61,22 +61,20 @@ const BUSY = segment(
 )
 
 test('viewMs is strictly increasing, and atViewMs is its inverse', () => {
-  for (const tempo of [0.25, 1, 4]) {
-    const pacing = buildPlaybackPacing([BUSY], recordingWith(), tempo)
-    let before = -1
-    for (let at = 0; at < 9 * SECOND; at += 1777) {
-      const ms = pacing.viewMs(at)
-      expect(ms).toBeGreaterThan(before)
-      expect(Math.abs(pacing.atViewMs(ms) - at)).toBeLessThan(0.01)
-      before = ms
-    }
-    for (let ms = 0; ms < 60_000; ms += 97)
-      expect(Math.abs(pacing.viewMs(pacing.atViewMs(ms)) - ms)).toBeLessThan(0.01)
+  const pacing = buildPlaybackPacing([BUSY], recordingWith())
+  let before = -1
+  for (let at = 0; at < 9 * SECOND; at += 1777) {
+    const ms = pacing.viewMs(at)
+    expect(ms).toBeGreaterThan(before)
+    expect(Math.abs(pacing.atViewMs(ms) - at)).toBeLessThan(0.01)
+    before = ms
   }
+  for (let ms = 0; ms < 60_000; ms += 97)
+    expect(Math.abs(pacing.viewMs(pacing.atViewMs(ms)) - ms)).toBeLessThan(0.01)
 })
 
 test('each simulated microsecond advances playback time', () => {
-  const pacing = buildPlaybackPacing([BUSY], recordingWith(), 1)
+  const pacing = buildPlaybackPacing([BUSY], recordingWith())
   for (const { t0 } of pacing.pieces) {
     for (let at = Math.max(1, Math.floor(t0) - 3); at < t0 + 3; at++) {
       expect(pacing.viewMs(at + 1)).toBeGreaterThan(pacing.viewMs(at))
@@ -88,7 +86,7 @@ test('an election gets 5 s of playback, the first gets 7 s, and repeats decay to
   const elections = [0, 1, 2, 3, 4, 5].map((i) =>
     episode('election', (i + 1) * 3 * SECOND, (i + 1) * 3 * SECOND + 80 * MS, { first: i === 0 }),
   )
-  const pacing = buildPlaybackPacing([segment(elections)], recordingWith(), 1)
+  const pacing = buildPlaybackPacing([segment(elections)], recordingWith())
   const taken = elections.map((one) => seconds(pacing, one))
   ;[7, 3, 1.8, 1.08, 1, 1].forEach((budget, i) => expect(taken[i]).toBeCloseTo(budget, 1))
 })
@@ -100,7 +98,7 @@ test('a user action restores the full budget for the next episode of each kind',
     segment(before, { to: posAtEndOfInstant(5 * SECOND) }),
     segment([...before, after], { from: posAtEndOfInstant(5 * SECOND) }),
   ]
-  const pacing = buildPlaybackPacing(segments, recordingWith(5 * SECOND), 1)
+  const pacing = buildPlaybackPacing(segments, recordingWith(5 * SECOND))
   expect(seconds(pacing, before[2]!)).toBeCloseTo(1.8, 1)
   expect(seconds(pacing, after)).toBeCloseTo(5, 1)
 })
@@ -109,11 +107,12 @@ test('a nested episode gets its own budget only if it has a different causal roo
   const election = episode('election', SECOND, SECOND + 80 * MS, { root: 77 })
   const inner = episode('rejection', SECOND + 20 * MS, SECOND + 22 * MS, { root: 77 })
   const unrelated = episode('rejection', SECOND + 20 * MS, SECOND + 22 * MS, { root: 78 })
+  expect(seconds(buildPlaybackPacing([segment([election, inner])], recordingWith()), election)).toBeCloseTo(
+    5,
+    1,
+  )
   expect(
-    seconds(buildPlaybackPacing([segment([election, inner])], recordingWith(), 1), election),
-  ).toBeCloseTo(5, 1)
-  expect(
-    seconds(buildPlaybackPacing([segment([election, unrelated])], recordingWith(), 1), election),
+    seconds(buildPlaybackPacing([segment([election, unrelated])], recordingWith()), election),
   ).toBeGreaterThan(7)
 })
 
@@ -123,7 +122,7 @@ test('idle speed is 0.1 with a leader, 0.5 without one, and 0.2 for 2 s after a 
     segment([], { to: posAtEndOfInstant(3 * SECOND), leaderIntervals }),
     segment([], { from: posAtEndOfInstant(3 * SECOND), leaderIntervals }),
   ]
-  const pacing = buildPlaybackPacing(segments, recordingWith(3 * SECOND), 1)
+  const pacing = buildPlaybackPacing(segments, recordingWith(3 * SECOND))
   expect(pacing.speedAt(SECOND)).toEqual({ speed: 0.5, reason: 'leaderless' })
   expect(pacing.speedAt(4 * SECOND)).toEqual({ speed: 0.4, reason: 'after-action' })
   expect(pacing.speedAt(8 * SECOND)).toEqual({ speed: 0.5, reason: 'leaderless' })
@@ -131,7 +130,7 @@ test('idle speed is 0.1 with a leader, 0.5 without one, and 0.2 for 2 s after a 
 })
 
 test('speed changes at most tenfold per 0.3 s of playback, and slows down before an episode starts', () => {
-  const pacing = buildPlaybackPacing([BUSY], recordingWith(), 1)
+  const pacing = buildPlaybackPacing([BUSY], recordingWith())
   expect(pacing.speedAt(SECOND - 30 * MS).speed).toBeLessThan(0.5)
   expect(pacing.speedAt(SECOND).speed).toBeCloseTo(0.08 / 7, 5)
   for (let ms = 0; ms < 60_000; ms += 11) {
@@ -154,28 +153,23 @@ test('speed drops immediately at an input, without slowing anything before it', 
       segment([fault], { from: posAtEndOfInstant(5 * SECOND) }),
     ],
     recordingWith(5 * SECOND),
-    1,
   )
-  const alone = buildPlaybackPacing([segment([])], recordingWith(), 1)
+  const alone = buildPlaybackPacing([segment([])], recordingWith())
   expect(cut.viewMs(5 * SECOND)).toBe(alone.viewMs(5 * SECOND))
   expect(cut.speedAt(5 * SECOND).speed).toBeCloseTo(0.005 / 1.2, 6)
 })
 
 test('a long episode is capped at 1 s, and speeds stay within their bounds', () => {
-  const pacing = buildPlaybackPacing(
-    [segment([episode('election', SECOND, 30 * SECOND)])],
-    recordingWith(),
-    1,
-  )
+  const pacing = buildPlaybackPacing([segment([episode('election', SECOND, 30 * SECOND)])], recordingWith())
   expect(pacing.speedAt(1.5 * SECOND)).toEqual({ speed: 1 / 5, reason: 'election' })
   expect(pacing.speedAt(3 * SECOND).reason).toBe('idle')
-  const tiny = buildPlaybackPacing([segment([episode('truncation', SECOND, SECOND)])], recordingWith(), 1)
+  const tiny = buildPlaybackPacing([segment([episode('truncation', SECOND, SECOND)])], recordingWith())
   expect(tiny.speedAt(SECOND).speed).toBe(1 / 2000)
 })
 
 test('simulating further does not change pacing more than a second before the previous end', () => {
   const all = BUSY.episodes
-  const whole = buildPlaybackPacing([BUSY], recordingWith(), 1)
+  const whole = buildPlaybackPacing([BUSY], recordingWith())
   for (let simulatedTo = SECOND; simulatedTo < 8 * SECOND; simulatedTo += 37 * MS) {
     const known = all
       .filter(({ start }) => start <= simulatedTo)
@@ -183,12 +177,12 @@ test('simulating further does not change pacing more than a second before the pr
     const leaderIntervals = BUSY.leaderIntervals
       .filter(({ from }) => from <= simulatedTo)
       .map(({ from, to }) => ({ from, to: to !== null && to <= simulatedTo ? to : null }))
-    const part = buildPlaybackPacing([{ ...BUSY, episodes: known, leaderIntervals }], recordingWith(), 1)
+    const part = buildPlaybackPacing([{ ...BUSY, episodes: known, leaderIntervals }], recordingWith())
     const stable = simulatedTo - 1.1 * SECOND
     for (let at = 0; at < stable; at += 91 * MS) expect(part.viewMs(at)).toBe(whole.viewMs(at))
   }
 })
 
 test('falls back to a default speed when there are no segments', () => {
-  expect(buildPlaybackPacing([], recordingWith(), 1).viewMs(SECOND)).toBe(2000)
+  expect(buildPlaybackPacing([], recordingWith()).viewMs(SECOND)).toBe(2000)
 })

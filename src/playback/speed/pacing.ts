@@ -1,4 +1,3 @@
-import { assert } from '../../base/assert.ts'
 import { isRemoteTraffic } from '../../model/input/remote-traffic.ts'
 import type { PacingSegment } from '../../model/frames/episode.ts'
 import { insertHolds, planHolds } from './holds.ts'
@@ -8,11 +7,13 @@ import {
   playbackMsIn,
   simTimeIn,
   speedIn,
-  type SpeedCurveSegment,
+  type SpeedCurvePiece,
 } from './speed-curve.ts'
 import { targetPlaybackSpeeds, type PacingReason, type EpisodeOrdinalsByTraceId } from './target-speed.ts'
-import type { SimMicros, PlayheadTime } from '../../model/position.ts'
+import type { PlayheadTime } from '../../model/playhead-time.ts'
+import type { SimMicros } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
+import { partitionPoint } from '../../base/partition-point.ts'
 
 /**
  * The automatic playback speed (docs/pacing.md): a strictly increasing, invertible mapping between simulated time and
@@ -29,7 +30,7 @@ export interface PlaybackPacing {
   /** Returns the playback speed at `at`, in simulated seconds per real second, and the reason for it. */
   speedAt(at: SimMicros): { readonly speed: number; readonly reason: PacingReason }
   /** The linear pieces of the speed curve, in order and without gaps. The last is infinite. */
-  readonly pieces: readonly SpeedCurveSegment[]
+  readonly pieces: readonly SpeedCurvePiece[]
 }
 
 /** How far past its end a segment's episodes are used, to slow down in advance. */
@@ -37,37 +38,34 @@ const LOOK_AHEAD: SimMicros = 1_000_000
 
 /**
  * Builds the pacing for consecutive segments that begin at the start of the run. Extending the last segment never
- * changes anything more than 1 s before the simulated time. `tempo` (¼ to 4) is the playback controls' speed multiplier.
+ * changes anything more than 1 s before the simulated time.
  * With `hasHolds`, playback also holds at key events, and plays bursts of writes briskly.
  */
 export function buildPlaybackPacing(
   segments: readonly PacingSegment[],
   recording: Recording,
-  tempo: number,
   hasHolds = false,
 ): PlaybackPacing {
-  assert(tempo > 0, 'the tempo is above 0')
-  return pacingOf(allPieces(segments, recording, hasHolds), tempo)
+  return pacingOf(allPieces(segments, recording, hasHolds))
 }
 
-function pacingOf(pieces: readonly SpeedCurveSegment[], tempo: number): PlaybackPacing {
+function pacingOf(pieces: readonly SpeedCurvePiece[]): PlaybackPacing {
   const starts = cumulate(pieces)
+  const indexAt = (at: PlayheadTime): number => Math.max(0, partitionPoint(pieces, ({ t0 }) => t0 <= at) - 1)
   return {
     pieces,
     viewMs(at) {
-      const i = lastAtOrBefore(pieces.length, (k) => (pieces[k] as SpeedCurveSegment).t0, at)
-      return ((starts[i] ?? 0) + playbackMsIn(pieces[i] as SpeedCurveSegment, Math.max(0, at))) / tempo
+      const i = indexAt(at)
+      return (starts[i] ?? 0) + playbackMsIn(pieces[i] as SpeedCurvePiece, Math.max(0, at))
     },
     atViewMs(ms) {
-      const wanted = Math.max(0, ms * tempo)
-      const i = lastAtOrBefore(starts.length, (k) => starts[k] ?? 0, wanted)
-      return simTimeIn(pieces[i] as SpeedCurveSegment, wanted - (starts[i] ?? 0))
+      const wanted = Math.max(0, ms)
+      const i = Math.max(0, partitionPoint(starts, (start) => start <= wanted) - 1)
+      return simTimeIn(pieces[i] as SpeedCurvePiece, wanted - (starts[i] ?? 0))
     },
     speedAt(at) {
-      const piece = pieces[
-        lastAtOrBefore(pieces.length, (k) => (pieces[k] as SpeedCurveSegment).t0, at)
-      ] as SpeedCurveSegment
-      return { speed: speedIn(piece, Math.max(0, at)) * tempo, reason: piece.reason }
+      const piece = pieces[indexAt(at)] as SpeedCurvePiece
+      return { speed: speedIn(piece, Math.max(0, at)), reason: piece.reason }
     },
   }
 }
@@ -76,8 +74,8 @@ function allPieces(
   segments: readonly PacingSegment[],
   recording: Recording,
   hasHolds: boolean,
-): readonly SpeedCurveSegment[] {
-  const pieces: SpeedCurveSegment[] = []
+): readonly SpeedCurvePiece[] {
+  const pieces: SpeedCurvePiece[] = []
   const ordinals: EpisodeOrdinalsByTraceId = new Map()
   let anchor: number | null = null
   for (const [i, segment] of segments.entries()) {
@@ -91,7 +89,7 @@ function allPieces(
       ordinals,
     )
     const curve = smoothPlaybackSpeeds(plateaus, anchor)
-    const unheld = pacingOf(curve, 1)
+    const unheld = pacingOf(curve)
     const holds = hasHolds ? planHolds(segment.keyEvents, (at) => unheld.viewMs(at)) : []
     const used = truncateSpeedCurve(curve, to)
     anchor = used.at(-1)?.s1 ?? null
@@ -120,7 +118,7 @@ function lastAction(recording: Recording, at: SimMicros): SimMicros | null {
 }
 
 /** Returns the playback time in ms at the start of each piece. */
-function cumulate(pieces: readonly SpeedCurveSegment[]): readonly number[] {
+function cumulate(pieces: readonly SpeedCurvePiece[]): readonly number[] {
   const starts: number[] = []
   let sum = 0
   for (const piece of pieces) {
@@ -128,16 +126,4 @@ function cumulate(pieces: readonly SpeedCurveSegment[]): readonly number[] {
     if (piece.t1 < Infinity) sum += playbackMsIn(piece, piece.t1)
   }
   return starts
-}
-
-/** Returns the index of the last of `count` ascending keys that is at most `wanted`, or 0 if there is none. */
-function lastAtOrBefore(count: number, keyAt: (index: number) => number, wanted: number): number {
-  let low = 0
-  let high = count - 1
-  while (low < high) {
-    const middle = (low + high + 1) >> 1
-    if (keyAt(middle) <= wanted) low = middle
-    else high = middle - 1
-  }
-  return low
 }

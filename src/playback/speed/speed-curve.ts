@@ -1,5 +1,6 @@
-import type { PacingReason, ConstantSpeedInterval } from './target-speed.ts'
-import type { SimMicros, PlayheadTime } from '../../model/position.ts'
+import type { PacingReason, SpeedPlateau } from './target-speed.ts'
+import type { PlayheadTime } from '../../model/playhead-time.ts'
+import type { SimMicros } from '../../model/position.ts'
 import { assert } from '../../base/assert.ts'
 
 export const LN2 = 0.6931471805599453
@@ -19,7 +20,7 @@ export const PLAYBACK_SPEED_SLEW_LIMIT = LN10 / 0.3 / 1_000_000
  * A linear piece of the playback speed curve, from speed `s0` at time `t0` to `s1` at `t1`. Only the last piece may be
  * infinite.
  */
-export interface SpeedCurveSegment {
+export interface SpeedCurvePiece {
   readonly t0: SimMicros
   readonly t1: SimMicros
   readonly s0: number
@@ -32,17 +33,17 @@ export interface SpeedCurveSegment {
  * at once but must ramp up. If it is null, the curve starts at the target.
  */
 export function smoothPlaybackSpeeds(
-  plateaus: readonly ConstantSpeedInterval[],
+  plateaus: readonly SpeedPlateau[],
   anchor: number | null,
-): readonly SpeedCurveSegment[] {
+): readonly SpeedCurvePiece[] {
   return limitFalls(limitRises(plateaus, anchor))
 }
 
 /** Truncates a speed curve at time `until`. */
 export function truncateSpeedCurve(
-  pieces: readonly SpeedCurveSegment[],
+  pieces: readonly SpeedCurvePiece[],
   until: SimMicros,
-): readonly SpeedCurveSegment[] {
+): readonly SpeedCurvePiece[] {
   const before = pieces.filter(({ t0 }) => t0 < until)
   const last = before.at(-1)
   if (last === undefined || last.t1 <= until) return before
@@ -50,31 +51,31 @@ export function truncateSpeedCurve(
 }
 
 /** Returns the speed at time `at` within a piece. */
-export function speedIn(piece: SpeedCurveSegment, at: SimMicros): number {
+export function speedIn(piece: SpeedCurvePiece, at: SimMicros): number {
   return piece.s0 === piece.s1 || at >= piece.t1 ? piece.s1 : piece.s0 + slope(piece) * (at - piece.t0)
 }
 
 /** Returns the change in speed per simulated microsecond. */
-function slope(piece: SpeedCurveSegment): number {
+function slope(piece: SpeedCurvePiece): number {
   return (piece.s1 - piece.s0) / (piece.t1 - piece.t0)
 }
 
 /** Returns the playback time in ms from the start of a piece to `at`: the integral of dt / speed. */
-export function playbackMsIn(piece: SpeedCurveSegment, at: PlayheadTime): number {
+export function playbackMsIn(piece: SpeedCurvePiece, at: PlayheadTime): number {
   const micros = at - piece.t0
   if (piece.s0 === piece.s1) return micros / piece.s0 / 1000
   return ln(speedIn(piece, at) / piece.s0) / slope(piece) / 1000
 }
 
 /** Returns the simulated time reached after `ms` of playback within a piece. */
-export function simTimeIn(piece: SpeedCurveSegment, ms: number): PlayheadTime {
+export function simTimeIn(piece: SpeedCurvePiece, ms: number): PlayheadTime {
   if (piece.s0 === piece.s1) return piece.t0 + ms * 1000 * piece.s0
   const m = slope(piece)
   return Math.min(piece.t1, piece.t0 + (piece.s0 * exp(ms * 1000 * m) - piece.s0) / m)
 }
 
-function limitRises(plateaus: readonly ConstantSpeedInterval[], anchor: number | null): SpeedCurveSegment[] {
-  const pieces: SpeedCurveSegment[] = []
+function limitRises(plateaus: readonly SpeedPlateau[], anchor: number | null): SpeedCurvePiece[] {
+  const pieces: SpeedCurvePiece[] = []
   let speed = anchor ?? plateaus[0]?.speed ?? 1
   for (const { from, to, speed: target, reason } of plateaus) {
     let at = from
@@ -90,12 +91,12 @@ function limitRises(plateaus: readonly ConstantSpeedInterval[], anchor: number |
 }
 
 /** Works backward, lowering each piece so that it can ramp down to the next one within the slew rate. */
-function limitFalls(rising: readonly SpeedCurveSegment[]): readonly SpeedCurveSegment[] {
-  const out: SpeedCurveSegment[] = []
-  let next: SpeedCurveSegment | null = null
+function limitFalls(rising: readonly SpeedCurvePiece[]): readonly SpeedCurvePiece[] {
+  const out: SpeedCurvePiece[] = []
+  let next: SpeedCurvePiece | null = null
   for (let i = rising.length - 1; i >= 0; i--) {
-    const piece = rising[i] as SpeedCurveSegment
-    const parts: readonly SpeedCurveSegment[] = next === null ? [piece] : fallInto(piece, next)
+    const piece = rising[i] as SpeedCurvePiece
+    const parts: readonly SpeedCurvePiece[] = next === null ? [piece] : fallInto(piece, next)
     out.push(...parts)
     next = out.at(-1) ?? null
   }
@@ -103,7 +104,7 @@ function limitFalls(rising: readonly SpeedCurveSegment[]): readonly SpeedCurveSe
 }
 
 /** Lowers the end of a piece to ramp down to the start of `next`. Returns the resulting pieces in reverse order. */
-function fallInto(piece: SpeedCurveSegment, next: SpeedCurveSegment): readonly SpeedCurveSegment[] {
+function fallInto(piece: SpeedCurvePiece, next: SpeedCurvePiece): readonly SpeedCurvePiece[] {
   const { t0, t1, s0, s1 } = piece
   const floor = next.s0
   if (s1 <= floor) return [piece]

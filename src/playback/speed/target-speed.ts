@@ -2,10 +2,10 @@ import type { SlowMotionEpisode, SlowMotionEpisodeKind, PacingSegment } from '..
 import type { SimMicros } from '../../model/position.ts'
 
 /** The reason for the current automatic playback speed. */
-export type PacingReason = SlowMotionEpisodeKind | 'idle' | 'leaderless' | 'after-action' | 'holding'
+export type PacingReason = SlowMotionEpisodeKind | 'idle' | 'leaderless' | 'after-action' | 'event-hold'
 
 /** An interval with a constant target playback speed, in simulated seconds per second of playback. */
-export interface ConstantSpeedInterval {
+export interface SpeedPlateau {
   readonly from: SimMicros
   readonly to: SimMicros
   readonly speed: number
@@ -51,7 +51,7 @@ interface BudgetedEpisode {
   readonly kind: SlowMotionEpisodeKind
   readonly speed: number
   /** Playback microseconds that slower, unrelated episodes may add to this one. Infinity if there is no limit. */
-  readonly slack: number
+  readonly maxDelay: number
 }
 
 /**
@@ -71,86 +71,93 @@ export function targetPlaybackSpeeds(
   countUntil: SimMicros,
   actedAt: SimMicros | null,
   ordinals: EpisodeOrdinalsByTraceId,
-): readonly ConstantSpeedInterval[] {
+): readonly SpeedPlateau[] {
   const from = segment.from.at
-  const open = budgeted(segment, countUntil, ordinals).filter(({ start, end }) => end > from && start < until)
+  const episodes = assignBudgets(segment, countUntil, ordinals).filter(
+    ({ start, end }) => end > from && start < until,
+  )
   const afterActionUntil = actedAt === null ? from : actedAt + AFTER_ACTION
   const edges = new Set<SimMicros>([from])
   const mark = (at: SimMicros | null): void => {
     if (at !== null && at > from && at < until) edges.add(at)
   }
-  for (const { start, end } of open) [start, end].forEach(mark)
-  for (const led of segment.leaderIntervals) [led.from, led.to].forEach(mark)
+  for (const { start, end } of episodes) [start, end].forEach(mark)
+  for (const interval of segment.leaderIntervals) [interval.from, interval.to].forEach(mark)
   mark(afterActionUntil)
   const sorted = [...edges].sort((x, y) => x - y)
-  const plateaus: ConstantSpeedInterval[] = []
+  const plateaus: SpeedPlateau[] = []
   let active: BudgetedEpisode[] = []
-  let nextOpen = 0
-  let nextLed = 0
-  const added = new Map<BudgetedEpisode, number>()
+  let nextEpisode = 0
+  let nextInterval = 0
+  // The playback microseconds that slower episodes have added to each one so far.
+  const delays = new Map<BudgetedEpisode, number>()
   for (const [i, at] of sorted.entries()) {
     active = active.filter(({ end }) => end > at)
-    for (; nextOpen < open.length && (open[nextOpen] as BudgetedEpisode).start <= at; nextOpen++) {
-      const episode = open[nextOpen] as BudgetedEpisode
+    for (
+      ;
+      nextEpisode < episodes.length && (episodes[nextEpisode] as BudgetedEpisode).start <= at;
+      nextEpisode++
+    ) {
+      const episode = episodes[nextEpisode] as BudgetedEpisode
       if (episode.end > at) active.push(episode)
     }
     while (
-      nextLed < segment.leaderIntervals.length &&
-      (segment.leaderIntervals[nextLed]?.to ?? Infinity) <= at
+      nextInterval < segment.leaderIntervals.length &&
+      (segment.leaderIntervals[nextInterval]?.to ?? Infinity) <= at
     )
-      nextLed++
-    const led = (segment.leaderIntervals[nextLed]?.from ?? Infinity) <= at
-    const idle = idleSpeed(led, at < afterActionUntil)
-    const slowest = slowestOf(active, at, added)
+      nextInterval++
+    const hasLeader = (segment.leaderIntervals[nextInterval]?.from ?? Infinity) <= at
+    const idle = idleSpeed(hasLeader, at < afterActionUntil)
+    const slowest = slowestOf(active, at, delays)
     const pace = slowest ?? idle
     const to = sorted[i + 1] ?? until
     for (const one of active) {
-      added.set(one, (added.get(one) ?? 0) + (to - at) * (1 / pace.speed - 1 / one.speed))
+      delays.set(one, (delays.get(one) ?? 0) + (to - at) * (1 / pace.speed - 1 / one.speed))
     }
-    push(plateaus, { from: at, to, ...pace })
+    appendPlateau(plateaus, { from: at, to, ...pace })
   }
   return plateaus
 }
 
 /**
  * Returns the lowest speed among the active episodes, or null if there are none. An episode is sped up if it would
- * stretch another beyond its slack, except that a write never speeds up an election.
+ * stretch another beyond its `maxDelay`, except that a write never speeds up an election.
  */
 function slowestOf(
   active: readonly BudgetedEpisode[],
   at: SimMicros,
-  added: ReadonlyMap<BudgetedEpisode, number>,
+  delays: ReadonlyMap<BudgetedEpisode, number>,
 ): { speed: number; reason: PacingReason } | null {
   let least: { speed: number; reason: PacingReason } | null = null
   for (const one of active) {
     let { speed } = one
     for (const other of active) {
-      if (other.slack === Infinity || speed >= other.speed) continue
+      if (other.maxDelay === Infinity || speed >= other.speed) continue
       if (one.kind === 'election' && other.kind === 'write') continue
-      const both = Math.min(one.end, other.end) - at
-      const left = Math.max(0, other.slack - (added.get(other) ?? 0))
-      speed = Math.max(speed, rounded(both / (both / other.speed + left)))
+      const overlap = Math.min(one.end, other.end) - at
+      const allowedDelay = Math.max(0, other.maxDelay - (delays.get(other) ?? 0))
+      speed = Math.max(speed, rounded(overlap / (overlap / other.speed + allowedDelay)))
     }
     if (least === null || speed < least.speed) least = { speed, reason: one.kind }
   }
   return least
 }
 
-function idleSpeed(led: boolean, afterAction: boolean): { speed: number; reason: PacingReason } {
-  if (led) return { speed: IDLE_SPEED_WITH_LEADER, reason: 'idle' }
+function idleSpeed(hasLeader: boolean, afterAction: boolean): { speed: number; reason: PacingReason } {
+  if (hasLeader) return { speed: IDLE_SPEED_WITH_LEADER, reason: 'idle' }
   return afterAction
     ? { speed: IDLE_SPEED_AFTER_ACTION, reason: 'after-action' }
     : { speed: IDLE_SPEED_LEADERLESS, reason: 'leaderless' }
 }
 
-function push(plateaus: ConstantSpeedInterval[], next: ConstantSpeedInterval): void {
+function appendPlateau(plateaus: SpeedPlateau[], next: SpeedPlateau): void {
   const last = plateaus.at(-1)
   if (last !== undefined && last.speed === next.speed && last.reason === next.reason) {
     plateaus[plateaus.length - 1] = { ...last, to: next.to }
   } else plateaus.push(next)
 }
 
-function budgeted(
+function assignBudgets(
   segment: PacingSegment,
   countUntil: SimMicros,
   ordinals: EpisodeOrdinalsByTraceId,
@@ -166,15 +173,17 @@ function budgeted(
   const out: BudgetedEpisode[] = []
   for (const episode of episodes) {
     if ((byRoot.get(episode.root) ?? []).some((outer) => isInside(episode, outer))) continue
-    let k = ordinals.get(episode.id) ?? 1
+    let ordinal = ordinals.get(episode.id) ?? 1
     if (episode.start >= segment.from.at && !hasFixedBudget(episode)) {
-      k = (counts.get(episode.kind) ?? 0) + 1
-      counts.set(episode.kind, k)
-      if (episode.start < countUntil) ordinals.set(episode.id, k)
+      ordinal = (counts.get(episode.kind) ?? 0) + 1
+      counts.set(episode.kind, ordinal)
+      if (episode.start < countUntil) ordinals.set(episode.id, ordinal)
     }
     const end = endOf(episode)
-    const speed = rounded(Math.min(FASTEST, Math.max(SLOWEST, (end - episode.start) / budget(episode, k))))
-    out.push({ start: episode.start, end, kind: episode.kind, speed, slack: slack(episode, k) })
+    const speed = rounded(
+      Math.min(FASTEST, Math.max(SLOWEST, (end - episode.start) / playbackBudgetOf(episode, ordinal))),
+    )
+    out.push({ start: episode.start, end, kind: episode.kind, speed, maxDelay: maxDelayOf(episode, ordinal) })
   }
   return out
 }
@@ -188,18 +197,18 @@ function hasFixedBudget({ kind, byUser, budget }: SlowMotionEpisode): boolean {
   return budget !== undefined || (kind === 'write' && !byUser)
 }
 
-function slack(episode: SlowMotionEpisode, k: number): number {
+function maxDelayOf(episode: SlowMotionEpisode, ordinal: number): number {
   const { kind, first, failed } = episode
-  if (k > 1 || failed === true || hasFixedBudget(episode)) return Infinity
+  if (ordinal > 1 || failed === true || hasFixedBudget(episode)) return Infinity
   if (kind === 'write') return MAX_WRITE_PLAYBACK - BUDGETS.write
   return kind === 'election' ? MAX_ELECTION_PLAYBACK - (first ? FIRST_ELECTION : BUDGETS.election) : Infinity
 }
 
-function budget(episode: SlowMotionEpisode, k: number): number {
+function playbackBudgetOf(episode: SlowMotionEpisode, ordinal: number): number {
   if (hasFixedBudget(episode)) return episode.budget ?? BACKGROUND_WRITE
   const fullBudget = episode.kind === 'election' && episode.first ? FIRST_ELECTION : BUDGETS[episode.kind]
   let part = fullBudget
-  for (let i = 1; i < k && part > fullBudget / 5; i++) part *= 0.6
+  for (let i = 1; i < ordinal && part > fullBudget / 5; i++) part *= 0.6
   return Math.min(Math.max(part, fullBudget / 5), episode.failed === true ? FAILED_ELECTION : Infinity)
 }
 

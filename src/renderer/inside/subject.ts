@@ -5,7 +5,7 @@ import type { StoragePart } from '../../model/frames/storage.ts'
 import type { SceneInputs } from '../shared/scene.ts'
 import { clamp, lerp } from '../shared/geometry.ts'
 import type { Subject } from '../shared/input.ts'
-import { instantOf, afterHold } from '../../model/position.ts'
+import { instantOf, afterHold } from '../../model/playhead-time.ts'
 
 /** Playback milliseconds in which the other quadrants dim, for which they stay dim after a hold, and of a pan. */
 const [DIM_MS, LINGER_MS, PAN_MS] = [300, 1000, 650]

@@ -19,7 +19,7 @@ import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.t
 import { BASELINE_EMS, estimateTextWidth } from '../shared/text-width.ts'
 import { getLogGrid, type LogGrid } from './grid.ts'
 import { findSnapshotTransfers } from './transfers.ts'
-import { instantOf, phaseOf, isMidInstant } from '../../model/position.ts'
+import { instantOf, phaseOf, isMidInstant } from '../../model/playhead-time.ts'
 import { DASH, STROKE, WEIGHT, RADIUS } from '../shared/measures.ts'
 
 /** The part of a hold in which the probe steps left, and the part of a truncation in which its comparison goes. */

@@ -10,7 +10,7 @@ import { clamp } from '../shared/geometry.ts'
 import type { BallotKind } from '../shared/quorum-bar.ts'
 import { findSnapshotTransfers } from './transfers.ts'
 import { countAcks, countVotes, type QuorumCounts } from '../../model/frames/voter-tallies.ts'
-import { instantOf } from '../../model/position.ts'
+import { instantOf } from '../../model/playhead-time.ts'
 
 /** The responses that one member has counted toward a quorum. */
 export interface Count {

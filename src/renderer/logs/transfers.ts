@@ -35,7 +35,7 @@ import { shortenWrite } from '../shared/log-cell.ts'
 import { findCutWall } from './cut-walls.ts'
 import { getLogGrid, type LogGrid } from './grid.ts'
 import { isFeatured } from '../shared/emphasis.ts'
-import { afterHold } from '../../model/position.ts'
+import { afterHold } from '../../model/playhead-time.ts'
 import { DASH, RADIUS, STROKE, WEIGHT } from '../shared/measures.ts'
 
 const LANDING_FADE_OUT: Interval = { from: 0.4, to: 1 }

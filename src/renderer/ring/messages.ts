@@ -35,7 +35,7 @@ import type { StageLayout } from '../layout/layout.ts'
 import { findCutawayPoint } from '../inside/cutaway-layer.ts'
 import { linkControlPoint } from '../inside/cutaway.ts'
 import { WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
-import { afterHold } from '../../model/position.ts'
+import { afterHold } from '../../model/playhead-time.ts'
 import { STROKE } from '../shared/measures.ts'
 
 const LAUNCH_FADE_IN: Interval = { from: 0, to: 0.3 }

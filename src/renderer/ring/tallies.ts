@@ -39,7 +39,7 @@ import {
   countVotes,
   type QuorumCounts,
 } from '../../model/frames/voter-tallies.ts'
-import { instantOf } from '../../model/position.ts'
+import { instantOf } from '../../model/playhead-time.ts'
 import { STROKE, WEIGHT } from '../shared/measures.ts'
 
 const TALLY_FADE_IN: Interval = { from: 0, to: 0.25 }

@@ -11,6 +11,7 @@ import {
 } from './lanes.ts'
 import { createMessageNamer, listLaneNotes, type LaneNote, type SequenceTexts } from './sequence-text.ts'
 import type { SimMicros } from '../../model/position.ts'
+import { partitionPoint } from '../../base/partition-point.ts'
 
 /** Everything in the sequence view that depends neither on the playhead nor on the size of the stage. */
 export interface SequenceModel {
@@ -115,13 +116,8 @@ function buildFoldedAxis(data: SequenceData, instants: readonly SimMicros[], hop
     else runs.push({ from, to, hops: last === undefined ? 0 : hopsFrom(last, from) })
   }
   const lastRunUpTo = (key: 'from' | 'hops', value: number): (typeof runs)[number] => {
-    let [low, high] = [0, runs.length - 1]
-    while (low < high) {
-      const middle = (low + high + 1) >> 1
-      if ((runs[middle]?.[key] ?? 0) <= value) low = middle
-      else high = middle - 1
-    }
-    return runs[low] as (typeof runs)[number]
+    const index = Math.max(0, partitionPoint(runs, (run) => run[key] <= value) - 1)
+    return runs[index] as (typeof runs)[number]
   }
   return {
     runs,

@@ -14,7 +14,7 @@ import type { SceneInputs, MemberMotion, Motion, QuorumChange } from './scene.ts
 import { clamp } from './geometry.ts'
 import { getCaptionPriority } from '../../model/events/event-display.ts'
 import { CAPTION_PRIORITIES } from '../../model/events/event-spec.ts'
-import { instantOf, phaseOf, afterHold, measureHold } from '../../model/position.ts'
+import { instantOf, phaseOf, afterHold, measureHold } from '../../model/playhead-time.ts'
 
 /** How an event is animated. It is a pure function of the playhead, so it can be scrubbed in both directions. */
 interface Effect<E> {

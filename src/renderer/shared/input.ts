@@ -1,6 +1,7 @@
 import type { TraceEvent } from '../../model/events/trace.ts'
 import type { Name } from '../../model/name.ts'
-import type { SimMicros, PlayheadTime } from '../../model/position.ts'
+import type { PlayheadTime } from '../../model/playhead-time.ts'
+import type { SimMicros } from '../../model/position.ts'
 import type { EntryLookup, Flight, World } from '../../model/frames/world.ts'
 import type { RecordedCommand } from '../../story/recorded-session.ts'
 import type { WalExcerpt } from '../../story/page/side-view.ts'

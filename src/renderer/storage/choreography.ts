@@ -4,7 +4,8 @@
  */
 import { easeCubicInOut, group } from 'd3'
 
-import { type SimMicros, instantOf, afterHold, measureHold } from '../../model/position.ts'
+import { instantOf, afterHold, measureHold } from '../../model/playhead-time.ts'
+import type { SimMicros } from '../../model/position.ts'
 import type { StorageStep, StorageView } from '../../model/frames/storage.ts'
 import { MAX_EFFECT_MS } from '../shared/effects.ts'
 import type { SceneInputs } from '../shared/scene.ts'

@@ -40,7 +40,7 @@ export interface WorkloadState {
 
 /**
  * The complete mutable state of a simulation, with its two primitives: scheduling a task and emitting a trace event.
- * Contains no simulation logic; `Simulation` is its public interface.
+ * The rest of this folder is functions that change it. `Simulation` is its public interface.
  */
 export class SimClusterState {
   at: SimMicros = 0

@@ -25,14 +25,8 @@ import type { RaftEvent } from '../../etcd/raft/raft-event.ts'
 import type { SimClusterState } from './cluster-state.ts'
 import { emitLogLine } from './log-lines.ts'
 import type { SimMember } from './member.ts'
-import {
-  isNameTaken,
-  connectedSince,
-  listensOnAdvertisedUrl,
-  onConfChangeApplied,
-  canReach,
-  isLinkUp,
-} from './reachability.ts'
+import { isNameTaken, onConfChangeApplied } from './membership.ts'
+import { connectedSince, listensOnAdvertisedUrl, canReach, isLinkUp } from './reachability.ts'
 import { sendRaftMessage, sendClientMessage } from './network.ts'
 import { exitWithFatalError } from './process-exit.ts'
 import { createMemberNameResolver, raftEventToTrace } from './raft-trace.ts'

@@ -4,6 +4,7 @@ import type { Input } from '../../model/input/input.ts'
 import type { RecordedInput, Recording } from '../../model/recording/recording.ts'
 import { pruneKeyframes, hasEnoughHistory, type Keyframe, type TraceRetention } from './keyframes.ts'
 import { Simulation } from './simulation.ts'
+import { partitionPoint } from '../../base/partition-point.ts'
 
 /** Maximum number of steps between keyframes. */
 const KEYFRAME_STEPS = 2048
@@ -200,14 +201,7 @@ export class RecordingPlayer {
   private keyframeIndexAt(pos: Pos): number {
     if (comparePos(this.keyframeAt(this.keyframes.length - 1).sim.pos, pos) <= 0)
       return this.keyframes.length - 1
-    let low = 0
-    let high = this.keyframes.length - 1
-    while (low < high) {
-      const middle = (low + high + 1) >> 1
-      if (comparePos(this.keyframeAt(middle).sim.pos, pos) <= 0) low = middle
-      else high = middle - 1
-    }
-    return low
+    return Math.max(0, partitionPoint(this.keyframes, ({ sim }) => comparePos(sim.pos, pos) <= 0) - 1)
   }
 }
 

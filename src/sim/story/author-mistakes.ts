@@ -9,8 +9,8 @@ const SELF_NAMING = { placeholder: /^term\b/, word: /(\bterm|\u4efb\u671f)\s*$/i
 export function verifyProse({ captions, steps, hints, solved, summary }: StoryOutline): void {
   for (const { line, headline, note, more } of captions)
     for (const prose of [headline, note ?? [], ...more]) verifyPlaceholders(prose, line)
-  for (const { caption, answers, asides } of steps) {
-    for (const { prose, line } of [...answers, ...asides]) verifyPlaceholders(prose, line)
+  for (const { caption, answers, followUps } of steps) {
+    for (const { prose, line } of [...answers, ...followUps]) verifyPlaceholders(prose, line)
     const { line = 1, more = [] } = captions[caption] ?? {}
     const [skipped] = more
     if (answers.length > 0 && skipped !== undefined)

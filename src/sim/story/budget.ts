@@ -3,8 +3,8 @@ import { type Result, err } from '../../base/result.ts'
 import { StoryError, formatStoryError } from '../../story/page/page.ts'
 
 /**
- * Limits on the total work of all of a story's runs. Independent of the machine, so a story that plays on one plays on
- * all.
+ * Limits on the total work of a story's runs, or of loading a link. Independent of the machine, so what plays on one
+ * plays on all.
  */
 export interface WorkLimits {
   /** Maximum simulation steps plus trace events. A new cluster and a script line each count as several. */
@@ -27,10 +27,10 @@ const DISK_CHECK_INTERVAL = 20_000
 const STEPS_PER_MEMBER = 500
 const BYTES_PER_STEP = 4000
 
-/** Thrown when a story's runs exceed their work budget. */
+/** Thrown when runs exceed their work budget. */
 export class WorkBudgetExceededError extends Error {}
 
-/** Tracks the work done by a story's runs and enforces its limits. */
+/** Tracks the work done by untrusted runs, a story's or a link's, and enforces its limits. */
 export class WorkBudget {
   private steps = 0
   private isOver = false
@@ -88,7 +88,7 @@ function totalDiskBytes({ members }: Simulation): number {
   return members.reduce((sum, { disk }) => sum + disk.list().reduce((all, file) => all + file.bytes, 0), 0)
 }
 
-/** Runs `work`, and returns an error instead of throwing if it exceeds its budget or meets a syntax error. */
+/** Runs `work`, and returns an error instead of throwing if it exceeds its budget or throws a `StoryError`. */
 export function catchBudgetExceeded<T>(work: () => Result<T>): Result<T> {
   try {
     return work()

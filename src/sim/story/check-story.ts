@@ -30,10 +30,12 @@ export function checkStory(text: string, options: PlayStoryOptions): StoryCheckR
   }
   const { page, outline } = opened.value
   const { title, lang } = page
-  const { routes } = outline
+  const { playthroughs } = outline
   const has = {
-    decidingLine: routes.some(({ items }) => items.some((step) => step.kind === 'line' && step.decides)),
-    nearMiss: routes.some(({ role }) => role === 'near-miss'),
+    decidingLine: playthroughs.some(({ items }) =>
+      items.some((step) => step.kind === 'line' && step.decides),
+    ),
+    nearMiss: playthroughs.some(({ role }) => role === 'near-miss'),
   }
   const played = playParsedStory(page, outline, { verify: true, ...options })
   if (!played.ok) return { title, lang, ...played.error, seedsSkipped: 0, has }

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { parseStoryCondition, parseStoryMetric, ConditionSyntaxError } from './condition.ts'
 import { STORY_MEMBER_PREDICATES } from '../../story/conditions/predicates.ts'
 import { STORY_METRICS } from '../../story/conditions/story-metrics.ts'
-import { splitConditionWords } from '../../story/conditions/pattern.ts'
+import { splitConditionWords } from '../../story/conditions/syntax.ts'
 import { STORY_CLUSTER_CONDITIONS } from '../../story/conditions/cluster-conditions.ts'
 import { translateCondition } from '../../i18n/zh/from-model/conditions.ts'
 

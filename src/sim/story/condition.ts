@@ -11,14 +11,11 @@ import {
   matchConditionPattern,
   splitConditionWords,
   type PatternSlotValues,
-} from '../../story/conditions/pattern.ts'
-import { STORY_CLUSTER_CONDITIONS } from '../../story/conditions/cluster-conditions.ts'
-import {
-  parseConditionSubject,
-  type ConditionSubject,
   type StoryConditionAst,
   type ConditionOperandAst,
-} from '../../story/conditions/subject.ts'
+} from '../../story/conditions/syntax.ts'
+import { STORY_CLUSTER_CONDITIONS } from '../../story/conditions/cluster-conditions.ts'
+import { parseConditionSubject, type ConditionSubject } from '../../story/conditions/subject.ts'
 
 /** A true-or-false statement about a run at one moment, as used in a story's `wait until`, `check` and `goal` lines. */
 export interface StoryCondition {

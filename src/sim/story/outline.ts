@@ -43,7 +43,7 @@ export interface StoryBranchOutline {
   readonly line: number
   readonly prose: StoryProse
   /** For a quiz answer, whether it is correct. Null for a follow-up question. */
-  readonly right: boolean | null
+  readonly isCorrect: boolean | null
   /** Indexes into the outline's captions. Empty for an answer with which the main story continues. */
   readonly captions: readonly number[]
 }
@@ -53,10 +53,10 @@ interface StoryStepOutline {
   readonly caption: number
   readonly chapter: StoryProse | null
   readonly answers: readonly StoryBranchOutline[]
-  readonly asides: readonly StoryBranchOutline[]
+  readonly followUps: readonly StoryBranchOutline[]
 }
 
-/** One item in a story route: a script line, a caption, or a side-by-side comparison. */
+/** One item in a story playthrough: a script line, a caption, or a side-by-side comparison. */
 export type PlaythroughItem =
   | (ParsedStoryLine & { readonly kind: 'line' })
   | { readonly kind: 'caption'; readonly caption: number }
@@ -75,7 +75,7 @@ export interface StoryOutline {
   readonly captions: readonly CaptionOutline[]
   readonly steps: readonly StoryStepOutline[]
   readonly summary: readonly StoryProse[]
-  readonly routes: readonly StoryPlaythrough[]
+  readonly playthroughs: readonly StoryPlaythrough[]
   readonly goals: readonly ParsedStoryLine[]
   readonly hints: readonly StoryProse[]
   readonly free: readonly string[]
@@ -105,7 +105,7 @@ const MAX_CAPTIONS = 200
 
 type MutableStepOutline = { -readonly [K in keyof StoryStepOutline]: StoryStepOutline[K] }
 
-/** The outliner's state while it walks a sequence of blocks, including the route built so far. */
+/** The outliner's state while it walks a sequence of blocks, including the playthrough built so far. */
 interface WalkState {
   items: PlaythroughItem[]
   from: number
@@ -127,7 +127,7 @@ interface WalkState {
 class Outliner {
   readonly outline: StoryOutline
   private readonly captions: CaptionOutline[] = []
-  private readonly routes: StoryPlaythrough[] = []
+  private readonly playthroughs: StoryPlaythrough[] = []
   private readonly goals: ParsedStoryLine[] = []
   private readonly hints: StoryProse[] = []
   private readonly free: string[] = []
@@ -139,7 +139,7 @@ class Outliner {
   private shown: CaptionOutline['shown'] = { ...DEFAULT_STORY_SIDE_VIEW, line: 0 }
   private layers: CaptionLayers['layers'] = null
   private seed: number | null = null
-  /** The route to the latest quiz question, or to the start of the exercise. */
+  /** The playthrough to the latest quiz question, or to the start of the exercise. */
   private routeToQuestion: readonly PlaythroughItem[] | null = null
 
   constructor(blocks: readonly StoryMarkdownBlock[]) {
@@ -153,13 +153,13 @@ class Outliner {
       .flatMap((block) =>
         block.kind === 'paragraph' ? [this.read(block.prose, block.line, lastPlaceholders)] : [],
       )
-    const { captions, routes, goals, hints, free, buttons, later, solved, solvedPlaceholders } = this
+    const { captions, playthroughs, goals, hints, free, buttons, later, solved, solvedPlaceholders } = this
     this.outline = {
       seed: this.seed,
       captions,
       steps,
       summary,
-      routes,
+      playthroughs,
       goals,
       hints,
       free,
@@ -170,7 +170,7 @@ class Outliner {
     }
   }
 
-  /** Outlines a sequence of blocks. `base` is the route that leads up to them. */
+  /** Outlines a sequence of blocks. `base` is the playthrough that leads up to them. */
   private walk(
     blocks: readonly StoryMarkdownBlock[],
     base: readonly PlaythroughItem[],
@@ -278,14 +278,14 @@ class Outliner {
       this.hints.push(...items.map((item) => this.read(item.prose, item.line, parsePlaceholders)))
       return
     }
-    const isQuestion = items.some(({ right }) => right !== null)
+    const isQuestion = items.some(({ isCorrect }) => isCorrect !== null)
     if (!isQuestion && items.every(({ blocks }) => blocks.length === 0)) return
     this.flushStep(at, isQuestion)
     const { step } = at
     if (!isQuestion && (step === null || at.role !== 'main')) return
     if (step === null || at.role !== 'main')
       throw new StoryError(line, 'answers must follow a block and the paragraph that asks the question')
-    if (isQuestion && !items.some(({ right }) => right === true))
+    if (isQuestion && !items.some(({ isCorrect }) => isCorrect === true))
       throw new StoryError(line, 'no answer is marked correct: mark one with - [x]')
     if (isQuestion && step.answers.length > 0)
       throw new StoryError(
@@ -296,11 +296,11 @@ class Outliner {
     if (isQuestion) this.routeToQuestion = here
     const branches = items.map((item) => this.branch(item, step, here, at))
     if (isQuestion) step.answers = branches
-    else step.asides = [...step.asides, ...branches]
+    else step.followUps = [...step.followUps, ...branches]
   }
 
   private branch(
-    { line, prose, right, blocks }: StoryListItem,
+    { line, prose, isCorrect, blocks }: StoryListItem,
     storyStep: StoryStepOutline,
     here: readonly PlaythroughItem[],
     at: WalkState,
@@ -317,7 +317,7 @@ class Outliner {
     this.shown = shown
     this.layers = layers
     this.routeToQuestion = routeToQuestion
-    return { line, prose, right, captions }
+    return { line, prose, isCorrect, captions }
   }
 
   /** Adds a caption for a branch without a `lab` block, which describes the same moment as its parent step. */
@@ -339,7 +339,7 @@ class Outliner {
     if (at.pending.length === 0) return
     const captions = this.addCaption(at.pending, { ...at, hasQuestion })
     at.items.push({ kind: 'caption', caption: captions })
-    at.step = { caption: captions, chapter: at.chapter, answers: [], asides: [] }
+    at.step = { caption: captions, chapter: at.chapter, answers: [], followUps: [] }
     at.steps.push(at.step)
     at.pending = []
     at.explains = null
@@ -408,7 +408,7 @@ class Outliner {
     }
   }
 
-  /** Ends the current route and starts a new one from `base`. */
+  /** Ends the current playthrough and starts a new one from `base`. */
   private startRoute(at: WalkState, base: readonly PlaythroughItem[], role: StoryPlaythrough['role']): void {
     this.end(at)
     at.items = [...base]
@@ -419,7 +419,7 @@ class Outliner {
   }
 
   private end({ items, from, role }: WalkState): void {
-    if (items.length > from) this.routes.push({ role, items, from })
+    if (items.length > from) this.playthroughs.push({ role, items, from })
   }
 }
 

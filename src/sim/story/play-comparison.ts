@@ -8,7 +8,7 @@ import type {
   RunDifference,
   MembersWithValue,
   ClientOutput,
-} from '../../story/story.ts'
+} from '../../story/comparison.ts'
 import { RecordingPlayer } from '../cluster/player.ts'
 import type { WorkBudget } from './budget.ts'
 import { configFromSetLines } from './playthrough-config.ts'

@@ -18,7 +18,7 @@ test('an answer plays in a run of its own, and the story continues from the ques
   const [wrong] = question?.answers[0]?.captions ?? []
   expect(steps.map(({ note }) => proseToText(note ?? []))).toEqual(['Who next?', 'A note.'])
   expect(question?.values).toEqual({ leader: { kind: 'member', member: 'n1' } })
-  expect(question?.answers.map(({ right }) => right)).toEqual([false, true])
+  expect(question?.answers.map(({ isCorrect }) => isCorrect)).toEqual([false, true])
   expect(wrong).toMatchObject({ values: { 'who is down': { members: ['n2'] } }, sideView: { view: 'log' } })
   expect(next).toMatchObject({
     values: { 'who is down': { members: ['n3'] } },

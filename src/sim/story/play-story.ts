@@ -16,7 +16,8 @@ import {
 } from '../../story/page/page.ts'
 import type { RecordedSession } from '../../story/recorded-session.ts'
 import { parseStoryPage } from '../../story/page/parse-page.ts'
-import type { StoryBranch, PlayedStoryCaption, PlayedStory, StoryExercise } from '../../story/story.ts'
+import type { StoryExercise } from '../../story/exercise.ts'
+import type { StoryBranch, PlayedStoryCaption, PlayedStory } from '../../story/story.ts'
 import { WorkBudget, type WorkLimits } from './budget.ts'
 import { verifyProse } from './author-mistakes.ts'
 import {
@@ -136,7 +137,7 @@ function playOnce(
         ? `there is no recording "${page.recording}"`
         : 'a recorded run cannot be an exercise',
     )
-  const routeOptions: PlaythroughOptions = {
+  const playthroughOptions: PlaythroughOptions = {
     seed,
     session,
     budget,
@@ -144,12 +145,15 @@ function playOnce(
     verify,
     ...(release === undefined ? {} : { release }),
   }
-  const played = outline.routes.filter(({ role }) => role === 'main' || role === 'branch')
-  // An exercise's run is the last main route, and is listed first.
+  const played = outline.playthroughs.filter(({ role }) => role === 'main' || role === 'branch')
+  // An exercise's run is the last main playthrough, and is listed first.
   const own = outline.goals.length === 0 ? undefined : played.findLast(({ role }) => role === 'main')
-  const routes = own === undefined ? played : [own, ...played.filter((route) => route !== own)]
-  const runs = routes.map((route) => runStoryPlaythrough(outline, route, { ...routeOptions, captions }))
-  if (verify) verifyStory(outline, { ...routeOptions, budget: WorkBudget.forVerification(budget) })
+  const playthroughs =
+    own === undefined ? played : [own, ...played.filter((playthrough) => playthrough !== own)]
+  const runs = playthroughs.map((playthrough) =>
+    runStoryPlaythrough(outline, playthrough, { ...playthroughOptions, captions }),
+  )
+  if (verify) verifyStory(outline, { ...playthroughOptions, budget: WorkBudget.forVerification(budget) })
   const captionAt = (index: number): PlayedStoryCaption => {
     const run = runs.findIndex((one) => one.captions.has(index))
     const [result, shown] = [runs[run], outline.captions[index]?.shown]
@@ -162,10 +166,10 @@ function playOnce(
     const from = Math.min(to, result.lines.find(({ line }) => line > shown.line)?.from.at ?? to)
     return { ...caption, sideView: { ...caption.sideView, stretch: { from, to } } }
   }
-  const branch = ({ line, prose, right, captions }: StoryBranchOutline): StoryBranch => ({
+  const branch = ({ line, prose, isCorrect, captions }: StoryBranchOutline): StoryBranch => ({
     line,
     prose,
-    right,
+    isCorrect,
     captions: captions.map(captionAt),
   })
   return {
@@ -174,11 +178,11 @@ function playOnce(
     next: page.next,
     seed,
     runs: runs.map(({ recording, lines }) => ({ recording, lines })),
-    steps: outline.steps.map(({ caption, chapter, answers, asides }) => ({
+    steps: outline.steps.map(({ caption, chapter, answers, followUps }) => ({
       ...captionAt(caption),
       chapter,
       answers: answers.map(branch),
-      asides: asides.map(branch),
+      followUps: followUps.map(branch),
     })),
     summary: outline.summary,
     task: buildAssignment(outline, runs[0]),
@@ -214,18 +218,19 @@ function buildAssignment(outline: StoryOutline, run: PlaythroughResult | undefin
 /** Verifies that solutions reach the goal, near misses do not, and every `# decides` line affects the outcome. */
 function verifyStory(outline: StoryOutline, options: PlaythroughOptions): void {
   verifyProse(outline)
-  const { routes } = outline
-  for (const route of routes)
-    if (route.role === 'solution' || route.role === 'near-miss') runStoryPlaythrough(outline, route, options)
+  const { playthroughs } = outline
+  for (const playthrough of playthroughs)
+    if (playthrough.role === 'solution' || playthrough.role === 'near-miss')
+      runStoryPlaythrough(outline, playthrough, options)
   const deciding = new Set(
-    routes.flatMap(({ items }) =>
+    playthroughs.flatMap(({ items }) =>
       items.flatMap((step) => (step.kind === 'line' && step.decides ? [step.line] : [])),
     ),
   )
   for (const skipLine of deciding) {
-    const isNeeded = routes
+    const isNeeded = playthroughs
       .filter(({ items }) => items.some((step) => step.kind === 'line' && step.line === skipLine))
-      .some((route) => fails(() => runStoryPlaythrough(outline, route, { ...options, skipLine })))
+      .some((playthrough) => fails(() => runStoryPlaythrough(outline, playthrough, { ...options, skipLine })))
     if (!isNeeded) throw new StoryError(skipLine, 'this line has no effect: the story also holds without it')
   }
 }

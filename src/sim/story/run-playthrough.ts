@@ -24,7 +24,7 @@ import { RecordingPlayer } from '../cluster/player.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 import { verifyCommandsArrived } from './author-mistakes.ts'
 import { WorkBudgetExceededError, type WorkBudget } from './budget.ts'
-import { storyStepHighlights, evaluateSideView, CaptionExpiryTracker } from './step-captions.ts'
+import { CaptionRecorder } from './step-captions.ts'
 import { ComparisonRun, type OwnRun } from './play-comparison.ts'
 import { SessionReplay } from './session-replay.ts'
 import { StoryRunObserver } from './run-observer.ts'
@@ -73,64 +73,65 @@ export interface PlaythroughResult {
   readonly lines: readonly PlayedScriptLine[]
   /** The state of each caption, by its index in the outline. */
   readonly captions: ReadonlyMap<number, EvaluatedStoryCaption>
-  /** Position at which the route's own part, such as a solution, begins, and the number of inputs before it. */
+  /** Position at which the playthrough's own part, such as a solution, begins, and the number of inputs before it. */
   readonly begun: { readonly pos: Pos; readonly inputs: number }
-  /** Position at which the route ends. */
+  /** Position at which the playthrough ends. */
   readonly ends: Pos
 }
 
-/** Plays one route through a story from the start and verifies every condition. Throws at the first error. */
+/** Plays one playthrough through a story from the start and verifies every condition. Throws at the first error. */
 export function runStoryPlaythrough(
   outline: StoryOutline,
-  route: StoryPlaythrough,
+  playthrough: StoryPlaythrough,
   options: PlaythroughOptions,
 ): PlaythroughResult {
-  return new RoutePlayer(outline, route, options).play()
+  return new PlaythroughPlayer(outline, playthrough, options).play()
 }
 
-class RoutePlayer {
+/** Runs the items of one playthrough in order, and records its lines and captions. */
+class PlaythroughPlayer {
   private readonly steps: readonly PlaythroughItem[]
-  private readonly sets: readonly ParsedStoryLine[]
+  private readonly setLines: readonly ParsedStoryLine[]
   private readonly sim: Simulation
   private readonly runner: LabScriptRunner
   private readonly replay: SessionReplay | null
   private readonly observer: StoryRunObserver
   private readonly recording: Recording
-  private readonly typed = new StoryCommandHistory()
+  private readonly commands = new StoryCommandHistory()
   private readonly captions = new Map<number, EvaluatedStoryCaption>()
+  private readonly recorder = new CaptionRecorder()
   private readonly lines: PlayedScriptLine[] = []
   private readonly goals: ExerciseGoalTracker
   private now: StoryEvalContext
+  /** The trace ID of the last event before the previous caption. */
   private since = -1
-  /** Set once the route has reached a `lab beside` block. */
+  /** Set once the playthrough has reached a `lab beside` block. */
   private comparison: ComparisonRun | null = null
   /** Scheduled `after` actions that run while the user works, earliest first. */
   private scheduled: { readonly at: SimMicros; readonly line: LabScriptLine }[] = []
   /** The condition of the next `wait until`, and whether it has been false since the previous one. */
-  private watched: { readonly condition: StoryCondition; wasFalse: boolean } | null = null
-  private checks: string[] = []
-  /** Conditions waited for or checked since the last caption. */
-  private conditions: StoryCondition[] = []
-  private validity: CaptionExpiryTracker | null = null
-  private stepPos: Pos
+  private nextWait: { readonly condition: StoryCondition; wasFalse: boolean } | null = null
+  /** The position of the previous caption. */
+  private captionPos: Pos
   private begun: PlaythroughResult['begun']
   /** Member names that recorded lines may use: existing members and those requested to be added. */
-  private readonly named = new Set<string>()
+  private readonly memberNames = new Set<string>()
   private hasBegun: boolean
-  private current = 0
-  private followed: { readonly since: number } | null = null
+  private currentLine = 0
+  /** The line since which `options.trackCondition` has been true, or null while it is false. */
+  private tracked: { readonly since: number } | null = null
 
   constructor(
     private readonly outline: StoryOutline,
-    private readonly route: StoryPlaythrough,
+    private readonly playthrough: StoryPlaythrough,
     private readonly options: PlaythroughOptions,
   ) {
-    this.steps = route.items
-    this.sets = this.steps.flatMap((step) =>
+    this.steps = playthrough.items
+    this.setLines = this.steps.flatMap((step) =>
       step.kind === 'line' && step.action.kind === 'set' ? [step] : [],
     )
     const config = configFromSetLines(
-      this.sets.filter(({ line }) => line !== options.skipLine),
+      this.setLines.filter(({ line }) => line !== options.skipLine),
       options,
     )
     const { session, seed } = options
@@ -142,25 +143,25 @@ class RoutePlayer {
     this.runner = new LabScriptRunner(sim, () => this.afterStep())
     this.goals = new ExerciseGoalTracker(outline)
     this.hasBegun = false
-    this.now = this.read()
-    this.stepPos = sim.pos
+    this.now = this.readContext()
+    this.captionPos = sim.pos
     this.begun = { pos: sim.pos, inputs: 0 }
     while (sim.nextAt() === 0) sim.step()
-    this.within(lineOf(outline, route.items[route.from]), () => this.afterStep())
+    this.blameLine(lineOf(outline, playthrough.items[playthrough.from]), () => this.afterStep())
   }
 
   play(): PlaythroughResult {
-    const { steps, route } = this
-    this.watchFrom(0)
+    const { steps, playthrough } = this
+    this.trackNextWait(0)
     for (const [i, step] of steps.entries()) {
-      if (i === route.from) this.within(lineOf(this.outline, step), () => this.begin())
-      if (step.kind !== 'caption') this.current = step.line
-      if (step.kind === 'caption') this.within(this.current, () => this.recordCaption(step.caption, i))
+      if (i === playthrough.from) this.blameLine(lineOf(this.outline, step), () => this.beginOwnPart())
+      if (step.kind !== 'caption') this.currentLine = step.line
+      if (step.kind === 'caption') this.blameLine(this.currentLine, () => this.recordCaption(step.caption, i))
       else if (step.kind === 'beside') {
-        if (i >= route.from) this.within(step.line, () => this.beside(step))
-      } else if (step.line !== this.options.skipLine) this.within(step.line, () => this.line(step, i))
+        if (i >= playthrough.from) this.blameLine(step.line, () => this.playComparison(step))
+      } else if (step.line !== this.options.skipLine) this.blameLine(step.line, () => this.playLine(step, i))
     }
-    this.within(lineOf(this.outline, steps.at(-1)), () => this.end())
+    this.blameLine(lineOf(this.outline, steps.at(-1)), () => this.finish())
     if (this.options.verify === true && this.options.skipLine === undefined)
       verifyCommandsArrived(steps, this.runner)
     const { recording, lines, captions, runner, begun } = this
@@ -168,9 +169,9 @@ class RoutePlayer {
     return { recording: { ...recording, inputs }, lines, captions, begun, ends: this.sim.pos }
   }
 
-  /** Marks the start of the part of the route that earlier routes have not played. */
-  private begin(): void {
-    const { role } = this.route
+  /** Marks the start of the part of the playthrough that earlier playthroughs have not played. */
+  private beginOwnPart(): void {
+    const { role } = this.playthrough
     if (role === 'solution' || role === 'near-miss') {
       const [goal] = this.outline.goals
       if (goal?.action.kind === 'goal' && goal.action.condition.test(this.now))
@@ -185,8 +186,8 @@ class RoutePlayer {
     this.hasBegun = true
   }
 
-  private end(): void {
-    const { role } = this.route
+  private finish(): void {
+    const { role } = this.playthrough
     const { sim, runner, goals, outline } = this
     if (role !== 'solution' && role !== 'near-miss') return runner.finish()
     runner.finish()
@@ -200,12 +201,12 @@ class RoutePlayer {
     const goal = outline.goals[goals.reached]
     if (role === 'solution' && goal?.action.kind === 'goal')
       throw new StoryError(goal.line, `the solution does not reach ${quoted(goal.action.condition.text)}`)
-    const [first] = this.steps.slice(this.route.from)
+    const [first] = this.steps.slice(this.playthrough.from)
     if (role === 'near-miss' && goal === undefined)
       throw new StoryError(first?.kind === 'line' ? first.line : 1, 'this near miss reaches the goal')
   }
 
-  private line(step: PlaythroughItem & { readonly kind: 'line' }, i: number): void {
+  private playLine(step: PlaythroughItem & { readonly kind: 'line' }, i: number): void {
     const { action, text, line } = step
     while ((this.scheduled[0]?.at ?? Infinity) <= this.sim.pos.at)
       for (const due of this.scheduled.splice(0, 1)) this.runner.runLine(due.line)
@@ -219,19 +220,19 @@ class RoutePlayer {
       case 'set':
         break
       case 'wait':
-        this.wait(action.condition, line)
-        this.conditions.push(action.condition)
-        this.watchFrom(i + 1)
+        this.waitUntil(action.condition, line)
+        this.recorder.addCondition(action.condition)
+        this.trackNextWait(i + 1)
         break
       case 'check':
-        this.conditions.push(action.condition)
-        if (i >= this.route.from) this.check(action.condition, line)
+        this.recorder.addCondition(action.condition)
+        if (i >= this.playthrough.from) this.verifyCheck(action.condition, line)
         return
       case 'lab':
-        printed = this.lab(action.line, i)
+        printed = this.runLabLine(action.line, i)
         break
       case 'at':
-        return this.recorded(action, step)
+        return this.applyRecordedInput(action, step)
       default:
         return
     }
@@ -246,7 +247,7 @@ class RoutePlayer {
       replay.replayCommand(action.prefix, action.isBackground || this.isWaitedFor(i) ? 'from' : 'to') === null
     )
       throw new StoryError(line, `no further command of the recording starts with "${action.prefix}"`)
-    this.watchFrom(i + 1)
+    this.trackNextWait(i + 1)
   }
 
   /** Returns whether the line after item `i` is `wait until`, so that the item only starts its command. */
@@ -255,29 +256,29 @@ class RoutePlayer {
     return next?.kind === 'line' && /^wait until /.test(next.text)
   }
 
-  private recorded({ pos, rawInput }: RecordedInputLine, { text, line }: ParsedStoryLine): void {
-    const { sim, runner, named } = this
+  private applyRecordedInput({ pos, rawInput }: RecordedInputLine, { text, line }: ParsedStoryLine): void {
+    const { sim, runner, memberNames } = this
     if (pos.at < sim.pos.at)
       throw new StoryError(line, `this moment has passed: the run is at ${formatSimTime(sim.pos.at)}`)
     runner.runTo(pos)
     const done = { text, line, printed: '', from: sim.pos }
     if (rawInput === null) return void this.lines.push({ ...done, to: sim.pos })
-    for (const { name } of sim.members) named.add(name)
-    const input = validateRecordedLineInput(rawInput, [...named])
+    for (const { name } of sim.members) memberNames.add(name)
+    const input = validateRecordedLineInput(rawInput, [...memberNames])
     if (!input.ok) throw new StoryError(line, input.error)
-    for (const name of memberNamesAddedByInput(input.value, [...named])) named.add(name)
+    for (const name of memberNamesAddedByInput(input.value, [...memberNames])) memberNames.add(name)
     this.options.budget.spendLine(sim)
     const error = runner.act(input.value)
     if (error !== null && this.options.skipLine === undefined) throw new StoryError(line, error)
     this.lines.push({ ...done, text: formatInputAsCommand(input.value), to: sim.pos })
   }
 
-  private wait(condition: StoryCondition, line: number): void {
+  private waitUntil(condition: StoryCondition, line: number): void {
     const { text, past } = condition
-    if (condition.test(this.now) && this.watched?.wasFalse !== true)
+    if (condition.test(this.now) && this.nextWait?.wasFalse !== true)
       throw new StoryError(
         line,
-        `${quoted(text)} has been true ${this.trueSince(condition)}: there is nothing for this line to wait for`,
+        `${quoted(text)} has been true ${this.describeTrueSince(condition)}: there is nothing for this line to wait for`,
       )
     if (
       !(this.replay ?? this.runner).runUntil(
@@ -294,22 +295,22 @@ class RoutePlayer {
       )
     // The motions of an instant play only if the step goes beyond it.
     this.replay?.runUntil(() => false, this.sim.pos.at + 1)
-    this.checks.push(text)
+    this.recorder.addCheck(text)
   }
 
-  private check(condition: StoryCondition, line: number): void {
+  private verifyCheck(condition: StoryCondition, line: number): void {
     const { text } = condition
     if (!condition.test(this.now))
       throw new StoryError(line, `${quoted(text)} is not true here: ${condition.describeActual(this.now)}`)
-    this.checks.push(text)
+    this.recorder.addCheck(text)
   }
 
   /** Runs a lab-script line and returns its output. */
-  private lab(parsed: LabScriptLine, i: number): string {
-    const { runner, route, options } = this
+  private runLabLine(parsed: LabScriptLine, i: number): string {
+    const { runner, playthrough, options } = this
     const line = this.isWaitedFor(i) ? asBackgroundLabLine(parsed) : parsed
     options.budget.spendLine(this.sim)
-    const started = this.typed.start(line, this.sim.pos.at)
+    const started = this.commands.start(line, this.sim.pos.at)
     const { refused, exit, stderr, stdout } = runner.runLine(line)
     started.end(exit, stdout, stderr)
     this.afterStep()
@@ -318,11 +319,11 @@ class RoutePlayer {
     if (refused !== undefined) throw new StoryError(parsed.lineNumber, refused.replace(/^line \d+: /, ''))
     const { kind } = line.action
     const isDone = kind === 'input' && exit === 0 && stdout.includes(' is already ')
-    if (isDone && route.role !== 'solution' && route.role !== 'near-miss')
+    if (isDone && playthrough.role !== 'solution' && playthrough.role !== 'near-miss')
       throw new StoryError(parsed.lineNumber, stdout.trim())
     if (exit === EXIT_BAD_ARGUMENTS || (exit !== 0 && kind.startsWith('wait-')))
       throw new StoryError(parsed.lineNumber, stderr.trim())
-    if (kind.startsWith('wait')) this.watchFrom(i + 1)
+    if (kind.startsWith('wait')) this.trackNextWait(i + 1)
     return stdout + stderr
   }
 
@@ -330,51 +331,39 @@ class RoutePlayer {
     const caption = this.outline.captions[index] as CaptionOutline
     const values = Object.fromEntries([...caption.placeholders].map(([text, read]) => [text, read(this.now)]))
     const empty = Object.keys(values).find((text) => values[text] === null)
-    if (empty !== undefined && i >= this.route.from)
+    if (empty !== undefined && i >= this.playthrough.from)
       throw new StoryError(caption.line, `{${empty}} has no value at this point of the run`)
     if (caption.shown.view === 'bytes') this.options.budget.spendLine(this.sim)
-    const { pos } = this.sim
-    const highlights = storyStepHighlights(this.now, caption)
-    const expiresAt = this.validity === null ? null : (this.validity.expiresAt ?? pos)
     const moment = {
-      pos,
       values,
-      highlights,
-      checks: this.checks,
-      beside: this.comparison?.compare(this.ownRun()) ?? null,
-      sideView: evaluateSideView(caption.shown, this.sim),
-      ...(this.replay && { idle: this.replay.listIdleStretches(this.since, this.stepPos.at) }),
-      previousExpiresAt: expiresAt,
+      ...this.recorder.evaluate(caption, this.sim, this.now),
+      beside: this.comparison?.compare(this.captureOwnRun()) ?? null,
+      ...(this.replay && { idle: this.replay.listIdleStretches(this.since, this.captionPos.at) }),
     }
-    if (i >= this.route.from) {
+    if (i >= this.playthrough.from) {
       this.captions.set(index, moment)
       this.options.captions?.set(index, moment)
     }
-    this.checks = []
     this.since = this.sim.trace.length - 1
-    this.stepPos = pos
-    this.now = this.read()
+    this.captionPos = moment.pos
+    this.now = this.readContext()
     // An answer's feedback without lines of its own refers to the same moment, so the step's caption stays the one
     // being tracked.
-    if (this.outline.steps.some((storyStep) => storyStep.caption === index) || caption.last !== null) {
-      const places = caption.headline.flatMap(({ kind, text }) =>
-        kind === 'placeholder' ? (caption.placeholders.get(text) ?? []) : [],
-      )
-      this.validity = new CaptionExpiryTracker(this.sim, this.now, this.conditions, places)
-    }
-    this.conditions = []
-    this.watchFrom(i + 1)
+    if (this.outline.steps.some((storyStep) => storyStep.caption === index) || caption.last !== null)
+      this.recorder.trackExpiry(caption, this.sim, this.now)
+    this.recorder.startNextCaption()
+    this.trackNextWait(i + 1)
   }
 
-  private ownRun(): OwnRun {
+  private captureOwnRun(): OwnRun {
     const recording = { ...this.recording, inputs: [...this.runner.inputs] }
-    return { recording, now: this.now, since: this.stepPos }
+    return { recording, now: this.now, since: this.captionPos }
   }
 
-  private beside(step: PlaythroughItem & { readonly kind: 'beside' }): void {
+  private playComparison(step: PlaythroughItem & { readonly kind: 'beside' }): void {
     if (this.replay !== null) throw new StoryError(step.line, RECORDED_ERROR)
-    this.comparison = new ComparisonRun(this.sets, step.lines, this.options)
-    const now = this.comparison.play(this.ownRun())
+    this.comparison = new ComparisonRun(this.setLines, step.lines, this.options)
+    const now = this.comparison.play(this.captureOwnRun())
     for (const { action, line } of step.lines) {
       if (action.kind === 'set') continue
       if (action.kind !== 'check')
@@ -385,18 +374,18 @@ class RoutePlayer {
           line,
           `${quoted(text)} is not true in the side-by-side run: ${action.condition.describeActual(now)}`,
         )
-      this.checks.push(`beside: ${text}`)
+      this.recorder.addCheck(`beside: ${text}`)
     }
   }
 
   /** Starts tracking whether the next `wait until` condition is ever false. */
-  private watchFrom(i: number): void {
-    this.watched = null
+  private trackNextWait(i: number): void {
+    this.nextWait = null
     for (const step of this.steps.slice(i)) {
       if (step.kind !== 'line') return
       if (step.action.kind !== 'wait' || step.line === this.options.skipLine) continue
       const { condition } = step.action
-      this.watched = { condition, wasFalse: !condition.test(this.now) }
+      this.nextWait = { condition, wasFalse: !condition.test(this.now) }
       return
     }
   }
@@ -404,44 +393,45 @@ class RoutePlayer {
   /** Updates the budget, the context and the tracked conditions. Called after every simulation step. */
   private afterStep(): void {
     this.options.budget.spend(this.sim)
-    this.now = this.read()
-    this.validity?.update(this.sim, this.now)
-    const { watched } = this
-    if (watched !== null && !watched.wasFalse) watched.wasFalse = !watched.condition.test(this.now)
+    this.now = this.readContext()
+    this.recorder.update(this.sim, this.now)
+    const { nextWait } = this
+    if (nextWait !== null && !nextWait.wasFalse) nextWait.wasFalse = !nextWait.condition.test(this.now)
     if (this.hasBegun) this.goals.update(this.now)
     const { trackCondition } = this.options
     if (trackCondition !== undefined)
-      this.followed = trackCondition.test(this.now) ? (this.followed ?? { since: this.current }) : null
+      this.tracked = trackCondition.test(this.now) ? (this.tracked ?? { since: this.currentLine }) : null
   }
 
-  private read(): StoryEvalContext {
-    const { typed, since, observer, replay } = this
+  private readContext(): StoryEvalContext {
+    const { commands, since, observer, replay } = this
     const moment = observer.read(this.sim)
     return {
       moment,
       since,
       leaderless: observer.leaderless,
-      began: (line) => replay?.findCommand(line)?.from ?? typed.startedAt(line),
-      typed: (command) => replay?.findCommand(command) ?? typed.newest(command),
+      began: (line) => replay?.findCommand(line)?.from ?? commands.startedAt(line),
+      typed: (command) => replay?.findCommand(command) ?? commands.newest(command),
     }
   }
 
-  /** Replays the route to find when a condition became true, and returns a phrase such as `since line 4`. */
-  private trueSince(condition: StoryCondition): string {
-    const { outline, route, options } = this
+  /** Replays the playthrough to find when a condition became true, and returns a phrase such as `since line 4`. */
+  private describeTrueSince(condition: StoryCondition): string {
+    const { outline, playthrough, options } = this
     if (options.trackCondition !== undefined) return ''
-    const again = new RoutePlayer(outline, route, { ...options, trackCondition: condition })
+    const again = new PlaythroughPlayer(outline, playthrough, { ...options, trackCondition: condition })
     try {
       again.play()
     } catch (error) {
       // Expected: the replay fails at the same point as this run.
       if (!(error instanceof StoryError)) throw error
     }
-    const line = again.followed?.since ?? 0
+    const line = again.tracked?.since ?? 0
     return line === 0 ? 'from the beginning' : `since line ${line}`
   }
 
-  private within(line: number, act: () => void): void {
+  /** Runs `act`, and reports an exceeded budget as an error at `line`. */
+  private blameLine(line: number, act: () => void): void {
     try {
       act()
     } catch (error) {

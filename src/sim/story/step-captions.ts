@@ -12,12 +12,13 @@ import type { SimMember } from '../cluster/member.ts'
 import type { CaptionOutline } from './outline.ts'
 import type { LabScriptAction } from '../../story/script/lab-script.ts'
 import type { HighlightTarget } from '../../story/highlight-target.ts'
+import type { PlayedStoryCaption } from '../../story/story.ts'
 
 /**
  * Tracks how long a story step's caption stays accurate as time passes. Conservative: it expires once a condition turns
  * false, a placeholder's value changes, an input occurs, or an event with its own caption happens.
  */
-export class CaptionExpiryTracker {
+class CaptionExpiryTracker {
   /** The first position at which the caption may be wrong, or null while it is still valid. */
   expiresAt: Pos | null = null
   private readonly conditions: readonly StoryCondition[]
@@ -59,10 +60,7 @@ export class CaptionExpiryTracker {
 const CONTEXT_BYTES = 480
 
 /** Completes a caption's `show` line with what it needs from the run. Throws `StoryError` if that is missing. */
-export function evaluateSideView(
-  { view, args, line }: CaptionOutline['shown'],
-  sim: Simulation,
-): StorySideViewSpec {
+function evaluateSideView({ view, args, line }: CaptionOutline['shown'], sim: Simulation): StorySideViewSpec {
   if (view !== 'bytes') return { view, args }
   const [name = '', text = ''] = args
   const member = sim.members.find((one) => one.name === name)
@@ -96,7 +94,7 @@ function findInWal({ disk }: SimMember, text: string): WalExcerpt | null {
  * Returns the highlights of a story step, besides those its caption names: the subjects of its block's last line, plus
  * those added by `light` lines.
  */
-export function storyStepHighlights(
+function storyStepHighlights(
   now: StoryEvalContext,
   { last, highlights }: Pick<CaptionOutline, 'last' | 'highlights'>,
 ): readonly HighlightTarget[] {
@@ -142,4 +140,54 @@ function actionHighlights(action: LabScriptAction, { moment }: StoryEvalContext)
     moment.members.some(({ name }) => name === input.member)
     ? [{ kind: 'member', member: input.member }]
     : []
+}
+
+/** Collects what a playthrough verifies on the way to each caption, and tracks how long the previous caption stays true. */
+export class CaptionRecorder {
+  private checks: string[] = []
+  private conditions: StoryCondition[] = []
+  private expiry: CaptionExpiryTracker | null = null
+
+  /** Adds the text of a condition that held, to be listed with the next caption. */
+  addCheck(text: string): void {
+    this.checks.push(text)
+  }
+
+  /** Adds a condition that was waited for or checked, on which the next caption depends. */
+  addCondition(condition: StoryCondition): void {
+    this.conditions.push(condition)
+  }
+
+  /** Must be called after every simulation step. */
+  update(sim: Simulation, now: StoryEvalContext): void {
+    this.expiry?.update(sim, now)
+  }
+
+  /** Returns the state of a caption at the run's current position. */
+  evaluate(
+    caption: CaptionOutline,
+    sim: Simulation,
+    now: StoryEvalContext,
+  ): Pick<PlayedStoryCaption, 'pos' | 'highlights' | 'checks' | 'sideView' | 'previousExpiresAt'> {
+    return {
+      pos: sim.pos,
+      highlights: storyStepHighlights(now, caption),
+      checks: this.checks,
+      sideView: evaluateSideView(caption.shown, sim),
+      previousExpiresAt: this.expiry === null ? null : (this.expiry.expiresAt ?? sim.pos),
+    }
+  }
+
+  /** Starts tracking when `caption` stops being true, in place of the previous one. */
+  trackExpiry(caption: CaptionOutline, sim: Simulation, now: StoryEvalContext): void {
+    const placeholders = caption.headline.flatMap(({ kind, text }) =>
+      kind === 'placeholder' ? (caption.placeholders.get(text) ?? []) : [],
+    )
+    this.expiry = new CaptionExpiryTracker(sim, now, this.conditions, placeholders)
+  }
+
+  startNextCaption(): void {
+    this.checks = []
+    this.conditions = []
+  }
 }

@@ -7,7 +7,7 @@ import {
   type StoryEvalContext,
   type TypedCommandResult,
 } from './moment.ts'
-import type { PatternSlotValues } from './pattern.ts'
+import type { PatternSlotValues } from './syntax.ts'
 import type { ClientRequest } from '../../model/input/client-request.ts'
 import type { SimMicros } from '../../model/position.ts'
 

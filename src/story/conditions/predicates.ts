@@ -1,6 +1,6 @@
 import { logEndHighlights, voteHighlights, type HighlightTarget } from '../highlight-target.ts'
 import { type MemberAtMoment, happenedSinceLastStoryStep, type StoryEvalContext } from './moment.ts'
-import type { PatternSlotValues } from './pattern.ts'
+import type { PatternSlotValues } from './syntax.ts'
 
 /**
  * A predicate about a member in a story condition, such as `leads`. Uppercase words in its patterns are slots

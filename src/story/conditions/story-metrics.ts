@@ -12,7 +12,7 @@ import {
   type CaptionValue,
 } from '../caption-value.ts'
 import type { RunMoment, MemberAtMoment, StoryEvalContext } from './moment.ts'
-import type { PatternSlotValues } from './pattern.ts'
+import type { PatternSlotValues } from './syntax.ts'
 import { toObjectRequest } from '../../model/application.ts'
 
 /** A value that a story can read from its run, in captions (`{term of n3}`) and in conditions (`term of n3 > 2`). */

@@ -1,4 +1,5 @@
-import { WORKLOAD_CLIENT_NAME, samplePair } from '../../model/input/client-name.ts'
+import { samplePair } from '../../model/input/client-request.ts'
+import { WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { Pos } from '../../model/position.ts'
 import type { StorySideViewSpec } from '../page/side-view.ts'
 import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../../model/recording/default-recordings.ts'

@@ -2,7 +2,7 @@ import type { Lang } from '../../base/lang.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import { decompressTextFromUrl } from '../../model/recording/text-link.ts'
 import type { StoryProse } from '../page/page.ts'
-import { phraseSimilarity } from '../conditions/pattern.ts'
+import { phraseSimilarity } from '../conditions/syntax.ts'
 import { storyRefToPageName, pageNameToStoryRef, type StoryUrlRef } from '../story-ref.ts'
 
 /** The built-in guide in one language: the pages in `guide/<lang>`, in the order given by `index.md`. */

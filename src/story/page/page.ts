@@ -35,7 +35,7 @@ export interface LabBlock {
 export interface StoryListItem {
   readonly line: number
   /** For a quiz answer, whether it is correct. Null for an item without a checkbox. */
-  readonly right: boolean | null
+  readonly isCorrect: boolean | null
   readonly prose: StoryProse
   readonly blocks: readonly StoryMarkdownBlock[]
 }

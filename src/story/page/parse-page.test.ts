@@ -12,8 +12,8 @@ test('blocks, script lines and answers have their line numbers, counting the fro
     { text: 'heal', line: 9 },
   ]
   const items = [
-    { line: 12, right: false },
-    { line: 13, right: true },
+    { line: 12, isCorrect: false },
+    { line: 13, isCorrect: true },
   ]
   expect(parse(...head, ...lab, '- [ ] No', '- [x] Yes')).toMatchObject({
     value: { title: 'Votes', next: ['a', 'b'], blocks: [{ line: 6, modifier: 'again', lines }, { items }] },

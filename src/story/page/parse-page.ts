@@ -140,10 +140,13 @@ function itemsOf(items: readonly Tokens.ListItem[], first: number): readonly Sto
     const prose = firstBlock?.kind === 'paragraph' ? firstBlock.prose : []
     const rest =
       firstBlock === undefined || firstBlock.kind === 'paragraph' ? blocks : [firstBlock, ...blocks]
-    return { line: itemLine, right: item.task ? item.checked === true : null, prose, blocks: rest }
+    return { line: itemLine, isCorrect: item.task ? item.checked === true : null, prose, blocks: rest }
   })
   const [answer] = read
-  if (answer !== undefined && read.some(({ right }) => (right === null) !== (answer.right === null)))
+  if (
+    answer !== undefined &&
+    read.some(({ isCorrect }) => (isCorrect === null) !== (answer.isCorrect === null))
+  )
     throw new StoryError(first, 'either every answer of a list has a box, or none: - [ ] or - [x]')
   return read
 }

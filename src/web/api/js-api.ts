@@ -11,18 +11,11 @@ import type {
   MomentSnapshot,
 } from '../../embed/api.d.ts'
 import type { StoryUrlRef } from '../../story/story-ref.ts'
-import {
-  comparePos,
-  posAtEndOfInstant,
-  atPhase,
-  parsePos,
-  formatSimTime,
-  formatPos,
-} from '../../model/position.ts'
+import { atPhase } from '../../model/playhead-time.ts'
+import { comparePos, posAtEndOfInstant, parsePos, formatSimTime, formatPos } from '../../model/position.ts'
 import { defaultClusterConfig, getDisabledSafetyRules } from '../../model/recording/config.ts'
-import { RECORDING_VERSION } from '../../model/recording/recording.ts'
+import { RECORDING_VERSION, ETCDSCOPE_VERSION } from '../../model/recording/recording.ts'
 import { isReplayMismatch } from '../../model/errors/user-error.ts'
-import { ETCDSCOPE_VERSION } from '../../model/recording/link-fingerprint.ts'
 import { parseLabScriptHeader } from '../../story/script/lab-script.ts'
 import { formatUrlError } from '../../model/errors/user-error-text.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'

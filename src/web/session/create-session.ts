@@ -90,7 +90,7 @@ export function createSession(options: SessionOptions): Session {
       const state = store.getState()
       // A story's step may rest just before an input of the same instant, which must not happen yet.
       const at = isStoryNarrating(story.getSnapshot()) ? frames.pos() : frames.currentPos()
-      return { kind: 'open', epoch: state.run.epoch, at, opened: getOpenedMember(state) }
+      return { kind: 'open-member', epoch: state.run.epoch, at, opened: getOpenedMember(state) }
     })
     void opening.then((response) => {
       if (response.ok || response.error.why !== 'not-loaded') return

@@ -2,8 +2,7 @@ import { expect, test } from 'vitest'
 
 import { createTestRecording } from '../../../tests/support/runs.ts'
 import type { Input } from '../../model/input/input.ts'
-import { findDemoAt, findFollowUps } from './branching.ts'
-import { truncateRecording, UndoHistory } from './undo-history.ts'
+import { truncateRecording, UndoHistory, findDemoAt, findFollowUps } from './undo-history.ts'
 
 const pos = (at: number) => ({ at, seq: 0 })
 const recordingOf = (...inputs: readonly (readonly [number, Input])[]) =>
@@ -20,14 +19,14 @@ const ADD: Input = {
 test('undoing an action in the past brings back the later action that it displaced', () => {
   const [empty, first, second] = [recordingOf(), recordingOf([20, CRASH]), recordingOf([10, START])]
   const history = new UndoHistory()
-  history.recordAction(empty, pos(20), { recording: empty, acts: history.acts, reach: 20 })
+  history.recordAction(empty, pos(20), { recording: empty, undoPoints: history.undoPoints, reach: 20 })
   expect(history.hasLeftBranch).toBe(false)
-  history.recordAction(empty, pos(10), { recording: first, acts: history.acts, reach: 99 })
-  expect(history).toMatchObject({ hasLeftBranch: true, acts: [{ pos: pos(10) }] })
+  history.recordAction(empty, pos(10), { recording: first, undoPoints: history.undoPoints, reach: 99 })
+  expect(history).toMatchObject({ hasLeftBranch: true, undoPoints: [{ pos: pos(10) }] })
   expect(history.undo(second, null, 50)).toEqual({ recording: first, pos: pos(10), reach: 99 })
-  expect(history).toMatchObject({ undoneInput: START, acts: [{ pos: pos(20) }] })
+  expect(history).toMatchObject({ undoneInput: START, undoPoints: [{ pos: pos(20) }] })
   expect(history.redo()).toMatchObject({ recording: second, reach: 50 })
-  expect(history).toMatchObject({ isRedoable: false, acts: [{ pos: pos(10) }] })
+  expect(history).toMatchObject({ isRedoable: false, undoPoints: [{ pos: pos(10) }] })
 })
 
 test('truncating drops a typed line together with its input', () => {
@@ -44,7 +43,7 @@ test.each([
   { at: 31, isDemo: true, owed: [], interrupts: false },
 ])('an action at $at keeps the rest of a membership change that has begun (demo: $isDemo)', (row) => {
   const recording = recordingOf([10, CRASH], [20, ADD], [25, CRASH], [30, START])
-  const acts = [{ inputs: 0, typed: 0, pos: pos(10), ...(row.isDemo && { demoEnd: pos(40) }) }]
-  expect(findFollowUps(recording, acts, pos(row.at))).toEqual(row.owed)
-  expect(findDemoAt(recording, acts, pos(row.at)) !== undefined).toBe(row.interrupts)
+  const undoPoints = [{ inputs: 0, typed: 0, pos: pos(10), ...(row.isDemo && { demoEnd: pos(40) }) }]
+  expect(findFollowUps(recording, undoPoints, pos(row.at))).toEqual(row.owed)
+  expect(findDemoAt(recording, undoPoints, pos(row.at)) !== undefined).toBe(row.interrupts)
 })

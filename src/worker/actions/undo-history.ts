@@ -1,11 +1,16 @@
 import type { UndoPoint } from '../../model/protocol/messages.ts'
 import type { Input } from '../../model/input/input.ts'
-import { comparePos, type Pos, type SimMicros } from '../../model/position.ts'
-import { findRecordingDivergence, type Recording } from '../../model/recording/recording.ts'
+import { comparePos, type Pos, type SimMicros, START_POS } from '../../model/position.ts'
+import {
+  findRecordingDivergence,
+  type Recording,
+  type RecordedInput,
+} from '../../model/recording/recording.ts'
+import { isMemberChange } from '../../model/input/client-request.ts'
 
 interface UndoneAction {
   readonly recording: Recording
-  readonly acts: readonly UndoPoint[]
+  readonly undoPoints: readonly UndoPoint[]
   /** The position from which the run with the action differs. */
   readonly fork: Pos
   /** Position of the undone action. */
@@ -19,7 +24,7 @@ interface UndoneAction {
 /** A run as it was before an action. */
 export interface RunBeforeAction {
   readonly recording: Recording
-  readonly acts: readonly UndoPoint[]
+  readonly undoPoints: readonly UndoPoint[]
   /** How far it had been simulated. */
   readonly reach: SimMicros
 }
@@ -27,18 +32,18 @@ export interface RunBeforeAction {
 /** Undo and redo history of the user's actions in a run. */
 export class UndoHistory {
   /** The user's actions in this page, oldest first. */
-  acts: readonly UndoPoint[]
+  undoPoints: readonly UndoPoint[]
   private undone: UndoneAction[] = []
   /** For each action that displaced later inputs, the run that had them. A reload or another config loses these. */
   private readonly displaced = new WeakMap<UndoPoint, RunBeforeAction>()
 
   /** `before` is the history of a run with the same inputs. Without it, no action counts as the user's. */
   constructor(before: UndoHistory | null = null) {
-    this.acts = before?.acts ?? []
+    this.undoPoints = before?.undoPoints ?? []
   }
 
   get isUndoable(): boolean {
-    return this.acts.length > 0
+    return this.undoPoints.length > 0
   }
 
   get isRedoable(): boolean {
@@ -52,10 +57,10 @@ export class UndoHistory {
 
   /** Whether the last action displaced later actions of the user's, not counting the demo whose what-if it is. */
   get hasLeftBranch(): boolean {
-    const act = this.acts.at(-1)
+    const act = this.undoPoints.at(-1)
     const before = act && this.displaced.get(act)
     const isWhatIf = (old: UndoPoint): boolean => old.demoEnd !== undefined && old.inputs === act?.inputs
-    return before?.acts.slice(this.acts.length - 1).some((old) => !isWhatIf(old)) === true
+    return before?.undoPoints.slice(this.undoPoints.length - 1).some((old) => !isWhatIf(old)) === true
   }
 
   /** Records a user action at `pos`. `prefix` is the recording up to it. */
@@ -63,9 +68,9 @@ export class UndoHistory {
     const act = { ...actAt(prefix, pos), ...(demoEnd && { demoEnd }) }
     const isEarlier = (old: UndoPoint): boolean =>
       comparePos(old.pos, pos) < 0 || old.inputs < act.inputs || old.typed < act.typed
-    const kept = this.acts.filter((old) => comparePos(old.pos, pos) <= 0 && isEarlier(old))
-    this.acts = [...kept, act]
-    if (kept.length < before.acts.length || findRecordingDivergence(prefix, before.recording) !== null)
+    const kept = this.undoPoints.filter((old) => comparePos(old.pos, pos) <= 0 && isEarlier(old))
+    this.undoPoints = [...kept, act]
+    if (kept.length < before.undoPoints.length || findRecordingDivergence(prefix, before.recording) !== null)
       this.displaced.set(act, before)
     this.undone = []
   }
@@ -81,31 +86,33 @@ export class UndoHistory {
   ): { readonly recording: Recording; readonly pos: Pos; readonly reach?: SimMicros } | null {
     const input = n === null ? undefined : recording.inputs[n]
     const act =
-      n === null ? this.acts.at(-1) : input && actAt(truncateRecording(recording, n, input.pos), input.pos)
+      n === null
+        ? this.undoPoints.at(-1)
+        : input && actAt(truncateRecording(recording, n, input.pos), input.pos)
     if (act === undefined) return null
     const first = recording.inputs[act.inputs]?.input ?? null
     const before = this.displaced.get(act)
     // An interrupted demo's faults were removed just before the action.
     const fork = before && findRecordingDivergence(recording, before.recording)
     const pos = fork != null && comparePos(fork, act.pos) < 0 ? fork : act.pos
-    this.undone.push({ recording, acts: this.acts, fork: pos, pos: act.pos, input: first, reach })
+    this.undone.push({ recording, undoPoints: this.undoPoints, fork: pos, pos: act.pos, input: first, reach })
     if (before !== undefined) {
-      this.acts = before.acts
+      this.undoPoints = before.undoPoints
       return { recording: before.recording, pos, reach: before.reach }
     }
-    this.acts = this.acts.filter(({ inputs, typed }) => inputs < act.inputs || typed < act.typed)
+    this.undoPoints = this.undoPoints.filter(({ inputs, typed }) => inputs < act.inputs || typed < act.typed)
     return { recording: sliceRecording(recording, act.inputs, act.typed), pos: act.pos }
   }
 
   /** Restores the action list when the user returns to an earlier run. */
-  restoreActions(acts: readonly UndoPoint[]): void {
-    this.acts = acts
+  restoreActions(undoPoints: readonly UndoPoint[]): void {
+    this.undoPoints = undoPoints
     this.undone = []
   }
 
   redo(): UndoneAction | null {
     const last = this.undone.pop() ?? null
-    if (last !== null) this.acts = last.acts
+    if (last !== null) this.undoPoints = last.undoPoints
     return last
   }
 }
@@ -134,4 +141,53 @@ function sliceRecording(recording: Recording, inputs: number, lines: number): Re
     inputs: recording.inputs.slice(0, inputs),
     ...(kept.length > 0 && { typed: kept }),
   }
+}
+
+/**
+ * Returns the inputs at or after `at` that finish a membership change which the user's last action before it has begun.
+ * They must survive when another action discards the inputs after `at`. A demo owes them only once it has sent a request.
+ */
+export function findFollowUps(
+  { inputs }: Recording,
+  undoPoints: readonly UndoPoint[],
+  at: Pos,
+): readonly Input[] {
+  const index = findActionAt(inputs, undoPoints, at)
+  const act = undoPoints[index]
+  if (act === undefined) return []
+  const changes = inputs
+    .slice(act.inputs, undoPoints[index + 1]?.inputs)
+    .filter(
+      ({ input }) => input.kind === 'start' || (input.kind === 'client' && isMemberChange(input.request)),
+    )
+  const owed = changes.filter(({ pos }) => comparePos(pos, at) >= 0)
+  const hasBegun =
+    act.demoEnd === undefined || changes.some((one) => one.input.kind === 'client' && !owed.includes(one))
+  return hasBegun ? owed.map(({ input }) => input) : []
+}
+
+/** Returns whether an action at `at` would interrupt a demo or a membership change, and so needs the planner. */
+export function interruptsPlan(recording: Recording, undoPoints: readonly UndoPoint[], at: Pos): boolean {
+  return (
+    findDemoAt(recording, undoPoints, at) !== undefined || findFollowUps(recording, undoPoints, at).length > 0
+  )
+}
+
+/** Returns the demo that is playing or held at `at` and has inputs left, or undefined. */
+export function findDemoAt(
+  { inputs }: Recording,
+  undoPoints: readonly UndoPoint[],
+  at: Pos,
+): UndoPoint | undefined {
+  const act = undoPoints[findActionAt(inputs, undoPoints, at)]
+  const hasLaterInputs = comparePos(inputs.at(-1)?.pos ?? START_POS, at) >= 0
+  return act?.demoEnd !== undefined && comparePos(at, act.demoEnd) < 0 && hasLaterInputs ? act : undefined
+}
+
+/** Returns the index of the last action that has begun by `at`, or -1. One that starts with a wait begins at its own position. */
+function findActionAt(inputs: readonly RecordedInput[], undoPoints: readonly UndoPoint[], at: Pos): number {
+  return undoPoints.findLastIndex(({ pos, inputs: first }) => {
+    const order = comparePos(pos, at)
+    return order < 0 || (order === 0 && (inputs[first]?.pos.at ?? 0) > at.at)
+  })
 }

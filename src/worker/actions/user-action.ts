@@ -4,13 +4,13 @@ import type { Input } from '../../model/input/input.ts'
 import { posAtEndOfInstant, type Pos, type SimMicros } from '../../model/position.ts'
 import type { WorkerRequest, WorkerResult } from '../../model/protocol/messages.ts'
 import type { Recording } from '../../model/recording/recording.ts'
-import { appendInputs, findDemoAt, findFollowUps, truncateRunAt } from './branching.ts'
+import { appendInputs, truncateRunAt } from './branching.ts'
 import type { WorkerChunks } from '../chunks.ts'
 import type { SeekableRun } from '../run/seekable-run.ts'
-import type { RunBeforeAction, UndoHistory } from './undo-history.ts'
+import { type RunBeforeAction, type UndoHistory, findDemoAt, findFollowUps } from './undo-history.ts'
 
 /** The requests that change the run as one undo step. */
-export type ActionKind = 'act' | 'plan' | 'line'
+export type ActionKind = 'act' | 'plan' | 'run-line'
 
 /** How far the run must be simulated beyond a time for the pacing at that time to be final. */
 const PACING_HORIZON: SimMicros = 1_000_000
@@ -29,7 +29,7 @@ export class UserAction {
     private readonly history: UndoHistory,
     private readonly chunks: Partial<WorkerChunks>,
   ) {
-    this.before = { recording: run.recording, acts: history.acts, reach: run.reach.at }
+    this.before = { recording: run.recording, undoPoints: history.undoPoints, reach: run.reach.at }
   }
 
   /** Returns the response, and the reason for the reset that the page needs, if any. A failure leaves the run unchanged. */
@@ -49,7 +49,7 @@ export class UserAction {
     if (obstacle !== null) return { result: err(obstacle), reason: null }
     const sentTo = run.sim.pos
     const { pos } = truncateRunAt(run, request.at)
-    this.followUps = findFollowUps(before.recording, before.acts, pos)
+    this.followUps = findFollowUps(before.recording, before.undoPoints, pos)
     const at = this.endDemo(pos)
     const result =
       request.kind === 'act'
@@ -76,7 +76,7 @@ export class UserAction {
   /** Removes the faults of the demo that is playing at `at`, if there is one. Returns the position after that. */
   private endDemo(at: Pos): Pos {
     const { run, before } = this
-    const demo = findDemoAt(before.recording, before.acts, at)
+    const demo = findDemoAt(before.recording, before.undoPoints, at)
     if (demo === undefined) return at
     appendInputs(run, this.planner.planCleanup(run.sim.clone(), run.peek(demo.pos)), this.chunks.line)
     return run.sim.pos
@@ -121,7 +121,7 @@ export class UserAction {
     return ok({ kind: 'planned', start: pos, steps, whatIf })
   }
 
-  private line(at: Pos, request: WorkerRequest<'line'>): WorkerResult<'line'> {
+  private line(at: Pos, request: WorkerRequest<'run-line'>): WorkerResult<'run-line'> {
     const { run } = this
     const { prefix, pos } = truncateRunAt(run, at)
     const outcome = this.lines.runConsoleLine(run, prefix, pos, request.line, request)

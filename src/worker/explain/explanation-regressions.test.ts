@@ -32,7 +32,7 @@ function runScript(script: string, config = FIVE): SeekableRun {
   const seekable = new SeekableRun(
     { version: RECORDING_VERSION, seed: 1, config, inputs: runner.inputs },
     [],
-    false,
+    { isPaced: false },
   )
   seekable.moveTo(posAtEndOfInstant(runner.pos.at))
   return seekable

@@ -5,6 +5,7 @@ import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
 import { findCommittedEntryRange } from '../../model/frames/entry-status.ts'
+import { partitionPoint } from '../../base/partition-point.ts'
 
 const NOTHING_COMMITTED: CommittedLogView = { last: 0, runs: [], lost: [] }
 
@@ -209,15 +210,4 @@ function markLostFrom(
       by,
     }))
     .filter(({ from, to }) => from <= to)
-}
-
-/** Returns the number of leading items that satisfy `predicate`, which must be true for a prefix only. */
-function partitionPoint<T>(items: readonly T[], predicate: (item: T) => boolean): number {
-  let [low, high] = [0, items.length]
-  while (low < high) {
-    const middle = (low + high) >>> 1
-    if (predicate(items[middle] as T)) low = middle + 1
-    else high = middle
-  }
-  return low
 }

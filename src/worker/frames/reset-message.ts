@@ -30,7 +30,7 @@ export function buildRunResetMessage(
     earliestAt: run.earliestAt,
     maxMicros: run.live === null ? run.endsAt : Infinity,
     undoable: undoHistory.isUndoable,
-    acts: undoHistory.acts,
+    undoPoints: undoHistory.undoPoints,
     redoable: undoHistory.isRedoable,
     hasLeftBranch: undoHistory.hasLeftBranch,
     undone: undoHistory.undoneInput,

@@ -5,7 +5,7 @@ import type { ConsoleLine, ConsoleView, RequestLifecycleStep } from '../../model
 import type { Name } from '../../model/name.ts'
 import { comparePos, type Pos, posAtEndOfInstant, type SimMicros } from '../../model/position.ts'
 import { ConsoleTranscript } from '../console/console-timeline.ts'
-import type { RunWithPosition } from './run-at-moment.ts'
+import type { RunWithPosition } from '../query-handler.ts'
 import type { TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
 import { RequestLife } from '../run/request-life.ts'
 

@@ -2,7 +2,7 @@ import { describe, expect, test, it } from 'vitest'
 
 import { eventsOfKind } from '../../../tests/support/play.ts'
 import { createTestRecording } from '../../../tests/support/runs.ts'
-import { CTRL_C, CTRL_D, CTRL_Z } from '../../model/input/client-name.ts'
+import { CTRL_C, CTRL_D, CTRL_Z } from '../../model/panels/console.ts'
 import { posAtEndOfInstant } from '../../model/position.ts'
 import { truncateRunAt } from '../actions/branching.ts'
 import { runConsoleLine } from '../actions/run-line.ts'
@@ -21,7 +21,9 @@ const [N1, N2] = ['--endpoints=127.0.0.1:2379', '--endpoints=127.0.0.1:22379']
 /** Types one text per second from 1 s on, in a cluster that n1 leads, and plays on for a second. */
 function typeLines(texts: readonly string[], members: number): SeekableRun {
   const inputs = [{ pos: at(0.05), input: { kind: 'campaign', member: 'n1' } as const }]
-  const run = new SeekableRun(createTestRecording(inputs, members, 1, { jitterMs: 0 }), [], false)
+  const run = new SeekableRun(createTestRecording(inputs, members, 1, { jitterMs: 0 }), [], {
+    isPaced: false,
+  })
   for (const [i, text] of texts.entries()) {
     const { prefix, pos } = truncateRunAt(run, at(i + 1))
     const outcome = runConsoleLine(run, prefix, pos, text, { watch: true, typed: true })

@@ -1,4 +1,5 @@
 import type { RevisionSourceEntry } from '../frames/history.ts'
+import { partitionPoint } from '../../base/partition-point.ts'
 
 /**
  * Looks up the log entry that created a revision. Revisions loaded from a pre-existing disk are unknown (index and term
@@ -10,14 +11,7 @@ export class RevisionToEntryLookup {
 
   entryFor(revision: number): { readonly index: number; readonly term: number } {
     const { origins } = this
-    let low = 0
-    let high = origins.length
-    while (low < high) {
-      const middle = (low + high) >>> 1
-      if ((origins[middle]?.revision ?? 0) < revision) low = middle + 1
-      else high = middle
-    }
-    const found = origins[low]
+    const found = origins[partitionPoint(origins, (origin) => origin.revision < revision)]
     return found?.revision === revision ? found : UNKNOWN
   }
 }

@@ -1,6 +1,6 @@
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import type { PanelResponseOf, WhyCardQuery } from '../../model/panels/panel.ts'
-import type { WhyCardData } from '../../model/claims/why-card.ts'
+import type { PanelResponseOf } from '../../model/panels/panel.ts'
+import type { WhyCardData, WhyCardQuery } from '../../model/claims/why-card.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
 import type { WhyCardInputs } from '../explain/explain-context.ts'
 import { findDecidingSourceLine } from '../explain/find-code-decision.ts'
@@ -13,7 +13,7 @@ import {
 import { abridgeEvent } from '../../model/events/abridge.ts'
 import { buildWorldFromSim } from '../frames/world.ts'
 import type { SeekableRun } from '../run/seekable-run.ts'
-import type { RunWithPosition } from './run-at-moment.ts'
+import type { RunWithPosition } from '../query-handler.ts'
 
 /**
  * Builds the why-card for an event or a piece of state. `sim` is right after that event, or at the displayed position

@@ -23,7 +23,7 @@ function follow(...timed: readonly (readonly [number, Input])[]): string {
   const run = new SeekableRun(
     { ...DEFAULT_RECORDING, config: { ...DEFAULT_RECORDING.config, workload: 0 }, inputs },
     [],
-    false,
+    { isPaced: false },
   )
   return buildWriteStages({ run, at: { at: START, seq: 0 } }, 1)
     .map(({ stage }) => stage)

@@ -3,8 +3,8 @@ import type { Name } from '../../model/name.ts'
 import type { TermAndIndex } from '../../model/raft-state.ts'
 import { findLastEvent } from '../explain/explain-context.ts'
 import { comparePos, posAtEndOfInstant } from '../../model/position.ts'
-import type { WriteStage } from '../../model/panels/panel.ts'
-import type { RunWithPosition } from './run-at-moment.ts'
+import type { WriteStage } from '../../model/panels/keys.ts'
+import type { RunWithPosition } from '../query-handler.ts'
 import { RequestLife } from '../run/request-life.ts'
 
 /** How far past the playhead a write is followed, in simulated microseconds. This outlasts a client's default timeout. */

@@ -7,7 +7,7 @@ import { followWrite, playHold } from './demos/inside.ts'
 import { awaitElection, commitWrite, crashLeader, findTeam, playHeartbeat, type Team } from './raft-moves.ts'
 import { NOT_FOUND, type PlanResult, type Rehearsal, awaitEvent, listEvents } from './rehearsal.ts'
 import { shareWhenSettled } from '../../playback/motions.ts'
-import { afterHold } from '../../model/position.ts'
+import { afterHold } from '../../model/playhead-time.ts'
 
 /** The rounds of heartbeats that play while the tour waits for the reader, which take about two minutes. */
 const PROMPT_ROUNDS = 60

@@ -1,5 +1,4 @@
-import type { ClientRequest } from '../../model/input/client-request.ts'
-import { samplePair } from '../../model/input/client-name.ts'
+import { type ClientRequest, samplePair } from '../../model/input/client-request.ts'
 import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { PlanObstacle } from '../../model/steps/plan.ts'

@@ -70,6 +70,14 @@ export interface FoundViolation {
   readonly view: InvariantViolationView
 }
 
+interface SeekableRunOptions {
+  /** False for a run that is only queried and never played, to skip the pacing look-ahead at every action. */
+  readonly isPaced?: boolean
+  readonly limits?: RunLimits | undefined
+  /** The feed of a live run. The run must be created with the feed's `recording`. */
+  readonly live?: LiveFeed | null
+}
+
 /**
  * A run that can seek back and forth, plus everything derived from it up to the furthest point simulated. The derived
  * data depends only on the recording, so seeking back keeps it; only a fork discards it.
@@ -83,6 +91,9 @@ export class SeekableRun {
   earliestAt: SimMicros = 0
   /** The end of a replayed session, beyond which the run does not play, or null. */
   stopsAt: SimMicros | null = null
+  readonly live: LiveFeed | null
+  private readonly isPaced: boolean
+  private readonly limits: RunLimits
   private analyzer: RunAnalyzer
   private closed: PacingSegment[] = []
   private picked: PickedRequest | null = null
@@ -95,15 +106,14 @@ export class SeekableRun {
   /** Separate player for panel queries. It trails the playhead, so the next query is usually close by. */
   private queryPlayer: RecordingPlayer | null = null
 
-  /** Set `paced` to false if the run is only queried and never played, to skip the pacing look-ahead at every action.
-   * A live run takes the `recording` of its feed. */
   constructor(
     recording: Recording,
     invariants: readonly InvariantDefinition[],
-    private readonly paced = true,
-    private readonly limits = RUN_LIMITS,
-    readonly live: LiveFeed | null = null,
+    { isPaced = true, limits = RUN_LIMITS, live = null }: SeekableRunOptions = {},
   ) {
+    this.isPaced = isPaced
+    this.limits = limits
+    this.live = live
     this.player = RecordingPlayer.start(recording, limits)
     this.analyzer = RunAnalyzer.start(recording, invariants)
     this.checkpoints = [this.analyzer.clone()]
@@ -255,7 +265,7 @@ export class SeekableRun {
       this.live?.verify(this.sim, next.at)
       const input = this.recording.inputs[player.inputsDone]
       if (
-        this.paced &&
+        this.isPaced &&
         input !== undefined &&
         comparePos(this.analyzer.pos, next) < 0 &&
         this.comesNext(input.pos) &&

@@ -1,6 +1,6 @@
 import type { InputRejection } from '../../../src/model/errors/user-error.ts'
 import { hasWal } from '../../../src/etcd/server/start/recover.ts'
-import { findLeader } from '../../../src/sim/cluster/reachability.ts'
+import { findLeader } from '../../../src/sim/cluster/membership.ts'
 import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
 import { raftStatusOf } from './sim-queries.ts'
 

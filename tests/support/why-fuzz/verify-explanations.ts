@@ -9,11 +9,11 @@ import { type ClaimCheckEvidence, ClaimEvidenceRecorder } from '../claims/run-ob
 import { RecordingPlayer } from '../../../src/sim/cluster/player.ts'
 import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
 import { formatEventCaption, formatWhyCard, formatClusterStateClaim } from '../../../src/i18n/captions.ts'
-import type { WhyCardQuery } from '../../../src/model/panels/panel.ts'
 import {
   findDisabledPrerequisiteRules,
   type WhyCardData,
   type WhyCardRuleId,
+  type WhyCardQuery,
 } from '../../../src/model/claims/why-card.ts'
 import type { Claim, EventClaim } from '../../../src/model/claims/claim.ts'
 import { randomFuzzInput } from '../fuzz/random-input.ts'
@@ -88,7 +88,7 @@ class ExplanationVerifier {
     private readonly listener: ExplanationListener,
   ) {
     this.rng = Rng.fromSeed(recording.seed).fork('notices')
-    this.run = new SeekableRun(recording, [], false)
+    this.run = new SeekableRun(recording, [], { isPaced: false })
     const ending = new ClaimEvidenceRecorder(this.run.sim)
     const settled = Math.max(end, recording.inputs.at(-1)?.pos.at ?? 0) + CLUSTER_SETTLE_MICROS
     this.run.advance(posAtEndOfInstant(settled), (sim) => ending.observe(sim))
@@ -110,7 +110,7 @@ class ExplanationVerifier {
     })
     for (const at of later) {
       // At the end, reuse the run that has already been played in full.
-      const run = at === this.end ? this.run : new SeekableRun(this.recording, [], false)
+      const run = at === this.end ? this.run : new SeekableRun(this.recording, [], { isPaced: false })
       run.moveTo(posAtEndOfInstant(at))
       this.verifyCardsUnchanged(run)
     }

@@ -12,7 +12,7 @@ import { decodeRecording } from '../../../model/recording/recording-link.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import { decodeStoryFromUrl } from '../../../story/guide/guide.ts'
 import { type StoryUrlRef, MAX_STUDENT_NAME_LENGTH } from '../../../story/story-ref.ts'
-import type { ExerciseGrade } from '../../../story/story.ts'
+import type { ExerciseGrade } from '../../../story/exercise.ts'
 
 /** How long to keep simulating after the last input, since a solution may take time to reach the goal. */
 const AFTER_LAST_INPUT = 10_000_000

@@ -4,7 +4,7 @@ import { LAB_VERBS } from '../../../story/script/lab-script.ts'
 import { STORY_MEMBER_PREDICATES } from '../../../story/conditions/predicates.ts'
 import { STORY_METRICS } from '../../../story/conditions/story-metrics.ts'
 import { parseConditionSubject } from '../../../story/conditions/subject.ts'
-import { matchConditionPattern, splitConditionWords } from '../../../story/conditions/pattern.ts'
+import { matchConditionPattern, splitConditionWords } from '../../../story/conditions/syntax.ts'
 import { STORY_CLUSTER_CONDITIONS } from '../../../story/conditions/cluster-conditions.ts'
 import { SHOW_DIRECTIVE_EXAMPLES } from '../../../story/page/side-view.ts'
 

@@ -12,7 +12,7 @@ import {
 } from '../model/attempts.ts'
 import { findStoryMarkdown, decodeStoryFromUrl } from '../../../story/guide/guide.ts'
 import type { StoryUrlRef } from '../../../story/story-ref.ts'
-import type { ExerciseGrade } from '../../../story/story.ts'
+import type { ExerciseGrade } from '../../../story/exercise.ts'
 import { getFlag, type ParsedArgs, usageError, type CommandIo } from '../../../node/cli/args.ts'
 import { readGuide } from '../../../node/read-guide.ts'
 import { readTextFile } from '../../../node/cli/recording-source.ts'

@@ -42,7 +42,7 @@ export function playAssignmentSolution(
   const opened = parseStory(text)
   if (!opened.ok) return err(formatStoryError(opened.error))
   const { outline } = opened.value
-  const route = outline.routes.find(({ role }) => role === 'solution')
+  const route = outline.playthroughs.find(({ role }) => role === 'solution')
   if (route === undefined) return ok(null)
   return catchBudgetExceeded(() => {
     const playOptions = { seed: outline.seed ?? seed, budget: new WorkBudget() }

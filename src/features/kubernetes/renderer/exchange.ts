@@ -8,7 +8,7 @@ import type { RevisionsPicture } from '../../../renderer/close-up/revisions/pict
 import { findCommand } from './terminal.ts'
 import type { ObjectRequest } from '../../../model/application.ts'
 import { getChange } from './change-text.ts'
-import { instantOf } from '../../../model/position.ts'
+import { instantOf } from '../../../model/playhead-time.ts'
 import { getLanguagePack } from '../../../i18n/translator.ts'
 
 /** The API server's clients. Any that is not part of the control plane counts as `kubectl`. */

@@ -199,7 +199,7 @@ export class LiveFollower {
     const span = traffic.findSlowSpan(segments, at, this.since)
     const slowFrom = (span?.from ?? Infinity) - LEAD_IN_MICROS
     // A key event may hold playback after its episode has ended.
-    if (at >= slowFrom || playback.pace.reason === 'holding') this.lingersUntilMs = nowMs + LINGER_MILLIS
+    if (at >= slowFrom || playback.pace.reason === 'event-hold') this.lingersUntilMs = nowMs + LINGER_MILLIS
     const isSlow = nowMs < this.lingersUntilMs && !isHeavy
     this.setSpeed(isSlow ? 'auto' : 1)
     live.stopAt(isSlow || span === null ? null : slowFrom)

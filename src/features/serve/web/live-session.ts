@@ -1,6 +1,5 @@
 import { parseHashParams } from '../../../base/hash-params.ts'
 import { err, ok } from '../../../base/result.ts'
-import { CTRL_C, CTRL_D, CTRL_Z } from '../../../model/input/client-name.ts'
 import type { WorkerRequest, WorkerResult } from '../../../model/protocol/messages.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import { formatUserError } from '../../../model/errors/user-error-text.ts'
@@ -23,7 +22,7 @@ import { isRemoteTraffic } from '../../../model/input/remote-traffic.ts'
 import { PHONE_MEDIA_QUERY } from '../../../web/ui/kit/breakpoints.ts'
 import { toPrintableText } from '../../../base/text.ts'
 import type { Pos } from '../../../model/position.ts'
-import type { ConsoleLine, ConsoleView } from '../../../model/panels/console.ts'
+import { type ConsoleLine, type ConsoleView, CTRL_C, CTRL_D, CTRL_Z } from '../../../model/panels/console.ts'
 
 type Extension = Extract<MessageToPage, { readonly kind: 'extend' }>
 
@@ -86,7 +85,7 @@ class LiveSession implements LiveRunSource, LiveSocketListener {
   }
 
   async perform(request: WorkerRequest<LiveActionKind>): Promise<WorkerResult<LiveActionKind>> {
-    if (request.kind === 'line') return this.runLines(request)
+    if (request.kind === 'run-line') return this.runLines(request)
     if (request.kind === 'act') {
       const outcome = await this.apply({ kind: 'act', input: request.input })
       return outcome.ok ? ok(outcome.value.pos) : outcome
@@ -144,7 +143,7 @@ class LiveSession implements LiveRunSource, LiveSocketListener {
     line: lines,
     at,
     typed = false,
-  }: WorkerRequest<'line'>): Promise<WorkerResult<'line'>> {
+  }: WorkerRequest<'run-line'>): Promise<WorkerResult<'run-line'>> {
     let output = { stdout: '', stderr: '', exit: 0 }
     for (const text of lines.split('\n')) {
       if (text.startsWith(CTRL_C)) {

@@ -1,10 +1,10 @@
-import type {
-  StoryConditionAst,
-  ConditionOperandAst,
-  ConditionPatternMatch,
-  ConditionSubjectAst,
-} from '../../../story/conditions/subject.ts'
-import { fillConditionPattern } from '../../../story/conditions/pattern.ts'
+import {
+  fillConditionPattern,
+  type StoryConditionAst,
+  type ConditionOperandAst,
+  type ConditionPatternMatch,
+  type ConditionSubjectAst,
+} from '../../../story/conditions/syntax.ts'
 
 /** Chinese names of the story metrics that a goal can compare, by English pattern. */
 const METRIC_NAMES: Readonly<Record<string, string>> = {

@@ -10,7 +10,7 @@ import type { Bands } from './bands.ts'
 import type { Piece, PieceKind } from './pieces.ts'
 import type { StorageChange } from '../../storage/storage-change.ts'
 import { PHASE_MS } from '../../../playback/motions.ts'
-import { measureHold } from '../../../model/position.ts'
+import { measureHold } from '../../../model/playhead-time.ts'
 
 export type LivePiece<K extends PieceKind = PieceKind> = Live<Piece<K>, Phase>
 

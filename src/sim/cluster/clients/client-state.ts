@@ -4,6 +4,7 @@ import type { Name } from '../../../model/name.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import type { ReplyStatus } from '../../../model/events/clients.ts'
 import type { SimTask } from '../task.ts'
+import { partitionPoint } from '../../../base/partition-point.ts'
 
 /** A request and its outcome, as seen by the client. Immutable. */
 export interface SimRequest {
@@ -78,14 +79,8 @@ const USER_REQUESTS_KEPT = 2
 
 /** Returns the index of a request number in a list sorted by number, or -1 if it is absent. */
 export function findRequestIndex(requests: readonly SimRequest[], request: number): number {
-  let low = 0
-  let high = requests.length
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if ((requests[middle] as SimRequest).request < request) low = middle + 1
-    else high = middle
-  }
-  return requests[low]?.request === request ? low : -1
+  const index = partitionPoint(requests, (one) => one.request < request)
+  return requests[index]?.request === request ? index : -1
 }
 
 /**

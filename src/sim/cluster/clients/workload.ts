@@ -1,4 +1,4 @@
-import { samplePair } from '../../../model/input/client-name.ts'
+import { samplePair } from '../../../model/input/client-request.ts'
 import { beginClientRequest } from './send-requests.ts'
 import type { SimClusterState } from '../cluster-state.ts'
 import { scheduleWorkload } from './workload-schedule.ts'

@@ -8,10 +8,7 @@ import { networkFaultHandlers } from './network.ts'
 import { processFaultHandlers } from './process.ts'
 import { raftInputHandlers } from './raft.ts'
 
-/**
- * Handlers for every input kind, by group. Rarely used groups come last, so that a docs page loads them only when
- * needed.
- */
+/** Handlers for every input kind, by group. */
 const HANDLER_GROUPS = [
   clientInputHandlers,
   processFaultHandlers,

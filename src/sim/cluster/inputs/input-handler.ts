@@ -3,7 +3,7 @@ import type { SimInputKind, SimInputOfKind } from '../../../model/input/input.ts
 import { isMachineName } from '../../../model/input/input-parse.ts'
 import type { InputRejection } from '../../../model/errors/user-error.ts'
 import type { SimClusterState } from '../cluster-state.ts'
-import { isMachineReusable } from '../reachability.ts'
+import { isMachineReusable } from '../membership.ts'
 
 /** Validates and applies one kind of input. */
 export interface SimInputHandler<I> {

@@ -1,7 +1,7 @@
 import { newMemberPeerUrl } from '../../../model/recording/default-members.ts'
 import { LEAVE_JOINT, buildJointChange } from '../../../etcd/server/membership/joint.ts'
 import { withRaftNode, transferLeadership } from '../../../etcd/server/server.ts'
-import { countsAsVoter, findLeader } from '../reachability.ts'
+import { countsAsVoter, findLeader } from '../membership.ts'
 import { withMemberServer } from '../member-host.ts'
 import { validateMemberExists, validateNewMemberName, type SimInputHandlers } from './input-handler.ts'
 

@@ -3,7 +3,7 @@ import { type ReactNode, useEffect, useState, type PointerEvent } from 'react'
 
 import { useT } from '../../ui/kit/use-t.ts'
 import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../../../model/recording/default-recordings.ts'
-import { ETCDSCOPE_VERSION } from '../../../model/recording/link-fingerprint.ts'
+import { ETCDSCOPE_VERSION } from '../../../model/recording/recording.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import kit from '../../ui/kit/controls.module.css'
 import styles from './Notices.module.css'

@@ -4,7 +4,7 @@ import { summarizeSideBySideRuns, type RunPaneSummary } from '../../../i18n/side
 import { useT } from '../../ui/kit/use-t.ts'
 import { SessionProvider, useApp, useSession, useStorySelector } from '../../session/session-context.tsx'
 import type { Session } from '../../session/session.ts'
-import type { SideBySideRun } from '../../../story/story.ts'
+import type { SideBySideRun } from '../../../story/comparison.ts'
 import { useComparisonRun } from '../../ui/shared/use-comparison-run.ts'
 import { ViolationIcon } from '../../ui/shared/ViolationIcon.tsx'
 import controls from '../../ui/kit/controls.module.css'

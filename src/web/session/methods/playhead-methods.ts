@@ -1,13 +1,11 @@
 import type { JumpToEventKind, RequestSpan } from '../../../model/protocol/messages.ts'
+import { instantOf, isMidInstant, type PlayheadTime } from '../../../model/playhead-time.ts'
 import {
   comparePos,
   posAtEndOfInstant,
   START_POS,
   type Pos,
   type SimMicros,
-  instantOf,
-  isMidInstant,
-  type PlayheadTime,
 } from '../../../model/position.ts'
 import type { PlaybackStepUnit } from '../../../model/events/event-display.ts'
 import type { PlaybackSpeed, PlayheadClock } from '../../../playback/playhead.ts'

@@ -76,7 +76,7 @@ export function createRunMutationMethods(
       // In a hidden tab, run the line at once instead of playing it.
       const watch = wantsWatch && (typed || typeof document === 'undefined' || !document.hidden)
       const response = await run.change(() => ({
-        kind: 'line',
+        kind: 'run-line',
         at: frames.currentPos(),
         line: text,
         watch,

@@ -2,15 +2,8 @@ import type { StoreApi } from 'zustand/vanilla'
 
 import type { WorkerClient } from './worker-client.ts'
 import type { SimFrameBatch, RunResetMessage } from '../../../model/protocol/messages.ts'
-import {
-  comparePos,
-  END_OF_INSTANT_SEQ,
-  type Pos,
-  type SimMicros,
-  isMidInstant,
-  afterHold,
-  type PlayheadTime,
-} from '../../../model/position.ts'
+import { isMidInstant, afterHold, type PlayheadTime } from '../../../model/playhead-time.ts'
+import { comparePos, END_OF_INSTANT_SEQ, type Pos, type SimMicros } from '../../../model/position.ts'
 import { getStepPredicate, type PlaybackStepUnit } from '../../../model/events/event-display.ts'
 import type { AppState, PlaybackFrame } from '../store/app-state.ts'
 import { appendSimFrames, applyRunReset, applyPlayheadPos } from '../store/reducers.ts'
@@ -59,7 +52,7 @@ export class FramePlayer {
     /** Called when the playhead reaches the maximum run length, or the time at which the run's memory is full. */
     private readonly onRunEnd: (why: 'run-ends' | 'memory-full') => void,
   ) {
-    this.ahead = new SimulationLookAhead((request) => client.watch(request))
+    this.ahead = new SimulationLookAhead((request) => client.simulateAhead(request))
   }
 
   /** Returns the playhead's simulated time, which may be between two steps. */
@@ -102,8 +95,8 @@ export class FramePlayer {
     this.advance(ms)
     for (const listener of this.moveListeners) listener()
     this.keepAhead()
-    const isHolding = this.runningPace().reason === 'holding'
-    if (nowMs - this.lastPaceMs >= PACE_EVERY_MS || isHolding !== (playback.pace.reason === 'holding')) {
+    const isHolding = this.runningPace().reason === 'event-hold'
+    if (nowMs - this.lastPaceMs >= PACE_EVERY_MS || isHolding !== (playback.pace.reason === 'event-hold')) {
       this.lastPaceMs = nowMs
       this.publishPace()
     }
@@ -179,7 +172,7 @@ export class FramePlayer {
 
   /** Returns the position for a user action. During a hold, that is the next microsecond, so that the hold does not start over. */
   actionPos(): Pos {
-    const isHolding = isMidInstant(this.head.exact()) && this.runningPace().reason === 'holding'
+    const isHolding = isMidInstant(this.head.exact()) && this.runningPace().reason === 'event-hold'
     return isHolding ? { at: afterHold(this.head.micros()), seq: END_OF_INSTANT_SEQ } : this.currentPos()
   }
 
@@ -317,8 +310,8 @@ export class FramePlayer {
   private displayedPace(): PlaybackPace {
     const pace = this.runningPace()
     if (!this.isPlaying()) return { speed: pace.speed, reason: 'paused' }
-    if (this.modes.getSnapshot().hasTag('held')) return { speed: 0, reason: 'held' }
-    return pace.reason === 'holding' ? { speed: 0, reason: 'holding' } : pace
+    if (this.modes.getSnapshot().hasTag('held')) return { speed: 0, reason: 'user-hold' }
+    return pace.reason === 'event-hold' ? { speed: 0, reason: 'event-hold' } : pace
   }
 
   private keepAhead(): void {

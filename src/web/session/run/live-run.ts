@@ -4,7 +4,7 @@ import type { ConsoleView } from '../../../model/panels/console.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 
 /** The requests that a live run's source applies at its own present, whatever their position says. */
-export type LiveActionKind = 'act' | 'plan' | 'line'
+export type LiveActionKind = 'act' | 'plan' | 'run-line'
 
 /**
  * The owner of a **live run**: one that happens outside this page, which only replays it. It cannot be forked or replaced,

@@ -83,8 +83,8 @@ export class WorkerRunManager {
     return this.reportIfError(await this.client.request({ kind: 'seek', to, grain: 0 }))
   }
 
-  async pick(span: RequestSpan): Promise<WorkerResult<'pick'>> {
-    return this.reportIfError(await this.client.request({ kind: 'pick', span }))
+  async pick(span: RequestSpan): Promise<WorkerResult<'pick-request'>> {
+    return this.reportIfError(await this.client.request({ kind: 'pick-request', span }))
   }
 
   /** Queues a change to the run. `buildRequest` is called only after all earlier changes have been applied. */
@@ -112,7 +112,7 @@ export class WorkerRunManager {
   private send<R extends WorkerRequest<keyof RunCommands>>(request: R): Promise<WorkerResult<R['kind']>> {
     const { source } = this
     const action: WorkerRequest<keyof RunCommands> = request
-    return source !== null && (action.kind === 'act' || action.kind === 'plan' || action.kind === 'line')
+    return source !== null && (action.kind === 'act' || action.kind === 'plan' || action.kind === 'run-line')
       ? source.perform(action)
       : this.client.request(request)
   }

@@ -1,6 +1,7 @@
 import type { StoreApi } from 'zustand/vanilla'
 
-import { instantOf, posAtEndOfInstant, type PlayheadTime, type Pos } from '../../../model/position.ts'
+import { instantOf, type PlayheadTime } from '../../../model/playhead-time.ts'
+import { posAtEndOfInstant, type Pos } from '../../../model/position.ts'
 import type { PlayheadClock } from '../../../playback/playhead.ts'
 import type { Session } from '../session.ts'
 import type { AppState } from '../store/app-state.ts'
@@ -62,7 +63,7 @@ export class SideFramePlayer extends FramePlayer {
 
   protected override speed(): number {
     const { speed, reason } = this.main.store.getState().playback.pace
-    return reason === 'holding' ? 0 : speed || IDLE_SPEED
+    return reason === 'event-hold' ? 0 : speed || IDLE_SPEED
   }
 
   /** Jumps to a position, or else seeks it, one request at a time. */

@@ -55,8 +55,8 @@ export class WorkerClient extends RequestClient<WorkerRequests, UserError> {
   }
 
   /** Asks the worker to simulate ahead of the playhead. The frames arrive through `onFrames`. */
-  watch(range: Omit<Extract<MessageToWorker, { readonly kind: 'watch' }>, 'kind'>): void {
-    this.worker?.postMessage({ kind: 'watch', ...range } satisfies MessageToWorker)
+  simulateAhead(range: Omit<Extract<MessageToWorker, { readonly kind: 'simulate-ahead' }>, 'kind'>): void {
+    this.worker?.postMessage({ kind: 'simulate-ahead', ...range } satisfies MessageToWorker)
   }
 
   extend(extension: LiveRunExtension): void {

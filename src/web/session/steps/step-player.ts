@@ -1,7 +1,8 @@
 import { createActor, fromCallback, fromPromise } from 'xstate'
 import type { StoreApi } from 'zustand/vanilla'
 
-import { comparePos, posAtEndOfInstant, type Pos, instantOf } from '../../../model/position.ts'
+import { instantOf } from '../../../model/playhead-time.ts'
+import { comparePos, posAtEndOfInstant, type Pos } from '../../../model/position.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { Step, Beat } from '../../../model/steps/step.ts'
 import { formatStepCaption, readingMs } from '../../../i18n/captions.ts'

@@ -111,8 +111,8 @@ export interface DisplayedMoment {
 interface PlaybackState {
   readonly speed: PlaybackSpeed
   /**
-   * Current speed and the reason for it, updated about five times per second. `held` means playback is waiting for the
-   * user, and `holding` that it has stopped briefly at a key event.
+   * Current speed and the reason for it, updated about five times per second. `user-hold` means playback is waiting for the
+   * user, and `event-hold` that it has stopped briefly at a key event.
    */
   readonly pace: PlaybackPace
 }

@@ -90,7 +90,7 @@ function resetAt(pos: Pos, change: Partial<RunResetMessage> = {}): RunResetMessa
     recording,
     done: 0,
     undoable: false,
-    acts: [],
+    undoPoints: [],
     redoable: false,
     hasLeftBranch: false,
     undone: null,

@@ -1,5 +1,6 @@
 import { isInEventLog } from '../../../model/events/event-display.ts'
-import { comparePos, type Pos, instantOf } from '../../../model/position.ts'
+import { instantOf } from '../../../model/playhead-time.ts'
+import { comparePos, type Pos } from '../../../model/position.ts'
 import type { TraceEvent } from '../../../model/events/trace.ts'
 import type {
   SimFrameBatch,
@@ -47,7 +48,7 @@ export function applyRunReset(state: AppState, reset: RunResetMessage): AppState
     done: reset.done,
     maxMicros: reset.maxMicros,
     undoable: reset.undoable,
-    userActions: reset.acts,
+    userActions: reset.undoPoints,
     redoable: reset.redoable,
     hasLeftBranch: reset.hasLeftBranch,
     undone: reset.undone,
@@ -240,7 +241,7 @@ function lastAction(before: RunState, reset: RunResetMessage): RunState['lastAct
   if (reset.reason === 'load' || reset.reason === 'undo') return null
   if (reset.reason === 'seek') return before.lastAction
   // The first input of a planned action may still be ahead of the playhead.
-  const index = Math.max(reset.done - 1, reset.reason === 'act' ? (reset.acts.at(-1)?.inputs ?? 0) : 0)
+  const index = Math.max(reset.done - 1, reset.reason === 'act' ? (reset.undoPoints.at(-1)?.inputs ?? 0) : 0)
   return reset.recording.inputs[index] ?? null
 }
 

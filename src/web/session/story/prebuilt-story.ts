@@ -5,7 +5,7 @@
  */
 import { crc32c } from '../../../base/crc32c.ts'
 import type { Lang } from '../../../base/lang.ts'
-import { ETCDSCOPE_VERSION } from '../../../model/recording/link-fingerprint.ts'
+import { ETCDSCOPE_VERSION } from '../../../model/recording/recording.ts'
 import { compressTextForUrl, decompressTextFromUrl } from '../../../model/recording/text-link.ts'
 import { decodeSessionRecording, type RecordedSession } from '../../../story/recorded-session.ts'
 import type { PlayedStory } from '../../../story/story.ts'

@@ -82,7 +82,7 @@ export function createStoryActor(
   /** The Markdown parser and the guide's pages are loaded with the first story. */
   const importLoader = () => import('./story-loader.ts')
   const runScriptedLine: StoryLoaderDeps['runScriptedLine'] = ({ pos, text }) =>
-    run.change(() => ({ kind: 'line', at: pos, line: text, watch: true, typed: false }))
+    run.change(() => ({ kind: 'run-line', at: pos, line: text, watch: true, typed: false }))
   const staging: StoryLoaderDeps = {
     store,
     client,

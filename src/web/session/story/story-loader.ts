@@ -10,13 +10,8 @@ import type { StoryMarkdownSource } from '../../../story/guide/guide.ts'
 import { loadRecordedSession, loadStoryMarkdown } from '../../../story/guide/load-guide.ts'
 import type { RecordedSession } from '../../../story/recorded-session.ts'
 import { isFaqEntry } from '../../../story/story-ref.ts'
-import {
-  actedBeforeExerciseStart,
-  recordingStartsWith,
-  storyPartContainingStep,
-  type DueScriptLine,
-  type PlayedStory,
-} from '../../../story/story.ts'
+import { actedBeforeExerciseStart, recordingStartsWith, type DueScriptLine } from '../../../story/exercise.ts'
+import { storyPartContainingStep, type PlayedStory } from '../../../story/story.ts'
 import type { WorkerClient } from '../run/worker-client.ts'
 import type { StoryLoadRequest } from './story-machine.ts'
 import type { ExerciseGoalStatus, LoadedStory } from './story-state.ts'

@@ -9,7 +9,7 @@ import {
   type SnapshotFrom,
 } from 'xstate'
 
-import type { SideBySideRun } from '../../../story/story.ts'
+import type { SideBySideRun } from '../../../story/comparison.ts'
 import type { StoryUrlRef } from '../../../story/story-ref.ts'
 import {
   applyQuizAnswer,

@@ -121,7 +121,9 @@ export function getCurrentStoryStep({
 
 /** Returns a step's quiz answer or follow-up question by index. Follow-ups are numbered after the answers. */
 export function getQuizBranch(current: StoryStep | null, index: number | null): StoryBranch | null {
-  return current === null || index === null ? null : ([...current.answers, ...current.asides][index] ?? null)
+  return current === null || index === null
+    ? null
+    : ([...current.answers, ...current.followUps][index] ?? null)
 }
 
 /** Returns the caption at a position in a story. */
@@ -140,7 +142,7 @@ export function computeNextStoryPosition(context: StoryMachineContext): Partial<
   const { story, step, answer, part } = context
   const current = getCurrentStoryStep(context)
   if (story === null || current === null) return null
-  const right = current.answers.findIndex((one) => one.right === true)
+  const right = current.answers.findIndex((one) => one.isCorrect === true)
   if (answer === null && right >= 0) return applyQuizAnswer(context, right, false)
   if (part + 1 < (getQuizBranch(current, answer)?.captions.length ?? 0)) return { part: part + 1 }
   // After a follow-up question, return to the quiz question, which is still unanswered.

@@ -7,12 +7,11 @@ import type { StoryUrlRef } from '../../../story/story-ref.ts'
 import { type Pos, formatPos } from '../../../model/position.ts'
 import {
   formatLinkFingerprint,
-  ETCDSCOPE_VERSION,
   type ShareLinkFingerprint,
 } from '../../../model/recording/link-fingerprint.ts'
 import { getDisabledSafetyRules, defaultAppClusterConfig } from '../../../model/recording/config.ts'
 import type { EtcdRelease } from '../../../model/releases/releases.ts'
-import type { Recording } from '../../../model/recording/recording.ts'
+import { type Recording, ETCDSCOPE_VERSION } from '../../../model/recording/recording.ts'
 import type { PlaybackSpeed } from '../../../playback/playhead.ts'
 import {
   type EmbedSettings,

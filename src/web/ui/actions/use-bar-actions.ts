@@ -1,4 +1,5 @@
-import { samplePair, USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
+import { samplePair } from '../../../model/input/client-request.ts'
+import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import { useT } from '../kit/use-t.ts'
 import { selectStorage } from '../../session/inside-member.ts'
 import type { ArmedStageTool } from '../../session/modes/mode-events.ts'

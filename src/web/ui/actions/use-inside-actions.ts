@@ -1,5 +1,5 @@
-import { USER_CLIENT_NAME, samplePair } from '../../../model/input/client-name.ts'
-import type { ClientRequest } from '../../../model/input/client-request.ts'
+import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
+import { type ClientRequest, samplePair } from '../../../model/input/client-request.ts'
 import type { Name } from '../../../model/name.ts'
 import type { Input } from '../../../model/input/input.ts'
 import type { StorageAction } from '../../../model/steps/plan.ts'

@@ -5,7 +5,8 @@ import { isStorageEvent, STORAGE_TOPICS } from '../../../model/events/storage-to
 import type { TraceEvent } from '../../../model/events/trace.ts'
 import type { KeyEvent } from '../../../model/frames/episode.ts'
 import { groupByInstant } from '../../../playback/episodes/key-events.ts'
-import { comparePos, posAtEndOfInstant, afterHold, type PlayheadTime } from '../../../model/position.ts'
+import { afterHold, type PlayheadTime } from '../../../model/playhead-time.ts'
+import { comparePos, posAtEndOfInstant } from '../../../model/position.ts'
 import type { CloseUp } from '../../../model/frames/storage.ts'
 import type { World, MemberView } from '../../../model/frames/world.ts'
 import {

@@ -6,12 +6,12 @@ import { useT } from '../kit/use-t.ts'
 import { selectPlaybackMode } from '../../session/modes/modes.ts'
 import { useApp, useUiModeSelector, useSession } from '../../session/session-context.tsx'
 import { formatRuleCitation, formatWhyCard } from '../../../i18n/captions.ts'
-import type { WhyCardQuery } from '../../../model/panels/panel.ts'
 import {
   findBugsBreakingRule,
   findDisabledPrerequisiteRules,
   WHY_CARD_RULES,
   type WhyCardData,
+  type WhyCardQuery,
 } from '../../../model/claims/why-card.ts'
 import type { Claim, ClaimOfKind, VoterTally } from '../../../model/claims/claim.ts'
 import { MEMBER_CHANGE_ERROR_MESSAGES } from '../../../model/events/membership.ts'

@@ -17,7 +17,8 @@ import { SequenceDiagram, type SequenceDiagramHandle } from './SequenceDiagram.t
 import styles from './SequenceView.module.css'
 import { ZOOM_STEP } from './use-sequence-gestures.ts'
 import { useCommands } from '../shared/commands.tsx'
-import { posAtEndOfInstant, instantOf } from '../../../model/position.ts'
+import { instantOf } from '../../../model/playhead-time.ts'
+import { posAtEndOfInstant } from '../../../model/position.ts'
 import { MAX_SEQUENCE_FLIGHTS, type SequenceData, type TimeStretch } from '../../../model/panels/sequence.ts'
 import {
   buildSequenceModel,

@@ -28,10 +28,10 @@ export function FollowUpQuestionsButton({ context }: { readonly context: StoryMa
   const now = getCurrentStoryCaption(context)
   const storyStep = getCurrentStoryStep(context)
   if (now === null || storyStep === null) return null
-  const asides = context.answer === null ? storyStep.asides : []
+  const followUps = context.answer === null ? storyStep.followUps : []
   const { more } = now.source
-  if (asides.length + more.length === 0) return null
-  const label = t(asides.length === 0 ? 'reasoning' : more.length === 0 ? 'whatIf' : 'readOn')
+  if (followUps.length + more.length === 0) return null
+  const label = t(followUps.length === 0 ? 'reasoning' : more.length === 0 ? 'whatIf' : 'readOn')
   const ask = (index: number): void => {
     open(false)
     session.story.send({ type: 'ANSWER', answer: storyStep.answers.length + index })
@@ -48,10 +48,10 @@ export function FollowUpQuestionsButton({ context }: { readonly context: StoryMa
               <LinkedText parts={now.format(prose)} onLeave={() => open(false)} />
             </p>
           ))}
-          {asides.length > 0 && (
+          {followUps.length > 0 && (
             <div role="group" aria-label={t('asides')}>
               <h2>{t('asides')}</h2>
-              {asides.map(({ line, prose }, index) => (
+              {followUps.map(({ line, prose }, index) => (
                 <button key={line} type="button" className={styles.aside} onClick={() => ask(index)}>
                   <RichText parts={now.format(prose)} />
                 </button>

@@ -71,24 +71,24 @@ function ChosenAnswer({
 }) {
   const t = useT('guide')
   const storyStep = getCurrentStoryStep({ story, step: replied?.step ?? step })
-  const branch = [...(storyStep?.answers ?? []), ...(storyStep?.asides ?? [])][
+  const branch = [...(storyStep?.answers ?? []), ...(storyStep?.followUps ?? [])][
     replied?.answer ?? answer ?? -1
   ]
   if (story === null || storyStep === null || branch === undefined) return null
   const renderBranch = ({ prose }: StoryBranch) => (
     <RichText parts={proseToTextParts(prose, storyStep.values, story.lang)} />
   )
-  if (branch.right === null) return <p className={styles.chosenAnswer}>{renderBranch(branch)}</p>
-  const right = storyStep.answers.find((one) => one.right === true)
+  if (branch.isCorrect === null) return <p className={styles.chosenAnswer}>{renderBranch(branch)}</p>
+  const right = storyStep.answers.find((one) => one.isCorrect === true)
   const gap = getLanguagePack(t.lang).locale.space
   return (
     <p className={styles.chosenAnswer}>
-      <b className={chosen && !branch.right ? styles.wrong : undefined}>
-        {t(!chosen ? 'answerIs' : branch.right ? 'isRight' : 'isWrong')}
+      <b className={chosen && !branch.isCorrect ? styles.wrong : undefined}>
+        {t(!chosen ? 'answerIs' : branch.isCorrect ? 'isRight' : 'isWrong')}
       </b>
       {gap}
       {renderBranch(branch)}
-      {!branch.right && right !== undefined && (
+      {!branch.isCorrect && right !== undefined && (
         <span className={styles.right}>
           <b>{t('answerIs')}</b>
           {gap}

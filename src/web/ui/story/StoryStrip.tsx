@@ -49,7 +49,7 @@ export function StoryStrip({ children }: { readonly children: ReactNode }) {
       </ExerciseStrip>
     )
   const isQuiz = isAwaitingQuizAnswer(now) && embed?.clip === undefined
-  const hasAsides = isQuiz && embed === null && (getCurrentStoryStep(context)?.asides.length ?? 0) > 0
+  const hasFollowUps = isQuiz && embed === null && (getCurrentStoryStep(context)?.followUps.length ?? 0) > 0
   // A narrow embed has room for the picture and either the caption or the answers, so they take turns.
   const takesTurns = isQuiz && isNarrow && embed !== null && allowsNavigation(embed)
   const isChoosing = takesTurns && choosingAt === context.captionAt
@@ -61,7 +61,7 @@ export function StoryStrip({ children }: { readonly children: ReactNode }) {
       onChoose={takesTurns && !isChoosing ? () => setChoosingAt(context.captionAt) : null}
       onReread={isChoosing ? () => setChoosingAt(null) : null}
     >
-      {hasAsides && <FollowUpQuestionsButton context={context} />}
+      {hasFollowUps && <FollowUpQuestionsButton context={context} />}
     </StoryStepNav>
   )
   return (

@@ -86,7 +86,7 @@ export function PlaybackSpeedIndicator() {
           : REASON_KEYS[reason]
   return (
     <div className={styles.pace}>
-      {mode !== 'halted' && reason !== 'holding' && (
+      {mode !== 'halted' && reason !== 'event-hold' && (
         <span className={styles.paceSpeed}>{formatPlaybackSpeed(speed)}</span>
       )}
       {(speed < 1 || !SLOWDOWN_REASONS.has(reason)) && <span className={styles.paceWhy}>{t(why)}</span>}
@@ -123,8 +123,8 @@ const REASON_KEYS = {
   idle: 'timeline.reasonIdle',
   leaderless: 'timeline.reasonLeaderless',
   'after-action': 'timeline.reasonAfterAction',
-  holding: 'timeline.reasonHolding',
-  held: 'timeline.reasonHeld',
+  'event-hold': 'timeline.reasonHolding',
+  'user-hold': 'timeline.reasonHeld',
   fixed: 'timeline.reasonFixed',
   paused: 'timeline.reasonPaused',
 } as const

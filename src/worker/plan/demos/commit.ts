@@ -4,7 +4,7 @@ import type { TraceEventOf } from '../../../model/events/trace.ts'
 import { appendWrite, awaitCommit, findTeam, STEP_GAP_MICROS, type Team } from '../raft-moves.ts'
 import { NOT_FOUND, type PlanResult, type Rehearsal, listEvents } from '../rehearsal.ts'
 import { obstacleOf, sampleWrite } from '../writes.ts'
-import { afterHold } from '../../../model/position.ts'
+import { afterHold } from '../../../model/playhead-time.ts'
 
 const WRITE_MESSAGES = ['ClientRequest', 'MsgApp', 'MsgAppResp'] as const
 /**

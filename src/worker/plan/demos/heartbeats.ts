@@ -3,7 +3,7 @@ import type { Name } from '../../../model/name.ts'
 import { VOTE_MESSAGES } from '../../../model/steps/step.ts'
 import { findTeam, playHeartbeat, STEP_GAP_MICROS, type Team } from '../raft-moves.ts'
 import { NOT_FOUND, type PlanResult, type Rehearsal, awaitEvent, listEvents } from '../rehearsal.ts'
-import { atPhase } from '../../../model/position.ts'
+import { atPhase } from '../../../model/playhead-time.ts'
 
 /** Heartbeat intervals that are left on a follower's timer when the missed heartbeats end. */
 const SPARE_BEATS = 2.5

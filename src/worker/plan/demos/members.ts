@@ -11,7 +11,7 @@ import { findTeam, playHeartbeat, STEP_GAP_MICROS, type Team } from '../raft-mov
 import { NOT_FOUND, type PlanResult, type Rehearsal, listEvents, type DemoScript } from '../rehearsal.ts'
 import { obstacleOf, requireSmallLimits } from '../writes.ts'
 import { awaitCatchUp, CATCH_UP_MESSAGES, showAppendCatchUp, showSnapshotCatchUp } from './catch-up.ts'
-import { atPhase } from '../../../model/position.ts'
+import { atPhase } from '../../../model/playhead-time.ts'
 
 const QUIET_VIEW: StepView = { stage: 'cluster', messages: [] }
 const CHANGE_VIEW: StepView = { stage: 'cluster', messages: ['ClientRequest', 'MsgApp', 'MsgAppResp'] }

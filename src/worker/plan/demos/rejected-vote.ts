@@ -4,7 +4,7 @@ import { VOTE_MESSAGES } from '../../../model/steps/step.ts'
 import { awaitElection, commitWrite, crashLeader, findTeam, type Team } from '../raft-moves.ts'
 import { NOT_FOUND, type PlanResult, type Rehearsal, awaitEvent, listEvents } from '../rehearsal.ts'
 import { sampleWrite } from '../writes.ts'
-import { atPhase, afterHold } from '../../../model/position.ts'
+import { atPhase, afterHold } from '../../../model/playhead-time.ts'
 
 const MISSED_WRITES = 2
 const WRITE_MS = 1200

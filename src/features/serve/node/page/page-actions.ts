@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { optional, unknown } from 'valibot'
 
 import { err, ok, type Result } from '../../../../base/result.ts'
-import { isRemoteClientName, MAX_COMMAND_LENGTH } from '../../../../model/input/client-name.ts'
+import { isRemoteClientName } from '../../../../model/input/client-name.ts'
 import { parseRecordedInput } from '../../../../model/input/input-parse.ts'
 import type { Input } from '../../../../model/input/input.ts'
 import {
@@ -14,7 +14,7 @@ import {
   taggedUnionSchema,
   validateWithSchema,
 } from '../../../../model/input/schema.ts'
-import type { RecordedInput } from '../../../../model/recording/recording.ts'
+import { type RecordedInput, MAX_COMMAND_LENGTH } from '../../../../model/recording/recording.ts'
 import { parseTerminalLine } from '../../../../sim/script/terminal.ts'
 import { planGoal } from '../../../../worker/plan/planner.ts'
 import type {

@@ -107,7 +107,7 @@ function HandoutPages({
           <Fragment key={story.title}>
             {hasTitles && <h3>{story.title}</h3>}
             {story.steps
-              .filter(({ answers, asides, more }) => answers.length + asides.length + more.length > 0)
+              .filter(({ answers, followUps, more }) => answers.length + followUps.length + more.length > 0)
               .map((storyStep) => (
                 <Answers key={storyStep.line} storyStep={storyStep} story={story} />
               ))}
@@ -161,11 +161,11 @@ function Answers({ storyStep, story }: StepProps) {
   return (
     <dl>
       <dt>{story.steps.indexOf(storyStep) + 1}</dt>
-      {[...storyStep.answers, ...storyStep.asides].map(({ line, prose, right, captions }) => (
-        <dd key={line} data-right={right === true || undefined}>
+      {[...storyStep.answers, ...storyStep.followUps].map(({ line, prose, isCorrect, captions }) => (
+        <dd key={line} data-right={isCorrect === true || undefined}>
           <b>
             {renderProse(prose, storyStep)}
-            {right === true && ` (${t('right')})`}
+            {isCorrect === true && ` (${t('right')})`}
           </b>
           {captions.map((one) => (
             <Fragment key={one.line}>

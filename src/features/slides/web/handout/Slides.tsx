@@ -26,7 +26,7 @@ export function Slides({ story, stills, isUnverified }: HandoutStory & { readonl
   return story.steps.map((step, index) => {
     const still = stills[index] as StillFrame
     const previous = story.steps[index - 1]
-    const answer = previous?.answers.find(({ right }) => right === true)
+    const answer = previous?.answers.find(({ isCorrect }) => isCorrect === true)
     const config = story.runs[step.run]?.recording.config
     return (
       <section key={step.line} className={styles.slide} data-slide="">

@@ -2,8 +2,14 @@ import { useEffect, useRef, useState, type ClipboardEvent, type KeyboardEvent } 
 
 import { useT } from '../../kit/use-t.ts'
 import { useSession } from '../../../session/session-context.tsx'
-import type { ConsoleView, Endpoint, TabCompletions } from '../../../../model/panels/console.ts'
-import { CTRL_D, CTRL_C, CTRL_Z } from '../../../../model/input/client-name.ts'
+import {
+  type ConsoleView,
+  type Endpoint,
+  type TabCompletions,
+  CTRL_D,
+  CTRL_C,
+  CTRL_Z,
+} from '../../../../model/panels/console.ts'
 import { onConsoleFocusRequest } from '../../kit/focus.ts'
 import controls from '../../kit/controls.module.css'
 import { usePlaybackHold } from '../../shared/session-hooks.ts'

@@ -1,4 +1,5 @@
-import { USER_CLIENT_NAME, samplePair } from '../../../../model/input/client-name.ts'
+import { samplePair } from '../../../../model/input/client-request.ts'
+import { USER_CLIENT_NAME } from '../../../../model/input/client-name.ts'
 import type { RevisionsView } from '../../../../model/frames/revisions.ts'
 import { isKeyComplete } from '../../../../model/frames/storage.ts'
 import { clamp } from '../../../../renderer/shared/geometry.ts'

@@ -1,0 +1,63 @@
+import type { Pos } from '../model/position.ts'
+import type { Recording } from '../model/recording/recording.ts'
+import type { StoryConditionAst } from './conditions/syntax.ts'
+import type { StoryProse } from './page/page.ts'
+import type { RequestButton } from './page/story-layers.ts'
+
+export interface StoryExercise {
+  /** The parts of all goals, in order. */
+  readonly goals: readonly GoalText[]
+  readonly hints: readonly StoryProse[]
+  readonly free: readonly string[]
+  /** The requests offered as buttons while the exercise draws only some layers. */
+  readonly buttons: readonly RequestButton[]
+  readonly solved: readonly StoryProse[]
+  /** The position at which the user takes over. */
+  readonly begins: Pos
+}
+
+/** A line scheduled with `after` that is due at this position of an exercise. */
+export interface DueScriptLine {
+  readonly pos: Pos
+  readonly text: string
+}
+
+/** A goal's condition as written, such as `n4 leads`, and its syntax tree for translation. */
+export interface GoalText {
+  readonly text: string
+  readonly syntax: StoryConditionAst
+}
+
+/** The result of grading a user's run of an exercise. */
+export interface ExerciseGrade {
+  readonly title: string
+  /** With `begins`, copied from the exercise. */
+  readonly goals: readonly GoalText[]
+  readonly begins: Pos
+  /** The number of inputs in the run that belong to the exercise's setup. */
+  readonly given: number
+  readonly solved: boolean
+  /** The position at which the goal was met, or null. */
+  readonly at: Pos | null
+  /** The number of requests and faults that the user issued between the setup and solving the exercise. */
+  readonly actions: number
+  /**
+   * Reasons that the run does not count: settings changed without being `free`, or `start`, `seed`, `cover` or `after`
+   * for a broken rule.
+   */
+  readonly differs: readonly string[]
+  /** For each goal, whether it held at the end of the run. */
+  readonly parts: readonly boolean[]
+  /** The first position at which the most goals held at once. Null for a run that does not count. */
+  readonly closest: { readonly pos: Pos; readonly parts: readonly boolean[] } | null
+}
+
+/** Returns whether `run` starts with all the inputs of `start`, at the same positions. */
+export function recordingStartsWith(run: Recording, start: Recording): boolean {
+  return JSON.stringify(run.inputs.slice(0, start.inputs.length)) === JSON.stringify(start.inputs)
+}
+
+/** Returns whether the user acted before the exercise began, which would prevent the failure rather than fix it. */
+export function actedBeforeExerciseStart(run: Recording, start: Recording, begins: Pos): boolean {
+  return (run.inputs[start.inputs.length]?.pos.at ?? Infinity) < begins.at
+}
