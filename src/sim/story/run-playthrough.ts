@@ -79,7 +79,7 @@ export interface PlaythroughResult {
   readonly ends: Pos
 }
 
-/** Plays one playthrough through a story from the start and verifies every condition. Throws at the first error. */
+/** Runs one playthrough of a story from the start and verifies every condition. Throws at the first error. */
 export function runStoryPlaythrough(
   outline: StoryOutline,
   playthrough: StoryPlaythrough,

@@ -4,7 +4,7 @@ import type { PatternSlotValues } from './syntax.ts'
 
 /**
  * A predicate about a member in a story condition, such as `leads`. Uppercase words in its patterns are slots
- * (`pattern.ts`).
+ * (`syntax.ts`).
  */
 export interface StoryMemberPredicate {
   /** The singular pattern. `plural` is its plural form, and `past` is used to report that it never happened. */

@@ -2,7 +2,7 @@ import type { TimeStretch } from '../../model/panels/sequence.ts'
 import { CLOSE_UPS, type OpenedMember } from '../../model/frames/storage.ts'
 import { matchConditionPattern, MEMBER_NAME, unquote } from '../conditions/syntax.ts'
 
-/** The arguments of a `show` line, in suggestion order. Uppercase words are slots (`pattern.ts`). */
+/** The arguments of a `show` line, in suggestion order. Uppercase words are slots (`conditions/syntax.ts`). */
 const SIDE_VIEW_PATTERNS = [
   'nothing',
   'inside',

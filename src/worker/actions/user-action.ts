@@ -56,7 +56,7 @@ export class UserAction {
         ? this.act(at, request.input)
         : request.kind === 'plan'
           ? this.plan(at, request)
-          : this.line(at, request)
+          : this.runLine(at, request)
     if (this.isRecorded) return { result, reason: 'act' }
     const hasMoved = result.ok && !('obstacle' in result.value)
     // Without a reset, the frames continue from where they were.
@@ -121,7 +121,7 @@ export class UserAction {
     return ok({ kind: 'planned', start: pos, steps, whatIf })
   }
 
-  private line(at: Pos, request: WorkerRequest<'run-line'>): WorkerResult<'run-line'> {
+  private runLine(at: Pos, request: WorkerRequest<'run-line'>): WorkerResult<'run-line'> {
     const { run } = this
     const { prefix, pos } = truncateRunAt(run, at)
     const outcome = this.lines.runConsoleLine(run, prefix, pos, request.line, request)
