@@ -14,7 +14,7 @@ export type LogLevel = 'DEBUG' | 'INFO' | 'WARN' | 'ERROR'
 export type CampaignType = 'pre' | 'election' | 'transfer'
 
 /**
- * An event inside a Raft node. Each has the same fields as the trace event of that name in run/trace.ts, but with IDs
+ * An event inside a Raft node. Each has the same fields as the trace event of that name in model/events/trace.ts, but with IDs
  * instead of names and `null` for raft's None. Events are plain data, which the driver drains after every call.
  */
 export type RaftEvent =

@@ -173,7 +173,7 @@ const BUG_ATTACKS: readonly FuzzAttack[] = [
 ]
 
 /**
- * Picks a random scenario that triggered a known etcd bug (`run/releases/bugs.ts`), with random members and timing. Run
+ * Picks a random scenario that triggered a known etcd bug (`src/model/releases/bugs.ts`), with random members and timing. Run
  * it on a healed cluster. A release without the bug passes.
  */
 export const knownBugAttack: FuzzAttack = (rng, sim) => rng.pick(BUG_ATTACKS)(rng, sim)
