@@ -127,6 +127,23 @@ test('the page continues without a chunk, and a retry keeps what the user did', 
   expect(await readInputs(page)).toEqual(inputs)
 })
 
+for (const chunk of ['inside-view', 'lang/en-lazy'])
+  test(`opening a member without ${chunk} gives the notice, and the cluster stays on the stage`, async ({
+    page,
+    site,
+  }) => {
+    await page.context().route(`**/assets/${chunk}-*.js`, abort)
+    await page.goto(`${site}#t=2s&play=0`)
+    await page.getByRole('tab', { name: /^Inside/ }).click()
+    await expect(locateNotice(page)).toBeVisible()
+    await expect(page.getByRole('button', { name: /^n\d, leader/ })).toBeVisible()
+    await page.context().unroute(`**/assets/${chunk}-*.js`)
+    await page.goto('about:blank')
+    await page.goto(`${site}#t=2s&play=0`)
+    await page.getByRole('tab', { name: /^Inside/ }).click()
+    await expect(page.getByRole('toolbar', { name: /^Inside n\d/ })).toBeAttached()
+  })
+
 test('an embed shows the notice, and once it has been changed, retries its run in a new tab', async ({
   page,
   site,

@@ -6,7 +6,8 @@ import type { TraceEventData } from '../model/events/trace.ts'
 import { LANGS } from '../base/lang.ts'
 import { partsToPlainText } from './text-part.ts'
 import type { IdleClusterStatus, EntryCommitStatus, EntryReplicationStatus } from '../model/claims/claim.ts'
-import { formatClusterStateClaim, formatCompletedUserAction, formatEventCaption } from './captions.ts'
+import { formatClusterStateClaim } from './format-why-card.ts'
+import { formatCompletedUserAction, formatEventCaption } from './captions.ts'
 
 const LONG_KEY = 'registry/namespaces/kube-system/pods/ab'.padEnd(40, 'z')
 const ID = '8e9e05c52164694d'

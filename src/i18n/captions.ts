@@ -7,21 +7,16 @@ import {
   type UserActionTexts,
   type StateClaimTemplate,
   type StepCaptionTable,
-  plainTextParts,
-  type WhyCardTemplate,
-  type ExplainedClaimKind,
 } from './text-part.ts'
 import { getLanguagePack, type Translator, getTranslator } from './translator.ts'
 import type { Input } from '../model/input/input.ts'
-import { type StorageEvent, isStorageEvent } from '../model/events/storage-topics.ts'
+import type { StorageEvent } from '../model/events/storage-topics.ts'
 import type { CloseUp } from '../model/frames/storage.ts'
 import type { World } from '../model/frames/world.ts'
 import { getIdleClusterStatus } from '../model/frames/idle-status.ts'
 import type { StepCaption, StepCaptionFacts } from '../model/steps/captions.ts'
 import type { SafetyRule } from '../model/recording/config.ts'
 import type { PlayedStory } from '../story/story.ts'
-import { type WhyCardData, WHY_CARD_RULES, type WhyCardRuleId } from '../model/claims/why-card.ts'
-import type { Claim, ClusterStateClaim } from '../model/claims/claim.ts'
 
 /** Returns the caption of a trace event in the given language, or null if the event has none. */
 export function formatEventCaption(event: TraceEvent, lang: Lang): readonly RichTextPart[] | null {
@@ -104,48 +99,6 @@ export function formatRecordingNote(story: PlayedStory | null, lang: Lang): stri
   const release = story?.runs[0]?.recording.config.release
   if (story?.session === undefined || release === undefined) return undefined
   return getTranslator(lang)('guide.recordedFrom', { programs: story.session.programs, release })
-}
-
-/** Formats a why-card: its question as the title, and the answer followed by the supporting facts as the text. */
-export function formatWhyCard(
-  { subject, relatedFacts }: WhyCardData,
-  lang: Lang,
-): { readonly title: readonly RichTextPart[]; readonly text: readonly RichTextPart[] } {
-  if ('id' in subject && isStorageEvent(subject))
-    return {
-      title: formatStorageText(subject, 'question', lang),
-      text: formatStorageText(subject, 'answer', lang),
-    }
-  const { explanations, locale } = getLanguagePack(lang)
-  const template = explanations[subject.kind as ExplainedClaimKind] as unknown as WhyCardTemplate<
-    Claim['kind']
-  >
-  const gap = plainTextParts(locale.space)
-  const sentences = [
-    template.answer(asCaptionData(subject) as never),
-    ...relatedFacts.map((fact) => formatClusterStateClaim(fact, lang)),
-  ]
-  return {
-    title: template.question(asCaptionData(subject) as never),
-    text: sentences.flatMap((parts, i) => (i === 0 || parts.length === 0 ? parts : [...gap, ...parts])),
-  }
-}
-
-export function formatClusterStateClaim(fact: ClusterStateClaim, lang: Lang): readonly RichTextPart[] {
-  return (getLanguagePack(lang).facts[fact.kind] as StateClaimTemplate<ClusterStateClaim>)(
-    asCaptionData(fact),
-  )
-}
-
-/** Formats the sources of a rule, such as `Raft §5.2, thesis §9.6`. */
-export function formatRuleCitation(rule: WhyCardRuleId, lang: Lang): string {
-  const { phrases, locale } = getLanguagePack(lang)
-  const sections = { raft: null, thesis: null, docs: null, ...WHY_CARD_RULES[rule] }
-  return (['raft', 'thesis', 'docs'] as const)
-    .flatMap((source) =>
-      sections[source] === null ? [] : `${phrases.words.sources[source]}${sections[source]}`,
-    )
-    .join(locale.comma)
 }
 
 /** Subtitling guidelines allow about 20 characters a second in English, and 9 in Chinese. */

@@ -1,11 +1,10 @@
 import { easeCubicInOut } from 'd3'
 
 import { flightEnd, resetsTimer } from '../model/frames/world.ts'
-import { cameraMarks } from './close-up/camera.ts'
 import { isAboutTimers, isOutlining, isFlightEmphasized } from './shared/emphasis.ts'
 import { measureDisc, measureTimerDisc } from './layout/disc.ts'
 import { affectsPicture, computeMotion, MAX_EFFECT_MS } from './shared/effects.ts'
-import type { Scene, SceneInputs, DrawLayer, Motion } from './shared/scene.ts'
+import type { Scene, SceneInputs, DrawLayer, Motion, InsideView } from './shared/scene.ts'
 import type { PictureTexts, StageMoment, StageOptions } from './shared/input.ts'
 import { annotationLayer } from './ring/annotation.ts'
 import { clientsLayer, layoutClientCards } from './ring/clients.ts'
@@ -28,9 +27,18 @@ import { unmetNeedLayer } from './logs/unmet-need.ts'
 import type { Mark } from './shared/mark.ts'
 import { blendLayouts, layoutSeating, seatMembers, type GlidingLayout } from './layout/seating.ts'
 import { entryStarMarks } from './shared/entry-stars.ts'
-import { cutawayLayer } from './inside/cutaway-layer.ts'
 import type { StageLayer } from '../model/frames/layers.ts'
 import { afterHold, instantOf } from '../model/playhead-time.ts'
+import { defined } from '../base/assert.ts'
+
+/** Stands in for the inside view on a stage that has no opened member. */
+const NO_INSIDE_VIEW: InsideView = {
+  cutawayLayer: () => [],
+  findCutawayPoint: () => null,
+  cameraMarks: (_, drawOverview) => drawOverview(),
+}
+
+const cutawayLayer: DrawLayer = (frame, below) => frame.insideView.cutawayLayer(frame, below)
 
 /** The layers in paint order. The callout is painted over all of them. */
 const LAYERS: readonly DrawLayer[] = [
@@ -90,13 +98,19 @@ export interface LayoutTween {
 /**
  * Draws the stage. This is the only renderer: the playground, stories, embeds and posters differ in their options. It is
  * a pure function, and cheap enough to call in every frame.
+ * @param loadedInsideView `INSIDE_VIEW`. It may be null until a member is first opened.
  */
 export function buildStageDrawing(
   options: StageOptions,
   moment: StageMoment,
   t: PictureTexts,
+  loadedInsideView: InsideView | null,
   tween: LayoutTween | null = null,
 ): StageDrawing {
+  const insideView =
+    options.inside === undefined
+      ? (loadedInsideView ?? NO_INSIDE_VIEW)
+      : defined(loadedInsideView, 'the inside view is loaded')
   const { at, viewMs, restedAt, world } = moment
   const nowMs = viewMs(at)
   // At a story's step inside a member, only a snapshot in transit is worth covering anything.
@@ -137,8 +151,17 @@ export function buildStageDrawing(
   })
   const isSettled = hasSettled(context, motion)
   const cards = layoutClientCards(context, glide, reuse)
-  const frame: Scene = Object.assign(context, { motion, layout, glide, disc, cards, isSettled, reuse })
-  const picture = cameraMarks(frame, () => drawLayers(frame))
+  const frame: Scene = Object.assign(context, {
+    motion,
+    layout,
+    glide,
+    disc,
+    cards,
+    isSettled,
+    reuse,
+    insideView,
+  })
+  const picture = insideView.cameraMarks(frame, () => drawLayers(frame))
   const marks = options.word == null ? picture : [...picture, ...entryStarMarks(picture, options.word)]
   const isBusy =
     !isSettled || marks.some(({ id, item }) => item?.kind === 'callout' || id.startsWith('message:'))

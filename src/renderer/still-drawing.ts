@@ -12,6 +12,7 @@ import { defaultSequenceScale, layoutSequence } from './sequence/sequence-frame.
 import { buildSequenceModel } from './sequence/sequence-model.ts'
 import { NO_EMPHASIS } from '../model/frames/emphasis.ts'
 import { FONT_SIZE } from './shared/measures.ts'
+import { INSIDE_VIEW } from './inside-view.ts'
 
 /** Playback milliseconds per simulated microsecond, the speed at which automatic pacing plays an election. */
 const PLAYBACK_MS_PER_MICRO = 0.1
@@ -88,6 +89,7 @@ export function buildStillFrameDrawing(
       viewMs: (time) => time * PLAYBACK_MS_PER_MICRO,
     },
     createCatalogTranslator('picture', lang),
+    INSIDE_VIEW,
   )
   return transformMarks(marks, { x: 0, y: 0, scale })
 }

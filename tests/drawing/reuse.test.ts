@@ -6,6 +6,7 @@ import { buildStageDrawing } from '../../src/renderer/stage-drawing.ts'
 import { STILL_OPTIONS } from '../../src/renderer/still-drawing.ts'
 import { randomRecording } from '../support/fuzz/random-run.ts'
 import { samplePlayback } from '../support/playback-samples.ts'
+import { INSIDE_VIEW } from '../../src/renderer/inside-view.ts'
 
 const RUN_MICROS = 3_000_000
 const VIEWS: readonly (readonly [string, Partial<StageOptions>])[] = [
@@ -39,9 +40,11 @@ test.each(VIEWS)('reusing marks from earlier frames changes nothing in the %s vi
       entryAt: sample.entries.lookUp,
       restedAt: null,
     }
-    const { marks } = buildStageDrawing(options, moment, t)
+    const { marks } = buildStageDrawing(options, moment, t, INSIDE_VIEW)
     // A copy of the options has nothing to reuse.
-    expect(JSON.stringify(marks)).toBe(JSON.stringify(buildStageDrawing({ ...options }, moment, t).marks))
+    expect(JSON.stringify(marks)).toBe(
+      JSON.stringify(buildStageDrawing({ ...options }, moment, t, INSIDE_VIEW).marks),
+    )
     reused += marks.filter((mark) => previous.has(mark)).length
     previous = new Set(marks)
   }

@@ -25,6 +25,7 @@ import { drawRevisions, expectRevisionsToMatch, readExportedRows } from '../supp
 import { fuzzSeeds } from '../support/seeds.ts'
 import { sampleTransitions } from '../support/sample-transitions.ts'
 import { rotateColumns } from '../support/scale.ts'
+import { INSIDE_VIEW } from '../../src/renderer/inside-view.ts'
 
 const SECOND = 1_000_000
 const MEMBER = 'n1'
@@ -230,6 +231,7 @@ function draw(
     { ...STILL_OPTIONS, size: { width: 1182, height: 548 }, electionMicros: SECOND, inside, ...options },
     { world, events, at, viewMs, subjects, storage, flights: [], entryAt: () => undefined, restedAt: null },
     createCatalogTranslator('picture', lang),
+    INSIDE_VIEW,
   ).marks
 }
 

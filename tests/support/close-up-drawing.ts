@@ -10,6 +10,7 @@ import { STILL_OPTIONS } from '../../src/renderer/still-drawing.ts'
 import { entryIndexTermKey } from '../../src/web/session/store/entry-store.ts'
 import type { PlaybackSample } from './playback-samples.ts'
 import { NO_EMPHASIS, type Emphasis } from '../../src/model/frames/emphasis.ts'
+import { INSIDE_VIEW } from '../../src/renderer/inside-view.ts'
 
 /** The playground's stage at 1366x768, the same with Details open, and at 390x844. */
 export const STAGES = {
@@ -58,6 +59,7 @@ export function drawCloseUp(
       restedAt: null,
     },
     createCatalogTranslator('picture', lang),
+    INSIDE_VIEW,
   ).marks
 }
 

@@ -8,7 +8,7 @@ import { caseCount } from './scale.ts'
 import { FIRST_FUZZ_SEED } from './seeds.ts'
 import { installFeatureTexts, loadAllLanguages } from '../../src/i18n/translator.ts'
 import { installCodecs } from '../../src/model/application.ts'
-import { installPictures } from '../../src/renderer/close-up/revisions/picture.ts'
+import { installPictures } from '../../src/renderer/close-up/revisions/application-pictures.ts'
 
 installCodecs(codecs)
 installPictures(pictures)

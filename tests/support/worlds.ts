@@ -3,12 +3,9 @@ import { quorumSize } from '../../src/base/quorum.ts'
 import type { Flight, MemberView, World } from '../../src/model/frames/world.ts'
 import { createCatalogTranslator } from '../../src/i18n/translator.ts'
 import type { StageMoment, StageOptions } from '../../src/renderer/shared/input.ts'
-import {
-  buildStageDrawing,
-  type LayoutTween,
-  type StageDrawing,
-} from '../../src/renderer/stage-drawing.ts'
+import { buildStageDrawing, type LayoutTween, type StageDrawing } from '../../src/renderer/stage-drawing.ts'
 import { STILL_OPTIONS } from '../../src/renderer/still-drawing.ts'
+import { INSIDE_VIEW } from '../../src/renderer/inside-view.ts'
 
 /** Simulated time of the hand-built fixtures that the renderer tests use. */
 export const FIXTURE_TIME = 12_462_000
@@ -128,5 +125,5 @@ export function drawTestStage(
     restedAt: null,
     ...overrides,
   }
-  return buildStageDrawing(input, input, createCatalogTranslator('picture', lang), tween)
+  return buildStageDrawing(input, input, createCatalogTranslator('picture', lang), INSIDE_VIEW, tween)
 }

@@ -2,11 +2,16 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import subsetFont from 'subset-font'
 
 /**
- * Writes `src/web/ui/fonts/` from the two font packages. Keeps all glyphs, but drops weights below 400 and code
- * ligatures, which the page never uses. That saves 40 kB per visitor. Run it after updating either package.
+ * Writes `src/web/ui/fonts/` from the two font packages. Keeps all characters, but drops weights below 400,
+ * fractions and code ligatures, which the page never uses. That saves 45 kB per visitor. Run it after updating either package.
  */
 const FACES = [
-  { face: 'inter', name: 'inter-latin-opsz-normal', variationAxes: { wght: { min: 400, max: 900 } } },
+  {
+    face: 'inter',
+    name: 'inter-latin-opsz-normal',
+    keepFeatures: ['calt', 'ccmp', 'kern', 'locl', 'mark', 'mkmk', 'tnum'],
+    variationAxes: { wght: { min: 400, max: 900 } },
+  },
   {
     face: 'jetbrains-mono',
     name: 'jetbrains-mono-latin-wght-normal',

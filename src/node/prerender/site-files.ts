@@ -21,7 +21,7 @@ import { buildHexPalettes } from './palette.ts'
 import { DEMO_IDS } from '../../model/steps/demos.ts'
 import { prerenderDemoFiles, prerenderPlaygroundFiles } from './figure-files.ts'
 import { installCodecs } from '../../model/application.ts'
-import { installPictures } from '../../renderer/close-up/revisions/picture.ts'
+import { installPictures } from '../../renderer/close-up/revisions/application-pictures.ts'
 
 /** Generates a group of files that share their work, such as everything that needs one story to be played. */
 interface Renderer {

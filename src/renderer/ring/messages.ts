@@ -32,7 +32,6 @@ import { describeMessage, messageGlyph, type MessageStyle } from './message-glyp
 import { cardAnchor } from './clients.ts'
 import { findTallyCell } from './tallies.ts'
 import type { StageLayout } from '../layout/layout.ts'
-import { findCutawayPoint } from '../inside/cutaway-layer.ts'
 import { linkControlPoint } from '../inside/cutaway.ts'
 import { WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
 import { afterHold } from '../../model/playhead-time.ts'
@@ -270,7 +269,7 @@ function messageMarks(flight: Flight, style: MessageStyle, frame: Scene): readon
       style.shape === 'token' && flight.type === 'MsgApp' && !isCrowded
         ? rowCenter(flight.from, style.index, frame)
         : null
-    const db = style.shape === 'snapshot' ? findCutawayPoint(frame, flight.from, 'db') : null
+    const db = style.shape === 'snapshot' ? frame.insideView.findCutawayPoint(frame, flight.from, 'db') : null
     const origin = row ?? db ?? (style.shape === 'dot' || isCrowded ? point : track.origin)
     return transformMarks(marks, {
       ...lerpPoint(origin, point, launched),
@@ -304,13 +303,14 @@ function messageMarks(flight: Flight, style: MessageStyle, frame: Scene): readon
   const row = style.shape === 'token' ? rowCenter(flight.to, style.index, frame) : null
   const cell =
     style.shape === 'answer' && style.counts && layout.logs === undefined
-      ? (findCutawayPoint(frame, flight.to, 'ack') ?? findTallyCell(flight.to, flight.reject, frame))
+      ? (frame.insideView.findCutawayPoint(frame, flight.to, 'ack') ??
+        findTallyCell(flight.to, flight.reject, frame))
       : null
   const target =
     row ??
     cell ??
     (style.shape === 'snapshot'
-      ? (findCutawayPoint(frame, flight.to, 'db') ?? track.destination)
+      ? (frame.insideView.findCutawayPoint(frame, flight.to, 'db') ?? track.destination)
       : pointToward(point, track.destination, 12))
   const landed = easeCubicInOut(progressIn(LANDING_MOVE, progress))
   const opacity = clamp(
@@ -345,7 +345,8 @@ function landingMs({ to }: Flight, { inside }: Scene): number {
 
 /** Returns the center of an entry's row in a member's disc or cutaway, or null if it has none. */
 function rowCenter(name: Name, index: number | null, frame: Scene): Point | null {
-  if (frame.inside?.member === name) return index === null ? null : findCutawayPoint(frame, name, index)
+  if (frame.inside?.member === name)
+    return index === null ? null : frame.insideView.findCutawayPoint(frame, name, index)
   const cell = index === null ? null : getLogGrid(frame)?.boxOf(name, index)
   if (cell != null) return boxCenter(cell)
   const member = frame.world.members.find((one) => one.name === name)

@@ -5,7 +5,7 @@ import type { StageLayer } from '../../model/frames/layers.ts'
 import type { Flight } from '../../model/frames/world.ts'
 import type { Callout } from './callout.ts'
 import type { DiscMetrics } from '../layout/disc.ts'
-import type { Box } from './geometry.ts'
+import type { Box, Point } from './geometry.ts'
 import type { PictureTexts, StageMoment, StageOptions } from './input.ts'
 import type { StageLayout } from '../layout/layout.ts'
 import type { Mark } from './mark.ts'
@@ -25,8 +25,18 @@ export interface SceneInputs extends StageOptions, Omit<StageMoment, 'flights'> 
   readonly age: (at: SimMicros) => number
 }
 
+/** The code that draws an opened member and its close-ups. The page loads it when a member is first opened. */
+export interface InsideView {
+  readonly cutawayLayer: DrawLayer
+  /** Returns the point in an opened member at which a message ends, or null if the member is not open. */
+  readonly findCutawayPoint: (frame: Scene, name: Name, what: number | 'ack' | 'db') => Point | null
+  /** Draws a close-up, the overview, or the camera's move between them. */
+  readonly cameraMarks: (frame: Scene, drawOverview: () => readonly Mark[]) => readonly Mark[]
+}
+
 /** Everything that a layer draws from. */
 export interface Scene extends SceneInputs {
+  readonly insideView: InsideView
   readonly motion: Motion
   /** Where the members are in this frame. */
   readonly layout: GlidingLayout

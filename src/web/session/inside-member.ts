@@ -6,9 +6,26 @@ import { getKeyCursor, isRevisionListed, type RevisionsCursor } from '../../mode
 import type { OpenedMember, StorageView } from '../../model/frames/storage.ts'
 import { seatMembers } from '../../renderer/layout/seating.ts'
 import type { AppState } from './store/app-state.ts'
+import type { InsideView } from '../../renderer/shared/scene.ts'
 
 /** A value of `view.inside` that names no member, so that the default one is opened once there is a run. */
 export const DEFAULT_MEMBER = ''
+
+let insideView: InsideView | null = null
+
+/** Returns the code that draws an opened member. It is null until `loadInsideView` has succeeded. */
+export function getInsideView(): InsideView | null {
+  return insideView
+}
+
+/** Loads the code that draws an opened member, and resolves to whether that worked. */
+export async function loadInsideView(): Promise<boolean> {
+  insideView ??= await import('../../renderer/inside-view.ts').then(
+    ({ INSIDE_VIEW }) => INSIDE_VIEW,
+    () => null,
+  )
+  return insideView !== null
+}
 
 /** Returns the member that the inside view shows or would show: the opened one, the selected one, the leader or the first. */
 export function selectInsideMember({ view: { inside, selection }, moment }: AppState): Name | null {

@@ -1,11 +1,7 @@
 import { LANGS } from '../../../src/base/lang.ts'
 import { partsToPlainText } from '../../../src/i18n/text-part.ts'
-import {
-  formatEventCaption,
-  formatStorageText,
-  formatWhyCard,
-  formatClusterStateClaim,
-} from '../../../src/i18n/captions.ts'
+import { formatWhyCard, formatClusterStateClaim } from '../../../src/i18n/format-why-card.ts'
+import { formatEventCaption, formatStorageText } from '../../../src/i18n/captions.ts'
 import type { Claim } from '../../../src/model/claims/claim.ts'
 import { isStorageEvent } from '../../../src/model/events/storage-topics.ts'
 

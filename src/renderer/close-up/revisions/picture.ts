@@ -1,14 +1,14 @@
 import type { RevisionRow, RevisionsView } from '../../../model/frames/revisions.ts'
 import type { Scene } from '../../shared/scene.ts'
 import { clamp } from '../../shared/geometry.ts'
-import { blendStates, findPhase, type Blend, type Live } from '../../storage/choreography.ts'
+import { findPhase, type Blend, type Live } from '../../storage/choreography.ts'
 import type { Mark, MarkItem } from '../../shared/mark.ts'
 import type { CloseUpInput } from '../input.ts'
 import type { Grid, Viewpoint } from './grid.ts'
-import { REVISIONS_CHOREOGRAPHY, type Phase } from './phases.ts'
-import { isCurrentAt, layoutPieces, type Piece, type PieceKind, type Value } from './pieces.ts'
+import type { Phase } from './phases.ts'
+import { isCurrentAt, type Piece, type PieceKind, type Value } from './pieces.ts'
 import { isFeatured } from '../../shared/emphasis.ts'
-import { measureRegions, type Regions } from './regions.ts'
+import type { Regions } from './regions.ts'
 import type { Lang } from '../../../base/lang.ts'
 import type { ObjectRevision } from '../../../model/application.ts'
 
@@ -38,52 +38,6 @@ export interface ApplicationPicture {
   ) => { readonly full: string; readonly labels: readonly string[] }
   /** Returns the label of the checkbox that lists the background keys. */
   readonly labelBackground: (count: number, lang: Lang) => string
-}
-
-let applicationPictures: readonly ApplicationPicture[] = []
-
-/** Installs the pictures that a registry exports. Until then, the close-up of an application's store is empty. */
-export function installPictures(registry: Readonly<Record<string, ApplicationPicture>>): void {
-  applicationPictures = Object.values(registry)
-}
-
-export function findApplicationPicture(name: string | undefined): ApplicationPicture | undefined {
-  return applicationPictures.find((picture) => picture.name === name)
-}
-
-export function buildPicture(input: CloseUpInput): RevisionsPicture | null {
-  const { frame, space, steps } = input
-  const newest = steps.at(-1)?.view.revisions
-  const application = findApplicationPicture(newest?.application?.name)
-  if (newest?.application !== undefined && application === undefined) return null
-  const viewpoint = {
-    regions: (newest && application?.measureRegions(input, newest)) ?? measureRegions(space),
-    measureGrid: application?.measureGrid,
-    key: frame.inside?.key ?? null,
-    line: frame.inside?.line ?? null,
-  }
-  const blend = blendStates(steps, layoutPieces(viewpoint), REVISIONS_CHOREOGRAPHY, frame)
-  if (blend === null) return null
-  const picture = { ...viewpoint, ...blend, frame, application, history: blend.view.revisions }
-  return { ...picture, all: (kind) => blend.all(kind).map((piece) => throughSnapshot(piece, picture)) }
-}
-
-/** A snapshot replaces the whole db, so even the pieces that both states have leave and then enter, from left to right. */
-function throughSnapshot<P extends LivePiece>(piece: P, picture: RevisionsPicture): P {
-  const swap = findPhase(picture, 'swap')
-  if (swap === null) return piece
-  const { progress, transition } = swap
-  const isInDb = ['row', 'overflow', 'fold', 'compactionLine'].includes(piece.kind)
-  const phase = progress < 1 ? 'discard' : isInDb ? 'restore' : 'rebuild'
-  const { x, width } = picture.regions.lanes
-  const delay = clamp((piece.pose.x - x) / width)
-  const share = transition.phases.get(phase) ?? 1
-  // The new db arrives in one piece.
-  const passage = { phase, transition, progress: phase === 'restore' ? share : clamp(2 * share - delay) }
-  if (phase === 'discard') return { ...piece, exit: passage }
-  return piece.enter?.transition === transition || piece.enter === undefined
-    ? { ...piece, enter: passage }
-    : piece
 }
 
 /** Returns the opacity of a piece that fades in and out. */

@@ -15,10 +15,15 @@ import {
   isCounterOnLine,
   readLineMarks,
 } from './lines.ts'
-import { buildPicture, memoryPresence, presenceOf, type RevisionsPicture } from './picture.ts'
+import { findApplicationPicture } from './application-pictures.ts'
+import { memoryPresence, presenceOf, type RevisionsPicture, type LivePiece } from './picture.ts'
 import { foldMarks, overflowMarks, rowMarks } from './rows.ts'
 import { canceledWatchMarks, cursorMarks, lookupMarks, readTokenMarks, writeTokenMarks } from './tokens.ts'
 import { WEIGHT } from '../../shared/measures.ts'
+import { blendStates, findPhase } from '../../storage/choreography.ts'
+import { REVISIONS_CHOREOGRAPHY } from './phases.ts'
+import { layoutPieces } from './pieces.ts'
+import { measureRegions } from './regions.ts'
 
 /** Draws a member's key history: a lane per key, a column per revision, and the db's rows below (README.md). */
 export function revisionsCloseUpMarks(input: CloseUpInput): readonly Mark[] {
@@ -168,4 +173,39 @@ function emptyMarks(picture: RevisionsPicture): readonly Mark[] {
       opacity,
     }),
   ]
+}
+
+function buildPicture(input: CloseUpInput): RevisionsPicture | null {
+  const { frame, space, steps } = input
+  const newest = steps.at(-1)?.view.revisions
+  const application = findApplicationPicture(newest?.application?.name)
+  if (newest?.application !== undefined && application === undefined) return null
+  const viewpoint = {
+    regions: (newest && application?.measureRegions(input, newest)) ?? measureRegions(space),
+    measureGrid: application?.measureGrid,
+    key: frame.inside?.key ?? null,
+    line: frame.inside?.line ?? null,
+  }
+  const blend = blendStates(steps, layoutPieces(viewpoint), REVISIONS_CHOREOGRAPHY, frame)
+  if (blend === null) return null
+  const picture = { ...viewpoint, ...blend, frame, application, history: blend.view.revisions }
+  return { ...picture, all: (kind) => blend.all(kind).map((piece) => throughSnapshot(piece, picture)) }
+}
+
+/** A snapshot replaces the whole db, so even the pieces that both states have leave and then enter, from left to right. */
+function throughSnapshot<P extends LivePiece>(piece: P, picture: RevisionsPicture): P {
+  const swap = findPhase(picture, 'swap')
+  if (swap === null) return piece
+  const { progress, transition } = swap
+  const isInDb = ['row', 'overflow', 'fold', 'compactionLine'].includes(piece.kind)
+  const phase = progress < 1 ? 'discard' : isInDb ? 'restore' : 'rebuild'
+  const { x, width } = picture.regions.lanes
+  const delay = clamp((piece.pose.x - x) / width)
+  const share = transition.phases.get(phase) ?? 1
+  // The new db arrives in one piece.
+  const passage = { phase, transition, progress: phase === 'restore' ? share : clamp(2 * share - delay) }
+  if (phase === 'discard') return { ...piece, exit: passage }
+  return piece.enter?.transition === transition || piece.enter === undefined
+    ? { ...piece, enter: passage }
+    : piece
 }

@@ -4,7 +4,8 @@ import { type PageSpec, setFeaturePages } from './pages.ts'
 import type { Session } from '../session.ts'
 import type { Keymap } from '../keymap.ts'
 import { loadLazyTexts, type Texts } from '../../../i18n/translator.ts'
-import { installPictures, type ApplicationPicture } from '../../../renderer/close-up/revisions/picture.ts'
+import { installPictures } from '../../../renderer/close-up/revisions/application-pictures.ts'
+import type { ApplicationPicture } from '../../../renderer/close-up/revisions/picture.ts'
 
 /**
  * What a feature adds to the page. Every visit loads this object, so it reaches the feature's code only through

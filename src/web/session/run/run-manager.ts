@@ -14,7 +14,7 @@ import { parseRecording } from '../../../model/recording/recording-parse.ts'
 import type { Pos } from '../../../model/position.ts'
 import { formatUserError } from '../../../model/errors/user-error-text.ts'
 import type { UserError } from '../../../model/errors/user-error.ts'
-import { getOpenedMember } from '../inside-member.ts'
+import { getOpenedMember, getInsideView, loadInsideView } from '../inside-member.ts'
 import { type AppState, isRunPrivate } from '../store/app-state.ts'
 import type { UiModesActor } from '../modes/modes.ts'
 import type { NoticePublisher } from '../notice-publisher.ts'
@@ -114,7 +114,17 @@ export class WorkerRunManager {
     const action: WorkerRequest<keyof RunCommands> = request
     return source !== null && (action.kind === 'act' || action.kind === 'plan' || action.kind === 'run-line')
       ? source.perform(action)
-      : this.client.request(request)
+      : this.requestDrawable(request)
+  }
+
+  /** Sends a request. One that opens a member first waits for the code that draws it, so that every frame can be drawn. */
+  private async requestDrawable<R extends WorkerRequest<keyof RunCommands>>(
+    request: R,
+  ): Promise<WorkerResult<R['kind']>> {
+    const opensMember = 'opened' in request && request.opened != null
+    if (opensMember && getInsideView() === null && !(await loadInsideView()))
+      return err({ why: 'not-loaded' })
+    return this.client.request(request)
   }
 
   private async startAndLoad(recording: unknown, at: Pos | null, undo?: readonly UndoPoint[]): Promise<void> {
@@ -141,7 +151,7 @@ export class WorkerRunManager {
     if (!parsed.ok) return err({ why: 'bad-recording', problem: parsed.error })
     const opened = getOpenedMember(this.store.getState())
     const extras = { ...options, ...(this.source && { isLive: true }) }
-    return this.client.request({ kind: 'load', recording: parsed.value, at, opened, ...extras })
+    return this.requestDrawable({ kind: 'load', recording: parsed.value, at, opened, ...extras })
   }
 
   /** Reports that no run could be started. */

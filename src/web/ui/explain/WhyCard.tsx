@@ -5,14 +5,8 @@ import { pageNameToStoryRef } from '../../../story/story-ref.ts'
 import { useT } from '../kit/use-t.ts'
 import { selectPlaybackMode } from '../../session/modes/modes.ts'
 import { useApp, useUiModeSelector, useSession } from '../../session/session-context.tsx'
-import { formatRuleCitation, formatWhyCard } from '../../../i18n/captions.ts'
-import {
-  findBugsBreakingRule,
-  findDisabledPrerequisiteRules,
-  WHY_CARD_RULES,
-  type WhyCardData,
-  type WhyCardQuery,
-} from '../../../model/claims/why-card.ts'
+import { formatRuleCitation, formatWhyCard } from '../../../i18n/format-why-card.ts'
+import { type WhyCardQuery, findBugsBreakingRule, findDisabledPrerequisiteRules, WHY_CARD_RULES, type WhyCardData } from '../../../model/claims/why-card.ts'
 import type { Claim, ClaimOfKind, VoterTally } from '../../../model/claims/claim.ts'
 import { MEMBER_CHANGE_ERROR_MESSAGES } from '../../../model/events/membership.ts'
 import type { Pos } from '../../../model/position.ts'

@@ -1,9 +1,7 @@
 import { useEffect, useReducer } from 'react'
 
-import {
-  findApplicationPicture,
-  type ApplicationPicture,
-} from '../../../renderer/close-up/revisions/picture.ts'
+import { findApplicationPicture } from '../../../renderer/close-up/revisions/application-pictures.ts'
+import type { ApplicationPicture } from '../../../renderer/close-up/revisions/picture.ts'
 import { loadPictures } from '../../session/pages/features.ts'
 import { useSession } from '../../session/session-context.tsx'
 

@@ -24,7 +24,7 @@ import { useEmphasis } from '../shared/use-emphasis.ts'
 import { HANDHELD_MEDIA_QUERY, ZOOMED_MEDIA_QUERY } from '../kit/breakpoints.ts'
 import { useMediaQuery } from '../kit/use-media.ts'
 import { FaultToolPrompt } from './controls/FaultToolPrompt.tsx'
-import { LazySelectionToolbar } from './controls/lazy-controls.ts'
+import { LazySelectionToolbar, LazyInsideControls, LazyCloseUpControls } from './controls/lazy-controls.ts'
 import { CrashToggleButtons, InFlightMessageButtons, StageHitTargets } from './controls/StageHitTargets.tsx'
 import { registerStageCapture } from './drawing-capture.ts'
 import styles from './Stage.module.css'
@@ -44,8 +44,6 @@ import { usePlayback } from '../shared/frame-loop.ts'
 import { useLayoutTween } from './use-layout-tween.ts'
 import { isStoryNarrating } from '../../session/story/story-machine.ts'
 import { findItemAt, openLogItem } from './logs/log-navigation.ts'
-import { CloseUpControls } from './inside/CloseUpControls.tsx'
-import { InsideControls } from './inside/InsideControls.tsx'
 import { hitTestInside, useInsideOptions } from './inside/inside-selection.ts'
 import { minInsideHeight } from '../../../renderer/inside/cutaway.ts'
 import { LogsControls } from './logs/LogsControls.tsx'
@@ -192,9 +190,9 @@ function StageDrawing({
         !locked && <CrashToggleButtons world={world} layout={layout} />
       )}
       {layout.cutaways?.[0] !== undefined && hasMenu && (
-        <InsideControls cutaway={layout.cutaways[0]} closeUp={closeUp} items={isPlaying ? null : items} />
+        <LazyInsideControls cutaway={layout.cutaways[0]} closeUp={closeUp} items={isPlaying ? null : items} />
       )}
-      {closeUp !== undefined && hasMenu && <CloseUpControls closeUp={closeUp} items={items} />}
+      {closeUp !== undefined && hasMenu && <LazyCloseUpControls closeUp={closeUp} items={items} />}
       {hasMenu && !isPlaying && <InFlightMessageButtons {...targets} />}
       <AddMemberSeat />
       {/* Last in tab order, so that an entry's card follows its cell. */}

@@ -5,6 +5,7 @@ import { buildStageDrawing, type LayoutTween } from '../../../renderer/stage-dra
 import type { Session } from '../../session/session.ts'
 import { subscribeToBeat } from '../shared/frame-loop.ts'
 import { currentStageMoment } from './stage-moment.ts'
+import { getInsideView } from '../../session/inside-member.ts'
 
 /** Milliseconds between two drawings while only the timers move, which they do by about a pixel in this time. */
 const IDLE_REDRAW_MS = 50
@@ -45,7 +46,7 @@ export class StageDrawer {
     const inputs = [at, restedAt, speed, moment, run.flights, run.entries, run.segments, run.storage]
     if (this.drawn?.inputs.every((input, i) => input === inputs[i]) !== true) {
       const now = currentStageMoment(this.session)
-      const drawing = now && buildStageDrawing(this.options, now, this.t, this.tween)
+      const drawing = now && buildStageDrawing(this.options, now, this.t, getInsideView(), this.tween)
       this.drawn = { inputs, marks: drawing?.marks ?? [] }
       this.idleWorld = drawing?.isBusy === false ? now?.world : undefined
     }

@@ -25,6 +25,7 @@ import { buildStageDrawing } from '../../../../renderer/stage-drawing.ts'
 import { createSession } from '../../../../web/session/create-session.ts'
 import { currentStageMoment } from '../../../../web/ui/stage/stage-moment.ts'
 import { createEmphasis } from '../../../../model/frames/emphasis.ts'
+import { INSIDE_VIEW } from '../../../../renderer/inside-view.ts'
 
 /** A picture with its caption below it. */
 export interface Slide {
@@ -152,7 +153,8 @@ export async function drawSlide(
   const moment = currentStageMoment(session)
   const texts = createCatalogTranslator('picture', lang)
   const marks =
-    picture ?? (moment === null ? [] : buildStageDrawing(frameOptions(page, lang), moment, texts).marks)
+    picture ??
+    (moment === null ? [] : buildStageDrawing(frameOptions(page, lang), moment, texts, INSIDE_VIEW).marks)
   return composeSlide({ marks, size: PICTURE_SIZE }, readCaption(session, lang))
 }
 

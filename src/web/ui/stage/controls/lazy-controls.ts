@@ -14,3 +14,11 @@ export const LazySelectionToolbar = lazyComponent(
 export const LazyDockedSelectionToolbar = lazyComponent(
   async () => (await import('./SelectionToolbar.tsx')).DockedSelectionToolbar,
 )
+
+// These load when a member is first opened.
+export const LazyInsideControls = lazyComponent(
+  async () => (await import('../inside/InsideControls.tsx')).InsideControls,
+)
+export const LazyCloseUpControls = lazyComponent(
+  async () => (await import('../inside/CloseUpControls.tsx')).CloseUpControls,
+)
