@@ -66,6 +66,8 @@ export function createStaticFileHandler(options: StaticFileOptions): RequestList
     request.url = url.slice(prefix.length - 1)
     // sirv throws on a range that ends before it starts, and nothing on the site needs ranges.
     delete request.headers.range
+    // sirv does not handle a read error, which would end the process.
+    response.on('pipe', (file) => file.on('error', () => response.destroy()))
     sendFile(
       request,
       response,

@@ -2,7 +2,8 @@ import { LabScriptRunner } from '../../src/sim/script/lab-runner.ts'
 import { Simulation } from '../../src/sim/cluster/simulation.ts'
 import { ID_NONE } from '../../src/base/id64.ts'
 import { defaultClusterConfig } from '../../src/model/recording/config.ts'
-import { parseLabScript, parseLabScriptHeader } from '../../src/story/script/lab-script.ts'
+import { parseLabScriptHeader } from '../../src/story/script/script-header.ts'
+import { parseLabScript } from '../../src/story/script/lab-script.ts'
 import { clientPortOf, RealCluster } from './real-cluster.mjs'
 
 const SEEDS = [1, 2, 3]

@@ -1,6 +1,7 @@
 import type { TraceEventKind, TraceEventOf } from '../../src/model/events/trace.ts'
 import { defaultClusterConfig } from '../../src/model/recording/config.ts'
-import { parseLabScript, parseLabScriptHeader } from '../../src/story/script/lab-script.ts'
+import { parseLabScriptHeader } from '../../src/story/script/script-header.ts'
+import { parseLabScript } from '../../src/story/script/lab-script.ts'
 import { InvariantCheckerSet } from '../../src/sim/cluster/checkers/checker-set.ts'
 import { INVARIANT_CHECKERS } from '../../src/sim/cluster/checkers/index.ts'
 import { Simulation } from '../../src/sim/cluster/simulation.ts'

@@ -1,10 +1,16 @@
 import { assertNever } from '../../base/assert.ts'
 import { decodeUtf8 } from '../../base/bytes.ts'
-import { idToHex, idToDecimal, ID_NONE } from '../../base/id64.ts'
+import { idToHex } from '../../base/id64.ts'
 import type { PermissionType } from '../../model/input/client-request.ts'
 import type { Member } from '../pb/membership.ts'
 import type { KeyValue } from '../pb/mvccpb.ts'
-import type { ApiResponse, MembersResponse, StatusResponse, WatchResponse, AlarmMember } from '../pb/rpcpb.ts'
+import {
+  type ApiResponse,
+  type MembersResponse,
+  type StatusResponse,
+  type WatchResponse,
+  formatAlarm,
+} from '../pb/rpcpb.ts'
 import { valueForRelease, type ByRelease, type ReleaseName } from '../../model/releases/releases.ts'
 import { humanBytes } from '../../base/text.ts'
 import { formatPermissionLine } from './auth-text.ts'
@@ -244,10 +250,4 @@ export interface EtcdctlPrintSettings {
   readonly release: ReleaseName
   /** True if `--hex` was given. */
   readonly hex: boolean
-}
-
-/** Formats an alarm in protobuf text format. The protobuf library of older releases adds a trailing space. */
-export function formatAlarm({ memberId, alarm }: AlarmMember, release: ReleaseName): string {
-  const memberField = memberId === ID_NONE ? '' : `memberID:${idToDecimal(memberId)} `
-  return `${memberField}alarm:${alarm}${valueForRelease({ '3.4': ' ', '3.7': '' }, release)}`
 }

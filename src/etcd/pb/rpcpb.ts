@@ -1,8 +1,9 @@
-import { ID_NONE, type Id64 } from '../../base/id64.ts'
+import { ID_NONE, type Id64, idToDecimal } from '../../base/id64.ts'
 import type { Permission } from './authpb.ts'
 import type { AlarmRequest } from './etcdserverpb.ts'
 import type { Member } from './membership.ts'
 import type { KeyValue } from './mvccpb.ts'
+import { valueForRelease, type ReleaseName } from '../../model/releases/releases.ts'
 
 /** Responses of etcd's API, as plain data with etcd's field names. */
 
@@ -181,4 +182,10 @@ type AuthResponse =
 /** Creates the header for an operation inside a transaction, which carries only the revision. */
 export function revisionOnlyResponseHeader(revision: number): ResponseHeader {
   return { clusterId: ID_NONE, memberId: ID_NONE, revision, raftTerm: 0 }
+}
+
+/** Formats an alarm in protobuf text format. The protobuf library of older releases adds a trailing space. */
+export function formatAlarm({ memberId, alarm }: AlarmMember, release: ReleaseName): string {
+  const memberField = memberId === ID_NONE ? '' : `memberID:${idToDecimal(memberId)} `
+  return `${memberField}alarm:${alarm}${valueForRelease({ '3.4': ' ', '3.7': '' }, release)}`
 }

@@ -4,7 +4,7 @@ import { ok, err, type Result } from '../../base/result.ts'
 import type { Name } from '../name.ts'
 import { SIM_INPUT_KINDS, getSimInputSpec, type Input, type SimInputKind } from './input.ts'
 import { taggedUnionSchema, validateWithSchema, refineSchema } from './schema.ts'
-import { isClientName } from './client-name.ts'
+import { uniqueMachineName } from './client-name.ts'
 
 const fieldSchemas = (kind: SimInputKind) =>
   Object.fromEntries(
@@ -51,20 +51,4 @@ export function memberNamesAddedByInput(input: Input, names: readonly Name[]): r
   if (input.kind !== 'client' || input.request.verb !== 'member-add') return []
   const { name } = input.request
   return [name, uniqueMachineName(name, (one) => names.includes(one))]
-}
-
-const MACHINE_NAME = /^[A-Za-z][\w.-]{0,31}$/
-
-export function isMachineName(name: Name): boolean {
-  return MACHINE_NAME.test(name) && !isClientName(name)
-}
-
-/**
- * Returns a unique machine name for a new member. etcd allows duplicate member names, but machines must be distinct, so
- * a second `n1` runs on `n1-2`.
- */
-export function uniqueMachineName(wanted: Name, isTaken: (name: Name) => boolean): Name {
-  if (isMachineName(wanted) && !isTaken(wanted)) return wanted
-  const stem = MACHINE_NAME.test(wanted) ? wanted.slice(0, 28) : 'member'
-  for (let nth = 2; ; nth++) if (!isTaken(`${stem}-${nth}`)) return `${stem}-${nth}`
 }

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { formatGoDuration } from '../../base/go-format.ts'
 import { parseAutoCompaction } from './auto-compaction.ts'
 import { defaultClusterConfig, getDisabledSafetyRules } from './config.ts'
-import { parseLabScriptHeader } from '../../story/script/lab-script.ts'
+import { parseLabScriptHeader } from '../../story/script/script-header.ts'
 import { applyKeyValueSetting, applyClusterSetting, validateClusterConfig } from './settings.ts'
 
 const CONFIG = defaultClusterConfig(3)

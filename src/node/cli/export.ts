@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path'
 
 import { idToHex } from '../../base/id64.ts'
 import { ok, err, type Result } from '../../base/result.ts'
-import { formatAlarm } from '../../etcd/etcdctl/print-simple.ts'
+import { formatAlarm } from '../../etcd/pb/rpcpb.ts'
 import { realEtcdBootCommand, dataDirFiles } from '../../sim/cluster/export-data-dir.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'

@@ -61,10 +61,8 @@ export const membersLayer: DrawLayer = (frame) =>
     const { under, over, opacity } = isAtRest(name, frame.motion)
       ? frame.reuse(`member:${name}`, draw)
       : draw()
-    const timer = transformMarks(timerMarks(member, frame), {
-      ...pose,
-      opacity: opacity * (pose.opacity ?? 1),
-    })
+    const shown = opacity * (pose.opacity ?? 1)
+    const timer = transformMarks(timerMarks(member, frame, shown < 1), { ...pose, opacity: shown })
     return [...under, ...timer, ...over]
   })
 

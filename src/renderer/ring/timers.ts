@@ -28,7 +28,7 @@ export function isLosingQuorum({ quorumCheck: check }: MemberView, at: SimMicros
  * twice the election timeout, so that the members' randomized timeouts can be compared. If its resets are featured, it is
  * the member's own timeout, so that a heartbeat fills it.
  */
-export function timerMarks(member: MemberView, frame: Scene): readonly Mark[] {
+export function timerMarks(member: MemberView, frame: Scene, isTranslucent: boolean): readonly Mark[] {
   const { at, disc, has, electionMicros, timerResets, age, t } = frame
   const deadline =
     has('role') && isLosingQuorum(member, at) ? member.quorumCheck?.checksAt : member.timer?.firesAt
@@ -58,8 +58,11 @@ export function timerMarks(member: MemberView, frame: Scene): readonly Mark[] {
   const id = `member:${member.name}:timer`
   return [
     shapeMark(`${id}:track`, circlePath(radius), { stroke: 'l1', width }),
-    shapeMark(id, arcPath(radius, 0, joint), paint),
-    shapeMark(`${id}:tip`, arcPath(radius, Math.max(0, joint - TIP_OVERLAP_DEGREES), end), paint),
+    // In a translucent arc, the overlap with the tip would show.
+    shapeMark(id, arcPath(radius, 0, isTranslucent ? end : joint), paint),
+    ...(isTranslucent
+      ? []
+      : [shapeMark(`${id}:tip`, arcPath(radius, Math.max(0, joint - TIP_OVERLAP_DEGREES), end), paint)]),
     ...(disc.countdown === undefined
       ? []
       : [

@@ -1,5 +1,6 @@
 import type { Input } from '../../model/input/input.ts'
-import { type LabScriptLine, parseLabScriptHeader } from '../../story/script/lab-script.ts'
+import { parseLabScriptHeader } from '../../story/script/script-header.ts'
+import type { LabScriptLine } from '../../story/script/lab-script.ts'
 import {
   comparePos,
   posAtEndOfInstant,

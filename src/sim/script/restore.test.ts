@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { defaultClusterConfig } from '../../model/recording/config.ts'
-import { parseLabScript, parseLabScriptHeader } from '../../story/script/lab-script.ts'
+import { parseLabScriptHeader } from '../../story/script/script-header.ts'
+import { parseLabScript } from '../../story/script/lab-script.ts'
 import { DEFAULT_RELEASE, MINOR_VERSIONS, type ReleaseName } from '../../model/releases/releases.ts'
 import { Simulation } from '../cluster/simulation.ts'
 import { LabScriptRunner } from './lab-runner.ts'

@@ -5,8 +5,6 @@ import type { Name } from '../../model/name.ts'
 import type { Input } from '../../model/input/input.ts'
 import { labWordToLiteral, tokenizeLabLine, type LabToken, type LabShellWord } from './lab-words.ts'
 import { type SimMicros, parseDurationToMicros } from '../../model/position.ts'
-import type { ClusterConfig } from '../../model/recording/config.ts'
-import { applyKeyValueSetting } from '../../model/recording/settings.ts'
 
 export interface LabScriptLine {
   /** The 1-based line number. */
@@ -294,28 +292,4 @@ function interrupt(args: readonly string[]): Parsed {
 function duration(text: string | undefined): Result<SimMicros> {
   const micros = parseDurationToMicros(text ?? '')
   return micros.ok && micros.value > MAX_MICROS ? err(`"${text}" is longer than an hour`) : micros
-}
-
-/** The cluster config defined by a lab script's leading `set` lines, and the number of lines they span. */
-export interface LabScriptHeader {
-  readonly config: ClusterConfig
-  readonly lines: number
-}
-
-/** Applies a lab script's leading `set` lines to `config`. Use `validateClusterConfig` to check the combined result. */
-export function parseLabScriptHeader(script: string, config: ClusterConfig): Result<LabScriptHeader> {
-  const lines = script.split('\n')
-  let current = config
-  for (const [i, line] of lines.entries()) {
-    const words = tokenizeLabLine(line)
-    const [verb, assignment] = words.ok
-      ? words.value.map((token) => (token.kind === 'word' ? labWordToLiteral(token.word) : token.text))
-      : ['?']
-    if (verb === undefined) continue
-    if (verb !== 'set') return ok({ config: current, lines: i })
-    const next = applyKeyValueSetting(current, assignment ?? '')
-    if (!next.ok) return err(`line ${i + 1}: ${next.error}`)
-    current = next.value
-  }
-  return ok({ config: current, lines: lines.length })
 }

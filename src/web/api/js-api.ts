@@ -16,7 +16,7 @@ import { comparePos, posAtEndOfInstant, parsePos, formatSimTime, formatPos } fro
 import { defaultClusterConfig, getDisabledSafetyRules } from '../../model/recording/config.ts'
 import { RECORDING_VERSION, ETCDSCOPE_VERSION } from '../../model/recording/recording.ts'
 import { isReplayMismatch } from '../../model/errors/user-error.ts'
-import { parseLabScriptHeader } from '../../story/script/lab-script.ts'
+import { parseLabScriptHeader } from '../../story/script/script-header.ts'
 import { formatUrlError } from '../../model/errors/user-error-text.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
 import type { JumpToEventKind } from '../../model/protocol/messages.ts'

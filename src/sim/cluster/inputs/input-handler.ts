@@ -1,6 +1,6 @@
 import type { Name } from '../../../model/name.ts'
 import type { SimInputKind, SimInputOfKind } from '../../../model/input/input.ts'
-import { isMachineName } from '../../../model/input/input-parse.ts'
+import { isMachineName } from '../../../model/input/client-name.ts'
 import type { InputRejection } from '../../../model/errors/user-error.ts'
 import type { SimClusterState } from '../cluster-state.ts'
 import { isMachineReusable } from '../membership.ts'

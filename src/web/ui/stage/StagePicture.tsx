@@ -7,6 +7,7 @@ import { CanvasPainter } from './canvas-painter.ts'
 import type { StageDrawer, StageSnapshot } from './stage-drawer.ts'
 import styles from './Stage.module.css'
 import { SvgMarks } from '../shared/SvgMarks.tsx'
+import { useViewport } from '../kit/use-media.ts'
 
 interface PictureProps {
   readonly drawer: StageDrawer
@@ -31,14 +32,16 @@ function AnimationCanvas({ drawer, size }: PictureProps) {
   const canvas = useRef<HTMLCanvasElement>(null)
   const painter = useRef<CanvasPainter>(null)
   const theme = useSyncExternalStore(watchTheme, () => themeVersion)
-  const ratio = useSyncExternalStore(watchResize, () => Math.min(MAX_PIXEL_RATIO, devicePixelRatio))
+  // Resizing or zooming the window can change the pixel ratio and the stage's CSS zoom.
+  const viewport = useViewport()
   useLayoutEffect(() => {
+    const ratio = Math.min(MAX_PIXEL_RATIO, devicePixelRatio)
     // Presentation mode scales the whole stage with CSS zoom.
     painter.current =
       canvas.current && new CanvasPainter(canvas.current, size, ratio * getCssZoom(canvas.current))
-  }, [size, ratio, theme])
+  }, [size, viewport, theme])
   // Before the browser shows a new or resized canvas.
-  useLayoutEffect(() => painter.current?.paint(drawer.marks()), [drawer, size, ratio, theme])
+  useLayoutEffect(() => painter.current?.paint(drawer.marks()), [drawer, size, viewport, theme])
   useLayoutEffect(
     () =>
       subscribeToAnimationFrame((nowMs) => {
@@ -72,9 +75,4 @@ function watchTheme(changed: () => void): () => void {
     for (const query of queries) query.removeEventListener('change', notify)
     document.fonts.removeEventListener('loadingdone', notify)
   }
-}
-
-function watchResize(changed: () => void): () => void {
-  addEventListener('resize', changed)
-  return () => removeEventListener('resize', changed)
 }
