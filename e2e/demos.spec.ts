@@ -95,7 +95,7 @@ test('the arrow keys and Replay go through a demo’s steps, and one Undo takes 
   await expect.poll(() => readMemberStatuses(page)).toEqual(before)
 })
 
-test('the rail shows fourteen demos in four groups on a laptop, and keeps the keyboard’s place during a demo', async ({
+test('the rail shows every demo in four groups on a laptop, and keeps the keyboard’s place during a demo', async ({
   page,
   site,
 }) => {
@@ -103,7 +103,7 @@ test('the rail shows fourteen demos in four groups on a laptop, and keeps the ke
   await open(page, site + STILL)
   const rail = page.getByRole('region', { name: 'Show me' })
   await expect(rail.getByRole('group')).toHaveCount(4)
-  await expect(rail.getByRole('button')).toHaveCount(14)
+  await expect(rail.getByRole('button')).toHaveCount(DEMO_IDS.length)
   await expect(showMe(page, 'Crash recovery')).toBeInViewport({ ratio: 1 })
   await expect(rail.locator('[aria-current]')).toHaveCount(0)
   expect(await drawnDemo(page)).toBeNull()
@@ -269,7 +269,7 @@ test.describe('on a phone', () => {
     await open(page, site + STILL)
     await button(page, 'Show me').tap()
     const buttons = await page.getByRole('dialog').getByRole('group').getByRole('button').all()
-    expect(buttons).toHaveLength(14)
+    expect(buttons).toHaveLength(DEMO_IDS.length)
     for (const one of buttons) {
       await expect(one).toBeInViewport({ ratio: 1 })
       expect((await one.boundingBox())!.height).toBeGreaterThanOrEqual(44)

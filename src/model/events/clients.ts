@@ -30,7 +30,7 @@ export type ClientEvent =
     }
   /**
    * A write was dropped before reaching any log, because `member` was transferring leadership to `to`, knew no leader,
-   * or was removed. The client is not notified.
+   * or was removed. The client gets an error only if it wrote to that member itself.
    */
   | ({ readonly kind: 'proposal-dropped'; readonly client: Name } & DroppedProposal)
   | {

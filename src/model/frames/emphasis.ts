@@ -16,7 +16,7 @@ export interface Emphasis extends StageDetailLevel {
    */
   readonly mode: 'plain' | 'outline' | 'spotlight'
   readonly parts: readonly FeaturedPart[]
-  /** The types of message to draw, with the cards and callouts that belong to them. Null for all. */
+  /** The types of message to draw, with the cards and callouts that belong to them. Null for all. Of a list, those to a member that is down are left out, unless `commit` is featured. */
   readonly messages: readonly FlightMessageType[] | null
   /** If set, only this member's messages are drawn, and the Logs view marks its row and the entries that it lacks. */
   readonly subject?: Name
@@ -37,11 +37,11 @@ export interface Emphasis extends StageDetailLevel {
 
 /** A part of the picture that a spotlight can feature. A view ignores those that it does not have. */
 export type FeaturedPart =
-  /** The election timers fill the discs, and heartbeats are hearts. */
+  /** The election timers fill the discs in place of the logs, and heartbeats are hearts. */
   | 'timers'
   /** Each timer shows the time that is left, and an annotation explains how heartbeats reset it. */
   | 'timer-resets'
-  /** Each member's vote is labeled, and so is a candidate's tally. */
+  /** Each member's vote is labeled. With `timers` and MsgVoteResp, a leader keeps the tally of its own election. */
   | 'votes'
   /** Broken links stand out. In the Logs view, they are walls. */
   | 'cuts'

@@ -10,7 +10,7 @@ import type { Emphasis } from '../frames/emphasis.ts'
 
 /**
  * A stretch of a run with one caption and one view. Stories, demos, the tour, planned actions and followed writes all
- * consist of steps, and the step player (web/session/player) plays them. The `at` of a position is a `PlayheadTime`.
+ * consist of steps, and the step player (web/session/steps) plays them. The `at` of a position is a `PlayheadTime`.
  */
 export interface Step {
   /** The run to load, or null for the one on screen. */

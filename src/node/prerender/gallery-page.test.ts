@@ -18,8 +18,8 @@ test.each(LANGS)(
       ({ name, links }) => links === null && !name.startsWith('faq-'),
     )
     expect(listed.slice(0, 5)).toEqual(Array(5).fill('playground'))
-    expect(listed.slice(5, 19)).toEqual(DEMO_IDS.map((id) => `demo-${id}`))
-    expect(listed.slice(19).sort()).toEqual(stories.map(({ name }) => name).sort())
+    expect(listed.slice(5, 5 + DEMO_IDS.length)).toEqual(DEMO_IDS.map((id) => `demo-${id}`))
+    expect(listed.slice(5 + DEMO_IDS.length).sort()).toEqual(stories.map(({ name }) => name).sort())
   },
 )
 

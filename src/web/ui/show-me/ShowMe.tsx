@@ -1,7 +1,7 @@
 import { ChevronUp, X } from 'lucide-react'
-import { useId, useState, type KeyboardEvent } from 'react'
+import { useId, useState, type KeyboardEvent, type CSSProperties } from 'react'
 
-import { DEMO_GROUPS, type DemoGroup } from '../../../model/steps/demos.ts'
+import { DEMO_GROUPS, type DemoGroup, DEMO_IDS } from '../../../model/steps/demos.ts'
 import { useT } from '../kit/use-t.ts'
 import { selectDemo } from '../../session/steps/step-machine.ts'
 import { useActionsLocked, useSession, useStepSelector } from '../../session/session-context.tsx'
@@ -14,7 +14,12 @@ export function ShowMe() {
   const t = useT('showMe')
   const titleId = useId()
   return (
-    <div className={styles.rail} role="region" aria-labelledby={titleId}>
+    <div
+      className={styles.rail}
+      style={{ '--demos': DEMO_IDS.length } as CSSProperties}
+      role="region"
+      aria-labelledby={titleId}
+    >
       <span id={titleId} className={styles.title}>
         {t('title')}
       </span>
