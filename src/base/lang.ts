@@ -23,7 +23,7 @@ export type Lang = keyof typeof LANGUAGES
 
 export const LANGS = Object.keys(LANGUAGES) as readonly Lang[]
 
-/** The language that is always loaded, and that stands in for any other. */
+/** The language that stands in for one that is unknown, untranslated or fails to load. */
 export const DEFAULT_LANG: Lang = 'en'
 
 export function isLang(value: unknown): value is Lang {

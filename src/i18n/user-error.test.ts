@@ -142,7 +142,7 @@ test('every URL error has a distinct message in both languages', () => {
   }
 })
 
-test("a notice is displayed in the user's language", async () => {
+test("a notice is displayed in the user's language", () => {
   const error = ONE_OF_EACH['nothing-to-undo']
   const text = formatUserError(error)
   expect(getTranslator('en')('shell.userError', { text, error })).toBe('Nothing to undo.')

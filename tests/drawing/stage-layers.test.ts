@@ -49,7 +49,7 @@ function storyWithStills(page: string) {
 
 test.each(pagesMatching(/^(layers|explain) /m))(
   '%s labels each part that it introduces, on a desktop and on a phone',
-  async (page) => {
+  (page) => {
     const { story, stills } = storyWithStills(page)
     const problems = story.steps.flatMap((step, i) => {
       const added = step.layers?.filter((layer) => story.steps[i - 1]?.layers?.includes(layer) !== true) ?? []
@@ -76,7 +76,7 @@ test.each(pagesMatching(/^(layers|explain) /m))(
   },
 )
 
-test('in a reduced-detail story, no labels overlap and every highlight has a label', async () => {
+test('in a reduced-detail story, no labels overlap and every highlight has a label', () => {
   const problems = pagesMatching(/^layers /m)
     .filter((page) => !page.startsWith('exercise-'))
     .flatMap((page) => {
@@ -97,33 +97,30 @@ test('in a reduced-detail story, no labels overlap and every highlight has a lab
   expect(problems).toEqual([])
 })
 
-test.each(pagesMatching(/^layers .*brace/m))(
-  "in %s, a brace's label fits a stage of any size",
-  async (page) => {
-    const { story, stills } = storyWithStills(page)
-    const sizes = [320, 390, 560, 740, 1366].flatMap((width) =>
-      [200, 240, 280, 320, 400, 480, 560, 640].flatMap((height) =>
-        (width < 560 ? [false] : [false, true]).map((isPresenting) => ({ width, height, isPresenting })),
+test.each(pagesMatching(/^layers .*brace/m))("in %s, a brace's label fits a stage of any size", (page) => {
+  const { story, stills } = storyWithStills(page)
+  const sizes = [320, 390, 560, 740, 1366].flatMap((width) =>
+    [200, 240, 280, 320, 400, 480, 560, 640].flatMap((height) =>
+      (width < 560 ? [false] : [false, true]).map((isPresenting) => ({ width, height, isPresenting })),
+    ),
+  )
+  const clipped = story.steps.flatMap((step, i) =>
+    (step.layers?.includes('brace') === true ? sizes : []).flatMap((size, j) =>
+      rotateColumns(i + j, ['en', 'zh'] as const).flatMap((lang) =>
+        buildStillFrameDrawing(stills[i]!, lang, {
+          size,
+          emphasis: createEmphasis(getCaptionDetailLevel(step)),
+        }).flatMap((mark) => {
+          if (mark.kind !== 'text' || !mark.id.startsWith('brace:')) return []
+          const { x, y, width, height } = textBox(mark)
+          const fits = x >= 0 && y >= 0 && x + width <= size.width && y + height <= size.height
+          return fits ? [] : `step ${i + 1}, ${size.width}x${size.height}: ${mark.text}`
+        }),
       ),
-    )
-    const clipped = story.steps.flatMap((step, i) =>
-      (step.layers?.includes('brace') === true ? sizes : []).flatMap((size, j) =>
-        rotateColumns(i + j, ['en', 'zh'] as const).flatMap((lang) =>
-          buildStillFrameDrawing(stills[i]!, lang, {
-            size,
-            emphasis: createEmphasis(getCaptionDetailLevel(step)),
-          }).flatMap((mark) => {
-            if (mark.kind !== 'text' || !mark.id.startsWith('brace:')) return []
-            const { x, y, width, height } = textBox(mark)
-            const fits = x >= 0 && y >= 0 && x + width <= size.width && y + height <= size.height
-            return fits ? [] : `step ${i + 1}, ${size.width}x${size.height}: ${mark.text}`
-          }),
-        ),
-      ),
-    )
-    expect(clipped).toEqual([])
-  },
-)
+    ),
+  )
+  expect(clipped).toEqual([])
+})
 
 function findOverlappingLabels(marks: readonly Mark[]): readonly string[] {
   const labels = marks.flatMap((mark) => {

@@ -46,7 +46,6 @@ export const {
   clientPossessive,
   entryRangeParts,
   formatEntryLabel,
-  formatInteger,
   formatList,
   formatLocalizedDuration,
   logPointParts,

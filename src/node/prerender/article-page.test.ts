@@ -70,7 +70,7 @@ test('the clips show what the text was written for', () => {
 
 test.each(LANGS)(
   'the page has the same figures and sections as in English, and its anchors resolve (%s)',
-  async (lang) => {
+  (lang) => {
     const [document, english] = [lang, 'en' as const].map(
       (one) => parseHTML(buildArticlePage(cardOf(one), one).body.html).document,
     )

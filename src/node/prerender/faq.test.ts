@@ -38,7 +38,7 @@ test.each(LANGS)('every answer has one or two sentences, and then a paragraph of
   expect(tooLong).toEqual([])
 })
 
-test.each(LANGS)('the static page has every answer, with a link that plays it (%s)', async (lang) => {
+test.each(LANGS)('the static page has every answer, with a link that plays it (%s)', (lang) => {
   const guide = readGuide(lang)
   const { html } = buildFaqPage(guide.cards.get(FAQ_PAGE)!, guide).body
   expect(html.match(/(?<=href="[^"]*scene=)faq-[\w-]+/g)).toEqual(namesIn(lang))

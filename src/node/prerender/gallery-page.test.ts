@@ -9,7 +9,7 @@ import { buildGalleryPage } from './gallery-page.ts'
 
 test.each(LANGS)(
   'the gallery lists the playgrounds, the demos, then every story but the FAQ entries, once each (%s)',
-  async (lang) => {
+  (lang) => {
     const guide = readGuide(lang)
     const listed = [...buildGalleryPage(guide).body.html.matchAll(/data-figure="(\w+)=([^"]*)"/g)].map(
       ([, kind, id = '']) => (kind === 'playground' ? kind : kind === 'scene' ? id : `${kind}-${id}`),

@@ -15,7 +15,7 @@ const css = readFileSync(new URL('../../web/app/tokens.css', import.meta.url), '
 let options: PrerenderOptions
 let files: readonly PrerenderedFile[]
 
-beforeAll(async () => {
+beforeAll(() => {
   options = { guides: [readGuide('en'), readGuide('zh')], palettes: buildHexPalettes(css) }
   files = prerenderStoryFiles('two-replicas', options)
 })

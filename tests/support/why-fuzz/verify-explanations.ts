@@ -10,7 +10,12 @@ import { RecordingPlayer } from '../../../src/sim/cluster/player.ts'
 import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
 import { formatEventCaption } from '../../../src/i18n/captions.ts'
 import { formatWhyCard, formatClusterStateClaim } from '../../../src/i18n/format-why-card.ts'
-import { type WhyCardQuery, findDisabledPrerequisiteRules, type WhyCardData, type WhyCardRuleId } from '../../../src/model/claims/why-card.ts'
+import {
+  type WhyCardQuery,
+  findDisabledPrerequisiteRules,
+  type WhyCardData,
+  type WhyCardRuleId,
+} from '../../../src/model/claims/why-card.ts'
 import type { Claim, EventClaim } from '../../../src/model/claims/claim.ts'
 import { randomFuzzInput } from '../fuzz/random-input.ts'
 import { SIM_INPUT_KINDS } from '../../../src/model/input/input.ts'

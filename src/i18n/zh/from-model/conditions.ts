@@ -5,38 +5,7 @@ import {
   type ConditionPatternMatch,
   type ConditionSubjectAst,
 } from '../../../story/conditions/syntax.ts'
-
-/** Chinese names of the story metrics that a goal can compare, by English pattern. */
-const METRIC_NAMES: Readonly<Record<string, string>> = {
-  voters: '投票成员数',
-  quorum: '法定人数',
-  'votes of MEMBER': 'MEMBER 的票数',
-  'leaders so far': '至今的领导者数',
-  'elections in vain': '没有结果的选举数',
-  term: '任期',
-  'term of MEMBER': 'MEMBER 的任期',
-  'term of WRITE': 'WRITE 的任期',
-  'seconds of the vote': '投票用时（秒）',
-  'seconds without a leader': '没有领导者的时间（秒）',
-  revision: '修订号',
-  'entry of WRITE': 'WRITE 的索引',
-  'first entry of MEMBER': 'MEMBER 的第一条日志',
-  'last entry of MEMBER': 'MEMBER 的最后一条日志',
-  'size of MEMBER': 'MEMBER 的数据文件大小（kB）',
-  'free space of MEMBER': 'MEMBER 的空闲空间（kB）',
-  'log files of MEMBER': 'MEMBER 的日志文件数',
-  'first entry of the newest log file of MEMBER': 'MEMBER 最新日志文件的第一条日志',
-  'snapshots of MEMBER': 'MEMBER 写过的快照数',
-  'last entry in the snapshot of MEMBER': 'MEMBER 的快照里最后一条日志',
-  'keys under KEY': '前缀 KEY 下的键数',
-  'writes under KEY': '前缀 KEY 下的写入次数',
-  'revision under KEY': '前缀 KEY 下最新的修订号',
-  'compaction revision': '压缩修订号',
-  'failed compares': '比较失败的次数',
-  'version of KEY': 'KEY 的版本号',
-  'revision of KEY': 'KEY 的修订号',
-  'first revision of KEY': 'KEY 的创建修订号',
-}
+import { METRIC_NAMES } from './metric-names.ts'
 
 /** Translations by English pattern. Uppercase words are slots, which are filled in order. */
 type Patterns = Readonly<Record<string, string>>

@@ -6,7 +6,13 @@ import { useT } from '../kit/use-t.ts'
 import { selectPlaybackMode } from '../../session/modes/modes.ts'
 import { useApp, useUiModeSelector, useSession } from '../../session/session-context.tsx'
 import { formatRuleCitation, formatWhyCard } from '../../../i18n/format-why-card.ts'
-import { type WhyCardQuery, findBugsBreakingRule, findDisabledPrerequisiteRules, WHY_CARD_RULES, type WhyCardData } from '../../../model/claims/why-card.ts'
+import {
+  type WhyCardQuery,
+  findBugsBreakingRule,
+  findDisabledPrerequisiteRules,
+  WHY_CARD_RULES,
+  type WhyCardData,
+} from '../../../model/claims/why-card.ts'
 import type { Claim, ClaimOfKind, VoterTally } from '../../../model/claims/claim.ts'
 import { MEMBER_CHANGE_ERROR_MESSAGES } from '../../../model/events/membership.ts'
 import type { Pos } from '../../../model/position.ts'
