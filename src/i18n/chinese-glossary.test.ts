@@ -47,7 +47,7 @@ test('no UI or guide text uses a term that the Chinese glossary forbids', () => 
       .map((file) => folder + file)
   // Skip vocabulary that users type: metric names in story scripts.
   const texts = [...under('../'), ...under('../../guide/zh/')]
-    .filter((file) => !file.endsWith('/zh/from-model/conditions.ts'))
+    .filter((file) => !file.endsWith('/metric-names.ts'))
     .map((file) => [file, read(file)] as const)
   expect(texts.filter(([, text]) => /[\u4e00-\u9fff]/.test(text)).length).toBeGreaterThan(100)
   expect(
