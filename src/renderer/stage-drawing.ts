@@ -4,7 +4,7 @@ import { flightEnd, resetsTimer } from '../model/frames/world.ts'
 import { isAboutTimers, isOutlining, isFlightEmphasized } from './shared/emphasis.ts'
 import { measureDisc, measureTimerDisc } from './layout/disc.ts'
 import { affectsPicture, computeMotion, MAX_EFFECT_MS } from './shared/effects.ts'
-import type { Scene, SceneInputs, DrawLayer, Motion, InsideView } from './shared/scene.ts'
+import type { DrawContext, DrawInputs, DrawLayer, Motion, InsideView } from './shared/draw-context.ts'
 import type { PictureTexts, StageMoment, StageOptions } from './shared/input.ts'
 import { annotationLayer } from './ring/annotation.ts'
 import { clientsLayer, layoutClientCards } from './ring/clients.ts'
@@ -123,7 +123,7 @@ export function buildStageDrawing(
         (resetsTimer(flight) && at - flight.arrivesAt < 2 * options.electionMicros) ||
         nowMs - viewMs(flightEnd(flight)) < MAX_EFFECT_MS),
   )
-  const context: SceneInputs = {
+  const context: DrawInputs = {
     ...options,
     ...moment,
     t,
@@ -151,7 +151,7 @@ export function buildStageDrawing(
   })
   const isSettled = hasSettled(context, motion)
   const cards = layoutClientCards(context, glide, reuse)
-  const frame: Scene = Object.assign(context, {
+  const frame: DrawContext = Object.assign(context, {
     motion,
     layout,
     glide,
@@ -169,7 +169,7 @@ export function buildStageDrawing(
 }
 
 function hasSettled(
-  { events, storage, subjects, age }: SceneInputs,
+  { events, storage, subjects, age }: DrawInputs,
   { callout, quorumChange }: Motion,
 ): boolean {
   const latest = [events.findLast(affectsPicture)?.at, storage?.at(-1)?.pos.at, subjects?.at(-1)?.at]
@@ -181,7 +181,7 @@ function hasSettled(
 const reusable = new WeakMap<StageOptions, { inputs: readonly unknown[]; results: Map<string, unknown> }>()
 
 /** Returns a frame's `reuse`. Results are kept with the options, until one of `inputs` changes its identity. */
-function reuseWhileUnchanged(options: StageOptions, inputs: readonly unknown[]): Scene['reuse'] {
+function reuseWhileUnchanged(options: StageOptions, inputs: readonly unknown[]): DrawContext['reuse'] {
   const kept = reusable.get(options)
   const results = kept?.inputs.every((input, i) => input === inputs[i])
     ? kept.results
@@ -193,7 +193,7 @@ function reuseWhileUnchanged(options: StageOptions, inputs: readonly unknown[]):
   }
 }
 
-function drawLayers(frame: Scene): readonly Mark[] {
+function drawLayers(frame: DrawContext): readonly Mark[] {
   const marks: Mark[] = []
   const isLogs = frame.layout.logs !== undefined
   for (const layer of isLogs ? LOGS_LAYERS : LAYERS) marks.push(...layer(frame, marks))
@@ -207,10 +207,10 @@ function drawLayers(frame: Scene): readonly Mark[] {
 
 /** Positions the members, gliding through the changes of seating that are under way. */
 function arrange(
-  context: SceneInputs,
+  context: DrawInputs,
   { reseatings, callout }: Motion,
   tween: LayoutTween | null,
-): Pick<Scene, 'layout' | 'glide'> {
+): Pick<DrawContext, 'layout' | 'glide'> {
   const seating = seatMembers(context.world)
   // Each step is a layout, and how far the members have come toward it from the steps before.
   const steps: { readonly to: StageLayout; readonly share: number }[] = []

@@ -54,7 +54,7 @@ test('no comment defers work or suppresses a lint or type error', () => {
 
 test('no file has a vague name such as utils or helpers', () => {
   const vague = /^(utils?|helpers?|common|types|misc|index)\.tsx?$/
-  const lists = /^src\/(web\/ui\/panels|sim\/cluster\/(faults|checkers))\/index\.ts$/
+  const lists = /^src\/(web\/ui\/panels|sim\/cluster\/(inputs|checkers))\/index\.ts$/
   expect(source.filter((file) => vague.test(basename(file)) && !lists.test(file))).toEqual([])
 })
 

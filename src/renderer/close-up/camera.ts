@@ -1,6 +1,6 @@
 import type { CloseUp, StoragePart } from '../../model/frames/storage.ts'
 import { progressIn, type Interval } from '../shared/animation.ts'
-import type { Scene } from '../shared/scene.ts'
+import type { DrawContext } from '../shared/draw-context.ts'
 import { boxCenter, lerp, lerpPoint, ORIGIN, type Box } from '../shared/geometry.ts'
 import { memberTitleMarks } from '../inside/member-title.ts'
 import { measureQuadrants, quadrantBox } from '../inside/quadrants.ts'
@@ -30,7 +30,7 @@ const PAN_SHARE = 0.9
  * Draws the stage through the camera. It zooms from the picture that `drawOverview` returns into a close-up, and pans from
  * one close-up to another. Once it has arrived, the overview is not drawn at all.
  */
-export function cameraMarks(frame: Scene, drawOverview: () => readonly Mark[]): readonly Mark[] {
+export function cameraMarks(frame: DrawContext, drawOverview: () => readonly Mark[]): readonly Mark[] {
   const { closeUps = [] } = frame.layout
   const [first, second] = closeUps
   if (first === undefined) return drawOverview()
@@ -55,13 +55,13 @@ export function cameraMarks(frame: Scene, drawOverview: () => readonly Mark[]): 
   ]
 }
 
-function closeUpMarks({ member, focus, space }: CloseUpLayout, frame: Scene): readonly Mark[] {
+function closeUpMarks({ member, focus, space }: CloseUpLayout, frame: DrawContext): readonly Mark[] {
   const steps = frame.storage ?? []
   return steps.at(-1)?.view.member === member ? CLOSE_UPS[focus].draw({ frame, space, steps }) : []
 }
 
 /** Returns the box in the overview that a close-up grows out of. Without an overview, it grows in place. */
-function findSource({ focus, space: { area } }: CloseUpLayout, { layout }: Scene): Box {
+function findSource({ focus, space: { area } }: CloseUpLayout, { layout }: DrawContext): Box {
   const cutaway = layout.cutaways?.at(-1)
   if (cutaway === undefined) return area
   const box = quadrantBox(CLOSE_UPS[focus].part, measureQuadrants(cutaway))
@@ -69,7 +69,7 @@ function findSource({ focus, space: { area } }: CloseUpLayout, { layout }: Scene
 }
 
 /** Moves a close-up away from the other one, in the direction that the map shows. */
-function panMarks(own: CloseUpLayout, other: CloseUpLayout, frame: Scene): readonly Mark[] {
+function panMarks(own: CloseUpLayout, other: CloseUpLayout, frame: DrawContext): readonly Mark[] {
   const { presence, space } = own
   const distance = PAN_SHARE * (1 - presence)
   return transformMarks(closeUpMarks(own, frame), {
@@ -87,7 +87,7 @@ function asPassing(marks: readonly Mark[]): readonly Mark[] {
   return marks.map((mark) => ({ ...mark, id: `passing:${mark.id}`, item: undefined }))
 }
 
-function titleMarks({ member, title, space }: CloseUpLayout, frame: Scene): readonly Mark[] {
+function titleMarks({ member, title, space }: CloseUpLayout, frame: DrawContext): readonly Mark[] {
   const size = space.isNarrow || title.height < 44 ? 16 : 20
   const at = { x: title.x + 10, y: title.y + title.height / 2 + 0.3 * size }
   const { marks, text } = memberTitleMarks(member, frame, at, size, title.width - 10)

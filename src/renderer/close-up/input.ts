@@ -1,10 +1,10 @@
 import type { StorageStep } from '../../model/frames/storage.ts'
-import type { Scene } from '../shared/scene.ts'
+import type { DrawContext } from '../shared/draw-context.ts'
 import type { CloseUpSpace } from './layout.ts'
 
 /** Everything that a close-up is drawn from. */
 export interface CloseUpInput {
-  readonly frame: Scene
+  readonly frame: DrawContext
   readonly space: CloseUpSpace
   /** The member's recent states up to the playhead, oldest first. Never empty. */
   readonly steps: readonly StorageStep[]

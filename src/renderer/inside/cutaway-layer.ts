@@ -2,7 +2,7 @@ import { splitOverlay } from '../storage/overlay.ts'
 import { progressIn, type Interval } from '../shared/animation.ts'
 import type { Name } from '../../model/name.ts'
 import type { StoragePart } from '../../model/frames/storage.ts'
-import type { Scene, DrawLayer } from '../shared/scene.ts'
+import type { DrawContext, DrawLayer } from '../shared/draw-context.ts'
 import { boxCenter, boxPath, lerp, ORIGIN, type Point } from '../shared/geometry.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
 import { estimateTextWidth } from '../shared/text-width.ts'
@@ -46,7 +46,7 @@ export const cutawayLayer: DrawLayer = (frame) =>
   })
 
 /** Returns the point in an opened member at which a message about an entry, an acknowledgment or a snapshot ends. */
-export function findCutawayPoint(frame: Scene, name: Name, what: number | 'ack' | 'db'): Point | null {
+export function findCutawayPoint(frame: DrawContext, name: Name, what: number | 'ack' | 'db'): Point | null {
   const cutaway = frame.layout.cutaways?.find(({ member, openness }) => member === name && openness === 1)
   const last = frame.world.members.find((member) => member.name === name)?.last.index
   if (cutaway === undefined || last === undefined) return null
@@ -61,11 +61,11 @@ export function findCutawayPoint(frame: Scene, name: Name, what: number | 'ack' 
 }
 
 /** Returns how many pixels a narrow cutaway's contents have moved to the left. */
-function shiftOf({ isNarrow, box, pan, panWeight }: Cutaway, frame: Scene): number {
+function shiftOf({ isNarrow, box, pan, panWeight }: Cutaway, frame: DrawContext): number {
   return isNarrow ? box.width * lerp(panOf(frame), pan, panWeight) : 0
 }
 
-function cutawayMarks(cutaway: Cutaway, frame: Scene): readonly Mark[] {
+function cutawayMarks(cutaway: Cutaway, frame: DrawContext): readonly Mark[] {
   const { member: name, openness } = cutaway
   const id = `cutaway:${name}`
   const box = currentCutawayBox(cutaway)
@@ -225,7 +225,7 @@ function applyArrowMarks(
 }
 
 /** Draws the member's name, role and term: above a wide cutaway, and in the header of a narrow one. */
-function titleOf(cutaway: Cutaway, frame: Scene): ReturnType<typeof memberTitleMarks> {
+function titleOf(cutaway: Cutaway, frame: DrawContext): ReturnType<typeof memberTitleMarks> {
   const { member, box, isNarrow } = cutaway
   const at = isNarrow
     ? { x: box.x + 12, y: box.y + NARROW_HEADER / 2 + 3 }

@@ -1,5 +1,5 @@
 import type { Name } from '../../model/name.ts'
-import type { Scene } from '../shared/scene.ts'
+import type { DrawContext } from '../shared/draw-context.ts'
 import type { Point } from '../shared/geometry.ts'
 import { CROWN, statusTexts } from '../ring/members.ts'
 import { shapeMark, termLineColor, textMark, type Mark } from '../shared/mark.ts'
@@ -13,7 +13,7 @@ import { WEIGHT } from '../shared/measures.ts'
  */
 export function memberTitleMarks(
   name: Name,
-  frame: Scene,
+  frame: DrawContext,
   { x: left, y }: Point,
   size: number,
   room: number,

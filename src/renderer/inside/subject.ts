@@ -2,7 +2,7 @@ import { easeCubicInOut } from 'd3'
 
 import type { PacingSegment } from '../../model/frames/episode.ts'
 import type { StoragePart } from '../../model/frames/storage.ts'
-import type { SceneInputs } from '../shared/scene.ts'
+import type { DrawInputs } from '../shared/draw-context.ts'
 import { clamp, lerp } from '../shared/geometry.ts'
 import type { Subject } from '../shared/input.ts'
 import { instantOf, afterHold } from '../../model/playhead-time.ts'
@@ -31,7 +31,7 @@ export function listRecentSubjects(segments: readonly PacingSegment[], at: numbe
 /** Returns how far a quadrant is dimmed because the caption is about others, from 0 to 1. */
 export function dimmingOf(
   part: StoragePart,
-  { subjects = [], age, at, viewMs, emphasis }: SceneInputs,
+  { subjects = [], age, at, viewMs, emphasis }: DrawInputs,
 ): number {
   // A story's step has its own caption, which need not be about the last event. Those of a recovery span all quadrants.
   if (emphasis.mode === 'outline' || emphasis.parts.includes('storage')) return 0
@@ -45,7 +45,7 @@ export function dimmingOf(
 }
 
 /** Returns the half that the captions are about, from 0 (log) to 1 (store). A subject may begin in the store and end in the log. */
-export function panOf({ subjects = [], age }: Pick<SceneInputs, 'subjects' | 'age'>): number {
+export function panOf({ subjects = [], age }: Pick<DrawInputs, 'subjects' | 'age'>): number {
   const halfOf = (part: StoragePart | undefined): number => Number(part === 'index' || part === 'db')
   return subjects.reduce((before, { at, parts }) => {
     const panned = (fromMs: number): number => easeCubicInOut(clamp((age(at) - fromMs) / PAN_MS))

@@ -1,4 +1,4 @@
-import type { Scene } from '../shared/scene.ts'
+import type { DrawContext } from '../shared/draw-context.ts'
 import { lerpPoint } from '../shared/geometry.ts'
 import type { StageLayout } from './layout.ts'
 import { MemoCache } from '../shared/memo-cache.ts'
@@ -15,7 +15,7 @@ export function placeBoxCached(layout: StageLayout, request: BoxRequest): Placed
 
 /** Places a box in the layouts at both ends of a glide, and moves it from one position to the other. */
 export function placeGlidingBox(
-  { from, to, share }: Scene['glide'],
+  { from, to, share }: DrawContext['glide'],
   place: (layout: StageLayout) => PlacedBox,
 ): PlacedBox {
   const end = place(to)

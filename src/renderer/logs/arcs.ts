@@ -1,6 +1,6 @@
 import { flightEnd, isRemovedMember, type Flight } from '../../model/frames/world.ts'
 import { messageScale, isFeatured } from '../shared/emphasis.ts'
-import type { Scene, DrawLayer } from '../shared/scene.ts'
+import type { DrawContext, DrawLayer } from '../shared/draw-context.ts'
 import {
   boxAround,
   boxCenter,
@@ -110,7 +110,7 @@ export const partitionLinesLayer: DrawLayer = (frame) => {
  * Returns the path of a message that does not travel along a column, or null if one of its ends is not on the stage.
  * Raft's messages take the arcs. A client's, and a proposal, travel beyond the ends of the rows.
  */
-export function findLogsPath(flight: Flight, glyph: Box, table: LogGrid, frame: Scene): Arc | null {
+export function findLogsPath(flight: Flight, glyph: Box, table: LogGrid, frame: DrawContext): Arc | null {
   const { layout, cards, disc, size } = frame
   const [from, to] = [flight.from, flight.to].map((name) => layout.positions.get(name))
   const keepOnStage = ({ x, y }: Point): Point => ({
@@ -159,7 +159,7 @@ export function findLogsPath(flight: Flight, glyph: Box, table: LogGrid, frame: 
  */
 export function voteRequestGlyph(
   { id, type, index, logTerm }: Flight,
-  frame: Scene,
+  frame: DrawContext,
 ): { readonly marks: readonly Mark[]; readonly box: Box } | null {
   const { layout, t } = frame
   if (layout.logs === undefined || (type !== 'MsgVote' && type !== 'MsgPreVote')) return null

@@ -2,7 +2,7 @@ import { easeBackOut, easeCubicInOut, extent } from 'd3'
 
 import { clusterVoterSets } from '../../model/frames/voter-sets.ts'
 import { progressIn, type Interval } from '../shared/animation.ts'
-import type { Scene, DrawLayer } from '../shared/scene.ts'
+import type { DrawContext, DrawLayer } from '../shared/draw-context.ts'
 import { boxPath, clamp, formatCoord, lerp, ORIGIN } from '../shared/geometry.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
 import { responseMarks } from '../shared/quorum-bar.ts'
@@ -105,7 +105,7 @@ export function measureTicks({ layout: { isNarrow, rowPitch }, right }: LogGrid)
 function listTeeth(
   voters: readonly string[],
   { rows }: LogGrid,
-  { motion: { quorumChange } }: Scene,
+  { motion: { quorumChange } }: DrawContext,
 ): readonly number[] {
   const steady = rows
     .filter(({ member }) => voters.includes(member.name) && member.name !== quorumChange?.subject)
@@ -152,7 +152,7 @@ function tickMarks(
 /** Returns the bracket's headline and the line that explains it. */
 function describeCount(
   count: Count | null,
-  { t, world, motion: { quorumChange } }: Scene,
+  { t, world, motion: { quorumChange } }: DrawContext,
 ): readonly [string, string] {
   if (quorumChange !== null) {
     const { from, to } = quorumChange
@@ -201,7 +201,7 @@ function labelMarks(
   count: Count | null,
   beside: { readonly x: number; readonly y: number },
   table: LogGrid,
-  frame: Scene,
+  frame: DrawContext,
 ): readonly Mark[] {
   const { isNarrow, gutter, footer } = table.layout
   const [headline, note] = describeCount(count, frame)

@@ -2,7 +2,7 @@ import { easeCubicInOut } from 'd3'
 
 import { progressIn, type Interval } from '../shared/animation.ts'
 import type { Comparison } from '../shared/callout.ts'
-import type { Scene, DrawLayer } from '../shared/scene.ts'
+import type { DrawContext, DrawLayer } from '../shared/draw-context.ts'
 import {
   boxAround,
   boxCenter,
@@ -65,7 +65,7 @@ export const subjectRowLayer: DrawLayer = (frame) => {
 }
 
 /** Marks the committed entries that the emphasis's subject lacks. A snapshot in transit has its own marks. */
-function subjectGapMarks(table: LogGrid, frame: Scene): readonly Mark[] {
+function subjectGapMarks(table: LogGrid, frame: DrawContext): readonly Mark[] {
   const subject = table.rows.find(({ member }) => member.name === frame.emphasis.subject)?.member
   if (subject === undefined || findSnapshotTransfers(frame).length > 0) return []
   const next = subject.last.index + 1
@@ -83,7 +83,7 @@ function subjectGapMarks(table: LogGrid, frame: Scene): readonly Mark[] {
 }
 
 /** Returns how far the hold has come in which a voter in the spotlight compares two logs, from 0 to 1. At any other time it is 1. */
-export function votePhase({ emphasis, isStill, at, events, motion: { callout } }: Scene): number {
+export function votePhase({ emphasis, isStill, at, events, motion: { callout } }: DrawContext): number {
   const isHeld = events.some((event) => event.kind === 'vote' && event.at === instantOf(at))
   return emphasis.mode === 'spotlight' &&
     !isStill &&
@@ -94,7 +94,7 @@ export function votePhase({ emphasis, isStill, at, events, motion: { callout } }
     : 1
 }
 
-function comparisonMarks(comparison: Comparison, table: LogGrid, frame: Scene): readonly Mark[] {
+function comparisonMarks(comparison: Comparison, table: LogGrid, frame: DrawContext): readonly Mark[] {
   const { entries, missing, isMismatch, truncation } = comparison
   const { t, motion } = frame
   const [theirs, own] = entries
@@ -139,7 +139,7 @@ function outlineMarks(
   id: string,
   box: Box | null,
   note: string | undefined,
-  { layout }: Scene,
+  { layout }: DrawContext,
 ): readonly Mark[] {
   if (box === null) return []
   const outline = shapeMark(id, boxPath(inflateBox(box, 2.5), RADIUS.large + 2), {
@@ -174,7 +174,7 @@ function gapMarks(
   box: Box | null,
   texts: readonly string[],
   { fontSize }: LogGrid,
-  { layout }: Scene,
+  { layout }: DrawContext,
 ): readonly Mark[] {
   if (box === null) return []
   const sizeOf = (text: string): number =>
@@ -243,7 +243,7 @@ function signMarks(
 function retryMarks(
   { entries: [leader, { member, index }], retryAt }: Comparison,
   table: LogGrid,
-  frame: Scene,
+  frame: DrawContext,
 ): readonly Mark[] {
   const [from, to, leaderBox] = [
     table.boxOf(member, index),
@@ -275,7 +275,7 @@ function retryMarks(
 }
 
 /** Marks the entries that a follower needs next, and that the leader which is sending it a snapshot no longer has. */
-function snapshotGapMarks(table: LogGrid, frame: Scene): readonly Mark[] {
+function snapshotGapMarks(table: LogGrid, frame: DrawContext): readonly Mark[] {
   return findSnapshotTransfers(frame).flatMap(({ flight, presence }) => {
     const [leader, follower] = [flight.from, flight.to].map(
       (name) => table.rows.find(({ member }) => member.name === name)?.member,
@@ -299,7 +299,7 @@ function neededMarks(
   next: number,
   first: number,
   table: LogGrid,
-  frame: Scene,
+  frame: DrawContext,
 ): readonly Mark[] {
   const texts = [frame.t('needsNext', { name, index: next }), frame.t('needsBrief', { index: next })]
   return gapMarks(id, table.boxOf(name, next, first - 1), texts, table, frame)

@@ -5,7 +5,7 @@ import type { Name } from '../../model/name.ts'
 import { matchIndexOf, memberVoterSets } from '../../model/frames/voter-sets.ts'
 import { progressIn, type Interval } from '../shared/animation.ts'
 import { MAX_EFFECT_MS } from '../shared/effects.ts'
-import type { Scene } from '../shared/scene.ts'
+import type { DrawContext } from '../shared/draw-context.ts'
 import { clamp } from '../shared/geometry.ts'
 import type { BallotKind } from '../shared/quorum-bar.ts'
 import { findSnapshotTransfers } from './transfers.ts'
@@ -35,7 +35,7 @@ const [TICK_MS, CLOSE_MS] = [300, 450]
 const FADE_OUT: Interval = { from: 0.7, to: 1 }
 
 /** Returns the count that matters most in this frame, or null if nothing is being counted. */
-export function findCount(frame: Scene): Count | null {
+export function findCount(frame: DrawContext): Count | null {
   // A snapshot has the stage to itself.
   if (findSnapshotTransfers(frame).length > 0) return null
   const { members, cluster } = frame.world
@@ -66,13 +66,13 @@ export function findCount(frame: Scene): Count | null {
 }
 
 /** Returns 1 while playback is at an instant, and then falls to 0. It stays 1 while the emphasis lists `message`. */
-function lingerAfter(instant: number, message: Flight['type'], { at, age, emphasis }: Scene): number {
+function lingerAfter(instant: number, message: Flight['type'], { at, age, emphasis }: DrawContext): number {
   return instant === instantOf(at) || emphasis.messages?.includes(message) === true
     ? 1
     : 1 - progressIn(FADE_OUT, age(instant + 1) / MAX_EFFECT_MS)
 }
 
-function findAckCount(leader: MemberView, frame: Scene): Count | null {
+function findAckCount(leader: MemberView, frame: DrawContext): Count | null {
   const { name, commit, last, runs, term } = leader
   const { events, flights, at, age } = frame
   const sets = memberVoterSets(leader, frame.world)
@@ -130,7 +130,7 @@ function findAckCount(leader: MemberView, frame: Scene): Count | null {
   }
 }
 
-function findVoteCount(member: MemberView, frame: Scene): Count | null {
+function findVoteCount(member: MemberView, frame: DrawContext): Count | null {
   const { name, ballots, role } = member
   const { events, age } = frame
   const result = events.findLast(

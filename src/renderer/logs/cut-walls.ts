@@ -1,7 +1,7 @@
 /** Draws featured cut links across the columns of the Logs view, where the entries that they stop travel. */
 import type { Name } from '../../model/name.ts'
 import { flightEnd } from '../../model/frames/world.ts'
-import type { Scene, DrawLayer } from '../shared/scene.ts'
+import type { DrawContext, DrawLayer } from '../shared/draw-context.ts'
 import { boxAround, boxCenter, boxPath, circlePath, linePath, ORIGIN } from '../shared/geometry.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../shared/text-width.ts'
@@ -9,7 +9,7 @@ import { getLogGrid, type LogGrid } from './grid.ts'
 import { STROKE, WEIGHT } from '../shared/measures.ts'
 
 /** Returns the y of the wall in front of the row of `to`, or null if that link has none. */
-export function findCutWall(from: Name, to: Name, { emphasis, layout, world }: Scene): number | null {
+export function findCutWall(from: Name, to: Name, { emphasis, layout, world }: DrawContext): number | null {
   const [start, end] = [from, to].map((name) => layout.positions.get(name))
   const isCut = world.links.cuts.some((cut) => cut.from === from && cut.to === to)
   if (!emphasis.parts.includes('cuts') || !isCut || !start || !end || layout.logs === undefined) return null
@@ -46,7 +46,7 @@ export const cutWallsLayer: DrawLayer = (frame) => {
 }
 
 /** Leaves a cross on the wall in the column of each entry that has not come through, once its message has been dropped. */
-function crossMarks(from: Name, to: Name, y: number, table: LogGrid, frame: Scene): readonly Mark[] {
+function crossMarks(from: Name, to: Name, y: number, table: LogGrid, frame: DrawContext): readonly Mark[] {
   const [sent = 0, received = 0] = [from, to].map(
     (name) => table.rows.find(({ member }) => member.name === name)?.member.last.index,
   )

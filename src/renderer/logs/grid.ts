@@ -3,7 +3,7 @@ import { easeCubicInOut } from 'd3'
 import { termAtIndex, type MemberView } from '../../model/frames/world.ts'
 import type { Name } from '../../model/name.ts'
 import { progressIn, type Interval } from '../shared/animation.ts'
-import { type Scene, oncePerFrame } from '../shared/scene.ts'
+import { type DrawContext, oncePerFrame } from '../shared/draw-context.ts'
 import { lerp, type Box } from '../shared/geometry.ts'
 import { findHighlightedEntries, isFeatured } from '../shared/emphasis.ts'
 import { isHousekeepingEntry } from '../shared/entry-text.ts'
@@ -60,7 +60,7 @@ const MAX_GLIDES = 4
 const TRUNCATION_RELEASE: Interval = { from: 0.88, to: 1 }
 
 /** Returns whether the rows have the leader's matchIndex and nextIndex under them. */
-export function showsProgress({ layout, has }: Scene): boolean {
+export function showsProgress({ layout, has }: DrawContext): boolean {
   return layout.logs?.notation === true && has('index')
 }
 
@@ -69,7 +69,7 @@ export const getLogGrid = oncePerFrame((frame) =>
   frame.layout.logs === undefined ? null : buildLogGrid(frame, frame.layout.logs),
 )
 
-function buildLogGrid(frame: Scene, layout: LogsLayout): LogGrid {
+function buildLogGrid(frame: DrawContext, layout: LogsLayout): LogGrid {
   const { positions, presence, minFontSize } = frame.layout
   const { cells, cellHeight, openness } = layout
   const rows = frame.world.members.flatMap((member) => {
@@ -111,7 +111,7 @@ function buildLogGrid(frame: Scene, layout: LogsLayout): LogGrid {
 
 /** Returns the windows that the view is gliding between, oldest first. Their weights add up to 1. */
 function blendWindows(
-  frame: Scene,
+  frame: DrawContext,
   layout: LogsLayout,
   rows: readonly LogGridRow[],
 ): readonly { readonly spans: readonly Span[]; readonly weight: number }[] {
@@ -145,7 +145,7 @@ function blendWindows(
 }
 
 function describeColumns(
-  frame: Scene,
+  frame: DrawContext,
   { cells, notation, isNarrow }: LogsLayout,
   rows: readonly LogGridRow[],
 ): ColumnsRequest {
@@ -195,7 +195,7 @@ function describeColumns(
 
 /** Returns the indexes that a decision or a truncation needs, and how far the window has made room for them. */
 function listTemporaryPins(
-  { motion }: Scene,
+  { motion }: DrawContext,
   rows: readonly LogGridRow[],
 ): readonly { readonly indexes: readonly number[]; readonly share: number }[] {
   const truncations = rows.flatMap(({ member }) => motion.of(member.name).truncation ?? [])

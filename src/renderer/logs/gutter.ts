@@ -1,7 +1,7 @@
 /** Draws the text of the Logs view, which has its own place beside or below the rows. */
 import { progressIn, type Interval } from '../shared/animation.ts'
 import { calloutCardMarks, calloutMarks, CONTENTS_FADE_IN, summarizeCallout } from '../shared/callout.ts'
-import type { Scene, DrawLayer, Motion } from '../shared/scene.ts'
+import type { DrawContext, DrawLayer, Motion } from '../shared/draw-context.ts'
 import { boxAround, boxPath, clamp, ORIGIN, type Box } from '../shared/geometry.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
 import { BASELINE_EMS, estimateTextWidth, truncateText } from '../shared/text-width.ts'
@@ -37,7 +37,7 @@ export const decisionCardLayer: DrawLayer = (frame) => {
 }
 
 /** Returns null if the stage has no room for the card. */
-function cardMarks(callout: OpenCallout, { layout }: LogGrid, frame: Scene): readonly Mark[] | null {
+function cardMarks(callout: OpenCallout, { layout }: LogGrid, frame: DrawContext): readonly Mark[] | null {
   const { gutter, isNarrow } = layout
   if (gutter === null) return null
   const hasQuorums = callout.blocks.some(({ kind }) => kind === 'quorum')
@@ -60,7 +60,11 @@ function cardMarks(callout: OpenCallout, { layout }: LogGrid, frame: Scene): rea
   return calloutCardMarks(callout, contents, box, scale, { fill: 'bg1', stroke: 'l2' })
 }
 
-function summaryMarks(callout: OpenCallout, { layout: { footer } }: LogGrid, frame: Scene): readonly Mark[] {
+function summaryMarks(
+  callout: OpenCallout,
+  { layout: { footer } }: LogGrid,
+  frame: DrawContext,
+): readonly Mark[] {
   const box = { ...footer, height: LINE_HEIGHT - 2 }
   const text = summarizeCallout(callout)
   const size = clamp(

@@ -1,4 +1,4 @@
-import type { DrawLayer } from '../shared/scene.ts'
+import type { DrawLayer } from '../shared/draw-context.ts'
 import { boxAround, boxCenter, circlePath, ORIGIN } from '../shared/geometry.ts'
 import { shapeMark, transformMarks, type Mark } from '../shared/mark.ts'
 import { getLogGrid, showsProgress } from './grid.ts'

@@ -4,7 +4,7 @@ import type { TraceEventOf } from '../../model/events/trace.ts'
 import { termAtIndex, isRemovedMember, type EntryView, type MemberView } from '../../model/frames/world.ts'
 import { entryOfTerm } from '../../model/raft-logs/table.ts'
 import { MIN_OPACITY, progressIn, type Interval } from '../shared/animation.ts'
-import type { EntryTransition, Scene, DrawLayer } from '../shared/scene.ts'
+import type { EntryTransition, DrawContext, DrawLayer } from '../shared/draw-context.ts'
 import { boxCenter, boxPath, formatCoord, inflateBox, lerp, ORIGIN, type Box } from '../shared/geometry.ts'
 import { entryLabels, isHousekeepingEntry } from '../shared/entry-text.ts'
 import {
@@ -76,7 +76,7 @@ export const rowsLayer: DrawLayer = (frame) => {
 /** Labels the columns and folds, leaving out the labels that have no room. */
 function indexMarks(
   { spans, edge, layout, fontSize, opacity }: LogGrid,
-  { t, disc, layout: { minFontSize } }: Scene,
+  { t, disc, layout: { minFontSize } }: DrawContext,
 ): readonly Mark[] {
   const size = Math.max(minFontSize, 0.95 * fontSize)
   const y =
@@ -109,7 +109,7 @@ function indexMarks(
   return transformMarks(hasRoom ? [title, ...labels] : labels, { ...ORIGIN, opacity })
 }
 
-function rowMarks({ member, y }: LogGridRow, table: LogGrid, frame: Scene): readonly Mark[] {
+function rowMarks({ member, y }: LogGridRow, table: LogGrid, frame: DrawContext): readonly Mark[] {
   const { name, status } = member
   const motion = frame.motion.of(name)
   const isOut = status === 'down' || isRemovedMember(member)
@@ -166,7 +166,7 @@ function describeCell(
   term: number,
   entry: EntryView | undefined,
   { fontSize, layout }: LogGrid,
-  frame: Scene,
+  frame: DrawContext,
 ): Pick<LogCell, 'color' | 'text'> {
   const isHousekeeping = isHousekeepingEntry(entry) && !isFeatured(frame, 'internal-entries')
   if (isHousekeeping && !layout.notation) return { color: term }
@@ -199,7 +199,7 @@ function progressOf(transitions: readonly EntryTransition[], index: number): num
 function arrivalOf(
   { name, lead }: MemberView,
   index: number,
-  { motion, layout }: Scene,
+  { motion, layout }: DrawContext,
 ): { readonly y: number; readonly opacity: number } {
   const { appends, truncation } = motion.of(name)
   if (truncation === undefined || index < truncation.event.from)
@@ -212,7 +212,12 @@ function arrivalOf(
   }
 }
 
-function entryMarks(member: MemberView, span: VisibleSpan, table: LogGrid, frame: Scene): readonly Mark[] {
+function entryMarks(
+  member: MemberView,
+  span: VisibleSpan,
+  table: LogGrid,
+  frame: DrawContext,
+): readonly Mark[] {
   const { name, commit, durable, disk } = member
   const index = span.first
   const [term, box] = [termAtIndex(member, index), table.boxOf(name, index)]
@@ -244,7 +249,12 @@ function entryMarks(member: MemberView, span: VisibleSpan, table: LogGrid, frame
 }
 
 /** Draws a member's entries in a fold as one block per term and state, creased like folded paper. */
-function foldMarks(member: MemberView, span: VisibleSpan, table: LogGrid, frame: Scene): readonly Mark[] {
+function foldMarks(
+  member: MemberView,
+  span: VisibleSpan,
+  table: LogGrid,
+  frame: DrawContext,
+): readonly Mark[] {
   const { name, runs, commit, durable } = member
   const [first, last] = [Math.max(span.first, member.firstIndex), Math.min(span.last, member.last.index)]
   const box = table.boxOf(name, first, last)
@@ -296,7 +306,7 @@ function foldMarks(member: MemberView, span: VisibleSpan, table: LogGrid, frame:
 function snapshotMarks(
   { name, firstIndex, status }: MemberView,
   table: LogGrid,
-  frame: Scene,
+  frame: DrawContext,
 ): readonly Mark[] {
   const last = firstIndex - 1
   const box = table.boxOf(name, 1, last)
@@ -333,7 +343,7 @@ function snapshotMarks(
 function commitBarMarks(
   { name, commit }: MemberView,
   { edge, layout, boxOf, opacity }: LogGrid,
-  frame: Scene,
+  frame: DrawContext,
 ): readonly Mark[] {
   const box = boxOf(name, commit)
   if (commit === 0 || box === null) return []
@@ -367,7 +377,7 @@ function commitBarMarks(
 }
 
 /** Draws the entries that a member has just lost, to a truncation or a crash, falling out of its row. */
-function fallingMarks(member: MemberView, table: LogGrid, frame: Scene): readonly Mark[] {
+function fallingMarks(member: MemberView, table: LogGrid, frame: DrawContext): readonly Mark[] {
   const { name, last } = member
   const { truncation, loss } = frame.motion.of(name)
   const appends = frame.events.filter(
@@ -426,7 +436,7 @@ function hangingMarks(
   event: TraceEventOf<'truncated'>,
   index: number,
   table: LogGrid,
-  frame: Scene,
+  frame: DrawContext,
 ): readonly Mark[] {
   const box = { ...cell, height: Math.min(26, table.layout.rowPitch - cell.height - 3) }
   if (box.height < frame.layout.minFontSize + 2) return []

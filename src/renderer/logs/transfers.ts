@@ -7,7 +7,7 @@ import { matchIndexOf } from '../../model/frames/voter-sets.ts'
 import { labelObjectPut } from '../../model/stored-objects.ts'
 import { progressIn, type Interval } from '../shared/animation.ts'
 import { DROP_MS, LANDING_MS } from '../shared/effects.ts'
-import type { Scene } from '../shared/scene.ts'
+import type { DrawContext } from '../shared/draw-context.ts'
 import {
   boxAround,
   boxCenter,
@@ -60,7 +60,7 @@ export function findSnapshotTransfers({
   flights,
   at,
   age,
-}: Scene): readonly { readonly flight: Flight; readonly presence: number }[] {
+}: DrawContext): readonly { readonly flight: Flight; readonly presence: number }[] {
   return flights.flatMap((flight) => {
     if (flight.type !== 'MsgSnap' || flight.dropped !== null) return []
     const presence =
@@ -72,7 +72,7 @@ export function findSnapshotTransfers({
 }
 
 /** Draws a message that travels along the columns. Returns null for any other, and outside the Logs view. */
-export function transferMarks(flight: Flight, frame: Scene): readonly Mark[] | null {
+export function transferMarks(flight: Flight, frame: DrawContext): readonly Mark[] | null {
   const table = getLogGrid(frame)
   if (table === null) return null
   const [from, to] = [flight.from, flight.to].map((name) =>
@@ -162,7 +162,7 @@ function findStop(
   startY: number,
   toY: number,
   height: number,
-  frame: Scene,
+  frame: DrawContext,
 ): number {
   if (dropped === null) return toY
   const { layout } = frame
@@ -182,7 +182,7 @@ function appendCargo(
   leader: MemberView,
   follower: MemberView,
   table: LogGrid,
-  frame: Scene,
+  frame: DrawContext,
 ): Cargo | null {
   const { t, entryAt } = frame
   const id = `message:${flight.id}`
@@ -287,7 +287,12 @@ function appendCargo(
 }
 
 /** Returns whether an append is part of the leader's search for the last entry that a follower shares with it (§5.3). */
-function isProbing(flight: Flight, leader: MemberView, follower: MemberView, { events }: Scene): boolean {
+function isProbing(
+  flight: Flight,
+  leader: MemberView,
+  follower: MemberView,
+  { events }: DrawContext,
+): boolean {
   const { state } = leader.progress?.find(({ peer }) => peer === follower.name) ?? {}
   if (state !== 'StateProbe' || flight.index < Math.max(1, follower.firstIndex) || follower.status === 'down')
     return false
@@ -309,7 +314,7 @@ function snapshotCargo(
   leader: MemberView,
   follower: MemberView,
   table: LogGrid,
-  frame: Scene,
+  frame: DrawContext,
 ): Cargo {
   const { t, events, at } = frame
   const id = `message:${flight.id}`
@@ -359,7 +364,7 @@ function snapshotCargo(
 }
 
 /** Returns the `key=value` pairs among a member's latest keys that no entry after `index` has changed, newest first. */
-function listKeysAt(member: MemberView, index: number, { entryAt }: Scene): readonly string[] {
+function listKeysAt(member: MemberView, index: number, { entryAt }: DrawContext): readonly string[] {
   if (member.applied - index > MAX_SCAN) return []
   const later = Array.from({ length: Math.max(0, member.applied - index) }, (_, i) =>
     entryAt(index + 1 + i, termAtIndex(member, index + 1 + i), member.name),

@@ -3,7 +3,7 @@ import { easeCubicInOut } from 'd3'
 
 import type { Name } from '../../model/name.ts'
 import { progressIn, type Interval } from '../shared/animation.ts'
-import type { Scene, DrawLayer } from '../shared/scene.ts'
+import type { DrawContext, DrawLayer } from '../shared/draw-context.ts'
 import { boxAround, boxCenter, boxPath, clamp, formatCoord, lerp, ORIGIN } from '../shared/geometry.ts'
 import { shapeMark, textMark, transformMarks } from '../shared/mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../shared/text-width.ts'
@@ -29,7 +29,7 @@ interface UnmetNeed {
   readonly presence: number
 }
 
-function findUnmetNeed({ rows }: LogGrid, frame: Scene): UnmetNeed | null {
+function findUnmetNeed({ rows }: LogGrid, frame: DrawContext): UnmetNeed | null {
   const subject = rows.find(({ member }) => member.name === frame.emphasis.subject)?.member
   const leader = rows.find(({ member }) => member.role === 'leader')?.member
   if (subject?.status !== 'running' || leader === undefined) return null
@@ -49,7 +49,7 @@ function findUnmetNeed({ rows }: LogGrid, frame: Scene): UnmetNeed | null {
 }
 
 /** Returns how far the need covers the text of a member's compacted block, from 0 to 1. */
-export function coveredByNeed(name: Name, table: LogGrid, frame: Scene): number {
+export function coveredByNeed(name: Name, table: LogGrid, frame: DrawContext): number {
   const need = findUnmetNeed(table, frame)
   if (need === null) return 0
   const [y = 0, from = 0, to = 0] = [name, need.subject, need.leader].map(

@@ -2,7 +2,7 @@ import type { AnnotatedPart, CalloutTarget } from '../../model/frames/layers.ts'
 import { isRemovedMember, type MemberView } from '../../model/frames/world.ts'
 import { isNarrowStage, isFeatured } from '../shared/emphasis.ts'
 import { crownBox } from '../layout/disc.ts'
-import type { Scene, DrawLayer } from '../shared/scene.ts'
+import type { DrawContext, DrawLayer } from '../shared/draw-context.ts'
 import {
   boxAround,
   boxCenter,
@@ -116,7 +116,7 @@ export const annotationLayer: DrawLayer = (frame, below) => {
 function findSubject(
   target: CalloutTarget,
   member: MemberView,
-  { layout, disc, at, flights }: Scene,
+  { layout, disc, at, flights }: DrawContext,
   items: readonly DrawnItem[],
   below: readonly Mark[],
 ): Box | undefined {

@@ -1,5 +1,5 @@
 import type { ClientView } from '../../model/frames/world.ts'
-import type { SceneInputs, PlacedCard } from '../shared/scene.ts'
+import type { DrawInputs, PlacedCard } from '../shared/draw-context.ts'
 import { DISC_RADIUS } from '../layout/layout-constraints.ts'
 import type { StageLayout } from '../layout/layout.ts'
 import { formatRequestState, listCommandForms } from '../shared/request-text.ts'
@@ -23,7 +23,7 @@ interface StripArea {
 /** Returns the area in the Logs view's footer or above a narrow cutaway, or null if the layout has room for whole cards. */
 export function findStripArea(
   { cutaways, logs, positions, k, size, minFontSize }: StageLayout,
-  { rulesOff }: SceneInputs,
+  { rulesOff }: DrawInputs,
 ): StripArea | null {
   if (logs !== undefined) {
     const { footer, gutter, isNarrow } = logs
@@ -58,7 +58,7 @@ export function findStripArea(
 export function placeClientStrips(
   clients: readonly ClientView[],
   { right, bottom, room, count, fontSize, isRow }: StripArea,
-  { at, t }: SceneInputs,
+  { at, t }: DrawInputs,
 ): readonly PlacedCard[] {
   const latest = clients
     .flatMap(({ name, requests }) => requests.slice(-1).map((request) => ({ name, request })))

@@ -5,7 +5,7 @@ import type { Name } from '../../model/name.ts'
 import type { ClientRequestView, ClientView } from '../../model/frames/world.ts'
 import { lingerOpacity, progressIn, type Interval, type Linger } from '../shared/animation.ts'
 import { crownBox } from '../layout/disc.ts'
-import type { Scene, SceneInputs, DrawLayer, PlacedCard } from '../shared/scene.ts'
+import type { DrawContext, DrawInputs, DrawLayer, PlacedCard } from '../shared/draw-context.ts'
 import {
   boxCenter,
   boxPath,
@@ -90,7 +90,7 @@ export const clientsLayer: DrawLayer = (frame) => [
  * Returns how far a card is open, from 0 to 1. It closes a while after its requests have succeeded, and opens again while
  * it is hovered or selected. In a story, whose captions may be about a response, cards stay open.
  */
-function cardOpenness(name: Name, frame: Scene): number {
+function cardOpenness(name: Name, frame: DrawContext): number {
   const { world, showsIdleClients, inside, selection, hover, age, viewMs } = frame
   const client = world.clients.find((one) => one.name === name)
   const isPointedAt = [selection, hover].some((target) => target?.kind === 'client' && target.client === name)
@@ -123,7 +123,7 @@ function isSuccess({ state, what, text }: ClientRequestView): boolean {
 function cardMarks(
   { client, box: full, lines: all, fontSize: size }: PlacedCard,
   openness: number,
-  { layout, emphasis }: Scene,
+  { layout, emphasis }: DrawContext,
 ): readonly Mark[] {
   const id = `client:${client}`
   const isQuiet = client === WORKLOAD_CLIENT_NAME
@@ -164,9 +164,9 @@ function cardMarks(
 
 /** Lays out the clients' cards at both ends of a glide, and returns them at their positions in this frame. */
 export function layoutClientCards(
-  frame: SceneInputs,
-  { from, to, share }: Scene['glide'],
-  reuse: Scene['reuse'],
+  frame: DrawInputs,
+  { from, to, share }: DrawContext['glide'],
+  reuse: DrawContext['reuse'],
 ): readonly PlacedCard[] {
   const clients = clientsWithCards(frame)
   const place = (): readonly PlacedCard[] => placeClientCards(frame, to)
@@ -183,7 +183,7 @@ export function layoutClientCards(
 }
 
 /** Gives each client the largest card that covers nothing. The background client's card is left out if there is no room. */
-export function placeClientCards(frame: SceneInputs, layout: StageLayout): readonly PlacedCard[] {
+export function placeClientCards(frame: DrawInputs, layout: StageLayout): readonly PlacedCard[] {
   const strips = findStripArea(layout, frame)
   if (strips !== null) return placeClientStrips(clientsWithCards(frame), strips, frame)
   const isNarrow = layout.size.width < NARROW_STAGE_WIDTH
@@ -251,7 +251,7 @@ function placeOnRim(
 }
 
 /** Returns the room that the crown of each member would need, so that no box has to move when the leader changes. */
-export function crownBoxes({ has }: SceneInputs, { positions, k, cutaways }: StageLayout): readonly Box[] {
+export function crownBoxes({ has }: DrawInputs, { positions, k, cutaways }: StageLayout): readonly Box[] {
   const crown = inflateBox(crownBox(DISC_RADIUS * k), -3)
   return has('crown') && cutaways === undefined
     ? [...positions.values()].map(({ x, y }) => ({ ...crown, x: x + crown.x, y: y + crown.y }))
@@ -299,7 +299,7 @@ function clientsWithCards({
   inside,
   logs,
   draws,
-}: SceneInputs): readonly ClientView[] {
+}: DrawInputs): readonly ClientView[] {
   if (!has('client') || !draws('ClientRequest')) return []
   if (emphasis.messages !== null)
     return world.clients.flatMap((client) =>
@@ -338,7 +338,7 @@ function cardLines(
   { requests: count, commandLines, isTight }: CardSize,
   width: number,
   size: number,
-  { t, has, at }: SceneInputs,
+  { t, has, at }: DrawInputs,
 ): PlacedCard['lines'] {
   const titles = [t('clientTitle', { name: client.name, isStalled: client.stalled === true }), client.name]
   const name =

@@ -3,7 +3,7 @@ import { easeCubicInOut, easeCubicOut, easeQuadIn } from 'd3'
 import { progressIn, type Interval } from '../shared/animation.ts'
 import { termAtIndex, type EntryView, type MemberView, type World } from '../../model/frames/world.ts'
 import { slotBox, type DiscMetrics, SLOT_GAP } from '../layout/disc.ts'
-import type { EntryTransition, SceneInputs, MemberMotion } from '../shared/scene.ts'
+import type { EntryTransition, DrawInputs, MemberMotion } from '../shared/draw-context.ts'
 import { boxCenter, type Box, clamp } from '../shared/geometry.ts'
 import { shapeMark, transformMarks, type Mark, type MarkItem } from '../shared/mark.ts'
 import { isWriteEntry, isHousekeepingEntry, putLabels, entryLabels } from '../shared/entry-text.ts'
@@ -41,7 +41,7 @@ export function logTailMarks(
   member: MemberView,
   motion: MemberMotion,
   disc: DiscMetrics,
-  frame: SceneInputs,
+  frame: DrawInputs,
 ): readonly Mark[] {
   const rows = rowsOf(member, motion, disc, frame)
   // Entries that replace truncated ones take their slots, so nothing scrolls.
@@ -84,7 +84,7 @@ export function findEntrySlot(
   member: MemberView,
   index: number,
   disc: DiscMetrics,
-  frame: SceneInputs,
+  frame: DrawInputs,
 ): Box | null {
   const rows = rowsOf(member, { appends: [], commits: [] }, disc, frame)
   if (!frame.has('log'))
@@ -99,7 +99,7 @@ function rowsOf(
   member: MemberView,
   motion: MemberMotion,
   { slots }: DiscMetrics,
-  frame: SceneInputs,
+  frame: DrawInputs,
 ): readonly Row[] {
   const { has, entryAt, t } = frame
   const { name, firstIndex, last } = member
@@ -166,7 +166,7 @@ function rowMarks(
   row: Row,
   slot: Box,
   disc: DiscMetrics,
-  { has }: SceneInputs,
+  { has }: DrawInputs,
 ): readonly Mark[] {
   const { id, kind, index, term, labels, filled } = row
   const isThin = isHousekeepingEntry(row.entry)
@@ -196,7 +196,7 @@ function truncatedRowMarks(
   member: MemberView,
   { truncation }: MemberMotion,
   disc: DiscMetrics,
-  frame: SceneInputs,
+  frame: DrawInputs,
 ): readonly Mark[] {
   if (truncation === undefined || !frame.has('log')) return []
   const { event, progress } = truncation

@@ -5,7 +5,7 @@ import type { Name } from '../../model/name.ts'
 import { isLeaderCutOff } from '../../model/frames/reachability.ts'
 import { isRemovedMember, type MemberView } from '../../model/frames/world.ts'
 import { crownBox, TAIL_FADE_OUT, type DiscMetrics } from '../layout/disc.ts'
-import type { Scene, DrawLayer, MemberMotion, Motion } from '../shared/scene.ts'
+import type { DrawContext, DrawLayer, MemberMotion, Motion } from '../shared/draw-context.ts'
 import { boxAround, boxCenter, boxPath, circlePath, clamp, lerp, ORIGIN } from '../shared/geometry.ts'
 import { logTailMarks } from './log-tail.ts'
 import {
@@ -78,7 +78,7 @@ function isAtRest(name: Name, motion: Motion): boolean {
   return motion.callout === null && appends.length + commits.length + Object.keys(others).length === 0
 }
 
-function drawMember(member: MemberView, pose: Pose, frame: Scene): MemberDrawing {
+function drawMember(member: MemberView, pose: Pose, frame: DrawContext): MemberDrawing {
   const { name, status } = member
   const { disc, has } = frame
   const { callout } = frame.motion
@@ -160,7 +160,7 @@ function fadeUnrolling(contents: readonly Mark[], openness: number): readonly Ma
 
 /** Draws a label on the lower rim of a member that has just timed out, has a slow disk, or lacks committed entries.
  * If the votes are featured, each is labeled. */
-function flagMarks(member: MemberView, hue: ColorToken, frame: Scene): readonly Mark[] {
+function flagMarks(member: MemberView, hue: ColorToken, frame: DrawContext): readonly Mark[] {
   const { world, motion, disc, has, t, layout } = frame
   const { name, status, last } = member
   if (!has('message') || status === 'down' || isRemovedMember(member)) return []
@@ -208,13 +208,13 @@ function flagMarks(member: MemberView, hue: ColorToken, frame: Scene): readonly 
 }
 
 /** Returns the candidate or leader of a member's own term that it has voted for, or null. */
-function findOpenVote({ vote, term }: MemberView, { world, emphasis }: Scene): Name | null {
+function findOpenVote({ vote, term }: MemberView, { world, emphasis }: DrawContext): Name | null {
   const chosen = world.members.find(({ name }) => name === vote)
   const isOpen = chosen?.status === 'running' && chosen.term === term && chosen.role !== 'follower'
   return isOpen && emphasis.parts.includes('votes') ? vote : null
 }
 
-function ghostMarks(name: string, { disc, t }: Scene): readonly Mark[] {
+function ghostMarks(name: string, { disc, t }: DrawContext): readonly Mark[] {
   const id = `member:${name}`
   const box = boxAround(ORIGIN, 2 * disc.radius, 2 * disc.radius)
   const item = { kind: 'member', member: name, text: `${name} ${t('notAdded')}`, box } as const
@@ -231,7 +231,7 @@ function ghostMarks(name: string, { disc, t }: Scene): readonly Mark[] {
 }
 
 /** Returns the texts for a member's role and term, longest first. Empty if the layers show neither. */
-export function statusTexts(member: MemberView, { t, has, world }: Scene): readonly string[] {
+export function statusTexts(member: MemberView, { t, has, world }: DrawContext): readonly string[] {
   if (isRemovedMember(member)) return [t('removed')]
   if (member.unstarted) return [t('notStarted'), t('new')]
   if (member.status === 'down') return [t('down')]
@@ -349,7 +349,10 @@ function gaugeMarks({ name, disk }: MemberView, { gaugeY: y, radius, status }: D
 }
 
 /** Draws the badges on a member's rim: paused, its release while releases differ, and a violated invariant. */
-function badgeMarks({ name, status }: MemberView, { world, disc, layout, emphasis }: Scene): readonly Mark[] {
+function badgeMarks(
+  { name, status }: MemberView,
+  { world, disc, layout, emphasis }: DrawContext,
+): readonly Mark[] {
   const id = `member:${name}`
   const corner = { x: 0.74 * disc.radius, y: -0.74 * disc.radius, scale: clamp(layout.k, 0.7, 1.1) }
   const square = boxPath(boxAround(ORIGIN, 26, 26), RADIUS.medium)

@@ -1,6 +1,6 @@
 import { type Flight, type MemberView, termAtIndex } from '../../model/frames/world.ts'
 import { isAboutTimers, messageScale } from '../shared/emphasis.ts'
-import type { Scene } from '../shared/scene.ts'
+import type { DrawContext } from '../shared/draw-context.ts'
 import { boxAround, boxPath, circlePath, clamp, ORIGIN, type Box } from '../shared/geometry.ts'
 import { entryLabels, isHousekeepingEntry, isWriteEntry, putLabels } from '../shared/entry-text.ts'
 import { shapeMark, termFillColor, termLineColor, textMark, type Mark } from '../shared/mark.ts'
@@ -29,7 +29,7 @@ export type MessageStyle =
   | { readonly shape: 'snapshot'; readonly text: string }
 
 /** Returns what a message looks like with the frame's layers, or null if they hide it. */
-export function describeMessage(flight: Flight, frame: Scene): MessageStyle | null {
+export function describeMessage(flight: Flight, frame: DrawContext): MessageStyle | null {
   const { has, t, world, entryAt } = frame
   const { type, index, reject } = flight
   const [from, to] = [flight.from, flight.to].map((end) => world.members.find(({ name }) => name === end))
@@ -143,12 +143,16 @@ export function describeMessage(flight: Flight, frame: Scene): MessageStyle | nu
 }
 
 /** Returns whether a member's log has a housekeeping entry at an index. */
-export function isHousekeepingAt(index: number, member: MemberView | undefined, { entryAt }: Scene): boolean {
+export function isHousekeepingAt(
+  index: number,
+  member: MemberView | undefined,
+  { entryAt }: DrawContext,
+): boolean {
   return member !== undefined && isHousekeepingEntry(entryAt(index, termAtIndex(member, index), member.name))
 }
 
 /** Returns whether a follower has acknowledged the same index before, so that the leader learns nothing new. */
-function isRepeatedAck({ id, from, index, term }: Flight, { events }: Scene): boolean {
+function isRepeatedAck({ id, from, index, term }: Flight, { events }: DrawContext): boolean {
   return events.some(
     (event) =>
       event.kind === 'sent' &&
@@ -165,7 +169,11 @@ function isRepeatedAck({ id, from, index, term }: Flight, { events }: Scene): bo
  * Shortens all but one copy of a broadcast among many small discs, where the copies would pile up. A token then shows
  * its index, as its row does. Returns null for any other message.
  */
-function shortLabel({ type, from, to }: Flight, style: MessageStyle, { disc, layout }: Scene): string | null {
+function shortLabel(
+  { type, from, to }: Flight,
+  style: MessageStyle,
+  { disc, layout }: DrawContext,
+): string | null {
   const seats = [...layout.positions.keys()]
   if (!disc.hasTiles || seats.length <= 5) return null
   // The copy that crosses the ring has the most room.
@@ -195,7 +203,7 @@ const MAX_TOKEN_COLUMNS = 18
 export function messageGlyph(
   flight: Flight,
   style: MessageStyle,
-  frame: Scene,
+  frame: DrawContext,
 ): { readonly marks: readonly Mark[]; readonly box: Box } {
   const { has, layout, t } = frame
   const id = `message:${flight.id}`

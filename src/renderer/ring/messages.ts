@@ -5,7 +5,7 @@ import type { Name } from '../../model/name.ts'
 import { flightEnd, type Flight } from '../../model/frames/world.ts'
 import { declutterMessages } from './declutter.ts'
 import { CROWDED_MS, DROP_MS, LANDING_MS } from '../shared/effects.ts'
-import { type Scene, type DrawLayer, oncePerFrame } from '../shared/scene.ts'
+import { type DrawContext, type DrawLayer, oncePerFrame } from '../shared/draw-context.ts'
 import {
   boxCenter,
   clamp,
@@ -122,7 +122,7 @@ function isBesidePicked(
     world: {
       cluster: { picked },
     },
-  }: Scene,
+  }: DrawContext,
 ): boolean {
   return picked !== undefined && (reads || TRAFFIC_TYPES.has(type)) && !picked.messages.includes(id)
 }
@@ -155,7 +155,7 @@ const NUDGES = [0, -22, 22, -44, 44].flatMap((across) =>
  * Draws the messages of a picture that is meant to be read, such as a story's step. Each is nudged until it covers no
  * text, or else loses its own. If even that fails, it is left out.
  */
-function stillMessageMarks(frame: Scene, below: readonly Mark[]): readonly Mark[] {
+function stillMessageMarks(frame: DrawContext, below: readonly Mark[]): readonly Mark[] {
   const taken = below.flatMap((mark) => (mark.kind === 'text' ? inflateBox(textBox(mark), 2) : []))
   const named = namedMessages(frame)
   const rank = ({ id, reject }: Flight): number => (named.includes(id) ? 2 : Number(reject))
@@ -192,12 +192,12 @@ function withoutText(style: Exclude<MessageStyle, { shape: 'dot' | 'heart' }>): 
 }
 
 /** Returns the numbers of the messages that are selected or highlighted. */
-function namedMessages({ selection, emphasis }: Scene): readonly number[] {
+function namedMessages({ selection, emphasis }: DrawContext): readonly number[] {
   return [selection, ...emphasis.targets].flatMap((target) => (target?.kind === 'message' ? target.id : []))
 }
 
 /** Returns the messages to draw. A story's step leaves out those that its caption cannot be about. */
-function visibleFlights(frame: Scene): readonly Flight[] {
+function visibleFlights(frame: DrawContext): readonly Flight[] {
   const { flights, at, world, entryAt, age } = frame
   const named = namedMessages(frame)
   // A message sent at this exact moment may belong to the next caption.
@@ -222,7 +222,9 @@ function visibleFlights(frame: Scene): readonly Flight[] {
 /** Returns the visible messages that travel along links, with the dots first. */
 const visibleMessages = oncePerFrame(styleMessages)
 
-function styleMessages(frame: Scene): readonly { readonly flight: Flight; readonly style: MessageStyle }[] {
+function styleMessages(
+  frame: DrawContext,
+): readonly { readonly flight: Flight; readonly style: MessageStyle }[] {
   return visibleFlights(frame)
     .flatMap((flight) => {
       const style = transferMarks(flight, frame) === null ? describeMessage(flight, frame) : null
@@ -242,7 +244,7 @@ function paintRank(style: MessageStyle): number {
   return { heart: 1, tag: 2, token: 4, snapshot: 5 }[style.shape]
 }
 
-function messageMarks(flight: Flight, style: MessageStyle, frame: Scene): readonly Mark[] {
+function messageMarks(flight: Flight, style: MessageStyle, frame: DrawContext): readonly Mark[] {
   const { at, age, viewMs, layout } = frame
   const { marks, box } = voteRequestGlyph(flight, frame) ?? messageGlyph(flight, style, frame)
   const track = findTrack(flight, style, box, frame)
@@ -327,7 +329,7 @@ function messageMarks(flight: Flight, style: MessageStyle, frame: Scene): readon
  * Returns whether entries reached a member's disc so fast at the instant `at` that messages would cover its log if they
  * entered it. Later events have no say, so that a message never changes its course.
  */
-function wasDiscCrowded(name: Name, at: number, { events, viewMs, layout, inside }: Scene): boolean {
+function wasDiscCrowded(name: Name, at: number, { events, viewMs, layout, inside }: DrawContext): boolean {
   if (layout.logs !== undefined || inside?.member === name) return false
   const sinceMs = viewMs(at) - CROWDED_MS
   let appends = 0
@@ -339,12 +341,12 @@ function wasDiscCrowded(name: Name, at: number, { events, viewMs, layout, inside
   return false
 }
 
-function landingMs({ to }: Flight, { inside }: Scene): number {
+function landingMs({ to }: Flight, { inside }: DrawContext): number {
   return inside?.member === to ? CROSSING_MS : LANDING_MS
 }
 
 /** Returns the center of an entry's row in a member's disc or cutaway, or null if it has none. */
-function rowCenter(name: Name, index: number | null, frame: Scene): Point | null {
+function rowCenter(name: Name, index: number | null, frame: DrawContext): Point | null {
   if (frame.inside?.member === name)
     return index === null ? null : frame.insideView.findCutawayPoint(frame, name, index)
   const cell = index === null ? null : getLogGrid(frame)?.boxOf(name, index)
@@ -372,7 +374,7 @@ interface Track {
 }
 
 /** Returns a message's track, or null if its sender or receiver is not on the stage. */
-function findTrack(flight: Flight, style: MessageStyle, glyph: Box, frame: Scene): Track | null {
+function findTrack(flight: Flight, style: MessageStyle, glyph: Box, frame: DrawContext): Track | null {
   const { layout, cards, world, disc, inside } = frame
   const table = getLogGrid(frame)
   if (table !== null) {
@@ -430,7 +432,7 @@ function keepOnStage(
 }
 
 /** Returns the share of its track that a message has covered. */
-function shareOf(flight: Flight, track: Track, frame: Scene): number {
+function shareOf(flight: Flight, track: Track, frame: DrawContext): number {
   const { at } = flight.sent
   return clamp((frame.at - at) / Math.max(1, flightEnd(flight) - at)) * reachOf(flight, track, frame)
 }
@@ -439,7 +441,7 @@ function shareOf(flight: Flight, track: Track, frame: Scene): number {
 function reachOf(
   { from, to, dropped, sent, arrivesAt }: Flight,
   { start, end }: Track,
-  { glide, layout }: Scene,
+  { glide, layout }: DrawContext,
 ): number {
   if (dropped === null) return 1
   const byTime = clamp((dropped.at - sent.at) / Math.max(1, arrivesAt - sent.at))

@@ -4,7 +4,7 @@ import type { Name } from '../../model/name.ts'
 import { isNetworkLinkUp } from '../../model/frames/reachability.ts'
 import { memberVoterSets } from '../../model/frames/voter-sets.ts'
 import { isRemovedMember } from '../../model/frames/world.ts'
-import type { Scene, DrawLayer } from '../shared/scene.ts'
+import type { DrawContext, DrawLayer } from '../shared/draw-context.ts'
 import {
   clamp,
   curvePath,
@@ -43,7 +43,7 @@ export const partitionLayer: DrawLayer = (frame) => {
 /** Draws the links between members. Members in a row get only the links to their neighbors. */
 export const linksLayer: DrawLayer = (frame) => frame.reuse('links', () => linkMarks(frame))
 
-function linkMarks({ layout, world, has, emphasis }: Scene): readonly Mark[] {
+function linkMarks({ layout, world, has, emphasis }: DrawContext): readonly Mark[] {
   const isRow = emphasis.arrangement === 'row' && lineAxis(layout) !== null
   if (!has('link') && !isRow) return []
   const removed = world.members.filter(isRemovedMember).map(({ name }) => name)
@@ -88,7 +88,7 @@ export function cutMark(id: string, from: Point, control: Point, to: Point): Mar
 }
 
 /** Shades the side of a two-way partition that has no quorum, unless neither has one. */
-function minorityShading({ world, glide: { to: layout } }: Scene): readonly Mark[] {
+function minorityShading({ world, glide: { to: layout } }: DrawContext): readonly Mark[] {
   const [line, second] = layout.partitionLines
   // Members may disagree about the configuration, so each one counts by its own.
   const hasQuorum = (group: readonly Name[]): boolean =>
@@ -130,7 +130,7 @@ function braceMarks({
   emphasis,
   has,
   t,
-}: Scene): readonly Mark[] {
+}: DrawContext): readonly Mark[] {
   const axis = lineAxis(layout)
   if (!has('brace') || emphasis.arrangement === undefined || axis === null) return []
   const { k } = layout

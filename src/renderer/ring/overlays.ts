@@ -2,7 +2,7 @@ import { easeBackOut } from 'd3'
 
 import { progressIn, type Interval } from '../shared/animation.ts'
 import { calloutCardMarks, calloutMarks } from '../shared/callout.ts'
-import type { Scene, DrawLayer } from '../shared/scene.ts'
+import type { DrawContext, DrawLayer } from '../shared/draw-context.ts'
 import {
   boxAround,
   boxCenter,
@@ -37,7 +37,7 @@ const CALLOUT_START_SCALE = 0.6
 const COVERED_FADE_OUT: Interval = { from: 0, to: 0.5 }
 
 /** Returns the boxes that a new label has to avoid. Messages are left out, since they move. */
-export function takenBoxes(frame: Scene, below: readonly Mark[]): readonly Box[] {
+export function takenBoxes(frame: DrawContext, below: readonly Mark[]): readonly Box[] {
   const kinds = ['quorum', 'annotation', 'partition']
   const boxes = listDrawnItems(below).flatMap(({ kind, box }) => (kinds.includes(kind) ? box : []))
   return [...crownBoxes(frame, frame.glide.to), ...frame.cards.map(({ box }) => box), ...boxes]

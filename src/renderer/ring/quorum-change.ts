@@ -2,7 +2,7 @@ import { easeBackOut, easeCubicIn, easeCubicInOut } from 'd3'
 
 import { quorumSize } from '../../base/quorum.ts'
 import { progressIn, type Interval } from '../shared/animation.ts'
-import type { Scene, DrawLayer, QuorumChange } from '../shared/scene.ts'
+import type { DrawContext, DrawLayer, QuorumChange } from '../shared/draw-context.ts'
 import { boxAround, boxCenter, boxPath, clamp, lerp, ORIGIN, type Box } from '../shared/geometry.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
 import { placeBoxCached } from '../layout/placement.ts'
@@ -66,7 +66,7 @@ export const quorumChangeLayer: DrawLayer = (frame, below) => {
 }
 
 /** Returns the change that adding a voter would make, while the emphasis previews it. */
-function previewAddition({ emphasis: { preview }, world, at }: Scene): QuorumChange | null {
+function previewAddition({ emphasis: { preview }, world, at }: DrawContext): QuorumChange | null {
   if (preview === undefined) return null
   const { from, to } = preview
   const voters = world.members.filter(({ isVoter }) => isVoter).length
@@ -79,7 +79,7 @@ function previewAddition({ emphasis: { preview }, world, at }: Scene): QuorumCha
 }
 
 /** Counts the running voters other than the subject. */
-function countUp({ subject }: QuorumChange, { world }: Scene): number {
+function countUp({ subject }: QuorumChange, { world }: DrawContext): number {
   return world.members.filter(
     ({ name, status, isVoter }) => status === 'running' && isVoter && name !== subject,
   ).length
@@ -90,7 +90,7 @@ function cardMarks(
   [voters, quorum]: readonly [string, string],
   box: Box,
   size: number,
-  frame: Scene,
+  frame: DrawContext,
 ): readonly Mark[] {
   const id = 'quorum-change'
   const dash = frame.motion.quorumChange === null ? DASH.long : []
@@ -110,7 +110,7 @@ function cardMarks(
 }
 
 /** Draws the voters around the origin. The subject, which is last, grows or shrinks, and then the quorum line moves. */
-function barMarks(id: string, change: QuorumChange, side: number, frame: Scene): readonly Mark[] {
+function barMarks(id: string, change: QuorumChange, side: number, frame: DrawContext): readonly Mark[] {
   const { from, to, subject, progress } = change
   const changed = easeCubicInOut(progressIn(VOTERS_CHANGE, progress))
   const moved = easeCubicInOut(progressIn(QUORUM_CHANGE, progress))

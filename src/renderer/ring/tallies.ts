@@ -2,7 +2,7 @@ import { lingerOpacity, progressIn, type Interval, type Linger } from '../shared
 import type { Name } from '../../model/name.ts'
 import { memberVoterSets } from '../../model/frames/voter-sets.ts'
 import { isRemovedMember, type MemberView } from '../../model/frames/world.ts'
-import type { Scene, DrawLayer } from '../shared/scene.ts'
+import type { DrawContext, DrawLayer } from '../shared/draw-context.ts'
 import {
   boxPath,
   clamp,
@@ -78,7 +78,7 @@ export const talliesLayer: DrawLayer = (frame) =>
   })
 
 /** Returns the center of the cell that a member's latest vote or acknowledgment fills, or null if it has no tally. */
-export function findTallyCell(member: Name, isRejection: boolean, frame: Scene): Point | null {
+export function findTallyCell(member: Name, isRejection: boolean, frame: DrawContext): Point | null {
   const tally = placeTallies(frame).find((one) => one.member === member)
   if (tally === undefined) return null
   const {
@@ -94,7 +94,7 @@ export function findTallyCell(member: Name, isRejection: boolean, frame: Scene):
 }
 
 /** Ties a tally to its member if another member is about as close. */
-function tetherMarks({ member, box }: PlacedTally, { layout, disc }: Scene): readonly Mark[] {
+function tetherMarks({ member, box }: PlacedTally, { layout, disc }: DrawContext): readonly Mark[] {
   const gapTo = (center: Point): number => distance(center, nearestPointInBox(box, center))
   const own = layout.positions.get(member)
   if (
@@ -129,9 +129,9 @@ function tallyMarks({ member, kind, counts, texts, box, side, fontSize }: Placed
   ]
 }
 
-const placed = new WeakMap<Scene, readonly PlacedTally[]>()
+const placed = new WeakMap<DrawContext, readonly PlacedTally[]>()
 
-function placeTallies(frame: Scene): readonly PlacedTally[] {
+function placeTallies(frame: DrawContext): readonly PlacedTally[] {
   const known = placed.get(frame)
   if (known !== undefined) return known
   const { k, minFontSize } = frame.glide.to
@@ -181,7 +181,7 @@ function placeBeside(
   return isBeside || isLast ? found : placeBeside(member, layout, narrower, height, taken)
 }
 
-function tallyOf(member: MemberView, frame: Scene): Tally | null {
+function tallyOf(member: MemberView, frame: DrawContext): Tally | null {
   const { name, ballots } = member
   const { has, t, world, motion, events, at, glide } = frame
   if (member.status === 'down' || isRemovedMember(member) || !glide.to.positions.has(name)) return null
@@ -232,7 +232,7 @@ function tallyOf(member: MemberView, frame: Scene): Tally | null {
 }
 
 /** Returns the acks of the picked entry, or else of a leader's last other than housekeeping. They appear with it, and fade after its commit. */
-function fadingAcks(member: MemberView, frame: Scene): Tally | null {
+function fadingAcks(member: MemberView, frame: DrawContext): Tally | null {
   const { name, commit, firstIndex } = member
   const { world, motion, events, emphasis } = frame
   let { index } = member.last
@@ -260,7 +260,11 @@ function fadingAcks(member: MemberView, frame: Scene): Tally | null {
 }
 
 /** Returns a leader's tally of the acks of an entry, by default its last. Null if the count would mislead. */
-export function ackTally(member: MemberView, { t, world }: Scene, index = member.last.index): Tally | null {
+export function ackTally(
+  member: MemberView,
+  { t, world }: DrawContext,
+  index = member.last.index,
+): Tally | null {
   const counts = countAcks(member, index, world)
   // The previous configuration committed this entry. Counted by the new one, it would seem to lack a quorum.
   if (index <= member.commit && counts.some((count) => countPips(count) < count.quorum)) return null

@@ -4,7 +4,7 @@ import type { SimMicros } from '../../model/position.ts'
 import type { MemberView } from '../../model/frames/world.ts'
 import { progressIn, type Interval } from '../shared/animation.ts'
 import { isAboutTimers, isFeatured } from '../shared/emphasis.ts'
-import type { Scene } from '../shared/scene.ts'
+import type { DrawContext } from '../shared/draw-context.ts'
 import { arcPath, circlePath, clamp } from '../shared/geometry.ts'
 import { shapeMark, termLineColor, textMark, type Mark } from '../shared/mark.ts'
 import { WEIGHT } from '../shared/measures.ts'
@@ -28,7 +28,7 @@ export function isLosingQuorum({ quorumCheck: check }: MemberView, at: SimMicros
  * twice the election timeout, so that the members' randomized timeouts can be compared. If its resets are featured, it is
  * the member's own timeout, so that a heartbeat fills it.
  */
-export function timerMarks(member: MemberView, frame: Scene, isTranslucent: boolean): readonly Mark[] {
+export function timerMarks(member: MemberView, frame: DrawContext, isTranslucent: boolean): readonly Mark[] {
   const { at, disc, has, electionMicros, timerResets, age, t } = frame
   const deadline =
     has('role') && isLosingQuorum(member, at) ? member.quorumCheck?.checksAt : member.timer?.firesAt

@@ -7,7 +7,7 @@ import type { Name } from '../../model/name.ts'
 import type { TermAndIndex } from '../../model/raft-state.ts'
 import type { World } from '../../model/frames/world.ts'
 import type { Callout, CalloutBlock } from './callout.ts'
-import type { SceneInputs } from './scene.ts'
+import type { DrawInputs } from './draw-context.ts'
 import { createUnnamedCount } from './quorum-bar.ts'
 
 /**
@@ -16,7 +16,7 @@ import { createUnnamedCount } from './quorum-bar.ts'
  */
 export function voteCallout(
   event: TraceEventOf<'vote'>,
-  { t, world, logs }: SceneInputs,
+  { t, world, logs }: DrawInputs,
 ): Callout | undefined {
   const { member, candidate, own, theirs, reason, pre } = event
   if (reason === null && (logs === undefined || member === candidate)) return undefined
@@ -62,7 +62,7 @@ export function voteCallout(
 }
 
 /** Explains an append that fails the consistency check (Raft paper, §5.3). */
-export function appendCallout(event: TraceEventOf<'append-rejected'>, { t, world }: SceneInputs): Callout {
+export function appendCallout(event: TraceEventOf<'append-rejected'>, { t, world }: DrawInputs): Callout {
   const { member, leader, prev, ownTerm, hint } = event
   const last = world.members.find(({ name }) => name === member)?.last ?? hint
   const retryAt = findNextProbe(event, world)
@@ -97,7 +97,7 @@ function findNextProbe({ leader, prev, hint }: TraceEventOf<'append-rejected'>, 
 }
 
 /** Explains why a follower deletes a conflicting entry and all that follow it (Raft paper, §5.3). */
-export function truncationCallout(event: TraceEventOf<'truncated'>, { t, world }: SceneInputs): Callout {
+export function truncationCallout(event: TraceEventOf<'truncated'>, { t, world }: DrawInputs): Callout {
   const { member, from, last, oldTerm, newTerm } = event
   const leader = world.members.find(({ name }) => name === member)?.lead ?? t('leader')
   return {
@@ -123,7 +123,7 @@ export function truncationCallout(event: TraceEventOf<'truncated'>, { t, world }
  */
 export function commitCallout(
   event: TraceEventOf<'committed'>,
-  { t, events, world, logs }: SceneInputs,
+  { t, events, world, logs }: DrawInputs,
 ): Callout | undefined {
   const { member, stored, voters, to: index } = event
   if (!event.leads || stored.length === 0 || logs !== undefined) return undefined
@@ -147,7 +147,7 @@ export function commitCallout(
 /** Explains a refused membership change with the arithmetic of etcd's strict reconfiguration check. */
 export function membershipCallout(
   event: TraceEventOf<'member-change-rejected'>,
-  { t, world }: SceneInputs,
+  { t, world }: DrawInputs,
 ): Callout {
   const { member, subject: name, what, reason, voters, after, connected, missing } = event
   const isAdd = what.verb === 'member-add'

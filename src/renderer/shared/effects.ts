@@ -10,7 +10,7 @@ import {
   truncationCallout,
   voteCallout,
 } from './decisions.ts'
-import type { SceneInputs, MemberMotion, Motion, QuorumChange } from './scene.ts'
+import type { DrawInputs, MemberMotion, Motion, QuorumChange } from './draw-context.ts'
 import { clamp } from './geometry.ts'
 import { getCaptionPriority } from '../../model/events/event-display.ts'
 import { CAPTION_PRIORITIES } from '../../model/events/event-spec.ts'
@@ -23,9 +23,9 @@ interface Effect<E> {
   /** Set if the Logs view stretches the transition over a longer hold. */
   readonly fillsHold?: true
   /** Records the transition in `motion`. `progress` runs from 0 to 1. */
-  readonly animate?: (event: E, progress: number, motion: Motion, frame: SceneInputs) => void
+  readonly animate?: (event: E, progress: number, motion: Motion, frame: DrawInputs) => void
   /** Explains a decision. The callout is shown while playback holds or rests on the event's instant. */
-  readonly callout?: (event: E, frame: SceneInputs) => Callout | undefined
+  readonly callout?: (event: E, frame: DrawInputs) => Callout | undefined
   /** Set with `callout`: the message that the decision is about. If that is hidden, so is the callout. */
   readonly message?: FlightMessageType
 }
@@ -59,7 +59,7 @@ function moveRemovedRow(
   member: Name,
   progress: number,
   { reseatings }: Motion,
-  { world, logs }: SceneInputs,
+  { world, logs }: DrawInputs,
 ): void {
   if (logs === undefined || !world.members.some((one) => one.name === member && isRemovedMember(one))) return
   const toggle = (gone: readonly Name[]): readonly Name[] =>
@@ -67,7 +67,7 @@ function moveRemovedRow(
   reseatings.push({ undo: (after) => ({ ...after, gone: toggle(after.gone) }), progress })
 }
 
-function isCrowded(append: TraceEventOf<'appended'>, { events, viewMs }: SceneInputs): boolean {
+function isCrowded(append: TraceEventOf<'appended'>, { events, viewMs }: DrawInputs): boolean {
   const index = events.lastIndexOf(append)
   const isOwn = (one: TraceEvent): boolean => one.kind === 'appended' && one.member === append.member
   return [events.slice(0, index).findLast(isOwn), events.slice(index + 1).find(isOwn)].some(
@@ -217,7 +217,7 @@ export function affectsPicture(event: TraceEvent): boolean {
 }
 
 /** Applies the effects of all recent events at the playhead. */
-export function computeMotion(frame: SceneInputs): Motion {
+export function computeMotion(frame: DrawInputs): Motion {
   const members = new Map<Name, MemberMotion>()
   const of = (name: Name): MemberMotion => {
     const member = members.get(name) ?? { appends: [], commits: [] }
@@ -265,7 +265,7 @@ function rankOf(event: TraceEvent): number {
 /** Returns how far an event's callout is open, from 0 to 1. */
 function calloutPresence(
   event: TraceEvent,
-  { at, restedAt, viewMs, age, has, size, logs, emphasis }: SceneInputs,
+  { at, restedAt, viewMs, age, has, size, logs, emphasis }: DrawInputs,
 ): number {
   if (event.at !== instantOf(at) || !has('decision')) return 0
   const isSmall = size.width < MIN_CALLOUT_STAGE.width || size.height < MIN_CALLOUT_STAGE.height
@@ -288,14 +288,7 @@ const QUORUM_CHANGE_MS = 3400
 const SETTLED = 0.7
 
 /** Returns the latest change in the number of voters, if it is recent. Joint changes have two quorums, and are left out. */
-function findQuorumChange({
-  events,
-  world,
-  at,
-  restedAt,
-  viewMs,
-  isStill,
-}: SceneInputs): QuorumChange | null {
+function findQuorumChange({ events, world, at, restedAt, viewMs, isStill }: DrawInputs): QuorumChange | null {
   const event = events.findLast(({ kind }) => kind === 'configured')
   if (event?.kind !== 'configured' || event.before === undefined || world.cluster.joint !== null) return null
   const progress = (viewMs(at) - viewMs(event.at)) / QUORUM_CHANGE_MS

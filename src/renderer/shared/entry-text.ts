@@ -3,7 +3,7 @@ import type { EntryLabelFields } from '../../i18n/phrases.ts'
 import type { EntryKind } from '../../model/events/entry-summary.ts'
 import type { EntryView } from '../../model/frames/world.ts'
 import { labelObjectPut } from '../../model/stored-objects.ts'
-import type { Scene, SceneInputs } from './scene.ts'
+import type { DrawContext, DrawInputs } from './draw-context.ts'
 
 /** Entry kinds that come from client writes. All others are internal to the cluster. */
 const WRITE_KINDS: ReadonlySet<EntryKind> = new Set(['put', 'delete', 'txn'])
@@ -20,7 +20,7 @@ export function isHousekeepingEntry(entry: Pick<EntryView, 'kind'> | undefined):
 /** Returns the texts for a write, longest first. Without the `value` layer, a write is just its key. */
 export function putLabels(
   { key, value }: Pick<EntryView, 'key' | 'value'>,
-  { has }: SceneInputs,
+  { has }: DrawInputs,
 ): readonly string[] {
   const object = labelObjectPut(key, value)
   if (object !== null || !has('value') || value === '') return [object ?? key]
@@ -29,7 +29,7 @@ export function putLabels(
 }
 
 /** Returns the texts for a log entry, longest first. Empty if its contents are unknown. */
-export function entryLabels(entry: EntryView | undefined, frame: SceneInputs): readonly string[] {
+export function entryLabels(entry: EntryView | undefined, frame: DrawInputs): readonly string[] {
   if (entry === undefined) return []
   // A tile has room for the stored object of a transaction, but rarely for its verb as well.
   if (entry.kind === 'txn' && entry.subject !== '') return [entry.value]
@@ -37,7 +37,7 @@ export function entryLabels(entry: EntryView | undefined, frame: SceneInputs): r
 }
 
 /** Returns up to two short lines that say what an entry does: a put's key and value, or else its kind and subject, or its object's. */
-export function entryLines(entry: EntryLabelFields, t: Scene['t']): readonly string[] {
+export function entryLines(entry: EntryLabelFields, t: DrawContext['t']): readonly string[] {
   if (entry.kind === 'put') return [entry.key, entry.value]
   const isObject = entry.kind === 'txn' && entry.subject !== ''
   const [first = '', ...rest] = (isObject ? entry.value : t('entry', entry)).split(' ')

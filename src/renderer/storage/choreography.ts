@@ -8,7 +8,7 @@ import { instantOf, afterHold, measureHold } from '../../model/playhead-time.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { StorageStep, StorageView } from '../../model/frames/storage.ts'
 import { MAX_EFFECT_MS } from '../shared/effects.ts'
-import type { SceneInputs } from '../shared/scene.ts'
+import type { DrawInputs } from '../shared/draw-context.ts'
 import { clamp, type Box } from '../shared/geometry.ts'
 import { describeChange, type StorageChange } from './storage-change.ts'
 import { REST_MS, SETTLE_MS } from '../../playback/motions.ts'
@@ -112,7 +112,7 @@ export function blendStates<Piece extends PieceBase, Phase extends string>(
   steps: readonly StorageStep[],
   layout: PieceLayout<Piece>,
   choreography: Choreography<Piece, Phase>,
-  frame: SceneInputs,
+  frame: DrawInputs,
 ): Blend<Piece, Phase> | null {
   const view = steps.at(-1)?.view
   if (view === undefined) return null
@@ -140,7 +140,7 @@ export function findPhase<Phase extends string>(
 function findTransitions<Piece extends PieceBase, Phase extends string>(
   steps: readonly StorageStep[],
   choreography: Choreography<Piece, Phase>,
-  frame: SceneInputs,
+  frame: DrawInputs,
 ): readonly Transition<Phase>[] {
   const transitions: Transition<Phase>[] = []
   let end = steps.length
@@ -171,7 +171,7 @@ function timeTransition<Piece extends PieceBase, Phase extends string>(
   change: StorageChange,
   { listPhases, timeWithoutHold }: Choreography<Piece, Phase>,
   at: SimMicros,
-  { age, viewMs, at: now }: SceneInputs,
+  { age, viewMs, at: now }: DrawInputs,
 ): Transition<Phase> {
   const phases = Object.entries<number | false>({ ...listPhases(change), settle: SETTLE_MS }).filter(
     (entry): entry is [Phase | Settle, number] => entry[1] !== false,

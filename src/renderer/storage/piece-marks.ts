@@ -2,7 +2,7 @@ import { easeCubicInOut, easeQuadIn } from 'd3'
 
 import { asOverlay } from './overlay.ts'
 import { MIN_OPACITY, progressIn, type Interval } from '../shared/animation.ts'
-import type { Scene } from '../shared/scene.ts'
+import type { DrawContext } from '../shared/draw-context.ts'
 import {
   boxAround,
   boxCenter,
@@ -43,7 +43,7 @@ const TOKEN_START_SCALE = 0.7
 
 /** Everything that a quadrant is drawn from. */
 export interface Interior {
-  readonly frame: Scene
+  readonly frame: DrawContext
   readonly quadrants: Quadrants
   readonly machine: Machine
   /** The index of the selected entry, or null. */

@@ -6,7 +6,7 @@ import { getKeyCursor, isRevisionListed, type RevisionsCursor } from '../../mode
 import type { OpenedMember, StorageView } from '../../model/frames/storage.ts'
 import { seatMembers } from '../../renderer/layout/seating.ts'
 import type { AppState } from './store/app-state.ts'
-import type { InsideView } from '../../renderer/shared/scene.ts'
+import type { InsideView } from '../../renderer/shared/draw-context.ts'
 
 /** A value of `view.inside` that names no member, so that the default one is opened once there is a run. */
 export const DEFAULT_MEMBER = ''

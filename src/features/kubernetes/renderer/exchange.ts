@@ -1,7 +1,7 @@
 /** Picks the request that the control plane shows at the playhead, and words it. */
 import { formatSeconds } from '../../../base/text.ts'
 import type { RevisionRow } from '../../../model/frames/revisions.ts'
-import type { Scene } from '../../../renderer/shared/scene.ts'
+import type { DrawContext } from '../../../renderer/shared/draw-context.ts'
 import type { Transition } from '../../../renderer/storage/choreography.ts'
 import type { Phase } from '../../../renderer/close-up/revisions/phases.ts'
 import type { RevisionsPicture } from '../../../renderer/close-up/revisions/picture.ts'
@@ -49,7 +49,7 @@ function findWriter({ object }: RevisionRow): Caller | null {
 }
 
 /** Returns whether the terminal has shown, from a component's log, that it has lost its Lease and exited. */
-export function hasExited(caller: Caller, { inside, at }: Scene): boolean {
+export function hasExited(caller: Caller, { inside, at }: DrawContext): boolean {
   return (inside?.commands ?? []).some(
     ({ text, output, to }) =>
       to <= at && text.includes(`${caller}.log`) && output.includes('leaderelection lost'),
@@ -57,7 +57,7 @@ export function hasExited(caller: Caller, { inside, at }: Scene): boolean {
 }
 
 /** Returns the texts for the API server's request to etcd, longest first. */
-export function formatRequest({ row, request }: ShownExchange, { t }: Scene): readonly string[] {
+export function formatRequest({ row, request }: ShownExchange, { t }: DrawContext): readonly string[] {
   if (request === null) return [row?.value === null ? 'DeleteRange' : 'Put']
   const texts = getLanguagePack(t.lang).kubernetes
   const { verb, revision } = request

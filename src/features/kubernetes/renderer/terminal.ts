@@ -2,7 +2,7 @@
 import { max } from 'd3'
 
 import type { RecordedCommand } from '../../../story/recorded-session.ts'
-import type { Scene } from '../../../renderer/shared/scene.ts'
+import type { DrawContext } from '../../../renderer/shared/draw-context.ts'
 import { truncateText, wrapText } from '../../../renderer/shared/text-width.ts'
 import type { CloseUpSpace } from '../../../renderer/close-up/layout.ts'
 
@@ -35,7 +35,7 @@ export function measureMetrics(width: number, smallFont: number): PanelMetrics {
  */
 export function measurePanelHeight(
   { area, minFontSize }: CloseUpSpace,
-  frame: Scene,
+  frame: DrawContext,
 ): { readonly least: number; readonly most: number } {
   const { excerpt, commands = [] } = frame.inside ?? {}
   if (excerpt !== undefined) return { least: EXCERPT_SHARE * area.height, most: EXCERPT_SHARE * area.height }
@@ -49,7 +49,7 @@ export function measurePanelHeight(
 }
 
 /** Returns the recorded command that was started last, or null. */
-export function findCommand({ inside, at }: Scene): RecordedCommand | null {
+export function findCommand({ inside, at }: DrawContext): RecordedCommand | null {
   return inside?.commands?.findLast(({ from }) => from <= at) ?? null
 }
 

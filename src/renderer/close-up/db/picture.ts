@@ -1,6 +1,6 @@
 import type { DbPageUse, DbView, StorageView, StorageStep } from '../../../model/frames/storage.ts'
 import { progressIn, type Interval } from '../../shared/animation.ts'
-import type { Scene, SceneInputs } from '../../shared/scene.ts'
+import type { DrawContext, DrawInputs } from '../../shared/draw-context.ts'
 import { boxCenter, type Box } from '../../shared/geometry.ts'
 import type { Blend, Live, Passage, PieceLayout, Choreography, Way } from '../../storage/choreography.ts'
 import { fittingLabel } from '../../storage/piece-marks.ts'
@@ -16,7 +16,7 @@ export type LivePiece<K extends PieceKind = PieceKind> = Live<Piece<K>, Phase>
 
 /** Everything that the parts of the db close-up are drawn from. */
 export interface DbPicture {
-  readonly frame: Scene
+  readonly frame: DrawContext
   readonly bands: Bands
   readonly layout: PieceLayout<Piece>
   readonly blend: Blend<Piece, Phase>
@@ -149,10 +149,7 @@ const TIMING: Partial<Record<PieceKind, Partial<Record<Way, readonly Phase[]>>>>
 }
 
 /** Returns the states on which playback holds. */
-export function listHeldViews(
-  steps: readonly StorageStep[],
-  { viewMs }: SceneInputs,
-): readonly StorageView[] {
+export function listHeldViews(steps: readonly StorageStep[], { viewMs }: DrawInputs): readonly StorageView[] {
   const instants = steps.slice(-MAX_CHECKED_STEPS).filter(({ pos }, i, all) => all[i + 1]?.pos.at !== pos.at)
   return instants.filter(({ pos: { at } }) => measureHold(at, viewMs) >= MIN_HOLD_MS).map(({ view }) => view)
 }

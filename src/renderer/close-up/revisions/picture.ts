@@ -1,5 +1,5 @@
 import type { RevisionRow, RevisionsView } from '../../../model/frames/revisions.ts'
-import type { Scene } from '../../shared/scene.ts'
+import type { DrawContext } from '../../shared/draw-context.ts'
 import { clamp } from '../../shared/geometry.ts'
 import { findPhase, type Blend, type Live } from '../../storage/choreography.ts'
 import type { Mark, MarkItem } from '../../shared/mark.ts'
@@ -16,7 +16,7 @@ export type LivePiece<K extends PieceKind = PieceKind> = Live<Piece<K>, Phase>
 
 /** The close-up at the playhead: everything that its parts are drawn from. */
 export interface RevisionsPicture extends Viewpoint, Blend<Piece, Phase> {
-  readonly frame: Scene
+  readonly frame: DrawContext
   /** The newest state's history, or null if the member has no readable db. */
   readonly history: RevisionsView | null
   /** Set if an application uses the store. */

@@ -2,7 +2,7 @@ import { group } from 'd3'
 
 import { defined } from '../../../base/assert.ts'
 import type { WalRecordView } from '../../../model/frames/storage.ts'
-import type { Scene } from '../../shared/scene.ts'
+import type { DrawContext } from '../../shared/draw-context.ts'
 import { clamp, lerp, type Box } from '../../shared/geometry.ts'
 import {
   blendStates,
@@ -41,7 +41,7 @@ export type Tray = LiveWalPiece<'segment'> & {
 
 /** Everything that the parts of the WAL close-up are drawn from. */
 export interface WalPicture {
-  readonly frame: Scene
+  readonly frame: DrawContext
   readonly geometry: WalGeometry
   readonly blend: Blend<WalPiece, WalPhase>
   /** The visible segments, oldest first. */

@@ -12,7 +12,7 @@ import type { Mark } from './mark.ts'
 import type { GlidingLayout, Seating } from '../layout/seating.ts'
 
 /** The inputs of one frame, with helpers for timing. Effects read it. */
-export interface SceneInputs extends StageOptions, Omit<StageMoment, 'flights'> {
+export interface DrawInputs extends StageOptions, Omit<StageMoment, 'flights'> {
   /** Messages that have been sent and may still be visible. */
   readonly flights: readonly Flight[]
   /** The recent messages that reset election timers, including those that the emphasis hides. */
@@ -29,13 +29,13 @@ export interface SceneInputs extends StageOptions, Omit<StageMoment, 'flights'> 
 export interface InsideView {
   readonly cutawayLayer: DrawLayer
   /** Returns the point in an opened member at which a message ends, or null if the member is not open. */
-  readonly findCutawayPoint: (frame: Scene, name: Name, what: number | 'ack' | 'db') => Point | null
+  readonly findCutawayPoint: (frame: DrawContext, name: Name, what: number | 'ack' | 'db') => Point | null
   /** Draws a close-up, the overview, or the camera's move between them. */
-  readonly cameraMarks: (frame: Scene, drawOverview: () => readonly Mark[]) => readonly Mark[]
+  readonly cameraMarks: (frame: DrawContext, drawOverview: () => readonly Mark[]) => readonly Mark[]
 }
 
 /** Everything that a layer draws from. */
-export interface Scene extends SceneInputs {
+export interface DrawContext extends DrawInputs {
   readonly insideView: InsideView
   readonly motion: Motion
   /** Where the members are in this frame. */
@@ -67,7 +67,7 @@ export interface PlacedCard {
 }
 
 /** Draws one layer of the picture. `below` holds the marks of the layers before it. */
-export type DrawLayer = (frame: Scene, below: readonly Mark[]) => readonly Mark[]
+export type DrawLayer = (frame: DrawContext, below: readonly Mark[]) => readonly Mark[]
 
 /** The transitions under way in one frame. Effects fill it in, and layers read it. */
 export interface Motion {
@@ -122,8 +122,8 @@ export interface MemberMotion {
 }
 
 /** Wraps a function that several layers call, so that it runs once for each frame. */
-export function oncePerFrame<T>(compute: (frame: Scene) => T): (frame: Scene) => T {
-  let last: { readonly frame: Scene; readonly result: T } | null = null
+export function oncePerFrame<T>(compute: (frame: DrawContext) => T): (frame: DrawContext) => T {
+  let last: { readonly frame: DrawContext; readonly result: T } | null = null
   return (frame) => {
     if (last?.frame !== frame) last = { frame, result: compute(frame) }
     return last.result
