@@ -1,11 +1,5 @@
 import { assert } from '../../base/assert.ts'
-import {
-  EMPTY_HARD_STATE,
-  type ConfState,
-  type Entry,
-  type HardState,
-  type Snapshot,
-} from '../pb/raftpb.ts'
+import { EMPTY_HARD_STATE, type ConfState, type Entry, type HardState, type Snapshot } from '../pb/raftpb.ts'
 import { entrySize } from '../pb/raftpb-codec.ts'
 import { ContiguousEntries } from './entry-seq.ts'
 import { limitSize } from './entry-size.ts'

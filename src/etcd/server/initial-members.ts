@@ -1,10 +1,5 @@
 import { ID_NONE, type Id64 } from '../../base/id64.ts'
-import {
-  computeClusterId,
-  encodeMember,
-  computeInitialMemberId,
-  type Member,
-} from '../pb/membership.ts'
+import { computeClusterId, encodeMember, computeInitialMemberId, type Member } from '../pb/membership.ts'
 import { encodeConfChange } from '../pb/raftpb-codec.ts'
 import type { Entry } from '../pb/raftpb.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'

@@ -243,7 +243,7 @@ function truncatedRowMarks(
 }
 
 /** A row of a member's disc. `growth`, from 0 to 1, is how much of its room an arriving row has taken so far. */
-export interface RowExtent {
+interface RowExtent {
   readonly isThin: boolean
   readonly growth: number
 }

@@ -400,7 +400,7 @@ function latestCaptionText({ moment, view }: AppState): string {
 }
 
 /** Holds API calls back while the page is opening a run or a story, which would otherwise overwrite their effect. */
-export interface CallQueue {
+interface CallQueue {
   /** Runs `call` as soon as the page is ready, after every earlier call. If it is ready now, runs it synchronously. */
   run<T>(call: () => T | Promise<T>): Promise<T>
   /** Like `run`, for a call that returns nothing and cannot fail. */

@@ -12,7 +12,14 @@ import {
   type Box,
 } from '../../shared/geometry.ts'
 import { findPhase } from '../../storage/choreography.ts'
-import { elide, fadeInOut, fallMarks, fittingLabel, slotMarks, tokenMarks } from '../../storage/piece-marks.ts'
+import {
+  elide,
+  fadeInOut,
+  fallMarks,
+  fittingLabel,
+  slotMarks,
+  tokenMarks,
+} from '../../storage/piece-marks.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../../shared/mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../../shared/text-width.ts'
 import { opacityOf, PAGE_COLORS, type DbPicture, type LivePiece } from './picture.ts'

@@ -58,7 +58,7 @@ const MIN_CELL_WIDTH = 6
 const GAP = 10
 
 /** Draws the entries since the last snapshot as a meter. The entry that passes `--snapshot-count` fills it, and triggers the next. */
-export function counterMarks({ frame, geometry, blend }: WalPicture): readonly Mark[] {
+function counterMarks({ frame, geometry, blend }: WalPicture): readonly Mark[] {
   const { heading, font, isNarrow } = geometry
   const limit = blend.view.memory?.snapshotCount
   const entries = blend.all('counter')[0]?.pose.entries

@@ -137,7 +137,7 @@ export function MemberRow({ member, world, at, details }: RowProps) {
   }
 }
 
-export interface RoleIconState {
+interface RoleIconState {
   readonly role: 'follower' | 'pre-candidate' | 'candidate' | 'leader'
   readonly status: 'running' | 'paused' | 'down'
   readonly isLearner: boolean
