@@ -95,17 +95,18 @@ function Track({ width }: { readonly width: number }) {
   const { onKeyDown, ...scrub } = useTimelineScrub(slider, (px) =>
     Math.max(0, ((px - INSET) / (trackWidth - 2 * INSET)) * total),
   )
-  const follow = (): void => {
-    const { at } = session.clock()
-    const played = furthestPlayedTime(session, at)
-    moveTo(head.current, x(at))
-    moveTo(cover.current, x(played))
-    const wanted = timelineOverviewLengthMs(session.viewMs(played))
-    if (wanted !== total) setTotal(wanted)
+  const playedTo = (): number => furthestPlayedTime(session, session.clock().at)
+  const placeHead = (): void => {
+    moveTo(head.current, x(session.clock().at))
+    moveTo(cover.current, x(playedTo()))
   }
-  const followLatest = useEffectEvent(follow)
-  useEffect(() => subscribeToAnimationFrame(() => followLatest()), [])
-  useLayoutEffect(follow)
+  const follow = useEffectEvent(() => {
+    placeHead()
+    const wanted = timelineOverviewLengthMs(session.viewMs(playedTo()))
+    if (wanted !== total) setTotal(wanted)
+  })
+  useEffect(() => subscribeToAnimationFrame(() => follow()), [])
+  useLayoutEffect(placeHead)
   const leaders = buildTimelineLaneSpans(markers, Math.min(knownTo, session.atViewMs(total))).filter(
     ({ role, status }) => role === 'leader' && status !== 'down',
   )

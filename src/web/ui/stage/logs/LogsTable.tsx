@@ -213,7 +213,7 @@ function useLogCursor(members: readonly MemberView[], items: readonly DrawnItem[
     }
     // A focused button that is removed fires no blur event.
     if (ref.current?.contains(document.activeElement) !== true) setHasFocus(false)
-  })
+  }, [items, members, selected, cursor, hasFocus])
 
   const onKeyDown = (event: KeyboardEvent): void => {
     const from = wanted.current ?? cellOf(event.target)
