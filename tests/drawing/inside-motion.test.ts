@@ -12,7 +12,7 @@ import { StorageRecorder } from '../../src/worker/frames/storage-steps.ts'
 import { samplePlayback, type PlaybackSample } from '../support/playback-samples.ts'
 import { coveringSeeds, fuzzSeeds } from '../support/seeds.ts'
 import { drawTestStage } from '../support/worlds.ts'
-import { minInsideHeight } from '../../src/renderer/inside/cutaway.ts'
+import { minInsideHeight } from '../../src/renderer/layout/cutaway.ts'
 import { sampleTransitions } from '../support/sample-transitions.ts'
 
 /** Checks the motion inside a member frame by frame. tests/simulation/inside-true.test.ts checks what it shows. */

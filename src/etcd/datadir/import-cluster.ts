@@ -18,7 +18,7 @@ import { Membership } from '../server/membership/membership.ts'
 import { decodeV2Store } from '../server/storage/v2-store.ts'
 import { decodeEntryPayload } from '../pb/etcdserverpb-codec.ts'
 import { type MinorVersion, minorNumberOf, MINOR_VERSIONS } from '../../model/releases/releases.ts'
-import type { WalRecordIndex } from '../wal/wal-log.ts'
+import type { WalRecordIndex } from '../wal/record-index.ts'
 
 const MAX_MEMBERS = 9
 

@@ -6,7 +6,7 @@ import { encodeWalMetadata } from '../pb/walpb.ts'
 import { Disk } from '../disk/disk.ts'
 import { purgeOldFiles } from '../disk/purge.ts'
 import { listWalSegments } from './segments.ts'
-import { WalRecordIndex } from './wal-log.ts'
+import { WalRecordIndex } from './record-index.ts'
 import { validSnapshotEntries } from './read-all.ts'
 import { type OpenedWal, Wal } from './wal.ts'
 

@@ -14,7 +14,7 @@ import {
   type WalStartSnapshot,
 } from './read-all.ts'
 import { walSegmentPath, WAL_DIR, findWalSegmentsFromIndex, type WalSegment } from './segments.ts'
-import { WalRecordIndex } from './wal-log.ts'
+import { WalRecordIndex } from './record-index.ts'
 
 const PAGE_BYTES = 4096
 const BUFFER_BYTES = 128 * 1024

@@ -1,6 +1,6 @@
 import type { StorageStep } from '../../model/frames/storage.ts'
 import type { DrawContext } from '../shared/draw-context.ts'
-import type { CloseUpSpace } from './layout.ts'
+import type { CloseUpSpace } from '../layout/close-up-layout.ts'
 
 /** Everything that a close-up is drawn from. */
 export interface CloseUpInput {

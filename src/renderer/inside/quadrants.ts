@@ -1,7 +1,7 @@
 import type { StoragePart } from '../../model/frames/storage.ts'
 import { clamp, type Box } from '../shared/geometry.ts'
 import { MemoCache } from '../shared/memo-cache.ts'
-import type { Cutaway } from './cutaway.ts'
+import type { Cutaway } from '../layout/cutaway.ts'
 
 /**
  * Where the parts of a fully open cutaway go, in stage pixels. In a narrow one, the store lies one cutaway width to the

@@ -1,6 +1,6 @@
 import type { Name } from '../../model/name.ts'
 import type { OpenedMember } from '../../model/frames/storage.ts'
-import { layoutCloseUp, type CloseUpLayout } from '../close-up/layout.ts'
+import { layoutCloseUp, type CloseUpLayout } from './close-up-layout.ts'
 import { clamp, type Box, type Line, type Point, distanceToLine, polarToPoint } from '../shared/geometry.ts'
 import { layoutTwoWayPartition, layoutPartitionInPlace } from './partition-layout.ts'
 import { arrangeMembersInRing, fitEllipse, pointsOnEllipse } from './ring-layout.ts'
@@ -12,8 +12,8 @@ import {
   type StageSize,
   MEMBER_CLEARANCE_RADIUS,
 } from './layout-constraints.ts'
-import { layoutCutaway, type Cutaway, type CutawayHalf } from '../inside/cutaway.ts'
-import { layoutLogRows, type LogsLayout, type LogsLayoutParams } from '../logs/layout.ts'
+import { layoutCutaway, type Cutaway, type CutawayHalf } from './cutaway.ts'
+import { layoutLogRows, type LogsLayout, type LogsLayoutParams } from './logs-layout.ts'
 
 /** Positions and scale of the members and partition lines on the stage. A pure function of `StageLayoutParams`. */
 export interface StageLayout {

@@ -10,9 +10,9 @@ import { DISC_RADIUS } from './layout-constraints.ts'
 import type { StageOptions } from '../shared/input.ts'
 import { layoutInside, layoutLogs, layoutStage, type StageLayout } from './layout.ts'
 import { MemoCache } from '../shared/memo-cache.ts'
-import { blendCloseUps } from '../close-up/layout.ts'
-import { blendCutaways } from '../inside/cutaway.ts'
-import { blendLogsLayouts } from '../logs/layout.ts'
+import { blendCloseUps } from './close-up-layout.ts'
+import { blendCutaways } from './cutaway.ts'
+import { blendLogsLayouts } from './logs-layout.ts'
 
 /** The members in clockwise order, and their partition groups. Determines the layout. */
 export interface Seating {

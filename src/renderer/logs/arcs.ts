@@ -18,7 +18,7 @@ import { shapeMark, termFillColor, textMark, transformMarks, type Mark } from '.
 import { ballotPath } from '../shared/quorum-bar.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../shared/text-width.ts'
 import { measureTicks } from './bracket.ts'
-import { arcBetween, type Arc } from './layout.ts'
+import { arcBetween, type Arc } from '../layout/logs-layout.ts'
 import { getLogGrid, type LogGrid } from './grid.ts'
 import { DASH, STROKE, WEIGHT } from '../shared/measures.ts'
 

@@ -8,7 +8,7 @@ import { lerp, type Box } from '../shared/geometry.ts'
 import { findHighlightedEntries, isFeatured } from '../shared/emphasis.ts'
 import { isHousekeepingEntry } from '../shared/entry-text.ts'
 import { chooseColumns, edgeOf, type ColumnsRequest, type LogShape, type Span } from './columns.ts'
-import type { LogsLayout } from './layout.ts'
+import type { LogsLayout } from '../layout/logs-layout.ts'
 
 /** The grid of the Logs view in one frame. All rows share `edge`, so equal indexes have equal x, also in motion. */
 export interface LogGrid {

@@ -6,7 +6,7 @@ import { boxAround, boxPath, clamp, ORIGIN, type Box } from '../shared/geometry.
 import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
 import { BASELINE_EMS, estimateTextWidth, truncateText } from '../shared/text-width.ts'
 import { votePhase } from './comparison.ts'
-import { LINE_HEIGHT } from './layout.ts'
+import { LINE_HEIGHT } from '../layout/logs-layout.ts'
 import { PROGRESS_MARKERS } from './notation.ts'
 import { getLogGrid, showsProgress, type LogGrid } from './grid.ts'
 import { logCellMarks } from '../shared/log-cell.ts'

@@ -19,7 +19,7 @@ import {
 } from '../shared/mark.ts'
 import { estimateTextWidth, truncateText, BASELINE_EMS } from '../shared/text-width.ts'
 import { timerMarks } from './timers.ts'
-import { currentCutawayBox } from '../inside/cutaway.ts'
+import { currentCutawayBox } from '../layout/cutaway.ts'
 import { isSpotlight } from '../shared/emphasis.ts'
 import { DASH, RADIUS, STROKE, WEIGHT } from '../shared/measures.ts'
 

@@ -32,7 +32,7 @@ import { describeMessage, messageGlyph, type MessageStyle } from './message-glyp
 import { cardAnchor } from './clients.ts'
 import { findTallyCell } from './tallies.ts'
 import type { StageLayout } from '../layout/layout.ts'
-import { linkControlPoint } from '../inside/cutaway.ts'
+import { linkControlPoint } from '../layout/cutaway.ts'
 import { WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
 import { afterHold } from '../../model/playhead-time.ts'
 import { STROKE } from '../shared/measures.ts'

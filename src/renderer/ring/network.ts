@@ -18,7 +18,7 @@ import {
 import type { StageLayout } from '../layout/layout.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
 import { estimateTextWidth } from '../shared/text-width.ts'
-import { linkControlPoint } from '../inside/cutaway.ts'
+import { linkControlPoint } from '../layout/cutaway.ts'
 import { DASH, STROKE, WEIGHT } from '../shared/measures.ts'
 
 /** The height of a brace's two-line label, in multiples of its font size. */

@@ -10,7 +10,7 @@ import type { Box } from './geometry.ts'
 import type { StageSize } from '../layout/layout-constraints.ts'
 import type { WalRecordPlace } from './mark.ts'
 import type { OpenedMember, StoragePart, StorageStep } from '../../model/frames/storage.ts'
-import type { CutawayHalf } from '../inside/cutaway.ts'
+import type { CutawayHalf } from '../layout/cutaway.ts'
 import type { TermAndIndex } from '../../model/raft-state.ts'
 import type { SelectableStageItem, Emphasis } from '../../model/frames/emphasis.ts'
 

@@ -12,7 +12,7 @@ import {
 } from './geometry.ts'
 import { DISC_RADIUS } from '../layout/layout-constraints.ts'
 import type { StageLayout } from '../layout/layout.ts'
-import { arcBetween, type Arc } from '../logs/layout.ts'
+import { arcBetween, type Arc } from '../layout/logs-layout.ts'
 import type { DrawnItem } from './mark.ts'
 import type { SelectableStageItem } from '../../model/frames/emphasis.ts'
 

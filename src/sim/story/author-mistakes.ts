@@ -1,4 +1,4 @@
-import type { PlaythroughItem, StoryOutline } from './outline.ts'
+import type { PlaythroughItem, StoryOutline } from '../../story/page/outline.ts'
 import { StoryError, type StoryProse } from '../../story/page/page.ts'
 import type { LabScriptRunner } from '../script/lab-runner.ts'
 

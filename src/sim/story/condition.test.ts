@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { parseStoryCondition, parseStoryMetric, ConditionSyntaxError } from './condition.ts'
+import { parseStoryCondition, parseStoryMetric, ConditionSyntaxError } from '../../story/conditions/parse-condition.ts'
 import { STORY_MEMBER_PREDICATES } from '../../story/conditions/predicates.ts'
 import { STORY_METRICS } from '../../story/conditions/story-metrics.ts'
 import { splitConditionWords } from '../../story/conditions/syntax.ts'

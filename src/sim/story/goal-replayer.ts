@@ -2,7 +2,7 @@ import { comparePos, type Pos, posAtEndOfInstant, type SimMicros } from '../../m
 import type { Recording, RecordedInput } from '../../model/recording/recording.ts'
 import type { CaptionValues } from '../../story/caption-value.ts'
 import type { StoryEvalContext } from '../../story/conditions/moment.ts'
-import { type StoryOutline, scheduledExerciseActions } from './outline.ts'
+import { type StoryOutline, scheduledExerciseActions } from '../../story/page/outline.ts'
 import { RecordingPlayer } from '../cluster/player.ts'
 import type { DueScriptLine, ExerciseGrade } from '../../story/exercise.ts'
 import { WorkBudget, STORY_WORK_LIMITS, type WorkLimits } from './budget.ts'

@@ -1,6 +1,6 @@
-import type { StoryCondition } from './condition.ts'
+import type { StoryCondition } from '../../story/conditions/parse-condition.ts'
 import type { StoryEvalContext } from '../../story/conditions/moment.ts'
-import type { StoryOutline } from './outline.ts'
+import type { StoryOutline } from '../../story/page/outline.ts'
 
 /** Tracks an exercise's goals, which must be reached in order. A goal is reached when it changes from false to true. */
 export class ExerciseGoalTracker {

@@ -13,7 +13,7 @@ import { RecordingPlayer } from '../cluster/player.ts'
 import type { WorkBudget } from './budget.ts'
 import { configFromSetLines } from './playthrough-config.ts'
 import { StoryRunObserver } from './run-observer.ts'
-import type { ParsedStoryLine } from './script-line.ts'
+import type { ParsedStoryLine } from '../../story/page/script-line.ts'
 import { WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { Name } from '../../model/name.ts'
 

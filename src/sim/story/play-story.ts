@@ -6,7 +6,7 @@ import {
   type StoryBranchOutline,
   type StoryOutline,
   type CaptionOutline,
-} from './outline.ts'
+} from '../../story/page/outline.ts'
 import {
   StoryError,
   type ParsedStoryPage,

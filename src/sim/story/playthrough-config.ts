@@ -7,7 +7,7 @@ import {
 import { DEFAULT_RELEASE, type ReleaseName } from '../../model/releases/releases.ts'
 import type { LabScriptAction, LabScriptLine } from '../../story/script/lab-script.ts'
 import { StoryError } from '../../story/page/page.ts'
-import type { ParsedStoryLine } from './script-line.ts'
+import type { ParsedStoryLine } from '../../story/page/script-line.ts'
 
 /** Builds the cluster config from the `set` lines. */
 export function configFromSetLines(

@@ -5,7 +5,7 @@ import { RECORDING_VERSION, type Recording } from '../../model/recording/recordi
 import type { EtcdRelease } from '../../model/releases/releases.ts'
 import type { LabScriptLine } from '../../story/script/lab-script.ts'
 import type { RecordedSession } from '../../story/recorded-session.ts'
-import type { StoryCondition } from './condition.ts'
+import type { StoryCondition } from '../../story/conditions/parse-condition.ts'
 import { ExerciseGoalTracker } from './goal-tracker.ts'
 import type { StoryEvalContext } from '../../story/conditions/moment.ts'
 import {
@@ -14,10 +14,10 @@ import {
   type StoryPlaythrough,
   type CaptionOutline,
   type PlaythroughItem,
-} from './outline.ts'
+} from '../../story/page/outline.ts'
 import { StoryError } from '../../story/page/page.ts'
 import { validateRecordedLineInput, type RecordedInputLine } from '../../story/recorded-line.ts'
-import type { ParsedStoryLine } from './script-line.ts'
+import type { ParsedStoryLine } from '../../story/page/script-line.ts'
 import type { PlayedScriptLine, PlayedStoryCaption } from '../../story/story.ts'
 import { LabScriptRunner } from '../script/lab-runner.ts'
 import { RecordingPlayer } from '../cluster/player.ts'

@@ -3,7 +3,7 @@ import { useId } from 'react'
 
 import { galleryPath } from '../../embed/frame-url.ts'
 import { isArticle } from '../../story/story-ref.ts'
-import { useGuide } from '../ui/kit/use-guide.ts'
+import { useGuide } from '../ui/shared/use-guide.ts'
 import { useT } from '../ui/kit/use-t.ts'
 import { LectureCard } from '../ui/learn/LectureCard.tsx'
 import { StoryList } from '../ui/learn/StoryRow.tsx'

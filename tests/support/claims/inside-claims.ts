@@ -7,7 +7,7 @@ import { findStartSnapshot, readPersistedRaftState } from '../../../src/etcd/ser
 import { readBackend } from '../../../src/etcd/server/storage/backend-image.ts'
 import { DB_PATH } from '../../../src/etcd/server/storage/backend.ts'
 import { listWalSegments } from '../../../src/etcd/wal/segments.ts'
-import { WalRecordIndex } from '../../../src/etcd/wal/wal-log.ts'
+import { WalRecordIndex } from '../../../src/etcd/wal/record-index.ts'
 import type { TraceEvent } from '../../../src/model/events/trace.ts'
 import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
 import type { ClaimCheckers } from './check.ts'

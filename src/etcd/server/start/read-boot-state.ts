@@ -13,7 +13,7 @@ import {
   type WalStartSnapshot,
   validSnapshotEntries,
 } from '../../wal/read-all.ts'
-import type { WalRecordIndex } from '../../wal/wal-log.ts'
+import type { WalRecordIndex } from '../../wal/record-index.ts'
 import type { LoadedBackend } from '../storage/backend-image.ts'
 import { DB_PATH } from '../storage/backend.ts'
 import { type BrokenSnapFile, loadNewestSnapshot, snapDbPath } from '../storage/snap-dir.ts'

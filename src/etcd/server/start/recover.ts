@@ -12,7 +12,7 @@ import {
 } from '../../wal/read-all.ts'
 import { listWalSegments } from '../../wal/segments.ts'
 import { Wal } from '../../wal/wal.ts'
-import { WalRecordIndex } from '../../wal/wal-log.ts'
+import { WalRecordIndex } from '../../wal/record-index.ts'
 import { type ServerLogLine, warnLogLine } from '../server-log-line.ts'
 import { EMPTY_LEASE_ALARM_AUTH_ROWS } from '../storage/api-rows.ts'
 import { EMPTY_BACKEND_CLUSTER_METADATA } from '../storage/cluster-rows.ts'

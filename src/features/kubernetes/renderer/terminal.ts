@@ -4,7 +4,7 @@ import { max } from 'd3'
 import type { RecordedCommand } from '../../../story/recorded-session.ts'
 import type { DrawContext } from '../../../renderer/shared/draw-context.ts'
 import { truncateText, wrapText } from '../../../renderer/shared/text-width.ts'
-import type { CloseUpSpace } from '../../../renderer/close-up/layout.ts'
+import type { CloseUpSpace } from '../../../renderer/layout/close-up-layout.ts'
 
 export const PADDING = { x: 12, y: 7 }
 const MAX_COMMAND_LINES = 2

@@ -1,5 +1,5 @@
 import { clamp, type Box } from '../../shared/geometry.ts'
-import type { CloseUpSpace } from '../layout.ts'
+import type { CloseUpSpace } from '../../layout/close-up-layout.ts'
 
 /** Where the parts of the close-up are, whatever the data. All numbers are stage pixels. */
 export interface Regions {

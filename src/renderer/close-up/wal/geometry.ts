@@ -2,7 +2,7 @@ import { max } from 'd3'
 
 import type { WalSegmentView, WalView } from '../../../model/frames/storage.ts'
 import type { Box } from '../../shared/geometry.ts'
-import type { CloseUpSpace } from '../layout.ts'
+import type { CloseUpSpace } from '../../layout/close-up-layout.ts'
 import type { Emphasis, FeaturedPart } from '../../../model/frames/emphasis.ts'
 
 /** The three bands of the WAL close-up, in stage pixels, and its font sizes. */

@@ -2,7 +2,7 @@ import { useDeferredValue, useMemo } from 'react'
 
 import { createGuideSearch, type SearchHit } from './search-guide.ts'
 import { detectLang } from '../../../base/lang.ts'
-import { useGlossary, useGuide, getStoryTitle } from '../kit/use-guide.ts'
+import { useGlossary, useGuide, getStoryTitle } from '../shared/use-guide.ts'
 import { useT } from '../kit/use-t.ts'
 import type { Guide } from '../../../story/guide/guide.ts'
 import styles from './StoryRow.module.css'

@@ -10,7 +10,7 @@ import {
   storyKey,
   storyRefToPageName,
 } from '../../../story/story-ref.ts'
-import { getStoryTitle, useGuide } from '../kit/use-guide.ts'
+import { getStoryTitle, useGuide } from '../shared/use-guide.ts'
 import { useT } from '../kit/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
 import { loadGuideProgress } from '../../session/store/progress.ts'

@@ -11,7 +11,7 @@ import {
   storyRefToPageName,
   type StoryUrlRef,
 } from '../../../story/story-ref.ts'
-import { getStoryTitle } from '../kit/use-guide.ts'
+import { getStoryTitle } from '../shared/use-guide.ts'
 import { useT } from '../kit/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
 import { loadGuideProgress } from '../../session/store/progress.ts'

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 
 import type { Lang } from '../../../base/lang.ts'
 import { readGuide } from '../../../node/read-guide.ts'
-import { loadGlossary } from '../kit/use-guide.ts'
+import { loadGlossary } from '../shared/use-guide.ts'
 import { createGuideSearch } from './search-guide.ts'
 
 async function searchIn(lang: Lang): Promise<(query: string) => readonly string[]> {

@@ -3,7 +3,7 @@ import { useMemo, useState } from 'react'
 
 import { storyKey } from '../../../story/story-ref.ts'
 import { GLOSSARY_TERMS, type GlossaryTermId } from '../../../story/guide/terms.ts'
-import { getStoryTitle, useGlossary, useGuide, type Glossary } from '../kit/use-guide.ts'
+import { getStoryTitle, useGlossary, useGuide, type Glossary } from './use-guide.ts'
 import { useT } from '../kit/use-t.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'

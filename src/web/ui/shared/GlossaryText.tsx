@@ -2,7 +2,7 @@ import { useState, type MouseEvent, type ReactNode } from 'react'
 
 import { markGlossaryTerms } from '../../../i18n/mark-glossary-terms.ts'
 import type { RichTextPart } from '../../../i18n/text-part.ts'
-import { useGlossary } from '../kit/use-guide.ts'
+import { useGlossary } from './use-guide.ts'
 import { useT } from '../kit/use-t.ts'
 import { RichText } from './RichText.tsx'
 import type { ActiveGlossaryTerm } from './GlossaryCard.tsx'

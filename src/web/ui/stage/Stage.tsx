@@ -45,7 +45,7 @@ import { useLayoutTween } from './use-layout-tween.ts'
 import { isStoryNarrating } from '../../session/story/story-machine.ts'
 import { findItemAt, openLogItem } from './logs/log-navigation.ts'
 import { hitTestInside, useInsideOptions } from './inside/inside-selection.ts'
-import { minInsideHeight } from '../../../renderer/inside/cutaway.ts'
+import { minInsideHeight } from '../../../renderer/layout/cutaway.ts'
 import { LogsControls } from './logs/LogsControls.tsx'
 
 /** On a stage narrower than this many pixels, a selection's toolbar is docked below it. */

@@ -1,7 +1,7 @@
 import { ArrowRight } from 'lucide-react'
 import { useEffect, useRef, type ReactNode } from 'react'
 
-import { getStoryTitle } from '../kit/use-guide.ts'
+import { getStoryTitle } from '../shared/use-guide.ts'
 import { useT } from '../kit/use-t.ts'
 import { isAtClipEnd, playClip } from '../../session/story/clip.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'

@@ -8,7 +8,7 @@ import type { Session } from '../../session/session.ts'
 import { setPresentationMode } from '../shared/session-actions.ts'
 import { partsToPlainText } from '../../../i18n/text-part.ts'
 import { proseToTextParts } from '../../../i18n/prose-parts.ts'
-import { useGuide } from '../kit/use-guide.ts'
+import { useGuide } from '../shared/use-guide.ts'
 import { useT } from '../kit/use-t.ts'
 import { useApp, useStorySelector } from '../../session/session-context.tsx'
 

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 
-import { useGuide } from '../../../../web/ui/kit/use-guide.ts'
+import { useGuide } from '../../../../web/ui/shared/use-guide.ts'
 import { useT } from '../../../../web/ui/kit/use-t.ts'
 import type { StillFrame } from '../../../../story/queries.ts'
 import { useSession, useStorySelector } from '../../../../web/session/session-context.tsx'

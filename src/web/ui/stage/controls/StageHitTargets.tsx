@@ -21,7 +21,7 @@ import styles from '../Stage.module.css'
 import { handleMemberClick } from './fault-tools.ts'
 import type { DrawnItem } from '../../../../renderer/shared/mark.ts'
 import { findTargetBox, messageNumberOf } from '../../../../renderer/shared/selection.ts'
-import { titleBox } from '../../../../renderer/inside/cutaway.ts'
+import { titleBox } from '../../../../renderer/layout/cutaway.ts'
 import { formatFlightLabel } from '../../shared/flight-label.ts'
 import { selectTourPrompt } from '../../../session/steps/step-machine.ts'
 

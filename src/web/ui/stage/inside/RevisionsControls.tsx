@@ -2,7 +2,7 @@ import { useEffect, useRef, type KeyboardEvent, type PointerEvent } from 'react'
 
 import type { RevisionsView } from '../../../../model/frames/revisions.ts'
 import { useT } from '../../kit/use-t.ts'
-import type { CloseUpSpace } from '../../../../renderer/close-up/layout.ts'
+import type { CloseUpSpace } from '../../../../renderer/layout/close-up-layout.ts'
 import { compactionLineX, measureGrid, readLineX } from '../../../../renderer/close-up/revisions/grid.ts'
 import { isLineMovable } from '../../../../renderer/close-up/revisions/lines.ts'
 import { measureRegions } from '../../../../renderer/close-up/revisions/regions.ts'

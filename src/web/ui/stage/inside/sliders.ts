@@ -1,4 +1,4 @@
-import type { CloseUpLayout } from '../../../../renderer/close-up/layout.ts'
+import type { CloseUpLayout } from '../../../../renderer/layout/close-up-layout.ts'
 import type { DrawnItem } from '../../../../renderer/shared/mark.ts'
 
 export interface CloseUpControlsProps {

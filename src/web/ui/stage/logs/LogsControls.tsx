@@ -3,7 +3,7 @@ import { useEffect, useEffectEvent, useState, type RefObject } from 'react'
 
 import type { World } from '../../../../model/frames/world.ts'
 import { useTexts } from '../../kit/use-t.ts'
-import type { LogsLayout } from '../../../../renderer/logs/layout.ts'
+import type { LogsLayout } from '../../../../renderer/layout/logs-layout.ts'
 import type { DrawnItem } from '../../../../renderer/shared/mark.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
 import controls from '../../kit/controls.module.css'

@@ -1,8 +1,8 @@
-import { STORY_MEMBER_PREDICATES, type StoryMemberPredicate } from '../../story/conditions/predicates.ts'
-import { countCaptionValue, secondsCaptionValue, type CaptionValue } from '../../story/caption-value.ts'
-import { STORY_METRICS } from '../../story/conditions/story-metrics.ts'
-import type { HighlightTarget } from '../../story/highlight-target.ts'
-import type { MemberAtMoment, StoryEvalContext } from '../../story/conditions/moment.ts'
+import { STORY_MEMBER_PREDICATES, type StoryMemberPredicate } from './predicates.ts'
+import { countCaptionValue, secondsCaptionValue, type CaptionValue } from '../caption-value.ts'
+import { STORY_METRICS } from './story-metrics.ts'
+import type { HighlightTarget } from '../highlight-target.ts'
+import type { MemberAtMoment, StoryEvalContext } from './moment.ts'
 import {
   fillConditionPattern,
   fillPatternForSuggestion,
@@ -13,9 +13,9 @@ import {
   type PatternSlotValues,
   type StoryConditionAst,
   type ConditionOperandAst,
-} from '../../story/conditions/syntax.ts'
-import { STORY_CLUSTER_CONDITIONS } from '../../story/conditions/cluster-conditions.ts'
-import { parseConditionSubject, type ConditionSubject } from '../../story/conditions/subject.ts'
+} from './syntax.ts'
+import { STORY_CLUSTER_CONDITIONS } from './cluster-conditions.ts'
+import { parseConditionSubject, type ConditionSubject } from './subject.ts'
 
 /** A true-or-false statement about a run at one moment, as used in a story's `wait until`, `check` and `goal` lines. */
 export interface StoryCondition {

@@ -1,8 +1,8 @@
 import type { Name } from '../../model/name.ts'
 import type { CloseUp } from '../../model/frames/storage.ts'
-import { minCloseUpHeight } from '../close-up/layout.ts'
+import { minCloseUpHeight } from './close-up-layout.ts'
 import { boxAround, clamp, lerp, lerpPoint, type Box, type Point } from '../shared/geometry.ts'
-import { DISC_RADIUS, type StageSize } from '../layout/layout-constraints.ts'
+import { DISC_RADIUS, type StageSize } from './layout-constraints.ts'
 
 /** The half of a narrow cutaway that is in view: the Raft log and the WAL, or the key index and the db. */
 export type CutawayHalf = 'log' | 'store'

@@ -1,4 +1,4 @@
-import { termAtIndex, type MemberView } from '../frames/world.ts'
+import { termAtIndex, type MemberView } from '../../../model/frames/world.ts'
 
 /** The reason that a log exercise's goal is out of reach. `term` is the term that the goal requires. */
 export type ExerciseDeadEnd =

@@ -1,24 +1,24 @@
 import { parseDurationToMicros, type SimMicros } from '../../model/position.ts'
 import { CLUSTER_SETTING_KEYS } from '../../model/recording/settings.ts'
-import { WAIT_FOR_ENTRY, parseLabLine, type LabScriptLine } from '../../story/script/lab-script.ts'
-import { labWordToLiteral } from '../../story/script/lab-words.ts'
-import { parseStoryCondition, ConditionSyntaxError, type StoryCondition } from './condition.ts'
-import { StoryError, type LabBlockLine } from '../../story/page/page.ts'
-import { parseRecordedInputLine, type RecordedInputLine } from '../../story/recorded-line.ts'
+import { WAIT_FOR_ENTRY, parseLabLine, type LabScriptLine } from '../script/lab-script.ts'
+import { labWordToLiteral } from '../script/lab-words.ts'
+import { parseStoryCondition, ConditionSyntaxError, type StoryCondition } from '../conditions/parse-condition.ts'
+import { StoryError, type LabBlockLine } from './page.ts'
+import { parseRecordedInputLine, type RecordedInputLine } from '../recorded-line.ts'
 import {
   parseHighlightDirective,
   parseStorySideView,
   SHOW_DIRECTIVE_EXAMPLES,
   type HighlightDirective,
   type StorySideViewSpec,
-} from '../../story/page/side-view.ts'
+} from './side-view.ts'
 import {
   parseAnnotatedPart,
   parseLayers,
   parseRequestButton,
   type CaptionLayers,
   type RequestButton,
-} from '../../story/page/story-layers.ts'
+} from './story-layers.ts'
 
 /** The parsed action of a line in a `lab` block: either lab script or a story-specific directive. */
 export type StoryLineAction =

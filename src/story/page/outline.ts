@@ -1,4 +1,4 @@
-import { ConditionSyntaxError } from './condition.ts'
+import { ConditionSyntaxError } from '../conditions/parse-condition.ts'
 import {
   StoryError,
   type StoryMarkdownBlock,
@@ -7,7 +7,7 @@ import {
   type StoryListItem,
   type ParsedStoryPage,
   type StoryProse,
-} from '../../story/page/page.ts'
+} from './page.ts'
 import { parseCaptionPlaceholder, type CaptionPlaceholderEvaluator } from './placeholders.ts'
 import {
   parseStoryLine,
@@ -19,8 +19,8 @@ import {
   DEFAULT_STORY_SIDE_VIEW,
   type HighlightDirective,
   type StorySideViewSpec,
-} from '../../story/page/side-view.ts'
-import type { CaptionLayers, RequestButton } from '../../story/page/story-layers.ts'
+} from './side-view.ts'
+import type { CaptionLayers, RequestButton } from './story-layers.ts'
 
 /** A caption in a story's outline, with the placeholders that must be evaluated when the run reaches it. */
 export interface CaptionOutline extends CaptionLayers {

@@ -1,7 +1,7 @@
-import { parseStoryMetric, ConditionSyntaxError } from './condition.ts'
-import { memberCaptionValue, type CaptionValue } from '../../story/caption-value.ts'
-import type { StoryEvalContext } from '../../story/conditions/moment.ts'
-import { MEMBER_NAME, unquote, splitConditionWords } from '../../story/conditions/syntax.ts'
+import { parseStoryMetric, ConditionSyntaxError } from '../conditions/parse-condition.ts'
+import { memberCaptionValue, type CaptionValue } from '../caption-value.ts'
+import type { StoryEvalContext } from '../conditions/moment.ts'
+import { MEMBER_NAME, unquote, splitConditionWords } from '../conditions/syntax.ts'
 
 /** Evaluates a caption's `{placeholder}` at a given moment of the run. */
 export type CaptionPlaceholderEvaluator = (context: StoryEvalContext) => CaptionValue | null

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import type { MemberView } from '../frames/world.ts'
+import type { MemberView } from '../../../model/frames/world.ts'
 import { findExerciseDeadEnd } from './dead-end.ts'
 
 const GOALS = ['nobody has entry 2 of term 2', 'term = 3']
