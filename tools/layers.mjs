@@ -51,7 +51,7 @@ const rules = [
   {
     name: 'the kit knows nothing about clusters or the session',
     from: { path: '^src/web/ui/kit/' },
-    to: { path: '^src/(web|model|playback|renderer)/', pathNot: '^src/web/ui/kit/' },
+    to: { path: '^src/(web|model|story|playback|renderer)/', pathNot: '^src/web/ui/kit/' },
   },
   {
     name: 'ui/shared imports no other part of the UI than the kit',

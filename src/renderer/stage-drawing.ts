@@ -4,7 +4,7 @@ import { flightEnd, resetsTimer } from '../model/frames/world.ts'
 import { isAboutTimers, isOutlining, isFlightEmphasized } from './shared/emphasis.ts'
 import { measureDisc, measureTimerDisc } from './layout/disc.ts'
 import { affectsPicture, computeMotion, MAX_EFFECT_MS } from './shared/effects.ts'
-import type { DrawContext, DrawInputs, DrawLayer, Motion, InsideView } from './shared/draw-context.ts'
+import type { DrawContext, DrawInputs, DrawPass, Motion, InsideRenderer } from './shared/draw-context.ts'
 import type { PictureTexts, StageMoment, StageOptions } from './shared/input.ts'
 import { annotationLayer } from './ring/annotation.ts'
 import { clientsLayer, layoutClientCards } from './ring/clients.ts'
@@ -32,16 +32,16 @@ import { afterHold, instantOf } from '../model/playhead-time.ts'
 import { defined } from '../base/assert.ts'
 
 /** Stands in for the inside view on a stage that has no opened member. */
-const NO_INSIDE_VIEW: InsideView = {
+const NO_INSIDE_VIEW: InsideRenderer = {
   cutawayLayer: () => [],
   findCutawayPoint: () => null,
   cameraMarks: (_, drawOverview) => drawOverview(),
 }
 
-const cutawayLayer: DrawLayer = (frame, below) => frame.insideView.cutawayLayer(frame, below)
+const cutawayLayer: DrawPass = (context, below) => context.insideView.cutawayLayer(context, below)
 
 /** The layers in paint order. The callout is painted over all of them. */
-const LAYERS: readonly DrawLayer[] = [
+const LAYERS: readonly DrawPass[] = [
   partitionLayer,
   linksLayer,
   routesLayer,
@@ -56,7 +56,7 @@ const LAYERS: readonly DrawLayer[] = [
 ]
 
 /** The layers of the Logs view, in paint order. Its decision card is painted over all of them. */
-const LOGS_LAYERS: readonly DrawLayer[] = [
+const LOGS_LAYERS: readonly DrawPass[] = [
   subjectRowLayer,
   countedColumnLayer,
   arcsLayer,
@@ -104,7 +104,7 @@ export function buildStageDrawing(
   options: StageOptions,
   moment: StageMoment,
   t: PictureTexts,
-  loadedInsideView: InsideView | null,
+  loadedInsideView: InsideRenderer | null,
   tween: LayoutTween | null = null,
 ): StageDrawing {
   const insideView =
@@ -123,7 +123,7 @@ export function buildStageDrawing(
         (resetsTimer(flight) && at - flight.arrivesAt < 2 * options.electionMicros) ||
         nowMs - viewMs(flightEnd(flight)) < MAX_EFFECT_MS),
   )
-  const context: DrawInputs = {
+  const drawInputs: DrawInputs = {
     ...options,
     ...moment,
     t,
@@ -142,16 +142,16 @@ export function buildStageDrawing(
       (options.inside === undefined || !CLUSTER_LAYERS.has(layer)),
     age: (since) => (options.isStill || since === restedAt ? Infinity : nowMs - viewMs(since)),
   }
-  const motion = computeMotion(context)
-  const { layout, glide } = arrange(context, motion, tween)
+  const motion = computeMotion(drawInputs)
+  const { layout, glide } = arrange(drawInputs, motion, tween)
   const reuse = reuseWhileUnchanged(options, [world, moment.entryAt, moment.storage?.at(-1), t, layout])
   const disc = reuse('disc', () => {
     const digits = String(Math.max(...world.members.map(({ last }) => last.index))).length
-    return isAboutTimers(options) ? measureTimerDisc(layout) : measureDisc(layout, context.has, digits)
+    return isAboutTimers(options) ? measureTimerDisc(layout) : measureDisc(layout, drawInputs.has, digits)
   })
-  const isSettled = hasSettled(context, motion)
-  const cards = layoutClientCards(context, glide, reuse)
-  const frame: DrawContext = Object.assign(context, {
+  const isSettled = hasSettled(drawInputs, motion)
+  const cards = layoutClientCards(drawInputs, glide, reuse)
+  const context: DrawContext = Object.assign(drawInputs, {
     motion,
     layout,
     glide,
@@ -161,7 +161,7 @@ export function buildStageDrawing(
     reuse,
     insideView,
   })
-  const picture = insideView.cameraMarks(frame, () => drawLayers(frame))
+  const picture = insideView.cameraMarks(context, () => drawLayers(context))
   const marks = options.word == null ? picture : [...picture, ...entryStarMarks(picture, options.word)]
   const isBusy =
     !isSettled || marks.some(({ id, item }) => item?.kind === 'callout' || id.startsWith('message:'))
@@ -193,39 +193,39 @@ function reuseWhileUnchanged(options: StageOptions, inputs: readonly unknown[]):
   }
 }
 
-function drawLayers(frame: DrawContext): readonly Mark[] {
+function drawLayers(context: DrawContext): readonly Mark[] {
   const marks: Mark[] = []
-  const isLogs = frame.layout.logs !== undefined
-  for (const layer of isLogs ? LOGS_LAYERS : LAYERS) marks.push(...layer(frame, marks))
-  const ringCardLayer = frame.motion.callout === null ? quorumChangeLayer : calloutLayer
-  const callout = (isLogs ? decisionCardLayer : ringCardLayer)(frame, marks)
+  const isLogs = context.layout.logs !== undefined
+  for (const layer of isLogs ? LOGS_LAYERS : LAYERS) marks.push(...layer(context, marks))
+  const ringCardLayer = context.motion.callout === null ? quorumChangeLayer : calloutLayer
+  const callout = (isLogs ? decisionCardLayer : ringCardLayer)(context, marks)
   return [
-    ...hideCoveredText(isLogs && frame.isStill ? hideTextUnderMessages(marks) : marks, callout),
+    ...hideCoveredText(isLogs && context.isStill ? hideTextUnderMessages(marks) : marks, callout),
     ...callout,
   ]
 }
 
 /** Positions the members, gliding through the changes of seating that are under way. */
 function arrange(
-  context: DrawInputs,
+  drawInputs: DrawInputs,
   { reseatings, callout }: Motion,
   tween: LayoutTween | null,
 ): Pick<DrawContext, 'layout' | 'glide'> {
-  const seating = seatMembers(context.world)
+  const seating = seatMembers(drawInputs.world)
   // Each step is a layout, and how far the members have come toward it from the steps before.
   const steps: { readonly to: StageLayout; readonly share: number }[] = []
   let earlier = seating
   for (const { undo, progress } of reseatings.toReversed()) {
-    steps.unshift({ to: layoutSeating(earlier, context), share: easeCubicInOut(progress) })
+    steps.unshift({ to: layoutSeating(earlier, drawInputs), share: easeCubicInOut(progress) })
     earlier = undo(earlier)
   }
-  let from = layoutSeating(earlier, context)
+  let from = layoutSeating(earlier, drawInputs)
   if (callout?.ghost !== undefined) {
     const { ghost, member, presence } = callout
     const groups =
       seating.groups?.map((group) => (group.includes(member) ? [...group, ghost] : group)) ?? null
     steps.push({
-      to: layoutSeating({ ...seating, members: [...seating.members, ghost], groups }, context),
+      to: layoutSeating({ ...seating, members: [...seating.members, ghost], groups }, drawInputs),
       share: easeCubicInOut(presence),
     })
   }

@@ -15,7 +15,7 @@ export const CAPTION_PRIORITIES = [
 export type CaptionPriority = (typeof CAPTION_PRIORITIES)[number]
 
 /**
- * How one kind of trace event is hashed and presented. Its text lives in `i18n/<lang>/captions`, and its checker in
+ * How one kind of trace event is hashed and presented. Its text lives in `i18n/<lang>/*-captions.ts`, and its checker in
  * `tests/support/claims`.
  */
 export type TraceEventSpec<E> = DrawnEventSpec<E> | CaptionedEventSpec<E>

@@ -64,10 +64,12 @@ function hexPalette(css: string, theme: Theme): (token: ColorToken) => string {
   const tokens = parseThemeTokens(css, theme)
   const cache = new Map<ColorToken, string>()
   return (token) => {
+    const known = cache.get(token)
+    if (known !== undefined) return known
     const channels = oklchToLinearRgb(resolveOklch(tokens, token)).map((v) =>
       Math.round(255 * clampToUnit(linearToSrgb(v))),
     )
-    const hex = cache.get(token) ?? `#${channels.map((v) => v.toString(16).padStart(2, '0')).join('')}`
+    const hex = `#${channels.map((v) => v.toString(16).padStart(2, '0')).join('')}`
     cache.set(token, hex)
     return hex
   }

@@ -30,16 +30,16 @@ const PAN_SHARE = 0.9
  * Draws the stage through the camera. It zooms from the picture that `drawOverview` returns into a close-up, and pans from
  * one close-up to another. Once it has arrived, the overview is not drawn at all.
  */
-export function cameraMarks(frame: DrawContext, drawOverview: () => readonly Mark[]): readonly Mark[] {
-  const { closeUps = [] } = frame.layout
+export function cameraMarks(context: DrawContext, drawOverview: () => readonly Mark[]): readonly Mark[] {
+  const { closeUps = [] } = context.layout
   const [first, second] = closeUps
   if (first === undefined) return drawOverview()
-  const title = titleMarks(second ?? first, frame)
+  const title = titleMarks(second ?? first, context)
   if (second !== undefined)
-    return [...asPassing(panMarks(first, second, frame)), ...panMarks(second, first, frame), ...title]
-  if (first.presence >= 1) return [...closeUpMarks(first, frame), ...title]
+    return [...asPassing(panMarks(first, second, context)), ...panMarks(second, first, context), ...title]
+  if (first.presence >= 1) return [...closeUpMarks(first, context), ...title]
   const { presence, space } = first
-  const source = findSource(first, frame)
+  const source = findSource(first, context)
   const zoom = Math.min(space.area.width / source.width, space.area.height / source.height)
   const at = lerpPoint(boxCenter(source), boxCenter(space.area), presence)
   const scaleAround = (marks: readonly Mark[], box: Box, scale: number, opacity: number): readonly Mark[] => {
@@ -50,14 +50,14 @@ export function cameraMarks(frame: DrawContext, drawOverview: () => readonly Mar
   const shown = progressIn(CLOSE_UP_FADE_IN, presence)
   return [
     ...asPassing(scaleAround(drawOverview(), source, scale, 1 - progressIn(OVERVIEW_FADE_OUT, presence))),
-    ...scaleAround(closeUpMarks(first, frame), space.area, scale / Math.max(zoom, 1.6), shown),
+    ...scaleAround(closeUpMarks(first, context), space.area, scale / Math.max(zoom, 1.6), shown),
     ...transformMarks(title, { ...ORIGIN, opacity: shown }),
   ]
 }
 
-function closeUpMarks({ member, focus, space }: CloseUpLayout, frame: DrawContext): readonly Mark[] {
-  const steps = frame.storage ?? []
-  return steps.at(-1)?.view.member === member ? CLOSE_UPS[focus].draw({ frame, space, steps }) : []
+function closeUpMarks({ member, focus, space }: CloseUpLayout, context: DrawContext): readonly Mark[] {
+  const steps = context.storage ?? []
+  return steps.at(-1)?.view.member === member ? CLOSE_UPS[focus].draw({ context, space, steps }) : []
 }
 
 /** Returns the box in the overview that a close-up grows out of. Without an overview, it grows in place. */
@@ -69,10 +69,10 @@ function findSource({ focus, space: { area } }: CloseUpLayout, { layout }: DrawC
 }
 
 /** Moves a close-up away from the other one, in the direction that the map shows. */
-function panMarks(own: CloseUpLayout, other: CloseUpLayout, frame: DrawContext): readonly Mark[] {
+function panMarks(own: CloseUpLayout, other: CloseUpLayout, context: DrawContext): readonly Mark[] {
   const { presence, space } = own
   const distance = PAN_SHARE * (1 - presence)
-  return transformMarks(closeUpMarks(own, frame), {
+  return transformMarks(closeUpMarks(own, context), {
     x: distance * space.area.width * (Number(other.focus === 'wal') - Number(own.focus === 'wal')),
     y:
       distance *
@@ -87,9 +87,9 @@ function asPassing(marks: readonly Mark[]): readonly Mark[] {
   return marks.map((mark) => ({ ...mark, id: `passing:${mark.id}`, item: undefined }))
 }
 
-function titleMarks({ member, title, space }: CloseUpLayout, frame: DrawContext): readonly Mark[] {
+function titleMarks({ member, title, space }: CloseUpLayout, context: DrawContext): readonly Mark[] {
   const size = space.isNarrow || title.height < 44 ? 16 : 20
   const at = { x: title.x + 10, y: title.y + title.height / 2 + 0.3 * size }
-  const { marks, text } = memberTitleMarks(member, frame, at, size, title.width - 10)
+  const { marks, text } = memberTitleMarks(member, context, at, size, title.width - 10)
   return [shapeMark(`member:${member}`, '', { item: { kind: 'member', member, text, box: title } }), ...marks]
 }

@@ -4,7 +4,7 @@ import type { CloseUpSpace } from '../layout/close-up-layout.ts'
 
 /** Everything that a close-up is drawn from. */
 export interface CloseUpInput {
-  readonly frame: DrawContext
+  readonly context: DrawContext
   readonly space: CloseUpSpace
   /** The member's recent states up to the playhead, oldest first. Never empty. */
   readonly steps: readonly StorageStep[]

@@ -2,7 +2,7 @@ import { splitOverlay } from '../storage/overlay.ts'
 import { progressIn, type Interval } from '../shared/animation.ts'
 import type { Name } from '../../model/name.ts'
 import type { StoragePart } from '../../model/frames/storage.ts'
-import type { DrawContext, DrawLayer } from '../shared/draw-context.ts'
+import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
 import { boxCenter, boxPath, lerp, ORIGIN, type Point } from '../shared/geometry.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
 import { estimateTextWidth } from '../shared/text-width.ts'
@@ -16,7 +16,7 @@ import { measureQuadrants, NARROW_HEADER, quadrantBox } from './quadrants.ts'
 import { ackBarEnd, raftLogMarks } from './raft-log.ts'
 import { dimmingOf, panOf } from './subject.ts'
 import { blendStates, findPhase } from '../storage/choreography.ts'
-import { OVERVIEW_CHOREOGRAPHY, type Machine } from './transitions.ts'
+import { OVERVIEW_CHOREOGRAPHY, type OverviewState } from './transitions.ts'
 import { walMarks } from './wal.ts'
 import { DASH, FONT_SIZE, STROKE, WEIGHT } from '../shared/measures.ts'
 
@@ -37,18 +37,22 @@ const ZOOM_ICON_WIDTH = 22
 const [CORNER, VEIL] = [18, 0.58]
 
 /** Draws the opened member: memory above the line and disk below it, the log on the left and the store on the right. */
-export const cutawayLayer: DrawLayer = (frame) =>
-  (frame.layout.cutaways ?? []).flatMap((cutaway) => {
-    const draw = (): readonly Mark[] => cutawayMarks(cutaway, frame)
-    return frame.isSettled && !frame.isStill
-      ? frame.reuse(`cutaway:${cutaway.member} ${shiftOf(cutaway, frame)}`, draw)
+export const cutawayLayer: DrawPass = (context) =>
+  (context.layout.cutaways ?? []).flatMap((cutaway) => {
+    const draw = (): readonly Mark[] => cutawayMarks(cutaway, context)
+    return context.isSettled && !context.isStill
+      ? context.reuse(`cutaway:${cutaway.member} ${shiftOf(cutaway, context)}`, draw)
       : draw()
   })
 
 /** Returns the point in an opened member at which a message about an entry, an acknowledgment or a snapshot ends. */
-export function findCutawayPoint(frame: DrawContext, name: Name, what: number | 'ack' | 'db'): Point | null {
-  const cutaway = frame.layout.cutaways?.find(({ member, openness }) => member === name && openness === 1)
-  const last = frame.world.members.find((member) => member.name === name)?.last.index
+export function findCutawayPoint(
+  context: DrawContext,
+  name: Name,
+  what: number | 'ack' | 'db',
+): Point | null {
+  const cutaway = context.layout.cutaways?.find(({ member, openness }) => member === name && openness === 1)
+  const last = context.world.members.find((member) => member.name === name)?.last.index
   if (cutaway === undefined || last === undefined) return null
   const quadrants = measureQuadrants(cutaway)
   const { x, y } =
@@ -57,30 +61,30 @@ export function findCutawayPoint(frame: DrawContext, name: Name, what: number | 
       : what === 'db'
         ? dbCenter(quadrants)
         : boxCenter(logCellBox(Math.min(what, last), last, quadrants))
-  return { x: x - (what === 'ack' ? 30 : 0) - shiftOf(cutaway, frame), y }
+  return { x: x - (what === 'ack' ? 30 : 0) - shiftOf(cutaway, context), y }
 }
 
 /** Returns how many pixels a narrow cutaway's contents have moved to the left. */
-function shiftOf({ isNarrow, box, pan, panWeight }: Cutaway, frame: DrawContext): number {
-  return isNarrow ? box.width * lerp(panOf(frame), pan, panWeight) : 0
+function shiftOf({ isNarrow, box, pan, panWeight }: Cutaway, context: DrawContext): number {
+  return isNarrow ? box.width * lerp(panOf(context), pan, panWeight) : 0
 }
 
-function cutawayMarks(cutaway: Cutaway, frame: DrawContext): readonly Mark[] {
+function cutawayMarks(cutaway: Cutaway, context: DrawContext): readonly Mark[] {
   const { member: name, openness } = cutaway
   const id = `cutaway:${name}`
   const box = currentCutawayBox(cutaway)
   const quadrants = measureQuadrants(cutaway)
-  const steps = frame.storage?.at(-1)?.view.member === name ? frame.storage : []
-  const machine = blendStates(steps, layoutPieces(quadrants), OVERVIEW_CHOREOGRAPHY, frame)
-  const member = frame.world.members.find((one) => one.name === name)
+  const steps = context.storage?.at(-1)?.view.member === name ? context.storage : []
+  const machine = blendStates(steps, layoutPieces(quadrants), OVERVIEW_CHOREOGRAPHY, context)
+  const member = context.world.members.find((one) => one.name === name)
   const corner = Math.round(lerp(box.height / 2, CORNER, openness))
   const outline = boxPath(box, corner)
-  const { marks: title, text } = titleOf(cutaway, frame)
+  const { marks: title, text } = titleOf(cutaway, context)
   const item = openness >= 0.5 ? ({ kind: 'member', member: name, text, box } as const) : undefined
   const scale = Math.min(box.width / cutaway.box.width, box.height / cutaway.box.height)
   const [from, to] = [boxCenter(cutaway.box), boxCenter(box)]
   const contents = [
-    ...(machine === null ? [] : contentMarks(cutaway, { frame, quadrants, machine })),
+    ...(machine === null ? [] : contentMarks(cutaway, { context, quadrants, machine })),
     ...title,
   ]
   return [
@@ -101,19 +105,19 @@ function cutawayMarks(cutaway: Cutaway, frame: DrawContext): readonly Mark[] {
 
 function contentMarks(
   cutaway: Cutaway,
-  base: Pick<Interior, 'frame' | 'quadrants' | 'machine'>,
+  base: Pick<Interior, 'context' | 'quadrants' | 'machine'>,
 ): readonly Mark[] {
-  const { frame, quadrants, machine } = base
+  const { context, quadrants, machine } = base
   const { box, dividerY, isNarrow } = quadrants
-  const interior: Interior = { ...base, selected: frame.inside?.entry ?? null }
-  const shift = shiftOf(cutaway, frame)
+  const interior: Interior = { ...base, selected: context.inside?.entry ?? null }
+  const shift = shiftOf(cutaway, context)
   const dark = darknessOf(machine)
   const memory = `M${box.x} ${dividerY}V${box.y + CORNER}a${CORNER} ${CORNER} 0 0 1 ${CORNER}-${CORNER}h${box.width - 2 * CORNER}a${CORNER} ${CORNER} 0 0 1 ${CORNER} ${CORNER}V${dividerY}Z`
   const parts = (['log', 'index', 'wal', 'db'] as const).flatMap((part) => {
     const isLog = part === 'log' || part === 'wal'
     if (isNarrow && shift === (isLog ? box.width : 0)) return []
     const isMemory = part === 'log' || part === 'index'
-    const dimming = dimmingOf(part, frame) * (isMemory ? 1 - dark : 1)
+    const dimming = dimmingOf(part, context) * (isMemory ? 1 - dark : 1)
     const veil = shapeMark(`${part}:veil`, boxPath(quadrantBox(part, quadrants)), {
       fill: isMemory ? 'bg2' : 'bg1',
       opacity: VEIL * dimming,
@@ -136,7 +140,7 @@ function contentMarks(
     shapeMark('memory', memory, { fill: 'bg2' }),
     ...(dark > 0 ? [shapeMark('memory:dark', memory, { fill: 'bg3', opacity: dark })] : []),
     shapeMark('memory:line', `M${box.x} ${dividerY}h${box.width}`, { stroke: 'i1', width: STROKE.regular }),
-    ...fittingLabel('memory:empty', [frame.t('memoryEmpty')], box.width, empty),
+    ...fittingLabel('memory:empty', [context.t('memoryEmpty')], box.width, empty),
     ...transformMarks(content, { x: -shift, y: 0 }),
     ...mediumMarks(interior),
     ...transformMarks(overlay, { x: -shift, y: 0 }),
@@ -144,14 +148,14 @@ function contentMarks(
 }
 
 /** Returns how far memory has gone dark, from 0 while the member runs to 1 while it is down. */
-function darknessOf(machine: Machine): number {
+function darknessOf(machine: OverviewState): number {
   if (machine.view.memory === null) return findPhase(machine, 'crash')?.progress ?? 1
   const starting = findPhase(machine, 'replay')?.transition.phases.get('rebuild') ?? 1
   return 1 - progressIn(MEMORY_FADE_IN, starting)
 }
 
 /** Draws a quadrant's directory, its name and, if there is room, what it holds. */
-function headingMarks(part: StoragePart, { frame, quadrants }: Interior): readonly Mark[] {
+function headingMarks(part: StoragePart, { context, quadrants }: Interior): readonly Mark[] {
   const { logX, storeX, memoryTitleY, diskTitleY, width, isCompact, isNarrow } = quadrants
   const left = part === 'log' || part === 'wal' ? logX : storeX
   const directory = isNarrow && isCompact ? undefined : DIRECTORIES[part]
@@ -160,7 +164,7 @@ function headingMarks(part: StoragePart, { frame, quadrants }: Interior): readon
     anchor: 'start',
     size: isCompact ? 14 : FONT_SIZE.label,
   } as const
-  const title = frame.t(`${part}Title`)
+  const title = context.t(`${part}Title`)
   const x =
     left +
     (directory === undefined ? 0 : estimateTextWidth(`${directory} `, FONT_SIZE.body, WEIGHT.bold, true))
@@ -180,18 +184,18 @@ function headingMarks(part: StoragePart, { frame, quadrants }: Interior): readon
           }),
         ]),
     textMark(`${part}:title`, title, { ...style, x, weight: WEIGHT.bold }),
-    ...fittingLabel(`${part}:subtitle`, [frame.t(`${part}Subtitle`)], room, { ...style, x: after }),
+    ...fittingLabel(`${part}:subtitle`, [context.t(`${part}Subtitle`)], room, { ...style, x: after }),
   ]
 }
 
 /** Says which side of the line survives a crash. */
-function mediumMarks({ frame, quadrants, machine }: Interior): readonly Mark[] {
+function mediumMarks({ context, quadrants, machine }: Interior): readonly Mark[] {
   const { box, logX, dividerY, memoryTitleY, diskTitleY, isCompact } = quadrants
-  const end = 2 * box.x + box.width - logX - (frame.reserved.length > 0 ? ZOOM_ICON_WIDTH : 0)
+  const end = 2 * box.x + box.width - logX - (context.reserved.length > 0 ? ZOOM_ICON_WIDTH : 0)
   return (['memory', 'disk'] as const).flatMap((medium) => {
     const [name, note] = [
-      frame.t(`${medium}Name`),
-      frame.t(medium === 'disk' && machine.view.ignoresFsync ? 'fsyncOff' : `${medium}Note`),
+      context.t(`${medium}Name`),
+      context.t(medium === 'disk' && machine.view.ignoresFsync ? 'fsyncOff' : `${medium}Note`),
     ]
     const widths = [
       estimateTextWidth(name, FONT_SIZE.tiny, WEIGHT.bold) + 5,
@@ -209,7 +213,7 @@ function mediumMarks({ frame, quadrants, machine }: Interior): readonly Mark[] {
 }
 
 function applyArrowMarks(
-  { frame, quadrants: { log, storeX, isNarrow } }: Interior,
+  { context, quadrants: { log, storeX, isNarrow } }: Interior,
   opacity: number,
 ): readonly Mark[] {
   if (isNarrow) return []
@@ -219,16 +223,16 @@ function applyArrowMarks(
       width: STROKE.regular,
       round: true,
     }),
-    textMark('apply:label', frame.t('apply'), { y: -9, size: FONT_SIZE.note, fill: 'i3' }),
+    textMark('apply:label', context.t('apply'), { y: -9, size: FONT_SIZE.note, fill: 'i3' }),
   ]
   return transformMarks(marks, { x: (log.x + log.width + storeX) / 2, y: log.y + log.height / 2, opacity })
 }
 
 /** Draws the member's name, role and term: above a wide cutaway, and in the header of a narrow one. */
-function titleOf(cutaway: Cutaway, frame: DrawContext): ReturnType<typeof memberTitleMarks> {
+function titleOf(cutaway: Cutaway, context: DrawContext): ReturnType<typeof memberTitleMarks> {
   const { member, box, isNarrow } = cutaway
   const at = isNarrow
     ? { x: box.x + 12, y: box.y + NARROW_HEADER / 2 + 3 }
     : { x: titleBox(cutaway).x + 10, y: box.y - 16 }
-  return memberTitleMarks(member, frame, at, isNarrow ? 16 : 20, box.x + box.width - at.x - 140)
+  return memberTitleMarks(member, context, at, isNarrow ? 16 : 20, box.x + box.width - at.x - 140)
 }

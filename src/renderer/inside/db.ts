@@ -46,11 +46,11 @@ export function dbMarks(interior: Interior): readonly Mark[] {
 }
 
 /** Draws the box around the rows, with the NOSPACE alarm below it. */
-function frameMarks({ machine, quadrants, frame }: Interior): readonly Mark[] {
+function frameMarks({ machine, quadrants, context }: Interior): readonly Mark[] {
   const { db, memory } = machine.view
   const { storeX: x, width, leaves } = quadrants
-  if (db === null) return fittingLabel('db:none', [frame.t('noDb')], width, { x, y: boxCenter(leaves).y })
-  const alarm = memory?.hasNoSpaceAlarm === true ? [frame.t('noSpaceAlarm')] : []
+  if (db === null) return fittingLabel('db:none', [context.t('noDb')], width, { x, y: boxCenter(leaves).y })
+  const alarm = memory?.hasNoSpaceAlarm === true ? [context.t('noSpaceAlarm')] : []
   const y = leaves.y + leaves.height + 16
   return [
     shapeMark('db:frame', boxPath({ ...leaves, x, width }, RADIUS.medium), { fill: 'bg2', stroke: 'l3' }),
@@ -66,10 +66,10 @@ function frameMarks({ machine, quadrants, frame }: Interior): readonly Mark[] {
 
 /** Says why a snapshot lets the member drop log entries. */
 function snapshotNoteMarks(interior: Interior): readonly Mark[] {
-  const { machine, quadrants, frame } = interior
+  const { machine, quadrants, context } = interior
   const save = findPhase(machine, 'save')
   if (save === null) return []
-  const text = frame.t('dbHasAll', { index: save.transition.after.snapshot?.index ?? 0 })
+  const text = context.t('dbHasAll', { index: save.transition.after.snapshot?.index ?? 0 })
   const at = { x: dbCenter(quadrants).x, y: quadrants.leaves.y }
   return noteMarks(interior, 'db:snapshot', text, at, fadeInOut(save.progress))
 }
@@ -81,11 +81,11 @@ export function dbCenter({ leaves }: Quadrants): Point {
 
 /** Shows the leader's db arriving: it waits above the rows that it replaces, and then sinks into their place. */
 function dbCopyNoteMarks(interior: Interior): readonly Mark[] {
-  const { machine, quadrants, frame } = interior
+  const { machine, quadrants, context } = interior
   const restore = findPhase(machine, 'restore')
   if (restore === null) return []
   const { after, phases, isStill } = restore.transition
-  const text = frame.t('dbCopy', { index: after.snapshot?.index ?? 0 })
+  const text = context.t('dbCopy', { index: after.snapshot?.index ?? 0 })
   const at = {
     x: dbCenter(quadrants).x,
     y: quadrants.leaves.y + (isStill ? 0 : COPY_NOTE_SINK_PX * restore.progress),
@@ -98,7 +98,7 @@ function dbCopyNoteMarks(interior: Interior): readonly Mark[] {
 }
 
 /** Draws the rows that are folded away as a stack of thin ones. */
-function olderMarks(older: LivePiece<'older'>, { frame, machine }: Interior): readonly Mark[] {
+function olderMarks(older: LivePiece<'older'>, { context, machine }: Interior): readonly Mark[] {
   const { id, rows, pose } = older
   const count = Math.min(rows, 11)
   const d = Array.from(
@@ -110,7 +110,7 @@ function olderMarks(older: LivePiece<'older'>, { frame, machine }: Interior): re
       stroke: termFillColor(machine.view.db?.rows[0]?.term ?? 0),
       width: STROKE.heavy,
     }),
-    ...fittingLabel(`${id}:label`, [frame.t('olderRows', { n: rows }), `+${rows}`], pose.width + 8, {
+    ...fittingLabel(`${id}:label`, [context.t('olderRows', { n: rows }), `+${rows}`], pose.width + 8, {
       x: pose.width / 2,
       y: pose.height + 16,
       anchor: 'middle',
@@ -122,7 +122,7 @@ function olderMarks(older: LivePiece<'older'>, { frame, machine }: Interior): re
 
 function rowMarks(piece: LivePiece<'row'>, interior: Interior): readonly Mark[] {
   const { id, row, label, pose, enter, exit } = piece
-  const { machine, selected, quadrants, frame } = interior
+  const { machine, selected, quadrants, context } = interior
   const opacity = clamp(pose.opacity)
   if (opacity === 0) return []
   const center = boxCenter(pose)
@@ -135,7 +135,7 @@ function rowMarks(piece: LivePiece<'row'>, interior: Interior): readonly Mark[] 
     entry,
   } as const
   // Log entries have numbers too, so say which kind this is.
-  const named = frame.t('revisionLabel', { label })
+  const named = context.t('revisionLabel', { label })
   const lines = [
     estimateTextWidth(named, FONT_SIZE.tiny, WEIGHT.regular, true) <= pose.width + 1 ? named : label,
     elide(row.key, pose.width, FONT_SIZE.tiny),

@@ -48,14 +48,14 @@ const DOT_EXIT_SHRINK = 0.5
 
 /** Draws the key index: a lane per key, a bar per generation and a dot per revision. Its close-up has the rest. */
 export function keyIndexMarks(interior: Interior): readonly Mark[] {
-  const { machine, quadrants, frame } = interior
+  const { machine, quadrants, context } = interior
   const lanes = machine.all('lane')
   const more = (machine.view.memory?.keys ?? 0) - lanes.filter(({ exit }) => exit === undefined).length
   return [
     ...lanes.flatMap((lane) => laneMarks(lane, interior)),
     ...machine.all('bar').flatMap((bar) => barMarks(bar)),
     ...machine.all('dot').flatMap((dot) => dotMarks(dot, interior)),
-    ...fittingLabel('index:more', more > 0 ? [frame.t('moreKeys', { n: more })] : [], 120, {
+    ...fittingLabel('index:more', more > 0 ? [context.t('moreKeys', { n: more })] : [], 120, {
       x: quadrants.storeX,
       y: quadrants.dividerY - 10,
       size: FONT_SIZE.tiny,
@@ -64,9 +64,9 @@ export function keyIndexMarks(interior: Interior): readonly Mark[] {
   ]
 }
 
-function laneMarks(lane: LivePiece<'lane'>, { quadrants, frame, machine }: Interior): readonly Mark[] {
+function laneMarks(lane: LivePiece<'lane'>, { quadrants, context, machine }: Interior): readonly Mark[] {
   const { id, key, pose, exit } = lane
-  const isSelected = frame.inside?.key === key
+  const isSelected = context.inside?.key === key
   const box = { x: 0, y: -12, width: KEY_LABEL_WIDTH - 6, height: 24 }
   const item = { kind: 'key', member: machine.view.member, text: key, box } as const
   const marks = [
@@ -98,8 +98,8 @@ function barMarks(bar: LivePiece<'bar'>): readonly Mark[] {
 }
 
 /** Returns the text of a revision's token, such as `city=oslo`. */
-export function rowLabel({ key, value }: DbRowView, { frame }: Interior): string {
-  return frame.t('entry', { kind: value === null ? 'delete' : 'put', key, value: value ?? '', subject: '' })
+export function rowLabel({ key, value }: DbRowView, { context }: Interior): string {
+  return context.t('entry', { kind: value === null ? 'delete' : 'put', key, value: value ?? '', subject: '' })
 }
 
 function dotMarks(dot: LivePiece<'dot'>, interior: Interior): readonly Mark[] {

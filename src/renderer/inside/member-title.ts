@@ -13,18 +13,18 @@ import { WEIGHT } from '../shared/measures.ts'
  */
 export function memberTitleMarks(
   name: Name,
-  frame: DrawContext,
+  context: DrawContext,
   { x: left, y }: Point,
   size: number,
   room: number,
 ): { readonly marks: readonly Mark[]; readonly text: string } {
-  const member = frame.world.members.find((one) => one.name === name)
+  const member = context.world.members.find((one) => one.name === name)
   if (member === undefined) return { marks: [], text: name }
   const leads = member.role === 'leader' && member.status !== 'down'
   const x = left + (leads ? 1.5 * size : 0)
   const shortName = truncateText(name, Math.min(200, room / 2), size)
   const after = x + estimateTextWidth(shortName, size, WEIGHT.bold) + BASELINE_EMS * size
-  const statuses = statusTexts(member, frame)
+  const statuses = statusTexts(member, context)
   const crown = { x: left + 0.6 * size, y, scale: size / 19, fill: termLineColor(member.term) }
   return {
     marks: [

@@ -36,12 +36,12 @@ const EXIT_SHRINK = 0.5
 
 /** Draws the Raft log: its last entries, the commit marker and, on a leader, the acknowledgments of the last entry. */
 export function raftLogMarks(interior: Interior): readonly Mark[] {
-  const { machine, quadrants, frame } = interior
+  const { machine, quadrants, context } = interior
   const { log } = quadrants
   const y = log.y + log.height + 19
   const markers = machine.all('marker').flatMap((marker) => {
     const { x } = marker.pose
-    const [text, opacity] = [frame.t('commitMarker'), fadeOf(marker)]
+    const [text, opacity] = [context.t('commitMarker'), fadeOf(marker)]
     const width = estimateTextWidth(text, FONT_SIZE.note, WEIGHT.bold)
     // The old number would contradict a snapshot's caption, so there is none until the entries start to leave.
     const dropped =
@@ -66,7 +66,7 @@ export function raftLogMarks(interior: Interior): readonly Mark[] {
       ...factLabel(
         'log:dropped',
         dropped > 0
-          ? [frame.t('droppedUpTo', { index: dropped }), frame.t('droppedBrief', { index: dropped })]
+          ? [context.t('droppedUpTo', { index: dropped }), context.t('droppedBrief', { index: dropped })]
           : [],
         x - width - 18 - log.x,
         { x: log.x, y, opacity },
@@ -82,9 +82,9 @@ export function raftLogMarks(interior: Interior): readonly Mark[] {
 }
 
 /** Returns the text of an entry's token, such as `city=oslo`. */
-export function entryLabel({ machine, frame }: Interior, index: number): string {
+export function entryLabel({ machine, context }: Interior, index: number): string {
   const entry = machine.all('entry').findLast((piece) => piece.entry.index === index)?.entry
-  return entry === undefined ? String(index) : frame.t('entry', entry)
+  return entry === undefined ? String(index) : context.t('entry', entry)
 }
 
 /** Returns the box of an entry in the log, or the log's left end if it has scrolled out. */
@@ -104,7 +104,7 @@ export function replayShare({ memory, snapshot }: StorageView, index: number): n
 function entryMarks(piece: LivePiece<'entry'>, interior: Interior): readonly Mark[] {
   const { id, entry, pose, enter, exit } = piece
   const { index, term } = entry
-  const { machine, frame } = interior
+  const { machine, context } = interior
   const opacity = clamp(pose.opacity)
   if (opacity === 0) return []
   const center = boxCenter(pose)
@@ -112,12 +112,12 @@ function entryMarks(piece: LivePiece<'entry'>, interior: Interior): readonly Mar
   const item = {
     kind: 'entry',
     member: machine.view.member,
-    text: `${index} ${frame.t('entry', entry)}`,
+    text: `${index} ${context.t('entry', entry)}`,
     entry: { index, term },
   } as const
   const style = { y: -pose.height / 2 - 7, size: FONT_SIZE.tiny, mono: true } as const
   const cell = (isListed: boolean): readonly Mark[] => [
-    ...pieceCellMarks(id, pose, term, entryLines(entry, frame.t), isListed ? item : null, isSelected),
+    ...pieceCellMarks(id, pose, term, entryLines(entry, context.t), isListed ? item : null, isSelected),
     textMark(`${id}:index`, String(index), {
       ...style,
       ...(isSelected ? { weight: WEIGHT.bold } : { fill: 'i3' }),
@@ -186,16 +186,18 @@ export function ackBarEnd({ log, isCompact }: Quadrants): Point {
 const MAX_STORY_COUNTDOWN = 30
 
 /** Counts the entries that remain to be applied until the next snapshot. */
-function countdownMarks({ frame, machine, quadrants }: Interior): readonly Mark[] {
+function countdownMarks({ context, machine, quadrants }: Interior): readonly Mark[] {
   const { memory } = machine.view
   const { y } = ackBarEnd(quadrants)
   if (memory === null || y > quadrants.dividerY - (quadrants.isCompact ? 10 : 26)) return []
   // The count stays at zero while the snapshot is being saved.
   const isSaving = machine.transitions.some(({ phases }) => phases.has('snapshot'))
   const n = isSaving ? 0 : Math.max(0, memory.snapshotDueAt - memory.applied)
-  if (isOutlining(frame) && n > MAX_STORY_COUNTDOWN) return []
+  if (isOutlining(context) && n > MAX_STORY_COUNTDOWN) return []
   const texts =
-    n === 0 ? [frame.t('snapshotNow')] : [frame.t('snapshotIn', { n }), frame.t('snapshotInBrief', { n })]
+    n === 0
+      ? [context.t('snapshotNow')]
+      : [context.t('snapshotIn', { n }), context.t('snapshotInBrief', { n })]
   return fittingLabel('log:snapshot', texts, Math.min(176, quadrants.width - 256), {
     x: quadrants.logX,
     y: y + 4.5,
@@ -203,9 +205,9 @@ function countdownMarks({ frame, machine, quadrants }: Interior): readonly Mark[
   })
 }
 
-function ackMarks({ frame, machine, quadrants }: Interior): readonly Mark[] {
-  const member = frame.world.members.find(({ name }) => name === machine.view.member)
-  const tally = member?.role === 'leader' && member.status !== 'down' ? ackTally(member, frame) : null
+function ackMarks({ context, machine, quadrants }: Interior): readonly Mark[] {
+  const member = context.world.members.find(({ name }) => name === machine.view.member)
+  const tally = member?.role === 'leader' && member.status !== 'down' ? ackTally(member, context) : null
   if (member === undefined || tally === null) return []
   const { x, y } = ackBarEnd(quadrants)
   if (y > quadrants.dividerY - 10) return []

@@ -39,13 +39,13 @@ const WAL_FLAG = 'M-.6 0V-20L6.5-17L.6-14V0Z'
 
 /** Draws the overview's WAL: a tray per segment, oldest first, and the read head of a replay. */
 export function walMarks(interior: Interior): readonly Mark[] {
-  const { machine, quadrants, frame } = interior
+  const { machine, quadrants, context } = interior
   const { segments, olderSegments } = machine.view.wal
   const trays = machine.all('tray').toSorted((a, b) => a.segment.seq - b.segment.seq)
   const shown = trays.filter(({ pose, exit }) => pose.opacity > 0.5 && exit === undefined)
   const n = olderSegments + segments.length - shown.length
   return [
-    ...fittingLabel('wal:older', n > 0 ? [frame.t('olderSegments', { n })] : [], quadrants.width, {
+    ...fittingLabel('wal:older', n > 0 ? [context.t('olderSegments', { n })] : [], quadrants.width, {
       x: quadrants.logX,
       y: quadrants.wal.y + NAME_HEIGHT - 6,
       size: FONT_SIZE.tiny,
@@ -57,7 +57,7 @@ export function walMarks(interior: Interior): readonly Mark[] {
 
 function trayMarks(tray: LivePiece<'tray'>, interior: Interior): readonly Mark[] {
   const { id, segment, pose, enter, exit } = tray
-  const { machine, frame, quadrants } = interior
+  const { machine, context, quadrants } = interior
   const isPurged = exit?.phase === 'purge'
   // The preallocated file slides in once the full one has begun to make room.
   const arrived =
@@ -80,7 +80,7 @@ function trayMarks(tray: LivePiece<'tray'>, interior: Interior): readonly Mark[]
   const damage = segment.records.findLast(({ type }) => type === 'torn' || type === 'corrupt')?.type
   const states =
     isPurged || damage !== undefined
-      ? [frame.t(isPurged ? 'deleted' : damage === 'torn' ? 'torn' : 'corrupt')]
+      ? [context.t(isPurged ? 'deleted' : damage === 'torn' ? 'torn' : 'corrupt')]
       : [stateText(isOpen ? 'open' : pose.fill > 0.5 ? 'closed' : 'released', interior)]
   const records = splitOverlay(opened > 0 ? recordsMarks(tray, box, interior) : [])
   const marks = [
@@ -111,7 +111,7 @@ function trayMarks(tray: LivePiece<'tray'>, interior: Interior): readonly Mark[]
   return [...transformMarks(marks, { ...center, x, opacity }), ...overlay]
 }
 
-function stateText(state: WalSegmentView['state'], { frame: { t } }: Interior): string {
+function stateText(state: WalSegmentView['state'], { context: { t } }: Interior): string {
   return t(state === 'released' ? 'notNeeded' : state)
 }
 

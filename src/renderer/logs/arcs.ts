@@ -1,6 +1,6 @@
 import { flightEnd, isRemovedMember, type Flight } from '../../model/frames/world.ts'
 import { messageScale, isFeatured } from '../shared/emphasis.ts'
-import type { DrawContext, DrawLayer } from '../shared/draw-context.ts'
+import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
 import {
   boxAround,
   boxCenter,
@@ -23,11 +23,11 @@ import { getLogGrid, type LogGrid } from './grid.ts'
 import { DASH, STROKE, WEIGHT } from '../shared/measures.ts'
 
 /** Draws the arcs of each leader and candidate, and those that carry a message, are cut or link a decision's members. */
-export const arcsLayer: DrawLayer = (frame) => {
-  const table = getLogGrid(frame)
+export const arcsLayer: DrawPass = (context) => {
+  const table = getLogGrid(context)
   if (table === null) return []
-  const { world, flights, at, disc, layout } = frame
-  const { callout } = frame.motion
+  const { world, flights, at, disc, layout } = context
+  const { callout } = context.motion
   const rows = table.rows.filter(({ member }) => !isRemovedMember(member) || member.status !== 'down')
   const marks = rows.flatMap(({ member: a, presence }, i) =>
     rows.slice(i + 1).flatMap(({ member: b, presence: otherPresence }) => {
@@ -69,14 +69,14 @@ export const arcsLayer: DrawLayer = (frame) => {
 }
 
 /** Draws a partition as a line between its sides' rows, which fades in and out as they glide. */
-export const partitionLinesLayer: DrawLayer = (frame) => {
-  const { from, to, share } = frame.glide
-  const table = getLogGrid(frame)
+export const partitionLinesLayer: DrawPass = (context) => {
+  const { from, to, share } = context.glide
+  const table = getLogGrid(context)
   const isHealed = to.partitionLines.length === 0 || to.logs === undefined
   const { partitionLines, logs } = isHealed ? from : to
   if (table === null || logs === undefined) return []
-  const text = frame.t('partition')
-  const size = frame.layout.minFontSize + 0.5
+  const text = context.t('partition')
+  const size = context.layout.minFontSize + 0.5
   const marks = partitionLines.flatMap((line, i) => {
     const hasLabel = 1.3 * logs.rowPitch - logs.cellHeight >= size + 6
     const width = hasLabel ? estimateTextWidth(text, size, WEIGHT.medium) + 14 : 18
@@ -110,8 +110,8 @@ export const partitionLinesLayer: DrawLayer = (frame) => {
  * Returns the path of a message that does not travel along a column, or null if one of its ends is not on the stage.
  * Raft's messages take the arcs. A client's, and a proposal, travel beyond the ends of the rows.
  */
-export function findLogsPath(flight: Flight, glyph: Box, table: LogGrid, frame: DrawContext): Arc | null {
-  const { layout, cards, disc, size } = frame
+export function findLogsPath(flight: Flight, glyph: Box, table: LogGrid, context: DrawContext): Arc | null {
+  const { layout, cards, disc, size } = context
   const [from, to] = [flight.from, flight.to].map((name) => layout.positions.get(name))
   const keepOnStage = ({ x, y }: Point): Point => ({
     x: clamp(x, glyph.width / 2 + 2, size.width - glyph.width / 2 - 2),
@@ -119,7 +119,7 @@ export function findLogsPath(flight: Flight, glyph: Box, table: LogGrid, frame: 
   })
   const cell = table.boxOf(flight.from, flight.index)
   // When a commit is featured, an ack swings from its entry toward the leader's row, and into its place in the leader's tally.
-  if (isFeatured(frame, 'commit') && flight.type === 'MsgAppResp' && cell !== null && to !== undefined) {
+  if (isFeatured(context, 'commit') && flight.type === 'MsgAppResp' && cell !== null && to !== undefined) {
     const { x, y } = boxCenter(cell)
     const end = { x: measureTicks(table).x, y }
     const start = { x, y: y + (Math.sign(to.y - y) * cell.height) / 2 }
@@ -159,11 +159,11 @@ export function findLogsPath(flight: Flight, glyph: Box, table: LogGrid, frame: 
  */
 export function voteRequestGlyph(
   { id, type, index, logTerm }: Flight,
-  frame: DrawContext,
+  context: DrawContext,
 ): { readonly marks: readonly Mark[]; readonly box: Box } | null {
-  const { layout, t } = frame
+  const { layout, t } = context
   if (layout.logs === undefined || (type !== 'MsgVote' && type !== 'MsgPreVote')) return null
-  const size = messageScale(frame) * (layout.minFontSize + (layout.logs.isNarrow ? 0 : 2.5))
+  const size = messageScale(context) * (layout.minFontSize + (layout.logs.isNarrow ? 0 : 2.5))
   const text = `${index}?`
   const box = boxAround(ORIGIN, estimateTextWidth(text, size, WEIGHT.bold) + 0.8 * size, 1.9 * size)
   const isPreVote = type === 'MsgPreVote'

@@ -2,7 +2,7 @@ import { easeBackOut, easeCubicInOut, extent } from 'd3'
 
 import { clusterVoterSets } from '../../model/frames/voter-sets.ts'
 import { progressIn, type Interval } from '../shared/animation.ts'
-import type { DrawContext, DrawLayer } from '../shared/draw-context.ts'
+import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
 import { boxPath, clamp, formatCoord, lerp, ORIGIN } from '../shared/geometry.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
 import { responseMarks } from '../shared/quorum-bar.ts'
@@ -17,8 +17,8 @@ const RESIZE: Interval = { from: 0, to: 0.3 }
 const TOOTH = 7
 
 /** Shades the column whose acknowledgments are being counted. */
-export const countedColumnLayer: DrawLayer = (frame) => {
-  const [table, count] = [getLogGrid(frame), findCount(frame)]
+export const countedColumnLayer: DrawPass = (context) => {
+  const [table, count] = [getLogGrid(context), findCount(context)]
   if (table === null || count?.index == null) return []
   const { cells, rowPitch, cellHeight, openness } = table.layout
   const [x, margin] = [table.edge(count.index), 0.3 * (rowPitch - cellHeight)]
@@ -28,7 +28,7 @@ export const countedColumnLayer: DrawLayer = (frame) => {
     width: table.edge(count.index + 1) - x,
     height: cells.height - 2 * margin,
   }
-  const opacity = 0.6 * count.presence * openness * (1 - (frame.motion.callout?.presence ?? 0))
+  const opacity = 0.6 * count.presence * openness * (1 - (context.motion.callout?.presence ?? 0))
   return [shapeMark('counted-column', boxPath(box, RADIUS.card), { fill: 'bg3', opacity })]
 }
 
@@ -36,17 +36,18 @@ export const countedColumnLayer: DrawLayer = (frame) => {
  * Draws a bracket along the voters' rows, with a tick for each acknowledgment or vote that has been counted. It closes
  * around the rows that make a quorum.
  */
-export const bracketLayer: DrawLayer = (frame) => {
-  const table = getLogGrid(frame)
+export const bracketLayer: DrawPass = (context) => {
+  const table = getLogGrid(context)
   if (table === null) return []
   const { isNarrow } = table.layout
-  const count = frame.motion.quorumChange === null ? findCount(frame) : null
+  const count = context.motion.quorumChange === null ? findCount(context) : null
   const pips = count?.counts.flatMap((one) => one.pips)
-  const voters = pips?.map(({ name }) => name) ?? clusterVoterSets(frame.world).flatMap(({ names }) => names)
+  const voters =
+    pips?.map(({ name }) => name) ?? clusterVoterSets(context.world).flatMap(({ names }) => names)
   const stateOf = (voter: string) => pips?.find(({ name }) => name === voter)?.state
   const { size: tickSize, x: tickX } = measureTicks(table)
   const x = tickX + tickSize / 2 + TOOTH + (isNarrow ? 2 : 6)
-  const teeth = listTeeth(voters, table, frame)
+  const teeth = listTeeth(voters, table, context)
   const ticked = table.rows.filter(({ member }) => stateOf(member.name) === 'acked')
   const [top = 0, bottom = 0] = extent(teeth)
   const [from = top, to = bottom] = count === null || count.closed === 0 ? [] : extent(ticked, ({ y }) => y)
@@ -86,9 +87,9 @@ export const bracketLayer: DrawLayer = (frame) => {
       ),
     },
     table,
-    frame,
+    context,
   )
-  const uncovered = clamp(1 - 3 * (frame.motion.callout?.presence ?? 0))
+  const uncovered = clamp(1 - 3 * (context.motion.callout?.presence ?? 0))
   return [
     ...transformMarks(marks, { ...ORIGIN, opacity: table.opacity * (isNarrow ? 1 : uncovered) }),
     ...transformMarks(labels, { ...ORIGIN, opacity: table.opacity * uncovered }),
@@ -201,15 +202,15 @@ function labelMarks(
   count: Count | null,
   beside: { readonly x: number; readonly y: number },
   table: LogGrid,
-  frame: DrawContext,
+  context: DrawContext,
 ): readonly Mark[] {
   const { isNarrow, gutter, footer } = table.layout
-  const [headline, note] = describeCount(count, frame)
-  const isIdle = count === null && frame.motion.quorumChange === null
+  const [headline, note] = describeCount(count, context)
+  const isIdle = count === null && context.motion.quorumChange === null
   // An emphasized write passes the label on its way to the leader.
-  if (isIdle && !isNarrow && frame.emphasis.messages?.includes('ClientRequest') === true) return []
-  const noteSize = Math.max(frame.layout.minFontSize + 1.5, isNarrow ? 0 : table.fontSize)
-  const room = isNarrow ? footer.width : frame.size.width - beside.x - 8
+  if (isIdle && !isNarrow && context.emphasis.messages?.includes('ClientRequest') === true) return []
+  const noteSize = Math.max(context.layout.minFontSize + 1.5, isNarrow ? 0 : table.fontSize)
+  const room = isNarrow ? footer.width : context.size.width - beside.x - 8
   const largest = isIdle ? noteSize : noteSize * (gutter === null ? 1.1 : count === null ? 1.7 : 1.45)
   const size = Math.min(largest, room / estimateTextWidth(headline, 1, WEIGHT.bold))
   const indent = isNarrow ? estimateTextWidth(headline, size, WEIGHT.bold) + 10 : 0

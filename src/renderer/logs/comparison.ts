@@ -2,7 +2,7 @@ import { easeCubicInOut } from 'd3'
 
 import { progressIn, type Interval } from '../shared/animation.ts'
 import type { Comparison } from '../shared/callout.ts'
-import type { DrawContext, DrawLayer } from '../shared/draw-context.ts'
+import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
 import {
   boxAround,
   boxCenter,
@@ -31,27 +31,27 @@ const SCAN: Interval = { from: 0.15, to: 0.45 }
 const ROW_MARGIN = 6
 
 /** Draws a decision on the rows that it compares, and the gap that makes a leader send a snapshot. */
-export const comparisonLayer: DrawLayer = (frame) => {
-  const table = getLogGrid(frame)
+export const comparisonLayer: DrawPass = (context) => {
+  const table = getLogGrid(context)
   if (table === null) return []
-  const { compared, presence = 0 } = frame.motion.callout ?? {}
+  const { compared, presence = 0 } = context.motion.callout ?? {}
   return transformMarks(
     [
-      ...transformMarks(subjectGapMarks(table, frame), { ...ORIGIN, opacity: 1 - presence }),
+      ...transformMarks(subjectGapMarks(table, context), { ...ORIGIN, opacity: 1 - presence }),
       ...(compared === undefined
-        ? snapshotGapMarks(table, frame)
-        : transformMarks(comparisonMarks(compared, table, frame), { ...ORIGIN, opacity: presence })),
+        ? snapshotGapMarks(table, context)
+        : transformMarks(comparisonMarks(compared, table, context), { ...ORIGIN, opacity: presence })),
     ],
     { ...ORIGIN, opacity: table.opacity },
   )
 }
 
 /** Outlines the row of the emphasis's subject. */
-export const subjectRowLayer: DrawLayer = (frame) => {
-  const table = getLogGrid(frame)
-  const center = frame.layout.positions.get(frame.emphasis.subject ?? '')
+export const subjectRowLayer: DrawPass = (context) => {
+  const table = getLogGrid(context)
+  const center = context.layout.positions.get(context.emphasis.subject ?? '')
   if (table === null || center === undefined) return []
-  const height = Math.min(table.layout.rowPitch, 2 * frame.disc.radius + 2 * ROW_MARGIN)
+  const height = Math.min(table.layout.rowPitch, 2 * context.disc.radius + 2 * ROW_MARGIN)
   const x = center.x - height / 2
   const box = { x, y: center.y - height / 2, width: table.right + ROW_MARGIN - x, height }
   return [
@@ -65,20 +65,20 @@ export const subjectRowLayer: DrawLayer = (frame) => {
 }
 
 /** Marks the committed entries that the emphasis's subject lacks. A snapshot in transit has its own marks. */
-function subjectGapMarks(table: LogGrid, frame: DrawContext): readonly Mark[] {
-  const subject = table.rows.find(({ member }) => member.name === frame.emphasis.subject)?.member
-  if (subject === undefined || findSnapshotTransfers(frame).length > 0) return []
+function subjectGapMarks(table: LogGrid, context: DrawContext): readonly Mark[] {
+  const subject = table.rows.find(({ member }) => member.name === context.emphasis.subject)?.member
+  if (subject === undefined || findSnapshotTransfers(context).length > 0) return []
   const next = subject.last.index + 1
   const commit = Math.max(...table.rows.map(({ member }) => member.commit))
   const leader = table.rows.find(({ member }) => member.role === 'leader')?.member
   const first = leader?.firstIndex ?? 0
-  if (next < first) return neededMarks('lacks', subject.name, next, first, table, frame)
+  if (next < first) return neededMarks('lacks', subject.name, next, first, table, context)
   if (next > commit) return []
   // While the subject is down, the entry that it will need is followed until the leader compacts it.
   const needed = subject.status === 'down' && next > 1 ? table.boxOf(leader?.name ?? '', next) : null
   return [
-    ...gapMarks('lacks', table.boxOf(subject.name, next, commit), [frame.t('missing')], table, frame),
-    ...outlineMarks('lacks:next', needed, undefined, frame),
+    ...gapMarks('lacks', table.boxOf(subject.name, next, commit), [context.t('missing')], table, context),
+    ...outlineMarks('lacks:next', needed, undefined, context),
   ]
 }
 
@@ -94,11 +94,11 @@ export function votePhase({ emphasis, isStill, at, events, motion: { callout } }
     : 1
 }
 
-function comparisonMarks(comparison: Comparison, table: LogGrid, frame: DrawContext): readonly Mark[] {
+function comparisonMarks(comparison: Comparison, table: LogGrid, context: DrawContext): readonly Mark[] {
   const { entries, missing, isMismatch, truncation } = comparison
-  const { t, motion } = frame
+  const { t, motion } = context
   const [theirs, own] = entries
-  const scanned = easeCubicInOut(progressIn(SCAN, votePhase(frame)))
+  const scanned = easeCubicInOut(progressIn(SCAN, votePhase(context)))
   const boxOf = (member: string, index: number): Box | null => {
     const [from, to] = [table.boxOf(member, Math.min(theirs.index, index)), table.boxOf(member, index)]
     return from && to && { ...to, x: lerp(from.x, to.x, scanned) }
@@ -107,7 +107,7 @@ function comparisonMarks(comparison: Comparison, table: LogGrid, frame: DrawCont
     ...entries.flatMap(({ member, index, note }) =>
       index < 1 || (isMismatch && member === missing?.member)
         ? []
-        : outlineMarks(`compared:${member}`, boxOf(member, index), note, frame),
+        : outlineMarks(`compared:${member}`, boxOf(member, index), note, context),
     ),
     ...(isMismatch ? signMarks('mismatch', '≠', theirs.member, own.member, own.index, table) : []),
   ]
@@ -124,9 +124,9 @@ function comparisonMarks(comparison: Comparison, table: LogGrid, frame: DrawCont
           table.boxOf(missing.member, missing.first, missing.last),
           [t('missing')],
           table,
-          frame,
+          context,
         )),
-    ...retryMarks(comparison, table, frame),
+    ...retryMarks(comparison, table, context),
     ...transformMarks(difference, { ...ORIGIN, opacity: 1 - resolved }),
     ...(truncation === undefined || own.index === 1
       ? []
@@ -243,14 +243,15 @@ function signMarks(
 function retryMarks(
   { entries: [leader, { member, index }], retryAt }: Comparison,
   table: LogGrid,
-  frame: DrawContext,
+  context: DrawContext,
 ): readonly Mark[] {
   const [from, to, leaderBox] = [
     table.boxOf(member, index),
     table.boxOf(member, retryAt ?? 0),
     table.boxOf(leader.member, index),
   ]
-  const progress = frame.age(instantOf(frame.at)) === Infinity ? 1 : progressIn(PROBE_STEP, phaseOf(frame.at))
+  const progress =
+    context.age(instantOf(context.at)) === Infinity ? 1 : progressIn(PROBE_STEP, phaseOf(context.at))
   if (retryAt === undefined || from === null || to === null || leaderBox === null || progress === 0) return []
   const x = lerp(boxCenter(from).x, boxCenter(to).x, easeCubicInOut(progress))
   const { rowPitch, cellHeight } = table.layout
@@ -275,19 +276,19 @@ function retryMarks(
 }
 
 /** Marks the entries that a follower needs next, and that the leader which is sending it a snapshot no longer has. */
-function snapshotGapMarks(table: LogGrid, frame: DrawContext): readonly Mark[] {
-  return findSnapshotTransfers(frame).flatMap(({ flight, presence }) => {
+function snapshotGapMarks(table: LogGrid, context: DrawContext): readonly Mark[] {
+  return findSnapshotTransfers(context).flatMap(({ flight, presence }) => {
     const [leader, follower] = [flight.from, flight.to].map(
       (name) => table.rows.find(({ member }) => member.name === name)?.member,
     )
     if (leader === undefined || follower === undefined) return []
     const next = follower.last.index + 1
     if (next >= leader.firstIndex) return []
-    const marks = neededMarks(`needed:${flight.id}`, follower.name, next, leader.firstIndex, table, frame)
+    const marks = neededMarks(`needed:${flight.id}`, follower.name, next, leader.firstIndex, table, context)
     // The subject's gap is already marked.
     return transformMarks(marks, {
       ...ORIGIN,
-      opacity: frame.emphasis.subject === follower.name ? 1 : presence,
+      opacity: context.emphasis.subject === follower.name ? 1 : presence,
     })
   })
 }
@@ -299,8 +300,8 @@ function neededMarks(
   next: number,
   first: number,
   table: LogGrid,
-  frame: DrawContext,
+  context: DrawContext,
 ): readonly Mark[] {
-  const texts = [frame.t('needsNext', { name, index: next }), frame.t('needsBrief', { index: next })]
-  return gapMarks(id, table.boxOf(name, next, first - 1), texts, table, frame)
+  const texts = [context.t('needsNext', { name, index: next }), context.t('needsBrief', { index: next })]
+  return gapMarks(id, table.boxOf(name, next, first - 1), texts, table, context)
 }

@@ -35,21 +35,21 @@ const [TICK_MS, CLOSE_MS] = [300, 450]
 const FADE_OUT: Interval = { from: 0.7, to: 1 }
 
 /** Returns the count that matters most in this frame, or null if nothing is being counted. */
-export function findCount(frame: DrawContext): Count | null {
+export function findCount(context: DrawContext): Count | null {
   // A snapshot has the stage to itself.
-  if (findSnapshotTransfers(frame).length > 0) return null
-  const { members, cluster } = frame.world
+  if (findSnapshotTransfers(context).length > 0) return null
+  const { members, cluster } = context.world
   const running = members.filter(({ status }) => status !== 'down').sort((a, b) => b.term - a.term)
-  const leaders = running.filter(({ role }) => role === 'leader' && frame.draws('MsgAppResp'))
-  const acks = leaders.flatMap((member) => findAckCount(member, frame) ?? [])
-  const votes = frame.draws('MsgVoteResp')
-    ? running.flatMap((member) => findVoteCount(member, frame) ?? [])
+  const leaders = running.filter(({ role }) => role === 'leader' && context.draws('MsgAppResp'))
+  const acks = leaders.flatMap((member) => findAckCount(member, context) ?? [])
+  const votes = context.draws('MsgVoteResp')
+    ? running.flatMap((member) => findVoteCount(member, context) ?? [])
     : []
   // Beside a working leader, a candidate that reaches no one is not worth the bracket.
   const isHeard = ({ member, arrivals }: Count): boolean =>
     !cluster.leaderHasQuorum ||
     arrivals.size > 1 ||
-    frame.flights.some(
+    context.flights.some(
       ({ from, type, dropped }) => from === member && type.endsWith('Vote') && dropped === null,
     )
   return (
@@ -72,10 +72,10 @@ function lingerAfter(instant: number, message: Flight['type'], { at, age, emphas
     : 1 - progressIn(FADE_OUT, age(instant + 1) / MAX_EFFECT_MS)
 }
 
-function findAckCount(leader: MemberView, frame: DrawContext): Count | null {
+function findAckCount(leader: MemberView, context: DrawContext): Count | null {
   const { name, commit, last, runs, term } = leader
-  const { events, flights, at, age } = frame
-  const sets = memberVoterSets(leader, frame.world)
+  const { events, flights, at, age } = context
+  const sets = memberVoterSets(leader, context.world)
   const matchOf = (voter: Name): number => matchIndexOf(leader, voter)
   const onQuorum = Math.min(
     last.index,
@@ -84,7 +84,7 @@ function findAckCount(leader: MemberView, frame: DrawContext): Count | null {
   const event = events.findLast(
     (one): one is TraceEventOf<'committed'> => one.kind === 'committed' && one.member === name,
   )
-  const presence = event?.leads === true ? lingerAfter(event.at, 'ClientReply', frame) : 0
+  const presence = event?.leads === true ? lingerAfter(event.at, 'ClientReply', context) : 0
   const closed = event === undefined ? 1 : clamp(age(event.at) / CLOSE_MS)
   const isCommitted = commit === last.index || (presence > 0 && (closed < 1 || event?.at === instantOf(at)))
   // After a membership change, the new voters would not explain what the old ones have committed.
@@ -92,7 +92,7 @@ function findAckCount(leader: MemberView, frame: DrawContext): Count | null {
   const isOldTerm = !isCommitted && onQuorum > commit && termAtIndex(leader, onQuorum) < term
   const firstOwn = runs.find((run) => run.term === term)?.index ?? last.index
   const index = isCommitted ? commit : isOldTerm ? onQuorum : Math.max(commit + 1, firstOwn)
-  const counts = countAcks(leader, index, frame.world)
+  const counts = countAcks(leader, index, context.world)
   const arrivals = counts
     .flatMap(({ pips }) => pips)
     .filter(({ state }) => state === 'acked')
@@ -130,9 +130,9 @@ function findAckCount(leader: MemberView, frame: DrawContext): Count | null {
   }
 }
 
-function findVoteCount(member: MemberView, frame: DrawContext): Count | null {
+function findVoteCount(member: MemberView, context: DrawContext): Count | null {
   const { name, ballots, role } = member
-  const { events, age } = frame
+  const { events, age } = context
   const result = events.findLast(
     (one): one is TraceEventOf<'election'> => one.kind === 'election' && one.member === name,
   )
@@ -141,7 +141,7 @@ function findVoteCount(member: MemberView, frame: DrawContext): Count | null {
     ? 1
     : result === undefined || (result.result === 'won') !== (role === 'leader')
       ? 0
-      : lingerAfter(result.at, 'MsgVoteResp', frame)
+      : lingerAfter(result.at, 'MsgVoteResp', context)
   const round = ballots ?? result
   if (presence === 0 || round === undefined) return null
   const since = events.findLastIndex((one) => one.kind === 'campaign' && one.member === name)
@@ -160,7 +160,7 @@ function findVoteCount(member: MemberView, frame: DrawContext): Count | null {
     kind: round.pre ? 'pre-vote' : 'vote',
     member: name,
     index: null,
-    counts: countVotes(member, frame.world, tallies),
+    counts: countVotes(member, context.world, tallies),
     arrivals: new Map(arrivals),
     outcome,
     closed: outcome === 'won' ? clamp(age(result?.at ?? 0) / CLOSE_MS) : 0,

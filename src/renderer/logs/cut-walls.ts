@@ -1,7 +1,7 @@
 /** Draws featured cut links across the columns of the Logs view, where the entries that they stop travel. */
 import type { Name } from '../../model/name.ts'
 import { flightEnd } from '../../model/frames/world.ts'
-import type { DrawContext, DrawLayer } from '../shared/draw-context.ts'
+import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
 import { boxAround, boxCenter, boxPath, circlePath, linePath, ORIGIN } from '../shared/geometry.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../shared/text-width.ts'
@@ -16,23 +16,23 @@ export function findCutWall(from: Name, to: Name, { emphasis, layout, world }: D
   return end.y - (Math.sign(end.y - start.y) * layout.logs.rowPitch) / 2
 }
 
-export const cutWallsLayer: DrawLayer = (frame) => {
-  const table = getLogGrid(frame)
+export const cutWallsLayer: DrawPass = (context) => {
+  const table = getLogGrid(context)
   if (table === null) return []
   const { cells, rowPitch, cellHeight } = table.layout
-  const size = frame.layout.minFontSize + 1
-  const marks = frame.world.links.cuts.flatMap(({ from, to }) => {
-    const y = findCutWall(from, to, frame)
-    if (y === null || from !== frame.world.cluster.leader) return []
+  const size = context.layout.minFontSize + 1
+  const marks = context.world.links.cuts.flatMap(({ from, to }) => {
+    const y = findCutWall(from, to, context)
+    if (y === null || from !== context.world.cluster.leader) return []
     const id = `cut-wall:${to}`
     const wall = shapeMark(id, linePath({ x1: cells.x, y1: y, x2: cells.x + cells.width, y2: y }), {
       stroke: 'i1',
       width: 4,
       round: true,
     })
-    const crosses = crossMarks(from, to, y, table, frame)
+    const crosses = crossMarks(from, to, y, table, context)
     if (rowPitch - cellHeight < size) return [wall, ...crosses]
-    const text = frame.t('linkCut', { from, to })
+    const text = context.t('linkCut', { from, to })
     const width = estimateTextWidth(text, size, WEIGHT.bold) + 20
     const x = cells.x + width / 2
     return [
@@ -46,12 +46,12 @@ export const cutWallsLayer: DrawLayer = (frame) => {
 }
 
 /** Leaves a cross on the wall in the column of each entry that has not come through, once its message has been dropped. */
-function crossMarks(from: Name, to: Name, y: number, table: LogGrid, frame: DrawContext): readonly Mark[] {
+function crossMarks(from: Name, to: Name, y: number, table: LogGrid, context: DrawContext): readonly Mark[] {
   const [sent = 0, received = 0] = [from, to].map(
     (name) => table.rows.find(({ member }) => member.name === name)?.member.last.index,
   )
-  const underway = frame.flights.filter(
-    (flight) => flight.to === to && flight.entries > 0 && frame.at < flightEnd(flight),
+  const underway = context.flights.filter(
+    (flight) => flight.to === to && flight.entries > 0 && context.at < flightEnd(flight),
   )
   const lastLost = Math.min(sent, ...underway.map(({ index }) => index))
   return table.spans.flatMap(({ first, isFold, isCurrent }) => {
@@ -59,7 +59,7 @@ function crossMarks(from: Name, to: Name, y: number, table: LogGrid, frame: Draw
     if (isFold || !isCurrent || first <= received || first > lastLost || box === null) return []
     const [id, at] = [`cut-wall:${to}:${first}`, { x: boxCenter(box).x, y }]
     return [
-      shapeMark(id, circlePath(frame.layout.minFontSize), { ...at, fill: 'i1' }),
+      shapeMark(id, circlePath(context.layout.minFontSize), { ...at, fill: 'i1' }),
       shapeMark(`${id}:cross`, 'M-5-5L5 5M5-5L-5 5', {
         ...at,
         stroke: 'bg0',

@@ -3,7 +3,7 @@ import { easeCubicInOut } from 'd3'
 import { termAtIndex, type MemberView } from '../../model/frames/world.ts'
 import type { Name } from '../../model/name.ts'
 import { progressIn, type Interval } from '../shared/animation.ts'
-import { type DrawContext, oncePerFrame } from '../shared/draw-context.ts'
+import { type DrawContext, oncePerDrawing } from '../shared/draw-context.ts'
 import { lerp, type Box } from '../shared/geometry.ts'
 import { findHighlightedEntries, isFeatured } from '../shared/emphasis.ts'
 import { isHousekeepingEntry } from '../shared/entry-text.ts'
@@ -65,20 +65,20 @@ export function showsProgress({ layout, has }: DrawContext): boolean {
 }
 
 /** Returns the frame's table, or null if it does not show the Logs view. */
-export const getLogGrid = oncePerFrame((frame) =>
-  frame.layout.logs === undefined ? null : buildLogGrid(frame, frame.layout.logs),
+export const getLogGrid = oncePerDrawing((context) =>
+  context.layout.logs === undefined ? null : buildLogGrid(context, context.layout.logs),
 )
 
-function buildLogGrid(frame: DrawContext, layout: LogsLayout): LogGrid {
-  const { positions, presence, minFontSize } = frame.layout
+function buildLogGrid(context: DrawContext, layout: LogsLayout): LogGrid {
+  const { positions, presence, minFontSize } = context.layout
   const { cells, cellHeight, openness } = layout
-  const rows = frame.world.members.flatMap((member) => {
+  const rows = context.world.members.flatMap((member) => {
     const center = positions.get(member.name)
     if (center === undefined) return []
-    const shift = openness < 1 ? center.x + frame.disc.radius + layout.discGap - cells.x : 0
+    const shift = openness < 1 ? center.x + context.disc.radius + layout.discGap - cells.x : 0
     return { member, y: center.y, shift, presence: presence?.get(member.name) ?? 1 }
   })
-  const windows = blendWindows(frame, layout, rows)
+  const windows = blendWindows(context, layout, rows)
   const spans = new Map<string, VisibleSpan>()
   for (const [i, { spans: own, weight }] of windows.entries())
     for (const { first, last, isFold } of own) {
@@ -111,17 +111,17 @@ function buildLogGrid(frame: DrawContext, layout: LogsLayout): LogGrid {
 
 /** Returns the windows that the view is gliding between, oldest first. Their weights add up to 1. */
 function blendWindows(
-  frame: DrawContext,
+  context: DrawContext,
   layout: LogsLayout,
   rows: readonly LogGridRow[],
 ): readonly { readonly spans: readonly Span[]; readonly weight: number }[] {
-  const request = describeColumns(frame, layout, rows)
+  const request = describeColumns(context, layout, rows)
   // A row that appears or leaves affects the window only as far as it is there.
   const longest = Math.max(0, ...rows.map(({ member }) => member.last.index))
   const moving = rows.flatMap(({ member, presence }) =>
     presence < 1 ? { member: member.name, lastBefore: longest, progress: presence } : [],
   )
-  const changes = [...frame.motion.logChanges.slice(-MAX_GLIDES), ...(layout.openness < 1 ? [] : moving)]
+  const changes = [...context.motion.logChanges.slice(-MAX_GLIDES), ...(layout.openness < 1 ? [] : moving)]
   const steps: { readonly request: ColumnsRequest; readonly share: number }[] = []
   let earlier = request
   for (const { member, lastBefore, progress } of changes.toReversed()) {
@@ -131,7 +131,7 @@ function blendWindows(
     earlier = { ...earlier, logs: earlier.logs.map(undo) }
   }
   let { pins } = request
-  for (const { indexes, share } of listTemporaryPins(frame, rows)) {
+  for (const { indexes, share } of listTemporaryPins(context, rows)) {
     pins = [...indexes, ...pins]
     if (share > 0) steps.push({ request: { ...request, pins }, share: easeCubicInOut(share) })
   }
@@ -145,17 +145,17 @@ function blendWindows(
 }
 
 function describeColumns(
-  frame: DrawContext,
+  context: DrawContext,
   { cells, notation, isNarrow }: LogsLayout,
   rows: readonly LogGridRow[],
 ): ColumnsRequest {
-  const { logs: options, emphasis, world, entryAt } = frame
-  const { minFontSize } = frame.layout
+  const { logs: options, emphasis, world, entryAt } = context
+  const { minFontSize } = context.layout
   const logs = rows.map(({ member }) => member)
   const longest = Math.max(0, ...logs.map(({ last }) => last.index))
   const thin = new Map<number, boolean>()
   const isThin = (index: number): boolean => {
-    if (index === longest && isFeatured(frame, 'internal-entries')) return false
+    if (index === longest && isFeatured(context, 'internal-entries')) return false
     const holders = logs.filter((log) => termAtIndex(log, index) > 0)
     return (
       holders.length > 0 &&
@@ -166,14 +166,14 @@ function describeColumns(
     ? PITCH[notation ? 'narrowNotation' : 'narrow']
     : PITCH[notation ? 'notation' : 'labeled']
   const maxColumns =
-    MAX_COLUMNS[notation ? 'notation' : isFeatured(frame, 'log-ends') ? 'featured' : 'labeled'][
+    MAX_COLUMNS[notation ? 'notation' : isFeatured(context, 'log-ends') ? 'featured' : 'labeled'][
       isNarrow ? 'narrow' : 'wide'
     ]
   const selected = options?.entry?.index ?? 0
   const highlighted = findHighlightedEntries(emphasis, world).map(({ index }) => index)
   const pins = [
     // nextIndex may point just past the longest log.
-    ...(showsProgress(frame) ? [longest + 1] : []),
+    ...(showsProgress(context) ? [longest + 1] : []),
     ...(selected <= longest ? [selected] : []),
     ...highlighted,
   ]

@@ -1,7 +1,7 @@
 /** Draws the text of the Logs view, which has its own place beside or below the rows. */
 import { progressIn, type Interval } from '../shared/animation.ts'
 import { calloutCardMarks, calloutMarks, CONTENTS_FADE_IN, summarizeCallout } from '../shared/callout.ts'
-import type { DrawContext, DrawLayer, Motion } from '../shared/draw-context.ts'
+import type { DrawContext, DrawPass, Motion } from '../shared/draw-context.ts'
 import { boxAround, boxPath, clamp, ORIGIN, type Box } from '../shared/geometry.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
 import { BASELINE_EMS, estimateTextWidth, truncateText } from '../shared/text-width.ts'
@@ -24,11 +24,11 @@ const CARD_MIN_FONT_SIZE = 13
 const VERDICT_FADE_IN: Interval = { from: 0.47, to: 0.55 }
 
 /** Draws the open decision's figures in the gutter, level with the row of the member that decides. */
-export const decisionCardLayer: DrawLayer = (frame) => {
-  const table = getLogGrid(frame)
-  const { callout } = frame.motion
+export const decisionCardLayer: DrawPass = (context) => {
+  const table = getLogGrid(context)
+  const { callout } = context.motion
   if (table === null || callout === null) return []
-  const marks = cardMarks(callout, table, frame) ?? summaryMarks(callout, table, frame)
+  const marks = cardMarks(callout, table, context) ?? summaryMarks(callout, table, context)
   return transformMarks(marks, {
     x: 0,
     y: 8 * (1 - callout.presence),
@@ -37,23 +37,23 @@ export const decisionCardLayer: DrawLayer = (frame) => {
 }
 
 /** Returns null if the stage has no room for the card. */
-function cardMarks(callout: OpenCallout, { layout }: LogGrid, frame: DrawContext): readonly Mark[] | null {
+function cardMarks(callout: OpenCallout, { layout }: LogGrid, context: DrawContext): readonly Mark[] | null {
   const { gutter, isNarrow } = layout
   if (gutter === null) return null
   const hasQuorums = callout.blocks.some(({ kind }) => kind === 'quorum')
   const least = MIN_CARD_WIDTH[hasQuorums ? 'quorums' : 'facts']
   const fitting = isNarrow ? 1 : gutter.width / Math.max(least, USUAL_CARD_WIDTH)
-  const scale = clamp(fitting, frame.layout.minFontSize / CARD_MIN_FONT_SIZE, MAX_CARD_SCALE)
+  const scale = clamp(fitting, context.layout.minFontSize / CARD_MIN_FONT_SIZE, MAX_CARD_SCALE)
   const { marks, box: natural } = calloutMarks(callout, Math.max(least, gutter.width / scale))
   const [width, height] = [natural.width * scale, natural.height * scale]
-  const bottom = isNarrow ? frame.size.height - 2 : gutter.y + gutter.height
+  const bottom = isNarrow ? context.size.height - 2 : gutter.y + gutter.height
   // A refused membership change compares no rows, so its larger card may cover them.
   if (height > (hasQuorums ? bottom : bottom - gutter.y)) return null
   const level = isNarrow
     ? gutter.y
-    : Math.max(gutter.y, (frame.layout.positions.get(callout.member)?.y ?? 0) - height / 2)
+    : Math.max(gutter.y, (context.layout.positions.get(callout.member)?.y ?? 0) - height / 2)
   const box = { x: gutter.x + gutter.width - width, y: Math.min(level, bottom - height), width, height }
-  const opacity = progressIn(VERDICT_FADE_IN, votePhase(frame))
+  const opacity = progressIn(VERDICT_FADE_IN, votePhase(context))
   const contents = marks.flatMap((mark) =>
     mark.id.startsWith('callout:verdict') ? transformMarks([mark], { ...ORIGIN, opacity }) : mark,
   )
@@ -63,14 +63,14 @@ function cardMarks(callout: OpenCallout, { layout }: LogGrid, frame: DrawContext
 function summaryMarks(
   callout: OpenCallout,
   { layout: { footer } }: LogGrid,
-  frame: DrawContext,
+  context: DrawContext,
 ): readonly Mark[] {
   const box = { ...footer, height: LINE_HEIGHT - 2 }
   const text = summarizeCallout(callout)
   const size = clamp(
     (box.width - 12) / estimateTextWidth(text, 1, WEIGHT.bold),
-    frame.layout.minFontSize,
-    frame.layout.minFontSize + 2.5,
+    context.layout.minFontSize,
+    context.layout.minFontSize + 2.5,
   )
   return [
     shapeMark(callout.key, boxPath(box, RADIUS.medium), {
@@ -89,12 +89,12 @@ function summaryMarks(
 }
 
 /** Explains the cells' states and the paper's markers, as far as there is room beside the clients' cards. */
-export const legendLayer: DrawLayer = (frame) => {
-  const table = getLogGrid(frame)
+export const legendLayer: DrawPass = (context) => {
+  const table = getLogGrid(context)
   if (table === null || table.layout.gutter === null) return []
   const { footer, isNarrow } = table.layout
-  const { t, cards, world } = frame
-  const size = frame.layout.minFontSize + 0.5
+  const { t, cards, world } = context
+  const size = context.layout.minFontSize + 0.5
   const swatch = boxAround(ORIGIN, 16, 12)
   const term = Math.max(1, world.cluster.term)
   const cell = (id: string, filled: number, hatch: number) =>
@@ -104,7 +104,7 @@ export const legendLayer: DrawLayer = (frame) => {
     marks: [shapeMark(`legend:${name}`, d, { fill: 'i1' })],
   }))
   const keys = [
-    ...(showsProgress(frame) ? markers : []),
+    ...(showsProgress(context) ? markers : []),
     { text: t('legendCommitted'), marks: cell('legend:committed', 1, 0) },
     { text: t('legendDurable'), marks: cell('legend:durable', 0, 0) },
     { text: t('legendBuffered'), marks: cell('legend:buffered', 0, 1) },
@@ -130,6 +130,6 @@ export const legendLayer: DrawLayer = (frame) => {
   })
   return transformMarks(marks, {
     ...ORIGIN,
-    opacity: table.opacity * (isNarrow ? 1 - (frame.motion.callout?.presence ?? 0) : 1),
+    opacity: table.opacity * (isNarrow ? 1 - (context.motion.callout?.presence ?? 0) : 1),
   })
 }

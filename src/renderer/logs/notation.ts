@@ -1,4 +1,4 @@
-import type { DrawLayer } from '../shared/draw-context.ts'
+import type { DrawPass } from '../shared/draw-context.ts'
 import { boxAround, boxCenter, circlePath, ORIGIN } from '../shared/geometry.ts'
 import { shapeMark, transformMarks, type Mark } from '../shared/mark.ts'
 import { getLogGrid, showsProgress } from './grid.ts'
@@ -7,11 +7,11 @@ import { getLogGrid, showsProgress } from './grid.ts'
 export const PROGRESS_MARKERS = { matchIndex: circlePath(4.5), nextIndex: 'M0-5L6 5H-6Z' } as const
 
 /** In the paper's notation, marks the leader's matchIndex and nextIndex under each follower's row. */
-export const progressLayer: DrawLayer = (frame) => {
-  const table = getLogGrid(frame)
-  if (table === null || !showsProgress(frame)) return []
+export const progressLayer: DrawPass = (context) => {
+  const table = getLogGrid(context)
+  if (table === null || !showsProgress(context)) return []
   const { rowPitch, cellHeight } = table.layout
-  const leader = frame.world.members.find(({ name }) => name === frame.world.cluster.leader)
+  const leader = context.world.members.find(({ name }) => name === context.world.cluster.leader)
   const scale = Math.min(1.15, (rowPitch - cellHeight) / 16)
   const marks = (leader?.progress ?? []).flatMap(({ peer, match, next }) =>
     (
@@ -34,6 +34,6 @@ export const progressLayer: DrawLayer = (frame) => {
   )
   return transformMarks(marks, {
     ...ORIGIN,
-    opacity: table.opacity * (1 - 0.7 * (frame.motion.callout?.presence ?? 0)),
+    opacity: table.opacity * (1 - 0.7 * (context.motion.callout?.presence ?? 0)),
   })
 }

@@ -4,7 +4,7 @@ import type { TraceEventOf } from '../../model/events/trace.ts'
 import { termAtIndex, isRemovedMember, type EntryView, type MemberView } from '../../model/frames/world.ts'
 import { entryOfTerm } from '../../model/raft-logs/table.ts'
 import { MIN_OPACITY, progressIn, type Interval } from '../shared/animation.ts'
-import type { EntryTransition, DrawContext, DrawLayer } from '../shared/draw-context.ts'
+import type { EntryTransition, DrawContext, DrawPass } from '../shared/draw-context.ts'
 import { boxCenter, boxPath, formatCoord, inflateBox, lerp, ORIGIN, type Box } from '../shared/geometry.ts'
 import { entryLabels, isHousekeepingEntry } from '../shared/entry-text.ts'
 import {
@@ -41,11 +41,11 @@ const OPACITY = { bystander: 0.3, down: 0.8, history: 0.55 }
 const FALL_DEGREES = 14
 
 /** Draws each member's log as a row of cells, under a line of indexes. */
-export const rowsLayer: DrawLayer = (frame) => {
-  const table = getLogGrid(frame)
+export const rowsLayer: DrawPass = (context) => {
+  const table = getLogGrid(context)
   if (table === null) return []
-  const transfers = findSnapshotTransfers(frame)
-  const { callout } = frame.motion
+  const transfers = findSnapshotTransfers(context)
+  const { callout } = context.motion
   const opacityOf = (name: string): number => {
     if (callout?.others != null)
       return name === callout.member || callout.others.includes(name)
@@ -58,18 +58,18 @@ export const rowsLayer: DrawLayer = (frame) => {
   }
   // A row that is being refilled comes last, since its new cells cross the others.
   const isRefilling = ({ member }: LogGridRow): number =>
-    Number(frame.motion.of(member.name).truncation !== undefined)
+    Number(context.motion.of(member.name).truncation !== undefined)
   const inPaintOrder = table.rows.toSorted((a, b) => isRefilling(a) - isRefilling(b))
   return [
-    ...indexMarks(table, frame),
+    ...indexMarks(table, context),
     ...inPaintOrder.flatMap((row) =>
-      transformMarks(rowMarks(row, table, frame), {
+      transformMarks(rowMarks(row, table, context), {
         x: row.shift,
         y: 0,
         opacity: Math.max(MIN_OPACITY, row.presence * opacityOf(row.member.name)),
       }),
     ),
-    ...table.rows.flatMap(({ member }) => fallingMarks(member, table, frame)),
+    ...table.rows.flatMap(({ member }) => fallingMarks(member, table, context)),
   ]
 }
 
@@ -109,26 +109,26 @@ function indexMarks(
   return transformMarks(hasRoom ? [title, ...labels] : labels, { ...ORIGIN, opacity })
 }
 
-function rowMarks({ member, y }: LogGridRow, table: LogGrid, frame: DrawContext): readonly Mark[] {
+function rowMarks({ member, y }: LogGridRow, table: LogGrid, context: DrawContext): readonly Mark[] {
   const { name, status } = member
-  const motion = frame.motion.of(name)
+  const motion = context.motion.of(name)
   const isOut = status === 'down' || isRemovedMember(member)
   const out = isOut ? (motion.stopping ?? 1) : 1 - (motion.starting ?? 1)
   const cells = [
-    ...snapshotMarks(member, table, frame),
+    ...snapshotMarks(member, table, context),
     ...table.spans.flatMap((span) =>
       fadeText(
-        (span.isFold ? foldMarks : entryMarks)(member, span, table, frame),
+        (span.isFold ? foldMarks : entryMarks)(member, span, table, context),
         progressIn(SPAN_TEXT_FADE_IN, span.opacity),
       ),
     ),
-    ...commitBarMarks(member, table, frame),
+    ...commitBarMarks(member, table, context),
   ]
   const { cells: area, cellHeight, rowPitch, openness } = table.layout
   const band = {
-    x: area.x - frame.disc.radius,
+    x: area.x - context.disc.radius,
     y: y - cellHeight / 2,
-    width: table.right - area.x + frame.disc.radius,
+    width: table.right - area.x + context.disc.radius,
     height: cellHeight,
   }
   // A gray band sets a member that is down apart from one that is only dimmed.
@@ -166,24 +166,24 @@ function describeCell(
   term: number,
   entry: EntryView | undefined,
   { fontSize, layout }: LogGrid,
-  frame: DrawContext,
+  context: DrawContext,
 ): Pick<LogCell, 'color' | 'text'> {
-  const isHousekeeping = isHousekeepingEntry(entry) && !isFeatured(frame, 'internal-entries')
+  const isHousekeeping = isHousekeepingEntry(entry) && !isFeatured(context, 'internal-entries')
   if (isHousekeeping && !layout.notation) return { color: term }
-  const labels = entry?.kind === 'no-op' ? [frame.t('noOp')] : entryLabels(entry, frame).slice(0, 1)
+  const labels = entry?.kind === 'no-op' ? [context.t('noOp')] : entryLabels(entry, context).slice(0, 1)
   // A write that only stands for an entry of a table of logs would repeat the term.
   const standIn = entryOfTerm(term)
-  const isStandIn = frame.logs?.notation === true && labels[0] === `${standIn.key}=${standIn.value}`
+  const isStandIn = context.logs?.notation === true && labels[0] === `${standIn.key}=${standIn.value}`
   return {
     color: term,
     text: {
       layout: layout.notation ? 'notation' : 'term',
       term,
-      termText: frame.t('termNumber', { term }),
+      termText: context.t('termNumber', { term }),
       labels: isStandIn || isHousekeeping ? [] : labels,
       isData: entry?.kind === 'put',
       fontSize,
-      minFontSize: frame.layout.minFontSize,
+      minFontSize: context.layout.minFontSize,
     },
   }
 }
@@ -216,30 +216,30 @@ function entryMarks(
   member: MemberView,
   span: VisibleSpan,
   table: LogGrid,
-  frame: DrawContext,
+  context: DrawContext,
 ): readonly Mark[] {
   const { name, commit, durable, disk } = member
   const index = span.first
   const [term, box] = [termAtIndex(member, index), table.boxOf(name, index)]
   if (term === 0 || box === null) return []
-  const { commits, truncation } = frame.motion.of(name)
-  const entry = frame.entryAt(index, term, name)
+  const { commits, truncation } = context.motion.of(name)
+  const entry = context.entryAt(index, term, name)
   const isReplacement = truncation !== undefined && index >= truncation.event.from
-  const arrival = arrivalOf(member, index, frame)
+  const arrival = arrivalOf(member, index, context)
   // Until its fsync, the disk still holds the entries that were truncated.
   const isBuffered = index > durable || (isReplacement && disk.sync?.startedAt === truncation.event.at)
   const cell = {
-    ...describeCell(term, entry, table, frame),
+    ...describeCell(term, entry, table, context),
     hatch: Number(isBuffered && arrival.y === 0),
     filled: index <= commit ? easeCubicInOut(progressOf(commits, index)) : 0,
   }
-  const text = `${index} ${entryLabels(entry, frame)[0] ?? ''}`.trim()
+  const text = `${index} ${entryLabels(entry, context)[0] ?? ''}`.trim()
   const item = span.isCurrent
     ? ({ kind: 'entry', member: name, text, entry: { index, term } } as const)
     : undefined
   const { x, y } = boxCenter(box)
   const id = `entry:${name}:${index}`
-  const selected = frame.logs?.entry
+  const selected = context.logs?.entry
   const isSelected = selected?.member === name && selected.index === index && (selected.term || term) === term
   return transformMarks(logCellMarks(id, box, { ...cell, isSelected, item }), {
     x,
@@ -253,7 +253,7 @@ function foldMarks(
   member: MemberView,
   span: VisibleSpan,
   table: LogGrid,
-  frame: DrawContext,
+  context: DrawContext,
 ): readonly Mark[] {
   const { name, runs, commit, durable } = member
   const [first, last] = [Math.max(span.first, member.firstIndex), Math.min(span.last, member.last.index)]
@@ -278,8 +278,8 @@ function foldMarks(
     ]
   })
   const count = last - first + 1
-  const size = frame.layout.minFontSize + 0.5
-  const texts = count < 2 || span.first === 1 ? [] : [frame.t('entries', { n: count }), `+${count}`]
+  const size = context.layout.minFontSize + 0.5
+  const texts = count < 2 || span.first === 1 ? [] : [context.t('entries', { n: count }), `+${count}`]
   const text = texts.find((one) => estimateTextWidth(one, size) <= box.width - 24)
   const creases = [5, 10, ...(box.width > 24 ? [box.width - 10, box.width - 5] : [])]
     .map(
@@ -296,7 +296,7 @@ function foldMarks(
       ? []
       : [textMark(`${id}:text`, text, { x, y: y + BASELINE_EMS * size, size, fill: 'i2' })]),
   ]
-  const arrival = arrivalOf(member, first, frame)
+  const arrival = arrivalOf(member, first, context)
   const emphasis = span.first === 1 ? OPACITY.history : 1
   const opacity = arrival.opacity * span.opacity * emphasis * table.opacity
   return transformMarks(marks, { x: 0, y: arrival.y, opacity: Math.max(MIN_OPACITY, opacity) })
@@ -306,13 +306,13 @@ function foldMarks(
 function snapshotMarks(
   { name, firstIndex, status }: MemberView,
   table: LogGrid,
-  frame: DrawContext,
+  context: DrawContext,
 ): readonly Mark[] {
   const last = firstIndex - 1
   const box = table.boxOf(name, 1, last)
   if (last < 1 || box === null) return []
-  const { t } = frame
-  const size = Math.max(frame.layout.minFontSize, 0.95 * table.fontSize)
+  const { t } = context
+  const size = Math.max(context.layout.minFontSize, 0.95 * table.fontSize)
   // A member that is down has only its disk, whose log starts after its latest snapshot.
   const texts =
     status === 'down'
@@ -334,8 +334,8 @@ function snapshotMarks(
       ? []
       : [textMark(`${id}:text`, text, { x, y: y + BASELINE_EMS * size, size, fill: 'i2' })]),
   ]
-  const restored = progressIn(SNAPSHOT_TEXT_FADE_IN, frame.motion.of(name).restoring ?? 1)
-  const faded = fadeText(marks, restored * (1 - coveredByNeed(name, table, frame)))
+  const restored = progressIn(SNAPSHOT_TEXT_FADE_IN, context.motion.of(name).restoring ?? 1)
+  const faded = fadeText(marks, restored * (1 - coveredByNeed(name, table, context)))
   return transformMarks(faded, { ...ORIGIN, opacity: Math.max(MIN_OPACITY, table.opacity) })
 }
 
@@ -343,11 +343,11 @@ function snapshotMarks(
 function commitBarMarks(
   { name, commit }: MemberView,
   { edge, layout, boxOf, opacity }: LogGrid,
-  frame: DrawContext,
+  context: DrawContext,
 ): readonly Mark[] {
   const box = boxOf(name, commit)
   if (commit === 0 || box === null) return []
-  const { commits, truncation } = frame.motion.of(name)
+  const { commits, truncation } = context.motion.of(name)
   const advanced = commits.reduce(
     (at, { first, last, progress }) => at - (edge(last + 1) - edge(first)) * (1 - easeCubicInOut(progress)),
     edge(commit + 1),
@@ -377,10 +377,10 @@ function commitBarMarks(
 }
 
 /** Draws the entries that a member has just lost, to a truncation or a crash, falling out of its row. */
-function fallingMarks(member: MemberView, table: LogGrid, frame: DrawContext): readonly Mark[] {
+function fallingMarks(member: MemberView, table: LogGrid, context: DrawContext): readonly Mark[] {
   const { name, last } = member
-  const { truncation, loss } = frame.motion.of(name)
-  const appends = frame.events.filter(
+  const { truncation, loss } = context.motion.of(name)
+  const appends = context.events.filter(
     (event): event is TraceEventOf<'appended'> => event.kind === 'appended' && event.member === name,
   )
   return table.spans.flatMap(({ first: index, last: spanEnd, isFold }) => {
@@ -395,7 +395,7 @@ function fallingMarks(member: MemberView, table: LogGrid, frame: DrawContext): r
     ): readonly Mark[] => {
       const id = `lost:${name}:${index}-${spanEnd}`
       const cell = {
-        ...describeCell(term, isFold ? undefined : entry, table, frame),
+        ...describeCell(term, isFold ? undefined : entry, table, context),
         hatch: Number(isHatched),
         filled: 0,
       }
@@ -420,12 +420,12 @@ function fallingMarks(member: MemberView, table: LogGrid, frame: DrawContext): r
         progressIn(TRUNCATION.fall, progress),
       )
     }
-    const settled = frame.motion.callout?.compared?.truncation
+    const settled = context.motion.callout?.compared?.truncation
     if (settled?.member === name && index >= settled.from && index <= settled.last)
-      return hangingMarks(`lost:${name}:${index}`, box, settled, index, table, frame)
+      return hangingMarks(`lost:${name}:${index}`, box, settled, index, table, context)
     if (loss === undefined || index <= last.index || index > loss.lastBefore) return []
     const term = appends.findLast((event) => event.first <= index && index <= event.last)?.term ?? member.term
-    return fall(term, frame.entryAt(index, term, name), true, 0, loss.progress)
+    return fall(term, context.entryAt(index, term, name), true, 0, loss.progress)
   })
 }
 
@@ -436,12 +436,12 @@ function hangingMarks(
   event: TraceEventOf<'truncated'>,
   index: number,
   table: LogGrid,
-  frame: DrawContext,
+  context: DrawContext,
 ): readonly Mark[] {
   const box = { ...cell, height: Math.min(26, table.layout.rowPitch - cell.height - 3) }
-  if (box.height < frame.layout.minFontSize + 2) return []
+  if (box.height < context.layout.minFontSize + 2) return []
   const entry = event.entries.find((one) => one.index === index)
-  const lost = { ...describeCell(entry?.term ?? event.oldTerm, entry, table, frame), hatch: 0, filled: 0 }
+  const lost = { ...describeCell(entry?.term ?? event.oldTerm, entry, table, context), hatch: 0, filled: 0 }
   const marks = [...logCellMarks(id, box, lost), ...strikeMarks(id, box, 1)]
   return transformMarks(marks, {
     x: boxCenter(cell).x,

@@ -72,8 +72,8 @@ export function findSnapshotTransfers({
 }
 
 /** Draws a message that travels along the columns. Returns null for any other, and outside the Logs view. */
-export function transferMarks(flight: Flight, frame: DrawContext): readonly Mark[] | null {
-  const table = getLogGrid(frame)
+export function transferMarks(flight: Flight, context: DrawContext): readonly Mark[] | null {
+  const table = getLogGrid(context)
   if (table === null) return null
   const [from, to] = [flight.from, flight.to].map((name) =>
     table.rows.find(({ member }) => member.name === name),
@@ -81,17 +81,17 @@ export function transferMarks(flight: Flight, frame: DrawContext): readonly Mark
   if (from === undefined || to === undefined) return null
   const cargo =
     flight.type === 'MsgSnap'
-      ? snapshotCargo(flight, from.member, to.member, table, frame)
+      ? snapshotCargo(flight, from.member, to.member, table, context)
       : flight.type === 'MsgApp'
-        ? appendCargo(flight, from.member, to.member, table, frame)
+        ? appendCargo(flight, from.member, to.member, table, context)
         : null
   if (cargo === null) return null
-  const { at, age } = frame
+  const { at, age } = context
   const { cellHeight, rowPitch } = table.layout
   const end = flightEnd(flight)
   const direction = Math.sign(to.y - from.y)
   const startY = from.y + (direction * Math.min(rowPitch, cellHeight + cargo.height)) / 2
-  const endY = findStop(flight, startY, to.y, cargo.height, frame)
+  const endY = findStop(flight, startY, to.y, cargo.height, context)
   const trail = (y: number, opacity: number): readonly Mark[] =>
     cargo.trailX === null
       ? []
@@ -110,10 +110,11 @@ export function transferMarks(flight: Flight, frame: DrawContext): readonly Mark
         ]
   if (at < end) {
     // A message sent at a held instant leaves when the hold ends.
-    const launched = flight.sent.at === frame.restedAt ? 1 : clamp(age(afterHold(flight.sent.at)) / LAUNCH_MS)
+    const launched =
+      flight.sent.at === context.restedAt ? 1 : clamp(age(afterHold(flight.sent.at)) / LAUNCH_MS)
     const exactY = lerp(startY, endY, clamp((at - flight.sent.at) / (end - flight.sent.at)))
     // A picture that is meant to be read has an append next to its receiver's row, where it covers no other.
-    const isParked = frame.isStill && flight.type === 'MsgApp' && flight.dropped === null
+    const isParked = context.isStill && flight.type === 'MsgApp' && flight.dropped === null
     const y = isParked ? to.y - (direction * rowPitch) / 2 : exactY
     return launched <= 0
       ? []
@@ -132,7 +133,7 @@ export function transferMarks(flight: Flight, frame: DrawContext): readonly Mark
     opacity: 1 - fallen,
   })
   return [
-    ...(cargo.trailX === null || findCutWall(flight.from, flight.to, frame) !== null ? [] : [cross]),
+    ...(cargo.trailX === null || findCutWall(flight.from, flight.to, context) !== null ? [] : [cross]),
     ...transformMarks(cargo.marks, {
       x: 0,
       y: endY - direction * 14 * easeQuadIn(fallen),
@@ -162,12 +163,12 @@ function findStop(
   startY: number,
   toY: number,
   height: number,
-  frame: DrawContext,
+  context: DrawContext,
 ): number {
   if (dropped === null) return toY
-  const { layout } = frame
+  const { layout } = context
   const direction = Math.sign(toY - startY)
-  const walls = [...layout.partitionLines.map(({ y1 }) => y1), findCutWall(from, to, frame)]
+  const walls = [...layout.partitionLines.map(({ y1 }) => y1), findCutWall(from, to, context)]
     .flatMap((y) => (y === null ? [] : (y - startY) * direction))
     .filter((ahead) => ahead > -height && ahead < Math.abs(toY - startY))
   if (dropped.why === 'cut' && walls.length > 0)
@@ -182,11 +183,11 @@ function appendCargo(
   leader: MemberView,
   follower: MemberView,
   table: LogGrid,
-  frame: DrawContext,
+  context: DrawContext,
 ): Cargo | null {
-  const { t, entryAt } = frame
+  const { t, entryAt } = context
   const id = `message:${flight.id}`
-  const { minFontSize } = frame.layout
+  const { minFontSize } = context.layout
   const size = Math.max(minFontSize, 0.88 * table.fontSize)
   const height = Math.round(1.75 * size)
   const pill = (first: number, last: number): Box => {
@@ -218,7 +219,7 @@ function appendCargo(
     ]
   }
   const marks: Mark[] = []
-  const isProbe = isProbing(flight, leader, follower, frame)
+  const isProbe = isProbing(flight, leader, follower, context)
   if (isProbe) {
     const box = pill(flight.index, flight.index)
     const question = `${t('termNumber', { term: flight.logTerm })}?`
@@ -236,11 +237,11 @@ function appendCargo(
   const [first, last] = [flight.index + 1, flight.index + flight.entries]
   if (flight.entries === 0) {
     if (isProbe) return { marks, height, trailX: boxCenter(pill(flight.index, flight.index)).x }
-    if (flight.commit <= follower.commit && frame.at < flightEnd(flight)) return null
-    if (frame.at >= flightEnd(flight) && frame.motion.of(follower.name).commits.length === 0) return null
-    if (frame.emphasis.messages !== null) {
+    if (flight.commit <= follower.commit && context.at < flightEnd(flight)) return null
+    if (context.at >= flightEnd(flight) && context.motion.of(follower.name).commits.length === 0) return null
+    if (context.emphasis.messages !== null) {
       // This message matters only to a commit. It is then named, on the way to the followers that have the entry.
-      if (!isFeatured(frame, 'commit') || matchIndexOf(leader, follower.name) < flight.commit) return null
+      if (!isFeatured(context, 'commit') || matchIndexOf(leader, follower.name) < flight.commit) return null
       const [box, text] = [pill(flight.commit, flight.commit), t('commitIndex', { index: flight.commit })]
       return {
         marks: [
@@ -269,7 +270,7 @@ function appendCargo(
     if (start > end || !span.isCurrent) continue
     const [box, entry] = [pill(start, end), entryOf(start)]
     const isQuiet = !span.isFold && isHousekeepingEntry(entry)
-    const [label = ''] = entryLabels(entry, frame)
+    const [label = ''] = entryLabels(entry, context)
     const isWrite = entry?.kind === 'put'
     const isLabeled = label !== '' && box.width >= 4 * size && !table.layout.notation
     const labels = isLabeled ? [isWrite ? shortenWrite(label, box.width - 4, minFontSize) : label] : []
@@ -281,7 +282,7 @@ function appendCargo(
   }
   const box = pill(isProbe ? flight.index : first, last)
   const text =
-    flight.entries > 1 ? t('entries', { n: flight.entries }) : (entryLabels(entryOf(last), frame)[0] ?? '')
+    flight.entries > 1 ? t('entries', { n: flight.entries }) : (entryLabels(entryOf(last), context)[0] ?? '')
   marks.push(shapeMark(id, boxPath(box), { item: { kind: 'token', text, box } }))
   return { marks, height, trailX: boxCenter(isProbe ? pill(flight.index, flight.index) : box).x }
 }
@@ -314,19 +315,19 @@ function snapshotCargo(
   leader: MemberView,
   follower: MemberView,
   table: LogGrid,
-  frame: DrawContext,
+  context: DrawContext,
 ): Cargo {
-  const { t, events, at } = frame
+  const { t, events, at } = context
   const id = `message:${flight.id}`
   const sent = events.findLast(
     (event): event is TraceEventOf<'snapshot-sent'> =>
       event.kind === 'snapshot-sent' && event.to === follower.name && event.at <= flight.sent.at,
   )
   const { cells, cellHeight } = table.layout
-  const size = Math.max(frame.layout.minFontSize, 0.92 * table.fontSize)
+  const size = Math.max(context.layout.minFontSize, 0.92 * table.fontSize)
   const width = Math.min(cells.width, 17 * size)
   const title = sent === undefined ? t('snapshot') : t('dbUpTo', { name: leader.name, index: sent.index })
-  const keys = sent === undefined ? [] : listKeysAt(leader, sent.index, frame)
+  const keys = sent === undefined ? [] : listKeysAt(leader, sent.index, context)
   const lines = keys.length === 0 ? [] : wrapText(keys.join('  '), width - 20, size, 2, true)
   const natural = { ...boxAround(ORIGIN, width, (1.5 * lines.length + 2.5) * size), x: 0 }
   const replaced = table.boxOf(follower.name, 1, sent?.index ?? leader.firstIndex - 1) ?? natural

@@ -3,7 +3,7 @@ import { easeCubicInOut } from 'd3'
 
 import type { Name } from '../../model/name.ts'
 import { progressIn, type Interval } from '../shared/animation.ts'
-import type { DrawContext, DrawLayer } from '../shared/draw-context.ts'
+import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
 import { boxAround, boxCenter, boxPath, clamp, formatCoord, lerp, ORIGIN } from '../shared/geometry.ts'
 import { shapeMark, textMark, transformMarks } from '../shared/mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../shared/text-width.ts'
@@ -29,14 +29,16 @@ interface UnmetNeed {
   readonly presence: number
 }
 
-function findUnmetNeed({ rows }: LogGrid, frame: DrawContext): UnmetNeed | null {
-  const subject = rows.find(({ member }) => member.name === frame.emphasis.subject)?.member
+function findUnmetNeed({ rows }: LogGrid, context: DrawContext): UnmetNeed | null {
+  const subject = rows.find(({ member }) => member.name === context.emphasis.subject)?.member
   const leader = rows.find(({ member }) => member.role === 'leader')?.member
   if (subject?.status !== 'running' || leader === undefined) return null
   const [next, first] = [subject.last.index + 1, leader.firstIndex]
   if (next >= first) return null
-  const started = frame.events.findLast((event) => event.kind === 'started' && event.member === subject.name)
-  const progress = started === undefined || frame.isStill ? 1 : clamp(frame.age(started.at) / NEED_MS)
+  const started = context.events.findLast(
+    (event) => event.kind === 'started' && event.member === subject.name,
+  )
+  const progress = started === undefined || context.isStill ? 1 : clamp(context.age(started.at) / NEED_MS)
   return {
     subject: subject.name,
     leader: leader.name,
@@ -44,16 +46,16 @@ function findUnmetNeed({ rows }: LogGrid, frame: DrawContext): UnmetNeed | null 
     first,
     traveled: easeCubicInOut(progressIn(TRAVEL, progress)),
     hit: progressIn(HIT, progress),
-    presence: 1 - Math.max(0, ...findSnapshotTransfers(frame).map(({ presence }) => presence)),
+    presence: 1 - Math.max(0, ...findSnapshotTransfers(context).map(({ presence }) => presence)),
   }
 }
 
 /** Returns how far the need covers the text of a member's compacted block, from 0 to 1. */
-export function coveredByNeed(name: Name, table: LogGrid, frame: DrawContext): number {
-  const need = findUnmetNeed(table, frame)
+export function coveredByNeed(name: Name, table: LogGrid, context: DrawContext): number {
+  const need = findUnmetNeed(table, context)
   if (need === null) return 0
   const [y = 0, from = 0, to = 0] = [name, need.subject, need.leader].map(
-    (one) => frame.layout.positions.get(one)?.y,
+    (one) => context.layout.positions.get(one)?.y,
   )
   const isCrossed = (y - from) * (y - to) < 0
   return (
@@ -62,9 +64,9 @@ export function coveredByNeed(name: Name, table: LogGrid, frame: DrawContext): n
   )
 }
 
-export const unmetNeedLayer: DrawLayer = (frame) => {
-  const table = getLogGrid(frame)
-  const need = table && findUnmetNeed(table, frame)
+export const unmetNeedLayer: DrawPass = (context) => {
+  const table = getLogGrid(context)
+  const need = table && findUnmetNeed(table, context)
   if (table === null || need === null) return []
   const { subject, leader, next, first, traveled, hit, presence } = need
   const [gap, block] = [table.boxOf(subject, next), table.boxOf(leader, 1, first - 1)]
@@ -76,7 +78,7 @@ export const unmetNeedLayer: DrawLayer = (frame) => {
   const size = table.fontSize + 1
   const question = `${next}?`
   const tag = boxAround({ x: from.x, y }, estimateTextWidth(question, size, WEIGHT.bold) + size, 1.7 * size)
-  const answer = frame.t('entryGone', { index: next })
+  const answer = context.t('entryGone', { index: next })
   const answerSize = Math.min(size, (block.width - 10) / estimateTextWidth(answer, 1, WEIGHT.bold))
   const paint = { weight: WEIGHT.bold, fill: 'bg0' } as const
   const marks = [
@@ -95,7 +97,7 @@ export const unmetNeedLayer: DrawLayer = (frame) => {
     ...transformMarks(
       [
         shapeMark('need:gone', boxPath(block, RADIUS.large), { fill: 'i1' }),
-        ...(answerSize < frame.layout.minFontSize
+        ...(answerSize < context.layout.minFontSize
           ? []
           : [
               textMark('need:gone:text', answer, {

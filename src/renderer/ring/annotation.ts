@@ -2,7 +2,7 @@ import type { AnnotatedPart, CalloutTarget } from '../../model/frames/layers.ts'
 import { isRemovedMember, type MemberView } from '../../model/frames/world.ts'
 import { isNarrowStage, isFeatured } from '../shared/emphasis.ts'
 import { crownBox } from '../layout/disc.ts'
-import type { DrawContext, DrawLayer } from '../shared/draw-context.ts'
+import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
 import {
   boxAround,
   boxCenter,
@@ -43,19 +43,19 @@ const ANNOTATIONS = {
 } as const satisfies Record<Exclude<AnnotatedPart, 'row'>, string>
 
 /** Points at the part of the picture that a story or the tour introduces, and names it. Left out if there is no room. */
-export const annotationLayer: DrawLayer = (frame, below) => {
-  const { emphasis, glide, world, t } = frame
+export const annotationLayer: DrawPass = (context, below) => {
+  const { emphasis, glide, world, t } = context
   // On a narrow stage, the label would lie in the heartbeats' way.
   const explainsReset =
-    isFeatured(frame, 'timer-resets') && frame.draws('MsgHeartbeat') && !isNarrowStage(frame)
+    isFeatured(context, 'timer-resets') && context.draws('MsgHeartbeat') && !isNarrowStage(context)
   const target = explainsReset ? 'timer' : (emphasis.explains ?? emphasis.named)
   if (target === null || !(target in ANNOTATIONS) || glide.share < 1) return []
   const [title = '', explanation = ''] = t(ANNOTATIONS[target as keyof typeof ANNOTATIONS]).split('\n')
   const items = listDrawnItems(below)
   const messages = items.flatMap(({ kind, box }) =>
-    frame.isStill && (kind === 'token' || kind === 'message') ? box : [],
+    context.isStill && (kind === 'token' || kind === 'message') ? box : [],
   )
-  const taken = [...takenBoxes(frame, below), ...messages]
+  const taken = [...takenBoxes(context, below), ...messages]
   const size = clamp(13 * glide.to.k, 14, 20)
   const members = world.members.filter((one) => one.status === 'running' && !isRemovedMember(one))
   const variants =
@@ -69,16 +69,16 @@ export const annotationLayer: DrawLayer = (frame, below) => {
     )
     const height = Math.ceil(1.3 * size + 18 * (lines.length - 1))
     const places = members.flatMap((member) => {
-      const center = frame.layout.positions.get(member.name)
-      const subject = center && findSubject(target, member, frame, items, below)
+      const center = context.layout.positions.get(member.name)
+      const subject = center && findSubject(target, member, context, items, below)
       if (center === undefined || subject === undefined) return []
       const rim = outerRimPoint(glide.to, member.name)
-      const reach = frame.disc.radius + 0.45 * width + 24
+      const reach = context.disc.radius + 0.45 * width + 24
       const { x, y } = boxCenter(subject)
-      const isInside = target !== 'heartbeat' && distance({ x, y }, center) < 0.8 * frame.disc.radius
+      const isInside = target !== 'heartbeat' && distance({ x, y }, center) < 0.8 * context.disc.radius
       const sides = isInside ? [-1, 1].map((side) => ({ x: center.x + side * reach, y })) : []
       // A heartbeat moves, so its annotation stays by the middle of its link.
-      const midway = lerpPoint(center, frame.layout.positions.get(member.lead ?? '') ?? center, 0.5)
+      const midway = lerpPoint(center, context.layout.positions.get(member.lead ?? '') ?? center, 0.5)
       const anchor = target === 'heartbeat' ? midway : { x, y }
       const isOutside = target === 'votes' || target === 'crown' || target === 'heartbeat'
       return [isOutside ? anchor : pointToward(center, rim, reach), ...sides].flatMap((near) => {

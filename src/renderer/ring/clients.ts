@@ -5,7 +5,7 @@ import type { Name } from '../../model/name.ts'
 import type { ClientRequestView, ClientView } from '../../model/frames/world.ts'
 import { lingerOpacity, progressIn, type Interval, type Linger } from '../shared/animation.ts'
 import { crownBox } from '../layout/disc.ts'
-import type { DrawContext, DrawInputs, DrawLayer, PlacedCard } from '../shared/draw-context.ts'
+import type { DrawContext, DrawInputs, DrawPass, PlacedCard } from '../shared/draw-context.ts'
 import {
   boxCenter,
   boxPath,
@@ -72,26 +72,26 @@ const CARD_SIZES: readonly CardSize[] = [
 ]
 
 /** Draws the clients' cards, each with a line to the member that it is waiting for. Discs are painted over the lines. */
-export const clientsLayer: DrawLayer = (frame) => [
-  ...frame.cards.flatMap(({ client, box }) => {
-    const request = frame.world.clients.find(({ name }) => name === client)?.requests.at(-1)
+export const clientsLayer: DrawPass = (context) => [
+  ...context.cards.flatMap(({ client, box }) => {
+    const request = context.world.clients.find(({ name }) => name === client)?.requests.at(-1)
     const target =
-      request?.state === 'waiting' && client !== WORKLOAD_CLIENT_NAME && frame.layout.logs === undefined
-        ? frame.layout.positions.get(request.to)
+      request?.state === 'waiting' && client !== WORKLOAD_CLIENT_NAME && context.layout.logs === undefined
+        ? context.layout.positions.get(request.to)
         : undefined
     if (target === undefined) return []
     const line = linePath(lineBetween(boxCenter(box), target))
-    return shapeMark(`client:${client}:line`, line, { stroke: 'l3', opacity: cardOpenness(client, frame) })
+    return shapeMark(`client:${client}:line`, line, { stroke: 'l3', opacity: cardOpenness(client, context) })
   }),
-  ...frame.cards.flatMap((card) => cardMarks(card, cardOpenness(card.client, frame), frame)),
+  ...context.cards.flatMap((card) => cardMarks(card, cardOpenness(card.client, context), context)),
 ]
 
 /**
  * Returns how far a card is open, from 0 to 1. It closes a while after its requests have succeeded, and opens again while
  * it is hovered or selected. In a story, whose captions may be about a response, cards stay open.
  */
-function cardOpenness(name: Name, frame: DrawContext): number {
-  const { world, showsIdleClients, inside, selection, hover, age, viewMs } = frame
+function cardOpenness(name: Name, context: DrawContext): number {
+  const { world, showsIdleClients, inside, selection, hover, age, viewMs } = context
   const client = world.clients.find((one) => one.name === name)
   const isPointedAt = [selection, hover].some((target) => target?.kind === 'client' && target.client === name)
   if (client === undefined || client.requests.length === 0) return 1
@@ -101,16 +101,16 @@ function cardOpenness(name: Name, frame: DrawContext): number {
   const [previous, latest] = client.requests.slice(-2).map(({ sentAt }) => viewMs(sentAt))
   const isBusy = isRemoteClientName(name) && (latest ?? Infinity) - (previous ?? 0) < LINGER.stayMs
   return Math.max(
-    ...client.requests.slice(isSpotlight(frame) ? -1 : 0).map((request, i, all) => {
+    ...client.requests.slice(isSpotlight(context) ? -1 : 0).map((request, i, all) => {
       const { state, sentAt, doneAt } = request
       const opened = isBusy ? 1 : clamp(age(sentAt) / OPEN_MS)
       // A failure stays until a later request is done.
       const endedAt =
-        state === 'waiting' || isSuccess(request) || isSpotlight(frame)
+        state === 'waiting' || isSuccess(request) || isSpotlight(context)
           ? doneAt
           : (all[i + 1]?.doneAt ?? null)
       if (endedAt === null) return opened
-      return Math.min(opened, lingerOpacity(endedAt, isWorkload ? WORKLOAD_LINGER : LINGER, frame))
+      return Math.min(opened, lingerOpacity(endedAt, isWorkload ? WORKLOAD_LINGER : LINGER, context))
     }),
   )
 }
@@ -164,16 +164,16 @@ function cardMarks(
 
 /** Lays out the clients' cards at both ends of a glide, and returns them at their positions in this frame. */
 export function layoutClientCards(
-  frame: DrawInputs,
+  context: DrawInputs,
   { from, to, share }: DrawContext['glide'],
   reuse: DrawContext['reuse'],
 ): readonly PlacedCard[] {
-  const clients = clientsWithCards(frame)
-  const place = (): readonly PlacedCard[] => placeClientCards(frame, to)
+  const clients = clientsWithCards(context)
+  const place = (): readonly PlacedCard[] => placeClientCards(context, to)
   // Only a waiting request shows the time.
   const isWaiting = clients.some(({ requests }) => requests.some(({ state }) => state === 'waiting'))
   const cards = isWaiting ? place() : reuse(`cards ${clients.map(({ name }) => name).join()}`, place)
-  const before = from === to ? [] : placeClientCards(frame, from)
+  const before = from === to ? [] : placeClientCards(context, from)
   return cards.map((card) => {
     const start = before.find(({ client }) => client === card.client)?.box
     return start === undefined
@@ -183,18 +183,18 @@ export function layoutClientCards(
 }
 
 /** Gives each client the largest card that covers nothing. The background client's card is left out if there is no room. */
-export function placeClientCards(frame: DrawInputs, layout: StageLayout): readonly PlacedCard[] {
-  const strips = findStripArea(layout, frame)
-  if (strips !== null) return placeClientStrips(clientsWithCards(frame), strips, frame)
+export function placeClientCards(context: DrawInputs, layout: StageLayout): readonly PlacedCard[] {
+  const strips = findStripArea(layout, context)
+  if (strips !== null) return placeClientStrips(clientsWithCards(context), strips, context)
   const isNarrow = layout.size.width < NARROW_STAGE_WIDTH
   const fontSize = clamp(layout.cutaways === undefined ? 10.5 * layout.k : 12, layout.minFontSize, 17)
   const cards: PlacedCard[] = []
-  for (const client of clientsWithCards(frame)) {
+  for (const client of clientsWithCards(context)) {
     const isScripted = client.name !== USER_CLIENT_NAME && client.name !== WORKLOAD_CLIENT_NAME
-    const taken = [...crownBoxes(frame, layout), ...cards.map(({ box }) => box)]
+    const taken = [...crownBoxes(context, layout), ...cards.map(({ box }) => box)]
     const near = cardAnchor(client, layout)
     const most =
-      isNarrow || frame.inside !== undefined || !frame.has('index') || layout.size.isPresenting === true
+      isNarrow || context.inside !== undefined || !context.has('index') || layout.size.isPresenting === true
         ? 1
         : isScripted
           ? 3
@@ -207,7 +207,7 @@ export function placeClientCards(frame: DrawInputs, layout: StageLayout): readon
     )
     for (const size of sizes) {
       const maxWidth = MONO_CHAR_EMS * fontSize * size.columns + 1
-      const lines = cardLines(client, size, maxWidth, fontSize, frame)
+      const lines = cardLines(client, size, maxWidth, fontSize, context)
       const widths = lines.map(({ text, style }) =>
         estimateTextWidth(
           text,

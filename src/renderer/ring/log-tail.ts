@@ -41,9 +41,9 @@ export function logTailMarks(
   member: MemberView,
   motion: MemberMotion,
   disc: DiscMetrics,
-  frame: DrawInputs,
+  context: DrawInputs,
 ): readonly Mark[] {
-  const rows = rowsOf(member, motion, disc, frame)
+  const rows = rowsOf(member, motion, disc, context)
   // Entries that replace truncated ones take their slots, so nothing scrolls.
   const placeWithRoomUpTo = (last: number): readonly PlacedRow[] =>
     placeRows(
@@ -64,9 +64,9 @@ export function logTailMarks(
     const opacity = progressIn(ROW_FADE_IN, row.arrived) * (1.6 * kept - 0.6)
     if (opacity <= 0) return []
     const pose = { ...boxCenter(box), opacity, scale: 0.7 + 0.3 * kept }
-    return transformMarks(rowMarks(member, row, box, disc, frame), pose)
+    return transformMarks(rowMarks(member, row, box, disc, context), pose)
   })
-  return [...marks, ...truncatedRowMarks(member, motion, disc, frame)]
+  return [...marks, ...truncatedRowMarks(member, motion, disc, context)]
 }
 
 function placeSettledRows(rows: readonly Pick<Row, 'entry'>[], disc: DiscMetrics): readonly PlacedRow[] {
@@ -84,10 +84,10 @@ export function findEntrySlot(
   member: MemberView,
   index: number,
   disc: DiscMetrics,
-  frame: DrawInputs,
+  context: DrawInputs,
 ): Box | null {
-  const rows = rowsOf(member, { appends: [], commits: [] }, disc, frame)
-  if (!frame.has('log'))
+  const rows = rowsOf(member, { appends: [], commits: [] }, disc, context)
+  if (!context.has('log'))
     return slotBox(disc, Math.min(disc.slots - 1, rows.length - Number(index <= member.applied)))
   const placed = placeSettledRows(rows, disc)[rows.findIndex((row) => row.index === index)]
   if (placed !== undefined) return placed.kept > 0 ? placed.box : slotBox(disc, 0)
@@ -99,9 +99,9 @@ function rowsOf(
   member: MemberView,
   motion: MemberMotion,
   { slots }: DiscMetrics,
-  frame: DrawInputs,
+  context: DrawInputs,
 ): readonly Row[] {
-  const { has, entryAt, t } = frame
+  const { has, entryAt, t } = context
   const { name, firstIndex, last } = member
   const plain = { index: 0, term: 0, arrived: 1, filled: 1, isHatched: false }
   if (!has('log'))
@@ -109,18 +109,18 @@ function rowsOf(
       ...plain,
       id: `key:${name}:${item.key}`,
       kind: 'key',
-      labels: putLabels(item, frame),
+      labels: putLabels(item, context),
       arrived: i === all.length - 1 ? (motion.applying ?? 1) : 1,
       // Lessons do not explain unconfirmed keys.
       isFaint: item.unconfirmed && !has('value'),
     }))
   const commit =
-    frame.emphasis.arrangement === undefined ? member.commit : lessonCommitIndex(member, frame.world)
+    context.emphasis.arrangement === undefined ? member.commit : lessonCommitIndex(member, context.world)
   const progressIn = (all: readonly EntryTransition[], index: number): number =>
     all.findLast((range) => range.first <= index && index <= range.last)?.progress ?? 1
   const arriving = motion.appends.filter(({ isCrowded }) => isCrowded !== true)
   const filling = motion.appends.at(-1)?.isCrowded === true ? [] : motion.commits
-  const { picked } = frame.world.cluster
+  const { picked } = context.world.cluster
   const rows: Row[] = []
   const oldest = Math.max(firstIndex, last.index - MAX_SCAN)
   let room = 2 * slots
@@ -137,7 +137,7 @@ function rowsOf(
       kind: 'entry',
       index,
       term,
-      labels: entryLabels(entry, frame),
+      labels: entryLabels(entry, context),
       arrived: progressIn(arriving, index),
       filled: isFilled ? easeCubicInOut(progressIn(filling, index)) : 0,
       isHatched: (has('memory') || has('disk')) && index > member.durable,
@@ -196,11 +196,11 @@ function truncatedRowMarks(
   member: MemberView,
   { truncation }: MemberMotion,
   disc: DiscMetrics,
-  frame: DrawInputs,
+  context: DrawInputs,
 ): readonly Mark[] {
-  if (truncation === undefined || !frame.has('log')) return []
+  if (truncation === undefined || !context.has('log')) return []
   const { event, progress } = truncation
-  const entries = event.entries.filter((entry) => frame.has('index') || isWriteEntry(entry))
+  const entries = event.entries.filter((entry) => context.has('index') || isWriteEntry(entry))
   const placed = placeSettledRows(
     entries.map((entry) => ({ entry })),
     disc,
@@ -218,7 +218,7 @@ function truncatedRowMarks(
       kind: 'entry',
       index,
       term,
-      labels: entryLabels(entry, frame),
+      labels: entryLabels(entry, context),
       arrived: 1,
       filled: 0,
       isHatched: false,
@@ -229,7 +229,7 @@ function truncatedRowMarks(
     const { x, y } = boxCenter(box)
     return transformMarks(
       [
-        ...rowMarks(member, row, box, disc, frame),
+        ...rowMarks(member, row, box, disc, context),
         shapeMark(`${id}:strike`, strike, { stroke: 'i1', width: STROKE.strong }),
       ],
       {

@@ -5,7 +5,7 @@ import type { Name } from '../../model/name.ts'
 import { isLeaderCutOff } from '../../model/frames/reachability.ts'
 import { isRemovedMember, type MemberView } from '../../model/frames/world.ts'
 import { crownBox, TAIL_FADE_OUT, type DiscMetrics } from '../layout/disc.ts'
-import type { DrawContext, DrawLayer, MemberMotion, Motion } from '../shared/draw-context.ts'
+import type { DrawContext, DrawPass, MemberMotion, Motion } from '../shared/draw-context.ts'
 import { boxAround, boxCenter, boxPath, circlePath, clamp, lerp, ORIGIN } from '../shared/geometry.ts'
 import { logTailMarks } from './log-tail.ts'
 import {
@@ -46,23 +46,23 @@ const MIN_LAG = 2
 const MIN_SLOW_FSYNC_MICROS = 50_000
 
 /** Draws each member as a disc, and the ghost of a member that etcd refuses to add. */
-export const membersLayer: DrawLayer = (frame) =>
-  [...frame.layout.positions].flatMap(([name, center]) => {
-    const member = frame.world.members.find((one) => one.name === name)
-    const cutaway = frame.layout.cutaways?.find((one) => one.member === name)
+export const membersLayer: DrawPass = (context) =>
+  [...context.layout.positions].flatMap(([name, center]) => {
+    const member = context.world.members.find((one) => one.name === name)
+    const cutaway = context.layout.cutaways?.find((one) => one.member === name)
     if (cutaway !== undefined && cutaway.openness >= 0.5) return []
     const pose: Pose =
       cutaway === undefined
-        ? { ...center, scale: frame.layout.presence?.get(name) ?? 1 }
+        ? { ...center, scale: context.layout.presence?.get(name) ?? 1 }
         : { ...boxCenter(currentCutawayBox(cutaway)), opacity: 1 - 2 * cutaway.openness }
-    if (member === undefined) return transformMarks(ghostMarks(name, frame), pose)
+    if (member === undefined) return transformMarks(ghostMarks(name, context), pose)
     // Most of the time, only a member's timer moves.
-    const draw = (): MemberDrawing => drawMember(member, pose, frame)
-    const { under, over, opacity } = isAtRest(name, frame.motion)
-      ? frame.reuse(`member:${name}`, draw)
+    const draw = (): MemberDrawing => drawMember(member, pose, context)
+    const { under, over, opacity } = isAtRest(name, context.motion)
+      ? context.reuse(`member:${name}`, draw)
       : draw()
     const shown = opacity * (pose.opacity ?? 1)
-    const timer = transformMarks(timerMarks(member, frame, shown < 1), { ...pose, opacity: shown })
+    const timer = transformMarks(timerMarks(member, context, shown < 1), { ...pose, opacity: shown })
     return [...under, ...timer, ...over]
   })
 
@@ -78,11 +78,11 @@ function isAtRest(name: Name, motion: Motion): boolean {
   return motion.callout === null && appends.length + commits.length + Object.keys(others).length === 0
 }
 
-function drawMember(member: MemberView, pose: Pose, frame: DrawContext): MemberDrawing {
+function drawMember(member: MemberView, pose: Pose, context: DrawContext): MemberDrawing {
   const { name, status } = member
-  const { disc, has } = frame
-  const { callout } = frame.motion
-  const motion = frame.motion.of(name)
+  const { disc, has } = context
+  const { callout } = context.motion
+  const motion = context.motion.of(name)
   const id = `member:${name}`
   const isOut = status === 'down' || isRemovedMember(member)
   const gone = isOut ? easeCubicOut(motion.stopping ?? 1) : 1 - easeCubicOut(motion.starting ?? 1)
@@ -93,7 +93,7 @@ function drawMember(member: MemberView, pose: Pose, frame: DrawContext): MemberD
   )
   const leads = member.role === 'leader' && !isOut && has('crown')
   const hue = has('term') ? termLineColor(member.term) : 'i1'
-  const statuses = statusTexts(member, frame)
+  const statuses = statusTexts(member, context)
   const campaigns = member.role.endsWith('candidate') && !isOut && has('votes')
   const width = clamp(0.04 * disc.radius, 2.5, 4)
   const isCandidate = campaigns && member.role === 'candidate'
@@ -103,7 +103,7 @@ function drawMember(member: MemberView, pose: Pose, frame: DrawContext): MemberD
       ? { stroke: hue, width: leads ? width : 0.65 * width, dash: leads || isCandidate ? [] : DASH.long }
       : ({ stroke: 'l3', width: 1, dash: isOut || member.isLearner ? DASH.regular : [] } as const)
   const contents = [
-    ...(disc.slots === 0 ? [] : logTailMarks(member, motion, disc, frame)),
+    ...(disc.slots === 0 ? [] : logTailMarks(member, motion, disc, context)),
     ...(member.unstarted ? [] : gaugeMarks(member, disc)),
   ]
   const face = [
@@ -116,8 +116,8 @@ function drawMember(member: MemberView, pose: Pose, frame: DrawContext): MemberD
   ]
   const body = [
     ...labelMarks(id, has('name') ? name : '', statuses, member.role !== 'follower' || isOut, disc),
-    ...(frame.layout.logs === undefined ? contents : fadeUnrolling(contents, frame.layout.logs.openness)),
-    ...badgeMarks(member, frame),
+    ...(context.layout.logs === undefined ? contents : fadeUnrolling(contents, context.layout.logs.openness)),
+    ...badgeMarks(member, context),
     ...(isRemovedMember(member)
       ? [
           shapeMark(`${id}:strike`, `M${-disc.radius} 0H${disc.radius}`, {
@@ -141,13 +141,13 @@ function drawMember(member: MemberView, pose: Pose, frame: DrawContext): MemberD
   const over = [
     ...transformMarks(body, { ...ORIGIN, opacity }),
     ...(has('crown') ? crownMarks(id, leads, hue, motion, disc) : []),
-    ...((frame.layout.logs === undefined && !isSpotlight(frame)) ||
+    ...((context.layout.logs === undefined && !isSpotlight(context)) ||
     member.unstarted ||
     (isOut && status !== 'down')
       ? []
       : downBadgeMarks(id, gone, disc)),
     ...(motion.ripple === undefined ? [] : [rippleMark(id, motion.ripple, hue, disc)]),
-    ...flagMarks(member, hue, frame),
+    ...flagMarks(member, hue, context),
   ]
   return { under: transformMarks(under, pose), over: transformMarks(over, pose), opacity }
 }
@@ -160,8 +160,8 @@ function fadeUnrolling(contents: readonly Mark[], openness: number): readonly Ma
 
 /** Draws a label on the lower rim of a member that has just timed out, has a slow disk, or lacks committed entries.
  * If the votes are featured, each is labeled. */
-function flagMarks(member: MemberView, hue: ColorToken, frame: DrawContext): readonly Mark[] {
-  const { world, motion, disc, has, t, layout } = frame
+function flagMarks(member: MemberView, hue: ColorToken, context: DrawContext): readonly Mark[] {
+  const { world, motion, disc, has, t, layout } = context
   const { name, status, last } = member
   if (!has('message') || status === 'down' || isRemovedMember(member)) return []
   const { timingOut } = motion.of(name)
@@ -170,7 +170,7 @@ function flagMarks(member: MemberView, hue: ColorToken, frame: DrawContext): rea
       ...world.members.map((one) => (one.status === 'down' || isRemovedMember(one) ? 0 : one.commit)),
     ) - last.index
   const isSlow = member.disk.fsyncMicros >= MIN_SLOW_FSYNC_MICROS
-  const vote = frame.draws('MsgVoteResp') ? findOpenVote(member, frame) : null
+  const vote = context.draws('MsgVoteResp') ? findOpenVote(member, context) : null
   const isBehind = lag >= MIN_LAG && layout.logs === undefined
   if (disc.status === null || (timingOut === undefined && vote === null && !isSlow && !isBehind)) return []
   const { size } = disc.status

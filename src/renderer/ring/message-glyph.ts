@@ -29,8 +29,8 @@ export type MessageStyle =
   | { readonly shape: 'snapshot'; readonly text: string }
 
 /** Returns what a message looks like with the frame's layers, or null if they hide it. */
-export function describeMessage(flight: Flight, frame: DrawContext): MessageStyle | null {
-  const { has, t, world, entryAt } = frame
+export function describeMessage(flight: Flight, context: DrawContext): MessageStyle | null {
+  const { has, t, world, entryAt } = context
   const { type, index, reject } = flight
   const [from, to] = [flight.from, flight.to].map((end) => world.members.find(({ name }) => name === end))
   const showsAll = has('message')
@@ -49,16 +49,16 @@ export function describeMessage(flight: Flight, frame: DrawContext): MessageStyl
         return ifAll({ shape: 'tag', text: what?.verb.replace('-', ' ') ?? t('proposal') })
       if (!has(type === 'MsgProp' ? 'value' : 'client')) return null
       const landsAt = to?.role === 'leader' ? to.last.index : null
-      return { shape: 'token', text: putLabels(what, frame)[0] ?? '', isInternal: false, index: landsAt }
+      return { shape: 'token', text: putLabels(what, context)[0] ?? '', isInternal: false, index: landsAt }
     }
     case 'MsgApp': {
       if (flight.entries === 0) {
         // The commit index rides on an empty append. Between small discs or beside a quorum card, there is no room to say so.
         const isNotable =
           flight.commit > (to?.commit ?? 0) &&
-          !frame.disc.hasTiles &&
-          frame.motion.quorumChange === null &&
-          !isHousekeepingAt(flight.commit, from, frame)
+          !context.disc.hasTiles &&
+          context.motion.quorumChange === null &&
+          !isHousekeepingAt(flight.commit, from, context)
         return ifAll(
           isNotable
             ? { shape: 'tag', text: t('commitIndex', { index: flight.commit }), isColored: true }
@@ -77,7 +77,7 @@ export function describeMessage(flight: Flight, frame: DrawContext): MessageStyl
       const last = entries.find((entry) => !isHousekeepingEntry(entry)) ?? entries[0]
       if (entries.length === 0 || (!has('list') && !has('log'))) return null
       const more = (has('index') ? flight.entries : entries.length) - 1
-      const label = entryLabels(last, frame)[0] ?? t('entryNumber', { index: index + flight.entries })
+      const label = entryLabels(last, context)[0] ?? t('entryNumber', { index: index + flight.entries })
       const text = more > 2 ? t('entries', { n: more + 1 }) : more > 0 ? `${label} +${more}` : label
       return {
         shape: 'token',
@@ -89,14 +89,15 @@ export function describeMessage(flight: Flight, frame: DrawContext): MessageStyl
     }
     case 'MsgAppResp': {
       // A narrow Logs view has no room for words beside its discs.
-      if (reject && frame.layout.logs?.isNarrow === true) return { shape: 'answer', text: '', counts: false }
+      if (reject && context.layout.logs?.isNarrow === true)
+        return { shape: 'answer', text: '', counts: false }
       if (reject)
         return ifAll(
           from?.last.index === 0
             ? { shape: 'tag', text: t('logIsEmpty') }
             : { shape: 'answer', text: t('mismatch'), counts: false },
         )
-      if (isRepeatedAck(flight, frame) || isHousekeepingAt(index, from, frame))
+      if (isRepeatedAck(flight, context) || isHousekeepingAt(index, from, context))
         return ifAll({ shape: 'dot', isResponse: true })
       // In a lesson, acknowledgments teach how a write commits, and are hidden afterward.
       const isTaught = has('disk') && !has('commit') && isWriteEntry(entryAt(index, flight.term))
@@ -106,26 +107,26 @@ export function describeMessage(flight: Flight, frame: DrawContext): MessageStyl
     case 'MsgVote':
       if (!showsAll)
         return showsVotes && from?.role.endsWith('candidate') ? { shape: 'tag', text: t('askVote') } : null
-      if (frame.layout.k < 1 || world.members.length > 6)
+      if (context.layout.k < 1 || world.members.length > 6)
         return { shape: 'tag', text: t(type === 'MsgVote' ? 'askVote' : 'askPreVote'), isColored: true }
       return {
         shape: 'tag',
         text: type === 'MsgVote' ? 'RequestVote' : 'PreVote',
-        ...(!isAboutTimers(frame) && { note: t('logEndsAt', { index }) }),
+        ...(!isAboutTimers(context) && { note: t('logEndsAt', { index }) }),
         isColored: true,
       }
     case 'MsgPreVoteResp':
     case 'MsgVoteResp': {
       const counts =
         to?.role.endsWith('candidate') === true ||
-        frame.motion.of(flight.to)[reject ? 'defeat' : 'victory'] !== undefined
+        context.motion.of(flight.to)[reject ? 'defeat' : 'victory'] !== undefined
       return showsAll || (showsVotes && (counts || reject))
         ? { shape: 'answer', text: t(reject ? 'no' : 'yes'), counts }
         : null
     }
     case 'MsgHeartbeat':
       if (flight.reads) return ifAll({ shape: 'tag', text: t('stillLeader') })
-      if (isAboutTimers(frame)) return { shape: 'heart' }
+      if (isAboutTimers(context)) return { shape: 'heart' }
       return has('heartbeat') ? { shape: 'dot', isResponse: false } : null
     case 'MsgHeartbeatResp':
       return ifAll(
@@ -134,7 +135,7 @@ export function describeMessage(flight: Flight, frame: DrawContext): MessageStyl
           : { shape: 'dot', isResponse: true },
       )
     case 'MsgSnap':
-      return ifAll({ shape: 'snapshot', text: t(frame.inside === undefined ? 'snapshot' : 'snapshotOfDb') })
+      return ifAll({ shape: 'snapshot', text: t(context.inside === undefined ? 'snapshot' : 'snapshotOfDb') })
     case 'ClientReply':
       return ifAll({ shape: 'tag', text: t('reply') })
     default:
@@ -203,13 +204,13 @@ const MAX_TOKEN_COLUMNS = 18
 export function messageGlyph(
   flight: Flight,
   style: MessageStyle,
-  frame: DrawContext,
+  context: DrawContext,
 ): { readonly marks: readonly Mark[]; readonly box: Box } {
-  const { has, layout, t } = frame
+  const { has, layout, t } = context
   const id = `message:${flight.id}`
   const size =
-    messageScale(frame) *
-    clamp(10 * Math.max(layout.k, frame.inside === undefined ? 0 : 1.25), layout.minFontSize, 18)
+    messageScale(context) *
+    clamp(10 * Math.max(layout.k, context.inside === undefined ? 0 : 1.25), layout.minFontSize, 18)
   const hue = has('term') && flight.term > 0 ? termLineColor(flight.term) : 'i1'
   if (style.shape === 'dot') {
     const radius = size * (style.isResponse ? 0.26 : 0.4)
@@ -258,7 +259,7 @@ export function messageGlyph(
     return { box, marks: [shapeMark(id, '', { item }), ...marks, ...delayMarks(id, flight, box)] }
   }
   const mono = style.shape === 'token'
-  const label = shortLabel(flight, style, frame) ?? style.text
+  const label = shortLabel(flight, style, context) ?? style.text
   const text = mono ? truncateText(label, MONO_CHAR_EMS * size * MAX_TOKEN_COLUMNS, size, true) : label
   const note = style.shape === 'tag' ? style.note : undefined
   const icon =

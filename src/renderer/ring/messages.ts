@@ -5,7 +5,7 @@ import type { Name } from '../../model/name.ts'
 import { flightEnd, type Flight } from '../../model/frames/world.ts'
 import { declutterMessages } from './declutter.ts'
 import { CROWDED_MS, DROP_MS, LANDING_MS } from '../shared/effects.ts'
-import { type DrawContext, type DrawLayer, oncePerFrame } from '../shared/draw-context.ts'
+import { type DrawContext, type DrawPass, oncePerDrawing } from '../shared/draw-context.ts'
 import {
   boxCenter,
   clamp,
@@ -65,22 +65,22 @@ const TRAFFIC_TYPES: ReadonlySet<Flight['type']> = new Set([
 ])
 
 /** Darkens the link under each message that is more than a dot. Discs are painted over it. */
-export const routesLayer: DrawLayer = (frame) => {
+export const routesLayer: DrawPass = (context) => {
   const routes = new Map<string, Mark>()
-  for (const { flight, style } of visibleMessages(frame)) {
-    const [from, to] = [flight.from, flight.to].map((end) => frame.layout.positions.get(end))
+  for (const { flight, style } of visibleMessages(context)) {
+    const [from, to] = [flight.from, flight.to].map((end) => context.layout.positions.get(end))
     if (
       from === undefined ||
       to === undefined ||
-      frame.at >= flightEnd(flight) ||
-      frame.at < afterHold(flight.sent.at) ||
-      (style.shape === 'dot' && frame.has('link'))
+      context.at >= flightEnd(flight) ||
+      context.at < afterHold(flight.sent.at) ||
+      (style.shape === 'dot' && context.has('link'))
     )
       continue
     const id = `route:${[flight.from, flight.to].sort().join(':')}`
     routes.set(
       id,
-      shapeMark(id, curvePath(from, linkControlPoint(frame.layout, from, to), to), {
+      shapeMark(id, curvePath(from, linkControlPoint(context.layout, from, to), to), {
         stroke: style.shape === 'dot' ? 'l2' : 'l3',
       }),
     )
@@ -89,19 +89,19 @@ export const routesLayer: DrawLayer = (frame) => {
 }
 
 /** Draws the messages in flight. A token leaves its row, crosses the link and lands as a row of the receiver's log. */
-export const messagesLayer: DrawLayer = (frame, below) => {
-  if (frame.isStill && frame.at === frame.restedAt) return stillMessageMarks(frame, below)
-  const { callout } = frame.motion
+export const messagesLayer: DrawPass = (context, below) => {
+  if (context.isStill && context.at === context.restedAt) return stillMessageMarks(context, below)
+  const { callout } = context.motion
   const involved = callout?.others == null ? null : [callout.member, ...callout.others]
   // While a member joins, the background writes recede.
-  const isJoining = frame.world.members.some(
+  const isJoining = context.world.members.some(
     ({ status, last, lead }) => status === 'running' && last.index === 0 && lead !== null,
   )
-  const background = frame.world.clients.find(({ name }) => name === WORKLOAD_CLIENT_NAME && isJoining)
-  const messages = visibleMessages(frame).map(({ flight, style }) => {
+  const background = context.world.clients.find(({ name }) => name === WORKLOAD_CLIENT_NAME && isJoining)
+  const messages = visibleMessages(context).map(({ flight, style }) => {
     const isBystander = involved !== null && !(involved.includes(flight.from) && involved.includes(flight.to))
     const isBackground =
-      isBesidePicked(flight, frame) ||
+      isBesidePicked(flight, context) ||
       background?.requests.some(({ request }) => request === flight.request) === true
     const opacity = isBackground
       ? BACKGROUND_OPACITY
@@ -109,11 +109,11 @@ export const messagesLayer: DrawLayer = (frame, below) => {
         ? lerp(1, BYSTANDER_OPACITY, callout?.presence ?? 0)
         : 1
     const drawnAs = isBackground ? ({ shape: 'dot', isResponse: false } as const) : style
-    return transformMarks(messageMarks(flight, drawnAs, frame), { x: 0, y: 0, opacity })
+    return transformMarks(messageMarks(flight, drawnAs, context), { x: 0, y: 0, opacity })
   })
   // When a commit is featured, the write and its reply have to cross cells, and would be blank for most of their way.
-  const obstacles = isFeatured(frame, 'commit') ? [] : below
-  return frame.inside === undefined ? declutterMessages(messages, obstacles) : messages.flat()
+  const obstacles = isFeatured(context, 'commit') ? [] : below
+  return context.inside === undefined ? declutterMessages(messages, obstacles) : messages.flat()
 }
 
 function isBesidePicked(
@@ -128,14 +128,15 @@ function isBesidePicked(
 }
 
 /** Draws the messages that travel along the Logs view's columns. A still picture leaves out those that would overlap. */
-export const transfersLayer: DrawLayer = (frame) => {
-  const { callout } = frame.motion
-  const snapshots = findSnapshotTransfers(frame)
+export const transfersLayer: DrawPass = (context) => {
+  const { callout } = context.motion
+  const snapshots = findSnapshotTransfers(context)
   const taken: Box[] = []
-  return visibleFlights(frame).flatMap((flight) => {
-    const marks = isBesidePicked(flight, frame) ? [] : (transferMarks(flight, frame) ?? [])
+  return visibleFlights(context).flatMap((flight) => {
+    const marks = isBesidePicked(flight, context) ? [] : (transferMarks(flight, context) ?? [])
     const box = listDrawnItems(marks).at(-1)?.box
-    if (box === undefined || (frame.isStill && taken.some((other) => overlapArea(box, other) > 0))) return []
+    if (box === undefined || (context.isStill && taken.some((other) => overlapArea(box, other) > 0)))
+      return []
     taken.push(box)
     // A decision or a snapshot has the stage to itself.
     const hidden = Math.max(
@@ -155,27 +156,27 @@ const NUDGES = [0, -22, 22, -44, 44].flatMap((across) =>
  * Draws the messages of a picture that is meant to be read, such as a story's step. Each is nudged until it covers no
  * text, or else loses its own. If even that fails, it is left out.
  */
-function stillMessageMarks(frame: DrawContext, below: readonly Mark[]): readonly Mark[] {
+function stillMessageMarks(context: DrawContext, below: readonly Mark[]): readonly Mark[] {
   const taken = below.flatMap((mark) => (mark.kind === 'text' ? inflateBox(textBox(mark), 2) : []))
-  const named = namedMessages(frame)
+  const named = namedMessages(context)
   const rank = ({ id, reject }: Flight): number => (named.includes(id) ? 2 : Number(reject))
-  const messages = visibleMessages(frame)
-    .filter(({ flight }) => !isBesidePicked(flight, frame))
+  const messages = visibleMessages(context)
+    .filter(({ flight }) => !isBesidePicked(flight, context))
     .toSorted((a, b) => rank(b.flight) - rank(a.flight) || b.flight.id - a.flight.id)
   return messages.flatMap(({ flight, style }) => {
-    if (style.shape === 'dot' || style.shape === 'heart' || frame.at >= flightEnd(flight))
-      return messageMarks(flight, style, frame)
+    if (style.shape === 'dot' || style.shape === 'heart' || context.at >= flightEnd(flight))
+      return messageMarks(flight, style, context)
     for (const variant of [style, withoutText(style)]) {
-      const { marks, box } = voteRequestGlyph(flight, frame) ?? messageGlyph(flight, variant, frame)
-      const track = findTrack(flight, variant, box, frame)
+      const { marks, box } = voteRequestGlyph(flight, context) ?? messageGlyph(flight, variant, context)
+      const track = findTrack(flight, variant, box, context)
       if (track === null) break
       const { start, end, destination } = track
       const heading = pointToward(start, destination, 1)
       for (const { along, across } of NUDGES) {
-        const on = pointOnCurve(start, track.control, end, clamp(shareOf(flight, track, frame) + along))
+        const on = pointOnCurve(start, track.control, end, clamp(shareOf(flight, track, context) + along))
         const at = { x: on.x - (heading.y - start.y) * across, y: on.y + (heading.x - start.x) * across }
         const covered = { ...box, x: at.x + box.x, y: at.y + box.y }
-        const isInside = overlapArea(covered, { ...frame.size, x: 0, y: 0 }) > 0.99 * box.width * box.height
+        const isInside = overlapArea(covered, { ...context.size, x: 0, y: 0 }) > 0.99 * box.width * box.height
         if (!isInside || taken.some((other) => overlapArea(covered, other) > 0)) continue
         taken.push(covered)
         return transformMarks(marks, at)
@@ -197,17 +198,18 @@ function namedMessages({ selection, emphasis }: DrawContext): readonly number[] 
 }
 
 /** Returns the messages to draw. A story's step leaves out those that its caption cannot be about. */
-function visibleFlights(frame: DrawContext): readonly Flight[] {
-  const { flights, at, world, entryAt, age } = frame
-  const named = namedMessages(frame)
+function visibleFlights(context: DrawContext): readonly Flight[] {
+  const { flights, at, world, entryAt, age } = context
+  const named = namedMessages(context)
   // A message sent at this exact moment may belong to the next caption.
   const namedTypes = flights.filter(({ id }) => named.includes(id)).map(({ type }) => type)
   const isShown = (flight: Flight): boolean => {
     const end = flightEnd(flight)
     // A step about a dropped message shows where it fell.
-    if (named.includes(flight.id) && flight.dropped !== null && isOutlining(frame)) return true
-    if (at >= end && age(end) >= (flight.dropped === null ? landingMs(flight, frame) : DROP_MS)) return false
-    if (!isOutlining(frame) || named.includes(flight.id) || !frame.has('message')) return true
+    if (named.includes(flight.id) && flight.dropped !== null && isOutlining(context)) return true
+    if (at >= end && age(end) >= (flight.dropped === null ? landingMs(flight, context) : DROP_MS))
+      return false
+    if (!isOutlining(context) || named.includes(flight.id) || !context.has('message')) return true
     return (
       (flight.sent.at < at || namedTypes.includes(flight.type)) &&
       isFlightRelevantToCaption(flight, at, world.members, entryAt)
@@ -220,19 +222,19 @@ function visibleFlights(frame: DrawContext): readonly Flight[] {
 }
 
 /** Returns the visible messages that travel along links, with the dots first. */
-const visibleMessages = oncePerFrame(styleMessages)
+const visibleMessages = oncePerDrawing(styleMessages)
 
 function styleMessages(
-  frame: DrawContext,
+  context: DrawContext,
 ): readonly { readonly flight: Flight; readonly style: MessageStyle }[] {
-  return visibleFlights(frame)
+  return visibleFlights(context)
     .flatMap((flight) => {
-      const style = transferMarks(flight, frame) === null ? describeMessage(flight, frame) : null
+      const style = transferMarks(flight, context) === null ? describeMessage(flight, context) : null
       // A picture with only some messages has no use for dots other than heartbeats, or for tags with the commit index.
       const isNoise =
         (style?.shape === 'dot' && flight.type !== 'MsgHeartbeat') ||
         (flight.type === 'MsgApp' && flight.entries === 0)
-      return style === null || (isNoise && frame.emphasis.messages !== null) ? [] : { flight, style }
+      return style === null || (isNoise && context.emphasis.messages !== null) ? [] : { flight, style }
     })
     .sort((a, b) => paintRank(a.style) - paintRank(b.style))
 }
@@ -244,17 +246,17 @@ function paintRank(style: MessageStyle): number {
   return { heart: 1, tag: 2, token: 4, snapshot: 5 }[style.shape]
 }
 
-function messageMarks(flight: Flight, style: MessageStyle, frame: DrawContext): readonly Mark[] {
-  const { at, age, viewMs, layout } = frame
-  const { marks, box } = voteRequestGlyph(flight, frame) ?? messageGlyph(flight, style, frame)
-  const track = findTrack(flight, style, box, frame)
+function messageMarks(flight: Flight, style: MessageStyle, context: DrawContext): readonly Mark[] {
+  const { at, age, viewMs, layout } = context
+  const { marks, box } = voteRequestGlyph(flight, context) ?? messageGlyph(flight, style, context)
+  const track = findTrack(flight, style, box, context)
   if (track === null) return []
   const end = flightEnd(flight)
-  const point = pointOnCurve(track.start, track.control, track.end, shareOf(flight, track, frame))
+  const point = pointOnCurve(track.start, track.control, track.end, shareOf(flight, track, context))
   if (at < end) {
     // A message sent at a held instant leaves when the hold ends, so that it does not cover its sender meanwhile.
     const leavesAt = afterHold(flight.sent.at)
-    const sinceMs = flight.sent.at === frame.restedAt ? Infinity : age(leavesAt)
+    const sinceMs = flight.sent.at === context.restedAt ? Infinity : age(leavesAt)
     if (sinceMs <= 0) return []
     const launched = easeCubicOut(
       clamp(
@@ -262,16 +264,17 @@ function messageMarks(flight: Flight, style: MessageStyle, frame: DrawContext): 
           clamp(
             viewMs(end) - viewMs(leavesAt),
             1,
-            frame.inside?.member === flight.from ? CROSSING_MS : LAUNCH_MS,
+            context.inside?.member === flight.from ? CROSSING_MS : LAUNCH_MS,
           ),
       ),
     )
-    const isCrowded = wasDiscCrowded(flight.from, flight.sent.at, frame)
+    const isCrowded = wasDiscCrowded(flight.from, flight.sent.at, context)
     const row =
       style.shape === 'token' && flight.type === 'MsgApp' && !isCrowded
-        ? rowCenter(flight.from, style.index, frame)
+        ? rowCenter(flight.from, style.index, context)
         : null
-    const db = style.shape === 'snapshot' ? frame.insideView.findCutawayPoint(frame, flight.from, 'db') : null
+    const db =
+      style.shape === 'snapshot' ? context.insideView.findCutawayPoint(context, flight.from, 'db') : null
     const origin = row ?? db ?? (style.shape === 'dot' || isCrowded ? point : track.origin)
     return transformMarks(marks, {
       ...lerpPoint(origin, point, launched),
@@ -300,19 +303,19 @@ function messageMarks(flight: Flight, style: MessageStyle, frame: DrawContext): 
       ...transformMarks(marks, pose),
     ]
   }
-  if (wasDiscCrowded(flight.to, end, frame)) return []
-  const progress = age(end) / landingMs(flight, frame)
-  const row = style.shape === 'token' ? rowCenter(flight.to, style.index, frame) : null
+  if (wasDiscCrowded(flight.to, end, context)) return []
+  const progress = age(end) / landingMs(flight, context)
+  const row = style.shape === 'token' ? rowCenter(flight.to, style.index, context) : null
   const cell =
     style.shape === 'answer' && style.counts && layout.logs === undefined
-      ? (frame.insideView.findCutawayPoint(frame, flight.to, 'ack') ??
-        findTallyCell(flight.to, flight.reject, frame))
+      ? (context.insideView.findCutawayPoint(context, flight.to, 'ack') ??
+        findTallyCell(flight.to, flight.reject, context))
       : null
   const target =
     row ??
     cell ??
     (style.shape === 'snapshot'
-      ? (frame.insideView.findCutawayPoint(frame, flight.to, 'db') ?? track.destination)
+      ? (context.insideView.findCutawayPoint(context, flight.to, 'db') ?? track.destination)
       : pointToward(point, track.destination, 12))
   const landed = easeCubicInOut(progressIn(LANDING_MOVE, progress))
   const opacity = clamp(
@@ -346,17 +349,17 @@ function landingMs({ to }: Flight, { inside }: DrawContext): number {
 }
 
 /** Returns the center of an entry's row in a member's disc or cutaway, or null if it has none. */
-function rowCenter(name: Name, index: number | null, frame: DrawContext): Point | null {
-  if (frame.inside?.member === name)
-    return index === null ? null : frame.insideView.findCutawayPoint(frame, name, index)
-  const cell = index === null ? null : getLogGrid(frame)?.boxOf(name, index)
+function rowCenter(name: Name, index: number | null, context: DrawContext): Point | null {
+  if (context.inside?.member === name)
+    return index === null ? null : context.insideView.findCutawayPoint(context, name, index)
+  const cell = index === null ? null : getLogGrid(context)?.boxOf(name, index)
   if (cell != null) return boxCenter(cell)
-  const member = frame.world.members.find((one) => one.name === name)
-  const center = frame.layout.positions.get(name)
+  const member = context.world.members.find((one) => one.name === name)
+  const center = context.layout.positions.get(name)
   const slot =
-    member === undefined || index === null || frame.disc.slots === 0
+    member === undefined || index === null || context.disc.slots === 0
       ? null
-      : findEntrySlot(member, index, frame.disc, frame)
+      : findEntrySlot(member, index, context.disc, context)
   if (slot === null || center === undefined) return null
   const { x, y } = boxCenter(slot)
   return { x: center.x + x, y: center.y + y }
@@ -374,11 +377,11 @@ interface Track {
 }
 
 /** Returns a message's track, or null if its sender or receiver is not on the stage. */
-function findTrack(flight: Flight, style: MessageStyle, glyph: Box, frame: DrawContext): Track | null {
-  const { layout, cards, world, disc, inside } = frame
-  const table = getLogGrid(frame)
+function findTrack(flight: Flight, style: MessageStyle, glyph: Box, context: DrawContext): Track | null {
+  const { layout, cards, world, disc, inside } = context
+  const table = getLogGrid(context)
   if (table !== null) {
-    const path = findLogsPath(flight, glyph, table, frame)
+    const path = findLogsPath(flight, glyph, table, context)
     return path && { ...path, origin: path.start, destination: layout.positions.get(flight.to) ?? path.end }
   }
   const [from, to] = [flight.from, flight.to].map((name) => {
@@ -432,9 +435,9 @@ function keepOnStage(
 }
 
 /** Returns the share of its track that a message has covered. */
-function shareOf(flight: Flight, track: Track, frame: DrawContext): number {
+function shareOf(flight: Flight, track: Track, context: DrawContext): number {
   const { at } = flight.sent
-  return clamp((frame.at - at) / Math.max(1, flightEnd(flight) - at)) * reachOf(flight, track, frame)
+  return clamp((context.at - at) / Math.max(1, flightEnd(flight) - at)) * reachOf(flight, track, context)
 }
 
 /** Returns the share of its track that a message covers in all. A partition or a cut link stops it on the way. */

@@ -4,7 +4,7 @@ import type { Name } from '../../model/name.ts'
 import { isNetworkLinkUp } from '../../model/frames/reachability.ts'
 import { memberVoterSets } from '../../model/frames/voter-sets.ts'
 import { isRemovedMember } from '../../model/frames/world.ts'
-import type { DrawContext, DrawLayer } from '../shared/draw-context.ts'
+import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
 import {
   clamp,
   curvePath,
@@ -25,8 +25,8 @@ import { DASH, STROKE, WEIGHT } from '../shared/measures.ts'
 const BRACE_LABEL_EMS = 2.5
 
 /** Draws the partition, which fades in and out as the members glide, with its side without a quorum shaded. */
-export const partitionLayer: DrawLayer = (frame) => {
-  const { from, to, share } = frame.glide
+export const partitionLayer: DrawPass = (context) => {
+  const { from, to, share } = context.glide
   const isNew = from.partitionLines.length === 0 && to.partitionLines.length > 0
   const isHealed = to.partitionLines.length === 0
   const layout = isHealed ? from : to
@@ -35,13 +35,13 @@ export const partitionLayer: DrawLayer = (frame) => {
     shapeMark(`partition:${i}:core`, linePath(line), { stroke: 'bg0', width: 4.5 }),
   ])
   const opacity = isHealed ? 1 - share : isNew ? share : 1
-  const braces = braceMarks(frame)
-  const shading = frame.has('link') || braces.length > 0 ? minorityShading(frame) : []
+  const braces = braceMarks(context)
+  const shading = context.has('link') || braces.length > 0 ? minorityShading(context) : []
   return transformMarks([...shading, ...lines, ...braces], { ...ORIGIN, opacity })
 }
 
 /** Draws the links between members. Members in a row get only the links to their neighbors. */
-export const linksLayer: DrawLayer = (frame) => frame.reuse('links', () => linkMarks(frame))
+export const linksLayer: DrawPass = (context) => context.reuse('links', () => linkMarks(context))
 
 function linkMarks({ layout, world, has, emphasis }: DrawContext): readonly Mark[] {
   const isRow = emphasis.arrangement === 'row' && lineAxis(layout) !== null

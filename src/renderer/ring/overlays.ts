@@ -2,7 +2,7 @@ import { easeBackOut } from 'd3'
 
 import { progressIn, type Interval } from '../shared/animation.ts'
 import { calloutCardMarks, calloutMarks } from '../shared/callout.ts'
-import type { DrawContext, DrawLayer } from '../shared/draw-context.ts'
+import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
 import {
   boxAround,
   boxCenter,
@@ -37,10 +37,10 @@ const CALLOUT_START_SCALE = 0.6
 const COVERED_FADE_OUT: Interval = { from: 0, to: 0.5 }
 
 /** Returns the boxes that a new label has to avoid. Messages are left out, since they move. */
-export function takenBoxes(frame: DrawContext, below: readonly Mark[]): readonly Box[] {
+export function takenBoxes(context: DrawContext, below: readonly Mark[]): readonly Box[] {
   const kinds = ['quorum', 'annotation', 'partition']
   const boxes = listDrawnItems(below).flatMap(({ kind, box }) => (kinds.includes(kind) ? box : []))
-  return [...crownBoxes(frame, frame.glide.to), ...frame.cards.map(({ box }) => box), ...boxes]
+  return [...crownBoxes(context, context.glide.to), ...context.cards.map(({ box }) => box), ...boxes]
 }
 
 /** Places the note on disabled rules near the top left corner. On a crowded stage, it is lower and may touch the discs. */
@@ -51,9 +51,9 @@ function placeNote(layout: StageLayout, width: number, taken: readonly Box[]): B
 }
 
 /** Labels the partition line, and names the disabled safety rules so that exported images show them too. */
-export const notesLayer: DrawLayer = (frame, below) => {
-  const { glide, t, rulesOff, size } = frame
-  const taken = [...takenBoxes(frame, below)]
+export const notesLayer: DrawPass = (context, below) => {
+  const { glide, t, rulesOff, size } = context
+  const taken = [...takenBoxes(context, below)]
   const marks: Mark[] = []
   const note =
     rulesOff.find((text) => estimateTextWidth(text, FONT_SIZE.body, WEIGHT.medium) < size.width / 2) ??
@@ -70,7 +70,7 @@ export const notesLayer: DrawLayer = (frame, below) => {
           : cutaway.isNarrow
             ? { x: size.width - 6 - width, y: cutaway.box.y - 53, width, height: 23 }
             : {
-                x: size.width - (frame.reserved.length > 0 ? 180 : 20) - width,
+                x: size.width - (context.reserved.length > 0 ? 180 : 20) - width,
                 y: cutaway.box.y - 38,
                 width,
                 height: 28,
@@ -99,7 +99,7 @@ export const notesLayer: DrawLayer = (frame, below) => {
     )
   }
   const [line] = glide.to.partitionLines
-  if (line !== undefined && glide.share === 1 && frame.layout.logs === undefined) {
+  if (line !== undefined && glide.share === 1 && context.layout.logs === undefined) {
     const text = t('partition')
     const on = lerpPoint(
       { x: line.x1, y: line.y1 },
@@ -126,7 +126,7 @@ export const notesLayer: DrawLayer = (frame, below) => {
 }
 
 /** Marks what is selected, hovered, picked for a partition, or highlighted by a story's caption. */
-export const selectionLayer: DrawLayer = (
+export const selectionLayer: DrawPass = (
   { selection, hover, picked, emphasis, world, layout, disc, has, motion },
   below,
 ) => {
@@ -199,18 +199,18 @@ export const selectionLayer: DrawLayer = (
 const CALLOUT_SCALE = { small: 0.89, presentation: 1.13 }
 
 /** Draws the open callout beside the member that decides, with a pointer to it. */
-export const calloutLayer: DrawLayer = (frame) => {
-  const { callout } = frame.motion
-  const { disc } = frame
-  const center = frame.layout.positions.get(callout?.member ?? '')
+export const calloutLayer: DrawPass = (context) => {
+  const { callout } = context.motion
+  const { disc } = context
+  const center = context.layout.positions.get(callout?.member ?? '')
   if (callout === null || center === undefined) return []
-  const layout = frame.glide.to
+  const layout = context.glide.to
   const { marks, box: natural } = calloutMarks(callout)
   const isSmall = layout.size.width < 900 || layout.size.height < 480
   const scale =
     layout.size.isPresenting === true ? CALLOUT_SCALE.presentation : isSmall ? CALLOUT_SCALE.small : 1
   // A story that stops at a rejection is about it. Many steps stop at a commit, and may be about any member.
-  const isOptional = isOutlining(frame) && callout.isRoutine === true
+  const isOptional = isOutlining(context) && callout.isRoutine === true
   const place = placeBoxCached(layout, {
     width: natural.width * scale + 16,
     height: natural.height * scale + 16,

@@ -2,7 +2,7 @@ import { easeBackOut, easeCubicIn, easeCubicInOut } from 'd3'
 
 import { quorumSize } from '../../base/quorum.ts'
 import { progressIn, type Interval } from '../shared/animation.ts'
-import type { DrawContext, DrawLayer, QuorumChange } from '../shared/draw-context.ts'
+import type { DrawContext, DrawPass, QuorumChange } from '../shared/draw-context.ts'
 import { boxAround, boxCenter, boxPath, clamp, lerp, ORIGIN, type Box } from '../shared/geometry.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
 import { placeBoxCached } from '../layout/placement.ts'
@@ -26,9 +26,9 @@ const [SIDE_EMS, HEIGHT_EMS] = [1.2, 5.1]
  * Shows a change in the number of voters, and what it does to the quorum, on a card that covers no member. It is as large
  * as there is room for, and is left out if there is none.
  */
-export const quorumChangeLayer: DrawLayer = (frame, below) => {
-  const { motion, glide, has, t } = frame
-  const change = motion.quorumChange ?? previewAddition(frame)
+export const quorumChangeLayer: DrawPass = (context, below) => {
+  const { motion, glide, has, t } = context
+  const change = motion.quorumChange ?? previewAddition(context)
   const isPreview = motion.quorumChange === null
   if (change === null || !has('quorum')) return []
   const { from, to, progress } = change
@@ -37,7 +37,7 @@ export const quorumChangeLayer: DrawLayer = (frame, below) => {
   const texts = [
     isPreview ? t('ifAddedFirst') : t('votersChange', { from: from.voters, to: to.voters }),
     isPreview
-      ? t('upAndNeeded', { n: countUp(change, frame), quorum: to.quorum })
+      ? t('upAndNeeded', { n: countUp(change, context), quorum: to.quorum })
       : t('quorumChange', { from: from.quorum, to: to.quorum }),
   ] as const
   const widthEms = Math.max(
@@ -50,14 +50,14 @@ export const quorumChangeLayer: DrawLayer = (frame, below) => {
     x: seats.reduce((sum, { x }) => sum + x, 0) / seats.length,
     y: seats.reduce((sum, { y }) => sum + y, 0) / seats.length,
   }
-  const taken = takenBoxes(frame, below)
+  const taken = takenBoxes(context, below)
   for (const share of FONT_SCALES) {
     const size = Math.max(minFontSize, share * clamp(26 * k, 22, 40))
     const [width, height] = [Math.ceil((widthEms + 1.2) * size), Math.ceil(HEIGHT_EMS * size)]
     const spare = [...positions.keys()]
     const { box, isFree } = placeBoxCached(glide.to, { width, height, near, taken, spare, clearance: 2 })
     if (isFree)
-      return transformMarks(cardMarks(change, texts, boxAround(ORIGIN, width, height), size, frame), {
+      return transformMarks(cardMarks(change, texts, boxAround(ORIGIN, width, height), size, context), {
         ...boxCenter(box),
         scale,
       })
@@ -90,10 +90,10 @@ function cardMarks(
   [voters, quorum]: readonly [string, string],
   box: Box,
   size: number,
-  frame: DrawContext,
+  context: DrawContext,
 ): readonly Mark[] {
   const id = 'quorum-change'
-  const dash = frame.motion.quorumChange === null ? DASH.long : []
+  const dash = context.motion.quorumChange === null ? DASH.long : []
   const item = { kind: 'annotation', text: `${voters}, ${quorum}`, box } as const
   return [
     shapeMark(id, boxPath(box, RADIUS.card), {
@@ -103,20 +103,20 @@ function cardMarks(
       dash,
       item,
     }),
-    ...transformMarks(barMarks(id, change, SIDE_EMS * size, frame), { x: 0, y: box.y + 1.35 * size }),
+    ...transformMarks(barMarks(id, change, SIDE_EMS * size, context), { x: 0, y: box.y + 1.35 * size }),
     textMark(`${id}:voters`, voters, { y: box.y + 3.25 * size, size, weight: WEIGHT.regular, fill: 'i2' }),
     textMark(`${id}:quorum`, quorum, { y: box.y + 4.5 * size, size, weight: WEIGHT.bold }),
   ]
 }
 
 /** Draws the voters around the origin. The subject, which is last, grows or shrinks, and then the quorum line moves. */
-function barMarks(id: string, change: QuorumChange, side: number, frame: DrawContext): readonly Mark[] {
+function barMarks(id: string, change: QuorumChange, side: number, context: DrawContext): readonly Mark[] {
   const { from, to, subject, progress } = change
   const changed = easeCubicInOut(progressIn(VOTERS_CHANGE, progress))
   const moved = easeCubicInOut(progressIn(QUORUM_CHANGE, progress))
   const left = { x: -quorumBarWidth(lerp(from.voters, to.voters, changed), side) / 2, y: 0 }
-  const running = frame.world.members.filter(({ status }) => status === 'running')
-  const up = countUp(change, frame)
+  const running = context.world.members.filter(({ status }) => status === 'running')
+  const up = countUp(change, context)
   const isAdded = to.voters > from.voters
   const subjectState = running.some(({ name }) => name === subject) ? 'up' : isAdded ? 'ghost' : 'down'
   const last = Math.max(from.voters, to.voters) - 1

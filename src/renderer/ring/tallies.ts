@@ -2,7 +2,7 @@ import { lingerOpacity, progressIn, type Interval, type Linger } from '../shared
 import type { Name } from '../../model/name.ts'
 import { memberVoterSets } from '../../model/frames/voter-sets.ts'
 import { isRemovedMember, type MemberView } from '../../model/frames/world.ts'
-import type { DrawContext, DrawLayer } from '../shared/draw-context.ts'
+import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
 import {
   boxPath,
   clamp,
@@ -65,12 +65,12 @@ interface PlacedTally extends Tally {
 }
 
 /** Draws a quorum bar beside each candidate for its votes, and beside each leader for its acknowledgments. */
-export const talliesLayer: DrawLayer = (frame) =>
-  placeTallies(frame).flatMap((tally) => {
-    const { callout } = frame.motion
+export const talliesLayer: DrawPass = (context) =>
+  placeTallies(context).flatMap((tally) => {
+    const { callout } = context.motion
     // The member's own callout replaces its tally.
     const hidden = callout?.member === tally.member ? callout.presence : 0
-    return transformMarks([...tetherMarks(tally, frame), ...tallyMarks(tally)], {
+    return transformMarks([...tetherMarks(tally, context), ...tallyMarks(tally)], {
       x: tally.box.x,
       y: tally.box.y,
       opacity: tally.opacity * (1 - hidden),
@@ -78,8 +78,8 @@ export const talliesLayer: DrawLayer = (frame) =>
   })
 
 /** Returns the center of the cell that a member's latest vote or acknowledgment fills, or null if it has no tally. */
-export function findTallyCell(member: Name, isRejection: boolean, frame: DrawContext): Point | null {
-  const tally = placeTallies(frame).find((one) => one.member === member)
+export function findTallyCell(member: Name, isRejection: boolean, context: DrawContext): Point | null {
+  const tally = placeTallies(context).find((one) => one.member === member)
   if (tally === undefined) return null
   const {
     box,
@@ -131,29 +131,29 @@ function tallyMarks({ member, kind, counts, texts, box, side, fontSize }: Placed
 
 const placed = new WeakMap<DrawContext, readonly PlacedTally[]>()
 
-function placeTallies(frame: DrawContext): readonly PlacedTally[] {
-  const known = placed.get(frame)
+function placeTallies(context: DrawContext): readonly PlacedTally[] {
+  const known = placed.get(context)
   if (known !== undefined) return known
-  const { k, minFontSize } = frame.glide.to
-  const scale = isAboutTimers(frame) ? k * SUBJECT_SCALE : k
+  const { k, minFontSize } = context.glide.to
+  const scale = isAboutTimers(context) ? k * SUBJECT_SCALE : k
   const fontSize = clamp(10.5 * scale, minFontSize, 17)
   const side = clamp(12 * scale, 9, 19 * (scale / k))
   const tallies: PlacedTally[] = []
   const taken = new Map<StageLayout, Box[]>()
-  for (const tally of frame.world.members.flatMap((member) => tallyOf(member, frame) ?? [])) {
+  for (const tally of context.world.members.flatMap((member) => tallyOf(member, context) ?? [])) {
     const barWidth = Math.max(...tally.counts.map((bar) => quorumBarWidth(bar.pips.length, side)))
     const height = Math.ceil(tally.counts.length * 1.7 * side + 1.35 * fontSize)
     const widths = [12, 6].map((columns) => Math.ceil(Math.max(barWidth, columns * fontSize)))
-    const { box, isFree } = placeGlidingBox(frame.glide, (layout) => {
-      const cards = frame.glide.share === 1 ? frame.cards : placeClientCards(frame, layout)
-      const boxes = taken.get(layout) ?? [...crownBoxes(frame, layout), ...cards.map((card) => card.box)]
+    const { box, isFree } = placeGlidingBox(context.glide, (layout) => {
+      const cards = context.glide.share === 1 ? context.cards : placeClientCards(context, layout)
+      const boxes = taken.get(layout) ?? [...crownBoxes(context, layout), ...cards.map((card) => card.box)]
       const found = placeBeside(tally.member, layout, widths, height, boxes)
       taken.set(layout, found.isFree ? [...boxes, found.box] : boxes)
       return found
     })
     if (isFree) tallies.push({ ...tally, box, side, fontSize })
   }
-  placed.set(frame, tallies)
+  placed.set(context, tallies)
   return tallies
 }
 
@@ -181,9 +181,9 @@ function placeBeside(
   return isBeside || isLast ? found : placeBeside(member, layout, narrower, height, taken)
 }
 
-function tallyOf(member: MemberView, frame: DrawContext): Tally | null {
+function tallyOf(member: MemberView, context: DrawContext): Tally | null {
   const { name, ballots } = member
-  const { has, t, world, motion, events, at, glide } = frame
+  const { has, t, world, motion, events, at, glide } = context
   if (member.status === 'down' || isRemovedMember(member) || !glide.to.positions.has(name)) return null
   const votesTally = (isPre: boolean, counts: QuorumCounts): Tally => {
     const numbers = { n: countPips(counts[0]), quorum: counts[0].quorum }
@@ -209,11 +209,11 @@ function tallyOf(member: MemberView, frame: DrawContext): Tally | null {
     return votesTally(ballots.pre, countVotes(member, world))
   }
   const [incoming] = memberVoterSets(member, world)
-  if (isAboutTimers(frame)) {
-    if (!isFeatured(frame, 'votes') || !frame.draws('MsgVoteResp')) return null
+  if (isAboutTimers(context)) {
+    if (!isFeatured(context, 'votes') || !context.draws('MsgVoteResp')) return null
     // The votes stay, and the late ones are added as they arrive.
     const isOnItsWay = (voter: Name): boolean =>
-      frame.flights.some((one) => one.type === 'MsgVoteResp' && one.from === voter && one.arrivesAt > at)
+      context.flights.some((one) => one.type === 'MsgVoteResp' && one.from === voter && one.arrivesAt > at)
     const hasVoted = (voter: Name): boolean =>
       world.members.some((one) => one.name === voter && one.vote === name && one.term === member.term)
     return votesTally(
@@ -228,23 +228,23 @@ function tallyOf(member: MemberView, frame: DrawContext): Tally | null {
       .find((event) => event.at === instantOf(at) && event.kind === 'election' && event.member === name)
   if (victory?.kind === 'election' && has('votes'))
     return votesTally(false, [createUnnamedCount(incoming.names.length, victory.quorum, victory.grants)])
-  return has('quorum') && motion.quorumChange === null ? fadingAcks(member, frame) : null
+  return has('quorum') && motion.quorumChange === null ? fadingAcks(member, context) : null
 }
 
 /** Returns the acks of the picked entry, or else of a leader's last other than housekeeping. They appear with it, and fade after its commit. */
-function fadingAcks(member: MemberView, frame: DrawContext): Tally | null {
+function fadingAcks(member: MemberView, context: DrawContext): Tally | null {
   const { name, commit, firstIndex } = member
-  const { world, motion, events, emphasis } = frame
+  const { world, motion, events, emphasis } = context
   let { index } = member.last
-  while (index > firstIndex && isHousekeepingAt(index, member, frame)) index--
+  while (index > firstIndex && isHousekeepingAt(index, member, context)) index--
   const { picked } = world.cluster
   if (picked !== undefined) {
     if (picked.index === null || picked.index > member.last.index) return null
     index = picked.index
   }
-  const acks = ackTally(member, frame, index)
+  const acks = ackTally(member, context, index)
   // At a story's step, the count of a committed entry that the caption does not mention would pass for the quorum.
-  if (isOutlining(frame))
+  if (isOutlining(context))
     return index > commit || findHighlightedEntries(emphasis, world).length > 0 ? acks : null
   const committed = events.findLast(
     (event) => event.kind === 'committed' && event.member === name && event.leads && event.from <= index,
@@ -254,7 +254,7 @@ function fadingAcks(member: MemberView, frame: DrawContext): Tally | null {
       ?.progress ?? 1
   const opacity = Math.max(
     index > commit ? appending : 0,
-    committed === undefined ? 0 : lingerOpacity(committed.at, ACKS_LINGER, frame),
+    committed === undefined ? 0 : lingerOpacity(committed.at, ACKS_LINGER, context),
   )
   return acks === null || opacity === 0 ? null : { ...acks, opacity }
 }

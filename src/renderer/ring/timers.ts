@@ -28,8 +28,12 @@ export function isLosingQuorum({ quorumCheck: check }: MemberView, at: SimMicros
  * twice the election timeout, so that the members' randomized timeouts can be compared. If its resets are featured, it is
  * the member's own timeout, so that a heartbeat fills it.
  */
-export function timerMarks(member: MemberView, frame: DrawContext, isTranslucent: boolean): readonly Mark[] {
-  const { at, disc, has, electionMicros, timerResets, age, t } = frame
+export function timerMarks(
+  member: MemberView,
+  context: DrawContext,
+  isTranslucent: boolean,
+): readonly Mark[] {
+  const { at, disc, has, electionMicros, timerResets, age, t } = context
   const deadline =
     has('role') && isLosingQuorum(member, at) ? member.quorumCheck?.checksAt : member.timer?.firesAt
   if (deadline === undefined || !has('timer') || member.isLearner) return []
@@ -45,13 +49,13 @@ export function timerMarks(member: MemberView, frame: DrawContext, isTranslucent
   const gained = clamp(arrival - previous, member.tickMicros, 2 * electionMicros)
   const { radius, width } = disc.timer
   const full =
-    isFeatured(frame, 'timer-resets') && member.timer !== null
+    isFeatured(context, 'timer-resets') && member.timer !== null
       ? deadline - (heartbeat?.arrivesAt ?? member.timer.startedAt)
       : 2 * electionMicros
   const degrees = (left: number): number =>
     clamp(STEP_DEGREES * Math.round((360 * left) / full / STEP_DEGREES), 0.1, 359.9)
   const hue = has('term') ? termLineColor(member.term) : 'i1'
-  const isSubject = isAboutTimers(frame)
+  const isSubject = isAboutTimers(context)
   const end = degrees(deadline - at - refilling * gained)
   const joint = Math.max(0.1, Math.floor(end / TIP_DEGREES) * TIP_DEGREES)
   const paint = { stroke: isSubject ? hue : 'i2', width, round: !isSubject }

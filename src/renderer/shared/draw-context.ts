@@ -26,17 +26,17 @@ export interface DrawInputs extends StageOptions, Omit<StageMoment, 'flights'> {
 }
 
 /** The code that draws an opened member and its close-ups. The page loads it when a member is first opened. */
-export interface InsideView {
-  readonly cutawayLayer: DrawLayer
+export interface InsideRenderer {
+  readonly cutawayLayer: DrawPass
   /** Returns the point in an opened member at which a message ends, or null if the member is not open. */
-  readonly findCutawayPoint: (frame: DrawContext, name: Name, what: number | 'ack' | 'db') => Point | null
+  readonly findCutawayPoint: (context: DrawContext, name: Name, what: number | 'ack' | 'db') => Point | null
   /** Draws a close-up, the overview, or the camera's move between them. */
-  readonly cameraMarks: (frame: DrawContext, drawOverview: () => readonly Mark[]) => readonly Mark[]
+  readonly cameraMarks: (context: DrawContext, drawOverview: () => readonly Mark[]) => readonly Mark[]
 }
 
 /** Everything that a layer draws from. */
 export interface DrawContext extends DrawInputs {
-  readonly insideView: InsideView
+  readonly insideView: InsideRenderer
   readonly motion: Motion
   /** Where the members are in this frame. */
   readonly layout: GlidingLayout
@@ -67,7 +67,7 @@ export interface PlacedCard {
 }
 
 /** Draws one layer of the picture. `below` holds the marks of the layers before it. */
-export type DrawLayer = (frame: DrawContext, below: readonly Mark[]) => readonly Mark[]
+export type DrawPass = (context: DrawContext, below: readonly Mark[]) => readonly Mark[]
 
 /** The transitions under way in one frame. Effects fill it in, and layers read it. */
 export interface Motion {
@@ -122,10 +122,10 @@ export interface MemberMotion {
 }
 
 /** Wraps a function that several layers call, so that it runs once for each frame. */
-export function oncePerFrame<T>(compute: (frame: DrawContext) => T): (frame: DrawContext) => T {
-  let last: { readonly frame: DrawContext; readonly result: T } | null = null
-  return (frame) => {
-    if (last?.frame !== frame) last = { frame, result: compute(frame) }
+export function oncePerDrawing<T>(compute: (context: DrawContext) => T): (context: DrawContext) => T {
+  let last: { readonly context: DrawContext; readonly result: T } | null = null
+  return (context) => {
+    if (last?.context !== context) last = { context, result: compute(context) }
     return last.result
   }
 }

@@ -23,9 +23,9 @@ interface Effect<E> {
   /** Set if the Logs view stretches the transition over a longer hold. */
   readonly fillsHold?: true
   /** Records the transition in `motion`. `progress` runs from 0 to 1. */
-  readonly animate?: (event: E, progress: number, motion: Motion, frame: DrawInputs) => void
+  readonly animate?: (event: E, progress: number, motion: Motion, context: DrawInputs) => void
   /** Explains a decision. The callout is shown while playback holds or rests on the event's instant. */
-  readonly callout?: (event: E, frame: DrawInputs) => Callout | undefined
+  readonly callout?: (event: E, context: DrawInputs) => Callout | undefined
   /** Set with `callout`: the message that the decision is about. If that is hidden, so is the callout. */
   readonly message?: FlightMessageType
 }
@@ -79,11 +79,11 @@ function isCrowded(append: TraceEventOf<'appended'>, { events, viewMs }: DrawInp
 const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
   appended: {
     ms: LANDING_MS,
-    animate: (event, progress, { of, logChanges }, frame) => {
+    animate: (event, progress, { of, logChanges }, context) => {
       const { member, first, last, at } = event
       // The entries that a run starts with are in place from the first frame.
       if (at === 0) return
-      of(member).appends.push({ first, last, progress, isCrowded: isCrowded(event, frame) })
+      of(member).appends.push({ first, last, progress, isCrowded: isCrowded(event, context) })
       logChanges.push({ member, lastBefore: first - 1, progress })
     },
   },
@@ -140,14 +140,14 @@ const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
   },
   crashed: {
     ms: 700,
-    animate: ({ member, role, lostEntries }, progress, motion, frame) => {
+    animate: ({ member, role, lostEntries }, progress, motion, context) => {
       const own = Object.assign(motion.of(member), { stopping: progress })
       if (role === 'leader') own.dethroning = progress
-      moveRemovedRow(member, progress, motion, frame)
+      moveRemovedRow(member, progress, motion, context)
       if (lostEntries === 0) return
-      const last = frame.world.members.find(({ name }) => name === member)?.last.index ?? 0
+      const last = context.world.members.find(({ name }) => name === member)?.last.index ?? 0
       // Some of the lost entries may have replaced others, so their number does not say where the log ended.
-      const append = frame.events.findLast((one) => one.kind === 'appended' && one.member === member)
+      const append = context.events.findLast((one) => one.kind === 'appended' && one.member === member)
       const lastBefore = append?.kind === 'appended' ? append.last : last + lostEntries
       own.loss = { lastBefore, progress }
       // The columns stay until the entries have fallen.
@@ -156,16 +156,16 @@ const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
   },
   stopped: {
     ms: 700,
-    animate: ({ member }, progress, motion, frame) => {
+    animate: ({ member }, progress, motion, context) => {
       motion.of(member).stopping = progress
-      moveRemovedRow(member, progress, motion, frame)
+      moveRemovedRow(member, progress, motion, context)
     },
   },
   started: {
     ms: 500,
-    animate: ({ member, at }, progress, motion, frame) => {
+    animate: ({ member, at }, progress, motion, context) => {
       if (at > 0) Object.assign(motion.of(member), { starting: progress, ripple: progress })
-      moveRemovedRow(member, progress, motion, frame)
+      moveRemovedRow(member, progress, motion, context)
     },
   },
   'snapshot-received': {
@@ -186,17 +186,18 @@ const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
   healed: regroup,
   configured: {
     ms: GLIDE_MS,
-    animate: ({ subject, isNewMachine, change }, progress, motion, frame) => {
-      const [{ reseatings }, { world, events }] = [motion, frame]
+    animate: ({ subject, isNewMachine, change }, progress, motion, context) => {
+      const [{ reseatings }, { world, events }] = [motion, context]
       const hasStoppedSince = events.some(
-        (one) => one.kind === 'stopped' && one.member === subject && frame.age(one.at) <= progress * GLIDE_MS,
+        (one) =>
+          one.kind === 'stopped' && one.member === subject && context.age(one.at) <= progress * GLIDE_MS,
       )
       if (
         change === 'removed' &&
         !hasStoppedSince &&
         world.members.some(({ name, status }) => name === subject && status === 'down')
       )
-        moveRemovedRow(subject, progress, motion, frame)
+        moveRemovedRow(subject, progress, motion, context)
       if (isNewMachine !== true) return
       const replaced = world.members.find(({ name }) => name === subject)?.replaces ?? []
       reseatings.push({
@@ -217,7 +218,7 @@ export function affectsPicture(event: TraceEvent): boolean {
 }
 
 /** Applies the effects of all recent events at the playhead. */
-export function computeMotion(frame: DrawInputs): Motion {
+export function computeMotion(context: DrawInputs): Motion {
   const members = new Map<Name, MemberMotion>()
   const of = (name: Name): MemberMotion => {
     const member = members.get(name) ?? { appends: [], commits: [] }
@@ -229,9 +230,9 @@ export function computeMotion(frame: DrawInputs): Motion {
     logChanges: [],
     of,
     callout: null,
-    quorumChange: findQuorumChange(frame),
+    quorumChange: findQuorumChange(context),
   }
-  const { events, viewMs, at } = frame
+  const { events, viewMs, at } = context
   const sinceMs = viewMs(at) - MAX_EFFECT_MS
   const first = events.findLastIndex((event) => event.at < instantOf(at) && viewMs(event.at) < sinceMs) + 1
   let bestRank = Infinity
@@ -243,14 +244,14 @@ export function computeMotion(frame: DrawInputs): Motion {
       callout,
       message,
     } = (EFFECTS[event.kind] ?? {}) as Effect<TraceEvent>
-    const holdMs = fillsHold && frame.logs !== undefined ? measureHold(event.at, viewMs) : 0
+    const holdMs = fillsHold && context.logs !== undefined ? measureHold(event.at, viewMs) : 0
     const ms = Math.max(usualMs, holdMs)
-    const age = frame.age(event.at)
-    if (age < ms) animate?.(event, age / ms, motion, frame)
-    const presence = message === undefined || !frame.draws(message) ? 0 : calloutPresence(event, frame)
+    const age = context.age(event.at)
+    if (age < ms) animate?.(event, age / ms, motion, context)
+    const presence = message === undefined || !context.draws(message) ? 0 : calloutPresence(event, context)
     // Like the caption, show the last step that the user stepped to, or else the first decision of the highest priority.
-    const rank = event.at === frame.restedAt ? -event.seq : rankOf(event)
-    const content = presence > 0 && rank < bestRank ? callout?.(event, frame) : undefined
+    const rank = event.at === context.restedAt ? -event.seq : rankOf(event)
+    const content = presence > 0 && rank < bestRank ? callout?.(event, context) : undefined
     if (content === undefined) continue
     motion.callout = { ...content, key: `callout:${event.id}`, presence }
     bestRank = rank

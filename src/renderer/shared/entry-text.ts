@@ -29,11 +29,11 @@ export function putLabels(
 }
 
 /** Returns the texts for a log entry, longest first. Empty if its contents are unknown. */
-export function entryLabels(entry: EntryView | undefined, frame: DrawInputs): readonly string[] {
+export function entryLabels(entry: EntryView | undefined, context: DrawInputs): readonly string[] {
   if (entry === undefined) return []
   // A tile has room for the stored object of a transaction, but rarely for its verb as well.
   if (entry.kind === 'txn' && entry.subject !== '') return [entry.value]
-  return entry.kind === 'put' ? putLabels(entry, frame) : [frame.t('entry', entry)]
+  return entry.kind === 'put' ? putLabels(entry, context) : [context.t('entry', entry)]
 }
 
 /** Returns up to two short lines that say what an entry does: a put's key and value, or else its kind and subject, or its object's. */

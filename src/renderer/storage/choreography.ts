@@ -112,11 +112,11 @@ export function blendStates<Piece extends PieceBase, Phase extends string>(
   steps: readonly StorageStep[],
   layout: PieceLayout<Piece>,
   choreography: Choreography<Piece, Phase>,
-  frame: DrawInputs,
+  context: DrawInputs,
 ): Blend<Piece, Phase> | null {
   const view = steps.at(-1)?.view
   if (view === undefined) return null
-  const transitions = findTransitions(steps, choreography, frame)
+  const transitions = findTransitions(steps, choreography, context)
   const live = new Map<string, Live<Piece, Phase>>(layout(transitions[0]?.before ?? view))
   for (const transition of transitions) applyTransition(live, transition, layout, choreography)
   const byKind = group(live.values(), ({ kind }) => kind)
@@ -140,7 +140,7 @@ export function findPhase<Phase extends string>(
 function findTransitions<Piece extends PieceBase, Phase extends string>(
   steps: readonly StorageStep[],
   choreography: Choreography<Piece, Phase>,
-  frame: DrawInputs,
+  context: DrawInputs,
 ): readonly Transition<Phase>[] {
   const transitions: Transition<Phase>[] = []
   let end = steps.length
@@ -156,11 +156,11 @@ function findTransitions<Piece extends PieceBase, Phase extends string>(
     if (
       start >= end ||
       before === undefined ||
-      frame.viewMs(frame.at) - frame.viewMs(afterHold(at)) > MAX_EFFECT_MS
+      context.viewMs(context.at) - context.viewMs(afterHold(at)) > MAX_EFFECT_MS
     )
       break
     const causes = steps.slice(start, end).flatMap((step) => step.causes)
-    transitions.unshift(timeTransition(describeChange(before, last.view, causes), choreography, at, frame))
+    transitions.unshift(timeTransition(describeChange(before, last.view, causes), choreography, at, context))
     end = start > first ? 0 : start
   }
   const first = transitions.findIndex(({ phases, isStill }) => isStill || phases.get('settle') !== 1)

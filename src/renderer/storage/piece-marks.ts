@@ -28,7 +28,7 @@ import { estimateTextWidth, MONO_CHAR_EMS, truncateText } from '../shared/text-w
 import type { Passage as AnyPassage } from './choreography.ts'
 import type { OverviewPose } from '../inside/pieces.ts'
 import type { Quadrants } from '../inside/quadrants.ts'
-import type { LivePiece, Machine, Passage } from '../inside/transitions.ts'
+import type { LivePiece, OverviewState, Passage } from '../inside/transitions.ts'
 import { labelObjectKey } from '../../model/stored-objects.ts'
 import { logCellMarks } from '../shared/log-cell.ts'
 import { DASH, FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../shared/measures.ts'
@@ -43,9 +43,9 @@ const TOKEN_START_SCALE = 0.7
 
 /** Everything that a quadrant is drawn from. */
 export interface Interior {
-  readonly frame: DrawContext
+  readonly context: DrawContext
   readonly quadrants: Quadrants
-  readonly machine: Machine
+  readonly machine: OverviewState
   /** The index of the selected entry, or null. */
   readonly selected: number | null
 }

@@ -1,10 +1,10 @@
+/** Whether anyone is watching: the user's activity, the tab's visibility, and an embed's sleep. */
 import { createStore } from 'zustand/vanilla'
 
 /**
  * An embed sleeps while its frame is scrolled out of view: playback is suspended and the frame loop stops, so it costs
  * the host page nothing. A page that is not in a frame never sleeps.
  */
-
 const store = createStore(() => ({ isOffScreen: false, wakeLocks: 0 }))
 
 export function isAsleep({ isOffScreen, wakeLocks } = store.getState()): boolean {

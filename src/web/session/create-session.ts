@@ -57,11 +57,11 @@ export function createSession(options: SessionOptions): Session {
   const { mainSession, isLive = false } = options
   const modes = mainSession?.modes ?? createActor(uiModesMachine)
   const client = new WorkerClient({
-    onReset: (reset) => frames.receiveReset(reset),
-    onFrames: (batch) => frames.receiveFrames(batch),
+    onReset: (reset) => framePlayer.receiveReset(reset),
+    onFrames: (batch) => framePlayer.receiveFrames(batch),
     onCrash: halt,
   })
-  const frames: FramePlayer =
+  const framePlayer: FramePlayer =
     mainSession === undefined
       ? new FramePlayer(store, modes, client, stopAtRunEnd)
       : new SideFramePlayer(store, client, mainSession, (pos) => run.seek({ kind: 'pos', pos }))
@@ -73,10 +73,10 @@ export function createSession(options: SessionOptions): Session {
   const modesSubscription = modes.subscribe((now) => {
     const before = mode
     mode = selectPlaybackMode(now)
-    frames.handleModeChange()
+    framePlayer.handleModeChange()
     // Fast playback batches steps, so reload them at full resolution on pause.
-    if (mode === 'paused' && before === 'playing' && frames.isCoarse())
-      void run.seek({ kind: 'pos', pos: frames.currentPos() })
+    if (mode === 'paused' && before === 'playing' && framePlayer.isCoarse())
+      void run.seek({ kind: 'pos', pos: framePlayer.currentPos() })
   })
   const stopActivityTracking = mainSession === undefined ? startModes() : () => undefined
   const isMomentPending = (): boolean => isStoryMoving(story.getSnapshot())
@@ -89,7 +89,7 @@ export function createSession(options: SessionOptions): Session {
       isOpeningQueued = false
       const state = store.getState()
       // A story's step may rest just before an input of the same instant, which must not happen yet.
-      const at = isStoryNarrating(story.getSnapshot()) ? frames.pos() : frames.currentPos()
+      const at = isStoryNarrating(story.getSnapshot()) ? framePlayer.pos() : framePlayer.currentPos()
       return { kind: 'open-member', epoch: state.run.epoch, at, opened: getOpenedMember(state) }
     })
     void opening.then((response) => {
@@ -98,16 +98,16 @@ export function createSession(options: SessionOptions): Session {
       run.reportIfError(response)
     })
   })
-  const controls = createRunMutationMethods(store, frames, run, modes, notices)
+  const controls = createRunMutationMethods(store, framePlayer, run, modes, notices)
   const viewMethods = createViewStateMethods(store, modes)
-  const player = createStepPlayer(store, frames, run, modes, notices)
-  const story = createStoryActor(store, frames, run, modes, client, player)
+  const player = createStepPlayer(store, framePlayer, run, modes, notices)
+  const story = createStoryActor(store, framePlayer, run, modes, client, player)
   const navigation = createPageNavigator(store, story, player, saveRun, (next, at) => {
     const loaded = run.load(next, at ?? null)
     if (store.getState().view.motion === 'full') modes.send({ type: 'PLAY' })
     return loaded
   })
-  const requestPlan = createPlanRequester(store, frames, run, notices, player)
+  const requestPlan = createPlanRequester(store, framePlayer, run, notices, player)
   player.start()
   story.start()
   if (!isLive) void run.open(options.recording, options.at, options.undo)
@@ -127,12 +127,12 @@ export function createSession(options: SessionOptions): Session {
       extend: (extension) => client.extend(extension),
       catchUp: (to) => client.request({ kind: 'catch-up', to }),
       reset: (pos) => run.seek({ kind: 'pos', pos }),
-      stopAt: (until) => frames.direct(until === null ? null : { until, holds: 'motion' }),
-      setMinGrain: (grain) => frames.setMinGrain(grain),
-      isCoarse: () => frames.isCoarse(),
+      stopAt: (until) => framePlayer.direct(until === null ? null : { until, holds: 'motion' }),
+      setMinGrain: (grain) => framePlayer.setMinGrain(grain),
+      isCoarse: () => framePlayer.isCoarse(),
     },
-    ...createPlayheadMethods(frames, run, modes, player),
-    frame: (nowMs) => frames.frame(nowMs),
+    ...createPlayheadMethods(framePlayer, run, modes, player),
+    frame: (nowMs) => framePlayer.frame(nowMs),
     ...controls,
     ...createPlannedActionMethods(store, modes, notices, player, requestPlan),
     ...createTourMethods(store, run, modes, player, requestPlan, () => navigation.resetRun(), options.tour),
@@ -140,7 +140,7 @@ export function createSession(options: SessionOptions): Session {
     ...viewMethods,
     queryPanel: async <Q extends PanelQuery>(query: Q, moment?: Pos) => {
       await run.opened()
-      const at = moment ?? frames.currentPos()
+      const at = moment ?? framePlayer.currentPos()
       const response = await client.request({ kind: 'panel', at, query })
       if (!response.ok) return response
       const { value } = response
@@ -158,7 +158,7 @@ export function createSession(options: SessionOptions): Session {
       const died = status.kind === 'halted' ? status.recording : null
       await run.open(
         died ?? recording(),
-        shown.recording === null ? options.at : frames.currentPos(),
+        shown.recording === null ? options.at : framePlayer.currentPos(),
         shown.userActions,
       )
       if (store.getState().status.kind === 'ready') modes.send({ type: 'RESTART' })
@@ -180,7 +180,7 @@ export function createSession(options: SessionOptions): Session {
           : formatMomentUrlHash(
               { view, route },
               recording(),
-              at ?? frames.currentPos(),
+              at ?? framePlayer.currentPos(),
               storyState.hasTag('attempting') ? source : null,
               at === undefined && moment !== null ? computeLinkFingerprint(moment.world) : null,
             )
@@ -202,7 +202,7 @@ export function createSession(options: SessionOptions): Session {
   /** Returns a function that restores the current run, with its playhead, undo stack and playback mode. */
   function saveRun(): () => Promise<void> {
     const { run: saved } = store.getState()
-    const at = frames.currentPos()
+    const at = framePlayer.currentPos()
     const wasPlaying = mode === 'playing'
     return async () => {
       if (saved.recording === null) return
@@ -232,7 +232,7 @@ export function createSession(options: SessionOptions): Session {
   }
 
   function halt(crash: WorkerCrash): void {
-    const at = crash.recording === null ? frames.micros() : crash.at
+    const at = crash.recording === null ? framePlayer.micros() : crash.at
     const last = crash.recording ?? store.getState().run.recording
     store.setState({ status: { kind: 'halted', message: crash.message, at, recording: last } })
     if (mainSession === undefined) modes.send({ type: 'HALT' })

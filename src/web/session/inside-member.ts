@@ -6,15 +6,15 @@ import { getKeyCursor, isRevisionListed, type RevisionsCursor } from '../../mode
 import type { OpenedMember, StorageView } from '../../model/frames/storage.ts'
 import { seatMembers } from '../../renderer/layout/seating.ts'
 import type { AppState } from './store/app-state.ts'
-import type { InsideView } from '../../renderer/shared/draw-context.ts'
+import type { InsideRenderer } from '../../renderer/shared/draw-context.ts'
 
 /** A value of `view.inside` that names no member, so that the default one is opened once there is a run. */
 export const DEFAULT_MEMBER = ''
 
-let insideView: InsideView | null = null
+let insideView: InsideRenderer | null = null
 
 /** Returns the code that draws an opened member. It is null until `loadInsideView` has succeeded. */
-export function getInsideView(): InsideView | null {
+export function getInsideView(): InsideRenderer | null {
   return insideView
 }
 

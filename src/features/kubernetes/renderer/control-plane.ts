@@ -61,7 +61,7 @@ interface Places {
 }
 
 /** Places everything in one row, or on a narrow stage in two, with the texts below them. */
-function measurePlaces({ regions, frame }: RevisionsPicture): Places {
+function measurePlaces({ regions, context }: RevisionsPicture): Places {
   const { x, y, width } = regions.area
   const isNarrow = regions.density === 'narrow' || width < MIN_CONTROL_PLANE_WIDTH
   const { box: height, padding, gap, font } = SIZES[isNarrow ? 'narrow' : regions.density]
@@ -75,7 +75,7 @@ function measurePlaces({ regions, frame }: RevisionsPicture): Places {
   const callers = Object.fromEntries(CALLERS.map((name) => [name, place(name, top)])) as Record<Caller, Box>
   left = isNarrow ? x : left + 0.04 * width
   const apiServer = place(API_SERVER, isNarrow ? top + height + 16 : top)
-  const row = drawMemberRow(frame.world)
+  const row = drawMemberRow(context.world)
   const scale = Math.min(1, (MAX_MEMBERS_SHARE * width) / row.width)
   const middle = boxCenter(apiServer).y
   const etcd = {
@@ -94,13 +94,14 @@ function measurePlaces({ regions, frame }: RevisionsPicture): Places {
 }
 
 export function controlPlaneMarks(picture: RevisionsPicture): readonly Mark[] {
-  const { frame, regions } = picture
+  const { context, regions } = picture
   const places = measurePlaces(picture)
   const { callers, apiServer, etcd, members, font, labels } = places
   const exchange = findExchange(picture)
-  const command = findCommand(frame)
-  const isRunning = command !== null && frame.at <= command.to
-  const isRestarting = isRunning && command.text.startsWith(`restart ${API_SERVER}`) && frame.at < command.to
+  const command = findCommand(context)
+  const isRunning = command !== null && context.at <= command.to
+  const isRestarting =
+    isRunning && command.text.startsWith(`restart ${API_SERVER}`) && context.at < command.to
   const isAsking = isRunning && /kubectl|^(watch|list)-/.test(command.text)
   const active = exchange?.caller ?? (isAsking && exchange?.row == null ? 'kubectl' : null)
   const progress = (phase: Phase): number => exchange?.transition?.phases.get(phase) ?? 1
@@ -123,7 +124,7 @@ export function controlPlaneMarks(picture: RevisionsPicture): readonly Mark[] {
         nameOf(caller),
         callers[caller],
         font,
-        hasExited(caller, frame) ? 'down' : caller === active ? 'active' : 'idle',
+        hasExited(caller, context) ? 'down' : caller === active ? 'active' : 'idle',
       ),
     ),
     ...componentMarks(
@@ -146,7 +147,7 @@ export function controlPlaneMarks(picture: RevisionsPicture): readonly Mark[] {
     ...(exchange === null
       ? []
       : [
-          ...factLabel('exchange:request', formatRequest(exchange, frame), labels.width, {
+          ...factLabel('exchange:request', formatRequest(exchange, context), labels.width, {
             ...text,
             y: labels.request,
             weight: WEIGHT.bold,

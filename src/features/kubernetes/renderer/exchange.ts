@@ -28,11 +28,11 @@ export interface ShownExchange {
   readonly transition: Transition<Phase> | null
 }
 
-export function findExchange({ history, frame, transitions }: RevisionsPicture): ShownExchange | null {
+export function findExchange({ history, context, transitions }: RevisionsPicture): ShownExchange | null {
   const { latest = null, waiting = null } = history?.application ?? {}
-  const since = Math.max(frame.at - SHOWN_MICROS, findCommand(frame)?.from ?? 0)
+  const since = Math.max(context.at - SHOWN_MICROS, findCommand(context)?.from ?? 0)
   if (latest === null || latest.at < since)
-    return waiting !== null && frame.at - waiting.at > SLOW_MICROS
+    return waiting !== null && context.at - waiting.at > SLOW_MICROS
       ? { row: null, request: waiting, caller: null, transition: null }
       : null
   const row = history?.rows.find(({ main }) => main === latest.revision) ?? null
@@ -69,9 +69,9 @@ export function formatRequest({ row, request }: ShownExchange, { t }: DrawContex
 /** Returns the texts for etcd's response, longest first. */
 export function formatResponse(
   { row, request }: ShownExchange,
-  { frame, history }: RevisionsPicture,
+  { context, history }: RevisionsPicture,
 ): readonly string[] {
-  const { t, at } = frame
+  const { t, at } = context
   const texts = getLanguagePack(t.lang).kubernetes
   if (row !== null) return [texts.stored({ revision: row.main })]
   if (request === null) return []

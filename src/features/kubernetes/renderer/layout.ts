@@ -32,8 +32,8 @@ export const OBJECT_LABEL_EMS = 2.25
 const LOW_LANE_EMS = 1.55
 
 /** Puts the control plane above the title, and leaves no room for rows. The note is as wide as the stage, and gives way to the lanes, down to its least height. */
-export function measureObjectRegions({ space, frame }: CloseUpInput, view: RevisionsView): Regions {
-  const [noteHeight, laneCount] = [measurePanelHeight(space, frame), view.lanes.length + 1]
+export function measureObjectRegions({ space, context }: CloseUpInput, view: RevisionsView): Regions {
+  const [noteHeight, laneCount] = [measurePanelHeight(space, context), view.lanes.length + 1]
   const { area } = space
   const { density, font } = measureRegions(space)
   const isStacked = density === 'narrow' || area.width < MIN_CONTROL_PLANE_WIDTH

@@ -17,7 +17,7 @@ import { getLanguagePack } from '../../../i18n/translator.ts'
 export function objectLaneMarks(lane: LivePiece<'lane'>, picture: RevisionsPicture): readonly Mark[] {
   const { id, key, type, count, pose, exit } = lane
   if (key !== null && type === null) return laneMarks(lane, picture)
-  const { regions, frame, view } = picture
+  const { regions, context, view } = picture
   const { font, lanes, density } = regions
   const width = pose.x - lanes.x - 8
   const isStacked = density === 'narrow' || pose.level >= OBJECT_LABEL_EMS * font.small
@@ -27,8 +27,8 @@ export function objectLaneMarks(lane: LivePiece<'lane'>, picture: RevisionsPictu
   const line = shapeMark(`${id}:line`, `M${width + 8} 0H${lanes.width}`, { stroke: 'l1' })
   const place = { x: lanes.x, y: pose.y, opacity: presenceOf(lane) }
   if (key === null) {
-    const more = [frame.t('moreKeys', { n: count }), `+${count}`]
-    const { backgroundKinds, backgroundKindsBrief } = getLanguagePack(frame.t.lang).kubernetes
+    const more = [context.t('moreKeys', { n: count }), `+${count}`]
+    const { backgroundKinds, backgroundKindsBrief } = getLanguagePack(context.t.lang).kubernetes
     const kinds = [backgroundKinds, backgroundKindsBrief]
     const labels = [
       ...fittingLabel(`${id}:label`, more, width, { ...upper, size: font.small + 1 }),

@@ -25,20 +25,25 @@ import { getLanguagePack } from '../../../i18n/translator.ts'
 const COMMAND_SHOWN_MICROS = 3_000_000
 
 export function panelMarks(picture: RevisionsPicture): readonly Mark[] {
-  const { frame, regions, history } = picture
+  const { context, regions, history } = picture
   const metrics = measureMetrics(regions.note.width, regions.font.small)
   const selected = history?.rows.findLast(({ index, key }) =>
-    frame.inside?.entry == null ? key === picture.key : index === frame.inside.entry,
+    context.inside?.entry == null ? key === picture.key : index === context.inside.entry,
   )
   if (selected !== undefined)
     return textPanelMarks(describeRow(selected, picture, metrics), false, picture, metrics)
-  if (frame.inside?.excerpt !== undefined) return excerptMarks(frame.inside.excerpt, picture, metrics)
-  const command = findCommand(frame)
-  if (command !== null && frame.at - command.to > COMMAND_SHOWN_MICROS)
+  if (context.inside?.excerpt !== undefined) return excerptMarks(context.inside.excerpt, picture, metrics)
+  const command = findCommand(context)
+  if (command !== null && context.at - command.to > COMMAND_SHOWN_MICROS)
     return textPanelMarks([{ text: '$', isStrong: false }], true, picture, metrics)
   if (command !== null)
-    return textPanelMarks(layOutCommand(command, frame.at >= command.to, metrics), true, picture, metrics)
-  const hint = wrapText(getLanguagePack(frame.t.lang).kubernetes.objectsNote, metrics.width, metrics.size, 2)
+    return textPanelMarks(layOutCommand(command, context.at >= command.to, metrics), true, picture, metrics)
+  const hint = wrapText(
+    getLanguagePack(context.t.lang).kubernetes.objectsNote,
+    metrics.width,
+    metrics.size,
+    2,
+  )
   return textPanelMarks(
     hint.map((text) => ({ text, isStrong: false })),
     false,
@@ -49,11 +54,11 @@ export function panelMarks(picture: RevisionsPicture): readonly Mark[] {
 
 function describeRow(
   { main, key, value, object }: RevisionRow,
-  { frame }: RevisionsPicture,
+  { context }: RevisionsPicture,
   { width, size }: PanelMetrics,
 ): readonly PanelLine[] {
-  const texts = getLanguagePack(frame.t.lang).kubernetes
-  const change = object === undefined ? (value ?? frame.t('tombstone')) : texts.change(getChange(object))
+  const texts = getLanguagePack(context.t.lang).kubernetes
+  const change = object === undefined ? (value ?? context.t('tombstone')) : texts.change(getChange(object))
   const facts = texts.revision({ revision: main, change, manager: object?.writer ?? null })
   return [
     ...wrapText(key, width / 1.05, size, 1).map((text) => ({ text, isStrong: true })),
@@ -98,7 +103,7 @@ function textPanelMarks(
 /** Draws the bytes around a match as a grid of characters. Those that are not printable ASCII are dots. */
 function excerptMarks(
   excerpt: WalExcerpt,
-  { regions: { note }, frame, view }: RevisionsPicture,
+  { regions: { note }, context, view }: RevisionsPicture,
   { size, leading, width }: PanelMetrics,
 ): readonly Mark[] {
   const { before, match, after, offset, matches } = excerpt
@@ -121,7 +126,7 @@ function excerptMarks(
   const bytes = `${before.slice(-start).padStart(start)}${match}${after}`.replaceAll(/[^!-~]/g, '.')
   const [x, top] = [note.x + PADDING.x, note.y + PADDING.y + leading + 2]
   const facts = { member: view.member, file: shortenFileName(excerpt.file), offset, matches }
-  const texts = getLanguagePack(frame.t.lang).kubernetes
+  const texts = getLanguagePack(context.t.lang).kubernetes
   const title = texts.walExcerpt(facts)
   const item = { kind: 'label', text: `${title}: ${match}`, box: note } as const
   const run = (id: string, from: number, to: number, isMatch: boolean): Mark =>

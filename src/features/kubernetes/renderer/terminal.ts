@@ -35,16 +35,16 @@ export function measureMetrics(width: number, smallFont: number): PanelMetrics {
  */
 export function measurePanelHeight(
   { area, minFontSize }: CloseUpSpace,
-  frame: DrawContext,
+  context: DrawContext,
 ): { readonly least: number; readonly most: number } {
-  const { excerpt, commands = [] } = frame.inside ?? {}
+  const { excerpt, commands = [] } = context.inside ?? {}
   if (excerpt !== undefined) return { least: EXCERPT_SHARE * area.height, most: EXCERPT_SHARE * area.height }
   const metrics = measureMetrics(area.width, minFontSize)
   const heightOf = (some: readonly RecordedCommand[]): number => {
     const lines = max(some, (command) => layOutCommand(command, true, metrics).length) ?? 0
     return Math.min(Math.max(2, lines) * metrics.leading + 2 * PADDING.y, MAX_TERMINAL_SHARE * area.height)
   }
-  const current = findCommand(frame)
+  const current = findCommand(context)
   return { least: heightOf(current === null ? [] : [current]), most: heightOf(commands) }
 }
 

@@ -35,7 +35,7 @@ export function dbCloseUpMarks(input: CloseUpInput): readonly Mark[] {
   const picture = buildPicture(input)
   if (picture === null) {
     const { area, minFontSize } = input.space
-    return factLabel('db:none', [input.frame.t('noDb')], area.width, {
+    return factLabel('db:none', [input.context.t('noDb')], area.width, {
       ...boxCenter(area),
       anchor: 'middle',
       size: minFontSize + 3,
@@ -53,13 +53,13 @@ export function dbCloseUpMarks(input: CloseUpInput): readonly Mark[] {
 }
 
 /** Returns null if the member has no readable db file. */
-function buildPicture({ frame, space, steps }: CloseUpInput): DbPicture | null {
-  const bands = measureBands(space, isFeatured(frame, 'db-file'))
+function buildPicture({ context, space, steps }: CloseUpInput): DbPicture | null {
+  const bands = measureBands(space, isFeatured(context, 'db-file'))
   const layout = layoutPieces(bands)
-  const held = listHeldViews(steps, frame)
-  const blend = blendStates(steps, layout, choreographyOf(held), frame)
-  const defragmented = findRecentDefrag(steps, frame.at)
-  return blend?.view.db ? { frame, bands, layout, blend, held, defragmented, db: blend.view.db } : null
+  const held = listHeldViews(steps, context)
+  const blend = blendStates(steps, layout, choreographyOf(held), context)
+  const defragmented = findRecentDefrag(steps, context.at)
+  return blend?.view.db ? { context, bands, layout, blend, held, defragmented, db: blend.view.db } : null
 }
 
 function fileMarks(picture: DbPicture, input: CloseUpInput): readonly Mark[] {
@@ -75,9 +75,9 @@ function fileMarks(picture: DbPicture, input: CloseUpInput): readonly Mark[] {
   ]
 }
 
-function treeTitleMarks({ frame, bands }: DbPicture): readonly Mark[] {
+function treeTitleMarks({ context, bands }: DbPicture): readonly Mark[] {
   const { top, font } = bands
-  const [title, end] = [frame.t('treeTitle'), topBoxesOf(bands).meta.x - 8]
+  const [title, end] = [context.t('treeTitle'), topBoxesOf(bands).meta.x - 8]
   const x = top.x + estimateTextWidth(title, font.title, WEIGHT.bold) + 8
   const y = boxCenter(top).y + BASELINE_EMS * font.title
   return [
@@ -88,7 +88,7 @@ function treeTitleMarks({ frame, bands }: DbPicture): readonly Mark[] {
       weight: WEIGHT.bold,
       fill: 'i1',
     }),
-    ...fittingLabel('db:subtitle', [frame.t('treeSubtitle')], end - x, { x, y, size: font.note }),
+    ...fittingLabel('db:subtitle', [context.t('treeSubtitle')], end - x, { x, y, size: font.note }),
   ]
 }
 

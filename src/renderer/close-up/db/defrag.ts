@@ -28,7 +28,7 @@ export function defragMarks(
   old: DbPicture,
   { before, after, phases }: Transition<Phase>,
 ): readonly Mark[] {
-  const { layout, bands, frame } = picture
+  const { layout, bands, context } = picture
   const [rebuilt, replaced] = [phases.get('rebuild') ?? 1, phases.get('replace') ?? 1]
   const [sources, pieces] = [[...layout(before).values()], [...layout(after).values()]]
   const [oldCells, cells] = [sources.filter(isKind('cell')), pieces.filter(isKind('cell'))]
@@ -59,7 +59,7 @@ export function defragMarks(
   const end = boxBelow(cells.length)
   const label = fittingLabel(
     'db:new-file',
-    [frame.t('newFile', { size: formatSize(after.db?.bytes ?? 0) })],
+    [context.t('newFile', { size: formatSize(after.db?.bytes ?? 0) })],
     bands.strip.x + bands.strip.width - end.x - 8,
     {
       x: end.x + 8,

@@ -58,8 +58,8 @@ export function cellMarks(
   isListed: boolean,
   picture: DbPicture,
 ): readonly Mark[] {
-  const { frame, bands, db } = picture
-  const name = frame.t(`${use}Page`)
+  const { context, bands, db } = picture
+  const name = context.t(`${use}Page`)
   const lift = isNamed(box) ? 8 : 0
   const style = { size: bands.font.small, fill: use === 'free' ? 'i3' : 'i1' } as const
   const ids = db.pages.pagesPerCell === 1 && box.width >= style.size + 4 ? [String(page)] : []
@@ -139,15 +139,15 @@ export function lerpBox(from: Box, to: Box, share: number): Box {
 
 /** Draws the file's size and its free pages above the strip. They change when the strip does. */
 export function fileTitleMarks(picture: DbPicture): readonly Mark[] {
-  const { frame, bands } = picture
+  const { context, bands } = picture
   const { fileTitle: box, font } = bands
   const { bytes } = stateAt(picture, ['copy', 'replace']).db ?? picture.db
   const { count, freeCount, pagesPerCell } = (stateAt(picture, ['free', 'replace']).db ?? picture.db).pages
-  const title = frame.t('dbFile', { size: formatSize(bytes) })
+  const title = context.t('dbFile', { size: formatSize(bytes) })
   const y = box.y + box.height - 0.5 * font.title
   const x = box.x + estimateTextWidth(title, font.title, WEIGHT.bold) + 10
-  const free = frame.t('freePages', { n: freeCount, of: count })
-  const facts = [free, ...(pagesPerCell > 1 ? [frame.t('pagesPerCell', { n: pagesPerCell })] : [])].join(
+  const free = context.t('freePages', { n: freeCount, of: count })
+  const facts = [free, ...(pagesPerCell > 1 ? [context.t('pagesPerCell', { n: pagesPerCell })] : [])].join(
     ' · ',
   )
   const right = box.x + box.width
@@ -172,13 +172,13 @@ export function fileFooterMarks(picture: DbPicture): readonly Mark[] {
   ]
 }
 
-function quotaMarks(quota: LivePiece<'quota'>, { frame, bands, blend }: DbPicture): readonly Mark[] {
+function quotaMarks(quota: LivePiece<'quota'>, { context, bands, blend }: DbPicture): readonly Mark[] {
   const { id, pose, bytes } = quota
   const { below, font } = bands
   const hasAlarm = blend.view.memory?.hasNoSpaceAlarm === true
   const text = [
-    frame.t('quota', { size: formatSize(bytes) }),
-    ...(hasAlarm ? [frame.t('noSpaceAlarm')] : []),
+    context.t('quota', { size: formatSize(bytes) }),
+    ...(hasAlarm ? [context.t('noSpaceAlarm')] : []),
   ].join(' · ')
   const half = estimateTextWidth(text, font.note, WEIGHT.bold) / 2
   const x = clamp(pose.x, below.x + half, below.x + below.width - half)
@@ -201,11 +201,11 @@ function quotaMarks(quota: LivePiece<'quota'>, { frame, bands, blend }: DbPictur
   return transformMarks(marks, { ...ORIGIN, opacity: opacityOf(quota) })
 }
 
-function legendMarks({ frame, bands: { below, font } }: DbPicture): readonly Mark[] {
+function legendMarks({ context, bands: { below, font } }: DbPicture): readonly Mark[] {
   const y = below.y + below.height
   let { x } = below
   return LEGEND_USES.flatMap((use) => {
-    const [name, left] = [frame.t(`${use}Page`), x]
+    const [name, left] = [context.t(`${use}Page`), x]
     x += SWATCH_SIZE + estimateTextWidth(name, font.small) + 18
     return [
       shapeMark(

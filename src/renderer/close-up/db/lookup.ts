@@ -39,7 +39,7 @@ export function findFetchedRevision({ memory, db }: StorageView): RowRevision | 
 
 /** Draws a read: the key index gives a revision, which descends to its row. The path stays while the read is recent. */
 export function lookupMarks(picture: DbPicture): readonly Mark[] {
-  const { blend, bands, frame } = picture
+  const { blend, bands, context } = picture
   const ending = blend.transitions.findLast(({ before, after }) => before.memory?.read && !after.memory?.read)
   const view = blend.view.memory?.read ? blend.view : ending?.before
   const [read, revision] = [view?.memory?.read, view && findFetchedRevision(view)]
@@ -50,7 +50,7 @@ export function lookupMarks(picture: DbPicture): readonly Mark[] {
   const x = root.x + root.width + (isNarrow ? 6 : 60)
   const card = { ...top, x, width: Math.min(300, top.x + top.width - x) }
   const key = elide(read.key, isNarrow ? 48 : 110, font.small)
-  const texts = [frame.t('indexAnswer', { key, revision: label }), `${key} → ${label}`, label]
+  const texts = [context.t('indexAnswer', { key, revision: label }), `${key} → ${label}`, label]
   const stops = listStops(picture, revision)
   const progress = findPhase(blend, 'descend')?.progress ?? 1
   const hops = progress * stops.length

@@ -54,7 +54,7 @@ function pickNote(picture: DbPicture): { readonly text: string; readonly opacity
 }
 
 function describePhase(phase: Phase, { before, after }: Transition<Phase>, picture: DbPicture): string {
-  const { t } = picture.frame
+  const { t } = picture.context
   const [was, is] = [before.db ?? picture.db, after.db ?? picture.db]
   const splits = is.leafCount > was.leafCount
   const compacts = countDeletedRows(before) > 0
@@ -94,7 +94,7 @@ function describePhase(phase: Phase, { before, after }: Transition<Phase>, pictu
 }
 
 function describeState(view: StorageView, picture: DbPicture): string {
-  const { t } = picture.frame
+  const { t } = picture.context
   const { bytes, pages, depth, compacted } = view.db ?? picture.db
   if (view.memory === null) return t('dbDownNote')
   if (view.memory.read !== null) return describeRead(view, 'foundNote', picture)
@@ -115,7 +115,7 @@ function describeState(view: StorageView, picture: DbPicture): string {
 function describeRead(
   view: StorageView,
   note: 'dbIndexNote' | 'descendNote' | 'foundNote',
-  { frame: { t }, bands, db }: DbPicture,
+  { context: { t }, bands, db }: DbPicture,
 ): string {
   const { pages, rows, depth } = view.db ?? db
   const found = findFetchedRevision(view)

@@ -16,7 +16,7 @@ export type LivePiece<K extends PieceKind = PieceKind> = Live<Piece<K>, Phase>
 
 /** Everything that the parts of the db close-up are drawn from. */
 export interface DbPicture {
-  readonly frame: DrawContext
+  readonly context: DrawContext
   readonly bands: Bands
   readonly layout: PieceLayout<Piece>
   readonly blend: Blend<Piece, Phase>

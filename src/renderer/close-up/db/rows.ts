@@ -144,14 +144,14 @@ function dividerMarks({ id, slice }: LivePiece<'row'>, box: Box): readonly Mark[
 
 function pendingMarks(pending: LivePiece<'pending'>, picture: DbPicture): readonly Mark[] {
   const { id, pose, rows } = pending
-  const marks = bracketMarks(id, pose, picture.frame.t('openTransaction', { n: rows }), picture)
+  const marks = bracketMarks(id, pose, picture.context.t('openTransaction', { n: rows }), picture)
   // The newest row's label fades in the other half of the time.
   return transformMarks(marks, { ...ORIGIN, opacity: clamp(2 * opacityOf(pending) - 1) })
 }
 
 /** Names the last row in the file, unless the `drawn` rows show its key. The open transaction takes the label's place. */
 function newestRowMarks(drawn: readonly Mark[], picture: DbPicture): readonly Mark[] {
-  const { blend, bands, frame, db } = picture
+  const { blend, bands, context, db } = picture
   const row = db.rows.findLast(({ isCommitted }) => isCommitted)
   const piece = blend
     .all('row')
@@ -161,7 +161,7 @@ function newestRowMarks(drawn: readonly Mark[], picture: DbPicture): readonly Ma
   const { pose, slice } = piece
   const width = pose.width / slice.rows
   const key = elide(row.key, MAX_NEWEST_KEY_WIDTH, bands.font.small)
-  const text = frame.t('newestRow', { key, revision: formatRevision(row) })
+  const text = context.t('newestRow', { key, revision: formatRevision(row) })
   const marks = bracketMarks('db:newest', { x: pose.x + pose.width - width, width }, text, picture)
   return transformMarks(marks, { ...ORIGIN, opacity })
 }
@@ -193,7 +193,7 @@ function bracketMarks(
 }
 
 /** Carries the newest write from the edge of the stage into the open transaction. */
-function tokenOfWrite({ blend, bands, frame }: DbPicture): readonly Mark[] {
+function tokenOfWrite({ blend, bands, context }: DbPicture): readonly Mark[] {
   const write = findPhase(blend, 'write')
   const newest = write?.transition.after.db?.rows.at(-1)
   const target = blend.all('row').findLast(({ page }) => page === null)
@@ -202,7 +202,7 @@ function tokenOfWrite({ blend, bands, frame }: DbPicture): readonly Mark[] {
     'db:token',
     `${newest.value === null ? 'del' : 'put'} ${labelObjectKey(newest.key)}`,
   )
-  const right = frame.size.width - (token[0]?.item?.box.width ?? 0) / 2
+  const right = context.size.width - (token[0]?.item?.box.width ?? 0) / 2
   const [share, end] = [easeCubicOut(progressIn(TOKEN_TRAVEL, write.progress)), boxCenter(target.pose)]
   return transformMarks(token, {
     x: lerp(right, Math.min(right, end.x), share),

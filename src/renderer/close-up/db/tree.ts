@@ -106,14 +106,14 @@ function formatTreePageId(id: string, page: DbPageView, picture: DbPicture): str
 function listPageNames(
   kind: 'metaPage' | 'rootBucket' | 'branchPage' | 'leafPage',
   id: string,
-  { frame: { t } }: DbPicture,
+  { context: { t } }: DbPicture,
 ): readonly string[] {
   const name = t(kind)
   return id === '' ? [name] : [t('namedPage', { name, id }), `${name} ${id}`, id]
 }
 
 function topMarks(picture: DbPicture): readonly Mark[] {
-  const { frame, bands, db } = picture
+  const { context, bands, db } = picture
   const { meta, root } = topBoxesOf(bands)
   const metaPage = (stateAt(picture, ['switch', 'replace']).db ?? db).pages.txid % 2
   const { rootPage } = db.pages
@@ -123,7 +123,7 @@ function topMarks(picture: DbPicture): readonly Mark[] {
     shapeMark('db:meta:arrow', `M${meta.x + meta.width} ${y}H${root.x}m-6-4l6 4l-6 4`, EDGE),
     shapeMark('db:meta', boxPath(meta, RADIUS.large), {
       fill: 'i1',
-      item: pageItem(picture, metaPage, frame.t('metaPage'), meta),
+      item: pageItem(picture, metaPage, context.t('metaPage'), meta),
     }),
     ...centeredLabel('db:meta:label', listPageNames('metaPage', String(metaPage), picture), meta, {
       size,
@@ -132,7 +132,7 @@ function topMarks(picture: DbPicture): readonly Mark[] {
     }),
     shapeMark('db:root', boxPath(root, RADIUS.large), {
       fill: PAGE_COLORS.root.fill,
-      item: pageItem(picture, rootPage, frame.t('rootBucket'), root),
+      item: pageItem(picture, rootPage, context.t('rootBucket'), root),
     }),
     ...centeredLabel('db:root:label', listPageNames('rootBucket', id, picture), root, {
       size,
@@ -143,7 +143,7 @@ function topMarks(picture: DbPicture): readonly Mark[] {
 
 function branchMarks(branch: LivePiece<'branch'>, picture: DbPicture): readonly Mark[] {
   const { id, pose, page, exit } = branch
-  const [name, pageId] = [picture.frame.t('branchPage'), formatTreePageId(id, page, picture)]
+  const [name, pageId] = [picture.context.t('branchPage'), formatTreePageId(id, page, picture)]
   const { fill, line } = PAGE_COLORS.branch
   const item = exit ? undefined : pageItem(picture, page.id, name, pose)
   const style = { size: picture.bands.font.small + 1, weight: WEIGHT.bold }
@@ -173,7 +173,7 @@ function pointerMarks(pointer: LivePiece<'pointer'>, { bands }: DbPicture): read
 }
 
 /** Draws folded leaves as a stack. */
-function foldMarks(fold: LivePiece<'fold'>, { frame, bands, blend }: DbPicture): readonly Mark[] {
+function foldMarks(fold: LivePiece<'fold'>, { context, bands, blend }: DbPicture): readonly Mark[] {
   const { id, pose, leaves, exit } = fold
   const sheets = [6, 3, 0].map((by) => ({ ...pose, x: pose.x + by, width: pose.width - 6 }))
   const size = bands.font.small
@@ -181,7 +181,7 @@ function foldMarks(fold: LivePiece<'fold'>, { frame, bands, blend }: DbPicture):
   const item = {
     kind: 'fold',
     member: blend.view.member,
-    text: `${leaves} ${frame.t('leaves', { n: leaves })}`,
+    text: `${leaves} ${context.t('leaves', { n: leaves })}`,
     box: pose,
   } as const
   const { fill, line } = PAGE_COLORS.leaf
@@ -201,7 +201,7 @@ function foldMarks(fold: LivePiece<'fold'>, { frame, bands, blend }: DbPicture):
     ),
     ...centeredLabel(
       `${id}:label`,
-      [frame.t('leaves', { n: leaves })],
+      [context.t('leaves', { n: leaves })],
       { ...front, y: front.y + 8 },
       { size },
     ),
@@ -216,27 +216,27 @@ function percentOf(usedBytes: number, capacityBytes: number): number {
 }
 
 function leafMarks(leaf: LivePiece<'leaf'>, picture: DbPicture): readonly Mark[] {
-  const { frame, bands, db, layout } = picture
+  const { context, bands, db, layout } = picture
   const { id, pose, exit } = leaf
   const before = layout(stateAt(picture, ['reshape', 'replace', 'copy', 'shift'])).get(id)
   const { page, usedBytes, capacityBytes } = before?.kind === 'leaf' ? before : leaf
   const pageId = formatTreePageId(id, page, picture)
   const names =
     page.id === 0
-      ? [frame.t('inlineBucket'), frame.t('inlineBrief')]
+      ? [context.t('inlineBucket'), context.t('inlineBrief')]
       : listPageNames('leafPage', pageId, picture)
   const slices = page.slices ?? []
   const rows = sum(slices, (slice) => slice.rows)
   const range = slices[0]
     ? `${formatRevision({ ...slices[0], sub: 0 })}–${Math.max(...slices.map(({ lastMain }) => lastMain))}`
     : ''
-  const fill = frame.t('pageFill', {
+  const fill = context.t('pageFill', {
     percent: percentOf(usedBytes, capacityBytes),
     kib: capacityBytes / 1024,
   })
   const size = bands.font.small
   const [left, right, top] = [pose.x + 7, pose.x + pose.width - 7, pose.y + LEAF_HEADER - 6]
-  const text = `${frame.t(leaf.page.id === 0 ? 'inlineBrief' : 'leafPage')}, ${frame.t('rowCount', { n: rows })}`
+  const text = `${context.t(leaf.page.id === 0 ? 'inlineBrief' : 'leafPage')}, ${context.t('rowCount', { n: rows })}`
   const item = exit ? undefined : pageItem(picture, leaf.page.id || db.pages.rootPage, text, pose)
   const name = fittingLabel(`${id}:label`, names, right - left, {
     x: left,
@@ -256,7 +256,7 @@ function leafMarks(leaf: LivePiece<'leaf'>, picture: DbPicture): readonly Mark[]
       item,
     }),
     ...name,
-    ...fittingLabel(`${id}:range`, range ? [frame.t('revisionRange', { range }), range] : [], room, {
+    ...fittingLabel(`${id}:range`, range ? [context.t('revisionRange', { range }), range] : [], room, {
       ...end,
       y: top,
     }),

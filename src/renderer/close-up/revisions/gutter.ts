@@ -34,12 +34,12 @@ function findRead({ all }: RevisionsPicture): LivePiece<'request'> | undefined {
 
 /** Lists each lane's value at the read line, level with the lane. */
 export function resultsMarks(picture: RevisionsPicture): readonly Mark[] {
-  const { regions, frame, all } = picture
+  const { regions, context, all } = picture
   const { results: box, font, readY } = regions
   if (box === null) return []
   const read = findRead(picture)
   const x = box.x + PADDING
-  const title = read === undefined ? frame.t('valuesNow') : frame.t('valuesAt', read)
+  const title = read === undefined ? context.t('valuesNow') : context.t('valuesAt', read)
   const values = all('result').flatMap((result) => {
     const { id, key, value, enter, exit } = result
     const lane = findLane(picture, result.lane)
@@ -51,7 +51,7 @@ export function resultsMarks(picture: RevisionsPicture): readonly Mark[] {
     const isAsked = value !== null && read?.lanes.includes(key) === true
     const mark = textMark(
       id,
-      truncateText(value ?? frame.t('notFound'), box.width - 2 * PADDING, font.value, true),
+      truncateText(value ?? context.t('notFound'), box.width - 2 * PADDING, font.value, true),
       {
         x,
         y: lane.pose.y + BASELINE_EMS * font.value,
@@ -65,7 +65,7 @@ export function resultsMarks(picture: RevisionsPicture): readonly Mark[] {
     )
     const item = {
       kind: 'label',
-      text: `${key}: ${value ?? frame.t('notFound')}`,
+      text: `${key}: ${value ?? context.t('notFound')}`,
       box: textBox({ ...mark, x: 0, y: 0 }),
     } as const
     return exit === undefined ? { ...mark, item } : mark
@@ -118,8 +118,8 @@ export function noteMarks(picture: RevisionsPicture): readonly Mark[] {
 
 /** Picks the most pressing note: on what is happening, then on what the user has selected, and else on the picture itself. */
 function pickNote(picture: RevisionsPicture): Note {
-  const { frame, view, history, line, all } = picture
-  const { t } = frame
+  const { context, view, history, line, all } = picture
+  const { t } = context
   if (history === null) return { text: t('noDb') }
   if (view.memory === null) return { text: t('downNote') }
   const rebuild = findPhase(picture, 'rebuild')
@@ -135,13 +135,13 @@ function pickNote(picture: RevisionsPicture): Note {
       text: t('compactionRule'),
     }
   const newest = history.rows.at(-1)
-  if (frame.emphasis.explains === 'row' && newest !== undefined)
+  if (context.emphasis.explains === 'row' && newest !== undefined)
     return {
       id: 'note:row-key',
       title: t('rowKeyTitle'),
       text: t('rowKeyFields', { ...newest, isTombstone: newest.value === null }),
     }
-  const selected = history.rows.find(({ index }) => index > 0 && index === frame.inside?.entry)
+  const selected = history.rows.find(({ index }) => index > 0 && index === context.inside?.entry)
   const latest = all('bar').findLast(
     ({ row, enter }) => row.key === picture.key && enter?.progress !== 0 && row.isIndexed,
   )?.row
@@ -158,19 +158,19 @@ function pickNote(picture: RevisionsPicture): Note {
 function describeRevision(row: RevisionRow | undefined, picture: RevisionsPicture): Note | null {
   if (row === undefined) return null
   const { main, key, value, version, createRevision } = row
-  const { frame, regions } = picture
+  const { context, regions } = picture
   return {
     title: formatWrite({ key: elide(key, regions.note.width / 2, regions.font.small), value }, picture),
     text:
       value === null
-        ? frame.t('deletedAt', { revision: main })
-        : frame.t('revisionFields', { create: createRevision, mod: main, version }),
+        ? context.t('deletedAt', { revision: main })
+        : context.t('revisionFields', { create: createRevision, mod: main, version }),
   }
 }
 
 /** Lists a read's results, if there is no room for them beside the lanes. */
 function describeRead(picture: RevisionsPicture): Note | null {
-  const { frame, regions, all } = picture
+  const { context, regions, all } = picture
   const read = findRead(picture)
   if (read === undefined || regions.results !== null) return null
   const isAnswered = (read.enter?.transition.phases.get('answer') ?? 1) > 0.85
@@ -178,15 +178,15 @@ function describeRead(picture: RevisionsPicture): Note | null {
     .filter(({ key, exit }) => isAnswered && exit === undefined && read.lanes.includes(key))
     .map(
       ({ key, value }) =>
-        `${elide(key, 90, regions.font.small)}${value === null ? `: ${frame.t('notFound')}` : `=${value}`}`,
+        `${elide(key, 90, regions.font.small)}${value === null ? `: ${context.t('notFound')}` : `=${value}`}`,
     )
   const isEmpty = isAnswered && read.lanes.length === 0
-  return { title: frame.t('valuesAt', read), text: isEmpty ? frame.t('notFound') : results.join('\n') }
+  return { title: context.t('valuesAt', read), text: isEmpty ? context.t('notFound') : results.join('\n') }
 }
 
 /** Lists the events that the newest watch has been sent. */
 function describeWatch(picture: RevisionsPicture): Note | null {
-  const { frame, history, regions } = picture
+  const { context, history, regions } = picture
   const watch = history?.watches.at(-1)
   if (watch === undefined) return null
   const shorten = (key: string): string => elide(key, 70, regions.font.small)
@@ -194,8 +194,11 @@ function describeWatch(picture: RevisionsPicture): Note | null {
     progress > 0.85 ? `${main}: ${formatWrite({ key: shorten(key), value }, picture)}` : [],
   )
   return {
-    title: frame.t('watchTitle', { client: watch.client, key: watch.key === '' ? '*' : shorten(watch.key) }),
+    title: context.t('watchTitle', {
+      client: watch.client,
+      key: watch.key === '' ? '*' : shorten(watch.key),
+    }),
     text:
-      watch.events.length === 0 ? frame.t('noEvents', { revision: watch.position + 1 }) : events.join('\n'),
+      watch.events.length === 0 ? context.t('noEvents', { revision: watch.position + 1 }) : events.join('\n'),
   }
 }

@@ -43,13 +43,13 @@ const MIN_LABEL_GAP = 16
 /** Draws a lane's line and its key. A long key gets two lines if there is room: its directory, and then its name. */
 export function laneMarks(lane: LivePiece<'lane'>, picture: RevisionsPicture): readonly Mark[] {
   const { id, key, count, lease, pose, exit } = lane
-  const { regions, frame, view } = picture
+  const { regions, context, view } = picture
   const { font, lanes } = regions
   const width = pose.x - lanes.x - 6
   const line = shapeMark(`${id}:line`, `M${width + 6} 0H${lanes.width}`, { stroke: 'l1' })
   const place = { x: lanes.x, y: pose.y, opacity: presenceOf(lane) }
   if (key === null) {
-    const texts = [frame.t('moreKeys', { n: count }), `+${count}`]
+    const texts = [context.t('moreKeys', { n: count }), `+${count}`]
     const label = fittingLabel(`${id}:label`, texts, width + 4, {
       y: BASELINE_EMS * font.small,
       size: font.small,
@@ -90,9 +90,9 @@ export function laneMarks(lane: LivePiece<'lane'>, picture: RevisionsPicture): r
 }
 
 /** Draws a lease as a ring that runs down. Only the leader counts it down. */
-function leaseMarks({ id, key, lease }: LivePiece<'lane'>, { frame }: RevisionsPicture): readonly Mark[] {
+function leaseMarks({ id, key, lease }: LivePiece<'lane'>, { context }: RevisionsPicture): readonly Mark[] {
   if (lease === null) return []
-  const left = lease.expiresAt === null ? 1 : (lease.expiresAt - frame.at) / lease.ttlMicros
+  const left = lease.expiresAt === null ? 1 : (lease.expiresAt - context.at) / lease.ttlMicros
   const item = { kind: 'lease', text: key ?? '', box: boxAround(ORIGIN, 16, 16) } as const
   return [
     shapeMark(`${id}:lease`, circlePath(7), { stroke: 'l2', width: STROKE.heavy, item }),
@@ -331,10 +331,10 @@ function fitChange(row: RevisionRow, room: number, height: number, picture: Revi
 /** Returns the texts that say how an application's object changed, longest first. Any other row has none. */
 function listChangeTexts(
   { object, value }: RevisionRow,
-  { application, frame }: RevisionsPicture,
+  { application, context }: RevisionsPicture,
 ): readonly string[] {
   if (object === undefined || value === null) return []
-  return application?.describeRevision(object, frame.t.lang).labels ?? []
+  return application?.describeRevision(object, context.t.lang).labels ?? []
 }
 
 /** States the version of a selected or re-created key, and names a tombstone: below the bar, or else after its text. */
@@ -344,15 +344,15 @@ function versionMarks(
   { pose }: LivePiece<'lane'>,
   picture: RevisionsPicture,
 ): readonly Mark[] {
-  const { frame, key } = picture
+  const { context, key } = picture
   const { font } = picture.regions
   if (row.value !== null && (row.object !== undefined || (row.key !== key && !isRecreated))) return []
   const versions = [
-    ...(isRecreated ? [frame.t('newGeneration')] : []),
-    frame.t('version', { n: row.version }),
+    ...(isRecreated ? [context.t('newGeneration')] : []),
+    context.t('version', { n: row.version }),
     `v${row.version}`,
   ]
-  const texts = row.value === null ? [frame.t('tombstone')] : versions
+  const texts = row.value === null ? [context.t('tombstone')] : versions
   const style = { size: font.small, fill: 'i2' } as const
   // The link to the row runs down from the dot.
   const indent = row.key === findFeaturedKey(picture) ? pose.height / 2 + 2 : 0

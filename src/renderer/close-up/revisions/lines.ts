@@ -28,10 +28,10 @@ function handleMarks(
   x: number,
   y: number,
   isActive: boolean,
-  { frame, regions, view }: RevisionsPicture,
+  { context, regions, view }: RevisionsPicture,
 ): readonly Mark[] {
   const { lanes, font } = regions
-  const isHandle = frame.inside?.canAct === true && isLineMovable(kind, view)
+  const isHandle = context.inside?.canAct === true && isLineMovable(kind, view)
   const [id, label, size] = [`line:${kind}`, isHandle ? `‹ ${text} ›` : text, font.small + 1]
   const width = estimateTextWidth(label, size, WEIGHT.bold) + 20
   const center = { x: clamp(x, lanes.x + width / 2, lanes.x + lanes.width + 4 - width / 2), y }
@@ -53,19 +53,19 @@ function handleMarks(
 }
 
 /** Returns whether the read line shows the current revision while it rests, so that it is seen to advance. */
-export function isCounterOnLine({ frame }: RevisionsPicture): boolean {
-  return isFeatured(frame, 'current-revision')
+export function isCounterOnLine({ context }: RevisionsPicture): boolean {
+  return isFeatured(context, 'current-revision')
 }
 
 /** Draws the read line. Without a read, it rests on the current revision, for a user who may drag it. */
 export function readLineMarks(line: LivePiece<'readLine'>, picture: RevisionsPicture): readonly Mark[] {
   const { id, pose } = line
-  const { frame, regions, all } = picture
+  const { context, regions, all } = picture
   const read = all('request').findLast(({ verb }) => verb === 'get')
   const isActive = read !== undefined && pose.level > 0.02
   const counter = isCounterOnLine(picture) ? greatest(all('counter'), presenceOf) : undefined
   const resting =
-    counter === undefined ? frame.t('readHandle') : `${frame.t('revisionCounter')} ${counter.revision}`
+    counter === undefined ? context.t('readHandle') : `${context.t('revisionCounter')} ${counter.revision}`
   const marks = [
     shapeMark(`${id}:line`, `M0 ${regions.readY}V${regions.lanes.y + regions.lanes.height}`, {
       x: pose.x,
@@ -74,14 +74,14 @@ export function readLineMarks(line: LivePiece<'readLine'>, picture: RevisionsPic
     }),
     ...handleMarks(
       'read',
-      isActive ? frame.t('readAt', read) : resting,
+      isActive ? context.t('readAt', read) : resting,
       pose.x,
       regions.readY,
       isActive || counter !== undefined,
       picture,
     ),
   ]
-  const visibility = frame.inside?.canAct === true || counter !== undefined ? 1 : clamp(pose.level)
+  const visibility = context.inside?.canAct === true || counter !== undefined ? 1 : clamp(pose.level)
   return visibility > 0 ? transformMarks(marks, { ...ORIGIN, opacity: visibility * presenceOf(line) }) : []
 }
 
@@ -113,7 +113,7 @@ export function compactedShadeMarks(
 
 /** Names the shaded slot once a compaction has emptied it. */
 export function compactedLabelMarks(fold: LivePiece<'fold'>, picture: RevisionsPicture): readonly Mark[] {
-  const { frame, regions, history } = picture
+  const { context, regions, history } = picture
   const emptied = findPhase(picture, 'close')?.progress ?? 1
   if (history === null || history.compacted === 0 || emptied < 1) return []
   const { x, y } = boxCenter(fold.pose)
@@ -124,13 +124,13 @@ export function compactedLabelMarks(fold: LivePiece<'fold'>, picture: RevisionsP
     size: regions.font.small,
     opacity: 1 - clamp(fold.pose.opacity),
   } as const
-  return fittingLabel('db:compacted', [frame.t('compactedSlot')], fold.pose.width + 4, style)
+  return fittingLabel('db:compacted', [context.t('compactedSlot')], fold.pose.width + 4, style)
 }
 
 /** Until the first compaction, its line is only there to be dragged. */
 function compactionLineVisibility(picture: RevisionsPicture): number {
-  const { frame, history } = picture
-  const canAct = frame.inside?.canAct === true && history?.application === undefined
+  const { context, history } = picture
+  const canAct = context.inside?.canAct === true && history?.application === undefined
   if (history === null || history.compacted === 0) return canAct ? memoryPresence(picture) : 0
   const sweep = findPhase(picture, 'sweep')
   return !canAct && sweep?.transition.before.revisions?.compacted === 0 ? sweep.progress : 1
@@ -140,10 +140,10 @@ export function compactionLineMarks(
   piece: LivePiece<'compactionLine'>,
   picture: RevisionsPicture,
 ): readonly Mark[] {
-  const { frame, regions, line, history } = picture
+  const { context, regions, line, history } = picture
   const revision = history?.compacted ?? 0
   const isActive = line?.kind === 'compact' || (findPhase(picture, 'close')?.progress ?? 1) < 1
-  const idle = revision > 0 ? frame.t('compactedAt', { revision }) : frame.t('compactHandle')
+  const idle = revision > 0 ? context.t('compactedAt', { revision }) : context.t('compactHandle')
   const x = sweptX(piece, picture)
   const marks = [
     shapeMark(`${piece.id}:line`, `M0 ${regions.lanes.y}V${regions.compactionY}`, {
@@ -153,7 +153,7 @@ export function compactionLineMarks(
     }),
     ...handleMarks(
       'compact',
-      line?.kind === 'compact' ? frame.t('compactAt', line) : idle,
+      line?.kind === 'compact' ? context.t('compactAt', line) : idle,
       x,
       regions.compactionY,
       isActive,

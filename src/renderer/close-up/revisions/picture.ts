@@ -16,7 +16,7 @@ export type LivePiece<K extends PieceKind = PieceKind> = Live<Piece<K>, Phase>
 
 /** The close-up at the playhead: everything that its parts are drawn from. */
 export interface RevisionsPicture extends Viewpoint, Blend<Piece, Phase> {
-  readonly frame: DrawContext
+  readonly context: DrawContext
   /** The newest state's history, or null if the member has no readable db. */
   readonly history: RevisionsView | null
   /** Set if an application uses the store. */
@@ -77,18 +77,18 @@ export interface ValueStyle {
 }
 
 /** Returns the key whose history is featured, or null. */
-export function findFeaturedKey({ frame, key }: RevisionsPicture): string | null {
-  return isFeatured(frame, 'key') ? key : null
+export function findFeaturedKey({ context, key }: RevisionsPicture): string | null {
+  return isFeatured(context, 'key') ? key : null
 }
 
 export function styleOf(value: Value, picture: RevisionsPicture): ValueStyle {
-  const { all, line, frame } = picture
+  const { all, line, context } = picture
   const { row, until } = value
   // Beside a featured key, only the newest write stands out.
   const counter = all('counter').find(({ revision }) => revision === row.main)
   const isAside = (findFeaturedKey(picture) ?? row.key) !== row.key
   const receded = isAside ? (counter === undefined ? 1 : (counter.exit?.progress ?? 0)) : 0
-  let [dim, highlight] = [receded, Number(row.index > 0 && row.index === frame.inside?.entry)]
+  let [dim, highlight] = [receded, Number(row.index > 0 && row.index === context.inside?.entry)]
   for (const request of all('request')) {
     if (request.error !== null) continue
     if (!isCurrentAt(value, request.revision) || value.hue === 0) dim += presenceOf(request)
@@ -102,9 +102,9 @@ export function styleOf(value: Value, picture: RevisionsPicture): ValueStyle {
 /** Returns the text of a write, such as `city=oslo`. */
 export function formatWrite(
   { key, value }: Pick<RevisionRow, 'key' | 'value'>,
-  { frame }: RevisionsPicture,
+  { context }: RevisionsPicture,
 ): string {
-  return frame.t('entry', { kind: value === null ? 'delete' : 'put', key, value: value ?? '', subject: '' })
+  return context.t('entry', { kind: value === null ? 'delete' : 'put', key, value: value ?? '', subject: '' })
 }
 
 /** Returns the fields that a revision's dot and its row have in common as drawn items. */

@@ -72,13 +72,13 @@ function measureCounter({ regions: { font }, all }: RevisionsPicture) {
 }
 
 function headingMarks(picture: RevisionsPicture): readonly Mark[] {
-  const { frame, regions, history } = picture
+  const { context, regions, history } = picture
   const { title, rows, font, density } = regions
   const style = { x: title.x, anchor: 'start', size: font.title, weight: WEIGHT.bold } as const
-  const [name, y] = [frame.t('lanesTitle'), title.y + font.title]
+  const [name, y] = [context.t('lanesTitle'), title.y + font.title]
   const after = estimateTextWidth(name, font.title, WEIGHT.bold) + 6
   const room = title.width - after - COUNTER_LABEL_WIDTH - measureCounter(picture).width
-  const subtitle = frame.t(density === 'narrow' ? 'rowsSubtitleBrief' : 'rowsSubtitle').split('\n')
+  const subtitle = context.t(density === 'narrow' ? 'rowsSubtitleBrief' : 'rowsSubtitle').split('\n')
   const newerRows = history === null ? 0 : measureGrid(history, picture).newerRows
   const newer = {
     x: rows.x + rows.width,
@@ -88,12 +88,12 @@ function headingMarks(picture: RevisionsPicture): readonly Mark[] {
   } as const
   return [
     textMark('index:title', name, { ...style, y }),
-    ...fittingLabel('index:subtitle', [frame.t('lanesSubtitle')], room, {
+    ...fittingLabel('index:subtitle', [context.t('lanesSubtitle')], room, {
       x: title.x + after,
       y,
       size: font.title - 2,
     }),
-    textMark('db:title', frame.t('rowsTitle'), { ...style, y: rows.y + font.title }),
+    textMark('db:title', context.t('rowsTitle'), { ...style, y: rows.y + font.title }),
     ...subtitle.map((line, i) =>
       textMark(`db:subtitle:${i}`, line, {
         x: title.x,
@@ -105,7 +105,7 @@ function headingMarks(picture: RevisionsPicture): readonly Mark[] {
     ),
     ...fittingLabel(
       'db:newer',
-      newerRows > 0 ? [frame.t('newerRows', { n: newerRows }), `+${newerRows} ›`] : [],
+      newerRows > 0 ? [context.t('newerRows', { n: newerRows }), `+${newerRows} ›`] : [],
       rows.width / 4,
       newer,
     ),
@@ -115,7 +115,7 @@ function headingMarks(picture: RevisionsPicture): readonly Mark[] {
 /** Draws the store's revision as a counter that rolls on. */
 function counterMarks(picture: RevisionsPicture): readonly Mark[] {
   const {
-    frame,
+    context,
     regions: { title, font },
     all,
   } = picture
@@ -124,7 +124,7 @@ function counterMarks(picture: RevisionsPicture): readonly Mark[] {
   const { size, width } = measureCounter(picture)
   const opacity = clamp(counters.reduce((sum, counter) => sum + presenceOf(counter), 0))
   return [
-    ...fittingLabel('counter:label', [frame.t('revisionCounter')], Infinity, {
+    ...fittingLabel('counter:label', [context.t('revisionCounter')], Infinity, {
       x: x - width - 6,
       y,
       anchor: 'end',
@@ -157,13 +157,13 @@ function counterMarks(picture: RevisionsPicture): readonly Mark[] {
 
 /** Says why there are no lanes: memory is gone, or there are no keys. */
 function emptyMarks(picture: RevisionsPicture): readonly Mark[] {
-  const { frame, view, regions, all } = picture
+  const { context, view, regions, all } = picture
   const { lanes, font } = regions
   const dark = 1 - memoryPresence(picture)
   const isDown = dark > 0 || view.memory === null
   if (!isDown && view.revisions?.keyCount !== 0) return []
   const opacity = clamp(3 * (isDown ? dark : 1 - Math.max(0, ...all('lane').map(presenceOf))) - 2)
-  const text = frame.t(isDown ? 'memoryEmpty' : 'noKeys')
+  const text = context.t(isDown ? 'memoryEmpty' : 'noKeys')
   return [
     ...slotMarks('index:outline', lanes, isDown ? opacity : 0, undefined, 10),
     ...fittingLabel('index:empty', [text], lanes.width, {
@@ -176,19 +176,19 @@ function emptyMarks(picture: RevisionsPicture): readonly Mark[] {
 }
 
 function buildPicture(input: CloseUpInput): RevisionsPicture | null {
-  const { frame, space, steps } = input
+  const { context, space, steps } = input
   const newest = steps.at(-1)?.view.revisions
   const application = findApplicationPicture(newest?.application?.name)
   if (newest?.application !== undefined && application === undefined) return null
   const viewpoint = {
     regions: (newest && application?.measureRegions(input, newest)) ?? measureRegions(space),
     measureGrid: application?.measureGrid,
-    key: frame.inside?.key ?? null,
-    line: frame.inside?.line ?? null,
+    key: context.inside?.key ?? null,
+    line: context.inside?.line ?? null,
   }
-  const blend = blendStates(steps, layoutPieces(viewpoint), REVISIONS_CHOREOGRAPHY, frame)
+  const blend = blendStates(steps, layoutPieces(viewpoint), REVISIONS_CHOREOGRAPHY, context)
   if (blend === null) return null
-  const picture = { ...viewpoint, ...blend, frame, application, history: blend.view.revisions }
+  const picture = { ...viewpoint, ...blend, context, application, history: blend.view.revisions }
   return { ...picture, all: (kind) => blend.all(kind).map((piece) => throughSnapshot(piece, picture)) }
 }
 

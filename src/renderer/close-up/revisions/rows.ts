@@ -69,9 +69,9 @@ function placeMarks(marks: readonly Mark[], piece: LivePiece): readonly Mark[] {
 
 function cellMarks(piece: LivePiece<'row'>, picture: RevisionsPicture): readonly Mark[] {
   const { id, row, label, hue, pose, exit } = piece
-  const { frame, history } = picture
+  const { context, history } = picture
   const { dim, highlight, isDoomed } = styleOf(piece, picture)
-  const isExplained = frame.emphasis.explains === 'row' && row === history?.rows.at(-1)
+  const isExplained = context.emphasis.explains === 'row' && row === history?.rows.at(-1)
   const box = boxAround(ORIGIN, Math.round(pose.width), Math.round(pose.height))
   const [d, hatch, outline] = [boxPath(box, RADIUS.large), clamp(pose.level), isExplained ? 1 : highlight]
   const item = {
@@ -104,7 +104,7 @@ function listLines(
   picture: RevisionsPicture,
 ): readonly string[] {
   const { small } = picture.regions.font
-  const named = picture.frame.t('rowRevision', { label })
+  const named = picture.context.t('rowRevision', { label })
   const revision = estimateTextWidth(named, small, WEIGHT.regular, true) <= width - 2 ? named : label
   if (height >= 3 * (small + 4)) return [revision, elide(row.key, width - 2, small), row.value ?? '×']
   return height >= 2 * (small + 2) ? [revision, formatWrite(row, picture)] : [`${label} ${row.value ?? '×'}`]
@@ -148,7 +148,7 @@ export function overflowMarks(piece: LivePiece<'overflow'>, picture: RevisionsPi
 /** Draws the older rows as a stack with their number. It lights up if a read finds one, and a compaction drops some out of it. */
 export function foldMarks(fold: LivePiece<'fold'>, picture: RevisionsPicture): readonly Mark[] {
   const { id, pose } = fold
-  const { frame, regions, all } = picture
+  const { context, regions, all } = picture
   const { removed, progress } = findFoldedDeletions(picture)
   const closed = easeCubicInOut(findPhase(picture, 'close')?.progress ?? 1)
   const left = pose.level - removed * progress * (1 - closed)
@@ -159,7 +159,7 @@ export function foldMarks(fold: LivePiece<'fold'>, picture: RevisionsPicture): r
     0,
     ...all('row').map((row) => (row.pose.opacity < 0.5 ? styleOf(row, picture).highlight : 0)),
   )
-  const text = [String(n), ...frame.t('olderRowsLabel', { n }).split('\n')]
+  const text = [String(n), ...context.t('olderRowsLabel', { n }).split('\n')]
   const card = (name: string, x: number): Mark => shapeMark(name, d, { x, fill: 'bg2', stroke: 'l3' })
   const stack = [
     card(`${id}:back`, -6),

@@ -29,8 +29,8 @@ const SPOTLIGHT_TOKEN_SCALE = 1.45
 const DOT_BEFORE_COLUMN_END = 0.8
 
 /** A spotlight has one token at a time, which can then be as large as a bar. */
-function tokenScale({ frame, regions }: RevisionsPicture): number {
-  return isSpotlight(frame) && regions.density === 'roomy' ? SPOTLIGHT_TOKEN_SCALE : 1
+function tokenScale({ context, regions }: RevisionsPicture): number {
+  return isSpotlight(context) && regions.density === 'roomy' ? SPOTLIGHT_TOKEN_SCALE : 1
 }
 
 /** Draws a write's token, which comes along its lane to the end of the history, and becomes the new bar there. */
@@ -62,7 +62,7 @@ export function readTokenMarks(
   const key = picture.all('request').findLast(({ verb }) => verb === 'get')?.lanes[0]
   const lane = key === undefined ? undefined : findLane(picture, laneId(key))
   const opacity = fadeInOut(findPhase(picture, 'read')?.progress ?? 1)
-  if (!isSpotlight(picture.frame) || lane === undefined || opacity <= 0) return []
+  if (!isSpotlight(picture.context) || lane === undefined || opacity <= 0) return []
   const { lanes } = picture.regions
   const [marks, scale] = [tokenMarks(`${id}:token`, `get ${key}`), tokenScale(picture)]
   const half = ((marks[0]?.item?.box.width ?? 0) * scale) / 2
@@ -155,7 +155,7 @@ export function cursorMarks(cursor: LivePiece<'cursor'>, picture: RevisionsPictu
   const item = {
     kind: 'watch',
     member: picture.view.member,
-    text: picture.frame.t('watchTitle', { client: watch.client, key: watch.key }),
+    text: picture.context.t('watchTitle', { client: watch.client, key: watch.key }),
     box: boxAround(ORIGIN, 24, 16),
   } as const
   const eye = eyeMarks(id).map((mark, i) => (i === 0 && exit === undefined ? { ...mark, item } : mark))

@@ -16,10 +16,10 @@ const HANDLE_WITH_NOTE_WIDTH = 330
 const LINE = { stroke: 'i1', width: STROKE.regular, dash: DASH.regular } as const
 
 /** Returns the text of the limit's handle, and its box, which stays within the heading. */
-function measureHandle({ frame, geometry, blend, limitX }: WalPicture): { text: string; box: Box } {
+function measureHandle({ context, geometry, blend, limitX }: WalPicture): { text: string; box: Box } {
   const { heading, font, isNarrow } = geometry
-  const label = frame.t('segmentLimit', { bytes: blend.view.wal.segmentBytes })
-  const text = frame.inside?.canAct === true ? `‹ ${label} ›` : label
+  const label = context.t('segmentLimit', { bytes: blend.view.wal.segmentBytes })
+  const text = context.inside?.canAct === true ? `‹ ${label} ›` : label
   const width = estimateTextWidth(text, font.label, WEIGHT.bold) + 20
   const left = heading.x + (isNarrow ? NARROW_TIMER_WIDTH : 0) + width / 2
   const x = Math.min(Math.max(limitX, left), heading.x + heading.width - width / 2)
@@ -28,13 +28,13 @@ function measureHandle({ frame, geometry, blend, limitX }: WalPicture): { text: 
 
 /** Draws the title and the key to the gray records, which goes to the right of the limit's handle if the left has no room. */
 export function titleMarks(picture: WalPicture): readonly Mark[] {
-  const { frame, geometry } = picture
+  const { context, geometry } = picture
   const { heading, font, isNarrow } = geometry
   if (isNarrow) return []
   const end = measureHandle(picture).box.x - 16
-  const [title, y] = [frame.t('walTitle'), heading.y + heading.height / 2 + 3]
+  const [title, y] = [context.t('walTitle'), heading.y + heading.height / 2 + 3]
   const after = heading.x + estimateTextWidth(title, font.title, WEIGHT.bold) + 12
-  const notes = [frame.t('walScaleNote'), frame.t('walScaleBrief')]
+  const notes = [context.t('walScaleNote'), context.t('walScaleBrief')]
   const style = { y, size: font.label }
   const subtitle = fittingLabel('wal:subtitle', notes, end - after, { ...style, x: after })
   const right = heading.x + heading.width
@@ -55,12 +55,12 @@ export function titleMarks(picture: WalPicture): readonly Mark[] {
 
 /** Draws the limit's handle, and beside it the size that real etcd uses. */
 export function limitLabelMarks(picture: WalPicture): readonly Mark[] {
-  const { frame, geometry, blend } = picture
+  const { context, geometry, blend } = picture
   const { heading, font } = geometry
   const { text, box } = measureHandle(picture)
   const y = box.y + box.height / 2 + BASELINE_EMS * font.label
   const after = box.x + box.width + 8
-  const real = blend.view.wal.segmentBytes < REAL_SEGMENT_BYTES ? [frame.t('realSegmentSize')] : []
+  const real = blend.view.wal.segmentBytes < REAL_SEGMENT_BYTES ? [context.t('realSegmentSize')] : []
   return [
     shapeMark('wal:limit:stem', `M0 ${box.y + box.height}v8`, { ...LINE, x: picture.limitX }),
     shapeMark('wal:limit', boxPath(box, RADIUS.pill), { fill: 'i1', item: { kind: 'line', text, box } }),

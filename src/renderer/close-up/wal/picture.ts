@@ -41,7 +41,7 @@ export type Tray = LiveWalPiece<'segment'> & {
 
 /** Everything that the parts of the WAL close-up are drawn from. */
 export interface WalPicture {
-  readonly frame: DrawContext
+  readonly context: DrawContext
   readonly geometry: WalGeometry
   readonly blend: Blend<WalPiece, WalPhase>
   /** The visible segments, oldest first. */
@@ -52,11 +52,11 @@ export interface WalPicture {
 }
 
 /** Blends the member's recent states, and converts bytes to pixels. */
-export function composeWalPicture({ frame, space, steps }: CloseUpInput): WalPicture {
-  const geometry = measureWal(space, frame.emphasis)
+export function composeWalPicture({ context, space, steps }: CloseUpInput): WalPicture {
+  const geometry = measureWal(space, context.emphasis)
   const { rows } = geometry
   const blend = defined(
-    blendStates(steps, layoutWal(geometry), WAL_CHOREOGRAPHY, frame),
+    blendStates(steps, layoutWal(geometry), WAL_CHOREOGRAPHY, context),
     'a close-up has steps',
   )
   const { pixelsPerByte, limit, windowed } = defined(blend.all('scale')[0], 'every state has a scale').pose
@@ -93,7 +93,7 @@ export function composeWalPicture({ frame, space, steps }: CloseUpInput): WalPic
     ]
   })
   trays.sort((a, b) => a.segment.seq - b.segment.seq)
-  return { frame, geometry, blend, trays, limitX: rows.x + limit, windowed }
+  return { context, geometry, blend, trays, limitX: rows.x + limit, windowed }
 }
 
 /** Returns a segment's opacity: during a rotation, all but the last two recede. */

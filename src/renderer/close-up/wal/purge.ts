@@ -17,13 +17,13 @@ const RIPPLE_MS = 1300
 const RESTARTS_AT = 0.95
 
 /** Draws the bracket around the newest `--max-wals` segments, which a purge keeps even if they are not needed. */
-export function bracketMarks({ frame, geometry, blend }: WalPicture): readonly Mark[] {
+export function bracketMarks({ context, geometry, blend }: WalPicture): readonly Mark[] {
   const { rows, font, isNarrow } = geometry
   return blend.all('bracket').flatMap(({ id, pose: { top, bottom, opacity } }) => {
     const arm = isNarrow ? 5 : 10
     const x = rows.x + rows.width + (isNarrow ? 12 : 18)
     const style = { x: x + 9, y: (top + bottom) / 2, size: font.label }
-    const keep = frame.t('keepNewest', { keep: blend.view.wal.maxSegments })
+    const keep = context.t('keepNewest', { keep: blend.view.wal.maxSegments })
     const marks = [
       shapeMark(id, `M${x - arm} ${top}h${arm}V${bottom}h${-arm}`, {
         stroke: 'i1',
@@ -47,12 +47,12 @@ export function bracketMarks({ frame, geometry, blend }: WalPicture): readonly M
 }
 
 /** Draws the purge's timer as a ring that fills up, and sends out a ripple when it fires. */
-export function purgeTimerMarks({ frame, geometry, blend }: WalPicture): readonly Mark[] {
+export function purgeTimerMarks({ context, geometry, blend }: WalPicture): readonly Mark[] {
   const { heading, rows, footer, font, isNarrow } = geometry
   const purgeAt = blend.view.memory?.purgeAt
   if (purgeAt == null) return []
   // In a spotlight, the timer is large, and beside the segments that it will delete.
-  const isLarge = isSpotlight(frame) && !isNarrow
+  const isLarge = isSpotlight(context) && !isNarrow
   const radius = isNarrow ? 8 : isLarge ? FEATURED_RADIUS : 12
   const center = isNarrow
     ? { x: heading.x + radius + 1, y: heading.y + heading.height / 2 - 3 }
@@ -61,15 +61,17 @@ export function purgeTimerMarks({ frame, geometry, blend }: WalPicture): readonl
       : { x: footer.x + radius + 2, y: footer.y + footer.height / 2 + 3 }
   const firing = findPhase(blend, 'timer')
   // A purge that deletes nothing has no transition, so only a spotlight points it out.
-  const idleRipple = isSpotlight(frame) ? clamp(frame.age(purgeAt - PURGE_INTERVAL_MICROS) / RIPPLE_MS) : 1
+  const idleRipple = isSpotlight(context)
+    ? clamp(context.age(purgeAt - PURGE_INTERVAL_MICROS) / RIPPLE_MS)
+    : 1
   const isFiring =
     firing === null ? idleRipple < 1 : (firing.transition.phases.get('purge') ?? 1) < RESTARTS_AT
-  const filled = isFiring ? 1 : 1 - (purgeAt - frame.at) / PURGE_INTERVAL_MICROS
+  const filled = isFiring ? 1 : 1 - (purgeAt - context.at) / PURGE_INTERVAL_MICROS
   const ripple = firing?.progress ?? idleRipple
-  const seconds = Math.max(0, Math.ceil((purgeAt - frame.at) / 1e6))
-  const when = isFiring ? frame.t('purgeNow') : frame.t('nextPurge', { seconds })
+  const seconds = Math.max(0, Math.ceil((purgeAt - context.at) / 1e6))
+  const when = isFiring ? context.t('purgeNow') : context.t('nextPurge', { seconds })
   const texts = isNarrow
-    ? [`${when} · ${frame.t('keepNewest', { keep: blend.view.wal.maxSegments })}`, when]
+    ? [`${when} · ${context.t('keepNewest', { keep: blend.view.wal.maxSegments })}`, when]
     : [when]
   const room = (isNarrow ? NARROW_TIMER_WIDTH : 0.3 * footer.width) - 2 * radius - 12
   const width = isLarge ? 7 : 3.5
@@ -97,10 +99,14 @@ export function purgeTimerMarks({ frame, geometry, blend }: WalPicture): readonl
 }
 
 /** Counts the segments for which there is no room, or else the purged ones, beside the edges of a stack. */
-export function olderSegmentsMarks({ frame, geometry: { rows, font }, blend }: WalPicture): readonly Mark[] {
+export function olderSegmentsMarks({
+  context,
+  geometry: { rows, font },
+  blend,
+}: WalPicture): readonly Mark[] {
   return blend.all('older').flatMap(({ id, count: n, isPurged, enter, exit }) => {
     const edges = [0, 1, 2].map((i) => boxPath({ x: 0, y: 4 + 5 * i, width: 44, height: 3 }, 1.5)).join('')
-    const text = frame.t(isPurged ? 'purgedSegments' : 'olderSegments', { n })
+    const text = context.t(isPurged ? 'purgedSegments' : 'olderSegments', { n })
     const marks = [
       isPurged
         ? shapeMark(id, boxPath({ x: 0, y: 4, width: 44, height: 13 }, RADIUS.small), {

@@ -70,16 +70,16 @@ export function recordsMarks(tray: Tray, picture: WalPicture): readonly Mark[] {
 
 /** In a still picture, no token says what the last entry is. If its cell cannot either, says so after the write head. */
 function lastWriteMarks(tray: Tray, picture: WalPicture): readonly Mark[] {
-  const { frame, geometry, windowed } = picture
+  const { context, geometry, windowed } = picture
   const last = tray.records.findLast(({ record, exit }) => record.type !== 'state' && exit === undefined)
-  if (!frame.isStill || tray.segment.state !== 'open' || last?.record.type !== 'entry') return []
+  if (!context.isStill || tray.segment.state !== 'open' || last?.record.type !== 'entry') return []
   const entry = findEntry(last.record, picture)
   if (entry === undefined || hasRoomForDetails(cellBox(last), picture)) return []
   const [x, size] = [tray.headX + 9, geometry.font.label]
   const room = tray.box.x + tray.box.width * (windowed > 0 ? 0.92 : 1) - 4 - x
-  const text = `${last.record.index}: ${frame.t('entry', entry)}`
+  const text = `${last.record.index}: ${context.t('entry', entry)}`
   const style = { x, y: boxCenter(tray.box).y + BASELINE_EMS * size, size, fill: 'i2' } as const
-  return factLabel(`${tray.id}:last`, [text, frame.t('entry', entry)], room, style)
+  return factLabel(`${tray.id}:last`, [text, context.t('entry', entry)], room, style)
 }
 
 function hasRoomForDetails({ width, height }: Box, { geometry }: WalPicture): boolean {
@@ -90,7 +90,7 @@ function labelSize({ geometry: { font } }: WalPicture): number {
   return font.label > 13 ? font.label + 1 : font.label
 }
 
-function foldMarks(tray: Tray, { frame, geometry }: WalPicture): readonly Mark[] {
+function foldMarks(tray: Tray, { context, geometry }: WalPicture): readonly Mark[] {
   const { id, segment, box } = tray
   const entries = segment.olderRecords + segment.records.filter(({ type }) => type === 'entry').length
   const n =
@@ -105,7 +105,7 @@ function foldMarks(tray: Tray, { frame, geometry }: WalPicture): readonly Mark[]
       fill: 'bg3',
       item: { kind: 'fold', text: String(n), box: block },
     }),
-    ...fittingLabel(`${id}:folded`, [frame.t('earlierEntries', { n }), `+${n}`, '…'], block.width - 2, {
+    ...fittingLabel(`${id}:folded`, [context.t('earlierEntries', { n }), `+${n}`, '…'], block.width - 2, {
       x: center.x,
       y: center.y + BASELINE_EMS * size,
       anchor: 'middle',
@@ -134,7 +134,7 @@ function recordMarks(
       : record.type === 'torn' || record.type === 'corrupt'
         ? [...damagedRecordMarks(id, box, record.type), ...damageLabelMarks(id, record.type, slot, picture)]
         : otherRecordMarks(piece, box, isListed ? place : null, picture)
-  const selected = picture.frame.inside?.record
+  const selected = picture.context.inside?.record
   if (selected?.segment === name && selected.offset === record.offset)
     return transformMarks(
       [
@@ -188,7 +188,7 @@ function damageLabelMarks(
     weight: WEIGHT.bold,
     fill: 'i1',
   } as const
-  return factLabel(`${id}:label`, [picture.frame.t(type)], room, style)
+  return factLabel(`${id}:label`, [picture.context.t(type)], room, style)
 }
 
 type Place = Pick<MarkItem, 'member' | 'record' | 'box'>
@@ -198,7 +198,7 @@ function otherRecordMarks(
   { id, record, pose }: PlacedRecord,
   box: Box,
   place: Place | null,
-  { frame, geometry }: WalPicture,
+  { context, geometry }: WalPicture,
 ): readonly Mark[] {
   const item =
     place === null ? undefined : ({ kind: 'wal-other-record', text: record.type, ...place } as const)
@@ -211,7 +211,7 @@ function otherRecordMarks(
       shapeMark(id, d, { fill: isSnapshot ? 'l2' : 'l1', opacity: isSnapshot ? 1 : OTHER_OPACITY, item }),
       ...fittingLabel(
         `${id}:label`,
-        isSnapshot && box.height > size ? [frame.t('snapshot')] : [],
+        isSnapshot && box.height > size ? [context.t('snapshot')] : [],
         box.width - 2,
         style,
       ),
@@ -251,7 +251,7 @@ function entryMarks(
     const strike = `M${box.x} ${-box.y}l${box.width * pose.strike} ${-box.height * pose.strike}`
     marks.push(shapeMark(`${id}:strike`, strike, { stroke: 'i1', width: STROKE.regular }))
   }
-  if (index === picture.frame.inside?.entry && !record.isOverwritten)
+  if (index === picture.context.inside?.entry && !record.isOverwritten)
     marks.push(shapeMark(`${id}:highlight`, d, { stroke: 'i1', width: STROKE.heavy }))
   return hasLabel ? [...marks, ...entryLabelMarks(id, record, box, gray > 0.5, picture)] : marks
 }
@@ -266,7 +266,7 @@ function entryLabelMarks(
   const { width, height } = box
   const isTall = !picture.geometry.isNarrow && height >= DETAILED_CELL.height
   const entry = hasRoomForDetails(box, picture) ? findEntry(record, picture) : undefined
-  const details = entry === undefined ? [] : entryLines(entry, picture.frame.t)
+  const details = entry === undefined ? [] : entryLines(entry, picture.context.t)
   const [size, small] = [labelSize(picture), picture.geometry.font.small]
   const style = { mono: true, fill: isGray ? 'i2' : 'i1' } as const
   const y = (isTall ? -16 : 0) + BASELINE_EMS * size
@@ -290,17 +290,17 @@ function entryLabelMarks(
 
 function findEntry(
   { index, term }: WalRecordView,
-  { frame, blend: { view } }: WalPicture,
+  { context, blend: { view } }: WalPicture,
 ): EntryLabelFields | undefined {
   return (
     view.memory?.entries.find((entry) => entry.index === index && entry.term === term) ??
-    frame.entryAt(index, term, view.member)
+    context.entryAt(index, term, view.member)
   )
 }
 
 /** Brings each new entry in from the right edge as a token, through the empty part of its tray. */
 export function tokenFlightMarks(picture: WalPicture): readonly Mark[] {
-  const { frame, geometry, trays } = picture
+  const { context, geometry, trays } = picture
   const scale = geometry.font.label / 12
   const arriving = listEntries(trays).filter(({ enter }) => enter?.phase === 'write' && enter.progress < 1)
   // A batch travels as one token.
@@ -309,11 +309,15 @@ export function tokenFlightMarks(picture: WalPicture): readonly Mark[] {
     const n = arriving.filter((one) => one.enter?.transition === enter?.transition).length
     const entry = findEntry(record, picture)
     const label =
-      n > 1 ? frame.t('entries', { n }) : entry === undefined ? String(record.index) : frame.t('entry', entry)
+      n > 1
+        ? context.t('entries', { n })
+        : entry === undefined
+          ? String(record.index)
+          : context.t('entry', entry)
     const progress = enter?.progress ?? 1
     const token = tokenMarks(`${id}:token`, label)
     const half = ((token[0]?.item?.box.width ?? 0) * scale) / 2
-    const from = frame.size.width - half - 2
+    const from = context.size.width - half - 2
     const x = lerp(from, Math.min(from, box.x + half), easeCubicOut(progressIn(TOKEN_TRAVEL, progress)))
     return transformMarks(token, { x, y: boxCenter(box).y, scale, opacity: fadeInOut(progress, 6) })
   })

@@ -22,7 +22,7 @@ export function raftLogPresence({ blend }: WalPicture): number {
 
 /** Draws the Raft log of a member that is down or restarting. A read head starts at the flag, and the entries rise into it. */
 export function raftLogMarks(picture: WalPicture): readonly Mark[] {
-  const { frame, geometry, blend, trays } = picture
+  const { context, geometry, blend, trays } = picture
   const opacity = clamp(2 * raftLogPresence(picture) - 1)
   if (opacity <= 0) return []
   const { heading, font, isNarrow } = geometry
@@ -30,7 +30,7 @@ export function raftLogMarks(picture: WalPicture): readonly Mark[] {
   const progress = blend.view.memory === null ? 0 : (findPhase(blend, 'replay')?.progress ?? 1)
   const from = blend.view.wal.snapshot?.index ?? 0
   const entries = listEntries(trays).filter(({ record }) => record.index > from && !record.isOverwritten)
-  const title = frame.t(isNarrow ? 'logTitle' : 'logInMemory')
+  const title = context.t(isNarrow ? 'logTitle' : 'logInMemory')
   const style = { y: box.y + box.height / 2 + BASELINE_EMS * font.label, size: font.label }
   const start = box.x + 22 + estimateTextWidth(title, font.label, WEIGHT.bold)
   const pitch = MONO_CHAR_EMS * font.label * String(entries.at(-1)?.record.index ?? 0).length + 14
@@ -65,7 +65,7 @@ export function raftLogMarks(picture: WalPicture): readonly Mark[] {
     const shown = i < hidden ? fadeInOut(risen) : clamp(7 * risen)
     return transformMarks(marks, { ...lerpPoint(boxCenter(slot), to, easeCubicInOut(risen)), opacity: shown })
   })
-  const note = progress > 0 ? [] : [frame.t('logIsLost'), frame.t('memoryEmpty')]
+  const note = progress > 0 ? [] : [context.t('logIsLost'), context.t('memoryEmpty')]
   const marks = [
     shapeMark('wal:log', boxPath(box, RADIUS.large), {
       fill: 'bg2',

@@ -61,7 +61,7 @@ export function nameMarks(tray: Tray, picture: WalPicture): readonly Mark[] {
   const zeros = progressIn(ZEROS_FADE_IN, named)
   return [
     ...transformMarks(name, { ...at, opacity: zeros }),
-    ...fittingLabel(`${id}:tmp`, [picture.frame.t('preallocated')], Infinity, {
+    ...fittingLabel(`${id}:tmp`, [picture.context.t('preallocated')], Infinity, {
       ...at,
       size: font.label,
       opacity: 1 - zeros,
@@ -71,7 +71,7 @@ export function nameMarks(tray: Tray, picture: WalPicture): readonly Mark[] {
 
 /** Draws the file that etcd has preallocated below a lone segment. With more segments, it appears only when it is needed. */
 export function preallocatedFileMarks({
-  frame,
+  context,
   geometry,
   trays,
   limitX,
@@ -87,7 +87,7 @@ export function preallocatedFileMarks({
   const isCrowded = y - FLAG_LABEL_HEIGHT < first.box.y + first.box.height
   const marks = [
     shapeMark('wal:next', boxPath(box, RADIUS.large), { stroke: 'l2', dash: DASH.regular }),
-    ...fittingLabel('wal:next:label', [frame.t('nextSegment')], box.width - 20, {
+    ...fittingLabel('wal:next:label', [context.t('nextSegment')], box.width - 20, {
       ...boxCenter(box),
       anchor: 'middle',
       size: font.label,
@@ -99,7 +99,7 @@ export function preallocatedFileMarks({
 /** Explains the two numbers of a new segment's name inside its tray, until the first entry arrives. */
 export function nameNotesMarks(tray: Tray, picture: WalPicture): readonly Mark[] {
   const { id, segment, box, headX } = tray
-  const { frame, geometry } = picture
+  const { context, geometry } = picture
   if (segment.state !== 'open' || segment.seq === 0 || segment.olderRecords > 0) return []
   const first = tray.records.find(({ record }) => 'index' in record)
   const isEmpty =
@@ -107,8 +107,8 @@ export function nameNotesMarks(tray: Tray, picture: WalPicture): readonly Mark[]
   const size = geometry.font.label
   const hex = segment.index.toString(16)
   const texts = [
-    frame.t(geometry.isNarrow ? 'sequenceNumberBrief' : 'sequenceNumber', segment),
-    frame.t('firstEntry', { index: segment.index, hex }),
+    context.t(geometry.isNarrow ? 'sequenceNumberBrief' : 'sequenceNumber', segment),
+    context.t('firstEntry', { index: segment.index, hex }),
   ]
   const y = box.y + Math.min(box.height / 2, 30) + BASELINE_EMS * size
   let free = headX + 12
@@ -136,15 +136,15 @@ export function nameNotesMarks(tray: Tray, picture: WalPicture): readonly Mark[]
 
 /** Assembles a new name: each number appears in the empty tray with its meaning, and its digits then slide into the name. */
 export function nameFlightMarks(picture: WalPicture): readonly Mark[] {
-  const { frame, trays, geometry } = picture
+  const { context, trays, geometry } = picture
   const tray = trays.at(-1)
   if (tray === undefined) return []
   const { box, segment, headX } = tray
   const { seq, index } = segment
   const hex = index.toString(16)
   const labels = [
-    [frame.t('sequenceNumberBrief', segment)],
-    [frame.t('entryNumber', segment), ...(hex === String(index) ? [] : [`${index} = 0x${hex}`])],
+    [context.t('sequenceNumberBrief', segment)],
+    [context.t('entryNumber', segment), ...(hex === String(index) ? [] : [`${index} = 0x${hex}`])],
   ]
   return FLIGHTS.flatMap((flight, i) => {
     const progress = progressIn(flight, namingProgress(tray))

@@ -58,14 +58,14 @@ export function segmentMarks(tray: Tray, picture: WalPicture): readonly Mark[] {
 }
 
 /** Outlines the place of a purged segment, until the others close up. */
-function vacancyMarks({ id, box, exit }: Tray, { frame, geometry }: WalPicture): readonly Mark[] {
+function vacancyMarks({ id, box, exit }: Tray, { context, geometry }: WalPicture): readonly Mark[] {
   const left = 1 - clamp(3 * (exit?.transition.phases.get('closeUp') ?? 1))
   if (exit?.phase !== 'purge' || exit.progress * left <= 0) return []
   const { x, y } = boxCenter(box)
   const size = geometry.font.label
   return [
     ...slotMarks(`${id}:vacancy`, box, clamp(3 * exit.progress) * left, undefined, 7),
-    ...fittingLabel(`${id}:vacancy:label`, [frame.t('deleted')], box.width, {
+    ...fittingLabel(`${id}:vacancy:label`, [context.t('deleted')], box.width, {
       x,
       y: y + BASELINE_EMS * size,
       anchor: 'middle',
@@ -151,12 +151,12 @@ function overshootMarks(
   picture: WalPicture,
   style: { y: number; size: number },
 ): readonly Mark[] {
-  const { frame, geometry, limitX } = picture
+  const { context, geometry, limitX } = picture
   const width = tray.headX - limitX
   if (width < 1 || !geometry.hasOvershoot || !isLatestWritten(tray, picture)) return []
   const { id, box } = tray
   const room = geometry.heading.x + geometry.heading.width - limitX - (geometry.isNarrow ? 14 : 116)
-  const texts = [frame.t('overLimit'), frame.t('overLimitBrief')]
+  const texts = [context.t('overLimit'), context.t('overLimitBrief')]
   return [
     shapeMark(`${id}:over`, boxPath({ ...box, x: limitX, width: width + 2 }, RADIUS.medium), {
       stroke: 'i1',
@@ -179,8 +179,8 @@ function isLatestWritten({ segment }: Tray, { blend }: WalPicture): boolean {
 /** Returns the forms of a segment's status, longest first. */
 function describeStatus(tray: Tray, picture: WalPicture): { texts: readonly string[]; isStrong?: boolean } {
   const { segment, pose, exit, provisional } = tray
-  const { frame, blend } = picture
-  const { t } = frame
+  const { context, blend } = picture
+  const { t } = context
   const { segments, olderSegments, maxSegments, snapshot } = blend.view.wal
   const damage = segment.records.find(({ type }) => type === 'torn' || type === 'corrupt')?.type
   if (exit?.phase === 'purge') {
@@ -214,7 +214,7 @@ function describeStatus(tray: Tray, picture: WalPicture): { texts: readonly stri
     return { texts: [t('closedFull', segment), t('closed')], isStrong: true }
   // A story may be asking whether the segment can go.
   const isOverflowing =
-    maxSegments > 0 && segments.length + olderSegments > maxSegments && !isOutlining(frame)
+    maxSegments > 0 && segments.length + olderSegments > maxSegments && !isOutlining(context)
   const couldBePurged = snapshot !== null || isOverflowing
   return { texts: couldBePurged ? [t('neededForRestart'), t('neededBrief')] : [t('closed')] }
 }

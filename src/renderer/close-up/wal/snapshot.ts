@@ -70,7 +70,7 @@ function plantedFlagMarks(
   isNewest: boolean,
   picture: WalPicture,
 ): readonly Mark[] {
-  const { frame, geometry, blend, trays } = picture
+  const { context, geometry, blend, trays } = picture
   const flagged = findFlaggedRecord(wal)
   const tray = trays.find(({ segment }) => segment.name === flagged?.name)
   const slot = tray?.records.find(
@@ -91,18 +91,18 @@ function plantedFlagMarks(
     fill: 'i1',
     opacity: isNewest ? (findPhase(blend, 'file')?.progress ?? 1) : 1,
   } as const
-  const covered = [frame.t('snapshotCovers', { index }), frame.t('snapshotBrief', { index })]
+  const covered = [context.t('snapshotCovers', { index }), context.t('snapshotBrief', { index })]
   const before = factLabel(`${id}:before`, covered, x - 9 - rows.x, { ...style, x: x - 9, anchor: 'end' })
   // A featured snapshot mentions a restart only while one is shown.
   const mentionsRestart = !geometry.hasCounter || raftLogPresence(picture) > 0
   const replayed =
     before.length > 0
       ? mentionsRestart
-        ? [frame.t('restartReplays'), frame.t('restartReplaysBrief')]
+        ? [context.t('restartReplays'), context.t('restartReplaysBrief')]
         : []
       : [
-          ...(mentionsRestart ? [frame.t('replayStartsHere', { index })] : []),
-          frame.t('snapshotBrief', { index }),
+          ...(mentionsRestart ? [context.t('replayStartsHere', { index })] : []),
+          context.t('snapshotBrief', { index }),
         ]
   const flag = `M-1.2 0V${height}H1.2V${pennant}L${1.3 * pennant} ${pennant / 2}L1.2 0Z`
   const marks = [
@@ -115,7 +115,7 @@ function plantedFlagMarks(
 
 /** Draws the line that runs over the entries that the db already has. */
 function sweepMarks(picture: WalPicture): readonly Mark[] {
-  const { frame, geometry, blend, trays } = picture
+  const { context, geometry, blend, trays } = picture
   const progress = findPhase(blend, 'sweep')?.progress ?? 1
   if (progress <= 0 || progress >= 1) return []
   const swept = sweptIndex(picture)
@@ -125,7 +125,7 @@ function sweepMarks(picture: WalPicture): readonly Mark[] {
   const { rows, font } = geometry
   const x = box.x + (swept % 1) * box.width
   const scale = font.label / 13
-  const token = tokenMarks('wal:sweep:label', frame.t('dbHasEntry', { index }))
+  const token = tokenMarks('wal:sweep:label', context.t('dbHasEntry', { index }))
   const half = ((token[0]?.item?.box.width ?? 0) * scale) / 2
   const db = iconCenter(footerColumns(picture).dbBox, picture)
   const tether = { x1: db.x, y1: db.y, x2: x, y2: box.y + box.height + 5 }
@@ -168,8 +168,8 @@ function footerColumns({ geometry: { footer, isNarrow, hasPurge } }: WalPicture)
   return { dbBox: column(dbShare, fileShare), fileBox: column(fileShare, 1) }
 }
 
-function iconScale({ frame, geometry }: WalPicture): number {
-  return (geometry.font.label / 12) * (isSpotlight(frame) ? FEATURED_ICON_SCALE : 1)
+function iconScale({ context, geometry }: WalPicture): number {
+  return (geometry.font.label / 12) * (isSpotlight(context) ? FEATURED_ICON_SCALE : 1)
 }
 
 function iconCenter(column: Box, picture: WalPicture): Point {
@@ -178,7 +178,7 @@ function iconCenter(column: Box, picture: WalPicture): Point {
 
 /** Draws the db and the newest snapshot file in the footer. Before the first snapshot, says what a restart has to do. */
 export function snapshotFilesMarks(picture: WalPicture): readonly Mark[] {
-  const { frame, geometry, blend } = picture
+  const { context, geometry, blend } = picture
   const { footer, font } = geometry
   const { db, wal } = blend.view
   if (!geometry.hasFiles) return []
@@ -187,7 +187,7 @@ export function snapshotFilesMarks(picture: WalPicture): readonly Mark[] {
   const isFirst = appearing?.transition.before.wal.snapshot === null
   const snapshotted = wal.snapshot === null ? 0 : isFirst ? appearing.progress : 1
   // A story's step has its own caption, which may be asking what the hint would give away.
-  const shown = Math.max(snapshotted, raftLogPresence(picture), Number(frame.emphasis.mode !== 'plain'))
+  const shown = Math.max(snapshotted, raftLogPresence(picture), Number(context.emphasis.mode !== 'plain'))
   const hint = {
     x: dbBox.x,
     y: footer.y + footer.height / 2 + 8,
@@ -197,15 +197,18 @@ export function snapshotFilesMarks(picture: WalPicture): readonly Mark[] {
   const dbName = fileNameMarks('wal:db:name', 'snap/db', font.name)
   const dbTexts =
     db === null
-      ? [frame.t('noDb')]
-      : [frame.t('holdsUpTo', { index: db.consistentIndex }), frame.t('upTo', { index: db.consistentIndex })]
+      ? [context.t('noDb')]
+      : [
+          context.t('holdsUpTo', { index: db.consistentIndex }),
+          context.t('upTo', { index: db.consistentIndex }),
+        ]
   // When the snapshot is featured, the db stays swollen throughout its sweep.
   const sweeping = geometry.hasCounter ? fadeInOut(findPhase(blend, 'sweep')?.progress ?? 1, 14) : 0
   const pulse = Math.max(sweeping / 2, appearing === null ? 0 : Math.sin(Math.PI * appearing.progress))
   return [
     ...fittingLabel(
       'wal:no-snapshot',
-      [frame.t('noSnapshotYet'), frame.t('noSnapshotBrief')],
+      [context.t('noSnapshotYet'), context.t('noSnapshotBrief')],
       footer.x + footer.width - hint.x,
       hint,
     ),
@@ -217,7 +220,7 @@ export function snapshotFilesMarks(picture: WalPicture): readonly Mark[] {
       const fits = MONO_CHAR_EMS * font.name * name.length < fileBox.width - 40
       const nameMarks = fileNameMarks(`${id}:name`, fits ? name : shortenFileName(name), font.name)
       const position = { index, hex: index.toString(16) }
-      const texts = [frame.t('snapFileNote', position), frame.t('snapFileBrief', position)]
+      const texts = [context.t('snapFileNote', position), context.t('snapFileBrief', position)]
       const item = { kind: 'snapshot', member: blend.view.member, text: name, box: fileBox } as const
       // The previous file is gone before the new one appears.
       const presence = clamp(exit === undefined ? 2 * (enter?.progress ?? 1) - 1 : 1 - 2 * exit.progress)

@@ -18,11 +18,11 @@ import { STROKE, WEIGHT } from '../../shared/measures.ts'
 /** Draws the WAL close-up: the segments on one byte scale, with a line at the size limit (docs/decisions/renderer.md). */
 export function walCloseUpMarks(input: CloseUpInput): readonly Mark[] {
   const picture = composeWalPicture(input)
-  const { frame, geometry, trays } = picture
+  const { context, geometry, trays } = picture
   const { rows, font } = geometry
   if (trays.length === 0) {
     const center = { x: rows.x + rows.width / 2, y: rows.y + rows.height / 2 }
-    return fittingLabel('wal:none', [frame.t('noWal')], rows.width, {
+    return fittingLabel('wal:none', [context.t('noWal')], rows.width, {
       ...center,
       anchor: 'middle',
       size: font.title,
@@ -58,7 +58,7 @@ const MIN_CELL_WIDTH = 6
 const GAP = 10
 
 /** Draws the entries since the last snapshot as a meter. The entry that passes `--snapshot-count` fills it, and triggers the next. */
-function counterMarks({ frame, geometry, blend }: WalPicture): readonly Mark[] {
+function counterMarks({ context, geometry, blend }: WalPicture): readonly Mark[] {
   const { heading, font, isNarrow } = geometry
   const limit = blend.view.memory?.snapshotCount
   const entries = blend.all('counter')[0]?.pose.entries
@@ -76,10 +76,10 @@ function counterMarks({ frame, geometry, blend }: WalPicture): readonly Mark[] {
     (i) => `M${box.x + i * cell} ${box.y}v${box.height}`,
   )
   const style = { y: box.y + box.height / 2 + BASELINE_EMS * font.label, size: font.label }
-  const counts = [frame.t('sinceSnapshot', { n }), frame.t('sinceSnapshotBrief', { n })]
+  const counts = [context.t('sinceSnapshot', { n }), context.t('sinceSnapshotBrief', { n })]
   const limits = isDue
-    ? [frame.t('snapshotDue', { limit }), frame.t('snapshotDueBrief')]
-    : [frame.t('snapshotLimit', { limit }), frame.t('snapshotLimitBrief', { limit })]
+    ? [context.t('snapshotDue', { limit }), context.t('snapshotDueBrief')]
+    : [context.t('snapshotLimit', { limit }), context.t('snapshotLimitBrief', { limit })]
   return [
     shapeMark('wal:counter', boxPath(box), { fill: 'l1' }),
     shapeMark('wal:counter:fill', boxPath({ ...box, width: clamp(entries * cell, 0, box.width) }), {

@@ -5,7 +5,7 @@ import { listSlotComponents } from '../../session/pages/features.ts'
 /**
  * Plays what an action that has just been requested causes. With reduced motion, the user steps through it instead,
  * except in an embedded playground, which has no buttons for that.
- * Playback resumes before the action is applied, because an instant at which it stands paused is drawn already finished.
+ * It does not wait for `_action`: playback resumes before the action is applied, because an instant at which it stands paused is drawn already finished.
  */
 export function playAction(session: Session, _action: Promise<unknown>): void {
   const { motion, embed } = session.store.getState().view

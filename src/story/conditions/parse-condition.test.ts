@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 
-import { parseStoryCondition, parseStoryMetric, ConditionSyntaxError } from '../../story/conditions/parse-condition.ts'
-import { STORY_MEMBER_PREDICATES } from '../../story/conditions/predicates.ts'
-import { STORY_METRICS } from '../../story/conditions/story-metrics.ts'
-import { splitConditionWords } from '../../story/conditions/syntax.ts'
-import { STORY_CLUSTER_CONDITIONS } from '../../story/conditions/cluster-conditions.ts'
+import { parseStoryCondition, parseStoryMetric, ConditionSyntaxError } from './parse-condition.ts'
+import { STORY_MEMBER_PREDICATES } from './predicates.ts'
+import { STORY_METRICS } from './story-metrics.ts'
+import { splitConditionWords } from './syntax.ts'
+import { STORY_CLUSTER_CONDITIONS } from './cluster-conditions.ts'
 import { translateCondition } from '../../i18n/zh/from-model/conditions.ts'
 
 const inChinese = (text: string): string => translateCondition(parseStoryCondition(text).syntax)
