@@ -15,8 +15,6 @@ export const CONTAINER_HEIGHTS = { xs: 200, s: 360 } as const
 
 export const NARROW_MEDIA_QUERY = `(width < ${WIDTHS.narrow}px)`
 export const PHONE_MEDIA_QUERY = `(width < ${WIDTHS.desktop}px)`
-/** Windows in which the stage stays wide beside the open panels. */
-export const WIDE_MEDIA_QUERY = `(width >= ${WIDTHS.wide}px)`
 /**
  * Handheld screens, in portrait or landscape. Selection actions then go at the top of the sheet, within thumb reach and
  * off the stage.

@@ -14,12 +14,13 @@ import {
   useIsInTour,
   useReaderWord,
 } from '../../../session/session-context.tsx'
-import { PHONE_MEDIA_QUERY, WIDE_MEDIA_QUERY, CONTAINER_WIDTHS } from '../../kit/breakpoints.ts'
+import { PHONE_MEDIA_QUERY, SHORT_SCREEN_MEDIA_QUERY, CONTAINER_WIDTHS } from '../../kit/breakpoints.ts'
 import { useMediaQuery } from '../../kit/use-media.ts'
 import { countQuorumNotes } from './quorum-summary.ts'
 import type { LogsOptions } from '../../../../renderer/shared/input.ts'
 import { selectDrawnMember } from '../../../session/inside-member.ts'
 import type { AppState } from '../../../session/store/app-state.ts'
+import { useWhyCard } from '../../shared/why-context.tsx'
 
 /** Returns whether the user is offered the action bar: not in the tour, a narrated story, a presentation or a restricted embed. */
 export function useHasActionBar(): boolean {
@@ -70,7 +71,8 @@ function useHasStoryTabs(): boolean {
 /** Returns which controls float over the stage. Without a seat, Add member is in the action bar. */
 export function useStageControls() {
   const phone = useMediaQuery(PHONE_MEDIA_QUERY)
-  const isWide = useMediaQuery(WIDE_MEDIA_QUERY)
+  const isShort = useMediaQuery(SHORT_SCREEN_MEDIA_QUERY)
+  const isWhyCardBeside = useWhyCard().target !== null && isShort
   const [page, isEmbedded, isInside, isLogs, isDetailsOpen] = useApp(
     ({ route, view }) =>
       [
@@ -97,7 +99,8 @@ export function useStageControls() {
   return {
     hasQuorum: hasActions && !isEmbedded && isCluster,
     hasDetails,
-    hasSeat: hasDetails && !phone && (isCluster || (isLogs && (isWide || !isDetailsOpen))),
+    // Beside a panel, the logs need the whole width.
+    hasSeat: hasDetails && !phone && (isCluster || (isLogs && !isDetailsOpen && !isWhyCardBeside)),
     hasInsideLink: hasDetails && !phone && (isCluster || isLogs),
     hasTabs,
     hasNotation: hasTabs && isLogs,
