@@ -6,6 +6,7 @@ import type { Recording } from '../src/model/recording/recording.ts'
 import { parseRecording } from '../src/model/recording/recording-parse.ts'
 import { spawnInProcessWorker } from '../tests/support/in-process-worker.ts'
 import type { VisualScenario } from './visual-scenarios.ts'
+import { loadAllLanguages } from '../src/i18n/translator.ts'
 
 /** The run and position of a visual test scenario, computed in Node with the same session code that the page uses. */
 export interface ResolvedVisualScenario {
@@ -22,6 +23,7 @@ export interface ResolvedVisualScenario {
  * message count.
  */
 export async function resolveVisualScenario(scenario: VisualScenario): Promise<ResolvedVisualScenario> {
+  await loadAllLanguages()
   const session = createSession({
     spawn: spawnInProcessWorker,
     recording: initialRecording(scenario),

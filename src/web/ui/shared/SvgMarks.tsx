@@ -1,6 +1,7 @@
 import { memo } from 'react'
 
 import { isSameMark, type Mark, type ColorToken } from '../../../renderer/shared/mark.ts'
+import { formatCoord } from '../../../renderer/shared/geometry.ts'
 
 const MONO = { fontFamily: 'var(--mono)' }
 const HALO = { paintOrder: 'stroke' } as const
@@ -21,7 +22,8 @@ export const SvgMarks = memo(function SvgMarks({
 
 const MarkShape = memo(
   function MarkShape({ mark, id }: { readonly mark: Mark; readonly id: string | undefined }) {
-    const transform = `translate(${mark.x} ${mark.y})${mark.rotate === 0 ? '' : ` rotate(${mark.rotate})`}${mark.scale === 1 ? '' : ` scale(${mark.scale})`}`
+    // Rounded as in a poster, so that nothing shifts when the page replaces one.
+    const transform = `translate(${formatCoord(mark.x)} ${formatCoord(mark.y)})${mark.rotate === 0 ? '' : ` rotate(${mark.rotate})`}${mark.scale === 1 ? '' : ` scale(${mark.scale})`}`
     const opacity = mark.opacity === 1 ? undefined : mark.opacity
     if (mark.kind === 'shape') {
       return (
@@ -49,7 +51,7 @@ const MarkShape = memo(
         transform={transform}
         opacity={opacity}
         textAnchor={mark.anchor}
-        fontSize={mark.size}
+        fontSize={formatCoord(mark.size)}
         fontWeight={mark.weight}
         fill={cssColor(mark.fill)}
         {...halo}
