@@ -118,7 +118,7 @@ test.concurrent('the package is at most 15 MB, has every file that it refers to,
   })
   expect(findPackageProblems(folder)).toEqual([])
   await runAtLowPriority(
-    join(folder, 'command/src/node/cli/etcdscope.mjs'),
+    join(folder, 'command/src/node/etcdscope.mjs'),
     ['story', 'wal-rotation', '--quick'],
     { cwd: folder },
   )

@@ -12,9 +12,9 @@ const TYPES = ['api.d.ts', 'react.d.ts']
 /** The site's path inside the package. Static site generators copy a `static` folder to the site root. */
 export const PACKAGE_SITE_DIR = 'static/etcdscope'
 /**
- * The bundled CLI is at the same relative path as its source, so that it finds the stories in the same way.
+ * The bundled CLI is in the same relative folder as `src/node/read-guide.ts`, so that it finds the stories in the same way.
  */
-const CLI_PATH = 'command/src/node/cli/etcdscope.mjs'
+const CLI_PATH = 'command/src/node/etcdscope.mjs'
 
 /**
  * Turns a folder into the `etcdscope` package, for npm and as a Hugo module: its `package.json`, types, shortcode and
