@@ -15,11 +15,7 @@ import {
   type ParsedStoryLine,
   type StoryLineAction,
 } from './script-line.ts'
-import {
-  DEFAULT_STORY_SIDE_VIEW,
-  type HighlightDirective,
-  type StorySideViewSpec,
-} from './side-view.ts'
+import { DEFAULT_STORY_SIDE_VIEW, type HighlightDirective, type StorySideViewSpec } from './side-view.ts'
 import type { CaptionLayers, RequestButton } from './story-layers.ts'
 
 /** A caption in a story's outline, with the placeholders that must be evaluated when the run reaches it. */

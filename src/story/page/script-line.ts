@@ -2,7 +2,11 @@ import { parseDurationToMicros, type SimMicros } from '../../model/position.ts'
 import { CLUSTER_SETTING_KEYS } from '../../model/recording/settings.ts'
 import { WAIT_FOR_ENTRY, parseLabLine, type LabScriptLine } from '../script/lab-script.ts'
 import { labWordToLiteral } from '../script/lab-words.ts'
-import { parseStoryCondition, ConditionSyntaxError, type StoryCondition } from '../conditions/parse-condition.ts'
+import {
+  parseStoryCondition,
+  ConditionSyntaxError,
+  type StoryCondition,
+} from '../conditions/parse-condition.ts'
 import { StoryError, type LabBlockLine } from './page.ts'
 import { parseRecordedInputLine, type RecordedInputLine } from '../recorded-line.ts'
 import {
