@@ -98,7 +98,7 @@ export const REST_MS = 300
 
 type PhaseOf<View extends InsideView> = keyof (typeof PHASE_MS)[View]
 
-/** What a view shows for an event. */
+/** The animation of an event in one view. */
 interface Motion<View extends InsideView> {
   /** The phases that the event can cause. Those of a coinciding event do not count, so the renderer shortens them all. */
   readonly phases: readonly PhaseOf<View>[]

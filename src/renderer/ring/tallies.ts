@@ -2,7 +2,7 @@ import { lingerOpacity, progressIn, type Interval, type Linger } from '../shared
 import type { Name } from '../../model/name.ts'
 import { memberVoterSets } from '../../model/frames/voter-sets.ts'
 import { isRemovedMember, type MemberView } from '../../model/frames/world.ts'
-import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
+import { type DrawContext, type DrawPass, oncePerDrawing } from '../shared/draw-context.ts'
 import {
   boxPath,
   clamp,
@@ -129,11 +129,9 @@ function tallyMarks({ member, kind, counts, texts, box, side, fontSize }: Placed
   ]
 }
 
-const placed = new WeakMap<DrawContext, readonly PlacedTally[]>()
+const placeTallies = oncePerDrawing(layoutTallies)
 
-function placeTallies(context: DrawContext): readonly PlacedTally[] {
-  const known = placed.get(context)
-  if (known !== undefined) return known
+function layoutTallies(context: DrawContext): readonly PlacedTally[] {
   const { k, minFontSize } = context.glide.to
   const scale = isAboutTimers(context) ? k * SUBJECT_SCALE : k
   const fontSize = clamp(10.5 * scale, minFontSize, 17)
@@ -153,7 +151,6 @@ function placeTallies(context: DrawContext): readonly PlacedTally[] {
     })
     if (isFree) tallies.push({ ...tally, box, side, fontSize })
   }
-  placed.set(context, tallies)
   return tallies
 }
 

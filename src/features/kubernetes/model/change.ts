@@ -1,4 +1,4 @@
-/** What a write did to a Kubernetes object: the `change` of an `ObjectChange`. It never contains the values of a Secret. */
+/** The effect of a write on a Kubernetes object: the `change` of an `ObjectChange`. It never contains the values of a Secret. */
 export type KubeChange =
   /** `detail` is a field in YAML, such as `replicas: 3`, or ''. `stored` is an update whose predecessor is compacted. */
   | { readonly kind: 'created' | 'updated' | 'stored'; readonly detail: string }

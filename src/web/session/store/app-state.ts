@@ -168,11 +168,11 @@ interface StageViewState {
   readonly detail: StageDetailLevel
   /** The demo or tour whose step is on the stage, or null. */
   readonly demo: DemoId | 'tour' | null
-  /** What that step emphasizes, on top of `detail`. */
+  /** The emphasis of that step, on top of `detail`. */
   readonly emphasis: Partial<Emphasis> | null
 }
 
-/** What the user is pointing at. Opening or closing a member clears all of it. */
+/** The things that the user is pointing at. Opening or closing a member clears all of it. */
 interface SelectionState {
   readonly selection: AppSelection | null
   readonly hover: AppSelection | null
@@ -218,7 +218,7 @@ interface DisplaySettings {
   readonly simplifiesLessons: boolean
   /** Whether the stage is drawn for a projector, without its menus. A feature provides the screen around it. */
   readonly present: boolean
-  /** What an embedded page shows and allows, or null for the full app. */
+  /** The parts and permissions of an embedded page, or null for the full app. */
   readonly embed: EmbedSettings | null
 }
 
