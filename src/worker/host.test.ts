@@ -9,16 +9,15 @@ import type {
   RunResetMessage,
 } from '../model/protocol/messages.ts'
 import { patchWorld } from '../web/session/store/reducers.ts'
-import { defaultClusterConfig, defaultAppClusterConfig } from '../model/recording/config.ts'
+import { defaultClusterConfig } from '../model/recording/config.ts'
 import type { Input } from '../model/input/input.ts'
 import { DEFAULT_RECORDING, TOUR_RECORDING } from '../model/recording/default-recordings.ts'
 import { posAtEndOfInstant, START_POS, type Pos } from '../model/position.ts'
-import { RECORDING_VERSION, type Recording, type RecordedInput } from '../model/recording/recording.ts'
-import { WorkerHost, type WorkerHostOptions, advanceWithinBudget } from './host.ts'
+import { RECORDING_VERSION, type Recording } from '../model/recording/recording.ts'
+import { WorkerHost, type WorkerHostOptions } from './host.ts'
 import * as runLine from './actions/run-line.ts'
 import { StorageRecorder } from './frames/storage-steps.ts'
 import { handlePanel } from './panels/handle-panel-query.ts'
-import { SeekableRun } from './run/seekable-run.ts'
 
 const PARTS: WorkerHostOptions['chunks'] = {
   line: () => Promise.resolve(runLine),
@@ -422,21 +421,4 @@ test('a run that may violate an invariant loads its checkers before it is shown'
   for (let i = 0; i < 5; i++) await Promise.resolve()
   const reset = reports.find((report) => report.kind === 'reset')
   expect(reset?.world.cluster.checkers).toBe(INVARIANT_CHECKERS.length)
-})
-
-function reaches(seconds: number, inputs: readonly RecordedInput[] = []): boolean {
-  const recording = {
-    version: RECORDING_VERSION,
-    seed: 1,
-    config: defaultAppClusterConfig(3, '3.6'),
-    inputs,
-  } as const
-  return advanceWithinBudget(new SeekableRun(recording, []), posAtEndOfInstant(seconds * 1_000_000), 10_000)
-}
-
-test('a link’s position is reached within a budget that charges each input for the pacing look-ahead', () => {
-  const inputs = Array.from({ length: 100 }, (_, i): RecordedInput => {
-    return { pos: posAtEndOfInstant(3_000_000 + i), input: { kind: 'jitter', micros: i } }
-  })
-  expect([reaches(4), reaches(3600), reaches(4, inputs)]).toEqual([true, false, false])
 })

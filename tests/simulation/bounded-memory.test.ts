@@ -4,7 +4,8 @@ import { posAtEndOfInstant, START_POS, type Pos } from '../../src/model/position
 import type { RunResetMessage } from '../../src/model/protocol/messages.ts'
 import type { PanelQuery } from '../../src/model/panels/panel.ts'
 import { INVARIANT_CHECKERS } from '../../src/sim/cluster/checkers/index.ts'
-import { RUN_LIMITS, SeekableRun, type RunLimits } from '../../src/worker/run/seekable-run.ts'
+import { RUN_LIMITS, type RunLimits } from '../../src/worker/run/run-limits.ts'
+import { SeekableRun } from '../../src/worker/run/seekable-run.ts'
 import { startSyncWorker } from '../support/sync-worker.ts'
 import { BUSY, SMALL } from '../support/evicting-run.ts'
 

@@ -6,7 +6,8 @@ import { startSyncWorker } from '../support/sync-worker.ts'
 import { posAtEndOfInstant, START_POS, type Pos } from '../../src/model/position.ts'
 import type { WorkerRequest } from '../../src/model/protocol/messages.ts'
 import { LiveFeed } from '../../src/worker/run/live-feed.ts'
-import { SeekableRun, type RunLimits } from '../../src/worker/run/seekable-run.ts'
+import type { RunLimits } from '../../src/worker/run/run-limits.ts'
+import { SeekableRun } from '../../src/worker/run/seekable-run.ts'
 
 const SECOND = 1_000_000
 const at = (seconds: number): Pos => posAtEndOfInstant(seconds * SECOND)

@@ -1,6 +1,6 @@
 import { defaultClusterConfig } from '../../src/model/recording/config.ts'
 import { RECORDING_VERSION, type Recording } from '../../src/model/recording/recording.ts'
-import { RUN_LIMITS, type RunLimits } from '../../src/worker/run/seekable-run.ts'
+import { RUN_LIMITS, type RunLimits } from '../../src/worker/run/run-limits.ts'
 
 /** A run with steady writes, a crash and a restart. */
 export const BUSY: Recording = {

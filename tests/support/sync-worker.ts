@@ -9,7 +9,7 @@ import type {
 import { INVARIANT_CHECKERS } from '../../src/sim/cluster/checkers/index.ts'
 import { WorkerHost } from '../../src/worker/host.ts'
 import { handlePanel } from '../../src/worker/panels/handle-panel-query.ts'
-import { RUN_LIMITS, type RunLimits } from '../../src/worker/run/seekable-run.ts'
+import { RUN_LIMITS, type RunLimits } from '../../src/worker/run/run-limits.ts'
 import { StorageRecorder } from '../../src/worker/frames/storage-steps.ts'
 
 type Message = WorkerRequest | Exclude<MessageToWorker, { kind: 'request' }>

@@ -4,8 +4,9 @@ import { createSession } from '../session/create-session.ts'
 import { withEmbedLocks } from '../session/methods/embed-locks.ts'
 import { selectDemo } from '../session/steps/step-machine.ts'
 import { isRunPrivate } from '../session/store/app-state.ts'
-import { PRIVATE_DATA_OPEN_MESSAGE, type Session } from '../session/session.ts'
-import { hasStartedCourse, saveGuideProgress } from '../session/store/progress.ts'
+import { PRIVATE_DATA_OPEN_MESSAGE } from '../session/url/session-link.ts'
+import type { Session } from '../session/session.ts'
+import { hasStartedCourse } from '../session/store/progress.ts'
 import { readBrowserStorage } from '../session/store/browser-storage.ts'
 import { urlHashToDestination } from './page-url.ts'
 import { undoStackFromHistoryState } from './apply-url.ts'
@@ -20,8 +21,7 @@ import { listFeatures, type WebFeature } from '../session/pages/features.ts'
 import { getPage, routeToStoryPage } from '../session/pages/pages.ts'
 import type { Route } from '../session/pages/route.ts'
 import { EMPTY_URL_HASH_PARAMS, formatUrlHash } from '../session/url/format-url.ts'
-import { getCaptionDetailLevel } from '../../story/page/story-layers.ts'
-import { getStoryCaptionAt } from '../session/story/story-state.ts'
+import { trackProgress, syncStageLayersToStory } from '../session/story/story-sync.ts'
 
 const boot = globalThis.etcdscopeBoot
 
@@ -115,16 +115,6 @@ function drawn({ player }: Session): DrawnFrame {
   }
 }
 
-/** Saves how far the user has come in each story of the guide. */
-function trackProgress(session: Session): void {
-  session.story.subscribe(({ context: { source, story, step, solved } }) => {
-    if (source === null || source.kind === 'story' || story === null) return
-    // A figure in someone's page is not a place to come back to.
-    if (session.store.getState().view.embed !== null) return
-    saveGuideProgress(source, step, story.task === null ? step === story.steps.length - 1 : solved !== null)
-  })
-}
-
 /** Returns the feature's live run that a URL hash asks for, if any. */
 function findLiveRun(hash: string): WebFeature['liveRun'] {
   const params = parseHashParams(hash)
@@ -154,30 +144,4 @@ function withLivePage(session: Session): Session {
     openStory: (source, step) => navigate(routeToStoryPage(source, step)),
     restart: () => Promise.resolve(location.reload()),
   }
-}
-
-/** Keeps the stage's layers and annotation in sync with the open story's caption. */
-function syncStageLayersToStory(session: Session): void {
-  const { store, story: storyActor } = session
-  let wasOpen = false
-  const sync = (): void => {
-    const now = storyActor.getSnapshot()
-    const { source, story, captionAt, problem } = now.context
-    const { view } = store.getState()
-    if (source === null && !wasOpen) return
-    wasOpen = source !== null
-    // Keep the layout while a story loads, so that it does not flicker between two lessons.
-    if (source !== null && story === null && problem === null) return
-    // A layer appears with its caption, and its annotation stays as long as that caption is shown.
-    const caption = getStoryCaptionAt(story, captionAt ?? now.context)
-    const detail = getCaptionDetailLevel({
-      layers: view.simplifiesLessons ? (caption?.layers ?? null) : null,
-      explains: now.matches('here') ? (caption?.explains ?? null) : null,
-    })
-    if (JSON.stringify(detail) !== JSON.stringify(view.detail)) session.setView({ detail })
-  }
-  storyActor.subscribe(sync)
-  store.subscribe(({ view }, before) => {
-    if (view.simplifiesLessons !== before.view.simplifiesLessons) sync()
-  })
 }

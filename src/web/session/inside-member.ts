@@ -1,8 +1,6 @@
-import type { StoreApi } from 'zustand/vanilla'
-
 import type { Name } from '../../model/name.ts'
 import { comparePos } from '../../model/position.ts'
-import { getKeyCursor, isRevisionListed, type RevisionsCursor } from '../../model/frames/revisions.ts'
+import { getKeyCursor, type RevisionsCursor } from '../../model/frames/revisions.ts'
 import type { OpenedMember, StorageView } from '../../model/frames/storage.ts'
 import { seatMembers } from '../../renderer/layout/seating.ts'
 import type { AppState } from './store/app-state.ts'
@@ -64,39 +62,4 @@ function getRevisionsCursor({ view: { selection, storyKey, line } }: AppState): 
     ...(selection?.kind === 'key' && { key: selection.key }),
     revision: line?.cursor,
   }
-}
-
-/** Returns whether the line is outside the listed columns, and the worker has not been asked for its revision. */
-function hasLineLeftColumns(state: AppState): boolean {
-  const { line } = state.view
-  if (line === null || line.cursor === line.revision) return false
-  const history = selectStorage(state)?.revisions
-  return history != null && !isRevisionListed(history, line.revision)
-}
-
-/**
- * Calls `onChange` whenever another member, or none, is opened, and when the close-up or its cursor changes. If the opened member does not exist, as after undoing
- * its addition, opens the default one. Returns a function that stops both.
- * @param isMomentPending Returns true while the member was opened for a moment that is not displayed yet.
- */
-export function followInsideMember(
-  store: StoreApi<AppState>,
-  isMomentPending: () => boolean,
-  onChange: () => void,
-): () => void {
-  return store.subscribe((state, before) => {
-    const { view, moment } = state
-    const member =
-      view.inside === null || moment === null || isMomentPending() ? view.inside : selectInsideMember(state)
-    if (member !== view.inside) store.setState({ view: { ...view, inside: member, half: null, line: null } })
-    else {
-      if (
-        view !== before.view &&
-        JSON.stringify(getOpenedMember(state)) !== JSON.stringify(getOpenedMember(before))
-      )
-        onChange()
-      if (view.line !== null && hasLineLeftColumns(state))
-        store.setState({ view: { ...view, line: { ...view.line, cursor: view.line.revision } } })
-    }
-  })
 }

@@ -5,7 +5,7 @@ import type { PanelQuery, PanelResponseOf } from '../../model/panels/panel.ts'
 import type { Pos } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import type { UserError } from '../../model/errors/user-error.ts'
-import { type AppState, type Notice, isRunPrivate } from './store/app-state.ts'
+import type { AppState, Notice } from './store/app-state.ts'
 import type { UiModesActor } from './modes/modes.ts'
 import type { PlannedActionMethods } from './methods/planned-action-methods.ts'
 import type { StepActor } from './steps/step-machine.ts'
@@ -18,15 +18,6 @@ import type { PageNavigator } from './pages/navigation.ts'
 import type { WorkerQuery } from '../../model/protocol/queries.ts'
 import type { WorkerResult } from '../../model/protocol/messages.ts'
 import type { LiveRunControls } from './run/live-run.ts'
-
-/** Error message given instead of a link or API reply while the run starts from the user's files. */
-export const PRIVATE_DATA_OPEN_MESSAGE = 'private data open'
-
-/** Returns the error message of `Session.link`, or null if the run has a link. The page lacks a live run's remote traffic. */
-export function findLinkObstacle({ store, isLive }: Pick<Session, 'store' | 'isLive'>): string | null {
-  if (isRunPrivate(store.getState())) return PRIVATE_DATA_OPEN_MESSAGE
-  return isLive ? 'a live run has no link' : null
-}
 
 /**
  * The single interface through which pointer, keyboard, URL and scripts control playback and the worker. Components

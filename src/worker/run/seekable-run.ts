@@ -15,17 +15,18 @@ import {
 import type { Recording } from '../../model/recording/recording.ts'
 import { thinOut } from '../../base/thin-out.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
-import { type TraceRetention, estimateMemoryBytes } from '../../sim/cluster/keyframes.ts'
+import { estimateMemoryBytes } from '../../sim/cluster/keyframes.ts'
 import { isRemoteTraffic } from '../../model/input/remote-traffic.ts'
 import type { LiveFeed } from './live-feed.ts'
 import { RunHistory } from '../frames/history.ts'
-import { adaptSegmentToView, buildPacingSegment } from '../frames/segment.ts'
+import { adaptSegmentToView, buildPacingSegment } from './pacing-segments.ts'
 import type { RunAnalysis } from '../frames/world.ts'
 import type { WriteOutcomeIndex } from '../explain/write-outcomes.ts'
 import type { RequestSpan } from '../../model/protocol/messages.ts'
 import { PickedRequest } from './picked-request.ts'
 import { RunAnalyzer } from './run-analyzer.ts'
 import type { OpenedMember } from '../../model/frames/storage.ts'
+import { type RunLimits, RUN_LIMITS } from './run-limits.ts'
 
 const SECOND = 1_000_000
 /** Simulated time between checkpoints of the run analyzer, from which a fork resumes. */
@@ -43,24 +44,6 @@ const MEMORY_CHECK_EVENTS = 4096
 const HISTORY_BYTES_PER_REVISION = 150
 /** The part of its length that a live run forgets at once. */
 const FORGOTTEN_FRACTION = 1 / 4
-
-/** The memory limits of a run (docs/decisions/runs.md). */
-export interface RunLimits extends TraceRetention {
-  /** The estimated size of the cluster's own data at which the run ends. */
-  readonly clusterBytes: number
-  /** A live run forgets its oldest part once it is longer than this, or its inputs are larger than `liveInputBytes`. */
-  readonly liveMicros: SimMicros
-  readonly liveInputBytes: number
-}
-
-export const RUN_LIMITS: RunLimits = {
-  events: 200_000,
-  history: 15 * SECOND,
-  keyframeBytes: 150_000_000,
-  clusterBytes: 500_000_000,
-  liveMicros: 3600 * SECOND,
-  liveInputBytes: 100_000_000,
-}
 
 export interface FoundViolation {
   readonly pos: Pos

@@ -4,7 +4,7 @@ import type { WorkerRequest, WorkerResult } from '../../../model/protocol/messag
 import type { Recording } from '../../../model/recording/recording.ts'
 import { formatUserError } from '../../../model/errors/user-error-text.ts'
 import { getLanguagePack } from '../../../i18n/translator.ts'
-import type { LiveActionKind, LiveRunSource } from '../../../web/session/run/live-run.ts'
+import type { LiveActionKind, LiveRunSource } from '../../../web/session/run/run-manager.ts'
 import type { Session } from '../../../web/session/session.ts'
 import { LIVE_URL_KEY } from '../model/constants.ts'
 import {

@@ -4,7 +4,7 @@ import { createStore } from 'zustand/vanilla'
 
 import { createHealthyTestWorld } from '../../../../tests/support/worlds.ts'
 import { START_POS } from '../../../model/position.ts'
-import { followInsideMember } from '../inside-member.ts'
+import { followInsideMember } from '../run/open-member.ts'
 import { uiModesMachine } from '../modes/modes.ts'
 import type { AppState, UiViewState } from '../store/app-state.ts'
 import { createInitialAppState } from '../store/initial-state.ts'

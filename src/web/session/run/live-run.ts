@@ -1,20 +1,7 @@
-import type { LiveRunExtension, WorkerRequest, WorkerResult } from '../../../model/protocol/messages.ts'
+import type { LiveRunExtension, WorkerResult } from '../../../model/protocol/messages.ts'
 import type { Pos, SimMicros } from '../../../model/position.ts'
-import type { ConsoleView } from '../../../model/panels/console.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
-
-/** The requests that a live run's source applies at its own present, whatever their position says. */
-export type LiveActionKind = 'act' | 'plan' | 'run-line'
-
-/**
- * The owner of a **live run**: one that happens outside this page, which only replays it. It cannot be forked or replaced,
- * and has no future. `WorkerRunManager` refuses such requests, and `useIsLive` hides their controls.
- */
-export interface LiveRunSource {
-  perform(request: WorkerRequest<LiveActionKind>): Promise<WorkerResult<LiveActionKind>>
-  /** Returns the console's lines, which are not part of a live run's recording. */
-  readConsole(): Pick<ConsoleView, 'lines' | 'foreground'>
-}
+import type { LiveRunSource } from './run-manager.ts'
 
 /** The session methods with which a feature feeds and plays a live run. */
 export interface LiveRunControls {

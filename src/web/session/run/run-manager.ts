@@ -18,13 +18,26 @@ import { getOpenedMember, getInsideView, loadInsideView } from '../inside-member
 import { type AppState, isRunPrivate } from '../store/app-state.ts'
 import type { UiModesActor } from '../modes/modes.ts'
 import type { NoticePublisher } from '../notice-publisher.ts'
-import type { LiveRunSource } from './live-run.ts'
+import type { ConsoleView } from '../../../model/panels/console.ts'
 
 export interface LoadRecordingOptions {
   /** The user actions in the recording that can be undone. */
   readonly undo?: readonly UndoPoint[]
   /** True if playback must stop at the recording's `end`, if it has one. */
   readonly stopsAtEnd?: boolean
+}
+
+/** The requests that a live run's source applies at its own present, whatever their position says. */
+export type LiveActionKind = 'act' | 'plan' | 'run-line'
+
+/**
+ * The owner of a **live run**: one that happens outside this page, which only replays it. It cannot be forked or replaced,
+ * and has no future. `WorkerRunManager` refuses such requests, and `useIsLive` hides their controls.
+ */
+export interface LiveRunSource {
+  perform(request: WorkerRequest<LiveActionKind>): Promise<WorkerResult<LiveActionKind>>
+  /** Returns the console's lines, which are not part of a live run's recording. */
+  readConsole(): Pick<ConsoleView, 'lines' | 'foreground'>
 }
 
 /** Manages the run in the worker: opens it before any other request and applies changes one at a time. */

@@ -5,7 +5,7 @@ import { compressTextForUrl } from '../../../model/recording/text-link.ts'
 import { useT } from '../kit/use-t.ts'
 import { isRunPrivate } from '../../session/store/app-state.ts'
 import { useSession } from '../../session/session-context.tsx'
-import { findLinkObstacle, PRIVATE_DATA_OPEN_MESSAGE } from '../../session/session.ts'
+import { findLinkObstacle, PRIVATE_DATA_OPEN_MESSAGE } from '../../session/url/session-link.ts'
 
 /**
  * Copies text with the Clipboard API, falling back to `execCommand` without permission or a secure context. Resolves to

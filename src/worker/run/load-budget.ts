@@ -1,0 +1,39 @@
+import { isRemoteTraffic } from '../../model/input/remote-traffic.ts'
+import type { Pos, SimMicros } from '../../model/position.ts'
+import { WorkBudget, WorkBudgetExceededError, STORY_WORK_LIMITS } from '../../sim/story/budget.ts'
+import type { SeekableRun } from './seekable-run.ts'
+
+/** Step budget for loading a link. Enough for an hour of nine members with a workload. */
+const MAX_STEPS = 4_000_000
+const MAX_BYTES = 10 * STORY_WORK_LIMITS.bytes
+/** Steps between two checks of progress. A run that would need ten budgets at its current rate is aborted early. */
+const RATE_CHECK_INTERVAL = 200_000
+/** How far the pacing simulates ahead at every user action. */
+const PACING_LOOKAHEAD: SimMicros = 1_000_000
+
+/**
+ * Advances a new run to the position in an untrusted link. Returns false if that exceeds the work budget, which is the
+ * same on every machine.
+ */
+export function advanceWithinBudget(run: SeekableRun, at: Pos, maxSteps = MAX_STEPS): boolean {
+  const budget = new WorkBudget({ steps: maxSteps, bytes: MAX_BYTES })
+  let [inputs, paced] = [0, { at: 0, done: 0 }]
+  try {
+    run.advance(at, (sim) => {
+      const now = sim.pos.at
+      const done = sim.steps + sim.trace.length
+      const ran = run.player.inputsDone === inputs ? undefined : run.recording.inputs[inputs]
+      if (ran === undefined || isRemoteTraffic(ran.input)) budget.spend(sim)
+      else budget.spendLine(sim, (done * PACING_LOOKAHEAD) / Math.max(now, PACING_LOOKAHEAD))
+      inputs = run.player.inputsDone
+      if (done < paced.done + RATE_CHECK_INTERVAL) return
+      if (RATE_CHECK_INTERVAL * (at.at - now) > 10 * maxSteps * Math.max(now - paced.at, PACING_LOOKAHEAD))
+        throw new WorkBudgetExceededError()
+      paced = { at: now, done }
+    })
+    return true
+  } catch (error) {
+    if (error instanceof WorkBudgetExceededError) return false
+    throw error
+  }
+}
