@@ -1,13 +1,13 @@
 import { useLayoutEffect, useRef, useSyncExternalStore } from 'react'
 
-import type { StageSize } from '../../../renderer/layout/layout-constraints.ts'
-import { subscribeToAnimationFrame } from '../shared/frame-loop.ts'
-import { getCssZoom } from '../kit/use-size.ts'
+import type { StageSize } from '../../../../renderer/layout/layout-constraints.ts'
+import { subscribeToAnimationFrame } from '../../shared/frame-loop.ts'
+import { getCssZoom } from '../../kit/use-size.ts'
 import { CanvasPainter } from './canvas-painter.ts'
-import type { StageDrawer, StageSnapshot } from './stage-drawer.ts'
-import styles from './Stage.module.css'
-import { SvgMarks } from '../shared/SvgMarks.tsx'
-import { useViewport } from '../kit/use-media.ts'
+import type { StageDrawer, StageSnapshot } from '../stage-drawer.ts'
+import styles from '../Stage.module.css'
+import { SvgMarks } from '../../shared/SvgMarks.tsx'
+import { useViewport } from '../../kit/use-media.ts'
 
 interface PictureProps {
   readonly drawer: StageDrawer

@@ -1,7 +1,7 @@
-import type { Mark, ShapeMark, TextMark, ColorToken } from '../../../renderer/shared/mark.ts'
-import type { StageSize } from '../../../renderer/layout/layout-constraints.ts'
-import { inflateBox } from '../../../renderer/shared/geometry.ts'
-import { MemoCache } from '../../../renderer/shared/memo-cache.ts'
+import type { Mark, ShapeMark, TextMark, ColorToken } from '../../../../renderer/shared/mark.ts'
+import type { StageSize } from '../../../../renderer/layout/layout-constraints.ts'
+import { inflateBox } from '../../../../renderer/shared/geometry.ts'
+import { MemoCache } from '../../../../renderer/shared/memo-cache.ts'
 import { DamageTracker } from './damage.ts'
 
 type Ctx = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D
