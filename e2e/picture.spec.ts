@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test'
+import sharp from 'sharp'
 
 import type { DrawnFrame, Etcdscope } from '../src/embed/api.d.ts'
 import { runClockUntil, stopClock } from './page-clock.ts'
@@ -74,19 +75,24 @@ test('repainting only what changed leaves the same pixels as painting everything
   await open(page, `${site}#seed=12&members=5&t=6.5s&play=1`)
   await page.evaluate(() => etcdscope.act('crash n3').then(() => etcdscope.play(0.5)))
   await page.waitForFunction(() => Number.parseFloat(etcdscope.state().at) > 10)
-  const stale = await page
-    .getByTestId('stage')
-    .locator('canvas')
-    .evaluate(async (canvas: HTMLCanvasElement) => {
-      const read = () => canvas.getContext('2d')!.getImageData(0, 0, canvas.width, canvas.height).data
-      // No further frames, and a new painter, as after a change of theme.
-      window.requestAnimationFrame = () => 0
-      await new Promise((resolve) => setTimeout(resolve, 200))
-      const before = read()
-      document.documentElement.classList.add('repaint')
-      await new Promise((resolve) => setTimeout(resolve, 200))
-      return read().filter((value, i) => Math.abs(value - before[i]!) > 64).length
-    })
+  const stage = page.getByTestId('stage')
+  const readCanvas = async (): Promise<Buffer> => {
+    await expect(stage.locator('[data-mark]')).toHaveCount(0)
+    return sharp(await stage.screenshot())
+      .raw()
+      .toBuffer()
+  }
+  // Every frame now has the same time, so the playhead stands still while the canvas stays.
+  await page.evaluate(() => {
+    const [request, frozenMs] = [window.requestAnimationFrame.bind(window), performance.now()]
+    window.requestAnimationFrame = (callback) => request(() => callback(frozenMs))
+  })
+  const before = await readCanvas()
+  // A change of theme takes a new canvas.
+  const old = await stage.locator('canvas').elementHandle()
+  await page.evaluate(() => document.documentElement.classList.add('repaint'))
+  await old!.waitForElementState('hidden')
+  const stale = (await readCanvas()).filter((value, i) => Math.abs(value - before[i]!) > 64).length
   // Antialiasing differs slightly where a curve is clipped.
   expect(stale).toBeLessThan(300)
 })

@@ -95,6 +95,7 @@ export function declareSiteTests(program: ExternalBinary<InstalledBrowser>): voi
     const regular = await measureEntry()
     await page.evaluate(() => etcdscope.play(0.001))
     await page.find(CANVAS)
+    await expect.poll(() => page.evaluate(() => document.querySelector('[data-mark]') === null)).toBe(true)
     await expect.poll(async () => (await measureEntry()) / regular).toBeGreaterThan(1.15)
   })
 

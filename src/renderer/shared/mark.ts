@@ -4,24 +4,18 @@ import { estimateTextWidth } from './text-width.ts'
 import { toPrintableText } from '../../base/text.ts'
 import { FONT_SIZE, WEIGHT } from './measures.ts'
 
-/** Name of a color in `tokens.css`, without the leading dashes: `t3`, `bg1`. */
-export type ColorToken =
-  | `t${number}`
-  | `f${number}`
-  | 'bg0'
-  | 'bg1'
-  | 'bg2'
-  | 'bg3'
-  | 'l1'
-  | 'l2'
-  | 'l3'
-  | 'i1'
-  | 'i2'
-  | 'i3'
-  | 'i4'
-  | 'on-term'
-  | 'on-fill'
-  | 'bad'
+const HUES = [1, 2, 3, 4, 5, 6, 7, 8] as const
+const GRAYS = ['bg0', 'bg1', 'bg2', 'bg3', 'l1', 'l2', 'l3', 'i1', 'i2', 'i3', 'i4'] as const
+
+/** The names of the colors in `tokens.css`, without the leading dashes. `t3` is a hue for lines, and `f3` its fill. */
+export const COLOR_TOKENS = [
+  ...HUES.flatMap((hue) => [`t${hue}`, `f${hue}`] as const),
+  ...GRAYS,
+  'on-term',
+  'on-fill',
+  'bad',
+] as const
+export type ColorToken = (typeof COLOR_TOKENS)[number]
 
 /**
  * A shape or text on the stage. Marks are flat and serializable, so the SVG, canvas and export renderers paint the same
@@ -233,10 +227,14 @@ export function transformMarks(
 
 /** Returns the color of a term for lines, outlines and numbers. The eight hues repeat. */
 export function termLineColor(term: number): ColorToken {
-  return term < 1 ? 'i3' : `t${((term - 1) % 8) + 1}`
+  return term < 1 ? 'i3' : `t${hueOf(term)}`
 }
 
 /** Returns the color of a term for large filled areas behind text. */
 export function termFillColor(term: number): ColorToken {
-  return term < 1 ? 'bg3' : `f${((term - 1) % 8) + 1}`
+  return term < 1 ? 'bg3' : `f${hueOf(term)}`
+}
+
+function hueOf(term: number): (typeof HUES)[number] {
+  return HUES[(term - 1) % HUES.length] ?? 1
 }

@@ -83,8 +83,8 @@ export function createHexColorResolver(element: Element): (token: ColorToken) =>
   const known = new Map<ColorToken, string>()
   return (token) => {
     const color = known.get(token)
-    if (color !== undefined || ctx === null) return color ?? palette.color(token)
-    ctx.fillStyle = palette.color(token)
+    if (color !== undefined || ctx === null) return color ?? palette.colors[token]
+    ctx.fillStyle = palette.colors[token]
     ctx.fillRect(0, 0, 1, 1)
     const [r = 0, g = 0, b = 0] = ctx.getImageData(0, 0, 1, 1).data
     const hex = `#${[r, g, b].map((part) => part.toString(16).padStart(2, '0')).join('')}`

@@ -1,4 +1,10 @@
-import type { Mark, ShapeMark, TextMark, ColorToken } from '../../../../renderer/shared/mark.ts'
+import {
+  COLOR_TOKENS,
+  type Mark,
+  type ShapeMark,
+  type TextMark,
+  type ColorToken,
+} from '../../../../renderer/shared/mark.ts'
 import type { StageSize } from '../../../../renderer/layout/layout-constraints.ts'
 import { inflateBox } from '../../../../renderer/shared/geometry.ts'
 import { MemoCache } from '../../../../renderer/shared/memo-cache.ts'
@@ -8,7 +14,7 @@ type Ctx = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D
 
 /** The page's colors and fonts, resolved to values that a canvas accepts. */
 export interface CanvasPalette {
-  color(token: ColorToken): string
+  readonly colors: Readonly<Record<ColorToken, string>>
   readonly ui: string
   readonly mono: string
 }
@@ -17,42 +23,36 @@ export interface CanvasPalette {
 export function readCanvasPalette(element: Element): CanvasPalette {
   const style = getComputedStyle(element)
   const read = (name: string): string => style.getPropertyValue(`--${name}`).trim()
-  const known = new Map<ColorToken, string>()
-  return {
-    color: (token) => {
-      const color = known.get(token) ?? read(token)
-      known.set(token, color)
-      return color
-    },
-    ui: read('ui'),
-    mono: read('mono'),
-  }
+  const colors = Object.fromEntries(COLOR_TOKENS.map((token) => [token, read(token)]))
+  return { colors: colors as CanvasPalette['colors'], ui: read('ui'), mono: read('mono') }
+}
+
+/** A canvas, and how to paint on it. None of this changes: a new size or theme takes a new canvas. */
+export interface CanvasSetup {
+  readonly canvas: OffscreenCanvas
+  /** In CSS pixels. */
+  readonly size: StageSize
+  readonly pixelRatio: number
+  readonly palette: CanvasPalette
 }
 
 /** Paints a series of drawings on a canvas. It repaints only the areas in which a drawing differs from the previous one. */
 export class CanvasPainter {
-  private readonly ctx: CanvasRenderingContext2D | null
-  private readonly palette: CanvasPalette
+  private readonly ctx: Ctx | null
   private readonly tracker = new DamageTracker()
   private isBlank = true
 
-  /** Resizes the canvas, and reads its colors. Create a new painter when any of these change, or a font has loaded. */
-  constructor(
-    canvas: HTMLCanvasElement,
-    private readonly size: StageSize,
-    private readonly pixelRatio: number,
-  ) {
-    canvas.width = Math.round(size.width * pixelRatio)
-    canvas.height = Math.round(size.height * pixelRatio)
+  constructor(private readonly setup: CanvasSetup) {
+    const { canvas } = setup
     // An opaque canvas is cheaper to composite.
     this.ctx = canvas.getContext('2d', { alpha: false })
-    this.palette = readCanvasPalette(canvas)
     // The browser may discard the canvas's contents, for example after a GPU reset.
     canvas.oncontextrestored = () => (this.isBlank = true)
   }
 
   paint(marks: readonly Mark[]): void {
-    const { ctx, tracker, size, pixelRatio, palette } = this
+    const { ctx, tracker } = this
+    const { size, pixelRatio, palette } = this.setup
     if (ctx === null) return
     const damage = tracker.update(marks)
     const areas = this.isBlank ? [{ x: 0, y: 0, ...size }] : damage
@@ -80,7 +80,7 @@ export function paintCanvas(
   palette: CanvasPalette,
 ): void {
   ctx.setTransform(pixelRatio, 0, 0, pixelRatio, 0, 0)
-  ctx.fillStyle = palette.color('bg0')
+  ctx.fillStyle = palette.colors.bg0
   ctx.fillRect(0, 0, size.width + 1, size.height + 1)
   let font = ''
   for (const mark of marks) {
@@ -108,11 +108,11 @@ const paths = new MemoCache<Path2D>(2048)
 function paintShape(ctx: Ctx, mark: ShapeMark, palette: CanvasPalette): void {
   const path = paths.getOrCompute(mark.d, () => new Path2D(mark.d))
   if (mark.fill !== null) {
-    ctx.fillStyle = palette.color(mark.fill)
+    ctx.fillStyle = palette.colors[mark.fill]
     ctx.fill(path)
   }
   if (mark.stroke === null) return
-  ctx.strokeStyle = palette.color(mark.stroke)
+  ctx.strokeStyle = palette.colors[mark.stroke]
   ctx.lineWidth = mark.width
   // Most lines are solid and have square ends, so the context is left that way.
   if (mark.round) ctx.lineCap = ctx.lineJoin = 'round'
@@ -125,12 +125,12 @@ function paintShape(ctx: Ctx, mark: ShapeMark, palette: CanvasPalette): void {
 function paintText(ctx: Ctx, mark: TextMark, palette: CanvasPalette): void {
   ctx.textAlign = mark.anchor === 'middle' ? 'center' : mark.anchor
   if (mark.halo !== null) {
-    ctx.strokeStyle = palette.color(mark.halo)
+    ctx.strokeStyle = palette.colors[mark.halo]
     ctx.lineWidth = 5
     ctx.lineJoin = 'round'
     ctx.strokeText(mark.text, 0, 0)
     ctx.lineJoin = 'miter'
   }
-  ctx.fillStyle = palette.color(mark.fill)
+  ctx.fillStyle = palette.colors[mark.fill]
   ctx.fillText(mark.text, 0, 0)
 }

@@ -1,0 +1,58 @@
+/**
+ * The paint worker. It paints the latest drawing that the page has sent, and knows nothing of runs or time. Without a
+ * GPU, painting is half the cost of a frame.
+ */
+import type { Mark } from '../../../../renderer/shared/mark.ts'
+import uiFont from '../../fonts/inter-latin-opsz-normal.woff2?url'
+import monoFont from '../../fonts/jetbrains-mono-latin-wght-normal.woff2?url'
+import { CanvasPainter, type CanvasSetup } from './canvas-painter.ts'
+import { applyDelta, type DrawingDelta, type PaintRequest, type PaintResponse } from './paint-protocol.ts'
+
+/** The worker's `FontFaceSet`, which the DOM's typings do not declare. */
+declare const fonts: FontFaceSet
+
+/** A worker does not share the page's fonts. If one fails to load, it paints with the next in the list, as the page does. */
+const fontsSettled = Promise.allSettled(
+  Object.entries({ 'Inter V': uiFont, 'JBM V': monoFont }).map(async ([family, url]) =>
+    fonts.add(await new FontFace(family, `url("${url}")`, { weight: '400 900' }).load()),
+  ),
+)
+
+/** Paints at most once per animation frame, so a slow machine skips drawings and does not fall behind. */
+class Surface {
+  private marks: readonly Mark[] = []
+  private painter: CanvasPainter | null = null
+  private isScheduled = false
+
+  constructor(
+    private readonly setup: CanvasSetup,
+    private readonly onShown: () => void,
+  ) {}
+
+  update(delta: DrawingDelta): void {
+    this.marks = applyDelta(this.marks, delta)
+    if (this.isScheduled) return
+    this.isScheduled = true
+    void fontsSettled.then(() => requestAnimationFrame(() => this.paint()))
+  }
+
+  private paint(): void {
+    this.isScheduled = false
+    if (this.painter === null) {
+      // The canvas is transparent until now.
+      this.painter = new CanvasPainter(this.setup)
+      requestAnimationFrame(this.onShown)
+    }
+    this.painter.paint(this.marks)
+  }
+}
+
+const surfaces = new Map<number, Surface>()
+
+self.addEventListener('message', ({ data: request }: MessageEvent<PaintRequest>) => {
+  const { id } = request
+  if (request.kind === 'open')
+    surfaces.set(id, new Surface(request.setup, () => self.postMessage({ id } satisfies PaintResponse)))
+  else if (request.kind === 'paint') surfaces.get(id)?.update(request.delta)
+  else surfaces.delete(id)
+})
