@@ -8,7 +8,7 @@ import {
 } from '../../tests/support/worlds.ts'
 import type { TraceEvent } from '../model/events/trace.ts'
 import type { EntryLookup } from '../model/frames/world.ts'
-import { listDrawnItems } from './shared/mark.ts'
+import { listDrawnItems } from './graphics/mark.ts'
 
 /** Simulated microseconds per playback millisecond in `drawTestStage`. */
 const MICROS_PER_MS = 10

@@ -1,7 +1,7 @@
 import { defaultClusterConfig } from '../model/recording/config.ts'
 import type { Lang } from '../base/lang.ts'
 import type { MemberView, World } from '../model/frames/world.ts'
-import type { Mark } from './shared/mark.ts'
+import type { Mark } from './graphics/mark.ts'
 import { buildStillFrameDrawing } from './still-drawing.ts'
 
 export const LEGEND_SIZE = { width: 220, height: 220 }

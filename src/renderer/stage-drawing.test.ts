@@ -11,8 +11,8 @@ import {
 import type { TraceEvent, TraceEventData } from '../model/events/trace.ts'
 import { STAGE_LAYERS } from '../model/frames/layers.ts'
 import type { ClientRequestView, EntryLookup, MemberView, World } from '../model/frames/world.ts'
-import { boxCenter, circleOverlapDepth, distance, overlapArea } from './shared/geometry.ts'
-import { listDrawnItems, type DrawnItem } from './shared/mark.ts'
+import { boxCenter, circleOverlapDepth, distance, overlapArea } from './graphics/geometry.ts'
+import { listDrawnItems, type DrawnItem } from './graphics/mark.ts'
 import { hitTestStage } from './shared/selection.ts'
 import { createEmphasis } from '../model/frames/emphasis.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { shapeMark, textMark } from './shared/mark.ts'
+import { shapeMark, textMark } from './graphics/mark.ts'
 import { marksToSvgElements } from './to-svg-string.ts'
 
 const toSvg = (marks: Parameters<typeof marksToSvgElements>[0], minify = false) =>

@@ -1,4 +1,4 @@
-import type { Mark, ColorToken } from './shared/mark.ts'
+import type { Mark, ColorToken } from './graphics/mark.ts'
 import type { StageSize } from './layout/layout-constraints.ts'
 
 /** Resolves a color token to the CSS color written into the file, such as `#3a6ea5`. */

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 
 import { randomRecording } from '../support/fuzz/random-run.ts'
-import { boxCenter, distance } from '../../src/renderer/shared/geometry.ts'
-import { listDrawnItems, type DrawnItem } from '../../src/renderer/shared/mark.ts'
+import { boxCenter, distance } from '../../src/renderer/graphics/geometry.ts'
+import { listDrawnItems, type DrawnItem } from '../../src/renderer/graphics/mark.ts'
 import { entryIndexTermKey } from '../../src/web/session/store/entry-store.ts'
 import { samplePlayback, type PlaybackSample } from '../support/playback-samples.ts'
 import { coveringSeeds } from '../support/seeds.ts'

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 
 import { randomRecording } from '../support/fuzz/random-run.ts'
-import { overlapArea, type Box } from '../../src/renderer/shared/geometry.ts'
-import { textBox, type Mark } from '../../src/renderer/shared/mark.ts'
+import { overlapArea, type Box } from '../../src/renderer/graphics/geometry.ts'
+import { textBox, type Mark } from '../../src/renderer/graphics/mark.ts'
 import { entryIndexTermKey } from '../../src/web/session/store/entry-store.ts'
 import { samplePlayback } from '../support/playback-samples.ts'
 import { createTestRecording, randomFaultsAndRequests } from '../support/runs.ts'

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 
 import type { StageLayer } from '../../src/model/frames/layers.ts'
-import { inflateBox, overlapArea } from '../../src/renderer/shared/geometry.ts'
-import { textBox, type Mark } from '../../src/renderer/shared/mark.ts'
+import { inflateBox, overlapArea } from '../../src/renderer/graphics/geometry.ts'
+import { textBox, type Mark } from '../../src/renderer/graphics/mark.ts'
 import { isLeaderCutOff } from '../../src/model/frames/reachability.ts'
 import { buildStillFrameDrawing } from '../../src/renderer/still-drawing.ts'
 import { entryIndexTermKey, LogEntryStore } from '../../src/web/session/store/entry-store.ts'

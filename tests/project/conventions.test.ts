@@ -6,7 +6,7 @@ import { expect, test } from 'vitest'
 
 import { DEFAULT_LANG, LANGS, otherLangs } from '../../src/base/lang.ts'
 import { CONTAINER_HEIGHTS, CONTAINER_WIDTHS, HEIGHTS, WIDTHS } from '../../src/web/ui/kit/breakpoints.ts'
-import { FONT_SIZE, WEIGHT } from '../../src/renderer/shared/measures.ts'
+import { FONT_SIZE, WEIGHT } from '../../src/renderer/graphics/measures.ts'
 
 /** Checks the project conventions that no linter covers (CONTRIBUTING.md). */
 

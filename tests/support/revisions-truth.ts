@@ -2,7 +2,7 @@ import { expect } from 'vitest'
 
 import { STORAGE_LIMITS, type StorageStep } from '../../src/model/frames/storage.ts'
 import type { InsideOptions } from '../../src/renderer/shared/input.ts'
-import { listDrawnItems, type DrawnItem, type Mark } from '../../src/renderer/shared/mark.ts'
+import { listDrawnItems, type DrawnItem, type Mark } from '../../src/renderer/graphics/mark.ts'
 import type { SeekableRun } from '../../src/worker/run/seekable-run.ts'
 import { buildWorldFromSim } from '../../src/worker/frames/world.ts'
 import { readKeyBucket, type ReadRow } from './independent-readers.ts'

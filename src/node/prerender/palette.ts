@@ -1,4 +1,4 @@
-import type { ColorToken } from '../../renderer/shared/mark.ts'
+import type { ColorToken } from '../../renderer/graphics/mark.ts'
 
 export type Theme = 'dark' | 'light'
 export type Vec3 = readonly [number, number, number]

@@ -1,8 +1,8 @@
 import { max, sum } from 'd3'
 
-import { boxPath, clamp } from '../shared/geometry.ts'
-import { textBox, type Mark, shapeMark, textMark, type ShapeMark, type TextMark } from '../shared/mark.ts'
-import { wrapText, BASELINE_EMS, estimateTextWidth, truncateText } from '../shared/text-width.ts'
+import { boxPath, clamp } from '../graphics/geometry.ts'
+import { textBox, type Mark, shapeMark, textMark, type ShapeMark, type TextMark } from '../graphics/mark.ts'
+import { wrapText, BASELINE_EMS, estimateTextWidth, truncateText } from '../graphics/text-width.ts'
 import type {
   Figure,
   FigureBar,
@@ -12,7 +12,7 @@ import type {
   FigureRequest,
   FigureTable,
 } from './figure.ts'
-import { DASH, FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../shared/measures.ts'
+import { DASH, FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 
 type TextStyle = Pick<TextMark, 'size' | 'weight' | 'mono' | 'fill'>
 

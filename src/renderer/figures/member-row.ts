@@ -1,5 +1,5 @@
 import type { MemberView, World } from '../../model/frames/world.ts'
-import { boxAround, boxPath, ORIGIN } from '../shared/geometry.ts'
+import { boxAround, boxPath, ORIGIN } from '../graphics/geometry.ts'
 import { CROWN } from '../ring/members.ts'
 import {
   shapeMark,
@@ -8,11 +8,11 @@ import {
   textMark,
   transformMarks,
   type Mark,
-} from '../shared/mark.ts'
-import { estimateTextWidth, truncateText } from '../shared/text-width.ts'
+} from '../graphics/mark.ts'
+import { estimateTextWidth, truncateText } from '../graphics/text-width.ts'
 import type { FigureDrawing } from './draw-figure.ts'
 import type { FigureTranslator } from './requests.ts'
-import { DASH, STROKE, WEIGHT } from '../shared/measures.ts'
+import { DASH, STROKE, WEIGHT } from '../graphics/measures.ts'
 
 /** Sizes in px. */
 const [ROW_HEIGHT, DISC_SIZE, CENTER_Y, GAP, FONT_SIZE, MAX_NAME_WIDTH] = [48, 32, 28, 10, 14, 80]

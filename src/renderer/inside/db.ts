@@ -1,9 +1,9 @@
 import { easeCubicInOut } from 'd3'
 
-import { MIN_OPACITY, progressIn, type Interval } from '../shared/animation.ts'
-import { boxCenter, boxPath, clamp, lerp, lerpPoint, type Point } from '../shared/geometry.ts'
-import { shapeMark, termFillColor, transformMarks, type Mark } from '../shared/mark.ts'
-import { estimateTextWidth } from '../shared/text-width.ts'
+import { MIN_OPACITY, progressIn, type Interval } from '../graphics/animation.ts'
+import { boxCenter, boxPath, clamp, lerp, lerpPoint, type Point } from '../graphics/geometry.ts'
+import { shapeMark, termFillColor, transformMarks, type Mark } from '../graphics/mark.ts'
+import { estimateTextWidth } from '../graphics/text-width.ts'
 import { rowLabel, sweptShare } from './key-index.ts'
 import {
   carry,
@@ -23,7 +23,7 @@ import {
 import type { Quadrants } from './quadrants.ts'
 import { findPhase } from '../storage/choreography.ts'
 import type { LivePiece } from './transitions.ts'
-import { FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../shared/measures.ts'
+import { FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 
 const COPY_NOTE_FADE_IN: Interval = { from: 0, to: 1 / 8 }
 const COPY_NOTE_FADE_OUT: Interval = { from: 2 / 3, to: 1 }

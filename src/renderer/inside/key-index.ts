@@ -1,7 +1,7 @@
 import { easeBackOut, easeCubicInOut } from 'd3'
 
 import { asOverlay } from '../storage/overlay.ts'
-import { MIN_OPACITY, progressIn, type Interval } from '../shared/animation.ts'
+import { MIN_OPACITY, progressIn, type Interval } from '../graphics/animation.ts'
 import type { DbRowView } from '../../model/frames/storage.ts'
 import {
   boxAround,
@@ -12,7 +12,7 @@ import {
   lerpPoint,
   ORIGIN,
   type Box,
-} from '../shared/geometry.ts'
+} from '../graphics/geometry.ts'
 import {
   shapeMark,
   termFillColor,
@@ -20,7 +20,7 @@ import {
   textMark,
   transformMarks,
   type Mark,
-} from '../shared/mark.ts'
+} from '../graphics/mark.ts'
 import {
   arrowMarks,
   carry,
@@ -37,7 +37,7 @@ import { KEY_LABEL_WIDTH } from './quadrants.ts'
 import { findEntryBox } from './raft-log.ts'
 import { findPhase } from '../storage/choreography.ts'
 import type { LivePiece, Transition } from './transitions.ts'
-import { FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../shared/measures.ts'
+import { FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 
 const REBUILT_DOT_FADE_IN: Interval = { from: 0, to: 1 / 6 }
 

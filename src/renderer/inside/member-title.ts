@@ -1,11 +1,11 @@
 import type { Name } from '../../model/name.ts'
 import type { DrawContext } from '../shared/draw-context.ts'
-import type { Point } from '../shared/geometry.ts'
+import type { Point } from '../graphics/geometry.ts'
 import { CROWN, statusTexts } from '../ring/members.ts'
-import { shapeMark, termLineColor, textMark, type Mark } from '../shared/mark.ts'
-import { estimateTextWidth, truncateText, BASELINE_EMS } from '../shared/text-width.ts'
+import { shapeMark, termLineColor, textMark, type Mark } from '../graphics/mark.ts'
+import { estimateTextWidth, truncateText, BASELINE_EMS } from '../graphics/text-width.ts'
 import { fittingLabel } from '../storage/piece-marks.ts'
-import { WEIGHT } from '../shared/measures.ts'
+import { WEIGHT } from '../graphics/measures.ts'
 
 /**
  * Draws an opened member's crown, name, role and term on one line that starts at `at` and is at most `room` pixels long.

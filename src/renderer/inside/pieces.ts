@@ -9,7 +9,7 @@ import type {
   WalSegmentView,
   WalView,
 } from '../../model/frames/storage.ts'
-import { clamp, type Box } from '../shared/geometry.ts'
+import { clamp, type Box } from '../graphics/geometry.ts'
 import { memoizeLayout } from '../storage/choreography.ts'
 import { KEY_LABEL_WIDTH, type Quadrants } from './quadrants.ts'
 import type { PiecePose } from '../storage/choreography.ts'

@@ -1,6 +1,6 @@
 import type { StoragePart } from '../../model/frames/storage.ts'
-import { clamp, type Box } from '../shared/geometry.ts'
-import { MemoCache } from '../shared/memo-cache.ts'
+import { clamp, type Box } from '../graphics/geometry.ts'
+import { MemoCache } from '../graphics/memo-cache.ts'
 import type { Cutaway } from '../layout/cutaway.ts'
 
 /**

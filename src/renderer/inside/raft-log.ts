@@ -1,12 +1,12 @@
 import { easeCubicOut } from 'd3'
 
-import { progressIn, type Interval } from '../shared/animation.ts'
+import { progressIn, type Interval } from '../graphics/animation.ts'
 import type { StorageView } from '../../model/frames/storage.ts'
-import { boxCenter, clamp, type Box, type Point } from '../shared/geometry.ts'
+import { boxCenter, clamp, type Box, type Point } from '../graphics/geometry.ts'
 import { ackTally } from '../ring/tallies.ts'
-import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
+import { shapeMark, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
 import { quorumBarMarks, quorumBarWidth } from '../shared/quorum-bar.ts'
-import { estimateTextWidth } from '../shared/text-width.ts'
+import { estimateTextWidth } from '../graphics/text-width.ts'
 import { entryLines } from '../shared/entry-text.ts'
 import {
   carry,
@@ -23,7 +23,7 @@ import type { Quadrants } from './quadrants.ts'
 import { findPhase } from '../storage/choreography.ts'
 import type { LivePiece } from './transitions.ts'
 import { isOutlining } from '../shared/emphasis.ts'
-import { FONT_SIZE, STROKE, WEIGHT } from '../shared/measures.ts'
+import { FONT_SIZE, STROKE, WEIGHT } from '../graphics/measures.ts'
 
 const TRUNCATION_STRIKE: Interval = { from: 0, to: 0.3 }
 const TRUNCATION_FALL: Interval = { from: 0.35, to: 1 }

@@ -3,7 +3,7 @@ import { easeCubicInOut } from 'd3'
 import type { PacingSegment } from '../../model/frames/episode.ts'
 import type { StoragePart } from '../../model/frames/storage.ts'
 import type { DrawInputs } from '../shared/draw-context.ts'
-import { clamp, lerp } from '../shared/geometry.ts'
+import { clamp, lerp } from '../graphics/geometry.ts'
 import type { Subject } from '../shared/input.ts'
 import { instantOf, afterHold } from '../../model/playhead-time.ts'
 

@@ -1,11 +1,11 @@
 import { easeCubicInOut } from 'd3'
 
 import { splitOverlay } from '../storage/overlay.ts'
-import { MIN_OPACITY, progressIn, type Interval } from '../shared/animation.ts'
+import { MIN_OPACITY, progressIn, type Interval } from '../graphics/animation.ts'
 import type { WalSegmentView } from '../../model/frames/storage.ts'
-import { boxAround, boxCenter, boxPath, clamp, lerp, ORIGIN, type Box } from '../shared/geometry.ts'
-import { shapeMark, transformMarks, type Mark } from '../shared/mark.ts'
-import { MONO_CHAR_EMS } from '../shared/text-width.ts'
+import { boxAround, boxCenter, boxPath, clamp, lerp, ORIGIN, type Box } from '../graphics/geometry.ts'
+import { shapeMark, transformMarks, type Mark } from '../graphics/mark.ts'
+import { MONO_CHAR_EMS } from '../graphics/text-width.ts'
 import {
   carry,
   damagedRecordMarks,
@@ -24,7 +24,7 @@ import { NAME_HEIGHT } from './pieces.ts'
 import { entryLabel, findEntryBox, findRecordBox, replayShare } from './raft-log.ts'
 import { findPhase } from '../storage/choreography.ts'
 import type { LivePiece } from './transitions.ts'
-import { DASH, FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../shared/measures.ts'
+import { DASH, FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 
 const SEGMENT_SLIDE_IN: Interval = { from: 1 / 3, to: 1 }
 const SEGMENT_FALL: Interval = { from: 0.375, to: 1 }

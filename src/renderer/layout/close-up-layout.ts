@@ -1,6 +1,6 @@
 import type { Name } from '../../model/name.ts'
 import type { CloseUp } from '../../model/frames/storage.ts'
-import type { Box } from '../shared/geometry.ts'
+import type { Box } from '../graphics/geometry.ts'
 import type { StageSize } from './layout-constraints.ts'
 
 /** The room that a close-up has, and the size of its text. Plain data, so it can be part of a layout's cache key. */

@@ -1,7 +1,7 @@
 import type { Name } from '../../model/name.ts'
 import type { CloseUp } from '../../model/frames/storage.ts'
 import { minCloseUpHeight } from './close-up-layout.ts'
-import { boxAround, clamp, lerp, lerpPoint, type Box, type Point } from '../shared/geometry.ts'
+import { boxAround, clamp, lerp, lerpPoint, type Box, type Point } from '../graphics/geometry.ts'
 import { DISC_RADIUS, type StageSize } from './layout-constraints.ts'
 
 /** The half of a narrow cutaway that is in view: the Raft log and the WAL, or the key index and the db. */

@@ -1,7 +1,7 @@
-import type { Interval } from '../shared/animation.ts'
-import { BASELINE_EMS, MONO_CHAR_EMS } from '../shared/text-width.ts'
+import type { Interval } from '../graphics/animation.ts'
+import { BASELINE_EMS, MONO_CHAR_EMS } from '../graphics/text-width.ts'
 import type { StageLayer } from '../../model/frames/layers.ts'
-import { clamp, type Box } from '../shared/geometry.ts'
+import { clamp, type Box } from '../graphics/geometry.ts'
 import { DISC_RADIUS } from './layout-constraints.ts'
 import type { StageLayout } from './layout.ts'
 

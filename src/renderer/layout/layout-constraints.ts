@@ -1,6 +1,6 @@
 import type { MemberArrangement } from '../../model/frames/layers.ts'
 import type { Name } from '../../model/name.ts'
-import { circleOverlapDepth, distanceToLine, type Box, type Line, type Point } from '../shared/geometry.ts'
+import { circleOverlapDepth, distanceToLine, type Box, type Line, type Point } from '../graphics/geometry.ts'
 
 export interface StageSize {
   readonly width: number

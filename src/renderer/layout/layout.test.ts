@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 
 import { measureDisc } from './disc.ts'
-import { circleOverlapDepth, distanceToLine } from '../shared/geometry.ts'
+import { circleOverlapDepth, distanceToLine } from '../graphics/geometry.ts'
 import { layoutStage, type StageLayout } from './layout.ts'
 import { minMemberDistance } from './layout-constraints.ts'
 

@@ -1,7 +1,7 @@
 import type { Name } from '../../model/name.ts'
 import type { OpenedMember } from '../../model/frames/storage.ts'
 import { layoutCloseUp, type CloseUpLayout } from './close-up-layout.ts'
-import { clamp, type Box, type Line, type Point, distanceToLine, polarToPoint } from '../shared/geometry.ts'
+import { clamp, type Box, type Line, type Point, distanceToLine, polarToPoint } from '../graphics/geometry.ts'
 import { layoutTwoWayPartition, layoutPartitionInPlace } from './partition-layout.ts'
 import { arrangeMembersInRing, fitEllipse, pointsOnEllipse } from './ring-layout.ts'
 import {

@@ -1,7 +1,7 @@
 import type { Name } from '../../model/name.ts'
-import { clamp, lerp, type Box, type Line, type Point } from '../shared/geometry.ts'
+import { clamp, lerp, type Box, type Line, type Point } from '../graphics/geometry.ts'
 import { DISC_RADIUS, type StageLayoutParams } from './layout-constraints.ts'
-import { NARROW_STAGE_WIDTH } from '../shared/measures.ts'
+import { NARROW_STAGE_WIDTH } from '../graphics/measures.ts'
 
 /** The areas of the Logs view, in stage pixels. They depend on the stage and the members, and never on the logs. */
 export interface LogsLayout {

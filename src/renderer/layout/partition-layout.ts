@@ -1,4 +1,4 @@
-import { circleOverlapDepth, distance, type Line, type Point } from '../shared/geometry.ts'
+import { circleOverlapDepth, distance, type Line, type Point } from '../graphics/geometry.ts'
 import {
   minMemberDistance,
   spaceBelowMember,

@@ -12,7 +12,7 @@ import {
   segmentIntersection,
   type Box,
   type Point,
-} from '../shared/geometry.ts'
+} from '../graphics/geometry.ts'
 import { DISC_RADIUS } from './layout-constraints.ts'
 import type { StageLayout } from './layout.ts'
 

@@ -1,6 +1,6 @@
 import { bisectLeft, extent } from 'd3'
 
-import type { Point } from '../shared/geometry.ts'
+import type { Point } from '../graphics/geometry.ts'
 import {
   spaceBelowMember,
   spaceAboveMember,

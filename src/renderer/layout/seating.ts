@@ -5,11 +5,11 @@ import {
   type NetworkLinksView,
   type World,
 } from '../../model/frames/world.ts'
-import { boxCenter, lerp, lerpPoint, type Point } from '../shared/geometry.ts'
+import { boxCenter, lerp, lerpPoint, type Point } from '../graphics/geometry.ts'
 import { DISC_RADIUS } from './layout-constraints.ts'
 import type { StageOptions } from '../shared/input.ts'
 import { layoutInside, layoutLogs, layoutStage, type StageLayout } from './layout.ts'
-import { MemoCache } from '../shared/memo-cache.ts'
+import { MemoCache } from '../graphics/memo-cache.ts'
 import { blendCloseUps } from './close-up-layout.ts'
 import { blendCutaways } from './cutaway.ts'
 import { blendLogsLayouts } from './logs-layout.ts'

@@ -12,15 +12,15 @@ import {
   ORIGIN,
   type Box,
   type Point,
-} from '../shared/geometry.ts'
+} from '../graphics/geometry.ts'
 import { cutMark } from '../ring/network.ts'
-import { shapeMark, termFillColor, textMark, transformMarks, type Mark } from '../shared/mark.ts'
+import { shapeMark, termFillColor, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
 import { ballotPath } from '../shared/quorum-bar.ts'
-import { BASELINE_EMS, estimateTextWidth } from '../shared/text-width.ts'
+import { BASELINE_EMS, estimateTextWidth } from '../graphics/text-width.ts'
 import { measureTicks } from './bracket.ts'
 import { arcBetween, type Arc } from '../layout/logs-layout.ts'
 import { getLogGrid, type LogGrid } from './grid.ts'
-import { DASH, STROKE, WEIGHT } from '../shared/measures.ts'
+import { DASH, STROKE, WEIGHT } from '../graphics/measures.ts'
 
 /** Draws the arcs of each leader and candidate, and those that carry a message, are cut or link a decision's members. */
 export const arcsLayer: DrawPass = (context) => {

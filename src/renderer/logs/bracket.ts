@@ -1,16 +1,16 @@
 import { easeBackOut, easeCubicInOut, extent } from 'd3'
 
 import { clusterVoterSets } from '../../model/frames/voter-sets.ts'
-import { progressIn, type Interval } from '../shared/animation.ts'
+import { progressIn, type Interval } from '../graphics/animation.ts'
 import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
-import { boxPath, clamp, formatCoord, lerp, ORIGIN } from '../shared/geometry.ts'
-import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
+import { boxPath, clamp, formatCoord, lerp, ORIGIN } from '../graphics/geometry.ts'
+import { shapeMark, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
 import { responseMarks } from '../shared/quorum-bar.ts'
-import { estimateTextWidth, wrapText } from '../shared/text-width.ts'
+import { estimateTextWidth, wrapText } from '../graphics/text-width.ts'
 import { findCount, type Count } from './count.ts'
 import { getLogGrid, type LogGrid } from './grid.ts'
 import { countPips, type Pip } from '../../model/frames/voter-tallies.ts'
-import { RADIUS, STROKE, WEIGHT } from '../shared/measures.ts'
+import { RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 
 const RESIZE: Interval = { from: 0, to: 0.3 }
 /** The length in pixels of the bracket's teeth, one of which points at each voter's row. */

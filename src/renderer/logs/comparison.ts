@@ -1,6 +1,6 @@
 import { easeCubicInOut } from 'd3'
 
-import { progressIn, type Interval } from '../shared/animation.ts'
+import { progressIn, type Interval } from '../graphics/animation.ts'
 import type { Comparison } from '../shared/callout.ts'
 import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
 import {
@@ -14,13 +14,13 @@ import {
   lerp,
   ORIGIN,
   type Box,
-} from '../shared/geometry.ts'
-import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
-import { BASELINE_EMS, estimateTextWidth } from '../shared/text-width.ts'
+} from '../graphics/geometry.ts'
+import { shapeMark, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
+import { BASELINE_EMS, estimateTextWidth } from '../graphics/text-width.ts'
 import { getLogGrid, type LogGrid } from './grid.ts'
 import { findSnapshotTransfers } from './transfers.ts'
 import { instantOf, phaseOf, isMidInstant } from '../../model/playhead-time.ts'
-import { DASH, STROKE, WEIGHT, RADIUS } from '../shared/measures.ts'
+import { DASH, STROKE, WEIGHT, RADIUS } from '../graphics/measures.ts'
 
 /** The part of a hold in which the probe steps left, and the part of a truncation in which its comparison goes. */
 const PROBE_STEP: Interval = { from: 0.45, to: 0.75 }

@@ -2,11 +2,11 @@
 import type { Name } from '../../model/name.ts'
 import { flightEnd } from '../../model/frames/world.ts'
 import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
-import { boxAround, boxCenter, boxPath, circlePath, linePath, ORIGIN } from '../shared/geometry.ts'
-import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
-import { BASELINE_EMS, estimateTextWidth } from '../shared/text-width.ts'
+import { boxAround, boxCenter, boxPath, circlePath, linePath, ORIGIN } from '../graphics/geometry.ts'
+import { shapeMark, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
+import { BASELINE_EMS, estimateTextWidth } from '../graphics/text-width.ts'
 import { getLogGrid, type LogGrid } from './grid.ts'
-import { STROKE, WEIGHT } from '../shared/measures.ts'
+import { STROKE, WEIGHT } from '../graphics/measures.ts'
 
 /** Returns the y of the wall in front of the row of `to`, or null if that link has none. */
 export function findCutWall(from: Name, to: Name, { emphasis, layout, world }: DrawContext): number | null {

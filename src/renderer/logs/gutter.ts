@@ -1,16 +1,16 @@
 /** Draws the text of the Logs view, which has its own place beside or below the rows. */
-import { progressIn, type Interval } from '../shared/animation.ts'
+import { progressIn, type Interval } from '../graphics/animation.ts'
 import { calloutCardMarks, calloutMarks, CONTENTS_FADE_IN, summarizeCallout } from '../shared/callout.ts'
 import type { DrawContext, DrawPass, Motion } from '../shared/draw-context.ts'
-import { boxAround, boxPath, clamp, ORIGIN, type Box } from '../shared/geometry.ts'
-import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
-import { BASELINE_EMS, estimateTextWidth, truncateText } from '../shared/text-width.ts'
+import { boxAround, boxPath, clamp, ORIGIN, type Box } from '../graphics/geometry.ts'
+import { shapeMark, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
+import { BASELINE_EMS, estimateTextWidth, truncateText } from '../graphics/text-width.ts'
 import { votePhase } from './comparison.ts'
 import { LINE_HEIGHT } from '../layout/logs-layout.ts'
 import { PROGRESS_MARKERS } from './notation.ts'
 import { getLogGrid, showsProgress, type LogGrid } from './grid.ts'
 import { logCellMarks } from '../shared/log-cell.ts'
-import { RADIUS, STROKE, WEIGHT } from '../shared/measures.ts'
+import { RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 
 type OpenCallout = NonNullable<Motion['callout']>
 

@@ -1,6 +1,6 @@
 import type { DrawPass } from '../shared/draw-context.ts'
-import { boxAround, boxCenter, circlePath, ORIGIN } from '../shared/geometry.ts'
-import { shapeMark, transformMarks, type Mark } from '../shared/mark.ts'
+import { boxAround, boxCenter, circlePath, ORIGIN } from '../graphics/geometry.ts'
+import { shapeMark, transformMarks, type Mark } from '../graphics/mark.ts'
 import { getLogGrid, showsProgress } from './grid.ts'
 
 /** The markers' shapes around the origin, 12 px wide. */

@@ -3,9 +3,9 @@ import { easeCubicInOut, easeQuadIn } from 'd3'
 import type { TraceEventOf } from '../../model/events/trace.ts'
 import { termAtIndex, isRemovedMember, type EntryView, type MemberView } from '../../model/frames/world.ts'
 import { entryOfTerm } from '../../model/raft-logs/table.ts'
-import { MIN_OPACITY, progressIn, type Interval } from '../shared/animation.ts'
+import { MIN_OPACITY, progressIn, type Interval } from '../graphics/animation.ts'
 import type { EntryTransition, DrawContext, DrawPass } from '../shared/draw-context.ts'
-import { boxCenter, boxPath, formatCoord, inflateBox, lerp, ORIGIN, type Box } from '../shared/geometry.ts'
+import { boxCenter, boxPath, formatCoord, inflateBox, lerp, ORIGIN, type Box } from '../graphics/geometry.ts'
 import { entryLabels, isHousekeepingEntry } from '../shared/entry-text.ts'
 import {
   shapeMark,
@@ -14,14 +14,14 @@ import {
   textMark,
   transformMarks,
   type Mark,
-} from '../shared/mark.ts'
-import { BASELINE_EMS, estimateTextWidth } from '../shared/text-width.ts'
+} from '../graphics/mark.ts'
+import { BASELINE_EMS, estimateTextWidth } from '../graphics/text-width.ts'
 import { hatchMark, logCellMarks, logCellRadius, type LogCell } from '../shared/log-cell.ts'
 import { getLogGrid, type LogGridRow, type LogGrid, type VisibleSpan } from './grid.ts'
 import { findSnapshotTransfers } from './transfers.ts'
 import { coveredByNeed } from './unmet-need.ts'
 import { isFeatured } from '../shared/emphasis.ts'
-import { DASH, RADIUS, STROKE, WEIGHT } from '../shared/measures.ts'
+import { DASH, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 
 /** The phases of a truncation, after the comparison has had time to be read. */
 const TRUNCATION = {

@@ -5,7 +5,7 @@ import type { TraceEventOf } from '../../model/events/trace.ts'
 import { termAtIndex, flightEnd, type Flight, type MemberView } from '../../model/frames/world.ts'
 import { matchIndexOf } from '../../model/frames/voter-sets.ts'
 import { labelObjectPut } from '../../model/stored-objects.ts'
-import { progressIn, type Interval } from '../shared/animation.ts'
+import { progressIn, type Interval } from '../graphics/animation.ts'
 import { DROP_MS, LANDING_MS } from '../shared/effects.ts'
 import type { DrawContext } from '../shared/draw-context.ts'
 import {
@@ -18,7 +18,7 @@ import {
   ORIGIN,
   overlapArea,
   type Box,
-} from '../shared/geometry.ts'
+} from '../graphics/geometry.ts'
 import { entryLabels, isHousekeepingEntry } from '../shared/entry-text.ts'
 import {
   listDrawnItems,
@@ -29,14 +29,14 @@ import {
   transformMarks,
   type Mark,
   type TextMark,
-} from '../shared/mark.ts'
-import { BASELINE_EMS, estimateTextWidth, wrapText } from '../shared/text-width.ts'
+} from '../graphics/mark.ts'
+import { BASELINE_EMS, estimateTextWidth, wrapText } from '../graphics/text-width.ts'
 import { shortenWrite } from '../shared/log-cell.ts'
 import { findCutWall } from './cut-walls.ts'
 import { getLogGrid, type LogGrid } from './grid.ts'
 import { isFeatured } from '../shared/emphasis.ts'
 import { afterHold } from '../../model/playhead-time.ts'
-import { DASH, RADIUS, STROKE, WEIGHT } from '../shared/measures.ts'
+import { DASH, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 
 const LANDING_FADE_OUT: Interval = { from: 0.4, to: 1 }
 const SNAPSHOT_SPREAD: Interval = { from: 0.8, to: 1 }

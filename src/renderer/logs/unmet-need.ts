@@ -2,14 +2,14 @@
 import { easeCubicInOut } from 'd3'
 
 import type { Name } from '../../model/name.ts'
-import { progressIn, type Interval } from '../shared/animation.ts'
+import { progressIn, type Interval } from '../graphics/animation.ts'
 import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
-import { boxAround, boxCenter, boxPath, clamp, formatCoord, lerp, ORIGIN } from '../shared/geometry.ts'
-import { shapeMark, textMark, transformMarks } from '../shared/mark.ts'
-import { BASELINE_EMS, estimateTextWidth } from '../shared/text-width.ts'
+import { boxAround, boxCenter, boxPath, clamp, formatCoord, lerp, ORIGIN } from '../graphics/geometry.ts'
+import { shapeMark, textMark, transformMarks } from '../graphics/mark.ts'
+import { BASELINE_EMS, estimateTextWidth } from '../graphics/text-width.ts'
 import { getLogGrid, type LogGrid } from './grid.ts'
 import { findSnapshotTransfers } from './transfers.ts'
-import { STROKE, WEIGHT, RADIUS } from '../shared/measures.ts'
+import { STROKE, WEIGHT, RADIUS } from '../graphics/measures.ts'
 
 /** Playback milliseconds after the subject's start in which its need travels to the leader's row and hits the block. */
 const NEED_MS = 1300

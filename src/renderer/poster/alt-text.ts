@@ -5,7 +5,7 @@ import type { MemberView } from '../../model/frames/world.ts'
 import type { LogAltTextFacts } from '../../i18n/en/static-pages.ts'
 import { formatClientCommand } from '../../i18n/text-part.ts'
 import { createCatalogTranslator } from '../../i18n/translator.ts'
-import { listDrawnItems, type DrawnItem, type Mark } from '../shared/mark.ts'
+import { listDrawnItems, type DrawnItem, type Mark } from '../graphics/mark.ts'
 
 const MAX_REVISIONS = 4
 const MAX_TERMS = 8

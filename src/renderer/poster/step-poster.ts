@@ -4,7 +4,7 @@ import type { PlayedStory, StoryStep } from '../../story/story.ts'
 import { proseToTextParts } from '../../i18n/prose-parts.ts'
 import { partsToPlainText } from '../../i18n/text-part.ts'
 import type { StageSize } from '../layout/layout-constraints.ts'
-import { shapeMark, transformMarks, type Mark } from '../shared/mark.ts'
+import { shapeMark, transformMarks, type Mark } from '../graphics/mark.ts'
 import { addCaptionSubjects } from './alt-text.ts'
 import {
   drawStagePoster,

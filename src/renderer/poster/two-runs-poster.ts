@@ -1,13 +1,13 @@
 import { defined } from '../../base/assert.ts'
 import { summarizeSideBySideRuns, type RunPaneSummary } from '../../i18n/side-by-side-summary.ts'
 import type { StageSize } from '../layout/layout-constraints.ts'
-import { transformMarks, shapeMark, textMark, type Mark } from '../shared/mark.ts'
+import { transformMarks, shapeMark, textMark, type Mark } from '../graphics/mark.ts'
 import { buildStillFrameDrawing } from '../still-drawing.ts'
-import { estimateTextWidth, truncateText } from '../shared/text-width.ts'
+import { estimateTextWidth, truncateText } from '../graphics/text-width.ts'
 import type { StoryStep, PlayedStory } from '../../story/story.ts'
 import { NARROW_POSTER_SIZE, type PosterContent, type PosterDrawing } from './poster.ts'
 import { buildAltText } from './alt-text.ts'
-import { FONT_SIZE, STROKE, WEIGHT } from '../shared/measures.ts'
+import { FONT_SIZE, STROKE, WEIGHT } from '../graphics/measures.ts'
 
 /** Heights in px of the header with a run's name, and of one of the outcomes under its stage. */
 const [HEADER_HEIGHT, OUTCOME_HEIGHT] = [36, 44]

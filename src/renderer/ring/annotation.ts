@@ -17,14 +17,14 @@ import {
   pointToward,
   polarToPoint,
   type Box,
-} from '../shared/geometry.ts'
-import { listDrawnItems, shapeMark, textBox, textMark, type DrawnItem, type Mark } from '../shared/mark.ts'
+} from '../graphics/geometry.ts'
+import { listDrawnItems, shapeMark, textBox, textMark, type DrawnItem, type Mark } from '../graphics/mark.ts'
 import { outerRimPoint } from '../layout/place-box.ts'
-import { placeBoxCached } from '../layout/placement.ts'
-import { estimateTextWidth } from '../shared/text-width.ts'
+import { placeBoxCached } from '../shared/placement.ts'
+import { estimateTextWidth } from '../graphics/text-width.ts'
 import { isLosingQuorum } from './timers.ts'
 import { takenBoxes } from './overlays.ts'
-import { FONT_SIZE, STROKE, WEIGHT } from '../shared/measures.ts'
+import { FONT_SIZE, STROKE, WEIGHT } from '../graphics/measures.ts'
 
 /** The catalog key of each annotation. The first line of its text is the term, and the rest explains it. */
 const ANNOTATIONS = {

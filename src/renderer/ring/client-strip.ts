@@ -3,8 +3,8 @@ import type { DrawInputs, PlacedCard } from '../shared/draw-context.ts'
 import { DISC_RADIUS } from '../layout/layout-constraints.ts'
 import type { StageLayout } from '../layout/layout.ts'
 import { formatRequestState, listCommandForms } from '../shared/request-text.ts'
-import { estimateTextWidth } from '../shared/text-width.ts'
-import { FONT_SIZE, WEIGHT } from '../shared/measures.ts'
+import { estimateTextWidth } from '../graphics/text-width.ts'
+import { FONT_SIZE, WEIGHT } from '../graphics/measures.ts'
 
 /** The height of a card and the gap between its texts, in pixels. */
 const [HEIGHT, GAP] = [22, 8]

@@ -3,7 +3,7 @@ import { easeCubicInOut } from 'd3'
 import { isRemoteClientName, USER_CLIENT_NAME, WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { Name } from '../../model/name.ts'
 import type { ClientRequestView, ClientView } from '../../model/frames/world.ts'
-import { lingerOpacity, progressIn, type Interval, type Linger } from '../shared/animation.ts'
+import { lingerOpacity, progressIn, type Interval, type Linger } from '../graphics/animation.ts'
 import { crownBox } from '../layout/disc.ts'
 import type { DrawContext, DrawInputs, DrawPass, PlacedCard } from '../shared/draw-context.ts'
 import {
@@ -17,13 +17,13 @@ import {
   linePath,
   type Box,
   type Point,
-} from '../shared/geometry.ts'
+} from '../graphics/geometry.ts'
 import { findStripArea, placeClientStrips } from './client-strip.ts'
 import { DISC_RADIUS } from '../layout/layout-constraints.ts'
 import type { StageLayout } from '../layout/layout.ts'
-import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
+import { shapeMark, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
 import { outerRimPoint, type PlacedBox } from '../layout/place-box.ts'
-import { placeBoxCached } from '../layout/placement.ts'
+import { placeBoxCached } from '../shared/placement.ts'
 import { formatRequestState, listCommandForms } from '../shared/request-text.ts'
 import {
   BASELINE_EMS,
@@ -31,10 +31,10 @@ import {
   MONO_CHAR_EMS,
   truncateText,
   wrapText,
-} from '../shared/text-width.ts'
+} from '../graphics/text-width.ts'
 import { lineAxis } from './network.ts'
 import { isSpotlight } from '../shared/emphasis.ts'
-import { RADIUS, WEIGHT, NARROW_STAGE_WIDTH } from '../shared/measures.ts'
+import { RADIUS, WEIGHT, NARROW_STAGE_WIDTH } from '../graphics/measures.ts'
 
 /** Line height and padding, as multiples of the font size. */
 const [LEADING, PAD] = [1.45, 0.7]

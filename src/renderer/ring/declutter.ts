@@ -1,6 +1,6 @@
-import { progressIn, type Interval } from '../shared/animation.ts'
-import { boxAround, boxCenter, clamp, inflateBox, type Box } from '../shared/geometry.ts'
-import { listDrawnItems, textBox, transformMarks, type Mark } from '../shared/mark.ts'
+import { progressIn, type Interval } from '../graphics/animation.ts'
+import { boxAround, boxCenter, clamp, inflateBox, type Box } from '../graphics/geometry.ts'
+import { listDrawnItems, textBox, transformMarks, type Mark } from '../graphics/mark.ts'
 
 /** A message's text fades in over these ranges of its scale and of its opacity. */
 const TEXT_SCALE: Interval = { from: 0.8, to: 0.95 }

@@ -7,8 +7,8 @@ import {
   drawTestStage,
 } from '../../../tests/support/worlds.ts'
 import type { Flight, MemberView, World } from '../../model/frames/world.ts'
-import { arcPath } from '../shared/geometry.ts'
-import { listDrawnItems } from '../shared/mark.ts'
+import { arcPath } from '../graphics/geometry.ts'
+import { listDrawnItems } from '../graphics/mark.ts'
 
 type Overrides = Parameters<typeof drawTestStage>[1]
 

@@ -1,14 +1,14 @@
 import { easeCubicInOut, easeCubicOut, easeQuadIn } from 'd3'
 
-import { progressIn, type Interval } from '../shared/animation.ts'
+import { progressIn, type Interval } from '../graphics/animation.ts'
 import { termAtIndex, type EntryView, type MemberView, type World } from '../../model/frames/world.ts'
 import { slotBox, type DiscMetrics, SLOT_GAP } from '../layout/disc.ts'
 import type { EntryTransition, DrawInputs, MemberMotion } from '../shared/draw-context.ts'
-import { boxCenter, type Box, clamp } from '../shared/geometry.ts'
-import { shapeMark, transformMarks, type Mark, type MarkItem } from '../shared/mark.ts'
+import { boxCenter, type Box, clamp } from '../graphics/geometry.ts'
+import { shapeMark, transformMarks, type Mark, type MarkItem } from '../graphics/mark.ts'
 import { isWriteEntry, isHousekeepingEntry, putLabels, entryLabels } from '../shared/entry-text.ts'
 import { logCellMarks } from '../shared/log-cell.ts'
-import { STROKE } from '../shared/measures.ts'
+import { STROKE } from '../graphics/measures.ts'
 
 const ROW_FADE_IN: Interval = { from: 0.5, to: 1 }
 const TRUNCATION_STRIKE: Interval = { from: 0, to: 0.25 }

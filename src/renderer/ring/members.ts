@@ -1,12 +1,12 @@
 import { easeBackOut, easeBounceOut, easeCubicOut, easeQuadIn } from 'd3'
 
-import { progressIn, type Interval } from '../shared/animation.ts'
+import { progressIn, type Interval } from '../graphics/animation.ts'
 import type { Name } from '../../model/name.ts'
 import { isLeaderCutOff } from '../../model/frames/reachability.ts'
 import { isRemovedMember, type MemberView } from '../../model/frames/world.ts'
 import { crownBox, TAIL_FADE_OUT, type DiscMetrics } from '../layout/disc.ts'
 import type { DrawContext, DrawPass, MemberMotion, Motion } from '../shared/draw-context.ts'
-import { boxAround, boxCenter, boxPath, circlePath, clamp, lerp, ORIGIN } from '../shared/geometry.ts'
+import { boxAround, boxCenter, boxPath, circlePath, clamp, lerp, ORIGIN } from '../graphics/geometry.ts'
 import { logTailMarks } from './log-tail.ts'
 import {
   shapeMark,
@@ -16,12 +16,12 @@ import {
   type ColorToken,
   type Mark,
   type Pose,
-} from '../shared/mark.ts'
-import { estimateTextWidth, truncateText, BASELINE_EMS } from '../shared/text-width.ts'
+} from '../graphics/mark.ts'
+import { estimateTextWidth, truncateText, BASELINE_EMS } from '../graphics/text-width.ts'
 import { timerMarks } from './timers.ts'
 import { currentCutawayBox } from '../layout/cutaway.ts'
 import { isSpotlight } from '../shared/emphasis.ts'
-import { DASH, RADIUS, STROKE, WEIGHT } from '../shared/measures.ts'
+import { DASH, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 
 const BADGE_GROW: Interval = { from: 0, to: 1 / 6 }
 const BADGE_FADE_OUT: Interval = { from: 5 / 6, to: 1 }

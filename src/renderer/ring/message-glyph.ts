@@ -1,12 +1,12 @@
 import { type Flight, type MemberView, termAtIndex } from '../../model/frames/world.ts'
 import { isAboutTimers, messageScale } from '../shared/emphasis.ts'
 import type { DrawContext } from '../shared/draw-context.ts'
-import { boxAround, boxPath, circlePath, clamp, ORIGIN, type Box } from '../shared/geometry.ts'
+import { boxAround, boxPath, circlePath, clamp, ORIGIN, type Box } from '../graphics/geometry.ts'
 import { entryLabels, isHousekeepingEntry, isWriteEntry, putLabels } from '../shared/entry-text.ts'
-import { shapeMark, termFillColor, termLineColor, textMark, type Mark } from '../shared/mark.ts'
+import { shapeMark, termFillColor, termLineColor, textMark, type Mark } from '../graphics/mark.ts'
 import { ackMarks, ballotMarks, ballotPath, type BallotKind } from '../shared/quorum-bar.ts'
-import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS, truncateText } from '../shared/text-width.ts'
-import { DASH, STROKE, WEIGHT } from '../shared/measures.ts'
+import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS, truncateText } from '../graphics/text-width.ts'
+import { DASH, STROKE, WEIGHT } from '../graphics/measures.ts'
 
 /** The appearance of a message. */
 export type MessageStyle =

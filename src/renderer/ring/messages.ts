@@ -1,6 +1,6 @@
 import { easeCubicInOut, easeCubicOut, easeQuadIn } from 'd3'
 
-import { progressIn, type Interval } from '../shared/animation.ts'
+import { progressIn, type Interval } from '../graphics/animation.ts'
 import type { Name } from '../../model/name.ts'
 import { flightEnd, type Flight } from '../../model/frames/world.ts'
 import { declutterMessages } from './declutter.ts'
@@ -21,13 +21,13 @@ import {
   segmentIntersection,
   type Box,
   type Point,
-} from '../shared/geometry.ts'
+} from '../graphics/geometry.ts'
 import { isFlightRelevantToCaption, isFeatured, isOutlining } from '../shared/emphasis.ts'
 import { findEntrySlot } from './log-tail.ts'
 import { findLogsPath, voteRequestGlyph } from '../logs/arcs.ts'
 import { getLogGrid } from '../logs/grid.ts'
 import { findSnapshotTransfers, transferMarks } from '../logs/transfers.ts'
-import { listDrawnItems, shapeMark, textBox, transformMarks, type Mark } from '../shared/mark.ts'
+import { listDrawnItems, shapeMark, textBox, transformMarks, type Mark } from '../graphics/mark.ts'
 import { describeMessage, messageGlyph, type MessageStyle } from './message-glyph.ts'
 import { cardAnchor } from './clients.ts'
 import { findTallyCell } from './tallies.ts'
@@ -35,7 +35,7 @@ import type { StageLayout } from '../layout/layout.ts'
 import { linkControlPoint } from '../layout/cutaway.ts'
 import { WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
 import { afterHold } from '../../model/playhead-time.ts'
-import { STROKE } from '../shared/measures.ts'
+import { STROKE } from '../graphics/measures.ts'
 
 const LAUNCH_FADE_IN: Interval = { from: 0, to: 0.3 }
 const DROP_FADE_OUT: Interval = { from: 0.6, to: 1 }

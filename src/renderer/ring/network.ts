@@ -14,12 +14,12 @@ import {
   ORIGIN,
   type Line,
   type Point,
-} from '../shared/geometry.ts'
+} from '../graphics/geometry.ts'
 import type { StageLayout } from '../layout/layout.ts'
-import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
-import { estimateTextWidth } from '../shared/text-width.ts'
+import { shapeMark, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
+import { estimateTextWidth } from '../graphics/text-width.ts'
 import { linkControlPoint } from '../layout/cutaway.ts'
-import { DASH, STROKE, WEIGHT } from '../shared/measures.ts'
+import { DASH, STROKE, WEIGHT } from '../graphics/measures.ts'
 
 /** The height of a brace's two-line label, in multiples of its font size. */
 const BRACE_LABEL_EMS = 2.5

@@ -1,6 +1,6 @@
 import { easeBackOut } from 'd3'
 
-import { progressIn, type Interval } from '../shared/animation.ts'
+import { progressIn, type Interval } from '../graphics/animation.ts'
 import { calloutCardMarks, calloutMarks } from '../shared/callout.ts'
 import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
 import {
@@ -20,17 +20,17 @@ import {
   overlapArea,
   pointToward,
   type Box,
-} from '../shared/geometry.ts'
+} from '../graphics/geometry.ts'
 import { findHighlightedEntries, isOutlining } from '../shared/emphasis.ts'
-import { listDrawnItems, shapeMark, textBox, textMark, transformMarks, type Mark } from '../shared/mark.ts'
+import { listDrawnItems, shapeMark, textBox, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
 import { outerRimPoint } from '../layout/place-box.ts'
 import type { StageLayout } from '../layout/layout.ts'
-import { placeBoxCached } from '../layout/placement.ts'
+import { placeBoxCached } from '../shared/placement.ts'
 import type { SelectableStageItem } from '../../model/frames/emphasis.ts'
 import { findTargetBox, linkBetween } from '../shared/selection.ts'
-import { estimateTextWidth } from '../shared/text-width.ts'
+import { estimateTextWidth } from '../graphics/text-width.ts'
 import { crownBoxes } from './clients.ts'
-import { DASH, FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../shared/measures.ts'
+import { DASH, FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 
 const CALLOUT_START_SCALE = 0.6
 /** As a callout opens, the text under it fades out before its own fades in. */

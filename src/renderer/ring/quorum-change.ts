@@ -1,15 +1,15 @@
 import { easeBackOut, easeCubicIn, easeCubicInOut } from 'd3'
 
 import { quorumSize } from '../../base/quorum.ts'
-import { progressIn, type Interval } from '../shared/animation.ts'
+import { progressIn, type Interval } from '../graphics/animation.ts'
 import type { DrawContext, DrawPass, QuorumChange } from '../shared/draw-context.ts'
-import { boxAround, boxCenter, boxPath, clamp, lerp, ORIGIN, type Box } from '../shared/geometry.ts'
-import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
-import { placeBoxCached } from '../layout/placement.ts'
+import { boxAround, boxCenter, boxPath, clamp, lerp, ORIGIN, type Box } from '../graphics/geometry.ts'
+import { shapeMark, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
+import { placeBoxCached } from '../shared/placement.ts'
 import { quorumBarWidth, quorumCellOffset, quorumLineMark, smallMemberMarks } from '../shared/quorum-bar.ts'
-import { estimateTextWidth } from '../shared/text-width.ts'
+import { estimateTextWidth } from '../graphics/text-width.ts'
 import { takenBoxes } from './overlays.ts'
-import { DASH, RADIUS, STROKE, WEIGHT } from '../shared/measures.ts'
+import { DASH, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 
 /** The card opens as the members reach their seats. Then the voters change, and then the quorum. */
 const OPEN: Interval = { from: 0.19, to: 0.27 }

@@ -1,4 +1,4 @@
-import { lingerOpacity, progressIn, type Interval, type Linger } from '../shared/animation.ts'
+import { lingerOpacity, progressIn, type Interval, type Linger } from '../graphics/animation.ts'
 import type { Name } from '../../model/name.ts'
 import { memberVoterSets } from '../../model/frames/voter-sets.ts'
 import { isRemovedMember, type MemberView } from '../../model/frames/world.ts'
@@ -15,14 +15,14 @@ import {
   pointToward,
   type Box,
   type Point,
-} from '../shared/geometry.ts'
+} from '../graphics/geometry.ts'
 import { findHighlightedEntries, isAboutTimers, isFeatured, isOutlining } from '../shared/emphasis.ts'
 import { DISC_RADIUS } from '../layout/layout-constraints.ts'
 import type { StageLayout } from '../layout/layout.ts'
 import { isHousekeepingAt } from './message-glyph.ts'
-import { shapeMark, textMark, transformMarks, type Mark } from '../shared/mark.ts'
+import { shapeMark, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
 import { outerRimPoint, type PlacedBox } from '../layout/place-box.ts'
-import { placeBoxCached, placeGlidingBox } from '../layout/placement.ts'
+import { placeBoxCached, placeGlidingBox } from '../shared/placement.ts'
 import {
   quorumBarMarks,
   quorumBarWidth,
@@ -30,7 +30,7 @@ import {
   type QuorumBar,
   createUnnamedCount,
 } from '../shared/quorum-bar.ts'
-import { estimateTextWidth } from '../shared/text-width.ts'
+import { estimateTextWidth } from '../graphics/text-width.ts'
 import { crownBoxes, placeClientCards } from './clients.ts'
 import {
   countAcks,
@@ -40,7 +40,7 @@ import {
   type QuorumCounts,
 } from '../../model/frames/voter-tallies.ts'
 import { instantOf } from '../../model/playhead-time.ts'
-import { STROKE, WEIGHT } from '../shared/measures.ts'
+import { STROKE, WEIGHT } from '../graphics/measures.ts'
 
 const TALLY_FADE_IN: Interval = { from: 0, to: 0.25 }
 /** The scale of a tally while the timers fill the discs. */

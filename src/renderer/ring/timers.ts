@@ -2,12 +2,12 @@ import { easeCubicOut } from 'd3'
 
 import type { SimMicros } from '../../model/position.ts'
 import type { MemberView } from '../../model/frames/world.ts'
-import { progressIn, type Interval } from '../shared/animation.ts'
+import { progressIn, type Interval } from '../graphics/animation.ts'
 import { isAboutTimers, isFeatured } from '../shared/emphasis.ts'
 import type { DrawContext } from '../shared/draw-context.ts'
-import { arcPath, circlePath, clamp } from '../shared/geometry.ts'
-import { shapeMark, termLineColor, textMark, type Mark } from '../shared/mark.ts'
-import { WEIGHT } from '../shared/measures.ts'
+import { arcPath, circlePath, clamp } from '../graphics/geometry.ts'
+import { shapeMark, termLineColor, textMark, type Mark } from '../graphics/mark.ts'
+import { WEIGHT } from '../graphics/measures.ts'
 
 /** Playback milliseconds in which a heartbeat refills an election timer. */
 const REFILL_MS = 300

@@ -15,16 +15,16 @@ import {
   overlapArea,
   type Line,
   type Point,
-} from '../shared/geometry.ts'
-import { shapeMark, termLineColor, textBox, textMark, type Mark, type TextMark } from '../shared/mark.ts'
-import { truncateText } from '../shared/text-width.ts'
+} from '../graphics/geometry.ts'
+import { shapeMark, termLineColor, textBox, textMark, type Mark, type TextMark } from '../graphics/mark.ts'
+import { truncateText } from '../graphics/text-width.ts'
 import { partitionSeparates } from './lanes.ts'
 import { MIN_TERM_PITCH, type SequenceFrame } from './sequence-frame.ts'
 import { buildSequenceLabels } from './sequence-labels.ts'
 import type { SequenceModel } from './sequence-model.ts'
 import type { SequenceTexts } from './sequence-text.ts'
 import { crossPath, flightLine, flightStyle, isReply } from './space-time.ts'
-import { DASH, FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../shared/measures.ts'
+import { DASH, FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 
 /** The part of a message's arrow that is in view. */
 export interface SequenceArrow {

@@ -1,12 +1,12 @@
 import type { Name } from '../../model/name.ts'
 import type { TimeStretch } from '../../model/panels/sequence.ts'
-import { clamp } from '../shared/geometry.ts'
+import { clamp } from '../graphics/geometry.ts'
 import type { StageSize } from '../layout/layout-constraints.ts'
-import { estimateTextWidth } from '../shared/text-width.ts'
+import { estimateTextWidth } from '../graphics/text-width.ts'
 import { clientDisplayName } from '../../i18n/translator.ts'
 import type { Lang } from '../../base/lang.ts'
 import type { SequenceModel } from './sequence-model.ts'
-import { FONT_SIZE, WEIGHT } from '../shared/measures.ts'
+import { FONT_SIZE, WEIGHT } from '../graphics/measures.ts'
 
 /** The part of the diagram that is in view. */
 export interface SequenceCamera {

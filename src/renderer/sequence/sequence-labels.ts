@@ -1,12 +1,12 @@
 import { flightEnd } from '../../model/frames/world.ts'
-import { lerp, lineLengthInBox, overlapArea, type Box, type Point } from '../shared/geometry.ts'
-import { textMark, type ColorToken, type Mark, type TextMark } from '../shared/mark.ts'
-import { estimateTextWidth } from '../shared/text-width.ts'
+import { lerp, lineLengthInBox, overlapArea, type Box, type Point } from '../graphics/geometry.ts'
+import { textMark, type ColorToken, type Mark, type TextMark } from '../graphics/mark.ts'
+import { estimateTextWidth } from '../graphics/text-width.ts'
 import type { SequenceFrame } from './sequence-frame.ts'
 import type { SequenceModel } from './sequence-model.ts'
 import type { SequenceTexts } from './sequence-text.ts'
 import { flightLine, flightStyle } from './space-time.ts'
-import { FONT_SIZE, WEIGHT } from '../shared/measures.ts'
+import { FONT_SIZE, WEIGHT } from '../graphics/measures.ts'
 
 /** Labels this many pixels out of view are still placed, so that those in view stay put as the diagram scrolls. */
 const MARGIN = 260

@@ -3,7 +3,7 @@ import type { SimMicros } from '../../model/position.ts'
 import type { SequenceData, SequenceEvent } from '../../model/panels/sequence.ts'
 import type { Flight } from '../../model/frames/world.ts'
 import { formatCommand } from '../shared/request-text.ts'
-import { truncateText } from '../shared/text-width.ts'
+import { truncateText } from '../graphics/text-width.ts'
 import type { Catalog } from '../../i18n/catalog.ts'
 
 /** The width in pixels beyond which a command or a value is shortened. */

@@ -1,4 +1,4 @@
-import { lerp, type Line } from '../shared/geometry.ts'
+import { lerp, type Line } from '../graphics/geometry.ts'
 import { flightEnd, type Flight } from '../../model/frames/world.ts'
 import type { Name } from '../../model/name.ts'
 

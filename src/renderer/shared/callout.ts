@@ -1,11 +1,11 @@
 import type { TraceEventOf } from '../../model/events/trace.ts'
 import type { Name } from '../../model/name.ts'
-import { progressIn, type Interval } from './animation.ts'
-import { boxPath, type Box } from './geometry.ts'
-import { shapeMark, textMark, transformMarks, type Mark, type ShapeMark } from './mark.ts'
+import { progressIn, type Interval } from '../graphics/animation.ts'
+import { boxPath, type Box } from '../graphics/geometry.ts'
+import { shapeMark, textMark, transformMarks, type Mark, type ShapeMark } from '../graphics/mark.ts'
 import { quorumBarMarks, quorumBarWidth, type QuorumBar } from './quorum-bar.ts'
-import { estimateTextWidth, truncateText, wrapText } from './text-width.ts'
-import { FONT_SIZE, RADIUS, WEIGHT } from './measures.ts'
+import { estimateTextWidth, truncateText, wrapText } from '../graphics/text-width.ts'
+import { FONT_SIZE, RADIUS, WEIGHT } from '../graphics/measures.ts'
 
 /** A decision as its member sees it: a question, the things that it compared, and the answer. */
 export interface Callout {

@@ -5,10 +5,10 @@ import type { StageLayer } from '../../model/frames/layers.ts'
 import type { Flight } from '../../model/frames/world.ts'
 import type { Callout } from './callout.ts'
 import type { DiscMetrics } from '../layout/disc.ts'
-import type { Box, Point } from './geometry.ts'
+import type { Box, Point } from '../graphics/geometry.ts'
 import type { PictureTexts, StageMoment, StageOptions } from './input.ts'
 import type { StageLayout } from '../layout/layout.ts'
-import type { Mark } from './mark.ts'
+import type { Mark } from '../graphics/mark.ts'
 import type { GlidingLayout, Seating } from '../layout/seating.ts'
 
 /** The inputs of one frame, with helpers for timing. Effects read it. */

@@ -11,7 +11,7 @@ import {
   voteCallout,
 } from './decisions.ts'
 import type { DrawInputs, MemberMotion, Motion, QuorumChange } from './draw-context.ts'
-import { clamp } from './geometry.ts'
+import { clamp } from '../graphics/geometry.ts'
 import { getCaptionPriority } from '../../model/events/event-display.ts'
 import { CAPTION_PRIORITIES } from '../../model/events/event-spec.ts'
 import { instantOf, phaseOf, afterHold, measureHold } from '../../model/playhead-time.ts'

@@ -8,7 +8,7 @@ import {
 } from '../../../tests/support/worlds.ts'
 import type { Flight, MemberView, World } from '../../model/frames/world.ts'
 import { createEmphasis, NO_EMPHASIS, type Emphasis } from '../../model/frames/emphasis.ts'
-import type { Mark } from './mark.ts'
+import type { Mark } from '../graphics/mark.ts'
 
 const LOGS = { notation: false, end: null, entry: null }
 const FLIGHTS = [

@@ -11,7 +11,7 @@ import type { SimMicros } from '../../model/position.ts'
 import type { HighlightedEntry, Emphasis, FeaturedPart } from '../../model/frames/emphasis.ts'
 import { WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { StageOptions } from './input.ts'
-import { NARROW_STAGE_WIDTH } from './measures.ts'
+import { NARROW_STAGE_WIDTH } from '../graphics/measures.ts'
 
 const MESSAGE_SCALE = 1.3
 

@@ -1,6 +1,6 @@
 import type { TermAndIndex } from '../../model/raft-state.ts'
-import { overlapArea } from './geometry.ts'
-import { listDrawnItems, shapeMark, type Mark, type MarkItem } from './mark.ts'
+import { overlapArea } from '../graphics/geometry.ts'
+import { listDrawnItems, shapeMark, type Mark, type MarkItem } from '../graphics/mark.ts'
 
 const STARRED_KINDS: ReadonlySet<MarkItem['kind']> = new Set(['entry', 'wal-record', 'revision', 'db-row'])
 /** The least and the largest radius of a star, in pixels. */

@@ -1,5 +1,5 @@
-import { MIN_OPACITY } from './animation.ts'
-import { boxAround, boxPath, hatchPath, ORIGIN, type Box, clamp, inflateBox } from './geometry.ts'
+import { MIN_OPACITY } from '../graphics/animation.ts'
+import { boxAround, boxPath, hatchPath, ORIGIN, type Box, clamp, inflateBox } from '../graphics/geometry.ts'
 import {
   shapeMark,
   termFillColor,
@@ -9,9 +9,9 @@ import {
   type MarkItem,
   type TextMark,
   type ColorToken,
-} from './mark.ts'
-import { BASELINE_EMS, estimateTextWidth, truncateText } from './text-width.ts'
-import { STROKE, WEIGHT, RADIUS } from './measures.ts'
+} from '../graphics/mark.ts'
+import { BASELINE_EMS, estimateTextWidth, truncateText } from '../graphics/text-width.ts'
+import { STROKE, WEIGHT, RADIUS } from '../graphics/measures.ts'
 
 /** A log entry as a cell. The ring, the Logs view and the inside view only place and size it. */
 export interface LogCell {

@@ -10,11 +10,11 @@ import {
   boxPath,
   clamp,
   inflateBox,
-} from './geometry.ts'
-import { shapeMark, termLineColor, textMark, transformMarks, type Mark } from './mark.ts'
-import { BASELINE_EMS, estimateTextWidth, truncateText } from './text-width.ts'
+} from '../graphics/geometry.ts'
+import { shapeMark, termLineColor, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
+import { BASELINE_EMS, estimateTextWidth, truncateText } from '../graphics/text-width.ts'
 import type { Pip, QuorumCount } from '../../model/frames/voter-tallies.ts'
-import { DASH, RADIUS, WEIGHT } from './measures.ts'
+import { DASH, RADIUS, WEIGHT } from '../graphics/measures.ts'
 
 /** One cell per voter, those that count first, with a line after the cell that completes a quorum. */
 export interface QuorumBar extends QuorumCount {

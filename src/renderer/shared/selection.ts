@@ -9,11 +9,11 @@ import {
   pointToward,
   type Box,
   type Point,
-} from './geometry.ts'
+} from '../graphics/geometry.ts'
 import { DISC_RADIUS } from '../layout/layout-constraints.ts'
 import type { StageLayout } from '../layout/layout.ts'
 import { arcBetween, type Arc } from '../layout/logs-layout.ts'
-import type { DrawnItem } from './mark.ts'
+import type { DrawnItem } from '../graphics/mark.ts'
 import type { SelectableStageItem } from '../../model/frames/emphasis.ts'
 
 /** Returns the box of a target among the drawn items, or null if it is not on the stage. */

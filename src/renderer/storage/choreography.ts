@@ -9,7 +9,7 @@ import type { SimMicros } from '../../model/position.ts'
 import type { StorageStep, StorageView } from '../../model/frames/storage.ts'
 import { MAX_EFFECT_MS } from '../shared/effects.ts'
 import type { DrawInputs } from '../shared/draw-context.ts'
-import { clamp, type Box } from '../shared/geometry.ts'
+import { clamp, type Box } from '../graphics/geometry.ts'
 import { describeChange, type StorageChange } from './storage-change.ts'
 import { REST_MS, SETTLE_MS } from '../../playback/motions.ts'
 

@@ -1,4 +1,4 @@
-import type { Mark } from '../shared/mark.ts'
+import type { Mark } from '../graphics/mark.ts'
 
 /**
  * Tags marks that cross between quadrants, such as notes and tokens. They are in stage coordinates, are painted over all

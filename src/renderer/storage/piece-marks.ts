@@ -1,7 +1,7 @@
 import { easeCubicInOut, easeQuadIn } from 'd3'
 
 import { asOverlay } from './overlay.ts'
-import { MIN_OPACITY, progressIn, type Interval } from '../shared/animation.ts'
+import { MIN_OPACITY, progressIn, type Interval } from '../graphics/animation.ts'
 import type { DrawContext } from '../shared/draw-context.ts'
 import {
   boxAround,
@@ -14,7 +14,7 @@ import {
   pointOnCurve,
   type Box,
   type Point,
-} from '../shared/geometry.ts'
+} from '../graphics/geometry.ts'
 import {
   shapeMark,
   textBox,
@@ -23,15 +23,15 @@ import {
   type Mark,
   type MarkItem,
   type TextMark,
-} from '../shared/mark.ts'
-import { estimateTextWidth, MONO_CHAR_EMS, truncateText } from '../shared/text-width.ts'
+} from '../graphics/mark.ts'
+import { estimateTextWidth, MONO_CHAR_EMS, truncateText } from '../graphics/text-width.ts'
 import type { Passage as AnyPassage } from './choreography.ts'
 import type { OverviewPose } from '../inside/pieces.ts'
 import type { Quadrants } from '../inside/quadrants.ts'
 import type { LivePiece, OverviewState, Passage } from '../inside/transitions.ts'
 import { labelObjectKey } from '../../model/stored-objects.ts'
 import { logCellMarks } from '../shared/log-cell.ts'
-import { DASH, FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../shared/measures.ts'
+import { DASH, FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 
 const FALL_FADE_OUT: Interval = { from: 0.375, to: 1 }
 const TOKEN_TRAVEL: Interval = { from: 0, to: 0.9 }

@@ -1,7 +1,7 @@
 import { getLoadingTexts } from './loading-notice.ts'
 import { TOUR_DETAIL_LEVEL, hasLayer } from '../../model/frames/layers.ts'
 import { measureDisc, slotBox } from '../../renderer/layout/disc.ts'
-import { boxPath, circlePath } from '../../renderer/shared/geometry.ts'
+import { boxPath, circlePath } from '../../renderer/graphics/geometry.ts'
 import { layoutStage } from '../../renderer/layout/layout.ts'
 import {
   shapeMark,
@@ -9,9 +9,9 @@ import {
   termLineColor,
   textMark,
   transformMarks,
-} from '../../renderer/shared/mark.ts'
+} from '../../renderer/graphics/mark.ts'
 import { marksToSvg } from '../../renderer/to-svg-string.ts'
-import { RADIUS, STROKE, WEIGHT } from '../../renderer/shared/measures.ts'
+import { RADIUS, STROKE, WEIGHT } from '../../renderer/graphics/measures.ts'
 
 /**
  * The members, last writes and leader of `TOUR_RECORDING` at `TOUR_START_POS`. A browser test compares the poster with the running

@@ -12,10 +12,10 @@ import {
   ORIGIN,
   type Box,
   type Point,
-} from '../../../renderer/shared/geometry.ts'
+} from '../../../renderer/graphics/geometry.ts'
 import { factLabel, fadeInOut, fittingLabel, tokenMarks } from '../../../renderer/storage/piece-marks.ts'
-import { shapeMark, transformMarks, type Mark } from '../../../renderer/shared/mark.ts'
-import { BASELINE_EMS, estimateTextWidth } from '../../../renderer/shared/text-width.ts'
+import { shapeMark, transformMarks, type Mark } from '../../../renderer/graphics/mark.ts'
+import { BASELINE_EMS, estimateTextWidth } from '../../../renderer/graphics/text-width.ts'
 import type { Phase } from '../../../renderer/close-up/revisions/phases.ts'
 import { findLane, type RevisionsPicture } from '../../../renderer/close-up/revisions/picture.ts'
 import {
@@ -30,7 +30,7 @@ import {
 import { findCommand } from './terminal.ts'
 import { shortenManager } from './change-text.ts'
 import { MIN_CONTROL_PLANE_WIDTH } from './layout.ts'
-import { DASH, WEIGHT } from '../../../renderer/shared/measures.ts'
+import { DASH, WEIGHT } from '../../../renderer/graphics/measures.ts'
 
 const API_SERVER = 'kube-apiserver'
 /** Sizes in pixels. */

@@ -10,10 +10,10 @@ import {
   type Viewpoint,
 } from '../../../renderer/close-up/revisions/grid.ts'
 import { HANDLE_HEIGHT, measureRegions, type Regions } from '../../../renderer/close-up/revisions/regions.ts'
-import { clamp } from '../../../renderer/shared/geometry.ts'
-import { estimateTextWidth } from '../../../renderer/shared/text-width.ts'
+import { clamp } from '../../../renderer/graphics/geometry.ts'
+import { estimateTextWidth } from '../../../renderer/graphics/text-width.ts'
 import { measurePanelHeight } from './terminal.ts'
-import { WEIGHT } from '../../../renderer/shared/measures.ts'
+import { WEIGHT } from '../../../renderer/graphics/measures.ts'
 
 /** Hues from 0 that are far apart, for the kinds that usually appear together. */
 const KIND_HUES = new Map(Object.entries({ Deployment: 1, ReplicaSet: 3, Pod: 2, ConfigMap: 3, Secret: 4 }))

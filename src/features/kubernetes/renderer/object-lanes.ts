@@ -1,7 +1,7 @@
-import { clamp } from '../../../renderer/shared/geometry.ts'
+import { clamp } from '../../../renderer/graphics/geometry.ts'
 import { elide, fittingLabel } from '../../../renderer/storage/piece-marks.ts'
-import { shapeMark, textMark, transformMarks, type Mark } from '../../../renderer/shared/mark.ts'
-import { BASELINE_EMS, estimateTextWidth, truncateText } from '../../../renderer/shared/text-width.ts'
+import { shapeMark, textMark, transformMarks, type Mark } from '../../../renderer/graphics/mark.ts'
+import { BASELINE_EMS, estimateTextWidth, truncateText } from '../../../renderer/graphics/text-width.ts'
 import { laneMarks } from '../../../renderer/close-up/revisions/lanes.ts'
 import {
   presenceOf,
@@ -10,7 +10,7 @@ import {
 } from '../../../renderer/close-up/revisions/picture.ts'
 import { OBJECT_KEY_PREFIX } from '../../../model/stored-objects.ts'
 import { OBJECT_LABEL_EMS } from './layout.ts'
-import { STROKE, WEIGHT } from '../../../renderer/shared/measures.ts'
+import { STROKE, WEIGHT } from '../../../renderer/graphics/measures.ts'
 import { getLanguagePack } from '../../../i18n/translator.ts'
 
 /** Draws a lane's line, with the object's kind above its key. A narrow stage or a low lane has room only for the name. */

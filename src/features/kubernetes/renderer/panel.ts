@@ -3,10 +3,10 @@ import { pairs } from 'd3'
 
 import type { RevisionRow } from '../../../model/frames/revisions.ts'
 import type { WalExcerpt } from '../../../story/page/side-view.ts'
-import { boxPath, clamp } from '../../../renderer/shared/geometry.ts'
+import { boxPath, clamp } from '../../../renderer/graphics/geometry.ts'
 import { fittingLabel, shortenFileName } from '../../../renderer/storage/piece-marks.ts'
-import { shapeMark, textMark, type Mark } from '../../../renderer/shared/mark.ts'
-import { MONO_CHAR_EMS, wrapText } from '../../../renderer/shared/text-width.ts'
+import { shapeMark, textMark, type Mark } from '../../../renderer/graphics/mark.ts'
+import { MONO_CHAR_EMS, wrapText } from '../../../renderer/graphics/text-width.ts'
 import type { RevisionsPicture } from '../../../renderer/close-up/revisions/picture.ts'
 import {
   findCommand,
@@ -18,7 +18,7 @@ import {
 } from './terminal.ts'
 import { isSecretKey } from '../../../model/stored-objects.ts'
 import { getChange } from './change-text.ts'
-import { RADIUS, WEIGHT } from '../../../renderer/shared/measures.ts'
+import { RADIUS, WEIGHT } from '../../../renderer/graphics/measures.ts'
 import { getLanguagePack } from '../../../i18n/translator.ts'
 
 /** How long a command's output stays, in simulated microseconds. */

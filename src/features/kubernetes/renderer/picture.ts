@@ -1,5 +1,5 @@
-import type { Mark } from '../../../renderer/shared/mark.ts'
-import { textMark } from '../../../renderer/shared/mark.ts'
+import type { Mark } from '../../../renderer/graphics/mark.ts'
+import { textMark } from '../../../renderer/graphics/mark.ts'
 import { barMarks, speckMarks } from '../../../renderer/close-up/revisions/lanes.ts'
 import { compactedShadeMarks, compactionLineMarks } from '../../../renderer/close-up/revisions/lines.ts'
 import type { ApplicationPicture, RevisionsPicture } from '../../../renderer/close-up/revisions/picture.ts'

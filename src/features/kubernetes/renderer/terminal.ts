@@ -3,7 +3,7 @@ import { max } from 'd3'
 
 import type { RecordedCommand } from '../../../story/recorded-session.ts'
 import type { DrawContext } from '../../../renderer/shared/draw-context.ts'
-import { truncateText, wrapText } from '../../../renderer/shared/text-width.ts'
+import { truncateText, wrapText } from '../../../renderer/graphics/text-width.ts'
 import type { CloseUpSpace } from '../../../renderer/layout/close-up-layout.ts'
 
 export const PADDING = { x: 12, y: 7 }

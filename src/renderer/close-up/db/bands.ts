@@ -1,4 +1,4 @@
-import { clamp, lerp, type Box } from '../../shared/geometry.ts'
+import { clamp, lerp, type Box } from '../../graphics/geometry.ts'
 import type { CloseUpSpace } from '../../layout/close-up-layout.ts'
 
 /** The rows of the db close-up from top to bottom, in stage pixels. Each spans the whole width. */

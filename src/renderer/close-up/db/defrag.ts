@@ -1,15 +1,15 @@
 import { easeCubicInOut } from 'd3'
 
 import type { StorageStep } from '../../../model/frames/storage.ts'
-import { progressIn, type Interval } from '../../shared/animation.ts'
-import { clamp, ORIGIN, type Box } from '../../shared/geometry.ts'
+import { progressIn, type Interval } from '../../graphics/animation.ts'
+import { clamp, ORIGIN, type Box } from '../../graphics/geometry.ts'
 import type { Transition } from '../../storage/choreography.ts'
 import { fittingLabel, formatSize, slotMarks } from '../../storage/piece-marks.ts'
-import { transformMarks, type Mark } from '../../shared/mark.ts'
+import { transformMarks, type Mark } from '../../graphics/mark.ts'
 import { cellMarks, currentMetaMarks, lerpBox, stripMarks } from './file.ts'
 import type { Phase, DbPicture } from './picture.ts'
 import type { Piece } from './pieces.ts'
-import { WEIGHT } from '../../shared/measures.ts'
+import { WEIGHT } from '../../graphics/measures.ts'
 
 const OLD_FILE_FADE_OUT: Interval = { from: 0.15, to: 0.55 }
 const NEW_FILE_RISE: Interval = { from: 0.5, to: 1 }

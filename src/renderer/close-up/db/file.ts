@@ -1,11 +1,11 @@
 import { easeCubicInOut } from 'd3'
 
 import type { DbPageUse } from '../../../model/frames/storage.ts'
-import { progressIn, type Interval } from '../../shared/animation.ts'
-import { boxPath, clamp, inflateBox, lerp, ORIGIN, type Box } from '../../shared/geometry.ts'
+import { progressIn, type Interval } from '../../graphics/animation.ts'
+import { boxPath, clamp, inflateBox, lerp, ORIGIN, type Box } from '../../graphics/geometry.ts'
 import { factLabel, formatSize } from '../../storage/piece-marks.ts'
-import { shapeMark, textMark, transformMarks, type Mark } from '../../shared/mark.ts'
-import { estimateTextWidth } from '../../shared/text-width.ts'
+import { shapeMark, textMark, transformMarks, type Mark } from '../../graphics/mark.ts'
+import { estimateTextWidth } from '../../graphics/text-width.ts'
 import {
   centeredLabel,
   opacityOf,
@@ -16,7 +16,7 @@ import {
   type LivePiece,
 } from './picture.ts'
 import { topBoxesOf } from './tree.ts'
-import { DASH, RADIUS, STROKE, WEIGHT } from '../../shared/measures.ts'
+import { DASH, RADIUS, STROKE, WEIGHT } from '../../graphics/measures.ts'
 
 const COPY_FADE_IN: Interval = { from: 0, to: 0.15 }
 const CELL_FADE_IN: Interval = { from: 0, to: 0.3 }

@@ -10,15 +10,15 @@ import {
   ORIGIN,
   type Box,
   type Point,
-} from '../../shared/geometry.ts'
+} from '../../graphics/geometry.ts'
 import { findPhase } from '../../storage/choreography.ts'
 import { elide, fadeInOut, tokenMarks } from '../../storage/piece-marks.ts'
-import { shapeMark, transformMarks, type Mark } from '../../shared/mark.ts'
+import { shapeMark, transformMarks, type Mark } from '../../graphics/mark.ts'
 import { centeredLabel, type DbPicture } from './picture.ts'
 import { formatRevision } from './pieces.ts'
 import { covers, findLeaf, pieceIdOf } from './tree-layout.ts'
 import { bottomOf, edgePath, findEdgeEnd, topBoxesOf } from './tree.ts'
-import { RADIUS, STROKE, WEIGHT } from '../../shared/measures.ts'
+import { RADIUS, STROKE, WEIGHT } from '../../graphics/measures.ts'
 
 const HIGHLIGHT = { stroke: 'i1', width: STROKE.highlight } as const
 /** The share of each hop that the token travels. It rests for the remainder. */

@@ -1,14 +1,14 @@
 import type { StorageView } from '../../../model/frames/storage.ts'
-import { boxCenter, clamp } from '../../shared/geometry.ts'
+import { boxCenter, clamp } from '../../graphics/geometry.ts'
 import type { Transition } from '../../storage/choreography.ts'
 import { elide, formatSize } from '../../storage/piece-marks.ts'
-import { shapeMark, textMark, type Mark } from '../../shared/mark.ts'
-import { BASELINE_EMS, truncateText, wrapText } from '../../shared/text-width.ts'
+import { shapeMark, textMark, type Mark } from '../../graphics/mark.ts'
+import { BASELINE_EMS, truncateText, wrapText } from '../../graphics/text-width.ts'
 import { findFetchedRevision } from './lookup.ts'
 import { countDeletedRows, type Phase, type DbPicture } from './picture.ts'
 import { formatRevision } from './pieces.ts'
 import { findLeaf } from './tree-layout.ts'
-import { WEIGHT } from '../../shared/measures.ts'
+import { WEIGHT } from '../../graphics/measures.ts'
 
 /** The share of a phase in which its note fades in. */
 const FADE_IN_SHARE = 0.15

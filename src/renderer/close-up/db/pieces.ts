@@ -1,5 +1,5 @@
 import type { DbPageUse, DbPageView, DbSliceView, RowRevision } from '../../../model/frames/storage.ts'
-import type { Box } from '../../shared/geometry.ts'
+import type { Box } from '../../graphics/geometry.ts'
 import type { PiecePose } from '../../storage/choreography.ts'
 
 /** The data of each kind of piece. */

@@ -1,6 +1,6 @@
 import { easeCubicOut, max } from 'd3'
 
-import { progressIn, type Interval } from '../../shared/animation.ts'
+import { progressIn, type Interval } from '../../graphics/animation.ts'
 import {
   boxAround,
   boxCenter,
@@ -10,7 +10,7 @@ import {
   lerp,
   ORIGIN,
   type Box,
-} from '../../shared/geometry.ts'
+} from '../../graphics/geometry.ts'
 import { findPhase } from '../../storage/choreography.ts'
 import {
   elide,
@@ -20,14 +20,14 @@ import {
   slotMarks,
   tokenMarks,
 } from '../../storage/piece-marks.ts'
-import { shapeMark, textMark, transformMarks, type Mark } from '../../shared/mark.ts'
-import { BASELINE_EMS, estimateTextWidth } from '../../shared/text-width.ts'
+import { shapeMark, textMark, transformMarks, type Mark } from '../../graphics/mark.ts'
+import { BASELINE_EMS, estimateTextWidth } from '../../graphics/text-width.ts'
 import { opacityOf, PAGE_COLORS, type DbPicture, type LivePiece } from './picture.ts'
 import { formatRevision } from './pieces.ts'
 import { labelObjectKey } from '../../../model/stored-objects.ts'
 import { shorten } from '../../../base/text.ts'
 import { hatchMark } from '../../shared/log-cell.ts'
-import { RADIUS, STROKE, WEIGHT } from '../../shared/measures.ts'
+import { RADIUS, STROKE, WEIGHT } from '../../graphics/measures.ts'
 
 const TOKEN_TRAVEL: Interval = { from: 0, to: 0.8 }
 const ROW_FADE_IN: Interval = { from: 0.65, to: 1 }

@@ -7,11 +7,11 @@ import {
   type DbSliceView,
   type RowRevision,
 } from '../../../model/frames/storage.ts'
-import { boxCenter, clamp, type Box } from '../../shared/geometry.ts'
-import { estimateTextWidth } from '../../shared/text-width.ts'
+import { boxCenter, clamp, type Box } from '../../graphics/geometry.ts'
+import { estimateTextWidth } from '../../graphics/text-width.ts'
 import type { Bands } from './bands.ts'
 import { compareRowRevisions, formatRevision, poseOf, type Piece } from './pieces.ts'
-import { WEIGHT } from '../../shared/measures.ts'
+import { WEIGHT } from '../../graphics/measures.ts'
 
 /** bbolt keeps a bucket inline while it fits this share of a page. */
 const INLINE_SHARE = 1 / 4

@@ -9,10 +9,10 @@ import {
   ORIGIN,
   type Box,
   type Point,
-} from '../../shared/geometry.ts'
+} from '../../graphics/geometry.ts'
 import { findPhase } from '../../storage/choreography.ts'
 import { fittingLabel } from '../../storage/piece-marks.ts'
-import { shapeMark, textBox, transformMarks, type Mark } from '../../shared/mark.ts'
+import { shapeMark, textBox, transformMarks, type Mark } from '../../graphics/mark.ts'
 import type { Bands } from './bands.ts'
 import {
   centeredLabel,
@@ -25,7 +25,7 @@ import {
 } from './picture.ts'
 import { formatRevision } from './pieces.ts'
 import { formatSeparator, LEAF_HEADER, MIN_TALL_LEAF } from './tree-layout.ts'
-import { RADIUS, STROKE, WEIGHT } from '../../shared/measures.ts'
+import { RADIUS, STROKE, WEIGHT } from '../../graphics/measures.ts'
 
 /** The widths in pixels of the boxes of the meta page and the root bucket, and of the arrow between them. */
 const TOP_WIDTHS = { wide: [116, 204, 36], narrow: [76, 136, 22] } as const

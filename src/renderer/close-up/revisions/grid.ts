@@ -1,9 +1,9 @@
 import type { KeyLane, RevisionsView } from '../../../model/frames/revisions.ts'
-import { clamp } from '../../shared/geometry.ts'
+import { clamp } from '../../graphics/geometry.ts'
 import type { RevisionLine } from '../../shared/input.ts'
-import { estimateTextWidth } from '../../shared/text-width.ts'
+import { estimateTextWidth } from '../../graphics/text-width.ts'
 import type { Regions } from './regions.ts'
-import { WEIGHT } from '../../shared/measures.ts'
+import { WEIGHT } from '../../graphics/measures.ts'
 
 /** Everything but the member's state that the layout depends on. */
 export interface Viewpoint {

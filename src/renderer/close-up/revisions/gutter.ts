@@ -1,10 +1,10 @@
 /** The text beside the picture, or on a narrow stage below it: a read's results, and one note. */
 import type { RevisionRow } from '../../../model/frames/revisions.ts'
-import { boxPath, clamp } from '../../shared/geometry.ts'
+import { boxPath, clamp } from '../../graphics/geometry.ts'
 import { findPhase } from '../../storage/choreography.ts'
 import { elide } from '../../storage/piece-marks.ts'
-import { shapeMark, textBox, textMark, type Mark } from '../../shared/mark.ts'
-import { BASELINE_EMS, truncateText, wrapText } from '../../shared/text-width.ts'
+import { shapeMark, textBox, textMark, type Mark } from '../../graphics/mark.ts'
+import { BASELINE_EMS, truncateText, wrapText } from '../../graphics/text-width.ts'
 import {
   findLane,
   formatWrite,
@@ -14,7 +14,7 @@ import {
   type RevisionsPicture,
 } from './picture.ts'
 import { listEventProgress } from './tokens.ts'
-import { STROKE, WEIGHT } from '../../shared/measures.ts'
+import { STROKE, WEIGHT } from '../../graphics/measures.ts'
 
 const [CORNER, PADDING] = [10, 12]
 

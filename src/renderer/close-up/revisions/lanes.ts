@@ -10,7 +10,7 @@ import {
   formatCoord,
   lerp,
   ORIGIN,
-} from '../../shared/geometry.ts'
+} from '../../graphics/geometry.ts'
 import { elide, fallMarks, fittingLabel, slotMarks } from '../../storage/piece-marks.ts'
 import {
   shapeMark,
@@ -19,8 +19,8 @@ import {
   textMark,
   transformMarks,
   type Mark,
-} from '../../shared/mark.ts'
-import { BASELINE_EMS, estimateTextWidth, truncateText } from '../../shared/text-width.ts'
+} from '../../graphics/mark.ts'
+import { BASELINE_EMS, estimateTextWidth, truncateText } from '../../graphics/text-width.ts'
 import { measureGrid } from './grid.ts'
 import {
   describeItem,
@@ -32,7 +32,7 @@ import {
   type LivePiece,
   type RevisionsPicture,
 } from './picture.ts'
-import { DASH, STROKE, WEIGHT } from '../../shared/measures.ts'
+import { DASH, STROKE, WEIGHT } from '../../graphics/measures.ts'
 
 /** The opacity of a bar that a read passes by, and the width in pixels of a lease's countdown. */
 export const DIMMED_OPACITY = 0.35

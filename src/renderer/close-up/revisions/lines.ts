@@ -2,17 +2,17 @@
 import { easeCubicInOut, greatest } from 'd3'
 
 import type { StorageView } from '../../../model/frames/storage.ts'
-import { boxAround, boxCenter, boxPath, clamp, lerp, ORIGIN } from '../../shared/geometry.ts'
+import { boxAround, boxCenter, boxPath, clamp, lerp, ORIGIN } from '../../graphics/geometry.ts'
 import type { RevisionLine } from '../../shared/input.ts'
 import { findPhase } from '../../storage/choreography.ts'
 import { fittingLabel } from '../../storage/piece-marks.ts'
-import { shapeMark, textMark, transformMarks, type Mark } from '../../shared/mark.ts'
-import { BASELINE_EMS, estimateTextWidth } from '../../shared/text-width.ts'
+import { shapeMark, textMark, transformMarks, type Mark } from '../../graphics/mark.ts'
+import { BASELINE_EMS, estimateTextWidth } from '../../graphics/text-width.ts'
 import { compactionLineX, measureGrid } from './grid.ts'
 import { memoryPresence, presenceOf, type LivePiece, type RevisionsPicture } from './picture.ts'
 import { HANDLE_HEIGHT } from './regions.ts'
 import { isFeatured } from '../../shared/emphasis.ts'
-import { WEIGHT } from '../../shared/measures.ts'
+import { WEIGHT } from '../../graphics/measures.ts'
 
 /** Returns whether a member runs, and has more than one revision that a line can take. */
 export function isLineMovable(kind: RevisionLine['kind'], { memory, revisions }: StorageView): boolean {

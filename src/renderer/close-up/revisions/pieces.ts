@@ -6,7 +6,7 @@ import {
   type RevisionsView,
   type RevisionWatch,
 } from '../../../model/frames/revisions.ts'
-import type { Box } from '../../shared/geometry.ts'
+import type { Box } from '../../graphics/geometry.ts'
 import { memoizeLayout } from '../../storage/choreography.ts'
 import { columnEnd, compactionLineX, measureGrid, readLineX, type Grid, type Viewpoint } from './grid.ts'
 import type { PiecePose } from '../../storage/choreography.ts'

@@ -1,4 +1,4 @@
-import { clamp, type Box } from '../../shared/geometry.ts'
+import { clamp, type Box } from '../../graphics/geometry.ts'
 import type { CloseUpSpace } from '../../layout/close-up-layout.ts'
 
 /** Where the parts of the close-up are, whatever the data. All numbers are stage pixels. */

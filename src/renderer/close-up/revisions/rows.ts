@@ -1,6 +1,6 @@
 import { easeCubicInOut, range } from 'd3'
 
-import { boxAround, boxCenter, boxPath, clamp, lerp, ORIGIN, type Box } from '../../shared/geometry.ts'
+import { boxAround, boxCenter, boxPath, clamp, lerp, ORIGIN, type Box } from '../../graphics/geometry.ts'
 import { findPhase } from '../../storage/choreography.ts'
 import { elide, fallMarks, slotMarks } from '../../storage/piece-marks.ts'
 import {
@@ -10,8 +10,8 @@ import {
   textMark,
   transformMarks,
   type Mark,
-} from '../../shared/mark.ts'
-import { BASELINE_EMS, estimateTextWidth, truncateText } from '../../shared/text-width.ts'
+} from '../../graphics/mark.ts'
+import { BASELINE_EMS, estimateTextWidth, truncateText } from '../../graphics/text-width.ts'
 import { measureGrid } from './grid.ts'
 import { DIMMED_OPACITY } from './lanes.ts'
 import {
@@ -26,7 +26,7 @@ import {
 } from './picture.ts'
 import { laneId } from './pieces.ts'
 import { hatchMark } from '../../shared/log-cell.ts'
-import { DASH, RADIUS, STROKE, WEIGHT } from '../../shared/measures.ts'
+import { DASH, RADIUS, STROKE, WEIGHT } from '../../graphics/measures.ts'
 
 /** The most rows that are drawn falling out of the fold, and the distance in pixels that a restored row slides. */
 const [MAX_FALLING, RESTORE_SLIDE] = [6, 120]

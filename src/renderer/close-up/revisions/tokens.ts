@@ -11,16 +11,16 @@ import {
   lerpPoint,
   ORIGIN,
   type Point,
-} from '../../shared/geometry.ts'
+} from '../../graphics/geometry.ts'
 import { findPhase } from '../../storage/choreography.ts'
 import { arrowMarks, fadeInOut, fallMarks, tokenMarks } from '../../storage/piece-marks.ts'
-import { shapeMark, transformMarks, type Mark } from '../../shared/mark.ts'
+import { shapeMark, transformMarks, type Mark } from '../../graphics/mark.ts'
 import { measureGrid } from './grid.ts'
 import { findLane, formatWrite, presenceOf, type LivePiece, type RevisionsPicture } from './picture.ts'
 import { isCurrentAt, laneId } from './pieces.ts'
 import { isSpotlight } from '../../shared/emphasis.ts'
 import { PHASE_MS } from '../../../playback/motions.ts'
-import { STROKE } from '../../shared/measures.ts'
+import { STROKE } from '../../graphics/measures.ts'
 
 /** The least distance in pixels between a token's center and the edge of the close-up. */
 const TOKEN_MARGIN = 50

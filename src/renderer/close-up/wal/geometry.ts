@@ -1,7 +1,7 @@
 import { max } from 'd3'
 
 import type { WalSegmentView, WalView } from '../../../model/frames/storage.ts'
-import type { Box } from '../../shared/geometry.ts'
+import type { Box } from '../../graphics/geometry.ts'
 import type { CloseUpSpace } from '../../layout/close-up-layout.ts'
 import type { Emphasis, FeaturedPart } from '../../../model/frames/emphasis.ts'
 

@@ -1,9 +1,9 @@
-import { boxAround, boxPath, clamp, ORIGIN, type Box } from '../../shared/geometry.ts'
+import { boxAround, boxPath, clamp, ORIGIN, type Box } from '../../graphics/geometry.ts'
 import { fittingLabel } from '../../storage/piece-marks.ts'
-import { shapeMark, textMark, transformMarks, type Mark } from '../../shared/mark.ts'
-import { BASELINE_EMS, estimateTextWidth } from '../../shared/text-width.ts'
+import { shapeMark, textMark, transformMarks, type Mark } from '../../graphics/mark.ts'
+import { BASELINE_EMS, estimateTextWidth } from '../../graphics/text-width.ts'
 import type { WalPicture } from './picture.ts'
-import { DASH, RADIUS, STROKE, WEIGHT } from '../../shared/measures.ts'
+import { DASH, RADIUS, STROKE, WEIGHT } from '../../graphics/measures.ts'
 
 /** Real etcd's segment size in bytes (`wal.SegmentSizeBytes`). */
 const REAL_SEGMENT_BYTES = 64_000_000

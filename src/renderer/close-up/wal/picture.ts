@@ -3,7 +3,7 @@ import { group } from 'd3'
 import { defined } from '../../../base/assert.ts'
 import type { WalRecordView } from '../../../model/frames/storage.ts'
 import type { DrawContext } from '../../shared/draw-context.ts'
-import { clamp, lerp, type Box } from '../../shared/geometry.ts'
+import { clamp, lerp, type Box } from '../../graphics/geometry.ts'
 import {
   blendStates,
   findPhase,

@@ -5,7 +5,7 @@ import type {
   WalSegmentView,
   WalView,
 } from '../../../model/frames/storage.ts'
-import { clamp } from '../../shared/geometry.ts'
+import { clamp } from '../../graphics/geometry.ts'
 import { memoizeLayout } from '../../storage/choreography.ts'
 import { limitShare, pickByteScale, windowOrigin, type ByteScale, type WalGeometry } from './geometry.ts'
 

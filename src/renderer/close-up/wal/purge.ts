@@ -1,12 +1,12 @@
-import { arcPath, boxPath, circlePath, clamp, ORIGIN } from '../../shared/geometry.ts'
+import { arcPath, boxPath, circlePath, clamp, ORIGIN } from '../../graphics/geometry.ts'
 import { findPhase } from '../../storage/choreography.ts'
 import { factLabel, fittingLabel } from '../../storage/piece-marks.ts'
-import { shapeMark, transformMarks, type Mark } from '../../shared/mark.ts'
-import { BASELINE_EMS } from '../../shared/text-width.ts'
+import { shapeMark, transformMarks, type Mark } from '../../graphics/mark.ts'
+import { BASELINE_EMS } from '../../graphics/text-width.ts'
 import { NARROW_TIMER_WIDTH } from './limit.ts'
 import type { WalPicture } from './picture.ts'
 import { isSpotlight } from '../../shared/emphasis.ts'
-import { DASH, RADIUS, STROKE, WEIGHT } from '../../shared/measures.ts'
+import { DASH, RADIUS, STROKE, WEIGHT } from '../../graphics/measures.ts'
 
 /** The interval of etcd's file purge (`purgeFileInterval` in etcdserver), in simulated microseconds. */
 const PURGE_INTERVAL_MICROS = 30_000_000

@@ -1,6 +1,6 @@
 import { easeCubicOut } from 'd3'
 
-import { MIN_OPACITY, progressIn, type Interval } from '../../shared/animation.ts'
+import { MIN_OPACITY, progressIn, type Interval } from '../../graphics/animation.ts'
 import type { EntryLabelFields } from '../../../i18n/phrases.ts'
 import type { WalRecordView } from '../../../model/frames/storage.ts'
 import {
@@ -12,7 +12,7 @@ import {
   lerp,
   ORIGIN,
   type Box,
-} from '../../shared/geometry.ts'
+} from '../../graphics/geometry.ts'
 import { entryLines } from '../../shared/entry-text.ts'
 import {
   damagedRecordMarks,
@@ -32,12 +32,12 @@ import {
   transformMarks,
   type Mark,
   type MarkItem,
-} from '../../shared/mark.ts'
-import { BASELINE_EMS, MONO_CHAR_EMS, truncateText } from '../../shared/text-width.ts'
+} from '../../graphics/mark.ts'
+import { BASELINE_EMS, MONO_CHAR_EMS, truncateText } from '../../graphics/text-width.ts'
 import { listEntries, type PlacedRecord, type Tray, type WalPicture } from './picture.ts'
 import { coveredShare } from './snapshot.ts'
 import { hatchMark } from '../../shared/log-cell.ts'
-import { RADIUS, STROKE, WEIGHT } from '../../shared/measures.ts'
+import { RADIUS, STROKE, WEIGHT } from '../../graphics/measures.ts'
 
 const TOKEN_TRAVEL: Interval = { from: 0, to: 0.8 }
 const RECORD_FADE_IN: Interval = { from: 0.7, to: 1 }

@@ -1,13 +1,13 @@
 import { easeCubicInOut } from 'd3'
 
-import { progressIn, type Interval } from '../../shared/animation.ts'
-import { boxAround, boxCenter, boxPath, clamp, lerpPoint, ORIGIN } from '../../shared/geometry.ts'
+import { progressIn, type Interval } from '../../graphics/animation.ts'
+import { boxAround, boxCenter, boxPath, clamp, lerpPoint, ORIGIN } from '../../graphics/geometry.ts'
 import { findPhase } from '../../storage/choreography.ts'
 import { factLabel, fadeInOut } from '../../storage/piece-marks.ts'
-import { shapeMark, termFillColor, textMark, transformMarks, type Mark } from '../../shared/mark.ts'
-import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS } from '../../shared/text-width.ts'
+import { shapeMark, termFillColor, textMark, transformMarks, type Mark } from '../../graphics/mark.ts'
+import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS } from '../../graphics/text-width.ts'
 import { listEntries, type PlacedEntry, type WalPicture } from './picture.ts'
-import { DASH, RADIUS, WEIGHT } from '../../shared/measures.ts'
+import { DASH, RADIUS, WEIGHT } from '../../graphics/measures.ts'
 
 /** The part of a replay in which the read head moves, and the share that an entry then takes to rise. */
 const READING: Interval = { from: 0.05, to: 0.72 }

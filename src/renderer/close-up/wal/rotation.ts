@@ -1,7 +1,7 @@
 import { easeCubicInOut } from 'd3'
 
-import { progressIn, type Interval } from '../../shared/animation.ts'
-import { boxCenter, boxPath, lerp, lerpPoint, ORIGIN, type Point } from '../../shared/geometry.ts'
+import { progressIn, type Interval } from '../../graphics/animation.ts'
+import { boxCenter, boxPath, lerp, lerpPoint, ORIGIN, type Point } from '../../graphics/geometry.ts'
 import {
   factLabel,
   fadeInOut,
@@ -10,11 +10,11 @@ import {
   shortenFileName,
   tokenMarks,
 } from '../../storage/piece-marks.ts'
-import { shapeMark, transformMarks, type Mark } from '../../shared/mark.ts'
-import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS } from '../../shared/text-width.ts'
+import { shapeMark, transformMarks, type Mark } from '../../graphics/mark.ts'
+import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS } from '../../graphics/text-width.ts'
 import type { Tray, WalPicture } from './picture.ts'
 import { FLAG_LABEL_HEIGHT } from './pieces.ts'
-import { DASH, RADIUS, STROKE, WEIGHT } from '../../shared/measures.ts'
+import { DASH, RADIUS, STROKE, WEIGHT } from '../../graphics/measures.ts'
 
 /** The parts of the naming phase: the zeros appear, and then the sequence number and the index fly in. */
 const ZEROS_FADE_IN: Interval = { from: 0, to: 0.1 }

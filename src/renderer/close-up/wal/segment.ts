@@ -1,17 +1,17 @@
 import { easeCubicInOut, easeQuadIn } from 'd3'
 
-import { MIN_OPACITY, progressIn, type Interval } from '../../shared/animation.ts'
-import { boxCenter, boxPath, clamp, inflateBox } from '../../shared/geometry.ts'
+import { MIN_OPACITY, progressIn, type Interval } from '../../graphics/animation.ts'
+import { boxCenter, boxPath, clamp, inflateBox } from '../../graphics/geometry.ts'
 import { findPhase } from '../../storage/choreography.ts'
 import { fittingLabel, slotMarks } from '../../storage/piece-marks.ts'
-import { shapeMark, transformMarks, type Mark } from '../../shared/mark.ts'
-import { BASELINE_EMS } from '../../shared/text-width.ts'
+import { shapeMark, transformMarks, type Mark } from '../../graphics/mark.ts'
+import { BASELINE_EMS } from '../../graphics/text-width.ts'
 import type { Tray, WalPicture } from './picture.ts'
 import { NAME_HEIGHT } from './pieces.ts'
 import { recordsMarks } from './records.ts'
 import { measureName, nameMarks, nameNotesMarks, namingProgress } from './rotation.ts'
 import { isOutlining } from '../../shared/emphasis.ts'
-import { DASH, RADIUS, STROKE, WEIGHT } from '../../shared/measures.ts'
+import { DASH, RADIUS, STROKE, WEIGHT } from '../../graphics/measures.ts'
 
 const SLIDE_IN: Interval = { from: 0.3, to: 1 }
 const VACANCY_LABEL_FADE_IN: Interval = { from: 0.9, to: 1 }

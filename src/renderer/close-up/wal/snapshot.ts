@@ -1,7 +1,7 @@
 import { easeBounceOut, easeSinInOut } from 'd3'
 
-import { MIN_OPACITY } from '../../shared/animation.ts'
-import { clamp, lerp, linePath, ORIGIN, type Box, type Point } from '../../shared/geometry.ts'
+import { MIN_OPACITY } from '../../graphics/animation.ts'
+import { clamp, lerp, linePath, ORIGIN, type Box, type Point } from '../../graphics/geometry.ts'
 import { findPhase } from '../../storage/choreography.ts'
 import {
   factLabel,
@@ -11,13 +11,13 @@ import {
   shortenFileName,
   tokenMarks,
 } from '../../storage/piece-marks.ts'
-import { shapeMark, transformMarks, type Mark } from '../../shared/mark.ts'
-import { MONO_CHAR_EMS } from '../../shared/text-width.ts'
+import { shapeMark, transformMarks, type Mark } from '../../graphics/mark.ts'
+import { MONO_CHAR_EMS } from '../../graphics/text-width.ts'
 import { listEntries, type WalPicture } from './picture.ts'
 import { findFlaggedRecord, FLAG_LABEL_HEIGHT } from './pieces.ts'
 import { raftLogPresence } from './replay.ts'
 import { isSpotlight } from '../../shared/emphasis.ts'
-import { DASH, STROKE, WEIGHT } from '../../shared/measures.ts'
+import { DASH, STROKE, WEIGHT } from '../../graphics/measures.ts'
 
 /** Icons around the origin, 24 units high: a cylinder for the db, and a sheet for a file. */
 const DB_ICON = 'M-10-8a10 4 0 0 1 20 0v16a10 4 0 0 1-20 0zM-10-8a10 4 0 0 0 20 0M-10 0a10 4 0 0 0 20 0'

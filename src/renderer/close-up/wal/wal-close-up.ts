@@ -1,8 +1,8 @@
 import { range } from 'd3'
 
-import { ORIGIN, boxPath, clamp } from '../../shared/geometry.ts'
+import { ORIGIN, boxPath, clamp } from '../../graphics/geometry.ts'
 import { fittingLabel, factLabel } from '../../storage/piece-marks.ts'
-import { transformMarks, type Mark, shapeMark } from '../../shared/mark.ts'
+import { transformMarks, type Mark, shapeMark } from '../../graphics/mark.ts'
 import type { CloseUpInput } from '../input.ts'
 import { limitLabelMarks, limitLineMarks, titleMarks } from './limit.ts'
 import { composeWalPicture, type WalPicture } from './picture.ts'
@@ -12,8 +12,8 @@ import { raftLogMarks, raftLogPresence } from './replay.ts'
 import { nameFlightMarks, preallocatedFileMarks } from './rotation.ts'
 import { segmentMarks } from './segment.ts'
 import { flagMarks, snapshotFilesMarks } from './snapshot.ts'
-import { BASELINE_EMS } from '../../shared/text-width.ts'
-import { STROKE, WEIGHT } from '../../shared/measures.ts'
+import { BASELINE_EMS } from '../../graphics/text-width.ts'
+import { STROKE, WEIGHT } from '../../graphics/measures.ts'
 
 /** Draws the WAL close-up: the segments on one byte scale, with a line at the size limit (docs/decisions/renderer.md). */
 export function walCloseUpMarks(input: CloseUpInput): readonly Mark[] {

@@ -7,7 +7,7 @@ import type { RequestButton } from '../../../story/page/story-layers.ts'
 import controls from '../../ui/kit/controls.module.css'
 import { Toolbar, ToolbarButton } from '../../ui/kit/Toolbar.tsx'
 import styles from './SimpleLayoutFooter.module.css'
-import { WEIGHT } from '../../../renderer/shared/measures.ts'
+import { WEIGHT } from '../../../renderer/graphics/measures.ts'
 
 /**
  * Strip below the stage in the simplified layout: an exercise's few tools, or a lesson's leadership timeline once it

@@ -10,7 +10,7 @@ import {
 
 import type { TimeStretch } from '../../../model/panels/sequence.ts'
 import { flightEnd, type Flight } from '../../../model/frames/world.ts'
-import { clamp } from '../../../renderer/shared/geometry.ts'
+import { clamp } from '../../../renderer/graphics/geometry.ts'
 import {
   defaultSequenceScale,
   layoutSequence,
@@ -28,7 +28,7 @@ import styles from './SequenceView.module.css'
 import { useSequenceGestures } from './use-sequence-gestures.ts'
 import { posAtEndOfInstant } from '../../../model/position.ts'
 import type { StageSize } from '../../../renderer/layout/layout-constraints.ts'
-import type { Mark } from '../../../renderer/shared/mark.ts'
+import type { Mark } from '../../../renderer/graphics/mark.ts'
 import type { Session } from '../../session/session.ts'
 import { useTexts, useT } from '../kit/use-t.ts'
 import { getLanguagePack } from '../../../i18n/translator.ts'

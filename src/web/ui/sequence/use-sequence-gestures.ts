@@ -9,7 +9,7 @@ import {
 
 import type { TimeStretch } from '../../../model/panels/sequence.ts'
 import { flightEnd, type Flight } from '../../../model/frames/world.ts'
-import { clamp, distance, type Point } from '../../../renderer/shared/geometry.ts'
+import { clamp, distance, type Point } from '../../../renderer/graphics/geometry.ts'
 import type { SequenceFrame } from '../../../renderer/sequence/sequence-frame.ts'
 import type { SequenceModel } from '../../../renderer/sequence/sequence-model.ts'
 import { hitTestSequence, listSequenceArrows } from '../../../renderer/sequence/sequence-drawing.ts'

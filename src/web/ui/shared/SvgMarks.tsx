@@ -1,7 +1,7 @@
 import { memo } from 'react'
 
-import { isSameMark, type Mark, type ColorToken } from '../../../renderer/shared/mark.ts'
-import { formatCoord } from '../../../renderer/shared/geometry.ts'
+import { isSameMark, type Mark, type ColorToken } from '../../../renderer/graphics/mark.ts'
+import { formatCoord } from '../../../renderer/graphics/geometry.ts'
 
 const MONO = { fontFamily: 'var(--mono)' }
 const HALO = { paintOrder: 'stroke' } as const

@@ -1,7 +1,7 @@
 import type { DrawnMark } from '../../../embed/api.d.ts'
 import type { TimeStretch } from '../../../model/panels/sequence.ts'
 import type { StageSize } from '../../../renderer/layout/layout-constraints.ts'
-import { listDrawnItems, type Mark, type ColorToken } from '../../../renderer/shared/mark.ts'
+import { listDrawnItems, type Mark, type ColorToken } from '../../../renderer/graphics/mark.ts'
 import { getCssZoom } from '../kit/use-size.ts'
 import { marksToSvg } from '../../../renderer/to-svg-string.ts'
 import { readCanvasPalette } from './painter/canvas-painter.ts'

@@ -1,6 +1,6 @@
 import type { World } from '../../../model/frames/world.ts'
 import type { PictureTexts, StageOptions } from '../../../renderer/shared/input.ts'
-import { listDrawnItems, type DrawnItem, type Mark } from '../../../renderer/shared/mark.ts'
+import { listDrawnItems, type DrawnItem, type Mark } from '../../../renderer/graphics/mark.ts'
 import { buildStageDrawing, type LayoutTween } from '../../../renderer/stage-drawing.ts'
 import type { Session } from '../../session/session.ts'
 import { subscribeToBeat } from '../shared/frame-loop.ts'

@@ -2,7 +2,7 @@ import { BookOpenText, PanelRight, Plus } from 'lucide-react'
 import { memo } from 'react'
 
 import { useT } from '../../kit/use-t.ts'
-import { ORIGIN } from '../../../../renderer/shared/geometry.ts'
+import { ORIGIN } from '../../../../renderer/graphics/geometry.ts'
 import { quorumBarMarks, quorumBarWidth } from '../../../../renderer/shared/quorum-bar.ts'
 import { useApp, useSession, useCoarseWorld } from '../../../session/session-context.tsx'
 import controls from '../../kit/controls.module.css'

@@ -12,14 +12,14 @@ import {
   clampBoxToStage,
   type Box,
   type Point,
-} from '../../../../renderer/shared/geometry.ts'
+} from '../../../../renderer/graphics/geometry.ts'
 import type { StageLayout } from '../../../../renderer/layout/layout.ts'
 import { isNetworkLinkUp } from '../../../../model/frames/reachability.ts'
 import type { AppSelection } from '../../../session/store/app-state.ts'
 import { useMediaQuery } from '../../kit/use-media.ts'
 import styles from '../Stage.module.css'
 import { handleMemberClick } from './fault-tools.ts'
-import type { DrawnItem } from '../../../../renderer/shared/mark.ts'
+import type { DrawnItem } from '../../../../renderer/graphics/mark.ts'
 import { findTargetBox, messageNumberOf } from '../../../../renderer/shared/selection.ts'
 import { titleBox } from '../../../../renderer/layout/cutaway.ts'
 import { formatFlightLabel } from '../../shared/flight-label.ts'

@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 
 import { hasLayer } from '../../../../model/frames/layers.ts'
 import { replacesCluster } from '../../../../story/page/side-view.ts'
-import type { Box } from '../../../../renderer/shared/geometry.ts'
+import type { Box } from '../../../../renderer/graphics/geometry.ts'
 import { selectArmedTool } from '../../../session/modes/modes.ts'
 import { isStoryNarrating, isStoryRecorded } from '../../../session/story/story-machine.ts'
 import {

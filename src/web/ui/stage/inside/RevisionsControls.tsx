@@ -6,7 +6,7 @@ import type { CloseUpSpace } from '../../../../renderer/layout/close-up-layout.t
 import { compactionLineX, measureGrid, readLineX } from '../../../../renderer/close-up/revisions/grid.ts'
 import { isLineMovable } from '../../../../renderer/close-up/revisions/lines.ts'
 import { measureRegions } from '../../../../renderer/close-up/revisions/regions.ts'
-import { boxAround, boxCenter, type Box } from '../../../../renderer/shared/geometry.ts'
+import { boxAround, boxCenter, type Box } from '../../../../renderer/graphics/geometry.ts'
 import type { RevisionLine } from '../../../../renderer/shared/input.ts'
 import { selectStorage } from '../../../session/inside-member.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'

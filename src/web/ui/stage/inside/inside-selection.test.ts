@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import type { DrawnItem } from '../../../../renderer/shared/mark.ts'
+import type { DrawnItem } from '../../../../renderer/graphics/mark.ts'
 import { hitTestInside, selectedKeyText } from './inside-selection.ts'
 
 const BOX = { x: 0, y: 0, width: 10, height: 10 }

@@ -1,5 +1,5 @@
 import type { CloseUpLayout } from '../../../../renderer/layout/close-up-layout.ts'
-import type { DrawnItem } from '../../../../renderer/shared/mark.ts'
+import type { DrawnItem } from '../../../../renderer/graphics/mark.ts'
 
 export interface CloseUpControlsProps {
   readonly closeUp: CloseUpLayout

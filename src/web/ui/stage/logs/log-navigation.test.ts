@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 
 import { createStaticSession } from '../../../../../tests/support/static-session.tsx'
 import { createTestMemberView, createTestWorld } from '../../../../../tests/support/worlds.ts'
-import type { DrawnItem } from '../../../../renderer/shared/mark.ts'
+import type { DrawnItem } from '../../../../renderer/graphics/mark.ts'
 import { findItemAt, getIndexBounds, listColumnIndexes, openLogItem } from './log-navigation.ts'
 
 const item = (x: number, fields: Partial<DrawnItem>): DrawnItem => ({

@@ -1,6 +1,6 @@
 import type { World } from '../../../../model/frames/world.ts'
-import { distance, nearestPointInBox, type Point } from '../../../../renderer/shared/geometry.ts'
-import type { DrawnItem } from '../../../../renderer/shared/mark.ts'
+import { distance, nearestPointInBox, type Point } from '../../../../renderer/graphics/geometry.ts'
+import type { DrawnItem } from '../../../../renderer/graphics/mark.ts'
 import type { Session } from '../../../session/session.ts'
 
 /** How far from a cell a click still hits it, in pixels. */

@@ -4,10 +4,10 @@ import {
   type ShapeMark,
   type TextMark,
   type ColorToken,
-} from '../../../../renderer/shared/mark.ts'
+} from '../../../../renderer/graphics/mark.ts'
 import type { StageSize } from '../../../../renderer/layout/layout-constraints.ts'
-import { inflateBox } from '../../../../renderer/shared/geometry.ts'
-import { MemoCache } from '../../../../renderer/shared/memo-cache.ts'
+import { inflateBox } from '../../../../renderer/graphics/geometry.ts'
+import { MemoCache } from '../../../../renderer/graphics/memo-cache.ts'
 import { DamageTracker } from './damage.ts'
 
 type Ctx = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D

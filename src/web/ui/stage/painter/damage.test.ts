@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
-import { circlePath, overlapArea } from '../../../../renderer/shared/geometry.ts'
-import { shapeMark, textMark, type Mark } from '../../../../renderer/shared/mark.ts'
+import { circlePath, overlapArea } from '../../../../renderer/graphics/geometry.ts'
+import { shapeMark, textMark, type Mark } from '../../../../renderer/graphics/mark.ts'
 import { DamageTracker, paintedBox } from './damage.ts'
 
 const dot = (x: number) => shapeMark('dot', circlePath(5), { x, y: 50, fill: 'i1' })

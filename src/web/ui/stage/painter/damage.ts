@@ -1,8 +1,8 @@
 import { svgPathBbox } from 'svg-path-bbox'
 
-import { boxAround, inflateBox, overlaps, type Box } from '../../../../renderer/shared/geometry.ts'
-import { isSameMark, textBox, type Mark } from '../../../../renderer/shared/mark.ts'
-import { MemoCache } from '../../../../renderer/shared/memo-cache.ts'
+import { boxAround, inflateBox, overlaps, type Box } from '../../../../renderer/graphics/geometry.ts'
+import { isSameMark, textBox, type Mark } from '../../../../renderer/graphics/mark.ts'
+import { MemoCache } from '../../../../renderer/graphics/memo-cache.ts'
 
 const pathBoxes = new MemoCache<readonly [number, number, number, number]>(2048)
 /** Returns a box, in stage pixels, outside of which a mark paints nothing. */

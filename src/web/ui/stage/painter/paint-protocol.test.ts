@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { shapeMark } from '../../../../renderer/shared/mark.ts'
+import { shapeMark } from '../../../../renderer/graphics/mark.ts'
 import { applyDelta, diffDrawings } from './paint-protocol.ts'
 
 test('only new marks are sent, and the worker restores the drawing in its order', () => {

@@ -1,6 +1,6 @@
 /** The messages between the page and the paint worker. Each carries the ID of the canvas that it is about. */
 import { defined } from '../../../../base/assert.ts'
-import type { Mark } from '../../../../renderer/shared/mark.ts'
+import type { Mark } from '../../../../renderer/graphics/mark.ts'
 import type { CanvasSetup } from './canvas-painter.ts'
 
 export type PaintRequest = { readonly id: number } & (

@@ -2,7 +2,7 @@
  * The paint worker. It paints the latest drawing that the page has sent, and knows nothing of runs or time. Without a
  * GPU, painting is half the cost of a frame.
  */
-import type { Mark } from '../../../../renderer/shared/mark.ts'
+import type { Mark } from '../../../../renderer/graphics/mark.ts'
 import uiFont from '../../fonts/inter-latin-opsz-normal.woff2?url'
 import monoFont from '../../fonts/jetbrains-mono-latin-wght-normal.woff2?url'
 import { CanvasPainter, type CanvasSetup } from './canvas-painter.ts'

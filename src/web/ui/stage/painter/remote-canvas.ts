@@ -1,5 +1,5 @@
 import type { StageSize } from '../../../../renderer/layout/layout-constraints.ts'
-import type { Mark } from '../../../../renderer/shared/mark.ts'
+import type { Mark } from '../../../../renderer/graphics/mark.ts'
 import { getCssZoom } from '../../kit/use-size.ts'
 import { readCanvasPalette } from './canvas-painter.ts'
 import { diffDrawings, type PaintRequest, type PaintResponse } from './paint-protocol.ts'

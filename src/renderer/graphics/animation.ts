@@ -1,5 +1,5 @@
 import { clamp } from './geometry.ts'
-import type { StageMoment, StageOptions } from './input.ts'
+import type { StageMoment, StageOptions } from '../shared/input.ts'
 
 /** A part of an animation, as shares of its duration: `{ from: 0.5, to: 1 }` is the second half. */
 export interface Interval {

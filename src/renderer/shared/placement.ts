@@ -1,8 +1,8 @@
-import type { DrawContext } from '../shared/draw-context.ts'
-import { lerpPoint } from '../shared/geometry.ts'
-import type { StageLayout } from './layout.ts'
-import { MemoCache } from '../shared/memo-cache.ts'
-import { placeBox, type BoxRequest, type PlacedBox } from './place-box.ts'
+import type { DrawContext } from './draw-context.ts'
+import { lerpPoint } from '../graphics/geometry.ts'
+import type { StageLayout } from '../layout/layout.ts'
+import { MemoCache } from '../graphics/memo-cache.ts'
+import { placeBox, type BoxRequest, type PlacedBox } from '../layout/place-box.ts'
 
 const placements = new WeakMap<StageLayout, MemoCache<PlacedBox>>()
 
