@@ -1,6 +1,6 @@
 import type { MemberView, World } from '../../model/frames/world.ts'
 import { boxAround, boxPath, ORIGIN } from '../graphics/geometry.ts'
-import { CROWN } from '../ring/members.ts'
+import { CROWN } from '../shared/glyphs.ts'
 import {
   shapeMark,
   termFillColor,

@@ -5,20 +5,15 @@ import { boxCenter, boxPath, clamp, lerp, lerpPoint, type Point } from '../graph
 import { shapeMark, termFillColor, transformMarks, type Mark } from '../graphics/mark.ts'
 import { estimateTextWidth } from '../graphics/text-width.ts'
 import { rowLabel, sweptShare } from './key-index.ts'
+import { carry, pieceCellMarks, dotBox, fadeOf, noteMarks, type Interior } from './overview-marks.ts'
 import {
-  carry,
-  pieceCellMarks,
-  dotBox,
   elide,
   factLabel,
   fadeInOut,
-  fadeOf,
   fallMarks,
   fittingLabel,
-  noteMarks,
   outlineOpacity,
   slotMarks,
-  type Interior,
 } from '../storage/piece-marks.ts'
 import type { Quadrants } from './quadrants.ts'
 import { findPhase } from '../storage/choreography.ts'

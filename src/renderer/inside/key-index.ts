@@ -21,17 +21,14 @@ import {
   transformMarks,
   type Mark,
 } from '../graphics/mark.ts'
+import { carry, dotBox, fadeOf, type Interior } from './overview-marks.ts'
 import {
   arrowMarks,
-  carry,
-  dotBox,
   elide,
-  fadeOf,
   fallMarks,
   fittingLabel,
   outlineOpacity,
   slotMarks,
-  type Interior,
 } from '../storage/piece-marks.ts'
 import { KEY_LABEL_WIDTH } from './quadrants.ts'
 import { findEntryBox } from './raft-log.ts'

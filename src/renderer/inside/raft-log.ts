@@ -8,16 +8,8 @@ import { shapeMark, textMark, transformMarks, type Mark } from '../graphics/mark
 import { quorumBarMarks, quorumBarWidth } from '../shared/quorum-bar.ts'
 import { estimateTextWidth } from '../graphics/text-width.ts'
 import { entryLines } from '../shared/entry-text.ts'
-import {
-  carry,
-  pieceCellMarks,
-  factLabel,
-  fadeOf,
-  fallMarks,
-  fittingLabel,
-  slotMarks,
-  type Interior,
-} from '../storage/piece-marks.ts'
+import { carry, pieceCellMarks, fadeOf, type Interior } from './overview-marks.ts'
+import { factLabel, fallMarks, fittingLabel, slotMarks } from '../storage/piece-marks.ts'
 import { logCellBox } from './pieces.ts'
 import type { Quadrants } from './quadrants.ts'
 import { findPhase } from '../storage/choreography.ts'

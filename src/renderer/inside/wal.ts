@@ -6,10 +6,9 @@ import type { WalSegmentView } from '../../model/frames/storage.ts'
 import { boxAround, boxCenter, boxPath, clamp, lerp, ORIGIN, type Box } from '../graphics/geometry.ts'
 import { shapeMark, transformMarks, type Mark } from '../graphics/mark.ts'
 import { MONO_CHAR_EMS } from '../graphics/text-width.ts'
+import { carry, pieceCellMarks, type Interior } from './overview-marks.ts'
 import {
-  carry,
   damagedRecordMarks,
-  pieceCellMarks,
   fadeInOut,
   fallMarks,
   fileNameMarks,
@@ -18,7 +17,6 @@ import {
   outlineOpacity,
   shortenFileName,
   slotMarks,
-  type Interior,
 } from '../storage/piece-marks.ts'
 import { NAME_HEIGHT } from './pieces.ts'
 import { entryLabel, findEntryBox, findRecordBox, replayShare } from './raft-log.ts'

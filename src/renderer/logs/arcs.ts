@@ -13,7 +13,7 @@ import {
   type Box,
   type Point,
 } from '../graphics/geometry.ts'
-import { cutMark } from '../ring/network.ts'
+import { cutMark } from '../shared/glyphs.ts'
 import { shapeMark, termFillColor, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
 import { ballotPath } from '../shared/quorum-bar.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../graphics/text-width.ts'

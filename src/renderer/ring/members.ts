@@ -22,6 +22,7 @@ import { timerMarks } from './timers.ts'
 import { currentCutawayBox } from '../layout/cutaway.ts'
 import { isSpotlight } from '../shared/emphasis.ts'
 import { DASH, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
+import { CROWN } from '../shared/glyphs.ts'
 
 const BADGE_GROW: Interval = { from: 0, to: 1 / 6 }
 const BADGE_FADE_OUT: Interval = { from: 5 / 6, to: 1 }
@@ -36,8 +37,6 @@ const TIMEOUT_BADGE_SCALE = 1.3
 const RIPPLE_GROWTH = 0.3
 const RIPPLE_OPACITY = 0.7
 
-/** A crown 22 units wide, with the middle of its base at the origin. */
-export const CROWN = 'M-11 0V-12L-5.5-5.5L0-14L5.5-5.5L11-12V0Z'
 /** Opacity of a member that is down, and of one that the open callout is not about. */
 const OPACITY = { down: 0.5, dimmed: 0.68 }
 /** A member is labeled once it lacks this many committed entries. One is normal while a write spreads. */

@@ -8,7 +8,6 @@ import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
 import {
   clamp,
   curvePath,
-  pointOnCurve,
   formatCoord,
   linePath,
   ORIGIN,
@@ -20,6 +19,7 @@ import { shapeMark, textMark, transformMarks, type Mark } from '../graphics/mark
 import { estimateTextWidth } from '../graphics/text-width.ts'
 import { linkControlPoint } from '../layout/cutaway.ts'
 import { DASH, STROKE, WEIGHT } from '../graphics/measures.ts'
+import { cutMark } from '../shared/glyphs.ts'
 
 /** The height of a brace's two-line label, in multiples of its font size. */
 const BRACE_LABEL_EMS = 2.5
@@ -74,17 +74,6 @@ function linkMarks({ layout, world, has, emphasis }: DrawContext): readonly Mark
       return [link, ...cuts.map((cut) => (isSubject ? { ...cut, scale: 1.8 } : cut))]
     }),
   )
-}
-
-/** Draws a one-way cut as an arrowhead that runs into a bar. */
-export function cutMark(id: string, from: Point, control: Point, to: Point): Mark {
-  const rotate = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI
-  return shapeMark(id, 'M0-9V9M-13-5L-6 0L-13 5', {
-    ...pointOnCurve(from, control, to, 0.5),
-    rotate,
-    stroke: 'i1',
-    width: STROKE.strong,
-  })
 }
 
 /** Shades the side of a two-way partition that has no quorum, unless neither has one. */

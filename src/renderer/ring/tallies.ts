@@ -1,4 +1,5 @@
-import { lingerOpacity, progressIn, type Interval, type Linger } from '../graphics/animation.ts'
+import { lingerOpacity, type Linger } from '../shared/effects.ts'
+import { progressIn, type Interval } from '../graphics/animation.ts'
 import type { Name } from '../../model/name.ts'
 import { memberVoterSets } from '../../model/frames/voter-sets.ts'
 import { isRemovedMember, type MemberView } from '../../model/frames/world.ts'

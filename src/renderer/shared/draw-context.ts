@@ -9,7 +9,7 @@ import type { Box, Point } from '../graphics/geometry.ts'
 import type { PictureTexts, StageMoment, StageOptions } from './input.ts'
 import type { StageLayout } from '../layout/layout.ts'
 import type { Mark } from '../graphics/mark.ts'
-import type { GlidingLayout, Seating } from '../layout/seating.ts'
+import type { GlidingLayout, Seating } from './seating.ts'
 
 /** The inputs of one frame, with helpers for timing. Effects read it. */
 export interface DrawInputs extends StageOptions, Omit<StageMoment, 'flights'> {

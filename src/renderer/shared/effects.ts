@@ -302,3 +302,19 @@ function findQuorumChange({ events, world, at, restedAt, viewMs, isStill }: Draw
     progress: isStill ? SETTLED : event.at === restedAt ? Math.max(SETTLED, progress) : progress,
   }
 }
+
+/** How long a finished thing stays, and how long it then takes to fade, in playback milliseconds. */
+export interface Linger {
+  readonly stayMs: number
+  readonly fadeMs: number
+}
+
+/** Returns the opacity of something that finished at simulated time `doneAt`. Without motion, it is either 1 or 0. */
+export function lingerOpacity(
+  doneAt: number,
+  { stayMs, fadeMs }: Linger,
+  { at, viewMs, isStill }: DrawInputs,
+): number {
+  const opacity = 1 - clamp((viewMs(at) - viewMs(doneAt) - stayMs) / fadeMs)
+  return isStill ? Math.ceil(opacity) : opacity
+}

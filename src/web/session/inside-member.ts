@@ -2,7 +2,7 @@ import type { Name } from '../../model/name.ts'
 import { comparePos } from '../../model/position.ts'
 import { getKeyCursor, type RevisionsCursor } from '../../model/frames/revisions.ts'
 import type { OpenedMember, StorageView } from '../../model/frames/storage.ts'
-import { seatMembers } from '../../renderer/layout/seating.ts'
+import { seatMembers } from '../../renderer/shared/seating.ts'
 import type { AppState } from './store/app-state.ts'
 import type { InsideRenderer } from '../../renderer/shared/draw-context.ts'
 

@@ -6,13 +6,13 @@ import {
   type World,
 } from '../../model/frames/world.ts'
 import { boxCenter, lerp, lerpPoint, type Point } from '../graphics/geometry.ts'
-import { DISC_RADIUS } from './layout-constraints.ts'
-import type { StageOptions } from '../shared/input.ts'
-import { layoutInside, layoutLogs, layoutStage, type StageLayout } from './layout.ts'
+import { DISC_RADIUS } from '../layout/layout-constraints.ts'
+import type { StageOptions } from './input.ts'
+import { layoutInside, layoutLogs, layoutStage, type StageLayout } from '../layout/layout.ts'
 import { MemoCache } from '../graphics/memo-cache.ts'
-import { blendCloseUps } from './close-up-layout.ts'
-import { blendCutaways } from './cutaway.ts'
-import { blendLogsLayouts } from './logs-layout.ts'
+import { blendCloseUps } from '../layout/close-up-layout.ts'
+import { blendCutaways } from '../layout/cutaway.ts'
+import { blendLogsLayouts } from '../layout/logs-layout.ts'
 
 /** The members in clockwise order, and their partition groups. Determines the layout. */
 export interface Seating {
