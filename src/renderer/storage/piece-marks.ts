@@ -14,6 +14,7 @@ import {
 import { estimateTextWidth, MONO_CHAR_EMS, truncateText } from '../graphics/text-width.ts'
 import { labelObjectKey } from '../../model/stored-objects.ts'
 import { DASH, FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
+import type { Passage } from './choreography.ts'
 
 const FALL_FADE_OUT: Interval = { from: 0.375, to: 1 }
 const FALL_PX = 90
@@ -78,7 +79,7 @@ export function fallMarks(
 }
 
 /** Returns the opacity of the outline that a fallen piece leaves behind until its neighbors close up. */
-export function outlineOpacity({ transition }: AnyPassage<string>): number {
+export function outlineOpacity({ transition }: Passage<string>): number {
   return transition.isStill ? 1 : 1 - (transition.phases.get('settle') ?? 1)
 }
 
