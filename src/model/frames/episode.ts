@@ -3,6 +3,12 @@ import type { Pos, SimMicros } from '../position.ts'
 import type { TraceEvent } from '../events/trace.ts'
 import type { CloseUp, StoragePart } from './storage.ts'
 
+/**
+ * How far ahead pacing looks, to slow down in advance. The pacing at a time is final once the run has been simulated this
+ * far beyond it.
+ */
+export const PACING_HORIZON_MICROS: SimMicros = 1_000_000
+
 export type SlowMotionEpisodeKind =
   | 'election'
   | 'rejection'

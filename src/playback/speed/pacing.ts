@@ -1,5 +1,5 @@
 import { isRemoteTraffic } from '../../model/input/remote-traffic.ts'
-import type { PacingSegment } from '../../model/frames/episode.ts'
+import { type PacingSegment, PACING_HORIZON_MICROS } from '../../model/frames/episode.ts'
 import { insertHolds, planHolds } from './holds.ts'
 import {
   truncateSpeedCurve,
@@ -32,9 +32,6 @@ export interface PlaybackPacing {
   /** The linear pieces of the speed curve, in order and without gaps. The last is infinite. */
   readonly pieces: readonly SpeedCurvePiece[]
 }
-
-/** How far past its end a segment's episodes are used, to slow down in advance. */
-const LOOK_AHEAD: SimMicros = 1_000_000
 
 /**
  * Builds the pacing for consecutive segments that begin at the start of the run. Extending the last segment never
@@ -83,7 +80,7 @@ function allPieces(
     if (to <= segment.from.at) continue
     const plateaus = targetPlaybackSpeeds(
       hasHolds ? speedUpBursts(segment) : segment,
-      to + LOOK_AHEAD,
+      to + PACING_HORIZON_MICROS,
       to,
       lastAction(recording, segment.from.at),
       ordinals,

@@ -1,19 +1,17 @@
 import { defined } from '../../base/assert.ts'
 import { err, ok } from '../../base/result.ts'
 import type { Input } from '../../model/input/input.ts'
-import { posAtEndOfInstant, type Pos, type SimMicros } from '../../model/position.ts'
+import { posAtEndOfInstant, type Pos } from '../../model/position.ts'
 import type { WorkerRequest, WorkerResult } from '../../model/protocol/messages.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import { appendInputs, truncateRunAt } from './branching.ts'
 import type { WorkerChunks } from '../chunks.ts'
 import type { SeekableRun } from '../run/seekable-run.ts'
 import { type RunBeforeAction, type UndoHistory, findDemoAt, findFollowUps } from './undo-history.ts'
+import { PACING_HORIZON_MICROS } from '../../model/frames/episode.ts'
 
 /** The requests that change the run as one undo step. */
 export type ActionKind = 'act' | 'plan' | 'run-line'
-
-/** How far the run must be simulated beyond a time for the pacing at that time to be final. */
-const PACING_HORIZON: SimMicros = 1_000_000
 
 /**
  * Applies one user action to a run. If it interrupts a demo, the demo's faults are removed first, so that they never
@@ -115,7 +113,7 @@ export class UserAction {
       appendInputs(run, inputs, this.chunks.line)
     }
     // The page needs the pacing of the whole plan to decide how fast to play it.
-    run.moveTo(posAtEndOfInstant(sim.pos.at + PACING_HORIZON))
+    run.moveTo(posAtEndOfInstant(sim.pos.at + PACING_HORIZON_MICROS))
     const start = { at: pos.at, seq: pos.seq + inputs.filter((one) => one.pos.at === pos.at).length }
     run.moveTo((skipsSteps ? steps.at(-1)?.to : undefined) ?? start)
     return ok({ kind: 'planned', start: pos, steps, whatIf })

@@ -1,15 +1,14 @@
 import { isRemoteTraffic } from '../../model/input/remote-traffic.ts'
-import type { Pos, SimMicros } from '../../model/position.ts'
+import type { Pos } from '../../model/position.ts'
 import { WorkBudget, WorkBudgetExceededError, STORY_WORK_LIMITS } from '../../sim/story/budget.ts'
 import type { SeekableRun } from './seekable-run.ts'
+import { PACING_HORIZON_MICROS } from '../../model/frames/episode.ts'
 
 /** Step budget for loading a link. Enough for an hour of nine members with a workload. */
 const MAX_STEPS = 4_000_000
 const MAX_BYTES = 10 * STORY_WORK_LIMITS.bytes
 /** Steps between two checks of progress. A run that would need ten budgets at its current rate is aborted early. */
 const RATE_CHECK_INTERVAL = 200_000
-/** How far the pacing simulates ahead at every user action. */
-const PACING_LOOKAHEAD: SimMicros = 1_000_000
 
 /**
  * Advances a new run to the position in an untrusted link. Returns false if that exceeds the work budget, which is the
@@ -24,10 +23,13 @@ export function advanceWithinBudget(run: SeekableRun, at: Pos, maxSteps = MAX_ST
       const done = sim.steps + sim.trace.length
       const ran = run.player.inputsDone === inputs ? undefined : run.recording.inputs[inputs]
       if (ran === undefined || isRemoteTraffic(ran.input)) budget.spend(sim)
-      else budget.spendLine(sim, (done * PACING_LOOKAHEAD) / Math.max(now, PACING_LOOKAHEAD))
+      else budget.spendLine(sim, (done * PACING_HORIZON_MICROS) / Math.max(now, PACING_HORIZON_MICROS))
       inputs = run.player.inputsDone
       if (done < paced.done + RATE_CHECK_INTERVAL) return
-      if (RATE_CHECK_INTERVAL * (at.at - now) > 10 * maxSteps * Math.max(now - paced.at, PACING_LOOKAHEAD))
+      if (
+        RATE_CHECK_INTERVAL * (at.at - now) >
+        10 * maxSteps * Math.max(now - paced.at, PACING_HORIZON_MICROS)
+      )
         throw new WorkBudgetExceededError()
       paced = { at: now, done }
     })

@@ -2,7 +2,7 @@ import type { InvariantDefinition, InvariantViolation } from '../../sim/cluster/
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { RecordingPlayer } from '../../sim/cluster/player.ts'
 import type { InvariantViolationView } from '../../model/frames/world.ts'
-import type { PacingSegment } from '../../model/frames/episode.ts'
+import { type PacingSegment, PACING_HORIZON_MICROS } from '../../model/frames/episode.ts'
 import type { WriteOutcome } from '../../model/claims/claim.ts'
 import {
   MAX_RUN_MICROS,
@@ -381,7 +381,7 @@ export class SeekableRun {
     const episodes = this.analyzer.episodes.clone()
     const ahead = this.sim.clone()
     let traced = ahead.trace.length
-    const until = this.live === null ? to.at + SECOND : -Infinity
+    const until = this.live === null ? to.at + PACING_HORIZON_MICROS : -Infinity
     for (let next = ahead.nextAt(); next !== null && next <= until; next = ahead.nextAt()) {
       ahead.step()
       for (const event of ahead.trace.since(traced)) episodes.observe(event)

@@ -26,6 +26,7 @@ import { createSession } from '../../../../web/session/create-session.ts'
 import { currentStageMoment } from '../../../../web/ui/stage/stage-moment.ts'
 import { createEmphasis } from '../../../../model/frames/emphasis.ts'
 import { INSIDE_VIEW } from '../../../../renderer/inside-view.ts'
+import { PACING_HORIZON_MICROS } from '../../../../model/frames/episode.ts'
 
 /** A picture with its caption below it. */
 export interface Slide {
@@ -119,8 +120,6 @@ export function paintSlide(canvas: HTMLCanvasElement, { marks, size }: Slide, el
 
 /** The size in CSS pixels of a slide's picture. With a caption of three lines below it, the slide is 16:9. */
 export const PICTURE_SIZE = { width: 1152, height: 541 }
-/** Pacing is final only once the run has been simulated this far beyond the playhead. */
-const PACING_HORIZON_MICROS = 1_000_000
 
 /** Starts a second session on the page's run, with its own worker. The caller must dispose of it. */
 export function createExportSession(page: Session, at: PlayheadTime, lang: Lang): Session {
