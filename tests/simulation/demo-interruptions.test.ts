@@ -80,7 +80,7 @@ function isTrue(obstacle: PlanObstacle, sim: Simulation): boolean {
     case 'no-spare-voter':
       return voters.length - countOpenRemovals(sim) < 3
     case 'joint':
-      return sim.cluster.joint
+      return sim.isJoint
     case 'member-limit':
       return members.length >= 9
     case 'vote-check-off':

@@ -5,8 +5,10 @@ import type { Name } from '../../model/name.ts'
 import type { Input } from '../../model/input/input.ts'
 import { START_POS, type Pos, type SimMicros } from '../../model/position.ts'
 import type { InputRejection } from '../../model/errors/user-error.ts'
+import type { EntrySummary } from '../../model/events/entry-summary.ts'
+import type { Entry } from '../../etcd/pb/raftpb.ts'
 import type { ServerTimerKind } from '../../etcd/server/server-host.ts'
-import type { SimClient } from './clients/client-state.ts'
+import type { SimClient, SimRequest } from './clients/client-state.ts'
 import { SimClusterState } from './cluster-state.ts'
 import { listFilesUnder, clientDataDirs, readClientFile } from './data-files.ts'
 import { applySimInput, validateSimInput } from './inputs/index.ts'
@@ -18,6 +20,8 @@ import type { SimMember } from './member.ts'
 import { HEALTH_INTERVAL_MICROS } from '../../etcd/server/membership/reconfig-check.ts'
 import { runSimTask } from './run-task.ts'
 import type { TraceLog } from './trace-log.ts'
+import { findClientRequest } from './clients/request-outcomes.ts'
+import { summarizeEntry } from './summarize-entry.ts'
 
 /**
  * A simulated cluster on a virtual clock. Advances only through `step`, `apply` and `advanceTo`. Deterministic: the
@@ -25,7 +29,7 @@ import type { TraceLog } from './trace-log.ts'
  * read-only.
  */
 export class Simulation {
-  /** `cluster` is internal to this folder. Other code uses the accessors below. */
+  /** `cluster` is exposed only for tests. Other code uses the accessors below. */
   private constructor(readonly cluster: SimClusterState) {}
 
   static create(seed: number, config: ClusterConfig): Simulation {
@@ -121,6 +125,16 @@ export class Simulation {
     return this.cluster.tampered
   }
 
+  /** True if the cluster's latest configuration is a joint configuration. */
+  get isJoint(): boolean {
+    return this.cluster.joint
+  }
+
+  /** True if the background workload is on: as the latest `traffic` input says, or else the `workload` setting. */
+  get isTrafficOn(): boolean {
+    return this.cluster.workload.traffic ?? this.config.workload > 0
+  }
+
   /** All members, including removed ones: the initial ones in config order, then those added later. */
   get members(): readonly SimMember[] {
     return this.cluster.members
@@ -128,6 +142,11 @@ export class Simulation {
 
   member(name: Name): SimMember {
     return this.cluster.member(name)
+  }
+
+  /** Like `member`, but returns undefined for a name that is not a member's, such as a client's. */
+  findMember(name: Name): SimMember | undefined {
+    return this.cluster.find(name)
   }
 
   memberById(id: Id64): SimMember | undefined {
@@ -148,6 +167,16 @@ export class Simulation {
     return this.cluster.requests
   }
 
+  /** Returns a request and the name of its client, or null if no client remembers it. */
+  findRequest(request: number): { readonly client: Name; readonly opened: SimRequest } | null {
+    return findClientRequest(this.cluster, request)
+  }
+
+  /** Describes a log entry as the trace does, with the client request that caused it if that is still known. */
+  summarizeEntry(entry: Entry): EntrySummary {
+    return summarizeEntry(this.cluster, entry)
+  }
+
   /** Reads a file as a client's tools see it. Returns null if it does not exist. */
   readFile(client: Name, path: string): Uint8Array | null {
     return readClientFile(this.cluster, client, path)
@@ -165,6 +194,11 @@ export class Simulation {
 
   get links(): SimNetworkLinks {
     return this.cluster.links
+  }
+
+  /** Number of messages sent so far, including client messages, which is also the number of the latest one. */
+  get messageCount(): number {
+    return this.cluster.messages
   }
 
   /** Messages in flight, by message number. */

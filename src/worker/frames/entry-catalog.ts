@@ -118,7 +118,7 @@ export class LogEntryCatalog {
   ): readonly EntrySummary[] {
     const isStart = event.kind === 'started'
     if (!isStart && this.conflicts === 0) return []
-    const node = sim.members.find(({ name }) => name === event.member)?.server?.node
+    const node = sim.findMember(event.member)?.server?.node
     if (node === undefined) return []
     const last = isStart ? event.last.index : event.last
     const ownFrom = isStart ? last - sim.members.length + 1 : Infinity

@@ -11,7 +11,6 @@ import {
 } from '../../model/frames/revisions.ts'
 import type { SimRequest } from '../../sim/cluster/clients/client-state.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
-import { findClientRequest } from '../../sim/cluster/clients/request-outcomes.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { findRecentUserRequest } from './storage-memory.ts'
 import { formatKey, formatValue } from './storage-text.ts'
@@ -38,7 +37,7 @@ export function findRevisionRequest(
   const key = encodeUtf8(what.verb === 'compaction' ? '' : what.key)
   return {
     request,
-    client: findClientRequest(sim.cluster, request)?.client ?? '',
+    client: sim.findRequest(request)?.client ?? '',
     verb: what.verb,
     key: formatKey(key),
     range: what.verb === 'compaction' ? null : toKeyRange(key, rangeEndForKeyOption(what.key, what.span)),
@@ -59,7 +58,7 @@ export function listWatches(sim: Simulation, { server }: SimMember): readonly Wi
   return server.api.watches.watchers
     .slice(-REVISION_LIMITS.watches)
     .flatMap(({ request, range, minRevision, synced }) => {
-      const open = findClientRequest(sim.cluster, request)
+      const open = sim.findRequest(request)
       if (open == null) return []
       const events = listReplies(sim, open.opened)
         .flatMap((reply) => (typeof reply === 'object' && reply.kind === 'watch' ? reply.events : []))

@@ -48,7 +48,7 @@ export class StorageRecorder {
 
   /** Returns the step after the events `happened`, or null if the storage has not changed. */
   observe(sim: Simulation, happened: readonly TraceEvent[]): StorageStep | null {
-    const member = sim.members.find(({ name }) => name === this.opened.member)
+    const member = sim.findMember(this.opened.member)
     if (member === undefined) return null
     const picked = this.run.pickedAt(sim.pos)?.view.request
     const exchanges = this.run.history.exchanges.countBefore(sim.trace.length)

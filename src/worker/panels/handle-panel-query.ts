@@ -92,7 +92,7 @@ function withMember(
   name: Name,
   build: (member: SimMember) => PanelResponse,
 ): Result<PanelResponse, UserError> {
-  const member = sim.members.find((one) => one.name === name)
+  const member = sim.findMember(name)
   return member === undefined ? err({ why: 'no-member', member: name }) : ok(build(member))
 }
 

@@ -11,7 +11,6 @@ import {
 } from '../../model/panels/message.ts'
 import type { SimFlight } from '../../sim/cluster/flight.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import { summarizeEntry } from '../../sim/cluster/summarize-entry.ts'
 import { findLastEvent } from '../explain/explain-context.ts'
 import type { SeekableRun } from '../run/seekable-run.ts'
 import { maskObjectFields } from '../../model/events/abridge.ts'
@@ -31,14 +30,14 @@ export function buildMessageDetails(run: SeekableRun, sim: Simulation, id: numbe
   const flight = sim.flights.get(id)
   if (flight !== undefined) {
     const { arrivesAt, diesAt, to } = flight
-    const isQueued = diesAt < 0 && arrivesAt <= sim.pos.at && sim.cluster.find(to)?.status === 'paused'
+    const isQueued = diesAt < 0 && arrivesAt <= sim.pos.at && sim.findMember(to)?.status === 'paused'
     return describeFlight(
       sim,
       flight,
       isQueued ? { kind: 'queued' } : { kind: 'in-flight', arrivesAt, isDoomed: diesAt >= 0 },
     )
   }
-  const isAhead = id > sim.cluster.messages
+  const isAhead = id > sim.messageCount
   const { trace } = isAhead ? run.peek(run.reach) : sim
   const end = trace.findLast((event) => 'msg' in event && event.msg === id) as
     | EndEvent
@@ -64,7 +63,7 @@ function describeEnded(run: SeekableRun, { trace }: Simulation, end: EndEvent): 
   const events: TraceEvent[] = []
   for (let id = end.id + 1; id < trace.length && trace.at(id).at === at && trace.at(id).seq === seq; id++)
     events.push(trace.at(id))
-  const server = before.cluster.find(flight.to)?.server ?? null
+  const server = before.findMember(flight.to)?.server ?? null
   if (server === null) {
     const completesRequest = findEvent(events, 'client-done')?.request === flight.request
     return describeFlight(before, flight, { kind: 'reached-client', at, completesRequest })
@@ -106,7 +105,7 @@ function describeFlight(
     entries: hasEntries
       ? message.entries
           .slice(0, MAX_LISTED_ENTRIES)
-          .map((entry) => maskObjectFields(summarizeEntry(sim.cluster, entry)))
+          .map((entry) => maskObjectFields(sim.summarizeEntry(entry)))
       : [],
     rejectHint: message?.rejectHint ?? 0,
     snapshot: snapshot === undefined ? null : { index: snapshot.index, term: snapshot.term },

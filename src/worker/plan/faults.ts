@@ -51,10 +51,10 @@ const STATUS_CHANGES: Readonly<
 }
 
 /** Returns, for everything that an input sets to a value, the input that sets its present value. */
-function listSettings({ cluster, config, links, members, clients }: Simulation): readonly Input[] {
+function listSettings({ isTrafficOn, config, links, members, clients }: Simulation): readonly Input[] {
   const user = clients.find(({ name }) => name === USER_CLIENT_NAME)
   return [
-    { kind: 'traffic', on: cluster.workload.traffic ?? config.workload > 0 },
+    { kind: 'traffic', on: isTrafficOn },
     { kind: 'loss', permille: links.lossPermille },
     { kind: 'jitter', micros: links.jitterMicros },
     { kind: 'stall', client: USER_CLIENT_NAME, stalled: user?.deferredTasks != null },

@@ -72,8 +72,7 @@ function planDemo(
   { id, isWhatIf, inside }: Extract<PlanGoal, { readonly kind: 'demo' }>,
 ): PlanResult {
   const original = from.sim.clone()
-  if (from.sim.cluster.workload.traffic ?? from.sim.config.workload > 0)
-    from.act({ kind: 'traffic', on: false })
+  if (from.sim.isTrafficOn) from.act({ kind: 'traffic', on: false })
   const demo = DEMOS[id]
   const result = planScript(from, isWhatIf ? { ...demo, attempt: demo.whatIf } : demo, inside)
   if (!result.ok) return result

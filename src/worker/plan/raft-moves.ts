@@ -23,7 +23,7 @@ export interface Team {
 }
 
 export function requireTwoVoters({ voters, sim }: Rehearsal): PlanObstacle | null {
-  return voters.length < 2 && !sim.cluster.joint ? { why: 'one-voter' } : null
+  return voters.length < 2 && !sim.isJoint ? { why: 'one-voter' } : null
 }
 
 /** Fast-forwards until only heartbeats are in flight. Returns null unless a leader then reaches a majority. */
@@ -79,7 +79,7 @@ export function crashLeader(rehearsal: Rehearsal, { leader, followers }: Team): 
   rehearsal.act({ kind: 'crash', member: leader })
   rehearsal.wait(rehearsal.heartbeatMicros)
   rehearsal.play(1000)
-  if (followers.length < quorumSize(rehearsal.voters.length) || rehearsal.sim.cluster.joint)
+  if (followers.length < quorumSize(rehearsal.voters.length) || rehearsal.sim.isJoint)
     rehearsal.act({ kind: 'restart', member: leader })
 }
 

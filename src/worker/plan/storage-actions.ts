@@ -52,7 +52,7 @@ function writeTen(rehearsal: Rehearsal, inside: Name | null): PlanResult {
 
 /** Writes a key with a short lease, and fast-forwards to its expiry. */
 function showLease(rehearsal: Rehearsal, member: Name): PlanResult {
-  const lease = (0x1000 + rehearsal.sim.cluster.requests).toString(16)
+  const lease = (0x1000 + rehearsal.sim.requestCount).toString(16)
   for (const request of [
     { verb: 'lease-grant', ttl: LEASE_TTL, id: lease },
     { verb: 'put', key: 'lock', value: 'you', lease },

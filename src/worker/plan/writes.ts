@@ -32,7 +32,7 @@ export function gapAfter(i: number): SimMicros {
 }
 
 export function sampleWrite({ sim }: Rehearsal): ClientRequest {
-  return { verb: 'put', ...samplePair(sim.cluster.requests) }
+  return { verb: 'put', ...samplePair(sim.requestCount) }
 }
 
 /** Returns why a request has not succeeded. */

@@ -5,7 +5,6 @@ import type { RequestSpan } from '../../model/protocol/messages.ts'
 import type { PickedRequestView } from '../../model/frames/world.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import type { SimClient, SimRequest } from '../../sim/cluster/clients/client-state.ts'
-import { findClientRequest } from '../../sim/cluster/clients/request-outcomes.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { SlowMotionEpisodeBuilder } from '../../playback/episodes/episodes.ts'
 import { RequestLife } from './request-life.ts'
@@ -40,7 +39,7 @@ export class PickedRequest {
     this.episodes = new SlowMotionEpisodeBuilder(run.recording.config, request)
     for (const event of events) this.episodes.observe(event)
     this.view = buildPickedView(request, events)
-    const sent = findClientRequest(run.peek(posAtEndOfInstant(sentAt)).cluster, request)
+    const sent = run.peek(posAtEndOfInstant(sentAt)).findRequest(request)
     const done = events.find((event) => event.kind === 'client-done' && event.request === request)
     if (sent == null || done?.kind !== 'client-done') return
     const { client, status: state, at: doneAt, text, revision, value } = done

@@ -3,7 +3,6 @@ import type { SimMicros } from '../../../model/position.ts'
 import type { TraceEvent, TraceEventKind } from '../../../model/events/trace.ts'
 import type { Simulation } from '../simulation.ts'
 import type { ApiResponse } from '../../../etcd/pb/rpcpb.ts'
-import { findClientRequest } from '../clients/request-outcomes.ts'
 import type { Entry } from '../../../etcd/pb/raftpb.ts'
 import type { SimMember } from '../member.ts'
 import type { MvccRevisionRow } from '../../../etcd/mvcc/revision.ts'
@@ -62,7 +61,7 @@ export const CHECKED_HISTORY = 5000
  * Returns the `nth` response (1-based) that a client received on a stream, or undefined if it is no longer retained.
  */
 export function findStreamResponse(sim: Simulation, request: number, nth: number): ApiResponse | undefined {
-  const received = findClientRequest(sim.cluster, request)?.opened.received
+  const received = sim.findRequest(request)?.opened.received
   return received === undefined || nth > received.count
     ? undefined
     : received.last[received.last.length - 1 - (received.count - nth)]

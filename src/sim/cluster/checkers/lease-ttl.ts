@@ -2,7 +2,6 @@ import { idToHex, parseId64 } from '../../../base/id64.ts'
 import type { ApiResponse } from '../../../etcd/pb/rpcpb.ts'
 import type { Name } from '../../../model/name.ts'
 import type { SimMicros } from '../../../model/position.ts'
-import { findClientRequest } from '../clients/request-outcomes.ts'
 import type { Simulation } from '../simulation.ts'
 import {
   CHECKED_HISTORY,
@@ -139,5 +138,5 @@ function normalizeLeaseId(typed: string): string {
 }
 
 function finalResponse(sim: Simulation, request: number): ApiResponse | null {
-  return findClientRequest(sim.cluster, request)?.opened.response ?? null
+  return sim.findRequest(request)?.opened.response ?? null
 }

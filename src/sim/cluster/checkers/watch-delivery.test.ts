@@ -3,7 +3,6 @@ import { expect, test } from 'vitest'
 import { encodeUtf8 } from '../../../base/bytes.ts'
 import type { TraceEvent } from '../../../model/events/trace.ts'
 import { playLabScript, eventsOfKind } from '../../../../tests/support/play.ts'
-import { findClientRequest } from '../clients/request-outcomes.ts'
 import { watchDeliveryChecker } from './watch-delivery.ts'
 
 /** A real request, into which the tests inject responses that no server would send. */
@@ -21,7 +20,7 @@ function countViolations(responses: readonly string[]): number {
       }))
     return { kind: 'watch', events, fragment: response.endsWith('…') }
   })
-  Object.assign(findClientRequest(sim.cluster, request)!.opened, { received: { count: last.length, last } })
+  Object.assign(sim.findRequest(request)!.opened, { received: { count: last.length, last } })
   const what = { verb: 'watch', key: '', span: { kind: 'from-key' }, revision: 5, filters: [] }
   const facts = [{ kind: 'client-sent', what }, ...responses.map(() => ({ kind: 'stream-response' }))]
   const events = facts.map((fact, id) => ({ id, at: id, seq: 1, client: 'c1', request, ...fact }))

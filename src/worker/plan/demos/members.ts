@@ -196,7 +196,7 @@ function requestChange(from: Rehearsal, removed: Name | null) {
 }
 
 function failureOf({ sim, requests }: Rehearsal): PlanResult {
-  return err(sim.cluster.joint ? { why: 'joint' } : obstacleOf(requests.at(-1)))
+  return err(sim.isJoint ? { why: 'joint' } : obstacleOf(requests.at(-1)))
 }
 
 /** Plays the commit of a change, up to the moment at which the quorum has moved. */
