@@ -8,6 +8,7 @@ import type { Input } from '../../model/input/input.ts'
 import type { LabScriptAction, LabScriptLine } from '../../story/script/lab-script.ts'
 import type { LabShellWord } from '../../story/script/lab-words.ts'
 import { type Pos, type SimMicros, formatSimTime } from '../../model/position.ts'
+import type { InputRejection } from '../../model/errors/user-error.ts'
 import { formatUserError } from '../../model/errors/user-error-text.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
 import type { Simulation } from '../cluster/simulation.ts'
@@ -60,6 +61,8 @@ export interface StartedLabLine {
   readonly reads: boolean
   /** Why the line is invalid at this point, which is a mistake in the script. Null if it ran, even if it failed. */
   readonly refused: string | null
+  /** Set if the line did nothing, because the state that it asks for already held. Such a line succeeds. */
+  readonly redundant: InputRejection['why'] | null
 }
 
 type Mutable = { -readonly [K in keyof StartedLabLine]: StartedLabLine[K] } & { waits: LineWait | null }
@@ -131,6 +134,7 @@ export class LabLineExecutor {
       streaming: false,
       reads: false,
       refused: null,
+      redundant: null,
       waits: null,
     }
     const { pos } = this.sim
@@ -257,12 +261,10 @@ export class LabLineExecutor {
     const addressNote = first === undefined ? '' : updatedAddressNote(this.sim, first)
     for (const input of inputs.value) {
       const error = this.sim.validate(input)
-      if (error !== null) {
-        const why = formatUserError(error)
+      if (error !== null)
         return isRejectedAsRedundant(input, error)
-          ? this.end(lineId, { stdout: `${why}\n` })
-          : this.reject(lineId, why)
-      }
+          ? this.endAsRedundant(lineId, error)
+          : this.reject(lineId, formatUserError(error))
       const failure = this.attempt(input)
       if (failure !== null) return this.end(lineId, { stderr: `${failure}\n`, exit: LAB_LINE_EXIT_ERROR })
       this.settle()
@@ -284,6 +286,11 @@ export class LabLineExecutor {
     const one = defined(this.started[lineId], 'a rejected line was started')
     one.refused = why
     this.end(lineId, { stderr: `${why}\n`, exit: LAB_LINE_EXIT_ERROR })
+  }
+
+  private endAsRedundant(lineId: number, rejection: InputRejection): void {
+    defined(this.started[lineId], 'a redundant line was started').redundant = rejection.why
+    this.end(lineId, { stdout: `${formatUserError(rejection)}\n` })
   }
 
   private waitUntil(lineId: number, what: string, reached: () => boolean): void {

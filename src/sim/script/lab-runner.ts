@@ -90,16 +90,16 @@ export class LabScriptRunner {
       : 0
   }
 
-  /** Runs a line to completion, or only starts it if it ends with `&`. The result also appears in `results`. */
-  runLine(line: LabScriptLine): LabLineResult {
+  /** Runs a line to completion, or only starts it if it ends with `&`. Its result also appears in `results`. */
+  runLine(line: LabScriptLine): StartedLabLine {
     const lineId = this.lines.start(line)
     const { action } = line
-    if (action.kind === 'etcdctl' && action.background) return toLineResult(this.lines.line(lineId))
+    if (action.kind === 'etcdctl' && action.background) return this.lines.line(lineId)
     const isOpen = (): boolean => this.lines.isOpen(lineId)
     // Wait lines enforce their own deadline.
     const deadline = action.kind === 'etcdctl' ? this.sim.pos.at + MAX_LAB_WAIT_MICROS : Infinity
     if (!this.runWhile(isOpen, deadline)) this.abortLine(lineId)
-    return toLineResult(this.lines.line(lineId))
+    return this.lines.line(lineId)
   }
 
   /** Steps until `reached` returns true. Returns false if it has not by `deadline`. */

@@ -311,15 +311,15 @@ class PlaythroughPlayer {
     const line = this.isWaitedFor(i) ? asBackgroundLabLine(parsed) : parsed
     options.budget.spendLine(this.sim)
     const started = this.commands.start(line, this.sim.pos.at)
-    const { refused, exit, stderr, stdout } = runner.runLine(line)
+    const { refused, redundant, exit, stderr, stdout } = runner.runLine(line)
     started.end(exit, stdout, stderr)
     this.afterStep()
     // With the `# decides` line skipped, other lines may become invalid, which proves nothing.
     if (options.skipLine !== undefined) return ''
-    if (refused !== undefined) throw new StoryError(parsed.lineNumber, refused.replace(/^line \d+: /, ''))
+    if (refused !== null) throw new StoryError(parsed.lineNumber, refused)
     const { kind } = line.action
-    const isDone = kind === 'input' && exit === 0 && stdout.includes(' is already ')
-    if (isDone && playthrough.role !== 'solution' && playthrough.role !== 'near-miss')
+    const isMistake = kind === 'input' && (redundant === 'running-already' || redundant === 'leads-already')
+    if (isMistake && playthrough.role !== 'solution' && playthrough.role !== 'near-miss')
       throw new StoryError(parsed.lineNumber, stdout.trim())
     if (exit === EXIT_BAD_ARGUMENTS || (exit !== 0 && kind.startsWith('wait-')))
       throw new StoryError(parsed.lineNumber, stderr.trim())
