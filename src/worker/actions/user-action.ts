@@ -1,5 +1,6 @@
-import { defined } from '../../base/assert.ts'
+import { assertNever, defined } from '../../base/assert.ts'
 import { err, ok } from '../../base/result.ts'
+import type { UserError } from '../../model/errors/user-error.ts'
 import type { Input } from '../../model/input/input.ts'
 import { posAtEndOfInstant, type Pos } from '../../model/position.ts'
 import type { WorkerRequest, WorkerResult } from '../../model/protocol/messages.ts'
@@ -12,6 +13,12 @@ import { PACING_HORIZON_MICROS } from '../../model/frames/episode.ts'
 
 /** The requests that change the run as one undo step. */
 export type ActionKind = 'act' | 'plan' | 'run-line'
+
+interface ActionOutcome {
+  readonly result: WorkerResult<ActionKind>
+  /** The reason for the reset that the page needs, or null if it needs none. */
+  readonly reason: 'act' | 'seek' | null
+}
 
 /**
  * Applies one user action to a run. If it interrupts a demo, the demo's faults are removed first, so that they never
@@ -30,45 +37,56 @@ export class UserAction {
     this.before = { recording: run.recording, undoPoints: history.undoPoints, reach: run.reach.at }
   }
 
-  /** Returns the response, and the reason for the reset that the page needs, if any. A failure leaves the run unchanged. */
-  perform(request: WorkerRequest<ActionKind>): {
-    readonly result: WorkerResult<ActionKind>
-    readonly reason: 'act' | 'seek' | null
-  } {
+  /** Validates the action and applies it. A failure leaves the run unchanged. */
+  perform(request: WorkerRequest<ActionKind>): ActionOutcome {
     const { run, before } = this
-    const obstacle =
-      request.at.at >= (run.memoryFullAt ?? Infinity)
-        ? ({ why: 'memory-full' } as const)
-        : run.isTooLate(request.at)
-          ? ({ why: 'too-late' } as const)
-          : request.kind === 'act'
-            ? run.peek(request.at).validate(request.input)
-            : null
-    if (obstacle !== null) return { result: err(obstacle), reason: null }
+    const error = this.validate(request)
+    if (error !== null) return { result: err(error), reason: null }
     const sentTo = run.sim.pos
     const { pos } = truncateRunAt(run, request.at)
     this.followUps = findFollowUps(before.recording, before.undoPoints, pos)
-    const at = this.endDemo(pos)
-    const result =
-      request.kind === 'act'
-        ? this.act(at, request.input)
-        : request.kind === 'plan'
-          ? this.plan(at, request)
-          : this.runLine(at, request)
+    const result = this.apply(this.endDemo(pos), request)
     if (this.isRecorded) return { result, reason: 'act' }
-    const hasMoved = result.ok && !('obstacle' in result.value)
-    // Without a reset, the frames continue from where they were.
-    const end = !hasMoved
-      ? sentTo
-      : run.sim.pos.at > pos.at || run.recording === before.recording
-        ? run.sim.pos
-        : pos
+    if (!result.ok || 'obstacle' in result.value) {
+      // Without a reset, the frames continue from where they were.
+      this.rollBack(pos, sentTo)
+      return { result, reason: null }
+    }
+    // The action recorded nothing, but may have let time pass, as a `wait` line does.
+    const isAtCleanup = run.sim.pos.at <= pos.at && run.recording !== before.recording
+    this.rollBack(pos, isAtCleanup ? pos : run.sim.pos)
+    return { result, reason: 'seek' }
+  }
+
+  /** Returns why the action cannot start, or null if it can. */
+  private validate(request: WorkerRequest<ActionKind>): UserError | null {
+    const { run } = this
+    if (request.at.at >= (run.memoryFullAt ?? Infinity)) return { why: 'memory-full' }
+    if (run.isTooLate(request.at)) return { why: 'too-late' }
+    return request.kind === 'act' ? run.peek(request.at).validate(request.input) : null
+  }
+
+  private apply(at: Pos, request: WorkerRequest<ActionKind>): WorkerResult<ActionKind> {
+    switch (request.kind) {
+      case 'act':
+        return this.act(at, request.input)
+      case 'plan':
+        return this.plan(at, request)
+      case 'run-line':
+        return this.runLine(at, request)
+      default:
+        return assertNever(request)
+    }
+  }
+
+  /** Takes back the inputs that prepared for the action at `from`, such as a demo's cleanup, and moves the run to `to`. */
+  private rollBack(from: Pos, to: Pos): void {
+    const { run, before } = this
     if (run.recording !== before.recording) {
-      run.fork(pos, before.recording)
+      run.fork(from, before.recording)
       run.moveTo(posAtEndOfInstant(before.reach))
     }
-    run.moveTo(end)
-    return { result, reason: hasMoved ? 'seek' : null }
+    run.moveTo(to)
   }
 
   /** Removes the faults of the demo that is playing at `at`, if there is one. Returns the position after that. */
@@ -94,17 +112,13 @@ export class UserAction {
   private plan(at: Pos, { goal, skipsSteps = false }: WorkerRequest<'plan'>): WorkerResult<'plan'> {
     const { run } = this
     const { prefix, pos } = truncateRunAt(run, goal.kind === 'demo' ? this.finishMemberChanges(at) : at)
-    if ('member' in goal && !run.sim.members.some(({ name }) => name === goal.member))
+    if ('member' in goal && run.sim.findMember(goal.member) === undefined)
       return err({ why: 'no-member', member: goal.member })
     const plan = this.planner.planGoal(run.sim.clone(), goal, this.followUps)
     if (!plan.ok) return ok({ kind: 'impossible', obstacle: plan.error })
     const { inputs, steps, whatIf, sim } = plan.value
-    if (this.run.isTooLate(sim.pos)) return err({ why: 'too-late' })
-    if (
-      inputs.length > 0 ||
-      prefix.inputs.length < this.before.recording.inputs.length ||
-      run.recording !== this.before.recording
-    ) {
+    if (run.isTooLate(sim.pos)) return err({ why: 'too-late' })
+    if (inputs.length > 0 || this.hasChangedRecording(prefix)) {
       this.record(prefix, pos, goal.kind === 'demo' ? sim.pos : undefined)
       run.fork(
         pos,
@@ -132,6 +146,12 @@ export class UserAction {
     run.moveWithinMemory(endedAt)
     if (recording !== null) this.resumeMemberChanges()
     return ok({ ...output, endedAt })
+  }
+
+  /** Returns true if the action has already added inputs, or if continuing from `prefix` discards some. */
+  private hasChangedRecording(prefix: Recording): boolean {
+    const { recording } = this.before
+    return this.run.recording !== recording || prefix.inputs.length < recording.inputs.length
   }
 
   private record(prefix: Recording, pos: Pos, demoEnd?: Pos): void {
