@@ -9,7 +9,7 @@ import { defaultClusterConfig } from '../../src/model/recording/config.ts'
 import { RECORDING_VERSION, type Recording } from '../../src/model/recording/recording.ts'
 import { MINOR_VERSIONS } from '../../src/model/releases/release-name.ts'
 import { WriteOutcomeIndex } from '../../src/worker/explain/write-outcomes.ts'
-import { RunAnalyzer } from '../../src/worker/run/run-analyzer.ts'
+import { RunObservers } from '../../src/worker/run/run-analyzer.ts'
 import { parseGoldenRecording, readGoldenRecordings } from '../recordings/play.ts'
 import { Rehearsal } from '../../src/worker/plan/rehearsal.ts'
 import { classesWithClone, findCloneables, findUncopiedFields } from '../support/clone-fields.ts'
@@ -76,7 +76,7 @@ class ObservedRun {
   constructor(
     recording: Recording,
     private readonly player = RecordingPlayer.start(recording),
-    private readonly watch = RunAnalyzer.start(recording, INVARIANT_CHECKERS),
+    private readonly watch = RunObservers.start(recording, INVARIANT_CHECKERS),
     private readonly outcomes = new WriteOutcomeIndex(),
   ) {}
 

@@ -121,7 +121,7 @@ function paceRun(recording: Recording): PacedRun {
   const seekable = new SeekableRun(recording, [])
   seekable.moveTo(posAtEndOfInstant(END))
   const events = seekable.sim.trace.since(0)
-  const pacing = buildPlaybackPacing(seekable.segments, recording)
+  const pacing = buildPlaybackPacing(seekable.segmentsFor(null), recording)
   const made = { seekable, events, pacing }
   pacedRuns.set(recording, made)
   return made
@@ -157,7 +157,7 @@ test('in the default run, the first leader is elected after 4 to 9 real seconds,
 
 /** Returns the first completed episode of a kind in the run and after each user action. */
 function firstEpisodes({ seekable }: PacedRun, kind: SlowMotionEpisodeKind): readonly SlowMotionEpisode[] {
-  return seekable.segments.flatMap(({ from, to, episodes }) => {
+  return seekable.segmentsFor(null).flatMap(({ from, to, episodes }) => {
     const until = Math.min(to?.at ?? END, END - 2 * SECOND)
     const first = episodes.find(
       ({ kind: its, start, byUser }) =>
@@ -226,7 +226,7 @@ test.each(RUNS)('%s: the speed curve is the same after seeking back and continui
   const whole = paceRun(recording).pacing.pieces
   const seekable = new SeekableRun(recording, [])
   for (const at of [4, 2, 9, 1, 12]) seekable.moveTo(posAtEndOfInstant(at * SECOND))
-  const part = buildPlaybackPacing(seekable.segments, recording).pieces
+  const part = buildPlaybackPacing(seekable.segmentsFor(null), recording).pieces
   const until = 12 * SECOND - 1.1 * SECOND
   const known = (pieces: typeof whole) => pieces.filter(({ t1 }) => t1 <= until)
   expect(known(part).length).toBeGreaterThan(1)

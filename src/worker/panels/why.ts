@@ -14,6 +14,7 @@ import { abridgeEvent } from '../../model/events/abridge.ts'
 import { buildWorldFromSim } from '../frames/world.ts'
 import type { SeekableRun } from '../run/seekable-run.ts'
 import type { RunWithPosition } from '../query-handler.ts'
+import { forecastWriteOutcome } from '../explain/forecast-write.ts'
 
 /**
  * Builds the why-card for an event or a piece of state. `sim` is right after that event, or at the displayed position
@@ -42,7 +43,7 @@ export function buildWhyCardInputs(run: SeekableRun, sim: Simulation): WhyCardIn
     config,
     past: trace,
     entryOf: (request) => run.history.outcomes.entryOf(request, trace.length),
-    outcomeOf: (request) => run.writeOutcome(pos.at, request),
+    outcomeOf: (request) => forecastWriteOutcome(run, pos.at, request),
   }
 }
 

@@ -1,17 +1,61 @@
-import type { PacingSegment } from '../../model/frames/episode.ts'
+import { type PacingSegment, PACING_HORIZON_MICROS } from '../../model/frames/episode.ts'
 import type { SlowMotionEpisodeBuilder } from '../../playback/episodes/episodes.ts'
-import type { Pos } from '../../model/position.ts'
+import { type Pos, comparePos, START_POS, type SimMicros } from '../../model/position.ts'
 import { selectKeyEvents } from '../../playback/episodes/key-events.ts'
 import type { OpenedMember } from '../../model/frames/storage.ts'
+import type { Simulation } from '../../sim/cluster/simulation.ts'
 
 const SECOND = 1_000_000
 
-/** Builds the pacing segment for [from, to), with the episodes and leader periods that may overlap it. */
-export function buildPacingSegment(
+/** A run's pacing segments. Each user action closes one, and the last is open-ended (docs/pacing.md). */
+export class PacingSegments {
+  private closed: PacingSegment[] = []
+
+  get closedCount(): number {
+    return this.closed.length
+  }
+
+  /** Returns the segments after the first `skip`. The open one is built from `episodes`. */
+  list(episodes: SlowMotionEpisodeBuilder, skip: number): readonly PacingSegment[] {
+    return [...this.closed.slice(skip), buildPacingSegment(episodes, this.openFrom, null)]
+  }
+
+  /** Closes the open segment at `to`. */
+  close(episodes: SlowMotionEpisodeBuilder, to: Pos): void {
+    this.closed.push(buildPacingSegment(episodes, this.openFrom, to))
+  }
+
+  /** Drops the segments that end at or after `pos`. */
+  truncateFrom(pos: Pos): void {
+    this.closed = this.closed.filter(({ to }) => to !== null && comparePos(to, pos) < 0)
+  }
+
+  private get openFrom(): Pos {
+    return this.closed.at(-1)?.to ?? START_POS
+  }
+}
+
+/**
+ * Returns the episodes that the run would have if it continued from `sim` without inputs, up to the pacing horizon after
+ * `at`. Changes neither `episodes` nor `sim`.
+ */
+export function forecastEpisodes(
   episodes: SlowMotionEpisodeBuilder,
-  from: Pos,
-  to: Pos | null,
-): PacingSegment {
+  sim: Simulation,
+  at: SimMicros,
+): SlowMotionEpisodeBuilder {
+  const forecast = episodes.clone()
+  const ahead = sim.clone()
+  while ((ahead.nextAt() ?? Infinity) <= at + PACING_HORIZON_MICROS) {
+    const traced = ahead.trace.length
+    ahead.step()
+    for (const event of ahead.trace.since(traced)) forecast.observe(event)
+  }
+  return forecast
+}
+
+/** Builds the pacing segment for [from, to), with the episodes and leader periods that may overlap it. */
+function buildPacingSegment(episodes: SlowMotionEpisodeBuilder, from: Pos, to: Pos | null): PacingSegment {
   const since = from.at - 2 * SECOND
   return {
     from,

@@ -1,36 +1,46 @@
+import { thinOut } from '../../base/thin-out.ts'
+import type { InvariantViolationView } from '../../model/frames/world.ts'
+import { comparePos, START_POS, type Pos, type SimMicros } from '../../model/position.ts'
+import type { Recording } from '../../model/recording/recording.ts'
+import { SlowMotionEpisodeBuilder } from '../../playback/episodes/episodes.ts'
 import { InvariantCheckerSet } from '../../sim/cluster/checkers/checker-set.ts'
 import type { InvariantDefinition, InvariantViolation } from '../../sim/cluster/checkers/checker.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import { SlowMotionEpisodeBuilder } from '../../playback/episodes/episodes.ts'
-import { START_POS, type Pos } from '../../model/position.ts'
-import type { Recording } from '../../model/recording/recording.ts'
 
-/**
- * Feeds every step of a run exactly once, in order, to the invariant checkers and the episode builder. `pos` and
- * `traced` mark its progress.
- */
-export class RunAnalyzer {
+/** Simulated time between checkpoints, from which a fork resumes. */
+const CHECKPOINT_EVERY: SimMicros = 5_000_000
+/** The number of checkpoints: the latest ones, and older ones that are spread over the run. */
+const RECENT_CHECKPOINTS = 4
+const MAX_CHECKPOINTS = 12
+
+export interface FoundViolation {
+  readonly pos: Pos
+  /** Trace length after the step that violated the invariant. */
+  readonly traced: number
+  readonly violation: InvariantViolation
+  readonly view: InvariantViolationView
+}
+
+/** The episode builder and the checkers, after they have seen every step up to `pos`. A checkpoint is a clone of this. */
+export class RunObservers {
   pos: Pos = START_POS
   /** Number of trace events processed. */
   traced = 0
-  readonly episodes: SlowMotionEpisodeBuilder
-  private readonly checkers: InvariantCheckerSet
 
-  private constructor(episodes: SlowMotionEpisodeBuilder, checkers: InvariantCheckerSet) {
-    this.episodes = episodes
-    this.checkers = checkers
+  private constructor(
+    readonly episodes: SlowMotionEpisodeBuilder,
+    readonly checkers: InvariantCheckerSet,
+  ) {}
+
+  static start(recording: Recording, invariants: readonly InvariantDefinition[]): RunObservers {
+    return new RunObservers(
+      new SlowMotionEpisodeBuilder(recording.config),
+      InvariantCheckerSet.of(invariants),
+    )
   }
 
-  static start(recording: Recording, invariants: readonly InvariantDefinition[]): RunAnalyzer {
-    return new RunAnalyzer(new SlowMotionEpisodeBuilder(recording.config), InvariantCheckerSet.of(invariants))
-  }
-
-  get checkerCount(): number {
-    return this.checkers.size
-  }
-
-  clone(): RunAnalyzer {
-    const copy = new RunAnalyzer(this.episodes.clone(), this.checkers.clone())
+  clone(): RunObservers {
+    const copy = new RunObservers(this.episodes.clone(), this.checkers.clone())
     copy.pos = this.pos
     copy.traced = this.traced
     return copy
@@ -44,5 +54,89 @@ export class RunAnalyzer {
     this.pos = sim.pos
     this.traced = sim.trace.length
     return found
+  }
+}
+
+/**
+ * Feeds every step of a run exactly once, in order, to the invariant checkers and the episode builder, and collects the
+ * violations. Neither can run backward, so it keeps checkpoints to rewind to.
+ */
+export class RunAnalyzer {
+  private observers: RunObservers
+  /** In position order. The first is the start of the run. */
+  private checkpoints: RunObservers[]
+  private found: FoundViolation[] = []
+  /** The last result of `violationsAt`, so that consecutive worlds with the same violations share one array. */
+  private shown: readonly InvariantViolationView[] = []
+
+  constructor(recording: Recording, invariants: readonly InvariantDefinition[]) {
+    this.observers = RunObservers.start(recording, invariants)
+    this.checkpoints = [this.observers.clone()]
+  }
+
+  /** Returns to the start of the run, with other checkers. */
+  restart(recording: Recording, invariants: readonly InvariantDefinition[]): void {
+    this.observers = RunObservers.start(recording, invariants)
+    this.checkpoints = [this.observers.clone()]
+    this.found = []
+  }
+
+  /** The position of the last step observed. */
+  get pos(): Pos {
+    return this.observers.pos
+  }
+
+  /** Number of trace events observed. */
+  get traced(): number {
+    return this.observers.traced
+  }
+
+  get episodes(): SlowMotionEpisodeBuilder {
+    return this.observers.episodes
+  }
+
+  get checkerCount(): number {
+    return this.observers.checkers.size
+  }
+
+  /** All violations found so far, in position order. */
+  get violations(): readonly FoundViolation[] {
+    return this.found
+  }
+
+  /** Returns the violations up to and including `pos`. */
+  violationsAt(pos: Pos): readonly InvariantViolationView[] {
+    const count = this.found.findLastIndex((found) => comparePos(found.pos, pos) <= 0) + 1
+    if (count !== this.shown.length || this.shown.at(-1) !== this.found[count - 1]?.view)
+      this.shown = this.found.slice(0, count).map(({ view }) => view)
+    return this.shown
+  }
+
+  /** Processes the step that `sim` just executed. */
+  observe(sim: Simulation): void {
+    for (const violation of this.observers.observe(sim)) {
+      const { invariant, members, detail } = violation
+      const view: InvariantViolationView = { invariant, at: sim.pos.at, members, detail }
+      this.found.push({ pos: sim.pos, traced: sim.trace.length, violation, view })
+    }
+    if (sim.pos.at - this.lastCheckpoint.pos.at >= CHECKPOINT_EVERY) this.saveCheckpoint()
+  }
+
+  /** Returns to the last checkpoint at or before `pos`. The steps after that must be observed again. */
+  rewind(pos: Pos): void {
+    while (this.lastCheckpoint.pos.at > 0 && comparePos(this.lastCheckpoint.pos, pos) > 0)
+      this.checkpoints.pop()
+    this.observers = this.lastCheckpoint.clone()
+    this.found = this.found.filter((found) => comparePos(found.pos, this.pos) <= 0)
+  }
+
+  private get lastCheckpoint(): RunObservers {
+    return this.checkpoints.at(-1) as RunObservers
+  }
+
+  private saveCheckpoint(): void {
+    const count = this.checkpoints.push(this.observers.clone())
+    const isOld = (_: RunObservers, i: number): boolean => i < count - RECENT_CHECKPOINTS
+    this.checkpoints = thinOut(this.checkpoints, count - MAX_CHECKPOINTS, ({ traced }) => traced, isOld)
   }
 }

@@ -1,9 +1,7 @@
-import type { InvariantDefinition, InvariantViolation } from '../../sim/cluster/checkers/checker.ts'
+import type { InvariantDefinition } from '../../sim/cluster/checkers/checker.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { RecordingPlayer } from '../../sim/cluster/player.ts'
-import type { InvariantViolationView } from '../../model/frames/world.ts'
-import { type PacingSegment, PACING_HORIZON_MICROS } from '../../model/frames/episode.ts'
-import type { WriteOutcome } from '../../model/claims/claim.ts'
+import type { PacingSegment } from '../../model/frames/episode.ts'
 import {
   MAX_RUN_MICROS,
   comparePos,
@@ -13,46 +11,23 @@ import {
   type SimMicros,
 } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
-import { thinOut } from '../../base/thin-out.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
-import { estimateMemoryBytes } from '../../sim/cluster/keyframes.ts'
 import { isRemoteTraffic } from '../../model/input/remote-traffic.ts'
 import type { LiveFeed } from './live-feed.ts'
 import { RunHistory } from '../frames/history.ts'
-import { adaptSegmentToView, buildPacingSegment } from './pacing-segments.ts'
 import type { RunAnalysis } from '../frames/world.ts'
-import type { WriteOutcomeIndex } from '../explain/write-outcomes.ts'
 import type { RequestSpan } from '../../model/protocol/messages.ts'
 import { PickedRequest } from './picked-request.ts'
-import { RunAnalyzer } from './run-analyzer.ts'
+import { RunAnalyzer, type FoundViolation } from './run-analyzer.ts'
 import type { OpenedMember } from '../../model/frames/storage.ts'
-import { type RunLimits, RUN_LIMITS } from './run-limits.ts'
+import { type RunLimits, RUN_LIMITS, findLiveCutoff, isMemoryFull } from './run-limits.ts'
+import { adaptSegmentToView, forecastEpisodes, PacingSegments } from './pacing-segments.ts'
 
 const SECOND = 1_000_000
-/** Simulated time between checkpoints of the run analyzer, from which a fork resumes. */
-const CHECKPOINT_EVERY: SimMicros = 5 * SECOND
 /** If a panel query jumps further ahead than this, its player is recreated. */
 const MAX_QUERY_JUMP: SimMicros = 2 * SECOND
-/** Time without an action after which a cluster that can settle is assumed to have settled. */
-export const CLUSTER_SETTLE_MICROS: SimMicros = 10 * SECOND
-/** The number of analyzer checkpoints: the latest ones, and older ones that are spread over the run. */
-const RECENT_CHECKPOINTS = 4
-const MAX_CHECKPOINTS = 12
 /** Trace events between two updates of the memory estimate. */
 const MEMORY_CHECK_EVENTS = 4096
-/** The bytes that the whole-run indexes of `RunHistory` hold per revision. */
-const HISTORY_BYTES_PER_REVISION = 150
-/** The part of its length that a live run forgets at once. */
-const FORGOTTEN_FRACTION = 1 / 4
-
-export interface FoundViolation {
-  readonly pos: Pos
-  /** Trace length after the step that violated the invariant. */
-  readonly traced: number
-  readonly violation: InvariantViolation
-  readonly view: InvariantViolationView
-}
-
 interface SeekableRunOptions {
   /** False for a run that is only queried and never played, to skip the pacing look-ahead at every action. */
   readonly isPaced?: boolean
@@ -77,15 +52,9 @@ export class SeekableRun {
   readonly live: LiveFeed | null
   private readonly isPaced: boolean
   private readonly limits: RunLimits
-  private analyzer: RunAnalyzer
-  private closed: PacingSegment[] = []
+  private readonly analyzer: RunAnalyzer
+  private readonly pacing = new PacingSegments()
   private picked: PickedRequest | null = null
-  private found: FoundViolation[] = []
-  /** The last result of `violationsAt`, so that consecutive worlds with the same violations share one array. */
-  private shown: readonly InvariantViolationView[] = []
-  private checkpoints: RunAnalyzer[]
-  /** Write outcomes simulated beyond `reach`, to find out how pending writes end. */
-  private ahead: { readonly until: SimMicros; readonly outcomes: WriteOutcomeIndex } | null = null
   /** Separate player for panel queries. It trails the playhead, so the next query is usually close by. */
   private queryPlayer: RecordingPlayer | null = null
 
@@ -98,17 +67,14 @@ export class SeekableRun {
     this.limits = limits
     this.live = live
     this.player = RecordingPlayer.start(recording, limits)
-    this.analyzer = RunAnalyzer.start(recording, invariants)
-    this.checkpoints = [this.analyzer.clone()]
+    this.analyzer = new RunAnalyzer(recording, invariants)
   }
 
   /** Installs lazily loaded checkers and rechecks everything simulated so far. */
   installCheckers(invariants: readonly InvariantDefinition[]): void {
     const { pos } = this.analyzer
-    this.analyzer = RunAnalyzer.start(this.recording, invariants)
-    this.checkpoints = [this.analyzer.clone()]
-    this.found = []
-    RecordingPlayer.start(this.recording, this.limits).runTo(pos, (sim) => this.checkInvariants(sim))
+    this.analyzer.restart(this.recording, invariants)
+    RecordingPlayer.start(this.recording, this.limits).runTo(pos, (sim) => this.analyzer.observe(sim))
   }
 
   get sim(): Simulation {
@@ -122,6 +88,11 @@ export class SeekableRun {
   /** The furthest position ever simulated. */
   get reach(): Pos {
     return this.analyzer.pos
+  }
+
+  /** The trace length at `reach`. */
+  get reachTraced(): number {
+    return this.analyzer.traced
   }
 
   /** The last instant that may be simulated, even on a clone. Only a live run has one. */
@@ -146,25 +117,14 @@ export class SeekableRun {
     return pos.at > last ? posAtEndOfInstant(last) : pos
   }
 
-  /** Number of active invariant checkers, or null once a disk was tampered with or imported. */
-  get checkers(): number | null {
-    return this.sim.tampered ? null : this.analyzer.checkerCount
-  }
-
-  /** The run's pacing segments for the cluster view. */
-  get segments(): readonly PacingSegment[] {
-    return this.segmentsFor(null)
-  }
-
   /**
    * Returns the pacing segments after the first `skip`, for the inside of a member or with null for the cluster. The
    * last is open-ended.
    */
   segmentsFor(opened: OpenedMember | null, skip = 0): readonly PacingSegment[] {
-    const open = buildPacingSegment(this.analyzer.episodes, this.closed.at(-1)?.to ?? START_POS, null)
-    return [...this.closed.slice(skip), open].map((segment) =>
-      adaptSegmentToView(this.picked?.applyTo(segment) ?? segment, opened),
-    )
+    return this.pacing
+      .list(this.analyzer.episodes, skip)
+      .map((segment) => adaptSegmentToView(this.picked?.applyTo(segment) ?? segment, opened))
   }
 
   /** Moves to just before a remote client's request, and follows that one until the next pick or fork. */
@@ -180,56 +140,22 @@ export class SeekableRun {
   }
 
   get closedSegments(): number {
-    return this.closed.length
+    return this.pacing.closedCount
   }
 
   get violations(): readonly FoundViolation[] {
-    return this.found
+    return this.analyzer.violations
   }
 
   /** Returns the data besides the simulation that is needed to project the world at `pos`. */
   analysisAt(pos: Pos): RunAnalysis {
     return {
-      violations: this.violationsAt(pos),
-      checkers: this.checkers,
+      violations: this.analyzer.violationsAt(pos),
+      // The invariants no longer apply once a disk was tampered with or imported.
+      checkers: this.sim.tampered ? null : this.analyzer.checkerCount,
       outcomes: this.history.outcomes,
       picked: this.pickedAt(pos),
     }
-  }
-
-  /**
-   * Returns the eventual outcome of a client's write. Looks well past `at` and the last action, simulating ahead on a
-   * clone if needed, so the result does not depend on how much has been played.
-   */
-  writeOutcome(at: SimMicros, request: number): WriteOutcome | null {
-    const lastAction = this.recording.inputs.findLast(({ input }) => !isRemoteTraffic(input))
-    const settledAt = Math.max(at, lastAction?.pos.at ?? 0) + CLUSTER_SETTLE_MICROS
-    const until = Math.min(settledAt, this.knownUntil)
-    const outcomes = this.outcomesTo(until)
-    return outcomes.outcomeOf(request, outcomes.settledBy(until))
-  }
-
-  private outcomesTo(until: SimMicros): WriteOutcomeIndex {
-    if (this.reach.at >= until) return this.history.outcomes
-    if (this.ahead !== null && this.ahead.until >= until) return this.ahead.outcomes
-    const outcomes = this.history.outcomes.clone()
-    let { traced } = this.analyzer
-    const player = this.player.clone()
-    player.seek(this.reach)
-    player.runTo(posAtEndOfInstant(until), ({ trace }) => {
-      for (const event of trace.since(traced)) outcomes.observe(event)
-      traced = Math.max(traced, trace.length)
-    })
-    this.ahead = { until, outcomes }
-    return outcomes
-  }
-
-  private violationsAt(pos: Pos): readonly InvariantViolationView[] {
-    let count = this.found.length
-    while (count > 0 && comparePos((this.found[count - 1] as FoundViolation).pos, pos) > 0) count--
-    if (count !== this.shown.length || this.shown.at(-1) !== this.found[count - 1]?.view)
-      this.shown = this.found.slice(0, count).map(({ view }) => view)
-    return this.shown
   }
 
   /** Plays forward to `pos`, calling `each` after every step. */
@@ -246,16 +172,7 @@ export class SeekableRun {
       next = player.nextPos()
     ) {
       this.live?.verify(this.sim, next.at)
-      const input = this.recording.inputs[player.inputsDone]
-      if (
-        this.isPaced &&
-        input !== undefined &&
-        comparePos(this.analyzer.pos, next) < 0 &&
-        this.comesNext(input.pos) &&
-        !isRemoteTraffic(input.input)
-      ) {
-        this.closeSegment(this.sim.pos.at < input.pos.at ? { at: input.pos.at, seq: 0 } : this.sim.pos)
-      }
+      if (this.isPaced && comparePos(this.reach, next) < 0) this.closeSegmentIfActionIsNext()
       player.runTo(next, step)
     }
     player.runTo(target)
@@ -283,11 +200,10 @@ export class SeekableRun {
    * input that `recording` has there.
    */
   fork(pos: Pos, recording: Recording): void {
-    if (comparePos(pos, this.analyzer.pos) < 0) this.forgetAfter(pos)
-    const start = comparePos(this.analyzer.pos, this.sim.pos) < 0 ? this.analyzer.pos : this.sim.pos
+    if (comparePos(pos, this.reach) < 0) this.forgetAfter(pos)
+    const start = comparePos(this.reach, this.sim.pos) < 0 ? this.reach : this.sim.pos
     this.player = this.player.fork(recording, start)
     this.queryPlayer = null
-    this.ahead = null
     this.picked = null
     this.advance(pos)
   }
@@ -342,7 +258,7 @@ export class SeekableRun {
       this.history.observe(event, sim)
       if (event.kind === 'input') this.live?.countReplayed(event.input)
     }
-    this.checkInvariants(sim)
+    this.analyzer.observe(sim)
     const hasCrossed = (interval: number): boolean =>
       Math.floor(sim.trace.length / interval) > Math.floor(traced / interval)
     if (hasCrossed(this.limits.events / 2)) {
@@ -351,73 +267,40 @@ export class SeekableRun {
     }
     if (hasCrossed(MEMORY_CHECK_EVENTS)) {
       const indexed = this.live === null ? this.history.revisions.length : 0
-      const bytes = estimateMemoryBytes(sim) + indexed * HISTORY_BYTES_PER_REVISION
-      if (bytes >= this.limits.clusterBytes) this.memoryFullAt ??= sim.pos.at
+      if (isMemoryFull(this.limits, sim, indexed)) this.memoryFullAt ??= sim.pos.at
     }
-  }
-
-  private checkInvariants(sim: Simulation): void {
-    for (const violation of this.analyzer.observe(sim)) {
-      const { invariant, members, detail } = violation
-      const view: InvariantViolationView = { invariant, at: sim.pos.at, members, detail }
-      this.found.push({ pos: sim.pos, traced: sim.trace.length, violation, view })
-    }
-    if (sim.pos.at - (this.checkpoints.at(-1) as RunAnalyzer).pos.at >= CHECKPOINT_EVERY) this.checkpoint()
-  }
-
-  private checkpoint(): void {
-    this.checkpoints.push(this.analyzer.clone())
-    const { length } = this.checkpoints
-    const isOld = (_: RunAnalyzer, i: number): boolean => i < length - RECENT_CHECKPOINTS
-    this.checkpoints = thinOut(this.checkpoints, length - MAX_CHECKPOINTS, ({ traced }) => traced, isOld)
   }
 
   /**
-   * Closes the pacing segment at an action. Pacing before an action may only use the run as it would continue without it.
-   * A live run has already been shown up to there, so it keeps the pacing that it had.
+   * Closes the pacing segment if the next step is a user action. Pacing before an action may only use the run as it would
+   * continue without it. A live run has already been shown up to there, so it keeps the pacing that it had.
    */
-  private closeSegment(to: Pos): void {
-    const from = this.closed.at(-1)?.to ?? START_POS
-    const episodes = this.analyzer.episodes.clone()
-    const ahead = this.sim.clone()
-    let traced = ahead.trace.length
-    const until = this.live === null ? to.at + PACING_HORIZON_MICROS : -Infinity
-    for (let next = ahead.nextAt(); next !== null && next <= until; next = ahead.nextAt()) {
-      ahead.step()
-      for (const event of ahead.trace.since(traced)) episodes.observe(event)
-      traced = ahead.trace.length
-    }
-    this.closed.push(buildPacingSegment(episodes, from, to))
+  private closeSegmentIfActionIsNext(): void {
+    const next = this.recording.inputs[this.player.inputsDone]
+    if (next === undefined || !this.comesNext(next.pos) || isRemoteTraffic(next.input)) return
+    const { sim } = this
+    const { episodes } = this.analyzer
+    const to = sim.pos.at < next.pos.at ? { at: next.pos.at, seq: 0 } : sim.pos
+    this.pacing.close(this.live === null ? forecastEpisodes(episodes, sim, to.at) : episodes.clone(), to)
   }
 
   /** Drops the oldest inputs, keyframes and history of a live run that is over its limits, but never the current position. */
   private forgetDistantPast(live: LiveFeed): void {
-    const { liveMicros, liveInputBytes, history } = this.limits
-    const length = this.reach.at - this.earliestAt
-    if (length <= liveMicros && live.replayedBytes <= liveInputBytes) return
-    const cut = Math.min(this.earliestAt + length * FORGOTTEN_FRACTION, this.sim.pos.at)
-    // Whole seconds, so that a playhead near the start does not trigger this on every frame.
-    const earliestAt = Math.floor(cut / SECOND) * SECOND
-    if (earliestAt <= this.earliestAt) return
-    const start = this.player.forgetBefore({ at: earliestAt - history, seq: 0 })
+    const extent = { from: this.earliestAt, to: this.reach.at, inputBytes: live.replayedBytes }
+    const cutoff = findLiveCutoff(this.limits, extent, this.sim.pos.at)
+    if (cutoff === null) return
+    const start = this.player.forgetBefore({ at: cutoff - this.limits.history, seq: 0 })
     live.forget(start.inputsDone)
     this.history.forgetBefore(start.sim)
-    this.earliestAt = earliestAt
+    this.earliestAt = cutoff
     this.queryPlayer = null
   }
 
+  /** Discards the derived data after `pos`, and some before it, which moves `reach` back. */
   private forgetAfter(pos: Pos): void {
-    while (
-      (this.checkpoints.at(-1) as RunAnalyzer).pos.at > 0 &&
-      comparePos((this.checkpoints.at(-1) as RunAnalyzer).pos, pos) > 0
-    ) {
-      this.checkpoints.pop()
-    }
-    const last = this.checkpoints.at(-1) as RunAnalyzer
-    this.analyzer = last.clone()
-    this.history.truncateFrom(last.traced)
-    if (last.pos.at < (this.memoryFullAt ?? 0)) this.memoryFullAt = null
-    this.closed = this.closed.filter(({ to }) => to !== null && comparePos(to, last.pos) < 0)
-    this.found = this.found.filter((found) => comparePos(found.pos, last.pos) <= 0)
+    this.analyzer.rewind(pos)
+    this.history.truncateFrom(this.reachTraced)
+    this.pacing.truncateFrom(this.reach)
+    if (this.reach.at < (this.memoryFullAt ?? 0)) this.memoryFullAt = null
   }
 }

@@ -28,7 +28,8 @@ import { getEntryReplicationStatus } from '../../../src/model/frames/entry-statu
 import { explainStorageEvent } from '../../../src/worker/explain/explain.ts'
 import { isStorageEvent } from '../../../src/model/events/storage-topics.ts'
 import { hasWhyCard } from '../../../src/model/events/event-display.ts'
-import { SeekableRun, CLUSTER_SETTLE_MICROS } from '../../../src/worker/run/seekable-run.ts'
+import { CLUSTER_SETTLE_MICROS } from '../../../src/worker/explain/forecast-write.ts'
+import { SeekableRun } from '../../../src/worker/run/seekable-run.ts'
 import { buildWhyCardInputs, buildWhyCard, buildWhyCardResponse } from '../../../src/worker/panels/why.ts'
 import { ContradictionFinder } from './contradictions.ts'
 
