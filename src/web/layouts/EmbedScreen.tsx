@@ -82,7 +82,7 @@ export function EmbedScreen({ embed }: { readonly embed: EmbedSettings }) {
         {/* The buttons and the story navigation precede the stage's controls in tab order. */}
         {playground !== undefined && !isLocked ? (
           <div className={styles.buttons}>
-            <PlaygroundBar view={playground} onReset={() => playAction(session, reload())} />
+            <PlaygroundBar view={playground} onReset={() => playAction(session, reload)} />
           </div>
         ) : (
           hasActions && (

@@ -100,14 +100,13 @@ export function createRunMutationMethods(
 
 /**
  * Plays until the playhead reaches `end`, then pauses again if playback was paused before. Resolves to false if the run
- * changes, the playhead moves back or `signal` aborts first.
+ * changes or the playhead moves back first.
  */
 function playUntil(
   store: StoreApi<AppState>,
   modes: UiModesActor,
   getPos: () => Pos,
   end: Pos,
-  signal?: AbortSignal,
 ): Promise<boolean> {
   const allowSleep = keepAwake()
   const { epoch } = store.getState().run
@@ -117,21 +116,15 @@ function playUntil(
   return new Promise((resolve) => {
     const check = (): void => {
       const now = getPos()
-      const isInterrupted =
-        signal?.aborted === true || store.getState().run.epoch !== epoch || comparePos(now, last) < 0
+      const isInterrupted = store.getState().run.epoch !== epoch || comparePos(now, last) < 0
       last = now
       if (!isInterrupted && comparePos(now, end) < 0) return
-      stop()
+      unsubscribe()
       if (!isInterrupted && wasPaused) modes.send({ type: 'PAUSE' })
       allowSleep()
       resolve(!isInterrupted)
     }
     const unsubscribe = store.subscribe(check)
-    const stop = (): void => {
-      unsubscribe()
-      signal?.removeEventListener('abort', check)
-    }
-    signal?.addEventListener('abort', check)
     check()
   })
 }

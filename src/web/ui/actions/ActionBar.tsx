@@ -219,7 +219,7 @@ function CrashItems() {
   const crash = (label: 'actions.crashLeader' | 'actions.crashMember', name: Name): BarAction => ({
     id: label,
     label: t(label, { name }),
-    run: () => playAction(session, session.act({ kind: 'crash', member: name })),
+    run: () => playAction(session, () => session.act({ kind: 'crash', member: name })),
   })
   const crashes = [
     ...(leader === null ? [] : [crash('actions.crashLeader', leader)]),

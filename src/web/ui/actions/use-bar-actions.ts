@@ -43,7 +43,7 @@ export function useBarActions() {
   const act = (id: string, label: string, change: () => Promise<void>): BarAction => ({
     id,
     label,
-    run: () => playAction(session, change()),
+    run: () => playAction(session, change),
   })
   const arm = (label: string, tool: ArmedStageTool): BarAction => ({
     id: tool.kind,
@@ -149,6 +149,6 @@ export function useRestartActions(): readonly BarAction[] {
   return names.map((name) => ({
     id: 'restart',
     label: t('actions.restartMember', { name }),
-    run: () => playAction(session, session.act({ kind: 'restart', member: name })),
+    run: () => playAction(session, () => session.act({ kind: 'restart', member: name })),
   }))
 }

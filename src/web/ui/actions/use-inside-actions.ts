@@ -42,7 +42,7 @@ export function useInsideActions(name: Name) {
     },
   )
   const isStopped = status !== 'running'
-  const act = (input: Input): void => playAction(session, session.act(input))
+  const act = (input: Input): void => playAction(session, () => session.act(input))
   const send = (request: ClientRequest, to: Name): void =>
     act({ kind: 'client', client: USER_CLIENT_NAME, request, to: [to] })
   const write = (id: string, label: string, request: () => ClientRequest): BarAction => ({

@@ -26,7 +26,7 @@ export function RemoveMemberButton() {
     <button
       type="button"
       className={`${controls.button} ${controls.solid} ${styles.followUp}`}
-      onClick={() => playAction(session, session.removeMember(name))}
+      onClick={() => playAction(session, () => session.removeMember(name))}
     >
       {t('remove', { name })}
     </button>

@@ -3,11 +3,12 @@ import type { Input } from '../../../model/input/input.ts'
 import { listSlotComponents } from '../../session/pages/features.ts'
 
 /**
- * Plays what an action that has just been requested causes. With reduced motion, the user steps through it instead,
- * except in an embedded playground, which has no buttons for that.
- * It does not wait for `_action`: playback resumes before the action is applied, because an instant at which it stands paused is drawn already finished.
+ * Starts an action and plays what it causes. With reduced motion, the user steps through it instead, except in an
+ * embedded playground, which has no buttons for that.
  */
-export function playAction(session: Session, _action: Promise<unknown>): void {
+export function playAction(session: Session, start: () => Promise<unknown>): void {
+  // Not awaited: playback must resume first, because an instant at which it stands paused is drawn already finished.
+  void start()
   const { motion, embed } = session.store.getState().view
   if (motion === 'full' || embed?.playground !== undefined) session.play()
 }

@@ -63,7 +63,11 @@ export const AddMemberSeat = memo(function AddMemberSeat() {
   const session = useSession()
   if (!useStageControls().hasSeat) return null
   return (
-    <button type="button" className={styles.seat} onClick={() => playAction(session, session.addMember())}>
+    <button
+      type="button"
+      className={styles.seat}
+      onClick={() => playAction(session, () => session.addMember())}
+    >
       <span>
         <Plus size={24} strokeWidth={1.6} aria-hidden />
       </span>

@@ -18,18 +18,22 @@ export function handleMemberClick(
   }
   switch (armed.kind) {
     case 'crash':
-    case 'pause':
-      return finishTool(session, session.act({ kind: armed.kind, member: name }))
+    case 'pause': {
+      const fault = { kind: armed.kind, member: name }
+      return finishTool(session, () => session.act(fault))
+    }
     case 'remove':
-      return finishTool(session, session.removeMember(name))
+      return finishTool(session, () => session.removeMember(name))
     case 'slow-disk':
-      return finishTool(session, session.act(createSlowDiskFault(name)))
-    case 'cut':
+      return finishTool(session, () => session.act(createSlowDiskFault(name)))
+    case 'cut': {
       if (armed.from === null || armed.from === name) {
         session.armTool({ kind: 'cut', from: armed.from === name ? null : name })
         return
       }
-      return finishTool(session, sendSimInputs(session, createLinkCutFaults(armed.from, name)))
+      const faults = createLinkCutFaults(armed.from, name)
+      return finishTool(session, () => sendSimInputs(session, faults))
+    }
     case 'partition': {
       const side = armed.side.includes(name)
         ? armed.side.filter((one) => one !== name)
@@ -42,15 +46,18 @@ export function handleMemberClick(
 /** Applies the partition picked with the partition tool. Returns false and does nothing if no member is picked. */
 export function applyPickedPartition(session: Session, world: World, armed: ArmedStageTool | null): boolean {
   if (armed?.kind !== 'partition' || armed.side.length === 0) return false
-  finishTool(session, session.act(createPartitionFault(world, armed.side)))
+  finishTool(session, () => session.act(createPartitionFault(world, armed.side)))
   return true
 }
 
-/** Deactivates the tool, closes any menu that could cover the effect of its action, and then resumes playback. */
-function finishTool(session: Session, action: Promise<void>): void {
-  session.armTool(null)
-  session.select(null)
-  playAction(session, action)
+/** Plays the tool's action, deactivates the tool, and closes any menu that could cover the effect. */
+function finishTool(session: Session, start: () => Promise<void>): void {
+  playAction(session, () => {
+    const action = start()
+    session.armTool(null)
+    session.select(null)
+    return action
+  })
 }
 
 /** Duration of an fsync on a disk made slow from the stage, in simulated microseconds. */

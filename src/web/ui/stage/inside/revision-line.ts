@@ -69,9 +69,8 @@ export function sendRevisionLine(session: Session, line: RevisionLine): void {
   // A learner serves reads, but rejects a compaction.
   const to =
     (line.kind === 'compact' && member.isLearner ? moment?.world.cluster.leader : null) ?? member.name
-  const sending = session.act({ kind: 'client', client: USER_CLIENT_NAME, request, to: [to] })
-  playAction(
-    session,
-    sending.then(() => session.setView({ line: null })),
-  )
+  playAction(session, async () => {
+    await session.act({ kind: 'client', client: USER_CLIENT_NAME, request, to: [to] })
+    session.setView({ line: null })
+  })
 }
