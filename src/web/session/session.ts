@@ -1,7 +1,5 @@
 import type { StoreApi } from 'zustand/vanilla'
 
-import type { Result } from '../../base/result.ts'
-import type { PanelQuery, PanelResponseOf } from '../../model/panels/panel.ts'
 import type { Pos } from '../../model/position.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import type { UserError } from '../../model/errors/user-error.ts'
@@ -15,9 +13,8 @@ import type { PlayheadMethods } from './methods/playhead-methods.ts'
 import type { TourMethods } from './tour.ts'
 import type { ViewStateMethods } from './methods/view-methods.ts'
 import type { PageNavigator } from './pages/navigation.ts'
-import type { WorkerQuery } from '../../model/protocol/queries.ts'
-import type { WorkerResult } from '../../model/protocol/messages.ts'
 import type { LiveRunControls } from './run/live-run.ts'
+import type { WorkerMethods } from './methods/worker-methods.ts'
 
 /**
  * The single interface through which pointer, keyboard, URL and scripts control playback and the worker. Components
@@ -30,7 +27,8 @@ export interface Session
     PlayheadMethods,
     RunMutationMethods,
     TourMethods,
-    ViewStateMethods {
+    ViewStateMethods,
+    WorkerMethods {
   readonly store: StoreApi<AppState>
   /** The modes state machine. Components read it with `useUiModeSelector`. */
   readonly modes: UiModesActor
@@ -48,20 +46,6 @@ export interface Session
 
   /** Advances playback. Called once per animation frame with a monotonic time in milliseconds. */
   frame(nowMs: number): void
-  /**
-   * Queries the worker for panel data at the displayed moment, or at `at`. The result includes the position it
-   * describes.
-   */
-  queryPanel<Q extends PanelQuery>(
-    query: Q,
-    at?: Pos,
-  ): Promise<Result<{ readonly at: Pos; readonly view: PanelResponseOf<Q> }, UserError>>
-  /** Sends one of the `WorkerQueries`, which leave the run unchanged. Its kind determines the type of the response. */
-  readonly query: <Q extends WorkerQuery>(query: Q) => Promise<WorkerResult<Q['kind']>>
-  /** Resolves when the first run is shown, or has failed to load. */
-  loaded(): Promise<void>
-  /** Starts a new worker with the same recording after a crash. */
-  restart(): Promise<void>
   /** Starts a separate worker, to keep the user's files apart from the simulation. Pass it to a `WorkerClient`, and disconnect that when done. */
   spawnWorker(): Promise<Worker>
 

@@ -15,6 +15,9 @@ import type { StepActor } from '../steps/step-machine.ts'
 import { LEARN_ROUTE, PLAYGROUND_ROUTE, type Route } from './route.ts'
 import { type AppState, type UiViewState, isRunPrivate } from '../store/app-state.ts'
 import { routeToStoryPage, type PageSpec, getPage } from './pages.ts'
+import { selectPlaybackMode, type UiModesActor } from '../modes/modes.ts'
+import type { FramePlayer } from '../run/frame-player.ts'
+import type { WorkerRunManager } from '../run/run-manager.ts'
 
 /** Changes the top-level page. `app/router.ts` records each change in the URL and the browser history. */
 export interface PageNavigator {
@@ -51,16 +54,13 @@ interface StoryOrigin {
   readonly storyId?: string
 }
 
-/**
- * @param saveRun Returns a function that restores the current run, its playhead and its undo stack.
- * @param play Loads a recording and plays it from `at`, or from the start.
- */
 export function createPageNavigator(
   store: StoreApi<AppState>,
+  frames: FramePlayer,
+  manager: WorkerRunManager,
+  modes: UiModesActor,
   story: StoryActor,
   player: StepActor,
-  saveRun: () => () => Promise<void>,
-  play: (recording: Recording, at?: Pos) => Promise<void>,
 ): PageNavigator {
   let origin: StoryOrigin | null = null
   /** The origin whose run is being restored. Until it arrives, the store still holds the story's run. */
@@ -68,6 +68,25 @@ export function createPageNavigator(
 
   /** Whether the run is that of a recorded story. It must not outlive the story, outside of which nothing locks it. */
   let hasRecordedRun = false
+
+  /** Loads a recording and plays it from `at`, or from the start. */
+  const play = (recording: Recording, at?: Pos): Promise<void> => {
+    const loaded = manager.load(recording, at ?? null)
+    if (store.getState().view.motion === 'full') modes.send({ type: 'PLAY' })
+    return loaded
+  }
+
+  /** Returns a function that restores the current run, with its playhead, undo stack and playback mode. */
+  const saveRun = (): (() => Promise<void>) => {
+    const { recording, userActions } = store.getState().run
+    const at = frames.currentPos()
+    const wasPlaying = selectPlaybackMode(modes.getSnapshot()) === 'playing'
+    return async () => {
+      if (recording === null) return
+      modes.send({ type: wasPlaying ? 'PLAY' : 'PAUSE' })
+      await manager.load(recording, at, { undo: userActions })
+    }
+  }
 
   const saveOrigin = (route: Route, onReturn?: () => void): StoryOrigin => {
     const { view, run } = restoring?.state ?? store.getState()

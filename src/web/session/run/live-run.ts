@@ -1,7 +1,9 @@
 import type { LiveRunExtension, WorkerResult } from '../../../model/protocol/messages.ts'
 import type { Pos, SimMicros } from '../../../model/position.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
-import type { LiveRunSource } from './run-manager.ts'
+import type { LiveRunSource, WorkerRunManager } from './run-manager.ts'
+import type { FramePlayer } from './frame-player.ts'
+import type { WorkerClient } from './worker-client.ts'
 
 /** The session methods with which a feature feeds and plays a live run. */
 export interface LiveRunControls {
@@ -20,4 +22,24 @@ export interface LiveRunControls {
   setMinGrain(grain: SimMicros): void
   /** Returns whether the loaded frames batch several steps each. */
   isCoarse(): boolean
+}
+
+export function createLiveRunControls(
+  frames: FramePlayer,
+  run: WorkerRunManager,
+  client: WorkerClient,
+): LiveRunControls {
+  return {
+    open: (start, source) => {
+      run.source = source
+      return run.open(start, null)
+    },
+    fail: (text) => run.fail({ why: 'message', text }),
+    extend: (extension) => client.extend(extension),
+    catchUp: (to) => client.request({ kind: 'catch-up', to }),
+    reset: (pos) => run.seek({ kind: 'pos', pos }),
+    stopAt: (until) => frames.direct(until === null ? null : { until, holds: 'motion' }),
+    setMinGrain: (grain) => frames.setMinGrain(grain),
+    isCoarse: () => frames.isCoarse(),
+  }
 }

@@ -9,9 +9,10 @@ import type {
   WorkerRequest,
   WorkerResult,
   SeekTarget,
+  WorkerCrash,
 } from '../../../model/protocol/messages.ts'
 import { parseRecording } from '../../../model/recording/recording-parse.ts'
-import type { Pos } from '../../../model/position.ts'
+import type { Pos, SimMicros } from '../../../model/position.ts'
 import { formatUserError } from '../../../model/errors/user-error-text.ts'
 import type { UserError } from '../../../model/errors/user-error.ts'
 import { getOpenedMember, getInsideView, loadInsideView } from '../inside-member.ts'
@@ -165,6 +166,15 @@ export class WorkerRunManager {
     const opened = getOpenedMember(this.store.getState())
     const extras = { ...options, ...(this.source && { isLive: true }) }
     return this.requestDrawable({ kind: 'load', recording: parsed.value, at, opened, ...extras })
+  }
+
+  /** Reports that the worker has crashed. The page's own recording and `playhead` stand in if the worker sent none. */
+  halt({ message, at, recording }: WorkerCrash, playhead: SimMicros): void {
+    const last =
+      recording === null
+        ? { at: playhead, recording: this.store.getState().run.recording }
+        : { at, recording }
+    this.store.setState({ status: { kind: 'halted', message, ...last } })
   }
 
   /** Reports that no run could be started. */

@@ -1,5 +1,9 @@
+import type { Pos } from '../../../model/position.ts'
+import { computeLinkFingerprint } from '../../../model/recording/link-fingerprint.ts'
 import type { Session } from '../session.ts'
 import { isRunPrivate } from '../store/app-state.ts'
+import { isStoryRecorded } from '../story/story-machine.ts'
+import { formatMomentUrlHash, formatStoryUrlHash } from './format-url.ts'
 
 /** Error message given instead of a link or API reply while the run starts from the user's files. */
 export const PRIVATE_DATA_OPEN_MESSAGE = 'private data open'
@@ -8,4 +12,31 @@ export const PRIVATE_DATA_OPEN_MESSAGE = 'private data open'
 export function findLinkObstacle({ store, isLive }: Pick<Session, 'store' | 'isLive'>): string | null {
   if (isRunPrivate(store.getState())) return PRIVATE_DATA_OPEN_MESSAGE
   return isLive ? 'a live run has no link' : null
+}
+
+/** Implements `Session.link`. `currentPos` is the playhead's position, which is used if `at` is undefined. */
+export function formatSessionLink(
+  session: Session,
+  pageUrl: string | undefined,
+  currentPos: Pos,
+  at?: Pos,
+): string {
+  const obstacle = findLinkObstacle(session)
+  if (obstacle !== null) throw new Error(obstacle)
+  const page = pageUrl ?? (typeof location === 'undefined' ? '' : location.href.split('#', 1)[0])
+  const story = session.story.getSnapshot()
+  const { source, step } = story.context
+  if (source !== null && (story.hasTag('narrating') || isStoryRecorded(story)))
+    return `${page}#${formatStoryUrlHash(source, step)}`
+  const { route, view, moment } = session.store.getState()
+  const exercise = story.hasTag('attempting') ? source : null
+  const fingerprint = at === undefined && moment !== null ? computeLinkFingerprint(moment.world) : null
+  const hash = formatMomentUrlHash(
+    { view, route },
+    session.recording(),
+    at ?? currentPos,
+    exercise,
+    fingerprint,
+  )
+  return `${page}#${hash}`
 }

@@ -1,0 +1,54 @@
+/** Connects the modes machine to the browser and to playback. */
+import { watchUserActivity } from '../activity.ts'
+import type { NoticePublisher } from '../notice-publisher.ts'
+import type { FramePlayer } from '../run/frame-player.ts'
+import type { WorkerRunManager } from '../run/run-manager.ts'
+import { isStoryNarrating, isStoryRecorded, type StoryActor } from '../story/story-machine.ts'
+import { selectPlaybackMode, type UiModesActor } from './modes.ts'
+
+/**
+ * Starts the machine and sends it the user's activity. Returns a function that stops the latter. Of two side-by-side
+ * sessions, only the main one does this.
+ */
+export function startModes(modes: UiModesActor, play: boolean): () => void {
+  modes.start()
+  if (play) modes.send({ type: 'PLAY' })
+  return watchUserActivity({
+    onActivity: () => modes.send({ type: 'ACTIVITY' }),
+    onHidden: () => modes.send({ type: 'HIDE' }),
+    onVisible: () => modes.send({ type: 'SHOW' }),
+  })
+}
+
+/** Notifies the frame player of every change of mode. Returns a function that stops this. */
+export function syncFramesWithMode(
+  frames: FramePlayer,
+  run: WorkerRunManager,
+  modes: UiModesActor,
+): () => void {
+  let mode = selectPlaybackMode(modes.getSnapshot())
+  const subscription = modes.subscribe((now) => {
+    const before = mode
+    mode = selectPlaybackMode(now)
+    frames.handleModeChange()
+    // Fast playback batches steps, so reload them at full resolution on pause.
+    if (mode === 'paused' && before === 'playing' && frames.isCoarse())
+      void run.seek({ kind: 'pos', pos: frames.currentPos() })
+  })
+  return () => subscription.unsubscribe()
+}
+
+/** Pauses playback, which has reached the end of the run, and shows the reason. */
+export function pauseAtRunEnd(
+  modes: UiModesActor,
+  story: StoryActor,
+  notices: NoticePublisher,
+  why: 'run-ends' | 'memory-full',
+): void {
+  // The end of a recorded session needs no explanation.
+  const isExpected = why === 'run-ends' && isStoryRecorded(story.getSnapshot())
+  // A story's last step may be there, and the step player stops by itself.
+  if (isExpected && isStoryNarrating(story.getSnapshot())) return
+  modes.send({ type: 'PAUSE' })
+  if (!isExpected) notices.showError({ why })
+}
