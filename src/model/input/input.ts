@@ -25,6 +25,7 @@ import {
 } from './input-fields.ts'
 import { MAX_TOKEN_LENGTH } from './request-parse.ts'
 import type { Name } from '../name.ts'
+import { STORAGE_SETTINGS } from '../recording/config.ts'
 
 /** The definition of one kind of input: its fields, lab script syntax and fuzzing weight. */
 export interface SimInputSpec {
@@ -42,10 +43,6 @@ export interface SimInputSpec {
 }
 
 const MAX_INTEGER = Number.MAX_SAFE_INTEGER
-
-/** The settings that a `limit` input can change. */
-export const STORAGE_SETTINGS = ['walSegmentBytes', 'snapshotCount', 'maxWals'] as const
-export type StorageSetting = (typeof STORAGE_SETTINGS)[number]
 
 /**
  * All kinds of input. An input changes the simulation and is recorded with its position. It is stored resolved:

@@ -1,6 +1,6 @@
 import type { TermAndIndex } from '../raft-state.ts'
 import type { Name } from '../name.ts'
-import type { StorageSetting } from '../input/input.ts'
+import type { StorageSetting } from '../recording/config.ts'
 import type { SimMicros } from '../position.ts'
 import type { WalRecordDetails, WalSegmentRecords } from './bytes.ts'
 

@@ -12,6 +12,10 @@ import {
 import { quorumSize } from '../../base/quorum.ts'
 import type { SimMicros } from '../position.ts'
 
+/** The settings that a `limit` input can change. */
+export const STORAGE_SETTINGS = ['walSegmentBytes', 'snapshotCount', 'maxWals'] as const
+export type StorageSetting = (typeof STORAGE_SETTINGS)[number]
+
 /**
  * The configuration of a simulated cluster. Every field is stored in the recording, and durations have their unit in
  * the name.

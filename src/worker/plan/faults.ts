@@ -1,5 +1,6 @@
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
-import { STORAGE_SETTINGS, type Input } from '../../model/input/input.ts'
+import { STORAGE_SETTINGS } from '../../model/recording/config.ts'
+import type { Input } from '../../model/input/input.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import type { Rehearsal } from './rehearsal.ts'

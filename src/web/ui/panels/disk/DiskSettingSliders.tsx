@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'react'
 import { useT } from '../../kit/use-t.ts'
 import { useSession, useActionsLocked } from '../../../session/session-context.tsx'
 import type { DiskFilesView } from '../../../../model/panels/disk.ts'
-import type { StorageSetting } from '../../../../model/input/input.ts'
+import type { StorageSetting } from '../../../../model/recording/config.ts'
 import { formatThousands } from './format-files.ts'
 import styles from './DiskSettingSliders.module.css'
 
