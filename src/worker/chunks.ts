@@ -3,6 +3,7 @@ import type { RunCommands, WorkerRequest } from '../model/protocol/messages.ts'
 import type { InvariantDefinition } from '../sim/cluster/checkers/checker.ts'
 import { type RunBeforeAction, interruptsPlan } from './actions/undo-history.ts'
 import type { Pos } from '../model/position.ts'
+import type { planDemo } from './plan/demos/plan-demo.ts'
 import type * as planner from './plan/planner.ts'
 import type { QueryHandlers, WorkerFeature } from './query-handler.ts'
 import type * as lines from './actions/run-line.ts'
@@ -14,6 +15,8 @@ export interface WorkerChunks extends QueryHandlers {
   readonly line: typeof lines
   /** Plans the actions that take several inputs. */
   readonly plan: typeof planner
+  /** Plans a demo. */
+  readonly demo: typeof planDemo
   /** Follows the member that the inside view shows. */
   readonly storage: typeof StorageRecorder
   /** The invariant checkers for Raft and etcd. */
@@ -30,6 +33,7 @@ export type ChunkLoaders = { readonly [Name in ChunkName]?: () => Promise<Worker
 const CORE_LOADERS: ChunkLoaders = {
   line: () => import('./actions/run-line.ts'),
   plan: () => import('./plan/planner.ts'),
+  demo: async () => (await import('./plan/demos/plan-demo.ts')).planDemo,
   storage: async () => (await import('./frames/storage-steps.ts')).StorageRecorder,
   checkers: async () => (await import('../sim/cluster/checkers/index.ts')).INVARIANT_CHECKERS,
   dirs: async () => (await import('../etcd/datadir/parse-data-dirs.ts')).validateDataDirs,
@@ -67,7 +71,7 @@ const COMMAND_CHUNKS: {
   'pick-request': () => [],
   'catch-up': () => [],
   act: ({ at }, current) => [hasConsoleInput(current) && 'line', needsPlanner(current, at) && 'plan'],
-  plan: (_, current) => ['plan', hasConsoleInput(current) && 'line'],
+  plan: ({ goal }, current) => ['plan', goal.kind === 'demo' && 'demo', hasConsoleInput(current) && 'line'],
   'run-line': ({ at }, current) => ['line', needsPlanner(current, at) && 'plan'],
   undo: (_, current) => [hasConsoleInput(current) && 'line'],
   redo: () => [],

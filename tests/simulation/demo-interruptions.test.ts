@@ -12,6 +12,7 @@ import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.
 import { DEMO_IDS, type DemoId } from '../../src/model/steps/demos.ts'
 import type { Simulation } from '../../src/sim/cluster/simulation.ts'
 import { randomRecording } from '../support/fuzz/random-run.ts'
+import { planDemo } from '../../src/worker/plan/demos/plan-demo.ts'
 import * as plan from '../../src/worker/plan/planner.ts'
 import * as line from '../../src/worker/actions/run-line.ts'
 import { SeekableRun } from '../../src/worker/run/seekable-run.ts'
@@ -135,7 +136,7 @@ function playDemoFrom(seed: number): 'completed' | 'interrupted' | 'explained' {
   const run = new SeekableRun({ ...random, config: { ...random.config, ...limits } }, [])
   const history = new UndoHistory()
   const perform = (request: WorkerRequest<ActionKind>) =>
-    new UserAction(run, history, { plan, line }).perform(request).result
+    new UserAction(run, history, { plan, demo: planDemo, line }).perform(request).result
   const start = posAtEndOfInstant(rng.below(12 * SECOND))
   run.moveTo(start)
   const before = run.sim.clone()

@@ -6,7 +6,7 @@ import { defaultAppClusterConfig, defaultClusterConfig } from '../../src/model/r
 import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
 import type { StepCaption } from '../../src/model/steps/captions.ts'
 import { DEMO_GROUPS } from '../../src/model/steps/demos.ts'
-import { planGoal } from '../../src/worker/plan/planner.ts'
+import { planDemo } from '../../src/worker/plan/demos/plan-demo.ts'
 
 const { walSegmentBytes, snapshotCount, maxWals } = DEFAULT_RECORDING.config
 const LIMITS = { walSegmentBytes, snapshotCount, maxWals }
@@ -100,7 +100,7 @@ it('a purge needs no writes if a released segment is already waiting', () => {
 
 it('explains limits that would take too many writes', () => {
   const explain = (id: (typeof IDS)[number], config = defaultClusterConfig(3)) =>
-    planGoal(openPlayground(config).sim, demoGoal(id))
+    planDemo(openPlayground(config).sim, demoGoal(id))
   expect(explain('wal-rotation')).toMatchObject({ error: { why: 'walSegmentBytes', limit: 64_000_000 } })
   expect(explain('snapshot')).toMatchObject({ error: { why: 'snapshotCount' } })
   for (const limit of [0, 50])

@@ -13,11 +13,18 @@ export type PlanGoal =
   | { readonly kind: 'add-member'; readonly learner: boolean; readonly start: boolean }
   | { readonly kind: 'remove-member'; readonly member: Name; readonly replace?: boolean }
   | { readonly kind: 'storage'; readonly action: StorageAction; readonly member: Name }
-  /** `inside` is the opened member, if any. A demo inside a member happens there if possible, or else in the leader. */
-  | { readonly kind: 'demo'; readonly id: DemoId; readonly isWhatIf: boolean; readonly inside: Name | null }
+  | DemoGoal
   | ({ readonly kind: 'tour' } & TourPart)
   /** Does only what every action does first: it removes the faults of a demo that it interrupts. */
   | { readonly kind: 'end-demo' }
+
+export interface DemoGoal {
+  readonly kind: 'demo'
+  readonly id: DemoId
+  readonly isWhatIf: boolean
+  /** The opened member, if any. A demo inside a member happens there if possible, or else in the leader. */
+  readonly inside: Name | null
+}
 
 /** Why a goal cannot be reached from the current state. */
 export type PlanObstacle =

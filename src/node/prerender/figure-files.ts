@@ -18,7 +18,7 @@ import { RecordingPlayer } from '../../sim/cluster/player.ts'
 import { createCatalogTranslator, getLanguagePack } from '../../i18n/translator.ts'
 import { serializePoster, type PosterDrawing } from '../../renderer/poster/poster.ts'
 import { buildStoryStillFrames } from '../../worker/story/stills.ts'
-import { planGoal } from '../../worker/plan/planner.ts'
+import { planDemo } from '../../worker/plan/demos/plan-demo.ts'
 import { captionsFile, type PrerenderedFile, type PrerenderOptions } from './guide-files.ts'
 import { drawRunPoster } from '../../renderer/poster/step-poster.ts'
 
@@ -43,7 +43,7 @@ export function prerenderPlaygroundFiles(options: PrerenderOptions): readonly Pr
 export function prerenderDemoFiles(id: DemoId, options: PrerenderOptions): readonly PrerenderedFile[] {
   const player = RecordingPlayer.start(DEFAULT_RECORDING)
   player.runTo(PLAYGROUND_START_POS)
-  const plan = planGoal(player.sim, { kind: 'demo', id, isWhatIf: false, inside: null })
+  const plan = planDemo(player.sim, { kind: 'demo', id, isWhatIf: false, inside: null })
   if (!plan.ok) throw new Error(`the demo ${id} does not play on a fresh playground`)
   const { to, view } = defined(plan.value.steps.at(-1), 'a demo has steps')
   const recording = { ...DEFAULT_RECORDING, inputs: [...DEFAULT_RECORDING.inputs, ...plan.value.inputs] }

@@ -114,7 +114,10 @@ export class UserAction {
     const { prefix, pos } = truncateRunAt(run, goal.kind === 'demo' ? this.finishMemberChanges(at) : at)
     if ('member' in goal && run.sim.findMember(goal.member) === undefined)
       return err({ why: 'no-member', member: goal.member })
-    const plan = this.planner.planGoal(run.sim.clone(), goal, this.followUps)
+    const plan =
+      goal.kind === 'demo'
+        ? defined(this.chunks.demo, 'the demos are loaded')(run.sim.clone(), goal)
+        : this.planner.planGoal(run.sim.clone(), goal, this.followUps)
     if (!plan.ok) return ok({ kind: 'impossible', obstacle: plan.error })
     const { inputs, steps, whatIf, sim } = plan.value
     if (run.isTooLate(sim.pos)) return err({ why: 'too-late' })

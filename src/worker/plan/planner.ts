@@ -2,39 +2,29 @@ import { quorumSize } from '../../base/quorum.ts'
 import { err, ok } from '../../base/result.ts'
 import type { Input } from '../../model/input/input.ts'
 import type { Name } from '../../model/name.ts'
-import type { SimMicros } from '../../model/position.ts'
-import type { PlanGoal } from '../../model/steps/plan.ts'
+import type { DemoGoal, PlanGoal } from '../../model/steps/plan.ts'
 import type { RecordedInput } from '../../model/recording/recording.ts'
-import type { DemoId } from '../../model/steps/demos.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import { MEMBER_DEMOS } from './demos/members.ts'
-import { RAFT_DEMOS } from './demos/raft.ts'
-import { REVISION_DEMOS } from './demos/revisions.ts'
-import { WAL_DEMOS } from './demos/wal.ts'
 import { restoreFaults } from './faults.ts'
 import { finishMemberChanges, planAddMember, planRemoveMember } from './membership.ts'
-import { IDLE_MS, Rehearsal, type PlanResult, type DemoScript, type Script } from './rehearsal.ts'
+import { IDLE_MS, Rehearsal, type PlanResult, type Script } from './rehearsal.ts'
 import { repair } from './repair.ts'
 import { STORAGE_ACTIONS } from './storage-actions.ts'
 import { planTour } from './tour.ts'
 
-const DEMOS: Readonly<Record<DemoId, DemoScript>> = {
-  ...RAFT_DEMOS,
-  ...MEMBER_DEMOS,
-  ...REVISION_DEMOS,
-  ...WAL_DEMOS,
-}
-
 /** Times to try a script after a repair. A retry gets past one-off faults, such as a message that is due to be dropped. */
 const TRIES = 3
-/** The time between a demo's held frame and the removal of its faults. */
-const CLEANUP_DELAY_MICROS: SimMicros = 1000
 
 /**
  * Plans the inputs that reach a goal from the state of `sim`, which it consumes. Deterministic. `followUps` are the
- * inputs that an interrupted membership change still owes; the new plan begins with them.
+ * inputs that an interrupted membership change still owes; the new plan begins with them. Demos are planned by
+ * `planDemo`, so that their scripts load only when one is played.
  */
-export function planGoal(sim: Simulation, goal: PlanGoal, followUps: readonly Input[] = []): PlanResult {
+export function planGoal(
+  sim: Simulation,
+  goal: Exclude<PlanGoal, DemoGoal>,
+  followUps: readonly Input[] = [],
+): PlanResult {
   const rehearsal = finishMemberChanges(new Rehearsal(sim), followUps)
   switch (goal.kind) {
     case 'add-member':
@@ -43,8 +33,6 @@ export function planGoal(sim: Simulation, goal: PlanGoal, followUps: readonly In
       return planRemoveMember(rehearsal, goal)
     case 'storage':
       return planScript(rehearsal, STORAGE_ACTIONS[goal.action], goal.member)
-    case 'demo':
-      return planDemo(rehearsal, goal)
     case 'tour':
       return planTour(rehearsal, goal)
     case 'end-demo':
@@ -67,29 +55,8 @@ export function planCleanup(sim: Simulation, original: Simulation): readonly Rec
   return rehearsal.inputs
 }
 
-function planDemo(
-  from: Rehearsal,
-  { id, isWhatIf, inside }: Extract<PlanGoal, { readonly kind: 'demo' }>,
-): PlanResult {
-  const original = from.sim.clone()
-  if (from.sim.isTrafficOn) from.act({ kind: 'traffic', on: false })
-  const demo = DEMOS[id]
-  const result = planScript(from, isWhatIf ? { ...demo, attempt: demo.whatIf } : demo, inside)
-  if (!result.ok) return result
-  const planned = result.value
-  // Waits and repairs play in the view that the demo starts with.
-  const firstView = planned.steps.find(({ view }) => view !== null)?.view ?? null
-  planned.steps = planned.steps.map((step) => {
-    const view = step.view ?? firstView
-    return { ...step, view: view && { parts: demo.parts, ...view } }
-  })
-  planned.wait(CLEANUP_DELAY_MICROS)
-  restoreFaults(planned, original)
-  return result
-}
-
 /** Tries a script on the cluster as it is, and then after more and more thorough repairs. */
-function planScript(from: Rehearsal, script: Script, inside: Name | null): PlanResult {
+export function planScript(from: Rehearsal, script: Script, inside: Name | null): PlanResult {
   const obstacle = script.obstacle?.(from)
   if (obstacle != null) return err(obstacle)
   let result = script.attempt(from.clone(), inside)

@@ -6,7 +6,7 @@ import { defaultClusterConfig, type ClusterConfig } from '../../../model/recordi
 import { DEFAULT_RECORDING } from '../../../model/recording/default-recordings.ts'
 import type { StepCaption } from '../../../model/steps/captions.ts'
 import { DEMO_GROUPS } from '../../../model/steps/demos.ts'
-import { planGoal } from '../planner.ts'
+import { planDemo } from './plan-demo.ts'
 
 const IDS = [...DEMO_GROUPS.raft, ...DEMO_GROUPS.members]
 
@@ -121,7 +121,7 @@ describe('the demos about Raft and membership', () => {
 
   it.each(DEMO_GROUPS.raft)('%s and its what-if work with two members', (id) => {
     for (const isWhatIf of [false, true])
-      expect(planGoal(openPlayground(smallCluster(2)).sim, demoGoal(id, { isWhatIf })).ok).toBe(true)
+      expect(planDemo(openPlayground(smallCluster(2)).sim, demoGoal(id, { isWhatIf })).ok).toBe(true)
   })
 
   it('a follower misses heartbeats without starting an election', () => {
@@ -158,6 +158,6 @@ describe('the demos about Raft and membership', () => {
     ['replace-member', smallCluster(2), 'no-spare-voter'],
     ['catch-up', { ...smallCluster(3), snapshotCatchUpEntries: 5000 }, 'snapshotCatchUpEntries'],
   ] as const)('%s says why it cannot play', (id, config, why) => {
-    expect(planGoal(openPlayground(config).sim, demoGoal(id))).toMatchObject({ error: { why } })
+    expect(planDemo(openPlayground(config).sim, demoGoal(id))).toMatchObject({ error: { why } })
   })
 })
