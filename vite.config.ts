@@ -25,7 +25,7 @@ export default defineConfig({
     guideChunksPlugin(),
     bootScriptPlugin(),
     elementScriptPlugin(),
-    devSitePlugin('../src/web/ui/fonts/inter-latin-opsz-normal.woff2'),
+    devSitePlugin('../src/web/ui/fonts/inter-latin-wght-normal.woff2'),
   ],
   worker: {
     format: 'es',

@@ -3,18 +3,20 @@ import subsetFont from 'subset-font'
 
 /**
  * Writes `src/web/ui/fonts/` from the two font packages. Keeps all characters, but drops weights below 400,
- * fractions and code ligatures, which the page never uses. That saves 45 kB per visitor. Run it after updating either package.
+ * fractions and code ligatures, which the page never uses. Inter comes without its optical sizes, so a text's width is
+ * proportional to its size. That saves 65 kB per visitor. Run it after updating either package.
  */
 const FACES = [
   {
     face: 'inter',
-    name: 'inter-latin-opsz-normal',
+    name: 'inter-latin-wght-normal',
     keepFeatures: ['calt', 'ccmp', 'kern', 'locl', 'mark', 'mkmk', 'tnum'],
     variationAxes: { wght: { min: 400, max: 900 } },
   },
   {
     face: 'jetbrains-mono',
     name: 'jetbrains-mono-latin-wght-normal',
+    keepFeatures: ['ccmp', 'mark'],
     noLayoutClosure: true,
     variationAxes: { wght: { min: 400, max: 800 } },
   },

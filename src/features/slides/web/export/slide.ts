@@ -12,7 +12,7 @@ import { getCurrentStoryCaption } from '../../../../web/ui/shared/use-emphasis.t
 import { WEIGHT } from '../../../../renderer/graphics/measures.ts'
 import { defined } from '../../../../base/assert.ts'
 import { marksToSvg } from '../../../../renderer/to-svg-string.ts'
-import uiFont from '../../../../web/ui/fonts/inter-latin-opsz-normal.woff2?inline'
+import uiFont from '../../../../web/ui/fonts/inter-latin-wght-normal.woff2?inline'
 import monoFont from '../../../../web/ui/fonts/jetbrains-mono-latin-wght-normal.woff2?inline'
 import { createHexColorResolver } from '../../../../web/ui/stage/drawing-capture.ts'
 import { paintCanvas, readCanvasPalette } from '../../../../web/ui/stage/painter/canvas-painter.ts'

@@ -3,7 +3,7 @@
  * GPU, painting is half the cost of a frame.
  */
 import type { Mark } from '../../../../renderer/graphics/mark.ts'
-import uiFont from '../../fonts/inter-latin-opsz-normal.woff2?url'
+import uiFont from '../../fonts/inter-latin-wght-normal.woff2?url'
 import monoFont from '../../fonts/jetbrains-mono-latin-wght-normal.woff2?url'
 import { CanvasPainter, type CanvasSetup } from './canvas-painter.ts'
 import { applyDelta, type DrawingDelta, type PaintRequest, type PaintResponse } from './paint-protocol.ts'
