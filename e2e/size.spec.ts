@@ -10,7 +10,7 @@ import { expect, test } from './site.ts'
  * Gzipped size, in kB (1000 bytes), of every file that a first visit requests until the tour's first write is in all
  * logs: the HTML, scripts, workers, styles, fonts and images. A file counts once, however often it is requested.
  */
-const RECORDED_KB: Readonly<Record<Lang, number>> = { en: 620, zh: 625 }
+const RECORDED_KB: Readonly<Record<Lang, number>> = { en: 591, zh: 596 }
 const ALLOWED_GROWTH = 1.05
 
 test.use({ visits: 'first' })
