@@ -91,7 +91,7 @@ test('repainting only what changed leaves the same pixels as painting everything
   // A change of theme takes a new canvas.
   const old = await stage.locator('canvas').elementHandle()
   await page.evaluate(() => document.documentElement.classList.add('repaint'))
-  await old!.waitForElementState('hidden')
+  await old.waitForElementState('hidden')
   const stale = (await readCanvas()).filter((value, i) => Math.abs(value - before[i]!) > 64).length
   // Antialiasing differs slightly where a curve is clipped.
   expect(stale).toBeLessThan(300)
