@@ -306,7 +306,7 @@ describe('a write', () => {
       const clients = [{ name: 'you', requests: [{ ...request, state, doneAt: FIXTURE_TIME }] }]
       const items = draw(
         { ...createHealthyTestWorld(5), clients },
-        { showsIdleClients: true, at: after(ms), ...overrides },
+        { isFreePlay: true, at: after(ms), ...overrides },
       )
       return find(items, 'client:you').text
     }
@@ -314,7 +314,7 @@ describe('a write', () => {
     expect(cardAfter(3000, 'ok', { isStill: true })).toContain('ok')
     expect(cardAfter(9000, 'ok')).toBe('you')
     expect(cardAfter(9000, 'ok', { hover: { kind: 'client', client: 'you' } })).toContain('ok')
-    expect(cardAfter(9000, 'ok', { showsIdleClients: false })).toContain('ok')
+    expect(cardAfter(9000, 'ok', { isFreePlay: false })).toContain('ok')
     expect(cardAfter(9000, 'timeout')).toContain('outcome unknown')
     expect(cardAfter(9000, 'error')).toContain('refused')
   })

@@ -10,7 +10,9 @@ import { annotationLayer } from './ring/annotation.ts'
 import { clientsLayer, layoutClientCards } from './ring/clients.ts'
 import { membersLayer } from './ring/members.ts'
 import { messagesLayer, routesLayer, transfersLayer } from './ring/messages.ts'
-import { linksLayer, partitionLayer } from './ring/network.ts'
+import { linksLayer } from './ring/network.ts'
+import { partitionLabelsLayer, partitionLayer, slashLayer } from './ring/partition.ts'
+import { liftLayer } from './ring/storage.ts'
 import { calloutLayer, hideCoveredText, notesLayer, selectionLayer } from './ring/overlays.ts'
 import { quorumChangeLayer } from './ring/quorum-change.ts'
 import { talliesLayer } from './ring/tallies.ts'
@@ -26,7 +28,7 @@ import { cutWallsLayer } from './logs/cut-walls.ts'
 import { unmetNeedLayer } from './logs/unmet-need.ts'
 import type { Mark } from './graphics/mark.ts'
 import { blendLayouts, layoutSeating, seatMembers, type GlidingLayout } from './shared/seating.ts'
-import { entryStarMarks } from './shared/entry-stars.ts'
+import { entryStarMarks } from './shared/stars.ts'
 import type { StageLayer } from '../model/frames/layers.ts'
 import { afterHold, instantOf } from '../model/playhead-time.ts'
 import { defined } from '../base/assert.ts'
@@ -50,9 +52,12 @@ const LAYERS: readonly DrawPass[] = [
   membersLayer,
   talliesLayer,
   notesLayer,
+  partitionLabelsLayer,
+  liftLayer,
   messagesLayer,
   selectionLayer,
   annotationLayer,
+  slashLayer,
 ]
 
 /** The layers of the Logs view, in paint order. Its decision card is painted over all of them. */
@@ -162,7 +167,7 @@ export function buildStageDrawing(
     insideView,
   })
   const picture = insideView.cameraMarks(context, () => drawLayers(context))
-  const marks = options.word == null ? picture : [...picture, ...entryStarMarks(picture, options.word)]
+  const marks = [...picture, ...entryStarMarks(picture, context)]
   const isBusy =
     !isSettled || marks.some(({ id, item }) => item?.kind === 'callout' || id.startsWith('message:'))
   return { marks, layout, isBusy }
@@ -170,12 +175,12 @@ export function buildStageDrawing(
 
 function hasSettled(
   { events, storage, subjects, age }: DrawInputs,
-  { callout, quorumChange }: Motion,
+  { callout, quorumChange, lift }: Motion,
 ): boolean {
   const latest = [events.findLast(affectsPicture)?.at, storage?.at(-1)?.pos.at, subjects?.at(-1)?.at]
   // A transition may last as long as the hold at its instant, which ends one microsecond later.
   const isOver = (at: number | undefined): boolean => at === undefined || age(afterHold(at)) >= MAX_EFFECT_MS
-  return callout === null && quorumChange === null && latest.every(isOver)
+  return callout === null && quorumChange === null && lift === null && latest.every(isOver)
 }
 
 const reusable = new WeakMap<StageOptions, { inputs: readonly unknown[]; results: Map<string, unknown> }>()
@@ -208,7 +213,7 @@ function drawLayers(context: DrawContext): readonly Mark[] {
 /** Positions the members, gliding through the changes of seating that are under way. */
 function arrange(
   drawInputs: DrawInputs,
-  { reseatings, callout }: Motion,
+  { reseatings }: Motion,
   tween: LayoutTween | null,
 ): Pick<DrawContext, 'layout' | 'glide'> {
   const seating = seatMembers(drawInputs.world)
@@ -220,15 +225,6 @@ function arrange(
     earlier = undo(earlier)
   }
   let from = layoutSeating(earlier, drawInputs)
-  if (callout?.ghost !== undefined) {
-    const { ghost, member, presence } = callout
-    const groups =
-      seating.groups?.map((group) => (group.includes(member) ? [...group, ghost] : group)) ?? null
-    steps.push({
-      to: layoutSeating({ ...seating, members: [...seating.members, ghost], groups }, drawInputs),
-      share: easeCubicInOut(presence),
-    })
-  }
   if (steps.length === 0 && tween !== null) {
     steps.push({ to: from, share: easeCubicInOut(tween.share) })
     from = tween.from

@@ -29,10 +29,9 @@ export const STILL_OPTIONS: Omit<StageOptions, 'size' | 'electionMicros'> = {
   emphasis: NO_EMPHASIS,
   selection: null,
   hover: null,
-  picked: [],
   rulesOff: [],
   isStill: true,
-  showsIdleClients: false,
+  isFreePlay: false,
 }
 
 /** Builds the marks of a still frame for print and static pages. `entryAt` replaces the frame's own entries,

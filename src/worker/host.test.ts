@@ -160,7 +160,7 @@ test('an action in the past forks the run and discards the later inputs', () => 
   const worker = loaded(TOUR_RECORDING)
   worker.at(seconds(4))
   const at = { at: 1_350_000, seq: 0x7fff_ffff }
-  expect(worker.send({ kind: 'act', at, input: { kind: 'crash', member: 'n3' } }).kind).toBe('done')
+  expect(worker.send({ kind: 'act', at, inputs: [{ kind: 'crash', member: 'n3' }] }).kind).toBe('done')
   const { reset } = worker
   expect(reset.reason).toBe('act')
   expect(reset.recording.inputs.map(({ input }) => input.kind)).toEqual(['client', 'crash'])
@@ -174,7 +174,7 @@ test('an action in the past forks the run and discards the later inputs', () => 
 test('undo moves to just before the action and redo to just after it, with the original hashes', () => {
   const worker = loaded(DEFAULT_RECORDING)
   worker.watch(2_500_000)
-  worker.send({ kind: 'act', at: seconds(2), input: { kind: 'crash', member: 'n3' } })
+  worker.send({ kind: 'act', at: seconds(2), inputs: [{ kind: 'crash', member: 'n3' }] })
   const acted = worker.reset
   const after = worker.at(seconds(6))
   expect(worker.send({ kind: 'undo', at: worker.reset.pos, input: null }).kind).toBe('done')
@@ -191,11 +191,11 @@ test('undo moves to just before the action and redo to just after it, with the o
 
 test('a new action clears the whole redo stack', () => {
   const worker = loaded(DEFAULT_RECORDING)
-  worker.send({ kind: 'act', at: seconds(1), input: { kind: 'crash', member: 'n1' } })
-  worker.send({ kind: 'act', at: seconds(2), input: { kind: 'crash', member: 'n2' } })
+  worker.send({ kind: 'act', at: seconds(1), inputs: [{ kind: 'crash', member: 'n1' }] })
+  worker.send({ kind: 'act', at: seconds(2), inputs: [{ kind: 'crash', member: 'n2' }] })
   for (let i = 0; i < 2; i++) worker.send({ kind: 'undo', at: worker.reset.pos, input: null })
   expect(worker.reset.redoable).toBe(true)
-  worker.send({ kind: 'act', at: seconds(2), input: { kind: 'crash', member: 'n3' } })
+  worker.send({ kind: 'act', at: seconds(2), inputs: [{ kind: 'crash', member: 'n3' }] })
   const { recording, redoable } = worker.reset
   expect(redoable).toBe(false)
   worker.send({ kind: 'redo' })
@@ -204,7 +204,7 @@ test('a new action clears the whole redo stack', () => {
 
 test('undo leaves the playhead in place if it is already before the action', () => {
   const worker = loaded(DEFAULT_RECORDING)
-  worker.send({ kind: 'act', at: seconds(2), input: { kind: 'crash', member: 'n3' } })
+  worker.send({ kind: 'act', at: seconds(2), inputs: [{ kind: 'crash', member: 'n3' }] })
   const back = worker.at(seconds(1))
   expect(worker.send({ kind: 'undo', at: back.pos, input: null }).kind).toBe('done')
   expect(worker.reset.pos).toEqual(back.pos)
@@ -227,7 +227,7 @@ test('a position beyond the maximum run length is rejected, and the current run 
 test('an invalid input is rejected and changes nothing', () => {
   const worker = loaded(quiet, seconds(1))
   const { epoch } = worker.reset
-  expect(worker.send({ kind: 'act', at: seconds(1), input: { kind: 'crash', member: 'n9' } }).kind).toBe(
+  expect(worker.send({ kind: 'act', at: seconds(1), inputs: [{ kind: 'crash', member: 'n9' }] }).kind).toBe(
     'failed',
   )
   expect(worker.reset.epoch).toBe(epoch)
@@ -335,7 +335,7 @@ test('an internal error produces one crash report with the recording, and no fur
   host.handleMessage({ kind: 'request', id: 1, request: { kind: 'load', recording: quiet, at: null } })
   reports.length = 0
   const melt = { kind: 'melt', member: 'n1' } as unknown as Input
-  host.handleMessage({ kind: 'request', id: 2, request: { kind: 'act', at: START_POS, input: melt } })
+  host.handleMessage({ kind: 'request', id: 2, request: { kind: 'act', at: START_POS, inputs: [melt] } })
   host.handleMessage({ kind: 'request', id: 3, request: { kind: 'redo' } })
   expect(reports).toEqual([
     { kind: 'crashed', message: expect.any(String) as string, at: 0, recording: quiet },
@@ -356,7 +356,7 @@ test('pacing has a segment boundary at every input, with no gaps', () => {
 test('pacing depends only on the recording, not on what was played', () => {
   const acted = loaded(DEFAULT_RECORDING)
   acted.watch(6_000_000)
-  acted.send({ kind: 'act', at: seconds(3), input: { kind: 'crash', member: 'n3' } })
+  acted.send({ kind: 'act', at: seconds(3), inputs: [{ kind: 'crash', member: 'n3' }] })
   const one = acted.at(seconds(6))
   const other = loaded(one.recording, seconds(6)).reset
   expect(other.segments).toEqual(one.segments)

@@ -68,7 +68,7 @@ test('over random runs, no label in the ring prints over another', () => {
       const { world, flights, events, entries, at, viewMs } = sample
       const { marks, layout } = drawTestStage(world, {
         ...STAGES[seed % STAGES.length],
-        showsIdleClients: true,
+        isFreePlay: true,
         flights: flights.values(),
         entryAt: (index, term, member) => entries.get(entryIndexTermKey(index, term), member),
         events,

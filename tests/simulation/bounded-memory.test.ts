@@ -44,7 +44,7 @@ test('seeking, querying, acting and undoing give the same results after eviction
       ...shown(seek(at(seconds))),
       panels: queries.map((query) => send({ kind: 'panel', at: at(seconds), query })),
     }))
-    const acted = shown(move({ kind: 'act', at: at(45), input: { kind: 'crash', member: 'n2' } }))
+    const acted = shown(move({ kind: 'act', at: at(45), inputs: [{ kind: 'crash', member: 'n2' }] }))
     const later = shown(seek(at(100)))
     const undone = shown(move({ kind: 'undo', at: at(100), input: null }))
     return { seeks, acted, later, undone }
@@ -67,6 +67,6 @@ test('a run stops when its memory is full, and can still be rewound, saved and c
     { memoryFullAt: pos.at },
   ])
   const input = { kind: 'crash', member: 'n2' } as const
-  expect(send({ kind: 'act', at: pos, input })).toMatchObject([{ error: { why: 'memory-full' } }])
-  expect(send({ kind: 'act', at: seek(at(5)).pos, input }).at(-1)?.kind).toBe('done')
+  expect(send({ kind: 'act', at: pos, inputs: [input] })).toMatchObject([{ error: { why: 'memory-full' } }])
+  expect(send({ kind: 'act', at: seek(at(5)).pos, inputs: [input] }).at(-1)?.kind).toBe('done')
 })

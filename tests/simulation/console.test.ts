@@ -226,12 +226,16 @@ test('a line with several requests is one action, and another action in the midd
   const { at } = page.reset.pos
   const before = page.reset.recording.inputs.length
   expect(before).toBeGreaterThan(1)
-  await page.send({ kind: 'act', at: posAtEndOfInstant(at + 5_000), input: { kind: 'pause', member: 'n1' } })
+  await page.send({
+    kind: 'act',
+    at: posAtEndOfInstant(at + 5_000),
+    inputs: [{ kind: 'pause', member: 'n1' }],
+  })
   expect(page.reset.recording.inputs.some(({ input }) => input.kind === 'pause')).toBe(true)
   await page.send({
     kind: 'act',
     at: posAtEndOfInstant(at + 10_000),
-    input: { kind: 'resume', member: 'n1' },
+    inputs: [{ kind: 'resume', member: 'n1' }],
   })
   const [line] = (await page.console(posAtEndOfInstant(at + 6_000_000))).lines
   expect(line?.exit).toBe(0)

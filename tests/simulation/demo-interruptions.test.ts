@@ -169,7 +169,9 @@ function playDemoFrom(seed: number): 'completed' | 'interrupted' | 'explained' {
     const canAct =
       before.validate(input) === null && run.peek(at).validate(input) === null && rng.chance(3, 4)
     expect(
-      perform(canAct ? { kind: 'act', at, input } : { kind: 'plan', at, goal: { kind: 'end-demo' } }).ok,
+      perform(
+        canAct ? { kind: 'act', at, inputs: [input] } : { kind: 'plan', at, goal: { kind: 'end-demo' } },
+      ).ok,
     ).toBe(true)
     if (canAct) before.apply(input)
     end = posAtEndOfInstant(at.at)

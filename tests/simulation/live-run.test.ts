@@ -59,7 +59,7 @@ test('seeks, searches and queries stop at the end of a live run', () => {
 test('a live run cannot be changed', () => {
   const { send } = startLiveWorker()
   const requests: readonly WorkerRequest[] = [
-    { kind: 'act', at: START_POS, input: CRASH.input },
+    { kind: 'act', at: START_POS, inputs: [CRASH.input] },
     { kind: 'undo', at: START_POS, input: null },
     { kind: 'redo' },
   ]

@@ -29,7 +29,7 @@ export function createStaticSession(
   // On a server, zustand renders the initial state.
   session.store.getInitialState = session.store.getState
   const sent: Input[] = []
-  return { ...session, sent, act: (input) => Promise.resolve(void sent.push(input)) }
+  return { ...session, sent, act: (...inputs) => Promise.resolve(void sent.push(...inputs)) }
 }
 
 /** Renders once, without effects, and returns the texts in document order. */

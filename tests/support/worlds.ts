@@ -42,7 +42,14 @@ export function createTestMemberView(name: string, overrides: Partial<MemberView
     believesItLeads: false,
     voterSets: [],
     progress: null,
-    disk: { fsyncMicros: 4000, sync: null, walBytes: 1, durableBytes: 1, segmentFill: 0.5 },
+    disk: {
+      fsyncMicros: 4000,
+      sync: null,
+      walBytes: 1,
+      durableBytes: 1,
+      segmentFill: 0.5,
+      segments: ['0000000000000000-0000000000000000.wal'],
+    },
     tickMicros: 100_000,
     ...overrides,
   }

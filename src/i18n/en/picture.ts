@@ -10,6 +10,13 @@ const CHANGES: Readonly<Record<string, string>> = {
 
 type LookupFacts = Readonly<Record<'key' | 'revision' | 'value', string>>
 
+/** The running voters on one side of a partition, and whether that is all of its members. */
+type SideCount = { readonly n: number; readonly isAll: boolean }
+
+function formatSide({ n, isAll }: SideCount): string {
+  return `${n} ${isAll ? pluralize(n, 'member', 'members') : pluralize(n, 'voter up', 'voters up')}`
+}
+
 /** The texts that are drawn on the stage. */
 export const picture = {
   // Members
@@ -26,6 +33,10 @@ export const picture = {
   notStarted: 'not started yet',
   new: 'new',
   notAdded: 'not added',
+  joining: 'joining…',
+  revisionBrief: (p: { revision: number }) => `rev ${p.revision}`,
+  walFileFull: 'This WAL file is full',
+  snapshotAt: (p: { index: number }) => `Snapshot at entry ${p.index}`,
   termNumber: (p: { term: number }) => `term ${p.term}`,
   entry: (p: EntryLabelFields) => formatEntryLabel(p),
   snapshot: 'snapshot',
@@ -41,11 +52,16 @@ export const picture = {
   acks: (p: { index: number; n: number; of: number }) => `entry ${p.index}: ${p.n} of ${p.of} acks`,
   electionLost: 'lost: no majority',
   lost: 'lost',
-  behindBy: (p: { n: number }) => `${p.n} entries behind`,
+  behindBy: (p: { n: number }) => `${p.n} ${pluralize(p.n, 'entry', 'entries')} behind`,
   behindBrief: (p: { n: number }) => `${p.n} behind`,
   entryNumber: (p: { index: number }) => `entry ${p.index}`,
   count: (p: { n: number; of: number }) => `${p.n} of ${p.of}`,
   majority: 'majority',
+  clickToHeal: 'Click to heal',
+  sideMajority: (p: SideCount) => `${formatSide(p)}: a majority`,
+  sideMinority: (p: SideCount) => `${formatSide(p)}: no majority`,
+  sideMajorityBrief: (p: SideCount) => `${p.n}: majority`,
+  sideMinorityBrief: (p: SideCount) => `${p.n}: no majority`,
   noMajority: 'no majority',
   partition: 'partition',
   // Messages
@@ -61,18 +77,21 @@ export const picture = {
   askPreVote: 'pre-vote?',
   logEndsAt: (p: { index: number }) => `my log ends at ${p.index}`,
   stillLeader: 'still leader?',
+  noShorterLog: (p: { theirs: number; own: number }) => `No: ${p.theirs} < ${p.own}`,
+  noOlderLog: (p: { theirs: number; own: number }) => `No: term ${p.theirs} < ${p.own}`,
   yes: 'yes',
   no: 'no',
   // Client cards
   clientTitle: (p: { name: string; isStalled: boolean }) =>
     `${p.name === USER_CLIENT_NAME ? 'you' : `client ${p.name}`}${p.isStalled ? ', stalled' : ''}`,
-  noRequests: 'no requests yet',
   waiting: 'waiting',
   waitingFor: (p: { spent: string; limit: string }) => `waiting ${p.spent}${p.limit && ` / ${p.limit}`} s`,
   listening: 'listening',
   listeningFor: (p: { spent: string }) => `listening, ${p.spent} s`,
   ok: 'ok',
   okRevision: (p: { revision: number }) => `ok · revision ${p.revision}`,
+  savedAs: (p: { revision: number }) => `Saved as revision ${p.revision}`,
+  cannotCommit: 'Cannot commit',
   noSuchKey: 'no such key',
   conditionFailed: 'condition not met',
   ended: 'ended',
@@ -101,7 +120,7 @@ export const picture = {
   lastIndex: 'Last index',
   termOutranksLength: 'Term outranks length',
   votedIn: (p: { term: number }) => `In term ${p.term}, I voted for`,
-  currentLeader: 'I already have a leader',
+  currentLeader: 'I heard from a leader recently',
   voteRejected: 'No: vote rejected',
   preVoteRejected: 'No: pre-vote rejected',
   voteGranted: 'Yes: vote granted',

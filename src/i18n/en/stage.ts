@@ -111,7 +111,6 @@ export const stage = {
     `Crash ${p.name}, which has ${p.words.length === 0 ? 'an empty list' : p.words.join(', ')}`,
   startServer: (p: { name: string; words: readonly string[] }) =>
     `Start ${p.name}, which had ${p.words.length === 0 ? 'an empty list' : p.words.join(', ')}`,
-  servers: 'Servers',
   // Tools and actions
   actionsOf: (p: { what: string }) => `Actions: ${p.what}`,
   crash: 'Crash',
@@ -124,7 +123,6 @@ export const stage = {
   replaceMember: 'Replace member',
   isolate: 'Isolate',
   write: 'Write…',
-  isolateOf: (p: { member: string }) => `Isolate ${p.member}`,
   campaign: 'Campaign',
   slowDisk: 'Slow disk',
   state: 'State',
@@ -137,16 +135,16 @@ export const stage = {
   drop: 'Drop',
   duplicate: 'Duplicate',
   delay: 'Delay 50 ms',
-  whichCrash: 'Crash which member?',
-  whichRemove: 'Remove which member?',
-  whichPause: 'Pause which member?',
-  whichSlowDisk: 'Slow down which disk?',
-  cutFrom: 'Cut a link: select the first member.',
-  cutTo: (p: { from: string }) => `Cut the link between ${p.from} and which member?`,
-  pickSide: 'Select the members to partition off.',
-  pickedSide: (p: { side: string; rest: string }) => `${p.side} | ${p.rest}`,
-  draw: 'Apply',
   cancel: 'Cancel',
+  power: 'Power buttons',
+  healPartition: 'Heal the partition',
+  slashBetween: 'Draw a line between members to split the network.',
+  slashRelease: 'Release to split the network.',
+  slashNoMajority: 'Neither side would have a majority, so no write could commit.',
+  slashMajority: (p: { names: readonly string[] }) => `Only ${p.names.join(', ')} could elect a leader.`,
+  slashLeaderKeeps: (p: { leader: string }) => `The leader, ${p.leader}, would keep its majority.`,
+  slashLeaderCutOff: (p: { leader: string }) =>
+    `The leader, ${p.leader}, would be on the side that cannot commit.`,
   startMember: (p: { name: string }) => `Start ${p.name}`,
 }
 

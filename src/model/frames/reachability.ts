@@ -1,6 +1,6 @@
 import type { Name } from '../name.ts'
 import { clusterVoterSets, memberVoterSets, type VoterSet } from './voter-sets.ts'
-import type { MemberView, NetworkLinksView, World } from './world.ts'
+import { type MemberView, type NetworkLinksView, type World, termAtIndex } from './world.ts'
 
 /** Returns whether messages from `from` can reach `to`. A member that is in no partition group reaches everyone. */
 export function isNetworkLinkUp(links: NetworkLinksView, from: Name, to: Name): boolean {
@@ -86,4 +86,38 @@ function searchTolerance(reached: readonly Reach[], quorum: number, from: number
     return searchTolerance(left, quorum, from + i)
   })
   return 1 + Math.min(...after)
+}
+
+/** Returns the side of a partition that has a quorum of running voters, if any. */
+export function findQuorumSide(
+  sides: readonly (readonly Name[])[],
+  world: World,
+): readonly Name[] | undefined {
+  const running = world.members.filter(({ status }) => status === 'running')
+  return sides.find((side) => {
+    const here = running.filter(({ name }) => side.includes(name))
+    // Members may disagree about the configuration, so each one counts by its own.
+    return here.some((member) =>
+      memberVoterSets(member, world).every(
+        ({ names, quorum }) => here.filter(({ name }) => names.includes(name)).length >= quorum,
+      ),
+    )
+  })
+}
+
+/** Returns how many committed entries a member lacks. Those that conflict with the committed log do not count as present. */
+export function countEntriesBehind(member: MemberView, { cluster: { committed } }: World): number {
+  const log = { runs: committed.runs, firstIndex: 1, last: { index: committed.last, term: 0 } }
+  let matched = Math.min(member.last.index, committed.last)
+  const differs = (index: number): boolean =>
+    ![0, termAtIndex(member, index)].includes(termAtIndex(log, index))
+  while (matched > member.commit && matched >= member.firstIndex && differs(matched)) matched--
+  return committed.last - matched
+}
+
+/** Returns whether a voter lacks committed entries that no leader is in a position to send it. */
+export function isLeftBehind(member: MemberView, world: World): boolean {
+  const { leader } = world.cluster
+  if (!member.isVoter || member.unstarted || countEntriesBehind(member, world) === 0) return false
+  return leader === null || !reachableVoters(leader, world).includes(member.name)
 }

@@ -135,6 +135,8 @@ export interface PeerProgressView {
   readonly recentActive: boolean
 }
 
+export const MAX_LISTED_SEGMENTS = 5
+
 export interface DiskView {
   readonly fsyncMicros: number
   /** The fsync in progress, or null. */
@@ -143,6 +145,8 @@ export interface DiskView {
   readonly durableBytes: number
   /** How full the open WAL segment is, from 0 to 1. */
   readonly segmentFill: number
+  /** The file names of the newest WAL segments, at most `MAX_LISTED_SEGMENTS`. The last is the open one. */
+  readonly segments: readonly string[]
 }
 
 export interface NetworkLinksView {

@@ -119,7 +119,7 @@ export interface RunCommands {
    */
   'catch-up': { request: { to: SimMicros }; response: SimMicros }
   /** Applies a user action at `at`. Later inputs are displaced, and an undo restores them. */
-  act: { request: { at: Pos; input: Input }; response: Pos }
+  act: { request: { at: Pos; inputs: readonly Input[] }; response: Pos }
   /**
    * Like `act`, for an action made of several timed inputs. They count as one undo step. With `skipsSteps`, the
    * playhead goes to the end of the plan's steps.

@@ -203,3 +203,8 @@ export function segmentIntersection(a: Line, b: Line): number | null {
 export function overlaps(a: Box, b: Box): boolean {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height
 }
+
+/** Returns whether a point is to the right of a line, as seen from its start, with y pointing down. */
+export function isRightOf({ x1, y1, x2, y2 }: Line, { x, y }: Point): boolean {
+  return (x2 - x1) * (y - y1) - (y2 - y1) * (x - x1) > 0
+}

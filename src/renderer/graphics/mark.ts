@@ -14,6 +14,7 @@ export const COLOR_TOKENS = [
   'on-term',
   'on-fill',
   'bad',
+  'bad-fill',
 ] as const
 export type ColorToken = (typeof COLOR_TOKENS)[number]
 

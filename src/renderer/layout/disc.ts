@@ -19,7 +19,9 @@ export interface DiscMetrics {
   readonly hasTiles: boolean
   /** The maximum number of rows or tiles. */
   readonly slots: number
-  readonly gaugeY: number | null
+  /** The middle of the WAL's files, and the baseline of the revision. Null if there is no room. */
+  readonly walY: number | null
+  readonly revisionY: number | null
   /** The baseline and font size of the seconds left on the election timer, if they are shown. */
   readonly countdown?: { readonly y: number; readonly size: number }
 }
@@ -52,9 +54,19 @@ export function measureDisc(
   const statusSize = clamp(r * 0.125, minFontSize, 17)
   const nameSize = clamp(r * (hasRows ? 0.21 : 0.32), minFontSize + 1.5, 36)
   const hasGauge = has('wal') && !isSmall
-  const named = !has('name') ? -0.42 : !isSmall ? -0.26 : hasStatus ? (hasTiles ? 0.1 : 0.02) : 0.04
-  const [top, bottom] = [named * r, hasTiles ? named * r + 1.45 * fontSize : (hasGauge ? 0.45 : 0.54) * r]
-  const width = (hasGauge ? 1.42 : isSmall ? 1.44 : 1.36) * r
+  const named = !has('name')
+    ? -0.42
+    : !isSmall
+      ? hasGauge
+        ? -0.29
+        : -0.26
+      : hasStatus
+        ? hasTiles
+          ? 0.1
+          : 0.02
+        : 0.04
+  const [top, bottom] = [named * r, hasTiles ? named * r + 1.45 * fontSize : (hasGauge ? 0.41 : 0.54) * r]
+  const width = (hasGauge ? 1.44 : isSmall ? 1.44 : 1.36) * r
   const statusY = hasRows ? top - clamp(0.095 * r, 4, 12) : 0.1 * r + 1.1 * statusSize
   const nameY = hasStatus ? statusY - 1.3 * statusSize : hasRows ? top - 3 : BASELINE_EMS * nameSize
   const slots = hasTiles
@@ -62,22 +74,29 @@ export function measureDisc(
     : (bottom - top + SLOT_GAP) / (1.25 * fontSize)
   return {
     radius: r,
-    timer: { radius: r - clamp(0.08 * r, 3, 9), width: clamp(0.052 * r, 2.5, 6) },
+    timer: measureTimer(r),
     name: { y: nameY, size: nameSize },
     status: hasStatus ? { y: statusY, size: statusSize, width: (isSmall ? 1.6 : 1.38) * r } : null,
     log: { x: -width / 2, y: top, width, height: bottom - top },
     fontSize,
     hasTiles,
     slots: isBare ? 0 : clamp(Math.floor(slots), 1, has('name') ? 3 : 4),
-    gaugeY: hasGauge ? 0.63 * r : null,
+    walY: hasGauge ? 0.53 * r : has('wal') && hasTiles && bottom < 0.5 * r ? 0.65 * r : null,
+    revisionY: hasGauge ? 0.79 * r : null,
   }
+}
+
+/** The election timer is the disc's rim. */
+function measureTimer(r: number): DiscMetrics['timer'] {
+  const width = clamp(0.09 * r, 3, 10)
+  return { radius: r - width / 2, width }
 }
 
 /** Lays out a disc whose subject is its election timer, which takes the place of its entries. */
 export function measureTimerDisc({ k, minFontSize }: Pick<StageLayout, 'k' | 'minFontSize'>): DiscMetrics {
   const r = DISC_RADIUS * k
   const row = measureRowDisc(r, minFontSize)
-  const timer = { radius: 0.86 * r, width: 0.17 * r }
+  const timer = { radius: 0.915 * r, width: 0.17 * r }
   if (r < 3.6 * minFontSize) return { ...row, timer }
   const size = clamp(0.15 * r, minFontSize, 18)
   return {
@@ -96,14 +115,15 @@ function measureRowDisc(r: number, minFontSize: number): DiscMetrics {
   const size = clamp(0.3 * r, minFontSize, 16)
   return {
     radius: r,
-    timer: { radius: r - clamp(0.1 * r, 2.5, 6), width: clamp(0.075 * r, 2, 4) },
+    timer: measureTimer(r),
     name: { y: hasStatus ? 0 : BASELINE_EMS * nameSize, size: nameSize },
     status: hasStatus ? { y: 1.25 * size, size, width: 1.5 * r } : null,
     log: { x: 0, y: 0, width: 0, height: 0 },
     fontSize: minFontSize,
     hasTiles: false,
     slots: 0,
-    gaugeY: null,
+    walY: null,
+    revisionY: null,
   }
 }
 
@@ -119,4 +139,10 @@ export function slotBox({ log, slots, hasTiles }: DiscMetrics, slot: number): Bo
 export function crownBox(radius: number): Box {
   const width = Math.max(16, 0.31 * radius)
   return { x: -width / 2, y: -radius - 2 - 0.66 * width, width, height: 0.66 * width }
+}
+
+/** Returns the radius of a power button, whose center is `x` pixels right of its disc's center, and as far above it. */
+export function measurePowerButton(discRadius: number): { readonly x: number; readonly radius: number } {
+  const radius = clamp(0.3 * discRadius, 8, 16)
+  return { x: (discRadius + 0.3 * radius) * Math.SQRT1_2, radius }
 }

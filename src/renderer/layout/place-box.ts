@@ -129,3 +129,16 @@ export function outerRimPoint({ positions, k }: StageLayout, member: Name): Poin
   const angle = Math.atan2(0.4 * dy, Math.abs(dx) < 20 ? Math.max(20, Math.abs(dy)) : dx)
   return { x: center.x + DISC_RADIUS * k * Math.cos(angle), y: center.y + DISC_RADIUS * k * Math.sin(angle) }
 }
+
+/** Returns whether a box is on the stage, and covers no member, no control and none of the `taken` boxes. */
+export function isBoxFree(
+  { size, positions, reserved, k }: StageLayout,
+  box: Box,
+  taken: readonly Box[],
+): boolean {
+  return (
+    overlapArea(box, { ...size, x: 0, y: 0 }) > 0.999 * box.width * box.height &&
+    [...reserved, ...taken].every((other) => overlapArea(box, other) === 0) &&
+    [...positions.values()].every((center) => circleOverlapDepth(box, center, DISC_RADIUS * k + GAP) <= 0)
+  )
+}

@@ -75,7 +75,7 @@ export const partitionLinesLayer: DrawPass = (context) => {
   const isHealed = to.partitionLines.length === 0 || to.logs === undefined
   const { partitionLines, logs } = isHealed ? from : to
   if (table === null || logs === undefined) return []
-  const text = context.t('partition')
+  const text = context.t(context.powerButtons === undefined ? 'partition' : 'clickToHeal')
   const size = context.layout.minFontSize + 0.5
   const marks = partitionLines.flatMap((line, i) => {
     const hasLabel = 1.3 * logs.rowPitch - logs.cellHeight >= size + 6
@@ -84,8 +84,7 @@ export const partitionLinesLayer: DrawPass = (context) => {
     const item = i === 0 && !isHealed ? ({ kind: 'partition', text, box } as const) : undefined
     const { x, y } = boxCenter(box)
     return [
-      shapeMark(`partition:${i}`, linePath(line), { stroke: 'i2', width: 6 }),
-      shapeMark(`partition:${i}:core`, linePath(line), { stroke: 'bg0', width: STROKE.heavy }),
+      shapeMark(`partition:${i}`, linePath(line), { stroke: 'bad', width: STROKE.heavy }),
       shapeMark(i === 0 ? 'partition' : `partition:${i}:gap`, boxPath(box), {
         fill: hasLabel ? 'bg0' : null,
         item,
@@ -97,6 +96,7 @@ export const partitionLinesLayer: DrawPass = (context) => {
               y: y + BASELINE_EMS * size,
               size,
               weight: WEIGHT.medium,
+              fill: 'bad',
             }),
           ]
         : []),

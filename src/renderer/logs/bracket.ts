@@ -140,10 +140,10 @@ function closingMarks(
 function tickMarks(
   voter: string,
   state: Pip['state'],
-  { kind, arrivals }: Count,
+  { kind, arrivals, term }: Count,
   size: number,
 ): readonly Mark[] {
-  const marks = responseMarks(`tick:${voter}`, kind, state, ORIGIN, size)
+  const marks = responseMarks(`tick:${voter}`, kind, state, ORIGIN, size, term)
   return transformMarks(marks, {
     ...ORIGIN,
     scale: lerp(0.3, 1, easeBackOut.overshoot(4)(arrivals.get(voter) ?? 1)),

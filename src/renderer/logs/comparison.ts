@@ -184,7 +184,7 @@ function gapMarks(
   const item = { kind: 'label', text: texts[0] ?? '', box } as const
   return [
     shapeMark(id, boxPath(inflateBox(box, -1), RADIUS.large), {
-      stroke: 'i1',
+      stroke: 'bad',
       width: STROKE.strong,
       dash: DASH.long,
       item,
@@ -197,6 +197,7 @@ function gapMarks(
             y: y + BASELINE_EMS * sizeOf(text),
             size: sizeOf(text),
             weight: WEIGHT.bold,
+            fill: 'bad',
           }),
         ]),
   ]
@@ -221,18 +222,18 @@ function signMarks(
   const at = { x: end.x, y: end.y - (direction * rowPitch) / 2 }
   const isEqual = sign === '='
   return [
-    shapeMark(`${id}:line`, line, { x: end.x, stroke: 'i1', width: isEqual ? 1.2 : 2 }),
+    shapeMark(`${id}:line`, line, { x: end.x, stroke: isEqual ? 'i1' : 'bad', width: isEqual ? 1.2 : 2 }),
     shapeMark(id, circlePath(radius), {
       ...at,
-      fill: isEqual ? 'bg0' : 'i1',
-      stroke: 'i1',
+      fill: isEqual ? 'bg0' : 'bad',
+      stroke: isEqual ? 'i1' : 'bad',
       width: STROKE.regular,
       item: { kind: 'label', text: sign, box: boxAround(ORIGIN, 2 * radius, 2 * radius) },
     }),
     shapeMark(`${id}:sign`, `M-6-2.6H6M-6 2.6H6${isEqual ? '' : 'M3-7L-3 7'}`, {
       ...at,
       scale: radius / 12,
-      stroke: isEqual ? 'i1' : 'bg0',
+      stroke: isEqual ? 'i1' : 'on-term',
       width: STROKE.strong,
       round: true,
     }),

@@ -17,6 +17,7 @@ export interface Count {
   readonly kind: 'ack' | BallotKind
   /** The member that counts. */
   readonly member: Name
+  readonly term: number
   /** The index that is acknowledged, or null for votes. */
   readonly index: number | null
   readonly counts: QuorumCounts
@@ -121,6 +122,7 @@ function findAckCount(leader: MemberView, context: DrawContext): Count | null {
   return {
     kind: 'ack',
     member: name,
+    term: leader.term,
     index,
     counts,
     arrivals: new Map(arrivals),
@@ -159,6 +161,7 @@ function findVoteCount(member: MemberView, context: DrawContext): Count | null {
   return {
     kind: round.pre ? 'pre-vote' : 'vote',
     member: name,
+    term: member.term,
     index: null,
     counts: countVotes(member, context.world, tallies),
     arrivals: new Map(arrivals),

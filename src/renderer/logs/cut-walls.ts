@@ -26,7 +26,7 @@ export const cutWallsLayer: DrawPass = (context) => {
     if (y === null || from !== context.world.cluster.leader) return []
     const id = `cut-wall:${to}`
     const wall = shapeMark(id, linePath({ x1: cells.x, y1: y, x2: cells.x + cells.width, y2: y }), {
-      stroke: 'i1',
+      stroke: 'bad',
       width: 4,
       round: true,
     })
@@ -38,8 +38,14 @@ export const cutWallsLayer: DrawPass = (context) => {
     return [
       wall,
       ...crosses,
-      shapeMark(`${id}:tag`, boxPath(boxAround({ x, y }, width, 1.6 * size), size), { fill: 'i1' }),
-      textMark(`${id}:text`, text, { x, y: y + BASELINE_EMS * size, size, weight: WEIGHT.bold, fill: 'bg0' }),
+      shapeMark(`${id}:tag`, boxPath(boxAround({ x, y }, width, 1.6 * size), size), { fill: 'bad' }),
+      textMark(`${id}:text`, text, {
+        x,
+        y: y + BASELINE_EMS * size,
+        size,
+        weight: WEIGHT.bold,
+        fill: 'on-term',
+      }),
     ]
   })
   return transformMarks(marks, { ...ORIGIN, opacity: table.opacity })
@@ -59,10 +65,10 @@ function crossMarks(from: Name, to: Name, y: number, table: LogGrid, context: Dr
     if (isFold || !isCurrent || first <= received || first > lastLost || box === null) return []
     const [id, at] = [`cut-wall:${to}:${first}`, { x: boxCenter(box).x, y }]
     return [
-      shapeMark(id, circlePath(context.layout.minFontSize), { ...at, fill: 'i1' }),
+      shapeMark(id, circlePath(context.layout.minFontSize), { ...at, fill: 'bad' }),
       shapeMark(`${id}:cross`, 'M-5-5L5 5M5-5L-5 5', {
         ...at,
-        stroke: 'bg0',
+        stroke: 'on-term',
         width: STROKE.highlight,
         round: true,
       }),

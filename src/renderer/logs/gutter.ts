@@ -74,7 +74,7 @@ function summaryMarks(
   )
   return [
     shapeMark(callout.key, boxPath(box, RADIUS.medium), {
-      fill: 'i1',
+      fill: callout.tone,
       item: { kind: 'callout', member: callout.member, text, box },
     }),
     textMark('callout:summary', truncateText(text, (box.width - 8) / 1.05, size), {
@@ -82,7 +82,7 @@ function summaryMarks(
       y: box.y + box.height / 2 + BASELINE_EMS * size,
       size,
       weight: WEIGHT.bold,
-      fill: 'bg0',
+      fill: 'on-term',
       opacity: progressIn(CONTENTS_FADE_IN, callout.presence),
     }),
   ]

@@ -454,5 +454,5 @@ function strikeMarks(id: string, { width, height }: Box, progress: number): read
   const d = `M${-width / 2} ${height / 2}l${width * progress} ${-height * progress}`
   return progress === 0
     ? []
-    : [shapeMark(`${id}:strike`, d, { stroke: 'i1', width: STROKE.highlight, round: true })]
+    : [shapeMark(`${id}:strike`, d, { stroke: 'bad', width: STROKE.highlight, round: true })]
 }

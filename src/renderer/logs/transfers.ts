@@ -29,6 +29,7 @@ import {
   transformMarks,
   type Mark,
   type TextMark,
+  termLineColor,
 } from '../graphics/mark.ts'
 import { BASELINE_EMS, estimateTextWidth, wrapText } from '../graphics/text-width.ts'
 import { shortenWrite } from '../shared/log-cell.ts'
@@ -201,7 +202,7 @@ function appendCargo(
     texts: readonly string[],
     box: Box,
     mono: boolean,
-    fill: 'bg0' | 'i1',
+    fill: 'on-term' | 'i1',
   ): readonly Mark[] => {
     const sizeOf = (text: string): number =>
       Math.min(size, (box.width - 3) / estimateTextWidth(text, 1, WEIGHT.bold, mono))
@@ -245,8 +246,11 @@ function appendCargo(
       const [box, text] = [pill(flight.commit, flight.commit), t('commitIndex', { index: flight.commit })]
       return {
         marks: [
-          shapeMark(id, boxPath(box, height), { fill: 'i1', item: { kind: 'message', text, box } }),
-          ...caption(`${id}:text`, [text], box, false, 'bg0'),
+          shapeMark(id, boxPath(box, height), {
+            fill: termLineColor(flight.term),
+            item: { kind: 'message', text, box },
+          }),
+          ...caption(`${id}:text`, [text], box, false, 'on-term'),
         ],
         height,
         trailX: null,
@@ -276,8 +280,10 @@ function appendCargo(
     const labels = isLabeled ? [isWrite ? shortenWrite(label, box.width - 4, minFontSize) : label] : []
     const texts = span.isFold ? [`+${end - start + 1}`] : isQuiet ? [] : [...labels, String(termOf(start))]
     marks.push(
-      shapeMark(`${id}:${start}`, boxPath(box, RADIUS.medium), { fill: isQuiet ? 'l2' : 'i1' }),
-      ...caption(`${id}:${start}:text`, texts, box, isWrite, 'bg0'),
+      shapeMark(`${id}:${start}`, boxPath(box, RADIUS.medium), {
+        fill: isQuiet ? 'l2' : termLineColor(termOf(start)),
+      }),
+      ...caption(`${id}:${start}:text`, texts, box, isWrite, 'on-term'),
     )
   }
   const box = pill(isProbe ? flight.index : first, last)
@@ -346,17 +352,17 @@ function snapshotCargo(
   const titleY = lerp(natural.y + 1.6 * size, BASELINE_EMS * size, spread)
   const marks = [
     shapeMark(id, boxPath(box, RADIUS.large + 2), {
-      fill: 'i1',
+      fill: termLineColor(flight.term),
       item: { kind: 'message', text: title, box },
     }),
-    textMark(`${id}:title`, title, { x: center, y: titleY, size, weight: WEIGHT.bold, fill: 'bg0' }),
+    textMark(`${id}:title`, title, { x: center, y: titleY, size, weight: WEIGHT.bold, fill: 'on-term' }),
     ...lines.map((line, i) =>
       textMark(`${id}:keys:${i}`, line, {
         x: center,
         y: titleY + 1.5 * size * (i + 1),
         size,
         mono: true,
-        fill: 'bg0',
+        fill: 'on-term',
         opacity: clamp(1 - 3 * spread),
       }),
     ),

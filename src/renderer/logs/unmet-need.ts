@@ -80,23 +80,23 @@ export const unmetNeedLayer: DrawPass = (context) => {
   const tag = boxAround({ x: from.x, y }, estimateTextWidth(question, size, WEIGHT.bold) + size, 1.7 * size)
   const answer = context.t('entryGone', { index: next })
   const answerSize = Math.min(size, (block.width - 10) / estimateTextWidth(answer, 1, WEIGHT.bold))
-  const paint = { weight: WEIGHT.bold, fill: 'bg0' } as const
+  const paint = { weight: WEIGHT.bold, fill: 'on-term' } as const
   const marks = [
     shapeMark('need:trail', `M0 ${formatCoord(startY)}V${formatCoord(y)}`, {
       x: from.x,
-      stroke: 'i1',
+      stroke: 'bad',
       width: STROKE.highlight,
     }),
     ...transformMarks(
       [
-        shapeMark('need', boxPath(tag, size), { fill: 'i1' }),
+        shapeMark('need', boxPath(tag, size), { fill: 'bad' }),
         textMark('need:text', question, { ...paint, x: from.x, y: y + BASELINE_EMS * size, size }),
       ],
       { ...ORIGIN, opacity: Math.min(1, TAG_FADE_RATE * traveled) * (1 - hit) },
     ),
     ...transformMarks(
       [
-        shapeMark('need:gone', boxPath(block, RADIUS.large), { fill: 'i1' }),
+        shapeMark('need:gone', boxPath(block, RADIUS.large), { fill: 'bad' }),
         ...(answerSize < context.layout.minFontSize
           ? []
           : [

@@ -36,16 +36,21 @@ import {
 import { lineAxis } from './network.ts'
 import { isSpotlight } from '../shared/emphasis.ts'
 import { RADIUS, WEIGHT, NARROW_STAGE_WIDTH } from '../graphics/measures.ts'
+import { findStarredRequest, starMark } from '../shared/stars.ts'
+import { remainingFailureTolerance } from '../../model/frames/reachability.ts'
 
 /** Line height and padding, as multiples of the font size. */
 const [LEADING, PAD] = [1.45, 0.7]
+
+const STAR_EMS = 1.3
+const LINE_COLORS = { name: 'i3', command: 'i1', starred: 'i1', state: 'i2', alert: 'bad' } as const
 
 const NARROW_COLUMNS = 15
 /** The background client's card goes this many simulated microseconds after its last write. */
 const WORKLOAD_CARD_MICROS = 1_500_000
 
 /** How long a card stays open after a success. */
-const LINGER: Linger = { stayMs: 4000, fadeMs: 700 }
+const LINGER: Linger = { stayMs: 6000, fadeMs: 700 }
 const WORKLOAD_LINGER: Linger = { stayMs: 700, fadeMs: 700 }
 /** Playback milliseconds in which a card opens for a new request. */
 const OPEN_MS = 250
@@ -92,35 +97,49 @@ export const clientsLayer: DrawPass = (context) => [
  * it is hovered or selected. In a story, whose captions may be about a response, cards stay open.
  */
 function cardOpenness(name: Name, context: DrawContext): number {
-  const { world, showsIdleClients, inside, selection, hover, age, viewMs } = context
+  const { world, isFreePlay, inside, selection, hover, age, viewMs } = context
   const client = world.clients.find((one) => one.name === name)
   const isPointedAt = [selection, hover].some((target) => target?.kind === 'client' && target.client === name)
-  if (client === undefined || client.requests.length === 0) return 1
-  if (!showsIdleClients || inside !== undefined || isPointedAt) return 1
+  if (client === undefined) return 1
+  if (!isFreePlay || inside !== undefined || isPointedAt) return 1
   const isWorkload = name === WORKLOAD_CLIENT_NAME
   // A card that opened again for each request of a busy client would never be readable.
   const [previous, latest] = client.requests.slice(-2).map(({ sentAt }) => viewMs(sentAt))
   const isBusy = isRemoteClientName(name) && (latest ?? Infinity) - (previous ?? 0) < LINGER.stayMs
   return Math.max(
-    ...client.requests.slice(isSpotlight(context) ? -1 : 0).map((request, i, all) => {
-      const { state, sentAt, doneAt } = request
-      const opened = isBusy ? 1 : clamp(age(sentAt) / OPEN_MS)
-      // A failure stays until a later request is done.
-      const endedAt =
-        state === 'waiting' || isSuccess(request) || isSpotlight(context)
-          ? doneAt
-          : (all[i + 1]?.doneAt ?? null)
-      if (endedAt === null) return opened
-      return Math.min(opened, lingerOpacity(endedAt, isWorkload ? WORKLOAD_LINGER : LINGER, context))
-    }),
+    ...client.requests
+      .slice(isSpotlight(context) || name === USER_CLIENT_NAME ? -1 : 0)
+      .map((request, i, all) => {
+        const { state, sentAt, doneAt } = request
+        const opened = isBusy ? 1 : clamp(age(sentAt) / OPEN_MS)
+        // A failure stays until a later request is done.
+        const endedAt =
+          state === 'waiting' || isSuccess(request) || isSpotlight(context)
+            ? doneAt
+            : (all[i + 1]?.doneAt ?? null)
+        if (endedAt === null) return opened
+        return Math.min(opened, lingerOpacity(endedAt, isWorkload ? WORKLOAD_LINGER : LINGER, context))
+      }),
   )
+}
+
+/** Returns whether a request has ended in an error or without a reply, unless it is known to have been committed anyway. */
+function hasFailed({ state, what, outcome, text }: ClientRequestView): boolean {
+  const isStreamEnd = what.verb === 'watch' || text.endsWith('interrupted')
+  return state !== 'waiting' && state !== 'ok' && outcome?.outcome !== 'committed' && !isStreamEnd
+}
+
+/** Returns whether a write is waiting while no connected majority runs. */
+function cannotCommit({ state, what }: ClientRequestView, { world, hidesHints }: DrawInputs): boolean {
+  const isWrite = what.verb === 'put' || what.verb === 'del'
+  return state === 'waiting' && isWrite && hidesHints !== true && remainingFailureTolerance(world) < 0
 }
 
 function isSuccess({ state, what, text }: ClientRequestView): boolean {
   return state === 'ok' && !(what.verb === 'txn' && text.startsWith('FAILURE'))
 }
 
-/** Draws a card. A closed one is just the client's name, which still leads to its form. The background client's disappears, as do all in the Logs view and in a spotlight. */
+/** Draws a card. A closed one is just the client's name, which still leads to its form. The user's and the background client's disappear, as do all in the Logs view and in a spotlight. */
 function cardMarks(
   { client, box: full, lines: all, fontSize: size }: PlacedCard,
   openness: number,
@@ -128,7 +147,9 @@ function cardMarks(
 ): readonly Mark[] {
   const id = `client:${client}`
   const isQuiet = client === WORKLOAD_CLIENT_NAME
-  const disappears = isQuiet || layout.logs !== undefined || emphasis.mode === 'spotlight'
+  const isAlert = !isQuiet && all.at(-1)?.style === 'alert'
+  const disappears =
+    isQuiet || client === USER_CLIENT_NAME || layout.logs !== undefined || emphasis.mode === 'spotlight'
   const unfolded = disappears ? 1 : easeCubicInOut(progressIn(CARD_UNFOLD, openness))
   const requestsOpacity = disappears ? 1 : progressIn(REQUESTS_FADE_IN, openness)
   const lines = requestsOpacity > 0 ? all : all.slice(0, 1)
@@ -140,24 +161,33 @@ function cardMarks(
   const item = { kind: 'client', text: lines.map(({ text }) => text).join('\n'), box } as const
   const marks = [
     shapeMark(id, boxPath(box, RADIUS.large), {
-      fill: isQuiet ? 'bg0' : 'bg2',
-      stroke: isQuiet ? 'l1' : 'l2',
+      fill: isQuiet ? 'bg0' : isAlert ? 'bad-fill' : 'bg2',
+      stroke: isQuiet ? 'l1' : isAlert ? 'bad' : 'l2',
       item,
     }),
     ...lines.map(({ text, style, indent }, i) =>
       textMark(`${id}:${style}:${i}`, text, {
-        x: box.x + PAD * size + (indent ?? 0),
+        x: box.x + (PAD + (style === 'starred' ? STAR_EMS : 0)) * size + (indent ?? 0),
         y:
           box.y +
           BASELINE_EMS * size +
           (indent === undefined ? (PAD / 2 + LEADING * (i + 0.5)) * size : box.height / 2),
         anchor: 'start',
         size,
-        mono: style === 'command',
-        weight: style === 'alert' || (style === 'command' && !isQuiet) ? WEIGHT.bold : WEIGHT.regular,
-        fill: style === 'name' || isQuiet ? 'i3' : style === 'state' ? 'i2' : 'i1',
+        mono: style === 'command' || style === 'starred',
+        weight: style === 'name' || style === 'state' || isQuiet ? WEIGHT.regular : WEIGHT.bold,
+        fill: isQuiet ? 'i3' : LINE_COLORS[style],
         opacity: i === 0 ? 1 : requestsOpacity,
       }),
+    ),
+    ...lines.flatMap(({ style }, i) =>
+      style === 'starred'
+        ? starMark(
+            `${id}:star`,
+            { x: box.x + (PAD + 0.45) * size, y: box.y + (PAD / 2 + LEADING * (i + 0.5)) * size },
+            0.55 * size,
+          )
+        : [],
     ),
   ]
   return transformMarks(marks, { x: 0, y: 0, opacity: disappears ? openness : 1 })
@@ -199,7 +229,9 @@ export function placeClientCards(context: DrawInputs, layout: StageLayout): read
         ? 1
         : isScripted
           ? 3
-          : 2
+          : context.isFreePlay
+            ? 1
+            : 2
     const sizes = CARD_SIZES.filter(
       ({ requests, columns, isTight }) =>
         requests <= most &&
@@ -209,13 +241,14 @@ export function placeClientCards(context: DrawInputs, layout: StageLayout): read
     for (const size of sizes) {
       const maxWidth = MONO_CHAR_EMS * fontSize * size.columns + 1
       const lines = cardLines(client, size, maxWidth, fontSize, context)
-      const widths = lines.map(({ text, style }) =>
-        estimateTextWidth(
-          text,
-          fontSize,
-          style === 'alert' ? WEIGHT.bold : WEIGHT.regular,
-          style === 'command',
-        ),
+      const widths = lines.map(
+        ({ text, style }) =>
+          estimateTextWidth(
+            text,
+            fontSize,
+            style === 'alert' ? WEIGHT.bold : WEIGHT.regular,
+            style === 'command' || style === 'starred',
+          ) + (style === 'starred' ? STAR_EMS * fontSize : 0),
       )
       // Most requests fit the minimum width, so that the card keeps its size.
       const minWidth = size.isTight === true ? 0 : Math.min(maxWidth, 10 * fontSize)
@@ -283,7 +316,7 @@ export function cardAnchor({ name, requests }: ClientView, layout: StageLayout):
   const [xs, ys] = [[...positions.values()].map(({ x }) => x), [...positions.values()].map(({ y }) => y)]
   return name === WORKLOAD_CLIENT_NAME
     ? { x: Math.min(...xs) - 110 * k, y: Math.max(...ys) + 40 * k }
-    : { x: Math.min(...xs) + 10 * k, y: Math.min(...ys) - 20 * k }
+    : { x: Math.min(...xs) - 90 * k, y: Math.min(...ys) - 40 * k }
 }
 
 /**
@@ -296,7 +329,6 @@ function clientsWithCards({
   emphasis,
   size,
   at,
-  showsIdleClients,
   inside,
   logs,
   draws,
@@ -315,7 +347,7 @@ function clientsWithCards({
         logs === undefined &&
         size.width >= NARROW_STAGE_WIDTH &&
         requests.some(({ sentAt }) => at - sentAt < WORKLOAD_CARD_MICROS)
-      : requests.length > 0 || showsIdleClients,
+      : requests.length > 0,
   )
   const latest = active.flatMap(({ requests }) => requests.slice(-1))
   const isDown = (member: Name): boolean =>
@@ -339,41 +371,48 @@ function cardLines(
   { requests: count, commandLines, isTight }: CardSize,
   width: number,
   size: number,
-  { t, has, at }: DrawInputs,
+  context: DrawInputs,
 ): PlacedCard['lines'] {
+  const { t, has, at, isFreePlay } = context
+  const isOwn = isFreePlay && client.name === USER_CLIENT_NAME && count > 0
   const titles = [t('clientTitle', { name: client.name, isStalled: client.stalled === true }), client.name]
   const name =
     titles.find((text) => estimateTextWidth(text, size) <= width) ?? truncateText(client.name, width, size)
   const requests = requestsToShow(client, count).flatMap((request) => {
-    const { what, state, outcome } = request
+    const { what } = request
+    const isStuck = isOwn && cannotCommit(request, context)
     const forms = what.verb === 'put' && !has('value') ? [`put ${what.key}`] : listCommandForms(request)
     const wrapped =
       commandLines === 0 ? [] : forms.map((form) => wrapText(form, width, size, commandLines, true))
     const command = wrapped.find((lines) => lines.at(-1)?.endsWith('…') !== true) ?? wrapped[0] ?? []
-    const states = [formatRequestState(request, at, t), formatRequestState(request, at, t, 'brief')].slice(
-      has('index') ? 0 : 1,
-    )
+    const states = isStuck
+      ? [t('cannotCommit')]
+      : [
+          ...(isOwn && what.verb === 'put' && request.state === 'ok'
+            ? [t('savedAs', request), t('revisionBrief', request)]
+            : []),
+          ...(has('index') ? [formatRequestState(request, at, t)] : []),
+          formatRequestState(request, at, t, 'brief'),
+        ]
     // Choose by the widest digits, so that a running clock does not switch between the two.
     const fitting =
       states.find((text) => estimateTextWidth(text.replace(/\d/g, '0'), size, WEIGHT.bold) <= width) ??
       states.at(-1)
-    const isUnknown = (state === 'timeout' || state === 'lost') && outcome === null
     return [
-      ...command.map((text) => ({
+      ...command.map((text, i) => ({
         text,
-        style: 'command' as const,
+        style:
+          i === 0 && request.request === findStarredRequest(context)?.request
+            ? ('starred' as const)
+            : ('command' as const),
       })),
       ...wrapText(fitting ?? '', width, size, isTight === true ? 1 : 2).map((text) => ({
         text,
-        style: isUnknown ? ('alert' as const) : ('state' as const),
+        style: isStuck || hasFailed(request) ? ('alert' as const) : ('state' as const),
       })),
     ]
   })
-  const idle =
-    client.requests.length === 0 && isTight !== true
-      ? [{ text: t('noRequests'), style: 'name' as const }]
-      : []
-  return [{ text: name, style: 'name' }, ...requests, ...idle]
+  return isOwn ? requests : [{ text: name, style: 'name' }, ...requests]
 }
 
 /** Picks up to `count` requests, oldest first. Open ones come before failed ones, and newer before older. */

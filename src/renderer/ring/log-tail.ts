@@ -230,7 +230,7 @@ function truncatedRowMarks(
     return transformMarks(
       [
         ...rowMarks(member, row, box, disc, context),
-        shapeMark(`${id}:strike`, strike, { stroke: 'i1', width: STROKE.strong }),
+        shapeMark(`${id}:strike`, strike, { stroke: 'bad', width: STROKE.strong }),
       ],
       {
         x: x + first.x - disc.log.x,

@@ -2,9 +2,9 @@ import { easeBackOut, easeBounceOut, easeCubicOut, easeQuadIn } from 'd3'
 
 import { progressIn, type Interval } from '../graphics/animation.ts'
 import type { Name } from '../../model/name.ts'
-import { isLeaderCutOff } from '../../model/frames/reachability.ts'
+import { isLeaderCutOff, countEntriesBehind, isLeftBehind } from '../../model/frames/reachability.ts'
 import { isRemovedMember, type MemberView } from '../../model/frames/world.ts'
-import { crownBox, TAIL_FADE_OUT, type DiscMetrics } from '../layout/disc.ts'
+import { crownBox, TAIL_FADE_OUT, type DiscMetrics, measurePowerButton } from '../layout/disc.ts'
 import type { DrawContext, DrawPass, MemberMotion, Motion } from '../shared/draw-context.ts'
 import { boxAround, boxCenter, boxPath, circlePath, clamp, lerp, ORIGIN } from '../graphics/geometry.ts'
 import { logTailMarks } from './log-tail.ts'
@@ -16,13 +16,15 @@ import {
   type ColorToken,
   type Mark,
   type Pose,
+  termFillColor,
 } from '../graphics/mark.ts'
-import { estimateTextWidth, truncateText, BASELINE_EMS } from '../graphics/text-width.ts'
+import { estimateTextWidth, truncateText } from '../graphics/text-width.ts'
 import { timerMarks } from './timers.ts'
 import { currentCutawayBox } from '../layout/cutaway.ts'
-import { isSpotlight } from '../shared/emphasis.ts'
 import { DASH, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
-import { CROWN } from '../shared/glyphs.ts'
+import { CROWN, CROSS } from '../shared/glyphs.ts'
+import { powerButtonMarks } from './power-button.ts'
+import { storageMarks } from './storage.ts'
 
 const BADGE_GROW: Interval = { from: 0, to: 1 / 6 }
 const BADGE_FADE_OUT: Interval = { from: 5 / 6, to: 1 }
@@ -37,14 +39,16 @@ const TIMEOUT_BADGE_SCALE = 1.3
 const RIPPLE_GROWTH = 0.3
 const RIPPLE_OPACITY = 0.7
 
-/** Opacity of a member that is down, and of one that the open callout is not about. */
-const OPACITY = { down: 0.5, dimmed: 0.68 }
-/** A member is labeled once it lacks this many committed entries. One is normal while a write spreads. */
+/** Opacity of the log of a member that is down, of a removed member, and of one that the open callout is not about. */
+const OPACITY = { down: 0.72, removed: 0.5, dimmed: 0.68 }
+/** The width of a leader's halo, in disc radii. */
+const HALO_RADII = 0.12
+/** A member that the leader can reach is labeled once it lacks this many committed entries. One is normal while a write spreads. */
 const MIN_LAG = 2
 /** A disk is labeled as slow from this fsync duration on. */
 const MIN_SLOW_FSYNC_MICROS = 50_000
 
-/** Draws each member as a disc, and the ghost of a member that etcd refuses to add. */
+/** Draws each member as a disc, and the ghost of a member that is about to be added. */
 export const membersLayer: DrawPass = (context) =>
   [...context.layout.positions].flatMap(([name, center]) => {
     const member = context.world.members.find((one) => one.name === name)
@@ -85,36 +89,32 @@ function drawMember(member: MemberView, pose: Pose, context: DrawContext): Membe
   const id = `member:${name}`
   const isOut = status === 'down' || isRemovedMember(member)
   const gone = isOut ? easeCubicOut(motion.stopping ?? 1) : 1 - easeCubicOut(motion.starting ?? 1)
+  const hasFailed = status === 'down' && !member.unstarted && !isRemovedMember(member)
   const isBystander = callout?.others != null && name !== callout.member && !callout.others.includes(name)
   const opacity = Math.min(
-    lerp(1, OPACITY.down, gone),
+    isRemovedMember(member) ? lerp(1, OPACITY.removed, gone) : 1,
     isBystander ? lerp(1, OPACITY.dimmed, callout.presence) : 1,
   )
   const leads = member.role === 'leader' && !isOut && has('crown')
   const hue = has('term') ? termLineColor(member.term) : 'i1'
   const statuses = statusTexts(member, context)
-  const campaigns = member.role.endsWith('candidate') && !isOut && has('votes')
-  const width = clamp(0.04 * disc.radius, 2.5, 4)
-  const isCandidate = campaigns && member.role === 'candidate'
-  // A leader's outline is solid, a candidate's double, and a pre-candidate's dashed like its ballots.
-  const outline =
-    leads || campaigns
-      ? { stroke: hue, width: leads ? width : 0.65 * width, dash: leads || isCandidate ? [] : DASH.long }
-      : ({ stroke: 'l3', width: 1, dash: isOut || member.isLearner ? DASH.regular : [] } as const)
-  const contents = [
-    ...(disc.slots === 0 ? [] : logTailMarks(member, motion, disc, context)),
-    ...(member.unstarted ? [] : gaugeMarks(member, disc)),
-  ]
-  const face = [
-    shapeMark(`${id}:face`, circlePath(disc.radius), {
-      fill: 'bg1',
-      ...outline,
-      ...(isOut && { stroke: 'i2' }),
-    }),
-    ...(isCandidate ? [shapeMark(`${id}:candidacy`, circlePath(disc.radius + 1.5 * width), outline)] : []),
-  ]
+  const contents = transformMarks(
+    [
+      ...(disc.slots === 0 ? [] : logTailMarks(member, motion, disc, context)),
+      ...(member.unstarted ? [] : storageMarks(member, context)),
+    ],
+    { ...ORIGIN, opacity: lerp(1, OPACITY.down, gone) },
+  )
+  const face = faceMarks(member, hasFailed || motion.starting !== undefined ? gone : 0, context)
   const body = [
-    ...labelMarks(id, has('name') ? name : '', statuses, member.role !== 'follower' || isOut, disc),
+    ...labelMarks(
+      id,
+      has('name') ? name : '',
+      statuses,
+      member.role !== 'follower' || isOut,
+      disc,
+      hasFailed ? 'bad' : undefined,
+    ),
     ...(context.layout.logs === undefined ? contents : fadeUnrolling(contents, context.layout.logs.openness)),
     ...badgeMarks(member, context),
     ...(isRemovedMember(member)
@@ -140,15 +140,66 @@ function drawMember(member: MemberView, pose: Pose, context: DrawContext): Membe
   const over = [
     ...transformMarks(body, { ...ORIGIN, opacity }),
     ...(has('crown') ? crownMarks(id, leads, hue, motion, disc) : []),
-    ...((context.layout.logs === undefined && !isSpotlight(context)) ||
-    member.unstarted ||
-    (isOut && status !== 'down')
-      ? []
-      : downBadgeMarks(id, gone, disc)),
+    ...(hasFailed ? crashMarks(id, easeBackOut(motion.stopping ?? 1), disc) : []),
     ...(motion.ripple === undefined ? [] : [rippleMark(id, motion.ripple, hue, disc)]),
     ...flagMarks(member, hue, context),
+    ...powerButtonMarks(member, context),
   ]
   return { under: transformMarks(under, pose), over: transformMarks(over, pose), opacity }
+}
+
+/** Draws a disc's background and rim. `failure` runs from 0 to 1 as it turns red. */
+function faceMarks(member: MemberView, failure: number, { disc, has, motion }: DrawContext): readonly Mark[] {
+  const { name, role, term } = member
+  const { radius, timer } = disc
+  const id = `member:${name}`
+  const isOut = member.status === 'down' || isRemovedMember(member)
+  const [hue, pale] = has('term') ? [termLineColor(term), termFillColor(term)] : (['i1', 'l1'] as const)
+  const { crowning = 1, dethroning = 1 } = motion.of(name)
+  const leads = role === 'leader' && !isOut && has('crown')
+  const halo =
+    Math.max(4, HALO_RADII * radius) * (leads ? easeBackOut(crowning) : 1 - easeCubicOut(dethroning))
+  const isDashed = isOut || member.isLearner
+  const marks: Mark[] = []
+  if (halo > 0 && has('crown')) marks.push(shapeMark(`${id}:halo`, circlePath(radius + halo), { fill: pale }))
+  marks.push(
+    shapeMark(`${id}:face`, circlePath(radius - 0.5), {
+      fill: 'bg2',
+      stroke: isDashed ? 'i3' : has('timer') ? 'l1' : 'l3',
+      dash: isDashed ? DASH.regular : [],
+    }),
+  )
+  if (failure > 0)
+    marks.push(
+      shapeMark(`${id}:failure`, circlePath(radius - 0.5), {
+        fill: 'bad-fill',
+        stroke: 'bad',
+        width: STROKE.strong,
+        dash: DASH.regular,
+        opacity: failure,
+      }),
+    )
+  if (leads) marks.push(shapeMark(`${id}:rim`, circlePath(timer.radius), { stroke: hue, width: timer.width }))
+  // A pre-candidate's outer ring is dashed, like its ballots.
+  if (role.endsWith('candidate') && !isOut && has('votes'))
+    marks.push(
+      shapeMark(`${id}:candidacy`, circlePath(radius + Math.max(3, 0.07 * radius)), {
+        stroke: hue,
+        width: STROKE.highlight,
+        dash: role === 'candidate' ? [] : DASH.long,
+      }),
+    )
+  return marks
+}
+
+/** Draws the cross on the rim of a member that is down, opposite its power button. */
+function crashMarks(id: string, scale: number, { radius }: DiscMetrics): readonly Mark[] {
+  const button = measurePowerButton(radius)
+  const marks = [
+    shapeMark(`${id}:down`, circlePath(10), { fill: 'bad', stroke: 'bg0', width: STROKE.regular }),
+    shapeMark(`${id}:down:cross`, CROSS, { stroke: 'on-term', width: STROKE.strong, round: true }),
+  ]
+  return transformMarks(marks, { x: -button.x, y: -button.x, scale: (scale * button.radius) / 10.5 })
 }
 
 /** Fades out a disc's contents as the Logs view opens. Its rows now stand for the entries, so these give up their IDs. */
@@ -161,16 +212,15 @@ function fadeUnrolling(contents: readonly Mark[], openness: number): readonly Ma
  * If the votes are featured, each is labeled. */
 function flagMarks(member: MemberView, hue: ColorToken, context: DrawContext): readonly Mark[] {
   const { world, motion, disc, has, t, layout } = context
-  const { name, status, last } = member
-  if (!has('message') || status === 'down' || isRemovedMember(member)) return []
-  const { timingOut } = motion.of(name)
-  const lag =
-    Math.max(
-      ...world.members.map((one) => (one.status === 'down' || isRemovedMember(one) ? 0 : one.commit)),
-    ) - last.index
-  const isSlow = member.disk.fsyncMicros >= MIN_SLOW_FSYNC_MICROS
-  const vote = context.draws('MsgVoteResp') ? findOpenVote(member, context) : null
-  const isBehind = lag >= MIN_LAG && layout.logs === undefined
+  const { name, status } = member
+  if (!has('message') || member.unstarted || isRemovedMember(member)) return []
+  const isUp = status !== 'down'
+  const timingOut = isUp ? motion.of(name).timingOut : undefined
+  const lag = countEntriesBehind(member, world)
+  const isSlow = isUp && member.disk.fsyncMicros >= MIN_SLOW_FSYNC_MICROS
+  const vote = isUp && context.draws('MsgVoteResp') ? findOpenVote(member, context) : null
+  const isStale = isLeftBehind(member, world)
+  const isBehind = (isStale || lag >= MIN_LAG) && layout.logs === undefined && context.hidesHints !== true
   if (disc.status === null || (timingOut === undefined && vote === null && !isSlow && !isBehind)) return []
   const { size } = disc.status
   const texts =
@@ -185,22 +235,25 @@ function flagMarks(member: MemberView, hue: ColorToken, context: DrawContext): r
     texts.find((one) => estimateTextWidth(one, size, WEIGHT.bold) < 1.5 * disc.radius) ?? texts.at(-1) ?? ''
   const box = boxAround(ORIGIN, estimateTextWidth(text, size, WEIGHT.bold) + size, 1.45 * size)
   const id = `member:${name}:flag`
+  const ink = vote === null && !isSlow && isStale ? 'bad' : 'i1'
   const paint =
-    timingOut === undefined ? ({ fill: 'bg0', stroke: 'i1', width: STROKE.regular } as const) : { fill: hue }
+    timingOut === undefined
+      ? ({ fill: ink === 'bad' ? 'bad-fill' : 'bg0', stroke: ink, width: STROKE.thin } as const)
+      : { fill: hue }
   const marks = [
     shapeMark(id, boxPath(box, size), { ...paint, item: { kind: 'annotation', member: name, text, box } }),
     textMark(`${id}:text`, text, {
       y: 0.36 * size,
       size,
       weight: WEIGHT.bold,
-      fill: timingOut === undefined ? 'i1' : 'on-term',
+      fill: timingOut === undefined ? ink : 'on-term',
     }),
   ]
   const scale =
     timingOut === undefined ? 1 : TIMEOUT_BADGE_SCALE * easeBackOut(progressIn(BADGE_GROW, timingOut))
   return transformMarks(marks, {
     x: 0,
-    y: disc.radius - 2,
+    y: disc.radius + 1,
     scale,
     opacity: 1 - progressIn(BADGE_FADE_OUT, timingOut ?? 0),
   })
@@ -213,19 +266,22 @@ function findOpenVote({ vote, term }: MemberView, { world, emphasis }: DrawConte
   return isOpen && emphasis.parts.includes('votes') ? vote : null
 }
 
-function ghostMarks(name: string, { disc, t }: DrawContext): readonly Mark[] {
+function ghostMarks(name: string, { disc, t, motion }: DrawContext): readonly Mark[] {
   const id = `member:${name}`
   const box = boxAround(ORIGIN, 2 * disc.radius, 2 * disc.radius)
-  const item = { kind: 'member', member: name, text: `${name} ${t('notAdded')}`, box } as const
+  const isRefused = motion.callout?.ghost === name
+  const [status, ink] = isRefused ? ([t('notAdded'), 'bad'] as const) : ([t('joining'), 'i3'] as const)
+  const item = { kind: 'member', member: name, text: `${name} ${status}`, box } as const
+  const labels = labelMarks(id, name, [status], false, disc, ink)
   return [
     shapeMark(id, circlePath(disc.radius), {
       fill: 'bg0',
-      stroke: 'i1',
-      width: STROKE.regular,
+      stroke: ink,
+      width: STROKE.strong,
       dash: DASH.long,
       item,
     }),
-    ...transformMarks(labelMarks(id, name, [t('notAdded')], false, disc), { x: 0, y: -disc.name.y }),
+    ...transformMarks(labels, { x: 0, y: -Math.min(0, disc.name.y) }),
   ]
 }
 
@@ -255,6 +311,7 @@ function labelMarks(
   statuses: readonly string[],
   isBold: boolean,
   disc: DiscMetrics,
+  ink?: ColorToken,
 ): readonly Mark[] {
   // The smallest discs have room for one line only.
   const { y, size, width } = disc.status ?? { ...disc.name, width: name === '' ? 2 * disc.radius : 0 }
@@ -262,8 +319,12 @@ function labelMarks(
   const status = statuses.find((text) => estimateTextWidth(text, size, weight) <= width)
   const shortName = truncateText(name, Math.max(20, 1.1 * disc.radius), disc.name.size)
   return [
-    ...(name === '' ? [] : [textMark(`${id}:name`, shortName, { ...disc.name, weight: WEIGHT.bold })]),
-    ...(status === undefined ? [] : [textMark(`${id}:status`, status, { y, size, weight, fill: 'i2' })]),
+    ...(name === ''
+      ? []
+      : [textMark(`${id}:name`, shortName, { ...disc.name, weight: WEIGHT.bold, fill: ink ?? 'i1' })]),
+    ...(status === undefined
+      ? []
+      : [textMark(`${id}:status`, status, { y, size, weight, fill: ink ?? 'i2' })]),
   ]
 }
 
@@ -300,19 +361,6 @@ function crownMarks(
   ]
 }
 
-/** Draws a cross on the rim of a member that is down. The Logs view and a spotlight need it, since they also dim members that are up. */
-function downBadgeMarks(id: string, presence: number, { radius }: DiscMetrics): readonly Mark[] {
-  const marks = [
-    shapeMark(`${id}:down`, circlePath(10), { fill: 'i1', stroke: 'bg0', width: STROKE.strong }),
-    shapeMark(`${id}:down:cross`, 'M-4-4L4 4M4-4L-4 4', { stroke: 'bg0', width: STROKE.strong, round: true }),
-  ]
-  return transformMarks(marks, {
-    x: -0.72 * radius,
-    y: -0.72 * radius,
-    scale: presence * clamp(radius / 32, 0.6, 1.1),
-  })
-}
-
 function rippleMark(id: string, progress: number, stroke: ColorToken, { radius }: DiscMetrics): Mark {
   const scale = 1 + RIPPLE_GROWTH * easeCubicOut(progress)
   return shapeMark(`${id}:ripple`, circlePath(radius), {
@@ -323,60 +371,42 @@ function rippleMark(id: string, progress: number, stroke: ColorToken, { radius }
   })
 }
 
-/** Draws how full the member's open WAL segment is. */
-function gaugeMarks({ name, disk }: MemberView, { gaugeY: y, radius, status }: DiscMetrics): readonly Mark[] {
-  if (y === null || status === null) return []
-  const id = `member:${name}:wal`
-  const { size } = status
-  const labelWidth = estimateTextWidth('WAL', size) + 4
-  const [width, height] = [0.92 * radius - labelWidth, 0.1 * radius]
-  const x = labelWidth - 0.46 * radius
-  const level = {
-    x: x + 1.5,
-    y: y - height / 2 + 1.5,
-    width: (width - 3) * disk.segmentFill,
-    height: height - 3,
-  }
-  return [
-    textMark(`${id}:label`, 'WAL', { x: x - 4, y: y + BASELINE_EMS * size, size, anchor: 'end', fill: 'i3' }),
-    shapeMark(id, boxPath({ x, y: y - height / 2, width, height }, RADIUS.small), {
-      fill: 'bg2',
-      stroke: 'l3',
-    }),
-    shapeMark(`${id}:level`, boxPath(level, 1.5), { fill: 'i3' }),
-  ]
-}
-
-/** Draws the badges on a member's rim: paused, its release while releases differ, and a violated invariant. */
+/** Draws the badges on a member's rim: paused, and a violated invariant. */
 function badgeMarks(
   { name, status }: MemberView,
   { world, disc, layout, emphasis }: DrawContext,
 ): readonly Mark[] {
   const id = `member:${name}`
-  const corner = { x: 0.74 * disc.radius, y: -0.74 * disc.radius, scale: clamp(layout.k, 0.7, 1.1) }
+  const corner = { x: -0.74 * disc.radius, y: -0.74 * disc.radius, scale: clamp(layout.k, 0.7, 1.1) }
   const square = boxPath(boxAround(ORIGIN, 26, 26), RADIUS.medium)
   const marks: Mark[] = []
   if (status === 'paused')
     marks.push(
       shapeMark(`${id}:paused`, square, {
         ...corner,
-        x: -corner.x,
         fill: 'bg0',
         stroke: 'i1',
         width: STROKE.strong,
       }),
       shapeMark(`${id}:paused:bars`, 'M-5.5-6h4v12h-4ZM1.5-6h4v12h-4Z', {
         ...corner,
-        x: -corner.x,
         fill: 'i1',
       }),
     )
-  // Lessons describe violations in the caption instead. Nothing else on the stage has this color.
+  // Lessons describe violations in the caption instead.
   if (emphasis.arrangement === undefined && world.violations.some(({ members }) => members.includes(name)))
     marks.push(
-      shapeMark(`violation:${name}`, square, { ...corner, fill: 'bad', stroke: 'bg0', width: STROKE.strong }),
-      shapeMark(`violation:${name}:cross`, 'M-6-6L6 6M6-6L-6 6', {
+      shapeMark(`violation:${name}`, square, {
         ...corner,
+        y: -corner.y,
+        fill: 'bad',
+        stroke: 'bg0',
+        width: STROKE.strong,
+      }),
+      shapeMark(`violation:${name}:icon`, 'M0-7V1M0 6.5V6.6', {
+        ...corner,
+        y: -corner.y,
+        round: true,
         stroke: 'bg0',
         width: STROKE.heavy,
       }),

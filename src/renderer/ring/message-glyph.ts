@@ -7,6 +7,8 @@ import { shapeMark, termFillColor, termLineColor, textMark, type Mark } from '..
 import { ackMarks, ballotMarks, ballotPath, type BallotKind } from '../shared/quorum-bar.ts'
 import { BASELINE_EMS, estimateTextWidth, MONO_CHAR_EMS, truncateText } from '../graphics/text-width.ts'
 import { DASH, STROKE, WEIGHT } from '../graphics/measures.ts'
+import { CROSS, HEART, HEART_SIZE, CYLINDER, STAR } from '../shared/glyphs.ts'
+import { findStarredRequest, isStarredEntry } from '../shared/stars.ts'
 
 /** The appearance of a message. */
 export type MessageStyle =
@@ -14,17 +16,21 @@ export type MessageStyle =
   | {
       readonly shape: 'token'
       readonly text: string
-      readonly isInternal: boolean
       /** Set if it carries only housekeeping entries. It is then as thin as their rows, and its text is not drawn. */
       readonly isHousekeeping?: boolean
       readonly index: number | null
+      readonly hasStar: boolean
     }
-  /** A heartbeat, or another message that changes nothing. */
+  /** A message that changes nothing. */
   | { readonly shape: 'dot'; readonly isResponse: boolean }
-  /** A heartbeat that is the subject. */
   | { readonly shape: 'heart' }
-  /** A response that says yes or no. If it `counts`, it lands in the receiver's quorum bar. */
-  | { readonly shape: 'answer'; readonly text: string; readonly counts: boolean }
+  /** A response that says yes or no. If it `counts`, it lands in the receiver's quorum bar. A vote is a bare ballot unless it `isSpelledOut`. */
+  | {
+      readonly shape: 'answer'
+      readonly text: string
+      readonly counts: boolean
+      readonly isSpelledOut?: boolean
+    }
   | { readonly shape: 'tag'; readonly text: string; readonly note?: string; readonly isColored?: boolean }
   | { readonly shape: 'snapshot'; readonly text: string }
 
@@ -49,7 +55,11 @@ export function describeMessage(flight: Flight, context: DrawContext): MessageSt
         return ifAll({ shape: 'tag', text: what?.verb.replace('-', ' ') ?? t('proposal') })
       if (!has(type === 'MsgProp' ? 'value' : 'client')) return null
       const landsAt = to?.role === 'leader' ? to.last.index : null
-      return { shape: 'token', text: putLabels(what, context)[0] ?? '', isInternal: false, index: landsAt }
+      const [text = '', hasStar] = [
+        putLabels(what, context)[0],
+        flight.request === findStarredRequest(context)?.request,
+      ]
+      return { shape: 'token', text, index: landsAt, hasStar }
     }
     case 'MsgApp': {
       if (flight.entries === 0) {
@@ -82,9 +92,9 @@ export function describeMessage(flight: Flight, context: DrawContext): MessageSt
       return {
         shape: 'token',
         text,
-        isInternal: !entries.some(isWriteEntry),
         isHousekeeping: entries.every(isHousekeepingEntry),
         index: last?.index ?? index + flight.entries,
+        hasStar: isStarredEntry(last, context),
       }
     }
     case 'MsgAppResp': {
@@ -120,14 +130,18 @@ export function describeMessage(flight: Flight, context: DrawContext): MessageSt
       const counts =
         to?.role.endsWith('candidate') === true ||
         context.motion.of(flight.to)[reject ? 'defeat' : 'victory'] !== undefined
-      return showsAll || (showsVotes && (counts || reject))
-        ? { shape: 'answer', text: t(reject ? 'no' : 'yes'), counts }
-        : null
+      if (!showsAll && !(showsVotes && (counts || reject))) return null
+      const reason = reject ? describeStaleLog(flight, context) : null
+      return {
+        shape: 'answer',
+        text: reason ?? t(reject ? 'no' : 'yes'),
+        counts,
+        isSpelledOut: reason !== null,
+      }
     }
     case 'MsgHeartbeat':
       if (flight.reads) return ifAll({ shape: 'tag', text: t('stillLeader') })
-      if (isAboutTimers(context)) return { shape: 'heart' }
-      return has('heartbeat') ? { shape: 'dot', isResponse: false } : null
+      return has('heartbeat') || isAboutTimers(context) ? { shape: 'heart' } : null
     case 'MsgHeartbeatResp':
       return ifAll(
         flight.reads
@@ -141,6 +155,23 @@ export function describeMessage(flight: Flight, context: DrawContext): MessageSt
     default:
       return ifAll({ shape: 'tag', text: type.replace(/^Msg/, '') })
   }
+}
+
+/** Returns the comparison behind a vote that was rejected for a stale log. Null for other reasons, or where there is no room. */
+function describeStaleLog(
+  { from, to, sent }: Flight,
+  { events, t, has, layout, inside }: DrawContext,
+): string | null {
+  if (!has('index') || layout.logs !== undefined || inside !== undefined) return null
+  const vote = events.findLast(
+    (event) =>
+      event.kind === 'vote' && event.member === from && event.candidate === to && event.at <= sent.at,
+  )
+  if (vote?.kind !== 'vote' || vote.reason !== 'stale-log') return null
+  const { theirs, own } = vote
+  return theirs.term === own.term
+    ? t('noShorterLog', { theirs: theirs.index, own: own.index })
+    : t('noOlderLog', { theirs: theirs.term, own: own.term })
 }
 
 /** Returns whether a member's log has a housekeeping entry at an index. */
@@ -192,11 +223,6 @@ const BALLOT_KINDS: Partial<Record<Flight['type'], BallotKind>> = {
 }
 
 const CHECK = 'M-4.6 0.4l3.4 4 6-8'
-const CROSS = 'M-4-4L4 4M4-4L-4 4'
-const HEART = 'M0 9C-14-1-8-13 0-5C8-13 14-1 0 9Z'
-const HEART_SIZE = 18
-/** A database cylinder, 14 units wide. */
-const CYLINDER = 'M-7-6a7 3 0 0 0 14 0a7 3 0 0 0-14 0V6a7 3 0 0 0 14 0V-6M-7 0a7 3 0 0 0 14 0'
 /** The maximum length of a token's text, in characters. */
 const MAX_TOKEN_COLUMNS = 18
 
@@ -211,11 +237,12 @@ export function messageGlyph(
   const size =
     messageScale(context) *
     clamp(10 * Math.max(layout.k, context.inside === undefined ? 0 : 1.25), layout.minFontSize, 18)
-  const hue = has('term') && flight.term > 0 ? termLineColor(flight.term) : 'i1'
+  // A client's messages have no term.
+  const hue = has('term') ? termLineColor(flight.term || context.world.cluster.term) : 'i1'
   if (style.shape === 'dot') {
     const radius = size * (style.isResponse ? 0.26 : 0.4)
     const box = boxAround(ORIGIN, 2 * radius, 2 * radius)
-    const text = flight.type === 'MsgHeartbeat' ? t('heartbeat') : flight.type
+    const text = flight.type
     const paint = style.isResponse
       ? ({ fill: 'bg0', stroke: hue, width: STROKE.thin } as const)
       : { fill: hue }
@@ -229,7 +256,12 @@ export function messageGlyph(
   if (style.shape === 'heart') {
     const box = boxAround(ORIGIN, HEART_SIZE, HEART_SIZE)
     const item = { kind: 'message', text: t('heartbeat'), box } as const
-    const scale = (2 * size) / HEART_SIZE
+    const ems = isAboutTimers(context)
+      ? 2
+      : layout.logs === undefined && context.inside === undefined
+        ? 1.75
+        : 1.1
+    const scale = (ems * size) / HEART_SIZE
     return {
       box: boxAround(ORIGIN, scale * HEART_SIZE, scale * HEART_SIZE),
       marks: [shapeMark(id, HEART, { fill: hue, scale, item })],
@@ -243,7 +275,8 @@ export function messageGlyph(
       marks: [shapeMark(id, boxPath(box, 2), { fill: 'l3', item }), ...delayMarks(id, flight, box)],
     }
   }
-  const ballot = BALLOT_KINDS[flight.type]
+  const isSpelledOut = style.shape === 'answer' && style.isSpelledOut === true
+  const ballot = isSpelledOut ? undefined : BALLOT_KINDS[flight.type]
   if (
     style.shape === 'answer' &&
     (ballot !== undefined || (flight.type === 'MsgAppResp' && !flight.reject))
@@ -254,17 +287,18 @@ export function messageGlyph(
     const item = { kind: 'message', text: ballot === undefined ? t('ack', flight) : style.text, box } as const
     const marks =
       ballot === undefined
-        ? ackMarks(id, true, ORIGIN, side)
-        : ballotMarks(id, ballot, flight.reject ? 'rejected' : 'granted', ORIGIN, side)
+        ? ackMarks(id, true, ORIGIN, side, hue)
+        : ballotMarks(id, ballot, flight.reject ? 'rejected' : 'granted', ORIGIN, side, hue)
     return { box, marks: [shapeMark(id, '', { item }), ...marks, ...delayMarks(id, flight, box)] }
   }
   const mono = style.shape === 'token'
   const label = shortLabel(flight, style, context) ?? style.text
   const text = mono ? truncateText(label, MONO_CHAR_EMS * size * MAX_TOKEN_COLUMNS, size, true) : label
   const note = style.shape === 'tag' ? style.note : undefined
+  const hasStar = mono && style.hasStar
   const icon =
     style.shape === 'snapshot' ? CYLINDER : style.shape === 'answer' ? (flight.reject ? CROSS : CHECK) : null
-  const iconWidth = icon === null ? 0 : size * (style.shape === 'snapshot' ? 1.5 : 1.1)
+  const iconWidth = icon === null && !hasStar ? 0 : size * (style.shape === 'snapshot' ? 1.5 : 1.1)
   const noteSize = Math.max(layout.minFontSize, 0.88 * size)
   const textWidth = Math.max(
     estimateTextWidth(text, size, WEIGHT.bold, mono),
@@ -275,22 +309,23 @@ export function messageGlyph(
   const isSolid = mono || style.shape === 'snapshot' || (style.shape === 'answer' && flight.reject)
   const isColored = style.shape === 'tag' && style.isColored === true && has('term')
   const paint = isSolid
-    ? ({ fill: mono && style.isInternal ? 'i3' : 'i1' } as const)
+    ? ({ fill: style.shape === 'answer' ? 'bad' : hue } as const)
     : ({
         fill: isColored && ballot !== 'pre-vote' ? termFillColor(flight.term) : 'bg2',
         stroke: isColored ? hue : 'i1',
         width: ballot === undefined ? 1.3 : 1.7,
         dash: ballot === 'pre-vote' ? DASH.short : [],
       } as const)
-  const textColor = isSolid ? 'bg0' : 'i1'
+  const textColor = isSolid ? 'on-term' : 'i1'
   const item = { kind: mono ? 'token' : 'message', text: style.text, box } as const
   const outline =
     ballot === undefined
       ? boxPath(box, style.shape === 'answer' ? height : 4)
       : ballotPath(box, Math.round(0.6 * size))
   const marks: Mark[] = [shapeMark(id, outline, { ...paint, item })]
+  const x = text === '' ? 0 : box.x + 0.4 * size + iconWidth / 2
+  if (hasStar) marks.push(shapeMark(`${id}:star`, STAR, { x, scale: 0.5 * size, fill: textColor }))
   if (icon !== null) {
-    const x = text === '' ? 0 : box.x + 0.4 * size + iconWidth / 2
     marks.push(
       shapeMark(`${id}:icon`, icon, {
         x,

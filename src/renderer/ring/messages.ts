@@ -27,7 +27,14 @@ import { findEntrySlot } from './log-tail.ts'
 import { findLogsPath, voteRequestGlyph } from '../logs/arcs.ts'
 import { getLogGrid } from '../logs/grid.ts'
 import { findSnapshotTransfers, transferMarks } from '../logs/transfers.ts'
-import { listDrawnItems, shapeMark, textBox, transformMarks, type Mark } from '../graphics/mark.ts'
+import {
+  listDrawnItems,
+  shapeMark,
+  textBox,
+  transformMarks,
+  type Mark,
+  termFillColor,
+} from '../graphics/mark.ts'
 import { describeMessage, messageGlyph, type MessageStyle } from './message-glyph.ts'
 import { cardAnchor } from './clients.ts'
 import { findTallyCell } from './tallies.ts'
@@ -64,7 +71,7 @@ const TRAFFIC_TYPES: ReadonlySet<Flight['type']> = new Set([
   'MsgReadIndexResp',
 ])
 
-/** Darkens the link under each message that is more than a dot. Discs are painted over it. */
+/** Colors the link under each message that is more than a dot. Discs are painted over it. */
 export const routesLayer: DrawPass = (context) => {
   const routes = new Map<string, Mark>()
   for (const { flight, style } of visibleMessages(context)) {
@@ -72,6 +79,7 @@ export const routesLayer: DrawPass = (context) => {
     if (
       from === undefined ||
       to === undefined ||
+      flight.dropped !== null ||
       context.at >= flightEnd(flight) ||
       context.at < afterHold(flight.sent.at) ||
       (style.shape === 'dot' && context.has('link'))
@@ -81,7 +89,8 @@ export const routesLayer: DrawPass = (context) => {
     routes.set(
       id,
       shapeMark(id, curvePath(from, linkControlPoint(context.layout, from, to), to), {
-        stroke: style.shape === 'dot' ? 'l2' : 'l3',
+        stroke: context.has('term') ? termFillColor(flight.term) : 'l2',
+        width: STROKE.strong,
       }),
     )
   }
@@ -230,10 +239,8 @@ function styleMessages(
   return visibleFlights(context)
     .flatMap((flight) => {
       const style = transferMarks(flight, context) === null ? describeMessage(flight, context) : null
-      // A picture with only some messages has no use for dots other than heartbeats, or for tags with the commit index.
-      const isNoise =
-        (style?.shape === 'dot' && flight.type !== 'MsgHeartbeat') ||
-        (flight.type === 'MsgApp' && flight.entries === 0)
+      // A picture with only some messages has no use for dots, or for tags with the commit index.
+      const isNoise = style?.shape === 'dot' || (flight.type === 'MsgApp' && flight.entries === 0)
       return style === null || (isNoise && context.emphasis.messages !== null) ? [] : { flight, style }
     })
     .sort((a, b) => paintRank(a.style) - paintRank(b.style))
@@ -275,7 +282,8 @@ function messageMarks(flight: Flight, style: MessageStyle, context: DrawContext)
         : null
     const db =
       style.shape === 'snapshot' ? context.insideView.findCutawayPoint(context, flight.from, 'db') : null
-    const origin = row ?? db ?? (style.shape === 'dot' || isCrowded ? point : track.origin)
+    const origin =
+      row ?? db ?? (style.shape === 'dot' || style.shape === 'heart' || isCrowded ? point : track.origin)
     return transformMarks(marks, {
       ...lerpPoint(origin, point, launched),
       scale: row === null ? lerp(0.5, 1, launched) : 1,
@@ -288,8 +296,9 @@ function messageMarks(flight: Flight, style: MessageStyle, context: DrawContext)
     const drop = easeQuadIn(fallen)
     const cross = shapeMark(`message:${flight.id}:dropped`, 'M-5-5L5 5M5-5L-5 5', {
       ...point,
-      stroke: 'i1',
-      width: STROKE.strong,
+      stroke: 'bad',
+      width: STROKE.highlight,
+      round: true,
       opacity,
     })
     const pose = {

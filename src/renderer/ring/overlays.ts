@@ -4,10 +4,7 @@ import { progressIn, type Interval } from '../graphics/animation.ts'
 import { calloutCardMarks, calloutMarks } from '../shared/callout.ts'
 import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
 import {
-  boxAround,
-  boxCenter,
   boxPath,
-  circlePath,
   clamp,
   clampBoxToStage,
   cornerBracketsPath,
@@ -15,7 +12,6 @@ import {
   distance,
   inflateBox,
   lerp,
-  lerpPoint,
   nearestPointInBox,
   overlapArea,
   pointToward,
@@ -30,7 +26,7 @@ import type { SelectableStageItem } from '../../model/frames/emphasis.ts'
 import { findTargetBox, linkBetween } from '../shared/selection.ts'
 import { estimateTextWidth } from '../graphics/text-width.ts'
 import { crownBoxes } from './clients.ts'
-import { DASH, FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
+import { FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 
 const CALLOUT_START_SCALE = 0.6
 /** As a callout opens, the text under it fades out before its own fades in. */
@@ -50,10 +46,10 @@ function placeNote(layout: StageLayout, width: number, taken: readonly Box[]): B
   return isFree ? box : placeBoxCached(layout, { width, height: 23, near, taken, clearance: -7 }).box
 }
 
-/** Labels the partition line, and names the disabled safety rules so that exported images show them too. */
+/** Names the disabled safety rules so that exported images show them too. */
 export const notesLayer: DrawPass = (context, below) => {
-  const { glide, t, rulesOff, size } = context
-  const taken = [...takenBoxes(context, below)]
+  const { glide, rulesOff, size } = context
+  const taken = takenBoxes(context, below)
   const marks: Mark[] = []
   const note =
     rulesOff.find((text) => estimateTextWidth(text, FONT_SIZE.body, WEIGHT.medium) < size.width / 2) ??
@@ -75,7 +71,6 @@ export const notesLayer: DrawPass = (context, below) => {
                 width,
                 height: 28,
               }
-    taken.push(box)
     marks.push(
       shapeMark('rules-off', boxPath(box, RADIUS.medium), {
         fill: 'bg2',
@@ -98,58 +93,16 @@ export const notesLayer: DrawPass = (context, below) => {
       }),
     )
   }
-  const [line] = glide.to.partitionLines
-  if (line !== undefined && glide.share === 1 && context.layout.logs === undefined) {
-    const text = t('partition')
-    const on = lerpPoint(
-      { x: line.x1, y: line.y1 },
-      { x: line.x2, y: line.y2 },
-      line.y1 < line.y2 ? 0.9 : 0.1,
-    )
-    // The label goes beside the line, so it must pick a side.
-    const near = { x: on.x + 2, y: on.y + 1 }
-    const { box, isFree } = placeBoxCached(glide.to, {
-      width: Math.ceil(estimateTextWidth(text, FONT_SIZE.body, WEIGHT.medium)),
-      height: 18,
-      near,
-      taken,
-    })
-    const { x, y } = boxCenter(box)
-    // Without room for the label, the line itself can still be selected.
-    const target = isFree ? box : boxAround(on, 18, 18)
-    marks.push(shapeMark('partition', boxPath(target), { item: { kind: 'partition', text, box: target } }))
-    const hasBraces = below.some(({ id }) => id === 'brace:0')
-    if (isFree && !hasBraces)
-      marks.push(textMark('partition:label', text, { x, y: y + 5, weight: WEIGHT.medium, halo: 'bg0' }))
-  }
   return marks
 }
 
-/** Marks what is selected, hovered, picked for a partition, or highlighted by a story's caption. */
+/** Marks what is selected, hovered, or highlighted by a story's caption. */
 export const selectionLayer: DrawPass = (
-  { selection, hover, picked, emphasis, world, layout, disc, has, motion },
+  { selection, hover, emphasis, world, layout, has, motion },
   below,
 ) => {
-  const marks = picked.flatMap((name) => {
-    const center = layout.positions.get(name)
-    const paint = { stroke: 'i1', width: STROKE.highlight, dash: DASH.long } as const
-    return center === undefined
-      ? []
-      : shapeMark(`picked:${name}`, circlePath(disc.radius + 6), { ...center, ...paint })
-  })
-  if (selection === null && hover === null && emphasis.mode !== 'outline') return marks
+  if (!has('menu') || (selection === null && hover === null && emphasis.mode !== 'outline')) return []
   const items = listDrawnItems(below)
-  if (!has('menu')) {
-    // A click would crash the member, so preview that.
-    const member = world.members.find(
-      ({ name, status }) => hover?.kind === 'member' && name === hover.member && status !== 'down',
-    )
-    const center = layout.positions.get(member?.name ?? '')
-    const paint = { scale: layout.k, stroke: 'i1', width: 4, round: true, opacity: 0.3 } as const
-    return center === undefined
-      ? marks
-      : [...marks, shapeMark('crash-preview', 'M-40-40L40 40M40-40L-40 40', { ...center, ...paint })]
-  }
   const brackets = (id: string, box: Box | null | undefined, width: number): readonly Mark[] => {
     if (box == null) return []
     const around = clampBoxToStage(inflateBox(box, clamp(box.height / 6, 3, 6)), layout.size)
@@ -170,7 +123,6 @@ export const selectionLayer: DrawPass = (
     ]
   }
   return [
-    ...marks,
     ...emphasize('selection', selection, 2),
     ...(JSON.stringify(hover) === JSON.stringify(selection) ? [] : emphasize('hover', hover, 1)),
     ...emphasis.targets.flatMap((target, i) => emphasize(`highlight:${i}`, target, 2)),

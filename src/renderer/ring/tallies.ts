@@ -42,6 +42,7 @@ import {
 } from '../../model/frames/voter-tallies.ts'
 import { instantOf } from '../../model/playhead-time.ts'
 import { STROKE, WEIGHT } from '../graphics/measures.ts'
+import { isLeaderCutOff } from '../../model/frames/reachability.ts'
 
 const TALLY_FADE_IN: Interval = { from: 0, to: 0.25 }
 /** The scale of a tally while the timers fill the discs. */
@@ -57,6 +58,8 @@ interface Tally {
   /** Descriptions, longest first. */
   readonly texts: readonly string[]
   readonly opacity: number
+  /** Set if the count cannot reach a quorum. */
+  readonly isHopeless?: boolean
 }
 
 interface PlacedTally extends Tally {
@@ -68,10 +71,13 @@ interface PlacedTally extends Tally {
 /** Draws a quorum bar beside each candidate for its votes, and beside each leader for its acknowledgments. */
 export const talliesLayer: DrawPass = (context) =>
   placeTallies(context).flatMap((tally) => {
-    const { callout } = context.motion
-    // The member's own callout replaces its tally.
-    const hidden = callout?.member === tally.member ? callout.presence : 0
-    return transformMarks([...tetherMarks(tally, context), ...tallyMarks(tally)], {
+    const { callout, lift } = context.motion
+    // The member's own callout or lifted file replaces its tally.
+    const hidden = Math.max(
+      callout?.member === tally.member ? callout.presence : 0,
+      lift?.event.member === tally.member ? clamp(8 * Math.min(lift.progress, 1 - lift.progress)) : 0,
+    )
+    return transformMarks([...tetherMarks(tally, context), ...tallyMarks(tally, context)], {
       x: tally.box.x,
       y: tally.box.y,
       opacity: tally.opacity * (1 - hidden),
@@ -110,22 +116,26 @@ function tetherMarks({ member, box }: PlacedTally, { layout, disc }: DrawContext
   ]
 }
 
-function tallyMarks({ member, kind, counts, texts, box, side, fontSize }: PlacedTally): readonly Mark[] {
+function tallyMarks(
+  { member, kind, counts, texts, box, side, fontSize, isHopeless }: PlacedTally,
+  { world, has }: DrawContext,
+): readonly Mark[] {
   const id = `quorum:${member}`
   const own = { ...box, x: 0, y: 0 }
+  const term = has('term') ? world.members.find(({ name }) => name === member)?.term : undefined
   const text = texts.find((one) => estimateTextWidth(one, fontSize, WEIGHT.medium) <= box.width + 4) ?? ''
   return [
     shapeMark(id, boxPath(own), { item: { kind: 'quorum', member, text: texts[0] ?? '', box: own } }),
     ...counts.flatMap((bar, i) => {
       const left = { x: (box.width - quorumBarWidth(bar.pips.length, side)) / 2, y: (0.85 + 1.7 * i) * side }
-      return quorumBarMarks(`${id}:${i}`, { kind, ...bar }, left, side)
+      return quorumBarMarks(`${id}:${i}`, { kind, term, ...bar }, left, side)
     }),
     textMark(`${id}:text`, text, {
       x: box.width / 2,
       y: box.height - 0.25 * fontSize,
       size: fontSize,
       weight: WEIGHT.medium,
-      fill: 'i2',
+      fill: isHopeless === true ? 'bad' : 'i2',
     }),
   ]
 }
@@ -200,7 +210,14 @@ function tallyOf(member: MemberView, context: DrawContext): Tally | null {
     // It gives up at the rejection that puts a quorum out of reach.
     const count = createUnnamedCount(voters, quorum, grants, voters - quorum + 1)
     const kind = defeat.pre ? 'pre-vote' : 'vote'
-    return { member: name, kind, counts: [count], texts: [t('electionLost'), t('lost')], opacity: 1 }
+    return {
+      member: name,
+      kind,
+      counts: [count],
+      texts: [t('electionLost'), t('lost')],
+      opacity: 1,
+      isHopeless: true,
+    }
   }
   if (member.role !== 'leader') {
     if (ballots === null || member.role === 'follower' || !has('votes')) return null
@@ -260,18 +277,23 @@ function fadingAcks(member: MemberView, context: DrawContext): Tally | null {
 /** Returns a leader's tally of the acks of an entry, by default its last. Null if the count would mislead. */
 export function ackTally(
   member: MemberView,
-  { t, world }: DrawContext,
+  { t, world, hidesHints }: DrawContext,
   index = member.last.index,
 ): Tally | null {
   const counts = countAcks(member, index, world)
   // The previous configuration committed this entry. Counted by the new one, it would seem to lack a quorum.
   if (index <= member.commit && counts.some((count) => countPips(count) < count.quorum)) return null
   const numbers = { index, n: countPips(counts[0]), of: counts[0].pips.length }
+  const isHopeless = index > member.commit && hidesHints !== true && isLeaderCutOff(member, world)
   return {
     member: member.name,
     kind: 'ack',
     counts,
-    texts: [t('acks', numbers), t('entryNumber', numbers)],
+    texts: [
+      isHopeless ? t('acksAndNeed', { ...numbers, quorum: counts[0].quorum }) : t('acks', numbers),
+      t('entryNumber', numbers),
+    ],
+    isHopeless,
     opacity: 1,
   }
 }

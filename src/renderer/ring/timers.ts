@@ -54,14 +54,14 @@ export function timerMarks(
       : 2 * electionMicros
   const degrees = (left: number): number =>
     clamp(STEP_DEGREES * Math.round((360 * left) / full / STEP_DEGREES), 0.1, 359.9)
-  const hue = has('term') ? termLineColor(member.term) : 'i1'
+  const hue = has('term') ? termLineColor(member.term) : 'i2'
   const isSubject = isAboutTimers(context)
   const end = degrees(deadline - at - refilling * gained)
   const joint = Math.max(0.1, Math.floor(end / TIP_DEGREES) * TIP_DEGREES)
-  const paint = { stroke: isSubject ? hue : 'i2', width, round: !isSubject }
+  const paint = { stroke: hue, width, round: !isSubject }
   const id = `member:${member.name}:timer`
   return [
-    shapeMark(`${id}:track`, circlePath(radius), { stroke: 'l1', width }),
+    shapeMark(`${id}:track`, circlePath(radius), { stroke: 'bg3', width }),
     // In a translucent arc, the overlap with the tip would show.
     shapeMark(id, arcPath(radius, 0, isTranslucent ? end : joint), paint),
     ...(isTranslucent
@@ -83,7 +83,7 @@ export function timerMarks(
             arcPath(radius, Math.min(end - 0.05, degrees(deadline - at - gained)), end),
             {
               stroke: hue,
-              width: (isSubject ? 1.6 : 2) * width,
+              width: 1.6 * width,
               round: !isSubject,
               opacity: 1 - progressIn(REFILL_FADE_OUT, refilled),
             },

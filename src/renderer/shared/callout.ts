@@ -2,7 +2,14 @@ import type { TraceEventOf } from '../../model/events/trace.ts'
 import type { Name } from '../../model/name.ts'
 import { progressIn, type Interval } from '../graphics/animation.ts'
 import { boxPath, type Box } from '../graphics/geometry.ts'
-import { shapeMark, textMark, transformMarks, type Mark, type ShapeMark } from '../graphics/mark.ts'
+import {
+  shapeMark,
+  textMark,
+  transformMarks,
+  type Mark,
+  type ShapeMark,
+  type ColorToken,
+} from '../graphics/mark.ts'
 import { quorumBarMarks, quorumBarWidth, type QuorumBar } from './quorum-bar.ts'
 import { estimateTextWidth, truncateText, wrapText } from '../graphics/text-width.ts'
 import { FONT_SIZE, RADIUS, WEIGHT } from '../graphics/measures.ts'
@@ -13,13 +20,15 @@ export interface Callout {
   readonly member: Name
   /** The other members involved. The rest are dimmed, unless this is null. */
   readonly others: readonly Name[] | null
-  /** A member that does not exist, and is drawn as a ghost. */
+  /** The member that is not added, whose ghost turns red. */
   readonly ghost?: Name
   /** Set for a decision that every write causes, as opposed to a rejection. */
   readonly isRoutine?: true
   readonly title: string
   readonly blocks: readonly CalloutBlock[]
   readonly verdict: string
+  /** Red for a rejection, and otherwise the term's color. */
+  readonly tone: ColorToken
   readonly compared?: Comparison
 }
 
@@ -72,7 +81,7 @@ const [WIDTH, PAD, FONT, ROW_HEIGHT] = [296, 16, 14, 23]
 
 /** Draws a callout's contents with its top left corner at the origin, `width` pixels wide, and returns them with their size. */
 export function calloutMarks(
-  { title, blocks, verdict }: Callout,
+  { title, blocks, verdict, tone }: Callout,
   width = WIDTH,
 ): {
   readonly marks: readonly Mark[]
@@ -104,14 +113,14 @@ export function calloutMarks(
   const lines = wrapText(verdict, (inner - 12) / 1.05, FONT, 3)
   const banner = { x: PAD, y: y + 6, width: inner, height: 11 + 18 * lines.length }
   marks.push(
-    shapeMark('callout:verdict', boxPath(banner, RADIUS.medium), { fill: 'i1' }),
+    shapeMark('callout:verdict', boxPath(banner, RADIUS.medium), { fill: tone }),
     ...lines.map((line, i) =>
       textMark(`callout:verdict:${i}`, line, {
         x: width / 2,
         y: y + 25.5 + 18 * i,
         size: FONT,
         weight: WEIGHT.bold,
-        fill: 'bg0',
+        fill: 'on-term',
       }),
     ),
   )

@@ -9,6 +9,7 @@ import type { World } from '../../model/frames/world.ts'
 import type { Callout, CalloutBlock } from './callout.ts'
 import type { DrawInputs } from './draw-context.ts'
 import { createUnnamedCount } from './quorum-bar.ts'
+import { termLineColor } from '../graphics/mark.ts'
 
 /**
  * Explains a vote or pre-vote. For a stale log, compares the two last entries (Raft paper, §5.4.1). Only the Logs view
@@ -24,7 +25,12 @@ export function voteCallout(
   const isStale = isLogBehind(theirs, own)
   const granted = isStale ? 'grantedUnchecked' : pre ? 'preVoteGranted' : 'voteGranted'
   const verdict = t(reason === null ? granted : rejected)
-  const about = { member, others: [candidate], verdict }
+  const about = {
+    member,
+    others: [candidate],
+    verdict,
+    tone: reason === null ? termLineColor(event.term) : 'bad',
+  } as const
   if (reason !== null && reason !== 'stale-log') {
     const leader = world.members.find(({ name }) => name === member)?.lead ?? ''
     const why =
@@ -76,6 +82,7 @@ export function appendCallout(event: TraceEventOf<'append-rejected'>, { t, world
         : termMismatch([leader, member], t('term'), prev.term, ownTerm),
     ],
     verdict: t('appendRejected'),
+    tone: 'bad',
     compared: {
       entries: [
         { member: leader, index: prev.index },
@@ -106,6 +113,7 @@ export function truncationCallout(event: TraceEventOf<'truncated'>, { t, world }
     title: t('matchesLeader', { index: from }),
     blocks: [termMismatch([leader, member], t('term'), newTerm, oldTerm)],
     verdict: t('truncate', { from, to: last }),
+    tone: 'bad',
     compared: {
       entries: [
         { member: leader, index: from },
@@ -132,7 +140,7 @@ export function commitCallout(
   // The configured quorum is less than a majority if that safety rule is off.
   const [voterSet] = world.members.find(({ name }) => name === member)?.voterSets ?? []
   const quorum = voterSet?.names.length === voters ? voterSet.quorum : quorumSize(voters)
-  const bar = { kind: 'ack', ...createUnnamedCount(voters, quorum, stored.length) } as const
+  const bar = { kind: 'ack', term: event.term, ...createUnnamedCount(voters, quorum, stored.length) } as const
   const value = t('acksAndNeed', { n: stored.length, quorum })
   return {
     member,
@@ -141,6 +149,7 @@ export function commitCallout(
     title: t('isOnQuorum', { index }),
     blocks: [{ kind: 'quorum', label: t('ackedBy', { names: stored }), bar, value, decides: true }],
     verdict: t('committed', { index }),
+    tone: termLineColor(event.term),
   }
 }
 
@@ -188,6 +197,7 @@ export function membershipCallout(
     title: t('canChange', { verb: what.verb, name }),
     blocks,
     verdict: MEMBER_CHANGE_ERROR_MESSAGES[reason],
+    tone: 'bad',
   }
 }
 

@@ -60,7 +60,7 @@ export interface PlacedCard {
   /** The texts, stacked. In a one-line card they are side by side, each `indent` pixels from the first. */
   readonly lines: readonly {
     readonly text: string
-    readonly style: 'name' | 'command' | 'state' | 'alert'
+    readonly style: 'name' | 'command' | 'starred' | 'state' | 'alert'
     readonly indent?: number
   }[]
   readonly fontSize: number
@@ -79,6 +79,13 @@ export interface Motion {
   readonly of: (member: Name) => MemberMotion
   callout: (Callout & { readonly key: string; readonly presence: number }) | null
   readonly quorumChange: QuorumChange | null
+  readonly lift: Lift | null
+}
+
+/** A full WAL segment or a new snapshot that is lifted out of its member, and put back. `progress` runs from 0 to 1. */
+export interface Lift {
+  readonly event: TraceEventOf<'wal-cut' | 'snapshot-saved'>
+  readonly progress: number
 }
 
 /** A voter, `subject`, that has just been added, promoted or removed. `progress` runs from 0 to 1 in a few seconds. */
@@ -111,6 +118,8 @@ export interface MemberMotion {
   /** Runs after its election timer has expired. */
   timingOut?: number
   applying?: number
+  /** Runs after its WAL has moved on to a new segment. */
+  rotating?: number
   /** Runs after a snapshot has replaced its log. */
   restoring?: number
   stopping?: number

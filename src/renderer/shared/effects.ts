@@ -1,7 +1,7 @@
 import type { FlightMessageType } from '../../model/events/network.ts'
 import type { TraceEvent, TraceEventKind, TraceEventOf } from '../../model/events/trace.ts'
 import type { Name } from '../../model/name.ts'
-import { isRemovedMember } from '../../model/frames/world.ts'
+import { isRemovedMember, type World } from '../../model/frames/world.ts'
 import type { Callout } from './callout.ts'
 import {
   appendCallout,
@@ -10,11 +10,12 @@ import {
   truncationCallout,
   voteCallout,
 } from './decisions.ts'
-import type { DrawInputs, MemberMotion, Motion, QuorumChange } from './draw-context.ts'
+import type { DrawInputs, MemberMotion, Motion, QuorumChange, Lift } from './draw-context.ts'
 import { clamp } from '../graphics/geometry.ts'
 import { getCaptionPriority } from '../../model/events/event-display.ts'
 import { CAPTION_PRIORITIES } from '../../model/events/event-spec.ts'
 import { instantOf, phaseOf, afterHold, measureHold } from '../../model/playhead-time.ts'
+import { seatMembers, type Seating } from './seating.ts'
 
 /** How an event is animated. It is a pure function of the playhead, so it can be scrubbed in both directions. */
 interface Effect<E> {
@@ -39,6 +40,7 @@ export const CROWDED_MS = LANDING_MS / 2
 /** Playback milliseconds in which a dropped message falls and fades. */
 export const DROP_MS = 900
 const GLIDE_MS = 700
+const GHOST_MS = 450
 /** Playback milliseconds in which a callout opens and closes. */
 const CALLOUT_FADE_MS = 220
 /** The same as a share of an instant, where that takes no playback time. */
@@ -65,6 +67,16 @@ function moveRemovedRow(
   const toggle = (gone: readonly Name[]): readonly Name[] =>
     gone.includes(member) ? gone.filter((name) => name !== member) : [...gone, member]
   reseatings.push({ undo: (after) => ({ ...after, gone: toggle(after.gone) }), progress })
+}
+
+function replaceSeat(seating: Seating, name: Name, by: Name | readonly Name[]): Seating {
+  return { ...seating, members: seating.members.flatMap((one) => (one === name ? by : one)) }
+}
+
+/** Returns the removed member whose seat the next new member takes. */
+function findVacantSeat(world: World): Name | undefined {
+  const { members, gone } = seatMembers({ ...world, clients: [] })
+  return members.find((name) => gone.includes(name))
 }
 
 function isCrowded(append: TraceEventOf<'appended'>, { events, viewMs }: DrawInputs): boolean {
@@ -182,6 +194,30 @@ const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
     },
   },
   'snapshot-restored': { ms: 700, animate: ({ member }, progress, { of }) => (of(member).ripple = progress) },
+  'wal-cut': {
+    ms: MAX_EFFECT_MS,
+    animate: ({ member }, progress, { of }) => (of(member).rotating = progress),
+  },
+  'client-sent': {
+    ms: GHOST_MS,
+    animate: ({ what }, progress, { reseatings }, { world }) => {
+      if (what.verb !== 'member-add') return
+      const vacated = world.members.find(({ name }) => name === what.name)?.replaces ?? findVacantSeat(world)
+      reseatings.push({ undo: (after) => replaceSeat(after, what.name, vacated ?? []), progress })
+    },
+  },
+  'client-done': {
+    ms: GLIDE_MS,
+    animate: ({ what }, progress, { reseatings }, { world }) => {
+      if (what.verb !== 'member-add' || world.members.some(({ name }) => name === what.name)) return
+      const vacated = findVacantSeat(world)
+      const undo = (after: Seating): Seating =>
+        vacated === undefined
+          ? { ...after, members: [...after.members, what.name] }
+          : replaceSeat(after, vacated, what.name)
+      reseatings.push({ undo, progress })
+    },
+  },
   partitioned: regroup,
   healed: regroup,
   configured: {
@@ -199,14 +235,12 @@ const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
       )
         moveRemovedRow(subject, progress, motion, context)
       if (isNewMachine !== true) return
+      motion.of(subject).ripple = progress
+      const wasGhost = world.clients.some(({ requests }) =>
+        requests.some(({ what }) => what.verb === 'member-add' && what.name === subject),
+      )
       const replaced = world.members.find(({ name }) => name === subject)?.replaces ?? []
-      reseatings.push({
-        undo: (after) => ({
-          ...after,
-          members: after.members.flatMap((name) => (name === subject ? replaced : name)),
-        }),
-        progress,
-      })
+      if (!wasGhost) reseatings.push({ undo: (after) => replaceSeat(after, subject, replaced), progress })
     },
   },
 }
@@ -214,7 +248,7 @@ const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
 /** Returns whether the picture depends on an event. Besides those with an effect, it looks up acks, votes and inputs. */
 export function affectsPicture(event: TraceEvent): boolean {
   if (event.kind === 'sent') return event.type === 'MsgAppResp'
-  return event.kind in EFFECTS || ['input', 'tally', 'snapshot-sent'].includes(event.kind)
+  return event.kind in EFFECTS || ['input', 'tally', 'snapshot-sent', 'snapshot-saved'].includes(event.kind)
 }
 
 /** Applies the effects of all recent events at the playhead. */
@@ -231,6 +265,7 @@ export function computeMotion(context: DrawInputs): Motion {
     of,
     callout: null,
     quorumChange: findQuorumChange(context),
+    lift: findLift(context),
   }
   const { events, viewMs, at } = context
   const sinceMs = viewMs(at) - MAX_EFFECT_MS
@@ -252,10 +287,16 @@ export function computeMotion(context: DrawInputs): Motion {
     // Like the caption, show the last step that the user stepped to, or else the first decision of the highest priority.
     const rank = event.at === context.restedAt ? -event.seq : rankOf(event)
     const content = presence > 0 && rank < bestRank ? callout?.(event, context) : undefined
-    if (content === undefined) continue
+    // In free play, the leader's tally shows a commit without covering anything.
+    if (
+      content === undefined ||
+      (content.isRoutine && context.emphasis.mode === 'plain' && event.at !== context.restedAt)
+    )
+      continue
     motion.callout = { ...content, key: `callout:${event.id}`, presence }
     bestRank = rank
   }
+  if (motion.lift?.event.kind === 'wal-cut') of(motion.lift.event.member).rotating = motion.lift.progress
   return motion
 }
 
@@ -276,11 +317,7 @@ function calloutPresence(
   if (emphasis.mode === 'spotlight' && measureHold(event.at, viewMs) < CALLOUT_FADE_MS)
     return clamp(Math.min(phaseOf(at), 1 - phaseOf(at)) / CALLOUT_FADE_SHARE)
   const leftMs = viewMs(afterHold(event.at)) - viewMs(at)
-  // The members have to make room for a refused one.
-  return clamp(
-    Math.min(age(event.at), leftMs - 1) /
-      (event.kind === 'member-change-rejected' ? GLIDE_MS : CALLOUT_FADE_MS),
-  )
+  return clamp(Math.min(age(event.at), leftMs - 1) / CALLOUT_FADE_MS)
 }
 
 /** Playback milliseconds for which a change of quorum is shown. It outlasts other effects, because it has to be read. */
@@ -317,4 +354,24 @@ export function lingerOpacity(
 ): number {
   const opacity = 1 - clamp((viewMs(at) - viewMs(doneAt) - stayMs) / fadeMs)
   return isStill ? Math.ceil(opacity) : opacity
+}
+
+/** Playback milliseconds for which a file is lifted out of a member. It has to be read too. */
+const LIFT_MS = 3000
+
+/** Returns the rotation or the snapshot that the ring shows in full. Every member has its own, so only the first of a round is. */
+function findLift({ events, age, viewMs, has, emphasis, logs, inside }: DrawInputs): Lift | null {
+  if (!has('wal') || emphasis.mode !== 'plain' || (logs ?? inside) !== undefined) return null
+  let first: Lift['event'] | null = null
+  for (const event of events) {
+    if (event.kind !== 'wal-cut' && event.kind !== 'snapshot-saved') continue
+    if (
+      first === null ||
+      viewMs(event.at) - viewMs(first.at) >= (event.kind === first.kind ? 2 : 1) * LIFT_MS
+    )
+      first = event
+  }
+  return first === null || age(first.at) >= LIFT_MS
+    ? null
+    : { event: first, progress: age(first.at) / LIFT_MS }
 }

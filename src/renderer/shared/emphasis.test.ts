@@ -106,7 +106,7 @@ const HIGHLIGHTS = createEmphasis({
 })
 
 const marksOf = (emphasis: Emphasis): readonly Mark[] =>
-  drawTestStage(createHealthyTestWorld(5), { emphasis, showsIdleClients: true }).marks
+  drawTestStage(createHealthyTestWorld(5), { emphasis, isFreePlay: true }).marks
 
 test('highlights never dim a member, which would make it look crashed', () => {
   const glyphs = (emphasis: Emphasis) => marksOf(emphasis).filter(({ id }) => id.startsWith('member:'))

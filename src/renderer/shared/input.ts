@@ -6,12 +6,11 @@ import type { EntryLookup, Flight, World } from '../../model/frames/world.ts'
 import type { RecordedCommand } from '../../story/recorded-session.ts'
 import type { WalExcerpt } from '../../story/page/side-view.ts'
 import type { CatalogTranslator } from '../../i18n/catalog.ts'
-import type { Box } from '../graphics/geometry.ts'
+import type { Box, Line } from '../graphics/geometry.ts'
 import type { StageSize } from '../layout/layout-constraints.ts'
 import type { WalRecordPlace } from '../graphics/mark.ts'
 import type { OpenedMember, StoragePart, StorageStep } from '../../model/frames/storage.ts'
 import type { CutawayHalf } from '../layout/cutaway.ts'
-import type { TermAndIndex } from '../../model/raft-state.ts'
 import type { SelectableStageItem, Emphasis } from '../../model/frames/emphasis.ts'
 
 /** How to draw the stage. It does not change with the playhead. Pass the same object in each frame, so that what stands still is reused. */
@@ -22,21 +21,38 @@ export interface StageOptions {
   readonly emphasis: Emphasis
   readonly selection: SelectableStageItem | null
   readonly hover: SelectableStageItem | null
-  /** The members picked so far for one side of a partition. */
-  readonly picked: readonly Name[]
+  /** The partition that the user is drawing. */
+  readonly slash?: Slash | null
+  /** Set if the user can crash and restart members. */
+  readonly powerButtons?: PowerButtonOptions | undefined
+  /** Whether to leave out what would give an answer away: how far a member is behind, and how many make a quorum. */
+  readonly hidesHints?: boolean
   /** Texts that name the disabled safety rules, longest first. Empty if no rule is off. */
   readonly rulesOff: readonly string[]
   readonly electionMicros: SimMicros
   /** Whether to skip all transitions, as for a poster, a story's step or reduced motion. */
   readonly isStill: boolean
-  /** Whether to draw a card for a client that has sent nothing. */
-  readonly showsIdleClients: boolean
-  /** The entry of the reader's word, which gets a star wherever it is drawn. */
-  readonly word?: TermAndIndex | null
+  /** Whether the user, and not a story, is in control. Finished clients' cards then close. */
+  readonly isFreePlay: boolean
+  /** Whether the user's latest write has a star wherever it is drawn. */
+  readonly hasStar?: boolean
   /** Set to show one member from the inside. */
   readonly inside?: InsideOptions | undefined
   /** Set to show the Logs view. Never set together with `inside`. */
   readonly logs?: LogsOptions | undefined
+}
+
+export interface PowerButtonOptions {
+  /** If set, only this member has a button. */
+  readonly only?: Name | undefined
+  readonly hovered: Name | null
+}
+
+/** A line across the ring, in stage pixels. It counts as extending beyond both ends. */
+export interface Slash {
+  readonly line: Line
+  /** The members on its two sides. One side may be empty. */
+  readonly sides: readonly [readonly Name[], readonly Name[]]
 }
 
 export interface LogsOptions {

@@ -11,17 +11,25 @@ import {
   clamp,
   inflateBox,
 } from '../graphics/geometry.ts'
-import { shapeMark, termLineColor, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
+import {
+  shapeMark,
+  termLineColor,
+  textMark,
+  transformMarks,
+  type Mark,
+  type ColorToken,
+} from '../graphics/mark.ts'
 import { BASELINE_EMS, estimateTextWidth, truncateText } from '../graphics/text-width.ts'
 import type { Pip, QuorumCount } from '../../model/frames/voter-tallies.ts'
 import { DASH, RADIUS, WEIGHT } from '../graphics/measures.ts'
+import { CROSS } from './glyphs.ts'
 
 /** One cell per voter, those that count first, with a line after the cell that completes a quorum. */
 export interface QuorumBar extends QuorumCount {
   /** The shape of the cells: the thing that is counted, or a tag with the voter's name. */
   readonly kind: 'ack' | BallotKind | 'member' | 'name'
-  /** The term that colors a bar of names. */
-  readonly term?: number
+  /** The term that colors the cells that count. Without it, they are black. */
+  readonly term?: number | undefined
   /** Whether the last cell of a bar of members is one that does not exist yet. */
   readonly hasGhost?: boolean
 }
@@ -39,7 +47,6 @@ const UNITS = 16
 const DISC = circlePath(UNITS / 2 - 0.4)
 const BALLOT = ballotPath(boxAround(ORIGIN, 14, 18), 5)
 const CHECK = 'M-3.6 0.4l2.6 3 4.6-6'
-const CROSS = 'M-3.2-3.2L3.2 3.2M3.2-3.2L-3.2 3.2'
 const TIMER = arcPath(UNITS / 2 - 0.9, 0, 270)
 const LOG_ROWS = 'M-3.6-1.8H3.6M-3.6 1.8H3.6'
 const PLUS = 'M-3.6 0H3.6M0-3.6V3.6'
@@ -52,18 +59,24 @@ export function ballotPath({ x, y, width, height }: Box, fold: number): string {
 }
 
 /** Draws an ack, `side` pixels wide: a check in a filled circle, or a dashed circle while it is pending. */
-export function ackMarks(id: string, isAcked: boolean, center: Point, side: number): readonly Mark[] {
+export function ackMarks(
+  id: string,
+  isAcked: boolean,
+  center: Point,
+  side: number,
+  hue: ColorToken,
+): readonly Mark[] {
   const marks = isAcked
     ? [
-        shapeMark(`${id}:face`, DISC, { fill: 'i1', stroke: 'i1' }),
-        shapeMark(`${id}:icon`, CHECK, { stroke: 'bg0', width: 2, round: true }),
+        shapeMark(`${id}:face`, DISC, { fill: hue, stroke: hue }),
+        shapeMark(`${id}:icon`, CHECK, { stroke: 'on-term', width: 2, round: true }),
       ]
     : [shapeMark(`${id}:face`, DISC, { fill: 'bg0', stroke: 'i3', width: 1.2, dash: DISC_DASH })]
   return transformMarks(marks, { ...center, scale: side / UNITS })
 }
 
 /**
- * Draws a ballot, about `side` pixels wide. A vote is solid, and filled once it is granted. A pre-vote, which commits
+ * Draws a ballot, about `side` pixels wide. A vote is solid, and filled once it is cast. A pre-vote, which commits
  * no one, is dashed and stays hollow.
  */
 export function ballotMarks(
@@ -72,12 +85,14 @@ export function ballotMarks(
   state: 'granted' | 'rejected' | 'pending',
   center: Point,
   side: number,
+  hue: ColorToken,
 ): readonly Mark[] {
-  const isFilled = kind === 'vote' && state === 'granted'
+  const isFilled = kind === 'vote' && state !== 'pending'
+  const ink = ({ granted: hue, rejected: 'bad', pending: 'l3' } as const)[state]
   const marks = [
     shapeMark(`${id}:face`, BALLOT, {
-      fill: isFilled ? 'i1' : 'bg0',
-      stroke: state === 'pending' ? 'l3' : 'i1',
+      fill: isFilled ? ink : 'bg0',
+      stroke: ink,
       width: 1.2,
       dash: kind === 'vote' ? [] : [2.6, 1.8],
     }),
@@ -86,7 +101,8 @@ export function ballotMarks(
     marks.push(
       shapeMark(`${id}:icon`, state === 'granted' ? CHECK : CROSS, {
         y: 1,
-        stroke: isFilled ? 'bg0' : 'i1',
+        scale: state === 'granted' ? 1 : 0.8,
+        stroke: isFilled ? 'on-term' : ink,
         width: 2,
         round: true,
       }),
@@ -226,7 +242,7 @@ function cellMarks(id: string, bar: QuorumBar, pip: Pip, isLast: boolean, box: B
         side,
       )
     default:
-      return responseMarks(id, bar.kind, pip.state, center, side)
+      return responseMarks(id, bar.kind, pip.state, center, side, bar.term)
   }
 }
 
@@ -237,13 +253,16 @@ export function responseMarks(
   state: Pip['state'],
   center: Point,
   side: number,
+  term: number | undefined,
 ): readonly Mark[] {
-  if (kind === 'ack') return ackMarks(id, state === 'acked', center, side)
+  const hue = term === undefined ? 'i1' : termLineColor(term)
+  if (kind === 'ack') return ackMarks(id, state === 'acked', center, side, hue)
   return ballotMarks(
     id,
     kind,
     state === 'acked' ? 'granted' : state === 'down' ? 'rejected' : 'pending',
     center,
     side,
+    hue,
   )
 }

@@ -5,8 +5,7 @@ import {
   type NetworkLinksView,
   type World,
 } from '../../model/frames/world.ts'
-import { boxCenter, lerp, lerpPoint, type Point } from '../graphics/geometry.ts'
-import { DISC_RADIUS } from '../layout/layout-constraints.ts'
+import { lerp, lerpPoint } from '../graphics/geometry.ts'
 import type { StageOptions } from './input.ts'
 import { layoutInside, layoutLogs, layoutStage, type StageLayout } from '../layout/layout.ts'
 import { MemoCache } from '../graphics/memo-cache.ts'
@@ -23,18 +22,23 @@ export interface Seating {
 }
 
 /** Seats the members in order. A removed member keeps its seat until a newcomer takes it, so that no one else moves. */
-export function seatMembers({ members, links }: World): Seating {
+export function seatMembers({ members, links, clients }: World): Seating {
   const isGone = (member: MemberView): boolean => isRemovedMember(member) && member.status === 'down'
-  const seats: MemberView[] = []
-  for (const member of members) {
-    const vacant = seats.findIndex((seat) => seat.name === member.replaces && isGone(seat))
-    seats[vacant < 0 ? seats.length : vacant] = member
+  const seats: Name[] = []
+  const gone = members.filter(isGone).map(({ name }) => name)
+  const seat = (name: Name, isVacant: (name: Name) => boolean): void => {
+    const vacant = seats.findIndex((one) => gone.includes(one) && isVacant(one))
+    seats[vacant < 0 ? seats.length : vacant] = name
   }
-  return {
-    members: seats.map(({ name }) => name),
-    groups: links.groups,
-    gone: members.filter(isGone).map(({ name }) => name),
+  for (const { name, replaces } of members) seat(name, (other) => other === replaces)
+  let { groups } = links
+  // A member that a client is waiting to add has a seat already, for its ghost.
+  for (const { what, state, to } of clients.flatMap(({ requests }) => requests)) {
+    if (what.verb !== 'member-add' || state !== 'waiting' || seats.includes(what.name)) continue
+    seat(what.name, () => true)
+    groups &&= groups.map((group) => (group.includes(to) ? [...group, what.name] : group))
   }
+  return { members: seats, groups, gone }
 }
 
 const layouts = new MemoCache<StageLayout>(32)
@@ -80,25 +84,12 @@ export interface GlidingLayout extends StageLayout {
   readonly presence?: ReadonlyMap<Name, number>
 }
 
-/** The radius in pixels of the Add member button's circle, and how far it is above the center of its reserved box. */
-const ADD_SEAT = { radius: 34, lift: 12 }
-
-/** Returns the center of the Add member seat, which is the reserved box in the bottom right corner, if there is one. */
-function findAddSeat({ reserved, size }: StageLayout): Point | undefined {
-  const box = reserved.find(({ x, y }) => x > size.width / 2 && y > size.height / 2)
-  return box && { x: boxCenter(box).x, y: boxCenter(box).y - ADD_SEAT.lift }
-}
-
-/** Interpolates between two layouts. In the ring, a new member grows out of the Add member seat. `share` runs from 0 to 1. */
+/** Interpolates between two layouts. `share` runs from 0 to 1. */
 export function blendLayouts(from: GlidingLayout, to: GlidingLayout, share: number): GlidingLayout {
   if (share >= 1 || from === to) return to
   const presenceIn = ({ positions, presence }: GlidingLayout, name: Name): number =>
     presence?.get(name) ?? Number(positions.has(name))
   const all = [...new Map([...from.positions, ...to.positions])]
-  const seat = to.logs === undefined ? findAddSeat(to) : undefined
-  // It fills the seat at once, and stays that small while it passes the others.
-  const seated = Math.min(1, ADD_SEAT.radius / (DISC_RADIUS * to.k))
-  const grown = seat === undefined ? share : lerp(seated * Math.min(1, 40 * share), 1, share ** 6)
   return {
     ...to,
     k: lerp(from.k, to.k, share),
@@ -106,13 +97,8 @@ export function blendLayouts(from: GlidingLayout, to: GlidingLayout, share: numb
     closeUps: blendCloseUps(from.closeUps, to.closeUps, share),
     logs: blendLogsLayouts(from.logs, to.logs, share),
     positions: new Map(
-      all.map(([name, end]) => [name, lerpPoint(from.positions.get(name) ?? seat ?? end, end, share)]),
+      all.map(([name, end]) => [name, lerpPoint(from.positions.get(name) ?? end, end, share)]),
     ),
-    presence: new Map(
-      all.map(([name]) => [
-        name,
-        lerp(presenceIn(from, name), presenceIn(to, name), from.positions.has(name) ? share : grown),
-      ]),
-    ),
+    presence: new Map(all.map(([name]) => [name, lerp(presenceIn(from, name), presenceIn(to, name), share)])),
   }
 }

@@ -163,8 +163,11 @@ describe.each<Theme>(['dark', 'light'])('%s', (theme) => {
     ).toEqual([])
   })
 
+  test('red text, and text on red, have 4.5:1 contrast', () => {
+    expect(contrasts(['bad'], ['bg0', 'bg1', 'bg2', 'bad-fill', 'on-term'], 4.5)).toEqual([])
+  })
+
   test('graphics have 3:1 contrast against their backgrounds', () => {
-    expect(contrasts(['bad'], ['bg0', 'bg1', 'bg2'], 3)).toEqual([])
     expect(contrasts(terms, fills, 3)).toEqual([])
   })
 
@@ -178,7 +181,7 @@ describe.each<Theme>(['dark', 'light'])('%s', (theme) => {
   test('terms two apart differ, and no term color resembles the text or violation color', () => {
     expect(terms.flatMap((term, i) => distances([term], [after(i, 2)], 'normal', 6))).toEqual([])
     expect(distances(terms, ['i1', 'i2', 'i3', 'i4', 'l3'], 'normal', 6)).toEqual([])
-    // With color blindness, a violation is identified by its octagon and label instead.
+    // With color blindness, a failure is identified by its shape or its label instead.
     expect(distances(['bad'], terms, 'normal', 8)).toEqual([])
   })
 })

@@ -97,7 +97,7 @@ export function EmbedScreen({ embed }: { readonly embed: EmbedSettings }) {
             data-kind={hasStoryNav ? 'story' : demo ? 'demo' : playground && 'playground'}
           >
             <div className={styles.textArea}>
-              <CaptionArea armed={false} />
+              <CaptionArea />
             </div>
             {!hasFooter && controls !== 'none' && (
               <div className={styles.tools}>

@@ -104,7 +104,7 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
         aria-label={t('shell.narration')}
         tabIndex={page === 'playground' && !isInTour ? 0 : undefined}
       >
-        <CaptionArea armed={!isHandheld} />
+        <CaptionArea />
       </section>
       {hasSheet && (
         <aside

@@ -2,7 +2,6 @@ import { useEffect, useRef } from 'react'
 
 import { START_POS } from '../../model/position.ts'
 import { KEYMAP } from '../session/keymap.ts'
-import { selectArmedTool } from '../session/modes/modes.ts'
 import { isAwaitingQuizAnswer } from '../session/story/story-machine.ts'
 import { useSession } from '../session/session-context.tsx'
 import type { Session } from '../session/session.ts'
@@ -107,7 +106,6 @@ function press(key: string): void {
  * click it toggles playback.
  */
 function useTakesSpace(): (target: EventTarget | null) => boolean {
-  const { modes } = useSession()
   const clickedControl = useRef<Element | null>(null)
   useEffect(() => {
     const touch = (event: Event): void => void (clickedControl.current = closestControl(event.target))
@@ -124,7 +122,7 @@ function useTakesSpace(): (target: EventTarget | null) => boolean {
   return (target) => {
     const control = closestControl(target)
     if (control === null || control === clickedControl.current) return false
-    return selectArmedTool(modes.getSnapshot()) !== null || !isSelectedMember(target)
+    return !isSelectedMember(target)
   }
 }
 

@@ -94,19 +94,15 @@ test('a fixed speed is in simulated seconds per real second', async () => {
   expect(session.playhead() / 1_000_000).toBeCloseTo(0.5 * 0.98, 2)
 })
 
-test.each([
-  ['an open form', (session: Session) => session.setFormOpen(true)],
-  ['an armed tool', (session: Session) => session.armTool({ kind: 'crash' })],
-])('%s holds the playhead and reports the pace as held', async (_what, hold) => {
+test('an open form holds the playhead and reports the pace as held', async () => {
   const session = await started({ play: true, speed: 'auto' })
   await watch(session, 8)
-  hold(session)
+  session.setFormOpen(true)
   const at = session.playhead()
   await watch(session, 20)
   expect(session.playhead()).toBe(at)
   expect(session.store.getState().playback.pace.reason).toBe('user-hold')
   session.setFormOpen(false)
-  session.armTool(null)
   await watch(session, 20)
   expect(session.playhead()).toBeGreaterThan(at)
 })

@@ -63,13 +63,15 @@ export class UserAction {
     const { run } = this
     if (request.at.at >= (run.memoryFullAt ?? Infinity)) return { why: 'memory-full' }
     if (run.isTooLate(request.at)) return { why: 'too-late' }
-    return request.kind === 'act' ? run.peek(request.at).validate(request.input) : null
+    if (request.kind !== 'act') return null
+    const sim = run.peek(request.at)
+    return request.inputs.map((input) => sim.validate(input)).find((error) => error !== null) ?? null
   }
 
   private apply(at: Pos, request: WorkerRequest<ActionKind>): WorkerResult<ActionKind> {
     switch (request.kind) {
       case 'act':
-        return this.act(at, request.input)
+        return this.act(at, request.inputs)
       case 'plan':
         return this.plan(at, request)
       case 'run-line':
@@ -98,12 +100,13 @@ export class UserAction {
     return run.sim.pos
   }
 
-  private act(at: Pos, input: Input): WorkerResult<'act'> {
+  private act(at: Pos, inputs: readonly Input[]): WorkerResult<'act'> {
     const { run } = this
     const { prefix, pos } = truncateRunAt(run, at)
     this.record(prefix, pos)
     // Ending a demo may have done the same already, such as restarting the member that it crashed.
-    if (run.sim.validate(input) === null) appendInputs(run, [{ pos, input }], this.chunks.line)
+    for (const input of inputs)
+      if (run.sim.validate(input) === null) appendInputs(run, [{ pos: run.sim.pos, input }], this.chunks.line)
     this.resumeMemberChanges()
     return ok(run.sim.pos)
   }

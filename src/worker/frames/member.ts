@@ -13,6 +13,7 @@ import {
   MAX_LISTED_KEYS,
   type KeyListView,
   type SameTermEntryRange,
+  MAX_LISTED_SEGMENTS,
 } from '../../model/frames/world.ts'
 import { configuredQuorum } from '../../model/recording/config.ts'
 import type { Name } from '../../model/name.ts'
@@ -167,12 +168,14 @@ function diskOf(sim: Simulation, member: SimMember): DiskView {
   let walBytes = 0
   let durableBytes = 0
   let segmentFill = 0
-  for (const { bytes, durableBytes: durable } of member.disk.list(isSegment)) {
+  const files = member.disk.list(isSegment)
+  for (const { bytes, durableBytes: durable } of files) {
     walBytes += bytes
     durableBytes += durable
     segmentFill = Math.min(1, bytes / sim.config.walSegmentBytes)
   }
-  return { fsyncMicros: member.fsyncMicros, sync: member.sync, walBytes, durableBytes, segmentFill }
+  const segments = files.slice(-MAX_LISTED_SEGMENTS).map(({ path }) => path.slice(path.lastIndexOf('/') + 1))
+  return { fsyncMicros: member.fsyncMicros, sync: member.sync, walBytes, durableBytes, segmentFill, segments }
 }
 
 function nameOf(sim: Simulation, id: Id64): Name | null {

@@ -87,8 +87,13 @@ class LiveSession implements LiveRunSource, LiveSocketListener {
   async perform(request: WorkerRequest<LiveActionKind>): Promise<WorkerResult<LiveActionKind>> {
     if (request.kind === 'run-line') return this.runLines(request)
     if (request.kind === 'act') {
-      const outcome = await this.apply({ kind: 'act', input: request.input })
-      return outcome.ok ? ok(outcome.value.pos) : outcome
+      let pos = request.at
+      for (const input of request.inputs) {
+        const outcome = await this.apply({ kind: 'act', input })
+        if (!outcome.ok) return outcome
+        pos = outcome.value.pos
+      }
+      return ok(pos)
     }
     const { goal } = request
     if (goal.kind !== 'add-member' && goal.kind !== 'remove-member' && goal.kind !== 'storage')

@@ -5,7 +5,6 @@ import type { StoryMachineState } from '../../session/story/story-machine.ts'
 import { getStoryMode } from '../../session/story/story-state.ts'
 import { lazyComponent } from '../../ui/kit/lazy-component.tsx'
 import { CaptionBar } from '../../ui/captions/CaptionBar.tsx'
-import { CaptionAreaToolPrompt } from '../../ui/stage/controls/FaultToolPrompt.tsx'
 import { DemoStrip } from '../../ui/show-me/DemoStrip.tsx'
 import { useWhyCard } from '../../ui/shared/why-context.tsx'
 import { Notices } from './Notices.tsx'
@@ -13,6 +12,7 @@ import { useIsSimpleLayout } from '../use-simple-layout.ts'
 import { LinePrompt } from '../../ui/stage/inside/LinePrompt.tsx'
 import { TaskPanelContext } from '../../ui/shared/task-panel-context.ts'
 import { TourStrip } from '../../ui/tour/TourStrip.tsx'
+import { SlashPrompt } from '../../ui/stage/controls/Slash.tsx'
 
 const StoryStrip = lazyComponent(async () => (await import('../../ui/story/StoryStrip.tsx')).StoryStrip)
 
@@ -24,20 +24,20 @@ export function selectOpenStoryKind({ context }: StoryMachineState): 'story' | '
 }
 
 /** Area below the stage that shows a task panel's strip, the open story's caption or the run's live narration. */
-export function CaptionArea({ armed = true }: { readonly armed?: boolean }) {
+export function CaptionArea() {
   const renderCaption = use(TaskPanelContext)?.renderCaption
-  const defaultCaption = <DefaultCaption armed={armed} />
+  const defaultCaption = <DefaultCaption />
   if (renderCaption === undefined) return defaultCaption
   const around = (strip: ReactNode): ReactNode => (
     <Notices>
       {strip}
-      {armed && <CaptionAreaToolPrompt />}
+      <SlashPrompt />
     </Notices>
   )
   return renderCaption(defaultCaption, around)
 }
 
-function DefaultCaption({ armed }: { readonly armed: boolean }) {
+function DefaultCaption() {
   const storyKind = useStorySelector(selectOpenStoryKind)
   const isInTour = useIsInTour()
   // Live narration uses terms that the introductory lessons have not taught yet.
@@ -48,7 +48,7 @@ function DefaultCaption({ armed }: { readonly armed: boolean }) {
   const liveNarration = (
     <>
       {isInDemo && !hasWhyCard ? <DemoStrip /> : <CaptionBar />}
-      {armed && <CaptionAreaToolPrompt />}
+      <SlashPrompt />
       <LinePrompt />
     </>
   )

@@ -31,7 +31,7 @@ test.each(['act', 'all'] as const)('lock=%s blocks every user action that change
   const hash = inner.traceHash()
   guarded.setFormOpen(true)
   guarded.updateForm({ key: 'a', value: '1' })
-  guarded.armTool({ kind: 'crash' })
+  await guarded.writeSample()
   await guarded.act({ kind: 'crash', member: 'n1' })
   await guarded.sendForm()
   await guarded.undo()

@@ -40,7 +40,8 @@ export function withEmbedLocks(session: Session, isTrusted = false): Session {
     scrubStart: () => (isLocked('seek') ? undefined : session.scrubStart()),
     scrub: (at) => (isLocked('seek') ? undefined : session.scrub(at)),
     scrubEnd: () => (isLocked('seek') ? undefined : session.scrubEnd()),
-    act: (input) => act(() => session.act(input)),
+    act: (...inputs) => act(() => session.act(...inputs)),
+    writeSample: () => act(() => session.writeSample()),
     addMember: (options) => act(() => session.addMember(options)),
     removeMember: (member, options) => act(() => session.removeMember(member, options)),
     actOnStorage: (action, member) => act(() => session.actOnStorage(action, member)),
@@ -60,7 +61,6 @@ export function withEmbedLocks(session: Session, isTrusted = false): Session {
     load: (recording, at, options) => act(() => session.load(recording, at, options)),
     startRun: (recording, at) => restart(() => session.startRun(recording, at)),
     resetRun: () => restart(() => session.resetRun()),
-    armTool: (tool) => (tool !== null && isLocked('act') ? undefined : session.armTool(tool)),
     setFormOpen: (writing) => (writing && isLocked('act') ? undefined : session.setFormOpen(writing)),
   }
 }

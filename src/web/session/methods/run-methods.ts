@@ -14,11 +14,14 @@ import { type UiModesActor, selectPlaybackMode } from '../modes/modes.ts'
 import type { NoticePublisher } from '../notice-publisher.ts'
 import type { LoadRecordingOptions, WorkerRunManager } from '../run/run-manager.ts'
 import { keepAwake } from '../activity.ts'
+import { chooseContact, nextSampleWrite } from '../sample-write.ts'
 
 /** Session methods that change the current run. Errors are reported as a `notice` in the store. */
 export interface RunMutationMethods {
-  /** Applies a user input at the playhead. */
-  act(input: Input): Promise<void>
+  /** Applies user inputs at the playhead, as one undo step. */
+  act(...inputs: readonly Input[]): Promise<void>
+  /** Puts a value that no key holds. */
+  writeSample(): Promise<void>
   /** Turns background traffic on or off at the playhead. `selectIsTrafficOn` returns its state. */
   setTraffic(on: boolean): Promise<void>
   /** Sends the request entered in the client form. */
@@ -49,10 +52,12 @@ export function createRunMutationMethods(
   modes: UiModesActor,
   notices: NoticePublisher,
 ): RunMutationMethods {
-  const act = async (input: Input): Promise<void> => {
-    run.reportIfError(await run.change(() => ({ kind: 'act', at: frames.actionPos(), input })))
+  /** `getInputs` runs after all earlier changes. */
+  const apply = async (getInputs: () => readonly Input[]): Promise<void> => {
+    run.reportIfError(await run.change(() => ({ kind: 'act', at: frames.actionPos(), inputs: getInputs() })))
     dismissInvitation()
   }
+  const act = (...inputs: readonly Input[]): Promise<void> => apply(() => inputs)
   /** Hides the invitation to act once the user has done so. */
   const dismissInvitation = (): void => {
     if (store.getState().view.showsFirstActionHint)
@@ -60,6 +65,14 @@ export function createRunMutationMethods(
   }
   return {
     act,
+    writeSample: async () => {
+      const { view, moment } = store.getState()
+      const to = chooseContact(view.inside, moment?.world)
+      if (to === undefined) return notices.showError({ why: 'nobody-runs' })
+      await apply(() => [
+        { kind: 'client', client: USER_CLIENT_NAME, request: nextSampleWrite(store.getState()), to: [to] },
+      ])
+    },
     setTraffic: (on) => act({ kind: 'traffic', on }),
     sendForm: async () => {
       const { view, moment } = store.getState()
@@ -135,8 +148,7 @@ function playUntil(
  */
 function formToInput(form: ClientFormFields, world: World | undefined): Result<Input, UserError> {
   if (form.key === '') return err({ why: 'no-key' })
-  const running = world?.members.find((member) => member.status === 'running')
-  const to = form.to ?? world?.cluster.leader ?? running?.name
+  const to = form.to ?? chooseContact(null, world)
   if (to === undefined) return err({ why: 'nobody-runs' })
   return ok({ kind: 'client', client: USER_CLIENT_NAME, request: requestOf(form), to: [to] })
 }

@@ -11,7 +11,6 @@ import type {
   PanelId,
 } from '../store/app-state.ts'
 import { selectInsideMember } from '../inside-member.ts'
-import type { ArmedStageTool } from '../modes/mode-events.ts'
 import type { UiModesActor } from '../modes/modes.ts'
 
 /** Session methods that change the view and the interaction mode. None of them changes the run. */
@@ -35,6 +34,7 @@ export interface ViewStateMethods {
     stretch?: UiViewState['stretch']
     half?: UiViewState['half']
     line?: UiViewState['line']
+    slash?: UiViewState['slash']
     panel?: PanelId
     serverLog?: UiViewState['serverLog']
     theme?: ThemeSetting
@@ -49,8 +49,6 @@ export interface ViewStateMethods {
     selection?: AppSelection | null
     hover?: AppSelection | null
   }): void
-  /** Arms a stage tool to wait for its target, or disarms with null. */
-  armTool(tool: ArmedStageTool | null): void
   setFormOpen(isOpen: boolean): void
   updateForm(change: Partial<ClientFormFields>): void
 }
@@ -64,7 +62,17 @@ export function createViewStateMethods(store: StoreApi<AppState>, modes: UiModes
     const focus = inside === null ? null : wanted === undefined ? view.focus : wanted
     if (inside === view.inside && focus === view.focus) return
     const stage = view.stage === 'logs' ? 'logs' : 'cluster'
-    change({ inside, focus, stage, stretch: null, half: null, line: null, selection: null, hover: null })
+    change({
+      inside,
+      focus,
+      stage,
+      stretch: null,
+      half: null,
+      line: null,
+      slash: null,
+      selection: null,
+      hover: null,
+    })
   }
   return {
     select: (selection) => change({ selection }),
@@ -80,7 +88,6 @@ export function createViewStateMethods(store: StoreApi<AppState>, modes: UiModes
       const isPlayground = store.getState().route.page === 'playground'
       change({ showsSideView: false, ...(isPlayground && { isDetailsOpen: true }), ...view })
     },
-    armTool: (tool) => modes.send(tool === null ? { type: 'DISARM' } : { type: 'ARM', tool }),
     setFormOpen: (isOpen) => modes.send({ type: isOpen ? 'OPEN_FORM' : 'CLOSE_FORM' }),
     updateForm: (fields) => change({ clientForm: { ...store.getState().view.clientForm, ...fields } }),
   }

@@ -1,16 +1,5 @@
 import { assign, setup } from 'xstate'
 
-import type { Name } from '../../../model/name.ts'
-
-/**
- * A stage tool that is waiting for the user to pick its target. For a partition, `side` holds the members picked so
- * far.
- */
-export type ArmedStageTool =
-  | { readonly kind: 'crash' | 'remove' | 'pause' | 'slow-disk' }
-  | { readonly kind: 'cut'; readonly from: Name | null }
-  | { readonly kind: 'partition'; readonly side: readonly Name[] }
-
 /** Events of the modes state machine. See the diagram in `docs/modes.md`. */
 export type UiModeEvent =
   | { readonly type: 'PLAY' | 'PAUSE' | 'TOGGLE' }
@@ -22,9 +11,6 @@ export type UiModeEvent =
   | { readonly type: 'ACTIVITY' }
   /** The worker crashed, or a new worker has restored the same moment. */
   | { readonly type: 'HALT' | 'RESTART' }
-  /** A tool is armed, or updated with the targets picked so far. `DISARM` cancels it. */
-  | { readonly type: 'ARM'; readonly tool: ArmedStageTool }
-  | { readonly type: 'DISARM' }
   /** The client form is opened, or was sent or dismissed. */
   | { readonly type: 'OPEN_FORM' | 'CLOSE_FORM' }
   /**
@@ -36,8 +22,6 @@ export type UiModeEvent =
   | { readonly type: 'CHANGE' | 'CHANGED' }
 
 interface UiModesMachineContext {
-  /** The armed tool, or null. */
-  readonly tool: ArmedStageTool | null
   readonly holds: number
   readonly changes: number
 }
@@ -56,8 +40,6 @@ export const uiModesMachineSetup = setup({
     isLastChange: ({ context }) => context.changes === 1,
   },
   actions: {
-    takeTool: assign({ tool: ({ context, event }) => (event.type === 'ARM' ? event.tool : context.tool) }),
-    dropTool: assign({ tool: null }),
     addReader: assign({ holds: ({ context }) => context.holds + 1 }),
     dropReader: assign({ holds: ({ context }) => context.holds - 1 }),
     addChange: assign({ changes: ({ context }) => context.changes + 1 }),

@@ -3,13 +3,7 @@ import { expect, test } from 'vitest'
 import { createActor, SimulatedClock, type AnyStateNode } from 'xstate'
 
 import type { UiModeEvent } from './mode-events.ts'
-import {
-  selectArmedTool,
-  uiModesMachine,
-  isPlayheadAdvancing,
-  selectPlaybackMode,
-  PAUSE_WHEN_IDLE_MS,
-} from './modes.ts'
+import { uiModesMachine, isPlayheadAdvancing, selectPlaybackMode, PAUSE_WHEN_IDLE_MS } from './modes.ts'
 import { stepMachine } from '../steps/step-machine.ts'
 import { storyMachine } from '../story/story-machine.ts'
 
@@ -92,16 +86,6 @@ test('playback resumes only after the last hold is released', () => {
   expect(isAdvancing()).toBe(false)
   send('LEAVE')
   expect(isAdvancing()).toBe(true)
-})
-
-test('an armed tool keeps the targets picked so far and is cleared when disarmed', () => {
-  const { actor } = started()
-  actor.send({ type: 'ARM', tool: { kind: 'cut', from: null } })
-  actor.send({ type: 'ARM', tool: { kind: 'cut', from: 'n1' } })
-  expect(selectArmedTool(actor.getSnapshot())).toEqual({ kind: 'cut', from: 'n1' })
-  actor.send({ type: 'DISARM' })
-  expect(selectArmedTool(actor.getSnapshot())).toBeNull()
-  expect(actor.getSnapshot().value.tool).toBe('away')
 })
 
 test.each([

@@ -1,16 +1,6 @@
 import type { ActorRefFrom, SnapshotFrom } from 'xstate'
 
-import { uiModesMachineSetup, type ArmedStageTool } from './mode-events.ts'
-
-/** State of the stage tools: idle, or one tool armed and waiting for its target. */
-const stageToolStateNode = uiModesMachineSetup.createStateConfig({
-  initial: 'away',
-  on: { ARM: { target: '.armed', actions: 'takeTool' } },
-  states: {
-    away: {},
-    armed: { tags: 'held', exit: 'dropTool', on: { DISARM: 'away' } },
-  },
-})
+import { uiModesMachineSetup } from './mode-events.ts'
 
 /** State of the client form. Playback is held while it is open. */
 const clientFormStateNode = uiModesMachineSetup.createStateConfig({
@@ -104,10 +94,9 @@ const playbackStateNode = uiModesMachineSetup.createStateConfig({
 export const uiModesMachine = uiModesMachineSetup.createMachine({
   id: 'modes',
   type: 'parallel',
-  context: { tool: null, holds: 0, changes: 0 },
+  context: { holds: 0, changes: 0 },
   states: {
     playback: playbackStateNode,
-    tool: stageToolStateNode,
     form: clientFormStateNode,
     hold: playbackHoldStateNode,
     run: pendingRunChangeStateNode,
@@ -138,9 +127,4 @@ export function selectPlaybackMode(snapshot: UiModesSnapshot): PlaybackMode {
 /** Returns whether the playhead is advancing: playing, and neither held nor waiting for a run change. */
 export function isPlayheadAdvancing(snapshot: UiModesSnapshot): boolean {
   return snapshot.value.playback === 'playing' && !snapshot.hasTag('held') && !snapshot.hasTag('changing')
-}
-
-/** Returns the tool that is waiting for a target, or null. */
-export function selectArmedTool(snapshot: UiModesSnapshot): ArmedStageTool | null {
-  return snapshot.context.tool
 }

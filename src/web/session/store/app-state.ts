@@ -17,7 +17,7 @@ import type { PlaygroundView } from '../../../embed/frame-url.ts'
 import type { Route } from '../pages/route.ts'
 import type { TimeStretch } from '../../../model/panels/sequence.ts'
 import type { StorageStep } from '../../../model/frames/storage.ts'
-import type { InsideOptions, LogsOptions } from '../../../renderer/shared/input.ts'
+import type { InsideOptions, LogsOptions, Slash } from '../../../renderer/shared/input.ts'
 import type { StoryBookmark } from './progress.ts'
 import type { PlaybackSpeed, PlaybackPace } from '../../../playback/playhead.ts'
 import type { Emphasis } from '../../../model/frames/emphasis.ts'
@@ -180,6 +180,8 @@ interface SelectionState {
   readonly stretch: TimeStretch | null
   /** The read or compaction line that the user is moving, or null. */
   readonly line: InsideOptions['line']
+  /** The partition that the user is drawing, or null. */
+  readonly slash: Slash | null
 }
 
 /** The panels and controls around the stage. */

@@ -65,6 +65,7 @@ const DEFAULT_VIEW_STATE: UiViewState = {
   half: null,
   storyKey: null,
   line: null,
+  slash: null,
   panel: DEFAULT_PANEL,
   serverLog: null,
   selection: null,

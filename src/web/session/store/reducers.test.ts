@@ -46,7 +46,7 @@ function memberView(name: string, term: number): MemberView {
     believesItLeads: false,
     voterSets: [],
     progress: null,
-    disk: { fsyncMicros: 4000, sync: null, walBytes: 0, durableBytes: 0, segmentFill: 0 },
+    disk: { fsyncMicros: 4000, sync: null, walBytes: 0, durableBytes: 0, segmentFill: 0, segments: [] },
     tickMicros: 100_000,
   }
 }

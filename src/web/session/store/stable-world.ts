@@ -43,7 +43,7 @@ const LOG_FIELDS: ReadonlySet<string> = new Set([
     'list',
     'progress',
   ] satisfies (keyof MemberView)[]),
-  ...(['sync', 'walBytes', 'durableBytes', 'segmentFill'] satisfies (keyof DiskView)[]),
+  ...(['sync', 'walBytes', 'durableBytes', 'segmentFill', 'segments'] satisfies (keyof DiskView)[]),
   'committed' satisfies keyof ClusterView,
 ])
 

@@ -10,9 +10,10 @@ import { usePlaybackHold } from '../shared/session-hooks.ts'
 import { useStageControls } from '../stage/controls/use-stage-controls.ts'
 import { playAction } from '../shared/session-actions.ts'
 import styles from './ActionBar.module.css'
-import { prefillWrite, useBarActions, useRestartActions, type BarAction } from './use-bar-actions.ts'
+import { useBarActions, useRestartActions, type BarAction } from './use-bar-actions.ts'
 import type { Name } from '../../../model/name.ts'
 import { useInsideActions } from './use-inside-actions.ts'
+import { nextSampleWrite } from '../../session/sample-write.ts'
 
 /**
  * The user's actions on the cluster, or on the opened member. Write and Crash are always in view. A `block` has a second
@@ -40,7 +41,7 @@ export function ActionBar({ layout }: { readonly layout: 'block' | 'row' }) {
 
 function ClusterActions({ isBlock }: { readonly isBlock: boolean }) {
   const { hasSeat } = useStageControls()
-  const { write, addMember, network, traffic, undo, redo, reset, tools } = useBarActions()
+  const { write, addMember, network, traffic, undo, redo, reset } = useBarActions()
   const restarts = useRestartActions()
   // The block has no room for Add member, so in the sequence view it goes into the menu.
   const adds = hasSeat ? [] : [addMember]
@@ -49,7 +50,7 @@ function ClusterActions({ isBlock }: { readonly isBlock: boolean }) {
       write={write}
       secondRow={isBlock ? [...traffic, ...undo, ...reset] : null}
       menu={[
-        [...restarts, ...network.slice(isBlock ? 1 : 0), ...(isBlock ? adds : []), ...tools],
+        [...restarts, ...network.slice(isBlock ? 1 : 0), ...(isBlock ? adds : [])],
         isBlock ? redo : [...traffic, ...undo, ...redo, ...reset],
       ]}
     >
@@ -104,7 +105,8 @@ function Rows({
   const t = useT()
   const session = useSession()
   const openForm = (): void => {
-    if (session.store.getState().view.clientForm.key === '') prefillWrite(session)
+    if (session.store.getState().view.clientForm.key === '')
+      session.updateForm(nextSampleWrite(session.store.getState()))
     session.select({ kind: 'client', client: USER_CLIENT_NAME })
   }
   const more = (

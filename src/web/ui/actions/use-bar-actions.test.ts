@@ -6,26 +6,29 @@ import {
   createTestMemberView,
   createTestWorld,
 } from '../../../../tests/support/worlds.ts'
-import { selectArmedTool } from '../../session/modes/modes.ts'
 import { useBarActions, useRestartActions } from './use-bar-actions.ts'
 
 test.each([
   [{}, ['Partition']],
-  [{ groups: [['n1'], ['n2', 'n3']] }, ['Heal', 'Partition']],
-  [{ cuts: [{ from: 'n1', to: 'n2' }] }, ['Heal', 'Partition']],
+  [{ groups: [['n1'], ['n2', 'n3']] }, ['Heal']],
+  [{ cuts: [{ from: 'n1', to: 'n2' }] }, ['Heal']],
 ])('a network with %j offers %j', (faults, labels) => {
   const world = createHealthyTestWorld(3)
   const session = createStaticSession({ ...world, links: { ...world.links, ...faults } })
   expect(renderHook(useBarActions, session).network.map(({ label }) => label)).toEqual(labels)
 })
 
-test('a second press puts a tool away', () => {
-  const session = createStaticSession()
-  const press = () => {
-    renderHook(useBarActions, session).network[0]?.run()
-    return selectArmedTool(session.modes.getSnapshot())?.kind
-  }
-  expect([press(), press()]).toEqual(['partition', undefined])
+test('Partition cuts off the selected member, or else the leader, in one press', () => {
+  const session = createStaticSession(createHealthyTestWorld(3))
+  const press = () => renderHook(useBarActions, session).network[0]?.run()
+  press()
+  session.select({ kind: 'member', member: 'n3' })
+  press()
+  const { leader } = createHealthyTestWorld(3).cluster
+  expect(session.sent.map((input) => input.kind === 'partition' && input.groups[1])).toEqual([
+    [leader],
+    ['n3'],
+  ])
 })
 
 test('Undo and Redo are enabled separately, and a live run has neither, nor Reset', () => {

@@ -1,14 +1,8 @@
-import { samplePair } from '../../../model/input/client-request.ts'
-import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import { useT } from '../kit/use-t.ts'
-import { selectStorage } from '../../session/inside-member.ts'
-import type { ArmedStageTool } from '../../session/modes/mode-events.ts'
-import { useApp, useIsLive, useSession, useUiModeSelector } from '../../session/session-context.tsx'
-import type { Session } from '../../session/session.ts'
-import { selectIsTrafficOn, type AppState } from '../../session/store/app-state.ts'
+import { useApp, useIsLive, useSession } from '../../session/session-context.tsx'
+import { selectIsTrafficOn } from '../../session/store/app-state.ts'
 import { playAction } from '../shared/session-actions.ts'
-import { selectArmedTool } from '../../session/modes/modes.ts'
-import type { Name } from '../../../model/name.ts'
+import { isNetworkFaulty, togglePartition } from '../shared/fault-inputs.ts'
 
 /** An action that the bar shows as a button or as a menu item. */
 export interface BarAction {
@@ -28,39 +22,25 @@ export interface BarAction {
 export function useBarActions() {
   const t = useT()
   const session = useSession()
-  const [isPlayground, isTrafficOn, isNetworkFaulty, canUndo, canRedo] = useApp((state) => {
-    const links = state.moment?.world.links
-    return [
-      state.route.page === 'playground',
-      selectIsTrafficOn(state),
-      links !== undefined && (links.groups !== null || links.cuts.length > 0),
-      state.run.undoable,
-      state.run.redoable,
-    ]
-  })
+  const [isPlayground, isTrafficOn, isFaulty, canUndo, canRedo] = useApp((state) => [
+    state.route.page === 'playground',
+    selectIsTrafficOn(state),
+    state.moment !== null && isNetworkFaulty(state.moment.world),
+    state.run.undoable,
+    state.run.redoable,
+  ])
   const isLive = useIsLive()
-  const armed = useUiModeSelector(selectArmedTool)
   const act = (id: string, label: string, change: () => Promise<void>): BarAction => ({
     id,
     label,
     run: () => playAction(session, change),
   })
-  const arm = (label: string, tool: ArmedStageTool): BarAction => ({
-    id: tool.kind,
-    label,
-    isPressed: armed?.kind === tool.kind,
-    run: () => session.armTool(armed?.kind === tool.kind ? null : tool),
-  })
-  const write = act('write', t('actions.write'), async () => {
-    // Keep a request that the user has typed but not sent.
-    const draft = session.store.getState().view.clientForm
-    prefillWrite(session)
-    const sent = session.sendForm()
-    session.updateForm(draft)
-    await sent
-  })
-  const partition = arm(t('stage.partition'), { kind: 'partition', side: [] })
-  const heal = act('partition', t('stage.heal'), () => session.act({ kind: 'heal' }))
+  const write = act('write', t('actions.write'), () => session.writeSample())
+  const partition = {
+    id: 'partition',
+    label: t(isFaulty ? 'stage.heal' : 'stage.partition'),
+    run: () => togglePartition(session),
+  }
   const traffic = act('traffic', t(isTrafficOn ? 'actions.trafficOn' : 'actions.trafficOff'), () =>
     session.setTraffic(!isTrafficOn),
   )
@@ -73,7 +53,7 @@ export function useBarActions() {
   return {
     write: { ...write, hint: t('actions.writeHint') },
     addMember: act('add', t('actions.addMember'), () => session.addMember()),
-    network: isNetworkFaulty ? [heal, partition] : [partition],
+    network: [partition],
     traffic: isPlayground ? [{ ...traffic, hint: t('actions.trafficHint') }] : [],
     undo: isLive
       ? []
@@ -98,40 +78,7 @@ export function useBarActions() {
           },
         ],
     reset: isPlayground && !isLive ? [reset] : [],
-    tools: [
-      arm(t('actions.removeMember'), { kind: 'remove' }),
-      arm(t('actions.pauseMember'), { kind: 'pause' }),
-      arm(t('actions.cutLink'), { kind: 'cut', from: null }),
-      arm(t('actions.slowDisk'), { kind: 'slow-disk' }),
-    ],
   }
-}
-
-/** Background traffic starts with the first samples, so the user's writes start well after them. */
-const SAMPLE_OFFSET = 14
-
-/** Returns the opened member if it accepts writes, which a learner does not. */
-export function selectOpenedVoter({ view, moment }: AppState): Name | null {
-  const member = moment?.world.members.find(({ name }) => name === view.inside)
-  return member?.status === 'running' && member.isVoter ? member.name : null
-}
-
-/**
- * Fills the client form with a sample write to the opened member or the leader. The sample changes with each input in the
- * recording, but in an opened member it goes to the key that the user watches or has just deleted, if any.
- */
-export function prefillWrite(session: Session): void {
-  const state = session.store.getState()
-  const watch = selectStorage(state)?.revisions?.watches.find(({ client }) => client === USER_CLIENT_NAME)
-  const last = session.recording().inputs.at(-1)?.input
-  const deleted = last?.kind === 'client' && last.request.verb === 'del' ? last.request.key : undefined
-  const key = watch?.key ?? (state.view.inside === null ? undefined : deleted)
-  session.updateForm({
-    verb: 'put',
-    ...samplePair(SAMPLE_OFFSET + session.recording().inputs.length),
-    ...(key !== undefined && { key }),
-    to: selectOpenedVoter(state),
-  })
 }
 
 /** Returns a Restart action for each member that has crashed and still belongs to the cluster. */

@@ -12,8 +12,9 @@ import type { AppState } from '../../session/store/app-state.ts'
 import { startRevisionLine } from '../stage/inside/revision-line.ts'
 import { selectedKeyText } from '../stage/inside/inside-selection.ts'
 import { playAction } from '../shared/session-actions.ts'
-import { selectOpenedVoter, type BarAction } from './use-bar-actions.ts'
+import { type BarAction } from './use-bar-actions.ts'
 import { isObjectKey } from '../../../model/stored-objects.ts'
+import { chooseContact } from '../../session/sample-write.ts'
 
 /** The bar has no room for more of an object's name. */
 const MAX_OBJECT_NAME_LENGTH = 5
@@ -50,7 +51,7 @@ export function useInsideActions(name: Name) {
     label,
     run: () => {
       const state = session.store.getState()
-      send(request(), selectOpenedVoter(state) ?? state.moment?.world.cluster.leader ?? name)
+      send(request(), chooseContact(name, state.moment?.world) ?? name)
     },
   })
   const ask = (label: string, request: ClientRequest): BarAction => ({

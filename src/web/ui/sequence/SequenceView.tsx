@@ -147,7 +147,7 @@ function Tool({ label, icon: Icon, isLabeled = false, isPressed, onClick }: Tool
 
 function StageShortcuts({ world }: { readonly world: World }) {
   const selection = useApp(({ view }) => view.selection)
-  useStageShortcuts(world, null, selection, useActionsLocked(), true)
+  useStageShortcuts(world, selection, useActionsLocked(), true)
   return null
 }
 

@@ -1,5 +1,4 @@
 import type { Session } from '../../session/session.ts'
-import type { Input } from '../../../model/input/input.ts'
 import { listSlotComponents } from '../../session/pages/features.ts'
 
 /**
@@ -11,11 +10,6 @@ export function playAction(session: Session, start: () => Promise<unknown>): voi
   void start()
   const { motion, embed } = session.store.getState().view
   if (motion === 'full' || embed?.playground !== undefined) session.play()
-}
-
-/** Sends inputs to the session one after another. */
-export async function sendSimInputs(session: Session, inputs: readonly Input[]): Promise<void> {
-  for (const input of inputs) await session.act(input)
 }
 
 /** Enters or leaves presentation mode, including browser fullscreen where allowed. Does nothing if no feature provides it. */

@@ -1,7 +1,9 @@
 import { useEffect, useState, useRef } from 'react'
 
-import { useSession } from '../../session/session-context.tsx'
+import { useSession, useApp, useStorySelector } from '../../session/session-context.tsx'
 import type { AppState } from '../../session/store/app-state.ts'
+import { getStoryMode } from '../../session/story/story-state.ts'
+import { isAwaitingQuizAnswer } from '../../session/story/story-machine.ts'
 
 /** Suspends playback while `isActive`, so that the cluster does not move on while the user is reading. */
 export function usePlaybackHold(isActive: boolean): void {
@@ -50,4 +52,12 @@ export function useThrottledSelector<T>(selector: (state: AppState) => T, everyM
     }
   }, [store, everyMs])
   return value
+}
+
+/** Returns whether to hide the aids that would give an answer away: in an exercise, in homework and at an open question. */
+export function useHidesHints(): boolean {
+  const isAsked = useStorySelector(
+    (now) => getStoryMode(now.context) === 'exercise' || isAwaitingQuizAnswer(now),
+  )
+  return useApp(({ route }) => route.page !== 'playground' && route.page !== 'story') || isAsked
 }

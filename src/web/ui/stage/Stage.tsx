@@ -1,16 +1,14 @@
 import { useEffect, useEffectEvent, useMemo, useRef, useState, useSyncExternalStore } from 'react'
 
 import { useT } from '../kit/use-t.ts'
-import { selectArmedTool } from '../../session/modes/modes.ts'
 import {
   useActionsLocked,
   useApp,
-  useUiModeSelector,
   useSession,
   useCoarseWorld,
   useStorySelector,
-  useReaderWord,
   useIsInTour,
+  useStepSelector,
 } from '../../session/session-context.tsx'
 import { getStoryMode } from '../../session/story/story-state.ts'
 import { hasLayer } from '../../../model/frames/layers.ts'
@@ -23,9 +21,8 @@ import { toLocalPoint, useElementSize } from '../kit/use-size.ts'
 import { useEmphasis } from '../shared/use-emphasis.ts'
 import { HANDHELD_MEDIA_QUERY, ZOOMED_MEDIA_QUERY } from '../kit/breakpoints.ts'
 import { useMediaQuery } from '../kit/use-media.ts'
-import { FaultToolPrompt } from './controls/FaultToolPrompt.tsx'
 import { LazySelectionToolbar, LazyInsideControls, LazyCloseUpControls } from './controls/lazy-controls.ts'
-import { CrashToggleButtons, InFlightMessageButtons, StageHitTargets } from './controls/StageHitTargets.tsx'
+import { InFlightMessageButtons, StageHitTargets, HealButton } from './controls/StageHitTargets.tsx'
 import { registerStageCapture } from './drawing-capture.ts'
 import styles from './Stage.module.css'
 import { StageFooter, selectionToStageItem } from './controls/StageFooter.tsx'
@@ -47,6 +44,12 @@ import { findItemAt, openLogItem } from './logs/log-navigation.ts'
 import { hitTestInside, useInsideOptions } from './inside/inside-selection.ts'
 import { minInsideHeight } from '../../../renderer/layout/cutaway.ts'
 import { LogsControls } from './logs/LogsControls.tsx'
+import { PowerButtons } from './controls/PowerButtons.tsx'
+import { useSlashGesture } from './controls/Slash.tsx'
+import { playAction } from '../shared/session-actions.ts'
+import { useHidesHints } from '../shared/session-hooks.ts'
+import type { Name } from '../../../model/name.ts'
+import { selectTourPrompt } from '../../session/steps/step-machine.ts'
 
 /** On a stage narrower than this many pixels, a selection's toolbar is docked below it. */
 const MIN_FLOATING_WIDTH = 440
@@ -121,12 +124,12 @@ function StageDrawing({
   const t = useT()
   const pictureTexts = useT('picture')
   const session = useSession()
-  const options = useStageOptions(size, isHalf)
-  const { selection, emphasis } = options
+  const [hoveredPower, hoverPower] = useState<Name | null>(null)
+  const options = useStageOptions(size, isHalf, hoveredPower)
+  const { selection, emphasis, powerButtons } = options
   const [selected, isReducedMotion, isEmbedded] = useApp(
     ({ view }) => [view.selection, view.motion === 'reduced', view.embed !== null] as const,
   )
-  const armed = useUiModeSelector(selectArmedTool)
   const locked = useActionsLocked()
   const hasMenu = hasLayer(emphasis, 'menu')
   const layout = layoutSeating(seatMembers(world), options)
@@ -138,7 +141,7 @@ function StageDrawing({
     useStorySelector(isStoryNarrating) ? layout : recording,
     isReducedMotion,
   )
-  useStageShortcuts(world, armed, selected, locked, hasMenu)
+  useStageShortcuts(world, selected, locked, hasMenu)
   const section = useRef<HTMLElement>(null)
   usePlayback()
   const drawer = useMemo(
@@ -152,43 +155,56 @@ function StageDrawing({
   )
   useEffect(() => registerStageCapture(() => capture()), [])
 
+  const canSlash = hasMenu && !locked && !isHalf && (options.logs ?? options.inside) === undefined
+  const slashHandlers = useSlashGesture(world, canSlash ? layout : null)
+  const heal = (): void => playAction(session, () => session.act({ kind: 'heal' }))
+
   const handleClick = (event: React.MouseEvent<HTMLElement>): void => {
     if (event.target !== event.currentTarget || !hasMenu) return
     const [point, drawn] = [toLocalPoint(event, event.currentTarget), listDrawnItems(drawer.marks())]
     if (layout.cutaways !== undefined) return session.select(hitTestInside(point, drawn))
     const hit = hitTestStage(point, drawn, layout)
     const cell = options.logs === undefined || hit?.kind === 'message' ? undefined : findItemAt(point, drawn)
-    if (cell === undefined) session.select(hit)
+    if (hit?.kind === 'partition' && cell === undefined) heal()
+    else if (cell === undefined) session.select(hit)
     else openLogItem(session, cell, drawn)
   }
   // In the ring, a member's button covers its entries. Once the member is selected, a click goes through to them.
   const handleMemberEntryClick = (event: React.MouseEvent<HTMLElement>): void => {
     const isOnSelected =
       event.target instanceof Element && event.target.matches('[data-member][aria-pressed=true]')
-    if (!isOnSelected || event.detail === 0 || armed !== null || layout.cutaways !== undefined) return
+    if (!isOnSelected || event.detail === 0 || layout.cutaways !== undefined) return
     const { member, entry } =
       findItemAt(toLocalPoint(event, event.currentTarget), listDrawnItems(drawer.marks())) ?? {}
     if (member === undefined || entry === undefined) return
     event.stopPropagation()
     session.select({ kind: 'entry', member, ...entry, showsCard: true })
   }
-  const targets = { world, layout, items, selection: selected, armed }
+  const targets = { world, layout, items, selection: selected }
   return (
     <section
       ref={section}
       className={`${styles.layer} ${styles.ground}`}
       aria-label={t('stage.picture')}
       data-logs={options.logs !== undefined || undefined}
+      data-slash={canSlash ? (isEmbedded ? 'embedded' : '') : undefined}
+      {...slashHandlers}
       onClick={handleClick}
       onClickCapture={handleMemberEntryClick}
     >
       <StageControls />
       <StagePicture drawer={drawer} size={size} snapshot={snapshot} />
-      {hasMenu || armed !== null ? (
-        <StageHitTargets {...targets} />
-      ) : (
-        !locked && <CrashToggleButtons world={world} layout={layout} />
+      {hasMenu && <StageHitTargets {...targets} />}
+      {powerButtons !== undefined && (
+        <PowerButtons
+          world={world}
+          layout={layout}
+          only={powerButtons.only}
+          isWholeDisc={!hasMenu}
+          onHover={hoverPower}
+        />
       )}
+      {hasMenu && !locked && <HealButton {...targets} onClick={heal} />}
       {layout.cutaways?.[0] !== undefined && hasMenu && (
         <LazyInsideControls cutaway={layout.cutaways[0]} closeUp={closeUp} items={isPlaying ? null : items} />
       )}
@@ -206,18 +222,15 @@ function StageDrawing({
           stage={section}
         />
       )}
-      {selection !== null && armed === null && !locked && !docked && (
+      {selection !== null && !locked && !docked && (
         <LazySelectionToolbar {...targets} target={selection} onCrowded={onCrowded} />
-      )}
-      {armed !== null && !docked && isEmbedded && (
-        <FaultToolPrompt world={world} armed={armed} placement="armed" />
       )}
     </section>
   )
 }
 
 /** Collects the view settings that the picture depends on. The result keeps its identity until one of them changes. */
-function useStageOptions(size: StageSize, isHalf: boolean): StageOptions {
+function useStageOptions(size: StageSize, isHalf: boolean, hoveredPower: Name | null): StageOptions {
   const t = useT()
   const [selected, hovered, motion, config] = useApp(({ view, run }) => [
     view.selection,
@@ -225,13 +238,20 @@ function useStageOptions(size: StageSize, isHalf: boolean): StageOptions {
     view.motion,
     run.recording?.config,
   ])
-  const armed = useUiModeSelector(selectArmedTool)
   const isInStory = useStorySelector(({ context }) => getStoryMode(context) === 'story')
   const reserved = useReservedBoxes(size)
   const emphasis = useEmphasis()
   const inside = useInsideOptions()
   const logs = useLogsOptions()
-  const word = useReaderWord()
+  // A demo's writes are not the user's own.
+  const hasStar = useApp(({ view }) => view.demo === null || view.demo === 'tour') && !isInStory
+  const slash = useApp(({ view }) => view.slash)
+  const hidesHints = useHidesHints()
+  // The tour offers only the leader's button, while it asks to press that.
+  const asksForCrash = useStepSelector(selectTourPrompt) === 'crash'
+  const tourTarget = useApp(({ moment }) => (asksForCrash && moment?.world.cluster.leader) || undefined)
+  const [isInTour, isLocked] = [useIsInTour(), useActionsLocked()]
+  const hasPowerButtons = !isLocked && !isHalf && (!isInTour || tourTarget !== undefined)
   return useMemo(
     () => ({
       size,
@@ -239,12 +259,14 @@ function useStageOptions(size: StageSize, isHalf: boolean): StageOptions {
       emphasis,
       selection: selectionToStageItem(selected),
       hover: selectionToStageItem(hovered) ?? ((inside ?? logs) === undefined ? memberOf(selected) : null),
-      picked: armed?.kind === 'partition' ? armed.side : [],
+      slash,
+      powerButtons: hasPowerButtons ? { only: tourTarget, hovered: hoveredPower } : undefined,
+      hidesHints,
       rulesOff: formatDisabledRules(config === undefined || isHalf ? [] : getDisabledSafetyRules(config), t),
       electionMicros: (config?.electionMs ?? 1000) * 1000,
       isStill: motion === 'reduced' || emphasis.mode === 'outline',
-      showsIdleClients: !isInStory && hasLayer(emphasis, 'menu'),
-      word,
+      isFreePlay: !isInStory && hasLayer(emphasis, 'menu'),
+      hasStar,
       inside,
       logs,
     }),
@@ -254,13 +276,17 @@ function useStageOptions(size: StageSize, isHalf: boolean): StageOptions {
       emphasis,
       selected,
       hovered,
-      armed,
+      slash,
+      hasPowerButtons,
+      tourTarget,
+      hoveredPower,
+      hidesHints,
       config,
       isHalf,
       t,
       motion,
       isInStory,
-      word,
+      hasStar,
       inside,
       logs,
     ],

@@ -166,11 +166,10 @@ function frameOptions(page: Session, lang: Lang): StageOptions {
     emphasis: createEmphasis(detail, emphasis),
     selection: null,
     hover: null,
-    picked: [],
     rulesOff: formatDisabledRules(getDisabledSafetyRules(config), getTranslator(lang)),
     electionMicros: config.electionMs * 1000,
     isStill: false,
-    showsIdleClients: false,
+    isFreePlay: false,
     inside:
       inside === null
         ? undefined

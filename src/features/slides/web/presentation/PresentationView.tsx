@@ -4,13 +4,7 @@ import { withHashParams } from '../../../../base/hash-params.ts'
 import { partsToPlainText } from '../../../../i18n/text-part.ts'
 import { proseToTextParts } from '../../../../i18n/prose-parts.ts'
 import { useT } from '../../../../web/ui/kit/use-t.ts'
-import { selectArmedTool } from '../../../../web/session/modes/modes.ts'
-import {
-  useApp,
-  useUiModeSelector,
-  useSession,
-  useStorySelector,
-} from '../../../../web/session/session-context.tsx'
+import { useApp, useSession, useStorySelector } from '../../../../web/session/session-context.tsx'
 import { isStoryNarrating, type StoryMachineState } from '../../../../web/session/story/story-machine.ts'
 import {
   getStoryMode,
@@ -40,7 +34,6 @@ import { useShortcuts } from '../../../../web/ui/shared/use-shortcuts.ts'
 import { useLogsOptions } from '../../../../web/ui/stage/controls/use-stage-controls.ts'
 import { useBarActions } from '../../../../web/ui/actions/use-bar-actions.ts'
 import { Toolbar, ToolbarButton } from '../../../../web/ui/kit/Toolbar.tsx'
-import { CaptionAreaToolPrompt } from '../../../../web/ui/stage/controls/FaultToolPrompt.tsx'
 import { getLanguagePack } from '../../../../i18n/translator.ts'
 
 const QrCode = lazyComponent(async () => (await import('./QrCode.tsx')).QrCode)
@@ -73,14 +66,12 @@ export function PresentationView({
   const [blank, setBlank] = useState<'blank' | 'end' | 'qr' | null>(null)
   /** Whether the fault tools are open, so that clicks on the stage go to them instead of advancing. */
   const [areToolsOpen, setToolsOpen] = useState(false)
-  const armed = useUiModeSelector(selectArmedTool)
   const isAway = now.matches('diverged')
   // Play out the fault that the lecturer has injected.
   useEffect(() => {
     if (areToolsOpen && isAway) session.play()
   }, [session, areToolsOpen, isAway])
   const closeTools = (): void => {
-    session.armTool(null)
     session.select(null)
     setToolsOpen(false)
   }
@@ -123,7 +114,7 @@ export function PresentationView({
     showQrCode,
     toggleLogs: logsToggle.run,
     toggleTools: areToolsOpen ? closeTools : () => setToolsOpen(true),
-    cancel: armed !== null ? () => session.armTool(null) : areToolsOpen ? closeTools : onLeave,
+    cancel: areToolsOpen ? closeTools : onLeave,
     leave: onLeave,
   }))
   const scale = Math.min(width / DESIGN_SIZE.width, height / DESIGN_SIZE.height)
@@ -299,34 +290,20 @@ function useLogsToggle(): { readonly label: string; readonly run: () => void } {
   }
 }
 
-/** The presenter's large fault injection buttons, or the prompt of the one that is active. */
+/** The presenter's large buttons. While they are open, the stage takes clicks and gestures as in the playground. */
 function FaultTools({ onDone }: { readonly onDone: () => void }) {
   const t = useT()
-  const session = useSession()
-  const armed = useUiModeSelector(selectArmedTool)
-  const { network } = useBarActions()
-  const actions = [
-    { label: t('stage.crash'), run: () => session.armTool({ kind: 'crash' }) },
-    { label: t('stage.pause'), run: () => session.armTool({ kind: 'pause' }) },
-    { label: t('actions.cutLink'), run: () => session.armTool({ kind: 'cut', from: null }) },
-    ...network.toReversed(),
-  ]
+  const { write, network } = useBarActions()
   return (
     <Toolbar className={styles.tools} aria-label={t('actions.title')}>
-      {armed !== null ? (
-        <CaptionAreaToolPrompt />
-      ) : (
-        <>
-          {actions.map(({ label, run }) => (
-            <ToolbarButton key={label} className={controls.button} onClick={run}>
-              {label}
-            </ToolbarButton>
-          ))}
-          <ToolbarButton className={styles.closeTools} onClick={onDone}>
-            {getLanguagePack(t.lang).presentation.putAway}
-          </ToolbarButton>
-        </>
-      )}
+      {[write, ...network].map(({ id, label, run }) => (
+        <ToolbarButton key={id} className={controls.button} onClick={run}>
+          {label}
+        </ToolbarButton>
+      ))}
+      <ToolbarButton className={styles.closeTools} onClick={onDone}>
+        {getLanguagePack(t.lang).presentation.putAway}
+      </ToolbarButton>
     </Toolbar>
   )
 }

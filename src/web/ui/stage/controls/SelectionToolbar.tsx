@@ -14,7 +14,7 @@ import { Toolbar, ToolbarButton } from '../../kit/Toolbar.tsx'
 import { CardDock } from './CardDock.tsx'
 import { getStageActions, type StageAction } from './stage-actions.ts'
 import styles from '../Stage.module.css'
-import { sendSimInputs } from '../../shared/session-actions.ts'
+import { playAction } from '../../shared/session-actions.ts'
 import { boxCenter, inflateBox, type Box } from '../../../../renderer/graphics/geometry.ts'
 import type { StageLayout } from '../../../../renderer/layout/layout.ts'
 import type { DrawnItem } from '../../../../renderer/graphics/mark.ts'
@@ -174,7 +174,9 @@ function ActionToolbar({
     if (state !== undefined) return session.select({ kind: 'member', member: state, showsState: true })
     // A member's menu closes, so that it never covers what it causes.
     if (session.store.getState().view.selection?.kind === 'member') session.select(null)
-    void (remove === undefined ? sendSimInputs(session, inputs) : session.removeMember(remove, { replace }))
+    playAction(session, () =>
+      remove === undefined ? session.act(...inputs) : session.removeMember(remove, { replace }),
+    )
   }
   return (
     <Toolbar

@@ -1,11 +1,9 @@
-import { selectArmedTool } from '../../../session/modes/modes.ts'
-import { useApp, useUiModeSelector, useSession, useCoarseWorld } from '../../../session/session-context.tsx'
+import { useApp, useSession, useCoarseWorld } from '../../../session/session-context.tsx'
 import type { SelectableStageItem } from '../../../../model/frames/emphasis.ts'
 import type { AppSelection } from '../../../session/store/app-state.ts'
 import { HANDHELD_MEDIA_QUERY, PHONE_MEDIA_QUERY } from '../../kit/breakpoints.ts'
 import { useMediaQuery } from '../../kit/use-media.ts'
 import { CardDock } from './CardDock.tsx'
-import { FaultToolPrompt } from './FaultToolPrompt.tsx'
 import { useIsSequenceShown } from './use-stage-controls.ts'
 import {
   LazyClientForm,
@@ -15,7 +13,7 @@ import {
 } from './lazy-controls.ts'
 
 /**
- * Holds the controls that must not cover a member: the client form, a card, the selection toolbar or the tool prompt. It sits
+ * Holds the controls that must not cover a member: the client form, a card or the selection toolbar. It sits
  * under the stage. On a phone, the layout puts it over the action bar so that nothing shifts.
  */
 export function StageFooter({ docked }: { readonly docked: boolean }) {
@@ -28,7 +26,6 @@ export function StageFooter({ docked }: { readonly docked: boolean }) {
   const hasRecordCard = useApp(
     ({ view }) => view.focus === 'wal' && !(view.isDetailsOpen && view.panel === 'disk'),
   )
-  const armed = useUiModeSelector(selectArmedTool)
   const isPlayground = useApp(
     ({ route, view }) => route.page === 'playground' && view.embed === null && !view.present,
   )
@@ -50,24 +47,19 @@ export function StageFooter({ docked }: { readonly docked: boolean }) {
   }
   const hasEntryCard =
     selection?.kind === 'entry' && (stage === 'logs' || (stage === 'cluster' && selection.showsCard === true))
-  if (hasEntryCard && armed === null)
+  if (hasEntryCard)
     return (
       <CardDock staysBelow={stage === 'logs'}>
         <LazyEntryCard selected={selection} />
       </CardDock>
     )
-  if (hasRecordCard && selection?.kind === 'file' && selection.offset !== null && armed === null)
+  if (hasRecordCard && selection?.kind === 'file' && selection.offset !== null)
     return (
       <CardDock>
         <LazyWalRecordCard selected={selection} />
       </CardDock>
     )
   if (locked || !docked) return null
-  // In other layouts, the prompt replaces the caption.
-  if (armed !== null)
-    return isHandheld || embed !== null ? (
-      <FaultToolPrompt world={world} armed={armed} placement="docked" />
-    ) : null
   return target === null ? null : (
     <LazyDockedSelectionToolbar key={JSON.stringify(target)} world={world} target={target} />
   )

@@ -2,28 +2,19 @@ import { memo } from 'react'
 
 import { clientDisplayName, type Translator } from '../../../../i18n/translator.ts'
 import { useT } from '../../kit/use-t.ts'
-import type { ArmedStageTool } from '../../../session/modes/mode-events.ts'
-import { useApp, useSession, useStepSelector, useIsInTour } from '../../../session/session-context.tsx'
+import { useApp, useSession } from '../../../session/session-context.tsx'
 import { isInFlight, type MemberView, type World, type Flight } from '../../../../model/frames/world.ts'
 import type { Name } from '../../../../model/name.ts'
-import {
-  boxAround,
-  boxCenter,
-  clampBoxToStage,
-  type Box,
-  type Point,
-} from '../../../../renderer/graphics/geometry.ts'
+import { boxAround, boxCenter, clampBoxToStage, type Box } from '../../../../renderer/graphics/geometry.ts'
 import type { StageLayout } from '../../../../renderer/layout/layout.ts'
 import { isNetworkLinkUp } from '../../../../model/frames/reachability.ts'
 import type { AppSelection } from '../../../session/store/app-state.ts'
 import { useMediaQuery } from '../../kit/use-media.ts'
 import styles from '../Stage.module.css'
-import { handleMemberClick } from './fault-tools.ts'
 import type { DrawnItem } from '../../../../renderer/graphics/mark.ts'
 import { findTargetBox, messageNumberOf } from '../../../../renderer/shared/selection.ts'
 import { titleBox } from '../../../../renderer/layout/cutaway.ts'
 import { formatFlightLabel } from '../../shared/flight-label.ts'
-import { selectTourPrompt } from '../../../session/steps/step-machine.ts'
 
 interface TargetsProps {
   readonly world: World
@@ -31,14 +22,12 @@ interface TargetsProps {
   /** The items drawn on the stage. */
   readonly items: readonly DrawnItem[]
   readonly selection: AppSelection | null
-  readonly armed: ArmedStageTool | null
 }
 
 /** Invisible buttons over the drawn stage, which make it usable by pointer, keyboard and screen reader. */
 export function StageHitTargets(props: TargetsProps) {
   const t = useT()
   const { world, layout, items, selection } = props
-  const partition = findTargetBox({ kind: 'partition' }, items, layout)
   const session = useSession()
   return (
     <>
@@ -48,25 +37,12 @@ export function StageHitTargets(props: TargetsProps) {
             key={member.name}
             member={member}
             layout={layout}
-            armed={props.armed}
-            pressed={isPressed(member.name, props)}
+            pressed={selection?.kind === 'member' && selection.member === member.name}
           />
         ))}
       </div>
       {selection?.kind === 'member' && layout.cutaways === undefined && (
         <LinkButtons {...props} of={selection.member} />
-      )}
-      {partition !== null && (
-        <button
-          type="button"
-          className={styles.target}
-          style={boxStyle(
-            clampBoxToStage(boxAround(partitionHandle(partition, layout), 44, 44), layout.size),
-          )}
-          aria-label={t('stage.wallButton')}
-          aria-pressed={selection?.kind === 'partition'}
-          onClick={() => session.select({ kind: 'partition' })}
-        />
       )}
       {world.clients.map(({ name, requests }, i) => {
         const boxOf = (client: Name) => findTargetBox({ kind: 'client', client }, items, layout)
@@ -96,11 +72,6 @@ export function StageHitTargets(props: TargetsProps) {
   )
 }
 
-/** Returns where a partition's button is. In the Logs view, its label is among the cells, so the button goes to the line's left end. */
-function partitionHandle(label: Box, { logs }: StageLayout): Point {
-  return { ...boxCenter(label), ...(logs !== undefined && { x: 0 }) }
-}
-
 /** Sizes a client's button for touch. In the Logs view, the part that reaches into the last row is clipped. */
 function clientButtonStyle(card: Box, { size, logs }: StageLayout): Record<string, string> {
   const box = clampBoxToStage(toTouchTarget(card), size)
@@ -114,21 +85,13 @@ function toTouchTarget(box: Box): Box {
   return boxAround(boxCenter(box), Math.max(44, box.width), Math.max(44, box.height))
 }
 
-function isPressed(name: Name, { armed, selection }: TargetsProps): boolean {
-  return armed?.kind === 'partition'
-    ? armed.side.includes(name)
-    : selection?.kind === 'member' && selection.member === name
-}
-
 const MemberButton = memo(function MemberButton({
   member,
   layout,
-  armed,
   pressed,
 }: {
   readonly member: MemberView
   readonly layout: StageLayout
-  readonly armed: ArmedStageTool | null
   readonly pressed: boolean
 }) {
   const t = useT()
@@ -141,14 +104,14 @@ const MemberButton = memo(function MemberButton({
   const wide = Math.max(44, 148 * layout.k)
   const choose = (): void => {
     // The picture may still show the previous member, so ask the view which one is open.
-    const { moment, view } = session.store.getState()
-    if (view.inside !== null && armed === null && view.inside !== name) session.lookInside(name)
-    else if (moment !== null) handleMemberClick(session, moment.world, armed, name)
+    const { inside } = session.store.getState().view
+    if (inside !== null && inside !== name) session.lookInside(name)
+    else session.select({ kind: 'member', member: name })
   }
   return (
     <button
       type="button"
-      className={`${styles.target} ${opened?.member === name ? '' : styles.round} ${armed === null ? '' : styles.aimed}`}
+      className={`${styles.target} ${opened?.member === name ? '' : styles.round}`}
       style={boxStyle(
         opened?.member === name
           ? (closeUp?.title ?? titleBox(opened))
@@ -278,65 +241,21 @@ function plainRole(t: Translator, role: MemberView['role']): string {
   }
 }
 
-/**
- * Makes each member on the simplified stage a button: one click crashes it, and the next restarts it. In the tour, only the
- * leader is one, while the tour asks to crash it.
- */
-export function CrashToggleButtons({
-  world,
-  layout,
-}: {
-  readonly world: World
-  readonly layout: StageLayout
-}) {
+/** An invisible button over the label on a partition's line. A click anywhere else on the line does the same. */
+export function HealButton({ items, layout, onClick }: TargetsProps & { readonly onClick: () => void }) {
   const t = useT()
-  const isInTour = useIsInTour()
-  const asksForCrash = useStepSelector(selectTourPrompt) === 'crash'
-  const members = world.members.filter(
-    ({ name }) => !isInTour || (asksForCrash && name === world.cluster.leader),
-  )
-  return (
-    <div role="group" aria-label={t('stage.servers')}>
-      {members.map((member) => (
-        <CrashToggleButton key={member.name} member={member} layout={layout} />
-      ))}
-    </div>
-  )
-}
-
-function CrashToggleButton({
-  member,
-  layout,
-}: {
-  readonly member: MemberView
-  readonly layout: StageLayout
-}) {
-  const t = useT()
-  const session = useSession()
-  const isReducedMotion = useApp(({ view }) => view.motion === 'reduced')
-  const { name, status, list } = member
-  const spot = layout.positions.get(name)
-  if (spot === undefined) return null
-  const wide = Math.max(44, 148 * layout.k)
-  const { x, y, width, height } = clampBoxToStage(boxAround(spot, wide, wide), layout.size)
-  const words = list.items.map(({ key }) => key)
-  const down = status === 'down'
+  const label = findTargetBox({ kind: 'partition' }, items, layout)
+  if (label === null) return null
+  // In the Logs view, the label is among the cells, so the button goes to the line's left end.
+  const box = toTouchTarget(layout.logs === undefined ? label : { ...label, x: 0, width: 0 })
   return (
     <button
       type="button"
-      className={`${styles.target} ${styles.round}`}
-      style={{ left: `${x}px`, top: `${y}px`, width: `${width}px`, height: `${height}px` }}
-      aria-label={t(down ? 'stage.startServer' : 'stage.crashServer', { name, words })}
-      data-member={name}
-      onClick={() => {
-        if (session.tour.getState().isActive) return void session.answerTour()
-        if (!isReducedMotion) session.play()
-        void session.act({ kind: down ? 'restart' : 'crash', member: name })
-      }}
-      onPointerEnter={() => session.hover({ kind: 'member', member: name })}
-      onPointerLeave={() => session.hover(null)}
-      onFocus={() => session.hover({ kind: 'member', member: name })}
-      onBlur={() => session.hover(null)}
+      className={styles.target}
+      style={boxStyle(clampBoxToStage(box, layout.size))}
+      aria-label={t('stage.healPartition')}
+      title={t('stage.healPartition')}
+      onClick={onClick}
     />
   )
 }

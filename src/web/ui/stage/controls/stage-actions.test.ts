@@ -7,7 +7,7 @@ import {
   createHealthyTestWorld,
 } from '../../../../../tests/support/worlds.ts'
 import { getStageActions } from './stage-actions.ts'
-import { SLOW_FSYNC_MICROS, createPartitionFault } from './fault-tools.ts'
+import { SLOW_FSYNC_MICROS, createPartitionFault } from '../../shared/fault-inputs.ts'
 
 const t = getTranslator('en')
 const labels = (...args: Parameters<typeof getStageActions>): string[] =>
@@ -56,7 +56,14 @@ test("a member's first action is Crash, or Restart if it is down", () => {
 })
 
 test('a paused, slow and isolated member offers Resume, Normal disk and Heal', () => {
-  const disk = { fsyncMicros: 100_000, sync: null, walBytes: 0, durableBytes: 0, segmentFill: 0 }
+  const disk = {
+    fsyncMicros: 100_000,
+    sync: null,
+    walBytes: 0,
+    durableBytes: 0,
+    segmentFill: 0,
+    segments: [],
+  }
   const world = createTestWorld(
     [
       createTestMemberView('n1', { status: 'paused', disk }),
@@ -129,7 +136,14 @@ test('an added member can only be started or removed, and a removed member only 
 })
 
 test('every action on a member or a message sends the input that its label names', () => {
-  const disk = { fsyncMicros: 200_000, sync: null, walBytes: 0, durableBytes: 0, segmentFill: 0 }
+  const disk = {
+    fsyncMicros: 200_000,
+    sync: null,
+    walBytes: 0,
+    durableBytes: 0,
+    segmentFill: 0,
+    segments: [],
+  }
   const world = createTestWorld([
     createTestMemberView('n1'),
     createTestMemberView('n2', { status: 'paused', disk }),

@@ -10,7 +10,7 @@ import {
   createSlowDiskFault,
   SLOW_FSYNC_MICROS,
   createPartitionFault,
-} from './fault-tools.ts'
+} from '../../shared/fault-inputs.ts'
 
 /** An action on a stage selection: a label, and either the inputs to send or the view to open. */
 export interface StageAction {

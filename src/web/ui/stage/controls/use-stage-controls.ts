@@ -3,14 +3,12 @@ import { useMemo } from 'react'
 import { hasLayer } from '../../../../model/frames/layers.ts'
 import { replacesCluster } from '../../../../story/page/side-view.ts'
 import type { Box } from '../../../../renderer/graphics/geometry.ts'
-import { selectArmedTool } from '../../../session/modes/modes.ts'
 import { isStoryNarrating, isStoryRecorded } from '../../../session/story/story-machine.ts'
 import {
   useActionsLocked,
   useApp,
   useStorySelector,
   useCoarseWorld,
-  useUiModeSelector,
   useIsInTour,
   useReaderWord,
 } from '../../../session/session-context.tsx'
@@ -49,10 +47,9 @@ export function useCanLookInside(): boolean {
   )
 }
 
-/** Returns whether the stage shows the sequence view. An armed tool needs the cluster view until it has its target. */
+/** Returns whether the stage shows the sequence view. */
 export function useIsSequenceShown(): boolean {
-  const isArmed = useUiModeSelector(selectArmedTool) !== null
-  return useApp(({ view }) => view.stage === 'sequence' && view.inside === null) && !isArmed
+  return useApp(({ view }) => view.stage === 'sequence' && view.inside === null)
 }
 
 /**

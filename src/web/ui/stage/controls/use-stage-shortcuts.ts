@@ -1,21 +1,20 @@
 import { useEffect, useRef } from 'react'
 
-import type { ArmedStageTool } from '../../../session/modes/mode-events.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
 import { isInFlight, type World } from '../../../../model/frames/world.ts'
 import type { Name } from '../../../../model/name.ts'
 import type { AppSelection } from '../../../session/store/app-state.ts'
-import { handleMemberClick, applyPickedPartition } from './fault-tools.ts'
 import { selectInsideMember } from '../../../session/inside-member.ts'
 import { useWhyCard } from '../../shared/why-context.tsx'
 import { useCanLookInside } from './use-stage-controls.ts'
 import { KEYMAP } from '../../../session/keymap.ts'
-import { useShortcuts, isTargetIn } from '../../shared/use-shortcuts.ts'
+import { useShortcuts } from '../../shared/use-shortcuts.ts'
+import { togglePartition, selectFaultTarget, createPowerInput } from '../../shared/fault-inputs.ts'
+import { playAction } from '../../shared/session-actions.ts'
 
 /** Supplies the actions of the shortcuts in the `stage` scope. */
 export function useStageShortcuts(
   world: World,
-  armed: ArmedStageTool | null,
   selection: AppSelection | null,
   locked: boolean,
   /** Whether members are drawn in full detail. Otherwise they cannot be selected. */
@@ -40,10 +39,8 @@ export function useStageShortcuts(
         toggleState: () => toggleState(target),
         openNextMessage,
         crash: () => crash(target),
-        partition: () =>
-          session.armTool(armed?.kind === 'partition' ? null : { kind: 'partition', side: [] }),
-        // Some elements handle Enter themselves, even while a partition is being picked.
-        confirm: !isTargetIn(event, '[data-keeps-enter]') && (() => confirm(target)),
+        partition: () => togglePartition(session),
+        confirm: () => confirm(target),
       }),
     }
   })
@@ -51,29 +48,29 @@ export function useStageShortcuts(
   const selectMember = (digit: string): boolean => {
     const member = world.members[Number(digit) - 1]
     if (member === undefined) return false
-    if (inside !== null && inside !== member.name && armed === null) session.lookInside(member.name)
-    else handleMemberClick(session, world, armed, member.name)
+    if (inside !== null && inside !== member.name) session.lookInside(member.name)
+    else session.select({ kind: 'member', member: member.name })
     focusMember(member.name)
     return true
   }
 
   const confirm = (target: EventTarget | null): boolean => {
     // Enter goes on to select the focused member. Its actions are many tab stops away, so the focus jumps to them.
-    if (armed === null && focusedMember(target) !== null) focusActions(target)
-    return applyPickedPartition(session, world, armed)
+    if (focusedMember(target) !== null) focusActions(target)
+    return false
   }
 
   const cancel = (): boolean => {
     // In a presentation, Escape exits. Otherwise it closes an open why-card, and then goes back toward the cluster view.
-    const { focus, stage } = session.store.getState().view
+    const { focus, stage, slash } = session.store.getState().view
     const leavesView =
       (inside !== null || (stage === 'logs' && canLookInside)) && !isPresenting && why.target === null
-    if (armed !== null) session.armTool(null)
+    if (slash !== null) session.setView({ slash: null })
     else if (selection !== null) session.select(null)
     else if (leavesView && inside === null) session.switchView('cluster')
     else if (leavesView) session.lookInside(focus === null ? null : inside, null)
     dismissed.current = document.activeElement
-    return armed !== null || selection !== null || leavesView
+    return slash !== null || selection !== null || leavesView
   }
 
   const currentMember = (target: EventTarget | null): Name | null =>
@@ -107,10 +104,9 @@ export function useStageShortcuts(
 
   const crash = (target: EventTarget | null): void => {
     const name = currentMember(target)
-    const member = world.members.find((one) => one.name === name)
-    if (member === undefined) return session.armTool(armed?.kind === 'crash' ? null : { kind: 'crash' })
-    if (inside === null) session.select({ kind: 'member', member: member.name })
-    void session.act({ kind: member.status === 'down' ? 'restart' : 'crash', member: member.name })
+    const member =
+      world.members.find((one) => one.name === name) ?? selectFaultTarget(session.store.getState())
+    if (member !== undefined) playAction(session, () => session.act(createPowerInput(member)))
   }
 
   useEffect(() => {

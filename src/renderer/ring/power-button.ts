@@ -1,0 +1,47 @@
+import { isRemovedMember, type MemberView } from '../../model/frames/world.ts'
+import { circlePath } from '../graphics/geometry.ts'
+import { shapeMark, transformMarks, type Mark } from '../graphics/mark.ts'
+import { measurePowerButton } from '../layout/disc.ts'
+import type { StageLayout } from '../layout/layout.ts'
+import type { DrawContext } from '../shared/draw-context.ts'
+import type { PowerButtonOptions } from '../shared/input.ts'
+
+/** The radius for which the icons are drawn. */
+const UNITS = 16
+const POWER = 'M0-7.6V-0.6M4.5-4.9A6.7 6.7 0 1 1-4.5-4.9'
+const PLAY = 'M-3.4-5.6L6.2 0L-3.4 5.6Z'
+const HOVER_SCALE = 1.14
+
+/** Returns whether a member is drawn as a disc with a power button. A removed member that has exited cannot return. */
+export function hasPowerButton(
+  member: MemberView,
+  { only }: Pick<PowerButtonOptions, 'only'>,
+  { cutaways }: StageLayout,
+): boolean {
+  if (isRemovedMember(member) && member.status === 'down') return false
+  return (only === undefined || only === member.name) && cutaways?.at(-1)?.member !== member.name
+}
+
+/** Draws the button that crashes or restarts a member, relative to the center of its disc. */
+export function powerButtonMarks(
+  member: MemberView,
+  { powerButtons, disc, layout }: DrawContext,
+): readonly Mark[] {
+  if (powerButtons === undefined || !hasPowerButton(member, powerButtons, layout)) return []
+  const { x, radius } = measurePowerButton(disc.radius)
+  const id = `member:${member.name}:power`
+  const isHovered = powerButtons.hovered === member.name
+  // The tour's one button has to catch the eye.
+  const isRed = isHovered || powerButtons.only !== undefined
+  const marks =
+    member.status === 'down'
+      ? [
+          shapeMark(id, circlePath(UNITS), { fill: 'i1' }),
+          shapeMark(`${id}:icon`, PLAY, { fill: 'bg0', stroke: 'bg0', round: true }),
+        ]
+      : [
+          shapeMark(id, circlePath(UNITS), isRed ? { fill: 'bad' } : { fill: 'bg2', stroke: 'l3' }),
+          shapeMark(`${id}:icon`, POWER, { stroke: isRed ? 'on-term' : 'i1', width: 2.2, round: true }),
+        ]
+  return transformMarks(marks, { x, y: -x, scale: (radius / UNITS) * (isHovered ? HOVER_SCALE : 1) })
+}

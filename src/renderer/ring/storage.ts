@@ -1,0 +1,241 @@
+/** A member's storage as the ring shows it: its WAL files and its revision, and the file that lifts out at a rotation. */
+import { easeBackOut, easeCubicInOut, easeCubicOut } from 'd3'
+
+import { termAtIndex, type MemberView } from '../../model/frames/world.ts'
+import { progressIn, type Interval } from '../graphics/animation.ts'
+import {
+  boxAround,
+  boxCenter,
+  boxPath,
+  clamp,
+  lerp,
+  lerpPoint,
+  lineBetween,
+  linePath,
+  nearestPointInBox,
+  ORIGIN,
+  type Box,
+} from '../graphics/geometry.ts'
+import {
+  shapeMark,
+  termFillColor,
+  termLineColor,
+  textMark,
+  transformMarks,
+  type Mark,
+} from '../graphics/mark.ts'
+import { DASH, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
+import { BASELINE_EMS, estimateTextWidth } from '../graphics/text-width.ts'
+import type { DiscMetrics } from '../layout/disc.ts'
+import { outerRimPoint } from '../layout/place-box.ts'
+import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
+import { CYLINDER } from '../shared/glyphs.ts'
+import { findStarredRequest, isStarredEntry, starMark } from '../shared/stars.ts'
+import { crownBoxes } from './clients.ts'
+import { placeBoxCached } from '../shared/placement.ts'
+
+/** The parts of a rotation: the full file leaves, the next one opens, and the full one joins the closed ones. */
+const LEAVE: Interval = { from: 0, to: 0.2 }
+const OPEN_NEXT: Interval = { from: 0.15, to: 0.35 }
+const JOIN: Interval = { from: 0.76, to: 1 }
+
+/** Widths in disc radii: of the open file, of a closed one at most, and of all closed ones together. */
+const WIDTH = { open: 0.46, closed: 0.16, allClosed: 0.38 }
+const GAP = 2
+/** A disc names its WAL from this radius on, in pixels. */
+const MIN_LABELED_RADIUS = 66
+/** The most entries that a lifted file shows, and the most that are searched for the starred one. */
+const MAX_CELLS = 12
+
+/** Draws a member's WAL and its revision, relative to the center of its disc. */
+export function storageMarks(member: MemberView, context: DrawContext): readonly Mark[] {
+  return [...walMarks(member, context), ...revisionMarks(member, context)]
+}
+
+/** Returns where the WAL's files go. `closed` may be fractional, while a file joins them. */
+function measureWal({ radius, walY, fontSize }: DiscMetrics, closed: number) {
+  const height = Math.max(6, 0.125 * radius)
+  const label = radius >= MIN_LABELED_RADIUS ? estimateTextWidth('WAL', fontSize - 1) + 4 : 0
+  const pitch = Math.min(WIDTH.closed, WIDTH.allClosed / Math.max(1, closed)) * radius + GAP
+  const left = (label - closed * pitch - WIDTH.open * radius) / 2
+  const y = (walY ?? 0) - height / 2
+  return {
+    labelEnd: label > 0 ? left - 4 : null,
+    closedAt: (i: number): Box => ({ x: left + i * pitch, y, width: pitch - GAP, height }),
+    open: { x: left + closed * pitch, y, width: WIDTH.open * radius, height },
+  }
+}
+
+function walMarks(member: MemberView, context: DrawContext): readonly Mark[] {
+  const { disc, motion } = context
+  const { name, disk, term, status } = member
+  if (disc.walY === null || disk.segments.length === 0) return []
+  const id = `member:${name}:wal`
+  const closed = disk.segments.length - 1
+  const { rotating } = motion.of(name)
+  const isRotating = rotating !== undefined && closed > 0
+  const opened = isRotating ? easeCubicOut(progressIn(OPEN_NEXT, rotating)) : 1
+  const { labelEnd, closedAt, open } = measureWal(disc, isRotating ? closed - 1 + opened : closed)
+  const hue = status === 'down' ? 'l3' : termLineColor(term)
+  const level = {
+    x: open.x + 2,
+    y: open.y + 2,
+    width: (open.width - 4) * disk.segmentFill,
+    height: open.height - 4,
+  }
+  const size = Math.max(context.layout.minFontSize, disc.fontSize - 1)
+  const marks: Mark[] = [
+    ...Array.from({ length: isRotating ? closed - 1 : closed }, (_, i) =>
+      shapeMark(`${id}:closed:${i}`, boxPath(closedAt(i), 2), { fill: 'l2' }),
+    ),
+    shapeMark(id, boxPath(open, RADIUS.small), { fill: 'bg2', stroke: 'i3', opacity: opened }),
+    shapeMark(`${id}:level`, boxPath(level, 1), { fill: hue, opacity: opened }),
+  ]
+  if (labelEnd !== null)
+    marks.push(
+      textMark(`${id}:label`, 'WAL', {
+        x: labelEnd,
+        y: disc.walY + BASELINE_EMS * size,
+        size,
+        anchor: 'end',
+        fill: 'i3',
+      }),
+    )
+  // The lifted file is drawn over everything else. Those of the other members only shrink into their places.
+  if (isRotating && motion.lift?.event.member !== name) {
+    const [from, to] = [measureWal(disc, closed - 1).open, closedAt(closed - 1)]
+    const full = { ...to, x: lerp(from.x, to.x, opened), width: lerp(from.width, to.width, opened) }
+    marks.push(
+      shapeMark(`${id}:closing`, boxPath(full, 2), { fill: 'l2' }),
+      shapeMark(`${id}:full`, boxPath(full, 2), { fill: hue, opacity: 1 - progressIn(JOIN, rotating) }),
+    )
+  }
+  if (hasStarInOpenSegment(member, context))
+    marks.push(starMark(`${id}:star`, { x: level.x + level.width, y: disc.walY }, 0.62 * open.height, opened))
+  return marks
+}
+
+/** Returns the index of a segment's first entry, which its name gives in hex. */
+function firstIndexIn(segment: string): number {
+  return Number.parseInt(segment.slice(segment.indexOf('-') + 1), 16)
+}
+
+function hasStarInOpenSegment(member: MemberView, context: DrawContext): boolean {
+  const first = Math.max(firstIndexIn(member.disk.segments.at(-1) ?? ''), member.durable - MAX_CELLS)
+  for (let index = member.durable; index >= first; index--)
+    if (isStarredEntry(context.entryAt(index, termAtIndex(member, index), member.name), context)) return true
+  return false
+}
+
+/** Draws the revision, which swells as it increases. */
+function revisionMarks({ name, revision, term }: MemberView, context: DrawContext): readonly Mark[] {
+  const { disc, motion, t } = context
+  if (disc.revisionY === null || disc.status === null || revision === 0) return []
+  const { size } = disc.status
+  const { applying } = motion.of(name)
+  const text = t('revisionBrief', { revision })
+  const id = `member:${name}:revision`
+  const isStarred = findStarredRequest(context)?.revision === revision
+  const marks = [
+    textMark(id, text, {
+      y: BASELINE_EMS * size,
+      size,
+      ...(applying === undefined ? { fill: 'i2' } : { fill: termLineColor(term), weight: WEIGHT.bold }),
+    }),
+    ...(isStarred
+      ? [starMark(`${id}:star`, { x: estimateTextWidth(text, size) / 2 + 8, y: -0.5 }, 0.5 * size)]
+      : []),
+  ]
+  const scale = 1 + 0.35 * Math.sin(Math.PI * (applying ?? 0))
+  return transformMarks(marks, { x: 0, y: disc.revisionY - BASELINE_EMS * size, scale })
+}
+
+/** Lifts a full WAL file or a new snapshot out of its member, large enough to be read, and then puts it away. */
+export const liftLayer: DrawPass = (context) => {
+  const { motion, world, layout, disc, t } = context
+  const member = world.members.find(({ name }) => name === motion.lift?.event.member)
+  const center = layout.positions.get(member?.name ?? '')
+  if (motion.lift === null || member === undefined || center === undefined) return []
+  const { event, progress } = motion.lift
+  const { segments } = member.disk
+  const [full = '', next = ''] = segments.slice(-2)
+  if (event.kind === 'wal-cut' && next === '') return []
+  const size = clamp(0.15 * disc.radius, layout.minFontSize + 1, 17)
+  const text = event.kind === 'wal-cut' ? t('walFileFull') : t('snapshotAt', event)
+  const card = boxAround(
+    ORIGIN,
+    Math.ceil(Math.max(estimateTextWidth(text, size, WEIGHT.bold) + 2 * size, 10 * size)),
+    4.2 * size,
+  )
+  const { box } = placeBoxCached(context.glide.to, {
+    width: card.width,
+    height: card.height,
+    near: outerRimPoint(context.glide.to, member.name),
+    taken: crownBoxes(context, context.glide.to),
+    spare: [...layout.positions.keys()],
+    clearance: 0.2 * disc.radius,
+  })
+  const inDisc = (slot: Box) => ({ x: center.x + boxCenter(slot).x, y: center.y + boxCenter(slot).y })
+  const closed = Math.max(1, segments.length - 1)
+  const [start, end] = [measureWal(disc, closed - 1).open, measureWal(disc, closed).closedAt(closed - 1)]
+  const [left, joined] = [
+    easeBackOut.overshoot(1)(progressIn(LEAVE, progress)),
+    easeCubicInOut(progressIn(JOIN, progress)),
+  ]
+  const at = lerpPoint(lerpPoint(inDisc(start), boxCenter(box), left), inDisc(end), joined)
+  const scale = lerp(lerp(start.width / card.width, 1, left), end.width / card.width, joined)
+  const isOut = clamp(10 * Math.min(left, 1 - joined) - 9)
+  const cells = {
+    x: card.x + 0.5 * size,
+    y: card.y + 0.5 * size,
+    width: card.width - size,
+    height: 1.6 * size,
+  }
+  const marks = [
+    shapeMark('lift', boxPath(card, RADIUS.large), {
+      fill: 'bg2',
+      stroke: 'i2',
+      width: STROKE.regular,
+      item: { kind: 'annotation', member: member.name, text, box: card },
+    }),
+    ...(event.kind === 'wal-cut'
+      ? entryCellMarks(member, firstIndexIn(full), firstIndexIn(next) - 1, cells)
+      : [
+          shapeMark('lift:icon', CYLINDER, {
+            ...boxCenter(cells),
+            scale: size / 11,
+            stroke: termLineColor(member.term),
+            width: STROKE.regular,
+          }),
+        ]),
+    ...transformMarks([textMark('lift:text', text, { y: 1.45 * size, size, weight: WEIGHT.bold })], {
+      ...ORIGIN,
+      opacity: isOut,
+    }),
+    shapeMark('lift:closed', boxPath(card, RADIUS.large), { fill: 'l2', opacity: joined }),
+  ]
+  const tether = linePath(
+    lineBetween(
+      inDisc({ ...start, x: start.x + Math.sign(box.x - center.x) * start.width }),
+      nearestPointInBox(box, inDisc(start)),
+    ),
+  )
+  return [
+    ...transformMarks(
+      [shapeMark('lift:tether', tether, { stroke: 'i2', width: STROKE.thin, dash: DASH.short })],
+      { ...ORIGIN, opacity: isOut },
+    ),
+    ...transformMarks(marks, { ...at, scale }),
+  ]
+}
+
+/** Fills `area` with a cell for each entry from `first` to `last`, or for the newest of them. */
+function entryCellMarks(member: MemberView, first: number, last: number, area: Box): readonly Mark[] {
+  const count = clamp(last - first + 1, 1, MAX_CELLS)
+  const pitch = (area.width + GAP) / count
+  return Array.from({ length: count }, (_, i) =>
+    shapeMark(`lift:cell:${i}`, boxPath({ ...area, x: area.x + i * pitch, width: pitch - GAP }, 2), {
+      fill: termFillColor(termAtIndex(member, last - count + 1 + i)),
+    }),
+  )
+}

@@ -1,0 +1,56 @@
+/** The star that follows the user's latest write from the client to the logs, the WALs and its revision. */
+import type { ClientRequestView, EntryView } from '../../model/frames/world.ts'
+import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
+import { clamp, overlapArea, type Point } from '../graphics/geometry.ts'
+import { listDrawnItems, shapeMark, type Mark, type MarkItem } from '../graphics/mark.ts'
+import type { DrawInputs } from './draw-context.ts'
+import { STAR } from './glyphs.ts'
+
+const STARRED_KINDS: ReadonlySet<MarkItem['kind']> = new Set(['entry', 'wal-record', 'revision', 'db-row'])
+/** The least and the largest radius of a star, in pixels. */
+const RADIUS = { least: 6.5, most: 11 }
+/** A row that is this many times as wide as it is high has room for the star beside its text. */
+const MIN_ROW_RATIO = 5.6
+
+/** Returns the request that has the star, if any. */
+export function findStarredRequest({ world, hasStar }: DrawInputs): ClientRequestView | undefined {
+  const user = hasStar === true ? world.clients.find(({ name }) => name === USER_CLIENT_NAME) : undefined
+  return user?.requests.findLast(({ what }) => what.verb === 'put')
+}
+
+export function isStarredEntry(entry: EntryView | undefined, context: DrawInputs): boolean {
+  return entry?.asked !== undefined && entry.asked.request === findStarredRequest(context)?.request
+}
+
+/** Draws a star of `radius` pixels, with an outline that sets it off from what it lies on. */
+export function starMark(id: string, center: Point, radius: number, opacity = 1): Mark {
+  return shapeMark(id, STAR, {
+    ...center,
+    scale: radius,
+    opacity,
+    fill: 'i1',
+    stroke: 'bg2',
+    width: 0.8 / radius,
+  })
+}
+
+/** Returns a star for everything that is or holds the starred entry, unless a callout covers it. */
+export function entryStarMarks(marks: readonly Mark[], context: DrawInputs): readonly Mark[] {
+  if (findStarredRequest(context) === undefined) return []
+  const starred = marks.filter(
+    ({ item }) =>
+      item?.entry !== undefined &&
+      STARRED_KINDS.has(item.kind) &&
+      isStarredEntry(context.entryAt(item.entry.index, item.entry.term, item.member), context),
+  )
+  const callouts = listDrawnItems(marks.filter(({ item }) => item?.kind === 'callout'))
+  return listDrawnItems(starred).flatMap(({ id, box }, i) => {
+    if (callouts.some((callout) => overlapArea(callout.box, box) > 0)) return []
+    const radius = clamp(box.height / 4, RADIUS.least, RADIUS.most)
+    const center =
+      box.width > MIN_ROW_RATIO * box.height
+        ? { x: box.x + box.width - 1.3 * radius, y: box.y + box.height / 2 }
+        : { x: box.x + box.width - radius / 2, y: box.y + radius / 3 }
+    return starMark(`star:${id}`, center, radius, starred[i]?.opacity)
+  })
+}

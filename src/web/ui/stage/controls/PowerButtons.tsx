@@ -1,0 +1,82 @@
+import { type MemberView, type World } from '../../../../model/frames/world.ts'
+import type { Name } from '../../../../model/name.ts'
+import { boxAround, clampBoxToStage } from '../../../../renderer/graphics/geometry.ts'
+import { measurePowerButton } from '../../../../renderer/layout/disc.ts'
+import { DISC_RADIUS } from '../../../../renderer/layout/layout-constraints.ts'
+import type { StageLayout } from '../../../../renderer/layout/layout.ts'
+import { hasPowerButton } from '../../../../renderer/ring/power-button.ts'
+import type { PowerButtonOptions } from '../../../../renderer/shared/input.ts'
+import { useSession } from '../../../session/session-context.tsx'
+import { useMediaQuery } from '../../kit/use-media.ts'
+import { useT } from '../../kit/use-t.ts'
+import { createPowerInput } from '../../shared/fault-inputs.ts'
+import { playAction } from '../../shared/session-actions.ts'
+import styles from '../Stage.module.css'
+import { boxStyle } from './StageHitTargets.tsx'
+
+const TOUCH_TARGET_PX = 44
+
+/**
+ * Invisible buttons over the power buttons that the renderer draws. With `isWholeDisc`, as on a lesson's simplified stage,
+ * a click anywhere on a member presses its button.
+ */
+export function PowerButtons({
+  world,
+  layout,
+  only,
+  isWholeDisc,
+  onHover,
+}: Pick<PowerButtonOptions, 'only'> & {
+  readonly world: World
+  readonly layout: StageLayout
+  readonly isWholeDisc: boolean
+  readonly onHover: (member: Name | null) => void
+}) {
+  const t = useT()
+  const session = useSession()
+  const isTouch = useMediaQuery('(pointer: coarse)')
+  const button = measurePowerButton(DISC_RADIUS * layout.k)
+  const drawn = 2 * button.radius + 4
+  const side = isWholeDisc
+    ? Math.max(TOUCH_TARGET_PX, 2 * (DISC_RADIUS * layout.k + button.radius))
+    : Math.max(drawn, isTouch ? TOUCH_TARGET_PX : 24)
+  // A large target grows away from the member, which has to stay a target too.
+  const offset = isWholeDisc ? 0 : button.x + (side - drawn) / 4
+  const labelOf = ({ name, status, unstarted, list }: MemberView): string => {
+    if (isWholeDisc && only === undefined)
+      return t(status === 'down' ? 'stage.startServer' : 'stage.crashServer', {
+        name,
+        words: list.items.map(({ key }) => key),
+      })
+    if (status !== 'down') return t('actions.crashMember', { name })
+    return t(unstarted ? 'stage.startMember' : 'actions.restartMember', { name })
+  }
+  const press = (member: MemberView): void => {
+    if (session.tour.getState().isActive) void session.answerTour()
+    else playAction(session, () => session.act(createPowerInput(member)))
+  }
+  return (
+    <div role="group" aria-label={t('stage.power')}>
+      {world.members.map((member) => {
+        const { name } = member
+        const center = layout.positions.get(name)
+        if (center === undefined || !hasPowerButton(member, { only }, layout)) return null
+        const box = boxAround({ x: center.x + offset, y: center.y - offset }, side, side)
+        return (
+          <button
+            key={name}
+            type="button"
+            className={`${styles.target} ${styles.round}`}
+            style={boxStyle(clampBoxToStage(box, layout.size))}
+            aria-label={labelOf(member)}
+            title={isWholeDisc ? undefined : labelOf(member)}
+            data-power={name}
+            onClick={() => press(member)}
+            onPointerEnter={({ pointerType }) => onHover(pointerType === 'touch' ? null : name)}
+            onPointerLeave={() => onHover(null)}
+          />
+        )
+      })}
+    </div>
+  )
+}
