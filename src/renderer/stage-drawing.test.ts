@@ -126,6 +126,23 @@ test('a one-way cut points from the sender to the receiver, for every pair of me
   }
 })
 
+/** Adds a client that is waiting for the member `name` to be added. */
+function withAddition(world: World, name: string): World {
+  const what = { verb: 'member-add', name, peerURLs: [], learner: false } as const
+  const request = {
+    request: 1,
+    what,
+    to: 'n1',
+    state: 'waiting',
+    sentAt: 0,
+    deadline: 0,
+    doneAt: null,
+    text: '',
+    responseCount: 0,
+  }
+  return { ...world, clients: [{ name: 'you', requests: [request as unknown as ClientRequestView] }] }
+}
+
 describe('an election', () => {
   const labelsOf = (world: World, overrides: Overrides = {}) =>
     draw(world, overrides).flatMap(({ kind, member, text }) =>
@@ -200,7 +217,7 @@ describe('an election', () => {
           ],
         },
       )
-      return ['member:n1:face', 'quorum:n1:0:0:face', 'message:1', 'message:2:face'].map((id) => {
+      return ['member:n1:candidacy', 'quorum:n1:0:0:face', 'message:1', 'message:2:face'].map((id) => {
         const mark = marks.find((one) => one.id === id)
         return mark?.kind === 'shape' ? mark.dash.length > 0 : null
       })
@@ -209,13 +226,18 @@ describe('an election', () => {
     expect(dashes(false)).toEqual([false, false, false, false])
   })
 
-  test('labels a log that lacks two or more committed entries', () => {
-    const behind = (index: number) =>
-      labelsOf(worldWith({ n1: { last: { index, term: 3 }, commit: index, durable: index } })).filter(
-        (text) => text.startsWith('n1'),
+  test('labels a log that lacks two committed entries, or one that the leader cannot send', () => {
+    const behind = (index: number, status: 'running' | 'down') => {
+      const world = worldWith({ n1: { last: { index, term: 3 }, commit: index, durable: index, status } })
+      const committed = { last: 19, runs: [], lost: [] }
+      return labelsOf({ ...world, cluster: { ...world.cluster, committed } }).filter((text) =>
+        text.startsWith('n1'),
       )
-    expect(behind(18)).toEqual([])
-    expect(behind(17)).toEqual(['n1 2 entries behind'])
+    }
+    expect(behind(18, 'running')).toEqual([])
+    expect(behind(17, 'running')).toEqual(['n1 2 entries behind'])
+    expect(behind(18, 'down')).toEqual(['n1 1 entry behind'])
+    expect(behind(19, 'down')).toEqual([])
   })
 })
 
@@ -308,12 +330,12 @@ describe('a write', () => {
         { ...createHealthyTestWorld(5), clients },
         { isFreePlay: true, at: after(ms), ...overrides },
       )
-      return find(items, 'client:you').text
+      return find(items, 'client:you')?.text
     }
-    expect(cardAfter(3000, 'ok')).toContain('ok')
-    expect(cardAfter(3000, 'ok', { isStill: true })).toContain('ok')
-    expect(cardAfter(9000, 'ok')).toBe('you')
-    expect(cardAfter(9000, 'ok', { hover: { kind: 'client', client: 'you' } })).toContain('ok')
+    expect(cardAfter(3000, 'ok')).toContain('Saved')
+    expect(cardAfter(3000, 'ok', { isStill: true })).toContain('Saved')
+    expect(cardAfter(9000, 'ok')).toBeUndefined()
+    expect(cardAfter(9000, 'ok', { hover: { kind: 'client', client: 'you' } })).toContain('Saved')
     expect(cardAfter(9000, 'ok', { isFreePlay: false })).toContain('ok')
     expect(cardAfter(9000, 'timeout')).toContain('outcome unknown')
     expect(cardAfter(9000, 'error')).toContain('refused')
@@ -439,7 +461,9 @@ describe('a callout', () => {
       stored: ['n1', 'n2', 'n5'],
       voters: 5,
     })
-    expect(calloutOf(committed)?.text).toMatch(
+    // In free play, it opens only if the user has stepped to the commit.
+    expect(calloutOf(committed)).toBeUndefined()
+    expect(calloutOf(committed, { restedAt: FIXTURE_TIME })?.text).toMatch(
       /Acks from n1, n2, n5 3 acks, 3 needed Yes: entry 19 is committed$/,
     )
   })
@@ -473,9 +497,9 @@ describe('a callout', () => {
     expect(calloutOf(events, {}, world)?.text).toMatch(
       /2 up, 2 needed ✓ With n4 added 2 up, 3 needed ✗ Remove n3 first, then add 2 up, 2 needed ✓ etcdserver: unhealthy cluster$/,
     )
-    expect(find(draw(world, { events, viewMs, at: FIXTURE_TIME + 0.5 }), 'member:n4').text).toBe(
-      'n4 not added',
-    )
+    expect(
+      find(draw(withAddition(world, 'n4'), { events, viewMs, at: FIXTURE_TIME + 0.5 }), 'member:n4').text,
+    ).toBe('n4 not added')
   })
 })
 
@@ -504,14 +528,11 @@ describe('a new member', () => {
     expect(seatsOf(draw(six, { events, isStill: true }))).toEqual(end)
   })
 
-  test('grows out of the Add member seat', () => {
-    const seat = { x: 1140, y: 538, width: 104, height: 96 }
-    const { box } = find(
-      draw(createHealthyTestWorld(6), { events, reserved: [seat], at: after(120) }),
-      'member:n6',
-    )
-    expect(box.width).toBeGreaterThan(40)
-    expect(overlapArea(box, seat)).toBeCloseTo(box.width * box.height)
+  test('is a ghost from the request on, in the seat that it keeps', () => {
+    const asked = draw(withAddition(createHealthyTestWorld(5), 'n6'))
+    const added = draw(withAddition(createHealthyTestWorld(6), 'n6'), { events, at: after(100) })
+    expect(find(asked, 'member:n6').text).toBe('n6 joining…')
+    expect(find(added, 'member:n6').box).toEqual(find(asked, 'member:n6').box)
   })
 
   test.each([1260, 390])(

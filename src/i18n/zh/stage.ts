@@ -127,10 +127,10 @@ export const stage: Catalog<'stage'> = {
   power: '电源按钮',
   healPartition: '消除网络分区',
   slashBetween: '在成员之间画一条线，把网络分开。',
-  slashRelease: '松开即可切断网络。',
-  slashNoMajority: '两边都不够多数，任何写入都无法提交。',
+  slashRelease: '松开即可分开网络。',
+  slashNoMajority: '两边都未过半，任何写入都无法提交。',
   slashMajority: (p) => `只有 ${p.names.join('、')} 这一边能选出领导者。`,
-  slashLeaderKeeps: (p) => `领导者 ${p.leader} 仍在多数派一边。`,
+  slashLeaderKeeps: (p) => `领导者 ${p.leader} 仍在过半的一边。`,
   slashLeaderCutOff: (p) => `领导者 ${p.leader} 会落在无法提交的一边。`,
   startMember: (p) => `启动 ${p.name}`,
 }

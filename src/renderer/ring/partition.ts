@@ -152,7 +152,7 @@ export const partitionLabelsLayer: DrawPass = (context, below) => {
 }
 
 /** Where to try a line's label, as shares of its length. */
-const LABEL_SHARES = [0.88, 0.12, 0.8, 0.2, 0.7, 0.3, 0.6, 0.4, 0.5]
+const LABEL_SHARES = [0.94, 0.06, 0.88, 0.12, 0.8, 0.2, 0.7, 0.3, 0.6, 0.4, 0.5]
 
 /** Draws the line that the user is drawing, and the sides that it would make. */
 export const slashLayer: DrawPass = (context, below) => {
@@ -199,15 +199,9 @@ function sideLabelMarks(
     const key = side === majority ? 'sideMajority' : 'sideMinority'
     const text = isNarrowStage(context) ? t(`${key}Brief`, count) : t(key, count)
     const center = centroid(side.flatMap((name) => layout.positions.get(name) ?? []))
-    const near = pointToward(center, middle, -DISC_RADIUS * layout.k)
+    const near = pointToward(center, middle, -2 * DISC_RADIUS * layout.k)
     const width = Math.ceil(estimateTextWidth(text, size, WEIGHT.bold) + 1.6 * size)
-    const { box, isFree } = placeBoxCached(layout, {
-      width,
-      height: 2 * size,
-      near,
-      taken: [...boxes],
-      spare: [...layout.positions.keys()],
-    })
+    const { box, isFree } = placeBoxCached(layout, { width, height: 2 * size, near, taken: [...boxes] })
     if (!isFree || n === 0) return []
     boxes.push(box)
     const fill = side === majority ? termLineColor(world.cluster.term) : 'bad'

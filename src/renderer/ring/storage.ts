@@ -184,7 +184,7 @@ export const liftLayer: DrawPass = (context) => {
   ]
   const at = lerpPoint(lerpPoint(inDisc(start), boxCenter(box), left), inDisc(end), joined)
   const scale = lerp(lerp(start.width / card.width, 1, left), end.width / card.width, joined)
-  const isOut = clamp(10 * Math.min(left, 1 - joined) - 9)
+  const isOut = clamp(4 * Math.min(left, 1 - joined) - 3)
   const cells = {
     x: card.x + 0.5 * size,
     y: card.y + 0.5 * size,
@@ -235,7 +235,8 @@ function entryCellMarks(member: MemberView, first: number, last: number, area: B
   const pitch = (area.width + GAP) / count
   return Array.from({ length: count }, (_, i) =>
     shapeMark(`lift:cell:${i}`, boxPath({ ...area, x: area.x + i * pitch, width: pitch - GAP }, 2), {
-      fill: termFillColor(termAtIndex(member, last - count + 1 + i)),
+      // The log may have been compacted since.
+      fill: termFillColor(termAtIndex(member, last - count + 1 + i) || member.term),
     }),
   )
 }

@@ -6,7 +6,7 @@ import {
   drawTestStage,
   FIXTURE_TIME,
 } from '../../../tests/support/worlds.ts'
-import type { Flight, MemberView, World } from '../../model/frames/world.ts'
+import type { Flight, MemberView, World, ClientRequestView } from '../../model/frames/world.ts'
 import { createEmphasis, NO_EMPHASIS, type Emphasis } from '../../model/frames/emphasis.ts'
 import type { Mark } from '../graphics/mark.ts'
 
@@ -127,6 +127,9 @@ test('during a caption, a message sent at that exact moment is hidden unless it 
 })
 
 test('brackets surround highlighted clients and the highlighted entries that exist', () => {
-  const highlighted = marksOf(HIGHLIGHTS).flatMap(({ id }) => (id.startsWith('highlight:') ? [id] : []))
+  const request = { request: 1, what: { verb: 'get', key: 'a' }, to: 'n1', state: 'ok', text: '', value: '1' }
+  const clients = [{ name: 'c1', requests: [request as ClientRequestView] }]
+  const { marks } = drawTestStage({ ...createHealthyTestWorld(5), clients }, { emphasis: HIGHLIGHTS })
+  const highlighted = marks.flatMap(({ id }) => (id.startsWith('highlight:') ? [id] : []))
   expect(highlighted.sort()).toEqual(['highlight:0', 'highlight:entry:n1:18', 'highlight:entry:n2:19'])
 })
