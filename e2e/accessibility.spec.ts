@@ -86,7 +86,7 @@ test('at 200% zoom, Details is clear of the view tabs, and the inside view is no
   }
 })
 
-test('in forced colors, the quorum display, the timeline’s thumb and the selected tab are visible', async ({
+test('in forced colors, the status pill, the timeline’s thumb and the selected tab are visible', async ({
   page,
   site,
 }) => {
@@ -95,8 +95,8 @@ test('in forced colors, the quorum display, the timeline’s thumb and the selec
   // The stage's dark text would be invisible on the system's black.
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')
   const background = await page.getByRole('main').evaluate((main) => getComputedStyle(main).backgroundColor)
-  const voter = page.getByRole('group', { name: 'Quorum' }).locator('path').first()
-  for (const invisible of [background, 'none']) await expect(voter).not.toHaveCSS('stroke', invisible)
+  const voter = page.getByRole('status', { name: 'Cluster status' }).locator('i').first()
+  await expect(voter).not.toHaveCSS('border-top-color', background)
   await expect(page.locator('footer div:has(+ [role=slider])').first()).not.toHaveCSS(
     'background-color',
     background,

@@ -15,7 +15,7 @@ import {
   waitForLeader,
 } from './user-actions.ts'
 
-/** Tests the frame around the stage: the header and its pages, Details, the quorum display and the action bar. */
+/** Tests the frame around the stage: the header and its pages, Details, the status pill and the action bar. */
 
 // With reduced motion, acting does not resume playback, so the tests move the clock themselves.
 test.use({ contextOptions: { reducedMotion: 'reduce' }, viewport: { width: 1440, height: 900 } })
@@ -24,7 +24,7 @@ const RUN = '#seed=7&set.workload=0&t=8s'
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
 const bar = (page: Page) => page.getByRole('region', { name: 'Cluster actions' })
-const quorum = (page: Page) => page.getByRole('group', { name: 'Quorum' })
+const quorum = (page: Page) => page.getByRole('status', { name: 'Cluster status' })
 const stageBox = (page: Page) => page.getByTestId('stage').boundingBox()
 
 test('the header has seven controls, each page has a URL, and Back returns to the user’s run', async ({
@@ -131,7 +131,7 @@ forEachScreen(1, (least) => {
   })
 })
 
-test('the quorum display names the member list that it counts by while members disagree', async ({
+test('the status pill names the member list that it counts by while members disagree', async ({
   page,
   site,
 }) => {

@@ -71,7 +71,7 @@ forEachInputDevice(0, ({ name, press }) => {
     }
     await expect(shownView(page)).toHaveAccessibleName('Inside n2')
     await expectDrawn(page, 'wal-segment').toContain('.wal')
-    await expect(page.getByRole('group', { name: 'Quorum' })).toHaveCount(0)
+    await expect(page.getByRole('status', { name: 'Cluster status' })).toHaveCount(0)
     await expect(button(page, 'Add member')).toHaveCount(0)
     expect(await page.getByTestId('stage').boundingBox()).toEqual(before)
     await press(locateMemberButton(page, 'n4'))

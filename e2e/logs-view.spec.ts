@@ -79,7 +79,7 @@ test('the view and its notation are part of the URL, and the inside view returns
   await expect(locateMemberButtons(page)).toHaveCount(5)
   await expect(button(page, 'Paper notation')).toHaveCount(0)
   await page.getByRole('tab', { name: 'Logs' }).click()
-  await expect(page.getByRole('group', { name: 'Quorum' })).toHaveCount(0)
+  await expect(page.getByRole('status', { name: 'Cluster status' })).toHaveCount(0)
   await button(page, 'Paper notation').click()
   await expect(page).toHaveURL(/view=logs&notation=1/)
   expect(await page.evaluate(() => etcdscope.link())).toContain('view=logs&notation=1')

@@ -221,6 +221,8 @@ export interface DrawnFrame {
   readonly stage: DrawnMark['box'] | null
   /** The things on the stage in paint order, followed by those in a story's figure. */
   readonly marks: readonly DrawnMark[]
+  /** The cluster's status, as the pill on the stage shows it. Null until a run has loaded. */
+  readonly status: 'healthy' | 'electing' | 'no-leader' | 'split' | 'no-quorum' | null
   /** The demo that is playing, or null. `held` is true on its last frame. */
   readonly demo: { readonly id: string; readonly held: boolean } | null
 }

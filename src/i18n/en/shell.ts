@@ -225,14 +225,19 @@ export const actions = {
   compactAll: 'Compact all history',
   defragment: 'Defragment',
   'torn-write': 'Crash during a write',
+}
 
-  quorum: 'Quorum',
-  votersUp: (p: { up: number; voters: number; quorum: number }) =>
-    `${p.up} of ${p.voters} up, ${p.quorum} needed`,
-  outgoingVoters: (p: { up: number; voters: number; quorum: number }) =>
-    `old: ${p.up} of ${p.voters}, ${p.quorum} needed`,
+/** Texts of the status pill. A state is followed by the count. */
+export const status = {
+  label: 'Cluster status',
+  'no-quorum': 'No quorum: ',
+  electing: 'Electing: ',
+  'no-leader': 'No leader: ',
+  split: 'Split: ',
+  count: (p: { n: number; voters: number; isSplit: boolean; quorum: number | null }) =>
+    `${p.n} of ${p.voters} ${p.isSplit ? 'connected' : 'up'}${p.quorum === null ? '' : `, ${p.quorum} needed`}`,
+  outgoing: (p: { count: string }) => `old voters: ${p.count}`,
   countedBy: (p: { name: string }) => `by ${p.name}’s member list`,
-  connected: (p: { n: number }) => `at most ${p.n} connected`,
 }
 
 /** Short statement of each safety rule, also shown after "Rule off:". */
@@ -283,6 +288,16 @@ export const showMe = {
   startOver: 'Start over',
   end: 'End the demo',
   reset: 'Reset to defaults',
+  crashAndAsk: 'Crash the leader and ask',
+  'has-leader': (p: { member: string; leader: string; isElected: boolean }) =>
+    `${p.leader} ${p.isElected ? 'is the leader' : 'is about to win an election'}. It would catch ${p.member} up, and members ignore a candidate while they hear a leader.`,
+  'not-voter': (p: { member: string }) => `${p.member} is not a voter, so it cannot ask for votes.`,
+  'cannot-start': (p: { member: string }) =>
+    `${p.member} cannot run, because its data is lost or its disk fails.`,
+  'nobody-ahead': (p: { member: string; leader: string | null }) =>
+    `${p.leader === null ? 'No running voter has' : `Only the leader, ${p.leader}, runs with`} a newer log than ${p.member}, so there is no one to reject it. Restart a member that has more entries.`,
+  'no-answer': (p: { member: string }) =>
+    `No member would compare logs with ${p.member} in time. Repair the other faults, and ask again.`,
   walSegmentBytes: (p: { limit: number }) =>
     `A WAL segment holds ${formatInteger(p.limit)} bytes in this cluster, so filling one takes too many writes to watch.`,
   snapshotCount: (p: { limit: number }) =>

@@ -59,6 +59,11 @@ export const actionStepCaptions: StepCaptionTable<ActionCaptionFacts> = {
   'wait-leader': () => p`${b`The request waits for the election.`} A membership change needs a leader.`,
   'wait-connections': () => p`${b`The request waits.`} A member counts as healthy after 5 seconds online.`,
   'wait-expiry': () => p`${b`Fast-forwarding until the lease expires.`} No client is renewing it.`,
+  'ask-for-votes': ({ member, crashed, revival, reconnects, delaysOthers }) => {
+    const verbs = [...(revival === null ? [] : [`${revival}s`]), ...(reconnects ? ['reconnects'] : [])]
+    const head = p`${crashed === null ? '' : p`${name(crashed)} crashes. `}${name(member)} ${formatList([...verbs, 'campaigns'])}.`
+    return p`${b`${head}`}${delaysOthers ? ' The others get long timeouts.' : ''}`
+  },
   repair: ({ members, others }) => {
     const revived = members.length === 0 ? [] : [`bringing back ${members.join(', ')}`]
     return p`${b`Repairing the cluster first:`} ${formatList([...revived, ...others.map((kind) => REPAIRS[kind])])}.`

@@ -55,6 +55,11 @@ export const actionStepCaptions: StepCaptionTable<ActionCaptionFacts> = {
   'wait-leader': () => p`${b`等选举结束再发送请求。`}成员变更需要领导者。`,
   'wait-connections': () => p`${b`稍后再发送请求。`}成员连接满 5 秒，etcd 才认为它健康。`,
   'wait-expiry': () => p`${b`快进到租约过期。`}没有客户端为它续约。`,
+  'ask-for-votes': ({ member, crashed, revival, reconnects, delaysOthers }) => {
+    const revived = revival === null ? '' : revival === 'restart' ? '重启，' : '恢复运行，'
+    const head = p`${crashed === null ? '' : p`${name(crashed)} 宕机。`}${name(member)} ${revived}${reconnects ? '重新连通，' : ''}发起选举。`
+    return p`${b`${head}`}${delaysOthers ? '其他成员的选举超时被调长。' : ''}`
+  },
   repair: ({ members, others }) => {
     const revived = members.length === 0 ? [] : [`让 ${members.join('、')} 恢复运行`]
     return p`${b`先修复集群：`}${[...revived, ...others.map((kind) => REPAIRS[kind])].join('，')}。`

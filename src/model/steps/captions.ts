@@ -17,6 +17,14 @@ export interface ActionCaptionFacts {
   'wait-leader': object
   'wait-connections': object
   'wait-expiry': object
+  /** The inputs that prepare a campaign of `member`. `crashed` is the leader, and `delaysOthers` stands for `long-timers`. */
+  'ask-for-votes': {
+    readonly member: Name
+    readonly crashed: Name | null
+    readonly revival: 'restart' | 'resume' | null
+    readonly reconnects: boolean
+    readonly delaysOthers: boolean
+  }
   /** `members` are restarted or resumed, and `others` lists the remaining kinds of repair. */
   repair: { readonly members: readonly Name[]; readonly others: readonly RepairKind[] }
 }

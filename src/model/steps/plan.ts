@@ -13,6 +13,8 @@ export type PlanGoal =
   | { readonly kind: 'add-member'; readonly learner: boolean; readonly start: boolean }
   | { readonly kind: 'remove-member'; readonly member: Name; readonly replace?: boolean }
   | { readonly kind: 'storage'; readonly action: StorageAction; readonly member: Name }
+  /** Has a member that is behind campaign, so that the others reject it. */
+  | { readonly kind: 'ask-for-votes'; readonly member: Name; readonly crashesLeader: boolean }
   | DemoGoal
   | ({ readonly kind: 'tour' } & TourPart)
   /** Does only what every action does first: it removes the faults of a demo that it interrupts. */
@@ -38,6 +40,12 @@ export type PlanObstacle =
     }
   /** Too few voters can run to form a majority. `members` cannot start, because their data is lost or damaged. */
   | { readonly why: 'majority-lost'; readonly members: readonly Name[] }
+  /** A leader would catch `member` up, but its vote request would be rejected if that leader crashed. */
+  | { readonly why: 'has-leader'; readonly member: Name; readonly leader: Name; readonly isElected: boolean }
+  /** No running voter has a newer log than `member`, except `leader` if that is set. */
+  | { readonly why: 'nobody-ahead'; readonly member: Name; readonly leader: Name | null }
+  /** `member` cannot campaign, or with `no-answer`, other faults keep its request from being rejected. */
+  | { readonly why: 'not-voter' | 'cannot-start' | 'no-answer'; readonly member: Name }
   /** etcd rejects the user's writes with the error `text`, for example because authentication is enabled. */
   | { readonly why: 'write-rejected'; readonly text: string }
 

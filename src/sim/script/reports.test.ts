@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { getIdleClusterStatus } from '../../model/frames/idle-status.ts'
 import { WriteOutcomeIndex } from '../../worker/explain/write-outcomes.ts'
 import { buildWorldFromSim } from '../../worker/frames/world.ts'
-import { summarizeQuorum } from '../../web/ui/stage/controls/quorum-summary.ts'
+import { summarizeCluster } from '../../model/frames/cluster-status.ts'
 import { playLabScript, type LabScriptTestResult, eventsOfKind } from '../../../tests/support/play.ts'
 
 /**
@@ -174,7 +174,7 @@ test.each(['3.5', '3.6'])(
       voters: 2,
       quorum: 2,
     })
-    expect(summarizeQuorum(world).sets).toMatchObject([{ up: 1, voters: 2, quorum: 2 }])
+    expect(summarizeCluster(world)).toMatchObject({ status: 'no-quorum', sets: [{ up: ['n2'], quorum: 2 }] })
   },
 )
 

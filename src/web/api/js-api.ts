@@ -47,7 +47,7 @@ export const PUBLIC_API_EVENT_NAMES: readonly ApiEvent['event'][] = [
 /** @param drawn Reads the picture. By default there is none, as for a session without a page. */
 export function createPublicApi(
   session: Session,
-  drawn: Etcdscope['drawn'] = () => ({ caption: '', stage: null, marks: [], demo: null }),
+  drawn: Etcdscope['drawn'] = () => ({ caption: '', stage: null, marks: [], status: null, demo: null }),
 ): Etcdscope {
   const lines: ClientLine[] = []
   /** Settles when the lines that are running or waiting have ended. Null if there are none. */

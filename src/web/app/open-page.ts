@@ -22,6 +22,7 @@ import { getPage, routeToStoryPage } from '../session/pages/pages.ts'
 import type { Route } from '../session/pages/route.ts'
 import { EMPTY_URL_HASH_PARAMS, formatUrlHash } from '../session/url/format-url.ts'
 import { trackProgress, syncStageLayersToStory } from '../session/story/story-sync.ts'
+import { summarizeCluster } from '../../model/frames/cluster-status.ts'
 
 const boot = globalThis.etcdscopeBoot
 
@@ -105,12 +106,14 @@ function retryLoading(session: Session): void {
 }
 
 /** Reads the caption and the picture from the page. */
-function drawn({ player }: Session): DrawnFrame {
+function drawn({ player, store }: Session): DrawnFrame {
+  const { moment } = store.getState()
   const caption = document.querySelector('[data-narration]')?.textContent?.trim() ?? ''
   return {
     caption,
     stage: captureStageBox(),
     marks: captureDrawnItems(),
+    status: moment && summarizeCluster(moment.world).status,
     demo: selectDemo(player.getSnapshot()),
   }
 }

@@ -17,7 +17,11 @@ export class NoticePublisher {
     this.post({ tone: toneOf(error), text: formatUserError(error), error })
   }
 
-  show(tone: Notice['tone'], text: string, offer: Pick<Notice, 'offersReset' | 'continues'> = {}): void {
+  show(
+    tone: Notice['tone'],
+    text: string,
+    offer: Pick<Notice, 'offersReset' | 'candidate' | 'continues'> = {},
+  ): void {
     this.post({ tone, text, error: null, ...offer })
   }
 

@@ -11,6 +11,7 @@ import { IDLE_MS, Rehearsal, type PlanResult, type Script } from './rehearsal.ts
 import { repair } from './repair.ts'
 import { STORAGE_ACTIONS } from './storage-actions.ts'
 import { planTour } from './tour.ts'
+import { planAskForVotes } from './ask-for-votes.ts'
 
 /** Times to try a script after a repair. A retry gets past one-off faults, such as a message that is due to be dropped. */
 const TRIES = 3
@@ -31,6 +32,8 @@ export function planGoal(
       return planAddMember(rehearsal, goal)
     case 'remove-member':
       return planRemoveMember(rehearsal, goal)
+    case 'ask-for-votes':
+      return planAskForVotes(rehearsal, goal)
     case 'storage':
       return planScript(rehearsal, STORAGE_ACTIONS[goal.action], goal.member)
     case 'tour':

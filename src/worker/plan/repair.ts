@@ -68,7 +68,7 @@ function settle(rehearsal: Rehearsal): void {
 }
 
 /** Returns the input that gets a stopped member running, or null if it is running or would exit again at once. */
-function revivalOf(
+export function revivalOf(
   rehearsal: Rehearsal,
   { name, status, disk, unstarted, incarnation }: SimMember,
 ): Input | null {

@@ -11,6 +11,7 @@ import { selectPlaybackMode, type PlaybackMode } from '../../session/modes/modes
 import { comparePos } from '../../../model/position.ts'
 import { isReplayMismatch } from '../../../model/errors/user-error.ts'
 import type { AppState, Notice } from '../../session/store/app-state.ts'
+import { playAction } from '../../ui/shared/session-actions.ts'
 
 /**
  * Shows the current error or info notice in place of the caption until it is dismissed, so it covers no member and
@@ -20,7 +21,7 @@ export function Notices({ children }: { readonly children?: ReactNode }) {
   const t = useT()
   const session = useSession()
   const notice = useApp((state) => state.notice)
-  const continues = notice?.continues
+  const { continues, candidate } = notice ?? {}
   const hoverProps = useNoticeAutoDismiss()
   // The obstacle may be in the settings, so this resets them too.
   const reset = (): void => void session.startRun(DEFAULT_RECORDING, PLAYGROUND_START_POS)
@@ -43,6 +44,17 @@ export function Notices({ children }: { readonly children?: ReactNode }) {
             {notice.offersReset && (
               <button type="button" className={`${kit.button} ${kit.solid}`} onClick={reset}>
                 {t('showMe.reset')}
+              </button>
+            )}
+            {candidate !== undefined && (
+              <button
+                type="button"
+                className={`${kit.button} ${kit.solid}`}
+                onClick={() =>
+                  playAction(session, () => session.askForVotes(candidate, { crashesLeader: true }))
+                }
+              >
+                {t('showMe.crashAndAsk')}
               </button>
             )}
             {continues !== undefined && (
@@ -122,7 +134,7 @@ const MS_PER_CHARACTER = 100
 
 /**
  * Dismisses the notice after a timeout or once the user has moved to another moment. Returns event handlers that pause
- * the timeout on hover or focus. An offer to continue, and notices about an invalid URL or a replay mismatch, stay until the user's first action
+ * the timeout on hover or focus. An offer to continue or to crash the leader, and notices about an invalid URL or a replay mismatch, stay until the user's first action
  * or until dismissed, and those about the end of the run until the user rewinds.
  */
 function useNoticeAutoDismiss() {
@@ -144,6 +156,7 @@ function useNoticeAutoDismiss() {
       notice === null ||
       isHeld ||
       notice.continues !== undefined ||
+      notice.candidate !== undefined ||
       isUrlNotice(notice) ||
       isEndOfRunNotice(notice)
     )

@@ -44,6 +44,7 @@ export function withEmbedLocks(session: Session, isTrusted = false): Session {
     writeSample: () => act(() => session.writeSample()),
     addMember: (options) => act(() => session.addMember(options)),
     removeMember: (member, options) => act(() => session.removeMember(member, options)),
+    askForVotes: (member, options) => act(() => session.askForVotes(member, options)),
     actOnStorage: (action, member) => act(() => session.actOnStorage(action, member)),
     playDemo: (id) => act(() => session.playDemo(id)),
     playWhatIf: () => act(() => session.playWhatIf()),

@@ -27,6 +27,11 @@ export interface PlannedActionMethods {
   addMember(options?: { readonly learner?: boolean; readonly start?: boolean }): Promise<void>
   /** Sends `member remove` for a running or dead member, and with `replace` adds a new one. Waits like `addMember`. */
   removeMember(member: Name, options?: { readonly replace?: boolean }): Promise<void>
+  /**
+   * Restarts or reconnects a member that is behind, and has it campaign when the others will reject it. If there is a
+   * leader, this only offers to crash it, unless `crashesLeader` is set.
+   */
+  askForVotes(member: Name, options?: { readonly crashesLeader?: boolean }): Promise<void>
   /** Performs an action on a member's storage, repairing the cluster first if necessary. */
   actOnStorage(action: StorageAction, member: Name): Promise<void>
   /**
@@ -73,11 +78,11 @@ export function createPlanRequester(
     if (hasCaptions) player.send({ type: 'CLOSE' })
     if (outcome !== null) {
       const t = createCatalogTranslator('showMe', store.getState().view.lang)
-      notices.show(
-        'info',
-        describeObstacle(t, outcome.obstacle),
-        (goal.kind === 'demo' || goal.kind === 'storage') && !run.isLive ? { offersReset: true } : {},
-      )
+      const { obstacle } = outcome
+      notices.show('info', describeObstacle(t, obstacle), {
+        ...((goal.kind === 'demo' || goal.kind === 'storage') && !run.isLive && { offersReset: true }),
+        ...(obstacle.why === 'has-leader' && { candidate: obstacle.member }),
+      })
     }
     return null
   }
@@ -128,6 +133,8 @@ export function createPlannedActionMethods(
   return {
     addMember: ({ learner = false, start = true } = {}) => act({ kind: 'add-member', learner, start }),
     removeMember: (member, options) => act({ kind: 'remove-member', member, ...options }),
+    askForVotes: (member, { crashesLeader = false } = {}) =>
+      act({ kind: 'ask-for-votes', member, crashesLeader }),
     actOnStorage: (action, member) => act({ kind: 'storage', action, member }),
     playDemo: (id) => playDemo(id),
     playWhatIf: async () => {
@@ -155,6 +162,14 @@ function describeObstacle(t: CatalogTranslator<'showMe'>, obstacle: PlanObstacle
       return t(obstacle.why, obstacle)
     case 'write-rejected':
       return t('write-rejected', obstacle)
+    case 'has-leader':
+      return t('has-leader', obstacle)
+    case 'nobody-ahead':
+      return t('nobody-ahead', obstacle)
+    case 'not-voter':
+    case 'cannot-start':
+    case 'no-answer':
+      return t(obstacle.why, obstacle)
     default:
       return t(obstacle.why)
   }

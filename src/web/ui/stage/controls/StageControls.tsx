@@ -2,20 +2,16 @@ import { BookOpenText, PanelRight, Plus } from 'lucide-react'
 import { memo } from 'react'
 
 import { useT } from '../../kit/use-t.ts'
-import { ORIGIN } from '../../../../renderer/graphics/geometry.ts'
-import { quorumBarMarks, quorumBarWidth } from '../../../../renderer/shared/quorum-bar.ts'
-import { useApp, useSession, useCoarseWorld } from '../../../session/session-context.tsx'
+import { useApp, useSession } from '../../../session/session-context.tsx'
 import controls from '../../kit/controls.module.css'
-import { ViolationIcon } from '../../shared/ViolationIcon.tsx'
 import { WordLabel } from '../../tour/WordLabel.tsx'
-import { summarizeQuorum } from './quorum-summary.ts'
+import { StatusPill } from './StatusPill.tsx'
 import styles from './StageControls.module.css'
-import { SvgMarks } from '../../shared/SvgMarks.tsx'
 import { useStageControls } from './use-stage-controls.ts'
 import { playAction } from '../../shared/session-actions.ts'
 import { ViewTabs } from './ViewTabs.tsx'
 
-/** The controls that float over the top of the stage: the view tabs, the notation toggle, the quorum display and Details. */
+/** The controls that float over the top of the stage: the view tabs, the notation toggle, the status pill and Details. */
 export const StageControls = memo(function StageControls() {
   const t = useT()
   const session = useSession()
@@ -38,7 +34,7 @@ export const StageControls = memo(function StageControls() {
           <span>{t('stage.notation')}</span>
         </button>
       )}
-      {hasQuorum && <QuorumDisplay />}
+      {hasQuorum && <StatusPill className={styles.quorum} />}
       {hasWordLabel && <WordLabel className={styles.word} />}
       {hasDetails && (
         <button
@@ -75,34 +71,3 @@ export const AddMemberSeat = memo(function AddMemberSeat() {
     </button>
   )
 })
-
-/** Shows how many voters are up and how many are needed, with one small member per voter and a line at the quorum. */
-function QuorumDisplay() {
-  const t = useT()
-  const world = useCoarseWorld()
-  if (world === null) return null
-  const { sets, countedBy, connected } = summarizeQuorum(world)
-  const [{ up, voters, quorum, pips }, outgoing] = sets
-  const bar = { kind: 'member', quorum, pips } as const
-  const notes = [
-    ...(outgoing === undefined ? [] : [t('actions.outgoingVoters', outgoing)]),
-    ...(countedBy === null ? [] : [t('actions.countedBy', { name: countedBy })]),
-    ...(connected < up ? [t('actions.connected', { n: connected })] : []),
-  ]
-  return (
-    <div className={styles.quorum} role="group" aria-label={t('actions.quorum')}>
-      <svg className={styles.voters} viewBox={`-1 -13 ${quorumBarWidth(voters, 16)} 26`} aria-hidden>
-        <SvgMarks marks={quorumBarMarks('voters', bar, ORIGIN, 16)} isIcon />
-      </svg>
-      <span data-lost={up < quorum || undefined}>{t('actions.votersUp', { up, voters, quorum })}</span>
-      {notes.map((note) => (
-        <small key={note}>{note}</small>
-      ))}
-      {world.violations.length > 0 && (
-        <small data-lost>
-          <ViolationIcon /> {t('shell.broken', { n: world.violations.length })}
-        </small>
-      )}
-    </div>
-  )
-}

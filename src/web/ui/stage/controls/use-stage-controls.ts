@@ -8,13 +8,11 @@ import {
   useActionsLocked,
   useApp,
   useStorySelector,
-  useCoarseWorld,
   useIsInTour,
   useReaderWord,
 } from '../../../session/session-context.tsx'
 import { PHONE_MEDIA_QUERY, SHORT_SCREEN_MEDIA_QUERY, CONTAINER_WIDTHS } from '../../kit/breakpoints.ts'
 import { useMediaQuery } from '../../kit/use-media.ts'
-import { countQuorumNotes } from './quorum-summary.ts'
 import type { LogsOptions } from '../../../../renderer/shared/input.ts'
 import { selectDrawnMember } from '../../../session/inside-member.ts'
 import type { AppState } from '../../../session/store/app-state.ts'
@@ -117,15 +115,9 @@ export function useReservedBoxes({
   readonly height: number
 }): readonly Box[] {
   const { hasQuorum, hasDetails, hasSeat, hasTabs, hasNotation, hasWordLabel } = useStageControls()
-  const world = useCoarseWorld()
-  // One line is always reserved, so that the members do not move during a membership change.
-  const notes = Math.max(1, hasQuorum && world !== null ? countQuorumNotes(world) : 0)
   return useMemo(() => {
     const top = hasTabs ? 48 : 0
-    const quorum =
-      width < CONTAINER_WIDTHS.xl
-        ? { x: 12, y: top + 8, width: 150, height: 38 + 20 * notes }
-        : { x: 16, y: top + 16, width: 290, height: 28 + 20 * notes }
+    const quorum = { x: 8, y: top + 12, width: width < CONTAINER_WIDTHS.m ? 270 : 360, height: 34 }
     // On a wide stage, the box also holds the button that scrolls to the newest entries.
     const notation =
       width < CONTAINER_WIDTHS.xs
@@ -141,7 +133,7 @@ export function useReservedBoxes({
       ...(hasWordLabel ? [{ x: width - 242, y: 8, width: 230, height: 34 }] : []),
       ...(hasSeat ? [{ x: width - 120, y: height - 112, width: 104, height: 96 }] : []),
     ]
-  }, [width, height, hasQuorum, hasDetails, hasSeat, hasTabs, hasNotation, hasWordLabel, notes])
+  }, [width, height, hasQuorum, hasDetails, hasSeat, hasTabs, hasNotation, hasWordLabel])
 }
 
 function selectIsLogsShown({ view }: Pick<AppState, 'view'>): boolean {

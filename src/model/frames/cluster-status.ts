@@ -1,0 +1,90 @@
+/** The state of the cluster as an observer sees it, which its members may not know yet. */
+import type { Name } from '../name.ts'
+import { isNetworkLinkUp, reachableVoters } from './reachability.ts'
+import { clusterVoterSets, memberVoterSets, type VoterSet } from './voter-sets.ts'
+import { isRemovedMember, type MemberView, type World } from './world.ts'
+
+/**
+ * The first of these that applies:
+ * - `no-quorum`: no running voter exchanges messages with a majority of the voters.
+ * - `electing`: that majority has no leader, and one of its members campaigns.
+ * - `no-leader`: it has no leader.
+ * - `split`: a running member is cut off from the leader.
+ * - `healthy`: none of the above. Members may be down.
+ */
+export type ClusterStatus = 'no-quorum' | 'electing' | 'no-leader' | 'split' | 'healthy'
+
+export interface VoterCount extends VoterSet {
+  /** The voters that are running. A paused member does not count. */
+  readonly up: readonly Name[]
+  /** The running voters that the leader reaches or, without one, the voter that reaches the most. */
+  readonly connected: readonly Name[]
+}
+
+export interface ClusterSummary {
+  readonly status: ClusterStatus
+  /** The leader of the connected majority, or null. A leader that is cut off does not count. */
+  readonly leader: Name | null
+  /** One count, or the incoming and the outgoing one of a joint configuration. */
+  readonly sets: readonly [VoterCount, ...VoterCount[]]
+  /** The member whose list is counted, or null if all members that have one agree. */
+  readonly countedBy: Name | null
+}
+
+/** Summarizes the cluster by the leader's member list or, without a leader, by that of the live member that has applied the most. */
+export function summarizeCluster(world: World): ClusterSummary {
+  const informed = world.members
+    .filter(({ voterSets }) => voterSets.some(({ names }) => names.length > 0))
+    .toSorted((a, b) => Number(a.status === 'down') - Number(b.status === 'down') || b.applied - a.applied)
+  const source = informed.find(({ name }) => name === world.cluster.leader) ?? informed[0]
+  const sets = source === undefined ? clusterVoterSets(world) : memberVoterSets(source, world)
+  const running = world.members.filter(({ status }) => status === 'running')
+  const isMajority = (group: readonly MemberView[]): boolean =>
+    sets.every(({ names, quorum }) => namesIn(group, names).length >= quorum)
+  const reaches = running
+    .filter(({ name }) => sets.some(({ names }) => names.includes(name)))
+    .map((member) => {
+      const names = reachableVoters(member.name, world, sets)
+      return { member, group: running.filter(({ name }) => names.includes(name)) }
+    })
+    .toSorted((a, b) => b.group.length - a.group.length)
+  const majorities = reaches.filter(({ group }) => isMajority(group))
+  // A member of a later term no longer follows a leader.
+  const led = majorities.find(
+    ({ member, group }) =>
+      member.role === 'leader' && isMajority(group.filter(({ term }) => term <= member.term)),
+  )
+
+  const findStatus = (): ClusterStatus => {
+    if (majorities.length === 0) return 'no-quorum'
+    if (led !== undefined)
+      return running.some((one) => isCutOff(one, led.member, world)) ? 'split' : 'healthy'
+    return majorities.some(({ member }) => member.ballots !== null) ? 'electing' : 'no-leader'
+  }
+  const { group = [] } = led ?? majorities[0] ?? reaches[0] ?? {}
+  const count = (set: VoterSet): VoterCount => ({
+    ...set,
+    up: namesIn(running, set.names),
+    connected: namesIn(group, set.names),
+  })
+  const [first, ...rest] = sets
+  return {
+    status: findStatus(),
+    leader: led?.member.name ?? null,
+    sets: [count(first), ...rest.map(count)],
+    countedBy: new Set(informed.map(memberListKey)).size > 1 ? (source?.name ?? null) : null,
+  }
+}
+
+function namesIn(members: readonly MemberView[], names: readonly Name[]): readonly Name[] {
+  return names.filter((name) => members.some((member) => member.name === name))
+}
+
+function isCutOff(member: MemberView, { name: leader }: MemberView, { links }: World): boolean {
+  const isLinked = isNetworkLinkUp(links, leader, member.name) && isNetworkLinkUp(links, member.name, leader)
+  return !isLinked && !isRemovedMember(member)
+}
+
+function memberListKey({ voterSets }: MemberView): string {
+  return voterSets.map(({ names }) => names.toSorted().join()).join(' ')
+}

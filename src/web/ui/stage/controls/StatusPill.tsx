@@ -1,0 +1,54 @@
+import { summarizeCluster } from '../../../../model/frames/cluster-status.ts'
+import { useCoarseWorld } from '../../../session/session-context.tsx'
+import { useT } from '../../kit/use-t.ts'
+import { useHidesHints } from '../../shared/session-hooks.ts'
+import { termColorStyle } from '../../shared/term-colors.ts'
+import { ViolationIcon } from '../../shared/ViolationIcon.tsx'
+import styles from './StatusPill.module.css'
+
+/**
+ * Shows the cluster's status, with a dot for each voter that is filled if it counts toward the quorum. Without a quorum,
+ * it also draws a red frame around the nearest positioned ancestor, which should cover the stage.
+ */
+export function StatusPill({ className = '' }: { readonly className?: string | undefined }) {
+  const t = useT('status')
+  const shell = useT('shell')
+  const world = useCoarseWorld()
+  const hidesHints = useHidesHints()
+  if (world === null) return null
+  const { status, leader, sets, countedBy } = summarizeCluster(world)
+  const [count, outgoing] = sets.map(({ names, up, connected, quorum }) =>
+    t('count', {
+      n: connected.length,
+      voters: names.length,
+      isSplit: connected.length < up.length,
+      quorum: hidesHints ? null : quorum,
+    }),
+  )
+  const [{ names, connected }] = sets
+  const term = world.members.find(({ name }) => name === leader)?.term ?? world.cluster.term
+  const { length: violations } = world.violations
+  return (
+    <>
+      {status === 'no-quorum' && <div className={styles.frame} />}
+      <div className={`${styles.status} ${className}`} role="status" aria-label={t('label')}>
+        <p className={styles.pill} data-status={status} style={termColorStyle(term)}>
+          <span className={styles.dots} aria-hidden>
+            {names.map((name, i) => (
+              <i key={name} data-counts={i < connected.length || undefined} />
+            ))}
+          </span>
+          {status !== 'healthy' && t(status)}
+          {count}
+        </p>
+        {outgoing !== undefined && <small>{t('outgoing', { count: outgoing })}</small>}
+        {countedBy !== null && <small>{t('countedBy', { name: countedBy })}</small>}
+        {violations > 0 && (
+          <small className={styles.violations}>
+            <ViolationIcon /> {shell('broken', { n: violations })}
+          </small>
+        )}
+      </div>
+    </>
+  )
+}

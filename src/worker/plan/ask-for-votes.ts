@@ -1,0 +1,153 @@
+/** Plans *Ask for votes*: a member that is behind campaigns at a moment when the others compare its log with theirs. */
+import { ID_NONE } from '../../base/id64.ts'
+import { err, ok } from '../../base/result.ts'
+import type { Name } from '../../model/name.ts'
+import type { PlanGoal } from '../../model/steps/plan.ts'
+import { isLogBehind } from '../../model/events/elections.ts'
+import type { SimMember } from '../../sim/cluster/member.ts'
+import { findTeam } from './raft-moves.ts'
+import { awaitEvent, listEvents, type PlanResult, type Rehearsal } from './rehearsal.ts'
+import { revivalOf } from './repair.ts'
+
+/** Campaigns to try. One from an old term only teaches the member the current term, and a request may be lost. */
+const CAMPAIGNS = 4
+/** The real time in which the wait for the campaign plays. */
+const WAIT_MS = 2000
+
+/**
+ * The ways to prepare a campaign, least intrusive first. A member that comes back late cannot time out too early, or get
+ * entries from a leader that is about to step down.
+ */
+const TACTICS = [
+  { isLate: false, delaysOthers: false },
+  { isLate: false, delaysOthers: true },
+  { isLate: true, delaysOthers: false },
+  { isLate: true, delaysOthers: true },
+] as const
+
+export function planAskForVotes(
+  from: Rehearsal,
+  { member, crashesLeader }: Extract<PlanGoal, { readonly kind: 'ask-for-votes' }>,
+): PlanResult {
+  const { sim } = from
+  if (sim.member(member).membershipStatus !== 'voter') return err({ why: 'not-voter', member })
+  if (sim.config.rulesOff.includes('stale-log-vote-check')) return err({ why: 'vote-check-off' })
+  const revived = from.clone()
+  bringBack(revived, member)
+  if (revived.sim.member(member).status !== 'running') return err({ why: 'cannot-start', member })
+  const ahead = listVotersAhead(revived, member)
+  if (ahead.length === 0) return err({ why: 'nobody-ahead', member, leader: null })
+
+  const isLed = findTeam(from.clone()) !== null && sim.leader() !== null
+  const direct = isLed ? null : findRejection(from, member, null)
+  if (direct !== null) return ok(direct)
+
+  const elected = from.clone()
+  elected.waitUntil(() => elected.sim.leader() !== null, from.electionMicros)
+  const leader = elected.sim.leader()?.name
+  if (leader === undefined || leader === member) return err({ why: 'no-answer', member })
+  const crashed = findRejection(elected, member, leader)
+  if (crashed === null)
+    return err(
+      ahead.every((name) => name === leader)
+        ? { why: 'nobody-ahead', member, leader }
+        : { why: 'no-answer', member },
+    )
+  return crashesLeader
+    ? ok(crashed)
+    : err({ why: 'has-leader', member, leader, isElected: sim.leader() !== null })
+}
+
+/** Returns the running voters whose log is more up to date than that of `member`, which must be running. */
+function listVotersAhead({ sim, voters }: Rehearsal, member: Name): readonly Name[] {
+  const lastOf = ({ server }: SimMember) => {
+    const { lastIndex = 0, lastTerm = 0 } = server?.node.status() ?? {}
+    return { index: lastIndex, term: lastTerm }
+  }
+  const own = lastOf(sim.member(member))
+  return voters
+    .filter((one) => one.status === 'running' && isLogBehind(own, lastOf(one)))
+    .map(({ name }) => name)
+}
+
+/** Returns the first plan in which only the rejected campaign happens, or else the first with any rejection, or null. */
+function findRejection(from: Rehearsal, member: Name, crashed: Name | null): Rehearsal | null {
+  let fallback: Rehearsal | null = null
+  for (const tactic of TACTICS) {
+    const rehearsal = from.clone()
+    if (!tryCampaign(rehearsal, member, crashed, tactic)) continue
+    const after = rehearsal.clone()
+    after.wait(after.heartbeatMicros / 2)
+    if (listEvents(after, 'campaign', from.sim.trace.length).length === 1) return rehearsal
+    fallback ??= rehearsal
+  }
+  return fallback
+}
+
+/** Runs until a voter rejects `member` for its stale log. Returns false if none does. */
+function tryCampaign(
+  rehearsal: Rehearsal,
+  member: Name,
+  crashed: Name | null,
+  { isLate, delaysOthers }: (typeof TACTICS)[number],
+): boolean {
+  const { heartbeatMicros, electionMicros } = rehearsal
+  // Until its leader lease has expired, a voter ignores a candidate without comparing logs.
+  const isListening = ({ name, status, server }: SimMember): boolean => {
+    const raft = status === 'running' && name !== member ? server?.node.status() : undefined
+    return (
+      raft === undefined ||
+      raft.lead === ID_NONE ||
+      (raft.role !== 'leader' && raft.electionElapsed >= raft.electionTimeout)
+    )
+  }
+  const awaitLeases = (): void => {
+    if (delaysOthers) rehearsal.act({ kind: 'long-timers' })
+    rehearsal.waitUntil(() => rehearsal.voters.every(isListening), 3 * electionMicros)
+  }
+  if (crashed !== null) rehearsal.act({ kind: 'crash', member: crashed })
+  if (isLate) awaitLeases()
+  const repairs = bringBack(rehearsal, member)
+  if (!isLate) awaitLeases()
+  rehearsal.wait(heartbeatMicros / 10)
+  rehearsal.play([0, WAIT_MS], rehearsal.now - 1)
+  rehearsal.endStep({ kind: 'ask-for-votes', member, crashed, delaysOthers, ...repairs })
+
+  for (let i = 0; i < CAMPAIGNS && rehearsal.act({ kind: 'campaign', member }); i++) {
+    const vote = awaitEvent(
+      rehearsal,
+      'vote',
+      electionMicros / 4,
+      ({ candidate, reason }) => candidate === member && reason === 'stale-log',
+    )
+    if (vote === null) continue
+    rehearsal.play()
+    rehearsal.endStep(null)
+    return true
+  }
+  return false
+}
+
+/** Restarts or resumes a member, and connects it to the side with the most running voters. Returns what that took. */
+function bringBack(rehearsal: Rehearsal, member: Name) {
+  const { sim } = rehearsal
+  const input = revivalOf(rehearsal, sim.member(member))
+  const revival =
+    input !== null && rehearsal.act(input) ? (input.kind === 'resume' ? 'resume' : 'restart') : null
+  const { length: before } = rehearsal.inputs
+  const { groups, cuts } = sim.links
+  const countUp = (group: readonly Name[]): number =>
+    rehearsal.voters.filter(
+      ({ name, status }) => status === 'running' && name !== member && group.includes(name),
+    ).length
+  const side = groups?.toSorted((a, b) => countUp(b) - countUp(a))[0]
+  if (groups !== null && side?.includes(member) === false) {
+    const moved = groups
+      .map((group) => (group === side ? [...group, member] : group.filter((name) => name !== member)))
+      .filter(({ length }) => length > 0)
+    rehearsal.act(moved.length > 1 ? { kind: 'partition', groups: moved } : { kind: 'heal' })
+  }
+  for (const cut of cuts)
+    if (cut.from === member || cut.to === member) rehearsal.act({ kind: 'restore-link', ...cut })
+  return { revival, reconnects: rehearsal.inputs.length > before } as const
+}
