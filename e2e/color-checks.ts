@@ -1,17 +1,12 @@
 import type { Page } from '@playwright/test'
-
-/** Names of the color tokens in `tokens.css`. */
-const TOKENS: readonly string[] = [
-  ...['bg0', 'bg1', 'bg2', 'bg3', 'l1', 'l2', 'l3', 'i1', 'i2', 'i3', 'i4', 'on-term', 'on-fill', 'bad'],
-  ...Array.from({ length: 8 }, (_, i) => [`t${i + 1}`, `f${i + 1}`]).flat(),
-]
+import { COLOR_TOKENS } from '../src/renderer/graphics/mark.ts'
 
 /**
- * Finds colors that are not design tokens, and checks that the error color (vermilion) appears if and only if an
- * invariant is violated.
+ * Finds colors that are not design tokens. Also checks that a violation or a lost quorum shows in red, and that nothing on
+ * the stage of an untouched cluster does.
  */
 export function findColorProblems(page: Page): Promise<readonly string[]> {
-  return page.evaluate(inspectColors, TOKENS)
+  return page.evaluate(inspectColors, COLOR_TOKENS)
 }
 
 /**
@@ -33,21 +28,25 @@ function inspectColors(tokens: readonly string[]): readonly string[] {
   probe.style.boxShadow = 'var(--float)'
   const shadows = extractColors(getComputedStyle(probe).boxShadow)
   probe.remove()
-  let vermilion = 0
+  const api = window.etcdscope!
+  const { status, stage } = api.drawn()
+  const isUntouched = stage !== null && api.recording().inputs.length === 0 && status === 'healthy'
+  const hasFailed = stage !== null && (api.state().violations.length > 0 || status === 'no-quorum')
+  let red = 0
   for (const element of document.body.querySelectorAll('*')) {
     if (!element.checkVisibility({ opacityProperty: true, visibilityProperty: true })) continue
     if (element.closest('defs, option, canvas') !== null) continue
     for (const [property, value] of paintedProperties(element))
       for (const color of extractColors(value)) {
         const token = known.get(color)
-        if (token === 'bad') vermilion++
-        if (token === 'bad' && !hasViolation())
-          problems.add(`vermilion: ${property} of ${describeElement(element)}`)
+        if (token === 'bad') red++
+        if (token === 'bad' && isUntouched && element.closest('[data-testid=stage]') !== null)
+          problems.add(`red without a failure: ${property} of ${describeElement(element)}`)
         if (token === undefined && !(property === 'box-shadow' && shadows.includes(color)))
           problems.add(`no token: ${property} ${color} of ${describeElement(element)}`)
       }
   }
-  if (hasViolation() && vermilion === 0) problems.add('an invariant is violated, but nothing is vermilion')
+  if (hasFailed && red === 0) problems.add('the cluster has failed, but nothing is red')
   return [...problems]
 
   /** Returns the CSS properties with which the element paints a color, and their values. */
@@ -85,12 +84,6 @@ function inspectColors(tokens: readonly string[]): readonly string[] {
 
   function stripAlpha(color: string): string {
     return color.replace(/ ?\/ ?[\d.]+\)$/, ')')
-  }
-
-  function hasViolation(): boolean {
-    const api = (window as unknown as { etcdscope: { state(): { violations: readonly unknown[] } } })
-      .etcdscope
-    return api.state().violations.length > 0
   }
 
   function describeElement(element: Element): string {

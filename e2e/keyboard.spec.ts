@@ -57,7 +57,7 @@ test('the main flow works by keyboard: crash, write, partition, undo, heal, rewi
     await expect(locateMemberButton(page, first)).toHaveAccessibleName(/, down/)
   })
   await advanceTime(page, 3)
-  const second = await waitForLeader(page, [first])
+  await waitForLeader(page, [first])
 
   await test.step('write a key from the action bar', async () => {
     await write(page, 'tea', 'green')
@@ -81,21 +81,18 @@ test('the main flow works by keyboard: crash, write, partition, undo, heal, rewi
     await expect(other).toBeFocused()
     await page.keyboard.press('k')
     await expect(other).toHaveAccessibleName(/, down/)
-    await expect(other).toHaveAttribute('aria-pressed', 'true')
     await page.keyboard.press('k')
     await expect(other).not.toHaveAccessibleName(/, down/)
     await advanceTime(page, 2)
   })
 
-  await test.step('p, member numbers and Enter create a partition', async () => {
+  await test.step('p cuts off the selected member', async () => {
     await tabTo(page, /^n\d, /)
-    await page.keyboard.press('p')
-    await page.keyboard.press(second.slice(1))
     await page.keyboard.press(first.slice(1))
-    await page.keyboard.press('Enter')
+    await page.keyboard.press('p')
     await expect
       .poll(() => readLastInput(page))
-      .toMatchObject({ kind: 'partition', groups: expect.arrayContaining([[second, first]]) })
+      .toMatchObject({ kind: 'partition', groups: expect.arrayContaining([[first]]) })
   })
 
   await test.step('undo removes a write to a chosen member, and redo restores it', async () => {

@@ -3,6 +3,7 @@ import { expect, type Frame, type Locator, type Page } from '@playwright/test'
 import type { Etcdscope } from '../src/embed/api.d.ts'
 import { rotateColumns } from '../tests/support/scale.ts'
 import { readTraceHash, test } from './site.ts'
+import { lerpPoint, type Point } from '../src/renderer/graphics/geometry.ts'
 
 /** Helpers that operate and read the page as a user would, through ARIA roles and accessible names only. */
 
@@ -307,4 +308,26 @@ export async function openSharedLink(page: Page): Promise<Page> {
   await expect(locateMemberButtons(other)).toHaveCount(5)
   await expect.poll(() => readTraceHash(other)).toBe(hash)
   return other
+}
+
+/** Returns the ends of a line across the ring that cuts off `side`, whose members must be neighbors. */
+export async function findPartitionLine(page: Page, side: readonly string[]): Promise<readonly [Point, Point]> {
+  const members = (await page.evaluate(() => window.etcdscope!.drawn().marks))
+    .filter(({ kind }) => kind === 'member')
+    .map(({ member = '', box: [x, y, width, height] }) => ({ isIn: side.includes(member), x: x + width / 2, y: y + height / 2 }))
+  // The line runs through the two gaps between neighbors of different sides.
+  const [from, to] = members.flatMap((one, i) => {
+    const next = members[(i + 1) % members.length]!
+    return one.isIn === next.isIn ? [] : lerpPoint(one, next, 0.5)
+  })
+  return [from!, to!]
+}
+
+/** Partitions `side` from the other members by drawing a line with the mouse. */
+export async function drawPartition(page: Page, side: readonly string[]): Promise<void> {
+  const [from, to] = await findPartitionLine(page, side)
+  await page.mouse.move(from.x, from.y)
+  await page.mouse.down()
+  await page.mouse.move(to.x, to.y, { steps: 4 })
+  await page.mouse.up()
 }

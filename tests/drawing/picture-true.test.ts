@@ -8,15 +8,30 @@ import { samplePlayback, type PlaybackSample } from '../support/playback-samples
 import { coveringSeeds } from '../support/seeds.ts'
 import { drawTestStage } from '../support/worlds.ts'
 import { flightEnd } from '../../src/model/frames/world.ts'
+import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
+import type { Recording } from '../../src/model/recording/recording.ts'
 
 /** Checks the picture of random runs frame by frame, from the same list of items that `drawn()` returns. */
 
-/** Events after which members move. */
-const RESEATING = ['partitioned', 'healed', 'configured', 'member-change-rejected']
+/** Events after which members move, besides the requests that seat a ghost. */
+const RESEATING = ['partitioned', 'healed', 'configured']
 /** The furthest that anything may glide in one frame at 60 Hz, in pixels. A token's travel along its link comes on top. */
 const MAX_GLIDE = 70
 /** The longest link on the stage, in pixels. */
 const MAX_LINK = 1000
+
+/** Few random runs have a callout. In this one, the leader must back up for a member that has missed a write. */
+const WITH_REJECTION: Recording = {
+  ...DEFAULT_RECORDING,
+  inputs: (
+    [
+      { kind: 'crash', member: 'n1' },
+      { kind: 'client', client: 'you', request: { verb: 'put', key: 'a', value: 'b' }, to: ['n3'] },
+      { kind: 'crash', member: 'n3' },
+      { kind: 'restart', member: 'n1' },
+    ] as const
+  ).map((input, i) => ({ pos: { at: 1_400_000 + i * 120_000, seq: 0 }, input })),
+}
 
 function draw({ world, flights, events, entries, at, viewMs }: PlaybackSample): readonly DrawnItem[] {
   const entryAt = (index: number, term: number, member?: string) =>
@@ -86,8 +101,9 @@ function findJumps(
 test('over random runs, whatever the caption names is drawn, and no member or token jumps', () => {
   const problems = new Set<string>()
   const kinds = new Set<string>()
-  for (const seed of coveringSeeds(8)) {
-    const recording = randomRecording(seed, 3_000_000, [], null, 1_000_000)
+  const recordings = coveringSeeds(8).map((seed) => randomRecording(seed, 3_000_000, [], null, 1_000_000))
+  for (const recording of [...recordings, WITH_REJECTION]) {
+    const { seed } = recording
     let last: PlaybackSample | null = null
     let drawnBefore: readonly DrawnItem[] = []
     let [drawnAtMs, reseatedMs] = [-Infinity, -Infinity]
@@ -97,7 +113,9 @@ test('over random runs, whatever the caption names is drawn, and no member or to
       // Check every frame of every glide and of one run in forty. Elsewhere, check two pairs of frames per second.
       const fresh =
         last === null ? [] : sample.events.slice(sample.events.lastIndexOf(last.events.at(-1)!) + 1)
-      const isReseated = fresh.some(({ kind }) => RESEATING.includes(kind))
+      const isReseated = fresh.some(
+        (event) => RESEATING.includes(event.kind) || ('what' in event && event.what.verb === 'member-add'),
+      )
       if (isReseated) reseatedMs = nowMs
       if (
         seed % 40 === 1 ||

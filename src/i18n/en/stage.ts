@@ -137,6 +137,8 @@ export const stage = {
   delay: 'Delay 50 ms',
   cancel: 'Cancel',
   power: 'Power buttons',
+  askForVotes: 'Ask for votes',
+  askForVotesHint: (p: { name: string }) => `See whether ${p.name} can be elected with entries missing`,
   healPartition: 'Heal the partition',
   slashBetween: 'Draw a line between members to split the network.',
   slashRelease: 'Release to split the network.',

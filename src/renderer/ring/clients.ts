@@ -87,7 +87,7 @@ export const clientsLayer: DrawPass = (context) => [
         : undefined
     if (target === undefined) return []
     const line = linePath(lineBetween(boxCenter(box), target))
-    return shapeMark(`client:${client}:line`, line, { stroke: 'l3', opacity: cardOpenness(client, context) })
+    return shapeMark(`client:${client}:line`, line, { stroke: 'l2', opacity: cardOpenness(client, context) })
   }),
   ...context.cards.flatMap((card) => cardMarks(card, cardOpenness(card.client, context), context)),
 ]

@@ -312,7 +312,7 @@ export function messageGlyph(
     ? ({ fill: style.shape === 'answer' ? 'bad' : hue } as const)
     : ({
         fill: isColored && ballot !== 'pre-vote' ? termFillColor(flight.term) : 'bg2',
-        stroke: isColored ? hue : 'i1',
+        stroke: isColored ? hue : 'i3',
         width: ballot === undefined ? 1.3 : 1.7,
         dash: ballot === 'pre-vote' ? DASH.short : [],
       } as const)

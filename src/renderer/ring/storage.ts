@@ -3,19 +3,7 @@ import { easeBackOut, easeCubicInOut, easeCubicOut } from 'd3'
 
 import { termAtIndex, type MemberView } from '../../model/frames/world.ts'
 import { progressIn, type Interval } from '../graphics/animation.ts'
-import {
-  boxAround,
-  boxCenter,
-  boxPath,
-  clamp,
-  lerp,
-  lerpPoint,
-  lineBetween,
-  linePath,
-  nearestPointInBox,
-  ORIGIN,
-  type Box,
-} from '../graphics/geometry.ts'
+import { boxAround, boxCenter, boxPath, clamp, lerp, lerpPoint, lineBetween, linePath, nearestPointInBox, ORIGIN, type Box, pointToward } from '../graphics/geometry.ts'
 import {
   shapeMark,
   termFillColor,
@@ -214,12 +202,8 @@ export const liftLayer: DrawPass = (context) => {
     }),
     shapeMark('lift:closed', boxPath(card, RADIUS.large), { fill: 'l2', opacity: joined }),
   ]
-  const tether = linePath(
-    lineBetween(
-      inDisc({ ...start, x: start.x + Math.sign(box.x - center.x) * start.width }),
-      nearestPointInBox(box, inDisc(start)),
-    ),
-  )
+  const edge = nearestPointInBox(box, center)
+  const tether = linePath(lineBetween(pointToward(center, edge, disc.radius), edge))
   return [
     ...transformMarks(
       [shapeMark('lift:tether', tether, { stroke: 'i2', width: STROKE.thin, dash: DASH.short })],

@@ -83,7 +83,7 @@ export function timerMarks(
             arcPath(radius, Math.min(end - 0.05, degrees(deadline - at - gained)), end),
             {
               stroke: hue,
-              width: 1.6 * width,
+              width: (isSubject ? 1.6 : 1.35) * width,
               round: !isSubject,
               opacity: 1 - progressIn(REFILL_FADE_OUT, refilled),
             },

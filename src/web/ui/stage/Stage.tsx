@@ -50,6 +50,7 @@ import { playAction } from '../shared/session-actions.ts'
 import { useHidesHints } from '../shared/session-hooks.ts'
 import type { Name } from '../../../model/name.ts'
 import { selectTourPrompt } from '../../session/steps/step-machine.ts'
+import { AskForVotesButtons } from './controls/AskForVotesButtons.tsx'
 
 /** On a stage narrower than this many pixels, a selection's toolbar is docked below it. */
 const MIN_FLOATING_WIDTH = 440
@@ -205,6 +206,7 @@ function StageDrawing({
         />
       )}
       {hasMenu && !locked && <HealButton {...targets} onClick={heal} />}
+      {hasMenu && !locked && !isHalf && <AskForVotesButtons layout={layout} items={items} />}
       {layout.cutaways?.[0] !== undefined && hasMenu && (
         <LazyInsideControls cutaway={layout.cutaways[0]} closeUp={closeUp} items={isPlaying ? null : items} />
       )}

@@ -1,0 +1,99 @@
+/** The gestures of free play: power buttons, the drawn partition and Ask for votes. */
+import type { Page } from '@playwright/test'
+
+import type { Point } from '../src/renderer/graphics/geometry.ts'
+import { expect, test } from './site.ts'
+import {
+  actAndSkip,
+  drawPartition,
+  findPartitionLine,
+  forEachInputDevice,
+  readLastInput,
+  waitForLeader,
+} from './user-actions.ts'
+
+const PAUSED = '#v=1&play=0&motion=reduced'
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
+const expectStatus = (page: Page, status: string) =>
+  expect.poll(() => page.evaluate(() => window.etcdscope!.drawn().status)).toBe(status)
+const countInputs = (page: Page) => page.evaluate(() => window.etcdscope!.recording().inputs.length)
+
+for (const [row, view] of ['cluster', 'logs', 'wal', 'revisions', 'db'].entries())
+  forEachInputDevice(row, ({ press }) => {
+    test(`in the ${view} view, three power buttons lose the quorum, and one restores it`, async ({ page, site }) => {
+      await page.goto(`${site}${PAUSED}&view=${view}`)
+      await expectStatus(page, 'healthy')
+      for (const name of ['n1', 'n2', 'n4']) await press(button(page, `Crash ${name}`))
+      await expectStatus(page, 'no-quorum')
+      await press(button(page, 'Restart n2'))
+      await expectStatus(page, 'healthy')
+    })
+  })
+
+test('a drawn line shows its sides, partitions on release, and heals on a click', async ({ page, site }) => {
+  await page.goto(site + PAUSED)
+  const leader = await waitForLeader(page)
+  const before = await countInputs(page)
+  const [from, to] = await findPartitionLine(page, [leader])
+  await page.mouse.move(from.x, from.y)
+  await page.mouse.down()
+  await page.mouse.move(to.x, to.y, { steps: 4 })
+  await expect(page.getByText(`The leader, ${leader}, would be on the side that cannot commit.`)).toBeVisible()
+  await expect(page.getByTestId('stage').getByText('4 members: a majority')).toBeVisible()
+  await page.keyboard.press('Escape')
+  await page.mouse.up()
+  expect(await countInputs(page)).toBe(before)
+
+  await drawPartition(page, ['n1', 'n2'])
+  await expectStatus(page, 'split')
+  expect(await readLastInput(page)).toEqual({ kind: 'partition', groups: [['n3', 'n4', 'n5'], ['n1', 'n2']] })
+  await button(page, 'Heal the partition').click()
+  await expectStatus(page, 'healthy')
+  await button(page, 'Undo').click()
+  await expectStatus(page, 'split')
+})
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
+
+  async function swipe(page: Page, [from, to]: readonly [Point, Point]): Promise<void> {
+    const cdp = await page.context().newCDPSession(page)
+    for (let i = 0; i <= 8; i++)
+      await cdp.send('Input.dispatchTouchEvent', {
+        type: i === 0 ? 'touchStart' : 'touchMove',
+        touchPoints: [{ x: from.x + ((to.x - from.x) * i) / 8, y: from.y + ((to.y - from.y) * i) / 8 }],
+      })
+    await cdp.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })
+  }
+
+  test('a vertical swipe partitions the playground, but is left to the browser in an embed', async ({ page, site }) => {
+    await page.goto(site + PAUSED)
+    await waitForLeader(page)
+    await swipe(page, await findPartitionLine(page, ['n4', 'n5']))
+    await expectStatus(page, 'split')
+
+    await page.goto('about:blank')
+    await page.goto(`${site}${PAUSED}&embed=stage&controls=full`)
+    await waitForLeader(page)
+    const before = await countInputs(page)
+    await swipe(page, await findPartitionLine(page, ['n4', 'n5']))
+    await swipe(page, await findPartitionLine(page, ['n1']))
+    await expect.poll(() => readLastInput(page)).toMatchObject({ groups: [expect.anything(), ['n1']] })
+    expect(await countInputs(page)).toBe(before + 1)
+  })
+})
+
+forEachInputDevice(0, ({ press }) => {
+  test('a member that has missed a write asks for votes, and is rejected', async ({ page, site }) => {
+    await page.goto(site + PAUSED)
+    await waitForLeader(page)
+    await actAndSkip(page, () => press(button(page, 'Crash n5')), 0.2)
+    await actAndSkip(page, () => press(button(page, 'Write a key')), 0.3)
+    await expect(page.getByTestId('stage').getByText(/^1 (entry )?behind$/)).toBeVisible()
+    await press(button(page, 'Ask for votes'))
+    await press(button(page, 'Crash the leader and ask'))
+    await expect
+      .poll(() => page.evaluate(() => window.etcdscope!.drawn().marks.find(({ kind }) => kind === 'callout')?.text))
+      .toMatch(/No: pre-vote rejected$/)
+  })
+})

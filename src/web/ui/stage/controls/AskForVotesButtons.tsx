@@ -1,0 +1,86 @@
+import { isLeftBehind } from '../../../../model/frames/reachability.ts'
+import type { Name } from '../../../../model/name.ts'
+import { boxAround, inflateBox, type Box } from '../../../../renderer/graphics/geometry.ts'
+import type { DrawnItem } from '../../../../renderer/graphics/mark.ts'
+import { FONT_SIZE, WEIGHT } from '../../../../renderer/graphics/measures.ts'
+import { estimateTextWidth } from '../../../../renderer/graphics/text-width.ts'
+import { measurePowerButton } from '../../../../renderer/layout/disc.ts'
+import { DISC_RADIUS } from '../../../../renderer/layout/layout-constraints.ts'
+import type { StageLayout } from '../../../../renderer/layout/layout.ts'
+import { outerRimPoint } from '../../../../renderer/layout/place-box.ts'
+import { placeBoxCached } from '../../../../renderer/shared/placement.ts'
+import { useApp, useIsLive, useSession, useStepSelector } from '../../../session/session-context.tsx'
+import controls from '../../kit/controls.module.css'
+import { useMediaQuery } from '../../kit/use-media.ts'
+import { useT } from '../../kit/use-t.ts'
+import { playAction } from '../../shared/session-actions.ts'
+import { useHidesHints } from '../../shared/session-hooks.ts'
+import styles from '../Stage.module.css'
+import { boxStyle } from './StageHitTargets.tsx'
+
+/**
+ * Offers *Ask for votes* beside each member that is behind, in the ring and in the Logs view. Where there is no room, the
+ * member's card still has it.
+ */
+export function AskForVotesButtons({
+  layout,
+  items,
+}: {
+  readonly layout: StageLayout
+  readonly items: readonly DrawnItem[]
+}) {
+  const t = useT('stage')
+  const session = useSession()
+  const names = useApp(({ moment }) =>
+    moment === null ? [] : moment.world.members.flatMap((one) => (isLeftBehind(one, moment.world) ? one.name : [])),
+  )
+  const isPlayingSteps = useStepSelector(({ context }) => context.sequence !== null)
+  const isBusy = useApp(({ view }) => view.slash !== null || view.selection?.kind === 'member' || view.inside !== null)
+  const height = useMediaQuery('(pointer: coarse)') ? 44 : 34
+  const [hidesHints, isLive] = [useHidesHints(), useIsLive()]
+  if (hidesHints || isLive || isPlayingSteps || isBusy) return null
+  const label = t('askForVotes')
+  const size = { width: Math.ceil(estimateTextWidth(label, FONT_SIZE.body, WEIGHT.bold)) + 22, height }
+  return [...placeButtons(names, size, layout, items)].map(([name, box]) => (
+    <button
+      key={name}
+      type="button"
+      className={`${controls.button} ${controls.solid} ${styles.ask}`}
+      style={boxStyle(box)}
+      aria-label={names.length > 1 ? `${label}: ${name}` : undefined}
+      title={t('askForVotesHint', { name })}
+      onClick={() => playAction(session, () => session.askForVotes(name))}
+    >
+      {label}
+    </button>
+  ))
+}
+
+function placeButtons(
+  names: readonly Name[],
+  { width, height }: Pick<Box, 'width' | 'height'>,
+  layout: StageLayout,
+  items: readonly DrawnItem[],
+): ReadonlyMap<Name, Box> {
+  const { logs, positions, k } = layout
+  const power = measurePowerButton(DISC_RADIUS * k)
+  // The badges on a member's rim, and its tag.
+  const rims = [...positions.values()].map(({ x, y }) => boxAround({ x, y: y - power.x }, 2 * (power.x + power.radius), 2 * power.radius))
+  const tags = items.flatMap(({ id, kind, box }) => (id.endsWith(':flag') || kind === 'partition' ? inflateBox(box, 2) : []))
+  const placed = new Map<Name, Box>()
+  for (const name of names) {
+    const center = positions.get(name)
+    if (center === undefined) continue
+    if (logs !== undefined) {
+      // The member's row is empty at its end.
+      const x = logs.cells.x + logs.cells.width - width
+      if (height <= logs.rowPitch) placed.set(name, { x, y: center.y - height / 2, width, height })
+      continue
+    }
+    const taken = [...rims, ...tags, ...placed.values()]
+    const near = outerRimPoint(layout, name)
+    const { box, isFree } = placeBoxCached(layout, { width, height, near, taken, spare: [...positions.keys()] })
+    if (isFree) placed.set(name, box)
+  }
+  return placed
+}
