@@ -16,7 +16,7 @@ export async function run(): Promise<BenchResult[]> {
   try {
     const results: BenchResult[] = []
     for (const focus of CLOSE_UPS) {
-      const value = await measureCloseUp(browser, `${site.url}#t=25s&view=inside&focus=${focus}`)
+      const value = await measureCloseUp(browser, `${site.url}#t=25s&view=${focus}`)
       results.push({ name: `page, ${focus} close-up at 4x CPU throttle`, value, unit: 'frames / s', min: 58 })
     }
     return results

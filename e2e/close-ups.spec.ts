@@ -16,42 +16,37 @@ const drawnMarks = (page: Page) => page.evaluate(() => etcdscope.drawn().marks)
 const drawnKinds = (page: Page) => expect.poll(async () => (await drawnMarks(page)).map(({ kind }) => kind))
 
 async function openWal(page: Page, url: string): Promise<void> {
-  await page.goto(`${url}&focus=wal`)
+  await page.goto(url.replace('view=inside', 'view=wal'))
   await drawnKinds(page).toContain('wal-other-record')
 }
 
 forEachInputDevice(0, ({ name, press }) => {
-  test('a part of the overview zooms in, and the map leads to the others and back', async ({
+  test('a part of the overview leads to its view, where a member shows its storage and then its card', async ({
     page,
     site,
   }) => {
+    const member = page.locator('button[data-member=n2]')
     await page.goto(site + INSIDE)
     if (name === 'by touch') await press(button(page, 'Log'))
     await press(button(page, 'Zoom into the WAL'))
-    await expect(page).toHaveURL(/view=inside&focus=wal/)
-    await expect(button(page, 'WAL')).toHaveAttribute('aria-pressed', 'true')
-    if (name === 'by keyboard') await expect(button(page, 'WAL')).toBeFocused()
+    await expect(page).toHaveURL(/view=wal/)
     await drawnKinds(page).not.toContain('db-row')
+    expect((await drawnMarks(page)).filter(({ kind }) => kind === 'member')).toHaveLength(5)
     expect(await axeViolations(page)).toEqual([])
-    await press(button(page, 'Key index'))
-    await drawnKinds(page).toContain('revision')
-    await press(button(page, 'db'))
-    await drawnKinds(page).toContain('db-page')
-    await press(button(page, 'Overview'))
-    await expect(page).not.toHaveURL(/focus=/)
-    await expect(button(page, 'Zoom into the db')).toBeVisible()
+    await press(member)
+    await expect(member).toHaveAttribute('aria-current', 'true')
+    expect((await drawnMarks(page)).map(({ text }) => text)).toContainEqual(expect.stringMatching(/^n2’s /))
+    await press(button(page, 'Crash n1'))
+    await expect.poll(() => readLastInput(page)).toEqual({ kind: 'crash', member: 'n1' })
+    await press(member)
+    await expect(member).toHaveAttribute('aria-pressed', 'true')
   })
 })
 
-test('Escape zooms out before it closes the member, and a digit keeps the close-up', async ({
-  page,
-  site,
-}) => {
+test('a digit keeps the close-up, and Escape leaves it', async ({ page, site }) => {
   await openWal(page, site + INSIDE)
   await page.keyboard.press('2')
-  await expect(page).toHaveURL(/focus=wal&select=member:n2/)
-  await page.keyboard.press('Escape')
-  await expect(page).toHaveURL(/view=inside&select=member:n2/)
+  await expect(page).toHaveURL(/view=wal&select=member:n2/)
   await page.keyboard.press('Escape')
   await expect(page).not.toHaveURL(/view=/)
 })
@@ -127,9 +122,9 @@ for (const [width, height] of [
         ['revisions', 'revision'],
         ['db', 'db-page'],
       ] as const) {
-        await page.evaluate((view) => etcdscope.show(view), { view: 'inside', focus, lang } as const)
+        await page.evaluate((view) => etcdscope.show(view), { view: focus, lang } as const)
         await expect(page.getByRole('tab', { name: logsTab })).toBeVisible()
-        await expect(page).toHaveURL(new RegExp(`focus=${focus}`))
+        await expect(page).toHaveURL(new RegExp(`view=${focus}`))
         await drawnKinds(page).toContain(kind)
         await expect.poll(() => findGeometryProblems(page, false), `${focus}, ${lang}`).toEqual([])
       }

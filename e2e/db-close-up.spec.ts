@@ -23,7 +23,7 @@ test('the tree grows, a lookup finds a row, a compaction frees pages, and only D
 }) => {
   const size = async () => Number(/db file: (\d+) kB/.exec(await readDrawnTexts(page, 'label'))?.[1])
   const leaves = async () => (await readDrawnTexts(page, 'db-page')).match(/leaf, /g)?.length ?? 0
-  await page.goto(`${site}#v=1&motion=reduced&t=5.8s&view=inside&focus=db&select=member:n2`)
+  await page.goto(`${site}#v=1&motion=reduced&t=5.8s&view=db&select=member:n2`)
   await expect(page.getByRole('listitem').filter({ hasText: /^Page \d+ inline, \d+ rows/ })).toBeAttached()
   await expect(page.getByRole('button', { name: /^(Page|Revision) \d/ })).toHaveCount(0)
 

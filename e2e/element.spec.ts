@@ -98,12 +98,12 @@ test('a lesson that hides the header’s tools offers its embed code in its own 
 test('a moment’s embed code keeps its time and its close-up', async ({ page, site }) => {
   await page.goto(`${site}#seed=7&members=3&t=4s&play=0`)
   await page.waitForSelector('html[data-etcdscope=ready]')
-  await page.evaluate("etcdscope.show({ view: 'inside', focus: 'db', select: 'member:n1' })")
+  await page.evaluate("etcdscope.show({ view: 'db', select: 'member:n1' })")
   const { docs } = await pasteEmbedCode(page)
   const link = await page
     .locator('etcd-scope')
     .evaluate((element: HTMLElementTagNameMap['etcd-scope']) => element.link())
-  for (const part of ['t=4.000s', 'view=inside&focus=db', 'select=member:n1']) expect(link).toContain(part)
+  for (const part of ['t=4.000s', 'view=db', 'select=member:n1']) expect(link).toContain(part)
   await docs.close()
 })
 

@@ -10,7 +10,7 @@ declare const etcdscope: Etcdscope
 
 /** The default run, paused inside n2: city was oslo at revision 2 and lima at 4, pet cat at 3, and size M at 5. */
 const OVERVIEW = '#v=1&motion=reduced&t=5.8s&view=inside&select=member:n2'
-const CLOSE_UP = `${OVERVIEW}&focus=revisions`
+const CLOSE_UP = OVERVIEW.replace('view=inside', 'view=revisions')
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).first()
 const readLine = (page: Page) => page.getByRole('slider', { name: 'Revision to read' })
@@ -108,7 +108,7 @@ test('the keyboard brings folded history into view, and Escape returns to the ne
   await expectDrawn(page, 'label').toContain('city: oslo')
   await readLine(page).press('Escape')
   await expectDrawn(page, 'fold').toMatch(/^\d\d$/)
-  await expect(page).toHaveURL(/focus=revisions/)
+  await expect(page).toHaveURL(/view=revisions/)
 })
 
 test('selecting a key that has no lane gives it one', async ({ page, site }) => {

@@ -72,7 +72,7 @@ test('the tour follows a new user’s word through a crash into the playground, 
   await page.evaluate("etcdscope.act('wait 1s')")
   await expect(label(page)).toHaveText('jam: deleted, in 4 logs')
   await label(page).click()
-  await expect(page).toHaveURL(/focus=revisions/)
+  await expect(page).toHaveURL(/view=revisions/)
   await page.goto('about:blank')
   await page.goto(site)
   await expect(locateMemberButtons(page)).toHaveCount(5)

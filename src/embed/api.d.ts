@@ -55,10 +55,8 @@ export interface PrintedLine {
 }
 
 export interface ShowView {
-  /** The stage's view. `inside` opens the member that `select` names. */
-  readonly view?: 'cluster' | 'logs' | 'inside' | 'sequence'
-  /** The close-up of the inside view. Without it, `view: 'inside'` shows the overview. */
-  readonly focus?: 'wal' | 'revisions' | 'db'
+  /** The stage's view. `wal`, `revisions`, `db` and the overview, `inside`, show the member that `select` names. */
+  readonly view?: 'cluster' | 'logs' | 'wal' | 'revisions' | 'db' | 'inside' | 'sequence'
   /** Whether the Logs view uses the Raft paper's notation. */
   readonly notation?: boolean
   readonly panel?: string

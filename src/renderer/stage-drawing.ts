@@ -37,10 +37,11 @@ import { defined } from '../base/assert.ts'
 const NO_INSIDE_VIEW: InsideRenderer = {
   cutawayLayer: () => [],
   findCutawayPoint: () => null,
-  cameraMarks: (_, drawOverview) => drawOverview(),
+  closeUpLayer: () => [],
 }
 
 const cutawayLayer: DrawPass = (context, below) => context.insideView.cutawayLayer(context, below)
+const closeUpLayer: DrawPass = (context, below) => context.insideView.closeUpLayer(context, below)
 
 /** The layers in paint order. The callout is painted over all of them. */
 const LAYERS: readonly DrawPass[] = [
@@ -62,6 +63,7 @@ const LAYERS: readonly DrawPass[] = [
 
 /** The layers of the Logs view, in paint order. Its decision card is painted over all of them. */
 const LOGS_LAYERS: readonly DrawPass[] = [
+  closeUpLayer,
   subjectRowLayer,
   countedColumnLayer,
   arcsLayer,
@@ -78,6 +80,18 @@ const LOGS_LAYERS: readonly DrawPass[] = [
   unmetNeedLayer,
   notesLayer,
   transfersLayer,
+  messagesLayer,
+  selectionLayer,
+]
+
+/** The layers of a close-up and the members beside it, in paint order. */
+const CLOSE_UP_LAYERS: readonly DrawPass[] = [
+  closeUpLayer,
+  arcsLayer,
+  partitionLinesLayer,
+  clientsLayer,
+  cutawayLayer,
+  membersLayer,
   messagesLayer,
   selectionLayer,
 ]
@@ -166,7 +180,7 @@ export function buildStageDrawing(
     reuse,
     insideView,
   })
-  const picture = insideView.cameraMarks(context, () => drawLayers(context))
+  const picture = drawLayers(context)
   const marks = [...picture, ...entryStarMarks(picture, context)]
   const isBusy =
     !isSettled || marks.some(({ id, item }) => item?.kind === 'callout' || id.startsWith('message:'))
@@ -201,7 +215,10 @@ function reuseWhileUnchanged(options: StageOptions, inputs: readonly unknown[]):
 function drawLayers(context: DrawContext): readonly Mark[] {
   const marks: Mark[] = []
   const isLogs = context.layout.logs !== undefined
-  for (const layer of isLogs ? LOGS_LAYERS : LAYERS) marks.push(...layer(context, marks))
+  const isCloseUp = !isLogs && context.layout.lineup !== undefined
+  for (const layer of isLogs ? LOGS_LAYERS : isCloseUp ? CLOSE_UP_LAYERS : LAYERS)
+    marks.push(...layer(context, marks))
+  if (isCloseUp) return marks
   const ringCardLayer = context.motion.callout === null ? quorumChangeLayer : calloutLayer
   const callout = (isLogs ? decisionCardLayer : ringCardLayer)(context, marks)
   return [

@@ -53,9 +53,7 @@ export function buildStillFrameDrawing(
   const { width, height } = options.size
   // A still cannot scroll, so a cutaway that does not fit is drawn smaller.
   const scale =
-    inside === undefined
-      ? 1
-      : Math.min(1, height / minInsideHeight(0, false, inside.focus), width / MIN_INSIDE_WIDTH)
+    inside === undefined ? 1 : Math.min(1, height / minInsideHeight(0, [], inside), width / MIN_INSIDE_WIDTH)
   const opened = inside && {
     size: { width: width / scale, height: height / scale },
     inside: {

@@ -4,16 +4,17 @@ import { LANGS } from '../../src/base/lang.ts'
 import { CLOSE_UPS, type CloseUp } from '../../src/model/frames/storage.ts'
 import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
 import type { DemoId } from '../../src/model/steps/demos.ts'
-import type { Box } from '../../src/renderer/graphics/geometry.ts'
+import { type Box, overlaps } from '../../src/renderer/graphics/geometry.ts'
 import { minInsideHeight } from '../../src/renderer/layout/cutaway.ts'
 import { listDrawnItems, type MarkItem } from '../../src/renderer/graphics/mark.ts'
-import { drawCloseUp, findTextProblems, STAGES } from '../support/close-up-drawing.ts'
+import { drawCloseUp, findTextProblems, STAGES, TABS } from '../support/close-up-drawing.ts'
 import { demoGoal, openPlayground, performPlan } from '../support/plans.ts'
 import { samplePlayback, type PlaybackSample } from '../support/playback-samples.ts'
 import { recordStorageScript } from '../support/storage-script.ts'
 import { drawTestStage } from '../support/worlds.ts'
 import { rotateColumns } from '../support/scale.ts'
 import { createEmphasis } from '../../src/model/frames/emphasis.ts'
+import { layoutCloseUp } from '../../src/renderer/layout/close-up-layout.ts'
 
 /** The rules that all close-ups share. Each has a test of its own for what it shows and how it moves. */
 
@@ -23,7 +24,7 @@ const SUBJECTS: Readonly<Record<CloseUp, readonly MarkItem['kind'][]>> = {
   revisions: ['key', 'revision', 'db-row'],
   db: ['db-page'],
 }
-const LOW_PHONE = { width: 320, height: minInsideHeight(320, true, 'wal') }
+const LOW_PHONE = { width: 320, height: minInsideHeight(320, TABS, { focus: 'wal' }) }
 
 /** Returns the default run at a few moments: early, after a snapshot, just before a purge, and much later. */
 function sampleDefaultRun(focus: CloseUp) {
@@ -52,17 +53,20 @@ describe.each(CLOSE_UPS)('the %s close-up', (focus) => {
     moments = sampleDefaultRun(focus)
   })
 
-  test('gives its subject at least half of the stage, and shows no peers or clients', () => {
+  test('gives its subject at least half of the panel, and keeps all members clear of it', () => {
     for (const sample of moments)
       for (const size of [STAGES.desktop, STAGES.phone]) {
         const items = listDrawnItems(drawCloseUp(sample, focus, { size, isResting: true }))
+        const params = { members: ['n3'], groups: null, size, reserved: TABS, canAct: false }
+        const { panel } = layoutCloseUp({ ...params, member: 'n3', focus }, [[0]]).closeUp
         const subject = items.filter(({ kind }) => SUBJECTS[focus].includes(kind)).map(({ box }) => box)
         expect(
-          spanOf(subject) / (size.width * size.height),
+          spanOf(subject) / (panel.width * panel.height),
           `${size.width} px at ${sample.at}`,
         ).toBeGreaterThan(0.5)
-        const others = items.filter(({ kind }) => ['member', 'client', 'message'].includes(kind))
-        expect(others.map(({ id }) => id)).toEqual(['member:n3'])
+        const members = items.filter(({ kind }) => kind === 'member')
+        expect(members.map(({ member }) => member)).toEqual(['n1', 'n2', 'n3', 'n4', 'n5'])
+        expect(members.filter(({ box }) => subject.some((one) => overlaps(one, box)))).toEqual([])
       }
   })
 
@@ -84,7 +88,7 @@ describe.each(CLOSE_UPS)('the %s close-up', (focus) => {
     expect([...problems]).toEqual([])
   })
 
-  test('is reached by a camera move in which marks keep distinct IDs and something is always visible', () => {
+  test('is reached by a transition in which marks keep distinct IDs and something is always visible', () => {
     const { world, at, viewMs, storage } = moments[1]!
     const viewOf = (shown: CloseUp | null) => ({
       at,

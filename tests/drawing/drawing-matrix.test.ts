@@ -67,10 +67,15 @@ function problemsOf(still: StillFrame, shown: StageDetailLevel): readonly string
     const ids = marks.map(({ id }) => id)
     return [
       ...still.world.members
-        // A close-up leaves out the peers.
-        .filter(({ name }) => still.inside?.focus == null || name === still.inside.storage.member)
-        // A removed member's row leaves the Logs view.
-        .filter((member) => still.logs === undefined || !isRemovedMember(member))
+        // A small figure of a close-up leaves out the peers.
+        .filter(
+          ({ name }) =>
+            still.inside?.focus == null ||
+            ids.includes('panel:notch') ||
+            name === still.inside.storage.member,
+        )
+        // A removed member's row leaves the Logs view and a close-up.
+        .filter((member) => (still.logs ?? still.inside?.focus) == null || !isRemovedMember(member))
         .filter(({ name }) => !ids.includes(`${still.sequence === undefined ? 'member' : 'lane'}:${name}`))
         .filter(({ name }) => still.world.members.every(({ replaces }) => replaces !== name))
         .map(({ name }) => `${name} is not drawn`),

@@ -14,6 +14,7 @@ import { coveringSeeds, fuzzSeeds } from '../support/seeds.ts'
 import { drawTestStage } from '../support/worlds.ts'
 import { minInsideHeight } from '../../src/renderer/layout/cutaway.ts'
 import { sampleTransitions } from '../support/sample-transitions.ts'
+import { TABS } from '../support/close-up-drawing.ts'
 
 /** Checks the motion inside a member frame by frame. tests/simulation/inside-true.test.ts checks what it shows. */
 
@@ -23,7 +24,7 @@ const SIZES = [
   { width: 1182, height: 548 },
   { width: 390, height: 500 },
   { width: 656, height: 450 },
-  { width: 390, height: minInsideHeight(390, true, null) },
+  { width: 390, height: minInsideHeight(390, TABS, { focus: null }) },
 ] as const
 /** The main marks of the pieces that stand for something stored. */
 const PIECE = /^(log:\d+:\d+|index:\d+:\d+|db:\d+:\d+|wal:[^:]+\.wal(:\d+:\w+:\d+:\d+)?)$/

@@ -19,6 +19,9 @@ export const STAGES = {
   phone: { width: 390, height: 500 },
 } as const
 
+/** The box that the view tabs take. */
+export const TABS = [{ x: 8, y: 8, width: 256, height: 44 }]
+
 /** Draws a sample's opened member in a close-up, below the view tabs. With `isResting`, no transition is under way. */
 export function drawCloseUp(
   { world, events, at, viewMs, subjects, storage, entries }: PlaybackSample,
@@ -41,7 +44,7 @@ export function drawCloseUp(
     {
       ...STILL_OPTIONS,
       size,
-      reserved: [{ x: 8, y: 8, width: 256, height: 44 }],
+      reserved: TABS,
       electionMicros: 1_000_000,
       isStill: isResting,
       emphasis,

@@ -181,6 +181,12 @@ export const picture = {
   legendDurable: 'on disk',
   legendBuffered: 'only in memory',
   // The WAL close-up
+  walOf: (p: { name: string }) => `${p.name}’s write-ahead log`,
+  walOfBrief: (p: { name: string }) => `${p.name}’s WAL`,
+  revisionsOf: (p: { name: string }) => `${p.name}’s revisions`,
+  revisionsOfBrief: (p: { name: string }) => `${p.name}’s keys`,
+  dbOf: (p: { name: string }) => `${p.name}’s db file`,
+  dbOfBrief: (p: { name: string }) => `${p.name}’s db`,
   walScaleNote: 'to scale; the small gray records hold the term, vote and commit index',
   walScaleBrief: 'small gray: term, vote and commit index',
   noWal: 'no WAL files',

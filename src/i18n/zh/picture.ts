@@ -158,6 +158,12 @@ export const picture: Catalog<'picture'> = {
   legendDurable: '已落盘',
   legendBuffered: '只在内存里',
   // The WAL close-up
+  walOf: (p) => `${p.name} 的预写式日志`,
+  walOfBrief: (p) => `${p.name} 的 WAL`,
+  revisionsOf: (p) => `${p.name} 的修订历史`,
+  revisionsOfBrief: (p) => `${p.name} 的键`,
+  dbOf: (p) => `${p.name} 的 db 文件`,
+  dbOfBrief: (p) => `${p.name} 的 db`,
   walScaleNote: '按字节比例绘制；灰色小记录保存任期、投票和提交索引',
   walScaleBrief: '灰色小记录：任期、投票和提交索引',
   noWal: '没有 WAL 文件',

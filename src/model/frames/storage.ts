@@ -7,9 +7,13 @@ import type { RevisionsCursor, RevisionsView } from './revisions.ts'
 /** The four quadrants of the inside view. `log` and `index` are in memory, and `wal` and `db` on disk. */
 export type StoragePart = 'log' | 'wal' | 'index' | 'db'
 
-/** The close-ups of the inside view, in which one structure fills the stage. */
+/** The views in which one structure of one member fills the stage beside the members. */
 export const CLOSE_UPS = ['wal', 'revisions', 'db'] as const
 export type CloseUp = (typeof CLOSE_UPS)[number]
+
+export function isCloseUp(view: string): view is CloseUp {
+  return CLOSE_UPS.some((one) => one === view)
+}
 
 /** A member that the stage shows from the inside: in a close-up, or with a null `focus` as an overview. */
 export interface OpenedMember {

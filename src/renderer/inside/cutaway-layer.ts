@@ -13,13 +13,14 @@ import type { Interior } from './overview-marks.ts'
 import { fittingLabel } from '../storage/piece-marks.ts'
 import { memberTitleMarks } from './member-title.ts'
 import { layoutPieces, logCellBox } from './pieces.ts'
-import { measureQuadrants, NARROW_HEADER, quadrantBox } from './quadrants.ts'
+import { measureQuadrants, quadrantBox } from './quadrants.ts'
 import { ackBarEnd, raftLogMarks } from './raft-log.ts'
 import { dimmingOf, panOf } from './subject.ts'
 import { blendStates, findPhase } from '../storage/choreography.ts'
 import { OVERVIEW_CHOREOGRAPHY, type OverviewState } from './transitions.ts'
 import { walMarks } from './wal.ts'
 import { DASH, FONT_SIZE, STROKE, WEIGHT } from '../graphics/measures.ts'
+import { powerButtonMarks } from '../ring/power-button.ts'
 
 const CONTENT_FADE_IN: Interval = { from: 0.6, to: 1 }
 const EMPTY_LABEL_FADE_IN: Interval = { from: 2 / 3, to: 1 }
@@ -32,7 +33,7 @@ const QUADRANT_MARKS: Readonly<Record<StoragePart, (interior: Interior) => reado
   db: dbMarks,
 }
 const DIRECTORIES: Partial<Record<StoragePart, string>> = { wal: 'wal/', db: 'snap/' }
-/** The pixels at the end of a heading that the zoom icon takes (ui/stage/inside/CameraControls.tsx). */
+/** The pixels at the end of a heading that the zoom icon takes (ui/stage/inside/OverviewLinks.tsx). */
 const ZOOM_ICON_WIDTH = 22
 /** The corner radius of an open cutaway in pixels, and the opacity of the veil over a dimmed quadrant. */
 const [CORNER, VEIL] = [18, 0.58]
@@ -87,6 +88,7 @@ function cutawayMarks(cutaway: Cutaway, context: DrawContext): readonly Mark[] {
   const contents = [
     ...(machine === null ? [] : contentMarks(cutaway, { context, quadrants, machine })),
     ...title,
+    ...(member === undefined ? [] : powerButtonMarks(member, context, cutaway)),
   ]
   return [
     shapeMark(item === undefined ? id : `member:${name}`, outline, { fill: 'bg1', item }),
@@ -97,7 +99,7 @@ function cutawayMarks(cutaway: Cutaway, context: DrawContext): readonly Mark[] {
       opacity: progressIn(CONTENT_FADE_IN, openness),
     }),
     shapeMark(`${id}:outline`, outline, {
-      stroke: 'i1',
+      stroke: member?.status === 'down' ? 'bad' : 'i1',
       width: STROKE.regular,
       dash: member?.status === 'down' ? DASH.long : [],
     }),
@@ -229,11 +231,10 @@ function applyArrowMarks(
   return transformMarks(marks, { x: (log.x + log.width + storeX) / 2, y: log.y + log.height / 2, opacity })
 }
 
-/** Draws the member's name, role and term: above a wide cutaway, and in the header of a narrow one. */
+/** Draws the member's name, role and term, after its power button. */
 function titleOf(cutaway: Cutaway, context: DrawContext): ReturnType<typeof memberTitleMarks> {
-  const { member, box, isNarrow } = cutaway
-  const at = isNarrow
-    ? { x: box.x + 12, y: box.y + NARROW_HEADER / 2 + 3 }
-    : { x: titleBox(cutaway).x + 10, y: box.y - 16 }
-  return memberTitleMarks(member, context, at, isNarrow ? 16 : 20, box.x + box.width - at.x - 140)
+  const { x, y, width, height } = titleBox(cutaway)
+  const indent = context.powerButtons === undefined ? 12 : 42
+  const room = (cutaway.isNarrow ? cutaway.box.width - 140 : width) - indent
+  return memberTitleMarks(cutaway.member, context, { x: x + indent, y: y + height / 2 + 3 }, 16, room)
 }

@@ -35,7 +35,7 @@ export function memberTitleMarks(
         x: after,
         y,
         size,
-        fill: 'i2',
+        fill: member.status === 'down' ? 'bad' : 'i2',
       }),
     ],
     text: [name, ...statuses.slice(0, 1)].join(' '),

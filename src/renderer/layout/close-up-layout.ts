@@ -1,11 +1,12 @@
 import type { Name } from '../../model/name.ts'
 import type { CloseUp } from '../../model/frames/storage.ts'
-import type { Box } from '../graphics/geometry.ts'
-import type { StageSize } from './layout-constraints.ts'
+import { clamp, lerpPoint, type Box, type Line, type Point } from '../graphics/geometry.ts'
+import { DISC_RADIUS, measureTopBar, type StageLayoutParams } from './layout-constraints.ts'
+import { assignSlots, fitDiscRadius, type Lineup } from './lineup.ts'
 
 /** The room that a close-up has, and the size of its text. Plain data, so it can be part of a layout's cache key. */
 export interface CloseUpSpace {
-  /** The box to fill, in stage pixels. The member's name and the floating controls are above it. */
+  /** The box to fill, in stage pixels. The panel's header is above it. */
   readonly area: Box
   /** Whether to use the layout for phones. */
   readonly isNarrow: boolean
@@ -17,86 +18,145 @@ export interface CloseUpSpace {
 export interface CloseUpLayout {
   readonly member: Name
   readonly focus: CloseUp
+  readonly panel: Box
+  /** The panel's first line, with the title and the actions. */
+  readonly header: Box
   readonly space: CloseUpSpace
-  /** The box of the member's name, which stands for the member as its disc does. */
-  readonly title: Box
-  /** Whether the name and the map share their line with the view tabs. */
-  readonly isBesideTabs: boolean
-  /** How far the camera has arrived, from 0 to 1. */
+  /** The point on the panel's edge that is nearest to its member. Null if the stage has no room for the members. */
+  readonly notch: Point | null
+  /** How far it has faded in, from 0 to 1. */
   readonly presence: number
 }
 
-/** A narrower stage, in pixels, gets the layout for phones. */
-const MIN_WIDE_WIDTH = 700
-/** The heights in pixels of the floating controls, and of the line with the member's name and the map. */
-const [CONTROLS_HEIGHT, HEADER_HEIGHT, BARE_HEADER_HEIGHT] = [54, 44, 30]
-/** Where the view tabs end, in pixels from the left, and the least width at which the header fits beside them. */
-const [TABS_END, MIN_ONE_LINE_WIDTH] = [274, 860]
+export interface CloseUpParams extends StageLayoutParams {
+  readonly member: Name
+  readonly focus: CloseUp
+  /** Whether the header has buttons. */
+  readonly canAct: boolean
+}
+
+/** On a narrower stage, in pixels, the members stand in a row. A narrower area gets the layout for phones. */
+const [MIN_COLUMN_WIDTH, MIN_WIDE_WIDTH] = [840, 660]
 /** The least height of a close-up's area, in pixels. A lower stage scrolls or is scaled down. */
 const MIN_AREA_HEIGHT = 280
+/** A higher panel, in pixels, has the full header even without buttons. */
+const MIN_ROOMY_HEIGHT = 460
+/** The height in pixels of the header, with and without buttons, and of the margin below the area. */
+const [HEADER_HEIGHT, BARE_HEADER_HEIGHT, BOTTOM] = [44, 30, 8]
+/** The most pixels between two members, their largest radius, and the gap between them and the panel. */
+const COLUMN = { pitch: 124, radius: 38, gap: 26 }
+const ROW = { pitch: 76, radius: 22, gap: 12, arcRoom: 22 }
+const ROW_HEIGHT = ROW.arcRoom + 2 * ROW.radius + ROW.gap
+/** The width in pixels at the end of the header that is left for the buttons. */
+export const ACTIONS_WIDTH = { wide: 340, narrow: 236 }
 
-/** Returns the top of the line with the member's name and the map, in stage pixels. */
-function closeUpHeaderTop(width: number, hasControls: boolean): number {
-  return !hasControls ? 0 : width < MIN_ONE_LINE_WIDTH ? CONTROLS_HEIGHT : CONTROLS_HEIGHT - HEADER_HEIGHT
+/**
+ * Returns the least height in pixels that a close-up needs. A narrow stage without any controls is a figure, which gives up
+ * its row of members instead.
+ */
+export function minCloseUpHeight(width: number, reserved: readonly Box[], canAct: boolean): number {
+  const top = measureTopBar(reserved)
+  const row = width < MIN_COLUMN_WIDTH && (canAct || top > 0) ? ROW_HEIGHT : 0
+  return top + row + (canAct ? HEADER_HEIGHT : BARE_HEADER_HEIGHT) + MIN_AREA_HEIGHT + BOTTOM
 }
 
-function areaTop(width: number, hasControls: boolean): number {
-  return (
-    closeUpHeaderTop(width, hasControls) +
-    (hasControls ? HEADER_HEIGHT : BARE_HEADER_HEIGHT) +
-    (width < MIN_WIDE_WIDTH ? -2 : 4)
-  )
-}
-
-/** Returns the least height in pixels that a close-up needs, on a stage of this width. */
-export function minCloseUpHeight(width: number, hasControls: boolean): number {
-  return areaTop(width, hasControls) + MIN_AREA_HEIGHT + 8
-}
-
+/** Lines up the members, and gives the rest of the stage to the panel. `groups` are as for `assignSlots`. */
 export function layoutCloseUp(
-  member: Name,
-  focus: CloseUp,
-  { width, height, isPresenting = false }: StageSize,
-  hasControls: boolean,
-): CloseUpLayout {
-  const isNarrow = width < MIN_WIDE_WIDTH
-  const [margin, top] = [isNarrow ? 8 : 20, areaTop(width, hasControls)]
-  const isBesideTabs = hasControls && width >= MIN_ONE_LINE_WIDTH
+  params: CloseUpParams,
+  groups: readonly (readonly number[])[],
+): Omit<Seats, 'panel'> & { readonly closeUp: CloseUpLayout } {
+  const { member, focus, size, canAct } = params
+  const { panel, ...seats } =
+    size.width < MIN_COLUMN_WIDTH ? seatInRow(params, groups) : seatInColumn(params, groups)
+  const padding = panel.width < MIN_WIDE_WIDTH ? 8 : 16
+  const header = {
+    x: panel.x + padding,
+    y: panel.y,
+    width: panel.width - 2 * padding,
+    height: canAct || panel.height > MIN_ROOMY_HEIGHT ? HEADER_HEIGHT : BARE_HEADER_HEIGHT,
+  }
+  const y = header.y + header.height
+  const space = {
+    area: { ...header, y, height: size.height - BOTTOM - y },
+    isNarrow: header.width < MIN_WIDE_WIDTH,
+    minFontSize: size.isPresenting === true ? 14 : 12,
+  }
+  const seat = seats.positions.get(member)
+  const notch =
+    seat === undefined ? null : seats.lineup.isRow ? { x: seat.x, y: panel.y } : { x: panel.x, y: seat.y }
+  return { ...seats, closeUp: { member, focus, panel, header, space, notch, presence: 1 } }
+}
+
+interface Seats {
+  readonly k: number
+  readonly positions: ReadonlyMap<Name, Point>
+  readonly partitionLines: readonly Line[]
+  readonly lineup: Lineup
+  readonly panel: Box
+}
+
+function seatInColumn(
+  { members, size: { width, height }, reserved }: CloseUpParams,
+  groups: readonly (readonly number[])[],
+): Seats {
+  const { length, centerOf, dividers } = assignSlots(groups)
+  const top = measureTopBar(reserved) + 2
+  const room = height - top - 12
+  const pitch = Math.min(COLUMN.pitch, room / length)
+  // The column's width does not depend on the members, so that the close-up stands still when one is added.
+  const [arcRoom, most] = [clamp(0.055 * width, 44, 80), Math.min(COLUMN.radius, 0.034 * width)]
+  const left = Math.round(arcRoom + 2 * most + COLUMN.gap)
+  const radius = Math.min(most, fitDiscRadius(pitch))
+  const yAt = (slots: number): number => top + 6 + room / 2 + (slots - length / 2) * pitch
+  const x = arcRoom + most
   return {
-    member,
-    focus,
-    space: {
-      area: { x: margin, y: top, width: width - 2 * margin, height: height - top - 8 },
-      isNarrow,
-      minFontSize: isPresenting ? 14 : 12,
-    },
-    title: {
-      x: isBesideTabs ? TABS_END : Math.max(0, margin - 10),
-      y: closeUpHeaderTop(width, hasControls),
-      width: hasControls
-        ? isNarrow
-          ? Math.min(150, width - 220)
-          : width < 1000
-            ? 200
-            : 300
-        : width - 2 * margin,
-      height: hasControls ? HEADER_HEIGHT : BARE_HEADER_HEIGHT,
-    },
-    isBesideTabs,
-    presence: 1,
+    k: radius / DISC_RADIUS,
+    positions: new Map(members.map((name, i) => [name, { x, y: yAt(centerOf(i)) }])),
+    partitionLines: dividers.map((at) => ({ x1: 8, y1: yAt(at), x2: left - 8, y2: yAt(at) })),
+    lineup: { isRow: false, arcRoom: x - radius, length: length * pitch },
+    panel: { x: left, y: top, width: width - left - 8, height: height - top - 4 },
   }
 }
 
-/** Returns the close-ups between two layouts: the camera leaves one and arrives at another. `share` runs from 0 to 1. */
+function seatInRow(
+  { members, size: { width, height }, reserved, canAct }: CloseUpParams,
+  groups: readonly (readonly number[])[],
+): Seats {
+  const { length, centerOf, dividers } = assignSlots(groups)
+  const top = measureTopBar(reserved)
+  const hasRow = canAct || top > 0 || height >= minCloseUpHeight(width, reserved, canAct) + ROW_HEIGHT
+  const pitch = Math.min(ROW.pitch, (width - 12) / length)
+  const radius = Math.min(ROW.radius, fitDiscRadius(pitch))
+  const xAt = (slots: number): number => width / 2 + (slots - length / 2) * pitch
+  const bottom = hasRow ? top + ROW_HEIGHT : 0
+  const y = bottom - ROW.gap - radius
+  return {
+    k: radius / DISC_RADIUS,
+    positions: new Map(hasRow ? members.map((name, i) => [name, { x: xAt(centerOf(i)), y }]) : []),
+    partitionLines: hasRow
+      ? dividers.map((at) => ({ x1: xAt(at), y1: top + 4, x2: xAt(at), y2: bottom - 4 }))
+      : [],
+    lineup: { isRow: true, arcRoom: y - radius - top + 4, length: length * pitch },
+    panel: { x: 2, y: bottom, width: width - 4, height: height - bottom - 2 },
+  }
+}
+
+/** Returns the close-ups between two layouts: one fades out as another fades in. `share` runs from 0 to 1. */
 export function blendCloseUps(
   from: readonly CloseUpLayout[] = [],
   to: readonly CloseUpLayout[] = [],
   share: number,
 ): readonly CloseUpLayout[] {
   const [before, after] = [from.at(-1), to.at(-1)]
-  if (before?.focus === after?.focus) return to
+  if (after !== undefined && before?.focus === after.focus)
+    return [{ ...after, notch: after.notch && lerpPoint(before.notch ?? after.notch, after.notch, share) }]
   return [
     ...(before === undefined ? [] : [{ ...before, presence: 1 - share }]),
     ...(after === undefined ? [] : [{ ...after, presence: share }]),
   ]
+}
+
+/** Returns how far the stage shows any close-up, from 0 to 1. */
+export function measureCloseUpPresence(closeUps: readonly CloseUpLayout[] = []): number {
+  return closeUps.reduce((sum, { presence }) => sum + presence, 0)
 }

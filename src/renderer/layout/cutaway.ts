@@ -2,7 +2,7 @@ import type { Name } from '../../model/name.ts'
 import type { CloseUp } from '../../model/frames/storage.ts'
 import { minCloseUpHeight } from './close-up-layout.ts'
 import { boxAround, clamp, lerp, lerpPoint, type Box, type Point } from '../graphics/geometry.ts'
-import { DISC_RADIUS, type StageSize } from './layout-constraints.ts'
+import { DISC_RADIUS, measureTopBar, type StageLayoutParams } from './layout-constraints.ts'
 
 /** The half of a narrow cutaway that is in view: the Raft log and the WAL, or the key index and the db. */
 export type CutawayHalf = 'log' | 'store'
@@ -14,7 +14,7 @@ export interface Cutaway {
   readonly box: Box
   /** Whether only one half fits. The peers are then above it, and otherwise to its left. */
   readonly isNarrow: boolean
-  /** The top of the area for the clients and peers, below any controls that float there. */
+  /** The top of the area for the clients and peers, below any controls and a wide cutaway's name. */
   readonly rimY: number
   /** How far it has grown out of its disc, `seat`, from 0 to 1. */
   readonly openness: number
@@ -26,38 +26,41 @@ export interface Cutaway {
 
 /** A narrower stage, in pixels, has no room for both halves. */
 const MIN_WIDE_WIDTH = 1000
-/** Pixels at the top that the view's controls take, and at the left for the clients and peers. */
+/** The least pixels above a wide cutaway, and those at its left for its name, the clients and the peers. */
 const [TOP, RIM] = [56, 176]
-/** Where the view tabs end, in pixels from the left. */
-const TABS_END = 274
+const TITLE_HEIGHT = 44
 
 /** Returns the least height in pixels that the overview or a close-up needs, on a stage of this width. */
-export function minInsideHeight(width: number, hasControls: boolean, focus: CloseUp | null): number {
-  if (focus !== null) return minCloseUpHeight(width, hasControls)
-  return width < MIN_WIDE_WIDTH ? 364 + (hasControls ? TOP : 0) : 350
+export function minInsideHeight(
+  width: number,
+  reserved: readonly Box[],
+  { focus, canAct = false }: { readonly focus: CloseUp | null; readonly canAct?: boolean },
+): number {
+  if (focus !== null) return minCloseUpHeight(width, reserved, canAct)
+  return width < MIN_WIDE_WIDTH ? 364 + measureTopBar(reserved) : 350
 }
 
 /** Opens `member`, and lines up the other members beside or above it. Its own position is where its messages arrive. */
 export function layoutCutaway(
-  members: readonly Name[],
+  { members, size: { width, height }, reserved }: StageLayoutParams,
   member: Name,
   half: CutawayHalf | null,
-  { width, height }: StageSize,
-  hasControls: boolean,
 ): { readonly k: number; readonly positions: ReadonlyMap<Name, Point>; readonly cutaway: Cutaway } {
   const peers = members.filter((name) => name !== member)
   const isNarrow = width < MIN_WIDE_WIDTH
-  const rimY = hasControls ? TOP : isNarrow ? 0 : 8
+  const barBottom = measureTopBar(reserved)
+  const hasControls = barBottom > 0
+  const rimY = isNarrow ? barBottom : Math.max(8, barBottom) + TITLE_HEIGHT
   // The clients' cards are above the peers, or on a narrow stage to their right.
   const start = isNarrow
     ? 6
-    : Math.max(TOP + clamp((hasControls ? 0.24 : 0.34) * height, 100, 170), height - 40 - 128 * peers.length)
+    : Math.max(rimY + clamp((hasControls ? 0.18 : 0.34) * height, 90, 170), height - 40 - 128 * peers.length)
   const pitch = Math.min(
     isNarrow ? (hasControls ? 72 : 46) : 128,
     ((isNarrow ? width - 6 : height - 8) - start) / Math.max(1, peers.length),
   )
   const radius = clamp(pitch / 2 - (isNarrow ? 3 : 8), 12, isNarrow ? (hasControls ? 20 : 18) : 44)
-  const top = isNarrow ? rimY + Math.max(54, 2 * radius + 14) : TOP
+  const top = isNarrow ? rimY + Math.max(54, 2 * radius + 14) : Math.max(TOP, barBottom)
   const box = isNarrow
     ? { x: 4, y: top, width: width - 8, height: height - top - 4 }
     : { x: RIM, y: top, width: width - RIM - 20, height: height - top - 10 }
@@ -117,8 +120,9 @@ export function blendCutaways(from: Seats, to: Seats, share: number): readonly C
 
 /** Returns the box of an opened member's name, which stands for the member as its disc does. */
 export function titleBox({ box, isNarrow, rimY }: Cutaway): Box {
-  const wideX = rimY === TOP ? TABS_END : box.x + 14
-  return { x: isNarrow ? box.x : wideX, y: box.y - (isNarrow ? 0 : 46), width: 200, height: 44 }
+  return isNarrow
+    ? { x: box.x, y: box.y, width: 200, height: TITLE_HEIGHT }
+    : { x: 0, y: rimY - TITLE_HEIGHT, width: RIM - 4, height: TITLE_HEIGHT }
 }
 
 /** Returns the box that a cutaway has in this frame. */

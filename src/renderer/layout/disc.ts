@@ -4,6 +4,7 @@ import type { StageLayer } from '../../model/frames/layers.ts'
 import { clamp, type Box } from '../graphics/geometry.ts'
 import { DISC_RADIUS } from './layout-constraints.ts'
 import type { StageLayout } from './layout.ts'
+import { measureCloseUpPresence } from './close-up-layout.ts'
 
 /** Where the parts of a member go, in pixels from the center of its disc. The same for all members. */
 export interface DiscMetrics {
@@ -38,12 +39,19 @@ export const TAIL_FADE_OUT: Interval = { from: 0, to: 0.35 }
  * @param digits The length of the highest log index, which sets the width of a tile.
  */
 export function measureDisc(
-  { k, minFontSize, cutaways = [], logs }: Pick<StageLayout, 'k' | 'minFontSize' | 'cutaways' | 'logs'>,
+  {
+    k,
+    minFontSize,
+    cutaways = [],
+    closeUps,
+    logs,
+  }: Pick<StageLayout, 'k' | 'minFontSize' | 'cutaways' | 'closeUps' | 'logs'>,
   has: (layer: StageLayer) => boolean,
   digits: number,
 ): DiscMetrics {
   const r = DISC_RADIUS * k
-  if (logs !== undefined && logs.openness >= TAIL_FADE_OUT.to) return measureRowDisc(r, minFontSize)
+  if ((logs?.openness ?? 0) + measureCloseUpPresence(closeUps) >= TAIL_FADE_OUT.to)
+    return measureRowDisc(r, minFontSize)
   const isSmall = r < 5.2 * minFontSize
   const hasTiles = isSmall && has('index')
   const hasStatus = r >= 3.2 * minFontSize
@@ -108,7 +116,7 @@ export function measureTimerDisc({ k, minFontSize }: Pick<StageLayout, 'k' | 'mi
   }
 }
 
-/** Lays out a disc in the Logs view, whose entries are beside it. */
+/** Lays out a disc in the Logs view or at a close-up, whose entries are beside it. */
 function measureRowDisc(r: number, minFontSize: number): DiscMetrics {
   const hasStatus = r >= 2.4 * minFontSize
   const nameSize = clamp(0.48 * r, minFontSize, 24)

@@ -81,3 +81,11 @@ export function memberRingTopOffsets({ reserved, size }: StageLayoutParams): rea
   const under = reserved.filter((box) => box.y < size.height / 4).map((box) => box.y + box.height)
   return under.length === 0 ? [0] : [0, Math.max(...under)]
 }
+
+/** A floating control that begins within this many pixels of the stage's top is one of the bar there. */
+const TOP_BAR_REACH = 80
+
+/** Returns the y at which the tabs and the status end, or 0 if the stage has none. */
+export function measureTopBar(reserved: readonly Box[]): number {
+  return Math.max(0, ...reserved.filter(({ y }) => y < TOP_BAR_REACH).map(({ y, height }) => y + height))
+}

@@ -1,6 +1,5 @@
 import type { Name } from '../../model/name.ts'
-import type { OpenedMember } from '../../model/frames/storage.ts'
-import { layoutCloseUp, type CloseUpLayout } from './close-up-layout.ts'
+import { layoutCloseUp, type CloseUpLayout, type CloseUpParams } from './close-up-layout.ts'
 import { clamp, type Box, type Line, type Point, distanceToLine, polarToPoint } from '../graphics/geometry.ts'
 import { layoutTwoWayPartition, layoutPartitionInPlace } from './partition-layout.ts'
 import { arrangeMembersInRing, fitEllipse, pointsOnEllipse } from './ring-layout.ts'
@@ -14,6 +13,7 @@ import {
 } from './layout-constraints.ts'
 import { layoutCutaway, type Cutaway, type CutawayHalf } from './cutaway.ts'
 import { layoutLogRows, type LogsLayout, type LogsLayoutParams } from './logs-layout.ts'
+import type { Lineup } from './lineup.ts'
 
 /** Positions and scale of the members and partition lines on the stage. A pure function of `StageLayoutParams`. */
 export interface StageLayout {
@@ -29,10 +29,12 @@ export interface StageLayout {
   readonly minFontSize: number
   /** The opened member. While the view changes, there may be one that closes and one that opens. */
   readonly cutaways?: readonly Cutaway[]
-  /** The close-up that covers the opened member. While the camera moves, there may be two. */
+  /** The close-up beside the members. While the view changes, there may be two. */
   readonly closeUps?: readonly CloseUpLayout[]
   /** Set in the Logs view, and while it opens or closes. */
   readonly logs?: LogsLayout | undefined
+  /** Set in the Logs view and in a close-up, and while they open or close. */
+  readonly lineup?: Lineup | undefined
 }
 
 /** Minimum font sizes in pixels. The presentation size becomes 26 px after zooming. */
@@ -81,14 +83,20 @@ export function layoutStage(input: StageLayoutParams): StageLayout {
   return toStageLayout(input, placement, k)
 }
 
-/** Lays out the inside view. A close-up keeps the overview's layout beneath it, for the camera to zoom from. */
-export function layoutInside(
+/** Lays out a close-up and the members beside it. */
+export function layoutCloseUpStage(input: CloseUpParams): StageLayout {
+  const { closeUp, ...seats } = layoutCloseUp(input, groupsOf(input))
+  const { size, reserved } = input
+  return { ...seats, size, reserved, minFontSize: closeUp.space.minFontSize, closeUps: [closeUp] }
+}
+
+/** Lays out the overview of a member. */
+export function layoutOverview(
   input: StageLayoutParams,
-  { member, focus }: OpenedMember,
+  member: Name,
   half: CutawayHalf | null,
 ): StageLayout {
-  const hasControls = input.reserved.length > 0
-  const { k, positions, cutaway } = layoutCutaway(input.members, member, half, input.size, hasControls)
+  const { k, positions, cutaway } = layoutCutaway(input, member, half)
   const { size } = input
   const covered = [
     { x: 0, y: 0, width: size.width, height: cutaway.isNarrow ? size.height : cutaway.box.y - 10 },
@@ -100,7 +108,6 @@ export function layoutInside(
     positions,
     reserved,
     cutaways: [cutaway],
-    closeUps: focus === null ? [] : [layoutCloseUp(member, focus, size, hasControls)],
   }
 }
 

@@ -2,6 +2,7 @@ import type { Name } from '../../model/name.ts'
 import { clamp, lerp, type Box, type Line, type Point } from '../graphics/geometry.ts'
 import { DISC_RADIUS, type StageLayoutParams } from './layout-constraints.ts'
 import { NARROW_STAGE_WIDTH } from '../graphics/measures.ts'
+import { assignSlots, fitDiscRadius, type Lineup } from './lineup.ts'
 
 /** The areas of the Logs view, in stage pixels. They depend on the stage and the members, and never on the logs. */
 export interface LogsLayout {
@@ -10,8 +11,6 @@ export interface LogsLayout {
   /** The distance between two rows on one side of a partition, and the height of a cell. */
   readonly rowPitch: number
   readonly cellHeight: number
-  /** The width of the area left of the discs in which messages travel. */
-  readonly arcWidth: number
   /** The distance between a disc and its row. */
   readonly discGap: number
   /** Whether text goes below the rows instead of beside them. */
@@ -34,18 +33,13 @@ export interface LogsLayoutParams extends StageLayoutParams {
 
 /** Heights in pixels. */
 export const LINE_HEIGHT = 28
-const [HEADER_HEIGHT, NOTE_HEIGHT, CARD_HEIGHT, CROWN_HEIGHT] = [24, 32, 156, 13]
+const [HEADER_HEIGHT, NOTE_HEIGHT, CARD_HEIGHT] = [24, 32, 156]
 /** A narrow stage gets a gutter only if its rows keep this pitch, in pixels. */
 const MIN_PITCH_WITH_GUTTER = 40
-/** The extra distance between the sides of a partition, as a share of a row's. */
-const SIDE_GAP = 0.34
 /** The width in pixels of the ticks and the bracket on a narrow stage. */
 const NARROW_BRACKET_WIDTH = 38
 
-/**
- * Lays out one row per member. `groups` holds the sides of a partition as indexes into `members`. Rows keep their order,
- * except that each side is gathered so that one line can separate it.
- */
+/** Lays out one row per member. `groups` holds the sides of a partition as indexes into `members`. */
 export function layoutLogRows(
   { members, size, reserved, notation, hasNote }: LogsLayoutParams,
   groups: readonly (readonly number[])[],
@@ -53,6 +47,7 @@ export function layoutLogRows(
   readonly k: number
   readonly positions: ReadonlyMap<Name, Point>
   readonly partitionLines: readonly Line[]
+  readonly lineup: Lineup
   readonly logs: LogsLayout
 } {
   const { width, height } = size
@@ -63,12 +58,9 @@ export function layoutLogRows(
   const count = Math.max(1, members.length)
   const hasGutterBelow = isNarrow && height - top - CARD_HEIGHT >= count * MIN_PITCH_WITH_GUTTER
   const room = height - top - (hasGutterBelow ? CARD_HEIGHT + 6 : LINE_HEIGHT + 4)
-  const slots = count + SIDE_GAP * (groups.length - 1)
+  const { length: slots, centerOf, dividers } = assignSlots(groups)
   const rowPitch = clamp(room / slots, 12, isNarrow ? 84 : Math.max(112, height / 6))
-  const radius = Math.min(
-    clamp((rowPitch - CROWN_HEIGHT) / 2, 0.38 * rowPitch, 0.41 * rowPitch),
-    isNarrow ? 24 : 0.04 * width + 4,
-  )
+  const radius = Math.min(fitDiscRadius(rowPitch), isNarrow ? 24 : 0.04 * width + 4)
   const arcWidth = isNarrow ? clamp(0.08 * width, 26, 48) : clamp(0.1 * width, 56, 130)
   const gutterWidth = isNarrow
     ? NARROW_BRACKET_WIDTH
@@ -86,29 +78,25 @@ export function layoutLogRows(
     width: gutterWidth - 26,
     height: seatTop - controlsBottom - 8,
   }
-  const sides = groups
-    .map((group) => group.toSorted((a, b) => a - b))
-    .sort((a, b) => (a[0] ?? 0) - (b[0] ?? 0))
-  const order = sides.flat()
-  const rowTop = (member: number): number =>
-    y + (order.indexOf(member) + SIDE_GAP * sides.findIndex((side) => side.includes(member))) * rowPitch
   const lineEnd = isNarrow ? width : cells.x + cells.width + NARROW_BRACKET_WIDTH
   return {
     k: radius / DISC_RADIUS,
     positions: new Map(
-      members.map((name, i) => [name, { x: arcWidth + radius, y: rowTop(i) + rowPitch / 2 }]),
+      members.map((name, i) => [name, { x: arcWidth + radius, y: y + centerOf(i) * rowPitch }]),
     ),
-    partitionLines: sides.slice(1).map(([first = 0]) => {
-      const lineY = rowTop(first) - (SIDE_GAP / 2) * rowPitch
-      return { x1: 0, y1: lineY, x2: lineEnd, y2: lineY }
-    }),
+    partitionLines: dividers.map((at) => ({
+      x1: 0,
+      y1: y + at * rowPitch,
+      x2: lineEnd,
+      y2: y + at * rowPitch,
+    })),
+    lineup: { isRow: false, arcRoom: arcWidth, length: cells.height },
     logs: {
       cells,
       rowPitch,
       cellHeight: Math.round(
         Math.min(isNarrow ? 50 : 76, rowPitch * (rowPitch < 60 && !notation ? 0.74 : 0.64)),
       ),
-      arcWidth,
       discGap,
       isNarrow,
       gutter: isNarrow ? (hasGutterBelow ? below : null) : beside,
@@ -142,19 +130,4 @@ export function blendLogsLayouts(
     cellHeight: lerp(from.cellHeight, to.cellHeight, share),
     openness: lerp(from.openness, to.openness, share),
   }
-}
-
-/** A quadratic Bézier curve. */
-export interface Arc {
-  readonly start: Point
-  readonly control: Point
-  readonly end: Point
-}
-
-/** Returns the arc that links two discs of radius `radius`, given by their centers. The longer it is, the more it bulges. */
-export function arcBetween({ arcWidth, cells }: LogsLayout, radius: number, from: Point, to: Point): Arc {
-  const rim = ({ x, y }: Point): Point => ({ x: x - radius - 3, y })
-  const [start, end] = [rim(from), rim(to)]
-  const bulge = (arcWidth - 10) * lerp(0.25, 1, clamp(Math.abs(to.y - from.y) / (0.8 * cells.height)))
-  return { start, end, control: { x: (start.x + end.x) / 2 - 2 * bulge, y: (start.y + end.y) / 2 } }
 }

@@ -18,17 +18,23 @@ import { shapeMark, termFillColor, textMark, transformMarks, type Mark } from '.
 import { ballotPath } from '../shared/quorum-bar.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../graphics/text-width.ts'
 import { measureTicks } from './bracket.ts'
-import { arcBetween, type Arc } from '../layout/logs-layout.ts'
-import { getLogGrid, type LogGrid } from './grid.ts'
+import { arcBetween, type Arc, type Lineup } from '../layout/lineup.ts'
+import { getLogGrid } from './grid.ts'
 import { DASH, STROKE, WEIGHT } from '../graphics/measures.ts'
+import { measureCloseUpPresence } from '../layout/close-up-layout.ts'
+import { measureTopBar } from '../layout/layout-constraints.ts'
 
 /** Draws the arcs of each leader and candidate, and those that carry a message, are cut or link a decision's members. */
 export const arcsLayer: DrawPass = (context) => {
-  const table = getLogGrid(context)
-  if (table === null) return []
   const { world, flights, at, disc, layout } = context
+  const { lineup } = layout
+  if (lineup === undefined) return []
   const { callout } = context.motion
-  const rows = table.rows.filter(({ member }) => !isRemovedMember(member) || member.status !== 'down')
+  const rows = world.members
+    .filter(
+      (member) => layout.positions.has(member.name) && (!isRemovedMember(member) || member.status !== 'down'),
+    )
+    .map((member) => ({ member, presence: layout.presence?.get(member.name) ?? 1 }))
   const marks = rows.flatMap(({ member: a, presence }, i) =>
     rows.slice(i + 1).flatMap(({ member: b, presence: otherPresence }) => {
       const joins = (one: string, other: string): boolean =>
@@ -48,7 +54,7 @@ export const arcsLayer: DrawPass = (context) => {
         world.links.groups?.some((group) => group.includes(a.name) !== group.includes(b.name)) === true
       // Across a partition, a whole side of candidates would only add clutter.
       if (isSplit && a.role !== 'leader' && b.role !== 'leader') return []
-      const { start, control, end } = arcBetween(table.layout, disc.radius, from, to)
+      const { start, control, end } = arcBetween(lineup, disc.radius, from, to)
       const id = `link:${a.name}:${b.name}`
       return [
         shapeMark(id, curvePath(start, control, end), {
@@ -65,22 +71,26 @@ export const arcsLayer: DrawPass = (context) => {
       ]
     }),
   )
-  return transformMarks(marks, { ...ORIGIN, opacity: table.opacity })
+  const opacity = Math.max(getLogGrid(context)?.opacity ?? 0, measureCloseUpPresence(layout.closeUps))
+  return transformMarks(marks, { ...ORIGIN, opacity })
 }
 
-/** Draws a partition as a line between its sides' rows, which fades in and out as they glide. */
+/** Draws a partition as a line between its sides, which fades in and out as they glide. */
 export const partitionLinesLayer: DrawPass = (context) => {
   const { from, to, share } = context.glide
-  const table = getLogGrid(context)
-  const isHealed = to.partitionLines.length === 0 || to.logs === undefined
-  const { partitionLines, logs } = isHealed ? from : to
-  if (table === null || logs === undefined) return []
+  const isHealed = to.partitionLines.length === 0 || to.lineup === undefined
+  const { partitionLines, lineup, logs } = isHealed ? from : to
+  if (lineup === undefined) return []
   const text = context.t(context.powerButtons === undefined ? 'partition' : 'clickToHeal')
   const size = context.layout.minFontSize + 0.5
   const marks = partitionLines.flatMap((line, i) => {
-    const hasLabel = 1.3 * logs.rowPitch - logs.cellHeight >= size + 6
+    const hasLabel = logs !== undefined && 1.3 * logs.rowPitch - logs.cellHeight >= size + 6
     const width = hasLabel ? estimateTextWidth(text, size, WEIGHT.medium) + 14 : 18
-    const box = boxAround({ x: logs.cells.x + 8 + width / 2, y: line.y1 }, width, size + 2)
+    const box = boxAround(
+      { x: logs === undefined ? line.x1 : logs.cells.x + 8 + width / 2, y: line.y1 },
+      width,
+      size + 2,
+    )
     const item = i === 0 && !isHealed ? ({ kind: 'partition', text, box } as const) : undefined
     const { x, y } = boxCenter(box)
     return [
@@ -102,31 +112,40 @@ export const partitionLinesLayer: DrawPass = (context) => {
         : []),
     ]
   })
-  const isSame = from.partitionLines.length === to.partitionLines.length && from.logs !== undefined
+  const isSame = from.partitionLines.length === to.partitionLines.length && from.lineup !== undefined
   return transformMarks(marks, { ...ORIGIN, opacity: isHealed ? 1 - share : isSame ? 1 : share })
 }
 
 /**
  * Returns the path of a message that does not travel along a column, or null if one of its ends is not on the stage.
- * Raft's messages take the arcs. A client's, and a proposal, travel beyond the ends of the rows.
+ * Raft's messages take the arcs. A client's, and a proposal, travel beyond the ends of the rows, or to the side of a
+ * close-up's members.
  */
-export function findLogsPath(flight: Flight, glyph: Box, table: LogGrid, context: DrawContext): Arc | null {
+export function findLineupPath(flight: Flight, glyph: Box, lineup: Lineup, context: DrawContext): Arc | null {
+  const table = getLogGrid(context)
   const { layout, cards, disc, size } = context
   const [from, to] = [flight.from, flight.to].map((name) => layout.positions.get(name))
   const keepOnStage = ({ x, y }: Point): Point => ({
     x: clamp(x, glyph.width / 2 + 2, size.width - glyph.width / 2 - 2),
     y,
   })
-  const cell = table.boxOf(flight.from, flight.index)
+  const cell = table?.boxOf(flight.from, flight.index)
   // When a commit is featured, an ack swings from its entry toward the leader's row, and into its place in the leader's tally.
-  if (isFeatured(context, 'commit') && flight.type === 'MsgAppResp' && cell !== null && to !== undefined) {
+  if (
+    isFeatured(context, 'commit') &&
+    flight.type === 'MsgAppResp' &&
+    table !== null &&
+    cell != null &&
+    to !== undefined
+  ) {
     const { x, y } = boxCenter(cell)
     const end = { x: measureTicks(table).x, y }
     const start = { x, y: y + (Math.sign(to.y - y) * cell.height) / 2 }
     return { start, end, control: { x: end.x, y: y + Math.sign(to.y - y) * 0.8 * table.layout.rowPitch } }
   }
-  if (from !== undefined && to !== undefined && flight.type !== 'MsgProp') {
-    const arc = arcBetween(table.layout, disc.radius, from, to)
+  if (from !== undefined && to !== undefined && (flight.type !== 'MsgProp' || table === null)) {
+    const arc = arcBetween(lineup, disc.radius, from, to)
+    if (lineup.isRow) return arc
     const shift = (point: Point): Point => keepOnStage({ x: point.x - glyph.width / 2, y: point.y })
     const [start, end] = [shift(arc.start), shift(arc.end)]
     // A quadratic curve reaches halfway to its control point.
@@ -136,6 +155,22 @@ export function findLogsPath(flight: Flight, glyph: Box, table: LogGrid, context
   const member = from ?? to
   if (member === undefined || (flight.type === 'MsgProp' && (from === undefined || to === undefined)))
     return null
+  if (table === null) {
+    const [near, far] = lineup.isRow
+      ? [
+          { x: member.x, y: member.y - disc.radius },
+          { x: member.x < size.width / 2 ? size.width : 0, y: member.y - disc.radius - 8 },
+        ]
+      : [
+          { x: member.x - disc.radius - glyph.width / 2, y: member.y },
+          { x: 0, y: measureTopBar(context.reserved) + glyph.height },
+        ]
+    const [start, end] = [
+      keepOnStage(from === undefined ? far : near),
+      keepOnStage(from === undefined ? near : far),
+    ]
+    return { start, end, control: lerpPoint(start, end, 0.5) }
+  }
   const pointOf = (name: string, center: Point | undefined): Point => {
     if (center !== undefined) return keepOnStage({ x: table.right + glyph.width / 2 + 4, y: center.y })
     const card = cards.find(({ client }) => client === name)
@@ -155,15 +190,16 @@ export function findLogsPath(flight: Flight, glyph: Box, table: LogGrid, context
 
 /**
  * Draws a vote request around the origin, as a ballot with the index and the term's color of the candidate's last entry.
- * Returns null for any other message, and outside the Logs view.
+ * Returns null for any other message, and unless the members stand in a line.
  */
 export function voteRequestGlyph(
   { id, type, index, logTerm }: Flight,
   context: DrawContext,
 ): { readonly marks: readonly Mark[]; readonly box: Box } | null {
   const { layout, t } = context
-  if (layout.logs === undefined || (type !== 'MsgVote' && type !== 'MsgPreVote')) return null
-  const size = messageScale(context) * (layout.minFontSize + (layout.logs.isNarrow ? 0 : 2.5))
+  if (layout.lineup === undefined || (type !== 'MsgVote' && type !== 'MsgPreVote')) return null
+  const size =
+    messageScale(context) * (layout.minFontSize + ((layout.logs?.isNarrow ?? layout.lineup.isRow) ? 0 : 2.5))
   const text = `${index}?`
   const box = boxAround(ORIGIN, estimateTextWidth(text, size, WEIGHT.bold) + 0.8 * size, 1.9 * size)
   const isPreVote = type === 'MsgPreVote'

@@ -101,7 +101,7 @@ function indexMarks(
   const title = textMark('index', t('index'), {
     ...paint,
     // The first row's crown rises to the right of it.
-    x: Math.min(free - 6, layout.arcWidth + 0.5 * disc.radius - 4),
+    x: Math.min(free - 6, layout.cells.x - layout.discGap - 1.5 * disc.radius - 4),
     anchor: 'end',
     size: minFontSize + 0.5,
   })

@@ -5,9 +5,11 @@ import type { StageLayout } from '../layout/layout.ts'
 import { formatRequestState, listCommandForms } from '../shared/request-text.ts'
 import { estimateTextWidth } from '../graphics/text-width.ts'
 import { FONT_SIZE, WEIGHT } from '../graphics/measures.ts'
+import { ACTIONS_WIDTH } from '../layout/close-up-layout.ts'
 
 /** The height of a card and the gap between its texts, in pixels. */
 const [HEIGHT, GAP] = [22, 8]
+const CLOSE_UP_TITLE_WIDTH = 230
 
 /** The place for one-line cards: they are stacked up from `bottom`, end at `right`, and are at most `room` pixels wide. */
 interface StripArea {
@@ -20,10 +22,10 @@ interface StripArea {
   readonly isRow?: true
 }
 
-/** Returns the area in the Logs view's footer or above a narrow cutaway, or null if the layout has room for whole cards. */
+/** Returns the area in the Logs view's footer, in a close-up's header or above a narrow cutaway, or null if the layout has room for whole cards. */
 export function findStripArea(
-  { cutaways, logs, positions, k, size, minFontSize }: StageLayout,
-  { rulesOff }: DrawInputs,
+  { cutaways, closeUps, logs, positions, k, size, minFontSize }: StageLayout,
+  { rulesOff, isFreePlay }: DrawInputs,
 ): StripArea | null {
   if (logs !== undefined) {
     const { footer, gutter, isNarrow } = logs
@@ -41,6 +43,15 @@ export function findStripArea(
       }
     return { ...common, bottom: footer.y + 92, room: gutter === null ? 0 : footer.width }
   }
+  const header = closeUps?.at(-1)?.header
+  if (header !== undefined)
+    return {
+      right: header.x + header.width - ACTIONS_WIDTH.wide,
+      bottom: header.y + (header.height + HEIGHT) / 2 + 2,
+      room: isFreePlay ? header.width - ACTIONS_WIDTH.wide - CLOSE_UP_TITLE_WIDTH : 0,
+      count: 1,
+      fontSize: FONT_SIZE.tiny,
+    }
   const cutaway = cutaways?.at(-1)
   if (cutaway?.isNarrow !== true) return null
   const peers = [...positions.values()].filter(({ y }) => y < cutaway.box.y)

@@ -82,7 +82,7 @@ export const clientsLayer: DrawPass = (context) => [
   ...context.cards.flatMap(({ client, box }) => {
     const request = context.world.clients.find(({ name }) => name === client)?.requests.at(-1)
     const target =
-      request?.state === 'waiting' && client !== WORKLOAD_CLIENT_NAME && context.layout.logs === undefined
+      request?.state === 'waiting' && client !== WORKLOAD_CLIENT_NAME && context.layout.lineup === undefined
         ? context.layout.positions.get(request.to)
         : undefined
     if (target === undefined) return []
@@ -101,7 +101,7 @@ function cardOpenness(name: Name, context: DrawContext): number {
   const client = world.clients.find((one) => one.name === name)
   const isPointedAt = [selection, hover].some((target) => target?.kind === 'client' && target.client === name)
   if (client === undefined) return 1
-  if (!isFreePlay || inside !== undefined || isPointedAt) return 1
+  if (!isFreePlay || inside?.focus === null || isPointedAt) return 1
   const isWorkload = name === WORKLOAD_CLIENT_NAME
   // A card that opened again for each request of a busy client would never be readable.
   const [previous, latest] = client.requests.slice(-2).map(({ sentAt }) => viewMs(sentAt))
@@ -149,7 +149,7 @@ function cardMarks(
   const isQuiet = client === WORKLOAD_CLIENT_NAME
   const isAlert = !isQuiet && all.at(-1)?.style === 'alert'
   const disappears =
-    isQuiet || client === USER_CLIENT_NAME || layout.logs !== undefined || emphasis.mode === 'spotlight'
+    isQuiet || client === USER_CLIENT_NAME || layout.lineup !== undefined || emphasis.mode === 'spotlight'
   const unfolded = disappears ? 1 : easeCubicInOut(progressIn(CARD_UNFOLD, openness))
   const requestsOpacity = disappears ? 1 : progressIn(REQUESTS_FADE_IN, openness)
   const lines = requestsOpacity > 0 ? all : all.slice(0, 1)

@@ -67,6 +67,7 @@ export function describeMessage(flight: Flight, context: DrawContext): MessageSt
         const isNotable =
           flight.commit > (to?.commit ?? 0) &&
           !context.disc.hasTiles &&
+          context.inside?.focus == null &&
           context.motion.quorumChange === null &&
           !isHousekeepingAt(flight.commit, from, context)
         return ifAll(
@@ -98,8 +99,8 @@ export function describeMessage(flight: Flight, context: DrawContext): MessageSt
       }
     }
     case 'MsgAppResp': {
-      // A narrow Logs view has no room for words beside its discs.
-      if (reject && context.layout.logs?.isNarrow === true)
+      // A close-up and a narrow Logs view have no room for words beside their discs.
+      if (reject && (context.layout.logs?.isNarrow ?? context.layout.lineup !== undefined))
         return { shape: 'answer', text: '', counts: false }
       if (reject)
         return ifAll(
@@ -199,13 +200,14 @@ function isRepeatedAck({ id, from, index, term }: Flight, { events }: DrawContex
 
 /**
  * Shortens all but one copy of a broadcast among many small discs, where the copies would pile up. A token then shows
- * its index, as its row does. Returns null for any other message.
+ * its index, as its row does, and as all copies do beside a close-up. Returns null for any other message.
  */
 function shortLabel(
   { type, from, to }: Flight,
   style: MessageStyle,
-  { disc, layout }: DrawContext,
+  { disc, layout, inside }: DrawContext,
 ): string | null {
+  if (inside?.focus != null && type === 'MsgApp' && style.shape === 'token') return String(style.index)
   const seats = [...layout.positions.keys()]
   if (!disc.hasTiles || seats.length <= 5) return null
   // The copy that crosses the ring has the most room.

@@ -24,7 +24,7 @@ import {
 } from '../graphics/geometry.ts'
 import { isFlightRelevantToCaption, isFeatured, isOutlining } from '../shared/emphasis.ts'
 import { findEntrySlot } from './log-tail.ts'
-import { findLogsPath, voteRequestGlyph } from '../logs/arcs.ts'
+import { findLineupPath, voteRequestGlyph } from '../logs/arcs.ts'
 import { getLogGrid } from '../logs/grid.ts'
 import { findSnapshotTransfers, transferMarks } from '../logs/transfers.ts'
 import {
@@ -268,11 +268,7 @@ function messageMarks(flight: Flight, style: MessageStyle, context: DrawContext)
     const launched = easeCubicOut(
       clamp(
         sinceMs /
-          clamp(
-            viewMs(end) - viewMs(leavesAt),
-            1,
-            context.inside?.member === flight.from ? CROSSING_MS : LAUNCH_MS,
-          ),
+          clamp(viewMs(end) - viewMs(leavesAt), 1, isCutOpen(flight.from, context) ? CROSSING_MS : LAUNCH_MS),
       ),
     )
     const isCrowded = wasDiscCrowded(flight.from, flight.sent.at, context)
@@ -316,7 +312,7 @@ function messageMarks(flight: Flight, style: MessageStyle, context: DrawContext)
   const progress = age(end) / landingMs(flight, context)
   const row = style.shape === 'token' ? rowCenter(flight.to, style.index, context) : null
   const cell =
-    style.shape === 'answer' && style.counts && layout.logs === undefined
+    style.shape === 'answer' && style.counts && layout.lineup === undefined
       ? (context.insideView.findCutawayPoint(context, flight.to, 'ack') ??
         findTallyCell(flight.to, flight.reject, context))
       : null
@@ -342,7 +338,7 @@ function messageMarks(flight: Flight, style: MessageStyle, context: DrawContext)
  * entered it. Later events have no say, so that a message never changes its course.
  */
 function wasDiscCrowded(name: Name, at: number, { events, viewMs, layout, inside }: DrawContext): boolean {
-  if (layout.logs !== undefined || inside?.member === name) return false
+  if (layout.lineup !== undefined || inside?.member === name) return false
   const sinceMs = viewMs(at) - CROWDED_MS
   let appends = 0
   for (let i = events.length - 1; i >= 0; i--) {
@@ -353,13 +349,17 @@ function wasDiscCrowded(name: Name, at: number, { events, viewMs, layout, inside
   return false
 }
 
-function landingMs({ to }: Flight, { inside }: DrawContext): number {
-  return inside?.member === to ? CROSSING_MS : LANDING_MS
+function isCutOpen(name: Name, { inside }: DrawContext): boolean {
+  return inside?.member === name && inside.focus === null
+}
+
+function landingMs({ to }: Flight, context: DrawContext): number {
+  return isCutOpen(to, context) ? CROSSING_MS : LANDING_MS
 }
 
 /** Returns the center of an entry's row in a member's disc or cutaway, or null if it has none. */
 function rowCenter(name: Name, index: number | null, context: DrawContext): Point | null {
-  if (context.inside?.member === name)
+  if (isCutOpen(name, context))
     return index === null ? null : context.insideView.findCutawayPoint(context, name, index)
   const cell = index === null ? null : getLogGrid(context)?.boxOf(name, index)
   if (cell != null) return boxCenter(cell)
@@ -388,9 +388,8 @@ interface Track {
 /** Returns a message's track, or null if its sender or receiver is not on the stage. */
 function findTrack(flight: Flight, style: MessageStyle, glyph: Box, context: DrawContext): Track | null {
   const { layout, cards, world, disc, inside } = context
-  const table = getLogGrid(context)
-  if (table !== null) {
-    const path = findLogsPath(flight, glyph, table, context)
+  if (layout.lineup !== undefined) {
+    const path = findLineupPath(flight, glyph, layout.lineup, context)
     return path && { ...path, origin: path.start, destination: layout.positions.get(flight.to) ?? path.end }
   }
   const [from, to] = [flight.from, flight.to].map((name) => {

@@ -57,7 +57,7 @@ export const notesLayer: DrawPass = (context, below) => {
   if (note !== undefined && glide.share === 1) {
     const width = Math.ceil(estimateTextWidth(note, FONT_SIZE.body, WEIGHT.medium)) + 40
     const cutaway = glide.to.cutaways?.at(-1)
-    // The note goes above a cutaway's right end, clear of any controls. On a narrow one, it replaces a client's card.
+    // The note goes above a cutaway, clear of any controls. On a narrow one, it replaces a client's card.
     const box =
       glide.to.logs !== undefined
         ? { ...glide.to.logs.note, width, height: 26 }
@@ -66,7 +66,7 @@ export const notesLayer: DrawPass = (context, below) => {
           : cutaway.isNarrow
             ? { x: size.width - 6 - width, y: cutaway.box.y - 53, width, height: 23 }
             : {
-                x: size.width - (context.reserved.length > 0 ? 180 : 20) - width,
+                x: context.reserved.length > 0 ? (size.width - width) / 2 + 40 : size.width - 20 - width,
                 y: cutaway.box.y - 38,
                 width,
                 height: 28,

@@ -1,10 +1,10 @@
 import { isRemovedMember, type MemberView } from '../../model/frames/world.ts'
-import { circlePath } from '../graphics/geometry.ts'
+import { circlePath, type Point } from '../graphics/geometry.ts'
 import { shapeMark, transformMarks, type Mark } from '../graphics/mark.ts'
 import { measurePowerButton } from '../layout/disc.ts'
-import type { StageLayout } from '../layout/layout.ts'
 import type { DrawContext } from '../shared/draw-context.ts'
 import type { PowerButtonOptions } from '../shared/input.ts'
+import { titleBox, type Cutaway } from '../layout/cutaway.ts'
 
 /** The radius for which the icons are drawn. */
 const UNITS = 16
@@ -12,22 +12,28 @@ const POWER = 'M0-7.6V-0.6M4.5-4.9A6.7 6.7 0 1 1-4.5-4.9'
 const PLAY = 'M-3.4-5.6L6.2 0L-3.4 5.6Z'
 const HOVER_SCALE = 1.14
 
-/** Returns whether a member is drawn as a disc with a power button. A removed member that has exited cannot return. */
-export function hasPowerButton(
-  member: MemberView,
-  { only }: Pick<PowerButtonOptions, 'only'>,
-  { cutaways }: StageLayout,
-): boolean {
+/** The radius in pixels of an opened member's button, which is at the start of its title. */
+const TITLE_BUTTON_RADIUS = 12
+
+/** Returns whether a member has a power button. A removed member that has exited cannot return. */
+export function hasPowerButton(member: MemberView, { only }: Pick<PowerButtonOptions, 'only'>): boolean {
   if (isRemovedMember(member) && member.status === 'down') return false
-  return (only === undefined || only === member.name) && cutaways?.at(-1)?.member !== member.name
+  return only === undefined || only === member.name
 }
 
-/** Draws the button that crashes or restarts a member, relative to the center of its disc. */
+/** Returns the center of an opened member's power button, in stage pixels. */
+export function findTitleButton(cutaway: Cutaway): Point {
+  const { x, y, height } = titleBox(cutaway)
+  return { x: x + 10 + TITLE_BUTTON_RADIUS, y: y + height / 2 - 2 }
+}
+
+/** Draws the button that crashes or restarts a member, relative to the center of its disc, or else in its `cutaway`. */
 export function powerButtonMarks(
   member: MemberView,
-  { powerButtons, disc, layout }: DrawContext,
+  { powerButtons, disc }: DrawContext,
+  cutaway?: Cutaway,
 ): readonly Mark[] {
-  if (powerButtons === undefined || !hasPowerButton(member, powerButtons, layout)) return []
+  if (powerButtons === undefined || !hasPowerButton(member, powerButtons)) return []
   const { x, radius } = measurePowerButton(disc.radius)
   const id = `member:${member.name}:power`
   const isHovered = powerButtons.hovered === member.name
@@ -43,5 +49,7 @@ export function powerButtonMarks(
           shapeMark(id, circlePath(UNITS), isRed ? { fill: 'bad' } : { fill: 'bg2', stroke: 'l3' }),
           shapeMark(`${id}:icon`, POWER, { stroke: isRed ? 'on-term' : 'i1', width: 2.2, round: true }),
         ]
-  return transformMarks(marks, { x, y: -x, scale: (radius / UNITS) * (isHovered ? HOVER_SCALE : 1) })
+  const [center, size] =
+    cutaway === undefined ? [{ x, y: -x }, radius] : [findTitleButton(cutaway), TITLE_BUTTON_RADIUS]
+  return transformMarks(marks, { ...center, scale: (size / UNITS) * (isHovered ? HOVER_SCALE : 1) })
 }

@@ -30,8 +30,7 @@ export interface InsideRenderer {
   readonly cutawayLayer: DrawPass
   /** Returns the point in an opened member at which a message ends, or null if the member is not open. */
   readonly findCutawayPoint: (context: DrawContext, name: Name, what: number | 'ack' | 'db') => Point | null
-  /** Draws a close-up, the overview, or the camera's move between them. */
-  readonly cameraMarks: (context: DrawContext, drawOverview: () => readonly Mark[]) => readonly Mark[]
+  readonly closeUpLayer: DrawPass
 }
 
 /** Everything that a layer draws from. */

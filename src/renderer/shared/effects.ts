@@ -56,14 +56,18 @@ const regroup: Effect<TraceEventOf<'partitioned' | 'healed'>> = {
   },
 }
 
-/** In the Logs view, a removed member has a row only while it runs. Glides the rows as that begins or ends. */
+/** Where the members stand in a line, a removed one is there only while it runs. Glides the others as that begins or ends. */
 function moveRemovedRow(
   member: Name,
   progress: number,
   { reseatings }: Motion,
-  { world, logs }: DrawInputs,
+  { world, logs, inside }: DrawInputs,
 ): void {
-  if (logs === undefined || !world.members.some((one) => one.name === member && isRemovedMember(one))) return
+  if (
+    (logs ?? inside?.focus) == null ||
+    !world.members.some((one) => one.name === member && isRemovedMember(one))
+  )
+    return
   const toggle = (gone: readonly Name[]): readonly Name[] =>
     gone.includes(member) ? gone.filter((name) => name !== member) : [...gone, member]
   reseatings.push({ undo: (after) => ({ ...after, gone: toggle(after.gone) }), progress })

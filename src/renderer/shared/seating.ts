@@ -7,7 +7,13 @@ import {
 } from '../../model/frames/world.ts'
 import { lerp, lerpPoint } from '../graphics/geometry.ts'
 import type { StageOptions } from './input.ts'
-import { layoutInside, layoutLogs, layoutStage, type StageLayout } from '../layout/layout.ts'
+import {
+  layoutCloseUpStage,
+  layoutOverview,
+  layoutLogs,
+  layoutStage,
+  type StageLayout,
+} from '../layout/layout.ts'
 import { MemoCache } from '../graphics/memo-cache.ts'
 import { blendCloseUps } from '../layout/close-up-layout.ts'
 import { blendCutaways } from '../layout/cutaway.ts'
@@ -17,7 +23,7 @@ import { blendLogsLayouts } from '../layout/logs-layout.ts'
 export interface Seating {
   readonly members: readonly Name[]
   readonly groups: NetworkLinksView['groups']
-  /** The members that were removed and have stopped. They keep their seats in the ring, but have no row in the Logs view. */
+  /** The members that were removed and have stopped. They keep their seats in the ring, but not in a line. */
   readonly gone: readonly Name[]
 }
 
@@ -55,8 +61,13 @@ export function layoutSeating(
     rulesOff,
   }: Pick<StageOptions, 'size' | 'reserved' | 'emphasis' | 'inside' | 'logs' | 'rulesOff'>,
 ): StageLayout {
+  const members = seating.members.filter((name) => !gone.includes(name))
+  if (inside?.focus != null) {
+    const { member, focus, canAct = false } = inside
+    const closeUp = { ...seating, members, size, reserved, member, focus, canAct }
+    return layouts.getOrCompute(JSON.stringify(closeUp), () => layoutCloseUpStage(closeUp))
+  }
   if (logs !== undefined) {
-    const members = seating.members.filter((name) => !gone.includes(name))
     const rows = {
       ...seating,
       members,
@@ -69,11 +80,9 @@ export function layoutSeating(
   }
   const params = { ...seating, size: { ...size, ...(arrangement && { arrangement }) }, reserved }
   if (inside !== undefined) {
-    const { member, focus } = inside
-    // Beneath a close-up, a narrow overview shows the half that it enlarges.
-    const half = focus === null ? inside.half : focus === 'wal' ? 'log' : 'store'
-    return layouts.getOrCompute(JSON.stringify([params, member, focus, half]), () =>
-      layoutInside(params, inside, half),
+    const { member, half } = inside
+    return layouts.getOrCompute(JSON.stringify([params, member, half]), () =>
+      layoutOverview(params, member, half),
     )
   }
   return layouts.getOrCompute(JSON.stringify(params), () => layoutStage(params))
@@ -96,6 +105,7 @@ export function blendLayouts(from: GlidingLayout, to: GlidingLayout, share: numb
     cutaways: blendCutaways(from, to, share),
     closeUps: blendCloseUps(from.closeUps, to.closeUps, share),
     logs: blendLogsLayouts(from.logs, to.logs, share),
+    lineup: to.lineup ?? from.lineup,
     positions: new Map(
       all.map(([name, end]) => [name, lerpPoint(from.positions.get(name) ?? end, end, share)]),
     ),

@@ -12,7 +12,7 @@ import {
 } from '../graphics/geometry.ts'
 import { DISC_RADIUS } from '../layout/layout-constraints.ts'
 import type { StageLayout } from '../layout/layout.ts'
-import { arcBetween, type Arc } from '../layout/logs-layout.ts'
+import { arcBetween, type Arc } from '../layout/lineup.ts'
 import type { DrawnItem } from '../graphics/mark.ts'
 import type { SelectableStageItem } from '../../model/frames/emphasis.ts'
 
@@ -30,9 +30,9 @@ export function findTargetBox(
 }
 
 /** Returns the link between two discs, given by their centers, from rim to rim. */
-export function linkBetween({ k, logs }: StageLayout, a: Point, b: Point): Arc {
+export function linkBetween({ k, lineup }: StageLayout, a: Point, b: Point): Arc {
   const radius = DISC_RADIUS * k
-  if (logs !== undefined) return arcBetween(logs, radius, a, b)
+  if (lineup !== undefined) return arcBetween(lineup, radius, a, b)
   return { start: pointToward(a, b, radius), control: lerpPoint(a, b, 0.5), end: pointToward(b, a, radius) }
 }
 

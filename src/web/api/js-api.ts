@@ -32,6 +32,7 @@ import { formatEventCaption } from '../../i18n/captions.ts'
 import { partsToPlainText } from '../../i18n/text-part.ts'
 import { selectPlaybackMode } from '../session/modes/modes.ts'
 import type { MemberView, InvariantViolationView } from '../../model/frames/world.ts'
+import { isCloseUp } from '../../model/frames/storage.ts'
 
 export const PUBLIC_API_EVENT_NAMES: readonly ApiEvent['event'][] = [
   'ready',
@@ -216,7 +217,7 @@ async function openStory(
 function prepareShow(session: Session, view: ShowView): () => void {
   if (typeof view !== 'object' || view === null) throw new Error('The view must be an object.')
   if (Object.keys(view).length === 0)
-    throw new Error('Specify what to show: view, focus, notation, panel, select, theme, lang or present.')
+    throw new Error('Specify what to show: view, notation, panel, select, theme, lang or present.')
   const params = new URLSearchParams()
   for (const [key, value] of Object.entries(view))
     params.set(key, String(typeof value === 'boolean' ? Number(value) : value))
@@ -227,12 +228,11 @@ function prepareShow(session: Session, view: ShowView): () => void {
   if (warnings[0] !== undefined) throw new Error(warnings[0])
   const { panel, theme, lang } = viewStateFromUrlHash(state)
   return () => {
-    // As in a URL, a focus implies the inside view, and a view without a focus is the overview.
-    const shown = state.view ?? (state.focus === null ? null : 'inside')
+    const shown = state.view
     if (shown !== null) {
       const named = state.selection !== null && 'member' in state.selection ? state.selection.member : null
-      session.switchView(shown, named)
-      session.lookInside(session.store.getState().view.inside, state.focus)
+      session.switchView(isCloseUp(shown) ? 'inside' : shown, named)
+      session.lookInside(session.store.getState().view.inside, isCloseUp(shown) ? shown : null)
     }
     session.setView({
       ...(view.notation !== undefined && { showsNotation: state.notation }),

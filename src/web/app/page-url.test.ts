@@ -32,7 +32,7 @@ test.each([
   ['lesson=votes&panel=disk&view=logs', { isDetailsOpen: false, stage: 'cluster' }],
   ['view=logs&notation=1', { stage: 'logs', showsNotation: true }],
   ['view=inside&select=member:n2', { stage: 'cluster', inside: 'n2', focus: null, selection: null }],
-  ['focus=wal&select=entry:n4:20', { inside: 'n4', focus: 'wal', selection: { index: 20 } }],
+  ['view=wal&select=entry:n4:20', { inside: 'n4', focus: 'wal', selection: { index: 20 } }],
   ['embed=stage&playground=logs', { stage: 'logs', inside: null }],
   ['embed=stage&playground=wal', { inside: '', focus: 'wal' }],
 ])('#%s opens the view %j', (hash, view) => {
@@ -84,7 +84,7 @@ test.each([
   'page=learn&lang=en',
   'lesson=votes&step=3&present=1',
   't=12.480s&panel=disk&speed=0.5&play=0&theme=dark',
-  't=12.480s&view=inside&focus=wal&select=member:n2',
+  't=12.480s&view=wal&select=member:n2',
   't=12.480s&motion=reduced&play=1',
   'release=3.6.8&seed=7&members=3&t=12.480s',
 ])('an untouched page keeps the URL #%s', (hash) => {

@@ -1,5 +1,5 @@
 import { formatHashParams, parseHashParams } from '../../base/hash-params.ts'
-import { CLOSE_UPS } from '../../model/frames/storage.ts'
+import { isCloseUp } from '../../model/frames/storage.ts'
 import { TOUR_START_POS, TOUR_RECORDING } from '../../model/recording/default-recordings.ts'
 import { comparePos } from '../../model/position.ts'
 import { FULL_DETAIL_LEVEL, TOUR_DETAIL_LEVEL } from '../../model/frames/layers.ts'
@@ -41,19 +41,21 @@ export function urlHashToDestination(hash: string) {
     url.page === null || url.page === 'playground' || route.page !== 'playground'
       ? []
       : [invalidUrlValue('page', url.page, { is: 'message', text: 'there is no such page' })]
-  const shown = route.page === 'playground' ? (url.view ?? defaultView(url)) : 'cluster'
+  const shown = route.page === 'playground' ? (url.view ?? url.embed?.playground ?? 'cluster') : 'cluster'
+  const isInside = shown === 'inside' || isCloseUp(shown)
   const view = {
     ...loadViewPreferences(),
     panel: DEFAULT_PANEL,
     isDetailsOpen: url.panel !== null && route.page === 'playground',
     selection: null,
     present: false,
-    stage: shown === 'inside' ? 'cluster' : shown,
+    stage: isInside ? 'cluster' : shown,
     showsNotation: url.notation,
     logsEnd: null,
     detail: isInTour ? TOUR_DETAIL_LEVEL : FULL_DETAIL_LEVEL,
     ...viewStateFromUrlHash(url),
-    ...insideFromUrl(shown === 'inside', url),
+    focus: isCloseUp(shown) ? shown : null,
+    ...insideFromUrl(isInside, url),
   } satisfies Partial<UiViewState>
   return {
     url,
@@ -69,21 +71,12 @@ export function urlHashToDestination(hash: string) {
   }
 }
 
-/** Returns the view for a URL without a `view` key. A close-up, or an embedded playground about storage, opens a member. */
-function defaultView({ embed, focus }: UrlHashParams): NonNullable<UrlHashParams['view']> {
-  if (focus !== null) return 'inside'
-  const playground = embed?.playground ?? 'cluster'
-  return playground === 'cluster' || playground === 'logs' ? playground : 'inside'
-}
-
 /** Returns the member to open. A selected member is opened instead of being selected, so that its menu stays closed. */
-function insideFromUrl(isInside: boolean, { selection, view, focus, embed }: UrlHashParams) {
-  if (!isInside) return { inside: null, focus: null, half: null, line: null }
+function insideFromUrl(isInside: boolean, { selection }: UrlHashParams) {
+  if (!isInside) return { inside: null, half: null, line: null }
   const inside = selection !== null && 'member' in selection ? selection.member : DEFAULT_MEMBER
-  const embedded = view === null ? CLOSE_UPS.find((one) => one === embed?.playground) : undefined
   return {
     inside,
-    focus: focus ?? embedded ?? null,
     half: null,
     line: null,
     selection: selection?.kind === 'member' ? null : selection,

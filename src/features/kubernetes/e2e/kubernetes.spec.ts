@@ -201,7 +201,7 @@ test('the playground loads the picture only once it shows a store that Kubernete
     if (/\/[\w-]*pictures-[\w-]+\.js$/.test(request.url())) fetched.push(request.url())
   })
   const listItems = () => page.evaluate(() => JSON.stringify(etcdscope.drawn().marks))
-  await page.goto(`${site}#page=playground&focus=revisions`)
+  await page.goto(`${site}#page=playground&view=revisions`)
   await page.waitForFunction(() => typeof etcdscope === 'object')
   await page.evaluate(() => etcdscope.ready())
   await page.evaluate(() => etcdscope.act('etcdctl put color red'))

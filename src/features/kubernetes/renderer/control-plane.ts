@@ -134,7 +134,7 @@ export function controlPlaneMarks(picture: RevisionsPicture): readonly Mark[] {
       isRestarting ? 'down' : exchange !== null || active !== null ? 'active' : 'idle',
     ),
     // The arrow ends at this frame, because a request may go to any member.
-    shapeMark('etcd', boxPath(inflateBox(etcd, FRAME_PADDING), etcd.height), { fill: 'bg1', stroke: 'l2' }),
+    shapeMark('etcd', boxPath(inflateBox(etcd, FRAME_PADDING), etcd.height), { fill: 'bg0', stroke: 'l2' }),
     ...members,
     ...fittingLabel('etcd:label', apiServer.height > 30 ? ['etcd'] : [], etcd.width, {
       x: boxCenter(etcd).x,

@@ -82,7 +82,7 @@ function textPanelMarks(
     )
   const item = { kind: 'label', text: all.map(({ text }) => text).join(' '), box: note } as const
   return [
-    shapeMark('note', boxPath(note, RADIUS.card), { fill: 'bg1', item }),
+    shapeMark('note', boxPath(note, RADIUS.card), { fill: 'bg0', item }),
     ...lines.flatMap(({ text, isStrong }, i) =>
       // SVG collapses spaces, so each column of a table is placed by itself.
       Array.from(text.matchAll(/\S+( \S+)*/g), ({ 0: cell, index }) =>
@@ -154,7 +154,7 @@ function excerptMarks(
     ]),
   ].sort((a, b) => a - b)
   return [
-    shapeMark('note', boxPath(note, RADIUS.card), { fill: 'bg1', item }),
+    shapeMark('note', boxPath(note, RADIUS.card), { fill: 'bg0', item }),
     ...fittingLabel('bytes:title', [title, texts.walExcerptBrief(facts)], width, {
       x,
       y: note.y + PADDING.y + 0.95 * size,

@@ -47,7 +47,7 @@ export function measureBands({ area, isNarrow, minFontSize }: CloseUpSpace, feat
     font: {
       small: minFontSize,
       note: minFontSize + (isNarrow ? 0 : 3),
-      title: minFontSize + (isNarrow ? 2 : 6),
+      title: minFontSize + (isNarrow ? 2 : 4),
     },
     top: take(fixed.top),
     branches: take(Math.round(0.5 * treeHeight)),

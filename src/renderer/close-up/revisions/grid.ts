@@ -44,7 +44,7 @@ const MAX_LANES = 7
 const [MIN_READ_INSET, MAX_READ_INSET] = [6, 24]
 /** Sizes in pixels. A label is the room for the keys, which has two widths so that it rarely changes. */
 const SIZES = {
-  roomy: { column: 108, minLane: 36, maxLane: 92, maxBar: 46, label: 104, longLabelShare: 0.27 },
+  roomy: { column: 96, minLane: 36, maxLane: 92, maxBar: 46, label: 104, longLabelShare: 0.27 },
   compact: { column: 76, minLane: 26, maxLane: 68, maxBar: 38, label: 84, longLabelShare: 0.3 },
   narrow: { column: 60, minLane: 26, maxLane: 72, maxBar: 30, label: 52, longLabelShare: 0.32 },
 } as const

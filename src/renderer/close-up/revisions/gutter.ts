@@ -73,7 +73,7 @@ export function resultsMarks(picture: RevisionsPicture): readonly Mark[] {
   const opacity = memoryPresence(picture)
   const style = { x, y: readY + 9, anchor: 'start', size: font.small + 2, weight: WEIGHT.bold } as const
   return [
-    shapeMark('results', boxPath(box, CORNER), { fill: 'bg1', opacity }),
+    shapeMark('results', boxPath(box, CORNER), { fill: 'bg0', opacity }),
     textMark('results:title', title, { ...style, opacity, fill: read === undefined ? 'i3' : 'i1' }),
     ...values,
   ]
@@ -98,7 +98,7 @@ export function noteMarks(picture: RevisionsPicture): readonly Mark[] {
   const item = { kind: 'label', text: [title ?? [], paragraphs].flat().join(' · '), box } as const
   return [
     shapeMark('note', boxPath(box, CORNER), {
-      fill: 'bg1',
+      fill: 'bg0',
       stroke: isError ? 'i1' : null,
       width: STROKE.strong,
       item,

@@ -26,7 +26,7 @@ const MIN_ROOMY = { width: 860, height: 380 }
 
 export function measureRegions({ area, isNarrow, minFontSize: small }: CloseUpSpace): Regions {
   const isRoomy = area.width >= MIN_ROOMY.width && area.height >= MIN_ROOMY.height
-  const font = { small, value: small + (isRoomy ? 4 : 1), title: small + (isRoomy ? 6 : 2) }
+  const font = { small, value: small + (isRoomy ? 4 : 1), title: small + (isRoomy ? 4 : 2) }
   const [gutter, gap] = [isNarrow ? 0 : clamp(0.18 * area.width, 160, 240), isRoomy ? 22 : 8]
   const width = area.width - (isNarrow ? 0 : gutter + 20)
   const title = { ...area, height: font.title + (isRoomy ? 12 : 3) }

@@ -17,7 +17,7 @@ export interface WalGeometry {
   readonly hasOvershoot: boolean
   /** Whether only the open segment and one that has just been closed get a row. */
   readonly isTailOnly: boolean
-  /** The title and the limit's label, or the Raft log while the member is down or restarting. */
+  /** The key to the records and the limit's label, or the Raft log while the member is down or restarting. */
   readonly heading: Box
   /** The segments. Byte 0 is at its left edge. The purge's bracket is to its right. */
   readonly rows: Box
@@ -44,7 +44,7 @@ export function measureWal(
 ): WalGeometry {
   const shows = (part: FeaturedPart): boolean => mode !== 'spotlight' || parts.includes(part)
   const isSmall = isNarrow || area.height < MIN_ROOMY_HEIGHT
-  const [headingHeight, filesHeight] = isSmall ? [30, 36] : [42, 50]
+  const [headingHeight, filesHeight] = isSmall ? [30, 36] : [36, 50]
   const [hasPurge, hasFiles, hasCounter] = [shows('purge'), shows('snapshot'), parts.includes('snapshot')]
   const footerHeight = hasFiles
     ? Math.round((hasCounter ? FEATURED_FOOTER_SCALE : 1) * filesHeight)

@@ -26,31 +26,23 @@ function measureHandle({ context, geometry, blend, limitX }: WalPicture): { text
   return { text, box: boxAround({ x, y: heading.y + heading.height / 2 - 3 }, width, font.label + 12) }
 }
 
-/** Draws the title and the key to the gray records, which goes to the right of the limit's handle if the left has no room. */
-export function titleMarks(picture: WalPicture): readonly Mark[] {
+/** Draws the key to the gray records, which goes to the right of the limit's handle if the left has no room. */
+export function scaleNoteMarks(picture: WalPicture): readonly Mark[] {
   const { context, geometry } = picture
   const { heading, font, isNarrow } = geometry
   if (isNarrow) return []
   const end = measureHandle(picture).box.x - 16
-  const [title, y] = [context.t('walTitle'), heading.y + heading.height / 2 + 3]
-  const after = heading.x + estimateTextWidth(title, font.title, WEIGHT.bold) + 12
   const notes = [context.t('walScaleNote'), context.t('walScaleBrief')]
-  const style = { y, size: font.label }
-  const subtitle = fittingLabel('wal:subtitle', notes, end - after, { ...style, x: after })
+  const style = { y: heading.y + heading.height / 2 + 2, size: font.label }
+  const atLeft = fittingLabel('wal:subtitle', notes, end - heading.x, { ...style, x: heading.x })
   const right = heading.x + heading.width
-  const roomAtRight = right - end - HANDLE_WITH_NOTE_WIDTH
-  return [
-    ...fittingLabel('wal:title', [title], end - heading.x, {
-      x: heading.x,
-      y,
-      size: font.title,
-      weight: WEIGHT.bold,
-      fill: 'i1',
-    }),
-    ...(subtitle.length > 0
-      ? subtitle
-      : fittingLabel('wal:subtitle', notes, roomAtRight, { ...style, x: right, anchor: 'end' })),
-  ]
+  return atLeft.length > 0
+    ? atLeft
+    : fittingLabel('wal:subtitle', notes, right - end - HANDLE_WITH_NOTE_WIDTH, {
+        ...style,
+        x: right,
+        anchor: 'end',
+      })
 }
 
 /** Draws the limit's handle, and beside it the size that real etcd uses. */

@@ -47,7 +47,7 @@ const TORN_RECORD_FALL: Interval = { from: 0.5, to: 1 }
 const OTHER_HEIGHT_SHARE = 0.42
 const OTHER_OPACITY = 0.65
 /** The least size in pixels of a cell that also shows its key and value. */
-const DETAILED_CELL = { width: 38, height: 64 }
+const DETAILED_CELL = { width: 30, height: 64 }
 /** The least width in pixels that a torn record is drawn with, and the greatest of a corrupt one. */
 const DAMAGE_WIDTH = { min: 24, max: 60 }
 
@@ -278,7 +278,7 @@ function entryLabelMarks(
       weight: isGray ? WEIGHT.regular : WEIGHT.bold,
     }),
     ...details.map((text, i) =>
-      textMark(`${id}:${i}`, truncateText(text, width - 2, small, true), {
+      textMark(`${id}:${i}`, truncateText(text, width, small, true), {
         ...style,
         y: y + 20 + 15 * i,
         size: small,

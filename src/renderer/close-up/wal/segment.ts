@@ -91,7 +91,7 @@ function trayMarks(tray: Tray, { blend, windowed }: WalPicture): readonly Mark[]
   const [breakX, tooth] = [box.x + 0.93 * box.width, (box.height + 8) / 4]
   const zigzag = `M${breakX} ${box.y - 4}l6 ${tooth}l-6 ${tooth}l6 ${tooth}l-6 ${tooth}`
   return [
-    shapeMark(id, outline, { fill: 'bg1', stroke: 'l2', dash, item: exit === undefined ? item : undefined }),
+    shapeMark(id, outline, { fill: 'bg0', stroke: 'l2', dash, item: exit === undefined ? item : undefined }),
     ...(open <= 0
       ? []
       : [

@@ -4,7 +4,7 @@ import { ORIGIN, boxPath, clamp } from '../../graphics/geometry.ts'
 import { fittingLabel, factLabel } from '../../storage/piece-marks.ts'
 import { transformMarks, type Mark, shapeMark } from '../../graphics/mark.ts'
 import type { CloseUpInput } from '../input.ts'
-import { limitLabelMarks, limitLineMarks, titleMarks } from './limit.ts'
+import { limitLabelMarks, limitLineMarks, scaleNoteMarks } from './limit.ts'
 import { composeWalPicture, type WalPicture } from './picture.ts'
 import { bracketMarks, olderSegmentsMarks, purgeTimerMarks } from './purge.ts'
 import { tokenFlightMarks } from './records.ts'
@@ -31,7 +31,9 @@ export function walCloseUpMarks(input: CloseUpInput): readonly Mark[] {
   // The Raft log takes the heading's place. One fades out before the other fades in.
   const headingOpacity = 1 - Math.min(1, 2 * raftLogPresence(picture))
   const heading = [
-    ...(geometry.hasCounter ? counterMarks(picture) : [...titleMarks(picture), ...limitLabelMarks(picture)]),
+    ...(geometry.hasCounter
+      ? counterMarks(picture)
+      : [...scaleNoteMarks(picture), ...limitLabelMarks(picture)]),
     ...(geometry.isNarrow ? purgeTimerMarks(picture) : []),
   ]
   return [
@@ -85,7 +87,7 @@ function counterMarks({ context, geometry, blend }: WalPicture): readonly Mark[]
     shapeMark('wal:counter:fill', boxPath({ ...box, width: clamp(entries * cell, 0, box.width) }), {
       fill: isDue ? 'i1' : 'i3',
     }),
-    shapeMark('wal:counter:cells', dividers.join(''), { stroke: 'bg0', width: STROKE.strong }),
+    shapeMark('wal:counter:cells', dividers.join(''), { stroke: 'bg1', width: STROKE.strong }),
     shapeMark('wal:counter:limit', `M${end - cell} ${box.y - 4}v${box.height + 8}`, {
       stroke: 'i1',
       width: STROKE.highlight,

@@ -20,7 +20,7 @@ test.each<[Partial<UiViewState>, string]>([
   [show('log'), 'view=logs'],
   [show('terms'), 'view=logs notation=1'],
   [show('sequence'), 'view=sequence'],
-  [{ ...show('wal', 'n2'), isDetailsOpen: true }, 'view=inside focus=wal panel=disk select=member:n2'],
+  [{ ...show('wal', 'n2'), isDetailsOpen: true }, 'view=wal panel=disk select=member:n2'],
 ])('the link of view %# is paused, and names only what is on screen', (view, expected) => {
   const hash = formatMomentUrlHash(createInitialAppState(view), DEFAULT_RECORDING, START_POS)
   const pairs = decodeURIComponent(hash)

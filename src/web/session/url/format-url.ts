@@ -23,6 +23,7 @@ import {
 } from '../store/app-state.ts'
 import { DEFAULT_RECORDING } from '../../../model/recording/default-recordings.ts'
 import { changedSettings, applyClusterSetting } from '../../../model/recording/settings.ts'
+import { CLOSE_UPS } from '../../../model/frames/storage.ts'
 
 /** Everything that the URL hash can express. A field is null or empty when its key is absent. */
 export interface UrlHashParams {
@@ -57,10 +58,8 @@ export interface UrlHashParams {
   /** The `set.key=value` pairs, in URL order. */
   readonly settings: readonly (readonly [key: string, value: string])[]
   readonly at: Pos | null
-  /** With `inside`, the selection names the opened member. */
-  readonly view: 'cluster' | 'logs' | 'inside' | 'sequence' | null
-  /** The close-up of the inside view. */
-  readonly focus: AppState['view']['focus']
+  /** With `inside` or a close-up, the selection names the member whose storage is shown. */
+  readonly view: (typeof URL_VIEWS)[number] | null
   /** Whether the Logs view uses the Raft paper's notation. */
   readonly notation: boolean
   readonly panel: PanelId | null
@@ -79,6 +78,8 @@ export interface UrlHashParams {
   /** Origins that may make any API call through `postMessage`. */
   readonly allow: readonly string[]
 }
+
+export const URL_VIEWS = ['cluster', 'logs', ...CLOSE_UPS, 'inside', 'sequence'] as const
 
 export const EMPTY_URL_HASH_PARAMS: UrlHashParams = {
   page: null,
@@ -99,7 +100,6 @@ export const EMPTY_URL_HASH_PARAMS: UrlHashParams = {
   settings: [],
   at: null,
   view: null,
-  focus: null,
   notation: false,
   panel: null,
   selection: null,
@@ -138,7 +138,6 @@ export function formatUrlHash(state: UrlHashParams): string {
   for (const [key, value] of state.settings) add(`set.${key}`, value)
   add('t', state.at === null ? null : formatPos(state.at))
   add('view', state.view)
-  add('focus', state.focus)
   if (state.notation) add('notation', 1)
   add('panel', state.panel)
   add('select', state.selection === null ? null : formatSelectionParam(state.selection))
@@ -208,13 +207,12 @@ export function viewToUrlFields({
   stage,
   showsNotation,
   selection,
-}: AppState['view']): Pick<UrlHashParams, 'view' | 'focus' | 'notation' | 'selection'> {
+}: AppState['view']): Pick<UrlHashParams, 'view' | 'notation' | 'selection'> {
   const notation = showsNotation && stage === 'logs' && inside === null
-  if (inside === null) return { view: stage === 'cluster' ? null : stage, focus: null, notation, selection }
+  if (inside === null) return { view: stage === 'cluster' ? null : stage, notation, selection }
   const namesMember = selection !== null && 'member' in selection && selection.member === inside
   return {
-    view: 'inside',
-    focus,
+    view: focus ?? 'inside',
     notation,
     selection: namesMember ? selection : { kind: 'member', member: inside },
   }

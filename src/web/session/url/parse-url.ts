@@ -1,5 +1,4 @@
 import { fromBase64url, toBinaryString } from '../../../base/bytes.ts'
-import { CLOSE_UPS } from '../../../model/frames/storage.ts'
 import { ok, err, type Result } from '../../../base/result.ts'
 import { defaultAppClusterConfig, type ClusterConfig } from '../../../model/recording/config.ts'
 import { parseLinkFingerprint } from '../../../model/recording/link-fingerprint.ts'
@@ -19,7 +18,7 @@ import {
   EMBEDDABLE_PANEL_IDS,
   PANEL_IDS,
 } from '../store/app-state.ts'
-import { EMPTY_URL_HASH_PARAMS, type UrlHashParams } from './format-url.ts'
+import { EMPTY_URL_HASH_PARAMS, type UrlHashParams, URL_VIEWS } from './format-url.ts'
 import { MAX_STORY_STEP, PLAYGROUND_VIEWS, type PlaygroundView } from '../../../embed/frame-url.ts'
 import { EMBEDDED_PLAYGROUNDS } from '../../../story/guide/embedded-playgrounds.ts'
 import { DEMO_IDS } from '../../../model/steps/demos.ts'
@@ -230,8 +229,7 @@ const KEY_PARSERS: Readonly<Record<string, KeyParser>> = {
   step: keyParser(integerIn(1, MAX_STORY_STEP), (draft, value) => (draft.step = value)),
   r: keyParser(decodeRecording, (draft, value) => (draft.recording = value)),
   t: keyParser(parsePosInRun, (draft, value) => (draft.at = value)),
-  view: keyParser(oneOf(['cluster', 'logs', 'inside', 'sequence']), (draft, value) => (draft.view = value)),
-  focus: keyParser(oneOf(CLOSE_UPS), (draft, value) => (draft.focus = value)),
+  view: keyParser(oneOf(URL_VIEWS), (draft, value) => (draft.view = value)),
   notation: keyParser(oneOf(['0', '1']), (draft, value) => (draft.notation = value === '1')),
   panel: keyParser(oneOf(PANEL_IDS), (draft, value) => (draft.panel = value)),
   select: keyParser(parseSelectionParam, (draft, value) => (draft.selection = value)),

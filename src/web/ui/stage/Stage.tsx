@@ -21,13 +21,13 @@ import { toLocalPoint, useElementSize } from '../kit/use-size.ts'
 import { useEmphasis } from '../shared/use-emphasis.ts'
 import { HANDHELD_MEDIA_QUERY, ZOOMED_MEDIA_QUERY } from '../kit/breakpoints.ts'
 import { useMediaQuery } from '../kit/use-media.ts'
-import { LazySelectionToolbar, LazyInsideControls, LazyCloseUpControls } from './controls/lazy-controls.ts'
+import { LazySelectionToolbar, LazyInsideControls } from './controls/lazy-controls.ts'
 import { InFlightMessageButtons, StageHitTargets, HealButton } from './controls/StageHitTargets.tsx'
 import { registerStageCapture } from './drawing-capture.ts'
 import styles from './Stage.module.css'
 import { StageFooter, selectionToStageItem } from './controls/StageFooter.tsx'
 import { AddMemberSeat, StageControls } from './controls/StageControls.tsx'
-import { useReservedBoxes, useLogsOptions } from './controls/use-stage-controls.ts'
+import { useReservedBoxes, useLogsOptions, useCanDragLines } from './controls/use-stage-controls.ts'
 import { useStageShortcuts } from './controls/use-stage-shortcuts.ts'
 import { formatDisabledRules } from '../../../i18n/captions.ts'
 import type { StageOptions } from '../../../renderer/shared/input.ts'
@@ -72,9 +72,10 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
   const isInside = useApp(({ view }) => view.inside !== null)
   const isInTour = useIsInTour()
   const focus = useApp(({ view }) => view.focus)
-  const hasControls = useReservedBoxes(size).length > 0
+  const [reserved, canAct] = [useReservedBoxes(size), useCanDragLines()]
+  const minHeightAt = (width: number): number => minInsideHeight(width, reserved, { focus, canAct })
   const { ref: scroller, size: room } = useElementSize<HTMLDivElement>()
-  const fit = clamp(room.height / minInsideHeight(room.width, hasControls, focus), MIN_INSIDE_SCALE, 1)
+  const fit = clamp(room.height / minHeightAt(room.width), MIN_INSIDE_SCALE, 1)
   const zoom = useMediaQuery(ZOOMED_MEDIA_QUERY) && !isPresenting && !embed ? fit : 1
   const world = useCoarseWorld()
   const selected = useApp(({ view }) => view.selection)
@@ -89,7 +90,7 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
         <div
           ref={ref}
           className={styles.stage}
-          style={isInside ? { minHeight: minInsideHeight(size.width, hasControls, focus), zoom } : undefined}
+          style={isInside ? { minHeight: minHeightAt(size.width), zoom } : undefined}
           data-testid="stage"
         >
           {world !== null && size.width > 80 && size.height > 40 && (
@@ -134,7 +135,6 @@ function StageDrawing({
   const locked = useActionsLocked()
   const hasMenu = hasLayer(emphasis, 'menu')
   const layout = layoutSeating(seatMembers(world), options)
-  const closeUp = layout.closeUps?.at(-1)
   // A story stops at its events, which cuts the renderer's glides short.
   const recording = useApp(({ run }) => run.recording)
   const tween = useLayoutTween(
@@ -163,7 +163,8 @@ function StageDrawing({
   const handleClick = (event: React.MouseEvent<HTMLElement>): void => {
     if (event.target !== event.currentTarget || !hasMenu) return
     const [point, drawn] = [toLocalPoint(event, event.currentTarget), listDrawnItems(drawer.marks())]
-    if (layout.cutaways !== undefined) return session.select(hitTestInside(point, drawn))
+    const part = options.inside === undefined ? null : hitTestInside(point, drawn)
+    if (part !== null || layout.cutaways !== undefined) return session.select(part)
     const hit = hitTestStage(point, drawn, layout)
     const cell = options.logs === undefined || hit?.kind === 'message' ? undefined : findItemAt(point, drawn)
     if (hit?.kind === 'partition' && cell === undefined) heal()
@@ -174,7 +175,7 @@ function StageDrawing({
   const handleMemberEntryClick = (event: React.MouseEvent<HTMLElement>): void => {
     const isOnSelected =
       event.target instanceof Element && event.target.matches('[data-member][aria-pressed=true]')
-    if (!isOnSelected || event.detail === 0 || layout.cutaways !== undefined) return
+    if (!isOnSelected || event.detail === 0 || options.inside !== undefined) return
     const { member, entry } =
       findItemAt(toLocalPoint(event, event.currentTarget), listDrawnItems(drawer.marks())) ?? {}
     if (member === undefined || entry === undefined) return
@@ -207,10 +208,14 @@ function StageDrawing({
       )}
       {hasMenu && !locked && <HealButton {...targets} onClick={heal} />}
       {hasMenu && !locked && !isHalf && <AskForVotesButtons layout={layout} items={items} />}
-      {layout.cutaways?.[0] !== undefined && hasMenu && (
-        <LazyInsideControls cutaway={layout.cutaways[0]} closeUp={closeUp} items={isPlaying ? null : items} />
+      {options.inside !== undefined && hasMenu && (
+        <LazyInsideControls
+          member={options.inside.member}
+          layout={layout}
+          items={items}
+          isPlaying={isPlaying}
+        />
       )}
-      {closeUp !== undefined && hasMenu && <LazyCloseUpControls closeUp={closeUp} items={items} />}
       {hasMenu && !isPlaying && <InFlightMessageButtons {...targets} />}
       <AddMemberSeat />
       {/* Last in tab order, so that an entry's card follows its cell. */}

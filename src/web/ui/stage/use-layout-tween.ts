@@ -56,7 +56,7 @@ export function useLayoutTween(
 function viewKey({ cutaways = [], closeUps = [], logs }: StageLayout): string {
   if (logs !== undefined) return 'logs'
   const opened = cutaways.map(({ member, pan, panWeight }) => `${member} ${pan} ${panWeight}`)
-  return [...opened, ...closeUps.map(({ focus }) => focus)].join()
+  return [...opened, ...closeUps.map(({ member, focus }) => `${member} ${focus}`)].join()
 }
 
 /** Returns whether a layout was for a stage of about the same size, so that gliding from it keeps the members in view. */

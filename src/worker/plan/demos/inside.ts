@@ -13,7 +13,7 @@ import { call, obstacleOf } from '../writes.ts'
 
 /** Long enough for a write to reach the db file, and for the next one not to count as part of a burst. */
 export const QUIET_MICROS: SimMicros = 160_000
-/** Real milliseconds for a set-up, for the camera to arrive before anything moves, and for a wait between two motions. */
+/** Real milliseconds for a set-up, for the view to open before anything moves, and for a wait between two motions. */
 const [SETUP_MS, OPENING_MS, GAP_MS] = [2600, 700, 200]
 
 interface Place {
@@ -48,7 +48,7 @@ export function insideMember(
   }
 }
 
-/** Fast-forwards to `until`, in one step with the camera's arrival. */
+/** Fast-forwards to `until`, in one step with the view's opening. */
 export function endSetup(rehearsal: Rehearsal, caption: StepCaption, until = rehearsal.now): void {
   rehearsal.play(SETUP_MS - OPENING_MS, until)
   rehearsal.endStep(caption)

@@ -4,7 +4,7 @@ import { boxAround, clampBoxToStage } from '../../../../renderer/graphics/geomet
 import { measurePowerButton } from '../../../../renderer/layout/disc.ts'
 import { DISC_RADIUS } from '../../../../renderer/layout/layout-constraints.ts'
 import type { StageLayout } from '../../../../renderer/layout/layout.ts'
-import { hasPowerButton } from '../../../../renderer/ring/power-button.ts'
+import { hasPowerButton, findTitleButton } from '../../../../renderer/ring/power-button.ts'
 import type { PowerButtonOptions } from '../../../../renderer/shared/input.ts'
 import { useSession } from '../../../session/session-context.tsx'
 import { useMediaQuery } from '../../kit/use-media.ts'
@@ -60,8 +60,11 @@ export function PowerButtons({
       {world.members.map((member) => {
         const { name } = member
         const center = layout.positions.get(name)
-        if (center === undefined || !hasPowerButton(member, { only }, layout)) return null
-        const box = boxAround({ x: center.x + offset, y: center.y - offset }, side, side)
+        if (center === undefined || !hasPowerButton(member, { only })) return null
+        const cutaway = layout.cutaways?.find((one) => one.member === name)
+        const at =
+          cutaway === undefined ? { x: center.x + offset, y: center.y - offset } : findTitleButton(cutaway)
+        const box = boxAround(at, side, side)
         return (
           <button
             key={name}

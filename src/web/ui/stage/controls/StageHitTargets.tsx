@@ -41,7 +41,7 @@ export function StageHitTargets(props: TargetsProps) {
           />
         ))}
       </div>
-      {selection?.kind === 'member' && layout.cutaways === undefined && (
+      {selection?.kind === 'member' && (layout.cutaways ?? layout.closeUps) === undefined && (
         <LinkButtons {...props} of={selection.member} />
       )}
       {world.clients.map(({ name, requests }, i) => {
@@ -51,7 +51,7 @@ export function StageHitTargets(props: TargetsProps) {
         const isCrowded =
           layout.cutaways?.at(-1)?.isNarrow === true &&
           world.clients.slice(0, i).some((one) => boxOf(one.name) !== null)
-        if (box === null) return null
+        if (box === null || layout.closeUps !== undefined) return null
         // An established stream is not waiting.
         const waiting = requests.filter(
           ({ state, responseCount }) => state === 'waiting' && responseCount === 0,
@@ -99,8 +99,7 @@ const MemberButton = memo(function MemberButton({
   const { name } = member
   const spot = layout.positions.get(name)
   const opened = layout.cutaways?.at(-1)
-  const closeUp = layout.closeUps?.at(-1)
-  if (spot === undefined || (closeUp !== undefined && closeUp.member !== name)) return null
+  if (spot === undefined) return null
   const wide = Math.max(44, 148 * layout.k)
   const choose = (): void => {
     // The picture may still show the previous member, so ask the view which one is open.
@@ -114,11 +113,12 @@ const MemberButton = memo(function MemberButton({
       className={`${styles.target} ${opened?.member === name ? '' : styles.round}`}
       style={boxStyle(
         opened?.member === name
-          ? (closeUp?.title ?? titleBox(opened))
+          ? titleBox(opened)
           : clampBoxToStage(boxAround(spot, wide, wide), layout.size),
       )}
       aria-label={memberAriaLabel(t, member)}
       aria-pressed={pressed}
+      aria-current={layout.closeUps?.at(-1)?.member === name || undefined}
       data-member={name}
       onClick={choose}
       onPointerEnter={() => session.hover(opened?.member === name ? null : { kind: 'member', member: name })}

@@ -15,10 +15,7 @@ export const LazyDockedSelectionToolbar = lazyComponent(
   async () => (await import('./SelectionToolbar.tsx')).DockedSelectionToolbar,
 )
 
-// These load when a member is first opened.
+// These controls load when a member is first opened.
 export const LazyInsideControls = lazyComponent(
   async () => (await import('../inside/InsideControls.tsx')).InsideControls,
-)
-export const LazyCloseUpControls = lazyComponent(
-  async () => (await import('../inside/CloseUpControls.tsx')).CloseUpControls,
 )

@@ -61,14 +61,13 @@ export function useStageShortcuts(
   }
 
   const cancel = (): boolean => {
-    // In a presentation, Escape exits. Otherwise it closes an open why-card, and then goes back toward the cluster view.
-    const { focus, stage, slash } = session.store.getState().view
+    // In a presentation, Escape exits. Otherwise it closes an open why-card, and then goes back to the cluster view.
+    const { stage, slash } = session.store.getState().view
     const leavesView =
       (inside !== null || (stage === 'logs' && canLookInside)) && !isPresenting && why.target === null
     if (slash !== null) session.setView({ slash: null })
     else if (selection !== null) session.select(null)
-    else if (leavesView && inside === null) session.switchView('cluster')
-    else if (leavesView) session.lookInside(focus === null ? null : inside, null)
+    else if (leavesView) session.switchView('cluster')
     dismissed.current = document.activeElement
     return slash !== null || selection !== null || leavesView
   }
@@ -133,7 +132,7 @@ function focusActions(member: EventTarget | null): void {
 }
 
 /** Focuses a member's button, so that the focus and the selection agree. */
-function focusMember(name: Name): void {
+export function focusMember(name: Name): void {
   for (const button of document.querySelectorAll<HTMLElement>('button[data-member]')) {
     if (button.dataset.member === name) button.focus()
   }

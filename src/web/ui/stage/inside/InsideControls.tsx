@@ -1,6 +1,7 @@
+import type { ComponentType } from 'react'
+
 import { useT } from '../../kit/use-t.ts'
 import { boxAround, boxCenter, type Box } from '../../../../renderer/graphics/geometry.ts'
-import type { CloseUpLayout } from '../../../../renderer/layout/close-up-layout.ts'
 import type { Cutaway, CutawayHalf } from '../../../../renderer/layout/cutaway.ts'
 import { listRecentSubjects, panOf } from '../../../../renderer/inside/subject.ts'
 import type { DrawnItem } from '../../../../renderer/graphics/mark.ts'
@@ -8,33 +9,58 @@ import { useApp, useSession } from '../../../session/session-context.tsx'
 import controls from '../../kit/controls.module.css'
 import { Toolbar, ToolbarButton } from '../../kit/Toolbar.tsx'
 import { selectionOf } from './inside-selection.ts'
-import { CameraControls } from './CameraControls.tsx'
+import { OverviewLinks } from './OverviewLinks.tsx'
 import { useStageControls } from '../controls/use-stage-controls.ts'
 import styles from './InsideControls.module.css'
 import { boxStyle } from '../controls/StageHitTargets.tsx'
+import type { CloseUp } from '../../../../model/frames/storage.ts'
+import type { Name } from '../../../../model/name.ts'
+import type { StageLayout } from '../../../../renderer/layout/layout.ts'
+import type { CloseUpControlsProps } from './sliders.ts'
+import { WalControls } from './WalControls.tsx'
+import { RevisionsControls } from './RevisionsControls.tsx'
 
-/** The controls on an opened member. `items` are those of the still picture, or null during playback. */
+const CLOSE_UP_HANDLES: Readonly<Record<CloseUp, ComponentType<CloseUpControlsProps> | null>> = {
+  wal: WalControls,
+  revisions: RevisionsControls,
+  db: null,
+}
+
+/** The controls on the overview or on a close-up. */
 export function InsideControls({
-  cutaway,
-  closeUp,
+  member,
+  layout,
   items,
+  isPlaying,
 }: {
-  readonly cutaway: Cutaway
-  readonly closeUp: CloseUpLayout | undefined
-  readonly items: readonly DrawnItem[] | null
+  readonly member: Name
+  readonly layout: StageLayout
+  readonly items: readonly DrawnItem[]
+  readonly isPlaying: boolean
 }) {
   const line = useApp(({ view }) => view.line)
+  const [cutaway, closeUp] = [layout.cutaways?.at(-1), layout.closeUps?.at(-1)]
+  const Handles = closeUp && CLOSE_UP_HANDLES[closeUp.focus]
+  return (
+    <>
+      {cutaway !== undefined && <OverviewControls cutaway={cutaway} />}
+      {!isPlaying && line === null && (
+        <div role="group">
+          <Parts member={member} items={items} />
+        </div>
+      )}
+      {Handles && <Handles closeUp={closeUp} items={items} />}
+    </>
+  )
+}
+
+function OverviewControls({ cutaway }: { readonly cutaway: Cutaway }) {
   const half = useShownHalf(cutaway)
   const { hasTabs } = useStageControls()
   return (
     <>
-      {hasTabs && <CameraControls cutaway={cutaway} closeUp={closeUp} half={half} />}
-      {items !== null && line === null && (
-        <div role="group">
-          <Parts member={cutaway.member} items={items} />
-        </div>
-      )}
-      {cutaway.isNarrow && closeUp === undefined && <HalfSwitch top={cutaway.box.y} shown={half} />}
+      {hasTabs && <OverviewLinks cutaway={cutaway} half={half} />}
+      {cutaway.isNarrow && <HalfSwitch top={cutaway.box.y} shown={half} />}
     </>
   )
 }

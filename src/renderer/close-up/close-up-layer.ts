@@ -1,0 +1,98 @@
+import type { CloseUp } from '../../model/frames/storage.ts'
+import { progressIn, type Interval } from '../graphics/animation.ts'
+import { boxPath, ORIGIN } from '../graphics/geometry.ts'
+import { shapeMark, transformMarks, type Mark } from '../graphics/mark.ts'
+import { WEIGHT } from '../graphics/measures.ts'
+import { BASELINE_EMS, estimateTextWidth, truncateText } from '../graphics/text-width.ts'
+import { ACTIONS_WIDTH, measureCloseUpPresence, type CloseUpLayout } from '../layout/close-up-layout.ts'
+import { statusTexts } from '../ring/members.ts'
+import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
+import { factLabel, fittingLabel } from '../storage/piece-marks.ts'
+import { dbCloseUpMarks } from './db/db-close-up.ts'
+import type { CloseUpInput } from './input.ts'
+import { revisionsCloseUpMarks } from './revisions/revisions-close-up.ts'
+import { walCloseUpMarks } from './wal/wal-close-up.ts'
+
+const PICTURES: Readonly<Record<CloseUp, (input: CloseUpInput) => readonly Mark[]>> = {
+  wal: walCloseUpMarks,
+  revisions: revisionsCloseUpMarks,
+  db: dbCloseUpMarks,
+}
+
+/** The members glide out of the way before the panel fills. */
+const PANEL_FADE_IN: Interval = { from: 0.3, to: 0.8 }
+const PICTURE_FADE_IN: Interval = { from: 0.45, to: 1 }
+const CORNER = 12
+/** These paths are open, so that their fill covers the panel's outline. */
+const NOTCH = { left: 'M0.8-17L-17 0L0.8 17', up: 'M-12 0.8L0-9L12 0.8' }
+
+/** Draws a member's storage on a panel, whose notch points at that member. */
+export const closeUpLayer: DrawPass = (context) => {
+  const { closeUps = [] } = context.layout
+  const latest = closeUps.at(-1)
+  if (latest === undefined) return []
+  const { panel, notch } = latest
+  const paint = {
+    fill: 'bg1',
+    stroke: 'l2',
+    opacity: progressIn(PANEL_FADE_IN, measureCloseUpPresence(closeUps)),
+  } as const
+  return [
+    shapeMark('panel', boxPath(panel, CORNER), paint),
+    ...(notch === null
+      ? []
+      : [shapeMark('panel:notch', notch.y === panel.y ? NOTCH.up : NOTCH.left, { ...paint, ...notch })]),
+    ...closeUps.flatMap((closeUp) => pictureMarks(closeUp, context)),
+  ]
+}
+
+function pictureMarks(closeUp: CloseUpLayout, context: DrawContext): readonly Mark[] {
+  const { member, focus, space, presence } = closeUp
+  const steps = context.storage ?? []
+  const marks = [
+    ...titleMarks(closeUp, context),
+    ...(steps.at(-1)?.view.member === member ? PICTURES[focus]({ context, space, steps }) : []),
+  ]
+  if (presence >= 1) return marks
+  // While it fades, its IDs must not clash with the other view's, and its parts cannot be selected.
+  return transformMarks(
+    marks.map((mark) => ({ ...mark, id: `fading:${focus}:${mark.id}`, item: undefined })),
+    { ...ORIGIN, opacity: progressIn(PICTURE_FADE_IN, presence) },
+  )
+}
+
+/** Says whose storage this is. Without the members beside it, the title has the member's status, and stands for its disc. */
+function titleMarks(
+  { member, focus, header, space, notch }: CloseUpLayout,
+  context: DrawContext,
+): readonly Mark[] {
+  const { t, inside, world } = context
+  const size = space.isNarrow || header.height < 40 ? 16 : 20
+  const name = truncateText(member, 5 * size, size)
+  const room =
+    header.width - (inside?.canAct === true ? ACTIONS_WIDTH[space.isNarrow ? 'narrow' : 'wide'] : 0)
+  const style = { x: header.x, y: header.y + header.height / 2 + 2 + BASELINE_EMS * size, size }
+  const texts = [t(`${focus}Of`, { name }), t(`${focus}OfBrief`, { name }), name]
+  const title = factLabel('panel:title', texts, room, { ...style, weight: WEIGHT.bold, fill: 'i1' })
+  const view = world.members.find((one) => one.name === member)
+  if (notch !== null || view === undefined) return title
+  const statuses = statusTexts(view, context)
+  const width = estimateTextWidth(title[0]?.item?.text ?? '', size, WEIGHT.bold)
+  const item = {
+    kind: 'member',
+    member,
+    text: [member, ...statuses.slice(0, 1)].join(' '),
+    box: header,
+  } as const
+  return [
+    shapeMark(`member:${member}`, '', { item }),
+    ...title,
+    ...fittingLabel('panel:status', statuses, room - width - size, {
+      ...style,
+      x: header.x + header.width,
+      anchor: 'end',
+      size: space.minFontSize + 2,
+      fill: view.status === 'down' ? 'bad' : 'i2',
+    }),
+  ]
+}
