@@ -15,7 +15,7 @@ function urlFor(attributes: Readonly<Record<string, string>>): string {
 }
 
 test('the element’s attributes produce a URL that the app parses without errors', () => {
-  const url = urlFor({ scene: 'figure-8', parts: 'stage+keys+timeline', lock: 'act' })
+  const url = urlFor({ scene: 'figure-8', parts: 'stage+disk+timeline', lock: 'act' })
   expect(url.startsWith(`${SITE}#`)).toBe(true)
   const { state, warnings, errors } = parseUrlHash(url.slice(url.indexOf('#')))
   expect([warnings, errors]).toEqual([[], []])
@@ -24,22 +24,22 @@ test('the element’s attributes produce a URL that the app parses without error
     theme: 'dark',
     lang: 'zh',
     allow: ['https://docs.example'],
-    embed: { parts: ['keys', 'timeline'], controls: 'play', lock: 'act' },
+    embed: { parts: ['disk', 'timeline'], controls: 'play', lock: 'act' },
   })
 })
 
 test('href accepts a full link, and other attributes override its parameters', () => {
   const url = urlFor({
-    href: 'https://elsewhere.example/#v=1&seed=7&t=1.100s&controls=full&embed=stage+keys',
+    href: 'https://elsewhere.example/#v=1&seed=7&t=1.100s&controls=full&embed=stage+disk',
     controls: 'none',
   })
   const { state, errors } = parseUrlHash(url.slice(url.indexOf('#')))
   expect(errors).toEqual([])
-  expect(state).toMatchObject({ seed: 7, embed: { parts: ['keys'], controls: 'none' } })
+  expect(state).toMatchObject({ seed: 7, embed: { parts: ['disk'], controls: 'none' } })
 })
 
 test('parts overrides the parts in href', () => {
-  expect(urlFor({ href: '#embed=stage+keys', parts: 'stage' })).toContain('embed=stage&')
+  expect(urlFor({ href: '#embed=stage+disk', parts: 'stage' })).toContain('embed=stage&')
 })
 
 test.each([

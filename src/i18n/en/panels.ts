@@ -61,85 +61,21 @@ export const consolePanel = {
     `Started a new cluster with ${p.setting}. Use the browser’s Back button to return to the old one.`,
 }
 
-export const keysPanel = {
-  title: 'Keys',
-  of: (p: { member: string }) => `on ${p.member}`,
-  filter: 'Key prefix',
-  filterShort: 'prefix',
-  readAt: 'Read at revision',
-  now: 'now',
-  toNow: 'Read the latest',
-  loading: 'Loading the key space…',
-  empty: 'No keys yet. Put a key to create the first revision.',
-  noMatch: (p: { prefix: string }) => `No key starts with ${p.prefix}.`,
-  down: (p: { member: string }) =>
-    `${p.member} is down: its index was in memory and is gone. Its file is still on disk.`,
-  noMember: 'There is no member.',
-  table: (p: { n: number }) => `${p.n} ${pluralize(p.n, 'key', 'keys')}`,
-  valueAt: (p: { revision: number }) => `value at revision ${p.revision}`,
-  moreKeys: (p: { n: number }) =>
-    `${p.n} more ${pluralize(p.n, 'key', 'keys')}. Enter a prefix to narrow the list.`,
-  maskedValue: (p: { bytes: number }) => `${p.bytes} bytes`,
-  showRaw: 'Show raw value',
-  hideRaw: 'Hide raw value',
-  key: 'key',
-  createdModified: (p: { create: number; mod: number }) =>
-    `create_revision ${p.create} · mod_revision ${p.mod}`,
-  version: (p: { n: number }) => `version ${p.n}`,
-  deletedAt: (p: { n: number }) => `deleted at revision ${p.n}`,
-  entry: (p: { index: number; term: number }) => `entry ${p.index} of term ${p.term}`,
-  showEntry: (p: { index: number; term: number }) => `Show entry ${p.index} of term ${p.term} in the log`,
-  leaseOf: (p: { id: string }) => `lease ${p.id}`,
-  watchers: 'Watches',
-  watcher: (p: { n: number; key: string }) => `w${p.n} ${p.key}`,
-  inStep: 'synced',
-  behind: (p: { next: number; n: number }) =>
-    `behind: next ${p.next}, ${p.n} ${pluralize(p.n, 'revision', 'revisions')} to go`,
-  waitsFor: (p: { next: number }) => `waiting for ${p.next}`,
-  inFlight: 'in flight',
-  heard: (p: { n: number }) => `${p.n} ${pluralize(p.n, 'response', 'responses')}`,
-  cancelled: (p: { text: string }) => `canceled: ${p.text}`,
-  overtaken: 'etcdserver: mvcc: required revision has been compacted',
-  ended: 'ended',
-  leases: 'Leases',
-  leaseLeft: (p: { left: number; ttl: number }) => `${p.left} s of ${p.ttl} left`,
-  leaseElsewhere: (p: { ttl: number }) => `${p.ttl} s, tracked by the leader`,
-  leaseKeys: (p: { keys: readonly string[]; more: number }) =>
-    p.keys.length === 0 ? 'no key' : `${p.keys.join(', ')}${p.more === 0 ? '' : ` and ${p.more} more`}`,
-  moreLeases: (p: { n: number }) => `and ${p.n} more ${pluralize(p.n, 'lease', 'leases')}`,
-  ask: 'Request type',
-  form: (p: { member: string }) => `Send to ${p.member}`,
-  value: 'value',
-  lease: 'lease (none)',
-  leaseLabel: 'Lease',
-  ttl: 'TTL in seconds',
-  prefixToo: 'as a prefix',
-  from: 'from revision (next)',
-  fromLabel: 'From revision',
-  at: 'Revision',
-  atRead: 'from --rev',
-  send: 'Send',
-  compare: 'If',
-  target: 'Compare target',
-  result: 'Operator',
-  compared: 'Compare with',
-  thenDo: 'Then',
-  elseDo: 'Else',
-  nothing: 'nothing',
-  operation: 'Operation',
-  listens: (p: { to: string; n: number }) =>
-    `watching on ${p.to}, ${p.n} ${pluralize(p.n, 'response', 'responses')} so far`,
-  pausedWaits: (p: { to: string }) => `${p.to} will respond when you resume: time is paused.`,
-  waiting: (p: { to: string }) => `sent to ${p.to}, no response yet`,
-  answer: 'Last response',
-}
-
 interface Point {
   readonly index: number
   readonly term: number
 }
 
 const entries = (n: number): string => pluralize(n, 'entry', 'entries')
+
+export const serverLog = {
+  serverLogs: 'Server logs',
+  logOf: (p: { name: string }) => `Server log of ${p.name}`,
+  whose: 'of',
+  allMembers: 'all members',
+  namesForIds: 'names instead of IDs',
+  noLines: 'Nothing has been logged yet.',
+}
 
 export const diskPanel = {
   member: 'Disk to show',

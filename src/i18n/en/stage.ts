@@ -1,5 +1,3 @@
-import { pluralize } from './phrases.ts'
-
 export const stage = {
   picture: 'The cluster',
   // Roles and member labels
@@ -53,12 +51,19 @@ export const stage = {
   views: 'View',
   clusterView: 'Cluster',
   logsView: 'Logs',
-  insideView: 'Inside',
+  walView: 'WAL',
+  revisionsView: 'Revisions',
+  moreView: 'More',
+  moreViews: (p: { shown: string | null }) => (p.shown === null ? 'More views' : `More views: ${p.shown}`),
+  hasNews: 'Something new has happened here',
+  overviewView: 'Overview',
+  overviewHint: 'all parts of one member',
+  dbView: 'db',
+  dbHint: 'the pages of its B+ tree',
+  sequenceHint: 'messages over time',
   sequenceView: 'Sequence',
   notation: 'Paper notation',
   notationHint: 'Show terms, nextIndex and matchIndex as in the Raft paper',
-  lookInside: 'Look inside',
-  lookInsideOf: (p: { name: string }) => `Look inside ${p.name}`,
   showBytes: 'Show the bytes',
   map: (p: { name: string }) => `Parts of ${p.name}`,
   'zoom log': 'Compare the members’ logs',
@@ -85,7 +90,6 @@ export const stage = {
   'line compact': 'Revision to compact at',
   'confirm read': (p: { revision: number; key: string }) => `Read ${p.key} at ${p.revision}`,
   'confirm compact': (p: { revision: number; key: string }) => `Compact at ${p.revision}`,
-  otherActions: 'Other actions',
   requests: 'Requests',
   // Accessible names for screen readers
   memberButton: (p: { name: string; role: string; term: number; last: number; commit: number }) =>
@@ -94,7 +98,6 @@ export const stage = {
     `${p.name}, ${p.role}, on disk: term ${p.term}, log to ${p.last}, commit ${p.commit}`,
   linkButton: (p: { a: string; b: string }) => `link ${p.a} to ${p.b}`,
   linkCut: (p: { a: string; b: string }) => `link ${p.a} to ${p.b}, cut`,
-  wallButton: 'partition',
   messageButton: (p: { what: string; from: string; to: string; term: number }) =>
     `${p.what}, ${p.from} to ${p.to}, term ${p.term}`,
   messageNoTerm: (p: { what: string; from: string; to: string }) => `${p.what}, ${p.from} to ${p.to}`,
@@ -114,8 +117,17 @@ export const stage = {
   resume: 'Resume',
   partition: 'Partition',
   heal: 'Heal',
-  removeMember: 'Remove member',
-  replaceMember: 'Replace member',
+  removeMember: 'Remove',
+  replaceMember: 'Replace',
+  promote: 'Promote',
+  transfer: 'Transfer leadership',
+  switchSides: 'Switch sides',
+  cutLinkTo: 'Cut the link to',
+  cutLinkOf: (p: { name: string }) => `Cut the link to ${p.name}`,
+  restoreLinkOf: (p: { name: string }) => `Restore the link to ${p.name}`,
+  /** `revision` is null for a member that is down. */
+  memberFacts: (p: { last: number; commit: number; revision: number | null }) =>
+    `Log ends at ${p.last} · commit ${p.commit}${p.revision === null ? '' : ` · revision ${p.revision}`}`,
   isolate: 'Isolate',
   write: 'Write…',
   campaign: 'Campaign',
@@ -169,82 +181,6 @@ export const logsView = {
   applied: 'applied',
 }
 
-export const members = {
-  name: 'name',
-  id: 'ID',
-  state: 'state',
-  index: 'raft index',
-  applied: 'applied',
-  connected: 'connected',
-  connectedTo: (p: { name: string }) => `connected, per ${p.name}`,
-  itself: 'itself',
-  notConnected: 'not connected',
-  connectionAge: (p: { seconds: string }) => `${p.seconds} / 5 s`,
-  quorum: (p: { voters: number; quorum: number }) =>
-    `${p.voters} ${pluralize(p.voters, 'voter', 'voters')}, quorum ${p.quorum}`,
-  canLose: (p: { n: number }) => (p.n === 0 ? 'can lose no more' : `can lose ${p.n} more`),
-  noQuorum: (p: { up: number; quorum: number }) =>
-    `no majority: ${p.up} up and connected, ${p.quorum} are needed`,
-  strict: 'Strict check',
-  strictOff: 'Strict check: off in this run',
-  strictHint: 'etcd’s --strict-reconfig-check. Toggling it replays the same run with the new setting.',
-  now: 'Now',
-  addAllowed: (p: { member: string }) => `Add ${p.member} first: allowed`,
-  addRejected: (p: { member: string }) => `Add ${p.member} first: rejected`,
-  addNotYet: (p: { member: string; at: string }) => `Add ${p.member} first: rejected until ${p.at} s`,
-  addLoses: (p: { member: string }) => `Add ${p.member} first: loses the majority`,
-  removeAllowed: (p: { member: string }) => `Remove ${p.member} first: allowed`,
-  removeRejected: (p: { member: string }) => `Remove ${p.member} first: rejected`,
-  addStuck: (p: { member: string }) => `Add ${p.member} first: cannot be committed`,
-  removeStuck: (p: { member: string }) => `Remove ${p.member} first: cannot be committed`,
-  stuck: (p: { up: number; voters: number; needed: number }) =>
-    `A membership change is a log entry: ${p.needed} of ${p.voters} must store it, and ${p.up} ${pluralize(p.up, 'is', 'are')} up and connected.`,
-  away: (p: { asked: string; away: readonly string[]; recent: readonly string[] }) =>
-    `Not connected to ${p.asked}: ${p.away.join(', ')}.${p.recent.length === 0 ? '' : ` Connected for less than 5 s: ${p.recent.join(', ')}.`}`,
-  connectedTooRecently: (p: { asked: string; names: readonly string[] }) =>
-    `etcd counts a member once it has been connected to ${p.asked} for 5 s. Not long enough yet: ${p.names.join(', ')}.`,
-  runs: (p: { up: number; voters: number; needed: number }) =>
-    `${p.up} of ${p.voters} ${pluralize(p.voters, 'voter', 'voters')} ${pluralize(p.up, 'is', 'are')} up and connected, ${p.needed} ${pluralize(p.needed, 'is', 'are')} needed.`,
-  loses: (p: { up: number; voters: number; needed: number; name: string }) =>
-    `${p.name} counts immediately but has not started: ${p.up} of ${p.voters} would be up and connected, ${p.needed} would be needed.`,
-  addVoter: (p: { name: string }) => `Add ${p.name}`,
-  addLearner: (p: { name: string }) => `Add ${p.name} as learner`,
-  asLearner: 'as learner',
-  promote: (p: { name: string }) => `Promote ${p.name}`,
-  remove: (p: { name: string }) => `Remove ${p.name}`,
-  startElection: (p: { name: string }) => `Start an election on ${p.name}`,
-  transfer: (p: { name: string }) => `Make ${p.name} leader`,
-  update: (p: { name: string }) => `Update ${p.name}…`,
-  actionsOf: (p: { name: string }) => `Membership of ${p.name}`,
-  address: (p: { url: string }) => (p.url === '' ? 'peer URL unknown' : `peer URL ${p.url}`),
-  peerURL: (p: { name: string }) => `Peer URL of ${p.name}`,
-  urlForm: 'http://host:port, comma-separated',
-  send: 'Update',
-  cancel: 'Cancel',
-  learnerAt: (p: { match: number; last: number; percent: number }) =>
-    `${p.match} of ${p.last} entries (${p.percent}%); it can be promoted at 90%`,
-  answer: 'Last change',
-  pages: 'Member views',
-  serverLog: 'Server log',
-  serverLogs: 'Server logs',
-  logOf: (p: { name: string }) => `Server log of ${p.name}`,
-  whose: 'of',
-  allMembers: 'all members',
-  namesForIds: 'names instead of IDs',
-  noLines: 'Nothing has been logged yet.',
-  waiting: (p: { to: string }) => `sent to ${p.to}, no response yet`,
-  table: 'Members and their status',
-  clientURLs: 'client URLs',
-  version: 'version',
-  dbSize: 'db size',
-  raftTerm: 'raft term',
-  errors: 'errors',
-  addAgain: (p: { name: string }) => `Add ${p.name} again`,
-  wipe: (p: { name: string }) => `Delete ${p.name}’s data dir`,
-  againNote: (p: { name: string }) =>
-    `A removed ID is never reused. You can add ${p.name} again with a new ID and an empty data dir.`,
-}
-
 type Stage = { member: string; index: number; revision: number }
 
 export const why = {
@@ -255,7 +191,8 @@ export const why = {
   undone: 'Undone: ',
   whatThisIs:
     'A complete etcd cluster runs in this tab. You see what it actually does, and no data leaves the tab.',
-  invite: (p: { member: string; touch: boolean }) => `${p.touch ? 'Tap' : 'Click'} ${p.member}, then Crash`,
+  invite: (p: { member: string; touch: boolean }) =>
+    `${p.touch ? 'Tap' : 'Click'} ${p.member}’s power button`,
   events: 'Events',
   noEvents: 'Nothing has happened yet.',
   goThere: (p: { time: string }) => `Go to ${p.time}`,

@@ -62,11 +62,15 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
       {/* The actions and the story navigation precede the stage's many controls in tab order. */}
       {hasActions && !isPlayground && (
         <div className={styles.actions}>
-          <ActionBar layout="row" />
+          <ActionBar />
         </div>
       )}
       <div className={styles.bottom}>
-        {hasActions && isPlayground && <ActionBar layout="block" />}
+        {hasActions && isPlayground && (
+          <div className={styles.actions}>
+            <ActionBar />
+          </div>
+        )}
         <section id="caption" className={styles.narration} aria-label={t('shell.narration')}>
           <CaptionArea />
           {isPlayground && isClientSelected && (

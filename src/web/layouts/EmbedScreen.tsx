@@ -31,14 +31,11 @@ import { StageBody } from './regions/StageBody.tsx'
 import { useKeyboardShortcuts } from './use-keyboard-shortcuts.ts'
 import { toFullPageUrl } from '../ui/share/share-url.ts'
 import { selectOpenStoryKind, CaptionArea } from './regions/CaptionArea.tsx'
-import { WIDE_EMBED_MEDIA_QUERY } from '../ui/kit/breakpoints.ts'
+import { WIDE_EMBED_MEDIA_QUERY, NARROW_MEDIA_QUERY } from '../ui/kit/breakpoints.ts'
 
 // A story needs none of these, nor the menu library that they bring along.
 const PanelTabs = lazyComponent(async () => (await import('../ui/panels/PanelTabs.tsx')).PanelTabs)
 const ActionBar = lazyComponent(async () => (await import('../ui/actions/ActionBar.tsx')).ActionBar)
-const PlaygroundBar = lazyComponent(
-  async () => (await import('../ui/actions/PlaygroundBar.tsx')).PlaygroundBar,
-)
 const Timeline = lazyComponent(async () => (await import('../ui/timeline/Timeline.tsx')).Timeline)
 const TimelineTrack = lazyComponent(async () => (await import('../ui/timeline/Timeline.tsx')).TimelineTrack)
 const PlaybackButtons = lazyComponent(
@@ -58,6 +55,7 @@ export function EmbedScreen({ embed }: { readonly embed: EmbedSettings }) {
   const why = useWhyCard()
   const hasActions = useHasActionBar()
   const isLocked = useActionsLocked()
+  const isNarrow = useMediaQuery(NARROW_MEDIA_QUERY)
   const sideView = useStorySideView()
   const figure = hasPanel ? null : sideView
   const hasTwoRuns = useStorySelector((now) => selectSideBySideRun(now) !== null)
@@ -82,12 +80,12 @@ export function EmbedScreen({ embed }: { readonly embed: EmbedSettings }) {
         {/* The buttons and the story navigation precede the stage's controls in tab order. */}
         {playground !== undefined && !isLocked ? (
           <div className={styles.buttons}>
-            <PlaygroundBar view={playground} onReset={() => playAction(session, reload)} />
+            <ActionBar isCompact={isNarrow} onReset={() => playAction(session, reload)} />
           </div>
         ) : (
           hasActions && (
             <div className={styles.actions}>
-              <ActionBar layout="row" />
+              <ActionBar isCompact={isNarrow} />
             </div>
           )
         )}
@@ -138,7 +136,7 @@ export function EmbedScreen({ embed }: { readonly embed: EmbedSettings }) {
           <footer className={styles.time} aria-label={t('shell.timeline')}>
             {controls === 'play' && (
               <div className={styles.transport} role="group" aria-label={t('timeline.playbackControls')}>
-                <PlaybackButtons />
+                <PlaybackButtons stepUnit="caption" />
               </div>
             )}
             {controls === 'full' ? <Timeline hasTrack={hasTimeline} /> : hasTimeline && <TimelineTrack />}

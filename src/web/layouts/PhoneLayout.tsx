@@ -11,8 +11,6 @@ import { ActionBar } from '../ui/actions/ActionBar.tsx'
 import { StageFooter } from '../ui/stage/controls/StageFooter.tsx'
 import { useHasActionBar } from '../ui/stage/controls/use-stage-controls.ts'
 import { usePlayback } from '../ui/shared/frame-loop.ts'
-import { ShowMeSheet } from '../ui/show-me/ShowMe.tsx'
-import { WordLabel } from '../ui/tour/WordLabel.tsx'
 import { Header } from './regions/Header.tsx'
 import { SidePanelBody } from './regions/SidePanelBody.tsx'
 import { TimelineFooter } from './regions/TimelineFooter.tsx'
@@ -76,11 +74,15 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
         } as CSSProperties
       }
     >
-      <Header onHelp={onHelp} skipTo={[hasActions ? 'actions' : 'caption', 'main']} />
+      <Header
+        onHelp={onHelp}
+        skipTo={[hasActions ? 'actions' : 'caption', 'main']}
+        hasShowMe={hasActions && !isLive && page === 'playground'}
+      />
       {/* The actions precede the stage's many controls in tab order. */}
       {hasActions && (
         <div className={styles.actions}>
-          <ActionBar layout="row" />
+          <ActionBar isCompact={isHandheld} />
         </div>
       )}
       <main id="main" className={styles.stage} aria-label={t('shell.stage')}>
@@ -92,12 +94,6 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
           </LazyStoryFigure>
         )}
       </main>
-      {hasActions && !isLive && page === 'playground' && !hasSheet && (
-        <aside className={styles.showMe} aria-label={t('showMe.title')}>
-          <ShowMeSheet />
-          <WordLabel />
-        </aside>
-      )}
       <section
         id="caption"
         className={styles.narration}

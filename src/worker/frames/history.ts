@@ -9,12 +9,17 @@ import { WriteOutcomeIndex } from '../explain/write-outcomes.ts'
 import { LogEntryCatalog } from './entry-catalog.ts'
 import type { ApplicationView, Exchange, RevisionRow } from '../../model/frames/revisions.ts'
 import { isResponseShown, toObjectRequest, isForegroundKey } from '../../model/application.ts'
+import { buildWorldFromSim } from './world.ts'
+import { summarizeCluster } from '../../model/frames/cluster-status.ts'
 
 type Lane = Extract<TimelineMarker, { readonly kind: 'lane' }>
 type LaneChange = Partial<Pick<Lane, 'role' | 'term' | 'status'>>
 
 /** Entry kinds that can change a key. Other entries leave the revision unchanged. */
 const WRITES: ReadonlySet<EntryKind> = new Set(['put', 'delete', 'txn', 'lease-revoke', 'other'])
+
+/** Members that rotate their WAL within this time share a marker, in simulated microseconds. */
+const SAME_ROTATION_MICROS = 200_000
 
 /** Identifies the log entry that created an MVCC revision. */
 export interface RevisionSourceEntry {
@@ -51,11 +56,13 @@ export class RunHistory {
     return this.markers.slice(Math.max(0, count - this.forgottenMarkers))
   }
 
-  /** Discards what describes the run before `start`, except for the lanes and the revisions that are not compacted by then. */
+  /** Discards what describes the run before `start`, except for the lanes, the quorum and the revisions that are not compacted by then. */
   forgetBefore(start: Simulation): void {
     const id = start.trace.length
     const count = this.markerCount
-    this.markers = this.markers.filter((marker) => marker.id >= id || marker.kind === 'lane')
+    this.markers = this.markers.filter(
+      (marker) => marker.id >= id || marker.kind === 'lane' || marker.kind === 'quorum',
+    )
     this.forgottenMarkers = count - this.markers.length
     this.outcomes.forgetBefore(id)
     this.exchanges.forgetBefore(id)
@@ -70,6 +77,7 @@ export class RunHistory {
     this.entries.observe(event, sim)
     this.outcomes.observe(event)
     this.exchanges.observe(event)
+    if (mayChangeQuorum(event)) this.checkQuorum(event, sim)
     if (event.kind === 'stopped' && event.why === 'fatal')
       this.addMarker(event, { kind: 'fatal-exit', member: event.member, text: event.text })
     switch (event.kind) {
@@ -93,6 +101,14 @@ export class RunHistory {
         if (event.result === 'won' && !event.pre)
           this.addMarker(event, { kind: 'elected', member: event.member, term: event.term })
         return
+      case 'wal-cut':
+      case 'snapshot-saved':
+        if (
+          event.at - (this.markers.findLast(({ kind }) => kind === 'wal-file')?.at ?? -Infinity) >
+          SAME_ROTATION_MICROS
+        )
+          this.addMarker(event, { kind: 'wal-file' })
+        return
       case 'client-sent':
         this.requestTimes.set(event.request, event.at)
         return
@@ -112,6 +128,14 @@ export class RunHistory {
     while ((this.revisions.at(-1)?.id ?? -1) >= id) this.revisions.pop()
     this.lanes = new Map()
     for (const marker of this.markers) if (marker.kind === 'lane') this.lanes.set(marker.member, marker)
+  }
+
+  /** Adds a marker if the cluster has just lost or regained its quorum, as the status pill counts it. */
+  private checkQuorum(event: TraceEvent, sim: Simulation): void {
+    const world = buildWorldFromSim(sim, { violations: [], checkers: 0, outcomes: this.outcomes })
+    const isLost = summarizeCluster(world).status === 'no-quorum'
+    const wasLost = this.markers.findLast((marker) => marker.kind === 'quorum')?.isLost ?? false
+    if (isLost !== wasLost) this.addMarker(event, { kind: 'quorum', isLost })
   }
 
   private applied({ id, index, term, entry, revision }: TraceEventOf<'applied'>): void {
@@ -151,6 +175,11 @@ export class RunHistory {
   private addMarker(event: TraceEvent, facts: DistributiveOmit<TimelineMarker, 'id' | 'at' | 'seq'>): void {
     this.markers.push({ id: event.id, at: event.at, seq: event.seq, ...facts })
   }
+}
+
+function mayChangeQuorum(event: TraceEvent): boolean {
+  if (event.kind === 'input') return ['partition', 'heal', 'cut', 'restore-link'].includes(event.input.kind)
+  return ['started', 'crashed', 'stopped', 'paused', 'resumed', 'configured', 'joint'].includes(event.kind)
 }
 
 type DistributiveOmit<T, K extends PropertyKey> = T extends unknown ? Omit<T, K> : never

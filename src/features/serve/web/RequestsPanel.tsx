@@ -7,7 +7,6 @@ import { useApp, useSession } from '../../../web/session/session-context.tsx'
 import { BackgroundToggle } from '../../../web/ui/shared/BackgroundToggle.tsx'
 import kit from '../../../web/ui/kit/controls.module.css'
 import { copyText } from '../../../web/ui/shared/links.ts'
-import { formatClock } from '../../../web/ui/timeline/PlaybackControls.tsx'
 import { MAX_LISTED_REQUESTS, type RemoteRequest, type RemoteRequestList } from '../model/remote-requests.ts'
 import { useLiveStore } from './live-store.ts'
 import styles from './RequestsPanel.module.css'
@@ -266,4 +265,13 @@ async function playRequest(
     else if (session.playhead() >= endsAt + TAIL_MICROS) session.pause()
   }, POLL_MILLIS)
   stopWatching = () => clearInterval(timer)
+}
+
+/** Formats a simulated time as `00:12.462` (minutes, seconds, milliseconds), with hours in front if nonzero. */
+export function formatClock(at: SimMicros): string {
+  const millis = Math.floor(at / 1000)
+  const two = (n: number): string => String(n).padStart(2, '0')
+  const hours = Math.floor(millis / 3_600_000)
+  const clock = `${two(Math.floor(millis / 60_000) % 60)}:${two(Math.floor(millis / 1000) % 60)}.${String(millis % 1000).padStart(3, '0')}`
+  return hours === 0 ? clock : `${hours}:${clock}`
 }

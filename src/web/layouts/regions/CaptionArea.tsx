@@ -52,22 +52,13 @@ function DefaultCaption() {
       <LinePrompt />
     </>
   )
-  // Nest the notices inside the strip so that an error never covers the instructions.
+  // Nest the notices inside the strip so that an error never covers the instructions or Next.
   if (storyKind === 'exercise')
     return (
       <StoryStrip>
         <Notices>{!isSimple && liveNarration}</Notices>
       </StoryStrip>
     )
-  return (
-    <Notices>
-      {storyKind !== undefined ? (
-        <StoryStrip>{liveNarration}</StoryStrip>
-      ) : isInTour ? (
-        <TourStrip />
-      ) : (
-        liveNarration
-      )}
-    </Notices>
-  )
+  if (storyKind === 'story') return <StoryStrip notice={<Notices />}>{liveNarration}</StoryStrip>
+  return <Notices>{isInTour ? <TourStrip /> : liveNarration}</Notices>
 }

@@ -1,5 +1,5 @@
 import { type MouseEvent, useState } from 'react'
-import { ListMinus, PanelsTopLeft, Check, Ellipsis } from 'lucide-react'
+import { ListMinus, PanelsTopLeft, Ellipsis } from 'lucide-react'
 import { createPortal } from 'react-dom'
 
 import { formatHashParams } from '../../../base/hash-params.ts'
@@ -13,7 +13,7 @@ import {
 } from '../../session/session-context.tsx'
 import kit from '../../ui/kit/controls.module.css'
 import { lazyComponent } from '../../ui/kit/lazy-component.tsx'
-import { Menu, MenuItem, MenuSeparator } from '../../ui/kit/Menu.tsx'
+import { Menu, MenuItem, MenuSeparator, MenuCheckboxItem } from '../../ui/kit/Menu.tsx'
 import { PHONE_MEDIA_QUERY } from '../../ui/kit/breakpoints.ts'
 import { useMediaQuery } from '../../ui/kit/use-media.ts'
 import { WordLabel } from '../../ui/tour/WordLabel.tsx'
@@ -29,6 +29,7 @@ import { LANGUAGES, otherLangs } from '../../../base/lang.ts'
 import { writeBrowserStorage } from '../../session/store/browser-storage.ts'
 import type { ThemeSetting } from '../../session/store/app-state.ts'
 import { LazyOpenFilesDialog } from '../../ui/open-files/lazy-dialog.ts'
+import { ShowMeMenu } from '../../ui/show-me/ShowMe.tsx'
 
 const StoryTitle = lazyComponent(async () => (await import('../../ui/story/StoryTitle.tsx')).StoryTitle)
 
@@ -36,9 +37,12 @@ const StoryTitle = lazyComponent(async () => (await import('../../ui/story/Story
 export function Header({
   onHelp,
   skipTo = [],
+  hasShowMe = false,
 }: {
   readonly onHelp: () => void
   readonly skipTo?: readonly SkipTarget[]
+  /** Whether the demos are a menu here. It takes the room of the link to the playground, which is then the open page. */
+  readonly hasShowMe?: boolean
 }) {
   const t = useT()
   const session = useSession()
@@ -84,7 +88,8 @@ export function Header({
           <nav className={styles.pages} aria-label={t('shell.pages')}>
             {listPages().map(
               ({ page, headerLabel }) =>
-                headerLabel && (
+                headerLabel &&
+                !(hasShowMe && page === section) && (
                   <a key={page} {...linkTo(page)} aria-current={page === section ? 'page' : undefined}>
                     {headerLabel(t.lang)}
                   </a>
@@ -94,6 +99,7 @@ export function Header({
         )}
         <div className={styles.tools}>
           {isPlayground && !phone && <WordLabel />}
+          {hasShowMe && <ShowMeMenu />}
           {canShare && !phone && (
             <Menu
               trigger={
@@ -216,15 +222,10 @@ function SimpleLayoutToggle({ phone }: { readonly phone: boolean }) {
   )
 }
 
-const NewClusterDialog = lazyComponent(
-  async () => (await import('../../ui/new-cluster/NewClusterDialog.tsx')).NewClusterDialog,
-)
-
 /** The header's "More" menu. It includes Share's items if `hasShare` is set, for headers with no room for that button. */
 function HeaderMenu({ onHelp, hasShare }: { readonly onHelp: () => void; readonly hasShare: boolean }) {
   const t = useT()
-  const [dialog, setDialog] = useState<'cluster' | 'files' | null>(null)
-  const close = (): void => setDialog(null)
+  const [isDialogOpen, setDialogOpen] = useState(false)
   const isClusterShown = useApp(selectHasCluster)
   const isLive = useIsLive()
   const trigger = (
@@ -243,8 +244,7 @@ function HeaderMenu({ onHelp, hasShare }: { readonly onHelp: () => void; readonl
         )}
         {!isLive && (
           <>
-            <MenuItem onSelect={() => setDialog('cluster')}>{t('shell.newCluster')}</MenuItem>
-            <MenuItem onSelect={() => setDialog('files')}>{t('shell.openFiles')}</MenuItem>
+            <MenuItem onSelect={() => setDialogOpen(true)}>{t('shell.openFiles')}</MenuItem>
             {isClusterShown && <RunItems />}
             <MenuSeparator />
           </>
@@ -252,8 +252,8 @@ function HeaderMenu({ onHelp, hasShare }: { readonly onHelp: () => void; readonl
         <PreferenceItems />
         <MenuItem onSelect={onHelp}>{t('shell.help')}</MenuItem>
       </Menu>
-      {dialog === 'cluster' && createPortal(<NewClusterDialog onClose={close} />, document.body)}
-      {dialog === 'files' && createPortal(<LazyOpenFilesDialog onClose={close} />, document.body)}
+      {isDialogOpen &&
+        createPortal(<LazyOpenFilesDialog onClose={() => setDialogOpen(false)} />, document.body)}
     </>
   )
 }
@@ -291,14 +291,12 @@ function PreferenceItems() {
       <MenuItem onSelect={() => choose({ theme: order[(order.indexOf(theme) + 1) % 3] ?? 'auto' })}>
         {t('shell.theme', { theme: name[theme] })}
       </MenuItem>
-      <MenuItem
-        role="menuitemcheckbox"
-        aria-checked={isReduced}
+      <MenuCheckboxItem
+        isChecked={isReduced}
         onSelect={() => choose({ motion: isReduced ? 'full' : 'reduced' })}
       >
         {t('shell.motion')}
-        {isReduced && <Check size={16} aria-hidden />}
-      </MenuItem>
+      </MenuCheckboxItem>
     </>
   )
 }

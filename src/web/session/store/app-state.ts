@@ -119,7 +119,7 @@ interface PlaybackState {
 
 export type ThemeSetting = 'light' | 'dark' | 'auto'
 export type AppSelection =
-  /** With `showsState`, the member's card is open in place of its menu. */
+  /** With `showsState`, the member's card is unfolded to show its Raft state. */
   | { readonly kind: 'member'; readonly member: Name; readonly showsState?: true }
   | { readonly kind: 'link'; readonly a: Name; readonly b: Name }
   | { readonly kind: 'message'; readonly id: number }
@@ -189,11 +189,8 @@ interface PanelViewState {
   readonly panel: PanelId
   /** Whether the playground shows its panels. Other pages with a cluster always show them. */
   readonly isDetailsOpen: boolean
-  /**
-   * Server log shown in the Members panel, for one member or (with a null `member`) for all. Null shows the member
-   * list.
-   */
-  readonly serverLog: { readonly member: Name | null } | null
+  /** The member whose lines the Server log panel shows, or null for all. */
+  readonly serverLog: Name | null
   readonly clientForm: ClientFormFields
   /** Whether the caption bar suggests a first action. Acting or opening a story clears it, and the tour's end sets it. */
   readonly showsFirstActionHint: boolean
@@ -275,21 +272,20 @@ export interface Notice {
 
 /** Properties of a panel that are needed before its chunk has loaded. */
 interface PanelInfo {
-  /** Whether an embed may show the panel, as in `embed=stage+keys`. */
+  /** Whether an embed may show the panel, as in `embed=stage+disk`. */
   readonly isEmbeddable: boolean
 }
 
 /**
- * All panels, in tab order. The keys are also URL values (`panel=keys`). Adding one makes the compiler require its
+ * All panels, in tab order. The keys are also URL values (`panel=disk`). Adding one makes the compiler require its
  * component and its tab label in each language (`i18n/<lang>/panels.ts`).
  */
 const PANELS = {
   /** The page's own tool: an editor or an assignment. The playground has none. */
   task: { isEmbeddable: false },
-  members: { isEmbeddable: true },
-  disk: { isEmbeddable: true },
-  keys: { isEmbeddable: true },
   console: { isEmbeddable: true },
+  disk: { isEmbeddable: true },
+  log: { isEmbeddable: true },
 } as const satisfies Readonly<Record<string, PanelInfo>>
 
 export type PanelId = keyof typeof PANELS
@@ -299,7 +295,7 @@ type EmbeddablePanelId = {
 }[PanelId]
 
 /** The panel that Details opens on. */
-export const DEFAULT_PANEL: PanelId = 'members'
+export const DEFAULT_PANEL: PanelId = 'console'
 
 export const PANEL_IDS = Object.keys(PANELS) as readonly PanelId[]
 

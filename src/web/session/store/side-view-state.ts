@@ -22,14 +22,8 @@ type SideViewState = Pick<
 >
 
 const PANEL_BY_VIEW: Readonly<Record<string, UiViewState['panel']>> = {
-  keys: 'keys',
-  revisions: 'keys',
-  leases: 'keys',
   wal: 'disk',
-  db: 'keys',
-  members: 'members',
-  logs: 'members',
-  console: 'console',
+  logs: 'log',
 }
 
 /**
@@ -50,7 +44,7 @@ export function sideViewToViewState(shown: StorySideViewSpec): SideViewState {
     half: null,
     line: null,
     storyKey: opened?.key ?? null,
-    serverLog: view === 'logs' ? { member: args[0] ?? null } : null,
+    serverLog: view === 'logs' ? (args[0] ?? null) : null,
     selection: null,
     showsSideView: true,
   }

@@ -10,8 +10,8 @@ import { sideViewToViewState } from '../store/side-view-state.ts'
 const show = (view: string, ...args: string[]) => sideViewToViewState({ view, args })
 
 test.each<[Partial<UiViewState>, string]>([
-  [{ panel: 'keys', showsNotation: true }, ''],
-  [{ isDetailsOpen: true }, 'panel=members'],
+  [{ panel: 'disk', showsNotation: true }, ''],
+  [{ isDetailsOpen: true }, 'panel=console'],
   [{ inside: 'n1', selection: { kind: 'member', member: 'n2' } }, 'view=inside select=member:n1'],
   [
     { inside: 'n1', selection: { kind: 'entry', member: 'n1', index: 4, term: 2 } },

@@ -20,14 +20,14 @@ test('every field round-trips through the URL hash', () => {
     scene: 'split-vote',
     recording,
     at: { at: 2_480_017, seq: 3 },
-    panel: 'members',
+    panel: 'console',
     selection: { kind: 'entry', member: 'n2', index: 20, term: 0 },
     speed: 0.05,
     play: false,
     lang: 'zh',
     theme: 'dark',
     motion: 'reduced',
-    embed: { parts: ['keys', 'timeline'], controls: 'play', lock: 'all' },
+    embed: { parts: ['disk', 'timeline'], controls: 'play', lock: 'all' },
     present: true,
     allow: ['https://example.org', 'http://localhost:3000'],
   }
@@ -50,15 +50,15 @@ test.each([
   ],
   ['select=msg:17', { selection: { kind: 'message', id: 17 } }],
   ['speed=auto', { speed: 'auto' }],
-  ['embed=stage%2Bkeys', { embed: { parts: ['keys'], controls: 'full', lock: null } }],
+  ['embed=stage%2Bdisk', { embed: { parts: ['disk'], controls: 'full', lock: null } }],
   ['lock=act&embed=stage', { embed: { parts: [], controls: 'full', lock: 'act' } }],
 ] as const)('parses %s', (hash, expected) => {
   expect(parseUrlHash(hash).state).toMatchObject(expected)
 })
 
 test('an unknown key produces a warning and the other keys still apply', () => {
-  const { state, warnings, errors } = parseUrlHash('#v=1&colour=red&panel=keys')
-  expect(state.panel).toBe('keys')
+  const { state, warnings, errors } = parseUrlHash('#v=1&colour=red&panel=disk')
+  expect(state.panel).toBe('disk')
   expect(warnings).toHaveLength(1)
   expect(errors).toEqual([])
 })
@@ -101,18 +101,16 @@ test('an empty hash selects the default recording, and a seed or setting creates
   expect(resolveRunFromUrlHash(parseUrlHash('set.electionMs=never').state).errors).toHaveLength(1)
 })
 
-test('the default run and the Members panel start at a time when members can be added, unless the URL gives a time', () => {
+test('the default run starts at a time when members can be added, unless the URL gives a time', () => {
   const begins = (hash: string) => resolveRunFromUrlHash(parseUrlHash(hash).state).at?.at
-  expect(begins('panel=members')).toBeGreaterThan(5_000_000)
-  expect(begins('panel=members&seed=9')).toBeGreaterThan(5_000_000)
-  expect(begins('panel=members&t=2s')).toBe(2_000_000)
-  expect(begins('panel=keys')).toBeGreaterThan(5_000_000)
-  expect(begins('panel=keys&seed=9')).toBeUndefined()
+  expect(begins('panel=console&t=2s')).toBe(2_000_000)
+  expect(begins('panel=disk')).toBeGreaterThan(5_000_000)
+  expect(begins('panel=disk&seed=9')).toBeUndefined()
   expect(begins('embed=stage')).toBeUndefined()
 })
 
 test('only keys present in the URL affect the view', () => {
-  expect(viewStateFromUrlHash(parseUrlHash('panel=members').state)).toEqual({ panel: 'members' })
+  expect(viewStateFromUrlHash(parseUrlHash('panel=console').state)).toEqual({ panel: 'console' })
 })
 
 test('a link to a run with a disabled rule names the rule in readable form', () => {

@@ -136,7 +136,7 @@ export function resolveRunFromUrlHash(state: UrlHashParams): {
   }
   // Embeds and explicit seeds show the first election, and a story loads its own run.
   const isPlayground = state.embed === null && storyRefFromUrlHash(state) === null
-  const startsSettled = state.panel === 'members' || state.demo !== null || (isPlayground && !isCustom)
+  const startsSettled = state.demo !== null || (isPlayground && !isCustom)
   const playground = state.embed?.playground
   const at = state.at ?? (startsSettled || playground !== undefined ? PLAYGROUND_START_POS : null)
   if (!isCustom) {

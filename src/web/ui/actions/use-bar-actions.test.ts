@@ -1,26 +1,22 @@
 import { expect, test } from 'vitest'
 
 import { createStaticSession, renderHook } from '../../../../tests/support/static-session.tsx'
-import {
-  createHealthyTestWorld,
-  createTestMemberView,
-  createTestWorld,
-} from '../../../../tests/support/worlds.ts'
-import { useBarActions, useRestartActions } from './use-bar-actions.ts'
+import { createHealthyTestWorld } from '../../../../tests/support/worlds.ts'
+import { useBarActions } from './use-bar-actions.ts'
 
 test.each([
-  [{}, ['Partition']],
-  [{ groups: [['n1'], ['n2', 'n3']] }, ['Heal']],
-  [{ cuts: [{ from: 'n1', to: 'n2' }] }, ['Heal']],
-])('a network with %j offers %j', (faults, labels) => {
+  [{}, 'Partition'],
+  [{ groups: [['n1'], ['n2', 'n3']] }, 'Heal'],
+  [{ cuts: [{ from: 'n1', to: 'n2' }] }, 'Heal'],
+])('a network with %j offers %j', (faults, label) => {
   const world = createHealthyTestWorld(3)
   const session = createStaticSession({ ...world, links: { ...world.links, ...faults } })
-  expect(renderHook(useBarActions, session).network.map(({ label }) => label)).toEqual(labels)
+  expect(renderHook(useBarActions, session).partition.label).toBe(label)
 })
 
 test('Partition cuts off the selected member, or else the leader, in one press', () => {
   const session = createStaticSession(createHealthyTestWorld(3))
-  const press = () => renderHook(useBarActions, session).network[0]?.run()
+  const press = () => renderHook(useBarActions, session).partition.run()
   press()
   session.select({ kind: 'member', member: 'n3' })
   press()
@@ -41,20 +37,4 @@ test('Undo and Redo are enabled separately, and a live run has neither, nor Rese
   })
   const live = { ...createStaticSession(), isLive: true }
   expect(renderHook(useBarActions, live)).toMatchObject({ undo: [], redo: [], reset: [] })
-})
-
-test('only crashed voters and learners can be restarted', () => {
-  const members = [
-    { status: 'paused' } as const,
-    {},
-    { isVoter: false, isLearner: true },
-    { isVoter: false },
-    { unstarted: true },
-  ]
-  const world = createTestWorld(
-    members.map((changes, i) => createTestMemberView(`n${i + 1}`, { status: 'down', ...changes })),
-  )
-  const session = createStaticSession(world)
-  for (const { run } of renderHook(useRestartActions, session)) run()
-  expect(session.sent).toEqual(['n2', 'n3'].map((member) => ({ kind: 'restart', member })))
 })

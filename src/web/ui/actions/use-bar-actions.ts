@@ -1,6 +1,5 @@
 import { useT } from '../kit/use-t.ts'
 import { useApp, useIsLive, useSession } from '../../session/session-context.tsx'
-import { selectIsTrafficOn } from '../../session/store/app-state.ts'
 import { playAction } from '../shared/session-actions.ts'
 import { isNetworkFaulty, togglePartition } from '../shared/fault-inputs.ts'
 
@@ -18,16 +17,18 @@ export interface BarAction {
   readonly run: () => void
 }
 
-/** Returns the action bar's actions. `traffic` and `reset` are empty in exercises and editors, which own their run. `undo`, `redo` and `reset` are empty in a live run. */
-export function useBarActions() {
+/**
+ * Returns the action bar's actions. `reset` is empty in exercises and editors, which own their run. `undo`, `redo` and
+ * `reset` are empty in a live run.
+ */
+export function useBarActions(onReset?: () => void) {
   const t = useT()
   const session = useSession()
-  const [isPlayground, isTrafficOn, isFaulty, canUndo, canRedo] = useApp((state) => [
-    state.route.page === 'playground',
-    selectIsTrafficOn(state),
-    state.moment !== null && isNetworkFaulty(state.moment.world),
-    state.run.undoable,
-    state.run.redoable,
+  const [isPlayground, isFaulty, canUndo, canRedo] = useApp(({ route, moment, run }) => [
+    route.page === 'playground',
+    moment !== null && isNetworkFaulty(moment.world),
+    run.undoable,
+    run.redoable,
   ])
   const isLive = useIsLive()
   const act = (id: string, label: string, change: () => Promise<void>): BarAction => ({
@@ -35,67 +36,27 @@ export function useBarActions() {
     label,
     run: () => playAction(session, change),
   })
-  const write = act('write', t('actions.write'), () => session.writeSample())
-  const partition = {
+  const travel = (id: 'undo' | 'redo', hint: string, isEnabled: boolean): readonly BarAction[] =>
+    isLive
+      ? []
+      : [{ id, label: t(`shell.${id}`), hint, isDisabled: !isEnabled, run: () => void session[id]() }]
+  const partition: BarAction = {
     id: 'partition',
     label: t(isFaulty ? 'stage.heal' : 'stage.partition'),
     run: () => togglePartition(session),
   }
-  const traffic = act('traffic', t(isTrafficOn ? 'actions.trafficOn' : 'actions.trafficOff'), () =>
-    session.setTraffic(!isTrafficOn),
-  )
-  const reset = {
+  const reset: BarAction = {
     id: 'reset',
     label: t('actions.reset'),
     hint: t('actions.resetHint'),
-    run: () => void session.resetRun(),
+    run: onReset ?? (() => void session.resetRun()),
   }
   return {
-    write: { ...write, hint: t('actions.writeHint') },
+    write: { ...act('write', t('actions.write'), () => session.writeSample()), hint: t('actions.writeHint') },
     addMember: act('add', t('actions.addMember'), () => session.addMember()),
-    network: [partition],
-    traffic: isPlayground ? [{ ...traffic, hint: t('actions.trafficHint') }] : [],
-    undo: isLive
-      ? []
-      : [
-          {
-            id: 'undo',
-            label: t('shell.undo'),
-            hint: 'Ctrl+Z',
-            isDisabled: !canUndo,
-            run: () => void session.undo(),
-          },
-        ],
-    redo: isLive
-      ? []
-      : [
-          {
-            id: 'redo',
-            label: t('shell.redo'),
-            hint: 'Ctrl+Shift+Z',
-            isDisabled: !canRedo,
-            run: () => void session.redo(),
-          },
-        ],
+    partition,
+    undo: travel('undo', 'Ctrl+Z', canUndo),
+    redo: travel('redo', 'Ctrl+Shift+Z', canRedo),
     reset: isPlayground && !isLive ? [reset] : [],
   }
-}
-
-/** Returns a Restart action for each member that has crashed and still belongs to the cluster. */
-export function useRestartActions(): readonly BarAction[] {
-  const t = useT()
-  const session = useSession()
-  const names = useApp(({ moment }) =>
-    (moment?.world.members ?? [])
-      .filter(
-        ({ status, unstarted, isVoter, isLearner }) =>
-          status === 'down' && !unstarted && (isVoter || isLearner),
-      )
-      .map(({ name }) => name),
-  )
-  return names.map((name) => ({
-    id: 'restart',
-    label: t('actions.restartMember', { name }),
-    run: () => playAction(session, () => session.act({ kind: 'restart', member: name })),
-  }))
 }

@@ -26,7 +26,6 @@ import { RemoveMemberButton, ShowBytesLink, FollowWriteLink } from './CaptionLin
 import styles from './CaptionBar.module.css'
 import { splitCaption } from './split-caption.ts'
 import { useCaption } from './use-caption.ts'
-import { LookInsideLink } from '../stage/controls/ViewTabs.tsx'
 import { KEYMAP } from '../../session/keymap.ts'
 import { useShortcuts } from '../shared/use-shortcuts.ts'
 
@@ -100,7 +99,6 @@ export function CaptionBar() {
                 {t('why.why')}
               </button>
             )}
-            <LookInsideLink className={`${controls.link} ${styles.why}`} />
             {!isFollowing && <FollowWriteLink event={caption.event} />}
             <ShowBytesLink event={caption.event ?? undefined} />
             <RemoveMemberButton />

@@ -17,7 +17,7 @@ import { followWrite } from '../../session/steps/followed-write.ts'
 
 /** After etcd has refused a new member because another is down, offers to remove that one. Stays until the next input. */
 export function RemoveMemberButton() {
-  const t = useT('members')
+  const t = useT('actions')
   const session = useSession()
   const hasActions = useHasActionBar()
   const name = useApp(selectBlockingMember)
@@ -28,7 +28,7 @@ export function RemoveMemberButton() {
       className={`${controls.button} ${controls.solid} ${styles.followUp}`}
       onClick={() => playAction(session, () => session.removeMember(name))}
     >
-      {t('remove', { name })}
+      {t('removeMember', { name })}
     </button>
   )
 }

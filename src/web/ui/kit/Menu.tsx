@@ -1,3 +1,4 @@
+import { Check } from 'lucide-react'
 import * as DropdownMenu from 'radix-ui/dropdown-menu'
 import { createContext, use, useRef, useState, type ReactElement, type ReactNode } from 'react'
 
@@ -45,7 +46,8 @@ export function Menu({
           onPointerDownCapture={({ pointerType }) => (usedMouse.current = pointerType === 'mouse')}
           onKeyDownCapture={() => (usedMouse.current = false)}
           onCloseAutoFocus={(event) => {
-            if (usedMouse.current) event.preventDefault()
+            // The action may have moved the focus on, as to a form that it opened.
+            if (usedMouse.current || document.activeElement !== document.body) event.preventDefault()
             usedMouse.current = false
           }}
         >
@@ -75,6 +77,20 @@ export function MenuItem({
         onSelect?.(event)
       }}
     />
+  )
+}
+
+/** A `MenuItem` that turns something on or off, and has a check mark while it is on. */
+export function MenuCheckboxItem({
+  isChecked,
+  children,
+  ...props
+}: DropdownMenu.DropdownMenuItemProps & { readonly isChecked: boolean }) {
+  return (
+    <MenuItem {...props} role="menuitemcheckbox" aria-checked={isChecked}>
+      {children}
+      {isChecked && <Check size={16} aria-hidden />}
+    </MenuItem>
   )
 }
 

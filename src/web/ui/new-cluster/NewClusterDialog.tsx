@@ -117,10 +117,10 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
           value={form.seed}
           onChange={(seed) => update({ seed })}
         />
-        <p role="status" className={styles.problem}>
-          {parsed.ok ? '' : <FormErrorText problem={parsed.error} />}
-        </p>
         <div className={styles.actions}>
+          <p role="status" className={styles.problem}>
+            {parsed.ok ? '' : <FormErrorText problem={parsed.error} />}
+          </p>
           <button type="button" className={controls.button} onClick={onClose}>
             {t('cancel')}
           </button>

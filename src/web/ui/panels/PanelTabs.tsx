@@ -1,3 +1,4 @@
+import { X } from 'lucide-react'
 import * as Tabs from 'radix-ui/tabs'
 import { use } from 'react'
 
@@ -5,6 +6,7 @@ import { useT } from '../kit/use-t.ts'
 import { useApp, useSession, useStorySelector } from '../../session/session-context.tsx'
 import { isClusterHiddenByQuiz } from '../../session/story/story-machine.ts'
 import { EMBEDDABLE_PANEL_IDS, PANEL_IDS } from '../../session/store/app-state.ts'
+import controls from '../kit/controls.module.css'
 import { Tab } from '../kit/Toolbar.tsx'
 import { TaskPanelContext } from '../shared/task-panel-context.ts'
 import { useSideViewTab } from '../shared/use-side-view.ts'
@@ -18,6 +20,7 @@ export function PanelTabs() {
   const session = useSession()
   const wanted = useApp(({ view }) => view.panel)
   const embed = useApp(({ view }) => view.embed)
+  const isClosable = useApp(({ route }) => route.page === 'playground') && embed === null
   const task = use(TaskPanelContext)
   const pagePanels = PANEL_IDS.filter((id) => id !== 'task' || task !== null)
   // An embed offers only the panels that its URL names.
@@ -51,6 +54,17 @@ export function PanelTabs() {
             </Tab>
           ))}
         </Tabs.List>
+      )}
+      {isClosable && (
+        <button
+          type="button"
+          className={`${controls.quiet} ${styles.close}`}
+          aria-label={t('panel.close')}
+          title={t('panel.close')}
+          onClick={() => session.setView({ isDetailsOpen: false })}
+        >
+          <X size={18} aria-hidden />
+        </button>
       )}
       <Tabs.Content
         value={activeTab}

@@ -8,8 +8,7 @@ import { TaskPanelContext } from '../shared/task-panel-context.ts'
 export const PANEL_COMPONENTS: Readonly<Record<PanelId, ComponentType>> = {
   task: TaskPanel,
   disk: lazyComponent(async () => (await import('./disk/DiskPanel.tsx')).DiskPanel),
-  keys: lazyComponent(async () => (await import('./keys/KeysPanel.tsx')).KeysPanel),
-  members: lazyComponent(async () => (await import('./members/MembersPanel.tsx')).MembersPanel),
+  log: lazyComponent(async () => (await import('./log/LogPanel.tsx')).LogPanel),
   console: lazyComponent(async () => (await import('./console/ConsolePanel.tsx')).ConsolePanel),
 }
 

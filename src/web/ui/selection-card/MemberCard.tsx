@@ -1,130 +1,191 @@
-import type { Name } from '../../../model/name.ts'
-import { useT, useTexts } from '../kit/use-t.ts'
-import { useApp } from '../../session/session-context.tsx'
-import styles from './Card.module.css'
-import { Card, FieldTable, WhyButton } from './Card.tsx'
-import type { MemberView, World } from '../../../model/frames/world.ts'
-import type { Catalog } from '../../../i18n/catalog.ts'
+import { ChevronDown, ChevronUp } from 'lucide-react'
+import { useLayoutEffect, useRef, type ComponentProps } from 'react'
 
-/** Shows a member's variables from Figure 2 of the Raft paper, as the member itself knows them. */
+import { isRemovedMember, type MemberView, type World } from '../../../model/frames/world.ts'
+import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
+import type { Name } from '../../../model/name.ts'
+import { nextSampleWrite } from '../../session/sample-write.ts'
+import { useApp, useSession, useWorldWithoutTimers } from '../../session/session-context.tsx'
+import { HANDHELD_MEDIA_QUERY } from '../kit/breakpoints.ts'
+import controls from '../kit/controls.module.css'
+import { useMediaQuery, useViewport } from '../kit/use-media.ts'
+import { useT } from '../kit/use-t.ts'
+import { playAction } from '../shared/session-actions.ts'
+import { useHidesHints, usePlaybackHold } from '../shared/session-hooks.ts'
+import { getLinkActions } from '../stage/controls/stage-actions.ts'
+import { memberRoleLabel } from '../stage/controls/StageHitTargets.tsx'
+import { useCanLookInside } from '../stage/controls/use-stage-controls.ts'
+import { Card } from './Card.tsx'
+import { listMemberFaults, listRoleActions, type MemberAction } from './member-actions.ts'
+import styles from './MemberCard.module.css'
+import { MemberState } from './MemberState.tsx'
+import { placeMemberCard } from './place-member-card.ts'
+
+/**
+ * The selected member's state, faults and actions. It floats beside the member, above everything else, so that the stage
+ * keeps its size.
+ */
 export function MemberCard({ name }: { readonly name: Name }) {
-  const t = useT('stage')
-  const texts = useTexts('selectionCard')
-  const world = useApp(({ moment }) => moment?.world ?? null)
+  const t = useT()
+  const world = useWorldWithoutTimers()
+  const frame = useRef<HTMLDivElement>(null)
+  const viewport = useViewport()
+  const showsState = useApp(
+    ({ view: { selection } }) => selection?.kind === 'member' && selection.showsState === true,
+  )
+  // On a phone, the card covers the caption.
+  usePlaybackHold(useMediaQuery(HANDHELD_MEDIA_QUERY))
+  // Any render may have changed the card's height, or have come with a move of the member.
+  useLayoutEffect(() => {
+    const element = frame.current
+    if (element === null) return
+    if (!element.matches(':popover-open')) element.showPopover()
+    const button = document.querySelector('button[data-member][aria-pressed=true]')
+    const stage = button?.closest('section') ?? element.parentElement
+    if (stage === null) return
+    const zoom = element.currentCSSZoom || 1
+    const height = element.scrollHeight * zoom
+    const box = placeMemberCard(
+      (button ?? stage).getBoundingClientRect(),
+      stage.getBoundingClientRect(),
+      height,
+      viewport,
+    )
+    for (const [key, pixels] of Object.entries(box)) element.style.setProperty(key, `${pixels / zoom}px`)
+  })
   const member = world?.members.find((one) => one.name === name)
   if (world === null || member === undefined) return null
-  const { role, progress, last } = member
-  const isDown = member.status === 'down'
   return (
-    <Card
-      label={texts.memberCard({ name })}
-      title={name}
-      subtitle={t(
-        isDown ? 'down' : member.isLearner ? 'learner' : role === 'pre-candidate' ? 'preCandidate' : role,
-      )}
-    >
-      <div>
-        <FieldTable
-          fields={[
-            ['currentTerm', 'Term', member.term],
-            ['votedFor', 'Vote', member.vote ?? texts.none],
-            ['lastLogIndex', 'lastIndex', last.index],
-            ['lastLogTerm', 'lastTerm', last.term],
-            ['commitIndex', 'committed', member.commit],
-            ['lastApplied', 'applied', isDown ? '–' : member.applied],
-            ['leaderId', 'lead', isDown ? '–' : (member.lead ?? texts.none)],
-          ]}
-        />
-      </div>
-      <div className={styles.outcome}>
-        {progress !== null && progress.length > 0 && (
-          <table className={`${styles.fields} ${styles.progress}`}>
-            <thead>
-              <tr>
-                <th scope="col">{texts.follower}</th>
-                <th scope="col">nextIndex</th>
-                <th scope="col">matchIndex</th>
-                <td rowSpan={2} />
-              </tr>
-              <tr>
-                <td />
-                <td>Next</td>
-                <td>Match</td>
-              </tr>
-            </thead>
-            <tbody>
-              {progress.map(({ peer, next, match }) => (
-                <tr key={peer}>
-                  <th scope="row">{peer}</th>
-                  <td className={styles.value}>{next}</td>
-                  <td className={styles.value}>{match}</td>
-                  <td className={styles.why}>
-                    <WhyButton
-                      subject={{ kind: 'progress', member: name, peer }}
-                      label={texts.whyProgress({ peer })}
-                    />
-                  </td>
-                </tr>
-              ))}
-            </tbody>
-          </table>
-        )}
-        {progress !== null && progress.length > 0 && <p>{texts.nextAdvances}</p>}
-        {explainMemberKnowledge(member, world, texts).map((sentence) => (
-          <p key={sentence}>{sentence}</p>
-        ))}
-      </div>
-    </Card>
+    <div ref={frame} className={styles.frame} popover="manual">
+      <Card
+        label={t('stage.actionsOf', { what: name })}
+        title={name}
+        subtitle={`${memberRoleLabel(t, member)} · ${t('shell.term', member)}`}
+      >
+        <div data-actions="">
+          <p className={styles.facts}>
+            {t('stage.memberFacts', {
+              last: member.last.index,
+              commit: member.commit,
+              revision: member.status === 'down' ? null : member.revision,
+            })}
+          </p>
+          <Actions member={member} world={world} />
+          <Links member={member} showsState={showsState} />
+          {showsState && <MemberState name={name} />}
+        </div>
+      </Card>
+    </div>
   )
 }
 
-/** Returns a sentence for each way in which a member's own knowledge differs from the cluster's real state. */
-export function explainMemberKnowledge(
-  member: MemberView,
-  world: World,
-  t: Catalog<'selectionCard'>,
-): readonly string[] {
-  const { name, status, commit, applied, role } = member
-  if (status === 'down') return member.unstarted ? [] : [t.down({ name })]
-  const lag = { name, own: commit, cluster: world.cluster.committed.last }
-  const peers = (member.progress ?? []).flatMap(({ peer, match }) => {
-    const follower = world.members.find((one) => one.name === peer)
-    const index = follower === undefined ? 0 : lastCommonIndex(member, follower)
-    return index > match ? [t.matchesUpTo({ peer, index })] : []
-  })
-  return [
-    status === 'paused' ? t.paused({ name }) : null,
-    explainLeaderBelief(member, world, t),
-    commit < lag.cluster ? (role === 'leader' ? t.leaderCommitLags(lag) : t.commitLags(lag)) : null,
-    applied < commit ? t.applyLags({ name, applied, commit }) : null,
-    peers.length > 0 ? t.matchLags({ name, peers }) : null,
-  ].filter((sentence) => sentence !== null)
-}
-
-function explainLeaderBelief(
-  { name, lead, term }: MemberView,
-  world: World,
-  t: Catalog<'selectionCard'>,
-): string | null {
-  const leader = world.members.find((one) => one.name === world.cluster.leader)
-  if (leader !== undefined && lead !== leader.name && leader.term >= term) {
-    const facts = { name, leader: leader.name, term: leader.term }
-    return lead === null ? t.unknownLeader(facts) : t.oldLeader({ ...facts, knownLeader: lead })
+function Actions({ member, world }: { readonly member: MemberView; readonly world: World }) {
+  const t = useT()
+  const session = useSession()
+  const hidesHints = useHidesHints()
+  const fsyncMs = useApp(({ run }) => run.recording?.config.fsyncMs ?? 4)
+  const { name } = member
+  // The card closes, so that it never covers what it causes.
+  const perform = (run: MemberAction['run']): void => {
+    returnFocus()
+    session.select(null)
+    playAction(session, () => run(session))
   }
-  const knownLeader = world.members.find((one) => one.name === lead)
-  return knownLeader === undefined || knownLeader.role === 'leader'
-    ? null
-    : t.goneLeader({ name, knownLeader: knownLeader.name })
+  const renderButton = ({ label, isPrimary = false, run }: MemberAction) => (
+    <Button key={label} className={isPrimary ? controls.solid : ''} onClick={() => perform(run)}>
+      {label}
+    </Button>
+  )
+  const openForm = (): void => {
+    session.select({ kind: 'client', client: USER_CLIENT_NAME })
+    session.updateForm({ ...nextSampleWrite(session.store.getState()), to: name })
+  }
+  const faults = listMemberFaults(member, world, t, fsyncMs * 1000)
+  const links = world.members.flatMap((peer) => {
+    const [both] = getLinkActions(name, peer.name, world, t)
+    return peer.name === name || isRemovedMember(peer) || both?.id !== 'both'
+      ? []
+      : { peer: peer.name, inputs: both.inputs }
+  })
+  return (
+    <>
+      <div className={styles.row}>{listRoleActions(member, world, t, hidesHints).map(renderButton)}</div>
+      <div className={styles.row}>
+        {faults.map(renderButton)}
+        {member.status === 'running' && <Button onClick={openForm}>{t('stage.write')}</Button>}
+      </div>
+      {faults.length > 0 && links.length > 0 && (
+        <div className={styles.row}>
+          <span aria-hidden>{t('stage.cutLinkTo')}</span>
+          {links.map(({ peer, inputs }) => {
+            const isCut = inputs[0]?.kind === 'restore-link'
+            const label = t(isCut ? 'stage.restoreLinkOf' : 'stage.cutLinkOf', { name: peer })
+            return (
+              <Button
+                key={peer}
+                className={isCut ? styles.cut : ''}
+                aria-label={label}
+                title={label}
+                onClick={() => perform(() => session.act(...inputs))}
+              >
+                {peer}
+              </Button>
+            )
+          })}
+        </div>
+      )}
+    </>
+  )
 }
 
-/** Returns the last index at which both logs have an entry of the same term, or 0 if there is none in memory. */
-function lastCommonIndex(a: MemberView, b: MemberView): number {
-  const termAt = ({ runs }: MemberView, index: number) => runs.findLast((run) => run.index <= index)?.term
-  for (
-    let index = Math.min(a.last.index, b.last.index);
-    index >= Math.max(a.firstIndex, b.firstIndex);
-    index--
+/** The ways to see more of a member: its close-ups, its server log and its Raft state. */
+function Links({ member, showsState }: { readonly member: MemberView; readonly showsState: boolean }) {
+  const t = useT('stage')
+  const session = useSession()
+  const { name } = member
+  const canLookInside = useCanLookInside() && !member.unstarted
+  // An embed has only the panels that it was configured with.
+  const hasLog = useApp(({ view }) => view.embed?.parts.includes('log') ?? !view.present)
+  const renderLink = (label: string, open: () => void) => (
+    <button
+      type="button"
+      className={controls.link}
+      onClick={() => {
+        returnFocus()
+        session.select(null)
+        open()
+      }}
+    >
+      {label}
+    </button>
   )
-    if (termAt(a, index) === termAt(b, index)) return index
-  return 0
+  const Chevron = showsState ? ChevronUp : ChevronDown
+  return (
+    <div className={styles.links}>
+      {canLookInside && renderLink(t('walView'), () => session.lookInside(name, 'wal'))}
+      {canLookInside && renderLink(t('revisionsView'), () => session.lookInside(name, 'revisions'))}
+      {hasLog && renderLink(t('serverLog'), () => session.setView({ panel: 'log', serverLog: name }))}
+      <button
+        type="button"
+        className={controls.link}
+        aria-expanded={showsState}
+        onClick={() =>
+          session.select({ kind: 'member', member: name, ...(!showsState && { showsState: true }) })
+        }
+      >
+        {t('state')}
+        <Chevron size={14} aria-hidden />
+      </button>
+    </div>
+  )
+}
+
+/** Moves the keyboard's focus from the card, which is about to close, to its member. */
+function returnFocus(): void {
+  if (document.activeElement?.matches(':focus-visible') === true)
+    document.querySelector<HTMLElement>('button[data-member][aria-pressed=true]')?.focus()
+}
+
+function Button({ className = '', ...props }: ComponentProps<'button'>) {
+  return <button type="button" className={`${controls.button} ${className}`} {...props} />
 }

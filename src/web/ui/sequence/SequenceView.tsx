@@ -5,7 +5,7 @@ import type { World } from '../../../model/frames/world.ts'
 import { useActionsLocked, useApp, useCoarseWorld, useSession } from '../../session/session-context.tsx'
 import { MessageCard } from '../selection-card/MessageCard.tsx'
 import controls from '../kit/controls.module.css'
-import { HANDHELD_MEDIA_QUERY } from '../kit/breakpoints.ts'
+import { HANDHELD_MEDIA_QUERY, CONTAINER_WIDTHS } from '../kit/breakpoints.ts'
 import { useMediaQuery } from '../kit/use-media.ts'
 import { useStoryStretch } from '../shared/use-side-view.ts'
 import { useElementSize } from '../kit/use-size.ts'
@@ -28,7 +28,7 @@ import {
 import { useTexts } from '../kit/use-t.ts'
 
 /** From this width in pixels, a message's card is beside the diagram, and takes `CARD_WIDTH` of it. */
-const MIN_WIDE_WIDTH = 680
+const MIN_WIDE_WIDTH = CONTAINER_WIDTHS.xl
 const CARD_WIDTH = 332
 
 /** The sequence view: the run as a space-time diagram, with its tools and the selected message's card. */
@@ -54,7 +54,7 @@ export function SequenceView() {
   const { hasTabs } = useStageControls()
   const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY) && !isEmbedded
   const isWide = size.width >= MIN_WIDE_WIDTH
-  const hasLabels = size.width - (hasTabs ? 360 : 0) >= 760
+  const hasLabels = size.width - (hasTabs ? 400 : 0) >= 760
   const select = (): void => {
     if (isSelecting || hasStretch) session.setView({ stretch: null })
     setSelecting(!isSelecting && !hasStretch)

@@ -45,7 +45,7 @@ test('embed code names a built-in story, and links to anything else', () => {
     scene: 'two-leaders',
     step: '2',
   })
-  expect(attributesOf('v=1&seed=7&t=2.000s&panel=keys&view=logs&theme=dark')).toEqual({
+  expect(attributesOf('v=1&seed=7&t=2.000s&panel=disk&view=logs&theme=dark')).toEqual({
     href: '#v=1&seed=7&t=2.000s&view=logs',
   })
   expect(attributesOf('story=abc&step=2')).toEqual({ href: '#story=abc&step=2' })

@@ -32,7 +32,7 @@ function selectSideView(now: StoryMachineState): StorySideViewSpec | null {
 
 /**
  * Returns the story's figure if it gets its own tab among the panels, and whether that tab is selected. A server's log
- * does not, because the Members panel shows it.
+ * does not, because it has a panel of its own.
  */
 export function useSideViewTab(): readonly [subject: StorySideViewSpec | null, isChosen: boolean] {
   const sideView = useStorySideView()

@@ -1,111 +1,113 @@
-import { ChevronUp, X } from 'lucide-react'
-import { useId, useState, type KeyboardEvent, type CSSProperties } from 'react'
+import { ChevronDown, ChevronRight } from 'lucide-react'
+import { useId, useState, type KeyboardEvent } from 'react'
 
-import { DEMO_GROUPS, type DemoGroup, DEMO_IDS } from '../../../model/steps/demos.ts'
-import { useT } from '../kit/use-t.ts'
+import { DEMO_IDS, type DemoId } from '../../../model/steps/demos.ts'
+import { useApp, useSession, useStepSelector } from '../../session/session-context.tsx'
 import { selectDemo } from '../../session/steps/step-machine.ts'
-import { useActionsLocked, useSession, useStepSelector } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
-import { Dialog } from '../shared/Dialog.tsx'
+import { Menu, MenuItem, MenuSeparator } from '../kit/Menu.tsx'
+import { useT } from '../kit/use-t.ts'
+import { Pictogram, type PictogramName } from '../shared/Pictogram.tsx'
+import { termLineCssColor } from '../shared/term-colors.ts'
 import styles from './ShowMe.module.css'
 
-/** The rail beside the stage, which lists the demos. */
+/** The six main demos, which are listed first. */
+const PICTOGRAM_BY_DEMO: Readonly<Partial<Record<DemoId, PictogramName>>> = {
+  heartbeats: 'heart',
+  election: 'crown',
+  'rejected-vote': 'rejection',
+  commit: 'entries',
+  'revision-history': 'revisions',
+  'wal-rotation': 'rotation',
+}
+const MAIN_DEMOS = DEMO_IDS.filter((id) => id in PICTOGRAM_BY_DEMO)
+const OTHER_DEMOS = DEMO_IDS.filter((id) => !(id in PICTOGRAM_BY_DEMO))
+
+/** The rail beside the stage: a button for each main demo, and the others folded below. The one that plays is highlighted. */
 export function ShowMe() {
   const t = useT('showMe')
+  const session = useSession()
   const titleId = useId()
-  return (
-    <div
-      className={styles.rail}
-      style={{ '--demos': DEMO_IDS.length } as CSSProperties}
-      role="region"
-      aria-labelledby={titleId}
+  const current = useStepSelector((now) => selectDemo(now)?.id)
+  const [isUnfolded, setUnfolded] = useState(false)
+  const renderButton = (id: DemoId) => (
+    <button
+      key={id}
+      type="button"
+      className={id in PICTOGRAM_BY_DEMO ? styles.main : styles.other}
+      aria-current={id === current || undefined}
+      data-current-demo={id === current ? '' : undefined}
+      onClick={() => void session.playDemo(id)}
     >
+      <DemoLabel id={id} />
+    </button>
+  )
+  const Chevron = isUnfolded ? ChevronDown : ChevronRight
+  return (
+    <div className={styles.rail} role="region" aria-labelledby={titleId} onKeyDown={focusNeighbor}>
       <span id={titleId} className={styles.title}>
         {t('title')}
       </span>
-      <DemoList />
+      {MAIN_DEMOS.map(renderButton)}
+      <button
+        type="button"
+        className={`${styles.other} ${styles.unfold}`}
+        aria-expanded={isUnfolded}
+        onClick={() => setUnfolded(!isUnfolded)}
+      >
+        {t('more', { n: OTHER_DEMOS.length })}
+        <Chevron size={15} aria-hidden />
+      </button>
+      {OTHER_DEMOS.filter((id) => isUnfolded || id === current).map(renderButton)}
     </div>
   )
 }
 
-/** For a phone: a button that names the current demo, and opens the list in a sheet. */
-export function ShowMeSheet() {
-  const t = useT()
-  const [isOpen, setOpen] = useState(false)
+/** Lists the demos in a menu, for a phone's header. */
+export function ShowMeMenu() {
+  const t = useT('showMe')
+  const session = useSession()
   const current = useStepSelector((now) => selectDemo(now)?.id)
-  const close = (): void => setOpen(false)
+  const renderItem = (id: DemoId) => (
+    <MenuItem key={id} aria-current={id === current || undefined} onSelect={() => void session.playDemo(id)}>
+      <span className={styles.item}>
+        <DemoLabel id={id} />
+      </span>
+    </MenuItem>
+  )
+  const trigger = (
+    <button type="button" className={`${controls.quiet} ${styles.opener}`} data-current-demo="">
+      {t('title')}
+      <ChevronDown size={15} aria-hidden />
+    </button>
+  )
+  return (
+    <Menu trigger={trigger}>
+      {MAIN_DEMOS.map(renderItem)}
+      <MenuSeparator />
+      {OTHER_DEMOS.map(renderItem)}
+    </Menu>
+  )
+}
+
+/** A demo's name, after its pictogram in the current term's color if it has one. */
+function DemoLabel({ id }: { readonly id: DemoId }) {
+  const t = useT('showMe')
+  const term = useApp(({ moment }) => moment?.world.cluster.term ?? 0)
+  const pictogram = PICTOGRAM_BY_DEMO[id]
   return (
     <>
-      <button
-        type="button"
-        className={styles.opener}
-        data-current-demo=""
-        aria-expanded={isOpen}
-        aria-label={t('showMe.title')}
-        onClick={() => setOpen(true)}
-      >
-        <b>{t('showMe.title')}</b>
-        <span>{current === undefined ? t('showMe.hint') : t(`showMe.${current}`)}</span>
-        <ChevronUp size={18} aria-hidden />
-      </button>
-      {isOpen && (
-        <Dialog
-          label={t('showMe.title')}
-          className={styles.sheet}
-          onClose={close}
-          onClick={({ target, currentTarget }) => target === currentTarget && close()}
-        >
-          <div role="region" aria-label={t('showMe.title')}>
-            <h2>
-              {t('showMe.title')}
-              <button type="button" className={controls.quiet} aria-label={t('showMe.close')} onClick={close}>
-                <X size={20} aria-hidden />
-              </button>
-            </h2>
-            <DemoList onChoose={close} />
-          </div>
-        </Dialog>
-      )}
+      {pictogram !== undefined && <Pictogram name={pictogram} color={termLineCssColor(term)} />}
+      {t(id)}
     </>
   )
 }
 
-/** A button for each demo, by group. It is highlighted while its demo plays. */
-function DemoList({ onChoose }: { readonly onChoose?: () => void }) {
-  const t = useT('showMe')
-  const session = useSession()
-  const isDisabled = useActionsLocked()
-  const current = useStepSelector((now) => selectDemo(now)?.id)
-  return (Object.keys(DEMO_GROUPS) as DemoGroup[]).map((group) => (
-    <div key={group} className={styles.group} role="group" aria-label={t(group)}>
-      <span aria-hidden>{t(group)}</span>
-      {DEMO_GROUPS[group].map((id) => (
-        <button
-          key={id}
-          type="button"
-          className={styles.demo}
-          aria-current={id === current || undefined}
-          data-current-demo={id === current ? '' : undefined}
-          disabled={isDisabled}
-          onKeyDown={focusNeighbor}
-          onClick={() => {
-            onChoose?.()
-            void session.playDemo(id)
-          }}
-        >
-          {t(id)}
-        </button>
-      ))}
-    </div>
-  ))
-}
-
-/** Moves the focus to the previous or next demo with the up and down arrows. */
-function focusNeighbor(event: KeyboardEvent<HTMLButtonElement>): void {
+/** Moves the focus to the previous or next button of the rail with the up and down arrows. */
+function focusNeighbor(event: KeyboardEvent<HTMLElement>): void {
   const offset = { ArrowUp: -1, ArrowDown: 1 }[event.key]
   if (offset === undefined) return
   event.preventDefault()
-  const list = event.currentTarget.closest('[role=region]')
-  const buttons = [...(list?.querySelectorAll<HTMLElement>('[role=group] button') ?? [])]
-  buttons[buttons.indexOf(event.currentTarget) + offset]?.focus()
+  const buttons = [...event.currentTarget.querySelectorAll('button')]
+  buttons[buttons.findIndex((button) => button === event.target) + offset]?.focus()
 }

@@ -21,12 +21,12 @@ import { toLocalPoint, useElementSize } from '../kit/use-size.ts'
 import { useEmphasis } from '../shared/use-emphasis.ts'
 import { HANDHELD_MEDIA_QUERY, ZOOMED_MEDIA_QUERY } from '../kit/breakpoints.ts'
 import { useMediaQuery } from '../kit/use-media.ts'
-import { LazySelectionToolbar, LazyInsideControls } from './controls/lazy-controls.ts'
+import { LazySelectionToolbar, LazyInsideControls, LazyMemberCard } from './controls/lazy-controls.ts'
 import { InFlightMessageButtons, StageHitTargets, HealButton } from './controls/StageHitTargets.tsx'
 import { registerStageCapture } from './drawing-capture.ts'
 import styles from './Stage.module.css'
 import { StageFooter, selectionToStageItem } from './controls/StageFooter.tsx'
-import { AddMemberSeat, StageControls } from './controls/StageControls.tsx'
+import { StageControls } from './controls/StageControls.tsx'
 import { useReservedBoxes, useLogsOptions, useCanDragLines } from './controls/use-stage-controls.ts'
 import { useStageShortcuts } from './controls/use-stage-shortcuts.ts'
 import { formatDisabledRules } from '../../../i18n/captions.ts'
@@ -79,6 +79,7 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
   const zoom = useMediaQuery(ZOOMED_MEDIA_QUERY) && !isPresenting && !embed ? fit : 1
   const world = useCoarseWorld()
   const selected = useApp(({ view }) => view.selection)
+  const isLocked = useActionsLocked()
   // Once docked, a selection's toolbar stays docked. Docking resizes the stage, which must not flip it back.
   const [docked, dock] = useState<AppSelection | null>(null)
   const isNarrow = size.width > 0 && size.width < MIN_FLOATING_WIDTH
@@ -104,6 +105,9 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
           )}
         </div>
       </div>
+      {selected?.kind === 'member' && !isLocked && (
+        <LazyMemberCard key={selected.member} name={selected.member} />
+      )}
       {!isHandheld && <StageFooter docked={shouldDock} />}
     </div>
   )
@@ -217,7 +221,6 @@ function StageDrawing({
         />
       )}
       {hasMenu && !isPlaying && <InFlightMessageButtons {...targets} />}
-      <AddMemberSeat />
       {/* Last in tab order, so that an entry's card follows its cell. */}
       {layout.logs !== undefined && (
         <LogsControls
@@ -229,7 +232,7 @@ function StageDrawing({
           stage={section}
         />
       )}
-      {selection !== null && !locked && !docked && (
+      {selection !== null && selection.kind !== 'member' && !locked && !docked && (
         <LazySelectionToolbar {...targets} target={selection} onCrowded={onCrowded} />
       )}
     </section>

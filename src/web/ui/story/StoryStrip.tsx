@@ -30,9 +30,15 @@ import { CaptionFigure } from './CaptionFigure.tsx'
 
 /**
  * Strip for the open story, with one caption at a time and navigation in a fixed position. `children` are shown while
- * the user explores freely.
+ * the user explores freely. `notice` covers the caption, and leaves the navigation in reach.
  */
-export function StoryStrip({ children }: { readonly children: ReactNode }) {
+export function StoryStrip({
+  notice,
+  children,
+}: {
+  readonly notice?: ReactNode
+  readonly children: ReactNode
+}) {
   const t = useT('guide')
   const guide = useGuideForNavigation()
   const now = useStorySelector((state) => state)
@@ -81,6 +87,7 @@ export function StoryStrip({ children }: { readonly children: ReactNode }) {
           <small>{t('unverifiedAuthor')}</small>
         )}
         {now.matches('diverged') ? children : <StoryCaption now={now} asks={embed?.clip === undefined} />}
+        <div className={styles.notice}>{notice}</div>
       </div>
       {canShowCaptionFigure(now) && <CaptionExtras now={now} guide={guide} />}
       {embed === null && nav}

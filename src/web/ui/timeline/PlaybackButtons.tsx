@@ -10,24 +10,16 @@ import styles from './PlaybackControls.module.css'
 
 export const PLAYBACK_ICON_PROPS = { size: 16, fill: 'currentColor', 'aria-hidden': true } as const
 
-/** The step back, play/pause and step buttons. */
-export function PlaybackButtons({ unit = 'caption' }: { readonly unit?: PlaybackStepUnit }) {
+/** The play/pause button. With a `stepUnit`, it is between the two step buttons. */
+export function PlaybackButtons({ stepUnit }: { readonly stepUnit?: PlaybackStepUnit | undefined }) {
   const t = useT()
   const session = useSession()
   const isPlaying = useUiModeSelector(selectPlaybackMode) === 'playing'
   // Disabled while a story asks a question, because moving the playhead would reveal the answer.
   const isQuestionOpen = useStorySelector(isAwaitingQuizAnswer)
-  const locked =
-    useApp(({ view }) => view.embed?.lock === 'seek' || view.embed?.lock === 'all') || isQuestionOpen
   return (
     <div className={styles.transport}>
-      <TransportButton
-        name={t('timeline.stepBack')}
-        disabled={locked}
-        onClick={() => void session.step(-1, unit)}
-      >
-        <StepBack {...PLAYBACK_ICON_PROPS} />
-      </TransportButton>
+      {stepUnit !== undefined && <StepButton direction={-1} unit={stepUnit} />}
       <TransportButton
         name={t(isPlaying ? 'timeline.pause' : 'timeline.play')}
         plays
@@ -36,10 +28,31 @@ export function PlaybackButtons({ unit = 'caption' }: { readonly unit?: Playback
       >
         {isPlaying ? <Pause {...PLAYBACK_ICON_PROPS} /> : <Play {...PLAYBACK_ICON_PROPS} />}
       </TransportButton>
-      <TransportButton name={t('timeline.step')} disabled={locked} onClick={() => void session.step(1, unit)}>
-        <StepForward {...PLAYBACK_ICON_PROPS} />
-      </TransportButton>
+      {stepUnit !== undefined && <StepButton direction={1} unit={stepUnit} />}
     </div>
+  )
+}
+
+export function StepButton({
+  direction,
+  unit,
+}: {
+  readonly direction: 1 | -1
+  readonly unit: PlaybackStepUnit
+}) {
+  const t = useT('timeline')
+  const session = useSession()
+  const isQuestionOpen = useStorySelector(isAwaitingQuizAnswer)
+  const isLocked = useApp(({ view }) => view.embed?.lock === 'seek' || view.embed?.lock === 'all')
+  const Icon = direction > 0 ? StepForward : StepBack
+  return (
+    <TransportButton
+      name={t(direction > 0 ? 'step' : 'stepBack')}
+      disabled={isLocked || isQuestionOpen}
+      onClick={() => void session.step(direction, unit)}
+    >
+      <Icon {...PLAYBACK_ICON_PROPS} />
+    </TransportButton>
   )
 }
 

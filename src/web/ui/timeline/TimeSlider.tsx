@@ -1,12 +1,13 @@
 import type { KeyboardEvent, RefObject, PointerEvent } from 'react'
 
-import { formatTimeForScreenReader } from './PlaybackControls.tsx'
 import { useT } from '../kit/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
 import { usePlayheadEffect } from '../shared/frame-loop.ts'
 import { selectPlaybackMode } from '../../session/modes/modes.ts'
 import { toLocalPoint } from '../kit/use-size.ts'
 import type { Session } from '../../session/session.ts'
+import { formatSeconds } from '../../../base/text.ts'
+import type { SimMicros } from '../../../model/position.ts'
 
 /**
  * Exposes the playhead as a slider for keyboards and screen readers. Its ARIA values are set directly on the DOM,
@@ -135,4 +136,9 @@ export function useTimelineScrub(
 /** Returns the furthest simulated time that has been played, given that the playhead is at `at`. */
 export function furthestPlayedTime(session: Session, at: number): number {
   return Math.max(at, session.store.getState().run.seenTo)
+}
+
+/** Formats a simulated time for screen readers: `12.462 s`. */
+function formatTimeForScreenReader(at: SimMicros): string {
+  return `${formatSeconds(at, 3)} s`
 }

@@ -5,41 +5,84 @@ import { formatDisabledRules } from '../../../i18n/captions.ts'
 import { useT } from '../kit/use-t.ts'
 import type { PlaybackStepUnit } from '../../../model/events/event-display.ts'
 import { getDisabledSafetyRules } from '../../../model/recording/config.ts'
-import { useApp, useSession, useStorySelector } from '../../session/session-context.tsx'
+import { useApp, useSession, useStorySelector, useUiModeSelector } from '../../session/session-context.tsx'
 import { isAwaitingQuizAnswer } from '../../session/story/story-machine.ts'
-import { timelineOverviewLengthMs, buildTimelineLaneSpans } from '../../../renderer/sequence/lanes.ts'
-import { termLineCssColor } from '../shared/term-colors.ts'
+import { timelineOverviewLengthMs } from '../../../renderer/sequence/lanes.ts'
 import { useElementSize } from '../kit/use-size.ts'
 import { useThrottledSelector } from '../shared/session-hooks.ts'
-import { SimTimeDisplay, PlaybackSpeedIndicator, SpeedRow, StepUnitRow } from './PlaybackControls.tsx'
 import styles from './Timeline.module.css'
-import { JumpToEventMenu } from './JumpMenu.tsx'
+import { SpeedMenu } from './SpeedMenu.tsx'
 import { TimeSlider, useTimelineScrub, furthestPlayedTime } from './TimeSlider.tsx'
 import { PlaybackButtons } from './PlaybackButtons.tsx'
-import { subscribeToAnimationFrame } from '../shared/frame-loop.ts'
+import { subscribeToAnimationFrame, usePlayheadEffect } from '../shared/frame-loop.ts'
+import { buildTrack } from './track.ts'
+import { PICTOGRAMS } from '../shared/Pictogram.tsx'
+import { formatSeconds } from '../../../base/text.ts'
+import type { SimMicros } from '../../../model/position.ts'
 
-/** The playback buttons, the clock, the track and the menu, in one row. An embed may leave out the track. */
+/** The play button, the clock, the track and the speed menu, in one row. An embed may leave out the track. */
 export function Timeline({ hasTrack = true }: { readonly hasTrack?: boolean }) {
   const t = useT()
   const [unit, setUnit] = useState<PlaybackStepUnit>('caption')
+  // With reduced motion, stepping takes the place of playing, so it must not be hidden in the menu.
+  const isStepping = useApp(({ view }) => view.motion === 'reduced')
   return (
     <div className={styles.time} role="group" aria-label={t('timeline.playbackControls')}>
-      <PlaybackButtons unit={unit} />
+      <PlaybackButtons stepUnit={isStepping ? unit : undefined} />
       <SimTimeDisplay />
       <DisabledRulesWarning />
       {hasTrack && <TimelineTrack />}
-      <div className={styles.pace}>
-        <PlaybackSpeedIndicator />
-      </div>
-      <JumpToEventMenu>
-        <SpeedRow />
-        <StepUnitRow unit={unit} choose={setUnit} />
-      </JumpToEventMenu>
+      <StopReason />
+      <SpeedMenu unit={unit} onChooseUnit={setUnit} hasButtons={!isStepping} />
     </div>
   )
 }
 
-/** The whole run on one line: leader terms, the user's actions and the playhead. Fills the rest of its row. */
+/**
+ * Displays the simulated time, updating the DOM directly instead of through React state. The digits overlay a hidden
+ * copy that reserves their space, so an update causes no other layout.
+ */
+function SimTimeDisplay() {
+  const t = useT()
+  const digits = useRef<HTMLSpanElement>(null)
+  const sizer = useRef<HTMLSpanElement>(null)
+  usePlayheadEffect((at) => {
+    const text = formatShortClock(at)
+    setText(digits.current, text)
+    if (sizer.current?.textContent.length !== text.length) setText(sizer.current, text)
+  }, 2)
+  return (
+    <div className={styles.clock} role="timer" aria-label={t('timeline.virtual')} aria-live="off">
+      <span className={styles.digits}>
+        <span className={styles.sizer} ref={sizer} aria-hidden="true">
+          {formatShortClock(0)}
+        </span>
+        <span className={styles.shown} ref={digits} data-clock="">
+          {formatShortClock(0)}
+        </span>
+      </span>
+    </div>
+  )
+}
+
+function setText(element: HTMLElement | null, text: string): void {
+  if (element?.firstChild instanceof Text) element.firstChild.data = text
+}
+
+function formatShortClock(at: SimMicros): string {
+  return `${formatSeconds(at, 1)} s`
+}
+
+/** Says why playback has stopped, unless the user paused it. */
+function StopReason() {
+  const t = useT('timeline')
+  const mode = useUiModeSelector((now) => now.value.playback)
+  const isAtEnd = useApp(({ moment, run }) => moment !== null && moment.pos.at >= run.maxMicros - 100_000)
+  const reason = mode === 'halted' || mode === 'idle' ? mode : isAtEnd && mode === 'paused' ? 'ended' : null
+  return reason && <span className={styles.note}>{t(reason)}</span>
+}
+
+/** The whole run on one line: leader terms, lost quorums, key events and the playhead. Fills the rest of its row. */
 export function TimelineTrack() {
   const { ref, size } = useElementSize<HTMLDivElement>()
   return (
@@ -56,7 +99,7 @@ function DisabledRulesWarning() {
   const [names, short] = formatDisabledRules(config === null ? [] : getDisabledSafetyRules(config), t)
   if (names === undefined) return null
   return (
-    <span className={styles.off} title={names}>
+    <span className={styles.note} title={names}>
       <TriangleAlert size={14} aria-hidden /> {short}
     </span>
   )
@@ -69,7 +112,11 @@ const HIDDEN_LABEL_WIDTH = 210
 const INSET = 7
 
 /** Vertical center of the track, in pixels. */
-const MIDDLE = 14
+const MIDDLE = 25
+const HEIGHT = 38
+
+/** The size of a symbol above the track, relative to its pictogram. */
+const SYMBOL_SCALE = 0.66
 
 /** A live run is not simulated ahead, so its spans are drawn this much further, to last until their next update. */
 const LIVE_MARGIN_MICROS = 2_000_000
@@ -95,10 +142,16 @@ function Track({ width }: { readonly width: number }) {
   const { onKeyDown, ...scrub } = useTimelineScrub(slider, (px) =>
     Math.max(0, ((px - INSET) / (trackWidth - 2 * INSET)) * total),
   )
+  const { spans, symbols } = buildTrack(markers, Math.min(knownTo, session.atViewMs(total)), x)
+  const [playedCount, setPlayedCount] = useState(0)
   const playedTo = (): number => furthestPlayedTime(session, session.clock().at)
   const placeHead = (): void => {
     moveTo(head.current, x(session.clock().at))
     moveTo(cover.current, x(playedTo()))
+    // A symbol appears whole when its moment is played, and the run is simulated further than that.
+    const played = x(playedTo())
+    const count = symbols.filter((symbol) => symbol.x <= played).length
+    if (count !== playedCount) setPlayedCount(count)
   }
   const follow = useEffectEvent(() => {
     placeHead()
@@ -107,24 +160,22 @@ function Track({ width }: { readonly width: number }) {
   })
   useEffect(() => subscribeToAnimationFrame(() => follow()), [])
   useLayoutEffect(placeHead)
-  const leaders = buildTimelineLaneSpans(markers, Math.min(knownTo, session.atViewMs(total))).filter(
-    ({ role, status }) => role === 'leader' && status !== 'down',
-  )
-  const acts = markers.filter((marker) => marker.kind === 'action')
   return (
     <div className={styles.scrubArea} {...scrub}>
-      <svg width={width} height={2 * MIDDLE} aria-hidden="true">
+      <svg width={width} height={HEIGHT} aria-hidden="true">
         <path className={styles.noLeader} d={`M${INSET} ${MIDDLE}H${width}`} />
-        {leaders.map(({ from, to, term, member }) => (
-          <path
-            key={`${member} ${from}`}
-            d={`M${x(from).toFixed(1)} ${MIDDLE}H${x(to).toFixed(1)}`}
-            stroke={termLineCssColor(term)}
-            strokeWidth="4"
-          />
+        {spans.map(({ from, to, color }, i) => (
+          <path key={i} d={`M${from.toFixed(1)} ${MIDDLE}H${to.toFixed(1)}`} stroke={color} strokeWidth="4" />
         ))}
-        {acts.map(({ at }, i) => (
-          <path key={i} className={styles.act} d={`M${x(at).toFixed(1)} ${MIDDLE - 6}v12`} />
+        {symbols.slice(0, playedCount).map(({ name, x: left, color }, i) => (
+          <g
+            key={i}
+            transform={`translate(${left.toFixed(1)} 10) scale(${SYMBOL_SCALE})`}
+            fill={color}
+            data-symbol={name}
+          >
+            {PICTOGRAMS[name]}
+          </g>
         ))}
       </svg>
       <div ref={cover} className={styles.cover} data-hidden={isHidden || undefined} style={{ width }}>

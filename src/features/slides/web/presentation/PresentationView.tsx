@@ -293,10 +293,10 @@ function useLogsToggle(): { readonly label: string; readonly run: () => void } {
 /** The presenter's large buttons. While they are open, the stage takes clicks and gestures as in the playground. */
 function FaultTools({ onDone }: { readonly onDone: () => void }) {
   const t = useT()
-  const { write, network } = useBarActions()
+  const { write, partition } = useBarActions()
   return (
     <Toolbar className={styles.tools} aria-label={t('actions.title')}>
-      {[write, ...network].map(({ id, label, run }) => (
+      {[write, partition].map(({ id, label, run }) => (
         <ToolbarButton key={id} className={controls.button} onClick={run}>
           {label}
         </ToolbarButton>

@@ -60,7 +60,7 @@ export function StageFooter({ docked }: { readonly docked: boolean }) {
       </CardDock>
     )
   if (locked || !docked) return null
-  return target === null ? null : (
+  return target === null || target.kind === 'member' ? null : (
     <LazyDockedSelectionToolbar key={JSON.stringify(target)} world={world} target={target} />
   )
 }

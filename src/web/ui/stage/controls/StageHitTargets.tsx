@@ -201,7 +201,7 @@ export function boxStyle({ x, y, width, height }: Box): Record<string, string> {
   return { left: `${x}px`, top: `${y}px`, width: `${width}px`, height: `${height}px` }
 }
 
-function memberRoleLabel(t: Translator, member: MemberView): string {
+export function memberRoleLabel(t: Translator, member: MemberView): string {
   if (!member.isVoter && !member.isLearner) return t('stage.removed')
   if (member.unstarted) return t('stage.unstarted')
   if (member.status === 'down') return t('stage.down')

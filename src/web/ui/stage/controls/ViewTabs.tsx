@@ -1,52 +1,125 @@
+import { ChevronDown } from 'lucide-react'
 import * as Tabs from 'radix-ui/tabs'
+import { useEffect } from 'react'
 
-import { useT } from '../../kit/use-t.ts'
+import { comparePos } from '../../../../model/position.ts'
 import { selectInsideMember } from '../../../session/inside-member.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
+import type { AppState } from '../../../session/store/app-state.ts'
+import { Menu, MenuCheckboxItem, MenuItem, MenuSeparator } from '../../kit/Menu.tsx'
 import { Tab } from '../../kit/Toolbar.tsx'
+import { useT } from '../../kit/use-t.ts'
+import { useRetainedState } from '../../shared/session-hooks.ts'
+import { termLineCssColor } from '../../shared/term-colors.ts'
 import { useStageControls } from './use-stage-controls.ts'
 import styles from './ViewTabs.module.css'
 
-/** Switches the stage between the cluster, its logs, the inside of one member and the sequence diagram. */
-export function ViewTabs({ className }: { readonly className: string | undefined }) {
-  const t = useT('stage')
+const TAB_VIEWS = ['cluster', 'logs', 'wal', 'revisions'] as const
+const MENU_VIEWS = ['overview', 'db', 'sequence'] as const
+type View = (typeof TAB_VIEWS)[number] | (typeof MENU_VIEWS)[number]
+
+/** Switches the stage between its views: a tab for each main one, and a menu for the others and Details. */
+export function ViewTabs({ className = '' }: { readonly className: string | undefined }) {
+  const t = useT()
   const session = useSession()
-  const name = useApp(selectInsideMember)
-  const shown = useApp(({ view }) => (view.inside !== null ? 'inside' : view.stage))
+  const { hasDetails } = useStageControls()
+  const shown = useApp(selectView)
+  const [isDetailsOpen, term] = useApp(
+    ({ view, moment }) => [view.isDetailsOpen, moment?.world.cluster.term ?? 0] as const,
+  )
+  const hasNews: Partial<Record<View, boolean>> = {
+    wal: useHasNews('wal', selectLatestWalFile),
+    revisions: useHasNews('revisions', ({ moment }) => moment?.world.cluster.revision ?? 0),
+  }
+  const show = (view: View): void => {
+    if (view === 'cluster' || view === 'logs' || view === 'sequence') session.switchView(view)
+    else session.lookInside(selectInsideMember(session.store.getState()), view === 'overview' ? null : view)
+  }
+  const shownInMenu = MENU_VIEWS.find((view) => view === shown)
+  const menuLabel = t(`stage.${shownInMenu ?? 'more'}View`)
+  const trigger = (
+    <button
+      type="button"
+      aria-label={t('stage.moreViews', { shown: shownInMenu === undefined ? null : menuLabel })}
+      data-selected={shownInMenu !== undefined || undefined}
+    >
+      {menuLabel}
+      <ChevronDown size={14} aria-hidden />
+    </button>
+  )
   return (
     <Tabs.Root
-      className={className}
+      className={`${styles.views} ${className}`}
       value={shown}
-      onValueChange={(view) => session.switchView(view as typeof shown)}
+      onValueChange={(view) => show(view as View)}
     >
-      <Tabs.List className={styles.list} aria-label={t('views')}>
-        {(['cluster', 'logs', 'inside', 'sequence'] as const).map((view) => (
+      <Tabs.List className={styles.list} aria-label={t('stage.views')}>
+        {TAB_VIEWS.map((view) => (
           <Tab
             key={view}
             value={view}
             isSelected={view === shown}
-            aria-label={view === 'inside' && name !== null ? t('insideOf', { name }) : undefined}
             // The stage is the page's main landmark, not a tab panel.
             aria-controls={undefined}
+            title={hasNews[view] === true ? t('stage.hasNews') : undefined}
           >
-            {t(`${view}View`)}
+            {t(`stage.${view}View`)}
+            {hasNews[view] === true && (
+              <i className={styles.dot} style={{ background: termLineCssColor(term) }} />
+            )}
           </Tab>
         ))}
       </Tabs.List>
+      <Menu trigger={trigger} align="start">
+        {MENU_VIEWS.map((view) => (
+          <MenuItem key={view} aria-current={view === shown || undefined} onSelect={() => show(view)}>
+            {t(`stage.${view}View`)}
+            <small className={styles.hint} aria-hidden>
+              {t(`stage.${view}Hint`)}
+            </small>
+          </MenuItem>
+        ))}
+        {hasDetails && (
+          <>
+            <MenuSeparator />
+            <MenuCheckboxItem
+              isChecked={isDetailsOpen}
+              onSelect={() => session.setView({ isDetailsOpen: !isDetailsOpen })}
+            >
+              {t('shell.details')}
+              {!isDetailsOpen && (
+                <small className={styles.hint} aria-hidden>
+                  {t('shell.detailsHint')}
+                </small>
+              )}
+            </MenuCheckboxItem>
+          </>
+        )}
+      </Menu>
     </Tabs.Root>
   )
 }
 
-/** A link from the cluster view to the inside view. It is left out on phones, whose caption has no room. */
-export function LookInsideLink({ className }: { readonly className: string }) {
-  const t = useT('stage')
-  const session = useSession()
-  const { hasInsideLink } = useStageControls()
-  const name = useApp(selectInsideMember)
-  if (!hasInsideLink || name === null) return null
-  return (
-    <button type="button" className={className} onClick={() => session.lookInside(name)}>
-      {t('lookInsideOf', { name })}
-    </button>
-  )
+function selectView({ view: { inside, focus, stage } }: AppState): View {
+  return inside === null ? stage : (focus ?? 'overview')
+}
+
+/** Returns the trace ID of the latest WAL rotation or snapshot up to the displayed moment, or 0. */
+function selectLatestWalFile({ run, moment }: AppState): number {
+  if (moment === null) return 0
+  return run.markers.findLast((one) => one.kind === 'wal-file' && comparePos(one, moment.pos) <= 0)?.id ?? 0
+}
+
+/**
+ * Returns whether the number that `selectLatest` reads from the run has grown since `view` was last shown. What happened
+ * before the user's first action is not news.
+ */
+function useHasNews(view: View, selectLatest: (state: AppState) => number): boolean {
+  const latest = useApp(selectLatest)
+  const isSeen = useApp((state) => selectView(state) === view || state.run.userActions.length === 0)
+  const [seen, setSeen] = useRetainedState(`seen in ${view}`, latest)
+  useEffect(() => {
+    if (latest !== seen && (isSeen || latest < seen)) setSeen(latest)
+  })
+  return !isSeen && latest > seen
 }

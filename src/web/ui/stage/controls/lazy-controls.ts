@@ -5,6 +5,9 @@ export const LazyClientForm = lazyComponent(async () => (await import('./ClientF
 export const LazyEntryCard = lazyComponent(
   async () => (await import('../../selection-card/EntryCard.tsx')).EntryCard,
 )
+export const LazyMemberCard = lazyComponent(
+  async () => (await import('../../selection-card/MemberCard.tsx')).MemberCard,
+)
 export const LazyWalRecordCard = lazyComponent(
   async () => (await import('../../selection-card/WalRecordCard.tsx')).WalRecordCard,
 )

@@ -11,12 +11,11 @@ import {
   useIsInTour,
   useReaderWord,
 } from '../../../session/session-context.tsx'
-import { PHONE_MEDIA_QUERY, SHORT_SCREEN_MEDIA_QUERY, CONTAINER_WIDTHS } from '../../kit/breakpoints.ts'
+import { PHONE_MEDIA_QUERY, CONTAINER_WIDTHS, CONTAINER_HEIGHTS } from '../../kit/breakpoints.ts'
 import { useMediaQuery } from '../../kit/use-media.ts'
 import type { LogsOptions } from '../../../../renderer/shared/input.ts'
 import { selectDrawnMember } from '../../../session/inside-member.ts'
 import type { AppState } from '../../../session/store/app-state.ts'
-import { useWhyCard } from '../../shared/why-context.tsx'
 
 /** Returns whether the user is offered the action bar: not in the tour, a narrated story, a presentation or a restricted embed. */
 export function useHasActionBar(): boolean {
@@ -63,45 +62,43 @@ function useHasStoryTabs(): boolean {
   return !isNarrating && (usesViews || isInside)
 }
 
-/** Returns which controls float over the stage. Without a seat, Add member is in the action bar. */
+/** Returns which controls float over the stage, and whether the page has Details. */
 export function useStageControls() {
   const phone = useMediaQuery(PHONE_MEDIA_QUERY)
-  const isShort = useMediaQuery(SHORT_SCREEN_MEDIA_QUERY)
-  const isWhyCardBeside = useWhyCard().target !== null && isShort
-  const [page, isEmbedded, isInside, isLogs, isDetailsOpen] = useApp(
+  const [page, embed, isInside, isLogs, isDetailsOpen] = useApp(
     ({ route, view }) =>
       [
         route.page,
-        view.embed !== null,
+        view.embed,
         view.inside !== null,
         selectIsLogsShown({ view }),
         view.isDetailsOpen,
       ] as const,
   )
   const word = useReaderWord()
-  // After the tour, the label is in the header, or below a phone's stage.
+  // After the tour, the label is in the header.
   const hasWordLabel = useIsInTour() && word !== null
   const hasActions = useHasActionBar()
   const isPlayground = hasActions && page === 'playground'
   // A recorded story has no actions, but its views can be explored.
   const isRecorded = useStorySelector(isStoryRecorded)
   const hasStoryTabs = useHasStoryTabs() && (hasActions || isRecorded)
-  const isCluster = !useIsSequenceShown() && !isInside && !isLogs
-  const hasDetails = isPlayground && !isEmbedded
-  // Above a phone's sheet, the ring needs the room, and a member's menu leads inside.
-  const isCramped = hasDetails && phone && isCluster && isDetailsOpen
+  const isSequence = useIsSequenceShown()
+  const hasDetails = isPlayground && embed === null
+  // Above a phone's sheet, the ring needs the room.
+  const isCramped = hasDetails && phone && isDetailsOpen && !isSequence && !isInside && !isLogs
   const hasTabs = hasStoryTabs || (isPlayground && !isCramped)
   return {
-    hasQuorum: hasActions && !isEmbedded && isCluster,
+    hasStatus: (hasActions || embed?.playground !== undefined) && !isSequence,
     hasDetails,
-    // Beside a panel, the logs need the whole width.
-    hasSeat: hasDetails && !phone && (isCluster || (isLogs && !isDetailsOpen && !isWhyCardBeside)),
-    hasInsideLink: hasDetails && !phone && (isCluster || isLogs),
     hasTabs,
     hasNotation: hasTabs && isLogs,
     hasWordLabel,
   }
 }
+
+/** The room for the status pill, in pixels. It is the same in every state, so that the members never move for it. */
+const STATUS_SIZE = { width: 360, height: 34 }
 
 /**
  * Returns the boxes, in stage pixels, that floating controls cover and the drawing must avoid. They match
@@ -114,26 +111,25 @@ export function useReservedBoxes({
   readonly width: number
   readonly height: number
 }): readonly Box[] {
-  const { hasQuorum, hasDetails, hasSeat, hasTabs, hasNotation, hasWordLabel } = useStageControls()
+  const { hasStatus, hasTabs, hasNotation, hasWordLabel } = useStageControls()
   return useMemo(() => {
-    const top = hasTabs ? 48 : 0
-    const quorum = { x: 8, y: top + 12, width: width < CONTAINER_WIDTHS.m ? 270 : 360, height: 34 }
-    // On a wide stage, the box also holds the button that scrolls to the newest entries.
-    const notation =
-      width < CONTAINER_WIDTHS.xs
-        ? { x: width - 48, y: 52, width: 44, height: 44 }
-        : width < CONTAINER_WIDTHS.l
-          ? { x: width - 96, y: 8, width: 92, height: 44 }
-          : { x: 272, y: 8, width: 260, height: 44 }
+    const isStacked = width < CONTAINER_WIDTHS.xl
+    const centered = (wanted: number) => {
+      const fitted = Math.min(wanted, width - 16)
+      return { x: (width - fitted) / 2, width: fitted }
+    }
+    const tabs = isStacked ? { ...centered(440), y: 6 } : { x: 16, y: 8, width: 368 }
+    const notation = isStacked ? { x: width - 52, y: 54 } : { x: 392, y: 8 }
+    const status = isStacked
+      ? { ...centered(STATUS_SIZE.width), y: hasTabs ? 56 : 6 }
+      : { x: width - 16 - STATUS_SIZE.width, y: 12 }
     return [
-      ...(hasTabs ? [{ x: 8, y: 8, width: Math.min(256, width - 60), height: 44 }] : []),
-      ...(hasNotation ? [notation] : []),
-      ...(hasQuorum && height >= 200 ? [quorum] : []),
-      ...(hasDetails ? [{ x: width - 104, y: 8, width: 96, height: 44 }] : []),
+      ...(hasTabs ? [{ ...tabs, height: 44 }] : []),
+      ...(hasNotation ? [{ ...notation, width: 44, height: 44 }] : []),
+      ...(hasStatus && height >= CONTAINER_HEIGHTS.xs ? [{ ...STATUS_SIZE, ...status }] : []),
       ...(hasWordLabel ? [{ x: width - 242, y: 8, width: 230, height: 34 }] : []),
-      ...(hasSeat ? [{ x: width - 120, y: height - 112, width: 104, height: 96 }] : []),
     ]
-  }, [width, height, hasQuorum, hasDetails, hasSeat, hasTabs, hasNotation, hasWordLabel])
+  }, [width, height, hasStatus, hasTabs, hasNotation, hasWordLabel])
 }
 
 function selectIsLogsShown({ view }: Pick<AppState, 'view'>): boolean {

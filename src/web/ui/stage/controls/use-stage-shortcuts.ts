@@ -118,7 +118,7 @@ export function useStageShortcuts(
 }
 
 /**
- * Focuses the first action of the selection toolbar. The toolbar loads lazily, so this polls for as long as the
+ * Focuses the first action of the member's card. The card loads lazily, so this polls for as long as the
  * selected member keeps the focus.
  */
 function focusActions(member: EventTarget | null): void {

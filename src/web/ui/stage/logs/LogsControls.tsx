@@ -10,7 +10,6 @@ import controls from '../../kit/controls.module.css'
 import { getIndexBounds, listColumnIndexes } from './log-navigation.ts'
 import styles from './LogsControls.module.css'
 import { LogsTable } from './LogsTable.tsx'
-import { useStageControls } from '../controls/use-stage-controls.ts'
 
 /** Milliseconds between two updates of the table during playback. */
 const TABLE_REFRESH_MS = 2000
@@ -37,7 +36,6 @@ export function LogsControls({
   const texts = useTexts('logsView')
   const session = useSession()
   const isScrolled = useApp(({ view }) => view.logsEnd !== null)
-  const { hasNotation } = useStageControls()
   useLogGestures(stage, items)
   const [table, setTable] = useState({ world, items })
   if (!isPlaying && (table.world !== world || table.items !== items)) setTable({ world, items })
@@ -71,9 +69,8 @@ export function LogsControls({
       {isScrolled && (
         <button
           type="button"
-          className={`${controls.button} ${controls.solid} ${layout.isNarrow ? styles.heading : styles.newest}`}
-          style={layout.isNarrow ? { top: headingTop, right: 4 } : undefined}
-          data-beside-tabs={hasNotation || undefined}
+          className={`${controls.button} ${controls.solid} ${styles.heading}`}
+          style={{ top: headingTop, right: 4 }}
           aria-label={texts.newest}
           onClick={() => session.setView({ logsEnd: null })}
         >

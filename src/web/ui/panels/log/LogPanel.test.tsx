@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 
 import type { EventLogEntry } from '../../../../model/frames/event-log.ts'
-import { serverLogUpTo, createMemberIdReplacer } from './ServerLog.tsx'
+import { serverLogUpTo, createMemberIdReplacer } from './LogPanel.tsx'
 
 const line = (id: number, at: number, member: string): EventLogEntry => ({
   id,

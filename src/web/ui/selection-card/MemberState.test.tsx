@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import type { MemberView } from '../../../model/frames/world.ts'
 import { createTestMemberView, createTestWorld } from '../../../../tests/support/worlds.ts'
 import { selectionCard as texts } from '../../../i18n/en/views.ts'
-import { explainMemberKnowledge } from './MemberCard.tsx'
+import { explainMemberKnowledge } from './MemberState.tsx'
 
 const PEER = {
   peer: 'n1',

@@ -1,3 +1,5 @@
+import { useEffect, useRef, useState, type RefObject, type UIEvent } from 'react'
+
 import { useT } from '../../kit/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
 import type { MemberView } from '../../../../model/frames/world.ts'
@@ -5,14 +7,53 @@ import type { Name } from '../../../../model/name.ts'
 import { formatLogFields } from '../../../../model/events/run-events.ts'
 import { formatSimTime, comparePos, type Pos } from '../../../../model/position.ts'
 import controls from '../../kit/controls.module.css'
-import styles from './ServerLog.module.css'
+import styles from './LogPanel.module.css'
 import type { EventLogEntry } from '../../../../model/frames/event-log.ts'
 import type { TraceEventOf } from '../../../../model/events/trace.ts'
 
 const MAX_LINES = 300
 
+/** The "Server log" panel: the lines that one member, or all of them, have logged up to the playhead. */
+export function LogPanel() {
+  const t = useT('panel')
+  const [moment, member, eventLog] = useApp(
+    (state) => [state.moment, state.view.serverLog, state.run.eventLog] as const,
+  )
+  const [names, setNames] = useState(false)
+  const members = moment?.world.members ?? []
+  const lines = moment === null ? [] : serverLogUpTo(eventLog, moment.pos, member)
+  const { scrollerRef, onScroll } = useStickToBottom(`${member} ${lines.at(-1)?.id}`)
+  return (
+    <section className={styles.panel} aria-label={t('log')}>
+      <ServerLogFilter members={members} member={member} names={names} onNames={setNames} />
+      <div className={styles.log} ref={scrollerRef} onScroll={onScroll}>
+        <ServerLog members={members} lines={lines} member={member} names={names} />
+      </div>
+    </section>
+  )
+}
+
+/** Keeps a container scrolled to the bottom whenever `newest` changes, unless the user has scrolled up. */
+function useStickToBottom(newest: string): {
+  readonly scrollerRef: RefObject<HTMLDivElement | null>
+  readonly onScroll: (event: UIEvent<HTMLElement>) => void
+} {
+  const scrollerRef = useRef<HTMLDivElement>(null)
+  const follows = useRef(true)
+  useEffect(() => {
+    const box = scrollerRef.current
+    if (box !== null && follows.current) box.scrollTop = box.scrollHeight
+  }, [newest])
+  return {
+    scrollerRef,
+    onScroll: ({ currentTarget: box }) => {
+      follows.current = box.scrollHeight - box.scrollTop - box.clientHeight < 24
+    },
+  }
+}
+
 /** Shows the members' server logs as etcd prints them. Clicking a line's time seeks to it. */
-export function ServerLog({
+function ServerLog({
   members,
   lines,
   member,
@@ -25,7 +66,7 @@ export function ServerLog({
   readonly member: Name | null
   readonly names: boolean
 }) {
-  const m = useT('members')
+  const m = useT('serverLog')
   if (lines.length === 0) return <p className={styles.none}>{m('noLines')}</p>
   const replaceIds = names ? createMemberIdReplacer(members) : null
   return (
@@ -41,7 +82,7 @@ export function ServerLog({
 }
 
 /** Controls for choosing whose server log to show, and whether to replace member IDs with names. */
-export function ServerLogFilter({
+function ServerLogFilter({
   members,
   member,
   names,
@@ -52,7 +93,7 @@ export function ServerLogFilter({
   readonly names: boolean
   readonly onNames: (names: boolean) => void
 }) {
-  const m = useT('members')
+  const m = useT('serverLog')
   const session = useSession()
   return (
     <div className={styles.filter}>
@@ -61,9 +102,7 @@ export function ServerLogFilter({
         <select
           className={controls.select}
           value={member ?? ''}
-          onChange={({ target }) =>
-            session.setView({ serverLog: { member: target.value === '' ? null : target.value } })
-          }
+          onChange={({ target }) => session.setView({ serverLog: target.value === '' ? null : target.value })}
         >
           <option value="">{m('allMembers')}</option>
           {members.map(({ name }) => (

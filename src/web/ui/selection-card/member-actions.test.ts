@@ -1,0 +1,70 @@
+import { expect, test } from 'vitest'
+
+import { createStaticSession } from '../../../../tests/support/static-session.tsx'
+import {
+  createHealthyTestWorld,
+  createTestMemberView,
+  createTestWorld,
+} from '../../../../tests/support/worlds.ts'
+import { getTranslator } from '../../../i18n/translator.ts'
+import type { MemberView, NetworkLinksView } from '../../../model/frames/world.ts'
+import { SLOW_FSYNC_MICROS } from '../shared/fault-inputs.ts'
+import { listMemberFaults, listRoleActions } from './member-actions.ts'
+
+const t = getTranslator('en')
+const SLOW_DISK = { ...createTestMemberView('n1').disk, fsyncMicros: 200_000 }
+const STALE = { status: 'down', last: { index: 0, term: 0 }, commit: 0 } as const
+
+/** Lists the actions for n1, in a cluster that n2 leads. */
+function listActions(n1: Partial<MemberView>, groups: NetworkLinksView['groups'] = null, hidesHints = false) {
+  const member = createTestMemberView('n1', n1)
+  const { links } = createHealthyTestWorld(3)
+  const world = createTestWorld(
+    [member, createTestMemberView('n2', { role: 'leader' }), createTestMemberView('n3')],
+    {
+      links: { ...links, groups },
+    },
+  )
+  Object.assign(world.cluster.committed, { last: 1 })
+  return [...listRoleActions(member, world, t, hidesHints), ...listMemberFaults(member, world, t, 4000)]
+}
+
+test.each<[Partial<MemberView>, string]>([
+  [{}, 'Campaign, Transfer leadership, Remove, Pause, Slow disk, Isolate'],
+  [{ role: 'leader' }, 'Remove, Pause, Slow disk, Isolate'],
+  [{ status: 'down' }, 'Remove, Replace, Slow disk, Isolate'],
+  [STALE, 'Ask for votes, Remove, Replace, Slow disk, Isolate'],
+  [{ status: 'paused', disk: SLOW_DISK }, 'Remove, Resume, Normal disk, Isolate'],
+  [{ isVoter: false, isLearner: true }, 'Promote, Remove, Pause, Slow disk, Isolate'],
+  [{ status: 'down', unstarted: true }, 'Remove'],
+  [{ isVoter: false }, ''],
+])('a member with %j offers "%s"', (changes, labels) => {
+  expect(
+    listActions(changes)
+      .map(({ label }) => label)
+      .join(', '),
+  ).toBe(labels)
+})
+
+test('an exercise has no button that does its steps for the student', () => {
+  expect(listActions(STALE, null, true).map(({ label }) => label)).toEqual(['Remove', 'Slow disk', 'Isolate'])
+})
+
+test.each<[string, Partial<MemberView>, NetworkLinksView['groups'], object]>([
+  ['Pause', {}, null, { kind: 'pause', member: 'n1' }],
+  ['Resume', { status: 'paused' }, null, { kind: 'resume', member: 'n1' }],
+  ['Campaign', {}, null, { kind: 'campaign', member: 'n1' }],
+  ['Transfer leadership', {}, null, { kind: 'transfer', member: 'n1' }],
+  ['Promote', { isVoter: false, isLearner: true }, null, { request: { verb: 'member-promote' } }],
+  ['Slow disk', {}, null, { kind: 'slow-disk', member: 'n1', micros: SLOW_FSYNC_MICROS }],
+  ['Normal disk', { disk: SLOW_DISK }, null, { kind: 'slow-disk', member: 'n1', micros: 4000 }],
+  ['Isolate', {}, null, { kind: 'partition', groups: [['n2', 'n3'], ['n1']] }],
+  ['Switch sides', {}, [['n1', 'n2'], ['n3']], { kind: 'partition', groups: [['n2'], ['n3', 'n1']] }],
+  ['Switch sides', {}, [['n2', 'n3'], ['n1']], { kind: 'heal' }],
+])('%s with %j and the partition %j sends %j', async (label, changes, groups, input) => {
+  const session = createStaticSession()
+  await listActions(changes, groups)
+    .find((action) => action.label === label)
+    ?.run(session)
+  expect(session.sent).toMatchObject([input])
+})
