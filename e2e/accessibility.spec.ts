@@ -1,15 +1,16 @@
 import type { Etcdscope } from '../src/embed/api.d.ts'
 import { rotateColumns } from '../tests/support/scale.ts'
 import { axeViolations } from './axe.ts'
-import { locateMemberButton, locateMemberButtons } from './user-actions.ts'
+import { locateMemberButton, locateMemberButtons, locateShownView } from './user-actions.ts'
 import { expect, test } from './site.ts'
+import { overlapArea } from '../src/renderer/graphics/geometry.ts'
 
 declare const etcdscope: Etcdscope
 
 for (const [row, theme] of ['light', 'dark'].entries())
   for (const lang of rotateColumns(row, ['en', 'zh']))
     test(`axe reports no violations (${theme}, ${lang})`, async ({ page, site }) => {
-      await page.goto(`${site}#v=1&play=0&t=3s&panel=members&theme=${theme}&lang=${lang}`)
+      await page.goto(`${site}#v=1&play=0&t=3s&panel=log&theme=${theme}&lang=${lang}`)
       await expect(page.getByRole('button', { name: /^n\d[,，]/ }).first()).toBeVisible()
       expect(await axeViolations(page)).toEqual([])
       await page
@@ -54,13 +55,13 @@ test('with reduced motion, the page starts paused and shows the setting as on', 
   await expect(page.getByRole('menuitemcheckbox', { name: 'Reduce motion' })).toBeChecked()
 })
 
-test('at 200% zoom, Details is clear of the view tabs, and the inside view is not cut off', async ({
+test('at 200% zoom, the status pill is clear of the view tabs, and the inside view is not cut off', async ({
   page,
   site,
 }) => {
   await page.goto(`${site}#play=0&view=inside`)
-  await expect(page.getByRole('tab', { name: /^Inside/ })).toHaveAttribute('aria-selected', 'true')
-  const box = async (role: 'tab' | 'button' | 'main', name: string) =>
+  await expect(locateShownView(page)).toHaveText('Overview')
+  const box = async (role: 'status' | 'button' | 'main', name: string) =>
     (await page.getByRole(role, { name, exact: true }).boundingBox())!
   for (const [width, height] of [
     [640, 360],
@@ -70,12 +71,12 @@ test('at 200% zoom, Details is clear of the view tabs, and the inside view is no
   ] as const) {
     await page.setViewportSize({ width, height })
     await expect(async () => {
-      const [tab, details, main] = [
-        await box('tab', 'Sequence'),
-        await box('button', 'Details'),
+      const [tab, pill, main] = [
+        await box('button', 'More views: Overview'),
+        await box('status', 'Cluster status'),
         await box('main', 'Stage'),
       ]
-      expect(tab.x + tab.width).toBeLessThanOrEqual(details.x)
+      expect(overlapArea(tab, pill)).toBe(0)
       const marks = await page.evaluate(() => etcdscope.drawn().marks)
       expect(marks.map(({ kind }) => kind)).toContain('wal-segment')
       expect(

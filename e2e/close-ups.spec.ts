@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test'
 import type { Etcdscope } from '../src/embed/api.d.ts'
 import { axeViolations } from './axe.ts'
 import { expect, test } from './site.ts'
-import { forEachInputDevice, readLastInput } from './user-actions.ts'
+import { forEachInputDevice, readLastInput, chooseFromMenu } from './user-actions.ts'
 import { findGeometryProblems } from './visual-checks.ts'
 
 declare const etcdscope: Etcdscope
@@ -63,7 +63,7 @@ test('an opened member is never drawn without its contents', async ({ page, site
       empty += Number(marks.some(({ kind, box }) => kind === 'member' && box[2] > 500))
     }
   })
-  await page.getByRole('tab', { name: 'Inside n3' }).click()
+  await chooseFromMenu(page, 'More views', 'Overview')
   expect(await emptyFrames).toBe(0)
 })
 

@@ -66,7 +66,6 @@ test('a demo opens from its link, holds its last frame and runs its what-if, and
   await page.keyboard.press('Escape')
   await expect(strip(page)).toHaveCount(0)
   await expect(showMe(page, 'A commit')).not.toHaveAttribute('aria-current')
-  await expect(button(page, 'Traffic: on')).toBeVisible()
   await expect.poll(() => countRole(page, 'follower')).toBe(4)
 })
 
@@ -95,15 +94,16 @@ test('the arrow keys and Replay go through a demo’s steps, and one Undo takes 
   await expect.poll(() => readMemberStatuses(page)).toEqual(before)
 })
 
-test('the rail shows every demo in four groups on a laptop, and keeps the keyboard’s place during a demo', async ({
+test('the rail shows six demos and unfolds the rest on a laptop, and keeps the keyboard’s place during a demo', async ({
   page,
   site,
 }) => {
   await page.setViewportSize({ width: 1366, height: 768 })
   await open(page, site + STILL)
   const rail = page.getByRole('region', { name: 'Show me' })
-  await expect(rail.getByRole('group')).toHaveCount(4)
-  await expect(rail.getByRole('button')).toHaveCount(DEMO_IDS.length)
+  await expect(rail.getByRole('button')).toHaveCount(7)
+  await showMe(page, '8 more demos').click()
+  await expect(rail.getByRole('button')).toHaveCount(DEMO_IDS.length + 1)
   await expect(showMe(page, 'Crash recovery')).toBeInViewport({ ratio: 1 })
   await expect(rail.locator('[aria-current]')).toHaveCount(0)
   expect(await drawnDemo(page)).toBeNull()
@@ -228,7 +228,7 @@ test('a locked embed offers neither Show me nor Add member', async ({ page, site
   await expect(page.getByRole('button', { name: 'Add member' })).toHaveCount(0)
 })
 
-test('one click adds a member, and a dead member’s menu replaces it in one action', async ({
+test('one click adds a member, and a dead member’s card replaces it in one action', async ({
   page,
   site,
 }) => {
@@ -240,7 +240,7 @@ test('one click adds a member, and a dead member’s menu replaces it in one act
   // etcd refuses to reconfigure until the new member has been connected for five seconds.
   await runLines(page, ['wait 5s', 'crash n1'])
   await locateMemberButton(page, 'n1').click()
-  await button(page, 'Replace member').click()
+  await button(page, 'Replace').click()
   await advanceTime(page, 1)
   await expect(locateMemberButton(page, 'n7')).toHaveAccessibleName(/follower/)
   await expect(locateMemberButtons(page)).toHaveCount(6)
@@ -265,18 +265,22 @@ test('when etcd refuses a member because another is down, two more clicks replac
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
-  test('a sheet lists the demos, large enough to tap', async ({ page, site }) => {
+  test('a menu lists the demos, large enough to tap, and a demo leaves the stage 55% of the height', async ({
+    page,
+    site,
+  }) => {
     await open(page, site + STILL)
     await button(page, 'Show me').tap()
-    const buttons = await page.getByRole('dialog').getByRole('group').getByRole('button').all()
+    const buttons = await page.getByRole('menuitem').all()
     expect(buttons).toHaveLength(DEMO_IDS.length)
     for (const one of buttons) {
       await expect(one).toBeInViewport({ ratio: 1 })
       expect((await one.boundingBox())!.height).toBeGreaterThanOrEqual(44)
     }
-    await showMe(page, 'A commit').tap()
-    await expect(page.getByRole('dialog')).toHaveCount(0)
-    await expect(button(page, 'Show me')).toContainText('A commit')
+    await page.getByRole('menuitem', { name: 'A commit' }).tap()
+    await expect(page.getByRole('menu')).toHaveCount(0)
+    await expect.poll(() => drawnDemo(page)).toMatchObject({ id: 'commit' })
+    expect((await page.getByTestId('stage').boundingBox())!.height).toBeGreaterThanOrEqual(0.55 * 844)
     await button(page, 'Next').tap()
     await expect(strip(page).locator('[aria-current=step]')).toHaveAccessibleName(/^2 of/)
   })

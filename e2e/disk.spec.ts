@@ -3,7 +3,7 @@ import { unzipSync } from 'fflate'
 import { readFileSync } from 'node:fs'
 
 import { defaultAppClusterConfig } from '../src/model/recording/config.ts'
-import { advanceTime, readLastInput, tabTo } from './user-actions.ts'
+import { advanceTime, readLastInput, tabTo, locateShownView, chooseFromMenu } from './user-actions.ts'
 import { expect, readLeaderName, test } from './site.ts'
 import { holdHttpRequests } from './hold-requests.ts'
 
@@ -80,9 +80,9 @@ test('Show the bytes opens the newest record or the selection, and the panels fo
   await readLeaderName(page)
   await expect(link).toHaveCount(0)
   const releaseStorage = await holdHttpRequests(page, /storage-steps/)
-  await page.getByRole('tab', { name: /^Inside/ }).click()
+  await chooseFromMenu(page, 'More views', 'Overview')
   // The picture and the link both wait until the worker has reported the member's storage.
-  await expect(page.getByRole('tab', { name: /^Inside/ })).toHaveAttribute('aria-selected', 'true')
+  await expect(locateShownView(page)).toHaveText('Overview')
   await expect(page.getByRole('button', { name: /^Raft log entry 8 / })).toHaveCount(0)
   await expect(link).toHaveCount(0)
   releaseStorage()
@@ -91,17 +91,13 @@ test('Show the bytes opens the newest record or the selection, and the panels fo
 
   await showDiskOf(page, 'n1')
   await showDiskOf(page, 'n2')
-  await expect(page.getByRole('tab', { name: 'Inside n2' })).toHaveAttribute('aria-selected', 'true')
-  await page.getByRole('button', { name: 'Details' }).click()
+  await expect(page.getByRole('toolbar', { name: 'Inside n2' })).toBeAttached()
+  await page.getByRole('button', { name: 'Close Details' }).click()
   await page.evaluate('etcdscope.act("etcdctl put 颜色 red")')
   await advanceTime(page, 1)
   await page.getByRole('button', { name: 'Key 颜色' }).press('Enter')
   await link.click()
   await expect(diskPanel(page).getByRole('region', { name: 'The key space, a bbolt file' })).toBeVisible()
-  await page.getByRole('tab', { name: 'Keys' }).click()
-  const keysPanel = page.getByRole('region', { name: 'Keys' })
-  await expect(keysPanel.getByRole('combobox', { name: 'on n2' })).toBeVisible()
-  await expect(keysPanel.getByRole('row', { name: '颜色 red' })).toBeVisible()
 })
 
 test('after one flipped byte, the restart fails with etcd’s CRC error, and the why-card explains it', async ({
@@ -217,5 +213,25 @@ test('every fault button sends its fault, and each toggle can be switched off ag
     await faults.getByRole('button', { name, exact: true }).click()
     await expect.poll(() => readLastInput(page), name).toMatchObject({ ...input, member: 'n1' })
     if (input.kind === 'stop') await advanceTime(page, 2)
+  }
+})
+
+test('in an exercise without view tabs, the panel opens the WAL, and the button or a tab leads back', async ({
+  page,
+  site,
+}) => {
+  await page.goto(`${site}#exercise=dead-member&motion=reduced`)
+  await page.waitForSelector('html[data-etcdscope=ready]')
+  const tabs = page.getByRole('tablist', { name: 'View' })
+  await page.getByRole('tab', { name: 'Disk' }).click()
+  const button = page.getByRole('button', { name: 'Show the WAL on the stage' })
+  await expect(button).toHaveAttribute('aria-pressed', 'false')
+  await expect(locateShownView(page)).toHaveCount(0)
+  for (const back of [button, tabs.getByRole('tab', { name: 'Cluster' })]) {
+    await button.click()
+    await expect(locateShownView(page)).toHaveText('WAL')
+    await back.click()
+    await expect(button).toHaveAttribute('aria-pressed', 'false')
+    await expect(locateShownView(page)).toHaveCount(0)
   }
 })

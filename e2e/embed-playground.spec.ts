@@ -27,11 +27,11 @@ async function start(page: Page, width: number, attributes: string) {
   }
   const state = () => element.evaluate((one: EtcdScopeElement) => one.state())
   /** Presses a control that acts on the cluster, and then skips `seconds` of its animation. */
-  const pressAndSkip = async (seconds: number, name: string | RegExp, role?: 'menuitem'): Promise<void> => {
+  const pressAndSkip = async (seconds: number, name: string | RegExp): Promise<void> => {
     const countInputs = () =>
       element.evaluate(async (one: EtcdScopeElement) => (await one.recording()).inputs.length)
     const before = await countInputs()
-    await press(frame, name, role)
+    await press(frame, name)
     await expect.poll(countInputs).toBeGreaterThan(before)
     await expect.poll(state).toMatchObject({ playing: true })
     await element.evaluate(async (one: EtcdScopeElement, by) => {
@@ -59,12 +59,12 @@ for (const width of rotateColumns(1, [720, 320]))
   }) => {
     const { frame, state, pressAndSkip, close } = await start(page, width, 'playground')
     await expect.poll(state).toMatchObject({ leader: 'n3', playing: true })
-    await press(frame, 'Crash…')
-    await pressAndSkip(10, 'Crash the leader (n3)', 'menuitem')
+    await pressAndSkip(10, 'Crash n3')
     await expect.poll(async () => (await state()).leader).toMatch(/^n[1245]$/)
     await pressAndSkip(10, 'Add member')
     await expect(frame.getByRole('button', { name: /^n6, follower/ })).toBeInViewport({ ratio: 1 })
-    await press(frame, 'Reset')
+    if (width < 560) await press(frame, 'More actions')
+    await press(frame, 'Reset', width < 560 ? 'menuitem' : 'button')
     await expect.poll(state).toMatchObject({ leader: 'n3', playing: true, members: { length: 5 } })
     await press(frame, 'Pause')
     await expect.poll(state).toMatchObject({ playing: false })
@@ -87,7 +87,7 @@ test('the WAL playground rotates its segment, and keeps its files through a cras
 test('the revisions playground narrates a write as a revision, and compacts', async ({ page }) => {
   const { frame, drawn, pressAndSkip, close } = await start(page, 720, 'playground view="revisions"')
   await expect(frame.locator('[data-narration]')).toContainText('stores every change as a new revision')
-  await press(frame, 'Write')
+  await press(frame, 'Write a key')
   const captions = new Set<string>()
   await expect
     .poll(
@@ -145,7 +145,7 @@ test('with reduced motion, a playground waits for the first action and then play
   const { frame, state, close } = await start(page, 720, 'playground')
   const { playing, members } = await state()
   expect(playing).toBe(false)
-  await expect(frame.getByRole('button', { name: 'Write', exact: true })).toBeFocused()
+  await expect(frame.getByRole('button', { name: 'Write a key', exact: true })).toBeFocused()
   await page.keyboard.press('Enter')
   await expect.poll(async () => (await state()).members[0]?.revision).toBe((members[0]?.revision ?? 0) + 1)
   await close()

@@ -5,7 +5,7 @@ import { expect, test } from './site.ts'
 for (const { width, height, hash } of [
   { width: 320, height: 280, hash: 'embed=stage&controls=play' },
   { width: 720, height: 480, hash: 'embed=stage+narration+timeline&controls=play' },
-  { width: 1200, height: 800, hash: 'embed=stage+keys+narration+timeline' },
+  { width: 1200, height: 800, hash: 'embed=stage+log+narration+timeline' },
 ])
   test(`a ${width}×${height} embed shows the whole cluster and only the requested parts`, async ({
     page,
@@ -70,7 +70,7 @@ test('on a phone, the link to the full app covers no member, and printing shows 
   site,
 }) => {
   await page.setViewportSize({ width: 360, height: 460 })
-  await page.goto(`${site}#v=1&t=3s&theme=dark&embed=stage+keys+narration&controls=play`)
+  await page.goto(`${site}#v=1&t=3s&theme=dark&embed=stage+log+narration&controls=play`)
   const link = await page.getByRole('link', { name: 'Open in etcdscope' }).boundingBox()
   const covered = await locateMemberButtons(page).evaluateAll((buttons, corner) => {
     const boxes = buttons.map((button) => button.getBoundingClientRect())
@@ -81,7 +81,7 @@ test('on a phone, the link to the full app covers no member, and printing shows 
     )
   }, link)
   expect(covered).toEqual([])
-  await expect(page.getByRole('tabpanel', { name: 'Keys' })).toBeVisible()
+  await expect(page.getByRole('tabpanel', { name: 'Server log' })).toBeVisible()
   await expect(page.getByRole('tab')).toHaveCount(0)
 
   const printView = page.locator('[data-paper]')

@@ -13,9 +13,13 @@ import {
   openPanel,
   readLastInput,
   waitForLeader,
+  locatePowerButton,
+  locateMemberCard,
+  chooseMemberAction,
+  actAndSkip,
 } from './user-actions.ts'
 
-/** Tests the frame around the stage: the header and its pages, Details, the status pill and the action bar. */
+/** Tests the frame around the stage: the header and its pages, the tabs, Details, the status pill and the action bar. */
 
 // With reduced motion, acting does not resume playback, so the tests move the clock themselves.
 test.use({ contextOptions: { reducedMotion: 'reduce' }, viewport: { width: 1440, height: 900 } })
@@ -34,8 +38,7 @@ test('the header has seven controls, each page has a URL, and Back returns to th
   await page.goto(site + RUN)
   await expect(locatePageLink(page, 'Playground')).toHaveAttribute('aria-current', 'page')
   await expect(page.getByRole('banner').locator('a, button')).toHaveCount(7)
-  await locateMemberButton(page, 'n2').click()
-  await button(page, 'Crash').click()
+  await locatePowerButton(page, 'n2').click()
   await expect(locateMemberButton(page, 'n2')).toHaveAccessibleName(/, down/)
   for (const name of ['Learn', 'Teach'] as const) {
     await locatePageLink(page, name).click()
@@ -55,7 +58,7 @@ const DESKTOPS = [
   [1366, 768, 520],
   [1440, 900, 640],
 ] as const
-const PHONE = [390, 844, 400] as const
+const PHONE = [390, 844, 0.55 * 844] as const
 
 /** Calls `declare` in a test group for the phone and for the desktop screen that `row` chooses. */
 function forEachScreen(row: number, declare: (leastHeight: number) => void): void {
@@ -75,7 +78,7 @@ forEachScreen(0, (least) => {
     const leader = await waitForLeader(page)
     const before = await stageBox(page)
     expect(before?.height).toBeGreaterThanOrEqual(least)
-    for (const name of ['Write a key', 'Crash…', 'Add member'])
+    for (const name of ['Write a key', 'Add member', 'Partition'])
       await expect(button(page, name)).toBeInViewport({ ratio: 1 })
     await expect(quorum(page)).toHaveText('5 of 5 up, 3 needed')
 
@@ -85,13 +88,15 @@ forEachScreen(0, (least) => {
     await expect.poll(() => readLastInput(page)).toMatchObject({ kind: 'start' })
     await advanceTime(page, 3)
     await expect(quorum(page)).toHaveText('6 of 6 up, 4 needed')
-    await button(page, 'Crash…').click()
-    await expect(page.getByRole('menuitem').first()).toHaveText(`Crash the leader (${leader})`)
-    await page.getByRole('menuitem').first().click()
+    await locatePowerButton(page, leader).click()
     await expect(quorum(page)).toHaveText('5 of 6 up, 4 needed')
-    await chooseFromMenu(page, 'More actions', `Restart ${leader}`)
+    await locatePowerButton(page, leader).click()
     await expect(quorum(page)).toContainText('6 of 6 up')
-    await button(page, 'Edit the request').click()
+    await locateMemberButton(page, 'n1').click()
+    await expect(locateMemberCard(page, 'n1')).toBeInViewport({ ratio: 1 })
+    expect(await stageBox(page)).toEqual(before)
+    await page.keyboard.press('Escape')
+    await chooseFromMenu(page, 'More actions', 'Custom request…')
     const key = page.getByRole('textbox', { name: 'Key' })
     await expect(key).toHaveValue(/\w/)
     expect(await stageBox(page)).toEqual(before)
@@ -100,7 +105,7 @@ forEachScreen(0, (least) => {
     await page.keyboard.press('Escape')
     await button(page, 'Write a key').click()
     await expect.poll(() => readLastInput(page)).toMatchObject({ request: { verb: 'put' } })
-    await button(page, 'Edit the request').click()
+    await chooseFromMenu(page, 'More actions', 'Custom request…')
     await expect(key).toHaveValue('draft')
   })
 })
@@ -111,13 +116,13 @@ forEachScreen(1, (least) => {
     site,
   }) => {
     await page.goto(site + RUN)
-    await expect(button(page, 'Details')).toHaveAttribute('aria-expanded', 'false')
+    await expect(page.getByRole('tabpanel')).toHaveCount(0)
     await expect.poll(async () => (await stageBox(page))?.height).toBeGreaterThanOrEqual(least)
     const panels = page.getByRole('complementary').filter({ has: page.getByRole('tabpanel') })
-    await expect(page.getByRole('tab')).toHaveText(['Cluster', 'Logs', 'Inside', 'Sequence'])
-    await openPanel(page, 'Members')
-    await expect(page).toHaveURL(/panel=members/)
-    await expect(panels.getByRole('tab')).toHaveText(['Members', 'Disk', 'Keys', 'Console'])
+    await expect(page.getByRole('tab')).toHaveText(['Cluster', 'Logs', 'WAL', 'Revisions'])
+    await openPanel(page, 'Server log')
+    await expect(page).toHaveURL(/panel=log/)
+    await expect(panels.getByRole('tab')).toHaveText(['Console', 'Disk', 'Server log'])
     const before = await stageBox(page)
     for (const tab of await panels.getByRole('tab').all()) {
       await tab.click()
@@ -125,8 +130,8 @@ forEachScreen(1, (least) => {
       expect(await stageBox(page)).toEqual(before)
     }
     await page.reload()
-    await expect(panels.getByRole('tab', { selected: true })).toHaveText('Console')
-    await button(page, 'Details').click()
+    await expect(panels.getByRole('tab', { selected: true })).toHaveText('Server log')
+    await button(page, 'Close Details').click()
     await expect(page).not.toHaveURL(/panel=/)
   })
 })
@@ -138,12 +143,9 @@ test('the status pill names the member list that it counts by while members disa
   await page.goto(site + RUN)
   const leader = await waitForLeader(page)
   const [isolated = '', removed = ''] = ['n1', 'n2', 'n3'].filter((name) => name !== leader)
-  await locateMemberButton(page, isolated).click()
-  await button(page, 'Isolate').click()
-  await expect(page.getByRole('toolbar')).toHaveCount(0)
-  await locateMemberButton(page, removed).click()
-  await expect(page.getByRole('toolbar').getByRole('button').first()).toHaveText('Crash')
-  await chooseFromMenu(page, 'Other actions', 'Remove member')
+  await chooseMemberAction(page, isolated, 'Isolate')
+  await expect(locateMemberCard(page, isolated)).toHaveCount(0)
+  await chooseMemberAction(page, removed, 'Remove')
   await expect.poll(() => readLastInput(page)).toMatchObject({ kind: 'client' })
   await advanceTime(page, 3)
   await expect(quorum(page)).toContainText('4 of 4 up, 3 needed')
@@ -154,25 +156,72 @@ test('the status pill names the member list that it counts by while members disa
   await expect(quorum(page)).toHaveText('4 of 4 up, 3 needed')
 })
 
-test('the action bar’s tools, traffic switch, Undo, Redo and Reset all work', async ({ page, site }) => {
+test('every view has the same actions, and at most 30 controls besides the members’ own', async ({
+  page,
+  site,
+}) => {
+  await page.goto(site + '#motion=full&play=0&t=8s')
+  for (const view of ['Cluster', 'Logs', 'WAL', 'Revisions']) {
+    await page.getByRole('tab', { name: view }).click()
+    await expect(bar(page).getByRole('button')).toHaveText([
+      'Write a key',
+      'Add member',
+      'Partition',
+      'Undo',
+      'Reset',
+      '',
+    ])
+    await expect(quorum(page)).toBeVisible()
+  }
+  await page.getByRole('tab', { name: 'Cluster' }).click()
+  await expect(locateMemberButtons(page)).toHaveCount(5)
+  const names = await page.locator('a, button, input, select, [role=slider]').evaluateAll((controls) =>
+    controls
+      // Skip links are clipped until they have the focus, and the stage's groups hold the members and the messages.
+      .filter((one) => one.checkVisibility() && getComputedStyle(one).clipPath === 'none')
+      .filter((one) => one.closest('[data-testid=stage] [role=group]') === null)
+      .map((one) => one.ariaLabel ?? one.textContent),
+  )
+  expect(names).toContain('Write a key')
+  expect(names.length, names.join(', ')).toBeLessThanOrEqual(30)
+})
+
+test('a tab has a dot from a new revision or WAL file until the user has looked there', async ({
+  page,
+  site,
+}) => {
   await page.goto(site + RUN)
   await waitForLeader(page)
-  for (const [item, members, input] of [
-    ['Remove member…', ['n5'], { kind: 'client' }],
-    ['Pause member…', ['n1'], { kind: 'pause', member: 'n1' }],
-    ['Slow disk…', ['n2'], { kind: 'slow-disk', member: 'n2' }],
-    ['Cut link…', ['n2', 'n3'], { kind: 'cut', from: 'n3', to: 'n2' }],
+  const marked = page.getByRole('tab').and(page.getByTitle('Something new has happened here'))
+  await expect(marked).toHaveCount(0)
+  await actAndSkip(page, () => button(page, 'Write a key').click(), 1)
+  await expect(marked.last()).toHaveText('Revisions')
+  await page.evaluate(`etcdscope.act('etcdctl put big ${'x'.repeat(1100)}')`)
+  await expect(marked).toHaveText(['WAL', 'Revisions'])
+  await page.getByRole('tab', { name: 'WAL' }).click()
+  await page.getByRole('tab', { name: 'Cluster' }).click()
+  await expect(marked).toHaveText(['Revisions'])
+})
+
+test('a member’s faults, the traffic switch, Undo, Redo and Reset all work', async ({ page, site }) => {
+  await page.goto(site + RUN)
+  await waitForLeader(page)
+  for (const [member, action, input] of [
+    ['n1', 'Pause', { kind: 'pause', member: 'n1' }],
+    ['n2', 'Slow disk', { kind: 'slow-disk', member: 'n2' }],
+    ['n2', 'Cut the link to n3', { kind: 'cut', from: 'n3', to: 'n2' }],
+    ['n2', 'Restore the link to n3', { kind: 'restore-link', from: 'n3', to: 'n2' }],
   ] as const) {
-    await chooseFromMenu(page, 'More actions', item)
-    for (const name of members) await locateMemberButton(page, name).click()
-    await expect.poll(() => readLastInput(page), item).toMatchObject(input)
+    await chooseMemberAction(page, member, action)
+    await expect.poll(() => readLastInput(page), action).toMatchObject(input)
   }
-  await button(page, 'Traffic: off').click()
-  await expect(button(page, 'Traffic: on')).toBeVisible()
+  const lastInput = expect.poll(() => readLastInput(page))
+  await chooseFromMenu(page, 'More actions', 'Background traffic')
+  await lastInput.toEqual({ kind: 'traffic', on: true })
   await bar(page).getByRole('button', { name: 'Undo' }).click()
-  await expect(button(page, 'Traffic: off')).toBeVisible()
+  await lastInput.toMatchObject({ kind: 'restore-link' })
   await chooseFromMenu(page, 'More actions', 'Redo')
-  await expect(button(page, 'Traffic: on')).toBeVisible()
+  await lastInput.toEqual({ kind: 'traffic', on: true })
   await button(page, 'Reset').click()
   await expect.poll(() => readLastInput(page)).toBeUndefined()
   await expect(quorum(page)).toHaveText('5 of 5 up, 3 needed')
@@ -186,7 +235,7 @@ test('speed, theme and help are two clicks away, and acting resumes playback unl
   await button(page, 'Write a key').click()
   await expect.poll(() => readLastInput(page)).toMatchObject({ kind: 'client' })
   await expect(locatePlaybackControls(page).getByRole('button', { name: 'Play' })).toBeVisible()
-  await button(page, 'Jump to').click()
+  await button(page, 'Speed: auto').click()
   await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: '1/10×' })
   await expect(page).toHaveURL(/speed=0\.1/)
   await page.keyboard.press('Escape')

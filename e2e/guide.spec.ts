@@ -113,9 +113,10 @@ test('the New cluster dialog validates its settings, starts the cluster and upda
   site,
 }) => {
   await page.goto(site)
-  await chooseFromMenu(page, 'More', 'New cluster…')
+  await chooseFromMenu(page, 'More actions', 'New cluster…')
   const dialog = page.getByRole('dialog', { name: 'New cluster' })
   const start = dialog.getByRole('button', { name: 'Start' })
+  await expect(start).toBeInViewport({ ratio: 1 })
   await expect(dialog.getByLabel('Members').getByRole('option')).toContainText([
     '2: none can fail',
     '4: any one can fail',
@@ -198,8 +199,7 @@ test('an exercise is found by search and solved by pointer, and the CLI grades i
   await expect(exercise).toContainText('ignore vote requests')
 
   await page.getByRole('button', { name: /^n3, follower/ }).click()
-  await page.getByRole('tab', { name: 'Members' }).click()
-  await page.getByRole('button', { name: 'Make n3 leader' }).click()
+  await page.getByRole('button', { name: 'Transfer leadership' }).click()
   await advanceTime(page, 2)
   await expect(exercise).toContainText('Solved.')
   await exercise.getByRole('button', { name: 'Copy my solution' }).click()
@@ -239,14 +239,15 @@ test.describe('on a phone, in Chinese', () => {
     await expect(exercise.locator('[data-caption]')).toBeVisible()
   })
 
-  test('playback waits for the second tap of a time-critical action', async ({ page, site }) => {
+  test('playback waits while a member’s card is open, for a time-critical action', async ({ page, site }) => {
     await page.emulateMedia({ reducedMotion: 'no-preference' })
     await page.clock.install()
     await page.goto(`${site}#exercise=uncommitted-entry`)
     await expect(page.locator('[data-exercise=attempting]')).toBeVisible()
     await stopClock(page)
     await page.locator('[aria-keyshortcuts=e]').tap()
-    await page.getByRole('button', { name: '编辑请求' }).tap()
+    await page.getByRole('button', { name: '更多操作' }).tap()
+    await page.getByRole('menuitem', { name: '自定义请求…' }).tap()
     await page.getByRole('textbox', { name: '键' }).fill('color')
     await page.getByRole('textbox', { name: '值' }).fill('red')
     await page.getByRole('button', { name: '发送' }).tap()
@@ -254,12 +255,12 @@ test.describe('on a phone, in Chinese', () => {
     const leader = page.getByRole('button', { name: /^n3，领导者，.*日志到 13/ })
     await runClockUntil(page, () => leader.isVisible(), 100)
     await leader.tap()
-    await expect(page.getByRole('group', { name: '播放控制' })).toContainText('等你操作')
+    await expect(page.getByRole('region', { name: '操作：n3' })).toBeVisible()
     const readPlayhead = () => page.evaluate(() => window.etcdscope!.state().at)
     const heldAt = await readPlayhead()
     await page.clock.fastForward(500)
     expect(await readPlayhead()).toBe(heldAt)
-    await page.getByRole('button', { name: '宕机', exact: true }).tap()
+    await page.getByRole('button', { name: '让 n3 宕机' }).tap()
     await expect(page.getByRole('button', { name: /^n3，宕机/ })).toBeVisible()
     await advanceTime(page, 8)
     await runClockUntil(page, () => page.locator('[data-exercise=solved]').isVisible())

@@ -10,8 +10,8 @@ import { expect, test } from './site.ts'
 /** Asserts that the app works: a leader is on the stage, and lazily loaded panels and translations appear. */
 async function expectAppWorks(target: Page): Promise<void> {
   await expect(target.getByRole('button', { name: /^n\d, leader, term \d/ })).toBeVisible()
-  await openPanel(target, 'Members')
-  await expect(target.getByRole('tabpanel').getByRole('table')).toBeVisible()
+  await openPanel(target, 'Server log')
+  await expect(target.getByRole('tabpanel').getByRole('list')).toBeVisible()
   await target.getByRole('button', { name: '中文' }).click()
   await expect(target.getByRole('tab', { name: '日志' })).toBeVisible()
 }

@@ -11,6 +11,8 @@ import {
   locateMemberButton,
   openSharedLink,
   readLastInput,
+  locateMemberCard,
+  locateShownView,
 } from './user-actions.ts'
 
 declare const etcdscope: Etcdscope
@@ -21,9 +23,6 @@ const INSIDE = `${STILL}&t=5.8s&view=inside&select=member:n2`
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).first()
 const tab = (page: Page, name: string) => page.getByRole('tab', { name, exact: true })
-const shownView = (page: Page) =>
-  page.getByRole('tablist', { name: 'View' }).getByRole('tab', { selected: true })
-
 /** Returns the texts of the drawn marks of one kind. */
 function drawn(page: Page, kind: string): Promise<string[]> {
   return page.evaluate(
@@ -34,6 +33,11 @@ function drawn(page: Page, kind: string): Promise<string[]> {
 
 const expectDrawn = (page: Page, kind: string) =>
   expect.poll(async () => (await drawn(page, kind)).join('\n'))
+
+async function expectOverview(page: Page, member: string): Promise<void> {
+  await expect(locateShownView(page)).toHaveText('Overview')
+  await expect(page.getByRole('toolbar', { name: `Inside ${member}` })).toBeAttached()
+}
 
 async function open(page: Page, url: string): Promise<void> {
   await page.goto(url)
@@ -57,28 +61,19 @@ async function choose(page: Page, item: string): Promise<void> {
 forEachInputDevice(0, ({ name, press }) => {
   test('a member is opened, a peer is switched to, and the stage keeps its size', async ({ page, site }) => {
     await page.goto(site + STILL)
-    await expect(shownView(page)).toHaveText('Cluster')
+    await expect(locateShownView(page)).toHaveText('Cluster')
     const before = await page.getByTestId('stage').boundingBox()
     await press(locateMemberButton(page, 'n2'))
-    const actions = page.getByRole('toolbar').getByRole('button')
-    await expect(actions.nth(1)).toHaveText('Look inside')
-    if (name !== 'by keyboard') await press(actions.nth(1))
-    else {
-      await expect(actions.first()).toBeFocused()
-      await page.keyboard.press('ArrowRight')
-      await expect(actions.nth(1)).toBeFocused()
-      await page.keyboard.press('Enter')
-    }
-    await expect(shownView(page)).toHaveAccessibleName('Inside n2')
+    await press(locateMemberCard(page, 'n2').getByRole('button', { name: 'WAL' }))
+    await expect(page).toHaveURL(/view=wal&select=member:n2/)
+    await expect(locateShownView(page)).toHaveText('WAL')
     await expectDrawn(page, 'wal-segment').toContain('.wal')
-    await expect(page.getByRole('status', { name: 'Cluster status' })).toHaveCount(0)
-    await expect(button(page, 'Add member')).toHaveCount(0)
     expect(await page.getByTestId('stage').boundingBox()).toEqual(before)
     await press(locateMemberButton(page, 'n4'))
-    await expect(page).toHaveURL(/view=inside&select=member:n4/)
+    await expect(page).toHaveURL(/view=wal&select=member:n4/)
     expect(await axeViolations(page)).toEqual([])
     if (name !== 'by keyboard') await press(tab(page, 'Cluster'))
-    else await tab(page, 'Inside n4').press('Home')
+    else await tab(page, 'WAL').press('Home')
     await expectDrawn(page, 'wal-segment').toBe('')
     await expect(page).not.toHaveURL(/view=/)
   })
@@ -108,46 +103,43 @@ forEachInputDevice(2, ({ name, press }) => {
     site,
   }) => {
     await page.goto(site + STILL)
-    // A phone lists the demos in a sheet, whose button then names the current one.
-    const sheet = page.getByRole('button', { name: /^Show me/ })
     const start = async (topic: string): Promise<void> => {
-      if (name === 'by touch') await press(sheet)
-      await press(button(page, topic))
-      if (name === 'by touch') await expect(sheet).toContainText(topic)
-      else await expect(button(page, topic)).toHaveAttribute('aria-current', 'true')
+      // A phone lists the demos in a menu.
+      if (name === 'by touch') await press(button(page, 'Show me'))
+      await press(name === 'by touch' ? page.getByRole('menuitem', { name: topic }) : button(page, topic))
     }
     await start('WAL rotation')
-    await expect(shownView(page)).toHaveAccessibleName('Inside n3')
+    await expect(locateShownView(page)).toHaveText('WAL')
+    await expectDrawn(page, 'wal-segment').toContain('.wal')
     await start('Heartbeats')
-    await expect(shownView(page)).toHaveText('Cluster')
+    await expect(locateShownView(page)).toHaveText('Cluster')
   })
 })
 
-test('the tab, the caption’s link and the keys switch the view', async ({ page, site }) => {
+test('the tabs’ menu and the keys switch the view', async ({ page, site }) => {
   await page.goto(site + STILL)
   for (const enter of [
-    () => tab(page, 'Inside n3').click(),
-    () => button(page, 'Look inside n3').click(),
+    () => chooseFromMenu(page, 'More views', 'Overview'),
     () => page.keyboard.press('i'),
   ]) {
     await enter()
-    await expect(shownView(page)).toHaveAccessibleName('Inside n3')
+    await expectOverview(page, 'n3')
     await page.keyboard.press('Escape')
-    await expect(shownView(page)).toHaveText('Cluster')
+    await expect(locateShownView(page)).toHaveText('Cluster')
   }
   await page.keyboard.press('i')
   await page.keyboard.press('2')
-  await expect(shownView(page)).toHaveAccessibleName('Inside n2')
+  await expectOverview(page, 'n2')
   await locateMemberButton(page, 'n2').click()
   await expect(button(page, 'Isolate')).toBeVisible()
   await page.keyboard.press('Escape')
   await expect(button(page, 'Isolate')).toHaveCount(0)
-  await expect(shownView(page)).toHaveAccessibleName('Inside n2')
+  await expectOverview(page, 'n2')
   await page.keyboard.press('i')
-  await expect(shownView(page)).toHaveText('Cluster')
+  await expect(locateShownView(page)).toHaveText('Cluster')
 })
 
-test('a URL opens the member that it selects without its menu, or else the leader or the first member', async ({
+test('a URL opens the member that it selects without its card, or else the leader or the first member', async ({
   page,
   site,
 }) => {
@@ -157,9 +149,9 @@ test('a URL opens the member that it selects without its menu, or else the leade
     ['seed=7&members=7&t=3s&select=member:n7', 'n7'],
     ['select=member:n9', 'n3'],
     ['t=0.1s', 'n1'],
-  ]) {
+  ] as const) {
     await open(page, `${site}${STILL}&view=inside&${keys}`)
-    await expect(shownView(page)).toHaveAccessibleName(`Inside ${member}`)
+    await expectOverview(page, member)
     await expect(button(page, 'Isolate')).toHaveCount(0)
   }
 })
@@ -173,13 +165,13 @@ test('a shared link, the Back button and an embed show the same member, and a st
   await open(page, site + INSIDE)
   await chooseFromMenu(page, 'Share', 'Copy link')
   const shared = await openSharedLink(page)
-  await expect(shownView(shared)).toHaveAccessibleName('Inside n2')
+  await expectOverview(shared, 'n2')
   await shared.close()
   await page.goto(`${site}#scene=figure-8&motion=reduced`)
   await expect(page.locator('[data-story]')).toBeVisible()
   await expectDrawn(page, 'wal-segment').toBe('')
   await page.goBack()
-  await expect(shownView(page)).toHaveAccessibleName('Inside n2')
+  await expectOverview(page, 'n2')
   for (const controls of IS_NIGHTLY_SCALE ? ['play', 'full'] : ['full']) {
     await page.goto('about:blank')
     await open(page, `${site}${INSIDE}&embed=stage&controls=${controls}`)
@@ -239,6 +231,7 @@ test('a lease expires, the purge demo deletes the first segment, and a torn writ
   await open(page, site + INSIDE)
   await choose(page, 'Write with a short lease')
   await expectDrawn(page, 'db-row').toMatch(/lock.*lock/s)
+  await button(page, '8 more demos').click()
   await button(page, 'A purge').click()
   await page.locator('[data-position]').last().click()
   await expect.poll(() => page.evaluate(() => Number.parseFloat(etcdscope.state().at))).toBe(30)

@@ -1,11 +1,11 @@
 import {
-  chooseFromMenu,
   openPanel,
   locatePlaybackControls,
   locateMemberButton,
   waitForLeader,
   pausePlayback,
   putKey,
+  chooseMemberAction,
 } from './user-actions.ts'
 import { expect, test } from './site.ts'
 
@@ -30,15 +30,14 @@ test('playback waits while the user types a command, and resumes when it is sent
   await expect(page.getByRole('textbox', { name: 'Command' })).toBeFocused()
   await page.evaluate('etcdscope.play()')
   await page.keyboard.type('put colour go')
-  await expect(locatePlaybackControls(page)).toContainText('waiting for you')
-  const pausedAt = await locatePlaybackControls(page).getByRole('timer').textContent()
-  await page.keyboard.type('ld')
-  expect(await locatePlaybackControls(page).getByRole('timer').textContent()).toBe(pausedAt)
+  const pausedAt = await page.evaluate('etcdscope.state().at')
+  await page.keyboard.type('ld', { delay: 100 })
+  expect(await page.evaluate('etcdscope.state().at')).toBe(pausedAt)
   await page.keyboard.press('Enter')
   await expect(page.getByRole('tabpanel', { name: 'Console' })).toContainText('OK')
 })
 
-test('an isolated leader can be written to from its action row, and undo reports what it removed', async ({
+test('an isolated leader can be written to from its card, and undo reports what it removed', async ({
   page,
   site,
 }) => {
@@ -46,8 +45,7 @@ test('an isolated leader can be written to from its action row, and undo reports
   const leader = await waitForLeader(page)
   await locateMemberButton(page, leader).click()
   await page.getByRole('button', { name: 'Isolate', exact: true }).click()
-  await locateMemberButton(page, leader).click()
-  await chooseFromMenu(page, 'Other actions', 'Write…')
+  await chooseMemberAction(page, leader, 'Write…')
   await expect(page.getByRole('form', { name: /you/ }).getByLabel('To')).toHaveValue(leader)
   await putKey(page, 'fruit', 'mango')
   await expect(page.getByRole('region', { name: 'Narration' })).toContainText(

@@ -23,7 +23,9 @@ async function playOrPause(page: Page, then: 'Play' | 'Pause'): Promise<void> {
 /** Puts a key through the client form, using only the keyboard. */
 async function write(page: Page, key: string, value: string, to: string | null = null): Promise<void> {
   const form = page.getByRole('form', { name: /you/ })
-  await tabTo(page, /^Edit the request$/)
+  await tabTo(page, /^More actions$/)
+  await page.keyboard.press('Enter')
+  await expect(page.getByRole('menuitem', { name: 'Custom request…' })).toBeFocused()
   await page.keyboard.press('Enter')
   await expect(form.getByLabel('Key')).toBeFocused()
   await page.keyboard.type(key)
@@ -45,7 +47,7 @@ test('the main flow works by keyboard: crash, write, partition, undo, heal, rewi
   page,
   site,
 }) => {
-  await page.goto(`${site}#v=1&seed=12&set.workload=0&t=3s&panel=members&motion=reduced`)
+  await page.goto(`${site}#v=1&seed=12&set.workload=0&t=3s&panel=log&motion=reduced`)
   const first = await waitForLeader(page)
 
   await test.step('the leader’s number key selects it, and k crashes it', async () => {
@@ -184,7 +186,7 @@ test('the leader can be crashed with few key presses, and the next winner is ann
     await expect(page.getByRole('main')).toBeFocused()
     // Without a skip link, only the header comes first.
     await page.getByRole('banner').getByRole('button').last().focus()
-    await tabTo(page, /^Crash/, 2)
+    await tabTo(page, /^Write a key/, 1)
   }
 
   await page.reload()
@@ -195,10 +197,8 @@ test('the leader can be crashed with few key presses, and the next winner is ann
   await expect(page.locator(':focus')).toHaveCSS('clip-path', 'none')
   await page.keyboard.press('Enter')
   expect(page.url()).toBe(url)
-  await tabTo(page, /^Crash/, 1)
-  await page.keyboard.press('Enter')
-  await expect(page.getByRole('menuitem', { name: /leader/ })).toBeFocused()
-  await page.keyboard.press('Enter')
+  await expect(page.getByRole('button', { name: 'Write a key' })).toBeFocused()
+  await page.keyboard.press('k')
   await expect(page).toHaveURL(/[#&]r=/)
   await advanceTime(page, 4)
   await expect(page.locator('[aria-live=polite]', { hasText: 'won the election for term 3' })).toHaveCount(1)

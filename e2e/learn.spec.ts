@@ -8,7 +8,7 @@ import { expect, readTraceHash, test } from './site.ts'
 import { locateNextButton, waitForStep } from './story-steps.ts'
 import { storyTitle } from './story-title.ts'
 import { findTextLayoutProblems } from './text-checks.ts'
-import { locateMemberButton, locatePageLink } from './user-actions.ts'
+import { locateMemberButton, locatePageLink, locatePowerButton } from './user-actions.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -153,8 +153,7 @@ for (const [way, leave] of rotateColumns(1, Object.entries(WAYS_OUT)))
 for (const [way, leave] of rotateColumns(2, Object.entries(WAYS_OUT)))
   test(`leaving a story by ${way} keeps the user’s cluster and its undo stack`, async ({ page, site }) => {
     await page.goto(`${site}#seed=12&t=3s&play=0`)
-    await locateMemberButton(page, 'n2').click()
-    await page.getByRole('button', { name: 'Crash', exact: true }).click()
+    await locatePowerButton(page, 'n2').click()
     await expect(locateMemberButton(page, 'n2')).toHaveAccessibleName(/, down/)
     await locatePageLink(page, 'Learn').click()
     await storyButton(page, 'lesson-votes').click()
@@ -189,8 +188,8 @@ test('a story opened by its URL closes to Learn, but not by Escape once the user
 })
 
 test('a story without a figure shows the panels only on request', async ({ page, site }) => {
-  await page.goto(`${site}#scene=two-leaders&panel=members`)
-  await expect(page.getByRole('tab', { name: 'Members', selected: true })).toBeVisible()
+  await page.goto(`${site}#scene=two-leaders&panel=log`)
+  await expect(page.getByRole('tab', { name: 'Server log', selected: true })).toBeVisible()
   await locateNextButton(page).click()
   await expect(page.getByRole('tabpanel')).toHaveCount(0)
   await waitForStep(page)

@@ -7,7 +7,7 @@ import { locateNextButton, waitForStep } from './story-steps.ts'
 const summary = (page: Page) => page.getByRole('dialog', { name: 'Summary' })
 const choices = (page: Page) => page.getByRole('group', { name: 'Answers' }).getByRole('button')
 
-for (const parts of rotateColumns(1, ['stage+narration', 'stage+keys+narration']))
+for (const parts of rotateColumns(1, ['stage+narration', 'stage+log+narration']))
   test(`every answer is fully visible in an embed as wide as a text column: ${parts}`, async ({
     page,
     site,

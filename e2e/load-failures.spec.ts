@@ -5,7 +5,7 @@ import { extname, join, posix } from 'node:path'
 import { rotateColumns } from '../tests/support/scale.ts'
 import { DIST_DIR, serveEmbedHostPage, serveSite } from './servers.ts'
 import { expect, test } from './site.ts'
-import { crashLeader, openPanel } from './user-actions.ts'
+import { crashLeader, openPanel, chooseFromMenu } from './user-actions.ts'
 
 const FAILED = /could not be loaded\. Check your connection|加载失败/
 const locateNotice = (page: Page) => page.getByRole('alert').filter({ hasText: FAILED })
@@ -119,11 +119,11 @@ test('the page continues without a chunk, and a retry keeps what the user did', 
   await locateNotice(page).getByRole('button', { name: 'Dismiss' }).click()
   await expect(locateNotice(page)).toHaveCount(0)
 
-  await openPanel(page, 'Members')
+  await openPanel(page, 'Server log')
   await expect(locateNotice(page)).toBeVisible()
   await page.context().unroute('**/assets/**')
   await locateNotice(page).getByRole('button', { name: 'Try again' }).click()
-  await expect(page.getByRole('tabpanel').getByRole('table')).toBeVisible()
+  await expect(page.getByRole('tabpanel').getByRole('list')).toBeVisible()
   expect(await readInputs(page)).toEqual(inputs)
 })
 
@@ -134,13 +134,13 @@ for (const chunk of ['inside-view', 'lang/en-lazy'])
   }) => {
     await page.context().route(`**/assets/${chunk}-*.js`, abort)
     await page.goto(`${site}#t=2s&play=0`)
-    await page.getByRole('tab', { name: /^Inside/ }).click()
+    await chooseFromMenu(page, 'More views', 'Overview')
     await expect(locateNotice(page)).toBeVisible()
     await expect(page.getByRole('button', { name: /^n\d, leader/ })).toBeVisible()
     await page.context().unroute(`**/assets/${chunk}-*.js`)
     await page.goto('about:blank')
     await page.goto(`${site}#t=2s&play=0`)
-    await page.getByRole('tab', { name: /^Inside/ }).click()
+    await chooseFromMenu(page, 'More views', 'Overview')
     await expect(page.getByRole('toolbar', { name: /^Inside n\d/ })).toBeAttached()
   })
 

@@ -11,6 +11,9 @@ import {
   locateMemberButtons,
   putKey,
   tabTo,
+  locatePowerButton,
+  locateMemberCard,
+  chooseMemberAction,
 } from './user-actions.ts'
 
 declare const etcdscope: Etcdscope
@@ -125,11 +128,8 @@ test('members are crashed, written to, partitioned and added in the Logs view', 
   await button(page, 'Add member').click()
   await advanceTime(page, 7)
   await expect(locateLogsTable(page).getByRole('rowheader')).toHaveCount(6)
-  await locateMemberButton(page, 'n1').click()
-  await button(page, 'Crash').click()
-  await button(page, 'Partition').click()
-  await locateMemberButton(page, 'n2').click()
-  await page.keyboard.press('Enter')
+  await locatePowerButton(page, 'n1').click()
+  await chooseMemberAction(page, 'n2', 'Isolate')
   await putKey(page, 'tea', 'green')
   await advanceTime(page, 1)
   const rows = locateLogsTable(page).getByRole('row')
@@ -250,24 +250,16 @@ test('the controls fit beside the logs on a laptop screen', async ({ page, site 
   await page.setViewportSize({ width: 1366, height: 768 })
   await open(page, site + LOGS)
 
-  await test.step('a member’s toolbar leaves its log visible, and the stage keeps its size', async () => {
+  await test.step('a member’s card leaves its log visible, and the stage keeps its size', async () => {
     const stage = await page.getByTestId('stage').boundingBox()
     for (const member of ['n1', 'n3', 'n5']) {
       await locateMemberButton(page, member).click()
-      const { y, height } = (await page.getByRole('toolbar', { name: member }).boundingBox())!
+      const { y, height } = (await locateMemberCard(page, member).boundingBox())!
       const [, top, , cellHeight] = (await listMarks(page, 'entry', member))[0]!.box
       expect(y + height <= top || y >= top + cellHeight, member).toBe(true)
       expect(await page.getByTestId('stage').boundingBox()).toEqual(stage)
+      await page.keyboard.press('Escape')
     }
-  })
-
-  await test.step('on a narrow stage, Add member moves from the seat to the action bar', async () => {
-    await page.evaluate(() => etcdscope.show({ select: 'entry:n2:17' }))
-    await expect(button(page, 'Add member')).toBeVisible()
-    await card(page, 17).getByRole('button', { name: 'Why?' }).click()
-    await expect(button(page, 'Add member')).toHaveCount(0)
-    await page.locator('#actions [aria-haspopup=menu]').last().click()
-    await expect(page.getByRole('menuitem', { name: 'Add member' })).toBeVisible()
   })
 })
 
@@ -305,7 +297,7 @@ test('an embedded playground opens the Logs view, and a write reaches every row'
   await page.setViewportSize({ width: 720, height: 600 })
   await open(page, `${site}#embed=stage+narration&controls=play&playground=logs&play=0`)
   const before = await lastDrawnIndex(page)
-  await button(page, 'Write').click()
+  await button(page, 'Write a key').click()
   await page.evaluate(() => etcdscope.pause())
   await advanceTime(page, 1)
   for (const member of ['n1', 'n2', 'n3', 'n4', 'n5'])

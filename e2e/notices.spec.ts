@@ -7,8 +7,10 @@ import {
   locateMemberButton,
   locateMemberButtons,
   waitForLeader,
+  chooseFromMenu,
 } from './user-actions.ts'
 import { expect, test, readTraceHash } from './site.ts'
+import { locateNextButton, waitForStep } from './story-steps.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -46,7 +48,7 @@ for (const { on, viewport } of [
       await expect(locateMemberButtons(page)).toHaveCount(5)
 
       await test.step('a jump that finds nothing shows a brief notice', async () => {
-        await page.getByRole('button', { name: 'Jump to' }).click()
+        await page.getByRole('button', { name: /^Speed: / }).click()
         const jump = page.getByRole('button', { name: 'Previous election' })
         await expect(jump).toBeInViewport()
         await stopClock(page)
@@ -119,3 +121,15 @@ for (const { on, viewport } of [
       expect([...heights]).toHaveLength(1)
     })
   })
+
+test('a notice leaves a lesson’s Next in reach', async ({ page, site }) => {
+  await page.goto(`${site}#scene=two-leaders`)
+  await waitForStep(page)
+  await chooseFromMenu(page, 'Share', 'Copy link')
+  await expect(page.getByRole('status').filter({ hasText: 'Link copied' })).toBeVisible()
+  const isOnTop = await locateNextButton(page).evaluate((next) => {
+    const { x, y, width, height } = next.getBoundingClientRect()
+    return next.contains(document.elementFromPoint(x + width / 2, y + height / 2))
+  })
+  expect(isOnTop).toBe(true)
+})

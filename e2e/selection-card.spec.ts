@@ -22,7 +22,7 @@ test('a message opens in flight, can be delayed, and then says what its receiver
   await expect(card.getByRole('button', { name: 'Drop' })).toHaveCount(0)
 })
 
-test('a member’s menu opens its state, which a link reproduces', async ({ page, site }) => {
+test('a member’s card unfolds its state, which a link reproduces', async ({ page, site }) => {
   await page.goto(`${site}#v=1&t=3s&play=0`)
   await locateMemberButton(page, 'n3').click()
   await page.getByRole('button', { name: 'State', exact: true }).click()

@@ -5,6 +5,7 @@ import type { Page } from '@playwright/test'
 import type { Etcdscope } from '../src/embed/api.d.ts'
 import { axeViolations } from './axe.ts'
 import { expect, test } from './site.ts'
+import { chooseFromMenu } from './user-actions.ts'
 
 /** The default run just after a background write. */
 const AFTER_WRITE = '#v=1&t=3.4s&play=0'
@@ -32,7 +33,7 @@ test('the tab shows the past, opens an arrow, unfolds heartbeats and keeps playi
   site,
 }) => {
   await page.goto(site + AFTER_WRITE)
-  await page.getByRole('tab', { name: 'Sequence' }).click()
+  await chooseFromMenu(page, 'More views', 'Sequence')
   const { x, y } = await findRequest(page)
   await expect(page).toHaveURL(/view=sequence/)
   await page.mouse.click(x, y)

@@ -4,6 +4,8 @@ import {
   locateMemberButton,
   locateMemberButtons,
   waitForLeader,
+  chooseMemberAction,
+  chooseFromMenu,
 } from './user-actions.ts'
 import { expect, test } from './site.ts'
 
@@ -13,7 +15,7 @@ test('the played part survives seeking backward, and undoing a later action leav
   page,
   site,
 }) => {
-  await page.goto(`${site}#v=1&seed=7&panel=members`)
+  await page.goto(`${site}#v=1&seed=7`)
   await expect(locateMemberButtons(page)).toHaveCount(5)
   const timeline = page.getByRole('slider', { name: 'Timeline' })
   const now = async (): Promise<number> => Number(await timeline.getAttribute('aria-valuenow'))
@@ -49,7 +51,7 @@ test('both Redo shortcuts bring back an undone action, and a text field keeps it
     await page.keyboard.press(redo)
     await expect(locateMemberButton(page, 'n1')).toHaveAccessibleName(/down/)
   }
-  await page.getByRole('button', { name: 'Edit the request' }).click()
+  await chooseFromMenu(page, 'More actions', 'Custom request…')
   const field = page.getByRole('form', { name: /you/ }).getByLabel('Key')
   const before = await field.inputValue()
   await field.press('x')
@@ -63,7 +65,7 @@ test('playback runs until there is a leader and then pauses, and a member campai
   page,
   site,
 }) => {
-  await page.goto(`${site}#v=1&seed=7&t=0.4s&play=0&speed=1&panel=members&set.preVote=false`)
+  await page.goto(`${site}#v=1&seed=7&t=0.4s&play=0&speed=1&set.preVote=false`)
   await expect(locateMemberButtons(page)).toHaveCount(5)
   const until = async (what: string): Promise<void> => {
     await page.keyboard.press('j')
@@ -73,19 +75,18 @@ test('playback runs until there is a leader and then pauses, and a member campai
   const first = await waitForLeader(page)
   await expect(locatePlaybackControls(page).getByRole('button', { name: 'Play', exact: true })).toBeVisible()
   const other = first === 'n2' ? 'n3' : 'n2'
-  await locateMemberButton(page, other).click()
-  await page.getByRole('button', { name: `Start an election on ${other}` }).click()
+  await chooseMemberAction(page, other, 'Campaign')
   await until('all members catch up')
   await expect(locateMemberButton(page, other)).toHaveAccessibleName(/term [3-9]/)
 })
 
 test('Step and Step back move by the chosen unit', async ({ page, site }) => {
-  await page.goto(`${site}#v=1&seed=7&t=3s&play=0&panel=members`)
+  await page.goto(`${site}#v=1&seed=7&t=3s&play=0`)
   await expect(locateMemberButtons(page)).toHaveCount(5)
   const position = (): Promise<string> => page.evaluate('etcdscope.state().at')
   const reached = new Set<string>()
   for (const unit of ['caption', 'event', 'message']) {
-    await page.getByRole('button', { name: 'Jump to' }).click()
+    await page.getByRole('button', { name: /^Speed: / }).click()
     await page.getByRole('combobox', { name: 'Step size' }).selectOption(unit)
     await page.keyboard.press('Escape')
     for (const [name, direction] of [
@@ -136,4 +137,22 @@ test('the timeline’s keys and pointer move backward and forward within the pla
   const { width, height } = (await timeline.boundingBox())!
   await timeline.click({ position: { x: width - 2, y: height / 2 } })
   await expect.poll(seconds).toBeCloseTo(30, 1)
+})
+
+test('the track marks an election and a crash, and is red while there is no quorum', async ({
+  page,
+  site,
+}) => {
+  await page.goto(`${site}#v=1&seed=7&members=3&set.workload=0&t=3s`)
+  await waitForLeader(page)
+  const red = locatePlaybackControls(page).locator('svg > path[stroke="var(--bad)"]')
+  const symbols = () =>
+    page.locator('[data-symbol]').evaluateAll((all) => all.map((one) => one.dataset.symbol))
+  for (const line of ['crash n1', 'wait 1s']) await page.evaluate(`etcdscope.act('${line}')`)
+  await expect.poll(symbols).toEqual(expect.arrayContaining(['crown', 'cross']))
+  await expect(red).toHaveCount(0)
+  await page.evaluate(`etcdscope.act('crash n2')`)
+  await expect(red).toHaveCount(1)
+  await page.keyboard.press('Control+z')
+  await expect(red).toHaveCount(0)
 })

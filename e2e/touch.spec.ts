@@ -4,6 +4,7 @@ import {
   locateMemberButton,
   locateMemberButtons,
   waitForLeader,
+  locatePowerButton,
 } from './user-actions.ts'
 import { expect, test } from './site.ts'
 
@@ -23,23 +24,21 @@ test('the main flow works by touch: crash, write, partition, heal, undo, rewind 
   const expectLastInput = (input: Record<string, unknown>) =>
     expect.poll(() => readLastInput(page)).toMatchObject(input)
 
-  await page.goto(`${site}#v=1&seed=12&set.workload=0&t=3s&panel=keys&motion=reduced`)
+  await page.goto(`${site}#v=1&seed=12&set.workload=0&t=3s&motion=reduced`)
   await expect(locateMemberButtons(page)).toHaveCount(5)
   const first = await waitForLeader(page)
 
   await test.step('the user crashes the leader, and a new one is elected', async () => {
-    await locateMemberButton(page, first).tap()
-    await tapButton('Crash')
+    await locatePowerButton(page, first).tap()
     await expect(locateMemberButton(page, first)).toHaveAccessibleName(/, down/)
   })
   await advanceTime(page, 3)
   const second = await waitForLeader(page, [first])
 
   await test.step('the crashed member restarts, and the form sends it a write', async () => {
-    await locateMemberButton(page, first).tap()
-    await tapButton('Restart')
+    await locatePowerButton(page, first).tap()
     await expectLastInput({ kind: 'restart', member: first })
-    await tapButton('Edit the request')
+    await tapMenuItem('More actions', 'Custom request…')
     const form = page.getByRole('form', { name: /you/ })
     await form.getByLabel('Key').fill('tea')
     await form.getByLabel('Value').fill('green')
@@ -50,12 +49,11 @@ test('the main flow works by touch: crash, write, partition, heal, undo, rewind 
 
   await test.step('a partition is made and healed, and undo restores it', async () => {
     const partition = { kind: 'partition', groups: expect.arrayContaining([[second, first]]) }
-    await tapMenuItem('More actions', 'Partition')
-    await locateMemberButton(page, second).tap()
+    await tapButton('Partition')
     await locateMemberButton(page, first).tap()
-    await tapButton('Apply')
+    await tapButton('Switch sides')
     await expectLastInput(partition)
-    await tapMenuItem('More actions', 'Heal')
+    await tapButton('Heal')
     await expectLastInput({ kind: 'heal' })
     await tapMenuItem('More actions', 'Undo')
     await expectLastInput(partition)
@@ -83,7 +81,7 @@ test('the panel sheet is resized with its handle, and keeps its height after a r
   page,
   site,
 }) => {
-  await page.goto(`${site}#v=1&play=0&panel=keys`)
+  await page.goto(`${site}#v=1&play=0&panel=log`)
   await expect(locateMemberButtons(page)).toHaveCount(5)
   const handle = page.getByRole('separator', { name: 'Panel height' })
   const before = Number(await handle.getAttribute('aria-valuenow'))

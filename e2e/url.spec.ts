@@ -5,7 +5,13 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Etcdscope } from '../src/embed/api.d.ts'
 import { caseCount, IS_NIGHTLY_SCALE } from '../tests/support/scale.ts'
 import { FIRST_FUZZ_SEED } from '../tests/support/seeds.ts'
-import { locatePageLink, advanceTime, locateMemberButton, locateMemberButtons } from './user-actions.ts'
+import {
+  locatePageLink,
+  advanceTime,
+  locateMemberButton,
+  locateMemberButtons,
+  locatePowerButton,
+} from './user-actions.ts'
 import { expect, test } from './site.ts'
 
 declare const etcdscope: Etcdscope
@@ -165,8 +171,7 @@ test('a changed segment size survives a reload, and running a script changes the
 
 test('the language and the undo stack survive a reload', async ({ page, site }) => {
   await page.goto(`${site}#seed=8&t=3s&lang=en`)
-  await locateMemberButton(page, 'n2').click()
-  await button(page, 'Crash').click()
+  await locatePowerButton(page, 'n2').click()
   await button(page, '中文').click()
   await expect(page).toHaveURL(/lang=zh.*&r=/)
   await page.reload()

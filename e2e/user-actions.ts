@@ -1,4 +1,4 @@
-import { expect, type Frame, type Locator, type Page } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
 
 import type { Etcdscope } from '../src/embed/api.d.ts'
 import { rotateColumns } from '../tests/support/scale.ts'
@@ -58,16 +58,35 @@ export async function waitForLeader(page: Page, excluded: readonly string[] = []
   return found!
 }
 
-/** Opens the playground's Details if they are closed. */
-async function openDetails(page: Page | Frame): Promise<void> {
-  const details = page.getByRole('button', { name: 'Details', exact: true })
-  if ((await details.getAttribute('aria-expanded')) === 'false') await details.click()
+/** Locates a member's power button, which crashes it or restarts it. */
+export function locatePowerButton(page: Page, name: string): Locator {
+  return page.getByRole('group', { name: 'Power buttons' }).getByRole('button', { name })
+}
+
+/** Locates the card that a click on a member opens. */
+export function locateMemberCard(page: Page, name: string): Locator {
+  return page.getByRole('region', { name: `Actions: ${name}` })
+}
+
+/** Opens a member's card, and presses one of its buttons. */
+export async function chooseMemberAction(page: Page, name: string, action: string): Promise<void> {
+  await locateMemberButton(page, name).click()
+  await locateMemberCard(page, name).getByRole('button', { name: action, exact: true }).click()
 }
 
 /** Selects one of the playground's panels, opening Details first. */
-export async function openPanel(page: Page | Frame, name: string): Promise<void> {
-  await openDetails(page)
+export async function openPanel(page: Page, name: string): Promise<void> {
+  if (!(await page.getByRole('button', { name: 'Close Details' }).isVisible()))
+    await chooseFromMenu(page, 'More views', 'Details')
   await page.getByRole('tab', { name }).click()
+}
+
+/** Locates the tab of the view on the stage, or the menu that names it in a tab's place. */
+export function locateShownView(page: Page): Locator {
+  return page
+    .getByRole('tablist', { name: 'View' })
+    .getByRole('tab', { selected: true })
+    .or(page.getByRole('button', { name: /^More views: / }))
 }
 
 /** Locates the header's link to one of the three pages. */
@@ -75,20 +94,20 @@ export function locatePageLink(page: Page, name: 'Playground' | 'Learn' | 'Teach
   return page.getByRole('navigation', { name: 'Pages' }).getByRole('link', { name })
 }
 
-/** Chooses an item from the header's menu (`More`), the action bar's (`More actions`) or a member's (`Other actions`). */
+/** Chooses an item from the header's menu (`More`), the action bar's (`More actions`) or the tabs' (`More views`). */
 export async function chooseFromMenu(
   page: Page,
-  menu: 'Share' | 'More' | 'More actions' | 'Other actions',
+  menu: 'Share' | 'More' | 'More actions' | 'More views',
   item: string | RegExp,
 ): Promise<void> {
-  await page.getByRole('button', { name: menu, exact: true }).click()
+  await page.getByRole('button', { name: new RegExp(`^${menu}($|:)`) }).click()
   const options = { name: item, exact: true }
   await page.getByRole('menuitem', options).or(page.getByRole('menuitemcheckbox', options)).click()
 }
 
 /** Selects a playback speed from the timeline’s menu. */
 export async function selectPlaybackSpeed(page: Page, label: string): Promise<void> {
-  await page.getByRole('button', { name: 'Jump to' }).click()
+  await page.getByRole('button', { name: /^Speed: / }).click()
   await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label })
   await page.keyboard.press('Escape')
 }
@@ -135,8 +154,7 @@ export function readLastInput(page: Page): Promise<unknown> {
 export async function crashLeader(page: Page): Promise<string> {
   await advanceTime(page, 2)
   const name = await waitForLeader(page)
-  await locateMemberButton(page, name).click()
-  await page.getByRole('button', { name: 'Crash', exact: true }).first().click()
+  await locatePowerButton(page, name).click()
   await expect(locateMemberButton(page, name)).toHaveAccessibleName(/down/)
   await advanceTime(page, 2.5)
   await waitForLeader(page, [name])
@@ -146,7 +164,7 @@ export async function crashLeader(page: Page): Promise<string> {
 /** Puts `key` = `value` through the client form, sending it to the member `to` or by default to the leader. */
 export async function putKey(page: Page, key: string, value: string, to?: string): Promise<void> {
   const form = page.getByRole('form', { name: /you/ })
-  if (!(await form.isVisible())) await page.getByRole('button', { name: 'Edit the request' }).click()
+  if (!(await form.isVisible())) await chooseFromMenu(page, 'More actions', 'Custom request…')
   await form.getByLabel('Key').fill(key)
   await form.getByLabel('Value').fill(value)
   if (to !== undefined) await form.getByLabel('To').selectOption(to)
@@ -311,10 +329,17 @@ export async function openSharedLink(page: Page): Promise<Page> {
 }
 
 /** Returns the ends of a line across the ring that cuts off `side`, whose members must be neighbors. */
-export async function findPartitionLine(page: Page, side: readonly string[]): Promise<readonly [Point, Point]> {
+export async function findPartitionLine(
+  page: Page,
+  side: readonly string[],
+): Promise<readonly [Point, Point]> {
   const members = (await page.evaluate(() => window.etcdscope!.drawn().marks))
     .filter(({ kind }) => kind === 'member')
-    .map(({ member = '', box: [x, y, width, height] }) => ({ isIn: side.includes(member), x: x + width / 2, y: y + height / 2 }))
+    .map(({ member = '', box: [x, y, width, height] }) => ({
+      isIn: side.includes(member),
+      x: x + width / 2,
+      y: y + height / 2,
+    }))
   // The line runs through the two gaps between neighbors of different sides.
   const [from, to] = members.flatMap((one, i) => {
     const next = members[(i + 1) % members.length]!

@@ -23,7 +23,7 @@ export interface VisualScenario {
   readonly view?: 'logs'
   readonly notation?: boolean
   readonly panel?: string
-  /** Whether Details stay closed. By default they show `panel`, or Members. */
+  /** Whether Details stay closed. By default they show `panel`, or the server log. */
   readonly hidesDetails?: boolean
   /** If set, the test opens a why-card by pressing the why button, when one is visible. */
   readonly press?: string
@@ -159,7 +159,6 @@ export const VISUAL_SCENARIOS: readonly VisualScenario[] = [
     name: 'removed',
     lines: ['wait until leader', 'wait 6s', 'etcdctl member remove $n5', 'wait 1s', 'crash n1', 'wait 500ms'],
     seeks: [],
-    panel: 'members',
   },
   {
     name: 'joint',
@@ -176,7 +175,6 @@ export const VISUAL_SCENARIOS: readonly VisualScenario[] = [
     ],
     seeks: [],
     select: 'member:n1',
-    panel: 'members',
   },
   { name: 'term-40', run: `r=${TERM_40_RECORDING}`, lines: [], seeks: ['6.5s'], term: 40 },
   {
@@ -209,25 +207,6 @@ export const VISUAL_SCENARIOS: readonly VisualScenario[] = [
     run: 'seed=2&members=3&set.rulesOff=majority-quorum',
     lines: ['wait until leader', 'wait 1s', 'partition n1 | n2 n3', 'campaign n1', 'wait 5s'],
     seeks: ['0.000s', 'next violation'],
-  },
-  {
-    name: 'keys',
-    lines: [
-      'wait until leader',
-      'etcdctl put a 1',
-      'etcdctl put b 1',
-      'etcdctl put a 2',
-      'etcdctl del b',
-      'etcdctl lease grant 60',
-      'etcdctl compaction 3',
-      'etcdctl put b 2',
-      'etcdctl put 颜色/背景 深红色',
-      'etcdctl watch --prefix a &',
-      'wait 500ms',
-    ],
-    seeks: [],
-    select: 'key:YQ',
-    panel: 'keys',
   },
   {
     name: 'disk',

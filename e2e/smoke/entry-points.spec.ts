@@ -1,14 +1,19 @@
 import { serveEmbedHostPage } from '../servers.ts'
 import { expect, test } from '../site.ts'
 import { locateNextButton, waitForStep } from '../story-steps.ts'
-import { advanceTime, crashLeader, locateMemberButton, locateMemberButtons } from '../user-actions.ts'
+import {
+  advanceTime,
+  crashLeader,
+  locateMemberButton,
+  locateMemberButtons,
+  locatePowerButton,
+} from '../user-actions.ts'
 
 test('the playground opens, its leader is crashed, and a member is added', async ({ page, site }) => {
   await page.goto(`${site}#seed=12&play=0&motion=reduced`)
   await expect(locateMemberButtons(page)).toHaveCount(5)
   const crashed = await crashLeader(page)
-  await locateMemberButton(page, crashed).click()
-  await page.getByRole('button', { name: 'Restart', exact: true }).first().click()
+  await locatePowerButton(page, crashed).click()
   // etcd adds a member only when all the others have been connected for five seconds.
   await advanceTime(page, 6)
   await page.getByRole('button', { name: 'Add member', exact: true }).first().click()

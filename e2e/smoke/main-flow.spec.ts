@@ -13,6 +13,8 @@ import {
   pausePlayback,
   putKey,
   selectPlaybackSpeed,
+  locatePowerButton,
+  chooseMemberAction,
 } from '../user-actions.ts'
 import { watchForElement } from '../brief-state.ts'
 import { expect, test } from '../site.ts'
@@ -25,7 +27,7 @@ test('a user watches an election, crashes the leader, writes, partitions, heals,
   page,
   site,
 }) => {
-  await page.goto(`${site}#seed=12&set.workload=0&panel=keys&play=0`)
+  await page.goto(`${site}#seed=12&set.workload=0&panel=log&play=0`)
 
   await test.step('the first leader is elected on screen', async () => {
     await expect(locateMemberButtons(page)).toHaveCount(5)
@@ -40,8 +42,7 @@ test('a user watches an election, crashes the leader, writes, partitions, heals,
   await page.evaluate(`etcdscope.seek('3s')`)
 
   await test.step('the user crashes the leader, and a new one is elected', async () => {
-    await locateMemberButton(page, first).click()
-    await page.getByRole('button', { name: 'Crash', exact: true }).first().click()
+    await locatePowerButton(page, first).click()
     await expect(locateMemberButton(page, first)).toHaveAccessibleName(/, down/)
     await selectPlaybackSpeed(page, '1×')
     await locatePlaybackControls(page).getByRole('button', { name: 'Play', exact: true }).click()
@@ -64,8 +65,7 @@ test('a user watches an election, crashes the leader, writes, partitions, heals,
   })
 
   await test.step('the crashed member restarts and catches up', async () => {
-    await locateMemberButton(page, first).click()
-    await page.getByRole('button', { name: 'Restart', exact: true }).first().click()
+    await locatePowerButton(page, first).click()
     await expect(locateMemberButton(page, first)).toHaveAccessibleName(/follower/)
     await advanceTime(page, 2)
     await expect.poll(() => countLogEntries(page, 'colour=blue')).toBe(5)
@@ -73,9 +73,7 @@ test('a user watches an election, crashes the leader, writes, partitions, heals,
 
   await test.step('a partition leaves the leader with one other member', async () => {
     await page.getByRole('button', { name: 'Partition', exact: true }).click()
-    await locateMemberButton(page, second).click()
-    await locateMemberButton(page, first).click()
-    await page.keyboard.press('Enter')
+    await chooseMemberAction(page, first, 'Switch sides')
     await expect(page.getByText(/partition/i).first()).toBeVisible()
     await putKey(page, 'stuck', 'here', second)
     await advanceTime(page, 3)

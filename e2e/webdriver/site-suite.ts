@@ -99,29 +99,37 @@ export function declareSiteTests(program: ExternalBinary<InstalledBrowser>): voi
     await expect.poll(async () => (await measureEntry()) / regular).toBeGreaterThan(1.15)
   })
 
-  test('the tabs switch between the inside, sequence and cluster views', async () => {
+  test('the tabs switch between the WAL, sequence and cluster views', async () => {
     await page.open(PLAYGROUND)
-    await page.click('[role=tab]', 'Inside n3')
+    await page.click('[role=tab]', 'WAL')
     await expect.poll(drawnKinds).toContain('wal-segment')
     saveImage('inside', await page.screenshot())
-    await page.click('[role=tab]', 'Sequence')
+    await page.click('button', 'More views')
+    await page.click('[role=menuitem]', /^Sequence/)
     await page.find('[data-testid=sequence] text', 'n3')
     await page.click('[role=tab]', 'Cluster')
     await page.find('[data-mark="member:n1"]')
     await expect.poll(drawnKinds).not.toContain('wal-segment')
   })
 
+  test('a member’s card opens beside it, and acts on it', async () => {
+    await page.open(PLAYGROUND)
+    await page.click('button[data-member=n1]')
+    await page.click('[popover] button', 'Pause')
+    await page.find('button[data-member=n1][aria-label*=paused]')
+  })
+
   test('each panel of Details shows the state of the cluster', async () => {
     await page.open(PLAYGROUND)
     await page.evaluate(() => etcdscope.act('etcdctl put color red'))
-    await page.click('button', 'Details')
+    await page.click('button', 'More views')
+    await page.click('[role=menuitemcheckbox]', /^Details/)
     for (const [tab, text] of Object.entries({
       Disk: 'segment 0',
-      Keys: 'color',
-      Members: 'leader',
+      'Server log': 'became leader',
     })) {
       await page.click('[role=tab]', tab)
-      await expect.poll(() => page.text(`[role=tabpanel][aria-label=${tab}]`)).toContain(text)
+      await expect.poll(() => page.text(`[role=tabpanel][aria-label="${tab}"]`)).toContain(text)
     }
     await page.click('[role=tab]', 'Console')
     await (await page.find('[role=tabpanel] :is(input, textarea)')).sendKeys('etcdctl get color', Key.ENTER)
@@ -172,8 +180,7 @@ export function declareSiteTests(program: ExternalBinary<InstalledBrowser>): voi
     await page.driver.switchTo().frame(await page.find('iframe[data-ready]:not([data-new])'))
     await page.click('button', 'Pause')
     saveImage('embed', await page.screenshot())
-    await page.click('button', 'Crash…')
-    await page.click('[role=menuitem]', /^Crash the leader/)
+    await page.click('button', 'Crash n3')
     await page.find('button[data-member][aria-label*=down]')
   })
 

@@ -92,11 +92,7 @@ test('without any feature, the site builds, and the CLI, the playground and a le
   const links = page.getByRole('navigation', { name: 'Pages' }).getByRole('link')
   await eventually(links).toHaveText(['Playground', 'Learn', 'Teach'])
   await eventually(page.getByRole('button', { name: /^n\d, leader, term 2/ })).toBeAttached()
-  await page
-    .getByRole('region', { name: 'Cluster actions' })
-    .getByRole('button', { name: /^Crash/ })
-    .click()
-  await page.getByRole('menuitem', { name: /^Crash the leader/ }).click()
+  await page.keyboard.press('k')
   await page.evaluate('etcdscope.play(1)')
   await eventually(page.getByRole('button', { name: /^n\d, leader, term [3-9]/ })).toBeAttached()
 

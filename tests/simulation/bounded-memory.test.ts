@@ -39,7 +39,10 @@ test('seeking, querying, acting and undoing give the same results after eviction
       eventLog,
       segments,
     })
-    const queries: readonly PanelQuery[] = [{ about: 'write', request: 20 }, { about: 'members' }]
+    const queries: readonly PanelQuery[] = [
+      { about: 'write', request: 20 },
+      { about: 'disk', member: 'n1', selected: null },
+    ]
     const seeks = [120, 11, 70, 21, 119].map((seconds) => ({
       ...shown(seek(at(seconds))),
       panels: queries.map((query) => send({ kind: 'panel', at: at(seconds), query })),

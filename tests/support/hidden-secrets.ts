@@ -20,14 +20,15 @@ function findPassword(data: unknown): string | undefined {
 
 /** Checks that the password hunter2 stays hidden. Plays the writes to Secrets with every close-up open, and queries the panels after each. */
 export function expectSecretHidden(recording: Recording): void {
-  const writes = recording.inputs.flatMap(({ pos, input }): (readonly [SimMicros, string])[] => {
+  const writes = recording.inputs.flatMap(({ pos, input }): SimMicros[] => {
     const [op] =
       input.kind !== 'client' ? [] : input.request.verb === 'txn' ? input.request.success : [input.request]
-    return op?.verb === 'put' && op.value.search(PASSWORD) >= 0 ? [[pos.at, op.key]] : []
+    return op?.verb === 'put' && op.value.search(PASSWORD) >= 0 ? [pos.at] : []
   })
   expect(writes).not.toEqual([])
+  expect(findPassword(recording)).toBeDefined()
   const worker = startSyncWorker()
-  for (const [sentAt, key] of writes) {
+  for (const sentAt of writes) {
     const at = posAtEndOfInstant(sentAt + SECOND / 2)
     const messages = new Set<number>()
     for (const focus of [null, 'wal', 'revisions', 'db'] as const) {
@@ -43,16 +44,13 @@ export function expectSecretHidden(recording: Recording): void {
       for (const { id, type } of batches.flatMap(({ flights }) => flights))
         if (type === 'ClientRequest' || type === 'MsgApp') messages.add(id)
     }
-    const keys = { about: 'keys', member: 'n1', prefix: '', read: 0, key } as const
     const ask = (query: PanelQuery) => worker.send({ kind: 'panel', at, query })
     const queries: readonly PanelQuery[] = [
-      keys,
       { about: 'leases-and-watchers' },
       { about: 'sequence', since: sentAt - 1, hasHeartbeats: false },
       { about: 'disk', member: 'n1', selected: null },
       ...[...messages].slice(0, 4).map((id) => ({ about: 'message', id }) as const),
     ]
     expect(findPassword(queries.map(ask))).toBeUndefined()
-    expect(findPassword(ask({ ...keys, isRaw: true }))).toBeDefined()
   }
 }

@@ -98,12 +98,7 @@ export const panel = {
   log: 'Server log',
   console: 'Console',
   covered: 'Hidden, because it would reveal the answer.',
-  'closeUp wal': 'WAL',
-  'closeUp revisions': 'Revisions',
-  'closeUp db': 'db',
-  'showCloseUp wal': 'Show the WAL on the stage',
-  'showCloseUp revisions': 'Show the revisions on the stage',
-  'showCloseUp db': 'Show the db on the stage',
+  showWal: 'Show the WAL on the stage',
 
   leader: 'leader',
   follower: 'follower',
@@ -307,9 +302,6 @@ export const tour = {
   skipHint: 'Go to the playground, now and on future visits',
   finish: 'Open the playground',
   onDisks: (p: { word: string; n: number }) => `${p.word}: on ${pluralize(p.n, '1 disk', `${p.n} disks`)}`,
-  /** `n` counts the Raft logs that still have the write. */
-  deleted: (p: { word: string; n: number }) =>
-    `${p.word}: deleted${p.n === 0 ? '' : `, in ${pluralize(p.n, '1 log', `${p.n} logs`)}`}`,
   showRevisions: 'Show its revisions',
   challenge: (p: { word: string }) => `Can you make the cluster forget ${p.word}?`,
 }

@@ -92,12 +92,7 @@ export const panel: Catalog<'panel'> = {
   log: '服务器日志',
   console: '控制台',
   covered: '这里会泄露答案。',
-  'closeUp wal': 'WAL',
-  'closeUp revisions': '修订号',
-  'closeUp db': 'db',
-  'showCloseUp wal': '在画面中显示 WAL',
-  'showCloseUp revisions': '在画面中显示修订号',
-  'showCloseUp db': '在画面中显示 db',
+  showWal: '在画面中显示 WAL',
 
   leader: '领导者',
   follower: '跟随者',
@@ -287,7 +282,6 @@ export const tour: Catalog<'tour'> = {
   skipHint: '直接进入演练场，以后也不再显示导览',
   finish: '进入演练场',
   onDisks: (p) => `${p.word}：在 ${p.n} 块磁盘上`,
-  deleted: (p) => `${p.word}：已删除${p.n === 0 ? '' : `，仍在 ${p.n} 份日志里`}`,
   showRevisions: '查看它的修订号历史',
   challenge: (p) => `你能让集群忘掉 ${p.word} 吗？`,
 }

@@ -88,21 +88,3 @@ export const CTRL_D = '\u0004'
 
 /** Ctrl-Z. Moves the foreground command to the background, as with `&`. */
 export const CTRL_Z = '\u001a'
-
-/** The status of every member, in member order. */
-export interface MemberStatusList {
-  readonly members: readonly MemberStatusView[]
-}
-
-export interface MemberStatusView {
-  readonly name: Name
-  /** The client URLs that the member published. Empty before its first start. */
-  readonly clientURLs: readonly string[]
-  /** The member's response to `endpoint status`, with sizes in bytes. Null if it does not respond. */
-  readonly status: {
-    readonly version: string
-    readonly dbSize: number
-    readonly raftTerm: number
-    readonly errors: readonly string[]
-  } | null
-}

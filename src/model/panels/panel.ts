@@ -1,8 +1,8 @@
 import type { SequenceData, SequenceQuery } from './sequence.ts'
 import type { SimMicros } from '../position.ts'
-import type { TabCompletions, ConsoleView, RequestLifecycleStep, MemberStatusList } from './console.ts'
+import type { TabCompletions, ConsoleView, RequestLifecycleStep } from './console.ts'
 import type { DataDirExportView, DataDirExportQuery, DiskFilesView, DiskPanelQuery } from './disk.ts'
-import type { KeysPanelResponse, KeysPanelQuery, LeasesAndWatchers, WriteStage } from './keys.ts'
+import type { LeasesAndWatchers, WriteStage } from './keys.ts'
 import type { WhyCardData, WhyCardQuery } from '../claims/why-card.ts'
 import type { SourceLineDecision } from '../claims/code-decision.ts'
 import type { MessageDetails, MessageDetailsQuery } from './message.ts'
@@ -14,7 +14,6 @@ import type { MessageDetails, MessageDetailsQuery } from './message.ts'
 export type PanelQuery =
   | DiskPanelQuery
   | DataDirExportQuery
-  | KeysPanelQuery
   | { readonly about: 'leases-and-watchers' }
   | { readonly about: 'console' }
   /**
@@ -23,7 +22,6 @@ export type PanelQuery =
   | { readonly about: 'lifecycle'; readonly line: number; readonly until: SimMicros }
   | { readonly about: 'write'; readonly request: number }
   | { readonly about: 'completion'; readonly text: string; readonly caret: number }
-  | { readonly about: 'members' }
   | MessageDetailsQuery
   | SequenceQuery
   | WhyCardQuery
@@ -31,13 +29,11 @@ export type PanelQuery =
 export type PanelResponse =
   | { readonly about: 'disk'; readonly disk: DiskFilesView }
   | { readonly about: 'data-dir'; readonly dataDir: DataDirExportView }
-  | { readonly about: 'keys'; readonly keys: KeysPanelResponse }
   | { readonly about: 'leases-and-watchers'; readonly leasesAndWatchers: LeasesAndWatchers }
   | { readonly about: 'console'; readonly console: ConsoleView }
   | { readonly about: 'lifecycle'; readonly steps: readonly RequestLifecycleStep[] }
   | { readonly about: 'write'; readonly stages: readonly WriteStage[] }
   | { readonly about: 'completion'; readonly completion: TabCompletions }
-  | { readonly about: 'members'; readonly members: MemberStatusList }
   | { readonly about: 'message'; readonly message: MessageDetails | null }
   | { readonly about: 'sequence'; readonly sequence: SequenceData }
   /** The why-card and its source line. Each is null if there is nothing to explain. */

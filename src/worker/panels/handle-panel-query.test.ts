@@ -1,4 +1,4 @@
-import { describe, expect, test, it } from 'vitest'
+import { describe, expect, test } from 'vitest'
 
 import { eventsOfKind } from '../../../tests/support/play.ts'
 import { createTestRecording } from '../../../tests/support/runs.ts'
@@ -10,9 +10,6 @@ import { SeekableRun } from '../run/seekable-run.ts'
 import { buildConsoleView, buildRequestLifecycle } from './console.ts'
 import { buildMessageDetails } from './message.ts'
 import { buildSequenceData } from './sequence.ts'
-import { Simulation } from '../../sim/cluster/simulation.ts'
-import { defaultClusterConfig } from '../../model/recording/config.ts'
-import { handlePanelQuery } from './handle-panel-query.ts'
 
 const SECOND = 1_000_000
 const at = (seconds: number) => posAtEndOfInstant(seconds * SECOND)
@@ -155,25 +152,4 @@ test('the sequence view starts at the given time, and hides heartbeats and empty
   expect(build(SECOND, true).flights.map(({ type }) => type)).toContain('MsgHeartbeat')
   const election = build(0).events.slice(0, 4)
   expect(election.map(({ kind }) => kind)).toEqual(['campaign', 'campaign', 'election', 'committed'])
-})
-
-it('reports each member’s endpoint status, and none for a member that is down', () => {
-  const sim = Simulation.create(1, defaultClusterConfig(3))
-  while (sim.pos.at < 6_000_000) sim.step()
-  const leader = sim.leader()
-  const down = sim.members.find(({ name }) => name !== leader?.name)
-  sim.apply({ kind: 'crash', member: down?.name ?? '' })
-  const result = handlePanelQuery(sim, { about: 'members' })
-  if (!result.ok || result.value.about !== 'members') throw new Error('no answer about the members')
-  for (const { name, clientURLs, status } of result.value.members.members) {
-    expect(clientURLs).toEqual(sim.member(name).identity.clientURLs)
-    if (name === down?.name) expect(status).toBeNull()
-    else
-      expect(status).toEqual({
-        version: '3.7.4',
-        dbSize: sim.member(name).server?.backend.size.total,
-        raftTerm: 2,
-        errors: [],
-      })
-  }
 })

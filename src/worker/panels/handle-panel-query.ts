@@ -3,39 +3,31 @@ import { zipSync } from 'fflate'
 import { ok, err, type Result } from '../../base/result.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import type { MemberStatusList } from '../../model/panels/console.ts'
 import type { PanelQuery, PanelResponse } from '../../model/panels/panel.ts'
 import type { Name } from '../../model/name.ts'
 import type { UserError } from '../../model/errors/user-error.ts'
-import type { RevisionSourceEntry } from '../frames/history.ts'
 import { buildTabCompletions } from './completion.ts'
 import { buildConsoleView, buildRequestLifecycle } from './console.ts'
 import { buildDiskView } from './disk.ts'
 import { buildSequenceData } from './sequence.ts'
-import { buildKeysPanelResponse, buildLeasesAndWatchers } from './keys.ts'
+import { buildLeasesAndWatchers } from './leases-and-watchers.ts'
 import { buildMessageDetails } from './message.ts'
 import { buildWhyCardResponse } from './why.ts'
-import { RevisionToEntryLookup } from './revision-origins.ts'
 import { buildWriteStages } from './write-stages.ts'
 import { withRun, type QueryHandler, type RunWithPosition } from '../query-handler.ts'
-import { buildStatusResponse } from '../../etcd/server/rpc/maintenance.ts'
 import { realEtcdBootCommand, dataDirFiles } from '../../sim/cluster/export-data-dir.ts'
 import type { DataDirExportView } from '../../model/panels/disk.ts'
 import { formatSimTime } from '../../model/position.ts'
 
 /** Builds a panel's view of the displayed run. */
 export const handlePanel: QueryHandler<'panel'> = withRun(({ at, query }, run) =>
-  handlePanelQuery(run.simAt(at), query, run.history.revisions, { run, at }),
+  handlePanelQuery(run.simAt(at), query, { run, at }),
 )
 
-/**
- * Handles a panel's query against the current simulation state, without modifying it. `origins` lists the entry that
- * created each revision of the run.
- */
+/** Handles a panel's query against the current simulation state, without modifying it. */
 export function handlePanelQuery(
   sim: Simulation,
   query: PanelQuery,
-  origins: readonly RevisionSourceEntry[] = [],
   run: RunWithPosition | null = null,
 ): Result<PanelResponse, UserError> {
   switch (query.about) {
@@ -43,11 +35,6 @@ export function handlePanelQuery(
       return withMember(sim, query.member, (member) => ({
         about: 'disk',
         disk: buildDiskView(sim, member, query),
-      }))
-    case 'keys':
-      return withMember(sim, query.member, (member) => ({
-        about: 'keys',
-        keys: buildKeysPanelResponse(sim, member, query, new RevisionToEntryLookup(origins)),
       }))
     case 'leases-and-watchers':
       return ok({ about: 'leases-and-watchers', leasesAndWatchers: buildLeasesAndWatchers(sim) })
@@ -65,8 +52,6 @@ export function handlePanelQuery(
       return run === null
         ? err({ why: 'no-run' })
         : ok({ about: 'write', stages: buildWriteStages(run, query.request) })
-    case 'members':
-      return ok({ about: 'members', members: buildMemberStatusList(sim) })
     case 'message':
       return run === null
         ? err({ why: 'no-run' })
@@ -94,32 +79,6 @@ function withMember(
 ): Result<PanelResponse, UserError> {
   const member = sim.findMember(name)
   return member === undefined ? err({ why: 'no-member', member: name }) : ok(build(member))
-}
-
-/**
- * Returns the `member list` and `endpoint status` fields that frames do not carry. A member that is down or paused has
- * no status.
- */
-function buildMemberStatusList(sim: Simulation): MemberStatusList {
-  const source = sim.leader()?.server ?? sim.members.find(({ server }) => server !== null)?.server
-  return {
-    members: sim.members.map(({ name, id, server, status: process }) => {
-      const response = server === null || process === 'paused' ? null : buildStatusResponse(server)
-      return {
-        name,
-        clientURLs: source?.membership.member(id)?.clientURLs ?? [],
-        status:
-          response?.kind !== 'status'
-            ? null
-            : {
-                version: response.version,
-                dbSize: response.dbSize,
-                raftTerm: response.raftTerm,
-                errors: response.errors,
-              },
-      }
-    }),
-  }
 }
 
 /**

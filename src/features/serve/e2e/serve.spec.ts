@@ -10,6 +10,7 @@ import {
   pausePlayback,
   readLeaders,
   waitForLeader,
+  locatePowerButton,
 } from '../../../../e2e/user-actions.ts'
 import type { Etcdscope } from '../../../embed/api.d.ts'
 import type { InputLogLimits } from '../node/page/input-log.ts'
@@ -84,8 +85,7 @@ test('Crash closes the member’s port, even from the past, and the console acts
   const name = await waitForLeader(page)
   const endpoint = serve.endpoints[Number(name.slice(1)) - 1]
   expect(await isListening(endpoint)).toBe(true)
-  await locateMemberButton(page, name).click()
-  await page.getByRole('button', { name: 'Crash', exact: true }).first().click()
+  await locatePowerButton(page, name).click()
   await expect(locateMemberButton(page, name)).toHaveAccessibleName(/down/)
   await expect.poll(() => isListening(endpoint)).toBe(false)
   await expect(locatePlaybackControls(page).getByRole('button', { name: 'Pause' })).toBeVisible()
@@ -159,7 +159,7 @@ test('on a phone, the first client closes the help, and a hidden tab catches up'
   await setVisibility('hidden')
   await serve.put('color', 'red')
   await expect(header(page)).toContainText('behind')
-  await expect(page.getByRole('button', { name: 'Details' })).toHaveAttribute('aria-expanded', 'false')
+  await expect(page.getByRole('tabpanel')).toHaveCount(0)
   expect(await axeViolations(page)).toEqual([])
   await setVisibility('visible')
   await expectLive(page)

@@ -3,7 +3,7 @@ import type { Locator, Page } from '@playwright/test'
 import { compressTextForUrl } from '../../../model/recording/text-link.ts'
 import { readDrawnLogs } from '../../../../e2e/drawn-logs.ts'
 import { stopClock } from '../../../../e2e/page-clock.ts'
-import { chooseFromMenu } from '../../../../e2e/user-actions.ts'
+import { chooseFromMenu, locatePowerButton } from '../../../../e2e/user-actions.ts'
 import { expect, test, readTraceHash } from '../../../../e2e/site.ts'
 import { goToStep, waitForStep } from '../../../../e2e/story-steps.ts'
 import { storyTitle } from '../../../../e2e/story-title.ts'
@@ -13,14 +13,7 @@ import { storyTitle } from '../../../../e2e/story-title.ts'
 const PAUSED_HASH = 'v=1&t=12s&play=0'
 
 test('Space toggles playback after a tab is clicked, and popovers stay on screen', async ({ page, site }) => {
-  await page.goto(`${site}#${PAUSED_HASH}&panel=members&lang=zh`)
-  const table = page.getByRole('region', { name: '成员及其状态' })
-  await expect(table.getByRole('cell', { name: /^3\.\d+\.\d+$/ })).toHaveCount(5)
-  // No tab widens the panel by itself. At its full width, the table fits.
-  await page.getByRole('separator', { name: '视图宽度' }).press('Home')
-  await expect.poll(() => table.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0)
-
-  await page.getByRole('button', { name: 'English' }).click()
+  await page.goto(`${site}#${PAUSED_HASH}&panel=log`)
   await page.getByRole('tab', { name: 'Disk' }).click()
   await page.keyboard.press('Space')
   const pauseButton = page
@@ -31,7 +24,7 @@ test('Space toggles playback after a tab is clicked, and popovers stay on screen
   await expect(pauseButton).toHaveCount(0)
 
   await page.setViewportSize({ width: 940, height: 620 })
-  for (const name of ['Jump to', 'More', 'More actions', 'Crash…']) {
+  for (const name of ['Speed: auto', 'More', 'More actions', 'More views']) {
     await page.getByRole('button', { name, exact: true }).click()
     await expectOnScreen(page.locator('[data-radix-popper-content-wrapper] > *'))
     await page.keyboard.press('Escape')
@@ -156,8 +149,7 @@ test.describe('in presentation mode', () => {
     })
     await test.step('the presenter crashes a member, and Escape closes only the toolbar', async () => {
       await page.keyboard.press('x')
-      await page.getByRole('toolbar').getByRole('button', { name: 'Crash' }).click()
-      await page.locator('button[data-member=n1]').click()
+      await locatePowerButton(page, 'n1').click()
       await expect(page.getByText('Press PageDown to return')).toBeVisible()
       await page.keyboard.press('Escape')
       await expect(page.getByRole('toolbar')).toHaveCount(0)
@@ -226,24 +218,6 @@ function findSmallText(page: Page): Promise<readonly string[]> {
     })
   })
 }
-
-test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
-
-  test('the Keys and Members panels show three rows below their controls', async ({ page, site }) => {
-    await page.goto(`${site}#${PAUSED_HASH}&panel=members`)
-    const actions = await page.getByRole('region', { name: 'Cluster actions' }).boundingBox()
-    const spaceBelow = async (row: Locator): Promise<number> => {
-      const box = await row.boundingBox()
-      return (actions?.y ?? 0) - (box?.y ?? Infinity) - (box?.height ?? 0)
-    }
-    await expect.poll(() => spaceBelow(page.getByRole('rowheader', { name: 'n3' }))).toBeGreaterThanOrEqual(0)
-    await page.getByRole('tab', { name: 'Keys' }).tap()
-    await expect
-      .poll(() => spaceBelow(page.getByRole('rowheader', { name: /^size/ }).first()))
-      .toBeGreaterThanOrEqual(0)
-  })
-})
 
 async function expectOnScreen(box: Locator): Promise<void> {
   const margins = await box.evaluate((element) => {

@@ -31,7 +31,7 @@ export interface ApplicationPicture {
   readonly measureGrid: (view: RevisionsView, viewpoint: Viewpoint) => Grid
   /** Draws everything but the revision counter and the notice of an empty store. */
   readonly draw: (picture: RevisionsPicture) => readonly Mark[]
-  /** Says what a revision changed: in full, and for a label, longest first. Bars and the Keys panel show this. */
+  /** Says what a revision changed: in full, and for a label, longest first. The bars show this. */
   readonly describeRevision: (
     object: ObjectRevision,
     lang: Lang,

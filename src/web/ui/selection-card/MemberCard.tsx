@@ -33,6 +33,7 @@ export function MemberCard({ name }: { readonly name: Name }) {
   const showsState = useApp(
     ({ view: { selection } }) => selection?.kind === 'member' && selection.showsState === true,
   )
+  const isLogs = useApp(({ view }) => view.stage === 'logs' && view.inside === null)
   // On a phone, the card covers the caption.
   usePlaybackHold(useMediaQuery(HANDHELD_MEDIA_QUERY))
   // Any render may have changed the card's height, or have come with a move of the member.
@@ -50,6 +51,7 @@ export function MemberCard({ name }: { readonly name: Name }) {
       stage.getBoundingClientRect(),
       height,
       viewport,
+      isLogs,
     )
     for (const [key, pixels] of Object.entries(box)) element.style.setProperty(key, `${pixels / zoom}px`)
   })

@@ -7,10 +7,8 @@ import { truncateText } from '../../../renderer/graphics/text-width.ts'
 import { selectInsideMember } from '../../session/inside-member.ts'
 import { useApp, useSession, useIsInTour, useReaderWord } from '../../session/session-context.tsx'
 import type { ReaderWord } from '../../session/tour.ts'
-import { useWorkerQuery } from '../shared/use-worker-query.ts'
 import styles from './WordLabel.module.css'
 
-const REFRESH_MS = 500
 /** The room for the word in pixels, with which the label stays in its box on the stage (`useReservedBoxes`). */
 const MAX_WORD_WIDTH = 70
 
@@ -23,20 +21,15 @@ export function WordLabel({ className = '' }: { readonly className?: string | un
   const word = useReaderWord()
   const session = useSession()
   const isInTour = useIsInTour()
-  const [disks, logs] = useApp(({ moment }) => {
-    if (word === null || moment === null) return [0, 0]
-    const holders = listHolders(moment.world, word)
-    return [holders.length, holders.filter(({ firstIndex }) => firstIndex <= word.index).length]
-  })
-  const isDeleted = useIsDeleted(word)
+  const disks = useApp(({ moment }) =>
+    word === null || moment === null ? 0 : listHolders(moment.world, word).length,
+  )
   if (word === null) return null
   const shown = truncateText(word.key, MAX_WORD_WIDTH, 14)
   const content = (
     <>
       <Star size={14} fill="currentColor" aria-hidden />
-      <span key={disks}>
-        {isDeleted ? t('deleted', { word: shown, n: logs }) : t('onDisks', { word: shown, n: disks })}
-      </span>
+      <span key={disks}>{t('onDisks', { word: shown, n: disks })}</span>
     </>
   )
   const props = { className: `${styles.label} ${className}`, 'data-word': '' }
@@ -61,30 +54,4 @@ function listHolders({ members }: World, { index, term }: ReaderWord): World['me
   return members.filter(
     (member) => member.durable >= index && (index < member.firstIndex || termAtIndex(member, index) === term),
   )
-}
-
-/** Returns whether the leader has applied the word and no longer has it. */
-function useIsDeleted(word: ReaderWord | null): boolean {
-  const session = useSession()
-  const isInTour = useIsInTour()
-  const member = useApp(({ moment }) => {
-    const { members = [], cluster } = moment?.world ?? {}
-    const contact = members.find(({ name }) => name === cluster?.contactMember)
-    // Nothing is deleted during the tour.
-    return word !== null && !isInTour && contact !== undefined && contact.applied >= word.index
-      ? contact.name
-      : null
-  })
-  const key = toBinaryString(encodeUtf8(word?.key ?? ''))
-  const { data } = useWorkerQuery(
-    member === null ? null : ({ about: 'keys', member, prefix: key, read: 0, key } as const),
-    async (query) => {
-      const response = await session.queryPanel(query)
-      return response.ok ? response.value.view.keys.space : null
-    },
-    {
-      refresh: { key: () => session.store.getState().moment?.world.cluster.revision, throttleMs: REFRESH_MS },
-    },
-  )
-  return data !== null && data.selected?.read == null
 }

@@ -34,7 +34,7 @@ const kubernetes = {
         : p.kind,
   revision: (p: { revision: number; change: string; manager: string | null }) =>
     `resourceVersion ${p.revision} · ${p.change}${p.manager === null ? '' : ` · field manager ${p.manager}`}`,
-  secretHidden: 'value hidden, see the Keys panel',
+  secretHidden: 'value hidden',
   txn: (p: { revision: number; isDelete: boolean }) =>
     `Txn: ${p.isDelete ? 'delete' : 'put'}, if ${p.revision === 0 ? 'the key is new' : `mod_revision = ${p.revision}`}`,
   txnBrief: (p: { revision: number }) => `Txn: if ${p.revision === 0 ? 'new' : `still ${p.revision}`}`,

@@ -40,7 +40,7 @@ const kubernetes: Catalog<'kubernetes'> = {
   },
   revision: (p) =>
     `resourceVersion ${p.revision} · ${p.change}${p.manager === null ? '' : ` · 字段管理器 ${p.manager}`}`,
-  secretHidden: '值已隐藏，可在“键”面板查看',
+  secretHidden: '值已隐藏',
   txn: (p) =>
     `Txn：如果${p.revision === 0 ? '键不存在' : ` mod_revision = ${p.revision}`}，就${p.isDelete ? '删除' : '写入'}`,
   txnBrief: (p) => `Txn：${p.revision === 0 ? '键须不存在' : `须仍为 ${p.revision}`}`,

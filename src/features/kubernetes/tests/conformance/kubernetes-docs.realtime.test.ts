@@ -74,8 +74,7 @@ async function expectObjects(page: Page, url: string, listing: string): Promise<
   page.setDefaultTimeout(TIMEOUT_MILLIS)
   await page.goto(url)
   await page.getByText('Live', { exact: true }).waitFor()
-  await page.getByRole('tab', { name: 'Inside' }).click()
-  await page.getByRole('button', { name: 'Zoom into the revisions' }).click()
+  await page.getByRole('tab', { name: 'Revisions' }).click()
   // The stage is a canvas while it plays, and SVG when it is paused.
   await page.getByRole('button', { name: 'Pause', exact: true }).click()
   const pods = listing.match(/(?<=^web-\w+-)\w+/gm) ?? []

@@ -40,8 +40,7 @@ test('a put from real etcdctl appears on the stage, and Crash closes the memberâ
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
   await expect(page.getByRole('main')).toContainText('color=red')
 
-  await page.getByRole('button', { name: /^n1, / }).click()
-  await page.getByRole('button', { name: 'Crash', exact: true }).first().click()
+  await page.getByRole('button', { name: 'Crash n1' }).click()
   await expect(page.getByRole('button', { name: /^n1, down/ })).toBeVisible()
   await expect(etcdctl('get', 'color')).rejects.toThrow('connection refused')
 })

@@ -15,7 +15,7 @@ import type { AppSelection } from '../../../session/store/app-state.ts'
 import controls from '../../kit/controls.module.css'
 import { GlossaryTerm } from '../../shared/GlossaryText.tsx'
 import { useEmphasis } from '../../shared/use-emphasis.ts'
-import { CloseUpButton } from '../CloseUpButton.tsx'
+import { WalViewButton } from './WalViewButton.tsx'
 import { usePanelQuery } from '../use-panel-query.ts'
 import { DiskSettingSliders } from './DiskSettingSliders.tsx'
 import styles from './DiskPanel.module.css'
@@ -73,7 +73,7 @@ function MemberDisk({ member, world, selection }: MemberDiskProps) {
       {typeof response === 'string' && <p role="alert">{response}</p>}
       <div className={styles.bar}>
         <MemberPicker world={world} shown={member.name} />
-        <CloseUpButton member={member.name} focus="wal" />
+        <WalViewButton member={member.name} />
         {disk !== null && file !== undefined && (
           <FileSelect files={disk.files} shown={file.path} onSelect={(path) => choose(path, null)} />
         )}
