@@ -41,7 +41,7 @@ export async function run(): Promise<BenchResult[]> {
       page,
       `data:text/html,${encodeURIComponent(MOVING_DOTS)}`,
     )
-    const playground = await measureBrowserCpu(browser, page, `${site.url}#v=1`)
+    const playground = await measureBrowserCpu(browser, page, `${site.url}#v=1`, 'traffic')
     await page.evaluate('localStorage.clear()')
     await page.goto('about:blank')
     await cdp.send('Performance.enable', { timeDomain: 'threadTicks' })
@@ -125,12 +125,16 @@ requestAnimationFrame(function paint(ms) {
   requestAnimationFrame(paint)
 })</script>`
 
-/** Returns the CPU ms per second of all the browser's processes and workers, over ten seconds after a page has settled. */
-async function measureBrowserCpu(browser: Browser, page: Page, url: string): Promise<number> {
+/** Returns the CPU ms per second of all the browser's processes and workers, over ten seconds after a page has run `line` and settled. */
+async function measureBrowserCpu(browser: Browser, page: Page, url: string, line?: string): Promise<number> {
   const cdp = await browser.newBrowserCDPSession()
   const cpuSeconds = async (): Promise<number> =>
     (await cdp.send('SystemInfo.getProcessInfo')).processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0)
   await page.goto(url)
+  if (line !== undefined) {
+    await page.waitForFunction('window.etcdscope?.ready().then(() => true)')
+    await page.evaluate(`etcdscope.act('${line}').then(() => etcdscope.play())`)
+  }
   await page.waitForTimeout(SECONDS * 1000)
   const before = await cpuSeconds()
   const wall = await seconds(() => page.waitForTimeout(2 * SECONDS * 1000))

@@ -158,7 +158,7 @@ export function capitalizeIf(condition: boolean, word: string): string {
 
 export type EntryLabelFields = Pick<EntrySummary, 'kind' | 'key' | 'value' | 'subject'>
 
-/** Returns a short label for a log entry: `a=1`, `del b`, or `new leader` for a no-op. etcdctl commands are not translated. */
+/** Returns a short label for a log entry: `a=1`, `del b` or `no-op`. etcdctl commands are not translated. */
 function formatEntryLabel(entry: EntryLabelFields, words: EntryLabels): string {
   const changes: Readonly<Record<string, string>> = words.change
   switch (entry.kind) {

@@ -10,8 +10,8 @@ const texts = readdirSync(folder, { recursive: true, encoding: 'utf8' })
 
 test.each([
   [
-    '"quorum" means a number and "majority" means a group',
-    /\b(a|no|any|every) quorum\b|法定多数|法定人数(的成员|集合|刚|已)/i,
+    '"quorum" means a number and "majority" means a group, except in the status "No quorum:"',
+    /\b(a|no|any|every) quorum\b(?!: ')|法定多数|法定人数(的成员|集合|刚|已)/i,
   ],
   ['only entries are committed: a file is written', /committed to (the|a|its) (file|disk|db)|提交到文件/i],
   // Generalizations that simulated runs have disproved.

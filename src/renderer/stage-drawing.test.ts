@@ -64,7 +64,7 @@ describe('a member', () => {
     const texts = marks.flatMap((mark) =>
       mark.kind === 'text' && mark.id.startsWith('entry:n1:') ? mark.text : [],
     )
-    expect(texts).toEqual(['15', 'new leader', '16', 'k=16', '19', 'k=19'])
+    expect(texts).toEqual(['15', 'no-op', '16', 'k=16', '19', 'k=19'])
   })
 
   test('keeps its log in view while it is down, and shows a snapshot in place of compacted entries', () => {

@@ -11,7 +11,8 @@ import type {
 import { patchWorld } from '../web/session/store/reducers.ts'
 import { defaultClusterConfig } from '../model/recording/config.ts'
 import type { Input } from '../model/input/input.ts'
-import { DEFAULT_RECORDING, TOUR_RECORDING } from '../model/recording/default-recordings.ts'
+import { TRAFFIC_RECORDING } from '../../tests/support/runs.ts'
+import { TOUR_RECORDING } from '../model/recording/default-recordings.ts'
 import { posAtEndOfInstant, START_POS, type Pos } from '../model/position.ts'
 import { RECORDING_VERSION, type Recording } from '../model/recording/recording.ts'
 import { WorkerHost, type WorkerHostOptions } from './host.ts'
@@ -132,19 +133,19 @@ test('a loaded run shows its initial state and elects a leader when played', () 
 })
 
 test('applying frames to a reset gives the same world and hash as seeking', () => {
-  const worker = loaded(DEFAULT_RECORDING)
+  const worker = loaded(TRAFFIC_RECORDING)
   worker.watch(2_500_000)
   let world = worker.reset.world
   const frames = worker.frames().flatMap((report) => report.frames)
   for (const frame of frames) world = patchWorld(world, frame.patch)
   const last = frames.at(-1)!
-  const sought = loaded(DEFAULT_RECORDING, last.pos)
+  const sought = loaded(TRAFFIC_RECORDING, last.pos)
   expect(sought.reset.hash).toBe(last.hash)
   expect(sought.reset.world).toEqual(world)
 })
 
 test('seeking back and forward again gives the same hash, world and messages', () => {
-  const worker = loaded(DEFAULT_RECORDING)
+  const worker = loaded(TRAFFIC_RECORDING)
   const there = worker.at(seconds(3))
   worker.at(seconds(1))
   const again = worker.at(seconds(3))
@@ -172,7 +173,7 @@ test('an action in the past forks the run and discards the later inputs', () => 
 })
 
 test('undo moves to just before the action and redo to just after it, with the original hashes', () => {
-  const worker = loaded(DEFAULT_RECORDING)
+  const worker = loaded(TRAFFIC_RECORDING)
   worker.watch(2_500_000)
   worker.send({ kind: 'act', at: seconds(2), inputs: [{ kind: 'crash', member: 'n3' }] })
   const acted = worker.reset
@@ -190,7 +191,7 @@ test('undo moves to just before the action and redo to just after it, with the o
 })
 
 test('a new action clears the whole redo stack', () => {
-  const worker = loaded(DEFAULT_RECORDING)
+  const worker = loaded(TRAFFIC_RECORDING)
   worker.send({ kind: 'act', at: seconds(1), inputs: [{ kind: 'crash', member: 'n1' }] })
   worker.send({ kind: 'act', at: seconds(2), inputs: [{ kind: 'crash', member: 'n2' }] })
   for (let i = 0; i < 2; i++) worker.send({ kind: 'undo', at: worker.reset.pos, input: null })
@@ -203,7 +204,7 @@ test('a new action clears the whole redo stack', () => {
 })
 
 test('undo leaves the playhead in place if it is already before the action', () => {
-  const worker = loaded(DEFAULT_RECORDING)
+  const worker = loaded(TRAFFIC_RECORDING)
   worker.send({ kind: 'act', at: seconds(2), inputs: [{ kind: 'crash', member: 'n3' }] })
   const back = worker.at(seconds(1))
   expect(worker.send({ kind: 'undo', at: back.pos, input: null }).kind).toBe('done')
@@ -213,12 +214,12 @@ test('undo leaves the playhead in place if it is already before the action', () 
 })
 
 test('undo is rejected if the user has done nothing', () => {
-  expect(loaded(DEFAULT_RECORDING).send({ kind: 'undo', at: START_POS, input: null }).kind).toBe('failed')
+  expect(loaded(TRAFFIC_RECORDING).send({ kind: 'undo', at: START_POS, input: null }).kind).toBe('failed')
 })
 
 test('a position beyond the maximum run length is rejected, and the current run continues', () => {
   const worker = loaded(quiet)
-  const answer = worker.send({ kind: 'load', recording: DEFAULT_RECORDING, at: seconds(4000) })
+  const answer = worker.send({ kind: 'load', recording: TRAFFIC_RECORDING, at: seconds(4000) })
   expect(answer).toMatchObject({ kind: 'failed', error: { why: 'too-late' } })
   worker.watch(1_000_000)
   expect(worker.frames().at(-1)?.simulatedTo).toBe(1_000_000)
@@ -245,7 +246,7 @@ test('stepping forward and back visits the same positions', () => {
 })
 
 test('landmarks are found in both directions', () => {
-  const worker = loaded(DEFAULT_RECORDING)
+  const worker = loaded(TRAFFIC_RECORDING)
   const seek = (direction: 'next' | 'previous', what: 'election' | 'commit') =>
     worker.send({
       kind: 'seek',
@@ -314,9 +315,9 @@ test('lines are rejected if their chunk fails to load, and the run continues', a
 })
 
 test('coarse frames skip steps, but each matches a fine frame’s state', () => {
-  const fine = loaded(DEFAULT_RECORDING)
+  const fine = loaded(TRAFFIC_RECORDING)
   fine.watch(3_000_000)
-  const coarse = loaded(DEFAULT_RECORDING)
+  const coarse = loaded(TRAFFIC_RECORDING)
   coarse.watch(3_000_000, 50_000)
   const fineFrames = fine.frames().flatMap(({ frames }) => frames)
   const coarseFrames = coarse.frames().flatMap(({ frames }) => frames)
@@ -354,7 +355,7 @@ test('pacing has a segment boundary at every input, with no gaps', () => {
 })
 
 test('pacing depends only on the recording, not on what was played', () => {
-  const acted = loaded(DEFAULT_RECORDING)
+  const acted = loaded(TRAFFIC_RECORDING)
   acted.watch(6_000_000)
   acted.send({ kind: 'act', at: seconds(3), inputs: [{ kind: 'crash', member: 'n3' }] })
   const one = acted.at(seconds(6))
@@ -364,7 +365,7 @@ test('pacing depends only on the recording, not on what was played', () => {
 })
 
 test('a panel query is answered for its own position without moving the run', async () => {
-  const worker = loaded(DEFAULT_RECORDING)
+  const worker = loaded(TRAFFIC_RECORDING)
   worker.watch(6_000_000)
   const hash = worker.reset.hash
   const bytes = async (at: Pos): Promise<number> => {
@@ -393,7 +394,7 @@ test('checkers can load after the first frame, and then recheck the run from the
   host.handleMessage({
     kind: 'request',
     id: 1,
-    request: { kind: 'load', recording: DEFAULT_RECORDING, at: null },
+    request: { kind: 'load', recording: TRAFFIC_RECORDING, at: null },
   })
   const first = reports.find((report) => report.kind === 'reset')
   expect(first?.world.cluster.checkers).toBe(0)
@@ -414,8 +415,8 @@ test('a run that may violate an invariant loads its checkers before it is shown'
     chunks: PARTS,
   })
   const recording = {
-    ...DEFAULT_RECORDING,
-    config: { ...DEFAULT_RECORDING.config, rulesOff: ['majority-quorum' as const] },
+    ...TRAFFIC_RECORDING,
+    config: { ...TRAFFIC_RECORDING.config, rulesOff: ['majority-quorum' as const] },
   }
   host.handleMessage({ kind: 'request', id: 1, request: { kind: 'load', recording, at: null } })
   expect(reports).toEqual([])

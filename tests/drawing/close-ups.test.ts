@@ -2,7 +2,6 @@ import { beforeAll, describe, expect, test } from 'vitest'
 
 import { LANGS } from '../../src/base/lang.ts'
 import { CLOSE_UPS, type CloseUp } from '../../src/model/frames/storage.ts'
-import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
 import type { DemoId } from '../../src/model/steps/demos.ts'
 import { type Box, overlaps } from '../../src/renderer/graphics/geometry.ts'
 import { minInsideHeight } from '../../src/renderer/layout/cutaway.ts'
@@ -15,6 +14,7 @@ import { drawTestStage } from '../support/worlds.ts'
 import { rotateColumns } from '../support/scale.ts'
 import { createEmphasis } from '../../src/model/frames/emphasis.ts'
 import { layoutCloseUp } from '../../src/renderer/layout/close-up-layout.ts'
+import { TRAFFIC_RECORDING } from '../support/runs.ts'
 
 /** The rules that all close-ups share. Each has a test of its own for what it shows and how it moves. */
 
@@ -30,7 +30,7 @@ const LOW_PHONE = { width: 320, height: minInsideHeight(320, TABS, { focus: 'wal
 function sampleDefaultRun(focus: CloseUp) {
   return [8, 22, 29.9, 130].map((seconds) => {
     const from = seconds * 1e6
-    const [sample] = samplePlayback(DEFAULT_RECORDING, {
+    const [sample] = samplePlayback(TRAFFIC_RECORDING, {
       from,
       to: from + 1000,
       stepMs: 1000,

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 
 import { posAtEndOfInstant } from '../../src/model/position.ts'
-import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
 import type { Recording } from '../../src/model/recording/recording.ts'
 import { randomRecording } from '../support/fuzz/random-run.ts'
 import { distance, overlapArea } from '../../src/renderer/graphics/geometry.ts'
@@ -15,6 +14,7 @@ import { drawTestStage } from '../support/worlds.ts'
 import { minInsideHeight } from '../../src/renderer/layout/cutaway.ts'
 import { sampleTransitions } from '../support/sample-transitions.ts'
 import { TABS } from '../support/close-up-drawing.ts'
+import { TRAFFIC_RECORDING } from '../support/runs.ts'
 
 /** Checks the motion inside a member frame by frame. tests/simulation/inside-true.test.ts checks what it shows. */
 
@@ -57,7 +57,7 @@ function isDefaultRun(seed: number): boolean {
 
 function randomRun(seed: number): Recording {
   return isDefaultRun(seed)
-    ? { ...DEFAULT_RECORDING, seed }
+    ? { ...TRAFFIC_RECORDING, seed }
     : randomRecording(seed, 4_000_000, [], null, 600_000)
 }
 
@@ -131,7 +131,7 @@ test('no text covers another or leaves the stage once a member stands still', ()
 })
 
 test('marks keep distinct IDs while a member opens or closes', () => {
-  const [sample] = samplePlayback(DEFAULT_RECORDING, {
+  const [sample] = samplePlayback(TRAFFIC_RECORDING, {
     from: 9_000_000,
     to: 9_100_000,
     stepMs: 1000,

@@ -5,7 +5,6 @@ import { KvStore } from '../../src/etcd/mvcc/kv-store.ts'
 import { posAtEndOfInstant } from '../../src/model/position.ts'
 import type { RevisionsCursor } from '../../src/model/frames/revisions.ts'
 import type { StorageStep } from '../../src/model/frames/storage.ts'
-import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
 import type { Recording } from '../../src/model/recording/recording.ts'
 import { parseLabScript } from '../../src/story/script/lab-script.ts'
 import { Simulation } from '../../src/sim/cluster/simulation.ts'
@@ -26,6 +25,7 @@ import { fuzzSeeds } from '../support/seeds.ts'
 import { sampleTransitions } from '../support/sample-transitions.ts'
 import { rotateColumns } from '../support/scale.ts'
 import { INSIDE_VIEW } from '../../src/renderer/inside-view.ts'
+import { TRAFFIC_RECORDING } from '../support/runs.ts'
 
 const SECOND = 1_000_000
 const MEMBER = 'n1'
@@ -34,12 +34,12 @@ const COMPACTED = 'etcdserver: mvcc: required revision has been compacted'
 
 /** Records lab script lines on the default cluster. They begin after 2 s. */
 function record(lines: readonly string[], workload = 0): { recording: Recording; end: number } {
-  const config = { ...DEFAULT_RECORDING.config, workload }
-  const runner = new LabScriptRunner(Simulation.create(DEFAULT_RECORDING.seed, config))
+  const config = { ...TRAFFIC_RECORDING.config, workload }
+  const runner = new LabScriptRunner(Simulation.create(TRAFFIC_RECORDING.seed, config))
   const script = parseLabScript(['wait 2s', ...lines].join('\n'))
   if (!script.ok) throw new Error(JSON.stringify(script.error))
   runner.runScript(script.value)
-  return { recording: { ...DEFAULT_RECORDING, config, inputs: runner.inputs }, end: runner.sim.pos.at }
+  return { recording: { ...TRAFFIC_RECORDING, config, inputs: runner.inputs }, end: runner.sim.pos.at }
 }
 
 function stepAt(run: SeekableRun, cursor: RevisionsCursor = {}, member = MEMBER): StorageStep {
@@ -243,7 +243,7 @@ function* playRuns(stepMs: number): Generator<readonly [string, Iterable<Playbac
   yield ['the tour', samplePlayback(recording, { ...opened, from: 2 * SECOND, to: end })]
   yield [
     'the playground',
-    samplePlayback(DEFAULT_RECORDING, { ...opened, from: 5 * SECOND, to: 15 * SECOND }),
+    samplePlayback(TRAFFIC_RECORDING, { ...opened, from: 5 * SECOND, to: 15 * SECOND }),
   ]
   for (const seed of fuzzSeeds(1)) {
     const random = randomRecording(seed, 4 * SECOND, [], null, 600_000)

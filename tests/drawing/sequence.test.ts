@@ -32,7 +32,7 @@ function play(recording: Recording, hasHeartbeats = false) {
 
 function playInputs(...inputs: readonly Input[]) {
   const timed = inputs.map((input, seq) => ({ pos: { at: 3_000_000, seq }, input }))
-  return play({ ...DEFAULT_RECORDING, config: { ...DEFAULT_RECORDING.config, workload: 0 }, inputs: timed })
+  return play({ ...DEFAULT_RECORDING, inputs: timed })
 }
 
 test.each(fuzzSeeds(4))('every message of random run %i is folded, or drawn with the right ends', (seed) => {

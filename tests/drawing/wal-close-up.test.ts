@@ -2,7 +2,6 @@ import { expect, test } from 'vitest'
 
 import { Rng } from '../../src/base/rng.ts'
 import { posAtEndOfInstant } from '../../src/model/position.ts'
-import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
 import type { Recording } from '../../src/model/recording/recording.ts'
 import { dataDirFiles } from '../../src/sim/cluster/export-data-dir.ts'
 import type { SimMember } from '../../src/sim/cluster/member.ts'
@@ -16,6 +15,7 @@ import { samplePlayback } from '../support/playback-samples.ts'
 import { coveringSeeds } from '../support/seeds.ts'
 import { recordStorageScript } from '../support/storage-script.ts'
 import { sampleTransitions } from '../support/sample-transitions.ts'
+import { TRAFFIC_RECORDING } from '../support/runs.ts'
 
 const SECOND = 1_000_000
 
@@ -107,7 +107,7 @@ test('names, records, offsets and hatching equal the exported files, on one scal
 
 test('a record keeps its place and width while its segment fills, and a closed segment ends beyond the limit', () => {
   const pictures = [8, 10, 12, 14].map((seconds) =>
-    drawAt(DEFAULT_RECORDING, 'n3', seconds * SECOND, STAGES.desktop),
+    drawAt(TRAFFIC_RECORDING, 'n3', seconds * SECOND, STAGES.desktop),
   )
   const places = pictures.map((marks) => {
     const { x, width } = listDrawnItems(marks).find(({ entry }) => entry?.index === 13)!.box

@@ -4,7 +4,6 @@ import { buildPlaybackPacing } from '../../src/playback/speed/pacing.ts'
 import { posAtEndOfInstant } from '../../src/model/position.ts'
 import { CLOSE_UPS, type CloseUp } from '../../src/model/frames/storage.ts'
 import type { MemberView } from '../../src/model/frames/world.ts'
-import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
 import type { Recording } from '../../src/model/recording/recording.ts'
 import { randomRecording } from '../support/fuzz/random-run.ts'
 import { SeekableRun } from '../../src/worker/run/seekable-run.ts'
@@ -12,6 +11,7 @@ import { samplePlayback } from '../support/playback-samples.ts'
 import { fuzzSeeds } from '../support/seeds.ts'
 import { recordStorageScript } from '../support/storage-script.ts'
 import { defaultPatchRelease, MINOR_VERSIONS } from '../../src/model/releases/releases.ts'
+import { TRAFFIC_RECORDING } from '../support/runs.ts'
 
 /**
  * Checks that an opened member's captions are true of the frame that they appear in. `tests/support/claims` verifies their
@@ -110,8 +110,8 @@ function playWrites(
     } as const,
   }))
   const recording = {
-    ...DEFAULT_RECORDING,
-    config: { ...DEFAULT_RECORDING.config, snapshotCount: 1000, walSegmentBytes: 64_000 },
+    ...TRAFFIC_RECORDING,
+    config: { ...TRAFFIC_RECORDING.config, snapshotCount: 1000, walSegmentBytes: 64_000 },
     inputs,
   }
   const run = new SeekableRun(recording, [])

@@ -12,6 +12,7 @@ import type { InvariantChecker, InvariantViolation } from '../../src/sim/cluster
 import { INVARIANT_CHECKERS } from '../../src/sim/cluster/checkers/index.ts'
 import type { SimMember } from '../../src/sim/cluster/member.ts'
 import { Simulation } from '../../src/sim/cluster/simulation.ts'
+import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
 
 /** Creates a simulated cluster for tests, with the default config plus `changes`. */
 
@@ -207,4 +208,11 @@ function randomInput(rng: Rng, names: readonly Name[]): Input {
     }),
   ]
   return rng.pick(makers)()
+}
+
+/** The default cluster without its history, in which the background client writes once a second from 1.5 s on. */
+export const TRAFFIC_RECORDING: Recording = {
+  ...DEFAULT_RECORDING,
+  config: { ...DEFAULT_RECORDING.config, workload: 1, snapshotCount: 20 },
+  inputs: [{ pos: { at: 1_500_000, seq: 0 }, input: { kind: 'traffic', on: true } }],
 }

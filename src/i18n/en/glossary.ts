@@ -320,7 +320,7 @@ export const glossaryEntries: Readonly<Record<GlossaryTermId, GlossaryEntry>> = 
   'no-op': {
     term: 'no-op entry',
     definition:
-      'An empty entry that a new leader appends, labeled “new leader” here. Committing it also commits the entries of earlier terms.',
+      'An empty entry that a new leader appends. Committing it also commits the entries of earlier terms.',
     forms: ['no-op'],
   },
   'read-index': {

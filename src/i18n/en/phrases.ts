@@ -35,7 +35,7 @@ export const phrases = createPhraseFormatters(locale, {
     joint: 'joint',
     leaveJoint: 'leave joint',
     attributes: (name) => `${name} URLs`,
-    noOp: 'new leader',
+    noOp: 'no-op',
     granted: (id, ttl) => `lease ${id} ${ttl}s`,
     revoked: (id) => `revoke ${id}`,
     alarms: 'alarm list',

@@ -151,7 +151,6 @@ export const picture = {
   lacksQuorum: (p: { n: number; quorum: number }) => `${p.n} up, ${p.quorum} needed ✗`,
   // The Logs view
   index: 'index',
-  noOp: 'no-op',
   missing: 'missing',
   olderTerm: 'older term',
   newerTerm: 'newer term',

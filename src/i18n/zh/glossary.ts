@@ -276,8 +276,7 @@ export const glossaryEntries: Readonly<Record<GlossaryTermId, GlossaryEntry>> = 
   },
   'no-op': {
     term: '空条目（no-op）',
-    definition:
-      '新领导者上任后追加的条目，不改任何键，图中标为“新领导者”。它一提交，旧任期的条目也跟着提交。',
+    definition: '新领导者上任后追加的条目，不改任何键。它一提交，旧任期的条目也跟着提交。',
     forms: ['空条目'],
   },
   'read-index': {

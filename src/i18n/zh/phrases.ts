@@ -31,7 +31,7 @@ export const phrases = createPhraseFormatters(locale, {
     joint: '联合',
     leaveJoint: '离开联合',
     attributes: (name) => `${name} 属性`,
-    noOp: '新领导者',
+    noOp: '空条目',
     granted: (id, ttl) => `租约 ${id} ${ttl} 秒`,
     revoked: (id) => `撤销 ${id}`,
     alarms: '查看告警',

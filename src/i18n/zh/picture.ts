@@ -128,7 +128,6 @@ export const picture: Catalog<'picture'> = {
   errorNoSpace: '错误：超出配额',
   watchEvents: (p) => `收到 ${p.n} 个事件`,
   index: '索引',
-  noOp: '空条目',
   missing: '缺少',
   olderTerm: '任期较旧',
   newerTerm: '任期较新',

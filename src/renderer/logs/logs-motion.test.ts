@@ -216,7 +216,7 @@ test('with the log check off, a vote for a stale log is not called up to date', 
 test('a conflicting tail is compared, falls out, and only then is replaced', () => {
   const at = play([...STRAND, 'heal'], ({ kind }) => kind === 'truncated')
   const lost = (ms: number): Mark | undefined => at(ms).marks.find(({ id }) => id.startsWith('lost:n2:'))
-  const replacement = at(3400).find(/^entry \d+ new leader/, 'n2')
+  const replacement = at(3400).find(/^entry \d+ no-op/, 'n2')
   const newest = at(500).marks.findLast(
     ({ item }) => item?.kind === 'entry' && item.member === 'n2' && item.entry?.term === 4,
   )!
@@ -237,7 +237,7 @@ test('after a rejected append, the probe steps left to the column in which the n
   const retried = [6000, 7000, 8000, 9000].flatMap((ms) =>
     at(ms).marks.filter(({ id }) => id.endsWith(':probe:text')),
   )
-  const column = stepped.find(/^entry \d+ new leader/, 'n2')!.box
+  const column = stepped.find(/^entry \d+ no-op/, 'n2')!.box
   expect(held.find(/^label ≠/)!.box.x).toBeGreaterThan(column.x + column.width)
   expect(probe?.item?.box.x).toBeCloseTo(column.x - 2.5)
   expect(retried[0]?.x).toBeCloseTo(boxCenter(column).x, 0)

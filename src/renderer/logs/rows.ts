@@ -170,7 +170,7 @@ function describeCell(
 ): Pick<LogCell, 'color' | 'text'> {
   const isHousekeeping = isHousekeepingEntry(entry) && !isFeatured(context, 'internal-entries')
   if (isHousekeeping && !layout.notation) return { color: term }
-  const labels = entry?.kind === 'no-op' ? [context.t('noOp')] : entryLabels(entry, context).slice(0, 1)
+  const labels = entryLabels(entry, context).slice(0, 1)
   // A write that only stands for an entry of a table of logs would repeat the term.
   const standIn = entryOfTerm(term)
   const isStandIn = context.logs?.notation === true && labels[0] === `${standIn.key}=${standIn.value}`

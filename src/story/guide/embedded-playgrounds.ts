@@ -28,7 +28,7 @@ function createPlayground(writes: number, view: string): EmbeddedPlayground {
     },
   }))
   return {
-    recording: { ...DEFAULT_RECORDING, config: { ...DEFAULT_RECORDING.config, workload: 0 }, inputs },
+    recording: { ...DEFAULT_RECORDING, inputs },
     at: PLAYGROUND_START_POS,
     sideView: { view, args: view === 'nothing' || view === 'log' ? [] : [LEADER] },
   }

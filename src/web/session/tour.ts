@@ -174,7 +174,8 @@ function isRunReplaceable({ route, view, run: { recording, userActions } }: AppS
     view.embed === null &&
     !view.present &&
     recording !== null &&
-    (hasSameSetup(recording, TOUR_RECORDING) ||
-      (hasSameSetup(recording, DEFAULT_RECORDING) && userActions.length === 0))
+    hasSameSetup(recording, DEFAULT_RECORDING) &&
+    // The tour's run differs from the default one only in its inputs.
+    (userActions.length === 0 || recording.inputs[0]?.pos.at === TOUR_RECORDING.inputs[0]?.pos.at)
   )
 }

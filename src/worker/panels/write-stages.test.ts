@@ -21,7 +21,7 @@ const isolate = (name: string): Input => ({
 function follow(...timed: readonly (readonly [number, Input])[]): string {
   const inputs = timed.map(([ms, input]) => ({ pos: { at: START + ms * 1000, seq: 0 }, input }))
   const run = new SeekableRun(
-    { ...DEFAULT_RECORDING, config: { ...DEFAULT_RECORDING.config, workload: 0 }, inputs },
+    { ...DEFAULT_RECORDING, inputs },
     [],
     { isPaced: false },
   )

@@ -27,8 +27,8 @@ describe('adding and removing members', () => {
     expect(early.inputs.map(({ input }) => input.kind)).toEqual(['client', 'start'])
     expect(early.player.sim.member('n6').server?.kv.count()).toBeGreaterThan(2)
     expect(early.events.some(sendsSnapshot)).toBe(false)
-    const player = open()
-    player.runTo(posAtEndOfInstant(12 * SECOND))
+    const player = open(undefined, [{ kind: 'traffic', on: true }])
+    player.runTo(posAtEndOfInstant(15 * SECOND))
     expect(perform(player, ADD).events.some(sendsSnapshot)).toBe(true)
   })
 

@@ -3,7 +3,11 @@ import { afterEach, expect, test } from 'vitest'
 import { createTestRecording } from '../../../../tests/support/runs.ts'
 import { driveSession, type SessionDriver } from '../../../../tests/support/session-driver.ts'
 import { FULL_DETAIL_LEVEL, TOUR_DETAIL_LEVEL } from '../../../model/frames/layers.ts'
-import { TOUR_RECORDING, TOUR_START_POS } from '../../../model/recording/default-recordings.ts'
+import {
+  TOUR_RECORDING,
+  TOUR_START_POS,
+  createPlaygroundRecording,
+} from '../../../model/recording/default-recordings.ts'
 import { isSameHistoryEntry } from './navigation.ts'
 import { parseRoute, routeToStoryPage } from './pages.ts'
 import { selectTourPrompt } from '../steps/step-machine.ts'
@@ -36,7 +40,7 @@ test('another page closes the opened member, and Reset keeps only the seed and t
     false,
     false,
   ])
-  expect(session.recording()).toEqual(SMALL.recording)
+  expect(session.recording()).toEqual(createPlaygroundRecording(SMALL.recording.seed, SMALL.recording.config))
 })
 
 test('the form reads and deletes keys, and reports when no member is running', async () => {

@@ -1,12 +1,7 @@
 import type { StoreApi } from 'zustand'
 
 import type { Pos } from '../../../model/position.ts'
-import {
-  DEFAULT_RECORDING,
-  hasSameSetup,
-  PLAYGROUND_START_POS,
-  TOUR_RECORDING,
-} from '../../../model/recording/default-recordings.ts'
+import { DEFAULT_RECORDING, hasSameSetup, PLAYGROUND_START_POS, createPlaygroundRecording } from '../../../model/recording/default-recordings.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import { FULL_DETAIL_LEVEL } from '../../../model/frames/layers.ts'
 import type { StoryUrlRef } from '../../../story/story-ref.ts'
@@ -40,7 +35,7 @@ export interface PageNavigator {
   storyParent(): PageSpec['storyParent']
   /** Plays a new run in the playground from `at`, as a new history entry. Resolves when the run is shown. */
   startRun(recording: Recording, at?: Pos): Promise<void>
-  /** Starts over with the current seed and settings, or with the default run after the tour or a private run. Back undoes it. */
+  /** Starts over with the current seed and settings, or with the default run after a private run. Back undoes it. */
   resetRun(): Promise<void>
 }
 
@@ -206,12 +201,8 @@ export function createPageNavigator(
       const { recording } = run
       if (recording === null) return
       showPage(PLAYGROUND_ROUTE, true)
-      const isPreset = hasSameSetup(recording, DEFAULT_RECORDING) || hasSameSetup(recording, TOUR_RECORDING)
-      const { version, seed, config } = recording
-      await play(
-        isPreset || isRunPrivate({ run }) ? DEFAULT_RECORDING : { version, seed, config, inputs: [] },
-        PLAYGROUND_START_POS,
-      )
+      const fresh = isRunPrivate({ run }) ? DEFAULT_RECORDING : createPlaygroundRecording(recording.seed, recording.config)
+      await play(fresh, PLAYGROUND_START_POS)
     },
   }
 }

@@ -21,7 +21,7 @@ import {
   DEFAULT_PANEL,
   type PanelId,
 } from '../store/app-state.ts'
-import { DEFAULT_RECORDING } from '../../../model/recording/default-recordings.ts'
+import { DEFAULT_RECORDING, createPlaygroundRecording } from '../../../model/recording/default-recordings.ts'
 import { changedSettings, applyClusterSetting } from '../../../model/recording/settings.ts'
 import { CLOSE_UPS } from '../../../model/frames/storage.ts'
 
@@ -57,6 +57,8 @@ export interface UrlHashParams {
   readonly members: number | null
   /** The `set.key=value` pairs, in URL order. */
   readonly settings: readonly (readonly [key: string, value: string])[]
+  /** Whether the new run begins with the playground's sample writes. */
+  readonly history: boolean
   readonly at: Pos | null
   /** With `inside` or a close-up, the selection names the member whose storage is shown. */
   readonly view: (typeof URL_VIEWS)[number] | null
@@ -98,6 +100,7 @@ export const EMPTY_URL_HASH_PARAMS: UrlHashParams = {
   seed: null,
   members: null,
   settings: [],
+  history: false,
   at: null,
   view: null,
   notation: false,
@@ -136,6 +139,7 @@ export function formatUrlHash(state: UrlHashParams): string {
   add('seed', state.seed)
   add('members', state.members)
   for (const [key, value] of state.settings) add(`set.${key}`, value)
+  if (state.history) add('history', 1)
   add('t', state.at === null ? null : formatPos(state.at))
   add('view', state.view)
   if (state.notation) add('notation', 1)
@@ -246,7 +250,7 @@ export function formatMomentUrlHash(
   })
 }
 
-/** Returns the shortest URL keys for a run. Without inputs it needs no recording: its seed and settings are enough. */
+/** Returns the shortest URL keys for a run. Without actions it needs no recording: its seed and settings are enough. */
 export function runToUrlFields(recording: Recording): Partial<UrlHashParams> {
   const { seed, config, inputs, typed } = recording
   const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other)
@@ -258,12 +262,15 @@ export function runToUrlFields(recording: Recording): Partial<UrlHashParams> {
   )
     return {}
   const members = config.initialCluster.length
-  if (inputs.length > 0) return { recording }
+  const history = inputs.length > 0
+  if (history && !isSame(inputs, createPlaygroundRecording(seed, config).inputs)) return { recording }
   let rebuilt = defaultAppClusterConfig(members, config.release)
   const settings = changedSettings(config, rebuilt)
   for (const [key, text] of settings) {
     const next = applyClusterSetting(rebuilt, key, text)
     if (next.ok) rebuilt = next.value
   }
-  return isSame(config, rebuilt) ? { release: config.release, seed, members, settings } : { recording }
+  return isSame(config, rebuilt)
+    ? { release: config.release, seed, members, settings, history }
+    : { recording }
 }

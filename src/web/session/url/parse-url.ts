@@ -3,12 +3,16 @@ import { ok, err, type Result } from '../../../base/result.ts'
 import { defaultAppClusterConfig, type ClusterConfig } from '../../../model/recording/config.ts'
 import { parseLinkFingerprint } from '../../../model/recording/link-fingerprint.ts'
 import { MAX_PLAYGROUND_MEMBERS } from '../../../model/recording/default-members.ts'
-import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../../../model/recording/default-recordings.ts'
+import {
+  DEFAULT_RECORDING,
+  PLAYGROUND_START_POS,
+  createPlaygroundRecording,
+} from '../../../model/recording/default-recordings.ts'
 import { MAX_RUN_MICROS, type Pos, parsePos } from '../../../model/position.ts'
 import { DEFAULT_RELEASE, parseRelease } from '../../../model/releases/releases.ts'
 import { decodeRecording } from '../../../model/recording/recording-link.ts'
 import { parseClusterConfig } from '../../../model/recording/recording-parse.ts'
-import { RECORDING_VERSION, type Recording } from '../../../model/recording/recording.ts'
+import type { Recording } from '../../../model/recording/recording.ts'
 import type { UrlError, UserError } from '../../../model/errors/user-error.ts'
 import { applyClusterSetting, validateClusterConfig } from '../../../model/recording/settings.ts'
 import {
@@ -136,7 +140,7 @@ export function resolveRunFromUrlHash(state: UrlHashParams): {
   }
   // Embeds and explicit seeds show the first election, and a story loads its own run.
   const isPlayground = state.embed === null && storyRefFromUrlHash(state) === null
-  const startsSettled = state.demo !== null || (isPlayground && !isCustom)
+  const startsSettled = state.demo !== null || (isPlayground && (!isCustom || state.history))
   const playground = state.embed?.playground
   const at = state.at ?? (startsSettled || playground !== undefined ? PLAYGROUND_START_POS : null)
   if (!isCustom) {
@@ -148,7 +152,7 @@ export function resolveRunFromUrlHash(state: UrlHashParams): {
     defaultAppClusterConfig(members ?? 5, release ?? DEFAULT_RELEASE),
     settings,
   )
-  const recording: Recording = { version: RECORDING_VERSION, seed: seed ?? 1, config, inputs: [] }
+  const recording = { ...createPlaygroundRecording(seed ?? 1, config), ...(!state.history && { inputs: [] }) }
   return { recording, at, warnings, errors: rejected }
 }
 
@@ -230,6 +234,7 @@ const KEY_PARSERS: Readonly<Record<string, KeyParser>> = {
   r: keyParser(decodeRecording, (draft, value) => (draft.recording = value)),
   t: keyParser(parsePosInRun, (draft, value) => (draft.at = value)),
   view: keyParser(oneOf(URL_VIEWS), (draft, value) => (draft.view = value)),
+  history: keyParser(oneOf(['0', '1']), (draft, value) => (draft.history = value === '1')),
   notation: keyParser(oneOf(['0', '1']), (draft, value) => (draft.notation = value === '1')),
   panel: keyParser(oneOf(PANEL_IDS), (draft, value) => (draft.panel = value)),
   select: keyParser(parseSelectionParam, (draft, value) => (draft.selection = value)),

@@ -27,11 +27,12 @@ test('a new cluster runs the chosen patch release, also when opened from its URL
   const parsed = parseClusterForm({ ...FORM, release: '3.5.12' })
   assert(parsed.ok, 'these settings go together')
   expect(parsed.value.config.release).toBe('3.5.12')
+  expect(hashFor(parsed.value)).toContain('history=1')
   expect(resolveRunFromUrlHash(parseUrlHash(hashFor(parsed.value)).state).recording).toEqual(parsed.value)
 })
 
 test('default settings are omitted from the URL', () => {
-  const parsed = parseClusterForm({ ...FORM, snapshotCount: '50', walSegmentBytes: '4096' })
+  const parsed = parseClusterForm({ ...FORM, workload: '1', snapshotCount: '50', walSegmentBytes: '4096' })
   assert(parsed.ok, 'the defaults are valid')
   expect(hashFor(parsed.value)).toBe(`v=1&release=${DEFAULT_RELEASE}&seed=12&members=5`)
 })

@@ -2,7 +2,7 @@ import { useId, useState, type ReactNode } from 'react'
 
 import { useT } from '../kit/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
-import { PLAYGROUND_START_POS } from '../../../model/recording/default-recordings.ts'
+import { PLAYGROUND_START_POS, createPlaygroundRecording } from '../../../model/recording/default-recordings.ts'
 import { START_POS } from '../../../model/position.ts'
 import {
   settingRange,
@@ -16,7 +16,7 @@ import styles from './NewClusterDialog.module.css'
 import { ok, err, type Result } from '../../../base/result.ts'
 import { configWithPaper } from '../../../model/raft-logs/config.ts'
 import { defaultAppClusterConfig, type ClusterConfig } from '../../../model/recording/config.ts'
-import { RECORDING_VERSION, type Recording } from '../../../model/recording/recording.ts'
+import type { Recording } from '../../../model/recording/recording.ts'
 import type { EtcdRelease } from '../../../model/releases/releases.ts'
 
 const SIZES = [1, 2, 3, 4, 5, 6, 7, 8, 9]
@@ -257,7 +257,7 @@ export function parseClusterForm(form: NewClusterFormValues): Result<Recording, 
     return err({ why: 'not-integer', field: 'seed', min: 0, max: MAX_RANDOM_SEED })
   // Each value is valid on its own, so the only possible conflict is an election timeout that is too short.
   if (validateClusterConfig(config) !== null) return err({ why: 'too-short', min: 5 * config.heartbeatMs })
-  return ok({ version: RECORDING_VERSION, seed: Number(form.seed), config, inputs: [] })
+  return ok(createPlaygroundRecording(Number(form.seed), config))
 }
 
 const MAX_RANDOM_SEED = 999_999_999
