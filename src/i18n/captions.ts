@@ -17,6 +17,7 @@ import { getIdleClusterStatus } from '../model/frames/idle-status.ts'
 import type { StepCaption, StepCaptionFacts } from '../model/steps/captions.ts'
 import type { SafetyRule } from '../model/recording/config.ts'
 import type { PlayedStory } from '../story/story.ts'
+import type { Consequence } from '../model/frames/consequence.ts'
 
 /** Returns the caption of a trace event in the given language, or null if the event has none. */
 export function formatEventCaption(event: TraceEvent, lang: Lang): readonly RichTextPart[] | null {
@@ -25,6 +26,19 @@ export function formatEventCaption(event: TraceEvent, lang: Lang): readonly Rich
     | EventCaptionTemplate<TraceEventKind>
     | undefined
   return template?.(asCaptionData(event)) ?? null
+}
+
+export function formatConsequence(consequence: Consequence, lang: Lang): readonly RichTextPart[] {
+  return getLanguagePack(lang).summaries.consequence(asCaptionData(consequence))
+}
+
+/** Returns the caption of `count` events of which `event` is the latest, or null if the event's own caption will do. */
+export function formatEventSeries(event: TraceEvent, count: number, lang: Lang): readonly RichTextPart[] | null {
+  const { summaries } = getLanguagePack(lang)
+  if (event.kind === 'vote' && event.reason === 'stale-log') return summaries.rejections(asCaptionData({ ...event, count }))
+  if (count === 1) return null
+  if (event.kind === 'client-sent') return summaries.writesSent(asCaptionData({ count }))
+  return event.kind === 'client-done' ? summaries.writesDone(asCaptionData({ ...event, count })) : null
 }
 
 /** Describes a completed user action for the undo line, such as `n2 crashed`. */

@@ -16,16 +16,7 @@ import type * as dialogs from './en/dialogs.ts'
 import type * as panels from './en/panels.ts'
 import type * as staticPages from './en/static-pages.ts'
 import type * as views from './en/views.ts'
-import type {
-  ExplainedClaimKind,
-  StorageTexts,
-  WhyCardTemplate,
-  WhyCardRuleText,
-  EventCaptionTemplate,
-  StateClaimTemplate,
-  StepCaptionTable,
-  UserActionTextsByKind,
-} from './text-part.ts'
+import type { ExplainedClaimKind, StorageTexts, WhyCardTemplate, WhyCardRuleText, EventCaptionTemplate, StateClaimTemplate, StepCaptionTable, UserActionTextsByKind, SummaryTexts } from './text-part.ts'
 import type { LocaleConventions, PhraseFormatters } from './phrases.ts'
 
 export type StartupCatalogs = typeof guide & typeof picture & typeof shell & typeof stage & typeof standalone
@@ -65,6 +56,7 @@ export interface StartupTexts extends CatalogsNamed<keyof StartupCatalogs> {
   readonly invariants: Readonly<Record<string, string>>
   readonly inputs: UserActionTextsByKind
   readonly storage: StorageTexts
+  readonly summaries: SummaryTexts
   readonly idleStatus: ClaimTemplates['idle']
 }
 

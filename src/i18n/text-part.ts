@@ -7,6 +7,7 @@ import type { Name } from '../model/name.ts'
 import type { Claim, ClaimOfKind } from '../model/claims/claim.ts'
 import type { ExplainableEventKind } from '../model/events/event-specs.ts'
 import type { StorageEventKind } from '../model/events/storage-topics.ts'
+import type { Consequence } from '../model/frames/consequence.ts'
 
 /**
  * A typed span of a caption, so that one caption can be rendered in color, with links, for screen readers or as plain
@@ -211,6 +212,14 @@ export type StorageTexts = {
     readonly caption: StateClaimTemplate<ClaimOfKind<K>>
   }
 } & Readonly<Record<'idle' | 'idleWal' | 'idleRevisions' | 'idleDb' | 'down', StateClaimTemplate<string>>>
+
+/** The captions that stand for a whole action, or for `count` events of which the given one is the latest. */
+export interface SummaryTexts {
+  readonly consequence: StateClaimTemplate<Consequence>
+  readonly rejections: StateClaimTemplate<TraceEventOf<'vote'> & { readonly count: number }>
+  readonly writesSent: StateClaimTemplate<{ readonly count: number }>
+  readonly writesDone: StateClaimTemplate<TraceEventOf<'client-done'> & { readonly count: number }>
+}
 
 /**
  * Claim kinds that have an explanation. Follower progress is explained from the current state (`sends`), not from the

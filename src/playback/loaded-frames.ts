@@ -3,11 +3,11 @@ import type { TraceEvent } from '../model/events/trace.ts'
 import { comparePos, type Pos, type SimMicros } from '../model/position.ts'
 import { partitionPoint } from '../base/partition-point.ts'
 import { PACING_HORIZON_MICROS } from '../model/frames/episode.ts'
+import { MAX_AUTO_SPEED } from './speed/target-speed.ts'
 
 const SECOND = 1_000_000
 /** Maximum speed, in simulated seconds per real second, at which the worker sends every step. */
 const MAX_UNBATCHED_SPEED = 2
-const MAX_AUTO_SPEED = 0.5
 /** A long caption is shown only if it is known to stay true for about this many real seconds. */
 const READING_SECONDS = 7
 

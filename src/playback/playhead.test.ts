@@ -3,7 +3,6 @@ import { expect, test } from 'vitest'
 import type { PacingSegment } from '../model/frames/episode.ts'
 import { atPhase, instantOf, phaseOf } from '../model/playhead-time.ts'
 import { posAtEndOfInstant, START_POS } from '../model/position.ts'
-import { DEFAULT_RECORDING } from '../model/recording/default-recordings.ts'
 import { Playhead } from './playhead.ts'
 
 const AT = 1_000_000
@@ -13,7 +12,7 @@ function playheadAtHold(): Playhead {
   const keyEvents = [{ event: { kind: 'truncated', at: AT }, holdMs: 2000, readMs: 0 }]
   const segment = { from: START_POS, to: null, episodes: [], leaderIntervals: [], keyEvents }
   const head = new Playhead()
-  head.updatePacing([segment as unknown as PacingSegment], DEFAULT_RECORDING, 'all')
+  head.updatePacing([segment as unknown as PacingSegment], 'all')
   head.jump(posAtEndOfInstant(AT))
   return head
 }

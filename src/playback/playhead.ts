@@ -2,7 +2,6 @@ import type { PacingSegment } from '../model/frames/episode.ts'
 import { buildPlaybackPacing, type PlaybackPacing } from './speed/pacing.ts'
 import { instantOf, afterHold, type PlayheadTime, atLastPhase, isMidInstant } from '../model/playhead-time.ts'
 import { END_OF_INSTANT_SEQ, type Pos, type SimMicros } from '../model/position.ts'
-import type { Recording } from '../model/recording/recording.ts'
 import type { PacingReason } from './speed/target-speed.ts'
 
 /** Simulated seconds per real second, or automatic pacing. */
@@ -38,7 +37,6 @@ export class Playhead {
   private seq = 0
   private pacing: PlaybackPacing | null = null
   private pacedBy: readonly PacingSegment[] | null = null
-  private pacedFor: Recording | null = null
   private holds: HoldKinds = 'none'
   private rested: SimMicros | null = null
   private userTempo = 1
@@ -120,14 +118,12 @@ export class Playhead {
   }
 
   /** Updates the automatic pacing from new segments. Cheap if nothing has changed. */
-  updatePacing(segments: readonly PacingSegment[], recording: Recording | null, holds: HoldKinds): void {
-    const isSame = segments === this.pacedBy && recording === this.pacedFor && holds === this.holds
-    if (recording === null || isSame) return
+  updatePacing(segments: readonly PacingSegment[], holds: HoldKinds): void {
+    if (segments === this.pacedBy && holds === this.holds) return
     this.holds = holds
     this.pacedBy = segments
-    this.pacedFor = recording
     const paced = holds === 'motion' ? segments.map(withoutReadingTime) : segments
-    this.pacing = segments.length === 0 ? null : buildPlaybackPacing(paced, recording, holds !== 'none')
+    this.pacing = segments.length === 0 ? null : buildPlaybackPacing(paced, holds !== 'none')
   }
 
   viewMs(at: PlayheadTime): number {

@@ -117,7 +117,7 @@ describe.each(VIEWS)('in $lang, with $inside open', ({ lang, inside }) => {
 
 describe.each(LANGS)('in %s', (lang) => {
   test.each([
-    ['a write', WRITE, null, ['client-sent', 'appended', 'committed', 'client-done']],
+    ['a write', WRITE, null, ['client-sent', 'committed', 'client-done']],
     ['a write inside', WRITE, LEADER, ['client-sent', 'written', 'synced', 'applied', 'db-committed']],
     ['a failover', FAILOVER, null, ['crashed', 'campaign', 'campaign', 'election']],
   ] as const)('%s keeps all of its captions, without a gap', (_, recording, inside, kinds) => {

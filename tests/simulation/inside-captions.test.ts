@@ -117,7 +117,7 @@ function playWrites(
   const run = new SeekableRun(recording, [])
   run.advance(posAtEndOfInstant(START + 3_000_000), () => undefined)
   const segments = run.segmentsFor({ member, focus: null })
-  const pacing = buildPlaybackPacing(segments, recording, true)
+  const pacing = buildPlaybackPacing(segments, true)
   const events = segments
     .slice(1)
     .flatMap(({ keyEvents, to }) => keyEvents.filter(({ event }) => event.at < (to?.at ?? Infinity)))

@@ -121,7 +121,7 @@ function paceRun(recording: Recording): PacedRun {
   const seekable = new SeekableRun(recording, [])
   seekable.moveTo(posAtEndOfInstant(END))
   const events = seekable.sim.trace.since(0)
-  const pacing = buildPlaybackPacing(seekable.segmentsFor(null), recording)
+  const pacing = buildPlaybackPacing(seekable.segmentsFor(null))
   const made = { seekable, events, pacing }
   pacedRuns.set(recording, made)
   return made
@@ -183,14 +183,14 @@ test.each(RUNS)('%s: each first election takes 4 to 8 real seconds, or less if i
 })
 
 test.each(Object.entries(SCRIPTS).filter(([name]) => name !== 'nothing is done'))(
-  '%s: each first write by the user takes 4 to 6 real seconds',
+  '%s: each first write by the user takes 3 to 6 real seconds',
   (_, recording) => {
     const run = paceRun(recording)
     const writes = firstEpisodes(run, 'write')
     expect(writes.length).toBeGreaterThan(0)
     for (const one of writes) {
       const taken = viewerSeconds(run, one.start, endOfEpisode(one))
-      expect(taken, `the one of ${one.start}`).toBeGreaterThan(4)
+      expect(taken, `the one of ${one.start}`).toBeGreaterThan(3)
       expect(taken, `the one of ${one.start}`).toBeLessThan(6)
     }
   },
@@ -205,8 +205,7 @@ test.each(RUNS)(
       const [left, lands] = [pacing.viewMs(event.at), pacing.viewMs(event.arrivesAt)]
       return lands - left >= MIN_VISIBLE_MS ? [left] : []
     })
-    const isIdle = (reason: PacingReason): boolean =>
-      reason === 'idle' || reason === 'leaderless' || reason === 'after-action'
+    const isIdle = (reason: PacingReason): boolean => reason === 'idle' || reason === 'leaderless'
     let from: SimMicros | null = null
     for (const piece of pacing.pieces) {
       if (!isIdle(piece.reason)) {
@@ -226,7 +225,7 @@ test.each(RUNS)('%s: the speed curve is the same after seeking back and continui
   const whole = paceRun(recording).pacing.pieces
   const seekable = new SeekableRun(recording, [])
   for (const at of [4, 2, 9, 1, 12]) seekable.moveTo(posAtEndOfInstant(at * SECOND))
-  const part = buildPlaybackPacing(seekable.segmentsFor(null), recording).pieces
+  const part = buildPlaybackPacing(seekable.segmentsFor(null)).pieces
   const until = 12 * SECOND - 1.1 * SECOND
   const known = (pieces: typeof whole) => pieces.filter(({ t1 }) => t1 <= until)
   expect(known(part).length).toBeGreaterThan(1)

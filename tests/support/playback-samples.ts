@@ -70,7 +70,7 @@ export function* samplePlayback(
   const head = new Playhead()
   head.jump(reset.pos)
   const segments = run.segmentsFor(opened)
-  head.updatePacing(segments, recording, speed === 'auto' ? 'all' : 'none')
+  head.updatePacing(segments, speed === 'auto' ? 'all' : 'none')
   const viewMs = (at: number): number => head.viewMs(at)
   for (; head.exact() < to; head.advance(stepMs, speed, to)) {
     state = applyPlayheadPos(state, head.pos())

@@ -36,6 +36,7 @@ export const clientCaptions = {
       case 'ok':
         if (isStreamingRequest(e.what)) return p`${b`${request} ended for ${client}.`} ${e.text}`
         if (!isKeyRequest(e.what)) return p`${b`${request} succeeded.`} The response has reached ${client}.`
+        if (e.what.verb === 'put') return p`${b`${request} succeeded.`} It is saved as revision ${e.revision}.`
         return e.what.verb === 'get'
           ? p`${b`${request} returned ${e.value === null ? 'no key' : codeTextPart(e.value)}.`} ${clientPart(e.client, true)} read revision ${e.what.revision || e.revision}.`
           : p`${b`${request} succeeded.`} The response tells ${client} that the store is at revision ${e.revision}.`
@@ -135,7 +136,7 @@ export const diskCaptions = {
   'snapshot-restored': (e) =>
     p`${b`${memberTextPart(e.member)} installs the snapshot at entry ${entryTextPart(e.index, e.term)}.`} It replaces the member’s log and its key-value store, which is now at revision ${e.revision}.`,
   'wal-cut': (e) =>
-    p`${b`${memberTextPart(e.member)} rotates its WAL.`} The last segment is full, so it opens ${codeTextPart(pathBaseName(e.path))}.`,
+    p`${b`${memberTextPart(e.member)} filled a WAL file and opened the next.`} Each member rotates its own files.`,
   purged: (e) =>
     p`${b`${memberTextPart(e.member)} purges ${codeTextPart(pathBaseName(e.path))}.`} Newer files have made it obsolete.`,
 } satisfies EventCaptionTable
@@ -144,7 +145,7 @@ export const networkCaptions = {
   partitioned: (e) => p`${b`The network is partitioned.`} It separates ${formatPartitionSides(e.groups)}.`,
   healed: () => p`${b`The network is healed.`} No link is cut anymore.`,
   'link-cut': (e) =>
-    p`${b`The link from ${memberTextPart(e.from)} to ${memberTextPart(e.to)} is cut.`} This affects only that direction.`,
+    p`${b`The link from ${memberTextPart(e.from)} to ${memberTextPart(e.to)} is cut.`}`,
   'link-restored': (e) =>
     e.stillPartitioned
       ? p`${b`The link from ${memberTextPart(e.from)} to ${memberTextPart(e.to)} is restored.`} The partition still separates them.`

@@ -251,7 +251,7 @@ function formatChangeReason(
 export const idleCaption: StateClaimTemplate<IdleClusterStatus> = (c) => {
   switch (c.state) {
     case 'no-quorum':
-      return p`${b`No majority: only ${c.running} of ${c.voters} ${pluralize(c.voters, 'voter', 'voters')} ${pluralize(c.running, 'is', 'are')} running.`} The quorum is ${c.quorum}, so the cluster cannot elect a leader or commit writes.`
+      return p`${b`No majority: ${c.running === 0 ? 'no voter is' : p`only ${c.running} of ${c.voters} voters ${pluralize(c.running, 'is', 'are')}`} running.`} The quorum is ${c.quorum}, so the cluster cannot elect a leader or commit writes.`
     case 'outdated-list':
       return p`${b`${memberTextPart(c.member)} still counts ${c.voters} voters, so it needs ${c.quorum} votes.`} Too few of them are running. It never learned that a later membership change was committed.`
     case 'apart':

@@ -189,10 +189,14 @@ export const why = {
   close: 'close',
   escape: 'Esc',
   undone: 'Undone: ',
-  whatThisIs:
-    'A complete etcd cluster runs in this tab. You see what it actually does, and no data leaves the tab.',
-  invite: (p: { member: string; touch: boolean }) =>
-    `${p.touch ? 'Tap' : 'Click'} ${p.member}’s power button`,
+  invite: ' Try to break the cluster.',
+  gestures: (p: { canSlash: boolean }) =>
+    `Press a power button to crash a member${p.canSlash ? ', or draw a line to split the network' : ''}.`,
+  bringBack: (p: { name: string }) => `Bring ${p.name} back`,
+  reconnect: 'Reconnect the members',
+  'replay.logs': 'Compare the logs',
+  'replay.wal': 'Watch it in the WAL',
+  'replay.revisions': 'Watch it in Revisions',
   events: 'Events',
   noEvents: 'Nothing has happened yet.',
   goThere: (p: { time: string }) => `Go to ${p.time}`,

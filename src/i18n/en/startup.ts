@@ -30,6 +30,7 @@ import * as picture from './picture.ts'
 import * as shell from './shell.ts'
 import * as stage from './stage.ts'
 import * as standalone from './standalone.ts'
+import { summaryTexts } from './summary-captions.ts'
 
 export const texts: StartupTexts = {
   ...guide,
@@ -61,5 +62,6 @@ export const texts: StartupTexts = {
     ...clientInputTexts,
   },
   storage: storageTexts,
+  summaries: summaryTexts,
   idleStatus: idleCaption,
 }

@@ -33,6 +33,7 @@ export const clientCaptions = {
       case 'ok':
         if (isStreamingRequest(e.what)) return p`${b`${client}的 ${request} 结束了。`}${e.text}`
         if (!isKeyRequest(e.what)) return p`${b`${request} 执行成功。`}${client}收到了响应。`
+        if (e.what.verb === 'put') return p`${b`${request} 执行成功。`}它保存为修订号 ${e.revision}。`
         return e.what.verb === 'get'
           ? p`${b`${request} ${e.value === null ? '没有找到这个键' : p`返回 ${codeTextPart(e.value)}`}。`}${client}读到的是修订号 ${e.what.revision || e.revision}。`
           : p`${b`${request} 执行成功。`}${client}收到了响应，修订号是 ${e.revision}。`
@@ -129,7 +130,7 @@ export const diskCaptions = {
   'snapshot-restored': (e) =>
     p`${b`${memberTextPart(e.member)} 安装了条目 ${entryTextPart(e.index, e.term)} 处的快照。`}快照替换了它的日志和键值存储，现在的修订号是 ${e.revision}。`,
   'wal-cut': (e) =>
-    p`${b`${memberTextPart(e.member)} 切分 WAL。`}上一段已写满，它新开了 ${codeTextPart(pathBaseName(e.path))}。`,
+    p`${b`${memberTextPart(e.member)} 写满了一个 WAL 文件，新开了下一个。`}每个成员各自切分自己的日志文件。`,
   purged: (e) =>
     p`${b`${memberTextPart(e.member)} 清理了 ${codeTextPart(pathBaseName(e.path))}。`}有了更新的文件，它已经没用了。`,
 } satisfies EventCaptionTable
@@ -138,7 +139,7 @@ export const networkCaptions = {
   partitioned: (e) => p`${b`发生网络分区。`}${formatPartitionSides(e.groups)}。`,
   healed: () => p`${b`网络已恢复。`}所有链路都通了。`,
   'link-cut': (e) =>
-    p`${b`从 ${memberTextPart(e.from)} 到 ${memberTextPart(e.to)} 的链路断开了。`}只影响这一个方向。`,
+    p`${b`从 ${memberTextPart(e.from)} 到 ${memberTextPart(e.to)} 的链路断开了。`}`,
   'link-restored': (e) =>
     e.stillPartitioned
       ? p`${b`从 ${memberTextPart(e.from)} 到 ${memberTextPart(e.to)} 的链路已恢复。`}但它们之间仍隔着网络分区。`

@@ -232,7 +232,7 @@ function formatChangeReason(
 export const idleCaption: StateClaimTemplate<IdleClusterStatus> = (c) => {
   switch (c.state) {
     case 'no-quorum':
-      return p`${b`不够过半：${c.voters} 个投票成员中只有 ${c.running} 个在运行。`}法定人数是 ${c.quorum}，集群无法选出领导者，也无法提交写入。`
+      return p`${b`不够过半：${c.running === 0 ? '没有投票成员' : p`${c.voters} 个投票成员中只有 ${c.running} 个`}在运行。`}法定人数是 ${c.quorum}，集群无法选出领导者，也无法提交写入。`
     case 'outdated-list':
       return p`${b`${memberTextPart(c.member)} 仍然按 ${c.voters} 个投票成员计算，需要 ${c.quorum} 票。`}其中在运行的不够。它一直不知道后来的成员变更已经提交。`
     case 'apart':

@@ -25,7 +25,8 @@ export type SlowMotionEpisodeKind =
  * (docs/pacing.md).
  */
 export interface SlowMotionEpisode {
-  readonly kind: SlowMotionEpisodeKind
+  /** A `heartbeat` is the flight of one round of heartbeats, which only shapes the idle speed. */
+  readonly kind: SlowMotionEpisodeKind | 'heartbeat'
   readonly start: SimMicros
   /** The end time, or null while unknown, in which case it counts as 1 s after the start. */
   readonly end: SimMicros | null
@@ -37,7 +38,7 @@ export interface SlowMotionEpisode {
   /** Whether this is the run's first election. For a write, `byUser` says whether the user sent it. */
   readonly first: boolean
   readonly byUser: boolean
-  /** For a write that continues a burst, the time since the previous one. */
+  /** For a write that continues a planned burst, the time since the previous one. */
   readonly burstGap?: SimMicros
   /** Playback microseconds that replace the budget for the episode's kind. It then does not count as a repeat. */
   readonly budget?: number
@@ -56,7 +57,7 @@ export interface PacingSegment {
   readonly episodes: readonly SlowMotionEpisode[]
   /** The key events from the instant of `from` on, in trace order. */
   readonly keyEvents: readonly KeyEvent[]
-  /** Intervals [from, to) in which a leader hears from a quorum. The last may be open-ended (`to` is null). */
+  /** Intervals [from, to) in which a leader hears from a quorum and no timeout is due. The last may be open-ended (`to` is null). */
   readonly leaderIntervals: readonly { readonly from: SimMicros; readonly to: SimMicros | null }[]
 }
 
@@ -67,6 +68,8 @@ export interface KeyEvent {
   readonly holdMs: number
   /** The minimum playback ms between this event and the next key event. The hold is extended to reach it. */
   readonly readMs: number
+  /** Set if the event is the latest of several that share one caption: quick writes, or the rejections of one campaign. */
+  readonly count?: number
   /**
    * Set if this is a key event only inside `member`. `parts` are the quadrants that its caption is about. A narrow stage
    * shows the half that has the last of them. `request` is the user's request that the event serves, if any.

@@ -1,5 +1,5 @@
 import { assert } from '../../base/assert.ts'
-import type { SlowMotionEpisode, SlowMotionEpisodeKind } from '../../model/frames/episode.ts'
+import type { SlowMotionEpisode } from '../../model/frames/episode.ts'
 import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
@@ -15,15 +15,15 @@ export class SlowMotionEpisodeList {
 
   /** Starts an episode at `event` and returns its index, for use with `close`. Leaves out endless repeats. */
   open(
-    kind: SlowMotionEpisodeKind,
+    kind: SlowMotionEpisode['kind'],
     event: TraceEvent,
     root: number,
     member: Name | null,
     {
       byUser = false,
-      burstGap = null,
+      burstGap,
       budget,
-    }: { readonly byUser?: boolean; readonly burstGap?: SimMicros | null; readonly budget?: number } = {},
+    }: { readonly byUser?: boolean; readonly burstGap?: SimMicros; readonly budget?: number } = {},
   ): number {
     if (!byUser && !this.repeats.admit(kind)) return OMITTED_EPISODE
     const first = kind === 'election' && !this.electionSeen
@@ -37,7 +37,7 @@ export class SlowMotionEpisodeList {
       member,
       first,
       byUser,
-      ...(burstGap !== null && { burstGap }),
+      ...(burstGap !== undefined && { burstGap }),
       ...(budget !== undefined && { budget }),
     })
     return this.list.length - 1

@@ -67,7 +67,7 @@ test('the first election takes 4 to 8 seconds of playback', () => {
       keyEvents: builder.keyEvents(),
       leaderIntervals: builder.leaderIntervals(),
     }
-    const pacing = buildPlaybackPacing([segment], recording)
+    const pacing = buildPlaybackPacing([segment])
     const [election] = kinds('election')
     const took = pacing.viewMs(election?.end ?? 0) - pacing.viewMs(election?.start ?? 0)
     expect(took).toBeGreaterThan(4000)
@@ -105,18 +105,17 @@ test('a write lasts from request to reply, or 300 ms if there is no reply', () =
   expect(unanswered).toMatchObject({ start: 9 * SECOND, end: 9 * SECOND + 300_000 })
 })
 
-test('an isolated leader’s interval ends when it stops hearing a quorum, and its step-down is an episode', () => {
+test('an isolated leader’s interval ends with the partition, and its step-down is an episode', () => {
   const leader = leaderOf(recordingOf([]), 4 * SECOND)
   const rest = ['n1', 'n2', 'n3'].filter((name) => name !== leader)
   const cut = { kind: 'partition', groups: [[leader], rest] } as const
   const { builder, kinds } = watch(recordingOf([[4 * SECOND, cut]]), 8 * SECOND)
   expect(kinds('step-down')).toMatchObject([{ member: leader }])
   const [first] = builder.leaderIntervals()
-  expect(first?.to).toBeGreaterThan(4 * SECOND)
-  expect(first?.to).toBeLessThan(4.5 * SECOND)
+  expect(first?.to).toBe(4 * SECOND)
 })
 
-test('rejections of a stale candidate share the causal root of its election', () => {
+test('rejections of a stale candidate do not nest in its election', () => {
   const leader = leaderOf(recordingOf([]), 4 * SECOND)
   const stale = ['n1', 'n2', 'n3'].find((name) => name !== leader) ?? ''
   const others = ['n1', 'n2', 'n3'].filter((name) => name !== stale)
@@ -133,7 +132,7 @@ test('rejections of a stale candidate share the causal root of its election', ()
   const rejections = kinds('rejection')
   expect(rejections.length).toBeGreaterThan(0)
   const roots = new Set(kinds('election').map(({ root }) => root))
-  expect(rejections.some(({ root }) => roots.has(root))).toBe(true)
+  expect(rejections.some(({ id, root }) => root === id && !roots.has(root))).toBe(true)
 })
 
 test('a cloned builder continues independently of the original', () => {

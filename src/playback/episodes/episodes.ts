@@ -17,7 +17,9 @@ const MAX_WRITE_MICROS: SimMicros = 300_000
 /** A remote client's request is isolated if that client has sent no other for this long. */
 const ISOLATION_MICROS: SimMicros = 2_000_000
 /** The playback time of an isolated request, which is that of the user's own. */
-const ISOLATED_REQUEST_BUDGET = 5_000_000
+const ISOLATED_REQUEST_BUDGET = 3_800_000
+/** The playback time of a write that the user sends soon after another. */
+const QUICK_WRITE_BUDGET = 2_500_000
 /** The length given to episodes for instantaneous events. */
 const INSTANT_MICROS: SimMicros = 5000
 
@@ -43,12 +45,15 @@ export class SlowMotionEpisodeBuilder {
   private leaderTracker: LeaderIntervalTracker
   private keyTracker = new KeyEventTracker()
   private latestPut: LatestPut = null
+  private lastHeartbeatAt: SimMicros = -1
   private writes = new Map<number, { index: number; until: SimMicros }>()
   /**
    * In-flight messages that are episodes themselves (rejection, leadership transfer, snapshot), mapped to their episode
    * index.
    */
   private flights = new Map<number, number>()
+  /** The voters that have found a candidate's log stale, until they have sent their response. */
+  private staleRejecters = new Set<Name>()
   private truncations = new Map<Name, number>()
   /** The time of each remote client's latest request. */
   private lastRequestAt = new Map<Name, SimMicros>()
@@ -77,9 +82,11 @@ export class SlowMotionEpisodeBuilder {
     if (event.kind === 'input') this.list.repeats.reset()
     this.leaderTracker.observe(event)
     this.latestPut = trackLatestPut(this.latestPut, event)
-    const burstGap = this.burstGapAt(event)
-    if (burstGap === null) this.keyTracker.observe(abridgeEvent(event))
-    else if (burstGap === 0) this.keyTracker.forgetUserRequests()
+    const burst = this.burstAt(event)
+    if (burst === null) this.keyTracker.observe(abridgeEvent(event))
+    else if (burst.gap === 0) this.keyTracker.forgetUserRequests()
+    else if (!burst.isPlanned && event.kind === 'client-sent' && event.byUser)
+      this.keyTracker.continueBurst(abridgeEvent(event))
     this.elections.observe(event, root)
     this.observeOthers(event, root)
   }
@@ -105,8 +112,10 @@ export class SlowMotionEpisodeBuilder {
     copy.leaderTracker = this.leaderTracker.clone()
     copy.keyTracker = this.keyTracker.clone()
     copy.latestPut = this.latestPut
+    copy.lastHeartbeatAt = this.lastHeartbeatAt
     copy.writes = new Map(this.writes)
     copy.flights = new Map(this.flights)
+    copy.staleRejecters = new Set(this.staleRejecters)
     copy.truncations = new Map(this.truncations)
     copy.replays = new Map(this.replays)
     copy.lastRequestAt = new Map(this.lastRequestAt)
@@ -133,10 +142,19 @@ export class SlowMotionEpisodeBuilder {
     return gap >= ISOLATION_MICROS
   }
 
-  /** For the input or the request of a put that continues a burst, returns the time since the previous put. Otherwise null. */
-  private burstGapAt(event: TraceEvent): SimMicros | null {
-    const isAction = event.kind === 'input' || (event.kind === 'client-sent' && event.byUser)
-    return isAction && this.latestPut?.at === event.at ? this.latestPut.gap : null
+  /** Returns the burst that an event continues, if it is the input or the request of such a put. Otherwise null. */
+  private burstAt(event: TraceEvent): Burst | null {
+    const isAction = event.kind === 'input' || event.kind === 'client-sent'
+    return isAction && this.latestPut?.at === event.at ? this.latestPut.burst : null
+  }
+
+  /** Adds an episode for a round of heartbeats, unless they take so long that they can be seen anyway. */
+  private observeHeartbeat(event: TraceEventOf<'sent'>, root: number): void {
+    const { latencyMs, jitterMs, heartbeatMs } = this.config
+    const flightMs = latencyMs + jitterMs / 2
+    if (event.at === this.lastHeartbeatAt || flightMs > heartbeatMs / 2) return
+    this.lastHeartbeatAt = event.at
+    this.list.close(this.list.open('heartbeat', event, root, event.from), event.at + 1000 * flightMs)
   }
 
   private observeOthers(event: TraceEvent, root: number): void {
@@ -155,9 +173,11 @@ export class SlowMotionEpisodeBuilder {
         this.end(this.replays, event.member, event.at)
         return
       case 'client-sent': {
+        const burst = this.burstAt(event)
         const index = this.list.open('write', event, root, event.to, {
           byUser: event.byUser,
-          burstGap: this.burstGapAt(event),
+          ...(burst?.isPlanned === true && { burstGap: burst.gap }),
+          ...(burst?.isPlanned === false && event.byUser && { budget: QUICK_WRITE_BUDGET }),
         })
         this.writes.set(event.request, { index, until: event.at + MAX_WRITE_MICROS })
         return
@@ -169,10 +189,17 @@ export class SlowMotionEpisodeBuilder {
         return
       }
       case 'sent': {
+        if (event.type === 'MsgHeartbeat' && !event.reads) return this.observeHeartbeat(event, root)
         const kind = flightKind(event)
-        if (kind !== null) this.flights.set(event.msg, this.list.open(kind, event, root, event.from))
+        // The rejection of a stale log is worth its own time, so it does not nest in the election.
+        const isStale = event.reject && this.staleRejecters.delete(event.from)
+        if (kind !== null)
+          this.flights.set(event.msg, this.list.open(kind, event, isStale ? event.id : root, event.from))
         return
       }
+      case 'vote':
+        if (event.reason === 'stale-log') this.staleRejecters.add(event.member)
+        return
       case 'received':
       case 'dropped':
         this.end(this.flights, event.msg, event.at)
@@ -224,15 +251,23 @@ function flightKind({
 /** A put that an input sends at most this long after another one continues a burst. */
 const MAX_BURST_GAP_MICROS: SimMicros = 100_000
 
-/** The latest input, if it is a put. `gap` is the time since the put before it if they form a burst, and otherwise null. */
-type LatestPut = { readonly at: SimMicros; readonly gap: SimMicros | null } | null
+interface Burst {
+  /** The time since the previous put. */
+  readonly gap: SimMicros
+  /** Whether two of its puts went together, as those of a plan do and a user's clicks do not. */
+  readonly isPlanned: boolean
+}
+
+/** The latest input, if it is a put, and the burst that it continues. */
+type LatestPut = { readonly at: SimMicros; readonly burst: Burst | null } | null
 
 /** Returns the latest put after an event. */
 function trackLatestPut(latest: LatestPut, event: TraceEvent): LatestPut {
   if (event.kind !== 'input') return latest
   if (event.input.kind !== 'client' || event.input.request.verb !== 'put') return null
   const gap = event.at - (latest?.at ?? -Infinity)
-  return { at: event.at, gap: gap <= MAX_BURST_GAP_MICROS ? gap : null }
+  const isPlanned = gap === 0 || latest?.burst?.isPlanned === true
+  return { at: event.at, burst: gap <= MAX_BURST_GAP_MICROS ? { gap, isPlanned } : null }
 }
 
 const CHUNK = 4096

@@ -2,53 +2,12 @@ import { getCaptionPriority } from '../../model/events/event-display.ts'
 import type { CaptionPriority } from '../../model/events/event-spec.ts'
 import type { TraceEvent, TraceEventKind, TraceEventOf } from '../../model/events/trace.ts'
 import type { Name } from '../../model/name.ts'
-import type { OpenedMember } from '../../model/frames/storage.ts'
 import { RepeatLimit } from './episode-list.ts'
-import { adaptHoldToCloseUp, StorageKeyEventTracker } from './storage-key-events.ts'
+import { StorageKeyEventTracker } from './storage-key-events.ts'
 import type { KeyEvent } from '../../model/frames/episode.ts'
-
-/** Returns the key events for one view: the inside of a member, or with null the cluster. */
-export function selectKeyEvents(all: readonly KeyEvent[], opened: OpenedMember | null): readonly KeyEvent[] {
-  const own = all.filter(
-    ({ inside }) =>
-      inside === undefined ||
-      (opened !== null &&
-        (inside.member ?? opened.member) === opened.member &&
-        (inside.onlyIn?.some((focus) => focus === opened.focus) ?? true)),
-  )
-  if (opened === null) return own
-  const { member, focus } = opened
-  const shown = new Set(own.map(({ inside }) => inside?.request))
-  const distinct = own.filter(
-    ({ event, inside }) => inside !== undefined || !isShownInside(event, member, shown),
-  )
-  if (focus === null) return distinct
-  return distinct.flatMap((keyEvent) => {
-    // A close-up has no callouts, so it does not hold for the cluster's decisions.
-    if (keyEvent.inside === undefined) return { ...keyEvent, holdMs: 0 }
-    const holdMs = adaptHoldToCloseUp(keyEvent.event, keyEvent.holdMs, focus)
-    return holdMs === null ? [] : { ...keyEvent, holdMs }
-  })
-}
-
-/** Returns whether a member's storage events make a key event of the cluster redundant. They serve the requests `shown`. */
-function isShownInside(event: TraceEvent, member: Name, shown: ReadonlySet<number | undefined>): boolean {
-  switch (event.kind) {
-    case 'appended':
-    case 'committed':
-    case 'compacted':
-      return true
-    case 'defragmented':
-      return event.member === member
-    case 'client-done':
-      return (
-        event.status === 'ok' &&
-        (shown.has(event.request) || ['compaction', 'defragment'].includes(event.what.verb))
-      )
-    default:
-      return false
-  }
-}
+import type { SimInputKind } from '../../model/input/input.ts'
+import { isMemberChange } from '../../model/input/client-request.ts'
+import type { SimMicros } from '../../model/position.ts'
 
 /** How an event is timed the first time that its `group` occurs after a user action. */
 interface Timing extends Omit<KeyEvent, 'event'> {
@@ -66,7 +25,11 @@ const READ_WRITE_STAGE_MS: { readonly [K in TraceEventKind]?: number } = {
   synced: 2550,
   applied: 3600,
 }
+/** Enough for the second line too, which says why a stale log is rejected. */
+const READ_REJECTIONS_MS = 5000
 const BRIEF_HOLD_MS = 700
+/** Members that campaign, vote, rotate their WAL or take a snapshot within this time of each other do so in one round. */
+const SAME_ROUND_MICROS = 60_000
 /** After this many events of a group, further ones are not key events, so that a stuck cluster does not stutter. */
 const MAX_OCCURRENCES = 3
 const KEY_PRIORITIES: ReadonlySet<CaptionPriority | null> = new Set<CaptionPriority>([
@@ -77,14 +40,34 @@ const KEY_PRIORITIES: ReadonlySet<CaptionPriority | null> = new Set<CaptionPrior
   'change',
 ])
 
+/** The inputs that start a new story, so that the success of an earlier request is no longer news. */
+const SUPERSEDING_INPUTS: ReadonlySet<SimInputKind> = new Set<SimInputKind>([
+  'client',
+  'crash',
+  'pause',
+  'stop',
+  'cut',
+  'partition',
+])
+
 /** Consumes a run's trace events in order to find its key events. Clones are independent. */
 export class KeyEventTracker {
   private found: KeyEvent[] = []
   /** The number of events in each group since the last user action. */
   private counts = new Map<string, number>()
   private userRequests = new Set<number>()
-  /** The indexes of uncommitted entries that hold a user's write or a membership change. */
-  private watchedEntries = new Set<number>()
+  /** The open requests of the latest action, and how many that action has sent and completed in all. */
+  private latestRequests = new Set<number>()
+  private requestCounts = { sent: 0, succeeded: 0 }
+  /** The uncommitted entries that hold a user's write or a membership change: the request for each index, or 0 for a change. */
+  private watchedEntries = new Map<number, number>()
+  /** The number of voters that have rejected each candidate's stale log in its latest campaign. */
+  private rejections = new Map<Name, number>()
+  /** When any member last had each kind of event that comes in rounds, by `roundOf`. */
+  private roundAt = new Map<string, SimMicros>()
+  private leader: Name | null = null
+  /** Whether the leader's latest entries are a client's writes, and not housekeeping. */
+  private isWriting = false
   private campaigns = new Map<Name, { readonly term: number; readonly pre: boolean }>()
   /** The members that have rejected an append because their log is empty, until they catch up. */
   private newcomers = new Set<Name>()
@@ -99,6 +82,7 @@ export class KeyEventTracker {
       this.found.push({ event, holdMs, readMs: READ_WRITE_STAGE_MS[event.kind] ?? 0, inside })
     }
     if (event.kind === 'input') this.counts.clear()
+    if (this.mergeRepeat(event)) return this.track(event)
     const timing = this.timingOf(event)
     this.track(event)
     if (timing === null) return
@@ -114,12 +98,21 @@ export class KeyEventTracker {
     this.counts.clear()
     this.storage.resetRepeats()
     this.userRequests.add(event.request)
+    this.latestRequests.add(event.request)
     this.found.push({ event, holdMs: 0, readMs: READ_ACTION_MS })
+  }
+
+  /** Observes a write that the user has sent soon after another. The writes of such a burst share their captions. */
+  continueBurst(event: TraceEventOf<'client-sent'>): void {
+    this.latestRequests.add(event.request)
+    this.requestCounts = { ...this.requestCounts, sent: this.requestCounts.sent + 1 }
+    this.found.push({ event, holdMs: 0, readMs: 0, count: this.requestCounts.sent })
   }
 
   /** Gives the user's open requests no further key events. */
   forgetUserRequests(): void {
     this.userRequests.clear()
+    this.latestRequests.clear()
   }
 
   /** Returns the key events in trace order. */
@@ -132,7 +125,13 @@ export class KeyEventTracker {
     copy.found = [...this.found]
     copy.counts = new Map(this.counts)
     copy.userRequests = new Set(this.userRequests)
-    copy.watchedEntries = new Set(this.watchedEntries)
+    copy.latestRequests = new Set(this.latestRequests)
+    copy.requestCounts = this.requestCounts
+    copy.watchedEntries = new Map(this.watchedEntries)
+    copy.rejections = new Map(this.rejections)
+    copy.roundAt = new Map(this.roundAt)
+    copy.leader = this.leader
+    copy.isWriting = this.isWriting
     copy.campaigns = new Map(this.campaigns)
     copy.newcomers = new Set(this.newcomers)
     copy.storage = this.storage.clone()
@@ -140,17 +139,39 @@ export class KeyEventTracker {
     return copy
   }
 
+  /** Records an event that shares its caption with earlier ones, and returns whether it is one. */
+  private mergeRepeat(event: TraceEvent): boolean {
+    if (event.kind === 'client-done' && this.requestCounts.sent > 1 && event.status === 'ok') {
+      if (!this.latestRequests.has(event.request)) return false
+      const count = this.requestCounts.succeeded + 1
+      // Only the last response is captioned.
+      if (this.latestRequests.size === 1) this.found.push({ event, holdMs: 0, readMs: READ_MS, count })
+      return true
+    }
+    if (event.kind !== 'vote' || event.reason !== 'stale-log') return false
+    const count = (this.rejections.get(event.candidate) ?? 0) + 1
+    if (count === 1) return false
+    const previous = this.found.findLast(
+      ({ event: one, inside }) => one.kind === 'vote' && inside === undefined,
+    )
+    const repeats = this.counts.get('stale-log') ?? 0
+    if (previous?.count !== undefined && event.at - previous.event.at < SAME_ROUND_MICROS)
+      this.found.splice(this.found.lastIndexOf(previous), 1)
+    if (repeats <= MAX_OCCURRENCES)
+      this.found.push({ event, holdMs: 0, readMs: repeats === 1 ? READ_REJECTIONS_MS : READ_MS, count })
+    return true
+  }
+
   private timingOf(event: TraceEvent): Timing | null {
     switch (event.kind) {
       case 'vote':
-        if (event.reason === 'stale-log') return decision('stale-log', 3500)
-        // Other rejections are routine in an election, so only the first one is shown.
-        return !event.granted && !this.counts.has('vote') && this.isCampaigning(event)
-          ? decision('vote', 1200)
-          : null
+        if (event.reason === 'stale-log') return decision('stale-log', 2500)
+        // Only the first other rejection is shown. Without a leader, that of a pre-vote is just a race between timers.
+        if (event.granted || this.counts.has('vote') || (event.pre && this.leader === null)) return null
+        return this.isCampaigning(event) ? decision('vote', 1200) : null
       case 'append-rejected':
         // A new member has an empty log, so its catch-up always starts with a rejection.
-        return event.hint.index === 0 ? decision('catch-up', BRIEF_HOLD_MS) : decision(event.kind, 3500)
+        return event.hint.index === 0 ? decision('catch-up', BRIEF_HOLD_MS) : decision(event.kind, 2500)
       case 'progress':
         return event.state === 'StateReplicate' && this.newcomers.has(event.peer)
           ? caption('caught up', 2500)
@@ -159,26 +180,36 @@ export class KeyEventTracker {
         return decision(event.kind, 3500)
       case 'member-change-rejected':
         return decision(event.kind, 6000)
-      case 'committed':
-        return event.leads &&
-          [...this.watchedEntries].some((index) => index >= event.from && index <= event.to)
-          ? decision(event.kind, 2000)
-          : null
+      case 'committed': {
+        const isWatched = ([index, request]: readonly [number, number]): boolean =>
+          index >= event.from && index <= event.to && (request === 0 || this.isOnlyRequest(request))
+        return event.leads && [...this.watchedEntries].some(isWatched) ? decision(event.kind, 800) : null
+      }
+      case 'wal-cut':
+      case 'snapshot-saved':
+        return this.isWriting && this.isFirstOfRound(event) ? caption(event.kind, 0) : null
       case 'input':
         return caption(event.kind, READ_ACTION_MS)
       case 'client-sent':
         return event.byUser ? caption(event.kind, READ_ACTION_MS) : null
-      case 'appended':
-        return event.own && event.entries.some(({ asked }) => this.userRequests.has(asked?.request ?? 0))
-          ? caption(event.kind)
-          : null
       case 'client-done':
+        // A membership change is captioned when it takes effect.
+        if (event.status === 'ok')
+          return this.latestRequests.has(event.request) && !isMemberChange(event.what)
+            ? caption(event.kind)
+            : null
+        return this.isOpen(event.request) ? caption(event.kind) : null
       case 'proposal-dropped':
-        return this.userRequests.has(event.request) ? caption(event.kind) : null
+        return this.isOpen(event.request) ? caption(event.kind) : null
       case 'campaign':
-        return caption(`campaign ${event.type}`, READ_CAMPAIGN_MS)
+        // Rivals that time out together are drawn, but only the first is captioned.
+        return this.isFirstOfRound(event) ? caption(`campaign ${event.type}`, READ_CAMPAIGN_MS) : null
       case 'election':
-        if (event.result === 'lost') return caption('election lost')
+        // A stale candidate's rejections have their own caption, and a rival that is still running is better news.
+        if (event.result === 'lost')
+          return this.rejections.has(event.member) || this.campaigns.size > 1
+            ? null
+            : caption('election lost')
         // A won pre-vote is captioned by the campaign that it starts. A new leader is never a repeat.
         return event.pre ? null : caption(`leader ${event.term}`)
       case 'started':
@@ -194,6 +225,19 @@ export class KeyEventTracker {
     }
   }
 
+  private isFirstOfRound(event: TraceEvent): boolean {
+    return event.at - (this.roundAt.get(roundOf(event)) ?? -Infinity) > SAME_ROUND_MICROS
+  }
+
+  private isOpen(request: number): boolean {
+    return this.userRequests.has(request) || this.latestRequests.has(request)
+  }
+
+  /** Returns whether the latest action consists of this request alone. */
+  private isOnlyRequest(request: number): boolean {
+    return this.latestRequests.has(request) && this.requestCounts.sent <= 1
+  }
+
   private isCampaigning({ candidate, term, pre }: TraceEventOf<'vote'>): boolean {
     const campaign = this.campaigns.get(candidate)
     return campaign?.term === term && campaign.pre === pre
@@ -201,21 +245,49 @@ export class KeyEventTracker {
 
   private track(event: TraceEvent): void {
     switch (event.kind) {
+      case 'input':
+        this.roundAt.clear()
+        if (!SUPERSEDING_INPUTS.has(event.input.kind)) return
+        this.latestRequests.clear()
+        this.requestCounts = { sent: 0, succeeded: 0 }
+        return
       case 'client-sent':
-        if (event.byUser) this.userRequests.add(event.request)
+        if (!event.byUser) return
+        this.userRequests.add(event.request)
+        this.latestRequests.add(event.request)
+        this.requestCounts = { sent: 1, succeeded: 0 }
         return
       case 'client-done':
         this.userRequests.delete(event.request)
+        if (this.latestRequests.delete(event.request) && event.status === 'ok')
+          this.requestCounts = { ...this.requestCounts, succeeded: this.requestCounts.succeeded + 1 }
         return
       case 'appended':
+        if (event.own)
+          this.isWriting = event.entries.some(
+            ({ kind, asked }) => asked !== undefined && kind !== 'conf-change',
+          )
         for (const { index, kind, asked } of event.own ? event.entries : []) {
-          if (kind === 'conf-change' || this.userRequests.has(asked?.request ?? 0))
-            this.watchedEntries.add(index)
+          if (kind === 'conf-change') this.watchedEntries.set(index, 0)
+          else if (asked !== undefined && this.latestRequests.has(asked.request))
+            this.watchedEntries.set(index, asked.request)
           else this.watchedEntries.delete(index)
         }
         return
       case 'committed':
-        for (const index of this.watchedEntries) if (index <= event.to) this.watchedEntries.delete(index)
+        for (const index of this.watchedEntries.keys())
+          if (index <= event.to) this.watchedEntries.delete(index)
+        return
+      case 'wal-cut':
+      case 'snapshot-saved':
+        this.roundAt.set(roundOf(event), event.at)
+        return
+      case 'election':
+        if (event.result === 'won' && !event.pre) this.leader = event.member
+        return
+      case 'vote':
+        if (event.reason === 'stale-log')
+          this.rejections.set(event.candidate, (this.rejections.get(event.candidate) ?? 0) + 1)
         return
       case 'append-rejected':
         if (event.hint.index === 0) this.newcomers.add(event.member)
@@ -224,13 +296,17 @@ export class KeyEventTracker {
         if (event.state === 'StateReplicate') this.newcomers.delete(event.peer)
         return
       case 'campaign':
+        this.roundAt.set(roundOf(event), event.at)
+        this.rejections.delete(event.member)
         this.campaigns.set(event.member, { term: event.term, pre: event.type === 'pre' })
         return
       case 'role':
+        if (event.from === 'leader' && event.member === this.leader) this.leader = null
         if (event.to === 'leader' || event.to === 'follower') this.campaigns.delete(event.member)
         return
       case 'crashed':
       case 'stopped':
+        if (event.member === this.leader) this.leader = null
         this.campaigns.delete(event.member)
         return
       default:
@@ -250,6 +326,10 @@ export function groupByInstant(
     else last.push(key)
   }
   return groups
+}
+
+function roundOf(event: TraceEvent): string {
+  return event.kind === 'campaign' ? event.type : event.kind
 }
 
 function decision(group: string, holdMs: number): Timing {

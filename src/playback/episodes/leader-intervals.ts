@@ -13,7 +13,7 @@ const MISSED_HEARTBEATS = 3
 
 /**
  * Tracks the intervals in which a leader is in contact with a quorum: from its election for as long as responses keep
- * arriving.
+ * arriving. A follower that is cut off from it interrupts an interval until a timer runs out, so playback skips that wait.
  */
 export class LeaderIntervalTracker {
   private readonly window: SimMicros
@@ -26,6 +26,8 @@ export class LeaderIntervalTracker {
   private lastResponseAt = new Map<Name, SimMicros>()
   /** The time at which the current interval ends unless more responses arrive. */
   private until: SimMicros = 0
+  /** The time by which a follower that was cut off has timed out, or 0 once one has. */
+  private timeoutDueBy: SimMicros = 0
 
   constructor(private readonly config: ClusterConfig) {
     this.window = MISSED_HEARTBEATS * config.heartbeatMs * 1000
@@ -52,6 +54,18 @@ export class LeaderIntervalTracker {
       case 'stopped':
       case 'paused':
         if (event.member === this.leader) this.depose(event.at)
+        else if (this.lastResponseAt.delete(event.member) && this.quorumUntil() < event.at) this.close(event.at)
+        return
+      case 'link-cut':
+      case 'partitioned':
+        if (this.openFrom === null || this.quorum === 1 || (event.kind === 'link-cut' && event.from !== this.leader)) return
+        this.timeoutDueBy = event.at + 2000 * this.config.electionMs
+        this.close(event.at)
+        return
+      case 'campaign':
+      case 'healed':
+      case 'link-restored':
+        this.timeoutDueBy = 0
         return
       case 'configured':
         this.quorum = event.quorum
@@ -73,6 +87,7 @@ export class LeaderIntervalTracker {
     copy.term = this.term
     copy.lastResponseAt = new Map(this.lastResponseAt)
     copy.until = this.until
+    copy.timeoutDueBy = this.timeoutDueBy
     return copy
   }
 
@@ -84,12 +99,17 @@ export class LeaderIntervalTracker {
     this.until = this.quorum === 1 ? Infinity : at + this.window
   }
 
-  private extend(at: SimMicros): void {
+  /** Returns the time until which the responses so far amount to a quorum. */
+  private quorumUntil(): SimMicros {
     const times = [...this.lastResponseAt.values()].sort((x, y) => y - x)
-    const heardAt = times[this.quorum - 2] ?? -Infinity
-    if (this.quorum === 1 || heardAt + this.window < at) return
+    return this.quorum === 1 ? Infinity : (times[this.quorum - 2] ?? -Infinity) + this.window
+  }
+
+  private extend(at: SimMicros): void {
+    const until = this.quorumUntil()
+    if (until < at || at < this.timeoutDueBy) return
     this.openFrom ??= at
-    this.until = Math.max(this.until, heardAt + this.window)
+    this.until = Math.max(this.until, until)
   }
 
   private depose(at: SimMicros): void {

@@ -2,7 +2,6 @@ import { expect, test } from 'vitest'
 
 import type { TraceEvent, TraceEventData } from '../../model/events/trace.ts'
 import { START_POS } from '../../model/position.ts'
-import { DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
 import type { SlowMotionEpisode } from '../../model/frames/episode.ts'
 import { KeyEventTracker } from '../episodes/key-events.ts'
 import { buildPlaybackPacing, type PlaybackPacing } from './pacing.ts'
@@ -24,7 +23,7 @@ function pace(
     keyEvents: tracker.keyEvents(),
     leaderIntervals: [{ from: 0, to: null }],
   }
-  return buildPlaybackPacing([segment], DEFAULT_RECORDING, true)
+  return buildPlaybackPacing([segment], true)
 }
 
 const holdMs = (pacing: PlaybackPacing, at: number): number =>
@@ -42,7 +41,7 @@ const rejection = (last: number): TraceEventData => ({
 test('a decision is held in full once, then briefly, then not at all until the next user action', () => {
   const events = [1, 2, 3, 4, 5, 6].map((n) => [n * SECOND, n === 5 ? heal : rejection(5)] as const)
   const pacing = pace(events)
-  expect(events.map(([at]) => holdMs(pacing, at))).toEqual([3500, 700, 700, 0, 0, 3500])
+  expect(events.map(([at]) => holdMs(pacing, at))).toEqual([2500, 700, 700, 0, 0, 2500])
 })
 
 test('the rejection that starts a new member’s catch-up is brief', () => {
@@ -60,7 +59,7 @@ test('a hold tops up the time until the next key event to the reading time', () 
 test('the phase is linear in playback time and invertible', () => {
   const pacing = pace([[SECOND, rejection(5)]])
   const ms = pacing.viewMs(SECOND + 0.5)
-  expect(ms - pacing.viewMs(SECOND)).toBeCloseTo(1750)
+  expect(ms - pacing.viewMs(SECOND)).toBeCloseTo(1250)
   expect(pacing.atViewMs(ms)).toBeCloseTo(SECOND + 0.5, 6)
   expect([-1, 0.5, 1].map((by) => pacing.speedAt(SECOND + by).reason)).toEqual(['idle', 'event-hold', 'idle'])
 })

@@ -1,19 +1,12 @@
 import { expect, test } from 'vitest'
 
-import { defaultClusterConfig } from '../../model/recording/config.ts'
 import type { SlowMotionEpisode, SlowMotionEpisodeKind, PacingSegment } from '../../model/frames/episode.ts'
 import { buildPlaybackPacing, type PlaybackPacing } from './pacing.ts'
 import { PLAYBACK_SPEED_SLEW_LIMIT } from './speed-curve.ts'
 import { posAtEndOfInstant, START_POS, type SimMicros } from '../../model/position.ts'
-import { RECORDING_VERSION, type Recording } from '../../model/recording/recording.ts'
 
 const SECOND = 1_000_000
 const MS = 1000
-
-function recordingWith(...actedAt: SimMicros[]): Recording {
-  const inputs = actedAt.map((at) => ({ pos: posAtEndOfInstant(at), input: { kind: 'heal' } as const }))
-  return { version: RECORDING_VERSION, seed: 1, config: defaultClusterConfig(5), inputs }
-}
 
 let ids = 0
 function episode(
@@ -61,7 +54,7 @@ const BUSY = segment(
 )
 
 test('viewMs is strictly increasing, and atViewMs is its inverse', () => {
-  const pacing = buildPlaybackPacing([BUSY], recordingWith())
+  const pacing = buildPlaybackPacing([BUSY])
   let before = -1
   for (let at = 0; at < 9 * SECOND; at += 1777) {
     const ms = pacing.viewMs(at)
@@ -74,7 +67,7 @@ test('viewMs is strictly increasing, and atViewMs is its inverse', () => {
 })
 
 test('each simulated microsecond advances playback time', () => {
-  const pacing = buildPlaybackPacing([BUSY], recordingWith())
+  const pacing = buildPlaybackPacing([BUSY])
   for (const { t0 } of pacing.pieces) {
     for (let at = Math.max(1, Math.floor(t0) - 3); at < t0 + 3; at++) {
       expect(pacing.viewMs(at + 1)).toBeGreaterThan(pacing.viewMs(at))
@@ -86,7 +79,7 @@ test('an election gets 5 s of playback, the first gets 7 s, and repeats decay to
   const elections = [0, 1, 2, 3, 4, 5].map((i) =>
     episode('election', (i + 1) * 3 * SECOND, (i + 1) * 3 * SECOND + 80 * MS, { first: i === 0 }),
   )
-  const pacing = buildPlaybackPacing([segment(elections)], recordingWith())
+  const pacing = buildPlaybackPacing([segment(elections)])
   const taken = elections.map((one) => seconds(pacing, one))
   ;[7, 3, 1.8, 1.08, 1, 1].forEach((budget, i) => expect(taken[i]).toBeCloseTo(budget, 1))
 })
@@ -98,39 +91,27 @@ test('a user action restores the full budget for the next episode of each kind',
     segment(before, { to: posAtEndOfInstant(5 * SECOND) }),
     segment([...before, after], { from: posAtEndOfInstant(5 * SECOND) }),
   ]
-  const pacing = buildPlaybackPacing(segments, recordingWith(5 * SECOND))
-  expect(seconds(pacing, before[2]!)).toBeCloseTo(1.8, 1)
-  expect(seconds(pacing, after)).toBeCloseTo(5, 1)
+  const pacing = buildPlaybackPacing(segments)
+  expect(seconds(pacing, before[2]!)).toBeCloseTo(3.8 * 0.36, 1)
+  expect(seconds(pacing, after)).toBeCloseTo(3.8, 1)
 })
 
 test('a nested episode gets its own budget only if it has a different causal root', () => {
   const election = episode('election', SECOND, SECOND + 80 * MS, { root: 77 })
   const inner = episode('rejection', SECOND + 20 * MS, SECOND + 22 * MS, { root: 77 })
   const unrelated = episode('rejection', SECOND + 20 * MS, SECOND + 22 * MS, { root: 78 })
-  expect(seconds(buildPlaybackPacing([segment([election, inner])], recordingWith()), election)).toBeCloseTo(
-    5,
-    1,
-  )
-  expect(
-    seconds(buildPlaybackPacing([segment([election, unrelated])], recordingWith()), election),
-  ).toBeGreaterThan(7)
+  expect(seconds(buildPlaybackPacing([segment([election, inner])]), election)).toBeCloseTo(5, 1)
+  expect(seconds(buildPlaybackPacing([segment([election, unrelated])]), election)).toBeGreaterThan(6.5)
 })
 
-test('idle speed is 0.1 with a leader, 0.5 without one, and 0.2 for 2 s after a user action', () => {
-  const leaderIntervals = [{ from: 10 * SECOND, to: null }]
-  const segments = [
-    segment([], { to: posAtEndOfInstant(3 * SECOND), leaderIntervals }),
-    segment([], { from: posAtEndOfInstant(3 * SECOND), leaderIntervals }),
-  ]
-  const pacing = buildPlaybackPacing(segments, recordingWith(3 * SECOND))
-  expect(pacing.speedAt(SECOND)).toEqual({ speed: 0.5, reason: 'leaderless' })
-  expect(pacing.speedAt(4 * SECOND)).toEqual({ speed: 0.4, reason: 'after-action' })
-  expect(pacing.speedAt(8 * SECOND)).toEqual({ speed: 0.5, reason: 'leaderless' })
+test('idle speed is 0.1 with a leader, and 0.7 without one', () => {
+  const pacing = buildPlaybackPacing([segment([], { leaderIntervals: [{ from: 10 * SECOND, to: null }] })])
+  expect(pacing.speedAt(SECOND)).toEqual({ speed: 0.7, reason: 'leaderless' })
   expect(pacing.speedAt(12 * SECOND)).toEqual({ speed: 0.1, reason: 'idle' })
 })
 
 test('speed changes at most tenfold per 0.3 s of playback, and slows down before an episode starts', () => {
-  const pacing = buildPlaybackPacing([BUSY], recordingWith())
+  const pacing = buildPlaybackPacing([BUSY])
   expect(pacing.speedAt(SECOND - 30 * MS).speed).toBeLessThan(0.5)
   expect(pacing.speedAt(SECOND).speed).toBeCloseTo(0.08 / 7, 5)
   for (let ms = 0; ms < 60_000; ms += 11) {
@@ -147,29 +128,26 @@ test('speed changes at most tenfold per 0.3 s of playback, and slows down before
 
 test('speed drops immediately at an input, without slowing anything before it', () => {
   const fault = episode('fault', 5 * SECOND, 5 * SECOND + 5 * MS)
-  const cut = buildPlaybackPacing(
-    [
-      segment([], { to: posAtEndOfInstant(5 * SECOND) }),
-      segment([fault], { from: posAtEndOfInstant(5 * SECOND) }),
-    ],
-    recordingWith(5 * SECOND),
-  )
-  const alone = buildPlaybackPacing([segment([])], recordingWith())
+  const cut = buildPlaybackPacing([
+    segment([], { to: posAtEndOfInstant(5 * SECOND) }),
+    segment([fault], { from: posAtEndOfInstant(5 * SECOND) }),
+  ])
+  const alone = buildPlaybackPacing([segment([])])
   expect(cut.viewMs(5 * SECOND)).toBe(alone.viewMs(5 * SECOND))
-  expect(cut.speedAt(5 * SECOND).speed).toBeCloseTo(0.005 / 1.2, 6)
+  expect(cut.speedAt(5 * SECOND).speed).toBeCloseTo(0.005 / 0.4, 6)
 })
 
 test('a long episode is capped at 1 s, and speeds stay within their bounds', () => {
-  const pacing = buildPlaybackPacing([segment([episode('election', SECOND, 30 * SECOND)])], recordingWith())
+  const pacing = buildPlaybackPacing([segment([episode('election', SECOND, 30 * SECOND)])])
   expect(pacing.speedAt(1.5 * SECOND)).toEqual({ speed: 1 / 5, reason: 'election' })
   expect(pacing.speedAt(3 * SECOND).reason).toBe('idle')
-  const tiny = buildPlaybackPacing([segment([episode('truncation', SECOND, SECOND)])], recordingWith())
+  const tiny = buildPlaybackPacing([segment([episode('truncation', SECOND, SECOND)])])
   expect(tiny.speedAt(SECOND).speed).toBe(1 / 2000)
 })
 
 test('simulating further does not change pacing more than a second before the previous end', () => {
   const all = BUSY.episodes
-  const whole = buildPlaybackPacing([BUSY], recordingWith())
+  const whole = buildPlaybackPacing([BUSY])
   for (let simulatedTo = SECOND; simulatedTo < 8 * SECOND; simulatedTo += 37 * MS) {
     const known = all
       .filter(({ start }) => start <= simulatedTo)
@@ -177,12 +155,12 @@ test('simulating further does not change pacing more than a second before the pr
     const leaderIntervals = BUSY.leaderIntervals
       .filter(({ from }) => from <= simulatedTo)
       .map(({ from, to }) => ({ from, to: to !== null && to <= simulatedTo ? to : null }))
-    const part = buildPlaybackPacing([{ ...BUSY, episodes: known, leaderIntervals }], recordingWith())
+    const part = buildPlaybackPacing([{ ...BUSY, episodes: known, leaderIntervals }])
     const stable = simulatedTo - 1.1 * SECOND
     for (let at = 0; at < stable; at += 91 * MS) expect(part.viewMs(at)).toBe(whole.viewMs(at))
   }
 })
 
 test('falls back to a default speed when there are no segments', () => {
-  expect(buildPlaybackPacing([], recordingWith()).viewMs(SECOND)).toBe(2000)
+  expect(buildPlaybackPacing([]).viewMs(SECOND)).toBe(2000)
 })

@@ -1,4 +1,3 @@
-import { isRemoteTraffic } from '../../model/input/remote-traffic.ts'
 import { type PacingSegment, PACING_HORIZON_MICROS } from '../../model/frames/episode.ts'
 import { insertHolds, planHolds } from './holds.ts'
 import {
@@ -12,7 +11,6 @@ import {
 import { targetPlaybackSpeeds, type PacingReason, type EpisodeOrdinalsByTraceId } from './target-speed.ts'
 import type { PlayheadTime } from '../../model/playhead-time.ts'
 import type { SimMicros } from '../../model/position.ts'
-import type { Recording } from '../../model/recording/recording.ts'
 import { partitionPoint } from '../../base/partition-point.ts'
 
 /**
@@ -36,14 +34,13 @@ export interface PlaybackPacing {
 /**
  * Builds the pacing for consecutive segments that begin at the start of the run. Extending the last segment never
  * changes anything more than 1 s before the simulated time.
- * With `hasHolds`, playback also holds at key events, and plays bursts of writes briskly.
+ * With `hasHolds`, playback also holds at key events, plays bursts of writes briskly, and slows down for each heartbeat.
  */
 export function buildPlaybackPacing(
   segments: readonly PacingSegment[],
-  recording: Recording,
   hasHolds = false,
 ): PlaybackPacing {
-  return pacingOf(allPieces(segments, recording, hasHolds))
+  return pacingOf(allPieces(segments, hasHolds))
 }
 
 function pacingOf(pieces: readonly SpeedCurvePiece[]): PlaybackPacing {
@@ -69,7 +66,6 @@ function pacingOf(pieces: readonly SpeedCurvePiece[]): PlaybackPacing {
 
 function allPieces(
   segments: readonly PacingSegment[],
-  recording: Recording,
   hasHolds: boolean,
 ): readonly SpeedCurvePiece[] {
   const pieces: SpeedCurvePiece[] = []
@@ -79,10 +75,9 @@ function allPieces(
     const to = i === segments.length - 1 ? Infinity : (segment.to?.at ?? Infinity)
     if (to <= segment.from.at) continue
     const plateaus = targetPlaybackSpeeds(
-      hasHolds ? speedUpBursts(segment) : segment,
+      hasHolds ? speedUpBursts(segment) : withoutHeartbeats(segment),
       to + PACING_HORIZON_MICROS,
       to,
-      lastAction(recording, segment.from.at),
       ordinals,
     )
     const curve = smoothPlaybackSpeeds(plateaus, anchor)
@@ -95,7 +90,11 @@ function allPieces(
   return pieces.length > 0 ? pieces : [{ t0: 0, t1: Infinity, s0: 0.5, s1: 0.5, reason: 'leaderless' }]
 }
 
-/** Gives each write that continues a burst 0.35 s of playback until the next one is due. Smoothing adds about 0.15 s. */
+function withoutHeartbeats(segment: PacingSegment): PacingSegment {
+  return { ...segment, episodes: segment.episodes.filter(({ kind }) => kind !== 'heartbeat') }
+}
+
+/** Gives each write that continues a planned burst 0.35 s of playback until the next one is due. Smoothing adds about 0.15 s. */
 function speedUpBursts(segment: PacingSegment): PacingSegment {
   const episodes = segment.episodes.map((episode) =>
     episode.burstGap === undefined || episode.burstGap === 0
@@ -103,15 +102,6 @@ function speedUpBursts(segment: PacingSegment): PacingSegment {
       : { ...episode, end: episode.start + episode.burstGap, budget: 350_000 },
   )
   return { ...segment, episodes }
-}
-
-function lastAction(recording: Recording, at: SimMicros): SimMicros | null {
-  let last: SimMicros | null = null
-  for (const { pos, input } of recording.inputs) {
-    if (pos.at > at) break
-    if (!isRemoteTraffic(input)) last = pos.at
-  }
-  return last
 }
 
 /** Returns the playback time in ms at the start of each piece. */

@@ -1,8 +1,13 @@
-import type { SlowMotionEpisode, SlowMotionEpisodeKind, PacingSegment } from '../../model/frames/episode.ts'
+import {
+  type SlowMotionEpisode,
+  type SlowMotionEpisodeKind,
+  type PacingSegment,
+  PACING_HORIZON_MICROS,
+} from '../../model/frames/episode.ts'
 import type { SimMicros } from '../../model/position.ts'
 
 /** The reason for the current automatic playback speed. */
-export type PacingReason = SlowMotionEpisodeKind | 'idle' | 'leaderless' | 'after-action' | 'event-hold'
+export type PacingReason = SlowMotionEpisodeKind | 'idle' | 'leaderless' | 'event-hold'
 
 /** An interval with a constant target playback speed, in simulated seconds per second of playback. */
 export interface SpeedPlateau {
@@ -18,20 +23,22 @@ const MAX_EPISODE_MICROS = SECOND
 const SLOWEST = 1 / 2000
 const FASTEST = 1 / 2
 const IDLE_SPEED_WITH_LEADER = 1 / 10
-const IDLE_SPEED_LEADERLESS = 1 / 2
-const IDLE_SPEED_AFTER_ACTION = 2 / 5
-const AFTER_ACTION = 2 * SECOND
+/** The speed while the cluster waits for a timeout. */
+export const MAX_AUTO_SPEED = 0.7
+/** The playback microseconds in which a heartbeat crosses its link, and the speed from then until the next one. */
+const HEARTBEAT_FLIGHT = 0.5 * SECOND
+const SPEED_BETWEEN_HEARTBEATS = 0.3
 /** The playback time allotted to an episode of each kind, in microseconds. */
 const BUDGETS: Readonly<Record<SlowMotionEpisodeKind, number>> = {
   election: 5 * SECOND,
-  write: 5 * SECOND,
+  write: 3.8 * SECOND,
   truncation: 3 * SECOND,
-  rejection: 3 * SECOND,
-  'step-down': 2 * SECOND,
-  replay: 4 * SECOND,
-  fault: 1.2 * SECOND,
+  rejection: 1.8 * SECOND,
+  'step-down': 1 * SECOND,
+  replay: 1 * SECOND,
+  fault: 0.4 * SECOND,
   handover: 2 * SECOND,
-  snapshot: 4 * SECOND,
+  snapshot: 2.2 * SECOND,
 }
 const FIRST_ELECTION = 7 * SECOND
 /** A failed election is usually a single round trip, where a successful one takes three. */
@@ -42,7 +49,9 @@ const BACKGROUND_WRITE = 1.2 * SECOND
  * episodes.
  */
 const MAX_ELECTION_PLAYBACK = 7.6 * SECOND
-const MAX_WRITE_PLAYBACK = 5.5 * SECOND
+const MAX_WRITE_PLAYBACK = 4.3 * SECOND
+
+type NoteworthyEpisode = SlowMotionEpisode & { readonly kind: SlowMotionEpisodeKind }
 
 /** An episode with its own playback budget, which shrinks with each repeat of its kind since the last user action. */
 interface BudgetedEpisode {
@@ -62,33 +71,32 @@ export type EpisodeOrdinalsByTraceId = Map<number, number>
 
 /**
  * Computes the target playback speeds of a segment, without gaps, from its start to `until` (which may be Infinity).
- * `actedAt` is the time of the last user action, or null. Adds the episodes that start before `countUntil` to
- * `ordinals`.
+ * Adds the episodes that start before `countUntil` to `ordinals`.
  */
 export function targetPlaybackSpeeds(
   segment: PacingSegment,
   until: SimMicros,
   countUntil: SimMicros,
-  actedAt: SimMicros | null,
   ordinals: EpisodeOrdinalsByTraceId,
 ): readonly SpeedPlateau[] {
   const from = segment.from.at
   const episodes = assignBudgets(segment, countUntil, ordinals).filter(
     ({ start, end }) => end > from && start < until,
   )
-  const afterActionUntil = actedAt === null ? from : actedAt + AFTER_ACTION
+  const heartbeats = heartbeatSpeeds(segment.episodes)
   const edges = new Set<SimMicros>([from])
   const mark = (at: SimMicros | null): void => {
     if (at !== null && at > from && at < until) edges.add(at)
   }
   for (const { start, end } of episodes) [start, end].forEach(mark)
-  for (const interval of segment.leaderIntervals) [interval.from, interval.to].forEach(mark)
-  mark(afterActionUntil)
+  for (const interval of [...segment.leaderIntervals, ...heartbeats])
+    [interval.from, interval.to].forEach(mark)
   const sorted = [...edges].sort((x, y) => x - y)
   const plateaus: SpeedPlateau[] = []
   let active: BudgetedEpisode[] = []
   let nextEpisode = 0
   let nextInterval = 0
+  let nextHeartbeat = 0
   // The playback microseconds that slower episodes have added to each one so far.
   const delays = new Map<BudgetedEpisode, number>()
   for (const [i, at] of sorted.entries()) {
@@ -107,7 +115,8 @@ export function targetPlaybackSpeeds(
     )
       nextInterval++
     const hasLeader = (segment.leaderIntervals[nextInterval]?.from ?? Infinity) <= at
-    const idle = idleSpeed(hasLeader, at < afterActionUntil)
+    while ((heartbeats[nextHeartbeat]?.to ?? Infinity) <= at) nextHeartbeat++
+    const idle = idleSpeed(hasLeader, at, heartbeats[nextHeartbeat])
     const slowest = slowestOf(active, at, delays)
     const pace = slowest ?? idle
     const to = sorted[i + 1] ?? until
@@ -143,11 +152,36 @@ function slowestOf(
   return least
 }
 
-function idleSpeed(hasLeader: boolean, afterAction: boolean): { speed: number; reason: PacingReason } {
-  if (hasLeader) return { speed: IDLE_SPEED_WITH_LEADER, reason: 'idle' }
-  return afterAction
-    ? { speed: IDLE_SPEED_AFTER_ACTION, reason: 'after-action' }
-    : { speed: IDLE_SPEED_LEADERLESS, reason: 'leaderless' }
+/** @param heartbeat The first of `heartbeatSpeeds` that ends after `at`. */
+function idleSpeed(
+  hasLeader: boolean,
+  at: SimMicros,
+  heartbeat: SpeedPlateau | undefined,
+): { speed: number; reason: PacingReason } {
+  if (!hasLeader) return { speed: MAX_AUTO_SPEED, reason: 'leaderless' }
+  return {
+    speed: heartbeat !== undefined && heartbeat.from <= at ? heartbeat.speed : IDLE_SPEED_WITH_LEADER,
+    reason: 'idle',
+  }
+}
+
+/** Returns the idle speeds that slow each heartbeat down, and make up for it before the next one. */
+function heartbeatSpeeds(episodes: readonly SlowMotionEpisode[]): readonly SpeedPlateau[] {
+  const heartbeats = episodes.filter(({ kind }) => kind === 'heartbeat')
+  return heartbeats.flatMap((heartbeat, i): readonly SpeedPlateau[] => {
+    const [from, to, next = Infinity] = [heartbeat.start, endOf(heartbeat), heartbeats[i + 1]?.start]
+    const flight = {
+      from,
+      to,
+      speed: Math.max(SLOWEST, (to - from) / HEARTBEAT_FLIGHT),
+      reason: 'idle',
+    } as const
+    // Pacing must not depend on a heartbeat beyond its horizon.
+    const isNextDue = next > to && next - from < PACING_HORIZON_MICROS / 2
+    return isNextDue
+      ? [flight, { from: to, to: next, speed: SPEED_BETWEEN_HEARTBEATS, reason: 'idle' }]
+      : [flight]
+  })
 }
 
 function appendPlateau(plateaus: SpeedPlateau[], next: SpeedPlateau): void {
@@ -162,7 +196,7 @@ function assignBudgets(
   countUntil: SimMicros,
   ordinals: EpisodeOrdinalsByTraceId,
 ): readonly BudgetedEpisode[] {
-  const episodes = [...segment.episodes].sort((x, y) => x.start - y.start || x.id - y.id)
+  const episodes = segment.episodes.filter(hasBudget).sort((x, y) => x.start - y.start || x.id - y.id)
   const byRoot = new Map<number, SlowMotionEpisode[]>()
   for (const episode of episodes) {
     const chain = byRoot.get(episode.root)
@@ -188,6 +222,10 @@ function assignBudgets(
   return out
 }
 
+function hasBudget(episode: SlowMotionEpisode): episode is NoteworthyEpisode {
+  return episode.kind !== 'heartbeat'
+}
+
 /** Rounds a speed so that values differing only by floating-point error compare equal. */
 function rounded(speed: number): number {
   return Math.round(speed * 1e9) / 1e9
@@ -204,7 +242,7 @@ function maxDelayOf(episode: SlowMotionEpisode, ordinal: number): number {
   return kind === 'election' ? MAX_ELECTION_PLAYBACK - (first ? FIRST_ELECTION : BUDGETS.election) : Infinity
 }
 
-function playbackBudgetOf(episode: SlowMotionEpisode, ordinal: number): number {
+function playbackBudgetOf(episode: NoteworthyEpisode, ordinal: number): number {
   if (hasFixedBudget(episode)) return episode.budget ?? BACKGROUND_WRITE
   const fullBudget = episode.kind === 'election' && episode.first ? FIRST_ELECTION : BUDGETS[episode.kind]
   let part = fullBudget

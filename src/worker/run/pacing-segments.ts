@@ -1,7 +1,7 @@
 import { type PacingSegment, PACING_HORIZON_MICROS } from '../../model/frames/episode.ts'
 import type { SlowMotionEpisodeBuilder } from '../../playback/episodes/episodes.ts'
 import { type Pos, comparePos, START_POS, type SimMicros } from '../../model/position.ts'
-import { selectKeyEvents } from '../../playback/episodes/key-events.ts'
+import { selectKeyEvents } from '../../playback/episodes/select-key-events.ts'
 import type { OpenedMember } from '../../model/frames/storage.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 

@@ -204,7 +204,7 @@ export class FramePlayer {
     if (reset.epoch < this.store.getState().run.epoch && reset.reason !== 'load') return
     this.publishPosition()
     this.jumpHead(reset.pos)
-    this.head.updatePacing(reset.segments, reset.recording, this.holds())
+    this.head.updatePacing(reset.segments, this.holds())
     this.ahead.restart(reset.pos, false)
     this.memoryFullAt = null
     this.store.setState((state) => applyRunReset(state, reset))
@@ -241,7 +241,7 @@ export class FramePlayer {
 
   private updatePacing(): void {
     const { run } = this.store.getState()
-    this.head.updatePacing(run.segments, run.recording, this.holds())
+    this.head.updatePacing(run.segments, this.holds())
   }
 
   private holds(): HoldKinds {

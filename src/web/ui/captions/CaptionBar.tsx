@@ -2,18 +2,14 @@ import { useEffect, useRef, useState } from 'react'
 
 import { formatCompletedUserAction } from '../../../i18n/captions.ts'
 import { useT } from '../kit/use-t.ts'
-import { hasLayer } from '../../../model/frames/layers.ts'
 import { selectPlaybackMode } from '../../session/modes/modes.ts'
 import {
   useApp,
-  useIsLive,
   useUiModeSelector,
   useSession,
   useReaderWord,
   useStepSelector,
 } from '../../session/session-context.tsx'
-import { comparePos } from '../../../model/position.ts'
-import type { AppState } from '../../session/store/app-state.ts'
 import { ViolationIcon } from '../shared/ViolationIcon.tsx'
 import controls from '../kit/controls.module.css'
 import { RichText } from '../shared/RichText.tsx'
@@ -22,18 +18,22 @@ import { useMediaQuery } from '../kit/use-media.ts'
 import { useWhyCard } from '../shared/why-context.tsx'
 import { LazyWhyCard } from '../explain/LazyWhyCard.tsx'
 import { lazyComponent } from '../kit/lazy-component.tsx'
-import { RemoveMemberButton, ShowBytesLink, FollowWriteLink } from './CaptionLinks.tsx'
+import { CaptionLinks } from './CaptionLinks.tsx'
 import styles from './CaptionBar.module.css'
 import { splitCaption } from './split-caption.ts'
 import { useCaption } from './use-caption.ts'
 import { KEYMAP } from '../../session/keymap.ts'
 import { useShortcuts } from '../shared/use-shortcuts.ts'
+import { p } from '../../../i18n/text-part.ts'
+import { useHasActionBar } from '../stage/controls/use-stage-controls.ts'
+
+const MAX_LINKS = 2
 
 const ViolationActions = lazyComponent(async () => (await import('./ViolationActions.tsx')).ViolationActions)
 const WriteStepper = lazyComponent(async () => (await import('./WriteStepper.tsx')).WriteStepper)
 
 /**
- * Shows the current caption, its actions (Why?, Undo) and a hint for new users, and announces the caption through
+ * Shows the current caption, its links and an invitation for new users, and announces the caption through
  * aria-live.
  *
  * A caption is a headline, a second line and a row of links, which need about 110 px. The bar grows when the why-card opens
@@ -48,7 +48,12 @@ export function CaptionBar() {
   // A notice is drawn over the caption.
   const covered = useApp(({ notice }) => notice !== null)
   const showsCardInline = why.target !== null && !embed && !low && !phone
-  const { headline, detail } = splitCaption(caption.parts)
+  const invitation = useInvitation()
+  const split = splitCaption(caption.parts)
+  const { headline, detail } =
+    invitation === null || caption.event !== null || caption.text === ''
+      ? split
+      : { headline: p`${split.headline}${t('why.invite')}`, detail: p`${invitation}` }
   const isViolation = caption.event?.kind === 'violation'
   const explainable = caption.hasWhyCard ? caption.event : null
   // Remember the last explainable event, so that the shortcut still works just after its caption has gone.
@@ -87,7 +92,14 @@ export function CaptionBar() {
             </span>
           </p>
           <div className={styles.links}>
-            {isFollowing && <WriteStepper />}
+            {isFollowing ? (
+              <WriteStepper />
+            ) : (
+              <CaptionLinks
+                event={caption.event}
+                room={MAX_LINKS - Number(explainable !== null) - Number(isViolation)}
+              />
+            )}
             {explainable !== null && (
               <button
                 type="button"
@@ -99,9 +111,6 @@ export function CaptionBar() {
                 {t('why.why')}
               </button>
             )}
-            {!isFollowing && <FollowWriteLink event={caption.event} />}
-            <ShowBytesLink event={caption.event ?? undefined} />
-            <RemoveMemberButton />
             {isViolation ? <ViolationActions /> : !isFollowing && <NoteLine />}
           </div>
         </div>
@@ -115,101 +124,48 @@ function isLong(text: string): boolean {
   return text.replace(/\p{Script=Han}/gu, 'mm').length > 150
 }
 
-/**
- * The line under the caption: *n2 crashed · Undo* after an action, *Undone: n2 crashed · Redo* after an undo. Before
- * the first action it shows an introduction, then a hint.
- */
+/** Returns the text that names the gestures, while the playground is at rest before the first action. Otherwise null. */
+function useInvitation(): string | null {
+  const t = useT('why')
+  const hasActions = useHasActionBar()
+  const [isDue, canSlash] = useApp(
+    ({ route, view, moment }) =>
+      [
+        view.showsFirstActionHint &&
+          route.page === 'playground' &&
+          view.inside === null &&
+          moment?.world.cluster.leaderHasQuorum === true,
+        view.stage === 'cluster' && view.embed === null,
+      ] as const,
+  )
+  return isDue && hasActions ? t('gestures', { canSlash }) : null
+}
+
+/** The note beside the links: what an undo took back, the tour's challenge, or that the user has left a branch. */
 function NoteLine() {
   const t = useT()
   const session = useSession()
-  const { action, undone, undoable, redoable, leader, showsFirstActionHint } = useApp((state) => ({
-    action: lastActionBeforePlayhead(state),
-    undone: state.run.undone,
-    undoable: state.run.undoable,
-    redoable: state.run.redoable,
-    leader: state.moment?.world.cluster.leaderHasQuorum === true ? state.moment.world.cluster.leader : null,
-    showsFirstActionHint:
-      state.view.showsFirstActionHint &&
-      state.view.inside === null &&
-      state.view.embed?.playground === undefined &&
-      state.view.embed?.lock !== 'act' &&
-      state.view.embed?.lock !== 'all',
-  }))
-  const word = useReaderWord()
-  const hasLeftBranch = useApp(({ run }) => run.hasLeftBranch)
-  const hasFullDetail = useApp(({ view }) => hasLayer(view.detail, 'menu'))
-  const isLive = useIsLive()
-  const touch = useMediaQuery('(pointer: coarse)')
-  const phone = useMediaQuery(PHONE_MEDIA_QUERY)
-  const redo = (
-    <button type="button" className={controls.link} onClick={() => void session.redo()}>
-      {t('shell.redo')}
-    </button>
+  const [undone, hasLeftBranch, isNew] = useApp(
+    ({ run, view }) => [run.undone, run.hasLeftBranch, view.showsFirstActionHint] as const,
   )
-  if (undone !== null) {
+  const word = useReaderWord()
+  if (undone !== null)
     return (
       <p className={styles.note}>
         {t('why.undone')}
-        <RichText parts={formatCompletedUserAction(undone, t.lang)} /> · {redo}
-        {/* On a phone, the header has no room for the Undo button. */}
-        {undoable && phone && (
-          <>
-            {' · '}
-            <button type="button" className={controls.link} onClick={() => void session.undo()}>
-              {t('shell.undo')}
-            </button>
-          </>
-        )}
+        <RichText parts={formatCompletedUserAction(undone, t.lang)} /> ·{' '}
+        <button type="button" className={controls.link} onClick={() => void session.redo()}>
+          {t('shell.redo')}
+        </button>
       </p>
     )
-  }
-  if (showsFirstActionHint && word !== null)
+  if (isNew && word !== null)
     return (
       <p className={styles.note}>
         <i className={styles.hint}>{t('tour.challenge', { word: word.key })}</i>
       </p>
     )
-  if (undoable && hasLeftBranch)
-    return (
-      <p className={styles.note}>
-        {t('timeline.leftBranch')}
-        {' · '}
-        <button type="button" className={controls.link} onClick={() => void session.undo()}>
-          {t('shell.undo')}
-        </button>
-      </p>
-    )
-  if (undoable && action !== null) {
-    return (
-      <p className={styles.note}>
-        <span className={styles.action}>
-          <RichText parts={formatCompletedUserAction(action.input, t.lang)} /> ·{' '}
-        </span>
-        <button type="button" className={controls.link} onClick={() => void session.undo()}>
-          {t('shell.undo')}
-        </button>
-      </p>
-    )
-  }
-  if (redoable && phone) return <p className={styles.note}>{redo}</p>
-  // Below full detail, a click on a member crashes it directly, so the hint about a second button does not apply.
-  if (!showsFirstActionHint || !hasFullDetail || (isLive && leader === null)) return null
-  return (
-    <p className={styles.note}>
-      {leader === null ? (
-        t('why.whatThisIs')
-      ) : (
-        <i className={styles.hint}>{t('why.invite', { member: leader, touch })}</i>
-      )}
-    </p>
-  )
-}
-
-/** Returns the input of the user's last action that the playhead passed last, or null if it has passed none. */
-function lastActionBeforePlayhead({ run, moment }: AppState): AppState['run']['lastAction'] {
-  const { lastAction, recording } = run
-  if (lastAction === null || moment === null || comparePos(lastAction.pos, moment.pos) > 0) return null
-  return recording?.inputs.findLast(({ pos }) => comparePos(pos, moment.pos) <= 0) ?? lastAction
+  return hasLeftBranch ? <p className={styles.note}>{t('timeline.leftBranch')}</p> : null
 }
 
 const ANNOUNCE_PLAYING_MS = 4000

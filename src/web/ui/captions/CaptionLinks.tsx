@@ -1,6 +1,6 @@
 import type { Name } from '../../../model/name.ts'
 import { useT } from '../kit/use-t.ts'
-import { useApp, useSession } from '../../session/session-context.tsx'
+import { useApp, useSession, useCoarseWorld } from '../../session/session-context.tsx'
 import type { AppState } from '../../session/store/app-state.ts'
 import controls from '../kit/controls.module.css'
 import { useHasActionBar, useStageControls } from '../stage/controls/use-stage-controls.ts'
@@ -14,27 +14,60 @@ import { termAtIndex } from '../../../model/frames/world.ts'
 import { WORKLOAD_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import { entryIndexTermKey } from '../../session/store/entry-store.ts'
 import { followWrite } from '../../session/steps/followed-write.ts'
+import { useHidesHints } from '../shared/session-hooks.ts'
+import { summarizeCluster } from '../../../model/frames/cluster-status.ts'
+import { createPowerInput, isNetworkFaulty } from '../shared/fault-inputs.ts'
+import type { Input } from '../../../model/input/input.ts'
+import { findReplayView, replayEvent } from '../../session/steps/replay-event.ts'
 
-/** After etcd has refused a new member because another is down, offers to remove that one. Stays until the next input. */
-export function RemoveMemberButton() {
-  const t = useT('actions')
+interface CaptionLink {
+  readonly label: string
+  readonly onClick: () => void
+}
+
+/** Shows the links that fit the caption's `event`, the most useful first, but no more than `room`. */
+export function CaptionLinks({ event, room }: { readonly event: TraceEvent | null; readonly room: number }) {
+  const follow = useFollowLink(event)
+  const isEntrySelected = useApp(({ view }) => view.selection?.kind === 'entry')
+  const links = [useRepairLink(), useReplayLink(event), useBytesLink(event ?? undefined)]
+  return (isEntrySelected ? [follow, ...links] : [...links, follow])
+    .filter((link) => link !== null)
+    .slice(0, room)
+    .map(({ label, onClick }) => (
+      <button key={label} type="button" className={`${controls.link} ${styles.why}`} onClick={onClick}>
+        {label}
+      </button>
+    ))
+}
+
+/** Offers a step toward a lost quorum, or to remove the member because of which etcd has refused a new one. */
+function useRepairLink(): CaptionLink | null {
+  const t = useT()
   const session = useSession()
-  const hasActions = useHasActionBar()
-  const name = useApp(selectBlockingMember)
-  if (name === null || !hasActions) return null
-  return (
-    <button
-      type="button"
-      className={`${controls.button} ${controls.solid} ${styles.followUp}`}
-      onClick={() => playAction(session, () => session.removeMember(name))}
-    >
-      {t('removeMember', { name })}
-    </button>
+  const [hasActions, hidesHints] = [useHasActionBar(), useHidesHints()]
+  const [blocking, world] = [useApp(selectBlockingMember), useCoarseWorld()]
+  const link = (label: string, act: () => Promise<void>): CaptionLink => ({
+    label,
+    onClick: () => playAction(session, act),
+  })
+  if (!hasActions || hidesHints || world === null) return null
+  if (blocking !== null)
+    return link(t('actions.removeMember', { name: blocking }), () => session.removeMember(blocking))
+  const { status, sets } = summarizeCluster(world)
+  if (status !== 'no-quorum') return null
+  if (sets.every(({ up, quorum }) => up.length >= quorum))
+    return isNetworkFaulty(world) ? link(t('why.reconnect'), () => session.act({ kind: 'heal' })) : null
+  const stopped = world.members.findLast(
+    ({ name, status }) => status !== 'running' && sets.some(({ names }) => names.includes(name)),
   )
+  if (stopped === undefined) return null
+  const input: Input =
+    stopped.status === 'paused' ? { kind: 'resume', member: stopped.name } : createPowerInput(stopped)
+  return link(t('why.bringBack', stopped), () => session.act(input))
 }
 
 function selectBlockingMember({ moment, route }: AppState): Name | null {
-  // Without a quorum, a removal cannot be committed either. In an exercise, the button would give away the solution.
+  // Without a quorum, a removal cannot be committed either.
   if (moment === null || route.page !== 'playground' || !moment.world.cluster.leaderHasQuorum) return null
   const { voters, running } = moment.world.cluster
   if (running === voters) return null
@@ -46,22 +79,28 @@ function selectBlockingMember({ moment, route }: AppState): Name | null {
   )
 }
 
+/** Offers to play the caption's event again, in the view that shows it best. */
+function useReplayLink(event: TraceEvent | null): CaptionLink | null {
+  const t = useT('why')
+  const session = useSession()
+  const { hasTabs } = useStageControls()
+  const [canSeek, shown] = useApp(
+    (state) =>
+      [selectCanSeek(state), state.view.inside === null ? state.view.stage : state.view.focus] as const,
+  )
+  const view = event && findReplayView(event)
+  if (event === null || view === null || view === shown || !hasTabs || !canSeek) return null
+  return { label: t(`replay.${view}`), onClick: () => void replayEvent(session, event, view) }
+}
+
 /** In the inside view, opens Details at the bytes of the selection, or else of the caption's `event`. */
-export function ShowBytesLink({ event }: { readonly event: TraceEvent | undefined }) {
+function useBytesLink(event: TraceEvent | undefined): CaptionLink | null {
   const t = useT('stage')
   const session = useSession()
   // The storage arrives after the view has opened. Until then, a click could not select a record.
   const hasStorage = useApp((state) => selectStorage(state) !== null)
   if (!useStageControls().hasDetails || !hasStorage) return null
-  return (
-    <button
-      type="button"
-      className={`${controls.link} ${styles.why}`}
-      onClick={() => session.setView(findBytes(session.store.getState(), event))}
-    >
-      {t('showBytes')}
-    </button>
-  )
+  return { label: t('showBytes'), onClick: () => session.setView(findBytes(session.store.getState(), event)) }
 }
 
 /** Returns the view that shows the bytes. Without a selection or a caption, they are those of the newest WAL record. */
@@ -92,20 +131,21 @@ function findBytes(state: AppState, event: TraceEvent | undefined): Parameters<S
     : openFile(`wal/${name}`, offset)
 }
 
-/** Offers to follow the selected entry, or else the write that the captioned event is about. Renders nothing if there is none. */
-export function FollowWriteLink({ event }: { readonly event: TraceEvent | null }) {
+/** Offers to follow the selected entry, or else the write that the captioned event is about. */
+function useFollowLink(event: TraceEvent | null): CaptionLink | null {
   const t = useT('why')
   const session = useSession()
-  const request = useApp((state) => selectWriteRequest(state, event))
-  if (request === null) return null
+  const request = useApp((state) => (selectCanSeek(state) ? selectWriteRequest(state, event) : null))
+  return request === null ? null : { label: t('follow'), onClick: () => void followWrite(session, request) }
+}
+
+/** Only the playground lets the user seek freely. */
+function selectCanSeek({ view: { embed }, route }: AppState): boolean {
   return (
-    <button
-      type="button"
-      className={`${controls.link} ${styles.why}`}
-      onClick={() => void followWrite(session, request)}
-    >
-      {t('follow')}
-    </button>
+    route.page === 'playground' &&
+    embed?.playground === undefined &&
+    embed?.lock !== 'seek' &&
+    embed?.lock !== 'all'
   )
 }
 
@@ -113,10 +153,8 @@ const WRITES: ReadonlySet<string> = new Set(['put', 'del', 'delete', 'txn'])
 /** The number of entries up to a captioned one among which the user's write is looked for. */
 const MAX_BATCH = 4
 
-/** Returns the number of the request to offer for following, or null. Only the playground lets the user seek freely. */
-function selectWriteRequest({ view, run, moment, route }: AppState, event: TraceEvent | null): number | null {
-  if (view.embed?.playground !== undefined) return null
-  if (route.page !== 'playground' || view.embed?.lock === 'seek' || view.embed?.lock === 'all') return null
+/** Returns the number of the request to offer for following, or null. */
+function selectWriteRequest({ view, run, moment }: AppState, event: TraceEvent | null): number | null {
   const requestAt = (index: number, term: number) => {
     const entry = run.entries.get(entryIndexTermKey(index, term))
     return entry !== undefined && WRITES.has(entry.kind) ? entry.asked : undefined

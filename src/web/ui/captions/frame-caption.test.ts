@@ -7,7 +7,7 @@ import { readingMs } from '../../../i18n/captions.ts'
 import type { TraceEvent } from '../../../model/events/trace.ts'
 import type { MemberView } from '../../../model/frames/world.ts'
 import { createTestMemberView, createTestWorld } from '../../../../tests/support/worlds.ts'
-import { isStillTrue } from './frame-caption.ts'
+import { isStillTrue } from './still-true.ts'
 
 const START = 2_000_000
 const STEP_MS = 200
@@ -20,7 +20,7 @@ const PUT: Input = {
 
 // n3 leads the default run.
 test.each<[string, Input, string | null, string[]]>([
-  ['a write', PUT, null, ['client-sent', 'appended', 'committed', 'client-done']],
+  ['a write', PUT, null, ['client-sent', 'committed', 'client-done']],
   ['a write inside', PUT, 'n3', ['client-sent', 'written', 'synced', 'applied', 'db-committed']],
   ['a failover', { kind: 'crash', member: 'n3' }, null, ['crashed', 'campaign', 'campaign', 'election']],
 ])('%s is captioned in order, long enough to be read, and then the state is', (_, input, inside, kinds) => {

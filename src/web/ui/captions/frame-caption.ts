@@ -8,20 +8,16 @@ import { groupByInstant } from '../../../playback/episodes/key-events.ts'
 import { afterHold, type PlayheadTime } from '../../../model/playhead-time.ts'
 import { comparePos, posAtEndOfInstant } from '../../../model/position.ts'
 import type { CloseUp } from '../../../model/frames/storage.ts'
-import type { World, MemberView } from '../../../model/frames/world.ts'
-import {
-  formatIdleCaption,
-  formatEventCaption,
-  formatStorageText,
-  readingMs,
-} from '../../../i18n/captions.ts'
+import type { World } from '../../../model/frames/world.ts'
+import { formatIdleCaption, formatEventCaption, formatStorageText, readingMs, formatConsequence, formatEventSeries } from '../../../i18n/captions.ts'
 import { partsToPlainText, type RichTextPart } from '../../../i18n/text-part.ts'
 import type { PlaybackPacing } from '../../../playback/speed/pacing.ts'
 import type { PlaybackSpeed } from '../../../playback/playhead.ts'
 import type { DisplayedMoment, RunState } from '../../session/store/app-state.ts'
 import { frameIndexAt } from '../../../playback/loaded-frames.ts'
 import { splitCaption } from './split-caption.ts'
-import type { Name } from '../../../model/name.ts'
+import { isStillTrue } from './still-true.ts'
+import { type Consequence, findConsequence, getAvailability } from '../../../model/frames/consequence.ts'
 
 /** Everything that the caption depends on. */
 export interface CaptionFrame {
@@ -35,6 +31,8 @@ export interface CaptionFrame {
   readonly pacing: Pick<PlaybackPacing, 'viewMs' | 'atViewMs'>
   readonly speed: PlaybackSpeed
   readonly tempo: number
+  /** Set to leave out how many more crashes the cluster survives, which may be the answer to an exercise. */
+  readonly hidesHints?: boolean
 }
 
 export interface FrameCaption {
@@ -50,8 +48,8 @@ export interface FrameCaption {
 /** A frame with its language, and the simulated time of the next recorded action, or Infinity. */
 type Context = CaptionFrame & { readonly lang: Lang; readonly actionAt: number }
 
-/** The caption of one instant. `isHeld` is set if playback holds to draw its event. */
-type Candidate = EventCaption & { readonly isHeld: boolean }
+/** The caption of one instant. `isHeld` is set if playback holds to draw its event, and `consequence` if the caption states one. */
+type Candidate = EventCaption & { readonly isHeld: boolean; readonly consequence: Consequence | null }
 
 export const NO_CAPTION: FrameCaption = { parts: [], text: '', event: null, hasWhyCard: false }
 /** Playback ms after its hold at which an event is no longer news, even if it is still true. */
@@ -60,6 +58,9 @@ const MAX_AGE_MS = 7000
 const MIN_IDLE_MS = 3000
 /** Of the events that are more real ms behind the playhead than this, only the last can affect its caption. */
 const WINDOW_MS = 30_000
+/** A write is committed and answered within this many simulated microseconds of the rotation or snapshot that it causes. */
+const WRITE_MICROS = 100_000
+const consequenceCache = new WeakMap<TraceEvent, { readonly world: World; readonly found: Consequence | null }>()
 const STORAGE_KINDS = Object.keys(STORAGE_TOPICS)
 const idleCache = new WeakMap<World, { readonly view: string; readonly caption: FrameCaption }>()
 
@@ -72,11 +73,16 @@ export function describeFrame(frame: CaptionFrame, lang: Lang): FrameCaption {
   const segment = run.segments.findLast(({ from }) => comparePos(from, moment.pos) < 0)
   const instants = listInstants(segment?.keyEvents ?? [], frame)
   const stepped = findSteppedCaption(instants.flat(), frame, lang)
-  if (stepped !== null) return { ...stepped, text: partsToPlainText(stepped.parts) }
+  if (stepped !== null) {
+    const { parts, event, hasWhyCard } = summarize(stepped, instants.flat(), frame, lang)
+    return { parts, text: partsToPlainText(parts), event, hasWhyCard }
+  }
 
   // The run after the next action has no say, because a user who acts live could not have been foreseen.
   const context = { ...frame, lang, actionAt: segment?.to?.at ?? Infinity }
-  const candidates = instants.flatMap((keys) => toCandidate(keys, lang, frame.inside) ?? [])
+  const candidates = instants
+    .flatMap((keys) => toCandidate(keys, frame, lang) ?? [])
+    .filter((one, _, all) => frame.inside !== null || !isUpstaged(one, all))
   const isPast = ({ event }: Candidate): boolean => comparePos(event, moment.pos) <= 0
   const isShown = (one: Candidate, i: number): boolean =>
     fitEvent(one, candidates[i + 1], context).caption !== NO_CAPTION
@@ -100,7 +106,11 @@ function fitEvent(
   next: Candidate | undefined,
   context: Context,
 ): { readonly caption: FrameCaption; readonly endMs: number } {
-  const { event, parts, isHeld } = candidate
+  const { event, parts, isHeld, consequence } = candidate
+  const isTrue = (world: World): boolean =>
+    isStillTrue(event, world) &&
+    (consequence === null ||
+      (consequence.state === getAvailability(world).state && consequence.leader === getAvailability(world).leader))
   const { pacing, run, actionAt } = context
   const [heldMs, nextMs] = [realMs(context, afterHold(event.at)), realMs(context, next?.event.at ?? Infinity)]
   const expiryMs = Math.max(
@@ -113,7 +123,7 @@ function fitEvent(
     const step = run.frames[i]
     if (step === undefined || step.pos.at >= actionAt || realMs(context, step.pos.at) >= endMs) break
     // A batched frame may be from before the event.
-    if (comparePos(step.pos, event) < 0 || isStillTrue(event, step.world)) continue
+    if (comparePos(step.pos, event) < 0 || isTrue(step.world)) continue
     // A decision is drawn for as long as its instant is held.
     endMs = Math.max(realMs(context, step.pos.at), isHeld ? heldMs : 0)
     break
@@ -203,15 +213,43 @@ function findSteppedCaption(keys: readonly KeyEvent[], frame: CaptionFrame, lang
   )
 }
 
-function toCandidate(keys: readonly KeyEvent[], lang: Lang, inside: string | null): Candidate | null {
+function toCandidate(keys: readonly KeyEvent[], frame: CaptionFrame, lang: Lang): Candidate | null {
   const caption = topCaption(
     keys.map(({ event }) => event),
     lang,
-    inside,
+    frame.inside,
   )
-  return (
-    caption && { ...caption, isHeld: keys.some(({ event, holdMs }) => event === caption.event && holdMs > 0) }
-  )
+  return caption && summarize(caption, keys, frame, lang)
+}
+
+/** Replaces an event's caption with one for its consequence, or for all the events that its key event stands for. */
+function summarize(caption: EventCaption, keys: readonly KeyEvent[], frame: CaptionFrame, lang: Lang): Candidate {
+  const { event } = caption
+  const own = keys.filter((key) => key.event.id === event.id)
+  const consequence = getConsequence(event, frame)
+  const parts =
+    consequence === null
+      ? formatEventSeries(event, own[0]?.count ?? 1, lang)
+      : formatConsequence(frame.hidesHints === true ? { ...consequence, tolerance: null } : consequence, lang)
+  return { ...caption, parts: parts ?? caption.parts, isHeld: own.some(({ holdMs }) => holdMs > 0), consequence }
+}
+
+/** Returns an event's consequence at the end of its instant, or in the oldest loaded frame if that is later. */
+function getConsequence(event: TraceEvent, { run: { frames }, moment }: CaptionFrame): Consequence | null {
+  const { world } = frames[Math.max(0, frameIndexAt(frames, posAtEndOfInstant(event.at)))] ?? moment
+  const known = consequenceCache.get(event)
+  if (known?.world === world) return known.found
+  const found = findConsequence(event, world)
+  consequenceCache.set(event, { world, found })
+  return found
+}
+
+/** Returns whether a caption reports the success of a write that has caused a rotation or a snapshot, which is rarer news. */
+function isUpstaged({ event }: Candidate, all: readonly Candidate[]): boolean {
+  const isSuccess = event.kind === 'committed' || (event.kind === 'client-done' && event.status === 'ok')
+  const isRare = ({ event: { kind, at } }: Candidate): boolean =>
+    (kind === 'wal-cut' || kind === 'snapshot-saved') && at <= event.at && event.at - at < WRITE_MICROS
+  return isSuccess && all.some(isRare)
 }
 
 /** Returns the caption of the first event with the highest priority, among those that have one. */
@@ -231,91 +269,6 @@ function rank(event: TraceEvent, inside: string | null): number {
   }
   const priority = event.kind === 'input' ? null : getCaptionPriority(event)
   return priority === null ? CAPTION_PRIORITIES.length : CAPTION_PRIORITIES.indexOf(priority)
-}
-
-const MEMBERSHIP_AFTER = {
-  added: 'voter',
-  promoted: 'voter',
-  'learner-added': 'learner',
-  removed: 'removed',
-} as const
-
-/**
- * Returns whether a key event's caption still describes `world`. Kinds that are not listed report a completed fact, or
- * a state that only another user action can end.
- */
-export function isStillTrue(event: TraceEvent, world: World): boolean {
-  const find = (name: Name): MemberView | undefined => world.members.find((one) => one.name === name)
-  const member = 'member' in event ? find(event.member) : undefined
-  const isUp = member !== undefined && member.status !== 'down'
-  const leads = isUp && member.role === 'leader'
-  switch (event.kind) {
-    case 'campaign':
-      return isCampaigning(member, event.term, event.type === 'pre')
-    case 'vote':
-      return isCampaigning(find(event.candidate), event.term, event.pre)
-    case 'election':
-      return event.result === 'won'
-        ? world.cluster.leader === event.member && member?.term === event.term
-        : isUp && member.role === 'follower'
-    case 'quorum-lost':
-    case 'role':
-      return isUp && member.role === 'follower' && member.term === event.term
-    case 'transfer':
-      return leads && member.transferee === (event.stage === 'begun' ? event.to : null)
-    case 'appended':
-      return leads && member.term === event.term && member.commit < event.last
-    case 'committed':
-      return leads && member.term === event.term
-    case 'progress':
-      return (
-        leads &&
-        member.progress?.some(({ peer, state }) => peer === event.peer && state === event.state) === true
-      )
-    case 'append-rejected': {
-      const { index, term } = event.prev
-      if (!isUp || member.lead !== event.leader || member.commit >= index) return false
-      if (event.hint.index === 0 && event.ownTerm === 0) return member.last.index === 0
-      return member.last.index < index || member.runs.findLast((run) => run.index <= index)?.term !== term
-    }
-    case 'append-ignored':
-      return isUp && member.last.index === event.lastIndex
-    case 'snapshot-sent':
-      return leads && (event.ahead === true || (find(event.to)?.applied ?? 0) < event.index)
-    case 'configured': {
-      const now = world.cluster.memberships.find(({ name }) => name === event.subject)?.membership
-      return (
-        event.change === 'updated' ||
-        (now === MEMBERSHIP_AFTER[event.change] && world.cluster.voters === event.voters)
-      )
-    }
-    case 'joint':
-      return (world.cluster.joint !== null) === (event.stage === 'entered')
-    case 'client-sent':
-      return world.clients.some(({ requests }) =>
-        requests.some(({ request, state }) => request === event.request && state === 'waiting'),
-      )
-    case 'written':
-      return isUp && (event.overwritten > 0 || member.durable < event.last)
-    case 'replayed':
-      return isUp && (event.next > event.last || member.applied < event.last)
-    case 'memory-lost':
-    case 'crashed':
-    case 'stopped':
-      return !isUp
-    case 'started':
-    case 'resumed':
-    case 'closing':
-    case 'truncated':
-    case 'snapshot-restored':
-      return isUp
-    default:
-      return true
-  }
-}
-
-function isCampaigning(member: MemberView | undefined, term: number, pre: boolean): boolean {
-  return member?.ballots?.term === term && member.ballots.pre === pre
 }
 
 export interface EventCaption {

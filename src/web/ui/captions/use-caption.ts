@@ -6,6 +6,7 @@ import { useSession } from '../../session/session-context.tsx'
 import type { Session } from '../../session/session.ts'
 import { subscribeToBeat } from '../shared/frame-loop.ts'
 import { describeFrame, NO_CAPTION, type FrameCaption } from './frame-caption.ts'
+import { useHidesHints } from '../shared/session-hooks.ts'
 
 /** Returns the caption of the displayed frame. */
 export function useCaption(lang: Lang): FrameCaption {
@@ -18,15 +19,16 @@ export function useCaption(lang: Lang): FrameCaption {
     },
     [session],
   )
-  const getCaption = useMemo(() => createCaptionGetter(session, lang), [session, lang])
+  const hidesHints = useHidesHints()
+  const getCaption = useMemo(() => createCaptionGetter(session, lang, hidesHints), [session, lang, hidesHints])
   return useSyncExternalStore(subscribe, getCaption)
 }
 
 /** Creates a function that returns the same object for as long as the caption stays the same. */
-function createCaptionGetter(session: Session, lang: Lang): () => FrameCaption {
+function createCaptionGetter(session: Session, lang: Lang, hidesHints: boolean): () => FrameCaption {
   let kept = NO_CAPTION
   return () => {
-    const caption = computeCaption(session, lang)
+    const caption = computeCaption(session, lang, { hidesHints })
     if (caption.text !== kept.text || caption.event !== kept.event) kept = caption
     return kept
   }
@@ -39,14 +41,14 @@ function createCaptionGetter(session: Session, lang: Lang): () => FrameCaption {
 export function computeCaption(
   session: Session,
   lang: Lang,
-  isPaused = selectPlaybackMode(session.modes.getSnapshot()) !== 'playing',
+  { isPaused = selectPlaybackMode(session.modes.getSnapshot()) !== 'playing', hidesHints = false } = {},
 ): FrameCaption {
   const { moment, run, view, playback } = session.store.getState()
   if (moment === null) return NO_CAPTION
   const { at, tempo } = session.clock()
   const { inside, focus } = view
   return describeFrame(
-    { moment, run, at, isPaused, inside, focus, pacing: session, speed: playback.speed, tempo },
+    { moment, run, at, isPaused, inside, focus, pacing: session, speed: playback.speed, tempo, hidesHints },
     lang,
   )
 }

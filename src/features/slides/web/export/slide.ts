@@ -47,7 +47,7 @@ export function readCaption(session: Session, lang: Lang): readonly RichTextPart
   if (caption != null) return formatStepCaption(caption, lang)
   const story = session.story.getSnapshot()
   const step = isStoryNarrating(story) ? getCurrentStoryCaption(story.context) : null
-  return step?.text ?? computeCaption(session, lang, true).parts
+  return step?.text ?? computeCaption(session, lang, { isPaused: true }).parts
 }
 
 /** Puts a caption below a picture. The slide is as high as its caption needs. */

@@ -1,0 +1,74 @@
+/** The captions of free play that describe a whole action, beginning with its worst consequence. */
+import type { Consequence } from '../../model/frames/consequence.ts'
+import { b, memberTextPart as name, p, type BrandedCaptionData, type RichTextPart, type SummaryTexts } from '../text-part.ts'
+import { memberListParts, pluralize, termPart } from './phrases.ts'
+
+const COUNTS: Readonly<Record<number, string>> = { 2: 'Two', 3: 'Three', 4: 'Four', 5: 'Five', 6: 'Six', 7: 'Seven', 8: 'Eight' }
+
+type Facts = BrandedCaptionData<Consequence>
+
+export const summaryTexts: SummaryTexts = {
+  consequence: (c) => p`${b`${formatHeadline(c)}`} ${formatDetail(c)}`,
+  rejections: ({ count, member, candidate, own, theirs }) => {
+    const who = count === 1 ? p`${name(member)} says` : p`${COUNTS[count] ?? count} members say`
+    return own.term === theirs.term
+      ? p`${b`${who} no: ${name(candidate)}’s log is shorter.`} It ends at ${theirs.index}, and a leader needs every committed entry.`
+      : p`${b`${who} no: ${name(candidate)}’s log is older.`} It ends in ${termPart(theirs.term)}, and ${name(member)}’s in ${termPart(own.term)}.`
+  },
+  writesSent: ({ count }) => b`You send ${count} writes.`,
+  writesDone: ({ count, revision }) =>
+    p`${b`Your ${count} writes succeeded.`} Each has its own revision, up to ${revision}.`,
+}
+
+const VERDICTS = {
+  'no-quorum': 'No write can commit.',
+  'leader-cut-off': 'Writes must wait.',
+  'no-leader': 'Writes must wait.',
+  led: 'The rest carry on.',
+} as const
+
+function formatHeadline(c: Facts): readonly RichTextPart[] {
+  const verdict = VERDICTS[c.state]
+  const recovery = c.state === 'no-quorum' ? 'Still no write can commit.' : 'There is a majority.'
+  switch (c.cause) {
+    case 'crash':
+      if (c.isDecisive) return p`That was one crash too many. ${verdict}`
+      return p`${c.wasLeader ? p`The leader, ${name(c.member)},` : name(c.member)} is down. ${verdict}`
+    case 'pause':
+      return p`${name(c.member)} is paused. ${verdict}`
+    case 'cut': {
+      const link = c.isBoth ? p`${name(c.from)} and ${name(c.to)} are disconnected` : p`${name(c.from)} cannot reach ${name(c.to)}`
+      return p`${link}. ${c.state === 'led' ? 'Writes still commit.' : verdict}`
+    }
+    case 'partition':
+      if (c.state === 'no-quorum') return p`No side has a majority. ${verdict}`
+      if (c.state === 'leader-cut-off') return p`The leader, ${name(c.leader)}, is cut off. ${verdict}`
+      if (c.cutOff.length === 0) return p`The network is partitioned. ${c.state === 'led' ? 'Writes still commit.' : verdict}`
+      return p`${memberListParts(c.cutOff)} ${pluralize(c.cutOff.length, 'is', 'are')} cut off. ${verdict}`
+    case 'return':
+      return p`${name(c.member)} is back. ${recovery}`
+    case 'reconnect':
+      return p`Messages get through again. ${recovery}`
+    case 'campaign':
+      return p`${name(c.member)} asks for votes, but cannot win.`
+    case 'write':
+      return p`Your write cannot commit.`
+  }
+}
+
+function formatDetail(c: Facts): readonly RichTextPart[] {
+  switch (c.state) {
+    case 'no-quorum':
+      if (c.cause === 'write') return p`It needs a majority, and waits until it times out.`
+      return c.leader === null ? p`Without a majority, there is no leader either.` : p`${name(c.leader)} does not know yet.`
+    case 'leader-cut-off':
+      return p`${name(c.leader)} does not know yet that it has no majority.`
+    case 'no-leader':
+      return p`The first to time out starts an election.`
+    case 'led':
+      if (c.starved !== null && (c.cause === 'cut' || c.cause === 'partition')) return p`No heartbeat reaches ${name(c.starved)}.`
+      if (c.tolerance === null) return p`${name(c.leader)} still has a majority.`
+      if (c.tolerance === 0) return p`One more crash could stop all writes.`
+      return c.tolerance === 1 ? p`One more crash is survivable.` : p`${c.tolerance} more crashes are survivable.`
+  }
+}

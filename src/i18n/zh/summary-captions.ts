@@ -1,0 +1,69 @@
+import type { Consequence } from '../../model/frames/consequence.ts'
+import { b, memberTextPart as name, p, type BrandedCaptionData, type RichTextPart, type SummaryTexts } from '../text-part.ts'
+import { memberListParts, termPart } from './phrases.ts'
+
+type Facts = BrandedCaptionData<Consequence>
+
+export const summaryTexts: SummaryTexts = {
+  consequence: (c) => p`${b`${formatHeadline(c)}`}${formatDetail(c)}`,
+  rejections: ({ count, member, candidate, own, theirs }) => {
+    const who = count === 1 ? p`${name(member)} ` : p`${count} 个成员`
+    return own.term === theirs.term
+      ? p`${b`${who}拒绝投票：${name(candidate)} 的日志更短。`}它只到条目 ${theirs.index}，而领导者必须有全部已提交的条目。`
+      : p`${b`${who}拒绝投票：${name(candidate)} 的日志更旧。`}它停在${termPart(theirs.term)}，${name(member)} 的已经到了${termPart(own.term)}。`
+  },
+  writesSent: ({ count }) => b`你发出了 ${count} 次写入。`,
+  writesDone: ({ count, revision }) => p`${b`你的 ${count} 次写入都成功了。`}每次写入各有一个修订号，最新的是 ${revision}。`,
+}
+
+const VERDICTS = {
+  'no-quorum': '写入无法提交。',
+  'leader-cut-off': '写入只能等待。',
+  'no-leader': '写入只能等待。',
+  led: '其余成员照常工作。',
+} as const
+
+function formatHeadline(c: Facts): readonly RichTextPart[] {
+  const verdict = VERDICTS[c.state]
+  const recovery = c.state === 'no-quorum' ? '写入仍然无法提交。' : '成员够过半了。'
+  switch (c.cause) {
+    case 'crash':
+      if (c.isDecisive) return p`这次宕机后不够过半了，${verdict}`
+      return p`${c.wasLeader ? '领导者 ' : ''}${name(c.member)} 宕机，${verdict}`
+    case 'pause':
+      return p`${name(c.member)} 已暂停，${verdict}`
+    case 'cut': {
+      const link = c.isBoth ? p`${name(c.from)} 和 ${name(c.to)} 互相连不上` : p`${name(c.from)} 的消息到不了 ${name(c.to)}`
+      return p`${link}，${c.state === 'led' ? '写入仍能提交。' : verdict}`
+    }
+    case 'partition':
+      if (c.state === 'no-quorum') return p`哪一边都不过半，${verdict}`
+      if (c.state === 'leader-cut-off') return p`领导者 ${name(c.leader)} 被隔离，${verdict}`
+      if (c.cutOff.length === 0) return p`发生网络分区，${c.state === 'led' ? '写入仍能提交。' : verdict}`
+      return p`${memberListParts(c.cutOff)} 被隔离，${verdict}`
+    case 'return':
+      return p`${name(c.member)} 回来了，${recovery}`
+    case 'reconnect':
+      return p`消息又能送达了，${recovery}`
+    case 'campaign':
+      return p`${name(c.member)} 请求投票，但不可能当选。`
+    case 'write':
+      return p`你的写入无法提交。`
+  }
+}
+
+function formatDetail(c: Facts): readonly RichTextPart[] {
+  switch (c.state) {
+    case 'no-quorum':
+      if (c.cause === 'write') return p`它需要过半成员确认，只能等到超时。`
+      return c.leader === null ? p`不够过半，也就选不出领导者。` : p`${name(c.leader)} 还不知道。`
+    case 'leader-cut-off':
+      return p`${name(c.leader)} 还不知道跟随它的成员已不过半。`
+    case 'no-leader':
+      return p`最先超时的成员会发起选举。`
+    case 'led':
+      if (c.starved !== null && (c.cause === 'cut' || c.cause === 'partition')) return p`${name(c.starved)} 收不到心跳了。`
+      if (c.tolerance === null) return p`跟随 ${name(c.leader)} 的成员仍然过半。`
+      return c.tolerance === 0 ? p`再宕机一台，写入就可能全部停止。` : p`还能再宕机 ${c.tolerance} 台。`
+  }
+}

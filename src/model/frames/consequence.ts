@@ -1,0 +1,101 @@
+/** What a fault or a repair means for writes, so that its caption can say that before any member knows. */
+import type { TraceEvent } from '../events/trace.ts'
+import type { Name } from '../name.ts'
+import { summarizeCluster } from './cluster-status.ts'
+import { isNetworkLinkUp, remainingFailureTolerance } from './reachability.ts'
+import type { World } from './world.ts'
+
+/** Whether writes can commit, and if not, why. */
+export type Availability =
+  /** `leader` is a member that still acts as one. */
+  | { readonly state: 'no-quorum'; readonly leader: Name | null }
+  /** There is a majority, but it does not include `leader`. */
+  | { readonly state: 'leader-cut-off'; readonly leader: Name }
+  | { readonly state: 'no-leader'; readonly leader: null }
+  | { readonly state: 'led'; readonly leader: Name }
+
+type Cause =
+  /** `isDecisive` is set if there was a majority before. */
+  | { readonly cause: 'crash'; readonly member: Name; readonly wasLeader: boolean; readonly isDecisive: boolean }
+  | { readonly cause: 'pause' | 'return' | 'campaign'; readonly member: Name }
+  | { readonly cause: 'cut'; readonly from: Name; readonly to: Name; readonly isBoth: boolean }
+  /** `cutOff` are the running voters outside the majority. */
+  | { readonly cause: 'partition'; readonly cutOff: readonly Name[] }
+  | { readonly cause: 'reconnect' | 'write' }
+
+export type Consequence = Cause &
+  Availability & {
+    /** A running voter that the leader's heartbeats no longer reach, if any. */
+    readonly starved: Name | null
+    /** The number of further crashes that the cluster survives, or null if that is not to be given away. */
+    readonly tolerance: number | null
+  }
+
+const availabilities = new WeakMap<World, Availability>()
+
+/** Returns whether writes can commit. It is cached, because a caption is checked against hundreds of worlds. */
+export function getAvailability(world: World): Availability {
+  const known = availabilities.get(world) ?? findAvailability(world)
+  availabilities.set(world, known)
+  return known
+}
+
+function findAvailability(world: World): Availability {
+  const { status, leader } = summarizeCluster(world)
+  const { leader: unaware } = world.cluster
+  if (leader !== null) return { state: 'led', leader }
+  if (status === 'no-quorum') return { state: 'no-quorum', leader: unaware }
+  return unaware === null ? { state: 'no-leader', leader: null } : { state: 'leader-cut-off', leader: unaware }
+}
+
+/** Returns the consequence of an event in the world just after it, or null if the event's own caption says more. */
+export function findConsequence(event: TraceEvent, world: World): Consequence | null {
+  const cause = findCause(event, world)
+  if (cause === null) return null
+  const availability = getAvailability(world)
+  const { leader } = availability
+  const starved = world.members.find(
+    ({ name, status, isVoter }) =>
+      leader !== null && isVoter && status === 'running' && !isNetworkLinkUp(world.links, leader, name),
+  )
+  const tolerance = Math.max(0, remainingFailureTolerance(world))
+  return { ...cause, ...availability, starved: starved?.name ?? null, tolerance }
+}
+
+function findCause(event: TraceEvent, world: World): Cause | null {
+  const state = (): Availability['state'] => getAvailability(world).state
+  switch (event.kind) {
+    case 'crashed': {
+      const { member, role, lostEntries } = event
+      if (lostEntries > 0 && state() === 'led') return null
+      const members = world.members.map((one) => (one.name === member ? { ...one, status: 'running' as const } : one))
+      const isDecisive = state() === 'no-quorum' && summarizeCluster({ ...world, members }).status !== 'no-quorum'
+      return { cause: 'crash', member, wasLeader: role === 'leader', isDecisive }
+    }
+    case 'paused':
+      return { cause: 'pause', member: event.member }
+    case 'link-cut': {
+      const { from, to } = event
+      return { cause: 'cut', from, to, isBoth: !isNetworkLinkUp(world.links, to, from) }
+    }
+    case 'partitioned': {
+      const [{ up, connected }] = summarizeCluster(world).sets
+      return { cause: 'partition', cutOff: up.filter((name) => !connected.includes(name)) }
+    }
+    case 'started':
+      return event.restart && event.repairs.length === 0 && state() !== 'led' ? { cause: 'return', member: event.member } : null
+    case 'resumed':
+      return state() === 'led' ? null : { cause: 'return', member: event.member }
+    case 'healed':
+    case 'link-restored':
+      return state() === 'led' ? null : { cause: 'reconnect' }
+    case 'campaign':
+      return state() === 'no-quorum' ? { cause: 'campaign', member: event.member } : null
+    case 'client-sent': {
+      const isStuck = state() === 'no-quorum' || (state() === 'leader-cut-off' && event.to === world.cluster.leader)
+      return event.byUser && event.what.verb === 'put' && isStuck ? { cause: 'write' } : null
+    }
+    default:
+      return null
+  }
+}

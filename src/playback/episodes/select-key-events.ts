@@ -1,0 +1,50 @@
+/** Adapts the key events of a run to the view on the stage. */
+import type { KeyEvent } from '../../model/frames/episode.ts'
+import type { OpenedMember } from '../../model/frames/storage.ts'
+import type { TraceEvent } from '../../model/events/trace.ts'
+import type { Name } from '../../model/name.ts'
+import { adaptHoldToCloseUp } from './storage-key-events.ts'
+
+/** Returns the key events for one view: the inside of a member, or with null the cluster. */
+export function selectKeyEvents(all: readonly KeyEvent[], opened: OpenedMember | null): readonly KeyEvent[] {
+  const own = all.filter(
+    ({ inside }) =>
+      inside === undefined ||
+      (opened !== null &&
+        (inside.member ?? opened.member) === opened.member &&
+        (inside.onlyIn?.some((focus) => focus === opened.focus) ?? true)),
+  )
+  if (opened === null) return own
+  const { member, focus } = opened
+  const shown = new Set(own.map(({ inside }) => inside?.request))
+  const distinct = own.filter(
+    ({ event, inside }) => inside !== undefined || !isShownInside(event, member, shown),
+  )
+  if (focus === null) return distinct
+  return distinct.flatMap((keyEvent) => {
+    // A close-up has no callouts, so it does not hold for the cluster's decisions.
+    if (keyEvent.inside === undefined) return { ...keyEvent, holdMs: 0 }
+    const holdMs = adaptHoldToCloseUp(keyEvent.event, keyEvent.holdMs, focus)
+    return holdMs === null ? [] : { ...keyEvent, holdMs }
+  })
+}
+
+/** Returns whether a member's storage events make a key event of the cluster redundant. They serve the requests `shown`. */
+function isShownInside(event: TraceEvent, member: Name, shown: ReadonlySet<number | undefined>): boolean {
+  switch (event.kind) {
+    case 'committed':
+    case 'compacted':
+    case 'wal-cut':
+    case 'snapshot-saved':
+      return true
+    case 'defragmented':
+      return event.member === member
+    case 'client-done':
+      return (
+        event.status === 'ok' &&
+        (shown.has(event.request) || ['compaction', 'defragment'].includes(event.what.verb))
+      )
+    default:
+      return false
+  }
+}

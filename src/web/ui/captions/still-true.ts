@@ -1,0 +1,95 @@
+/** Decides for how long the caption of an event describes the displayed cluster. */
+import type { TraceEvent } from '../../../model/events/trace.ts'
+import type { MemberView, World } from '../../../model/frames/world.ts'
+import type { Name } from '../../../model/name.ts'
+import { getAvailability } from '../../../model/frames/consequence.ts'
+
+const MEMBERSHIP_AFTER = {
+  added: 'voter',
+  promoted: 'voter',
+  'learner-added': 'learner',
+  removed: 'removed',
+} as const
+
+/**
+ * Returns whether a key event's caption still describes `world`. Kinds that are not listed report a completed fact, or
+ * a state that only another user action can end.
+ */
+export function isStillTrue(event: TraceEvent, world: World): boolean {
+  const find = (name: Name): MemberView | undefined => world.members.find((one) => one.name === name)
+  const member = 'member' in event ? find(event.member) : undefined
+  const isUp = member !== undefined && member.status !== 'down'
+  const leads = isUp && member.role === 'leader'
+  // Good news would mislead while no write can commit.
+  const hasQuorum = (): boolean => getAvailability(world).state !== 'no-quorum'
+  switch (event.kind) {
+    case 'campaign':
+      return isCampaigning(member, event.term, event.type === 'pre')
+    case 'vote':
+      if (event.reason !== 'stale-log') return isCampaigning(find(event.candidate), event.term, event.pre)
+      return find(event.candidate)?.last.index === event.theirs.index
+    case 'election':
+      return event.result === 'won'
+        ? world.cluster.leader === event.member && member?.term === event.term && hasQuorum()
+        : isUp && member.role === 'follower'
+    case 'quorum-lost':
+    case 'role':
+      return isUp && member.role === 'follower' && member.term === event.term
+    case 'transfer':
+      return leads && member.transferee === (event.stage === 'begun' ? event.to : null)
+    case 'appended':
+      return leads && member.term === event.term && member.commit < event.last
+    case 'committed':
+      return leads && member.term === event.term && hasQuorum()
+    case 'progress':
+      return (
+        leads &&
+        member.progress?.some(({ peer, state }) => peer === event.peer && state === event.state) === true
+      )
+    case 'append-rejected': {
+      const { index, term } = event.prev
+      if (!isUp || member.lead !== event.leader || member.commit >= index) return false
+      if (event.hint.index === 0 && event.ownTerm === 0) return member.last.index === 0
+      return member.last.index < index || member.runs.findLast((run) => run.index <= index)?.term !== term
+    }
+    case 'append-ignored':
+      return isUp && member.last.index === event.lastIndex
+    case 'snapshot-sent':
+      return leads && (event.ahead === true || (find(event.to)?.applied ?? 0) < event.index)
+    case 'configured': {
+      const now = world.cluster.memberships.find(({ name }) => name === event.subject)?.membership
+      return (
+        event.change === 'updated' ||
+        (now === MEMBERSHIP_AFTER[event.change] && world.cluster.voters === event.voters)
+      )
+    }
+    case 'joint':
+      return (world.cluster.joint !== null) === (event.stage === 'entered')
+    case 'client-sent':
+      return world.clients.some(({ requests }) =>
+        requests.some(({ request, state }) => request === event.request && state === 'waiting'),
+      )
+    case 'client-done':
+      return event.status !== 'ok' || event.what.verb === 'get' || hasQuorum()
+    case 'written':
+      return isUp && (event.overwritten > 0 || member.durable < event.last)
+    case 'replayed':
+      return isUp && (event.next > event.last || member.applied < event.last)
+    case 'memory-lost':
+    case 'crashed':
+    case 'stopped':
+      return !isUp
+    case 'started':
+    case 'resumed':
+    case 'closing':
+    case 'truncated':
+    case 'snapshot-restored':
+      return isUp
+    default:
+      return true
+  }
+}
+
+function isCampaigning(member: MemberView | undefined, term: number, pre: boolean): boolean {
+  return member?.ballots?.term === term && member.ballots.pre === pre
+}
