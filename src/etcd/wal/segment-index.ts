@@ -1,8 +1,9 @@
 import { EMPTY_BYTES } from '../../base/bytes.ts'
-import { decodeEntry } from '../pb/raftpb-codec.ts'
+import { decodeEntry, decodeHardState } from '../pb/raftpb-codec.ts'
 import { decodeWalSnapshot, type WalRecordType } from '../pb/walpb.ts'
 import type { DiskFile } from '../disk/disk-file.ts'
 import { type WalSegmentEndStatus, type ScannedWalRecord, scanWalSegment } from './scan.ts'
+import type { HardState } from '../pb/raftpb.ts'
 
 /** The location and type of a WAL record, without its data. */
 export interface IndexedWalRecord {
@@ -16,6 +17,8 @@ export interface IndexedWalRecord {
   /** The Raft index of an entry or snapshot record, or 0 for other types. */
   readonly index: number
   readonly term: number
+  /** The contents of a state record. */
+  readonly state?: HardState
 }
 
 export interface WalSegmentRecordIndex {
@@ -67,5 +70,6 @@ function toIndexedRecord({ offset, bytes, record }: ScannedWalRecord): IndexedWa
   const data = record.data ?? EMPTY_BYTES
   const decoded = type === 'entry' ? decodeEntry(data) : type === 'snapshot' ? decodeWalSnapshot(data) : null
   const { index, term } = decoded?.ok === true ? decoded.value : { index: 0, term: 0 }
-  return { offset, bytes, type, crc, index, term }
+  const state = type === 'state' ? decodeHardState(data) : null
+  return { offset, bytes, type, crc, index, term, ...(state?.ok === true && { state: state.value }) }
 }

@@ -186,6 +186,8 @@ export const picture = {
   revisionsOfBrief: (p: { name: string }) => `${p.name}’s keys`,
   dbOf: (p: { name: string }) => `${p.name}’s db file`,
   dbOfBrief: (p: { name: string }) => `${p.name}’s db`,
+  hardState: (p: { term: number; vote: string | null }) =>
+    `term ${p.term}, ${p.vote === null ? 'no vote' : `voted for ${p.vote}`}`,
   walScaleNote: 'to scale; the small gray records hold the term, vote and commit index',
   walScaleBrief: 'small gray: term, vote and commit index',
   noWal: 'no WAL files',
@@ -280,6 +282,9 @@ export const picture = {
   snapshotInBrief: (p: { n: number }) => `snapshot in ${p.n}`,
   snapshotNow: 'snapshot now',
   // The revisions close-up
+  leaseTitle: (p: { key: string; ttl: number }) => `${p.key}: a ${p.ttl} s lease`,
+  leaseLeft: (p: { seconds: string }) => `The key is deleted in ${p.seconds} s, unless the lease is renewed.`,
+  leaseOnLeader: 'Only the leader counts it down.',
   lanesTitle: 'Key index',
   lanesSubtitle: 'in memory, by key',
   rowsTitle: 'db',

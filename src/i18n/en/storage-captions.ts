@@ -30,15 +30,23 @@ export const storageTexts: StorageTexts = {
     p`${b`${memberTextPart(member)} is down, so its memory is empty.`} Only its disk remains. A restart rebuilds the rest from the WAL and the db.`,
   written: {
     caption: (e) =>
-      e.overwritten > 0
-        ? p`${b`${memberTextPart(e.member)} replaces ${count(e.overwritten, 'conflicting entry', 'conflicting entries')} in its log.`} The WAL erases nothing. It appends ${range(e.first, e.last)}, and a replay keeps the later record.`
-        : p`${b`${memberTextPart(e.member)} appends ${range(e.first, e.last)} to its log and WAL.`} The write-ahead log is the copy on disk, but it is not durable until an fsync.`,
+      e.last === 0
+        ? p`${b`${memberTextPart(e.member)} writes its vote to the WAL.`} After a crash, it cannot vote twice in this term.`
+        : e.overwritten > 0
+          ? p`${b`${memberTextPart(e.member)} replaces ${count(e.overwritten, 'conflicting entry', 'conflicting entries')} in its log.`} The WAL erases nothing. It appends ${range(e.first, e.last)}, and a replay keeps the later record.`
+          : p`${b`${memberTextPart(e.member)} appends ${range(e.first, e.last)} to its log and WAL.`} The write-ahead log is the copy on disk, but it is not durable until an fsync.`,
     question: (e) =>
-      e.overwritten > 0 ? p`Why do the old entries stay in the WAL?` : p`Why is the entry written twice?`,
+      e.last === 0
+        ? p`Why is a vote written to disk?`
+        : e.overwritten > 0
+          ? p`Why do the old entries stay in the WAL?`
+          : p`Why is the entry written twice?`,
     answer: (e) =>
-      e.overwritten > 0
-        ? p`Editing a file in place could damage it in a crash. So ${memberTextPart(e.member)} just appends a second entry ${e.first}. When a replay reaches that record, it discards the earlier entries from that index on.`
-        : p`Raft works on the log in memory, which a crash erases. The WAL has the same entries in files, so that ${memberTextPart(e.member)} can recover them. Appending to a file is also much faster than updating the db’s B+tree.`,
+      e.last === 0
+        ? p`A member has one vote per term. If a crash erased it, ${memberTextPart(e.member)} could vote again, and the term could get two leaders. So it answers only after the fsync.`
+        : e.overwritten > 0
+          ? p`Editing a file in place could damage it in a crash. So ${memberTextPart(e.member)} just appends a second entry ${e.first}. When a replay reaches that record, it discards the earlier entries from that index on.`
+          : p`Raft works on the log in memory, which a crash erases. The WAL has the same entries in files, so that ${memberTextPart(e.member)} can recover them. Appending to a file is also much faster than updating the db’s B+tree.`,
   },
   synced: {
     caption: (e) =>

@@ -163,6 +163,7 @@ export const picture: Catalog<'picture'> = {
   revisionsOfBrief: (p) => `${p.name} 的键`,
   dbOf: (p) => `${p.name} 的 db 文件`,
   dbOfBrief: (p) => `${p.name} 的 db`,
+  hardState: (p) => `任期 ${p.term}，${p.vote === null ? '未投票' : `投给 ${p.vote}`}`,
   walScaleNote: '按字节比例绘制；灰色小记录保存任期、投票和提交索引',
   walScaleBrief: '灰色小记录：任期、投票和提交索引',
   noWal: '没有 WAL 文件',
@@ -253,6 +254,9 @@ export const picture: Catalog<'picture'> = {
   snapshotInBrief: (p) => `距快照 ${p.n} 条`,
   snapshotNow: '正在做快照',
   // The revisions close-up
+  leaseTitle: (p) => `${p.key}：${p.ttl} 秒的租约`,
+  leaseLeft: (p) => `若不续约，这个键将在 ${p.seconds} 秒后被删除。`,
+  leaseOnLeader: '只有领导者为它倒计时。',
   lanesTitle: '键索引',
   lanesSubtitle: '在内存中，按键排序',
   rowsTitle: 'db',

@@ -132,6 +132,8 @@ export interface WalSegmentView {
 /** A HardState record, or a record of a segment's header. */
 export interface WalOtherRecordView {
   readonly type: 'state' | 'crc' | 'metadata' | 'snapshot'
+  /** Set for a HardState whose term or vote differs from the previous one's in its segment. */
+  readonly change?: { readonly term: number; readonly vote: Name | null }
   readonly offset: number
   readonly bytes: number
 }

@@ -30,6 +30,8 @@ const PARTS = {
 
 /** Watches and leases can fire with every background write, so only this many are shown after a user action. */
 const MAX_NOTIFICATIONS = 3
+/** A cluster that keeps electing would stutter, so only this many of a member's votes are shown. */
+const MAX_VOTES = 1
 /** The number of the user's latest writes that are followed into the db. */
 const MAX_FOLLOWED = 3
 
@@ -56,11 +58,14 @@ export class StorageKeyEventTracker {
   private timeStorageEvent(event: TraceEvent, userRequests: ReadonlySet<number>): StorageTiming | null {
     if (event.kind === 'input') this.resetRepeats()
     if (event.kind === 'appended' && event.own) this.follow(event, userRequests)
+    if (event.kind === 'vote' && event.granted && !event.pre) this.unsynced.set(`${event.member} vote`, 0)
     if (!isTimed(event)) return null
     const { member, kind } = event
     const timing = { holdMs: holdMsOf('overview', kind), member, parts: PARTS[kind] }
     switch (event.kind) {
       case 'written':
+        if (this.endWaiting('vote', member, 0) && event.last === 0 && isStorageEvent(event))
+          return this.repeat('vote', { ...timing, onlyIn: ['wal'] }, MAX_VOTES)
         if (event.overwritten > 0) return { ...timing, holdMs: holdMsOf('overview', 'overwritten') }
         return this.startWaiting('synced', timing, event.first, event.last)
       case 'applied':
@@ -168,7 +173,7 @@ export function adaptHoldToCloseUp(event: TraceEvent, holdMs: number, focus: Clo
   return fullMs === 0 ? null : (fullMs * holdMs) / holdMsOf('overview', event.kind)
 }
 
-type Sync = 'synced' | 'db-committed' | 'pages-freed'
+type Sync = 'synced' | 'db-committed' | 'pages-freed' | 'vote'
 
 function isTimed(event: TraceEvent): event is TraceEventOf<keyof typeof PARTS> {
   return event.kind in PARTS

@@ -30,7 +30,7 @@ export function drawMemberRow(world: World): FigureDrawing {
       marks.push(
         shapeMark(`partition:${member.name}`, `M0 0V${ROW_HEIGHT}M4 0V${ROW_HEIGHT}`, {
           x,
-          stroke: 'i2',
+          stroke: 'bad',
           width: STROKE.regular,
         }),
       )
@@ -69,8 +69,8 @@ function drawDisc({ name, role, status, term }: MemberView, label: string, width
   const box = boxAround(ORIGIN, width, DISC_SIZE)
   return [
     shapeMark(id, boxPath(box, DISC_SIZE / 2), {
-      fill: leads ? termFillColor(term) : null,
-      stroke: isDown ? 'l3' : 'i1',
+      fill: leads ? termFillColor(term) : isDown ? 'bad-fill' : null,
+      stroke: isDown ? 'bad' : 'i1',
       width: STROKE.regular,
       dash: isDown ? DASH.short : [],
       item: { kind: 'member', member: name, text: name, box },
@@ -78,9 +78,9 @@ function drawDisc({ name, role, status, term }: MemberView, label: string, width
     textMark(`${id}:name`, label, {
       y: 5,
       weight: WEIGHT.bold,
-      fill: isDown ? 'i3' : leads ? 'on-fill' : 'i1',
+      fill: isDown ? 'bad' : leads ? 'on-fill' : 'i1',
     }),
-    ...(isDown ? [shapeMark(`${id}:down`, 'M-11 11L11-11', { stroke: 'i3' })] : []),
+    ...(isDown ? [shapeMark(`${id}:down`, 'M-11 11L11-11', { stroke: 'bad' })] : []),
     ...(leads
       ? [shapeMark(`${id}:crown`, CROWN, { y: box.y - 2, scale: 0.6, fill: termLineColor(term) })]
       : []),

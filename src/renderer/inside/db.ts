@@ -2,7 +2,7 @@ import { easeCubicInOut } from 'd3'
 
 import { MIN_OPACITY, progressIn, type Interval } from '../graphics/animation.ts'
 import { boxCenter, boxPath, clamp, lerp, lerpPoint, type Point } from '../graphics/geometry.ts'
-import { shapeMark, termFillColor, transformMarks, type Mark } from '../graphics/mark.ts'
+import { shapeMark, transformMarks, type Mark } from '../graphics/mark.ts'
 import { estimateTextWidth } from '../graphics/text-width.ts'
 import { rowLabel, sweptShare } from './key-index.ts'
 import { carry, pieceCellMarks, dotBox, fadeOf, noteMarks, type Interior } from './overview-marks.ts'
@@ -19,6 +19,7 @@ import type { Quadrants } from './quadrants.ts'
 import { findPhase } from '../storage/choreography.ts'
 import type { LivePiece } from './transitions.ts'
 import { FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
+import { keyHue } from '../storage/key-hue.ts'
 
 const COPY_NOTE_FADE_IN: Interval = { from: 0, to: 1 / 8 }
 const COPY_NOTE_FADE_OUT: Interval = { from: 2 / 3, to: 1 }
@@ -54,7 +55,7 @@ function frameMarks({ machine, quadrants, context }: Interior): readonly Mark[] 
       y,
       anchor: 'end',
       weight: WEIGHT.bold,
-      fill: 'i1',
+      fill: 'bad',
     }),
   ]
 }
@@ -93,7 +94,7 @@ function dbCopyNoteMarks(interior: Interior): readonly Mark[] {
 }
 
 /** Draws the rows that are folded away as a stack of thin ones. */
-function olderMarks(older: LivePiece<'older'>, { context, machine }: Interior): readonly Mark[] {
+function olderMarks(older: LivePiece<'older'>, { context }: Interior): readonly Mark[] {
   const { id, rows, pose } = older
   const count = Math.min(rows, 11)
   const d = Array.from(
@@ -102,7 +103,7 @@ function olderMarks(older: LivePiece<'older'>, { context, machine }: Interior): 
   ).join('')
   const marks = [
     shapeMark(`${id}:rows`, d, {
-      stroke: termFillColor(machine.view.db?.rows[0]?.term ?? 0),
+      stroke: 'l2',
       width: STROKE.heavy,
     }),
     ...fittingLabel(`${id}:label`, [context.t('olderRows', { n: rows }), `+${rows}`], pose.width + 8, {
@@ -137,7 +138,7 @@ function rowMarks(piece: LivePiece<'row'>, interior: Interior): readonly Mark[] 
     row.value ?? '×',
   ]
   const isSelected = entry !== undefined && row.index === selected
-  const cell = pieceCellMarks(id, pose, row.term, lines, exit === undefined ? item : null, isSelected)
+  const cell = pieceCellMarks(id, pose, keyHue(row.key), lines, exit === undefined ? item : null, isSelected)
   if (piece.isDeleted) {
     const sweep = findPhase(machine, 'sweep')?.transition
     const isFalling = sweep?.before.db?.rows.some(
@@ -146,7 +147,7 @@ function rowMarks(piece: LivePiece<'row'>, interior: Interior): readonly Mark[] 
     const fallen = sweep !== undefined && isFalling === true ? sweptShare(pose, sweep, interior) : 1
     return [
       ...slotMarks(`${id}:slot`, pose, fadeOf(piece), exit === undefined ? item : undefined),
-      ...fallMarks(pieceCellMarks(id, pose, row.term, lines, null), center, fallen, opacity),
+      ...fallMarks(pieceCellMarks(id, pose, keyHue(row.key), lines, null), center, fallen, opacity),
     ]
   }
   if (exit?.phase === 'settle') return transformMarks(cell, { ...center, opacity: fadeOf(piece) })

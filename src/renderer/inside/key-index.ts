@@ -35,6 +35,7 @@ import { findEntryBox } from './raft-log.ts'
 import { findPhase } from '../storage/choreography.ts'
 import type { LivePiece, Transition } from './transitions.ts'
 import { FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
+import { keyHue } from '../storage/key-hue.ts'
 
 const REBUILT_DOT_FADE_IN: Interval = { from: 0, to: 1 / 6 }
 
@@ -91,7 +92,9 @@ function barMarks(bar: LivePiece<'bar'>): readonly Mark[] {
   const opacity = fadeOf(bar)
   if (width < 1 || opacity <= 0) return []
   const box = { x: 0, y: -pose.height / 2, width, height: pose.height }
-  return [shapeMark(id, boxPath(box, 2), { x: pose.x, y: pose.y, fill: termFillColor(row.term), opacity })]
+  return [
+    shapeMark(id, boxPath(box, 2), { x: pose.x, y: pose.y, fill: termFillColor(keyHue(row.key)), opacity }),
+  ]
 }
 
 /** Returns the text of a revision's token, such as `city=oslo`. */
@@ -106,7 +109,7 @@ function dotMarks(dot: LivePiece<'dot'>, interior: Interior): readonly Mark[] {
   if (opacity === 0) return []
   const onStage = dotBox(dot)
   const box = boxAround(ORIGIN, onStage.width, onStage.height)
-  const color = row.index === selected && selected > 0 ? 'i1' : termLineColor(row.term)
+  const color = row.index === selected && selected > 0 ? 'i1' : termLineColor(keyHue(row.key))
   const item = {
     kind: 'revision',
     revision: row.main,

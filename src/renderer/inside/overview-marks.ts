@@ -76,8 +76,12 @@ export function noteMarks(
   const box = boxAround({ x, y: -19 }, length, 26)
   const marks = [
     shapeMark(`${id}:tip`, 'M-6-7L0 0L6-7Z', { fill: 'i1' }),
-    shapeMark(id, boxPath(box, RADIUS.large), { fill: 'i1', item: { kind: 'callout', text, box } }),
-    textMark(`${id}:text`, text, { x, y: -14.5, size: FONT_SIZE.note, weight: WEIGHT.bold, fill: 'bg0' }),
+    shapeMark(id, boxPath(box, RADIUS.large), {
+      fill: 'bg2',
+      stroke: 'i1',
+      item: { kind: 'callout', text, box },
+    }),
+    textMark(`${id}:text`, text, { x, y: -14.5, size: FONT_SIZE.note, weight: WEIGHT.bold }),
   ]
   return asOverlay(transformMarks(marks, { x: at.x, y: at.y, opacity }))
 }

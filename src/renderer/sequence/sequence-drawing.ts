@@ -147,7 +147,7 @@ function drawLanes({ spans, notes }: SequenceModel, frame: SequenceFrame, t: Seq
     const isCandidate = role === 'candidate' || role === 'pre-candidate'
     const paint =
       status === 'down'
-        ? ({ stroke: 'i4', width: STROKE.regular, dash: DASH.regular } as const)
+        ? ({ stroke: 'bad', width: STROKE.regular, dash: DASH.regular } as const)
         : {
             stroke: termLineColor(span.term),
             width: role === 'leader' ? 7 : role === 'candidate' ? 5 : isCandidate ? 3.5 : 2,
@@ -166,7 +166,7 @@ function drawLanes({ spans, notes }: SequenceModel, frame: SequenceFrame, t: Seq
       marks.push(
         shapeMark(`event:${id}`, crossPath(0, 0, 7), {
           ...place,
-          stroke: 'i1',
+          stroke: 'bad',
           width: STROKE.highlight,
           round: true,
         }),
@@ -195,7 +195,10 @@ function drawPartitions({ partitions }: SequenceModel, frame: SequenceFrame): re
         return []
       const box = { x: xs[0], y: y - frame.pitch / 2 - 4, width: xs[1] - xs[0], height: 8 }
       return [
-        shapeMark(`wall:${n}:${name}`, hatchPath(box, 6), { stroke: 'i3', item: { kind: 'partition', box } }),
+        shapeMark(`wall:${n}:${name}`, hatchPath(box, 6), {
+          stroke: 'bad',
+          item: { kind: 'partition', box },
+        }),
       ]
     })
   })
@@ -288,7 +291,10 @@ function drawArrow({ flight, line, end }: SequenceArrow, text: string, isStrong:
   })
   if (end === 'clipped' || Math.hypot(dx, dy) < 4) return [shaft]
   if (end === 'lost')
-    return [shaft, shapeMark(`${id}:cross`, crossPath(0, 0, 4), { ...tip, width: width + 0.6 })]
+    return [
+      shaft,
+      shapeMark(`${id}:cross`, crossPath(0, 0, 4), { ...tip, stroke: 'bad', width: width + 0.6 }),
+    ]
   const rotate = (Math.atan2(dy, dx) * 180) / Math.PI
   return [
     shaft,

@@ -64,7 +64,7 @@ export function buildSequenceLabels(
     if (y !== null && isNear(at)) onLane(`note:${id}`, text, at, y, rank, 'i1')
   }
   for (const { from } of model.partitions)
-    if (isNear(from)) onLane(`partition:${from}`, t.partition, from, frame.lanes[0]?.y ?? 0, 2, 'i1')
+    if (isNear(from)) onLane(`partition:${from}`, t.partition, from, frame.lanes[0]?.y ?? 0, 2, 'bad')
 
   // Messages with the same name that share an end, and are sent at about the same time, get one label.
   const rounds = new Map<string, { readonly until: number; readonly spots: Point[] }>()
@@ -82,7 +82,7 @@ export function buildSequenceLabels(
       const rank = isClient ? 2 : isLast ? 3 : isMinor ? 6 : style === 'request' || flight.reject ? 4 : 5
       const [at, fill] = [
         Math.min(end, lerp(flight.sent.at, flightEnd(flight), 0.4)),
-        rank <= 4 ? 'i1' : 'i2',
+        flight.reject ? 'bad' : rank <= 4 ? 'i1' : 'i2',
       ] as const
       requests.push({ id: `name:${flight.id}`, text, at, rank, fill, spots: round.spots })
     }

@@ -10,6 +10,7 @@ import {
   type Mark,
   type MarkItem,
   type TextMark,
+  type ColorToken,
 } from '../graphics/mark.ts'
 import { estimateTextWidth, MONO_CHAR_EMS, truncateText } from '../graphics/text-width.ts'
 import { labelObjectKey } from '../../model/stored-objects.ts'
@@ -83,18 +84,23 @@ export function outlineOpacity({ transition }: Passage<string>): number {
   return transition.isStill ? 1 : 1 - (transition.phases.get('settle') ?? 1)
 }
 
-/** Draws a write's token around the origin, as it looks between members. */
-export function tokenMarks(id: string, label: string): readonly Mark[] {
+/** Draws a token around the origin. A write has the `color` of what it becomes, and any other token is outlined. */
+export function tokenMarks(id: string, label: string, color?: ColorToken): readonly Mark[] {
   const text = truncateText(label, 150, FONT_SIZE.note, true)
   const box = boxAround(ORIGIN, estimateTextWidth(text, FONT_SIZE.note, WEIGHT.bold, true) + 14, 24)
   return [
-    shapeMark(id, boxPath(box, RADIUS.medium), { fill: 'i1', item: { kind: 'token', text: label, box } }),
+    shapeMark(id, boxPath(box, RADIUS.medium), {
+      fill: color ?? 'bg2',
+      stroke: color ?? 'i1',
+      width: STROKE.regular,
+      item: { kind: 'token', text: label, box },
+    }),
     textMark(`${id}:text`, text, {
       y: 4.5,
       size: FONT_SIZE.note,
       weight: WEIGHT.bold,
       mono: true,
-      fill: 'bg0',
+      fill: color === undefined ? 'i1' : 'on-term',
     }),
   ]
 }
@@ -159,10 +165,10 @@ export function damagedRecordMarks(
   const item = { kind: 'damaged-record', text: type, box: boxAround(ORIGIN, width, height) } as const
   if (type === 'corrupt')
     return [
-      shapeMark(id, boxPath(item.box, RADIUS.medium), { fill: 'i1', item }),
-      textMark(`${id}:text`, '!', { y: 5, weight: WEIGHT.bold, fill: 'bg0' }),
+      shapeMark(id, boxPath(item.box, RADIUS.medium), { fill: 'bad', item }),
+      textMark(`${id}:text`, '!', { y: 5, weight: WEIGHT.bold, fill: 'on-term' }),
     ]
-  return [shapeMark(id, d, { fill: 'l2', stroke: 'i1', width: STROKE.regular, item })]
+  return [shapeMark(id, d, { fill: 'bad-fill', stroke: 'bad', width: STROKE.regular, item })]
 }
 
 /** Formats a size as etcdctl does, in powers of 1,000. */

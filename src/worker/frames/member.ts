@@ -178,7 +178,7 @@ function diskOf(sim: Simulation, member: SimMember): DiskView {
   return { fsyncMicros: member.fsyncMicros, sync: member.sync, walBytes, durableBytes, segmentFill, segments }
 }
 
-function nameOf(sim: Simulation, id: Id64): Name | null {
+export function nameOf(sim: Simulation, id: Id64): Name | null {
   return id === ID_NONE ? null : (sim.memberById(id)?.name ?? idToHex(id))
 }
 

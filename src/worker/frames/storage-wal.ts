@@ -1,6 +1,10 @@
 import type { Disk } from '../../etcd/disk/disk.ts'
 import { isSnapFile } from '../../etcd/server/storage/snap-dir.ts'
-import { indexWalSegment, type WalSegmentRecordIndex } from '../../etcd/wal/segment-index.ts'
+import {
+  indexWalSegment,
+  type WalSegmentRecordIndex,
+  type IndexedWalRecord,
+} from '../../etcd/wal/segment-index.ts'
 import { listWalSegments } from '../../etcd/wal/segments.ts'
 import {
   STORAGE_LIMITS,
@@ -13,6 +17,7 @@ import { resolveServerConfig } from '../../model/recording/server-settings.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { reuseIfEqual } from './reuse-if-equal.ts'
+import { nameOf } from './member.ts'
 
 /** Builds successive views of one member's WAL. Reads only the listed segments, and of those only what was appended. */
 export class WalViewBuilder {
@@ -34,7 +39,7 @@ export class WalViewBuilder {
       // A CRC of 0 makes the scan start from the segment's own CRC record.
       const scan = known?.file === file ? known : indexWalSegment(file, 0, isLast, known)
       scans.set(path, scan)
-      const { lowestIndex, ...listing } = listRecords(scan, info.durableBytes, overwrittenFrom)
+      const { lowestIndex, ...listing } = listRecords(sim, scan, info.durableBytes, overwrittenFrom)
       overwrittenFrom = lowestIndex
       const isNeeded = server === null ? seq >= firstNeeded : server.wal.isLocked(path)
       const segment: WalSegmentView = {
@@ -69,6 +74,7 @@ export class WalViewBuilder {
 
 /** Lists a segment's last records. `laterIndex` is the lowest entry index in later segments; `lowestIndex` includes this one. */
 function listRecords(
+  sim: Simulation,
   { file, records: all, end, validBytes }: WalSegmentRecordIndex,
   durableBytes: number,
   laterIndex: number,
@@ -86,13 +92,15 @@ function listRecords(
       isOverwritten: false,
     })
   const otherRecords: WalOtherRecordView[] = []
+  const changes = findStateChanges(sim, all)
   let overwrittenFrom = laterIndex
   let olderRecords = 0
   for (const { type, index, term, offset, bytes } of all.toReversed()) {
     const hasRoom = records.length < STORAGE_LIMITS.records
     if (typeof type === 'number') continue
     if (type !== 'entry' && (type !== 'snapshot' || index === 0)) {
-      if (hasRoom) otherRecords.unshift({ type, offset, bytes })
+      const change = changes.get(offset)
+      if (hasRoom) otherRecords.unshift({ type, offset, bytes, ...(change && { change }) })
       continue
     }
     const isEntry = type === 'entry'
@@ -101,6 +109,23 @@ function listRecords(
     if (isEntry) overwrittenFrom = Math.min(overwrittenFrom, index)
   }
   return { records, olderRecords, otherRecords, lowestIndex: overwrittenFrom }
+}
+
+/** Returns the new term and vote of each HardState record that changes them, by its offset. */
+function findStateChanges(
+  sim: Simulation,
+  records: readonly IndexedWalRecord[],
+): ReadonlyMap<number, WalOtherRecordView['change']> {
+  const changes = new Map<number, WalOtherRecordView['change']>()
+  let previous: IndexedWalRecord['state']
+  for (const { state, offset } of records) {
+    if (state === undefined) continue
+    const { term, vote } = state
+    if (previous !== undefined && (previous.term !== term || previous.vote !== vote))
+      changes.set(offset, { term, vote: nameOf(sim, vote) })
+    previous = state
+  }
+  return changes
 }
 
 /** Returns the newest snapshot file that the scanned segments have recorded, or that is older than their `firstIndex`. */

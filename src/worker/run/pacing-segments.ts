@@ -68,13 +68,13 @@ function buildPacingSegment(episodes: SlowMotionEpisodeBuilder, from: Pos, to: P
 
 /**
  * Keeps the key events for the inside of a member, or with null for the cluster. Inside, holds explain a write, so it needs
- * less slow motion. A close-up shows no messages, so that holds for every episode.
+ * less slow motion.
  */
 export function adaptSegmentToView(segment: PacingSegment, opened: OpenedMember | null): PacingSegment {
   const keyEvents = selectKeyEvents(segment.keyEvents, opened)
   if (opened === null) return { ...segment, keyEvents }
   const episodes = segment.episodes.map((episode) =>
-    episode.byUser || episode.budget !== undefined || episode.kind === 'replay' || opened.focus !== null
+    episode.byUser || episode.budget !== undefined || episode.kind === 'replay'
       ? { ...episode, budget: 1.5 * SECOND }
       : episode,
   )

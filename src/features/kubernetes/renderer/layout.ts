@@ -1,8 +1,7 @@
 /** Where the parts of the picture are, and the lanes and columns of a state. */
-import { REVISION_LIMITS, type RevisionsView } from '../../../model/frames/revisions.ts'
+import { REVISION_LIMITS, type RevisionsView, type KeyLane } from '../../../model/frames/revisions.ts'
 import type { CloseUpInput } from '../../../renderer/close-up/input.ts'
 import {
-  assignHues,
   pickLanes,
   placeColumns,
   SLOTS,
@@ -14,6 +13,7 @@ import { clamp } from '../../../renderer/graphics/geometry.ts'
 import { estimateTextWidth } from '../../../renderer/graphics/text-width.ts'
 import { measurePanelHeight } from './terminal.ts'
 import { WEIGHT } from '../../../renderer/graphics/measures.ts'
+import { keyHue } from '../../../renderer/storage/key-hue.ts'
 
 /** Hues from 0 that are far apart, for the kinds that usually appear together. */
 const KIND_HUES = new Map(Object.entries({ Deployment: 1, ReplicaSet: 3, Pod: 2, ConfigMap: 3, Secret: 4 }))
@@ -94,4 +94,21 @@ export function measureObjectGrid(view: RevisionsView, viewpoint: Viewpoint): Gr
     slots,
     ...placeColumns(view, null, { left, pitch, slots }),
   }
+}
+
+const HUES = 8
+
+/** Gives each key its preferred or usual hue, or the next free one. Older keys choose first, and so keep theirs. */
+function assignHues(
+  lanes: readonly KeyLane[],
+  preferred: ReadonlyMap<string, number>,
+): ReadonlyMap<string, number> {
+  const hues = new Map<string, number>()
+  for (const { key } of lanes.toSorted((a, b) => a.since - b.since || (a.key < b.key ? -1 : 1))) {
+    if (hues.has(key)) continue
+    let hue = preferred.get(key) ?? keyHue(key) - 1
+    while ([...hues.values()].includes(hue + 1)) hue = (hue + 1) % HUES
+    hues.set(key, hue + 1)
+  }
+  return hues
 }

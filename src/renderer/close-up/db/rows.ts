@@ -20,14 +20,22 @@ import {
   slotMarks,
   tokenMarks,
 } from '../../storage/piece-marks.ts'
-import { shapeMark, textMark, transformMarks, type Mark } from '../../graphics/mark.ts'
+import {
+  shapeMark,
+  textMark,
+  transformMarks,
+  type Mark,
+  termFillColor,
+  termLineColor,
+} from '../../graphics/mark.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../../graphics/text-width.ts'
-import { opacityOf, PAGE_COLORS, type DbPicture, type LivePiece } from './picture.ts'
+import { opacityOf, type DbPicture, type LivePiece } from './picture.ts'
 import { formatRevision } from './pieces.ts'
 import { labelObjectKey } from '../../../model/stored-objects.ts'
 import { shorten } from '../../../base/text.ts'
 import { hatchMark } from '../../shared/log-cell.ts'
 import { RADIUS, STROKE, WEIGHT } from '../../graphics/measures.ts'
+import { keyHue } from '../../storage/key-hue.ts'
 
 const TOKEN_TRAVEL: Interval = { from: 0, to: 0.8 }
 const ROW_FADE_IN: Interval = { from: 0.65, to: 1 }
@@ -90,7 +98,9 @@ function rowMarks(row: LivePiece<'row'>, minLabeledWidth: number, picture: DbPic
   const { id, pose, slice, enter, exit } = row
   const box = shrink(boxAround(ORIGIN, pose.width, pose.height))
   const hatch = hatchOf(row, picture)
-  const { fill, line } = PAGE_COLORS.leaf
+  // A slice of several rows has no one key, and is gray.
+  const hue = slice.rows === 1 ? keyHue(slice.key) : 0
+  const [fill, line] = [termFillColor(hue), termLineColor(hue)]
   const revision = formatRevision(slice)
   const text = slice.rows === 1 ? `${revision} ${slice.key}` : `${revision}–${slice.lastMain}`
   const item = exit
@@ -201,6 +211,7 @@ function tokenOfWrite({ blend, bands, context }: DbPicture): readonly Mark[] {
   const token = tokenMarks(
     'db:token',
     `${newest.value === null ? 'del' : 'put'} ${labelObjectKey(newest.key)}`,
+    termLineColor(keyHue(newest.key)),
   )
   const right = context.size.width - (token[0]?.item?.box.width ?? 0) / 2
   const [share, end] = [easeCubicOut(progressIn(TOKEN_TRAVEL, write.progress)), boxCenter(target.pose)]

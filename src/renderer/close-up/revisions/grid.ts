@@ -4,6 +4,7 @@ import type { RevisionLine } from '../../shared/input.ts'
 import { estimateTextWidth } from '../../graphics/text-width.ts'
 import type { Regions } from './regions.ts'
 import { WEIGHT } from '../../graphics/measures.ts'
+import { keyHue } from '../../storage/key-hue.ts'
 
 /** Everything but the member's state that the layout depends on. */
 export interface Viewpoint {
@@ -38,7 +39,6 @@ export interface Grid {
   readonly head: number
 }
 
-const HUES = 8
 const MAX_LANES = 7
 /** The distance in pixels between the read line and the end of its column. */
 const [MIN_READ_INSET, MAX_READ_INSET] = [6, 24]
@@ -60,7 +60,6 @@ export function measureGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
   const count = Math.max(1, shown.length + Number(otherCount > 0))
   const lanePitch = Math.min(sizes.maxLane, box.height / count)
   const laneY = (i: number): number => box.y + box.height / 2 + (i + 0.5 - count / 2) * lanePitch
-  const hues = assignHues(shown)
   const isLong = shown.some(
     ({ key }) => estimateTextWidth(key, font.value, WEIGHT.bold, true) > sizes.label - 4,
   )
@@ -71,7 +70,7 @@ export function measureGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
   return {
     lanes: shown
       .toSorted((a, b) => (a.key < b.key ? -1 : 1))
-      .map((lane, i) => ({ ...lane, hue: hues.get(lane.key) ?? 0, y: laneY(i), type: null })),
+      .map((lane, i) => ({ ...lane, hue: keyHue(lane.key), y: laneY(i), type: null })),
     others: { count: otherCount, y: laneY(count - 1) },
     lanePitch,
     barHeight: clamp(lanePitch - 8, 22, Math.min(sizes.maxBar, 0.4 * pitch)),
@@ -92,23 +91,6 @@ export function pickLanes(
   const isSelected = ({ key }: KeyLane): number => Number(key === selected)
   const ranked = view.lanes.toSorted((a, b) => isSelected(b) - isSelected(a))
   return ranked.slice(0, view.keyCount > room ? room - 1 : room)
-}
-
-/** Gives each key the hue that its name hashes to, or the next free one. Older keys choose first, and so keep theirs. */
-export function assignHues(
-  lanes: readonly KeyLane[],
-  preferred: ReadonlyMap<string, number> = new Map(),
-): ReadonlyMap<string, number> {
-  const hues = new Map<string, number>()
-  for (const { key } of lanes.toSorted((a, b) => a.since - b.since || (a.key < b.key ? -1 : 1))) {
-    if (hues.has(key)) continue
-    let hue =
-      preferred.get(key) ??
-      Array.from(key).reduce((sum, letter) => (3 * sum + letter.charCodeAt(0)) % HUES, 0)
-    while ([...hues.values()].includes(hue + 1)) hue = (hue + 1) % HUES
-    hues.set(key, hue + 1)
-  }
-  return hues
 }
 
 /** Shows the newest revisions, unless the one that is being read or compacted at is older. */

@@ -98,8 +98,8 @@ export function noteMarks(picture: RevisionsPicture): readonly Mark[] {
   const item = { kind: 'label', text: [title ?? [], paragraphs].flat().join(' · '), box } as const
   return [
     shapeMark('note', boxPath(box, CORNER), {
-      fill: 'bg0',
-      stroke: isError ? 'i1' : null,
+      fill: isError ? 'bad-fill' : 'bg0',
+      stroke: isError ? 'bad' : null,
       width: STROKE.strong,
       item,
     }),
@@ -148,6 +148,7 @@ function pickNote(picture: RevisionsPicture): Note {
   return (
     describeRevision(selected, picture) ??
     describeRead(picture) ??
+    describeLease(picture) ??
     describeWatch(picture) ??
     describeRevision(findRead(picture) === undefined ? latest : undefined, picture) ?? {
       text: t('indexNote'),
@@ -182,6 +183,21 @@ function describeRead(picture: RevisionsPicture): Note | null {
     )
   const isEmpty = isAnswered && read.lanes.length === 0
   return { title: context.t('valuesAt', read), text: isEmpty ? context.t('notFound') : results.join('\n') }
+}
+
+/** In free play, counts down the selected key's lease. Without a selection or a watch, any key's will do. */
+function describeLease({ context, history, regions, key: selected }: RevisionsPicture): Note | null {
+  if (!context.isFreePlay || (selected === null && history?.watches.length !== 0)) return null
+  const lane = history?.lanes.find(({ key, lease }) => lease !== null && key === (selected ?? key))
+  if (lane?.lease == null) return null
+  const { ttlMicros, expiresAt } = lane.lease
+  return {
+    title: context.t('leaseTitle', { key: elide(lane.key, 70, regions.font.small), ttl: ttlMicros / 1e6 }),
+    text:
+      expiresAt === null
+        ? context.t('leaseOnLeader')
+        : context.t('leaseLeft', { seconds: (Math.max(0, expiresAt - context.at) / 1e6).toFixed(1) }),
+  }
 }
 
 /** Lists the events that the newest watch has been sent. */

@@ -14,7 +14,7 @@ import {
 } from '../../graphics/geometry.ts'
 import { findPhase } from '../../storage/choreography.ts'
 import { arrowMarks, fadeInOut, fallMarks, tokenMarks } from '../../storage/piece-marks.ts'
-import { shapeMark, transformMarks, type Mark } from '../../graphics/mark.ts'
+import { shapeMark, transformMarks, type Mark, termLineColor } from '../../graphics/mark.ts'
 import { measureGrid } from './grid.ts'
 import { findLane, formatWrite, presenceOf, type LivePiece, type RevisionsPicture } from './picture.ts'
 import { isCurrentAt, laneId } from './pieces.ts'
@@ -41,11 +41,11 @@ export function writeTokenMarks(bar: LivePiece<'bar'>, picture: RevisionsPicture
   const lane = findLane(picture, bar.lane)
   if (arrived === 0 || ticked === 1 || lane === undefined || before?.revisions == null) return []
   const { lanes } = picture.regions
-  const marks = tokenMarks(`${bar.id}:token`, formatWrite(bar.row, picture))
+  const marks = tokenMarks(`${bar.id}:token`, formatWrite(bar.row, picture), termLineColor(bar.hue))
   const scale = tokenScale(picture)
   const half = ((marks[0]?.item?.box.width ?? 0) * scale) / 2
   const end = Math.min(measureGrid(before.revisions, picture).head + half, lanes.x + lanes.width - half)
-  const x = lerp(lanes.x - half, end, easeCubicInOut(arrived))
+  const x = lerp(lanes.x + half, end, easeCubicInOut(arrived))
   return transformMarks(marks, {
     x,
     y: lane.pose.y,
@@ -189,7 +189,7 @@ export function canceledWatchMarks(
   if (verb !== 'watch' || lane === undefined) return []
   const marks = [
     ...eyeMarks(id),
-    shapeMark(`${id}:cross`, 'M-10 10L10-10', { stroke: 'i1', width: STROKE.heavy, round: true }),
+    shapeMark(`${id}:cross`, 'M-10 10L10-10', { stroke: 'bad', width: STROKE.heavy, round: true }),
   ]
   return transformMarks(marks, { x: pose.x - 8, y: lane.pose.y, scale: 1.3, opacity: presenceOf(request) })
 }

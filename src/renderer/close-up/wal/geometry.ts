@@ -13,6 +13,8 @@ export interface WalGeometry {
   readonly hasFiles: boolean
   /** Whether the heading counts the entries toward the next snapshot, in place of the size limit. */
   readonly hasCounter: boolean
+  /** Whether there is a line below the open segment for its latest term and vote. */
+  readonly hasVoteLabel: boolean
   /** Whether to point out the bytes beyond the limit. */
   readonly hasOvershoot: boolean
   /** Whether only the open segment and one that has just been closed get a row. */
@@ -35,6 +37,7 @@ export interface WalGeometry {
 const GUTTER = { wide: 116, narrow: 14 }
 /** A lower area, in pixels, gets thinner bands and smaller text. */
 const MIN_ROOMY_HEIGHT = 380
+const MIN_VOTE_LABEL_HEIGHT = 300
 /** The height in pixels of an empty footer, and the factor by which it grows when its files are the subject. */
 const [EMPTY_FOOTER_HEIGHT, FEATURED_FOOTER_SCALE] = [8, 1.4]
 
@@ -49,12 +52,14 @@ export function measureWal(
   const footerHeight = hasFiles
     ? Math.round((hasCounter ? FEATURED_FOOTER_SCALE : 1) * filesHeight)
     : EMPTY_FOOTER_HEIGHT
+  const hasVoteLabel = mode !== 'spotlight' && area.height >= MIN_VOTE_LABEL_HEIGHT
   const label = Math.max(minFontSize, isSmall ? 12 : 15)
   return {
     isNarrow,
     hasPurge,
     hasFiles,
     hasCounter,
+    hasVoteLabel,
     hasOvershoot: shows('open-segment'),
     isTailOnly: parts.includes('open-segment'),
     heading: { ...area, height: headingHeight },
@@ -62,7 +67,7 @@ export function measureWal(
       x: area.x,
       y: area.y + headingHeight,
       width: area.width - (isNarrow || !hasPurge ? GUTTER.narrow : GUTTER.wide),
-      height: area.height - headingHeight - footerHeight,
+      height: area.height - headingHeight - footerHeight - (hasVoteLabel ? label + 4 : 0),
     },
     footer: { ...area, y: area.y + area.height - footerHeight, height: footerHeight },
     // The characters of a name are a whole number of pixels wide, so that hinting cannot shift its parts.

@@ -2,7 +2,7 @@ import { easeCubicOut } from 'd3'
 
 import { MIN_OPACITY, progressIn, type Interval } from '../../graphics/animation.ts'
 import type { EntryLabelFields } from '../../../i18n/phrases.ts'
-import type { WalRecordView } from '../../../model/frames/storage.ts'
+import type { WalRecordView, WalOtherRecordView } from '../../../model/frames/storage.ts'
 import {
   boxAround,
   boxCenter,
@@ -33,11 +33,12 @@ import {
   type Mark,
   type MarkItem,
 } from '../../graphics/mark.ts'
-import { BASELINE_EMS, MONO_CHAR_EMS, truncateText } from '../../graphics/text-width.ts'
+import { BASELINE_EMS, MONO_CHAR_EMS, truncateText, estimateTextWidth } from '../../graphics/text-width.ts'
 import { listEntries, type PlacedRecord, type Tray, type WalPicture } from './picture.ts'
 import { coveredShare } from './snapshot.ts'
 import { hatchMark } from '../../shared/log-cell.ts'
 import { RADIUS, STROKE, WEIGHT } from '../../graphics/measures.ts'
+import { findFlaggedRecord } from './pieces.ts'
 
 const TOKEN_TRAVEL: Interval = { from: 0, to: 0.8 }
 const RECORD_FADE_IN: Interval = { from: 0.7, to: 1 }
@@ -65,7 +66,48 @@ export function recordsMarks(tray: Tray, picture: WalPicture): readonly Mark[] {
     if (hasLabel && piece.exit === undefined) labeledUpTo = center + half + 2
     return recordMarks(piece, tray, hasLabel, picture)
   })
-  return [...foldMarks(tray, picture), ...marks, ...lastWriteMarks(tray, picture)]
+  return [
+    ...foldMarks(tray, picture),
+    ...marks,
+    ...lastWriteMarks(tray, picture),
+    ...voteLabelMarks(tray, picture),
+  ]
+}
+
+/** Says below the open segment what its latest change of term or vote was. */
+function voteLabelMarks(tray: Tray, { context, geometry, blend }: WalPicture): readonly Mark[] {
+  const piece = tray.records.findLast(
+    ({ record, pose }) => changeOf(record) !== undefined && pose.opacity > 0,
+  )
+  const change = piece && changeOf(piece.record)
+  if (!geometry.hasVoteLabel || piece === undefined || change === undefined) return []
+  // A snapshot's flag has its own labels there.
+  if (findFlaggedRecord(blend.view.wal)?.name === tray.segment.name) return []
+  const { rows, font } = geometry
+  const text = context.t('hardState', change)
+  const half = estimateTextWidth(text, font.label, WEIGHT.bold) / 2
+  const [{ x }, y] = [boxCenter(piece.box), tray.box.y + tray.box.height]
+  const marks = [
+    shapeMark(`${piece.id}:tick`, `M${x} ${y - 3}v8`, {
+      stroke: termLineColor(change.term),
+      width: STROKE.strong,
+    }),
+    ...factLabel(`${piece.id}:change`, [text], rows.width, {
+      x: clamp(x, rows.x + half, rows.x + rows.width - half),
+      y: y + 5 + font.label,
+      anchor: 'middle',
+      size: font.label,
+      weight: WEIGHT.bold,
+      fill: 'i1',
+    }),
+  ]
+  const opacity =
+    clamp(2 * tray.pose.open - 1) * (piece.enter?.progress ?? 1) * (1 - (piece.exit?.progress ?? 0))
+  return transformMarks(marks, { ...ORIGIN, opacity })
+}
+
+function changeOf(record: PlacedRecord['record']): WalOtherRecordView['change'] {
+  return 'change' in record ? record.change : undefined
 }
 
 /** In a still picture, no token says what the last entry is. If its cell cannot either, says so after the write head. */
@@ -159,9 +201,12 @@ function recordMarks(
 }
 
 /** Returns the box that a record fills within its slot. */
-function cellBox({ record: { type }, box }: PlacedRecord): Box {
+function cellBox({ record, box }: PlacedRecord): Box {
+  const { type } = record
   const inset = box.width > 20 ? 1.5 : 0.4
-  const height = (box.height - 8) * (['entry', 'torn', 'corrupt'].includes(type) ? 1 : OTHER_HEIGHT_SHARE)
+  const height =
+    (box.height - 8) *
+    (['entry', 'torn', 'corrupt'].includes(type) || changeOf(record) !== undefined ? 1 : OTHER_HEIGHT_SHARE)
   const width = Math.max(1, box.width - 2 * inset)
   const isDamaged = type === 'torn' || type === 'corrupt'
   return {
@@ -186,7 +231,7 @@ function damageLabelMarks(
     y: BASELINE_EMS * font.label,
     size: font.label,
     weight: WEIGHT.bold,
-    fill: 'i1',
+    fill: 'bad',
   } as const
   return factLabel(`${id}:label`, [picture.context.t(type)], room, style)
 }
@@ -206,6 +251,9 @@ function otherRecordMarks(
   const isSnapshot = record.type === 'snapshot' && 'index' in record
   const size = geometry.font.small
   const style = { y: BASELINE_EMS * size, anchor: 'middle', size, fill: 'i1' } as const
+  const change = changeOf(record)
+  const color = change && termLineColor(change.term)
+  if (pose.hatch < 0.5 && color !== undefined) return [shapeMark(id, d, { fill: color, item })]
   if (pose.hatch < 0.5)
     return [
       shapeMark(id, d, { fill: isSnapshot ? 'l2' : 'l1', opacity: isSnapshot ? 1 : OTHER_OPACITY, item }),
@@ -217,8 +265,8 @@ function otherRecordMarks(
       ),
     ]
   return [
-    shapeMark(id, d, { fill: 'bg2', stroke: 'l2', item }),
-    shapeMark(`${id}:hatch`, hatchPath(box, 5), { stroke: 'l2' }),
+    shapeMark(id, d, { fill: 'bg2', stroke: color ?? 'l2', item }),
+    shapeMark(`${id}:hatch`, hatchPath(box, 5), { stroke: color ?? 'l2' }),
   ]
 }
 
@@ -315,9 +363,9 @@ export function tokenFlightMarks(picture: WalPicture): readonly Mark[] {
           ? String(record.index)
           : context.t('entry', entry)
     const progress = enter?.progress ?? 1
-    const token = tokenMarks(`${id}:token`, label)
+    const token = tokenMarks(`${id}:token`, label, termLineColor(record.term))
     const half = ((token[0]?.item?.box.width ?? 0) * scale) / 2
-    const from = context.size.width - half - 2
+    const from = geometry.heading.x + geometry.heading.width - half
     const x = lerp(from, Math.min(from, box.x + half), easeCubicOut(progressIn(TOKEN_TRAVEL, progress)))
     return transformMarks(token, { x, y: boxCenter(box).y, scale, opacity: fadeInOut(progress, 6) })
   })

@@ -132,13 +132,15 @@ function statusMarks(tray: Tray, picture: WalPicture): readonly Mark[] {
   const style = { y: box.y - 7, size: geometry.font.label, opacity: Number(namingProgress(tray) >= 1) }
   const start = box.x + measureName(tray, picture).width + 12
   const end = geometry.rows.x + geometry.rows.width
-  const { texts, isStrong } = describeStatus(tray, picture)
+  const { texts, isStrong, isDamaged } = describeStatus(tray, picture)
   const overshoot = overshootMarks(tray, picture, style)
   // The status ends at the limit line, unless that is too far to the left.
   const minRoom = overshoot.length > 0 ? STATUS_WIDTH.brief : geometry.isNarrow ? Infinity : STATUS_WIDTH.full
   const endsAtLimit = limitX - start > minRoom
   const x = endsAtLimit ? limitX - 10 : end
-  const paint = isStrong ? ({ weight: WEIGHT.bold, fill: 'i1' } as const) : ({ fill: 'i2' } as const)
+  const paint = isStrong
+    ? ({ weight: WEIGHT.bold, fill: isDamaged ? 'bad' : 'i1' } as const)
+    : ({ fill: 'i2' } as const)
   return [
     ...fittingLabel(`${id}:status`, texts, x - start, { ...style, ...paint, x, anchor: 'end' }),
     ...(endsAtLimit ? overshoot : overshoot.slice(0, 1)),
@@ -177,7 +179,10 @@ function isLatestWritten({ segment }: Tray, { blend }: WalPicture): boolean {
 }
 
 /** Returns the forms of a segment's status, longest first. */
-function describeStatus(tray: Tray, picture: WalPicture): { texts: readonly string[]; isStrong?: boolean } {
+function describeStatus(
+  tray: Tray,
+  picture: WalPicture,
+): { texts: readonly string[]; isStrong?: boolean; isDamaged?: boolean } {
   const { segment, pose, exit, provisional } = tray
   const { context, blend } = picture
   const { t } = context
@@ -193,8 +198,9 @@ function describeStatus(tray: Tray, picture: WalPicture): { texts: readonly stri
     }
   }
   if (tray.records.some(({ exit: cut }) => cut?.phase === 'repair'))
-    return { texts: [t('tornRecord'), t('torn')], isStrong: true }
-  if (damage !== undefined) return { texts: [t(damage === 'torn' ? 'torn' : 'corrupt')], isStrong: true }
+    return { texts: [t('tornRecord'), t('torn')], isStrong: true, isDamaged: true }
+  if (damage !== undefined)
+    return { texts: [t(damage === 'torn' ? 'torn' : 'corrupt')], isStrong: true, isDamaged: true }
   if (provisional > 0.5) return { texts: [t('provisional'), t('provisionalBrief')] }
   if (pose.open > 0.5) return { texts: [t('openBytes', segment), t('open')], isStrong: true }
   const isAmongNewest = maxSegments === 0 || tray.box.y > (blend.all('bracket')[0]?.pose.top ?? 0)
