@@ -9,10 +9,10 @@ import { advanceTime } from './user-actions.ts'
 declare const etcdscope: Etcdscope
 
 /** Presses a button, waits until its input is recorded, and lets the cluster finish it. */
-async function press(page: Page, name: string): Promise<void> {
+async function press(page: Page, name: string, role: 'button' | 'menuitem' = 'button'): Promise<void> {
   const count = () => page.evaluate(() => etcdscope.recording().inputs.length)
   const before = await count()
-  await page.getByRole('button', { name }).click()
+  await page.getByRole(role, { name }).click()
   await expect.poll(count).toBeGreaterThan(before)
   await advanceTime(page, 0.5)
 }
@@ -37,10 +37,12 @@ test('the tree grows, a lookup finds a row, a compaction frees pages, and only D
   expect(await axeViolations(page)).toEqual([])
 
   const grown = await size()
-  await press(page, 'Compact all history')
+  await page.getByRole('button', { name: 'Shrink the file' }).click()
+  await press(page, 'Compact all history', 'menuitem')
   await expect.poll(() => readDrawnTexts(page, 'callout')).toContain('the file does not shrink')
   expect(await size()).toBeGreaterThanOrEqual(grown)
 
-  await press(page, 'Defragment')
+  await page.getByRole('button', { name: 'Shrink the file' }).click()
+  await press(page, 'Defragment', 'menuitem')
   await expect.poll(size).toBeLessThan(grown)
 })

@@ -99,7 +99,7 @@ test('the revisions playground narrates a write as a revision, and compacts', as
     )
     .toContain('7 city=rome')
   expect([...captions].join('\n')).not.toContain('fsync')
-  await press(frame, 'Compact')
+  await frame.getByRole('slider', { name: 'Revision to compact at' }).click()
   await pressAndSkip(1, /^Compact at \d+$/)
   await expect.poll(() => drawn('db-row')).not.toContain('4 city=lima')
   await close()

@@ -181,28 +181,26 @@ test('a shared link, the Back button and an embed show the same member, and a st
 })
 
 test('Write 10 rotates the WAL, and one Undo takes all ten back', async ({ page, site }) => {
-  await open(page, site + INSIDE)
+  await open(page, site + INSIDE.replace('view=inside', 'view=wal'))
   await button(page, 'Write 10').click()
-  await expectDrawn(page, 'revision').toContain('15')
+  await expectDrawn(page, 'wal-record').toContain('26')
   expect(await drawn(page, 'wal-segment')).toHaveLength(3)
   await choose(page, 'Undo')
   await expect.poll(() => readLastInput(page)).toEqual({ kind: 'traffic', on: true })
 })
 
-test('the menu watches and deletes the selected key, and writes a transaction', async ({ page, site }) => {
-  await open(page, site + INSIDE)
+test('the Revisions view watches and deletes the selected key', async ({ page, site }) => {
+  await open(page, site + INSIDE.replace('view=inside', 'view=revisions'))
   await page.getByRole('button', { name: 'Key pet' }).press('Enter')
-  await perform(page, () => choose(page, 'Watch “pet”'), 0.1)
+  await perform(page, () => button(page, 'Watch “pet”').click(), 0.1)
   await perform(page, () => button(page, 'Delete “pet”').click(), 0.1)
   await expectDrawn(page, 'db-row').toMatch(/^6 .*pet/m)
-  await perform(page, () => choose(page, 'Stop watching'), 0.1)
+  await perform(page, () => button(page, 'Stop watching').click(), 0.1)
   expect(await readLastInput(page)).toMatchObject({ kind: 'interrupt' })
-  await perform(page, () => choose(page, 'Write two keys in a transaction'), 0.1)
-  await expectDrawn(page, 'db-row').toMatch(/^7\S* .*\n7\S* /m)
 
   await test.step('while a key is watched, Write a key changes that key', async () => {
     await page.getByRole('button', { name: 'Key city' }).press('Enter')
-    await perform(page, () => choose(page, 'Watch “city”'), 0.1)
+    await perform(page, () => button(page, 'Watch “city”').click(), 0.1)
     for (let i = 0; i < 2; i++) {
       await perform(page, () => button(page, 'Write a key').click(), 0.1)
       expect(await readLastInput(page)).toMatchObject({ request: { verb: 'put', key: 'city' } })
@@ -228,8 +226,8 @@ test('a lease expires, the purge demo deletes the first segment, and a torn writ
   page,
   site,
 }) => {
-  await open(page, site + INSIDE)
-  await choose(page, 'Write with a short lease')
+  await open(page, site + INSIDE.replace('view=inside', 'view=revisions'))
+  await button(page, 'Lease a key').click()
   await expectDrawn(page, 'db-row').toMatch(/lock.*lock/s)
   await button(page, '8 more demos').click()
   await button(page, 'A purge').click()
@@ -237,6 +235,8 @@ test('a lease expires, the purge demo deletes the first segment, and a torn writ
   await expect.poll(() => page.evaluate(() => Number.parseFloat(etcdscope.state().at))).toBe(30)
   await advanceTime(page, 0.1)
   await expectDrawn(page, 'wal-segment').not.toContain('0000000000000000-0000000000000000.wal')
+  await page.keyboard.press('Escape')
+  await page.getByRole('tab', { name: 'WAL' }).click()
   await button(page, 'Crash during a write').click()
   await expect(button(page, 'Restart n2')).toBeVisible()
   await expect(button(page, 'Crash during a write')).toHaveAttribute('aria-disabled', 'true')

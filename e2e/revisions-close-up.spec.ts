@@ -9,8 +9,7 @@ import { advanceTime } from './user-actions.ts'
 declare const etcdscope: Etcdscope
 
 /** The default run, paused inside n2: city was oslo at revision 2 and lima at 4, pet cat at 3, and size M at 5. */
-const OVERVIEW = '#v=1&motion=reduced&t=5.8s&view=inside&select=member:n2'
-const CLOSE_UP = OVERVIEW.replace('view=inside', 'view=revisions')
+const CLOSE_UP = '#v=1&motion=reduced&t=5.8s&view=revisions&select=member:n2'
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).first()
 const readLine = (page: Page) => page.getByRole('slider', { name: 'Revision to read' })
@@ -72,13 +71,13 @@ for (const isTouch of [false, true])
     })
   })
 
-test('from the overview, Read the past reads from the opened member, and Compact discards old revisions', async ({
+test('a click on the read line reads from the opened member, and one on the compaction line discards old revisions', async ({
   page,
   site,
 }) => {
-  await page.goto(site + OVERVIEW)
+  await page.goto(site + CLOSE_UP)
   await expectDrawn(page, 'db-row').toContain('oslo')
-  await button(page, 'Read the past').click()
+  await readLine(page).click()
   await expect(readLine(page)).toBeFocused()
   await page.keyboard.press('Enter')
   await expect
@@ -86,7 +85,7 @@ test('from the overview, Read the past reads from the opened member, and Compact
     .toMatchObject({ request: { verb: 'get', key: 'city', revision: 3, serializable: true }, to: ['n2'] })
   await advanceTime(page, 0.1)
   await expectDrawn(page, 'label').toContain('city: oslo')
-  await button(page, 'Compact').click()
+  await compactionLine(page).click()
   await compactionLine(page).press('Enter')
   await expect
     .poll(async () => (await inputs(page)).at(-1))

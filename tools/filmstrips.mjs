@@ -106,7 +106,7 @@ const REVISIONS_STRIPS = {
   read: [['etcdctl --endpoints=<endpoint> get city --rev=11 &'], 'To read', 3300],
   watch: [['etcdctl --endpoints=<endpoint> watch city --rev=10 &'], 'watcher', 3300],
   'watch-canceled': [
-    ['etcdctl compaction 12', 'wait 300ms', 'press More actions', 'choose compacted'],
+    ['etcdctl compaction 12', 'wait 300ms', 'etcdctl --endpoints=<endpoint> watch city --rev=11 &'],
     'cancels',
     1400,
   ],
@@ -115,7 +115,7 @@ const REVISIONS_STRIPS = {
     'compacts at',
     4000,
   ],
-  lease: [['press More actions', 'choose lease', 'wait 1s'], 'expire', 5000],
+  lease: [['press Lease a key', 'wait 1s'], 'expire', 5000],
 }
 for (const [name, [steps, from, ms]] of Object.entries(REVISIONS_STRIPS))
   STRIPS[`revisions-${name}`] = {
@@ -153,12 +153,12 @@ const DB_STRIPS = {
     [600, 900, 500, 500, 500, 500, 900],
   ],
   compaction: [
-    [...GROWN, 'press Compact all history'],
+    [...GROWN, 'press Shrink the file', 'choose Compact all history'],
     'compacts at',
     [1300, 1700, 2400, 1300, 1300, 900, 1500],
   ],
   defrag: [
-    [...GROWN, 'etcdctl compaction 25', 'wait 400ms', 'press Defragment'],
+    [...GROWN, 'etcdctl compaction 25', 'wait 400ms', 'press Shrink the file', 'choose Defragment'],
     'has defragmented',
     [700, 900, 500, 800, 800, 700, 600],
   ],

@@ -53,15 +53,15 @@ describe.each(CLOSE_UPS)('the %s close-up', (focus) => {
     moments = sampleDefaultRun(focus)
   })
 
-  test('gives its subject at least half of the panel, and keeps all members clear of it', () => {
+  test('gives its subject at least half of its area, and keeps all members clear of it', () => {
     for (const sample of moments)
       for (const size of [STAGES.desktop, STAGES.phone]) {
         const items = listDrawnItems(drawCloseUp(sample, focus, { size, isResting: true }))
         const params = { members: ['n3'], groups: null, size, reserved: TABS, canAct: false }
-        const { panel } = layoutCloseUp({ ...params, member: 'n3', focus }, [[0]]).closeUp
+        const { area } = layoutCloseUp({ ...params, member: 'n3', focus }, [[0]]).closeUp.space
         const subject = items.filter(({ kind }) => SUBJECTS[focus].includes(kind)).map(({ box }) => box)
         expect(
-          spanOf(subject) / (panel.width * panel.height),
+          spanOf(subject) / (area.width * area.height),
           `${size.width} px at ${sample.at}`,
         ).toBeGreaterThan(0.5)
         const members = items.filter(({ kind }) => kind === 'member')

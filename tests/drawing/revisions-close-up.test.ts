@@ -13,7 +13,7 @@ import { LabScriptRunner } from '../../src/sim/script/lab-runner.ts'
 import { createCatalogTranslator } from '../../src/i18n/translator.ts'
 import { distance, overlapArea } from '../../src/renderer/graphics/geometry.ts'
 import type { InsideOptions, StageOptions } from '../../src/renderer/shared/input.ts'
-import { listDrawnItems, textBox, type Mark } from '../../src/renderer/graphics/mark.ts'
+import { listDrawnItems, textBox, type Mark, termFillColor } from '../../src/renderer/graphics/mark.ts'
 import { buildStageDrawing } from '../../src/renderer/stage-drawing.ts'
 import { STILL_OPTIONS } from '../../src/renderer/still-drawing.ts'
 import { buildStoryStillFrames } from '../../src/worker/story/stills.ts'
@@ -26,6 +26,8 @@ import { sampleTransitions } from '../support/sample-transitions.ts'
 import { rotateColumns } from '../support/scale.ts'
 import { INSIDE_VIEW } from '../../src/renderer/inside-view.ts'
 import { TRAFFIC_RECORDING } from '../support/runs.ts'
+import { keyHue } from '../../src/renderer/storage/key-hue.ts'
+import { minCloseUpHeight } from '../../src/renderer/layout/close-up-layout.ts'
 
 const SECOND = 1_000_000
 const MEMBER = 'n1'
@@ -162,7 +164,7 @@ describe('what the revisions close-up shows', () => {
     }
     const lanes = lanesAfter(12)
     expect([...lanes.keys()]).toEqual(['k0', 'k1', 'k2', 'zoo'])
-    expect(new Set(lanes.values()).size).toBe(lanes.size)
+    expect([...lanes.values()]).toEqual([...lanes.keys()].map((key) => termFillColor(keyHue(key))))
     for (const seconds of [13, 17, 31]) expect(lanesAfter(seconds)).toEqual(lanes)
     expect([...lanesAfter(12, 'k9').keys()]).toContain('k9')
   })
@@ -294,9 +296,9 @@ describe('how the revisions close-up looks', () => {
     const problems = new Set<string>()
     const sizes = [
       { width: 1182, height: 548 },
-      { width: 720, height: 322 },
-      { width: 390, height: 392 },
-      { width: 360, height: 322 },
+      { width: 720, height: minCloseUpHeight(720, [], true) },
+      { width: 390, height: 470 },
+      { width: 360, height: minCloseUpHeight(360, [], true) },
     ]
     for (const [, samples] of playRuns(2500))
       for (const [n, sample] of [...samples].entries()) {

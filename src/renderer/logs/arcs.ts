@@ -145,7 +145,8 @@ export function findLineupPath(flight: Flight, glyph: Box, lineup: Lineup, conte
   }
   if (from !== undefined && to !== undefined && (flight.type !== 'MsgProp' || table === null)) {
     const arc = arcBetween(lineup, disc.radius, from, to)
-    if (lineup.isRow) return arc
+    const lift = ({ x, y }: Point): Point => ({ x, y: y - glyph.height / 4 })
+    if (lineup.isRow) return { ...arc, start: lift(arc.start), end: lift(arc.end) }
     const shift = (point: Point): Point => keepOnStage({ x: point.x - glyph.width / 2, y: point.y })
     const [start, end] = [shift(arc.start), shift(arc.end)]
     // A quadratic curve reaches halfway to its control point.

@@ -8,5 +8,5 @@ const HASHED_LENGTH = 6
  */
 export function keyHue(key: string): number {
   const letters = Array.from(key).slice(-HASHED_LENGTH)
-  return 1 + (letters.reduce((sum, letter) => (7 * sum + letter.charCodeAt(0)) % 521, 0) % HUES)
+  return 1 + (letters.reduce((sum, letter) => (21 * sum + letter.charCodeAt(0)) % 317, 0) % HUES)
 }

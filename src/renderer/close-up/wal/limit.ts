@@ -55,13 +55,16 @@ export function limitLabelMarks(picture: WalPicture): readonly Mark[] {
   const real = blend.view.wal.segmentBytes < REAL_SEGMENT_BYTES ? [context.t('realSegmentSize')] : []
   return [
     shapeMark('wal:limit:stem', `M0 ${box.y + box.height}v8`, { ...LINE, x: picture.limitX }),
-    shapeMark('wal:limit', boxPath(box, RADIUS.pill), { fill: 'i1', item: { kind: 'line', text, box } }),
+    shapeMark('wal:limit', boxPath(box, RADIUS.pill), {
+      fill: 'bg2',
+      stroke: 'l3',
+      item: { kind: 'line', text, box },
+    }),
     textMark('wal:limit:text', text, {
       x: box.x + box.width / 2,
       y,
       size: font.label,
       weight: WEIGHT.bold,
-      fill: 'bg0',
     }),
     ...fittingLabel('wal:limit:real', real, heading.x + heading.width - after, {
       x: after,

@@ -10,7 +10,7 @@ import controls from '../../kit/controls.module.css'
 import { Toolbar, ToolbarButton } from '../../kit/Toolbar.tsx'
 import { selectionOf } from './inside-selection.ts'
 import { OverviewLinks } from './OverviewLinks.tsx'
-import { useStageControls } from '../controls/use-stage-controls.ts'
+import { useStageControls, useCanDragLines } from '../controls/use-stage-controls.ts'
 import styles from './InsideControls.module.css'
 import { boxStyle } from '../controls/StageHitTargets.tsx'
 import type { CloseUp } from '../../../../model/frames/storage.ts'
@@ -19,6 +19,7 @@ import type { StageLayout } from '../../../../renderer/layout/layout.ts'
 import type { CloseUpControlsProps } from './sliders.ts'
 import { WalControls } from './WalControls.tsx'
 import { RevisionsControls } from './RevisionsControls.tsx'
+import { CloseUpActions } from './CloseUpActions.tsx'
 
 const CLOSE_UP_HANDLES: Readonly<Record<CloseUp, ComponentType<CloseUpControlsProps> | null>> = {
   wal: WalControls,
@@ -39,10 +40,12 @@ export function InsideControls({
   readonly isPlaying: boolean
 }) {
   const line = useApp(({ view }) => view.line)
+  const canAct = useCanDragLines()
   const [cutaway, closeUp] = [layout.cutaways?.at(-1), layout.closeUps?.at(-1)]
   const Handles = closeUp && CLOSE_UP_HANDLES[closeUp.focus]
   return (
     <>
+      {closeUp !== undefined && canAct && <CloseUpActions closeUp={closeUp} />}
       {cutaway !== undefined && <OverviewControls cutaway={cutaway} />}
       {!isPlaying && line === null && (
         <div role="group">

@@ -15,8 +15,14 @@ import { usePlaybackHold } from '../../shared/session-hooks.ts'
 import { selectedKeyText } from './inside-selection.ts'
 import { boxStyle } from '../controls/StageHitTargets.tsx'
 import { useCanDragLines } from '../controls/use-stage-controls.ts'
-import { type CloseUpControlsProps, getSliderSteps } from './sliders.ts'
-import { getLineRange, moveRevisionLine, selectKeyToRead, sendRevisionLine } from './revision-line.ts'
+import { type CloseUpControlsProps, getSliderSteps, DRAG_THRESHOLD } from './sliders.ts'
+import {
+  getLineRange,
+  moveRevisionLine,
+  selectKeyToRead,
+  sendRevisionLine,
+  startRevisionLine,
+} from './revision-line.ts'
 import styles from './RevisionsControls.module.css'
 
 /** The height in pixels of a handle's touch target. */
@@ -66,6 +72,8 @@ function LineHandle(props: LineHandleProps) {
   const keyToRead = useApp(selectKeyToRead)
   const handle = useRef<HTMLDivElement>(null)
   const drag = useRef<((clientX: number) => number) | null>(null)
+  /** Where a press on the resting handle began. A click there moves the line to a revision that shows something. */
+  const clickX = useRef<number | null>(null)
   const isMoved = line !== null
   useEffect(() => (isMoved ? handle.current?.focus({ preventScroll: true }) : undefined), [isMoved])
   const { min, max } = getLineRange(kind, history)
@@ -75,6 +83,7 @@ function LineHandle(props: LineHandleProps) {
     const step = getSliderSteps(event.key, PAGE_STEPS)
     if (step !== undefined) moveRevisionLine(session, kind, revision + step)
     else if (event.key === 'Enter' && line !== null) sendRevisionLine(session, line)
+    else if (event.key === 'Enter') startRevisionLine(session, kind)
     else if (event.key === 'Escape' && line !== null) session.setView({ line: null })
     else return
     event.preventDefault()
@@ -84,7 +93,11 @@ function LineHandle(props: LineHandleProps) {
     const [revisionAt, zoom] = [measureDrag(props, revision, { key, line }), getCssZoom(currentTarget)]
     drag.current = (clientX) => revisionAt((clientX - startX) / zoom)
     currentTarget.setPointerCapture(event.pointerId)
+    clickX.current = isMoved ? null : startX
     moveRevisionLine(session, kind, revisionAt(0))
+  }
+  const handlePointerUp = ({ clientX }: PointerEvent): void => {
+    if (Math.abs(clientX - (clickX.current ?? Infinity)) < DRAG_THRESHOLD) startRevisionLine(session, kind)
   }
   return (
     <div
@@ -101,6 +114,7 @@ function LineHandle(props: LineHandleProps) {
       onKeyDown={handleKeyDown}
       onPointerDown={handlePointerDown}
       onPointerMove={(event) => drag.current && moveRevisionLine(session, kind, drag.current(event.clientX))}
+      onPointerUp={handlePointerUp}
       onLostPointerCapture={() => (drag.current = null)}
     />
   )

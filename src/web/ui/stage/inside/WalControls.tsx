@@ -10,7 +10,7 @@ import { toLocalPoint } from '../../kit/use-size.ts'
 import { usePlaybackHold } from '../../shared/session-hooks.ts'
 import { boxStyle } from '../controls/StageHitTargets.tsx'
 import { useCanDragLines } from '../controls/use-stage-controls.ts'
-import { type CloseUpControlsProps, getSliderSteps } from './sliders.ts'
+import { type CloseUpControlsProps, getSliderSteps, DRAG_THRESHOLD } from './sliders.ts'
 import styles from './WalControls.module.css'
 import { NO_EMPHASIS } from '../../../../model/frames/emphasis.ts'
 
@@ -18,8 +18,6 @@ import { NO_EMPHASIS } from '../../../../model/frames/emphasis.ts'
 const STEP_SHARE = 1 / 20
 /** The smallest limit in bytes, which holds a segment's header and a few entries. */
 const MIN_LIMIT_BYTES = 256
-/** The pixels that a pointer must move before it counts as a drag. */
-const DRAG_THRESHOLD = 4
 /** The handle's arrows begin at this share of the way from its center to its ends. */
 const ARROWS_FROM = 0.6
 /** The steps that Page Up and Page Down move the limit by. */

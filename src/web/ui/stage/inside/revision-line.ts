@@ -46,13 +46,12 @@ export function moveRevisionLine(session: Session, kind: LineKind, wanted: numbe
   })
 }
 
-/** Opens the revisions close-up with a line where it shows something: at or just before a key's last change. */
+/** Puts a line where it shows something: at or just before a key's last change. */
 export function startRevisionLine(session: Session, kind: LineKind): void {
   const state = session.store.getState()
   const { rows = [], compacted = 0 } = selectStorage(state)?.revisions ?? {}
   const last = rows.findLast(({ key }) => key === selectKeyToRead(state)) ?? rows.at(-1)
   if (last === undefined) return
-  session.setView({ focus: 'revisions' })
   moveRevisionLine(session, kind, Math.max(compacted, last.main - Number(kind === 'read')))
 }
 

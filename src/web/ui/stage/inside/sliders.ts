@@ -21,3 +21,6 @@ export function getSliderSteps(key: string, pageSteps: number): number | undefin
   }
   return steps[key]
 }
+
+/** The pixels that a pointer must move before it counts as a drag. */
+export const DRAG_THRESHOLD = 4

@@ -1,12 +1,11 @@
 import { expect, test } from 'vitest'
 
-import type { StorageView } from '../../../model/frames/storage.ts'
-import type { MemberView } from '../../../model/frames/world.ts'
-import { createStaticSession, renderHook } from '../../../../tests/support/static-session.tsx'
-import { createTestMemberView, createTestWorld } from '../../../../tests/support/worlds.ts'
-import { moveRevisionLine, sendRevisionLine } from '../stage/inside/revision-line.ts'
-import type { BarAction } from './use-bar-actions.ts'
-import { useInsideActions } from './use-inside-actions.ts'
+import type { StorageView } from '../../../../model/frames/storage.ts'
+import type { MemberView } from '../../../../model/frames/world.ts'
+import { createStaticSession, renderHook } from '../../../../../tests/support/static-session.tsx'
+import { createTestMemberView, createTestWorld } from '../../../../../tests/support/worlds.ts'
+import { moveRevisionLine, sendRevisionLine, startRevisionLine } from './revision-line.ts'
+import { useCloseUpActions } from './use-close-up-actions.ts'
 
 const LEARNER = { isLearner: true, isVoter: false }
 /** Revisions 2 to 7, of which the last deletes `a`. */
@@ -31,22 +30,17 @@ function open(changes: Partial<MemberView> = {}, compacted = 0) {
   }
   const storage = { member: 'n1', memory: history, db: history, revisions: history } as unknown as StorageView
   const session = createStaticSession(world, { inside: 'n1', motion: 'reduced' }, storage)
-  const { power, keys, files } = renderHook(() => useInsideActions('n1'), session)
-  const actions: BarAction[] = [power, ...keys, ...files]
+  const actions = Object.values(renderHook(() => useCloseUpActions('n1'), session)).flat()
   const press = (label: string) => actions.find((action) => action.label === label)?.run()
   return { session, actions, press, line: () => session.store.getState().view.line }
 }
 
 test.each<[string, Partial<MemberView>, object]>([
-  ['Crash n1', {}, { kind: 'crash', member: 'n1' }],
-  ['Restart n1', { status: 'down' }, { kind: 'restart' }],
-  ['Restart n1', { status: 'down', unstarted: true }, { kind: 'start' }],
   ['Delete “b”', {}, { request: { verb: 'del', key: 'b' }, to: ['n1'] }],
   ['Delete “b”', LEARNER, { to: ['n2'] }],
   ['Delete “b”', { status: 'paused' }, { to: ['n2'] }],
   ['Look up “c”', {}, { request: { verb: 'get', key: 'c', serializable: true } }],
   ['Watch “b”', {}, { request: { verb: 'watch', key: 'b', revision: 0 } }],
-  ['Watch from a compacted revision', {}, { request: { verb: 'watch', revision: 1 } }],
   ['Compact all history', {}, { request: { verb: 'compaction', revision: 7 } }],
 ])('%s with %j sends %j', (label, changes, input) => {
   const { session, press } = open(changes, 2)
@@ -56,22 +50,22 @@ test.each<[string, Partial<MemberView>, object]>([
 
 test.each<[Partial<MemberView>, number, string]>([
   [{}, 6, ''],
-  [{}, 7, 'compact compaction'],
+  [{}, 7, 'compaction'],
   [LEARNER, 0, 'watch get compaction defragment'],
-  [{ status: 'down' }, 0, 'read compact watch lease fill-page get compaction defragment torn-write'],
+  [{ status: 'down' }, 0, 'torn-write watch lease fill-page get compaction defragment'],
 ])('a member with %j, compacted at %i, disables "%s"', (changes, compacted, ids) => {
   const disabled = open(changes, compacted).actions.filter(({ isDisabled }) => isDisabled)
   expect(disabled.map(({ id }) => id).join(' ')).toBe(ids)
 })
 
 test.each([
-  ['Read the past', 'read', 4, 2, { request: { verb: 'get', key: 'b', revision: 7 }, to: ['n1'] }],
-  ['Compact', 'compact', 5, 4, { request: { verb: 'compaction', revision: 7 }, to: ['n2'] }],
+  ['read', 4, 2, { request: { verb: 'get', key: 'b', revision: 7 }, to: ['n1'] }],
+  ['compact', 5, 4, { request: { verb: 'compaction', revision: 7 }, to: ['n2'] }],
 ] as const)(
-  'on a learner compacted at 3, the line of %s (%s) starts at %i and goes from %i to 7',
-  (label, kind, start, min, input) => {
-    const { session, press, line } = open(LEARNER, 3)
-    press(label)
+  'on a learner compacted at 3, the %s line starts at %i and goes from %i to 7',
+  (kind, start, min, input) => {
+    const { session, line } = open(LEARNER, 3)
+    startRevisionLine(session, kind)
     expect(line()).toMatchObject({ kind, revision: start })
     moveRevisionLine(session, kind, -Infinity)
     expect(line()?.revision).toBe(min)

@@ -1,0 +1,55 @@
+import { Ellipsis } from 'lucide-react'
+
+import type { CloseUpLayout } from '../../../../renderer/layout/close-up-layout.ts'
+import { Menu, MenuItem } from '../../kit/Menu.tsx'
+import { useT } from '../../kit/use-t.ts'
+import { boxStyle } from '../controls/StageHitTargets.tsx'
+import styles from './InsideControls.module.css'
+import { useCloseUpActions } from './use-close-up-actions.ts'
+
+/** The buttons at the end of a close-up's header. */
+export function CloseUpActions({
+  closeUp: { member, focus, header, space },
+}: {
+  readonly closeUp: CloseUpLayout
+}) {
+  const t = useT('actions')
+  const title = useT('picture')(`${focus}Of`, { name: member })
+  const actions = useCloseUpActions(member)[focus]
+  const inMenu = actions.filter(({ isInMenu }) => isInMenu)
+  return (
+    <div className={styles.actions} style={boxStyle(header)} role="group" aria-label={title}>
+      {actions
+        .filter(({ isInMenu }) => !isInMenu)
+        .map(({ id, label, shortLabel = label, isDisabled, run }) => (
+          // A disabled button would lose the focus.
+          <button
+            key={id}
+            type="button"
+            aria-label={label}
+            aria-disabled={isDisabled}
+            onClick={() => isDisabled !== true && run()}
+          >
+            <span>{space.isNarrow ? shortLabel : label}</span>
+          </button>
+        ))}
+      {inMenu.length > 0 && (
+        <Menu
+          trigger={
+            <button type="button" aria-label={t('shrink')} title={t('shrink')}>
+              <span>
+                <Ellipsis size={16} aria-hidden />
+              </span>
+            </button>
+          }
+        >
+          {inMenu.map(({ id, label, isDisabled = false, run }) => (
+            <MenuItem key={id} disabled={isDisabled} onSelect={run}>
+              {label}
+            </MenuItem>
+          ))}
+        </Menu>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,149 @@
+import { shorten } from '../../../../base/text.ts'
+import { isKeyComplete, type CloseUp } from '../../../../model/frames/storage.ts'
+import { USER_CLIENT_NAME } from '../../../../model/input/client-name.ts'
+import { samplePair, type ClientRequest } from '../../../../model/input/client-request.ts'
+import type { Input } from '../../../../model/input/input.ts'
+import type { Name } from '../../../../model/name.ts'
+import type { StorageAction } from '../../../../model/steps/plan.ts'
+import { isObjectKey } from '../../../../model/stored-objects.ts'
+import { selectStorage } from '../../../session/inside-member.ts'
+import { chooseContact } from '../../../session/sample-write.ts'
+import { useApp, useSession } from '../../../session/session-context.tsx'
+import type { AppState } from '../../../session/store/app-state.ts'
+import { useT } from '../../kit/use-t.ts'
+import { playAction } from '../../shared/session-actions.ts'
+import { selectedKeyText } from './inside-selection.ts'
+
+export interface CloseUpAction {
+  /** Identifies the button, so that it keeps the focus when its label changes. */
+  readonly id: string
+  readonly label: string
+  /** The label without its key, for a narrow panel. */
+  readonly shortLabel?: string
+  readonly isDisabled?: boolean
+  readonly isInMenu?: true
+  readonly run: () => void
+}
+
+/** A button has no room for more of a key. */
+const MAX_KEY_LENGTH = 7
+
+/** Returns each close-up's actions on its member. Those that need the member's process are disabled while it has none. */
+export function useCloseUpActions(name: Name): Readonly<Record<CloseUp, readonly CloseUpAction[]>> {
+  const t = useT('actions')
+  const session = useSession()
+  const { isStopped, isLearner, key, lookupKey, watch, revision, isCompacted } = useApp((state) => {
+    const member = state.moment?.world.members.find((one) => one.name === name)
+    const { memory, db, revisions } = selectStorage(state) ?? {}
+    return {
+      isStopped: member?.status !== 'running',
+      isLearner: member?.isLearner === true,
+      key: selectTargetKey(state),
+      lookupKey: selectLookupKey(state),
+      watch: revisions?.watches.find((one) => one.client === USER_CLIENT_NAME)?.request,
+      revision: memory?.revision ?? 0,
+      isCompacted: (db?.compacted ?? 0) >= (memory?.revision ?? 0),
+    }
+  })
+  const act = (input: Input): void => playAction(session, () => session.act(input))
+  const send = (request: ClientRequest, to: Name): void =>
+    act({ kind: 'client', client: USER_CLIENT_NAME, request, to: [to] })
+  const ask = (label: string, request: ClientRequest): CloseUpAction => ({
+    id: request.verb,
+    label,
+    isDisabled: isStopped || isLearner,
+    run: () => send(request, name),
+  })
+  const plan = (id: StorageAction): CloseUpAction => ({
+    id,
+    label: t(id),
+    isDisabled: isStopped && id !== 'write-ten',
+    run: () => void session.actOnStorage(id, name),
+  })
+  const watchRequest: ClientRequest = {
+    verb: 'watch',
+    key,
+    revision: 0,
+    prevKv: false,
+    filters: [],
+    progressNotify: false,
+  }
+  const compact = ask(t('compactAll'), { verb: 'compaction', revision, physical: false })
+  return {
+    wal: [plan('write-ten'), plan('torn-write')],
+    revisions: [
+      {
+        id: 'del',
+        label: t('delete', { key: labelKey(key) }),
+        shortLabel: t('deleteShort'),
+        run: () =>
+          send({ verb: 'del', key }, chooseContact(name, session.store.getState().moment?.world) ?? name),
+      },
+      watch === undefined
+        ? { ...ask(t('watch', { key: labelKey(key) }), watchRequest), shortLabel: t('watchShort') }
+        : {
+            id: 'watch',
+            label: t('stopWatch'),
+            run: () => act({ kind: 'interrupt', client: USER_CLIENT_NAME, request: watch }),
+          },
+      { ...plan('lease'), shortLabel: t('leaseShort') },
+    ],
+    db: [
+      plan('fill-page'),
+      {
+        ...ask(t('lookUp', { key: labelKey(lookupKey) }), {
+          verb: 'get',
+          key: lookupKey,
+          serializable: true,
+        }),
+        shortLabel: t('lookUpShort'),
+      },
+      { ...compact, isDisabled: compact.isDisabled === true || isCompacted, isInMenu: true },
+      { ...ask(t('defragment'), { verb: 'defragment' }), isInMenu: true },
+    ],
+  }
+}
+
+/** Returns the listed rows whose keys a request can name. */
+function selectNameableRows(state: AppState) {
+  return selectStorage(state)?.db?.rows.filter(({ key }) => isKeyComplete(key)) ?? []
+}
+
+/** Returns a key as a button names it, which for a stored object is the start of its name. */
+function labelKey(key: string): string {
+  return shorten(isObjectKey(key) ? key.slice(key.lastIndexOf('/') + 1) : key, MAX_KEY_LENGTH)
+}
+
+/** Returns the selected key, or the one that the user wrote last, or else the listed one that has not changed for longest. */
+function selectLookupKey(state: AppState): string {
+  const rows = selectNameableRows(state)
+  const oldest = rows.find((row) => row.value !== null && rows.findLast(({ key }) => key === row.key) === row)
+  return selectedKeyText(state.view.selection) ?? selectWrittenKey(state) ?? oldest?.key ?? samplePair(0).key
+}
+
+/** Returns the key of the user's last put up to the displayed moment. */
+function selectWrittenKey({ run, moment }: AppState): string | undefined {
+  const keys = run.recording?.inputs.flatMap(({ pos, input }) =>
+    input.kind === 'client' &&
+    input.client === USER_CLIENT_NAME &&
+    input.request.verb === 'put' &&
+    pos.at <= (moment?.pos.at ?? 0)
+      ? input.request.key
+      : [],
+  )
+  return keys?.at(-1)
+}
+
+/** Returns the selected key, or else the first that exists, so that background writes do not change the choice. */
+function selectTargetKey(state: AppState): string {
+  const selected = selectedKeyText(state.view.selection)
+  if (selected !== null) return selected
+  const rows = selectNameableRows(state)
+  const exists = (key: string): boolean => rows.findLast((row) => row.key === key)?.value !== null
+  return (
+    rows
+      .map(({ key }) => key)
+      .sort()
+      .find(exists) ?? samplePair(0).key
+  )
+}
