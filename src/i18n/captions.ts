@@ -33,9 +33,14 @@ export function formatConsequence(consequence: Consequence, lang: Lang): readonl
 }
 
 /** Returns the caption of `count` events of which `event` is the latest, or null if the event's own caption will do. */
-export function formatEventSeries(event: TraceEvent, count: number, lang: Lang): readonly RichTextPart[] | null {
+export function formatEventSeries(
+  event: TraceEvent,
+  count: number,
+  lang: Lang,
+): readonly RichTextPart[] | null {
   const { summaries } = getLanguagePack(lang)
-  if (event.kind === 'vote' && event.reason === 'stale-log') return summaries.rejections(asCaptionData({ ...event, count }))
+  if (event.kind === 'vote' && event.reason === 'stale-log')
+    return summaries.rejections(asCaptionData({ ...event, count }))
   if (count === 1) return null
   if (event.kind === 'client-sent') return summaries.writesSent(asCaptionData({ count }))
   return event.kind === 'client-done' ? summaries.writesDone(asCaptionData({ ...event, count })) : null
@@ -69,7 +74,7 @@ const IDLE_CAPTIONS = { wal: 'idleWal', revisions: 'idleRevisions', db: 'idleDb'
 
 /**
  * Returns the caption for when there is no event to narrate. It describes the cluster's state, or the opened member `inside`
- * if that is down or the cluster has nothing to report. `focus` is its close-up.
+ * if that is down while the others have a quorum, or the cluster has nothing to report. `focus` is its close-up.
  */
 export function formatIdleCaption(
   world: World,
@@ -79,8 +84,10 @@ export function formatIdleCaption(
 ): readonly RichTextPart[] {
   const { idleStatus, storage } = getLanguagePack(lang)
   const member = world.members.find(({ name, unstarted }) => name === inside && !unstarted)
-  if (member?.status === 'down') return storage.down(asCaptionData(member.name))
   const status = getIdleClusterStatus(world)
+  // A lone member's crash needs no word about the quorum.
+  const lacksQuorum = (status.state === 'no-quorum' || status.state === 'apart') && world.members.length > 1
+  if (member?.status === 'down' && !lacksQuorum) return storage.down(asCaptionData(member.name))
   if (member?.status === 'running' && status.state === 'led' && member.lead === status.leader)
     return storage[focus === null ? 'idle' : IDLE_CAPTIONS[focus]](asCaptionData(member.name))
   return idleStatus(asCaptionData(status))

@@ -1,3 +1,4 @@
+import { median as medianOf } from 'd3'
 import { expect, test } from 'vitest'
 
 import type { TraceEvent } from '../../src/model/events/trace.ts'
@@ -11,6 +12,8 @@ import { Rehearsal } from '../../src/worker/plan/rehearsal.ts'
 import { sampleWrite } from '../../src/worker/plan/writes.ts'
 import { SeekableRun } from '../../src/worker/run/seekable-run.ts'
 import { coveringSeeds } from '../support/seeds.ts'
+import { CLOSE_UPS } from '../../src/model/frames/storage.ts'
+import { afterHold } from '../../src/model/playhead-time.ts'
 
 /** Measures how long the reader waits after each action at the Auto speed, in seconds of playback (docs/pacing.md). */
 
@@ -107,7 +110,10 @@ function measure({ prepare, act, isDone }: Row, seed: number, from: Rehearsal): 
   const matches = (event: TraceEvent): boolean => isDone(event, scene)
   const done = acted.sim.trace.since(since).find(matches) ?? acted.waitForEvent(matches, 10 * SECOND)
   if (done === null) throw new Error(`it does not happen with seed ${seed}`)
-  const run = new SeekableRun({ ...DEFAULT_RECORDING, seed, inputs: [...DEFAULT_RECORDING.inputs, ...acted.inputs] }, [])
+  const run = new SeekableRun(
+    { ...DEFAULT_RECORDING, seed, inputs: [...DEFAULT_RECORDING.inputs, ...acted.inputs] },
+    [],
+  )
   run.moveTo(posAtEndOfInstant(done.at + SECOND))
   const pacing = buildPlaybackPacing(run.segmentsFor(null), true)
   return (pacing.viewMs(done.at) - pacing.viewMs(clickedAt)) / 1000
@@ -118,6 +124,27 @@ test.each(ROWS)('$name, within $aim s', (row) => {
   const [median = NaN, worst = NaN] = [seconds[seconds.length >> 1], seconds.at(-1)]
   console.log(`${row.name}: median ${median.toFixed(1)} s, worst ${worst.toFixed(1)} s`)
   expect(median).toBeLessThanOrEqual(row.aim)
+})
+
+test.each(CLOSE_UPS)('a write in the %s view has been shown within 6.5 s', (focus) => {
+  const seconds = scenes.map(({ seed, cluster: from }) => {
+    const cluster = from.clone()
+    const [clickedAt, member] = [cluster.now, cluster.sim.leader()?.name ?? '']
+    cluster.send(sampleWrite(cluster), member)
+    const run = new SeekableRun(
+      { ...DEFAULT_RECORDING, seed, inputs: [...DEFAULT_RECORDING.inputs, ...cluster.inputs] },
+      [],
+    )
+    run.moveTo(posAtEndOfInstant(clickedAt + SECOND))
+    const segments = run.segmentsFor({ member, focus })
+    const last = segments.at(-1)!.keyEvents.findLast(({ inside }) => inside !== undefined)!
+    const pacing = buildPlaybackPacing(segments, true)
+    return (pacing.viewMs(afterHold(last.event.at)) - pacing.viewMs(clickedAt)) / 1000
+  })
+  console.log(
+    `write in ${focus}: median ${medianOf(seconds)!.toFixed(1)} s, worst ${Math.max(...seconds).toFixed(1)} s`,
+  )
+  expect(medianOf(seconds)).toBeLessThanOrEqual(6.5)
 })
 
 test('an idle leader’s heartbeats come about once a second, and take half a second to arrive', () => {
@@ -132,5 +159,7 @@ test('an idle leader’s heartbeats come about once a second, and take half a se
         : [],
     )
   const cycleMs = (pacing.viewMs(7 * SECOND) - pacing.viewMs(6 * SECOND)) / 10
-  expect([Math.min(...flights), Math.max(...flights), cycleMs].map((ms) => Math.round(ms / 250) / 4)).toEqual([0.5, 0.5, 1])
+  expect([Math.min(...flights), Math.max(...flights), cycleMs].map((ms) => Math.round(ms / 250) / 4)).toEqual(
+    [0.5, 0.5, 1],
+  )
 })

@@ -22,9 +22,13 @@ export function selectKeyEvents(all: readonly KeyEvent[], opened: OpenedMember |
   )
   if (focus === null) return distinct
   return distinct.flatMap((keyEvent) => {
-    // A close-up has no callouts, so it does not hold for the cluster's decisions.
-    if (keyEvent.inside === undefined) return { ...keyEvent, holdMs: 0 }
-    const holdMs = adaptHoldToCloseUp(keyEvent.event, keyEvent.holdMs, focus)
+    const { event, inside } = keyEvent
+    // In the WAL, a write's record follows its request at once.
+    if (focus === 'wal' && event.kind === 'client-sent' && shown.has(event.request)) return []
+    // A close-up has no callouts, so the cluster's decisions only need time to be read.
+    if (inside === undefined)
+      return { ...keyEvent, holdMs: 0, readMs: Math.max(keyEvent.readMs, keyEvent.holdMs) }
+    const holdMs = adaptHoldToCloseUp(event, keyEvent.holdMs, focus)
     return holdMs === null ? [] : { ...keyEvent, holdMs }
   })
 }

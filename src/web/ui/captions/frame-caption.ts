@@ -9,7 +9,14 @@ import { afterHold, type PlayheadTime } from '../../../model/playhead-time.ts'
 import { comparePos, posAtEndOfInstant } from '../../../model/position.ts'
 import type { CloseUp } from '../../../model/frames/storage.ts'
 import type { World } from '../../../model/frames/world.ts'
-import { formatIdleCaption, formatEventCaption, formatStorageText, readingMs, formatConsequence, formatEventSeries } from '../../../i18n/captions.ts'
+import {
+  formatIdleCaption,
+  formatEventCaption,
+  formatStorageText,
+  readingMs,
+  formatConsequence,
+  formatEventSeries,
+} from '../../../i18n/captions.ts'
 import { partsToPlainText, type RichTextPart } from '../../../i18n/text-part.ts'
 import type { PlaybackPacing } from '../../../playback/speed/pacing.ts'
 import type { PlaybackSpeed } from '../../../playback/playhead.ts'
@@ -60,7 +67,10 @@ const MIN_IDLE_MS = 3000
 const WINDOW_MS = 30_000
 /** A write is committed and answered within this many simulated microseconds of the rotation or snapshot that it causes. */
 const WRITE_MICROS = 100_000
-const consequenceCache = new WeakMap<TraceEvent, { readonly world: World; readonly found: Consequence | null }>()
+const consequenceCache = new WeakMap<
+  TraceEvent,
+  { readonly world: World; readonly found: Consequence | null }
+>()
 const STORAGE_KINDS = Object.keys(STORAGE_TOPICS)
 const idleCache = new WeakMap<World, { readonly view: string; readonly caption: FrameCaption }>()
 
@@ -110,7 +120,8 @@ function fitEvent(
   const isTrue = (world: World): boolean =>
     isStillTrue(event, world) &&
     (consequence === null ||
-      (consequence.state === getAvailability(world).state && consequence.leader === getAvailability(world).leader))
+      (consequence.state === getAvailability(world).state &&
+        consequence.leader === getAvailability(world).leader))
   const { pacing, run, actionAt } = context
   const [heldMs, nextMs] = [realMs(context, afterHold(event.at)), realMs(context, next?.event.at ?? Infinity)]
   const expiryMs = Math.max(
@@ -214,8 +225,13 @@ function findSteppedCaption(keys: readonly KeyEvent[], frame: CaptionFrame, lang
 }
 
 function toCandidate(keys: readonly KeyEvent[], frame: CaptionFrame, lang: Lang): Candidate | null {
+  const events = keys.map(({ event }) => event)
+  // A lost quorum matters more than what the crash does to the opened member's storage.
+  const losesQuorum = events.some(
+    (event) => event.kind === 'crashed' && getConsequence(event, frame)?.state === 'no-quorum',
+  )
   const caption = topCaption(
-    keys.map(({ event }) => event),
+    losesQuorum ? events.filter(({ kind }) => kind !== 'memory-lost') : events,
     lang,
     frame.inside,
   )
@@ -223,7 +239,12 @@ function toCandidate(keys: readonly KeyEvent[], frame: CaptionFrame, lang: Lang)
 }
 
 /** Replaces an event's caption with one for its consequence, or for all the events that its key event stands for. */
-function summarize(caption: EventCaption, keys: readonly KeyEvent[], frame: CaptionFrame, lang: Lang): Candidate {
+function summarize(
+  caption: EventCaption,
+  keys: readonly KeyEvent[],
+  frame: CaptionFrame,
+  lang: Lang,
+): Candidate {
   const { event } = caption
   const own = keys.filter((key) => key.event.id === event.id)
   const consequence = getConsequence(event, frame)
@@ -231,7 +252,12 @@ function summarize(caption: EventCaption, keys: readonly KeyEvent[], frame: Capt
     consequence === null
       ? formatEventSeries(event, own[0]?.count ?? 1, lang)
       : formatConsequence(frame.hidesHints === true ? { ...consequence, tolerance: null } : consequence, lang)
-  return { ...caption, parts: parts ?? caption.parts, isHeld: own.some(({ holdMs }) => holdMs > 0), consequence }
+  return {
+    ...caption,
+    parts: parts ?? caption.parts,
+    isHeld: own.some(({ holdMs }) => holdMs > 0),
+    consequence,
+  }
 }
 
 /** Returns an event's consequence at the end of its instant, or in the oldest loaded frame if that is later. */
