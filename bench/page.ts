@@ -12,7 +12,7 @@ const SECONDS = 5
  */
 const THROTTLED_SECONDS = 15
 /** Sampling time for the tour, which covers its write. */
-const TOUR_SECONDS = 20
+const TOUR_SECONDS = 6
 const BUSY_CLUSTER_HASH = 'seed=3&members=9&set.latencyMs=520&set.electionMs=5000&set.workload=13'
 
 interface MainThreadLoad {
@@ -46,7 +46,7 @@ export async function run(): Promise<BenchResult[]> {
     await page.goto('about:blank')
     await cdp.send('Performance.enable', { timeDomain: 'threadTicks' })
     await page.goto(site.url)
-    await page.getByRole('button', { name: 'Write' }).click()
+    await page.getByRole('button', { name: 'Write a key' }).click()
     const tour = await measureMainThread(page, cdp, TOUR_SECONDS)
     await page.goto('about:blank')
     await page.goto(site.url)
@@ -179,7 +179,7 @@ async function measureStartup(browser: Browser, site: string, cpuSlowdown = 1): 
 const STARTUP_PROBE = `window.shifted = 0
 new PerformanceObserver((list) => list.getEntries().forEach(({ value }) => (shifted += value))).observe({ type: 'layout-shift', buffered: true })
 requestAnimationFrame(function look(now) {
-  const ready = document.querySelector('#root [data-tour-step] [type=submit]') !== null && document.getElementById('poster') === null
+  const ready = document.querySelector('#root [data-tour-step]') !== null && document.getElementById('poster') === null
   if (ready) window.readyAt = now
   else requestAnimationFrame(look)
 })`

@@ -32,7 +32,7 @@ test.describe('on a first visit', () => {
         const site = await serveSite({ headers: { 'content-security-policy': STRICT_CSP } })
         const release = await holdHttpRequests(page, PAGE_SCRIPT)
         await page.goto(site.url, { waitUntil: 'commit' })
-        await expect(page.locator('#poster svg text')).toHaveCount(20)
+        await expect(page.locator('#poster svg text')).toHaveCount(5)
         await expect(page.locator('#poster')).toContainText(text)
         await expect(page.locator('a, button, input')).toHaveCount(0)
         await page.evaluate(() => Promise.all([...document.fonts].map((font) => font.load())))
@@ -41,12 +41,11 @@ test.describe('on a first visit', () => {
         await expect(page.locator('#poster')).toHaveCount(0)
         // The stage is a canvas during playback. Paused, it is SVG, whose text can be measured.
         await page.evaluate('etcdscope.pause()')
-        // The poster has no translations, so it leaves out each member's term.
-        const isTerm = (label: string): boolean => /^(term|任期) 2 /.test(label)
+        const isName = (label: string): boolean => /^n\d /.test(label)
         await expect
-          .poll(async () => (await labelsIn(page, '#root')).filter((one) => !isTerm(one)).toSorted())
+          .poll(async () => (await labelsIn(page, '[data-testid=stage]')).filter(isName).toSorted())
           .toEqual(before.toSorted())
-        await expect(page.getByRole('textbox')).toBeVisible()
+        await expect(page.locator('[data-tour-step]')).toBeVisible()
         await site.close()
       })
     })

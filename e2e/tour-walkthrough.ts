@@ -1,13 +1,8 @@
 import type { Page } from '@playwright/test'
 
+import { TOUR_STEPS } from '../src/web/session/tour.ts'
+import { drawPartition } from './user-actions.ts'
 import { applyDisplaySettings, type DisplaySettings } from './visual-page.ts'
-
-/** The words with which to walk through the tour: the suggested one, and the widest that fit. */
-export const TOUR_WALKTHROUGHS: Readonly<Record<string, string>> = {
-  tour: 'bread',
-  'tour-long-word': 'mmmmmmmmmmmmmm',
-  'tour-chinese-word': '面包和黄油',
-}
 
 /** Viewports for the tour: a laptop, a phone, a small window, a small phone, and a phone in landscape. */
 export const TOUR_VIEWPORTS: readonly Pick<DisplaySettings, 'width' | 'height' | 'touch'>[] = [
@@ -18,27 +13,25 @@ export const TOUR_VIEWPORTS: readonly Pick<DisplaySettings, 'width' | 'height' |
   { width: 844, height: 390, touch: true },
 ]
 
-/** Writes `word` in the tour, and yields the key of each step's caption once it is shown. Reduced motion makes each step wait. */
-export async function* walkTour(
-  page: Page,
-  site: string,
-  word: string,
-  display: DisplaySettings,
-): AsyncGenerator<string> {
-  await page.emulateMedia({ reducedMotion: 'reduce' })
+const GESTURES: Readonly<Record<string, (page: Page) => Promise<void>>> = {
+  write: (page) => page.locator('[aria-keyshortcuts=n]').click(),
+  crash: (page) => page.locator('[data-power=leader]').click(),
+  restart: (page) => page.locator('[data-power=down]').click(),
+  partition: (page) => drawPartition(page, ['n3']),
+  heal: (page) => page.locator('[data-heal]').click(),
+}
+
+/** Does what the tour asks, and yields each step once it is shown, with playback paused. */
+export async function* walkTour(page: Page, site: string, display: DisplaySettings): AsyncGenerator<string> {
   await page.goto(site)
   await page.waitForSelector('html[data-etcdscope=ready] body:not(:has(#poster))')
   await applyDisplaySettings(page, display)
-  for (let step = ''; ;) {
-    const strip = page.locator(`[data-tour-step]:not([data-tour-step="${step}"]):has([data-player=resting])`)
-    step = (await strip.getAttribute('data-tour-step')) ?? ''
+  for (const step of TOUR_STEPS) {
+    await page.locator(`[data-tour-step=${step}]`).waitFor()
+    await page.evaluate('etcdscope.pause()')
     await page.mouse.move(0, 0)
     yield step
-    if (step === 'tour-end') return
-    const submit = page.locator('[data-tour-step] [type=submit]')
-    if (step === 'tour-intro') await page.getByRole('textbox').fill(word)
-    await ((await submit.count()) > 0 ? submit : page.locator('[aria-keyshortcuts=ArrowRight]')).click({
-      force: true,
-    })
+    await GESTURES[step]?.(page)
+    await page.evaluate('etcdscope.play(1)')
   }
 }

@@ -184,19 +184,14 @@ test('the language and the undo stack survive a reload', async ({ page, site }) 
 test.describe('on a first visit', () => {
   test.use({ visits: 'first' })
 
-  test('the URL stays empty during the tour, and restores the run once it has ended', async ({
-    page,
-    site,
-  }) => {
+  test('the URL stays empty until the reader acts, and then restores the run', async ({ page, site }) => {
     await page.goto(site)
     const tour = page.locator('[data-tour-step]')
-    await tour.getByRole('button', { name: 'Write' }).click()
-    await expect(tour).toHaveAttribute('data-tour-step', 'tour-append')
+    await expect(tour).toBeVisible()
     expect(page.url()).toBe(site)
     await page.reload()
-    await expect(tour).toHaveAttribute('data-tour-step', 'tour-intro')
+    await expect(tour).toHaveAttribute('data-tour-step', 'write')
     await page.evaluate(() => etcdscope.act('crash n2'))
-    await expect(tour).toHaveCount(0)
     await expect(page).toHaveURL(/[#&]r=/)
     const before = await readPage(page)
     await page.reload()

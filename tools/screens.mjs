@@ -5,7 +5,7 @@ import { parseArgs } from 'node:util'
 import { build } from 'vite'
 
 import { VISUAL_SCENARIOS } from '../e2e/visual-scenarios.ts'
-import { walkTour, TOUR_WALKTHROUGHS, TOUR_VIEWPORTS } from '../e2e/tour-walkthrough.ts'
+import { walkTour, TOUR_VIEWPORTS } from '../e2e/tour-walkthrough.ts'
 import { resolveVisualScenario } from '../e2e/resolve-scenario.ts'
 import { openVisualTestPage, showVisualScenario, applyDisplaySettings } from '../e2e/visual-page.ts'
 import { BROWSER_ARGS, findBrowser } from './find-browser.mjs'
@@ -78,11 +78,11 @@ async function captureAll() {
   mkdirSync(out, { recursive: true })
   for (const moment of VISUAL_SCENARIOS) await captureMoment(moment, SIZES)
   await captureMoment(ARTICLE_EMBED, EMBED_SIZES, '&embed=stage+narration&controls=play')
-  for (const [name, way] of Object.entries(TOUR_WALKTHROUGHS).filter(([name]) => isWanted(name))) {
+  if (isWanted('tour')) {
     const page = await openVisualTestPage(browser)
     let index = 0
-    for await (const sentence of walkTour(page, site.url, way, { ...SIZES[0], ...LOOKS[0] }))
-      await shoot(page, `${name}-${index++}-${sentence}`, TOUR_VIEWPORTS)
+    for await (const step of walkTour(page, site.url, { ...SIZES[0], ...LOOKS[0] }))
+      await shoot(page, `tour-${index++}-${step}`, TOUR_VIEWPORTS)
     await page.context().close()
   }
   await writeContactSheet()

@@ -52,7 +52,8 @@ export function declareSiteTests(program: ExternalBinary<InstalledBrowser>): voi
 
   test('a first visit starts the tour, where a write reaches the servers', async () => {
     await page.open('')
-    await page.click('[data-tour-step] [type=submit]')
+    await page.find('[data-tour-step]')
+    await page.click('button', 'Write a key')
     const drawnText = () =>
       page.evaluate(() =>
         etcdscope
@@ -60,7 +61,7 @@ export function declareSiteTests(program: ExternalBinary<InstalledBrowser>): voi
           .marks.map(({ text }) => text)
           .join(),
       )
-    await expect.poll(drawnText).toMatch(/(bread=1.*){5}/)
+    await expect.poll(drawnText).toMatch(/(tea=hot.*){5}/)
   })
 
   test('Play hands the stage to the canvas, and Pause brings back the still picture', async () => {

@@ -16,7 +16,17 @@ import type * as dialogs from './en/dialogs.ts'
 import type * as panels from './en/panels.ts'
 import type * as staticPages from './en/static-pages.ts'
 import type * as views from './en/views.ts'
-import type { ExplainedClaimKind, StorageTexts, WhyCardTemplate, WhyCardRuleText, EventCaptionTemplate, StateClaimTemplate, StepCaptionTable, UserActionTextsByKind, SummaryTexts } from './text-part.ts'
+import type {
+  ExplainedClaimKind,
+  StorageTexts,
+  WhyCardTemplate,
+  WhyCardRuleText,
+  EventCaptionTemplate,
+  StateClaimTemplate,
+  StepCaptionTable,
+  UserActionTextsByKind,
+  SummaryTexts,
+} from './text-part.ts'
 import type { LocaleConventions, PhraseFormatters } from './phrases.ts'
 
 export type StartupCatalogs = typeof guide & typeof picture & typeof shell & typeof stage & typeof standalone
@@ -51,7 +61,7 @@ export interface StartupTexts extends CatalogsNamed<keyof StartupCatalogs> {
   readonly phrases: PhraseFormatters
   /** Captions for trace events. Those for `input` events are in `inputs`. */
   readonly captions: { readonly [K in Exclude<CaptionedEventKind, 'input'>]: EventCaptionTemplate<K> }
-  /** Captions for the steps of demos, the tour and planned actions. */
+  /** Captions for the steps of demos and planned actions. */
   readonly steps: StepCaptionTable<StepCaptionFacts>
   readonly invariants: Readonly<Record<string, string>>
   readonly inputs: UserActionTextsByKind

@@ -11,8 +11,7 @@ import type {
 import { patchWorld } from '../web/session/store/reducers.ts'
 import { defaultClusterConfig } from '../model/recording/config.ts'
 import type { Input } from '../model/input/input.ts'
-import { TRAFFIC_RECORDING } from '../../tests/support/runs.ts'
-import { TOUR_RECORDING } from '../model/recording/default-recordings.ts'
+import { TRAFFIC_RECORDING, YOUNG_RECORDING } from '../../tests/support/runs.ts'
 import { posAtEndOfInstant, START_POS, type Pos } from '../model/position.ts'
 import { RECORDING_VERSION, type Recording } from '../model/recording/recording.ts'
 import { WorkerHost, type WorkerHostOptions } from './host.ts'
@@ -158,7 +157,7 @@ test('seeking back and forward again gives the same hash, world and messages', (
 })
 
 test('an action in the past forks the run and discards the later inputs', () => {
-  const worker = loaded(TOUR_RECORDING)
+  const worker = loaded(YOUNG_RECORDING)
   worker.at(seconds(4))
   const at = { at: 1_350_000, seq: 0x7fff_ffff }
   expect(worker.send({ kind: 'act', at, inputs: [{ kind: 'crash', member: 'n3' }] }).kind).toBe('done')
@@ -344,11 +343,11 @@ test('an internal error produces one crash report with the recording, and no fur
 })
 
 test('pacing has a segment boundary at every input, with no gaps', () => {
-  const worker = loaded(TOUR_RECORDING)
+  const worker = loaded(YOUNG_RECORDING)
   worker.watch(4_000_000)
   const { segments } = worker.at(seconds(4))
   expect(segments.map(({ to }) => to?.at ?? null)).toEqual([
-    ...TOUR_RECORDING.inputs.map(({ pos }) => pos.at),
+    ...YOUNG_RECORDING.inputs.map(({ pos }) => pos.at),
     null,
   ])
   for (const [i, segment] of segments.slice(1).entries()) expect(segment.from).toEqual(segments[i]?.to)

@@ -1,19 +1,13 @@
 import { afterEach, describe, expect, test } from 'vitest'
 
 import { LANGS, type Lang } from '../../src/base/lang.ts'
-import {
-  DEFAULT_RECORDING,
-  TOUR_RECORDING,
-  TOUR_START_POS,
-} from '../../src/model/recording/default-recordings.ts'
+import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
 import { DEMO_IDS } from '../../src/model/steps/demos.ts'
-import { TOUR_STEP_COUNT } from '../../src/model/steps/tour.ts'
 import { readingMs, formatStepCaption } from '../../src/i18n/captions.ts'
 import { partsToPlainText } from '../../src/i18n/text-part.ts'
 import { selectPlaybackMode } from '../../src/web/session/modes/modes.ts'
-import { selectDemo, selectTourPrompt } from '../../src/web/session/steps/step-machine.ts'
+import { selectDemo } from '../../src/web/session/steps/step-machine.ts'
 import { selectIsTrafficOn } from '../../src/web/session/store/app-state.ts'
-import { selectWord } from '../../src/web/session/tour.ts'
 import { driveSession, FRAME_MS, type SessionDriver } from '../support/session-driver.ts'
 import { rotateColumns } from '../support/scale.ts'
 
@@ -194,59 +188,10 @@ describe('navigation', () => {
     },
   )
 
-  test.each([
-    ['another page', () => Promise.resolve(driver.session.navigate({ page: 'learn' }))],
-    ['skipping it', () => driver.session.skipTour()],
-  ])('%s cancels a tour that is starting', async (_, leave) => {
-    driver = await driveSession()
-    await Promise.all([driver.session.startTour(), leave()])
-    expect([driver.session.tour.getState().isActive, player().value, driver.session.recording()]).toEqual([
-      false,
-      'closed',
-      DEFAULT_RECORDING,
-    ])
-  })
-
   test('of two demos in quick succession, the later one plays', async () => {
     driver = await driveSession()
     await Promise.all([driver.session.playDemo('rejected-vote'), driver.session.playDemo('commit')])
     await driver.playUntil(() => driver.isDemoHeld())
     expect(selectDemo(player())?.id).toBe('commit')
-  })
-})
-
-describe('the tour', () => {
-  const prompt = () => selectTourPrompt(player())
-
-  // The reader's timing decides which timers expire first.
-  test.each(
-    [0, 3000, 21_000, 125_000].flatMap((waitMs, row) =>
-      rotateColumns(row, LANGS).map((lang) => [waitMs, lang] as const),
-    ),
-  )('waits %i ms at Write and at Crash, and takes about 90 seconds (%s)', async (waitMs, lang) => {
-    driver = await driveSession({ recording: TOUR_RECORDING, at: TOUR_START_POS, view: { lang } })
-    const { session } = driver
-    await session.startTour()
-    await driver.playFor(waitMs)
-    expect([prompt(), session.recording()]).toEqual(['write', TOUR_RECORDING])
-    await session.answerTour('jam')
-    const first = await watchCaptions(lang, () => prompt() === 'crash')
-    await driver.playFor(waitMs)
-    expect(state().moment?.world.cluster.running).toBe(5)
-    await session.answerTour()
-    const second = await watchCaptions(lang, () => !driver.session.tour.getState().isActive)
-    const shown = [...first.slice(0, -1), ...second]
-    expect(shown).toHaveLength(TOUR_STEP_COUNT - 2)
-    expect(shown.filter(isTooBrief)).toEqual([])
-    const seconds = shown.reduce((sum, { ms }) => sum + ms, 0) / 1000
-    // The two prompts take the rest.
-    expect([seconds > 60, seconds < 85]).toEqual([true, true])
-    expect([
-      isPlaying(),
-      selectWord(session.tour.getState(), state())?.key,
-      state().moment?.world.cluster.running,
-    ]).toEqual([true, 'jam', 5])
-    await session.resetRun()
-    expect(selectWord(session.tour.getState(), state())).toBeNull()
   })
 })

@@ -2,16 +2,12 @@ import { afterEach, expect, test } from 'vitest'
 
 import { driveSession, type SessionDriver } from '../support/session-driver.ts'
 import type { TraceEvent } from '../../src/model/events/trace.ts'
-import {
-  DEFAULT_RECORDING,
-  PLAYGROUND_START_POS,
-  TOUR_RECORDING,
-  TOUR_START_POS,
-} from '../../src/model/recording/default-recordings.ts'
+import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../../src/model/recording/default-recordings.ts'
 import type { SessionOptions } from '../../src/web/session/create-session.ts'
 import type { Session } from '../../src/web/session/session.ts'
 import { selectIsTrafficOn } from '../../src/web/session/store/app-state.ts'
 import { LEARN_ROUTE } from '../../src/web/session/pages/route.ts'
+import { YOUNG_RECORDING, YOUNG_POS } from '../support/runs.ts'
 
 let session: Session
 let driver: SessionDriver
@@ -48,9 +44,9 @@ test('the opened member gives way to the leader when its addition is undone, and
 test('leaving the inside view does not move a run that is being loaded', async () => {
   await open({ view: { inside: 'n1' }, play: false })
   session.lookInside(null)
-  await session.load(TOUR_RECORDING, TOUR_START_POS)
+  await session.load(YOUNG_RECORDING, YOUNG_POS)
   await session.step(0, 'event')
-  expect(session.playhead()).toBe(TOUR_START_POS.at)
+  expect(session.playhead()).toBe(YOUNG_POS.at)
 })
 
 test('a pause during a fast-forward does not end it', async () => {
@@ -124,8 +120,8 @@ test('a new member still starts if the user acts, or undoes that, before etcd ha
   expect(session.recording()).toEqual(DEFAULT_RECORDING)
 })
 
-test('in the tour’s young cluster, adding a member says why it waits and fast-forwards', async () => {
-  await open({ recording: TOUR_RECORDING, at: TOUR_START_POS })
+test('in a young cluster, adding a member says why it waits and fast-forwards', async () => {
+  await open({ recording: YOUNG_RECORDING, at: YOUNG_POS })
   await session.addMember()
   await playUntil(() => state().notice?.text.includes('5 seconds') === true)
   expect(await playUntil(watchFor(({ kind }) => kind === 'client-sent'))).toBeLessThan(4000)
@@ -133,7 +129,7 @@ test('in the tour’s young cluster, adding a member says why it waits and fast-
 })
 
 test('the traffic switch starts and stops background writes', async () => {
-  await open({ recording: TOUR_RECORDING, at: TOUR_START_POS, play: false })
+  await open({ recording: YOUNG_RECORDING, at: YOUNG_POS, play: false })
   const revisionAt = async (seconds: number) => {
     await session.seek({ at: seconds * 1_000_000, seq: 0 })
     return state().moment?.world.cluster.revision

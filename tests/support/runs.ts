@@ -4,7 +4,7 @@ import { defaultClusterConfig, type ClusterConfig } from '../../src/model/record
 import type { ClientRequest } from '../../src/model/input/client-request.ts'
 import type { Name } from '../../src/model/name.ts'
 import type { Input } from '../../src/model/input/input.ts'
-import { posAtEndOfInstant } from '../../src/model/position.ts'
+import { posAtEndOfInstant, type Pos } from '../../src/model/position.ts'
 import { RECORDING_VERSION, type RecordedInput, type Recording } from '../../src/model/recording/recording.ts'
 import type { TraceEventKind, TraceEventOf } from '../../src/model/events/trace.ts'
 import { InvariantCheckerSet } from '../../src/sim/cluster/checkers/checker-set.ts'
@@ -13,6 +13,7 @@ import { INVARIANT_CHECKERS } from '../../src/sim/cluster/checkers/index.ts'
 import type { SimMember } from '../../src/sim/cluster/member.ts'
 import { Simulation } from '../../src/sim/cluster/simulation.ts'
 import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
+import { WORKLOAD_CLIENT_NAME } from '../../src/model/input/client-name.ts'
 
 /** Creates a simulated cluster for tests, with the default config plus `changes`. */
 
@@ -216,3 +217,18 @@ export const TRAFFIC_RECORDING: Recording = {
   config: { ...DEFAULT_RECORDING.config, workload: 1, snapshotCount: 20 },
   inputs: [{ pos: { at: 1_500_000, seq: 0 }, input: { kind: 'traffic', on: true } }],
 }
+
+/** The default cluster with five writes right after its first election, and a position just after them. */
+export const YOUNG_RECORDING: Recording = {
+  ...DEFAULT_RECORDING,
+  inputs: ['milk=1', 'eggs=6', 'tea=1', 'milk=2', 'eggs=4'].map((pair, i): RecordedInput => ({
+    pos: { at: 1_300_000 + i * 100_000, seq: 0 },
+    input: {
+      kind: 'client',
+      client: WORKLOAD_CLIENT_NAME,
+      request: { verb: 'put', key: pair.slice(0, -2), value: pair.slice(-1) },
+      to: ['n3'],
+    },
+  })),
+}
+export const YOUNG_POS: Pos = { at: 1_900_000, seq: 0 }

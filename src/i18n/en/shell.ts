@@ -291,14 +291,25 @@ export const showMe = {
 }
 
 export const tour = {
-  name: 'First steps',
-  field: 'A word to store',
-  write: 'Write',
-  crash: (p: { name: string }) => `Crash ${p.name}`,
+  name: 'Tour',
+  progress: (p: { n: number; of: number }) => `Step ${p.n} of ${p.of}`,
   skip: 'Skip the tour',
-  skipHint: 'Go to the playground, now and on future visits',
-  finish: 'Open the playground',
-  onDisks: (p: { word: string; n: number }) => `${p.word}: on ${pluralize(p.n, '1 disk', `${p.n} disks`)}`,
-  showRevisions: 'Show its revisions',
-  challenge: (p: { word: string }) => `Can you make the cluster forget ${p.word}?`,
+  finish: 'End the tour',
+  'write fact': (p: TourFacts) => `This is etcd: ${p.voters} members that keep the same data.`,
+  'write task': (p: TourFacts) =>
+    `The leader, ${p.member}, sends the others heartbeats. Press “Write a key” to store something.`,
+  'crash fact': (_: TourFacts) => 'A write succeeds once a majority has it on disk.',
+  'crash task': (p: TourFacts) => `What if the leader fails? Press the power button on ${p.member}.`,
+  'restart fact': (_: TourFacts) => 'The cluster works as long as a majority runs.',
+  'restart task': (p: TourFacts) =>
+    `${p.member} still has its log on disk. Press its play button to restart it.`,
+  'partition fact': (_: TourFacts) => 'Networks fail too.',
+  'partition task': (_: TourFacts) => 'Drag a line between the members, or press “Partition”.',
+  'heal fact': (_: TourFacts) => 'Only the side with a majority can commit writes.',
+  'heal task': (_: TourFacts) => 'Click the red line to heal the network.',
+  'end fact': (_: TourFacts) => 'Now the cluster is yours.',
+  'end task': (_: TourFacts) =>
+    'Open the WAL tab to find your ★ write on disk, or crash a majority and see what happens.',
 }
+
+type TourFacts = { readonly member: string; readonly voters: number }

@@ -24,7 +24,7 @@ import {
   raftInputTexts,
 } from './inputs.ts'
 import { locale, phrases } from './phrases.ts'
-import { actionStepCaptions, tourStepCaptions, clusterStepCaptions, storageStepCaptions } from './steps.ts'
+import { actionStepCaptions, clusterStepCaptions, storageStepCaptions } from './steps.ts'
 import * as guide from './guide.ts'
 import * as picture from './picture.ts'
 import * as shell from './shell.ts'
@@ -52,7 +52,7 @@ export const texts: StartupTexts = {
     violation: violationCaption,
     vote: voteCaption,
   },
-  steps: { ...actionStepCaptions, ...clusterStepCaptions, ...storageStepCaptions, ...tourStepCaptions },
+  steps: { ...actionStepCaptions, ...clusterStepCaptions, ...storageStepCaptions },
   invariants: INVARIANT_DESCRIPTIONS,
   inputs: {
     ...processInputTexts,

@@ -67,7 +67,7 @@ export const ANNOTATED_PARTS = [
 ] as const
 export type AnnotatedPart = (typeof ANNOTATED_PARTS)[number]
 
-/** A part of the stage that a story or the tour can introduce. */
+/** A part of the stage that a story can introduce. */
 export type CalloutTarget = StageLayer | AnnotatedPart
 
 /** The layers that the stage shows. `named` is the most recently added layer, which gets a label, or null. */
@@ -88,12 +88,6 @@ export type MemberArrangement = 'row' | 'apart'
 
 /** The playground's layers. */
 export const FULL_DETAIL_LEVEL: StageDetailLevel = { layers: STAGE_LAYERS, named: null }
-
-/** The layers with which the tour begins. */
-export const TOUR_DETAIL_LEVEL: StageDetailLevel = {
-  layers: ['name', 'crown', 'heartbeat', 'log', 'disk', 'commit', 'term', 'link'],
-  named: null,
-}
 
 export function hasLayer({ layers }: Pick<StageDetailLevel, 'layers'>, layer: StageLayer): boolean {
   return layers.includes(layer)

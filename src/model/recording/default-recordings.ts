@@ -20,7 +20,12 @@ const PLAYGROUND_CONFIG: ClusterConfig = {
  */
 const HISTORY = Array.from({ length: 7 }, (_, i): RecordedInput => ({
   pos: { at: 3_000_000 + Math.max(0, i - 1) * 50_000, seq: i === 1 ? 1 : 0 },
-  input: { kind: 'client', client: WORKLOAD_CLIENT_NAME, request: { verb: 'put', ...samplePair(i) }, to: ['n1'] },
+  input: {
+    kind: 'client',
+    client: WORKLOAD_CLIENT_NAME,
+    request: { verb: 'put', ...samplePair(i) },
+    to: ['n1'],
+  },
 }))
 
 /**
@@ -45,30 +50,6 @@ export const DEFAULT_RECORDING = createPlaygroundRecording(12, PLAYGROUND_CONFIG
  * only connections that have been up that long.
  */
 export const PLAYGROUND_START_POS: Pos = { at: 5_500_000, seq: 0 }
-
-/**
- * The run shown to first-time visitors: five members led by n3, with enough writes to push the bootstrap entries out of
- * the Logs view.
- */
-export const TOUR_RECORDING: Recording = {
-  version: RECORDING_VERSION,
-  seed: 12,
-  config: PLAYGROUND_CONFIG,
-  inputs: ['milk=1', 'eggs=6', 'tea=1', 'milk=2', 'eggs=4'].map((pair, i): RecordedInput => ({
-    pos: { at: 1_300_000 + i * 100_000, seq: 0 },
-    input: {
-      kind: 'client',
-      client: WORKLOAD_CLIENT_NAME,
-      request: { verb: 'put', key: pair.slice(0, -2), value: pair.slice(-1) },
-      to: ['n3'],
-    },
-  })),
-}
-
-/**
- * The position in the tour's run by which the election is over and every member has all its keys.
- */
-export const TOUR_START_POS: Pos = { at: 1_900_000, seq: 0 }
 
 /** Returns whether two recordings have the same seed and configuration, whatever their inputs. */
 export function hasSameSetup(a: Recording, b: Recording): boolean {

@@ -1,9 +1,7 @@
-import type { TourCaptionFacts } from './tour.ts'
 import type { Name } from '../name.ts'
 
 /** The facts from the run that each caption of a step states, by key. The texts are in `src/i18n/<lang>/steps.ts`. */
-export interface StepCaptionFacts
-  extends ActionCaptionFacts, ClusterCaptionFacts, StorageCaptionFacts, TourCaptionFacts {}
+export interface StepCaptionFacts extends ActionCaptionFacts, ClusterCaptionFacts, StorageCaptionFacts {}
 
 /** A caption as plain data, which each language formats. */
 export type StepCaption<K extends keyof StepCaptionFacts = keyof StepCaptionFacts> = {

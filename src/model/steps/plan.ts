@@ -3,7 +3,6 @@ import type { Pos } from '../position.ts'
 import type { StepCaption } from './captions.ts'
 import type { DemoId } from './demos.ts'
 import type { Step } from './step.ts'
-import type { TourPart } from './tour.ts'
 
 /** The actions of the inside view that take several timed inputs. */
 export type StorageAction = 'write-ten' | 'lease' | 'fill-page' | 'torn-write'
@@ -16,7 +15,6 @@ export type PlanGoal =
   /** Has a member that is behind campaign, so that the others reject it. */
   | { readonly kind: 'ask-for-votes'; readonly member: Name; readonly crashesLeader: boolean }
   | DemoGoal
-  | ({ readonly kind: 'tour' } & TourPart)
   /** Does only what every action does first: it removes the faults of a demo that it interrupts. */
   | { readonly kind: 'end-demo' }
 

@@ -2,14 +2,13 @@ import type { TraceEvent } from '../events/trace.ts'
 import type { Name } from '../name.ts'
 import type { PlayheadTime } from '../playhead-time.ts'
 import type { Pos } from '../position.ts'
-import type { StageDetailLevel } from '../frames/layers.ts'
 import type { CloseUp } from '../frames/storage.ts'
 import type { Recording } from '../recording/recording.ts'
 import type { StepCaption } from './captions.ts'
 import type { Emphasis } from '../frames/emphasis.ts'
 
 /**
- * A stretch of a run with one caption and one view. Stories, demos, the tour, planned actions and followed writes all
+ * A stretch of a run with one caption and one view. Stories, demos, planned actions and followed writes all
  * consist of steps, and the step player (web/session/steps) plays them. The `at` of a position is a `PlayheadTime`.
  */
 export interface Step {
@@ -24,8 +23,6 @@ export interface Step {
   readonly caption: StepCaption | null
   /** Null keeps the current view. */
   readonly view: StepView | null
-  /** The layers to draw, if they change with the step. */
-  readonly detail?: StageDetailLevel | undefined
   /** The event whose why-card explains the step. */
   readonly explains?: TraceEvent | undefined
 }

@@ -42,7 +42,7 @@ const ANNOTATIONS = {
   check: 'explainCheck',
 } as const satisfies Record<Exclude<AnnotatedPart, 'row'>, string>
 
-/** Points at the part of the picture that a story or the tour introduces, and names it. Left out if there is no room. */
+/** Points at the part of the picture that a story introduces, and names it. Left out if there is no room. */
 export const annotationLayer: DrawPass = (context, below) => {
   const { emphasis, glide, world, t } = context
   // On a narrow stage, the label would lie in the heartbeats' way.

@@ -3,7 +3,6 @@ import { circlePath, type Point } from '../graphics/geometry.ts'
 import { shapeMark, transformMarks, type Mark } from '../graphics/mark.ts'
 import { measurePowerButton } from '../layout/disc.ts'
 import type { DrawContext } from '../shared/draw-context.ts'
-import type { PowerButtonOptions } from '../shared/input.ts'
 import { titleBox, type Cutaway } from '../layout/cutaway.ts'
 
 /** The radius for which the icons are drawn. */
@@ -16,9 +15,8 @@ const HOVER_SCALE = 1.14
 const TITLE_BUTTON_RADIUS = 12
 
 /** Returns whether a member has a power button. A removed member that has exited cannot return. */
-export function hasPowerButton(member: MemberView, { only }: Pick<PowerButtonOptions, 'only'>): boolean {
-  if (isRemovedMember(member) && member.status === 'down') return false
-  return only === undefined || only === member.name
+export function hasPowerButton(member: MemberView): boolean {
+  return !isRemovedMember(member) || member.status !== 'down'
 }
 
 /** Returns the center of an opened member's power button, in stage pixels. */
@@ -33,12 +31,10 @@ export function powerButtonMarks(
   { powerButtons, disc }: DrawContext,
   cutaway?: Cutaway,
 ): readonly Mark[] {
-  if (powerButtons === undefined || !hasPowerButton(member, powerButtons)) return []
+  if (powerButtons === undefined || !hasPowerButton(member)) return []
   const { x, radius } = measurePowerButton(disc.radius)
   const id = `member:${member.name}:power`
   const isHovered = powerButtons.hovered === member.name
-  // The tour's one button has to catch the eye.
-  const isRed = isHovered || powerButtons.only !== undefined
   const marks =
     member.status === 'down'
       ? [
@@ -46,8 +42,8 @@ export function powerButtonMarks(
           shapeMark(`${id}:icon`, PLAY, { fill: 'bg0', stroke: 'bg0', round: true }),
         ]
       : [
-          shapeMark(id, circlePath(UNITS), isRed ? { fill: 'bad' } : { fill: 'bg2', stroke: 'l3' }),
-          shapeMark(`${id}:icon`, POWER, { stroke: isRed ? 'on-term' : 'i1', width: 2.2, round: true }),
+          shapeMark(id, circlePath(UNITS), isHovered ? { fill: 'bad' } : { fill: 'bg2', stroke: 'l3' }),
+          shapeMark(`${id}:icon`, POWER, { stroke: isHovered ? 'on-term' : 'i1', width: 2.2, round: true }),
         ]
   const [center, size] =
     cutaway === undefined ? [{ x, y: -x }, radius] : [findTitleButton(cutaway), TITLE_BUTTON_RADIUS]

@@ -43,8 +43,6 @@ export interface StageOptions {
 }
 
 export interface PowerButtonOptions {
-  /** If set, only this member has a button. */
-  readonly only?: Name | undefined
   readonly hovered: Name | null
 }
 

@@ -77,8 +77,7 @@ export async function applyUrl(
     else session.pause()
   }
   verifyLinkFingerprint(session, url)
-  if (session.tour.getState().isActive) await session.startTour()
-  else if (url.demo !== null && route.page === 'playground') {
+  if (url.demo !== null && route.page === 'playground') {
     await session.playDemo(url.demo)
     if (!play) session.pause()
   }

@@ -1,8 +1,7 @@
 import { formatHashParams, parseHashParams } from '../../base/hash-params.ts'
 import { isCloseUp } from '../../model/frames/storage.ts'
-import { TOUR_START_POS, TOUR_RECORDING } from '../../model/recording/default-recordings.ts'
 import { comparePos } from '../../model/position.ts'
-import { FULL_DETAIL_LEVEL, TOUR_DETAIL_LEVEL } from '../../model/frames/layers.ts'
+import { FULL_DETAIL_LEVEL } from '../../model/frames/layers.ts'
 import {
   invalidUrlValue,
   resolveRunFromUrlHash,
@@ -34,9 +33,7 @@ export function urlHashToDestination(hash: string) {
   const isEmpty = hash.length < 2
   const route = parseRoute(url)
   const isInTour = (startsTour(hash) || url.tour) && route.page === 'playground' && url.embed === null
-  const run = isInTour
-    ? { recording: TOUR_RECORDING, at: TOUR_START_POS, warnings: [], errors: [] }
-    : resolveRunFromUrlHash(url)
+  const run = resolveRunFromUrlHash(url)
   const pageErrors =
     url.page === null || url.page === 'playground' || route.page !== 'playground'
       ? []
@@ -52,7 +49,7 @@ export function urlHashToDestination(hash: string) {
     stage: isInside ? 'cluster' : shown,
     showsNotation: url.notation,
     logsEnd: null,
-    detail: isInTour ? TOUR_DETAIL_LEVEL : FULL_DETAIL_LEVEL,
+    detail: FULL_DETAIL_LEVEL,
     ...viewStateFromUrlHash(url),
     focus: isCloseUp(shown) ? shown : null,
     ...insideFromUrl(isInside, url),
@@ -117,8 +114,8 @@ export function screenStateToUrlHash(screen: UrlScreenState, opened: UrlHashPara
     if (!params.has('r')) params.delete('v')
     return formatHashParams(params)
   }
-  // A reload starts the tour over. On a first visit, an empty URL does that too.
-  if (screen.isInTour)
+  // Until the reader acts, a reload starts the tour over. On a first visit, an empty URL does that too.
+  if (screen.isInTour && run.userActions.length === 0)
     return formatUrlHash(url) === 'v=1' && !opened.tour ? '' : formatUrlHash({ ...url, tour: true })
   // A reload plays a linked demo again, instead of resuming its run without the captions.
   if (opened.demo !== null && view.demo === opened.demo && run.userActions.length <= 1) {

@@ -1,24 +1,14 @@
 import { getLoadingTexts } from './loading-notice.ts'
-import { TOUR_DETAIL_LEVEL, hasLayer } from '../../model/frames/layers.ts'
-import { measureDisc, slotBox } from '../../renderer/layout/disc.ts'
-import { boxPath, circlePath } from '../../renderer/graphics/geometry.ts'
+import { measureDisc } from '../../renderer/layout/disc.ts'
+import { circlePath } from '../../renderer/graphics/geometry.ts'
 import { layoutStage } from '../../renderer/layout/layout.ts'
-import {
-  shapeMark,
-  termFillColor,
-  termLineColor,
-  textMark,
-  transformMarks,
-} from '../../renderer/graphics/mark.ts'
+import { shapeMark, termLineColor, textMark, transformMarks } from '../../renderer/graphics/mark.ts'
 import { marksToSvg } from '../../renderer/to-svg-string.ts'
-import { RADIUS, STROKE, WEIGHT } from '../../renderer/graphics/measures.ts'
+import { WEIGHT } from '../../renderer/graphics/measures.ts'
+import { listReservedBoxes } from '../ui/stage/controls/reserved-boxes.ts'
 
-/**
- * The members, last writes and leader of `TOUR_RECORDING` at `TOUR_START_POS`. A browser test compares the poster with the running
- * cluster.
- */
+/** The members and the leader of the default cluster. A browser test compares the poster with the running cluster. */
 const MEMBERS = ['n1', 'n2', 'n3', 'n4', 'n5']
-const KEYS = ['tea', 'milk', 'eggs']
 const [LEADER, TERM] = ['n3', 2]
 
 /**
@@ -37,22 +27,16 @@ export function showFirstVisitPoster(): void {
 /** Returns SVG with each member where a stage of this size places it. The boot script is too small for the renderer. */
 function drawMembers({ width, height }: DOMRect): string {
   const size = { width: Math.floor(width), height: Math.floor(height) }
-  const layout = layoutStage({ members: MEMBERS, groups: null, size, reserved: [] })
-  const disc = measureDisc(layout, (layer) => hasLayer(TOUR_DETAIL_LEVEL, layer), 1)
+  const reserved = listReservedBoxes(size, { hasStatus: true, hasTabs: true, hasNotation: false })
+  const layout = layoutStage({ members: MEMBERS, groups: null, size, reserved })
+  const { timer, name: label } = measureDisc(layout, () => true, 2)
   const drawMember = (name: string) => [
-    shapeMark('', circlePath(disc.radius), {
-      fill: 'bg1',
-      ...(name === LEADER ? { stroke: termLineColor(TERM), width: STROKE.heavy } : { stroke: 'l3' }),
+    shapeMark('', circlePath(timer.radius), {
+      fill: 'bg2',
+      stroke: name === LEADER ? termLineColor(TERM) : 'bg3',
+      width: timer.width,
     }),
-    textMark('', name, { ...disc.name, weight: WEIGHT.bold }),
-    ...KEYS.slice(-disc.slots).flatMap((key, i) => {
-      const box = slotBox(disc, i)
-      const y = box.y + box.height / 2 + 0.35 * disc.fontSize
-      return [
-        shapeMark('', boxPath(box, RADIUS.small), { fill: termFillColor(TERM) }),
-        textMark('', key, { y, size: disc.fontSize, weight: WEIGHT.bold, mono: true, fill: 'on-fill' }),
-      ]
-    }),
+    textMark('', name, { ...label, weight: WEIGHT.bold }),
   ]
   const marks = [...layout.positions].flatMap(([name, center]) => transformMarks(drawMember(name), center))
   return marksToSvg(marks, size, (token) => `var(--${token})`)

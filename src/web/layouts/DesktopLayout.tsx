@@ -19,7 +19,7 @@ import { ResizeHandle, usePaneSize, type PaneSizeBounds } from './regions/Resize
 import styles from './MainLayout.module.css'
 import { selectOpenStoryKind, CaptionArea } from './regions/CaptionArea.tsx'
 import { StageBody } from './regions/StageBody.tsx'
-import { useIsSimpleLayout, useTourPhase } from './use-simple-layout.ts'
+import { useIsSimpleLayout } from './use-simple-layout.ts'
 import { TaskPanelContext } from '../ui/shared/task-panel-context.ts'
 
 /** Layout for wide screens: the stage and any side panel, above the timeline, the caption and the action bar. */
@@ -36,14 +36,13 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
   const isLive = useIsLive()
   const showsWhyCard = useWhyCard().target !== null && isShort
   const storyKind = useStorySelector(selectOpenStoryKind)
-  const { isInTour, hasLeftTour } = useTourPhase()
   const isSimple = useIsSimpleLayout()
   const subject = useStorySideView()
   const isNarrating = useStorySelector(isStoryNarrating)
   const hasChosenPanel = useApp(({ view }) => !view.showsSideView)
-  const hasPanels =
-    !isInTour &&
-    (isPlayground ? isDetailsOpen : subject !== null || hasChosenPanel || !(isSimple || isNarrating))
+  const hasPanels = isPlayground
+    ? isDetailsOpen
+    : subject !== null || hasChosenPanel || !(isSimple || isNarrating)
   const task = use(TaskPanelContext)
   const isWide = task?.isWide === true
   const panelSize = usePaneSize(isWide ? 'panel-wide' : 'panel', panelWidthBounds(width, isWide))
@@ -54,8 +53,6 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
       data-page={page}
       data-story-kind={storyKind}
       data-simple={isSimple || undefined}
-      data-tour={isInTour ? 'led' : undefined}
-      data-entering={hasLeftTour || undefined}
       style={{ '--panel': `${hasSide ? panelSize.value : 0}px` } as CSSProperties}
     >
       <Header onHelp={onHelp} skipTo={[hasActions ? 'actions' : 'caption', 'main']} />
@@ -102,7 +99,7 @@ export function DesktopLayout({ onHelp }: { readonly onHelp: () => void }) {
           )}
         </aside>
       )}
-      {!isInTour && !isSimple && <TimelineFooter />}
+      {!isSimple && <TimelineFooter />}
     </div>
   )
 }

@@ -17,7 +17,7 @@ import { TimelineFooter } from './regions/TimelineFooter.tsx'
 import { ResizeHandle, usePaneSize, type PaneSizeBounds } from './regions/ResizeHandle.tsx'
 import styles from './MainLayout.module.css'
 import { StageBody } from './regions/StageBody.tsx'
-import { useIsSimpleLayout, useTourPhase } from './use-simple-layout.ts'
+import { useIsSimpleLayout } from './use-simple-layout.ts'
 import { selectOpenStoryKind, CaptionArea } from './regions/CaptionArea.tsx'
 import { TaskPanelContext } from '../ui/shared/task-panel-context.ts'
 
@@ -35,7 +35,6 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
   const [page, isDetailsOpen] = useApp(({ route, view }) => [route.page, view.isDetailsOpen] as const)
   const hasActions = useHasActionBar()
   const isLive = useIsLive()
-  const { isInTour, hasLeftTour } = useTourPhase()
   const isSimple = useIsSimpleLayout()
   const subject = useStorySideView()
   const needsTallStage = useApp(({ view }) => view.inside !== null || view.stage === 'logs')
@@ -56,7 +55,7 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
     isSheetCollapsed ? { ...bounds, min: TABS_HEIGHT, initial: TABS_HEIGHT } : bounds,
   )
   const hasPanels = page !== 'playground' || isDetailsOpen
-  const hasSheet = !isInTour && !isSimple && storyKind !== 'story' && (hasPanels || showsWhyCard)
+  const hasSheet = !isSimple && storyKind !== 'story' && (hasPanels || showsWhyCard)
   return (
     <div
       className={styles.phone}
@@ -64,8 +63,6 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
       data-story-kind={isSimple ? 'story' : storyKind}
       data-page={page}
       data-subject={subject !== null || (storyKind === 'story' && needsTallStage) || undefined}
-      data-tour={isInTour ? 'led' : undefined}
-      data-entering={hasLeftTour || undefined}
       data-keyboard={visibleArea !== null || undefined}
       style={
         {
@@ -98,7 +95,7 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
         id="caption"
         className={styles.narration}
         aria-label={t('shell.narration')}
-        tabIndex={page === 'playground' && !isInTour ? 0 : undefined}
+        tabIndex={page === 'playground' ? 0 : undefined}
       >
         <CaptionArea />
       </section>
@@ -119,7 +116,7 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
           />
         </aside>
       )}
-      {!isInTour && !isSimple && <TimelineFooter />}
+      {!isSimple && <TimelineFooter />}
       {hasActions && isHandheld && (
         <section className={styles.dock} aria-label={t('actions.selection')}>
           <StageFooter docked />

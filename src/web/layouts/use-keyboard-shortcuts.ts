@@ -17,15 +17,13 @@ export function useKeyboardShortcuts(onHelp: () => void): void {
   const takesSpace = useTakesSpace()
   useShortcuts(KEYMAP, ({ target }) => {
     const { embed } = session.store.getState().view
-    const isInTour = session.tour.getState().isActive
     const canSeek = embed?.lock !== 'seek' && embed?.lock !== 'all'
     const isSpaceFree = !takesSpace(target)
     return {
       ...(canSeek && getStoryActions(session, isSpaceFree)),
       ...getDemoActions(session),
-      // The tour has no panels or timeline, but it can be paused and skipped.
-      ...(!isInTour && getPageActions(session, onHelp)),
-      ...(!isInTour && canSeek && getSeekActions(session)),
+      ...getPageActions(session, onHelp),
+      ...(canSeek && getSeekActions(session)),
       togglePlayback: canSeek && isSpaceFree && (() => session.toggle()),
       toggleGuidance: () =>
         findButton('e') === null && session.canStartTour() ? session.startTour() : press('e'),
@@ -52,7 +50,7 @@ function getStoryActions(session: Session, isSpaceFree: boolean): Actions {
 
 function getDemoActions({ player }: Session): Actions {
   const kind = player.getSnapshot().context.sequence?.kind
-  if (kind !== 'demo' && kind !== 'tour') return {}
+  if (kind !== 'demo') return {}
   return {
     demoBack: () => press('ArrowLeft'),
     demoNext: () => press('ArrowRight'),

@@ -96,7 +96,7 @@ export function createSession(options: SessionOptions): Session {
     frame: (nowMs) => framePlayer.frame(nowMs),
     ...createRunMutationMethods(store, framePlayer, run, modes, notices),
     ...createPlannedActionMethods(store, modes, notices, player, requestPlan),
-    ...createTourMethods(store, run, modes, player, requestPlan, () => navigation.resetRun(), options.tour),
+    ...createTourMethods(store, isLive, () => navigation.resetRun(), options.tour),
     ...navigation,
     ...viewMethods,
     ...createWorkerMethods(store, framePlayer, run, modes, client, options),

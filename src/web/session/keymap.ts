@@ -85,11 +85,9 @@ export const KEYMAP = {
   answerQuiz: { keys: DIGITS, scope: 'story' },
   closeStory: { keys: ['Escape'], scope: 'story' },
 
-  // The tour has the keys of a demo.
   demoBack: { keys: ['ArrowLeft', 'PageUp'], scope: 'demo' },
   demoNext: { keys: ['ArrowRight', 'PageDown'], scope: 'demo' },
   endDemo: { keys: ['Escape'], scope: 'demo' },
-  answerTour: { keys: ['Enter'], scope: 'demo' },
 
   closeWhyCard: { keys: ['Escape'], scope: 'why-card', worksInTextFields: true },
 } as const satisfies Keymap

@@ -10,7 +10,6 @@ import type { UiModesSnapshot } from './modes/modes.ts'
 import type { StepMachineState } from './steps/step-machine.ts'
 import type { Session } from './session.ts'
 import { isStoryRecorded, type StoryMachineState } from './story/story-machine.ts'
-import { selectWord, type ReaderWord } from './tour.ts'
 
 const SessionContext = createContext<Session | null>(null)
 
@@ -60,7 +59,7 @@ export function useStorySelector<T>(selector: (snapshot: StoryMachineState) => T
   return useSelector(useSession().story, selector)
 }
 
-/** Subscribes to a value of the step machine, which plays demos, the tour and the steps of stories. */
+/** Subscribes to a value of the step machine, which plays demos and the steps of stories. */
 export function useStepSelector<T>(selector: (snapshot: StepMachineState) => T): T {
   return useSelector(useSession().player, selector)
 }
@@ -78,10 +77,4 @@ export function useIsLive(): boolean {
 
 export function useIsInTour(): boolean {
   return useStore(useSession().tour, ({ isActive }) => isActive)
-}
-
-/** Returns the key that the reader wrote in the tour, or null if that write is not part of the run on screen. */
-export function useReaderWord(): ReaderWord | null {
-  const tour = useStore(useSession().tour)
-  return useApp((state) => selectWord(tour, state))
 }

@@ -10,7 +10,6 @@ import { finishMemberChanges, planAddMember, planRemoveMember } from './membersh
 import { IDLE_MS, Rehearsal, type PlanResult, type Script } from './rehearsal.ts'
 import { repair } from './repair.ts'
 import { STORAGE_ACTIONS } from './storage-actions.ts'
-import { planTour } from './tour.ts'
 import { planAskForVotes } from './ask-for-votes.ts'
 
 /** Times to try a script after a repair. A retry gets past one-off faults, such as a message that is due to be dropped. */
@@ -36,8 +35,6 @@ export function planGoal(
       return planAskForVotes(rehearsal, goal)
     case 'storage':
       return planScript(rehearsal, STORAGE_ACTIONS[goal.action], goal.member)
-    case 'tour':
-      return planTour(rehearsal, goal)
     case 'end-demo':
       return ok(rehearsal)
   }

@@ -31,9 +31,8 @@ export const NOT_FOUND: PlanResult = err({ why: 'not-found' })
 export class Rehearsal {
   inputs: readonly RecordedInput[] = []
   steps: readonly Step[] = []
-  /** The view and the layers of the steps that end from now on. */
+  /** The view of the steps that end from now on. */
   view: StepView | null = null
-  detail: Step['detail']
   /** The label of the button that runs the contrasting case. */
   whatIf: StepCaption | null = null
   /** The beats of the step that has not ended yet, and the time at which it began. */
@@ -46,12 +45,11 @@ export class Rehearsal {
   }
 
   clone(): Rehearsal {
-    const { sim, inputs, steps, view, detail, whatIf, beats, stepStart } = this
+    const { sim, inputs, steps, view, whatIf, beats, stepStart } = this
     return Object.assign(new Rehearsal(sim.clone()), {
       inputs,
       steps,
       view,
-      detail,
       whatIf,
       beats,
       stepStart,
@@ -150,11 +148,11 @@ export class Rehearsal {
 
   /** Ends a step with the beats since the previous one. Without any, it is a still frame, which only the last step may be. */
   endStep(caption: StepCaption | null, explains?: TraceEvent): void {
-    const { beats, view, detail, stepStart } = this
+    const { beats, view, stepStart } = this
     this.stepStart = beats.at(-1)?.until ?? stepStart
     this.beats = []
     const [from, to] = [posAtEndOfInstant(stepStart), posAtEndOfInstant(this.stepStart)]
-    this.steps = [...this.steps, { recording: null, from, to, beats, caption, view, detail, explains }]
+    this.steps = [...this.steps, { recording: null, from, to, beats, caption, view, explains }]
   }
 }
 

@@ -1,6 +1,6 @@
 import { type ReactNode, use } from 'react'
 
-import { useStepSelector, useStorySelector, useIsInTour } from '../../session/session-context.tsx'
+import { useStepSelector, useStorySelector } from '../../session/session-context.tsx'
 import type { StoryMachineState } from '../../session/story/story-machine.ts'
 import { getStoryMode } from '../../session/story/story-state.ts'
 import { lazyComponent } from '../../ui/kit/lazy-component.tsx'
@@ -11,7 +11,7 @@ import { Notices } from './Notices.tsx'
 import { useIsSimpleLayout } from '../use-simple-layout.ts'
 import { LinePrompt } from '../../ui/stage/inside/LinePrompt.tsx'
 import { TaskPanelContext } from '../../ui/shared/task-panel-context.ts'
-import { TourStrip } from '../../ui/tour/TourStrip.tsx'
+import { TourGuide, useTourStep } from '../../ui/tour/TourGuide.tsx'
 import { SlashPrompt } from '../../ui/stage/controls/Slash.tsx'
 
 const StoryStrip = lazyComponent(async () => (await import('../../ui/story/StoryStrip.tsx')).StoryStrip)
@@ -39,15 +39,16 @@ export function CaptionArea() {
 
 function DefaultCaption() {
   const storyKind = useStorySelector(selectOpenStoryKind)
-  const isInTour = useIsInTour()
+  const tourStep = useTourStep()
   // Live narration uses terms that the introductory lessons have not taught yet.
   const isSimple = useIsSimpleLayout()
   const isInDemo = useStepSelector(({ context }) => context.sequence?.kind === 'demo')
   // The caption bar has room for a why-card.
   const hasWhyCard = useWhyCard().target !== null
+  const strip = isInDemo ? <DemoStrip /> : tourStep && <TourGuide step={tourStep} />
   const liveNarration = (
     <>
-      {isInDemo && !hasWhyCard ? <DemoStrip /> : <CaptionBar />}
+      {(!hasWhyCard && strip) || <CaptionBar />}
       <SlashPrompt />
       <LinePrompt />
     </>
@@ -60,5 +61,5 @@ function DefaultCaption() {
       </StoryStrip>
     )
   if (storyKind === 'story') return <StoryStrip notice={<Notices />}>{liveNarration}</StoryStrip>
-  return <Notices>{isInTour ? <TourStrip /> : liveNarration}</Notices>
+  return <Notices>{liveNarration}</Notices>
 }

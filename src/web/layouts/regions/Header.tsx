@@ -4,19 +4,12 @@ import { createPortal } from 'react-dom'
 
 import { formatHashParams } from '../../../base/hash-params.ts'
 import { useT } from '../../ui/kit/use-t.ts'
-import {
-  useApp,
-  useIsLive,
-  useSession,
-  useStorySelector,
-  useIsInTour,
-} from '../../session/session-context.tsx'
+import { useApp, useIsLive, useSession, useStorySelector } from '../../session/session-context.tsx'
 import kit from '../../ui/kit/controls.module.css'
 import { lazyComponent } from '../../ui/kit/lazy-component.tsx'
 import { Menu, MenuItem, MenuSeparator, MenuCheckboxItem } from '../../ui/kit/Menu.tsx'
 import { PHONE_MEDIA_QUERY } from '../../ui/kit/breakpoints.ts'
 import { useMediaQuery } from '../../ui/kit/use-media.ts'
-import { WordLabel } from '../../ui/tour/WordLabel.tsx'
 import { selectOpenStoryKind } from './CaptionArea.tsx'
 import styles from './Header.module.css'
 import { ShareMenuItems } from '../../ui/share/ShareMenuItems.tsx'
@@ -48,8 +41,6 @@ export function Header({
   const session = useSession()
   const phone = useMediaQuery(PHONE_MEDIA_QUERY)
   const section = useApp(({ route }) => getPage(route.page).section)
-  const isInTour = useIsInTour()
-  const isPlayground = useApp(({ route }) => route.page === 'playground') && !isInTour
   const isStory = useStorySelector(selectOpenStoryKind) !== undefined
   const isSimple = useIsSimpleLayout()
   const isLive = useIsLive()
@@ -62,8 +53,7 @@ export function Header({
       if (event.metaKey || event.ctrlKey || event.shiftKey) return
       // Following the URL would start a new cluster instead of keeping the user's.
       event.preventDefault()
-      if (page === 'playground' && isInTour) void session.skipTour()
-      else session.navigate(parseRoute({ page }))
+      session.navigate(parseRoute({ page }))
     },
   })
   return (
@@ -98,7 +88,6 @@ export function Header({
           </nav>
         )}
         <div className={styles.tools}>
-          {isPlayground && !phone && <WordLabel />}
           {hasShowMe && <ShowMeMenu />}
           {canShare && !phone && (
             <Menu

@@ -60,7 +60,7 @@ export function createPlanRequester(
 ): RequestPlan {
   let latest: PlanGoal | null = null
   return async (goal, getOptions) => {
-    const hasCaptions = goal.kind === 'demo' || goal.kind === 'tour'
+    const hasCaptions = goal.kind === 'demo'
     if (hasCaptions) {
       latest = goal
       player.send({ type: 'PLAN' })

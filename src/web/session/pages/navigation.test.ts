@@ -2,15 +2,9 @@ import { afterEach, expect, test } from 'vitest'
 
 import { createTestRecording } from '../../../../tests/support/runs.ts'
 import { driveSession, type SessionDriver } from '../../../../tests/support/session-driver.ts'
-import { FULL_DETAIL_LEVEL, TOUR_DETAIL_LEVEL } from '../../../model/frames/layers.ts'
-import {
-  TOUR_RECORDING,
-  TOUR_START_POS,
-  createPlaygroundRecording,
-} from '../../../model/recording/default-recordings.ts'
+import { createPlaygroundRecording } from '../../../model/recording/default-recordings.ts'
 import { isSameHistoryEntry } from './navigation.ts'
 import { parseRoute, routeToStoryPage } from './pages.ts'
-import { selectTourPrompt } from '../steps/step-machine.ts'
 import { selectIsTrafficOn } from '../store/app-state.ts'
 
 const SMALL = { recording: createTestRecording([], 1, 7), at: { at: 2_000_000, seq: 0 }, play: false }
@@ -66,17 +60,6 @@ test('adding a learner is undone as one action', async () => {
   expect(members()).toEqual([false, true])
   await driver.session.undo()
   expect([members(), driver.session.recording().inputs]).toEqual([[false], []])
-})
-
-test('the tour starts with few layers at its first prompt, and another page ends it', async () => {
-  driver = await driveSession({ recording: TOUR_RECORDING, at: TOUR_START_POS, speed: 1, play: false })
-  const { session } = driver
-  expect(session.canStartTour()).toBe(true)
-  await session.startTour()
-  expect(selectTourPrompt(session.player.getSnapshot())).toBe('write')
-  expect([state().view.detail, session.canStartTour()]).toEqual([TOUR_DETAIL_LEVEL, false])
-  session.navigate({ page: 'learn' })
-  expect([session.tour.getState().isActive, state().view.detail]).toEqual([false, FULL_DETAIL_LEVEL])
 })
 
 test('the tempo is clamped, and releasing a hold twice does not release another', async () => {

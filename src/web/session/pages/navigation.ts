@@ -1,7 +1,12 @@
 import type { StoreApi } from 'zustand'
 
 import type { Pos } from '../../../model/position.ts'
-import { DEFAULT_RECORDING, hasSameSetup, PLAYGROUND_START_POS, createPlaygroundRecording } from '../../../model/recording/default-recordings.ts'
+import {
+  DEFAULT_RECORDING,
+  hasSameSetup,
+  PLAYGROUND_START_POS,
+  createPlaygroundRecording,
+} from '../../../model/recording/default-recordings.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import { FULL_DETAIL_LEVEL } from '../../../model/frames/layers.ts'
 import type { StoryUrlRef } from '../../../story/story-ref.ts'
@@ -160,7 +165,6 @@ export function createPageNavigator(
       const from = store.getState().route
       const route = routeToStoryPage(source, step)
       if (from.page === 'story') return navigate(route)
-      // Ending the tour restores the playground's view, which is the one to return to.
       player.send({ type: 'CLOSE' })
       origin = { ...saveOrigin(from, onReturn), storyId: source.id }
       showPage(route)
@@ -201,7 +205,9 @@ export function createPageNavigator(
       const { recording } = run
       if (recording === null) return
       showPage(PLAYGROUND_ROUTE, true)
-      const fresh = isRunPrivate({ run }) ? DEFAULT_RECORDING : createPlaygroundRecording(recording.seed, recording.config)
+      const fresh = isRunPrivate({ run })
+        ? DEFAULT_RECORDING
+        : createPlaygroundRecording(recording.seed, recording.config)
       await play(fresh, PLAYGROUND_START_POS)
     },
   }

@@ -31,8 +31,6 @@ export type StepSequence = { readonly steps: readonly Step[] } &
         readonly start: Pos
         readonly whatIf: StepCaption | null
       }
-    /** The steps of the tour so far, out of `count`. The last of them waits for the reader to answer `prompt`. */
-    | { readonly kind: 'tour'; readonly prompt: 'write' | 'crash' | null; readonly count: number }
   )
 
 /** Events of the step machine. See the diagram in `docs/modes.md`. */
@@ -93,7 +91,7 @@ const NAVIGATION = {
 } as const
 
 /**
- * State machine that plays the steps of stories, demos, the tour, planned actions and followed writes. `step-player.ts` provides the side
+ * State machine that plays the steps of stories, demos, planned actions and followed writes. `step-player.ts` provides the side
  * effects: `seek` shows the end of a step, `rewind` its start, `play` resolves to whether it reached the end, and `watch`
  * reports what the user does while a step rests.
  */
@@ -113,15 +111,11 @@ export const stepMachine = setup({
     continues: ({ context }) => context.isAutoplay && !isAtLastStep(context),
     startsAtPlayhead: ({ event }) =>
       event.type === 'OPEN' && event.rewinds !== true && ['story', 'action'].includes(event.sequence.kind),
-    /** An action and the tour lead into free play. */
-    endsInFreePlay: ({ context: { sequence }, context }) =>
-      isAtLastStep(context) &&
-      (sequence?.kind === 'action' || (sequence?.kind === 'tour' && sequence.prompt === null)),
+    endsInFreePlay: ({ context }) => isAtLastStep(context) && context.sequence?.kind === 'action',
     /** At a fixed speed, a demo's captions could not be read. */
     overridesDemo: ({ context, event }) =>
       context.sequence?.kind === 'demo' && event.type === 'SPEED' && event.speed !== 'auto',
     isWrite: ({ context }) => context.sequence?.kind === 'write',
-    hasPrompt: ({ context: { sequence } }) => sequence?.kind === 'tour' && sequence.prompt !== null,
     /** With reduced motion, every step is a still frame. */
     isMotionReduced: () => false,
   },
@@ -198,7 +192,6 @@ export const stepMachine = setup({
         RESUME: [
           { guard: 'isWrite', target: 'closed' },
           { guard: 'hasNext', target: 'rewinding', actions: 'resume' },
-          { guard: 'hasPrompt', target: 'rewinding' },
           { target: 'closed' },
         ],
       },
@@ -218,11 +211,6 @@ export function selectDemo(state: StepMachineState): { readonly id: DemoId; read
   const { sequence } = state.context
   if (sequence?.kind !== 'demo') return null
   return { id: sequence.id, held: state.matches('resting') && isAtLastStep(state.context) }
-}
-
-/** Returns what the tour is waiting for the reader to do, or null. */
-export function selectTourPrompt({ context }: StepMachineState): 'write' | 'crash' | null {
-  return context.sequence?.kind === 'tour' && isAtLastStep(context) ? context.sequence.prompt : null
 }
 
 function getActiveStep({ sequence, index }: StepMachineContext): ActiveStep {

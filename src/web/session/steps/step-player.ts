@@ -29,7 +29,7 @@ const MIN_REMAINING_MS = 900
 const SPEED_TOLERANCE = 0.05
 
 /** The holds of each kind of sequence. A followed write has those of free play. */
-const HOLDS = { story: 'inside', action: 'motion', demo: 'motion', tour: 'motion', write: 'all' } as const
+const HOLDS = { story: 'inside', action: 'motion', demo: 'motion', write: 'all' } as const
 
 /** Creates the step machine with its side effects. This is the only module that sets the playback speed. */
 export function createStepPlayer(

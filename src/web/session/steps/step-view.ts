@@ -11,12 +11,11 @@ export function stepViewToViewState(view: StepView): Partial<UiViewState> {
     : { ...cleared, stage: view.stage, inside: null, focus: null, storyKey: null }
 }
 
-/** Returns the view state for a step of a demo, the tour or an action. */
-export function stepToViewState({ sequence, step: { view, detail } }: ActiveStep): Partial<UiViewState> {
-  const demo = sequence.kind === 'demo' ? sequence.id : sequence.kind === 'tour' ? 'tour' : null
+/** Returns the view state for a step of a demo or an action. */
+export function stepToViewState({ sequence, step: { view } }: ActiveStep): Partial<UiViewState> {
+  const demo = sequence.kind === 'demo' ? sequence.id : null
   return {
     ...(view && stepViewToViewState(view)),
-    ...(detail && { detail }),
     demo,
     emphasis: demo && spotlightOf(view),
   }

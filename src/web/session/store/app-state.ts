@@ -166,8 +166,8 @@ interface StageViewState {
   readonly logsEnd: LogsOptions['end']
   /** The layers that the stage draws. */
   readonly detail: StageDetailLevel
-  /** The demo or tour whose step is on the stage, or null. */
-  readonly demo: DemoId | 'tour' | null
+  /** The demo whose step is on the stage, or null. */
+  readonly demo: DemoId | null
   /** The emphasis of that step, on top of `detail`. */
   readonly emphasis: Partial<Emphasis> | null
 }
@@ -192,7 +192,7 @@ interface PanelViewState {
   /** The member whose lines the Server log panel shows, or null for all. */
   readonly serverLog: Name | null
   readonly clientForm: ClientFormFields
-  /** Whether the caption bar suggests a first action. Acting or opening a story clears it, and the tour's end sets it. */
+  /** Whether the caption bar suggests a first action. Acting or opening a story clears it. */
   readonly showsFirstActionHint: boolean
 }
 

@@ -3,13 +3,7 @@ import { useEffect, useRef, useState } from 'react'
 import { formatCompletedUserAction } from '../../../i18n/captions.ts'
 import { useT } from '../kit/use-t.ts'
 import { selectPlaybackMode } from '../../session/modes/modes.ts'
-import {
-  useApp,
-  useUiModeSelector,
-  useSession,
-  useReaderWord,
-  useStepSelector,
-} from '../../session/session-context.tsx'
+import { useApp, useUiModeSelector, useSession, useStepSelector } from '../../session/session-context.tsx'
 import { ViolationIcon } from '../shared/ViolationIcon.tsx'
 import controls from '../kit/controls.module.css'
 import { RichText } from '../shared/RichText.tsx'
@@ -141,14 +135,11 @@ function useInvitation(): string | null {
   return isDue && hasActions ? t('gestures', { canSlash }) : null
 }
 
-/** The note beside the links: what an undo took back, the tour's challenge, or that the user has left a branch. */
+/** The note beside the links: what an undo took back, or that the user has left a branch. */
 function NoteLine() {
   const t = useT()
   const session = useSession()
-  const [undone, hasLeftBranch, isNew] = useApp(
-    ({ run, view }) => [run.undone, run.hasLeftBranch, view.showsFirstActionHint] as const,
-  )
-  const word = useReaderWord()
+  const [undone, hasLeftBranch] = useApp(({ run }) => [run.undone, run.hasLeftBranch] as const)
   if (undone !== null)
     return (
       <p className={styles.note}>
@@ -157,12 +148,6 @@ function NoteLine() {
         <button type="button" className={controls.link} onClick={() => void session.redo()}>
           {t('shell.redo')}
         </button>
-      </p>
-    )
-  if (isNew && word !== null)
-    return (
-      <p className={styles.note}>
-        <i className={styles.hint}>{t('tour.challenge', { word: word.key })}</i>
       </p>
     )
   return hasLeftBranch ? <p className={styles.note}>{t('timeline.leftBranch')}</p> : null

@@ -3,13 +3,13 @@ import { listSlotComponents } from '../../session/pages/features.ts'
 
 /**
  * Starts an action and plays what it causes. With reduced motion, the user steps through it instead, except in an
- * embedded playground, which has no buttons for that.
+ * embedded playground, which has no buttons for that, and on the tour, which waits for the outcome.
  */
 export function playAction(session: Session, start: () => Promise<unknown>): void {
   // Not awaited: playback must resume first, because an instant at which it stands paused is drawn already finished.
   void start()
   const { motion, embed } = session.store.getState().view
-  if (motion === 'full' || embed?.playground !== undefined) session.play()
+  if (motion === 'full' || embed?.playground !== undefined || session.tour.getState().isActive) session.play()
 }
 
 /** Enters or leaves presentation mode, including browser fullscreen where allowed. Does nothing if no feature provides it. */

@@ -36,7 +36,6 @@ export function useComparisonRun(config: ClusterConfig): Session | null {
       recording: next,
       at,
       view: { ...view, selection: null, embed: READ_ONLY_STAGE },
-      tour: { word: session.tour.getState().word },
       play: false,
       mainSession: session,
     })

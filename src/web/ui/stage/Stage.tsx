@@ -7,8 +7,6 @@ import {
   useSession,
   useCoarseWorld,
   useStorySelector,
-  useIsInTour,
-  useStepSelector,
 } from '../../session/session-context.tsx'
 import { getStoryMode } from '../../session/story/story-state.ts'
 import { hasLayer } from '../../../model/frames/layers.ts'
@@ -49,8 +47,8 @@ import { useSlashGesture } from './controls/Slash.tsx'
 import { playAction } from '../shared/session-actions.ts'
 import { useHidesHints } from '../shared/session-hooks.ts'
 import type { Name } from '../../../model/name.ts'
-import { selectTourPrompt } from '../../session/steps/step-machine.ts'
 import { AskForVotesButtons } from './controls/AskForVotesButtons.tsx'
+import { TourLineHint } from '../tour/TourGuide.tsx'
 
 /** On a stage narrower than this many pixels, a selection's toolbar is docked below it. */
 const MIN_FLOATING_WIDTH = 440
@@ -70,7 +68,6 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
   )
   const embed = useApp(({ view }) => view.embed !== null)
   const isInside = useApp(({ view }) => view.inside !== null)
-  const isInTour = useIsInTour()
   const focus = useApp(({ view }) => view.focus)
   const [reserved, canAct] = [useReservedBoxes(size), useCanDragLines()]
   const minHeightAt = (width: number): number => minInsideHeight(width, reserved, { focus, canAct })
@@ -87,7 +84,7 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
   const shouldDock = isHandheld || isNarrow || (docked !== null && docked === selected)
   return (
     <div className={styles.frame}>
-      <div ref={scroller} className={styles.scroller} data-from-end={isInTour || undefined}>
+      <div ref={scroller} className={styles.scroller}>
         <div
           ref={ref}
           className={styles.stage}
@@ -200,15 +197,10 @@ function StageDrawing({
     >
       <StageControls />
       <StagePicture drawer={drawer} size={size} snapshot={snapshot} />
+      <TourLineHint positions={layout.positions} />
       {hasMenu && <StageHitTargets {...targets} />}
       {powerButtons !== undefined && (
-        <PowerButtons
-          world={world}
-          layout={layout}
-          only={powerButtons.only}
-          isWholeDisc={!hasMenu}
-          onHover={hoverPower}
-        />
+        <PowerButtons world={world} layout={layout} isWholeDisc={!hasMenu} onHover={hoverPower} />
       )}
       {hasMenu && !locked && <HealButton {...targets} onClick={heal} />}
       {hasMenu && !locked && !isHalf && <AskForVotesButtons layout={layout} items={items} />}
@@ -254,14 +246,10 @@ function useStageOptions(size: StageSize, isHalf: boolean, hoveredPower: Name | 
   const inside = useInsideOptions()
   const logs = useLogsOptions()
   // A demo's writes are not the user's own.
-  const hasStar = useApp(({ view }) => view.demo === null || view.demo === 'tour') && !isInStory
+  const hasStar = useApp(({ view }) => view.demo === null) && !isInStory
   const slash = useApp(({ view }) => view.slash)
   const hidesHints = useHidesHints()
-  // The tour offers only the leader's button, while it asks to press that.
-  const asksForCrash = useStepSelector(selectTourPrompt) === 'crash'
-  const tourTarget = useApp(({ moment }) => (asksForCrash && moment?.world.cluster.leader) || undefined)
-  const [isInTour, isLocked] = [useIsInTour(), useActionsLocked()]
-  const hasPowerButtons = !isLocked && !isHalf && (!isInTour || tourTarget !== undefined)
+  const hasPowerButtons = !useActionsLocked() && !isHalf
   return useMemo(
     () => ({
       size,
@@ -270,7 +258,7 @@ function useStageOptions(size: StageSize, isHalf: boolean, hoveredPower: Name | 
       selection: selectionToStageItem(selected),
       hover: selectionToStageItem(hovered) ?? ((inside ?? logs) === undefined ? memberOf(selected) : null),
       slash,
-      powerButtons: hasPowerButtons ? { only: tourTarget, hovered: hoveredPower } : undefined,
+      powerButtons: hasPowerButtons ? { hovered: hoveredPower } : undefined,
       hidesHints,
       rulesOff: formatDisabledRules(config === undefined || isHalf ? [] : getDisabledSafetyRules(config), t),
       electionMicros: (config?.electionMs ?? 1000) * 1000,
@@ -288,7 +276,6 @@ function useStageOptions(size: StageSize, isHalf: boolean, hoveredPower: Name | 
       hovered,
       slash,
       hasPowerButtons,
-      tourTarget,
       hoveredPower,
       hidesHints,
       config,

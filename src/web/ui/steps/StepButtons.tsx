@@ -5,7 +5,7 @@ import { useT } from '../kit/use-t.ts'
 import controls from '../kit/controls.module.css'
 
 /*
- * The navigation buttons of stories, demos and the tour. The arrow keys press Back and Next by their `aria-keyshortcuts`
+ * The navigation buttons of stories and demos. The arrow keys press Back and Next by their `aria-keyshortcuts`
  * (`use-keyboard-shortcuts.ts`).
  */
 

@@ -9,7 +9,7 @@ export interface StepDot {
   readonly go: (() => void) | null
 }
 
-/** Shows a dot for each step of a story, a demo or the tour, filled up to the `current` index. */
+/** Shows a dot for each step of a story or a demo, filled up to the `current` index. */
 export function StepDots({
   steps,
   current,

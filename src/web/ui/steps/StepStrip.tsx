@@ -16,13 +16,10 @@ import styles from './StepStrip.module.css'
 export function StepStrip({
   label,
   className = '',
-  prompt,
   children,
 }: {
   readonly label: string
   readonly className?: string | undefined
-  /** Something for the reader to do, beside or below the caption. */
-  readonly prompt?: ReactNode
   readonly children: ReactNode
 }) {
   const t = useT('guide')
@@ -34,13 +31,12 @@ export function StepStrip({
   if (sequence === null || caption == null) return null
   const { headline, detail } = splitCaption(formatStepCaption(caption, t.lang))
   const isLast = isAtLastStep(context)
-  const count = sequence.kind === 'tour' ? sequence.count : sequence.steps.length
   return (
     <section
       className={`${styles.strip} ${className}`}
       aria-label={label}
       data-player={value}
-      data-last={index + 1 === count || undefined}
+      data-last={isLast || undefined}
     >
       <p className={styles.caption} data-narration="" aria-live="polite">
         <span key={`${index} headline`} className={styles.headline}>
@@ -50,7 +46,6 @@ export function StepStrip({
           <RichText parts={detail} />
         </span>
       </p>
-      {prompt && <div className={styles.prompt}>{prompt}</div>}
       {hasControls && (
         <div className={styles.controls}>
           {/* A disabled button would lose the focus. */}
@@ -60,9 +55,9 @@ export function StepStrip({
             onClick={() => player.send({ type: 'BACK' })}
           />
           <StepDots
-            steps={Array.from({ length: count }, (_, i) => ({
+            steps={sequence.steps.map((_, i) => ({
               name: null,
-              go: i < sequence.steps.length ? () => player.send({ type: 'GO', index: i }) : null,
+              go: () => player.send({ type: 'GO', index: i }),
             }))}
             current={index}
           />

@@ -18,6 +18,8 @@ import { useHidesHints } from '../../shared/session-hooks.ts'
 import styles from '../Stage.module.css'
 import { boxStyle } from './StageHitTargets.tsx'
 
+const TALLY_HEIGHT = 48
+
 /**
  * Offers *Ask for votes* beside each member that is behind, in the ring and in the Logs view. Where there is no room, the
  * member's card still has it.
@@ -32,10 +34,14 @@ export function AskForVotesButtons({
   const t = useT('stage')
   const session = useSession()
   const names = useApp(({ moment }) =>
-    moment === null ? [] : moment.world.members.flatMap((one) => (isLeftBehind(one, moment.world) ? one.name : [])),
+    moment === null
+      ? []
+      : moment.world.members.flatMap((one) => (isLeftBehind(one, moment.world) ? one.name : [])),
   )
   const isPlayingSteps = useStepSelector(({ context }) => context.sequence !== null)
-  const isBusy = useApp(({ view }) => view.slash !== null || view.selection?.kind === 'member' || view.inside !== null)
+  const isBusy = useApp(
+    ({ view }) => view.slash !== null || view.selection?.kind === 'member' || view.inside !== null,
+  )
   const height = useMediaQuery('(pointer: coarse)') ? 44 : 34
   const [hidesHints, isLive] = [useHidesHints(), useIsLive()]
   if (hidesHints || isLive || isPlayingSteps || isBusy) return null
@@ -65,8 +71,12 @@ function placeButtons(
   const { logs, positions, k } = layout
   const power = measurePowerButton(DISC_RADIUS * k)
   // The badges on a member's rim, and its tag.
-  const rims = [...positions.values()].map(({ x, y }) => boxAround({ x, y: y - power.x }, 2 * (power.x + power.radius), 2 * power.radius))
-  const tags = items.flatMap(({ id, kind, box }) => (id.endsWith(':flag') || kind === 'partition' ? inflateBox(box, 2) : []))
+  const rims = [...positions.values()].map(({ x, y }) =>
+    boxAround({ x, y: y - power.x }, 2 * (power.x + power.radius), 2 * power.radius),
+  )
+  const tags = items.flatMap(({ id, kind, box }) =>
+    id.endsWith(':flag') || kind === 'partition' ? inflateBox(box, 2) : [],
+  )
   const placed = new Map<Name, Box>()
   for (const name of names) {
     const center = positions.get(name)
@@ -77,9 +87,17 @@ function placeButtons(
       if (height <= logs.rowPitch) placed.set(name, { x, y: center.y - height / 2, width, height })
       continue
     }
-    const taken = [...rims, ...tags, ...placed.values()]
     const near = outerRimPoint(layout, name)
-    const { box, isFree } = placeBoxCached(layout, { width, height, near, taken, spare: [...positions.keys()] })
+    // The tally of its votes will appear there.
+    const tally = boxAround(near, 2 * width, TALLY_HEIGHT)
+    const taken = [...rims, ...tags, tally, ...placed.values()]
+    const { box, isFree } = placeBoxCached(layout, {
+      width,
+      height,
+      near,
+      taken,
+      spare: [...positions.keys()],
+    })
     if (isFree) placed.set(name, box)
   }
   return placed

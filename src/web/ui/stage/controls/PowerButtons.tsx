@@ -5,7 +5,6 @@ import { measurePowerButton } from '../../../../renderer/layout/disc.ts'
 import { DISC_RADIUS } from '../../../../renderer/layout/layout-constraints.ts'
 import type { StageLayout } from '../../../../renderer/layout/layout.ts'
 import { hasPowerButton, findTitleButton } from '../../../../renderer/ring/power-button.ts'
-import type { PowerButtonOptions } from '../../../../renderer/shared/input.ts'
 import { useSession } from '../../../session/session-context.tsx'
 import { useMediaQuery } from '../../kit/use-media.ts'
 import { useT } from '../../kit/use-t.ts'
@@ -23,10 +22,9 @@ const TOUCH_TARGET_PX = 44
 export function PowerButtons({
   world,
   layout,
-  only,
   isWholeDisc,
   onHover,
-}: Pick<PowerButtonOptions, 'only'> & {
+}: {
   readonly world: World
   readonly layout: StageLayout
   readonly isWholeDisc: boolean
@@ -43,7 +41,7 @@ export function PowerButtons({
   // A large target grows away from the member, which has to stay a target too.
   const offset = isWholeDisc ? 0 : button.x + (side - drawn) / 4
   const labelOf = ({ name, status, unstarted, list }: MemberView): string => {
-    if (isWholeDisc && only === undefined)
+    if (isWholeDisc)
       return t(status === 'down' ? 'stage.startServer' : 'stage.crashServer', {
         name,
         words: list.items.map(({ key }) => key),
@@ -51,16 +49,12 @@ export function PowerButtons({
     if (status !== 'down') return t('actions.crashMember', { name })
     return t(unstarted ? 'stage.startMember' : 'actions.restartMember', { name })
   }
-  const press = (member: MemberView): void => {
-    if (session.tour.getState().isActive) void session.answerTour()
-    else playAction(session, () => session.act(createPowerInput(member)))
-  }
   return (
     <div role="group" aria-label={t('stage.power')}>
       {world.members.map((member) => {
         const { name } = member
         const center = layout.positions.get(name)
-        if (center === undefined || !hasPowerButton(member, { only })) return null
+        if (center === undefined || !hasPowerButton(member)) return null
         const cutaway = layout.cutaways?.find((one) => one.member === name)
         const at =
           cutaway === undefined ? { x: center.x + offset, y: center.y - offset } : findTitleButton(cutaway)
@@ -73,8 +67,8 @@ export function PowerButtons({
             style={boxStyle(clampBoxToStage(box, layout.size))}
             aria-label={labelOf(member)}
             title={isWholeDisc ? undefined : labelOf(member)}
-            data-power={name}
-            onClick={() => press(member)}
+            data-power={member.status === 'down' ? 'down' : member.role}
+            onClick={() => playAction(session, () => session.act(createPowerInput(member)))}
             onPointerEnter={({ pointerType }) => onHover(pointerType === 'touch' ? null : name)}
             onPointerLeave={() => onHover(null)}
           />

@@ -4,7 +4,6 @@ import { memo } from 'react'
 import { useT } from '../../kit/use-t.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
 import controls from '../../kit/controls.module.css'
-import { WordLabel } from '../../tour/WordLabel.tsx'
 import { StatusPill } from './StatusPill.tsx'
 import styles from './StageControls.module.css'
 import { useStageControls } from './use-stage-controls.ts'
@@ -14,9 +13,9 @@ import { ViewTabs } from './ViewTabs.tsx'
 export const StageControls = memo(function StageControls() {
   const t = useT()
   const session = useSession()
-  const { hasStatus, hasTabs, hasNotation, hasWordLabel } = useStageControls()
+  const { hasStatus, hasTabs, hasNotation } = useStageControls()
   const showsNotation = useApp(({ view }) => view.showsNotation)
-  if (!hasStatus && !hasTabs && !hasWordLabel) return null
+  if (!hasStatus && !hasTabs) return null
   return (
     <div className={styles.controls}>
       {hasTabs && <ViewTabs className={styles.tabs} />}
@@ -33,7 +32,6 @@ export const StageControls = memo(function StageControls() {
         </button>
       )}
       {hasStatus && <StatusPill className={styles.status} />}
-      {hasWordLabel && <WordLabel className={styles.word} />}
     </div>
   )
 })

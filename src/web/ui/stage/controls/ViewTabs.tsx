@@ -58,6 +58,7 @@ export function ViewTabs({ className = '' }: { readonly className: string | unde
           <Tab
             key={view}
             value={view}
+            data-view={view}
             isSelected={view === shown}
             // The stage is the page's main landmark, not a tab panel.
             aria-controls={undefined}

@@ -4,20 +4,15 @@ import { hasLayer } from '../../../../model/frames/layers.ts'
 import { replacesCluster } from '../../../../story/page/side-view.ts'
 import type { Box } from '../../../../renderer/graphics/geometry.ts'
 import { isStoryNarrating, isStoryRecorded } from '../../../session/story/story-machine.ts'
-import {
-  useActionsLocked,
-  useApp,
-  useStorySelector,
-  useIsInTour,
-  useReaderWord,
-} from '../../../session/session-context.tsx'
-import { PHONE_MEDIA_QUERY, CONTAINER_WIDTHS, CONTAINER_HEIGHTS } from '../../kit/breakpoints.ts'
+import { useActionsLocked, useApp, useStorySelector } from '../../../session/session-context.tsx'
+import { PHONE_MEDIA_QUERY } from '../../kit/breakpoints.ts'
 import { useMediaQuery } from '../../kit/use-media.ts'
 import type { LogsOptions } from '../../../../renderer/shared/input.ts'
 import { selectDrawnMember } from '../../../session/inside-member.ts'
 import type { AppState } from '../../../session/store/app-state.ts'
+import { listReservedBoxes } from './reserved-boxes.ts'
 
-/** Returns whether the user is offered the action bar: not in the tour, a narrated story, a presentation or a restricted embed. */
+/** Returns whether the user is offered the action bar: not in a narrated story, a presentation or a restricted embed. */
 export function useHasActionBar(): boolean {
   const isNarrating = useStorySelector(isStoryNarrating)
   const isLocked = useActionsLocked()
@@ -75,9 +70,6 @@ export function useStageControls() {
         view.isDetailsOpen,
       ] as const,
   )
-  const word = useReaderWord()
-  // After the tour, the label is in the header.
-  const hasWordLabel = useIsInTour() && word !== null
   const hasActions = useHasActionBar()
   const isPlayground = hasActions && page === 'playground'
   // A recorded story has no actions, but its views can be explored.
@@ -93,17 +85,10 @@ export function useStageControls() {
     hasDetails,
     hasTabs,
     hasNotation: hasTabs && isLogs,
-    hasWordLabel,
   }
 }
 
-/** The room for the status pill, in pixels. It is the same in every state, so that the members never move for it. */
-const STATUS_SIZE = { width: 360, height: 34 }
-
-/**
- * Returns the boxes, in stage pixels, that floating controls cover and the drawing must avoid. They match
- * `StageControls.module.css`.
- */
+/** Returns the boxes that the stage's floating controls cover now. */
 export function useReservedBoxes({
   width,
   height,
@@ -111,25 +96,11 @@ export function useReservedBoxes({
   readonly width: number
   readonly height: number
 }): readonly Box[] {
-  const { hasStatus, hasTabs, hasNotation, hasWordLabel } = useStageControls()
-  return useMemo(() => {
-    const isStacked = width < CONTAINER_WIDTHS.xl
-    const centered = (wanted: number) => {
-      const fitted = Math.min(wanted, width - 16)
-      return { x: (width - fitted) / 2, width: fitted }
-    }
-    const tabs = isStacked ? { ...centered(440), y: 6 } : { x: 16, y: 8, width: 368 }
-    const notation = isStacked ? { x: width - 52, y: 54 } : { x: 392, y: 8 }
-    const status = isStacked
-      ? { ...centered(STATUS_SIZE.width), y: hasTabs ? 56 : 6 }
-      : { x: width - 16 - STATUS_SIZE.width, y: 12 }
-    return [
-      ...(hasTabs ? [{ ...tabs, height: 44 }] : []),
-      ...(hasNotation ? [{ ...notation, width: 44, height: 44 }] : []),
-      ...(hasStatus && height >= CONTAINER_HEIGHTS.xs ? [{ ...STATUS_SIZE, ...status }] : []),
-      ...(hasWordLabel ? [{ x: width - 242, y: 8, width: 230, height: 34 }] : []),
-    ]
-  }, [width, height, hasStatus, hasTabs, hasNotation, hasWordLabel])
+  const { hasStatus, hasTabs, hasNotation } = useStageControls()
+  return useMemo(
+    () => listReservedBoxes({ width, height }, { hasStatus, hasTabs, hasNotation }),
+    [width, height, hasStatus, hasTabs, hasNotation],
+  )
 }
 
 function selectIsLogsShown({ view }: Pick<AppState, 'view'>): boolean {

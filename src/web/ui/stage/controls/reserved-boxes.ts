@@ -1,0 +1,30 @@
+import type { Box } from '../../../../renderer/graphics/geometry.ts'
+import { CONTAINER_HEIGHTS, CONTAINER_WIDTHS } from '../../kit/breakpoints.ts'
+
+/** The room for the status pill, in pixels. It is the same in every state, so that the members never move for it. */
+const STATUS_SIZE = { width: 360, height: 34 }
+
+/**
+ * Returns the boxes, in stage pixels, that floating controls cover and the drawing must avoid. They match
+ * `StageControls.module.css`. The boot script uses this too, so it has no React.
+ */
+export function listReservedBoxes(
+  { width, height }: Pick<Box, 'width' | 'height'>,
+  { hasStatus, hasTabs, hasNotation }: Readonly<Record<'hasStatus' | 'hasTabs' | 'hasNotation', boolean>>,
+): readonly Box[] {
+  const isStacked = width < CONTAINER_WIDTHS.xl
+  const centered = (wanted: number) => {
+    const fitted = Math.min(wanted, width - 16)
+    return { x: (width - fitted) / 2, width: fitted }
+  }
+  const tabs = isStacked ? { ...centered(440), y: 6 } : { x: 16, y: 8, width: 368 }
+  const notation = isStacked ? { x: width - 52, y: 54 } : { x: 392, y: 8 }
+  const status = isStacked
+    ? { ...centered(STATUS_SIZE.width), y: hasTabs ? 56 : 6 }
+    : { x: width - 16 - STATUS_SIZE.width, y: 12 }
+  return [
+    ...(hasTabs ? [{ ...tabs, height: 44 }] : []),
+    ...(hasNotation ? [{ ...notation, width: 44, height: 44 }] : []),
+    ...(hasStatus && height >= CONTAINER_HEIGHTS.xs ? [{ ...STATUS_SIZE, ...status }] : []),
+  ]
+}

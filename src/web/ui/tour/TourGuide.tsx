@@ -1,0 +1,81 @@
+import { useEffect, useState } from 'react'
+
+import { useApp, useIsInTour, useSession } from '../../session/session-context.tsx'
+import { selectTourStep, TOUR_STEPS, type TourStep } from '../../session/tour.ts'
+import controls from '../kit/controls.module.css'
+import { useT } from '../kit/use-t.ts'
+import styles from './TourGuide.module.css'
+import { setTourCompleted } from '../../session/preferences.ts'
+import { lerpPoint, distance } from '../../../renderer/graphics/geometry.ts'
+import type { StageLayout } from '../../../renderer/layout/layout.ts'
+
+/** Milliseconds for which the caption of the last action's outcome stays before the next step takes its place. */
+const OUTCOME_MS = 3500
+/** How far the suggested line extends beyond the ring at each end, as a share of its length within it. */
+const OVERSHOOT = 0.2
+
+/** Returns the step to show, or null while the reader is watching, outside the cluster view, or not on the tour. */
+export function useTourStep(): TourStep | null {
+  const isInTour = useIsInTour()
+  const step = useApp((state) =>
+    isInTour && state.view.stage === 'cluster' && state.view.inside === null ? selectTourStep(state) : null,
+  )
+  const actions = useApp(({ run }) => run.userActions.length)
+  const key = step === null ? null : `${step.kind} ${actions}`
+  const [due, setDue] = useState<string | null>(null)
+  useEffect(() => {
+    const timer = setTimeout(() => setDue(key), key === null ? 0 : OUTCOME_MS)
+    return () => clearTimeout(timer)
+  }, [key])
+  return actions === 0 || due === key ? step : null
+}
+
+/** Asks for the next gesture, in place of the caption. The style sheet makes the control for it pulse. */
+export function TourGuide({ step }: { readonly step: TourStep }) {
+  const t = useT('tour')
+  const session = useSession()
+  const { kind } = step
+  // Whatever the reader does after the last step is free play.
+  useEffect(() => {
+    if (kind !== 'end') return
+    setTourCompleted(true)
+    return session.store.subscribe(({ run, view }, before) => {
+      const hasActed = run.userActions.length !== before.run.userActions.length
+      if (hasActed || view.inside !== null || view.stage !== 'cluster') session.endTour()
+    })
+  }, [session, kind])
+  return (
+    <section className={styles.guide} aria-label={t('name')} data-tour-step={kind}>
+      <p key={kind} data-narration="" role="status">
+        <b>{t(`${kind} fact`, step)}</b> <span>{t(`${kind} task`, step)}</span>
+      </p>
+      <div>
+        <span>{t('progress', { n: TOUR_STEPS.indexOf(kind) + 1, of: TOUR_STEPS.length })}</span>
+        <button
+          type="button"
+          className={controls.link}
+          aria-keyshortcuts="e"
+          onClick={() => session.endTour()}
+        >
+          {t(kind === 'end' ? 'finish' : 'skip')}
+        </button>
+      </div>
+    </section>
+  )
+}
+
+/** Suggests a line that cuts off the first two members. It is visible only during the step that asks for one. */
+export function TourLineHint({ positions }: Pick<StageLayout, 'positions'>) {
+  const seats = [...positions.values()]
+  const [first, second, third, last] = [seats[0], seats[1], seats[2], seats.at(-1)]
+  if (!useIsInTour() || !first || !second || !third || !last) return null
+  const [from, to] = [lerpPoint(last, first, 0.5), lerpPoint(second, third, 0.5)]
+  const { x, y } = lerpPoint(from, to, -OVERSHOOT)
+  const style = {
+    left: x,
+    top: y,
+    width: (1 + 2 * OVERSHOOT) * distance(from, to),
+    rotate: `${Math.atan2(to.y - from.y, to.x - from.x)}rad`,
+  }
+  return <div className={styles.line} style={style} />
+}
