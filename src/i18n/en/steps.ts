@@ -1,4 +1,4 @@
-import { b, p, type StepCaptionTable } from '../text-part.ts'
+import { b, codeTextPart as code, memberTextPart as name, p, type StepCaptionTable } from '../text-part.ts'
 import type {
   ActionCaptionFacts,
   RepairKind,
@@ -180,19 +180,19 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
   'defrag-setup': () => b`First, large values grow the db file.`,
   'defrag-compact': () => p`${b`A compaction frees their pages.`} The file stays just as long.`,
   'defrag-copy': ({ member }) =>
-    p`${b`${memberTextPart(member)} defragments its db.`} It copies the live data into a new file.`,
+    p`${b`${name(member)} defragments its db.`} It copies the live data into a new file.`,
   'defrag-rule': ({ before, after }) =>
     p`${b`Only defragmentation returns disk space.`} The file shrank from ${humanBytes(before)} to ${humanBytes(after)}.`,
   'rotation-setup': () => b`First, writes fill the WAL until it must rotate.`,
   'rotation-cause': () => b`Entries fill the segment past its size limit.`,
-  'rotation-effect': ({ member }) => b`${memberTextPart(member)} closes the segment and opens a new one.`,
+  'rotation-effect': ({ member }) => b`${name(member)} closes the segment and opens a new one.`,
   'rotation-name': ({ seq, index, hex }) =>
     p`${b`The file’s name says where it starts.`} Segment ${seq} begins at entry ${index}, or ${code(hex)} in hex.`,
   'rotation-rule': () =>
     p`${b`New entries go to the new segment.`} Rotation lets etcd delete old entries a file at a time.`,
   'rotation-what-if': () => p`What if a write does not fit?`,
   'oversize-cause': ({ member }) =>
-    p`${b`A large write does not fit.`} ${memberTextPart(member)} appends it anyway, far past the limit.`,
+    p`${b`A large write does not fit.`} ${name(member)} appends it anyway, far past the limit.`,
   'oversize-rule': () =>
     p`${b`A record is never split between segments.`} etcd checks the size only after writing.`,
   'snapshot-setup': () => b`First, entries pile up until a snapshot is due.`,
@@ -200,21 +200,21 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
     p`${b`etcd counts the entries that it applies.`} More than ${limit} trigger a snapshot.`,
   'snapshot-cause': ({ index }) => b`The db already has the result of every entry up to ${index}.`,
   'snapshot-effect': ({ member, index }) =>
-    p`${b`${memberTextPart(member)} marks entry ${index} with a snapshot.`} The small .snap file holds no keys.`,
+    p`${b`${name(member)} marks entry ${index} with a snapshot.`} The small .snap file holds no keys.`,
   'snapshot-rule': ({ index }) =>
     p`${b`A snapshot makes old entries unnecessary.`} The db covers those up to ${index}, and the count starts over.`,
-  'snapshot-what-if': ({ member }) => p`What if ${memberTextPart(member)} restarts?`,
+  'snapshot-what-if': ({ member }) => p`What if ${name(member)} restarts?`,
   'restart-setup': () => b`First, two writes follow a snapshot.`,
-  'restart-crash': ({ member }) => b`${memberTextPart(member)} crashes and loses the log in its memory.`,
+  'restart-crash': ({ member }) => b`${name(member)} crashes and loses the log in its memory.`,
   'restart-replay': ({ member, index }) =>
-    p`${b`${memberTextPart(member)} restarts and replays the WAL.`} It begins after the snapshot at entry ${index}.`,
+    p`${b`${name(member)} restarts and replays the WAL.`} It begins after the snapshot at entry ${index}.`,
   'restart-rule': ({ replayed, last }) =>
     p`${b`A snapshot keeps a restart short.`} Only ${replayed} of ${last} entries were replayed.`,
   'purge-setup': () => b`First, segments pile up for a purge.`,
   'purge-cause': ({ keep }) =>
     p`${b`Every 30 seconds, etcd purges the WAL.`} Here it keeps the newest ${keep} ${keep === 1 ? 'segment' : 'segments'} (default: 5).`,
   'purge-effect': ({ member, count }) =>
-    p`${b`${memberTextPart(member)} deletes ${count === 1 ? 'the oldest segment' : p`the oldest ${count} segments`}.`} Those entries are covered by the snapshot.`,
+    p`${b`${name(member)} deletes ${count === 1 ? 'the oldest segment' : p`the oldest ${count} segments`}.`} Those entries are covered by the snapshot.`,
   'purge-rule': () =>
     p`${b`A purge keeps the WAL from growing forever.`} It deletes only what a restart no longer needs.`,
   'purge-what-if': () => p`What if there is no snapshot?`,
@@ -223,23 +223,22 @@ export const storageStepCaptions: StepCaptionTable<StorageCaptionFacts> = {
     p`${b`The purge deletes nothing.`} A restart would need all ${count} segments.`,
   'no-snapshot-rule': () =>
     p`${b`Without snapshots, the WAL only grows.`} A purge can delete only what a snapshot covers.`,
-  'recovery-setup': ({ member }) =>
-    p`${b`First, ${memberTextPart(member)} stores a write.`} Will it survive a crash?`,
+  'recovery-setup': ({ member }) => p`${b`First, ${name(member)} stores a write.`} Will it survive a crash?`,
   'recovery-crash': ({ member, index }) =>
-    p`${b`${memberTextPart(member)} crashes and loses its memory.`} Entry ${index} is in the WAL, but not in the db.`,
+    p`${b`${name(member)} crashes and loses its memory.`} Entry ${index} is in the WAL, but not in the db.`,
   'recovery-restart': ({ member }) =>
-    p`${b`${memberTextPart(member)} restarts.`} The db rebuilds the index, and the WAL rebuilds the log.`,
+    p`${b`${name(member)} restarts.`} The db rebuilds the index, and the WAL rebuilds the log.`,
   'recovery-apply': ({ member, index, key, value }) =>
-    p`${b`${memberTextPart(member)} applies entry ${index} again.`} ${code(key)} is ${code(value)} once more.`,
+    p`${b`${name(member)} applies entry ${index} again.`} ${code(key)} is ${code(value)} once more.`,
   'recovery-rule': () =>
     p`${b`A synced write survives a crash.`} The WAL has it, so the db can catch up later.`,
   'recovery-what-if': () => p`What if the fsync is not done?`,
   'unsynced-append': ({ member, index }) =>
-    p`${b`${memberTextPart(member)} appends entry ${index} to its WAL.`} The fsync is not done yet.`,
+    p`${b`${name(member)} appends entry ${index} to its WAL.`} The fsync is not done yet.`,
   'unsynced-crash': ({ index }) =>
     p`${b`The power fails, and entry ${index} vanishes.`} It never reached the disk.`,
   'unsynced-restart': ({ member, last }) =>
-    p`${b`${memberTextPart(member)} restarts and replays the WAL.`} Its log now ends at entry ${last}.`,
+    p`${b`${name(member)} restarts and replays the WAL.`} Its log now ends at entry ${last}.`,
   'unsynced-rule': ({ member, index }) =>
-    p`${b`A write counts only after its fsync.`} ${memberTextPart(member)} had not acknowledged entry ${index} yet.`,
+    p`${b`A write counts only after its fsync.`} ${name(member)} had not acknowledged entry ${index} yet.`,
 }

@@ -123,7 +123,11 @@ export function describeMessage(flight: Flight, context: DrawContext): MessageSt
       return {
         shape: 'tag',
         text: type === 'MsgVote' ? 'RequestVote' : 'PreVote',
-        ...(!isAboutTimers(context) && { note: t('logEndsAt', { index }) }),
+        // In free play, the end of its log is news only if the candidate is behind.
+        ...(!isAboutTimers(context) &&
+          (!context.isFreePlay || index < world.cluster.committed.last) && {
+            note: t('logEndsAt', { index }),
+          }),
         isColored: true,
       }
     case 'MsgPreVoteResp':

@@ -9,8 +9,8 @@ import { STAR } from './glyphs.ts'
 const STARRED_KINDS: ReadonlySet<MarkItem['kind']> = new Set(['entry', 'wal-record', 'revision', 'db-row'])
 /** The least and the largest radius of a star, in pixels. */
 const RADIUS = { least: 6.5, most: 11 }
-/** A row that is this many times as wide as it is high has room for the star beside its text. */
-const MIN_ROW_RATIO = 5.6
+/** A flat row of this size in pixels has room for the star beside its text. */
+const ROW = { minWidth: 116, maxHeight: 32 }
 
 /** Returns the request that has the star, if any. */
 export function findStarredRequest({ world, hasStar }: DrawInputs): ClientRequestView | undefined {
@@ -48,9 +48,9 @@ export function entryStarMarks(marks: readonly Mark[], context: DrawInputs): rea
     if (callouts.some((callout) => overlapArea(callout.box, box) > 0)) return []
     const radius = clamp(box.height / 4, RADIUS.least, RADIUS.most)
     const center =
-      box.width > MIN_ROW_RATIO * box.height
+      box.width >= ROW.minWidth && box.height <= ROW.maxHeight
         ? { x: box.x + box.width - 1.3 * radius, y: box.y + box.height / 2 }
-        : { x: box.x + box.width - radius / 2, y: box.y + radius / 3 }
+        : { x: box.x + box.width - radius / 4, y: box.y + radius / 3 }
     return starMark(`star:${id}`, center, radius, starred[i]?.opacity)
   })
 }

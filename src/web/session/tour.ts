@@ -81,7 +81,7 @@ export function selectTourStep({ run: { recording, userActions }, moment }: AppS
   const { members, clients } = moment.world
   const { status, leader, sets } = summarizeCluster(moment.world)
   const requests = clients.find(({ name }) => name === USER_CLIENT_NAME)?.requests ?? []
-  if (leader === null || requests.some(({ state, what }) => state === 'waiting' && what.verb === 'put'))
+  if (leader === null || requests.some(({ state, what }) => state === 'waiting' && what.verb !== 'watch'))
     return null
   const inputs = recording.inputs.slice(userActions[0]?.inputs ?? Infinity)
   const has = (kind: Input['kind']): boolean => inputs.some(({ input }) => input.kind === kind)

@@ -67,7 +67,7 @@ export function PowerButtons({
             style={boxStyle(clampBoxToStage(box, layout.size))}
             aria-label={labelOf(member)}
             title={isWholeDisc ? undefined : labelOf(member)}
-            data-power={member.status === 'down' ? 'down' : member.role}
+            data-power={member.status === 'down' && !member.unstarted ? 'down' : member.role}
             onClick={() => playAction(session, () => session.act(createPowerInput(member)))}
             onPointerEnter={({ pointerType }) => onHover(pointerType === 'touch' ? null : name)}
             onPointerLeave={() => onHover(null)}
