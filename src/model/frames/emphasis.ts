@@ -1,16 +1,18 @@
 /**
  * The emphasis says what matters in the picture right now. A demo's step or a story's step declares it, and it is all that
- * the renderer knows about them.
+ * the renderer knows about them. Free play derives it from the cluster's state.
  */
 import type { FlightMessageType } from '../events/network.ts'
 import type { Name } from '../name.ts'
 import type { TermAndIndex } from '../raft-state.ts'
 import { FULL_DETAIL_LEVEL, type StageDetailLevel } from './layers.ts'
+import { summarizeCluster } from './cluster-status.ts'
+import type { World } from './world.ts'
 
 /** The layers, members, entries and messages that matter, and those that are hidden. Plain data. */
 export interface Emphasis extends StageDetailLevel {
   /**
-   * - `plain`: nothing stands out.
+   * - `plain`: nothing is hidden. Its `parts` are added to the picture.
    * - `outline`: the picture rests under a caption. What that refers to is outlined, and unrelated messages are hidden.
    * - `spotlight`: the picture moves, and shows one mechanism. Its `parts` are enlarged, and distractions are hidden.
    */
@@ -35,12 +37,14 @@ export interface Emphasis extends StageDetailLevel {
   readonly targets: readonly SelectableStageItem[]
 }
 
-/** A part of the picture that a spotlight can feature. A view ignores those that it does not have. */
+/** A part of the picture that can be featured. A view ignores those that it does not have. */
 export type FeaturedPart =
   /** The election timers fill the discs in place of the logs, and heartbeats are hearts. */
   | 'timers'
   /** Each timer shows the time that is left, and an annotation explains how heartbeats reset it. */
   | 'timer-resets'
+  /** Above each member that may start an election, the time until it does. */
+  | 'countdowns'
   /** Each member's vote is labeled. With `timers` and MsgVoteResp, a leader keeps the tally of its own election. */
   | 'votes'
   /** Broken links stand out. In the Logs view, they are walls. */
@@ -100,4 +104,14 @@ export const NO_EMPHASIS: Emphasis = {
 /** Builds an emphasis from the fields that differ from `NO_EMPHASIS`. Later arguments override earlier ones. */
 export function createEmphasis(...fields: readonly (Partial<Emphasis> | null)[]): Emphasis {
   return fields.reduce<Emphasis>((emphasis, more) => ({ ...emphasis, ...more }), NO_EMPHASIS)
+}
+
+/** Returns what free play features: the race of the timers while there is no leader, the votes of an election, and cut links. */
+export function listFreePlayParts(world: World): readonly FeaturedPart[] {
+  const { status } = summarizeCluster(world)
+  return [
+    ...(status === 'no-leader' ? (['countdowns'] as const) : []),
+    ...(status === 'electing' ? (['votes'] as const) : []),
+    ...(world.links.cuts.length > 0 ? (['cuts'] as const) : []),
+  ]
 }

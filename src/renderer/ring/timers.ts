@@ -1,4 +1,4 @@
-import { easeCubicOut } from 'd3'
+import { easeCubicOut, least } from 'd3'
 
 import type { SimMicros } from '../../model/position.ts'
 import type { MemberView } from '../../model/frames/world.ts'
@@ -6,7 +6,7 @@ import { progressIn, type Interval } from '../graphics/animation.ts'
 import { isAboutTimers, isFeatured } from '../shared/emphasis.ts'
 import type { DrawContext } from '../shared/draw-context.ts'
 import { arcPath, circlePath, clamp } from '../graphics/geometry.ts'
-import { shapeMark, termLineColor, textMark, type Mark } from '../graphics/mark.ts'
+import { shapeMark, termLineColor, textMark, type Mark, type TextMark } from '../graphics/mark.ts'
 import { WEIGHT } from '../graphics/measures.ts'
 
 /** Playback milliseconds in which a heartbeat refills an election timer. */
@@ -60,6 +60,7 @@ export function timerMarks(
   const joint = Math.max(0.1, Math.floor(end / TIP_DEGREES) * TIP_DEGREES)
   const paint = { stroke: hue, width, round: !isSubject }
   const id = `member:${member.name}:timer`
+  const countdown = disc.countdown ?? findCountdownAbove(member, context)
   return [
     shapeMark(`${id}:track`, circlePath(radius), { stroke: 'bg3', width }),
     // In a translucent arc, the overlap with the tip would show.
@@ -67,13 +68,13 @@ export function timerMarks(
     ...(isTranslucent
       ? []
       : [shapeMark(`${id}:tip`, arcPath(radius, Math.max(0, joint - TIP_OVERLAP_DEGREES), end), paint)]),
-    ...(disc.countdown === undefined
+    ...(countdown === undefined
       ? []
       : [
           textMark(
             `${id}:left`,
             t('secondsLeft', { seconds: (Math.max(0, deadline - at) / 1e6).toFixed(1) }),
-            { ...disc.countdown, weight: WEIGHT.bold },
+            { ...countdown, weight: WEIGHT.bold },
           ),
         ]),
     ...(refilled < 1
@@ -91,4 +92,21 @@ export function timerMarks(
         ]
       : []),
   ]
+}
+
+/** Returns where a featured countdown goes in the ring: in the crown's place, and in color on the member that is first. */
+function findCountdownAbove(
+  { name, timer, term }: MemberView,
+  context: DrawContext,
+): Partial<TextMark> | undefined {
+  const { disc, layout, world, inside, hidesHints } = context
+  const isShown =
+    isFeatured(context, 'countdowns') && (layout.logs ?? inside) === undefined && hidesHints !== true
+  if (!isShown || timer === null || disc.status === null) return undefined
+  const first = least(
+    world.members.filter(({ status, isVoter }) => status === 'running' && isVoter),
+    (one) => one.timer?.firesAt,
+  )
+  const size = Math.max(layout.minFontSize, 0.17 * disc.radius)
+  return { y: -disc.radius - 0.4 * size, size, fill: first?.name === name ? termLineColor(term) : 'i3' }
 }

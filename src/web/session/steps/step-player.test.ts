@@ -87,11 +87,7 @@ test('a beat keeps its pace within its limits, and all beats stretch until the c
   const beats = [10, 60, 500].map((until) => ({ until, minMs: 20, maxMs: 100 }))
   const step = { ...STEPS[0]!, beats }
   expect(timeBeats(step, (at) => at, 'en')).toEqual([20, 50, 100])
-  const [a = 0, b = 0, c = 0] = timeBeats(
-    { ...step, caption: { kind: 'tour-end', word: 'jam' } },
-    (at) => at,
-    'en',
-  )
+  const [a = 0, b = 0, c = 0] = timeBeats({ ...step, caption: { kind: 'wait-leader' } }, (at) => at, 'en')
   expect(a + b + c).toBeGreaterThan(1500)
   expect(c / a).toBeCloseTo(5)
 })

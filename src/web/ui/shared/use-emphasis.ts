@@ -1,25 +1,28 @@
 import { useMemo } from 'react'
 
 import { useApp, useStorySelector } from '../../session/session-context.tsx'
-import type { StoryMachineState } from '../../session/story/story-machine.ts'
-import { createEmphasis, type Emphasis } from '../../../model/frames/emphasis.ts'
+import { type StoryMachineState, isStoryNarrating } from '../../session/story/story-machine.ts'
+import { createEmphasis, type Emphasis, listFreePlayParts } from '../../../model/frames/emphasis.ts'
 import { buildCaptionEmphasis } from '../../../renderer/caption-emphasis.ts'
 import type { RichTextPart } from '../../../i18n/text-part.ts'
 import { proseToTextParts } from '../../../i18n/prose-parts.ts'
 import { getStoryCaptionAt, type StoryMachineContext } from '../../session/story/story-state.ts'
 import type { StoryProse } from '../../../story/page/page.ts'
 import type { PlayedStoryCaption } from '../../../story/story.ts'
+import { hasLayer } from '../../../model/frames/layers.ts'
 
 /** Returns the emphasis of the story's caption, the demo's step or free play. It keeps its identity until it changes. */
 export function useEmphasis(): Emphasis {
   const context = useStorySelector(selectStoryContextIfAtStep)
   const [detail, ofStep] = useApp(({ view }) => [view.detail, view.emphasis] as const)
+  const isFreePlay = !useStorySelector(isStoryNarrating) && ofStep === null && hasLayer(detail, 'menu')
+  const parts = useApp(({ moment }) => (isFreePlay && moment !== null ? listFreePlayParts(moment.world) : []))
   return useMemo(() => {
     const caption = context === null ? null : getCurrentStoryCaption(context)
     return caption === null
-      ? createEmphasis(detail, ofStep)
+      ? createEmphasis(detail, { parts }, ofStep)
       : buildCaptionEmphasis(caption.source, caption.text, detail)
-  }, [context, detail, ofStep])
+  }, [context, detail, parts, ofStep])
 }
 
 /** Returns the story context while the story rests at a step, or null otherwise, such as during playback toward one. */
