@@ -6,6 +6,7 @@ import { RECORDING_VERSION, type Recording } from '../../src/model/recording/rec
 import { randomRecording } from '../support/fuzz/random-run.ts'
 import { samplePlayback, type PlaybackSample } from '../support/playback-samples.ts'
 import { fuzzSeeds } from '../support/seeds.ts'
+import { reachableVoters } from '../../src/model/frames/reachability.ts'
 
 /**
  * Checks that the caption is true of the frame that it appears in. The oracle reads the caption's English text and
@@ -23,14 +24,43 @@ interface Reading extends PlaybackSample {
 const isUp = ({ status }: MemberView): boolean => status !== 'down'
 const is = (member: MemberView, role: MemberView['role'], term = member.term): boolean =>
   isUp(member) && member.role === role && member.term === term
-const termAt = ({ runs, last }: MemberView, index: number): number | undefined =>
-  index > last.index ? undefined : runs.findLast((run) => run.index <= index)?.term
 const running = ({ world }: Reading): readonly MemberView[] =>
   world.members.filter(({ status }) => status === 'running')
 const hasNoLeader = (reading: Reading): boolean => running(reading).every(({ role }) => role !== 'leader')
+/** Returns whether a member exchanges messages with a majority of each half of its own configuration. */
+const reachesMajority = (member: MemberView, { world }: Reading): boolean =>
+  member.voterSets.every(
+    ({ names, quorum }) => reachableVoters(member.name, world, [{ names, quorum }]).length >= quorum,
+  )
+const hasMajority = (reading: Reading): boolean =>
+  running(reading).some(
+    (one) =>
+      one.isVoter && one.voterSets.some(({ names }) => names.length > 0) && reachesMajority(one, reading),
+  )
+const hasNoMajorityLeader = (reading: Reading): boolean =>
+  !running(reading).some((one) => one.role === 'leader' && reachesMajority(one, reading))
 
 /** The claim that each caption makes. The first matching pattern applies. */
 const CLAIMS: readonly (readonly [RegExp, (reading: Reading) => boolean])[] = [
+  [/[Nn]o write can commit|but cannot win/, (reading) => !hasMajority(reading)],
+  [
+    /is down\. (?:The rest carry on|Writes must wait)/,
+    (reading) =>
+      !isUp(reading.named[0]) &&
+      hasMajority(reading) &&
+      reading.caption.text.includes('carry on') !== hasNoMajorityLeader(reading),
+  ],
+  [/The rest carry on|Writes still commit/, (reading) => !hasNoMajorityLeader(reading)],
+  [/Writes must wait|There is a majority/, hasMajority],
+  [
+    /says? no: \S+ log is (?:shorter|older)/,
+    ({ caption: { event }, world, isHeld }) =>
+      event?.kind === 'vote' &&
+      (isHeld ||
+        world.members.some(
+          ({ name, last }) => name === event.candidate && last.index === event.theirs.index,
+        )),
+  ],
   [/starts a pre-vote for term (\d+)/, ({ named: [a], numbers: [term] }) => is(a, 'pre-candidate', term - 1)],
   [/keeps its log up to (\d+)/, ({ named: [a], numbers: [last] }) => isUp(a) && a.last.index === last],
   [/starts an election for term (\d+)/, ({ named: [a], numbers: [term] }) => is(a, 'candidate', term)],
@@ -61,10 +91,6 @@ const CLAIMS: readonly (readonly [RegExp, (reading: Reading) => boolean])[] = [
       !running(reading).some(({ role, term }) => role === 'leader' && term > reading.numbers[0]),
   ],
   [/is transferring leadership/, ({ named: [a, b] }) => is(a, 'leader') && a.transferee === b.name],
-  [
-    /replicates .* as entr(?:y|ies \d+ to) (\d+)/,
-    ({ named: [a], numbers: [index] }) => is(a, 'leader') && termAt(a, index) === a.term && a.commit < index,
-  ],
   [/commits entr(?:y|ies \d+ to) (\d+)/, ({ named: [a], numbers: [index] }) => a.commit >= index],
   [
     /AppendEntries\. Its log ends before entry (\d+)/,
@@ -74,15 +100,9 @@ const CLAIMS: readonly (readonly [RegExp, (reading: Reading) => boolean])[] = [
   [/sends \S+ a snapshot/, ({ named: [a] }) => is(a, 'leader')],
   [/crashed\.|shuts down|exits with/, ({ named: [a] }) => !isUp(a)],
   [/^\S+ (?:restarts|starts|resumes)\.|truncates|installs the snapshot/, ({ named: [a] }) => isUp(a)],
-  [/^\S+ is paused/, ({ named: [a] }) => a.status === 'paused'],
   [/joins the cluster|is promoted/, ({ named: [a] }) => a.isVoter],
   [/is removed from/, ({ named: [a] }) => !a.isVoter && !a.isLearner],
-  [/network is partitioned/, ({ world }) => world.links.groups !== null],
   [/network is healed/, ({ world: { links } }) => links.groups === null && links.cuts.length === 0],
-  [
-    /^The link .* is cut/,
-    ({ named: [a, b], world }) => world.links.cuts.some(({ from, to }) => from === a.name && to === b.name),
-  ],
   [
     /^\S+ sends? .* to \S+\.$/,
     ({ events, caption: { event } }) =>
@@ -121,6 +141,8 @@ function check(sample: PlaybackSample): { readonly pattern: RegExp | null; reado
     const reading = { ...sample, named, numbers: match.slice(1).map(Number), isHeld } as unknown as Reading
     return { pattern, isTrue: holds(reading) }
   }
+  if (text.startsWith('No majority: no voter'))
+    return { pattern: null, isTrue: sample.world.cluster.running === 0 }
   // Any other caption reports something that has happened, such as a response. Every state has a pattern.
   return { pattern: null, isTrue: event !== null }
 }
@@ -154,6 +176,25 @@ const LATE_APPEND: Recording = {
   ],
 }
 
+/** Three survivors of seven, who use up their captioned campaigns so that the state is captioned. */
+const MINORITY: Recording = {
+  ...ISOLATED,
+  config: defaultClusterConfig(7),
+  inputs: ['n1', 'n2', 'n3', 'n4'].map((member, i) => ({
+    pos: { at: 1000 + i, seq: 0 },
+    input: { kind: 'crash', member },
+  })),
+}
+
+/** A follower that campaigns while the others hear their leader. */
+const DISRUPTIVE: Recording = {
+  ...ISOLATED,
+  inputs: [
+    { pos: { at: 50_000, seq: 0 }, input: { kind: 'campaign', member: 'n1' } },
+    { pos: { at: 1_050_000, seq: 0 }, input: { kind: 'campaign', member: 'n2' } },
+  ],
+}
+
 /** Random runs that between them have every other caption. */
 const SEEDS_WITH_RARE_CAPTIONS = [2, 9, 10, 11, 17, 23, 24, 29, 31, 50, 84]
 
@@ -163,7 +204,7 @@ test('over random runs, the caption is true of every sampled frame', () => {
   // Sparse inputs leave time for elections, and each input costs a simulated second of look-ahead.
   const seeds = new Set([...SEEDS_WITH_RARE_CAPTIONS, ...fuzzSeeds(12)])
   const recordings = [...seeds].map((seed) => randomRecording(seed, 3_000_000, [], null, 1_000_000))
-  for (const recording of [...recordings, ISOLATED, LATE_APPEND]) {
+  for (const recording of [...recordings, ISOLATED, LATE_APPEND, MINORITY, DISRUPTIVE]) {
     for (const sample of samplePlayback(recording, { to: 4_000_000, stepMs: 300 })) {
       for (const caption of [sample.caption, sample.captionIfPaused()]) {
         // Playback may leave a caption out, but a pause always shows one.

@@ -96,14 +96,8 @@ async function captionsAfter(lines: readonly string[], micros: number) {
 
 test('the user’s write is captioned step by step and commits within 5 s, and background writes get no caption', async () => {
   const captions = await captionsAfter(['as you etcdctl put size M &'], 3_000_000)
-  expect(captions.map(({ kind }) => kind)).toEqual([
-    'client-sent',
-    'appended',
-    'committed',
-    'client-done',
-    'state',
-  ])
-  expect(captions[2]?.ms).toBeLessThan(5000)
+  expect(captions.map(({ kind }) => kind)).toEqual(['client-sent', 'committed', 'client-done', 'state'])
+  expect(captions[1]?.ms).toBeLessThan(5000)
   expect(captions.at(-1)?.text).toContain('heartbeats')
   for (const [i, { ms }] of captions.slice(1).entries()) expect(ms - captions[i]!.ms).toBeGreaterThan(1000)
 })

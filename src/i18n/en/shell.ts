@@ -260,12 +260,15 @@ export const showMe = {
   reset: 'Reset to defaults',
   crashAndAsk: 'Crash the leader and ask',
   'has-leader': (p: { member: string; leader: string; isElected: boolean }) =>
-    `${p.leader} ${p.isElected ? 'is the leader' : 'is about to win an election'}. It would catch ${p.member} up, and members ignore a candidate while they hear a leader.`,
-  'not-voter': (p: { member: string }) => `${p.member} is not a voter, so it cannot ask for votes.`,
+    `${p.leader} ${p.isElected ? 'is the leader' : 'is about to win an election'}. It would catch ${p.member} up, and its followers ignore candidates.`,
+  'not-voter': (p: { member: string }) =>
+    `${p.member} is not a voter, or does not know it yet, so it cannot ask for votes.`,
   'cannot-start': (p: { member: string }) =>
     `${p.member} cannot run, because its data is lost or its disk fails.`,
   'nobody-ahead': (p: { member: string; leader: string | null }) =>
     `${p.leader === null ? 'No running voter has' : `Only the leader, ${p.leader}, runs with`} a newer log than ${p.member}, so there is no one to reject it. Restart a member that has more entries.`,
+  'catches-up': (p: { member: string }) =>
+    `The entries that ${p.member} lacks are already on their way to it. Crash it, write a key, and ask again.`,
   'no-answer': (p: { member: string }) =>
     `No member would compare logs with ${p.member} in time. Repair the other faults, and ask again.`,
   walSegmentBytes: (p: { limit: number }) =>

@@ -247,10 +247,11 @@ export const showMe: Catalog<'showMe'> = {
   crashAndAsk: '让领导者宕机，再请求投票',
   'has-leader': (p) =>
     `${p.leader} ${p.isElected ? '是领导者' : '即将当选'}，它会帮 ${p.member} 补齐日志；而且成员只要还能收到领导者的消息，就不理会候选人。`,
-  'not-voter': (p) => `${p.member} 不是投票成员，不能请求投票。`,
+  'not-voter': (p) => `${p.member} 不是投票成员，或者还不知道自己是，所以不能请求投票。`,
   'cannot-start': (p) => `${p.member} 的数据已丢失或磁盘有故障，无法运行。`,
   'nobody-ahead': (p) =>
     `${p.leader === null ? `在线投票成员的日志都不比 ${p.member} 新` : `在线的成员中，只有领导者 ${p.leader} 的日志比 ${p.member} 新`}，所以没有成员会拒绝它。请先重启一个条目更多的成员。`,
+  'catches-up': (p) => `${p.member} 缺少的条目已经在路上了。请先让它宕机，写入一个键，再试一次。`,
   'no-answer': (p) => `没有成员能及时与 ${p.member} 比较日志。请先修复其他故障，再试一次。`,
   walSegmentBytes: (p) => `这个集群的 WAL 每段有 ${p.limit} 字节，写满一段需要的写入太多，没法演示。`,
   snapshotCount: (p) => `这个集群每 ${p.limit} 个条目才做一次快照，需要的写入太多，没法演示。`,

@@ -42,8 +42,8 @@ export type PlanObstacle =
   | { readonly why: 'has-leader'; readonly member: Name; readonly leader: Name; readonly isElected: boolean }
   /** No running voter has a newer log than `member`, except `leader` if that is set. */
   | { readonly why: 'nobody-ahead'; readonly member: Name; readonly leader: Name | null }
-  /** `member` cannot campaign, or with `no-answer`, other faults keep its request from being rejected. */
-  | { readonly why: 'not-voter' | 'cannot-start' | 'no-answer'; readonly member: Name }
+  /** `member` cannot campaign, its missing entries are on their way (`catches-up`), or other faults get in the way (`no-answer`). */
+  | { readonly why: 'not-voter' | 'cannot-start' | 'catches-up' | 'no-answer'; readonly member: Name }
   /** etcd rejects the user's writes with the error `text`, for example because authentication is enabled. */
   | { readonly why: 'write-rejected'; readonly text: string }
 

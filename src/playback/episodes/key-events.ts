@@ -205,9 +205,9 @@ export class KeyEventTracker {
         // Rivals that time out together are drawn, but only the first is captioned.
         return this.isFirstOfRound(event) ? caption(`campaign ${event.type}`, READ_CAMPAIGN_MS) : null
       case 'election':
-        // A stale candidate's rejections have their own caption, and a rival that is still running is better news.
+        // A stale candidate's rejections have their own caption, and a rival's campaign or victory is better news.
         if (event.result === 'lost')
-          return this.rejections.has(event.member) || this.campaigns.size > 1
+          return this.rejections.has(event.member) || this.campaigns.size > 1 || this.leader !== null
             ? null
             : caption('election lost')
         // A won pre-vote is captioned by the campaign that it starts. A new leader is never a repeat.

@@ -12,6 +12,8 @@ export interface PlaybackHold {
 
 /** A shorter hold would look like a dropped frame, so it is left out. */
 const MIN_HOLD_MS = 150
+/** The time after the last vote at which all replies are between the members, at the default latency. */
+const REPLY_REST_MICROS: SimMicros = 6000
 
 /** Returns the holds for key events, in order. `viewMs` converts simulated time to playback ms without any holds. */
 export function planHolds(
@@ -27,7 +29,10 @@ export function planHolds(
     // A request sets off at once, and rests on arrival for the remainder of its reading time.
     const isRequest =
       keys.some(({ event }) => event.kind === 'client-sent') && keys.every(({ holdMs }) => holdMs === 0)
-    return ms < MIN_HOLD_MS ? [] : [{ at: isRequest && next !== undefined ? next - 1 : at, ms }]
+    // The rejections of a campaign rest on their way back.
+    const isReply = keys.every(({ event, count }) => event.kind === 'vote' && count !== undefined)
+    const restsAt = isRequest ? (next ?? Infinity) : isReply ? at + REPLY_REST_MICROS : at
+    return ms < MIN_HOLD_MS ? [] : [{ at: next === undefined ? at : Math.min(restsAt, next - 1), ms }]
   })
 }
 

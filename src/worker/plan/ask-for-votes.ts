@@ -11,8 +11,9 @@ import { revivalOf } from './repair.ts'
 
 /** Campaigns to try. One from an old term only teaches the member the current term, and a request may be lost. */
 const CAMPAIGNS = 4
-/** The real time in which the wait for the campaign plays. */
+/** The real time in which the wait for the campaign plays, and that in which its requests travel. */
 const WAIT_MS = 2000
+const REQUEST_MS = 1500
 
 /**
  * The ways to prepare a campaign, least intrusive first. A member that comes back late cannot time out too early, or get
@@ -35,6 +36,7 @@ export function planAskForVotes(
   const revived = from.clone()
   bringBack(revived, member)
   if (revived.sim.member(member).status !== 'running') return err({ why: 'cannot-start', member })
+  if (!knowsItVotes(revived.sim.member(member))) return err({ why: 'not-voter', member })
   const ahead = listVotersAhead(revived, member)
   if (ahead.length === 0) return err({ why: 'nobody-ahead', member, leader: null })
 
@@ -45,17 +47,31 @@ export function planAskForVotes(
   const elected = from.clone()
   elected.waitUntil(() => elected.sim.leader() !== null, from.electionMicros)
   const leader = elected.sim.leader()?.name
-  if (leader === undefined || leader === member) return err({ why: 'no-answer', member })
+  if (leader === undefined || leader === member) return explainFailure(from, member)
   const crashed = findRejection(elected, member, leader)
   if (crashed === null)
-    return err(
-      ahead.every((name) => name === leader)
-        ? { why: 'nobody-ahead', member, leader }
-        : { why: 'no-answer', member },
-    )
+    return ahead.every((name) => name === leader)
+      ? err({ why: 'nobody-ahead', member, leader })
+      : explainFailure(from, member)
   return crashesLeader
     ? ok(crashed)
     : err({ why: 'has-leader', member, leader, isElected: sim.leader() !== null })
+}
+
+/** A new member does not campaign until it has applied the change that added it. */
+function knowsItVotes({ id, server }: SimMember): boolean {
+  const { voters = [], votersOutgoing = [] } = server?.node.status() ?? {}
+  return [...voters, ...votersOutgoing].includes(id)
+}
+
+/** Returns why no plan works, although a voter is ahead of `member`. */
+function explainFailure(from: Rehearsal, member: Name): PlanResult {
+  const probe = from.clone()
+  const leader = probe.sim.leader()?.name
+  if (leader !== undefined && leader !== member) probe.act({ kind: 'crash', member: leader })
+  bringBack(probe, member)
+  probe.wait(probe.heartbeatMicros)
+  return err({ why: listVotersAhead(probe, member).length === 0 ? 'catches-up' : 'no-answer', member })
 }
 
 /** Returns the running voters whose log is more up to date than that of `member`, which must be running. */
@@ -111,7 +127,6 @@ function tryCampaign(
   if (!isLate) awaitLeases()
   rehearsal.wait(heartbeatMicros / 10)
   rehearsal.play([0, WAIT_MS], rehearsal.now - 1)
-  rehearsal.endStep({ kind: 'ask-for-votes', member, crashed, delaysOthers, ...repairs })
 
   for (let i = 0; i < CAMPAIGNS && rehearsal.act({ kind: 'campaign', member }); i++) {
     const vote = awaitEvent(
@@ -121,6 +136,9 @@ function tryCampaign(
       ({ candidate, reason }) => candidate === member && reason === 'stale-log',
     )
     if (vote === null) continue
+    rehearsal.play(REQUEST_MS, vote.at - 1)
+    rehearsal.endStep({ kind: 'ask-for-votes', member, crashed, delaysOthers, ...repairs })
+    // If playback is paused, the plan is skipped to this step's end, which is the first rejection.
     rehearsal.play()
     rehearsal.endStep(null)
     return true

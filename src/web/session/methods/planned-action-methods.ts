@@ -168,6 +168,7 @@ function describeObstacle(t: CatalogTranslator<'showMe'>, obstacle: PlanObstacle
       return t('nobody-ahead', obstacle)
     case 'not-voter':
     case 'cannot-start':
+    case 'catches-up':
     case 'no-answer':
       return t(obstacle.why, obstacle)
     default:

@@ -44,6 +44,58 @@ test.each<[string, Input, string | null, string[]]>([
   expect(shown.at(-1)).toMatchObject({ kind: undefined, text: expect.stringMatching(/n\d/) as unknown })
 })
 
+const crash = (member: string): Input => ({ kind: 'crash', member })
+const cut = (from: string, to: string): Input => ({ kind: 'cut', from, to })
+const split = (...sides: string[]): Input => ({
+  kind: 'partition',
+  groups: sides.map((side) => side.split(' ')),
+})
+
+/** Returns the captions after the last of some inputs, which come `gap` simulated microseconds apart. */
+function captionsAfter(inputs: readonly Input[], gap: number, micros: number): readonly string[] {
+  const timed = inputs.map((input, i) => ({ pos: { at: START + i * gap, seq: gap === 0 ? i : 0 }, input }))
+  const from = timed.at(-1)!.pos.at
+  const samples = samplePlayback(
+    { ...DEFAULT_RECORDING, inputs: timed },
+    { from, to: from + micros, stepMs: STEP_MS },
+  )
+  return [...new Set(Array.from(samples, (sample) => sample.captionIfPaused().text))]
+}
+
+test.each<[string, Input[]]>([
+  ['n2 is down. The rest carry on. One more crash is survivable.', [crash('n2')]],
+  ['That was one crash too many. No write can commit. n3 does not know yet.', ['n1', 'n2', 'n4'].map(crash)],
+  ['n5 is down. No write can commit. n3 does not know yet.', ['n1', 'n2', 'n4', 'n5'].map(crash)],
+  ['The leader, n3, is down. Writes must wait. The first to time out starts an election.', [crash('n3')]],
+  [
+    'n1 and n3 are disconnected. Writes still commit. No heartbeat reaches n1.',
+    [cut('n3', 'n1'), cut('n1', 'n3')],
+  ],
+  [
+    'The leader, n3, is cut off. Writes must wait. n3 does not know yet that it has no majority.',
+    [split('n1 n4 n5', 'n2 n3')],
+  ],
+  ['n4 and n5 are cut off. The rest carry on. No heartbeat reaches n4.', [split('n1 n2 n3', 'n4 n5')]],
+  [
+    'Your write cannot commit. It needs a majority, and waits until it times out.',
+    [split('n1 n2', 'n3 n4', 'n5'), PUT],
+  ],
+])('on the click: %s', (expected, inputs) => {
+  expect(captionsAfter(inputs, 0, 1)).toEqual([expected])
+})
+
+test('quick writes share their captions', () => {
+  expect(captionsAfter(Array<Input>(5).fill(PUT), 5000, 200_000)).toEqual([
+    'You send 5 writes.',
+    'Your 5 writes succeeded. Each has its own revision, up to 6.',
+  ])
+})
+
+test('the success of an earlier write is not captioned once the quorum is lost', () => {
+  const captions = captionsAfter([PUT, split('n1 n2', 'n3 n4', 'n5')], 65_000, 200_000)
+  expect(captions).toEqual(['No side has a majority. No write can commit. n3 does not know yet.'])
+})
+
 type Changes = Partial<MemberView>
 const DOWN = { status: 'down' } as const
 const BALLOTS = { pre: false, term: 4, quorum: 2, voters: [], outgoing: [], votes: [] }
