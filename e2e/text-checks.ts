@@ -27,7 +27,7 @@ function inspectText(): readonly string[] {
   interface Overlay {
     readonly element: Element
     readonly box: Box
-    readonly isSticky: boolean
+    readonly isTransient: boolean
   }
   const problems = new Set<string>()
   const overlays = findOverlays()
@@ -46,8 +46,8 @@ function inspectText(): readonly string[] {
   const exposed = textRuns.filter(({ element, boxes }) => {
     const cover = overlays.filter((one) => !one.element.contains(element) && isAbove(one.element, element))
     if (cover.some(({ box }) => boxes.every((own) => contains(box, own)))) return false
-    // Text under a sticky list header can be scrolled into view.
-    if (cover.some(({ box, isSticky }) => isSticky && boxes.some((own) => overlaps(box, own, 0))))
+    // Text under a sticky list header can be scrolled into view, and a member's card can be closed.
+    if (cover.some(({ box, isTransient }) => isTransient && boxes.some((own) => overlaps(box, own, 0))))
       return false
     if (cover.some(({ box }) => boxes.some((own) => overlaps(box, own, 2))))
       problems.add(`half covered: ${describeElement(element)}`)
@@ -186,9 +186,10 @@ function inspectText(): readonly string[] {
   function findOverlays(): readonly Overlay[] {
     return [...document.body.querySelectorAll('*')].flatMap((element) => {
       const style = getComputedStyle(element)
-      const hasZIndex = style.zIndex !== 'auto'
+      const isPopover = element.matches(':popover-open')
+      const isRaised = isPopover || style.zIndex !== 'auto'
       const solid = style.backgroundColor !== 'rgba(0, 0, 0, 0)' && !style.backgroundColor.includes('/')
-      if (!hasZIndex || !solid || isVisuallyHidden(element)) return []
+      if (!isRaised || !solid || isVisuallyHidden(element)) return []
       let box: Box = element.getBoundingClientRect()
       for (
         let ancestor = element.parentElement;
@@ -199,7 +200,7 @@ function inspectText(): readonly string[] {
         if (overflowX !== 'visible' || overflowY !== 'visible')
           box = intersection(box, ancestor.getBoundingClientRect())
       }
-      return [{ element, box, isSticky: style.position === 'sticky' }]
+      return [{ element, box, isTransient: isPopover || style.position === 'sticky' }]
     })
   }
 
@@ -208,6 +209,9 @@ function inspectText(): readonly string[] {
    * at least the same z-index.
    */
   function isAbove(float: Element, element: Element): boolean {
+    // An open popover is in the top layer.
+    if (float.matches(':popover-open')) return true
+    if (element.closest(':popover-open') !== null) return false
     const mine = overlays.find((one) => one.element !== float && one.element.contains(element))
     if (mine === undefined) return true
     return Number(getComputedStyle(float).zIndex) > Number(getComputedStyle(mine.element).zIndex)

@@ -100,18 +100,8 @@ export const panel = {
   covered: 'Hidden, because it would reveal the answer.',
   showWal: 'Show the WAL on the stage',
 
-  leader: 'leader',
-  follower: 'follower',
-  candidate: 'candidate',
-  preCandidate: 'pre-candidate',
-  learner: 'learner',
-  down: 'down',
-  paused: 'paused',
-
   votersHold: (p: { acked: number; stored: number; quorum: number }) =>
     `${p.acked} counted, ${p.stored} stored and not counted, quorum ${p.quorum}`,
-
-  loading: 'The cluster is starting.',
 }
 
 export const jump = {
@@ -177,7 +167,6 @@ export const actions = {
   addLearner: 'Add a learner',
   traffic: 'Background traffic',
   newCluster: 'New cluster…',
-  crashLeader: (p: { name: string }) => `Crash the leader (${p.name})`,
   crashMember: (p: { name: string }) => `Crash ${p.name}`,
   restartMember: (p: { name: string }) => `Restart ${p.name}`,
   removeMember: (p: { name: string }) => `Remove ${p.name}`,

@@ -111,8 +111,6 @@ export const stage = {
     `Start ${p.name}, which had ${p.words.length === 0 ? 'an empty list' : p.words.join(', ')}`,
   // Tools and actions
   actionsOf: (p: { what: string }) => `Actions: ${p.what}`,
-  crash: 'Crash',
-  restart: 'Restart',
   pause: 'Pause',
   resume: 'Resume',
   partition: 'Partition',

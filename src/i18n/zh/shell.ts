@@ -94,17 +94,7 @@ export const panel: Catalog<'panel'> = {
   covered: '这里会泄露答案。',
   showWal: '在画面中显示 WAL',
 
-  leader: '领导者',
-  follower: '跟随者',
-  candidate: '候选人',
-  preCandidate: '预候选人',
-  learner: '学习者',
-  down: '宕机',
-  paused: '已暂停',
-
   votersHold: (p) => `数到 ${p.acked} 个，另有 ${p.stored} 个存了还没数，法定人数 ${p.quorum}`,
-
-  loading: '集群正在启动。',
 }
 
 export const jump: Catalog<'jump'> = {
@@ -169,7 +159,6 @@ export const actions: Catalog<'actions'> = {
   addLearner: '添加学习者',
   traffic: '后台流量',
   newCluster: '新建集群…',
-  crashLeader: (p) => `让领导者（${p.name}）宕机`,
   crashMember: (p) => `让 ${p.name} 宕机`,
   restartMember: (p) => `重启 ${p.name}`,
   removeMember: (p) => `移除 ${p.name}`,

@@ -101,8 +101,6 @@ export const stage: Catalog<'stage'> = {
   crashServer: (p) => `让 ${p.name} 宕机，它的清单：${p.words.length === 0 ? '空的' : p.words.join('、')}`,
   startServer: (p) => `重启 ${p.name}，它的清单：${p.words.length === 0 ? '空的' : p.words.join('、')}`,
   actionsOf: (p) => `操作：${p.what}`,
-  crash: '宕机',
-  restart: '重启',
   pause: '暂停',
   resume: '继续运行',
   partition: '网络分区',

@@ -7,7 +7,7 @@ import type { Input } from '../input/input.ts'
 import type { SimMicros } from '../position.ts'
 
 /**
- * An event that panels keep for the whole run, however old: a server log line, or a membership request and its result.
+ * An event that is kept for the whole run, however old: a server log line, or a membership request and its result.
  */
 export type EventLogEntry = Extract<
   TraceEvent,

@@ -258,15 +258,6 @@ export interface MembershipView {
   readonly membership: 'voter' | 'learner' | 'removed'
   /** Whether the member was added but has never been started. */
   readonly unstarted: boolean
-  /** The member's peer URLs according to the leader, or else any running member. Empty once it is removed. */
-  readonly peerURLs: readonly string[]
-  /** Since when the member has been connected to the cluster's `contactMember`, or null if it is not. */
-  readonly connectedSince: SimMicros | null
-  /**
-   * When the connection becomes old enough to count for a membership change, by `contactMember`'s clock. Null if not
-   * connected.
-   */
-  readonly countsAfter: SimMicros | null
 }
 
 export interface InvariantViolationView {

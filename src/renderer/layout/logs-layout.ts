@@ -70,13 +70,12 @@ export function layoutLogRows(
   const y = top + (isNarrow ? 0 : Math.max(0, room - slots * rowPitch) / 2)
   const cells = { x: left, y, width: width - left - gutterWidth, height: slots * rowPitch }
   const bottom = y + cells.height
-  const seatTop = Math.min(height - 8, ...reserved.filter((box) => !isAtTop(box)).map((box) => box.y))
   const below = { x: 8, y: bottom + 2, width: width - 16, height: hasGutterBelow ? CARD_HEIGHT : LINE_HEIGHT }
   const beside = {
     x: width - gutterWidth + 14,
     y: controlsBottom + 4,
     width: gutterWidth - 26,
-    height: seatTop - controlsBottom - 8,
+    height: height - controlsBottom - 16,
   }
   const lineEnd = isNarrow ? width : cells.x + cells.width + NARROW_BRACKET_WIDTH
   return {

@@ -8,7 +8,6 @@ import type {
   JointConfigView,
   NetworkLinksView,
   MemberView,
-  MembershipView,
   ClientRequestView,
   InvariantViolationView,
   World,
@@ -176,12 +175,10 @@ function projectCluster(
   const followers = running.filter(
     ({ name, lead, term }) => voting.includes(name) && lead === view?.name && term === view?.term,
   )
-  const memberships = sim.members.map(({ name, id, membershipStatus, unstarted }) => ({
+  const memberships = sim.members.map(({ name, membershipStatus, unstarted }) => ({
     name,
     membership: membershipStatus,
     unstarted,
-    peerURLs: source?.server?.membership.member(id)?.peerURLs ?? [],
-    ...connectionOf(sim, contactMember, name),
   }))
   return {
     leader: view?.name ?? null,
@@ -212,14 +209,4 @@ function jointOf(sim: Simulation, status: RaftStatus | undefined): JointConfigVi
     outgoing: all(votersOutgoing),
     outgoingQuorum: configuredQuorum(sim.config, votersOutgoing.length),
   }
-}
-
-function connectionOf(
-  sim: Simulation,
-  asked: Name | null,
-  name: Name,
-): Pick<MembershipView, 'connectedSince' | 'countsAfter'> {
-  return asked === null || asked === name
-    ? { connectedSince: null, countsAfter: null }
-    : { connectedSince: sim.connectedSince(asked, name), countsAfter: sim.connectionHealthyAt(asked, name) }
 }

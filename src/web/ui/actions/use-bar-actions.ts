@@ -9,11 +9,7 @@ export interface BarAction {
   readonly id: string
   readonly label: string
   readonly hint?: string
-  /** Replaces a label that may be too long for a phone's row. */
-  readonly shortLabel?: string | undefined
   readonly isDisabled?: boolean
-  /** Set for a tool, which a second press puts away. */
-  readonly isPressed?: boolean
   readonly run: () => void
 }
 

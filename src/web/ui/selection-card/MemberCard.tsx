@@ -14,7 +14,7 @@ import { playAction } from '../shared/session-actions.ts'
 import { useHidesHints, usePlaybackHold } from '../shared/session-hooks.ts'
 import { getLinkActions } from '../stage/controls/stage-actions.ts'
 import { memberRoleLabel } from '../stage/controls/StageHitTargets.tsx'
-import { useCanLookInside } from '../stage/controls/use-stage-controls.ts'
+import { useStageControls } from '../stage/controls/use-stage-controls.ts'
 import { Card } from './Card.tsx'
 import { listMemberFaults, listRoleActions, type MemberAction } from './member-actions.ts'
 import styles from './MemberCard.module.css'
@@ -145,7 +145,9 @@ function Links({ member, showsState }: { readonly member: MemberView; readonly s
   const t = useT('stage')
   const session = useSession()
   const { name } = member
-  const canLookInside = useCanLookInside() && !member.unstarted
+  const { hasTabs, hasDetails } = useStageControls()
+  // An embedded playground has no tabs to lead back.
+  const canLookInside = (hasTabs || hasDetails) && !member.unstarted
   // An embed has only the panels that it was configured with.
   const hasLog = useApp(({ view }) => view.embed?.parts.includes('log') ?? !view.present)
   const renderLink = (label: string, open: () => void) => (

@@ -3,7 +3,7 @@ export function termLineCssColor(term: number): string {
   return term < 1 ? 'var(--i3)' : `var(--t${((term - 1) % 8) + 1})`
 }
 
-export function termFillCssColor(term: number): string {
+function termFillCssColor(term: number): string {
   return term < 1 ? 'var(--bg3)' : `var(--f${((term - 1) % 8) + 1})`
 }
 

@@ -56,7 +56,10 @@ export function buildTrack(
   for (const name of PRECEDENCE)
     for (const one of candidates)
       if (one.name === name && symbols.every(({ x }) => Math.abs(x - one.x) >= SYMBOL_GAP)) symbols.push(one)
-  return { spans: [...leaders, ...losses], symbols: symbols.sort((a, b) => a.x - b.x) }
+  return {
+    spans: [...leaders, ...losses].filter(({ from, to }) => to > from),
+    symbols: symbols.sort((a, b) => a.x - b.x),
+  }
 }
 
 function findPictogram(marker: TimelineMarker): PictogramName | undefined {
