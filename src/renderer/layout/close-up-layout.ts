@@ -37,6 +37,8 @@ export interface CloseUpParams extends StageLayoutParams {
 
 /** On a narrower stage, in pixels, the members stand in a row. A narrower area gets the layout for phones. */
 const [MIN_COLUMN_WIDTH, MIN_WIDE_WIDTH] = [840, 660]
+/** A stage with controls that is too low for the row gets the column from this width on, so that it need not scroll. */
+const MIN_LOW_COLUMN_WIDTH = 560
 /** The least height of a close-up's area, in pixels. A lower stage scrolls or is scaled down. */
 const MIN_AREA_HEIGHT = 280
 /** A higher panel, in pixels, has the full header even without buttons. */
@@ -45,7 +47,7 @@ const MIN_ROOMY_HEIGHT = 460
 const [HEADER_HEIGHT, BARE_HEADER_HEIGHT, BOTTOM] = [44, 30, 8]
 /** The most pixels between two members, their largest radius, and the gap between them and the panel. */
 const COLUMN = { pitch: 124, radius: 38, gap: 26 }
-const ROW = { pitch: 76, radius: 22, gap: 12, arcRoom: 22 }
+const ROW = { pitch: 76, radius: 21, gap: 11, arcRoom: 21 }
 const ROW_HEIGHT = ROW.arcRoom + 2 * ROW.radius + ROW.gap
 /** The width in pixels at the end of the header that is left for the buttons. */
 export const ACTIONS_WIDTH = { wide: 340, narrow: 236 }
@@ -56,7 +58,7 @@ export const ACTIONS_WIDTH = { wide: 340, narrow: 236 }
  */
 export function minCloseUpHeight(width: number, reserved: readonly Box[], canAct: boolean): number {
   const top = measureTopBar(reserved)
-  const row = width < MIN_COLUMN_WIDTH && (canAct || top > 0) ? ROW_HEIGHT : 0
+  const row = width < MIN_LOW_COLUMN_WIDTH && (canAct || top > 0) ? ROW_HEIGHT : 0
   return top + row + (canAct ? HEADER_HEIGHT : BARE_HEADER_HEIGHT) + MIN_AREA_HEIGHT + BOTTOM
 }
 
@@ -65,9 +67,13 @@ export function layoutCloseUp(
   params: CloseUpParams,
   groups: readonly (readonly number[])[],
 ): Omit<Seats, 'panel'> & { readonly closeUp: CloseUpLayout } {
-  const { member, focus, size, canAct } = params
+  const { member, focus, size, reserved, canAct } = params
+  const isTooLow =
+    size.height < minCloseUpHeight(0, reserved, canAct) && (canAct || measureTopBar(reserved) > 0)
   const { panel, ...seats } =
-    size.width < MIN_COLUMN_WIDTH ? seatInRow(params, groups) : seatInColumn(params, groups)
+    size.width < (isTooLow ? MIN_LOW_COLUMN_WIDTH : MIN_COLUMN_WIDTH)
+      ? seatInRow(params, groups)
+      : seatInColumn(params, groups)
   const padding = panel.width < MIN_WIDE_WIDTH ? 8 : 16
   const header = {
     x: panel.x + padding,
@@ -100,7 +106,7 @@ function seatInColumn(
   groups: readonly (readonly number[])[],
 ): Seats {
   const { length, centerOf, dividers } = assignSlots(groups)
-  const top = measureTopBar(reserved) + 2
+  const top = Math.max(6, measureTopBar(reserved))
   const room = height - top - 12
   const pitch = Math.min(COLUMN.pitch, room / length)
   // The column's width does not depend on the members, so that the close-up stands still when one is added.

@@ -25,7 +25,7 @@ interface StripArea {
 /** Returns the area in the Logs view's footer, in a close-up's header or above a narrow cutaway, or null if the layout has room for whole cards. */
 export function findStripArea(
   { cutaways, closeUps, logs, positions, k, size, minFontSize }: StageLayout,
-  { rulesOff, isFreePlay }: DrawInputs,
+  { rulesOff, isFreePlay, emphasis }: DrawInputs,
 ): StripArea | null {
   if (logs !== undefined) {
     const { footer, gutter, isNarrow } = logs
@@ -48,7 +48,10 @@ export function findStripArea(
     return {
       right: header.x + header.width - ACTIONS_WIDTH.wide,
       bottom: header.y + (header.height + HEIGHT) / 2 + 2,
-      room: isFreePlay ? header.width - ACTIONS_WIDTH.wide - CLOSE_UP_TITLE_WIDTH : 0,
+      room:
+        isFreePlay && emphasis.mode === 'plain'
+          ? header.width - ACTIONS_WIDTH.wide - CLOSE_UP_TITLE_WIDTH
+          : 0,
       count: 1,
       fontSize: FONT_SIZE.tiny,
     }
