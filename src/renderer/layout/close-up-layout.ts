@@ -47,8 +47,9 @@ const MIN_ROOMY_HEIGHT = 460
 const [HEADER_HEIGHT, BARE_HEADER_HEIGHT, BOTTOM] = [44, 30, 8]
 /** The most pixels between two members, their largest radius, and the gap between them and the panel. */
 const COLUMN = { pitch: 124, radius: 38, gap: 26 }
-const ROW = { pitch: 76, radius: 21, gap: 11, arcRoom: 21 }
-const ROW_HEIGHT = ROW.arcRoom + 2 * ROW.radius + ROW.gap
+const ROW = { pitch: 76, radius: 22, gap: 11, arcRoom: 21 }
+/** On a low stage, the row's discs shrink until it has this height in pixels. */
+const MIN_ROW_HEIGHT = 66
 /** The width in pixels at the end of the header that is left for the buttons. */
 export const ACTIONS_WIDTH = { wide: 340, narrow: 236 }
 
@@ -58,8 +59,12 @@ export const ACTIONS_WIDTH = { wide: 340, narrow: 236 }
  */
 export function minCloseUpHeight(width: number, reserved: readonly Box[], canAct: boolean): number {
   const top = measureTopBar(reserved)
-  const row = width < MIN_LOW_COLUMN_WIDTH && (canAct || top > 0) ? ROW_HEIGHT : 0
-  return top + row + (canAct ? HEADER_HEIGHT : BARE_HEADER_HEIGHT) + MIN_AREA_HEIGHT + BOTTOM
+  const row = width < MIN_LOW_COLUMN_WIDTH && (canAct || top > 0) ? MIN_ROW_HEIGHT : 0
+  return top + row + minPanelHeight(canAct)
+}
+
+function minPanelHeight(canAct: boolean): number {
+  return (canAct ? HEADER_HEIGHT : BARE_HEADER_HEIGHT) + MIN_AREA_HEIGHT + BOTTOM
 }
 
 /** Lines up the members, and gives the rest of the stage to the panel. `groups` are as for `assignSlots`. */
@@ -130,11 +135,13 @@ function seatInRow(
 ): Seats {
   const { length, centerOf, dividers } = assignSlots(groups)
   const top = measureTopBar(reserved)
-  const hasRow = canAct || top > 0 || height >= minCloseUpHeight(width, reserved, canAct) + ROW_HEIGHT
+  const spare = height - top - minPanelHeight(canAct)
+  const hasRow = canAct || top > 0 || spare >= MIN_ROW_HEIGHT
+  const rowHeight = clamp(spare, MIN_ROW_HEIGHT, ROW.arcRoom + 2 * ROW.radius + ROW.gap)
   const pitch = Math.min(ROW.pitch, (width - 12) / length)
-  const radius = Math.min(ROW.radius, fitDiscRadius(pitch))
+  const radius = Math.min((rowHeight - ROW.arcRoom - ROW.gap) / 2, fitDiscRadius(pitch))
   const xAt = (slots: number): number => width / 2 + (slots - length / 2) * pitch
-  const bottom = hasRow ? top + ROW_HEIGHT : 0
+  const bottom = hasRow ? top + rowHeight : 0
   const y = bottom - ROW.gap - radius
   return {
     k: radius / DISC_RADIUS,

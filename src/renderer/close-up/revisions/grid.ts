@@ -39,6 +39,8 @@ export interface Grid {
   readonly head: number
 }
 
+/** The width in pixels of a lease's countdown, after its key. */
+export const LEASE_WIDTH = 20
 const MAX_LANES = 7
 /** The distance in pixels between the read line and the end of its column. */
 const [MIN_READ_INSET, MAX_READ_INSET] = [6, 24]
@@ -61,7 +63,9 @@ export function measureGrid(view: RevisionsView, viewpoint: Viewpoint): Grid {
   const lanePitch = Math.min(sizes.maxLane, box.height / count)
   const laneY = (i: number): number => box.y + box.height / 2 + (i + 0.5 - count / 2) * lanePitch
   const isLong = shown.some(
-    ({ key }) => estimateTextWidth(key, font.value, WEIGHT.bold, true) > sizes.label - 4,
+    ({ key, lease }) =>
+      estimateTextWidth(key, font.value, WEIGHT.bold, true) >
+      sizes.label - (lease === null ? 4 : LEASE_WIDTH + 6),
   )
   const labelWidth = isLong ? sizes.longLabelShare * box.width : sizes.label
   const most = clamp(Math.floor((box.width - labelWidth) / sizes.column), SLOTS.min, SLOTS.max)

@@ -21,7 +21,7 @@ import {
   type Mark,
 } from '../../graphics/mark.ts'
 import { BASELINE_EMS, estimateTextWidth, truncateText } from '../../graphics/text-width.ts'
-import { measureGrid } from './grid.ts'
+import { measureGrid, LEASE_WIDTH } from './grid.ts'
 import {
   describeItem,
   styleOf,
@@ -34,9 +34,8 @@ import {
 } from './picture.ts'
 import { DASH, STROKE, WEIGHT } from '../../graphics/measures.ts'
 
-/** The opacity of a bar that a read passes by, and the width in pixels of a lease's countdown. */
+/** The opacity of a bar that a read passes by. */
 export const DIMMED_OPACITY = 0.35
-const LEASE_WIDTH = 20
 /** The least room in pixels between two bars for a label. */
 const MIN_LABEL_GAP = 16
 
