@@ -10,7 +10,7 @@ declare const etcdscope: Etcdscope
 for (const [row, theme] of ['light', 'dark'].entries())
   for (const lang of rotateColumns(row, ['en', 'zh']))
     test(`axe reports no violations (${theme}, ${lang})`, async ({ page, site }) => {
-      await page.goto(`${site}#v=1&play=0&t=3s&panel=log&theme=${theme}&lang=${lang}`)
+      await page.goto(`${site}#v=1&play=0&t=3s&panel=console&theme=${theme}&lang=${lang}`)
       await expect(page.getByRole('button', { name: /^n\d[,，]/ }).first()).toBeVisible()
       expect(await axeViolations(page)).toEqual([])
       await page

@@ -47,7 +47,7 @@ test('the main flow works by keyboard: crash, write, partition, undo, heal, rewi
   page,
   site,
 }) => {
-  await page.goto(`${site}#v=1&seed=12&set.workload=0&t=3s&panel=log&motion=reduced`)
+  await page.goto(`${site}#v=1&seed=12&set.workload=0&t=3s&panel=disk&motion=reduced`)
   const first = await waitForLeader(page)
 
   await test.step('the leader’s number key selects it, and k crashes it', async () => {

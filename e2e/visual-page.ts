@@ -69,7 +69,7 @@ export async function showVisualScenario(
   await setScreen(page, display)
   const { theme, lang } = display
   const run = resolved.hash || 'v=1&seed=7&play=0'
-  const panel = scenario.hidesDetails === true ? '' : `panel=${scenario.panel ?? 'log'}&`
+  const panel = scenario.hidesDetails === true ? '' : `panel=${scenario.panel ?? 'console'}&`
   const hash = `${panel}${run}&theme=${theme}&lang=${lang}&motion=reduced${extraParams}`
   if (page.url().startsWith(site))
     await page.evaluate((next) => {

@@ -23,7 +23,7 @@ export interface VisualScenario {
   readonly view?: 'logs'
   readonly notation?: boolean
   readonly panel?: string
-  /** Whether Details stay closed. By default they show `panel`, or the server log. */
+  /** Whether Details stay closed. By default they show `panel`, or the console. */
   readonly hidesDetails?: boolean
   /** If set, the test opens a why-card by pressing the why button, when one is visible. */
   readonly press?: string

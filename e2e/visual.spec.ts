@@ -158,7 +158,7 @@ test('the visual checks detect a covered entry, an unlisted one and an off-scree
   browser,
 }) => {
   const page = await openVisualTestPage(browser)
-  await page.goto(`${site}#v=1&seed=7&t=3s&play=0&panel=log&view=logs`)
+  await page.goto(`${site}#v=1&seed=7&t=3s&play=0&panel=console&view=logs`)
   await page.locator('[data-row=n1][data-index="13"]').waitFor()
   await expect.poll(() => findVisualProblems(page, false)).toEqual([])
   await page.evaluate(() => {

@@ -27,7 +27,7 @@ test('a user watches an election, crashes the leader, writes, partitions, heals,
   page,
   site,
 }) => {
-  await page.goto(`${site}#seed=12&set.workload=0&panel=log&play=0`)
+  await page.goto(`${site}#seed=12&set.workload=0&panel=console&play=0`)
 
   await test.step('the first leader is elected on screen', async () => {
     await expect(locateMemberButtons(page)).toHaveCount(5)
@@ -45,7 +45,6 @@ test('a user watches an election, crashes the leader, writes, partitions, heals,
     await locatePowerButton(page, first).click()
     await expect(locateMemberButton(page, first)).toHaveAccessibleName(/, down/)
     await selectPlaybackSpeed(page, '1×')
-    await locatePlaybackControls(page).getByRole('button', { name: 'Play', exact: true }).click()
     await waitForLeader(page, [first])
   })
   const second = await waitForLeader(page, [first])

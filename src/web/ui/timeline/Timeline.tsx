@@ -132,6 +132,11 @@ function Track({ width }: { readonly width: number }) {
   const head = useRef<HTMLDivElement>(null)
   const cover = useRef<HTMLDivElement>(null)
   const markers = useThrottledSelector(({ run }) => run.markers, 200)
+  // The run is simulated ahead of the playhead, but a symbol appears only once its moment has been played.
+  const lastMarkerAt = useThrottledSelector(({ run, moment }) => {
+    const played = Math.max(run.seenTo, moment?.pos.at ?? 0)
+    return run.markers.findLast(({ at }) => at <= played)?.at ?? 0
+  }, 200)
   const knownTo = useThrottledSelector(
     ({ run }) => Math.max(run.simulatedTo, run.seenTo) + (session.isLive ? LIVE_MARGIN_MICROS : 0),
     1000,
@@ -143,15 +148,10 @@ function Track({ width }: { readonly width: number }) {
     Math.max(0, ((px - INSET) / (trackWidth - 2 * INSET)) * total),
   )
   const { spans, symbols } = buildTrack(markers, Math.min(knownTo, session.atViewMs(total)), x)
-  const [playedCount, setPlayedCount] = useState(0)
   const playedTo = (): number => furthestPlayedTime(session, session.clock().at)
   const placeHead = (): void => {
     moveTo(head.current, x(session.clock().at))
     moveTo(cover.current, x(playedTo()))
-    // A symbol appears whole when its moment is played, and the run is simulated further than that.
-    const played = x(playedTo())
-    const count = symbols.filter((symbol) => symbol.x <= played).length
-    if (count !== playedCount) setPlayedCount(count)
   }
   const follow = useEffectEvent(() => {
     placeHead()
@@ -167,16 +167,18 @@ function Track({ width }: { readonly width: number }) {
         {spans.map(({ from, to, color }, i) => (
           <path key={i} d={`M${from.toFixed(1)} ${MIDDLE}H${to.toFixed(1)}`} stroke={color} strokeWidth="4" />
         ))}
-        {symbols.slice(0, playedCount).map(({ name, x: left, color }, i) => (
-          <g
-            key={i}
-            transform={`translate(${left.toFixed(1)} 10) scale(${SYMBOL_SCALE})`}
-            fill={color}
-            data-symbol={name}
-          >
-            {PICTOGRAMS[name]}
-          </g>
-        ))}
+        {symbols
+          .filter((one) => one.x <= x(lastMarkerAt))
+          .map(({ name, x: left, color }, i) => (
+            <g
+              key={i}
+              transform={`translate(${left.toFixed(1)} 10) scale(${SYMBOL_SCALE})`}
+              fill={color}
+              data-symbol={name}
+            >
+              {PICTOGRAMS[name]}
+            </g>
+          ))}
       </svg>
       <div ref={cover} className={styles.cover} data-hidden={isHidden || undefined} style={{ width }}>
         {isHidden && t('timeline.hidden')}
