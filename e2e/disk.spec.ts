@@ -51,7 +51,7 @@ test('a smaller segment size applies from now on, can be undone, and each file c
   )
   await expect(fileSelect(page)).toHaveValue(first)
   await expect(records(page)).toHaveCount(count)
-  await page.getByRole('region', { name: 'Narration' }).getByRole('button', { name: 'Undo' }).click()
+  await page.getByRole('button', { name: 'Undo', exact: true }).click()
   await expect(slider).toHaveAttribute('aria-valuetext', '2,048 B')
 
   for (const [name, setting, value] of [

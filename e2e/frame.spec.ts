@@ -223,7 +223,7 @@ test('a member’s faults, the traffic switch, Undo, Redo and Reset all work', a
   await chooseFromMenu(page, 'More actions', 'Redo')
   await lastInput.toEqual({ kind: 'traffic', on: true })
   await button(page, 'Reset').click()
-  await expect.poll(() => readLastInput(page)).toBeUndefined()
+  await expect.poll(() => readLastInput(page)).toMatchObject({ client: 'app' })
   await expect(quorum(page)).toHaveText('5 of 5 up, 3 needed')
 })
 

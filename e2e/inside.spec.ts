@@ -183,10 +183,10 @@ test('a shared link, the Back button and an embed show the same member, and a st
 test('Write 10 rotates the WAL, and one Undo takes all ten back', async ({ page, site }) => {
   await open(page, site + INSIDE.replace('view=inside', 'view=wal'))
   await button(page, 'Write 10').click()
-  await expectDrawn(page, 'wal-record').toContain('26')
+  await expectDrawn(page, 'wal-record').toContain('29')
   expect(await drawn(page, 'wal-segment')).toHaveLength(3)
   await choose(page, 'Undo')
-  await expect.poll(() => readLastInput(page)).toEqual({ kind: 'traffic', on: true })
+  await expect.poll(() => readLastInput(page)).toMatchObject({ client: 'app' })
 })
 
 test('the Revisions view watches and deletes the selected key', async ({ page, site }) => {

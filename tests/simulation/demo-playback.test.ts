@@ -10,6 +10,7 @@ import { selectDemo } from '../../src/web/session/steps/step-machine.ts'
 import { selectIsTrafficOn } from '../../src/web/session/store/app-state.ts'
 import { driveSession, FRAME_MS, type SessionDriver } from '../support/session-driver.ts'
 import { rotateColumns } from '../support/scale.ts'
+import { TRAFFIC_RECORDING } from '../support/runs.ts'
 
 let driver: SessionDriver
 afterEach(() => driver.session.dispose())
@@ -87,7 +88,7 @@ describe('navigation', () => {
   })
 
   test('a pause keeps the step, and Play on the held frame returns to free play', async () => {
-    driver = await driveSession()
+    driver = await driveSession({ recording: TRAFFIC_RECORDING })
     const { session } = driver
     await session.playDemo('rejected-vote')
     await driver.playFor(500)
@@ -130,7 +131,7 @@ describe('navigation', () => {
     ['a console line', () => driver.session.runLine('pause n1', false)],
     ['ending it', () => driver.session.endDemo()],
   ])('%s removes a demo’s cut link at once, and returns to the normal speed', async (_, interrupt) => {
-    driver = await driveSession()
+    driver = await driveSession({ recording: TRAFFIC_RECORDING })
     await driver.session.playDemo('rejected-vote')
     await driver.playUntil(() => state().moment?.world.links.cuts.length !== 0)
     await driver.playFor(500)

@@ -7,6 +7,8 @@ import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.
 import type { StepCaption } from '../../src/model/steps/captions.ts'
 import { DEMO_GROUPS } from '../../src/model/steps/demos.ts'
 import { planDemo } from '../../src/worker/plan/demos/plan-demo.ts'
+import { TRAFFIC_RECORDING } from '../support/runs.ts'
+import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
 
 const { walSegmentBytes, snapshotCount, maxWals } = DEFAULT_RECORDING.config
 const LIMITS = { walSegmentBytes, snapshotCount, maxWals }
@@ -92,7 +94,7 @@ describe.each(Object.entries(CLUSTERS))('with %s', (_, { open, inside }) => {
 })
 
 it('a purge needs no writes if a released segment is already waiting', () => {
-  const player = openPlayground()
+  const player = RecordingPlayer.start(TRAFFIC_RECORDING)
   player.runTo({ at: 55_000_000, seq: 0 })
   const { inputs } = performPlan(player, demoGoal('purge', { inside: 'n1' }))
   expect(inputs.map(({ input }) => input.kind)).toEqual(['traffic', 'traffic'])

@@ -114,24 +114,24 @@ test('a hold can be sought by its phase, and resuming from its rested instant sk
   const session = await sessionAfter(['wait until leader', 'wait 3s', 'as you etcdctl put size M'])
   const { keyEvents } = session.store.getState().run.segments.at(-1)!
   const { at } = keyEvents.find(({ event }) => event.kind === 'committed')!.event
-  expect(session.viewMs(at + 1) - session.viewMs(at)).toBeCloseTo(2000)
+  expect(session.viewMs(at + 1) - session.viewMs(at)).toBeCloseTo(800)
 
   await createPublicApi(session).seek(`${(at / 1e6).toFixed(6)}25s`)
   expect(session.clock()).toMatchObject({ at: at + 0.25, restedAt: null, holds: 'all' })
   const paused = computeCaption(session, 'en')
   session.play()
   await until(() => session.clock().limit > at + 1)
-  for (const ms of [0, 500, 1000]) session.frame(ms)
+  for (const ms of [0, 200, 400]) session.frame(ms)
   expect(session.clock().at).toBeCloseTo(at + 0.75, 3)
   expect(session.store.getState().playback.pace.reason).toBe('event-hold')
-  expect(computeCaption(session, 'en').text).toBe(paused.text)
+  expect(computeCaption(session, 'en').event).toBe(paused.event)
 
   session.pause()
   session.scrub(at)
   await until(() => session.clock().restedAt === at)
   session.play()
   await until(() => session.clock().limit > at + 1)
-  session.frame(1016)
+  session.frame(416)
   expect(session.playhead()).toBeGreaterThan(at)
   expect(session.clock().restedAt).toBe(at)
 

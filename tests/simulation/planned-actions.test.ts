@@ -7,7 +7,7 @@ import type { SessionOptions } from '../../src/web/session/create-session.ts'
 import type { Session } from '../../src/web/session/session.ts'
 import { selectIsTrafficOn } from '../../src/web/session/store/app-state.ts'
 import { LEARN_ROUTE } from '../../src/web/session/pages/route.ts'
-import { YOUNG_RECORDING, YOUNG_POS } from '../support/runs.ts'
+import { YOUNG_RECORDING, YOUNG_POS, TRAFFIC_RECORDING } from '../support/runs.ts'
 
 let session: Session
 let driver: SessionDriver
@@ -50,7 +50,8 @@ test('leaving the inside view does not move a run that is being loaded', async (
 })
 
 test('a pause during a fast-forward does not end it', async () => {
-  await open({ view: { inside: 'n1' } })
+  // Without traffic, the next event would be the expiry itself.
+  await open({ recording: TRAFFIC_RECORDING, view: { inside: 'n1' } })
   const hasExpired = watchFor(({ kind }) => kind === 'lease-expired')
   await session.actOnStorage('lease', 'n1')
   await playUntil(() => state().notice?.text.includes('Fast-forwarding') === true)
@@ -110,11 +111,11 @@ test('a mistyped line leaves a demo’s inputs as they are', async () => {
 test('a new member still starts if the user acts, or undoes that, before etcd has accepted it', async () => {
   await open()
   await session.addMember()
-  await session.setTraffic(false)
-  expect(selectIsTrafficOn(state())).toBe(false)
+  await session.setTraffic(true)
+  expect(selectIsTrafficOn(state())).toBe(true)
   expect(session.recording().inputs.at(-1)?.input).toEqual({ kind: 'start', member: 'n6' })
   await session.undo()
-  expect(selectIsTrafficOn(state())).toBe(true)
+  expect(selectIsTrafficOn(state())).toBe(false)
   await playUntil(() => statusOf('n6') === 'running')
   await session.undo()
   expect(session.recording()).toEqual(DEFAULT_RECORDING)

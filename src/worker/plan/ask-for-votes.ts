@@ -136,11 +136,8 @@ function tryCampaign(
       ({ candidate, reason }) => candidate === member && reason === 'stale-log',
     )
     if (vote === null) continue
-    rehearsal.play(REQUEST_MS, vote.at - 1)
+    rehearsal.play(REQUEST_MS)
     rehearsal.endStep({ kind: 'ask-for-votes', member, crashed, delaysOthers, ...repairs })
-    // If playback is paused, the plan is skipped to this step's end, which is the first rejection.
-    rehearsal.play()
-    rehearsal.endStep(null)
     return true
   }
   return false

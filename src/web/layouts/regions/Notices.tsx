@@ -49,7 +49,7 @@ export function Notices({ children }: { readonly children?: ReactNode }) {
             {candidate !== undefined && (
               <button
                 type="button"
-                className={`${kit.button} ${kit.solid}`}
+                className={`${kit.button} ${kit.solid} ${styles.offer}`}
                 onClick={() =>
                   playAction(session, () => session.askForVotes(candidate, { crashesLeader: true }))
                 }
