@@ -11,10 +11,13 @@ import { applyDelta, type DrawingDelta, type PaintRequest, type PaintResponse } 
 /** The worker's `FontFaceSet`, which the DOM's typings do not declare. */
 declare const fonts: FontFaceSet
 
+/** The weights that the variable fonts cover. */
+const WEIGHT_RANGE = '400 900'
+
 /** A worker does not share the page's fonts. If one fails to load, it paints with the next in the list, as the page does. */
 const fontsSettled = Promise.allSettled(
   Object.entries({ 'Inter V': uiFont, 'JBM V': monoFont }).map(async ([family, url]) =>
-    fonts.add(await new FontFace(family, `url("${url}")`, { weight: '400 900' }).load()),
+    fonts.add(await new FontFace(family, `url("${url}")`, { weight: WEIGHT_RANGE }).load()),
   ),
 )
 
