@@ -8,7 +8,7 @@ import { findGeometryProblems } from './visual-checks.ts'
 
 declare const etcdscope: Etcdscope
 
-/** The default run after its first snapshot, paused, inside its leader. */
+/** The default run, paused, inside its leader. */
 const INSIDE = '#v=1&motion=reduced&t=22s&view=inside'
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).first()
@@ -77,8 +77,8 @@ test('the WAL close-up takes clicks, drags and keys', async ({ page, site }) => 
     )!
     await page.mouse.click(box[0] + box[2] / 2, box[1] + box[3] / 2)
     await expect(card).toContainText(/Hard state: term 2/)
-    await button(page, 'Record of entry 23').press('Enter')
-    await expect(card).toContainText(/Entry 23/i)
+    await button(page, 'Record of entry 19').press('Enter')
+    await expect(card).toContainText(/Entry 19/i)
     await expect(card).toContainText(/([\da-f]{2} ){7}/)
   })
 
@@ -99,10 +99,10 @@ test('the WAL close-up takes clicks, drags and keys', async ({ page, site }) => 
     await expect(limit).toHaveAttribute('aria-valuenow', '448')
     await limit.click({ position: { x: 8, y: 22 } })
     await expect(limit).toHaveAttribute('aria-valuenow', '384')
-    await page.evaluate(() => etcdscope.seek('24s'))
+    await button(page, 'Write 10').click()
     await expect
       .poll(async () => (await drawnMarks(page)).findLast(({ kind }) => kind === 'wal-segment')?.text)
-      .toMatch(/^0+3-/)
+      .toMatch(/^0+[4-9]-/)
   })
 })
 

@@ -82,9 +82,9 @@ test('a click on the read line reads from the opened member, and one on the comp
   await page.keyboard.press('Enter')
   await expect
     .poll(async () => (await inputs(page)).at(-1))
-    .toMatchObject({ request: { verb: 'get', key: 'city', revision: 3, serializable: true }, to: ['n2'] })
+    .toMatchObject({ request: { verb: 'get', key: 'pet', revision: 6, serializable: true }, to: ['n2'] })
   await advanceTime(page, 0.1)
-  await expectDrawn(page, 'label').toContain('city: oslo')
+  await expectDrawn(page, 'label').toContain('pet: cat')
   await compactionLine(page).click()
   await compactionLine(page).press('Enter')
   await expect
