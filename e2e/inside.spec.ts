@@ -41,7 +41,8 @@ async function expectOverview(page: Page, member: string): Promise<void> {
 
 async function open(page: Page, url: string): Promise<void> {
   await page.goto(url)
-  await expectDrawn(page, 'wal-segment').toContain('.wal')
+  if (url.includes('view=revisions')) await expectDrawn(page, 'revision').toContain('city')
+  else await expectDrawn(page, 'wal-segment').toContain('.wal')
 }
 
 /** Performs an action, waits until it is recorded, and lets the cluster finish it. */
@@ -51,11 +52,6 @@ async function perform(page: Page, action: () => Promise<void>, seconds = 0.2): 
   await action()
   await expect.poll(count).toBeGreaterThan(before)
   await advanceTime(page, seconds)
-}
-
-async function choose(page: Page, item: string): Promise<void> {
-  await button(page, 'More actions').click()
-  await page.getByRole('menuitem', { name: item, exact: true }).click()
 }
 
 forEachInputDevice(0, ({ name, press }) => {
@@ -79,20 +75,23 @@ forEachInputDevice(0, ({ name, press }) => {
   })
 })
 
-forEachInputDevice(1, ({ name, press, pick }) => {
-  test('the bar writes, crashes and restarts, and its menu deletes a key', async ({ page, site }) => {
+forEachInputDevice(1, ({ name, press }) => {
+  test('a member is written to, crashed and restarted, and the Revisions view deletes a key', async ({
+    page,
+    site,
+  }) => {
     await open(page, site + INSIDE)
     await perform(page, () => press(button(page, 'Write a key')))
     expect(await readLastInput(page)).toMatchObject({ request: { verb: 'put' }, to: ['n2'] })
     // A phone has followed the write to the db.
     if (name === 'by touch') await press(button(page, 'Log'))
-    await expectDrawn(page, 'wal-record').toContain('17')
+    await expectDrawn(page, 'wal-record').toContain('20')
     await perform(page, () => press(button(page, 'Crash n2')))
     await expect(locateMemberButton(page, 'n2')).toHaveAccessibleName(/down/)
     await perform(page, () => press(button(page, 'Restart n2')))
     await expect(locateMemberButton(page, 'n2')).toHaveAccessibleName(/follower/)
-    await press(button(page, 'More actions'))
-    await perform(page, () => pick(page.getByRole('menuitem', { name: /^Delete/ })))
+    await page.evaluate(() => etcdscope.show({ view: 'revisions' }))
+    await perform(page, () => press(page.getByRole('button', { name: /^Delete/ })))
     expect(await readLastInput(page)).toMatchObject({ request: { verb: 'del' } })
   })
 })
@@ -185,7 +184,7 @@ test('Write 10 rotates the WAL, and one Undo takes all ten back', async ({ page,
   await button(page, 'Write 10').click()
   await expectDrawn(page, 'wal-record').toContain('29')
   expect(await drawn(page, 'wal-segment')).toHaveLength(3)
-  await choose(page, 'Undo')
+  await button(page, 'Undo').click()
   await expect.poll(() => readLastInput(page)).toMatchObject({ client: 'app' })
 })
 
@@ -194,7 +193,7 @@ test('the Revisions view watches and deletes the selected key', async ({ page, s
   await page.getByRole('button', { name: 'Key pet' }).press('Enter')
   await perform(page, () => button(page, 'Watch “pet”').click(), 0.1)
   await perform(page, () => button(page, 'Delete “pet”').click(), 0.1)
-  await expectDrawn(page, 'db-row').toMatch(/^6 .*pet/m)
+  await expectDrawn(page, 'db-row').toMatch(/^\d+ del pet/m)
   await perform(page, () => button(page, 'Stop watching').click(), 0.1)
   expect(await readLastInput(page)).toMatchObject({ kind: 'interrupt' })
 
@@ -238,7 +237,7 @@ test('a lease expires, the purge demo deletes the first segment, and a torn writ
   await page.keyboard.press('Escape')
   await page.getByRole('tab', { name: 'WAL' }).click()
   await button(page, 'Crash during a write').click()
-  await expect(button(page, 'Restart n2')).toBeVisible()
+  await expect(page.getByRole('button', { name: /^Restart n\d$/ }).first()).toBeVisible()
   await expect(button(page, 'Crash during a write')).toHaveAttribute('aria-disabled', 'true')
 })
 
