@@ -24,6 +24,8 @@ interface Reading extends PlaybackSample {
 const isUp = ({ status }: MemberView): boolean => status !== 'down'
 const is = (member: MemberView, role: MemberView['role'], term = member.term): boolean =>
   isUp(member) && member.role === role && member.term === term
+const termAt = ({ runs, last }: MemberView, index: number): number | undefined =>
+  index > last.index ? undefined : runs.findLast((run) => run.index <= index)?.term
 const running = ({ world }: Reading): readonly MemberView[] =>
   world.members.filter(({ status }) => status === 'running')
 const hasNoLeader = (reading: Reading): boolean => running(reading).every(({ role }) => role !== 'leader')
@@ -91,6 +93,10 @@ const CLAIMS: readonly (readonly [RegExp, (reading: Reading) => boolean])[] = [
       !running(reading).some(({ role, term }) => role === 'leader' && term > reading.numbers[0]),
   ],
   [/is transferring leadership/, ({ named: [a, b] }) => is(a, 'leader') && a.transferee === b.name],
+  [
+    /replicates .* as entr(?:y|ies \d+ to) (\d+)/,
+    ({ named: [a], numbers: [index] }) => is(a, 'leader') && termAt(a, index) === a.term && a.commit < index,
+  ],
   [/commits entr(?:y|ies \d+ to) (\d+)/, ({ named: [a], numbers: [index] }) => a.commit >= index],
   [
     /AppendEntries\. Its log ends before entry (\d+)/,

@@ -206,9 +206,21 @@ function listInstants(keyEvents: readonly KeyEvent[], frame: CaptionFrame): read
   )
   const violation =
     world.violations.length > 0 ? events.findLast(({ kind }) => kind === 'violation') : undefined
-  if (violation !== undefined) {
-    const after = keys.findLastIndex(({ event }) => event.at <= violation.at) + 1
-    keys.splice(after, 0, { event: violation, holdMs: 0, readMs: 0 })
+  // Playback has no time to caption the replication of a write, but a pause does.
+  const sent = keys.find(({ event, count }) => event.kind === 'client-sent' && count === undefined)?.event
+  const appended =
+    frame.isPaused && frame.inside === null && sent?.kind === 'client-sent'
+      ? events.findLast(
+          (event) =>
+            event.kind === 'appended' &&
+            event.own &&
+            event.entries.some(({ asked }) => asked?.request === sent.request),
+        )
+      : undefined
+  for (const added of [appended, violation]) {
+    if (added === undefined) continue
+    const after = keys.findLastIndex(({ event }) => event.at <= added.at) + 1
+    keys.splice(after, 0, { event: added, holdMs: 0, readMs: 0 })
   }
   return groupByInstant(keys)
 }
