@@ -25,10 +25,17 @@ export function useKeyboardShortcuts(onHelp: () => void): void {
       ...getPageActions(session, onHelp),
       ...(canSeek && getSeekActions(session)),
       togglePlayback: canSeek && isSpaceFree && (() => session.toggle()),
-      toggleGuidance: () =>
-        findButton('e') === null && session.canStartTour() ? session.startTour() : press('e'),
+      toggleGuidance: () => toggleGuidance(session),
     }
   })
+}
+
+/** Ends or starts the tour, or presses a lesson's toggle. Starting resets the cluster, which a stray key must not do. */
+function toggleGuidance(session: Session): void {
+  const isUntouched = session.store.getState().run.userActions.length === 0
+  if (session.tour.getState().isActive) session.endTour()
+  else if (isUntouched && session.canStartTour()) void session.startTour()
+  else press('e')
 }
 
 function getStoryActions(session: Session, isSpaceFree: boolean): Actions {

@@ -11,6 +11,7 @@ import type { Input } from '../../model/input/input.ts'
 import type { Name } from '../../model/name.ts'
 import { setTourCompleted } from './preferences.ts'
 import type { AppState } from './store/app-state.ts'
+import { hasSameSetup, DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
 
 export const TOUR_STEPS = ['write', 'crash', 'restart', 'partition', 'heal', 'end'] as const
 
@@ -28,6 +29,7 @@ export interface TourState {
 export interface TourMethods {
   /** Components read it with `useIsInTour`. */
   readonly tour: StoreApi<TourState>
+  /** Returns whether the playground shows the default cluster, without the tour. */
   canStartTour(): boolean
   /** Starts the tour in the cluster view. A cluster that the reader has changed is reset first. */
   startTour(): Promise<void>
@@ -52,13 +54,15 @@ export function createTourMethods(
     tour,
     endTour,
     canStartTour: () => {
-      const { route, view } = store.getState()
+      const { route, view, run } = store.getState()
       return (
         !tour.getState().isActive &&
         !isLive &&
         route.page === 'playground' &&
         view.embed === null &&
-        !view.present
+        !view.present &&
+        run.recording !== null &&
+        hasSameSetup(run.recording, DEFAULT_RECORDING)
       )
     },
     startTour: async () => {
@@ -91,7 +95,7 @@ export function selectTourStep({ run: { recording, userActions }, moment }: AppS
     member,
     voters: sets[0].names.length,
   })
-  if (!has('client')) return step('write')
+  if (!inputs.some(({ input }) => input.kind === 'client' && input.request.verb === 'put')) return step('write')
   if (!has('crash')) return step('crash')
   if (!has('restart') && down !== undefined) return step('restart', down.name)
   if (!has('partition')) return step('partition')

@@ -160,7 +160,7 @@ const ANNOUNCE_PAUSED_MS = 400
 /**
  * Live region that announces the caption: at most once every four seconds during playback, and never while scrubbing.
  */
-function CaptionAnnouncer({ text }: { readonly text: string }) {
+export function CaptionAnnouncer({ text }: { readonly text: string }) {
   const mode = useUiModeSelector(selectPlaybackMode)
   const [isScrubbing, isPlaying] = [mode === 'scrubbing', mode === 'playing']
   const line = useRef<HTMLSpanElement>(null)

@@ -8,6 +8,7 @@ import styles from './TourGuide.module.css'
 import { setTourCompleted } from '../../session/preferences.ts'
 import { lerpPoint, distance } from '../../../renderer/graphics/geometry.ts'
 import type { StageLayout } from '../../../renderer/layout/layout.ts'
+import { CaptionAnnouncer } from '../captions/CaptionBar.tsx'
 
 /** Milliseconds for which the caption of the last action's outcome stays before the next step takes its place. */
 const OUTCOME_MS = 3500
@@ -46,9 +47,10 @@ export function TourGuide({ step }: { readonly step: TourStep }) {
   }, [session, kind])
   return (
     <section className={styles.guide} aria-label={t('name')} data-tour-step={kind}>
-      <p key={kind} data-narration="" role="status">
+      <p key={kind} data-narration="">
         <b>{t(`${kind} fact`, step)}</b> <span>{t(`${kind} task`, step)}</span>
       </p>
+      <CaptionAnnouncer text={`${t(`${kind} fact`, step)} ${t(`${kind} task`, step)}`} />
       <div>
         <span>{t('progress', { n: TOUR_STEPS.indexOf(kind) + 1, of: TOUR_STEPS.length })}</span>
         <button
