@@ -38,7 +38,6 @@ test('a Kubernetes session has small frames, from which the page rebuilds the ru
   expect(run.frames.at(-1)?.world).toEqual(reset.world)
   expect(run.segments).toEqual(reset.segments)
   expect(reset.world.violations).toEqual([])
-  expect(reset.eventLog.filter(({ kind }) => kind !== 'log-line')).toEqual([])
 })
 
 test('no frame or reset repeats a large key or value', () => {

@@ -19,6 +19,7 @@ import {
   sendSnapshots,
 } from './storage/snapshots.ts'
 import { lateHeartbeatLogLines, writeServerLogLines } from './server-log.ts'
+import { ID_NONE } from '../../base/id64.ts'
 
 const SAVE_FAILED = 'failed to save Raft hard state and entries'
 
@@ -85,6 +86,9 @@ function beginReady(server: ServerState, ready: Ready, host: ServerHost): void {
   const state = hardState === null ? null : hardStateToPersist(options.config, hardState)
   const saved = wal.save(state, entries)
   const mustSync = ready.mustSync || saved.mustSync || snapshot !== null
+  const before = server.node.storage.hardState
+  const hasVote =
+    state !== null && state.vote !== ID_NONE && (state.vote !== before.vote || state.term !== before.term)
   host.event({
     kind: 'written',
     first: entries[0]?.index ?? 0,
@@ -93,6 +97,7 @@ function beginReady(server: ServerState, ready: Ready, host: ServerHost): void {
     crc: wal.runningCrc,
     mustSync,
     hardState: hardState !== null,
+    ...(hasVote && { hasVote }),
     overwritten: Math.max(0, server.durableIndex + 1 - (entries[0]?.index ?? Infinity)),
   })
   if (saved.cut) host.event({ kind: 'wal-cut', path: wal.tailPath() })

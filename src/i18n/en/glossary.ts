@@ -232,20 +232,10 @@ export const glossaryEntries: Readonly<Record<GlossaryTermId, GlossaryEntry>> = 
     definition: 'The index of the last entry applied to the db, so that a restart applies nothing twice.',
     forms: ['consistent index', 'consistent_index'],
   },
-  'read-line': {
-    term: 'historical read (--rev)',
-    definition: 'Reads the keys as they were at an earlier revision, unless it has been compacted.',
-    forms: ['read line'],
-  },
   'create-mod': {
     term: 'create_revision, mod_revision',
     definition: 'The revisions at which a key was created and last modified.',
     forms: ['create_revision', 'mod_revision'],
-  },
-  'version-zero': {
-    term: 'version 0',
-    definition: 'The version of a key that was deleted or never written.',
-    forms: ['version 0'],
   },
   generation: {
     term: 'generation',

@@ -156,7 +156,7 @@ export const timeline = {
   sliderValue: (p: { time: string; seen: string }) => `${p.time} of ${p.seen} played`,
 }
 
-/** Texts of the action bar and the quorum display. */
+/** Texts of the action bar and its menu. */
 export const actions = {
   title: 'Cluster actions',
   selection: 'Selection',
@@ -198,6 +198,7 @@ export const status = {
   electing: 'Electing: ',
   'no-leader': 'No leader: ',
   split: 'Split: ',
+  learnerCutOff: 'Learner cut off: ',
   count: (p: { n: number; voters: number; isSplit: boolean; quorum: number | null }) =>
     `${p.n} of ${p.voters} ${p.isSplit ? 'connected' : 'up'}${p.quorum === null ? '' : `, ${p.quorum} needed`}`,
   outgoing: (p: { count: string }) => `old voters: ${p.count}`,

@@ -1,9 +1,24 @@
 /** The captions of free play that describe a whole action, beginning with its worst consequence. */
 import type { Consequence } from '../../model/frames/consequence.ts'
-import { b, memberTextPart as name, p, type BrandedCaptionData, type RichTextPart, type SummaryTexts } from '../text-part.ts'
+import {
+  b,
+  memberTextPart as name,
+  p,
+  type BrandedCaptionData,
+  type RichTextPart,
+  type SummaryTexts,
+} from '../text-part.ts'
 import { memberListParts, pluralize, termPart } from './phrases.ts'
 
-const COUNTS: Readonly<Record<number, string>> = { 2: 'Two', 3: 'Three', 4: 'Four', 5: 'Five', 6: 'Six', 7: 'Seven', 8: 'Eight' }
+const COUNTS: Readonly<Record<number, string>> = {
+  2: 'Two',
+  3: 'Three',
+  4: 'Four',
+  5: 'Five',
+  6: 'Six',
+  7: 'Seven',
+  8: 'Eight',
+}
 
 type Facts = BrandedCaptionData<Consequence>
 
@@ -37,13 +52,16 @@ function formatHeadline(c: Facts): readonly RichTextPart[] {
     case 'pause':
       return p`${name(c.member)} is paused. ${verdict}`
     case 'cut': {
-      const link = c.isBoth ? p`${name(c.from)} and ${name(c.to)} are disconnected` : p`${name(c.from)} cannot reach ${name(c.to)}`
+      const link = c.isBoth
+        ? p`${name(c.from)} and ${name(c.to)} are disconnected`
+        : p`${name(c.from)} cannot reach ${name(c.to)}`
       return p`${link}. ${c.state === 'led' ? 'Writes still commit.' : verdict}`
     }
     case 'partition':
       if (c.state === 'no-quorum') return p`No side has a majority. ${verdict}`
       if (c.state === 'leader-cut-off') return p`The leader, ${name(c.leader)}, is cut off. ${verdict}`
-      if (c.cutOff.length === 0) return p`The network is partitioned. ${c.state === 'led' ? 'Writes still commit.' : verdict}`
+      if (c.cutOff.length === 0)
+        return p`The network is partitioned. ${c.state === 'led' ? 'Writes still commit.' : verdict}`
       return p`${memberListParts(c.cutOff)} ${pluralize(c.cutOff.length, 'is', 'are')} cut off. ${verdict}`
     case 'return':
       return p`${name(c.member)} is back. ${recovery}`
@@ -60,15 +78,22 @@ function formatDetail(c: Facts): readonly RichTextPart[] {
   switch (c.state) {
     case 'no-quorum':
       if (c.cause === 'write') return p`It needs a majority, and waits until it times out.`
-      return c.leader === null ? p`Without a majority, there is no leader either.` : p`${name(c.leader)} does not know yet.`
+      return c.leader === null
+        ? p`Without a majority, there is no leader either.`
+        : p`${name(c.leader)} does not know yet.`
     case 'leader-cut-off':
+      if (c.cause === 'return' || c.cause === 'reconnect')
+        return p`The leader, ${name(c.leader)}, is cut off from it.`
       return p`${name(c.leader)} does not know yet that it has no majority.`
     case 'no-leader':
       return p`The first to time out starts an election.`
     case 'led':
-      if (c.starved !== null && (c.cause === 'cut' || c.cause === 'partition')) return p`No heartbeat reaches ${name(c.starved)}.`
+      if (c.starved !== null && (c.cause === 'cut' || c.cause === 'partition'))
+        return p`No heartbeat reaches ${name(c.starved)}.`
       if (c.tolerance === null) return p`${name(c.leader)} still has a majority.`
       if (c.tolerance === 0) return p`One more crash could stop all writes.`
-      return c.tolerance === 1 ? p`One more crash is survivable.` : p`${c.tolerance} more crashes are survivable.`
+      return c.tolerance === 1
+        ? p`One more crash is survivable.`
+        : p`${c.tolerance} more crashes are survivable.`
   }
 }

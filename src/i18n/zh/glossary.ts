@@ -199,20 +199,10 @@ export const glossaryEntries: Readonly<Record<GlossaryTermId, GlossaryEntry>> = 
     definition: 'db 已经做到日志的哪一条；记着它，重启后就不会重做一遍。',
     forms: ['consistent_index'],
   },
-  'read-line': {
-    term: '读取位置（--rev）',
-    definition: '查看键在某个修订号时的值，前提是那段历史还没有被压缩。',
-    forms: ['读取位置'],
-  },
   'create-mod': {
     term: '创建 · 改动',
     definition: '这个键在哪个修订号创建，又在哪个修订号最后改过。',
     forms: ['create_revision', 'mod_revision'],
-  },
-  'version-zero': {
-    term: '版本 0',
-    definition: '键不存在时的版本：删掉了，或者从没写过。',
-    forms: ['版本 0'],
   },
   generation: {
     term: '生命周期（generation）',

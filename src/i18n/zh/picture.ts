@@ -159,7 +159,7 @@ export const picture: Catalog<'picture'> = {
   // The WAL close-up
   walOf: (p) => `${p.name} 的预写式日志`,
   walOfBrief: (p) => `${p.name} 的 WAL`,
-  revisionsOf: (p) => `${p.name} 的修订历史`,
+  revisionsOf: (p) => `${p.name} 的修订号`,
   revisionsOfBrief: (p) => `${p.name} 的键`,
   dbOf: (p) => `${p.name} 的 db 文件`,
   dbOfBrief: (p) => `${p.name} 的 db`,

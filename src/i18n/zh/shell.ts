@@ -189,6 +189,7 @@ export const status: Catalog<'status'> = {
   electing: '选举中：',
   'no-leader': '没有领导者：',
   split: '网络分区：',
+  learnerCutOff: '学习者被隔离：',
   count: (p) =>
     `${p.n}/${p.voters} ${p.isSplit ? '互通' : '在线'}${p.quorum === null ? '' : `，需要 ${p.quorum} 个`}`,
   outgoing: (p) => `旧配置：${p.count}`,

@@ -28,7 +28,7 @@ export const storageTexts: StorageTexts = {
   written: {
     caption: (e) =>
       e.last === 0
-        ? p`${b`${memberTextPart(e.member)} 把投票写入 WAL。`}即使崩溃，它也不会在这个任期投第二票。`
+        ? p`${b`${memberTextPart(e.member)} 把投票写入 WAL。`}即使宕机，它也不会在这个任期投第二票。`
         : e.overwritten > 0
           ? p`${b`${memberTextPart(e.member)} 替换了 ${e.overwritten} 个与领导者冲突的条目。`}WAL 不擦除任何内容，只追加${range(e.first, e.last)}，重放时以后写的记录为准。`
           : p`${b`${memberTextPart(e.member)} 把${range(e.first, e.last)} 追加到日志和 WAL。`}预写式日志（WAL）是磁盘上的副本，fsync 之后才算落盘。`,
@@ -40,7 +40,7 @@ export const storageTexts: StorageTexts = {
           : p`条目为什么要写两份？`,
     answer: (e) =>
       e.last === 0
-        ? p`每个成员在一个任期内只有一票。如果崩溃后忘了这一票，${memberTextPart(e.member)} 就可能再投一次，同一任期就可能出现两个领导者。所以它在 fsync 之后才答复。`
+        ? p`每个成员在一个任期内只有一票。如果宕机后忘了这一票，${memberTextPart(e.member)} 就可能再投一次，同一任期就可能出现两个领导者。所以它在 fsync 之后才回复。`
         : e.overwritten > 0
           ? p`原地修改文件，一断电就可能写坏。所以 ${memberTextPart(e.member)} 只是再追加一个条目 ${e.first}。重放读到这条记录时，会丢弃从这个索引起的旧条目。`
           : p`Raft 使用内存里的日志，一宕机就没了。WAL 把同样的条目写进文件，${memberTextPart(e.member)} 才能恢复它们。而且追加文件比更新 db 的 B+ 树快得多。`,

@@ -1,5 +1,12 @@
 import type { Consequence } from '../../model/frames/consequence.ts'
-import { b, memberTextPart as name, p, type BrandedCaptionData, type RichTextPart, type SummaryTexts } from '../text-part.ts'
+import {
+  b,
+  memberTextPart as name,
+  p,
+  type BrandedCaptionData,
+  type RichTextPart,
+  type SummaryTexts,
+} from '../text-part.ts'
 import { memberListParts, termPart } from './phrases.ts'
 
 type Facts = BrandedCaptionData<Consequence>
@@ -13,7 +20,8 @@ export const summaryTexts: SummaryTexts = {
       : p`${b`${who}拒绝投票：${name(candidate)} 的日志更旧。`}它停在${termPart(theirs.term)}，${name(member)} 的已经到了${termPart(own.term)}。`
   },
   writesSent: ({ count }) => b`你发出了 ${count} 次写入。`,
-  writesDone: ({ count, revision }) => p`${b`你的 ${count} 次写入都成功了。`}每次写入各有一个修订号，最新的是 ${revision}。`,
+  writesDone: ({ count, revision }) =>
+    p`${b`你的 ${count} 次写入都成功了。`}每次写入各有一个修订号，最新的是 ${revision}。`,
 }
 
 const VERDICTS = {
@@ -33,7 +41,9 @@ function formatHeadline(c: Facts): readonly RichTextPart[] {
     case 'pause':
       return p`${name(c.member)} 已暂停，${verdict}`
     case 'cut': {
-      const link = c.isBoth ? p`${name(c.from)} 和 ${name(c.to)} 互相连不上` : p`${name(c.from)} 的消息到不了 ${name(c.to)}`
+      const link = c.isBoth
+        ? p`${name(c.from)} 和 ${name(c.to)} 互相连不上`
+        : p`${name(c.from)} 的消息到不了 ${name(c.to)}`
       return p`${link}，${c.state === 'led' ? '写入仍能提交。' : verdict}`
     }
     case 'partition':
@@ -58,11 +68,13 @@ function formatDetail(c: Facts): readonly RichTextPart[] {
       if (c.cause === 'write') return p`它需要过半成员确认，只能等到超时。`
       return c.leader === null ? p`不够过半，也就选不出领导者。` : p`${name(c.leader)} 还不知道。`
     case 'leader-cut-off':
+      if (c.cause === 'return' || c.cause === 'reconnect') return p`但领导者 ${name(c.leader)} 不在其中。`
       return p`${name(c.leader)} 还不知道跟随它的成员已不过半。`
     case 'no-leader':
       return p`最先超时的成员会发起选举。`
     case 'led':
-      if (c.starved !== null && (c.cause === 'cut' || c.cause === 'partition')) return p`${name(c.starved)} 收不到心跳了。`
+      if (c.starved !== null && (c.cause === 'cut' || c.cause === 'partition'))
+        return p`${name(c.starved)} 收不到心跳了。`
       if (c.tolerance === null) return p`跟随 ${name(c.leader)} 的成员仍然过半。`
       return c.tolerance === 0 ? p`再宕机一台，写入就可能全部停止。` : p`还能再宕机 ${c.tolerance} 台。`
   }

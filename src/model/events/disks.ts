@@ -12,6 +12,8 @@ export type DiskEvent =
       readonly crc: number
       readonly mustSync: boolean
       readonly hardState: boolean
+      /** Set if the hard state records a new vote, and not only a later term or commit index. */
+      readonly hasVote?: true
       /** The number of entries in the WAL that this write supersedes, because they have index `first` or later. */
       readonly overwritten: number
     }

@@ -26,7 +26,7 @@ export type StorageEvent = TraceEventOf<StorageEventKind>
 
 /** Returns whether the inside view has its own caption and why-card for an event. */
 export function isStorageEvent(event: TraceEvent): event is StorageEvent {
-  if (event.kind === 'written') return event.last > 0 || (event.hardState && event.mustSync)
+  if (event.kind === 'written') return event.last > 0 || event.hasVote === true
   if (event.kind === 'synced') return event.isSkipped !== true
   if (event.kind === 'applied') return event.change !== undefined
   return event.kind in STORAGE_TOPICS

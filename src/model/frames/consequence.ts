@@ -16,7 +16,12 @@ export type Availability =
 
 type Cause =
   /** `isDecisive` is set if there was a majority before. */
-  | { readonly cause: 'crash'; readonly member: Name; readonly wasLeader: boolean; readonly isDecisive: boolean }
+  | {
+      readonly cause: 'crash'
+      readonly member: Name
+      readonly wasLeader: boolean
+      readonly isDecisive: boolean
+    }
   | { readonly cause: 'pause' | 'return' | 'campaign'; readonly member: Name }
   | { readonly cause: 'cut'; readonly from: Name; readonly to: Name; readonly isBoth: boolean }
   /** `cutOff` are the running voters outside the majority. */
@@ -45,7 +50,15 @@ function findAvailability(world: World): Availability {
   const { leader: unaware } = world.cluster
   if (leader !== null) return { state: 'led', leader }
   if (status === 'no-quorum') return { state: 'no-quorum', leader: unaware }
-  return unaware === null ? { state: 'no-leader', leader: null } : { state: 'leader-cut-off', leader: unaware }
+  return unaware === null
+    ? { state: 'no-leader', leader: null }
+    : { state: 'leader-cut-off', leader: unaware }
+}
+
+/** Returns whether a write that is sent to a member cannot commit: there is no quorum, or that member leads without one. */
+export function isWriteStuck(to: Name, world: World): boolean {
+  const { state, leader } = getAvailability(world)
+  return state === 'no-quorum' || (state === 'leader-cut-off' && to === leader)
 }
 
 /** Returns the consequence of an event in the world just after it, or null if the event's own caption says more. */
@@ -68,8 +81,11 @@ function findCause(event: TraceEvent, world: World): Cause | null {
     case 'crashed': {
       const { member, role, lostEntries } = event
       if (lostEntries > 0 && state() === 'led') return null
-      const members = world.members.map((one) => (one.name === member ? { ...one, status: 'running' as const } : one))
-      const isDecisive = state() === 'no-quorum' && summarizeCluster({ ...world, members }).status !== 'no-quorum'
+      const members = world.members.map((one) =>
+        one.name === member ? { ...one, status: 'running' as const } : one,
+      )
+      const isDecisive =
+        state() === 'no-quorum' && summarizeCluster({ ...world, members }).status !== 'no-quorum'
       return { cause: 'crash', member, wasLeader: role === 'leader', isDecisive }
     }
     case 'paused':
@@ -83,18 +99,21 @@ function findCause(event: TraceEvent, world: World): Cause | null {
       return { cause: 'partition', cutOff: up.filter((name) => !connected.includes(name)) }
     }
     case 'started':
-      return event.restart && event.repairs.length === 0 && state() !== 'led' ? { cause: 'return', member: event.member } : null
+      return event.restart && event.repairs.length === 0 && state() !== 'led'
+        ? { cause: 'return', member: event.member }
+        : null
     case 'resumed':
       return state() === 'led' ? null : { cause: 'return', member: event.member }
-    case 'healed':
     case 'link-restored':
+      return state() === 'led' || event.stillPartitioned ? null : { cause: 'reconnect' }
+    case 'healed':
       return state() === 'led' ? null : { cause: 'reconnect' }
     case 'campaign':
       return state() === 'no-quorum' ? { cause: 'campaign', member: event.member } : null
-    case 'client-sent': {
-      const isStuck = state() === 'no-quorum' || (state() === 'leader-cut-off' && event.to === world.cluster.leader)
-      return event.byUser && event.what.verb === 'put' && isStuck ? { cause: 'write' } : null
-    }
+    case 'client-sent':
+      return event.byUser && event.what.verb === 'put' && isWriteStuck(event.to, world)
+        ? { cause: 'write' }
+        : null
     default:
       return null
   }

@@ -1,46 +1,25 @@
-import { isRemoteClientName } from '../input/client-name.ts'
-import { isKeyRequest, isMembershipRequest } from '../input/client-request.ts'
 import type { Name } from '../name.ts'
-import type { TraceEvent } from '../events/trace.ts'
+import type { TraceEvent, TraceEventOf } from '../events/trace.ts'
 import type { RaftRole } from '../raft-state.ts'
 import type { Input } from '../input/input.ts'
 import type { SimMicros } from '../position.ts'
 
-/**
- * An event that is kept for the whole run, however old: a server log line, or a membership request and its result.
- */
-export type EventLogEntry = Extract<
-  TraceEvent,
-  { readonly kind: 'log-line' | 'member-change-rejected' | 'client-sent' | 'client-done' }
->
+/** An event that is kept for the whole run, however old: a server log line. */
+export type EventLogEntry = TraceEventOf<'log-line'>
 
 export function belongsInEventLog(event: TraceEvent): event is EventLogEntry {
-  switch (event.kind) {
-    case 'log-line':
-    case 'member-change-rejected':
-      return true
-    case 'client-sent':
-    case 'client-done':
-      // A remote client's txns and keep-alives would evict the membership requests.
-      return isRemoteClientName(event.client) ? isMembershipRequest(event.what) : !isKeyRequest(event.what)
-    default:
-      return false
-  }
+  return event.kind === 'log-line'
 }
 
-/** The number of log lines kept per member, and of all other events combined. */
-const MAX_PER_SOURCE = 600
+const MAX_LINES_PER_MEMBER = 600
 
-/**
- * Keeps the newest events per member, so that a noisy server cannot evict other members' lines or membership requests.
- */
+/** Keeps the newest lines per member, so that a noisy server cannot evict those of the others. */
 export function trimEventLog(events: readonly EventLogEntry[]): readonly EventLogEntry[] {
-  const counts = new Map<Name | null, number>()
-  const isKept = (event: EventLogEntry): boolean => {
-    const source = event.kind === 'log-line' ? event.member : null
-    const count = (counts.get(source) ?? 0) + 1
-    counts.set(source, count)
-    return count <= MAX_PER_SOURCE
+  const counts = new Map<Name, number>()
+  const isKept = ({ member }: EventLogEntry): boolean => {
+    const count = (counts.get(member) ?? 0) + 1
+    counts.set(member, count)
+    return count <= MAX_LINES_PER_MEMBER
   }
   return events.toReversed().filter(isKept).reverse()
 }

@@ -241,7 +241,7 @@ export interface RunResetMessage {
   /** The last 200 event log entries up to `pos` (no server log lines or heartbeats), oldest first. */
   readonly recent: readonly TraceEvent[]
   readonly markers: readonly TimelineMarker[]
-  /** The most recent server log lines and membership requests up to `pos`. */
+  /** The most recent server log lines up to `pos`. */
   readonly eventLog: readonly EventLogEntry[]
   readonly segments: readonly PacingSegment[]
   /** The opened member's recent storage steps up to `pos`, oldest first. Empty if no member is open. */

@@ -23,6 +23,7 @@ import { getLogGrid } from './grid.ts'
 import { DASH, STROKE, WEIGHT } from '../graphics/measures.ts'
 import { measureCloseUpPresence } from '../layout/close-up-layout.ts'
 import { measureTopBar } from '../layout/layout-constraints.ts'
+import { formatPartitionLabel } from '../ring/partition.ts'
 
 /** Draws the arcs of each leader and candidate, and those that carry a message, are cut or link a decision's members. */
 export const arcsLayer: DrawPass = (context) => {
@@ -81,7 +82,7 @@ export const partitionLinesLayer: DrawPass = (context) => {
   const isHealed = to.partitionLines.length === 0 || to.lineup === undefined
   const { partitionLines, lineup, logs } = isHealed ? from : to
   if (lineup === undefined) return []
-  const text = context.t(context.powerButtons === undefined ? 'partition' : 'clickToHeal')
+  const text = formatPartitionLabel(context)
   const size = context.layout.minFontSize + 0.5
   const marks = partitionLines.flatMap((line, i) => {
     const hasLabel = logs !== undefined && 1.3 * logs.rowPitch - logs.cellHeight >= size + 6

@@ -37,7 +37,7 @@ import { lineAxis } from './network.ts'
 import { isSpotlight } from '../shared/emphasis.ts'
 import { RADIUS, WEIGHT, NARROW_STAGE_WIDTH } from '../graphics/measures.ts'
 import { findStarredRequest, starMark } from '../shared/stars.ts'
-import { remainingFailureTolerance } from '../../model/frames/reachability.ts'
+import { isWriteStuck } from '../../model/frames/consequence.ts'
 
 /** Line height and padding, as multiples of the font size. */
 const [LEADING, PAD] = [1.45, 0.7]
@@ -129,10 +129,10 @@ function hasFailed({ state, what, outcome, text }: ClientRequestView): boolean {
   return state !== 'waiting' && state !== 'ok' && outcome?.outcome !== 'committed' && !isStreamEnd
 }
 
-/** Returns whether a write is waiting while no connected majority runs. */
-function cannotCommit({ state, what }: ClientRequestView, { world, hidesHints }: DrawInputs): boolean {
+/** Returns whether a write is waiting for a majority that it cannot get. */
+function cannotCommit({ state, what, to }: ClientRequestView, { world, hidesHints }: DrawInputs): boolean {
   const isWrite = what.verb === 'put' || what.verb === 'del'
-  return state === 'waiting' && isWrite && hidesHints !== true && remainingFailureTolerance(world) < 0
+  return state === 'waiting' && isWrite && hidesHints !== true && isWriteStuck(to, world)
 }
 
 function isSuccess({ state, what, text }: ClientRequestView): boolean {

@@ -127,13 +127,18 @@ function braceMarks({
   })
 }
 
+/** Returns the label of a partition's line, which offers to heal it only where a click would. */
+export function formatPartitionLabel({ t, powerButtons, has }: DrawContext): string {
+  return t(powerButtons !== undefined && has('menu') ? 'clickToHeal' : 'partition')
+}
+
 /** Labels a partition's line with the way to heal it, and each side with its size. */
 export const partitionLabelsLayer: DrawPass = (context, below) => {
-  const { glide, world, t, slash, powerButtons, has } = context
+  const { glide, world, slash } = context
   const [line] = glide.to.partitionLines
   if (line === undefined || glide.share < 1 || slash != null || below.some(({ id }) => id === 'brace:0'))
     return []
-  const text = t(powerButtons !== undefined && has('menu') ? 'clickToHeal' : 'partition')
+  const text = formatPartitionLabel(context)
   const [width, height] = [Math.ceil(estimateTextWidth(text, FONT_SIZE.note, WEIGHT.bold)) + 20, 24]
   const [start, end] = [
     { x: line.x1, y: line.y1 },

@@ -85,7 +85,7 @@ export class SimFrameBuilder {
           )
     this.trackFlights(sim, happened, grain > 0 ? (events[0]?.id ?? 0) : null)
     for (const event of happened) {
-      if (belongsInEventLog(event)) this.eventLog.push(abridgeEvent(event))
+      if (belongsInEventLog(event)) this.eventLog.push(event)
       else if (event.kind === 'appended') this.replayedEntries.push(...run.history.entries.evictedFrom(event))
     }
     const touched = this.touchedBy(sim, happened)

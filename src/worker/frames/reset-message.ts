@@ -42,7 +42,7 @@ export function buildRunResetMessage(
     entries: history.entries.listFor(sim),
     recent: recentOf(run).map(abridgeEvent),
     markers: [...history.markers],
-    eventLog: trimEventLog(sim.trace.filter(belongsInEventLog)).map(abridgeEvent),
+    eventLog: trimEventLog(sim.trace.filter(belongsInEventLog)),
     segments: run.segmentsFor(storage?.opened ?? null),
     storage: storage?.recent ?? [],
   }

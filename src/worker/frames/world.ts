@@ -128,7 +128,7 @@ function projectClient(client: Simulation['clients'][number], { members }: Simul
       ...(eventCount > 0 && last.length === responseCount && { eventCount }),
       outcome: null,
     }
-    // The keys panel shows the whole reply to the user's own request.
+    // The request form shows the whole reply to the user's own request.
     return byUser ? view : abridge(view)
   })
   const view = {

@@ -8,6 +8,7 @@ import type { SimMember } from '../../sim/cluster/member.ts'
 import { findTeam } from './raft-moves.ts'
 import { awaitEvent, listEvents, type PlanResult, type Rehearsal } from './rehearsal.ts'
 import { revivalOf } from './repair.ts'
+import { createSideChange } from '../../model/input/side-change.ts'
 
 /** Campaigns to try. One from an old term only teaches the member the current term, and a request may be lost. */
 const CAMPAIGNS = 4
@@ -156,12 +157,8 @@ function bringBack(rehearsal: Rehearsal, member: Name) {
       ({ name, status }) => status === 'running' && name !== member && group.includes(name),
     ).length
   const side = groups?.toSorted((a, b) => countUp(b) - countUp(a))[0]
-  if (groups !== null && side?.includes(member) === false) {
-    const moved = groups
-      .map((group) => (group === side ? [...group, member] : group.filter((name) => name !== member)))
-      .filter(({ length }) => length > 0)
-    rehearsal.act(moved.length > 1 ? { kind: 'partition', groups: moved } : { kind: 'heal' })
-  }
+  if (groups !== null && side?.includes(member) === false)
+    rehearsal.act(createSideChange(groups, member, side))
   for (const cut of cuts)
     if (cut.from === member || cut.to === member) rehearsal.act({ kind: 'restore-link', ...cut })
   return { revival, reconnects: rehearsal.inputs.length > before } as const

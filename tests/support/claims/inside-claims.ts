@@ -12,12 +12,16 @@ import type { TraceEvent } from '../../../src/model/events/trace.ts'
 import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
 import type { ClaimCheckers } from './check.ts'
 import { eventsOfStep, isDbReplacedBySnapshot } from './sim-queries.ts'
+import { ID_NONE } from '../../../src/base/id64.ts'
 
 /** Claim checkers for the events that only the inside view captions. */
 export const insideClaimCheckers = {
   written: ({ member, first, last, overwritten }, { sim }) => {
     const { server } = sim.member(member)
     const entries = server?.syncingReady?.entries ?? []
+    // Without entries, the caption says that the member writes its vote.
+    if (last === 0)
+      return entries.length === 0 && (server?.syncingReady?.hardState?.vote ?? ID_NONE) !== ID_NONE
     return (
       entries[0]?.index === first &&
       entries.at(-1)?.index === last &&

@@ -170,7 +170,7 @@ function StageLegend() {
           <SvgMarks marks={buildLegendMember(world, t.lang)} />
         </svg>
       )}
-      {(['rows', 'ring', 'quorum', 'messages'] as const).map((key) => (
+      {(['rows', 'ring', 'failure', 'quorum', 'messages'] as const).map((key) => (
         <p key={key}>{t(key)}</p>
       ))}
     </section>

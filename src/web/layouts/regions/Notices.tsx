@@ -12,6 +12,7 @@ import { comparePos } from '../../../model/position.ts'
 import { isReplayMismatch } from '../../../model/errors/user-error.ts'
 import type { AppState, Notice } from '../../session/store/app-state.ts'
 import { playAction } from '../../ui/shared/session-actions.ts'
+import { passFocusToMember } from '../../ui/kit/focus.ts'
 
 /**
  * Shows the current error or info notice in place of the caption until it is dismissed, so it covers no member and
@@ -50,9 +51,10 @@ export function Notices({ children }: { readonly children?: ReactNode }) {
               <button
                 type="button"
                 className={`${kit.button} ${kit.solid} ${styles.offer}`}
-                onClick={() =>
+                onClick={() => {
+                  passFocusToMember(candidate)
                   playAction(session, () => session.askForVotes(candidate, { crashesLeader: true }))
-                }
+                }}
               >
                 {t('showMe.crashAndAsk')}
               </button>

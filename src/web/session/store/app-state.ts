@@ -124,7 +124,6 @@ export type AppSelection =
   | { readonly kind: 'link'; readonly a: Name; readonly b: Name }
   | { readonly kind: 'message'; readonly id: number }
   | { readonly kind: 'client'; readonly client: Name }
-  | { readonly kind: 'partition' }
   /** `revision` is set if the entry was selected by its revision's dot or row. */
   | {
       readonly kind: 'entry'

@@ -191,8 +191,6 @@ export function formatSelectionParam(selection: AppSelection): string {
       return `msg:${selection.id}`
     case 'client':
       return `client:${selection.client}`
-    case 'partition':
-      return 'partition'
     case 'entry':
       return `entry:${selection.member}:${selection.index}`
     case 'file':

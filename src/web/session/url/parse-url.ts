@@ -351,7 +351,6 @@ function parseSelectionParam(text: string): UrlParseResult<AppSelection> {
   const [kind = '', a = '', b = '', c = ''] = parts
   const name = /^[A-Za-z0-9._-]{1,64}$/
   const digits = /^\d{1,15}$/
-  if (kind === 'partition' && parts.length === 1) return ok({ kind: 'partition' })
   if (kind === 'member' && parts.length === 2 && name.test(a)) return ok({ kind: 'member', member: a })
   if (kind === 'member' && parts.length === 3 && name.test(a) && b === 'state')
     return ok({ kind: 'member', member: a, showsState: true })

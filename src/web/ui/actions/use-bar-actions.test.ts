@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 
 import { createStaticSession, renderHook } from '../../../../tests/support/static-session.tsx'
 import { createHealthyTestWorld } from '../../../../tests/support/worlds.ts'
@@ -37,4 +37,26 @@ test('Undo and Redo are enabled separately, and a live run has neither, nor Rese
   })
   const live = { ...createStaticSession(), isLive: true }
   expect(renderHook(useBarActions, live)).toMatchObject({ undo: [], redo: [], reset: [] })
+})
+
+test('in a close-up, Partition still cuts off the leader', () => {
+  const world = createHealthyTestWorld(3)
+  const session = createStaticSession(world, { inside: 'n3' })
+  renderHook(useBarActions, session).partition.run()
+  expect(session.sent).toMatchObject([{ groups: [['n1', 'n3'], [world.cluster.leader]] }])
+})
+
+test('a single member cannot be partitioned', () => {
+  const session = createStaticSession(createHealthyTestWorld(1))
+  const { isDisabled, run } = renderHook(useBarActions, session).partition
+  run()
+  expect([isDisabled, session.sent]).toEqual([true, []])
+})
+
+test.each([true, false])('an action closes a member’s card only on a phone (%s)', (matches) => {
+  vi.stubGlobal('matchMedia', () => ({ matches }))
+  onTestFinished(() => void vi.unstubAllGlobals())
+  const session = createStaticSession(undefined, { selection: { kind: 'member', member: 'n1' } })
+  renderHook(useBarActions, { ...session, writeSample: () => Promise.resolve() }).write.run()
+  expect(session.store.getState().view.selection === null).toBe(matches)
 })

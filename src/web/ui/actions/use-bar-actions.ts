@@ -1,7 +1,7 @@
 import { useT } from '../kit/use-t.ts'
 import { useApp, useIsLive, useSession } from '../../session/session-context.tsx'
 import { playAction } from '../shared/session-actions.ts'
-import { isNetworkFaulty, togglePartition } from '../shared/fault-inputs.ts'
+import { isNetworkFaulty, togglePartition, canPartition } from '../shared/fault-inputs.ts'
 
 /** An action that the bar shows as a button or as a menu item. */
 export interface BarAction {
@@ -20,9 +20,10 @@ export interface BarAction {
 export function useBarActions(onReset?: () => void) {
   const t = useT()
   const session = useSession()
-  const [isPlayground, isFaulty, canUndo, canRedo] = useApp(({ route, moment, run }) => [
+  const [isPlayground, isFaulty, isAlone, canUndo, canRedo] = useApp(({ route, moment, run }) => [
     route.page === 'playground',
     moment !== null && isNetworkFaulty(moment.world),
+    moment !== null && !canPartition(moment.world),
     run.undoable,
     run.redoable,
   ])
@@ -39,6 +40,7 @@ export function useBarActions(onReset?: () => void) {
   const partition: BarAction = {
     id: 'partition',
     label: t(isFaulty ? 'stage.heal' : 'stage.partition'),
+    isDisabled: isAlone && !isFaulty,
     run: () => togglePartition(session),
   }
   const reset: BarAction = {

@@ -19,6 +19,7 @@ import { summarizeCluster } from '../../../model/frames/cluster-status.ts'
 import { createPowerInput, isNetworkFaulty } from '../shared/fault-inputs.ts'
 import type { Input } from '../../../model/input/input.ts'
 import { findReplayView, replayEvent } from '../../session/steps/replay-event.ts'
+import { passFocusToMember } from '../kit/focus.ts'
 
 interface CaptionLink {
   readonly label: string
@@ -46,24 +47,29 @@ function useRepairLink(): CaptionLink | null {
   const session = useSession()
   const [hasActions, hidesHints] = [useHasActionBar(), useHidesHints()]
   const [blocking, world] = [useApp(selectBlockingMember), useCoarseWorld()]
-  const link = (label: string, act: () => Promise<void>): CaptionLink => ({
+  const link = (label: string, member: Name | null, act: () => Promise<void>): CaptionLink => ({
     label,
-    onClick: () => playAction(session, act),
+    onClick: () => {
+      passFocusToMember(member)
+      playAction(session, act)
+    },
   })
   if (!hasActions || hidesHints || world === null) return null
   if (blocking !== null)
-    return link(t('actions.removeMember', { name: blocking }), () => session.removeMember(blocking))
+    return link(t('actions.removeMember', { name: blocking }), blocking, () => session.removeMember(blocking))
   const { status, sets } = summarizeCluster(world)
   if (status !== 'no-quorum') return null
   if (sets.every(({ up, quorum }) => up.length >= quorum))
-    return isNetworkFaulty(world) ? link(t('why.reconnect'), () => session.act({ kind: 'heal' })) : null
+    return isNetworkFaulty(world)
+      ? link(t('why.reconnect'), world.cluster.leader, () => session.act({ kind: 'heal' }))
+      : null
   const stopped = world.members.findLast(
     ({ name, status }) => status !== 'running' && sets.some(({ names }) => names.includes(name)),
   )
   if (stopped === undefined) return null
   const input: Input =
     stopped.status === 'paused' ? { kind: 'resume', member: stopped.name } : createPowerInput(stopped)
-  return link(t('why.bringBack', stopped), () => session.act(input))
+  return link(t('why.bringBack', stopped), stopped.name, () => session.act(input))
 }
 
 function selectBlockingMember({ moment, route }: AppState): Name | null {

@@ -75,6 +75,10 @@ test.each<[string, Input[]]>([
     'The leader, n3, is cut off. Writes must wait. n3 does not know yet that it has no majority.',
     [split('n1 n4 n5', 'n2 n3')],
   ],
+  [
+    'n1 is back. There is a majority. The leader, n3, is cut off from it.',
+    [crash('n1'), split('n1 n4 n5', 'n2 n3'), { kind: 'restart', member: 'n1' }],
+  ],
   ['n4 and n5 are cut off. The rest carry on. No heartbeat reaches n4.', [split('n1 n2 n3', 'n4 n5')]],
   [
     'Your write cannot commit. It needs a majority, and waits until it times out.',

@@ -25,6 +25,7 @@ import { frameIndexAt } from '../../../playback/loaded-frames.ts'
 import { splitCaption } from './split-caption.ts'
 import { isStillTrue } from './still-true.ts'
 import { type Consequence, findConsequence, getAvailability } from '../../../model/frames/consequence.ts'
+import { getIdleClusterStatus } from '../../../model/frames/idle-status.ts'
 
 /** Everything that the caption depends on. */
 export interface CaptionFrame {
@@ -38,7 +39,7 @@ export interface CaptionFrame {
   readonly pacing: Pick<PlaybackPacing, 'viewMs' | 'atViewMs'>
   readonly speed: PlaybackSpeed
   readonly tempo: number
-  /** Set to leave out how many more crashes the cluster survives, which may be the answer to an exercise. */
+  /** Set to leave out the quorum and how many more crashes the cluster survives, which may be the answer to an exercise. */
   readonly hidesHints?: boolean
 }
 
@@ -186,10 +187,12 @@ function fit(
 }
 
 /** Returns the idle caption of a world. It is cached, because every animation frame compares hundreds of them. */
-function describeWorld(world: World, { lang, inside, focus }: Context): FrameCaption {
-  const [view, known] = [`${lang} ${inside} ${focus}`, idleCache.get(world)]
+function describeWorld(world: World, { lang, inside, focus, hidesHints = false }: Context): FrameCaption {
+  const [view, known] = [`${lang} ${inside} ${focus} ${hidesHints}`, idleCache.get(world)]
   if (known?.view === view) return known.caption
-  const parts = formatIdleCaption(world, lang, inside, focus)
+  const whole = formatIdleCaption(world, lang, inside, focus)
+  // Where a quorum is lacking, the second line gives its size.
+  const parts = hidesHints && 'quorum' in getIdleClusterStatus(world) ? splitCaption(whole).headline : whole
   const caption = { ...NO_CAPTION, parts, text: partsToPlainText(parts) }
   idleCache.set(world, { view, caption })
   return caption

@@ -21,6 +21,20 @@ function focusPlayButton(): void {
   document.querySelector<HTMLElement>('[data-plays]')?.focus()
 }
 
+/** Focuses a member's button, or with null that of the first member. */
+export function focusMember(name: string | null): void {
+  const buttons = [...document.querySelectorAll<HTMLElement>('button[data-member]')]
+  buttons.find(({ dataset }) => name === null || dataset.member === name)?.focus()
+}
+
+/** Moves the keyboard's focus from a control that is about to disappear to a member or, in a view without any, to the play button. */
+export function passFocusToMember(name: string | null): void {
+  const control = document.activeElement
+  if (control?.matches(':focus-visible') !== true) return
+  focusMember(name)
+  if (document.activeElement === control) focusPlayButton()
+}
+
 const FOCUS_EVENT = 'etcdscope-console'
 let isPending = false
 

@@ -5,7 +5,7 @@ import { isRemovedMember, type MemberView, type World } from '../../../model/fra
 import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import type { Name } from '../../../model/name.ts'
 import { nextSampleWrite } from '../../session/sample-write.ts'
-import { useApp, useSession, useWorldWithoutTimers } from '../../session/session-context.tsx'
+import { useApp, useSession, useWorldWithoutTimers, useIsLive } from '../../session/session-context.tsx'
 import { HANDHELD_MEDIA_QUERY } from '../kit/breakpoints.ts'
 import controls from '../kit/controls.module.css'
 import { useMediaQuery, useViewport } from '../kit/use-media.ts'
@@ -20,6 +20,9 @@ import { listMemberFaults, listRoleActions, type MemberAction } from './member-a
 import styles from './MemberCard.module.css'
 import { MemberState } from './MemberState.tsx'
 import { placeMemberCard } from './place-member-card.ts'
+import { passFocusToMember } from '../kit/focus.ts'
+
+const TOOLS_HEIGHT = 56
 
 /**
  * The selected member's state, faults and actions. It floats beside the member, above everything else, so that the stage
@@ -46,13 +49,10 @@ export function MemberCard({ name }: { readonly name: Name }) {
     if (stage === null) return
     const zoom = element.currentCSSZoom || 1
     const height = element.scrollHeight * zoom
-    const box = placeMemberCard(
-      (button ?? stage).getBoundingClientRect(),
-      stage.getBoundingClientRect(),
-      height,
-      viewport,
-      isLogs,
-    )
+    const area = stage.getBoundingClientRect()
+    // The sequence view has no button for a member, so the card goes to its top right, below the tools.
+    const corner = { x: area.right, y: area.y + TOOLS_HEIGHT, width: 0, height: 0 }
+    const box = placeMemberCard(button?.getBoundingClientRect() ?? corner, area, height, viewport, isLogs)
     for (const [key, pixels] of Object.entries(box)) element.style.setProperty(key, `${pixels / zoom}px`)
   })
   const member = world?.members.find((one) => one.name === name)
@@ -84,12 +84,12 @@ export function MemberCard({ name }: { readonly name: Name }) {
 function Actions({ member, world }: { readonly member: MemberView; readonly world: World }) {
   const t = useT()
   const session = useSession()
-  const hidesHints = useHidesHints()
+  const mode = { hidesHints: useHidesHints(), isLive: useIsLive() }
   const fsyncMs = useApp(({ run }) => run.recording?.config.fsyncMs ?? 4)
   const { name } = member
   // The card closes, so that it never covers what it causes.
   const perform = (run: MemberAction['run']): void => {
-    returnFocus()
+    passFocusToMember(name)
     session.select(null)
     playAction(session, () => run(session))
   }
@@ -111,7 +111,7 @@ function Actions({ member, world }: { readonly member: MemberView; readonly worl
   })
   return (
     <>
-      <div className={styles.row}>{listRoleActions(member, world, t, hidesHints).map(renderButton)}</div>
+      <div className={styles.row}>{listRoleActions(member, world, t, mode).map(renderButton)}</div>
       <div className={styles.row}>
         {faults.map(renderButton)}
         {member.status === 'running' && <Button onClick={openForm}>{t('stage.write')}</Button>}
@@ -155,7 +155,7 @@ function Links({ member, showsState }: { readonly member: MemberView; readonly s
       type="button"
       className={controls.link}
       onClick={() => {
-        returnFocus()
+        passFocusToMember(name)
         session.select(null)
         open()
       }}
@@ -182,12 +182,6 @@ function Links({ member, showsState }: { readonly member: MemberView; readonly s
       </button>
     </div>
   )
-}
-
-/** Moves the keyboard's focus from the card, which is about to close, to its member. */
-function returnFocus(): void {
-  if (document.activeElement?.matches(':focus-visible') === true)
-    document.querySelector<HTMLElement>('button[data-member][aria-pressed=true]')?.focus()
 }
 
 function Button({ className = '', ...props }: ComponentProps<'button'>) {

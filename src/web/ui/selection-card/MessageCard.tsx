@@ -7,7 +7,6 @@ import { useActionsLocked, useApp, useSession } from '../../session/session-cont
 import controls from '../kit/controls.module.css'
 import { usePanelQuery } from '../panels/use-panel-query.ts'
 import { getMessageActions } from '../stage/controls/stage-actions.ts'
-import {} from '../shared/session-actions.ts'
 import styles from './Card.module.css'
 import { Card, FieldTable } from './Card.tsx'
 import { describeFate, describeMessage } from './message-fields.ts'

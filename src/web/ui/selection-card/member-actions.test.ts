@@ -16,7 +16,11 @@ const SLOW_DISK = { ...createTestMemberView('n1').disk, fsyncMicros: 200_000 }
 const STALE = { status: 'down', last: { index: 0, term: 0 }, commit: 0 } as const
 
 /** Lists the actions for n1, in a cluster that n2 leads. */
-function listActions(n1: Partial<MemberView>, groups: NetworkLinksView['groups'] = null, hidesHints = false) {
+function listActions(
+  n1: Partial<MemberView>,
+  groups: NetworkLinksView['groups'] = null,
+  { hidesHints = false, isLive = false } = {},
+) {
   const member = createTestMemberView('n1', n1)
   const { links } = createHealthyTestWorld(3)
   const world = createTestWorld(
@@ -26,7 +30,10 @@ function listActions(n1: Partial<MemberView>, groups: NetworkLinksView['groups']
     },
   )
   Object.assign(world.cluster.committed, { last: 1 })
-  return [...listRoleActions(member, world, t, hidesHints), ...listMemberFaults(member, world, t, 4000)]
+  return [
+    ...listRoleActions(member, world, t, { hidesHints, isLive }),
+    ...listMemberFaults(member, world, t, 4000),
+  ]
 }
 
 test.each<[Partial<MemberView>, string]>([
@@ -47,7 +54,17 @@ test.each<[Partial<MemberView>, string]>([
 })
 
 test('an exercise has no button that does its steps for the student', () => {
-  expect(listActions(STALE, null, true).map(({ label }) => label)).toEqual(['Remove', 'Slow disk', 'Isolate'])
+  expect(listActions(STALE, null, { hidesHints: true }).map(({ label }) => label)).toEqual([
+    'Remove',
+    'Slow disk',
+    'Isolate',
+  ])
+  const learner = listActions({ isVoter: false, isLearner: true }, null, { hidesHints: true })
+  expect(learner.filter(({ isPrimary }) => isPrimary === true)).toEqual([])
+})
+
+test('a live run does not offer to ask for votes', () => {
+  expect(listActions(STALE, null, { isLive: true }).map(({ label }) => label)).not.toContain('Ask for votes')
 })
 
 test.each<[string, Partial<MemberView>, NetworkLinksView['groups'], object]>([

@@ -5,7 +5,13 @@ import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import type { Input } from '../../../model/input/input.ts'
 import type { Name } from '../../../model/name.ts'
 import type { Session } from '../../session/session.ts'
-import { createPartitionFault, createSlowDiskFault, SLOW_FSYNC_MICROS } from '../shared/fault-inputs.ts'
+import {
+  createPartitionFault,
+  createSlowDiskFault,
+  SLOW_FSYNC_MICROS,
+  canPartition,
+} from '../shared/fault-inputs.ts'
+import { createSideChange } from '../../../model/input/side-change.ts'
 
 /** A button of a member's card that changes the run. */
 export interface MemberAction {
@@ -38,31 +44,27 @@ export function listMemberFaults(
     isSlow
       ? send(t('stage.normalDisk'), createSlowDiskFault(name, fsyncMicros))
       : send(t('stage.slowDisk'), createSlowDiskFault(name)),
-    getPartitionAction(name, world, t),
+    ...(canPartition(world) ? [getPartitionAction(name, world, t)] : []),
   ]
 }
 
-/** Isolates a member or, in a partition, moves it to the other side. That heals the network if its own side is then empty. */
+/** Isolates a member or, in a partition, moves it to the other side. */
 function getPartitionAction(name: Name, world: World, t: Translator): MemberAction {
   const groups = world.links.groups ?? []
   const own = groups.findIndex((group) => group.includes(name))
   if (groups.length < 2) return send(t('stage.isolate'), createPartitionFault(world, [name]))
-  const other = (own + 1) % groups.length
-  const moved = groups
-    .map((group, i) => (i === other ? [...group, name] : group.filter((one) => one !== name)))
-    .filter((group) => group.length > 0)
-  return send(
-    t('stage.switchSides'),
-    moved.length > 1 ? { kind: 'partition', groups: moved } : { kind: 'heal' },
-  )
+  return send(t('stage.switchSides'), createSideChange(groups, name, groups[(own + 1) % groups.length] ?? []))
 }
 
-/** Returns what can be done about a member's role and membership. `hidesHints` leaves out what would solve an exercise. */
+/**
+ * Returns what can be done about a member's role and membership. `hidesHints` leaves out what would solve an exercise, and
+ * `isLive` what has to be rehearsed.
+ */
 export function listRoleActions(
   member: MemberView,
   world: World,
   t: Translator,
-  hidesHints: boolean,
+  { hidesHints, isLive }: { readonly hidesHints: boolean; readonly isLive: boolean },
 ): readonly MemberAction[] {
   const { name, id, status, role, isVoter, isLearner } = member
   if (isRemovedMember(member)) return []
@@ -84,8 +86,8 @@ export function listRoleActions(
     run: (session) => session.removeMember(name, { replace }),
   })
   return [
-    !hidesHints && isLeftBehind(member, world) && askForVotes,
-    isLearner && !member.unstarted && { ...send(t('stage.promote'), promotion), isPrimary: true },
+    !hidesHints && !isLive && isLeftBehind(member, world) && askForVotes,
+    isLearner && !member.unstarted && { ...send(t('stage.promote'), promotion), isPrimary: !hidesHints },
     canLead && send(t('stage.campaign'), { kind: 'campaign', member: name }),
     canLead && leader !== null && send(t('stage.transfer'), { kind: 'transfer', member: name }),
     remove(false),

@@ -26,6 +26,7 @@ import {
   type SequenceModel,
 } from '../../../renderer/sequence/sequence-model.ts'
 import { useTexts } from '../kit/use-t.ts'
+import { LazyMemberCard } from '../stage/controls/lazy-controls.ts'
 
 /** From this width in pixels, a message's card is beside the diagram, and takes `CARD_WIDTH` of it. */
 const MIN_WIDE_WIDTH = CONTAINER_WIDTHS.xl
@@ -51,6 +52,7 @@ export function SequenceView() {
   const fit = useStoryStretch()
   const hasTools = offersTools && fit === null
   const model = useSequenceModel(isUnfolded || featuresHeartbeats, fit)
+  const isLocked = useActionsLocked()
   const { hasTabs } = useStageControls()
   const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY) && !isEmbedded
   const isWide = size.width >= MIN_WIDE_WIDTH
@@ -115,6 +117,9 @@ export function SequenceView() {
           </div>
         )}
       </div>
+      {selection?.kind === 'member' && !isLocked && (
+        <LazyMemberCard key={selection.member} name={selection.member} />
+      )}
       {!isHandheld && <StageFooter docked />}
     </div>
   )

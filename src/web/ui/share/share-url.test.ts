@@ -15,7 +15,6 @@ test.each<AppSelection>([
   { kind: 'link', a: 'n1', b: 'n2' },
   { kind: 'message', id: 17 },
   { kind: 'client', client: 'you' },
-  { kind: 'partition' },
 ])('a shared link drops a selected $kind, so that its menu does not open', (selection) => {
   expect(toShareUrl(linkTo(selection), DEFAULT_RECORDING)).toBe(linkTo(null))
 })

@@ -1,6 +1,6 @@
 /** Builds the inputs with which the user breaks and repairs the cluster. */
 import type { Session } from '../../session/session.ts'
-import type { World, MemberView } from '../../../model/frames/world.ts'
+import { isRemovedMember, type World, type MemberView } from '../../../model/frames/world.ts'
 import type { Name } from '../../../model/name.ts'
 import type { Input } from '../../../model/input/input.ts'
 import { playAction } from './session-actions.ts'
@@ -32,10 +32,10 @@ export function createPowerInput({ name, status, unstarted }: MemberView): Input
   return { kind: status !== 'down' ? 'crash' : unstarted ? 'start' : 'restart', member: name }
 }
 
-/** Returns the member that a one-press fault is about: the selected or opened one, or else the leader or any that runs. */
-export function selectFaultTarget({ view: { selection, inside }, moment }: AppState): MemberView | undefined {
+/** Returns the member that a one-press fault is about: the selected one, or else the leader or any that runs. */
+export function selectFaultTarget({ view: { selection }, moment }: AppState): MemberView | undefined {
   const { members = [], cluster } = moment?.world ?? {}
-  const name = selection?.kind === 'member' ? selection.member : (inside ?? cluster?.leader)
+  const name = selection?.kind === 'member' ? selection.member : cluster?.leader
   return members.find((one) => one.name === name) ?? members.find(({ status }) => status === 'running')
 }
 
@@ -44,10 +44,14 @@ export function togglePartition(session: Session): void {
   const state = session.store.getState()
   const [world, target] = [state.moment?.world, selectFaultTarget(state)]
   if (world === undefined) return
-  const isolate = target && createPartitionFault(world, [target.name])
+  const isolate = target && canPartition(world) ? createPartitionFault(world, [target.name]) : undefined
   const input = isNetworkFaulty(world) ? ({ kind: 'heal' } as const) : isolate
   session.select(null)
   if (input !== undefined) playAction(session, () => session.act(input))
+}
+
+export function canPartition({ members }: World): boolean {
+  return members.filter((member) => !isRemovedMember(member)).length > 1
 }
 
 export function isNetworkFaulty({ links }: World): boolean {

@@ -1,5 +1,6 @@
 import type { Session } from '../../session/session.ts'
 import { listSlotComponents } from '../../session/pages/features.ts'
+import { HANDHELD_MEDIA_QUERY } from '../kit/breakpoints.ts'
 
 /**
  * Starts an action and plays what it causes. With reduced motion, the user steps through it instead, except in an
@@ -8,7 +9,9 @@ import { listSlotComponents } from '../../session/pages/features.ts'
 export function playAction(session: Session, start: () => Promise<unknown>): void {
   // Not awaited: playback must resume first, because an instant at which it stands paused is drawn already finished.
   void start()
-  const { motion, embed } = session.store.getState().view
+  const { motion, embed, selection } = session.store.getState().view
+  // On a phone, a member's card holds playback.
+  if (selection?.kind === 'member' && matchMedia(HANDHELD_MEDIA_QUERY).matches) session.select(null)
   if (motion === 'full' || embed?.playground !== undefined || session.tour.getState().isActive) session.play()
 }
 

@@ -1,4 +1,4 @@
-import { useEffect, useEffectEvent, useMemo, useRef, useState, useSyncExternalStore } from 'react'
+import { use, useEffect, useEffectEvent, useMemo, useRef, useState, useSyncExternalStore } from 'react'
 
 import { useT } from '../kit/use-t.ts'
 import {
@@ -49,6 +49,8 @@ import { useHidesHints } from '../shared/session-hooks.ts'
 import type { Name } from '../../../model/name.ts'
 import { AskForVotesButtons } from './controls/AskForVotesButtons.tsx'
 import { TourLineHint } from '../tour/TourGuide.tsx'
+import { StageCoverContext } from '../shared/stage-cover-context.ts'
+import { passFocusToMember } from '../kit/focus.ts'
 
 /** On a stage narrower than this many pixels, a selection's toolbar is docked below it. */
 const MIN_FLOATING_WIDTH = 440
@@ -157,9 +159,14 @@ function StageDrawing({
   )
   useEffect(() => registerStageCapture(() => capture()), [])
 
-  const canSlash = hasMenu && !locked && !isHalf && (options.logs ?? options.inside) === undefined
+  const canAct = hasMenu && powerButtons !== undefined
+  const canSlash = canAct && (options.logs ?? options.inside) === undefined
   const slashHandlers = useSlashGesture(world, canSlash ? layout : null)
   const heal = (): void => playAction(session, () => session.act({ kind: 'heal' }))
+  const pressHeal = (): void => {
+    passFocusToMember(world.cluster.leader)
+    heal()
+  }
 
   const handleClick = (event: React.MouseEvent<HTMLElement>): void => {
     if (event.target !== event.currentTarget || !hasMenu) return
@@ -168,9 +175,9 @@ function StageDrawing({
     if (part !== null || layout.cutaways !== undefined) return session.select(part)
     const hit = hitTestStage(point, drawn, layout)
     const cell = options.logs === undefined || hit?.kind === 'message' ? undefined : findItemAt(point, drawn)
-    if (hit?.kind === 'partition' && cell === undefined) heal()
-    else if (cell === undefined) session.select(hit)
-    else openLogItem(session, cell, drawn)
+    if (cell !== undefined) openLogItem(session, cell, drawn)
+    else if (hit?.kind !== 'partition') session.select(hit)
+    else if (canAct) heal()
   }
   // In the ring, a member's button covers its entries. Once the member is selected, a click goes through to them.
   const handleMemberEntryClick = (event: React.MouseEvent<HTMLElement>): void => {
@@ -202,8 +209,8 @@ function StageDrawing({
       {powerButtons !== undefined && (
         <PowerButtons world={world} layout={layout} isWholeDisc={!hasMenu} onHover={hoverPower} />
       )}
-      {hasMenu && !locked && <HealButton {...targets} onClick={heal} />}
-      {hasMenu && !locked && !isHalf && <AskForVotesButtons layout={layout} items={items} />}
+      {canAct && <HealButton {...targets} onClick={pressHeal} />}
+      {canAct && <AskForVotesButtons layout={layout} items={items} />}
       {options.inside !== undefined && hasMenu && (
         <LazyInsideControls
           member={options.inside.member}
@@ -249,7 +256,8 @@ function useStageOptions(size: StageSize, isHalf: boolean, hoveredPower: Name | 
   const hasStar = useApp(({ view }) => view.demo === null) && !isInStory
   const slash = useApp(({ view }) => view.slash)
   const hidesHints = useHidesHints()
-  const hasPowerButtons = !useActionsLocked() && !isHalf
+  const isCovered = use(StageCoverContext)
+  const hasPowerButtons = !useActionsLocked() && !isHalf && !isCovered
   return useMemo(
     () => ({
       size,

@@ -35,6 +35,7 @@ import { useLogsOptions } from '../../../../web/ui/stage/controls/use-stage-cont
 import { useBarActions } from '../../../../web/ui/actions/use-bar-actions.ts'
 import { Toolbar, ToolbarButton } from '../../../../web/ui/kit/Toolbar.tsx'
 import { getLanguagePack } from '../../../../i18n/translator.ts'
+import { StageCoverContext } from '../../../../web/ui/shared/stage-cover-context.ts'
 
 const QrCode = lazyComponent(async () => (await import('./QrCode.tsx')).QrCode)
 
@@ -78,6 +79,7 @@ export function PresentationView({
   const [isListOpen, setListOpen] = useState(false)
   const places = buildStoryNavItems(now.context, guide).filter(({ name }) => name !== null)
   const isNarrating = isStoryNarrating(now)
+  const isCovered = isNarrating && !areToolsOpen
   // The simplified view draws the requests itself, and has a sidebar only for a figure.
   const isSimple = useApp(({ view }) => view.detail.arrangement !== undefined)
   const isInside = useApp(({ view }) => view.inside !== null)
@@ -129,9 +131,9 @@ export function PresentationView({
       <div className={styles.content}>
         <main className={styles.stage} aria-label={t('room')}>
           <div className={styles.zoomed} data-tall={isInside || caption?.beside != null || undefined}>
-            {children}
+            <StageCoverContext value={isCovered}>{children}</StageCoverContext>
           </div>
-          {isNarrating && !areToolsOpen && (
+          {isCovered && (
             <button
               type="button"
               className={styles.next}
@@ -296,8 +298,8 @@ function FaultTools({ onDone }: { readonly onDone: () => void }) {
   const { write, partition } = useBarActions()
   return (
     <Toolbar className={styles.tools} aria-label={t('actions.title')}>
-      {[write, partition].map(({ id, label, run }) => (
-        <ToolbarButton key={id} className={controls.button} onClick={run}>
+      {[write, partition].map(({ id, label, isDisabled, run }) => (
+        <ToolbarButton key={id} className={controls.button} aria-disabled={isDisabled} onClick={run}>
           {label}
         </ToolbarButton>
       ))}

@@ -9,7 +9,6 @@ import { formatSimTime, comparePos, type Pos } from '../../../../model/position.
 import controls from '../../kit/controls.module.css'
 import styles from './LogPanel.module.css'
 import type { EventLogEntry } from '../../../../model/frames/event-log.ts'
-import type { TraceEventOf } from '../../../../model/events/trace.ts'
 
 const MAX_LINES = 300
 
@@ -61,7 +60,7 @@ function ServerLog({
 }: {
   readonly members: readonly MemberView[]
   /** Log lines, oldest first. Only the most recent ones are rendered. */
-  readonly lines: readonly ServerLogLineEvent[]
+  readonly lines: readonly EventLogEntry[]
   /** The member whose log is shown, or null for all members. */
   readonly member: Name | null
   readonly names: boolean
@@ -124,7 +123,7 @@ function Line({
   showsMember,
   replaceIds,
 }: {
-  readonly line: ServerLogLineEvent
+  readonly line: EventLogEntry
   readonly showsMember: boolean
   readonly replaceIds: ((text: string) => string) | null
 }) {
@@ -155,19 +154,14 @@ function Line({
   )
 }
 
-type ServerLogLineEvent = TraceEventOf<'log-line'>
-
 /** Returns the server log lines up to `pos`, oldest first, for one member or (with null) for all. */
 export function serverLogUpTo(
   eventLog: readonly EventLogEntry[],
   pos: Pos,
   member: Name | null,
-): readonly ServerLogLineEvent[] {
+): readonly EventLogEntry[] {
   return eventLog.filter(
-    (event): event is ServerLogLineEvent =>
-      event.kind === 'log-line' &&
-      (member === null || event.member === member) &&
-      comparePos(event, pos) <= 0,
+    (event) => (member === null || event.member === member) && comparePos(event, pos) <= 0,
   )
 }
 

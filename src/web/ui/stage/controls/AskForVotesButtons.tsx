@@ -1,6 +1,6 @@
 import { isLeftBehind } from '../../../../model/frames/reachability.ts'
 import type { Name } from '../../../../model/name.ts'
-import { boxAround, inflateBox, type Box } from '../../../../renderer/graphics/geometry.ts'
+import { boxAround, inflateBox, type Box, overlaps } from '../../../../renderer/graphics/geometry.ts'
 import type { DrawnItem } from '../../../../renderer/graphics/mark.ts'
 import { FONT_SIZE, WEIGHT } from '../../../../renderer/graphics/measures.ts'
 import { estimateTextWidth } from '../../../../renderer/graphics/text-width.ts'
@@ -17,8 +17,10 @@ import { playAction } from '../../shared/session-actions.ts'
 import { useHidesHints } from '../../shared/session-hooks.ts'
 import styles from '../Stage.module.css'
 import { boxStyle } from './StageHitTargets.tsx'
+import { passFocusToMember } from '../../kit/focus.ts'
 
 const TALLY_HEIGHT = 48
+const BRACKET_ROOM = 56
 
 /**
  * Offers *Ask for votes* beside each member that is behind, in the ring and in the Logs view. Where there is no room, the
@@ -55,7 +57,10 @@ export function AskForVotesButtons({
       style={boxStyle(box)}
       aria-label={names.length > 1 ? `${label}: ${name}` : undefined}
       title={t('askForVotesHint', { name })}
-      onClick={() => playAction(session, () => session.askForVotes(name))}
+      onClick={() => {
+        passFocusToMember(name)
+        playAction(session, () => session.askForVotes(name))
+      }}
     >
       {label}
     </button>
@@ -82,9 +87,13 @@ function placeButtons(
     const center = positions.get(name)
     if (center === undefined) continue
     if (logs !== undefined) {
-      // The member's row is empty at its end.
-      const x = logs.cells.x + logs.cells.width - width
-      if (height <= logs.rowPitch) placed.set(name, { x, y: center.y - height / 2, width, height })
+      // The end of the row shows what is missing, so the button goes past the bracket, or else over the oldest entries.
+      const { cells, rowPitch } = logs
+      const beside = { x: cells.x + cells.width + BRACKET_ROOM, y: center.y - height / 2, width, height }
+      const isFree =
+        beside.x + width <= layout.size.width &&
+        !items.some(({ kind, box }) => (kind === 'quorum' || kind === 'client') && overlaps(box, beside))
+      if (height <= rowPitch) placed.set(name, isFree ? beside : { ...beside, x: cells.x })
       continue
     }
     const near = outerRimPoint(layout, name)

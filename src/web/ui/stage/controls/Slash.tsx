@@ -1,5 +1,5 @@
 /** The gesture that partitions the network: a line drawn across the ring. */
-import { useRef, type DOMAttributes, type PointerEvent } from 'react'
+import { useEffect, useEffectEvent, useRef, type DOMAttributes, type PointerEvent } from 'react'
 
 import { findQuorumSide } from '../../../../model/frames/reachability.ts'
 import { isRemovedMember, type World } from '../../../../model/frames/world.ts'
@@ -25,6 +25,10 @@ export function useSlashGesture(world: World, layout: StageLayout | null): DOMAt
     drag.current = null
     if (session.store.getState().view.slash !== null) session.setView({ slash: null })
   }
+  // A change of view removes the handlers, so the end of a drag that is under way would never be seen.
+  const isEnabled = layout !== null
+  const abandon = useEffectEvent(end)
+  useEffect(() => (isEnabled ? () => abandon() : undefined), [isEnabled])
   if (layout === null) return {}
   const measure = (from: Point, to: Point): Slash => {
     const line = lineBetween(from, to)

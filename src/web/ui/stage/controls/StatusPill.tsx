@@ -26,6 +26,8 @@ export function StatusPill({ className = '' }: { readonly className?: string | u
     }),
   )
   const [{ names, connected }] = sets
+  const isOnlyLearnerCutOff =
+    status === 'split' && sets.every((set) => set.connected.length === set.up.length)
   const term = world.members.find(({ name }) => name === leader)?.term ?? world.cluster.term
   const { length: violations } = world.violations
   return (
@@ -38,7 +40,7 @@ export function StatusPill({ className = '' }: { readonly className?: string | u
               <i key={name} data-counts={i < connected.length || undefined} />
             ))}
           </span>
-          {status !== 'healthy' && t(status)}
+          {status !== 'healthy' && t(isOnlyLearnerCutOff ? 'learnerCutOff' : status)}
           {count}
         </p>
         {outgoing !== undefined && <small>{t('outgoing', { count: outgoing })}</small>}

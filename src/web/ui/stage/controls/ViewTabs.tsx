@@ -51,6 +51,8 @@ export function ViewTabs({ className = '' }: { readonly className: string | unde
     <Tabs.Root
       className={`${styles.views} ${className}`}
       value={shown}
+      // With no tab selected, the focus enters the list at one that must not take over.
+      activationMode={shownInMenu === undefined ? 'automatic' : 'manual'}
       onValueChange={(view) => show(view as View)}
     >
       <Tabs.List className={styles.list} aria-label={t('stage.views')}>

@@ -11,6 +11,7 @@ import { KEYMAP } from '../../../session/keymap.ts'
 import { useShortcuts } from '../../shared/use-shortcuts.ts'
 import { togglePartition, selectFaultTarget, createPowerInput } from '../../shared/fault-inputs.ts'
 import { playAction } from '../../shared/session-actions.ts'
+import { focusMember } from '../../kit/focus.ts'
 
 /** Supplies the actions of the shortcuts in the `stage` scope. */
 export function useStageShortcuts(
@@ -129,13 +130,6 @@ function focusActions(member: EventTarget | null): void {
     if (first === null) focusActions(member)
     else first.focus()
   }, 50)
-}
-
-/** Focuses a member's button, so that the focus and the selection agree. */
-export function focusMember(name: Name): void {
-  for (const button of document.querySelectorAll<HTMLElement>('button[data-member]')) {
-    if (button.dataset.member === name) button.focus()
-  }
 }
 
 /** Returns the member whose button has visible keyboard focus, or null. Focus from a click does not count. */

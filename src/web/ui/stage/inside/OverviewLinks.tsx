@@ -7,7 +7,7 @@ import { measureQuadrants, quadrantBox } from '../../../../renderer/inside/quadr
 import { useSession } from '../../../session/session-context.tsx'
 import { boxStyle } from '../controls/StageHitTargets.tsx'
 import styles from './InsideControls.module.css'
-import { focusMember } from '../controls/use-stage-shortcuts.ts'
+import { focusMember } from '../../kit/focus.ts'
 
 /** The parts of a member in reading order, each with its close-up. The Raft log's is the Logs view. */
 const PARTS: readonly { part: StoragePart; half: CutawayHalf; focus: CloseUp | null }[] = [
