@@ -20,7 +20,10 @@ const countInputs = (page: Page) => page.evaluate(() => window.etcdscope!.record
 
 for (const [row, view] of ['cluster', 'logs', 'wal', 'revisions', 'db'].entries())
   forEachInputDevice(row, ({ press }) => {
-    test(`in the ${view} view, three power buttons lose the quorum, and one restores it`, async ({ page, site }) => {
+    test(`in the ${view} view, three power buttons lose the quorum, and one restores it`, async ({
+      page,
+      site,
+    }) => {
       await page.goto(`${site}${PAUSED}&view=${view}`)
       await expectStatus(page, 'healthy')
       for (const name of ['n1', 'n2', 'n4']) await press(button(page, `Crash ${name}`))
@@ -38,7 +41,9 @@ test('a drawn line shows its sides, partitions on release, and heals on a click'
   await page.mouse.move(from.x, from.y)
   await page.mouse.down()
   await page.mouse.move(to.x, to.y, { steps: 4 })
-  await expect(page.getByText(`The leader, ${leader}, would be on the side that cannot commit.`)).toBeVisible()
+  await expect(
+    page.getByText(`The leader, ${leader}, would be on the side that cannot commit.`),
+  ).toBeVisible()
   await expect(page.getByTestId('stage').getByText('4 members: a majority')).toBeVisible()
   await page.keyboard.press('Escape')
   await page.mouse.up()
@@ -46,7 +51,13 @@ test('a drawn line shows its sides, partitions on release, and heals on a click'
 
   await drawPartition(page, ['n1', 'n2'])
   await expectStatus(page, 'split')
-  expect(await readLastInput(page)).toEqual({ kind: 'partition', groups: [['n3', 'n4', 'n5'], ['n1', 'n2']] })
+  expect(await readLastInput(page)).toEqual({
+    kind: 'partition',
+    groups: [
+      ['n3', 'n4', 'n5'],
+      ['n1', 'n2'],
+    ],
+  })
   await button(page, 'Heal the partition').click()
   await expectStatus(page, 'healthy')
   await button(page, 'Undo').click()
@@ -66,7 +77,10 @@ test.describe('on a phone', () => {
     await cdp.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })
   }
 
-  test('a vertical swipe partitions the playground, but is left to the browser in an embed', async ({ page, site }) => {
+  test('a vertical swipe partitions the playground, but is left to the browser in an embed', async ({
+    page,
+    site,
+  }) => {
     await page.goto(site + PAUSED)
     await waitForLeader(page)
     await swipe(page, await findPartitionLine(page, ['n4', 'n5']))
@@ -93,7 +107,9 @@ forEachInputDevice(0, ({ press }) => {
     await press(button(page, 'Ask for votes'))
     await press(button(page, 'Crash the leader and ask'))
     await expect
-      .poll(() => page.evaluate(() => window.etcdscope!.drawn().marks.find(({ kind }) => kind === 'callout')?.text))
+      .poll(() =>
+        page.evaluate(() => window.etcdscope!.drawn().marks.find(({ kind }) => kind === 'callout')?.text),
+      )
       .toMatch(/No: pre-vote rejected$/)
   })
 })

@@ -36,7 +36,8 @@ export const clientCaptions = {
       case 'ok':
         if (isStreamingRequest(e.what)) return p`${b`${request} ended for ${client}.`} ${e.text}`
         if (!isKeyRequest(e.what)) return p`${b`${request} succeeded.`} The response has reached ${client}.`
-        if (e.what.verb === 'put') return p`${b`${request} succeeded.`} It is saved as revision ${e.revision}.`
+        if (e.what.verb === 'put')
+          return p`${b`${request} succeeded.`} It is saved as revision ${e.revision}.`
         return e.what.verb === 'get'
           ? p`${b`${request} returned ${e.value === null ? 'no key' : codeTextPart(e.value)}.`} ${clientPart(e.client, true)} read revision ${e.what.revision || e.revision}.`
           : p`${b`${request} succeeded.`} The response tells ${client} that the store is at revision ${e.revision}.`
@@ -144,8 +145,7 @@ export const diskCaptions = {
 export const networkCaptions = {
   partitioned: (e) => p`${b`The network is partitioned.`} It separates ${formatPartitionSides(e.groups)}.`,
   healed: () => p`${b`The network is healed.`} No link is cut anymore.`,
-  'link-cut': (e) =>
-    p`${b`The link from ${memberTextPart(e.from)} to ${memberTextPart(e.to)} is cut.`}`,
+  'link-cut': (e) => p`${b`The link from ${memberTextPart(e.from)} to ${memberTextPart(e.to)} is cut.`}`,
   'link-restored': (e) =>
     e.stillPartitioned
       ? p`${b`The link from ${memberTextPart(e.from)} to ${memberTextPart(e.to)} is restored.`} The partition still separates them.`

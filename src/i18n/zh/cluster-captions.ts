@@ -138,8 +138,7 @@ export const diskCaptions = {
 export const networkCaptions = {
   partitioned: (e) => p`${b`发生网络分区。`}${formatPartitionSides(e.groups)}。`,
   healed: () => p`${b`网络已恢复。`}所有链路都通了。`,
-  'link-cut': (e) =>
-    p`${b`从 ${memberTextPart(e.from)} 到 ${memberTextPart(e.to)} 的链路断开了。`}`,
+  'link-cut': (e) => p`${b`从 ${memberTextPart(e.from)} 到 ${memberTextPart(e.to)} 的链路断开了。`}`,
   'link-restored': (e) =>
     e.stillPartitioned
       ? p`${b`从 ${memberTextPart(e.from)} 到 ${memberTextPart(e.to)} 的链路已恢复。`}但它们之间仍隔着网络分区。`

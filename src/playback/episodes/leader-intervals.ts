@@ -54,11 +54,17 @@ export class LeaderIntervalTracker {
       case 'stopped':
       case 'paused':
         if (event.member === this.leader) this.depose(event.at)
-        else if (this.lastResponseAt.delete(event.member) && this.quorumUntil() < event.at) this.close(event.at)
+        else if (this.lastResponseAt.delete(event.member) && this.quorumUntil() < event.at)
+          this.close(event.at)
         return
       case 'link-cut':
       case 'partitioned':
-        if (this.openFrom === null || this.quorum === 1 || (event.kind === 'link-cut' && event.from !== this.leader)) return
+        if (
+          this.openFrom === null ||
+          this.quorum === 1 ||
+          (event.kind === 'link-cut' && event.from !== this.leader)
+        )
+          return
         this.timeoutDueBy = event.at + 2000 * this.config.electionMs
         this.close(event.at)
         return

@@ -36,10 +36,7 @@ export interface PlaybackPacing {
  * changes anything more than 1 s before the simulated time.
  * With `hasHolds`, playback also holds at key events, plays bursts of writes briskly, and slows down for each heartbeat.
  */
-export function buildPlaybackPacing(
-  segments: readonly PacingSegment[],
-  hasHolds = false,
-): PlaybackPacing {
+export function buildPlaybackPacing(segments: readonly PacingSegment[], hasHolds = false): PlaybackPacing {
   return pacingOf(allPieces(segments, hasHolds))
 }
 
@@ -64,10 +61,7 @@ function pacingOf(pieces: readonly SpeedCurvePiece[]): PlaybackPacing {
   }
 }
 
-function allPieces(
-  segments: readonly PacingSegment[],
-  hasHolds: boolean,
-): readonly SpeedCurvePiece[] {
+function allPieces(segments: readonly PacingSegment[], hasHolds: boolean): readonly SpeedCurvePiece[] {
   const pieces: SpeedCurvePiece[] = []
   const ordinals: EpisodeOrdinalsByTraceId = new Map()
   let anchor: number | null = null

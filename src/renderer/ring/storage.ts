@@ -3,7 +3,20 @@ import { easeBackOut, easeCubicInOut, easeCubicOut } from 'd3'
 
 import { termAtIndex, type MemberView } from '../../model/frames/world.ts'
 import { progressIn, type Interval } from '../graphics/animation.ts'
-import { boxAround, boxCenter, boxPath, clamp, lerp, lerpPoint, lineBetween, linePath, nearestPointInBox, ORIGIN, type Box, pointToward } from '../graphics/geometry.ts'
+import {
+  boxAround,
+  boxCenter,
+  boxPath,
+  clamp,
+  lerp,
+  lerpPoint,
+  lineBetween,
+  linePath,
+  nearestPointInBox,
+  ORIGIN,
+  type Box,
+  pointToward,
+} from '../graphics/geometry.ts'
 import {
   shapeMark,
   termFillColor,

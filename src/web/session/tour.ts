@@ -95,7 +95,8 @@ export function selectTourStep({ run: { recording, userActions }, moment }: AppS
     member,
     voters: sets[0].names.length,
   })
-  if (!inputs.some(({ input }) => input.kind === 'client' && input.request.verb === 'put')) return step('write')
+  if (!inputs.some(({ input }) => input.kind === 'client' && input.request.verb === 'put'))
+    return step('write')
   if (!has('crash')) return step('crash')
   if (!has('restart') && down !== undefined) return step('restart', down.name)
   if (!has('partition')) return step('partition')

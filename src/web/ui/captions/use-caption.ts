@@ -20,7 +20,10 @@ export function useCaption(lang: Lang): FrameCaption {
     [session],
   )
   const hidesHints = useHidesHints()
-  const getCaption = useMemo(() => createCaptionGetter(session, lang, hidesHints), [session, lang, hidesHints])
+  const getCaption = useMemo(
+    () => createCaptionGetter(session, lang, hidesHints),
+    [session, lang, hidesHints],
+  )
   return useSyncExternalStore(subscribe, getCaption)
 }
 

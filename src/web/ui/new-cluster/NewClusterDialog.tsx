@@ -2,7 +2,10 @@ import { useId, useState, type ReactNode } from 'react'
 
 import { useT } from '../kit/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
-import { PLAYGROUND_START_POS, createPlaygroundRecording } from '../../../model/recording/default-recordings.ts'
+import {
+  PLAYGROUND_START_POS,
+  createPlaygroundRecording,
+} from '../../../model/recording/default-recordings.ts'
 import { START_POS } from '../../../model/position.ts'
 import {
   settingRange,
