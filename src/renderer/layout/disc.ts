@@ -148,9 +148,3 @@ export function crownBox(radius: number): Box {
   const width = Math.max(16, 0.31 * radius)
   return { x: -width / 2, y: -radius - 2 - 0.66 * width, width, height: 0.66 * width }
 }
-
-/** Returns the radius of a power button, whose center is `x` pixels right of its disc's center, and as far above it. */
-export function measurePowerButton(discRadius: number): { readonly x: number; readonly radius: number } {
-  const radius = clamp(0.3 * discRadius, 8, 16)
-  return { x: (discRadius + 0.3 * radius) * Math.SQRT1_2, radius }
-}

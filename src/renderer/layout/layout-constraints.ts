@@ -1,6 +1,13 @@
 import type { MemberArrangement } from '../../model/frames/layers.ts'
 import type { Name } from '../../model/name.ts'
-import { circleOverlapDepth, distanceToLine, type Box, type Line, type Point } from '../graphics/geometry.ts'
+import {
+  circleOverlapDepth,
+  distanceToLine,
+  type Box,
+  type Line,
+  type Point,
+  clamp,
+} from '../graphics/geometry.ts'
 
 export interface StageSize {
   readonly width: number
@@ -59,7 +66,7 @@ export function spaceAboveMember(k: number): number {
   return 90 * k + 6
 }
 
-/** Returns the space in pixels needed below a member's center, for its disc and release badge. */
+/** Returns the space in pixels needed below a member's center, for its disc and its halo or tag. */
 export function spaceBelowMember(k: number): number {
   return 78 * k + 8
 }
@@ -88,4 +95,10 @@ const TOP_BAR_REACH = 80
 /** Returns the y at which the tabs and the status end, or 0 if the stage has none. */
 export function measureTopBar(reserved: readonly Box[]): number {
   return Math.max(0, ...reserved.filter(({ y }) => y < TOP_BAR_REACH).map(({ y, height }) => y + height))
+}
+
+/** Returns the radius of a power button, whose center is `x` pixels right of its disc's center, and as far above it. */
+export function measurePowerButton(discRadius: number): { readonly x: number; readonly radius: number } {
+  const radius = clamp(0.3 * discRadius, 8, 16)
+  return { x: (discRadius + 0.3 * radius) * Math.SQRT1_2, radius }
 }

@@ -74,8 +74,8 @@ const markOf = ({ marks }: Picture, id: string): Mark | undefined => marks.find(
 
 test('a write travels along its column, and the bracket closes before the followers’ commit bars advance', () => {
   const at = play([put('bread')], ({ kind }) => kind === 'committed')
-  const copies = [-2400, -2200, -2000, -1800].flatMap((ms) => at(ms).find(/^token bread=1/) ?? [])
-  const [before, after] = [at(-400), at(1000)]
+  const copies = [-1800, -1650, -1500, -1350].flatMap((ms) => at(ms).find(/^token bread=1/) ?? [])
+  const [before, after] = [at(-400), at(700)]
   const cell = after.find(/^entry \d+ bread=1/, 'n2')!
   expect(
     copies.filter(({ box }) => Math.abs(boxCenter(box).x - boxCenter(cell.box).x) < 1).length,
@@ -232,9 +232,9 @@ test('after a rejected append, the probe steps left to the column in which the n
     [...STRAND, 'etcdctl put pet owl', 'transfer n5', 'wait 300ms', 'heal'],
     ({ kind }) => kind === 'append-rejected',
   )
-  const [held, stepped] = [at(1000), at(3000)]
+  const [held, stepped] = [at(700), at(2100)]
   const probe = markOf(stepped, 'retry:probe')
-  const retried = [6000, 7000, 8000, 9000].flatMap((ms) =>
+  const retried = Array.from({ length: 20 }, (_, i) => 2600 + 250 * i).flatMap((ms) =>
     at(ms).marks.filter(({ id }) => id.endsWith(':probe:text')),
   )
   const column = stepped.find(/^entry \d+ no-op/, 'n2')!.box
@@ -258,7 +258,7 @@ test('a snapshot carries the leader’s keys to a row that ends before the leade
     snapshotCount: 10,
     snapshotCatchUpEntries: 3,
   })
-  const [early, late] = [at(-2500), at(-1200)]
+  const [early, late] = [at(-1400), at(-650)]
   expect(late.find(/^message snapshot/)!.box.y).toBeGreaterThan(early.find(/^message snapshot/)!.box.y)
   expect(
     late.marks.some(

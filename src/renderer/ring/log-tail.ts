@@ -115,7 +115,9 @@ function rowsOf(
       isFaint: item.unconfirmed && !has('value'),
     }))
   const commit =
-    context.emphasis.arrangement === undefined ? member.commit : lessonCommitIndex(member, context.world)
+    context.emphasis.arrangement === undefined && member.status !== 'down'
+      ? member.commit
+      : trueCommitIndex(member, context.world)
   const progressIn = (all: readonly EntryTransition[], index: number): number =>
     all.findLast((range) => range.first <= index && index <= range.last)?.progress ?? 1
   const arriving = motion.appends.filter(({ isCrowded }) => isCrowded !== true)
@@ -152,8 +154,11 @@ function rowsOf(
   ]
 }
 
-/** In a lesson, an entry counts as committed on every member that has it on disk, even if that member does not know yet. */
-function lessonCommitIndex(member: MemberView, { cluster: { committed } }: World): number {
+/**
+ * Returns how much of a member's disk is committed, whether or not the member knows. Lessons show this. So does a member
+ * that is down, whose own commit index may move back at the crash, which would look like lost data.
+ */
+function trueCommitIndex(member: MemberView, { cluster: { committed } }: World): number {
   const log = { runs: committed.runs, firstIndex: 1, last: { index: committed.last, term: 0 } }
   let commit = Math.min(committed.last, member.durable)
   while (commit > member.commit && termAtIndex(member, commit) !== termAtIndex(log, commit)) commit--

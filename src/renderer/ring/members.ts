@@ -4,7 +4,8 @@ import { progressIn, type Interval } from '../graphics/animation.ts'
 import type { Name } from '../../model/name.ts'
 import { isLeaderCutOff, countEntriesBehind, isLeftBehind } from '../../model/frames/reachability.ts'
 import { isRemovedMember, type MemberView } from '../../model/frames/world.ts'
-import { crownBox, TAIL_FADE_OUT, type DiscMetrics, measurePowerButton } from '../layout/disc.ts'
+import { measurePowerButton } from '../layout/layout-constraints.ts'
+import { crownBox, TAIL_FADE_OUT, type DiscMetrics } from '../layout/disc.ts'
 import type { DrawContext, DrawPass, MemberMotion, Motion } from '../shared/draw-context.ts'
 import { boxAround, boxCenter, boxPath, circlePath, clamp, lerp, ORIGIN } from '../graphics/geometry.ts'
 import { logTailMarks } from './log-tail.ts'
@@ -18,7 +19,7 @@ import {
   type Pose,
   termFillColor,
 } from '../graphics/mark.ts'
-import { estimateTextWidth, truncateText } from '../graphics/text-width.ts'
+import { estimateTextWidth, truncateText, BASELINE_EMS } from '../graphics/text-width.ts'
 import { timerMarks } from './timers.ts'
 import { currentCutawayBox } from '../layout/cutaway.ts'
 import { DASH, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
@@ -140,7 +141,7 @@ function drawMember(member: MemberView, pose: Pose, context: DrawContext): Membe
   const over = [
     ...transformMarks(body, { ...ORIGIN, opacity }),
     ...(has('crown') ? crownMarks(id, leads, hue, motion, disc) : []),
-    ...(hasFailed ? crashMarks(id, easeBackOut(motion.stopping ?? 1), disc) : []),
+    ...(hasFailed ? crashMarks(id, has('name') ? name : '', easeBackOut(motion.stopping ?? 1), disc) : []),
     ...(motion.ripple === undefined ? [] : [rippleMark(id, motion.ripple, hue, disc)]),
     ...flagMarks(member, hue, context),
     ...powerButtonMarks(member, context),
@@ -192,14 +193,27 @@ function faceMarks(member: MemberView, failure: number, { disc, has, motion }: D
   return marks
 }
 
-/** Draws the cross on the rim of a member that is down, opposite its power button. */
-function crashMarks(id: string, scale: number, { radius }: DiscMetrics): readonly Mark[] {
-  const button = measurePowerButton(radius)
+/** Draws the cross of a member that is down: before its name, or on the rim of a disc that has no room there. */
+function crashMarks(
+  id: string,
+  name: string,
+  scale: number,
+  { radius, name: label }: DiscMetrics,
+): readonly Mark[] {
+  const beside = {
+    x: -estimateTextWidth(name, label.size, WEIGHT.bold) / 2 - 0.7 * label.size,
+    y: label.y - BASELINE_EMS * label.size,
+  }
+  const fits = name !== '' && Math.hypot(beside.x, beside.y) + 0.6 * label.size < radius
+  const rim = -measurePowerButton(radius).x
   const marks = [
-    shapeMark(`${id}:down`, circlePath(10), { fill: 'bad', stroke: 'bg0', width: STROKE.regular }),
-    shapeMark(`${id}:down:cross`, CROSS, { stroke: 'on-term', width: STROKE.strong, round: true }),
+    shapeMark(`${id}:down:halo`, CROSS, { stroke: 'bad-fill', width: 5, round: true }),
+    shapeMark(`${id}:down`, CROSS, { stroke: 'bad', width: STROKE.strong, round: true }),
   ]
-  return transformMarks(marks, { x: -button.x, y: -button.x, scale: (scale * button.radius) / 10.5 })
+  return transformMarks(marks, {
+    ...(fits ? beside : { x: rim, y: rim }),
+    scale: (scale * Math.max(14, label.size)) / 13,
+  })
 }
 
 /** Fades out a disc's contents as the Logs view opens. Its rows now stand for the entries, so these give up their IDs. */
@@ -266,10 +280,11 @@ function findOpenVote({ vote, term }: MemberView, { world, emphasis }: DrawConte
   return isOpen && emphasis.parts.includes('votes') ? vote : null
 }
 
-function ghostMarks(name: string, { disc, t, motion }: DrawContext): readonly Mark[] {
+function ghostMarks(name: string, { disc, t, events }: DrawContext): readonly Mark[] {
   const id = `member:${name}`
   const box = boxAround(ORIGIN, 2 * disc.radius, 2 * disc.radius)
-  const isRefused = motion.callout?.ghost === name
+  const latest = events.findLast((event) => 'what' in event && event.what.verb === 'member-add')
+  const isRefused = latest?.kind === 'member-change-rejected' || latest?.kind === 'client-done'
   const [status, ink] = isRefused ? ([t('notAdded'), 'bad'] as const) : ([t('joining'), 'i3'] as const)
   const item = { kind: 'member', member: name, text: `${name} ${status}`, box } as const
   const labels = labelMarks(id, name, [status], false, disc, ink)

@@ -41,6 +41,8 @@ export function describeMessage(flight: Flight, context: DrawContext): MessageSt
   const [from, to] = [flight.from, flight.to].map((end) => world.members.find(({ name }) => name === end))
   const showsAll = has('message')
   const ifAll = (style: MessageStyle): MessageStyle | null => (showsAll ? style : null)
+  /** Whether a vote request will be decided by the last term, and not by the length of the log. */
+  const isOlder = flight.logTerm < (to?.last.term ?? 0)
   const showsVotes = has('votes') || has('ballot')
   if (!showsAll && (to?.status === 'down' || (from?.status === 'down' && has('value')))) return null
   switch (type) {
@@ -126,7 +128,7 @@ export function describeMessage(flight: Flight, context: DrawContext): MessageSt
         // In free play, the end of its log is news only if the candidate is behind.
         ...(!isAboutTimers(context) &&
           (!context.isFreePlay || index < world.cluster.committed.last) && {
-            note: t('logEndsAt', { index }),
+            note: isOlder ? t('logEndsIn', { term: flight.logTerm }) : t('logEndsAt', { index }),
           }),
         isColored: true,
       }

@@ -51,7 +51,6 @@ const LANDING_FADE_OUT: Interval = { from: 0.75, to: 1 }
 
 const LAUNCH_OPACITY = 0.1
 const BACKGROUND_OPACITY = 0.25
-const BYSTANDER_OPACITY = 0.2
 
 /** Playback milliseconds in which a message leaves its sender. */
 const LAUNCH_MS = 260
@@ -112,11 +111,7 @@ export const messagesLayer: DrawPass = (context, below) => {
     const isBackground =
       isBesidePicked(flight, context) ||
       background?.requests.some(({ request }) => request === flight.request) === true
-    const opacity = isBackground
-      ? BACKGROUND_OPACITY
-      : isBystander
-        ? lerp(1, BYSTANDER_OPACITY, callout?.presence ?? 0)
-        : 1
+    const opacity = isBackground ? BACKGROUND_OPACITY : isBystander ? 1 - (callout?.presence ?? 0) : 1
     const drawnAs = isBackground ? ({ shape: 'dot', isResponse: false } as const) : style
     return transformMarks(messageMarks(flight, drawnAs, context), { x: 0, y: 0, opacity })
   })

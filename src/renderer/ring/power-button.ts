@@ -1,7 +1,7 @@
 import { isRemovedMember, type MemberView } from '../../model/frames/world.ts'
 import { circlePath, type Point } from '../graphics/geometry.ts'
 import { shapeMark, transformMarks, type Mark } from '../graphics/mark.ts'
-import { measurePowerButton } from '../layout/disc.ts'
+import { measurePowerButton } from '../layout/layout-constraints.ts'
 import type { DrawContext } from '../shared/draw-context.ts'
 import { titleBox, type Cutaway } from '../layout/cutaway.ts'
 

@@ -38,7 +38,9 @@ export function voteCallout(
         ? numbers([candidate, member], [t('term'), event.term, event.ownTerm])
         : reason === 'already-voted'
           ? fact(t('votedIn', { term: event.ownTerm }), event.votedFor ?? '')
-          : fact(t('currentLeader'), leader)
+          : leader === member
+            ? fact(t('iAmLeader'), '')
+            : fact(t('currentLeader'), leader)
     return { ...about, title: t('canVote', { candidate }), blocks: [why] }
   }
   const termRow = [t('lastTerm'), theirs.term, own.term] as const

@@ -6,7 +6,7 @@ import type { PlanGoal } from '../../model/steps/plan.ts'
 import { isLogBehind } from '../../model/events/elections.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import { findTeam } from './raft-moves.ts'
-import { awaitEvent, listEvents, type PlanResult, type Rehearsal } from './rehearsal.ts'
+import { listEvents, type PlanResult, type Rehearsal } from './rehearsal.ts'
 import { revivalOf } from './repair.ts'
 import { createSideChange } from '../../model/input/side-change.ts'
 
@@ -87,7 +87,7 @@ function listVotersAhead({ sim, voters }: Rehearsal, member: Name): readonly Nam
     .map(({ name }) => name)
 }
 
-/** Returns the first plan in which only the rejected campaign happens, or else the first with any rejection, or null. */
+/** Returns the first plan in which no other member campaigns, or else the first with any rejection, or null. */
 function findRejection(from: Rehearsal, member: Name, crashed: Name | null): Rehearsal | null {
   let fallback: Rehearsal | null = null
   for (const tactic of TACTICS) {
@@ -95,7 +95,8 @@ function findRejection(from: Rehearsal, member: Name, crashed: Name | null): Reh
     if (!tryCampaign(rehearsal, member, crashed, tactic)) continue
     const after = rehearsal.clone()
     after.wait(after.heartbeatMicros / 2)
-    if (listEvents(after, 'campaign', from.sim.trace.length).length === 1) return rehearsal
+    const campaigns = listEvents(after, 'campaign', from.sim.trace.length)
+    if (campaigns.every((one) => one.member === member)) return rehearsal
     fallback ??= rehearsal
   }
   return fallback
@@ -127,16 +128,19 @@ function tryCampaign(
   const repairs = bringBack(rehearsal, member)
   if (!isLate) awaitLeases()
   rehearsal.wait(heartbeatMicros / 10)
-  rehearsal.play([0, WAIT_MS], rehearsal.now - 1)
 
-  for (let i = 0; i < CAMPAIGNS && rehearsal.act({ kind: 'campaign', member }); i++) {
-    const vote = awaitEvent(
-      rehearsal,
-      'vote',
+  for (let i = 0; i < CAMPAIGNS; i++) {
+    const { now: startedAt } = rehearsal
+    if (!rehearsal.act({ kind: 'campaign', member })) break
+    const outcome = rehearsal.waitForEvent(
+      (event) =>
+        (event.kind === 'vote' && event.candidate === member && event.reason === 'stale-log') ||
+        // It has learned of a later term, and must ask again before the others time out.
+        (event.kind === 'role' && event.member === member && event.to === 'follower'),
       electionMicros / 4,
-      ({ candidate, reason }) => candidate === member && reason === 'stale-log',
     )
-    if (vote === null) continue
+    if (outcome?.kind !== 'vote') continue
+    rehearsal.play([0, WAIT_MS], startedAt - 1)
     rehearsal.play(REQUEST_MS)
     rehearsal.endStep({ kind: 'ask-for-votes', member, crashed, delaysOthers, ...repairs })
     return true

@@ -30,7 +30,7 @@ interface CaptionLink {
 export function CaptionLinks({ event, room }: { readonly event: TraceEvent | null; readonly room: number }) {
   const follow = useFollowLink(event)
   const isEntrySelected = useApp(({ view }) => view.selection?.kind === 'entry')
-  const links = [useRepairLink(), useReplayLink(event), useBytesLink(event ?? undefined)]
+  const links = [...useRepairLinks(), useReplayLink(event), useBytesLink(event ?? undefined)]
   return (isEntrySelected ? [follow, ...links] : [...links, follow])
     .filter((link) => link !== null)
     .slice(0, room)
@@ -41,8 +41,8 @@ export function CaptionLinks({ event, room }: { readonly event: TraceEvent | nul
     ))
 }
 
-/** Offers a step toward a lost quorum, or to remove the member because of which etcd has refused a new one. */
-function useRepairLink(): CaptionLink | null {
+/** Offers a step toward a lost quorum, or to restart or remove the member because of which etcd has refused a new one. */
+function useRepairLinks(): readonly CaptionLink[] {
   const t = useT()
   const session = useSession()
   const [hasActions, hidesHints] = [useHasActionBar(), useHidesHints()]
@@ -54,22 +54,27 @@ function useRepairLink(): CaptionLink | null {
       playAction(session, act)
     },
   })
-  if (!hasActions || hidesHints || world === null) return null
+  if (!hasActions || hidesHints || world === null) return []
   if (blocking !== null)
-    return link(t('actions.removeMember', { name: blocking }), blocking, () => session.removeMember(blocking))
+    return [
+      link(t('why.bringBack', { name: blocking }), blocking, () =>
+        session.act({ kind: 'restart', member: blocking }),
+      ),
+      link(t('actions.removeMember', { name: blocking }), blocking, () => session.removeMember(blocking)),
+    ]
   const { status, sets } = summarizeCluster(world)
-  if (status !== 'no-quorum') return null
+  if (status !== 'no-quorum') return []
   if (sets.every(({ up, quorum }) => up.length >= quorum))
     return isNetworkFaulty(world)
-      ? link(t('why.reconnect'), world.cluster.leader, () => session.act({ kind: 'heal' }))
-      : null
+      ? [link(t('why.reconnect'), world.cluster.leader, () => session.act({ kind: 'heal' }))]
+      : []
   const stopped = world.members.findLast(
     ({ name, status }) => status !== 'running' && sets.some(({ names }) => names.includes(name)),
   )
-  if (stopped === undefined) return null
+  if (stopped === undefined) return []
   const input: Input =
     stopped.status === 'paused' ? { kind: 'resume', member: stopped.name } : createPowerInput(stopped)
-  return link(t('why.bringBack', stopped), stopped.name, () => session.act(input))
+  return [link(t('why.bringBack', stopped), stopped.name, () => session.act(input))]
 }
 
 function selectBlockingMember({ moment, route }: AppState): Name | null {

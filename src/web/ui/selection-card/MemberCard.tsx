@@ -111,11 +111,11 @@ function Actions({ member, world }: { readonly member: MemberView; readonly worl
   })
   return (
     <>
-      <div className={styles.row}>{listRoleActions(member, world, t, mode).map(renderButton)}</div>
       <div className={styles.row}>
         {faults.map(renderButton)}
         {member.status === 'running' && <Button onClick={openForm}>{t('stage.write')}</Button>}
       </div>
+      <div className={styles.row}>{listRoleActions(member, world, t, mode).map(renderButton)}</div>
       {faults.length > 0 && links.length > 0 && (
         <div className={styles.row}>
           <span aria-hidden>{t('stage.cutLinkTo')}</span>

@@ -4,8 +4,7 @@ import { boxAround, inflateBox, type Box, overlaps } from '../../../../renderer/
 import type { DrawnItem } from '../../../../renderer/graphics/mark.ts'
 import { FONT_SIZE, WEIGHT } from '../../../../renderer/graphics/measures.ts'
 import { estimateTextWidth } from '../../../../renderer/graphics/text-width.ts'
-import { measurePowerButton } from '../../../../renderer/layout/disc.ts'
-import { DISC_RADIUS } from '../../../../renderer/layout/layout-constraints.ts'
+import { DISC_RADIUS, measurePowerButton } from '../../../../renderer/layout/layout-constraints.ts'
 import type { StageLayout } from '../../../../renderer/layout/layout.ts'
 import { outerRimPoint } from '../../../../renderer/layout/place-box.ts'
 import { placeBoxCached } from '../../../../renderer/shared/placement.ts'
@@ -75,12 +74,12 @@ function placeButtons(
 ): ReadonlyMap<Name, Box> {
   const { logs, positions, k } = layout
   const power = measurePowerButton(DISC_RADIUS * k)
-  // The badges on a member's rim, and its tag.
+  // The badges on a member's rim. A lifted file passes, so the button does not move for it.
   const rims = [...positions.values()].map(({ x, y }) =>
     boxAround({ x, y: y - power.x }, 2 * (power.x + power.radius), 2 * power.radius),
   )
   const tags = items.flatMap(({ id, kind, box }) =>
-    id.endsWith(':flag') || kind === 'partition' ? inflateBox(box, 2) : [],
+    id !== 'lift' && ['annotation', 'partition', 'client'].includes(kind) ? inflateBox(box, 2) : [],
   )
   const placed = new Map<Name, Box>()
   for (const name of names) {
