@@ -49,6 +49,7 @@ export const clientCaptions = {
         return p`${b`${request} failed.`} ${clientPart(e.client, true)} could not reach any member.`
       case 'error':
         if (e.text === INTERRUPTED_ERROR_TEXT) return null
+        if (e.client === USER_CLIENT_NAME) return p`${b`${request} failed.`} ${e.text}`
         return p`${b`${request} failed for ${client}.`} ${e.text}`
     }
   },

@@ -57,7 +57,7 @@ export const picture = {
   entryNumber: (p: { index: number }) => `entry ${p.index}`,
   count: (p: { n: number; of: number }) => `${p.n} of ${p.of}`,
   majority: 'majority',
-  clickToHeal: 'Click to heal',
+  heal: 'Heal',
   sideMajority: (p: SideCount) => `${formatSide(p)}: a majority`,
   sideMinority: (p: SideCount) => `${formatSide(p)}: no majority`,
   sideMajorityBrief: (p: SideCount) => `${p.n}: majority`,

@@ -299,7 +299,7 @@ export const tour = {
   'partition fact': (_: TourFacts) => 'Networks fail too.',
   'partition task': (_: TourFacts) => 'Drag a line between the members, or press “Partition”.',
   'heal fact': (_: TourFacts) => 'Only the side with a majority can commit writes.',
-  'heal task': (_: TourFacts) => 'Click the red line to heal the network.',
+  'heal task': (_: TourFacts) => 'Press “Heal” on the red line to reconnect the sides.',
   'end fact': (_: TourFacts) => 'Now the cluster is yours.',
   'end task': (_: TourFacts) =>
     'Open the WAL tab to find your ★ write on disk, or crash a majority and see what happens.',

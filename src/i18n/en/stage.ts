@@ -190,6 +190,7 @@ export const why = {
   invite: ' Try to break the cluster.',
   gestures: (p: { canSlash: boolean }) =>
     `Press a power button to crash a member${p.canSlash ? ', or draw a line to split the network' : ''}.`,
+  bringBackAndRetry: (p: { name: string }) => `Bring ${p.name} back and retry`,
   bringBack: (p: { name: string }) => `Bring ${p.name} back`,
   reconnect: 'Reconnect the members',
   'replay.logs': 'Compare the logs',

@@ -42,7 +42,7 @@ export const picture: Catalog<'picture'> = {
   entryNumber: (p) => `条目 ${p.index}`,
   count: (p) => `${p.of} 台中的 ${p.n} 台`,
   majority: '过半',
-  clickToHeal: '点击恢复',
+  heal: '恢复网络',
   sideMajority: (p) => `${p.n} 个${p.isAll ? '成员' : '在运行'}：过半`,
   sideMinority: (p) => `${p.n} 个${p.isAll ? '成员' : '在运行'}：未过半`,
   sideMajorityBrief: (p) => `${p.n} 个：过半`,

@@ -9,7 +9,13 @@ export type StorageAction = 'write-ten' | 'lease' | 'fill-page' | 'torn-write'
 
 /** A user action that takes several timed inputs, which the worker plans on a copy of the simulation. */
 export type PlanGoal =
-  | { readonly kind: 'add-member'; readonly learner: boolean; readonly start: boolean }
+  /** `restarts` is a member to bring back first. */
+  | {
+      readonly kind: 'add-member'
+      readonly learner: boolean
+      readonly start: boolean
+      readonly restarts?: Name
+    }
   | { readonly kind: 'remove-member'; readonly member: Name; readonly replace?: boolean }
   | { readonly kind: 'storage'; readonly action: StorageAction; readonly member: Name }
   /** Has a member that is behind campaign, so that the others reject it. */

@@ -276,7 +276,10 @@ function flagMarks(member: MemberView, hue: ColorToken, context: DrawContext): r
 /** Returns the candidate or leader of a member's own term that it has voted for, or null. */
 function findOpenVote({ vote, term }: MemberView, { world, emphasis }: DrawContext): Name | null {
   const chosen = world.members.find(({ name }) => name === vote)
-  const isOpen = chosen?.status === 'running' && chosen.term === term && chosen.role !== 'follower'
+  const isOpen =
+    chosen?.status === 'running' &&
+    chosen.term === term &&
+    (chosen.role === 'candidate' || (chosen.role === 'leader' && emphasis.mode !== 'plain'))
   return isOpen && emphasis.parts.includes('votes') ? vote : null
 }
 

@@ -129,7 +129,7 @@ function braceMarks({
 
 /** Returns the label of a partition's line, which offers to heal it only where a click would. */
 export function formatPartitionLabel({ t, powerButtons, has }: DrawContext): string {
-  return t(powerButtons !== undefined && has('menu') ? 'clickToHeal' : 'partition')
+  return t(powerButtons !== undefined && has('menu') ? 'heal' : 'partition')
 }
 
 /** Labels a partition's line with the way to heal it, and each side with its size. */
@@ -197,6 +197,7 @@ function sideLabelMarks(
   const size = isNarrowStage(context) ? FONT_SIZE.tiny : FONT_SIZE.label
   const middle = centroid([...layout.positions.values()])
   const boxes = [...taken]
+  const lines = context.slash == null ? layout.partitionLines : [context.slash.line]
   return sides.flatMap((side, i) => {
     const voters = world.members.filter(({ name, isVoter }) => isVoter && side.includes(name))
     const n = voters.filter(({ status }) => status === 'running').length
@@ -207,7 +208,8 @@ function sideLabelMarks(
     const near = pointToward(center, middle, -2 * DISC_RADIUS * layout.k)
     const width = Math.ceil(estimateTextWidth(text, size, WEIGHT.bold) + 1.6 * size)
     const { box, isFree } = placeBoxCached(layout, { width, height: 2 * size, near, taken: [...boxes] })
-    if (!isFree || n === 0) return []
+    const isAcross = lines.some((line) => isRightOf(line, boxCenter(box)) !== isRightOf(line, center))
+    if (!isFree || n === 0 || (lines.length === 1 && isAcross)) return []
     boxes.push(box)
     const fill = side === majority ? termLineColor(world.cluster.term) : 'bad'
     return pillMarks(

@@ -22,10 +22,15 @@ const WAIT_MS = 3000
 /** Plans `member add`, followed by the new member's start if etcd accepts it and `start` is set. */
 export function planAddMember(
   from: Rehearsal,
-  { learner, start }: Extract<PlanGoal, { readonly kind: 'add-member' }>,
+  { learner, start, restarts }: Extract<PlanGoal, { readonly kind: 'add-member' }>,
 ): PlanResult {
   awaitMemberChanges(from)
   if (from.members.length >= MAX_PLAYGROUND_MEMBERS) return err({ why: 'member-limit' })
+  if (restarts !== undefined && from.act({ kind: 'restart', member: restarts })) {
+    from.wait(3 * from.heartbeatMicros)
+    from.play([0, IDLE_MS])
+    from.endStep(null)
+  }
   const name = nextMemberName(from.sim.members.map((member) => member.name))
   const taken = from.sim.members.flatMap(
     ({ server }) => server?.membership.members.flatMap(({ peerURLs }) => peerURLs) ?? [],

@@ -63,6 +63,12 @@ describe('adding and removing members', () => {
     expect(countRunning(player)).toBe(3)
   })
 
+  it('one action restarts the member that is in the way, and adds the new one', () => {
+    const crashed = open(defaultClusterConfig(3), [{ kind: 'crash', member: 'n1' }])
+    const { player } = perform(crashed, { kind: 'add-member', learner: false, start: true, restarts: 'n1' })
+    expect(countRunning(player)).toBe(4)
+  })
+
   it('one action replaces a dead member, which is removed first', () => {
     const crashed = open(undefined, [{ kind: 'crash', member: 'n1' }])
     const { inputs, player } = perform(crashed, { kind: 'remove-member', member: 'n1', replace: true })

@@ -22,9 +22,14 @@ import type { AppState } from '../store/app-state.ts'
 export interface PlannedActionMethods {
   /**
    * Sends `member add` and, unless `start` is false, starts the new member once etcd accepts it. If etcd would refuse
-   * only because of an election or connections younger than 5 s, fast-forwards past that first.
+   * only because of an election or connections younger than 5 s, fast-forwards past that first. `restarts` is a member to bring
+   * back before all that.
    */
-  addMember(options?: { readonly learner?: boolean; readonly start?: boolean }): Promise<void>
+  addMember(options?: {
+    readonly learner?: boolean
+    readonly start?: boolean
+    readonly restarts?: Name
+  }): Promise<void>
   /** Sends `member remove` for a running or dead member, and with `replace` adds a new one. Waits like `addMember`. */
   removeMember(member: Name, options?: { readonly replace?: boolean }): Promise<void>
   /**
@@ -131,7 +136,7 @@ export function createPlannedActionMethods(
   }
 
   return {
-    addMember: ({ learner = false, start = true } = {}) => act({ kind: 'add-member', learner, start }),
+    addMember: (options) => act({ kind: 'add-member', learner: false, start: true, ...options }),
     removeMember: (member, options) => act({ kind: 'remove-member', member, ...options }),
     askForVotes: (member, { crashesLeader = false } = {}) =>
       act({ kind: 'ask-for-votes', member, crashesLeader }),

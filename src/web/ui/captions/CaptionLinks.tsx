@@ -57,9 +57,13 @@ function useRepairLinks(): readonly CaptionLink[] {
   if (!hasActions || hidesHints || world === null) return []
   if (blocking !== null)
     return [
-      link(t('why.bringBack', { name: blocking }), blocking, () =>
-        session.act({ kind: 'restart', member: blocking }),
-      ),
+      ...(session.isLive
+        ? []
+        : [
+            link(t('why.bringBackAndRetry', { name: blocking }), blocking, () =>
+              session.addMember({ restarts: blocking }),
+            ),
+          ]),
       link(t('actions.removeMember', { name: blocking }), blocking, () => session.removeMember(blocking)),
     ]
   const { status, sets } = summarizeCluster(world)

@@ -1,12 +1,18 @@
 import { isLeftBehind } from '../../../../model/frames/reachability.ts'
 import type { Name } from '../../../../model/name.ts'
-import { boxAround, inflateBox, type Box, overlaps } from '../../../../renderer/graphics/geometry.ts'
+import {
+  boxAround,
+  inflateBox,
+  type Box,
+  overlaps,
+  clampBoxToStage,
+} from '../../../../renderer/graphics/geometry.ts'
 import type { DrawnItem } from '../../../../renderer/graphics/mark.ts'
-import { FONT_SIZE, WEIGHT } from '../../../../renderer/graphics/measures.ts'
+import { FONT_SIZE, WEIGHT, NARROW_STAGE_WIDTH } from '../../../../renderer/graphics/measures.ts'
 import { estimateTextWidth } from '../../../../renderer/graphics/text-width.ts'
 import { DISC_RADIUS, measurePowerButton } from '../../../../renderer/layout/layout-constraints.ts'
 import type { StageLayout } from '../../../../renderer/layout/layout.ts'
-import { outerRimPoint } from '../../../../renderer/layout/place-box.ts'
+import { outerRimPoint, isBoxFree } from '../../../../renderer/layout/place-box.ts'
 import { placeBoxCached } from '../../../../renderer/shared/placement.ts'
 import { useApp, useIsLive, useSession, useStepSelector } from '../../../session/session-context.tsx'
 import controls from '../../kit/controls.module.css'
@@ -17,8 +23,11 @@ import { useHidesHints } from '../../shared/session-hooks.ts'
 import styles from '../Stage.module.css'
 import { boxStyle } from './StageHitTargets.tsx'
 import { passFocusToMember } from '../../kit/focus.ts'
+import { summarizeCluster } from '../../../../model/frames/cluster-status.ts'
 
 const TALLY_HEIGHT = 48
+/** How far a member's tag reaches below its disc, in pixels. */
+const TAG_ROOM = 11
 const BRACKET_ROOM = 56
 
 /**
@@ -43,9 +52,14 @@ export function AskForVotesButtons({
   const isBusy = useApp(
     ({ view }) => view.slash !== null || view.selection?.kind === 'member' || view.inside !== null,
   )
+  const isElecting = useApp(
+    ({ moment }) => moment !== null && summarizeCluster(moment.world).status === 'electing',
+  )
   const height = useMediaQuery('(pointer: coarse)') ? 44 : 34
   const [hidesHints, isLive] = [useHidesHints(), useIsLive()]
-  if (hidesHints || isLive || isPlayingSteps || isBusy) return null
+  // Nothing may cover a verdict, or the votes on their way.
+  const isDeciding = items.some(({ kind }) => kind === 'callout')
+  if (hidesHints || isLive || isPlayingSteps || isBusy || isDeciding || isElecting) return null
   const label = t('askForVotes')
   const size = { width: Math.ceil(estimateTextWidth(label, FONT_SIZE.body, WEIGHT.bold)) + 22, height }
   return [...placeButtons(names, size, layout, items)].map(([name, box]) => (
@@ -94,6 +108,15 @@ function placeButtons(
         !items.some(({ kind, box }) => (kind === 'quorum' || kind === 'client') && overlaps(box, beside))
       if (height <= rowPitch) placed.set(name, isFree ? beside : { ...beside, x: cells.x })
       continue
+    }
+    if (layout.size.width < NARROW_STAGE_WIDTH) {
+      // A narrow ring has room for one button, and only a fixed place under its tag shows whose it is.
+      const under = { x: center.x - width / 2, y: center.y + DISC_RADIUS * k + TAG_ROOM, width, height }
+      const box = [0, -0.3, 0.3]
+        .map((shift) => clampBoxToStage({ ...under, x: under.x + shift * width }, layout.size))
+        .find((one) => isBoxFree(layout, one, []))
+      if (box !== undefined) return placed.set(name, box)
+      if (name !== names.at(-1)) continue
     }
     const near = outerRimPoint(layout, name)
     // The tally of its votes will appear there.
