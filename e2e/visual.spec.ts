@@ -163,7 +163,7 @@ test('the visual checks detect a covered entry, an unlisted one and an off-scree
   await expect.poll(() => findVisualProblems(page, false)).toEqual([])
   await page.evaluate(() => {
     document.querySelector('[data-row=n1][data-index="13"]')!.remove()
-    document.querySelector<HTMLElement>('main [role=tablist]')!.style.translate = '160px 90px'
+    document.querySelector<HTMLElement>('main [role=tablist]')!.style.translate = '0 170px'
   })
   await page.addStyleTag({
     content: '[data-radix-popper-content-wrapper] { transform: translateX(-40px) !important }',

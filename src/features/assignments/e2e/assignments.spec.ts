@@ -210,13 +210,13 @@ test('by keyboard: an assignment is created, survives a reload, is solved in a f
   await expect(button(student, 'Begin')).toBeFocused()
   await student.keyboard.press('Enter')
   await expect(student.getByRole('button', { name: /^n1, / }).first()).toBeFocused()
-  // Simulate a slow network, on which the action row's chunk loads late.
-  const release = await holdHttpRequests(student, /SelectionToolbar/)
+  // Simulate a slow network, on which the member's card loads late.
+  const release = await holdHttpRequests(student, /MemberCard/)
   await student.keyboard.press('Enter')
   await expect(student.getByRole('button', { name: /^n1, / }).first()).toHaveAttribute('aria-pressed', 'true')
   release()
-  await expect(button(student, 'Restart')).toBeFocused()
-  await actAndSkip(student, () => student.keyboard.press('Enter'), 3)
+  await expect(student.locator('[data-actions] button').first()).toBeFocused()
+  await actAndSkip(student, () => student.keyboard.press('k'), 3)
   await expect(student.getByLabel('Your name')).toBeFocused({ timeout: 60_000 })
   await expect(student.getByRole('columnheader')).toHaveText(['you', 'author'])
   await student.keyboard.type('Ada Müller')

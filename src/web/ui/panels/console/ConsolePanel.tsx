@@ -125,7 +125,7 @@ function EmptyConsole({ type, locked }: { readonly type: (text: string) => void;
       <p className={styles.suggestions}>
         {t('tryThis')}{' '}
         {SUGGESTED_COMMANDS.map((line) => (
-          <button key={line} type="button" className={styles.choice} onClick={() => type(line)}>
+          <button key={line} type="button" lang="en" className={styles.choice} onClick={() => type(line)}>
             {line}
           </button>
         ))}

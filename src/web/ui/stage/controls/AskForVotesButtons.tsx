@@ -93,7 +93,7 @@ function placeButtons(
     boxAround({ x, y: y - power.x }, 2 * (power.x + power.radius), 2 * power.radius),
   )
   const tags = items.flatMap(({ id, kind, box }) =>
-    id !== 'lift' && ['annotation', 'partition', 'client'].includes(kind) ? inflateBox(box, 2) : [],
+    id !== 'lift' && ['annotation', 'partition', 'client', 'quorum'].includes(kind) ? inflateBox(box, 2) : [],
   )
   const placed = new Map<Name, Box>()
   for (const name of names) {
