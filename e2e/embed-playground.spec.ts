@@ -97,11 +97,12 @@ test('the revisions playground narrates a write as a revision, and compacts', as
       },
       { timeout: 0, intervals: [100] },
     )
-    .toContain('7 city=rome')
+    .toContain('7 tea=hot')
   expect([...captions].join('\n')).not.toContain('fsync')
   await frame.getByRole('slider', { name: 'Revision to compact at' }).click()
-  await pressAndSkip(1, /^Compact at \d+$/)
-  await expect.poll(() => drawn('db-row')).not.toContain('4 city=lima')
+  expect(await drawn('db-row')).toContain('2 city=oslo')
+  await pressAndSkip(1, 'Compact at 4')
+  await expect.poll(() => drawn('db-row')).not.toContain('2 city=oslo')
   await close()
 })
 

@@ -15,7 +15,7 @@ for (const { width, height, hash } of [
     await page.goto(`${site}#v=1&t=3s&${hash}`)
     await expect(locateMemberButtons(page)).toHaveCount(5)
     await expect(page.getByRole('banner')).toHaveCount(0)
-    await expect(page.getByRole('tabpanel')).toHaveCount(hash.includes('keys') ? 1 : 0)
+    await expect(page.getByRole('tabpanel')).toHaveCount(hash.includes('+log') ? 1 : 0)
     await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
     const actions = hash.includes('controls=play') ? 0 : 1
     await expect(page.getByRole('region', { name: 'Cluster actions' })).toHaveCount(actions)

@@ -8,7 +8,7 @@ import { advanceTime } from './user-actions.ts'
 
 declare const etcdscope: Etcdscope
 
-/** The default run, paused inside n2: city was oslo at revision 2 and lima at 4, pet cat at 3, and size M at 5. */
+/** The default run, paused inside n2: city was oslo at revision 2 and lima at 4, pet cat at 3, and the newest is 8. */
 const CLOSE_UP = '#v=1&motion=reduced&t=5.8s&view=revisions&select=member:n2'
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).first()
@@ -50,7 +50,8 @@ for (const isTouch of [false, true])
       page,
       site,
     }) => {
-      await page.goto(site + CLOSE_UP)
+      // At revision 5, the whole history still fits a phone.
+      await page.goto(site + CLOSE_UP.replace('t=5.8s', 't=3.145s'))
       await expect(readLine(page)).toHaveAttribute('aria-valuenow', '5')
       const before = await inputs(page)
       await drag(page, readLine(page), -2, isTouch)
@@ -99,7 +100,12 @@ test('the keyboard brings folded history into view, and Escape returns to the ne
   page,
   site,
 }) => {
-  await page.goto(site + CLOSE_UP.replace('t=5.8s', 't=60s'))
+  await page.goto(site + CLOSE_UP)
+  await expectDrawn(page, 'db-row').toContain('oslo')
+  await page.evaluate(async () => {
+    for (let size = 0; size < 14; size++) await etcdscope.act(`etcdctl put size ${size}`)
+  })
+  await advanceTime(page, 0.1)
   await expectDrawn(page, 'fold').toMatch(/^\d\d$/)
   await readLine(page).press('Home')
   await readLine(page).press('ArrowRight')

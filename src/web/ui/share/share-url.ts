@@ -16,9 +16,9 @@ export function toFullPageUrl(link: string, { lang, theme }: Pick<UiViewState, '
  */
 export function toShareUrl(link: string, recording: Recording): string {
   const params = parseHashParams(link)
-  // Inside, `select` names the opened member, and opens no menu. In the sequence view it opens a card.
+  // In the views of storage, `select` names the opened member, and opens no menu. In the sequence view it opens a card.
   const opensMenu =
-    !/^(inside|sequence)$/.test(params.get('view') ?? '') &&
+    !/^(inside|wal|revisions|db|sequence)$/.test(params.get('view') ?? '') &&
     /^(member|link|msg|client|partition)\b/.test(params.get('select') ?? '')
   const shared = opensMenu ? withHashParams(link, { select: null }) : link
   const run = runToUrlFields(recording)

@@ -55,8 +55,8 @@ import { passFocusToMember } from '../kit/focus.ts'
 /** On a stage narrower than this many pixels, a selection's toolbar is docked below it. */
 const MIN_FLOATING_WIDTH = 440
 
-/** Below this scale, the inside view scrolls instead. */
-const MIN_INSIDE_SCALE = 0.6
+/** Below this scale, which would undo a zoom of 200%, the inside view scrolls instead. */
+const MIN_INSIDE_SCALE = 0.5
 
 /**
  * Draws the cluster, filling its container. `isHalf` marks one side of a comparison.

@@ -109,7 +109,10 @@ function MemberDisk({ member, world, selection }: MemberDiskProps) {
   )
 }
 
-/** Chooses the member. In the inside view, that opens it. */
+/**
+ * Chooses the member. In the inside view, that opens it. Elsewhere it selects the member's data dir, because the card of a
+ * selected member could cover this panel.
+ */
 function MemberPicker({ world, shown }: { readonly world: World; readonly shown: string }) {
   const t = useT('diskPanel')
   const session = useSession()
@@ -123,7 +126,9 @@ function MemberPicker({ world, shown }: { readonly world: World; readonly shown:
           className={controls.segment}
           aria-pressed={name === shown}
           onClick={() =>
-            isInside ? session.lookInside(name) : session.select({ kind: 'member', member: name })
+            isInside
+              ? session.lookInside(name)
+              : session.select({ kind: 'file', member: name, path: 'member', offset: null })
           }
         >
           {name}

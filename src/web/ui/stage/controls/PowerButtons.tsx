@@ -34,8 +34,9 @@ export function PowerButtons({
   const isTouch = useMediaQuery('(pointer: coarse)')
   const button = measurePowerButton(DISC_RADIUS * layout.k)
   const drawn = 2 * button.radius + 4
+  const aroundDisc = Math.min(2 * (DISC_RADIUS * layout.k + button.radius), layout.size.height)
   const side = isWholeDisc
-    ? Math.max(TOUCH_TARGET_PX, 2 * (DISC_RADIUS * layout.k + button.radius))
+    ? Math.max(TOUCH_TARGET_PX, aroundDisc)
     : Math.max(drawn, isTouch ? TOUCH_TARGET_PX : 24)
   // A large target grows away from the member, which has to stay a target too.
   const offset = isWholeDisc ? 0 : button.x + (side - drawn) / 4
