@@ -87,7 +87,7 @@ test.describe('on a phone', () => {
     await expectStatus(page, 'split')
 
     await page.goto('about:blank')
-    await page.goto(`${site}${PAUSED}&embed=stage&controls=full`)
+    await page.goto(`${site}${PAUSED}&t=4s&embed=stage&controls=full`)
     await waitForLeader(page)
     const before = await countInputs(page)
     await swipe(page, await findPartitionLine(page, ['n4', 'n5']))

@@ -222,20 +222,17 @@ test('an exercise is found by search and solved by pointer, and the CLI grades i
 test.describe('on a phone, in Chinese', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, locale: 'zh-CN' })
 
-  test('in an exercise, the narration and an undo button replace the instructions after an action', async ({
+  test('in an exercise, the narration replaces the instructions after an action, until it is undone', async ({
     page,
     site,
   }) => {
     await page.goto(`${site}#exercise=pre-vote`)
     const exercise = page.getByRole('region', { name: '练习' })
     await expect(page.locator('[data-exercise=attempting]')).toBeVisible()
-    await page.locator('button[data-member=n2]').tap()
-    await page
-      .getByRole('button', { name: /^(宕机|崩溃)$/ })
-      .first()
-      .tap()
+    await page.getByRole('button', { name: '让 n2 宕机' }).tap()
     await expect(exercise.locator('[data-caption]')).toBeHidden()
-    await exercise.getByRole('button', { name: '撤销' }).tap()
+    await page.getByRole('button', { name: '更多操作' }).tap()
+    await page.getByRole('menuitem', { name: '撤销' }).tap()
     await expect(exercise.locator('[data-caption]')).toBeVisible()
   })
 

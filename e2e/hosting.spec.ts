@@ -13,7 +13,7 @@ async function expectAppWorks(target: Page): Promise<void> {
   await openPanel(target, 'Server log')
   await expect(target.getByRole('tabpanel').getByRole('list')).toBeVisible()
   await target.getByRole('button', { name: '中文' }).click()
-  await expect(target.getByRole('tab', { name: '日志' })).toBeVisible()
+  await expect(target.getByRole('tab', { name: '服务器日志' })).toBeVisible()
 }
 
 /** Returns a list that collects the page's Content Security Policy violations from now on. */

@@ -6,6 +6,7 @@ import {
   pausePlayback,
   putKey,
   chooseMemberAction,
+  readLastInput,
 } from './user-actions.ts'
 import { expect, test } from './site.ts'
 
@@ -49,8 +50,9 @@ test('an isolated leader can be written to from its card, and undo reports what 
   await expect(page.getByRole('form', { name: /you/ }).getByLabel('To')).toHaveValue(leader)
   await putKey(page, 'fruit', 'mango')
   await expect(page.getByRole('region', { name: 'Narration' })).toContainText(
-    `You send put fruit mango to ${leader}`,
+    `Your write cannot commit. ${leader} does not know yet`,
   )
+  expect(await readLastInput(page)).toMatchObject({ request: { key: 'fruit' }, to: [leader] })
   await page.keyboard.press('Escape')
   await page.keyboard.press('Control+z')
   await expect(page.getByRole('region', { name: 'Narration' })).toContainText(/Undone: .*put fruit mango/)

@@ -58,19 +58,22 @@ test('the view switch is one line of whole words, clear of the other controls, a
       await page.setViewportSize({ width, height: 760 })
       await page.evaluate((one) => etcdscope.show({ lang: one }), lang)
       await expect(async () => {
-        const boxes = await page.locator('main [role=tab], main button[title]').evaluateAll((controls) =>
-          controls.map((control) => {
-            const { left, right, top } = control.getBoundingClientRect()
-            return { left, right, top, isCut: control.scrollWidth > control.clientWidth }
-          }),
-        )
+        const boxes = await page
+          .locator('main :is([role=tab], [aria-haspopup=menu], [aria-pressed][title])')
+          .evaluateAll((controls) =>
+            controls.map((control) => {
+              const { left, right, top, bottom } = control.getBoundingClientRect()
+              return { left, right, top, bottom, isCut: control.scrollWidth > control.clientWidth }
+            }),
+          )
         expect(boxes).toHaveLength(6)
-        const misplaced = boxes.filter(
-          (box, i) =>
-            box.isCut || box.top !== boxes[0]!.top || box.right > (boxes[i + 1]?.left ?? width) + 0.5,
+        // The notation button comes last. On a narrow screen, it is below the switch.
+        const line = boxes[5]!.top >= boxes[0]!.bottom ? boxes.slice(0, 5) : boxes
+        const misplaced = line.filter(
+          (box, i) => box.isCut || box.top !== line[0]!.top || box.right > (line[i + 1]?.left ?? width) + 0.5,
         )
         expect(misplaced, `${width} px, ${lang}`).toEqual([])
-      }).toPass()
+      }).toPass({ timeout: 30_000 })
     }
 })
 
@@ -82,7 +85,7 @@ test('the view and its notation are part of the URL, and the inside view returns
   await expect(locateMemberButtons(page)).toHaveCount(5)
   await expect(button(page, 'Paper notation')).toHaveCount(0)
   await page.getByRole('tab', { name: 'Logs' }).click()
-  await expect(page.getByRole('status', { name: 'Cluster status' })).toHaveCount(0)
+  await expect(page.getByRole('status', { name: 'Cluster status' })).toContainText('5 of 5 up')
   await button(page, 'Paper notation').click()
   await expect(page).toHaveURL(/view=logs&notation=1/)
   expect(await page.evaluate(() => etcdscope.link())).toContain('view=logs&notation=1')
@@ -90,7 +93,7 @@ test('the view and its notation are part of the URL, and the inside view returns
   await expect(button(page, 'Paper notation')).toHaveAttribute('aria-pressed', 'true')
   await page.keyboard.press('i')
   await expect(page).toHaveURL(/view=inside/)
-  await page.keyboard.press('Escape')
+  await page.keyboard.press('i')
   await expect(page).toHaveURL(/view=logs&notation=1/)
 })
 

@@ -6,6 +6,7 @@ import {
   locatePlaybackControls,
   locateMemberButton,
   locateMemberButtons,
+  locatePowerButton,
   waitForLeader,
   chooseFromMenu,
 } from './user-actions.ts'
@@ -64,26 +65,26 @@ for (const { on, viewport } of [
       })
 
       await advanceTime(page, 3)
-      const leader = await waitForLeader(page)
-      await locateMemberButton(page, leader).click()
-      await page.keyboard.press('k')
-      await expect(locateMemberButton(page, leader)).toHaveAccessibleName(/, down/)
+      for (const name of ['n1', 'n2', 'n3', 'n4', 'n5']) {
+        await locatePowerButton(page, name).click()
+        await expect(locateMemberButton(page, name)).toHaveAccessibleName(/, down/)
+      }
       await stopClock(page)
-      const errorNotice = page.getByRole('status').filter({ hasText: `${leader} is already down` })
-      const crashAgain = async (): Promise<void> => {
-        for (const key of ['Escape', 'k', leader.slice(1)]) await page.keyboard.press(key)
+      const errorNotice = page.getByRole('status').filter({ hasText: 'No member is running to receive' })
+      const tryToWrite = async (): Promise<void> => {
+        await page.keyboard.press('n')
         await expect(errorNotice).toBeVisible()
       }
 
       await test.step('an error closes when the user steps', async () => {
-        await crashAgain()
-        expect(await findCoveredMembers(page, /is already down/)).toEqual([])
+        await tryToWrite()
+        expect(await findCoveredMembers(page, /No member is running to receive/)).toEqual([])
         await locatePlaybackControls(page).getByRole('button', { name: 'Step', exact: true }).click()
         await expect(errorNotice).toHaveCount(0)
       })
 
       await test.step('it stays while hovered, and can be dismissed', async () => {
-        await crashAgain()
+        await tryToWrite()
         await page.getByRole('button', { name: 'Dismiss' }).hover()
         await page.clock.fastForward('00:20')
         await page.getByRole('button', { name: 'Dismiss' }).click()
@@ -92,7 +93,7 @@ for (const { on, viewport } of [
 
       await test.step('it closes by itself after a timeout', async () => {
         await page.mouse.move(2, 2)
-        await crashAgain()
+        await tryToWrite()
         await page.clock.fastForward('00:20')
         await expect(errorNotice).toHaveCount(0)
       })

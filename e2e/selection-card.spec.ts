@@ -6,19 +6,20 @@ test('a message opens in flight, can be delayed, and then says what its receiver
   page,
   site,
 }) => {
-  await page.goto(`${site}#v=1&t=3s&play=0`)
+  await page.goto(`${site}#v=1&set.workload=0&t=3s&play=0`)
   await expect(locateMemberButton(page, 'n3')).toBeVisible()
   await page.evaluate(`etcdscope.act('etcdctl put a 1 &').then(() => etcdscope.seek('3050ms'))`)
-  await page.getByRole('button', { name: /^append 14, n3 to n4/ }).click()
-  const card = page.getByRole('region', { name: 'AppendEntries from n3 to n4' })
-  await expect(card.getByRole('row', { name: 'prevLogIndex Index 13' })).toBeVisible()
-  await expect(card).toContainText('it reaches n4 at 3.058 s')
+  await page.getByRole('button', { name: /^append 13, n4 to n3/ }).click()
+  const card = page.getByRole('region', { name: 'AppendEntries from n4 to n3' })
+  await expect(card.getByRole('row', { name: 'prevLogIndex Index 12' })).toBeVisible()
+  await expect(card).toContainText('it reaches n3 at 3.050 s')
   expect(await axeViolations(page)).toEqual([])
 
   await card.getByRole('button', { name: 'Delay 50 ms' }).click()
-  await expect(card).toContainText('it reaches n4 at 3.108 s')
+  await expect(card).toContainText('it reaches n3 at 3.100 s')
   await card.getByRole('button', { name: 'Skip ahead' }).click()
-  await expect(card).toContainText('n4 accepts it and appends entry 14.')
+  // The leader has sent the entry again in the meantime.
+  await expect(card).toContainText('n3 already has entry 13, so its log still ends at 13.')
   await expect(card.getByRole('button', { name: 'Drop' })).toHaveCount(0)
 })
 
@@ -30,7 +31,7 @@ test('a member’s card unfolds its state, which a link reproduces', async ({ pa
   await page.reload()
   const card = page.getByRole('region', { name: 'State of n3' })
   await expect(card.getByRole('row', { name: 'votedFor Vote n3' })).toBeVisible()
-  await expect(card.getByRole('row', { name: 'n1 14 13' })).toBeVisible()
+  await expect(card.getByRole('row', { name: 'n1 13 12' })).toBeVisible()
   expect(await axeViolations(page)).toEqual([])
 })
 

@@ -7,7 +7,7 @@ import { axeViolations } from './axe.ts'
 import { expect, test } from './site.ts'
 import { chooseFromMenu } from './user-actions.ts'
 
-/** The default run just after a background write. */
+/** The default run just after a burst of background writes. */
 const AFTER_WRITE = '#v=1&t=3.4s&play=0'
 
 function readMarks(page: Page, kind: string) {
@@ -68,7 +68,7 @@ test('a stretch can be chosen by mouse or keyboard', async ({ page, site }) => {
 test('an exported image shows only the chosen stretch', async ({ page, site }) => {
   await page.goto(`${site}${AFTER_WRITE}&view=sequence`)
   const { x, y } = await findRequest(page)
-  await expect(page.getByTestId('sequence')).toContainText('commit 13')
+  await expect(page.getByTestId('sequence')).toContainText('commit 17')
   await page.mouse.move(x - 40, y)
   await page.mouse.down()
   await page.mouse.move(x + 320, y, { steps: 3 })
@@ -78,8 +78,8 @@ test('an exported image shows only the chosen stretch', async ({ page, site }) =
   const download = page.waitForEvent('download')
   await page.getByRole('button', { name: 'Save SVG' }).click()
   const svg = await readFile(await (await download).path(), 'utf8')
-  expect(svg).toContain('commit 14')
-  expect(svg).not.toContain('commit 13')
+  expect(svg).toContain('commit 19')
+  expect(svg).not.toContain('commit 17')
 })
 
 test.describe('on a phone', () => {

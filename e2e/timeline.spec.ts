@@ -21,15 +21,16 @@ test('the played part survives seeking backward, and undoing a later action leav
   const now = async (): Promise<number> => Number(await timeline.getAttribute('aria-valuenow'))
   const first = await test.step('a leader is elected and crashed', () => crashLeader(page))
   const seen = await now()
-  const note = page.getByText(`${first} crashed`)
-  await expect(note).toBeVisible()
+  const crashSymbol = page.locator('[data-symbol=cross]')
+  await expect(crashSymbol).toBeVisible()
 
   await timeline.press('Home')
   await expect.poll(now).toBe(0)
   await expect
     .poll(async () => Number(await timeline.getAttribute('aria-valuemax')))
     .toBeGreaterThanOrEqual(seen)
-  await expect(note).toHaveCount(0)
+  await expect(locateMemberButton(page, first)).not.toHaveAccessibleName(/down/)
+  await expect(crashSymbol).toBeVisible()
 
   await page.evaluate(`etcdscope.seek('0.5s')`)
   await expect.poll(now).toBe(500)

@@ -61,6 +61,16 @@ const click = (selector: string) => async (page: Page, isRequired: boolean) => {
   await ((await target.getAttribute('role')) === 'tab' ? target.focus() : target.dispatchEvent('click'))
 }
 
+/** Toggles Details in the menu of views. Unless it is required, the page may have no such menu or item. */
+async function toggleDetails(page: Page, isRequired: boolean): Promise<void> {
+  const menu = page.getByRole('button', { name: /^(More views|更多视图)/ })
+  if (!isRequired && !(await menu.isVisible())) return
+  await menu.press('Enter')
+  await expect(page.getByRole('menu')).toBeVisible()
+  await click('[role=menuitemcheckbox]')(page, isRequired)
+  if (await page.getByRole('menu').isVisible()) await page.keyboard.press('Escape')
+}
+
 const HASHES = [
   'seed=8&t=3s&play=0&panel=disk',
   'seed=5&t=2s&create=grades&lang=zh',
@@ -82,7 +92,7 @@ const ACTIONS: Readonly<Record<string, (page: Page, isRequired: boolean) => Prom
   'switch view': (page) => page.keyboard.press('i'),
   'switch language': click('header button[lang]'),
   'next step': click('[aria-keyshortcuts=ArrowRight]'),
-  'toggle Details': click('main button[aria-expanded]:has-text("Details")'),
+  'toggle Details': toggleDetails,
   'go to Learn': click('header a[href$=learn]'),
   'go to the playground': click('header nav a[href$=playground]'),
   escape: (page) => page.keyboard.press('Escape'),

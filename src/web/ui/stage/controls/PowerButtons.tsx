@@ -1,6 +1,6 @@
 import { type MemberView, type World } from '../../../../model/frames/world.ts'
 import type { Name } from '../../../../model/name.ts'
-import { boxAround, clampBoxToStage } from '../../../../renderer/graphics/geometry.ts'
+import { boxAround, clampBoxToStage, type Point } from '../../../../renderer/graphics/geometry.ts'
 import { DISC_RADIUS, measurePowerButton } from '../../../../renderer/layout/layout-constraints.ts'
 import type { StageLayout } from '../../../../renderer/layout/layout.ts'
 import { hasPowerButton, findTitleButton } from '../../../../renderer/ring/power-button.ts'
@@ -40,6 +40,13 @@ export function PowerButtons({
     : Math.max(drawn, isTouch ? TOUCH_TARGET_PX : 24)
   // A large target grows away from the member, which has to stay a target too.
   const offset = isWholeDisc ? 0 : button.x + (side - drawn) / 4
+  const rowPitch = isWholeDisc ? undefined : layout.logs?.rowPitch
+  const findTargetCenter = ({ x, y }: Point): Point => {
+    if (rowPitch === undefined) return { x: x + offset, y: y - offset }
+    // In the Logs view, it must stay clear of the row above, and of the middle of its own small disc.
+    const top = y - Math.max(rowPitch / 2, button.x + button.radius)
+    return { x: x + Math.max(offset, side / 2 + 2), y: Math.max(y - offset, top + side / 2) }
+  }
   const labelOf = ({ name, status, unstarted, list }: MemberView): string => {
     if (isWholeDisc)
       return t(status === 'down' ? 'stage.startServer' : 'stage.crashServer', {
@@ -56,17 +63,20 @@ export function PowerButtons({
         const center = layout.positions.get(name)
         if (center === undefined || !hasPowerButton(member)) return null
         const cutaway = layout.cutaways?.find((one) => one.member === name)
-        const at =
-          cutaway === undefined ? { x: center.x + offset, y: center.y - offset } : findTitleButton(cutaway)
-        const box = boxAround(at, side, side)
+        const box = boxAround(
+          cutaway === undefined ? findTargetCenter(center) : findTitleButton(cutaway),
+          side,
+          side,
+        )
         return (
           <button
             key={name}
             type="button"
-            className={`${styles.target} ${styles.round}`}
+            className={`${styles.target} ${rowPitch === undefined ? styles.round : ''}`}
             style={boxStyle(clampBoxToStage(box, layout.size))}
             aria-label={labelOf(member)}
             title={isWholeDisc ? undefined : labelOf(member)}
+            data-member={isWholeDisc ? name : undefined}
             data-power={member.status === 'down' && !member.unstarted ? 'down' : member.role}
             onClick={() => playAction(session, () => session.act(createPowerInput(member)))}
             onPointerEnter={({ pointerType }) => onHover(pointerType === 'touch' ? null : name)}
