@@ -50,8 +50,14 @@ for (const isTouch of [false, true])
       page,
       site,
     }) => {
-      // At revision 5, the whole history still fits a phone.
-      await page.goto(site + CLOSE_UP.replace('t=5.8s', 't=3.145s'))
+      // Only the first four of the default run's writes, so that the whole history fits a phone.
+      await page.goto(`${site}${CLOSE_UP}&seed=12&set.workload=0`)
+      await page.waitForSelector('html[data-etcdscope=ready]')
+      await page.evaluate(async () => {
+        for (const pair of ['city oslo', 'pet cat', 'city lima', 'size M'])
+          await etcdscope.act(`etcdctl put ${pair}`)
+      })
+      await advanceTime(page, 0.1)
       await expect(readLine(page)).toHaveAttribute('aria-valuenow', '5')
       const before = await inputs(page)
       await drag(page, readLine(page), -2, isTouch)
