@@ -115,14 +115,18 @@ describe.each(CLOSE_UPS)('the %s close-up', (focus) => {
 
 /** For each step of a demo or its what-if, a text that is fully drawn at its end, and not yet at the previous step's. */
 const DEMO_RESULTS: readonly (readonly [DemoId, boolean, readonly (string | null)[]])[] = [
-  ['revision-history', false, ['rev 6', 'rev 7', 'rev 8', null]],
-  ['revision-history', true, ['rev 6', '×', 'rev 8', null]],
-  ['read-the-past', false, ['revision 9', 'read at 7', 'At revision 7', null]],
-  ['read-the-past', true, ['revision 9', 'compacted at 8', 'read at 7', null]],
-  ['compaction', false, ['rev 9', 'compacted at 9', null, null]],
+  ['revision-history', false, ['rev 9', 'rev 10', 'rev 11', null]],
+  ['revision-history', true, ['rev 9', '×', 'rev 11', null]],
+  ['read-the-past', false, ['revision 12', 'read at 10', 'At revision 10', null]],
+  ['read-the-past', true, ['revision 12', 'compacted at 11', 'read at 10', null]],
+  ['compaction', false, ['rev 12', 'compacted at 12', null, null]],
   ['compaction', true, ['db file: 57 kB', '11 of 14 pages free', 'db file: 20 kB', null]],
   ['wal-rotation', false, ['20', '22', 'preallocated file', 'first entry: 0x17 = 23', '23']],
-  ['snapshot', false, ['over 17: take a snapshot', null, 'snapshot', '2 entries since the last snapshot']],
+  [
+    'snapshot',
+    false,
+    ['24', 'over 25: take a snapshot', null, 'snapshot', '2 entries since the last snapshot'],
+  ],
   ['purge', false, ['34', 'purging now · keep 3', 'deleted', null]],
 ]
 
