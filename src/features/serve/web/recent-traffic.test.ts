@@ -57,3 +57,11 @@ test('steady traffic, keep-alives and background writes never slow playback', ()
     true,
   ])
 })
+
+test('heartbeats never slow playback', () => {
+  const segments = SEGMENTS.map((segment) => ({
+    ...segment,
+    episodes: segment.episodes.map((episode) => ({ ...episode, kind: 'heartbeat' as const })),
+  }))
+  expect(send(0, 1).findSlowSpan(segments, 0, 0)).toBeNull()
+})

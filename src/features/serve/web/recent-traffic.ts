@@ -50,6 +50,8 @@ export class RecentTraffic {
   }
 
   private isWorthSlowMotion({ kind, start, byUser }: SlowMotionEpisode): boolean {
+    // Heartbeats never end, so slowing down for them would leave the playhead ever further behind.
+    if (kind === 'heartbeat') return false
     const near = this.near(start, SPARSE.micros)
     if (near.filter(({ isRoutine }) => !isRoutine).length > SPARSE.requests) return false
     const request = near.find(({ at }) => at === start)

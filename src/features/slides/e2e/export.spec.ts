@@ -41,7 +41,7 @@ test('the stage exports as an SVG with all its marks and as a PNG, under a stric
   expect(text).not.toMatch(/oklch|var\(/)
 
   expect(text).toContain('src:url(data:font/woff2;base64,')
-  expect(text).toMatch(/<text [^>]*font-size="22"[^>]*>n3 /)
+  expect(text).toMatch(/<text [^>]*font-size="22"[^>]*>app sends put pet cat to n1\./)
 
   const png = await save(page, 'PNG')
   expect(png.bytes.subarray(1, 4).toString('latin1')).toBe('PNG')
