@@ -92,6 +92,7 @@ export const picture = {
   ok: 'ok',
   okRevision: (p: { revision: number }) => `ok · revision ${p.revision}`,
   savedAs: (p: { revision: number }) => `Saved as revision ${p.revision}`,
+  savedBrief: (p: { revision: number }) => `Saved as rev ${p.revision}`,
   cannotCommit: 'Cannot commit',
   noSuchKey: 'no such key',
   conditionFailed: 'condition not met',

@@ -75,6 +75,7 @@ export const picture: Catalog<'picture'> = {
   ok: '成功',
   okRevision: (p) => `成功，修订号 ${p.revision}`,
   savedAs: (p) => `已保存，修订号 ${p.revision}`,
+  savedBrief: (p) => `修订号 ${p.revision}`,
   cannotCommit: '无法提交',
   noSuchKey: '没有这个键',
   conditionFailed: '条件不成立',

@@ -389,7 +389,7 @@ function cardLines(
       ? [t('cannotCommit')]
       : [
           ...(isOwn && what.verb === 'put' && request.state === 'ok'
-            ? [t('savedAs', request), t('revisionBrief', request)]
+            ? [t('savedAs', request), t('savedBrief', request)]
             : []),
           ...(has('index') ? [formatRequestState(request, at, t)] : []),
           formatRequestState(request, at, t, 'brief'),

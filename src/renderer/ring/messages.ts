@@ -56,6 +56,8 @@ const BACKGROUND_OPACITY = 0.25
 const LAUNCH_MS = 260
 /** Playback milliseconds in which a message crosses an opened member, between its edge and its log. */
 const CROSSING_MS = 520
+/** In this many playback milliseconds, at most one lost heartbeat falls off a link. */
+const LOSS_PERIOD_MS = 600
 /** Beyond this many messages, the oldest are not drawn. */
 const MAX_MESSAGES = 80
 
@@ -213,6 +215,7 @@ function visibleFlights(context: DrawContext): readonly Flight[] {
     if (named.includes(flight.id) && flight.dropped !== null && isOutlining(context)) return true
     if (at >= end && age(end) >= (flight.dropped === null ? landingMs(flight, context) : DROP_MS))
       return false
+    if (at >= end && isRepeatedLoss(flight, context)) return false
     if (!isOutlining(context) || named.includes(flight.id) || !context.has('message')) return true
     return (
       (flight.sent.at < at || namedTypes.includes(flight.type)) &&
@@ -223,6 +226,21 @@ function visibleFlights(context: DrawContext): readonly Flight[] {
   return flights
     .filter(isShown)
     .filter(({ id }, i, { length }) => i >= length - MAX_MESSAGES || picked.includes(id))
+}
+
+/** Returns whether a lost heartbeat would fall on top of the previous one, as happens while playback skips a wait. */
+function isRepeatedLoss(flight: Flight, { flights, viewMs }: DrawContext): boolean {
+  if (flight.type !== 'MsgHeartbeat' || flight.dropped === null) return false
+  const periodOf = (one: Flight): number => Math.floor(viewMs(flightEnd(one)) / LOSS_PERIOD_MS)
+  return flights.some(
+    (other) =>
+      other.id < flight.id &&
+      other.type === flight.type &&
+      other.dropped !== null &&
+      other.from === flight.from &&
+      other.to === flight.to &&
+      periodOf(other) === periodOf(flight),
+  )
 }
 
 /** Returns the visible messages that travel along links, with the dots first. */
