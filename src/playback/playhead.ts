@@ -14,7 +14,7 @@ export interface PlaybackPace {
 }
 
 /** The reason for the speed. `event-hold` is a hold at a key event, and `user-hold` a pause while the user reads or points. */
-export type PlaybackPaceReason = PacingReason | 'user-hold' | 'fixed' | 'paused'
+type PlaybackPaceReason = PacingReason | 'user-hold' | 'fixed' | 'paused'
 
 /** The range of the factor that the − and + playback controls apply to automatic pacing. */
 const [MIN_TEMPO, MAX_TEMPO] = [0.25, 4]

@@ -291,18 +291,17 @@ export const tour = {
   'write fact': (p: TourFacts) => `This is etcd: ${p.voters} members that keep the same data.`,
   'write task': (p: TourFacts) =>
     `The leader, ${p.member}, sends the others heartbeats. Press “Write a key” to store something.`,
-  'crash fact': (_: TourFacts) => 'A write succeeds once a majority has it on disk.',
+  'crash fact': 'A write succeeds once a majority has it on disk.',
   'crash task': (p: TourFacts) => `What if the leader fails? Press the power button on ${p.member}.`,
-  'restart fact': (_: TourFacts) => 'The cluster works as long as a majority runs.',
+  'restart fact': 'The cluster works as long as a majority runs.',
   'restart task': (p: TourFacts) =>
     `${p.member} still has its log on disk. Press its play button to restart it.`,
-  'partition fact': (_: TourFacts) => 'Networks fail too.',
-  'partition task': (_: TourFacts) => 'Drag a line between the members, or press “Partition”.',
-  'heal fact': (_: TourFacts) => 'Only the side with a majority can commit writes.',
-  'heal task': (_: TourFacts) => 'Press “Heal” on the red line to reconnect the sides.',
-  'end fact': (_: TourFacts) => 'Now the cluster is yours.',
-  'end task': (_: TourFacts) =>
-    'Open the WAL tab to find your ★ write on disk, or crash a majority and see what happens.',
+  'partition fact': 'Networks fail too.',
+  'partition task': 'Drag a line between the members, or press “Partition”.',
+  'heal fact': 'Only the side with a majority can commit writes.',
+  'heal task': 'Press “Heal” on the red line to reconnect the sides.',
+  'end fact': 'Now the cluster is yours.',
+  'end task': 'Open the WAL tab to find your ★ write on disk, or crash a majority and see what happens.',
 }
 
 type TourFacts = { readonly member: string; readonly voters: number }

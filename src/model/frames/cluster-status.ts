@@ -12,9 +12,9 @@ import { isRemovedMember, type MemberView, type World } from './world.ts'
  * - `split`: a running member is cut off from the leader.
  * - `healthy`: none of the above. Members may be down.
  */
-export type ClusterStatus = 'no-quorum' | 'electing' | 'no-leader' | 'split' | 'healthy'
+type ClusterStatus = 'no-quorum' | 'electing' | 'no-leader' | 'split' | 'healthy'
 
-export interface VoterCount extends VoterSet {
+interface VoterCount extends VoterSet {
   /** The voters that are running. A paused member does not count. */
   readonly up: readonly Name[]
   /** The running voters that the leader reaches or, without one, the voter that reaches the most. */

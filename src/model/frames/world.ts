@@ -253,7 +253,7 @@ export interface JointConfigView {
   readonly outgoingQuorum: number
 }
 
-export interface MembershipView {
+interface MembershipView {
   readonly name: Name
   readonly membership: 'voter' | 'learner' | 'removed'
   /** Whether the member was added but has never been started. */

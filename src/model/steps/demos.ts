@@ -6,7 +6,7 @@ export const DEMO_GROUPS = {
   wal: ['wal-rotation', 'snapshot', 'purge', 'crash-recovery'],
 } as const
 
-export type DemoGroup = keyof typeof DEMO_GROUPS
+type DemoGroup = keyof typeof DEMO_GROUPS
 export type DemoId<G extends DemoGroup = DemoGroup> = (typeof DEMO_GROUPS)[G][number]
 
 export const DEMO_IDS: readonly DemoId[] = Object.values(DEMO_GROUPS).flat()

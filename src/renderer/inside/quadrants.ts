@@ -32,7 +32,7 @@ export interface Quadrants {
 }
 
 /** The height in pixels of a narrow cutaway's header, which has its name and the choice of half. */
-export const NARROW_HEADER = 44
+const NARROW_HEADER = 44
 /** The width in pixels left of the columns, for the keys of the lanes and for the older rows. */
 export const KEY_LABEL_WIDTH = 74
 

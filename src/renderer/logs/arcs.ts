@@ -23,7 +23,7 @@ import { getLogGrid } from './grid.ts'
 import { DASH, STROKE, WEIGHT } from '../graphics/measures.ts'
 import { measureCloseUpPresence } from '../layout/close-up-layout.ts'
 import { measureTopBar } from '../layout/layout-constraints.ts'
-import { formatPartitionLabel } from '../ring/partition.ts'
+import { formatPartitionLabel } from '../shared/selection.ts'
 
 /** Draws the arcs of each leader and candidate, and those that carry a message, are cut or link a decision's members. */
 export const arcsLayer: DrawPass = (context) => {

@@ -38,6 +38,7 @@ import { isBoxFree } from '../layout/place-box.ts'
 import { DISC_RADIUS } from '../layout/layout-constraints.ts'
 import { isNarrowStage } from '../shared/emphasis.ts'
 import { placeBoxCached } from '../shared/placement.ts'
+import { formatPartitionLabel } from '../shared/selection.ts'
 
 const LINE = { stroke: 'bad', width: 4.5, round: true } as const
 /** The height of a brace's two-line label, in multiples of its font size. */
@@ -125,11 +126,6 @@ function braceMarks({
       }),
     ]
   })
-}
-
-/** Returns the label of a partition's line, which offers to heal it only where a click would. */
-export function formatPartitionLabel({ t, powerButtons, has }: DrawContext): string {
-  return t(powerButtons !== undefined && has('menu') ? 'heal' : 'partition')
 }
 
 /** Labels a partition's line with the way to heal it, and each side with its size. */

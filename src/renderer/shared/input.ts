@@ -42,7 +42,7 @@ export interface StageOptions {
   readonly logs?: LogsOptions | undefined
 }
 
-export interface PowerButtonOptions {
+interface PowerButtonOptions {
   readonly hovered: Name | null
 }
 

@@ -15,6 +15,7 @@ import type { StageLayout } from '../layout/layout.ts'
 import { arcBetween, type Arc } from '../layout/lineup.ts'
 import type { DrawnItem } from '../graphics/mark.ts'
 import type { SelectableStageItem } from '../../model/frames/emphasis.ts'
+import type { DrawContext } from './draw-context.ts'
 
 /** Returns the box of a target among the drawn items, or null if it is not on the stage. */
 export function findTargetBox(
@@ -84,4 +85,9 @@ export function hitTestStage(
     group.toSorted((a, b) => a.off - b.off),
   )
   return hits.find(({ off }) => off < 0)?.target ?? null
+}
+
+/** Returns the label of a partition's line, which offers to heal it only where a click would. */
+export function formatPartitionLabel({ t, powerButtons, has }: DrawContext): string {
+  return t(powerButtons !== undefined && has('menu') ? 'heal' : 'partition')
 }

@@ -273,7 +273,7 @@ function isInRange(key: MvccKeyString, { start, end }: KeyRange): boolean {
 }
 
 /** Returns the codec of the application that uses a store, or undefined. */
-export function findStoreCodec(kv: KvStore): ApplicationCodec | undefined {
+function findStoreCodec(kv: KvStore): ApplicationCodec | undefined {
   return listCodecs().find((codec) => codec.usesStore((key) => kv.range(encodeUtf8(key)).kvs[0]?.value))
 }
 
@@ -288,11 +288,7 @@ function* listKeysExcept(kv: KvStore, prefix: MvccKeyString): Generator<MvccKeyS
 }
 
 /** Describes a row by comparing it with its key's previous revision. Returns undefined if no codec knows its key. */
-export function describeObjectRow(
-  kv: KvStore,
-  main: number,
-  row: MvccRevisionRow,
-): ObjectRevision | undefined {
+function describeObjectRow(kv: KvStore, main: number, row: MvccRevisionRow): ObjectRevision | undefined {
   const [key, put] = row.kind === 'put' ? [row.kv.key, row.kv] : [row.key, null]
   const revision = put?.version === 1 ? undefined : kv.keyIndex(key).get(main - 1)?.modified
   const before = revision && kv.rowAt(revision)

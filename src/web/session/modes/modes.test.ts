@@ -11,7 +11,7 @@ function started(...events: readonly UiModeEvent['type'][]) {
   const clock = new SimulatedClock()
   const actor = createActor(uiModesMachine, { clock })
   actor.start()
-  const send = (type: UiModeEvent['type']): void => actor.send({ type } as UiModeEvent)
+  const send = (type: UiModeEvent['type']): void => actor.send({ type })
   events.forEach(send)
   return {
     clock,

@@ -36,6 +36,9 @@ export function TourGuide({ step }: { readonly step: TourStep }) {
   const t = useT('tour')
   const session = useSession()
   const { kind } = step
+  const fact = kind === 'write' ? t('write fact', step) : t(`${kind} fact`)
+  const task =
+    kind === 'write' || kind === 'crash' || kind === 'restart' ? t(`${kind} task`, step) : t(`${kind} task`)
   // Whatever the reader does after the last step is free play.
   useEffect(() => {
     if (kind !== 'end') return
@@ -48,9 +51,9 @@ export function TourGuide({ step }: { readonly step: TourStep }) {
   return (
     <section className={styles.guide} aria-label={t('name')} data-tour-step={kind}>
       <p key={kind} data-narration="">
-        <b>{t(`${kind} fact`, step)}</b> <span>{t(`${kind} task`, step)}</span>
+        <b>{fact}</b> <span>{task}</span>
       </p>
-      <CaptionAnnouncer text={`${t(`${kind} fact`, step)} ${t(`${kind} task`, step)}`} />
+      <CaptionAnnouncer text={`${fact} ${task}`} />
       <div>
         <span>{t('progress', { n: TOUR_STEPS.indexOf(kind) + 1, of: TOUR_STEPS.length })}</span>
         <button
