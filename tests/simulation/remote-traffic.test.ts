@@ -74,7 +74,7 @@ test('an isolated request is paced like the user’s, while steady traffic and k
   const paced = episodes.filter(({ kind }) => kind === 'write')
   expect(paced.map(({ start }) => Math.round(start / SECOND))).toEqual([3, 5, 8])
   const stages = keyEvents.filter(({ event }) => event.at > 8 * SECOND).map(({ event }) => event.kind)
-  expect(stages).toEqual(['client-sent', 'appended', 'committed', 'client-done'])
+  expect(stages).toEqual(['client-sent', 'committed', 'client-done'])
   expect(
     batches
       .flatMap(({ frames }) => frames.flatMap(({ events }) => events))
@@ -115,9 +115,7 @@ test.each([null, { member: 'n1', focus: null }])(
     expect(stages).toEqual(pick(put('red'), [], opened).stages)
     expect(stages.map(([kind]) => kind)).toEqual(
       expect.arrayContaining(
-        opened === null
-          ? ['client-sent', 'appended', 'committed', 'client-done']
-          : ['written', 'synced', 'applied'],
+        opened === null ? ['client-sent', 'committed', 'client-done'] : ['written', 'synced', 'applied'],
       ),
     )
     const episode = run.segments[0]?.episodes.find(({ start }) => start === sentAt)
