@@ -18,6 +18,7 @@ import {
   linePath,
   type Box,
   type Point,
+  distanceToLine,
 } from '../graphics/geometry.ts'
 import { findStripArea, placeClientStrips } from './client-strip.ts'
 import { DISC_RADIUS } from '../layout/layout-constraints.ts'
@@ -86,8 +87,15 @@ export const clientsLayer: DrawPass = (context) => [
         ? context.layout.positions.get(request.to)
         : undefined
     if (target === undefined) return []
-    const line = linePath(lineBetween(boxCenter(box), target))
-    return shapeMark(`client:${client}:line`, line, { stroke: 'l2', opacity: cardOpenness(client, context) })
+    const line = lineBetween(boxCenter(box), target)
+    // It would seem to end at the member that it passes behind.
+    const isHidden = (center: Point): boolean =>
+      center !== target && distanceToLine(center, line) < context.disc.radius
+    if ([...context.layout.positions.values()].some(isHidden)) return []
+    return shapeMark(`client:${client}:line`, linePath(line), {
+      stroke: 'l2',
+      opacity: cardOpenness(client, context),
+    })
   }),
   ...context.cards.flatMap((card) => cardMarks(card, cardOpenness(card.client, context), context)),
 ]

@@ -5,7 +5,7 @@ import { CONTAINER_HEIGHTS, CONTAINER_WIDTHS } from '../../kit/breakpoints.ts'
  * The room for the status pill, in pixels. It is the same in every state, so that the members never move for it. It
  * includes a margin below for a power button, which sticks out of its member.
  */
-const STATUS_SIZE = { width: 360, height: 34 + 12 }
+const STATUS_SIZE = { width: 420, height: 34 + 12 }
 
 /**
  * Returns the boxes, in stage pixels, that floating controls cover and the drawing must avoid. They match
