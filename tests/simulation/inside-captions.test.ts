@@ -6,6 +6,7 @@ import { CLOSE_UPS, type CloseUp } from '../../src/model/frames/storage.ts'
 import type { MemberView } from '../../src/model/frames/world.ts'
 import type { Recording } from '../../src/model/recording/recording.ts'
 import { randomRecording } from '../support/fuzz/random-run.ts'
+import { BURST_MICROS } from '../../src/worker/plan/writes.ts'
 import { SeekableRun } from '../../src/worker/run/seekable-run.ts'
 import { samplePlayback } from '../support/playback-samples.ts'
 import { fuzzSeeds } from '../support/seeds.ts'
@@ -93,15 +94,18 @@ test('over random runs, the inside caption is true of every sampled frame', () =
   expect(recordings.flatMap((recording) => check(recording, 4_000_000).wrong)).toEqual([])
 })
 
-/** Sends puts to the default cluster's leader, 100 ms apart. Returns the key events inside `member`, and the playback seconds. */
+/** Sends puts to the default cluster's leader, as far apart as a plan's. Returns the key events inside `member`, and the playback seconds. */
 function playWrites(
   count: number,
   member: string,
-  firstGap = 100_000,
+  firstGap = BURST_MICROS,
 ): { readonly kinds: readonly string[]; readonly seconds: number } {
   const START = 3_000_000
   const inputs = Array.from({ length: count }, (_, i) => ({
-    pos: { at: START + (i === 0 ? 0 : firstGap + (i - 1) * 100_000), seq: Number(i === 1 && firstGap === 0) },
+    pos: {
+      at: START + (i === 0 ? 0 : firstGap + (i - 1) * BURST_MICROS),
+      seq: Number(i === 1 && firstGap === 0),
+    },
     input: {
       kind: 'client',
       client: 'you',
@@ -121,7 +125,7 @@ function playWrites(
   const events = segments
     .slice(1)
     .flatMap(({ keyEvents, to }) => keyEvents.filter(({ event }) => event.at < (to?.at ?? Infinity)))
-  const end = Math.max(START + count * 100_000, events.at(-1)!.event.at + 1)
+  const end = Math.max(START + count * BURST_MICROS, events.at(-1)!.event.at + 1)
   return {
     kinds: events.map(({ event }) => event.kind),
     seconds: (pacing.viewMs(end) - pacing.viewMs(START)) / 1000,
@@ -141,8 +145,15 @@ test('a burst that starts with two writes at once follows none of them', () => {
   )
 })
 
-test('the later writes of a burst have no key events, and take half a second each', () => {
-  const [one, ten, twenty] = [1, 10, 20].map((count) => playWrites(count, 'n3'))
-  expect(ten!.kinds).toEqual(one!.kinds)
+test('the later writes of such a burst have no key events, and take half a second each', () => {
+  const [two, ten, twenty] = [2, 10, 20].map((count) => playWrites(count, 'n3', 0))
+  expect(ten!.kinds).toEqual(two!.kinds)
   expect((twenty!.seconds - ten!.seconds) / 10).toBeCloseTo(0.5, 1)
+})
+
+test('of quick writes, only the first is followed through the member, and the others take under two seconds each', () => {
+  const [one, ten, twenty] = [1, 10, 20].map((count) => playWrites(count, 'n3'))
+  const listStages = (kinds: readonly string[]) => kinds.filter((kind) => !kind.startsWith('client-'))
+  expect(listStages(ten!.kinds)).toEqual(listStages(one!.kinds))
+  expect((twenty!.seconds - ten!.seconds) / 10).toBeLessThan(2)
 })
