@@ -74,7 +74,7 @@ const IDLE_CAPTIONS = { wal: 'idleWal', revisions: 'idleRevisions', db: 'idleDb'
 
 /**
  * Returns the caption for when there is no event to narrate. It describes the cluster's state, or the opened member `inside`
- * if that is down while the others have a quorum, or the cluster has nothing to report. `focus` is its close-up.
+ * if that is down while the others form a majority, or the cluster has nothing to report. `focus` is its close-up.
  */
 export function formatIdleCaption(
   world: World,
