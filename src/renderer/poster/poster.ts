@@ -1,4 +1,4 @@
-import { rollup } from 'd3'
+import { mode, rollup } from 'd3'
 
 import { formatSeconds } from '../../base/text.ts'
 import type { Lang } from '../../base/lang.ts'
@@ -7,7 +7,7 @@ import type { StillFrame } from '../../story/queries.ts'
 import type { StageSize } from '../layout/layout-constraints.ts'
 import type { Mark, ColorToken } from '../graphics/mark.ts'
 import { buildStillFrameDrawing, drawWithNote } from '../still-drawing.ts'
-import { marksToSvg, marksToSvgElements } from '../to-svg-string.ts'
+import { marksToSvg, marksToSvgElements, type ColorResolver } from '../to-svg-string.ts'
 import { buildAltText } from './alt-text.ts'
 import type { Emphasis } from '../../model/frames/emphasis.ts'
 
@@ -73,24 +73,38 @@ export function serializePoster(
   { wide, narrow, alt, caption }: PosterDrawing,
   palettes: ThemePalettes,
 ): SvgPoster {
-  // Whole pixels compress better.
-  const serialize = (marks: readonly Mark[]): string =>
-    marksToSvgElements(
-      marks.map((mark) => ({ ...mark, x: Math.round(mark.x), y: Math.round(mark.y) })),
-      palettes.light,
-      true,
-    )
+  const serialize = (marks: readonly Mark[]): string => serializeLayout(marks, palettes.light)
   const { body, classes } = extractClasses(
     compactElements(`<g id="w">${serialize(wide)}</g><g id="n" display="none">${serialize(narrow)}</g>`),
   )
   const rules = [...classes].map(([declaration, name]) => `.${name}{${declaration}}`).join('')
   const css = rules + darkThemeCss([...wide, ...narrow], classes, palettes) + narrowLayoutCss()
   const metadata = { title: alt, desc: caption }
-  const svg = marksToSvg([], POSTER_SIZE, palettes.light, { css, metadata }).replace(
-    '</svg>',
-    () => `${body}\n</svg>`,
-  )
+  const svg = marksToSvg([], POSTER_SIZE, palettes.light, { css, metadata })
+    .replaceAll('>\n<', '><')
+    .replace('</svg>', () => `${body}</svg>`)
   return { svg, alt, caption }
+}
+
+/** Serializes a layout's marks at whole pixels, which compress better. If it was shrunk to fit, one group has that scale. */
+function serializeLayout(marks: readonly Mark[], paint: ColorResolver): string {
+  const scale = mode(marks, (mark) => mark.scale) || 1
+  const unscaled = marks.map((mark) => ({
+    ...mark,
+    x: Math.round(mark.x / scale),
+    y: Math.round(mark.y / scale),
+    scale: mark.scale / scale,
+  }))
+  const elements = marksToSvgElements(unscaled, paint, true)
+  return scale === 1 ? elements : `<g transform="scale(${scale.toFixed(4)})">${elements}</g>`
+}
+
+/** Drops the separators and zeros that path data does not need. */
+function compactOutline(outline: string): string {
+  return outline
+    .replaceAll(',', ' ')
+    .replaceAll(' -', '-')
+    .replaceAll(/(?<![\d.])0\./g, '.')
 }
 
 /** Shortens serialized marks, because the package has hundreds of posters. Repeated outlines are defined once. */
@@ -110,7 +124,7 @@ function compactElements(elements: string): string {
     .replaceAll('translate(0 0) ', '')
     .replaceAll('>\n<', '><')
     .replaceAll(/ font-weight="4\d\d"/g, '')
-  return `<defs>${definitions}</defs>\n${body}`
+  return `<defs>${definitions}</defs>${body}`.replaceAll(/(?<= d=")[^"]*/g, compactOutline)
 }
 
 const STYLE_ATTRIBUTE = / (fill|stroke[\w-]*|font-\w+|text-anchor|paint-order)="([^"]*)"/g
