@@ -113,3 +113,12 @@ forEachInputDevice(0, ({ press }) => {
       .toMatch(/No: pre-vote rejected$/)
   })
 })
+
+forEachInputDevice(0, ({ press }) => {
+  test('a tab leads out of a view that is under More', async ({ page, site }) => {
+    await page.goto(`${site}${PAUSED}&view=db`)
+    const tab = page.getByRole('tab', { name: 'Cluster' })
+    await press(tab)
+    await expect(tab).toHaveAttribute('aria-selected', 'true')
+  })
+})

@@ -128,6 +128,7 @@ function useInvitation(): string | null {
         view.showsFirstActionHint &&
           route.page === 'playground' &&
           view.inside === null &&
+          view.stage !== 'sequence' &&
           moment?.world.cluster.leaderHasQuorum === true,
         view.stage === 'cluster' && view.embed === null,
       ] as const,

@@ -62,6 +62,8 @@ export function ViewTabs({ className = '' }: { readonly className: string | unde
             value={view}
             data-view={view}
             isSelected={view === shown}
+            // A click selects a tab by focusing it, which is not enough while activation is manual.
+            onClick={() => view !== shown && show(view)}
             // The stage is the page's main landmark, not a tab panel.
             aria-controls={undefined}
             title={hasNews[view] === true ? t('stage.hasNews') : undefined}
