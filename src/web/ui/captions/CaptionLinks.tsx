@@ -30,10 +30,12 @@ interface CaptionLink {
 export function CaptionLinks({ event, room }: { readonly event: TraceEvent | null; readonly room: number }) {
   const follow = useFollowLink(event)
   const isEntrySelected = useApp(({ view }) => view.selection?.kind === 'entry')
-  const links = [...useRepairLinks(), useReplayLink(event), useBytesLink(event ?? undefined)]
+  // A refused addition has two remedies, and both are always offered.
+  const repairs = useRepairLinks()
+  const links = [...repairs, useReplayLink(event), useBytesLink(event ?? undefined)]
   return (isEntrySelected ? [follow, ...links] : [...links, follow])
     .filter((link) => link !== null)
-    .slice(0, room)
+    .slice(0, repairs.length > 1 ? repairs.length : room)
     .map(({ label, onClick }) => (
       <button key={label} type="button" className={`${controls.link} ${styles.why}`} onClick={onClick}>
         {label}
