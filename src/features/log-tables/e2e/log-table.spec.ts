@@ -191,6 +191,8 @@ test('on a phone, the homework explains each wrong answer, and its solved strip 
     expect(await stageHeight()).toBe(height)
     await button(page, 'Start again').click()
     await expect(alert).toBeHidden()
+    // The alert goes before the run is replaced, and the next action counts the inputs.
+    await expect.poll(() => page.evaluate('etcdscope.recording().inputs.length')).toBe(0)
   }
 
   await act(page, `Campaign ${right}`)
