@@ -36,11 +36,6 @@ test('keeps its contents when the buffer grows', () => {
   expect(out.length).toBe(5000)
 })
 
-test('null bytes and empty bytes encode differently', () => {
-  const absent = hex(new ByteWriter().optionalBytes(null))
-  expect(absent).not.toBe(hex(new ByteWriter().optionalBytes(new Uint8Array(0))))
-})
-
 test('f64 and u32 values round-trip exactly', () => {
   const bytes = new ByteWriter().f64(-0.1).u32(0xfedc_ba98).finish()
   const view = new DataView(bytes.buffer)

@@ -107,11 +107,6 @@ export class ByteWriter {
     return this
   }
 
-  /** Writes a presence flag and then the bytes, so that null and empty encode differently. */
-  optionalBytes(bytes: Uint8Array | null): this {
-    return bytes === null ? this.u8(0) : this.u8(1).bytes(bytes)
-  }
-
   /** Writes the length in UTF-16 code units, then each unit as a varint. Lossless even for lone surrogates. */
   string(text: string): this {
     this.varint(text.length)

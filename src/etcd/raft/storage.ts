@@ -56,10 +56,6 @@ export class MemoryStorage {
     return this.stored.metadata.confState
   }
 
-  get storedSnapshot(): Snapshot {
-    return this.stored
-  }
-
   /** Overrides the ConfState, for a restart that gets its configuration from somewhere other than the snapshot. */
   setConfState(confState: ConfState): void {
     this.stored = { ...this.stored, metadata: { ...this.stored.metadata, confState } }

@@ -38,30 +38,6 @@ export function formatKeyForDisplay(key: string): string {
   return bytesToDisplayText(fromBinaryString(key))
 }
 
-/**
- * Truncates text in the middle to about `maxColumns` columns, because keys often differ at both ends. A CJK character
- * takes two columns.
- */
-export function truncateMiddle(text: string, maxColumns: number): string {
-  const units = Array.from(text)
-  const widths = units.map((unit) => (unit > '\u2e7f' ? 2 : 1))
-  const totalWidth = widths.reduce((sum, width) => sum + width, 0)
-  if (totalWidth <= maxColumns) return text
-  const room = Math.max(2, maxColumns - 1)
-  return `${units.slice(0, countFitting(widths, Math.ceil(room * 0.4))).join('')}…${units.slice(units.length - countFitting(widths.toReversed(), Math.floor(room * 0.6))).join('')}`
-}
-
-function countFitting(widths: readonly number[], room: number): number {
-  let taken = 0
-  let n = 0
-  for (const width of widths) {
-    if (taken + width > room) break
-    taken += width
-    n++
-  }
-  return n
-}
-
 function utf8SequenceLength(lead: number): number {
   if (lead < 0x80) return 1
   if (lead >= 0xc2 && lead < 0xe0) return 2

@@ -61,10 +61,6 @@ export class SimFrameBuilder {
     for (const flight of run.sim.flights.values()) this.live.set(flight.id, buildActiveFlightView(flight))
   }
 
-  get writtenTo(): Pos {
-    return this.writtenPos
-  }
-
   /**
    * Called after a step. Writes a frame, or merges the step into the next frame if that falls in the same `grain` µs
    * interval.
