@@ -5,6 +5,10 @@ import { toPrintableText } from '../../base/text.ts'
 import { FONT_SIZE, WEIGHT } from './measures.ts'
 
 const HUES = [1, 2, 3, 4, 5, 6, 7, 8] as const
+/**
+ * The neutral scales. `bg0` to `bg3` are backgrounds. `l1` to `l3` are lines and borders, from faintest to strongest.
+ * `i1` to `i4` are ink for text and symbols, from strongest to faintest.
+ */
 const GRAYS = ['bg0', 'bg1', 'bg2', 'bg3', 'l1', 'l2', 'l3', 'i1', 'i2', 'i3', 'i4'] as const
 
 /** The names of the colors in `tokens.css`, without the leading dashes. `t3` is a hue for lines, and `f3` its fill. */
