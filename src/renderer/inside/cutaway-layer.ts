@@ -17,7 +17,7 @@ import { measureQuadrants, quadrantBox } from './quadrants.ts'
 import { ackBarEnd, raftLogMarks } from './raft-log.ts'
 import { dimmingOf, panOf } from './subject.ts'
 import { blendStates, findPhase } from '../storage/choreography.ts'
-import { OVERVIEW_CHOREOGRAPHY, type OverviewState } from './transitions.ts'
+import { OVERVIEW_CHOREOGRAPHY, type OverviewBlend } from './transitions.ts'
 import { walMarks } from './wal.ts'
 import { DASH, FONT_SIZE, STROKE, WEIGHT } from '../graphics/measures.ts'
 import { powerButtonMarks } from '../ring/power-button.ts'
@@ -77,7 +77,7 @@ function cutawayMarks(cutaway: Cutaway, context: DrawContext): readonly Mark[] {
   const box = currentCutawayBox(cutaway)
   const quadrants = measureQuadrants(cutaway)
   const steps = context.storage?.at(-1)?.view.member === name ? context.storage : []
-  const machine = blendStates(steps, layoutPieces(quadrants), OVERVIEW_CHOREOGRAPHY, context)
+  const blend = blendStates(steps, layoutPieces(quadrants), OVERVIEW_CHOREOGRAPHY, context)
   const member = context.world.members.find((one) => one.name === name)
   const corner = Math.round(lerp(box.height / 2, CORNER, openness))
   const outline = boxPath(box, corner)
@@ -86,7 +86,7 @@ function cutawayMarks(cutaway: Cutaway, context: DrawContext): readonly Mark[] {
   const scale = Math.min(box.width / cutaway.box.width, box.height / cutaway.box.height)
   const [from, to] = [boxCenter(cutaway.box), boxCenter(box)]
   const contents = [
-    ...(machine === null ? [] : contentMarks(cutaway, { context, quadrants, machine })),
+    ...(blend === null ? [] : contentMarks(cutaway, { context, quadrants, blend })),
     ...title,
     ...(member === undefined ? [] : powerButtonMarks(member, context, cutaway)),
   ]
@@ -108,13 +108,13 @@ function cutawayMarks(cutaway: Cutaway, context: DrawContext): readonly Mark[] {
 
 function contentMarks(
   cutaway: Cutaway,
-  base: Pick<Interior, 'context' | 'quadrants' | 'machine'>,
+  base: Pick<Interior, 'context' | 'quadrants' | 'blend'>,
 ): readonly Mark[] {
-  const { context, quadrants, machine } = base
+  const { context, quadrants, blend } = base
   const { box, dividerY, isNarrow } = quadrants
   const interior: Interior = { ...base, selected: context.inside?.entry ?? null }
   const shift = shiftOf(cutaway, context)
-  const dark = darknessOf(machine)
+  const dark = darknessOf(blend)
   const memory = `M${box.x} ${dividerY}V${box.y + CORNER}a${CORNER} ${CORNER} 0 0 1 ${CORNER}-${CORNER}h${box.width - 2 * CORNER}a${CORNER} ${CORNER} 0 0 1 ${CORNER} ${CORNER}V${dividerY}Z`
   const parts = (['log', 'index', 'wal', 'db'] as const).flatMap((part) => {
     const isLog = part === 'log' || part === 'wal'
@@ -151,9 +151,9 @@ function contentMarks(
 }
 
 /** Returns how far memory has gone dark, from 0 while the member runs to 1 while it is down. */
-function darknessOf(machine: OverviewState): number {
-  if (machine.view.memory === null) return findPhase(machine, 'crash')?.progress ?? 1
-  const starting = findPhase(machine, 'replay')?.transition.phases.get('rebuild') ?? 1
+function darknessOf(blend: OverviewBlend): number {
+  if (blend.view.memory === null) return findPhase(blend, 'crash')?.progress ?? 1
+  const starting = findPhase(blend, 'replay')?.transition.phases.get('rebuild') ?? 1
   return 1 - progressIn(MEMORY_FADE_IN, starting)
 }
 
@@ -192,13 +192,13 @@ function headingMarks(part: StoragePart, { context, quadrants }: Interior): read
 }
 
 /** Says which side of the line survives a crash. */
-function mediumMarks({ context, quadrants, machine }: Interior): readonly Mark[] {
+function mediumMarks({ context, quadrants, blend }: Interior): readonly Mark[] {
   const { box, logX, dividerY, memoryTitleY, diskTitleY, isCompact } = quadrants
   const end = 2 * box.x + box.width - logX - (context.reserved.length > 0 ? ZOOM_ICON_WIDTH : 0)
   return (['memory', 'disk'] as const).flatMap((medium) => {
     const [name, note] = [
       context.t(`${medium}Name`),
-      context.t(medium === 'disk' && machine.view.ignoresFsync ? 'fsyncOff' : `${medium}Note`),
+      context.t(medium === 'disk' && blend.view.ignoresFsync ? 'fsyncOff' : `${medium}Note`),
     ]
     const widths = [
       estimateTextWidth(name, FONT_SIZE.tiny, WEIGHT.bold) + 5,

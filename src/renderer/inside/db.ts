@@ -31,19 +31,19 @@ const RESTORED_ROW_START_SCALE = 0.3
 
 /** Draws the db: its newest rows, and a count of the older ones. The db close-up has its pages. */
 export function dbMarks(interior: Interior): readonly Mark[] {
-  const { machine } = interior
+  const { blend } = interior
   return [
     ...dbCopyNoteMarks(interior),
     ...snapshotNoteMarks(interior),
     ...frameMarks(interior),
-    ...machine.all('older').flatMap((older) => olderMarks(older, interior)),
-    ...machine.all('row').flatMap((row) => rowMarks(row, interior)),
+    ...blend.all('older').flatMap((older) => olderMarks(older, interior)),
+    ...blend.all('row').flatMap((row) => rowMarks(row, interior)),
   ]
 }
 
 /** Draws the box around the rows, with the NOSPACE alarm below it. */
-function frameMarks({ machine, quadrants, context }: Interior): readonly Mark[] {
-  const { db, memory } = machine.view
+function frameMarks({ blend, quadrants, context }: Interior): readonly Mark[] {
+  const { db, memory } = blend.view
   const { storeX: x, width, leaves } = quadrants
   if (db === null) return fittingLabel('db:none', [context.t('noDb')], width, { x, y: boxCenter(leaves).y })
   const alarm = memory?.hasNoSpaceAlarm === true ? [context.t('noSpaceAlarm')] : []
@@ -62,8 +62,8 @@ function frameMarks({ machine, quadrants, context }: Interior): readonly Mark[] 
 
 /** Says why a snapshot lets the member drop log entries. */
 function snapshotNoteMarks(interior: Interior): readonly Mark[] {
-  const { machine, quadrants, context } = interior
-  const save = findPhase(machine, 'save')
+  const { blend, quadrants, context } = interior
+  const save = findPhase(blend, 'save')
   if (save === null) return []
   const text = context.t('dbHasAll', { index: save.transition.after.snapshot?.index ?? 0 })
   const at = { x: dbCenter(quadrants).x, y: quadrants.leaves.y }
@@ -77,8 +77,8 @@ export function dbCenter({ leaves }: Quadrants): Point {
 
 /** Shows the leader's db arriving: it waits above the rows that it replaces, and then sinks into their place. */
 function dbCopyNoteMarks(interior: Interior): readonly Mark[] {
-  const { machine, quadrants, context } = interior
-  const restore = findPhase(machine, 'restore')
+  const { blend, quadrants, context } = interior
+  const restore = findPhase(blend, 'restore')
   if (restore === null) return []
   const { after, phases, isStill } = restore.transition
   const text = context.t('dbCopy', { index: after.snapshot?.index ?? 0 })
@@ -118,7 +118,7 @@ function olderMarks(older: LivePiece<'older'>, { context }: Interior): readonly 
 
 function rowMarks(piece: LivePiece<'row'>, interior: Interior): readonly Mark[] {
   const { id, row, label, pose, enter, exit } = piece
-  const { machine, selected, quadrants, context } = interior
+  const { blend, selected, quadrants, context } = interior
   const opacity = clamp(pose.opacity)
   if (opacity === 0) return []
   const center = boxCenter(pose)
@@ -126,7 +126,7 @@ function rowMarks(piece: LivePiece<'row'>, interior: Interior): readonly Mark[] 
   const item = {
     kind: 'db-row',
     revision: row.main,
-    member: machine.view.member,
+    member: blend.view.member,
     text: `${label} ${rowLabel(row, interior)}`,
     entry,
   } as const
@@ -140,7 +140,7 @@ function rowMarks(piece: LivePiece<'row'>, interior: Interior): readonly Mark[] 
   const isSelected = entry !== undefined && row.index === selected
   const cell = pieceCellMarks(id, pose, keyHue(row.key), lines, exit === undefined ? item : null, isSelected)
   if (piece.isDeleted) {
-    const sweep = findPhase(machine, 'sweep')?.transition
+    const sweep = findPhase(blend, 'sweep')?.transition
     const isFalling = sweep?.before.db?.rows.some(
       ({ main, sub, isIndexed }) => isIndexed && main === row.main && sub === row.sub,
     )
@@ -166,7 +166,7 @@ function rowMarks(piece: LivePiece<'row'>, interior: Interior): readonly Mark[] 
       opacity: opacity * clamp(MIN_OPACITY + progressIn(RESTORED_ROW_FADE_IN, unpacked)),
     })
   }
-  const dot = machine.all('dot').find((one) => one.row.main === row.main && one.row.sub === row.sub)
+  const dot = blend.all('dot').find((one) => one.row.main === row.main && one.row.sub === row.sub)
   const carried =
     enter?.phase === 'store' && dot !== undefined
       ? carry(interior, id, rowLabel(row, interior), dotBox(dot), pose, enter)

@@ -46,27 +46,27 @@ const DOT_EXIT_SHRINK = 0.5
 
 /** Draws the key index: a lane per key, a bar per generation and a dot per revision. Its close-up has the rest. */
 export function keyIndexMarks(interior: Interior): readonly Mark[] {
-  const { machine, quadrants, context } = interior
-  const lanes = machine.all('lane')
-  const more = (machine.view.memory?.keys ?? 0) - lanes.filter(({ exit }) => exit === undefined).length
+  const { blend, quadrants, context } = interior
+  const lanes = blend.all('lane')
+  const more = (blend.view.memory?.keys ?? 0) - lanes.filter(({ exit }) => exit === undefined).length
   return [
     ...lanes.flatMap((lane) => laneMarks(lane, interior)),
-    ...machine.all('bar').flatMap((bar) => barMarks(bar)),
-    ...machine.all('dot').flatMap((dot) => dotMarks(dot, interior)),
+    ...blend.all('bar').flatMap((bar) => barMarks(bar)),
+    ...blend.all('dot').flatMap((dot) => dotMarks(dot, interior)),
     ...fittingLabel('index:more', more > 0 ? [context.t('moreKeys', { n: more })] : [], 120, {
       x: quadrants.storeX,
       y: quadrants.dividerY - 10,
       size: FONT_SIZE.tiny,
-      opacity: findPhase(machine, 'rebuild')?.progress ?? 1,
+      opacity: findPhase(blend, 'rebuild')?.progress ?? 1,
     }),
   ]
 }
 
-function laneMarks(lane: LivePiece<'lane'>, { quadrants, context, machine }: Interior): readonly Mark[] {
+function laneMarks(lane: LivePiece<'lane'>, { quadrants, context, blend }: Interior): readonly Mark[] {
   const { id, key, pose, exit } = lane
   const isSelected = context.inside?.key === key
   const box = { x: 0, y: -12, width: KEY_LABEL_WIDTH - 6, height: 24 }
-  const item = { kind: 'key', member: machine.view.member, text: key, box } as const
+  const item = { kind: 'key', member: blend.view.member, text: key, box } as const
   const marks = [
     shapeMark(id, boxPath({ ...box, x: -4 }, RADIUS.medium), {
       fill: isSelected ? 'i1' : null,
@@ -104,7 +104,7 @@ export function rowLabel({ key, value }: DbRowView, { context }: Interior): stri
 
 function dotMarks(dot: LivePiece<'dot'>, interior: Interior): readonly Mark[] {
   const { id, row, label, pose, enter, exit } = dot
-  const { machine, selected } = interior
+  const { blend, selected } = interior
   const opacity = clamp(pose.opacity)
   if (opacity === 0) return []
   const onStage = dotBox(dot)
@@ -113,7 +113,7 @@ function dotMarks(dot: LivePiece<'dot'>, interior: Interior): readonly Mark[] {
   const item = {
     kind: 'revision',
     revision: row.main,
-    member: machine.view.member,
+    member: blend.view.member,
     text: `${label} ${row.key}`,
     entry: row.index > 0 ? { index: row.index, term: row.term } : undefined,
   } as const
@@ -161,7 +161,7 @@ function dotMarks(dot: LivePiece<'dot'>, interior: Interior): readonly Mark[] {
       scale: 1 - DOT_EXIT_SHRINK * exit.progress,
       opacity: fadeOf(dot),
     })
-  const source = machine.all('row').find((piece) => piece.row.main === row.main && piece.row.sub === row.sub)
+  const source = blend.all('row').find((piece) => piece.row.main === row.main && piece.row.sub === row.sub)
   const arrow: Mark[] = []
   if (enter?.phase === 'rebuild' && source !== undefined) {
     const from = { x: pose.x, y: source.pose.y }

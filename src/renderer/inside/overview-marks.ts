@@ -17,7 +17,7 @@ import { shapeMark, textMark, transformMarks, type Mark, type MarkItem } from '.
 import { estimateTextWidth } from '../graphics/text-width.ts'
 import type { OverviewPose } from './pieces.ts'
 import type { Quadrants } from './quadrants.ts'
-import type { LivePiece, OverviewState, Passage } from './transitions.ts'
+import type { LivePiece, OverviewBlend, Passage } from './transitions.ts'
 import { logCellMarks } from '../shared/log-cell.ts'
 import { FONT_SIZE, RADIUS, WEIGHT } from '../graphics/measures.ts'
 import { tokenMarks, arrowMarks, fadeInOut } from '../storage/piece-marks.ts'
@@ -33,7 +33,7 @@ const TOKEN_START_SCALE = 0.7
 export interface Interior {
   readonly context: DrawContext
   readonly quadrants: Quadrants
-  readonly machine: OverviewState
+  readonly blend: OverviewBlend
   /** The index of the selected entry, or null. */
   readonly selected: number | null
 }

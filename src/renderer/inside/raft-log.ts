@@ -28,16 +28,16 @@ const EXIT_SHRINK = 0.5
 
 /** Draws the Raft log: its last entries, the commit marker and, on a leader, the acknowledgments of the last entry. */
 export function raftLogMarks(interior: Interior): readonly Mark[] {
-  const { machine, quadrants, context } = interior
+  const { blend, quadrants, context } = interior
   const { log } = quadrants
   const y = log.y + log.height + 19
-  const markers = machine.all('marker').flatMap((marker) => {
+  const markers = blend.all('marker').flatMap((marker) => {
     const { x } = marker.pose
     const [text, opacity] = [context.t('commitMarker'), fadeOf(marker)]
     const width = estimateTextWidth(text, FONT_SIZE.note, WEIGHT.bold)
     // The old number would contradict a snapshot's caption, so there is none until the entries start to leave.
     const dropped =
-      findPhase(machine, 'release')?.progress === 0 ? 0 : (machine.view.memory?.firstIndex ?? 1) - 1
+      findPhase(blend, 'release')?.progress === 0 ? 0 : (blend.view.memory?.firstIndex ?? 1) - 1
     return [
       shapeMark(marker.id, `M0 -4V${log.height + 23}`, {
         x,
@@ -66,7 +66,7 @@ export function raftLogMarks(interior: Interior): readonly Mark[] {
     ]
   })
   return [
-    ...machine.all('entry').flatMap((piece) => entryMarks(piece, interior)),
+    ...blend.all('entry').flatMap((piece) => entryMarks(piece, interior)),
     ...markers,
     ...ackMarks(interior),
     ...countdownMarks(interior),
@@ -74,14 +74,14 @@ export function raftLogMarks(interior: Interior): readonly Mark[] {
 }
 
 /** Returns the text of an entry's token, such as `city=oslo`. */
-export function entryLabel({ machine, context }: Interior, index: number): string {
-  const entry = machine.all('entry').findLast((piece) => piece.entry.index === index)?.entry
+export function entryLabel({ blend, context }: Interior, index: number): string {
+  const entry = blend.all('entry').findLast((piece) => piece.entry.index === index)?.entry
   return entry === undefined ? String(index) : context.t('entry', entry)
 }
 
 /** Returns the box of an entry in the log, or the log's left end if it has scrolled out. */
-export function findEntryBox({ machine, quadrants }: Interior, index: number): Box {
-  const piece = machine
+export function findEntryBox({ blend, quadrants }: Interior, index: number): Box {
+  const piece = blend
     .all('entry')
     .findLast(({ entry, exit }) => entry.index === index && exit === undefined)
   return piece?.pose ?? logCellBox(0, Infinity, quadrants)
@@ -96,14 +96,14 @@ export function replayShare({ memory, snapshot }: StorageView, index: number): n
 function entryMarks(piece: LivePiece<'entry'>, interior: Interior): readonly Mark[] {
   const { id, entry, pose, enter, exit } = piece
   const { index, term } = entry
-  const { machine, context } = interior
+  const { blend, context } = interior
   const opacity = clamp(pose.opacity)
   if (opacity === 0) return []
   const center = boxCenter(pose)
   const isSelected = index === interior.selected && exit === undefined
   const item = {
     kind: 'entry',
-    member: machine.view.member,
+    member: blend.view.member,
     text: `${index} ${context.t('entry', entry)}`,
     entry: { index, term },
   } as const
@@ -155,11 +155,11 @@ function entryMarks(piece: LivePiece<'entry'>, interior: Interior): readonly Mar
 }
 
 /** Returns the box of the record that holds an entry, or null if it is folded away. */
-export function findRecordBox({ machine }: Interior, index: number): Box | null {
-  const piece = machine
+export function findRecordBox({ blend }: Interior, index: number): Box | null {
+  const piece = blend
     .all('record')
     .findLast(({ record }) => record.type === 'entry' && record.index === index && !record.isOverwritten)
-  const tray = machine.all('tray').find(({ id }) => id === piece?.tray)?.pose
+  const tray = blend.all('tray').find(({ id }) => id === piece?.tray)?.pose
   if (piece === undefined || tray === undefined) return null
   return {
     x: tray.x + piece.pose.x,
@@ -178,12 +178,12 @@ export function ackBarEnd({ log, isCompact }: Quadrants): Point {
 const MAX_STORY_COUNTDOWN = 30
 
 /** Counts the entries that remain to be applied until the next snapshot. */
-function countdownMarks({ context, machine, quadrants }: Interior): readonly Mark[] {
-  const { memory } = machine.view
+function countdownMarks({ context, blend, quadrants }: Interior): readonly Mark[] {
+  const { memory } = blend.view
   const { y } = ackBarEnd(quadrants)
   if (memory === null || y > quadrants.dividerY - (quadrants.isCompact ? 10 : 26)) return []
   // The count stays at zero while the snapshot is being saved.
-  const isSaving = machine.transitions.some(({ phases }) => phases.has('snapshot'))
+  const isSaving = blend.transitions.some(({ phases }) => phases.has('snapshot'))
   const n = isSaving ? 0 : Math.max(0, memory.snapshotDueAt - memory.applied)
   if (isOutlining(context) && n > MAX_STORY_COUNTDOWN) return []
   const texts =
@@ -193,12 +193,12 @@ function countdownMarks({ context, machine, quadrants }: Interior): readonly Mar
   return fittingLabel('log:snapshot', texts, Math.min(176, quadrants.width - 256), {
     x: quadrants.logX,
     y: y + 4.5,
-    opacity: findPhase(machine, 'rebuild')?.progress ?? 1,
+    opacity: findPhase(blend, 'rebuild')?.progress ?? 1,
   })
 }
 
-function ackMarks({ context, machine, quadrants }: Interior): readonly Mark[] {
-  const member = context.world.members.find(({ name }) => name === machine.view.member)
+function ackMarks({ context, blend, quadrants }: Interior): readonly Mark[] {
+  const member = context.world.members.find(({ name }) => name === blend.view.member)
   const tally = member?.role === 'leader' && member.status !== 'down' ? ackTally(member, context) : null
   if (member === undefined || tally === null) return []
   const { x, y } = ackBarEnd(quadrants)

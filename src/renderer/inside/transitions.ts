@@ -13,7 +13,7 @@ export type Transition = choreography.Transition<Phase>
 export type Passage = choreography.Passage<Phase>
 export type LivePiece<K extends PieceKind = PieceKind> = Live<Piece<K>, Phase>
 /** The contents of the overview at the playhead. */
-export type OverviewState = Blend<Piece, Phase>
+export type OverviewBlend = Blend<Piece, Phase>
 
 /** Returns the overview's phases in their order, with their playback milliseconds. */
 function listPhases(change: StorageChange) {

@@ -37,9 +37,9 @@ const WAL_FLAG = 'M-.6 0V-20L6.5-17L.6-14V0Z'
 
 /** Draws the overview's WAL: a tray per segment, oldest first, and the read head of a replay. */
 export function walMarks(interior: Interior): readonly Mark[] {
-  const { machine, quadrants, context } = interior
-  const { segments, olderSegments } = machine.view.wal
-  const trays = machine.all('tray').toSorted((a, b) => a.segment.seq - b.segment.seq)
+  const { blend, quadrants, context } = interior
+  const { segments, olderSegments } = blend.view.wal
+  const trays = blend.all('tray').toSorted((a, b) => a.segment.seq - b.segment.seq)
   const shown = trays.filter(({ pose, exit }) => pose.opacity > 0.5 && exit === undefined)
   const n = olderSegments + segments.length - shown.length
   return [
@@ -55,7 +55,7 @@ export function walMarks(interior: Interior): readonly Mark[] {
 
 function trayMarks(tray: LivePiece<'tray'>, interior: Interior): readonly Mark[] {
   const { id, segment, pose, enter, exit } = tray
-  const { machine, context, quadrants } = interior
+  const { blend, context, quadrants } = interior
   const isPurged = exit?.phase === 'purge'
   // The preallocated file slides in once the full one has begun to make room.
   const arrived =
@@ -74,7 +74,7 @@ function trayMarks(tray: LivePiece<'tray'>, interior: Interior): readonly Mark[]
   const name = shortenFileName(segment.name)
   const nameAt = { x: box.x, y: box.y - 6 }
   const itemBox = { ...box, y: box.y - NAME_HEIGHT, height: box.height + NAME_HEIGHT }
-  const item = { kind: 'wal-segment', member: machine.view.member, text: segment.name, box: itemBox } as const
+  const item = { kind: 'wal-segment', member: blend.view.member, text: segment.name, box: itemBox } as const
   const damage = segment.records.findLast(({ type }) => type === 'torn' || type === 'corrupt')?.type
   const states =
     isPurged || damage !== undefined
@@ -115,7 +115,7 @@ function stateText(state: WalSegmentView['state'], { context: { t } }: Interior)
 
 /** Draws the records of a tray that is centered on the origin. */
 function recordsMarks(tray: LivePiece<'tray'>, box: Box, interior: Interior): readonly Mark[] {
-  const records = interior.machine.all('record').filter((piece) => piece.tray === tray.id)
+  const records = interior.blend.all('record').filter((piece) => piece.tray === tray.id)
   const folded =
     tray.segment.olderRecords +
     records.filter(({ pose, record }) => pose.opacity < 0.5 && record.type === 'entry').length
@@ -141,7 +141,7 @@ function recordMarks(
 ): readonly Mark[] {
   const { id, record, pose, enter } = piece
   const { index, term, type } = record
-  const { member } = interior.machine.view
+  const { member } = interior.blend.view
   // Records leave with their tray.
   const exit = tray.exit === undefined ? piece.exit : undefined
   const isListed = piece.exit === undefined
@@ -194,10 +194,10 @@ function flagMarks(
   { id, record, pose, enter, exit }: LivePiece<'record'>,
   tray: LivePiece<'tray'>,
   trayBox: Box,
-  { machine }: Interior,
+  { blend }: Interior,
 ): readonly Mark[] {
   const box = { x: -1, y: -20, width: 13, height: 20 }
-  const item = { kind: 'snapshot', member: machine.view.member, text: String(record.index), box } as const
+  const item = { kind: 'snapshot', member: blend.view.member, text: String(record.index), box } as const
   const left = tray.exit === undefined ? 1 - (exit?.progress ?? 0) : 1
   return [
     shapeMark(id, WAL_FLAG, {
@@ -212,10 +212,10 @@ function flagMarks(
 }
 
 /** Returns how far the newest snapshot covers an entry, from 0 to 1. A new one does so from its flag backward. */
-function coveredShare(index: number, { machine }: Interior): number {
-  const phase = findPhase(machine, 'release') ?? findPhase(machine, 'snapshot')
-  const covered = machine.view.wal.snapshot?.index ?? 0
-  const before = (phase?.transition.before ?? machine.view).wal.snapshot?.index ?? 0
+function coveredShare(index: number, { blend }: Interior): number {
+  const phase = findPhase(blend, 'release') ?? findPhase(blend, 'snapshot')
+  const covered = blend.view.wal.snapshot?.index ?? 0
+  const before = (phase?.transition.before ?? blend.view).wal.snapshot?.index ?? 0
   if (index > covered || index <= before) return Number(index <= covered)
   return clamp(5 * (phase?.progress ?? 1) - (4 * (covered - index)) / (covered - before))
 }
@@ -254,7 +254,7 @@ function entryRecordMarks(
 
 /** Draws the read head, which sweeps the WAL from the snapshot on during a replay. */
 function readHeadMarks(interior: Interior): readonly Mark[] {
-  const replay = findPhase(interior.machine, 'replay')
+  const replay = findPhase(interior.blend, 'replay')
   if (replay === null || replay.progress <= 0 || replay.progress >= 1) return []
   const { after } = replay.transition
   const [from, last] = [(after.snapshot?.index ?? 0) + 1, after.memory?.lastIndex ?? 0]
