@@ -6,26 +6,26 @@ import { measureDisc, measureTimerDisc } from './layout/disc.ts'
 import { affectsPicture, computeMotion, MAX_EFFECT_MS } from './shared/effects.ts'
 import type { DrawContext, DrawInputs, DrawPass, Motion, InsideRenderer } from './shared/draw-context.ts'
 import type { PictureTexts, StageMoment, StageOptions } from './shared/input.ts'
-import { annotationLayer } from './ring/annotation.ts'
-import { clientsLayer, layoutClientCards } from './ring/clients.ts'
-import { membersLayer } from './ring/members.ts'
-import { messagesLayer, routesLayer, transfersLayer } from './ring/messages.ts'
-import { linksLayer } from './ring/network.ts'
-import { partitionLabelsLayer, partitionLayer, slashLayer } from './ring/partition.ts'
-import { liftLayer } from './ring/storage.ts'
-import { calloutLayer, hideCoveredText, notesLayer, selectionLayer } from './ring/overlays.ts'
-import { quorumChangeLayer } from './ring/quorum-change.ts'
-import { talliesLayer } from './ring/tallies.ts'
+import { annotationPass } from './ring/annotation.ts'
+import { clientsPass, layoutClientCards } from './ring/clients.ts'
+import { membersPass } from './ring/members.ts'
+import { messagesPass, routesPass, transfersPass } from './ring/messages.ts'
+import { linksPass } from './ring/network.ts'
+import { partitionLabelsPass, partitionPass, slashPass } from './ring/partition.ts'
+import { liftPass } from './ring/storage.ts'
+import { calloutPass, hideCoveredText, notesPass, selectionPass } from './ring/overlays.ts'
+import { quorumChangePass } from './ring/quorum-change.ts'
+import { talliesPass } from './ring/tallies.ts'
 import type { StageLayout } from './layout/layout.ts'
-import { arcsLayer, partitionLinesLayer } from './logs/arcs.ts'
-import { bracketLayer, countedColumnLayer } from './logs/bracket.ts'
-import { comparisonLayer, subjectRowLayer } from './logs/comparison.ts'
-import { decisionCardLayer, legendLayer } from './logs/gutter.ts'
-import { progressLayer } from './logs/notation.ts'
-import { rowsLayer } from './logs/rows.ts'
+import { arcsPass, partitionLinesPass } from './logs/arcs.ts'
+import { bracketPass, countedColumnPass } from './logs/bracket.ts'
+import { comparisonPass, subjectRowPass } from './logs/comparison.ts'
+import { decisionCardPass, legendPass } from './logs/gutter.ts'
+import { progressPass } from './logs/notation.ts'
+import { rowsPass } from './logs/rows.ts'
 import { hideTextUnderMessages } from './logs/transfers.ts'
-import { cutWallsLayer } from './logs/cut-walls.ts'
-import { unmetNeedLayer } from './logs/unmet-need.ts'
+import { cutWallsPass } from './logs/cut-walls.ts'
+import { unmetNeedPass } from './logs/unmet-need.ts'
 import type { Mark } from './graphics/mark.ts'
 import { blendLayouts, layoutSeating, seatMembers, type GlidingLayout } from './shared/seating.ts'
 import { entryStarMarks } from './shared/stars.ts'
@@ -35,65 +35,65 @@ import { defined } from '../base/assert.ts'
 
 /** Stands in for the inside view on a stage that has no opened member. */
 const NO_INSIDE_VIEW: InsideRenderer = {
-  cutawayLayer: () => [],
+  cutawayPass: () => [],
   findCutawayPoint: () => null,
-  closeUpLayer: () => [],
+  closeUpPass: () => [],
 }
 
-const cutawayLayer: DrawPass = (context, below) => context.insideView.cutawayLayer(context, below)
-const closeUpLayer: DrawPass = (context, below) => context.insideView.closeUpLayer(context, below)
+const cutawayPass: DrawPass = (context, below) => context.insideView.cutawayPass(context, below)
+const closeUpPass: DrawPass = (context, below) => context.insideView.closeUpPass(context, below)
 
-/** The layers in paint order. The callout is painted over all of them. */
-const LAYERS: readonly DrawPass[] = [
-  partitionLayer,
-  linksLayer,
-  routesLayer,
-  clientsLayer,
-  cutawayLayer,
-  membersLayer,
-  talliesLayer,
-  notesLayer,
-  partitionLabelsLayer,
-  liftLayer,
-  messagesLayer,
-  selectionLayer,
-  annotationLayer,
-  slashLayer,
+/** The passes in paint order. The callout is painted over all of them. */
+const PASSES: readonly DrawPass[] = [
+  partitionPass,
+  linksPass,
+  routesPass,
+  clientsPass,
+  cutawayPass,
+  membersPass,
+  talliesPass,
+  notesPass,
+  partitionLabelsPass,
+  liftPass,
+  messagesPass,
+  selectionPass,
+  annotationPass,
+  slashPass,
 ]
 
-/** The layers of the Logs view, in paint order. Its decision card is painted over all of them. */
-const LOGS_LAYERS: readonly DrawPass[] = [
-  closeUpLayer,
-  subjectRowLayer,
-  countedColumnLayer,
-  arcsLayer,
-  rowsLayer,
-  partitionLinesLayer,
-  cutWallsLayer,
-  progressLayer,
-  bracketLayer,
-  legendLayer,
-  clientsLayer,
-  cutawayLayer,
-  membersLayer,
-  comparisonLayer,
-  unmetNeedLayer,
-  notesLayer,
-  transfersLayer,
-  messagesLayer,
-  selectionLayer,
+/** The passes of the Logs view, in paint order. Its decision card is painted over all of them. */
+const LOGS_PASSES: readonly DrawPass[] = [
+  closeUpPass,
+  subjectRowPass,
+  countedColumnPass,
+  arcsPass,
+  rowsPass,
+  partitionLinesPass,
+  cutWallsPass,
+  progressPass,
+  bracketPass,
+  legendPass,
+  clientsPass,
+  cutawayPass,
+  membersPass,
+  comparisonPass,
+  unmetNeedPass,
+  notesPass,
+  transfersPass,
+  messagesPass,
+  selectionPass,
 ]
 
-/** The layers of a close-up and the members beside it, in paint order. */
-const CLOSE_UP_LAYERS: readonly DrawPass[] = [
-  closeUpLayer,
-  arcsLayer,
-  partitionLinesLayer,
-  clientsLayer,
-  cutawayLayer,
-  membersLayer,
-  messagesLayer,
-  selectionLayer,
+/** The passes of a close-up and the members beside it, in paint order. */
+const CLOSE_UP_PASSES: readonly DrawPass[] = [
+  closeUpPass,
+  arcsPass,
+  partitionLinesPass,
+  clientsPass,
+  cutawayPass,
+  membersPass,
+  messagesPass,
+  selectionPass,
 ]
 
 /** The layers for which there is no room beside an opened member. */
@@ -180,7 +180,7 @@ export function buildStageDrawing(
     reuse,
     insideView,
   })
-  const picture = drawLayers(context)
+  const picture = drawPasses(context)
   const marks = [...picture, ...entryStarMarks(picture, context)]
   const isBusy =
     !isSettled || marks.some(({ id, item }) => item?.kind === 'callout' || id.startsWith('message:'))
@@ -212,15 +212,15 @@ function reuseWhileUnchanged(options: StageOptions, inputs: readonly unknown[]):
   }
 }
 
-function drawLayers(context: DrawContext): readonly Mark[] {
+function drawPasses(context: DrawContext): readonly Mark[] {
   const marks: Mark[] = []
   const isLogs = context.layout.logs !== undefined
   const isCloseUp = !isLogs && context.layout.lineup !== undefined
-  for (const layer of isLogs ? LOGS_LAYERS : isCloseUp ? CLOSE_UP_LAYERS : LAYERS)
-    marks.push(...layer(context, marks))
+  for (const pass of isLogs ? LOGS_PASSES : isCloseUp ? CLOSE_UP_PASSES : PASSES)
+    marks.push(...pass(context, marks))
   if (isCloseUp) return marks
-  const ringCardLayer = context.motion.callout === null ? quorumChangeLayer : calloutLayer
-  const callout = (isLogs ? decisionCardLayer : ringCardLayer)(context, marks)
+  const ringCardPass = context.motion.callout === null ? quorumChangePass : calloutPass
+  const callout = (isLogs ? decisionCardPass : ringCardPass)(context, marks)
   return [
     ...hideCoveredText(isLogs && context.isStill ? hideTextUnderMessages(marks) : marks, callout),
     ...callout,

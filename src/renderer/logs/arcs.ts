@@ -26,7 +26,7 @@ import { measureTopBar } from '../layout/layout-constraints.ts'
 import { formatPartitionLabel } from '../shared/selection.ts'
 
 /** Draws the arcs of each leader and candidate, and those that carry a message, are cut or link a decision's members. */
-export const arcsLayer: DrawPass = (context) => {
+export const arcsPass: DrawPass = (context) => {
   const { world, flights, at, disc, layout } = context
   const { lineup } = layout
   if (lineup === undefined) return []
@@ -77,7 +77,7 @@ export const arcsLayer: DrawPass = (context) => {
 }
 
 /** Draws a partition as a line between its sides, which fades in and out as they glide. */
-export const partitionLinesLayer: DrawPass = (context) => {
+export const partitionLinesPass: DrawPass = (context) => {
   const { from, to, share } = context.glide
   const isHealed = to.partitionLines.length === 0 || to.lineup === undefined
   const { partitionLines, lineup, logs } = isHealed ? from : to

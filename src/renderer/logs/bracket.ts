@@ -17,7 +17,7 @@ const RESIZE: Interval = { from: 0, to: 0.3 }
 const TOOTH = 7
 
 /** Shades the column whose acknowledgments are being counted. */
-export const countedColumnLayer: DrawPass = (context) => {
+export const countedColumnPass: DrawPass = (context) => {
   const [table, count] = [getLogGrid(context), findCount(context)]
   if (table === null || count?.index == null) return []
   const { cells, rowPitch, cellHeight, openness } = table.layout
@@ -36,7 +36,7 @@ export const countedColumnLayer: DrawPass = (context) => {
  * Draws a bracket along the voters' rows, with a tick for each acknowledgment or vote that has been counted. It closes
  * around the rows that make a quorum.
  */
-export const bracketLayer: DrawPass = (context) => {
+export const bracketPass: DrawPass = (context) => {
   const table = getLogGrid(context)
   if (table === null) return []
   const { isNarrow } = table.layout

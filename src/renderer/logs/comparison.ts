@@ -31,7 +31,7 @@ const SCAN: Interval = { from: 0.15, to: 0.45 }
 const ROW_MARGIN = 6
 
 /** Draws a decision on the rows that it compares, and the gap that makes a leader send a snapshot. */
-export const comparisonLayer: DrawPass = (context) => {
+export const comparisonPass: DrawPass = (context) => {
   const table = getLogGrid(context)
   if (table === null) return []
   const { compared, presence = 0 } = context.motion.callout ?? {}
@@ -47,7 +47,7 @@ export const comparisonLayer: DrawPass = (context) => {
 }
 
 /** Outlines the row of the emphasis's subject. */
-export const subjectRowLayer: DrawPass = (context) => {
+export const subjectRowPass: DrawPass = (context) => {
   const table = getLogGrid(context)
   const center = context.layout.positions.get(context.emphasis.subject ?? '')
   if (table === null || center === undefined) return []

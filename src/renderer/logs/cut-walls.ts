@@ -16,7 +16,7 @@ export function findCutWall(from: Name, to: Name, { emphasis, layout, world }: D
   return end.y - (Math.sign(end.y - start.y) * layout.logs.rowPitch) / 2
 }
 
-export const cutWallsLayer: DrawPass = (context) => {
+export const cutWallsPass: DrawPass = (context) => {
   const table = getLogGrid(context)
   if (table === null) return []
   const { cells, rowPitch, cellHeight } = table.layout

@@ -24,7 +24,7 @@ const CARD_MIN_FONT_SIZE = 13
 const VERDICT_FADE_IN: Interval = { from: 0.47, to: 0.55 }
 
 /** Draws the open decision's figures in the gutter, level with the row of the member that decides. */
-export const decisionCardLayer: DrawPass = (context) => {
+export const decisionCardPass: DrawPass = (context) => {
   const table = getLogGrid(context)
   const { callout } = context.motion
   if (table === null || callout === null) return []
@@ -89,7 +89,7 @@ function summaryMarks(
 }
 
 /** Explains the cells' states and the paper's markers, as far as there is room beside the clients' cards. */
-export const legendLayer: DrawPass = (context) => {
+export const legendPass: DrawPass = (context) => {
   const table = getLogGrid(context)
   if (table === null || table.layout.gutter === null) return []
   const { footer, isNarrow } = table.layout

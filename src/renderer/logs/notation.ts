@@ -7,7 +7,7 @@ import { getLogGrid, showsProgress } from './grid.ts'
 export const PROGRESS_MARKERS = { matchIndex: circlePath(4.5), nextIndex: 'M0-5L6 5H-6Z' } as const
 
 /** In the paper's notation, marks the leader's matchIndex and nextIndex under each follower's row. */
-export const progressLayer: DrawPass = (context) => {
+export const progressPass: DrawPass = (context) => {
   const table = getLogGrid(context)
   if (table === null || !showsProgress(context)) return []
   const { rowPitch, cellHeight } = table.layout

@@ -41,7 +41,7 @@ const OPACITY = { bystander: 0.3, down: 0.8, history: 0.55 }
 const FALL_DEGREES = 14
 
 /** Draws each member's log as a row of cells, under a line of indexes. */
-export const rowsLayer: DrawPass = (context) => {
+export const rowsPass: DrawPass = (context) => {
   const table = getLogGrid(context)
   if (table === null) return []
   const transfers = findSnapshotTransfers(context)

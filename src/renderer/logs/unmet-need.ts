@@ -64,7 +64,7 @@ export function coveredByNeed(name: Name, table: LogGrid, context: DrawContext):
   )
 }
 
-export const unmetNeedLayer: DrawPass = (context) => {
+export const unmetNeedPass: DrawPass = (context) => {
   const table = getLogGrid(context)
   const need = table && findUnmetNeed(table, context)
   if (table === null || need === null) return []

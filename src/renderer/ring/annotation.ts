@@ -43,7 +43,7 @@ const ANNOTATIONS = {
 } as const satisfies Record<Exclude<AnnotatedPart, 'row'>, string>
 
 /** Points at the part of the picture that a story introduces, and names it. Left out if there is no room. */
-export const annotationLayer: DrawPass = (context, below) => {
+export const annotationPass: DrawPass = (context, below) => {
   const { emphasis, glide, world, t } = context
   // On a narrow stage, the label would lie in the heartbeats' way.
   const explainsReset =

@@ -79,7 +79,7 @@ const CARD_SIZES: readonly CardSize[] = [
 ]
 
 /** Draws the clients' cards, each with a line to the member that it is waiting for. Discs are painted over the lines. */
-export const clientsLayer: DrawPass = (context) => [
+export const clientsPass: DrawPass = (context) => [
   ...context.cards.flatMap(({ client, box }) => {
     const request = context.world.clients.find(({ name }) => name === client)?.requests.at(-1)
     const target =

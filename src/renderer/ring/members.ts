@@ -50,7 +50,7 @@ const MIN_LAG = 2
 const MIN_SLOW_FSYNC_MICROS = 50_000
 
 /** Draws each member as a disc, and the ghost of a member that is about to be added. */
-export const membersLayer: DrawPass = (context) =>
+export const membersPass: DrawPass = (context) =>
   [...context.layout.positions].flatMap(([name, center]) => {
     const member = context.world.members.find((one) => one.name === name)
     const cutaway = context.layout.cutaways?.find((one) => one.member === name)

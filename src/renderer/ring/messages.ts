@@ -73,7 +73,7 @@ const TRAFFIC_TYPES: ReadonlySet<Flight['type']> = new Set([
 ])
 
 /** Colors the link under each message that is more than a dot. Discs are painted over it. */
-export const routesLayer: DrawPass = (context) => {
+export const routesPass: DrawPass = (context) => {
   const routes = new Map<string, Mark>()
   for (const { flight, style } of visibleMessages(context)) {
     const [from, to] = [flight.from, flight.to].map((end) => context.layout.positions.get(end))
@@ -99,7 +99,7 @@ export const routesLayer: DrawPass = (context) => {
 }
 
 /** Draws the messages in flight. A token leaves its row, crosses the link and lands as a row of the receiver's log. */
-export const messagesLayer: DrawPass = (context, below) => {
+export const messagesPass: DrawPass = (context, below) => {
   if (context.isStill && context.at === context.restedAt) return stillMessageMarks(context, below)
   const { callout } = context.motion
   const involved = callout?.others == null ? null : [callout.member, ...callout.others]
@@ -134,7 +134,7 @@ function isBesidePicked(
 }
 
 /** Draws the messages that travel along the Logs view's columns. A still picture leaves out those that would overlap. */
-export const transfersLayer: DrawPass = (context) => {
+export const transfersPass: DrawPass = (context) => {
   const { callout } = context.motion
   const snapshots = findSnapshotTransfers(context)
   const taken: Box[] = []

@@ -10,7 +10,7 @@ import { DASH, STROKE } from '../graphics/measures.ts'
 import { cutMark } from '../shared/glyphs.ts'
 
 /** Draws the links between members. Members in a row get only the links to their neighbors. */
-export const linksLayer: DrawPass = (context) => context.reuse('links', () => linkMarks(context))
+export const linksPass: DrawPass = (context) => context.reuse('links', () => linkMarks(context))
 
 function linkMarks({ layout, world, has, emphasis, slash }: DrawContext): readonly Mark[] {
   const isRow = emphasis.arrangement === 'row' && lineAxis(layout) !== null

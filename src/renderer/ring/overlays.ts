@@ -47,7 +47,7 @@ function placeNote(layout: StageLayout, width: number, taken: readonly Box[]): B
 }
 
 /** Names the disabled safety rules so that exported images show them too. */
-export const notesLayer: DrawPass = (context, below) => {
+export const notesPass: DrawPass = (context, below) => {
   const { glide, rulesOff, size } = context
   const taken = takenBoxes(context, below)
   const marks: Mark[] = []
@@ -97,7 +97,7 @@ export const notesLayer: DrawPass = (context, below) => {
 }
 
 /** Marks what is selected, hovered, or highlighted by a story's caption. */
-export const selectionLayer: DrawPass = (
+export const selectionPass: DrawPass = (
   { selection, hover, emphasis, world, layout, has, motion },
   below,
 ) => {
@@ -151,7 +151,7 @@ export const selectionLayer: DrawPass = (
 const CALLOUT_SCALE = { small: 0.89, presentation: 1.13 }
 
 /** Draws the open callout beside the member that decides, with a pointer to it. */
-export const calloutLayer: DrawPass = (context) => {
+export const calloutPass: DrawPass = (context) => {
   const { callout } = context.motion
   const { disc } = context
   const center = context.layout.positions.get(callout?.member ?? '')

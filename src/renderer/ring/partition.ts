@@ -45,7 +45,7 @@ const LINE = { stroke: 'bad', width: 4.5, round: true } as const
 const BRACE_LABEL_EMS = 2.5
 
 /** Draws the partition, which fades in and out as the members glide, with its side without a quorum shaded. */
-export const partitionLayer: DrawPass = (context) => {
+export const partitionPass: DrawPass = (context) => {
   const { from, to, share } = context.glide
   const isNew = from.partitionLines.length === 0 && to.partitionLines.length > 0
   const isHealed = to.partitionLines.length === 0
@@ -129,7 +129,7 @@ function braceMarks({
 }
 
 /** Labels a partition's line with the way to heal it, and each side with its size. */
-export const partitionLabelsLayer: DrawPass = (context, below) => {
+export const partitionLabelsPass: DrawPass = (context, below) => {
   const { glide, world, slash } = context
   const [line] = glide.to.partitionLines
   if (line === undefined || glide.share < 1 || slash != null || below.some(({ id }) => id === 'brace:0'))
@@ -156,7 +156,7 @@ export const partitionLabelsLayer: DrawPass = (context, below) => {
 const LABEL_SHARES = [0.94, 0.06, 0.88, 0.12, 0.8, 0.2, 0.7, 0.3, 0.6, 0.4, 0.5]
 
 /** Draws the line that the user is drawing, and the sides that it would make. */
-export const slashLayer: DrawPass = (context, below) => {
+export const slashPass: DrawPass = (context, below) => {
   const { slash } = context
   if (slash == null) return []
   const { line, sides } = slash

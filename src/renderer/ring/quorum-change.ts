@@ -26,7 +26,7 @@ const [SIDE_EMS, HEIGHT_EMS] = [1.2, 5.1]
  * Shows a change in the number of voters, and what it does to the quorum, on a card that covers no member. It is as large
  * as there is room for, and is left out if there is none.
  */
-export const quorumChangeLayer: DrawPass = (context, below) => {
+export const quorumChangePass: DrawPass = (context, below) => {
   const { motion, glide, has, t } = context
   const change = motion.quorumChange ?? previewAddition(context)
   const isPreview = motion.quorumChange === null

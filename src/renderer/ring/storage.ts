@@ -152,7 +152,7 @@ function revisionMarks({ name, revision, term }: MemberView, context: DrawContex
 }
 
 /** Lifts a full WAL file or a new snapshot out of its member, large enough to be read, and then puts it away. */
-export const liftLayer: DrawPass = (context) => {
+export const liftPass: DrawPass = (context) => {
   const { motion, world, layout, disc, t } = context
   const member = world.members.find(({ name }) => name === motion.lift?.event.member)
   const center = layout.positions.get(member?.name ?? '')

@@ -69,7 +69,7 @@ interface PlacedTally extends Tally {
 }
 
 /** Draws a quorum bar beside each candidate for its votes, and beside each leader for its acknowledgments. */
-export const talliesLayer: DrawPass = (context) =>
+export const talliesPass: DrawPass = (context) =>
   placeTallies(context).flatMap((tally) => {
     const { callout, lift } = context.motion
     // The member's own callout or lifted file replaces its tally.

@@ -27,13 +27,13 @@ export interface DrawInputs extends StageOptions, Omit<StageMoment, 'flights'> {
 
 /** The code that draws an opened member and its close-ups. The page loads it when a member is first opened. */
 export interface InsideRenderer {
-  readonly cutawayLayer: DrawPass
+  readonly cutawayPass: DrawPass
   /** Returns the point in an opened member at which a message ends, or null if the member is not open. */
   readonly findCutawayPoint: (context: DrawContext, name: Name, what: number | 'ack' | 'db') => Point | null
-  readonly closeUpLayer: DrawPass
+  readonly closeUpPass: DrawPass
 }
 
-/** Everything that a layer draws from. */
+/** Everything that a pass draws from. */
 export interface DrawContext extends DrawInputs {
   readonly insideView: InsideRenderer
   readonly motion: Motion
@@ -65,10 +65,10 @@ export interface PlacedCard {
   readonly fontSize: number
 }
 
-/** Draws one layer of the picture. `below` holds the marks of the layers before it. */
+/** Draws one part of the picture. `below` holds the marks of the passes before it. */
 export type DrawPass = (context: DrawContext, below: readonly Mark[]) => readonly Mark[]
 
-/** The transitions under way in one frame. Effects fill it in, and layers read it. */
+/** The transitions under way in one frame. Effects fill it in, and passes read it. */
 export interface Motion {
   /** Changes of seating, oldest first. `undo` returns the seating before the change. */
   readonly reseatings: { readonly undo: (after: Seating) => Seating; readonly progress: number }[]
@@ -129,7 +129,7 @@ export interface MemberMotion {
   ripple?: number
 }
 
-/** Wraps a function that several layers call, so that it runs once for each frame. */
+/** Wraps a function that several passes call, so that it runs once for each frame. */
 export function oncePerDrawing<T>(compute: (context: DrawContext) => T): (context: DrawContext) => T {
   let last: { readonly context: DrawContext; readonly result: T } | null = null
   return (context) => {

@@ -91,7 +91,7 @@ function isCrowded(append: TraceEventOf<'appended'>, { events, viewMs }: DrawInp
   )
 }
 
-/** The effect of each kind of event. To animate another kind, add it here and read its motion in a layer. */
+/** The effect of each kind of event. To animate another kind, add it here and read its motion in a draw pass. */
 const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
   appended: {
     ms: LANDING_MS,

@@ -122,10 +122,10 @@ function scrollOf({ pose, enter }: LivePiece<'bar' | 'speck'>, picture: Revision
   return clamp(head - pose.x, 0, pitch) * (1 - easeCubicInOut(enter.transition.phases.get('tick') ?? 1))
 }
 
-/** Draws a value as a bar with its revision's dot, or a delete as a tombstone. `layer` lets a line pass between the two. */
+/** Draws a value as a bar with its revision's dot, or a delete as a tombstone. `part` lets a line pass between the two. */
 export function barMarks(
   bar: LivePiece<'bar'>,
-  layer: 'body' | 'text',
+  part: 'body' | 'text',
   picture: RevisionsPicture,
 ): readonly Mark[] {
   const { pose, enter, exit } = bar
@@ -141,7 +141,7 @@ export function barMarks(
         ? easeCubicInOut(clamp((enter.progress - 0.6) / 0.4))
         : 1
   const width = Math.max(height, pose.width * grown)
-  const marks = (layer === 'body' ? bodyMarks : textMarks)(bar, width, lane, picture)
+  const marks = (part === 'body' ? bodyMarks : textMarks)(bar, width, lane, picture)
   const entered =
     enter?.phase === 'tick'
       ? 3 * grown - 0.8
@@ -156,7 +156,7 @@ export function barMarks(
       ...slotMarks(
         `${bar.id}:vacancy`,
         box,
-        layer === 'body' ? vacancyOpacity(bar) : 0,
+        part === 'body' ? vacancyOpacity(bar) : 0,
         undefined,
         height / 4,
       ),

@@ -27,7 +27,7 @@ const CORNER = 12
 const NOTCH = { left: 'M0.8-17L-17 0L0.8 17', up: 'M-12 0.8L0-9L12 0.8' }
 
 /** Draws a member's storage on a panel, whose notch points at that member. */
-export const closeUpLayer: DrawPass = (context) => {
+export const closeUpPass: DrawPass = (context) => {
   const { closeUps = [] } = context.layout
   const latest = closeUps.at(-1)
   if (latest === undefined) return []

@@ -39,7 +39,7 @@ const ZOOM_ICON_WIDTH = 22
 const [CORNER, VEIL] = [18, 0.58]
 
 /** Draws the opened member: memory above the line and disk below it, the log on the left and the store on the right. */
-export const cutawayLayer: DrawPass = (context) =>
+export const cutawayPass: DrawPass = (context) =>
   (context.layout.cutaways ?? []).flatMap((cutaway) => {
     const draw = (): readonly Mark[] => cutawayMarks(cutaway, context)
     return context.isSettled && !context.isStill
