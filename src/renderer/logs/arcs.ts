@@ -123,28 +123,28 @@ export const partitionLinesPass: DrawPass = (context) => {
  * close-up's members.
  */
 export function findLineupPath(flight: Flight, glyph: Box, lineup: Lineup, context: DrawContext): Arc | null {
-  const table = getLogGrid(context)
+  const grid = getLogGrid(context)
   const { layout, cards, disc, size } = context
   const [from, to] = [flight.from, flight.to].map((name) => layout.positions.get(name))
   const keepOnStage = ({ x, y }: Point): Point => ({
     x: clamp(x, glyph.width / 2 + 2, size.width - glyph.width / 2 - 2),
     y,
   })
-  const cell = table?.boxOf(flight.from, flight.index)
+  const cell = grid?.boxOf(flight.from, flight.index)
   // When a commit is featured, an ack swings from its entry toward the leader's row, and into its place in the leader's tally.
   if (
     isFeatured(context, 'commit') &&
     flight.type === 'MsgAppResp' &&
-    table !== null &&
+    grid !== null &&
     cell != null &&
     to !== undefined
   ) {
     const { x, y } = boxCenter(cell)
-    const end = { x: measureTicks(table).x, y }
+    const end = { x: measureTicks(grid).x, y }
     const start = { x, y: y + (Math.sign(to.y - y) * cell.height) / 2 }
-    return { start, end, control: { x: end.x, y: y + Math.sign(to.y - y) * 0.8 * table.layout.rowPitch } }
+    return { start, end, control: { x: end.x, y: y + Math.sign(to.y - y) * 0.8 * grid.layout.rowPitch } }
   }
-  if (from !== undefined && to !== undefined && (flight.type !== 'MsgProp' || table === null)) {
+  if (from !== undefined && to !== undefined && (flight.type !== 'MsgProp' || grid === null)) {
     const arc = arcBetween(lineup, disc.radius, from, to)
     const lift = ({ x, y }: Point): Point => ({ x, y: y - glyph.height / 4 })
     if (lineup.isRow) return { ...arc, start: lift(arc.start), end: lift(arc.end) }
@@ -157,7 +157,7 @@ export function findLineupPath(flight: Flight, glyph: Box, lineup: Lineup, conte
   const member = from ?? to
   if (member === undefined || (flight.type === 'MsgProp' && (from === undefined || to === undefined)))
     return null
-  if (table === null) {
+  if (grid === null) {
     const [near, far] = lineup.isRow
       ? [
           { x: member.x, y: member.y - disc.radius },
@@ -174,7 +174,7 @@ export function findLineupPath(flight: Flight, glyph: Box, lineup: Lineup, conte
     return { start, end, control: lerpPoint(start, end, 0.5) }
   }
   const pointOf = (name: string, center: Point | undefined): Point => {
-    if (center !== undefined) return keepOnStage({ x: table.right + glyph.width / 2 + 4, y: center.y })
+    if (center !== undefined) return keepOnStage({ x: grid.right + glyph.width / 2 + 4, y: center.y })
     const card = cards.find(({ client }) => client === name)
     return keepOnStage(
       card === undefined

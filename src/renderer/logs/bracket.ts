@@ -18,14 +18,14 @@ const TOOTH = 7
 
 /** Shades the column whose acknowledgments are being counted. */
 export const countedColumnPass: DrawPass = (context) => {
-  const [table, count] = [getLogGrid(context), findCount(context)]
-  if (table === null || count?.index == null) return []
-  const { cells, rowPitch, cellHeight, openness } = table.layout
-  const [x, margin] = [table.edge(count.index), 0.3 * (rowPitch - cellHeight)]
+  const [grid, count] = [getLogGrid(context), findCount(context)]
+  if (grid === null || count?.index == null) return []
+  const { cells, rowPitch, cellHeight, openness } = grid.layout
+  const [x, margin] = [grid.edge(count.index), 0.3 * (rowPitch - cellHeight)]
   const box = {
     x,
     y: cells.y + margin,
-    width: table.edge(count.index + 1) - x,
+    width: grid.edge(count.index + 1) - x,
     height: cells.height - 2 * margin,
   }
   const opacity = 0.6 * count.presence * openness * (1 - (context.motion.callout?.presence ?? 0))
@@ -37,18 +37,18 @@ export const countedColumnPass: DrawPass = (context) => {
  * around the rows that make a quorum.
  */
 export const bracketPass: DrawPass = (context) => {
-  const table = getLogGrid(context)
-  if (table === null) return []
-  const { isNarrow } = table.layout
+  const grid = getLogGrid(context)
+  if (grid === null) return []
+  const { isNarrow } = grid.layout
   const count = context.motion.quorumChange === null ? findCount(context) : null
   const pips = count?.counts.flatMap((one) => one.pips)
   const voters =
     pips?.map(({ name }) => name) ?? clusterVoterSets(context.world).flatMap(({ names }) => names)
   const stateOf = (voter: string) => pips?.find(({ name }) => name === voter)?.state
-  const { size: tickSize, x: tickX } = measureTicks(table)
+  const { size: tickSize, x: tickX } = measureTicks(grid)
   const x = tickX + tickSize / 2 + TOOTH + (isNarrow ? 2 : 6)
-  const teeth = listTeeth(voters, table, context)
-  const ticked = table.rows.filter(({ member }) => stateOf(member.name) === 'acked')
+  const teeth = listTeeth(voters, grid, context)
+  const ticked = grid.rows.filter(({ member }) => stateOf(member.name) === 'acked')
   const [top = 0, bottom = 0] = extent(teeth)
   const [from = top, to = bottom] = count === null || count.closed === 0 ? [] : extent(ticked, ({ y }) => y)
   const marks = [
@@ -57,7 +57,7 @@ export const bracketPass: DrawPass = (context) => {
       ? []
       : transformMarks(
           [
-            ...table.rows.flatMap(({ member: { name }, y }) =>
+            ...grid.rows.flatMap(({ member: { name }, y }) =>
               voters.includes(name)
                 ? transformMarks(tickMarks(name, stateOf(name) ?? 'missing', count, tickSize), {
                     x: tickX,
@@ -86,13 +86,13 @@ export const bracketPass: DrawPass = (context) => {
         easeCubicInOut(count?.closed ?? 0) * (count?.presence ?? 0),
       ),
     },
-    table,
+    grid,
     context,
   )
   const uncovered = clamp(1 - 3 * (context.motion.callout?.presence ?? 0))
   return [
-    ...transformMarks(marks, { ...ORIGIN, opacity: table.opacity * (isNarrow ? 1 : uncovered) }),
-    ...transformMarks(labels, { ...ORIGIN, opacity: table.opacity * uncovered }),
+    ...transformMarks(marks, { ...ORIGIN, opacity: grid.opacity * (isNarrow ? 1 : uncovered) }),
+    ...transformMarks(labels, { ...ORIGIN, opacity: grid.opacity * uncovered }),
   ]
 }
 
@@ -201,15 +201,15 @@ function describeCount(
 function labelMarks(
   count: Count | null,
   beside: { readonly x: number; readonly y: number },
-  table: LogGrid,
+  grid: LogGrid,
   context: DrawContext,
 ): readonly Mark[] {
-  const { isNarrow, gutter, footer } = table.layout
+  const { isNarrow, gutter, footer } = grid.layout
   const [headline, note] = describeCount(count, context)
   const isIdle = count === null && context.motion.quorumChange === null
   // An emphasized write passes the label on its way to the leader.
   if (isIdle && !isNarrow && context.emphasis.messages?.includes('ClientRequest') === true) return []
-  const noteSize = Math.max(context.layout.minFontSize + 1.5, isNarrow ? 0 : table.fontSize)
+  const noteSize = Math.max(context.layout.minFontSize + 1.5, isNarrow ? 0 : grid.fontSize)
   const room = isNarrow ? footer.width : context.size.width - beside.x - 8
   const largest = isIdle ? noteSize : noteSize * (gutter === null ? 1.1 : count === null ? 1.7 : 1.45)
   const size = Math.min(largest, room / estimateTextWidth(headline, 1, WEIGHT.bold))

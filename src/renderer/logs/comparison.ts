@@ -32,52 +32,52 @@ const ROW_MARGIN = 6
 
 /** Draws a decision on the rows that it compares, and the gap that makes a leader send a snapshot. */
 export const comparisonPass: DrawPass = (context) => {
-  const table = getLogGrid(context)
-  if (table === null) return []
+  const grid = getLogGrid(context)
+  if (grid === null) return []
   const { compared, presence = 0 } = context.motion.callout ?? {}
   return transformMarks(
     [
-      ...transformMarks(subjectGapMarks(table, context), { ...ORIGIN, opacity: 1 - presence }),
+      ...transformMarks(subjectGapMarks(grid, context), { ...ORIGIN, opacity: 1 - presence }),
       ...(compared === undefined
-        ? snapshotGapMarks(table, context)
-        : transformMarks(comparisonMarks(compared, table, context), { ...ORIGIN, opacity: presence })),
+        ? snapshotGapMarks(grid, context)
+        : transformMarks(comparisonMarks(compared, grid, context), { ...ORIGIN, opacity: presence })),
     ],
-    { ...ORIGIN, opacity: table.opacity },
+    { ...ORIGIN, opacity: grid.opacity },
   )
 }
 
 /** Outlines the row of the emphasis's subject. */
 export const subjectRowPass: DrawPass = (context) => {
-  const table = getLogGrid(context)
+  const grid = getLogGrid(context)
   const center = context.layout.positions.get(context.emphasis.subject ?? '')
-  if (table === null || center === undefined) return []
-  const height = Math.min(table.layout.rowPitch, 2 * context.disc.radius + 2 * ROW_MARGIN)
+  if (grid === null || center === undefined) return []
+  const height = Math.min(grid.layout.rowPitch, 2 * context.disc.radius + 2 * ROW_MARGIN)
   const x = center.x - height / 2
-  const box = { x, y: center.y - height / 2, width: table.right + ROW_MARGIN - x, height }
+  const box = { x, y: center.y - height / 2, width: grid.right + ROW_MARGIN - x, height }
   return [
     shapeMark('subject-row', boxPath(box, 12), {
       fill: 'bg2',
       stroke: 'i2',
       width: STROKE.regular,
-      opacity: table.opacity,
+      opacity: grid.opacity,
     }),
   ]
 }
 
 /** Marks the committed entries that the emphasis's subject lacks. A snapshot in transit has its own marks. */
-function subjectGapMarks(table: LogGrid, context: DrawContext): readonly Mark[] {
-  const subject = table.rows.find(({ member }) => member.name === context.emphasis.subject)?.member
+function subjectGapMarks(grid: LogGrid, context: DrawContext): readonly Mark[] {
+  const subject = grid.rows.find(({ member }) => member.name === context.emphasis.subject)?.member
   if (subject === undefined || findSnapshotTransfers(context).length > 0) return []
   const next = subject.last.index + 1
-  const commit = Math.max(...table.rows.map(({ member }) => member.commit))
-  const leader = table.rows.find(({ member }) => member.role === 'leader')?.member
+  const commit = Math.max(...grid.rows.map(({ member }) => member.commit))
+  const leader = grid.rows.find(({ member }) => member.role === 'leader')?.member
   const first = leader?.firstIndex ?? 0
-  if (next < first) return neededMarks('lacks', subject.name, next, first, table, context)
+  if (next < first) return neededMarks('lacks', subject.name, next, first, grid, context)
   if (next > commit) return []
   // While the subject is down, the entry that it will need is followed until the leader compacts it.
-  const needed = subject.status === 'down' && next > 1 ? table.boxOf(leader?.name ?? '', next) : null
+  const needed = subject.status === 'down' && next > 1 ? grid.boxOf(leader?.name ?? '', next) : null
   return [
-    ...gapMarks('lacks', table.boxOf(subject.name, next, commit), [context.t('missing')], table, context),
+    ...gapMarks('lacks', grid.boxOf(subject.name, next, commit), [context.t('missing')], grid, context),
     ...outlineMarks('lacks:next', needed, undefined, context),
   ]
 }
@@ -94,13 +94,13 @@ export function votePhase({ emphasis, isStill, at, events, motion: { callout } }
     : 1
 }
 
-function comparisonMarks(comparison: Comparison, table: LogGrid, context: DrawContext): readonly Mark[] {
+function comparisonMarks(comparison: Comparison, grid: LogGrid, context: DrawContext): readonly Mark[] {
   const { entries, missing, isMismatch, truncation } = comparison
   const { t, motion } = context
   const [theirs, own] = entries
   const scanned = easeCubicInOut(progressIn(SCAN, votePhase(context)))
   const boxOf = (member: string, index: number): Box | null => {
-    const [from, to] = [table.boxOf(member, Math.min(theirs.index, index)), table.boxOf(member, index)]
+    const [from, to] = [grid.boxOf(member, Math.min(theirs.index, index)), grid.boxOf(member, index)]
     return from && to && { ...to, x: lerp(from.x, to.x, scanned) }
   }
   const difference = [
@@ -109,7 +109,7 @@ function comparisonMarks(comparison: Comparison, table: LogGrid, context: DrawCo
         ? []
         : outlineMarks(`compared:${member}`, boxOf(member, index), note, context),
     ),
-    ...(isMismatch ? signMarks('mismatch', '≠', theirs.member, own.member, own.index, table) : []),
+    ...(isMismatch ? signMarks('mismatch', '≠', theirs.member, own.member, own.index, grid) : []),
   ]
   // Once the conflicting entries have fallen, the rows no longer differ.
   const resolved =
@@ -121,16 +121,16 @@ function comparisonMarks(comparison: Comparison, table: LogGrid, context: DrawCo
       ? []
       : gapMarks(
           'missing',
-          table.boxOf(missing.member, missing.first, missing.last),
+          grid.boxOf(missing.member, missing.first, missing.last),
           [t('missing')],
-          table,
+          grid,
           context,
         )),
-    ...retryMarks(comparison, table, context),
+    ...retryMarks(comparison, grid, context),
     ...transformMarks(difference, { ...ORIGIN, opacity: 1 - resolved }),
     ...(truncation === undefined || own.index === 1
       ? []
-      : signMarks('match', '=', theirs.member, own.member, own.index - 1, table)),
+      : signMarks('match', '=', theirs.member, own.member, own.index - 1, grid)),
   ]
 }
 
@@ -210,11 +210,11 @@ function signMarks(
   leader: string,
   follower: string,
   index: number,
-  table: LogGrid,
+  grid: LogGrid,
 ): readonly Mark[] {
-  const [from, to] = [table.boxOf(leader, index), table.boxOf(follower, index)]
+  const [from, to] = [grid.boxOf(leader, index), grid.boxOf(follower, index)]
   if (from === null || to === null) return []
-  const { rowPitch, cellHeight } = table.layout
+  const { rowPitch, cellHeight } = grid.layout
   const direction = Math.sign(to.y - from.y)
   const [start, end] = [boxCenter(from), boxCenter(to)]
   const line = `M0 ${formatCoord(start.y + (direction * cellHeight) / 2)}V${formatCoord(end.y - (direction * cellHeight) / 2)}`
@@ -243,21 +243,21 @@ function signMarks(
 /** Moves the probe left along a follower's row, from the index that did not match to the one that the leader tries next. */
 function retryMarks(
   { entries: [leader, { member, index }], retryAt }: Comparison,
-  table: LogGrid,
+  grid: LogGrid,
   context: DrawContext,
 ): readonly Mark[] {
   const [from, to, leaderBox] = [
-    table.boxOf(member, index),
-    table.boxOf(member, retryAt ?? 0),
-    table.boxOf(leader.member, index),
+    grid.boxOf(member, index),
+    grid.boxOf(member, retryAt ?? 0),
+    grid.boxOf(leader.member, index),
   ]
   const progress =
     context.age(instantOf(context.at)) === Infinity ? 1 : progressIn(PROBE_STEP, phaseOf(context.at))
   if (retryAt === undefined || from === null || to === null || leaderBox === null || progress === 0) return []
   const x = lerp(boxCenter(from).x, boxCenter(to).x, easeCubicInOut(progress))
-  const { rowPitch, cellHeight } = table.layout
+  const { rowPitch, cellHeight } = grid.layout
   // The arrow keeps clear of the sign, which faces the leader, unless it would then run into the indexes.
-  const side = from.y < table.layout.cells.y + rowPitch / 2 ? 1 : Math.sign(from.y - leaderBox.y)
+  const side = from.y < grid.layout.cells.y + rowPitch / 2 ? 1 : Math.sign(from.y - leaderBox.y)
   const depth = side * clamp((rowPitch - cellHeight) / 2 - 4, 6, 11)
   const d = `M${formatCoord(boxCenter(from).x)} 0v${depth}H${formatCoord(x)}v${-depth}m-4 ${5 * side}l4 ${-5 * side}l4 ${5 * side}`
   const probe = inflateBox({ ...to, x: x - to.width / 2 }, 2.5)
@@ -277,15 +277,15 @@ function retryMarks(
 }
 
 /** Marks the entries that a follower needs next, and that the leader which is sending it a snapshot no longer has. */
-function snapshotGapMarks(table: LogGrid, context: DrawContext): readonly Mark[] {
+function snapshotGapMarks(grid: LogGrid, context: DrawContext): readonly Mark[] {
   return findSnapshotTransfers(context).flatMap(({ flight, presence }) => {
     const [leader, follower] = [flight.from, flight.to].map(
-      (name) => table.rows.find(({ member }) => member.name === name)?.member,
+      (name) => grid.rows.find(({ member }) => member.name === name)?.member,
     )
     if (leader === undefined || follower === undefined) return []
     const next = follower.last.index + 1
     if (next >= leader.firstIndex) return []
-    const marks = neededMarks(`needed:${flight.id}`, follower.name, next, leader.firstIndex, table, context)
+    const marks = neededMarks(`needed:${flight.id}`, follower.name, next, leader.firstIndex, grid, context)
     // The subject's gap is already marked.
     return transformMarks(marks, {
       ...ORIGIN,
@@ -300,9 +300,9 @@ function neededMarks(
   name: string,
   next: number,
   first: number,
-  table: LogGrid,
+  grid: LogGrid,
   context: DrawContext,
 ): readonly Mark[] {
   const texts = [context.t('needsNext', { name, index: next }), context.t('needsBrief', { index: next })]
-  return gapMarks(id, table.boxOf(name, next, first - 1), texts, table, context)
+  return gapMarks(id, grid.boxOf(name, next, first - 1), texts, grid, context)
 }

@@ -17,9 +17,9 @@ export function findCutWall(from: Name, to: Name, { emphasis, layout, world }: D
 }
 
 export const cutWallsPass: DrawPass = (context) => {
-  const table = getLogGrid(context)
-  if (table === null) return []
-  const { cells, rowPitch, cellHeight } = table.layout
+  const grid = getLogGrid(context)
+  if (grid === null) return []
+  const { cells, rowPitch, cellHeight } = grid.layout
   const size = context.layout.minFontSize + 1
   const marks = context.world.links.cuts.flatMap(({ from, to }) => {
     const y = findCutWall(from, to, context)
@@ -30,7 +30,7 @@ export const cutWallsPass: DrawPass = (context) => {
       width: 4,
       round: true,
     })
-    const crosses = crossMarks(from, to, y, table, context)
+    const crosses = crossMarks(from, to, y, grid, context)
     if (rowPitch - cellHeight < size) return [wall, ...crosses]
     const text = context.t('linkCut', { from, to })
     const width = estimateTextWidth(text, size, WEIGHT.bold) + 20
@@ -48,20 +48,20 @@ export const cutWallsPass: DrawPass = (context) => {
       }),
     ]
   })
-  return transformMarks(marks, { ...ORIGIN, opacity: table.opacity })
+  return transformMarks(marks, { ...ORIGIN, opacity: grid.opacity })
 }
 
 /** Leaves a cross on the wall in the column of each entry that has not come through, once its message has been dropped. */
-function crossMarks(from: Name, to: Name, y: number, table: LogGrid, context: DrawContext): readonly Mark[] {
+function crossMarks(from: Name, to: Name, y: number, grid: LogGrid, context: DrawContext): readonly Mark[] {
   const [sent = 0, received = 0] = [from, to].map(
-    (name) => table.rows.find(({ member }) => member.name === name)?.member.last.index,
+    (name) => grid.rows.find(({ member }) => member.name === name)?.member.last.index,
   )
   const underway = context.flights.filter(
     (flight) => flight.to === to && flight.entries > 0 && context.at < flightEnd(flight),
   )
   const lastLost = Math.min(sent, ...underway.map(({ index }) => index))
-  return table.spans.flatMap(({ first, isFold, isCurrent }) => {
-    const box = table.boxOf(to, first)
+  return grid.spans.flatMap(({ first, isFold, isCurrent }) => {
+    const box = grid.boxOf(to, first)
     if (isFold || !isCurrent || first <= received || first > lastLost || box === null) return []
     const [id, at] = [`cut-wall:${to}:${first}`, { x: boxCenter(box).x, y }]
     return [

@@ -64,7 +64,7 @@ export function showsProgress({ layout, has }: DrawContext): boolean {
   return layout.logs?.notation === true && has('index')
 }
 
-/** Returns the frame's table, or null if it does not show the Logs view. */
+/** Returns the frame's grid, or null if it does not show the Logs view. */
 export const getLogGrid = oncePerDrawing((context) =>
   context.layout.logs === undefined ? null : buildLogGrid(context, context.layout.logs),
 )

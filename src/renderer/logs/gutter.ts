@@ -25,14 +25,14 @@ const VERDICT_FADE_IN: Interval = { from: 0.47, to: 0.55 }
 
 /** Draws the open decision's figures in the gutter, level with the row of the member that decides. */
 export const decisionCardPass: DrawPass = (context) => {
-  const table = getLogGrid(context)
+  const grid = getLogGrid(context)
   const { callout } = context.motion
-  if (table === null || callout === null) return []
-  const marks = cardMarks(callout, table, context) ?? summaryMarks(callout, table, context)
+  if (grid === null || callout === null) return []
+  const marks = cardMarks(callout, grid, context) ?? summaryMarks(callout, grid, context)
   return transformMarks(marks, {
     x: 0,
     y: 8 * (1 - callout.presence),
-    opacity: callout.presence * table.layout.openness,
+    opacity: callout.presence * grid.layout.openness,
   })
 }
 
@@ -90,9 +90,9 @@ function summaryMarks(
 
 /** Explains the cells' states and the paper's markers, as far as there is room beside the clients' cards. */
 export const legendPass: DrawPass = (context) => {
-  const table = getLogGrid(context)
-  if (table === null || table.layout.gutter === null) return []
-  const { footer, isNarrow } = table.layout
+  const grid = getLogGrid(context)
+  if (grid === null || grid.layout.gutter === null) return []
+  const { footer, isNarrow } = grid.layout
   const { t, cards, world } = context
   const size = context.layout.minFontSize + 0.5
   const swatch = boxAround(ORIGIN, 16, 12)
@@ -130,6 +130,6 @@ export const legendPass: DrawPass = (context) => {
   })
   return transformMarks(marks, {
     ...ORIGIN,
-    opacity: table.opacity * (isNarrow ? 1 - (context.motion.callout?.presence ?? 0) : 1),
+    opacity: grid.opacity * (isNarrow ? 1 - (context.motion.callout?.presence ?? 0) : 1),
   })
 }

@@ -8,9 +8,9 @@ export const PROGRESS_MARKERS = { matchIndex: circlePath(4.5), nextIndex: 'M0-5L
 
 /** In the paper's notation, marks the leader's matchIndex and nextIndex under each follower's row. */
 export const progressPass: DrawPass = (context) => {
-  const table = getLogGrid(context)
-  if (table === null || !showsProgress(context)) return []
-  const { rowPitch, cellHeight } = table.layout
+  const grid = getLogGrid(context)
+  if (grid === null || !showsProgress(context)) return []
+  const { rowPitch, cellHeight } = grid.layout
   const leader = context.world.members.find(({ name }) => name === context.world.cluster.leader)
   const scale = Math.min(1.15, (rowPitch - cellHeight) / 16)
   const marks = (leader?.progress ?? []).flatMap(({ peer, match, next }) =>
@@ -20,7 +20,7 @@ export const progressPass: DrawPass = (context) => {
         ['nextIndex', next],
       ] as const
     ).flatMap(([name, index]): readonly Mark[] => {
-      const box = table.boxOf(peer, index)
+      const box = grid.boxOf(peer, index)
       if (box === null || index < 1) return []
       const item = {
         kind: 'label',
@@ -34,6 +34,6 @@ export const progressPass: DrawPass = (context) => {
   )
   return transformMarks(marks, {
     ...ORIGIN,
-    opacity: table.opacity * (1 - 0.7 * (context.motion.callout?.presence ?? 0)),
+    opacity: grid.opacity * (1 - 0.7 * (context.motion.callout?.presence ?? 0)),
   })
 }

@@ -42,8 +42,8 @@ const FALL_DEGREES = 14
 
 /** Draws each member's log as a row of cells, under a line of indexes. */
 export const rowsPass: DrawPass = (context) => {
-  const table = getLogGrid(context)
-  if (table === null) return []
+  const grid = getLogGrid(context)
+  if (grid === null) return []
   const transfers = findSnapshotTransfers(context)
   const { callout } = context.motion
   const opacityOf = (name: string): number => {
@@ -59,17 +59,17 @@ export const rowsPass: DrawPass = (context) => {
   // A row that is being refilled comes last, since its new cells cross the others.
   const isRefilling = ({ member }: LogGridRow): number =>
     Number(context.motion.of(member.name).truncation !== undefined)
-  const inPaintOrder = table.rows.toSorted((a, b) => isRefilling(a) - isRefilling(b))
+  const inPaintOrder = grid.rows.toSorted((a, b) => isRefilling(a) - isRefilling(b))
   return [
-    ...indexMarks(table, context),
+    ...indexMarks(grid, context),
     ...inPaintOrder.flatMap((row) =>
-      transformMarks(rowMarks(row, table, context), {
+      transformMarks(rowMarks(row, grid, context), {
         x: row.shift,
         y: 0,
         opacity: Math.max(MIN_OPACITY, row.presence * opacityOf(row.member.name)),
       }),
     ),
-    ...table.rows.flatMap(({ member }) => fallingMarks(member, table, context)),
+    ...grid.rows.flatMap(({ member }) => fallingMarks(member, grid, context)),
   ]
 }
 
@@ -109,26 +109,26 @@ function indexMarks(
   return transformMarks(hasRoom ? [title, ...labels] : labels, { ...ORIGIN, opacity })
 }
 
-function rowMarks({ member, y }: LogGridRow, table: LogGrid, context: DrawContext): readonly Mark[] {
+function rowMarks({ member, y }: LogGridRow, grid: LogGrid, context: DrawContext): readonly Mark[] {
   const { name, status } = member
   const motion = context.motion.of(name)
   const isOut = status === 'down' || isRemovedMember(member)
   const out = isOut ? (motion.stopping ?? 1) : 1 - (motion.starting ?? 1)
   const cells = [
-    ...snapshotMarks(member, table, context),
-    ...table.spans.flatMap((span) =>
+    ...snapshotMarks(member, grid, context),
+    ...grid.spans.flatMap((span) =>
       fadeText(
-        (span.isFold ? foldMarks : entryMarks)(member, span, table, context),
+        (span.isFold ? foldMarks : entryMarks)(member, span, grid, context),
         progressIn(SPAN_TEXT_FADE_IN, span.opacity),
       ),
     ),
-    ...commitBarMarks(member, table, context),
+    ...commitBarMarks(member, grid, context),
   ]
-  const { cells: area, cellHeight, rowPitch, openness } = table.layout
+  const { cells: area, cellHeight, rowPitch, openness } = grid.layout
   const band = {
     x: area.x - context.disc.radius,
     y: y - cellHeight / 2,
-    width: table.right - area.x + context.disc.radius,
+    width: grid.right - area.x + context.disc.radius,
     height: cellHeight,
   }
   // A gray band sets a member that is down apart from one that is only dimmed.
@@ -215,12 +215,12 @@ function arrivalOf(
 function entryMarks(
   member: MemberView,
   span: VisibleSpan,
-  table: LogGrid,
+  grid: LogGrid,
   context: DrawContext,
 ): readonly Mark[] {
   const { name, commit, durable, disk } = member
   const index = span.first
-  const [term, box] = [termAtIndex(member, index), table.boxOf(name, index)]
+  const [term, box] = [termAtIndex(member, index), grid.boxOf(name, index)]
   if (term === 0 || box === null) return []
   const { commits, truncation } = context.motion.of(name)
   const entry = context.entryAt(index, term, name)
@@ -229,7 +229,7 @@ function entryMarks(
   // Until its fsync, the disk still holds the entries that were truncated.
   const isBuffered = index > durable || (isReplacement && disk.sync?.startedAt === truncation.event.at)
   const cell = {
-    ...describeCell(term, entry, table, context),
+    ...describeCell(term, entry, grid, context),
     hatch: Number(isBuffered && arrival.y === 0),
     filled: index <= commit ? easeCubicInOut(progressOf(commits, index)) : 0,
   }
@@ -252,12 +252,12 @@ function entryMarks(
 function foldMarks(
   member: MemberView,
   span: VisibleSpan,
-  table: LogGrid,
+  grid: LogGrid,
   context: DrawContext,
 ): readonly Mark[] {
   const { name, runs, commit, durable } = member
   const [first, last] = [Math.max(span.first, member.firstIndex), Math.min(span.last, member.last.index)]
-  const box = table.boxOf(name, first, last)
+  const box = grid.boxOf(name, first, last)
   if (first > last || box === null) return []
   const id = `fold:${name}:${span.first}${span.first === 1 ? '' : `-${span.last}`}`
   const starts = [...new Set([first, commit + 1, durable + 1, ...runs.map(({ index }) => index)])]
@@ -298,21 +298,21 @@ function foldMarks(
   ]
   const arrival = arrivalOf(member, first, context)
   const emphasis = span.first === 1 ? OPACITY.history : 1
-  const opacity = arrival.opacity * span.opacity * emphasis * table.opacity
+  const opacity = arrival.opacity * span.opacity * emphasis * grid.opacity
   return transformMarks(marks, { x: 0, y: arrival.y, opacity: Math.max(MIN_OPACITY, opacity) })
 }
 
 /** Draws the entries that a member has dropped from its log as one gray block. */
 function snapshotMarks(
   { name, firstIndex, status }: MemberView,
-  table: LogGrid,
+  grid: LogGrid,
   context: DrawContext,
 ): readonly Mark[] {
   const last = firstIndex - 1
-  const box = table.boxOf(name, 1, last)
+  const box = grid.boxOf(name, 1, last)
   if (last < 1 || box === null) return []
   const { t } = context
-  const size = Math.max(context.layout.minFontSize, 0.95 * table.fontSize)
+  const size = Math.max(context.layout.minFontSize, 0.95 * grid.fontSize)
   // A member that is down has only its disk, whose log starts after its latest snapshot.
   const texts =
     status === 'down'
@@ -335,8 +335,8 @@ function snapshotMarks(
       : [textMark(`${id}:text`, text, { x, y: y + BASELINE_EMS * size, size, fill: 'i2' })]),
   ]
   const restored = progressIn(SNAPSHOT_TEXT_FADE_IN, context.motion.of(name).restoring ?? 1)
-  const faded = fadeText(marks, restored * (1 - coveredByNeed(name, table, context)))
-  return transformMarks(faded, { ...ORIGIN, opacity: Math.max(MIN_OPACITY, table.opacity) })
+  const faded = fadeText(marks, restored * (1 - coveredByNeed(name, grid, context)))
+  return transformMarks(faded, { ...ORIGIN, opacity: Math.max(MIN_OPACITY, grid.opacity) })
 }
 
 /** Draws a bar after the last entry that a member knows to be committed. */
@@ -377,14 +377,14 @@ function commitBarMarks(
 }
 
 /** Draws the entries that a member has just lost, to a truncation or a crash, falling out of its row. */
-function fallingMarks(member: MemberView, table: LogGrid, context: DrawContext): readonly Mark[] {
+function fallingMarks(member: MemberView, grid: LogGrid, context: DrawContext): readonly Mark[] {
   const { name, last } = member
   const { truncation, loss } = context.motion.of(name)
   const appends = context.events.filter(
     (event): event is TraceEventOf<'appended'> => event.kind === 'appended' && event.member === name,
   )
-  return table.spans.flatMap(({ first: index, last: spanEnd, isFold }) => {
-    const box = table.boxOf(name, index, spanEnd)
+  return grid.spans.flatMap(({ first: index, last: spanEnd, isFold }) => {
+    const box = grid.boxOf(name, index, spanEnd)
     if (box === null) return []
     const fall = (
       term: number,
@@ -395,7 +395,7 @@ function fallingMarks(member: MemberView, table: LogGrid, context: DrawContext):
     ): readonly Mark[] => {
       const id = `lost:${name}:${index}-${spanEnd}`
       const cell = {
-        ...describeCell(term, isFold ? undefined : entry, table, context),
+        ...describeCell(term, isFold ? undefined : entry, grid, context),
         hatch: Number(isHatched),
         filled: 0,
       }
@@ -404,7 +404,7 @@ function fallingMarks(member: MemberView, table: LogGrid, context: DrawContext):
       const drop = easeQuadIn(fallen)
       return transformMarks(marks, {
         x,
-        y: y + 1.2 * table.layout.rowPitch * drop,
+        y: y + 1.2 * grid.layout.rowPitch * drop,
         rotate: (index % 2 === 0 ? FALL_DEGREES : -FALL_DEGREES) * drop,
         opacity: 1 - progressIn(FALL_FADE_OUT, fallen),
       })
@@ -422,7 +422,7 @@ function fallingMarks(member: MemberView, table: LogGrid, context: DrawContext):
     }
     const settled = context.motion.callout?.compared?.truncation
     if (settled?.member === name && index >= settled.from && index <= settled.last)
-      return hangingMarks(`lost:${name}:${index}`, box, settled, index, table, context)
+      return hangingMarks(`lost:${name}:${index}`, box, settled, index, grid, context)
     if (loss === undefined || index <= last.index || index > loss.lastBefore) return []
     const term = appends.findLast((event) => event.first <= index && index <= event.last)?.term ?? member.term
     return fall(term, context.entryAt(index, term, name), true, 0, loss.progress)
@@ -435,13 +435,13 @@ function hangingMarks(
   cell: Box,
   event: TraceEventOf<'truncated'>,
   index: number,
-  table: LogGrid,
+  grid: LogGrid,
   context: DrawContext,
 ): readonly Mark[] {
-  const box = { ...cell, height: Math.min(26, table.layout.rowPitch - cell.height - 3) }
+  const box = { ...cell, height: Math.min(26, grid.layout.rowPitch - cell.height - 3) }
   if (box.height < context.layout.minFontSize + 2) return []
   const entry = event.entries.find((one) => one.index === index)
-  const lost = { ...describeCell(entry?.term ?? event.oldTerm, entry, table, context), hatch: 0, filled: 0 }
+  const lost = { ...describeCell(entry?.term ?? event.oldTerm, entry, grid, context), hatch: 0, filled: 0 }
   const marks = [...logCellMarks(id, box, lost), ...strikeMarks(id, box, 1)]
   return transformMarks(marks, {
     x: boxCenter(cell).x,

@@ -74,21 +74,21 @@ export function findSnapshotTransfers({
 
 /** Draws a message that travels along the columns. Returns null for any other, and outside the Logs view. */
 export function transferMarks(flight: Flight, context: DrawContext): readonly Mark[] | null {
-  const table = getLogGrid(context)
-  if (table === null) return null
+  const grid = getLogGrid(context)
+  if (grid === null) return null
   const [from, to] = [flight.from, flight.to].map((name) =>
-    table.rows.find(({ member }) => member.name === name),
+    grid.rows.find(({ member }) => member.name === name),
   )
   if (from === undefined || to === undefined) return null
   const cargo =
     flight.type === 'MsgSnap'
-      ? snapshotCargo(flight, from.member, to.member, table, context)
+      ? snapshotCargo(flight, from.member, to.member, grid, context)
       : flight.type === 'MsgApp'
-        ? appendCargo(flight, from.member, to.member, table, context)
+        ? appendCargo(flight, from.member, to.member, grid, context)
         : null
   if (cargo === null) return null
   const { at, age } = context
-  const { cellHeight, rowPitch } = table.layout
+  const { cellHeight, rowPitch } = grid.layout
   const end = flightEnd(flight)
   const direction = Math.sign(to.y - from.y)
   const startY = from.y + (direction * Math.min(rowPitch, cellHeight + cargo.height)) / 2
@@ -183,16 +183,16 @@ function appendCargo(
   flight: Flight,
   leader: MemberView,
   follower: MemberView,
-  table: LogGrid,
+  grid: LogGrid,
   context: DrawContext,
 ): Cargo | null {
   const { t, entryAt } = context
   const id = `message:${flight.id}`
   const { minFontSize } = context.layout
-  const size = Math.max(minFontSize, 0.88 * table.fontSize)
+  const size = Math.max(minFontSize, 0.88 * grid.fontSize)
   const height = Math.round(1.75 * size)
   const pill = (first: number, last: number): Box => {
-    const { x = 0, width = 0 } = table.boxOf(leader.name, first, last) ?? {}
+    const { x = 0, width = 0 } = grid.boxOf(leader.name, first, last) ?? {}
     const inset = Math.min(3, width / 14)
     return { x: x + inset, y: -height / 2, width: width - 2 * inset, height }
   }
@@ -256,7 +256,7 @@ function appendCargo(
         trailX: null,
       }
     }
-    const box = boxAround({ x: table.edge(Math.min(flight.commit, flight.index) + 1), y: 0 }, 7, height)
+    const box = boxAround({ x: grid.edge(Math.min(flight.commit, flight.index) + 1), y: 0 }, 7, height)
     const item = { kind: 'message', text: t('commitIndex', { index: flight.commit }), box } as const
     return {
       marks: [
@@ -269,14 +269,14 @@ function appendCargo(
   // An append can span terms, and the message records only the last.
   const termOf = (index: number): number => (index < last && termAtIndex(leader, index)) || flight.entriesTerm
   const entryOf = (index: number) => entryAt(index, termOf(index), leader.name)
-  for (const span of table.spans) {
+  for (const span of grid.spans) {
     const [start, end] = [Math.max(first, span.first), Math.min(last, span.last)]
     if (start > end || !span.isCurrent) continue
     const [box, entry] = [pill(start, end), entryOf(start)]
     const isQuiet = !span.isFold && isHousekeepingEntry(entry)
     const [label = ''] = entryLabels(entry, context)
     const isWrite = entry?.kind === 'put'
-    const isLabeled = label !== '' && box.width >= 4 * size && !table.layout.notation
+    const isLabeled = label !== '' && box.width >= 4 * size && !grid.layout.notation
     const labels = isLabeled ? [isWrite ? shortenWrite(label, box.width - 4, minFontSize) : label] : []
     const texts = span.isFold ? [`+${end - start + 1}`] : isQuiet ? [] : [...labels, String(termOf(start))]
     marks.push(
@@ -320,7 +320,7 @@ function snapshotCargo(
   flight: Flight,
   leader: MemberView,
   follower: MemberView,
-  table: LogGrid,
+  grid: LogGrid,
   context: DrawContext,
 ): Cargo {
   const { t, events, at } = context
@@ -329,14 +329,14 @@ function snapshotCargo(
     (event): event is TraceEventOf<'snapshot-sent'> =>
       event.kind === 'snapshot-sent' && event.to === follower.name && event.at <= flight.sent.at,
   )
-  const { cells, cellHeight } = table.layout
-  const size = Math.max(context.layout.minFontSize, 0.92 * table.fontSize)
+  const { cells, cellHeight } = grid.layout
+  const size = Math.max(context.layout.minFontSize, 0.92 * grid.fontSize)
   const width = Math.min(cells.width, 17 * size)
   const title = sent === undefined ? t('snapshot') : t('dbUpTo', { name: leader.name, index: sent.index })
   const keys = sent === undefined ? [] : listKeysAt(leader, sent.index, context)
   const lines = keys.length === 0 ? [] : wrapText(keys.join('  '), width - 20, size, 2, true)
   const natural = { ...boxAround(ORIGIN, width, (1.5 * lines.length + 2.5) * size), x: 0 }
-  const replaced = table.boxOf(follower.name, 1, sent?.index ?? leader.firstIndex - 1) ?? natural
+  const replaced = grid.boxOf(follower.name, 1, sent?.index ?? leader.firstIndex - 1) ?? natural
   const x = clamp(boxCenter(replaced).x - width / 2, cells.x, cells.x + cells.width - width)
   const spread = easeCubicInOut(
     progressIn(SNAPSHOT_SPREAD, (at - flight.sent.at) / (flight.arrivesAt - flight.sent.at)),

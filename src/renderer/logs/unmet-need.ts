@@ -51,8 +51,8 @@ function findUnmetNeed({ rows }: LogGrid, context: DrawContext): UnmetNeed | nul
 }
 
 /** Returns how far the need covers the text of a member's compacted block, from 0 to 1. */
-export function coveredByNeed(name: Name, table: LogGrid, context: DrawContext): number {
-  const need = findUnmetNeed(table, context)
+export function coveredByNeed(name: Name, grid: LogGrid, context: DrawContext): number {
+  const need = findUnmetNeed(grid, context)
   if (need === null) return 0
   const [y = 0, from = 0, to = 0] = [name, need.subject, need.leader].map(
     (one) => context.layout.positions.get(one)?.y,
@@ -65,17 +65,17 @@ export function coveredByNeed(name: Name, table: LogGrid, context: DrawContext):
 }
 
 export const unmetNeedPass: DrawPass = (context) => {
-  const table = getLogGrid(context)
-  const need = table && findUnmetNeed(table, context)
-  if (table === null || need === null) return []
+  const grid = getLogGrid(context)
+  const need = grid && findUnmetNeed(grid, context)
+  if (grid === null || need === null) return []
   const { subject, leader, next, first, traveled, hit, presence } = need
-  const [gap, block] = [table.boxOf(subject, next), table.boxOf(leader, 1, first - 1)]
+  const [gap, block] = [grid.boxOf(subject, next), grid.boxOf(leader, 1, first - 1)]
   if (gap === null || block === null || traveled === 0) return []
   const [from, to] = [boxCenter(gap), boxCenter(block)]
   const direction = Math.sign(to.y - from.y)
   const startY = from.y + (direction * gap.height) / 2
   const y = lerp(startY, to.y - (direction * block.height) / 2, traveled)
-  const size = table.fontSize + 1
+  const size = grid.fontSize + 1
   const question = `${next}?`
   const tag = boxAround({ x: from.x, y }, estimateTextWidth(question, size, WEIGHT.bold) + size, 1.7 * size)
   const answer = context.t('entryGone', { index: next })
@@ -111,5 +111,5 @@ export const unmetNeedPass: DrawPass = (context) => {
       { ...ORIGIN, opacity: hit },
     ),
   ]
-  return transformMarks(marks, { ...ORIGIN, opacity: presence * table.opacity })
+  return transformMarks(marks, { ...ORIGIN, opacity: presence * grid.opacity })
 }
