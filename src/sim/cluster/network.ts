@@ -28,18 +28,7 @@ export function sendRaftMessage(
   const arrivesAt = links.reserveArrival(from.name, to.name, at, jitter)
   const lost = links.lossPermille > 0 && cluster.rngs.network.chance(links.lossPermille, 1000)
   const cutAt = links.cutAt(from.name, to.name)
-  const why: MessageDropReason | null =
-    links.consumeFilter('dropNext', m.type, from.name, to.name) !== null
-      ? 'user'
-      : cutAt !== null
-        ? 'cut'
-        : lost
-          ? 'loss'
-          : to.status === 'down' || (db !== null && !listensOnAdvertisedUrl(from, to))
-            ? 'down'
-            : haveLostEachOthersAddress(from, to)
-              ? 'address'
-              : null
+  const why = findDropReason(cluster, from, to, m, { isCut: cutAt !== null, lost, hasDb: db !== null })
   const isSilent = cutAt !== null && at - cutAt >= UNREACHABLE_AFTER_MICROS
   const isUnreachable = why === 'down' || why === 'address' || (isSilent && hasPeerReadTimeout(cluster))
   if (isUnreachable) cluster.unreachable.push({ from, peer: m.to })
@@ -74,6 +63,25 @@ export function sendRaftMessage(
     duplicateFlight(cluster, sent.msg)
   const delay = links.consumeFilter('delayNext', m.type, from.name, to.name)?.micros
   if (delay !== undefined) delayFlight(cluster, sent.msg, delay)
+}
+
+/**
+ * Returns why a message is dropped, or null if it is not. Consumes a matching `dropNext` filter. The caller draws
+ * `lost`, so that the random sequence does not depend on which reason applies.
+ */
+function findDropReason(
+  { links }: SimClusterState,
+  from: SimMember,
+  to: SimMember,
+  m: Message,
+  { isCut, lost, hasDb }: { readonly isCut: boolean; readonly lost: boolean; readonly hasDb: boolean },
+): MessageDropReason | null {
+  if (links.consumeFilter('dropNext', m.type, from.name, to.name) !== null) return 'user'
+  if (isCut) return 'cut'
+  if (lost) return 'loss'
+  if (to.status === 'down' || (hasDb && !listensOnAdvertisedUrl(from, to))) return 'down'
+  if (haveLostEachOthersAddress(from, to)) return 'address'
+  return null
 }
 
 /** Postpones an in-flight message's arrival. Later messages on its link are not held up. */
