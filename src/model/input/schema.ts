@@ -2,6 +2,10 @@
 import * as v from 'valibot'
 
 import { ok, err, type Result } from '../../base/result.ts'
+import { shorten } from '../../base/text.ts'
+
+/** The longest text that an error quotes, including the ellipsis. */
+const MAX_QUOTED_LENGTH = 41
 
 export type Schema<T> = v.GenericSchema<unknown, T>
 
@@ -13,7 +17,7 @@ export function validateWithSchema<T>(schema: Schema<T>, value: unknown, name: s
   const result = v.safeParse(schema, value, { abortEarly: true })
   if (result.success) return ok(result.output)
   const [{ path = [], message }] = result.issues
-  const keys = path.map(({ key }) => (typeof key === 'number' ? `[${key}]` : `.${truncate(String(key))}`))
+  const keys = path.map(({ key }) => (typeof key === 'number' ? `[${key}]` : `.${shorten(String(key), MAX_QUOTED_LENGTH)}`))
   return err(`${name}${keys.join('')}${message.startsWith(':') ? '' : ' '}${message}`)
 }
 
@@ -100,9 +104,5 @@ export function transformSchema<T, U>(schema: Schema<T>, parse: (value: T) => Re
 }
 
 function notOneOf(value: unknown, options: readonly string[]): string {
-  return `is ${typeof value === 'string' ? `"${truncate(value)}"` : 'not a string'}, but must be one of ${options.join(', ')}`
-}
-
-function truncate(text: string): string {
-  return text.length > 40 ? `${text.slice(0, 40)}…` : text
+  return `is ${typeof value === 'string' ? `"${shorten(value, MAX_QUOTED_LENGTH)}"` : 'not a string'}, but must be one of ${options.join(', ')}`
 }

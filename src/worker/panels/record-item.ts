@@ -66,7 +66,7 @@ function voteName(vote: Id64, nameOf: MemberIdToName): string | null {
   return vote === ID_NONE ? null : nameOf(vote)
 }
 
-/** Truncates text for display, because a key can be a megabyte long. */
+/** Truncates text for display, because a key can be a megabyte long. Unlike `shorten`, counts code points. */
 function truncate(text: string): string {
   const characters = Array.from(text.slice(0, 2 * MAX_TEXT_LENGTH))
   const short = characters.slice(0, MAX_TEXT_LENGTH).join('')

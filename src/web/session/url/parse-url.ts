@@ -1,4 +1,5 @@
 import { fromBase64url, toBinaryString } from '../../../base/bytes.ts'
+import { shorten } from '../../../base/text.ts'
 import { ok, err, type Result } from '../../../base/result.ts'
 import { defaultAppClusterConfig, type ClusterConfig } from '../../../model/recording/config.ts'
 import { parseLinkFingerprint } from '../../../model/recording/link-fingerprint.ts'
@@ -108,14 +109,16 @@ export function parseUrlHash(hash: string): ParsedUrlHash {
   return { state, warnings, errors }
 }
 
+/** The longest text that an error quotes, including the ellipsis. */
+const MAX_QUOTED_LENGTH = 41
+
 /** Builds the error for an invalid value. Its length is bounded, although a parser's message may quote the value. */
 export function invalidUrlValue(key: string, value: string, problem: UrlError): UserError {
-  const shorten = (text: string): string => (text.length > 40 ? `${text.slice(0, 40)}…` : text)
   const bounded =
     problem.is === 'message'
-      ? { ...problem, text: problem.text.replace(/[^\s"]+/g, shorten).slice(0, 600) }
+      ? { ...problem, text: problem.text.replace(/[^\s"]+/g, (word) => shorten(word, MAX_QUOTED_LENGTH)).slice(0, 600) }
       : problem
-  return { why: 'bad-url', key: shorten(key), value: shorten(value), problem: bounded }
+  return { why: 'bad-url', key: shorten(key, MAX_QUOTED_LENGTH), value: shorten(value, MAX_QUOTED_LENGTH), problem: bounded }
 }
 
 /**
