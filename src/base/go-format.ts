@@ -104,6 +104,11 @@ function hexByte(byte: number): string {
   return byte.toString(16).padStart(2, '0')
 }
 
+/** Formats a non-negative integer like Go's `%016x`, as in the names of WAL and snapshot files. */
+export function formatHex16(value: number): string {
+  return value.toString(16).padStart(16, '0')
+}
+
 /** Quotes a string like Go's `%q`. */
 export function goQuote(text: string): string {
   return goQuoteBytes(encodeUtf8(text))

@@ -27,19 +27,13 @@ import {
   VERSION_COMMAND,
 } from './maintenance-command.ts'
 import { MEMBER_COMMAND } from './member-command.ts'
-import type { FlagSpec } from './pflag.ts'
+import { stringFlag, type FlagSpec } from './pflag.ts'
 import { ROLE_COMMAND } from './role-command.ts'
 import { SNAPSHOT_COMMAND } from './snapshot-command.ts'
 import { TXN_COMMAND } from './txn-command.ts'
 import { USER_COMMAND } from './user-command.ts'
 import { WATCH_COMMAND } from './watch-command.ts'
 
-const stringFlag = (name: string, defaultValue: string, help: string): FlagSpec => ({
-  name,
-  type: 'text',
-  defaultValue,
-  help,
-})
 
 /** etcdctl's global flags. The TLS and keepalive flags are accepted but ignored. */
 const GLOBAL_FLAGS: readonly FlagSpec[] = [

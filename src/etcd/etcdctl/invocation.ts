@@ -80,12 +80,12 @@ export class EtcdctlInvocation {
 
   /** The `--write-out` format. Throws if it is unsupported, so read it when etcdctl would: on the first connection. */
   get format(): OutputFormat {
-    const stringFlag = this.flags.get('write-out') ?? 'simple'
-    if (stringFlag === 'simple' || stringFlag === 'json' || stringFlag === 'fields' || stringFlag === 'table')
-      return stringFlag
+    const format = this.flags.get('write-out') ?? 'simple'
+    if (format === 'simple' || format === 'json' || format === 'fields' || format === 'table')
+      return format
     throw new ExitError(
       EXIT_BAD_FEATURE,
-      stringFlag === 'protobuf' ? 'protobuf output is not simulated' : 'unsupported output format',
+      format === 'protobuf' ? 'protobuf output is not simulated' : 'unsupported output format',
     )
   }
 

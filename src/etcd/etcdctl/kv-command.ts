@@ -15,7 +15,7 @@ import type { EtcdctlCommandSpec } from './command-spec.ts'
 import { parseGoInt } from './go-values.ts'
 import { goQuote } from '../../base/go-format.ts'
 import type { EtcdctlInvocation } from './invocation.ts'
-import type { FlagSpec } from './pflag.ts'
+import { stringFlag, type FlagSpec } from './pflag.ts'
 import {
   EXIT_BAD_FEATURE,
   EXIT_ERROR,
@@ -29,12 +29,6 @@ import {
 
 const boolFlag = (name: string, help: string): FlagSpec => ({ name, type: 'bool', help })
 const intFlag = (name: string, help: string): FlagSpec => ({ name, type: 'int', defaultValue: '0', help })
-const stringFlag = (name: string, defaultValue: string, help: string): FlagSpec => ({
-  name,
-  type: 'text',
-  defaultValue,
-  help,
-})
 
 export const PUT_COMMAND: EtcdctlCommandSpec = {
   use: 'put [options] <key> <value> (<value> can also be given from stdin)',

@@ -14,6 +14,11 @@ export interface FlagSpec extends VersionRange {
   readonly required?: true
 }
 
+/** Declares a string flag. `defaultValue` is written as the help prints it, including any quotes. */
+export function stringFlag(name: string, defaultValue: string, help: string): FlagSpec {
+  return { name, type: 'text', defaultValue, help }
+}
+
 /** The values of the flags given on the command line, by flag name. */
 export type FlagValues = ReadonlyMap<string, string>
 

@@ -6,7 +6,7 @@ import { encodeJsonNumber, encodeJsonObject, encodeJsonString, type GoJsonText }
 import { humanBytes } from '../../base/text.ts'
 import type { EtcdctlInvocation } from './invocation.ts'
 import { validateAdvertisedPeerUrls, validatePeerUrls, nameNotInInitialClusterError } from './peer-urls.ts'
-import type { FlagSpec } from './pflag.ts'
+import { stringFlag, type FlagSpec } from './pflag.ts'
 import { formatFieldsOutputLine } from './print-fields.ts'
 import { EXIT_ERROR, ExitError, type SnapshotStatus } from './program.ts'
 
@@ -15,12 +15,6 @@ import { EXIT_ERROR, ExitError, type SnapshotStatus } from './program.ts'
 const DEFAULT_NAME = 'default'
 const DEFAULT_URL = 'http://localhost:2380'
 
-const stringFlag = (name: string, defaultValue: string, help: string): FlagSpec => ({
-  name,
-  type: 'text',
-  defaultValue,
-  help,
-})
 
 const MMAP_SIZE_FLAG: FlagSpec = {
   name: 'initial-memory-map-size',

@@ -1,4 +1,5 @@
 import type { ByteSource } from '../../base/byte-source.ts'
+import { formatHex16 } from '../../base/go-format.ts'
 import { crc32c } from '../../base/crc32c.ts'
 import { EMPTY_BYTES } from '../../base/bytes.ts'
 import { ok, err, type Result } from '../../base/result.ts'
@@ -21,7 +22,7 @@ const SNAP_FILE_SCHEMA = pb.message<SnapFile>({
  * Returns a `.snap` file's name: its term and index in hex. A WAL segment's name starts with a sequence number instead.
  */
 export function snapFileName(term: number, index: number): string {
-  return `${hex(term)}-${hex(index)}.snap`
+  return `${formatHex16(term)}-${formatHex16(index)}.snap`
 }
 
 export function isSnapFileName(name: string): boolean {
@@ -58,8 +59,4 @@ export function decodeSnapFile(bytes: Uint8Array): Result<Snapshot> {
   if (crc32c(data) !== crc) return err('snap: crc mismatch')
   const snapshot = decodeSnapshot(data)
   return snapshot.ok ? ok(snapshot.value) : snapshot
-}
-
-function hex(value: number): string {
-  return value.toString(16).padStart(16, '0')
 }

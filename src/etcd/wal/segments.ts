@@ -1,4 +1,5 @@
 import type { FileSet } from '../../base/byte-source.ts'
+import { formatHex16 } from '../../base/go-format.ts'
 
 export interface WalSegment {
   readonly path: string
@@ -47,15 +48,11 @@ export interface ParsedWalSegmentName {
 }
 
 export function walSegmentPath(seq: number, index: number): string {
-  return `${WAL_DIR}/${hex(seq)}-${hex(index)}.wal`
+  return `${WAL_DIR}/${formatHex16(seq)}-${formatHex16(index)}.wal`
 }
 
 /** Parses a WAL segment's path. Returns null for any other file, including `.broken` copies. */
 export function parseWalSegmentPath(path: string): ParsedWalSegmentName | null {
   const match = /^member\/wal\/([0-9a-f]{16})-([0-9a-f]{16})\.wal$/.exec(path)
   return match === null ? null : { seq: Number(`0x${match[1]}`), index: Number(`0x${match[2]}`) }
-}
-
-function hex(value: number): string {
-  return value.toString(16).padStart(16, '0')
 }

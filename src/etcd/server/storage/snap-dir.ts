@@ -1,3 +1,4 @@
+import { formatHex16 } from '../../../base/go-format.ts'
 import type { FileSet } from '../../../base/byte-source.ts'
 import type { Snapshot } from '../../pb/raftpb.ts'
 import type { WalSnapshot } from '../../pb/walpb.ts'
@@ -27,7 +28,7 @@ export function snapPath({ metadata }: Snapshot): string {
 
 /** Returns the path of the `.snap.db` file that holds the db received with a leader's snapshot. */
 export function snapDbPath(index: number): string {
-  return `${SNAP_DIR}/${index.toString(16).padStart(16, '0')}.snap.db`
+  return `${SNAP_DIR}/${formatHex16(index)}.snap.db`
 }
 
 export function isSnapFile(path: string): boolean {
