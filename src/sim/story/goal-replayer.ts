@@ -25,7 +25,7 @@ export interface GoalEvaluator {
   readonly parts: readonly boolean[]
 }
 
-const NO_PAGE = { later: [], solvedPlaceholders: new Map() }
+const NO_PAGE = { scheduledActions: [], solvedPlaceholders: new Map() }
 
 /**
  * Replays a user's run alongside the displayed one to find when the goal was reached. Moves only forward. Throws
@@ -53,7 +53,7 @@ export class ExerciseGoalReplayer {
     recording: Recording,
     begins: Pos,
     private readonly goal: GoalEvaluator,
-    private readonly page: Pick<StoryOutline, 'later' | 'solvedPlaceholders'> = NO_PAGE,
+    private readonly page: Pick<StoryOutline, 'scheduledActions' | 'solvedPlaceholders'> = NO_PAGE,
     private readonly budget = new WorkBudget(USER_RUN_LIMITS),
   ) {
     this.player = RecordingPlayer.start(recording)
@@ -158,7 +158,7 @@ class ScheduledActionVerifier {
   private open: ReturnType<typeof scheduledExerciseActions>
 
   constructor(
-    outline: Pick<StoryOutline, 'later'>,
+    outline: Pick<StoryOutline, 'scheduledActions'>,
     private readonly begins: SimMicros,
   ) {
     this.open = scheduledExerciseActions(outline)

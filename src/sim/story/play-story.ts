@@ -191,9 +191,9 @@ function playOnce(
 }
 
 function buildAssignment(outline: StoryOutline, run: PlaythroughResult | undefined): StoryExercise | null {
-  const { goals, hints, free, buttons, solved, steps } = outline
-  const [idle] = outline.later
-  if (goals.length === 0 && (idle !== undefined || free.length > 0))
+  const { goals, hints, freeSettings, buttons, solved, steps } = outline
+  const [idle] = outline.scheduledActions
+  if (goals.length === 0 && (idle !== undefined || freeSettings.length > 0))
     throw new StoryError(
       idle?.line ?? 1,
       '"after" and "free" belong to an exercise, and this page has no goal',
@@ -208,7 +208,7 @@ function buildAssignment(outline: StoryOutline, run: PlaythroughResult | undefin
       .flatMap(splitGoalConjuncts)
       .map(({ text, syntax }) => ({ text, syntax })),
     hints,
-    free,
+    free: freeSettings,
     buttons,
     solved,
     begins: run.ends,

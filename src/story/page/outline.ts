@@ -74,9 +74,11 @@ export interface StoryOutline {
   readonly playthroughs: readonly StoryPlaythrough[]
   readonly goals: readonly ParsedStoryLine[]
   readonly hints: readonly StoryProse[]
-  readonly free: readonly string[]
+  /** The keys of the cluster settings that the user may change in an exercise, from its `free` lines. */
+  readonly freeSettings: readonly string[]
   readonly buttons: readonly RequestButton[]
-  readonly later: readonly ParsedStoryLine[]
+  /** The `after` lines, in source order: actions that occur while the user works on an exercise. */
+  readonly scheduledActions: readonly ParsedStoryLine[]
   /** The paragraphs shown when the goal is reached. */
   readonly solved: readonly StoryProse[]
   readonly solvedPlaceholders: ReadonlyMap<string, CaptionPlaceholderEvaluator>
@@ -89,10 +91,10 @@ export function buildStoryOutline({ blocks }: ParsedStoryPage): StoryOutline {
 
 /** Returns the scripted actions that occur while the user works on an exercise, earliest first. */
 export function scheduledExerciseActions({
-  later,
-}: Pick<StoryOutline, 'later'>): readonly Extract<StoryLineAction, { readonly kind: 'later' }>[] {
-  return later
-    .flatMap(({ action }) => (action.kind === 'later' ? [action] : []))
+  scheduledActions,
+}: Pick<StoryOutline, 'scheduledActions'>): readonly Extract<StoryLineAction, { readonly kind: 'after' }>[] {
+  return scheduledActions
+    .flatMap(({ action }) => (action.kind === 'after' ? [action] : []))
     .sort((a, b) => a.after - b.after)
 }
 
@@ -126,9 +128,9 @@ class Outliner {
   private readonly playthroughs: StoryPlaythrough[] = []
   private readonly goals: ParsedStoryLine[] = []
   private readonly hints: StoryProse[] = []
-  private readonly free: string[] = []
+  private readonly freeSettings: string[] = []
   private readonly buttons: RequestButton[] = []
-  private readonly later: ParsedStoryLine[] = []
+  private readonly scheduledActions: ParsedStoryLine[] = []
   private readonly solved: StoryProse[] = []
   private readonly solvedPlaceholders = new Map<string, CaptionPlaceholderEvaluator>()
   private readonly writes: readonly string[]
@@ -149,7 +151,7 @@ class Outliner {
       .flatMap((block) =>
         block.kind === 'paragraph' ? [this.read(block.prose, block.line, lastPlaceholders)] : [],
       )
-    const { captions, playthroughs, goals, hints, free, buttons, later, solved, solvedPlaceholders } = this
+    const { captions, playthroughs, goals, hints, freeSettings, buttons, scheduledActions, solved, solvedPlaceholders } = this
     this.outline = {
       seed: this.seed,
       captions,
@@ -158,9 +160,9 @@ class Outliner {
       playthroughs,
       goals,
       hints,
-      free,
+      freeSettings,
       buttons,
-      later,
+      scheduledActions,
       solved,
       solvedPlaceholders,
     }
@@ -249,8 +251,8 @@ class Outliner {
         throw new StoryError(one.line, 'a page has one seed, for all of its runs')
       if (action.kind === 'seed') this.seed = action.seed
       else if (action.kind === 'goal') this.goals.push(one)
-      else if (action.kind === 'free') this.free.push(action.setting)
-      else if (action.kind === 'later') this.later.push(one)
+      else if (action.kind === 'free') this.freeSettings.push(action.setting)
+      else if (action.kind === 'after') this.scheduledActions.push(one)
       else if (action.kind === 'show') this.shown = { ...action.shown, line: one.line }
       else if (action.kind === 'layers') this.layers = action.layers
       else if (action.kind === 'explain') at.explains = action.part

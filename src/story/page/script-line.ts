@@ -42,7 +42,7 @@ export type StoryLineAction =
   /** Lets the user change a setting in an exercise. */
   | { readonly kind: 'free'; readonly setting: string }
   /** Schedules a line to run a given time after the user starts the exercise. */
-  | { readonly kind: 'later'; readonly after: SimMicros; readonly line: LabScriptLine }
+  | { readonly kind: 'after'; readonly after: SimMicros; readonly line: LabScriptLine }
 
 export interface ParsedStoryLine {
   readonly text: string
@@ -116,7 +116,7 @@ function actionOf(text: string, line: number): StoryLineAction {
     const after = parseDurationToMicros(words[0] ?? '')
     const later = words.slice(1).join(' ')
     if (!after.ok) throw new StoryError(line, 'usage: after 6m restart n2')
-    return { kind: 'later', after: after.value, line: labLine(later, line) }
+    return { kind: 'after', after: after.value, line: labLine(later, line) }
   }
   return { kind: 'lab', line: labLine(text, line) }
 }

@@ -51,7 +51,7 @@ export function playAssignmentSolution(
     return ok({
       recording,
       summary: summarizeAssignmentAttempt(
-        { ...outline, later: [] },
+        { ...outline, scheduledActions: [] },
         recording,
         begun.inputs,
         begun.pos,
