@@ -101,10 +101,6 @@ export function formatStepCaption<K extends keyof StepCaptionFacts>(
   return templates[caption.kind](asCaptionData<StepCaptionFacts[K]>(caption))
 }
 
-export function describeInvariant(name: string, lang: Lang): string {
-  return getLanguagePack(lang).invariants[name] ?? name
-}
-
 /**
  * Returns labels for a run's disabled safety rules, the long form first and then the short one. Empty if no rule is
  * off.

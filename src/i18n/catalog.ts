@@ -63,7 +63,6 @@ export interface StartupTexts extends CatalogsNamed<keyof StartupCatalogs> {
   readonly captions: { readonly [K in Exclude<CaptionedEventKind, 'input'>]: EventCaptionTemplate<K> }
   /** Captions for the steps of demos and planned actions. */
   readonly steps: StepCaptionTable<StepCaptionFacts>
-  readonly invariants: Readonly<Record<string, string>>
   readonly inputs: UserActionTextsByKind
   readonly storage: StorageTexts
   readonly summaries: SummaryTexts

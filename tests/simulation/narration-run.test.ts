@@ -6,8 +6,9 @@ import type { Session } from '../../src/web/session/session.ts'
 import { defaultClusterConfig } from '../../src/model/recording/config.ts'
 import { RECORDING_VERSION, type Recording } from '../../src/model/recording/recording.ts'
 import { INVARIANT_CHECKERS } from '../../src/sim/cluster/checkers/index.ts'
-import { LANGS } from '../../src/base/lang.ts'
-import { describeInvariant, formatEventCaption } from '../../src/i18n/captions.ts'
+import { formatEventCaption } from '../../src/i18n/captions.ts'
+import { INVARIANT_DESCRIPTIONS as EN_INVARIANTS } from '../../src/i18n/en/cluster-captions.ts'
+import { INVARIANT_DESCRIPTIONS as ZH_INVARIANTS } from '../../src/i18n/zh/cluster-captions.ts'
 import { hasCaption } from '../../src/model/events/event-display.ts'
 import { computeCaption } from '../../src/web/ui/captions/use-caption.ts'
 import { samplePlayback } from '../support/playback-samples.ts'
@@ -176,5 +177,5 @@ test('while there is no leader, no caption claims that writes are being proposed
 
 test('every checked invariant has a description in both languages', () => {
   for (const { name } of INVARIANT_CHECKERS)
-    for (const lang of LANGS) expect(describeInvariant(name, lang)).not.toBe(name)
+    for (const descriptions of [EN_INVARIANTS, ZH_INVARIANTS]) expect(descriptions).toHaveProperty([name])
 })

@@ -6,7 +6,6 @@ import {
   networkCaptions,
   processCaptions,
   violationCaption,
-  INVARIANT_DESCRIPTIONS,
 } from './cluster-captions.ts'
 import {
   electionCaptions,
@@ -53,7 +52,6 @@ export const texts: StartupTexts = {
     vote: voteCaption,
   },
   steps: { ...actionStepCaptions, ...clusterStepCaptions, ...storageStepCaptions },
-  invariants: INVARIANT_DESCRIPTIONS,
   inputs: {
     ...processInputTexts,
     ...raftInputTexts,
