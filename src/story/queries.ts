@@ -1,7 +1,7 @@
 import type { RecordedCommand, RecordedSession } from './recorded-session.ts'
 import type { StoryInsideView, StoryLogsView, WalExcerpt } from './page/side-view.ts'
 import type { TraceEvent } from '../model/events/trace.ts'
-import type { LeasesAndWatchers } from '../model/panels/keys.ts'
+import type { LeasesAndWatchers } from '../model/panels/leases-and-watchers.ts'
 import type { ClusterConfig } from '../model/recording/config.ts'
 import type { SequenceData } from '../model/panels/sequence.ts'
 import type { TimelineMarker } from '../model/frames/event-log.ts'

@@ -2,7 +2,7 @@ import { group } from 'd3'
 
 import { formatKeyForDisplay } from '../shared/key-text.ts'
 import type { Pos, SimMicros } from '../../model/position.ts'
-import type { LeasesAndWatchers, LeaseView } from '../../model/panels/keys.ts'
+import type { LeasesAndWatchers, LeaseView } from '../../model/panels/leases-and-watchers.ts'
 import { clusterVoterSets, type VoterSet } from '../../model/frames/voter-sets.ts'
 import type { MemberView, World } from '../../model/frames/world.ts'
 import type { PlayedScriptLine } from '../../story/story.ts'

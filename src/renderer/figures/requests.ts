@@ -1,6 +1,6 @@
 import { comparePos, type Pos } from '../../model/position.ts'
 import { WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
-import type { WatcherView } from '../../model/panels/keys.ts'
+import type { WatcherView } from '../../model/panels/leases-and-watchers.ts'
 import type { ClientRequestView, World } from '../../model/frames/world.ts'
 import type { PlayedScriptLine } from '../../story/story.ts'
 import { formatClientCommand } from '../../i18n/text-part.ts'

@@ -3,7 +3,7 @@ import type { Lease } from '../../etcd/lease/lessor.ts'
 import type { SimRequest } from '../../sim/cluster/clients/client-state.ts'
 import type { MachineClock } from '../../sim/cluster/machine-clock.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import type { LeasesAndWatchers, LeaseView, WatcherView } from '../../model/panels/keys.ts'
+import type { LeasesAndWatchers, LeaseView, WatcherView } from '../../model/panels/leases-and-watchers.ts'
 import { maskStoredValue } from '../../model/stored-objects.ts'
 
 const CHANGES_SHOWN = 6

@@ -3,7 +3,7 @@ import type { Name } from '../../model/name.ts'
 import type { TermAndIndex } from '../../model/raft-state.ts'
 import { findLastEvent } from '../explain/explain-context.ts'
 import { comparePos, posAtEndOfInstant } from '../../model/position.ts'
-import type { WriteStage } from '../../model/panels/keys.ts'
+import type { WriteStage } from '../../model/panels/write-stages.ts'
 import type { RunWithPosition } from '../query-handler.ts'
 import { RequestLife } from '../run/request-life.ts'
 

@@ -1,4 +1,4 @@
-import type { WriteStage } from '../../../model/panels/keys.ts'
+import type { WriteStage } from '../../../model/panels/write-stages.ts'
 import type { Step } from '../../../model/steps/step.ts'
 import type { Session } from '../session.ts'
 

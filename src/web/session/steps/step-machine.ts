@@ -13,7 +13,7 @@ import type { StepCaption } from '../../../model/steps/captions.ts'
 import type { DemoId } from '../../../model/steps/demos.ts'
 import type { Step } from '../../../model/steps/step.ts'
 import type { PlaybackSpeed } from '../../../playback/playhead.ts'
-import type { WriteStage } from '../../../model/panels/keys.ts'
+import type { WriteStage } from '../../../model/panels/write-stages.ts'
 
 /** The steps to play, and what they belong to. */
 export type StepSequence = { readonly steps: readonly Step[] } &
