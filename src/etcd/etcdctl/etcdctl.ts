@@ -34,7 +34,6 @@ import { TXN_COMMAND } from './txn-command.ts'
 import { USER_COMMAND } from './user-command.ts'
 import { WATCH_COMMAND } from './watch-command.ts'
 
-
 /** etcdctl's global flags. The TLS and keepalive flags are accepted but ignored. */
 const GLOBAL_FLAGS: readonly FlagSpec[] = [
   {

@@ -81,8 +81,7 @@ export class EtcdctlInvocation {
   /** The `--write-out` format. Throws if it is unsupported, so read it when etcdctl would: on the first connection. */
   get format(): OutputFormat {
     const format = this.flags.get('write-out') ?? 'simple'
-    if (format === 'simple' || format === 'json' || format === 'fields' || format === 'table')
-      return format
+    if (format === 'simple' || format === 'json' || format === 'fields' || format === 'table') return format
     throw new ExitError(
       EXIT_BAD_FEATURE,
       format === 'protobuf' ? 'protobuf output is not simulated' : 'unsupported output format',

@@ -15,7 +15,6 @@ import { EXIT_ERROR, ExitError, type SnapshotStatus } from './program.ts'
 const DEFAULT_NAME = 'default'
 const DEFAULT_URL = 'http://localhost:2380'
 
-
 const MMAP_SIZE_FLAG: FlagSpec = {
   name: 'initial-memory-map-size',
   type: 'uint',

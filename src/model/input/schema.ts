@@ -17,7 +17,9 @@ export function validateWithSchema<T>(schema: Schema<T>, value: unknown, name: s
   const result = v.safeParse(schema, value, { abortEarly: true })
   if (result.success) return ok(result.output)
   const [{ path = [], message }] = result.issues
-  const keys = path.map(({ key }) => (typeof key === 'number' ? `[${key}]` : `.${shorten(String(key), MAX_QUOTED_LENGTH)}`))
+  const keys = path.map(({ key }) =>
+    typeof key === 'number' ? `[${key}]` : `.${shorten(String(key), MAX_QUOTED_LENGTH)}`,
+  )
   return err(`${name}${keys.join('')}${message.startsWith(':') ? '' : ' '}${message}`)
 }
 

@@ -36,8 +36,7 @@ export function raftLogMarks(interior: Interior): readonly Mark[] {
     const [text, opacity] = [context.t('commitMarker'), fadeOf(marker)]
     const width = estimateTextWidth(text, FONT_SIZE.note, WEIGHT.bold)
     // The old number would contradict a snapshot's caption, so there is none until the entries start to leave.
-    const dropped =
-      findPhase(blend, 'release')?.progress === 0 ? 0 : (blend.view.memory?.firstIndex ?? 1) - 1
+    const dropped = findPhase(blend, 'release')?.progress === 0 ? 0 : (blend.view.memory?.firstIndex ?? 1) - 1
     return [
       shapeMark(marker.id, `M0 -4V${log.height + 23}`, {
         x,
@@ -81,9 +80,7 @@ export function entryLabel({ blend, context }: Interior, index: number): string 
 
 /** Returns the box of an entry in the log, or the log's left end if it has scrolled out. */
 export function findEntryBox({ blend, quadrants }: Interior, index: number): Box {
-  const piece = blend
-    .all('entry')
-    .findLast(({ entry, exit }) => entry.index === index && exit === undefined)
+  const piece = blend.all('entry').findLast(({ entry, exit }) => entry.index === index && exit === undefined)
   return piece?.pose ?? logCellBox(0, Infinity, quadrants)
 }
 

@@ -33,7 +33,9 @@ export function gradeExerciseRun(text: string, recording: Recording, until: Pos)
   if (!opened.ok) return err(formatStoryError(opened.error))
   const { page, outline } = opened.value
   const { seed, config, inputs } = recording
-  const settings = Object.fromEntries(outline.freeSettings.map((key) => [key, formatClusterSetting(config, key)]))
+  const settings = Object.fromEntries(
+    outline.freeSettings.map((key) => [key, formatClusterSetting(config, key)]),
+  )
   const played = playParsedStory(page, outline, { seed, settings })
   if (!played.ok) return err(formatStoryError(played.error.fault))
   const { task, runs, title } = played.value

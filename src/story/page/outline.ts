@@ -151,7 +151,17 @@ class Outliner {
       .flatMap((block) =>
         block.kind === 'paragraph' ? [this.read(block.prose, block.line, lastPlaceholders)] : [],
       )
-    const { captions, playthroughs, goals, hints, freeSettings, buttons, scheduledActions, solved, solvedPlaceholders } = this
+    const {
+      captions,
+      playthroughs,
+      goals,
+      hints,
+      freeSettings,
+      buttons,
+      scheduledActions,
+      solved,
+      solvedPlaceholders,
+    } = this
     this.outline = {
       seed: this.seed,
       captions,

@@ -116,9 +116,17 @@ const MAX_QUOTED_LENGTH = 41
 export function invalidUrlValue(key: string, value: string, problem: UrlError): UserError {
   const bounded =
     problem.is === 'message'
-      ? { ...problem, text: problem.text.replace(/[^\s"]+/g, (word) => shorten(word, MAX_QUOTED_LENGTH)).slice(0, 600) }
+      ? {
+          ...problem,
+          text: problem.text.replace(/[^\s"]+/g, (word) => shorten(word, MAX_QUOTED_LENGTH)).slice(0, 600),
+        }
       : problem
-  return { why: 'bad-url', key: shorten(key, MAX_QUOTED_LENGTH), value: shorten(value, MAX_QUOTED_LENGTH), problem: bounded }
+  return {
+    why: 'bad-url',
+    key: shorten(key, MAX_QUOTED_LENGTH),
+    value: shorten(value, MAX_QUOTED_LENGTH),
+    problem: bounded,
+  }
 }
 
 /**
