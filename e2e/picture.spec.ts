@@ -71,6 +71,15 @@ test('a canvas takes over during playback, and the still picture returns on paus
   await expect(stage.locator('canvas:visible')).toHaveCount(0)
 })
 
+test('the canvas does not wait for a font that stalls', async ({ page, site }) => {
+  await page.context().route('**/*.woff2', () => {})
+  await page.goto(`${site}#seed=12&members=5&t=6.5s&play=1`, { waitUntil: 'commit' })
+  const stage = page.getByTestId('stage')
+  await expect(stage.locator('canvas')).toBeVisible()
+  await expect(stage.locator('[data-mark]')).toHaveCount(0)
+  await page.context().unroute('**/*.woff2')
+})
+
 test('repainting only what changed leaves the same pixels as painting everything', async ({ page, site }) => {
   await open(page, `${site}#seed=12&members=5&t=6.5s&play=1`)
   await page.evaluate(() => etcdscope.act('crash n3').then(() => etcdscope.play(0.5)))

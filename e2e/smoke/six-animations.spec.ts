@@ -18,7 +18,8 @@ for (const [id, outcome] of Object.entries(OUTCOMES))
   test(`the demo ${id} plays on the canvas, and ends on its outcome`, async ({ page, site }) => {
     await page.goto(`${site}#demo=${id}`)
     await page.waitForFunction(() => 'etcdscope' in window && etcdscope.drawn().demo !== null)
-    await page.getByTestId('stage').locator('canvas').first().waitFor({ state: 'attached' })
+    // The SVG goes only once the worker has painted.
+    await page.locator('[data-testid=stage]:has(canvas):not(:has([data-mark]))').waitFor()
     await page.waitForFunction(() => etcdscope.drawn().demo?.held, null, { polling: 250, timeout: 0 })
     const { marks, caption }: DrawnFrame = await page.evaluate(() => etcdscope.drawn())
     expect(marks.map(({ kind, text = '' }) => `${kind}: ${text}`)).toContainEqual(

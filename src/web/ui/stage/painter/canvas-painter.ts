@@ -1,3 +1,4 @@
+import { defined } from '../../../../base/assert.ts'
 import {
   COLOR_TOKENS,
   type Mark,
@@ -38,25 +39,29 @@ export interface CanvasSetup {
 
 /** Paints a series of drawings on a canvas. It repaints only the areas in which a drawing differs from the previous one. */
 export class CanvasPainter {
-  private readonly ctx: Ctx | null
+  private readonly ctx: Ctx
   private readonly tracker = new DamageTracker()
-  private isBlank = true
+  private isInvalid = true
 
   constructor(private readonly setup: CanvasSetup) {
     const { canvas } = setup
     // An opaque canvas is cheaper to composite.
-    this.ctx = canvas.getContext('2d', { alpha: false })
+    this.ctx = defined(canvas.getContext('2d', { alpha: false }), 'a 2D context')
     // The browser may discard the canvas's contents, for example after a GPU reset.
-    canvas.oncontextrestored = () => (this.isBlank = true)
+    canvas.oncontextrestored = () => this.invalidate()
+  }
+
+  /** Makes the next call of `paint` cover the whole canvas. */
+  invalidate(): void {
+    this.isInvalid = true
   }
 
   paint(marks: readonly Mark[]): void {
     const { ctx, tracker } = this
     const { size, pixelRatio, palette } = this.setup
-    if (ctx === null) return
     const damage = tracker.update(marks)
-    const areas = this.isBlank ? [{ x: 0, y: 0, ...size }] : damage
-    this.isBlank = false
+    const areas = this.isInvalid ? [{ x: 0, y: 0, ...size }] : damage
+    this.isInvalid = false
     for (const area of areas) {
       // Whole device pixels, so that the edges of the area leave no seam.
       const [left, top] = [Math.floor(area.x * pixelRatio), Math.floor(area.y * pixelRatio)]

@@ -14,13 +14,6 @@ declare const fonts: FontFaceSet
 /** The weights that the variable fonts cover. */
 const WEIGHT_RANGE = '400 900'
 
-/** A worker does not share the page's fonts. If one fails to load, it paints with the next in the list, as the page does. */
-const fontsSettled = Promise.allSettled(
-  Object.entries({ 'Inter V': uiFont, 'JBM V': monoFont }).map(async ([family, url]) =>
-    fonts.add(await new FontFace(family, `url("${url}")`, { weight: WEIGHT_RANGE }).load()),
-  ),
-)
-
 /** Paints at most once per animation frame, so a slow machine skips drawings and does not fall behind. */
 class Surface {
   private marks: readonly Mark[] = []
@@ -36,21 +29,32 @@ class Surface {
     this.marks = applyDelta(this.marks, delta)
     if (this.isScheduled) return
     this.isScheduled = true
-    void fontsSettled.then(() => requestAnimationFrame(() => this.paint()))
+    requestAnimationFrame(() => this.paint())
+  }
+
+  invalidate(): void {
+    this.painter?.invalidate()
   }
 
   private paint(): void {
     this.isScheduled = false
-    if (this.painter === null) {
-      // The canvas is transparent until now.
-      this.painter = new CanvasPainter(this.setup)
-      requestAnimationFrame(this.onShown)
-    }
+    const isFirst = this.painter === null
+    // The canvas is transparent until it has a painter.
+    this.painter ??= new CanvasPainter(this.setup)
     this.painter.paint(this.marks)
+    if (isFirst) requestAnimationFrame(this.onShown)
   }
 }
 
 const surfaces = new Map<number, Surface>()
+
+// A worker does not share the page's fonts. While one is missing, it paints with the next in the list, as the page does.
+void Promise.allSettled(
+  Object.entries({ 'Inter V': uiFont, 'JBM V': monoFont }).map(async ([family, url]) => {
+    fonts.add(await new FontFace(family, `url("${url}")`, { weight: WEIGHT_RANGE }).load())
+    for (const surface of surfaces.values()) surface.invalidate()
+  }),
+)
 
 self.addEventListener('message', ({ data: request }: MessageEvent<PaintRequest>) => {
   const { id } = request

@@ -13,8 +13,11 @@ let lastId = 0
 export function startPaintWorker(): Worker {
   if (worker === undefined) {
     worker = new Worker(new URL('./paint-worker.ts', import.meta.url), { type: 'module' })
-    // Vite reports a chunk that fails to load with this event, and the page answers it with a notice.
-    worker.addEventListener('error', () => dispatchEvent(new Event('vite:preloadError')))
+    worker.addEventListener('error', (event: Event) => {
+      // An exception reaches the window by itself. A plain event means that the script did not load, which we report
+      // as Vite does for a chunk.
+      if (!(event instanceof ErrorEvent)) dispatchEvent(new Event('vite:preloadError'))
+    })
   }
   return worker
 }
