@@ -93,6 +93,7 @@ export const picture = {
   okRevision: (p: { revision: number }) => `ok · revision ${p.revision}`,
   savedAs: (p: { revision: number }) => `Saved as revision ${p.revision}`,
   savedBrief: (p: { revision: number }) => `Saved as rev ${p.revision}`,
+  willNeverCommit: 'Lost to a newer leader',
   cannotCommit: 'Cannot commit',
   noSuchKey: 'no such key',
   conditionFailed: 'condition not met',

@@ -259,7 +259,7 @@ export const idleCaption: StateClaimTemplate<IdleClusterStatus> = (c) => {
     case 'led':
       return c.staleLeaders.length > 0
         ? p`${b`${memberTextPart(c.leader)} leads ${termPart(c.term)}.`} ${memberListParts(c.staleLeaders)} still ${pluralize(c.staleLeaders.length, 'believes that it leads', 'believe that they lead')}.`
-        : p`${b`${memberTextPart(c.leader)} leads ${termPart(c.term)}.`} A leader sends heartbeats, and each one resets a follower’s election timer.`
+        : p`${b`${memberTextPart(c.leader)} leads ${termPart(c.term)}.`} Its heartbeats reset the election timer, the ring around each follower.`
     case 'stuck':
       return p`${b`${memberTextPart(c.leader)} leads ${termPart(c.term)}, but is waiting for its disk.`} It sends no heartbeats until the fsync completes.`
     case 'isolated-leader':

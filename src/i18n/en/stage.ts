@@ -194,6 +194,7 @@ export const why = {
   bringBack: (p: { name: string }) => `Bring ${p.name} back`,
   reconnect: 'Reconnect the members',
   'replay.logs': 'Compare the logs',
+  replayRotation: 'Replay the WAL rotation',
   'replay.wal': 'Watch it in the WAL',
   'replay.revisions': 'Watch it in Revisions',
   events: 'Events',

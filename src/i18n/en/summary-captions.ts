@@ -69,12 +69,15 @@ function formatHeadline(c: Facts): readonly RichTextPart[] {
       return p`Messages get through again. ${recovery}`
     case 'campaign':
       return p`${name(c.member)} asks for votes, but cannot win.`
+    case 'second-leader':
+      return p`${name(c.member)} is elected leader of ${termPart(c.term)}.`
     case 'write':
       return p`Your write cannot commit.`
   }
 }
 
 function formatDetail(c: Facts): readonly RichTextPart[] {
+  if (c.cause === 'second-leader') return p`${name(c.rival)} was not told, but it can commit nothing.`
   switch (c.state) {
     case 'no-quorum':
       if (c.cause === 'write') return p`It needs a majority, and waits until it times out.`
@@ -88,6 +91,7 @@ function formatDetail(c: Facts): readonly RichTextPart[] {
     case 'no-leader':
       return p`The first to time out starts an election.`
     case 'led':
+      if (c.cause === 'write') return p`Its member cannot reach the leader, ${name(c.leader)}.`
       if (c.starved !== null && (c.cause === 'cut' || c.cause === 'partition'))
         return p`No heartbeat reaches ${name(c.starved)}.`
       if (c.tolerance === null) return p`${name(c.leader)} still has a majority.`

@@ -76,6 +76,7 @@ export const picture: Catalog<'picture'> = {
   okRevision: (p) => `成功，修订号 ${p.revision}`,
   savedAs: (p) => `已保存，修订号 ${p.revision}`,
   savedBrief: (p) => `修订号 ${p.revision}`,
+  willNeverCommit: '已被新领导者的条目取代',
   cannotCommit: '无法提交',
   noSuchKey: '没有这个键',
   conditionFailed: '条件不成立',

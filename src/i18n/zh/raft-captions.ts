@@ -240,7 +240,7 @@ export const idleCaption: StateClaimTemplate<IdleClusterStatus> = (c) => {
     case 'led':
       return c.staleLeaders.length > 0
         ? p`${b`${memberTextPart(c.leader)} 是${termPart(c.term)}的领导者。`}${memberListParts(c.staleLeaders)} 仍以为自己是领导者。`
-        : p`${b`${memberTextPart(c.leader)} 是${termPart(c.term)}的领导者。`}领导者不断发送心跳，每次心跳都会重置跟随者的选举计时器。`
+        : p`${b`${memberTextPart(c.leader)} 是${termPart(c.term)}的领导者。`}它的心跳会重置选举计时器，也就是跟随者外面的圆环。`
     case 'stuck':
       return p`${b`${memberTextPart(c.leader)} 是${termPart(c.term)}的领导者，但正在等待磁盘。`}fsync 完成之前，它发不出心跳。`
     case 'isolated-leader':

@@ -171,6 +171,7 @@ export const why: Catalog<'why'> = {
   bringBack: (p) => `恢复 ${p.name}`,
   reconnect: '重新连通所有成员',
   'replay.logs': '比较日志',
+  replayRotation: '回看 WAL 切分',
   'replay.wal': '在 WAL 视图中回看',
   'replay.revisions': '在修订号视图中回看',
   events: '事件',

@@ -57,12 +57,15 @@ function formatHeadline(c: Facts): readonly RichTextPart[] {
       return p`消息又能送达了，${recovery}`
     case 'campaign':
       return p`${name(c.member)} 请求投票，但不可能当选。`
+    case 'second-leader':
+      return p`${name(c.member)} 当选${termPart(c.term)}的领导者。`
     case 'write':
       return p`你的写入无法提交。`
   }
 }
 
 function formatDetail(c: Facts): readonly RichTextPart[] {
+  if (c.cause === 'second-leader') return p`旧领导者 ${name(c.rival)} 没收到消息，但它无法提交任何写入。`
   switch (c.state) {
     case 'no-quorum':
       if (c.cause === 'write') return p`它需要过半成员确认，只能等到超时。`
@@ -73,6 +76,7 @@ function formatDetail(c: Facts): readonly RichTextPart[] {
     case 'no-leader':
       return p`最先超时的成员会发起选举。`
     case 'led':
+      if (c.cause === 'write') return p`收到它的成员连不上领导者 ${name(c.leader)}。`
       if (c.starved !== null && (c.cause === 'cut' || c.cause === 'partition'))
         return p`${name(c.starved)} 收不到心跳了。`
       if (c.tolerance === null) return p`跟随 ${name(c.leader)} 的成员仍然过半。`

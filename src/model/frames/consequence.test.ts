@@ -15,6 +15,11 @@ test('a write is stuck at a leader that is cut off, but not on the side of the m
   ])
 })
 
+test('a write is stuck at a member that cannot reach the leader', () => {
+  const world = { ...healthy, links: { ...healthy.links, groups: [['n1'], ['n2', 'n3']] } }
+  expect([isWriteStuck('n1', world), isWriteStuck('n3', world)]).toEqual([true, false])
+})
+
 test('restoring a link across a partition reconnects nothing', () => {
   const event = { id: 1, at: 0, seq: 0, cause: -1, kind: 'link-restored', from: 'n1', to: 'n2' } as const
   expect(findConsequence({ ...event, stillPartitioned: true }, split)).toBeNull()

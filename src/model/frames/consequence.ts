@@ -2,7 +2,7 @@
 import type { TraceEvent } from '../events/trace.ts'
 import type { Name } from '../name.ts'
 import { summarizeCluster } from './cluster-status.ts'
-import { isNetworkLinkUp, remainingFailureTolerance } from './reachability.ts'
+import { isLeaderCutOff, isNetworkLinkUp, remainingFailureTolerance } from './reachability.ts'
 import type { World } from './world.ts'
 
 /** Whether writes can commit, and if not, why. */
@@ -26,6 +26,8 @@ type Cause =
   | { readonly cause: 'cut'; readonly from: Name; readonly to: Name; readonly isBoth: boolean }
   /** `cutOff` are the running voters outside the majority. */
   | { readonly cause: 'partition'; readonly cutOff: readonly Name[] }
+  /** `member` has won an election of which the old leader, `rival`, knows nothing. */
+  | { readonly cause: 'second-leader'; readonly member: Name; readonly term: number; readonly rival: Name }
   | { readonly cause: 'reconnect' | 'write' }
 
 export type Consequence = Cause &
@@ -55,9 +57,10 @@ function findAvailability(world: World): Availability {
     : { state: 'leader-cut-off', leader: unaware }
 }
 
-/** Returns whether a write that is sent to a member cannot commit: there is no quorum, or that member leads without one. */
+/** Returns whether a write that is sent to a member cannot commit: there is no quorum, or that member is cut off from it. */
 export function isWriteStuck(to: Name, world: World): boolean {
   const { state, leader } = getAvailability(world)
+  if (state === 'led') return !isNetworkLinkUp(world.links, to, leader)
   return state === 'no-quorum' || (state === 'leader-cut-off' && to === leader)
 }
 
@@ -110,6 +113,13 @@ function findCause(event: TraceEvent, world: World): Cause | null {
       return state() === 'led' ? null : { cause: 'reconnect' }
     case 'campaign':
       return state() === 'no-quorum' ? { cause: 'campaign', member: event.member } : null
+    case 'election': {
+      const { member, term } = event
+      const rival = world.members.find((one) => one.term < term && isLeaderCutOff(one, world))?.name
+      return event.result === 'won' && !event.pre && rival !== undefined
+        ? { cause: 'second-leader', member, term, rival }
+        : null
+    }
     case 'client-sent':
       return event.byUser && event.what.verb === 'put' && isWriteStuck(event.to, world)
         ? { cause: 'write' }

@@ -188,7 +188,7 @@ export interface ClientRequestView {
   readonly responseCount: number
   /** For a watch, the number of events so far. Unset if there are none, or too many responses to count them. */
   readonly eventCount?: number
-  /** For a write whose client stopped waiting, its outcome since then. */
+  /** The outcome of a write whose client stopped waiting, or for which the user still waits. Null while undecided. */
   readonly outcome: WriteOutcome | null
 }
 

@@ -35,7 +35,7 @@ import {
   wrapText,
 } from '../graphics/text-width.ts'
 import { lineAxis } from './network.ts'
-import { isSpotlight } from '../shared/emphasis.ts'
+import { isSpotlight, outcomeScale } from '../shared/emphasis.ts'
 import { RADIUS, WEIGHT, NARROW_STAGE_WIDTH } from '../graphics/measures.ts'
 import { findStarredRequest, starMark } from '../shared/stars.ts'
 import { isWriteStuck } from '../../model/frames/consequence.ts'
@@ -137,10 +137,14 @@ function hasFailed({ state, what, outcome, text }: ClientRequestView): boolean {
   return state !== 'waiting' && state !== 'ok' && outcome?.outcome !== 'committed' && !isStreamEnd
 }
 
-/** Returns whether a write is waiting for a majority that it cannot get. */
-function cannotCommit({ state, what, to }: ClientRequestView, { world, hidesHints }: DrawInputs): boolean {
+/** Returns whether a write is waiting for a majority that it cannot get, or has been overwritten. */
+function cannotCommit(
+  { state, what, to, outcome }: ClientRequestView,
+  { world, hidesHints }: DrawInputs,
+): boolean {
   const isWrite = what.verb === 'put' || what.verb === 'del'
-  return state === 'waiting' && isWrite && hidesHints !== true && isWriteStuck(to, world)
+  if (state !== 'waiting' || !isWrite || hidesHints === true) return false
+  return outcome === null ? isWriteStuck(to, world) : outcome.outcome !== 'committed'
 }
 
 function isSuccess({ state, what, text }: ClientRequestView): boolean {
@@ -226,7 +230,11 @@ export function placeClientCards(context: DrawInputs, layout: StageLayout): read
   const strips = findStripArea(layout, context)
   if (strips !== null) return placeClientStrips(clientsWithCards(context), strips, context)
   const isNarrow = layout.size.width < NARROW_STAGE_WIDTH
-  const fontSize = clamp(layout.cutaways === undefined ? 10.5 * layout.k : 12, layout.minFontSize, 17)
+  const fontSize = clamp(
+    layout.cutaways === undefined ? 10.5 * layout.k * outcomeScale(context) : 12,
+    layout.minFontSize,
+    17,
+  )
   const cards: PlacedCard[] = []
   for (const client of clientsWithCards(context)) {
     const isScripted = client.name !== USER_CLIENT_NAME && client.name !== WORKLOAD_CLIENT_NAME
@@ -394,7 +402,7 @@ function cardLines(
       commandLines === 0 ? [] : forms.map((form) => wrapText(form, width, size, commandLines, true))
     const command = wrapped.find((lines) => lines.at(-1)?.endsWith('…') !== true) ?? wrapped[0] ?? []
     const states = isStuck
-      ? [t('cannotCommit')]
+      ? [t(request.outcome === null ? 'cannotCommit' : 'willNeverCommit'), t('cannotCommit')]
       : [
           ...(isOwn && what.verb === 'put' && request.state === 'ok'
             ? [t('savedAs', request), t('savedBrief', request)]

@@ -4,7 +4,7 @@ import { progressIn, type Interval } from '../graphics/animation.ts'
 import type { Name } from '../../model/name.ts'
 import { flightEnd, type Flight } from '../../model/frames/world.ts'
 import { declutterMessages } from './declutter.ts'
-import { CROWDED_MS, DROP_MS, LANDING_MS } from '../shared/effects.ts'
+import { DROP_MS, LANDING_MS } from '../shared/effects.ts'
 import { type DrawContext, type DrawPass, oncePerDrawing } from '../shared/draw-context.ts'
 import {
   boxCenter,
@@ -352,7 +352,7 @@ function messageMarks(flight: Flight, style: MessageStyle, context: DrawContext)
  */
 function wasDiscCrowded(name: Name, at: number, { events, viewMs, layout, inside }: DrawContext): boolean {
   if (layout.lineup !== undefined || inside?.member === name) return false
-  const sinceMs = viewMs(at) - CROWDED_MS
+  const sinceMs = viewMs(at) - LANDING_MS - LAUNCH_MS
   let appends = 0
   for (let i = events.length - 1; i >= 0; i--) {
     const event = events[i]

@@ -33,6 +33,8 @@ import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
 import { CYLINDER } from '../shared/glyphs.ts'
 import { findStarredRequest, isStarredEntry, starMark } from '../shared/stars.ts'
 import { crownBoxes } from './clients.ts'
+import { isNarrowStage } from '../shared/emphasis.ts'
+import { reserveTallyBox } from './tallies.ts'
 import { placeBoxCached } from '../shared/placement.ts'
 
 /** The parts of a rotation: the full file leaves, the next one opens, and the full one joins the closed ones. */
@@ -168,11 +170,12 @@ export const liftPass: DrawPass = (context) => {
     Math.ceil(Math.max(estimateTextWidth(text, size, WEIGHT.bold) + 2 * size, 10 * size)),
     4.2 * size,
   )
+  const crowns = crownBoxes(context, context.glide.to)
   const { box } = placeBoxCached(context.glide.to, {
     width: card.width,
     height: card.height,
     near: outerRimPoint(context.glide.to, member.name),
-    taken: crownBoxes(context, context.glide.to),
+    taken: isNarrowStage(context) ? crowns : [...crowns, reserveTallyBox(member.name, crowns, context)],
     spare: [...layout.positions.keys()],
     clearance: 0.2 * disc.radius,
   })

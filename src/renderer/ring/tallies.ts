@@ -17,7 +17,14 @@ import {
   type Box,
   type Point,
 } from '../graphics/geometry.ts'
-import { findHighlightedEntries, isAboutTimers, isFeatured, isOutlining } from '../shared/emphasis.ts'
+import {
+  findHighlightedEntries,
+  isAboutTimers,
+  isFeatured,
+  isNarrowStage,
+  isOutlining,
+  outcomeScale,
+} from '../shared/emphasis.ts'
 import { DISC_RADIUS } from '../layout/layout-constraints.ts'
 import type { StageLayout } from '../layout/layout.ts'
 import { isHousekeepingAt } from './message-glyph.ts'
@@ -72,10 +79,12 @@ interface PlacedTally extends Tally {
 export const talliesPass: DrawPass = (context) =>
   placeTallies(context).flatMap((tally) => {
     const { callout, lift } = context.motion
-    // The member's own callout or lifted file replaces its tally.
+    // The member's own callout replaces its tally. So does its lifted file, if there is no room for both.
     const hidden = Math.max(
       callout?.member === tally.member ? callout.presence : 0,
-      lift?.event.member === tally.member ? clamp(8 * Math.min(lift.progress, 1 - lift.progress)) : 0,
+      lift?.event.member === tally.member && isNarrowStage(context)
+        ? clamp(8 * Math.min(lift.progress, 1 - lift.progress))
+        : 0,
     )
     return transformMarks([...tetherMarks(tally, context), ...tallyMarks(tally, context)], {
       x: tally.box.x,
@@ -142,17 +151,30 @@ function tallyMarks(
 
 const placeTallies = oncePerDrawing(layoutTallies)
 
-function layoutTallies(context: DrawContext): readonly PlacedTally[] {
+/** Returns the sizes of a tally with the given number of voters in each bar. `widths` are those to try, widest first. */
+function measureTally(voters: readonly number[], context: DrawContext) {
   const { k, minFontSize } = context.glide.to
-  const scale = isAboutTimers(context) ? k * SUBJECT_SCALE : k
+  const scale = k * (isAboutTimers(context) ? SUBJECT_SCALE : outcomeScale(context))
   const fontSize = clamp(10.5 * scale, minFontSize, 17)
   const side = clamp(12 * scale, 9, 19 * (scale / k))
+  const barWidth = quorumBarWidth(Math.max(...voters), side)
+  const height = Math.ceil(voters.length * 1.7 * side + 1.35 * fontSize)
+  const widths = [12, 6].map((columns) => Math.ceil(Math.max(barWidth, columns * fontSize)))
+  return { fontSize, side, height, widths }
+}
+
+/** Returns the room that a member's tally needs, whether or not it has one now, so that its neighbors need not move. */
+export function reserveTallyBox(member: Name, taken: readonly Box[], context: DrawContext): Box {
+  const { widths, height } = measureTally([context.world.cluster.voters], context)
+  return placeBeside(member, context.glide.to, widths, height, taken).box
+}
+
+function layoutTallies(context: DrawContext): readonly PlacedTally[] {
   const tallies: PlacedTally[] = []
   const taken = new Map<StageLayout, Box[]>()
   for (const tally of context.world.members.flatMap((member) => tallyOf(member, context) ?? [])) {
-    const barWidth = Math.max(...tally.counts.map((bar) => quorumBarWidth(bar.pips.length, side)))
-    const height = Math.ceil(tally.counts.length * 1.7 * side + 1.35 * fontSize)
-    const widths = [12, 6].map((columns) => Math.ceil(Math.max(barWidth, columns * fontSize)))
+    const voters = tally.counts.map(({ pips }) => pips.length)
+    const { fontSize, side, height, widths } = measureTally(voters, context)
     const { box, isFree } = placeGlidingBox(context.glide, (layout) => {
       const cards = context.glide.share === 1 ? context.cards : placeClientCards(context, layout)
       const boxes = taken.get(layout) ?? [...crownBoxes(context, layout), ...cards.map((card) => card.box)]
@@ -249,7 +271,7 @@ function tallyOf(member: MemberView, context: DrawContext): Tally | null {
 /** Returns the acks of the picked entry, or else of a leader's last other than housekeeping. They appear with it, and fade after its commit. */
 function fadingAcks(member: MemberView, context: DrawContext): Tally | null {
   const { name, commit, firstIndex } = member
-  const { world, motion, events, emphasis } = context
+  const { world, motion, events, emphasis, t } = context
   let { index } = member.last
   while (index > firstIndex && isHousekeepingAt(index, member, context)) index--
   const { picked } = world.cluster
@@ -271,7 +293,9 @@ function fadingAcks(member: MemberView, context: DrawContext): Tally | null {
     index > commit ? appending : 0,
     committed === undefined ? 0 : lingerOpacity(committed.at, ACKS_LINGER, context),
   )
-  return acks === null || opacity === 0 ? null : { ...acks, opacity }
+  if (acks === null || opacity === 0) return null
+  const isDecided = index <= commit && context.isFreePlay
+  return { ...acks, opacity, ...(isDecided && { texts: [t('majorityCommitted'), t('commitMarker')] }) }
 }
 
 /** Returns a leader's tally of the acks of an entry, by default its last. Null if the count would mislead. */

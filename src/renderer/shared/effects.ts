@@ -36,7 +36,7 @@ export const MAX_EFFECT_MS = 1500
 /** Playback milliseconds in which a token moves from a member's rim into its log. */
 export const LANDING_MS = 320
 /** Appends that are fewer playback milliseconds apart would leave a disc before their rows have faded in. */
-export const CROWDED_MS = LANDING_MS / 2
+const CROWDED_MS = LANDING_MS / 2
 /** Playback milliseconds in which a dropped message falls and fades. */
 export const DROP_MS = 900
 const GLIDE_MS = 700

@@ -14,6 +14,7 @@ import type { StageOptions } from './input.ts'
 import { NARROW_STAGE_WIDTH } from '../graphics/measures.ts'
 
 const MESSAGE_SCALE = 1.3
+const OUTCOME_SCALE = 1.2
 
 type Emphasized = Pick<StageOptions, 'emphasis'>
 
@@ -41,6 +42,11 @@ export function isNarrowStage({ size }: StageOptions): boolean {
 /** Returns the scale of a message's glyph. If only some types are drawn, they are larger unless the stage is narrow. */
 export function messageScale(options: StageOptions): number {
   return options.emphasis.messages === null || isNarrowStage(options) ? 1 : MESSAGE_SCALE
+}
+
+/** Returns the scale of the clients' cards and the tallies. In free play they report the outcome, so they are larger if there is room. */
+export function outcomeScale(options: StageOptions): number {
+  return options.isFreePlay && !isSpotlight(options) && !isNarrowStage(options) ? OUTCOME_SCALE : 1
 }
 
 /** Returns whether a message is among those that the emphasis leaves in the picture. */

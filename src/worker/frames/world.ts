@@ -140,11 +140,13 @@ function projectClient(client: Simulation['clients'][number], { members }: Simul
   return view
 }
 
-/** Adds what the client cannot know: whether a write that got no response was committed later. */
+/** Adds what the client cannot know: whether a write that got no response was committed later, or overwritten. */
 function withOutcomes(client: ClientView, findOutcome: (request: number) => WriteOutcome | null): ClientView {
   let changed = false
   const requests = client.requests.map((one) => {
-    const outcome = one.state === 'timeout' || one.state === 'lost' ? findOutcome(one.request) : null
+    const isWaiting = one.state === 'waiting' && one.byUser
+    const outcome =
+      isWaiting || one.state === 'timeout' || one.state === 'lost' ? findOutcome(one.request) : null
     changed ||= outcome !== null
     return outcome === null ? one : { ...one, outcome }
   })

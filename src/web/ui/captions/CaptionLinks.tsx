@@ -32,7 +32,7 @@ export function CaptionLinks({ event, room }: { readonly event: TraceEvent | nul
   const isEntrySelected = useApp(({ view }) => view.selection?.kind === 'entry')
   // A refused addition has two remedies, and both are always offered.
   const repairs = useRepairLinks()
-  const links = [...repairs, useReplayLink(event), useBytesLink(event ?? undefined)]
+  const links = [...repairs, useReplayLink(event), useRotationLink(event), useBytesLink(event ?? undefined)]
   return (isEntrySelected ? [follow, ...links] : [...links, follow])
     .filter((link) => link !== null)
     .slice(0, repairs.length > 1 ? repairs.length : room)
@@ -108,6 +108,27 @@ function useReplayLink(event: TraceEvent | null): CaptionLink | null {
   const view = event && findReplayView(event)
   if (event === null || view === null || view === shown || !hasTabs || !canSeek) return null
   return { label: t(`replay.${view}`), onClick: () => void replayEvent(session, event, view) }
+}
+
+/** Offers to replay a WAL rotation that the latest action has caused, while the caption is about something else. */
+function useRotationLink(event: TraceEvent | null): CaptionLink | null {
+  const t = useT('why')
+  const session = useSession()
+  const { hasTabs } = useStageControls()
+  const rotation = useApp(selectRecentRotation)
+  const isStoryOver = event === null || event.kind === 'client-done' || event.kind === 'election'
+  if (rotation === null || !hasTabs || !isStoryOver) return null
+  return { label: t('replayRotation'), onClick: () => void replayEvent(session, rotation, 'wal') }
+}
+
+/** Returns the latest rotation since the last input: that of the member whose WAL is shown, or in the cluster anyone's. */
+function selectRecentRotation(state: AppState): TraceEvent | null {
+  const { inside, focus } = state.view
+  if (!selectCanSeek(state) || (inside !== null && focus !== 'wal')) return null
+  const events = state.moment?.events ?? []
+  const input = events.findLastIndex(({ kind }) => kind === 'input')
+  const since = input < 0 ? [] : events.slice(input)
+  return since.findLast((one) => one.kind === 'wal-cut' && (inside === null || one.member === inside)) ?? null
 }
 
 /** In the inside view, opens Details at the bytes of the selection, or else of the caption's `event`. */

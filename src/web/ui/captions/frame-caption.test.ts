@@ -95,6 +95,18 @@ test('quick writes share their captions', () => {
   ])
 })
 
+test('quick writes report their success after a rotation that they cause', () => {
+  const captions = captionsAfter(Array<Input>(16).fill(PUT), 1000, 200_000)
+  expect(captions).toContainEqual(expect.stringContaining('filled a WAL file'))
+  expect(captions).toContainEqual(expect.stringContaining('Your 16 writes succeeded'))
+})
+
+test('a second leader is captioned with the first', () => {
+  expect(captionsAfter([split('n1 n4 n5', 'n2 n3')], 0, 2_000_000)).toContainEqual(
+    expect.stringMatching(/is elected leader of term 3\. n3 was not told/),
+  )
+})
+
 test('the success of an earlier write is not captioned once the quorum is lost', () => {
   const captions = captionsAfter([PUT, split('n1 n2', 'n3 n4', 'n5')], 65_000, 200_000)
   expect(captions).toEqual(['No side has a majority. No write can commit. n3 does not know yet.'])

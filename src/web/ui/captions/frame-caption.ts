@@ -56,8 +56,12 @@ export interface FrameCaption {
 /** A frame with its language, and the simulated time of the next recorded action, or Infinity. */
 type Context = CaptionFrame & { readonly lang: Lang; readonly actionAt: number }
 
-/** The caption of one instant. `isHeld` is set if playback holds to draw its event, and `consequence` if the caption states one. */
-type Candidate = EventCaption & { readonly isHeld: boolean; readonly consequence: Consequence | null }
+/** The caption of one instant. `isHeld` is set if playback holds to draw its event, and `consequence` if the caption states one. It stands for `count` events. */
+type Candidate = EventCaption & {
+  readonly isHeld: boolean
+  readonly consequence: Consequence | null
+  readonly count: number
+}
 
 export const NO_CAPTION: FrameCaption = { parts: [], text: '', event: null, hasWhyCard: false }
 /** Playback ms after its hold at which an event is no longer news, even if it is still true. */
@@ -262,16 +266,18 @@ function summarize(
 ): Candidate {
   const { event } = caption
   const own = keys.filter((key) => key.event.id === event.id)
+  const count = own[0]?.count ?? 1
   const consequence = getConsequence(event, frame)
   const parts =
     consequence === null
-      ? formatEventSeries(event, own[0]?.count ?? 1, lang)
+      ? formatEventSeries(event, count, lang)
       : formatConsequence(frame.hidesHints === true ? { ...consequence, tolerance: null } : consequence, lang)
   return {
     ...caption,
     parts: parts ?? caption.parts,
     isHeld: own.some(({ holdMs }) => holdMs > 0),
     consequence,
+    count,
   }
 }
 
@@ -285,12 +291,12 @@ function getConsequence(event: TraceEvent, { run: { frames }, moment }: CaptionF
   return found
 }
 
-/** Returns whether a caption reports the success of a write that has caused a rotation or a snapshot, which is rarer news. */
-function isUpstaged({ event }: Candidate, all: readonly Candidate[]): boolean {
+/** Returns whether a caption reports the success of a single write that has caused a rotation or a snapshot, which is rarer news. */
+function isUpstaged({ event, count }: Candidate, all: readonly Candidate[]): boolean {
   const isSuccess = event.kind === 'committed' || (event.kind === 'client-done' && event.status === 'ok')
   const isRare = ({ event: { kind, at } }: Candidate): boolean =>
     (kind === 'wal-cut' || kind === 'snapshot-saved') && at <= event.at && event.at - at < WRITE_MICROS
-  return isSuccess && all.some(isRare)
+  return isSuccess && count === 1 && all.some(isRare)
 }
 
 /** Returns the caption of the first event with the highest priority, among those that have one. */
