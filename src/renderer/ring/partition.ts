@@ -44,7 +44,10 @@ const LINE = { stroke: 'bad', width: 4.5, round: true } as const
 /** The height of a brace's two-line label, in multiples of its font size. */
 const BRACE_LABEL_EMS = 2.5
 
-/** Draws the partition, which fades in and out as the members glide, with its side without a quorum shaded. */
+/**
+ * Draws the partition, with its side without a quorum shaded. It fades in and out as the members glide, except that in
+ * free play a new line is there at once, because it replaces the one that the user has drawn.
+ */
 export const partitionPass: DrawPass = (context) => {
   const { from, to, share } = context.glide
   const isNew = from.partitionLines.length === 0 && to.partitionLines.length > 0
@@ -54,7 +57,13 @@ export const partitionPass: DrawPass = (context) => {
   const opacity = isHealed ? 1 - share : isNew ? share : 1
   const braces = braceMarks(context)
   const shading = context.has('link') || braces.length > 0 ? minorityShading(context) : []
-  return transformMarks([...shading, ...lines, ...braces], { ...ORIGIN, opacity })
+  return [
+    ...transformMarks(shading, { ...ORIGIN, opacity }),
+    ...transformMarks([...lines, ...braces], {
+      ...ORIGIN,
+      opacity: isNew && context.isFreePlay ? 1 : opacity,
+    }),
+  ]
 }
 
 /** Shades the side of a two-way partition that has no quorum, unless neither has one. */
