@@ -49,6 +49,7 @@ export function* samplePlayback(
     focus = null,
     lang = 'en',
     speed = 'auto',
+    hidesHints = false,
   }: {
     readonly from?: SimMicros
     readonly to: SimMicros
@@ -57,6 +58,7 @@ export function* samplePlayback(
     readonly focus?: CloseUp | null
     readonly lang?: Lang
     readonly speed?: PlaybackSpeed
+    readonly hidesHints?: boolean
   },
 ): Generator<PlaybackSample> {
   const run = new SeekableRun(recording, [])
@@ -89,6 +91,7 @@ export function* samplePlayback(
           speed,
           tempo: 1,
           isPaused,
+          hidesHints,
         },
         lang,
       )

@@ -200,7 +200,7 @@ function ackMarks({ context, blend, quadrants }: Interior): readonly Mark[] {
   if (member === undefined || tally === null) return []
   const { x, y } = ackBarEnd(quadrants)
   if (y > quadrants.dividerY - 10) return []
-  const bar = { kind: tally.kind, term: member.term, ...tally.counts[0] }
+  const bar = { kind: tally.kind, term: member.term, hidesQuorum: context.hidesHints, ...tally.counts[0] }
   const side = quadrants.isCompact ? 10 : 13
   const box = {
     x: x - quorumBarWidth(bar.pips.length, side),

@@ -150,16 +150,16 @@ function tickMarks(
   })
 }
 
-/** Returns the bracket's headline and the line that explains it. */
+/** Returns the bracket's headline and the line that explains it, which may be empty. */
 function describeCount(
   count: Count | null,
-  { t, world, motion: { quorumChange } }: DrawContext,
+  { t, world, hidesHints = false, motion: { quorumChange } }: DrawContext,
 ): readonly [string, string] {
   if (quorumChange !== null) {
     const { from, to } = quorumChange
     return [
       t('votersChange', { from: from.voters, to: to.voters }),
-      t('quorumChange', { from: from.quorum, to: to.quorum }),
+      hidesHints ? '' : t('quorumChange', { from: from.quorum, to: to.quorum }),
     ]
   }
   if (count === null) {
@@ -171,12 +171,14 @@ function describeCount(
             ? world.cluster.voters
             : new Set(halves.flatMap(({ names }) => names)).size,
       }),
-      t('needed', { n: halves.map(({ quorum }) => quorum).join(' + ') }),
+      hidesHints ? '' : t('needed', { n: halves.map(({ quorum }) => quorum).join(' + ') }),
     ]
   }
   const { kind, member, counts, outcome } = count
   const headline = counts.map((one) => t('count', { n: countPips(one), of: one.pips.length })).join(', ')
   const needed = counts.map(({ quorum }) => quorum).join(' + ')
+  if (outcome === 'open' && hidesHints)
+    return [headline, t(kind === 'ack' ? 'acksAt' : kind === 'vote' ? 'votesFor' : 'preVotesFor', { member })]
   if (outcome === 'open')
     return [
       headline,
@@ -235,7 +237,7 @@ function labelMarks(
   const item = {
     kind: 'quorum',
     ...(count && { member: count.member }),
-    text: `${headline}: ${note}`,
+    text: note === '' ? headline : `${headline}: ${note}`,
     box,
   } as const
   const marks = [

@@ -27,10 +27,10 @@ const [SIDE_EMS, HEIGHT_EMS] = [1.2, 5.1]
  * as there is room for, and is left out if there is none.
  */
 export const quorumChangePass: DrawPass = (context, below) => {
-  const { motion, glide, has, t } = context
+  const { motion, glide, has, t, hidesHints } = context
   const change = motion.quorumChange ?? previewAddition(context)
   const isPreview = motion.quorumChange === null
-  if (change === null || !has('quorum')) return []
+  if (change === null || !has('quorum') || hidesHints === true) return []
   const { from, to, progress } = change
   const scale = easeBackOut(progressIn(OPEN, progress)) * (1 - easeCubicIn(progressIn(CLOSE, progress)))
   if (progress <= OPEN.from) return []

@@ -106,7 +106,10 @@ export function findTallyCell(member: Name, isRejection: boolean, context: DrawC
   const cell = isRejection
     ? bar.pips.length - Math.max(1, countPips(bar, 'down'))
     : Math.max(0, countPips(bar) - 1)
-  return { x: left + quorumCellOffset(bar, cell, side), y: box.y + 0.85 * side }
+  return {
+    x: left + quorumCellOffset({ ...bar, hidesQuorum: context.hidesHints }, cell, side),
+    y: box.y + 0.85 * side,
+  }
 }
 
 /** Ties a tally to its member if another member is about as close. */
@@ -127,7 +130,7 @@ function tetherMarks({ member, box }: PlacedTally, { layout, disc }: DrawContext
 
 function tallyMarks(
   { member, kind, counts, texts, box, side, fontSize, isHopeless }: PlacedTally,
-  { world, has }: DrawContext,
+  { world, has, hidesHints }: DrawContext,
 ): readonly Mark[] {
   const id = `quorum:${member}`
   const own = { ...box, x: 0, y: 0 }
@@ -137,7 +140,7 @@ function tallyMarks(
     shapeMark(id, boxPath(own), { item: { kind: 'quorum', member, text: texts[0] ?? '', box: own } }),
     ...counts.flatMap((bar, i) => {
       const left = { x: (box.width - quorumBarWidth(bar.pips.length, side)) / 2, y: (0.85 + 1.7 * i) * side }
-      return quorumBarMarks(`${id}:${i}`, { kind, term, ...bar }, left, side)
+      return quorumBarMarks(`${id}:${i}`, { kind, term, hidesQuorum: hidesHints, ...bar }, left, side)
     }),
     textMark(`${id}:text`, text, {
       x: box.width / 2,
@@ -217,11 +220,12 @@ function tallyOf(member: MemberView, context: DrawContext): Tally | null {
   if (member.status === 'down' || isRemovedMember(member) || !glide.to.positions.has(name)) return null
   const votesTally = (isPre: boolean, counts: QuorumCounts): Tally => {
     const numbers = { n: countPips(counts[0]), quorum: counts[0].quorum }
+    const brief = t(isPre ? 'preVotesBrief' : 'votesBrief', numbers)
     return {
       member: name,
       kind: isPre ? 'pre-vote' : 'vote',
       counts,
-      texts: [t(isPre ? 'preVotes' : 'votes', numbers), t(isPre ? 'preVotesBrief' : 'votesBrief', numbers)],
+      texts: context.hidesHints === true ? [brief] : [t(isPre ? 'preVotes' : 'votes', numbers), brief],
       opacity: progressIn(TALLY_FADE_IN, motion.of(name).campaigning ?? 1),
     }
   }

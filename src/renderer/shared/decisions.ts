@@ -133,7 +133,7 @@ export function truncationCallout(event: TraceEventOf<'truncated'>, { t, world }
  */
 export function commitCallout(
   event: TraceEventOf<'committed'>,
-  { t, events, world, logs }: DrawInputs,
+  { t, events, world, logs, hidesHints = false }: DrawInputs,
 ): Callout | undefined {
   const { member, stored, voters, to: index } = event
   if (!event.leads || stored.length === 0 || logs !== undefined) return undefined
@@ -142,8 +142,15 @@ export function commitCallout(
   // The configured quorum is less than a majority if that safety rule is off.
   const [voterSet] = world.members.find(({ name }) => name === member)?.voterSets ?? []
   const quorum = voterSet?.names.length === voters ? voterSet.quorum : quorumSize(voters)
-  const bar = { kind: 'ack', term: event.term, ...createUnnamedCount(voters, quorum, stored.length) } as const
-  const value = t('acksAndNeed', { n: stored.length, quorum })
+  const bar = {
+    kind: 'ack',
+    term: event.term,
+    hidesQuorum: hidesHints,
+    ...createUnnamedCount(voters, quorum, stored.length),
+  } as const
+  const value = hidesHints
+    ? t('count', { n: stored.length, of: voters })
+    : t('acksAndNeed', { n: stored.length, quorum })
   return {
     member,
     others: stored,
@@ -158,7 +165,7 @@ export function commitCallout(
 /** Explains a refused membership change with the arithmetic of etcd's strict reconfiguration check. */
 export function membershipCallout(
   event: TraceEventOf<'member-change-rejected'>,
-  { t, world }: DrawInputs,
+  { t, world, hidesHints = false }: DrawInputs,
 ): Callout {
   const { member, subject: name, what, reason, voters, after, connected, missing } = event
   const isAdd = what.verb === 'member-add'
@@ -178,7 +185,7 @@ export function membershipCallout(
     return { kind: 'quorum', label, bar, value, decides: up < quorum } as const
   }
   const blocks: CalloutBlock[] = []
-  if (reason === 'unhealthy') {
+  if (reason === 'unhealthy' && !hidesHints) {
     const up = connected.length
     const dead = world.members.find((one) => missing.includes(one.name) && one.status === 'down')
     blocks.push(row(t('connectedNow'), voters, up))
@@ -190,7 +197,8 @@ export function membershipCallout(
     if (isAdd && dead !== undefined && up >= neededAfterRemoval)
       blocks.push(row(t('removeFirst', dead), after - 1, up, { hasGhost: true }))
   }
-  if (reason === 'not-enough-started') blocks.push(row(t('startedAfter'), after, event.started))
+  if (reason === 'not-enough-started' && !hidesHints)
+    blocks.push(row(t('startedAfter'), after, event.started))
   if (reason === 'learner-not-ready') blocks.push(fact(t('caughtUp'), `${event.percent}% < 90%`))
   return {
     member,

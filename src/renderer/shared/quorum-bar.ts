@@ -32,6 +32,8 @@ export interface QuorumBar extends QuorumCount {
   readonly term?: number | undefined
   /** Whether the last cell of a bar of members is one that does not exist yet. */
   readonly hasGhost?: boolean
+  /** Leaves out the line, which gives away the number needed. */
+  readonly hidesQuorum?: boolean | undefined
 }
 
 export type BallotKind = 'vote' | 'pre-vote'
@@ -173,8 +175,12 @@ export function quorumBarWidth(voters: number, side: number): number {
 }
 
 /** Returns the distance in pixels from the left end of a bar of square cells to the center of a zero-based cell. */
-export function quorumCellOffset({ quorum }: Pick<QuorumBar, 'quorum'>, cell: number, side: number): number {
-  return (cell * (1 + CELL_GAP) + 0.5 + (cell >= quorum ? LINE_GAP : 0)) * side
+export function quorumCellOffset(
+  { quorum, hidesQuorum }: Pick<QuorumBar, 'quorum' | 'hidesQuorum'>,
+  cell: number,
+  side: number,
+): number {
+  return (cell * (1 + CELL_GAP) + 0.5 + (cell >= quorum && hidesQuorum !== true ? LINE_GAP : 0)) * side
 }
 
 /** Draws the line after the cell that completes a quorum, in a bar of square cells. `left` is the middle of its left end. */
@@ -210,7 +216,7 @@ export function quorumBarSlots(id: string, bar: QuorumBar, side: number): readon
     const nameWidth = estimateTextWidth(pip.name, NAME.size, WEIGHT.bold) + NAME.size
     const width = side * (bar.kind === 'name' ? clamp(nameWidth, NAME.minWidth, NAME.maxWidth) : 1)
     const box = { x: end, y: -side / 2, width, height: side }
-    const hasLine = i + 1 === bar.quorum
+    const hasLine = i + 1 === bar.quorum && bar.hidesQuorum !== true
     const gap = (CELL_GAP + (hasLine ? LINE_GAP : 0)) * side
     end += width + gap
     const marks = [

@@ -274,11 +274,22 @@ function summarize(
       : formatConsequence(frame.hidesHints === true ? { ...consequence, tolerance: null } : consequence, lang)
   return {
     ...caption,
-    parts: parts ?? caption.parts,
+    parts:
+      parts ??
+      (frame.hidesHints === true && statesQuorum(event)
+        ? splitCaption(caption.parts).headline
+        : caption.parts),
     isHeld: own.some(({ holdMs }) => holdMs > 0),
     consequence,
     count,
   }
+}
+
+/** Returns whether the second line of an event's caption gives the size of the quorum. A refusal keeps its reason. */
+function statesQuorum(event: TraceEvent): boolean {
+  if (event.kind === 'campaign') return event.type !== 'pre'
+  if (event.kind === 'election') return event.result === 'won'
+  return event.kind === 'configured' || event.kind === 'quorum-lost'
 }
 
 /** Returns an event's consequence at the end of its instant, or in the oldest loaded frame if that is later. */
