@@ -1,6 +1,7 @@
 import { useEffect, useState, useRef } from 'react'
 
 import { useSession, useApp, useStorySelector } from '../../session/session-context.tsx'
+import type { Session } from '../../session/session.ts'
 import type { AppState } from '../../session/store/app-state.ts'
 import { getStoryMode } from '../../session/story/story-state.ts'
 import { isAwaitingQuizAnswer } from '../../session/story/story-machine.ts'
@@ -56,8 +57,19 @@ export function useThrottledSelector<T>(selector: (state: AppState) => T, everyM
 
 /** Returns whether to hide the aids that would give an answer away: in an exercise, in homework and at an open question. */
 export function useHidesHints(): boolean {
-  const isAsked = useStorySelector(
-    (now) => getStoryMode(now.context) === 'exercise' || isAwaitingQuizAnswer(now),
-  )
-  return useApp(({ route }) => route.page !== 'playground' && route.page !== 'story') || isAsked
+  const isAsked = useStorySelector(isAsking)
+  return useApp(selectIsTaskPage) || isAsked
+}
+
+/** Like `useHidesHints`, for use outside components. */
+export function shouldHideHints({ store, story }: Session): boolean {
+  return selectIsTaskPage(store.getState()) || isAsking(story.getSnapshot())
+}
+
+function isAsking(story: ReturnType<Session['story']['getSnapshot']>): boolean {
+  return getStoryMode(story.context) === 'exercise' || isAwaitingQuizAnswer(story)
+}
+
+function selectIsTaskPage({ route }: AppState): boolean {
+  return route.page !== 'playground' && route.page !== 'story'
 }

@@ -9,6 +9,7 @@ import type { Session } from '../../../../web/session/session.ts'
 import { splitCaption } from '../../../../web/ui/captions/split-caption.ts'
 import { computeCaption } from '../../../../web/ui/captions/use-caption.ts'
 import { getCurrentStoryCaption } from '../../../../web/ui/shared/use-emphasis.ts'
+import { shouldHideHints } from '../../../../web/ui/shared/session-hooks.ts'
 import { WEIGHT } from '../../../../renderer/graphics/measures.ts'
 import { defined } from '../../../../base/assert.ts'
 import { marksToSvg } from '../../../../renderer/to-svg-string.ts'
@@ -41,13 +42,17 @@ const HEADLINE = { size: 22, lineHeight: 29, weight: WEIGHT.bold, fill: 'i1' } a
 const DETAIL = { size: 18, lineHeight: 25, weight: WEIGHT.regular, fill: 'i2' } as const
 
 /** Returns the caption at a session's playhead: that of the current step, the latest event or the cluster's state. */
-export function readCaption(session: Session, lang: Lang): readonly RichTextPart[] {
+export function readCaption(
+  session: Session,
+  lang: Lang,
+  hidesHints = shouldHideHints(session),
+): readonly RichTextPart[] {
   const { sequence, index } = session.player.getSnapshot().context
   const caption = sequence?.kind === 'action' ? null : sequence?.steps[index]?.caption
   if (caption != null) return formatStepCaption(caption, lang)
   const story = session.story.getSnapshot()
   const step = isStoryNarrating(story) ? getCurrentStoryCaption(story.context) : null
-  return step?.text ?? computeCaption(session, lang, { isPaused: true }).parts
+  return step?.text ?? computeCaption(session, lang, { isPaused: true, hidesHints }).parts
 }
 
 /** Puts a caption below a picture. The slide is as high as its caption needs. */
@@ -154,7 +159,7 @@ export async function drawSlide(
   const marks =
     picture ??
     (moment === null ? [] : buildStageDrawing(frameOptions(page, lang), moment, texts, INSIDE_VIEW).marks)
-  return composeSlide({ marks, size: PICTURE_SIZE }, readCaption(session, lang))
+  return composeSlide({ marks, size: PICTURE_SIZE }, readCaption(session, lang, shouldHideHints(page)))
 }
 
 function frameOptions(page: Session, lang: Lang): StageOptions {
@@ -170,6 +175,7 @@ function frameOptions(page: Session, lang: Lang): StageOptions {
     electionMicros: config.electionMs * 1000,
     isStill: false,
     isFreePlay: false,
+    hidesHints: shouldHideHints(page),
     inside:
       inside === null
         ? undefined
