@@ -4,7 +4,7 @@ import { ok, err, type Result } from '../../../base/result.ts'
 import type { World } from '../../../model/frames/world.ts'
 import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import type { KeyRequest } from '../../../model/input/client-request.ts'
-import { type Pos, comparePos } from '../../../model/position.ts'
+import { type Pos, comparePos, posAtEndOfInstant } from '../../../model/position.ts'
 import type { Input } from '../../../model/input/input.ts'
 import { formatUserError } from '../../../model/errors/user-error-text.ts'
 import type { UserError } from '../../../model/errors/user-error.ts'
@@ -54,7 +54,11 @@ export function createRunMutationMethods(
 ): RunMutationMethods {
   /** `getInputs` runs after all earlier changes. */
   const apply = async (getInputs: () => readonly Input[]): Promise<void> => {
-    run.reportIfError(await run.change(() => ({ kind: 'act', at: frames.actionPos(), inputs: getInputs() })))
+    const result = await run.change(() => {
+      const inputs = getInputs()
+      return { kind: 'act', at: separatePuts(frames.actionPos(), inputs, store.getState()), inputs }
+    })
+    run.reportIfError(result)
     dismissInvitation()
   }
   const act = (...inputs: readonly Input[]): Promise<void> => apply(() => inputs)
@@ -162,4 +166,16 @@ function requestOf({ verb, key, value }: ClientFormFields): KeyRequest {
     case 'del':
       return { verb, key }
   }
+}
+
+/**
+ * Returns `at`, or the next microsecond if a put would share its instant with the latest one, as it does on a paused page.
+ * Playback takes simultaneous puts for a planned burst, which has no captions (docs/pacing.md).
+ */
+function separatePuts(at: Pos, [next]: readonly Input[], { run }: AppState): Pos {
+  const last = run.recording?.inputs.at(-1)
+  const arePuts = [last?.input, next].every(
+    (input) => input?.kind === 'client' && input.request.verb === 'put',
+  )
+  return arePuts && last?.pos.at === at.at ? posAtEndOfInstant(at.at + 1) : at
 }
