@@ -10,7 +10,7 @@ import type { TraceEvent } from '../../../model/events/trace.ts'
 import { listRecentSubjects } from '../../../renderer/inside/subject.ts'
 import { selectStorage } from '../../session/inside-member.ts'
 import type { Session } from '../../session/session.ts'
-import { termAtIndex } from '../../../model/frames/world.ts'
+import { termAtIndex, type MemberView } from '../../../model/frames/world.ts'
 import { WORKLOAD_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import { entryIndexTermKey } from '../../session/store/entry-store.ts'
 import { followWrite } from '../../session/steps/followed-write.ts'
@@ -44,7 +44,7 @@ export function CaptionLinks({ event, room }: { readonly event: TraceEvent | nul
 }
 
 /** Offers a step toward a lost quorum, or to restart or remove the member because of which etcd has refused a new one. */
-function useRepairLinks(): readonly CaptionLink[] {
+export function useRepairLinks(): readonly CaptionLink[] {
   const t = useT()
   const session = useSession()
   const [hasActions, hidesHints] = [useHasActionBar(), useHidesHints()]
@@ -59,7 +59,7 @@ function useRepairLinks(): readonly CaptionLink[] {
   if (!hasActions || hidesHints || world === null) return []
   if (blocking !== null)
     return [
-      ...(session.isLive
+      ...(session.isLive || !world.members.some((one) => one.name === blocking && canBringBack(one))
         ? []
         : [
             link(t('why.bringBackAndRetry', { name: blocking }), blocking, () =>
@@ -75,12 +75,17 @@ function useRepairLinks(): readonly CaptionLink[] {
       ? [link(t('why.reconnect'), world.cluster.leader, () => session.act({ kind: 'heal' }))]
       : []
   const stopped = world.members.findLast(
-    ({ name, status }) => status !== 'running' && sets.some(({ names }) => names.includes(name)),
+    (one) => canBringBack(one) && sets.some(({ names }) => names.includes(one.name)),
   )
   if (stopped === undefined) return []
   const input: Input =
     stopped.status === 'paused' ? { kind: 'resume', member: stopped.name } : createPowerInput(stopped)
   return [link(t('why.bringBack', stopped), stopped.name, () => session.act(input))]
+}
+
+/** Returns whether a member is stopped and may run again. One that has lost its WAL must be replaced instead. */
+function canBringBack({ status, unstarted, disk }: MemberView): boolean {
+  return status === 'paused' || (status === 'down' && (unstarted || disk.segments.length > 0))
 }
 
 function selectBlockingMember({ moment, route }: AppState): Name | null {
