@@ -29,3 +29,17 @@ test('the tour asks for each gesture once its last one has played, follows Undo,
   expect(session.tour.getState().isActive).toBe(false)
   session.dispose()
 })
+
+test('the tour asks for another write after one that failed', async () => {
+  const { session } = await driveSession({ play: false })
+  const stepAfter = async (action: Promise<void>) => {
+    await action
+    await session.runLine('wait 8s', false)
+    return selectTourStep(session.store.getState())?.kind
+  }
+  await session.startTour()
+  await session.writeSample()
+  expect(await stepAfter(session.act({ kind: 'crash', member: 'n3' }))).toBe('write')
+  expect(await stepAfter(session.writeSample())).toBe('restart')
+  session.dispose()
+})

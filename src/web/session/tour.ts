@@ -95,8 +95,12 @@ export function selectTourStep({ run: { recording, userActions }, moment }: AppS
     member,
     voters: sets[0].names.length,
   })
-  if (!inputs.some(({ input }) => input.kind === 'client' && input.request.verb === 'put'))
-    return step('write')
+  // Old requests leave the client's list, so a put counts unless it is known to have failed.
+  const puts = inputs.filter(({ input }) => input.kind === 'client' && input.request.verb === 'put')
+  const failed = requests.filter(
+    ({ what, state, outcome }) => what.verb === 'put' && state !== 'ok' && outcome?.outcome !== 'committed',
+  )
+  if (puts.length <= failed.length) return step('write')
   if (!has('crash')) return step('crash')
   if (!has('restart') && down !== undefined) return step('restart', down.name)
   if (!has('partition')) return step('partition')
