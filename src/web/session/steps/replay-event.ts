@@ -27,8 +27,9 @@ export function findReplayView(event: TraceEvent): ReplayView | null {
 }
 
 /**
- * Opens a view and plays on from just before an event. It never goes back past an action, so that another action during
- * the replay displaces none. With reduced motion, it shows the event itself.
+ * Opens a view and plays on from just before an event. It never goes back past an action that precedes the event. Later
+ * actions play again, and acting before they do displaces them until Undo, as after any seek.
+ * With reduced motion, it shows the event itself.
  */
 export async function replayEvent(session: Session, event: TraceEvent, view: ReplayView): Promise<void> {
   const { moment, run, view: settings } = session.store.getState()
