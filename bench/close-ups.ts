@@ -5,7 +5,7 @@ import { CLOSE_UPS } from '../src/model/frames/storage.ts'
 import { BROWSER_ARGS, findBrowser } from '../tools/find-browser.mjs'
 import { serveStaticFiles } from '../src/node/static-files.ts'
 import type { BenchResult } from './engine.ts'
-import { measureFps } from './page.ts'
+import { measureFps, playWithTraffic } from './page.ts'
 
 const SAMPLE_SECONDS = 15
 
@@ -16,7 +16,7 @@ export async function run(): Promise<BenchResult[]> {
   try {
     const results: BenchResult[] = []
     for (const focus of CLOSE_UPS) {
-      const value = await measureCloseUp(browser, `${site.url}#t=25s&view=${focus}`)
+      const value = await measureCloseUp(browser, `${site.url}#t=5s&play=0&view=${focus}`)
       results.push({ name: `page, ${focus} close-up at 4x CPU throttle`, value, unit: 'frames / s', min: 58 })
     }
     return results
@@ -31,6 +31,7 @@ async function measureCloseUp(browser: Browser, url: string): Promise<number> {
   const cdp = await page.context().newCDPSession(page)
   await page.goto(url)
   await page.waitForSelector('html[data-etcdscope=ready]')
+  await playWithTraffic(page, 20)
   await page.waitForTimeout(2000)
   await cdp.send('Emulation.setCPUThrottlingRate', { rate: 4 })
   for (let i = 0; i < 10; i++) await page.evaluate(`etcdscope.act('etcdctl put city v${i} &')`)

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url'
 import { BROWSER_ARGS, findBrowser } from '../tools/find-browser.mjs'
 import { serveStaticFiles } from '../src/node/static-files.ts'
 import type { BenchResult } from './engine.ts'
-import { measureMainThread } from './page.ts'
+import { measureMainThread, playWithTraffic } from './page.ts'
 
 const SAMPLE_SECONDS = 10
 const ROUNDS = 3
@@ -17,8 +17,8 @@ export async function run(): Promise<BenchResult[]> {
     // Other processes can only add time, so each view keeps its best round.
     let [ring, logs] = [Infinity, Infinity]
     for (let round = 0; round < ROUNDS; round++) {
-      ring = Math.min(ring, await measureView(browser, `${site.url}#t=8s&view=cluster`))
-      logs = Math.min(logs, await measureView(browser, `${site.url}#t=8s&view=logs`))
+      ring = Math.min(ring, await measureView(browser, `${site.url}#t=8s&play=0&view=cluster`))
+      logs = Math.min(logs, await measureView(browser, `${site.url}#t=8s&play=0&view=logs`))
     }
     return [
       { name: 'page, cluster view: main thread', value: ring, unit: 'task ms / s' },
@@ -43,6 +43,7 @@ async function measureView(browser: Browser, url: string): Promise<number> {
   await cdp.send('Performance.enable', { timeDomain: 'threadTicks' })
   await page.goto(url)
   await page.waitForSelector('html[data-etcdscope=ready]')
+  await playWithTraffic(page)
   await page.waitForTimeout(3000)
   const { task } = await measureMainThread(page, cdp, SAMPLE_SECONDS)
   await page.close()

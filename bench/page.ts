@@ -55,6 +55,7 @@ export async function run(): Promise<BenchResult[]> {
       .getByRole('button', { name: /^n1, .*commit/ })
       .first()
       .waitFor()
+    await playWithTraffic(page)
     await page.waitForTimeout(10_000)
     const running = await measureMainThread(page, cdp, THROTTLED_SECONDS)
     await cdp.send('Emulation.setCPUThrottlingRate', { rate: 4 })
@@ -124,6 +125,13 @@ requestAnimationFrame(function paint(ms) {
   for (const [x, y] of [[300, 100], [900, 550]]) ctx.fillRect(x + (ms / 20) % 50, y, 8, 8)
   requestAnimationFrame(paint)
 })</script>`
+
+/** Turns on background traffic, without which the default run is idle, skips `skipSeconds` of it, and plays. */
+export async function playWithTraffic(page: Page, skipSeconds = 0): Promise<void> {
+  await page.evaluate(`etcdscope.act('traffic')`)
+  if (skipSeconds > 0) await page.evaluate(`etcdscope.act('wait ${skipSeconds}s')`)
+  await page.evaluate('etcdscope.play()')
+}
 
 /** Returns the CPU ms per second of all the browser's processes and workers, over ten seconds after a page has run `line` and settled. */
 async function measureBrowserCpu(browser: Browser, page: Page, url: string, line?: string): Promise<number> {
