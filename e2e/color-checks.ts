@@ -1,9 +1,10 @@
 import type { Page } from '@playwright/test'
+import type { RecordedInput } from '../src/model/recording/recording.ts'
 import { COLOR_TOKENS } from '../src/renderer/graphics/mark.ts'
 
 /**
  * Finds colors that are not design tokens. Also checks that a violation or a lost quorum shows in red, and that nothing on
- * the stage of an untouched cluster does.
+ * the stage of a cluster without faults or failed requests does.
  */
 export function findColorProblems(page: Page): Promise<readonly string[]> {
   return page.evaluate(inspectColors, COLOR_TOKENS)
@@ -30,7 +31,15 @@ function inspectColors(tokens: readonly string[]): readonly string[] {
   probe.remove()
   const api = window.etcdscope!
   const { status, stage } = api.drawn()
-  const isUntouched = stage !== null && api.recording().inputs.length === 0 && status === 'healthy'
+  const inputs = (api.recording().inputs as readonly RecordedInput[])
+    .map(({ input }) => input)
+    .filter(({ kind }) => kind !== 'traffic')
+  // The API lists no responses, so this accepts only puts, each of which adds a revision if it succeeds.
+  const { revision } = api.state()
+  const haveAllSucceeded = inputs.every(
+    (input) => input.kind === 'client' && input.request.verb === 'put' && revision > inputs.length,
+  )
+  const isFaultless = stage !== null && haveAllSucceeded && status === 'healthy'
   const hasFailed = stage !== null && (api.state().violations.length > 0 || status === 'no-quorum')
   let red = 0
   for (const element of document.body.querySelectorAll('*')) {
@@ -40,7 +49,7 @@ function inspectColors(tokens: readonly string[]): readonly string[] {
       for (const color of extractColors(value)) {
         const token = known.get(color)
         if (token === 'bad') red++
-        if (token === 'bad' && isUntouched && element.closest('[data-testid=stage]') !== null)
+        if (token === 'bad' && isFaultless && element.closest('[data-testid=stage]') !== null)
           problems.add(`red without a failure: ${property} of ${describeElement(element)}`)
         if (token === undefined && !(property === 'box-shadow' && shadows.includes(color)))
           problems.add(`no token: ${property} ${color} of ${describeElement(element)}`)

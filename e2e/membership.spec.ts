@@ -139,6 +139,35 @@ test('the hints solve the exercises on replacing a member and on learners', asyn
   await expect(page.locator('[data-exercise=solved]')).toBeVisible()
 })
 
+test('by keyboard: a learner is added and promoted', async ({ page, site }) => {
+  const enter = () => page.keyboard.press('Enter')
+  await page.goto(`${site}#${RUN}`)
+  await waitForLeader(page)
+  await tabTo(page, /^More actions/)
+  await enter()
+  await expect(page.getByRole('menu').locator(':focus')).toBeVisible()
+  const item = page.getByRole('menuitem', { name: 'Add a learner' })
+  await expect
+    .poll(
+      async () => {
+        await page.keyboard.press('ArrowDown')
+        return item.and(page.locator(':focus')).count()
+      },
+      { intervals: [0] },
+    )
+    .toBe(1)
+  await actAndSkip(page, enter, 1)
+  await expect(locateMemberButton(page, 'n4')).toHaveAccessibleName(/^n4, learner/)
+  await expect(clusterStatus(page)).toContainText('3 of 3 up, 2 needed')
+  await tabTo(page, /^n4, /)
+  await enter()
+  await expect(locateMemberCard(page, 'n4').getByRole('button', { name: 'Promote' })).toBeVisible()
+  await tabTo(page, /^Promote$/)
+  await actAndSkip(page, enter, 1)
+  await expect(clusterStatus(page)).toHaveText('4 of 4 up, 3 needed')
+  await expectCatchUp(page, 'n4')
+})
+
 test('by keyboard: Enter leads into a member’s card, which transfers leadership and returns the focus', async ({
   page,
   site,

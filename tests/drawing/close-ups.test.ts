@@ -53,12 +53,15 @@ describe.each(CLOSE_UPS)('the %s close-up', (focus) => {
     moments = sampleDefaultRun(focus)
   })
 
-  test('gives its subject at least half of its area, and keeps all members clear of it', () => {
+  test('takes most of the stage, gives its subject at least half of that, and keeps all members clear of it', () => {
     for (const sample of moments)
       for (const size of [STAGES.desktop, STAGES.phone]) {
         const items = listDrawnItems(drawCloseUp(sample, focus, { size, isResting: true }))
         const params = { members: ['n3'], groups: null, size, reserved: TABS, canAct: false }
         const { area } = layoutCloseUp({ ...params, member: 'n3', focus }, [[0]]).closeUp.space
+        expect((area.width * area.height) / (size.width * size.height), `${size.width} px`).toBeGreaterThan(
+          0.55,
+        )
         const subject = items.filter(({ kind }) => SUBJECTS[focus].includes(kind)).map(({ box }) => box)
         expect(
           spanOf(subject) / (area.width * area.height),

@@ -70,9 +70,7 @@ function problemsOf(still: StillFrame, shown: StageDetailLevel): readonly string
         // A small figure of a close-up leaves out the peers.
         .filter(
           ({ name }) =>
-            still.inside?.focus == null ||
-            ids.includes('panel:notch') ||
-            name === still.inside.storage.member,
+            still.inside?.focus == null || hasRoomForPeers(size) || name === still.inside.storage.member,
         )
         // A removed member's row leaves the Logs view and a close-up.
         .filter((member) => (still.logs ?? still.inside?.focus) == null || !isRemovedMember(member))
@@ -84,6 +82,11 @@ function problemsOf(still: StillFrame, shown: StageDetailLevel): readonly string
       ...marks.filter((mark) => overflowsStage(mark, size)).map(({ id }) => `${id} leaves the stage`),
     ].map((problem) => `${size.width}×${size.height} ${lang}: ${problem}`)
   })
+}
+
+/** Whether a close-up has room for a row or a column of members. A stage under 318 px high is drawn scaled down. */
+function hasRoomForPeers({ width, height }: (typeof STAGES)[number]): boolean {
+  return height >= 384 || width / Math.min(1, height / 318) >= 840
 }
 
 function isMalformed(mark: Mark): boolean {
