@@ -47,7 +47,7 @@ import { useSlashGesture } from './controls/Slash.tsx'
 import { playAction } from '../shared/session-actions.ts'
 import { useHidesHints } from '../shared/session-hooks.ts'
 import type { Name } from '../../../model/name.ts'
-import { AskForVotesButtons } from './controls/AskForVotesButtons.tsx'
+import { AskForVotesButton } from './controls/AskForVotesButton.tsx'
 import { TourLineHint } from '../tour/TourGuide.tsx'
 import { StageCoverContext } from '../shared/stage-cover-context.ts'
 import { passFocusToMember } from '../kit/focus.ts'
@@ -210,7 +210,7 @@ function StageDrawing({
         <PowerButtons world={world} layout={layout} isWholeDisc={!hasMenu} onHover={hoverPower} />
       )}
       {canAct && <HealButton {...targets} onClick={pressHeal} />}
-      {canAct && <AskForVotesButtons layout={layout} items={items} />}
+      {canAct && <AskForVotesButton layout={layout} items={items} />}
       {options.inside !== undefined && hasMenu && (
         <LazyInsideControls
           member={options.inside.member}
