@@ -23,8 +23,8 @@ export const actionStepCaptions: StepCaptionTable<ActionCaptionFacts> = {
   'wait-expiry': () => p`${b`Fast-forwarding until the lease expires.`} No client is renewing it.`,
   'ask-for-votes': ({ member, crashed, revival, reconnects, delaysOthers }) => {
     const verbs = [...(revival === null ? [] : [`${revival}s`]), ...(reconnects ? ['reconnects'] : [])]
-    const head = p`${crashed === null ? '' : p`${name(crashed)} crashes. `}${name(member)} ${formatList([...verbs, 'campaigns'])}.`
-    return p`${b`${head}`}${delaysOthers ? ' The others get long timeouts.' : ''}`
+    const head = p`${name(member)} ${formatList([...verbs, 'campaigns'])}.`
+    return p`${b`${head}`}${crashed === null ? '' : p` The leader, ${name(crashed)}, crashes.`}${delaysOthers ? p` The others wait, so ${name(member)} asks first.` : ''}`
   },
   repair: ({ members, others }) => {
     const revived = members.length === 0 ? [] : [`bringing back ${members.join(', ')}`]

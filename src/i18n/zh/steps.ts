@@ -21,8 +21,8 @@ export const actionStepCaptions: StepCaptionTable<ActionCaptionFacts> = {
   'wait-expiry': () => p`${b`快进到租约过期。`}没有客户端为它续约。`,
   'ask-for-votes': ({ member, crashed, revival, reconnects, delaysOthers }) => {
     const revived = revival === null ? '' : revival === 'restart' ? '重启，' : '恢复运行，'
-    const head = p`${crashed === null ? '' : p`${name(crashed)} 宕机。`}${name(member)} ${revived}${reconnects ? '重新连通，' : ''}发起选举。`
-    return p`${b`${head}`}${delaysOthers ? '其他成员的选举超时被调长。' : ''}`
+    const head = p`${name(member)} ${revived}${reconnects ? '重新连通，' : ''}发起选举。`
+    return p`${b`${head}`}${crashed === null ? '' : p`领导者 ${name(crashed)} 宕机。`}${delaysOthers ? p`其他成员多等一会儿，让 ${name(member)} 先请求投票。` : ''}`
   },
   repair: ({ members, others }) => {
     const revived = members.length === 0 ? [] : [`让 ${members.join('、')} 恢复运行`]

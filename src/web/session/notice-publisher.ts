@@ -20,9 +20,9 @@ export class NoticePublisher {
   show(
     tone: Notice['tone'],
     text: string,
-    offer: Pick<Notice, 'offersReset' | 'candidate' | 'continues'> = {},
+    options: Pick<Notice, 'isCaption' | 'offersReset' | 'candidate' | 'continues'> = {},
   ): void {
-    this.post({ tone, text, error: null, ...offer })
+    this.post({ tone, text, error: null, ...options })
   }
 
   dismiss(): void {

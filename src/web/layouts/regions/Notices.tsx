@@ -33,11 +33,11 @@ export function Notices({ children }: { readonly children?: ReactNode }) {
         {notice !== null && (
           <p
             key={notice.id}
-            className={`${styles.notice} ${notice.tone === 'error' ? styles.error : ''}`}
+            className={`${styles.notice} ${notice.tone === 'error' ? styles.error : ''} ${notice.isCaption ? styles.caption : ''}`}
             {...hoverProps}
           >
             <span>
-              {t('shell.userError', notice)}
+              {notice.isCaption ? <CaptionText text={notice.text} /> : t('shell.userError', notice)}
               {notice.error?.why === 'replay-mismatch' && (
                 <OriginalReleaseLink engine={notice.error.engine} />
               )}
@@ -80,6 +80,17 @@ export function Notices({ children }: { readonly children?: ReactNode }) {
         )}
       </div>
     </div>
+  )
+}
+
+/** Shows the first sentence of a text as its headline. */
+function CaptionText({ text }: { readonly text: string }) {
+  const [headline, ...rest] = text.split(/(?<=[.:] |[。：])/)
+  return (
+    <>
+      <strong>{headline}</strong>
+      {rest.join('')}
+    </>
   )
 }
 

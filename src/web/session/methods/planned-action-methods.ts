@@ -86,6 +86,7 @@ export function createPlanRequester(
       const { obstacle } = outcome
       notices.show('info', describeObstacle(t, obstacle), {
         ...((goal.kind === 'demo' || goal.kind === 'storage') && !run.isLive && { offersReset: true }),
+        ...(goal.kind === 'ask-for-votes' && { isCaption: true }),
         ...(obstacle.why === 'has-leader' && { candidate: obstacle.member }),
       })
     }
@@ -119,7 +120,8 @@ export function createPlannedActionMethods(
     const shown = steps.at(-1)?.view
     if (shown != null) store.setState(({ view }) => ({ view: { ...view, ...stepViewToViewState(shown) } }))
     const caption = steps.find((step) => step.caption !== null)?.caption
-    if (caption != null) notices.show('info', partsToPlainText(formatStepCaption(caption, lang)))
+    if (caption != null)
+      notices.show('info', partsToPlainText(formatStepCaption(caption, lang)), { isCaption: true })
   }
 
   const playDemo = async (id: DemoId, at?: Pos): Promise<void> => {

@@ -156,7 +156,9 @@ export function createStepPlayer(
   /** Shows the caption of an action's step as a notice, since the narration continues. Returns a function that dismisses it. */
   const announce = ({ caption }: Step): (() => void) => {
     if (caption === null) return () => undefined
-    notices.show('info', partsToPlainText(formatStepCaption(caption, store.getState().view.lang)))
+    notices.show('info', partsToPlainText(formatStepCaption(caption, store.getState().view.lang)), {
+      isCaption: true,
+    })
     const { notice } = store.getState()
     return () => store.getState().notice === notice && notices.dismiss()
   }

@@ -261,6 +261,8 @@ export interface Notice {
   readonly text: string
   /** The structured error behind an English `text`, used to translate it. Null if `text` is already localized. */
   readonly error: UserError | null
+  /** Set if the notice narrates a plan, and so looks like a caption. */
+  readonly isCaption?: true
   /** Set if only a new cluster helps, so the notice has a Reset button. */
   readonly offersReset?: true
   /** The member that asks for votes if the user takes the notice's offer to crash the leader. */
