@@ -53,6 +53,17 @@ test.each(fuzzSeeds(20))(
   },
 )
 
+test.each(fuzzSeeds(20))('a former leader from an older term is rejected in one round (seed %i)', (seed) => {
+  const cluster = openCluster(seed)
+  const stale = cluster.sim.leader()?.name ?? ''
+  cluster.act({ kind: 'crash', member: stale })
+  cluster.waitUntil(() => cluster.sim.leader() !== null, 10 * cluster.electionMicros)
+  cluster.wait(cluster.electionMicros + (seed % 20) * 17_000)
+  const plan = ask(cluster, stale, true)
+  if (!plan.ok) throw new Error(plan.error.why)
+  expect(listEvents(plan.value, 'campaign', cluster.sim.trace.length)).toMatchObject([{ member: stale }])
+})
+
 /** Faults and repairs as the playground offers them, with writes that leave members behind, and membership changes. */
 const WEIGHTS = {
   ...(Object.fromEntries(Object.keys(CHAOS_WEIGHTS).map((kind) => [kind, 0])) as ChaosWeights),

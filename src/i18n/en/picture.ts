@@ -79,7 +79,7 @@ export const picture = {
   logEndsAt: (p: { index: number }) => `my log ends at ${p.index}`,
   stillLeader: 'still leader?',
   noShorterLog: (p: { theirs: number; own: number }) => `No: ${p.theirs} < ${p.own}`,
-  noOlderLog: (p: { theirs: number; own: number }) => `No: term ${p.theirs} < ${p.own}`,
+  noOlderLog: (p: { theirs: number; own: number }) => `No: last term ${p.theirs} < ${p.own}`,
   yes: 'yes',
   no: 'no',
   // Client cards

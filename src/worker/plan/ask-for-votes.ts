@@ -18,13 +18,16 @@ const REQUEST_MS = 1500
 
 /**
  * The ways to prepare a campaign, least intrusive first. A member that comes back late cannot time out too early, or get
- * entries from a leader that is about to step down.
+ * entries from a leader that is about to step down. One that comes back early learns the term from the leader's last
+ * heartbeat, so it needs only one campaign.
  */
 const TACTICS = [
-  { isLate: false, delaysOthers: false },
-  { isLate: false, delaysOthers: true },
-  { isLate: true, delaysOthers: false },
-  { isLate: true, delaysOthers: true },
+  { returns: 'early', delaysOthers: false },
+  { returns: 'early', delaysOthers: true },
+  { returns: 'now', delaysOthers: false },
+  { returns: 'now', delaysOthers: true },
+  { returns: 'late', delaysOthers: false },
+  { returns: 'late', delaysOthers: true },
 ] as const
 
 export function planAskForVotes(
@@ -107,7 +110,7 @@ function tryCampaign(
   rehearsal: Rehearsal,
   member: Name,
   crashed: Name | null,
-  { isLate, delaysOthers }: (typeof TACTICS)[number],
+  { returns, delaysOthers }: (typeof TACTICS)[number],
 ): boolean {
   const { heartbeatMicros, electionMicros } = rehearsal
   // Until its leader lease has expired, a voter ignores a candidate without comparing logs.
@@ -123,10 +126,18 @@ function tryCampaign(
     if (delaysOthers) rehearsal.act({ kind: 'long-timers' })
     rehearsal.waitUntil(() => rehearsal.voters.every(isListening), 3 * electionMicros)
   }
+  let repairs = null
+  if (returns === 'early') {
+    if (crashed === null) return false
+    repairs = bringBack(rehearsal, member)
+    const termOf = (name: Name): number => rehearsal.sim.member(name).server?.node.status().term ?? 0
+    const knowsTerm = (): boolean => termOf(member) >= termOf(crashed)
+    if (knowsTerm() || !rehearsal.waitUntil(knowsTerm, electionMicros / 2)) return false
+  }
   if (crashed !== null) rehearsal.act({ kind: 'crash', member: crashed })
-  if (isLate) awaitLeases()
-  const repairs = bringBack(rehearsal, member)
-  if (!isLate) awaitLeases()
+  if (returns === 'late') awaitLeases()
+  repairs ??= bringBack(rehearsal, member)
+  if (returns !== 'late') awaitLeases()
   rehearsal.wait(heartbeatMicros / 10)
 
   for (let i = 0; i < CAMPAIGNS; i++) {
@@ -139,7 +150,11 @@ function tryCampaign(
         (event.kind === 'role' && event.member === member && event.to === 'follower'),
       electionMicros / 4,
     )
-    if (outcome?.kind !== 'vote') continue
+    if (outcome?.kind !== 'vote') {
+      // Replies that are still on their way would be counted in the next campaign.
+      rehearsal.wait(heartbeatMicros / 4)
+      continue
+    }
     rehearsal.play([0, WAIT_MS], startedAt - 1)
     rehearsal.play(REQUEST_MS)
     rehearsal.endStep({ kind: 'ask-for-votes', member, crashed, delaysOthers, ...repairs })
