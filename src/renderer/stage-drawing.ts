@@ -233,7 +233,7 @@ function arrange(
   { reseatings }: Motion,
   tween: LayoutTween | null,
 ): Pick<DrawContext, 'layout' | 'glide'> {
-  const seating = seatMembers(drawInputs.world)
+  const seating = seatMembers(drawInputs.world, drawInputs.joining)
   // Each step is a layout, and how far the members have come toward it from the steps before.
   const steps: { readonly to: StageLayout; readonly share: number }[] = []
   let earlier = seating

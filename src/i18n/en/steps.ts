@@ -17,9 +17,8 @@ const REPAIRS: Readonly<Record<RepairKind, string>> = {
 }
 
 export const actionStepCaptions: StepCaptionTable<ActionCaptionFacts> = {
-  'wait-leader': () => p`${b`The request waits for the election.`} A membership change needs a leader.`,
-  'wait-connections': () =>
-    p`${b`Fast-forwarding.`} A member is healthy after 5 seconds online, in simulated time.`,
+  'wait-leader': () => p`${b`Fast-forwarding until there is a leader.`}`,
+  'wait-connections': () => p`${b`Fast-forwarding.`} Members must be up for 5 s.`,
   'wait-expiry': () => p`${b`Fast-forwarding until the lease expires.`} No client is renewing it.`,
   'ask-for-votes': ({ member, crashed, revival, reconnects, delaysOthers }) => {
     const verbs = [...(revival === null ? [] : [`${revival}s`]), ...(reconnects ? ['reconnects'] : [])]

@@ -16,8 +16,8 @@ const REPAIRS: Readonly<Record<RepairKind, string>> = {
 }
 
 export const actionStepCaptions: StepCaptionTable<ActionCaptionFacts> = {
-  'wait-leader': () => p`${b`等选举结束再发送请求。`}成员变更需要领导者。`,
-  'wait-connections': () => p`${b`正在快进。`}成员连接满 5 秒（模拟时间），etcd 才认为它健康。`,
+  'wait-leader': () => p`${b`快进到选出领导者。`}`,
+  'wait-connections': () => p`${b`正在快进。`}成员需要在线满 5 秒。`,
   'wait-expiry': () => p`${b`快进到租约过期。`}没有客户端为它续约。`,
   'ask-for-votes': ({ member, crashed, revival, reconnects, delaysOthers }) => {
     const revived = revival === null ? '' : revival === 'restart' ? '重启，' : '恢复运行，'

@@ -12,8 +12,9 @@ export type RepairKind = 'network' | 'disks' | 'clocks' | 'alarms' | 'client'
 
 /** The captions of waits and repairs, which any plan may need. */
 export interface ActionCaptionFacts {
-  'wait-leader': object
-  'wait-connections': object
+  /** `joining` is the member that is added after the wait. */
+  'wait-leader': { readonly joining?: Name }
+  'wait-connections': { readonly joining?: Name }
   'wait-expiry': object
   /** The inputs that prepare a campaign of `member`. `crashed` is the leader, and `delaysOthers` stands for `long-timers`. */
   'ask-for-votes': {

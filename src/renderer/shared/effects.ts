@@ -204,8 +204,8 @@ const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
   },
   'client-sent': {
     ms: GHOST_MS,
-    animate: ({ what }, progress, { reseatings }, { world }) => {
-      if (what.verb !== 'member-add') return
+    animate: ({ what }, progress, { reseatings }, { world, joining }) => {
+      if (what.verb !== 'member-add' || what.name === joining?.name) return
       const vacated = world.members.find(({ name }) => name === what.name)?.replaces ?? findVacantSeat(world)
       reseatings.push({ undo: (after) => replaceSeat(after, what.name, vacated ?? []), progress })
     },

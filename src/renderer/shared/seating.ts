@@ -28,7 +28,7 @@ export interface Seating {
 }
 
 /** Seats the members in order. A removed member keeps its seat until a newcomer takes it, so that no one else moves. */
-export function seatMembers({ members, links, clients }: World): Seating {
+export function seatMembers({ members, links, clients }: World, joining?: StageOptions['joining']): Seating {
   const isGone = (member: MemberView): boolean => isRemovedMember(member) && member.status === 'down'
   const seats: Name[] = []
   const gone = members.filter(isGone).map(({ name }) => name)
@@ -43,6 +43,11 @@ export function seatMembers({ members, links, clients }: World): Seating {
     if (what.verb !== 'member-add' || state !== 'waiting' || seats.includes(what.name)) continue
     seat(what.name, () => true)
     groups &&= groups.map((group) => (group.includes(to) ? [...group, what.name] : group))
+  }
+  if (joining?.isWaiting === true && !seats.includes(joining.name)) {
+    seat(joining.name, () => true)
+    const largest = groups?.toSorted((a, b) => b.length - a.length)[0]
+    groups &&= groups.map((group) => (group === largest ? [...group, joining.name] : group))
   }
   return { members: seats, groups, gone }
 }

@@ -17,7 +17,9 @@ const REQUEST_LIMIT: SimMicros = 5_100_000
 /** Election timeouts to wait for a leader. */
 const ELECTION_ROUNDS = 5
 /** The real time in which a wait for a leader or for healthy connections plays. */
-const WAIT_MS = 3000
+const WAIT_MS = 2000
+/** The real time of a wait that cannot prevent a rejection. It is too short to be seen as a wait. */
+const SKIP_MS = 100
 
 /** Plans `member add`, followed by the new member's start if etcd accepts it and `start` is set. */
 export function planAddMember(
@@ -101,22 +103,31 @@ function awaitMemberChanges(rehearsal: Rehearsal): void {
 
 /**
  * Sends a membership request now, unless it fails only because an election is under way or connections are younger than
- * etcd's health interval. In that case it is sent once that has passed. A request that stays unhealthy waits too, so that
- * the rejection names only the members that cause it.
+ * etcd's health interval. In that case it is sent once that has passed. A request that stays unhealthy skips that time,
+ * so that the rejection names only the members that cause it.
  */
 function requestChange(from: Rehearsal, request: MembershipRequest) {
   const now = tryRequest(from, request)
   if (now.state === 'ok') return now
   const later = from.clone()
   let best = now
+  const tryAfterWait = (kind: 'wait-leader' | 'wait-connections') => {
+    const helps = tryRequest(later, request).state === 'ok'
+    const waited = later.clone()
+    waited.play(helps ? WAIT_MS : SKIP_MS)
+    // A demo, which sets a view, has a caption for every step.
+    const hasCaption = helps || from.view !== null
+    waited.endStep(
+      hasCaption ? { kind, ...(request.verb === 'member-add' && { joining: request.name }) } : null,
+    )
+    return tryRequest(waited, request)
+  }
   if (later.sim.leader() === null) {
     if (!later.waitUntil(() => later.sim.leader() !== null, ELECTION_ROUNDS * later.electionMicros))
       return now
     // A new leader ignores membership changes until it has applied an entry of its own term.
     later.wait(later.electionMicros / 5)
-    later.play(WAIT_MS)
-    later.endStep({ kind: 'wait-leader' })
-    const led = tryRequest(later, request)
+    const led = tryAfterWait('wait-leader')
     if (led.state === 'ok') return led
     if (now.state !== 'error') best = led
   }
@@ -126,10 +137,7 @@ function requestChange(from: Rehearsal, request: MembershipRequest) {
     .filter((at) => at >= later.now)
   for (const at of [...new Set(healthyTimes)].toSorted((a, b) => a - b)) {
     later.wait(at + 1 - later.now)
-    const waited = later.clone()
-    waited.play(WAIT_MS)
-    waited.endStep({ kind: 'wait-connections' })
-    const attempt = tryRequest(waited, request)
+    const attempt = tryAfterWait('wait-connections')
     if (attempt.state === 'ok') return attempt
     if (best.isUnhealthy && attempt.isUnhealthy) best = attempt
   }

@@ -96,6 +96,7 @@ describe('adding and removing members', () => {
     expect(perform(crashed, ADD).events).toContainEqual(
       expect.objectContaining({ kind: 'member-change-rejected', missing: [member] }),
     )
+    expect(perform(crashed, ADD).steps).toMatchObject([{ caption: null, beats: [{ maxMs: 100 }] }])
   })
 
   it('a change requested at a rejection skips the rest of its hold', () => {

@@ -6,6 +6,7 @@ import {
   useApp,
   useSession,
   useCoarseWorld,
+  useStepSelector,
   useStorySelector,
 } from '../../session/session-context.tsx'
 import { getStoryMode } from '../../session/story/story-state.ts'
@@ -131,18 +132,18 @@ function StageDrawing({
   const session = useSession()
   const [hoveredPower, hoverPower] = useState<Name | null>(null)
   const options = useStageOptions(size, isHalf, hoveredPower)
-  const { selection, emphasis, powerButtons } = options
+  const { selection, emphasis, powerButtons, joining } = options
   const [selected, isReducedMotion, isEmbedded] = useApp(
     ({ view }) => [view.selection, view.motion === 'reduced', view.embed !== null] as const,
   )
   const locked = useActionsLocked()
   const hasMenu = hasLayer(emphasis, 'menu')
-  const layout = layoutSeating(seatMembers(world), options)
+  const layout = layoutSeating(seatMembers(world, joining), options)
   // A story stops at its events, which cuts the renderer's glides short.
   const recording = useApp(({ run }) => run.recording)
   const tween = useLayoutTween(
     layout,
-    useStorySelector(isStoryNarrating) ? layout : recording,
+    useStorySelector(isStoryNarrating) || joining?.isWaiting === true ? layout : recording,
     isReducedMotion,
   )
   useStageShortcuts(world, selected, locked, hasMenu)
@@ -256,6 +257,7 @@ function useStageOptions(size: StageSize, isHalf: boolean, hoveredPower: Name | 
   const hasStar = useApp(({ view }) => view.demo === null) && !isInStory
   const slash = useApp(({ view }) => view.slash)
   const hidesHints = useHidesHints()
+  const joining = useJoiningMember()
   const isCovered = use(StageCoverContext)
   const hasPowerButtons = !useActionsLocked() && !isHalf && !isCovered
   return useMemo(
@@ -268,6 +270,7 @@ function useStageOptions(size: StageSize, isHalf: boolean, hoveredPower: Name | 
       slash,
       powerButtons: hasPowerButtons ? { hovered: hoveredPower } : undefined,
       hidesHints,
+      joining,
       rulesOff: formatDisabledRules(config === undefined || isHalf ? [] : getDisabledSafetyRules(config), t),
       electionMicros: (config?.electionMs ?? 1000) * 1000,
       isStill: motion === 'reduced' || emphasis.mode === 'outline',
@@ -286,6 +289,7 @@ function useStageOptions(size: StageSize, isHalf: boolean, hoveredPower: Name | 
       hasPowerButtons,
       hoveredPower,
       hidesHints,
+      joining,
       config,
       isHalf,
       t,
@@ -295,6 +299,20 @@ function useStageOptions(size: StageSize, isHalf: boolean, hoveredPower: Name | 
       inside,
       logs,
     ],
+  )
+}
+
+/** Returns the member that an action is waiting to add. It is remembered afterward, so that its ghost appears only once. */
+function useJoiningMember(): StageOptions['joining'] {
+  const waiting = useStepSelector(({ context: { sequence, index } }) => {
+    const caption = sequence?.kind === 'action' ? sequence.steps[index]?.caption : null
+    return caption != null && 'joining' in caption ? caption.joining : undefined
+  })
+  const [name, setName] = useState(waiting)
+  if (waiting !== undefined && waiting !== name) setName(waiting)
+  return useMemo(
+    () => (name === undefined ? undefined : { name, isWaiting: name === waiting }),
+    [name, waiting],
   )
 }
 
