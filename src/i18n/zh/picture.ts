@@ -63,7 +63,7 @@ export const picture: Catalog<'picture'> = {
   logEndsAt: (p) => `我的日志到 ${p.index}`,
   stillLeader: '我还是领导者吗？',
   noShorterLog: (p) => `拒绝：${p.theirs} < ${p.own}`,
-  noOlderLog: (p) => `拒绝：最后任期 ${p.theirs} < ${p.own}`,
+  noOlderLog: (p) => `拒绝：末尾任期 ${p.theirs} < ${p.own}`,
   yes: '同意',
   no: '拒绝',
   clientTitle: (p) =>
