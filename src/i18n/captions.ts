@@ -32,15 +32,30 @@ export function formatConsequence(consequence: Consequence, lang: Lang): readonl
   return getLanguagePack(lang).summaries.consequence(asCaptionData(consequence))
 }
 
-/** Returns the caption of `count` events of which `event` is the latest, or null if the event's own caption will do. */
+/**
+ * Returns the caption of `count` events of which `event` is the latest, or null if the event's own caption will do.
+ * With `world`, a refused `member add` says which members are down.
+ */
 export function formatEventSeries(
   event: TraceEvent,
   count: number,
   lang: Lang,
+  world?: World,
 ): readonly RichTextPart[] | null {
   const { summaries } = getLanguagePack(lang)
   if (event.kind === 'vote' && event.reason === 'stale-log')
     return summaries.rejections(asCaptionData({ ...event, count }))
+  if (
+    event.kind === 'member-change-rejected' &&
+    event.reason === 'unhealthy' &&
+    event.what.verb === 'member-add'
+  ) {
+    const down = world?.members.filter(
+      ({ name, status }) => status === 'down' && event.missing.includes(name),
+    )
+    if (down?.length === event.missing.length)
+      return summaries.addRefused(asCaptionData({ ...event, missing: down.map(({ name }) => name) }))
+  }
   if (count === 1) return null
   if (event.kind === 'client-sent') return summaries.writesSent(asCaptionData({ count }))
   return event.kind === 'client-done' ? summaries.writesDone(asCaptionData({ ...event, count })) : null

@@ -217,6 +217,8 @@ export type StorageTexts = {
 export interface SummaryTexts {
   readonly consequence: StateClaimTemplate<Consequence>
   readonly rejections: StateClaimTemplate<TraceEventOf<'vote'> & { readonly count: number }>
+  /** A `member add` that is refused only because of members that are down. */
+  readonly addRefused: StateClaimTemplate<TraceEventOf<'member-change-rejected'>>
   readonly writesSent: StateClaimTemplate<{ readonly count: number }>
   readonly writesDone: StateClaimTemplate<TraceEventOf<'client-done'> & { readonly count: number }>
 }

@@ -24,6 +24,8 @@ type Facts = BrandedCaptionData<Consequence>
 
 export const summaryTexts: SummaryTexts = {
   consequence: (c) => p`${b`${formatHeadline(c)}`} ${formatDetail(c)}`,
+  addRefused: ({ member, subject, missing, needs, voters }) =>
+    p`${b`${name(member)} refuses to add ${name(subject)}.`} ${memberListParts(missing)} ${missing.length === 1 ? 'is' : 'are'} down, and ${needs === voters ? 'every voter' : p`${needs} of ${voters} voters`} must be up.`,
   rejections: ({ count, member, candidate, own, theirs }) => {
     const who = count === 1 ? p`${name(member)} says` : p`${COUNTS[count] ?? count} members say`
     return own.term === theirs.term

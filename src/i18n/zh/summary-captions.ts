@@ -13,6 +13,8 @@ type Facts = BrandedCaptionData<Consequence>
 
 export const summaryTexts: SummaryTexts = {
   consequence: (c) => p`${b`${formatHeadline(c)}`}${formatDetail(c)}`,
+  addRefused: ({ member, subject, missing, needs, voters }) =>
+    p`${b`${name(member)} 拒绝添加 ${name(subject)}。`}${memberListParts(missing)} 已宕机，而${needs === voters ? '每个投票成员都要在线' : p` ${voters} 个投票成员里要有 ${needs} 个在线`}。`,
   rejections: ({ count, member, candidate, own, theirs }) => {
     const who = count === 1 ? p`${name(member)} ` : p`${count} 个成员`
     return own.term === theirs.term
