@@ -126,7 +126,7 @@ function tryCampaign(
     if (delaysOthers) rehearsal.act({ kind: 'long-timers' })
     rehearsal.waitUntil(() => rehearsal.voters.every(isListening), 3 * electionMicros)
   }
-  let repairs = null
+  let repairs: ReturnType<typeof bringBack> | undefined
   if (returns === 'early') {
     if (crashed === null) return false
     repairs = bringBack(rehearsal, member)
