@@ -124,8 +124,8 @@ test('a new member still starts if the user acts, or undoes that, before etcd ha
 test('in a young cluster, adding a member says why it waits and fast-forwards', async () => {
   await open({ recording: YOUNG_RECORDING, at: YOUNG_POS })
   await session.addMember()
-  await playUntil(() => state().notice?.text.includes('5 seconds') === true)
-  expect(await playUntil(watchFor(({ kind }) => kind === 'client-sent'))).toBeLessThan(4000)
+  await playUntil(() => state().notice?.text.includes('must be up for 5 s') === true)
+  expect(await playUntil(watchFor(({ kind }) => kind === 'client-sent'))).toBeLessThan(2500)
   await playUntil(() => statusOf('n6') === 'running')
 })
 
