@@ -283,11 +283,13 @@ function findOpenVote({ vote, term }: MemberView, { world, emphasis }: DrawConte
   return isOpen && emphasis.parts.includes('votes') ? vote : null
 }
 
-function ghostMarks(name: string, { disc, t, events }: DrawContext): readonly Mark[] {
+function ghostMarks(name: string, { disc, t, events, joining }: DrawContext): readonly Mark[] {
   const id = `member:${name}`
   const box = boxAround(ORIGIN, 2 * disc.radius, 2 * disc.radius)
   const latest = events.findLast((event) => 'what' in event && event.what.verb === 'member-add')
-  const isRefused = latest?.kind === 'member-change-rejected' || latest?.kind === 'client-done'
+  const isRefused =
+    joining?.isWaiting !== true &&
+    (latest?.kind === 'member-change-rejected' || latest?.kind === 'client-done')
   const [status, ink] = isRefused ? ([t('notAdded'), 'bad'] as const) : ([t('joining'), 'i3'] as const)
   const item = { kind: 'member', member: name, text: `${name} ${status}`, box } as const
   const labels = labelMarks(id, name, [status], false, disc, ink)

@@ -270,7 +270,7 @@ function summarize(
   const consequence = getConsequence(event, frame)
   const parts =
     consequence === null
-      ? formatEventSeries(event, count, lang)
+      ? formatEventSeries(event, count, lang, frame.moment.world)
       : formatConsequence(frame.hidesHints === true ? { ...consequence, tolerance: null } : consequence, lang)
   return {
     ...caption,
