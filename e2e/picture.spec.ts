@@ -1,4 +1,4 @@
-import type { Page } from '@playwright/test'
+import type { Page, Route } from '@playwright/test'
 import sharp from 'sharp'
 
 import type { DrawnFrame, Etcdscope } from '../src/embed/api.d.ts'
@@ -71,13 +71,28 @@ test('a canvas takes over during playback, and the still picture returns on paus
   await expect(stage.locator('canvas:visible')).toHaveCount(0)
 })
 
-test('the canvas does not wait for a font that stalls', async ({ page, site }) => {
-  await page.context().route('**/*.woff2', () => {})
+test('the canvas does not wait for a font that stalls, and uses it once it arrives', async ({
+  page,
+  site,
+}) => {
+  const held: Route[] = []
+  await page.context().route('**/*.woff2', (route) => void held.push(route))
   await page.goto(`${site}#seed=12&members=5&t=6.5s&play=1`, { waitUntil: 'commit' })
   const stage = page.getByTestId('stage')
   await expect(stage.locator('canvas')).toBeVisible()
   await expect(stage.locator('[data-mark]')).toHaveCount(0)
-  await page.context().unroute('**/*.woff2')
+  const worker = page.workers().find((one) => one.url().includes('paint-worker'))!
+  // Records the width of a letter, in ems, whenever a log entry is painted.
+  await worker.evaluate(`{
+    const { prototype } = OffscreenCanvasRenderingContext2D
+    const { fillText } = prototype
+    prototype.fillText = function (...args) {
+      if (this.font.includes('JBM V')) self.ems = this.measureText('i').width / this.font.match(/([0-9.]+)px/)[1]
+      fillText.apply(this, args)
+    }
+  }`)
+  for (const route of held) await route.continue()
+  await expect.poll(() => worker.evaluate('self.ems ?? 0')).toBeCloseTo(0.6, 1)
 })
 
 test('repainting only what changed leaves the same pixels as painting everything', async ({ page, site }) => {

@@ -41,27 +41,22 @@ export interface CanvasSetup {
 export class CanvasPainter {
   private readonly ctx: Ctx
   private readonly tracker = new DamageTracker()
-  private isInvalid = true
+  private isBlank = true
 
   constructor(private readonly setup: CanvasSetup) {
     const { canvas } = setup
     // An opaque canvas is cheaper to composite.
     this.ctx = defined(canvas.getContext('2d', { alpha: false }), 'a 2D context')
     // The browser may discard the canvas's contents, for example after a GPU reset.
-    canvas.oncontextrestored = () => this.invalidate()
-  }
-
-  /** Makes the next call of `paint` cover the whole canvas. */
-  invalidate(): void {
-    this.isInvalid = true
+    canvas.oncontextrestored = () => (this.isBlank = true)
   }
 
   paint(marks: readonly Mark[]): void {
     const { ctx, tracker } = this
     const { size, pixelRatio, palette } = this.setup
     const damage = tracker.update(marks)
-    const areas = this.isInvalid ? [{ x: 0, y: 0, ...size }] : damage
-    this.isInvalid = false
+    const areas = this.isBlank ? [{ x: 0, y: 0, ...size }] : damage
+    this.isBlank = false
     for (const area of areas) {
       // Whole device pixels, so that the edges of the area leave no seam.
       const [left, top] = [Math.floor(area.x * pixelRatio), Math.floor(area.y * pixelRatio)]

@@ -14,10 +14,25 @@ declare const fonts: FontFaceSet
 /** The weights that the variable fonts cover. */
 const WEIGHT_RANGE = '400 900'
 
+/** The URLs of the fonts that have not loaded, by family. */
+const missingFonts = new Map([
+  ['Inter V', uiFont],
+  ['JBM V', monoFont],
+])
+
+/** Filters a CSS list of font families. In a worker, Chromium keeps a list's fallback even after its font has arrived. */
+function omitMissingFonts(families: string): string {
+  return families
+    .split(',')
+    .filter((family) => !missingFonts.has(family.replace(/['"]/g, '').trim()))
+    .join(',')
+}
+
 /** Paints at most once per animation frame, so a slow machine skips drawings and does not fall behind. */
 class Surface {
   private marks: readonly Mark[] = []
   private painter: CanvasPainter | null = null
+  private isShown = false
   private isScheduled = false
 
   constructor(
@@ -32,17 +47,22 @@ class Surface {
     requestAnimationFrame(() => this.paint())
   }
 
+  /** Makes the next drawing repaint everything, with the fonts that there are by then. */
   invalidate(): void {
-    this.painter?.invalidate()
+    this.painter = null
   }
 
   private paint(): void {
     this.isScheduled = false
-    const isFirst = this.painter === null
     // The canvas is transparent until it has a painter.
-    this.painter ??= new CanvasPainter(this.setup)
+    if (this.painter === null) {
+      const { colors, ui, mono } = this.setup.palette
+      const palette = { colors, ui: omitMissingFonts(ui), mono: omitMissingFonts(mono) }
+      this.painter = new CanvasPainter({ ...this.setup, palette })
+    }
     this.painter.paint(this.marks)
-    if (isFirst) requestAnimationFrame(this.onShown)
+    if (!this.isShown) requestAnimationFrame(this.onShown)
+    this.isShown = true
   }
 }
 
@@ -50,8 +70,9 @@ const surfaces = new Map<number, Surface>()
 
 // A worker does not share the page's fonts. While one is missing, it paints with the next in the list, as the page does.
 void Promise.allSettled(
-  Object.entries({ 'Inter V': uiFont, 'JBM V': monoFont }).map(async ([family, url]) => {
+  [...missingFonts].map(async ([family, url]) => {
     fonts.add(await new FontFace(family, `url("${url}")`, { weight: WEIGHT_RANGE }).load())
+    missingFonts.delete(family)
     for (const surface of surfaces.values()) surface.invalidate()
   }),
 )
