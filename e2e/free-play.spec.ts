@@ -45,6 +45,28 @@ forEachInputDevice(1, ({ press }) => {
   })
 })
 
+test('on a phone, a member’s card does not cover a menu', async ({ page, site }) => {
+  await page.setViewportSize({ width: 390, height: 844 })
+  await page.goto(site + PAUSED)
+  await button(page, 'Crash n1').click()
+  await page.getByRole('button', { name: /^n2, / }).click()
+  await expect(button(page, 'Slow disk')).toBeVisible()
+  await button(page, 'More actions').press('Enter')
+  await page.getByRole('menuitem', { name: /^Undo/ }).click()
+  await expect(button(page, 'Crash n1')).toBeAttached()
+})
+
+test('a rotation can be replayed after its caption has gone', async ({ page, site }) => {
+  await page.goto(site + PAUSED)
+  await waitForLeader(page)
+  for (const seconds of [0.3, 0.3, 1.5])
+    await actAndSkip(page, () => button(page, 'Write a key').click(), seconds)
+  await button(page, 'Replay the WAL rotation').click()
+  await expect
+    .poll(() => page.evaluate(() => window.etcdscope!.drawn().caption))
+    .toMatch(/The WAL segment is full/)
+})
+
 test('Watch it in the WAL shows a rotation there, and leaves the run as it is', async ({ page, site }) => {
   await page.goto(site + PAUSED)
   await waitForLeader(page)
@@ -139,7 +161,7 @@ forEachInputDevice(0, ({ press }) => {
     await actAndSkip(page, () => press(button(page, 'Crash n5')), 0.2)
     await actAndSkip(page, () => press(button(page, 'Write a key')), 0.3)
     await expect(page.getByTestId('stage').getByText(/^1 (entry )?behind$/)).toBeVisible()
-    await press(button(page, 'Ask for votes'))
+    await press(page.getByRole('button', { name: /^Ask for votes/ }))
     await press(button(page, 'Crash the leader and ask'))
     await expect
       .poll(() =>

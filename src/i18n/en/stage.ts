@@ -143,6 +143,7 @@ export const stage = {
   cancel: 'Cancel',
   power: 'Power buttons',
   askForVotes: 'Ask for votes',
+  askForVotesAs: (p: { name: string }) => `Ask for votes as ${p.name}`,
   askForVotesHint: (p: { name: string }) => `See whether ${p.name} can be elected with entries missing`,
   healPartition: 'Heal the partition',
   slashBetween: 'Draw a line between members to split the network.',

@@ -132,6 +132,7 @@ export const stage: Catalog<'stage'> = {
   cancel: '取消',
   power: '电源按钮',
   askForVotes: '请求投票',
+  askForVotesAs: (p) => `让 ${p.name} 请求投票`,
   askForVotesHint: (p) => `看看缺少条目的 ${p.name} 能不能当选`,
   healPartition: '消除网络分区',
   slashBetween: '在成员之间画一条线，把网络分开。',

@@ -63,6 +63,8 @@ export class KeyEventTracker {
   private watchedEntries = new Map<number, number>()
   /** The number of voters that have rejected each candidate's stale log in its latest campaign. */
   private rejections = new Map<Name, number>()
+  /** The campaigns that were rejected for a stale log since the user last started one. Only the first is explained at length. */
+  private staleCampaigns = 0
   /** When any member last had each kind of event that comes in rounds, by `roundOf`. */
   private roundAt = new Map<string, SimMicros>()
   private leader: Name | null = null
@@ -129,6 +131,7 @@ export class KeyEventTracker {
     copy.requestCounts = this.requestCounts
     copy.watchedEntries = new Map(this.watchedEntries)
     copy.rejections = new Map(this.rejections)
+    copy.staleCampaigns = this.staleCampaigns
     copy.roundAt = new Map(this.roundAt)
     copy.leader = this.leader
     copy.isWriting = this.isWriting
@@ -158,14 +161,20 @@ export class KeyEventTracker {
     if (previous?.count !== undefined && event.at - previous.event.at < SAME_ROUND_MICROS)
       this.found.splice(this.found.lastIndexOf(previous), 1)
     if (repeats <= MAX_OCCURRENCES)
-      this.found.push({ event, holdMs: 0, readMs: repeats === 1 ? READ_REJECTIONS_MS : READ_MS, count })
+      this.found.push({
+        event,
+        holdMs: 0,
+        readMs: this.staleCampaigns === 1 ? READ_REJECTIONS_MS : READ_MS,
+        count,
+      })
     return true
   }
 
   private timingOf(event: TraceEvent): Timing | null {
     switch (event.kind) {
       case 'vote':
-        if (event.reason === 'stale-log') return decision('stale-log', 2500)
+        if (event.reason === 'stale-log')
+          return this.staleCampaigns === 0 ? decision('stale-log', 2500) : caption('stale-log', 0)
         // Only the first other rejection is shown. Without a leader, that of a pre-vote is just a race between timers.
         if (event.granted || this.counts.has('vote') || (event.pre && this.leader === null)) return null
         return this.isCampaigning(event) ? decision('vote', 1200) : null
@@ -247,6 +256,7 @@ export class KeyEventTracker {
     switch (event.kind) {
       case 'input':
         this.roundAt.clear()
+        if (event.input.kind === 'campaign') this.staleCampaigns = 0
         if (!SUPERSEDING_INPUTS.has(event.input.kind)) return
         this.latestRequests.clear()
         this.requestCounts = { sent: 0, succeeded: 0 }
@@ -286,8 +296,9 @@ export class KeyEventTracker {
         if (event.result === 'won' && !event.pre) this.leader = event.member
         return
       case 'vote':
-        if (event.reason === 'stale-log')
-          this.rejections.set(event.candidate, (this.rejections.get(event.candidate) ?? 0) + 1)
+        if (event.reason !== 'stale-log') return
+        if (!this.rejections.has(event.candidate)) this.staleCampaigns++
+        this.rejections.set(event.candidate, (this.rejections.get(event.candidate) ?? 0) + 1)
         return
       case 'append-rejected':
         if (event.hint.index === 0) this.newcomers.add(event.member)

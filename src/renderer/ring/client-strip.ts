@@ -1,8 +1,9 @@
 import type { ClientView } from '../../model/frames/world.ts'
+import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { DrawInputs, PlacedCard } from '../shared/draw-context.ts'
 import { DISC_RADIUS } from '../layout/layout-constraints.ts'
 import type { StageLayout } from '../layout/layout.ts'
-import { formatRequestState, listCommandForms } from '../shared/request-text.ts'
+import { describeStuckWrite, formatRequestState, listCommandForms } from '../shared/request-text.ts'
 import { estimateTextWidth } from '../graphics/text-width.ts'
 import { FONT_SIZE, WEIGHT } from '../graphics/measures.ts'
 import { ACTIONS_WIDTH } from '../layout/close-up-layout.ts'
@@ -72,8 +73,9 @@ export function findStripArea(
 export function placeClientStrips(
   clients: readonly ClientView[],
   { right, bottom, room, count, fontSize, isRow }: StripArea,
-  { at, t }: DrawInputs,
+  context: DrawInputs,
 ): readonly PlacedCard[] {
+  const { at, t, isFreePlay } = context
   const latest = clients
     .flatMap(({ name, requests }) => requests.slice(-1).map((request) => ({ name, request })))
     .sort((a, b) => a.request.request - b.request.request)
@@ -81,7 +83,8 @@ export function placeClientStrips(
     .sort((a, b) => b.name.localeCompare(a.name))
   let end = right
   return latest.flatMap(({ name, request }, row) => {
-    const states = [formatRequestState(request, at, t), formatRequestState(request, at, t, 'brief')]
+    const stuck = isFreePlay && name === USER_CLIENT_NAME ? describeStuckWrite(request, context) : null
+    const states = stuck ?? [formatRequestState(request, at, t), formatRequestState(request, at, t, 'brief')]
     const forms = listCommandForms(request)
     const variants = [...forms, forms[0]?.split(' ')[0] ?? ''].flatMap((form) =>
       states.map((state) => [form, state] as const),
@@ -92,13 +95,18 @@ export function placeClientStrips(
         [
           [name, 'name'],
           [command, 'command'],
-          [result, 'state'],
+          [result, stuck === null ? 'state' : 'alert'],
         ] as const
       ).map(([text, style]) => {
         const indent = width - GAP
         // Measure the widest digits, so that a running clock does not resize the card.
         width +=
-          estimateTextWidth(text.replace(/\d/g, '0'), fontSize, WEIGHT.regular, style === 'command') + GAP
+          estimateTextWidth(
+            text.replace(/\d/g, '0'),
+            fontSize,
+            style === 'alert' ? WEIGHT.bold : WEIGHT.regular,
+            style === 'command',
+          ) + GAP
         return { text, style, indent }
       })
       if (width > room) continue

@@ -26,7 +26,7 @@ import type { StageLayout } from '../layout/layout.ts'
 import { shapeMark, textMark, transformMarks, type Mark } from '../graphics/mark.ts'
 import { outerRimPoint, type PlacedBox } from '../layout/place-box.ts'
 import { placeBoxCached } from '../shared/placement.ts'
-import { formatRequestState, listCommandForms } from '../shared/request-text.ts'
+import { describeStuckWrite, formatRequestState, listCommandForms } from '../shared/request-text.ts'
 import {
   BASELINE_EMS,
   estimateTextWidth,
@@ -38,7 +38,6 @@ import { lineAxis } from './network.ts'
 import { isSpotlight, outcomeScale } from '../shared/emphasis.ts'
 import { RADIUS, WEIGHT, NARROW_STAGE_WIDTH } from '../graphics/measures.ts'
 import { findStarredRequest, starMark } from '../shared/stars.ts'
-import { isWriteStuck } from '../../model/frames/consequence.ts'
 
 /** Line height and padding, as multiples of the font size. */
 const [LEADING, PAD] = [1.45, 0.7]
@@ -135,16 +134,6 @@ function cardOpenness(name: Name, context: DrawContext): number {
 function hasFailed({ state, what, outcome, text }: ClientRequestView): boolean {
   const isStreamEnd = what.verb === 'watch' || text.endsWith('interrupted')
   return state !== 'waiting' && state !== 'ok' && outcome?.outcome !== 'committed' && !isStreamEnd
-}
-
-/** Returns whether a write is waiting for a majority that it cannot get, or has been overwritten. */
-function cannotCommit(
-  { state, what, to, outcome }: ClientRequestView,
-  { world, hidesHints }: DrawInputs,
-): boolean {
-  const isWrite = what.verb === 'put' || what.verb === 'del'
-  if (state !== 'waiting' || !isWrite || hidesHints === true) return false
-  return outcome === null ? isWriteStuck(to, world) : outcome.outcome !== 'committed'
 }
 
 function isSuccess({ state, what, text }: ClientRequestView): boolean {
@@ -330,9 +319,11 @@ export function cardAnchor({ name, requests }: ClientView, layout: StageLayout):
     return axis === 'x' ? { x: target.x, y: target.y - 130 * k } : { x: target.x - 130 * k, y: target.y }
   }
   const [xs, ys] = [[...positions.values()].map(({ x }) => x), [...positions.values()].map(({ y }) => y)]
+  // A ring of five has a gap at its top left, through which a request reaches the others without crossing a member.
+  const inset = positions.size === 5 ? 60 : -90
   return name === WORKLOAD_CLIENT_NAME
     ? { x: Math.min(...xs) - 110 * k, y: Math.max(...ys) + 40 * k }
-    : { x: Math.min(...xs) - 90 * k, y: Math.min(...ys) - 40 * k }
+    : { x: Math.min(...xs) + inset * k, y: Math.min(...ys) - 40 * k }
 }
 
 /**
@@ -396,20 +387,18 @@ function cardLines(
     titles.find((text) => estimateTextWidth(text, size) <= width) ?? truncateText(client.name, width, size)
   const requests = requestsToShow(client, count).flatMap((request) => {
     const { what } = request
-    const isStuck = isOwn && cannotCommit(request, context)
+    const stuck = isOwn ? describeStuckWrite(request, context) : null
     const forms = what.verb === 'put' && !has('value') ? [`put ${what.key}`] : listCommandForms(request)
     const wrapped =
       commandLines === 0 ? [] : forms.map((form) => wrapText(form, width, size, commandLines, true))
     const command = wrapped.find((lines) => lines.at(-1)?.endsWith('…') !== true) ?? wrapped[0] ?? []
-    const states = isStuck
-      ? [t(request.outcome === null ? 'cannotCommit' : 'willNeverCommit'), t('cannotCommit')]
-      : [
-          ...(isOwn && what.verb === 'put' && request.state === 'ok'
-            ? [t('savedAs', request), t('savedBrief', request)]
-            : []),
-          ...(has('index') ? [formatRequestState(request, at, t)] : []),
-          formatRequestState(request, at, t, 'brief'),
-        ]
+    const states = stuck ?? [
+      ...(isOwn && what.verb === 'put' && request.state === 'ok'
+        ? [t('savedAs', request), t('savedBrief', request)]
+        : []),
+      ...(has('index') ? [formatRequestState(request, at, t)] : []),
+      formatRequestState(request, at, t, 'brief'),
+    ]
     // Choose by the widest digits, so that a running clock does not switch between the two.
     const fitting =
       states.find((text) => estimateTextWidth(text.replace(/\d/g, '0'), size, WEIGHT.bold) <= width) ??
@@ -424,7 +413,7 @@ function cardLines(
       })),
       ...wrapText(fitting ?? '', width, size, isTight === true ? 1 : 2).map((text) => ({
         text,
-        style: isStuck || hasFailed(request) ? ('alert' as const) : ('state' as const),
+        style: stuck !== null || hasFailed(request) ? ('alert' as const) : ('state' as const),
       })),
     ]
   })

@@ -1,5 +1,5 @@
 import { type Flight, type MemberView, termAtIndex } from '../../model/frames/world.ts'
-import { isAboutTimers, messageScale } from '../shared/emphasis.ts'
+import { isAboutTimers, isCrampedStage, isNarrowStage, messageScale } from '../shared/emphasis.ts'
 import type { DrawContext } from '../shared/draw-context.ts'
 import { boxAround, boxPath, circlePath, clamp, ORIGIN, type Box } from '../graphics/geometry.ts'
 import { entryLabels, isHousekeepingEntry, isWriteEntry, putLabels } from '../shared/entry-text.ts'
@@ -165,10 +165,8 @@ export function describeMessage(flight: Flight, context: DrawContext): MessageSt
 }
 
 /** Returns the comparison behind a vote that was rejected for a stale log. Null for other reasons, or where there is no room. */
-function describeStaleLog(
-  { from, to, sent }: Flight,
-  { events, t, has, layout, inside }: DrawContext,
-): string | null {
+function describeStaleLog({ from, to, sent }: Flight, context: DrawContext): string | null {
+  const { events, t, has, layout, inside } = context
   if (!has('index') || layout.logs !== undefined || inside !== undefined) return null
   const vote = events.findLast(
     (event) =>
@@ -178,7 +176,7 @@ function describeStaleLog(
   const { theirs, own } = vote
   return theirs.term === own.term
     ? t('noShorterLog', { theirs: theirs.index, own: own.index })
-    : t('noOlderLog', { theirs: theirs.term, own: own.term })
+    : t(isNarrowStage(context) ? 'noOlderLogBrief' : 'noOlderLog', { theirs: theirs.term, own: own.term })
 }
 
 /** Returns whether a member's log has a housekeeping entry at an index. */
@@ -205,17 +203,15 @@ function isRepeatedAck({ id, from, index, term }: Flight, { events }: DrawContex
 }
 
 /**
- * Shortens all but one copy of a broadcast among many small discs, where the copies would pile up. A token then shows
+ * Shortens all but one copy of a broadcast among many small discs or on a phone, where the copies would pile up. A token then shows
  * its index, as its row does, and as all copies do beside a close-up. Returns null for any other message.
  */
-function shortLabel(
-  { type, from, to }: Flight,
-  style: MessageStyle,
-  { disc, layout, inside }: DrawContext,
-): string | null {
+function shortLabel({ type, from, to }: Flight, style: MessageStyle, context: DrawContext): string | null {
+  const { disc, layout, inside } = context
   if (inside?.focus != null && type === 'MsgApp' && style.shape === 'token') return String(style.index)
   const seats = [...layout.positions.keys()]
-  if (!disc.hasTiles || seats.length <= 5) return null
+  const isCrampedRing = isCrampedStage(context) && layout.lineup === undefined && seats.length > 3
+  if (!isCrampedRing && (!disc.hasTiles || seats.length <= 5)) return null
   // The copy that crosses the ring has the most room.
   if (seats[(seats.indexOf(from) + (seats.length >> 1)) % seats.length] === to) return null
   if (type === 'MsgVote' || type === 'MsgPreVote') return '?'

@@ -36,7 +36,7 @@ import { lineAxis } from './network.ts'
 import { takenBoxes } from './overlays.ts'
 import { isBoxFree } from '../layout/place-box.ts'
 import { DISC_RADIUS } from '../layout/layout-constraints.ts'
-import { isNarrowStage } from '../shared/emphasis.ts'
+import { isCrampedStage, isNarrowStage } from '../shared/emphasis.ts'
 import { placeBoxCached } from '../shared/placement.ts'
 import { formatPartitionLabel } from '../shared/selection.ts'
 
@@ -158,6 +158,8 @@ export const partitionLabelsPass: DrawPass = (context, below) => {
     box === undefined
       ? [shapeMark('partition', '', { item })]
       : pillMarks('partition', box, text, FONT_SIZE.note, { fill: 'bg0', stroke: 'bad', ink: 'bad' }, item)
+  // The sides' labels would lie on the links, and the status pill has the same count.
+  if (isCrampedStage(context)) return label
   return [...label, ...sideLabelMarks(world.links.groups ?? [], [...taken, item.box], context)]
 }
 

@@ -7,7 +7,7 @@ import {
   drawTestStage,
 } from '../../../tests/support/worlds.ts'
 import type { Flight, MemberView, World } from '../../model/frames/world.ts'
-import { arcPath } from '../graphics/geometry.ts'
+import { arcPath, overlaps } from '../graphics/geometry.ts'
 import { listDrawnItems } from '../graphics/mark.ts'
 
 type Overrides = Parameters<typeof drawTestStage>[1]
@@ -49,6 +49,18 @@ test('a candidate counts its own vote once, and a rejection from the other end o
   expect(textsOf(world, /^quorum:n1/)).toEqual(['1 vote, 2 needed'])
   const { marks } = drawTestStage(world)
   expect(marks.flatMap(({ id }) => /^quorum:n1:0:(\d):icon/.exec(id)?.[1] ?? [])).toEqual(['0', '2'])
+})
+
+test('in free play on a phone, a candidate wears its tally, and a partition has no labels on the links', () => {
+  const phone = { isFreePlay: true, size: { width: 390, height: 560 } }
+  const ballots = { pre: false, term: 5, quorum: 2, voters: ['n1', 'n2', 'n3'], outgoing: [], votes: [] }
+  const items = listDrawnItems(drawTestStage(withN1({ role: 'candidate', ballots }), phone).marks)
+  const [tally, disc] = ['quorum:n1', 'member:n1'].map((id) => items.find((item) => item.id === id)!.box)
+  expect(tally!.y).toBeLessThan(disc!.y)
+  expect(overlaps(tally!, disc!)).toBe(true)
+  const split = createHealthyTestWorld(3, [['n1', 'n3'], ['n2']])
+  expect(textsOf(split, /^side:/)).toHaveLength(2)
+  expect(textsOf(split, /^side:/, phone)).toEqual([])
 })
 
 test.each<[Partial<Flight>, string]>([

@@ -8,6 +8,7 @@ import {
   boxCenter,
   boxPath,
   clamp,
+  distanceToLine,
   lerp,
   lerpPoint,
   lineBetween,
@@ -164,20 +165,23 @@ export const liftPass: DrawPass = (context) => {
   const [full = '', next = ''] = segments.slice(-2)
   if (event.kind === 'wal-cut' && next === '') return []
   const size = clamp(0.15 * disc.radius, layout.minFontSize + 1, 17)
-  const text = event.kind === 'wal-cut' ? t('walFileFull') : t('snapshotAt', event)
+  const text = event.kind === 'wal-cut' ? t('walRotates', event) : t('snapshotAt', event)
   const card = boxAround(
     ORIGIN,
-    Math.ceil(Math.max(estimateTextWidth(text, size, WEIGHT.bold) + 2 * size, 10 * size)),
+    Math.ceil(Math.max(estimateTextWidth(text, size, WEIGHT.bold) + size, 9 * size)),
     4.2 * size,
   )
-  const crowns = crownBoxes(context, context.glide.to)
+  const taken = [...crownBoxes(context, context.glide.to), ...context.cards.map((one) => one.box)]
   const { box } = placeBoxCached(context.glide.to, {
     width: card.width,
     height: card.height,
-    near: outerRimPoint(context.glide.to, member.name),
-    taken: isNarrowStage(context) ? crowns : [...crowns, reserveTallyBox(member.name, crowns, context)],
+    // Beside a member, a narrow ring has room only on the links.
+    near: isNarrowStage(context)
+      ? { x: layout.size.width, y: 0 }
+      : outerRimPoint(context.glide.to, member.name),
+    taken: [...taken, reserveTallyBox(member.name, taken, context)],
     spare: [...layout.positions.keys()],
-    clearance: 0.2 * disc.radius,
+    clearance: (isNarrowStage(context) ? 0.05 : 0.2) * disc.radius,
   })
   const inDisc = (slot: Box) => ({ x: center.x + boxCenter(slot).x, y: center.y + boxCenter(slot).y })
   const closed = Math.max(1, segments.length - 1)
@@ -219,11 +223,14 @@ export const liftPass: DrawPass = (context) => {
     shapeMark('lift:closed', boxPath(card, RADIUS.large), { fill: 'l2', opacity: joined }),
   ]
   const edge = nearestPointInBox(box, center)
-  const tether = linePath(lineBetween(pointToward(center, edge, disc.radius), edge))
+  const tether = lineBetween(pointToward(center, edge, disc.radius), edge)
+  const isBlocked = [...layout.positions.values()].some(
+    (other) => other !== center && distanceToLine(other, tether) < disc.radius,
+  )
   return [
     ...transformMarks(
-      [shapeMark('lift:tether', tether, { stroke: 'i2', width: STROKE.thin, dash: DASH.short })],
-      { ...ORIGIN, opacity: isOut },
+      [shapeMark('lift:tether', linePath(tether), { stroke: 'i2', width: STROKE.thin, dash: DASH.short })],
+      { ...ORIGIN, opacity: isBlocked ? 0 : isOut },
     ),
     ...transformMarks(marks, { ...at, scale }),
   ]

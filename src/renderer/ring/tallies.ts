@@ -5,8 +5,10 @@ import { memberVoterSets } from '../../model/frames/voter-sets.ts'
 import { isRemovedMember, type MemberView } from '../../model/frames/world.ts'
 import { type DrawContext, type DrawPass, oncePerDrawing } from '../shared/draw-context.ts'
 import {
+  boxAround,
   boxPath,
   clamp,
+  clampBoxToStage,
   distance,
   inflateBox,
   lineBetween,
@@ -21,7 +23,7 @@ import {
   findHighlightedEntries,
   isAboutTimers,
   isFeatured,
-  isNarrowStage,
+  isCrampedStage,
   isOutlining,
   outcomeScale,
 } from '../shared/emphasis.ts'
@@ -48,10 +50,13 @@ import {
   type QuorumCounts,
 } from '../../model/frames/voter-tallies.ts'
 import { instantOf } from '../../model/playhead-time.ts'
-import { STROKE, WEIGHT } from '../graphics/measures.ts'
+import { RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 import { isLeaderCutOff } from '../../model/frames/reachability.ts'
 
 const TALLY_FADE_IN: Interval = { from: 0, to: 0.25 }
+const BADGE_FADE_OUT: Interval = { from: 0.5, to: 1 }
+/** The largest side of a badge's cells, in pixels. */
+const BADGE_CELL = 12
 /** The scale of a tally while the timers fill the discs. */
 const SUBJECT_SCALE = 1.7
 /** How long the acks of an entry stay after its commit. */
@@ -73,19 +78,16 @@ interface PlacedTally extends Tally {
   readonly box: Box
   readonly side: number
   readonly fontSize: number
+  /** Set if it takes the place of its member's crown, as a badge without text. */
+  readonly isBadge?: true
 }
 
 /** Draws a quorum bar beside each candidate for its votes, and beside each leader for its acknowledgments. */
 export const talliesPass: DrawPass = (context) =>
   placeTallies(context).flatMap((tally) => {
-    const { callout, lift } = context.motion
-    // The member's own callout replaces its tally. So does its lifted file, if there is no room for both.
-    const hidden = Math.max(
-      callout?.member === tally.member ? callout.presence : 0,
-      lift?.event.member === tally.member && isNarrowStage(context)
-        ? clamp(8 * Math.min(lift.progress, 1 - lift.progress))
-        : 0,
-    )
+    const { callout } = context.motion
+    // The member's own callout replaces its tally.
+    const hidden = callout?.member === tally.member ? callout.presence : 0
     return transformMarks([...tetherMarks(tally, context), ...tallyMarks(tally, context)], {
       x: tally.box.x,
       y: tally.box.y,
@@ -113,11 +115,12 @@ export function findTallyCell(member: Name, isRejection: boolean, context: DrawC
 }
 
 /** Ties a tally to its member if another member is about as close. */
-function tetherMarks({ member, box }: PlacedTally, { layout, disc }: DrawContext): readonly Mark[] {
+function tetherMarks({ member, box, isBadge }: PlacedTally, { layout, disc }: DrawContext): readonly Mark[] {
   const gapTo = (center: Point): number => distance(center, nearestPointInBox(box, center))
   const own = layout.positions.get(member)
   if (
     own === undefined ||
+    isBadge === true ||
     [...layout.positions.values()].every((other) => other === own || gapTo(other) > gapTo(own) + 30)
   )
     return []
@@ -129,19 +132,26 @@ function tetherMarks({ member, box }: PlacedTally, { layout, disc }: DrawContext
 }
 
 function tallyMarks(
-  { member, kind, counts, texts, box, side, fontSize, isHopeless }: PlacedTally,
+  { member, kind, counts, texts, box, side, fontSize, isHopeless, isBadge }: PlacedTally,
   { world, has, hidesHints }: DrawContext,
 ): readonly Mark[] {
   const id = `quorum:${member}`
   const own = { ...box, x: 0, y: 0 }
   const term = has('term') ? world.members.find(({ name }) => name === member)?.term : undefined
   const text = texts.find((one) => estimateTextWidth(one, fontSize, WEIGHT.medium) <= box.width + 4) ?? ''
-  return [
-    shapeMark(id, boxPath(own), { item: { kind: 'quorum', member, text: texts[0] ?? '', box: own } }),
+  const bars = [
+    shapeMark(id, boxPath(own, isBadge ? RADIUS.medium : 0), {
+      ...(isBadge && { fill: 'bg2', stroke: isHopeless === true ? 'bad' : 'l3' }),
+      item: { kind: 'quorum', member, text: texts[0] ?? '', box: own },
+    }),
     ...counts.flatMap((bar, i) => {
       const left = { x: (box.width - quorumBarWidth(bar.pips.length, side)) / 2, y: (0.85 + 1.7 * i) * side }
       return quorumBarMarks(`${id}:${i}`, { kind, term, hidesQuorum: hidesHints, ...bar }, left, side)
     }),
+  ]
+  if (isBadge) return bars
+  return [
+    ...bars,
     textMark(`${id}:text`, text, {
       x: box.width / 2,
       y: box.height - 0.25 * fontSize,
@@ -176,6 +186,10 @@ function layoutTallies(context: DrawContext): readonly PlacedTally[] {
   const tallies: PlacedTally[] = []
   const taken = new Map<StageLayout, Box[]>()
   for (const tally of context.world.members.flatMap((member) => tallyOf(member, context) ?? [])) {
+    if (tally.kind !== 'ack' && isCrampedStage(context)) {
+      tallies.push(placeBadge(tally, context))
+      continue
+    }
     const voters = tally.counts.map(({ pips }) => pips.length)
     const { fontSize, side, height, widths } = measureTally(voters, context)
     const { box, isFree } = placeGlidingBox(context.glide, (layout) => {
@@ -188,6 +202,26 @@ function layoutTallies(context: DrawContext): readonly PlacedTally[] {
     if (isFree) tallies.push({ ...tally, box, side, fontSize })
   }
   return tallies
+}
+
+/** Puts a count of votes where the crown would go, off the links. It gives way to the crown that it wins. */
+function placeBadge(tally: Tally, { layout, disc, motion, world }: DrawContext): PlacedTally {
+  const { x, y } = layout.positions.get(tally.member) ?? ORIGIN
+  const voters = Math.max(...tally.counts.map(({ pips }) => pips.length))
+  const side = Math.min(BADGE_CELL, (2 * disc.radius) / quorumBarWidth(voters, 1))
+  const [width, height] = [quorumBarWidth(voters, side) + side, tally.counts.length * 1.7 * side]
+  // It ends before the power button.
+  const center = { x: Math.min(x, x + (disc.radius - width) / 2), y: y - disc.radius - height / 2 + 4 }
+  const hasWon = world.members.some(({ name, role }) => name === tally.member && role === 'leader')
+  const crowning = hasWon ? (motion.of(tally.member).crowning ?? 1) : 0
+  return {
+    ...tally,
+    box: clampBoxToStage(boxAround(center, width, height), layout.size),
+    side,
+    fontSize: layout.minFontSize,
+    isBadge: true,
+    opacity: tally.opacity * (1 - progressIn(BADGE_FADE_OUT, crowning)),
+  }
 }
 
 /** Places a box of the first width that fits right beside a member, or else of the last width wherever it fits. */

@@ -3,7 +3,7 @@ import { easeCubicOut, least } from 'd3'
 import type { SimMicros } from '../../model/position.ts'
 import type { MemberView } from '../../model/frames/world.ts'
 import { progressIn, type Interval } from '../graphics/animation.ts'
-import { isAboutTimers, isFeatured } from '../shared/emphasis.ts'
+import { isAboutTimers, isCrampedStage, isFeatured } from '../shared/emphasis.ts'
 import type { DrawContext } from '../shared/draw-context.ts'
 import { arcPath, circlePath, clamp } from '../graphics/geometry.ts'
 import { shapeMark, termLineColor, textMark, type Mark, type TextMark } from '../graphics/mark.ts'
@@ -96,13 +96,16 @@ export function timerMarks(
 
 /** Returns where a featured countdown goes in the ring: in the crown's place, and in color on the member that is first. */
 function findCountdownAbove(
-  { name, timer, term }: MemberView,
+  { name, timer, term, role }: MemberView,
   context: DrawContext,
 ): Partial<TextMark> | undefined {
   const { disc, layout, world, inside, hidesHints } = context
   const isShown =
     isFeatured(context, 'countdowns') && (layout.logs ?? inside) === undefined && hidesHints !== true
   if (!isShown || timer === null || disc.status === null) return undefined
+  // The count of its votes has that place.
+  if (isCrampedStage(context) && (role !== 'follower' || context.motion.of(name).defeat !== undefined))
+    return undefined
   const first = least(
     world.members.filter(({ status, isVoter }) => status === 'running' && isVoter),
     (one) => one.timer?.firesAt,

@@ -363,12 +363,19 @@ export function lingerOpacity(
 /** Playback milliseconds for which a file is lifted out of a member. It has to be read too. */
 const LIFT_MS = 3000
 
-/** Returns the rotation or the snapshot that the ring shows in full. Every member has its own, so only the first of a round is. */
+/**
+ * Returns the rotation or the snapshot that the ring shows in full. Every member has its own, so only the first of a round
+ * is. One that no write has caused stays in its disc, so that it does not interrupt an election or a membership change.
+ */
 function findLift({ events, age, viewMs, has, emphasis, logs, inside }: DrawInputs): Lift | null {
   if (!has('wal') || emphasis.mode !== 'plain' || (logs ?? inside) !== undefined) return null
   let first: Lift['event'] | null = null
+  let isWriting = true
   for (const event of events) {
-    if (event.kind !== 'wal-cut' && event.kind !== 'snapshot-saved') continue
+    if (event.kind === 'campaign') isWriting = false
+    if (event.kind === 'appended' && event.own)
+      isWriting = event.entries.some(({ kind, asked }) => asked !== undefined && kind !== 'conf-change')
+    if (!isWriting || (event.kind !== 'wal-cut' && event.kind !== 'snapshot-saved')) continue
     if (
       first === null ||
       viewMs(event.at) - viewMs(first.at) >= (event.kind === first.kind ? 2 : 1) * LIFT_MS

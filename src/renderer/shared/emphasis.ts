@@ -39,6 +39,11 @@ export function isNarrowStage({ size }: StageOptions): boolean {
   return size.width < NARROW_STAGE_WIDTH
 }
 
+/** Returns whether this is free play on a phone, where everything happens at once and little fits between the members. */
+export function isCrampedStage(options: StageOptions): boolean {
+  return options.isFreePlay && options.emphasis.mode === 'plain' && isNarrowStage(options)
+}
+
 /** Returns the scale of a message's glyph. If only some types are drawn, they are larger unless the stage is narrow. */
 export function messageScale(options: StageOptions): number {
   return options.emphasis.messages === null || isNarrowStage(options) ? 1 : MESSAGE_SCALE

@@ -1,6 +1,8 @@
 import { formatSeconds, toPrintableText } from '../../base/text.ts'
 import { formatRequestForDisplay, MAX_DISPLAYED_LENGTH } from '../../model/input/command-text.ts'
 import type { ClientRequestView } from '../../model/frames/world.ts'
+import { isWriteStuck } from '../../model/frames/consequence.ts'
+import type { DrawInputs } from './draw-context.ts'
 import type { PictureTexts } from './input.ts'
 
 /** A request whose deadline is further away than this many seconds is a stream or a remote client's, and has none. */
@@ -33,6 +35,16 @@ export function listCommandForms(request: Pick<ClientRequestView, 'what' | 'abou
   if (!full.startsWith('txn')) return [3, 2, 1].map((count) => full.split(' ', count).join(' '))
   const success = withoutIds.replace(/^txn (if .*?; then )?|; else .*$/g, '')
   return [full, withoutIds, `txn: ${success}`, 'txn']
+}
+
+/** Returns the texts, longest first, for a waiting write that lacks a majority or has been overwritten. Null for any other request. */
+export function describeStuckWrite(
+  { state, what, to, outcome }: ClientRequestView,
+  { world, hidesHints, t }: DrawInputs,
+): readonly string[] | null {
+  if (state !== 'waiting' || (what.verb !== 'put' && what.verb !== 'del') || hidesHints === true) return null
+  if (outcome === null) return isWriteStuck(to, world) ? [t('cannotCommit')] : null
+  return outcome.outcome === 'committed' ? null : [t('willNeverCommit'), t('cannotCommit')]
 }
 
 /**

@@ -19,6 +19,9 @@ import { summarizeCluster } from '../../../model/frames/cluster-status.ts'
 import { createPowerInput, isNetworkFaulty } from '../shared/fault-inputs.ts'
 import type { Input } from '../../../model/input/input.ts'
 import { findReplayView, replayEvent } from '../../session/steps/replay-event.ts'
+import { findFurthestBehind } from '../../../model/frames/reachability.ts'
+import { NARROW_MEDIA_QUERY } from '../kit/breakpoints.ts'
+import { useMediaQuery } from '../kit/use-media.ts'
 import { passFocusToMember } from '../kit/focus.ts'
 
 interface CaptionLink {
@@ -32,7 +35,13 @@ export function CaptionLinks({ event, room }: { readonly event: TraceEvent | nul
   const isEntrySelected = useApp(({ view }) => view.selection?.kind === 'entry')
   // A refused addition has two remedies, and both are always offered.
   const repairs = useRepairLinks()
-  const links = [...repairs, useReplayLink(event), useRotationLink(event), useBytesLink(event ?? undefined)]
+  const links = [
+    ...repairs,
+    useAskForVotesLink(event),
+    useReplayLink(event),
+    useRotationLink(event),
+    useBytesLink(event ?? undefined),
+  ]
   return (isEntrySelected ? [follow, ...links] : [...links, follow])
     .filter((link) => link !== null)
     .slice(0, repairs.length > 1 ? repairs.length : room)
@@ -99,6 +108,26 @@ function selectBlockingMember({ moment, route }: AppState): Name | null {
     moment.world.members.find(({ name, status }) => status === 'down' && last.missing.includes(name))?.name ??
     null
   )
+}
+
+/** Stands in for the stage's *Ask for votes* button on a phone. */
+function useAskForVotesLink(event: TraceEvent | null): CaptionLink | null {
+  const t = useT('stage')
+  const session = useSession()
+  const [hasActions, hidesHints, isNarrow] = [
+    useHasActionBar(),
+    useHidesHints(),
+    useMediaQuery(NARROW_MEDIA_QUERY),
+  ]
+  const name = useApp(({ moment, view }) =>
+    moment === null || view.inside !== null ? null : findFurthestBehind(moment.world),
+  )
+  const isVoting = event?.kind === 'campaign' || event?.kind === 'vote'
+  if (name === null || !isNarrow || !hasActions || hidesHints || isVoting || session.isLive) return null
+  return {
+    label: t('askForVotesAs', { name }),
+    onClick: () => playAction(session, () => session.askForVotes(name)),
+  }
 }
 
 /** Offers to play the caption's event again, in the view that shows it best. */

@@ -1,4 +1,4 @@
-import { isLeftBehind } from '../../../../model/frames/reachability.ts'
+import { findFurthestBehind } from '../../../../model/frames/reachability.ts'
 import type { Name } from '../../../../model/name.ts'
 import {
   boxAround,
@@ -13,6 +13,7 @@ import type { StageLayout } from '../../../../renderer/layout/layout.ts'
 import { isBoxFree } from '../../../../renderer/layout/place-box.ts'
 import { placeBoxCached } from '../../../../renderer/shared/placement.ts'
 import { useApp, useIsLive, useSession, useStepSelector } from '../../../session/session-context.tsx'
+import { NARROW_MEDIA_QUERY } from '../../kit/breakpoints.ts'
 import { useMediaQuery } from '../../kit/use-media.ts'
 import { useT } from '../../kit/use-t.ts'
 import { playAction } from '../../shared/session-actions.ts'
@@ -31,6 +32,7 @@ const BRACKET_ROOM = 56
 /**
  * Offers *Ask for votes* beside the member that is furthest behind, in the ring and in the Logs view. If a leader is in the
  * way, the button turns into the offer to crash it. Every member that is behind also has the action in its card.
+ * A phone's stage has no room for it, so there it is a link under the caption.
  */
 export function AskForVotesButton({
   layout,
@@ -41,12 +43,7 @@ export function AskForVotesButton({
 }) {
   const t = useT()
   const session = useSession()
-  const furthest = useApp(
-    ({ moment }) =>
-      moment?.world.members
-        .filter((one) => isLeftBehind(one, moment.world))
-        .toSorted((a, b) => a.last.index - b.last.index)[0]?.name,
-  )
+  const furthest = useApp(({ moment }) => moment && findFurthestBehind(moment.world))
   const candidate = useApp(({ notice }) => notice?.candidate)
   const hasLeader = useApp(({ moment }) => moment?.world.cluster.leaderHasQuorum === true)
   const isPlayingSteps = useStepSelector(({ context }) => context.sequence !== null)
@@ -57,12 +54,13 @@ export function AskForVotesButton({
     ({ moment }) => moment !== null && summarizeCluster(moment.world).status === 'electing',
   )
   const height = useMediaQuery('(pointer: coarse)') ? 44 : 34
+  const isNarrow = useMediaQuery(NARROW_MEDIA_QUERY)
   const [hidesHints, isLive] = [useHidesHints(), useIsLive()]
   // Nothing may cover a verdict, or the votes on their way.
   const isDeciding = items.some(({ kind }) => kind === 'callout')
-  if (hidesHints || isLive || isPlayingSteps || isBusy || isDeciding || isElecting) return null
+  if (isNarrow || hidesHints || isLive || isPlayingSteps || isBusy || isDeciding || isElecting) return null
   const [name, isOffer] = [candidate ?? furthest, candidate !== undefined]
-  if (name === undefined) return null
+  if (name === null) return null
   const box = placeButton(name, height, layout, items)
   if (box === null) return null
   return (
