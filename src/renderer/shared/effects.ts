@@ -46,6 +46,9 @@ const CALLOUT_FADE_MS = 220
 /** The same as a share of an instant, where that takes no playback time. */
 const CALLOUT_FADE_SHARE = 0.1
 
+/** In a shorter hold, a callout would flash over the members without being read. */
+const MIN_CALLOUT_MS = 1000
+
 /** The smallest stage, in pixels, whose ring has room for every callout. On a smaller one, the caption explains alone. */
 const MIN_CALLOUT_STAGE = { width: 290, height: 260 }
 
@@ -311,12 +314,14 @@ function rankOf(event: TraceEvent): number {
 /** Returns how far an event's callout is open, from 0 to 1. */
 function calloutPresence(
   event: TraceEvent,
-  { at, restedAt, viewMs, age, has, size, logs, emphasis }: DrawInputs,
+  { at, restedAt, viewMs, age, has, size, logs, emphasis, isFreePlay }: DrawInputs,
 ): number {
   if (event.at !== instantOf(at) || !has('decision')) return 0
   const isSmall = size.width < MIN_CALLOUT_STAGE.width || size.height < MIN_CALLOUT_STAGE.height
   if (isSmall && logs === undefined) return 0
   if (event.at === restedAt) return 1
+  const coversRing = isFreePlay && emphasis.mode === 'plain' && logs === undefined
+  if (coversRing && measureHold(event.at, viewMs) < MIN_CALLOUT_MS) return 0
   // A spotlight may dwell on a decision for which playback does not hold.
   if (emphasis.mode === 'spotlight' && measureHold(event.at, viewMs) < CALLOUT_FADE_MS)
     return clamp(Math.min(phaseOf(at), 1 - phaseOf(at)) / CALLOUT_FADE_SHARE)

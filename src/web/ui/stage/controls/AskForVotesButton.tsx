@@ -3,6 +3,7 @@ import type { Name } from '../../../../model/name.ts'
 import {
   boxAround,
   boxCenter,
+  inflateBox,
   type Box,
   overlaps,
   clampBoxToStage,
@@ -93,14 +94,17 @@ function placeButton(
   const center = positions.get(name)
   if (center === undefined) return null
   if (logs !== undefined) {
-    // The end of the row shows what is missing, so the button goes past the bracket, or else over the oldest entries.
+    // The end of the row shows what is missing, so the button goes past the bracket, or else into that gap, or over the oldest entries.
     const { cells, rowPitch } = logs
     if (height > rowPitch) return null
     const beside = { x: cells.x + cells.width + BRACKET_ROOM, y: center.y - height / 2, width: WIDTH, height }
     const isFree =
       beside.x + WIDTH <= size.width &&
       !items.some(({ kind, box }) => (kind === 'quorum' || kind === 'client') && overlaps(box, beside))
-    return isFree ? beside : { ...beside, x: cells.x }
+    if (isFree) return beside
+    const gap = { ...beside, x: cells.x + cells.width - WIDTH }
+    const isGapFree = !items.some(({ kind, box }) => kind === 'entry' && overlaps(box, inflateBox(gap, -6)))
+    return isGapFree ? gap : { ...beside, x: cells.x }
   }
   const radius = DISC_RADIUS * k
   const power = measurePowerButton(radius)
