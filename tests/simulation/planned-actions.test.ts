@@ -97,6 +97,13 @@ test('acting in the past leaves a branch, and one Undo returns to it with its ac
   expect(state().run).toMatchObject({ recording: DEFAULT_RECORDING, undoable: false })
 })
 
+test('quick additions leave no branch', async () => {
+  await open()
+  for (let i = 0; i < 3; i++) await session.addMember()
+  expect(state().run.hasLeftBranch).toBe(false)
+  expect(session.recording().inputs.at(-1)?.input).toEqual({ kind: 'start', member: 'n8' })
+})
+
 test('a mistyped line leaves a demo’s inputs as they are', async () => {
   await open({ play: false })
   await session.playDemo('rejected-vote')

@@ -60,7 +60,9 @@ export class UndoHistory {
     const act = this.undoPoints.at(-1)
     const before = act && this.displaced.get(act)
     const isWhatIf = (old: UndoPoint): boolean => old.demoEnd !== undefined && old.inputs === act?.inputs
-    return before?.undoPoints.slice(this.undoPoints.length - 1).some((old) => !isWhatIf(old)) === true
+    // An action at the same position is a plan that has not begun, which the new one takes over.
+    const isLater = (old: UndoPoint): boolean => act !== undefined && comparePos(old.pos, act.pos) > 0
+    return before?.undoPoints.some((old) => isLater(old) && !isWhatIf(old)) === true
   }
 
   /** Records a user action at `pos`. `prefix` is the recording up to it. */
