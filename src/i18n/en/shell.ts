@@ -250,7 +250,7 @@ export const showMe = {
   reset: 'Reset to defaults',
   crashAndAsk: 'Crash the leader and ask',
   'has-leader': (p: { member: string; leader: string; isElected: boolean }) =>
-    `Nobody votes ${p.isElected ? 'while' : 'once'} ${p.leader} leads. It would also send ${p.member} the missing entries.`,
+    `Nobody votes ${p.isElected ? 'while' : 'once'} ${p.leader} leads. Crash it to see if ${p.member} can win with entries missing.`,
   'not-voter': (p: { member: string }) =>
     `${p.member} is not a voter, or does not know it yet, so it cannot ask for votes.`,
   'cannot-start': (p: { member: string }) =>

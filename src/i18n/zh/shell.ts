@@ -236,7 +236,7 @@ export const showMe: Catalog<'showMe'> = {
   reset: '恢复默认集群',
   crashAndAsk: '让领导者宕机，再请求投票',
   'has-leader': (p) =>
-    `${p.leader} ${p.isElected ? '在任时' : '当选后'}，没有成员会投票。它还会帮 ${p.member} 补齐日志。`,
+    `${p.leader} ${p.isElected ? '在任时' : '当选后'}，没有成员会投票。让它宕机，看看缺少条目的 ${p.member} 能不能当选。`,
   'not-voter': (p) => `${p.member} 不是投票成员，或者还不知道自己是，所以不能请求投票。`,
   'cannot-start': (p) => `${p.member} 的数据已丢失或磁盘有故障，无法运行。`,
   'nobody-ahead': (p) =>

@@ -47,3 +47,8 @@ export interface EntrySummary {
 export function isSameEntry(a: EntrySummary, b: EntrySummary): boolean {
   return a.kind === b.kind && a.key === b.key && a.value === b.value && a.subject === b.subject
 }
+
+/** Returns whether an entry holds a client's request, other than a membership change. */
+export function isClientWrite({ kind, asked }: EntrySummary): boolean {
+  return asked !== undefined && kind !== 'conf-change'
+}

@@ -1,6 +1,7 @@
 import { getCaptionPriority } from '../../model/events/event-display.ts'
 import type { CaptionPriority } from '../../model/events/event-spec.ts'
 import type { TraceEvent, TraceEventKind, TraceEventOf } from '../../model/events/trace.ts'
+import { isClientWrite } from '../../model/events/entry-summary.ts'
 import type { Name } from '../../model/name.ts'
 import { RepeatLimit } from './episode-list.ts'
 import { StorageKeyEventTracker } from './storage-key-events.ts'
@@ -63,7 +64,7 @@ export class KeyEventTracker {
   private watchedEntries = new Map<number, number>()
   /** The number of voters that have rejected each candidate's stale log in its latest campaign. */
   private rejections = new Map<Name, number>()
-  /** The campaigns that were rejected for a stale log since the user last started one. Only the first is explained at length. */
+  /** The campaigns that were rejected for a stale log since the user's last request or campaign. Only the first is explained at length. */
   private staleCampaigns = 0
   /** When any member last had each kind of event that comes in rounds, by `roundOf`. */
   private roundAt = new Map<string, SimMicros>()
@@ -256,7 +257,7 @@ export class KeyEventTracker {
     switch (event.kind) {
       case 'input':
         this.roundAt.clear()
-        if (event.input.kind === 'campaign') this.staleCampaigns = 0
+        if (event.input.kind === 'campaign' || event.input.kind === 'client') this.staleCampaigns = 0
         if (!SUPERSEDING_INPUTS.has(event.input.kind)) return
         this.latestRequests.clear()
         this.requestCounts = { sent: 0, succeeded: 0 }
@@ -273,10 +274,7 @@ export class KeyEventTracker {
           this.requestCounts = { ...this.requestCounts, succeeded: this.requestCounts.succeeded + 1 }
         return
       case 'appended':
-        if (event.own)
-          this.isWriting = event.entries.some(
-            ({ kind, asked }) => asked !== undefined && kind !== 'conf-change',
-          )
+        if (event.own) this.isWriting = event.entries.some(isClientWrite)
         for (const { index, kind, asked } of event.own ? event.entries : []) {
           if (kind === 'conf-change') this.watchedEntries.set(index, 0)
           else if (asked !== undefined && this.latestRequests.has(asked.request))

@@ -207,13 +207,16 @@ function isRepeatedAck({ id, from, index, term }: Flight, { events }: DrawContex
  * its index, as its row does, and as all copies do beside a close-up. Returns null for any other message.
  */
 function shortLabel({ type, from, to }: Flight, style: MessageStyle, context: DrawContext): string | null {
-  const { disc, layout, inside } = context
+  const { disc, layout, inside, world } = context
   if (inside?.focus != null && type === 'MsgApp' && style.shape === 'token') return String(style.index)
   const seats = [...layout.positions.keys()]
   const isCrampedRing = isCrampedStage(context) && layout.lineup === undefined && seats.length > 3
   if (!isCrampedRing && (!disc.hasTiles || seats.length <= 5)) return null
-  // The copy that crosses the ring has the most room.
-  if (seats[(seats.indexOf(from) + (seats.length >> 1)) % seats.length] === to) return null
+  // The copy that crosses the ring has the most room. If that member is down, the next one takes its place.
+  const opposite = seats.indexOf(from) + (seats.length >> 1)
+  const isListening = (name: string): boolean =>
+    name !== from && world.members.some((one) => one.name === name && one.status === 'running')
+  if ([...seats, ...seats, ...seats].slice(opposite).find(isListening) === to) return null
   if (type === 'MsgVote' || type === 'MsgPreVote') return '?'
   return type === 'MsgApp' && style.shape === 'token' ? String(style.index) : null
 }

@@ -332,8 +332,14 @@ function fadingAcks(member: MemberView, context: DrawContext): Tally | null {
     committed === undefined ? 0 : lingerOpacity(committed.at, ACKS_LINGER, context),
   )
   if (acks === null || opacity === 0) return null
-  const isDecided = index <= commit && context.isFreePlay
-  return { ...acks, opacity, ...(isDecided && { texts: [t('majorityCommitted'), t('commitMarker')] }) }
+  if (index > commit || !context.isFreePlay) return { ...acks, opacity }
+  // With a safety rule off, a quorum may be a minority.
+  const isMajority = acks.counts.every((count) => 2 * countPips(count) > count.pips.length)
+  return {
+    ...acks,
+    opacity,
+    texts: [t(isMajority ? 'majorityCommitted' : 'quorumReached'), t('commitMarker')],
+  }
 }
 
 /** Returns a leader's tally of the acks of an entry, by default its last. Null if the count would mislead. */

@@ -165,7 +165,7 @@ export function commitCallout(
 /** Explains a refused membership change with the arithmetic of etcd's strict reconfiguration check. */
 export function membershipCallout(
   event: TraceEventOf<'member-change-rejected'>,
-  { t, world, hidesHints = false }: DrawInputs,
+  { t, world, emphasis, hidesHints = false }: DrawInputs,
 ): Callout {
   const { member, subject: name, what, reason, voters, after, connected, missing } = event
   const isAdd = what.verb === 'member-add'
@@ -202,7 +202,8 @@ export function membershipCallout(
   if (reason === 'learner-not-ready') blocks.push(fact(t('caughtUp'), `${event.percent}% < 90%`))
   return {
     member,
-    others: null,
+    // In free play, the members that block the change stay visible, with their power buttons.
+    others: reason === 'unhealthy' && emphasis.mode === 'plain' ? missing : null,
     ...(isAdd && world.members.every((one) => one.name !== name) && { ghost: name }),
     title: t('canChange', { verb: what.verb, name }),
     blocks,

@@ -12,6 +12,7 @@ import {
 } from './decisions.ts'
 import type { DrawInputs, MemberMotion, Motion, QuorumChange, Lift } from './draw-context.ts'
 import { clamp } from '../graphics/geometry.ts'
+import { isClientWrite } from '../../model/events/entry-summary.ts'
 import { getCaptionPriority } from '../../model/events/event-display.ts'
 import { CAPTION_PRIORITIES } from '../../model/events/event-spec.ts'
 import { instantOf, phaseOf, afterHold, measureHold } from '../../model/playhead-time.ts'
@@ -378,8 +379,7 @@ function findLift({ events, age, viewMs, has, emphasis, logs, inside }: DrawInpu
   let isWriting = true
   for (const event of events) {
     if (event.kind === 'campaign') isWriting = false
-    if (event.kind === 'appended' && event.own)
-      isWriting = event.entries.some(({ kind, asked }) => asked !== undefined && kind !== 'conf-change')
+    if (event.kind === 'appended' && event.own) isWriting = event.entries.some(isClientWrite)
     if (!isWriting || (event.kind !== 'wal-cut' && event.kind !== 'snapshot-saved')) continue
     if (
       first === null ||

@@ -18,7 +18,7 @@ import { useHidesHints } from '../shared/session-hooks.ts'
 import { summarizeCluster } from '../../../model/frames/cluster-status.ts'
 import { createPowerInput, isNetworkFaulty } from '../shared/fault-inputs.ts'
 import type { Input } from '../../../model/input/input.ts'
-import { findReplayView, replayEvent } from '../../session/steps/replay-event.ts'
+import { findReplayView, replayEvent, type ReplayView } from '../../session/steps/replay-event.ts'
 import { findFurthestBehind } from '../../../model/frames/reachability.ts'
 import { NARROW_MEDIA_QUERY } from '../kit/breakpoints.ts'
 import { useMediaQuery } from '../kit/use-media.ts'
@@ -37,8 +37,8 @@ export function CaptionLinks({ event, room }: { readonly event: TraceEvent | nul
   const repairs = useRepairLinks()
   const links = [
     ...repairs,
-    useAskForVotesLink(event),
     useReplayLink(event),
+    useAskForVotesLink(event),
     useRotationLink(event),
     useBytesLink(event ?? undefined),
   ]
@@ -120,13 +120,18 @@ function useAskForVotesLink(event: TraceEvent | null): CaptionLink | null {
     useMediaQuery(NARROW_MEDIA_QUERY),
   ]
   const name = useApp(({ moment, view }) =>
-    moment === null || view.inside !== null ? null : findFurthestBehind(moment.world),
+    moment === null || view.inside !== null || summarizeCluster(moment.world).status === 'electing'
+      ? null
+      : findFurthestBehind(moment.world),
   )
   const isVoting = event?.kind === 'campaign' || event?.kind === 'vote'
   if (name === null || !isNarrow || !hasActions || hidesHints || isVoting || session.isLive) return null
   return {
     label: t('askForVotesAs', { name }),
-    onClick: () => playAction(session, () => session.askForVotes(name)),
+    onClick: () => {
+      passFocusToMember(name)
+      playAction(session, () => session.askForVotes(name))
+    },
   }
 }
 
@@ -141,7 +146,13 @@ function useReplayLink(event: TraceEvent | null): CaptionLink | null {
   )
   const view = event && findReplayView(event)
   if (event === null || view === null || view === shown || !hasTabs || !canSeek) return null
-  return { label: t(`replay.${view}`), onClick: () => void replayEvent(session, event, view) }
+  return { label: t(`replay.${view}`), onClick: () => replay(session, event, view) }
+}
+
+/** Replays an event. Its link then goes, so the focus moves to the stage. */
+function replay(session: Session, event: TraceEvent, view: ReplayView): void {
+  passFocusToMember('member' in event ? event.member : null)
+  void replayEvent(session, event, view)
 }
 
 /** Offers to replay a WAL rotation that the latest action has caused, while the caption is about something else. */
@@ -152,7 +163,7 @@ function useRotationLink(event: TraceEvent | null): CaptionLink | null {
   const rotation = useApp(selectRecentRotation)
   const isStoryOver = event === null || event.kind === 'client-done' || event.kind === 'election'
   if (rotation === null || !hasTabs || !isStoryOver) return null
-  return { label: t('replayRotation'), onClick: () => void replayEvent(session, rotation, 'wal') }
+  return { label: t('replayRotation'), onClick: () => replay(session, rotation, 'wal') }
 }
 
 /** Returns the latest rotation since the last input: that of the member whose WAL is shown, or in the cluster anyone's. */

@@ -302,7 +302,10 @@ function useStageOptions(size: StageSize, isHalf: boolean, hoveredPower: Name | 
   )
 }
 
-/** Returns the member that an action is waiting to add. It is remembered afterward, so that its ghost appears only once. */
+/** Longer than the ghost's entrance takes at the slowest tempo. */
+const JOINING_MEMORY_MS = 2000
+
+/** Returns the member that an action is waiting to add. It is remembered for a moment afterward, so that its ghost appears only once. */
 function useJoiningMember(): StageOptions['joining'] {
   const waiting = useStepSelector(({ context: { sequence, index } }) => {
     const caption = sequence?.kind === 'action' ? sequence.steps[index]?.caption : null
@@ -310,6 +313,11 @@ function useJoiningMember(): StageOptions['joining'] {
   })
   const [name, setName] = useState(waiting)
   if (waiting !== undefined && waiting !== name) setName(waiting)
+  useEffect(() => {
+    if (waiting !== undefined || name === undefined) return
+    const timer = setTimeout(() => setName(undefined), JOINING_MEMORY_MS)
+    return () => clearTimeout(timer)
+  }, [waiting, name])
   return useMemo(
     () => (name === undefined ? undefined : { name, isWaiting: name === waiting }),
     [name, waiting],

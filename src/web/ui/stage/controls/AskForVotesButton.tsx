@@ -72,7 +72,9 @@ export function AskForVotesButton({
       style={boxStyle(box)}
       data-crash-offer={isOffer || undefined}
       title={isOffer ? undefined : t('stage.askForVotesHint', { name })}
-      onClick={() => {
+      onClick={({ detail }) => {
+        // The second click of a double click would land on the offer.
+        if (detail > 1) return
         // The button keeps the focus if it is about to become the offer.
         if (isOffer || !hasLeader) passFocusToMember(name)
         playAction(session, () => session.askForVotes(name, { crashesLeader: isOffer }))
