@@ -37,6 +37,8 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
     const [first, ...others] = context.pages()
     await Promise.all(others.map((page) => page.close()))
     await first?.goto('about:blank')
+    // Playwright would resume a stopped clock without waiting, and its script could then leak into the next test.
+    if (await first?.evaluate(() => '__pwClock' in window)) await context.clock.resume()
   },
   allowNotFound: [
     async ({ failures }, use) => {
