@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 
 import { TOUR_STEPS } from '../src/web/session/tour.ts'
-import { drawPartition } from './user-actions.ts'
+import { actAndSkip, drawPartition } from './user-actions.ts'
 import { applyDisplaySettings, type DisplaySettings } from './visual-page.ts'
 
 /** Viewports for the tour: a laptop, a phone, a small window, a small phone, and a phone in landscape. */
@@ -21,17 +21,17 @@ const GESTURES: Readonly<Record<string, (page: Page) => Promise<void>>> = {
   heal: (page) => page.locator('[data-heal]').click(),
 }
 
-/** Does what the tour asks, and yields each step once it is shown, with playback paused. */
+/** Does what the tour asks, and yields each step once it is shown, with playback paused. Every walk shows the same moments. */
 export async function* walkTour(page: Page, site: string, display: DisplaySettings): AsyncGenerator<string> {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
   await page.goto(site)
   await page.waitForSelector('html[data-etcdscope=ready] body:not(:has(#poster))')
   await applyDisplaySettings(page, display)
   for (const step of TOUR_STEPS) {
     await page.locator(`[data-tour-step=${step}]`).waitFor()
-    await page.evaluate('etcdscope.pause()')
     await page.mouse.move(0, 0)
     yield step
-    await GESTURES[step]?.(page)
-    await page.evaluate('etcdscope.play(1)')
+    const gesture = GESTURES[step]
+    if (gesture !== undefined) await actAndSkip(page, () => gesture(page), 3)
   }
 }

@@ -54,6 +54,8 @@ test('each step points at a visible control and passes the visual checks, and th
   for await (const step of walkTour(page, site, FIRST_DISPLAY)) {
     for (const display of rotateColumns(3 * count++, DISPLAYS)) {
       await applyDisplaySettings(page, display)
+      // Another layout shows the step only after the outcome's caption.
+      await page.locator(`[data-tour-step=${step}]`).waitFor()
       const message = `${step}, ${display.width}×${display.height} ${display.lang}`
       await expect.poll(() => findVisualProblems(page, display.touch), { message }).toEqual([])
     }

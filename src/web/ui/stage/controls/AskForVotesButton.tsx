@@ -25,7 +25,7 @@ import { passFocusToMember } from '../../kit/focus.ts'
 import { summarizeCluster } from '../../../../model/frames/cluster-status.ts'
 
 /** The size of the visible button, in pixels. Its target is taller, and holds the offer's two lines. */
-const [WIDTH, HEIGHT] = [108, 24]
+const [WIDTH, HEIGHT] = [116, 24]
 /** How far a member's tag reaches below its disc, in pixels. */
 const TAG_ROOM = 15
 const BRACKET_ROOM = 56
