@@ -8,6 +8,9 @@ import { partitionPoint } from '../../base/partition-point.ts'
 
 /** Maximum number of steps between keyframes. */
 const KEYFRAME_STEPS = 2048
+/** Free play rarely outlasts this many steps. Every click replays from a keyframe, so until then they are closer. */
+const EARLY_STEPS = 16_384
+const EARLY_KEYFRAME_STEPS = 256
 /** Maximum number of trace events between keyframes. A single start can apply a whole log in one step. */
 const KEYFRAME_EVENTS = 32_768
 /** Inputs that force a keyframe, because reading a member's whole disk is slow to replay. */
@@ -179,8 +182,8 @@ export class RecordingPlayer {
     const index = this.keyframeIndexAt(this.current.pos)
     const last = this.keyframeAt(index)
     const steps = this.current.steps - last.sim.steps
-    const isDue =
-      steps >= KEYFRAME_STEPS || this.current.trace.length - last.sim.trace.length >= KEYFRAME_EVENTS
+    const interval = last.sim.steps < EARLY_STEPS ? EARLY_KEYFRAME_STEPS : KEYFRAME_STEPS
+    const isDue = steps >= interval || this.current.trace.length - last.sim.trace.length >= KEYFRAME_EVENTS
     if (force ? steps <= 0 : !isDue) return
     assert(comparePos(last.sim.pos, this.current.pos) < 0, 'keyframes are in position order')
     this.keyframes = this.keyframes.toSpliced(index + 1, 0, {

@@ -9,6 +9,9 @@ import type { Simulation } from '../../sim/cluster/simulation.ts'
 
 /** Simulated time between checkpoints, from which a fork resumes. */
 const CHECKPOINT_EVERY: SimMicros = 5_000_000
+/** Free play rarely outlasts this time. Every click forks the run, so until then they are closer. */
+const EARLY_MICROS: SimMicros = 60_000_000
+const EARLY_CHECKPOINT_EVERY: SimMicros = 1_000_000
 /** The number of checkpoints: the latest ones, and older ones that are spread over the run. */
 const RECENT_CHECKPOINTS = 4
 const MAX_CHECKPOINTS = 12
@@ -119,7 +122,8 @@ export class RunAnalyzer {
       const view: InvariantViolationView = { invariant, at: sim.pos.at, members, detail }
       this.found.push({ pos: sim.pos, traced: sim.trace.length, violation, view })
     }
-    if (sim.pos.at - this.lastCheckpoint.pos.at >= CHECKPOINT_EVERY) this.saveCheckpoint()
+    const interval = sim.pos.at < EARLY_MICROS ? EARLY_CHECKPOINT_EVERY : CHECKPOINT_EVERY
+    if (sim.pos.at - this.lastCheckpoint.pos.at >= interval) this.saveCheckpoint()
   }
 
   /** Returns to the last checkpoint at or before `pos`. The steps after that must be observed again. */
