@@ -118,7 +118,9 @@ function cardOpenness(name: Name, context: DrawContext): number {
       .slice(isSpotlight(context) || name === USER_CLIENT_NAME ? -1 : 0)
       .map((request, i, all) => {
         const { state, sentAt, doneAt } = request
-        const opened = isBusy ? 1 : clamp(age(sentAt) / OPEN_MS)
+        // The user's card answers the click, before playback has the frames to move on.
+        const isClicked = name === USER_CLIENT_NAME && !isSpotlight(context) && inside === undefined
+        const opened = isBusy || isClicked ? 1 : clamp(age(sentAt) / OPEN_MS)
         // A failure stays until a later request is done.
         const endedAt =
           state === 'waiting' || isSuccess(request) || isSpotlight(context)
