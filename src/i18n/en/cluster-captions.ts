@@ -37,7 +37,7 @@ export const clientCaptions = {
         if (isStreamingRequest(e.what)) return p`${b`${request} ended for ${client}.`} ${e.text}`
         if (!isKeyRequest(e.what)) return p`${b`${request} succeeded.`} The response has reached ${client}.`
         if (e.what.verb === 'put')
-          return p`${b`${request} succeeded.`} A quorum stored it, and it is now revision ${e.revision}.`
+          return p`${b`${request} succeeded.`} It is committed, and saved as revision ${e.revision}.`
         return e.what.verb === 'get'
           ? p`${b`${request} returned ${e.value === null ? 'no key' : codeTextPart(e.value)}.`} ${clientPart(e.client, true)} read revision ${e.what.revision || e.revision}.`
           : p`${b`${request} succeeded.`} The response tells ${client} that the store is at revision ${e.revision}.`

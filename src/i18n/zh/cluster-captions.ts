@@ -33,8 +33,7 @@ export const clientCaptions = {
       case 'ok':
         if (isStreamingRequest(e.what)) return p`${b`${client}的 ${request} 结束了。`}${e.text}`
         if (!isKeyRequest(e.what)) return p`${b`${request} 执行成功。`}${client}收到了响应。`
-        if (e.what.verb === 'put')
-          return p`${b`${request} 执行成功。`}足够多的成员已保存，它的修订号是 ${e.revision}。`
+        if (e.what.verb === 'put') return p`${b`${request} 执行成功。`}它已提交，保存为修订号 ${e.revision}。`
         return e.what.verb === 'get'
           ? p`${b`${request} ${e.value === null ? '没有找到这个键' : p`返回 ${codeTextPart(e.value)}`}。`}${client}读到的是修订号 ${e.what.revision || e.revision}。`
           : p`${b`${request} 执行成功。`}${client}收到了响应，修订号是 ${e.revision}。`
