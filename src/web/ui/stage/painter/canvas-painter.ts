@@ -28,7 +28,7 @@ export function readCanvasPalette(element: Element): CanvasPalette {
   return { colors: colors as CanvasPalette['colors'], ui: read('ui'), mono: read('mono') }
 }
 
-/** A canvas, and how to paint on it. None of this changes: a new size or theme takes a new canvas. */
+/** A canvas, and how to paint on it. A new size or theme takes a new canvas. */
 export interface CanvasSetup {
   readonly canvas: OffscreenCanvas
   /** In CSS pixels. */
@@ -43,12 +43,18 @@ export class CanvasPainter {
   private readonly tracker = new DamageTracker()
   private isBlank = true
 
-  constructor(private readonly setup: CanvasSetup) {
+  constructor(private setup: CanvasSetup) {
     const { canvas } = setup
     // An opaque canvas is cheaper to composite.
     this.ctx = defined(canvas.getContext('2d', { alpha: false }), 'a 2D context')
     // The browser may discard the canvas's contents, for example after a GPU reset.
     canvas.oncontextrestored = () => (this.isBlank = true)
+  }
+
+  /** Repaints everything with another palette at the next drawing. A new painter would not do: Firefox throws on a second `getContext`. */
+  setPalette(palette: CanvasPalette): void {
+    this.setup = { ...this.setup, palette }
+    this.isBlank = true
   }
 
   paint(marks: readonly Mark[]): void {

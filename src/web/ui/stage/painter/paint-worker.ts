@@ -5,7 +5,7 @@
 import type { Mark } from '../../../../renderer/graphics/mark.ts'
 import uiFont from '../../fonts/inter-latin-wght-normal.woff2?url'
 import monoFont from '../../fonts/jetbrains-mono-latin-wght-normal.woff2?url'
-import { CanvasPainter, type CanvasSetup } from './canvas-painter.ts'
+import { CanvasPainter, type CanvasPalette, type CanvasSetup } from './canvas-painter.ts'
 import { applyDelta, type DrawingDelta, type PaintRequest, type PaintResponse } from './paint-protocol.ts'
 
 /** The worker's `FontFaceSet`, which the DOM's typings do not declare. */
@@ -47,19 +47,20 @@ class Surface {
     requestAnimationFrame(() => this.paint())
   }
 
-  /** Makes the next drawing repaint everything, with the fonts that there are by then. */
+  /** Makes the next drawing repaint everything, with the fonts that have loaded. */
   invalidate(): void {
-    this.painter = null
+    this.painter?.setPalette(this.palette())
+  }
+
+  private palette(): CanvasPalette {
+    const { colors, ui, mono } = this.setup.palette
+    return { colors, ui: omitMissingFonts(ui), mono: omitMissingFonts(mono) }
   }
 
   private paint(): void {
     this.isScheduled = false
     // The canvas is transparent until it has a painter.
-    if (this.painter === null) {
-      const { colors, ui, mono } = this.setup.palette
-      const palette = { colors, ui: omitMissingFonts(ui), mono: omitMissingFonts(mono) }
-      this.painter = new CanvasPainter({ ...this.setup, palette })
-    }
+    this.painter ??= new CanvasPainter({ ...this.setup, palette: this.palette() })
     this.painter.paint(this.marks)
     if (!this.isShown) requestAnimationFrame(this.onShown)
     this.isShown = true
