@@ -41,7 +41,7 @@ export async function run(): Promise<BenchResult[]> {
       page,
       `data:text/html,${encodeURIComponent(MOVING_DOTS)}`,
     )
-    const playground = await measureBrowserCpu(browser, page, `${site.url}#v=1`, 'traffic')
+    const playground = await measureBrowserCpu(browser, page, `${site.url}#v=1`, { hasTraffic: true })
     await page.evaluate('localStorage.clear()')
     await page.goto('about:blank')
     await cdp.send('Performance.enable', { timeDomain: 'threadTicks' })
@@ -133,15 +133,20 @@ export async function playWithTraffic(page: Page, skipSeconds = 0): Promise<void
   await page.evaluate('etcdscope.play()')
 }
 
-/** Returns the CPU ms per second of all the browser's processes and workers, over ten seconds after a page has run `line` and settled. */
-async function measureBrowserCpu(browser: Browser, page: Page, url: string, line?: string): Promise<number> {
+/** Returns the CPU ms per second of all the browser's processes and workers, over ten seconds after a page has settled. */
+async function measureBrowserCpu(
+  browser: Browser,
+  page: Page,
+  url: string,
+  { hasTraffic = false } = {},
+): Promise<number> {
   const cdp = await browser.newBrowserCDPSession()
   const cpuSeconds = async (): Promise<number> =>
     (await cdp.send('SystemInfo.getProcessInfo')).processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0)
   await page.goto(url)
-  if (line !== undefined) {
+  if (hasTraffic) {
     await page.waitForFunction('window.etcdscope?.ready().then(() => true)')
-    await page.evaluate(`etcdscope.act('${line}').then(() => etcdscope.play())`)
+    await playWithTraffic(page)
   }
   await page.waitForTimeout(SECONDS * 1000)
   const before = await cpuSeconds()

@@ -34,13 +34,13 @@ export function formatConsequence(consequence: Consequence, lang: Lang): readonl
 
 /**
  * Returns the caption of `count` events of which `event` is the latest, or null if the event's own caption will do.
- * With `world`, a refused `member add` says which members are down.
+ * A refused `member add` says which members are down in `world`.
  */
 export function formatEventSeries(
   event: TraceEvent,
   count: number,
   lang: Lang,
-  world?: World,
+  world: World,
 ): readonly RichTextPart[] | null {
   const { summaries } = getLanguagePack(lang)
   if (event.kind === 'vote' && event.reason === 'stale-log')
@@ -50,10 +50,8 @@ export function formatEventSeries(
     event.reason === 'unhealthy' &&
     event.what.verb === 'member-add'
   ) {
-    const down = world?.members.filter(
-      ({ name, status }) => status === 'down' && event.missing.includes(name),
-    )
-    if (down?.length === event.missing.length)
+    const down = world.members.filter(({ name, status }) => status === 'down' && event.missing.includes(name))
+    if (down.length === event.missing.length)
       return summaries.addRefused(asCaptionData({ ...event, missing: down.map(({ name }) => name) }))
   }
   if (count === 1) return null

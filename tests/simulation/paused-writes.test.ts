@@ -1,13 +1,10 @@
 import { expect, onTestFinished, test } from 'vitest'
 
-import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
 import { computeCaption } from '../../src/web/ui/captions/use-caption.ts'
 import { driveSession } from '../support/session-driver.ts'
 
 test.each([2, 3])('%i writes on a paused page are captioned, and so is their result', async (count) => {
-  // The caption of a WAL rotation would replace that of the result.
-  const recording = { ...DEFAULT_RECORDING, config: { ...DEFAULT_RECORDING.config, walSegmentBytes: 64_000 } }
-  const driver = await driveSession({ recording, play: false, view: { motion: 'reduced' } })
+  const driver = await driveSession({ play: false, view: { motion: 'reduced' } })
   const { session } = driver
   onTestFinished(() => session.dispose())
   const caption = () => computeCaption(session, 'en').text
