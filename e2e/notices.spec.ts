@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test'
 
+import { holdHttpRequests } from './hold-requests.ts'
 import { stopClock } from './page-clock.ts'
 import {
   advanceTime,
@@ -133,4 +134,23 @@ test('a notice leaves a lesson’s Next in reach', async ({ page, site }) => {
     return next.contains(document.elementFromPoint(x + width / 2, y + height / 2))
   })
   expect(isOnTop).toBe(true)
+})
+
+test('a notice outlasts a view that finishes loading after it', async ({ page, site }) => {
+  await page.clock.install()
+  await page.goto(`${site}#seed=7&members=3&t=4s&play=0`)
+  await page.waitForSelector('html[data-etcdscope=ready]')
+  const release = await holdHttpRequests(page, /assets\/inside-view/)
+  await page.evaluate("etcdscope.show({ view: 'wal', select: 'member:n1' })")
+  await page.getByRole('button', { name: 'Share' }).click()
+  const copyLink = page.getByRole('menuitem', { name: 'Copy link' })
+  await copyLink.waitFor()
+  await stopClock(page)
+  await copyLink.click()
+  const notice = page.getByRole('status').filter({ hasText: 'Link copied' })
+  await expect(notice).toBeVisible()
+  release()
+  // A seek waits for the member to be opened. It goes nowhere.
+  await page.evaluate("etcdscope.seek('4s')")
+  await expect(notice).toBeVisible()
 })

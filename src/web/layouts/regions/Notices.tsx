@@ -8,7 +8,7 @@ import { useApp, useSession } from '../../session/session-context.tsx'
 import kit from '../../ui/kit/controls.module.css'
 import styles from './Notices.module.css'
 import { selectPlaybackMode, type PlaybackMode } from '../../session/modes/modes.ts'
-import { comparePos } from '../../../model/position.ts'
+import { comparePos, type Pos } from '../../../model/position.ts'
 import { isReplayMismatch } from '../../../model/errors/user-error.ts'
 import type { AppState, Notice } from '../../session/store/app-state.ts'
 import { playAction } from '../../ui/shared/session-actions.ts'
@@ -158,10 +158,14 @@ function useNoticeAutoDismiss() {
   const isHeld = notice !== null && held === notice.id
   useEffect(() => {
     if (notice === null) return
-    const mode = (): PlaybackMode => selectPlaybackMode(session.modes.getSnapshot())
-    const before = { ...session.store.getState(), mode: mode() }
+    const snapshot = (): PlaybackSnapshot => ({
+      ...session.store.getState(),
+      mode: selectPlaybackMode(session.modes.getSnapshot()),
+      pos: session.currentPos(),
+    })
+    const before = snapshot()
     return session.store.subscribe((now) => {
-      if (now.notice === notice && isStale(notice, before, { ...now, mode: mode() })) session.dismissNotice()
+      if (now.notice === notice && isStale(notice, before, snapshot())) session.dismissNotice()
     })
   }, [notice, session])
   useEffect(() => {
@@ -188,27 +192,22 @@ function useNoticeAutoDismiss() {
   }
 }
 
-type PlaybackSnapshot = Pick<AppState, 'run' | 'moment' | 'route' | 'view'> & { readonly mode: PlaybackMode }
+type PlaybackSnapshot = Pick<AppState, 'run' | 'moment' | 'route' | 'view'> & {
+  readonly mode: PlaybackMode
+  readonly pos: Pos
+}
 
-/** Returns whether a notice is stale because the user has since acted or moved to another moment. */
+/**
+ * Returns whether a notice is stale because the user has since acted or moved to another moment. A new epoch proves
+ * neither: opening a member and pausing fast playback both reload the same moment.
+ */
 function isStale(notice: Notice, before: PlaybackSnapshot, now: PlaybackSnapshot): boolean {
   if (notice.continues !== undefined && (now.route !== before.route || now.view.demo !== null)) return true
   if (notice.continues !== undefined || isUrlNotice(notice))
     return now.run.lastAction !== before.run.lastAction
-  // Pausing fast playback reloads the same moment in a new epoch, which is not the user's doing.
   if (isEndOfRunNotice(notice)) return (now.moment?.pos.at ?? 0) < (before.moment?.pos.at ?? 0)
-  if (now.run.epoch !== before.run.epoch || now.mode === 'scrubbing') return true
-  const staysPaused = before.mode === 'paused' && now.mode === 'paused'
-  return (
-    staysPaused && before.moment !== null && now.moment !== null && !isSamePosition(before.moment, now.moment)
-  )
-}
-
-function isSamePosition(
-  one: NonNullable<AppState['moment']>,
-  other: NonNullable<AppState['moment']>,
-): boolean {
-  return comparePos(one.pos, other.pos) === 0
+  if (now.run.recording !== before.run.recording || now.mode === 'scrubbing') return true
+  return before.mode === 'paused' && now.mode === 'paused' && comparePos(before.pos, now.pos) !== 0
 }
 
 function isUrlNotice({ error }: Notice): boolean {
