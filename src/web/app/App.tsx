@@ -7,34 +7,28 @@ import { SessionProvider, useApp, useSession } from '../session/session-context.
 import type { Session } from '../session/session.ts'
 import { useMediaQuery } from '../ui/kit/use-media.ts'
 import { WhyCardProvider } from '../ui/shared/why-context.tsx'
-import { getPage } from '../session/pages/pages.ts'
-import { RunScreen } from '../layouts/RunScreen.tsx'
-import { FeatureSlot } from '../ui/shared/commands.tsx'
 import styles from '../layouts/regions/StatusPanel.module.css'
 import { watchElectionWinners, type ElectionWinner } from '../session/election-winners.ts'
 import kit from '../ui/kit/controls.module.css'
 
-export function App({ session }: { readonly session: Session }) {
+/** Provides the session and its language to a screen, and keeps the document's attributes in sync with them. */
+export function App({ session, children }: { readonly session: Session; readonly children: ReactNode }) {
   return (
     <ErrorBoundary>
       <SessionProvider session={session}>
-        <Page />
+        <Page>{children}</Page>
       </SessionProvider>
     </ErrorBoundary>
   )
 }
 
-function Page() {
-  const route = useApp((state) => state.route)
+function Page({ children }: { readonly children: ReactNode }) {
   const lang = useLoadedLang()
   useDocumentAttributes(lang)
   return (
     <LangContext value={lang}>
       <ElectionAnnouncer />
-      <WhyCardProvider>
-        {getPage(route.page).render?.(route) ?? <RunScreen />}
-        <FeatureSlot name="overlay" />
-      </WhyCardProvider>
+      <WhyCardProvider>{children}</WhyCardProvider>
     </LangContext>
   )
 }

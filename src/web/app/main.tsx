@@ -1,33 +1,30 @@
-import { createRoot } from 'react-dom/client'
-
+/** The entry point of the whole app, `index.html`. */
 import * as features from '../../features/web.ts'
 import * as featureTexts from '../../features/texts.ts'
+import { installFeatureTexts } from '../../i18n/translator.ts'
 import { canRunHere } from '../boot/handoff.ts'
-import { withEmbedLocks } from '../session/methods/embed-locks.ts'
-import { sleepWhileOffScreen } from '../session/activity.ts'
-import { App } from './App.tsx'
-import { removePosterWhenReady } from './remove-poster.ts'
-import { createSessionFromUrl } from './open-page.ts'
+import { RunScreen } from '../layouts/RunScreen.tsx'
 import { installFeatures, setPictureImporter } from '../session/pages/features.ts'
-import { installFeatureTexts, loadFirstLanguage } from '../../i18n/translator.ts'
-import './tokens.css'
-import './page.css'
+import { getPage } from '../session/pages/pages.ts'
+import { useApp } from '../session/session-context.tsx'
+import { FeatureSlot } from '../ui/shared/commands.tsx'
+import { removePosterWhenReady } from './remove-poster.ts'
+import { startPage } from './start-page.tsx'
 
 // Elsewhere, the boot script says that the page needs a web server.
-if (canRunHere()) start()
-
-function start(): void {
+if (canRunHere()) {
   installFeatures(features)
   installFeatureTexts(featureTexts)
   setPictureImporter(() => import('../../features/pictures.ts'))
-  const root = document.getElementById('root')
-  if (root === null) throw new Error('index.html has a #root')
-  const reactRoot = createRoot(root)
-  const session = withEmbedLocks(createSessionFromUrl())
-  const render = (): void => reactRoot.render(<App session={session} />)
-  const { lang, embed } = session.store.getState().view
-  // Without any language there is nothing to render. The boot script reports the failure.
-  loadFirstLanguage(lang).then(render, () => undefined)
-  removePosterWhenReady(root, session)
-  if (embed !== null) sleepWhileOffScreen()
+  removePosterWhenReady(startPage(<CurrentPage />))
+}
+
+function CurrentPage() {
+  const route = useApp((state) => state.route)
+  return (
+    <>
+      {getPage(route.page).render?.(route) ?? <RunScreen />}
+      <FeatureSlot name="overlay" />
+    </>
+  )
 }

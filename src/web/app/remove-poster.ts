@@ -9,9 +9,9 @@ const CAPTION_WAIT_MS = 1500
 /**
  * Removes the boot script's poster as soon as the page under it shows a running cluster with its caption, or an error.
  */
-export function removePosterWhenReady(root: HTMLElement, session: Session): void {
-  const poster = document.getElementById('poster')
-  if (poster === null) return
+export function removePosterWhenReady(session: Session): void {
+  const [poster, root] = [document.getElementById('poster'), document.getElementById('root')]
+  if (poster === null || root === null) return
   const isReady = (): boolean => session.store.getState().status.kind === 'ready'
   const drop = (): void => {
     observer.disconnect()

@@ -42,8 +42,11 @@ const PlaybackButtons = lazyComponent(
   async () => (await import('../ui/timeline/PlaybackButtons.tsx')).PlaybackButtons,
 )
 
+const DEFAULT_EMBED: EmbedSettings = { parts: ['narration'], controls: 'full', lock: null }
+
 /** Layout for an embed: the stage plus only the parts named in the URL, with no page chrome. */
-export function EmbedScreen({ embed }: { readonly embed: EmbedSettings }) {
+export function EmbedScreen() {
+  const embed = useApp(({ view }) => view.embed) ?? DEFAULT_EMBED
   const t = useT()
   const session = useSession()
   const { parts, controls, playground, demo } = embed

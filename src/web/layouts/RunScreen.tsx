@@ -10,9 +10,9 @@ const EmbedShell = lazyComponent(async () => (await import('./EmbedScreen.tsx'))
 
 /** Lays out a page that shows a run. Presentation mode and embeds replace the normal layout. */
 export function RunScreen() {
-  const embed = useApp(({ view }) => view.embed)
+  const isEmbedded = useApp(({ view }) => view.embed !== null)
   if (useIsPresenting()) return <FeatureSlot name="presentation" />
-  if (embed !== null) return <EmbedShell embed={embed} />
+  if (isEmbedded) return <EmbedShell />
   return listFeatures().reduceRight(
     (inner, { LayoutWrapper }) =>
       LayoutWrapper === undefined ? inner : <LayoutWrapper>{inner}</LayoutWrapper>,

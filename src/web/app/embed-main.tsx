@@ -1,0 +1,13 @@
+/** The entry point of a figure's frame, `embed.html`. It has the embed's screen alone, and none of the app's other pages. */
+import * as featureTexts from '../../features/texts.ts'
+import { installFeatureTexts } from '../../i18n/translator.ts'
+import { canRunHere } from '../boot/handoff.ts'
+import { EmbedScreen } from '../layouts/EmbedScreen.tsx'
+import { setPictureImporter } from '../session/pages/features.ts'
+import { startPage } from './start-page.tsx'
+
+if (canRunHere()) {
+  installFeatureTexts(featureTexts)
+  setPictureImporter(() => import('../../features/pictures.ts'))
+  startPage(<EmbedScreen />)
+}

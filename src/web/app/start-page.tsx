@@ -1,0 +1,24 @@
+import type { ReactNode } from 'react'
+import { createRoot } from 'react-dom/client'
+
+import { defined } from '../../base/assert.ts'
+import { loadFirstLanguage } from '../../i18n/translator.ts'
+import { sleepWhileOffScreen } from '../session/activity.ts'
+import { withEmbedLocks } from '../session/methods/embed-locks.ts'
+import type { Session } from '../session/session.ts'
+import { App } from './App.tsx'
+import { createSessionFromUrl } from './open-page.ts'
+import './tokens.css'
+import './page.css'
+
+/** Opens the session that the URL names, and renders `screen` in `#root` once its language has loaded. */
+export function startPage(screen: ReactNode): Session {
+  const root = createRoot(defined(document.getElementById('root'), 'the page has a #root'))
+  const session = withEmbedLocks(createSessionFromUrl())
+  const render = (): void => root.render(<App session={session}>{screen}</App>)
+  const { lang, embed } = session.store.getState().view
+  // Without any language there is nothing to render. The boot script reports the failure.
+  loadFirstLanguage(lang).then(render, () => undefined)
+  if (embed !== null) sleepWhileOffScreen()
+  return session
+}
