@@ -1,0 +1,30 @@
+/** The source of `etcd-scope.css`, which lays out `<etcd-scope>` and its still before the script runs, or without it. */
+import { DEFAULT_HEIGHT, DEMO_HEIGHTS, PLAYGROUND_HEIGHTS, WIDE_PAGE, type FigureHeight } from './heights.ts'
+
+/** Selectors after `etcd-scope`, with their heights. All have zero specificity, so a later one overrides an earlier one. */
+const HEIGHTS: readonly (readonly [selector: string, height: FigureHeight])[] = [
+  ['', DEFAULT_HEIGHT],
+  ...Object.entries(PLAYGROUND_HEIGHTS).map(
+    ([view, height]) =>
+      [view === 'cluster' ? '[playground]' : `[playground][view="${view}"]`, height] as const,
+  ),
+  ...Object.entries(DEMO_HEIGHTS).map(([id, height]) => [`[demo="${id}"]`, height] as const),
+]
+
+/**
+ * Any rule of the page overrides the element's box. The still is `!important`, because most themes restyle every image.
+ * An SVG still gets the whole box, in which it keeps its proportions itself, so that it can choose its layout.
+ */
+const LAYOUT = `:where(etcd-scope:not([hidden])){display:block;position:relative;margin:1.5em 0;break-inside:avoid}
+etcd-scope img{position:absolute!important;inset:0!important;width:100%!important;height:calc(100% - 44px)!important;max-width:none!important;max-height:none!important;margin:0!important;padding:0!important;border:0!important;box-shadow:none!important;object-fit:contain}
+etcd-scope img[src$=".svg"]{object-fit:fill}
+:where([data-etcdscope]:not(html)){padding:0 .4em;border:0;border-radius:4px;background:#8883;color:inherit;font:inherit;cursor:pointer}`
+
+/** Returns the text of `etcd-scope.css`. */
+export function buildElementStyleSheet(): string {
+  const heightRules = (column: 0 | 1): string =>
+    HEIGHTS.map(([selector, height]) => `:where(etcd-scope${selector}){height:${height[column]}px}`).join(
+      '\n',
+    )
+  return `${LAYOUT}\n${heightRules(0)}\n@media screen and (width<${WIDE_PAGE}px){\n${heightRules(1)}\n}\n`
+}
