@@ -2,7 +2,7 @@ import react from '@vitejs/plugin-react'
 import { createHash } from 'node:crypto'
 import { relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { defineConfig, type Rolldown } from 'vite'
+import { build, defineConfig, mergeConfig, type Plugin, type Rolldown, type UserConfig } from 'vite'
 
 import { LANGS } from './src/base/lang.ts'
 import { devSitePlugin } from './tools/build/dev-site.ts'
@@ -17,33 +17,35 @@ const LANGUAGE_CHUNKS = ['startup', 'lazy'].flatMap((chunk) =>
   LANGS.map((lang) => ({ name: `lang/${lang}-${chunk}`, test: new RegExp(`i18n.${lang}.${chunk}[.]ts$`) })),
 )
 
-export default defineConfig({
+const ROOT = fileURLToPath(new URL('.', import.meta.url))
+
+/** `vite build` writes the app, `index.html`, and then runs again in the mode `embed` for a figure's frame, `embed.html`. */
+export default defineConfig(({ mode }) => mergeConfig(COMMON, mode === 'embed' ? EMBED : APP))
+
+const COMMON: UserConfig = {
   // Relative URLs let one build run under any path.
   base: './',
-  plugins: [
-    react(),
-    guideChunksPlugin(),
-    bootScriptPlugin(),
-    elementScriptPlugin(),
-    devSitePlugin('../src/web/ui/fonts/inter-latin-wght-normal.woff2'),
-  ],
-  worker: {
-    format: 'es',
-    rolldownOptions: {
-      output: {
-        entryFileNames: 'assets/worker-[name]-[hash].js',
-        chunkFileNames: 'assets/worker/[name]-[hash].js',
-        // Safari runs a worker's entry again when a chunk imports it, so the entry must hold no shared code.
-        codeSplitting: { groups: [{ ...STARTUP_CHUNK, test: (id) => !id.endsWith('/main.ts') }] },
-      },
-    },
-  },
+  plugins: [react(), guideChunksPlugin()],
+  worker: { format: 'es' },
   build: {
     target: 'es2022',
     modulePreload: false,
     // A strict Content Security Policy blocks fonts in `data:` URLs.
     assetsInlineLimit: 0,
     chunkSizeWarningLimit: 1200,
+  },
+  css: { modules: { generateScopedName: scopedName } },
+  server: { host: '127.0.0.1' },
+}
+
+const APP: UserConfig = {
+  plugins: [
+    bootScriptPlugin('index.html', 'web/boot/main.ts'),
+    embedBuildPlugin(),
+    devSitePlugin('../src/web/ui/fonts/inter-latin-wght-normal.woff2'),
+  ],
+  worker: { rolldownOptions: { output: workerOutput('assets') } },
+  build: {
     rolldownOptions: {
       output: {
         entryFileNames: 'assets/page-[hash].js',
@@ -52,9 +54,43 @@ export default defineConfig({
       },
     },
   },
-  css: { modules: { generateScopedName: scopedName } },
-  server: { host: '127.0.0.1' },
-})
+}
+
+const EMBED: UserConfig = {
+  plugins: [bootScriptPlugin('embed.html', 'web/boot/embed-main.ts'), elementScriptPlugin()],
+  publicDir: false,
+  worker: { rolldownOptions: { output: workerOutput('assets/embed') } },
+  build: {
+    assetsDir: 'assets/embed',
+    cssCodeSplit: false,
+    emptyOutDir: false,
+    reportCompressedSize: false,
+    rolldownOptions: {
+      input: 'embed.html',
+      output: { codeSplitting: { groups: [STARTUP_CHUNK, ...LANGUAGE_CHUNKS] } },
+    },
+  },
+}
+
+/** Adds the build in the mode `embed` to the app's output folder. */
+function embedBuildPlugin(): Plugin {
+  return {
+    name: 'embed-build',
+    apply: 'build',
+    async writeBundle({ dir }) {
+      await build({ root: ROOT, mode: 'embed', logLevel: 'warn', build: { outDir: dir ?? 'dist' } })
+    },
+  }
+}
+
+function workerOutput(folder: string): Rolldown.OutputOptions {
+  return {
+    entryFileNames: `${folder}/worker-[name]-[hash].js`,
+    chunkFileNames: `${folder}/worker/[name]-[hash].js`,
+    // Safari runs a worker's entry again when a chunk imports it, so the entry must hold no shared code.
+    codeSplitting: { groups: [{ ...STARTUP_CHUNK, test: (id) => !id.endsWith('/main.ts') }] },
+  }
+}
 
 /** Returns a folder for the chunk of a story or a recording, because a story's translations and recording share its name. */
 function guideFolder(moduleId: string | null): string {
@@ -66,6 +102,6 @@ function guideFolder(moduleId: string | null): string {
  * than the default and compresses better.
  */
 function scopedName(name: string, file: string): string {
-  const path = relative(fileURLToPath(new URL('.', import.meta.url)), file)
+  const path = relative(ROOT, file)
   return `${name}_${createHash('sha256').update(path.replaceAll('\\', '/')).digest('hex').slice(0, 4)}`
 }

@@ -31,7 +31,7 @@ const PASSTHROUGH_ATTRIBUTES = [
 export const EMBED_HEIGHT = 600
 
 /** The parts that an embed shows by default. */
-const DEFAULT_EMBED_PARTS = 'stage+narration'
+export const DEFAULT_EMBED_PARTS = 'stage+narration'
 
 /**
  * Builds the URL of an embed's frame. `href` may be a full link or only its hash, and the other attributes override its

@@ -1,5 +1,6 @@
 import type { Plugin } from 'vite'
 
+import { buildElementStyleSheet } from '../../src/embed/style-sheet.ts'
 import type * as SiteFiles from '../../src/node/prerender/site-files.ts'
 import { sendText } from '../../src/node/static-files.ts'
 import { bundleElementScript } from './standalone-scripts.ts'
@@ -18,6 +19,7 @@ export function devSitePlugin(fontUrl: string): Plugin {
       server.watcher.on('all', () => (site = null))
       const render = async (path: string): Promise<string | null> => {
         if (path === 'etcd-scope.js') return bundleElementScript()
+        if (path === 'etcd-scope.css') return buildElementStyleSheet()
         // The Markdown files in `guide/` are modules of the app.
         if (!path.startsWith('guide/') || path.endsWith('.md')) return null
         return (await (site ??= loadSite())).renderFile(path)

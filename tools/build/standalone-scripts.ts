@@ -6,14 +6,16 @@ import { fileURLToPath } from 'node:url'
 import { build, type Plugin, type Rolldown } from 'vite'
 
 import { LANGS } from '../../src/base/lang.ts'
+import { buildElementStyleSheet } from '../../src/embed/style-sheet.ts'
 
-/** Builds `etcd-scope.js`, which defines `<etcd-scope>`. Its name has no hash, because other sites refer to it. */
+/** Builds `etcd-scope.js` and `etcd-scope.css`, for `<etcd-scope>`. Their names have no hash, because other sites refer to them. */
 export function elementScriptPlugin(): Plugin {
   return {
     name: 'element-script',
     apply: 'build',
     async generateBundle() {
       this.emitFile({ type: 'asset', fileName: 'etcd-scope.js', source: await bundleElementScript() })
+      this.emitFile({ type: 'asset', fileName: 'etcd-scope.css', source: buildElementStyleSheet() })
     },
   }
 }
@@ -27,20 +29,21 @@ export async function bundleElementScript(): Promise<string> {
   )
 }
 
-/** Builds `src/web/boot/main.ts`, and adds it and the fonts that its poster needs to `index.html`. */
-export function bootScriptPlugin(): Plugin {
+/**
+ * Builds a page's boot script, and adds it and the fonts of the first picture to the page.
+ * @param entry Relative to `src/`.
+ */
+export function bootScriptPlugin(html: string, entry: string): Plugin {
   return {
     name: 'boot-script',
     apply: 'build',
     generateBundle: {
       order: 'post',
       async handler(_options, bundle) {
-        const page = bundle['index.html']
+        const page = bundle[html]
         if (page?.type !== 'asset') return
         const urlOf = (name: string): string => {
-          const file = Object.keys(bundle).find(
-            (one) => one.startsWith(`assets/${name}-`) && !one.endsWith('.css'),
-          )
+          const file = Object.keys(bundle).find((one) => one.includes(`/${name}-`) && !one.endsWith('.css'))
           if (file === undefined) throw new Error(`The build has no ${name}`)
           return `./${file}`
         }
@@ -48,7 +51,7 @@ export function bootScriptPlugin(): Plugin {
           worker: urlOf('worker-main'),
           ...Object.fromEntries(LANGS.map((lang) => [lang, urlOf(`lang/${lang}-startup`)])),
         }
-        const source = await bundleScript('web/boot/main.ts', { SCRIPT_URLS: JSON.stringify(urls) })
+        const source = await bundleScript(entry, { SCRIPT_URLS: JSON.stringify(urls) })
         const script = this.getFileName(this.emitFile({ type: 'asset', name: 'boot.js', source }))
         const fonts = ['inter-latin', 'jetbrains-mono-latin'].map(
           (name) => `<link rel="preload" as="font" type="font/woff2" crossorigin href="${urlOf(name)}">`,

@@ -1,4 +1,6 @@
 /** The entry point of a figure's frame, `embed.html`. It has the embed's screen alone, and none of the app's other pages. */
+import { parseHashParams, withHashParams } from '../../base/hash-params.ts'
+import { DEFAULT_EMBED_PARTS } from '../../embed/frame-url.ts'
 import * as featureTexts from '../../features/texts.ts'
 import { installFeatureTexts } from '../../i18n/translator.ts'
 import { canRunHere } from '../boot/handoff.ts'
@@ -7,6 +9,8 @@ import { setPictureImporter } from '../session/pages/features.ts'
 import { startPage } from './start-page.tsx'
 
 if (canRunHere()) {
+  if (!parseHashParams(location.hash).has('embed'))
+    history.replaceState(null, '', withHashParams(location.hash, { embed: DEFAULT_EMBED_PARTS }))
   installFeatureTexts(featureTexts)
   setPictureImporter(() => import('../../features/pictures.ts'))
   startPage(<EmbedScreen />)

@@ -1,0 +1,56 @@
+import type { Lang } from '../../base/lang.ts'
+import { canRunHere, waitForWorker, type BootHandoff } from './handoff.ts'
+import {
+  getReaderLang,
+  showLoadFailureNotice,
+  showNeedsServerNotice,
+  showNoticeOnSlowLoad,
+  watchLoadFailures,
+} from './loading-notice.ts'
+
+/** Defined by `tools/build/standalone-scripts.ts`. */
+declare const SCRIPT_URLS: Readonly<Record<'worker' | Lang, string>>
+
+/** More than the API accepts as pending, so that a flood is still answered with errors. */
+const MAX_HELD_MESSAGES = 1000
+
+/**
+ * Starts the worker while the page script loads, and reports any file that fails to load. Runs before the first paint.
+ * @param showPoster Called unless the page cannot run here.
+ */
+export function boot(showPoster?: () => void): void {
+  if (!canRunHere()) return showNeedsServerNotice()
+  const handoff: BootHandoff = {
+    worker: waitForWorker(new Worker(SCRIPT_URLS.worker, { type: 'module' })),
+    takeMessages: holdMessages(),
+    reportLoadFailure: () => showLoadFailureNotice(() => handoff.retry()),
+    // Browsers remember a failed `import()` until the page is reloaded.
+    retry: () => location.reload(),
+  }
+  globalThis.etcdscopeBoot = handoff
+
+  // Download the language alongside the page script, which would request it only once it runs.
+  preload(SCRIPT_URLS[getReaderLang()])
+  showPoster?.()
+  showNoticeOnSlowLoad()
+  watchLoadFailures(handoff.reportLoadFailure)
+}
+
+/** Keeps the messages that a host page posts before the page script has loaded, so that the API can still answer them. */
+function holdMessages(): BootHandoff['takeMessages'] {
+  const held: MessageEvent<unknown>[] = []
+  const hold = (event: MessageEvent<unknown>): void => {
+    if (held.length < MAX_HELD_MESSAGES) held.push(event)
+  }
+  addEventListener('message', hold)
+  return () => {
+    removeEventListener('message', hold)
+    return held.splice(0)
+  }
+}
+
+/** Starts to download a module. Its request must match that of the later `import()`, which uses CORS. */
+function preload(href: string): void {
+  const attributes = { rel: 'preload', as: 'script', crossOrigin: 'anonymous', href }
+  document.head.append(Object.assign(document.createElement('link'), attributes))
+}
